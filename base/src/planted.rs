@@ -93,11 +93,15 @@ pub enum Bug {
     CursorPassesOpenBucket,
     /// A user's own replies count as unread in their thread.
     OwnRepliesUnread,
+    /// Every replica leads the groups that it creates in a split.
+    AllLeadAfterSplit,
+    /// A leader proposes commands after a split, before it has applied it.
+    ProposalsAfterSplit,
 }
 
 impl Bug {
     /// All bugs.
-    pub const ALL: [Self; 42] = [
+    pub const ALL: [Self; 44] = [
         Self::NoFsync,
         Self::AckBeforeQuorum,
         Self::HardStateAfterSend,
@@ -140,6 +144,8 @@ impl Bug {
         Self::BlockedGroupAppears,
         Self::CursorPassesOpenBucket,
         Self::OwnRepliesUnread,
+        Self::AllLeadAfterSplit,
+        Self::ProposalsAfterSplit,
     ];
 }
 

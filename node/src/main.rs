@@ -61,6 +61,7 @@ fn run(command: Command) -> Result<(), Failure> {
         Command::Cluster { command: ClusterCommand::Stay(args) } => members::stay(&args),
         Command::Cluster { command: ClusterCommand::Move(args) } => members::move_replica(&args),
         Command::Cluster { command: ClusterCommand::Balance(args) } => members::balance(&args),
+        Command::Cluster { command: ClusterCommand::Split(args) } => members::split(&args),
         Command::User { command } => user::run(command),
         Command::Token(args) => token::run(&args),
         Command::RotateKey(args) => token::rotate(&args),

@@ -555,8 +555,13 @@ mod tests {
         let mut poller = Poller::new().expect("a poller");
         poller.register(&listener, LISTENER, Interest::Read).expect("registered");
         let address = listener.local_addr().expect("bound");
-        let mut inbound =
-            Inbound::new(Some(listener), Loops::new(1, 8), hello(PeerRole::Node(own)), None, members);
+        let mut inbound = Inbound::new(
+            Some(listener),
+            Loops::new(1, throng_router_core::Layout::founding(8)),
+            hello(PeerRole::Node(own)),
+            None,
+            members,
+        );
 
         let mut gateway = std::net::TcpStream::connect(address).expect("the port accepts connections");
         let messages = vec![ToRouter::Unknown { id: 7 }, ToRouter::Unknown { id: 0 }];

@@ -81,6 +81,8 @@ impl RouterStatus {
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct ShardStatus {
     pub shard: ShardId,
+    /// The first shard of its Raft group. The other fields are the same for all shards of a group.
+    pub group: ShardId,
     /// The leader known to this node.
     pub leader: Option<NodeId>,
     /// Whether it has a leader, or had one until a moment ago.

@@ -24,8 +24,8 @@ const BY_SHARDS: &[(u32, usize)] = &[(1, 1_024), (8, 1_024), (64, 1_024), (1_024
 const BY_CHANNELS: &[(u32, usize)] =
     &[(64, 10), (64, 100), (64, 1_000), (64, 10_000), (64, 100_000), (64, 1_000_000)];
 
-/// Number of groups in the idle cluster, and the maximum CPU time per node.
-const IDLE_GROUPS: u32 = 1_024;
+/// Number of shards in the idle cluster, and the maximum CPU time per node.
+const IDLE_SHARDS: u32 = 1_024;
 const IDLE_CORE_MAX: f64 = 0.05;
 const IDLE_FOR: Duration = Duration::from_secs(10);
 
@@ -55,11 +55,11 @@ pub(super) fn run(args: &[String]) -> Result<Tally> {
     let most = idle.iter().copied().fold(0.0, f64::max);
     println!("\n{}", markdown(&["shards", "channels", "commits/s", "ack p50, ms", "ack p99, ms"], &rows));
     println!(
-        "idle with {IDLE_GROUPS} groups: {:.1} % of a core for the busiest of {NODES} nodes",
+        "idle with {IDLE_SHARDS} shards: {:.1} % of a core for the busiest of {NODES} nodes",
         most * 100.0
     );
     let result = json!({
-        "fdatasync_floor": floor, "points": points, "idle_groups": IDLE_GROUPS, "idle_cores_by_node": idle,
+        "fdatasync_floor": floor, "points": points, "idle_shards": IDLE_SHARDS, "idle_cores_by_node": idle,
     });
     results::write("cost-curve", result)?;
     Ok(Tally::one(most <= IDLE_CORE_MAX))
@@ -76,7 +76,7 @@ fn point(throng: &Path, loadgen: &Path, shards: u32, channels: usize, seconds: u
 
 /// Number of cores that each node of an idle cluster uses.
 fn idle_cores(throng: &Path) -> Result<Vec<f64>> {
-    let cluster = LocalCluster::start(Command::new(throng), NODES, IDLE_GROUPS, &[])?;
+    let cluster = LocalCluster::start(Command::new(throng), NODES, IDLE_SHARDS, &[])?;
     let pids = Vec::from_iter(cluster.statuses().map(|status| status.ready.pid));
     let used = || pids.iter().map(|&pid| cpu_seconds(pid)).collect::<Result<Vec<f64>>>();
     thread::sleep(Duration::from_secs(3)); // let the work after the start finish

@@ -33,7 +33,7 @@ pub enum Change {
         /// Number of the node.
         node: u64,
     },
-    /// Moves one replica.
+    /// Moves one replica of a shard's Raft group.
     Move {
         /// Number of the shard.
         shard: u32,
@@ -46,6 +46,11 @@ pub enum Change {
     Balance {
         /// New number of replicas per shard. 0 = unchanged.
         replicas: u8,
+    },
+    /// Halves all Raft groups until there are enough, or one for each shard.
+    Split {
+        /// Least number of groups.
+        groups: u32,
     },
 }
 
@@ -60,6 +65,8 @@ pub struct ClusterView {
     pub nodes: Vec<NodeView>,
     /// For each shard, the nodes that should have a replica.
     pub map: Vec<Vec<u64>>,
+    /// The first shard of each Raft group that should exist.
+    pub groups: Vec<u32>,
 }
 
 /// A node in the metadata.

@@ -274,6 +274,10 @@ pub struct RouterView {
     pub shard_members: Vec<Vec<u64>>,
     /// For each shard with a replica here, the nodes whose replica can vote.
     pub shard_voters: Vec<Vec<u64>>,
+    /// Number of Raft groups that carry the shards with a replica here.
+    pub raft_groups: usize,
+    /// For each shard with a replica here, the first shard of its Raft group.
+    pub shard_groups: Vec<u32>,
     /// Leader of the metadata group. 0 = unknown.
     pub metadata_leader: u64,
     /// Newest entry of the metadata group applied here.

@@ -106,6 +106,7 @@ pub fn cluster_view(router: &RouterHandle) -> Option<ClusterView> {
         version: meta.version(),
         nodes: meta.nodes().map(node).collect(),
         map: (0..meta.shards()).map(replicas).collect(),
+        groups: meta.layout().groups().map(|shards| shards.start).collect(),
     })
 }
 
@@ -187,6 +188,7 @@ fn router_view(status: RouterStatus) -> RouterView {
         Pressure::Disk => "disk".to_owned(),
         Pressure::State => "state".to_owned(),
     };
+    let groups = || here().filter(|shard| shard.group == shard.shard);
     let misses = status.memory.misses;
     RouterView {
         shards: status.shards.len(),
@@ -196,6 +198,8 @@ fn router_view(status: RouterStatus) -> RouterView {
         replicas: here().count(),
         shard_members: shards().map(|shard| shard.members.iter().map(|node| node.0).collect()).collect(),
         shard_voters: shards().map(|shard| shard.voters.iter().map(|node| node.0).collect()).collect(),
+        raft_groups: groups().count(),
+        shard_groups: shards().map(|shard| shard.group.0).collect(),
         metadata_leader: number(metadata.and_then(|metadata| metadata.leader)),
         metadata_applied: metadata.map_or(0, |metadata| metadata.applied),
         shard_leader_term_applied: positions.collect(),
@@ -221,7 +225,7 @@ fn router_view(status: RouterStatus) -> RouterView {
         .map(|(name, count)| (name.into(), count))
         .into(),
         busy: status.pressures.iter().map(reason).collect(),
-        applied_entries: shards().map(|shard| shard.applied).sum(),
+        applied_entries: groups().map(|shard| shard.applied).sum(),
         store: store_view(&status.store, suspects.map(|shard| shard.shard.0).collect()),
     }
 }

@@ -235,10 +235,12 @@ pub(crate) enum ClusterCommand {
     Leave(ClusterLeaveArgs),
     /// Cancel the removal of a node. It receives shards again.
     Stay(ClusterStayArgs),
-    /// Move one replica of a shard to another node.
+    /// Move one replica of a shard, with the other shards of its Raft group, to another node.
     Move(ClusterMoveArgs),
     /// Spread all shards evenly over the active nodes with as few moves as possible.
     Balance(ClusterBalanceArgs),
+    /// Split the Raft groups while they serve, so that more cores and nodes can share them. This cannot be undone.
+    Split(ClusterSplitArgs),
     /// Issue new certificates for the links between nodes. A running cluster picks them up within seconds.
     Certs(ClusterCertsArgs),
 }
@@ -338,6 +340,19 @@ pub(crate) struct ClusterBalanceArgs {
     /// New number of replicas per shard, limited by the number of nodes. Unchanged by default.
     #[arg(long, value_parser = clap::value_parser!(u8).range(1..=7))]
     pub(crate) replicas: Option<u8>,
+    /// The node to send the request to.
+    #[command(flatten)]
+    pub(crate) ops: ClusterOpsArgs,
+    /// The time limit.
+    #[command(flatten)]
+    pub(crate) wait: ClusterWaitArgs,
+}
+
+/// Arguments of `throng cluster split`.
+#[derive(Clone, Debug, Args)]
+pub(crate) struct ClusterSplitArgs {
+    /// All groups are halved until there are at least this many. At most the number of shards.
+    pub(crate) groups: u32,
     /// The node to send the request to.
     #[command(flatten)]
     pub(crate) ops: ClusterOpsArgs,

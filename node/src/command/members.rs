@@ -1,5 +1,5 @@
-//! `throng cluster nodes|leave|stay|move|balance`: shows and changes the nodes of a cluster and the placement of its
-//! shards, through the operations port of any node.
+//! `throng cluster nodes|leave|stay|move|balance|split`: shows and changes the nodes of a cluster and the placement of
+//! its shards, through the operations port of any node.
 //!
 //! A change is a command to the metadata group, which updates the shard map. The Raft groups of the shards then follow
 //! the map, one membership change at a time. The commands here wait until the actual members of all groups match the
@@ -16,7 +16,9 @@ use throng_admin::members::{COMMAND_TIMEOUT, Change, ClusterView, NodeView, POLL
 use throng_admin::status::Status;
 use throng_runtime::{out, outln};
 
-use crate::cli::{ClusterBalanceArgs, ClusterLeaveArgs, ClusterMoveArgs, ClusterOpsArgs, ClusterStayArgs};
+use crate::cli::{
+    ClusterBalanceArgs, ClusterLeaveArgs, ClusterMoveArgs, ClusterOpsArgs, ClusterSplitArgs, ClusterStayArgs,
+};
 use crate::command::operator::Operator;
 use crate::error::Failure;
 
@@ -27,16 +29,25 @@ const REPLICAS_SAFE: usize = 3;
 struct Seen {
     /// Numbers of replicas and of led shards, by node.
     replicas: BTreeMap<u64, (usize, usize)>,
-    /// Members and voters of each shard, according to its leader.
+    /// Members and voters of each shard, according to its leader; empty while its group has yet to split.
     members: Vec<Option<[BTreeSet<u64>; 2]>>,
     /// For each node that could not be queried, the reason.
     missing: Vec<String>,
 }
 
 impl Seen {
-    /// Describes the nodes that could not be queried, if they may lead shards.
+    /// Describes the nodes that could not be queried, if they may lead shards or hold up a split.
     fn obstacle(&self) -> Option<String> {
         let unseen = self.members.iter().filter(|members| members.is_none()).count();
+        if unseen == 0
+            && !self.missing.is_empty()
+            && self.members.iter().flatten().any(|[members, _]| members.is_empty())
+        {
+            return Some(format!(
+                "Raft groups split only once all their nodes run or leave: {}",
+                self.missing.join(", ")
+            ));
+        }
         (unseen > 0 && !self.missing.is_empty())
             .then(|| format!("the leaders of {unseen} shards cannot be reached: {}", self.missing.join(", ")))
     }
@@ -81,7 +92,11 @@ fn look(view: &ClusterView) -> Seen {
                 && let Some(place) = seen.members.get_mut(shard)
             {
                 let voters = router.shard_voters.get(shard).into_iter().flatten();
-                *place = Some([members.iter().copied().collect(), voters.copied().collect()]);
+                let wanted = view.groups.iter().rfind(|first| **first as usize <= shard);
+                *place = Some(match router.shard_groups.get(shard) == wanted {
+                    true => [members.iter().copied().collect(), voters.copied().collect()],
+                    false => Default::default(),
+                });
             }
         }
     }
@@ -95,7 +110,12 @@ fn look(view: &ClusterView) -> Seen {
 pub(crate) fn nodes(args: &ClusterOpsArgs) -> Result<(), Failure> {
     let view = client::cluster(args.ops)?;
     let seen = look(&view);
-    outln!("{} shards, epoch {} of the map, machine version {}", view.map.len(), view.epoch, view.version);
+    let ClusterView { map, groups, epoch, version, .. } = &view;
+    outln!(
+        "{} shards, epoch {epoch} of the map, machine version {version}, {} Raft groups",
+        map.len(),
+        groups.len()
+    );
     outln!(
         "node  state       assigned  replicas  leads  version  peers                  operations             zone"
     );
@@ -155,7 +175,10 @@ pub(crate) fn leave(args: &ClusterLeaveArgs) -> Result<(), Failure> {
 /// Waits until the leader of every shard can be reached, since only the leaders know when a node may go.
 fn await_leaders(ops: SocketAddr) -> Result<(), Failure> {
     let deadline = Instant::now() + UNAVAILABLE_MAX;
-    while let Some(obstacle) = look(&client::cluster(ops)?).obstacle() {
+    let has_unseen = |seen: &Seen| seen.members.contains(&None);
+    while let Some(obstacle) =
+        Some(look(&client::cluster(ops)?)).filter(has_unseen).and_then(|seen| seen.obstacle())
+    {
         if Instant::now() >= deadline {
             return Err(Failure::Runtime(format!(
                 "nothing was changed, because {obstacle}; this machine must reach the ops_listen address of every node"
@@ -256,6 +279,28 @@ pub(crate) fn balance(args: &ClusterBalanceArgs) -> Result<(), Failure> {
     await_members(args.ops.ops, args.wait.timeout)
 }
 
+/// Splits the Raft groups.
+///
+/// # Errors
+/// [`Failure::Config`] if there are fewer shards; [`Failure::Runtime`] if the groups do not split in time.
+pub(crate) fn split(args: &ClusterSplitArgs) -> Result<(), Failure> {
+    let (ops, groups) = (args.ops.ops, args.groups);
+    let before = client::cluster(ops)?;
+    let (least, most) = (before.groups.len(), before.map.len());
+    if !(least..=most).contains(&(groups as usize)) {
+        return Err(Failure::Config(format!(
+            "choose {least} to {most} groups: they never merge, and each needs a shard"
+        )));
+    }
+    say(&Operator::find(&args.ops.operator, ops)?, ops, &Change::Split { groups })?;
+    await_members(ops, args.wait.timeout)?;
+    outln!(
+        "{} Raft groups; a node starts more router loops for them at its next restart",
+        client::cluster(ops)?.groups.len()
+    );
+    Ok(())
+}
+
 /// Waits for nodes that have just joined, so that they receive shards too. Gives up on a node that takes too long.
 fn await_joining(ops: SocketAddr) -> Result<(), Failure> {
     let deadline = Instant::now() + UNAVAILABLE_MAX;
@@ -328,7 +373,13 @@ mod tests {
             speaks: 1,
         };
         let nodes = states.iter().zip(1..).map(node).collect();
-        ClusterView { epoch: 1, version: 1, nodes, map: map.iter().map(|nodes| nodes.to_vec()).collect() }
+        ClusterView {
+            epoch: 1,
+            version: 1,
+            nodes,
+            groups: vec![0],
+            map: map.iter().map(|nodes| nodes.to_vec()).collect(),
+        }
     }
 
     #[test]
@@ -356,7 +407,8 @@ mod tests {
                     "gateway_sessions": 0, "connection_bytes": {}, "denials": {}, "is_draining": false,
                     "voters": 1,
                 });
-                let view = serde_json::json!({ "epoch": 1, "version": 1, "nodes": [], "map": [] });
+                let view =
+                    serde_json::json!({ "epoch": 1, "version": 1, "nodes": [], "map": [], "groups": [] });
                 let body = if is_cluster { view } else { status };
                 write!(stream, "HTTP/1.1 200 OK\r\n\r\n{body}").expect("sent");
             }

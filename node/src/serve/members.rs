@@ -37,6 +37,7 @@ fn command(change: &Change) -> MetaCommand {
             MetaCommand::Move { shard: ShardId(shard), from: NodeId(from), to: NodeId(to) }
         }
         Change::Balance { replicas } => MetaCommand::Balance { replicas },
+        Change::Split { groups } => MetaCommand::Split { groups },
     }
 }
 

@@ -11,15 +11,14 @@ use throng_router::{Driver, DriverConfig, LoopInputs, RouterError, RouterHandle,
 use throng_router_core::entry::{FIRST_VERSION, VERSION};
 use throng_router_core::loops::{LoopId, Loops};
 use throng_router_core::meta::{JoinId, Registration, Versions};
-use throng_router_core::{Pressure, Router, RouterConfig, applied};
+use throng_router_core::{Applied, Pressure, Recovered, Router, RouterConfig, recover};
 use throng_runtime::tls::PeerTls;
 use throng_runtime::{Clock, PeerAddress, unix_millis};
 use throng_storage::{
     Format, LogReader, OpenError, OpenOptions, Opened, RocksState, SpaceWatch, read_format,
 };
-use throng_storage_core::groups::limits::NO_REPLICA;
-use throng_storage_core::groups::{GroupsConfig, RaftGroups, RecoveredGroup};
-use throng_wire::{NodeId, ShardId};
+use throng_storage_core::groups::{GroupsConfig, RaftGroups};
+use throng_wire::NodeId;
 
 use super::facts::ClusterFacts;
 use super::join::{Enrolled, JOIN_FILE, join_id};
@@ -89,8 +88,8 @@ impl RouterRole {
             epoch: opened.format.epoch,
         };
         let me = introduce(config, drawn.unwrap_or_else(|| founder_id(&opened.format, config.node)));
-        let log = opened.log.reader();
-        let (handle, inputs) = RouterHandle::new(Loops::new(config.router_loops, facts.shards))
+        let (log, found) = (opened.log.reader(), read_groups(&opened)?);
+        let (handle, inputs) = RouterHandle::new(Loops::new(config.router_loops, found.layout))
             .map_err(|e| Failure::runtime("cannot create the queue of the router", e))?;
         if !config.latency.is_recorded {
             handle.latencies().switch_off();
@@ -118,7 +117,7 @@ impl RouterRole {
         let push = PushRole::start(config, handle.clone())?;
         let port = push.as_ref().map(PushRole::port);
         let plan = Plan { config: own, facts: known, handle: handle.clone(), push: port, tls, me, peers };
-        let (threads, peer_address) = plan.start(opened, inputs)?;
+        let (threads, peer_address) = plan.start(opened, &found, inputs)?;
         Ok(Self {
             facts,
             handle,
@@ -334,6 +333,13 @@ fn open_options(
     Ok(options)
 }
 
+fn read_groups(Opened { format, state, log, .. }: &Opened) -> Result<Recovered, Failure> {
+    let (reader, is_founder) = (log.reader(), format.founders.contains(&format.node));
+    let log = |shard, at: Applied| reader.recovered_group(shard, at.index, at.term);
+    recover(state, format.shards, is_founder, |shard| reader.mark(shard), log)
+        .map_err(|e| Failure::runtime("cannot recover the state", e))
+}
+
 fn refused(error: OpenError) -> Failure {
     Failure::Runtime(error.to_string())
 }
@@ -354,12 +360,13 @@ impl Plan {
     fn start(
         self,
         opened: Opened,
+        found: &Recovered,
         inputs: Vec<LoopInputs>,
     ) -> Result<(Vec<LoopThread>, SocketAddr), Failure> {
         let (listen, clock) = (self.config.peer_listen, Clock::new());
         let listener = bind(listen)?;
         let address = listener.local_addr().map_err(|e| not_listening(listen, e))?;
-        let routers = self.recover(&opened, clock)?;
+        let routers = self.recover(&opened, found, clock)?;
         let suspicions = routers.iter().flat_map(|router| router.groups().suspicions()).cloned().collect();
         let workers = Workers::start(opened, &self.handle, suspicions)?;
         let (mut listener, mut threads) = (Some(listener), Vec::new());
@@ -391,30 +398,23 @@ impl Plan {
     }
 
     /// Recovers the Raft groups and the state machines of all loops.
-    fn recover(&self, opened: &Opened, clock: Clock) -> Result<Vec<Router<RocksState>>, Failure> {
+    fn recover(
+        &self,
+        opened: &Opened,
+        found: &Recovered,
+        clock: Clock,
+    ) -> Result<Vec<Router<RocksState>>, Failure> {
         let founders = &opened.format.founders;
-        let is_founder = founders.contains(&self.config.node);
         let (state, reader) = (&opened.state, opened.log.reader());
-        let (mut groups, mut replicas) = (Vec::new(), Vec::new());
-        for shard in (0..opened.format.groups()).map(ShardId) {
-            // Without a mark, there is either the original replica, whose id is the shard number, or none.
-            let first = if is_founder { shard.0 } else { NO_REPLICA };
-            let replica = reader.mark(shard).map_or(first, |mark| mark.replica);
-            let row = applied(state, shard, replica).map_err(|e| Failure::runtime("state store", e))?;
-            let group = reader.recovered_group(shard, row.index, row.term);
-            let group = group.map_err(|e| Failure::runtime("log", e))?;
-            groups.push(RecoveredGroup { conf: row.conf, ..group });
-            replicas.push(replica);
-        }
         let loops = self.handle.loops();
         let mut store_config = GroupsConfig::new(self.config.node, founders.clone(), opened.format.groups());
         store_config.tail_bytes_max /= loops.count();
         let recover = |id| {
-            let (seed, own, log) = (random_u64()?, loops.share(id, &groups), Box::new(reader.clone()));
+            let (seed, own, log) = (random_u64()?, loops.share(id, &found.groups), Box::new(reader.clone()));
             let store = RaftGroups::new(store_config.clone(), seed, clock.now(), own, log)
                 .map_err(|e| Failure::runtime("cannot recover the state", e))?;
-            let config = self.router_config(&opened.format, id)?;
-            Router::new(config, seed, clock.now(), unix_millis(), store, state.clone(), &replicas)
+            let config = RouterConfig { layout: found.layout, ..self.router_config(&opened.format, id)? };
+            Router::new(config, seed, clock.now(), unix_millis(), store, state.clone(), &found.replicas)
                 .map_err(|e| Failure::runtime("cannot recover the state", e))
         };
         loops.ids().map(recover).collect()

@@ -74,7 +74,7 @@ impl Copy {
     fn serve(&self, rows: &impl StateRead, asked: &Receiver<()>, handle: &LoopHandle) -> Result<(), Fatal> {
         let row = applied(rows, self.shard, self.replica)?;
         handle.send(RouterInput::View(self.view, Some(Box::new(row))));
-        let mut cursor = Some(Cursor::start());
+        let mut cursor = Some(Cursor::start_of_group());
         while let Some(at) = cursor.take() {
             if asked.recv_timeout(IDLE_MAX).is_err() {
                 return Ok(()); // closed or unused

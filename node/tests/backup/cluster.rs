@@ -50,7 +50,7 @@ impl<'a> Layout<'a> {
             let mut command = serve_with(&self.dir.join(node.to_string()), &[("--peer-listen", peer)]);
             command
                 .args(self.flags(node))
-                .args(["--shards=8", "--exit-with-parent", "--keys"])
+                .args(["--shards=32", "--exit-with-parent", "--keys"])
                 .arg(first.join("keys"));
             Node::spawn(command, &first, &self.dir.join(format!("scratch-{node}")))
         };
@@ -63,13 +63,13 @@ impl<'a> Layout<'a> {
             command.args(["restore", path(backup), "--secret", path(secret)]).args(self.flags(node));
             command.arg("--data-dir").arg(self.dir.join(node.to_string()));
             let said = crate::rig::run(command.args((node > 1).then_some("--without-accounts")));
-            assert_done(&said, &["restored 8 shards"]);
+            assert_done(&said, &["restored 32 shards"]);
             println!("{}", said.stdout);
         }
     }
 }
 
-/// Starts five nodes, and waits until each shard is on three of them.
+/// Starts five nodes, and waits until each shard is on three of them. That splits their Raft groups.
 fn five_nodes(dir: &Path) -> Vec<Node> {
     let nodes = Layout::new(dir, 5).start();
     wait("the shards have three replicas", || {
@@ -166,7 +166,7 @@ fn assert_complete(nodes: &[Node], acknowledged: &Acknowledged) {
 fn assert_damage_is_refused(backup: &Path, secret: &Path, data: &Path) {
     let files: Vec<_> =
         fs::read_dir(backup).expect("there").map(|entry| entry.expect("an entry").path()).collect();
-    assert_eq!(files.len(), 8 + 2, "the shards, the accounts and the manifest");
+    assert_eq!(files.len(), 32 + 2, "the shards, the accounts and the manifest");
     for file in files {
         let (intact, name) = (fs::read(&file).expect("readable"), file.file_name().expect("a name"));
         let mut flipped = intact.clone();
@@ -202,7 +202,7 @@ fn a_backup_of_five_busy_nodes_is_complete_on_one_node_and_on_four() {
         has_ended.store(true, Ordering::Relaxed);
         (before, said)
     });
-    assert_done(&said, &["8 shards", "6 accounts included"]);
+    assert_done(&said, &["32 shards", "6 accounts included"]);
     println!("{}{} messages before the backup, {} after it", said.stdout, before.len(), so_far().len());
     drop(nodes);
     fs::remove_dir_all(&old).expect("removed");
@@ -215,7 +215,7 @@ fn a_backup_of_five_busy_nodes_is_complete_on_one_node_and_on_four() {
         let all: Vec<_> = nodes.iter().map(|node| node.ops()).collect();
         let first = layout.dir.join("1");
         let said = throng(&["verify", "--no-scrub", "--ops", &all.join(","), "--data-dir", path(&first)]);
-        assert_done(&said, &["8 shards"]);
+        assert_done(&said, &["32 shards"]);
     }
 }
 
@@ -227,7 +227,7 @@ fn a_backup_survives_the_loss_of_a_node_and_fails_if_a_shard_is_missing() {
         node.operate(&[&["backup", "--without-token-key", path(&dir.path().join(name))], flags].concat())
     };
     nodes.truncate(4);
-    assert_done(&back_up(&nodes[0], "four", &[]), &["8 shards"]);
+    assert_done(&back_up(&nodes[0], "four", &[]), &["32 shards"]);
     nodes.truncate(1);
     let said = back_up(&nodes[0], "one", &["--timeout=1"]);
     assert_refused(&said, 1, &["no backup was made: shard 0"]);

@@ -37,6 +37,20 @@ fn a_forwarded_file_outlives_its_original_and_only_readers_can_copy_it() {
 }
 
 #[test]
+fn files_and_their_collection_follow_a_split() {
+    let mut chat = Chat::with_shards("64");
+    let [sent, pending] = [b"old", b"new"].map(|bytes| chat.upload("name=a.txt", bytes).json(201));
+    let deleted = chat.send(&sent);
+    assert!(chat.operate(&["cluster", "split", "65"]).stderr.contains("choose 4 to 64 groups"));
+    assert!(chat.operate(&["cluster", "split", "64"]).stdout.contains("64 Raft groups"));
+    let message = chat.send(&pending);
+    assert_eq!(chat.alice.ask("DELETE", &deleted, None).0, 200);
+    chat.await_blobs(&[&pending]);
+    let link = chat.link(&message);
+    assert_eq!(get(&chat.node, &link["url"], &[]).body, b"new");
+}
+
+#[test]
 fn a_quota_covers_all_channels_of_a_user_and_returns_with_a_release() {
     let mut chat = Chat::start();
     let carol = Person::log_in(&chat.node, "carol");

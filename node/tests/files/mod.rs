@@ -90,8 +90,12 @@ struct Chat {
 
 impl Chat {
     fn start() -> Self {
+        Self::with_shards("4")
+    }
+
+    fn with_shards(shards: &str) -> Self {
         let dir = tempfile::tempdir().expect("a directory");
-        let node = start(dir.path(), "node", &["--shards", "4"]);
+        let node = start(dir.path(), "node", &["--shards", shards]);
         let [mut alice, bob] = ["alice", "bob"].map(|name| Person::log_in(&node, name));
         Self { channel: alice.open(&bob), node, alice, bob, dir }
     }

@@ -4,7 +4,7 @@ use std::path::Path;
 
 use crate::rig::{Node, own_address, run, serve_with, status, wait};
 
-const SHARDS: u64 = 6;
+const SHARDS: u64 = 24;
 
 /// Enough pairs of users that each loop has chats and inboxes.
 const PAIRS: usize = 8;
@@ -43,6 +43,10 @@ fn nodes_with_different_numbers_of_loops_work_together_and_change_them_at_a_rest
     let (dir, peers) = (tempfile::tempdir().expect("a directory"), [(); 3].map(|()| own_address()));
     let nodes = start_all(dir.path(), &peers, ["1", "2", "4"]);
     send_in_all_chats(&nodes, "before the change");
+    assert_eq!(nodes[0].operate(&["cluster", "split", "12"]).code, Some(0));
+    wait("all nodes have split", || {
+        nodes.iter().try_for_each(|node| (status(&node.ops())?["router"]["raft_groups"] == 12).then_some(()))
+    });
     nodes.into_iter().for_each(Node::kill);
 
     let [one, two, three] = start_all(dir.path(), &peers, ["3", "16", "1"]);

@@ -1,7 +1,7 @@
 //! The router's core: the replicated channel and user machines, and the machine of a node that leads them.
 //!
 //! ```text
-//!  gateways ─ requests ─► Router ─ one entry per shard and turn ─► RaftGroups (Raft) ─► committed ─► Machines::apply
+//!  gateways ─ requests ─► Router ─ one entry per group and turn ─► RaftGroups (Raft) ─► committed ─► Machines::apply
 //!           ◄─ replies ──┤                                                             │
 //!           ◄─ deliveries┼───────────── effects, on the leader only ◄──────────────────┤
 //!           ◄─ hints ────┘                                                             ▼
@@ -28,6 +28,7 @@ mod fatal;
 pub mod feed;
 mod few;
 mod hash;
+mod layout;
 mod leaders;
 pub mod limits;
 pub mod loops;
@@ -37,6 +38,7 @@ mod notifications;
 mod outcome;
 mod presence;
 mod receipts;
+mod recovery;
 pub mod router;
 mod runs;
 pub mod salt;
@@ -45,9 +47,11 @@ mod user;
 
 pub use entry::GroupLimits;
 pub use fatal::Fatal;
+pub use layout::Layout;
 pub use loops::PeerMessage;
 pub use machines::{Applied, AppliedRow, FlushToken, applied, applied_row};
 pub use outcome::Outcome;
+pub use recovery::{Recovered, recover};
 pub use router::{
     Budgets, Checkpoint, ImportToken, LoadToken, Operation, Output, PageObserver, Pressure, Router,
     RouterConfig, SendTimes, ViewId,

@@ -109,6 +109,17 @@ pub const THREAD_FOLLOWERS_MAX: usize = 500;
 /// Pending blobs of a shard at which uploads pause. At about 200 bytes each, they take 13 MB.
 pub const BLOBS_PER_SHARD: usize = 65_536;
 
+/// Raft groups with which a cluster begins. Commands are batched per group, so fewer groups have larger entries.
+/// *Replicated.*
+pub const FOUNDING_GROUPS: u32 = 4;
+
+/// A cluster with at most this many shards begins with a Raft group for each. *Replicated.*
+pub const UNGROUPED_SHARDS_MAX: u32 = 16;
+
+/// With more nodes than replicas, a balance splits the Raft groups until each node is in this many. The loads of two
+/// nodes then differ by at most an eighth. *Replicated.*
+pub const GROUPS_PER_NODE_MIN: usize = 8;
+
 /// Nodes of a cluster, not counting those that have left. *Replicated.*
 pub const META_NODES_MAX: usize = 256;
 
@@ -143,7 +154,7 @@ pub const PUSH_OPEN_MAX: usize = 16_384;
 
 // ---- entries -------------------------------------------------------------------------------------------------------
 
-/// Commands in one Raft entry.
+/// Commands of one shard in a Raft entry.
 pub const ENTRY_COMMANDS_MAX: usize = 4_096;
 
 /// An entry is sealed once its commands reach this many bytes: one Raft message's worth.
@@ -152,7 +163,7 @@ pub const ENTRY_BYTES_SOFT: usize = 1024 * 1024;
 /// Most bytes that are reserved for a new entry. A small entry keeps them until it leaves the memory.
 pub const ENTRY_BYTES_RESERVED: usize = 4 * 1024;
 
-/// Largest entry. It is sealed at the soft limit, so it exceeds that by at most one command. That is a send, or a
+/// Largest part of an entry. It is sealed at the soft limit, so it exceeds that by at most one command. That is a send, or a
 /// full inbox update: rows, their channels, peers of direct channels, runs of own messages.
 pub const ENTRY_BYTES_MAX: usize = ENTRY_BYTES_SOFT
     + BODY_MAX_CAP
@@ -167,7 +178,7 @@ const INBOX_ROW_BYTES: usize = 16 + 16 + 3 + 4 * 9;
 
 // ---- a shard's queues (on its leader) --------------------------------------------------------------------------------
 
-/// Entries of one shard that are proposed and not yet applied. While they are in flight, further commands collect in
+/// Entries of one group that are proposed and not yet applied. While they are in flight, further commands collect in
 /// one larger entry, so batches grow with load and latency does not.
 pub const PROPOSALS_INFLIGHT_MAX: usize = 4;
 
@@ -178,7 +189,7 @@ pub const LEADER_CHANGE_MAX: core::time::Duration = core::time::Duration::from_s
 /// Delay before another attempt, if a Raft group had no room or no node is known for a shard.
 pub const RETRY: core::time::Duration = core::time::Duration::from_millis(5);
 
-/// How long commands may wait to be batched while an entry of their shard is in flight: slightly longer than a commit
+/// How long commands may wait to be batched while an entry of their group is in flight: slightly longer than a commit
 /// on a loaded local disk, and short compared with a commit between sites. A large entry does not wait.
 pub const GATHER_MAX: core::time::Duration = core::time::Duration::from_millis(5);
 
@@ -419,7 +430,7 @@ pub const LOAD_ROUNDS: u8 = 8;
 /// up messages, and a disk that hangs stops the heartbeats, so that other nodes take over.
 pub const LOAD_WAIT_MAX: core::time::Duration = core::time::Duration::from_millis(200);
 
-/// Committed entries of one shard that wait for loads. A shard that is further behind reads the disk on the loop.
+/// Committed entries of one group that wait for loads. A group that is further behind reads the disk on the loop.
 pub const LOAD_ENTRIES_MAX: usize = 32;
 
 /// Bytes applied but not flushed, in equal parts for the loops. Above it, the state store is not keeping up and sends

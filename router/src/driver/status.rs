@@ -48,20 +48,21 @@ impl<S: StateRead> Driver<S> {
 
     fn shard_status(&mut self, shard: ShardId) -> ShardStatus {
         let applied = self.router.machines().applied(shard).index;
-        let store = self.router.groups();
-        let conf = store.conf(shard);
+        let (store, group) = (self.router.groups(), self.router.group_of(shard));
+        let conf = store.conf(group);
         let nodes = |peers: &mut dyn Iterator<Item = u64>| peers.map(|peer| PeerId(peer).node()).collect();
         ShardStatus {
             shard,
-            leader: store.leader(shard),
+            group,
+            leader: store.leader(group),
             is_available: self.router.is_available(shard),
-            term: store.term(shard),
-            serving: store.is_serving(shard),
+            term: store.term(group),
+            serving: store.is_serving(group),
             applied,
-            lag: store.lag(shard),
+            lag: store.lag(group),
             members: nodes(&mut conf.members()),
             voters: nodes(&mut conf.voters.iter().copied()),
-            is_suspect: store.is_suspect(shard),
+            is_suspect: store.is_suspect(group),
         }
     }
 }

@@ -21,6 +21,9 @@ use super::space::Spaces;
 pub(super) const NODES: usize = 3;
 pub(super) const SHARDS: usize = 64;
 
+/// The number of Raft groups that carry them in a new cluster.
+pub(super) const GROUPS: usize = 4;
+
 /// Time limit for a cluster to become healthy.
 pub(super) const HEALTHY_MAX: Duration = Duration::from_secs(60);
 
@@ -322,9 +325,11 @@ impl Cluster {
         (0..self.nodes.len()).map(|node| self.router(node).map_or(0, |router| router.serving)).collect()
     }
 
-    /// Waits until every node leads about a third of the shards.
+    /// Waits until every node leads about a third of the Raft groups.
     pub(super) fn wait_balanced(&self) -> Result<()> {
-        let is_balanced = || self.serving().iter().all(|shards| *shards >= self.shape.shards / NODES);
+        let leads_part =
+            |view: RouterView| view.serving * view.raft_groups >= view.raft_groups / NODES * view.shards;
+        let is_balanced = || (0..NODES).all(|node| self.router(node).is_some_and(leads_part));
         wait("every node leads its part of the shards", HEALTHY_MAX, is_balanced).map(drop)
     }
 

@@ -27,6 +27,7 @@ mod recovery;
 mod roll;
 mod slow;
 mod space;
+mod split;
 mod timeline;
 pub mod tls;
 
@@ -64,6 +65,7 @@ const CAMPAIGNS: &[Campaign] = &[
     Campaign { name: "kill", short: 12, long: 1_000, run: kill::run },
     Campaign { name: "dup", short: 4, long: 500, run: dup::run },
     Campaign { name: "grow", short: 1, long: 40, run: grow::run },
+    Campaign { name: "split", short: 2, long: 40, run: split::run },
     Campaign { name: "roll", short: 1, long: 20, run: roll::run },
     Campaign { name: "partition", short: 4, long: 64, run: partition::run },
     Campaign { name: "flip", short: 12, long: 1_000, run: flip::run },

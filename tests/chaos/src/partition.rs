@@ -17,7 +17,7 @@ use throng_rig::results;
 use throng_rig::tally::Tally;
 use throng_rig::wait::{unix_ms, wait};
 
-use super::cluster::{Cluster, NODES};
+use super::cluster::{Cluster, GROUPS, NODES, SHARDS};
 use super::load::{Load, Plan};
 use super::recovery::Recovery;
 use super::space::{self, LINKS, Spaces};
@@ -225,7 +225,8 @@ fn is_home(leaders: &[(u64, u64)]) -> bool {
 fn elections_between(before: &[(u64, u64)], after: &[(u64, u64)]) -> usize {
     let rose = |shard: usize| {
         let ((old, old_term), (new, new_term)) = (before[shard], after[shard]);
-        let is_balance = new_term == old_term + 1 && new != old && new == shard as u64 % NODES as u64 + 1;
+        let is_balance =
+            new_term == old_term + 1 && new != old && new == (shard * GROUPS / SHARDS % NODES) as u64 + 1;
         new_term > old_term && !is_balance
     };
     (0..before.len()).filter(|shard| rose(*shard)).count()

@@ -7,12 +7,12 @@ use anyhow::{Context, Result, bail};
 use crossbeam_channel::{Receiver, unbounded};
 use throng_base::Instant;
 use throng_router_core::machines::MemoryLimits;
-use throng_router_core::{FlushToken, Output, Router, RouterConfig, applied};
+use throng_router_core::{FlushToken, Output, Router, RouterConfig, recover};
 use throng_runtime::{Clock, unix_millis};
 use throng_storage::{FlushPolicy, Flusher, LogConfig, LogWriter, OpenOptions, Report, RocksState};
 use throng_storage_core::groups::{GroupsConfig, PersistToken, RaftGroups};
 use throng_storage_core::log::{BLOCK, Tail};
-use throng_wire::ids::{Epoch, NodeId, ShardId, Tenant, UserId};
+use throng_wire::ids::{Epoch, NodeId, Tenant, UserId};
 use throng_wire::link::{Answer, GatewayId, Op, Refusal, Request, ToGateway, ToRouter};
 
 use crate::plan::DEVICE;
@@ -84,22 +84,17 @@ impl Node {
         let opened = throng_storage::open(dir, &open).context("refused to open")?;
         let (clock, state, reader) = (Clock::new(), opened.state, opened.log.reader());
         let tail = opened.log.tail();
-        let (mut groups, mut replicas) = (Vec::new(), Vec::new());
-        for shard in (0..opened.format.groups()).map(ShardId) {
-            let replica = reader.mark(shard).map_or(shard.0, |mark| mark.replica);
-            let at = applied(&state, shard, replica).context("state")?;
-            replicas.push(replica);
-            groups.push(reader.recovered_group(shard, at.index, at.term)?);
-        }
+        let log = |shard, at: throng_router_core::Applied| reader.recovered_group(shard, at.index, at.term);
+        let found = recover(&state, SHARDS, true, |shard| reader.mark(shard), log).context("state")?;
         let config = GroupsConfig::new(NODE, vec![NODE], opened.format.groups());
-        let store = RaftGroups::new(config, unix_millis(), clock.now(), groups, Box::new(reader))
+        let store = RaftGroups::new(config, unix_millis(), clock.now(), found.groups, Box::new(reader))
             .context("refused to recover")?;
         let mut config = RouterConfig::new(NODE, SHARDS, EPOCH, [0; 16]);
         config.flush_age = options.flush_age;
         // Use little memory, so that reads come from the disk.
         config.memory = MemoryLimits { event_bytes: 256 << 10, object_bytes: 256 << 10 };
         let (now, wall) = (clock.now(), unix_millis());
-        let mut router = Router::new(config, wall, now, wall, store, state.clone(), &replicas)
+        let mut router = Router::new(config, wall, now, wall, store, state.clone(), &found.replicas)
             .context("refused to load")?;
         router.handle_gateway_up(clock.now(), GATEWAY);
         let (says, said) = unbounded();

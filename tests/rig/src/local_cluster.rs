@@ -90,12 +90,14 @@ impl LocalCluster {
         Ok(Self { supervisor, data, nodes, temporary: None })
     }
 
-    /// Whether all nodes serve clients and lead about the same number of shards.
+    /// Whether all nodes serve clients and lead about the same number of Raft groups.
     fn is_balanced(&self, shards: usize) -> bool {
         let serving = Vec::from_iter(self.numbers("/router/serving").map(|serving| serving as usize));
+        let groups =
+            self.numbers("/router/raft_groups").max().map_or(shards, |groups| groups.max(1) as usize);
         serving.len() == self.nodes.len()
             && serving.iter().sum::<usize>() == shards
-            && serving.iter().all(|&serving| serving >= shards / self.nodes.len())
+            && serving.iter().all(|&serving| serving >= groups / self.nodes.len() * (shards / groups))
     }
 
     /// One number from the status of each node that has it. This also works with other builds, whose status differs.

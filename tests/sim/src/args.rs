@@ -2,13 +2,15 @@
 
 use std::path::PathBuf;
 
-pub(crate) const USAGE: &str = "usage: sim [--seeds N] [--from N] [--seconds N] [--twice] [--json FILE]
+pub(crate) const USAGE: &str =
+    "usage: sim [--seeds N] [--from N] [--every N] [--seconds N] [--twice] [--json FILE]
        sim --seed N [--trace] [--step EVENT] [--dump FILE] [--against FILE]
        sim --diff SEED SEED
        sim --hashes [--seeds N] [--from N]
        sim --hunt BUG|all|five:N [--seconds N] [--json FILE]      (build with --features planted)
 
   --seeds N       how many seeds (default 300), --from the first (default 1), --seconds at most so long
+  --every N       only multiples of N; those of 8 split their Raft groups
   --twice         run every seed twice and compare the traces
   --json FILE     write the counts there
   --seed N        run one seed (twice, comparing traces) and print what happened
@@ -39,6 +41,7 @@ pub(crate) struct Args {
     pub(crate) step: Option<u64>,
     pub(crate) seeds: u64,
     pub(crate) from: u64,
+    pub(crate) every: u64,
     pub(crate) seconds: Option<u64>,
     pub(crate) json: Option<PathBuf>,
     pub(crate) dump: Option<PathBuf>,
@@ -55,6 +58,7 @@ impl Args {
             step: None,
             seeds: 300,
             from: 1,
+            every: 1,
             seconds: None,
             json: None,
             dump: None,
@@ -74,6 +78,7 @@ impl Args {
                 "--step" => args.step = Some(number(text())?),
                 "--seeds" => args.seeds = number(text())?,
                 "--from" => args.from = number(text())?,
+                "--every" => args.every = number(text()).filter(|every| *every > 0)?,
                 "--seconds" => args.seconds = Some(number(text())?),
                 "--json" => args.json = Some(text()?.into()),
                 "--dump" => args.dump = Some(text()?.into()),

@@ -50,7 +50,8 @@ fn run_seed(seed: u64, twice: bool, sum: &mut Sum) {
 pub(crate) fn run(args: &Args) -> bool {
     let begin = Instant::now();
     let mut sum = Sum::default();
-    for seed in args.from..args.from.saturating_add(args.seeds) {
+    for seed in (args.from..u64::MAX).filter(|seed| seed.is_multiple_of(args.every)).take(args.seeds as usize)
+    {
         if args.seconds.is_some_and(|limit| begin.elapsed().as_secs() >= limit) {
             break;
         }

@@ -117,7 +117,7 @@ impl Disk {
     pub(crate) fn open_view(&mut self, view: ViewId, shard: ShardId, replica: u32) -> AppliedRow {
         let state = self.state.0.borrow().clone();
         let row = applied(&state, shard, replica).expect("memory can be read");
-        self.views.insert(view, View { state, shard, replica, cursor: Some(Cursor::start()) });
+        self.views.insert(view, View { state, shard, replica, cursor: Some(Cursor::start_of_group()) });
         row
     }
 

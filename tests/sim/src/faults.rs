@@ -236,6 +236,8 @@ counts! {
     changes: "membership changes",
     /// Of these, changes with several steps that take effect together.
     joint_changes: "joint changes",
+    /// Commands to split the Raft groups.
+    group_splits: "group splits",
     /// Notifications for which a push service had no room.
     pushes_refused: "notifications refused",
     /// Notifications that a push service has sent.

@@ -8,12 +8,11 @@ use throng_router_core::entry::{FIRST_VERSION, VERSION};
 use throng_router_core::loops::{LoopId, Loops};
 use throng_router_core::machines::copies;
 use throng_router_core::meta::{JoinId, Registration, Versions};
-use throng_router_core::{Fatal, Router, RouterConfig, applied};
-use throng_storage_core::groups::limits::NO_REPLICA;
-use throng_storage_core::groups::{GroupsConfig, RaftGroups, RecoverError, RecoveredGroup};
+use throng_router_core::{Applied, Fatal, Recovered, Router, RouterConfig, recover};
+use throng_storage_core::groups::{GroupsConfig, RaftGroups, RecoverError};
 use throng_storage_core::log::{BLOCK, LogError, LogId};
 use throng_wire::link::GatewayId;
-use throng_wire::{Epoch, NodeId, ShardId, Tenant};
+use throng_wire::{Epoch, NodeId, Tenant};
 
 use crate::disk::{Disk, LogDisk};
 use crate::faults::FaultPlan;
@@ -157,19 +156,9 @@ impl Node {
         let (seed, local) = (rng.next_u64(), self.local(now));
         let state = self.disk.state.clone();
         self.disk.log.recover()?;
-        let (mut groups, mut replicas) = (Vec::new(), Vec::new());
-        let is_founder = founders.contains(&self.id);
-        // There is one group more than shards: the metadata group.
-        for shard in (0..=shards).map(ShardId) {
-            // Without a mark, this is either the first replica, which has the same number as the shard, or there is
-            // none.
-            let first = if is_founder { shard.0 } else { NO_REPLICA };
-            let replica = self.disk.log.mark(shard).map_or(first, |mark| mark.replica);
-            let row = applied(&state, shard, replica).expect("memory can be read");
-            let group = self.disk.log.recovered(shard, row.index, row.term);
-            groups.push(RecoveredGroup { conf: row.conf, ..group });
-            replicas.push(replica);
-        }
+        let log = |shard, at: Applied| Ok(self.disk.log.recovered(shard, at.index, at.term));
+        let Recovered { groups, replicas, layout } =
+            recover(&state, shards, founders.contains(&self.id), |shard| self.disk.log.mark(shard), log)?;
         let stored = copies(&state).expect("memory can be read");
         let half = stored.iter().filter(|copy| copy.shard.is_none() && !replicas.contains(&copy.replica));
         let half = half.count() as u64;
@@ -180,12 +169,12 @@ impl Node {
         let mut config = self.router_config(founders, shards, plan, seed);
         config.flush_age = core::time::Duration::from_millis(rng.between(20, 1_000));
         let wall = self.wall_ms(now);
-        let loops = Loops::new(config.loop_count, shards);
+        let loops = Loops::new(config.loop_count, layout);
         let start = |own_loop: LoopId| -> Result<_, StartError> {
             let (seed, log) = (seed ^ (own_loop.0 as u64) << 32, Box::new(self.disk.log.reader()));
             let store =
                 RaftGroups::new(groups_config.clone(), seed, local, loops.share(own_loop, &groups), log)?;
-            let config = RouterConfig { own_loop, ..config.clone() };
+            let config = RouterConfig { own_loop, layout, ..config.clone() };
             Ok(Router::new(config, seed, local, wall, store, state.clone(), &replicas)?)
         };
         let routers = Routers::new(loops, loops.ids().map(start).collect::<Result<_, _>>()?);

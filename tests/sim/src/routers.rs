@@ -5,6 +5,7 @@ use std::collections::BTreeMap;
 use throng_base::Instant;
 use throng_router_core::loops::{LoopId, Loops, SharedTokens};
 use throng_router_core::{FlushToken, ImportToken, LoadToken, Output, PeerMessage, Router, ViewId};
+use throng_storage_core::entry::Conf;
 use throng_storage_core::groups::PersistToken;
 use throng_wire::link::{GatewayId, ToRouter};
 use throng_wire::{ChannelId, NodeId, ShardId};
@@ -30,6 +31,15 @@ impl Routers {
 
     pub(crate) fn of(&self, shard: ShardId) -> &LoopRouter {
         &self.all[self.loops.of_shard(shard).0]
+    }
+
+    /// The members of the group that carries a shard.
+    pub(crate) fn conf(&self, shard: ShardId) -> Conf {
+        self.of(shard).groups().conf(self.of(shard).group_of(shard))
+    }
+
+    pub(crate) fn serves(&self, shard: ShardId) -> bool {
+        self.of(shard).groups().is_serving(self.of(shard).group_of(shard))
     }
 
     pub(crate) fn of_mut(&mut self, shard: ShardId) -> &mut LoopRouter {

@@ -17,6 +17,7 @@ mod references;
 mod rows;
 mod rules;
 mod since;
+mod splits;
 mod trace;
 mod trouble;
 mod upkeep;
@@ -74,6 +75,9 @@ pub struct Scenario {
     pub watch: Watch,
 }
 
+/// Seeds that are multiples of this have 64 shards, whose four Raft groups split.
+const SPLIT_SEEDS: u64 = 8;
+
 impl Scenario {
     /// Draws a scenario.
     pub fn draw(seed: u64) -> Self {
@@ -83,7 +87,7 @@ impl Scenario {
             seed,
             nodes: [1, 3, 3, 3, 3, 3, 3, 3, 3, 5][rng.below(10) as usize],
             spares: if plan.change_every.is_zero() { 0 } else { rng.between(0, 2) as usize },
-            shards: rng.between(1, 6) as u32,
+            shards: (rng.between(1, 6) as u32).max(if seed.is_multiple_of(SPLIT_SEEDS) { 64 } else { 0 }),
             clients: rng.between(2, 8) as usize,
             channels: rng.between(1, 6) as usize,
             sends: rng.between(20, 120),
@@ -141,34 +145,128 @@ const EVENTS_MAX: u64 = 20_000_000;
 
 /// Events of the simulated world. An event of an earlier `life` or connection id is ignored.
 pub(crate) enum Event {
-    NodeTimer { node: usize, life: u32, at: Instant },
-    ActorTimer { actor: usize, at: Instant },
+    NodeTimer {
+        node: usize,
+        life: u32,
+        at: Instant,
+    },
+    ActorTimer {
+        actor: usize,
+        at: Instant,
+    },
     Subscribe,
-    Encounter { number: usize },
-    Pushed { node: usize, life: u32, key: PushKey, seq: Seq },
-    Written { node: usize, life: u32 },
-    Flushed { node: usize, life: u32, token: FlushToken },
-    Loaded { node: usize, life: u32, token: LoadToken, misses: Vec<Miss> },
-    Imported { node: usize, life: u32, token: ImportToken },
-    ViewOpened { node: usize, life: u32, view: ViewId, shard: ShardId, replica: u32 },
-    ViewRead { node: usize, life: u32, view: ViewId },
-    Peer { from: usize, to: usize, message: PeerMessage },
-    Sibling { node: usize, life: u32, to: LoopId, message: LoopMessage },
-    LinkTry { gateway: usize, router: usize, epoch: u64 },
-    ToRouter { gateway: usize, router: usize, epoch: u64, message: ToRouter },
-    ToGateway { gateway: usize, router: usize, epoch: u64, message: ToGateway },
-    Accept { actor: usize, connection: u64 },
-    Connected { actor: usize, connection: u64 },
-    ToServer { actor: usize, connection: u64, bytes: Vec<u8> },
-    ToClient { actor: usize, connection: u64, bytes: Vec<u8> },
-    Broken { actor: usize, connection: u64 },
-    Left { node: usize, life: u32, session: Key },
-    Send { actor: usize },
-    Read { actor: usize },
-    Visit { number: usize },
-    Moderate { number: usize },
+    Encounter {
+        number: usize,
+    },
+    Pushed {
+        node: usize,
+        life: u32,
+        key: PushKey,
+        seq: Seq,
+    },
+    Written {
+        node: usize,
+        life: u32,
+    },
+    Flushed {
+        node: usize,
+        life: u32,
+        token: FlushToken,
+    },
+    Loaded {
+        node: usize,
+        life: u32,
+        token: LoadToken,
+        misses: Vec<Miss>,
+    },
+    Imported {
+        node: usize,
+        life: u32,
+        token: ImportToken,
+    },
+    ViewOpened {
+        node: usize,
+        life: u32,
+        view: ViewId,
+        shard: ShardId,
+        replica: u32,
+    },
+    ViewRead {
+        node: usize,
+        life: u32,
+        view: ViewId,
+    },
+    Peer {
+        from: usize,
+        to: usize,
+        message: PeerMessage,
+    },
+    Sibling {
+        node: usize,
+        life: u32,
+        to: LoopId,
+        message: LoopMessage,
+    },
+    LinkTry {
+        gateway: usize,
+        router: usize,
+        epoch: u64,
+    },
+    ToRouter {
+        gateway: usize,
+        router: usize,
+        epoch: u64,
+        message: ToRouter,
+    },
+    ToGateway {
+        gateway: usize,
+        router: usize,
+        epoch: u64,
+        message: ToGateway,
+    },
+    Accept {
+        actor: usize,
+        connection: u64,
+    },
+    Connected {
+        actor: usize,
+        connection: u64,
+    },
+    ToServer {
+        actor: usize,
+        connection: u64,
+        bytes: Vec<u8>,
+    },
+    ToClient {
+        actor: usize,
+        connection: u64,
+        bytes: Vec<u8>,
+    },
+    Broken {
+        actor: usize,
+        connection: u64,
+    },
+    Left {
+        node: usize,
+        life: u32,
+        session: Key,
+    },
+    Send {
+        actor: usize,
+    },
+    Read {
+        actor: usize,
+    },
+    Visit {
+        number: usize,
+    },
+    Moderate {
+        number: usize,
+    },
     Sync,
-    Start { node: usize },
+    Start {
+        node: usize,
+    },
     Crash,
     Partition,
     Heal,
@@ -177,12 +275,23 @@ pub(crate) enum Event {
     Cut,
     Jump,
     Change,
-    Install { node: usize, version: u8 },
+    /// The Raft groups are split.
+    Split,
+    Install {
+        node: usize,
+        version: u8,
+    },
     Hold,
     Full,
     Purge,
-    Space { node: usize, life: u32 },
-    Die { node: usize, life: u32 },
+    Space {
+        node: usize,
+        life: u32,
+    },
+    Die {
+        node: usize,
+        life: u32,
+    },
     EndFaults,
 }
 
@@ -401,6 +510,7 @@ impl World {
             Event::Jump => self.jump_some_node(),
             Event::Change => self.change_members(),
             Event::Install { node, version } => self.install(node, version),
+            Event::Split => self.split(),
             Event::Hold => self.hold_something(),
             Event::Full => self.fill_some_disk(),
             Event::Purge => self.purge_logs(),
@@ -417,6 +527,7 @@ impl World {
             && self.unseen().is_empty()
             && self.unsettled().is_empty()
             && self.sleeper.missed().is_empty()
+            && self.unsplit().is_empty()
             && self.long_logs().is_empty()
             && self.unequal_replicas().is_empty()
     }
@@ -440,6 +551,7 @@ impl World {
             let long = self.long_logs();
             let unseen = self.unseen();
             self.model.violations.extend(self.unsettled());
+            self.model.violations.extend(self.unsplit());
             let missed = self.sleeper.missed();
             self.model.violations.extend(unequal.into_iter().chain(long).chain(unseen).chain(missed));
         }

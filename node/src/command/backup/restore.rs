@@ -17,7 +17,7 @@ use throng_api::transfer::{Import, Page};
 use throng_api::{Claim, Database, Owner};
 use throng_router_core::limits::META_REPLICAS_MAX;
 use throng_router_core::machines::{Subscriptions, repair};
-use throng_router_core::{AppliedRow, applied_row};
+use throng_router_core::{Applied, AppliedRow, Layout, applied_row};
 use throng_runtime::outln;
 use throng_storage::{OpenOptions, Opened, Report, RocksState};
 use throng_storage_core::entry::{Conf, HardState, Mark, Record};
@@ -39,6 +39,9 @@ use crate::settings::config;
 
 /// Time limit for the first commit of the log.
 const COMMIT_TIMEOUT: Duration = Duration::from_secs(60);
+
+/// Where the logs of a restored cluster begin. The shards of a group were captured at different entries of the old ones.
+const BEGIN: Applied = Applied { index: 1, term: 1 };
 
 /// The folder in the data directory that holds everything until it is complete. A node refuses to start next to it. It is
 /// inside, because the data directory may be a mount point.
@@ -157,12 +160,11 @@ fn restore_shards(
 ) -> Result<u64, Failure> {
     let opened = throng_storage::open(dir, options).map_err(|error| Failure::Runtime(error.to_string()))?;
     let conf = Conf { voters: options.founders.iter().map(|node| node.0).collect(), ..Conf::default() };
-    let (state, mut records) = (&opened.state, Vec::new());
+    let state = &opened.state;
     for (shard, part) in (0..).zip(&manifest.parts) {
         let name = part_name(shard);
         let restored = restore_shard(state, &source.file(&name, part)?, (shard, options.shards), &conf);
-        let (row, named) = restored.map_err(|why| source.failure(&name, why))?;
-        records.push(begin(shard, &row, options.node, &conf));
+        let named = restored.map_err(|why| source.failure(&name, why))?;
         let Some(store) = &mut store else { continue };
         for (name, pack) in manifest.packs_of(shard) {
             let unpacked = store.unpack(source.file(&name, pack)?, &named);
@@ -173,7 +175,8 @@ fn restore_shards(
     let repaired = repair(state.clone(), options.shards, subscriptions, |batch| state.write_batch(batch));
     let repaired = repaired.map_err(|error| Failure::runtime("cannot repair the inboxes", error))?;
     state.flush_all().map_err(|error| Failure::Runtime(error.to_string()))?;
-    commit(opened, records)?;
+    let groups = Layout::founding(options.shards).groups();
+    commit(opened, groups.map(|shards| begin(shards.start, options.node, &conf)).collect())?;
     Ok(repaired)
 }
 
@@ -182,20 +185,21 @@ fn restore_shard(
     file: &File,
     (shard, shards): (u32, u32),
     conf: &Conf,
-) -> anyhow::Result<(AppliedRow, BTreeSet<Blob>)> {
+) -> anyhow::Result<BTreeSet<Blob>> {
     let write = |batch: &_| state.write_batch(batch).map_err(anyhow::Error::from);
     let (row, named) = rows::read(file, (shard, shards), write)?;
-    // The row in the file lists the members of the old cluster.
-    let row = AppliedRow { conf: Some(conf.clone()), ..row };
+    // The row in the file has the group and the members of the old cluster.
+    let (Applied { index, term }, group) = (BEGIN, Layout::founding(shards).group_of(ShardId(shard)));
+    let row = AppliedRow { index, term, conf: Some(conf.clone()), group, splits: Vec::new(), ..row };
     write(&vec![applied_row(ShardId(shard), shard, &row)])?;
-    Ok((row, named))
+    Ok(named)
 }
 
-/// Returns the first record of a restored group: its log begins after the newest entry in the state.
-fn begin(shard: u32, row: &AppliedRow, node: NodeId, conf: &Conf) -> Record {
+/// Returns the first record of a restored group.
+fn begin(shard: u32, node: NodeId, conf: &Conf) -> Record {
     let mark = Mark {
-        index: row.index,
-        term: row.term,
+        index: BEGIN.index,
+        term: BEGIN.term,
         peer: node.0,
         replica: shard,
         conf: conf.clone(),
@@ -203,7 +207,7 @@ fn begin(shard: u32, row: &AppliedRow, node: NodeId, conf: &Conf) -> Record {
         // If this node alone is restored again, it lacks what the cluster has confirmed since the backup.
         is_suspect: true,
     };
-    let hard_state = Some(HardState { term: row.term, vote: 0, commit: row.index });
+    let hard_state = Some(HardState { term: BEGIN.term, vote: 0, commit: BEGIN.index });
     Record { shard: ShardId(shard), hard_state, mark: Some(mark), entries: Vec::new() }
 }
 

@@ -1,4 +1,4 @@
-//! The format of the router's Raft log entries: a header and many commands.
+//! The format of the router's Raft log entries. Each shard's part of an entry (`parts.rs`) is a header and many commands.
 //!
 //! ```text
 //!   version: u8 │ ts_ms: u64 │ count: u32 │ command × count
@@ -12,6 +12,7 @@ mod command;
 mod field;
 mod group_limits;
 mod inbox;
+mod parts;
 mod publish;
 mod version;
 
@@ -26,6 +27,7 @@ pub use group_limits::GroupLimits;
 pub use version::{FIRST_VERSION, VERSION, Versions};
 
 pub(crate) use field::{Field, class_byte, class_of, layouts, read_list};
+pub(crate) use parts::{Content, PART_HEADER_LEN, read_content, write_parts, write_split};
 pub(crate) use publish::knows_content;
 pub(crate) use version::RETENTION_VERSION;
 

@@ -8,6 +8,7 @@
 //!
 //! Each loop has its own [`crate::Router`], for which the shards of its siblings are like shards without a replica on
 //! this node. Nothing on disk or at another node depends on the number of loops, so it can change at any restart.
+//! Groups that split stay in their loop until then.
 
 mod tokens;
 
@@ -21,6 +22,7 @@ use throng_wire::link::ToRouter;
 use throng_wire::peer::{RaftBatch, RouterMessage, SnapshotMessage};
 use throng_wire::push::PushReport;
 
+use crate::layout::Layout;
 use crate::meta::Meta;
 
 pub use tokens::SharedTokens;
@@ -72,13 +74,13 @@ pub enum LoopMessage {
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub struct Loops {
     count: usize,
-    shards: u32,
+    layout: Layout,
 }
 
 impl Loops {
-    /// As many loops as `wanted`, but at least one, and at most [`LOOPS_MAX`] and one per shard.
-    pub fn new(wanted: usize, shards: u32) -> Self {
-        Self { count: wanted.min(LOOPS_MAX).min(shards as usize).max(1), shards }
+    /// As many loops as `wanted`, but at least one, and at most [`LOOPS_MAX`] and one per group.
+    pub fn new(wanted: usize, layout: Layout) -> Self {
+        Self { count: wanted.min(LOOPS_MAX).min(layout.count() as usize).max(1), layout }
     }
 
     /// How many loops there are.
@@ -93,20 +95,22 @@ impl Loops {
 
     /// The loop that owns a group. The first one has the metadata group, and refuses groups that do not exist.
     pub fn of_shard(self, shard: ShardId) -> LoopId {
-        match shard.0 < self.shards {
-            true => LoopId(shard.0 as usize * self.count / self.shards as usize),
+        match shard.0 < self.layout.shards {
+            true => {
+                LoopId((shard.0 / self.layout.width) as usize * self.count / self.layout.count() as usize)
+            }
             false => LoopId::FIRST,
         }
     }
 
     /// The loop that owns a channel's shard.
     pub fn of_channel(self, channel: &ChannelId) -> LoopId {
-        self.of_shard(ShardId::of_channel(channel, self.shards))
+        self.of_shard(ShardId::of_channel(channel, self.layout.shards))
     }
 
     /// The loop that owns a user's shard.
     pub fn of_user(self, user: &UserId) -> LoopId {
-        self.of_shard(ShardId::of_user(user, self.shards))
+        self.of_shard(ShardId::of_user(user, self.layout.shards))
     }
 
     /// The loop that waits for a report of the push service.
@@ -121,8 +125,9 @@ impl Loops {
 
     /// The numbers of the shards that a loop owns; never empty.
     pub fn shards_of(self, id: LoopId) -> Range<u32> {
-        let first = |id: usize| (id * self.shards as usize).div_ceil(self.count) as u32;
-        first(id.0)..first(id.0 + 1)
+        let first =
+            |id: usize| (id * self.layout.count() as usize).div_ceil(self.count) as u32 * self.layout.width;
+        first(id.0)..first(id.0 + 1).min(self.layout.shards)
     }
 
     /// A loop's view of the recovered groups: those of its siblings are passive.
@@ -139,7 +144,7 @@ impl Loops {
         let to = match &message {
             _ if self.count == 1 => LoopId::FIRST,
             ToRouter::Request(request) => {
-                self.of_shard(ShardId::of_slot(request.op.slot(&request.user), self.shards))
+                self.of_shard(ShardId::of_slot(request.op.slot(&request.user), self.layout.shards))
             }
             ToRouter::Unsubscribe { channel } | ToRouter::Typing { channel, .. } => self.of_channel(channel),
             ToRouter::Unregister { user, .. } => self.of_user(user),
@@ -181,7 +186,7 @@ impl Loops {
 
     /// The loop that a message concerns; `None` if any of them may be waiting for it.
     pub(crate) fn of_router_message(self, message: &RouterMessage) -> Option<LoopId> {
-        let is_in = |channel, shard: &ShardId| ShardId::of_channel(channel, self.shards) == *shard;
+        let is_in = |channel, shard: &ShardId| ShardId::of_channel(channel, self.layout.shards) == *shard;
         Some(match message {
             // An answer names the shard of its channels, not the one that has asked.
             RouterMessage::Heads { to_shard, is_question: false, heads }
@@ -227,7 +232,7 @@ mod tests {
         for (wanted, shards) in
             (0..20).flat_map(|wanted| [1, 2, 7, 64, 65_535].map(|shards| (wanted, shards)))
         {
-            let (loops, mut next) = (Loops::new(wanted, shards), 0);
+            let (loops, mut next) = (Loops::new(wanted, Layout::founding(shards).split(16)), 0);
             for id in loops.ids() {
                 let owned = loops.shards_of(id);
                 assert!(owned.start == next && owned.end > next, "{loops:?}: {id:?} has {owned:?}");

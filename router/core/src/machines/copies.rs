@@ -14,7 +14,7 @@ use throng_storage_core::groups::limits::NO_REPLICA;
 use throng_storage_core::state::{StateRead, Table};
 use throng_wire::ids::ShardId;
 
-use super::{Machines, Shard};
+use super::{Machines, Shard, applied};
 use crate::fatal::{Fatal, check_version};
 use crate::state::batch::Batch;
 use crate::state::keys::{self, Replica};
@@ -84,36 +84,45 @@ impl<S: StateRead> Machines<S> {
     }
 
     /// Records the membership set by the entry just applied. It is flushed together with the entry's index.
-    pub fn set_conf(&mut self, shard: ShardId, conf: Conf) {
-        let machine = self.shard_mut(shard);
-        machine.conf = Some(conf);
-        machine.is_dirty = true;
+    pub fn set_conf(&mut self, group: ShardId, conf: &Conf) {
+        for shard in self.group(group) {
+            let machine = self.shard_mut(ShardId(shard));
+            machine.conf = Some(conf.clone());
+            machine.is_dirty = true;
+        }
         self.flush.add(1, 64);
     }
 
-    /// Switches a shard to another copy, which must be written and flushed. Discards the old copy's objects from memory
+    /// Switches a group to other copies, which must be written and flushed. Discards the old copy's objects from memory
     /// and drops its rows with the next batch. [`NO_REPLICA`] means a copy without rows. The log mark that names the
     /// new copy must already be durable.
     ///
     /// # Errors
     /// [`Fatal`] if the new copy cannot be read.
-    pub fn switch(&mut self, shard: ShardId, replica: u32) -> Result<(), Fatal> {
-        let (old, shards) = (self.replica(shard), self.shard_count());
-        if self.is_metadata(shard) {
+    pub fn switch(&mut self, group: ShardId, replica: u32) -> Result<(), Fatal> {
+        let (old, shards) = (self.replica(group), self.shard_count());
+        if self.is_metadata(group) {
             self.switch_metadata(replica)?;
-            self.drop_old(shard, old);
+            self.drop_old(group, old);
             return Ok(());
         }
-        let recent = &mut self.recent;
+        let end = match replica {
+            NO_REPLICA => group.0,
+            _ => applied(&self.state, group, replica)?.shards(group, shards).end,
+        };
+        let (changed, recent) = (group.0..end.max(self.group(group).end), &mut self.recent);
         self.channels.forget(
-            |channel| ShardId::of_channel(&channel.id, shards) == shard,
+            |channel| changed.contains(&ShardId::of_channel(&channel.id, shards).0),
             |channel| recent.forget(channel.recent_bytes()),
         );
-        self.users.forget(|user| ShardId::of_user(&user.id, shards) == shard, |_| {});
-        let copy = Shard::load(&self.state, shard, shards, replica, self.keyed)?;
-        check_version(copy.version, self.newest_version)?;
-        self.shards[shard.0 as usize] = copy;
-        self.drop_old(shard, old);
+        self.users.forget(|user| changed.contains(&ShardId::of_user(&user.id, shards).0), |_| {});
+        for shard in changed.map(ShardId) {
+            let replica = if shard.0 < end { replica + (shard.0 - group.0) } else { NO_REPLICA };
+            let copy = Shard::load(&self.state, shard, shards, replica, self.keyed)?;
+            check_version(copy.version, self.newest_version)?;
+            let old = core::mem::replace(&mut self.shards[shard.0 as usize], copy);
+            self.drop_old(shard, old.replica.0);
+        }
         Ok(())
     }
 

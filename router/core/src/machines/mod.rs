@@ -13,6 +13,7 @@ mod consent;
 mod copies;
 mod feed;
 mod flush;
+mod groups;
 mod load;
 mod mentions;
 mod metadata;

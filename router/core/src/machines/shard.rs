@@ -1,8 +1,10 @@
 //! The state of a shard other than its channels and users.
 
+use core::ops::Range;
 use std::collections::BTreeSet;
 
 use throng_storage_core::entry::Conf;
+use throng_storage_core::groups::limits::NO_REPLICA;
 use throng_storage_core::state::{StateRead, Table};
 use throng_wire::ids::{ChannelId, ShardId};
 
@@ -22,11 +24,15 @@ use crate::user::open_notifications::OpenNotifications;
 /// State of one shard.
 pub(crate) struct Shard {
     pub(crate) replica: Replica,
-    /// Invariant: rises by one with every entry.
+    /// Invariant: rises by one with every entry of its group.
     pub(crate) applied: Applied,
     /// See [`AppliedRow::version`]. Never falls.
     pub(crate) version: u8,
     pub(crate) conf: Option<Conf>,
+    /// The shards of its Raft group on this node; without a copy, only this one.
+    pub(crate) group: Range<u32>,
+    /// See [`AppliedRow::splits`].
+    pub(super) splits: Vec<Applied>,
     pub(crate) outbox: Outbox,
     /// Open notifications of the shard's users.
     pub(crate) pushes: OpenNotifications,
@@ -86,11 +92,14 @@ impl Shard {
     }
 
     fn without_rows(source: Source, row: AppliedRow) -> Self {
+        let Source { shard, shards, replica } = source;
         Self {
-            replica: Replica(source.replica),
+            replica: Replica(replica),
+            group: if replica == NO_REPLICA { shard.0..shard.0 + 1 } else { row.shards(shard, shards) },
             applied: row.applied(),
             version: row.version,
             conf: row.conf,
+            splits: row.splits,
             outbox: Outbox::default(),
             pushes: OpenNotifications::default(),
             limits: None,
@@ -134,7 +143,8 @@ impl Shard {
     /// Writes the shard's own row.
     pub(super) fn cut_row(&self, shard: ShardId, batch: &mut Batch) {
         let Applied { index, term } = self.applied;
-        let row = AppliedRow { index, term, version: self.version, conf: self.conf.clone() };
+        let (conf, group, splits) = (self.conf.clone(), self.group.clone(), self.splits.clone());
+        let row = AppliedRow { index, term, version: self.version, conf, group, splits };
         batch.put_at(Table::Meta, &keys::shard_meta(shard, self.replica), |out| row.encode(out));
     }
 }

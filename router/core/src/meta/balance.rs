@@ -1,5 +1,7 @@
 //! Decides which nodes should hold each shard. It runs at apply on every replica, so it is deterministic.
 //!
+//! Shards move as whole Raft groups, which are split first if there are too few for an even load.
+//!
 //! It takes three steps and moves no more replicas than each step needs:
 //!
 //! 1. Remove all replicas from nodes that are not active. Where a shard has too many replicas, remove those on the most
@@ -17,11 +19,12 @@ use std::collections::{BTreeMap, BTreeSet};
 use throng_wire::ids::NodeId;
 
 use super::{Meta, MetaDone, MetaRefused};
-use crate::limits::META_REPLICAS_MAX;
+use crate::limits::{GROUPS_PER_NODE_MIN, META_REPLICAS_MAX};
 
 /// A shard map under construction.
 struct Plan<'a> {
     zone_by_node: BTreeMap<NodeId, &'a str>,
+    /// By Raft group.
     map: Vec<BTreeSet<NodeId>>,
     /// Invariant: for each usable node, the number of replica sets in `map` that contain it.
     load_by_node: BTreeMap<NodeId, usize>,
@@ -43,15 +46,18 @@ impl Meta {
             self.replicas = replicas;
             self.dirty.head = true;
         }
+        let (epoch, nodes) = (self.epoch, self.usable().count());
+        let size = self.replicas.min(nodes);
+        if nodes > size {
+            self.split((GROUPS_PER_NODE_MIN * nodes).div_ceil(size.max(1)) as u32);
+        }
         let mut plan = Plan::new(self);
-        let size = self.replicas.min(plan.load_by_node.len());
         plan.shrink(size);
         plan.fill(size);
         while plan.even_out() {}
-        let changes = plan.map.into_iter().enumerate();
-        let changes = changes.map(|(shard, nodes)| (shard as u32, nodes.into_iter().collect()));
-        let changes: Vec<(u32, Vec<NodeId>)> = changes.collect();
-        Ok(self.replace(changes))
+        let nodes_of = |shard: u32| plan.map[(shard / self.layout.width) as usize].iter().copied().collect();
+        self.replace((0..self.shards()).map(|shard| (shard, nodes_of(shard))).collect());
+        Ok(if self.epoch == epoch { MetaDone::Unchanged } else { MetaDone::Changed(self.epoch) })
     }
 }
 
@@ -63,6 +69,7 @@ impl<'a> Plan<'a> {
         let map: Vec<BTreeSet<NodeId>> = meta
             .map
             .iter()
+            .step_by(meta.layout.width as usize)
             .map(|nodes| nodes.iter().copied().filter(|node| usable.contains(node)).collect())
             .collect();
         let mut load_by_node: BTreeMap<NodeId, usize> = usable.iter().map(|node| (*node, 0)).collect();

@@ -70,7 +70,7 @@ pub enum MetaCommand {
         /// The new state.
         state: NodeState,
     },
-    /// Moves one replica of a shard.
+    /// Moves one replica of a shard's Raft group.
     Move {
         shard: ShardId,
         /// The node that holds the replica now.
@@ -78,13 +78,15 @@ pub enum MetaCommand {
         /// The active node that should hold it.
         to: NodeId,
     },
-    /// Sets the replicas of a shard.
+    /// Sets the replicas of a shard's Raft group.
     SetReplicas { shard: ShardId, nodes: Vec<NodeId> },
     /// Redistributes all shards over the active nodes with as few moves as possible.
     Balance {
         /// New number of replicas per shard, limited by the number of nodes; 0 keeps the current number.
         replicas: u8,
     },
+    /// Halves all Raft groups until there are at least this many, or one for each shard.
+    Split { groups: u32 },
     /// Allows commands of this machine version to be proposed.
     OpenVersion(u8),
 }
@@ -98,6 +100,7 @@ mod tag {
     pub(super) const SET_REPLICAS: u8 = 5;
     pub(super) const BALANCE: u8 = 6;
     pub(super) const OPEN_VERSION: u8 = 7;
+    pub(super) const SPLIT: u8 = 8;
 }
 
 /// Encodes an entry.
@@ -173,6 +176,10 @@ fn put_command(out: &mut BytesMut, command: &MetaCommand) {
             out.put_u8(tag::BALANCE);
             out.put_u8(*replicas);
         }
+        MetaCommand::Split { groups } => {
+            out.put_u8(tag::SPLIT);
+            out.put_u32(*groups);
+        }
         MetaCommand::OpenVersion(version) => {
             out.put_u8(tag::OPEN_VERSION);
             out.put_u8(*version);
@@ -207,6 +214,7 @@ fn command(reader: &mut Reader<'_>) -> Result<MetaCommand, EntryError> {
             MetaCommand::SetReplicas { shard: ShardId(reader.u32("replicas.shard")?), nodes: nodes(reader)? }
         }
         tag::BALANCE => MetaCommand::Balance { replicas: reader.u8("balance.replicas")? },
+        tag::SPLIT => MetaCommand::Split { groups: reader.u32("split.groups")? },
         tag::OPEN_VERSION => MetaCommand::OpenVersion(reader.u8("open.version")?),
         unknown => return Err(EntryError::UnknownCommand(unknown)),
     })

@@ -37,6 +37,7 @@ pub use registry::{JoinId, NodeRow, NodeState};
 
 pub use crate::entry::Versions;
 
+use crate::layout::Layout;
 use crate::limits::{META_NODES_MAX, META_REPLICAS_MAX};
 
 /// The first version of the channel and user machines, which every program supports.
@@ -92,6 +93,8 @@ pub struct Meta {
     nodes: BTreeMap<NodeId, NodeRow>,
     /// By shard: the nodes that should hold it, sorted. Invariant once founded: at least one, each active or leaving.
     map: Vec<Vec<NodeId>>,
+    /// The Raft groups that should exist. Invariant: the shards of each have the same nodes in the map.
+    layout: Layout,
     /// Rises with every change of the map; 0 before the cluster is founded.
     epoch: u64,
     /// Number of replicas that a shard should have, limited by the number of nodes.
@@ -116,6 +119,7 @@ impl Meta {
             last_node: NodeId(0),
             nodes: BTreeMap::new(),
             map: vec![Vec::new(); shards as usize],
+            layout: Layout::founding(shards),
             epoch: 0,
             replicas: 0,
             version: MACHINE_VERSION_FIRST,
@@ -135,6 +139,8 @@ impl Meta {
             MetaCommand::Move { shard, from, to } => self.move_replica(*shard, *from, *to),
             MetaCommand::SetReplicas { shard, nodes } => self.set_replicas(*shard, nodes),
             MetaCommand::Balance { replicas } => self.balance((*replicas).into()),
+            MetaCommand::Split { .. } if self.epoch == 0 => Err(MetaRefused::Founding),
+            MetaCommand::Split { groups } => Ok(self.split(*groups)),
             MetaCommand::OpenVersion(version) => self.open_version(*version),
         };
         debug_assert_eq!(self.check(), Ok(()));
@@ -154,6 +160,11 @@ impl Meta {
     /// Number of shards in the cluster.
     pub fn shards(&self) -> u32 {
         self.map.len() as u32
+    }
+
+    /// The Raft groups that should exist. The leader of a wider one splits it.
+    pub fn layout(&self) -> Layout {
+        self.layout
     }
 
     /// The row of a node.
@@ -224,6 +235,15 @@ impl Meta {
         Ok(MetaDone::Changed(self.epoch))
     }
 
+    fn split(&mut self, groups: u32) -> MetaDone {
+        let layout = self.layout.split(groups);
+        if layout == self.layout {
+            return MetaDone::Unchanged;
+        }
+        (self.layout, self.epoch, self.dirty.head) = (layout, self.epoch + 1, true);
+        MetaDone::Changed(self.epoch)
+    }
+
     fn move_replica(&mut self, shard: ShardId, from: NodeId, to: NodeId) -> Result<MetaDone, MetaRefused> {
         let replicas = self.map.get(shard.0 as usize).ok_or(MetaRefused::UnknownShard)?;
         match (replicas.contains(&from), replicas.contains(&to)) {
@@ -247,7 +267,9 @@ impl Meta {
                 return Err(MetaRefused::NotActive);
             }
         }
-        Ok(self.replace(vec![(shard.0, wanted.into_iter().collect())]))
+        Ok(self.replace(
+            self.layout.group_of(shard).map(|shard| (shard, wanted.iter().copied().collect())).collect(),
+        ))
     }
 
     /// Replaces replica sets and raises the epoch by one for all of them.

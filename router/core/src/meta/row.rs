@@ -2,7 +2,7 @@
 //!
 //! ```text
 //!   Objects  replica: u32 │ slot 0: u16 │ 0xff × 16 │ tag: u8 │ sub-key
-//!     HEAD                → version │ shards │ last node │ epoch │ replicas │ machine version
+//!     HEAD                → version │ shards │ width │ last node │ epoch │ replicas │ machine version
 //!     NODE   node: u64    → version │ state │ registration
 //!     PLACE  shard: u32   → version │ nodes
 //! ```
@@ -107,6 +107,7 @@ impl Meta {
         let mut out = BytesMut::new();
         out.put_u8(ROW_VERSION);
         out.put_u32(self.map.len() as u32);
+        out.put_u32(self.layout.width);
         put_var(&mut out, self.last_node.0);
         put_var(&mut out, self.epoch);
         put_var(&mut out, self.replicas as u64);
@@ -119,6 +120,11 @@ impl Meta {
         if reader.u32("meta.shards")? as usize != self.map.len() {
             return Err(Corrupt("meta.shards"));
         }
+        let width = reader.u32("meta.width")?;
+        if !width.is_power_of_two() || width > self.layout.width {
+            return Err(Corrupt("meta.width"));
+        }
+        self.layout.width = width;
         self.last_node = NodeId(reader.var("meta.last_node")?);
         self.epoch = reader.var("meta.epoch")?;
         self.replicas = reader.var("meta.replicas")? as usize;

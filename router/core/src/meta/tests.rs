@@ -271,6 +271,7 @@ fn command() -> impl Strategy<Value = MetaCommand> {
         8 => (number(), state()).prop_map(|(node, state)| MetaCommand::SetState { node, state }),
         3 => (shard(), number(), number()).prop_map(|(shard, from, to)| MetaCommand::Move { shard, from, to }),
         2 => (shard(), vec(number(), 0..5)).prop_map(|(shard, nodes)| MetaCommand::SetReplicas { shard, nodes }),
+        1 => any::<u32>().prop_map(|groups| MetaCommand::Split { groups }),
         3 => (0..5u8).prop_map(|replicas| MetaCommand::Balance { replicas }),
         1 => (0..4u8).prop_map(MetaCommand::OpenVersion),
     ]
@@ -318,6 +319,7 @@ proptest! {
         let zone = |id: u64| if with_zones { ["a", "b", "c"][usize::from(zones[id as usize - 1])] } else { "" };
         let founder = |id: u64| (NodeId(id), in_zone(id as u8, zone(id)));
         meta.apply(&MetaCommand::Found((1..=active).map(founder).collect())).expect("founded");
+        meta.apply(&MetaCommand::Split { groups: 24 }).expect("split");
         for (shard, nodes) in map.iter().enumerate() {
             // Three different active nodes, found by walking on from random ones.
             let mut drawn = BTreeSet::new();

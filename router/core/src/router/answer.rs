@@ -8,17 +8,18 @@ use throng_wire::link::{Answer, Refusal};
 use throng_wire::peer::RouterMessage;
 
 use super::Router;
-use super::queue::{Proposal, Waiter};
+use super::proposals::Proposal;
+use super::queue::Waiter;
 use crate::exchange::Received;
 use crate::outcome::Outcome;
 
 impl<S: StateRead> Router<S> {
-    /// Reports the outcome of each command in an applied entry to the part that requested it.
-    pub(super) fn answer_all(&mut self, shard: ShardId, proposal: Proposal) {
+    /// Reports the outcome of each command in a shard's part of an entry to its waiter.
+    pub(super) fn answer_all(&mut self, shard: ShardId, waiters: Vec<Waiter>, proposal: &Proposal) {
         let outcomes = core::mem::take(&mut self.outcomes);
-        assert_eq!(outcomes.len(), proposal.waiters.len(), "every command has one outcome and one waiter");
-        let (times, proposed) = (self.entry_times(&proposal), proposal.at);
-        let (mut waiters, mut reported) = (proposal.waiters.into_iter(), 0_usize);
+        assert_eq!(outcomes.len(), waiters.len(), "every command has one outcome and one waiter");
+        let (times, proposed) = (self.entry_times(proposal), proposal.at);
+        let (mut waiters, mut reported) = (waiters.into_iter(), 0_usize);
         for outcome in &outcomes {
             if reported == 0 {
                 reported = self.report_times(waiters.as_slice(), proposed, times);
@@ -28,7 +29,6 @@ impl<S: StateRead> Router<S> {
             self.answer(shard, waiter, *outcome);
         }
         self.outcomes = outcomes;
-        self.busy.insert(shard); // there is room for another proposal
     }
 
     fn answer(&mut self, shard: ShardId, waiter: Waiter, outcome: Outcome) {

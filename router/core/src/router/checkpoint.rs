@@ -60,7 +60,7 @@ impl<S: StateRead> Router<S> {
         }
         let until = now + CHECKPOINT_WAIT_MAX;
         self.checkpoint = Some(Awaited { ask, shard, index, is_cut: false, until });
-        self.look_at_checkpoint(shard);
+        self.look_at_checkpoint();
     }
 
     /// Ends a checkpoint: its view is open, or it is no longer needed.
@@ -70,11 +70,8 @@ impl<S: StateRead> Router<S> {
     }
 
     /// Checks the checkpoint after an entry was applied or a checkpoint was requested.
-    pub(super) fn look_at_checkpoint(&mut self, shard: ShardId) {
-        let Some(awaited) = self.checkpoint.filter(|awaited| awaited.shard == shard && !awaited.is_cut)
-        else {
-            return;
-        };
+    pub(super) fn look_at_checkpoint(&mut self) {
+        let Some(awaited @ Awaited { shard, is_cut: false, .. }) = self.checkpoint else { return };
         let applied = self.machines.applied(shard).index;
         let (ask, replica) = (awaited.ask, self.machines.replica(shard));
         // Changes of other shards can wait: the number of batches in flight is limited.

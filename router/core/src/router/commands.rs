@@ -351,7 +351,7 @@ impl<S: StateRead> Router<S> {
         self.push_within(shard, None, waiter, encode);
     }
 
-    /// Queues a command that may `wait` so long for another entry of its shard.
+    /// Queues a command that may `wait` so long for another entry of its group.
     pub(super) fn push_within(
         &mut self,
         shard: ShardId,
@@ -361,9 +361,7 @@ impl<S: StateRead> Router<S> {
     ) {
         let (wall, deadline) = (self.wall, wait.map(|wait| self.now + wait));
         self.queue(shard).push(waiter, wall, deadline, encode);
-        if !self.blocked.contains(&shard) {
-            self.busy.insert(shard);
-        }
+        self.list(shard);
     }
 }
 

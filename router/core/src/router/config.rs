@@ -7,6 +7,7 @@ use throng_wire::limits::BODY_MAX_DEFAULT;
 
 use super::Budgets;
 use crate::entry::GroupLimits;
+use crate::layout::Layout;
 use crate::limits::{
     FLUSH_AGE_MS, OUTBOX_LINGER_MS, OUTBOX_PAUSE_MS, OUTBOX_RESEND_MS, PRESENCE_GRACE, RETENTION_PAUSE_MS,
 };
@@ -23,6 +24,8 @@ pub struct RouterConfig {
     pub shards: u32,
     /// Number of router loops that the node wants ([`Loops::new`]).
     pub loop_count: usize,
+    /// The groups that the loops share out ([`crate::Recovered::layout`]).
+    pub layout: Layout,
     /// The loop of this router.
     pub own_loop: LoopId,
     /// History epoch.
@@ -70,6 +73,7 @@ impl RouterConfig {
             node,
             shards,
             loop_count: 1,
+            layout: Layout::founding(shards),
             own_loop: LoopId::FIRST,
             epoch,
             body_max: BODY_MAX_DEFAULT,
@@ -92,7 +96,7 @@ impl RouterConfig {
     }
 
     pub(super) fn loops(&self) -> Loops {
-        Loops::new(self.loop_count, self.shards)
+        Loops::new(self.loop_count, self.layout)
     }
 
     pub(super) fn owns(&self, shard: ShardId) -> bool {

@@ -8,14 +8,17 @@ use throng_wire::link::{Refusal, ToGateway};
 
 use super::Router;
 use super::queue::{Read, Waiter};
+use crate::entry::write_parts;
 use crate::limits::{LEADER_CHANGE_MAX, RETRY, UNAVAILABLE_RETRY_MS};
 use crate::loops::LoopMessage;
 
 impl<S: StateRead> Router<S> {
-    /// A shard's leader as reported to gateways. This node is reported only once it serves the shard.
+    /// A shard's leader as reported to gateways. This node is reported only once it serves the shard. A replica that
+    /// has applied nothing of the current term cannot know whether the shard has split off, and has a lower term.
     pub(super) fn leads(&self, shard: ShardId) -> (ShardId, Option<NodeId>, u64) {
         let role = self.leaders.role(shard);
-        let leader = role.leader.filter(|&leader| leader != self.config.node || role.is_serving);
+        let is_known = self.group_of(shard) == shard || self.machines.applied(shard).term == role.term;
+        let leader = role.leader.filter(|&leader| role.is_serving || leader != self.config.node && is_known);
         (shard, leader, role.term)
     }
 
@@ -26,61 +29,66 @@ impl<S: StateRead> Router<S> {
         role.leader.is_some() || role.leader_lost_at.is_some_and(|at| self.now < at + LEADER_CHANGE_MAX)
     }
 
-    /// Proposes entries and requests read indexes for all busy queues; returns true if there was anything to do.
+    /// Notes that a shard has something to propose or to read.
+    pub(super) fn list(&mut self, shard: ShardId) {
+        let group = self.group_of(shard);
+        if !core::mem::replace(&mut self.queue(shard).is_listed, true) {
+            self.proposals(group).listed.push_back(shard);
+        }
+        self.busy.insert(group);
+    }
+
+    /// Proposes entries and requests read indexes for all busy groups; returns true if there was anything to do.
     pub(super) fn propose_all(&mut self) -> bool {
         let mut worked = false;
-        for shard in core::mem::take(&mut self.busy) {
-            worked |= self.propose(shard);
-            worked |= self.ask(shard);
+        while let Some(group) = self.busy.pop_first() {
+            worked |= !self.blocked.contains(&group) && self.propose(group);
+            worked |= self.ask(group);
+            let proposals = &mut self.proposals[group.0 as usize];
+            proposals.prune(&mut self.queues);
             // Commands that still wait are checked again when an entry is applied, when a read index is ready, or at
             // this time.
-            if let Some(until) = self.queue(shard).gathers_until() {
-                self.gathering.insert(shard);
-                self.gather_at = Some(self.gather_at.map_or(until, |other| other.min(until)));
-            }
+            match proposals.due(&self.queues).filter(|due| *due > self.now) {
+                Some(due) => self.gathering.insert(group, due),
+                None => self.gathering.remove(&group),
+            };
         }
         worked
     }
 
-    fn propose(&mut self, shard: ShardId) -> bool {
+    fn propose(&mut self, group: ShardId) -> bool {
         let (now, wall) = (self.now, self.wall);
         let mut worked = false;
-        while let Some(sealed) = self.queue(shard).next_entry(now, wall) {
-            match self.groups.propose(now, shard, sealed.payload.clone()) {
-                Ok(id) => {
-                    self.queue(shard).proposed(now, id, sealed.waiters);
-                    worked = true;
-                }
-                Err(ProposeError::Busy) => {
-                    self.queue(shard).put_back(sealed);
-                    self.block(shard);
-                    return worked;
-                }
-                Err(ProposeError::NotLeader { .. }) => {
-                    self.queue(shard).put_back(sealed);
-                    self.refuse_queued(shard);
-                    return worked;
+        while let Some(parts) = self.proposals[group.0 as usize].next_entry(&mut self.queues, now, wall) {
+            let payload = write_parts(parts.iter().map(|(shard, part)| (*shard, &part.payload)));
+            match self.groups.propose(now, group, payload) {
+                Ok(id) => self.proposals(group).proposed(now, id, parts),
+                Err(error) => {
+                    parts.into_iter().for_each(|(shard, part)| self.queue(shard).put_back(part));
+                    self.handle_refusal(group, error);
+                    break;
                 }
             }
+            worked = true;
         }
         worked
     }
 
-    fn ask(&mut self, shard: ShardId) -> bool {
-        if !self.queue(shard).wants_round() {
+    fn ask(&mut self, group: ShardId) -> bool {
+        let proposals = &self.proposals[group.0 as usize];
+        let shards = proposals.listed.iter().filter(|shard| self.queues[shard.0 as usize].wants_round());
+        let shards: Vec<ShardId> = shards.copied().collect();
+        if shards.is_empty() || proposals.is_splitting() {
             return false;
         }
-        match self.groups.read_index(self.now, shard) {
+        match self.groups.read_index(self.now, group) {
             Ok(id) => {
-                self.queue(shard).asked(id);
+                shards.iter().for_each(|shard| self.queue(*shard).asked(id));
+                self.proposals(group).rounds.push_back((id, shards));
                 true
             }
-            Err(ProposeError::Busy) => {
-                self.block(shard);
-                false
-            }
-            Err(ProposeError::NotLeader { .. }) => {
-                self.refuse_queued(shard);
+            Err(error) => {
+                self.handle_refusal(group, error);
                 false
             }
         }
@@ -98,10 +106,17 @@ impl<S: StateRead> Router<S> {
         }
     }
 
-    /// Retries a shard a little later because its Raft group had no room for it.
-    fn block(&mut self, shard: ShardId) {
-        self.blocked.insert(shard);
-        self.retry_at.get_or_insert(self.now + RETRY);
+    /// Retries a little later if a Raft group had no room.
+    fn handle_refusal(&mut self, group: ShardId, error: ProposeError) {
+        match error {
+            ProposeError::Busy => {
+                self.blocked.insert(group);
+                self.retry_at.get_or_insert(self.now + RETRY);
+            }
+            ProposeError::NotLeader { .. } => {
+                self.shards_of(group).for_each(|shard| self.refuse_queued(shard))
+            }
+        }
     }
 
     /// Handles a change of a shard's leader or of whether this node serves it.
@@ -131,24 +146,30 @@ impl<S: StateRead> Router<S> {
             true => self.meta.schedule(shard, self.now),
             false => self.refuse_queued(shard),
         }
+        self.announce_leader(shard);
+    }
+
+    pub(super) fn announce_leader(&mut self, shard: ShardId) {
         let (_, leader, term) = self.leads(shard);
         self.outputs.send_to_all(&ToGateway::Leads { shards: vec![(shard, leader, term)] });
         self.tell_siblings(|_| LoopMessage::Leader { shard, leader, term });
     }
 
     /// Answers the waiters of lost proposals and reads. The outcome is unknown, so they retry with the same id.
-    pub(super) fn lost(&mut self, shard: ShardId, proposals: &[ProposalId], reads: &[ReadId]) {
+    pub(super) fn lost(&mut self, group: ShardId, proposals: &[ProposalId], reads: &[ReadId]) {
         for id in proposals {
-            let proposal = self.queue(shard).take_proposal(*id);
-            for waiter in proposal.into_iter().flat_map(|proposal| proposal.waiters) {
+            let proposal = self.proposals(group).take(*id);
+            for waiter in proposal.into_iter().flat_map(|proposal| proposal.waiters).flatten() {
                 self.abandon(&waiter, None);
             }
-            self.busy.insert(shard);
+            self.busy.insert(group);
         }
         for id in reads {
-            let reads = self.queue(shard).take_round(*id);
-            self.refuse_reads(shard, reads);
-            self.busy.insert(shard);
+            for shard in self.proposals(group).take_round(*id) {
+                let reads = self.queue(shard).take_round(*id);
+                self.refuse_reads(shard, reads);
+                self.list(shard);
+            }
         }
     }
 

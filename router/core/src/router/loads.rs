@@ -14,6 +14,7 @@ use super::pages::is_page;
 use super::reads::registration;
 use super::{LoadToken, Output, Router};
 use crate::context::Link;
+use crate::entry::Content;
 use crate::fatal::Fatal;
 use crate::limits::{LOAD_ENTRIES_MAX, LOAD_MISSES, LOAD_ROUNDS, LOAD_WAIT_MAX, LOADS_MAX};
 
@@ -50,7 +51,7 @@ enum Waiting {
     NoOne,
 }
 
-/// The committed entries of a shard, of which the first one waits.
+/// The committed entries of a group, of which the first one waits.
 #[derive(Debug, Default)]
 struct Stalled {
     entries: VecDeque<Committed>,
@@ -65,7 +66,7 @@ pub(super) struct Loads {
     /// Invariant: at most [`LOADS_MAX`].
     waiting: BTreeMap<LoadToken, Waiting>,
     last_token: u64,
-    /// By shard, for those with entries or loads.
+    /// By group, for those with entries or loads.
     stalled: BTreeMap<ShardId, Stalled>,
 }
 
@@ -173,18 +174,18 @@ impl<S: StateRead> Router<S> {
         Ok(())
     }
 
-    /// Drops the waiting entries of a shard, because a snapshot covers them. Their senders learn no outcome.
+    /// Drops the waiting entries of a group, because a snapshot covers them. Their senders learn no outcome.
     pub(super) fn drop_stalled(&mut self, shard: ShardId) {
         let proposals: Vec<_> = self.take_stalled(shard).iter().filter_map(|entry| entry.proposal).collect();
         self.lost(shard, &proposals, &[]);
     }
 
-    /// Takes the entries of a shard that wait.
+    /// Takes the entries of a group that wait.
     fn take_stalled(&mut self, shard: ShardId) -> VecDeque<Committed> {
         self.loads.stalled.get_mut(&shard).map(|it| core::mem::take(&mut it.entries)).unwrap_or_default()
     }
 
-    /// Goes on with the entries of a shard whose loads are done.
+    /// Goes on with the entries of a group whose loads are done.
     fn apply_stalled(&mut self, shard: ShardId) -> Result<(), Fatal> {
         let Stalled { mut entries, mut rounds, deadline, .. } =
             self.loads.stalled.remove(&shard).unwrap_or_default();
@@ -199,17 +200,22 @@ impl<S: StateRead> Router<S> {
         Ok(())
     }
 
-    /// Applies the next entry of a shard, after this many rounds of loads. Returns false if it waits for another one.
+    /// Applies the next entry of a group, after this many rounds of loads. Returns false if it waits for another one.
     fn try_apply(&mut self, shard: ShardId, entry: Committed, rounds: u8) -> Result<bool, Fatal> {
         if entry.kind != EntryKind::Normal || self.is_meta(shard) {
-            return self.apply(shard, entry, None).map(|()| true);
+            return self.apply(shard, &entry, Content::Parts(Vec::new())).map(|()| true);
         }
-        let decoded = self.machines.decode(&entry.payload)?;
-        let misses =
-            if rounds < LOAD_ROUNDS { self.machines.load_ahead(shard, &decoded)? } else { Vec::new() };
+        let (content, mut misses) = (self.decode(shard, &entry.payload)?, Vec::new());
+        if let Content::Parts(parts) = &content
+            && rounds < LOAD_ROUNDS
+        {
+            for (shard, part) in parts {
+                misses.append(&mut self.machines.load_ahead(*shard, part)?);
+            }
+        }
         let loads = misses.len().div_ceil(LOAD_MISSES);
         if loads == 0 || self.loads.waiting.len() + loads > LOADS_MAX {
-            return self.apply(shard, entry, Some(decoded)).map(|()| true);
+            return self.apply(shard, &entry, content).map(|()| true);
         }
         let stalled = self.loads.stalled.entry(shard).or_default();
         stalled.entries.push_back(entry);

@@ -7,7 +7,7 @@
 //!
 //!   every 200 ms   own row is out of date ─────────► Register
 //!                  leader of the group ───────────► Found, its own members, joining nodes that follow become active
-//!                  leader of a shard, unsettled ──► placement::next_step: one membership change
+//!                  leader of a shard, unsettled ──► a split, or placement::next_step: one membership change
 //! ```
 //!
 //! Moves are not stored anywhere: the current leader compares the actual members with the desired ones and takes the
@@ -345,7 +345,13 @@ impl<S: StateRead> Router<S> {
             let may_add = self.meta.moving.len() < self.config.share_of(RECONCILE_MOVES_MAX)
                 || self.meta.moving.contains(&shard);
             let wanted = self.machines.meta().map(|meta| meta.replicas(shard).to_vec()).unwrap_or_default();
-            if !self.serves(shard) || self.take_step(shard, &wanted, &[], may_add) {
+            // The loops of another node may be too narrow for a group that has yet to split.
+            let is_narrow = !self.is_too_wide(shard);
+            let is_settled = !self.groups.is_serving(shard)
+                || !self.propose_split(shard)
+                    && self.take_step(shard, &wanted, &[], may_add && is_narrow)
+                    && is_narrow;
+            if is_settled {
                 self.meta.unsettled.remove(&shard);
                 self.meta.moving.remove(&shard);
             }

@@ -10,7 +10,7 @@
 //! ```
 //!
 //! **Calling.** Feed a bounded number of inputs, then call [`Router::poll_output`] until it returns `None`. All
-//! commands of such a turn are proposed together: one entry per shard.
+//! commands of such a turn are proposed together: one entry per Raft group.
 //!
 //! **Answers.** Every request gets exactly one answer unless its link breaks: after apply, after a read, or an
 //! immediate refusal. When leadership is lost, all waiting requests are answered with a request to retry.
@@ -48,6 +48,7 @@ macro_rules! recipients {
 }
 
 mod answer;
+mod apply;
 mod budgets;
 mod checkpoint;
 mod commands;
@@ -63,19 +64,19 @@ mod operate;
 mod output;
 mod outputs;
 mod pages;
+mod proposals;
 mod queue;
 mod reads;
 mod retain;
 mod siblings;
+mod splits;
 mod timing;
 mod transfer;
 
-use std::collections::{BTreeSet, VecDeque};
+use std::collections::{BTreeMap, BTreeSet, VecDeque};
 
-use bytes::Bytes;
 use throng_base::Instant;
 use throng_base::planted::{Bug, is_planted, note};
-use throng_storage_core::entry::{EntryKind, Mark};
 use throng_storage_core::groups::limits::NO_REPLICA;
 use throng_storage_core::groups::{
     Committed, ConfStep, GroupsOutput, PersistToken, ProposeConfError, RaftGroups,
@@ -89,12 +90,11 @@ use throng_wire::push::PushReport;
 use crate::exchange::{Exchange, Pace};
 use crate::fatal::Fatal;
 use crate::hash::Keyed;
+use crate::layout::Layout;
 use crate::leaders::Leaders;
 use crate::limits;
 use crate::loops::{LoopId, PeerMessage};
-use crate::machines::{
-    Applied, Decoded, FlushToken, Machines, MemoryLimits, MemoryUse, StoredCopy, copies, next_replica,
-};
+use crate::machines::{FlushToken, Machines, MemoryLimits, MemoryUse, StoredCopy, copies, next_replica};
 use crate::notifications::Notifications;
 use crate::outcome::Outcome;
 use crate::presence::Presence;
@@ -116,6 +116,7 @@ use loads::Loads;
 use meta::MetaTasks;
 use outputs::Outputs;
 use pages::Pages;
+use proposals::Proposals;
 use queue::ShardQueue;
 use retain::Retainer;
 use timing::Synced;
@@ -128,6 +129,8 @@ pub struct Router<S> {
     machines: Machines<S>,
     /// By shard.
     queues: Vec<ShardQueue>,
+    /// By group.
+    proposals: Vec<Proposals>,
     leaders: Leaders,
     outputs: Outputs,
     presence: Presence,
@@ -145,15 +148,15 @@ pub struct Router<S> {
     meta: MetaTasks,
     retainer: Retainer,
     checkpoint: Option<checkpoint::Awaited>,
-    /// Shards whose queue has something to propose or to read.
+    /// The flush batch that has the newest split.
+    pinned_until: Option<FlushToken>,
+    /// Groups that have something to propose or to read.
     busy: BTreeSet<ShardId>,
-    /// Shards that batch commands behind an entry in flight, or have only commands that may wait.
-    gathering: BTreeSet<ShardId>,
-    /// When the first of these batches is due.
-    gather_at: Option<Instant>,
-    /// Shards whose Raft group had no room.
+    /// Groups that batch commands behind an entry in flight, or have only commands that may wait, and until when.
+    gathering: BTreeMap<ShardId, Instant>,
+    /// Groups that had no room.
     blocked: BTreeSet<ShardId>,
-    /// When the blocked shards are retried.
+    /// When the blocked groups are retried.
     retry_at: Option<Instant>,
     /// When the oldest unflushed change was made.
     dirty_since: Option<Instant>,
@@ -212,8 +215,8 @@ pub struct RouterStats {
 
 impl<S: StateRead> Router<S> {
     /// Creates a router over the Raft groups and the applied state. If there is one replica more than shards, the last
-    /// one is that of the metadata group. The groups must have received [`crate::applied`] for every shard, read from
-    /// the copy that `replicas` names; other copies in the state are left over and are dropped. `seed` keys look-up
+    /// one is that of the metadata group. The groups and `replicas` come from [`crate::recover`].
+    /// Other copies in the state are left over and are dropped. `seed` keys look-up
     /// tables and draws ticket numbers; no two routers may have the same one. Create all routers of a node before any runs.
     ///
     /// # Errors
@@ -228,7 +231,9 @@ impl<S: StateRead> Router<S> {
         replicas: &[u32],
     ) -> Result<Self, Fatal> {
         let (stored, count) = (copies(&state)?, replicas.len() as u32);
-        let next_replica = next_replica(&stored, count)?.saturating_add(config.own_loop.0 as u32);
+        // With a gap, so that no new copy can be taken for the next one of an old group.
+        let skipped = (config.own_loop.0 as u32 + 1) * Layout::founding(config.shards).width - 1;
+        let next_replica = next_replica(&stored, count)?.saturating_add(skipped);
         let mut machines = own_machines(&config, state, replicas, seed)?;
         let limited = config.me.as_ref().map_or(Ok(()), |me| machines.limit_version(me.speaks.newest));
         if let Some(&replica) = replicas.get(config.shards as usize) {
@@ -241,6 +246,7 @@ impl<S: StateRead> Router<S> {
             Pace { linger: config.outbox_linger, pause: config.outbox_pause, resend: config.outbox_resend };
         let mut router = Self {
             queues: (0..count).map(|_| ShardQueue::default()).collect(),
+            proposals: (0..count).map(|_| Proposals::default()).collect(),
             leaders: Leaders::new(config.node, count, config.loops().shards_of(config.own_loop)),
             outputs: Outputs::new(config.shards, keyed),
             presence: Presence::new(config.shards, config.presence_grace, keyed),
@@ -253,15 +259,14 @@ impl<S: StateRead> Router<S> {
             synced: Synced::default(),
             pages: Pages::default(),
             loads: Loads::default(),
-
             transfers: Transfers::new(seed, next_replica),
             meta: MetaTasks::default(),
             retainer: Retainer::new(&config, now),
             salts: SaltSource::new(config.salt_key),
             checkpoint: None,
             busy: BTreeSet::new(),
-            gathering: BTreeSet::new(),
-            gather_at: None,
+            gathering: BTreeMap::new(),
+            pinned_until: None,
             blocked: BTreeSet::new(),
             retry_at: None,
             dirty_since: None,
@@ -276,6 +281,7 @@ impl<S: StateRead> Router<S> {
             groups,
             machines,
         };
+        router.recover_splits();
         match limited {
             Ok(()) => router.meta_changed(),
             Err(reason) => router.stop(reason),
@@ -395,6 +401,7 @@ impl<S: StateRead> Router<S> {
         for (shard, index) in self.machines.handle_flushed(token) {
             self.groups.handle_flushed(now, shard, index);
         }
+        self.unpin_logs(token);
     }
 
     /// Sets the wall clock, in Unix milliseconds. Call it every turn; the time is written into entries.
@@ -453,10 +460,7 @@ impl<S: StateRead> Router<S> {
             self.retry_at = None;
             self.busy.append(&mut self.blocked);
         }
-        if self.gather_at.is_some_and(|at| at <= now) {
-            self.gather_at = None;
-            self.busy.append(&mut self.gathering);
-        }
+        self.busy.extend(self.gathering.extract_if(.., |_, due| *due <= now).map(|(group, _)| group));
         let handled = self.dispatch_timeout().and_then(|()| {
             self.meta_due();
             self.share_charges();
@@ -479,7 +483,7 @@ impl<S: StateRead> Router<S> {
         [
             self.groups.poll_timeout(),
             self.retry_at,
-            self.gather_at,
+            self.gathering.values().min().copied(),
             flush,
             self.exchange.poll_timeout(),
             self.presence.poll_timeout(),
@@ -530,7 +534,7 @@ impl<S: StateRead> Router<S> {
         steps: Vec<ConfStep>,
     ) -> Result<(), ProposeConfError> {
         self.advance(now);
-        self.groups.propose_conf(now, shard, steps).map(|_answered_by_nobody| ())
+        self.groups.propose_conf(now, self.group_of(shard), steps).map(|_answered_by_nobody| ())
     }
 
     /// Transfers all leaderships to other nodes because this one is about to stop.
@@ -590,6 +594,10 @@ impl<S: StateRead> Router<S> {
         &mut self.queues[shard.0 as usize]
     }
 
+    fn proposals(&mut self, group: ShardId) -> &mut Proposals {
+        &mut self.proposals[group.0 as usize]
+    }
+
     /// Whether this node leads and serves the shard.
     fn serves(&self, shard: ShardId) -> bool {
         self.leaders.serves(shard)
@@ -637,74 +645,20 @@ impl<S: StateRead> Router<S> {
             }
             GroupsOutput::Restored { shard, mark } => self.restored(shard, &mark)?,
             GroupsOutput::ReadReady { shard, read, .. } => {
-                note(reads::lease_key(self.config.node, shard), self.wall.0);
-                for read in self.queue(shard).take_round(read) {
-                    self.serve_queued(shard, read)?;
+                for shard in self.proposals(shard).take_round(read) {
+                    note(reads::lease_key(self.config.node, shard), self.wall.0);
+                    for read in self.queue(shard).take_round(read) {
+                        self.serve_queued(shard, read)?;
+                    }
+                    self.busy.insert(self.group_of(shard));
                 }
-                self.busy.insert(shard);
             }
             GroupsOutput::Lost { shard, proposals, .. } if self.is_meta(shard) => self.meta_lost(&proposals),
             GroupsOutput::Unreadable { error, .. } => return Err(error.into()),
             GroupsOutput::Lost { shard, proposals, reads } => self.lost(shard, &proposals, &reads),
-            GroupsOutput::Role { shard, leader, term, serving } => self.role(shard, leader, term, serving),
-        }
-        Ok(())
-    }
-
-    /// `decoded` is the content of an entry with commands for a shard.
-    fn apply(&mut self, shard: ShardId, entry: Committed, decoded: Option<Decoded>) -> Result<(), Fatal> {
-        let at = Applied { index: entry.index, term: entry.term };
-        self.outcomes.clear();
-        match entry.kind {
-            _ if let Some(decoded) = decoded => {
-                self.machines.apply_decoded(
-                    shard,
-                    at,
-                    decoded,
-                    &mut self.outcomes,
-                    &mut recipients!(self),
-                )?;
+            GroupsOutput::Role { shard, leader, term, serving } => {
+                self.shards_of(shard).for_each(|shard| self.role(shard, leader, term, serving));
             }
-            EntryKind::Normal => self.apply_meta(at, &entry.payload, entry.proposal)?,
-            EntryKind::ConfChange | EntryKind::ConfChangeV2 => {
-                let conf = self.groups.apply_conf(shard, entry.index, &entry.payload)?;
-                if self.is_meta(shard) {
-                    self.apply_meta(at, &Bytes::new(), None)?;
-                } else {
-                    self.machines.apply(
-                        shard,
-                        at,
-                        &Bytes::new(),
-                        &mut self.outcomes,
-                        &mut recipients!(self),
-                    )?;
-                    self.meta.schedule(shard, self.now);
-                }
-                self.machines.set_conf(shard, conf);
-            }
-        }
-        if let Some(proposal) = entry.proposal.and_then(|id| self.queue(shard).take_proposal(id)) {
-            self.answer_all(shard, proposal);
-        }
-        self.groups.handle_applied(self.now, shard, entry.index);
-        if is_planted(Bug::LogCutBeforeFlush) {
-            self.groups.handle_flushed(self.now, shard, entry.index);
-        }
-        self.look_at_checkpoint(shard);
-        if !self.is_meta(shard) {
-            self.exchange.handle_applied(&context!(self), shard);
-            self.continue_closing(shard);
-        }
-        Ok(())
-    }
-
-    /// Restarts a group from a durable snapshot: the machines switch to the new copy.
-    fn restored(&mut self, shard: ShardId, mark: &Mark) -> Result<(), Fatal> {
-        self.committed.retain(|(other, _)| *other != shard);
-        self.drop_stalled(shard);
-        self.machines.switch(shard, mark.replica)?;
-        if self.is_meta(shard) {
-            self.meta_changed();
         }
         Ok(())
     }
@@ -770,12 +724,9 @@ fn adopt_copies(
     for shard in (0..replicas.len() as u32).map(ShardId) {
         // Snapshots and backups include the members, even if they have not changed since the cluster was formatted.
         let conf = groups.conf(shard);
-        let has_copy = machines.replica(shard) != NO_REPLICA;
+        let has_copy = machines.replica(shard) != NO_REPLICA && machines.group(shard).start == shard.0;
         if has_copy && machines.conf(shard).is_none() && !conf.voters.is_empty() {
-            machines.set_conf(shard, conf);
+            machines.set_conf(shard, &conf);
         }
     }
 }
-
-const _: () = assert!(limits::ENTRY_BYTES_MAX <= throng_storage_core::groups::limits::ENTRY_BYTES_MAX);
-const _: () = assert!(limits::PROPOSALS_INFLIGHT_MAX <= throng_storage_core::groups::limits::PROPOSALS_MAX);

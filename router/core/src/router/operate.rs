@@ -22,8 +22,8 @@ pub enum Operation {
         /// Whether to set or lift the hold.
         is_held: bool,
     },
-    /// Transfers the leadership of a shard. Success only means that the transfer has begun: the leader hands over
-    /// within a second or keeps leading.
+    /// Transfers the leadership of a shard's group. Success only means that the transfer has begun: the leader hands
+    /// over within a second or keeps leading.
     Transfer {
         shard: ShardId,
         /// The new leader.
@@ -79,12 +79,12 @@ impl<S: StateRead> Router<S> {
             }
             Operation::Transfer { to, .. } if to == self.config.node => self.operated(ask, Ok(())),
             Operation::Transfer { to, .. } => {
-                let begun = self.groups.transfer_leader(now, shard, to);
+                let begun = self.groups.transfer_leader(now, self.group_of(shard), to);
                 self.operated(ask, if begun { Ok(()) } else { Err(refusal(Code::BUSY, BUSY_RETRY_MS)) });
             }
             Operation::Barrier { .. } => {
                 if self.queue(shard).push_read(Read::Barrier { ask }) {
-                    self.busy.insert(shard);
+                    self.list(shard);
                 } else {
                     self.operated(ask, Err(refusal(Code::BUSY, BUSY_RETRY_MS)));
                 }
@@ -94,8 +94,9 @@ impl<S: StateRead> Router<S> {
     }
 
     fn clear_suspect(&mut self, ask: u64, shard: ShardId) {
-        let is_cleared =
-            self.has_group(shard) && !self.is_stopped && self.groups.force_clear(self.now, shard);
+        let is_cleared = self.has_group(shard)
+            && !self.is_stopped
+            && self.groups.force_clear(self.now, self.group_of(shard));
         self.operated(ask, if is_cleared { Ok(()) } else { Err(refusal(Code::NOT_FOUND, 0)) });
     }
 

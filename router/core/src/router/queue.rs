@@ -1,18 +1,18 @@
 //! A shard's queue on its leader: queued commands and reads, and the recipients of their outcomes.
 //!
 //! ```text
-//!   command ─► open batch ─ sealed when large or when its turn comes ─► proposed (at most 4) ─► applied ─► answered
-//!                           (at once, or when the entry before it is applied, or after `GATHER_MAX`)
+//!   command ─► open batch ─ sealed when large or when its turn comes ─► part of an entry ──► applied ─► answered
 //!   read ────► waiting ───── one read index for all of a turn ────────► requested ─────────► ready ───► answered
 //! ```
 //!
-//! A batch in which every command may wait stays open until another command joins it, or until its time is up.
+//! A batch in which every command may wait stays open until its group proposes an entry (`proposals.rs`), or until its
+//! time is up.
 
 use std::collections::{BTreeMap, VecDeque};
 
 use bytes::Bytes;
 use throng_base::Instant;
-use throng_storage_core::groups::{PersistToken, ProposalId, ReadId};
+use throng_storage_core::groups::ReadId;
 use throng_wire::ids::{ChannelId, ServerTs, ShardId};
 use throng_wire::link::Request;
 use throng_wire::push::PushKey;
@@ -88,22 +88,11 @@ struct Open {
     waits_until: Option<Instant>,
 }
 
-/// An entry that is ready to be proposed.
+/// A part that is ready to be proposed.
 #[derive(Debug)]
 pub(super) struct Sealed {
     pub(super) payload: Bytes,
     pub(super) waiters: Vec<Waiter>,
-}
-
-/// An entry that is proposed and not yet applied.
-#[derive(Debug)]
-pub(super) struct Proposal {
-    id: ProposalId,
-    pub(super) waiters: Vec<Waiter>,
-    /// When it was proposed.
-    pub(super) at: Instant,
-    /// The group commit that writes it to this node's log, once it is handed out.
-    pub(super) persist: Option<PersistToken>,
 }
 
 /// One shard's queue.
@@ -116,9 +105,8 @@ pub(super) struct ShardQueue {
     /// Invariant: number of commands in `open` and `sealed`.
     queued_commands: usize,
     queued_bytes: usize,
-    proposed: VecDeque<Proposal>,
-    /// When the newest proposal was made.
-    proposed_at: Instant,
+    /// Whether its group lists it as having work.
+    pub(super) is_listed: bool,
     reads: Vec<Read>,
     rounds: VecDeque<(ReadId, Vec<Read>)>,
     /// Reads that wait for a command, by their numbers.
@@ -172,14 +160,8 @@ impl ShardQueue {
         self.sealed.push_back(Sealed { payload: entry.seal(ts), waiters });
     }
 
-    /// The next entry to propose, if one may be proposed now. While an entry is in flight, a small one keeps collecting
-    /// commands for a limited time, because an entry with one command costs the replicas as much as one with ten
-    /// (Nagle's algorithm, RFC 896, uses the same idea).
-    pub(super) fn next_entry(&mut self, now: Instant, ts: ServerTs) -> Option<Sealed> {
-        let is_full = self.proposed.len() >= limits::PROPOSALS_INFLIGHT_MAX;
-        if is_full || self.gathers_until().is_some_and(|until| now < until) {
-            return None;
-        }
+    /// The next part to propose.
+    pub(super) fn next_part(&mut self, ts: ServerTs) -> Option<Sealed> {
         if self.sealed.is_empty() && !self.open.entry.is_empty() {
             self.seal(ts);
         }
@@ -189,36 +171,19 @@ impl ShardQueue {
         Some(sealed)
     }
 
-    /// Puts an entry back at the front because the Raft group had no room.
+    /// Puts a part back at the front because the Raft group had no room.
     pub(super) fn put_back(&mut self, sealed: Sealed) {
         self.queued_commands += sealed.waiters.len();
         self.queued_bytes += sealed.payload.len();
         self.sealed.push_front(sealed);
     }
 
-    /// When the open batch stops waiting for more commands even if no entry is applied. `None` if it is empty, or if
-    /// only an applied entry makes room.
-    pub(super) fn gathers_until(&self) -> Option<Instant> {
-        let is_next = self.proposed.len() < limits::PROPOSALS_INFLIGHT_MAX && self.sealed.is_empty();
-        let behind_entry = (!self.proposed.is_empty()).then(|| self.proposed_at + limits::GATHER_MAX);
-        behind_entry.max(self.open.waits_until).filter(|_| is_next && !self.open.entry.is_empty())
-    }
-
-    /// Records that an entry was proposed.
-    pub(super) fn proposed(&mut self, now: Instant, id: ProposalId, waiters: Vec<Waiter>) {
-        self.proposed.push_back(Proposal { id, waiters, at: now, persist: None });
-        self.proposed_at = now;
-    }
-
-    /// Records that a group commit was handed out that contains everything proposed so far.
-    pub(super) fn persisted_with(&mut self, token: PersistToken) {
-        self.proposed.iter_mut().for_each(|proposal| proposal.persist = proposal.persist.or(Some(token)));
-    }
-
-    /// Takes a proposal that was committed or lost.
-    pub(super) fn take_proposal(&mut self, id: ProposalId) -> Option<Proposal> {
-        let at = self.proposed.iter().position(|proposal| proposal.id == id)?;
-        self.proposed.remove(at)
+    /// When its next part has to be proposed, if one that is not full may gather commands until `gathers_until`.
+    pub(super) fn due(&self, gathers_until: Instant) -> Option<Instant> {
+        if !self.sealed.is_empty() {
+            return Some(Instant::ZERO);
+        }
+        (!self.open.entry.is_empty()).then(|| self.open.waits_until.unwrap_or_default().max(gathers_until))
     }
 
     /// Takes the waiters of all commands that were not proposed.
@@ -265,107 +230,20 @@ impl ShardQueue {
         self.rounds.push_back((id, core::mem::take(&mut self.reads)));
     }
 
-    /// Takes the reads of a read index that is ready or lost.
+    /// Takes the reads of a read index that is ready or lost, and those of earlier ones. After a split, the answer of
+    /// the new group may overtake that of the old one.
     pub(super) fn take_round(&mut self, id: ReadId) -> Vec<Read> {
-        let at = self.rounds.iter().position(|(known, _)| *known == id);
-        at.and_then(|at| self.rounds.remove(at)).map(|(_, reads)| reads).unwrap_or_default()
+        let count = self.rounds.iter().position(|(known, _)| *known == id).map_or(0, |at| at + 1);
+        self.rounds.drain(..count).flat_map(|(_, reads)| reads).collect()
     }
 
-    /// Takes the reads for which no read index was requested.
+    /// Takes all reads that wait for a read index.
     pub(super) fn take_reads(&mut self) -> Vec<Read> {
-        core::mem::take(&mut self.reads)
+        self.rounds.drain(..).flat_map(|(_, reads)| reads).chain(self.reads.drain(..)).collect()
     }
 
     /// Whether a turn might propose an entry or request a read index.
     pub(super) fn has_work(&self) -> bool {
         self.queued_commands > 0 || !self.reads.is_empty()
-    }
-}
-
-#[cfg(test)]
-mod tests {
-    use core::time::Duration;
-
-    use super::*;
-    use crate::entry::Command;
-
-    /// A queue with a clock and the number of the next proposal.
-    #[derive(Default)]
-    struct Bench {
-        queue: ShardQueue,
-        now: Instant,
-        next: u64,
-    }
-
-    impl Bench {
-        fn push(&mut self, commands: usize) {
-            for _ in 0..commands {
-                self.queue.push(Waiter::Retention, ServerTs(1), None, |entry| entry.push(&Command::Noop));
-            }
-        }
-
-        /// Proposes the next entry if allowed; returns its number and how many commands it has.
-        fn propose(&mut self) -> Option<(ProposalId, usize)> {
-            let sealed = self.queue.next_entry(self.now, ServerTs(1))?;
-            let (id, commands) = (ProposalId(self.next), sealed.waiters.len());
-            self.next += 1;
-            self.queue.proposed(self.now, id, sealed.waiters);
-            Some((id, commands))
-        }
-
-        fn apply(&mut self, id: ProposalId) -> Option<usize> {
-            self.queue.take_proposal(id).map(|proposal| proposal.waiters.len())
-        }
-    }
-
-    #[test]
-    fn commands_are_batched_until_the_entry_before_them_is_applied() {
-        let mut bench = Bench::default();
-        bench.push(1);
-        assert_eq!(bench.queue.gathers_until(), None, "nothing is in flight");
-        let (first, commands) = bench.propose().expect("at once");
-        assert_eq!(commands, 1);
-        for _ in 0..10 {
-            bench.push(1);
-            assert_eq!(bench.propose(), None);
-        }
-        assert_eq!(bench.queue.gathers_until(), Some(bench.now + limits::GATHER_MAX));
-        assert_eq!(bench.apply(first), Some(1));
-        assert_eq!(bench.propose().map(|(_, commands)| commands), Some(10), "in one entry");
-    }
-
-    #[test]
-    fn batching_has_a_time_limit() {
-        let mut bench = Bench::default();
-        bench.push(1);
-        bench.propose().expect("at once");
-        bench.push(3);
-        bench.now = bench.queue.gathers_until().expect("they are batched");
-        assert_eq!(bench.propose().map(|(_, commands)| commands), Some(3), "although none is applied");
-        bench.push(1);
-        bench.now += limits::GATHER_MAX - Duration::from_nanos(1);
-        assert_eq!(bench.propose(), None, "the newest entry counts");
-    }
-
-    #[test]
-    fn a_full_entry_does_not_wait_unless_too_many_are_in_flight() {
-        let mut bench = Bench::default();
-        bench.push(1);
-        let (first, _) = bench.propose().expect("at once");
-        bench.push(limits::ENTRY_COMMANDS_MAX);
-        assert_eq!(bench.propose().map(|(_, commands)| commands), Some(limits::ENTRY_COMMANDS_MAX));
-        for _ in bench.next..limits::PROPOSALS_INFLIGHT_MAX as u64 {
-            bench.push(limits::ENTRY_COMMANDS_MAX);
-            bench.propose().expect("there is room");
-        }
-        bench.push(limits::ENTRY_COMMANDS_MAX + 1);
-        bench.now += 2 * limits::GATHER_MAX;
-        assert_eq!(
-            (bench.propose(), bench.queue.gathers_until()),
-            (None, None),
-            "only an applied entry makes room"
-        );
-        bench.apply(first);
-        assert_eq!(bench.propose().map(|(_, commands)| commands), Some(limits::ENTRY_COMMANDS_MAX));
     }
 }

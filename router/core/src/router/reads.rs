@@ -120,7 +120,7 @@ impl<S: StateRead> Router<S> {
     fn queue_read(&mut self, shard: ShardId, link: Link, request: Request) {
         let id = request.id;
         if self.queue(shard).push_read(Read::Request { link, request }) {
-            self.busy.insert(shard);
+            self.list(shard);
         } else {
             self.outputs.refuse(&link, id, Code::BUSY, BUSY_RETRY_MS);
         }

@@ -14,7 +14,8 @@ use throng_storage_core::state::StateRead;
 
 use super::Router;
 use super::output::Output;
-use super::queue::{Proposal, Waiter};
+use super::proposals::Proposal;
+use super::queue::Waiter;
 
 /// Number of reported group commits whose time is kept. An entry is usually committed one or two reports after its own.
 const SYNCED_KEPT: usize = 64;
@@ -52,10 +53,10 @@ impl Synced {
 }
 
 impl<S: StateRead> Router<S> {
-    /// Notes which group commit contains the proposals of each shard.
+    /// Notes which group commit contains the proposals of each group.
     pub(super) fn note_persist(&mut self, token: PersistToken, records: &[Record]) {
         for record in records.iter().filter(|record| !record.entries.is_empty()) {
-            self.queue(record.shard).persisted_with(token);
+            self.proposals(record.shard).persisted_with(token);
         }
     }
 

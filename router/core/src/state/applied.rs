@@ -1,5 +1,7 @@
 //! The row that says how far a copy of a shard has applied its log.
 
+use core::ops::Range;
+
 use bytes::{BufMut, Bytes};
 use throng_storage_core::entry::Conf;
 use throng_storage_core::state::{Change, StateRead, Table};
@@ -9,6 +11,7 @@ use super::keys::{self, Replica};
 use crate::codec::{Corrupt, Reader, put_var};
 use crate::entry;
 use crate::fatal::{Fatal, check_version};
+use crate::layout::Layout;
 
 /// First byte of a shard's row.
 const ROW_VERSION: u8 = 2;
@@ -32,6 +35,10 @@ pub struct AppliedRow {
     pub version: u8,
     /// The group's membership after that entry; `None` if it has not changed since the cluster was formatted.
     pub conf: Option<Conf>,
+    /// The shards of its Raft group; empty if that is still the founding group.
+    pub group: Range<u32>,
+    /// The entries that have split its group, oldest first. Each has at least halved it, so there are at most 16.
+    pub splits: Vec<Applied>,
 }
 
 impl AppliedRow {
@@ -40,11 +47,20 @@ impl AppliedRow {
         Applied { index: self.index, term: self.term }
     }
 
+    /// The shards of the group that carries `shard`, whose row this is.
+    pub(crate) fn shards(&self, shard: ShardId, shards: u32) -> Range<u32> {
+        if self.group.is_empty() { Layout::founding(shards).group_of(shard) } else { self.group.clone() }
+    }
+
     pub(crate) fn encode(&self, out: &mut impl BufMut) {
         out.put_u8(ROW_VERSION);
         out.put_u8(self.version);
         put_var(out, self.index);
         put_var(out, self.term);
+        out.put_u32(self.group.start);
+        out.put_u32(self.group.end);
+        put_var(out, self.splits.len() as u64);
+        self.splits.iter().flat_map(|at| [at.index, at.term]).for_each(|number| put_var(out, number));
         out.put_u8(u8::from(self.conf.is_some()));
         if let Some(conf) = &self.conf {
             let mut bytes = Vec::with_capacity(conf.encoded_len());
@@ -64,6 +80,10 @@ impl AppliedRow {
             return Err(Corrupt("shard.machine"));
         }
         let (index, term) = (reader.var("shard.index")?, reader.var("shard.term")?);
+        let group = reader.u32("shard.group")?..reader.u32("shard.group")?;
+        let splits = (0..reader.count(2, "shard.splits")?)
+            .map(|_| Ok(Applied { index: reader.var("shard.splits")?, term: reader.var("shard.splits")? }))
+            .collect::<Result<_, Corrupt>>()?;
         let has_conf = reader.u8("shard.conf")?;
         let mut rest = &row[reader.position()..];
         let conf = match has_conf {
@@ -71,7 +91,11 @@ impl AppliedRow {
             1 => Some(Conf::decode(&mut rest).map_err(|_| Corrupt("shard.conf"))?),
             _ => return Err(Corrupt("shard.conf")),
         };
-        if rest.is_empty() { Ok(Self { index, term, version, conf }) } else { Err(Corrupt("shard")) }
+        if rest.is_empty() {
+            Ok(Self { index, term, version, conf, group, splits })
+        } else {
+            Err(Corrupt("shard"))
+        }
     }
 }
 
@@ -118,7 +142,7 @@ mod tests {
         fn rows_round_trip_and_truncated_ones_are_refused(
             index: u64, term: u64, version in 0..=entry::VERSION, conf in prop::option::of(conf()),
         ) {
-            let row = AppliedRow { index, term, version, conf };
+            let row = AppliedRow { index, term, version, conf, group: 4..8, splits: vec![Applied { index, term }] };
             let mut bytes = Vec::new();
             row.encode(&mut bytes);
             for len in 0..bytes.len() {

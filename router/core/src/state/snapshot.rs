@@ -6,6 +6,8 @@
 //!              └── cursor: where the chunk ended, digest so far      the shard's own row in Meta comes last
 //! ```
 //!
+//! The snapshot of a Raft group is that of each of its shards in turn, with one digest.
+//!
 //! A chunk depends only on the view, the cursor and the size, so a sender that keeps the cursor can produce the same
 //! chunk again. The digest covers all rows and is compared at the end. It uses SHA-256 because, like the channels'
 //! chains, it decides whether two copies are equal, and hashing costs less than reading the rows.
@@ -20,6 +22,7 @@ use throng_wire::peer::SnapshotRow;
 use super::applied::AppliedRow;
 use super::keys::{self, PREFIX_LEN, Replica};
 use crate::fatal::Fatal;
+use crate::layout::Layout;
 
 /// Bytes of the replica number, which is removed from the keys in a snapshot.
 const REPLICA_LEN: usize = 4;
@@ -33,6 +36,8 @@ const SCAN_ROWS: usize = 64;
 /// The position from which a snapshot continues.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Cursor {
+    /// The number of shards that are complete; `None` if only one shard is read.
+    done: Option<u32>,
     part: Section,
     /// The lowest key that is not sent yet, without the replica number.
     from: Vec<u8>,
@@ -49,9 +54,14 @@ enum Section {
 }
 
 impl Cursor {
-    /// The start of a snapshot.
+    /// The start of the snapshot of one shard.
     pub fn start() -> Self {
-        Self { part: Section::Objects, from: Vec::new(), digest: 0 }
+        Self { done: None, part: Section::Objects, from: Vec::new(), digest: 0 }
+    }
+
+    /// The start of a snapshot that goes on to the end of the shard's group.
+    pub fn start_of_group() -> Self {
+        Self { done: Some(0), ..Self::start() }
     }
 }
 
@@ -80,12 +90,13 @@ pub fn next_chunk(
     max_bytes: usize,
 ) -> Result<Chunk, Fatal> {
     let mut chunk = Filling { rows: Vec::new(), bytes: 0, max_bytes };
-    let Cursor { mut part, mut from, digest } = cursor.clone();
+    let Cursor { done, mut part, mut from, digest } = cursor.clone();
+    let (shard, replica) = (ShardId(shard.0 + done.unwrap_or(0)), replica + done.unwrap_or(0));
     while part != Section::Meta {
         match chunk.fill(view, part, replica, &from)? {
             Some(next) => {
                 let digest = fold(digest, &chunk.rows);
-                let next = Some(Cursor { part, from: next, digest });
+                let next = Some(Cursor { done, part, from: next, digest });
                 return Ok(Chunk { rows: chunk.rows, digest: None, next });
             }
             None => {
@@ -96,9 +107,12 @@ pub fn next_chunk(
     }
     let row = view.get(Table::Meta, &keys::shard_meta(shard, Replica(replica)))?;
     let value = row.ok_or(Fatal::CorruptRow("snapshot: no such copy"))?;
+    let has_more = AppliedRow::decode(&value)?.group.contains(&(shard.0 + 1));
     chunk.rows.push(SnapshotRow { table: Table::Meta as u8, key: Bytes::new(), value });
     let digest = fold(digest, &chunk.rows);
-    Ok(Chunk { rows: chunk.rows, digest: Some(digest), next: None })
+    let next =
+        done.filter(|_| has_more).map(|done| Cursor { done: Some(done + 1), digest, ..Cursor::start() });
+    Ok(Chunk { rows: chunk.rows, digest: next.is_none().then_some(digest), next })
 }
 
 struct Filling {
@@ -176,9 +190,14 @@ impl std::error::Error for BadSnapshot {}
 /// A snapshot that is being received.
 #[derive(Clone, Debug)]
 pub struct Import {
+    /// The shard whose rows are arriving, and the number of its copy.
     shard: ShardId,
-    shards: u32,
     replica: u32,
+    shards: u32,
+    /// The first shard, if this is the snapshot of a group.
+    group: Option<ShardId>,
+    /// The own row of the previous shard.
+    previous: Option<AppliedRow>,
     /// Number of the next expected chunk.
     next: u64,
     digest: u64,
@@ -201,12 +220,33 @@ pub enum Imported {
 impl Import {
     /// Starts to receive a snapshot of `shard` as the copy `replica`, a number that was never used.
     pub fn new(shard: ShardId, shards: u32, replica: u32) -> Self {
-        Self { shard, shards, replica, next: 0, digest: 0, last: None, meta: None }
+        Self {
+            shard,
+            replica,
+            shards,
+            group: None,
+            previous: None,
+            next: 0,
+            digest: 0,
+            last: None,
+            meta: None,
+        }
     }
 
-    /// The number of the copy.
+    /// Starts to receive all shards of a group, as copies with consecutive numbers. There are at most as many as its
+    /// founding group had.
+    pub fn of_group(group: ShardId, shards: u32, replica: u32) -> Self {
+        Self { group: Some(group), ..Self::new(group, shards, replica) }
+    }
+
+    /// The number of the first copy.
     pub fn replica(&self) -> u32 {
-        self.replica
+        self.replica - (self.shard.0 - self.group.unwrap_or(self.shard).0)
+    }
+
+    /// The shards that may have rows so far, with the numbers of their copies.
+    pub(crate) fn copies(&self) -> impl Iterator<Item = (ShardId, u32)> + use<> {
+        (self.group.unwrap_or(self.shard).0..=self.shard.0).map(ShardId).zip(self.replica()..)
     }
 
     /// Number of the next expected chunk.
@@ -257,14 +297,33 @@ impl Import {
         }
         self.last = Some((part, key.clone()));
         if part == Section::Meta {
-            self.meta = Some(AppliedRow::decode(&value).map_err(|corrupt| BadSnapshot(corrupt.0))?);
             let key = keys::shard_meta(self.shard, Replica(self.replica));
+            self.end_shard(AppliedRow::decode(&value).map_err(|corrupt| BadSnapshot(corrupt.0))?)?;
             return Ok(Change::Put(Table::Meta, Bytes::copy_from_slice(&key), value));
         }
         self.check_key(&key)?;
         let table = if part == Section::Objects { Table::Objects } else { Table::Events };
         let key = [&self.replica.to_be_bytes()[..], &key].concat();
         Ok(Change::Put(table, key.into(), value))
+    }
+
+    /// Takes the last row of a shard, and goes on to the next shard of the group if there is one.
+    fn end_shard(&mut self, row: AppliedRow) -> Result<(), BadSnapshot> {
+        if let Some(group) = self.group {
+            let is_possible = row.group.start == group.0
+                && (self.shard.0 + 1..=Layout::founding(self.shards).group_of(group).end)
+                    .contains(&row.group.end);
+            let agrees = |previous: AppliedRow| AppliedRow { version: row.version, ..previous } == row;
+            if !is_possible || !self.previous.replace(row.clone()).is_none_or(agrees) {
+                return Err(BadSnapshot("its shards are not those of one group"));
+            }
+            if self.shard.0 + 1 < row.group.end {
+                (self.shard, self.replica, self.last) = (ShardId(self.shard.0 + 1), self.replica + 1, None);
+                return Ok(());
+            }
+        }
+        self.meta = Some(row);
+        Ok(())
     }
 
     fn check_key(&self, key: &[u8]) -> Result<(), BadSnapshot> {

@@ -41,7 +41,7 @@ fn membership_is_flushed_with_the_index_it_belongs_to() {
     assert_eq!(replica.machines.conf(SHARD), None);
     replica.flush();
     replica.one(send(channel(1), user(1), 1, "x"));
-    replica.machines.set_conf(SHARD, conf(&[1, 2, 1 << 24 | 3]));
+    replica.machines.set_conf(SHARD, &conf(&[1, 2, 1 << 24 | 3]));
     assert!(replica.machines.is_dirty());
     assert_eq!(applied(&replica.disk, SHARD, 0).expect("readable").conf, None);
     replica.flush();

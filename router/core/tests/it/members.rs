@@ -55,7 +55,8 @@ impl World {
     /// The voters of a shard, according to its leader; empty while a change is in progress.
     fn members(&mut self, shard: ShardId) -> Vec<u64> {
         let leader = self.leader(shard);
-        let conf = self.node(leader).router.groups().conf(shard);
+        let router = &self.node(leader).router;
+        let conf = router.groups().conf(router.group_of(shard));
         if !conf.learners.is_empty() || conf.is_joint() {
             return Vec::new(); // a change is in progress
         }
@@ -243,4 +244,60 @@ fn presence_is_found_in_shards_without_a_local_replica() {
         };
         assert!((0..8).any(knows_all), "without node {dead}");
     }
+}
+
+impl World {
+    /// The term of each shard's leader, and the number of its group.
+    fn terms_and_groups(&mut self) -> (Vec<u64>, Vec<u32>) {
+        let of = |shard| {
+            let leader = self.leader(ShardId(shard));
+            let router = &self.node(leader).router;
+            let group = router.group_of(ShardId(shard));
+            (router.groups().term(group), group.0)
+        };
+        (0..64).map(of).unzip()
+    }
+
+    /// Sends the message with this number to each of forty groups, and creates them before the first one.
+    fn send_to_forty(&mut self, number: u64) {
+        for id in (1..=40).map(channel) {
+            if number == 1 {
+                self.group(id, &[1, 2]);
+            }
+            assert_eq!(self.publish(id, user(1), number, "hello").ok(), Some(number + 2));
+        }
+    }
+}
+
+#[test]
+fn a_split_needs_no_election_and_waits_for_all_voters() {
+    let mut world = World::new(3, 64);
+    world.send_to_forty(1);
+    world.cut_off.insert(NodeId(3));
+    world.pass_ms(3_000);
+    let (terms, founding) = world.terms_and_groups();
+    assert_eq!(founding, [[0; 16], [16; 16], [32; 16], [48; 16]].concat());
+    assert_eq!(world.meta(1, &MetaCommand::Split { groups: 64 }), Ok(MetaDone::Changed(2)));
+    world.pass_ms(3_000);
+    assert_eq!(world.terms_and_groups().1, founding);
+    world.cut_off.clear();
+    world.pass_ms(3_000);
+    assert_eq!(world.terms_and_groups(), (terms, (0..64).collect()));
+    world.send_to_forty(2);
+    assert_eq!(world.meta(1, &MetaCommand::Split { groups: 8 }), Ok(MetaDone::Unchanged));
+}
+
+#[test]
+fn groups_move_as_a_whole_and_split_once_there_are_more_nodes_than_replicas() {
+    let mut world = World::new(1, 64);
+    world.send_to_forty(1);
+    for (nodes, width, number) in [(2..=3, 16, 2), (4..=5, 4, 3)] {
+        nodes.for_each(|id| world.join(id));
+        assert!(matches!(world.meta(1, &MetaCommand::Balance { replicas: 3 }), Ok(MetaDone::Changed(_))));
+        world.await_placement();
+        assert_eq!(world.terms_and_groups().1, Vec::from_iter((0..64).map(|shard| shard / width * width)));
+        world.send_to_forty(number);
+    }
+    let held = (0..64).filter(|shard| world.members(ShardId(*shard)).contains(&5)).count();
+    assert_eq!(held, 36, "9 of the 48 replicas of 16 groups");
 }

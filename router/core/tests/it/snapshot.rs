@@ -103,7 +103,7 @@ proptest! {
                 _ => {}
             }
         }
-        source.machines.set_conf(SHARD, Conf { voters: vec![1, 2, 1 << 24 | 3], ..Conf::default() });
+        source.machines.set_conf(SHARD, &Conf { voters: vec![1, 2, 1 << 24 | 3], ..Conf::default() });
         source.flush();
         // Entries after the snapshot are not part of its rows.
         let disk = carry(&source, max_bytes, &twice);

@@ -5,7 +5,6 @@ use std::time::Duration;
 
 use throng_base::Instant;
 use throng_router_core::entry::{FIRST_VERSION, VERSION};
-use throng_router_core::machines::first_replicas;
 use throng_router_core::meta::{JoinId, MetaDone, MetaError, Registration, Versions};
 use throng_router_core::router::RouterConfig;
 use throng_router_core::snapshot::{Cursor, next_chunk};
@@ -14,7 +13,6 @@ use throng_router_core::{
     ViewId, applied,
 };
 use throng_storage_core::entry::{Entry, HardState, Record};
-use throng_storage_core::groups::limits::NO_REPLICA;
 use throng_storage_core::groups::{GroupsConfig, NoLog, PersistToken, RaftGroups, RecoveredGroup};
 use throng_storage_core::state::{MemState, StateWrite};
 use throng_wire::frame::{ChannelClass, Create, Fetch, Freshness, Published, SetListed, Subscribe, Sync};
@@ -98,7 +96,7 @@ impl Node {
             Output::OpenView { view, shard, replica } => {
                 let state = self.disk.0.borrow().clone();
                 let row = applied(&state, shard, replica).expect("memory can be read");
-                self.views.insert(view, (state, shard, replica, Some(Cursor::start())));
+                self.views.insert(view, (state, shard, replica, Some(Cursor::start_of_group())));
                 reports.opened.push((view, row));
             }
             Output::Load { token, .. } => self.loads.push(token),
@@ -222,21 +220,25 @@ impl World {
         self.starts += 1;
         let mut config = GroupsConfig::new(id, self.founders.clone(), self.shards + 1);
         config.balance = false;
-        let groups = (0..=self.shards).map(ShardId).map(|shard| recovered(&disk, &log, shard)).collect();
+        let is_founder = self.founders.contains(&id);
+        let found = throng_router_core::recover(
+            &disk,
+            self.shards,
+            is_founder,
+            |_| None,
+            |shard, _| Ok(recovered(&disk, &log, shard)),
+        );
+        let throng_router_core::Recovered { groups, replicas, .. } = found.expect("a readable disk");
         let store =
             RaftGroups::new(config, self.starts, self.now, groups, Box::new(NoLog)).expect("a possible past");
         let mut config = RouterConfig::new(id, self.shards, EPOCH, [0; 16]);
         config.me = Some(registration(id));
-        let is_founder = self.founders.contains(&id);
         if is_founder {
             let first = Versions { oldest: FIRST_VERSION, newest: FIRST_VERSION };
             let founder = |id: &NodeId| (*id, Registration { speaks: first, ..registration(*id) });
             config.founders = self.founders.iter().map(founder).collect();
         }
         (self.config)(&mut config);
-        // The number of the metadata group follows those of the shards.
-        let groups = self.shards + 1;
-        let replicas = if is_founder { first_replicas(groups) } else { vec![NO_REPLICA; groups as usize] };
         let mut router =
             Router::new(config, self.starts, self.now, self.wall_ms, store, disk.clone(), &replicas)
                 .expect("a readable disk");
@@ -344,7 +346,9 @@ impl World {
         for _ in 0..500 {
             let cut_off = &self.cut_off;
             let mut serving = self.nodes.iter().filter(|(id, _)| !cut_off.contains(id));
-            if let Some((id, _)) = serving.find(|(_, node)| node.router.groups().is_serving(shard)) {
+            if let Some((id, _)) =
+                serving.find(|(_, node)| node.router.groups().is_serving(node.router.group_of(shard)))
+            {
                 return id.0;
             }
             self.pass_ms(20);

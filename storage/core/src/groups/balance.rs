@@ -74,7 +74,7 @@ impl Balance {
     }
 
     /// How long a node has been alive.
-    fn alive_for(&self, node: NodeId, now: Instant) -> Option<Duration> {
+    pub(super) fn alive_for(&self, node: NodeId, now: Instant) -> Option<Duration> {
         let peer = self.peers.get(&node)?;
         let heard = peer.heard?;
         (now.since(heard) <= self.silence).then(|| now.since(peer.since))
@@ -99,7 +99,7 @@ impl Balance {
         self.avoided.retain(|_, until| *until > now);
         let found = (0..groups.len() as u32).map(ShardId).find_map(|shard| {
             let group = &groups[shard.0 as usize];
-            let to = preferred(shard, &group.members().voter_nodes())?;
+            let to = preferred(group.place(), &group.members().voter_nodes())?;
             self.should_move(group, to, now).then_some((shard, to))
         });
         self.moving = found.map(|(shard, to)| (shard, to, now + limits::BALANCE_MOVED));
@@ -132,7 +132,7 @@ impl Balance {
     }
 }
 
-/// The node that should lead a group. Consecutive shards prefer consecutive voters.
-fn preferred(shard: ShardId, voters: &[NodeId]) -> Option<NodeId> {
-    voters.get(shard.0 as usize % voters.len().max(1)).copied()
+/// The node that should lead a group. Consecutive groups prefer consecutive voters.
+fn preferred(place: usize, voters: &[NodeId]) -> Option<NodeId> {
+    voters.get(place % voters.len().max(1)).copied()
 }

@@ -15,7 +15,7 @@ pub struct GroupsConfig {
     /// The voters that the cluster was formatted with; the same on every node. A node that joined later is not in this
     /// list, and takes part in a group only after that group's leader contacts it.
     pub voters: Vec<NodeId>,
-    /// The number of groups: one per shard, plus the metadata group. It is fixed when the cluster is formatted.
+    /// The number of possible groups: one per shard, plus the metadata group. It is fixed when the cluster is formatted.
     pub shards: u32,
     /// The length of one timer tick, 10 to 100 ms.
     pub tick: Duration,
@@ -26,7 +26,7 @@ pub struct GroupsConfig {
     pub election_ticks: usize,
     /// Bytes of log entries kept in memory over all groups ([`limits::TAIL_BYTES_MAX`]).
     pub tail_bytes_max: usize,
-    /// Bytes of entries per group that the log keeps for followers ([`limits::LOG_KEEP_BYTES`]).
+    /// Bytes of entries per shard that the log keeps for followers ([`limits::LOG_KEEP_BYTES`]).
     pub log_keep_bytes: u64,
     /// Entries per group that the log keeps for followers ([`limits::LOG_KEEP_ENTRIES`]).
     pub log_keep_entries: u64,
@@ -140,6 +140,13 @@ impl RecoveredGroup {
     /// A group in which these [`super::RaftGroups`] take no part, whatever the cluster was formatted with.
     pub fn passive(shard: ShardId) -> Self {
         Self { mark: Some(Mark::default()), ..Self::empty(shard) }
+    }
+
+    /// Declares that only a split creates this group. A founding node without any record of it may have a new disk.
+    pub fn of_split(self, is_founder: bool) -> Self {
+        let is_suspect = self.is_suspect || is_founder && self.mark.is_none();
+        let unborn = Mark { replica: limits::NO_REPLICA, ..Mark::default() };
+        Self { mark: self.mark.or(Some(unborn)), is_suspect, ..self }
     }
 
     /// The highest index in the log, or 0 if it is empty.

@@ -13,6 +13,7 @@
 mod liveness;
 mod members;
 mod snapshots;
+mod splits;
 mod standing;
 mod suspicion;
 mod truncate;
@@ -44,6 +45,7 @@ use crate::entry::{Entry, HardState, Mark, PeerId};
 
 pub(super) use members::Members;
 use snapshots::Transfer;
+use splits::Lineage;
 pub(super) use standing::Standing;
 pub(super) use suspicion::ClearMessage;
 use suspicion::{Ballot, Clearances, Suspicion};
@@ -121,6 +123,7 @@ pub(super) struct Group {
     life: u32,
     standing: Standing,
     members: Members,
+    pub(super) lineage: Lineage,
     /// The last index that the flushed state has applied.
     flushed: u64,
     /// A log restart that is not durable yet.
@@ -206,6 +209,7 @@ impl Group {
             life: 0,
             standing,
             members,
+            lineage: Lineage::new(shard),
             flushed: applied,
             reset: None,
             restored: None,
@@ -497,6 +501,9 @@ impl Group {
 
     /// Collects everything that is ready. Returns whether there is more.
     pub(super) fn collect(&mut self, turn: &mut Turn<'_>) -> bool {
+        if self.lineage.is_carried {
+            return false;
+        }
         if let Some(mark) = self.restored.take() {
             turn.outputs.push_back(GroupsOutput::Restored { shard: self.shard, mark });
         }

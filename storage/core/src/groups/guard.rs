@@ -98,10 +98,10 @@ impl ElectionTimeouts {
     }
 
     /// Sets the group's voters, in ascending order.
-    pub(super) fn set_voters(&mut self, voters: &[NodeId], shard: ShardId) {
+    pub(super) fn set_voters(&mut self, voters: &[NodeId], place: usize) {
         self.voters = voters.to_vec();
         let count = voters.len().max(1);
-        self.voters.rotate_left(shard.0 as usize % count);
+        self.voters.rotate_left(place % count);
         self.drawn = None;
     }
 
@@ -342,7 +342,7 @@ mod tests {
     fn timeouts(node: u64, shard: u32) -> ElectionTimeouts {
         let config = GroupsConfig::new(NodeId(node), vec![NodeId(1), NodeId(2), NodeId(3)], 8);
         let mut timeouts = ElectionTimeouts::new(9, ShardId(shard), &config);
-        timeouts.set_voters(&config.voters, ShardId(shard));
+        timeouts.set_voters(&config.voters, shard as usize);
         timeouts
     }
 

@@ -58,6 +58,7 @@ impl RaftGroups {
             Ok(None) => (),
             Err(refusal) => refusal.count(&mut self.stats),
         }
+        self.pass_on_suspicion(shard);
         self.touch(shard);
     }
 
@@ -67,6 +68,7 @@ impl RaftGroups {
     pub fn force_clear(&mut self, now: Instant, shard: ShardId) -> bool {
         self.advance(now);
         let is_cleared = self.change(shard, |group, persists| group.force_clear(persists));
+        self.pass_on_suspicion(shard);
         self.touch(shard);
         is_cleared
     }

@@ -33,6 +33,8 @@
 //! when it reaches the entry (`group/members.rs`). A node that is not a member of a group keeps a passive replica,
 //! which costs nothing and is activated when a leader's message names a new replica on this node (`group/standing.rs`).
 //!
+//! **Splits.** A group may carry several shards, and then has the number of the first one (`splits.rs`).
+//!
 //! **Suspects.** A replica whose log ended in damage may have lost votes and entries. It follows the leader, but its
 //! votes and acknowledgements do not count until a leader clears it (`group/suspicion.rs`).
 //!
@@ -56,6 +58,7 @@ mod proposals;
 mod raft_log;
 mod reads;
 mod recover;
+mod splits;
 mod terms;
 #[cfg(test)]
 mod tests;
@@ -273,6 +276,7 @@ impl RaftGroups {
                 self.stats.dropped_stale += 1;
             } else if let Err(refusal) = self.change(shard, |group, persists| group.step(message, persists)) {
                 refusal.count(&mut self.stats);
+                self.pass_on_suspicion(shard);
                 if refusal == Refusal::Stranger {
                     self.touch(shard); // The message may have changed the group.
                 }
@@ -306,6 +310,7 @@ impl RaftGroups {
     pub fn handle_applied(&mut self, now: Instant, shard: ShardId, index: u64) {
         self.advance(now);
         self.groups[shard.0 as usize].applied(index, &mut self.outputs);
+        self.pass_on_suspicion(shard);
         if self.group(shard).has_left() {
             self.touch(shard);
         }

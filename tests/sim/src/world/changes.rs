@@ -78,7 +78,7 @@ impl World {
         let Some(node) = self.server_of(shard) else { return };
         let (now, life) = (self.nodes[node].local(self.now), self.nodes[node].life);
         let Some(process) = self.process(node, life) else { return };
-        let conf = process.routers.of(shard).groups().conf(shard);
+        let conf = process.routers.conf(shard);
         // A node outside the cluster does not know the others. As leader of a shard, it could not even hand the shard
         // back.
         let nodes = process.routers.of_mut(shard).machines().meta().into_iter().flat_map(Meta::members);
@@ -97,7 +97,7 @@ impl World {
     /// The node that serves a group.
     pub(crate) fn server_of(&self, shard: ShardId) -> Option<usize> {
         let serves = |node: &crate::node::Node| {
-            node.process.as_ref().is_some_and(|process| process.routers.of(shard).groups().is_serving(shard))
+            node.process.as_ref().is_some_and(|process| process.routers.serves(shard))
         };
         self.nodes.iter().position(serves)
     }
@@ -107,7 +107,7 @@ impl World {
         let running = self.nodes.iter_mut().filter_map(|node| node.process.as_mut());
         let known = running.map(|process| {
             let applied = process.routers.of_mut(shard).machines().applied(shard).index;
-            (applied, process.routers.of(shard).groups().conf(shard))
+            (applied, process.routers.conf(shard))
         });
         let newest = known.filter(|(_, conf)| !conf.is_empty()).max_by_key(|(applied, _)| *applied);
         let conf = newest.map(|(_, conf)| conf).unwrap_or_default();

@@ -77,6 +77,7 @@ impl Trace {
             Event::EndFaults => (24, 0, 0),
             Event::Change => (31, 0, 0),
             Event::Install { node, version } => (33, *node as u64, u64::from(*version)),
+            Event::Split => (43, 0, 0),
             Event::Hold => (34, 0, 0),
             Event::Full => (35, 0, 0),
             Event::Purge => (3, 0, 0),
@@ -128,7 +129,7 @@ impl Trace {
     }
 }
 
-const KINDS: [&str; 43] = [
+const KINDS: [&str; 44] = [
     "node timer",
     "actor timer",
     "written",
@@ -172,6 +173,7 @@ const KINDS: [&str; 43] = [
     "encounter",
     "loaded",
     "sibling",
+    "split",
 ];
 
 /// The first difference between two traces: its position and the two lines. A line is `None` if its trace has ended

@@ -20,6 +20,7 @@ impl World {
         self.next_trouble(plan.full_every, Event::Full);
         self.next_trouble(plan.purge_every, Event::Purge);
         self.schedule_holds();
+        self.schedule_split();
     }
 
     pub(crate) fn next_trouble(&mut self, mean: Duration, event: Event) {

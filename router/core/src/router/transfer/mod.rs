@@ -24,6 +24,7 @@ use throng_wire::peer::{RaftConf, RaftMessage, SnapshotMessage, SnapshotRow};
 
 use super::output::{ImportToken, Output, ViewId};
 use super::{Fatal, Router};
+use crate::layout::Layout;
 use crate::limits::{SNAPSHOT_IDLE_MAX, SNAPSHOTS_IN_MAX, SNAPSHOTS_OUT_MAX};
 use crate::loops::{PeerMessage, ticket};
 use crate::machines::{AppliedRow, StoredCopy};
@@ -62,7 +63,8 @@ pub(super) struct Transfers {
     /// Starts at a random number, so that a message from before a restart cannot match another stream.
     next_stream: u64,
     next_import: u64,
-    /// Number of the next copy, above all copies in the store. The loops of a node take turns.
+    /// Number of the next copy, above all copies in the store. The loops of a node take turns, each with the numbers for a
+    /// founding group.
     next_replica: u32,
 }
 
@@ -254,13 +256,14 @@ impl<S: StateRead> Router<S> {
         let replica = self.transfers.next_replica;
         // Copy numbers run out after four billion snapshots on one store. The last one is not usable, because its key
         // range would have no end.
-        let Some(next) =
-            replica.checked_add(self.config.loops().count() as u32).filter(|next| *next < u32::MAX)
+        let Some(next) = replica
+            .checked_add(self.config.loops().count() as u32 * Layout::founding(self.config.shards).width)
+            .filter(|next| *next < u32::MAX)
         else {
             return Err(Fatal::CorruptRow("replica: numbers are used up"));
         };
         self.transfers.next_replica = next;
-        let import = Import::new(shard, self.config.shards, replica);
+        let import = Import::of_group(shard, self.config.shards, replica);
         let receiving = Receiving::new(self.now, node, stream, message, meta, import);
         self.transfers.incoming.insert(stream, receiving);
         self.step_incoming(stream)
@@ -337,13 +340,15 @@ impl<S: StateRead> Router<S> {
     /// Offers a complete and durable snapshot to raft, which decides whether the group restarts from it.
     fn received(&mut self, stream: u64) {
         let Some(receiving) = self.transfers.incoming.remove(&stream) else { return };
-        let replica = receiving.replica();
-        let Receiving { node, shard, message, meta, .. } = receiving;
-        let taken = self.groups.handle_snapshot(self.now, node, message, &meta, replica);
+        let Receiving { node, shard, message, meta, import, row, .. } = receiving;
+        let row = row.expect("it is complete");
+        let taken = self.may_restore(&row)
+            && self.groups.handle_snapshot(self.now, node, message, &meta, import.replica());
         if taken {
+            self.groups.carry(shard.0..row.group.end.max(self.machines.group(shard).end));
             self.drop_stalled(shard);
         } else {
-            self.machines.drop_copy(StoredCopy { replica, shard: Some(shard) });
+            self.drop_import(&import);
         }
         self.notify(node, SnapshotMessage::Done { stream, ok: taken });
     }
@@ -351,9 +356,14 @@ impl<S: StateRead> Router<S> {
     /// Abandons an incomplete snapshot. Rows that are still being written are removed at the next start.
     fn drop_incoming(&mut self, stream: u64) {
         if let Some(receiving) = self.transfers.incoming.remove(&stream) {
-            let copy = StoredCopy { replica: receiving.replica(), shard: Some(receiving.shard) };
-            self.machines.drop_copy(copy);
+            self.drop_import(&receiving.import);
         }
+    }
+
+    fn drop_import(&mut self, import: &Import) {
+        import
+            .copies()
+            .for_each(|(shard, replica)| self.machines.drop_copy(StoredCopy { replica, shard: Some(shard) }));
     }
 
     /// Handles the timers of all transfers.

@@ -16,6 +16,7 @@ use throng_wire::ids::{NodeId, ShardId};
 use throng_wire::peer::{RaftMessage, SnapshotMessage, SnapshotRow};
 
 use crate::limits::{SNAPSHOT_IDLE_MAX, SNAPSHOT_WINDOW};
+use crate::machines::AppliedRow;
 use crate::snapshot::{BadSnapshot, Import, Imported};
 
 /// An action that the receiving end requests.
@@ -43,13 +44,13 @@ pub(super) struct Receiving {
     /// Describes the state that the rows contain.
     pub(super) meta: SnapshotMeta,
     stream: u64,
-    import: Import,
+    pub(super) import: Import,
     /// Number of the first chunk that is not written yet.
     written: u64,
     /// Number of the last missing chunk that was requested again.
     asked: Option<u64>,
-    /// Whether the last chunk was received.
-    is_whole: bool,
+    /// The own row of the last shard, once the last chunk was received.
+    pub(super) row: Option<AppliedRow>,
     is_flushing: bool,
     progress_at: Instant,
     steps: VecDeque<Step>,
@@ -75,16 +76,11 @@ impl Receiving {
             import,
             written: 0,
             asked: None,
-            is_whole: false,
+            row: None,
             is_flushing: false,
             progress_at: now,
             steps,
         }
-    }
-
-    /// The copy number under which the rows are written.
-    pub(super) fn replica(&self) -> u32 {
-        self.import.replica()
     }
 
     /// Handles a repeated offer: the link broke, or an answer was lost.
@@ -138,7 +134,7 @@ impl Receiving {
                 if (row.index, row.term, row.conf.as_ref()) != (*index, *term, Some(conf)) {
                     return Err(BadSnapshot("its rows are from another point in time than its offer"));
                 }
-                self.is_whole = true;
+                self.row = Some(row);
                 Ok(batch)
             }
         }
@@ -153,7 +149,7 @@ impl Receiving {
         self.written += 1;
         self.progress_at = now;
         self.acknowledge();
-        if self.is_whole && self.written == self.import.next() {
+        if self.row.is_some() && self.written == self.import.next() {
             self.is_flushing = true;
             self.steps.push_back(Step::Flush);
         }

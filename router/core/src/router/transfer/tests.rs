@@ -32,7 +32,7 @@ fn store(rows: u64) -> MemState {
     let mut state = MemState::new();
     let mut machines =
         Machines::load(state.clone(), &[0], 1, MemoryLimits::default()).expect("memory can be read");
-    machines.set_conf(SHARD, meta().conf);
+    machines.set_conf(SHARD, &meta().conf);
     state.write(&machines.cut().1).expect("memory takes it");
     let row = |number: u64| {
         let key = [&[0; 6][..], &[9; 16], &number.to_be_bytes()].concat();

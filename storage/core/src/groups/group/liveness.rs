@@ -13,7 +13,11 @@ impl Group {
     /// Handles one tick. Returns whether an election began, and whether there is something to collect. `beats` is given
     /// if heartbeats are due, and takes those that need no raft message.
     pub(in crate::groups) fn tick(&mut self, now: Instant, beats: Option<&mut Beats>) -> (bool, bool) {
-        if self.standing != Standing::Member {
+        if self.standing == Standing::Fresh {
+            // It never campaigns, but after a missed split its vote may be needed, so the leader's lease has to end.
+            self.raw.raft.election_elapsed += 1;
+        }
+        if self.standing != Standing::Member || self.lineage.is_carried {
             return (false, false);
         }
         if self.is_resetting() {

@@ -139,7 +139,7 @@ impl Group {
     /// Updates everything that depends on the members.
     pub(super) fn members_changed(&mut self) {
         let voters = self.members.voter_nodes();
-        self.timeouts.set_voters(&voters, self.shard);
+        self.timeouts.set_voters(&voters, self.place());
         let added = |peer: u64| PeerId(peer).incarnation() > 0;
         let hides_start = self.members.conf().members().any(added);
         self.raw.mut_store().hides_start = hides_start;

@@ -170,6 +170,9 @@ impl Group {
         let kind = convert::message_kind(message.kind).ok_or(Refusal::Kind)?;
         guard::check_snapshot(message, kind)?;
         let to = PeerId(message.to);
+        if self.lineage.is_carried || self.lineage.is_pinned || self.is_unborn() {
+            return Err(Refusal::Stale);
+        }
         if self.is_newer(to) {
             return Ok(());
         }

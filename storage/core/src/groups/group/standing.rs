@@ -46,6 +46,9 @@ impl Group {
     pub(super) fn address(&mut self, message: &RaftMessage, persists: &mut Persists) -> Result<(), Refusal> {
         let to = PeerId(message.to);
         let kind = convert::message_kind(message.kind).ok_or(Refusal::Kind)?;
+        if self.lineage.is_carried {
+            return Err(Refusal::Stale);
+        }
         if to == self.members.peer() && self.standing != Standing::Passive {
             if self.is_stranger(PeerId(message.from)) {
                 self.say_gone(message, kind);
@@ -67,8 +70,13 @@ impl Group {
         // A leader has applied the entry that added this replica. Other senders cannot know the new id.
         let leads =
             matches!(kind, MessageType::MsgAppend | MessageType::MsgHeartbeat | MessageType::MsgSnapshot);
-        if !leads || !self.is_newer(to) {
+        // A voter that has missed a split is a member from the beginning, and may be needed to elect a leader.
+        let has_missed_split = self.is_unborn() && to.node() == self.kit.config.node;
+        if !(leads && self.is_newer(to) || has_missed_split) {
             return Err(Refusal::Stranger);
+        }
+        if self.lineage.is_pinned {
+            return Err(Refusal::Stale);
         }
         self.become_fresh(to, persists);
         Ok(())
@@ -134,7 +142,7 @@ impl Group {
     /// this replica's own applied state, or to which the metadata assigns the group.
     fn handle_removal(&mut self, from: NodeId, persists: &mut Persists) {
         let is_known = !self.members.on(from).is_empty() || self.assigned.contains(&from);
-        if is_known && self.standing == Standing::Member && !self.is_resetting() {
+        if is_known && self.standing == Standing::Member && !self.is_resetting() && !self.lineage.is_pinned {
             self.become_passive(persists);
         }
     }
@@ -162,9 +170,14 @@ impl Group {
 
     /// Becomes a new member without history.
     fn become_fresh(&mut self, peer: PeerId, persists: &mut Persists) {
-        let mark = Mark { peer: peer.0, replica: limits::NO_REPLICA, reset: true, ..Mark::default() };
+        let is_suspect = self.is_unborn() && self.lineage.begins_as_suspect;
+        let mark =
+            Mark { peer: peer.0, replica: limits::NO_REPLICA, reset: true, is_suspect, ..Mark::default() };
         self.standing = Standing::Fresh;
         self.begin_life(mark, HardState::default(), persists);
+        if is_suspect {
+            self.suspect(true);
+        }
     }
 
     /// Stops being a member. The id stays on record so that it is never reused.
@@ -191,6 +204,7 @@ impl Group {
         self.standing == Standing::Member
             && !self.is_resetting()
             && !self.members.conf().contains(self.members.peer().0)
+            && !self.lineage.is_pinned
             && self.applied == self.handed
             && self.applied == self.raw.raft.raft_log.applied
             && self.outstanding == 0

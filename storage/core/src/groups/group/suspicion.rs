@@ -25,13 +25,14 @@ use throng_base::planted::{Bug, is_planted};
 use throng_wire::ids::NodeId;
 use throng_wire::peer::RaftMessage;
 
+use super::splits::SuspicionChange;
 use super::{Group, Standing};
 use crate::entry::{Mark, PeerId};
 use crate::groups::convert;
 use crate::groups::guard::Refusal;
 use crate::groups::limits;
 use crate::groups::output::GroupsStats;
-use crate::groups::persists::{Pending, Persists};
+use crate::groups::persists::Persists;
 
 /// Message kinds that raft does not know, in addition to those in `beats.rs`.
 const CLEAR_REQUEST: u32 = 1_002;
@@ -107,10 +108,13 @@ impl Group {
         if (is_suspect || is_noted) && self.standing != Standing::Passive {
             self.suspect(is_noted);
         }
+        if self.is_unborn() {
+            (self.lineage.begins_as_suspect, self.origin.is_suspect) = (is_suspect || is_noted, is_noted);
+        }
         self
     }
 
-    fn suspect(&mut self, is_noted: bool) {
+    pub(super) fn suspect(&mut self, is_noted: bool) {
         if is_planted(Bug::VoteAfterDamage) {
             return;
         }
@@ -118,6 +122,7 @@ impl Group {
         let mut rng = Rng::new(self.kit.life).fork(u64::from(self.shard.0)).fork(self.clearances.suspects);
         let life = rng.fork(self.kit.config.node.0).next_u64() >> 1 | 1;
         self.suspicion = Some(Suspicion { life, is_noted, elapsed: 0 });
+        self.lineage.change = Some(SuspicionChange::Suspected);
         self.touched();
     }
 
@@ -135,6 +140,7 @@ impl Group {
     /// Records the suspicion in the log, if it is not there yet. At the next start, the end of the log may look
     /// undamaged.
     pub(in crate::groups) fn note_suspicion(&mut self, persists: &mut Persists) {
+        self.note_unborn_suspicion(self.lineage.begins_as_suspect, persists);
         let Some(suspicion) = self.suspicion.as_mut().filter(|suspicion| !suspicion.is_noted) else { return };
         suspicion.is_noted = true;
         self.write_mark(true, persists);
@@ -143,14 +149,13 @@ impl Group {
     fn write_mark(&mut self, is_suspect: bool, persists: &mut Persists) {
         // This leaves the start of the log unchanged.
         let mark = Mark { is_suspect, reset: false, ..self.origin.clone() };
-        let pending = Pending { shard: self.shard, life: self.life, number: self.last_number };
-        self.last_token = persists.add(pending, None, Some(mark), Vec::new());
-        self.outstanding += 1;
+        self.save_apart(None, Some(mark), persists);
     }
 
     /// Clears this replica, because what it lost can no longer matter. It is safe to act on this before it is durable:
-    /// after a crash, the replica is simply a suspect again.
-    fn clear(&mut self, persists: &mut Persists) {
+    /// after a crash, the replica is simply a suspect again. It cannot have lost entries above `last`.
+    fn clear(&mut self, last: u64, persists: &mut Persists) {
+        self.lineage.change = Some(SuspicionChange::Cleared(last));
         self.suspicion = None;
         self.clearances.released += 1;
         self.write_mark(false, persists);
@@ -160,9 +165,9 @@ impl Group {
     /// Clears this replica on an operator's request. Returns false if it is not a suspect or its log is about to
     /// restart.
     pub(in crate::groups) fn force_clear(&mut self, persists: &mut Persists) -> bool {
-        let may = self.is_suspect() && self.standing == Standing::Member && !self.is_resetting();
+        let may = self.is_suspect() && !self.is_resetting();
         if may {
-            self.clear(persists);
+            self.clear(0, persists);
         }
         may
     }
@@ -170,7 +175,7 @@ impl Group {
     /// Clears a suspect that has become leader, since that takes the votes of all voters.
     pub(super) fn lead_without_suspicion(&mut self, persists: &mut Persists) {
         if self.is_suspect() && self.is_leader() {
-            self.clear(persists);
+            self.clear(self.raw.raft.raft_log.last_index(), persists);
         }
     }
 
@@ -302,7 +307,7 @@ impl Group {
         let raft = &mut self.raw.raft;
         raft.become_follower(message.term, message.from);
         raft.vote = message.from;
-        self.clear(persists);
+        self.clear(message.index, persists);
         Ok(())
     }
 
@@ -358,6 +363,7 @@ impl Group {
             from: message.to,
             to: from,
             term,
+            index: self.raw.raft.raft_log.last_index(),
             suspect: life,
             ..RaftMessage::default()
         }))

@@ -39,7 +39,9 @@ impl Group {
     /// The last index that neither followers nor snapshots need.
     fn needed_above(&self, all: bool) -> u64 {
         let config = &self.kit.config;
-        let budget = self.log().keep_from(config.log_keep_bytes, config.log_keep_entries);
+        let budget = self
+            .log()
+            .keep_from(config.log_keep_bytes.saturating_mul(self.width().into()), config.log_keep_entries);
         let lacking = match self.is_leader() {
             true => self.slowest().max(budget),
             false => budget,

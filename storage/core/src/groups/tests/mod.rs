@@ -9,5 +9,6 @@ mod guards;
 mod members;
 mod silence;
 mod snapshots;
+mod splits;
 mod suspects;
 mod world;
