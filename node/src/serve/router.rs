@@ -425,6 +425,7 @@ impl Plan {
             loop_count: self.config.router_loops,
             own_loop,
             memory: caches(&self.config).machines,
+            commit_delay: self.config.commit_delay,
             body_max: self.config.body_max,
             founders: self.founders(format),
             me: Some(self.me.clone()),

@@ -10,7 +10,7 @@ use throng_api::limits::{IDLE_DEFAULT, IDLE_MAX};
 use throng_gateway_core::limits::PHASE_TIMEOUT_DEFAULT;
 use throng_observability::settings::{LatencySettings, TraceSettings};
 use throng_router_core::GroupLimits;
-use throng_router_core::limits::{META_NAME_MAX, PRESENCE_GRACE};
+use throng_router_core::limits::{COMMIT_DELAY, META_NAME_MAX, PRESENCE_GRACE};
 use throng_router_core::machines::Retention;
 use throng_runtime::tls::PeerTlsFiles;
 use throng_runtime::{Backend, PeerAddress};
@@ -60,6 +60,7 @@ pub(crate) struct File {
     router_loops: Option<usize>,
     backend: Option<String>,
     log_driver: Option<String>,
+    commit_delay_ms: Option<u8>,
     cluster: ClusterSection,
     limits: LimitsSection,
     budgets: BudgetsSection,
@@ -189,6 +190,8 @@ pub(crate) struct Config {
     pub(crate) backend: Option<Backend>,
     /// How the log is written to disk.
     pub(crate) log_driver: LogDriver,
+    /// Time between two rounds of proposals in a busy router loop.
+    pub(crate) commit_delay: Duration,
     /// Write rate limit for flushes and compactions of the state store, bytes per second. `None` = no limit.
     pub(crate) background_bytes_per_second: Option<u64>,
     /// Number of this node.
@@ -263,7 +266,6 @@ impl Config {
         let data_dir = args.data_dir.clone().or(file.data_dir).unwrap_or_else(|| "throng-data".into());
         let roles = Roles::resolve(args.role.as_deref(), file.roles.as_deref())?;
         let number = args.node_id.or(file.cluster.node_id);
-        let cluster = args.cluster_id.clone().or(file.cluster.cluster_id);
         let connects_per_second = file.limits.connects_per_second;
         let loops = args.loops.or(file.loops).unwrap_or_else(cores);
         let listen = args.listen.or(file.listen).unwrap_or_else(|| loopback(4400));
@@ -292,11 +294,12 @@ impl Config {
             router_loops: router_loops(args.router_loops.or(file.router_loops), loops)?,
             backend: backend(args.backend.as_deref().or(file.backend.as_deref()))?,
             log_driver: log_driver(file.log_driver.as_deref())?,
+            commit_delay: file.commit_delay_ms.map_or(COMMIT_DELAY, |ms| Duration::from_millis(ms.into())),
             node: NodeId(number.unwrap_or_else(|| if roles.router { 1 } else { number_of(&data_dir) })),
             is_numbered: number.is_some(),
             zone: args.zone.clone().or(file.zone).unwrap_or_default(),
             peers: peers(args.peers.as_deref(), file.cluster.peers)?,
-            cluster: cluster.map(|id| cluster_id(&id)).transpose()?,
+            cluster: cluster(args, file.cluster.cluster_id)?,
             shards: args.shards.or(file.cluster.shards),
             body_max: file.limits.body_max.unwrap_or(limits::BODY_MAX_DEFAULT),
             sessions_max: file.limits.sessions_max.unwrap_or(1_000_000),
@@ -426,6 +429,10 @@ fn router_loops(wanted: Option<usize>, cores: usize) -> Result<usize, Failure> {
         Some(loops @ 1..=LOOPS_MAX) => Ok(loops),
         Some(_) => Err(Failure::Config(format!("router_loops must be between 1 and {LOOPS_MAX}"))),
     }
+}
+
+fn cluster(args: &ServeArgs, in_file: Option<String>) -> Result<Option<[u8; 16]>, Failure> {
+    args.cluster_id.clone().or(in_file).map(|id| cluster_id(&id)).transpose()
 }
 
 fn log_driver(name: Option<&str>) -> Result<LogDriver, Failure> {

@@ -193,6 +193,12 @@ pub const RETRY: core::time::Duration = core::time::Duration::from_millis(5);
 /// on a loaded local disk, and short compared with a commit between sites. A large entry does not wait.
 pub const GATHER_MAX: core::time::Duration = core::time::Duration::from_millis(5);
 
+/// The default time between two rounds of proposals in a busy loop.
+pub const COMMIT_DELAY: core::time::Duration = core::time::Duration::from_millis(5);
+
+/// This many requests do not wait for more. They cost several times as much as their round.
+pub const ROUND_REQUESTS_MAX: usize = 64;
+
 /// Commands of one shard that are waiting to be proposed; above it, BUSY.
 pub const QUEUE_COMMANDS_MAX: usize = 65_536;
 

@@ -244,7 +244,9 @@ impl Exchange {
     fn drain_soon(&mut self, now: Instant, shard: ShardId) {
         let linger = now + self.pace.linger;
         let pause = self.updates.drains[shard.0 as usize].last.map_or(linger, |at| at + self.pace.pause);
-        self.updates.plan(shard, linger.max(pause));
+        // Rounded down, so that the outboxes of all shards share their turn and their packets.
+        let at = linger.max(pause).0;
+        self.updates.plan(shard, Instant(at - at % (self.pace.linger.as_nanos() as u64).max(1)));
     }
 
     /// Drains the outboxes that are due.

@@ -45,7 +45,8 @@ impl<S: StateRead> Router<S> {
                 self.stop_on_error(begun);
             }
             OpKind::Command if self.admit(shard, &link, &request) => {
-                self.propose_request(shard, link, request)
+                self.pace.handle_request(request.user);
+                self.propose_request(shard, link, request);
             }
             OpKind::Command => {}
         }

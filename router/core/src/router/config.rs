@@ -9,7 +9,8 @@ use super::Budgets;
 use crate::entry::GroupLimits;
 use crate::layout::Layout;
 use crate::limits::{
-    FLUSH_AGE_MS, OUTBOX_LINGER_MS, OUTBOX_PAUSE_MS, OUTBOX_RESEND_MS, PRESENCE_GRACE, RETENTION_PAUSE_MS,
+    COMMIT_DELAY, FLUSH_AGE_MS, OUTBOX_LINGER_MS, OUTBOX_PAUSE_MS, OUTBOX_RESEND_MS, PRESENCE_GRACE,
+    RETENTION_PAUSE_MS,
 };
 use crate::loops::{LoopId, Loops};
 use crate::machines::{MemoryLimits, Retention};
@@ -34,6 +35,8 @@ pub struct RouterConfig {
     pub body_max: usize,
     /// How much the machines of all loops keep in memory.
     pub memory: MemoryLimits,
+    /// Time between two rounds of proposals while several users send at once.
+    pub commit_delay: Duration,
     /// Maximum age of a change before a flush batch is cut.
     pub flush_age: Duration,
     /// How long moved inbox rows are batched before they are sent to their users' shards.
@@ -78,6 +81,7 @@ impl RouterConfig {
             epoch,
             body_max: BODY_MAX_DEFAULT,
             memory: MemoryLimits::default(),
+            commit_delay: COMMIT_DELAY,
             flush_age: Duration::from_millis(FLUSH_AGE_MS),
             outbox_linger: Duration::from_millis(OUTBOX_LINGER_MS),
             outbox_pause: Duration::from_millis(OUTBOX_PAUSE_MS),

@@ -233,6 +233,7 @@ impl World {
             RaftGroups::new(config, self.starts, self.now, groups, Box::new(NoLog)).expect("a possible past");
         let mut config = RouterConfig::new(id, self.shards, EPOCH, [0; 16]);
         config.me = Some(registration(id));
+        config.commit_delay = Default::default(); // most tests let no time pass
         if is_founder {
             let first = Versions { oldest: FIRST_VERSION, newest: FIRST_VERSION };
             let founder = |id: &NodeId| (*id, Registration { speaks: first, ..registration(*id) });

@@ -101,6 +101,7 @@ pub struct RaftGroups {
     balance: Balance,
     beats: Beats,
     commits: Beats,
+    holds_commits: bool,
     next_tick: Instant,
     /// Ticks that pass before the one with the next heartbeats. All groups share it, so that they share a message.
     ticks_before_beat: usize,
@@ -149,6 +150,7 @@ impl RaftGroups {
             balance: Balance::new(&config, now),
             beats: Beats::default(),
             commits: Beats::default(),
+            holds_commits: false,
             next_tick: now + config.tick,
             ticks_before_beat: 0,
             is_calm: false,
@@ -337,6 +339,7 @@ impl RaftGroups {
         for _ in 0..due.min(limits::TICKS_AT_ONCE_MAX) {
             self.tick(stalled);
         }
+        self.announce_commits(); // Followers do not answer a heartbeat with another commit index.
         for (node, beats) in self.beats.take(Side::Leader, self.config.node) {
             self.batches.add_message(node, beats);
         }
@@ -438,12 +441,23 @@ impl RaftGroups {
             self.outputs.push_back(persist);
         }
         // These follow the entries that they commit.
-        for (node, commits) in self.commits.take(Side::Commit, self.config.node) {
-            self.batches.add_message(node, commits);
+        if !self.holds_commits {
+            self.announce_commits();
         }
         self.batches.flush(&mut self.outputs);
         self.outputs.append(&mut events);
         self.evict();
+    }
+
+    /// Sets whether followers learn of commits only later, because the caller is about to send them more entries.
+    pub fn hold_commits(&mut self, holds: bool) {
+        self.holds_commits = holds;
+    }
+
+    fn announce_commits(&mut self) {
+        for (node, commits) in self.commits.take(Side::Commit, self.config.node) {
+            self.batches.add_message(node, commits);
+        }
     }
 
     fn collect_group(&mut self, shard: ShardId, outputs: &mut VecDeque<GroupsOutput>) {
