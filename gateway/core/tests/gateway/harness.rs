@@ -610,7 +610,7 @@ impl FakeRouter {
             Op::Publish { channel, .. }
             | Op::Subscribe(Subscribe { channel, .. })
             | Op::Fetch(Fetch { channel, .. }) => *channel,
-            op => panic!("the fake router does not know {op:?}"),
+            _ => return Err(Refusal { code: Code::UNSUPPORTED, retry_after_ms: 0, leader: None }),
         };
         if !self.members.get(&id).is_some_and(|members| members.contains(&user)) {
             return Err(Refusal { code: Code::NOT_FOUND, retry_after_ms: 0, leader: None });

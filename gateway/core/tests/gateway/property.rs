@@ -109,20 +109,22 @@ proptest! {
         world.disconnect(key);
         prop_assert_eq!(world.gateway.queued_bytes(), 0);
     }
+}
 
-    #[test]
-    fn frames_with_a_flipped_byte_never_panic(at in any::<prop::sample::Index>(), bit in 0u8..8, transport in 0usize..2) {
-        let transport = [Transport::Stream, Transport::WebSocket][transport];
-        let mut world = World::new();
-        world.router.add(1, &["alice"]);
-        let mut bytes = conversation(&mut world, transport);
-        let at = at.index(bytes.len());
-        bytes[at] ^= 1 << bit;
-        let key = world.connect(transport);
+#[test]
+fn frames_with_a_flipped_byte_never_panic() {
+    for transport in [Transport::Stream, Transport::WebSocket] {
         let flight = flight_len(transport);
-        world.bytes(key, &bytes[..flight]);
-        world.bytes(key, &bytes[flight..]);
-        world.disconnect(key);
-        prop_assert_eq!((world.gateway.session_count(), world.gateway.channel_count()), (0, 0));
+        for bit in 0..8 * conversation(&mut World::new(), transport).len() {
+            let mut world = World::new();
+            world.router.add(1, &["alice"]);
+            let mut bytes = conversation(&mut world, transport);
+            bytes[bit / 8] ^= 1 << (bit % 8);
+            let key = world.connect(transport);
+            world.bytes(key, &bytes[..flight]);
+            world.bytes(key, &bytes[flight..]);
+            world.disconnect(key);
+            assert_eq!((world.gateway.session_count(), world.gateway.channel_count()), (0, 0), "bit {bit}");
+        }
     }
 }
