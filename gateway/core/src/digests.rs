@@ -10,7 +10,7 @@
 
 use std::collections::{BTreeMap, BTreeSet};
 
-use throng_base::Instant;
+use throng_base::{Instant, Key};
 use throng_wire::emoji::is_same;
 use throng_wire::frame::{Digest, OwnReaction, Tally};
 use throng_wire::limits::DIGEST_TALLIES_MAX;
@@ -88,8 +88,10 @@ impl Gateway {
             self.send_digest(now, id);
         }
         let Some((tally, own)) = tally else { return };
-        let subscriptions = &mut self.hub.channel_mut(index).expect("found above").subscriptions;
-        subscriptions.iter_mut().filter(|it| is_reader(it)).for_each(|it| it.summaries = Summaries::Owed);
+        if !matches!(self.digests.open.get(&id), Some(Some(_))) {
+            let subscriptions = &mut self.hub.channel_mut(index).expect("found above").subscriptions;
+            subscriptions.iter_mut().filter(|it| is_reader(it)).for_each(|it| it.summaries = Summaries::Owed);
+        }
         let Digests { open, due, .. } = &mut self.digests;
         let open = open.entry(id).or_insert_with(|| {
             due.insert((now, id)); // a single reaction does not wait
@@ -109,9 +111,7 @@ impl Gateway {
         let mut keys = Vec::new();
         for subscription in channel.subscriptions.iter_mut().filter(|it| it.summaries == Summaries::Owed) {
             subscription.summaries = Summaries::Wanted;
-            keys.extend(
-                self.sessions.key_at(subscription.session).filter(|_| subscription.state != State::Idle),
-            );
+            keys.extend(self.sessions.key_at(subscription.session));
         }
         let plain = open.encode(&[]);
         for key in keys {
@@ -133,17 +133,34 @@ impl Gateway {
         }
     }
 
-    /// Records whether the client of a subscription accepts digests.
-    pub(crate) fn want_digests(&mut self, now: Instant, index: u32, place: usize, is_wanted: bool) {
-        let channel = self.hub.channel(index).expect("the caller found it");
-        if is_wanted == (channel.subscriptions[place].summaries != Summaries::Unwanted) {
+    /// Sends the open digest to one session, if it is owed. The session gets the rest of these reactions one by one.
+    pub(crate) fn send_owed_digest(&mut self, now: Instant, key: Key, id: ChannelId) {
+        if !self.digests.open.contains_key(&id) {
             return;
         }
-        if channel.subscriptions[place].summaries == Summaries::Owed {
-            self.send_digest(now, channel.id);
+        let Some(owed) = self.subscription(key, &id).filter(|it| it.summaries == Summaries::Owed) else {
+            return;
+        };
+        owed.summaries = Summaries::Wanted;
+        let (Some(Some(open)), Some(session)) = (self.digests.open.get(&id), self.sessions.get(key)) else {
+            return;
+        };
+        let frame = open.encode(open.own.get(&session.user).map_or(&[], Vec::as_slice));
+        self.deliver_to(now, key, id, open.digest.last, &frame);
+    }
+
+    /// Records whether a SUBSCRIBE accepts digests. Answers may come in any order, so this does not wait for one.
+    pub(crate) fn want_digests(&mut self, now: Instant, key: Key, id: ChannelId, is_wanted: bool) {
+        self.send_owed_digest(now, key, id);
+        if let Some(subscription) = self.subscription(key, &id) {
+            subscription.summaries = if is_wanted { Summaries::Wanted } else { Summaries::Unwanted };
         }
-        self.hub.channel_mut(index).expect("found above").subscriptions[place].summaries =
-            if is_wanted { Summaries::Wanted } else { Summaries::Unwanted };
+    }
+
+    fn subscription(&mut self, key: Key, id: &ChannelId) -> Option<&mut Subscription> {
+        let index = self.sessions.get(key).and(self.hub.find(id))?;
+        let place = self.hub.place(index, &self.sessions, key.index)?;
+        self.hub.channel_mut(index)?.subscriptions.get_mut(place)
     }
 }
 

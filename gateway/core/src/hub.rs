@@ -231,6 +231,9 @@ impl Channel {
     /// Changes a subscription's state and updates the counts.
     pub(crate) fn set_state(&mut self, place: usize, state: State) {
         let before = core::mem::replace(&mut self.subscriptions[place].state, state);
+        if state == State::Idle && self.subscriptions[place].summaries == Summaries::Owed {
+            self.subscriptions[place].summaries = Summaries::Wanted;
+        }
         for (counted, change) in [(before, u32::MAX), (state, 1)] {
             match counted {
                 State::Silent => self.silent = self.silent.wrapping_add(change),

@@ -148,6 +148,7 @@ impl Gateway {
 
     /// Sends LAGGED with a channel's new head, now or as soon as there is space.
     pub(crate) fn lag(&mut self, now: Instant, key: Key, channel: ChannelId, head: Seq) {
+        self.send_owed_digest(now, key, channel); // it has older events (SPEC W-DIG-2)
         let Some(session) = self.sessions.get_mut(key).filter(|session| session.is_open()) else { return };
         let has_room = session.footprint() <= self.config.queue_bytes / 2;
         session.queue.get_or_insert_default().owe(channel, head);

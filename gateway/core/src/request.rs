@@ -114,6 +114,7 @@ impl Gateway {
             return self.refuse(now, key, scope, Code::OVERLOADED, BUSY_RETRY_MS);
         };
         self.hub.join(index, &mut self.sessions, key);
+        self.want_digests(now, key, subscribe.channel, subscribe.wants_digests);
         self.ask(now, key, Purpose::Request(request), subscribe.into());
     }
 

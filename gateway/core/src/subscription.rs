@@ -43,7 +43,7 @@ impl Gateway {
         pending: &Pending,
         outcome: SubscribeOutcome,
     ) {
-        let Op::Subscribe(Subscribe { channel: id, wants_digests, .. }) = pending.op else { return };
+        let Op::Subscribe(Subscribe { channel: id, .. }) = pending.op else { return };
         let generation = self.routes.generation(self.routes.shard(id.slot()));
         let Some(index) = self.hub.find(&id) else { return };
         let session = pending.session;
@@ -59,9 +59,6 @@ impl Gateway {
             match subscription.void.checked_sub(1) {
                 Some(left) => subscription.void = left,
                 None => self.apply(now, index, place, pending, outcome),
-            }
-            if pending.purpose != Purpose::Renew {
-                self.want_digests(now, index, place, wants_digests);
             }
             self.hub.leave_if_idle(index, &mut self.sessions, session.index);
         }

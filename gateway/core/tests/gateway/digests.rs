@@ -81,3 +81,32 @@ fn a_digest_ends_where_the_stream_broke() {
     world.pass(Duration::from_secs(2));
     assert_eq!(world.received(alice), ["DIGEST 2..3 #3:1👍=2 None"]);
 }
+
+/// Contract C4.
+#[test]
+fn an_owed_digest_comes_before_a_newer_lagged() {
+    let (mut world, [alice, ..]) = three();
+    react(&mut world, "dave", "👍", true, 1);
+    world.router.heads.insert(channel(1), Seq(4));
+    world.router_says(NODE, ToGateway::Lagged { channel: channel(1), head: Seq(4) });
+    world.pass(Duration::from_secs(2));
+    let frames = world.received(alice);
+    assert_eq!(frames[0], "DIGEST 1..2 #2:1👍=1 None");
+    assert!(frames.len() == 2 && frames[1].starts_with("LAGGED"), "{frames:?}");
+}
+
+/// SPEC W-DIG-1.
+#[test]
+fn no_digest_follows_a_subscribe_that_did_not_ask() {
+    let (mut world, [alice, bob, _]) = three();
+    react(&mut world, "dave", "👍", true, 1);
+    world.subscribe(alice, 2, 1);
+    react(&mut world, "erin", "👍", true, 2);
+    world.pass(Duration::from_secs(2));
+    assert_eq!(names(&world.received(alice)), ["DIGEST", "SUBSCRIBED", "DELIVER"]);
+    assert_eq!(world.received(bob), ["DIGEST 1..3 #3:1👍=2 None"]);
+}
+
+fn names(frames: &[String]) -> Vec<&str> {
+    frames.iter().filter_map(|frame| frame.split(' ').next()).collect()
+}
