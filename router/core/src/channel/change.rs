@@ -319,12 +319,14 @@ impl Channel {
         self.retracted.take()
     }
 
-    /// For a reaction that was just appended to a large channel, the number that it leaves of its emoji.
+    /// For a reaction that was just appended to a large channel, the number that it leaves of its emoji. `None` if the
+    /// message may be hidden from a member (SPEC W-SET-8).
     pub(crate) fn tally(&self, event: &Event) -> Option<u32> {
         if !self.is_large || event.kind != EventKind::REACTION {
             return None;
         }
-        let counts = &self.changes.in_memory(event.attributes.as_ref().target()?)?.reactions;
+        let target = event.attributes.as_ref().target().filter(|seq| !self.members.may_hide(*seq))?;
+        let counts = &self.changes.in_memory(target)?.reactions;
         let emoji = Reaction::decode(&event.body).ok()?.emoji;
         Some(counts.iter().find(|(other, _)| is_same(other, emoji)).map_or(0, |(_, count)| *count))
     }

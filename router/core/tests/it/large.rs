@@ -437,3 +437,23 @@ fn gateways_learn_the_numbers_of_reactions_only_in_large_channels() {
     });
     assert_eq!(counted.collect::<Vec<_>>(), [(channel(1), 7, 1), (channel(1), 8, 2), (channel(1), 9, 1)]);
 }
+
+/// SPEC W-DIG-1, W-SET-8.
+#[test]
+fn gateways_do_not_learn_the_numbers_of_reactions_in_hidden_history() {
+    let (mut world, id) = (cluster(1), channel(1));
+    let hidden = world.publish(id, user(1), 1, "x").expect("a member");
+    let hide = crate::settings::configure(id, 1, &[throng_wire::Setting::HideHistory(true)]);
+    let throng_router_core::entry::Command::Configure(hide) = hide else { panic!("{hide:?}") };
+    let hide = throng_wire::frame::Configure { channel: id, changes: hide.changes };
+    world.call(user(1), hide.into()).expect("the owner");
+    world.call(user(1), Op::Join(Join { channel: id, user: user(6) })).expect("room");
+    let shown = world.publish(id, user(1), 2, "x").expect("a member");
+    world.call(user(6), subscribe(id, shown)).expect("a member");
+    for (send, target, is_counted) in [(3, hidden, false), (4, shown, true)] {
+        let reaction = Content::reaction(Seq(target), throng_wire::Reaction { is_added: true, emoji: "👍" });
+        world.call(user(1), publish_content(id, send, reaction)).expect("a member");
+        let heard = world.take_heard(1, GATEWAY);
+        assert_eq!(heard.iter().any(|it| matches!(it, ToGateway::Counted { .. })), is_counted);
+    }
+}

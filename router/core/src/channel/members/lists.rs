@@ -102,9 +102,14 @@ impl Members {
         self.all_given(disk, &numbers)
     }
 
+    /// Whether this event is, or was, below the floor of a member.
+    pub(crate) fn may_hide(&self, seq: Seq) -> bool {
+        seq < self.highest_floor
+    }
+
     /// At most `limit` present members who may not read this event.
     pub(crate) fn hidden_from(&self, disk: Disk<'_>, seq: Seq, limit: usize) -> Result<Vec<MemberNo>, Fatal> {
-        if seq >= self.highest_floor {
+        if !self.may_hide(seq) {
             return Ok(Vec::new());
         }
         self.numbers(disk, (Entry::at(FLOORS, 0, seq.0 + 1), Entry::end_of(FLOORS)), limit)
