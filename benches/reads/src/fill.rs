@@ -140,7 +140,11 @@ impl Pass {
         // Otherwise the node would update two inboxes for every channel while it is being measured.
         for member in self.members {
             let rows = vec![(id, history::seq_before(messages.end))];
-            entry.outbox_clear(&OutboxClear { dest: ShardId::of_user(&member, SHARDS), rows });
+            entry.outbox_clear(&OutboxClear {
+                dest: ShardId::of_user(&member, SHARDS),
+                rows,
+                pages: Vec::new(),
+            });
         }
         entry
     }

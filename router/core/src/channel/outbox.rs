@@ -195,6 +195,29 @@ impl Outbox {
         self.dirty.entry((dest, channel)).or_insert(true);
     }
 
+    /// The inboxes of these members have stored everything up to `stored`. If their runs stayed until the end of the pass,
+    /// they could be merged with later ones, and an inbox cannot tell which part of a merged run it has counted.
+    pub(crate) fn clear_page(
+        &mut self,
+        dest: ShardId,
+        channel: ChannelId,
+        stored: Seq,
+        members: &[MemberNo],
+    ) {
+        let Some(row) = self.rows.get_mut(&(dest, channel)) else { return };
+        for member in members {
+            let Some(personal) = row.members.get_mut(member) else { continue };
+            personal.clear(stored);
+            if *personal == Personal::default() {
+                row.members.remove(member);
+            }
+            self.dirty.entry((dest, channel)).or_insert(true);
+        }
+        if row.members.is_empty() && row.all_from.is_none() {
+            self.rows.remove(&(dest, channel));
+        }
+    }
+
     /// All rows, by destination and channel.
     pub(crate) fn keys(&self) -> impl Iterator<Item = (ShardId, ChannelId)> {
         self.rows.keys().copied()

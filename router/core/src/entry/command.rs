@@ -3,7 +3,9 @@
 use bytes::Bytes;
 use throng_wire::event::EventKind;
 use throng_wire::frame::{Blob, ChannelClass, Consumer, FeedCursor, FlagChange, Invitation, Mark, Measure};
-use throng_wire::ids::{BlobId, ChannelId, ClientMsgId, DeviceId, Seq, ServerTs, ShardId, Tenant, UserId};
+use throng_wire::ids::{
+    BlobId, ChannelId, ClientMsgId, DeviceId, MemberNo, Seq, ServerTs, ShardId, Tenant, UserId,
+};
 use throng_wire::link::PeopleList;
 use throng_wire::peer::{Decision, InboxRow, OwnRun};
 use throng_wire::push::{PushKey, PushSubscription};
@@ -140,7 +142,7 @@ layouts! {
     Read { tenant, user, channel, mark }
     Flag { tenant, user, channel, change }
     LogOut { tenant, user, revocation, tokens_s }
-    OutboxClear { dest, rows }
+    OutboxClear { dest, rows, pages }
     Retain { channel, floor }
     Hold { channel, is_held }
     Seen { users }
@@ -426,6 +428,8 @@ pub struct OutboxClear {
     pub dest: ShardId,
     /// The channels, each with the head that the user shard has stored.
     pub rows: Vec<(ChannelId, Seq)>,
+    /// For channels that are sent in pages, the head that the inboxes of these members have stored.
+    pub pages: Vec<(ChannelId, Seq, Vec<MemberNo>)>,
 }
 
 /// Raises the floor of a channel and deletes the events below it. It adds no event and sends no notification; a cursor

@@ -187,7 +187,7 @@ fn command() -> impl Strategy<Value = Command> {
     let inbox = vec(inbox_row(), 0..5).prop_map(|rows| Command::InboxUpdate(InboxUpdate { rows }));
     let clear = (any::<u32>(), vec((id(), any::<u64>()), 0..5)).prop_map(|(dest, rows)| {
         let rows = rows.into_iter().map(|(channel, head)| (ChannelId(channel), Seq(head))).collect();
-        Command::OutboxClear(OutboxClear { dest: ShardId(dest), rows })
+        Command::OutboxClear(OutboxClear { dest: ShardId(dest), rows, pages: Vec::new() })
     });
     let retain = (id(), any::<u64>())
         .prop_map(|(id, floor)| Command::Retain(Retain { channel: ChannelId(id), floor: Seq(floor) }));

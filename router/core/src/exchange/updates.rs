@@ -16,7 +16,7 @@ use std::collections::{BTreeMap, BTreeSet};
 
 use throng_base::{Instant, Rng};
 use throng_storage_core::state::StateRead;
-use throng_wire::ids::{ChannelId, Seq, ShardId};
+use throng_wire::ids::{ChannelId, MemberNo, Seq, ShardId};
 use throng_wire::peer::{Decision, InboxRow, RouterMessage};
 
 use super::{Exchange, Output};
@@ -50,6 +50,7 @@ struct Ticket {
     channels: Vec<(ChannelId, Seq)>,
     /// How the lane's passes go on once this ticket is cleared.
     passes: Vec<(ChannelId, Option<Pass>)>,
+    pages: Vec<(ChannelId, Seq, Vec<MemberNo>)>,
     decisions: Vec<Decision>,
     resend_at: Instant,
     is_plain: bool,
@@ -210,7 +211,8 @@ impl Exchange {
         };
         let is_plain = ticket.is_plain;
         (ticket.is_clearing, ticket.resend_at) = (true, self.pace.resend_at(now, is_plain));
-        let clear = OutboxClear { dest, rows: ticket.channels.clone() };
+        let clear =
+            OutboxClear { dest, rows: ticket.channels.clone(), pages: core::mem::take(&mut ticket.pages) };
         let decisions = core::mem::take(&mut ticket.decisions);
         lane.misses = 0;
         self.outputs.push_back(Output::Clear { shard: from, batch, decisions, clear, is_plain });
@@ -298,7 +300,7 @@ impl Exchange {
         let begun = core::mem::take(&mut lane.passes);
         let outgoing = cx.machines.outgoing(from, dest, core::iter::from_fn(|| lane.take_next()), &begun);
         lane.passes = begun;
-        let Outgoing { rows, channels, passes, .. } = outgoing?;
+        let Outgoing { rows, channels, passes, pages, .. } = outgoing?;
         let decisions = cx.machines.unsent_decisions(from, dest);
         if channels.is_empty() && decisions.is_empty() {
             return Ok(false);
@@ -315,6 +317,7 @@ impl Exchange {
             batch,
             channels,
             passes,
+            pages,
             decisions: decisions.clone(),
             resend_at,
             is_plain,

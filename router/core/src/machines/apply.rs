@@ -552,7 +552,11 @@ impl<S: StateRead> Machines<S> {
     }
 
     fn outbox_clear(&mut self, shard: ShardId, clear: &OutboxClear) -> Result<Outcome, Fatal> {
-        // A page that does not end its pass clears nothing.
+        for (id, stored, members) in &clear.pages {
+            self.shards[shard.0 as usize].outbox.clear_page(clear.dest, *id, *stored, members);
+            self.flush.add(1, 64);
+        }
+        // A page that does not end its pass clears nothing else.
         for &(id, stored) in clear.rows.iter().filter(|(_, stored)| *stored > Seq(0)) {
             let Some(key) = self.find_own(shard, &id)? else { continue };
             let channel = self.channels.get(key).expect("it was found");
@@ -697,6 +701,9 @@ fn mark_mentions(
     to_all: bool,
 ) -> Result<(), Fatal> {
     let mut mentioned = event.attributes.as_ref().mentions();
+    if channel.is_large && mentioned.first() == Some(&EVERYONE) {
+        return Ok(()); // members whom it also names must not count it twice
+    }
     if to_all && mentioned.first() == Some(&EVERYONE) {
         (mentioned, _) = channel.members.reached(disk, None, None)?; // a small channel has one page
     }

@@ -26,6 +26,8 @@ pub(crate) struct Outgoing {
     pub(crate) channels: Vec<(ChannelId, Seq)>,
     /// The channels of which these rows are one page, each with what remains after it.
     pub(crate) passes: Vec<(ChannelId, Option<Pass>)>,
+    /// The same channels, each with its head and those members of the page who have personal news.
+    pub(crate) pages: Vec<(ChannelId, Seq, Vec<MemberNo>)>,
     /// Number of runs of own messages and mentions in all rows.
     runs: usize,
 }
@@ -157,6 +159,8 @@ impl<S: StateRead> Machines<S> {
         outgoing.channels.push((channel.id, if next.is_some() { Seq(0) } else { head }));
         if pass.is_some() || next.is_some() {
             outgoing.passes.push((channel.id, next.map(|next| Pass { head, next })));
+            let personal = members.into_iter().filter(|member| unsent.members.contains_key(member));
+            outgoing.pages.push((channel.id, channel.head, personal.collect()));
         }
         Ok(())
     }

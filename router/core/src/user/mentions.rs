@@ -20,10 +20,14 @@ pub(crate) fn with_mentions<'a>(row: &'a InboxRow, mentions: &[MentionOfAll]) ->
     for &(seq, sender) in mentions {
         let joined = row.joined.map_or(Seq(0), |joined| joined.mark.seq);
         let place = row.mentions.partition_point(|run| run.last < seq);
-        // The message may also mention the owner by number.
-        let is_listed = row.mentions.get(place).is_some_and(|run| run.first <= seq);
-        if sender != row.user && joined < seq && seq <= row.head && !is_listed {
-            row.to_mut().mentions.insert(place, OwnRun { first: seq, last: seq, count: 1 });
+        if sender == row.user || seq <= joined || row.head < seq {
+            continue;
+        }
+        let runs = &mut row.to_mut().mentions;
+        match runs.get_mut(place).filter(|run| run.first <= seq) {
+            // The message lies in a gap of a merged run.
+            Some(run) => run.count += u64::from(run.count <= run.last.0 - run.first.0),
+            None => runs.insert(place, OwnRun { first: seq, last: seq, count: 1 }),
         }
     }
     row

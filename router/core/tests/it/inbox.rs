@@ -11,7 +11,7 @@ use crate::harness::*;
 pub(crate) fn deliver(replica: &mut Replica) {
     while let Some((rows, channels)) = replica.machines.unsent(SHARD, SHARD).expect("a readable disk") {
         replica.one(Command::InboxUpdate(InboxUpdate { rows }));
-        replica.one(Command::OutboxClear(OutboxClear { dest: SHARD, rows: channels }));
+        replica.one(Command::OutboxClear(OutboxClear { dest: SHARD, rows: channels, pages: Vec::new() }));
         deliver_decisions(replica);
     }
 }
@@ -100,7 +100,7 @@ fn channels_that_move_while_rows_are_in_flight_stay_unsent() {
     replica.one(group(1, &[1]));
     let (_, channels) = replica.machines.unsent(SHARD, SHARD).expect("readable").expect("just marked");
     replica.one(send(channel(1), user(1), 1, "meanwhile"));
-    replica.one(Command::OutboxClear(OutboxClear { dest: SHARD, rows: channels }));
+    replica.one(Command::OutboxClear(OutboxClear { dest: SHARD, rows: channels, pages: Vec::new() }));
     let (rows, _) = replica.machines.unsent(SHARD, SHARD).expect("readable").expect("2 is unsent");
     let own = OwnRun { first: Seq(2), last: Seq(2), count: 1 };
     assert_eq!(rows, [InboxRow { own: vec![own], ..row(2, 1) }]);

@@ -13,7 +13,7 @@ use crate::settings::configure;
 use crate::world::{World, publish_with};
 
 /// The user who gets this member number. Number 1 is the creator.
-fn nth(number: u32) -> UserId {
+pub(crate) fn nth(number: u32) -> UserId {
     if number == 1 { user(1) } else { UserId((u128::from(number) * 0x9e37_79b9_7f4a_7c15).to_be_bytes()) }
 }
 
@@ -137,23 +137,55 @@ fn a_ban_removes_a_limited_number_of_made_up_ids_and_can_be_repeated() {
     }
 }
 
-/// SPEC W-READ-6. The second mention and the leaves come between two pages.
-#[test]
-fn mentions_of_everyone_reach_more_members_than_one_update_takes() {
-    let members = 5 * OUTBOX_PAGE_MEMBERS as u32;
-    let (mut world, id) = (World::new(1, 2), channel(1));
+/// A node with an open channel of this many members.
+pub(crate) fn crowded(shards: u32, members: u32) -> (World, ChannelId) {
+    let (mut world, id) = (World::new(1, shards), channel(1));
     let open = frame::Create { channel: id, class: ChannelClass::Open, members: Vec::new() };
     world.call(nth(1), Op::Create(open)).expect("a new channel");
     for n in 2..=members {
         world.ask(1, nth(n), Op::Join(Join { channel: id, user: nth(n) }));
     }
     world.pass_ms(3_000);
-    let everyone = Attributes::NONE.with_mentions(&[MemberNo(0)]).expect("short");
-    world.call(nth(1), publish_with(id, 1, everyone.clone(), "@all")).expect("the owner");
-    let mentions = |world: &mut World, n| match world.call(nth(n), crate::world::sync(0)) {
+    (world, id)
+}
+
+pub(crate) fn mentions(world: &mut World, n: u32) -> u64 {
+    match world.call(nth(n), crate::world::sync(0)) {
         Ok(frame::Answer::Synced(synced)) => synced.entries[0].mentions,
         other => panic!("{other:?}"),
+    }
+}
+
+/// SPEC W-READ-6. Each page is sent with more mentions of a member than the outbox keeps apart.
+#[test]
+fn mentions_during_a_long_pass_count_once() {
+    let (mut world, id) = crowded(1, 5 * OUTBOX_PAGE_MEMBERS as u32);
+    let mut sends = 0;
+    let mut mention = |world: &mut World, members: &[MemberNo]| {
+        sends += 1;
+        let attributes = Attributes::NONE.with_mentions(members).expect("short");
+        world.call(nth(1), publish_with(id, sends, attributes, "x")).expect("the owner");
     };
+    for _ in 0..6 {
+        for turn in 0..200 {
+            mention(&mut world, &[MemberNo(2 + turn % 2)]);
+            if turn == 10 {
+                mention(&mut world, &[MemberNo(0), MemberNo(2)]);
+            }
+        }
+        world.pass_ms(25);
+    }
+    world.pass_ms(3_000);
+    assert_eq!([2, 3, 4].map(|n| mentions(&mut world, n)), [606, 606, 6]);
+}
+
+/// SPEC W-READ-6. The second mention and the leaves come between two pages.
+#[test]
+fn mentions_of_everyone_reach_more_members_than_one_update_takes() {
+    let members = 5 * OUTBOX_PAGE_MEMBERS as u32;
+    let (mut world, id) = crowded(2, members);
+    let everyone = Attributes::NONE.with_mentions(&[MemberNo(0)]).expect("short");
+    world.call(nth(1), publish_with(id, 1, everyone.clone(), "@all")).expect("the owner");
     world.pass_ms(30);
     let told = (2..100).filter(|n| mentions(&mut world, *n) == 1).count();
     assert!(0 < told && told < 98, "only the first page has arrived: {told}");

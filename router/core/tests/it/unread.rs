@@ -297,7 +297,7 @@ impl Scene {
                 let Some(((_, rows), _)) = self.in_flight.take_if(|(_, has_arrived)| *has_arrived) else {
                     return;
                 };
-                self.replica.one(Command::OutboxClear(OutboxClear { dest: SHARD, rows }));
+                self.replica.one(Command::OutboxClear(OutboxClear { dest: SHARD, rows, pages: Vec::new() }));
             }
             Op::Crash => {
                 self.replica.flush();
