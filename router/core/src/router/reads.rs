@@ -405,10 +405,11 @@ impl<S: StateRead> Router<S> {
         if self.is_void(after, epoch, &view) || after > view.head {
             return Ok(Ok(self.reset_channel(channel, &view)));
         }
-        let subscribed = self.outputs.subscribe(shard, channel, link.gateway);
-        if subscribed.is_ok() && view.members <= READERS_MAX {
+        if view.members <= READERS_MAX {
             self.receipts.handle_subscribed(&mut context!(self), request.tenant, channel)?;
         }
+        // A read that misses the cache begins the request again, so none may follow.
+        let subscribed = self.outputs.subscribe(shard, channel, link.gateway);
         let head = if is_planted(Bug::HeadNotHealed) { after } else { view.head };
         Ok(subscribed
             .map(|()| Subscribed { channel, head, messages: view.messages, member: view.member }.into()))

@@ -1,6 +1,7 @@
 //! Entries and reads whose rows are not in the cache.
 
 use throng_router_core::limits::{LOAD_ROUNDS, LOAD_WAIT_MAX};
+use throng_wire::frame::Describe;
 use throng_wire::ids::*;
 use throng_wire::link::*;
 
@@ -99,4 +100,18 @@ fn slow_loads_do_not_add_up() {
     assert_eq!(world.reply(1, sent), None, "the cache has kept nothing");
     world.pass(LOAD_WAIT_MAX / 2);
     assert!(matches!(world.reply(1, sent), Some(Ok(Answer::Published(_)))));
+}
+
+#[test]
+fn a_subscription_that_waits_for_the_disk_has_not_begun() {
+    let (mut world, [cold, _]) = scene();
+    world.node(1).disk.1.set(false);
+    world.call(user(1), Describe { channel: cold }.into()).expect("it loads only this member");
+    world.node(1).disk.1.set(true);
+    let subscribed = world.ask(1, user(1), subscribe(cold, 0));
+    world.run();
+    assert_eq!((world.reply(1, subscribed), world.node(1).router.stats().subscriptions), (None, 0));
+    world.node(1).disk.1.set(false);
+    finish_loads(&mut world);
+    assert_eq!(world.node(1).router.stats().subscriptions, 1);
 }
