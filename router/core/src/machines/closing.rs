@@ -61,8 +61,9 @@ impl<S: StateRead> Machines<S> {
         Ok(Outcome::Done)
     }
 
-    /// A closed channel that still has members or content.
-    pub fn next_closing(&self, shard: ShardId) -> Option<ChannelId> {
-        self.shard(shard).closing.first().copied()
+    /// A closed channel that still has members or content. They take turns, so that a large one does not hold up the others.
+    pub fn next_closing(&self, shard: ShardId, last: ChannelId) -> Option<ChannelId> {
+        let closing = &self.shard(shard).closing;
+        closing.range(last..).find(|id| **id != last).or(closing.first()).copied()
     }
 }

@@ -116,6 +116,8 @@ pub(super) struct ShardQueue {
     pub(super) limits: Option<(u64, GroupLimits)>,
     /// Whether a step for a closed channel is queued or proposed.
     pub(super) is_closing: bool,
+    /// The channel of the last such step.
+    pub(super) last_closing: ChannelId,
 }
 
 impl ShardQueue {

@@ -56,10 +56,12 @@ impl Retainer {
 impl<S: StateRead> Router<S> {
     /// Proposes the next step for a closed channel. There is one at a time, so other commands wait for no more than that.
     pub(super) fn continue_closing(&mut self, shard: ShardId) {
-        if let Some(channel) = self.machines.next_closing(shard)
+        let last = self.queue(shard).last_closing;
+        if let Some(channel) = self.machines.next_closing(shard, last)
             && self.has_room(shard)
             && !core::mem::replace(&mut self.queue(shard).is_closing, true)
         {
+            self.queue(shard).last_closing = channel;
             self.push(shard, Waiter::Closing { shard }, |entry| entry.dismantle(&channel));
         }
     }

@@ -150,9 +150,12 @@ fn a_closed_channel_is_unreadable_at_once_and_loses_members_and_blobs_in_steps()
     );
     replica.flush();
     replica.crash_and_replay();
-    assert_eq!((replica.machines.next_closing(SHARD), released(&replica)), (Some(channel(1)), vec![]));
+    assert_eq!(
+        (replica.machines.next_closing(SHARD, channel(1)), released(&replica)),
+        (Some(channel(1)), vec![])
+    );
     replica.one(Command::Dismantle(channel(1)));
-    assert_eq!((replica.machines.next_closing(SHARD), released(&replica)), (None, vec![1]));
+    assert_eq!((replica.machines.next_closing(SHARD, channel(1)), released(&replica)), (None, vec![1]));
     assert!(!last(&mut replica).is_present);
 }
 

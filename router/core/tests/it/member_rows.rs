@@ -198,3 +198,22 @@ fn mentions_of_everyone_reach_more_members_than_one_update_takes() {
         assert_eq!(mentions(&mut world, n), if n < 100 { 1 } else { 2 }, "member {n}");
     }
 }
+
+/// SPEC W-CH-10.
+#[test]
+fn closing_a_large_channel_does_not_hold_up_a_smaller_one() {
+    let ((mut world, large), small) = (crowded(1, 1_000), channel(2));
+    world.group(small, &Vec::from_iter(1..=150));
+    for channel in [large, small] {
+        world.call(nth(1), crate::world::subscribe(channel, 0)).expect("a member");
+    }
+    for channel in [large, small] {
+        world.ask(1, nth(1), frame::CloseChannel { channel }.into());
+    }
+    world.pass_ms(3_000);
+    let last = world.node(1).heard.iter().rev().find_map(|(_, message)| match message {
+        throng_wire::link::ToGateway::Deliver { channel, .. } => Some(*channel),
+        _ => None,
+    });
+    assert_eq!(last, Some(large));
+}
