@@ -429,6 +429,9 @@ pub const LOADS_MAX: usize = 4_096;
 /// Reads in one load. Those of a large entry are spread over several threads.
 pub const LOAD_MISSES: usize = 16;
 
+/// Reads of one loop that wait for an earlier load of their request: 131,072 × about 150 bytes = 20 MB.
+pub const LOAD_BACKLOG_MAX: usize = 1 << 17;
+
 /// Rounds of loads for one entry or request. A page needs up to six: head, settings, number, member, events and changes.
 pub const LOAD_ROUNDS: u8 = 8;
 

@@ -10,7 +10,7 @@ use std::collections::VecDeque;
 
 use throng_base::Instant;
 use throng_base::planted::{Bug, is_planted};
-use throng_storage_core::state::StateRead;
+use throng_storage_core::state::{Miss, StateRead};
 use throng_wire::ids::{ChannelId, NodeId, Seq, ShardId, UserSeq};
 use throng_wire::peer::{Decision, RouterMessage};
 
@@ -56,6 +56,11 @@ pub(crate) enum Output {
         decisions: Vec<Decision>,
         clear: OutboxClear,
         is_plain: bool,
+    },
+    /// Bring these rows into the cache, and report to [`Exchange::handle_loaded`].
+    Load {
+        lane: (ShardId, ShardId),
+        misses: Vec<Miss>,
     },
     MoveAhead {
         shard: ShardId,

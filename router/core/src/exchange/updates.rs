@@ -24,9 +24,10 @@ use crate::context::Context;
 use crate::entry::OutboxClear;
 use crate::fatal::Fatal;
 use crate::limits::{
-    OUTBOX_BATCH_ROWS, OUTBOX_DRAINS_PER_TURN, OUTBOX_TICKETS_MAX, PLAIN_RUNS, PLAIN_SENDERS, RETRY,
+    LOAD_ROUNDS, OUTBOX_BATCH_ROWS, OUTBOX_DRAINS_PER_TURN, OUTBOX_TICKETS_MAX, PLAIN_RUNS, PLAIN_SENDERS,
+    RETRY,
 };
-use crate::machines::{Outgoing, Pass};
+use crate::machines::{Machines, Outgoing, Pass};
 
 /// Whether an update only moves the heads of small channels. Joins, leaves, mentions, deletions, replies in threads,
 /// decisions and backlogs are not plain, and never wait for a tick.
@@ -71,11 +72,17 @@ struct Lane {
     tickets: Vec<Ticket>,
     /// Number of consecutive attempts that were not confirmed.
     misses: u32,
+    /// Unsent channels whose rows were not in the cache. The next update has only these.
+    cold: Vec<ChannelId>,
+    /// The rounds of loads for them, and whether one is in flight.
+    rounds: u8,
+    is_loading: bool,
 }
 
 impl Lane {
     fn is_blocked(&self) -> bool {
-        self.tickets.len() >= OUTBOX_TICKETS_MAX
+        self.is_loading
+            || self.tickets.len() >= OUTBOX_TICKETS_MAX
             || self.tickets.iter().any(|ticket| !ticket.is_plain || !ticket.passes.is_empty())
     }
 
@@ -84,6 +91,25 @@ impl Lane {
         let mut above = self.unsent.range(self.after..).filter(|channel| **channel != self.after);
         self.after = *above.next().or_else(|| self.unsent.first())?;
         self.unsent.take(&self.after)
+    }
+
+    /// Collects the rows of the next update. Channels that need the disk stay unsent.
+    fn collect(
+        &mut self,
+        machines: &mut Machines<impl StateRead>,
+        shards: (ShardId, ShardId),
+    ) -> Result<Outgoing, Fatal> {
+        let (passes, may_wait) = (core::mem::take(&mut self.passes), self.rounds >= LOAD_ROUNDS);
+        let next = || match self.rounds {
+            0 => self.take_next(),
+            _ => self.unsent.take(&self.cold.pop()?),
+        };
+        let mut outgoing = machines.outgoing(shards, core::iter::from_fn(next), &passes, may_wait)?;
+        (self.passes, self.cold) = (passes, core::mem::take(&mut outgoing.cold));
+        self.unsent.extend(&self.cold);
+        self.is_loading = !self.cold.is_empty();
+        self.rounds = if self.is_loading { self.rounds + 1 } else { 0 };
+        Ok(outgoing)
     }
 
     /// Drops tickets, and returns whether there were any. Their channels that still `have_rows` are sent again.
@@ -243,6 +269,14 @@ impl Exchange {
         }
     }
 
+    /// Lets a lane that has waited for loads go on at this time.
+    pub(crate) fn handle_loaded(&mut self, at: Instant, (from, dest): (ShardId, ShardId)) {
+        if let Some(lane) = self.updates.lanes.get_mut(&(from, dest)) {
+            lane.is_loading = false;
+            self.updates.plan(from, at);
+        }
+    }
+
     fn drain_soon(&mut self, now: Instant, shard: ShardId) {
         let linger = now + self.pace.linger;
         let pause = self.updates.drains[shard.0 as usize].last.map_or(linger, |at| at + self.pace.pause);
@@ -297,13 +331,14 @@ impl Exchange {
             return Ok(false);
         }
         let Some(node) = cx.node_for(dest, lane.misses) else { return Ok(true) };
-        let begun = core::mem::take(&mut lane.passes);
-        let outgoing = cx.machines.outgoing(from, dest, core::iter::from_fn(|| lane.take_next()), &begun);
-        lane.passes = begun;
-        let Outgoing { rows, channels, passes, pages, .. } = outgoing?;
+        let Outgoing { rows, channels, passes, pages, misses, .. } =
+            lane.collect(cx.machines, (from, dest))?;
+        if lane.is_loading {
+            self.outputs.push_back(Output::Load { lane: (from, dest), misses });
+        }
         let decisions = cx.machines.unsent_decisions(from, dest);
         if channels.is_empty() && decisions.is_empty() {
-            return Ok(false);
+            return Ok(!lane.is_loading && !lane.unsent.is_empty());
         }
         // After a batch that leaves a backlog, there is no pause.
         self.updates.drains[from.0 as usize].last =

@@ -14,16 +14,17 @@ impl<S: StateRead> Machines<S> {
         self.state.may_wait = false;
     }
 
-    /// Tells a miss from the other results of an attempt.
-    pub(crate) fn end_attempt<T>(&mut self, result: Result<T, Fatal>) -> Result<Result<T, Miss>, Fatal> {
+    /// Tells misses from the other results of an attempt.
+    pub(crate) fn end_attempt<T>(&mut self, result: Result<T, Fatal>) -> Result<Result<T, Vec<Miss>>, Fatal> {
         self.state.may_wait = true;
-        self.state.miss.take().map_or_else(|| result.map(Ok), |miss| Ok(Err(miss)))
+        let misses = self.state.misses.take();
+        if misses.is_empty() { result.map(Ok) } else { Ok(Err(misses)) }
     }
 
     pub(crate) fn attempt<T>(
         &mut self,
         read: impl FnOnce(&mut Self) -> Result<T, Fatal>,
-    ) -> Result<Result<T, Miss>, Fatal> {
+    ) -> Result<Result<T, Vec<Miss>>, Fatal> {
         self.begin_attempt();
         let result = read(self);
         self.end_attempt(result)
@@ -69,10 +70,10 @@ impl<S: StateRead> Ahead<'_, S> {
     }
 
     fn load<T>(&mut self, read: impl FnOnce(&mut Machines<S>) -> Result<T, Fatal>) -> Result<(), Fatal> {
-        if let Err(miss) = self.machines.attempt(read)?
-            && self.misses.last() != Some(&miss)
+        if let Err(misses) = self.machines.attempt(read)?
+            && !self.misses.ends_with(&misses)
         {
-            self.misses.push(miss);
+            self.misses.extend(misses);
         }
         Ok(())
     }

@@ -3,7 +3,7 @@
 use std::collections::{BTreeMap, BTreeSet};
 
 use throng_base::Key;
-use throng_storage_core::state::StateRead;
+use throng_storage_core::state::{Miss, StateRead};
 use throng_wire::ids::{ChannelId, MemberNo, Seq, ShardId, UserId};
 use throng_wire::limits::{MENTION_SENDERS_MAX, PEER_DECISIONS_MAX};
 use throng_wire::peer::{Admission, Decision, InboxRow, OwnRun, Retraction, Shared, ThreadReply};
@@ -14,6 +14,7 @@ use crate::channel::{Channel, Disk, Entry, MemberRecord};
 use crate::fatal::Fatal;
 use crate::limits::{OUTBOX_BATCH_ROWS, OUTBOX_PAGE_MEMBERS, OWN_RUNS_BATCH, OWN_RUNS_PER_CHANNEL_MAX};
 use crate::runs::{Runs, certain};
+use crate::state::read_all;
 
 /// Inbox rows, and their channels with the heads that the rows report.
 pub type Unsent = (Vec<InboxRow>, Vec<(ChannelId, Seq)>);
@@ -28,6 +29,9 @@ pub(crate) struct Outgoing {
     pub(crate) passes: Vec<(ChannelId, Option<Pass>)>,
     /// The same channels, each with its head and those members of the page who have personal news.
     pub(crate) pages: Vec<(ChannelId, Seq, Vec<MemberNo>)>,
+    /// The channels that were left out because these reads missed the cache.
+    pub(crate) cold: Vec<ChannelId>,
+    pub(crate) misses: Vec<Miss>,
     /// Number of runs of own messages and mentions in all rows.
     runs: usize,
 }
@@ -82,21 +86,27 @@ impl<S: StateRead> Machines<S> {
     /// batch exceeds [`OUTBOX_BATCH_ROWS`] by at most one page of a channel.
     pub(crate) fn outgoing(
         &mut self,
-        from: ShardId,
-        dest: ShardId,
+        (from, dest): (ShardId, ShardId),
         mut channels: impl Iterator<Item = ChannelId>,
         passes: &BTreeMap<ChannelId, Pass>,
+        may_wait: bool,
     ) -> Result<Outgoing, Fatal> {
         let mut outgoing = Outgoing::default();
-        while outgoing.rows.len().max(outgoing.channels.len()) < OUTBOX_BATCH_ROWS
+        while outgoing.rows.len().max(outgoing.channels.len()).max(outgoing.misses.len()) < OUTBOX_BATCH_ROWS
             && outgoing.runs < OWN_RUNS_BATCH
             && let Some(channel) = channels.next()
         {
-            let Some(key) = self.find_channel(&channel)? else {
-                return Err(Fatal::CorruptRow("outbox: no such channel"));
-            };
-            if let Some(row) = self.shard(from).outbox.row(dest, channel) {
-                self.add_rows(key, (dest, row), passes.get(&channel).copied(), &mut outgoing)?;
+            if !may_wait {
+                self.begin_attempt();
+            }
+            let added = self.find_channel(&channel).and_then(|key| {
+                let key = key.ok_or(Fatal::CorruptRow("outbox: no such channel"))?;
+                let Some(row) = self.shard(from).outbox.row(dest, channel) else { return Ok(()) };
+                self.add_rows(key, (dest, row), passes.get(&channel).copied(), &mut outgoing)
+            });
+            if let Err(misses) = self.end_attempt(added)? {
+                outgoing.cold.push(channel);
+                outgoing.misses.extend(misses);
             }
         }
         Ok(outgoing)
@@ -111,9 +121,9 @@ impl<S: StateRead> Machines<S> {
         let keys = self.shard(from).outbox.keys().filter(|(to, _)| *to == dest);
         let unsent: Vec<_> = keys.map(|(_, channel)| channel).collect();
         let Outgoing { mut rows, mut channels, mut passes, .. } =
-            self.outgoing(from, dest, unsent.into_iter(), &BTreeMap::new())?;
+            self.outgoing((from, dest), unsent.into_iter(), &BTreeMap::new(), true)?;
         while let Some((id, Some(pass))) = passes.pop() {
-            let page = self.outgoing(from, dest, [id].into_iter(), &[(id, pass)].into())?;
+            let page = self.outgoing((from, dest), [id].into_iter(), &[(id, pass)].into(), true)?;
             rows.extend(page.rows);
             channels.retain(|(other, _)| *other != id);
             channels.extend(page.channels);
@@ -127,6 +137,7 @@ impl<S: StateRead> Machines<S> {
         self.shard(from).outbox.decisions.unsent(dest).take(PEER_DECISIONS_MAX).collect()
     }
 
+    /// Adds nothing if a read fails.
     fn add_rows(
         &self,
         key: Key,
@@ -137,24 +148,24 @@ impl<S: StateRead> Machines<S> {
         let (channel, disk) = self.on_disk(key);
         let (members, next) = page((channel, disk), (dest, unsent), pass.map(|pass| pass.next))?;
         let mut runs = RunBudget::new(members.iter().filter_map(|member| unsent.members.get(member)));
-        let first = outgoing.rows.len();
-        for member in channel.members.all_given(disk, &members)? {
-            outgoing.rows.push(row(disk, channel, &member, unsent.members.get(&member.number), &mut runs)?);
-        }
-        outgoing.runs += runs.taken;
+        let row_of =
+            |member: &MemberRecord| row(disk, channel, member, unsent.members.get(&member.number), &mut runs);
+        let mut rows = read_all(channel.members.all_given(disk, &members)?.iter().map(row_of))?;
         let shared = Shared {
             mentions: unsent.mentions.clone(),
-            senders: self.senders((channel, disk), &outgoing.rows[first..], &unsent.retractions)?,
+            senders: self.senders((channel, disk), &rows, &unsent.retractions)?,
             silent: silent(channel, unsent),
             retractions: unsent.retractions.clone(),
             replies: unsent.replies.clone(),
         };
-        if let Some(row) = outgoing.rows.get_mut(first).filter(|_| shared != Shared::default()) {
+        if let Some(row) = rows.first_mut().filter(|_| shared != Shared::default()) {
             let Shared { mentions, senders, silent, retractions, replies } = &shared;
             outgoing.runs += replies.iter().map(ThreadReply::weight).sum::<usize>();
             outgoing.runs += mentions.len() + senders.len() + silent.len() + 2 * retractions.len();
             row.shared = Some(Box::new(shared));
         }
+        outgoing.runs += runs.taken;
+        outgoing.rows.append(&mut rows);
         let head = pass.map_or(channel.head, |pass| pass.head);
         outgoing.channels.push((channel.id, if next.is_some() { Seq(0) } else { head }));
         if pass.is_some() || next.is_some() {
@@ -179,7 +190,7 @@ impl<S: StateRead> Machines<S> {
         let messages: BTreeSet<Seq> = messages.filter(|seq| *seq >= channel.floor).collect();
         let sender =
             |seq| Ok((seq, channel.user_of(disk, channel.stored(&self.state, disk.1, seq)?.event.sender)?));
-        messages.into_iter().rev().take(MENTION_SENDERS_MAX).map(sender).collect()
+        read_all(messages.into_iter().rev().take(MENTION_SENDERS_MAX).map(sender))
     }
 }
 

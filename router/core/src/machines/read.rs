@@ -16,6 +16,7 @@ use throng_wire::{Attributes, EventChange};
 use super::Machines;
 use crate::channel::{Channel, Disk, MemberRecord, Page, PageLimits};
 use crate::fatal::Fatal;
+use crate::state::read_all;
 use crate::user::Need;
 
 /// A channel as a present or former member sees it.
@@ -262,11 +263,9 @@ impl<S: StateRead> Machines<S> {
         }
         let is_blocked = channel.class() == ChannelClass::Direct && channel.is_blocked(user);
         let has_accepted = |it: &MemberRecord| !it.is_invited() || is_planted(Bug::RequestShowsPresence);
-        let mut visible = Vec::new();
-        for other in others.iter().filter(|_| !is_blocked) {
-            visible.extend(channel.members.find_present(disk, other)?.filter(has_accepted).map(|it| it.user));
-        }
-        Ok(Some(visible))
+        let others = others.iter().filter(|_| !is_blocked);
+        let found = read_all(others.map(|other| channel.members.find_present(disk, other)))?;
+        Ok(Some(found.into_iter().flatten().filter(has_accepted).map(|it| it.user).collect()))
     }
 
     /// The settings of a channel, and the state of the user, who is a present member.

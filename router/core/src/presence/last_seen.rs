@@ -16,6 +16,7 @@ use crate::entry::Seen;
 use crate::fatal::Fatal;
 use crate::hash::{Keyed, Table};
 use crate::limits::{LAST_SEEN_MAX, SEEN_EVERY, SEEN_PAUSE, SEEN_READS, SEEN_USERS};
+use crate::state::read_all;
 
 /// Times of users who are offline, and when to store the next ones.
 #[derive(Debug)]
@@ -102,10 +103,11 @@ impl Presence {
         };
         let missing: Vec<_> =
             users.iter().map(|user| (tenant, *user)).filter(is_missing).take(SEEN_READS).collect();
-        for who in missing {
+        let load = |who: Who| {
             self.seen.insert(who, cx.machines.read_seen(tenant, &who.1)?);
-        }
-        Ok(())
+            Ok(())
+        };
+        read_all(missing.into_iter().map(load)).map(drop)
     }
 
     /// Stores the times of the next shard, if it is time and the node is not busy.

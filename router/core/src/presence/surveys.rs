@@ -19,6 +19,7 @@ use crate::context::{Context, Link, Who};
 use crate::fatal::Fatal;
 use crate::limits::{SURVEY_WAIT, SURVEYS_MAX};
 use crate::loops::ticket;
+use crate::state::read_all;
 
 /// A request that waits for other nodes.
 #[derive(Debug)]
@@ -53,7 +54,8 @@ impl Surveys {
 }
 
 impl Presence {
-    /// Handles ONLINE, unless it returns a refusal. Only members get an answer, and only about members.
+    /// Handles ONLINE, unless it returns a refusal. Only members get an answer, and only about members. It changes
+    /// nothing before its last read, so it can be repeated after a miss.
     pub(crate) fn handle_survey(
         &mut self,
         cx: &mut Context<'_, impl StateRead>,
@@ -148,13 +150,15 @@ impl Presence {
         (tenant, viewer): Who,
         users: &[UserId],
     ) -> Result<Vec<UserPresence>, Fatal> {
-        let mut known = self.look_up(cx, tenant, users)?;
-        for presence in &mut known {
-            if cx.machines.has_blocked(tenant, &presence.user, &viewer)? {
-                *presence = unknown(presence.user);
-            }
-        }
-        Ok(known)
+        let own = users.iter().filter(|user| cx.leaders.serves(cx.user_shard(user)));
+        let blockers =
+            read_all(own.map(|user| Ok(cx.machines.has_blocked(tenant, user, &viewer)?.then_some(*user))));
+        let known = self.look_up(cx, tenant, users)?; // even after a miss, to save a round of loads
+        let blockers: BTreeSet<_> = blockers?.into_iter().flatten().collect();
+        Ok(known
+            .into_iter()
+            .map(|it| if blockers.contains(&it.user) { unknown(it.user) } else { it })
+            .collect())
     }
 
     fn finish_survey(&mut self, cx: &mut Context<'_, impl StateRead>, survey: Survey) {

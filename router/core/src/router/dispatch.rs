@@ -7,12 +7,13 @@ use throng_wire::ids::{ChannelId, NodeId, Seq, ShardId, UserSeq};
 use throng_wire::link::ToGateway;
 use throng_wire::peer::RouterMessage;
 
+use super::loads::{Question, Waiting};
 use super::queue::Waiter;
 use super::{Output, Router};
 use crate::entry::{Command, EntryBuilder};
 use crate::exchange::{Received, Release};
 use crate::fatal::Fatal;
-use crate::limits::INBOX_TICK;
+use crate::limits::{INBOX_TICK, LOAD_WAIT_MAX};
 use crate::loops::PeerMessage;
 use crate::{exchange, notifications, presence, receipts};
 
@@ -51,7 +52,12 @@ impl<S: StateRead> Router<S> {
                 self.receipts.handle_marks(cx, (node, to_shard), is_question, marks, has_subscribers)?;
             }
             RouterMessage::WhoIsOnline { ticket, tenant, viewer, users } => {
-                self.presence.handle_question(cx, (node, ticket), (tenant, viewer), &users)?;
+                self.serve_question(Question {
+                    from: (node, ticket),
+                    viewer: (tenant, viewer),
+                    users,
+                    rounds: 0,
+                })?;
             }
             RouterMessage::Online { ticket, users } => {
                 self.presence.handle_answer(cx, (node, ticket), &users)
@@ -94,7 +100,7 @@ impl<S: StateRead> Router<S> {
     }
 
     fn carry_out_exchange(&mut self, output: exchange::Output) {
-        use exchange::Output::{Clear, HeadRose, Hint, MoveAhead, Store, ToNode};
+        use exchange::Output::{Clear, HeadRose, Hint, Load, MoveAhead, Store, ToNode};
         match output {
             ToNode { node, message } => self.send_router(node, message),
             Store { shard, .. } if !self.has_room(shard) => self.exchange.forget_news(shard),
@@ -125,6 +131,10 @@ impl<S: StateRead> Router<S> {
                     (is_plain.then_some(INBOX_TICK), Waiter::Clear { dest: clear.dest, batch });
                 self.push_within(shard, wait, waiter, |entry| entry.outbox_clear(&clear));
             }
+            Load { lane, misses } if self.loads.has_room_for_many() => {
+                self.load(misses, Waiting::Outbox(lane))
+            }
+            Load { lane, .. } => self.exchange.handle_loaded(self.now + LOAD_WAIT_MAX, lane),
             MoveAhead { shard, ahead } => self.push_if_room(shard, |entry| entry.move_ahead(&ahead)),
             HeadRose(channel) => self.notifications.handle_head_rose(self.now, channel),
         }

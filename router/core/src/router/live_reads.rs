@@ -2,29 +2,55 @@
 
 use throng_storage_core::state::StateRead;
 use throng_wire::code::Code;
-use throng_wire::frame::{MembersPage, SyncEntry, Users};
+use throng_wire::frame::{MembersPage, Online, Op, SyncEntry, Users};
 use throng_wire::ids::{ChannelId, ShardId, Tenant, UserId};
 use throng_wire::link::{Answer, Request, SessionRef, ToGateway};
 
 use super::Router;
+use super::loads::{Question, Reading, Waiting};
 use super::queue::Waiter;
 use super::reads::Served;
 use crate::context::{Link, Who};
 use crate::fatal::Fatal;
-use crate::limits::BUSY_RETRY_MS;
+use crate::limits::{BUSY_RETRY_MS, LOAD_ROUNDS};
 
 impl<S: StateRead> Router<S> {
     /// Handles ONLINE. The answer is an output of presence, which may have to ask other nodes.
-    pub(super) fn serve_online(
-        &mut self,
-        link: &Link,
-        request: &Request,
-        channel: &ChannelId,
-        users: &[UserId],
-    ) -> Result<(), Fatal> {
-        let (cx, viewer) = (&mut context!(self), (request.tenant, request.user));
-        if let Err(code) = self.presence.handle_survey(cx, (*link, request.id), viewer, channel, users)? {
-            self.outputs.refuse(link, request.id, code, if code == Code::BUSY { BUSY_RETRY_MS } else { 0 });
+    pub(super) fn serve_online(&mut self, reading: Reading) -> Result<(), Fatal> {
+        let Reading { shard, link, ref request, rounds, .. } = reading;
+        let Op::Online(Online { channel, users }) = &request.op else { return Ok(()) };
+        if rounds < LOAD_ROUNDS {
+            self.machines.begin_attempt();
+        }
+        let (id, viewer) = (request.id, (request.tenant, request.user));
+        let begun = self.presence.handle_survey(&mut context!(self), (link, id), viewer, channel, users);
+        match self.machines.end_attempt(begun)? {
+            Ok(Ok(())) => {}
+            Err(misses) if self.loads.has_room_for_many() => {
+                self.load_for(reading, self.answering(shard), misses)
+            }
+            Err(_) | Ok(Err(Code::BUSY)) => self.outputs.refuse(&link, id, Code::BUSY, BUSY_RETRY_MS),
+            Ok(Err(code)) => self.outputs.refuse(&link, id, code, 0),
+        }
+        Ok(())
+    }
+
+    /// Answers another loop's part of an ONLINE. Without room for its loads, the users stay unknown (SPEC W-PRES-8).
+    pub(super) fn serve_question(&mut self, mut question: Question) -> Result<(), Fatal> {
+        if question.rounds < LOAD_ROUNDS {
+            self.machines.begin_attempt();
+        }
+        let answered = self.presence.handle_question(
+            &mut context!(self),
+            question.from,
+            question.viewer,
+            &question.users,
+        );
+        if let Err(misses) = self.machines.end_attempt(answered)?
+            && self.loads.has_room_for_many()
+        {
+            question.rounds += 1;
+            self.load(misses, Waiting::Question(question));
         }
         Ok(())
     }

@@ -7,16 +7,16 @@ use throng_base::Instant;
 use throng_storage_core::entry::EntryKind;
 use throng_storage_core::groups::Committed;
 use throng_storage_core::state::{Miss, StateRead};
-use throng_wire::ids::ShardId;
+use throng_wire::ids::{NodeId, ShardId, UserId};
 use throng_wire::link::{GatewayId, Request, SessionRef};
 
 use super::pages::is_page;
 use super::reads::registration;
 use super::{LoadToken, Output, Router};
-use crate::context::Link;
+use crate::context::{Link, Who};
 use crate::entry::Content;
 use crate::fatal::Fatal;
-use crate::limits::{LOAD_ENTRIES_MAX, LOAD_MISSES, LOAD_ROUNDS, LOAD_WAIT_MAX, LOADS_MAX};
+use crate::limits::{LOAD_BACKLOG_MAX, LOAD_ENTRIES_MAX, LOAD_MISSES, LOAD_ROUNDS, LOAD_WAIT_MAX, LOADS_MAX};
 
 /// A request that reads, on its way to its answer.
 #[derive(Debug)]
@@ -43,10 +43,23 @@ pub(super) enum Step {
     Answer(u64),
 }
 
+/// A question about who is online.
 #[derive(Debug)]
-enum Waiting {
+pub(super) struct Question {
+    /// The node that asks, and its ticket.
+    pub(super) from: (NodeId, u64),
+    pub(super) viewer: Who,
+    pub(super) users: Vec<UserId>,
+    pub(super) rounds: u8,
+}
+
+#[derive(Debug)]
+pub(super) enum Waiting {
     Read(Box<Reading>, Step),
     Entries(ShardId),
+    Question(Question),
+    /// The inbox updates from one shard to another.
+    Outbox((ShardId, ShardId)),
     /// The read was answered without its load.
     NoOne,
 }
@@ -66,11 +79,20 @@ pub(super) struct Loads {
     /// Invariant: at most [`LOADS_MAX`].
     waiting: BTreeMap<LoadToken, Waiting>,
     last_token: u64,
+    /// The reads that follow when a load is done. One part at a time leaves the threads free for other loads.
+    backlog: BTreeMap<LoadToken, Vec<Miss>>,
+    /// Invariant: the number of these reads.
+    backlog_len: usize,
     /// By group, for those with entries or loads.
     stalled: BTreeMap<ShardId, Stalled>,
 }
 
 impl Loads {
+    /// Whether work with hundreds of reads may wait for loads. It leaves half of the room to entries and other requests.
+    pub(super) fn has_room_for_many(&self) -> bool {
+        self.waiting.len() < LOADS_MAX / 2 && self.backlog_len < LOAD_BACKLOG_MAX / 2
+    }
+
     fn deadlines(&self) -> impl Iterator<Item = (Instant, ShardId)> {
         self.stalled.iter().filter(|(_, it)| !it.entries.is_empty()).map(|(shard, it)| (it.deadline, *shard))
     }
@@ -84,7 +106,12 @@ impl<S: StateRead> Router<S> {
     /// Handles the report that the reads of an [`Output::Load`] are done.
     pub fn handle_loaded(&mut self, now: Instant, token: LoadToken) {
         self.advance(now);
+        let rest = self.loads.backlog.remove(&token).unwrap_or_default();
+        self.loads.backlog_len -= rest.len();
         let handled = match self.loads.waiting.remove(&token).filter(|_| !self.is_stopped) {
+            Some(waiting) if !rest.is_empty() => return self.load(rest, waiting),
+            Some(Waiting::Question(question)) => self.serve_question(question),
+            Some(Waiting::Outbox(lane)) => return self.exchange.handle_loaded(self.now, lane),
             Some(Waiting::Read(reading, step)) => self.resume(*reading, step),
             Some(Waiting::Entries(shard)) => {
                 let stalled = self.loads.stalled.get_mut(&shard).expect("it stays while it has loads");
@@ -96,23 +123,30 @@ impl<S: StateRead> Router<S> {
         self.stop_on_error(handled);
     }
 
-    fn load(&mut self, misses: Vec<Miss>, waiting: Waiting) {
+    pub(super) fn load(&mut self, mut misses: Vec<Miss>, waiting: Waiting) {
         self.loads.last_token += 1;
         let is_page = matches!(&waiting, Waiting::Read(reading, _) if is_page(&reading.request.op));
         let token = LoadToken { number: self.loads.last_token, is_page };
         self.loads.waiting.insert(token, waiting);
+        if misses.len() > LOAD_MISSES {
+            self.loads.backlog_len += misses.len() - LOAD_MISSES;
+            let part = misses.split_off(misses.len() - LOAD_MISSES);
+            self.loads.backlog.insert(token, core::mem::replace(&mut misses, part));
+        }
         self.output(Output::Load { token, misses });
     }
 
     /// Whether a request may wait for another load.
     pub(super) fn may_load(&self, reading: &Reading) -> bool {
-        reading.rounds < LOAD_ROUNDS && self.loads.waiting.len() < LOADS_MAX
+        reading.rounds < LOAD_ROUNDS
+            && self.loads.waiting.len() < LOADS_MAX
+            && self.loads.backlog_len < LOAD_BACKLOG_MAX
     }
 
-    pub(super) fn load_for(&mut self, mut reading: Reading, step: Step, miss: Miss) {
+    pub(super) fn load_for(&mut self, mut reading: Reading, step: Step, misses: Vec<Miss>) {
         reading.rounds += 1;
         reading.since.get_or_insert(self.now);
-        self.load(vec![miss], Waiting::Read(Box::new(reading), step));
+        self.load(misses, Waiting::Read(Box::new(reading), step));
     }
 
     /// The step at which a request is, once it is fresh enough.

@@ -8,9 +8,9 @@ use throng_base::planted::{Bug, is_planted, noted};
 use throng_storage_core::state::StateRead;
 use throng_wire::code::Code;
 use throng_wire::frame::{
-    Blob, Done, Fetch, Freshness, Inbox, List, Listed, Member, Members, MembersPage, MentionsPage, Online,
-    Page, Progress, Register, Registered, ResetChannel, ResetInbox, Settings, SharePage, Subscribe,
-    Subscribed, Sync, SyncEntry, Synced, ThreadList, Users,
+    Blob, Done, Fetch, Freshness, Inbox, List, Listed, Member, Members, MembersPage, MentionsPage, Page,
+    Progress, Register, Registered, ResetChannel, ResetInbox, Settings, SharePage, Subscribe, Subscribed,
+    Sync, SyncEntry, Synced, ThreadList, Users,
 };
 use throng_wire::ids::{ChannelId, Epoch, NodeId, Seq, ShardId, UserId, UserSeq};
 use throng_wire::limits::{
@@ -56,10 +56,10 @@ impl<S: StateRead> Router<S> {
     /// Handles a request that reads.
     pub(super) fn begin_read(&mut self, reading: Reading) -> Result<(), Fatal> {
         if self.may_load(&reading)
-            && let Err(miss) =
+            && let Err(misses) =
                 self.machines.attempt(|machines| load_for_checks(machines, &reading.request))?
         {
-            self.load_for(reading, Step::Begin, miss);
+            self.load_for(reading, Step::Begin, misses);
             return Ok(());
         }
         let Reading { shard, link, ref request, .. } = reading;
@@ -202,8 +202,8 @@ impl<S: StateRead> Router<S> {
     /// Answers a read from applied state, which is fresh enough.
     pub(super) fn answer_read(&mut self, reading: Reading) -> Result<(), Fatal> {
         let Reading { shard, link, ref request, since, .. } = reading;
-        if let Op::Online(Online { channel, users }) = &request.op {
-            return self.serve_online(&link, request, channel, users); // other nodes may have to be asked
+        if let Op::Online(_) = request.op {
+            return self.serve_online(reading); // other nodes may have to be asked
         }
         if !self.outputs.is_connected(&link) {
             return Ok(());
@@ -223,7 +223,7 @@ impl<S: StateRead> Router<S> {
                 let refusal = |code| Refusal { code, retry_after_ms: 0, leader: None };
                 self.outputs.reply(&link, request.id, result.map_err(refusal));
             }
-            Err(miss) => self.load_for(reading, self.answering(shard), miss),
+            Err(misses) => self.load_for(reading, self.answering(shard), misses),
         }
         Ok(())
     }

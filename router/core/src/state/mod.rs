@@ -40,3 +40,10 @@ pub(crate) fn scan_all(
         from = [last, &[0][..]].concat(); // the least key above the last
     }
 }
+
+/// Makes all of these independent reads even if one fails, so that one round of loads covers all that miss the cache.
+pub(crate) fn read_all<T>(reads: impl Iterator<Item = Result<T, Fatal>>) -> Result<Vec<T>, Fatal> {
+    let mut failure = None;
+    let found = reads.filter_map(|read| read.map_err(|error| failure = Some(error)).ok()).collect();
+    failure.map_or(Ok(found), Err)
+}

@@ -1,24 +1,24 @@
 //! The state store as the machines read it: with or without waiting for the disk.
 
-use core::cell::Cell;
+use core::cell::RefCell;
 
 use bytes::Bytes;
 use throng_storage_core::state::{Miss, Rows, StateError, StateRead, Table};
 
 pub(crate) struct Store<S> {
     state: S,
-    /// If it is false, a read that needs the disk fails, and leaves its arguments in `miss`.
+    /// If it is false, a read that needs the disk fails, and leaves its arguments in `misses`.
     pub(crate) may_wait: bool,
-    pub(crate) miss: Cell<Option<Miss>>,
+    pub(crate) misses: RefCell<Vec<Miss>>,
 }
 
 impl<S> Store<S> {
     pub(crate) fn new(state: S) -> Self {
-        Self { state, may_wait: true, miss: Cell::new(None) }
+        Self { state, may_wait: true, misses: RefCell::default() }
     }
 
     fn missed<T>(&self, miss: Miss) -> Result<T, StateError> {
-        self.miss.set(Some(miss));
+        self.misses.borrow_mut().push(miss);
         Err(StateError("the rows are not in the cache".to_owned()))
     }
 }

@@ -1,11 +1,12 @@
 //! Entries and reads whose rows are not in the cache.
 
-use throng_router_core::limits::{LOAD_ROUNDS, LOAD_WAIT_MAX};
-use throng_wire::frame::Describe;
+use throng_router_core::limits::{LOAD_MISSES, LOAD_ROUNDS, LOAD_WAIT_MAX};
+use throng_wire::frame::{Describe, Online};
 use throng_wire::ids::*;
 use throng_wire::link::*;
 
 use crate::harness::{channel, user};
+use crate::member_rows::{crowded, mentions, nth};
 use crate::world::*;
 
 /// A node that has only the second of two groups in memory, and an empty cache. They are in different shards.
@@ -114,4 +115,44 @@ fn a_subscription_that_waits_for_the_disk_has_not_begun() {
     world.node(1).disk.1.set(false);
     finish_loads(&mut world);
     assert_eq!(world.node(1).router.stats().subscriptions, 1);
+}
+
+/// A channel of 1,000 members, of whom only the owner is in memory.
+fn cold_crowd() -> (World, ChannelId) {
+    let (mut world, id) = crowded(4, 1_000);
+    world.pass_ms(5_000);
+    world.restart(NodeId(1));
+    world.pass_ms(3_000);
+    world.call(nth(1), Describe { channel: id }.into()).expect("a member");
+    (world, id)
+}
+
+#[test]
+fn an_outbox_waits_for_members_that_are_not_in_the_cache() {
+    let (mut world, id) = cold_crowd();
+    let everyone = throng_wire::Attributes::NONE.with_mentions(&[MemberNo(0)]).expect("short");
+    world.call(nth(1), publish_with(id, 1, everyone, "@all")).expect("the owner");
+    world.node(1).disk.1.set(true);
+    world.pass_ms(1_000);
+    world.node(1).disk.1.set(false);
+    assert_eq!(mentions(&mut world, 500), 0);
+    (0..1_000 / LOAD_MISSES).for_each(|_| finish_loads(&mut world));
+    world.pass_ms(1_000);
+    assert!((2..=1_000).all(|n| mentions(&mut world, n) == 1));
+}
+
+#[test]
+fn online_loads_all_its_members_in_one_round_and_a_flood_of_it_is_refused() {
+    let (mut world, id) = cold_crowd();
+    world.node(1).disk.1.set(true);
+    world.node(1).disk.2.set(0);
+    let online = Online { channel: id, users: (1..=1_000).map(nth).collect() };
+    let asked: Vec<_> = (0..100).map(|_| world.ask(1, nth(1), online.clone().into())).collect();
+    world.run();
+    assert!(matches!(world.reply(1, asked[99]), Some(Err(Refusal { code: throng_wire::Code::BUSY, .. }))));
+    (0..1_000 / LOAD_MISSES).for_each(|_| finish_loads(&mut world));
+    assert_eq!((world.reply(1, asked[0]), world.node(1).disk.2.get()), (None, 0));
+    world.node(1).disk.1.set(false);
+    finish_loads(&mut world);
+    assert!(matches!(world.reply(1, asked[0]), Some(Ok(Answer::OnlineList(_)))));
 }

@@ -32,6 +32,7 @@ use crate::hash::{self, Keyed};
 use crate::limits::{INBOX_FANOUT_MEMBERS_MAX, MEMBERS_CACHED, MEMBERS_EVER_MAX};
 use crate::state::batch::Batch;
 use crate::state::keys::{self, Replica};
+use crate::state::read_all;
 use index::Index;
 
 /// The state store, and the copy in it that has the channel.
@@ -186,11 +187,12 @@ impl Members {
     pub(crate) fn all_given(&self, disk: Disk<'_>, numbers: &[MemberNo]) -> Result<Vec<MemberRecord>, Fatal> {
         let mut records = Vec::with_capacity(numbers.len());
         let runs = numbers.chunk_by(|one, next| one.0 + 1 == next.0);
-        for run in runs.flat_map(|run| run.chunks(INBOX_FANOUT_MEMBERS_MAX)) {
+        read_all(runs.flat_map(|run| run.chunks(INBOX_FANOUT_MEMBERS_MAX)).map(|run| {
             for (at, number) in run.iter().enumerate() {
                 records.push(self.read(disk, *number, run.len() - at)?);
             }
-        }
+            Ok(())
+        }))?;
         Ok(records)
     }
 
