@@ -2,8 +2,10 @@
 //! [decision 0101](../../../docs/decisions/0101-gateways-summarise-reactions.md)).
 //!
 //! ```text
-//!   COUNTED, DELIVER ─► open digest ─ a second has passed, it is full, or another event comes ─► DIGEST
+//!   COUNTED, DELIVER ─► open digest ─ 100 ms have passed, it is full, or another event comes ─► DIGEST
 //! ```
+//!
+//! Routers set the pace, by storing reactions in batches.
 //!
 //! A digest goes to the subscriptions that it is owed to, even if they are silent by then. It never grows beyond the last
 //! event that one of them may read (contract C7).
@@ -13,20 +15,21 @@ use std::collections::{BTreeMap, BTreeSet};
 use throng_base::{Instant, Key};
 use throng_wire::emoji::is_same;
 use throng_wire::frame::{Digest, OwnReaction, Tally};
-use throng_wire::limits::DIGEST_TALLIES_MAX;
+use throng_wire::limits::{DIGEST_TALLIES_MAX, INFLIGHT_PER_CHANNEL_MAX};
 use throng_wire::{ChannelId, Event, EventKind, Frame, Reaction, Seq, UserId};
 
 use crate::encode::Encoded;
+use crate::fanout::encode;
 use crate::gateway::Gateway;
 use crate::hub::{State, Subscription, Summaries};
-use crate::limits::{DIGEST_EVENTS_MAX, DIGEST_PACE, DIGESTS_MAX};
+use crate::limits::{DIGEST_EVENTS_MAX, DIGEST_LINGER, DIGESTS_MAX};
 
 #[derive(Debug, Default)]
 pub(crate) struct Digests {
     /// The reaction that a router has announced last, with the number of its emoji.
     pub(crate) counted: Option<(ChannelId, Seq, u32)>,
-    /// The channels with recent reactions, at most [`DIGESTS_MAX`]. `None` only keeps the pace.
-    open: BTreeMap<ChannelId, Option<Open>>,
+    /// At most [`DIGESTS_MAX`].
+    open: BTreeMap<ChannelId, Open>,
     /// Invariant: exactly one entry for each of these channels.
     due: BTreeSet<(Instant, ChannelId)>,
 }
@@ -34,6 +37,9 @@ pub(crate) struct Digests {
 #[derive(Debug)]
 struct Open {
     digest: Digest,
+    due: Instant,
+    /// The reactions themselves, while they are few and have one sender. Otherwise it is empty.
+    singles: Vec<Event>,
     /// The reactions of each user in their order, each with the index of its tally.
     own: BTreeMap<UserId, Vec<(usize, OwnReaction)>>,
 }
@@ -82,54 +88,68 @@ impl Gateway {
         let tally = counted.filter(|_| has_room && channel.subscriptions.iter().any(is_reader));
         let tally = tally.and_then(|(.., count)| tally_of(event, count));
         let is_stranded = |it: &Subscription| it.summaries == Summaries::Owed && it.state != State::Live;
-        if let Some(Some(open)) = open
-            && (tally.is_none() || !open.takes(event.seq) || channel.subscriptions.iter().any(is_stranded))
-        {
-            self.send_digest(now, id);
+        if let Some(open) = open {
+            if tally.is_none() && !open.singles.is_empty() && open.own.contains_key(&sender) {
+                self.send_singles(now, id, sender);
+            } else if tally.is_none()
+                || !open.takes(event.seq)
+                || channel.subscriptions.iter().any(is_stranded)
+            {
+                self.send_digest(now, id);
+            }
         }
         let Some((tally, own)) = tally else { return };
-        if !matches!(self.digests.open.get(&id), Some(Some(_))) {
+        let open = self.digests.open.entry(id).or_insert_with(|| {
             let subscriptions = &mut self.hub.channel_mut(index).expect("found above").subscriptions;
             subscriptions.iter_mut().filter(|it| is_reader(it)).for_each(|it| it.summaries = Summaries::Owed);
-        }
-        let Digests { open, due, .. } = &mut self.digests;
-        let open = open.entry(id).or_insert_with(|| {
-            due.insert((now, id)); // a single reaction does not wait
-            None
+            let (after, due) = (Seq(event.seq.0 - 1), now + DIGEST_LINGER);
+            self.digests.due.insert((due, id));
+            let digest = Digest { channel: id, after, last: after, tallies: Vec::new() };
+            Open { digest, due, singles: Vec::new(), own: BTreeMap::new() }
         });
-        let after = Seq(event.seq.0 - 1);
-        let digest = Digest { channel: id, after, last: after, tallies: Vec::new() };
-        open.get_or_insert(Open { digest, own: BTreeMap::new() }).add(tally, (sender, own));
+        open.add(tally, (sender, own));
+        match open.own.len() == 1 && open.own[&sender].len() < INFLIGHT_PER_CHANNEL_MAX {
+            true => open.singles.push(event.clone()),
+            false => open.singles.clear(),
+        }
     }
 
-    /// Sends the open digest of a channel. Returns whether there was one.
-    pub(crate) fn send_digest(&mut self, now: Instant, id: ChannelId) -> bool {
-        let Some(open) = self.digests.open.get_mut(&id).and_then(Option::take) else { return false };
-        let Some(channel) = self.hub.find(&id).and_then(|index| self.hub.channel_mut(index)) else {
-            return true;
-        };
+    /// Takes the open digest of a channel, and the sessions that it is owed to.
+    fn take_digest(&mut self, id: ChannelId) -> Option<(Open, Vec<Key>)> {
+        let open = self.digests.open.remove(&id)?;
+        self.digests.due.remove(&(open.due, id));
+        let channel = self.hub.channel_mut(self.hub.find(&id)?)?;
         let mut keys = Vec::new();
         for subscription in channel.subscriptions.iter_mut().filter(|it| it.summaries == Summaries::Owed) {
             subscription.summaries = Summaries::Wanted;
             keys.extend(self.sessions.key_at(subscription.session));
         }
+        Some((open, keys))
+    }
+
+    pub(crate) fn send_digest(&mut self, now: Instant, id: ChannelId) {
+        let Some((open, keys)) = self.take_digest(id) else { return };
         let plain = open.encode(&[]);
         for key in keys {
             let own = self.sessions.get(key).and_then(|session| open.own.get(&session.user));
             let own = own.map(|own| open.encode(own));
             self.deliver_to(now, key, id, open.digest.last, own.as_ref().unwrap_or(&plain));
         }
-        true
+    }
+
+    /// Delivers the reactions that have left their batch to stay ahead of their sender's next event.
+    fn send_singles(&mut self, now: Instant, id: ChannelId, sender: UserId) {
+        let Some((Open { singles, digest, .. }, keys)) = self.take_digest(id) else { return };
+        let (plain, own) = (encode(id, &singles, |_| None), encode(id, &singles, |event| event.origin));
+        for key in keys {
+            let is_own = self.sessions.get(key).is_some_and(|session| session.user == sender);
+            self.deliver_to(now, key, id, digest.last, if is_own { &own } else { &plain });
+        }
     }
 
     pub(crate) fn send_due_digests(&mut self, now: Instant) {
         while let Some(&(_, id)) = self.digests.due.first().filter(|(at, _)| *at <= now) {
-            self.digests.due.pop_first();
-            if self.send_digest(now, id) {
-                self.digests.due.insert((now + DIGEST_PACE, id));
-            } else {
-                self.digests.open.remove(&id);
-            }
+            self.send_digest(now, id);
         }
     }
 
@@ -142,7 +162,7 @@ impl Gateway {
             return;
         };
         owed.summaries = Summaries::Wanted;
-        let (Some(Some(open)), Some(session)) = (self.digests.open.get(&id), self.sessions.get(key)) else {
+        let (Some(open), Some(session)) = (self.digests.open.get(&id), self.sessions.get(key)) else {
             return;
         };
         let frame = open.encode(open.own.get(&session.user).map_or(&[], Vec::as_slice));

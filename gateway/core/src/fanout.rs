@@ -180,7 +180,7 @@ impl Gateway {
     }
 }
 
-fn encode(channel: ChannelId, events: &[Event], origin: fn(&Event) -> Option<Origin>) -> Encoded {
+pub(crate) fn encode(channel: ChannelId, events: &[Event], origin: fn(&Event) -> Option<Origin>) -> Encoded {
     let frame = |event| Frame::Deliver(deliver(channel, event, origin(event)));
     match events {
         [event] => Encoded::of(&frame(event)), // the usual case, without allocating a list

@@ -223,10 +223,10 @@ pub const MEMORY_REST: Duration = Duration::from_millis(80);
 /// Never close a session to save memory if it has fewer than this many bytes queued.
 pub const SLOW_BYTES_MIN: usize = 4 * 1024;
 
-/// Interval between two digests of a channel (SPEC W-DIG-4).
-pub const DIGEST_PACE: Duration = Duration::from_secs(1);
+/// How long a digest waits for the rest of its batch of reactions (SPEC W-DIG-4).
+pub const DIGEST_LINGER: Duration = Duration::from_millis(100);
 
-/// Reactions in one digest. Each takes up to 120 bytes until the digest is sent, within a second.
+/// Reactions in one digest. Each takes up to 120 bytes until the digest is sent.
 pub const DIGEST_EVENTS_MAX: u64 = 16_384;
 
 /// Channels of one loop with an open digest. The reactions of further ones are delivered one by one.

@@ -5,7 +5,7 @@ use std::collections::BTreeMap;
 
 use throng_base::{Instant, Key};
 use throng_wire::link::Op;
-use throng_wire::{ChannelId, Code, DeviceId, NodeId, Timing, UserId};
+use throng_wire::{ChannelId, Code, DeviceId, EventKind, NodeId, Timing, UserId};
 
 use crate::Output;
 use crate::gateway::Gateway;
@@ -94,10 +94,13 @@ impl Gateway {
 
     /// Reports the end of a request if it is a message.
     pub(crate) fn report_send(&mut self, pending: &Pending, timing: Option<Timing>, refusal: Option<Code>) {
-        let Op::Publish { channel, .. } = pending.op else { return };
+        let Op::Publish { channel, kind, .. } = pending.op else { return };
         match refusal {
             Some(code) => self.counters.count_refused_send(code),
             None => self.counters.acked += 1,
+        }
+        if kind == EventKind::REACTION && refusal.is_none() {
+            return; // it may have waited on purpose (SPEC W-DIG-4), which must not count against the latency objective
         }
         let (since, node, user) = (pending.since, pending.node, pending.from.user);
         let report = SendReport { since, node, user, channel, timing, refusal };

@@ -208,6 +208,19 @@ pub const QUEUE_BYTES_MAX: usize = 16 * 1024 * 1024;
 /// Unanswered commands per channel; above it, BUSY. It keeps a hot channel from crowding out the others.
 pub const CHANNEL_COMMANDS_MAX: u32 = 8_192;
 
+/// Interval between two batches of reactions in a large channel. A gateway holds a digest for up to 100 ms, so three of them
+/// span at least 1.1 s (SPEC W-DIG-4).
+pub const REACTION_PACE: core::time::Duration = core::time::Duration::from_millis(600);
+
+/// Reactions in one batch. A full one is proposed early, and leaves room for the channel's messages.
+pub const REACTION_BATCH_MAX: usize = CHANNEL_COMMANDS_MAX as usize / 2;
+
+/// Reactions that wait in one loop: 16,384 × about 300 bytes = 5 MB. The batch that reaches it is proposed early.
+pub const REACTIONS_WAITING_MAX: usize = 16_384;
+
+/// Channels of one loop with such batches. The reactions of further ones do not wait.
+pub const REACTION_CHANNELS_MAX: usize = 4_096;
+
 /// Reads of one shard that are waiting for their read index; above it, BUSY.
 pub const READS_MAX: usize = 65_536;
 

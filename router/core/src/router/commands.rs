@@ -44,11 +44,11 @@ impl<S: StateRead> Router<S> {
                 let begun = self.begin_read(Reading::new(shard, link, request));
                 self.stop_on_error(begun);
             }
-            OpKind::Command if self.admit(shard, &link, &request) => {
-                self.pace.handle_request(request.user);
-                self.propose_request(shard, link, request);
-            }
-            OpKind::Command => {}
+            OpKind::Command => match self.pace(shard, link, request) {
+                Ok(Some(request)) => self.propose_request(shard, link, request),
+                Ok(None) => {}
+                Err(reason) => self.stop(reason),
+            },
         }
     }
 
@@ -70,9 +70,13 @@ impl<S: StateRead> Router<S> {
         false
     }
 
-    /// Queues the command for a request.
-    fn propose_request(&mut self, shard: ShardId, link: Link, request: Request) {
+    /// Queues the command for a request, or refuses it.
+    pub(super) fn propose_request(&mut self, shard: ShardId, link: Link, request: Request) {
+        if !self.admit(shard, &link, &request) {
+            return;
+        }
         let Request { id, tenant, user, device, .. } = request;
+        self.pace.handle_request(user);
         let is_arrival = matches!(request.op, Op::Read(frame::Read { is_arrival: true, .. }));
         if !is_arrival && request.op.slot(&user) == user.slot() && !self.is_full(shard) {
             // A command of the user finds the inbox as its sessions know it.

@@ -67,6 +67,7 @@ mod pace;
 mod pages;
 mod proposals;
 mod queue;
+mod reactions;
 mod reads;
 mod retain;
 mod siblings;
@@ -146,6 +147,7 @@ pub struct Router<S> {
     synced: Synced,
     pages: Pages,
     loads: Loads,
+    reactions: reactions::Reactions,
 
     transfers: Transfers,
     meta: MetaTasks,
@@ -266,6 +268,7 @@ impl<S: StateRead> Router<S> {
             synced: Synced::default(),
             pages: Pages::default(),
             loads: Loads::default(),
+            reactions: Default::default(),
             transfers: Transfers::new(seed, next_replica),
             meta: MetaTasks::default(),
             retainer: Retainer::new(&config, now),
@@ -472,6 +475,7 @@ impl<S: StateRead> Router<S> {
             self.meta_due();
             self.share_charges();
             self.checkpoint_due();
+            self.reactions_due();
             self.loads_due()?;
             self.retention_turn()?;
             self.transfers_due()
@@ -499,6 +503,7 @@ impl<S: StateRead> Router<S> {
             self.notifications.poll_timeout(),
             self.transfers.poll_timeout(),
             self.loads.poll_timeout(),
+            self.reactions.poll_timeout(),
             self.meta_timeout(),
             self.balances.share_at,
             self.retainer.poll_timeout(),

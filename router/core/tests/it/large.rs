@@ -457,3 +457,46 @@ fn gateways_do_not_learn_the_numbers_of_reactions_in_hidden_history() {
         assert_eq!(heard.iter().any(|it| matches!(it, ToGateway::Counted { .. })), is_counted);
     }
 }
+
+/// A send that adds a reaction to event 6 if its id is odd, and removes it otherwise.
+fn toggle(id: u64) -> Op {
+    let reaction = throng_wire::Reaction { is_added: id % 2 == 1, emoji: "👍" };
+    publish_content(channel(1), id, Content::reaction(Seq(6), reaction))
+}
+
+/// SPEC W-DIG-4.
+#[test]
+fn a_thousand_reactions_a_second_between_messages_form_two_ranges_a_second() {
+    use crate::member_rows::{crowded, nth};
+    let (mut world, id) = crowded(1, 3_001);
+    let target = Seq(world.publish(id, nth(1), 1, "x").expect("a member"));
+    world.call(nth(1), subscribe(id, target.0)).expect("a member");
+    let reaction = Content::reaction(target, throng_wire::Reaction { is_added: true, emoji: "👍" });
+    for n in 2..=3_001 {
+        world.ask(1, nth(n), publish_content(id, 1, reaction.clone()));
+        let message = (n % 20 == 0).then(|| world.ask(1, nth(1), publish(id, u64::from(n / 20) + 1, "x")));
+        world.pass_ms(1);
+        assert!(message.is_none_or(|id| matches!(world.reply(1, id), Some(Ok(_)))), "messages do not wait");
+    }
+    let counted = world.take_heard(1, GATEWAY).into_iter().filter_map(|message| match message {
+        ToGateway::Counted { seq, .. } => Some(seq),
+        _ => None,
+    });
+    let counted: Vec<_> = counted.collect();
+    let ranges: Vec<_> = counted.chunk_by(|one, next| one.next() == *next).map(<[_]>::len).collect();
+    assert_eq!(ranges, [1, 599, 600, 600, 600, 600]);
+}
+
+/// Contract C3.
+#[test]
+fn a_message_takes_along_the_waiting_reactions_of_its_device() {
+    let mut world = cluster(1);
+    assert_eq!(world.publish(channel(1), user(1), 1, "x"), Ok(6));
+    world.call(user(1), subscribe(channel(1), 6)).expect("a member");
+    let asked = [(2, 1), (3, 1), (2, 2), (9, 1)].map(|(n, id)| world.ask(1, user(n), toggle(id)));
+    assert_eq!(world.publish(channel(1), user(2), 3, "x"), Ok(9));
+    let answers = asked.map(|id| world.reply(1, id).map(|answer| answer.is_ok()));
+    assert_eq!(answers, [Some(true), None, Some(true), Some(false)]);
+    world.pass_ms(600);
+    assert!(matches!(world.reply(1, asked[1]), Some(Ok(_))));
+}
