@@ -63,6 +63,7 @@ impl GatewayOut {
         let message = match message {
             ToGateway::Typing { .. }
             | ToGateway::SeenBy { .. }
+            | ToGateway::Audience { .. }
             | ToGateway::Presence { .. }
             | ToGateway::Gateways { .. }
                 if self.pending.len() >= GATEWAY_HINTS_MAX =>
@@ -134,6 +135,7 @@ fn weight(message: &ToGateway) -> usize {
             ToGateway::Gateways { gateways } => gateways.len() * 2 * OVERHEAD,
             ToGateway::Presence { users, .. } => users.len() * OVERHEAD,
             ToGateway::LoggedOut { revocation, .. } => revocation.device_count() * 8,
+            ToGateway::Audience { summary, .. } => summary.reads.len() * 16,
             ToGateway::SeenBy { marks, .. } => marks.len() * 44,
             ToGateway::Blockers { users, .. } => users.len() * OVERHEAD,
             ToGateway::Push { notice: PushNotice::Due { devices, .. } } => {

@@ -95,6 +95,9 @@ pub const MARK_AHEAD_MAX: u64 = 1_000;
 /// Numbers of reactions in one DIGEST, at most 91 bytes each.
 pub const DIGEST_TALLIES_MAX: usize = 200;
 
+/// Numbers of readers in one AUDIENCE.
+pub const AUDIENCE_READS_MAX: usize = 32;
+
 /// Members in one MEMBERS page.
 pub const MEMBERS_PAGE_MAX: usize = 200;
 

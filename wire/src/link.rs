@@ -12,7 +12,7 @@ use crate::code::Code;
 use crate::discovery::GatewayReport;
 use crate::event::Event;
 pub use crate::frame::{Answer, Op, PeopleList, SessionRef};
-use crate::frame::{Progress, SyncEntry, UserPresence};
+use crate::frame::{Audience, Progress, SyncEntry, UserPresence};
 use crate::ids::*;
 use crate::push::{PushNotice, PushReport};
 use crate::revocation::Revocation;
@@ -58,6 +58,8 @@ pub enum ToRouter {
         /// The users, at most [`crate::limits::PEER_PRESENCES_MAX`].
         users: Vec<UserId>,
     },
+    /// Answers [`ToGateway::Audience`] with the number of users who have the channel open at this gateway.
+    Audience { channel: ChannelId, online: u32 },
     /// Renews the lease of a gateway process. One loop sends it for the whole process.
     Report {
         /// `None` from a process that accepts no sessions.
@@ -123,6 +125,8 @@ pub enum ToGateway {
     /// The next delivery is a reaction in a large channel, and leaves this number of its emoji. Without this message, it is
     /// not summarised.
     Counted { channel: ChannelId, seq: Seq, count: u32 },
+    /// Asks for [`ToRouter::Audience`]. If the summary `is_news`, it goes to the subscribers.
+    Audience { summary: Audience, is_news: bool },
     /// An inbox row of a registered user moved.
     Hint {
         session: SessionRef,

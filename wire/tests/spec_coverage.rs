@@ -206,6 +206,7 @@ fn limits() -> String {
         ("members in a TYPING_UPDATE", TYPING_MEMBERS_MAX.to_string()),
         ("members in a SEEN_BY", READERS_MAX.to_string()),
         ("tallies in a DIGEST", DIGEST_TALLIES_MAX.to_string()),
+        ("reads in an AUDIENCE", AUDIENCE_READS_MAX.to_string()),
         ("users in an ONLINE", ONLINE_USERS_MAX.to_string()),
         ("mentions in a MENTIONS_PAGE", MENTIONS_PAGE_MAX.to_string()),
         ("endpoints in a GOAWAY", ENDPOINTS_MAX.to_string()),

@@ -466,6 +466,7 @@ impl Driver {
             | ClientEvent::Irregular { .. }
             | ClientEvent::Typing { .. }
             | ClientEvent::SeenBy { .. }
+            | ClientEvent::Audience(_)
             | ClientEvent::Presence(_)
             | ClientEvent::Pong { .. }
             | ClientEvent::ServerError { .. } => self.notice(event),

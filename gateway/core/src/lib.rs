@@ -38,6 +38,7 @@
 
 mod admission;
 mod attached;
+mod audience;
 mod auth;
 mod batch;
 mod blockers;

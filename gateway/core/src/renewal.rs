@@ -13,7 +13,7 @@ use throng_wire::link::Op;
 use throng_wire::{NodeId, ShardId};
 
 use crate::gateway::Gateway;
-use crate::hub::State;
+use crate::hub::{State, Summaries};
 use crate::limits::{RENEWAL_PACE, RENEWAL_RETRY, RENEWAL_SCAN};
 use crate::pending::Purpose;
 use crate::session::{FLAG_INVISIBLE, session_ref};
@@ -202,15 +202,12 @@ impl Gateway {
                 if *budget == 0 || !self.pending.may_renew() {
                     return false;
                 }
+                let wants_digests = subscription.summaries != Summaries::Unwanted;
                 channel.set_state(at, State::Asked);
                 let key = self.sessions.key_at(session).expect("subscriptions end before their session");
                 self.counters.renewals += 1;
-                let op = Op::Subscribe(Subscribe {
-                    channel: id,
-                    after,
-                    epoch: self.config.epoch,
-                    wants_digests: false,
-                });
+                let op =
+                    Op::Subscribe(Subscribe { channel: id, after, epoch: self.config.epoch, wants_digests });
                 self.submit(now, key, Purpose::Renew, op);
             }
             *budget = budget.saturating_sub(1);

@@ -42,6 +42,7 @@ impl Gateway {
             ToGateway::SeenBy { channel, marks } => {
                 self.seen_by(now, node, channel, marks);
             }
+            ToGateway::Audience { summary, is_news } => self.audience(now, node, summary, is_news),
             ToGateway::ReadsHidden { session, is_hidden } => {
                 self.reads_hidden(Key::from_u64(session.0), is_hidden);
             }

@@ -72,6 +72,7 @@ fn weight(message: &ToRouter) -> usize {
         | ToRouter::PushOffer
         | ToRouter::Unregister { .. }
         | ToRouter::Typing { .. }
+        | ToRouter::Audience { .. }
         | ToRouter::Unknown { .. } => 0,
     };
     128 + variable

@@ -276,6 +276,15 @@ pub const RECEIPTS_PER_TURN: usize = 2_000;
 /// Marks in one such command: at most 45 KB.
 pub const RECEIPTS_MAX: usize = 1_000;
 
+/// Interval between two AUDIENCE of a channel (SPEC W-AUD-1).
+pub const AUDIENCE_PACE: core::time::Duration = core::time::Duration::from_secs(5);
+
+/// Read marks that a channel keeps for AUDIENCE. With more readers, the standard error of their number is 1 / √512 = 4.4 %.
+pub const AUDIENCE_SAMPLE: usize = 512;
+
+/// Channels of one loop with an AUDIENCE: 4,096 × at most 512 × 28 bytes = 59 MB. Further ones have none.
+pub const AUDIENCES_MAX: usize = 4_096;
+
 /// Minimum interval between two SEEN_BY of a channel (SPEC W-SEEN-1).
 pub const READERS_PACE: core::time::Duration = core::time::Duration::from_secs(1);
 

@@ -124,7 +124,7 @@ macro_rules! objects {
     };
 }
 objects!(Origin, Event, EventChange, ReactionCount, SyncEntry, Member, Mention, UserPresence, Tally);
-objects!((MemberNo, Progress), (PresenceStatus, ServerTs));
+objects!((MemberNo, Progress), (PresenceStatus, ServerTs), ReadCount);
 
 impl<'a, T: Field<'a>> Field<'a> for Option<T> {
     fn write(&self, out: &mut Writer) {

@@ -46,6 +46,7 @@ fields! {
     PresenceUpdate { request, users }
     SeenBy { channel, marks }
     Digest { channel, after, last, tallies }
+    Audience { channel, members, online, reads }
     Renewed { request }
 
     Synced { cursor, more, entries }
@@ -64,6 +65,7 @@ fields! {
     EventChange { seq, state, by, replies, reactions }
     ReactionCount { emoji, count, is_own as "own" }
     Tally { seq, target, emoji, count, own }
+    ReadCount { seq, count }
     Mark { seq, messages }
     Progress { read, received }
     Member { member, user, role, until }
@@ -121,7 +123,7 @@ frames! {
         Hello "HELLO" Unsubscribe "UNSUBSCRIBE" Read "READ" Typing "TYPING" Ping "PING" Pong "PONG" Close "CLOSE"
         Presence "PRESENCE" Ack "ACK" Error "ERROR" Lagged "LAGGED" Reset "RESET" ReadUpdate "READ_UPDATE"
         TypingUpdate "TYPING_UPDATE" Expiring "EXPIRING" PresenceUpdate "PRESENCE_UPDATE" SeenBy "SEEN_BY"
-        Renewed "RENEWED" Digest "DIGEST"
+        Renewed "RENEWED" Digest "DIGEST" Audience "AUDIENCE"
     }
     requests {
         Fetch "FETCH" Sync "SYNC" Subscribe "SUBSCRIBE" Create "CREATE" Open "OPEN" Join "JOIN" Leave "LEAVE"

@@ -9,6 +9,7 @@
 //!
 //! Decoding borrows from the input. The length of a list is checked before its items are collected.
 
+mod audience;
 mod auth;
 mod blobs;
 pub(crate) mod channel;
@@ -44,6 +45,7 @@ mod table;
 mod threads;
 mod typing;
 
+pub use audience::{Audience, ReadCount};
 pub use auth::{Auth, Hello, Welcome};
 pub use blobs::{
     AddBlob, Blob, CheckBlob, Collected, ListReleased, ReleaseBlob, Released, SetPhoto, Usage, Used,

@@ -12,7 +12,7 @@ layout! {
         after: Seq,
         /// History epoch of the cursor.
         epoch: Epoch,
-        /// Whether DIGEST may take the place of reactions.
+        /// Whether DIGEST may take the place of reactions, and whether the client wants AUDIENCE.
         wants_digests: bool as Bit<0x01>,
     }
 

@@ -85,6 +85,7 @@ notices! {
     3 Typing { tenant, user, channel, has_stopped }
     4 Presence { tenant, users as AtMost<PEER_PRESENCES_MAX> }
     5 Report { report, wants_list }
+    6 Audience { channel, online }
     20 PushOffer {}
     21 Push { report }
 }
@@ -106,6 +107,7 @@ notices! {
     13 Nodes { nodes as AtMost<PEER_NODES_MAX> }
     14 Gateways { gateways as AtMost<GATEWAYS_MAX> }
     15 Counted { channel, seq, count }
+    16 Audience { summary, is_news }
     20 Push { notice }
 }
 

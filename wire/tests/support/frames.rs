@@ -442,6 +442,7 @@ fn hint_frame() -> impl Strategy<Value = Frame<'static>> {
         .prop_map(Frame::Digest);
     prop_oneof![
         digest,
+        audience().prop_map(Frame::Audience),
         unsubscribe,
         read,
         read_update,
@@ -452,6 +453,16 @@ fn hint_frame() -> impl Strategy<Value = Frame<'static>> {
         seen_by
     ]
     .boxed()
+}
+
+pub(crate) fn audience() -> BoxedStrategy<Audience> {
+    let read: BoxedStrategy<ReadCount> = any_of!(ReadCount { seq: seq(), count: any::<u32>() });
+    any_of!(Audience {
+        channel: channel(),
+        members: any::<u32>(),
+        online: any::<u32>(),
+        reads: vec(read, 0..4)
+    })
 }
 
 fn control_frame() -> impl Strategy<Value = Frame<'static>> {

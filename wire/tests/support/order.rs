@@ -144,6 +144,7 @@ impl Order {
             | Frame::TypingUpdate(_)
             | Frame::SeenBy(_)
             | Frame::Digest(_)
+            | Frame::Audience(_)
             | Frame::PresenceUpdate(PresenceUpdate { request: None, .. })
             | Frame::Expiring(_)
             | Frame::Goaway(_) => true,

@@ -13,8 +13,8 @@ use throng_wire::push::{PushKey, PushNotice, PushReport, PushSubscription};
 use throng_wire::*;
 
 use super::frames::{
-    any_of, attributes, channel, class, client_answer, client_op, entry, epoch, event, flag, kind, limit,
-    mark, marks, member, number, presence, progress, sent, seq, ts, user, user_seq, users,
+    any_of, attributes, audience, channel, class, client_answer, client_op, entry, epoch, event, flag, kind,
+    limit, mark, marks, member, number, presence, progress, sent, seq, ts, user, user_seq, users,
 };
 
 fn bytes() -> impl Strategy<Value = Bytes> {
@@ -248,6 +248,7 @@ fn to_router() -> impl Strategy<Value = ToRouter> {
         1 => (tenant(), user(), channel(), any::<bool>()).prop_map(|(tenant, user, channel, has_stopped)| {
             ToRouter::Typing { tenant, user, channel, has_stopped }
         }),
+        1 => (channel(), any::<u32>()).prop_map(|(channel, online)| ToRouter::Audience { channel, online }),
         1 => (tenant(), vec(user(), 0..5)).prop_map(|(tenant, users)| ToRouter::Presence { tenant, users }),
         1 => (proptest::option::of(report()), any::<bool>())
             .prop_map(|(report, wants_list)| ToRouter::Report { report: report.map(Box::new), wants_list }),
@@ -287,6 +288,7 @@ fn to_gateway() -> impl Strategy<Value = ToGateway> {
             .prop_map(|(channel, event, sender)| ToGateway::Deliver { channel, event, sender }),
         1 => (channel(), seq()).prop_map(|(channel, head)| ToGateway::Lagged { channel, head }),
         1 => (channel(), seq(), any::<u32>()).prop_map(|(channel, seq, count)| ToGateway::Counted { channel, seq, count }),
+        1 => (audience(), any::<bool>()).prop_map(|(summary, is_news)| ToGateway::Audience { summary, is_news }),
         1 => (channel(), seq()).prop_map(|(channel, seq)| ToGateway::Withheld { channel, seq }),
         1 => any::<[u32; 6]>().prop_map(|[sends, propose, local_sync, quorum, apply, fan_out]| {
             ToGateway::Timing(Timing { sends, propose, local_sync, quorum, apply, fan_out })

@@ -152,6 +152,8 @@ def valid(m):
     tallies = [{"seq": 12, "target": 7, "emoji": "❤", "count": 0, "own": "none"},
                {"seq": 60, "target": 8, "emoji": "👍", "count": 50, "own": "added"}]
     add("digest", "W-DIG-2", "DIGEST", channel=m.CHANNEL, after=9, last=60, tallies=tallies)
+    reads = [{"seq": 60, "count": 12}, {"seq": 9, "count": 50}]
+    add("audience", "W-AUD-1", "AUDIENCE", channel=m.CHANNEL, members=1000, online=20, reads=reads)
     add("subscribed", "W-SUB-1", "SUBSCRIBED", request=2, channel=m.CHANNEL, head=9, messages=6, member=3)
     add("unsubscribe", "W-FRAME-1", "UNSUBSCRIBE", channel=m.CHANNEL)
     add("read", "W-READ-1", "READ", received=False, channel=m.CHANNEL, seq=9, messages=6)
@@ -371,6 +373,7 @@ def malformed(m):
     bad("mentions-limit-0", "W-FIELD-4", "LIMIT", b"\x1d\x00\x09\x00\x00", request=9)
     bad("mentions-page-201", "W-FIELD-4", "LIMIT", b"\x5d\x00\x09" + m.varint(201) + bytes(18 * 201))
     bad("digest-own", "W-DIG-2", "PROTOCOL", b"\x4a\x00" + channel + b"\x01\x02\x01\x02\x01\x03\xe2\x9d\xa4\x01\x03")
+    bad("audience-33", "W-FIELD-4", "LIMIT", b"\x4b\x00" + channel + b"\x01\x01" + m.varint(33) + bytes(2 * 33))
     bad("seen-by-101", "W-FIELD-4", "LIMIT", b"\x5e\x00" + channel + m.varint(101) + bytes(3 * 101))
     bad("typing-flag", "W-FRAME-6", "PROTOCOL", b"\x06\x02" + channel)
     bad("typing-update-17", "W-FIELD-4", "LIMIT", b"\x48\x00" + channel + b"\x11" + bytes(range(1, 18)))

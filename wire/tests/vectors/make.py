@@ -69,6 +69,7 @@ WRITE = {
     "own": lambda value: bytes([["none", "added", "removed"].index(value)]),
     "tallies": lambda value: items(value, [
         ("seq", "varint"), ("target", "varint"), ("emoji", "text"), ("count", "varint"), ("own", "own")]),
+    "reads": lambda value: items(value, [("seq", "varint"), ("count", "varint")]),
     "entries": lambda value: varint(len(value)) + b"".join(map(entry, value)),
     "events": lambda value: varint(len(value)) + b"".join(map(event, value)),
     "numbered_events": lambda value: varint(len(value)) + b"".join(varint(one["seq"]) + event(one) for one in value),
@@ -167,6 +168,7 @@ PLAIN = {  # types without flags, whose fields follow one another
     "RENEWED": (0x61, [REQUEST]),
     "TYPING_UPDATE": (0x48, [ID, ("members", "numbers")]),
     "DIGEST": (0x4A, [ID, ("after", "varint"), ("last", "varint"), ("tallies", "tallies")]),
+    "AUDIENCE": (0x4B, [ID, ("members", "varint"), ("online", "varint"), ("reads", "reads")]),
     "FLAGGED": (0x5C, [REQUEST]),
     "SEEN_BY": (0x5E, [ID, ("marks", "marks")]),
     "SUBSCRIBED": (0x52, [REQUEST, ID, ("head", "varint"), ("messages", "varint"), ("member", "varint")]),

@@ -55,6 +55,7 @@ pub struct Config {
     /// skipped updates (LAGGED), the client requests the list regardless of this setting.
     pub inbox: bool,
     /// Whether the reactions in large channels may arrive as [`crate::ClientEvent::Digest`], and not one by one.
+    /// Channels with more than 100 members then also report [`crate::ClientEvent::Audience`].
     pub digests: bool,
 }
 

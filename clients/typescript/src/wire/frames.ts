@@ -190,6 +190,7 @@ const LAYOUTS = {
     channel: id, after: varint, last: varint,
     tallies: list(200, struct({ seq: varint, target: varint, emoji, count: varint32, own: oneOf(["none", "added", "removed"]) })),
   }),
+  AUDIENCE: layout(0x4b, { channel: id, members: varint32, online: varint32, reads: list(32, struct({ seq: varint, count: varint32 })) }),
   TYPING_UPDATE: layout(0x48, { channel: id, members: list(16, varint32) }),
   EXPIRING: layout(0x49, { expiresInMs: varint32 }),
   PAGE: layout(

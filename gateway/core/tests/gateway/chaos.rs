@@ -301,6 +301,7 @@ impl Chaos {
             | ToRouter::PushOffer
             | ToRouter::Push { .. }
             | ToRouter::Typing { .. }
+            | ToRouter::Audience { .. }
             | ToRouter::Report { .. }
             | ToRouter::Presence { .. }
             | ToRouter::Unknown { .. } => {}

@@ -1,10 +1,10 @@
-//! Summaries of reactions (SPEC §9).
+//! Summaries of reactions (SPEC §9), and of receipts and presence (SPEC §11).
 
 use std::time::Duration;
 
 use throng_gateway_core::SessionKey;
-use throng_wire::frame::{Frame, Subscribe};
-use throng_wire::link::ToGateway;
+use throng_wire::frame::{Audience, Frame, Presence, ReadCount, Subscribe};
+use throng_wire::link::{ToGateway, ToRouter};
 use throng_wire::{Content, Epoch, Reaction, RequestId, Seq};
 
 use crate::harness::{NODE, World, channel, user};
@@ -119,4 +119,29 @@ fn no_digest_follows_a_subscribe_that_did_not_ask() {
 
 fn names(frames: &[String]) -> Vec<&str> {
     frames.iter().filter_map(|frame| frame.split(' ').next()).collect()
+}
+
+/// SPEC W-AUD-1, W-AUD-2, W-AUD-3.
+#[test]
+fn a_gateway_counts_visible_subscribers_and_passes_on_new_summaries() {
+    let (mut world, [alice, bob, carol]) = three();
+    let second = world.login("alice");
+    world.subscribe(second, 1, 1);
+    world.send(
+        carol,
+        Frame::Presence(Presence { request: RequestId(2), is_invisible: true, users: Vec::new() }),
+    );
+    world.received(carol);
+    let (&session, _) = world.router.registered.iter().find(|(_, it)| **it == user("bob")).expect("online");
+    world.router_says(NODE, ToGateway::ReadsHidden { session, is_hidden: true });
+    world.is_answering = false;
+    for is_news in [false, true] {
+        let reads = vec![ReadCount { seq: Seq(1), count: 7 }];
+        let summary = Audience { channel: channel(1), members: 900, online: 9, reads };
+        world.router_says(NODE, ToGateway::Audience { summary, is_news });
+        assert_eq!(world.asked(), [(NODE, ToRouter::Audience { channel: channel(1), online: 2 })]);
+    }
+    assert_eq!(world.received(alice), ["AUDIENCE 9 of 900, 1 reads"]);
+    assert_eq!(world.received(bob), ["AUDIENCE 9 of 900, 0 reads"]);
+    assert_eq!(world.received(carol), [""; 0]);
 }

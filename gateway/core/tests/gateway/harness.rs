@@ -550,6 +550,7 @@ impl FakeRouter {
                 Vec::new()
             }
             ToRouter::Typing { .. }
+            | ToRouter::Audience { .. }
             | ToRouter::Report { .. }
             | ToRouter::PushOffer
             | ToRouter::Push { .. } => Vec::new(),

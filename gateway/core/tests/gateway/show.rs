@@ -45,6 +45,7 @@ pub(crate) fn show(payload: &[u8]) -> String {
             };
             format!("SEEN_BY {}{}", f.channel.0[0], f.marks.iter().map(mark).collect::<String>())
         }
+        Frame::Audience(f) => format!("AUDIENCE {} of {}, {} reads", f.online, f.members, f.reads.len()),
         Frame::Digest(f) => {
             let tallies = f
                 .tallies

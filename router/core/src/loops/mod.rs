@@ -146,7 +146,9 @@ impl Loops {
             ToRouter::Request(request) => {
                 self.of_shard(ShardId::of_slot(request.op.slot(&request.user), self.layout.shards))
             }
-            ToRouter::Unsubscribe { channel } | ToRouter::Typing { channel, .. } => self.of_channel(channel),
+            ToRouter::Unsubscribe { channel }
+            | ToRouter::Typing { channel, .. }
+            | ToRouter::Audience { channel, .. } => self.of_channel(channel),
             ToRouter::Unregister { user, .. } => self.of_user(user),
             ToRouter::Push { report } => self.of_report(report),
             ToRouter::Report { .. } | ToRouter::Unknown { .. } => LoopId::FIRST,

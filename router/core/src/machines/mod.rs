@@ -202,7 +202,7 @@ pub struct Machines<S> {
     misses: Misses,
     /// The newest machine version that the program applies.
     newest_version: u8,
-    keyed: Keyed,
+    pub(crate) keyed: Keyed,
 }
 
 impl Object for Channel {

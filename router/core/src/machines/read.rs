@@ -386,7 +386,7 @@ impl<S: StateRead> Machines<S> {
         Ok(self.users.get(key).expect("it was found").entry(channel))
     }
 
-    /// How far a user has got in a channel, for the other members; 0 in open channels, and if it is not in the inbox.
+    /// How far a user has got in a channel, for the other members; 0 in small open channels, and if it is not in the inbox.
     ///
     /// # Errors
     /// [`Fatal`] if the state store cannot be read.
@@ -417,14 +417,21 @@ impl<S: StateRead> Machines<S> {
     pub fn readers(&mut self, id: &ChannelId, now: ServerTs) -> Result<Vec<Member>, Fatal> {
         let Some(key) = self.find_channel(id)? else { return Ok(Vec::new()) };
         let (channel, disk) = self.on_disk(key);
-        if channel.class() == ChannelClass::Open
-            || channel.members.accepted() > READERS_MAX
-            || channel.has_block()
-        {
+        if !shows_marks(channel) {
             return Ok(Vec::new());
         }
         let members = channel.members.all_given(disk, &channel.members.reached(disk, None, None)?.0)?;
         Ok(members.iter().filter(|record| !record.is_invited()).map(|record| record.as_member(now)).collect())
+    }
+
+    /// Whether a channel shows how far each member has read.
+    pub(crate) fn shows_marks(&mut self, id: &ChannelId) -> Result<bool, Fatal> {
+        Ok(self.find_channel(id)?.and_then(|key| self.channels.get(key)).is_some_and(shows_marks))
+    }
+
+    /// The number of members who have accepted, if the channel is in memory.
+    pub(crate) fn cached_members(&self, id: &ChannelId) -> Option<usize> {
+        self.channels.peek(id).map(|channel| channel.members.accepted())
     }
 
     /// A channel's head and the rolling hash of its content, to compare replicas; `None` if the channel does not exist.
@@ -435,4 +442,9 @@ impl<S: StateRead> Machines<S> {
         let Some(key) = self.find_channel(id)? else { return Ok(None) };
         Ok(self.channels.get(key).map(|channel| (channel.head, channel.chain)))
     }
+}
+
+/// SPEC W-SEEN-2.
+fn shows_marks(channel: &Channel) -> bool {
+    channel.class() != ChannelClass::Open && channel.members.accepted() <= READERS_MAX && !channel.has_block()
 }

@@ -168,7 +168,7 @@ impl Presence {
         self.sent
     }
 
-    fn is_on(&self) -> bool {
+    pub(crate) fn is_on(&self) -> bool {
         self.grace.is_some()
     }
 

@@ -2,7 +2,9 @@
 //! themselves are replicated in the users' inboxes (`user/entry.rs`); everything here may be lost.
 
 mod arrivals;
+mod audiences;
 mod read_marks;
+mod sample;
 
 use std::collections::VecDeque;
 
@@ -16,6 +18,7 @@ use crate::context::Context;
 use crate::entry::Received;
 use crate::fatal::Fatal;
 use arrivals::Arrivals;
+use audiences::Audiences;
 use read_marks::ReadMarks;
 
 #[derive(Debug)]
@@ -38,6 +41,7 @@ pub(crate) enum Output {
 #[derive(Debug, Default)]
 pub(crate) struct Receipts {
     arrivals: Arrivals,
+    audiences: Audiences,
     read_marks: ReadMarks,
     outputs: VecDeque<Output>,
 }
@@ -55,7 +59,10 @@ impl Receipts {
     }
 
     pub(crate) fn poll_timeout(&self) -> Option<Instant> {
-        self.arrivals.poll_timeout().into_iter().chain(self.read_marks.poll_timeout()).min()
+        [self.arrivals.poll_timeout(), self.read_marks.poll_timeout(), self.audiences.poll_timeout()]
+            .into_iter()
+            .flatten()
+            .min()
     }
 
     pub(crate) fn poll_output(&mut self) -> Option<Output> {

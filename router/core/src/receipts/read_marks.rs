@@ -131,19 +131,21 @@ impl Receipts {
         marks: &[ReaderMark],
         has_subscribers: impl Fn(&ChannelId) -> bool,
     ) -> Result<(), Fatal> {
-        for &ReaderMark { tenant, user, channel, progress } in marks {
+        for mark @ &ReaderMark { tenant, user, channel, progress } in marks {
             if cx.channel_shard(&channel) != shard {
                 continue;
             }
             let of_user = cx.user_shard(&user);
             self.read_marks.answered(of_user, (channel, tenant, user));
-            if progress.received == Seq(0) || !has_subscribers(&channel) {
+            self.audiences.marked(cx.machines.keyed, mark);
+            if progress.received == Seq(0)
+                || !has_subscribers(&channel)
+                || !cx.machines.shows_marks(&channel)?
+            {
                 continue;
             }
             let view = cx.machines.read_channel(&channel, tenant, &user)?;
-            if let Some(view) =
-                view.filter(|view| view.is_present && !view.has_block && view.members <= READERS_MAX)
-            {
+            if let Some(view) = view.filter(|view| view.is_present) {
                 self.read_marks.marked(cx.now, channel, (user, view.member), progress);
             }
         }

@@ -74,6 +74,7 @@ impl<S: StateRead> Router<S> {
         self.exchange.handle_timeout(cx)?;
         self.presence.handle_timeout(cx, self.outputs.gateways() * self.config.loops().count());
         self.receipts.handle_timeout(cx)?;
+        self.receipts.send_audiences(cx, |shard, channel| self.outputs.has_subscribers(shard, channel));
         self.notifications.handle_timeout(cx, &self.presence)
     }
 

@@ -345,6 +345,8 @@ impl<S: StateRead> Router<S> {
                 let handled = self.presence.handle_watched(&mut context!(self), gateway, tenant, &users);
                 self.stop_on_error(handled);
             }
+            ToRouter::Audience { .. } if !self.presence.is_on() => {}
+            ToRouter::Audience { channel, online } => self.receipts.handle_online(gateway, &channel, online),
             ToRouter::Report { .. } => {} // the driver keeps the leases
             ToRouter::PushOffer | ToRouter::Push { .. } => {} // the driver chooses who sends notifications
             ToRouter::Unknown { id: 0 } => {}

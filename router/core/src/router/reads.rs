@@ -399,7 +399,7 @@ impl<S: StateRead> Router<S> {
         request: &Request,
         subscribe: Subscribe,
     ) -> Served {
-        let Subscribe { channel, after, epoch, .. } = subscribe;
+        let Subscribe { channel, after, epoch, wants_digests } = subscribe;
         let view = self.view(&channel, request)?.filter(|view| view.is_present);
         let Some(view) = view else { return Ok(Err(Code::NOT_FOUND)) };
         if self.is_void(after, epoch, &view) || after > view.head {
@@ -407,6 +407,8 @@ impl<S: StateRead> Router<S> {
         }
         if view.members <= READERS_MAX {
             self.receipts.handle_subscribed(&mut context!(self), request.tenant, channel)?;
+        } else if wants_digests {
+            self.receipts.handle_audience_wanted(self.now, channel, view.members);
         }
         // A read that misses the cache begins the request again, so none may follow.
         let subscribed = self.outputs.subscribe(shard, channel, link.gateway);

@@ -238,9 +238,9 @@ impl Entry {
         self.read.seq.max(self.received)
     }
 
-    /// How far the user has got, for the other members (SPEC W-SEEN-2, W-SEEN-5).
+    /// How far the user has got, for the other members (SPEC W-SEEN-2, W-SEEN-5, W-AUD-3).
     pub(super) fn progress(&self, hides_reads: bool) -> Progress {
-        if self.class == ChannelClass::Open || self.has_left || !self.state.is_chat() {
+        if (self.class == ChannelClass::Open && !self.is_large) || self.has_left || !self.state.is_chat() {
             return Progress::default();
         }
         let read = if hides_reads { Seq(0) } else { self.read.seq };

@@ -1,6 +1,7 @@
 //! Tests of the router's core through its public surface.
 
 mod answers;
+mod audience;
 mod blobs;
 mod blocks;
 mod budgets;

@@ -349,6 +349,7 @@ impl World {
             | ClientEvent::Typing { .. }
             | ClientEvent::TokenRenewed
             | ClientEvent::Pong { .. }
+            | ClientEvent::Audience(_)
             | ClientEvent::ServerError { .. } => {}
         }
     }

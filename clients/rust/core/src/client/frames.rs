@@ -52,6 +52,7 @@ impl Client {
             Frame::ReadUpdate(update) => self.inbox_entry(update.entry),
             Frame::TypingUpdate(update) => self.typing_update(now, update),
             Frame::PresenceUpdate(update) => self.presence_update(update),
+            Frame::Audience(audience) => self.emit(ClientEvent::Audience(audience)),
             Frame::SeenBy(SeenBy { channel, marks }) => self.emit(ClientEvent::SeenBy { channel, marks }),
             Frame::Ping(Ping { wants_answer: true, nonce }) => self.terms.pong = Some(nonce),
             Frame::Ping(_) => {}
