@@ -8,7 +8,8 @@ export interface FollowOptions {
 }
 /**
  * Yields the events of a channel in order, each once, across reconnects. Nothing is queued for a slow reader, which
- * continues from the history. Messages include the changes made so far. Numbers skip events that retention has deleted.
+ * continues from the history. Messages include the changes made so far. Numbers skip events that retention has deleted,
+ * and reactions that the option `summaries` has replaced.
  *
  * Ends when the client is closed or signed out, or when the channel disappears from the list: the user has left it, or
  * the server was restored from a backup. Waits if the user is not a member yet.

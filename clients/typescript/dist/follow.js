@@ -42,8 +42,7 @@ async function* follow(client, id, options) {
 }
 async function eventsAfter(channel, after) {
   const { events } = channel.events.snapshot;
-  const at = after + 1 - (events[0]?.seq ?? 0);
-  return at < 0 ? channel.history({ after }) : events.slice(at);
+  return after + 1 < (events[0]?.seq ?? 0) ? channel.history({ after }) : events.filter(({ seq }) => seq > after);
 }
 export {
   follow

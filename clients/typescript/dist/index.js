@@ -11,7 +11,7 @@ import {
   noticeOf,
   presenceOf,
   tally
-} from "./chunks/BGJTEBKK.js";
+} from "./chunks/JJKIA5W4.js";
 import {
   SignedOut
 } from "./chunks/LSY6HNDM.js";

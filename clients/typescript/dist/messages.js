@@ -3,7 +3,7 @@ import {
   eventAt,
   messageAt,
   reactors
-} from "./chunks/KM4GMC5M.js";
+} from "./chunks/REW6H2EV.js";
 export {
   copyFiles,
   eventAt,

@@ -1,7 +1,7 @@
 import {
   timelineWindow,
   withChanges
-} from "./chunks/MYMU3B2F.js";
+} from "./chunks/GJKGNM4O.js";
 export {
   timelineWindow,
   withChanges

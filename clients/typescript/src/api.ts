@@ -44,6 +44,8 @@ export interface ConnectOptions {
    * `true` in one tab applies to all, and `setInvisible` changes it.
    */
   invisible?: boolean;
+  /** From `@throng/client/summaries`, for apps that show large channels. Leave it out if you need each reaction. */
+  summaries?: Summaries;
   /** Name and version of the app, for the server's logs. */
   app?: string;
   /** The WebSocket class, for runtimes without a global one, such as Node.js before 22. */
@@ -286,8 +288,20 @@ export type SendOutcome =
   /** The server no longer knows whether it stored the message: the history shows it. Rare. */
   | { readonly outcome: "unknown"; readonly error: ThrongError };
 
+/** Only the client calls it. */
+export type Summaries = (engine: unknown, frame: unknown) => void;
+
+/** Estimates for a channel with more than 100 members. They are up to ten seconds old. */
+export interface Audience {
+  readonly members: number;
+  /** How many of them have the channel open. */
+  readonly online: number;
+  /** A message has `reads.findLast(({ seq }) => seq >= message.seq)?.count` readers. */
+  readonly reads: readonly { readonly seq: number; readonly count: number }[];
+}
+
 export interface Timeline {
-  /** In rising `seq`, without gaps. */
+  /** In rising `seq`, without gaps unless the client has `summaries`. */
   readonly events: readonly ChannelEvent[];
   /** Messages of this device that are not among `events`, in the order of sending. Show them at the end. */
   readonly pending: readonly PendingMessage[];
@@ -304,6 +318,8 @@ export interface Timeline {
   readonly readers: ReadonlyMap<UserId, number>;
   /** In the same way, the last event that has arrived on a device of each of the others. */
   readonly receivers: ReadonlyMap<UserId, number>;
+  /** The last one that the server has sent. It needs the option `summaries`. */
+  readonly audience?: Audience | undefined;
 }
 
 export interface ChannelEvent {

@@ -65,7 +65,7 @@ function changed(message: Event, { type, own = true, body }: Change): Event {
 }
 
 /** Spellings of an emoji differ in their variation selectors (W-CHG-6). */
-const plain = (emoji: string): string => emoji.replace(/[\ufe0e\ufe0f]/g, "");
+export const plain = (emoji: string): string => emoji.replace(/[\ufe0e\ufe0f]/g, "");
 
 function react(reactions: readonly Reaction[], emoji: string, isAdded: boolean, own: boolean): readonly Reaction[] {
   const before = reactions.find((reaction) => plain(reaction.emoji) === plain(emoji)) ?? { emoji, count: 0, own: false };

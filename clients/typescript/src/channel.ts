@@ -1,6 +1,6 @@
 /** What the engine knows of one channel, and its snapshots. */
 
-import type { ChannelInfo, Member, Timeline as Snapshot } from "./api.js";
+import type { Audience, ChannelInfo, Member, Timeline as Snapshot } from "./api.js";
 import { apply } from "./changes.js";
 import { flagsOf } from "./flags.js";
 import { markOf, unreadIn, type Mark } from "./marks.js";
@@ -39,6 +39,7 @@ export interface Chan extends Facts {
   typing: readonly number[];
   /** The last events that each member has read and received, by member number. */
   seen?: Map<number, readonly [read: number, received: number]>;
+  audience?: Audience;
 }
 
 export const newChannel = (id: string): Chan => ({
@@ -60,7 +61,7 @@ export function infoOf(chan: Chan, user?: string): ChannelInfo {
   return { id, class: kind, peer, head, messages, unsent, last, ...unreadIn(chan, user), ...flagsOf(markOf(chan)) };
 }
 
-export function snapshotOf({ line, outbox, isLive, names, typing, seen }: Chan, user?: string): Snapshot {
+export function snapshotOf({ line, outbox, isLive, names, typing, seen, audience }: Chan, user?: string): Snapshot {
   const sends = outbox.sends.filter(({ hidden }) => !hidden);
   const readers = new Map<string, number>();
   const receivers = new Map<string, number>();
@@ -79,5 +80,6 @@ export function snapshotOf({ line, outbox, isLive, names, typing, seen }: Chan, 
     typing: typing.flatMap((member) => names.get(member) ?? []).filter((name) => name !== user),
     readers,
     receivers,
+    audience,
   };
 }

@@ -73,6 +73,7 @@ export class Engine implements Session, Backend {
   readonly #synced = new Set<Chan>();
   /** Lets a bot check only the channels that have changed. It must not call the engine at once. */
   declare onChange: ((chan: Chan) => void) | undefined;
+  declare readonly summaries: ConnectOptions["summaries"];
   readonly meta: Meta = { next: 0, outcomes: [] };
   readonly inbox: Inbox = { cursor: 0, epoch: 0, isSynced: false };
   /** The records of a bot, by their keys without the prefix. */
@@ -95,6 +96,7 @@ export class Engine implements Session, Backend {
   constructor(options: ConnectOptions, store: Records | undefined, emit: Emit) {
     this.store = store;
     this.emit = emit;
+    this.summaries = options.summaries;
     this.#firstScreen = new FirstScreen(this, options.url);
     this.#diagnose = () => diagnose(options.url);
     const token: ConnectOptions["token"] = async (asked) => (this.#firstScreen.token = await options.token(asked));
@@ -297,6 +299,7 @@ export class Engine implements Session, Backend {
 
   frame(frame: Frame): void {
     if (this.#activity.take(frame)) return;
+    this.summaries?.(this, frame);
     switch (frame.name) {
       case "ACK": {
         const chan = this.channel(frame.channel);

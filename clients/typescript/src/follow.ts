@@ -12,7 +12,8 @@ export interface FollowOptions {
 
 /**
  * Yields the events of a channel in order, each once, across reconnects. Nothing is queued for a slow reader, which
- * continues from the history. Messages include the changes made so far. Numbers skip events that retention has deleted.
+ * continues from the history. Messages include the changes made so far. Numbers skip events that retention has deleted,
+ * and reactions that the option `summaries` has replaced.
  *
  * Ends when the client is closed or signed out, or when the channel disappears from the list: the user has left it, or
  * the server was restored from a backup. Waits if the user is not a member yet.
@@ -56,6 +57,5 @@ export async function* follow(client: Client, id: ChannelId, options: FollowOpti
 /** Returns the next events from the snapshot, or from the server if the snapshot begins later. */
 async function eventsAfter(channel: Channel, after: number): Promise<readonly ChannelEvent[]> {
   const { events } = channel.events.snapshot;
-  const at = after + 1 - (events[0]?.seq ?? 0);
-  return at < 0 ? channel.history({ after }) : events.slice(at);
+  return after + 1 < (events[0]?.seq ?? 0) ? channel.history({ after }) : events.filter(({ seq }) => seq > after);
 }

@@ -13,7 +13,7 @@ import type { Answer, Fields, Request } from "./wire/frames.js";
 import { Freshness, MemberList } from "./wire/values.js";
 
 /** What the loader needs from the engine. */
-type Host = Pick<Engine, "epoch" | "enter" | "ask" | "unsubscribe" | "add" | "touch" | "remove">;
+type Host = Pick<Engine, "epoch" | "summaries" | "enter" | "ask" | "unsubscribe" | "add" | "touch" | "remove">;
 
 export type ListQuery = Omit<Request<"LIST">, "channel" | "limit">;
 type MembersPage = Fields<"MEMBERS_PAGE">;
@@ -55,7 +55,7 @@ export class Loader {
     const { id: channel, line } = chan;
     const isShown = chan.watchers > 0;
     if (isShown && !chan.isLive) {
-      const answer = await host.ask("SUBSCRIBE", { digests: false, channel, after: line.cursor, epoch: host.epoch }, false);
+      const answer = await host.ask("SUBSCRIBE", { digests: !!host.summaries, channel, after: line.cursor, epoch: host.epoch }, false);
       if (answer.name === "RESET") return this.#reset(chan, answer);
       chan.isLive = true;
       if (!chan.watchers) host.unsubscribe(chan); // no screen shows it any more

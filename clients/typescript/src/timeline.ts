@@ -1,5 +1,5 @@
 /**
- * The loaded events of one channel, without gaps.
+ * The loaded events of one channel, without gaps other than those of digests.
  *
  *     events   1 … before │ before + 1 … cursor │ gap │ held … head
  *                older()   └───── events ──────┘ FETCH  └ arrived early
@@ -24,6 +24,8 @@ export interface Event extends ChannelEvent {
   readonly asOf: number;
   /** The number of messages through this event, if `history` has loaded it. */
   readonly count?: number;
+  /** Only in the event that stands for a digest. It has the number of the last reaction. */
+  readonly tallies?: Fields<"DIGEST">["tallies"];
 }
 
 export type Wired = PageEvent & { seq: number };
@@ -106,7 +108,7 @@ export class Timeline {
 
   /** Number of the event before the first loaded one. */
   get before(): number {
-    return this.cursor - this.events.length;
+    return this.events.length ? this.events[0]!.seq - 1 : this.cursor;
   }
 
   /** The newest event that is more than a change of another one. */

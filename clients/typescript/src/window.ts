@@ -14,6 +14,7 @@ import type { Channel, ChannelEvent, ChannelId, Client, Timeline as Newest, View
 import { checkNumber } from "./arguments.js";
 import type { ClientView } from "./client.js";
 import { BEFORE_ANCHOR, HISTORY_PAGE, WINDOW_EVENTS } from "./limits.js";
+import { withTallies } from "./tallies.js";
 import { Timeline, messagesIn, type Event } from "./timeline.js";
 
 export interface WindowSnapshot {
@@ -48,7 +49,10 @@ export const timelineWindow = (client: Client, id: ChannelId): TimelineWindow =>
 export function withChanges(events: readonly ChannelEvent[], newest: Pick<Newest, "events">): readonly ChannelEvent[] {
   const line = new Timeline();
   line.events = events as readonly Event[];
-  for (const event of newest.events) line.affect(event as Event);
+  for (const event of newest.events as readonly Event[]) {
+    line.events = withTallies(line.events, event);
+    line.affect(event);
+  }
   return line.events;
 }
 
@@ -129,7 +133,7 @@ class Part implements TimelineWindow {
       const last = this.#last;
       if (!this.snapshot.hasNewer) return;
       this.#held = last;
-      if (this.#newest.some(({ seq }) => seq === last + 1)) return; // the update after this task takes them
+      if (this.#newest[0]?.seq! <= last + 1 && last < endOf(this.#newest)) return; // the update after this task takes them
       let page = await this.#fetch(last);
       if (!page.some(isListed)) page = [...page, ...(await this.#ahead(page))];
       if (isWanted() && last === this.#last && page.length) this.#put(page);

@@ -4,6 +4,8 @@ import assert from "node:assert/strict";
 import { afterEach, test } from "node:test";
 import type { Channel, ChannelEvent, Client } from "../src/api.js";
 import { connect } from "../src/index.js";
+import { summaries } from "../src/summaries.js";
+import { withChanges } from "../src/window.js";
 import { Disk } from "./support/memory.js";
 import { FakeServer, userOf } from "./support/server.js";
 import { until } from "./support/until.js";
@@ -162,4 +164,40 @@ test("people with a direct channel are online or not, while someone looks (W-PRE
   await until(() => server.session.watched.length === 2);
   end();
   await until(() => server.session.watched.length === 0);
+});
+
+test("a digest takes the place of reactions, and one after a gap leads to a fetch (W-DIG-3, W-AUD-1)", async () => {
+  const server = new FakeServer();
+  const direct = server.direct("alice", "bob");
+  const client = connect({ url: "http://throng.test", webSocket: server.WebSocket, token: async () => "alice:1", summaries: summaries() });
+  clients.push(client);
+  const alice = await openAt(client, direct.id);
+  const { session } = server;
+  const bob = await openAt(start(server, "bob"), direct.id);
+  await bob.send("six?");
+  await until(() => messages(alice).length === 1);
+  assert.ok(session.frames.some((frame) => frame.name === "SUBSCRIBE" && frame.digests));
+  const [before, send] = [messages(alice), session.send.bind(session)];
+  session.send = (name, fields) => (name === "DELIVER" ? undefined : send(name, fields));
+  const digest = (after: number, last: number, count: number, own: "none" | "added") =>
+    send("DIGEST", { channel: direct.id, after, last, tallies: [{ seq: last, target: 3, emoji: "👍", count, own }] });
+  const seqs = () => alice.events.snapshot.events.map(({ seq }) => seq);
+
+  await alice.react(3, "👍");
+  await bob.react(3, "👍");
+  digest(3, 5, 2, "added");
+  await until(() => seqs().includes(5));
+  assert.deepEqual([seqs(), messages(alice).map(line), alice.events.snapshot.hasOlder], [[1, 2, 3, 5], ["six? 👍2*"], false]);
+  assert.deepEqual(withChanges(before, alice.events.snapshot).map(line), ["six? 👍2*"]);
+
+  await bob.react(3, "🎉");
+  await bob.react(3, "👍", false);
+  digest(6, 7, 1, "none");
+  await until(() => seqs().includes(7));
+  digest(3, 5, 2, "added"); // from a session that is about to end
+  const audience = { members: 900, online: 9, reads: [{ seq: 3, count: 7 }] };
+  send("AUDIENCE", { channel: direct.id, ...audience });
+  await until(() => !!alice.events.snapshot.audience);
+  assert.deepEqual(alice.events.snapshot.audience, audience);
+  assert.deepEqual([seqs(), messages(alice).map(line)], [[1, 2, 3, 5, 6, 7], ["six? 👍1* 🎉1"]]);
 });

@@ -48,7 +48,7 @@ export function useMessages(
   };
   const find = (seq: number) => {
     const { events } = channel.events.snapshot;
-    return events[seq - (events[0]?.seq ?? 0)] ?? part.snapshot.events.find((event) => event.seq === seq);
+    return events.findLast((event) => event.seq === seq) ?? part.snapshot.events.find((event) => event.seq === seq);
   };
   // The same object until the chat changes, because every message uses it.
   const makeChat = (): Chat => ({

@@ -1,10 +1,10 @@
 import {
   ChannelView,
   isOpen
-} from "../chunks/BGJTEBKK.js";
+} from "../chunks/JJKIA5W4.js";
 import {
   numbersIn
-} from "../chunks/DBXKGSU2.js";
+} from "../chunks/7YWJITPW.js";
 import {
   EVERYONE
 } from "../chunks/US7C3BRQ.js";

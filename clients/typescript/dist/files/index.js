@@ -1,7 +1,7 @@
 import {
   sendFiles,
   shorten
-} from "../chunks/QYDBZR73.js";
+} from "../chunks/5T6SYJOO.js";
 import {
   exchange
 } from "../chunks/6O5FS3EJ.js";

@@ -1,9 +1,9 @@
 import {
   eventAt
-} from "../chunks/KM4GMC5M.js";
+} from "../chunks/REW6H2EV.js";
 import {
   withChanges
-} from "../chunks/MYMU3B2F.js";
+} from "../chunks/GJKGNM4O.js";
 import {
   checkId,
   checkNumber

@@ -5,10 +5,10 @@ import {
 import {
   ChannelView,
   Source
-} from "../chunks/BGJTEBKK.js";
+} from "../chunks/JJKIA5W4.js";
 import {
   sendFiles
-} from "../chunks/QYDBZR73.js";
+} from "../chunks/5T6SYJOO.js";
 import {
   checkId,
   checkIds,

@@ -186,11 +186,6 @@ const LAYOUTS = {
   }),
   GOAWAY: layout(0x46, { afterMs: varint32, endpoints: list(8, text), ticket: bytes(256) }),
   READ_UPDATE: layout(0x47, row),
-  DIGEST: layout(0x4a, {
-    channel: id, after: varint, last: varint,
-    tallies: list(200, struct({ seq: varint, target: varint, emoji, count: varint32, own: oneOf(["none", "added", "removed"]) })),
-  }),
-  AUDIENCE: layout(0x4b, { channel: id, members: varint32, online: varint32, reads: list(32, struct({ seq: varint, count: varint32 })) }),
   TYPING_UPDATE: layout(0x48, { channel: id, members: list(16, varint32) }),
   EXPIRING: layout(0x49, { expiresInMs: varint32 }),
   PAGE: layout(
@@ -227,6 +222,16 @@ const LAYOUTS = {
   ONLINE_LIST: layout(0x64, { request: varint, states: list(1000, struct(presence)) }),
 } as const;
 
+/** Frames that come only to a client that asks for them. Bundles without {@link addSummaries} leave them out. */
+const summaryLayouts = () => ({
+  DIGEST: layout(0x4a, {
+    channel: id, after: varint, last: varint,
+    tallies: list(200, struct({ seq: varint, target: varint, emoji, count: varint32, own: oneOf(["none", "added", "removed"]) })),
+  }),
+  AUDIENCE: layout(0x4b, { channel: id, members: varint32, online: varint32, reads: list(32, struct({ seq: varint, count: varint32 })) }),
+});
+type Layouts = typeof LAYOUTS & ReturnType<typeof summaryLayouts>;
+
 /** The frame that answers each request. */
 const ANSWERS = {
   FETCH: "PAGE", SYNC: "SYNCED", SUBSCRIBE: "SUBSCRIBED", CREATE: "CHANNEL", OPEN: "CHANNEL", JOIN: "CHANNEL",
@@ -234,9 +239,9 @@ const ANSWERS = {
   MODERATE: "CHANNEL", FLAG: "FLAGGED", MENTIONS: "MENTIONS_PAGE", LIST: "LISTED", ONLINE: "ONLINE_LIST",
 } as const;
 
-export type FrameName = keyof typeof LAYOUTS;
+export type FrameName = keyof Layouts;
 /** The fields of each frame. */
-export type Fields<N extends FrameName> = ValueOf<(typeof LAYOUTS)[N]>;
+export type Fields<N extends FrameName> = ValueOf<Layouts[N]>;
 export type Frame<N extends FrameName = FrameName> = { [K in N]: { name: K } & Fields<K> }[N];
 
 export type RequestName = keyof typeof ANSWERS;
@@ -249,6 +254,11 @@ export type Answer<N extends RequestName> = Frame<
 
 const BY_TYPE = new Map(Object.entries(LAYOUTS).map(([name, { type }]) => [type, name as FrameName]));
 
+/** Lets the codec read and write DIGEST and AUDIENCE. */
+export function addSummaries(): void {
+  for (const [name, { type }] of Object.entries(Object.assign(LAYOUTS, summaryLayouts()))) BY_TYPE.set(type, name as FrameName);
+}
+
 /** Whether a frame may answer a request of this name. */
 export function isAnswer(frame: Frame, request: RequestName): boolean {
   if (frame.name === "RESET") return frame.about === (request === "SYNC" ? About.Inbox : About.Channel);
@@ -257,7 +267,7 @@ export function isAnswer(frame: Frame, request: RequestName): boolean {
 
 /** Encodes a frame, length included. */
 export function encode<N extends FrameName>(name: N, fields: Fields<N>): Uint8Array<ArrayBuffer> {
-  const shape: Layout<unknown> = LAYOUTS[name];
+  const shape: Layout<unknown> = (LAYOUTS as Layouts)[name];
   const content = new Writer();
   shape.write(content, fields);
   const payload = content.done();
@@ -293,7 +303,7 @@ function begin(reader: Reader): [type: number, flags: number] {
 export function decode(payload: Uint8Array, reader = new Reader(payload)): Frame | undefined {
   const [type, flags] = begin(reader);
   const name = BY_TYPE.get(type);
-  return name && ({ name, ...LAYOUTS[name].read(reader, flags) } as Frame);
+  return name && ({ name, ...(LAYOUTS as Layouts)[name].read(reader, flags) } as Frame);
 }
 
 /** The request id in a payload whose other fields may be unreadable. Undefined if it is not a request. */

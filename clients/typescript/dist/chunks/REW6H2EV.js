@@ -1,6 +1,6 @@
 import {
   numberIn
-} from "./DBXKGSU2.js";
+} from "./7YWJITPW.js";
 import {
   checkId,
   checkNumber

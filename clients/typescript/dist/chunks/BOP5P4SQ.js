@@ -317,12 +317,6 @@ var LAYOUTS = {
   }),
   GOAWAY: layout(70, { afterMs: varint32, endpoints: list(8, text), ticket: bytes(256) }),
   READ_UPDATE: layout(71, row),
-  DIGEST: layout(74, {
-    channel: id,
-    after: varint,
-    last: varint,
-    tallies: list(200, struct({ seq: varint, target: varint, emoji, count: varint32, own: oneOf(["none", "added", "removed"]) }))
-  }),
   TYPING_UPDATE: layout(72, { channel: id, members: list(16, varint32) }),
   EXPIRING: layout(73, { expiresInMs: varint32 }),
   PAGE: layout(
@@ -380,6 +374,15 @@ var LAYOUTS = {
   RENEWED: layout(97, { request: varint }),
   ONLINE_LIST: layout(100, { request: varint, states: list(1e3, struct(presence)) })
 };
+var summaryLayouts = () => ({
+  DIGEST: layout(74, {
+    channel: id,
+    after: varint,
+    last: varint,
+    tallies: list(200, struct({ seq: varint, target: varint, emoji, count: varint32, own: oneOf(["none", "added", "removed"]) }))
+  }),
+  AUDIENCE: layout(75, { channel: id, members: varint32, online: varint32, reads: list(32, struct({ seq: varint, count: varint32 })) })
+});
 var ANSWERS = {
   FETCH: "PAGE",
   SYNC: "SYNCED",
@@ -399,6 +402,9 @@ var ANSWERS = {
   ONLINE: "ONLINE_LIST"
 };
 var BY_TYPE = new Map(Object.entries(LAYOUTS).map(([name, { type }]) => [type, name]));
+function addSummaries() {
+  for (const [name, { type }] of Object.entries(Object.assign(LAYOUTS, summaryLayouts()))) BY_TYPE.set(type, name);
+}
 function isAnswer(frame, request) {
   if (frame.name === "RESET") return frame.about === (request === "SYNC" ? 1 /* Inbox */ : 0 /* Channel */);
   return frame.name === "ERROR" || frame.name === ANSWERS[request];
@@ -437,6 +443,7 @@ function decode(payload, reader = new Reader(payload)) {
 export {
   bytes,
   numbered,
+  addSummaries,
   isAnswer,
   encode,
   split,

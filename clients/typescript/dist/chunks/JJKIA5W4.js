@@ -7,7 +7,7 @@ import {
   eventOf,
   eventsOf,
   messagesIn
-} from "./RSVCOLHH.js";
+} from "./ZOWFEIUB.js";
 import {
   apply,
   isOn,
@@ -15,7 +15,7 @@ import {
   numberIn,
   numbersIn,
   switchOf
-} from "./DBXKGSU2.js";
+} from "./7YWJITPW.js";
 import {
   Gateways,
   hasWebTransport,
@@ -31,7 +31,7 @@ import {
   isAnswer,
   numbered,
   split
-} from "./XAODFECU.js";
+} from "./BOP5P4SQ.js";
 import {
   ALSO_IN_CHAT,
   EVERYONE,
@@ -592,7 +592,7 @@ function infoOf(chan, user) {
   const { id, class: kind, peer, line: { head, count: messages, last }, outbox: { unsent } } = chan;
   return { id, class: kind, peer, head, messages, unsent, last, ...unreadIn(chan, user), ...flagsOf(markOf(chan)) };
 }
-function snapshotOf({ line, outbox, isLive, names, typing, seen }, user) {
+function snapshotOf({ line, outbox, isLive, names, typing, seen, audience }, user) {
   const sends = outbox.sends.filter(({ hidden }) => !hidden);
   const readers = /* @__PURE__ */ new Map();
   const receivers = /* @__PURE__ */ new Map();
@@ -610,7 +610,8 @@ function snapshotOf({ line, outbox, isLive, names, typing, seen }, user) {
     loading: !isLive || line.cursor < line.head,
     typing: typing.flatMap((member) => names.get(member) ?? []).filter((name) => name !== user),
     readers,
-    receivers
+    receivers,
+    audience
   };
 }
 
@@ -1389,7 +1390,7 @@ var Loader = class {
     const { id: channel, line } = chan;
     const isShown = chan.watchers > 0;
     if (isShown && !chan.isLive) {
-      const answer = await host.ask("SUBSCRIBE", { digests: false, channel, after: line.cursor, epoch: host.epoch }, false);
+      const answer = await host.ask("SUBSCRIBE", { digests: !!host.summaries, channel, after: line.cursor, epoch: host.epoch }, false);
       if (answer.name === "RESET") return this.#reset(chan, answer);
       chan.isLive = true;
       if (!chan.watchers) host.unsubscribe(chan);
@@ -1743,6 +1744,7 @@ var Engine = class {
   constructor(options, store, emit) {
     this.store = store;
     this.emit = emit;
+    this.summaries = options.summaries;
     this.#firstScreen = new FirstScreen(this, options.url);
     this.#diagnose = () => diagnose(options.url);
     const token = async (asked) => this.#firstScreen.token = await options.token(asked);
@@ -1913,6 +1915,7 @@ var Engine = class {
   }
   frame(frame) {
     if (this.#activity.take(frame)) return;
+    this.summaries?.(this, frame);
     switch (frame.name) {
       case "ACK": {
         const chan = this.channel(frame.channel);

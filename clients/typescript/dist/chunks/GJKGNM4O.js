@@ -1,7 +1,10 @@
 import {
+  withTallies
+} from "./EF77UDDX.js";
+import {
   Timeline,
   messagesIn
-} from "./RSVCOLHH.js";
+} from "./ZOWFEIUB.js";
 import {
   checkNumber
 } from "./CHPNOYHZ.js";
@@ -16,7 +19,10 @@ var timelineWindow = (client, id) => new Part(client, id);
 function withChanges(events, newest) {
   const line = new Timeline();
   line.events = events;
-  for (const event of newest.events) line.affect(event);
+  for (const event of newest.events) {
+    line.events = withTallies(line.events, event);
+    line.affect(event);
+  }
   return line.events;
 }
 var isListed = ({ kind, threadOnly }) => kind !== "change" && !threadOnly;
@@ -89,7 +95,7 @@ var Part = class {
       const last = this.#last;
       if (!this.snapshot.hasNewer) return;
       this.#held = last;
-      if (this.#newest.some(({ seq }) => seq === last + 1)) return;
+      if (this.#newest[0]?.seq <= last + 1 && last < endOf(this.#newest)) return;
       let page = await this.#fetch(last);
       if (!page.some(isListed)) page = [...page, ...await this.#ahead(page)];
       if (isWanted() && last === this.#last && page.length) this.#put(page);

@@ -53,5 +53,6 @@ export {
   isThreadOnly,
   switchOf,
   isOn,
-  apply
+  apply,
+  plain
 };

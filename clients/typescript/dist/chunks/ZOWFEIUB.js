@@ -4,7 +4,7 @@ import {
   isThreadOnly,
   numberIn,
   numbersIn
-} from "./DBXKGSU2.js";
+} from "./7YWJITPW.js";
 import {
   MEMBERSHIP_BYTES,
   USER_BYTES
@@ -82,7 +82,7 @@ var Timeline = class {
   #held = /* @__PURE__ */ new Map();
   /** Number of the event before the first loaded one. */
   get before() {
-    return this.cursor - this.events.length;
+    return this.events.length ? this.events[0].seq - 1 : this.cursor;
   }
   /** The newest event that is more than a change of another one. */
   get last() {

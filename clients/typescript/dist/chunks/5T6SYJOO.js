@@ -1,6 +1,6 @@
 import {
   numbered
-} from "./XAODFECU.js";
+} from "./BOP5P4SQ.js";
 import {
   checkNumber,
   checkType,

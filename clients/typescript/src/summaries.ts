@@ -1,0 +1,45 @@
+/** Summaries of large channels: DIGEST and AUDIENCE. */
+
+import type { Summaries } from "./api.js";
+import type { Engine } from "./engine.js";
+import { withTallies } from "./tallies.js";
+import { eventOf } from "./timeline.js";
+import { addSummaries, type Fields, type Frame } from "./wire/frames.js";
+import { Kind } from "./wire/values.js";
+
+/** No member has this number. */
+const NO_SENDER = 0;
+
+/**
+ * For `connect({ summaries: summaries() })`. In a large channel, one event of the kind `change` then takes the place of many reactions,
+ * so `seq` skips numbers. Above 100 members, timelines have an `audience`.
+ */
+export function summaries(): Summaries {
+  addSummaries();
+  return take as Summaries;
+}
+
+function take(engine: Engine, frame: Frame): void {
+  if (frame.name === "DIGEST") takeDigest(engine, frame);
+  if (frame.name !== "AUDIENCE") return;
+  const { channel, members, online, reads } = frame;
+  const chan = engine.channel(channel);
+  chan.audience = { members, online, reads };
+  engine.touch(chan);
+}
+
+/** W-DIG-3. */
+function takeDigest(engine: Engine, { channel, after, last: seq, tallies }: Fields<"DIGEST">): void {
+  const chan = engine.channel(channel);
+  const { line } = chan;
+  line.raise(seq);
+  if (after <= line.cursor && line.cursor < seq && line.messages !== undefined) {
+    const empty = { sender: NO_SENDER, origin: undefined, attributes: new Map(), body: new Uint8Array() };
+    const event = { ...eventOf({ ...empty, seq, kind: Kind.Reaction, ts: chan.moved }), tallies };
+    chan.names.set(NO_SENDER, undefined); // the loader must not ask for it
+    line.events = withTallies(line.events, event);
+    line.cursor = seq - 1;
+    engine.add(chan, [event]);
+  }
+  if (line.cursor < line.head) void engine.load(chan);
+}
