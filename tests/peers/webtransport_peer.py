@@ -4,6 +4,7 @@ import asyncio
 import hashlib
 import json
 import os
+import time
 import urllib.request
 
 import runner
@@ -72,6 +73,17 @@ class Alone(scenarios.Case):
         await broken.send_raw(b"\x02\x00\x00")
         await self.closed(broken, wire.Code.PROTOCOL)
         self.assertEqual([await self.end_of(silent), await self.end_of(idle)], [0x100, wire.Code.HANDSHAKE_TIMEOUT])
+
+    async def test_confirming_the_end_of_a_session_does_not_close_the_connection(self):
+        """Chromium would lose the session's code. The time is a lower bound, so a slow machine cannot fail the test."""
+        alice = await self.open(Client(self.server, WebTransport, fresh_user("alice")))
+        transport, began = alice.transport, time.monotonic()
+        transport.quic.reset_stream(SESSION, 0)  # the server ends the session at once
+        transport.protocol.transmit()
+        self.assertEqual((await alice.ended()).transport.code, wire.Code.NORMAL)
+        transport.write(REQUEST, b"", end=True)
+        await asyncio.wait_for(transport.protocol.wait_closed(), session.ANSWER_SECONDS_MAX)
+        self.assertGreater(time.monotonic() - began, 1.9)
 
     def start_other(self, limits):
         path = os.path.join(scenarios.Case.server.folder, "other.toml")

@@ -128,7 +128,7 @@ pub const WEB_DATAGRAMS_PER_PACKET: usize = 4;
 pub const WEB_UNSENT_DATAGRAM_BYTES: usize = 8 * 1024;
 
 /// How long a connection stays after the end or the refusal of its WebTransport session, so that a lost packet with the
-/// reason can be sent again.
+/// reason can be sent again, and a browser has time to pass it to its page.
 pub const WEB_LINGER: Duration = Duration::from_secs(2);
 
 /// Maximum number of connections of a socket that begin to stay in that time, 14 KB each. Others get the reason once.

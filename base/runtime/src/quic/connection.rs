@@ -19,8 +19,7 @@ pub(super) enum Phase {
     Begun,
     /// The stream is open.
     Open,
-    /// The WebTransport session is over for the owner. The connection is closed when the client confirms that, or at this
-    /// time.
+    /// The WebTransport session is over for the owner. The connection is closed at this time.
     Leaving { close_by: Instant },
     /// The connection is over for the owner, although last packets may still be sent.
     Over,
@@ -109,7 +108,9 @@ impl QuicConnection {
         if let Some(request) = web.take_request() {
             web_events.push_back(WebEvent::Request(self.key, self.quic.remote_address().ip(), request));
         }
-        if web.has_ended() {
+        // Chromium confirms the end of a session at once, but notifies the page in a later task. If it reads the close of
+        // the connection in between, the page gets "Connection lost" instead of the code.
+        if web.has_ended() && !self.phase.is_over() {
             return Err(Ending::ByClient);
         }
         self.open(events);

@@ -158,7 +158,7 @@ impl QuicEndpoint {
     }
 
     /// Ends a connection with HTTP/3. Browsers show pages the code of a session but not that of its connection, so the
-    /// connection stays until the client has confirmed the end of the session.
+    /// connection stays for [`WEB_LINGER`], even if the client confirms the end of the session.
     pub(super) fn close_web(&mut self, now: Instant, key: QuicKey, code: u32) {
         while self.leaving.pop_front_if(|until| *until <= now).is_some() {}
         let has_room = self.leaving.len() < WEB_LEAVING_MAX;
