@@ -59,7 +59,8 @@ async function drop(name: string, content: string): Promise<void> {
 scenario("the page answers all five questions with figures of the cluster", SKIP, async () => {
   await shows("#figures", /Sessions 12\b/);
   await shows("#closes", /\b20\b/);
-  await shows("#verdict", /^(OK|Slow) \w/);
+  // The nodes share the disk of the machine, which may be nearly full.
+  await shows("#verdict", /^(OK|Slow) \w|^Degraded The disk of node \d is \d+ % full/);
   await shows("#cluster", /3 nodes/);
   assert.equal((await page.locator(ANSWERS).allInnerTexts()).filter(Boolean).length, 5);
   for (const stage of ["message", "link", "local_sync"]) {

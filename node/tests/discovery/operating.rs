@@ -78,7 +78,10 @@ fn an_api_process_is_on_the_page_and_is_missed_when_it_dies() {
     let status =
         || Command::new(env!("CARGO_BIN_EXE_throng")).args(["status", "--ops", &site.router.ops()]).output();
     rig::wait("status names it", || String::from_utf8(status().ok()?.stdout).ok()?.find("api 201 is open"));
-    site.await_overview("All 2 nodes answer");
+    rig::wait("both answer", || {
+        let nodes = site.await_overview("nodes")["nodes"].take();
+        (nodes.as_array()?.iter().filter(|node| node["silent"].is_null()).count() == 2).then_some(())
+    });
     site.await_gateways("open", 0);
     let in_time = r#"throng_probes_total{node="201",outcome="in_time"}"#;
     rig::wait("a probe is answered", || site.router.metric(in_time).ok().filter(|probes| *probes > 0));
