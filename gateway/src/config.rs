@@ -6,6 +6,7 @@ use std::time::Duration;
 use throng_base::Full;
 use throng_gateway_core::{Claims, Denial, GatewayConfig};
 use throng_runtime::PeerAddress;
+use throng_runtime::follow::Followed;
 use throng_runtime::tls::PeerTls;
 use throng_wire::link::{GatewayId, ToRouter};
 use throng_wire::{Epoch, NodeId};
@@ -86,4 +87,6 @@ pub struct LoopConfig {
     pub verifier: Arc<dyn TokenVerifier>,
     /// Messages that take longer than this are sampled more often. With `None`, the loop measures no times at all.
     pub objective: Option<Duration>,
+    /// The messages that traces follow to their recipients. This needs an `objective`.
+    pub followed: Option<Arc<Followed>>,
 }

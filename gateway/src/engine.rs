@@ -84,9 +84,9 @@ impl Engine {
     pub(crate) fn new(config: LoopConfig, inbox: Inbox) -> std::io::Result<Self> {
         let clock = Clock::new();
         let home = config.machine.home;
-        let meter = config
-            .objective
-            .map(|objective| Meter::new(clock, &inbox.stats, inbox.thread_kind, objective, home));
+        let meter = config.objective.map(|objective| {
+            Meter::new(clock, &inbox.stats, inbox.thread_kind, objective, home, config.followed)
+        });
         let now = clock.now();
         let mut machine = Gateway::new(config.machine, config.seed, now);
         machine.handle_wall_clock(now, unix_millis());
@@ -333,6 +333,7 @@ impl Engine {
         LoopStats::set(&stats.acked_sends, counters.acked);
         stats.journal.add(|| Notes {
             samples: self.meter.as_mut().map(Meter::take_samples).unwrap_or_default(),
+            followed: self.meter.as_mut().map(Meter::take_followed).unwrap_or_default(),
             closed: self.machine.take_closed(),
             backlogs: self.machine.take_backlogs(),
         });

@@ -5,7 +5,7 @@ use std::time::Duration;
 
 use throng_gateway_core::{Backlog, Closed};
 use throng_runtime::latency::MESSAGE_STAGES;
-use throng_wire::{ChannelId, Code, NodeId, UserId};
+use throng_wire::{ChannelId, Code, NodeId, Seq, UserId};
 
 use crate::limits::JOURNAL_MAX;
 
@@ -18,6 +18,8 @@ pub struct Sample {
     pub user: UserId,
     /// The channel to which it was sent.
     pub channel: ChannelId,
+    /// Its number, if this attempt has stored it.
+    pub seq: Option<Seq>,
     /// The node that answered, or should have: the leader of the channel's shard.
     pub leader: NodeId,
     /// Time in each stage, in the order of [`MESSAGE_STAGES`]. Time that the leader has not reported counts as `link`,
@@ -25,7 +27,7 @@ pub struct Sample {
     pub stages: [Duration; MESSAGE_STAGES.len()],
     /// Why it failed; `None` if it was acknowledged.
     pub refusal: Option<Code>,
-    /// Number of messages that this sample represents, at least 1.
+    /// Number of messages that this sample represents: at least 1, but 0 in [`Notes::followed`].
     pub weight: f64,
 }
 
@@ -41,6 +43,8 @@ impl Sample {
 pub struct Notes {
     /// Messages. Those over the objective are sampled more often than the others.
     pub samples: Vec<Sample>,
+    /// Messages that traces follow to their recipients. They may be among the samples too.
+    pub followed: Vec<Sample>,
     /// Sessions that have ended.
     pub closed: Vec<Closed>,
     /// Sessions that read slowly.
@@ -65,8 +69,9 @@ impl Journal {
             Err(TryLockError::Poisoned(poisoned)) => poisoned.into_inner(),
             Err(TryLockError::WouldBlock) => return,
         };
-        let Notes { samples, closed, backlogs } = collect();
+        let Notes { samples, followed, closed, backlogs } = collect();
         append(&mut notes.samples, samples);
+        append(&mut notes.followed, followed);
         append(&mut notes.closed, closed);
         append(&mut notes.backlogs, backlogs);
     }

@@ -19,6 +19,7 @@ mod address;
 mod clock;
 mod dial;
 mod folder;
+pub mod follow;
 pub mod latency;
 pub mod limits;
 mod link;

@@ -170,3 +170,6 @@ pub fn wait_until(deadline: Option<Instant>, now: Instant) -> Duration {
     let longest = Duration::from_millis(WAIT_MAX_MS);
     deadline.map_or(longest, |deadline| deadline.since(now).min(longest))
 }
+
+/// Hops of followed messages that wait for their reader, 100 kB. It takes them once a second.
+pub const HOPS_MAX: usize = 1024;

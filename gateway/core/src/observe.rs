@@ -4,8 +4,8 @@ use core::time::Duration;
 use std::collections::BTreeMap;
 
 use throng_base::{Instant, Key};
-use throng_wire::link::Op;
-use throng_wire::{ChannelId, Code, DeviceId, EventKind, NodeId, Timing, UserId};
+use throng_wire::link::{Answer, Op};
+use throng_wire::{ChannelId, Code, DeviceId, EventKind, NodeId, Seq, Timing, UserId};
 
 use crate::Output;
 use crate::gateway::Gateway;
@@ -23,6 +23,8 @@ pub struct SendReport {
     pub user: UserId,
     /// The channel to which it was sent.
     pub channel: ChannelId,
+    /// Its number, if this attempt has stored it.
+    pub seq: Option<Seq>,
     /// The time that it spent at that node, if the node reported it.
     pub timing: Option<Timing>,
     /// Why it failed; `None` if it was acknowledged.
@@ -93,8 +95,17 @@ impl Gateway {
     }
 
     /// Reports the end of a request if it is a message.
-    pub(crate) fn report_send(&mut self, pending: &Pending, timing: Option<Timing>, refusal: Option<Code>) {
+    pub(crate) fn report_send(
+        &mut self,
+        pending: &Pending,
+        timing: Option<Timing>,
+        result: Result<&Answer, Code>,
+    ) {
         let Op::Publish { channel, kind, .. } = pending.op else { return };
+        let (seq, refusal) = match result {
+            Ok(Answer::Published(published)) if !published.duplicate => (Some(published.seq), None),
+            other => (None, other.err()),
+        };
         match refusal {
             Some(code) => self.counters.count_refused_send(code),
             None => self.counters.acked += 1,
@@ -103,7 +114,7 @@ impl Gateway {
             return; // it may have waited on purpose (SPEC W-DIG-4), which must not count against the latency objective
         }
         let (since, node, user) = (pending.since, pending.node, pending.from.user);
-        let report = SendReport { since, node, user, channel, timing, refusal };
+        let report = SendReport { since, node, user, channel, seq, timing, refusal };
         self.outputs.push_back(Output::Sent { report });
     }
 

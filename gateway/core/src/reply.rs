@@ -75,7 +75,7 @@ impl Gateway {
         let key = pending.session;
         match reply.result {
             Ok(answer) => {
-                self.report_send(&pending, timing, None);
+                self.report_send(&pending, timing, Ok(&answer));
                 self.complete(now, pending, answer);
             }
             Err(refusal) => match self.next_to_ask(&pending, &refusal) {
@@ -207,7 +207,7 @@ impl Gateway {
     }
 
     fn fail_released(&mut self, now: Instant, pending: Pending, refusal: Refusal) {
-        self.report_send(&pending, None, Some(refusal.code));
+        self.report_send(&pending, None, Err(refusal.code));
         let key = pending.session;
         let retry_after_ms = match refusal.retry_after_ms {
             0 if refusal.code == Code::UNAVAILABLE => UNAVAILABLE_RETRY_MS,

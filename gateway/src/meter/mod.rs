@@ -8,18 +8,20 @@
 mod sampler;
 
 use std::collections::VecDeque;
+use std::sync::Arc;
 use std::time::{Duration, SystemTime};
 
 use throng_base::Instant;
 use throng_gateway_core::SendReport;
 use throng_runtime::Clock;
+use throng_runtime::follow::{Followed, Hop};
 use throng_runtime::latency::{Recorder, Stage, ThreadKind};
-use throng_wire::NodeId;
 use throng_wire::link::{Answer, Reply, ToGateway, ToRouter};
+use throng_wire::{ChannelId, NodeId, Seq};
 
 use crate::handle::LoopStats;
 use crate::journal::Sample;
-use crate::limits::{DECODES_KEPT, SAMPLE_EVERY_MAX, SAMPLES_WANTED};
+use crate::limits::{DECODES_KEPT, SAMPLE_EVERY_MAX, SAMPLES_MAX, SAMPLES_WANTED};
 use sampler::Sampler;
 
 pub(crate) struct Meter {
@@ -43,6 +45,11 @@ pub(crate) struct Meter {
     deliveries: u64,
     in_time: Sampler,
     slow: Sampler,
+    followed: Option<Arc<Followed>>,
+    /// Followed messages that were answered in this second, at most [`SAMPLES_MAX`].
+    followed_sends: Vec<Sample>,
+    /// Followed messages that have arrived for subscribers in this turn, at most [`SAMPLES_MAX`].
+    followed_events: Vec<(ChannelId, Seq)>,
 }
 
 impl Meter {
@@ -52,6 +59,7 @@ impl Meter {
         thread_kind: ThreadKind,
         objective: Duration,
         home: Option<NodeId>,
+        followed: Option<Arc<Followed>>,
     ) -> Self {
         Self {
             clock,
@@ -66,6 +74,9 @@ impl Meter {
             deliveries: 0,
             in_time: Sampler::new(),
             slow: Sampler::new(),
+            followed,
+            followed_sends: Vec::new(),
+            followed_events: Vec::new(),
         }
     }
 
@@ -95,6 +106,14 @@ impl Meter {
     /// Notes messages from a router. `handed` is when a router of this process passed them on.
     pub(crate) fn note_arrival(&mut self, handed: Option<std::time::Instant>, messages: &[ToGateway]) {
         let taken = *self.taken.get_or_insert_with(|| self.clock.now());
+        if let Some(followed) = &self.followed {
+            let events = messages.iter().filter_map(|message| match message {
+                ToGateway::Deliver { channel, event, .. } => event.origin.map(|_| (*channel, event.seq)),
+                _ => None,
+            });
+            let room = SAMPLES_MAX - self.followed_events.len();
+            self.followed_events.extend(events.filter(|event| followed.contains(*event)).take(room));
+        }
         let Some(handed) = handed else { return };
         let is_ack = |message: &&ToGateway| {
             matches!(message, ToGateway::Reply(Reply { result: Ok(Answer::Published(_)), .. }))
@@ -121,7 +140,14 @@ impl Meter {
             let write = self.clock.now().since(taken);
             self.recorder.record(Stage::Delivery, write, new);
             self.record_answered(taken, write);
+            if let Some(followed) = &self.followed {
+                for &message in &self.followed_events {
+                    let ended = SystemTime::now();
+                    followed.note(Hop { name: "deliver", message, ended, took: write, error: None });
+                }
+            }
         }
+        self.followed_events.clear();
         self.recorder.publish(began);
     }
 
@@ -142,6 +168,12 @@ impl Meter {
                 }
             }
             let sample = || sample(&report, stages(), self.clock);
+            if let (Some(followed), Some(seq)) = (&self.followed, report.seq)
+                && followed.contains((report.channel, seq))
+                && self.followed_sends.len() < SAMPLES_MAX
+            {
+                self.followed_sends.push(Sample { weight: 0.0, ..sample() });
+            }
             match (waited + write > self.objective, report.refusal) {
                 (true, _) => self.slow.offer(sample),
                 (false, None) => self.in_time.offer(sample),
@@ -149,6 +181,11 @@ impl Meter {
             }
         }
         self.recorder.record(Stage::SocketWrite, write, acks);
+    }
+
+    /// Returns the followed messages that were answered since the last call.
+    pub(crate) fn take_followed(&mut self) -> Vec<Sample> {
+        std::mem::take(&mut self.followed_sends)
     }
 
     /// Returns the samples since the last call.
@@ -187,6 +224,6 @@ fn split(
 fn sample(report: &SendReport, stages: [Duration; 10], clock: Clock) -> Sample {
     let read_at = SystemTime::now() - clock.now().since(report.since);
     let unix_us = read_at.duration_since(SystemTime::UNIX_EPOCH).map_or(0, |since| since.as_micros() as u64);
-    let SendReport { user, channel, node, refusal, .. } = *report;
-    Sample { unix_us, user, channel, leader: node, stages, refusal, weight: 1.0 }
+    let SendReport { user, channel, seq, node, refusal, .. } = *report;
+    Sample { unix_us, user, channel, seq, leader: node, stages, refusal, weight: 1.0 }
 }

@@ -54,7 +54,16 @@ mod tests {
         for unix_us in 0..messages {
             let (user, channel, leader, stages) =
                 (UserId::NIL, ChannelId([0; 16]), NodeId(1), Default::default());
-            sampler.offer(|| Sample { unix_us, user, channel, leader, stages, refusal: None, weight: 1.0 });
+            sampler.offer(|| Sample {
+                unix_us,
+                user,
+                channel,
+                seq: None,
+                leader,
+                stages,
+                refusal: None,
+                weight: 1.0,
+            });
         }
     }
 

@@ -77,6 +77,7 @@ pub(crate) fn config(machine: GatewayConfig, routers: Routers) -> LoopConfig {
         seed,
         routers,
         verifier: Arc::new(Tokens),
+        followed: None,
         objective: Some(Duration::from_millis(50)),
     }
 }

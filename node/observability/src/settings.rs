@@ -1,9 +1,11 @@
 //! The settings for latency, interval logs and traces.
 
 use std::path::PathBuf;
+use std::sync::Arc;
 use std::time::Duration;
 
 use axum::http::HeaderMap;
+use throng_runtime::follow::Followed;
 
 /// The latency objective, and what a node records about latency.
 #[derive(Clone, Debug)]
@@ -40,4 +42,6 @@ pub struct TraceSettings {
     pub headers: HeaderMap,
     /// Whether a trace names the sender of its message.
     pub has_user_ids: bool,
+    /// The messages that are followed to their recipients.
+    pub followed: Arc<Followed>,
 }

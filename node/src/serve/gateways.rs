@@ -256,6 +256,7 @@ impl Plan<'_> {
             seed: random_u64()?,
             routers: self.routers(id, &name),
             verifier: Arc::clone(&self.verifier),
+            followed: self.config.traces.as_ref().map(|traces| Arc::clone(&traces.followed)),
             objective: self.config.latency.is_recorded.then_some(self.config.latency.objective),
         };
         let thread = spawn(config).map_err(|e| Failure::runtime(format!("cannot start {name}"), e))?;

@@ -290,8 +290,8 @@ impl Node {
         let storage = admin.maintenance.as_ref().map(|it| (config.data_dir.clone(), it.state.clone()));
         let (notes, cluster) = (notes::collect(loops.clone()), throng_wire::ClusterId(self.cluster.id));
         let (origin, seed) = (traces::Origin::new(cluster.to_string(), &self.ready), random_u64()?);
-        let traces = config.traces.as_ref().filter(|_| config.gateway);
-        let traces = traces.map(|settings| traces::start(settings, origin, seed, notes.subscribe()));
+        let traces =
+            config.traces.as_ref().map(|settings| traces::start(settings, origin, seed, notes.subscribe()));
         Ok(Sources {
             zone: config.zone.clone(),
             latency: config.latency.clone(),

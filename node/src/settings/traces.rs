@@ -1,16 +1,21 @@
 //! `[traces]`: where the traces of sampled messages go.
 
 use std::collections::BTreeMap;
+use std::num::NonZeroU64;
+use std::sync::Arc;
 
 use axum::http::{HeaderName, HeaderValue};
 use serde::Deserialize;
 use throng_observability::settings::{LatencySettings, TraceSettings};
 use throng_push::Endpoint;
+use throng_runtime::follow::Followed;
 
 use crate::error::Failure;
 
 /// The path for traces in OTLP/HTTP.
 const PATH: &str = "/v1/traces";
+
+const FOLLOW_ONE_IN: NonZeroU64 = NonZeroU64::new(1_000).expect("not zero");
 
 /// The section as written.
 #[derive(Debug, Default, Deserialize)]
@@ -19,6 +24,7 @@ pub(crate) struct TracesSection {
     endpoint: Option<String>,
     headers: BTreeMap<String, String>,
     user_ids: bool,
+    follow_one_in: Option<NonZeroU64>,
 }
 
 impl TracesSection {
@@ -45,6 +51,7 @@ impl TracesSection {
             url,
             headers: headers.collect::<Result<_, _>>()?,
             has_user_ids: self.user_ids,
+            followed: Arc::new(Followed::new(self.follow_one_in.unwrap_or(FOLLOW_ONE_IN))),
         }))
     }
 }

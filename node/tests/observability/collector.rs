@@ -55,6 +55,13 @@ impl Collector {
         Self { url, requests }
     }
 
+    /// Returns the spans of all requests so far.
+    pub(super) fn spans(&self) -> Vec<Span> {
+        let requests = self.requests.lock().expect("no panic");
+        let resources = requests.iter().flat_map(|(_, request)| &request.resource_spans);
+        resources.flat_map(|it| &it.scope_spans).flat_map(|scope| scope.spans.clone()).collect()
+    }
+
     /// Waits for a request. Returns its head, and its spans with the `service.instance.id` of each.
     pub(super) fn first_request(&self) -> (String, Vec<(String, Span)>) {
         let (head, request) =

@@ -5,10 +5,13 @@ use std::time::{SystemTime, UNIX_EPOCH};
 
 use opentelemetry_proto::tonic::trace::v1::Span;
 use serde_json::json;
+use throng_client::{Client, ClientOptions, Cursor, Start};
 use throng_wire::UserId;
 
 use super::collector::{Collector, text};
 use super::{read, serve, start};
+use crate::channels::Person;
+use crate::push;
 use crate::rig::{self, Node, wait};
 
 const AT_LEADER: [&str; 5] = ["propose", "local_sync", "quorum", "apply", "fan_out"];
@@ -69,6 +72,43 @@ fn a_trace_follows_a_message_from_a_gateway_process_to_its_leader() {
     assert!(
         read(&at_gateway.path().join("data/audit.log")).contains("start"),
         "a gateway has an audit log too"
+    );
+}
+
+#[test]
+fn a_trace_has_the_delivery_and_the_notification_from_another_process() {
+    let [at_node, at_gateway] = [(); 2].map(|()| tempfile::tempdir().expect("a directory"));
+    let (collectors, service) = ([Collector::plain(), Collector::plain()], push::push_service(0));
+    let settings = |of: usize| {
+        format!("{}[traces]\nendpoint = '{}'\nfollow_one_in = 1", push::SETTINGS, collectors[of].url)
+    };
+    let node = start(at_node.path(), serve(at_node.path(), &settings(0)));
+    let mut command = serve(at_gateway.path(), &settings(1));
+    command.args(["--role", "gateway", "--join", &node.peer(), "--keys"]).arg(node.keys());
+    let gateway = start(at_gateway.path(), command);
+    let [mut alice, mut bob] = ["alice", "bob"].map(|name| Person::log_in(&node, name));
+    push::subscribe(&mut bob, &service);
+    let path = alice.open(&bob);
+    let channel = path.trim_start_matches("/v1/channels/").parse().expect("an id");
+
+    // Bob is away, and Alice has the chat open at the gateway process.
+    let runtime = tokio::runtime::Builder::new_current_thread().enable_all().build().expect("a runtime");
+    let options = ClientOptions::new([format!("ws://{}", gateway.websocket())], alice.token.clone());
+    let client = runtime.block_on(Client::connect(options)).expect("connected");
+    let start = Start::After(Cursor::default());
+    let _subscription = runtime.block_on(client.subscribe(channel, start)).expect("subscribed");
+    push::send(&mut alice, &path, "hello");
+
+    let [root, apply, deliver, push] = [(0, "message"), (0, "apply"), (1, "deliver"), (0, "push")]
+        .map(|(of, name)| wait(name, || collectors[of].spans().into_iter().find(|span| span.name == name)));
+    for hop in [deliver, push] {
+        assert_eq!((&hop.trace_id, &hop.parent_span_id, &hop.status), (&root.trace_id, &root.span_id, &None));
+    }
+    assert_eq!(apply.trace_id, root.trace_id);
+    assert_eq!(
+        collectors[0].spans().iter().filter(|span| span.name == "message").count(),
+        1,
+        "it is sampled too"
     );
 }
 

@@ -31,12 +31,12 @@ fn start_with(dir: &Path, settings: &str) -> Node {
     Node::spawn(command, &data, &dir.join("scratch"))
 }
 
-fn push_service(fail_every: u64) -> PushService {
+pub(crate) fn push_service(fail_every: u64) -> PushService {
     PushService::start(SocketAddr::from((Ipv4Addr::LOCALHOST, 0)), fail_every).expect("a port")
 }
 
 /// Registers a browser's subscription for a person.
-fn subscribe(person: &mut Person, service: &PushService) -> Subscription {
+pub(crate) fn subscribe(person: &mut Person, service: &PushService) -> Subscription {
     let subscription = service.subscribe().expect("random bytes");
     let body: Value = serde_json::from_str(&subscription.to_json()).expect("JSON");
     let (status, answer) = person.ask("PUT", "/v1/devices/self/push", Some(&body));
@@ -44,7 +44,7 @@ fn subscribe(person: &mut Person, service: &PushService) -> Subscription {
     subscription
 }
 
-fn send(from: &mut Person, channel: &str, text: &str) -> u64 {
+pub(crate) fn send(from: &mut Person, channel: &str, text: &str) -> u64 {
     let (status, stored) = from.ask("POST", &format!("{channel}/messages"), Some(&json!({"text": text})));
     assert_eq!(status, 201, "{stored}");
     stored["seq"].as_u64().expect("a number")

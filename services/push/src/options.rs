@@ -1,5 +1,9 @@
 //! Options of the service.
 
+use std::sync::Arc;
+
+use throng_runtime::follow::Followed;
+
 use crate::keys::VapidKey;
 
 /// How notifications are sent.
@@ -16,6 +20,8 @@ pub struct Options {
     pub allow_private: bool,
     /// Seed for the pauses between attempts.
     pub seed: u64,
+    /// The messages whose notifications are part of their traces.
+    pub followed: Option<Arc<Followed>>,
 }
 
 /// The operator's webhook.

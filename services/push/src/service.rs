@@ -6,10 +6,12 @@ use std::io;
 use std::sync::atomic::{AtomicU64, Ordering};
 use std::sync::{Arc, Mutex};
 use std::thread::JoinHandle;
+use std::time::{Instant, SystemTime};
 
 use throng_push_core::limits::REQUESTS_MAX;
 use throng_push_core::{Counters, Outcome, Output, Request, Sender};
 use throng_runtime::Clock;
+use throng_runtime::follow::Hop;
 use throng_wire::push::{PushNotice, PushReport};
 use tokio::sync::{mpsc, watch};
 use tokio::time::sleep;
@@ -166,7 +168,23 @@ fn begin(
     });
     let (client, ended) = (Arc::clone(client), ended.clone());
     tokio::spawn(async move {
+        let (began, message) = (Instant::now(), (request.key.channel, request.seq));
         let (outcome, connection) = client.send(&request, connection).await;
+        if let Some(followed) = client.options.followed.as_ref().filter(|it| it.contains(message)) {
+            let error = match outcome {
+                Outcome::Accepted => None,
+                Outcome::Gone => Some("gone"),
+                Outcome::Refused => Some("refused"),
+                Outcome::Failed(_) => Some("failed"),
+            };
+            followed.note(Hop {
+                name: "push",
+                message,
+                ended: SystemTime::now(),
+                took: began.elapsed(),
+                error,
+            });
+        }
         let connection = connection.map(|connection| (pool, connection));
         let _ = ended.send((request.id, outcome, connection)).await; // an error means that the service stops
     });

@@ -4,8 +4,8 @@
 //!   gateway loops ─ notes ─► queue ─► thread: spans.rs, otlp.rs ─ POST /v1/traces ─► collector
 //! ```
 //!
-//! A leader reports its stage times with its answer, so the gateway builds the complete trace. Traces are dropped if
-//! the queue is full or a request fails.
+//! A leader reports its stage times with its answer, so the gateway builds the trace up to the ACK. Deliveries and
+//! push notifications are added by the processes that send them. Traces are dropped if the queue is full or a request fails.
 
 mod otlp;
 mod spans;
@@ -19,12 +19,12 @@ use axum::http::{HeaderValue, StatusCode, header};
 use throng_admin::status::TracesView;
 use throng_gateway::Sample;
 use throng_push::Endpoint;
-use throng_runtime::latency::ThreadKind;
+use throng_runtime::follow::Followed;
 use tokio::sync::broadcast::error::RecvError;
 use tokio::sync::{broadcast, mpsc};
 
 pub use self::otlp::Origin;
-use self::otlp::{Encoder, Rejected};
+use self::otlp::{Encoder, Rejected, Traced};
 use super::notes::Collected;
 use crate::settings::TraceSettings;
 
@@ -85,13 +85,14 @@ pub fn start(
     let exporter = Exporter { endpoint, encoder, counts: Arc::clone(&counts) };
     let thread = std::thread::Builder::new().name("traces".into());
     thread.spawn(move || runtime.block_on(exporter.run(queued)))?;
-    tokio::spawn(enqueue(notes, queue, Arc::clone(&counts)));
+    tokio::spawn(enqueue(notes, Arc::clone(&settings.followed), queue, Arc::clone(&counts)));
     Ok(counts)
 }
 
 async fn enqueue(
     mut notes: broadcast::Receiver<Collected>,
-    queue: mpsc::Sender<(ThreadKind, Sample)>,
+    followed: Arc<Followed>,
+    queue: mpsc::Sender<Traced>,
     counts: Arc<TraceCounts>,
 ) {
     loop {
@@ -100,12 +101,17 @@ async fn enqueue(
             Err(RecvError::Lagged(_)) => continue, // not expected: the sender runs on this thread, once a second
             Err(RecvError::Closed) => return,
         };
-        for (part, notes) in collected.iter() {
-            let lost =
-                notes.samples.iter().filter(|sample| queue.try_send((*part, **sample)).is_err()).count();
-            if lost > 0 {
-                counts.count_dropped(lost as u64, "the collector is too slow");
-            }
+        let messages = collected.iter().flat_map(|(part, notes)| {
+            let is_sampled = |it: &Sample| {
+                notes.samples.iter().any(|other| (other.channel, other.seq) == (it.channel, it.seq))
+            };
+            let others = notes.followed.iter().filter(move |it| !is_sampled(it));
+            notes.samples.iter().chain(others).map(|sample| Traced::Message(*part, *sample))
+        });
+        let all = messages.chain(followed.take().into_iter().map(Traced::Hop));
+        let lost = all.filter(|traced| queue.try_send(*traced).is_err()).count();
+        if lost > 0 {
+            counts.count_dropped(lost as u64, "the collector is too slow");
         }
     }
 }
@@ -129,7 +135,7 @@ struct Exporter {
 }
 
 impl Exporter {
-    async fn run(mut self, mut queued: mpsc::Receiver<(ThreadKind, Sample)>) {
+    async fn run(mut self, mut queued: mpsc::Receiver<Traced>) {
         let mut batch = Vec::new();
         while queued.recv_many(&mut batch, BATCH_MAX).await > 0 {
             match self.send(&batch).await {
@@ -145,7 +151,7 @@ impl Exporter {
         }
     }
 
-    async fn send(&mut self, batch: &[(ThreadKind, Sample)]) -> Result<(), ExportError> {
+    async fn send(&mut self, batch: &[Traced]) -> Result<(), ExportError> {
         let request = self.endpoint.post(self.encoder.encode(batch).into());
         let answer = tokio::time::timeout(REQUEST_TIME_MAX, request).await;
         let answer = answer.map_err(|_| ExportError::TimedOut)?;

@@ -1,6 +1,7 @@
 //! The messages of OTLP, the protocol of OpenTelemetry.
 
 use std::collections::BTreeMap;
+use std::time::UNIX_EPOCH;
 
 use opentelemetry_proto::tonic::collector::trace::v1::{
     ExportTraceServiceRequest, ExportTraceServiceResponse,
@@ -15,10 +16,18 @@ use prost::Message;
 use throng_admin::ready::Ready;
 use throng_base::Rng;
 use throng_gateway::Sample;
+use throng_runtime::follow::{Hop, numbers_of};
 use throng_runtime::latency::ThreadKind;
-use throng_wire::NodeId;
+use throng_wire::{ChannelId, NodeId, Seq};
 
 use super::spans::{Role, place};
+
+/// The part of a trace that one process knows.
+#[derive(Clone, Copy)]
+pub(super) enum Traced {
+    Message(ThreadKind, Sample),
+    Hop(Hop),
+}
 
 /// The process that sends the traces.
 pub struct Origin {
@@ -30,14 +39,15 @@ pub struct Origin {
 }
 
 impl Origin {
-    /// A process without a router has no node number, so its name consists of its host name and client port.
+    /// A process without a router has no node number, so its name consists of its host name and a port.
     pub fn new(cluster: String, ready: &Ready) -> Self {
         let home = ready.peer.map(|_| NodeId(ready.node));
-        let gateway = || {
-            let port = ready.websocket.map_or(0, |address| address.port());
-            format!("gateway-{}-{port}", rustix::system::uname().nodename().to_string_lossy())
+        let other = || {
+            let (role, port) =
+                ready.websocket.map_or(("push", ready.ops.port()), |it| ("gateway", it.port()));
+            format!("{role}-{}-{port}", rustix::system::uname().nodename().to_string_lossy())
         };
-        Self { cluster, instance: home.map_or_else(gateway, instance_of), home }
+        Self { cluster, instance: home.map_or_else(other, instance_of), home }
     }
 }
 
@@ -57,13 +67,19 @@ impl Encoder {
         Self { origin, has_user_ids, ids: Rng::new(seed) }
     }
 
-    /// Returns the body of a request with one trace for each sample.
-    pub(super) fn encode(&mut self, samples: &[(ThreadKind, Sample)]) -> Vec<u8> {
+    /// Returns the body of a request.
+    pub(super) fn encode(&mut self, batch: &[Traced]) -> Vec<u8> {
         let mut by_instance = BTreeMap::<String, Vec<Span>>::new();
-        for (part, sample) in samples {
-            let (at_gateway, at_leader) = self.trace(*part, sample);
-            by_instance.entry(self.origin.instance.clone()).or_default().extend(at_gateway);
-            by_instance.entry(instance_of(sample.leader)).or_default().extend(at_leader);
+        for traced in batch {
+            let own = by_instance.entry(self.origin.instance.clone()).or_default();
+            match traced {
+                Traced::Hop(hop) => own.push(self.hop(hop)),
+                Traced::Message(part, sample) => {
+                    let (at_gateway, at_leader) = self.trace(*part, sample);
+                    own.extend(at_gateway);
+                    by_instance.entry(instance_of(sample.leader)).or_default().extend(at_leader);
+                }
+            }
         }
         by_instance.retain(|_, spans| !spans.is_empty());
         let resource_spans =
@@ -74,7 +90,11 @@ impl Encoder {
     /// Returns the spans of the gateway and those of the leader.
     fn trace(&mut self, part: ThreadKind, sample: &Sample) -> (Vec<Span>, Vec<Span>) {
         let is_local = self.origin.home == Some(sample.leader);
-        let (trace_id, root, commit) = ([self.id(), self.id()].concat(), self.id(), self.id());
+        let (trace_id, root) = match sample.seq {
+            Some(seq) => self.ids_of((sample.channel, seq)),
+            None => ([self.id(), self.id()].concat(), self.id()),
+        };
+        let commit = self.id();
         let (began, mut at_gateway, mut at_leader) = (sample.unix_us * 1_000, Vec::new(), Vec::new());
         for placed in place(sample, is_local) {
             let (spans, span_id, parent_span_id, kind) = match placed.role {
@@ -101,6 +121,31 @@ impl Encoder {
             });
         }
         (at_gateway, at_leader)
+    }
+
+    fn hop(&mut self, hop: &Hop) -> Span {
+        let (trace_id, parent_span_id) = self.ids_of(hop.message);
+        let end = hop.ended.duration_since(UNIX_EPOCH).unwrap_or_default();
+        Span {
+            trace_id,
+            span_id: self.id(),
+            parent_span_id,
+            name: hop.name.into(),
+            kind: SpanKind::Consumer.into(),
+            start_time_unix_nano: end.saturating_sub(hop.took).as_nanos() as u64,
+            end_time_unix_nano: end.as_nanos() as u64,
+            status: hop.error.map(error),
+            ..Span::default()
+        }
+    }
+
+    /// Returns the ids of a stored message's trace and root span, which are the same in all processes of the cluster.
+    fn ids_of(&self, message: (ChannelId, Seq)) -> (Vec<u8>, Vec<u8>) {
+        let salt =
+            self.origin.cluster.bytes().fold(0, |hash, byte| Rng::new(hash ^ u64::from(byte)).next_u64());
+        let mut numbers = numbers_of(salt, message);
+        let [high, low, root] = [(); 3].map(|()| numbers.next_u64().max(1).to_be_bytes());
+        ([high, low].concat(), root.to_vec())
     }
 
     /// Returns eight random bytes. An id of only zeros would be invalid.
@@ -176,7 +221,7 @@ mod tests {
     fn a_refusal_is_the_status_of_the_root_and_the_user_is_left_out() {
         let origin = Origin { cluster: "c".into(), instance: "node-1".into(), home: Some(NodeId(1)) };
         let refused = Sample { refusal: Some(Code::UNAVAILABLE), ..sample([1, 9, 0, 0, 0, 0, 0, 0, 0, 2]) };
-        let body = Encoder::new(origin, false, 1).encode(&[(ThreadKind::Quic, refused)]);
+        let body = Encoder::new(origin, false, 1).encode(&[Traced::Message(ThreadKind::Quic, refused)]);
         let request = ExportTraceServiceRequest::decode(&body[..]).expect("a request");
         let [gateway] = &request.resource_spans[..] else { panic!("the leader has no spans: {request:?}") };
         let root = &gateway.scope_spans[0].spans[0];

@@ -92,7 +92,7 @@ pub(super) mod tests {
     /// Returns a sample with these stages, in nanoseconds.
     pub(in crate::traces) fn sample(stages: [u64; 10]) -> Sample {
         let (user, channel, stages) = (UserId::NIL, ChannelId([7; 16]), stages.map(Duration::from_nanos));
-        Sample { unix_us: 1, user, channel, leader: NodeId(2), stages, refusal: None, weight: 1.0 }
+        Sample { unix_us: 1, user, channel, seq: None, leader: NodeId(2), stages, refusal: None, weight: 1.0 }
     }
 
     fn spans(stages: [u64; 10], is_local: bool) -> String {

@@ -67,6 +67,7 @@ fn start_service(
         contact: settings.contact,
         webhook: settings.webhook,
         allow_private: settings.allow_private,
+        followed: config.traces.as_ref().map(|traces| Arc::clone(&traces.followed)),
         seed: random_u64()?,
     };
     Service::start(options, Arc::clone(figures), report)
