@@ -62,3 +62,21 @@ test("unread messages count although the timeline has skipped them", async () =>
   server.session.send("LAGGED", { all: false, channel: direct.id, head: direct.events.length });
   await until(() => channel.info.snapshot.unread === 2 * GAP_MAX);
 });
+
+test("a device that is a million events behind loads only the newest, and older ones on demand", async () => {
+  const { server, direct, channel } = await stage();
+  channel.events.subscribe(() => {});
+  server.say(direct, "bob", "old");
+  await until(() => !channel.events.snapshot.loading && channel.events.snapshot.events.at(-1)?.text === "old");
+  let asked = 0;
+  server.intercept = (frame) => void (asked += frame.name === "FETCH" ? frame.limit : 0);
+  server.session.lose();
+  const old = direct.events.at(-1)!;
+  for (let at = 1; at < 1e6; at++) direct.events.push({ ...old, seq: old.seq + at });
+  server.say(direct, "bob", "new");
+  await until(() => channel.events.snapshot.events.at(-1)?.text === "new" && channel.info.snapshot.unread === 1e6 + 1);
+  assert.ok(asked <= GAP_MAX, `${asked} events`);
+  const first = channel.events.snapshot.events[0]!.seq;
+  await channel.older();
+  await until(() => channel.events.snapshot.events.some(({ seq }) => seq === first - 1));
+});
