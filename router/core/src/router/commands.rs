@@ -76,7 +76,7 @@ impl<S: StateRead> Router<S> {
             return;
         }
         let Request { id, tenant, user, device, .. } = request;
-        self.pace.handle_request(user);
+        self.rounds.handle_request(user);
         let is_arrival = matches!(request.op, Op::Read(frame::Read { is_arrival: true, .. }));
         if !is_arrival && request.op.slot(&user) == user.slot() && !self.is_full(shard) {
             // A command of the user finds the inbox as its sessions know it.

@@ -63,13 +63,13 @@ mod meta;
 mod operate;
 mod output;
 mod outputs;
-mod pace;
 mod pages;
 mod proposals;
 mod queue;
 mod reactions;
 mod reads;
 mod retain;
+mod rounds;
 mod siblings;
 mod splits;
 mod timing;
@@ -89,7 +89,7 @@ use throng_wire::ids::{NodeId, ServerTs, ShardId};
 use throng_wire::link::{GatewayId, ToGateway, ToRouter};
 use throng_wire::push::PushReport;
 
-use crate::exchange::{self, Exchange};
+use crate::exchange::{Exchange, Pace};
 use crate::fatal::Fatal;
 use crate::hash::Keyed;
 use crate::layout::Layout;
@@ -117,11 +117,11 @@ use in_flight::InFlight;
 use loads::Loads;
 use meta::MetaTasks;
 use outputs::Outputs;
-use pace::Pace;
 use pages::Pages;
 use proposals::Proposals;
 use queue::ShardQueue;
 use retain::Retainer;
+use rounds::Rounds;
 use timing::Synced;
 use transfer::Transfers;
 
@@ -134,7 +134,7 @@ pub struct Router<S> {
     queues: Vec<ShardQueue>,
     /// By group.
     proposals: Vec<Proposals>,
-    pace: Pace,
+    rounds: Rounds,
     leaders: Leaders,
     outputs: Outputs,
     presence: Presence,
@@ -247,15 +247,12 @@ impl<S: StateRead> Router<S> {
         let stored = if config.own_loop == LoopId::FIRST { stored } else { Vec::new() };
         adopt_copies(&mut machines, &groups, stored, replicas);
         let keyed = Keyed::new(seed);
-        let pace = exchange::Pace {
-            linger: config.outbox_linger,
-            pause: config.outbox_pause,
-            resend: config.outbox_resend,
-        };
+        let pace =
+            Pace { linger: config.outbox_linger, pause: config.outbox_pause, resend: config.outbox_resend };
         let mut router = Self {
             queues: (0..count).map(|_| ShardQueue::default()).collect(),
             proposals: (0..count).map(|_| Proposals::default()).collect(),
-            pace: Pace::new(config.commit_delay),
+            rounds: Rounds::new(config.commit_delay),
             leaders: Leaders::new(config.node, count, config.loops().shards_of(config.own_loop)),
             outputs: Outputs::new(config.shards, keyed),
             presence: Presence::new(config.shards, config.presence_grace, keyed),
@@ -496,7 +493,7 @@ impl<S: StateRead> Router<S> {
         [
             self.groups.poll_timeout(),
             self.retry_at,
-            self.pace.next_round(self.now),
+            self.rounds.next_round(self.now),
             self.gathering.values().min().copied(),
             flush,
             self.exchange.poll_timeout(),
@@ -630,10 +627,10 @@ impl<S: StateRead> Router<S> {
             return Ok(true);
         }
         // Proposals go before the outputs of the groups, so that they are part of the same group commit.
-        let holds = self.pace.holds(self.now);
+        let holds = self.rounds.holds(self.now);
         self.groups.hold_commits(holds);
         if !holds && self.propose_all() {
-            self.pace.handle_proposed(self.now);
+            self.rounds.handle_proposed(self.now);
             return Ok(true);
         }
         if let Some(output) = self.groups.poll_output() {

@@ -16,14 +16,14 @@ struct Waiting {
 }
 
 #[derive(Debug, Default)]
-pub(super) struct Pace {
+pub(super) struct Rounds {
     delay: Duration,
     /// When the last round with several users began. All that is proposed in that turn belongs to it.
     shared_at: Option<Instant>,
     waiting: Waiting,
 }
 
-impl Pace {
+impl Rounds {
     pub(super) fn new(delay: Duration) -> Self {
         Self { delay, ..Self::default() }
     }
@@ -58,11 +58,11 @@ mod tests {
     use super::*;
 
     /// After a round at 10 ms with the requests of these users.
-    fn after_round(users: &[u8]) -> Pace {
-        let mut pace = Pace::new(Duration::from_millis(5));
-        users.iter().for_each(|user| pace.handle_request(UserId([*user; 16])));
-        pace.handle_proposed(Instant::from_millis(10));
-        pace
+    fn after_round(users: &[u8]) -> Rounds {
+        let mut rounds = Rounds::new(Duration::from_millis(5));
+        users.iter().for_each(|user| rounds.handle_request(UserId([*user; 16])));
+        rounds.handle_proposed(Instant::from_millis(10));
+        rounds
     }
 
     #[test]
@@ -74,8 +74,8 @@ mod tests {
 
     #[test]
     fn a_full_round_does_not_wait() {
-        let mut pace = after_round(&[1, 2]);
-        (0..ROUND_REQUESTS_MAX).for_each(|_| pace.handle_request(UserId::NIL));
-        assert!(!pace.holds(Instant::from_millis(11)));
+        let mut rounds = after_round(&[1, 2]);
+        (0..ROUND_REQUESTS_MAX).for_each(|_| rounds.handle_request(UserId::NIL));
+        assert!(!rounds.holds(Instant::from_millis(11)));
     }
 }
