@@ -57,7 +57,7 @@ Check it:
   sim [ARGS]      the whole cluster in one thread on virtual time; --seed N replays
   fuzz [T [SECS]] a fuzz target, or all of them
   bench [ARGS]    wall-clock benches
-  bench capacity  search, plan and verify on three nodes, into benches/capacity/; --profile NAME, --seconds S,
+  bench capacity  search and verify on three nodes, into benches/capacity/; --profile NAME, --seconds S,
                   --read-ratio X; --verify FILE only verifies; --slower PROGRAM expects that to fail
   bench commits   durable commits beside NATS JetStream, alternating; --rounds N, --seconds S
   bench cost-curve  commits per second by shards and channels, idle CPU with 1,024 groups; --seconds S

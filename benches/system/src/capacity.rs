@@ -1,11 +1,11 @@
-//! `./x bench capacity`: runs `search`, `plan` and `verify` of the load generator against three nodes on this machine,
+//! `./x bench capacity`: runs `search` and `verify` of the load generator against three nodes on this machine,
 //! and keeps the claim and the outputs in `benches/capacity`.
 
 use std::io::{BufRead, BufReader};
 use std::path::{Path, PathBuf};
 use std::process::{Command, Stdio};
 
-use anyhow::{Context, Result, anyhow};
+use anyhow::{Context, Result, ensure};
 use throng_rig::local_cluster::LocalCluster;
 use throng_rig::options::Options;
 use throng_rig::process::{Process, patient};
@@ -45,8 +45,6 @@ pub(super) fn run(args: &[String]) -> Result<Tally> {
     let throng = THRONG.build()?;
     if verify.is_none() {
         bench.search(&start(patient(&throng))?, &options)?;
-        bench.plan(["--users", "2M"], "plan-2M-users")?;
-        bench.plan(["--messages-per-day", "60B"], "plan-60B-messages")?;
     }
     Ok(Tally::one(bench.verify(&start(patient(&throng))?, "verify")? == 0))
 }
@@ -81,13 +79,9 @@ impl Bench {
                 command.args([name, value]);
             }
         }
-        succeeded("search", self.keep(command, "search")?)
-    }
-
-    fn plan(&self, size: [&str; 2], name: &str) -> Result<()> {
-        let mut command = Command::new(&self.loadgen);
-        command.arg("plan").args(size).arg("--from").arg(&self.claim);
-        succeeded("plan", self.keep(command, name)?)
+        let code = self.keep(command, "search")?;
+        ensure!(code == 0, "search exited with {code}");
+        Ok(())
     }
 
     fn verify(&self, cluster: &LocalCluster, name: &str) -> Result<i32> {
@@ -119,8 +113,4 @@ impl Bench {
         file::write(&path, text)?;
         status.code().with_context(|| format!("{name} ended with {status}"))
     }
-}
-
-fn succeeded(name: &str, code: i32) -> Result<()> {
-    if code == 0 { Ok(()) } else { Err(anyhow!("{name} exited with {code}")) }
 }

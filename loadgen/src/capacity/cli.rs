@@ -104,8 +104,7 @@ pub(crate) struct PlanArgs {
     /// Number of messages a day, such as 60B. An alternative to --users.
     #[arg(long, value_parser = count, conflicts_with = "users", value_name = "N")]
     pub(super) messages_per_day: Option<u64>,
-    /// The profile that says how many users are online and how often they write. Its groups, messages, reads and
-    /// read_ratio must be the measured ones. Default: the measured profile.
+    /// The users' behaviour. The costs of a mix that was not measured come from a model. Default: the measured profile.
     #[arg(long, value_name = "NAME|FILE")]
     pub(super) profile: Option<String>,
     /// The claim with the measured costs.
@@ -117,9 +116,12 @@ pub(crate) struct PlanArgs {
     /// Memory of each node, such as 16GB. Default: that of the machine in the claim.
     #[arg(long, value_parser = size, value_name = "SIZE")]
     pub(super) memory: Option<u64>,
-    /// Router loops of each node. Each keeps up to two cores busy, with the threads that serve it.
-    #[arg(long, default_value = "1", value_parser = count, value_name = "N")]
-    pub(super) loops: u64,
+    /// The caches of each node (`limits.cache_mb`), such as 4GB. Default: a quarter of its memory.
+    #[arg(long, value_parser = size, value_name = "SIZE")]
+    pub(super) cache: Option<u64>,
+    /// Router loops of each node. Default: one per core up to 16, but one on two cores.
+    #[arg(long, value_parser = count, value_name = "N")]
+    pub(super) loops: Option<u64>,
     /// The largest disk of a node, such as 8TB. Default: as large as the plan needs.
     #[arg(long, value_parser = size, value_name = "SIZE")]
     pub(super) disk: Option<u64>,
@@ -129,6 +131,9 @@ pub(crate) struct PlanArgs {
     /// Mean size of these files.
     #[arg(long, default_value = "0.3MB", value_parser = size, value_name = "SIZE")]
     pub(super) file_size: u64,
+    /// Replicas of each shard. Default: as measured.
+    #[arg(long, value_parser = count, value_name = "N")]
+    pub(super) replicas: Option<u64>,
     /// Number of zones. With more than one, the cluster carries its peak even if one of them is lost.
     #[arg(long, default_value = "3", value_parser = count, value_name = "N")]
     pub(super) zones: u64,

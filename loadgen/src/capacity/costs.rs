@@ -5,10 +5,6 @@ use std::collections::BTreeMap;
 use serde::{Deserialize, Serialize};
 use serde_json::Value;
 
-/// The state's files only grow when a node flushes, every 32 MiB. Their growth counts as a measurement from two flushes
-/// on each node.
-const STATE_GROWTH_MIN: f64 = (64 << 20) as f64;
-
 /// Settings of the cluster, as its nodes report them.
 #[derive(Clone, Debug, Serialize, Deserialize)]
 #[serde(deny_unknown_fields)]
@@ -35,9 +31,7 @@ pub(super) struct Costs {
     pub(super) memory_bytes_per_session: f64,
     /// Resident memory of the largest node.
     pub(super) memory_bytes_per_node: f64,
-    /// Growth of the state's files for one replica. Absent if the search wrote too little.
-    pub(super) disk_bytes_per_message: Option<f64>,
-    /// Blocks of the state that all nodes did not find in their block caches.
+    /// Blocks that reads of history did not find in the block caches.
     pub(super) block_reads_per_message: Option<f64>,
     /// Size of the largest log, which does not grow with the history.
     pub(super) log_bytes_per_node: f64,
@@ -65,8 +59,7 @@ impl Cluster {
 
 impl Costs {
     /// Takes the costs from the fastest run that passed: at lower rates, batches shrink until the spare cores are used.
-    /// Only the disk needs all reports. Returns `None` if a node did not answer or was not given with `--ops`, because
-    /// its costs would be missing.
+    /// Returns `None` if a node did not answer or was not given with `--ops`, because its costs would be missing.
     pub(super) fn of(reports: &[Value]) -> Option<Self> {
         let fastest = reports
             .iter()
@@ -82,7 +75,6 @@ impl Costs {
             cpu_seconds_per_message: rounded(growth(fastest, "resources/cpu_seconds")? / messages),
             memory_bytes_per_session: rounded(session_bytes(fastest) / sessions.max(1.0)),
             memory_bytes_per_node: most(fastest, "/after/resident_bytes")?,
-            disk_bytes_per_message: disk_bytes_per_message(reports).map(rounded),
             block_reads_per_message: growth(fastest, "block_cache/misses")
                 .map(|misses| rounded(misses / messages)),
             log_bytes_per_node: most(fastest, "/after/log/bytes")?,
@@ -103,15 +95,6 @@ fn cores_together(report: &Value) -> Option<u64> {
         *cores = cores.saturating_add(resources["cores"].as_u64()?).min(resources["machine_cores"].as_u64()?);
     }
     Some(machines.values().sum())
-}
-
-fn disk_bytes_per_message(reports: &[Value]) -> Option<f64> {
-    let (first, last) = (reports.first()?, reports.last()?);
-    let state = |report, moment| sum(report, &format!("/{moment}/resources/state_bytes"));
-    let grown = state(last, "after") - state(first, "before");
-    let stores = numbers(last, "/after/resources/state_bytes").count() as f64;
-    let copies = reports.iter().filter_map(sent).sum::<f64>() * most(last, "/after/voters")?;
-    (stores > 0.0 && grown >= STATE_GROWTH_MIN * stores).then_some(grown / copies)
 }
 
 fn session_bytes(report: &Value) -> f64 {
@@ -161,11 +144,11 @@ mod tests {
     use super::*;
 
     /// A trial of 100,000 messages on three equal nodes.
-    fn report(state_before: u64, state_after: u64) -> Value {
+    fn report() -> Value {
         let node = json!({
-            "before": { "resources": { "cpu_seconds": 1.0, "peer_bytes": 0, "state_bytes": state_before } },
+            "before": { "resources": { "cpu_seconds": 1.0, "peer_bytes": 0 } },
             "after": {
-                "resources": { "cores": 4, "cpu_seconds": 3.0, "peer_bytes": 4e7, "state_bytes": state_after },
+                "resources": { "cores": 4, "cpu_seconds": 3.0, "peer_bytes": 4e7 },
                 "gateway_sessions": 100, "connection_bytes": { "kernel": 377_000, "sessions": 20_000 },
                 "resident_bytes": 9e7, "voters": 3, "log": { "bytes": 1e8 },
                 "router": { "shards": 64, "registry_bytes": 3_000 },
@@ -181,16 +164,15 @@ mod tests {
 
     #[test]
     fn costs_are_sums_over_all_nodes() {
-        let costs = Costs::of(&[report(0, 0), report(0, 80_000_000)]).expect("complete");
+        let costs = Costs::of(&[report()]).expect("complete");
         assert_eq!((costs.cpu_seconds_per_message, costs.memory_bytes_per_session), (60e-6, 4000.0));
         assert_eq!((costs.peer_bytes_per_message, costs.client_received_bytes_per_message), (600.0, 500.0));
-        assert_eq!(costs.disk_bytes_per_message, Some(400.0));
     }
 
     #[test]
     fn costs_come_from_the_fastest_trial_that_passed() {
         let trials = [(0, 200_000), (3, 400_000), (0, 100_000)].map(|(exit_code, sent)| {
-            let mut report = report(0, 0);
+            let mut report = report();
             (report["exit_code"], report["phases"][0]["sent"]) = (exit_code.into(), sent.into());
             report
         });
@@ -198,13 +180,8 @@ mod tests {
     }
 
     #[test]
-    fn a_single_flush_is_not_a_measurement_of_the_disk() {
-        assert_eq!(Costs::of(&[report(0, 32 << 20)]).expect("complete").disk_bytes_per_message, None);
-    }
-
-    #[test]
     fn there_are_no_costs_if_a_node_is_missing() {
-        let mut report = report(0, 0);
+        let mut report = report();
         report["server"]["nodes"][1]["after"] = Value::Null;
         assert!(Costs::of(&[report]).is_none());
         assert!(Costs::of(&[json!({ "phases": [{ "sent": 5 }] })]).is_none());
@@ -212,7 +189,7 @@ mod tests {
 
     #[test]
     fn there_are_no_costs_if_ops_omits_a_voter_or_a_gateway() {
-        let (mut two_nodes, mut more_sessions) = (report(0, 0), report(0, 0));
+        let (mut two_nodes, mut more_sessions) = (report(), report());
         two_nodes["server"]["nodes"].as_array_mut().expect("a list").pop();
         (two_nodes["sessions"], more_sessions["sessions"]) = (200.into(), 400.into());
         assert!(Costs::of(&[two_nodes]).is_none() && Costs::of(&[more_sessions]).is_none());

@@ -63,7 +63,7 @@ fn a_search_writes_a_claim_that_verify_and_plan_accept() {
     let (exit, text) =
         end(&mut Process::loadgen(&["plan", "--users", "2M", "--profile", "messenger", "--from", &claim]));
     assert_eq!(exit, 0, "{text}");
-    assert_contains(&text, &["240,000 = 2,000,000 users × 0.1 online × 1.2 devices", "ESTIMATE"]);
+    assert_contains(&text, &["240,000 = 2,000,000 users × 0.1 online × 1.2 devices"]);
 }
 
 #[test]
@@ -132,19 +132,14 @@ fn a_search_that_cannot_start_says_why_in_one_sentence() {
 }
 
 #[test]
-fn a_plan_shows_its_formulas_and_needs_the_costs_of_its_profile() {
+fn a_plan_shows_its_formulas_and_its_limits() {
     let claim = concat!(env!("CARGO_MANIFEST_DIR"), "/tests/capacity/claim.toml");
     let (exit, text) = end(&mut Process::loadgen(&["plan", "--messages-per-day", "60B", "--from", claim]));
     assert_eq!(exit, 0, "{text}");
     assert_contains(&text, &["694,444/s = 60,000,000,000 messages a day / 86,400 s", "one zone lost"]);
-    assert_contains(&text, &["This is an extrapolation", "This plan exceeds that", "125/s at the knee"]);
+    assert_contains(&text, &["This is an extrapolation", "exceeded", "125/s at the knee"]);
     for (options, words) in [
-        (&["--from", claim, "--profile", "office"][..], "run `search --profile office`"),
-        (
-            &["--from", claim, "--profile", "messenger"],
-            "differs from messenger in groups, messages, activity;",
-        ),
-        (&["--from", claim, "--memory", "100MB"], "is too little"),
+        (&["--from", claim, "--memory", "100MB"][..], "is too little"),
         (&[], "`throng-loadgen search --profile"),
     ] {
         let (exit, text) = end(&mut Process::loadgen(&[&["plan", "--users", "2M"], options].concat()));

@@ -1,9 +1,11 @@
 //! `plan`: extrapolates the costs of a claim to a number of users.
 
+mod ceilings;
 mod services;
 mod sizing;
 #[cfg(test)]
 mod tests;
+mod work;
 
 use throng_runtime::outln;
 
@@ -13,10 +15,12 @@ use super::knee::Limit;
 use super::units::{bytes, number, prefixed};
 use crate::exit::{Exit, Failure};
 use crate::profile::Profile;
+use ceilings::Ceiling;
 use sizing::{Habits, Inputs, Line, Plan, Size};
+use work::Work;
 
-/// Number of nodes that the metadata of a cluster can hold (`META_NODES_MAX` of the router).
-const NODES_MAX: f64 = 256.0;
+/// `LOOPS_MAX` of a node.
+const LOOPS_MAX: u64 = 16;
 
 pub(super) fn run(args: &PlanArgs) -> Result<Exit, Failure> {
     let record = Record::read(&args.from)?;
@@ -25,30 +29,34 @@ pub(super) fn run(args: &PlanArgs) -> Result<Exit, Failure> {
     let (nodes, cores, memory) = (number(plan.nodes), number(inputs.cores), bytes(inputs.memory_bytes));
     outln!(
         "Plan for profile {}: {nodes} nodes, each with {cores} cores and {memory} of memory\n",
-        record.profile.name
+        args.profile.as_ref().unwrap_or(&record.profile.name)
     );
     for Line { name, value, formula } in &plan.lines {
         outln!("{name:<16} {value:>15} = {formula}");
     }
     show_nodes(&inputs, &plan);
+    outln!("\n{:<24}{:>15}{:>13}{:>11}", "what breaks first", "need", "limit", "used");
+    for Ceiling { name, need, limit, used } in ceilings::of(&inputs, &plan) {
+        let verdict = if used > 1.0 { "  exceeded" } else { "" };
+        outln!("{name:<24}{need:>15}{limit:>13}{:>9} %{verdict}", number((100.0 * used).round()));
+    }
     show_caveats(&record, &inputs, &plan);
     Ok(Exit::Passed)
 }
 
 fn inputs(args: &PlanArgs, record: &Record) -> Result<Inputs, Failure> {
     let failure = |why: &str| Failure::usage(format!("{}: {why}", args.from.display()));
-    let (Some(cluster), Some(costs)) = (record.cluster.clone(), record.costs.clone()) else {
+    let (Some(cluster), Some(mut costs)) = (record.cluster.clone(), record.costs.clone()) else {
         return Err(failure("it has no costs; repeat the search with --ops for every node and gateway"));
     };
     let given = args.profile.as_deref().map(|name| Profile::load(name, None, None)).transpose()?;
     let profile = given.as_ref().unwrap_or(&record.profile);
-    let differences = differences(&record.profile, profile).join(", ");
-    if let Some(asked) = args.profile.as_ref().filter(|_| !differences.is_empty()) {
-        let advice = format!("omit --profile, or run `search --profile {asked}`");
-        return Err(failure(&format!(
-            "the measured profile differs from {asked} in {differences}; {advice}"
-        )));
-    }
+    let (measured_work, work) = (Work::of(&record.profile), Work::of(profile));
+    work.scale(&measured_work, &mut costs);
+    let replicas = args.replicas.unwrap_or(cluster.replicas) as f64;
+    costs.peer_bytes_per_message *= replicas / cluster.replicas as f64;
+    let cores = args.cores.unwrap_or(cluster.cores).max(1);
+    let memory = args.memory.unwrap_or(record.machine.memory_bytes);
     let users = args.users.map(|users| Size::Users(users as f64));
     Ok(Inputs {
         size: users.unwrap_or(Size::MessagesPerDay(args.messages_per_day.unwrap_or(0) as f64)),
@@ -58,33 +66,25 @@ fn inputs(args: &PlanArgs, record: &Record) -> Result<Inputs, Failure> {
             think_seconds: profile.think_time,
             peak_factor: profile.peak_factor,
             renewals: profile.activity.renewals,
+            presence: profile.activity.presence,
         },
         claimed_rate: record.claim.messages_per_second as f64,
         knee: (record.search.limit == Limit::Cluster).then_some(record.search.knee_per_second.max(1) as f64),
-        cores: args.cores.unwrap_or(cluster.cores).max(1) as f64,
-        memory_bytes: args.memory.unwrap_or(record.machine.memory_bytes) as f64,
-        loops: args.loops as f64,
+        measured_work,
+        work,
+        cores: cores as f64,
+        memory_bytes: memory as f64,
+        cache_bytes: args.cache.unwrap_or(memory / 4) as f64,
+        loops: args.loops.unwrap_or(if cores > 2 { cores } else { 1 }).min(LOOPS_MAX) as f64,
         disk_bytes: args.disk.map(|bytes| bytes as f64),
         file_bytes_per_message: args.file_share * args.file_size as f64,
+        replicas,
         zones: args.zones as f64,
         retention_days: args.retention as f64,
         headroom: args.headroom,
         costs,
         cluster,
     })
-}
-
-/// The keys that affect the costs and differ between two profiles.
-fn differences(measured: &Profile, asked: &Profile) -> Vec<String> {
-    let ratios = format!("read_ratio ({} measured, {} asked)", measured.read_ratio, asked.read_ratio);
-    let keys = [
-        ("groups".into(), measured.groups != asked.groups),
-        ("messages".into(), measured.messages != asked.messages),
-        ("reads".into(), measured.reads != asked.reads),
-        ("activity".into(), measured.activity != asked.activity),
-        (ratios, measured.read_ratio != asked.read_ratio),
-    ];
-    keys.into_iter().filter_map(|(key, differs)| differs.then_some(key)).collect()
 }
 
 /// Shows the load of one node, normally and with a zone lost.
@@ -116,7 +116,7 @@ fn show_caveats(record: &Record, inputs: &Inputs, plan: &Plan) {
     );
     outln!("- Measured: {}/s and {} sessions on {} nodes.", number(rate), number(sessions), cluster.nodes);
     let (transports, reads) = (claim.transports.join(" and "), number(record.profile.read_ratio));
-    outln!("- The costs are for {transports} and a read ratio of {reads}. They assume an even load.");
+    outln!("- That was with {transports} and a read ratio of {reads}. The plan assumes an even load.");
     outln!(
         "- Not included: push, search, backups and packet headers. Gateways, PostgreSQL and files rest on assumptions."
     );
@@ -131,23 +131,14 @@ fn show_caveats(record: &Record, inputs: &Inputs, plan: &Plan) {
             "- The search did not reach the limit of the cluster, so only CPU time and memory decide the nodes."
         );
     }
-    if inputs.costs.disk_bytes_per_message.is_none() {
-        outln!(
-            "- The disk is an ESTIMATE: the search wrote too little to measure it, so this counts the bytes sent."
-        );
+    if inputs.work != inputs.measured_work {
+        outln!("- The mix differs from the measured one, so its costs come from a model.");
     }
-    let replicas = cluster.replicas;
+    let replicas = inputs.replicas as u64;
     if inputs.zones > 1.0 && replicas.div_ceil(inputs.zones as u64) * 2 >= replicas {
         outln!(
             "- With {replicas} replicas in {} zones, shards lose their majority with a zone.",
             inputs.zones
-        );
-    }
-    let slots = f64::from(throng_wire::ids::SLOTS);
-    if plan.nodes > NODES_MAX || plan.shards > slots {
-        outln!(
-            "- One cluster has at most {NODES_MAX} nodes and {} shards. This plan exceeds that.",
-            number(slots)
         );
     }
 }

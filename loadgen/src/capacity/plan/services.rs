@@ -1,6 +1,7 @@
 //! The parts of a plan that a search does not measure: gateway processes, PostgreSQL and the store for files.
 
 use super::sizing::{Inputs, Plan, rate};
+use super::work::GATEWAY_CPU_SHARE;
 use crate::capacity::units::{bytes, number, prefixed};
 
 /// Sessions of one gateway process (benches/results/million.json).
@@ -17,17 +18,23 @@ impl Plan {
     pub(super) fn services(&mut self, inputs: &Inputs) {
         let (sessions, peak, habits) = (self.sessions, self.peak_rate, inputs.habits);
         let zones_left = (inputs.zones - 1.0).max(1.0);
-        let gateways =
-            inputs.zones * (sessions / zones_left / (GATEWAY_SESSIONS * (1.0 - inputs.headroom))).ceil();
-        let numbers = [inputs.zones, sessions, zones_left, GATEWAY_SESSIONS, inputs.headroom].map(number);
-        let formula =
-            "{} zones × ⌈{} sessions / {} zones left / ({} each × (1 − {} headroom))⌉ processes at least";
-        self.note("gateways", number(gateways), formula, &numbers);
+        let needed = (sessions / GATEWAY_SESSIONS).max(self.cores * GATEWAY_CPU_SHARE / inputs.cores);
+        let numbers = [sessions, GATEWAY_SESSIONS, self.cores, GATEWAY_CPU_SHARE, inputs.cores].map(number);
+        self.note(
+            "full gateways",
+            number(needed),
+            "max({} sessions / {}, {} cores × {} / {} each)",
+            &numbers,
+        );
+        self.gateways = inputs.zones * (needed / zones_left / (1.0 - inputs.headroom)).ceil();
+        let numbers = [inputs.zones, needed, zones_left, inputs.headroom].map(number);
+        let formula = "{} zones × ⌈{} / {} zones left / (1 − {} headroom)⌉, if they are separate machines";
+        self.note("gateways", number(self.gateways), formula, &numbers);
 
-        let spare = self.nodes * zones_left / inputs.zones * inputs.cores - self.cores;
+        let spare = self.gateways * zones_left / inputs.zones * inputs.cores - self.cores * GATEWAY_CPU_SHARE;
         let seconds = sessions / inputs.zones / (spare * CONNECTS_PER_CORE);
         let numbers = [sessions / inputs.zones, spare, CONNECTS_PER_CORE].map(number);
-        let formula = "{} sessions of a zone / ({} spare cores × {} connects/s)";
+        let formula = "{} sessions of a zone / ({} spare cores of gateways × {} connects/s)";
         self.note("reconnecting", format!("{} s", number(seconds)), formula, &numbers);
 
         let users = sessions / habits.online_share / habits.devices_per_user;

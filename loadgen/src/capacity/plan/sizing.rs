@@ -2,6 +2,7 @@
 
 use anyhow::bail;
 
+use super::work::{GATEWAY_CPU_SHARE, Work, spread_cost};
 use crate::capacity::costs::{Cluster, Costs};
 use crate::capacity::units::{bytes, number, prefixed};
 
@@ -20,8 +21,14 @@ const LOOPS_COST: f64 = 1.3;
 /// How often RocksDB's compactions write each byte of the history. This is an assumption.
 const WRITE_AMPLIFICATION: f64 = 10.0;
 
-/// The block cache and the write buffers of a node when they are full. A short search does not fill them.
-const CACHE_BYTES: f64 = ((64 + 144) << 20) as f64;
+/// The write buffers of a node when they are full.
+const WRITE_BUFFERS_BYTES: f64 = (144 << 20) as f64;
+
+/// The speed of a snapshot or a backup. This is an assumption.
+const COPY_BYTES_PER_SECOND: f64 = 100e6;
+
+/// The time in which a backup has to copy a shard (`VIEW_TIME_MAX` of the store).
+const COPY_SECONDS_MAX: f64 = 3.0 * 3_600.0;
 
 /// How users behave, from a profile.
 #[derive(Clone, Copy, Debug)]
@@ -30,8 +37,9 @@ pub(super) struct Habits {
     pub(super) devices_per_user: f64,
     pub(super) think_seconds: f64,
     pub(super) peak_factor: f64,
-    /// Renewed tokens per message.
+    /// Renewed tokens and changes of presence per message.
     pub(super) renewals: f64,
+    pub(super) presence: f64,
 }
 
 /// The size of the service.
@@ -47,6 +55,8 @@ pub(super) struct Inputs {
     pub(super) size: Size,
     pub(super) habits: Habits,
     pub(super) costs: Costs,
+    pub(super) measured_work: Work,
+    pub(super) work: Work,
     /// The cluster of the measurement, and its claimed rate.
     pub(super) cluster: Cluster,
     pub(super) claimed_rate: f64,
@@ -55,10 +65,12 @@ pub(super) struct Inputs {
     /// Cores and memory of a planned node.
     pub(super) cores: f64,
     pub(super) memory_bytes: f64,
+    pub(super) cache_bytes: f64,
     pub(super) loops: f64,
     /// The largest disk of a node.
     pub(super) disk_bytes: Option<f64>,
     pub(super) file_bytes_per_message: f64,
+    pub(super) replicas: f64,
     pub(super) zones: f64,
     pub(super) retention_days: f64,
     /// Share of each resource that stays free.
@@ -71,12 +83,9 @@ impl Inputs {
         self.claimed_rate * self.costs.cpu_seconds_per_message / self.cluster.nodes as f64
     }
 
+    /// Measured nodes with more than two cores had several loops already.
     fn loops_cost(&self) -> f64 {
-        if self.loops > 1.0 { LOOPS_COST } else { 1.0 }
-    }
-
-    fn disk_bytes_per_message(&self) -> f64 {
-        self.costs.disk_bytes_per_message.unwrap_or(self.costs.client_sent_bytes_per_message)
+        if self.loops > 1.0 && self.cluster.cores <= 2 { LOOPS_COST } else { 1.0 }
     }
 }
 
@@ -105,14 +114,30 @@ pub(super) struct Plan {
     pub(super) bits_out: f64,
     pub(super) nodes: f64,
     pub(super) shards: f64,
+    pub(super) gateways: f64,
+    /// CPU time of a message, relative to the measured one.
+    cost_factor: f64,
     pub(super) lines: Vec<Line>,
 }
 
 impl Plan {
     /// Returns an error if a node has no memory left for sessions.
     pub(super) fn of(inputs: &Inputs) -> anyhow::Result<Self> {
+        // The cost depends on the number of nodes, but so little that one correction is enough.
+        Self::with_costs_for(inputs, Self::with_costs_for(inputs, inputs.cluster.nodes as f64)?.nodes)
+    }
+
+    fn with_costs_for(inputs: &Inputs, nodes: f64) -> anyhow::Result<Self> {
         let mut plan = Self::default();
         plan.demand(inputs.size, inputs.habits);
+        let spread = spread_cost(nodes) / spread_cost(inputs.cluster.nodes as f64);
+        let copies =
+            GATEWAY_CPU_SHARE + (1.0 - GATEWAY_CPU_SHARE) * inputs.replicas / inputs.cluster.replicas as f64;
+        let factors = [inputs.work.cpu() / inputs.measured_work.cpu(), spread, copies, inputs.loops_cost()];
+        plan.cost_factor = factors.iter().product();
+        let formula =
+            "{} for the mix × {} for nodes × {} for replicas × {} for loops, on the measured CPU time";
+        plan.note("cost factor", number(plan.cost_factor), formula, &factors.map(number));
         let needed =
             plan.nodes_for_cpu(inputs).max(plan.nodes_for_rate(inputs)).max(plan.nodes_for_memory(inputs)?);
         let for_disk = plan.nodes_for_disk(inputs)?;
@@ -159,7 +184,7 @@ impl Plan {
     }
 
     fn nodes_for_cpu(&mut self, inputs: &Inputs) -> f64 {
-        let per_message = inputs.costs.cpu_seconds_per_message * inputs.loops_cost();
+        let per_message = inputs.costs.cpu_seconds_per_message * self.cost_factor;
         self.cores = self.peak_rate * per_message + self.sessions * SESSION_CORES;
         let numbers = [self.peak_rate, per_message * 1e6, self.sessions, SESSION_CORES * 1e6].map(number);
         let formula = "{}/s × {} µs + {} sessions × {} µs/s for heartbeats";
@@ -183,14 +208,14 @@ impl Plan {
         let cluster = &inputs.cluster;
         let together = cluster.cores_together.unwrap_or(cluster.nodes.saturating_mul(cluster.cores)) as f64;
         let (count, each) = (cluster.nodes as f64, inputs.cores_in_use().max(CORES_PER_LOOP));
-        let per_core = knee / together.min(count * each) / inputs.loops_cost();
+        let per_core = knee / together.min(count * each) / self.cost_factor;
         let formula =
-            "{}/s at the knee / min({} cores of all measured nodes, {} nodes × {} usable) / {} for loops";
+            "{}/s at the knee / min({} cores of all measured nodes, {} nodes × {} usable) / {} cost factor";
         self.note(
             "rate per core",
             rate(per_core),
             formula,
-            &[knee, together, count, each, inputs.loops_cost()].map(number),
+            &[knee, together, count, each, self.cost_factor].map(number),
         );
 
         let nodes = (self.peak_rate / (per_core * self.usable_cores * (1.0 - inputs.headroom))).ceil();
@@ -211,12 +236,13 @@ impl Plan {
             &numbers,
         );
 
-        self.base_bytes = memory_bytes_per_node + CACHE_BYTES;
-        let numbers = [memory_bytes_per_node, CACHE_BYTES].map(bytes);
+        // The measured memory contains caches already.
+        self.base_bytes = memory_bytes_per_node.max(inputs.cache_bytes + WRITE_BUFFERS_BYTES);
+        let numbers = [memory_bytes_per_node, inputs.cache_bytes, WRITE_BUFFERS_BYTES].map(bytes);
         self.note(
             "base memory",
             bytes(self.base_bytes),
-            "{} resident + {} of full caches, per node",
+            "max({} measured, {} of caches + {} of write buffers), per node",
             &numbers,
         );
 
@@ -233,7 +259,7 @@ impl Plan {
 
     /// Returns an error if the log alone fills a disk.
     fn nodes_for_disk(&mut self, inputs: &Inputs) -> anyhow::Result<f64> {
-        let (per_message, replicas) = (inputs.disk_bytes_per_message(), inputs.cluster.replicas as f64);
+        let (per_message, replicas) = (inputs.work.disk_bytes(), inputs.replicas);
         self.history_bytes = self.messages_per_day * inputs.retention_days * per_message * replicas;
         let numbers = [self.messages_per_day, inputs.retention_days, per_message, replicas].map(number);
         self.note("history", bytes(self.history_bytes), "{} a day × {} days × {} B × {} replicas", &numbers);
@@ -251,7 +277,7 @@ impl Plan {
 
     /// With several zones, the others must carry the whole load if one of them fails. They do not take over its history.
     fn nodes_in_zones(&mut self, inputs: &Inputs, needed: f64, for_disk: f64) {
-        let (zones, least) = (inputs.zones, for_disk.max(inputs.cluster.replicas as f64));
+        let (zones, least) = (inputs.zones, for_disk.max(inputs.replicas));
         if zones > 1.0 {
             self.nodes = zones * (needed / (zones - 1.0)).max(least / zones).ceil();
             let numbers = [zones, needed, zones - 1.0, least, zones].map(number);
@@ -266,7 +292,7 @@ impl Plan {
 
     /// The size and the operations of a node's disk.
     fn disk(&mut self, inputs: &Inputs) {
-        let (costs, replicas) = (&inputs.costs, inputs.cluster.replicas as f64);
+        let (costs, replicas) = (&inputs.costs, inputs.replicas);
         let disk = (self.history_bytes / self.nodes + costs.log_bytes_per_node) / (1.0 - inputs.headroom);
         let numbers = [
             bytes(self.history_bytes),
@@ -276,13 +302,23 @@ impl Plan {
         ];
         self.note("disk per node", bytes(disk), "({} / {} nodes + {} log) / (1 − {} headroom)", &numbers);
 
-        let (peak, size) = (self.peak_rate, inputs.disk_bytes_per_message());
+        let (peak, size) = (self.peak_rate, inputs.work.disk_bytes());
         let written = peak * replicas * size * (1.0 + WRITE_AMPLIFICATION) / self.nodes;
         let numbers = [peak, replicas, size, WRITE_AMPLIFICATION, self.nodes].map(number);
         let formula = "{}/s × {} replicas × {} B × (1 for the log + {} for compactions) / {} nodes";
         self.note("disk writes", prefixed(written, "B/s"), formula, &numbers);
+        let (state, formula) = (self.history_bytes / self.nodes, "{} per node × 2 / 7 days, at most");
+        self.note(
+            "purge writes",
+            prefixed(state * 2.0 / (7.0 * DAY_SECONDS), "B/s"),
+            formula,
+            &[bytes(state)],
+        );
+        let numbers = [bytes(state), prefixed(COPY_BYTES_PER_SECOND, "B/s")];
+        let hours = number(state / COPY_BYTES_PER_SECOND / 3_600.0);
+        self.note("replacing a node", format!("{hours} h"), "{} / {}", &numbers);
         if let Some(blocks) = costs.block_reads_per_message {
-            let formula = "{}/s × {} blocks missed / {} nodes, without a page cache";
+            let formula = "{}/s × {} blocks that history misses / {} nodes, without a page cache";
             self.note(
                 "disk reads",
                 rate(peak * blocks / self.nodes),
@@ -306,10 +342,13 @@ impl Plan {
     }
 
     fn shards(&mut self, inputs: &Inputs) {
-        let measured = inputs.cluster.shards as f64;
-        self.shards = (self.peak_rate * measured / inputs.claimed_rate).ceil().max(self.nodes);
-        let numbers = [self.peak_rate, inputs.claimed_rate, measured, self.nodes].map(number);
-        let formula = "max(⌈{}/s / ({}/s claimed / {} shards)⌉, {} nodes), each as busy as measured";
+        let groups = self.nodes * inputs.loops;
+        let formula = "{} nodes × {} loops, so that each loop can lead one";
+        self.note("Raft groups", number(groups), formula, &[self.nodes, inputs.loops].map(number));
+        let (copy, most) = (self.history_bytes / inputs.replicas, COPY_BYTES_PER_SECOND * COPY_SECONDS_MAX);
+        self.shards = (copy / most).ceil().max(groups);
+        let numbers = [number(groups), bytes(copy), bytes(most)];
+        let formula = "max({} groups, ⌈{} / {} that can be copied in three hours⌉), at least";
         self.note("shards", number(self.shards), formula, &numbers);
     }
 }

@@ -1,23 +1,29 @@
 //! Plans whose results were calculated by hand.
 
 use super::sizing::{Habits, Inputs, Plan, Size};
+use super::work::Work;
 use crate::capacity::costs::{Cluster, Costs};
 
 fn inputs(size: Size) -> Inputs {
+    let work = Work { body_bytes: 330.0, ..Work::default() };
     Inputs {
         size,
+        work,
+        measured_work: work,
+        cache_bytes: 167e6,
+        replicas: 3.0,
         habits: Habits {
             online_share: 0.25,
             devices_per_user: 2.0,
             think_seconds: 50.0,
             peak_factor: 2.0,
             renewals: 0.1,
+            presence: 0.1,
         },
         costs: Costs {
             cpu_seconds_per_message: 200e-6,
             memory_bytes_per_session: 5000.0,
             memory_bytes_per_node: 100e6,
-            disk_bytes_per_message: Some(400.0),
             block_reads_per_message: Some(0.9),
             log_bytes_per_node: 1e9,
             client_sent_bytes_per_message: 200.0,
@@ -49,11 +55,13 @@ fn inputs(size: Size) -> Inputs {
 fn two_million_users_need_enough_nodes_to_lose_a_zone() {
     let plan = Plan::of(&inputs(Size::Users(2e6))).expect("possible");
     assert_eq!((plan.sessions, plan.peak_rate, plan.messages_per_day), (1e6, 20_000.0, 864e6));
-    // 4 cores for messages and 0.4 for heartbeats need 5 nodes at one core each. Two zones of three nodes have them.
-    assert_eq!((plan.nodes, plan.shards), (9.0, 200.0));
+    // 4 × 7/6 cores for messages and 0.4 for heartbeats need 6 nodes at one core each. Two zones of three nodes have them.
+    assert_eq!((plan.nodes, plan.shards), (9.0, 9.0));
+    let long = Inputs { retention_days: 100.0, ..inputs(Size::Users(2e6)) };
+    assert_eq!(Plan::of(&long).expect("possible").shards, 32.0, "34.56 TB in shards of 1.08 TB");
     assert_eq!((plan.history_bytes, plan.bits_in, plan.bits_out), (10.368e12, 160e6, 240e6));
     let cpu = plan.lines.iter().find(|line| line.name == "nodes for CPU").expect("shown");
-    assert_eq!((&*cpu.value, &*cpu.formula), ("5", "⌈4.4 cores / (2 usable × (1 − 0.5 headroom))⌉"));
+    assert_eq!((&*cpu.value, &*cpu.formula), ("6", "⌈5.07 cores / (2 usable × (1 − 0.5 headroom))⌉"));
     assert!(plan.lines.iter().all(|line| !line.formula.contains("{}")), "{:?}", plan.lines);
 }
 
@@ -99,9 +107,27 @@ fn every_replica_has_a_node() {
 #[test]
 fn a_knee_with_idle_cores_needs_more_nodes_than_the_cpu_time() {
     // 8,000/s on six cores are 1,333/s per core. With half of two cores per node, 19,900/s need 15 nodes.
+    // So many cost a fifth more than three.
     let mut inputs = Inputs { knee: Some(8000.0), zones: 1.0, ..inputs(Size::Users(1.99e6)) };
-    assert_eq!(Plan::of(&inputs).expect("possible").nodes, 15.0);
+    assert_eq!(Plan::of(&inputs).expect("possible").nodes, 18.0);
     // If the three nodes shared four cores, each core carried 2,000/s.
     inputs.cluster.cores_together = Some(4);
-    assert_eq!(Plan::of(&inputs).expect("possible").nodes, 10.0);
+    assert_eq!(Plan::of(&inputs).expect("possible").nodes, 12.0);
+}
+
+#[test]
+fn another_mix_scales_cpu_time_and_disk() {
+    let measured = inputs(Size::Users(1e5));
+    // 95 + 33 µs become 95 + 73 + 4 × 22.
+    let work = Work { body_bytes: 730.0, deliveries: 22.0, ..measured.work };
+    let plan = Plan::of(&Inputs { work, ..measured }).expect("possible");
+    assert_eq!(((plan.cores * 100.0).round(), plan.history_bytes), (42.0, 43.2e6 * 10.0 * 800.0 * 3.0));
+}
+
+#[test]
+fn the_tightest_limits_come_first() {
+    let inputs = inputs(Size::Users(2e6));
+    let all = super::ceilings::of(&inputs, &Plan::of(&inputs).expect("possible"));
+    let exceeded = all.iter().take_while(|it| it.used > 1.0).map(|it| (it.name, &*it.need));
+    assert!(exceeded.eq([("state in open files", "1.15 TB"), ("indexes in the cache", "1.15 GB")]));
 }

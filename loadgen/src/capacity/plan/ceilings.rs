@@ -1,0 +1,56 @@
+//! Compares a plan with the limits that do not decide its number of nodes.
+
+use super::sizing::{Inputs, Plan, rate};
+use crate::capacity::units::{bytes, number, prefixed};
+
+/// `META_NODES_MAX` and `GATEWAYS_MAX` of the router, and its `PRESENCE_COPIES` per second.
+const NODES_MAX: f64 = 256.0;
+const GATEWAY_LINKS_MAX: f64 = 4_096.0;
+const PRESENCE_COPIES_MAX: f64 = 100_000.0;
+
+/// The state that fits into `STATE_FILES_MAX` open files.
+const OPEN_BYTES_MAX: f64 = (16_u64 << 30) as f64;
+
+/// The share of indexes and filters in table files (decision 0069).
+const INDEX_SHARE: f64 = 0.001;
+
+/// The defaults of `[scrub]`.
+const SCRUB_SECONDS: f64 = 168.0 * 3_600.0;
+const SCRUB_BYTES_PER_SECOND: f64 = 20e6;
+
+/// Synced writes per second of one PostgreSQL primary. This is an assumption.
+const DATABASE_WRITES_MAX: f64 = 10_000.0;
+
+/// A need of the plan, and its limit.
+pub(super) struct Ceiling {
+    pub(super) name: &'static str,
+    pub(super) need: String,
+    pub(super) limit: String,
+    /// The need divided by the limit.
+    pub(super) used: f64,
+}
+
+/// Returns the tightest first.
+pub(super) fn of(inputs: &Inputs, plan: &Plan) -> Vec<Ceiling> {
+    let row = |name, need: f64, limit: f64, write: fn(f64) -> String| Ceiling {
+        name,
+        need: write(need),
+        limit: write(limit),
+        used: need / limit,
+    };
+    // A gateway process has a loop per core for TCP and one for QUIC.
+    let (state, links) = (plan.history_bytes / plan.nodes, plan.gateways * inputs.cores * 2.0);
+    let copies = plan.peak_rate * inputs.habits.presence * links / plan.nodes;
+    let mut all = vec![
+        row("nodes of a cluster", plan.nodes, NODES_MAX, number),
+        row("shards of a cluster", plan.shards, throng_wire::ids::SLOTS.into(), number),
+        row("gateway links per node", links, GATEWAY_LINKS_MAX, number),
+        row("presence per node", copies, PRESENCE_COPIES_MAX, rate),
+        row("state in open files", state, OPEN_BYTES_MAX, bytes),
+        row("indexes in the cache", state * INDEX_SHARE, inputs.cache_bytes / 4.0, bytes),
+        row("weekly scrub", state / SCRUB_SECONDS, SCRUB_BYTES_PER_SECOND, |it| prefixed(it, "B/s")),
+        row("writes of PostgreSQL", plan.peak_rate * inputs.habits.renewals, DATABASE_WRITES_MAX, rate),
+    ];
+    all.sort_by(|a, b| b.used.total_cmp(&a.used));
+    all
+}
