@@ -1,4 +1,4 @@
-//! What the loops of a node pass to each other. A loop never waits for a sibling: it collects a turn's messages, and
+//! Messages between the loops of a node. A loop never waits for a sibling: it collects a turn's messages, and
 //! keeps them while the sibling's queue is full.
 
 use std::net::SocketAddr;

@@ -1,4 +1,4 @@
-//! What the router loops report about themselves.
+//! The status of the router loops.
 
 use throng_router_core::Pressure;
 use throng_storage::BlockCounts;

@@ -35,7 +35,7 @@ pub const MEMBERS_EVER_MAX: usize = 1 << 25;
 /// seek for each one without a match: 245 for a million numbers. *Replicated.*
 pub const MEMBER_BLOCK: u32 = 4_096;
 
-/// Members who are considered as the next owner. If all of them are muted, there is none (SPEC W-CH-9). *Replicated.*
+/// Members who are considered as the next owner. If all are muted, no one inherits (SPEC W-CH-9). *Replicated.*
 pub const HEIRS_MAX: usize = 1_000;
 
 /// Members that one ban removes along with the user who added them (SPEC W-CON-6). *Replicated.*
@@ -439,7 +439,7 @@ pub const MEMBERS_CACHED: usize = 16_384;
 pub const RECOUNT_MEMBERS: usize = 65_536;
 
 /// A loop tells its siblings how many bytes users have stored after this time. Until then, a user can spend the rest of
-/// that budget in several loops. Other charges are told at once.
+/// that budget in several loops. Other charges are sent at once.
 pub const CHARGES_LINGER: core::time::Duration = core::time::Duration::from_millis(100);
 
 /// Charges that a loop collects before it tells its siblings at once. At 56 bytes each, they take 56 KiB.

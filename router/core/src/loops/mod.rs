@@ -57,7 +57,7 @@ pub(crate) type Owner = (Tenant, UserId, bool);
 #[derive(Clone, Copy, Debug)]
 pub struct Charge(pub(crate) Owner, pub(crate) Cost);
 
-/// What a loop tells a sibling. Deliver all messages, in order.
+/// A message from a loop to a sibling. Deliver all messages, in order.
 #[derive(Clone, Debug)]
 pub enum LoopMessage {
     /// A message between two shards that this node leads.

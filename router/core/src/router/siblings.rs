@@ -1,4 +1,4 @@
-//! What a router exchanges with those of the other loops of its node.
+//! Messages between the routers of one node.
 
 use throng_base::Instant;
 use throng_storage_core::state::StateRead;
