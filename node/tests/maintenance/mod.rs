@@ -85,9 +85,10 @@ fn verify(cluster: &Cluster, flags: &[&str]) -> Said {
 fn verify_compares_replicas_and_names_the_node_and_the_file_that_is_damaged() {
     let dir = tempfile::tempdir().expect("a directory");
     let cluster = Cluster::start(dir.path(), &["--shards", "8"]);
-    // Irregular, so that the middle of a table file is a message even if the file is compressed.
+    // Irregular, so that the middle of a table file is a message even if the file is compressed. Each fills a block,
+    // because a node reads the first block of a file when it starts.
     let long: String =
-        (0..750u32).map(|n| format!("{:04x}", (n * n).wrapping_mul(0x9e37_79b9) >> 16)).collect();
+        (0..2_250u32).map(|n| format!("{:04x}", (n * n).wrapping_mul(0x9e37_79b9) >> 16)).collect();
     for n in 0..12 {
         cluster.send(n % 3, "alice", "bob", &format!("{n} {long}"));
     }
@@ -113,7 +114,7 @@ fn verify_compares_replicas_and_names_the_node_and_the_file_that_is_damaged() {
 
     let table = largest_table(&dir.path().join("cluster/node-2"));
     let mut bytes = fs::read(&table).expect("readable");
-    let at = bytes.len() / 2;
+    let at = bytes.len() * 3 / 5;
     bytes[at] ^= 1;
     fs::write(&table, bytes).expect("written");
     let name = table.file_name().expect("a name").to_str().expect("plain").to_owned();
