@@ -76,8 +76,10 @@ impl<S: StateRead> Router<S> {
             return;
         }
         let Request { id, tenant, user, device, .. } = request;
-        self.rounds.handle_request(user);
         let is_arrival = matches!(request.op, Op::Read(frame::Read { is_arrival: true, .. }));
+        if !is_arrival {
+            self.rounds.handle_request(user);
+        }
         if !is_arrival && request.op.slot(&user) == user.slot() && !self.is_full(shard) {
             // A command of the user finds the inbox as its sessions know it.
             let news = self.exchange.release(shard, (tenant, user));
