@@ -15,7 +15,7 @@ pub(crate) enum Command {
     /// Run the claim of a capacity.toml again. Exits with 0 if it holds, and with 3 if not.
     Verify(Box<VerifyArgs>),
     /// Calculate nodes, memory, disk and network for a number of users, from the costs that `search` measured.
-    Plan(PlanArgs),
+    Plan(Box<PlanArgs>),
     /// Show what this machine would limit in a run with many sessions. Exits with 2 if there is a limit.
     Doctor(DoctorArgs),
 }
