@@ -62,17 +62,19 @@ fn old_messages_are_deleted_by_count_and_age_unless_the_channel_is_held() {
     assert_eq!(node.terminate(), Some(0));
 }
 
-/// Returns the largest table file with events in the state store of a node. The other tables are read at the start.
-fn largest_table(data: &Path) -> PathBuf {
+/// Returns the largest table file with events of a node whose messages all have this text, once it has several of
+/// them and the oldest file is compacted or has none.
+fn settled_table(data: &Path, text: &str) -> Option<PathBuf> {
+    let has = |bytes: &[u8], part: &str| bytes.windows(part.len()).any(|at| at == part.as_bytes());
     let entries = fs::read_dir(data.join("state")).expect("a directory");
     let files = entries.map(|entry| entry.expect("an entry").path());
     let tables = files.filter(|path| path.extension().is_some_and(|end| end == "sst"));
-    // The properties at the end of a file name its column family.
-    let has_events = |path: &PathBuf| fs::read(path).expect("readable").windows(6).any(|at| at == b"events");
-    tables
-        .filter(has_events)
-        .max_by_key(|path| fs::metadata(path).expect("there").len())
-        .expect("something was flushed")
+    let tables = tables.filter_map(|path| Some((fs::read(&path).ok()?, path)));
+    // The properties at the end of a file name its column family. Only compactions compress.
+    let tables = Vec::from_iter(tables.filter(|(bytes, _)| has(bytes, "events")));
+    let is_compacted = tables.iter().any(|(bytes, _)| !has(bytes, text));
+    let (bytes, path) = tables.into_iter().max_by_key(|(bytes, _)| bytes.len())?;
+    (is_compacted && bytes.len() > 2 * text.len()).then_some(path)
 }
 
 fn verify(cluster: &Cluster, flags: &[&str]) -> Said {
@@ -92,7 +94,6 @@ fn verify_compares_replicas_and_names_the_node_and_the_file_that_is_damaged() {
     for n in 0..12 {
         cluster.send(n % 3, "alice", "bob", &format!("{n} {long}"));
     }
-    cluster.send(0, "carol", "dave", "hello");
     let said = std::thread::scope(|scope| {
         // Compare while messages are being sent.
         let writer = scope.spawn(|| (0..6).for_each(|n| cluster.send(n % 3, "bob", "alice", &long)));
@@ -110,9 +111,16 @@ fn verify_compares_replicas_and_names_the_node_and_the_file_that_is_damaged() {
     assert_eq!(said.stdout.matches("bytes on disk verified").count(), 3, "{}", said.stdout);
     let said = cluster.operate(0, &["verify", "--no-scrub"]);
     assert_refused(&said, 1, &["the replicas on node 2 and 3 were not compared"]);
+    // When a comparison closes its view, RocksDB compacts the oldest file once, and damage that it finds stops the
+    // node. So wait for that before the damage. With one channel, no other file overlaps it.
+    let data = cluster.data(1);
+    wait("the oldest file is compacted", || {
+        verify(&cluster, &["--no-scrub"]);
+        settled_table(&data, &long)
+    });
     assert_eq!(cluster.terminate(), Some(0));
 
-    let table = largest_table(&dir.path().join("cluster/node-2"));
+    let table = settled_table(&data, &long).expect("just seen");
     let mut bytes = fs::read(&table).expect("readable");
     let at = bytes.len() * 3 / 5;
     bytes[at] ^= 1;
