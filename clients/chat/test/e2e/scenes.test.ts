@@ -7,7 +7,7 @@ import { scenario } from "../../../typescript/test/support/scenario.ts";
 import { userOf } from "../../../typescript/test/support/server.ts";
 import { until, untilIs } from "../../../typescript/test/support/until.ts";
 import { closeWindows, hasValue, inspect, launch, openWindow } from "../support/browser.ts";
-import { click } from "../support/people.ts";
+import { click, press } from "../support/people.ts";
 import { readAll, stage, type Scene } from "../support/scene.ts";
 
 let browser: Browser;
@@ -112,14 +112,12 @@ scenario("messages can be answered, changed, deleted and reacted to", false, asy
   const page = await logIn();
   await open(page, "carol, bob and dave");
   const cable = message(page, "There’s only one projector");
-  await cable.hover();
-  await cable.getByRole("button", { name: "React" }).click();
+  await press(cable, "React");
   await page.keyboard.type("rocket");
   await page.keyboard.press("Enter");
   await cable.getByRole("button", { name: "🚀, 1, including you" }).waitFor();
 
-  await message(page, "Just right").hover();
-  await message(page, "Just right").getByRole("button", { name: "Reply" }).click();
+  await press(message(page, "Just right"), "Reply");
   await page.keyboard.type("And the last slide?");
   await inspect(page, "reply");
   await page.keyboard.press("Enter");
@@ -150,8 +148,7 @@ scenario("messages can be answered, changed, deleted and reacted to", false, asy
   await page.getByRole("dialog").getByRole("button", { name: "Delete" }).click();
   await log(page).getByText("This message was deleted").waitFor();
 
-  await message(page, "Could the live demo").hover();
-  await message(page, "Could the live demo").getByRole("button", { name: "More actions" }).click();
+  await press(message(page, "Could the live demo"), "More actions");
   await inspect(page, "message-menu");
   await page.keyboard.press("Escape");
   await inspect(page, "changed-messages");

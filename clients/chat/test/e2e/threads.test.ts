@@ -10,7 +10,7 @@ import { scenario } from "../../../typescript/test/support/scenario.ts";
 import { userOf } from "../../../typescript/test/support/server.ts";
 import { until, untilIs } from "../../../typescript/test/support/until.ts";
 import { closeWindows, inspect, launch, openWindow } from "../support/browser.ts";
-import { PASSWORD, choose, click, field, fresh, logIn, message, row, say, signUp } from "../support/people.ts";
+import { PASSWORD, choose, click, field, fresh, logIn, message, press, row, say, signUp } from "../support/people.ts";
 import { startServer, type Server } from "../support/server.ts";
 import { StandIn } from "../support/stand-in.ts";
 
@@ -211,9 +211,7 @@ async function stage(reader: string, writer: string, options?: BrowserContextOpt
 }
 
 async function act(place: Locator, text: string, button: string): Promise<void> {
-  const shown = place.getByRole("listitem").filter({ hasText: text }).first();
-  await shown.hover();
-  await shown.getByRole("button", { name: button, exact: true }).click();
+  await press(place.getByRole("listitem").filter({ hasText: text }).first(), button);
 }
 
 async function write(thread: Locator, text: string): Promise<void> {

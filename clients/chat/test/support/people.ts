@@ -1,6 +1,6 @@
 /** What people do in the app, on any server. */
 
-import type { Page } from "playwright-core";
+import type { Locator, Page } from "playwright-core";
 
 export const PASSWORD = "correct horse battery";
 
@@ -68,11 +68,24 @@ export function message(page: Page, text: string) {
   return page.getByRole("log").getByText(text);
 }
 
+/** Presses a button that appears when the pointer is over a message. If the list moves meanwhile, the pointer follows. */
+export async function press(shown: Locator, name: string): Promise<void> {
+  const button = shown.getByRole("button", { name, exact: true });
+  for (let attempt = 0; attempt < 10; attempt += 1) {
+    await shown.hover();
+    const isReady = await button.click({ trial: true, timeout: 1000 }).then(
+      () => true,
+      () => false,
+    );
+    if (isReady) break;
+  }
+  await button.click();
+}
+
 /** Chooses something in the menu of a message. */
 export async function choose(page: Page, text: string, action: string): Promise<void> {
   const shown = page.getByRole("log").getByRole("listitem").filter({ hasText: text }).last();
-  await shown.hover();
-  await shown.getByRole("button", { name: "More actions" }).click();
+  await press(shown, "More actions");
   await page.locator("#message-menu").getByRole("button", { name: action, exact: true }).click();
 }
 
