@@ -28,18 +28,23 @@ impl DataLock {
         let path = dir.join(LOCK);
         let file = File::options().read(true).write(true).create(true).truncate(false).open(&path);
         let file = file.doing("open", &path)?;
-        let mut locked = file.try_lock();
-        for _ in 0..RETRIES {
-            if !matches!(locked, Err(TryLockError::WouldBlock)) {
-                break;
-            }
-            sleep(PAUSE);
-            locked = file.try_lock();
-        }
-        match locked {
-            Ok(()) => Ok(Self { _file: file }),
-            Err(TryLockError::WouldBlock) => Err(OpenError::Locked(dir.to_owned())),
-            Err(TryLockError::Error(error)) => Err(OpenError::Io { doing: "lock", path, error }),
-        }
+        lock(&file, &path, dir)?;
+        Ok(Self { _file: file })
     }
+}
+
+/// Locks the file at `path`, which belongs to the data directory `dir`, until it is closed.
+pub(crate) fn lock(file: &File, path: &Path, dir: &Path) -> Result<(), OpenError> {
+    let mut locked = file.try_lock();
+    for _ in 0..RETRIES {
+        if !matches!(locked, Err(TryLockError::WouldBlock)) {
+            break;
+        }
+        sleep(PAUSE);
+        locked = file.try_lock();
+    }
+    locked.map_err(|error| match error {
+        TryLockError::WouldBlock => OpenError::Locked(dir.to_owned()),
+        TryLockError::Error(error) => OpenError::Io { doing: "lock", path: path.to_owned(), error },
+    })
 }

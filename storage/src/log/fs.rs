@@ -23,7 +23,7 @@ pub(crate) trait LogFs: Send + Sync {
     /// Opens a file for reading and writing.
     fn open(&self, name: &str) -> io::Result<Arc<dyn LogFile>>;
     /// Opens a file for direct I/O: a write bypasses the page cache, and is durable when it returns. Its address, offset
-    /// and length must be multiples of the block size.
+    /// and length must be multiples of the block size. The file is locked until it is closed and its last write has ended.
     fn open_direct(&self, _name: &str) -> io::Result<File> {
         Err(io::ErrorKind::Unsupported.into())
     }
@@ -93,7 +93,9 @@ impl LogFs for OsFs {
             Err(Errno::INVAL) => rustix::fs::open(&path, flags, Mode::empty()),
             opened => opened,
         };
-        Ok(opened?.into())
+        let file = File::from(opened?);
+        file.lock()?;
+        Ok(file)
     }
 
     fn rename(&self, from: &str, to: &str) -> io::Result<()> {

@@ -1,5 +1,6 @@
 //! Reads the log's segment files at startup.
 
+use std::fs::File;
 use std::io;
 use std::path::Path;
 use std::sync::Arc;
@@ -17,9 +18,9 @@ use super::reader::LogReader;
 use super::uring::UringDisk;
 use super::writer::{LogWriter, Start};
 use super::{LogConfig, LogDriver, files};
-use crate::error::OpenError;
+use crate::error::{Doing, OpenError};
 use crate::format::Format;
-use crate::lock::DataLock;
+use crate::lock::{DataLock, lock};
 use crate::report::Report;
 
 /// The result of reading a log directory.
@@ -106,6 +107,7 @@ impl Log {
             return Err(OpenError::Incomplete { path: path.to_owned() });
         }
         let fs: Arc<dyn LogFs> = Arc::new(OsFs::new(path.to_owned()));
+        exclude_late_writes(&*fs, path, dir)?;
         let found = read(&*fs, format.log, format.groups()).map_err(|error| refusal(dir, path, error))?;
         let Found { recovered, contents, on_disk } = found;
         if let Tail::Torn { generation, offset } = recovered.tail {
@@ -174,6 +176,15 @@ impl Log {
     fn maker(&self) -> Maker {
         maker(Arc::clone(&self.fs), self.log, self.config.segment_bytes, &self.recovered, &self.on_disk)
     }
+}
+
+/// A write through io_uring can outlive its process, and with it the lock of the data directory. It would change a segment
+/// after recovery has read it. Such a write still holds the lock of [`LogFs::open_direct`].
+fn exclude_late_writes(fs: &dyn LogFs, path: &Path, dir: &Path) -> Result<(), OpenError> {
+    files::list(fs).doing("list", path)?.into_iter().try_for_each(|generation| {
+        let segment = path.join(files::name_of(generation));
+        lock(&File::open(&segment).doing("open", &segment)?, &segment, dir)
+    })
 }
 
 /// Creates the maker of further segments for a recovered log.

@@ -9,14 +9,14 @@ use std::sync::atomic::{AtomicUsize, Ordering};
 use crossbeam_channel::{Receiver, Sender, bounded, unbounded};
 use tempfile::tempdir;
 use throng_storage::log::{LogDisk, Segment};
-use throng_storage::{Cause, LogDriver, LogWriter, Report, SubmitError};
+use throng_storage::{Cause, LogDriver, LogWriter, OpenError, Report, SubmitError};
 use throng_storage_core::entry::{Entry, HardState, Record};
 use throng_storage_core::groups::{LogRead, PersistToken};
 use throng_storage_core::log::{BLOCK, Generation, Tail};
 use throng_wire::ids::ShardId;
 
 use crate::kit::{
-    PATIENCE, Reports, entry, for_every_driver, next_durable, open, open_by, persist, record, start,
+    PATIENCE, Reports, entry, for_every_driver, next_durable, open, open_by, persist, record, refused, start,
     wait_durable,
 };
 
@@ -299,4 +299,21 @@ impl LogDisk for SlowDisk {
     }
 
     fn release(&mut self, _: Generation) {}
+}
+
+#[test]
+fn a_write_that_outlives_its_process_keeps_the_directory_locked() {
+    let dir = tempdir().expect("a temporary directory");
+    let (writer, reports) = start(open_by(LogDriver::Uring, dir.path()).log);
+    persist(&writer, &reports, 1, vec![record(0, 1, 0, 1..=1)]);
+    let paths = fs::read_dir(dir.path().join("log")).expect("list").map(|entry| entry.expect("list").path());
+    let locked = paths.filter_map(|path| File::open(path).ok()).find(|file| file.try_lock().is_err());
+    // Containers often forbid io_uring. The log then uses the plain thread.
+    assert_eq!(locked.is_some(), tokio_uring::Runtime::new(&tokio_uring::builder()).is_ok());
+    let Some(segment) = locked else { return };
+    drop(writer);
+    segment.lock().expect("this takes the place of a write in flight");
+    assert!(matches!(refused(dir.path()), OpenError::Locked(_)));
+    drop(segment);
+    drop(open(dir.path()));
 }
