@@ -61,7 +61,7 @@ pub const OPEN_SEGMENTS_MAX: usize = 8;
 pub const TAIL_ENTRIES: u64 = 64;
 
 /// The capacity of the flush thread's queue, in batches. Each loop limits its own to half of its share.
-pub const FLUSH_QUEUE_MAX: usize = 32 * store::LOOPS_MAX;
+pub const FLUSH_QUEUE_MAX: usize = 96 * store::LOOPS_MAX;
 
 /// Batches are flushed together once they reach this size. This makes one large SST file instead of many small ones.
 /// Each file costs three syncs and, when it is merged with a whole level, many times its own size in compaction.

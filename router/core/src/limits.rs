@@ -468,9 +468,10 @@ pub const LOAD_ENTRIES_MAX: usize = 32;
 /// are BUSY.
 pub const UNFLUSHED_BYTES_MAX: usize = 192 * 1024 * 1024;
 
-/// Flush batches that are cut and not yet flushed. At [`FLUSH_BYTES`] each, that is 64 MiB. Beyond it, changes collect
-/// in memory up to [`UNFLUSHED_BYTES_MAX`].
-pub const FLUSHES_PENDING_MAX: usize = 16;
+/// Flush batches that are cut and not yet flushed. Beyond it, changes collect in memory up to [`UNFLUSHED_BYTES_MAX`],
+/// and the next cut blocks the loop. So a state store that keeps up must not reach it: it flushes after 32 MiB, which are
+/// 24 batches of [`FLUSH_ROWS`] rows of 70 bytes, and as many may follow during the flush.
+pub const FLUSHES_PENDING_MAX: usize = 48;
 
 /// A flush batch is cut when it reaches this many bytes.
 pub const FLUSH_BYTES: usize = 4 * 1024 * 1024;
