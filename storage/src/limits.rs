@@ -122,6 +122,10 @@ pub const IMPORT_QUEUE_MAX: usize = 256 * store::LOOPS_MAX;
 /// The smallest size of RocksDB's cache for data, index and filter blocks.
 pub const BLOCK_CACHE_BYTES: usize = 64 << 20;
 
+/// The least size of a shard of the block cache. Each shard evicts on its own, and the filter of one file can take more than
+/// 1 MiB. In RocksDB's default shards of that size, filters evict each other, and most reads load one first.
+pub const BLOCK_CACHE_SHARD_BYTES: usize = 16 << 20;
+
 /// The maximum size of all memtables together. RocksDB flushes them (atomically) when they reach it.
 pub const WRITE_BUFFERS_BYTES: usize = 144 << 20;
 

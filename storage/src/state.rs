@@ -79,7 +79,7 @@ impl RocksState {
         lock: Option<Arc<DataLock>>,
         config: StateConfig,
     ) -> Result<Self, StateError> {
-        let cache = rocksdb::Cache::new_lru_cache(config.block_cache_bytes);
+        let cache = options::block_cache(&config);
         let tables = TABLES
             .map(|table| ColumnFamilyDescriptor::new(name(table), options::table(table, &cache, &config)));
         let options = options::database(create, &config)?;

@@ -4,14 +4,15 @@
 use std::time::Duration;
 
 use rocksdb::{
-    BlockBasedOptions, Cache, DBCompressionType, Env, InfoLogger, LogLevel, Options, SliceTransform,
+    BlockBasedOptions, Cache, DBCompressionType, Env, InfoLogger, LogLevel, LruCacheOptions, Options,
+    SliceTransform,
 };
 use throng_storage_core::state::{StateError, Table};
 
 use super::failed;
 use crate::limits::{
-    BLOCK_CACHE_BYTES, COMPACT_AFTER, COMPACT_FILES, LEVEL_BYTES, SLOWDOWN_FILES, STATE_FILES_MAX,
-    STOP_FILES, WRITE_BUFFER_BYTES, WRITE_BUFFERS_BYTES,
+    BLOCK_CACHE_BYTES, BLOCK_CACHE_SHARD_BYTES, COMPACT_AFTER, COMPACT_FILES, LEVEL_BYTES, SLOWDOWN_FILES,
+    STATE_FILES_MAX, STOP_FILES, WRITE_BUFFER_BYTES, WRITE_BUFFERS_BYTES,
 };
 
 /// The RocksDB settings that an operator may change.
@@ -96,6 +97,15 @@ pub(super) fn scrub() -> Options {
     // The info log belongs to the first handle, and this one must not rotate it.
     options.set_info_logger(InfoLogger::new_callback_logger(LogLevel::Fatal, |_, _| {}));
     options
+}
+
+/// The cache for the blocks of all tables, in at most 64 shards.
+pub(super) fn block_cache(config: &StateConfig) -> Cache {
+    let shards = (config.block_cache_bytes / BLOCK_CACHE_SHARD_BYTES).clamp(1, 64);
+    let mut options = LruCacheOptions::default();
+    options.set_capacity(config.block_cache_bytes);
+    options.set_num_shard_bits(shards.ilog2() as i32);
+    Cache::new_lru_cache_opts(&options)
 }
 
 /// The options of one table.

@@ -218,3 +218,16 @@ fn a_read_from_the_cache_is_right_or_says_that_it_missed() {
     Miss::Scan(Table::Objects, key(100), key(200), 50).load(&state);
     assert_eq!(scan(), Some(50));
 }
+
+#[test]
+fn a_large_filter_leaves_room_in_the_cache_for_every_block_that_is_read() {
+    let dir = tempdir().expect("a temporary directory");
+    let Opened { mut state, .. } = open(dir.path());
+    let key = |object: u32| Bytes::from(format!("{object:022}."));
+    let rows = (0..500_000).map(|object| Change::Put(Table::Objects, key(object), Bytes::new()));
+    state.write(&rows.collect()).and_then(|()| state.flush()).expect("stored");
+    for key in (0..500_000).step_by(500).map(key) {
+        state.get(Table::Objects, &key).expect("readable");
+        assert!(state.get_cached(Table::Objects, &key).is_some(), "{key:?}");
+    }
+}
