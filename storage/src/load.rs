@@ -3,7 +3,7 @@
 use std::io;
 use std::thread::JoinHandle;
 
-use crossbeam_channel::{Sender, TrySendError, bounded};
+use crossbeam_channel::{Select, Sender, TrySendError, bounded};
 use throng_storage_core::state::Miss;
 
 use crate::limits::LOAD_THREADS;
@@ -31,7 +31,10 @@ impl<T: Send + 'static> Loader<T> {
         let start = |_| {
             let (state, queue, report) = (state.clone(), queue.clone(), report.clone());
             std::thread::Builder::new().name("throng-state-load".to_owned()).spawn(move || {
-                for (token, misses) in queue {
+                // `recv` yields four times before it sleeps. A selection sleeps at once.
+                let mut select = Select::new();
+                select.recv(&queue);
+                while let Ok((token, misses)) = select.select().recv(&queue) {
                     let before = BlockCounts::of_this_thread();
                     misses.iter().for_each(|miss| miss.load(&state));
                     report(token, BlockCounts::of_this_thread().since(before));
