@@ -1,11 +1,43 @@
 //! A keyed hash for look-up tables. An attacker may choose ids, so tables are keyed with the node's seed. The standard
 //! library's hasher would get its key from the operating system, and the core must not depend on that.
 
-use core::hash::{BuildHasher, Hasher};
+use core::hash::{BuildHasher, Hash, Hasher};
 use std::collections::HashMap;
 
 /// A table for look-ups only. Its iteration order must never matter.
 pub(crate) type Table<K, V> = HashMap<K, V, Keyed>;
+
+/// A table for millions of entries. A [`Table`] that grows moves all its entries at once, which blocks a loop for long enough
+/// to cause elections. Here, one segment grows at a time.
+pub(crate) struct SegmentedTable<K, V> {
+    keyed: Keyed,
+    segments: Box<[Table<K, V>]>,
+}
+
+const SEGMENTS: usize = 256;
+
+impl<K: Eq + Hash, V> SegmentedTable<K, V> {
+    pub(crate) fn new(keyed: Keyed) -> Self {
+        Self { keyed, segments: (0..SEGMENTS).map(|_| Table::with_hasher(keyed)).collect() }
+    }
+
+    /// A table uses the lowest and the highest bits of the hash, so this takes those in the middle.
+    fn segment_of(&self, key: &K) -> usize {
+        (self.keyed.hash_one(key) >> 32) as usize % SEGMENTS
+    }
+
+    pub(crate) fn get(&self, key: &K) -> Option<&V> {
+        self.segments[self.segment_of(key)].get(key)
+    }
+
+    pub(crate) fn insert(&mut self, key: K, value: V) -> Option<V> {
+        self.segments[self.segment_of(&key)].insert(key, value)
+    }
+
+    pub(crate) fn remove(&mut self, key: &K) -> Option<V> {
+        self.segments[self.segment_of(key)].remove(key)
+    }
+}
 
 /// Builds hashers that share one key.
 #[derive(Clone, Copy, Debug)]
@@ -69,6 +101,15 @@ fn fold(a: u64, b: u64) -> u64 {
 #[cfg(test)]
 mod tests {
     use super::*;
+
+    #[test]
+    fn no_segment_holds_much_of_a_table() {
+        let mut table = SegmentedTable::new(Keyed::new(1));
+        (0..100_000_u128).for_each(|id| assert_eq!(table.insert(id.to_be_bytes(), id), None));
+        assert!(table.segments.iter().all(|segment| segment.len() < 1_000));
+        assert_eq!(table.remove(&7_u128.to_be_bytes()), Some(7));
+        assert_eq!([7_u128, 8].map(|id| table.get(&id.to_be_bytes())), [None, Some(&8)]);
+    }
 
     #[test]
     fn the_hash_depends_on_the_seed() {

@@ -20,7 +20,8 @@ const SCAN_ROWS: usize = 256;
 /// The dedup records that are in memory.
 #[derive(Clone, Debug, Default)]
 pub(crate) struct Devices {
-    records: BTreeMap<DeviceKey, Slot>,
+    /// Boxed, because a node of the map has room for eleven.
+    records: BTreeMap<DeviceKey, Box<Slot>>,
     /// Whether the state store may hold rows of this channel. False from CREATE until records leave the memory.
     pub(crate) may_rest: bool,
     /// Records changed since the last flush batch was cut. Some may have been evicted and created again in the
@@ -61,7 +62,7 @@ impl Devices {
             let row = state.get(Table::Objects, &keys::device(replica, channel, key.0, key.1))?;
             let record = row.map(|row| decode(&row)).transpose()?;
             if let Some(record) = record.filter(|record| record.used > evicted) {
-                self.records.insert(key, Slot { record, is_dirty: false, batch: 0 });
+                self.add(key, record);
             }
         }
         Ok(self.records.get(&key).map(|slot| &slot.record))
@@ -69,7 +70,7 @@ impl Devices {
 
     /// Adds a record for a device that has none. It is written once it changes.
     pub(crate) fn add(&mut self, key: DeviceKey, record: Record) {
-        self.records.insert(key, Slot { record, is_dirty: false, batch: 0 });
+        self.records.insert(key, Box::new(Slot { record, is_dirty: false, batch: 0 }));
     }
 
     /// Returns a device's record, which must be in memory, and marks it as changed.

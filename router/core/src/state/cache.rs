@@ -5,7 +5,7 @@ use core::hash::Hash;
 
 use throng_base::{Key, Slab};
 
-use crate::hash::{Keyed, Table};
+use crate::hash::{Keyed, SegmentedTable};
 
 /// An object the cache can hold.
 pub(crate) trait Object {
@@ -19,11 +19,13 @@ pub(crate) trait Object {
 /// Objects by id.
 pub(crate) struct Cache<V: Object> {
     entries: Slab<Box<Entry<V>>>,
-    key_by_id: Table<V::Id, Key>,
+    key_by_id: SegmentedTable<V::Id, Key>,
     /// Objects changed since the last batch was cut, in the order of their first change.
     dirty: Vec<Key>,
     /// Invariant: the sum of the entries' `bytes`.
     bytes: usize,
+    /// Bytes added since the last call of [`Cache::shrink`].
+    growth: usize,
     hand: u32,
     /// Number of slab places ever used, over which the hand moves.
     places: u32,
@@ -42,16 +44,21 @@ struct Entry<V: Object> {
 /// Maximum number of objects in memory; far above what the byte limit allows.
 const ENTRIES_MAX: u32 = 1 << 28;
 
-/// Maximum number of places that the hand passes per call, so that no call takes long.
-const STEPS_MAX: u32 = 128;
+/// Places that the hand may pass in every call. They are few, so that no call takes long.
+const STEPS_MIN: usize = 128;
+
+/// The hand may pass another place for this many new bytes, or else a turn that loads thousands of objects would outrun it.
+/// An object takes more than 1 KiB, so the hand keeps up while a quarter of its steps evict one.
+const BYTES_PER_STEP: usize = 256;
 
 impl<V: Object> Cache<V> {
     pub(crate) fn new(keyed: Keyed) -> Self {
         Self {
             entries: Slab::new(ENTRIES_MAX),
-            key_by_id: Table::with_hasher(keyed),
+            key_by_id: SegmentedTable::new(keyed),
             dirty: Vec::new(),
             bytes: 0,
+            growth: 0,
             hand: 0,
             places: 0,
         }
@@ -79,6 +86,7 @@ impl<V: Object> Cache<V> {
         let before = self.key_by_id.insert(id, key);
         assert_eq!(before, None, "an object is in memory once");
         self.bytes += bytes;
+        self.growth += bytes;
         self.places = self.places.max(key.index + 1);
         key
     }
@@ -96,6 +104,7 @@ impl<V: Object> Cache<V> {
         let entry = self.entries.get_mut(key).expect("only an object in memory changes");
         let bytes = entry.value.bytes();
         self.bytes = self.bytes + bytes - entry.bytes;
+        self.growth += bytes.saturating_sub(entry.bytes);
         entry.bytes = bytes;
     }
 
@@ -122,11 +131,12 @@ impl<V: Object> Cache<V> {
     }
 
     /// Evicts objects that are clean, flushed and not recently used, until at most `limit` bytes remain or the hand has
-    /// passed the maximum number of places per call.
+    /// used up its steps.
     pub(crate) fn shrink(&mut self, limit: usize, flushed: u64, mut dropped: impl FnMut(&V)) {
-        let mut steps = 0;
-        while self.bytes > limit && steps < STEPS_MAX && self.places > 0 {
-            steps += 1;
+        let earned = STEPS_MIN + core::mem::take(&mut self.growth) / BYTES_PER_STEP;
+        let mut steps = earned.min(2 * self.places as usize); // a third round would find nothing new
+        while self.bytes > limit && steps > 0 {
+            steps -= 1;
             self.hand = (self.hand + 1) % self.places;
             let Some(key) = self.entries.key_at(self.hand) else { continue };
             let entry = self.entries.get_mut(key).expect("key_at names entries");
@@ -198,6 +208,16 @@ mod tests {
         assert_eq!((gone, cache.len()), (3, 1));
         assert_eq!(cache.find(&2), Some(keys[2]));
         assert_eq!(cache.find(&1), None);
+    }
+
+    #[test]
+    fn eviction_keeps_up_with_turns_that_load_many_objects() {
+        let mut cache = Cache::new(Keyed::new(1));
+        for turn in 0..50 {
+            (0..1_000).for_each(|id| _ = cache.insert(turn * 1_000 + id, Thing(1_024)));
+            cache.shrink(5_000 * 1_024, 0, |_| {});
+            assert!(cache.len() <= 7_000, "{} objects after turn {turn}", cache.len());
+        }
     }
 
     #[test]
