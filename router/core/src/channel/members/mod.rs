@@ -209,7 +209,8 @@ impl Members {
         }
         let key = |number| keys::member(replica, &self.channel, MemberNo(number));
         let mut rows = match count {
-            1 => Vec::from_iter(state.get(Table::Objects, &key(number.0))?),
+            // A scan opens an iterator on every level, which costs more than two look-ups.
+            1 | 2 => Vec::from_iter(state.get(Table::Objects, &key(number.0))?),
             _ => {
                 let rows =
                     state.scan(Table::Objects, &key(number.0), &key(number.0 + count as u32), count)?;
