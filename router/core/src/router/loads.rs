@@ -17,6 +17,7 @@ use crate::context::{Link, Who};
 use crate::entry::Content;
 use crate::fatal::Fatal;
 use crate::limits::{LOAD_BACKLOG_MAX, LOAD_ENTRIES_MAX, LOAD_MISSES, LOAD_ROUNDS, LOAD_WAIT_MAX, LOADS_MAX};
+use crate::machines::Decoded;
 
 /// A request that reads, on its way to its answer.
 #[derive(Debug)]
@@ -64,14 +65,20 @@ pub(super) enum Waiting {
     NoOne,
 }
 
+/// A committed entry that is not applied yet.
+#[derive(Debug)]
+struct Queued {
+    entry: Committed,
+    /// When it stops waiting, and with it all entries of its group.
+    deadline: Instant,
+}
+
 /// The committed entries of a group, of which the first one waits.
 #[derive(Debug, Default)]
 struct Stalled {
-    entries: VecDeque<Committed>,
+    entries: VecDeque<Queued>,
     loads: usize,
     rounds: u8,
-    /// When all entries stop waiting. It counts from when the first of them began.
-    deadline: Instant,
 }
 
 #[derive(Debug, Default)]
@@ -94,7 +101,7 @@ impl Loads {
     }
 
     fn deadlines(&self) -> impl Iterator<Item = (Instant, ShardId)> {
-        self.stalled.iter().filter(|(_, it)| !it.entries.is_empty()).map(|(shard, it)| (it.deadline, *shard))
+        self.stalled.iter().filter_map(|(shard, it)| Some((it.entries.front()?.deadline, *shard)))
     }
 
     pub(super) fn poll_timeout(&self) -> Option<Instant> {
@@ -185,12 +192,13 @@ impl<S: StateRead> Router<S> {
 
     /// Applies a committed entry, unless it has to wait for loads or for earlier entries.
     pub(super) fn apply_when_loaded(&mut self, shard: ShardId, entry: Committed) -> Result<(), Fatal> {
+        let queued = Queued { entry, deadline: self.now + LOAD_WAIT_MAX };
         let Some(stalled) = self.loads.stalled.get_mut(&shard).filter(|it| !it.entries.is_empty()) else {
-            return self.try_apply(shard, entry, 0).map(drop);
+            return self.try_apply(shard, queued, 0).map(drop);
         };
         // Raft expects that members change at once.
-        let may_wait = entry.kind == EntryKind::Normal && stalled.entries.len() < LOAD_ENTRIES_MAX;
-        stalled.entries.push_back(entry);
+        let may_wait = queued.entry.kind == EntryKind::Normal && stalled.entries.len() < LOAD_ENTRIES_MAX;
+        stalled.entries.push_back(queued);
         if may_wait { Ok(()) } else { self.apply_without_loads(shard) }
     }
 
@@ -210,52 +218,76 @@ impl<S: StateRead> Router<S> {
 
     /// Drops the waiting entries of a group, because a snapshot covers them. Their senders learn no outcome.
     pub(super) fn drop_stalled(&mut self, shard: ShardId) {
-        let proposals: Vec<_> = self.take_stalled(shard).iter().filter_map(|entry| entry.proposal).collect();
+        let proposals: Vec<_> = self.take_stalled(shard).iter().filter_map(|it| it.entry.proposal).collect();
         self.lost(shard, &proposals, &[]);
     }
 
     /// Takes the entries of a group that wait.
-    fn take_stalled(&mut self, shard: ShardId) -> VecDeque<Committed> {
+    fn take_stalled(&mut self, shard: ShardId) -> VecDeque<Queued> {
         self.loads.stalled.get_mut(&shard).map(|it| core::mem::take(&mut it.entries)).unwrap_or_default()
     }
 
     /// Goes on with the entries of a group whose loads are done.
     fn apply_stalled(&mut self, shard: ShardId) -> Result<(), Fatal> {
-        let Stalled { mut entries, mut rounds, deadline, .. } =
-            self.loads.stalled.remove(&shard).unwrap_or_default();
-        while let Some(entry) = entries.pop_front() {
-            if !self.try_apply(shard, entry, core::mem::take(&mut rounds))? {
-                let stalled = self.loads.stalled.entry(shard).or_default();
-                stalled.entries.append(&mut entries);
-                stalled.deadline = deadline;
+        let Stalled { mut entries, mut rounds, .. } = self.loads.stalled.remove(&shard).unwrap_or_default();
+        while let Some(queued) = entries.pop_front() {
+            if !self.try_apply(shard, queued, core::mem::take(&mut rounds))? {
+                self.load_behind(shard, &entries)?;
+                self.loads.stalled.entry(shard).or_default().entries.append(&mut entries);
             }
             self.dispatch_outputs();
         }
         Ok(())
     }
 
-    /// Applies the next entry of a group, after this many rounds of loads. Returns false if it waits for another one.
-    fn try_apply(&mut self, shard: ShardId, entry: Committed, rounds: u8) -> Result<bool, Fatal> {
-        if entry.kind != EntryKind::Normal || self.is_meta(shard) {
-            return self.apply(shard, &entry, Content::Parts(Vec::new())).map(|()| true);
+    /// Lets the entries behind a waiting one share its round of loads. If each had its own rounds, a group could apply only
+    /// one entry in the time of several disk reads.
+    fn load_behind(&mut self, group: ShardId, entries: &VecDeque<Queued>) -> Result<(), Fatal> {
+        let mut misses = Vec::new();
+        for Queued { entry, .. } in entries {
+            // An invalid entry is reported when its turn comes.
+            let Ok(content) = self.decode(group, &entry.payload) else { break };
+            misses.append(&mut self.misses_of(&content)?);
         }
-        let (content, mut misses) = (self.decode(shard, &entry.payload)?, Vec::new());
-        if let Content::Parts(parts) = &content
-            && rounds < LOAD_ROUNDS
-        {
+        self.load_for_entries(group, &misses);
+        Ok(())
+    }
+
+    /// Applies the next entry of a group, after this many rounds of loads. Returns false if it waits for another one.
+    fn try_apply(&mut self, shard: ShardId, queued: Queued, rounds: u8) -> Result<bool, Fatal> {
+        let entry = &queued.entry;
+        if entry.kind != EntryKind::Normal || self.is_meta(shard) {
+            return self.apply(shard, entry, Content::Parts(Vec::new())).map(|()| true);
+        }
+        let content = self.decode(shard, &entry.payload)?;
+        let misses = if rounds < LOAD_ROUNDS { self.misses_of(&content)? } else { Vec::new() };
+        if !self.load_for_entries(shard, &misses) {
+            return self.apply(shard, entry, content).map(|()| true);
+        }
+        let stalled = self.loads.stalled.entry(shard).or_default();
+        stalled.entries.push_back(queued);
+        stalled.rounds = rounds + 1;
+        Ok(false)
+    }
+
+    fn misses_of(&mut self, content: &Content<Decoded>) -> Result<Vec<Miss>, Fatal> {
+        let mut misses = Vec::new();
+        if let Content::Parts(parts) = content {
             for (shard, part) in parts {
                 misses.append(&mut self.machines.load_ahead(*shard, part)?);
             }
         }
+        Ok(misses)
+    }
+
+    /// Starts loads that a group waits for. Returns false if there are no misses, or too many.
+    fn load_for_entries(&mut self, group: ShardId, misses: &[Miss]) -> bool {
         let loads = misses.len().div_ceil(LOAD_MISSES);
         if loads == 0 || self.loads.waiting.len() + loads > LOADS_MAX {
-            return self.apply(shard, &entry, content).map(|()| true);
+            return false;
         }
-        let stalled = self.loads.stalled.entry(shard).or_default();
-        stalled.entries.push_back(entry);
-        (stalled.loads, stalled.rounds) = (stalled.loads + loads, rounds + 1);
-        stalled.deadline = self.now + LOAD_WAIT_MAX;
-        misses.chunks(LOAD_MISSES).for_each(|misses| self.load(misses.to_vec(), Waiting::Entries(shard)));
-        Ok(false)
+        self.loads.stalled.entry(group).or_default().loads += loads;
+        misses.chunks(LOAD_MISSES).for_each(|misses| self.load(misses.to_vec(), Waiting::Entries(group)));
+        true
     }
 }

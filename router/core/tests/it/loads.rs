@@ -55,6 +55,18 @@ fn other_shards_go_on_while_messages_and_pages_wait_for_the_disk() {
 }
 
 #[test]
+fn the_entries_of_a_group_share_their_rounds_of_loads() {
+    let (mut world, [cold, _]) = scene();
+    for id in [1, 2] {
+        world.ask(1, user(1), publish(cold, id, "x"));
+        world.pass_ms(20);
+    }
+    assert_eq!(world.node(1).loads.len(), 1);
+    finish_loads(&mut world);
+    assert_eq!(world.node(1).loads.len(), 2, "the second entry does not wait until the first is applied");
+}
+
+#[test]
 fn a_cache_that_keeps_nothing_delays_a_read_for_a_limited_number_of_loads() {
     let (mut world, [cold, _]) = scene();
     let page = world.ask(1, user(2), fetch(cold, 0));
