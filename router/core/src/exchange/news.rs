@@ -81,6 +81,13 @@ impl News {
         self.ticks.first().map(|&(at, _)| at)
     }
 
+    /// Busy shards tick at evenly spaced times. Together, the rows of a whole tick would hold up the messages behind them.
+    fn next_tick(&self, shard: ShardId, now: Instant) -> Instant {
+        let period = INBOX_TICK.as_nanos() as u64;
+        let (latest, phase) = (now.0 + period, period * u64::from(shard.0) / self.shards.len() as u64);
+        Instant(latest - (latest - phase) % period)
+    }
+
     /// Keeps a row, unless a newer one is here. Returns whether it was kept. A row repeats all that is not confirmed.
     fn add(&mut self, shard: ShardId, row: InboxRow) -> bool {
         let (rows, key) = (&mut self.shards[shard.0 as usize].rows, ((row.tenant, row.user), row.channel));
@@ -211,7 +218,7 @@ impl Exchange {
     pub(super) fn store_due(&mut self, now: Instant) {
         while let Some(&(_, shard)) = self.news.ticks.first().filter(|(at, _)| *at <= now) {
             self.store(shard, Vec::new(), Vec::new());
-            self.news.shards[shard.0 as usize].tick = now + INBOX_TICK;
+            self.news.shards[shard.0 as usize].tick = self.news.next_tick(shard, now);
         }
     }
 
@@ -245,5 +252,18 @@ impl Exchange {
     pub(crate) fn forget_news(&mut self, shard: ShardId) {
         let Shard { tick, .. } = core::mem::take(&mut self.news.shards[shard.0 as usize]);
         self.news.ticks.remove(&(tick, shard));
+    }
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    #[test]
+    fn shards_that_ticked_together_part_and_keep_their_pace() {
+        let (news, now) = (News::new(4), Instant::ZERO + 7 * INBOX_TICK);
+        let ticks = [1, 2, 3, 0].map(|shard| news.next_tick(ShardId(shard), now));
+        assert_eq!(ticks, [1, 2, 3, 4].map(|quarters| now + INBOX_TICK * quarters / 4));
+        assert_eq!(news.next_tick(ShardId(1), ticks[0]), ticks[0] + INBOX_TICK);
     }
 }
