@@ -115,7 +115,8 @@ impl GatewayRole {
         let (chain, key) = certificate::paths(config.tls.as_ref(), &config.keys)?;
         let bad =
             |e| Failure::runtime(format!("certificate {} with key {}", chain.display(), key.display()), e);
-        let tickets = TicketSecret::shared(&throng_tokens::shared_secret(&config.keys)?);
+        let secret = throng_tokens::shared_secret(&config.keys)?;
+        let tickets = TicketSecret::shared(&secret);
         let certificate = ServedCertificate::load(chain.clone(), key.clone(), tickets).map_err(bad)?;
         let for_browsers = BrowserCertificates::start(config, &certificate)?;
         let Ports { listeners, sockets, address } = ports;
@@ -144,7 +145,8 @@ impl GatewayRole {
             let name = format!("gateway-{index}");
             threads.push(plan.spawn((name, id(threads.len())), |config| spawn_tcp(config, options))?);
         }
-        let (server, quic_loops) = (certificate.quic_config().map_err(bad)?, sockets.len());
+        let (name, quic_loops) = (format!("{} {address}", config.node), sockets.len());
+        let server = certificate.quic_config().map_err(bad)?.with_reset_key(&secret, &name);
         let connects = config.clients.of_loop(config.sessions_max, quic_loops.max(1) as u32).connects;
         for (index, socket) in sockets.into_iter().enumerate() {
             let options = QuicOptions { socket, server: server.clone() };

@@ -6,6 +6,7 @@ use std::time::Duration;
 
 use quinn_proto::congestion::NewRenoConfig;
 use quinn_proto::{EndpointConfig, IdleTimeout, NoneTokenStore, TransportConfig, VarInt};
+use ring::{hkdf, hmac};
 
 use super::group::{Ids, Place};
 use super::session::{ClientTls, ServerTls, VERSION};
@@ -19,7 +20,10 @@ const RETRY_TOKEN_LIFETIME: Duration = Duration::from_secs(10);
 
 /// Server configuration, shared by all its connections.
 #[derive(Clone, Debug)]
-pub struct QuicServerConfig(pub(super) Arc<quinn_proto::ServerConfig>);
+pub struct QuicServerConfig {
+    pub(super) quic: Arc<quinn_proto::ServerConfig>,
+    reset_key: Option<Arc<hmac::Key>>,
+}
 
 impl QuicServerConfig {
     /// Creates a configuration from that of TLS, which should use [`super::provider`].
@@ -43,7 +47,21 @@ impl QuicServerConfig {
             .incoming_buffer_size_total(QUIC_INCOMING_BYTES * QUIC_INCOMING_MAX as u64)
             .retry_token_lifetime(RETRY_TOKEN_LIFETIME)
             .migration(true);
-        Ok(Self(Arc::new(config)))
+        Ok(Self { quic: Arc::new(config), reset_key: None })
+    }
+
+    /// Derives the key for stateless resets (RFC 9000 §10.3), which is random otherwise. After a crash, a server with the same
+    /// key ends its former connections at their next packet, so that the clients need not wait for a heartbeat.
+    ///
+    /// Servers that share the `secret` must differ in `name`, or each would reveal the resets of the others (§21.11).
+    #[must_use]
+    pub fn with_reset_key(self, secret: &[u8], name: &str) -> Self {
+        let (secret, info) = (
+            hkdf::Salt::new(hkdf::HKDF_SHA256, b"throng stateless resets").extract(secret),
+            [name.as_bytes()],
+        );
+        let key = secret.expand(&info, hmac::HMAC_SHA256).expect("one hash long");
+        Self { reset_key: Some(Arc::new(key.into())), ..self }
     }
 }
 
@@ -63,8 +81,13 @@ impl QuicClientConfig {
     }
 }
 
-pub(super) fn endpoint(place: Place) -> EndpointConfig {
+pub(super) fn endpoint(place: Place, server: Option<&QuicServerConfig>) -> EndpointConfig {
     let mut config = EndpointConfig::default();
+    if let Some(key) = server.and_then(|server| server.reset_key.clone()) {
+        // The default of 50 resets a second is too few for a gateway's sessions. A reset is smaller than the packet that
+        // causes it, so it neither amplifies nor loops (RFC 9000 §10.3.3).
+        config.reset_key(key).min_reset_interval(Duration::ZERO);
+    }
     config.cid_generator(move || Box::new(Ids::new(place)));
     config.supported_versions(vec![VERSION]);
     config

@@ -85,8 +85,9 @@ impl QuicEndpoint {
     ) -> io::Result<Self> {
         let socket = Socket::new(udp)?;
         QuicSocket::keep_datagrams_apart(&socket.udp, place);
-        let server = server.map(|config| config.0.clone());
-        let quic = Endpoint::new(Arc::new(config::endpoint(place)), server, !socket.may_fragment(), None);
+        let endpoint = Arc::new(config::endpoint(place, server));
+        let server = server.map(|config| config.quic.clone());
+        let quic = Endpoint::new(endpoint, server, !socket.may_fragment(), None);
         Ok(Self {
             socket,
             clock,

@@ -35,7 +35,10 @@ fn configs() -> (QuicServerConfig, QuicClientConfig) {
         .expect("TLS 1.3")
         .with_root_certificates(roots)
         .with_no_client_auth();
-    (QuicServerConfig::new(server).expect("QUIC"), QuicClientConfig::new(client).expect("QUIC"))
+    (
+        QuicServerConfig::new(server).expect("QUIC").with_reset_key(b"secret", "one"),
+        QuicClientConfig::new(client).expect("QUIC"),
+    )
 }
 
 /// An echo server, a client, and the poller that both wait on.
@@ -138,6 +141,24 @@ fn rules() -> QuicRules {
 
 fn is_opened(event: &QuicEvent) -> bool {
     matches!(event, QuicEvent::Opened(..))
+}
+
+#[test]
+fn a_restarted_server_resets_its_former_connections_and_another_server_cannot() {
+    let mut world = World::new(rules());
+    let key = world.connect();
+    world.until(is_opened);
+    world.echo(key, b"before");
+    let mut restart = |name| {
+        let (socket, config) = (world.server.socket.udp.try_clone().expect("cloned"), configs().0);
+        let config = config.with_reset_key(b"secret", name);
+        world.server = QuicEndpoint::server(socket.into(), &config, rules(), world.clock).expect("a server");
+        assert_eq!(world.client.write(key, b"after the restart"), Ok(17));
+        (0..4).for_each(|_| world.turn());
+    };
+    restart("other");
+    restart("one"); // the client can still write
+    world.until(|event| *event == QuicEvent::Closed(key, None));
 }
 
 #[test]
