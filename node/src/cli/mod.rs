@@ -5,6 +5,7 @@ mod help;
 pub(crate) mod user;
 
 use std::net::SocketAddr;
+use std::num::NonZeroU64;
 use std::path::PathBuf;
 
 use clap::builder::NonEmptyStringValueParser;
@@ -208,6 +209,9 @@ pub(crate) struct ServeArgs {
     /// Number of router loops, 1 to 16. Defaults to `--loops`, or to 1 if that is 2.
     #[arg(long, value_name = "N", overrides_with = "router_loops")]
     pub(crate) router_loops: Option<usize>,
+    /// Number of nodes that share the memory of this machine. It divides the default size of the caches.
+    #[arg(long, value_name = "N")]
+    pub(crate) local_nodes: Option<NonZeroU64>,
     /// I/O back end for WebSocket sessions: `auto`, `epoll` or `io_uring`.
     #[arg(long, value_name = "NAME")]
     pub(crate) backend: Option<String>,

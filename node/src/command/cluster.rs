@@ -350,6 +350,7 @@ fn serve_args(dir: &Path, cluster: &LocalCluster, node: &LocalNode) -> Vec<OsStr
     flag("--peer-ca", tls.authorities.into());
     // The nodes share the cores of this machine, so a loop per core in each node would only add contention.
     flag("--loops", (cores() / cluster.nodes.len()).max(1).to_string().into());
+    flag("--local-nodes", cluster.nodes.len().to_string().into());
     if let Some(shards) = cluster.shards {
         flag("--shards", shards.to_string().into());
     }

@@ -28,7 +28,6 @@ use crate::error::Failure;
 use crate::random::{random_id, random_u64};
 use crate::serve::maintenance::{Maintenance, Purger, Schedule, Scrubber};
 use crate::settings::config::Config;
-use crate::settings::memory::{self, Caches};
 
 /// Default number of shards of a new cluster.
 const SHARDS_DEFAULT: u32 = 64;
@@ -315,7 +314,7 @@ fn open_options(
     let shards = shards.or(enrolled.map(|enrolled| enrolled.facts.shards)).unwrap_or(SHARDS_DEFAULT);
     let mut options = OpenOptions::new(cluster, config.node, shards);
     options.state.background_bytes_per_second = config.background_bytes_per_second;
-    options.state.block_cache_bytes = caches(config).blocks;
+    options.state.block_cache_bytes = config.caches.blocks;
     options.state.compact_after = config.purge_every;
     options.log.driver = config.log_driver;
     if let Some(enrolled) = enrolled {
@@ -424,7 +423,7 @@ impl Plan {
         Ok(RouterConfig {
             loop_count: self.config.router_loops,
             own_loop,
-            memory: caches(&self.config).machines,
+            memory: self.config.caches.machines,
             commit_delay: self.config.commit_delay,
             body_max: self.config.body_max,
             founders: self.founders(format),
@@ -462,8 +461,4 @@ impl Plan {
         let all: Option<Vec<_>> = format.founders.iter().filter(|_| is_one).map(founder).collect();
         all.unwrap_or_default()
     }
-}
-
-fn caches(config: &Config) -> Caches {
-    Caches::new(config.cache_mb, memory::available(config.memory.as_ref()))
 }

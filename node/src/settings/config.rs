@@ -29,7 +29,7 @@ use crate::settings::drain::{DrainSection, DrainSettings};
 use crate::settings::keep::{RetentionSection, ScrubPlan, ScrubSection};
 use crate::settings::latency::LatencySection;
 use crate::settings::media::{MediaSection, MediaSettings};
-use crate::settings::memory::MemoryLimit;
+use crate::settings::memory::{self, Caches, MemoryLimit};
 use crate::settings::profile::{ClientLimits, Profile};
 use crate::settings::proxies::ProxiesSection;
 use crate::settings::push::{PushSection, PushSettings};
@@ -127,6 +127,12 @@ struct LimitsSection {
 }
 
 impl LimitsSection {
+    fn memory(&self, args: &ServeArgs, roles: Roles) -> Result<(Option<MemoryLimit>, Caches), Failure> {
+        let limit = MemoryLimit::find(self.memory_max_mb, roles.router)?;
+        let share = memory::available(limit.as_ref()) / args.local_nodes.map_or(1, u64::from);
+        Ok((limit, Caches::new(self.cache_mb, share)))
+    }
+
     fn presence_grace(&self) -> Option<Duration> {
         let grace = self.presence_grace_ms.map_or(PRESENCE_GRACE, |ms| Duration::from_millis(ms.into()));
         (!grace.is_zero()).then_some(grace)
@@ -220,8 +226,7 @@ pub(crate) struct Config {
     pub(crate) clients: ClientLimits,
     /// Memory limit of the node, if there is one.
     pub(crate) memory: Option<MemoryLimit>,
-    /// `None` to size the caches from the memory.
-    pub(crate) cache_mb: Option<u32>,
+    pub(crate) caches: Caches,
     /// How clients find gateways.
     pub(crate) discovery: DiscoverySettings,
     /// How clients are moved to other gateways.
@@ -275,8 +280,8 @@ impl Config {
         let entrance = if roles.gateway || roles.api { listen } else { peer_listen };
         let profile = Profile::choose(file.limits.profile.as_deref(), entrance, &proxies)?;
         let accounts = file.accounts.resolve(profile == Profile::Strict, args.accounts_file.as_deref())?;
-        let mut latency = file.latency.resolve()?;
-        latency.has_probes = args.probes.unwrap_or(latency.has_probes);
+        let latency = file.latency.resolve(args.probes)?;
+        let (memory, caches) = file.limits.memory(args, roles)?;
         let config = Self {
             listen,
             peer_listen,
@@ -310,8 +315,8 @@ impl Config {
             background_bytes_per_second: file.limits.background_bytes_per_second(loops),
             clients: ClientLimits { profile, connects_per_second, origins: file.limits.origins, proxies },
             discovery: file.discovery.resolve(args)?,
-            memory: MemoryLimit::find(file.limits.memory_max_mb, roles.router)?,
-            cache_mb: file.limits.cache_mb,
+            memory,
+            caches,
             drain: file.drain.resolve()?,
             traces: file.traces.resolve(&latency)?,
             latency,
@@ -579,6 +584,12 @@ mod tests {
             assert_eq!(failure.exit_code(), 2);
             failure.to_string()
         })
+    }
+
+    #[test]
+    fn nodes_on_one_machine_share_the_memory_for_caches() {
+        let objects = |flags| resolve(flags, "").expect("valid").caches.machines.object_bytes;
+        assert!(objects("--local-nodes 2") <= objects("") / 2);
     }
 
     /// Flags, file, and a part of the error.

@@ -31,7 +31,7 @@ impl LatencySection {
     ///
     /// # Errors
     /// [`Failure::Config`] for a number out of its range.
-    pub(crate) fn resolve(&self) -> Result<LatencySettings, Failure> {
+    pub(crate) fn resolve(&self, probes: Option<bool>) -> Result<LatencySettings, Failure> {
         let (ms, percent) = (self.objective_ms.unwrap_or(50), self.objective_percent.unwrap_or(99.9));
         if !(1..=10_000).contains(&ms) {
             return Err(Failure::Config(format!("latency.objective_ms is {ms}; it must be from 1 to 10000")));
@@ -46,7 +46,7 @@ impl LatencySection {
         }
         Ok(LatencySettings {
             is_recorded: self.record.unwrap_or(true),
-            has_probes: self.probes.unwrap_or(true),
+            has_probes: probes.or(self.probes).unwrap_or(true),
             objective: Duration::from_millis(ms.into()),
             objective_share: percent / 100.0,
             log: self.interval_log()?,

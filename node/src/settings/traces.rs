@@ -70,7 +70,7 @@ mod tests {
     use crate::settings::latency::LatencySection;
 
     fn url(section: &str) -> Result<String, String> {
-        let latency = LatencySection::default().resolve().expect("the defaults");
+        let latency = LatencySection::default().resolve(None).expect("the defaults");
         let settings = toml::from_str::<TracesSection>(section).expect("TOML").resolve(&latency);
         settings.map(|settings| settings.expect("an endpoint").url).map_err(|failure| failure.to_string())
     }
