@@ -20,6 +20,9 @@ pub(super) const SHARDS: u32 = 64;
 const PAST: &str = "past";
 const CHATS: usize = 100;
 
+/// The fill never returns to a chat, so larger caches would only cost page faults.
+const FILL_SETTINGS: &str = "[limits]\ncache_mb = 300\n";
+
 /// The state is this many times as large as the caches, unless they cannot be that small.
 pub(super) const STATE_PER_CACHE: f64 = 5.0;
 
@@ -50,8 +53,10 @@ impl Home {
     ) -> Result<Self> {
         let (folder, facts) = (file::create_dir(folder)?, Value::Null);
         let (filled, mut home) = (folder.join("filled.json"), Self { throng, folder, users, facts });
+        // An older build has caches of a fixed size.
+        let has_setting = output_of(Command::new(&home.throng).arg("config"))?.contains("cache_mb");
         if !filled.exists() {
-            file::write(home.folder.join("throng.toml"), "")?;
+            file::write(home.folder.join("throng.toml"), if has_setting { FILL_SETTINGS } else { "" })?;
             let facts = home.with(|cluster| {
                 let (began, key) = (Instant::now(), cluster.key());
                 let words = format!("fill --run-id {PAST} --users {users} --chats {CHATS}");
@@ -64,8 +69,7 @@ impl Home {
             file::write(&filled, facts.to_string())?;
         }
         home.facts = file::json(&filled)?;
-        // An older build has caches of a fixed size.
-        if output_of(Command::new(&home.throng).arg("config"))?.contains("cache_mb") {
+        if has_setting {
             let state_mb = number(&home.facts, "/state_bytes")? / 1e6;
             let wanted = state_mb / STATE_PER_CACHE;
             let setting = wanted.min((wanted - BLOCK_CACHE_MB_MIN) / 0.75).max(CACHE_MB_MIN).floor();
@@ -83,6 +87,11 @@ impl Home {
 
     /// Runs the cluster for one task. Its low priority keeps it from starving the generator.
     pub(super) fn with<T>(&self, task: impl FnOnce(&LocalCluster) -> Result<T>) -> Result<T> {
+        // The kernel may have dropped the files from its cache while other systems had their turn.
+        for table in file::tree(&self.folder)?.iter().filter(|path| path.extension() == Some("sst".as_ref()))
+        {
+            std::fs::read(table)?;
+        }
         let config = self.folder.join("throng.toml").display().to_string();
         let args = ["--config", &config];
         let mut cluster = LocalCluster::start_in(patient(&self.throng), &self.folder, NODES, SHARDS, &args)?;
