@@ -162,7 +162,7 @@ const FIGURES: [(&str, bool); 5] = [
 ];
 
 /// Minimum ratio of the commit rates.
-const RATE_RATIO: f64 = 1.5;
+const RATE_RATIO: f64 = 2.0;
 
 fn say(name: &str, round: Round) -> Round {
     let [rate, half50, half99, idle50, idle99] = round.figures();
