@@ -1,11 +1,11 @@
-//! `./x bench million`: holds a million sessions on one gateway process, all on this machine. First they are idle. Then, on
-//! new servers, each is subscribed to a direct chat, and messages pass among them.
+//! `./x bench million`: holds a million sessions on one gateway process, all on this machine. Each is subscribed to a
+//! direct chat, and messages pass among them. With `--load idle` they only send heartbeats.
 
 use std::path::Path;
 use std::thread;
 use std::time::Duration;
 
-use anyhow::{Context, Result, anyhow};
+use anyhow::{Context, Result, anyhow, bail};
 use serde_json::{Value, json};
 use throng_rig::file::{self, Folder};
 use throng_rig::generator::number;
@@ -15,7 +15,7 @@ use throng_rig::results;
 use throng_rig::table::grouped;
 use throng_rig::tally::Tally;
 
-use super::servers::Servers;
+use super::servers::{CALM_HEARTBEAT_S, Servers, heartbeats_every};
 use crate::chat::DIRECT;
 
 /// Maximum memory of the gateway in bytes, including the kernel's share.
@@ -33,35 +33,39 @@ const SESSIONS: u32 = 1_000_000;
 const MESSAGES: &str = "--rate 1000 --duration 100s";
 const DELIVERY_MS_MAX: f64 = 100.0;
 
-/// Runs the measurement, prints the figures and writes `benches/results/million.json`. Passes if every target is met.
+/// Runs the measurement, prints the figures and writes `benches/results/million.json` or `million-chats.json`. Passes if every
+/// target is met.
 pub(crate) fn run(args: &[String]) -> Result<Tally> {
-    let options = Options::read(args, &["--sessions", "--ramp"])?;
+    let options = Options::read(args, &["--load", "--sessions", "--ramp", "--heartbeat"])?;
     let (sessions, ramp) = (options.get("--sessions", SESSIONS)?, options.get("--ramp", 8_000u32)?);
-    let name = if sessions == SESSIONS { "million" } else { "million-short" };
+    let heartbeat_s = options.get("--heartbeat", CALM_HEARTBEAT_S)?;
+    let (name, measure): (_, Measure) = match options.given("--load") {
+        None | Some("chats") => ("million-chats", chats),
+        Some("idle") => ("million", idle),
+        Some(_) => bail!("--load: known are chats and idle"),
+    };
     let (throng, loadgen) = (THRONG.build()?, LOADGEN.build()?);
-    let servers = Servers::start_calm(&throng, &throng, 1)?;
-    let (pid, status) = (servers.gateway_pid(), format!("http://{}/status", servers.router_operations()));
-    let (sessions, ramp) = (sessions.to_string(), ramp.to_string());
-    println!("{sessions} plaintext WebSocket sessions, heartbeats every 25 s; progress of the generator:");
-    let report = servers.load_aloud(
-        &loadgen,
-        "ws",
-        &[
-            "idle",
-            "--sessions",
-            &sessions,
-            "--ramp",
-            &ramp,
-            "--connect-timeout",
-            "20m",
-            "--hold",
-            "100s",
-            "--gateway-pid",
-            &pid,
-            "--router-status",
-            &status,
-        ],
-    )?;
+    let servers = Servers::start_as(&throng, &throng, 1, &heartbeats_every(heartbeat_s))?;
+    println!(
+        "{sessions} plaintext WebSocket sessions, heartbeats every {heartbeat_s} s; progress of the generator:"
+    );
+    let words = format!("--sessions {sessions} --ramp {ramp} --connect-timeout 20m");
+    let (mut result, targets) = measure(&servers, &loadgen, &words)?;
+    result["heartbeat_s"] = heartbeat_s.into();
+    results::write(if sessions == SESSIONS { name } else { "million-short" }, result)?;
+    let mut tally = Tally::default();
+    targets.into_iter().for_each(|is_met| tally += Tally::one(is_met));
+    Ok(tally)
+}
+
+/// Runs the generator with these options. Returns the figures, and whether each target is met.
+type Measure = fn(&Servers, &Path, &str) -> Result<(Value, [bool; 3])>;
+
+fn idle(servers: &Servers, loadgen: &Path, words: &str) -> Result<(Value, [bool; 3])> {
+    let (pid, router) = (servers.gateway_pid(), servers.router_operations());
+    let words =
+        format!("idle {words} --hold 100s --gateway-pid {pid} --router-status http://{router}/status");
+    let report = servers.load_aloud(loadgen, "ws", &Vec::from_iter(words.split(' ')))?;
     let count = number(&report, "/memory/0/sessions")?;
     let user = number(&report, "/memory/0/bytes_per_session")?;
     let registry = number(&report, "/memory/1/bytes_per_session")?;
@@ -77,30 +81,18 @@ pub(crate) fn run(args: &[String]) -> Result<Tally> {
     );
     println!("router's registry: {} bytes per session", grouped(registry));
     println!("CPU time of the gateway: {cpu:.2} µs per session and second");
-    drop(servers);
-    let (chats, tally) = chat(&throng, &loadgen, &sessions, &ramp)?;
-    results::write(
-        name,
-        json!({
-            "sessions": count, "transport": "plaintext WebSocket", "heartbeat_s": 25, "limits": "open profile",
-            "gateway_bytes_per_session": user, "kernel_bytes_per_session": kernel, "gateway_gb": gateway / 1e9,
-            "registry_bytes_per_session": registry, "gateway_cpu_us_per_session_s": cpu, "report": report,
-            "in_chats": chats,
-        }),
-    )?;
-    Ok(count_met(tally, [gateway <= GATEWAY_BYTES_MAX, registry <= REGISTRY_BYTES_MAX, cpu <= CPU_US_MAX]))
-}
-
-fn count_met(mut tally: Tally, targets: [bool; 3]) -> Tally {
-    targets.into_iter().for_each(|is_met| tally += Tally::one(is_met));
-    tally
+    let result = json!({
+        "sessions": count, "transport": "plaintext WebSocket", "limits": "open profile",
+        "gateway_bytes_per_session": user, "kernel_bytes_per_session": kernel, "gateway_gb": gateway / 1e9,
+        "registry_bytes_per_session": registry, "gateway_cpu_us_per_session_s": cpu, "report": report,
+    });
+    Ok((result, [gateway <= GATEWAY_BYTES_MAX, registry <= REGISTRY_BYTES_MAX, cpu <= CPU_US_MAX]))
 }
 
 /// Measures the gateway's highest use of memory and the deliveries, with every session subscribed.
-fn chat(throng: &Path, loadgen: &Path, sessions: &str, ramp: &str) -> Result<(Value, Tally)> {
-    let (servers, folder) = (Servers::start_calm(throng, throng, 1)?, Folder::new()?);
-    let profile = folder.write("direct.toml", DIRECT)?;
-    let words = format!("--sessions {sessions} --ramp {ramp} --connect-timeout 20m --lag-max 1m {MESSAGES}");
+fn chats(servers: &Servers, loadgen: &Path, words: &str) -> Result<(Value, [bool; 3])> {
+    let folder = Folder::new()?;
+    let (profile, words) = (folder.write("direct.toml", DIRECT)?, format!("{words} --lag-max 1m {MESSAGES}"));
     let args = Vec::from_iter(["profile", &profile].into_iter().chain(words.split(' ')));
     let (status, slab) =
         (format!("/proc/{}/status", servers.gateway_pid()), bytes("/proc/meminfo", "Slab:")?);
@@ -119,9 +111,8 @@ fn chat(throng: &Path, loadgen: &Path, sessions: &str, ramp: &str) -> Result<(Va
         "in chats: at most {:.2} GB with the kernel's share, delivery p99 {p99_ms:.1} ms, {lost} lost",
         most / 1e9
     );
-    let tally =
-        count_met(Tally::default(), [most <= GATEWAY_BYTES_MAX, p99_ms < DELIVERY_MS_MAX, lost == 0.0]);
-    Ok((json!({ "gateway_gb": most / 1e9, "delivery_p99_ms": p99_ms, "report": report }), tally))
+    let targets = [most <= GATEWAY_BYTES_MAX, p99_ms < DELIVERY_MS_MAX, lost == 0.0];
+    Ok((json!({ "gateway_gb": most / 1e9, "delivery_p99_ms": p99_ms, "report": report }), targets))
 }
 
 /// Reads a line of a file in `/proc`, such as `Slab: 1024 kB`.

@@ -8,8 +8,8 @@ use throng_rig::file::Folder;
 use throng_rig::generator;
 use throng_rig::server::Server;
 
-/// Clients send a heartbeat after 70 to 90 % of this interval, so every 25 s on average.
-const CALM: &str = "[limits]\nheartbeat_ms = 31250\n";
+/// The mean time between the heartbeats of a session, where there are very many.
+pub(super) const CALM_HEARTBEAT_S: u32 = 25;
 
 /// Switches presence off.
 const NO_PRESENCE: &str = "[limits]\npresence_grace_ms = 0\n";
@@ -32,7 +32,7 @@ impl Servers {
     /// Like [`Servers::start`], but for a very large number of sessions, which send a heartbeat only every 25 s. The
     /// gateways run `program`.
     pub(super) fn start_calm(throng: &Path, program: &Path, gateways: usize) -> Result<Self> {
-        Self::start_as(throng, program, gateways, CALM)
+        Self::start_as(throng, program, gateways, &heartbeats_every(CALM_HEARTBEAT_S))
     }
 
     /// Like [`Servers::start`], but for a very large number of clients that never complete their handshake.
@@ -48,7 +48,8 @@ impl Servers {
         })
     }
 
-    fn start_as(throng: &Path, program: &Path, gateways: usize, text: &str) -> Result<Self> {
+    /// Gives the gateways the settings in `text`.
+    pub(super) fn start_as(throng: &Path, program: &Path, gateways: usize, text: &str) -> Result<Self> {
         with_config(text, |flags| Self::start_with(throng, program, gateways, flags))
     }
 
@@ -117,6 +118,11 @@ impl Servers {
         let words = [args, &["--key", &key, "--ca", &certificate]].concat();
         words.into_iter().map(str::to_owned).collect()
     }
+}
+
+/// Returns the setting for this mean time. Clients send a heartbeat after 70 to 90 % of the interval.
+pub(super) fn heartbeats_every(seconds: u32) -> String {
+    format!("[limits]\nheartbeat_ms = {}\n", u64::from(seconds) * 1_250)
 }
 
 /// Calls `start` with the flags for a configuration file that contains `text`. The servers must read it in the call.
