@@ -33,6 +33,10 @@ const LOADS: &str = "direct,lived-in,plain";
 const DIRECT_SESSIONS: usize = 1_000;
 const DIRECT_LOAD: &str = "--rate 5000 --duration 20s";
 
+/// Restarted nodes read when all watched users were last online. A search never returns to a rate that failed, so that must
+/// not happen in its first trial.
+const WARM_UP: &str = "--rate 100 --duration 15s";
+
 /// Latency includes the generator's own delay, so that can only make a result worse.
 const LAG_MAX: &str = "--lag-max=100ms";
 
@@ -100,10 +104,11 @@ impl Bench {
                 let folder =
                     if system == "Throng" { Path::new(results::CAPACITY_FOLDER) } else { &self.scratch };
                 let (profile, claim) = (home.lived_in(LIVED_IN), folder.join("lived-in.toml"));
-                vec![(
-                    LIVED_IN_RATE,
-                    home.with(|cluster| self.search(cluster, &profile, self.users / 10, &claim))?,
-                )]
+                let rate = home.with(|cluster| {
+                    self.load(cluster, &profile, self.users / 10, WARM_UP)?;
+                    self.search(cluster, &profile, self.users / 10, &claim)
+                })?;
+                vec![(LIVED_IN_RATE, rate)]
             }
             (_, Some(home)) => {
                 let cluster = LocalCluster::start(patient(&home.throng), NODES, SHARDS, &[])?;
@@ -122,12 +127,16 @@ impl Bench {
         DIRECT_SESSIONS.min(self.users / 2 * 2)
     }
 
-    fn direct(&self, home: &Home, cluster: &LocalCluster) -> Result<Vec<(&'static str, f64)>> {
-        let profile = self.scratch.write("profile.toml", &home.lived_in(DIRECT))?;
-        let words = format!("--quiet {LAG_MAX} {DIRECT_LOAD} --sessions {}", self.direct_sessions());
+    fn load(&self, cluster: &LocalCluster, profile: &str, sessions: usize, load: &str) -> Result<Value> {
+        let profile = self.scratch.write("profile.toml", profile)?;
+        let words = format!("--quiet {LAG_MAX} {load} --sessions {sessions}");
         let args = ["profile", &profile].into_iter().chain(words.split(' ')).map(str::to_owned);
         let args = Vec::from_iter(args.chain(cluster.generator_args()));
-        let report = generator::report_untimed(&self.loadgen, &args, &cluster.targets())?;
+        generator::report_untimed(&self.loadgen, &args, &cluster.targets())
+    }
+
+    fn direct(&self, home: &Home, cluster: &LocalCluster) -> Result<Vec<(&'static str, f64)>> {
+        let report = self.load(cluster, &home.lived_in(DIRECT), self.direct_sessions(), DIRECT_LOAD)?;
         let cpu =
             |node, moment| number(&report, &format!("/server/nodes/{node}/{moment}/resources/cpu_seconds"));
         let used = (0..NODES).map(|node| Ok(cpu(node, "after")? - cpu(node, "before")?));
