@@ -7,7 +7,7 @@ use throng_wire::ids::{ChannelId, ShardId, Tenant, UserId};
 use throng_wire::link::{Answer, Request, SessionRef, ToGateway};
 
 use super::Router;
-use super::loads::{Question, Reading, Waiting};
+use super::loads::{Question, Reading, Waiting, Watched};
 use super::queue::Waiter;
 use super::reads::Served;
 use crate::context::{Link, Who};
@@ -51,6 +51,26 @@ impl<S: StateRead> Router<S> {
         {
             question.rounds += 1;
             self.load(misses, Waiting::Question(question));
+        }
+        Ok(())
+    }
+
+    /// Answers a gateway. A new leader is asked about all watched users, and has to read when each was last online. Without
+    /// room for these loads there is no answer, and the gateway asks again.
+    pub(super) fn serve_watched(&mut self, mut watched: Watched) -> Result<(), Fatal> {
+        let Watched { link, tenant, ref users, rounds } = watched;
+        if !self.outputs.is_connected(&link) {
+            return Ok(());
+        }
+        if rounds < LOAD_ROUNDS {
+            self.machines.begin_attempt();
+        }
+        let answered = self.presence.handle_watched(&mut context!(self), link.gateway, tenant, users);
+        if let Err(misses) = self.machines.end_attempt(answered)?
+            && self.loads.has_room_for_many()
+        {
+            watched.rounds += 1;
+            self.load(misses, Waiting::Watched(watched));
         }
         Ok(())
     }

@@ -7,7 +7,7 @@ use throng_base::Instant;
 use throng_storage_core::entry::EntryKind;
 use throng_storage_core::groups::Committed;
 use throng_storage_core::state::{Miss, StateRead};
-use throng_wire::ids::{NodeId, ShardId, UserId};
+use throng_wire::ids::{NodeId, ShardId, Tenant, UserId};
 use throng_wire::link::{GatewayId, Request, SessionRef};
 
 use super::pages::is_page;
@@ -54,11 +54,21 @@ pub(super) struct Question {
     pub(super) rounds: u8,
 }
 
+/// A gateway's question about the users that its sessions watch.
+#[derive(Debug)]
+pub(super) struct Watched {
+    pub(super) link: Link,
+    pub(super) tenant: Tenant,
+    pub(super) users: Vec<UserId>,
+    pub(super) rounds: u8,
+}
+
 #[derive(Debug)]
 pub(super) enum Waiting {
     Read(Box<Reading>, Step),
     Entries(ShardId),
     Question(Question),
+    Watched(Watched),
     /// The inbox updates from one shard to another.
     Outbox((ShardId, ShardId)),
     /// The read was answered without its load.
@@ -118,6 +128,7 @@ impl<S: StateRead> Router<S> {
         let handled = match self.loads.waiting.remove(&token).filter(|_| !self.is_stopped) {
             Some(waiting) if !rest.is_empty() => return self.load(rest, waiting),
             Some(Waiting::Question(question)) => self.serve_question(question),
+            Some(Waiting::Watched(watched)) => self.serve_watched(watched),
             Some(Waiting::Outbox(lane)) => return self.exchange.handle_loaded(self.now, lane),
             Some(Waiting::Read(reading, step)) => self.resume(*reading, step),
             Some(Waiting::Entries(shard)) => {

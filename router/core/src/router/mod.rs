@@ -339,7 +339,7 @@ impl<S: StateRead> Router<S> {
                 self.stop_on_error(handled);
             }
             ToRouter::Presence { tenant, users } => {
-                let handled = self.presence.handle_watched(&mut context!(self), gateway, tenant, &users);
+                let handled = self.serve_watched(loads::Watched { link, tenant, users, rounds: 0 });
                 self.stop_on_error(handled);
             }
             ToRouter::Audience { .. } if !self.presence.is_on() => {}

@@ -168,3 +168,19 @@ fn online_loads_all_its_members_in_one_round_and_a_flood_of_it_is_refused() {
     finish_loads(&mut world);
     assert!(matches!(world.reply(1, asked[0]), Some(Ok(Answer::OnlineList(_)))));
 }
+
+#[test]
+fn a_new_leader_does_not_wait_for_the_disk_to_tell_when_users_were_last_online() {
+    let (mut world, _) = scene();
+    world.pass_ms(20_000);
+    let is_answered = |world: &mut World| {
+        world.node(1).heard.drain(..).any(|(_, message)| matches!(message, ToGateway::Presence { .. }))
+    };
+    let (now, question) = (world.now, ToRouter::Presence { tenant: Tenant(0), users: vec![user(2)] });
+    world.node(1).router.handle_gateway(now, GATEWAY, question);
+    world.run();
+    assert!(!is_answered(&mut world));
+    world.node(1).disk.1.set(false);
+    finish_loads(&mut world);
+    assert!(is_answered(&mut world));
+}
