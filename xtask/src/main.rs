@@ -67,7 +67,7 @@ Check it:
   bench faults    rare faults planted in a node, which the load generator must find; --every N, --rate N
   bench recording CPU time per message with and without histograms, alternating; --pairs N, --seconds S, --rate N
   bench gateway   what a gateway holds and stands, row by row beside its bar; --row N, --quick
-  bench million   a million sessions on one gateway process, idle and in chats; --sessions N, --ramp N; half an hour
+  bench million   a million sessions on one gateway process, in chats or with --load idle; --sessions N; ten minutes
   bench reads     read latency with 10⁶, 10⁷ and 10⁸ messages on disk; --messages 1e6,1e7, --channels N; 16 GB of disk
   night           the long versions: many seeds, longer fuzzing, every suite (needs micromamba)
   night NAME      one long run with a result file under benches/results/ (a wrong NAME lists them)
