@@ -216,17 +216,21 @@ fn one(cluster: &mut Cluster, spaces: &Spaces, load: &Load, pattern: u8, counts:
     cluster.wait_healthy().map(drop)
 }
 
+/// The nodes take the Raft groups in turn.
+fn preferred_leader(shard: usize) -> u64 {
+    (shard * GROUPS / SHARDS % NODES) as u64 + 1
+}
+
 /// Whether every shard is led by its preferred node.
 fn is_home(leaders: &[(u64, u64)]) -> bool {
-    leaders.iter().zip(0u64..).all(|((leader, _), shard)| *leader == shard % NODES as u64 + 1)
+    leaders.iter().enumerate().all(|(shard, (leader, _))| *leader == preferred_leader(shard))
 }
 
 /// Number of shards with a new election, not counting a single handover to the preferred node.
 fn elections_between(before: &[(u64, u64)], after: &[(u64, u64)]) -> usize {
     let rose = |shard: usize| {
         let ((old, old_term), (new, new_term)) = (before[shard], after[shard]);
-        let is_balance =
-            new_term == old_term + 1 && new != old && new == (shard * GROUPS / SHARDS % NODES) as u64 + 1;
+        let is_balance = new_term == old_term + 1 && new != old && new == preferred_leader(shard);
         new_term > old_term && !is_balance
     };
     (0..before.len()).filter(|shard| rose(*shard)).count()
