@@ -107,7 +107,10 @@ impl Bucket {
         let paths: Vec<_> = self.s3.list(Some(prefix)).map_ok(|object| object.location).try_collect().await?;
         for note in &paths {
             if note.extension() == Some(NOTE) {
-                let text = self.s3.get(note).await?.bytes().await?;
+                let text = match self.s3.get(note).await {
+                    Err(object_store::Error::NotFound { .. }) => continue, // its writer has finished
+                    found => found?.bytes().await?,
+                };
                 if let Some((to, id)) = String::from_utf8_lossy(&text).split_once('\n') {
                     self.abort(&to.into(), &id.into()).await?;
                 }
