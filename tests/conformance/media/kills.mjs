@@ -12,14 +12,18 @@ const [FIRST_BYTES, BYTES] = [5_300_000, randomBytes(5_400_000)];
 
 /** Tries the steps `first`, `first + stride` and so on, until a round has fewer. */
 export async function killAtEachStep(s3, { first, stride }) {
-  const [begun, kept] = [new Set(), []];
+  const [begun, ended, kept] = [new Set(), new Set(), []];
   let [steps, fatal, kills, restarted] = [0, 0, 0, undefined];
   const step = () => {
     if (++steps !== fatal) return;
     kills += 1;
     restarted = node.kill().then(() => node.run());
   };
-  const port = await proxy(s3, (path) => (begun.add(/(\w+)\/begun/.exec(path)?.[1]), step()));
+  const port = await proxy(s3, ({ method, url }, status) => {
+    begun.add(/(\w+)\/begun/.exec(url)?.[1]);
+    if (["POST", "DELETE"].includes(method) && status < 300) ended.add(new URL(url, s3.url).searchParams.get("uploadId"));
+    step();
+  });
   const media = `store = "http://127.0.0.1:${port}/chat/kills"\npublic_endpoint = "http://127.0.0.1:${s3.port}"`;
   const node = await Node.start("kills", "node", media, "--shards", "1");
   const user = await User.start(node);
@@ -48,7 +52,8 @@ export async function killAtEachStep(s3, { first, stride }) {
     await restarted;
   }
   assert.equal(await eventually(() => user.hashOf(kept[0].message)), await hashOf([BYTES]));
-  assert.equal(await s3.openParts(), 0);
+  // S3 may keep a part that was in flight when it confirmed the end of its upload (AbortMultipartUpload in the S3 reference).
+  assert.deepEqual((await s3.openUploads("kills")).filter(({ id }) => !ended.has(id)), []);
   await node.kill();
   return `${kills} kills in ${steps} steps`;
 }
@@ -74,7 +79,7 @@ function proxy(s3, onAnswer) {
   const server = http.createServer((request, response) => {
     const { url: path, method, headers } = request;
     const onward = http.request({ host: "127.0.0.1", port: s3.port, path, method, headers }, (answer) => {
-      onAnswer(path);
+      onAnswer(request, answer.statusCode);
       answer.pipe(response.writeHead(answer.statusCode, answer.headers));
     });
     request.pipe(onward).on("error", () => response.destroy());

@@ -89,12 +89,14 @@ export class S3 {
     return elements(await this.ask("GET", `?list-type=2&prefix=${prefix}/`), "Key");
   }
 
-  /** The number of parts in multipart uploads that were neither completed nor aborted. */
-  async openParts() {
-    const uploads = await this.ask("GET", "?uploads");
-    const keys = elements(uploads, "Key");
-    const parts = elements(uploads, "UploadId").map((id, at) => this.ask("GET", `/${keys[at]}?uploadId=${id}`));
-    return elements((await Promise.all(parts)).join(), "PartNumber").length;
+  /** The open multipart uploads that have parts. */
+  async openUploads(prefix) {
+    const open = [];
+    for (const upload of elements(await this.ask("GET", "?uploads"), "Upload")) {
+      const [[key], [id]] = [elements(upload, "Key"), elements(upload, "UploadId")];
+      if (key?.startsWith(`${prefix}/`) && (await this.ask("GET", `/${key}?uploadId=${id}`)).includes("<PartNumber>")) open.push({ key, id });
+    }
+    return open;
   }
 }
 
