@@ -1,9 +1,9 @@
 //! `./x night`: runs that take hours, for a machine that is otherwise idle. `./x night NAME` runs a single long
-//! measurement and writes its result file.
+//! measurement and writes its result file. `./x night --only STEP…` repeats some steps of the whole run.
 
 use std::process::Command;
 
-use anyhow::{Context, Result, bail};
+use anyhow::{Context, Result};
 use serde_json::{Value, json};
 use throng_conformance::{autobahn, media, peers, tls};
 use throng_rig::process::{cargo, output_of};
@@ -67,11 +67,17 @@ const LONG: &[Long] = &[
 pub(crate) fn run(args: &[String]) -> Result<Tally> {
     println!("seed {}; write it to .ci/seed to repeat these cases by day", seed::draw());
     let Some((name, rest)) = args.split_first() else { return run_all(STEPS) };
-    let Some((_, long)) = LONG.iter().find(|(known, _)| known == name) else {
-        let known: Vec<_> = LONG.iter().map(|(name, _)| *name).collect();
-        bail!("no long run '{name}'; there are: {}", known.join(", "));
-    };
-    long(rest)
+    if name == "--only" {
+        return run_all(&rest.iter().map(|name| find(STEPS, name)).collect::<Result<Vec<_>>>()?)
+            .map(|tally| tally.or_failed(true));
+    }
+    find(LONG, name)?.1(rest)
+}
+
+fn find<T: Copy>(runs: &[(&'static str, T)], name: &str) -> Result<(&'static str, T)> {
+    let known = || runs.iter().map(|(name, _)| *name).collect::<Vec<_>>().join(", ");
+    let found = runs.iter().find(|(known, _)| *known == name);
+    found.copied().with_context(|| format!("no run '{name}'; there are: {}", known()))
 }
 
 /// Compares group commits per second of the log with the limits of the disk, in the current or the given directory.
