@@ -129,7 +129,7 @@ struct LimitsSection {
 impl LimitsSection {
     fn memory(&self, args: &ServeArgs, roles: Roles) -> Result<(Option<MemoryLimit>, Caches), Failure> {
         let limit = MemoryLimit::find(self.memory_max_mb, roles.router)?;
-        let share = memory::available(limit.as_ref()) / args.local_nodes.map_or(1, u64::from);
+        let share = memory::share(limit.as_ref(), args.local_nodes.map_or(1, u64::from));
         Ok((limit, Caches::new(self.cache_mb, share)))
     }
 

@@ -41,6 +41,12 @@ pub(crate) fn available(limit: Option<&MemoryLimit>) -> u64 {
     installed.min(limit.map_or(u64::MAX, MemoryLimit::max).into()) as u64
 }
 
+/// Returns the memory of one of `nodes` that share the machine and the cgroup. The setting applies to each of them.
+pub(crate) fn share(limit: Option<&MemoryLimit>, nodes: u64) -> u64 {
+    let shared = limit.map(|limit| MemoryLimit { setting: None, ..limit.clone() });
+    available(limit).min(available(shared.as_ref()) / nodes)
+}
+
 /// The sizes of the caches of a node, in bytes. They take memory only as they fill.
 #[derive(Clone, Copy, Debug)]
 pub(crate) struct Caches {
@@ -176,6 +182,12 @@ mod tests {
         let file = root.join(file);
         fs::create_dir_all(file.parent().expect("below the root")).expect("made");
         fs::write(file, text).expect("written");
+    }
+
+    #[test]
+    fn local_nodes_share_the_machine_but_not_the_setting() {
+        let limit = MemoryLimit { setting: Some(1_000), cgroup: None };
+        assert_eq!((share(Some(&limit), 3), share(None, 3)), (1_000, available(None) / 3));
     }
 
     #[test]
