@@ -96,7 +96,10 @@ impl Presence {
         tenant: Tenant,
         users: &[UserId],
     ) -> Result<(), Fatal> {
-        let users = self.look_up(cx, tenant, users)?;
+        let mut users = self.look_up(cx, tenant, users)?;
+        // The gateway asks again for those whose times were not read yet.
+        users
+            .retain(|it| it.status != PresenceStatus::Offline || self.seen.get(&(tenant, it.user)).is_some());
         if !users.is_empty() {
             self.outputs
                 .push_back(Output::ToGateway { gateway, message: ToGateway::Presence { tenant, users } });

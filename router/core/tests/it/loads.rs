@@ -1,6 +1,6 @@
 //! Entries and reads whose rows are not in the cache.
 
-use throng_router_core::limits::{LOAD_MISSES, LOAD_ROUNDS, LOAD_WAIT_MAX};
+use throng_router_core::limits::{LOAD_MISSES, LOAD_ROUNDS, LOAD_WAIT_MAX, SEEN_READS};
 use throng_wire::frame::{Describe, Online};
 use throng_wire::ids::*;
 use throng_wire::link::*;
@@ -183,4 +183,20 @@ fn a_new_leader_does_not_wait_for_the_disk_to_tell_when_users_were_last_online()
     world.node(1).disk.1.set(false);
     finish_loads(&mut world);
     assert!(is_answered(&mut world));
+}
+
+#[test]
+fn users_whose_times_are_not_read_yet_are_left_for_the_next_question() {
+    let mut world = World::new(1, 1);
+    world.pass_ms(20_000);
+    let users: Vec<_> = (1..=SEEN_READS as u128 + 1).map(|n| UserId(n.to_be_bytes())).collect();
+    for expected in [SEEN_READS, SEEN_READS + 1] {
+        let (now, question) = (world.now, ToRouter::Presence { tenant: Tenant(0), users: users.clone() });
+        world.node(1).router.handle_gateway(now, GATEWAY, question);
+        world.run();
+        let Some((_, ToGateway::Presence { users, .. })) = world.node(1).heard.pop() else {
+            panic!("no answer")
+        };
+        assert_eq!(users.len(), expected);
+    }
 }
