@@ -8,7 +8,7 @@ use crossbeam_channel::{Receiver, RecvTimeoutError, Sender, TrySendError, bounde
 use throng_storage_core::state::{Change, StateError, WriteBatch};
 
 use crate::background;
-use crate::limits::{FLUSH_BYTES, FLUSH_DELAY, FLUSH_QUEUE_MAX, PRESSURE_POLL};
+use crate::limits::{FLUSH_BYTES, FLUSH_DELAY, FLUSH_DELAY_FACTOR, FLUSH_QUEUE_MAX, PRESSURE_POLL};
 use crate::report::{Cause, Report, SubmitError, guarded};
 use crate::state::RocksState;
 
@@ -17,7 +17,8 @@ use crate::state::RocksState;
 pub struct FlushPolicy {
     /// The number of bytes written since the last flush.
     pub bytes: usize,
-    /// The age of the oldest unflushed batch.
+    /// The age of the oldest unflushed batch. Once the files of the state are larger than `bytes`, a batch that is not
+    /// urgent may wait [`FLUSH_DELAY_FACTOR`] times as long while others keep arriving.
     pub delay: Duration,
 }
 
@@ -27,11 +28,17 @@ impl Default for FlushPolicy {
     }
 }
 
+struct Job<T> {
+    token: T,
+    batch: WriteBatch,
+    is_urgent: bool,
+}
+
 /// Passes batches to the flush thread. A batch is visible to reads shortly after it was submitted, and at the latest
 /// when its token is reported. `T` is the caller's token, which must increase. Dropping the flusher writes and flushes
 /// everything in the queue.
 pub struct Flusher<T> {
-    jobs: Option<Sender<(T, WriteBatch)>>,
+    jobs: Option<Sender<Job<T>>>,
     thread: Option<JoinHandle<()>>,
 }
 
@@ -71,14 +78,14 @@ impl<T: Copy + Send + 'static> Flusher<T> {
         Ok(Self { jobs: Some(jobs), thread: Some(thread) })
     }
 
-    /// Queues a batch.
+    /// Queues a batch. An urgent one is flushed within [`FlushPolicy::delay`].
     ///
     /// # Errors
     /// [`SubmitError`]. If the queue is full, RocksDB has fallen behind. The caller should keep the changes and submit
     /// a larger batch later.
-    pub fn submit(&self, token: T, batch: WriteBatch) -> Result<(), SubmitError> {
+    pub fn submit(&self, token: T, batch: WriteBatch, is_urgent: bool) -> Result<(), SubmitError> {
         let jobs = self.jobs.as_ref().ok_or(SubmitError::Stopped)?;
-        jobs.try_send((token, batch)).map_err(|error| match error {
+        jobs.try_send(Job { token, batch, is_urgent }).map_err(|error| match error {
             TrySendError::Full(_) => SubmitError::Full,
             TrySendError::Disconnected(_) => SubmitError::Stopped,
         })
@@ -109,11 +116,13 @@ struct Written<T> {
     token: T,
     bytes: usize,
     flush_at: Instant,
+    /// Further batches cannot move `flush_at` beyond this time.
+    deadline: Instant,
 }
 
 fn run<T: Copy>(
     mut worker: Worker<T>,
-    queue: Receiver<(T, WriteBatch)>,
+    queue: Receiver<Job<T>>,
     report: &mut impl FnMut(Report<T>),
 ) -> Result<(), Cause> {
     loop {
@@ -126,7 +135,7 @@ fn run<T: Copy>(
         let ended = matches!(next, Err(RecvTimeoutError::Disconnected));
         let is_due = ended || flush_at.is_some_and(|at| at <= Instant::now());
         let durable = match next {
-            Ok((token, batch)) => worker.write(token, &batch),
+            Ok(job) => worker.write(job),
             Err(_) if is_due => worker.flush(),
             Err(_) => worker.check_pressure().map(|()| None),
         };
@@ -141,18 +150,22 @@ fn run<T: Copy>(
 
 impl<T: Copy> Worker<T> {
     /// Writes a batch, which makes it visible, and flushes if a limit is reached.
-    fn write(&mut self, token: T, batch: &WriteBatch) -> Result<Option<T>, StateError> {
-        if !self.state.try_write_batch(batch)? {
+    fn write(&mut self, Job { token, batch, is_urgent }: Job<T>) -> Result<Option<T>, StateError> {
+        if !self.state.try_write_batch(&batch)? {
             self.report_pressure(true);
-            self.state.write_batch(batch)?;
+            self.state.write_batch(&batch)?;
         }
         self.check_pressure()?;
         let bytes: usize = batch.iter().map(weight).sum();
-        let flush_at = Instant::now() + self.policy.delay;
-        let written = self.open.get_or_insert(Written { token, bytes: 0, flush_at });
+        let (now, delay) = (Instant::now(), self.policy.delay);
+        let may_wait = !is_urgent && self.state.file_bytes()? > self.policy.bytes as u64;
+        let deadline = now + if may_wait { delay * FLUSH_DELAY_FACTOR } else { delay };
+        let written = self.open.get_or_insert(Written { token, bytes: 0, flush_at: deadline, deadline });
+        written.deadline = written.deadline.min(deadline);
+        written.flush_at = written.deadline.min(now + delay);
         written.token = token;
         written.bytes += bytes;
-        let enough = written.bytes >= self.policy.bytes || written.flush_at <= Instant::now();
+        let enough = written.bytes >= self.policy.bytes || written.flush_at <= now;
         if enough { self.flush() } else { Ok(None) }
     }
 

@@ -82,8 +82,8 @@ impl Workers {
             persist: Box::new(move |token, records| {
                 persist.commits.submit(id, token.0, |token| persist.log.submit(PersistToken(token), records))
             }),
-            flush: Box::new(move |token, batch| {
-                flush.flushes.submit(id, token.0, |token| flush.flusher.submit(token, batch))
+            flush: Box::new(move |token, batch, is_urgent| {
+                flush.flushes.submit(id, token.0, |token| flush.flusher.submit(token, batch, is_urgent))
             }),
         }
     }

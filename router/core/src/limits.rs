@@ -473,6 +473,9 @@ pub const UNFLUSHED_BYTES_MAX: usize = 192 * 1024 * 1024;
 /// 24 batches of [`FLUSH_ROWS`] rows of 70 bytes, and as many may follow during the flush.
 pub const FLUSHES_PENDING_MAX: usize = 48;
 
+/// From this many such batches on, the router asks for a flush.
+pub const FLUSHES_URGENT: usize = FLUSHES_PENDING_MAX * 2 / 3;
+
 /// A flush batch is cut when it reaches this many bytes.
 pub const FLUSH_BYTES: usize = 4 * 1024 * 1024;
 /// A flush batch is cut when it reaches this many dirty rows.

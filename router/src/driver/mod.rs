@@ -68,8 +68,8 @@ pub struct DriverConfig {
 pub struct StorageDrivers {
     /// Queues a group commit. The machine limits the number in flight, so a full queue means a bug or a dead thread.
     pub persist: Box<dyn FnMut(PersistToken, Vec<Record>) -> Result<(), SubmitError> + Send>,
-    /// Queues a batch of applied state.
-    pub flush: Box<dyn FnMut(FlushToken, WriteBatch) -> Result<(), SubmitError> + Send>,
+    /// Queues a batch of applied state, and says whether its flush is urgent.
+    pub flush: Box<dyn FnMut(FlushToken, WriteBatch, bool) -> Result<(), SubmitError> + Send>,
     /// Queues reads that fill the cache.
     pub load: Box<dyn FnMut(LoadToken, Vec<Miss>) -> Result<(), SubmitError> + Send>,
     /// Records that the log no longer needs its entries up to a mark.
@@ -391,8 +391,8 @@ impl<S: StateRead> Driver<S> {
                 Output::Persist { token, records } => {
                     (self.drivers.persist)(token, records).map_err(refused_by("log"))?
                 }
-                Output::Flush { token, batch } => {
-                    (self.drivers.flush)(token, batch).map_err(refused_by("state"))?
+                Output::Flush { token, batch, is_urgent } => {
+                    (self.drivers.flush)(token, batch, is_urgent).map_err(refused_by("state"))?
                 }
                 Output::Load { token, misses } => {
                     (self.drivers.load)(token, misses).map_err(refused_by("load"))?

@@ -50,7 +50,7 @@ fn victim() {
         // If the queue is full, this batch is not flushed. The next one covers it, as in a node.
         let mut batch = Some(batch);
         while let Some(now) = batch.take() {
-            if flusher.submit(index, now.clone()).is_err() {
+            if flusher.submit(index, now.clone(), false).is_err() {
                 print_all(&printed);
                 batch = Some(now);
             }

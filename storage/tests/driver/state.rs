@@ -1,6 +1,6 @@
 //! Tests that RocksDB meets the state store's contract, and that the flush thread reports what is durable.
 
-use std::time::Duration;
+use std::time::{Duration, Instant};
 
 use bytes::Bytes;
 use crossbeam_channel::unbounded;
@@ -124,7 +124,7 @@ fn batches_are_flushed_together_and_the_last_ones_at_the_end() {
         Flusher::start(state.clone(), policy, move |report| sender.send(report).expect("listening"));
     let flusher = flusher.expect("a thread can be started");
     for token in 1..=25u8 {
-        flusher.submit(token, batch(token, 1000)).expect("the flusher runs");
+        flusher.submit(token, batch(token, 1000), false).expect("the flusher runs");
     }
     let first = reports.recv_timeout(PATIENCE).expect("ten batches are enough");
     assert!(matches!(first, Report::Durable(10)), "{first:?}");
@@ -147,9 +147,43 @@ fn a_batch_does_not_wait_for_others_forever() {
         Flusher::start(open(dir.path()).state, policy, move |report| sender.send(report).expect("listening"));
     let flusher = flusher.expect("a thread can be started");
     for token in 1..=3u8 {
-        flusher.submit(token, batch(token, 10)).expect("the flusher runs");
+        flusher.submit(token, batch(token, 10), false).expect("the flusher runs");
         assert_eq!(next_durable(&reports), token);
     }
+}
+
+#[test]
+fn a_large_state_under_steady_load_is_flushed_less_often_unless_that_is_urgent() {
+    let dir = tempdir().expect("a temporary directory");
+    let (sender, reports) = unbounded();
+    let policy = FlushPolicy { bytes: 100_000, delay: Duration::from_millis(100) };
+    let flusher =
+        Flusher::start(open(dir.path()).state, policy, move |report| sender.send(report).expect("listening"));
+    let (flusher, mut token) = (flusher.expect("a thread can be started"), 0_u32);
+    // Submits ten batches per delay, and returns how many the first flush covers.
+    let mut flushed_together = |first_bytes, is_urgent| {
+        let before = token;
+        while reports.is_empty() && token < before + 200 {
+            let (bytes, is_urgent) = if token == before { (first_bytes, is_urgent) } else { (1, false) };
+            token += 1;
+            flusher.submit(token, batch(u8::from(bytes > 1), bytes), is_urgent).expect("the flusher runs");
+            std::thread::sleep(policy.delay / 10);
+        }
+        let first = next_durable(&reports);
+        while first < token && next_durable(&reports) < token {}
+        first - before
+    };
+    // A pause of either thread changes the count, so each case has several attempts.
+    let mut covers = |counts: std::ops::Range<u32>, first_bytes, is_urgent| {
+        let began = Instant::now();
+        while !counts.contains(&flushed_together(first_bytes, is_urgent)) {
+            assert!(began.elapsed() < PATIENCE, "no flush covers {counts:?} batches");
+        }
+    };
+    covers(1..12, 1, false);
+    covers(1..2, 2 * policy.bytes, false);
+    covers(25..102, 1, false);
+    covers(1..12, 1, true);
 }
 
 #[test]
@@ -160,13 +194,13 @@ fn a_failed_flush_is_fatal_and_never_tried_again() {
     let policy = FlushPolicy { bytes: 1, ..FlushPolicy::default() };
     let flusher = Flusher::start(state, policy, move |report| sender.send(report).expect("listening"));
     let flusher = flusher.expect("a thread can be started");
-    flusher.submit(1u8, batch(1, 10)).expect("the flusher runs");
+    flusher.submit(1u8, batch(1, 10), false).expect("the flusher runs");
     assert_eq!(next_durable(&reports), 1);
     std::fs::remove_dir_all(dir.path().join("state")).expect("the disk goes away");
-    flusher.submit(2, batch(2, 10)).expect("the flusher runs");
+    flusher.submit(2, batch(2, 10), false).expect("the flusher runs");
     assert!(matches!(reports.recv_timeout(PATIENCE), Ok(Report::Fatal(_))));
     assert!(reports.recv_timeout(PATIENCE).is_err(), "the thread has ended: nothing follows");
-    assert_eq!(flusher.submit(3, batch(3, 10)), Err(SubmitError::Stopped));
+    assert_eq!(flusher.submit(3, batch(3, 10), false), Err(SubmitError::Stopped));
 }
 
 /// The memtables fill up without a requested flush. RocksDB then flushes on its own, and a crash must still leave a

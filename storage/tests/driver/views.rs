@@ -164,7 +164,7 @@ fn a_write_stall_is_reported_and_its_end_too() {
         let row = |n: u32| Change::Put(Table::Events, key(n * 10_000 + token), noise(&mut rng, 1_000));
         let batch = (0..100).map(row).collect();
         // A flush takes at most three batches. A full queue would take minutes at this rate.
-        if (token as usize) < 32 + 3 * reports.len() && flusher.submit(token + 1, batch).is_ok() {
+        if (token as usize) < 32 + 3 * reports.len() && flusher.submit(token + 1, batch, false).is_ok() {
             token += 1;
         } else {
             std::thread::sleep(Duration::from_millis(1));

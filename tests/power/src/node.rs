@@ -206,8 +206,8 @@ impl Node {
                         self.router.handle_persisted(now, token);
                     }
                 }
-                Output::Flush { token, batch } => {
-                    self.flusher.submit(token, batch).context("state")?;
+                Output::Flush { token, batch, is_urgent } => {
+                    self.flusher.submit(token, batch, is_urgent).context("state")?;
                 }
                 Output::ToGateway { message: ToGateway::Reply(reply), .. } => {
                     self.replies.push((reply.id, reply.result));

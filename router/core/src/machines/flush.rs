@@ -7,7 +7,7 @@ use throng_storage_core::state::{StateRead, Table, WriteBatch};
 use throng_wire::ids::{Seq, ShardId};
 
 use super::Machines;
-use crate::limits::{FLUSH_BYTES, FLUSH_ROWS, FLUSHES_PENDING_MAX};
+use crate::limits::{FLUSH_BYTES, FLUSH_ROWS, FLUSHES_PENDING_MAX, FLUSHES_URGENT};
 use crate::state::batch::Batch;
 use crate::state::keys;
 
@@ -75,6 +75,12 @@ impl<S: StateRead> Machines<S> {
     /// Whether another batch may be cut. If not, the state store is not keeping up and changes collect in memory.
     pub fn may_cut(&self) -> bool {
         self.flush.pending.len() < FLUSHES_PENDING_MAX
+    }
+
+    /// Whether batches are running out, or the cache has outgrown its limit. Only flushed objects can be evicted.
+    pub(crate) fn needs_flush_soon(&self) -> bool {
+        let excess = (self.channels.bytes() + self.users.bytes()).saturating_sub(self.memory.object_bytes);
+        self.flush.pending.len() >= FLUSHES_URGENT || excess > self.memory.object_bytes / 8
     }
 
     /// The newest batch that is cut and not yet flushed, or with `next` the one that will be cut next; zero if there is

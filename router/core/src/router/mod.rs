@@ -700,14 +700,17 @@ impl<S: StateRead> Router<S> {
     /// Cuts a flush batch. The caller has checked that one may be cut.
     fn cut(&mut self) {
         let (token, mut batch) = self.machines.cut();
+        let is_urgent = self.is_flush_wanted
+            || self.machines.needs_flush_soon()
+            || self.machines.unflushed_bytes() >= self.config.share_of(limits::UNFLUSHED_BYTES_MAX) / 4;
         if is_planted(Bug::AppliedIndexSplit) {
             let batch =
                 batch.extract_if(.., |change| matches!(change, Change::Put(Table::Meta, ..))).collect();
-            self.output(Output::Flush { token: FlushToken(token.0 - 1), batch });
+            self.output(Output::Flush { token: FlushToken(token.0 - 1), batch, is_urgent });
         }
         self.dirty_since = None;
         self.is_flush_wanted = false;
-        self.output(Output::Flush { token, batch });
+        self.output(Output::Flush { token, batch, is_urgent });
     }
 }
 

@@ -51,6 +51,8 @@ pub enum Output {
         token: FlushToken,
         /// The rows.
         batch: WriteBatch,
+        /// Whether the router needs the report soon. Other batches may wait half a minute for their flush.
+        is_urgent: bool,
     },
     /// Repeat these reads on another thread, then report the token to [`super::Router::handle_loaded`], in any order.
     Load { token: LoadToken, misses: Vec<Miss> },

@@ -3,6 +3,7 @@
 use std::time::Duration;
 
 use throng_router_core::entry::{FIRST_VERSION, VERSION};
+use throng_router_core::limits::{FLUSHES_PENDING_MAX, FLUSHES_URGENT};
 use throng_router_core::machines::verify::Check;
 use throng_router_core::machines::{Retention, RetentionRule};
 use throng_router_core::{Checkpoint, Operation, RouterConfig};
@@ -299,4 +300,17 @@ fn a_checkpoint_that_is_passed_or_not_reached_reports_the_applied_index() {
     world.pass_ms(3_000);
     assert_eq!(world.node(1).checkpoints.pop(), Some((4, Checkpoint::Ready { replica: 0 })));
     assert_eq!(digest(&mut world, 1).0, world.node(1).router.machines().applied(ShardId(0)).index);
+}
+
+#[test]
+fn a_router_asks_for_a_flush_before_it_runs_out_of_batches_and_serves_on_without_one() {
+    let mut world = World::with_config(1, 1, |config| config.flush_age = Duration::from_millis(20));
+    world.group(channel(1), &[1, 2]);
+    world.node(1).unreported_flushes = Some(Vec::new());
+    for id in 1..=2 * FLUSHES_PENDING_MAX as u64 {
+        assert_eq!(world.publish(channel(1), user(1), id, "x"), Ok(id + 2));
+        world.pass_ms(30);
+    }
+    let urgent = (1..=FLUSHES_PENDING_MAX).map(|pending| pending >= FLUSHES_URGENT).collect();
+    assert_eq!(world.node(1).unreported_flushes, Some(urgent));
 }

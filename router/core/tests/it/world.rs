@@ -38,6 +38,8 @@ pub(crate) struct Node {
     pub(crate) log_hangs: bool,
     held: Option<PersistToken>,
     pub(crate) flushes: usize,
+    /// Flushes are not reported while this is set. It collects whether each is urgent.
+    pub(crate) unreported_flushes: Option<Vec<bool>>,
     /// Loads, which the test reports.
     pub(crate) loads: Vec<LoadToken>,
     /// Groups whose logs may drop entries.
@@ -76,12 +78,15 @@ impl Node {
                 records.into_iter().for_each(|record| append(&mut self.log, record));
                 reports.persisted = Some(token);
             }
-            Output::Flush { token, batch } => {
+            Output::Flush { token, batch, is_urgent } => {
                 let mut disk = self.disk.0.borrow_mut();
                 disk.write(&batch).expect("memory does not fail");
                 disk.flush().expect("memory does not fail");
                 self.flushes += 1;
-                reports.flushed = Some(token);
+                match &mut self.unreported_flushes {
+                    Some(unreported) => unreported.push(is_urgent),
+                    None => reports.flushed = Some(token),
+                }
             }
             // The log in these tests keeps everything, which is always allowed.
             Output::Truncate { shard, .. } => drop(self.truncated.insert(shard)),
@@ -253,6 +258,7 @@ impl World {
             log_hangs: false,
             held: None,
             flushes: 0,
+            unreported_flushes: None,
             loads: Vec::new(),
             truncated: BTreeSet::new(),
             operated: vec![],

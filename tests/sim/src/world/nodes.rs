@@ -114,7 +114,7 @@ impl World {
     fn router_output(&mut self, node: usize, output: RouterOutput) {
         match output {
             RouterOutput::Persist { token, records } => self.persist(node, token, records),
-            RouterOutput::Flush { token, batch } => self.flush(node, token, &batch),
+            RouterOutput::Flush { token, batch, .. } => self.flush(node, token, &batch),
             RouterOutput::Load { token, misses } => self.load(node, token, misses),
             RouterOutput::Truncate { shard, mark } => self.truncate(node, shard, mark),
             RouterOutput::Import { token, batch, flush } => self.import(node, token, batch, flush),
