@@ -61,6 +61,7 @@ export async function backup(s3) {
   assert.equal(await again.hashOf(message), await hashOf([bytes]));
   await again.ask("HEAD", profile.photo);
   await again.node.kill();
+  for (const prefix of ["old", "monday", "new"]) assert.deepEqual(await s3.openUploads(prefix), []);
 
   await s3.ask("PUT", `/${(await s3.keys("monday")).find((key) => key.endsWith(".blobs"))}`, "damaged");
   assert.match(restore().stderr, /checksum does not match/);

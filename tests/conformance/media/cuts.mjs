@@ -4,11 +4,12 @@ import assert from "node:assert/strict";
 import { randomBytes } from "node:crypto";
 import fs from "node:fs";
 import net from "node:net";
-import { Node, User, folder, hashOf, listen, tus } from "./rig.mjs";
+import { Node, User, eventually, folder, hashOf, listen, tus } from "./rig.mjs";
 
 const GROWTH_MB_MAX = 50;
 
-export async function uploadWithCuts(name, media, { mebibytes, cuts }) {
+/** `checkEmpty` must pass once the file is deleted. */
+export async function uploadWithCuts(name, media, { mebibytes, cuts }, checkEmpty = () => {}) {
   const path = `${folder}/large`;
   fs.writeFileSync(path, "");
   for (let done = 0; done < mebibytes; done += 1) fs.appendFileSync(path, randomBytes(1 << 20));
@@ -40,6 +41,8 @@ export async function uploadWithCuts(name, media, { mebibytes, cuts }) {
   const message = await user.send(await user.ask("POST", `${upload}/file`));
   assert.equal(await user.hashOf(message), await hashOf(fs.createReadStream(path)));
   clearInterval(timer);
+  await user.ask("DELETE", message);
+  await eventually(checkEmpty);
   await Promise.all(nodes.map((node) => node.kill()));
   assert.equal(balancer.cuts, cuts);
   assert(growth <= GROWTH_MB_MAX, `a process grew by ${growth} MB`);

@@ -10,7 +10,7 @@ const [mebibytes, cuts, first, stride] = process.argv.slice(2).map(Number);
 const s3 = await S3.start();
 const checks = {
   "an upload to a folder survives cuts": () => uploadWithCuts("folder", "", { mebibytes, cuts }),
-  "an upload to S3 survives cuts": () => uploadWithCuts("bucket", `store = "${s3.url}/cuts"`, { mebibytes, cuts }),
+  "an upload to S3 survives cuts": () => uploadWithCuts("bucket", `store = "${s3.url}/cuts"`, { mebibytes, cuts }, () => s3.checkEmpty("cuts")),
   "S3 serves a file only as it was signed, and a copy outlives its original": () => downloads(s3),
   "a backup in S3 has the files, and is refused if it is damaged": () => backup(s3),
   "while S3 is down, uploads are refused and text is sent": () => outage(s3),

@@ -89,6 +89,10 @@ export class S3 {
     return elements(await this.ask("GET", `?list-type=2&prefix=${prefix}/`), "Key");
   }
 
+  async checkEmpty(prefix) {
+    assert.deepEqual([await this.keys(prefix), await this.openUploads(prefix)], [[], []]);
+  }
+
   /** The open multipart uploads that have parts. */
   async openUploads(prefix) {
     const open = [];
