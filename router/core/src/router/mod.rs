@@ -167,6 +167,8 @@ pub struct Router<S> {
     dirty_since: Option<Instant>,
     /// Whether a caller waits for all applied changes to become durable.
     is_flush_wanted: bool,
+    /// The newest batch that was urgent.
+    urgent_flush: FlushToken,
     /// Reasons why clients may not write at present.
     pressures: BTreeSet<Pressure>,
     now: Instant,
@@ -278,6 +280,7 @@ impl<S: StateRead> Router<S> {
             retry_at: None,
             dirty_since: None,
             is_flush_wanted: false,
+            urgent_flush: FlushToken(0),
             pressures: BTreeSet::new(),
             now,
             wall: ServerTs(wall_ms.min(limits::TS_MAX)),
@@ -422,8 +425,13 @@ impl<S: StateRead> Router<S> {
     /// of it durable; zero if it already is.
     pub fn flush_now(&mut self, now: Instant) -> FlushToken {
         self.advance(now);
-        self.is_flush_wanted = self.machines.is_dirty();
-        self.machines.newest_flush(self.is_flush_wanted)
+        self.is_flush_wanted = self.can_hasten_flush();
+        self.machines.newest_flush(self.machines.is_dirty())
+    }
+
+    /// Whether an urgent batch would make something durable sooner. It may be empty, if only earlier ones are waiting.
+    fn can_hasten_flush(&self) -> bool {
+        self.machines.is_dirty() || self.machines.newest_flush(false) > self.urgent_flush
     }
 
     /// Frees log space when the log nears its budget. `shards` hold the oldest part of the log (the number after the
@@ -683,13 +691,10 @@ impl<S: StateRead> Router<S> {
     }
 
     fn flush_if_due(&mut self) -> bool {
-        if !self.machines.is_dirty() {
-            self.dirty_since = None;
-            return false;
-        }
-        let since = *self.dirty_since.get_or_insert(self.now);
-        let due =
-            self.is_flush_wanted || self.machines.wants_flush() || self.now >= since + self.config.flush_age;
+        self.dirty_since = self.machines.is_dirty().then(|| self.dirty_since.unwrap_or(self.now));
+        let is_ripe =
+            |since: Instant| self.machines.wants_flush() || self.now >= since + self.config.flush_age;
+        let due = self.dirty_since.is_some_and(is_ripe) || (self.is_flush_wanted && self.can_hasten_flush());
         if !due || !self.machines.may_cut() || self.is_cut_held() {
             return false;
         }
@@ -707,6 +712,9 @@ impl<S: StateRead> Router<S> {
             let batch =
                 batch.extract_if(.., |change| matches!(change, Change::Put(Table::Meta, ..))).collect();
             self.output(Output::Flush { token: FlushToken(token.0 - 1), batch, is_urgent });
+        }
+        if is_urgent {
+            self.urgent_flush = token;
         }
         self.dirty_since = None;
         self.is_flush_wanted = false;

@@ -314,3 +314,20 @@ fn a_router_asks_for_a_flush_before_it_runs_out_of_batches_and_serves_on_without
     let urgent = (1..=FLUSHES_PENDING_MAX).map(|pending| pending >= FLUSHES_URGENT).collect();
     assert_eq!(world.node(1).unreported_flushes, Some(urgent));
 }
+
+#[test]
+fn a_router_without_new_changes_can_hasten_the_flush_of_earlier_ones() {
+    let mut world = World::with_config(1, 1, |config| config.flush_age = Duration::from_millis(20));
+    world.group(channel(1), &[1, 2]);
+    world.pass_ms(5_000);
+    world.node(1).unreported_flushes = Some(Vec::new());
+    assert_eq!(world.publish(channel(1), user(1), 1, "x"), Ok(3));
+    world.pass_ms(5_000);
+    world.node(1).unreported_flushes = Some(Vec::new());
+    for _ in 0..3 {
+        let now = world.now;
+        world.node(1).router.flush_now(now);
+        world.pass_ms(30);
+    }
+    assert_eq!(world.node(1).unreported_flushes, Some(vec![true]));
+}

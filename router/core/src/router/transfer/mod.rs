@@ -106,7 +106,7 @@ impl<S: StateRead> Router<S> {
         }
         // The entries that the replica lacks may have been applied only now, for example the one that adds it to the
         // group.
-        self.is_flush_wanted |= self.machines.is_dirty();
+        self.is_flush_wanted |= self.can_hasten_flush();
         let stream = ticket(self.transfers.next_stream, shard);
         self.transfers.next_stream = self.transfers.next_stream.wrapping_add(1);
         let stage = SendState::Ready { meta: None, until: self.now + SNAPSHOT_IDLE_MAX };
