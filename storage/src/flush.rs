@@ -115,9 +115,23 @@ struct Worker<T> {
 struct Written<T> {
     token: T,
     bytes: usize,
-    flush_at: Instant,
-    /// Further batches cannot move `flush_at` beyond this time.
+    due: Due,
+}
+
+/// When the next flush begins.
+#[derive(Clone, Copy)]
+struct Due {
+    at: Instant,
+    /// Further batches cannot move `at` beyond this time.
     deadline: Instant,
+}
+
+impl Due {
+    fn after_batch(before: Option<Self>, now: Instant, delay: Duration, may_wait: bool) -> Self {
+        let own = now + if may_wait { delay * FLUSH_DELAY_FACTOR } else { delay };
+        let deadline = before.map_or(own, |before| before.deadline.min(own));
+        Self { at: deadline.min(now + delay), deadline }
+    }
 }
 
 fn run<T: Copy>(
@@ -127,7 +141,7 @@ fn run<T: Copy>(
 ) -> Result<(), Cause> {
     loop {
         let poll_at = worker.is_slow.then(|| Instant::now() + PRESSURE_POLL);
-        let flush_at = worker.open.as_ref().map(|written| written.flush_at);
+        let flush_at = worker.open.as_ref().map(|written| written.due.at);
         let next = match [poll_at, flush_at].into_iter().flatten().min() {
             None => queue.recv().map_err(|_| RecvTimeoutError::Disconnected),
             Some(wake_at) => queue.recv_deadline(wake_at),
@@ -157,15 +171,12 @@ impl<T: Copy> Worker<T> {
         }
         self.check_pressure()?;
         let bytes: usize = batch.iter().map(weight).sum();
-        let (now, delay) = (Instant::now(), self.policy.delay);
         let may_wait = !is_urgent && self.state.file_bytes()? > self.policy.bytes as u64;
-        let deadline = now + if may_wait { delay * FLUSH_DELAY_FACTOR } else { delay };
-        let written = self.open.get_or_insert(Written { token, bytes: 0, flush_at: deadline, deadline });
-        written.deadline = written.deadline.min(deadline);
-        written.flush_at = written.deadline.min(now + delay);
-        written.token = token;
-        written.bytes += bytes;
-        let enough = written.bytes >= self.policy.bytes || written.flush_at <= now;
+        let (now, before) = (Instant::now(), self.open.take());
+        let bytes = bytes + before.as_ref().map_or(0, |written| written.bytes);
+        let due = Due::after_batch(before.map(|written| written.due), now, self.policy.delay, may_wait);
+        self.open = Some(Written { token, bytes, due });
+        let enough = bytes >= self.policy.bytes || due.at <= now;
         if enough { self.flush() } else { Ok(None) }
     }
 
@@ -196,5 +207,27 @@ fn weight(change: &Change) -> usize {
         Change::Put(_, key, value) => key.len() + value.len(),
         Change::Delete(_, key) => key.len(),
         Change::DeleteRange(_, from, to) => from.len() + to.len(),
+    }
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    /// The second in which a flush is due, after one batch per second.
+    fn due_after(may_wait: &[bool]) -> Option<u64> {
+        let start = Instant::now();
+        let due = may_wait.iter().zip(0..).fold(None, |due, (&may_wait, second)| {
+            Some(Due::after_batch(due, start + Duration::from_secs(second), FLUSH_DELAY, may_wait))
+        });
+        Some((due?.at - start).as_secs())
+    }
+
+    #[test]
+    fn batches_postpone_a_flush_up_to_a_limit_unless_one_is_urgent() {
+        assert_eq!(due_after(&[false; 3]), Some(3));
+        assert_eq!(due_after(&[true; 10]), Some(12));
+        assert_eq!(due_after(&[true; 30]), Some(30));
+        assert_eq!(due_after(&[true, false, true, true]), Some(4));
     }
 }
