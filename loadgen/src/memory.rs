@@ -15,8 +15,8 @@ pub(crate) enum Process {
     /// The field `router.registry_bytes` of a status page: the size of the session registry. The router's resident
     /// memory is less useful, because it includes the store's caches, which grow and shrink.
     Registry(String),
-    /// The field `connection_bytes.outboxes` of a gateway's status page: bytes that wait to be sent.
-    Outboxes(String),
+    /// The field `connection_bytes.queues` of a gateway's status page: bytes that wait to be sent.
+    Queues(String),
 }
 
 impl Process {
@@ -31,7 +31,7 @@ impl Process {
             Self::Pid(pid) => procfs::resident(*pid),
             Self::Status(url) => field(url, "/resident_bytes"),
             Self::Registry(url) => field(url, "/router/registry_bytes"),
-            Self::Outboxes(url) => field(url, "/connection_bytes/outboxes"),
+            Self::Queues(url) => field(url, "/connection_bytes/queues"),
         }
     }
 }

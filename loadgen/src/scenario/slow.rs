@@ -41,7 +41,7 @@ struct Slow<'a> {
     measure_until: Instant,
     memory: Peak,
     /// Bytes queued for sessions, according to the gateway.
-    outboxes: Peak,
+    queues: Peak,
     next_sample: Instant,
     /// Set at the end: no more messages are sent, and the run waits until all sessions are up to date.
     is_ending: bool,
@@ -50,7 +50,7 @@ struct Slow<'a> {
 pub(super) fn run(args: &SlowArgs) -> Result<Exit, Failure> {
     let plan = Plan::of(args.rooms.sessions, args.rooms.room);
     let driver = Driver::new(&args.common, plan.sessions(), Config { inbox: false, ..Config::default() })?;
-    let outboxes = args.gateway_status.clone().map(Process::Outboxes);
+    let queues = args.gateway_status.clone().map(Process::Queues);
     let mut slow = Slow {
         args,
         rooms: Rooms::new(plan),
@@ -59,7 +59,7 @@ pub(super) fn run(args: &SlowArgs) -> Result<Exit, Failure> {
         measure_from: Instant::ZERO,
         measure_until: Instant::ZERO,
         memory: Peak::new(args.gateway_pid),
-        outboxes: Peak::of(outboxes),
+        queues: Peak::of(queues),
         next_sample: Instant::ZERO,
         is_ending: false,
     };
@@ -79,10 +79,10 @@ impl RoomScenario for Slow<'_> {
         let before = self.deliver.corrected();
         let slow: Vec<SessionNo> = (0..driver.fleet.len()).filter(|session| self.is_slow(*session)).collect();
         self.memory.begin();
-        self.outboxes.begin();
+        self.queues.begin();
         slow.iter().for_each(|session| driver.fleet.pause_reading(*session));
         let continues = self.phase(driver, self.args.duration, report, "a tenth not reading")?;
-        self.outboxes.sample();
+        self.queues.sample();
         slow.iter().for_each(|session| driver.fleet.resume_reading(*session));
         out!("{}", self.deliver.table("delivery latency to the others, a tenth not reading"));
         let during = self.deliver.corrected();
@@ -95,7 +95,7 @@ impl RoomScenario for Slow<'_> {
         let caught_up_s = driver.fleet.now().since(resumed).as_secs_f64();
         outln!("{} slow sessions caught up within {caught_up_s:.2} s", slow.len());
         self.memory.print();
-        let held = self.outboxes.grown().map(|grown| grown as f64 / slow.len().max(1) as f64);
+        let held = self.queues.grown().map(|grown| grown as f64 / slow.len().max(1) as f64);
         if let Some(held) = held {
             outln!("{held:.0} bytes were queued for each of them");
         }
