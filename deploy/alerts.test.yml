@@ -295,3 +295,17 @@ tests:
         expr: count by (alertname, instance) (ALERTS{alertstate="firing"})
         exp_samples:
           - { labels: '{alertname="ThrongRequestsFail", instance="broken"}', value: 1 }
+
+  - name: a search index that stays behind fires, but a short rebuild does not
+    interval: 1m
+    input_series:
+      - series: 'throng_search_lag_seconds{cluster="main", instance="stuck", job="throng"}'
+        values: '0+60x20'
+      - series: 'throng_search_lag_seconds{cluster="main", instance="rebuilt", job="throng"}'
+        values: '0+60x10 0x10'
+    promql_expr_test:
+      - { eval_time: 15m, expr: 'ALERTS{alertstate="firing"}', exp_samples: [] }
+      - eval_time: 16m
+        expr: count by (alertname, instance) (ALERTS{alertstate="firing"})
+        exp_samples:
+          - { labels: '{alertname="ThrongSearchBehind", instance="stuck"}', value: 1 }

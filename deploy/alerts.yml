@@ -211,3 +211,13 @@ groups:
         annotations:
           summary: "{{ $value | humanize }} logins per second fail on {{ $labels.instance }}."
           runbook: "runbook.md#throngloginsfailing"
+
+      # From 5 s on, searches say that hits may be missing.
+      - alert: ThrongSearchBehind
+        expr: throng_search_lag_seconds > 5
+        for: 15m
+        labels:
+          severity: warning
+        annotations:
+          summary: "The search index of {{ $labels.instance }} is {{ $value | humanizeDuration }} behind."
+          runbook: "runbook.md#throngsearchbehind"

@@ -70,6 +70,7 @@ fn run(command: Command) -> Result<(), Failure> {
         Command::Send(args) => talk::send(&args),
         Command::Tail(args) => talk::tail(&args),
         Command::History(args) => talk::history(&args),
+        Command::Search(args) => talk::search(&args),
         Command::Status(args) => status::run(&args),
         Command::Top(args) => top::run(&args),
         Command::Drain(args) => drain::run(&args),

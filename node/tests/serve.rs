@@ -27,6 +27,7 @@ mod rig;
 mod rights;
 mod roles;
 mod scripts;
+mod search;
 mod sessions;
 mod terminal;
 

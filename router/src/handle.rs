@@ -9,7 +9,7 @@ use throng_base::Full;
 use throng_router_core::loops::{LoopId, Loops};
 use throng_router_core::meta::{Meta, MetaCommand, MetaDone, MetaError};
 use throng_router_core::{
-    AppliedRow, Checkpoint, FlushToken, ImportToken, LoadToken, Operation, Pressure, ViewId,
+    AppliedRow, Checkpoint, FlushToken, ImportToken, LoadToken, Operation, Pressure, SearchToken, ViewId,
 };
 use throng_runtime::Waker;
 use throng_runtime::latency::Latencies;
@@ -17,10 +17,11 @@ use throng_storage::{BlockCounts, WorkerError};
 use throng_storage_core::groups::PersistToken;
 use throng_storage_core::log::Generation;
 use throng_wire::discovery::{GatewayReport, Probed};
+use throng_wire::frame::Hits;
 use throng_wire::link::{GatewayId, ToRouter};
 use throng_wire::peer::SnapshotRow;
 use throng_wire::push::PushReport;
-use throng_wire::{NodeId, ShardId};
+use throng_wire::{Code, NodeId, ShardId};
 
 use crate::asks::Operated;
 use crate::error::RouterError;
@@ -78,6 +79,8 @@ pub enum RouterInput {
     Checkpoint(ShardId, u64, Sender<(u64, Checkpoint)>),
     /// The view of a checkpoint is open, or no longer needed.
     CheckpointDone(u64),
+    /// The answer of the search index.
+    Searched(SearchToken, Result<Hits, Code>),
     /// A report of the push service.
     Push(PushReport),
     /// Requests the status of the loop.

@@ -12,7 +12,7 @@ const NICE_MAX: i32 = 19;
 
 /// Lowers the priority of the calling thread and of all threads that it starts later. On Linux, each thread has its own
 /// nice value (setpriority(2)). If the system refuses, the work is done at normal priority.
-pub(crate) fn yield_to_loops() {
+pub fn yield_to_loops() {
     let thread = Some(gettid());
     let lowered = getpriority_process(thread)
         .and_then(|nice| setpriority_process(thread, (nice + BACKGROUND_NICE).min(NICE_MAX)));

@@ -38,6 +38,7 @@ mod reserve;
 mod space;
 mod state;
 
+pub use background::yield_to_loops;
 pub use error::OpenError;
 pub use floor::{Floor, fsync_floor};
 pub use flush::{FlushPolicy, Flusher};

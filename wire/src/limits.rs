@@ -81,6 +81,18 @@ pub const REACTORS_MAX: usize = 100;
 /// Rows that one read of the feed looks at. They take the router loop about 0.3 ms.
 pub const FEED_ROWS_MAX: usize = 1_024;
 
+/// Chats of one user. Their ids take 320 KB.
+pub const CHATS_MAX: usize = 20_000;
+
+/// Length of a search query: 170 Chinese characters, or a long URL.
+pub const QUERY_BYTES_MAX: usize = 512;
+
+/// Channels in one request to a search index: 16 KB.
+pub const SEARCH_CHANNELS_MAX: usize = 1_024;
+
+/// Hits on a page. Each is one read of a shard.
+pub const SEARCH_HITS_MAX: usize = 50;
+
 /// Mentions in one MENTIONS_PAGE.
 pub const MENTIONS_PAGE_MAX: usize = 200;
 

@@ -55,6 +55,7 @@ mod limits;
 pub mod mint;
 mod options;
 mod route;
+pub mod search;
 mod start;
 mod store;
 mod subscription;

@@ -2,8 +2,9 @@
 
 use std::time::Duration;
 
-use throng_client_core::{Config, SavedState};
+use throng_client_core::{Config, Endpoint, SavedState, Scheme};
 
+use crate::error::ConnectError;
 use crate::route::GatewayList;
 use crate::store::Store;
 use crate::tls::Roots;
@@ -62,6 +63,18 @@ impl ClientOptions {
             invisible: false,
             config: Config::default(),
         }
+    }
+
+    /// The HTTP service behind the first endpoint that is not QUIC.
+    pub(crate) fn http_base(&self) -> Result<Endpoint, ConnectError> {
+        let url = self.endpoints.iter().find(|url| !url.starts_with("quic://"));
+        let mut base: Endpoint =
+            url.ok_or(ConnectError::NoEndpoint)?.parse().map_err(ConnectError::Endpoint)?;
+        if !base.scheme.is_http() {
+            base.scheme = if base.scheme.is_plaintext() { Scheme::Http } else { Scheme::Https };
+            base.path = base.path.strip_suffix("/v1/ws").unwrap_or_default().to_owned();
+        }
+        Ok(base)
     }
 }
 

@@ -7,7 +7,7 @@ import { join } from "node:path";
 
 const ENTRIES = [
   "index", "push", "react", "follow", "window", "custom-store", "attachments", "files/index", "bot/index", "node/index",
-  "messages", "threads/index", "uploads/index", "worker", "groups", "directory/index", "summaries",
+  "messages", "threads/index", "uploads/index", "worker", "groups", "directory/index", "summaries", "search",
 ];
 /** Declarations that the entry points refer to. */
 const TYPES = [

@@ -13,6 +13,7 @@ pub mod overview;
 pub mod ready;
 pub mod replica;
 pub mod scrub;
+pub mod search;
 pub mod status;
 pub mod store_view;
 pub mod users;

@@ -7,6 +7,7 @@ use serde::{Deserialize, Serialize};
 
 use crate::ready::Ready;
 use crate::scrub::ScrubView;
+use crate::search::SearchView;
 use crate::store_view::StoreView;
 
 /// Takes the place of a close code if a connection ended without a close.
@@ -76,6 +77,8 @@ pub struct Status {
     pub traces: Option<TracesView>,
     /// Results of scrubs.
     pub scrub: Option<ScrubView>,
+    /// The search index, if this process has one.
+    pub search: Option<SearchView>,
     /// Size of the log on disk.
     pub log: Option<LogView>,
     /// How the state store's cache serves reads of history. `None` without the storage role or without recording.

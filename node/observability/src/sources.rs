@@ -8,6 +8,7 @@ use std::time::Instant;
 use throng_admin::members::NodeView;
 use throng_admin::ready::Ready;
 use throng_admin::scrub::ScrubView;
+use throng_admin::search::SearchView;
 use throng_admin::status::{DatabaseView, GatewayView, LOST};
 use throng_gateway::{CodeCounts, GatewayHandle, HOLDERS, LoopStats};
 use throng_gateway_core::{Denial, MemoryUse};
@@ -89,6 +90,9 @@ pub trait Program: Send + Sync {
 
     /// Returns the results of scrubs, if this process has the storage role.
     fn scrub(&self) -> Option<ScrubView>;
+
+    /// Returns the numbers of the search index, if this process has one.
+    fn search(&self) -> Option<SearchView>;
 }
 
 /// The part of `/status` that is about drains.

@@ -146,6 +146,7 @@ impl Sources {
             push,
             traces: self.traces.as_deref().map(TraceCounts::view),
             scrub: self.program.scrub(),
+            search: self.program.search(),
             log: self
                 .log
                 .as_ref()

@@ -2,6 +2,7 @@
 
 mod address;
 mod help;
+mod talk;
 pub(crate) mod user;
 
 use std::net::SocketAddr;
@@ -14,6 +15,7 @@ use serde::Deserialize;
 use throng_wire::DeviceId;
 
 use self::address::ops_address;
+pub(crate) use self::talk::*;
 use self::user::UserCommand;
 
 /// The arguments of `throng`. `--help` begins with the description in Cargo.toml.
@@ -61,6 +63,8 @@ pub(crate) enum Command {
     Tail(TailArgs),
     /// Print past messages of a conversation.
     History(HistoryArgs),
+    /// Search the messages of a user's chats, or rebuild the search index.
+    Search(SearchArgs),
     /// Back up a cluster to a directory on this machine: all shards, the accounts and the keys.
     Backup(BackupArgs),
     /// Create the data directory of a new node from a backup.
@@ -440,6 +444,7 @@ pub(crate) struct RotateKeyArgs {
 
 /// How a command connects to a cluster.
 #[derive(Clone, Debug, Args)]
+#[group(args = ["user"])] // tells `Option<ConnectArgs>` whether it was given
 pub(crate) struct ConnectArgs {
     /// User to act as. The token is issued with the key in the data directory unless `--token` is given.
     #[arg(long = "as", value_name = "NAME", value_parser = NonEmptyStringValueParser::new())]
@@ -482,96 +487,6 @@ pub(crate) enum Transport {
     Wss,
     /// QUIC.
     Quic,
-}
-
-/// The conversation that a command opens.
-#[derive(Clone, Debug, Args)]
-#[group(required = true, multiple = false)]
-pub(crate) struct ConversationArgs {
-    /// Name of the other user.
-    #[arg(long = "with", value_name = "NAME", value_parser = NonEmptyStringValueParser::new())]
-    pub(crate) with: Option<String>,
-    /// Name or id of a group of which the user is a member.
-    #[arg(long = "in", value_name = "GROUP", value_parser = NonEmptyStringValueParser::new())]
-    pub(crate) group: Option<String>,
-}
-
-/// Arguments of `throng group`.
-#[derive(Clone, Debug, Args)]
-pub(crate) struct GroupArgs {
-    /// How to connect.
-    #[command(flatten)]
-    pub(crate) connect: ConnectArgs,
-    /// Name of the group.
-    #[arg(value_parser = NonEmptyStringValueParser::new())]
-    pub(crate) name: String,
-    /// Names of the other members.
-    pub(crate) members: Vec<String>,
-}
-
-/// Arguments of `throng chat`.
-#[derive(Clone, Debug, Args)]
-pub(crate) struct ChatArgs {
-    /// How to connect.
-    #[command(flatten)]
-    pub(crate) connect: ConnectArgs,
-    /// The other user, or the group.
-    #[command(flatten)]
-    pub(crate) conversation: ConversationArgs,
-}
-
-/// Arguments of `throng send`.
-#[derive(Clone, Debug, Args)]
-pub(crate) struct SendArgs {
-    /// How to connect.
-    #[command(flatten)]
-    pub(crate) connect: ConnectArgs,
-    /// The other user, or the group.
-    #[command(flatten)]
-    pub(crate) conversation: ConversationArgs,
-    /// File to send with the message. Repeat it for up to 10 files.
-    #[arg(long = "file", value_name = "PATH")]
-    pub(crate) files: Vec<PathBuf>,
-    /// Keep every byte of photos. By default, they get a thumbnail and lose their metadata, such as the position.
-    #[arg(long, requires = "files")]
-    pub(crate) as_file: bool,
-    /// Text of the message. Optional with `--file`.
-    #[arg(required_unless_present = "files")]
-    pub(crate) text: Option<String>,
-}
-
-/// Arguments of `throng tail`.
-#[derive(Clone, Debug, Args)]
-pub(crate) struct TailArgs {
-    /// How to connect.
-    #[command(flatten)]
-    pub(crate) connect: ConnectArgs,
-    /// The other user, or the group.
-    #[command(flatten)]
-    pub(crate) conversation: ConversationArgs,
-    /// Print only messages after this sequence number.
-    #[arg(long, default_value_t = 0)]
-    pub(crate) after: u64,
-    /// Exit after this many messages. 0 = no limit.
-    #[arg(long, default_value_t = 0)]
-    pub(crate) count: u64,
-}
-
-/// Arguments of `throng history`.
-#[derive(Clone, Debug, Args)]
-pub(crate) struct HistoryArgs {
-    /// How to connect.
-    #[command(flatten)]
-    pub(crate) connect: ConnectArgs,
-    /// The other user, or the group.
-    #[command(flatten)]
-    pub(crate) conversation: ConversationArgs,
-    /// Print only messages after this sequence number.
-    #[arg(long, default_value_t = 0)]
-    pub(crate) after: u64,
-    /// Maximum number of messages to print.
-    #[arg(long, default_value_t = 1000)]
-    pub(crate) limit: u64,
 }
 
 /// Arguments of `throng status`.

@@ -11,6 +11,7 @@ use axum::http::header::CONNECTION;
 use axum::middleware::from_fn_with_state;
 use axum::routing::{get, post};
 use throng_admin::scrub::ScrubView;
+use throng_admin::search::SearchView;
 use throng_admin::status::GatewayView;
 use throng_gateway_core::MemoryUse;
 use throng_observability::audit::{self, Audit};
@@ -69,6 +70,10 @@ impl Program for Admin {
 
     fn refused_requests(&self) -> BTreeMap<String, u64> {
         self.access.refused()
+    }
+
+    fn search(&self) -> Option<SearchView> {
+        Some(self.maintenance.as_ref()?.search.as_ref()?.view())
     }
 
     fn scrub(&self) -> Option<ScrubView> {

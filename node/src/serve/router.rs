@@ -26,7 +26,7 @@ use super::push::PushRole;
 use super::workers::Workers;
 use crate::error::Failure;
 use crate::random::{random_id, random_u64};
-use crate::serve::maintenance::{Maintenance, Purger, Schedule, Scrubber};
+use crate::serve::maintenance::{Maintenance, Purger, Schedule, Scrubber, search};
 use crate::settings::config::Config;
 
 /// Default number of shards of a new cluster.
@@ -48,6 +48,7 @@ pub(crate) struct RouterRole {
     maintenance: Maintenance,
     /// Runs scheduled scrubs.
     _scrubs: Schedule,
+    _search: Option<throng_search::Service>,
     push: Option<PushRole>,
     threads: Vec<LoopThread>,
     /// Reports the size of the log.
@@ -93,7 +94,10 @@ impl RouterRole {
         if !config.latency.is_recorded {
             handle.latencies().switch_off();
         }
+        let index = search::start(config, &opened)?;
+        let search = index.as_ref().map(throng_search::Service::port);
         let maintenance = Maintenance {
+            search: search.clone(),
             router: handle.clone(),
             state: opened.state.clone(),
             log: log.clone(),
@@ -101,21 +105,15 @@ impl RouterRole {
             scrubber: Arc::new(Scrubber::new(&config.data_dir, config.scrub)),
         };
         let scrubs = Schedule::start(maintenance.clone())?;
-        let pressed = handle.clone();
-        let space = SpaceWatch::start(config.data_dir.clone(), move |is_high| {
-            pressed
-                .all()
-                .iter()
-                .for_each(|router| router.send(RouterInput::Pressure(Pressure::Disk, is_high)));
-        })
-        .map_err(|e| Failure::runtime("cannot monitor the free disk space", e))?;
+        let space = watch_space(config, handle.clone(), search.clone())?;
         let peers =
             enrolled.map(|enrolled| enrolled.peers).unwrap_or_else(|| super::links::other_nodes(config));
         let peers = peers.into_iter().collect();
         let (own, known) = (config.clone(), facts.clone());
         let push = PushRole::start(config, handle.clone())?;
         let port = push.as_ref().map(PushRole::port);
-        let plan = Plan { config: own, facts: known, handle: handle.clone(), push: port, tls, me, peers };
+        let plan =
+            Plan { config: own, facts: known, handle: handle.clone(), push: port, search, tls, me, peers };
         let (threads, peer_address) = plan.start(opened, &found, inputs)?;
         Ok(Self {
             facts,
@@ -123,6 +121,7 @@ impl RouterRole {
             peer_address,
             maintenance,
             _scrubs: scrubs,
+            _search: index,
             push,
             threads,
             log,
@@ -198,6 +197,19 @@ impl RouterRole {
             push.stop();
         }
     }
+}
+
+/// Reports a full disk to the loops and to the search index.
+fn watch_space(
+    config: &Config,
+    router: RouterHandle,
+    search: Option<throng_search::Port>,
+) -> Result<SpaceWatch, Failure> {
+    SpaceWatch::start(config.data_dir.clone(), move |is_high| {
+        search.iter().for_each(|search| search.set_paused(is_high));
+        router.all().iter().for_each(|router| router.send(RouterInput::Pressure(Pressure::Disk, is_high)));
+    })
+    .map_err(|e| Failure::runtime("cannot monitor the free disk space", e))
 }
 
 fn bind(address: SocketAddr) -> Result<TcpListener, Failure> {
@@ -324,7 +336,7 @@ fn open_options(
     } else if !config.peers.is_empty() {
         options.founders = config.peers.keys().copied().collect();
     }
-    options.foreign.extend([JOIN_FILE, throng_api::Claim::FILE].map(String::from));
+    options.foreign.extend([JOIN_FILE, search::FOLDER, throng_api::Claim::FILE].map(String::from));
     options.foreign.extend(throng_observability::audit::file_names()); // a gateway may have used the directory before
     if config.keys.parent() == Some(config.data_dir.as_path()) {
         options.foreign.extend(config.keys.file_name().map(|name| name.to_string_lossy().into_owned()));
@@ -349,6 +361,7 @@ struct Plan {
     facts: ClusterFacts,
     handle: RouterHandle,
     push: Option<Port>,
+    search: Option<throng_search::Port>,
     me: Registration,
     /// The other nodes, used until the metadata is available.
     peers: BTreeMap<NodeId, PeerAddress>,
@@ -383,7 +396,8 @@ impl Plan {
                 tls: self.tls.clone(),
                 seed: random_u64()?,
             };
-            let (drivers, handle) = (workers.drivers(id, self.push.clone()), self.handle.clone());
+            let (drivers, handle) =
+                (workers.drivers(id, self.push.clone(), self.search.clone()), self.handle.clone());
             let run = move || {
                 Driver::new(config, router, drivers, clock, inputs, &handle)
                     .map_err(RouterError::Poller)?

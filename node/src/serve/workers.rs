@@ -10,6 +10,7 @@ use throng_router_core::{FlushToken, ImportToken, LoadToken, Pressure};
 use throng_storage::{FlushPolicy, Flusher, Importer, Loader, LogWriter, Opened, Report, RocksState};
 use throng_storage_core::entry::Record;
 use throng_storage_core::groups::PersistToken;
+use throng_wire::Code;
 
 use super::views::StateViews;
 use crate::error::Failure;
@@ -70,10 +71,21 @@ impl Workers {
     }
 
     /// One loop's way to the threads.
-    pub(super) fn drivers(self: &Arc<Self>, id: LoopId, push: Option<Port>) -> StorageDrivers {
+    pub(super) fn drivers(
+        self: &Arc<Self>,
+        id: LoopId,
+        push: Option<Port>,
+        search: Option<throng_search::Port>,
+    ) -> StorageDrivers {
+        let own = self.router.of(id).clone();
         let [load, truncate, purge, import, persist, flush] = [(); 6].map(|()| Arc::clone(self));
         StorageDrivers {
             push: Box::new(move |notice| push.as_ref().is_some_and(|push| push.give(notice))),
+            search: Box::new(move |token, request| {
+                let (search, to) = (search.as_ref().ok_or(Code::UNSUPPORTED)?, own.clone());
+                let reply = Box::new(move |result| to.send(RouterInput::Searched(token, result)));
+                search.submit(throng_search::Job { request, reply }).then_some(()).ok_or(Code::BUSY)
+            }),
             views: Box::new(StateViews::new(self.state.clone(), self.router.of(id).clone())),
             load: Box::new(move |token, misses| load.loader.submit((id, token), misses)),
             truncate: Box::new(move |shard, mark| truncate.log.truncate(vec![(shard, mark)])),

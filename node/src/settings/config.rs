@@ -75,6 +75,7 @@ pub(crate) struct File {
     scrub: ScrubSection,
     accounts: AccountsSection,
     media: MediaSection,
+    search: Option<bool>,
     push: PushSection,
     tokens: TokensSection,
 }
@@ -250,6 +251,8 @@ pub(crate) struct Config {
     /// How accounts are served.
     pub(crate) accounts: AccountsSettings,
     pub(crate) media: MediaSettings,
+    /// Whether this node keeps a search index.
+    pub(crate) has_search: bool,
     /// Whether the operator accepts any database of accounts at this start.
     pub(crate) adopts_database: bool,
     /// How notifications are sent.
@@ -274,13 +277,12 @@ impl Config {
         let connects_per_second = file.limits.connects_per_second;
         let loops = args.loops.or(file.loops).unwrap_or_else(cores);
         let listen = args.listen.or(file.listen).unwrap_or_else(|| loopback(4400));
-        let proxies = file.proxies.resolve()?;
+        let (proxies, latency) = (file.proxies.resolve()?, file.latency.resolve(args.probes)?);
         let peer_listen = args.peer_listen.or(file.peer_listen).unwrap_or_else(|| loopback(4401));
         // Without a client port, the requests of clients arrive at the peer port.
         let entrance = if roles.gateway || roles.api { listen } else { peer_listen };
         let profile = Profile::choose(file.limits.profile.as_deref(), entrance, &proxies)?;
         let accounts = file.accounts.resolve(profile == Profile::Strict, args.accounts_file.as_deref())?;
-        let latency = file.latency.resolve(args.probes)?;
         let (memory, caches) = file.limits.memory(args, roles)?;
         let config = Self {
             listen,
@@ -329,6 +331,7 @@ impl Config {
             accounts,
             adopts_database: args.adopt_database,
             media: file.media.resolve()?,
+            has_search: file.search.unwrap_or(true),
             push: file.push.resolve()?,
             tokens: file.tokens.resolve()?,
             ready_file: args.ready_file.clone(),

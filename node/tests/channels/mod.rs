@@ -62,7 +62,7 @@ impl Person {
     }
 
     /// Sends a request with additional header fields. Returns the status and the JSON of the response.
-    fn ask_with(
+    pub(crate) fn ask_with(
         &mut self,
         method: &str,
         path: &str,

@@ -75,7 +75,10 @@ fn pages_are_counted_by_their_source() {
     let said = node.operate(&["backup", "--without-token-key", crate::path(&backup)]);
     assert_eq!(said.code, Some(0), "{}", said.stderr);
     assert_eq!(node.terminate(), Some(0));
-    let node = Node::start(&data, &[]);
+    // The search index would be a second reader of the block cache.
+    let settings = dir.path().join("throng.toml");
+    std::fs::write(&settings, "search = false\n").expect("written");
+    let node = Node::start(&data, &["--config", crate::path(&settings)]);
     as_alice(&node, &data, 2, async |client, channel| fetch(&client, channel, Freshness::Linearizable).await);
     assert_pages(&node, [0, 0, 1]);
     let cold = block_cache(&node);

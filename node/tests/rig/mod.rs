@@ -256,7 +256,17 @@ pub(crate) struct Cluster(LocalCluster);
 impl Cluster {
     /// Starts the cluster and waits until every shard has a leader.
     pub(crate) fn start(dir: &Path, flags: &[&str]) -> Self {
-        let cluster = Self::announced(dir, flags);
+        Self::await_leaders(Self::announced(dir, flags))
+    }
+
+    /// The same with five founding nodes. Each has a replica of every shard.
+    pub(crate) fn of_five(dir: &Path, flags: &[&str]) -> Self {
+        Self::await_leaders(Self(
+            LocalCluster::announced(program(), dir, 5, flags).expect("the cluster starts"),
+        ))
+    }
+
+    fn await_leaders(cluster: Self) -> Self {
         let has_data = |node: &usize| cluster.data(*node).exists();
         wait("every shard has a leader", || {
             let leaderless = |node| Some(http::status(cluster.ops(node))?.router?.leaderless);

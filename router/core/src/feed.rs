@@ -107,7 +107,8 @@ impl Feed {
     fn open(&mut self, bucket: u64, batch: &mut Batch) {
         let before = core::mem::replace(&mut self.head.open, bucket);
         if before > 0 && bucket / FEED_BUCKETS_DROPPED > before / FEED_BUCKETS_DROPPED {
-            let oldest = bucket.saturating_sub(FEED_BUCKETS_KEPT);
+            // A consumer may rest in the last open bucket, however long the shard was idle.
+            let oldest = bucket.saturating_sub(FEED_BUCKETS_KEPT).min(before);
             batch.delete_range(
                 Table::Objects,
                 &self.source.bucket(self.head.oldest),
@@ -147,7 +148,10 @@ impl Feed {
 }
 
 /// The open bucket as the state store has it. The store then has all changes of earlier buckets.
-pub(crate) fn stored_bucket(state: &impl StateRead, source: Source) -> Result<u64, Fatal> {
+///
+/// # Errors
+/// [`Fatal`] if the state store cannot be read.
+pub fn stored_bucket(state: &impl StateRead, source: Source) -> Result<u64, Fatal> {
     Ok(Head::load(state, source)?.open)
 }
 
@@ -162,18 +166,41 @@ pub fn read(
     request: &ReadFeed,
     needs_entry: bool,
 ) -> Result<FeedPage, Fatal> {
-    // The head comes first, so the rows that follow are at least as new.
-    let Head { open, oldest, cursors } = Head::load(state, source)?;
+    let head = Head::load(state, source)?;
     let stored =
-        cursors.iter().find(|(consumer, _)| *consumer == request.consumer).map(|(_, cursor)| *cursor);
+        head.cursors.iter().find(|(consumer, _)| *consumer == request.consumer).map(|(_, cursor)| *cursor);
+    let from = request.after.or(stored).unwrap_or(FeedCursor { epoch, ..FeedCursor::default() });
+    page(state, (source, head), (epoch, now), (Some(from), request.kinds), needs_entry)
+}
+
+/// Reads a page for a consumer that keeps its own cursor. Without one, it begins with a scan.
+///
+/// # Errors
+/// [`Fatal`] if the state store cannot be read.
+pub fn follow(
+    state: &impl StateRead,
+    source: Source,
+    epoch: Epoch,
+    after: Option<FeedCursor>,
+    kinds: ChangeKinds,
+) -> Result<FeedPage, Fatal> {
+    page(state, (source, Head::load(state, source)?), (epoch, ServerTs(0)), (after, kinds), true)
+}
+
+/// The head was read first, so the rows are at least as new.
+fn page(
+    state: &impl StateRead,
+    (source, Head { open, oldest, .. }): (Source, Head),
+    (epoch, now): (Epoch, ServerTs),
+    (after, kinds): (Option<FeedCursor>, ChangeKinds),
+    needs_entry: bool,
+) -> Result<FeedPage, Fatal> {
     let start = |bucket| FeedCursor { epoch, bucket, is_scan: false, after: None };
-    let from = match request.after.or(stored).unwrap_or(start(0)) {
-        lost if lost.epoch != epoch || lost.bucket < oldest => FeedCursor { is_scan: true, ..start(open) },
-        from => from,
-    };
+    let valid = after.filter(|cursor| cursor.epoch == epoch && cursor.bucket >= oldest);
+    let from = valid.unwrap_or(FeedCursor { is_scan: true, ..start(open) });
     if from.is_scan {
         let (mut changes, last) = scan(state, source, from.after)?;
-        changes.retain(|change| change.kinds.meets(request.kinds));
+        changes.retain(|change| change.kinds.meets(kinds));
         let next = Some(FeedCursor { is_scan: last.is_some(), after: last, ..from });
         return Ok(FeedPage { changes, next, resume: next, open });
     }
@@ -196,8 +223,7 @@ pub fn read(
     // An idle shard closes its bucket only with the entry that stores the cursor.
     let has_passed_rows = !rows.is_empty() && (from.bucket < open || now.0 / FEED_BUCKET_MS > open);
     let is_ageing = from.bucket > 0 && open.saturating_sub(from.bucket) > FEED_BUCKETS_DROPPED;
-    let changes =
-        changes.into_iter().map(|(_, change)| change).filter(|change| change.kinds.meets(request.kinds));
+    let changes = changes.into_iter().map(|(_, change)| change).filter(|change| change.kinds.meets(kinds));
     let resume = (has_passed_rows || is_ageing || needs_entry).then_some(resume);
     Ok(FeedPage { changes: changes.collect(), next, resume, open })
 }

@@ -28,6 +28,7 @@ mod fatal;
 pub mod feed;
 mod few;
 mod hash;
+pub mod history;
 mod layout;
 mod leaders;
 pub mod limits;
@@ -54,6 +55,6 @@ pub use outcome::Outcome;
 pub use recovery::{Recovered, recover};
 pub use router::{
     Budgets, Checkpoint, ImportToken, LoadToken, Operation, Output, PageObserver, Pressure, Router,
-    RouterConfig, SendTimes, ViewId,
+    RouterConfig, SearchRequest, SearchToken, SendTimes, ViewId,
 };
 pub use state::{PREFIX_LEN, snapshot};

@@ -49,7 +49,7 @@ pub const DEVICES_PER_MEMBER_MAX: u16 = 1_152;
 pub const DEVICES_PER_MEMBER_KEPT: u16 = 1_024;
 
 /// Inbox rows per user. Above it, rows are evicted, those of whoever added the most first. *Replicated.*
-pub const INBOX_ROWS_MAX: usize = 20_000;
+pub const INBOX_ROWS_MAX: usize = throng_wire::limits::CHATS_MAX;
 
 /// Rows that a full inbox evicts at once. Choosing them reads all rows, so a new row costs 100 reads on average.
 /// *Replicated.*

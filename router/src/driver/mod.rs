@@ -11,7 +11,9 @@ use std::time::Duration;
 use crossbeam_channel::{Receiver, Sender};
 use throng_base::{Instant, Key};
 use throng_router_core::meta::{MetaCommand, write_answer};
-use throng_router_core::{FlushToken, ImportToken, LoadToken, Output, PeerMessage, Router};
+use throng_router_core::{
+    FlushToken, ImportToken, LoadToken, Output, PeerMessage, Router, SearchRequest, SearchToken,
+};
 use throng_runtime::tls::PeerTls;
 use throng_runtime::{Clock, DialConfig, Event, Interest, PeerAddress, Poller, Waker, unix_millis};
 use throng_storage::SubmitError;
@@ -22,7 +24,7 @@ use throng_storage_core::state::{Miss, StateRead, WriteBatch};
 use throng_wire::link::{GatewayId, ToGateway};
 use throng_wire::peer::{PeerFrame, PeerHello, PeerRole, PeerVersions};
 use throng_wire::push::PushNotice;
-use throng_wire::{Epoch, NodeId, ShardId};
+use throng_wire::{Code, Epoch, NodeId, ShardId};
 
 use crate::asks::Asks;
 use crate::error::RouterError;
@@ -82,6 +84,8 @@ pub struct StorageDrivers {
     pub views: Box<dyn Views + Send>,
     /// Passes a notice to the push service; returns `false` if it has no room.
     pub push: Box<dyn FnMut(PushNotice) -> bool + Send>,
+    /// Queues a search, or refuses it.
+    pub search: Box<dyn FnMut(SearchToken, SearchRequest) -> Result<(), Code> + Send>,
 }
 
 /// The state of the loop.
@@ -348,6 +352,7 @@ impl<S: StateRead> Driver<S> {
                     }
                 }
                 RouterInput::CheckpointDone(ask) => self.router.handle_checkpoint_done(now, ask),
+                RouterInput::Searched(token, result) => self.router.handle_searched(token, result),
                 RouterInput::Push(report) => self.router.handle_push(now, report),
                 RouterInput::Retire => self.router.retire(now),
                 // If the receiver was dropped, the answer is discarded.
@@ -426,6 +431,11 @@ impl<S: StateRead> Driver<S> {
                 Output::ToSibling { to, message } => self.siblings.pass(to, Passed::Machine(message)),
                 Output::ToGateway { gateway, message } => self.queue_for_gateway(now, gateway, message),
                 Output::Push { notice } => self.push(now, notice),
+                Output::Search { token, request } => {
+                    if let Err(code) = (self.drivers.search)(token, *request) {
+                        self.router.handle_searched(token, Err(code));
+                    }
+                }
                 Output::Timed { gateway, times } => {
                     let out = self.gateways.get_mut(&gateway);
                     if let Some(timing) = out.and_then(|out| self.meter.applied(&times, &mut out.unsent)) {

@@ -41,10 +41,12 @@ impl App {
         (consumer, kinds): (Consumer, ChangeKinds),
         handle: &impl Fn(ChannelChange, u64) -> F,
     ) -> Result<(), Problem> {
-        let (service, mut after) = (Bearer::service(Tenant(0)), None);
+        let (service, mut after, mut is_in_open_bucket) = (Bearer::service(Tenant(0)), None, false);
         for _ in 0..FEED_PAGES_MAX {
-            let FeedPage { changes, next, resume, open } =
-                self.ask(service, ReadFeed { slot, consumer, kinds, after }).await?;
+            let page = self.ask(service, ReadFeed { slot, consumer, kinds, after }).await?;
+            let resume = page.resume.filter(|_| !is_in_open_bucket);
+            is_in_open_bucket |= page.ends_in_open_bucket();
+            let FeedPage { changes, next, open, .. } = page;
             for change in changes {
                 handle(change, open).await?;
             }

@@ -74,6 +74,15 @@ pub const KEY_BYTES_MAX: usize = 255;
 /// seconds.
 pub const OPERATION_TIME_MAX: Duration = Duration::from_secs(10);
 
+/// How long a search waits for the indexes, and then for its hits, before it answers without some. An index gives up after 2 s.
+pub const SEARCH_TIME_MAX: Duration = Duration::from_secs(3);
+
+/// Further operations that a search counts as. By default, a device can search 56 times at once, and then twice a second.
+pub const SEARCH_OPERATIONS: u32 = 3;
+
+/// Looking up the names of this many groups for `in:` counts as one more.
+pub const SEARCH_NAMES_PER_OPERATION: usize = 25;
+
 /// How long a block may take to reach the shards that enforce it before it is answered as pending. It usually takes a
 /// tenth of a second.
 pub const BLOCK_WAIT_MAX: Duration = Duration::from_secs(5);

@@ -111,6 +111,7 @@ fn documented() -> OpenApiRouter<Arc<App>> {
         .routes(routes!(keys::list))
         .routes(routes!(flags::change))
         .routes(routes!(mentions::list))
+        .routes(routes!(channels::search::find))
         .routes(routes!(presence::of_user))
         .routes(routes!(presence::of_members))
         .routes(routes!(readers::list))

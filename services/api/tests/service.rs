@@ -497,6 +497,7 @@ const ENDPOINTS: &[&str] = &[
     "get /v1/presence/{user}",
     "get /v1/push",
     "get /v1/requests",
+    "get /v1/search",
     "get /v1/threads",
     "get /v1/updates",
     "get /v1/users",

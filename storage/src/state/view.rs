@@ -86,7 +86,7 @@ impl RocksState {
     /// [`StateError`] if [`VIEWS_MAX`] views are already open. Retry later.
     pub fn with_view<R>(&self, read: impl FnOnce(&View<'_>) -> R) -> Result<R, StateError> {
         let _place = Place::take(&self.inner.views)?;
-        Ok(self.viewed(read))
+        Ok(self.with_short_view(read))
     }
 
     /// Reads a view on a separate thread, which sends the values that `next` returns. It ends when `next` returns
@@ -109,7 +109,7 @@ impl RocksState {
         let state = self.clone();
         let body = move || {
             let _place = place;
-            state.viewed(|view| {
+            state.with_short_view(|view| {
                 drop(opened);
                 while let Some(value) = next(view) {
                     if sender.send_timeout(value, VIEW_IDLE_MAX).is_err() {
@@ -129,7 +129,13 @@ impl RocksState {
         Ok(values)
     }
 
-    fn viewed<R>(&self, read: impl FnOnce(&View<'_>) -> R) -> R {
+    /// The number of rows that were ever written. While it stays the same, so do all views.
+    pub fn writes(&self) -> u64 {
+        self.inner.db.latest_sequence_number()
+    }
+
+    /// Reads a view that does not count towards [`VIEWS_MAX`]. It is for a fixed number of threads that need it for seconds.
+    pub fn with_short_view<R>(&self, read: impl FnOnce(&View<'_>) -> R) -> R {
         let view =
             View { state: self, snapshot: self.inner.db.snapshot(), until: Instant::now() + VIEW_TIME_MAX };
         read(&view)

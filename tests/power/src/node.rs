@@ -226,6 +226,7 @@ impl Node {
                 | Output::CloseView { .. }
                 | Output::Import { .. }
                 | Output::Push { .. }
+                | Output::Search { .. }
                 | Output::Timed { .. }
                 | Output::OverBudget { .. }
                 | Output::Nodes { .. }

@@ -59,6 +59,14 @@ layout! {
     }
 }
 
+impl FeedPage {
+    /// Whether rows can still appear in front of `next`. If so, the `resume` of the pages that follow must not be kept: the
+    /// bucket may close in between.
+    pub fn ends_in_open_bucket(&self) -> bool {
+        self.next.is_some_and(|next| !next.is_scan && next.after.is_some() && next.bucket >= self.open)
+    }
+}
+
 /// The consumers whose cursors are replicated.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum Consumer {

@@ -58,6 +58,8 @@ requests! {
     0x9e Summarize      "SUMMARIZE"     Servers   channel  Read     Summary,                          0;
     0x9f Redeem         "REDEEM"        Servers   channel  Command  Channel,                          0;
     0xa0 CloseChannel   "CLOSE_CHANNEL" Servers   channel  Command  Done,                             0;
+    0xa1 Chats          "CHATS"         Servers   caller   Read     ChatList,                         0;
+    0xa2 Search         "SEARCH"        Servers   slot     Read     Hits,                             0;
 }
 
 answers! {
@@ -85,6 +87,8 @@ answers! {
     0xca Mark         "MARK";
     0xcb ReactorsPage "REACTORS_PAGE";
     0xcc Summary      "SUMMARY";
+    0xcd ChatList     "CHAT_LIST";
+    0xce Hits         "HITS";
     0xd8 SharedPage   "SHARED_PAGE";
 }
 

@@ -78,8 +78,26 @@ fn op() -> impl Strategy<Value = Op> {
         any_of!(Summarize { channel: channel(), invitation: proptest::option::of(invitation()) }),
         any_of!(Redeem { channel: channel(), invitation: invitation() }),
         any_of!(CloseChannel { channel: channel() }),
+        Just(Chats.into()).boxed(),
+        search(),
     ];
     prop_oneof![1 => publish, 4 => client_op(), 4 => internal]
+}
+
+fn search() -> BoxedStrategy<Op> {
+    any_of!(Search {
+        slot: slot(),
+        query: ".{0,20}",
+        sender: proptest::option::of(user()),
+        since: ts(),
+        before: message_id(),
+        limit: 1..=51_u16,
+        channels: vec(channel(), 0..3)
+    })
+}
+
+fn message_id() -> impl Strategy<Value = MessageId> {
+    (ts(), seq(), channel()).prop_map(|(ts, seq, channel)| MessageId { ts, seq, channel })
 }
 
 fn slot() -> impl Strategy<Value = Slot> {
@@ -129,6 +147,8 @@ fn service_answer() -> BoxedStrategy<Answer> {
         any_of!(ThreadList { threads: vec(thread, 0..3) }),
         mark().prop_map(Answer::from),
         any_of!(ReactorsPage { reactors: vec(reactor, 0..3), more: flag() }),
+        any_of!(ChatList { channels: vec(channel(), 0..3) }),
+        any_of!(Hits { messages: vec(message_id(), 0..3), is_complete: flag() }),
         any_of!(Summary { head: seq(), members: number(), settings: Just(Attributes::NONE) }),
     ]
     .boxed()

@@ -19,6 +19,7 @@ const LAYERS: &[(&str, &[&str])] = &[
     ("throng-client-core", &["throng-base", "throng-wire", "throng-ws"]),
     ("throng-api-core", &["throng-base", "throng-wire"]),
     ("throng-push-core", &["throng-base", "throng-wire"]),
+    ("throng-search-core", &["throng-wire"]),
     // Drivers may use their own core and the base crate.
     ("throng-quinn-proto", &[]),
     ("throng-runtime", &["throng-base", "throng-wire", "throng-quinn-proto"]),
@@ -39,10 +40,32 @@ const LAYERS: &[(&str, &[&str])] = &[
     ("throng-client", &["throng-base", "throng-wire", "throng-ws", "throng-runtime", "throng-client-core"]),
     ("throng-media", &["throng-wire"]),
     ("throng-photo", &[]),
-    ("throng-api", &["throng-base", "throng-wire", "throng-runtime", "throng-api-core", "throng-media"]),
+    (
+        "throng-api",
+        &[
+            "throng-base",
+            "throng-wire",
+            "throng-runtime",
+            "throng-api-core",
+            "throng-media",
+            "throng-search-core",
+        ],
+    ),
     ("throng-push", &["throng-base", "throng-wire", "throng-runtime", "throng-push-core"]),
     // The parts of a node that are not on the path of a message.
     ("throng-admin", &[]),
+    (
+        "throng-search",
+        &[
+            "throng-wire",
+            "throng-runtime",
+            "throng-storage-core",
+            "throng-storage",
+            "throng-router-core",
+            "throng-search-core",
+            "throng-admin",
+        ],
+    ),
     ("throng-tokens", &["throng-wire", "throng-runtime", "throng-gateway-core", "throng-client"]),
     (
         "throng-observability",
@@ -86,6 +109,7 @@ const LAYERS: &[(&str, &[&str])] = &[
             "throng-photo",
             "throng-push-core",
             "throng-push",
+            "throng-search",
             "throng-admin",
             "throng-tokens",
             "throng-observability",
@@ -171,6 +195,7 @@ const PURE: &[(&str, &[&str])] = &[
     ("throng-client-core", &["bytes"]),
     ("throng-push-core", &["base64", "ring", "serde_json"]),
     ("throng-api-core", &["base64", "ring", "unicode-normalization"]),
+    ("throng-search-core", &["unicode-normalization"]),
 ];
 
 /// Programs that must not depend on RocksDB, because its threads are not deterministic and it takes minutes to build.

@@ -18,6 +18,7 @@ const PURE: &[&str] = &[
     "clients/rust/core/src/",
     "services/api/core/src/",
     "services/push/core/src/",
+    "services/search/core/src/",
 ];
 
 /// Names that a pure crate must not use, and what to use instead.

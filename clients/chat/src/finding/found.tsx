@@ -1,4 +1,4 @@
-/** What a search finds below the user's own chats: people, and groups of the directory. */
+/** What a search finds below the user's own chats: people, groups of the directory, and messages. */
 
 import { matches } from "../model/names.ts";
 import { hrefOf } from "../route.ts";
@@ -6,6 +6,7 @@ import { Face } from "../ui/face.tsx";
 import { useSession, useView } from "../ui/hooks.ts";
 import { card } from "../ui/name.tsx";
 import { GroupRows } from "./directory.tsx";
+import { MessageRows, useMessageSearch } from "./messages.tsx";
 import { directoryOf } from "./server.ts";
 import { usePeopleSearch, useSearch } from "./use-search.ts";
 
@@ -17,11 +18,12 @@ export function Found({ query, hasChats }: { query: string; hasChats: boolean })
   const shown = new Set(channels.flatMap(({ id, peer }) => peer ?? id));
   const persons = usePeopleSearch(query);
   const listed = useSearch(query.trim(), directoryOf(accounts).groups);
+  const messages = useMessageSearch(query.trim());
   const strangers = persons.found.filter(({ id }) => !shown.has(id)).slice(0, PEOPLE_MAX);
   const fits = matches(query);
   const groups = listed.found.filter(({ id, name }) => !shown.has(id) && (!listed.isSearching || fits(name)));
-  const isEmpty = !hasChats && !strangers.length && !groups.length;
-  const status = persons.isSearching || listed.isSearching ? "Looking…" : "No chat, person or group has this name.";
+  const isEmpty = !hasChats && !strangers.length && !groups.length && !messages.hits.length;
+  const status = persons.isSearching || listed.isSearching || messages.isSearching ? "Looking…" : "Nothing was found.";
   return (
     <>
       {strangers.length > 0 && <li class="heading">People</li>}
@@ -44,8 +46,9 @@ export function Found({ query, hasChats }: { query: string; hasChats: boolean })
       ))}
       {groups.length > 0 && <li class="heading">Open groups</li>}
       <GroupRows groups={groups} />
+      <MessageRows {...messages} />
       <li class="note">
-        <p role="status">{persons.problem || listed.problem || (isEmpty && status)}</p>
+        <p role="status">{persons.problem || listed.problem || messages.problem || (isEmpty && status)}</p>
         <a class="txt" href={hrefOf.groups}>
           Browse open groups
         </a>

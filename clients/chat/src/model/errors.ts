@@ -87,8 +87,8 @@ export function sentence(error: unknown, action: Action): string {
   if (code === "rate_limited") {
     return `That was too often. Try again in ${duration(Math.max(retryAfterMs, 1_000))}.`;
   }
-  // Only the server knows which passwords are common and which names are reserved.
-  if (code === "limit" && (action === "sign up" || action === "password")) return message.replace("limit: ", "");
+  // Only the server knows which passwords are common, which names are reserved, and what a query lacks.
+  if (code === "limit" && ["sign up", "password", "find"].includes(action)) return message.replace("limit: ", "");
   if (code === "no_target" && action === "send") return "What it answers was deleted, or its files have expired.";
   const found = SENTENCES[code];
   const text = typeof found === "string" ? found : found?.[action];

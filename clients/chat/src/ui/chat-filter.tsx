@@ -1,4 +1,4 @@
-/** The field above the list of chats, which finds chats, people and groups by any part of a name. */
+/** The field above the list of chats, which finds chats, people and groups by any part of a name, and messages. */
 
 import type { ChannelInfo } from "@throng/client";
 import { useLayoutEffect, useRef } from "preact/hooks";
@@ -57,10 +57,10 @@ export function ChatFilter({ query, onChange }: { query: string; onChange: (quer
       <input
         ref={field}
         type="search"
-        aria-label="Find chats, people and groups"
+        aria-label="Find chats, people and messages"
         aria-keyshortcuts="Control+K"
-        placeholder="Find chats, people and groups"
-        maxLength={64}
+        placeholder="Find chats, people and messages"
+        maxLength={170}
         value={query}
         onInput={({ currentTarget }) => onChange(currentTarget.value)}
         onKeyDown={onKeyDown}

@@ -3,7 +3,7 @@
 import { Dialog } from "./dialog.tsx";
 
 const KEYS: readonly (readonly [string, string])[] = [
-  ["Ctrl K", "Find chats, people and groups"],
+  ["Ctrl K", "Find chats, people and messages"],
   ["Alt ↑ ↓", "Previous or next chat"],
   ["Alt Shift ↑ ↓", "The same among chats with unread messages"],
   ["F6", "Next area: chats, messages, field"],

@@ -2,14 +2,16 @@
 
 import assert from "node:assert/strict";
 import { after, afterEach, before } from "node:test";
+import { setTimeout } from "node:timers/promises";
 import type { Browser, Locator, Page } from "playwright-core";
 import WebSocket from "ws";
 import { directory } from "../../../typescript/src/directory/index.ts";
 import { Accounts, connect, type Client } from "../../../typescript/src/index.ts";
+import { search } from "../../../typescript/src/search.ts";
 import { scenario } from "../../../typescript/test/support/scenario.ts";
 import { untilIs } from "../../../typescript/test/support/until.ts";
 import { closeWindows, inspect, launch, openWindow } from "../support/browser.ts";
-import { PASSWORD, click, field, fresh, message, row, say, signUp } from "../support/people.ts";
+import { PASSWORD, click, field, fresh, logIn, message, row, say, signUp } from "../support/people.ts";
 import { startServer, type Server } from "../support/server.ts";
 
 const NO_NODE = (process.env.THRONG_URL ?? process.env.THRONG_BIN) ? false : "there is no node";
@@ -34,13 +36,13 @@ after(async () => {
 });
 
 /** Someone who needs no window. */
-async function person(name: string, displayName: string) {
+async function person(name: string, displayName?: string) {
   const accounts = new Accounts({ url: server.url });
-  await accounts.signUp(fresh(name), PASSWORD, displayName);
+  const { profile } = await accounts.signUp(fresh(name), PASSWORD, displayName);
   const options = { url: server.url, token: accounts.token };
   const client = connect({ ...options, webSocket: WebSocket });
   clients.push(client);
-  return { accounts, client, directory: directory(options) };
+  return { accounts, client, name: profile.name, directory: directory(options) };
 }
 
 async function find(page: Page, text: string): Promise<void> {
@@ -50,6 +52,32 @@ async function find(page: Page, text: string): Promise<void> {
 }
 
 const photoIn = (place: Locator) => place.locator("img.photo:not(.awaited)");
+
+scenario("the field finds messages in pages, and a hit opens its chat there", NO_NODE, async () => {
+  const ida = await person("ida", "Ida");
+  const club = await ida.client.create([], { class: "open" });
+  await club.configure({ name: "Bakers" });
+  await club.send("Frau Müller has the <b>recipe</b>");
+  await Promise.all(Array.from({ length: 80 }, (_, n) => club.send(n < 22 ? `Another recipe, number ${n}` : `Crumb ${n}`)));
+  const reader = await person("ned");
+  await reader.client.join(club.id);
+  const isIndexed = async () => (await search({ url: server.url, token: reader.accounts.token }, "crumb 79")).hits.length > 0;
+  for (let attempt = 0; !(await isIndexed()); await setTimeout(500)) assert.ok(++attempt < 120, "the index has the last message");
+  const page = await openWindow(browser, server.url);
+  await logIn(page, reader.name);
+
+  await row(page, "Bakers").waitFor();
+  await find(page, "RECI");
+  await click(page, "Show earlier messages");
+  const oldest = page.getByRole("link", { name: "Ida: Frau Müller has the <b>recipe</b>" });
+  assert.equal(await oldest.locator("mark").textContent(), "recipe");
+  assert.equal(await page.locator(".hit").count(), 23);
+  await inspect(page, "hits");
+  await oldest.click();
+  await message(page, "Frau Müller has the").waitFor();
+  await find(page, "from:me");
+  await page.getByText("Add a word to search for.").waitFor();
+});
 
 scenario("one field finds people and listed groups, and names lead to cards", NO_NODE, async () => {
   const mia = await person("mia", LONG_NAME);

@@ -67,7 +67,7 @@ scenario("messages are formatted, their senders can be told apart, and any emoji
 
   const filter = page.getByRole("searchbox", { name: "Find chats" });
   await filter.fill("no such chat");
-  await page.getByText("No chat, person or group has this name.").waitFor();
+  await page.getByText("Nothing was found.").waitFor();
   await filter.fill("WISNIEW ave");
   await untilIs(() => page.locator(".rows .row").count(), (count) => count === 3);
   await page.locator(".rows .row", { hasText: "See you at the station" }).waitFor();

@@ -180,6 +180,8 @@ export class StandIn extends FakeServer {
       case "GET /v1/me/settings":
       case "PATCH /v1/me/settings":
         return [200, Object.assign(me.settings, body)];
+      case "GET /v1/search":
+        return [200, { hits: [], complete: true }];
       case "GET /v1/directory":
         return [200, { groups: [] }];
       case "GET /v1/users": {

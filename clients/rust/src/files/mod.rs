@@ -30,7 +30,7 @@ mod upload;
 
 use core::fmt;
 
-use throng_client_core::{Endpoint, Scheme};
+use throng_client_core::Endpoint;
 use throng_wire::{ChannelId, Code, Content};
 use tokio::sync::watch;
 
@@ -63,13 +63,7 @@ impl Files {
     /// # Errors
     /// [`ConnectError::NoEndpoint`] if there are only `quic` URLs, [`ConnectError::Endpoint`] or [`ConnectError::Roots`].
     pub fn new(options: &ClientOptions) -> Result<Self, ConnectError> {
-        let url = options.endpoints.iter().find(|url| !url.starts_with("quic://"));
-        let mut base: Endpoint =
-            url.ok_or(ConnectError::NoEndpoint)?.parse().map_err(ConnectError::Endpoint)?;
-        if !base.scheme.is_http() {
-            base.scheme = if base.scheme.is_plaintext() { Scheme::Http } else { Scheme::Https };
-            base.path = base.path.strip_suffix("/v1/ws").unwrap_or_default().to_owned();
-        }
+        let base = options.http_base()?;
         let dialer = Dialer::new(&options.roots).map_err(ConnectError::Roots)?;
         Ok(Self { dialer, base, token: watch::Sender::new(options.token.clone()) })
     }

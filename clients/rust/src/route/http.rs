@@ -37,22 +37,22 @@ impl From<io::Error> for Refusal {
     }
 }
 
-pub(super) struct Response {
-    pub(super) status: u16,
-    pub(super) retry_after: Option<Duration>,
-    pub(super) body: Bytes,
+pub(crate) struct Response {
+    pub(crate) status: u16,
+    pub(crate) retry_after: Option<Duration>,
+    pub(crate) body: Bytes,
 }
 
 /// A client for one request at a time. Dropping a request closes its connection.
 #[derive(Debug)]
-pub(super) struct Http {
+pub(crate) struct Http {
     dialer: Dialer,
     base: Arc<Endpoint>,
     idle: Option<SendRequest<Full<Bytes>>>,
 }
 
 impl Http {
-    pub(super) fn new(dialer: Dialer, base: Arc<Endpoint>) -> Self {
+    pub(crate) fn new(dialer: Dialer, base: Arc<Endpoint>) -> Self {
         Self { dialer, base, idle: None }
     }
 
@@ -63,7 +63,7 @@ impl Http {
 
     /// Sends a POST with a body or a GET without one, and reads up to `max` bytes. The request must be safe to repeat,
     /// because the server may close an idle connection at the same moment.
-    pub(super) async fn ask(
+    pub(crate) async fn ask(
         &mut self,
         path: &str,
         token: &[u8],

@@ -26,6 +26,7 @@ use tokio::sync::watch;
 use tokio::task::JoinSet;
 
 pub use discovery::{Discovered, Discovery, GatewayList};
+pub(crate) use http::Http;
 pub use http::Refusal;
 pub(crate) use race::Side;
 use race::{Attempt, Race};

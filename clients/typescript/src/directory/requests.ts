@@ -36,7 +36,7 @@ async function raw<T>({ url }: Server, method: string, path: string, token?: str
 }
 
 /** Makes a request with the access token, and once more with a new one if that is refused. */
-async function call<T = void>(server: Server, method: string, path: string, body?: object): Promise<T> {
+export async function call<T = void>(server: Server, method: string, path: string, body?: object): Promise<T> {
   const send = async (refused: boolean) => {
     const token = await server.token({ refused });
     if (body instanceof Blob) return raw<T>(server, method, path, token, body);

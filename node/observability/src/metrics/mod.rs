@@ -13,6 +13,7 @@ mod http;
 mod latency;
 mod metric;
 mod scrape;
+mod search;
 mod table;
 
 use std::sync::Arc;

@@ -24,6 +24,7 @@ pub(super) fn all() -> Vec<Metric> {
         caches(),
         database(),
         push(),
+        super::search::all(),
         traces(),
         process(),
     ]

@@ -5,6 +5,7 @@ mod conversation;
 mod files;
 pub(super) mod format;
 mod input;
+mod search;
 
 use std::io::IsTerminal;
 use std::pin::pin;
@@ -18,6 +19,7 @@ use throng_wire::{ChannelId, ContentState, EventKind, Seq, Setting};
 use tokio::io::{AsyncBufReadExt, BufReader};
 
 use self::conversation::{Conversation, sign_in};
+pub(crate) use self::search::search;
 use crate::cli::{ChatArgs, GroupArgs, HistoryArgs, SendArgs, TailArgs};
 use crate::command::connect::{Connection, block_on, chain};
 use crate::command::device::Use;

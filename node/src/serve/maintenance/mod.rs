@@ -5,6 +5,7 @@
 //!                 └─► POST /scrub MB/S           verifies all checksums of log and state          (scrub.rs)
 //!   throng acquit ──► POST /acquit SHARD …       trusts suspect replicas again                    (operate.rs)
 //!   throng hold ────► POST /hold CHANNEL on|off  sent to the leader of the shard                  (operate.rs)
+//!   throng search ──► POST /search/rebuild       builds a new search index                        (search.rs)
 //!   the schedule ───► a scrub once a week                                                         (scrub.rs)
 //!                └──► a purge of the log twice a week                                             (purge.rs)
 //! ```
@@ -26,6 +27,7 @@ mod operate;
 mod purge;
 mod replica;
 mod scrub;
+pub(crate) mod search;
 mod stamp;
 
 /// The state that maintenance requests share.
@@ -40,6 +42,8 @@ pub(crate) struct Maintenance {
     pub(crate) shards: u32,
     /// Runs scrubs, one at a time.
     pub(crate) scrubber: Arc<Scrubber>,
+    /// `None` if search is turned off.
+    pub(crate) search: Option<throng_search::Port>,
 }
 
 /// An answer of the operations port, or an HTTP status with the reason for refusing the request.
@@ -53,6 +57,10 @@ pub(crate) fn routes(maintenance: Option<Maintenance>) -> Router {
         .route("/hold", post(|maintenance, body| on_thread(maintenance, body, operate::answer_hold)))
         .route("/acquit", post(|maintenance, body| on_thread(maintenance, body, operate::answer_acquit)))
         .route("/transfer", post(|maintenance, body| on_thread(maintenance, body, operate::answer_transfer)))
+        .route(
+            "/search/rebuild",
+            post(|maintenance, body| on_thread(maintenance, body, search::answer_rebuild)),
+        )
         .with_state(maintenance)
 }
 

@@ -70,6 +70,11 @@ impl Stage {
         }
         stage.post("recent", RECENT);
         stage.note_files();
+        wait("the search index has the secrets", || {
+            let [found, missing] = ["{channel}", "{missing}"]
+                .map(|id| stage.succeed("owner", &format!("GET /v1/search?q=recent&channel={id}")));
+            (found["hits"][0].is_object() && missing["complete"] == true).then_some(())
+        });
         stage
     }
 

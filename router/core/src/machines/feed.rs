@@ -11,7 +11,7 @@ use crate::feed::{self, Source};
 use crate::outcome::Outcome;
 
 impl<S: StateRead> Machines<S> {
-    pub(super) fn source(&self, shard: ShardId) -> Source {
+    pub(crate) fn source(&self, shard: ShardId) -> Source {
         Source { shard, shards: self.shard_count(), replica: self.shard(shard).replica.0 }
     }
 

@@ -9,7 +9,7 @@ use throng_wire::frame::{
     Summarize, Summary, SyncEntry,
 };
 use throng_wire::ids::{ChannelId, DeviceId, MemberNo, Seq, ServerTs, ShardId, Tenant, UserId, UserSeq};
-use throng_wire::limits::READERS_MAX;
+use throng_wire::limits::{CHATS_MAX, READERS_MAX};
 use throng_wire::peer::ChannelHead;
 use throng_wire::{Attributes, EventChange};
 
@@ -333,6 +333,12 @@ impl<S: StateRead> Machines<S> {
     ) -> Result<(UserSeq, bool, Vec<SyncEntry>), Fatal> {
         let key = self.find_inbox(tenant, user, Need::All)?;
         Ok(self.users.get(key).expect("it was found").newest_before(before, limit, live))
+    }
+
+    /// The channels of a user's chats.
+    pub(crate) fn read_chats(&mut self, tenant: Tenant, user: &UserId) -> Result<Vec<ChannelId>, Fatal> {
+        let key = self.find_inbox(tenant, user, Need::All)?;
+        Ok(self.users.get(key).expect("it was found").chats().take(CHATS_MAX).collect())
     }
 
     /// The rows of large channels in a user's inbox.

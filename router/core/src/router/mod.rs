@@ -70,6 +70,7 @@ mod reactions;
 mod reads;
 mod retain;
 mod rounds;
+mod search;
 mod siblings;
 mod splits;
 mod timing;
@@ -109,6 +110,7 @@ pub use config::RouterConfig;
 pub use operate::Operation;
 pub use output::{ImportToken, LoadToken, Output, ViewId};
 pub use pages::PageObserver;
+pub use search::{SearchRequest, SearchToken};
 pub use timing::SendTimes;
 
 use budgets::Balances;

@@ -15,6 +15,7 @@ use crate::machines::FlushToken;
 use crate::meta::{MetaDone, MetaError};
 
 use super::checkpoint::Checkpoint;
+use super::search::{SearchRequest, SearchToken};
 use super::timing::SendTimes;
 
 /// A view of applied state that the driver holds open.
@@ -109,6 +110,8 @@ pub enum Output {
         /// What to send, or to send no longer.
         notice: PushNotice,
     },
+    /// Search the index of this node. Answer with [`super::Router::handle_searched`], in any order.
+    Search { token: SearchToken, request: Box<SearchRequest> },
     /// The nodes of the cluster and their peer addresses, including this one. Keep links to exactly these nodes. Sent
     /// at the start and after every change, once the cluster is founded.
     Nodes {

@@ -8,9 +8,9 @@ use throng_base::planted::{Bug, is_planted, noted};
 use throng_storage_core::state::StateRead;
 use throng_wire::code::Code;
 use throng_wire::frame::{
-    Blob, Done, Fetch, Freshness, Inbox, List, Listed, Member, Members, MembersPage, MentionsPage, Page,
-    Progress, Register, Registered, ResetChannel, ResetInbox, Settings, SharePage, Subscribe, Subscribed,
-    Sync, SyncEntry, Synced, ThreadList, Users,
+    Blob, ChatList, Done, Fetch, Freshness, Inbox, List, Listed, Member, Members, MembersPage, MentionsPage,
+    Page, Progress, Register, Registered, ResetChannel, ResetInbox, Settings, SharePage, Subscribe,
+    Subscribed, Sync, SyncEntry, Synced, ThreadList, Users,
 };
 use throng_wire::ids::{ChannelId, Epoch, NodeId, Seq, ShardId, UserId, UserSeq};
 use throng_wire::limits::{
@@ -66,6 +66,10 @@ impl<S: StateRead> Router<S> {
         if !self.admit(shard, &link, request) {
             return Ok(());
         }
+        if let Op::Search(search) = &request.op {
+            self.pass_search(shard, link, request, search.clone());
+            return Ok(());
+        }
         if let Some((Register { session, is_invisible, issued_s }, is_passive)) = registration(&request.op) {
             // Register before answering, so that no row that moves and no logout in between is missed. A token that is
             // known to be revoked must not count towards the sessions of its user, not even until the answer.
@@ -103,7 +107,7 @@ impl<S: StateRead> Router<S> {
 
     /// Whether a request reads an inbox of which rows are not applied yet.
     fn needs_news(&self, shard: ShardId, request: &Request) -> bool {
-        matches!(request.op, Op::Sync(_) | Op::Inbox(_) | Op::Register(_) | Op::Listen(_))
+        matches!(request.op, Op::Sync(_) | Op::Inbox(_) | Op::Chats(_) | Op::Register(_) | Op::Listen(_))
             && self.exchange.has_news(shard, (request.tenant, request.user))
     }
 
@@ -272,7 +276,7 @@ impl<S: StateRead> Router<S> {
         }
     }
 
-    /// Answers the reads behind files, threads and groups that only the HTTP service makes.
+    /// Answers the reads behind files, threads, groups and search that only the HTTP service makes.
     fn serve_service(&mut self, shard: ShardId, request: &Request) -> Served {
         let (tenant, user) = (request.tenant, request.user);
         Ok(match &request.op {
@@ -282,6 +286,7 @@ impl<S: StateRead> Router<S> {
                 is_pending.then(|| Done.into()).ok_or(Code::NOT_FOUND)
             }
             Op::Usage(_) => Ok(self.machines.read_usage(shard, tenant, user)?.into()),
+            Op::Chats(_) => Ok(ChatList { channels: self.machines.read_chats(tenant, &user)? }.into()),
             Op::Threads(_) => Ok(ThreadList { threads: self.machines.read_threads(tenant, &user)? }.into()),
             Op::FindReply(find) => match self.view(&find.channel, request)?.filter(|view| view.is_present) {
                 Some(view) => Ok(self.machines.read_reply(view.member, find)?.into()),

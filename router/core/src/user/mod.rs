@@ -261,6 +261,13 @@ impl User {
         (moved.next().is_some(), entries)
     }
 
+    /// The channels of the chats that the user has not left.
+    pub(crate) fn chats(&self) -> impl Iterator<Item = ChannelId> {
+        let chats =
+            self.rows.all().filter(|(channel, row)| row.state.is_chat() && !row.view(**channel).has_left);
+        chats.map(|(channel, _)| *channel)
+    }
+
     /// Returns at most `limit` chats by their newest event, newest first, of those whose event arrived before `before`; in
     /// front of them, the arrival of the last one and whether more follow. Read marks change a row's position, but not
     /// this order. `live` returns the newest state of a large channel, with the arrival of its newest event. The order is

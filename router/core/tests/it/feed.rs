@@ -59,6 +59,18 @@ fn after_a_day_or_a_restore_a_consumer_gets_all_channels_once() {
 }
 
 #[test]
+fn a_consumer_that_was_up_to_date_needs_no_scan_after_an_idle_weekend() {
+    let mut replica = Replica::new();
+    replica.ts = FEED_BUCKET_MS;
+    replica.apply(&[group(1, &[1]), group(2, &[1])]);
+    replica.ts += FEED_BUCKET_MS;
+    assert_eq!([(); 3].map(|()| consume(&mut replica, 1).len()), [2, 2, 0]);
+    replica.ts += 2 * FEED_BUCKETS_KEPT * FEED_BUCKET_MS;
+    replica.one(send(channel(1), user(1), 1, "a"));
+    assert_eq!(consume(&mut replica, 1), [(1, 2)]);
+}
+
+#[test]
 fn only_the_service_reads_the_feed_released_blobs_and_summaries() {
     let (mut world, channel) = (World::new(1, 4), channel(1));
     world.group(channel, &[1, 2]);

@@ -116,6 +116,7 @@ impl Node {
                 }
                 self.heard.push((gateway, message));
             }
+            Output::Search { .. } => unreachable!("these nodes have no index"),
             Output::Push { notice } => self.notices.push(notice),
             Output::Timed { gateway, times } => {
                 assert_eq!(reports.timed.1, 0, "the previous timing lacks replies");

@@ -16,6 +16,7 @@ pub(crate) mod photo;
 pub(crate) mod reactors;
 pub(crate) mod readers;
 pub(crate) mod requests;
+pub(crate) mod search;
 mod senders;
 pub(crate) mod sends;
 pub(crate) mod settings;

@@ -46,6 +46,7 @@ pub(super) fn cases(nodes: &Nodes<'_>) -> Vec<Case> {
         ("ThrongDatabaseDown", cluster("slow"), "a damaged database"),
         ("ThrongDiskAlmostFull", cluster("full"), "a full disk"),
         ("ThrongNodeBusy", cluster("full"), "a full disk"),
+        ("ThrongSearchBehind", cluster("full"), "a full disk"),
         ("ThrongSendsRefused", cluster("full"), "a full disk under load"),
         ("ThrongLoopLate", cluster("paused"), "repeated SIGSTOP"),
         ("ThrongMemoryHigh", cluster("gateway"), "many sessions"),

@@ -122,6 +122,7 @@ impl World {
             RouterOutput::ReadView { view } => self.read_view_soon(node, view),
             RouterOutput::CloseView { view } => self.close_view(node, view),
             RouterOutput::Operated { ask, result } => self.operated(node, ask, result.is_ok()),
+            RouterOutput::Search { .. } => unreachable!("no simulated client searches"),
             RouterOutput::Push { notice } => self.push_notice(node, notice),
             // Never requested in simulations, or only for metrics.
             RouterOutput::Checkpoint { .. } | RouterOutput::Timed { .. } => {}

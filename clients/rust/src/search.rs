@@ -1,0 +1,148 @@
+//! Searches the messages of a user's chats. `docs/use/search.md` describes queries.
+//!
+//! ```no_run
+//! # async fn example() -> Result<(), Box<dyn std::error::Error>> {
+//! use throng_client::ClientOptions;
+//! use throng_client::search::{Query, Search};
+//!
+//! let mut search = Search::new(&ClientOptions::new(["https://chat.example.com"], "a token"))?;
+//! for hit in search.find(Query::new("lunch from:alice")).await?.hits {
+//!     println!("{} in {}: {}", hit.id.seq, hit.id.channel, hit.text);
+//! }
+//! # Ok(())
+//! # }
+//! ```
+
+use std::io;
+use std::sync::Arc;
+use std::time::Duration;
+
+use serde_json::Value;
+use throng_wire::{ChannelId, MessageId, UserId};
+
+use crate::error::ConnectError;
+use crate::limits::{SEARCH_BYTES_MAX, SEARCH_TIME_MAX};
+use crate::options::ClientOptions;
+use crate::route::Http;
+use crate::transport::Dialer;
+
+/// Searches for one user over HTTP. It needs no session.
+pub struct Search {
+    http: Http,
+    token: String,
+}
+
+/// One page of a search.
+#[derive(Clone, Copy, Debug)]
+pub struct Query<'a> {
+    pub text: &'a str,
+    /// The only channel to search.
+    pub channel: Option<ChannelId>,
+    /// [`Page::next`] of the previous page.
+    pub cursor: Option<MessageId>,
+    /// 1 to 50.
+    pub limit: u16,
+    /// The time zone of dates, in minutes east of UTC.
+    pub utc_offset: i16,
+}
+
+/// Hits, newest first.
+#[derive(Clone, Debug)]
+pub struct Page {
+    pub hits: Vec<Hit>,
+    /// `None` on the last page.
+    pub next: Option<MessageId>,
+    /// False if hits may be missing, because a part of the index is behind or did not answer.
+    pub is_complete: bool,
+}
+
+/// A message that matches. [`Client::fetch`](crate::Client::fetch) returns the rest of it.
+#[derive(Clone, Debug)]
+pub struct Hit {
+    pub id: MessageId,
+    pub sender: Option<UserId>,
+    pub text: String,
+    /// The parts of a short text around the first match, each with whether it matches.
+    pub snippet: Vec<(String, bool)>,
+}
+
+/// Why a search failed.
+#[derive(Debug, thiserror::Error)]
+pub enum SearchError {
+    /// After status 401, call [`Search::set_token`]. Status 422 means a wrong query, or that search is turned off.
+    #[error("refused with status {status}: {detail}")]
+    Refused { status: u16, detail: String, retry_after: Option<Duration> },
+    /// The server cannot be reached, or its answer is late or malformed.
+    #[error(transparent)]
+    Network(#[from] io::Error),
+}
+
+impl<'a> Query<'a> {
+    /// The newest 20 hits in all chats.
+    pub fn new(text: &'a str) -> Self {
+        Self { text, channel: None, cursor: None, limit: 20, utc_offset: 0 }
+    }
+
+    fn path(&self) -> String {
+        let mut path = format!("/v1/search?limit={}&utc_offset={}&q=", self.limit, self.utc_offset);
+        path.extend(self.text.bytes().map(|byte| format!("%{byte:02X}")));
+        path.extend(self.channel.map(|channel| format!("&channel={channel}")));
+        path.extend(self.cursor.map(|cursor| format!("&cursor={cursor}")));
+        path
+    }
+}
+
+impl Search {
+    /// Takes the token, the trusted certificates and the first endpoint that is not QUIC from the options.
+    ///
+    /// # Errors
+    /// [`ConnectError::NoEndpoint`] if there are only `quic` URLs, [`ConnectError::Endpoint`] or [`ConnectError::Roots`].
+    pub fn new(options: &ClientOptions) -> Result<Self, ConnectError> {
+        let base = Arc::new(options.http_base()?);
+        let dialer = Dialer::new(&options.roots).map_err(ConnectError::Roots)?;
+        Ok(Self { http: Http::new(dialer, base), token: options.token.clone() })
+    }
+
+    /// Sets the token for the next searches.
+    pub fn set_token(&mut self, token: impl Into<String>) {
+        self.token = token.into();
+    }
+
+    /// Returns one page.
+    ///
+    /// # Errors
+    /// [`SearchError`].
+    pub async fn find(&mut self, query: Query<'_>) -> Result<Page, SearchError> {
+        let path = query.path();
+        let asked = self.http.ask(&path, self.token.as_bytes(), None, SEARCH_BYTES_MAX);
+        let response = tokio::time::timeout(SEARCH_TIME_MAX, asked).await.map_err(io::Error::from)??;
+        let body: Value = serde_json::from_slice(&response.body).unwrap_or_default();
+        if response.status != 200 {
+            let detail = body["detail"].as_str().unwrap_or_default().to_owned();
+            return Err(SearchError::Refused {
+                status: response.status,
+                detail,
+                retry_after: response.retry_after,
+            });
+        }
+        Ok(page_of(&body).ok_or_else(|| io::Error::other("the answer is malformed"))?)
+    }
+}
+
+fn page_of(body: &Value) -> Option<Page> {
+    Some(Page {
+        hits: body["hits"].as_array()?.iter().map(hit_of).collect::<Option<_>>()?,
+        next: body["next"].as_str().map(str::parse).transpose().ok()?,
+        is_complete: body["complete"].as_bool()?,
+    })
+}
+
+fn hit_of(hit: &Value) -> Option<Hit> {
+    let piece = |piece: &Value| Some((piece["text"].as_str()?.to_owned(), piece["marked"].as_bool()?));
+    Some(Hit {
+        id: hit["event"]["id"].as_str()?.parse().ok()?,
+        sender: hit["event"]["sender_id"].as_str().and_then(|id| id.parse().ok()),
+        text: hit["event"]["text"].as_str().unwrap_or_default().to_owned(),
+        snippet: hit["snippet"].as_array()?.iter().map(piece).collect::<Option<_>>()?,
+    })
+}

@@ -1,0 +1,38 @@
+/** Searches the messages of the user's chats. */
+import type { ChannelId, ConnectOptions, UserId } from "./api.js";
+export interface SearchOptions {
+    /** The only chat to search. */
+    readonly channel?: ChannelId | undefined;
+    /** The `next` of the previous page. */
+    readonly cursor?: string | undefined;
+    /** 1 to 50. Default: 20. */
+    readonly limit?: number | undefined;
+}
+export interface SearchHit {
+    readonly channel: ChannelId;
+    readonly seq: number;
+    /** Unix milliseconds. */
+    readonly time: number;
+    readonly sender: UserId | undefined;
+    readonly text: string;
+    /** For a reply that is only in its thread, the first message of that thread. */
+    readonly thread: number | undefined;
+    /** A short text around the first match, from the message or the name of a file. It is plain text, not HTML. */
+    readonly snippet: readonly {
+        readonly text: string;
+        readonly marked: boolean;
+    }[];
+}
+export interface SearchPage {
+    /** Newest first. */
+    readonly hits: readonly SearchHit[];
+    /** Undefined on the last page. */
+    readonly next: string | undefined;
+    /** False if hits may be missing, because a part of the index is behind or did not answer. */
+    readonly isComplete: boolean;
+}
+/**
+ * Takes `token` and `url` as `connect` does. Dates in the query are in the local time zone. Rejects with `limit` if the query
+ * has no word or is too long, and with `unsupported` if the server has turned search off.
+ */
+export declare function search({ token, url }: Pick<ConnectOptions, "token" | "url">, query: string, { channel, cursor, limit }?: SearchOptions): Promise<SearchPage>;

@@ -1,0 +1,82 @@
+//! `throng search`.
+
+use std::io::{IsTerminal, stdout};
+
+use throng_admin::client::OPERATE_TIMEOUT;
+use throng_client::ConnectError;
+use throng_client::search::{Hit, Query, Search, SearchError};
+use throng_runtime::{errln, out, outln};
+use throng_wire::limits::SEARCH_HITS_MAX;
+
+use super::conversation::sign_in;
+use super::failed;
+use super::format::escaped;
+use crate::cli::{NodesArgs, SearchArgs, SearchCommand};
+use crate::command::connect::block_on;
+use crate::command::device::Use;
+use crate::command::names::Names;
+use crate::command::nodes::nodes;
+use crate::error::Failure;
+
+/// Prints hits, newest first, or has nodes rebuild their indexes.
+///
+/// # Errors
+/// [`Failure::Config`] for a wrong query, and [`Failure::Runtime`] if a server does not answer.
+pub(crate) fn search(args: &SearchArgs) -> Result<(), Failure> {
+    match &args.command {
+        Some(SearchCommand::Rebuild(nodes)) => rebuild(nodes),
+        None => block_on(find(args)),
+    }
+}
+
+async fn find(args: &SearchArgs) -> Result<(), Failure> {
+    let connect = args.connect.as_ref().expect("clap requires --as without a subcommand");
+    let (connection, mut names) = sign_in(connect, Use::Read).await?;
+    let mut search = Search::new(&connection.options).map_err(|error| match error {
+        ConnectError::NoEndpoint => {
+            Failure::Config("search needs --transport ws or wss, or an https URL".into())
+        }
+        error => failed("cannot search", &error),
+    })?;
+    let text = args.query.join(" ");
+    let (mut query, mut left, mut is_complete) = (Query::new(&text), usize::from(args.limit), true);
+    while left > 0 {
+        query.limit = left.min(SEARCH_HITS_MAX) as u16;
+        let page = search.find(query).await.map_err(|error| match error {
+            SearchError::Refused { status: 422, detail, .. } => Failure::Config(escaped(&detail)),
+            error => failed("cannot search", &error),
+        })?;
+        names.load(&Vec::from_iter(page.hits.iter().filter_map(|hit| hit.sender))).await?;
+        page.hits.iter().for_each(|hit| outln!("{}", line(hit, &names)));
+        is_complete &= page.is_complete;
+        (query.cursor, left) = (page.next, page.next.map_or(0, |_| left.saturating_sub(page.hits.len())));
+    }
+    if !is_complete {
+        errln!("throng: hits may be missing, because a part of the index is behind or did not answer");
+    }
+    Ok(())
+}
+
+/// The channel, the number, the sender and the snippet. On a terminal, matches are bold.
+fn line(hit: &Hit, names: &Names) -> String {
+    let sender = hit.sender.map(|user| names.of(&user).map_or_else(|| user.to_string(), escaped));
+    let pieces = hit.snippet.iter().map(|(text, is_match)| match *is_match && stdout().is_terminal() {
+        true => format!("\x1b[1m{}\x1b[0m", escaped(text)),
+        false => escaped(text),
+    });
+    format!(
+        "{} #{} {}: {}",
+        hit.id.channel,
+        hit.id.seq,
+        sender.unwrap_or_default(),
+        String::from_iter(pieces)
+    )
+}
+
+fn rebuild(args: &NodesArgs) -> Result<(), Failure> {
+    let (addresses, operator) = nodes(args)?;
+    for ops in addresses {
+        out!("{ops}: {}", operator.post(ops, "/search/rebuild", "", OPERATE_TIMEOUT)?);
+    }
+    Ok(())
+}

@@ -1,0 +1,131 @@
+//! The index after crashes, damage, deletions, and changes of the cluster.
+
+use std::fs;
+use std::path::{Path, PathBuf};
+
+use serde_json::{Value, json};
+
+use super::start;
+use crate::channels::Person;
+use crate::rig::{Cluster, Node, wait};
+
+fn dictionaries(folder: &Path) -> Vec<PathBuf> {
+    let paths = fs::read_dir(folder).expect("a folder").flatten().map(|entry| entry.path());
+    paths.filter(|path| path.extension().is_some_and(|it| it == "term")).collect()
+}
+
+/// The words in all dictionaries, which a search through the bytes cannot see; `None` while there are files of other segments.
+fn words(folder: &Path) -> Option<String> {
+    let (index, mut words) = (tantivy::Index::open_in_dir(folder).ok()?, String::new());
+    let segments = index.searchable_segments().ok()?;
+    for segment in &segments {
+        let text = tantivy::SegmentReader::open(segment)
+            .ok()?
+            .inverted_index(index.schema().get_field("text").ok()?)
+            .ok()?;
+        let mut terms = text.terms().stream().ok()?;
+        while terms.advance() {
+            words += &String::from_utf8_lossy(terms.key());
+        }
+    }
+    (dictionaries(folder).len() == segments.len()).then_some(words)
+}
+
+#[test]
+fn the_index_has_each_message_once_after_a_kill_damage_and_a_rebuild() {
+    let dir = tempfile::tempdir().expect("a directory");
+    let (folder, (mut node, mut alice)) = (dir.path().join("data/search"), start(dir.path(), ""));
+    let (group, mut count) = (alice.group_with(json!({"name": "notes"})), 0);
+    let mut go_on = |node: &Node, alice: &mut Person| {
+        alice.write(&group, "note");
+        count += 1;
+        alice.await_hits("note", count);
+        assert_eq!(node.metric("throng_search_messages").ok(), Some(count as u64));
+    };
+    go_on(&node, &mut alice);
+    let flip = |file: PathBuf| {
+        let mut bytes = fs::read(&file).expect("read");
+        bytes.iter_mut().take(24).for_each(|byte| *byte ^= 1);
+        fs::write(file, bytes).expect("written");
+    };
+    let faults: [&dyn Fn(); 3] =
+        [&|| (), &|| dictionaries(&folder).into_iter().for_each(flip), &|| flip(folder.join("meta.json"))];
+    for fault in faults {
+        node.kill();
+        fault();
+        (node, alice) = start(dir.path(), "");
+        go_on(&node, &mut alice);
+    }
+    let old = dictionaries(&folder);
+    assert_eq!(node.operate(&["search", "rebuild"]).code, Some(0));
+    wait("the old files are gone", || old.iter().all(|file| !file.exists()).then_some(()));
+    go_on(&node, &mut alice);
+
+    // While no index can be written, messages flow and answers say that they are incomplete.
+    fs::rename(&folder, dir.path().join("gone")).and_then(|()| fs::write(&folder, "")).expect("replaced");
+    let lost = alice.write(&group, "other");
+    wait("the answer is incomplete", || (alice.get("/v1/search?q=other")["complete"] == false).then_some(()));
+    alice.must("DELETE", &lost, Value::Null);
+    fs::remove_file(&folder).expect("removed");
+    go_on(&node, &mut alice);
+
+    node.kill();
+    let (_node, mut alice) = start(dir.path(), "search = false");
+    wait("search is off", || {
+        (alice.ask("GET", "/v1/search?q=note", None).1["code"] == "unsupported").then_some(())
+    });
+    assert_eq!(dictionaries(&folder), Vec::<PathBuf>::new());
+}
+
+#[test]
+fn the_words_of_erased_messages_leave_the_dictionaries() {
+    let dir = tempfile::tempdir().expect("a directory");
+    let (folder, (node, mut alice)) = (dir.path().join("data/search"), start(dir.path(), ""));
+    let direct = alice.open(&Person::log_in(&node, "bob"));
+    let [group, closed] = ["a", "b"].map(|name| alice.group_with(json!({"name": name})));
+    let [deleted, edited, _] = ["secret1", "secret2", "stays"].map(|text| alice.write(&group, text));
+    for (channel, text) in [(&closed, "secret3"), (&direct, "secret4"), (&direct, "stays")] {
+        alice.write(channel, text);
+    }
+    wait("the words are there", || words(&folder).filter(|words| words.matches("secret").count() == 4));
+    alice.must("DELETE", &deleted, Value::Null);
+    alice.must("PATCH", &edited, json!({"text": "stays"}));
+    alice.must("DELETE", &closed, Value::Null);
+    node.kill();
+
+    let (_node, mut alice) = start(dir.path(), "[retention]\ndirect_events = 1\npurge_within = \"10s\"");
+    wait("the words are gone", || {
+        words(&folder).filter(|words| words.contains("stays") && !words.contains("secret"))
+    });
+    alice.await_hits("stays", 3);
+}
+
+#[test]
+fn five_nodes_find_everything_after_a_split_a_leave_and_a_kill() {
+    let dir = tempfile::tempdir().expect("a directory");
+    let cluster = Cluster::of_five(dir.path(), &["--shards", "32"]);
+    let token = crate::rig::throng(&[
+        "token",
+        "--user",
+        "alice",
+        "--data-dir",
+        cluster.dir().to_str().expect("a path"),
+    ])
+    .stdout;
+    let mut alice = Person::connect(cluster.client(0), token.trim());
+    for _ in 0..20 {
+        let group = alice.open_group();
+        alice.write(&group, "note");
+    }
+    alice.await_hits("note", 20);
+    for command in [&["split", "32"][..], &["balance"], &["leave", "5"]] {
+        let said = cluster.operate(0, &[&["cluster"], command].concat());
+        assert_eq!(said.code, Some(0), "{}", said.stderr);
+        assert_eq!(alice.search("note").len(), 20, "an answer that is called complete has everything");
+    }
+    let indexed =
+        || (0..4).map(|node| cluster.status(node)?["search"]["messages"].as_u64()).sum::<Option<u64>>();
+    wait("each replica has indexed each message once", || indexed().filter(|sum| *sum == 4 * 20));
+    cluster.kill_node(2);
+    assert_eq!(alice.search("note").len(), 20);
+}

@@ -1,0 +1,84 @@
+//! Reads channels from a view of the state store, for consumers of the feed that run outside the router loop.
+
+use std::collections::BTreeMap;
+
+use throng_storage_core::groups::limits::NO_REPLICA;
+use throng_storage_core::state::{StateRead, Table};
+use throng_wire::Event;
+use throng_wire::ids::{ChannelId, MemberNo, Seq, ShardId, Tenant, UserId};
+use throng_wire::limits::BODY_MAX_CAP;
+
+use crate::channel::{Channel, PageLimits};
+use crate::fatal::Fatal;
+use crate::feed::Source;
+use crate::hash::Keyed;
+use crate::state::applied::AppliedRow;
+use crate::state::keys::{self, Replica};
+
+/// The newest complete copy of each shard that a store has, with the index of its last applied entry.
+///
+/// # Errors
+/// [`Fatal`] if the state store cannot be read.
+pub fn copies(state: &impl StateRead, shards: u32) -> Result<BTreeMap<ShardId, (Source, u64)>, Fatal> {
+    let mut newest = BTreeMap::<_, (Source, u64)>::new();
+    for (key, row) in state.scan(Table::Meta, keys::SHARD_META, keys::SHARD_META_END, usize::MAX)? {
+        let (shard, Replica(replica)) = keys::decode_shard_meta(&key)?;
+        let applied = AppliedRow::decode(&row)?.index;
+        if shard.0 < shards
+            && replica != NO_REPLICA
+            && newest.get(&shard).is_none_or(|other| other.1 <= applied)
+        {
+            newest.insert(shard, (Source { shard, shards, replica }, applied));
+        }
+    }
+    Ok(newest)
+}
+
+/// One channel. The view must not change while it is in use. All errors are those of the state store.
+pub struct History<'a, S> {
+    state: &'a S,
+    replica: Replica,
+    channel: Channel,
+}
+
+impl<'a, S: StateRead> History<'a, S> {
+    /// Returns `None` if the copy has no such channel.
+    pub fn open(state: &'a S, source: Source, id: ChannelId) -> Result<Option<Self>, Fatal> {
+        let replica = Replica(source.replica);
+        let Some(row) = state.get(Table::Objects, &keys::channel(replica, &id))? else { return Ok(None) };
+        Ok(Some(Self {
+            state,
+            replica,
+            channel: Channel::head_only(id, &row, Keyed::new(0), source.shards)?,
+        }))
+    }
+
+    /// The newest event.
+    pub fn head(&self) -> Seq {
+        self.channel.head
+    }
+
+    /// The oldest event that anyone can read.
+    pub fn floor(&self) -> Seq {
+        self.channel.visible_to(None).floor
+    }
+
+    /// The oldest event that a user can read; `None` unless the user is a member.
+    pub fn floor_for(&self, tenant: Tenant, user: &UserId) -> Result<Option<Seq>, Fatal> {
+        let member = self.channel.members.find_present((self.state, self.replica), user)?;
+        Ok(member
+            .filter(|_| self.channel.tenant == tenant)
+            .map(|it| self.channel.visible_to(Some(&it)).floor))
+    }
+
+    /// A page of events from this one on, or from the floor. Messages are as they are now.
+    pub fn events(&self, from: Seq, limit: u16) -> Result<Vec<Event>, Fatal> {
+        let (after, limits) = (Seq(from.0.saturating_sub(1)), PageLimits::new(limit, BODY_MAX_CAP));
+        Ok(self.channel.page(self.state, self.replica, MemberNo(0), (after, true), limits)?.events)
+    }
+
+    /// The user behind the sender of one of its events.
+    pub fn user(&self, sender: MemberNo) -> Result<UserId, Fatal> {
+        self.channel.user_of((self.state, self.replica), sender)
+    }
+}

@@ -1,0 +1,154 @@
+//! Searches messages: asks the index of each shard, merges their hits, and fetches the newest as the caller (decision 0110).
+
+mod operators;
+
+use std::collections::BTreeMap;
+
+use futures_util::future::join_all;
+use serde::{Deserialize, Serialize};
+use throng_search_core::{Query as Parsed, texts_of};
+use throng_wire::frame::{Hits, Search};
+use throng_wire::limits::{SEARCH_CHANNELS_MAX, SEARCH_HITS_MAX};
+use throng_wire::{ChannelId, Code, MessageId, Seq, ShardId, Slot};
+use tokio::time::timeout;
+use utoipa::ToSchema;
+
+use super::events::Event;
+use super::{limit, senders};
+use crate::caller::Caller;
+use crate::extract::{Json, Query, id};
+use crate::limits::{SEARCH_OPERATIONS, SEARCH_TIME_MAX};
+use crate::problem::Problem;
+
+/// What to search for.
+#[derive(Deserialize)]
+pub(crate) struct Wanted {
+    q: String,
+    channel: Option<String>,
+    cursor: Option<String>,
+    limit: Option<u16>,
+    #[serde(default)]
+    utc_offset: i16,
+}
+
+/// Messages that match, newest first.
+#[derive(Serialize, ToSchema)]
+pub(crate) struct SearchPage {
+    hits: Vec<SearchHit>,
+    /// The `cursor` of the next page, if there is one. It can also follow a short page.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    next: Option<String>,
+    /// False if hits may be missing, because a part of the index is behind or did not answer. Search again later.
+    complete: bool,
+}
+
+/// A message that matches, as it is now.
+#[derive(Serialize, ToSchema)]
+pub(crate) struct SearchHit {
+    /// Id of its channel.
+    #[schema(example = "00112233445566778899aabbccddeeff")]
+    channel: String,
+    event: Event,
+    /// About 240 bytes around the first match, from the text or from the name of a file.
+    snippet: Vec<SnippetPiece>,
+}
+
+/// A part of a snippet. It is plain text, so escape it for HTML.
+#[derive(Serialize, ToSchema)]
+pub(crate) struct SnippetPiece {
+    #[schema(example = "six")]
+    text: String,
+    /// Whether this part matches the query.
+    marked: bool,
+}
+
+/// Search messages
+///
+/// Finds the messages in your chats that have all words of `q`, in their text or in the names of their files. Case and Latin
+/// accents do not matter. The last word also matches as a beginning, and words in quotes must follow one another.
+/// The operators are `from:NAME`, `in:GROUP`, `in:@NAME`, `before:2026-01-31`, `after:2026-01-31` and `has:file`.
+#[utoipa::path(get, path = "/v1/search", tag = "messages", responses(
+    (status = 200, description = "A page of hits.", body = SearchPage),
+    (status = 400, description = "A parameter is missing or malformed.", body = Problem),
+    (status = 422, description = "`limit`: the query is too long, has no word, or has a wrong date. `unsupported`: search is turned off.", body = Problem),
+), params(
+    ("q" = String, Query, description = "The query: at most 512 bytes and 64 words."),
+    ("channel" = Option<String>, Query, description = "Id of the only channel to search. It overrides `in:`."),
+    ("cursor" = Option<String>, Query, description = "The `next` of the previous page."),
+    ("limit" = Option<u16>, Query, minimum = 1, maximum = 50, description = "1 to 50. 20 by default."),
+    ("utc_offset" = Option<i16>, Query, description = "The time zone of dates, in minutes east of UTC. 0 by default."),
+), security(("access_token" = [])))]
+pub(crate) async fn find(caller: Caller, Query(wanted): Query<Wanted>) -> Result<Json<SearchPage>, Problem> {
+    let query = Parsed::parse(&wanted.q).map_err(|error| Problem::new(Code::LIMIT, error.to_string()))?;
+    let limit = limit(wanted.limit, 20, SEARCH_HITS_MAX)?;
+    let (since, end) = operators::times(&query, wanted.utc_offset)?;
+    let end = MessageId { ts: end, seq: Seq(0), channel: ChannelId([0; 16]) };
+    let before = wanted.cursor.as_deref().map_or(Ok(end), id)?.min(end);
+    caller.charge(SEARCH_OPERATIONS)?;
+    let channels = match &wanted.channel {
+        Some(channel) => vec![id(channel)?],
+        None => operators::channels(&caller, &query).await?,
+    };
+    let sender = operators::sender(&caller, &query).await?;
+    let search = Search { slot: Slot(0), query: wanted.q, sender, since, before, limit: limit + 1, channels };
+    let Hits { mut messages, is_complete } = gather(&caller, search).await?;
+    let has_more = messages.len() > limit.into();
+    messages.truncate(limit.into());
+    let next = messages.last().filter(|_| has_more).map(MessageId::to_string);
+    let mut page = SearchPage { hits: Vec::new(), next, complete: is_complete };
+    let fetches =
+        messages.into_iter().map(|message| timeout(SEARCH_TIME_MAX, fetch(&caller, &query, message)));
+    for fetched in join_all(fetches).await {
+        match fetched {
+            Ok(Ok(hit)) => page.hits.extend(hit),
+            _ => page.complete = false,
+        }
+    }
+    Ok(Json(page))
+}
+
+/// Sends each shard its part of the channels, and merges the answers.
+async fn gather(caller: &Caller, mut search: Search) -> Result<Hits, Problem> {
+    let off = || Problem::new(Code::UNSUPPORTED, "Search is turned off on this server.");
+    let (shards, mut by_shard) = (caller.app.feed.ok_or_else(off)?.shards, BTreeMap::<_, Vec<_>>::new());
+    for channel in std::mem::take(&mut search.channels) {
+        by_shard.entry(ShardId::of_channel(&channel, shards)).or_default().push(channel);
+    }
+    let mut asked = Vec::new();
+    for channels in by_shard.values().flat_map(|channels| channels.chunks(SEARCH_CHANNELS_MAX)) {
+        let request = Search { slot: channels[0].slot(), channels: channels.to_vec(), ..search.clone() };
+        asked.push(timeout(SEARCH_TIME_MAX, caller.ask(request)));
+    }
+    let (answers, mut all) = (join_all(asked).await, Hits { messages: Vec::new(), is_complete: true });
+    if !answers.is_empty()
+        && answers.iter().all(|it| matches!(it, Ok(Err(problem)) if problem.is(Code::UNSUPPORTED)))
+    {
+        return Err(off());
+    }
+    for answer in answers {
+        let hits = answer.ok().and_then(Result::ok).unwrap_or_default();
+        all.messages.extend(hits.messages);
+        all.is_complete &= hits.is_complete;
+    }
+    all.messages.sort_unstable_by(|one, other| other.cmp(one));
+    Ok(all)
+}
+
+/// Reads a hit through its shard. `None` if it was deleted or edited, or the caller can no longer read it.
+async fn fetch(caller: &Caller, query: &Parsed, hit: MessageId) -> Result<Option<SearchHit>, Problem> {
+    let MessageId { ts, seq, channel } = hit;
+    let page = match caller.fetch(channel, Seq(seq.0.saturating_sub(1)), 1).await {
+        Ok(Ok(page)) => page,
+        Err(problem) if !problem.is(Code::NOT_FOUND) => return Err(problem),
+        _ => return Ok(None),
+    };
+    let Some(event) = page.events.first().filter(|event| (event.seq, event.ts) == (seq, ts)) else {
+        return Ok(None);
+    };
+    let Some(pieces) = query.snippet(&texts_of(event)) else { return Ok(None) };
+    let mut event = Event::new(channel, event, page.changes.first());
+    senders::name(caller, channel, std::slice::from_mut(&mut event)).await?;
+    let snippet =
+        pieces.into_iter().map(|piece| SnippetPiece { text: piece.text, marked: piece.is_match }).collect();
+    Ok(Some(SearchHit { channel: channel.to_string(), event, snippet }))
+}

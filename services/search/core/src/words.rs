@@ -1,0 +1,190 @@
+//! Splits a text into words. A change of these rules needs a new `FORMAT` of the index.
+//!
+//! A message has no known language, so there is no stemmer and no dictionary. In scripts without spaces each character is
+//! a word, and a search for several finds them as a phrase.
+
+use core::ops::Range;
+
+use unicode_normalization::UnicodeNormalization;
+use unicode_normalization::char::{decompose_canonical, is_combining_mark};
+
+use crate::limits::WORD_BYTES_MAX;
+
+/// A word in NFKC (UAX #15), in lower case, and without the accents of Latin letters.
+#[derive(Clone, Debug, PartialEq, Eq)]
+pub struct Word<'a> {
+    pub text: &'a str,
+    /// One more than that of the word before. Punctuation between two single characters is the word `_`, so that
+    /// 東京 does not match 関東、京都.
+    pub position: usize,
+    /// Its bytes in the original text.
+    pub span: Range<usize>,
+}
+
+/// The words of one text. Reusing it saves allocations.
+#[derive(Clone, Debug, Default)]
+pub struct Words {
+    letters: String,
+    entries: Vec<Entry>,
+    /// Whether a separator has followed the last word.
+    is_separated: bool,
+}
+
+#[derive(Clone, Debug)]
+struct Entry {
+    letters: Range<usize>,
+    span: Range<usize>,
+    class: Class,
+}
+
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+enum Class {
+    Letter,
+    /// A word by itself.
+    Single,
+    Ignored,
+    Separator,
+}
+
+impl Words {
+    /// Splits a text.
+    pub fn of(text: &str) -> Self {
+        let mut words = Self::default();
+        words.split(text);
+        words
+    }
+
+    /// Replaces the words by those of another text.
+    pub fn split(&mut self, text: &str) {
+        self.letters.clear();
+        self.entries.clear();
+        let mut rest = text.char_indices().peekable();
+        while let Some((start, first)) = rest.next() {
+            let mut span = start..start + first.len_utf8();
+            while let Some((_, mark)) = rest.next_if(|(_, next)| !next.is_ascii() && combines(*next)) {
+                span.end += mark.len_utf8();
+            }
+            match first {
+                _ if span.len() == 1 => self.push(first.to_ascii_lowercase(), &span),
+                '™' => self.is_separated = true, // NFKC would append "tm" to the word
+                _ => {
+                    text[span.clone()].nfkc().flat_map(char::to_lowercase).for_each(|it| self.fold(it, &span))
+                }
+            }
+        }
+    }
+
+    /// The word with this index.
+    pub fn get(&self, index: usize) -> Option<Word<'_>> {
+        let Entry { letters, span, .. } = self.entries.get(index)?.clone();
+        Some(Word { text: &self.letters[letters], position: index, span })
+    }
+
+    /// All words, in order.
+    pub fn iter(&self) -> impl Iterator<Item = Word<'_>> {
+        (0..).map_while(|index| self.get(index))
+    }
+
+    /// Whether more letters would continue the last word.
+    pub(crate) fn is_open(&self) -> bool {
+        !self.is_separated && self.entries.last().is_some_and(|last| last.class == Class::Letter)
+    }
+
+    fn fold(&mut self, letter: char, span: &Range<usize>) {
+        let mut base = None;
+        decompose_canonical(letter, |part| _ = base.get_or_insert(part));
+        let plain = match base.unwrap_or(letter) {
+            'ß' => "ss",
+            'æ' => "ae",
+            'œ' => "oe",
+            'ø' => "o",
+            'ł' => "l",
+            'đ' => "d",
+            'ħ' => "h",
+            'ı' => "i",
+            'ς' => "σ",
+            base if base.is_ascii_alphabetic() => return self.push(base, span),
+            _ => return self.push(letter, span),
+        };
+        plain.chars().for_each(|letter| self.push(letter, span));
+    }
+
+    fn begin(&mut self, letter: char, class: Class, span: Range<usize>) {
+        let start = self.letters.len();
+        self.letters.push(letter);
+        self.entries.push(Entry { letters: start..self.letters.len(), span, class });
+    }
+
+    fn push(&mut self, letter: char, span: &Range<usize>) {
+        let (class, is_separated) = (class_of(letter), self.is_separated);
+        match (class, self.entries.last_mut()) {
+            (Class::Separator, _) => self.is_separated = true,
+            (Class::Ignored, Some(last)) if !is_separated => last.span.end = span.end,
+            (Class::Ignored, _) => {}
+            (Class::Letter, Some(last)) if !is_separated && last.class == Class::Letter => {
+                if last.letters.len() < WORD_BYTES_MAX {
+                    self.letters.push(letter);
+                }
+                (last.letters.end, last.span.end) = (self.letters.len(), span.end);
+            }
+            (Class::Letter | Class::Single, last) => {
+                if is_separated && class == Class::Single && last.is_some_and(|it| it.class == Class::Single)
+                {
+                    self.begin('_', Class::Separator, span.start..span.start);
+                }
+                self.begin(letter, class, span.clone());
+                self.is_separated = false;
+            }
+        }
+    }
+}
+
+/// Whether normalization may join a character with the one before it: marks, Hangul jamo, and half-width sound marks.
+fn combines(letter: char) -> bool {
+    matches!(letter, '\u{1160}'..='\u{11ff}' | '\u{ff9e}' | '\u{ff9f}') || is_combining_mark(letter)
+}
+
+fn class_of(letter: char) -> Class {
+    match u32::from(letter) {
+        ..0x80 if letter.is_ascii_alphanumeric() => Class::Letter,
+        ..0x80 => Class::Separator,
+        // The soft hyphen, accents that no letter has taken, zero-width characters, and what only varies an emoji.
+        0xad | 0x300..=0x36f | 0x200b..=0x200f | 0x2060 | 0x20e3 => Class::Ignored,
+        0xfe00..=0xfe0f | 0x1f3fb..=0x1f3ff | 0xe0000..=0xe01ef => Class::Ignored,
+        // The blocks of emoji.
+        0x2300..=0x23ff | 0x25a0..=0x27bf | 0x2b00..=0x2bff | 0x1f000..=0x1faff => Class::Single,
+        _ if !letter.is_alphanumeric() && !is_combining_mark(letter) => Class::Separator,
+        // Thai and Lao, Myanmar, Hangul jamo, Khmer.
+        0xe00..=0xeff | 0x1000..=0x109f | 0x1100..=0x11ff | 0x1780..=0x17ff => Class::Single,
+        // Kana, Han and Hangul. Korean has spaces, but joins particles and compounds without them.
+        0x3000..=0x9fff | 0xac00..=0xd7ff | 0xf900..=0xfaff | 0x20000..=0x3ffff => Class::Single,
+        _ => Class::Letter,
+    }
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    #[test]
+    fn case_width_and_latin_accents_do_not_matter() {
+        for (text, expected) in [
+            ("Müller, Mu\u{308}ller & MÜLLER", "muller muller muller"),
+            ("Straße Łódź İstanbul Việt Acme™", "strasse lodz istanbul viet acme"),
+            ("Йод ΟΔΟΣ οδος हिन्दी", "йод οδοσ οδοσ हिन्दी"),
+            ("ＰＣでｶﾞス", "pc で ガ ス"),
+            ("\u{1112}\u{1161}\u{11ab}국 ไม่", "한 국 _ ไ ม \u{e48}"),
+            ("ok👍🏽❤\u{fe0f} ann@example.com", "ok 👍 ❤ ann example com"),
+            ("\u{301}\u{200d} … ", ""),
+        ] {
+            let words = Words::of(text);
+            assert_eq!(words.iter().map(|word| word.text).collect::<Vec<_>>().join(" "), expected);
+        }
+    }
+
+    #[test]
+    fn a_long_word_is_cut_and_keeps_its_span() {
+        let words = Words::of(&"x".repeat(1_000));
+        assert_eq!(words.get(0).map(|word| (word.text.len(), word.span)), Some((WORD_BYTES_MAX, 0..1_000)));
+    }
+}

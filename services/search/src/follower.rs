@@ -1,0 +1,229 @@
+//! Turns the feed of one shard into changes of the index.
+//!
+//! The feed repeats the rows of its open bucket. A follower remembers how far it has read the channels of recent rows. If it
+//! may have forgotten that, as after a restart, it first removes what it is about to add.
+
+use std::collections::HashMap;
+use std::time::Instant;
+
+use serde::{Deserialize, Serialize};
+use throng_router_core::Fatal;
+use throng_router_core::feed::{self, Source};
+use throng_router_core::history::History;
+use throng_router_core::limits::FEED_SCAN_OBJECTS;
+use throng_search_core::texts_of;
+use throng_storage_core::state::StateRead;
+use throng_wire::frame::{ChangeKinds, ChannelChange, FeedCursor};
+use throng_wire::limits::PAGE_EVENTS_MAX;
+use throng_wire::{ChannelId, Epoch, Event, EventKind, Seq};
+
+use crate::index::{Batch, Message};
+use crate::limits::{HEADS_MAX, ROW_BYTES, STEP_BYTES};
+
+/// What a commit stores of a follower. All replicas have the same feed, so it stays valid if a snapshot replaces the copy.
+#[derive(Clone, Copy, Debug, Default, Serialize, Deserialize)]
+pub(crate) struct Position {
+    /// The bucket, `is_scan` and `after` of the cursor; `None` before the first page.
+    cursor: Option<(u64, bool, Option<[u8; 16]>)>,
+    /// The index has no event of a later bucket.
+    open: u64,
+}
+
+pub(crate) struct Follower {
+    epoch: Epoch,
+    pub(crate) position: Position,
+    /// The last indexed event of channels, each with the bucket that was open when it was read.
+    heads: HashMap<ChannelId, (Seq, u64)>,
+    /// Up to this bucket, events may be in the index although `heads` lacks their channel.
+    forgotten: u64,
+    sweep: Option<Sweep>,
+    /// The index has all changes through this log entry.
+    indexed: Option<u64>,
+    /// The last time at which the state store had no more than that; at first, when the follower was created.
+    pub(crate) fresh_at: Instant,
+}
+
+/// One pass from the cursor to the end of the feed. It may take many steps.
+struct Sweep {
+    began: Instant,
+    applied: u64,
+    /// The rest of the current page, last row first.
+    changes: Vec<ChannelChange>,
+    may_repeat: bool,
+    resume: Option<FeedCursor>,
+    next: Option<FeedCursor>,
+    is_in_open_bucket: bool,
+}
+
+/// One turn of a follower, on one view of the state store.
+pub(crate) struct Step<'a, S> {
+    state: &'a S,
+    source: Source,
+    pub(crate) batch: Batch,
+    /// How much it has read.
+    pub(crate) bytes: usize,
+}
+
+impl Follower {
+    pub(crate) fn new(epoch: Epoch, position: Position, now: Instant) -> Self {
+        let (heads, forgotten) = (HashMap::new(), position.open);
+        Self { epoch, position, heads, forgotten, sweep: None, indexed: None, fresh_at: now }
+    }
+
+    /// Whether it has reached the end of the feed at least once.
+    pub(crate) fn has_caught_up(&self) -> bool {
+        self.indexed.is_some()
+    }
+
+    /// Whether it has stopped within a sweep.
+    pub(crate) fn has_more(&self) -> bool {
+        self.sweep.is_some()
+    }
+
+    /// Whether it has all changes through this entry, which is the newest in the state store.
+    pub(crate) fn confirm(&mut self, applied: u64, now: Instant) -> bool {
+        let is_fresh = self.indexed == Some(applied);
+        if is_fresh {
+            self.fresh_at = now;
+        }
+        is_fresh
+    }
+
+    /// Reads about [`STEP_BYTES`] of changes. The view must have the entry `applied`.
+    pub(crate) fn step<'a, S: StateRead>(
+        &mut self,
+        state: &'a S,
+        (source, applied): (Source, u64),
+        now: Instant,
+    ) -> Result<Step<'a, S>, Fatal> {
+        let mut step = Step { state, source, batch: Batch::default(), bytes: 0 };
+        let open = feed::stored_bucket(state, source)?;
+        if open < self.position.open {
+            self.sweep = None;
+            return Ok(step); // after a crash, the store is behind the index until it has applied its log again
+        }
+        self.position.open = open;
+        let mut sweep = match self.sweep.take() {
+            Some(sweep) => sweep,
+            None => self.read_page(&mut step, self.cursor(), (now, applied), false)?,
+        };
+        while step.bytes < STEP_BYTES {
+            if let Some(change) = sweep.changes.last() {
+                if self.read_channel(&mut step, change, sweep.may_repeat)? {
+                    sweep.changes.pop();
+                }
+                continue;
+            }
+            sweep.resume.inspect(|cursor| self.pass(cursor));
+            if sweep.next.is_none() {
+                (self.indexed, self.fresh_at) = (Some(sweep.applied), sweep.began);
+                return Ok(step);
+            }
+            sweep =
+                self.read_page(&mut step, sweep.next, (sweep.began, sweep.applied), sweep.is_in_open_bucket)?;
+        }
+        self.sweep = Some(sweep);
+        Ok(step)
+    }
+
+    fn cursor(&self) -> Option<FeedCursor> {
+        let (bucket, is_scan, after) = self.position.cursor?;
+        Some(FeedCursor { epoch: self.epoch, bucket, is_scan, after: after.map(ChannelId) })
+    }
+
+    fn pass(&mut self, cursor: &FeedCursor) {
+        self.position.cursor = Some((cursor.bucket, cursor.is_scan, cursor.after.map(|id| id.0)));
+        self.heads.retain(|_, (_, open)| *open >= cursor.bucket);
+        self.heads.shrink_to(2 * self.heads.len());
+    }
+
+    fn read_page(
+        &mut self,
+        step: &mut Step<'_, impl StateRead>,
+        from: Option<FeedCursor>,
+        (began, applied): (Instant, u64),
+        was_in_open_bucket: bool,
+    ) -> Result<Sweep, Fatal> {
+        if self.heads.len() > HEADS_MAX {
+            (self.heads, self.forgotten) = (HashMap::new(), self.position.open);
+        }
+        let kinds = ChangeKinds::EVENTS.with(ChangeKinds::FLOOR);
+        let page = feed::follow(step.state, step.source, self.epoch, from, kinds)?;
+        step.bytes += ROW_BYTES * FEED_SCAN_OBJECTS;
+        Ok(Sweep {
+            began,
+            applied,
+            may_repeat: from.is_none_or(|from| from.bucket <= self.forgotten),
+            resume: page.resume.filter(|_| !was_in_open_bucket),
+            next: page.next,
+            is_in_open_bucket: was_in_open_bucket || page.ends_in_open_bucket(),
+            changes: page.changes.into_iter().rev().collect(),
+        })
+    }
+
+    /// Reads the next events of a channel, and returns whether they were the last.
+    fn read_channel(
+        &mut self,
+        step: &mut Step<'_, impl StateRead>,
+        &ChannelChange { channel, first, kinds, .. }: &ChannelChange,
+        may_repeat: bool,
+    ) -> Result<bool, Fatal> {
+        step.bytes += ROW_BYTES;
+        let Some(history) = History::open(step.state, step.source, channel)? else { return Ok(true) };
+        if kinds.meets(ChangeKinds::FLOOR) && history.floor() > Seq(1) {
+            step.batch.removals.entry(channel).or_default().kept.start = history.floor();
+        }
+        if !kinds.meets(ChangeKinds::EVENTS) {
+            return Ok(true);
+        }
+        let known = self.heads.get(&channel).map(|(head, _)| head.next());
+        // A scan lists channels with all kinds, also those that the index has.
+        if known.is_none() && (may_repeat || kinds == ChangeKinds::ALL) {
+            let kept = &mut step.batch.removals.entry(channel).or_default().kept;
+            kept.end = kept.end.min(first);
+        }
+        let from = known.unwrap_or(first);
+        let last = step.add_events(&history, channel, from)?.unwrap_or(history.head());
+        self.heads.insert(channel, (last, self.position.open));
+        Ok(last >= history.head())
+    }
+}
+
+impl<S: StateRead> Step<'_, S> {
+    /// Adds one page of events, and returns the last that it has taken.
+    fn add_events(
+        &mut self,
+        history: &History<'_, S>,
+        channel: ChannelId,
+        from: Seq,
+    ) -> Result<Option<Seq>, Fatal> {
+        let mut last = None;
+        for event in history.events(from, PAGE_EVENTS_MAX as u16)? {
+            self.add(history, channel, &event)?;
+            // Messages of this page have their current text already.
+            let target = event.attributes.as_ref().target().filter(|target| *target < from);
+            if let (EventKind::EDIT | EventKind::DELETE, Some(target)) = (event.kind, target)
+                && self.batch.removals.entry(channel).or_default().changed.insert(target)
+                && let Some(message) = history.events(target, 1)?.pop_if(|message| message.seq == target)
+            {
+                self.add(history, channel, &message)?;
+            }
+            last = Some(event.seq);
+            if self.bytes >= STEP_BYTES {
+                break;
+            }
+        }
+        Ok(last)
+    }
+
+    fn add(&mut self, history: &History<'_, S>, channel: ChannelId, event: &Event) -> Result<(), Fatal> {
+        self.bytes += ROW_BYTES + event.content_len();
+        let texts = texts_of(event);
+        if !texts.is_empty() {
+            let has_file = event.attributes.as_ref().blobs().next().is_some();
+            let message = Message { ts: event.ts, sender: history.user(event.sender)?, has_file, texts };
+            self.batch.messages.insert((channel, event.seq), message);
+        }
+        Ok(())
+    }
+}

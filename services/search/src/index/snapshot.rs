@@ -1,0 +1,181 @@
+//! Finds the newest matches in one commit of the index.
+
+use std::cmp::Reverse;
+use std::collections::{BTreeMap, BTreeSet};
+use std::ops::{Bound, Range};
+use std::time::Instant;
+
+use tantivy::query::{
+    BooleanQuery, EnableScoring, InvertedIndexRangeQuery, PhrasePrefixQuery, PhraseQuery, TermQuery, Weight,
+};
+use tantivy::schema::IndexRecordOption;
+use tantivy::{DocId, DocSet, Searcher, SegmentReader, Term};
+use throng_search_core::{Phrase, Query};
+use throng_wire::frame::{Hits, Search};
+use throng_wire::{ChannelId, MessageId, Seq, ServerTs, ShardId};
+
+use super::columns::Columns;
+use super::schema::{Keys, file_term, sender_term, word_term};
+use crate::limits::{EXPANSIONS_MAX, MATCHES_PER_CHECK};
+
+type Clause = Box<dyn tantivy::query::Query>;
+
+pub(crate) struct Snapshot {
+    searcher: Searcher,
+    keys: Keys,
+    /// By their newest message, newest first.
+    segments: Vec<(SegmentReader, Columns)>,
+}
+
+/// A request with its parsed query.
+#[derive(Clone, Copy)]
+pub(crate) struct Wanted<'a> {
+    pub(crate) shard: ShardId,
+    pub(crate) search: &'a Search,
+    pub(crate) query: &'a Query,
+    pub(crate) deadline: Instant,
+}
+
+impl Snapshot {
+    /// Takes over the columns of an earlier snapshot, because opening them reads a header for each of their blocks.
+    pub(super) fn new(searcher: Searcher, keys: Keys, earlier: Option<&Self>) -> tantivy::Result<Self> {
+        let earlier = earlier.iter().flat_map(|earlier| &earlier.segments);
+        let mut open: BTreeMap<_, _> =
+            earlier.map(|(it, columns)| (it.segment_id(), columns.clone())).collect();
+        let mut segments = Vec::new();
+        for segment in searcher.segment_readers() {
+            let columns = open.remove(&segment.segment_id()).map_or_else(|| Columns::open(segment), Ok)?;
+            segments.push((segment.clone(), columns));
+        }
+        segments.sort_by_key(|(_, columns)| Reverse(columns.ts.max_value()));
+        Ok(Self { searcher, keys, segments })
+    }
+
+    pub(crate) fn messages(&self) -> u64 {
+        self.searcher.num_docs()
+    }
+
+    /// Searches each of these channels from the given event on. The hits are incomplete if the time is up.
+    pub(crate) fn find(
+        &self,
+        wanted: Wanted<'_>,
+        floors: impl IntoIterator<Item = (ChannelId, Seq)>,
+    ) -> tantivy::Result<Hits> {
+        let channels = floors.into_iter().map(|floor| (self.keys.of(wanted.shard, floor.0), floor)).collect();
+        let mut newest = Newest { wanted, channels, hits: BTreeSet::new(), since: wanted.search.since };
+        let weight = clauses(wanted).weight(EnableScoring::disabled_from_searcher(&self.searcher))?;
+        let mut is_complete = true;
+        for (segment, columns) in &self.segments {
+            if !is_complete || columns.ts.max_value() < newest.since.0 {
+                break;
+            }
+            if columns.ts.min_value() <= wanted.search.before.ts.0 {
+                is_complete = newest.search(&*weight, segment, columns)?;
+            }
+        }
+        Ok(Hits { messages: newest.hits.into_iter().rev().collect(), is_complete })
+    }
+}
+
+/// The newest hits so far.
+struct Newest<'a> {
+    wanted: Wanted<'a>,
+    channels: BTreeMap<u64, (ChannelId, Seq)>,
+    hits: BTreeSet<MessageId>,
+    /// Older messages cannot be among them.
+    since: ServerTs,
+}
+
+impl Newest<'_> {
+    /// Jumps in turn to the next wanted channel and to the next match. Returns false if the time is up.
+    fn search(
+        &mut self,
+        weight: &dyn Weight,
+        segment: &SegmentReader,
+        columns: &Columns,
+    ) -> tantivy::Result<bool> {
+        let shard = columns.documents(Keys::of_shard(self.wanted.shard));
+        let mut next = self.next_channel(columns, shard.clone());
+        if next.is_none() || Instant::now() > self.wanted.deadline {
+            return Ok(next.is_none());
+        }
+        let (mut matches, mut count) = (weight.scorer(segment, 1.0)?, 0_u32);
+        while let Some((documents, (channel, floor))) = next {
+            let mut at =
+                if matches.doc() < documents.start { matches.seek(documents.start) } else { matches.doc() };
+            while at < documents.end {
+                let ts = ServerTs(columns.ts.get_val(at));
+                if ts >= self.since && !segment.is_deleted(at) {
+                    self.offer(MessageId { ts, seq: Seq(columns.seq.get_val(at)), channel }, floor);
+                }
+                count += 1;
+                if count.is_multiple_of(MATCHES_PER_CHECK) && Instant::now() > self.wanted.deadline {
+                    return Ok(false);
+                }
+                at = matches.advance();
+            }
+            next = self.next_channel(columns, at..shard.end);
+        }
+        Ok(true)
+    }
+
+    /// The first wanted channel among these messages, with those that belong to it.
+    fn next_channel(
+        &self,
+        columns: &Columns,
+        mut among: Range<DocId>,
+    ) -> Option<(Range<DocId>, (ChannelId, Seq))> {
+        while !among.is_empty() {
+            let found = columns.key.get_val(among.start);
+            let (&wanted, channel) = self.channels.range(found..).next()?;
+            if wanted == found {
+                return Some((
+                    among.start..columns.first(among.start + 1..among.end, |key| key > wanted),
+                    *channel,
+                ));
+            }
+            among.start = columns.first(among.start + 1..among.end, |key| key >= wanted);
+        }
+        None
+    }
+
+    fn offer(&mut self, hit: MessageId, floor: Seq) {
+        if hit.seq < floor || hit >= self.wanted.search.before {
+            return;
+        }
+        self.hits.insert(hit);
+        if self.hits.len() > self.wanted.search.limit.into() {
+            self.since = self.hits.pop_first().map_or(self.since, |oldest| oldest.ts);
+        }
+    }
+}
+
+fn clauses(Wanted { shard, search, query, .. }: Wanted<'_>) -> Clause {
+    let filters = search.sender.map(sender_term).into_iter().chain(query.has_file.then(file_term));
+    let phrases = query.phrases.iter().map(|phrase| phrase_clause(shard, phrase));
+    Box::new(BooleanQuery::intersection(phrases.chain(filters.map(term_clause)).collect()))
+}
+
+fn phrase_clause(shard: ShardId, phrase: &Phrase) -> Clause {
+    let terms = || phrase.words.iter().map(|(position, word)| (*position, word_term(shard, word))).collect();
+    match (&phrase.words[..], phrase.is_prefix) {
+        ([(_, word)], false) => term_clause(word_term(shard, word)),
+        ([(_, word)], true) => {
+            let end = word_term(shard, &format!("{word}{}", char::MAX));
+            Box::new(InvertedIndexRangeQuery::new(
+                Bound::Included(word_term(shard, word)),
+                Bound::Excluded(end),
+            ))
+        }
+        (_, false) => Box::new(PhraseQuery::new_with_offset(terms())),
+        (_, true) => {
+            let mut clause = PhrasePrefixQuery::new_with_offset(terms());
+            clause.set_max_expansions(EXPANSIONS_MAX);
+            Box::new(clause)
+        }
+    }
+}
+
+fn term_clause(term: Term) -> Clause {
+    Box::new(TermQuery::new(term, IndexRecordOption::Basic))
+}

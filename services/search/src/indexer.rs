@@ -1,0 +1,165 @@
+//! The thread that keeps the index up to date, and opens it again after any failure.
+
+use std::collections::BTreeMap;
+use std::sync::atomic::Ordering::Relaxed;
+use std::thread::park_timeout;
+use std::time::{Duration, Instant};
+
+use serde::{Deserialize, Serialize};
+use throng_router_core::feed::Source;
+use throng_router_core::history;
+use throng_runtime::unix_millis;
+use throng_storage::RocksState;
+use throng_wire::ShardId;
+
+use crate::error::{Error, guarded};
+use crate::follower::{Follower, Position};
+use crate::index::{Files, Index};
+use crate::limits::{COMMIT_EVERY, COMMIT_PAUSE, POLL_EVERY, RETRY_MAX, RETRY_MIN, ROUND_BYTES};
+use crate::shared::{Options, Published, Shared};
+
+/// What each commit stores.
+#[derive(Serialize, Deserialize)]
+struct Progress {
+    /// The cluster and its epoch.
+    history: ([u8; 16], u64),
+    /// The end of the last purge, Unix milliseconds.
+    purged_ms: u64,
+    positions: Vec<(u32, Position)>,
+}
+
+pub(crate) fn run(options: &Options, state: &RocksState, shared: &Shared) {
+    let mut pause = RETRY_MIN;
+    while !shared.is_stopped.load(Relaxed) {
+        let began = Instant::now();
+        if let Err(error) = guarded(|| Indexer::open(options, state, shared)?.run()) {
+            shared.failures.fetch_add(1, Relaxed);
+            tracing::warn!(%error, "the search index has failed, and will be opened again");
+            pause = if began.elapsed() > RETRY_MAX { RETRY_MIN } else { pause };
+            park_timeout(pause);
+            pause = RETRY_MAX.min(2 * pause);
+        }
+    }
+}
+
+struct Indexer<'a> {
+    options: &'a Options,
+    state: &'a RocksState,
+    shared: &'a Shared,
+    index: Index,
+    progress: Progress,
+    followers: BTreeMap<ShardId, Follower>,
+    /// The copies in the state store with their newest entries, and the store's number of writes when they were listed.
+    copies: (BTreeMap<ShardId, (Source, u64)>, Option<u64>),
+    committed_at: Option<Instant>,
+    /// Shards that have not caught up yet count as behind since then, so that the lag grows across failures.
+    behind_since: Option<Instant>,
+}
+
+impl<'a> Indexer<'a> {
+    fn open(options: &'a Options, state: &'a RocksState, shared: &'a Shared) -> Result<Self, Error> {
+        let history = (options.cluster, options.epoch.0);
+        let found = match shared.wants_rebuild.swap(false, Relaxed) {
+            true => Err(Error::Unusable("the operator has asked for it")),
+            false if !options.folder.exists() => Err(Error::Unusable("there is none")),
+            false => guarded(|| match Files::open::<Progress>(&options.folder)? {
+                found if found.1.history == history => Ok(found),
+                _ => Err(Error::Unusable("it belongs to another cluster, or to the time before a restore")),
+            }),
+        };
+        let (files, progress) = found.or_else(|reason| {
+            tracing::info!(%reason, "building a new search index");
+            shared.published().snapshot = None;
+            let progress = Progress { history, purged_ms: unix_millis(), positions: Vec::new() };
+            Files::create(&options.folder, options.secret).map(|files| (files, progress))
+        })?;
+        let (now, behind_since) = (Instant::now(), shared.published().behind_since);
+        let follow = |&(shard, position)| (ShardId(shard), Follower::new(options.epoch, position, now));
+        let (index, followers) = (Index::new(files)?, progress.positions.iter().map(follow).collect());
+        shared.wants_check.store(false, Relaxed);
+        let (copies, committed_at) = Default::default();
+        Ok(Self { options, state, shared, index, progress, followers, copies, committed_at, behind_since })
+    }
+
+    fn run(mut self) -> Result<(), Error> {
+        self.publish();
+        while !self.shared.is_stopped.load(Relaxed) && !self.shared.wants_rebuild.load(Relaxed) {
+            if self.shared.wants_check.load(Relaxed) {
+                return Err(Error::Unusable("a query has failed"));
+            }
+            let began = Instant::now();
+            let pause = if self.shared.is_paused.load(Relaxed) { POLL_EVERY } else { self.round()? };
+            park_timeout(pause.saturating_sub(began.elapsed()));
+        }
+        Ok(())
+    }
+
+    /// Reads and commits changes. Returns the time from its beginning to that of the next round.
+    fn round(&mut self) -> Result<Duration, Error> {
+        let has_more = |followers: &BTreeMap<_, _>| followers.values().any(Follower::has_more);
+        let mut bytes = self.step_all()?;
+        while bytes < ROUND_BYTES && has_more(&self.followers) {
+            bytes += self.step_all()?;
+        }
+        let is_due = self.committed_at.is_none_or(|at| at.elapsed() > COMMIT_EVERY);
+        let commits = self.purge()? || self.index.is_dirty() || is_due;
+        if commits {
+            self.progress.positions =
+                self.followers.iter().map(|(shard, it)| (shard.0, it.position)).collect();
+            self.index.commit(&self.progress)?;
+            self.committed_at = Some(Instant::now());
+        }
+        self.publish();
+        Ok(match has_more(&self.followers) {
+            true => Duration::ZERO,
+            false if commits => COMMIT_PAUSE,
+            false => POLL_EVERY,
+        })
+    }
+
+    /// Gives each shard one step, so that a new replica does not hold up the others. Returns the bytes that they have read.
+    fn step_all(&mut self) -> Result<usize, Error> {
+        let (now, writes) = (Instant::now(), Some(self.state.writes()));
+        self.state.with_short_view(|view| {
+            // A copy that was dropped before the view was opened must not be read as an empty one.
+            if self.copies.1 != Some(self.state.writes()) {
+                self.copies = (history::copies(view, self.options.shards)?, writes);
+            }
+            for (shard, _) in self.followers.extract_if(.., |shard, _| !self.copies.0.contains_key(shard)) {
+                self.index.remove_shard(shard)?;
+            }
+            let mut bytes = 0;
+            for (&shard, &copy) in &self.copies.0 {
+                let new = || Follower::new(self.options.epoch, Position::default(), now);
+                let follower = self.followers.entry(shard).or_insert_with(new);
+                if follower.has_more() || !follower.confirm(copy.1, now) {
+                    let step = follower.step(view, copy, now)?;
+                    bytes += step.bytes;
+                    self.index.write(shard, step.batch)?;
+                }
+            }
+            Ok(bytes)
+        })
+    }
+
+    /// Returns whether a purge has just ended. A merge that was running during one purge can keep a word until the next.
+    fn purge(&mut self) -> Result<bool, Error> {
+        let age = Duration::from_millis(unix_millis().abs_diff(self.progress.purged_ms));
+        let has_ended = age >= self.options.purge_within / 2 && self.index.purge()?;
+        if has_ended {
+            self.progress.purged_ms = unix_millis();
+        }
+        Ok(has_ended)
+    }
+
+    fn publish(&mut self) {
+        let caught_up = self.followers.iter().filter(|(_, follower)| follower.has_caught_up());
+        let fresh_at: BTreeMap<_, _> =
+            caught_up.map(|(shard, follower)| (*shard, follower.fresh_at)).collect();
+        self.behind_since.take_if(|_| self.committed_at.is_some() && fresh_at.len() == self.followers.len());
+        let behind_since = self.followers.values().map(|it| it.fresh_at).chain(self.behind_since).min();
+        let published = Published { snapshot: Some(self.index.snapshot()), fresh_at, behind_since };
+        // Unmapping the old files takes time, so it happens after the lock is released.
+        let _old = std::mem::replace(&mut *self.shared.published(), published);
+    }
+}

@@ -1,0 +1,24 @@
+//! The search index of a node ([decision 0110](../../../docs/decisions/0110-search.md)).
+//!
+//! ```text
+//!   state store ─ feed and events of each shard ─► followers ─ batches ─► index ─ commit ─► snapshot
+//!        │                                         └────────── indexer thread ──────────┘      │
+//!        └─ what the user may read ─────────────────────────────► query threads ◄──────────────┘
+//!                                      router loop ─ queue ─────►               ─ ids of hits ─► router loop
+//! ```
+//!
+//! The index stores no text. It is neither replicated nor backed up, and none of its failures stops the node.
+
+mod error;
+mod follower;
+mod index;
+mod indexer;
+mod limits;
+mod queries;
+mod queue;
+mod service;
+mod shared;
+
+pub use queries::Job;
+pub use service::{Port, Service};
+pub use shared::Options;

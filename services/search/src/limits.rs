@@ -1,0 +1,59 @@
+//! The limits of the index and of its queries.
+
+use std::time::Duration;
+
+/// How often the indexer looks for writes to the state store. A router writes a change within a second.
+pub(crate) const POLL_EVERY: Duration = Duration::from_millis(200);
+
+/// The least time between the beginnings of two commits. Each creates and syncs about ten files.
+pub(crate) const COMMIT_PAUSE: Duration = Duration::from_millis(500);
+
+/// Cursors are stored this often even without messages, long before the feed drops their buckets.
+pub(crate) const COMMIT_EVERY: Duration = Duration::from_secs(3_600);
+
+/// With more lag, answers say that they are incomplete.
+pub(crate) const LAG_MAX: Duration = Duration::from_secs(5);
+
+/// The pause after a failure. It doubles while failures go on, because each new start reads the whole index.
+pub(crate) const RETRY_MIN: Duration = Duration::from_secs(1);
+pub(crate) const RETRY_MAX: Duration = Duration::from_secs(300);
+
+/// What one shard reads before it is the next one's turn, and what all read before a commit. A row counts as
+/// [`ROW_BYTES`] and its content, so a round has about 80,000 short messages.
+pub(crate) const STEP_BYTES: usize = 512 << 10;
+pub(crate) const ROUND_BYTES: usize = 16 << 20;
+pub(crate) const ROW_BYTES: usize = 128;
+
+/// Channels of a shard whose last indexed event is remembered: 0.6 MB. Without it, events are indexed twice.
+pub(crate) const HEADS_MAX: usize = 16_384;
+
+/// The memory of a segment that is being written.
+pub(crate) const WRITER_BYTES: usize = 32 << 20;
+
+/// One long merge must not hold up the small ones.
+pub(crate) const MERGE_THREADS: usize = 2;
+
+/// Larger segments are not merged with others. A merge needs about 30 bytes of memory for each message.
+pub(crate) const MERGED_DOCUMENTS_MAX: usize = 500_000;
+
+/// Segments below this size count as equally small. A higher value would rewrite them more often.
+pub(crate) const SMALL_SEGMENT_DOCUMENTS: u32 = 1_000;
+
+/// Words of one shard and segment that may complete a phrase. Each takes about 2 KB during the query.
+pub(crate) const EXPANSIONS_MAX: u32 = 4_096;
+
+/// Requests that may wait, at most 17 KB each, and those of one user. A search makes one for each shard.
+pub(crate) const JOBS_MAX: usize = 4_096;
+pub(crate) const USER_JOBS_MAX: usize = 1_024;
+
+/// How long a request may wait and run. It then returns what it has found.
+pub(crate) const QUERY_TIME_MAX: Duration = Duration::from_secs(2);
+
+/// Matches between two looks at the clock.
+pub(crate) const MATCHES_PER_CHECK: u32 = 4_096;
+
+/// How long a stopping node waits for the threads, which may hang on a dead disk.
+pub(crate) const STOP_MAX: Duration = Duration::from_secs(3);
+
+/// Up to this number of channels in a request, the user's rights in all of them are read before the index.
+pub(crate) const CHANNELS_CHECKED_FIRST: usize = 8;

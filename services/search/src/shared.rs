@@ -1,0 +1,59 @@
+//! What the indexer, the query threads and the node share.
+
+use std::collections::BTreeMap;
+use std::path::PathBuf;
+use std::sync::atomic::{AtomicBool, AtomicU64};
+use std::sync::{Arc, Mutex, MutexGuard, PoisonError};
+use std::time::{Duration, Instant};
+
+use throng_wire::{Epoch, ShardId};
+
+use crate::index::Snapshot;
+
+/// Options of the service.
+#[derive(Clone, Debug)]
+pub struct Options {
+    /// The service deletes any other files in it.
+    pub folder: PathBuf,
+    /// An index of another cluster or epoch is rebuilt.
+    pub cluster: [u8; 16],
+    pub epoch: Epoch,
+    /// Number of shards of the cluster.
+    pub shards: u32,
+    /// Number of threads for queries.
+    pub threads: usize,
+    /// The words of a deleted message leave the files within this time, and that of the merges.
+    pub purge_within: Duration,
+    /// Random bytes for a new index.
+    pub secret: [u8; 16],
+}
+
+/// What the indexer has last made visible.
+#[derive(Default)]
+pub(crate) struct Published {
+    pub(crate) snapshot: Option<Arc<Snapshot>>,
+    /// When the snapshot last had everything of a shard. Shards that have not caught up yet are missing.
+    pub(crate) fresh_at: BTreeMap<ShardId, Instant>,
+    /// Since when the slowest shard has been behind.
+    pub(crate) behind_since: Option<Instant>,
+}
+
+#[derive(Default)]
+pub(crate) struct Shared {
+    published: Mutex<Published>,
+    pub(crate) is_stopped: AtomicBool,
+    pub(crate) is_paused: AtomicBool,
+    pub(crate) wants_rebuild: AtomicBool,
+    /// Set after a query has failed on the index.
+    pub(crate) wants_check: AtomicBool,
+    pub(crate) failures: AtomicU64,
+    pub(crate) complete: AtomicU64,
+    pub(crate) incomplete: AtomicU64,
+    pub(crate) refused: AtomicU64,
+}
+
+impl Shared {
+    pub(crate) fn published(&self) -> MutexGuard<'_, Published> {
+        self.published.lock().unwrap_or_else(PoisonError::into_inner)
+    }
+}
