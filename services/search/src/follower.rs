@@ -20,7 +20,7 @@ use throng_wire::{ChannelId, Epoch, Event, EventKind, Seq};
 use crate::index::{Batch, Message};
 use crate::limits::{HEADS_MAX, ROW_BYTES, STEP_BYTES};
 
-/// What a commit stores of a follower. All replicas have the same feed, so it stays valid if a snapshot replaces the copy.
+/// The stored part of a follower. All replicas have the same feed, so it stays valid if a snapshot replaces the copy.
 #[derive(Clone, Copy, Debug, Default, Serialize, Deserialize)]
 pub(crate) struct Position {
     /// The bucket, `is_scan` and `after` of the cursor; `None` before the first page.

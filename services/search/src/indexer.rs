@@ -61,7 +61,7 @@ impl<'a> Indexer<'a> {
         let history = (options.cluster, options.epoch.0);
         let found = match shared.wants_rebuild.swap(false, Relaxed) {
             true => Err(Error::Unusable("the operator has asked for it")),
-            false if !options.folder.exists() => Err(Error::Unusable("there is none")),
+            false if !options.folder.exists() => Err(Error::Unusable("it is missing")),
             false => guarded(|| match Files::open::<Progress>(&options.folder)? {
                 found if found.1.history == history => Ok(found),
                 _ => Err(Error::Unusable("it belongs to another cluster, or to the time before a restore")),

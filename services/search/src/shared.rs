@@ -1,4 +1,4 @@
-//! What the indexer, the query threads and the node share.
+//! The state shared by the indexer, the query threads and the node.
 
 use std::collections::BTreeMap;
 use std::path::PathBuf;
@@ -28,7 +28,7 @@ pub struct Options {
     pub secret: [u8; 16],
 }
 
-/// What the indexer has last made visible.
+/// The newest snapshot for queries, and its lag.
 #[derive(Default)]
 pub(crate) struct Published {
     pub(crate) snapshot: Option<Arc<Snapshot>>,

@@ -65,7 +65,7 @@ impl Keys {
     }
 }
 
-/// What the index knows of a message, next to its channel and number.
+/// The indexed fields of a message, apart from its channel and number.
 #[derive(Clone, Debug)]
 pub(crate) struct Message {
     pub(crate) ts: ServerTs,
