@@ -3,8 +3,9 @@
 //! [`Instant`] and [`Rng`] pass time and randomness as arguments. [`ChunkedDeque`] grows without moving its items.
 //! [`Slab`] stores values under keys that become stale, and returns [`Full`] at its limit. [`TimerWheel`] holds the
 //! timers of all sessions of a loop. [`Network`] is a range of addresses, and [`network_of`] and [`site_of`] group
-//! addresses for limits. [`Rates`] has a rate limit for each of many owners.
+//! addresses for limits. [`Rates`] has a rate limit for each of many owners, and [`Backoff`] spaces out retries.
 
+mod backoff;
 mod chunks;
 mod full;
 mod network;
@@ -15,6 +16,7 @@ mod slab;
 mod time;
 mod wheel;
 
+pub use backoff::Backoff;
 pub use chunks::ChunkedDeque;
 pub use full::Full;
 pub use network::{InvalidNetwork, Network, network_of, site_of};

@@ -2,8 +2,8 @@
 
 use core::time::Duration;
 
-use crate::backoff::Backoff;
 use crate::limits;
+use throng_base::Backoff;
 
 /// Behaviour of a client. Many clients can share one through an `Arc`.
 #[derive(Clone, Debug)]

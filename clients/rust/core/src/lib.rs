@@ -26,7 +26,6 @@
 //! This crate contains no sockets, TLS, clocks, threads, storage or source of randomness. [`SavedState`] is what a
 //! device must store to survive a restart.
 
-mod backoff;
 mod client;
 mod codec;
 mod config;
@@ -44,7 +43,6 @@ mod requests;
 mod saved;
 mod uplink;
 
-pub use backoff::Backoff;
 pub use client::{Client, Login};
 pub use codec::SUBPROTOCOL;
 pub use config::Config;
@@ -54,3 +52,4 @@ pub use event::{ClientEvent, Irregularity, Output, Reason, RequestError, Second,
 pub use feed::Start;
 pub use requests::CURRENT_EPOCH;
 pub use saved::{Cursor, SavedSend, SavedState};
+pub use throng_base::Backoff;

@@ -2,7 +2,7 @@
 
 use core::time::Duration;
 
-use throng_base::Rng;
+use crate::rng::Rng;
 
 /// Delays drawn uniformly from `0 ..= min(max, min · 2^tries)`. With this "full jitter", clients that lost the same
 /// server spread over the whole interval instead of reconnecting in bursts.
