@@ -3,7 +3,7 @@
 
 use std::io;
 use std::net::SocketAddr;
-use std::sync::Arc;
+use std::sync::{Arc, OnceLock};
 use std::time::{Duration, Instant};
 
 use bytes::Bytes;
@@ -61,6 +61,12 @@ impl Target {
         Ok(Self { uri, is_tls, host, port })
     }
 
+    /// Whether the host is private, as far as that shows without a name server.
+    pub(crate) fn is_private(&self) -> bool {
+        self.host.eq_ignore_ascii_case("localhost")
+            || self.host.parse().is_ok_and(|address| !is_public(address))
+    }
+
     /// Scheme, host and port, as in the audience of a VAPID token (RFC 8292 §2).
     pub(crate) fn origin(&self) -> String {
         let scheme = if self.is_tls { "https" } else { "http" };
@@ -82,11 +88,15 @@ impl Idle {
     }
 }
 
-/// Returns a TLS configuration that trusts the certificates of the system.
+/// Returns a TLS configuration that trusts the certificates of the system. They are read once.
 ///
 /// # Errors
 /// The crypto provider does not support TLS 1.3, which is impossible with ring.
 pub(crate) fn tls_config() -> io::Result<Arc<ClientConfig>> {
+    static CONFIG: OnceLock<Arc<ClientConfig>> = OnceLock::new();
+    if let Some(known) = CONFIG.get() {
+        return Ok(Arc::clone(known));
+    }
     let mut roots = RootCertStore::empty();
     let found = rustls_native_certs::load_native_certs();
     roots.add_parsable_certificates(found.certs);
@@ -97,7 +107,9 @@ pub(crate) fn tls_config() -> io::Result<Arc<ClientConfig>> {
     let config = ClientConfig::builder_with_provider(provider)
         .with_protocol_versions(&[&rustls::version::TLS13])
         .map_err(io::Error::other)?;
-    Ok(Arc::new(config.with_root_certificates(roots).with_no_client_auth()))
+    Ok(Arc::clone(
+        CONFIG.get_or_init(|| Arc::new(config.with_root_certificates(roots).with_no_client_auth())),
+    ))
 }
 
 /// Connects to a target. Without `allow_private`, its address must be public.

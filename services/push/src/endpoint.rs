@@ -1,13 +1,14 @@
-//! POST requests to one URL that the operator has configured, such as a collector of traces. The URL may be `http:` and
-//! may lead to a private address, so it must never come from a user.
+//! POST requests to one URL, such as a collector of traces or the receiver of a webhook.
 
 use std::io;
 use std::sync::Arc;
-use std::time::Instant;
+use std::time::{Duration, Instant};
 
 use bytes::Bytes;
 use http_body_util::{BodyExt, Full, Limited};
-use hyper::{HeaderMap, StatusCode};
+use hyper::body::Incoming;
+use hyper::client::conn::http1::SendRequest;
+use hyper::{HeaderMap, Response, StatusCode};
 use rustls::ClientConfig;
 
 use crate::connection::{Idle, Target, Unreachable, connect, tls_config};
@@ -16,12 +17,18 @@ use crate::request::post;
 /// Longest answer that is accepted, bytes.
 const ANSWER_BYTES_MAX: usize = 64 * 1024;
 
+/// How long a body that is not needed may take, before its connection is closed instead.
+const DRAIN_TIME_MAX: Duration = Duration::from_millis(100);
+
+type Requests = SendRequest<Full<Bytes>>;
+
 /// Sends one request at a time, and keeps the connection between them.
 #[derive(Debug)]
 pub struct Endpoint {
     target: Target,
     headers: HeaderMap,
     tls: Arc<ClientConfig>,
+    allow_private: bool,
     idle: Option<Idle>,
 }
 
@@ -34,13 +41,33 @@ impl Endpoint {
         Target::new(url, true).map(drop).map_err(to_io)
     }
 
-    /// Prepares requests with these headers. It reads the certificates that the system trusts.
+    /// Prepares requests with these headers. The URL may be `http:` and may lead to a private address, so the
+    /// operator must have chosen it.
     ///
     /// # Errors
     /// The same as for [`Self::check`].
     pub fn new(url: &str, headers: HeaderMap) -> io::Result<Self> {
         let target = Target::new(url, true).map_err(to_io)?;
-        Ok(Self { target, headers, tls: tls_config()?, idle: None })
+        Ok(Self { target, headers, tls: tls_config()?, allow_private: true, idle: None })
+    }
+
+    /// Does the same for a URL that a user has chosen. Each connection goes only to a public address.
+    ///
+    /// # Errors
+    /// The URL is not `https:`, or contains a user name.
+    pub fn public(url: &str, headers: HeaderMap) -> io::Result<Self> {
+        let target = Target::new(url, false).map_err(to_io)?;
+        Ok(Self { target, headers, tls: tls_config()?, allow_private: false, idle: None })
+    }
+
+    /// Whether the URL alone shows that no connection will be allowed.
+    pub fn is_forbidden(&self) -> bool {
+        !self.allow_private && self.target.is_private()
+    }
+
+    /// The headers of the next requests.
+    pub fn headers_mut(&mut self) -> &mut HeaderMap {
+        &mut self.headers
     }
 
     /// Sends a body and returns the answer. The caller sets the time limit: dropping the future closes the connection.
@@ -48,18 +75,38 @@ impl Endpoint {
     /// # Errors
     /// The network or the host failed, or the answer is too long.
     pub async fn post(&mut self, body: Bytes) -> io::Result<(StatusCode, Bytes)> {
+        let (requests, response) = self.send(body).await?;
+        Ok((response.status(), self.read(requests, response.into_body()).await?))
+    }
+
+    /// Does the same for a caller who needs only the status.
+    ///
+    /// # Errors
+    /// The network or the host failed before the status arrived.
+    pub async fn notify(&mut self, body: Bytes) -> io::Result<StatusCode> {
+        let (requests, response) = self.send(body).await?;
+        let status = response.status();
+        let _ = tokio::time::timeout(DRAIN_TIME_MAX, self.read(requests, response.into_body())).await;
+        Ok(status)
+    }
+
+    async fn send(&mut self, body: Bytes) -> io::Result<(Requests, Response<Incoming>)> {
         let mut request = post(&self.target).body(Full::new(body)).map_err(io::Error::other)?;
         request.headers_mut().extend(self.headers.clone());
         let mut requests = match self.idle.take().filter(Idle::is_usable) {
             Some(idle) => idle.requests,
-            None => connect(&self.target, &self.tls, true).await.map_err(to_io)?,
+            None => connect(&self.target, &self.tls, self.allow_private).await.map_err(to_io)?,
         };
-        let (head, body) = requests.send_request(request).await.map_err(io::Error::other)?.into_parts();
+        let response = requests.send_request(request).await.map_err(io::Error::other)?;
+        Ok((requests, response))
+    }
+
+    async fn read(&mut self, mut requests: Requests, body: Incoming) -> io::Result<Bytes> {
         let body = Limited::new(body, ANSWER_BYTES_MAX).collect().await.map_err(io::Error::other)?;
         if requests.ready().await.is_ok() {
             self.idle = Some(Idle { requests, since: Instant::now() });
         }
-        Ok((head.status, body.to_bytes()))
+        Ok(body.to_bytes())
     }
 }
 

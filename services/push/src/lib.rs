@@ -24,3 +24,4 @@ pub use keys::VapidKey;
 pub use options::{Options, Webhook};
 pub use service::{Figures, Port, Service};
 pub use throng_push_core::Counters;
+pub use throng_push_core::webhook::signature;

@@ -40,8 +40,12 @@ pub fn sign(
         "token": token,
     });
     let (id, body) = (format!("{}-{}-{device}", key.channel, seq.0), body.to_string());
-    let tag = hmac::sign(secret, format!("{id}.{now_s}.{body}").as_bytes());
-    Signed { id, timestamp: now_s.to_string(), signature: format!("v1,{}", STANDARD.encode(tag)), body }
+    Signed { signature: signature(secret, &id, now_s, &body), id, timestamp: now_s.to_string(), body }
+}
+
+/// Returns `webhook-signature` for the other two headers and the body.
+pub fn signature(secret: &hmac::Key, id: &str, now_s: u64, body: &str) -> String {
+    format!("v1,{}", STANDARD.encode(hmac::sign(secret, format!("{id}.{now_s}.{body}").as_bytes())))
 }
 
 #[cfg(test)]
