@@ -45,6 +45,7 @@
 //! results. A slow subscriber does not delay the others: events it has no room for stay on the server and are fetched
 //! when it reads on.
 
+pub mod api;
 mod driver;
 mod error;
 #[cfg(feature = "files")]

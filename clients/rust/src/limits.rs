@@ -56,8 +56,8 @@ pub(crate) const CACHED_EVENTS_MAX: u32 = 1000;
 /// Size of the store in bytes, by default: 250 full channels at 250 bytes per event.
 pub(crate) const CACHE_BYTES_MAX: u64 = 64 * 1024 * 1024;
 
-/// The size of a page of search hits: 50 messages of 64 KiB, in which JSON may escape every byte.
-pub(crate) const SEARCH_BYTES_MAX: usize = 20 << 20;
+/// The size of an answer of the API, such as search hits: 50 messages of 64 KiB, in which JSON may escape every byte.
+pub(crate) const API_BYTES_MAX: usize = 20 << 20;
 
-/// How long a search may take, with its connection.
-pub(crate) const SEARCH_TIME_MAX: Duration = Duration::from_secs(30);
+/// How long such a request may take, with its connection.
+pub(crate) const API_TIME_MAX: Duration = Duration::from_secs(30);

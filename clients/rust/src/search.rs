@@ -14,23 +14,16 @@
 //! ```
 
 use std::io;
-use std::sync::Arc;
-use std::time::Duration;
 
 use serde_json::Value;
 use throng_wire::{ChannelId, MessageId, UserId};
 
+use crate::api::{Api, ApiError};
 use crate::error::ConnectError;
-use crate::limits::{SEARCH_BYTES_MAX, SEARCH_TIME_MAX};
 use crate::options::ClientOptions;
-use crate::route::Http;
-use crate::transport::Dialer;
 
 /// Searches for one user over HTTP. It needs no session.
-pub struct Search {
-    http: Http,
-    token: String,
-}
+pub struct Search(Api);
 
 /// One page of a search.
 #[derive(Clone, Copy, Debug)]
@@ -66,17 +59,6 @@ pub struct Hit {
     pub snippet: Vec<(String, bool)>,
 }
 
-/// Why a search failed.
-#[derive(Debug, thiserror::Error)]
-pub enum SearchError {
-    /// After status 401, call [`Search::set_token`]. Status 422 means a wrong query, or that search is turned off.
-    #[error("refused with status {status}: {detail}")]
-    Refused { status: u16, detail: String, retry_after: Option<Duration> },
-    /// The server cannot be reached, or its answer is late or malformed.
-    #[error(transparent)]
-    Network(#[from] io::Error),
-}
-
 impl<'a> Query<'a> {
     /// The newest 20 hits in all chats.
     pub fn new(text: &'a str) -> Self {
@@ -98,33 +80,20 @@ impl Search {
     /// # Errors
     /// [`ConnectError::NoEndpoint`] if there are only `quic` URLs, [`ConnectError::Endpoint`] or [`ConnectError::Roots`].
     pub fn new(options: &ClientOptions) -> Result<Self, ConnectError> {
-        let base = Arc::new(options.http_base()?);
-        let dialer = Dialer::new(&options.roots).map_err(ConnectError::Roots)?;
-        Ok(Self { http: Http::new(dialer, base), token: options.token.clone() })
+        Api::new(options).map(Self)
     }
 
     /// Sets the token for the next searches.
     pub fn set_token(&mut self, token: impl Into<String>) {
-        self.token = token.into();
+        self.0.set_token(token);
     }
 
     /// Returns one page.
     ///
     /// # Errors
-    /// [`SearchError`].
-    pub async fn find(&mut self, query: Query<'_>) -> Result<Page, SearchError> {
-        let path = query.path();
-        let asked = self.http.ask(&path, self.token.as_bytes(), None, SEARCH_BYTES_MAX);
-        let response = tokio::time::timeout(SEARCH_TIME_MAX, asked).await.map_err(io::Error::from)??;
-        let body: Value = serde_json::from_slice(&response.body).unwrap_or_default();
-        if response.status != 200 {
-            let detail = body["detail"].as_str().unwrap_or_default().to_owned();
-            return Err(SearchError::Refused {
-                status: response.status,
-                detail,
-                retry_after: response.retry_after,
-            });
-        }
+    /// Status 422 means a wrong query, or that search is turned off.
+    pub async fn find(&mut self, query: Query<'_>) -> Result<Page, ApiError> {
+        let body = self.0.get(&query.path()).await?;
         Ok(page_of(&body).ok_or_else(|| io::Error::other("the answer is malformed"))?)
     }
 }

@@ -4,7 +4,8 @@ use std::io::{IsTerminal, stdout};
 
 use throng_admin::client::OPERATE_TIMEOUT;
 use throng_client::ConnectError;
-use throng_client::search::{Hit, Query, Search, SearchError};
+use throng_client::api::ApiError;
+use throng_client::search::{Hit, Query, Search};
 use throng_runtime::{errln, out, outln};
 use throng_wire::limits::SEARCH_HITS_MAX;
 
@@ -43,7 +44,7 @@ async fn find(args: &SearchArgs) -> Result<(), Failure> {
     while left > 0 {
         query.limit = left.min(SEARCH_HITS_MAX) as u16;
         let page = search.find(query).await.map_err(|error| match error {
-            SearchError::Refused { status: 422, detail, .. } => Failure::Config(escaped(&detail)),
+            ApiError::Refused { status: 422, detail, .. } => Failure::Config(escaped(&detail)),
             error => failed("cannot search", &error),
         })?;
         names.load(&Vec::from_iter(page.hits.iter().filter_map(|hit| hit.sender))).await?;

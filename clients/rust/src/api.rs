@@ -1,0 +1,66 @@
+//! Reads from the HTTP API what the SDK has no method for.
+
+use std::io;
+use std::sync::Arc;
+use std::time::Duration;
+
+use serde_json::Value;
+
+use crate::error::ConnectError;
+use crate::limits::{API_BYTES_MAX, API_TIME_MAX};
+use crate::options::ClientOptions;
+use crate::route::Http;
+use crate::transport::Dialer;
+
+/// Makes one request at a time, and keeps the connection between them.
+pub struct Api {
+    http: Http,
+    token: String,
+}
+
+/// Why a request failed.
+#[derive(Debug, thiserror::Error)]
+pub enum ApiError {
+    /// After status 401, set a new token.
+    #[error("refused with status {status}: {detail}")]
+    Refused { status: u16, detail: String, retry_after: Option<Duration> },
+    /// The server cannot be reached, or its answer is late or malformed.
+    #[error(transparent)]
+    Network(#[from] io::Error),
+}
+
+impl Api {
+    /// Takes the token, the trusted certificates and the first endpoint that is not QUIC from the options.
+    ///
+    /// # Errors
+    /// [`ConnectError::NoEndpoint`] if there are only `quic` URLs, [`ConnectError::Endpoint`] or [`ConnectError::Roots`].
+    pub fn new(options: &ClientOptions) -> Result<Self, ConnectError> {
+        let base = Arc::new(options.http_base()?);
+        let dialer = Dialer::new(&options.roots).map_err(ConnectError::Roots)?;
+        Ok(Self { http: Http::new(dialer, base), token: options.token.clone() })
+    }
+
+    /// Sets the token for the next requests.
+    pub fn set_token(&mut self, token: impl Into<String>) {
+        self.token = token.into();
+    }
+
+    /// Returns the JSON at a path such as `/v1/me`.
+    ///
+    /// # Errors
+    /// [`ApiError`].
+    pub async fn get(&mut self, path: &str) -> Result<Value, ApiError> {
+        let asked = self.http.ask(path, self.token.as_bytes(), None, API_BYTES_MAX);
+        let response = tokio::time::timeout(API_TIME_MAX, asked).await.map_err(io::Error::from)??;
+        let body = serde_json::from_slice::<Value>(&response.body);
+        if response.status != 200 {
+            let detail = body.unwrap_or_default()["detail"].as_str().unwrap_or_default().to_owned();
+            return Err(ApiError::Refused {
+                status: response.status,
+                detail,
+                retry_after: response.retry_after,
+            });
+        }
+        Ok(body.map_err(io::Error::from)?)
+    }
+}
