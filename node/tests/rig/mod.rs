@@ -256,23 +256,26 @@ pub(crate) struct Cluster(LocalCluster);
 impl Cluster {
     /// Starts the cluster and waits until every shard has a leader.
     pub(crate) fn start(dir: &Path, flags: &[&str]) -> Self {
-        Self::await_leaders(Self::announced(dir, flags))
-    }
-
-    /// The same with five founding nodes. Each has a replica of every shard.
-    pub(crate) fn of_five(dir: &Path, flags: &[&str]) -> Self {
-        Self::await_leaders(Self(
-            LocalCluster::announced(program(), dir, 5, flags).expect("the cluster starts"),
-        ))
-    }
-
-    fn await_leaders(cluster: Self) -> Self {
+        let cluster = Self::announced(dir, flags);
         let has_data = |node: &usize| cluster.data(*node).exists();
         wait("every shard has a leader", || {
             let leaderless = |node| Some(http::status(cluster.ops(node))?.router?.leaderless);
             (0..3).filter(has_data).all(|node| leaderless(node) == Some(0)).then_some(())
         });
         cluster
+    }
+
+    /// Runs `throng cluster join`, and waits until the node with this index serves. Returns it with its operations port.
+    pub(crate) fn join(&self, node: usize) -> (Process, String) {
+        let mut join = program();
+        join.args(["cluster", "join", "--data-dir"]).arg(self.dir()).stderr(Stdio::null());
+        let process = Process::start(&mut join).expect("the program starts");
+        let ops = wait("the new node serves", || {
+            let nodes: Value =
+                serde_json::from_slice(&fs::read(self.dir().join("cluster.json")).ok()?).ok()?;
+            nodes["nodes"][node]["ops"].as_str().filter(|ops| status(ops).is_some()).map(str::to_owned)
+        });
+        (process, ops)
     }
 
     /// Starts the cluster and waits until the command has printed its nodes.

@@ -101,9 +101,9 @@ fn the_words_of_erased_messages_leave_the_dictionaries() {
 }
 
 #[test]
-fn five_nodes_find_everything_after_a_split_a_leave_and_a_kill() {
+fn five_nodes_find_everything_after_a_split_moves_and_a_kill() {
     let dir = tempfile::tempdir().expect("a directory");
-    let cluster = Cluster::of_five(dir.path(), &["--shards", "32"]);
+    let cluster = Cluster::start(dir.path(), &["--shards", "32"]);
     let token = crate::rig::throng(&[
         "token",
         "--user",
@@ -118,14 +118,18 @@ fn five_nodes_find_everything_after_a_split_a_leave_and_a_kill() {
         alice.write(&group, "note");
     }
     alice.await_hits("note", 20);
-    for command in [&["split", "32"][..], &["balance"], &["leave", "5"]] {
+    let joined = [3, 4].map(|node| cluster.join(node));
+    for command in [&["split", "32"][..], &["balance"]] {
         let said = cluster.operate(0, &[&["cluster"], command].concat());
         assert_eq!(said.code, Some(0), "{}", said.stderr);
         assert_eq!(alice.search("note").len(), 20, "an answer that is called complete has everything");
     }
-    let indexed =
-        || (0..4).map(|node| cluster.status(node)?["search"]["messages"].as_u64()).sum::<Option<u64>>();
-    wait("each replica has indexed each message once", || indexed().filter(|sum| *sum == 4 * 20));
+    let nodes = [cluster.ops(0), cluster.ops(1), cluster.ops(2), &joined[0].1, &joined[1].1];
+    wait("three replicas have indexed each message, also on the new nodes", || {
+        let indexed = nodes.map(|ops| crate::rig::status(ops)?["search"]["messages"].as_u64());
+        (indexed.into_iter().sum::<Option<u64>>()? == 3 * 20 && indexed[3]? + indexed[4]? > 0).then_some(())
+    });
+    assert_eq!(alice.search("note").len(), 20);
     cluster.kill_node(2);
     assert_eq!(alice.search("note").len(), 20);
 }
