@@ -163,6 +163,12 @@ bootstrap_prometheus() {
     as_root sh -c "service prometheus stop; update-rc.d prometheus disable" >/dev/null 2>&1 || true # as for nginx, above
 }
 
+bootstrap_alertmanager() {
+    command -v prometheus-alertmanager >/dev/null && return
+    debian "--no-install-recommends prometheus-alertmanager" "posts to a webhook, in the guide to bots"
+    as_root sh -c "service prometheus-alertmanager stop; update-rc.d prometheus-alertmanager disable" >/dev/null 2>&1 || true
+}
+
 # Pages are tested in a real browser. Browsers also throttle hidden pages, which no other client does.
 bootstrap_browser() {
     command -v chromium >/dev/null || debian "--no-install-recommends chromium" "tests the web client and the chat app"
@@ -198,7 +204,7 @@ case ${1:-help} in
     help|-h|--help|tidy|seed|sim|spec|fuzz) ;; # nothing here links RocksDB
     ci)
         bootstrap_python; bootstrap_postgres; bootstrap_npm; bootstrap_browser; bootstrap_chaos; bootstrap_guest
-        bootstrap_prometheus; bootstrap_rocksdb
+        bootstrap_prometheus; bootstrap_alertmanager; bootstrap_rocksdb
         export THRONG_PROGRAMS=$root/target/debug # the suites use what `cargo test` has built
         ;;
     night)
@@ -209,7 +215,7 @@ case ${1:-help} in
     peers|tls) bootstrap_python; bootstrap_npm; bootstrap_rocksdb ;;
     web) bootstrap_npm; bootstrap_browser; bootstrap_rocksdb ;;
     autobahn) bootstrap_python; bootstrap_rocksdb ;;
-    readme) bootstrap_python; bootstrap_postgres; bootstrap_npm; bootstrap_chaos; bootstrap_rocksdb ;;
+    readme) bootstrap_python; bootstrap_postgres; bootstrap_npm; bootstrap_chaos; bootstrap_alertmanager; bootstrap_rocksdb ;;
     chaos) bootstrap_npm; bootstrap_browser; bootstrap_chaos; bootstrap_rocksdb ;;
     prometheus) bootstrap_prometheus; bootstrap_rocksdb ;;
     power) bootstrap_guest; bootstrap_rocksdb ;;

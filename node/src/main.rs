@@ -21,8 +21,8 @@ use throng_runtime::out;
 
 use crate::cli::{ClusterCommand, Command};
 use crate::command::{
-    backup, cluster, demo, doctor, drain, hold, members, move_accounts, status, talk, token, top, user,
-    verify,
+    backup, cluster, demo, doctor, drain, export, hold, members, move_accounts, status, talk, token, top,
+    user, verify,
 };
 use crate::error::Failure;
 use crate::settings::config;
@@ -75,6 +75,7 @@ fn run(command: Command) -> Result<(), Failure> {
         Command::Top(args) => top::run(&args),
         Command::Drain(args) => drain::run(&args),
         Command::Backup(args) => backup::run(&args),
+        Command::Export(args) => export::run(&args),
         Command::Restore(args) => backup::restore::run(&args),
         Command::MoveAccounts(args) => move_accounts::run(&args),
         Command::Verify(args) => verify::run(&args),

@@ -9,6 +9,7 @@ mod discovery;
 mod drain;
 mod files;
 mod http;
+mod integrations;
 mod latency;
 mod logins;
 mod loops;

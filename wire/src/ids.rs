@@ -245,6 +245,18 @@ impl UserId {
     /// The server as a caller (decision 0092). No token has this id, and no channel has it as a member.
     pub const SERVICE: Self = Self::NIL;
 
+    /// Turns a random id into that of an incoming webhook, whose last six bytes are 0xbb (SPEC W-CH-9).
+    #[must_use]
+    pub fn into_webhook(mut self) -> Self {
+        self.0[10..].fill(0xbb);
+        self
+    }
+
+    /// Whether this is the id of an incoming webhook.
+    pub fn is_webhook(self) -> bool {
+        self == self.into_webhook()
+    }
+
     /// The id under which the blobs of the user's profile are kept. It has the slot of the user.
     pub fn profile(self) -> ChannelId {
         ChannelId(self.0)

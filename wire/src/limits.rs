@@ -81,6 +81,9 @@ pub const REACTORS_MAX: usize = 100;
 /// Rows that one read of the feed looks at. They take the router loop about 0.3 ms.
 pub const FEED_ROWS_MAX: usize = 1_024;
 
+/// Incoming webhooks of one channel.
+pub const CHANNEL_WEBHOOKS_MAX: usize = 10;
+
 /// Chats of one user. Their ids take 320 KB.
 pub const CHATS_MAX: usize = 20_000;
 

@@ -45,13 +45,16 @@ const GUIDES: &[&str] = &[
     "docs/use/files.md",
     OPERATIONS,
     "docs/use/tokens.md",
+    "docs/use/integrations.md",
+    "docs/use/backend.md",
 ];
 
 /// The guide that asks its readers for the URLs of two empty PostgreSQL databases.
 const OPERATIONS: &str = "docs/operate/operations.md";
 
-/// Packages that the Python programs on these pages import.
-const PACKAGES: &[&str] = &["pyjwt==2.15.1", "cryptography==51.0.1"];
+/// Packages that the Python programs on these pages import. Apprise brings `requests`.
+const PACKAGES: &[&str] =
+    &["pyjwt==2.15.1", "cryptography==51.0.1", "apprise==2.4.0", "standardwebhooks==1.4.2"];
 
 /// Runs all marked blocks of all pages in order, or only those of the given pages.
 pub(crate) fn run(pages: &[String]) -> Result<Tally> {

@@ -22,6 +22,12 @@ use throng_wire::{DeviceId, Tenant};
 /// Issuer and audience of the tokens that Throng creates.
 const ISSUER: &str = "throng";
 
+/// The audience of service tokens. Gateways refuse it.
+pub const SERVICE_AUDIENCE: &str = "throng-service";
+
+/// What precedes the JWT in a service token.
+pub const SERVICE_PREFIX: &str = "ths_";
+
 /// Creates and signs tokens.
 pub struct Minter {
     key: Ed25519KeyPair,
@@ -96,6 +102,20 @@ impl Minter {
         let mut claims = self.claims(user, device, now_s, ttl_s);
         claims["throng_account"] = true.into();
         self.sign(&claims)
+    }
+
+    /// Does the same as [`Minter::mint`] for a user of any tenant.
+    pub fn mint_in(&self, tenant: Tenant, user: &str, device: DeviceId, now_s: u64, ttl_s: u64) -> String {
+        let mut claims = self.claims(user, device, now_s, ttl_s);
+        claims["tenant"] = tenant.0.into();
+        self.sign(&claims)
+    }
+
+    /// Creates a service token, with which a backend reads all channels of the tenant and acts for all of its users.
+    pub fn mint_for_service(&self, name: &str, now_s: u64, ttl_s: u64) -> String {
+        let mut claims = self.claims(name, DeviceId(0), now_s, ttl_s);
+        claims["aud"] = SERVICE_AUDIENCE.into();
+        format!("{SERVICE_PREFIX}{}", self.sign(&claims))
     }
 
     fn claims(&self, user: &str, device: DeviceId, now_s: u64, ttl_s: u64) -> serde_json::Value {

@@ -477,6 +477,8 @@ export interface Profile {
     readonly photo?: string;
     /** False in the user's own profile if a part of a name does not find the user. Otherwise it is missing. */
     readonly findable?: boolean;
+    /** True for a bot or an incoming webhook. Otherwise it is missing. */
+    readonly bot?: boolean;
 }
 /** What people have set for themselves, on all their devices. */
 export interface UserSettings {

@@ -1,6 +1,6 @@
 import {
   call
-} from "./chunks/WIQYOKPK.js";
+} from "./chunks/Q2KKPAV3.js";
 import {
   checkId,
   checkNumber,

@@ -11,7 +11,7 @@ const ENTRIES = [
 ];
 /** Declarations that the entry points refer to. */
 const TYPES = [
-  ...ENTRIES, "accounts", "api", "bot/api", "directory/api", "files/api", "threads/api", "uploads/api", "ids", "signed-out",
+  ...ENTRIES, "accounts", "api", "bot/api", "bot/token", "directory/api", "files/api", "threads/api", "uploads/api", "ids", "signed-out",
 ];
 
 process.chdir(new URL("..", import.meta.url).pathname);

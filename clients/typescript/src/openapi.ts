@@ -59,6 +59,7 @@ export interface WebTransport {
   url: string;
 }
 export interface Profile {
+  bot?: boolean | null;
   display_name: string;
   findable?: boolean | null;
   id: string;

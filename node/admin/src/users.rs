@@ -12,6 +12,7 @@ pub enum UserOrder {
     Enable { name: String },
     Password { name: String, password: String },
     Logout { user: Who, device: Option<String> },
+    Revoke { service: String, tenant: u32 },
 }
 
 /// A user with or without an account.

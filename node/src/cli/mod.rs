@@ -49,7 +49,7 @@ pub(crate) enum Command {
         #[command(subcommand)]
         command: UserCommand,
     },
-    /// Issue a token for a user, signed with the key in the data directory.
+    /// Issue a token for a user or a backend, signed with the key in the data directory.
     Token(TokenArgs),
     /// Replace the key that signs tokens. The old one is accepted until its tokens have expired, and no login ends.
     RotateKey(RotateKeyArgs),
@@ -67,6 +67,8 @@ pub(crate) enum Command {
     Search(SearchArgs),
     /// Back up a cluster to a directory on this machine: all shards, the accounts and the keys.
     Backup(BackupArgs),
+    /// Write a channel or a whole tenant to a directory, as JSON Lines with files. Repeat it after an interruption.
+    Export(ExportArgs),
     /// Create the data directory of a new node from a backup.
     Restore(RestoreArgs),
     /// Move the accounts of a stopped node from its embedded database to PostgreSQL.
@@ -415,18 +417,44 @@ pub(crate) struct ClusterStartArgs {
 #[derive(Debug, Args)]
 pub(crate) struct TokenArgs {
     /// User name: the subject of the token.
-    #[arg(long)]
-    pub(crate) user: String,
+    #[arg(long, required_unless_present = "service")]
+    pub(crate) user: Option<String>,
+    /// Issue a service token with this name instead. It reads all channels of the tenant, and acts for all of its users.
+    #[arg(long, value_name = "NAME", conflicts_with_all = ["user", "device"], value_parser = NonEmptyStringValueParser::new())]
+    pub(crate) service: Option<String>,
     /// Device id (16 hexadecimal digits). Random by default.
     #[arg(long)]
     pub(crate) device: Option<DeviceId>,
     /// Tenant of the user. Users of different tenants cannot reach each other.
     #[arg(long, value_name = "N", default_value_t = 0)]
     pub(crate) tenant: u32,
-    /// Seconds until the token expires. A negative value issues an expired token, for testing clients.
-    #[arg(long, default_value_t = 86_400, allow_negative_numbers = true)]
-    pub(crate) ttl: i64,
+    /// Seconds until the token expires: by default a day, and ten years for a service. A negative value issues an
+    /// expired token, for testing clients.
+    #[arg(long, allow_negative_numbers = true)]
+    pub(crate) ttl: Option<i64>,
     /// Data directory of the node or cluster.
+    #[arg(long, value_name = "DIR", default_value = "throng-data")]
+    pub(crate) data_dir: PathBuf,
+}
+
+/// Arguments of `throng export`.
+#[derive(Debug, Args)]
+pub(crate) struct ExportArgs {
+    /// A new or empty directory, or that of an interrupted export.
+    pub(crate) dir: PathBuf,
+    /// Id of the only channel to export.
+    #[arg(long, value_name = "ID")]
+    pub(crate) channel: Option<throng_wire::ChannelId>,
+    /// The tenant. Accounts are in tenant 0.
+    #[arg(long, value_name = "N", default_value_t = 0, conflicts_with = "token")]
+    pub(crate) tenant: u32,
+    /// A service token. By default, one is issued with the key in the data directory.
+    #[arg(long, env = "THRONG_SERVICE_TOKEN", hide_env_values = true)]
+    pub(crate) token: Option<String>,
+    /// Host and port of a gateway, or an http(s) URL.
+    #[arg(long, value_name = "HOST:PORT", default_value = "127.0.0.1:4400")]
+    pub(crate) server: String,
+    /// Data directory of the node or cluster, with its token key and development certificate.
     #[arg(long, value_name = "DIR", default_value = "throng-data")]
     pub(crate) data_dir: PathBuf,
 }

@@ -35,6 +35,17 @@ pub(crate) enum UserCommand {
     Password(PasswordArgs),
     /// Close the sessions of a user and revoke all tokens issued until now. The user can log in again.
     Logout(LogoutArgs),
+    /// Revoke all service tokens with a name that were issued until now, and stop their webhooks.
+    Revoke {
+        /// The name that was given to `throng token --service`.
+        #[arg(long, value_name = "NAME")]
+        service: String,
+        /// Tenant of the service.
+        #[arg(long, value_name = "N")]
+        tenant: u32,
+        #[command(flatten)]
+        node: ClusterOpsArgs,
+    },
 }
 
 /// An account, and the node to send the request to.

@@ -7,6 +7,7 @@ pub(crate) mod demo;
 pub(crate) mod device;
 pub(crate) mod doctor;
 pub(crate) mod drain;
+pub(crate) mod export;
 mod gateways;
 pub(crate) mod hold;
 pub(crate) mod members;

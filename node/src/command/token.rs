@@ -23,7 +23,20 @@ pub(crate) fn run(args: &TokenArgs) -> Result<(), Failure> {
         None => random_device()?,
     };
     let minter = minter(&args.data_dir.join("keys"))?.for_tenant(Tenant(args.tenant));
-    outln!("{}", mint_with(&minter, &args.user, device, args.ttl));
+    let longest = throng_tokens::SERVICE_LIFE_MAX.as_secs();
+    let token = match (&args.service, args.ttl) {
+        (Some(_), Some(ttl)) if ttl > longest as i64 => {
+            return Err(Failure::Config(format!("the --ttl of a service is at most {longest}")));
+        }
+        (Some(name), ttl) => {
+            let (issued_s, valid_s) = period(ttl.unwrap_or(longest as i64));
+            minter.mint_for_service(name, issued_s, valid_s)
+        }
+        (None, ttl) => {
+            mint_with(&minter, args.user.as_ref().expect("clap requires it"), device, ttl.unwrap_or(86_400))
+        }
+    };
+    outln!("{token}");
     Ok(())
 }
 
@@ -72,18 +85,24 @@ pub(crate) fn rotate(args: &RotateKeyArgs) -> Result<(), Failure> {
             outln!("copy it to the keys directories of all other nodes: they sign with it in {}", args.after)
         }
     }
+    outln!("service tokens of the old key end after tokens.overlap; issue new ones once this key signs");
     Ok(())
 }
 
 /// Like [`mint`], but with a loaded key.
 pub(crate) fn mint_with(minter: &Minter, user: &str, device: DeviceId, ttl_s: i64) -> String {
+    let (issued_s, valid_s) = period(ttl_s);
+    minter.mint(user, device, issued_s, valid_s)
+}
+
+/// When a token is issued and how long it is valid, in seconds.
+fn period(ttl_s: i64) -> (u64, u64) {
     let now_s = SystemTime::now().duration_since(UNIX_EPOCH).map_or(0, |since| since.as_secs());
     // An expired token was valid for one second.
-    let (issued_s, valid_s) = match u64::try_from(ttl_s) {
+    match u64::try_from(ttl_s) {
         Ok(ttl_s) => (now_s, ttl_s),
         Err(_) => (now_s.saturating_sub(ttl_s.unsigned_abs()).saturating_sub(1), 1),
-    };
-    minter.mint(user, device, issued_s, valid_s)
+    }
 }
 
 /// Returns a random device id. A device generates its id once and keeps it.

@@ -35,6 +35,7 @@ pub(crate) fn run(command: UserCommand) -> Result<(), Failure> {
         }
         UserCommand::Disable(AccountArgs { name, node }) => (node, UserOrder::Disable { name }),
         UserCommand::Enable(AccountArgs { name, node }) => (node, UserOrder::Enable { name }),
+        UserCommand::Revoke { service, tenant, node } => (node, UserOrder::Revoke { service, tenant }),
         UserCommand::Logout(args) => {
             let (user, device) = (who(&args)?, args.device.map(|device| device.to_string()));
             (args.node, UserOrder::Logout { user, device })

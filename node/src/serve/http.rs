@@ -9,12 +9,13 @@ use throng_api::{
     Options, Port, Push, Received, Service, Uplink, limits,
 };
 use throng_gateway::{GatewayHandle, HttpConnection, HttpService};
-use throng_gateway_core::{Applicant, Proxies};
+use throng_gateway_core::{Applicant, Claims, Denial, Proxies};
 use throng_observability::Refusals;
+use throng_observability::audit::Audit;
 use throng_runtime::{Backend, nofile_limit, unix_millis};
 use throng_tokens::{ISSUER, Tokens};
 use throng_wire::link::Op;
-use throng_wire::{Code, DeviceId, Epoch, UserId};
+use throng_wire::{Code, DeviceId, Epoch, Tenant, UserId};
 use tokio::sync::mpsc;
 
 use super::facts::ClusterFacts;
@@ -52,8 +53,8 @@ impl HttpRole {
     pub(crate) fn start(
         config: &Config,
         claim: &Arc<Claim>,
-        tokens: Arc<Tokens>,
-        refusals: Arc<Refusals>,
+        tokens: &Arc<Tokens>,
+        (refusals, audit): (&Arc<Refusals>, &Arc<Audit>),
         &ClusterFacts { epoch, shards, .. }: &ClusterFacts,
     ) -> Result<Option<Self>, Failure> {
         if !config.gateway || !config.accounts.enabled {
@@ -75,6 +76,7 @@ impl HttpRole {
             rates: config.clients.of_accounts(),
             push: push(config)?,
             media: media(config),
+            integrations: config.integrations.clone(),
             feed: Some(FeedOptions { read_every: config.media.collect_every, shards }),
             idle: config.http_idle,
             connection_time_max: limits::CONNECTION_TIME_MAX,
@@ -84,8 +86,9 @@ impl HttpRole {
         };
         let operations = Arc::new(Operations::default());
         let host = Process {
-            tokens,
-            refusals,
+            tokens: Arc::clone(tokens),
+            refusals: Arc::clone(refusals),
+            audit: Arc::clone(audit),
             proxies: config.clients.proxies.clone(),
             operations: Arc::clone(&operations),
             has_websocket: config.roles.gateway,
@@ -188,10 +191,22 @@ impl HttpService for ToService {
 struct Process {
     tokens: Arc<Tokens>,
     refusals: Arc<Refusals>,
+    audit: Arc<Audit>,
     proxies: Proxies,
     operations: Arc<Operations>,
     has_websocket: bool,
     epoch: Epoch,
+}
+
+impl Process {
+    fn refuse(&self, token: &str, denial: Denial) -> (Code, &'static str) {
+        self.refusals.note(denial);
+        (denial.code(), if token.contains(char::is_whitespace) { SPACE_IN_TOKEN } else { denial.sentence() })
+    }
+}
+
+fn bearer(Claims { tenant, user, device, issued_s, .. }: Claims) -> Bearer {
+    Bearer { tenant, user, device, issued_s, is_service: false }
 }
 
 impl Host for Process {
@@ -204,17 +219,22 @@ impl Host for Process {
     }
 
     fn verify(&self, token: &str) -> Result<Bearer, (Code, &'static str)> {
-        let claims = self.tokens.verify(token.as_bytes(), false, unix_millis()).map_err(|denial| {
-            self.refusals.note(denial);
-            let has_space = token.contains(char::is_whitespace);
-            (denial.code(), if has_space { SPACE_IN_TOKEN } else { denial.sentence() })
-        })?;
-        Ok(Bearer {
-            tenant: claims.tenant,
-            user: claims.user,
-            device: claims.device,
-            issued_s: claims.issued_s,
-        })
+        let claims = self.tokens.verify(token.as_bytes(), false, unix_millis());
+        claims.map(bearer).map_err(|denial| self.refuse(token, denial))
+    }
+
+    fn issue_in(&self, tenant: Tenant, subject: &str, device: DeviceId, valid: Duration) -> String {
+        self.tokens.issue_in(tenant, subject, device, valid)
+    }
+
+    fn verify_service(&self, token: &str) -> Result<(String, Bearer), (Code, &'static str)> {
+        let verified = self.tokens.verify_service(token, unix_millis());
+        let (name, claims) = verified.map_err(|denial| self.refuse(token, denial))?;
+        Ok((name, Bearer { is_service: true, ..bearer(claims) }))
+    }
+
+    fn audit(&self, action: &str, parameters: serde_json::Value, status: u16) {
+        self.audit.service(action, parameters, status);
     }
 
     fn ticket(&self, token: &str) -> Vec<u8> {

@@ -223,7 +223,9 @@ impl Node {
         let tokens = Arc::new(Tokens::load(&config.keys, config.tokens.clone())?);
         let refusals = Arc::<Refusals>::default();
         let access = Arc::new(access(config, ops)?);
-        let http = HttpRole::start(config, &claim, Arc::clone(&tokens), Arc::clone(&refusals), &cluster)?;
+        let audit = Audit::start(config.data_dir.clone(), config.node.0).map(Arc::new);
+        let audit = audit.map_err(|e| Failure::runtime("cannot start the thread of the audit log", e))?;
+        let http = HttpRole::start(config, &claim, &tokens, (&refusals, &audit), &cluster)?;
         let (remote, port) = (Remote { nodes: remote, tls: tls.clone() }, http.as_ref().map(HttpRole::port));
         let push = PushRelay::start(config, &cluster, &remote)?;
         let start =
@@ -244,9 +246,7 @@ impl Node {
             ops,
             ws_echo: config.ws_echo.map(|address| gateways::start_echo(address, config)).transpose()?,
         };
-        let (started, audit) = (Instant::now(), Audit::start(config.data_dir.clone(), ready.node));
-        let audit =
-            Arc::new(audit.map_err(|e| Failure::runtime("cannot start the thread of the audit log", e))?);
+        let started = Instant::now();
         let interval_log = start_interval_log(config, gateways.as_ref(), router.as_ref(), started)?;
         Ok(Self {
             ready,

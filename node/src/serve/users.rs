@@ -53,6 +53,10 @@ async fn carry_out(admin: &Admin, order: UserOrder) -> anyhow::Result<String> {
             accounts.set_password(name.clone(), password).await?;
             Ok(format!("{name} has a new password and is logged out"))
         }
+        UserOrder::Revoke { service, tenant } => {
+            accounts.revoke_service(Tenant(tenant), throng_tokens::service_id(&service)).await?;
+            Ok(format!("all tokens of the service {service:?} in tenant {tenant} are revoked, if it has any"))
+        }
         UserOrder::Logout { user, device } => {
             let device = device.map(|id| id.parse().context("a device id has 16 hexadecimal digits"));
             let has_account = matches!(user, Who::Account(_));

@@ -6,6 +6,7 @@ use std::path::{Path, PathBuf};
 use std::time::Duration;
 
 use serde::Deserialize;
+use throng_api::IntegrationOptions;
 use throng_api::limits::{IDLE_DEFAULT, IDLE_MAX};
 use throng_gateway_core::limits::PHASE_TIMEOUT_DEFAULT;
 use throng_observability::settings::{LatencySettings, TraceSettings};
@@ -77,6 +78,7 @@ pub(crate) struct File {
     media: MediaSection,
     search: Option<bool>,
     push: PushSection,
+    integrations: IntegrationOptions,
     tokens: TokensSection,
 }
 
@@ -257,6 +259,7 @@ pub(crate) struct Config {
     pub(crate) adopts_database: bool,
     /// How notifications are sent.
     pub(crate) push: PushSettings,
+    pub(crate) integrations: IntegrationOptions,
     /// The keys and issuers of tokens.
     pub(crate) tokens: TokenSettings,
     /// File for the bound addresses.
@@ -284,7 +287,7 @@ impl Config {
         let profile = Profile::choose(file.limits.profile.as_deref(), entrance, &proxies)?;
         let accounts = file.accounts.resolve(profile == Profile::Strict, args.accounts_file.as_deref())?;
         let (memory, caches) = file.limits.memory(args, roles)?;
-        let config = Self {
+        Self::checked(Self {
             listen,
             peer_listen,
             ops_listen: args.ops_listen.or(file.ops_listen).unwrap_or_else(|| loopback(4402)),
@@ -333,12 +336,21 @@ impl Config {
             media: file.media.resolve()?,
             has_search: file.search.unwrap_or(true),
             push: file.push.resolve()?,
+            integrations: file.integrations,
             tokens: file.tokens.resolve()?,
             ready_file: args.ready_file.clone(),
             ws_echo: args.ws_echo,
             data_dir,
-        };
-        config.check().map(|()| config)
+        })
+    }
+
+    fn checked(self) -> Result<Self, Failure> {
+        if let Some(url) =
+            self.integrations.private_urls.iter().find(|url| throng_push::Endpoint::check(url).is_err())
+        {
+            return Err(Failure::Config(format!("integrations.private_urls: {url:?} is not an http URL")));
+        }
+        self.check().map(|()| self)
     }
 
     fn check(&self) -> Result<(), Failure> {

@@ -12,7 +12,7 @@ use crate::channels::Person;
 use crate::rig::{Node, throng, wait};
 
 /// Starts a node with one shard, and logs in there.
-fn start(dir: &Path, settings: &str) -> (Node, Person) {
+pub(crate) fn start(dir: &Path, settings: &str) -> (Node, Person) {
     let config = dir.join("throng.toml");
     fs::write(&config, settings).expect("written");
     let node =
@@ -37,7 +37,7 @@ fn snippets(page: &Value) -> Vec<String> {
 
 impl Person {
     /// Repeats the request while leaders change.
-    fn must(&mut self, method: &str, path: &str, body: Value) -> Value {
+    pub(crate) fn must(&mut self, method: &str, path: &str, body: Value) -> Value {
         static REQUESTS: AtomicU64 = AtomicU64::new(0);
         let key = format!("request {}", REQUESTS.fetch_add(1, Ordering::Relaxed));
         let (headers, body) =
@@ -49,29 +49,29 @@ impl Person {
     }
 
     /// Creates an open group, and returns its path.
-    fn open_group(&mut self) -> String {
+    pub(crate) fn open_group(&mut self) -> String {
         let group = self.must("POST", "/v1/channels", json!({"class": "open"}));
         format!("/v1/channels/{}", group["id"].as_str().expect("an id"))
     }
 
-    fn group_with(&mut self, settings: Value) -> String {
+    pub(crate) fn group_with(&mut self, settings: Value) -> String {
         let path = self.open_group();
         self.must("PATCH", &path, settings);
         path
     }
 
     /// Joins an open group with PUT, or leaves it with DELETE.
-    fn set_membership(&mut self, method: &str, group: &str) {
+    pub(crate) fn set_membership(&mut self, method: &str, group: &str) {
         self.must(method, &format!("{group}/members/me"), Value::Null);
     }
 
     /// Sends a message, and returns its path.
-    fn write(&mut self, channel: &str, text: &str) -> String {
+    pub(crate) fn write(&mut self, channel: &str, text: &str) -> String {
         let messages = format!("{channel}/messages");
         format!("{messages}/{}", self.must("POST", &messages, json!({"text": text}))["seq"])
     }
 
-    fn search(&mut self, query: &str) -> Vec<String> {
+    pub(crate) fn search(&mut self, query: &str) -> Vec<String> {
         snippets(&self.complete_page(&path(query)))
     }
 

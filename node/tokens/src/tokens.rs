@@ -5,9 +5,10 @@ use std::sync::{Arc, Mutex, PoisonError};
 use std::time::Duration;
 
 use ring::{digest, hmac};
+use throng_client::mint::{SERVICE_AUDIENCE, SERVICE_PREFIX};
 use throng_gateway_core::{Claims, Denial};
 use throng_runtime::unix_millis;
-use throng_wire::{DeviceId, UserId};
+use throng_wire::{DeviceId, Tenant, UserId};
 
 use super::issuer::Issuer;
 use super::jwk::{Algorithm, PublicKey};
@@ -16,6 +17,14 @@ use super::keyring::{self, Keyring};
 use super::{ISSUER, not_before};
 use crate::Error;
 use crate::settings::{IssuerSettings, TokenSettings};
+
+/// The longest life of a service token.
+pub const SERVICE_LIFE_MAX: Duration = Duration::from_secs(3_650 * 86_400);
+
+/// The id under which the shards keep the revocations of a service.
+pub fn service_id(name: &str) -> UserId {
+    UserId::of(SERVICE_AUDIENCE, name)
+}
 
 /// Issues and verifies tokens with the keys in the keys directory, and with those of other issuers.
 ///
@@ -82,6 +91,12 @@ impl Tokens {
         self.trusted().own.signer(now_s).mint_for_account(subject, device, now_s, valid.as_secs())
     }
 
+    /// Does the same for a user without an account.
+    pub fn issue_in(&self, tenant: Tenant, subject: &str, device: DeviceId, valid: Duration) -> String {
+        let now_s = unix_millis() / 1_000;
+        self.trusted().own.signer(now_s).mint_in(tenant, subject, device, now_s, valid.as_secs())
+    }
+
     /// Returns the public keys of the cluster as a JSON Web Key Set.
     pub fn public_keys(&self) -> serde_json::Value {
         self.trusted().own.to_set(unix_millis() / 1_000)
@@ -104,19 +119,7 @@ impl Tokens {
     /// because the keys depend on it.
     pub fn verify(&self, token: &[u8], is_known: bool, now_unix_ms: u64) -> Result<Claims, Denial> {
         let trusted = self.trusted();
-        let parts = Parts::of(token).ok_or(Denial::TokenMalformed)?;
-        let header: Header = decoded(parts.header).ok_or(Denial::TokenMalformed)?;
-        let algorithm = Algorithm::named(&header.alg).filter(|_| header.crit.is_none());
-        let algorithm = algorithm.ok_or(Denial::TokenAlgorithm)?;
-        let claims: Payload = decoded(parts.claims).ok_or(Denial::TokenMalformed)?;
-        let source = trusted.source(&claims.iss).ok_or(Denial::TokenIssuer)?;
-        let keys = suitable(&source.keys(now_unix_ms), header.kid.as_deref(), algorithm)?;
-        // A ticket may come from a later key than the token, and must not extend its life. It cannot if the token names
-        // its key, or if there has been only one.
-        let names_key = header.kid.is_some() || source.has_one_key();
-        if !(is_known && names_key) {
-            parts.check_signature(&keys)?;
-        }
+        let (parts, claims, source) = trusted.open(token, is_known, now_unix_ms)?;
         if !claims.aud.includes(source.audience()) {
             return Err(Denial::TokenAudience);
         }
@@ -146,6 +149,30 @@ impl Tokens {
         })
     }
 
+    /// Verifies a service token. Returns the name of the service, and claims whose user is [`service_id`].
+    ///
+    /// # Errors
+    /// The reason for refusing the token. Only the cluster's own keys can sign one.
+    pub fn verify_service(&self, token: &str, now_unix_ms: u64) -> Result<(String, Claims), Denial> {
+        let (trusted, token) =
+            (self.trusted(), token.strip_prefix(SERVICE_PREFIX).ok_or(Denial::TokenMalformed)?);
+        let (_, claims, Source::Own(_)) = trusted.open(token.as_bytes(), false, now_unix_ms)? else {
+            return Err(Denial::TokenIssuer);
+        };
+        if !claims.aud.includes(SERVICE_AUDIENCE) {
+            return Err(Denial::TokenAudience);
+        }
+        let ((_, tenant), expires_ms) = (claims.owner()?, claims.expiry(now_unix_ms)?);
+        let issued_s = claims.issued(SERVICE_LIFE_MAX, now_unix_ms)?;
+        if u64::from(issued_s) < trusted.not_before_s {
+            return Err(Denial::TokenRestore);
+        }
+        // All tokens of a service have the same device, so that a new one can repeat an Idempotency-Key.
+        let user = service_id(&claims.sub);
+        let device = DeviceId(u128::from_be_bytes(user.0) as u64);
+        Ok((claims.sub, Claims { tenant, user, device, expires_ms, issued_s, is_account: false }))
+    }
+
     /// Returns how long a token may be accepted after it was issued. The clock tolerance applies to both ends of its life.
     pub fn accepted_max(&self) -> Duration {
         self.settings.life_max + Duration::from_millis(2 * SKEW_MS)
@@ -168,6 +195,29 @@ impl Trusted {
         };
         let others = settings.issuers.iter().map(read).collect::<Result<_, _>>()?;
         Ok(Self { own: Keyring::read(dir, settings.overlap)?, others, not_before_s: not_before::read(dir)? })
+    }
+
+    /// Checks the signature of a token.
+    fn open<'a>(
+        &self,
+        token: &'a [u8],
+        is_known: bool,
+        now_unix_ms: u64,
+    ) -> Result<(Parts<'a>, Payload, Source<'_>), Denial> {
+        let parts = Parts::of(token).ok_or(Denial::TokenMalformed)?;
+        let header: Header = decoded(parts.header).ok_or(Denial::TokenMalformed)?;
+        let algorithm = Algorithm::named(&header.alg).filter(|_| header.crit.is_none());
+        let algorithm = algorithm.ok_or(Denial::TokenAlgorithm)?;
+        let claims: Payload = decoded(parts.claims).ok_or(Denial::TokenMalformed)?;
+        let source = self.source(&claims.iss).ok_or(Denial::TokenIssuer)?;
+        let keys = suitable(&source.keys(now_unix_ms), header.kid.as_deref(), algorithm)?;
+        // A ticket may come from a later key than the token, and must not extend its life. It cannot if the token names
+        // its key, or if there has been only one.
+        let names_key = header.kid.is_some() || source.has_one_key();
+        if !(is_known && names_key) {
+            parts.check_signature(&keys)?;
+        }
+        Ok((parts, claims, source))
     }
 
     /// Returns the trusted issuer with this name.

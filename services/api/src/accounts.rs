@@ -19,7 +19,7 @@ use crate::extract::{Client, Json};
 use crate::host::Bearer;
 use crate::people::Profile;
 use crate::problem::Problem;
-use crate::random::random;
+use crate::random::{random, random_hex};
 use crate::store::{Account, NewLogin};
 
 /// A new account.
@@ -132,8 +132,7 @@ pub(crate) async fn new_account(
     if app.store().await?.person_named(name).await?.is_some() {
         return Err(name_is_taken()); // before the hash, which is expensive
     }
-    let id: [u8; 16] = random().map_err(|error| Problem::internal(&error))?;
-    let subject: String = id.iter().map(|byte| format!("{byte:02x}")).collect();
+    let subject = random_hex::<16>()?;
     Ok(Account {
         user: app.host.user_of(&subject),
         subject,

@@ -14,7 +14,8 @@ use crate::counters::Counters;
 use crate::discovery::Discovery;
 use crate::fair_semaphore::{current_client, for_client};
 use crate::host::{Bearer, Host};
-use crate::limits::{DATABASE_LOG_EVERY, POLLING_DEVICES};
+use crate::integration_state::Integrations;
+use crate::limits::{DATABASE_LOG_EVERY, NEW_BOTS, POLLING_DEVICES, SERVICE_REQUESTS};
 use crate::media_state::Files;
 use crate::options::{FeedOptions, Options, Push};
 use crate::passwords::Passwords;
@@ -44,6 +45,10 @@ pub(crate) struct App {
     pub(crate) device_operations: Limiter,
     /// Polls and calls of all devices of a user.
     pub(crate) user_polls: Limiter,
+    pub(crate) by_service: Limiter,
+    /// Bots and incoming webhooks, by their creator.
+    pub(crate) new_bots: Limiter,
+    pub(crate) integrations: Integrations,
     pub(crate) request_ids: RequestIds,
     pub(crate) senders: Mutex<Senders>,
     pub(crate) sender_ids: SenderIds,
@@ -114,6 +119,9 @@ impl App {
                 clock,
                 Rate { every: every / POLLING_DEVICES, burst: burst.saturating_mul(POLLING_DEVICES) },
             )?,
+            by_service: Limiter::new(clock, SERVICE_REQUESTS)?,
+            new_bots: Limiter::new(clock, NEW_BOTS)?,
+            integrations: Integrations::new(options.integrations, &options.secret),
             request_ids: RequestIds::new(&options.secret),
             senders: Mutex::default(),
             sender_ids: SenderIds::default(),
@@ -213,8 +221,21 @@ impl App {
     /// # Errors
     /// TOKEN_INVALID if it has ended, and UNAVAILABLE if that cannot be checked.
     pub(crate) async fn check_login(&self, bearer: Bearer) -> Result<(), Problem> {
+        match bearer.is_service {
+            true => Ok(()),
+            false => self.check_token(bearer, login_ended).await,
+        }
+    }
+
+    /// Does the same for the token of a service.
+    pub(crate) async fn check_service(&self, service: Bearer) -> Result<(), Problem> {
+        self.check_token(service, || Problem::new(Code::TOKEN_INVALID, "This service token was revoked."))
+            .await
+    }
+
+    async fn check_token(&self, bearer: Bearer, revoked: fn() -> Problem) -> Result<(), Problem> {
         match self.ask(bearer, frame::CheckToken { issued_s: bearer.issued_s }).await {
-            Err(problem) if problem.is(Code::TOKEN_INVALID) => Err(login_ended()),
+            Err(problem) if problem.is(Code::TOKEN_INVALID) => Err(revoked()),
             checked => checked.map(drop),
         }
     }

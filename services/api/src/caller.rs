@@ -50,7 +50,9 @@ impl FromRequestParts<Arc<App>> for Unchecked {
     async fn from_request_parts(parts: &mut Parts, app: &Arc<App>) -> Result<Self, Problem> {
         let bearer = Bearer::from_request_parts(parts, app).await?;
         // A device that was logged out must not use up the rate of its user.
-        app.operations.take((bearer.tenant, bearer.user, bearer.device))?;
+        if !bearer.is_service {
+            app.operations.take((bearer.tenant, bearer.user, bearer.device))?;
+        }
         Ok(Self(Caller { app: Arc::clone(app), bearer }))
     }
 }
@@ -121,11 +123,22 @@ impl Caller {
     /// # Errors
     /// RATE_LIMITED.
     pub(crate) fn charge(&self, operations: u32) -> Result<(), Problem> {
-        let Bearer { tenant, user, device, .. } = self.bearer;
+        let Bearer { tenant, user, device, is_service, .. } = self.bearer;
+        if is_service {
+            // The request itself was charged when its token was checked.
+            return (1..operations).try_for_each(|_| self.app.by_service.take((tenant, device)));
+        }
         (0..operations).try_for_each(|_| {
             self.app.device_operations.take((tenant, user, device))?;
             self.app.operations.take((tenant, user))
         })
+    }
+
+    pub(crate) async fn is_bot(&self) -> Result<bool, Problem> {
+        match self.app.accounts_of(self.bearer.tenant).await? {
+            Some(store) => Ok(store.is_bot(self.bearer.user).await?),
+            None => Ok(false),
+        }
     }
 
     /// Reads events after `after`, oldest first.

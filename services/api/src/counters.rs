@@ -47,11 +47,20 @@ pub(crate) enum Change {
     SignUp,
     Password,
     Logout,
+    Bot,
+    Key,
+    Webhook,
 }
 
 /// Label and log message of each [`Change`].
-const CHANGES: [(&str, &str); 3] =
-    [("sign_up", "account created"), ("password", "password changed"), ("logout", "device logged out")];
+const CHANGES: [(&str, &str); 6] = [
+    ("sign_up", "account created"),
+    ("password", "password changed"),
+    ("logout", "device logged out"),
+    ("bot", "bot created or deleted"),
+    ("key", "key of a bot created or revoked"),
+    ("webhook", "webhook set or deleted"),
+];
 
 /// Something that has happened to a file.
 #[derive(Clone, Copy, Debug)]
@@ -67,6 +76,19 @@ pub(crate) enum FileEvent {
 /// Label of each [`FileEvent`].
 const FILE_EVENTS: [&str; 5] = ["stored", "deleted", "bad_photo", "failed", "over_quota"];
 
+/// The outcome of a request to or from a webhook.
+#[derive(Clone, Copy, Debug)]
+pub(crate) enum WebhookEvent {
+    Posted,
+    /// A post to an incoming webhook, or the URL of an outgoing one.
+    Refused,
+    Delivered,
+    Failed,
+}
+
+/// Label of each [`WebhookEvent`].
+const WEBHOOK_EVENTS: [&str; 4] = ["posted", "refused", "delivered", "failed"];
+
 /// Totals since the service started, and its present state.
 #[derive(Debug, Default)]
 pub struct Counters {
@@ -74,6 +96,7 @@ pub struct Counters {
     logins: [Logged; OUTCOMES.len()],
     changes: [Logged; CHANGES.len()],
     files: [Logged; FILE_EVENTS.len()],
+    webhooks: [Logged; WEBHOOK_EVENTS.len()],
     evictions: Logged,
     bad_polls: Logged,
     refused_sends: [AtomicU64; FAULTS.len()],
@@ -107,6 +130,11 @@ impl Counters {
     /// Returns the number of files, for each thing that can happen to one.
     pub fn files(&self) -> impl Iterator<Item = (&'static str, u64)> {
         FILE_EVENTS.into_iter().zip(self.files.iter().map(Logged::total))
+    }
+
+    /// Returns the number of requests to and from webhooks, for each outcome.
+    pub fn webhooks(&self) -> impl Iterator<Item = (&'static str, u64)> {
+        WEBHOOK_EVENTS.into_iter().zip(self.webhooks.iter().map(Logged::total))
     }
 
     /// Returns the number of connections that were closed to make room for others.
@@ -180,6 +208,18 @@ impl Counters {
             FileEvent::BadPhoto => tracing::info!(detail, others, "photo refused"),
             FileEvent::OverQuota => tracing::info!(detail, others, "upload refused: over quota"),
             FileEvent::Failed => tracing::warn!(detail, others, "cannot store, read or delete a file"),
+        }
+    }
+
+    pub(crate) fn count_webhook(&self, event: WebhookEvent, of: Option<Bearer>, reason: &str) {
+        let Some(others) = self.webhooks[event as usize].count() else { return };
+        let (tenant, user) = of.map(|of| (of.tenant.0, of.user.to_string())).unzip();
+        match event {
+            WebhookEvent::Posted | WebhookEvent::Delivered => {}
+            WebhookEvent::Refused => tracing::info!(tenant, user, reason, others, "webhook refused"),
+            WebhookEvent::Failed => {
+                tracing::warn!(tenant, user, reason, others, "cannot deliver events to a webhook")
+            }
         }
     }
 

@@ -74,7 +74,7 @@ impl Text {
 fn describe_id(parameter: &mut Value) {
     let pattern = match parameter["name"].as_str() {
         Some("channel" | "file") => "^[0-9a-f]{32}$",
-        Some("user") => "^([0-9a-f]{32}|me)$",
+        Some("user") => "^([0-9a-f]{32}|me|sub:.+)$",
         _ => return,
     };
     parameter["schema"]["pattern"] = pattern.into();

@@ -10,16 +10,24 @@ use axum::extract::{DefaultBodyLimit, FromRequest, FromRequestParts, Request};
 use axum::http::request::Parts;
 use axum::http::{HeaderMap, StatusCode, header};
 use axum::response::{IntoResponse, Response};
-use serde::Serialize;
+use base64::Engine;
+use base64::engine::general_purpose::URL_SAFE_NO_PAD;
 use serde::de::DeserializeOwned;
-use throng_wire::Code;
+use serde::{Deserialize, Serialize};
 use throng_wire::ids::ParseIdError;
+use throng_wire::{Code, UserId};
 
 use crate::app::App;
 use crate::host::Bearer;
 use crate::limits::{KEY_BYTES_MAX, MESSAGE_BYTES_MAX};
 use crate::pool::Slot;
 use crate::problem::Problem;
+
+/// How the key of a bot begins.
+pub(crate) const KEY_PREFIX: &str = "thb_";
+
+/// How a service token begins.
+pub(crate) const SERVICE_PREFIX: &str = "ths_";
 
 /// A JSON body.
 pub(crate) struct Json<T>(pub(crate) T);
@@ -140,7 +148,36 @@ pub(crate) fn access_token(headers: &HeaderMap) -> Option<&str> {
     scheme.eq_ignore_ascii_case("bearer").then(|| token.trim())
 }
 
+/// Reads `exp` from a token that has been verified.
+pub(crate) fn expiry_of(token: &str) -> Option<u32> {
+    #[derive(Deserialize)]
+    struct Claims {
+        exp: f64,
+    }
+    part_of::<Claims>(token, 1).map(|claims| claims.exp as u32)
+}
+
+/// Reads `kid` from a service token that has been verified.
+pub(crate) fn signer_of(token: &str) -> Option<String> {
+    part_of::<serde_json::Value>(token.strip_prefix(SERVICE_PREFIX)?, 0)?["kid"].as_str().map(str::to_owned)
+}
+
+fn part_of<T: DeserializeOwned>(token: &str, index: usize) -> Option<T> {
+    serde_json::from_slice(&URL_SAFE_NO_PAD.decode(token.split('.').nth(index)?).ok()?).ok()
+}
+
 impl App {
+    /// Reads the id of a user, or `sub:` and the subject in the user's tokens.
+    pub(crate) fn user_id(&self, text: &str) -> Result<UserId, Problem> {
+        let subject = text.strip_prefix("sub:").filter(|subject| !subject.is_empty());
+        subject.map(|subject| self.host.user_of(subject)).or_else(|| text.parse().ok()).ok_or_else(|| {
+            Problem::new(
+                Code::PROTOCOL,
+                format!("{text:?}: a user is 32 hexadecimal digits in lower case, or sub:SUBJECT."),
+            )
+        })
+    }
+
     pub(crate) fn verify_token(&self, token: &str) -> Result<Bearer, Problem> {
         self.host.verify(token).map_err(|(code, sentence)| Problem::new(code, sentence))
     }
@@ -150,9 +187,27 @@ impl FromRequestParts<Arc<App>> for Bearer {
     type Rejection = Problem;
 
     async fn from_request_parts(parts: &mut Parts, app: &Arc<App>) -> Result<Self, Problem> {
+        if let Some(acting) = parts.extensions.get() {
+            return Ok(*acting); // a service
+        }
         match access_token(&parts.headers) {
             Some(token) => app.verify_token(token),
             None => Err(Problem::new(Code::AUTH_REQUIRED, "Send an access token: Authorization: Bearer …")),
         }
+    }
+}
+
+/// The service whose token a request has.
+#[derive(Clone, Copy)]
+pub(crate) struct Backend(pub(crate) Bearer);
+
+impl FromRequestParts<Arc<App>> for Backend {
+    type Rejection = Problem;
+
+    async fn from_request_parts(parts: &mut Parts, app: &Arc<App>) -> Result<Self, Problem> {
+        Bearer::from_request_parts(parts, app).await?;
+        let refusal =
+            || Problem::new(Code::FORBIDDEN, "This needs a service token: throng token --service NAME");
+        parts.extensions.get().copied().ok_or_else(refusal)
     }
 }

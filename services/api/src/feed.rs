@@ -1,7 +1,8 @@
 //! Runs a consumer of the feed (decision 0092). Every process with the consumer takes part, so its work must be harmless
 //! when it is done twice.
 
-use throng_base::Rng;
+use std::time::Duration;
+
 use throng_wire::frame::{ChangeKinds, ChannelChange, Consumed, Consumer, FeedPage, ReadFeed};
 use throng_wire::{ShardId, Slot, Tenant};
 use tokio::time::sleep;
@@ -10,6 +11,7 @@ use crate::app::App;
 use crate::host::Bearer;
 use crate::limits::FEED_PAGES_MAX;
 use crate::problem::Problem;
+use crate::random::rng;
 
 impl App {
     /// Passes each change of these kinds to `handle`, with the open bucket of its page, until the task is aborted. After an
@@ -19,19 +21,42 @@ impl App {
         of: (Consumer, ChangeKinds),
         handle: impl Fn(ChannelChange, u64) -> F,
     ) {
-        let mut rng = Rng::new(crate::random::random().map_or(0, u64::from_be_bytes));
-        let Some(feed) = self.feed else { return };
-        loop {
-            // The work of the cluster does not grow with its processes.
-            let processes = self.discovery.read(|registry, _| {
-                registry.all().filter(|known| known.lost.is_none() && known.report.has_http).count().max(1)
-            });
-            sleep(feed.read_every * processes as u32 * rng.between(75, 125) as u32 / 100).await;
-            for shard in (0..feed.shards).map(ShardId) {
-                if let Err(problem) = self.catch_up(shard.first_slot(feed.shards), of, &handle).await {
-                    tracing::debug!(consumer = ?of.0, %shard, detail = problem.into_detail(), "feed: a round has failed");
-                }
+        let (Some(feed), handle) = (self.feed, &handle) else { return };
+        let handle_page = |changes: Vec<ChannelChange>, open| async move {
+            for change in changes {
+                handle(change, open).await?;
             }
+            Ok(())
+        };
+        loop {
+            self.await_round(feed.read_every).await;
+            for shard in (0..feed.shards).map(ShardId) {
+                self.read_shard((shard, feed.shards), of, handle_page).await;
+            }
+        }
+    }
+
+    /// Number of processes that take part.
+    pub(crate) fn consumers(&self) -> u32 {
+        self.discovery.read(|registry, _| {
+            registry.all().filter(|known| known.lost.is_none() && known.report.has_http).count().max(1) as u32
+        })
+    }
+
+    /// Waits so that the cluster has one round in this time, however many processes it has.
+    pub(crate) async fn await_round(&self, every: Duration) {
+        sleep(every * self.consumers() * rng().between(75, 125) as u32 / 100).await;
+    }
+
+    /// Passes the changes of one shard to `handle`, in pages that are not empty.
+    pub(crate) async fn read_shard<F: Future<Output = Result<(), Problem>>>(
+        &self,
+        (shard, shards): (ShardId, u32),
+        of: (Consumer, ChangeKinds),
+        handle: impl Fn(Vec<ChannelChange>, u64) -> F,
+    ) {
+        if let Err(problem) = self.catch_up(shard.first_slot(shards), of, handle).await {
+            tracing::debug!(consumer = ?of.0, %shard, detail = problem.into_detail(), "feed: a round has failed");
         }
     }
 
@@ -39,7 +64,7 @@ impl App {
         &self,
         slot: Slot,
         (consumer, kinds): (Consumer, ChangeKinds),
-        handle: &impl Fn(ChannelChange, u64) -> F,
+        handle: impl Fn(Vec<ChannelChange>, u64) -> F,
     ) -> Result<(), Problem> {
         let (service, mut after, mut is_in_open_bucket) = (Bearer::service(Tenant(0)), None, false);
         for _ in 0..FEED_PAGES_MAX {
@@ -47,8 +72,8 @@ impl App {
             let resume = page.resume.filter(|_| !is_in_open_bucket);
             is_in_open_bucket |= page.ends_in_open_bucket();
             let FeedPage { changes, next, open, .. } = page;
-            for change in changes {
-                handle(change, open).await?;
+            if !changes.is_empty() {
+                handle(changes, open).await?;
             }
             if let Some(cursor) = resume {
                 self.ask(service, Consumed { slot, consumer, cursor }).await?;

@@ -18,12 +18,19 @@ pub struct Bearer {
     pub device: DeviceId,
     /// When the token was issued, Unix seconds.
     pub issued_s: u32,
+    /// Whether the request has a service token. Its rate and revocation are checked instead of the user's.
+    pub is_service: bool,
 }
 
 impl Bearer {
     /// Returns the server itself as a caller in one tenant.
     pub(crate) fn service(tenant: Tenant) -> Self {
-        Self { tenant, user: UserId::SERVICE, device: DeviceId(0), issued_s: 0 }
+        Self::of(tenant, UserId::SERVICE)
+    }
+
+    /// Returns a user for whom the server acts, without a token.
+    pub(crate) fn of(tenant: Tenant, user: UserId) -> Self {
+        Self { tenant, user, device: DeviceId(0), issued_s: 0, is_service: false }
     }
 }
 
@@ -51,6 +58,20 @@ pub trait Host: Send + Sync + 'static {
     /// # Errors
     /// [`Code::TOKEN_INVALID`] or [`Code::TOKEN_EXPIRED`], with a sentence for the client's developer.
     fn verify(&self, token: &str) -> Result<Bearer, (Code, &'static str)>;
+
+    /// Issues an access token for a user without an account.
+    fn issue_in(&self, tenant: Tenant, subject: &str, device: DeviceId, valid: Duration) -> String;
+
+    /// Verifies a service token. Returns the name of the service, and the caller under which it is revoked.
+    ///
+    /// # Errors
+    /// As for [`Host::verify`].
+    fn verify_service(&self, _token: &str) -> Result<(String, Bearer), (Code, &'static str)> {
+        Err((Code::TOKEN_INVALID, "This server accepts no service tokens."))
+    }
+
+    /// Records a request of a service, and the status of its answer. It must not block.
+    fn audit(&self, _action: &str, _parameters: serde_json::Value, _status: u16) {}
 
     /// Returns the ticket for a valid access token (SPEC W-DISC-3).
     fn ticket(&self, token: &str) -> Vec<u8>;

@@ -23,6 +23,8 @@
 //! | `logout.rs` | how logins end and tokens are revoked |
 //! | `polls/`, `poll_sessions.rs` | how requests wait for news |
 //! | `media/`, `media_state.rs` | how the files of messages are uploaded, downloaded and collected |
+//! | `integrations/`, `integration_state.rs` | how bots and backends call the service |
+//! | `webhooks/` | how programs post messages, and receive events |
 //! | `presence.rs` | who is online |
 //! | `push.rs` | how devices subscribe to notifications |
 //! | `caller.rs` | how operations on channels reach the shards |
@@ -57,6 +59,8 @@ mod fair_semaphore;
 mod feed;
 mod files;
 mod host;
+mod integration_state;
+mod integrations;
 mod keys;
 pub mod limits;
 mod logout;
@@ -81,6 +85,7 @@ mod sender_ids;
 mod service;
 mod store;
 mod unread;
+mod webhooks;
 
 pub use app::ACCOUNTS_TENANT;
 pub use connection::Connection;
@@ -89,7 +94,7 @@ pub use directory::Directory;
 pub use discovery::{Discovery, DiscoveryOptions};
 pub use host::{Answered, Bearer, Host, Received, Uplink};
 pub use operator::{Operator, OperatorError};
-pub use options::{FeedOptions, Hashing, MediaOptions, Options, Push, RateLimits};
+pub use options::{FeedOptions, Hashing, IntegrationOptions, MediaOptions, Options, Push, RateLimits};
 pub use poll_counters::PollCounters;
 pub use service::{Port, Service};
 pub use store::{Claim, Database, Health, InvalidUrl, Listed, Owner, Postgres, Right, Unfit, transfer};

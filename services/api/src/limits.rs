@@ -1,8 +1,9 @@
 //! Limits of the HTTP service and how they were derived.
 
+use core::ops::RangeInclusive;
 use core::time::Duration;
 
-use throng_base::Rate;
+use throng_base::{Backoff, Rate};
 
 /// Longest body of a request, in bytes: a password of 256 characters, each escaped in JSON, with room to spare.
 pub const BODY_BYTES_MAX: usize = 16 * 1024;
@@ -60,6 +61,98 @@ pub const INVITATION_DAYS_MAX: u16 = 365;
 
 /// Pages that a consumer reads from the feed of one shard in a round. They have up to 260,000 rows.
 pub const FEED_PAGES_MAX: usize = 256;
+
+/// Bots and incoming webhooks that one user creates. Each leaves an account, also after it is deleted.
+pub const NEW_BOTS: Rate = Rate { every: Duration::from_secs(600), burst: 50 };
+
+/// Keys of one bot.
+pub const KEYS_PER_BOT: i64 = 10;
+
+/// How long one access token stands for a key: a third of its life.
+pub const KEY_TOKEN_REUSE: Duration = Duration::from_secs(300);
+
+/// Such tokens that are kept: 5 MB.
+pub const KEY_TOKENS_KEPT: usize = 10_000;
+
+/// Requests of one service, for all of its users together.
+pub const SERVICE_REQUESTS: Rate = Rate { every: Duration::from_micros(200), burst: 10_000 };
+
+/// Length of a subject for which a service gets a token. Six times as much fits into a token, if JSON escapes it all.
+pub const SUBJECT_BYTES_MAX: usize = 128;
+
+/// A page of a tenant's channels ends once it has this many.
+pub const LISTED_CHANNELS: usize = 1_000;
+
+/// Requests to shards for such a page. Each passes up to 128 channels and users of any tenant.
+pub const LISTING_STEPS_MAX: usize = 64;
+
+/// Incoming webhooks of one channel.
+pub const INCOMING_PER_CHANNEL: i64 = throng_wire::limits::CHANNEL_WEBHOOKS_MAX as i64;
+
+/// Incoming webhooks that a backend creates in the name of one user.
+pub const INCOMING_PER_SERVED_USER: u32 = 10_000;
+
+/// Outgoing webhooks of one bot. A bot in more chats uses a session.
+pub const OUTGOING_PER_BOT: u64 = 20;
+
+/// Outgoing webhooks of one service.
+pub const OUTGOING_PER_SERVICE: u64 = 100;
+
+/// Outgoing webhooks for all channels of one tenant. Each has a row for every channel with news.
+pub const OUTGOING_PER_TENANT: u64 = 10;
+
+/// A new webhook also gets the events of this time before, because the clock of a shard may be behind.
+pub const OUTGOING_CLOCK_LEAD: Duration = Duration::from_secs(1);
+
+/// Length of the name of an outgoing webhook.
+pub const WEBHOOK_NAME_BYTES_MAX: usize = 64;
+
+/// Length of its URL.
+pub const WEBHOOK_URL_BYTES_MAX: usize = 2_048;
+
+/// Length of its secret, as in Standard Webhooks.
+pub const WEBHOOK_SECRET_BYTES: RangeInclusive<usize> = 24..=64;
+
+/// Mean time between two reads of a shard's feed in the cluster, if the shard has webhooks.
+pub const QUEUE_EVERY: Duration = Duration::from_secs(1);
+
+/// Shards whose feeds are read at the same time. This leaves half of the connections to the database to others.
+pub const QUEUE_SHARDS_IN_FLIGHT: usize = DATABASE_CONNECTIONS / 2;
+
+/// Channels of one shard whose heads are read at the same time.
+pub const QUEUE_CHANNELS_IN_FLIGHT: usize = 64;
+
+/// Requests to receivers in one lane. All four take half of [`DESCRIPTORS_RESERVED`].
+pub const DELIVERIES_PER_LANE: usize = 128;
+
+/// Blocking threads next to the first thread of the service. A lookup whose name server is silent keeps one for 30 s, five
+/// times as long as its place in a lane, and must leave some to the hashes of passwords.
+pub const BLOCKING_THREADS_MAX: usize = 5 * 4 * DELIVERIES_PER_LANE + 512;
+
+/// Channels in one request to a receiver.
+pub const DELIVERY_CHANNELS_MAX: usize = 50;
+
+/// Size of its events, unless a single one is larger. Express accepts 100 kB by default.
+pub const DELIVERY_BYTES: usize = 64 * 1024;
+
+/// How long it waits for the events of one channel.
+pub const DELIVERY_READ_TIME_MAX: Duration = Duration::from_secs(2);
+
+/// Time from asking for a lease to the beginning of the request.
+pub const DELIVERY_PREPARATION_MAX: Duration = Duration::from_secs(5);
+
+/// Time for a receiver to answer.
+pub const DELIVERY_TIME_MAX: Duration = Duration::from_secs(10);
+
+/// The two times above, and 5 s for the difference between clocks.
+pub const DELIVERY_LEASE: Duration = Duration::from_secs(20);
+
+/// A receiver that takes longer moves to a slow lane. A task also leaves its place after this time.
+pub const DELIVERY_SLOW: Duration = Duration::from_secs(2);
+
+/// Pauses after failed requests.
+pub const DELIVERY_PAUSES: Backoff =
+    Backoff { min: Duration::from_millis(500), max: Duration::from_secs(300) };
 
 /// Shards that are asked at a time how much a user stores.
 pub const USAGE_SHARDS_IN_FLIGHT: usize = 32;

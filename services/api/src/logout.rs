@@ -13,6 +13,7 @@ use std::collections::BTreeMap;
 use std::sync::Arc;
 use std::time::Duration;
 
+use futures_util::future::try_join_all;
 use throng_api_core::limits::LOGGED_OUT_TIME;
 use throng_runtime::unix_millis;
 use throng_wire::limits::LOG_OUT_DEVICES_MAX;
@@ -48,6 +49,22 @@ impl App {
         self.end_access(tenant, user, Some(device)).await
     }
 
+    /// Revokes the tokens of a service that were issued until now. The shard keeps that for good, because webhooks outlast
+    /// the token that has set them.
+    pub(crate) async fn revoke_service(&self, tenant: Tenant, service: UserId) -> Result<(), Problem> {
+        patiently(|| self.revoke_issued(tenant, service, None, Duration::from_secs(u32::MAX.into()))).await
+    }
+
+    /// Ends all logins of an account and the keys of its bots, refuses new logins, and removes its photo.
+    pub(crate) async fn disable(self: &Arc<Self>, user: UserId) -> Result<(), Problem> {
+        let store = self.store().await?;
+        store.disable(user, unix_millis()).await?;
+        let users = store.bots_of(user).await?.into_iter().map(|bot| bot.user).chain([user]);
+        try_join_all(Vec::from_iter(users.map(|user| self.end_all_logins(ACCOUNTS_TENANT, user)))).await?;
+        self.ask(Bearer::of(ACCOUNTS_TENANT, user), frame::SetPhoto { blob: None }).await?;
+        Ok(store.set_photo(user, None).await?)
+    }
+
     async fn end_access(
         self: &Arc<Self>,
         tenant: Tenant,
@@ -64,7 +81,7 @@ impl App {
                         _ => Ok(()),
                     }
                 },
-                patiently(|| app.revoke_issued(tenant, user, device)),
+                patiently(|| app.revoke_issued(tenant, user, device, app.token_life)),
             );
             ended.and(revoked)
         })
@@ -146,10 +163,11 @@ impl App {
         tenant: Tenant,
         user: UserId,
         device: Option<DeviceId>,
+        life: Duration,
     ) -> Result<(), Problem> {
         let issued_before_s = unix_seconds().saturating_add(1);
         let revocation = Revocation { devices: device.map(|device| vec![device]), issued_before_s };
-        self.revoke(tenant, user, revocation, self.token_life + LOGOUT_CLOCK_LEAD).await?;
+        self.revoke(tenant, user, revocation, life + LOGOUT_CLOCK_LEAD).await?;
         sleep(Duration::from_millis((u64::from(issued_before_s) * 1_000).saturating_sub(unix_millis())))
             .await;
         Ok(())
@@ -165,10 +183,7 @@ impl App {
         keep: Duration,
     ) -> impl Future<Output = Result<frame::Done, Problem>> + Send + use<> {
         let tokens_s = u32::try_from((keep + self.outage_grace).as_secs()).unwrap_or(u32::MAX);
-        self.ask(
-            Bearer { tenant, user, device: DeviceId(0), issued_s: 0 },
-            frame::LogOut { revocation, tokens_s },
-        )
+        self.ask(Bearer::of(tenant, user), frame::LogOut { revocation, tokens_s })
     }
 }
 

@@ -5,14 +5,11 @@ use std::sync::Arc;
 
 use throng_api_core::polls::Ended;
 use throng_api_core::{DisplayName, Name, Password};
-use throng_runtime::unix_millis;
-use throng_wire::frame::SetPhoto;
 use throng_wire::{Code, DeviceId, Tenant, UserId};
 use tokio::runtime::Handle;
 
 use crate::accounts::{name_is_taken, new_account};
 use crate::app::{ACCOUNTS_TENANT, App};
-use crate::host::Bearer;
 use crate::limits::ACCOUNTS_PAGE_MAX;
 use crate::problem::Problem;
 use crate::store::{Health, Listed, Monitor};
@@ -92,15 +89,11 @@ impl Operator {
         self.run(async move |app| user_named(&app, &Name::parse(&name)?).await).await
     }
 
-    /// Ends all logins of an account, refuses new ones, and removes its photo.
+    /// Ends all logins of an account and the keys of its bots, refuses new logins, and removes its photo.
     pub async fn disable(&self, name: String) -> Result<(), OperatorError> {
         self.run(async move |app| {
             let user = user_named(&app, &Name::parse(&name)?).await?;
-            app.store().await?.disable(user, unix_millis()).await?;
-            app.end_all_logins(ACCOUNTS_TENANT, user).await?;
-            let owner = Bearer { tenant: ACCOUNTS_TENANT, user, device: DeviceId(0), issued_s: u32::MAX };
-            app.ask(owner, SetPhoto { blob: None }).await?;
-            Ok(app.store().await?.set_photo(user, None).await?)
+            app.disable(user).await
         })
         .await
     }
@@ -120,6 +113,9 @@ impl Operator {
             let (name, password) = (Name::parse(&name)?, Password::parse(&password)?);
             password.check_strength(&name)?;
             let user = user_named(&app, &name).await?;
+            if app.store().await?.is_bot(user).await? {
+                return Err(Problem::new(Code::UNSUPPORTED, "A bot has keys, and no password."));
+            }
             let hash = app.passwords.hash(OPERATOR, password).await?;
             app.store().await?.reset_password(user, &hash).await?;
             app.end_all_logins(ACCOUNTS_TENANT, user).await
@@ -149,6 +145,11 @@ impl Operator {
             None => app.end_all_logins(tenant, user).await,
         })
         .await
+    }
+
+    /// Revokes the tokens of a service that were issued until now, and stops the webhooks that they have set.
+    pub async fn revoke_service(&self, tenant: Tenant, service: UserId) -> Result<(), OperatorError> {
+        self.run(async move |app| app.revoke_service(tenant, service).await).await
     }
 
     /// Runs a task on the service's thread. It continues if the caller gives up.

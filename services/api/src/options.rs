@@ -32,6 +32,22 @@ pub struct MediaOptions {
     pub tenant_kb_max: Option<u64>,
 }
 
+/// What bots and webhooks may do.
+#[derive(Clone, Debug, serde::Deserialize)]
+#[serde(deny_unknown_fields, default)]
+pub struct IntegrationOptions {
+    /// Number of bots, and of incoming webhooks, that one user may have.
+    pub bots_per_account: u8,
+    /// The URLs of outgoing webhooks that need neither TLS nor a public address.
+    pub private_urls: Vec<String>,
+}
+
+impl Default for IntegrationOptions {
+    fn default() -> Self {
+        Self { bots_per_account: 20, private_urls: Vec::new() }
+    }
+}
+
 /// How the service reads the feeds of the shards.
 #[derive(Clone, Copy, Debug)]
 pub struct FeedOptions {
@@ -117,6 +133,7 @@ pub struct Options {
     pub push: Option<Push>,
     /// How files are stored; `None` if this server has no place for them.
     pub media: Option<MediaOptions>,
+    pub integrations: IntegrationOptions,
     /// `None` if the host has no shards.
     pub feed: Option<FeedOptions>,
     /// How long a connection may be idle, and how long a client may take to send the head of a request; at most

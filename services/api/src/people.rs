@@ -31,12 +31,15 @@ pub(crate) struct Profile {
     /// False if others cannot find you by a part of a name. Otherwise it is missing, and always outside `/v1/me`.
     #[serde(skip_serializing_if = "Option::is_none")]
     findable: Option<bool>,
+    /// True for a bot or an incoming webhook. Otherwise it is missing.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    bot: Option<bool>,
 }
 
 impl Profile {
     pub(crate) fn new(user: UserId, name: String, display_name: String, photo: Option<BlobId>) -> Self {
         let photo = photo.map(|id| format!("/v1/photos/{user}/{id}"));
-        Self { id: user.to_string(), name, display_name, photo, findable: None }
+        Self { id: user.to_string(), name, display_name, photo, findable: None, bot: None }
     }
 
     /// Returns the profile as its owner sees it.
@@ -47,7 +50,8 @@ impl Profile {
 
 impl From<Person> for Profile {
     fn from(person: Person) -> Self {
-        Self::new(person.user, person.name, person.display_name, person.photo)
+        let bot = person.is_bot.then_some(true);
+        Self { bot, ..Self::new(person.user, person.name, person.display_name, person.photo) }
     }
 }
 
@@ -120,8 +124,12 @@ pub(crate) async fn find(
     bearer: Bearer,
     Query(wanted): Query<Wanted>,
 ) -> Result<Json<Profiles>, Problem> {
-    app.person(bearer).await?;
-    let store = app.store().await?;
+    if !bearer.is_service {
+        app.person(bearer).await?;
+    }
+    let Some(store) = app.accounts_of(bearer.tenant).await? else {
+        return Ok(Json(Profiles { users: Vec::new() }));
+    };
     let found = match (wanted.name, wanted.ids, wanted.q) {
         (Some(name), None, None) => named(store, &name).await?.into_iter().collect(),
         (None, Some(ids), None) => store.people(&ids_of(&ids)?).await?,

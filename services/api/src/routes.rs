@@ -1,5 +1,6 @@
 //! The list of routes, and the steps that every request and response goes through.
 
+use std::net::IpAddr;
 use std::pin::pin;
 use std::sync::Arc;
 use std::time::Duration;
@@ -28,12 +29,14 @@ use crate::channels::{
 use crate::extract::{Client, Peer, read_body};
 use crate::fair_semaphore::for_client;
 use crate::host::Bearer;
+use crate::integrations::{self, backend, bots};
 use crate::limits::{
     BODY_BYTES_MAX, MESSAGE_BYTES_MAX, REFUSED_TOKEN_DELAY, REQUEST_TIME_MAX, UPLOAD_TIME_MAX, WAIT_MAX,
 };
 use crate::media::{copies, downloads, is_upload, portraits, tus, uploads};
 use crate::polls::transport::{self, CALL_PATH, POLL_PATH};
 use crate::problem::Problem;
+use crate::webhooks::{incoming, outgoing};
 use crate::{
     accounts, channels, contacts, cors, devices, discovery, docs, files, keys, people, preferences, presence,
     push,
@@ -115,7 +118,23 @@ fn documented() -> OpenApiRouter<Arc<App>> {
         .routes(routes!(presence::of_user))
         .routes(routes!(presence::of_members))
         .routes(routes!(readers::list))
+        .merge(for_programs())
         .routes(routes!(docs::document))
+}
+
+fn for_programs() -> OpenApiRouter<Arc<App>> {
+    OpenApiRouter::new()
+        .routes(routes!(bots::list_bots, bots::create_bot))
+        .routes(routes!(bots::delete_bot))
+        .routes(routes!(bots::create_key))
+        .routes(routes!(bots::revoke_key))
+        .routes(routes!(bots::bot_token))
+        .routes(routes!(incoming::list_hooks, incoming::create_hook))
+        .routes(routes!(incoming::delete_hook))
+        .routes(routes!(outgoing::list_webhooks))
+        .routes(routes!(outgoing::set_webhook, outgoing::delete_webhook))
+        .routes(routes!(backend::issue_token))
+        .routes(routes!(backend::all_channels))
 }
 
 /// Returns all routes. The document that describes them is made from the same list.
@@ -126,6 +145,7 @@ pub(crate) fn router(app: &Arc<App>) -> Router {
         .route(CALL_PATH, post(transport::call))
         .route(downloads::PATH, get(downloads::download))
         .route(portraits::PATH, get(portraits::download))
+        .route(incoming::PATH, post(incoming::post))
         .merge(tus::routes())
         .with_state(Arc::clone(app))
         .merge(docs::pages())
@@ -152,7 +172,7 @@ async fn guard(
     let needs_hsts = peer.has_tls && !is_for_localhost(&request);
     let mut response = match peer.slot.begin_request(client) {
         Some(_in_progress) => {
-            let mut running = pin!(for_client(Some(client), run(&app, request, next)));
+            let mut running = pin!(for_client(Some(client), run(&app, client, request, next)));
             let time_max = if is_upload(&method, uri.path()) { UPLOAD_TIME_MAX } else { REQUEST_TIME_MAX };
             let mut response = timeout(time_max, &mut running).await;
             if response.is_err() && peer.slot.is_waiting() {
@@ -161,10 +181,11 @@ async fn guard(
             let late = |_| Problem::new(Code::UNAVAILABLE, "The request took too long. Its outcome is open.");
             let response = response.map_err(late).into_response();
             // A refusal would also hit the valid tokens of that address, which look the same until they are checked.
-            if has_token
-                && response.status() == StatusCode::UNAUTHORIZED
-                && app.by_user.take(network_of(client)).is_err()
-            {
+            let is_wrong = match response.status() {
+                StatusCode::UNAUTHORIZED => has_token,
+                status => status == StatusCode::NOT_FOUND && uri.path().starts_with("/hooks/"),
+            };
+            if is_wrong && app.by_user.take(network_of(client)).is_err() {
                 sleep(REFUSED_TOKEN_DELAY).await;
             }
             response
@@ -192,7 +213,11 @@ async fn guard(
 /// reads the body, so a thief could otherwise hold back a body until the login has ended.
 ///
 /// Each step is boxed, so that a waiting poll keeps only the memory of the last one.
-fn run(app: &Arc<App>, request: Request, next: Next) -> impl Future<Output = Response> {
+fn run(app: &Arc<App>, client: IpAddr, request: Request, next: Next) -> impl Future<Output = Response> {
+    if integrations::is_from_program(request.headers()) {
+        let running = Box::pin(integrations::run(Arc::clone(app), client, request, next));
+        return running.map(IntoResponse::into_response).left_future();
+    }
     let reading =
         Box::pin(with_body(app, request)).map(|request| request.map(|request| Box::pin(next.run(request))));
     async move {
@@ -201,6 +226,7 @@ fn run(app: &Arc<App>, request: Request, next: Next) -> impl Future<Output = Res
             Err(problem) => problem.into_response(),
         }
     }
+    .right_future()
 }
 
 async fn with_body(app: &Arc<App>, request: Request) -> Result<Request, Problem> {

@@ -15,7 +15,7 @@ use crate::counters::Counters;
 use crate::exchange::{Server, end_of};
 use crate::extract::Peer;
 use crate::host::Host;
-use crate::limits::{CONNECTIONS_WAITING, STOP_TIME_MAX};
+use crate::limits::{BLOCKING_THREADS_MAX, CONNECTIONS_WAITING, STOP_TIME_MAX};
 use crate::operator::Operator;
 use crate::options::Options;
 use crate::pool::Pool;
@@ -50,7 +50,8 @@ impl Service {
     /// # Errors
     /// The options are out of range, or the system cannot provide a thread, a file descriptor or random bytes.
     pub fn start(options: Options, host: Arc<dyn Host>) -> io::Result<Self> {
-        let runtime = Builder::new_current_thread().enable_all().build()?;
+        let runtime =
+            Builder::new_current_thread().enable_all().max_blocking_threads(BLOCKING_THREADS_MAX).build()?;
         let others = (1..options.threads).map(Worker::start).collect::<io::Result<Vec<_>>>()?;
         let Options { connections_max, connection_time_max, .. } = options;
         let app = Arc::new(App::new(options, host)?);
@@ -134,8 +135,9 @@ async fn run(
     let swept = Arc::clone(app);
     let sweeping = tokio::spawn(async move { swept.sweep_logins().await });
     let collector = Arc::clone(app);
-    let collecting =
-        tokio::spawn(async move { tokio::join!(collector.collect_blobs(), collector.keep_directory()) });
+    let collecting = tokio::spawn(async move {
+        tokio::join!(collector.collect_blobs(), collector.keep_directory(), crate::webhooks::run(&collector))
+    });
     // Each connection holds a copy of the sender, so the channel closes when the last one has ended.
     let (open, mut all_closed) = mpsc::channel::<()>(1);
     for thread in threads.iter().cycle() {

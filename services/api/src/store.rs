@@ -1,13 +1,17 @@
 //! The database of accounts and logins. The same statements run on SQLite and PostgreSQL: both accept `$1`, and the
 //! tables have only texts and whole numbers.
 
+mod bots;
 mod claim;
+mod deliveries;
 mod driver;
 mod executor;
 mod finding;
+mod incoming;
 mod logins;
 mod manage;
 mod monitor;
+mod outgoing;
 mod owner;
 mod pool;
 mod postgres;
@@ -16,19 +20,25 @@ pub mod transfer;
 
 use std::fmt::Write;
 use std::path::PathBuf;
+use std::str::FromStr;
 
 use sqlx::any::AnyRow;
 use sqlx::migrate::{Migration, MigrationType, Migrator};
 use sqlx::{AssertSqlSafe, Row, SqlSafeStr};
 use throng_api_core::Name;
 use throng_runtime::unix_millis;
+use throng_wire::ids::ParseIdError;
 use throng_wire::{BlobId, UserId};
 
+pub(crate) use self::bots::{Added, KeyRow};
 pub use self::claim::{Claim, Right, Unfit};
+pub(crate) use self::deliveries::{Cursor, Lane, Turn};
+pub(crate) use self::incoming::Incoming;
 pub(crate) use self::logins::NewLogin;
 pub use self::manage::Listed;
 pub use self::monitor::Health;
 pub(crate) use self::monitor::Monitor;
+pub(crate) use self::outgoing::{Outgoing, OutgoingStatus};
 pub use self::owner::Owner;
 use self::pool::{Pool, Target};
 pub use self::postgres::{InvalidUrl, Postgres};
@@ -71,6 +81,7 @@ pub(crate) struct Person {
     pub(crate) photo: Option<BlobId>,
     /// Whether a part of a name finds the person.
     pub(crate) is_findable: bool,
+    pub(crate) is_bot: bool,
 }
 
 impl Store {
@@ -133,7 +144,8 @@ impl Store {
     /// Returns the account with this name.
     pub(crate) async fn account(&self, name: &Name) -> Result<Option<Account>, sqlx::Error> {
         let row = sqlx::query(
-            "SELECT user_id, name, display_name, subject, password, disabled_ms, photo, findable FROM accounts WHERE name = $1",
+            "SELECT user_id, name, display_name, subject, password, disabled_ms, photo, findable, owner FROM accounts \
+             WHERE name = $1",
         );
         let row = row.bind(name.as_str()).fetch_optional(&self.0).await?;
         row.map(|row| {
@@ -161,8 +173,9 @@ impl Store {
 
     /// Returns the person with this name.
     pub(crate) async fn person_named(&self, name: &Name) -> Result<Option<Person>, sqlx::Error> {
-        let row =
-            sqlx::query("SELECT user_id, name, display_name, photo, findable FROM accounts WHERE name = $1");
+        let row = sqlx::query(
+            "SELECT user_id, name, display_name, photo, findable, owner FROM accounts WHERE name = $1",
+        );
         let row = row.bind(name.as_str()).fetch_optional(&self.0).await?;
         row.as_ref().map(person).transpose()
     }
@@ -173,7 +186,7 @@ impl Store {
             return Ok(Vec::new());
         }
         let mut sql = String::from(
-            "SELECT user_id, name, display_name, photo, findable FROM accounts WHERE user_id IN (",
+            "SELECT user_id, name, display_name, photo, findable, owner FROM accounts WHERE user_id IN (",
         );
         for number in 1..=users.len() {
             write!(sql, "{}${number}", if number == 1 { "" } else { ", " }).expect("a string has room");
@@ -219,6 +232,7 @@ fn migrator() -> Migrator {
         ("preferences", include_str!("../migrations/3-preferences.sql")),
         ("ownership", include_str!("../migrations/4-ownership.sql")),
         ("finding", include_str!("../migrations/5-finding.sql")),
+        ("integrations", include_str!("../migrations/6-integrations.sql")),
     ];
     let steps = (1..).zip(steps).map(|(number, (name, sql))| {
         Migration::new(number, name.into(), MigrationType::Simple, sql.into_sql_str(), false)
@@ -226,12 +240,25 @@ fn migrator() -> Migrator {
     Migrator::with_migrations(steps.collect())
 }
 
-/// Reads the first three columns, and those named `photo` and `findable`.
+/// Reads the first three columns, and those named `photo`, `findable` and `owner`.
 fn person(row: &AnyRow) -> Result<Person, sqlx::Error> {
-    let user = row.try_get::<String, _>(0)?.parse().map_err(|e| decoding(0, e))?;
+    let user = parsed(row, 0)?;
     let (photo, is_findable) =
         (row.try_get::<String, _>("photo")?.parse().ok(), row.try_get::<i64, _>("findable")? != 0);
-    Ok(Person { user, name: row.try_get(1)?, display_name: row.try_get(2)?, photo, is_findable })
+    let is_bot = !row.try_get::<String, _>("owner")?.is_empty();
+    Ok(Person { user, name: row.try_get(1)?, display_name: row.try_get(2)?, photo, is_findable, is_bot })
+}
+
+fn now() -> i64 {
+    unix_millis() as i64
+}
+
+fn number(row: &AnyRow, column: usize) -> Result<u64, sqlx::Error> {
+    u64::try_from(row.try_get::<i64, _>(column)?).map_err(|e| decoding(column, e))
+}
+
+fn parsed<T: FromStr<Err = ParseIdError>>(row: &AnyRow, column: usize) -> Result<T, sqlx::Error> {
+    row.try_get::<String, _>(column)?.parse().map_err(|e| decoding(column, e))
 }
 
 fn decoding(column: usize, error: impl std::error::Error + Send + Sync + 'static) -> sqlx::Error {

@@ -74,11 +74,13 @@ pub enum Consumer {
     Collector,
     /// Keeps the directory of open groups.
     Directory,
+    /// Queues channels for outgoing webhooks.
+    Webhooks,
 }
 
 impl Consumer {
     /// All of them, in the order of their numbers.
-    pub const ALL: [Self; 2] = [Self::Collector, Self::Directory];
+    pub const ALL: [Self; 3] = [Self::Collector, Self::Directory, Self::Webhooks];
 }
 
 /// A set of kinds of changes.

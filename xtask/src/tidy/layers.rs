@@ -48,6 +48,7 @@ const LAYERS: &[(&str, &[&str])] = &[
             "throng-runtime",
             "throng-api-core",
             "throng-media",
+            "throng-push",
             "throng-search-core",
         ],
     ),
@@ -194,7 +195,7 @@ const PURE: &[(&str, &[&str])] = &[
     ("throng-gateway-core", &["bytes"]),
     ("throng-client-core", &["bytes"]),
     ("throng-push-core", &["base64", "ring", "serde_json"]),
-    ("throng-api-core", &["base64", "ring", "unicode-normalization"]),
+    ("throng-api-core", &["base64", "ring", "serde_json", "unicode-normalization"]),
     ("throng-search-core", &["unicode-normalization"]),
 ];
 

@@ -3,6 +3,7 @@
 import { presenceOf, type Presence, type UserId } from "@throng/client";
 import { useEffect, useMemo, useState } from "preact/hooks";
 import { listsOf } from "../lists.ts";
+import { handleOf, isWebhook } from "../model/names.ts";
 import { activity } from "../model/time.ts";
 import { go, hrefOf, route } from "../route.ts";
 import { Dialog } from "../ui/dialog.tsx";
@@ -49,25 +50,27 @@ function Person({ user }: { user: UserId }) {
         <Face user={user} name={name} />
         <div>
           <b>{name}</b>
-          {profile && <p class="soft">@{profile.name}</p>}
+          {profile && <p class="soft">{handleOf(profile)}</p>}
           <p class="soft">{presence}</p>
         </div>
       </div>
-      <p class="acts">
-        <button type="button" class="go" autofocus onClick={() => attempt(write())}>
-          {user === me ? "Notes to self" : "Message"}
-        </button>
-        {user !== me && (
-          <>
-            <button type="button" class="btn" onClick={() => attemptChange(lists.contacts.change(user, !isContact))}>
-              {isContact ? "Remove contact" : "Add contact"}
-            </button>
-            <button type="button" class="btn danger" onClick={() => attemptChange(lists.blocks.change(user, !isBlocked))}>
-              {isBlocked ? "Unblock" : "Block"}
-            </button>
-          </>
-        )}
-      </p>
+      {!isWebhook(user) && (
+        <p class="acts">
+          <button type="button" class="go" autofocus onClick={() => attempt(write())}>
+            {user === me ? "Notes to self" : "Message"}
+          </button>
+          {user !== me && (
+            <>
+              <button type="button" class="btn" onClick={() => attemptChange(lists.contacts.change(user, !isContact))}>
+                {isContact ? "Remove contact" : "Add contact"}
+              </button>
+              <button type="button" class="btn danger" onClick={() => attemptChange(lists.blocks.change(user, !isBlocked))}>
+                {isBlocked ? "Unblock" : "Block"}
+              </button>
+            </>
+          )}
+        </p>
+      )}
       <Problem>{problem || listProblem}</Problem>
     </Dialog>
   );

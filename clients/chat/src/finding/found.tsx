@@ -1,6 +1,6 @@
 /** What a search finds below the user's own chats: people, groups of the directory, and messages. */
 
-import { matches } from "../model/names.ts";
+import { handleOf, matches } from "../model/names.ts";
 import { hrefOf } from "../route.ts";
 import { Face } from "../ui/face.tsx";
 import { useSession, useView } from "../ui/hooks.ts";
@@ -40,7 +40,7 @@ export function Found({ query, hasChats }: { query: string; hasChats: boolean })
             <Face user={profile.id} name={profile.displayName || profile.name} photo={profile.photo} size="big" />
             <b class="cut">{profile.displayName || profile.name}</b>
             <small />
-            <span class="last cut">@{profile.name}</span>
+            <span class="last cut">{handleOf(profile)}</span>
           </button>
         </li>
       ))}

@@ -6,7 +6,7 @@ import { duration } from "./time.ts";
 export type Action =
   | "sign up" | "log in" | "rename" | "notify" | "find" | "open" | "create" | "join" | "add" | "leave"
   | "send" | "change" | "pin" | "configure" | "moderate" | "flag" | "list" | "device" | "password"
-  | "request" | "edit" | "forward" | "photo" | "invite" | "accept" | "delete";
+  | "request" | "edit" | "forward" | "photo" | "invite" | "accept" | "delete" | "webhook";
 
 const SENTENCES: Partial<Record<string, string | Partial<Record<Action, string>>>> = {
   offline: "The server can’t be reached. Check your connection and try again.",
@@ -89,6 +89,7 @@ export function sentence(error: unknown, action: Action): string {
   }
   // Only the server knows which passwords are common, which names are reserved, and what a query lacks.
   if (code === "limit" && ["sign up", "password", "find"].includes(action)) return message.replace("limit: ", "");
+  if (action === "webhook" && /^(limit|forbidden|not_found)$/.test(code)) return message.replace(`${code}: `, "");
   if (code === "no_target" && action === "send") return "What it answers was deleted, or its files have expired.";
   const found = SENTENCES[code];
   const text = typeof found === "string" ? found : found?.[action];

@@ -69,3 +69,9 @@ export function distinctNames(profiles: readonly Profile[]): ReadonlyMap<UserId,
     }),
   );
 }
+
+/** An incoming webhook only posts, and its username is random (SPEC W-CH-9). */
+export const isWebhook = (user: UserId): boolean => user.endsWith("bbbbbbbbbbbb");
+
+/** The line below a display name. */
+export const handleOf = ({ id, name, bot }: Profile): string => (isWebhook(id) ? "Webhook" : `${bot ? "Bot · " : ""}@${name}`);

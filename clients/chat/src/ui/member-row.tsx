@@ -2,6 +2,7 @@
 
 import type { Channel, Member, Role } from "@throng/client";
 import { useRef, useState } from "preact/hooks";
+import { handleOf, isWebhook } from "../model/names.ts";
 import { mayModerate, ROLE_NAMES, rolesToGive } from "../model/roles.ts";
 import { Dialog } from "./dialog.tsx";
 import { Face } from "./face.tsx";
@@ -39,7 +40,7 @@ export function MemberRow({ channel, member, own, isHere, onAct }: MemberRowProp
       <Face user={user} name={name} size="big" isOnline={isHere || isOnline(user)} />
       <div>
         <b class="cut"><Name user={user}>{name}</Name></b>
-        <small class="soft cut">{user === me ? "You" : profile && `@${profile.name}`}</small>
+        <small class="soft cut">{user === me ? "You" : profile && handleOf(profile)}</small>
       </div>
       <span class="soft">{isMuted ? "Muted" : ROLE_NAMES[role]}</span>
       {user !== me && mayModerate(own, role) && (
@@ -73,7 +74,7 @@ function MemberMenu({ channel, member: { user, role }, name, own, isMuted, onAct
     setAsking(false);
     onAct(channel.ban(user));
   };
-  const others = rolesToGive(own).filter((other) => other !== role);
+  const others = rolesToGive(own).filter((other) => other !== role && !(other === "owner" && isWebhook(user)));
   return (
     <>
       <button

@@ -4,6 +4,7 @@ import type { Channel, ChannelInfo, Member, Profile } from "@throng/client";
 import { useState } from "preact/hooks";
 import { DeleteGroup } from "../finding/delete-group.tsx";
 import { Invite } from "../finding/invite.tsx";
+import { Webhooks } from "../finding/webhooks.tsx";
 import type { Group } from "../groups.ts";
 import { sentence } from "../model/errors.ts";
 import { plural } from "../model/names.ts";
@@ -42,7 +43,7 @@ export function Members({ channel, info, group, onClose }: MembersProps) {
   };
   const members = people.members(info) ?? NOBODY;
   const online = useOnlineMembers(channel, members);
-  const [open, setOpen] = useState<"add" | "invite" | "change" | "leave" | "delete">();
+  const [open, setOpen] = useState<"add" | "invite" | "change" | "webhooks" | "leave" | "delete">();
   const close = () => setOpen(undefined);
   const button = (label: string, opens: typeof open) => (
     <button type="button" class={opens === "delete" ? "btn danger" : "btn"} onClick={() => setOpen(opens)}>
@@ -74,12 +75,14 @@ export function Members({ channel, info, group, onClose }: MembersProps) {
           {group && has(own, group.add) && button("Add people", "add")}
           {group && has(own, group.add) && button("Invite with a link", "invite")}
           {group && has(own, group.rename) && button("Change group", "change")}
+          {has(own, "admin") && button("Webhooks", "webhooks")}
           {button("Leave group", "leave")}
           {own === "owner" && button("Delete group", "delete")}
         </p>
       )}
       {open === "invite" && <Invite id={info.id} isAdmin={has(own, "admin")} onClose={close} />}
       {open === "change" && group && <GroupSettings channel={channel} group={group} onClose={close} />}
+      {open === "webhooks" && <Webhooks id={info.id} onClose={close} />}
       {open === "leave" && <Leave channel={channel} onClose={close} />}
       {open === "delete" && <DeleteGroup info={info} onClose={close} />}
     </Panel>

@@ -3,6 +3,7 @@
 import type { Profile } from "@throng/client";
 import { useEffect, useLayoutEffect, useRef, useState } from "preact/hooks";
 import { usePeopleSearch } from "../finding/use-search.ts";
+import { handleOf } from "../model/names.ts";
 import { isName } from "../model/rules.ts";
 import { Face } from "./face.tsx";
 import { useSession } from "./hooks.ts";
@@ -120,7 +121,7 @@ export function PeopleField({ label, chosen, without, contacts = [], onChange, o
             <Face user={profile.id} name={profile.displayName || profile.name} photo={profile.photo} size="big" />
             <b class="cut">{profile.displayName || profile.name}</b>
             <small class="soft">{contacts.includes(profile.id) && "Contact"}</small>
-            <span class="last cut">@{profile.name}</span>
+            <span class="last cut">{handleOf(profile)}</span>
           </li>
         ))}
       </ul>

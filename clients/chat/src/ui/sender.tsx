@@ -1,5 +1,6 @@
 import type { UserId } from "@throng/client";
 import { useEffect } from "preact/hooks";
+import { isWebhook } from "../model/names.ts";
 import { useSession } from "./hooks.ts";
 import { Name } from "./name.tsx";
 
@@ -27,7 +28,8 @@ export function Sender({ user, name, isShown }: SenderProps) {
   return (
     <span class="who">
       <b><Name user={user} isSkipped>{shown}</Name></b>{" "}
-      {shown.toLowerCase() !== profile.name && <small class="soft">@{profile.name}</small>}
+      {profile.bot && <span class="tag">Bot</span>}
+      {shown.toLowerCase() !== profile.name && !isWebhook(profile.id) && <small class="soft">@{profile.name}</small>}
     </span>
   );
 }

@@ -2,7 +2,7 @@
 
 import type { ChannelInfo, UserId } from "@throng/client";
 import { useEffect } from "preact/hooks";
-import { plural } from "../model/names.ts";
+import { handleOf, plural } from "../model/names.ts";
 import { activity } from "../model/time.ts";
 import { useOnline, useSession, useView } from "./hooks.ts";
 
@@ -23,8 +23,8 @@ function Person({ user, info: { isRequest, isAwaited } }: { user: UserId; info: 
   const isOnline = useOnline();
   useEffect(() => people.refresh(user), [user]);
   const { lastActiveAt = 0 } = useView(client.presence).get(user) ?? {};
-  const name = people.profile(user)?.name;
+  const profile = people.profile(user);
   const activityNow = isOnline(user) ? "Online" : lastActiveAt && activity(lastActiveAt, Date.now());
   const status = isAwaited ? "Has not accepted yet" : activityNow;
-  return <>{[isRequest && "Request", name && `@${name}`, status].filter(Boolean).join(" · ")}</>;
+  return <>{[isRequest && "Request", profile && handleOf(profile), status].filter(Boolean).join(" · ")}</>;
 }

@@ -5,6 +5,7 @@ import { after, afterEach, before } from "node:test";
 import { setTimeout } from "node:timers/promises";
 import type { Browser, Locator, Page } from "playwright-core";
 import WebSocket from "ws";
+import { botToken } from "../../../typescript/src/bot/index.ts";
 import { directory } from "../../../typescript/src/directory/index.ts";
 import { Accounts, connect, type Client } from "../../../typescript/src/index.ts";
 import { search } from "../../../typescript/src/search.ts";
@@ -77,6 +78,36 @@ scenario("the field finds messages in pages, and a hit opens its chat there", NO
   await message(page, "Frau Müller has the").waitFor();
   await find(page, "from:me");
   await page.getByText("Add a word to search for.").waitFor();
+});
+
+scenario("an admin creates a webhook, and programs post with the mark of a bot", NO_NODE, async () => {
+  const una = await person("una");
+  const post = async (path: string, body: object) => {
+    const headers = { authorization: `Bearer ${await una.accounts.token({ refused: false })}`, "content-type": "application/json" };
+    return (await fetch(new URL(path, server.url), { method: "POST", headers, body: JSON.stringify(body) })).json();
+  };
+  const { id } = await post("/v1/bots", { name: fresh("tides") });
+  const { key } = await post(`/v1/bots/${id}/keys`, { scopes: ["read", "send", "manage"], password: PASSWORD });
+  const bot = connect({ url: server.url, token: botToken({ url: server.url, key }), webSocket: WebSocket });
+  clients.push(bot);
+  const team = await una.client.create([], { class: "open" });
+  await team.configure({ name: "On call" });
+  await (await bot.join(team.id)).send("High water at 19:48");
+  const page = await openWindow(browser, server.url);
+  await logIn(page, una.name);
+
+  await row(page, "On call").click();
+  await click(page, "Members", "Webhooks");
+  await page.getByLabel("Name").fill("Alerts");
+  await click(page, "Create webhook");
+  const url = await page.getByRole("textbox", { name: /^URL/ }).inputValue();
+  const alert = async () => (await fetch(url, { method: "POST", body: '{"attachments": [{"title": "Disk full"}]}' })).status;
+  assert.equal(await alert(), 200);
+  for (const text of ["High water", "Disk full"]) await message(page, text).locator(".tag").waitFor();
+  await inspect(page, "webhooks");
+  await click(page, "Delete Alerts", "Really delete Alerts");
+  await page.getByRole("button", { name: "Create webhook" }).waitFor();
+  assert.equal(await alert(), 404);
 });
 
 scenario("one field finds people and listed groups, and names lead to cards", NO_NODE, async () => {

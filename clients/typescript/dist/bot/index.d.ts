@@ -2,6 +2,7 @@
 import type { Client } from "../api.js";
 import type { BotOptions, Handler } from "./api.js";
 export type * from "./api.js";
+export { botToken } from "./token.js";
 /**
  * Calls `handler` with every message of other users, in all chats: in order within a chat, and for many chats at the same
  * time. It begins with the first call for the client's store, and in a group when the user joins it. After a restart it

@@ -3,6 +3,9 @@ import {
   isOpen
 } from "../chunks/JJKIA5W4.js";
 import {
+  SignedOut
+} from "../chunks/LSY6HNDM.js";
+import {
   numbersIn
 } from "../chunks/7YWJITPW.js";
 import {
@@ -11,6 +14,9 @@ import {
 import {
   checkType
 } from "../chunks/CHPNOYHZ.js";
+import {
+  request
+} from "../chunks/HOLV4RSE.js";
 import {
   closed,
   failure,
@@ -501,6 +507,14 @@ var Scheduler = class {
   }
 };
 
+// src/bot/token.ts
+function botToken({ url, key }) {
+  if (!String(key).startsWith("thb_")) throw mistake("key must be the key of a bot, which begins with thb_");
+  const refused = (error) => Promise.reject(["token_invalid", "forbidden"].includes(error.code) ? new SignedOut(error.message) : error);
+  const ask = () => request(url, "POST", "/v1/bots/token", void 0, key.trim());
+  return async () => (await ask().catch(refused)).access_token;
+}
+
 // src/bot/index.ts
 var running = /* @__PURE__ */ new WeakSet();
 function print(error, message) {
@@ -547,5 +561,6 @@ async function onMessage(client, handler, options = {}) {
   clearTimeout(timer);
 }
 export {
+  botToken,
   onMessage
 };

@@ -1,6 +1,6 @@
 import {
   httpDirectory
-} from "../chunks/WIQYOKPK.js";
+} from "../chunks/Q2KKPAV3.js";
 import {
   groupPhoto,
   isDeletion,

@@ -12,6 +12,7 @@ import { Positions } from "./positions.js";
 import { Scheduler } from "./scheduler.js";
 
 export type * from "./api.js";
+export { botToken } from "./token.js";
 
 const running = new WeakSet<Client>();
 

@@ -1,6 +1,6 @@
 /** The types of `@throng/client/directory`. */
 
-import type { ChannelId, Profile } from "../api.js";
+import type { ChannelId, Profile, UserId } from "../api.js";
 
 /** What people can learn about a group before they join it. Its admins have chosen the texts. */
 export interface GroupCard {
@@ -19,6 +19,14 @@ export interface Invitation {
   /** Undefined if that user has no account at Throng. */
   readonly inviter: Profile | undefined;
   readonly expires: number;
+}
+
+/** A member of a group through which programs post what they would post to Slack or Mattermost. */
+export interface Webhook {
+  readonly id: UserId;
+  readonly name: string;
+  readonly creator: UserId;
+  readonly created: number;
 }
 
 /** All methods reject with a `ThrongError`. */
@@ -47,6 +55,11 @@ export interface Directory {
   accept(code: string): Promise<ChannelId>;
   /** Ends all codes of a group. For admins and owners. */
   revoke(channel: ChannelId): Promise<void>;
+  /** The incoming webhooks of a group. This and the next two are for admins and owners. */
+  webhooks(channel: ChannelId): Promise<readonly Webhook[]>;
+  /** Anyone with the URL can post. It cannot be read again. */
+  addWebhook(channel: ChannelId, name: string): Promise<Webhook & { readonly url: string }>;
+  removeWebhook(channel: ChannelId, webhook: UserId): Promise<void>;
   /** Deletes a group with its history, for everyone. For owners. Rejects with `forbidden` under a legal hold. */
   deleteGroup(channel: ChannelId): Promise<void>;
 }

@@ -6,7 +6,7 @@ import { httpAddressOf, request } from "../http.js";
 import { HTTP_MS_MAX } from "../limits.js";
 import type * as Http from "../openapi.js";
 import { profileOf } from "../profile.js";
-import type { Directory, GroupCard } from "./api.js";
+import type { Directory, GroupCard, Webhook } from "./api.js";
 
 type Server = Pick<ConnectOptions, "token" | "url">;
 type Card = Pick<GroupCard, "id" | "members"> & Partial<GroupCard>;
@@ -76,6 +76,12 @@ export function httpDirectory({ token, url }: Server): Directory {
     },
     accept: async (code) => (await call<{ id: string }>(server, "POST", invitationPath(code))).id,
     revoke: async (id) => call(server, "DELETE", `${channelPath(id)}/invitations`),
+    webhooks: async (id) => (await call<{ hooks: Webhook[] }>(server, "GET", `${channelPath(id)}/hooks`)).hooks,
+    async addWebhook(id, name) {
+      const { path, ...hook } = await call<Webhook & { path: string }>(server, "POST", `${channelPath(id)}/hooks`, { name });
+      return { ...hook, url: String(httpAddressOf(path, url)) };
+    },
+    removeWebhook: async (id, hook) => call(server, "DELETE", `${channelPath(id)}/hooks/${checkId(hook, "webhook")}`),
     deleteGroup: async (id) => call(server, "DELETE", channelPath(id)),
   };
 }

@@ -7,17 +7,18 @@ use std::path::Path;
 use super::limits::{ACTIONS_BYTES_MAX, ACTIONS_COPIES, REFUSALS_BYTES_MAX, REFUSALS_COPIES};
 use crate::append::append_lines;
 
-/// One of the two logs, with its rotated copies.
+/// One of the logs, with its rotated copies.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub(super) enum LogFile {
     Actions,
     Refusals,
+    Services,
 }
 
 /// Returns all names that the audit log may use in the data directory.
 pub fn file_names() -> impl Iterator<Item = String> {
     let names = |file: LogFile| (0..=file.limits().1).map(move |age| file.name(age));
-    [LogFile::Actions, LogFile::Refusals].into_iter().flat_map(names)
+    [LogFile::Actions, LogFile::Refusals, LogFile::Services].into_iter().flat_map(names)
 }
 
 impl LogFile {
@@ -46,7 +47,7 @@ impl LogFile {
     /// Returns the size of each file and the number of rotated copies.
     fn limits(self) -> (u64, u32) {
         match self {
-            Self::Actions => (ACTIONS_BYTES_MAX, ACTIONS_COPIES),
+            Self::Actions | Self::Services => (ACTIONS_BYTES_MAX, ACTIONS_COPIES),
             Self::Refusals => (REFUSALS_BYTES_MAX, REFUSALS_COPIES),
         }
     }
@@ -56,6 +57,7 @@ impl LogFile {
         let name = match self {
             Self::Actions => "audit.log",
             Self::Refusals => "audit-refused.log",
+            Self::Services => "audit-service.log",
         };
         if age == 0 { name.into() } else { format!("{name}.{age}") }
     }

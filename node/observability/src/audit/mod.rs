@@ -7,7 +7,8 @@
 //! ```
 //!
 //! Anyone who can reach the port can cause a refusal. So refusals have a separate file, and cannot rotate other entries
-//! out of the log. A disk that is full or hangs never prevents an action.
+//! out of the log. So do the requests of backends, in `audit-service.log`.
+//! A disk that is full or hangs never prevents an action.
 
 mod files;
 mod limits;
@@ -30,7 +31,7 @@ use tokio::sync::oneshot;
 
 use self::files::LogFile;
 pub use self::files::file_names;
-use self::limits::{EXIT_WAIT, QUEUE_MAX, WRITE_WAIT};
+use self::limits::{EXIT_WAIT, QUEUE_MAX, SERVICE_ACTION_MAX, WRITE_WAIT};
 use self::quota::Quota;
 use super::calendar;
 
@@ -116,6 +117,16 @@ impl Audit {
         self.submit(LogFile::Actions, &entry);
     }
 
+    /// Records a request with a service token.
+    pub fn service(&self, action: &str, parameters: Value, status: u16) {
+        let action = parameters::shorten(action, SERVICE_ACTION_MAX);
+        let outcome = if status < 400 { Outcome::Done } else { Outcome::Failed };
+        self.submit(
+            LogFile::Services,
+            &Entry { action, parameters, outcome, status: Some(status), ..Entry::default() },
+        );
+    }
+
     /// Records the end of the process, with the error that caused it.
     pub async fn exit(&self, failure: Option<&impl Display>) {
         let (outcome, detail) =
@@ -147,8 +158,8 @@ impl Audit {
         let line = Line { time, node: self.node, pid: std::process::id(), entry };
         let line = serde_json::to_string(&line).expect("plain fields always serialize") + "\n";
         let (written, receiver) = oneshot::channel();
-        // Refusals leave half of the queue to the other entries.
-        if file == LogFile::Refusals && self.jobs.len() >= QUEUE_MAX / 2 {
+        // The others leave half of the queue to the actions of operators.
+        if file != LogFile::Actions && self.jobs.len() >= QUEUE_MAX / 2 {
             report_loss(&"the disk is too slow", &line);
         } else if let Err(full) = self.jobs.try_send(Job { file, line, written }) {
             report_loss(&"the disk is too slow", &full.into_inner().line);

@@ -20,6 +20,13 @@ pub(super) fn all() -> Vec<Metric> {
             "Files: stored, deleted, bad_photo or failed.",
             |s| series(s.http.iter().flat_map(|http| http.files())),
         ),
+        labelled(
+            Counter,
+            "throng_webhook_requests_total",
+            &["outcome"],
+            "Incoming webhooks: posted or refused. Outgoing ones: delivered, failed, or refused for their URL.",
+            |s| series(s.http.iter().flat_map(|http| http.webhooks())),
+        ),
         gauge("throng_polls", "Polls, calls and streams of server-sent events in progress.", |s| {
             Some(s.http.as_ref()?.polls.requests())
         }),
@@ -50,7 +57,7 @@ pub(super) fn all() -> Vec<Metric> {
             Counter,
             "throng_account_changes_total",
             &["kind"],
-            "New accounts, new passwords and logouts that people asked for.",
+            "Sign-ups, new passwords, logouts, and changes of bots, keys and webhooks.",
             |s| series(s.http.iter().flat_map(|http| http.changes())),
         ),
     ]

@@ -13,7 +13,7 @@ use throng_wire::code::Code;
 use throng_wire::event::{EventKind, Membership, Restriction};
 use throng_wire::frame::{ChannelClass, Mark, Role};
 use throng_wire::ids::{ChannelId, MemberNo, Seq, ServerTs, UserId};
-use throng_wire::limits::CREATE_MEMBERS_MAX;
+use throng_wire::limits::{CHANNEL_WEBHOOKS_MAX, CREATE_MEMBERS_MAX};
 use throng_wire::peer::Admission;
 
 use super::consent::admission;
@@ -128,7 +128,7 @@ impl Channel {
         if self.class == ChannelClass::Direct {
             return Ok(Outcome::Refused(Code::UNSUPPORTED));
         }
-        if known.is_some_and(|former| former.is_banned(now)) {
+        if known.is_some_and(|former| former.is_banned(now) || former.user.is_webhook()) {
             // The user learns no more than any other user who is not a member.
             return Ok(Outcome::Refused(if joins_self { Code::NOT_FOUND } else { Code::FORBIDDEN }));
         }
@@ -236,15 +236,29 @@ impl Channel {
         ts: ServerTs,
         has_owner_left: bool,
     ) -> Result<(), Fatal> {
-        let is_possible = has_owner_left || self.class != ChannelClass::Open || self.members.accepted() == 1;
-        if is_possible
-            && self.members.owners() == 0
+        if self.members.owners() == 0
             && !self.is_closed()
+            && (has_owner_left || self.class != ChannelClass::Open || self.has_one_person(disk)?)
             && let Some(heir) = self.members.heir(disk, self.time(ts))?
         {
             self.set_standing(disk, ts, (heir, heir), (Role::Owner, Restriction::None))?;
         }
         Ok(())
+    }
+
+    /// Whether all members who have accepted, except one, are incoming webhooks.
+    fn has_one_person(&self, disk: Disk<'_>) -> Result<bool, Fatal> {
+        if !(2..=1 + CHANNEL_WEBHOOKS_MAX).contains(&self.members.accepted()) {
+            return Ok(self.members.accepted() == 1);
+        }
+        let first = self.members.present_after(disk, MemberNo(0), 1 + CHANNEL_WEBHOOKS_MAX)?;
+        let webhooks = self
+            .members
+            .all_given(disk, &first)?
+            .iter()
+            .filter(|it| it.user.is_webhook() && !it.is_invited())
+            .count();
+        Ok(self.members.accepted() == 1 + webhooks)
     }
 
     pub(super) fn outcome(&self, disk: Disk<'_>, member: MemberNo) -> Result<Outcome, Fatal> {

@@ -5,8 +5,8 @@ use throng_storage_core::state::StateRead;
 use throng_wire::code::Code;
 use throng_wire::event::Event;
 use throng_wire::frame::{
-    ChannelClass, Member, MemberList, Progress, Reactors, ReactorsPage, Selection, SharePage, SharedPage,
-    Summarize, Summary, SyncEntry,
+    ChannelClass, Member, MemberList, Progress, Reactors, ReactorsPage, Role, Selection, SharePage,
+    SharedPage, Summarize, Summary, SyncEntry,
 };
 use throng_wire::ids::{ChannelId, DeviceId, MemberNo, Seq, ServerTs, ShardId, Tenant, UserId, UserSeq};
 use throng_wire::limits::{CHATS_MAX, READERS_MAX};
@@ -288,7 +288,7 @@ impl<S: StateRead> Machines<S> {
         }))
     }
 
-    /// A channel of which the user is a present member, and the user's record.
+    /// A channel of which the user is a present member, and the user's record. The service counts as a reader.
     fn find_for_member(
         &mut self,
         id: &ChannelId,
@@ -297,8 +297,11 @@ impl<S: StateRead> Machines<S> {
     ) -> Result<Option<(&Channel, Disk<'_>, MemberRecord)>, Fatal> {
         let Some(key) = self.find_channel(id)? else { return Ok(None) };
         let (channel, disk) = self.on_disk(key);
-        let member = channel.members.find_present(disk, user)?.filter(|_| channel.tenant == tenant);
-        Ok(member.map(|member| (channel, disk, member)))
+        let member = match *user {
+            UserId::SERVICE => Some(MemberRecord::new(MemberNo(0), *user, Role::Reader)),
+            _ => channel.members.find_present(disk, user)?,
+        };
+        Ok(member.filter(|_| channel.tenant == tenant).map(|member| (channel, disk, member)))
     }
 
     /// Rows of a user's inbox in `tenant` after position `after`.
@@ -427,7 +430,11 @@ impl<S: StateRead> Machines<S> {
             return Ok(Vec::new());
         }
         let members = channel.members.all_given(disk, &channel.members.reached(disk, None, None)?.0)?;
-        Ok(members.iter().filter(|record| !record.is_invited()).map(|record| record.as_member(now)).collect())
+        Ok(members
+            .iter()
+            .filter(|it| !it.is_invited() && !it.user.is_webhook())
+            .map(|it| it.as_member(now))
+            .collect())
     }
 
     /// Whether a channel shows how far each member has read.

@@ -10,6 +10,8 @@
 //! | `discovery/` | which gateways a client should use |
 //! | `finding.rs` | which people and groups a part of a name finds |
 //! | `invitations.rs` | what the code of an invitation link says |
+//! | `scopes.rs` | which requests bots and backends may make |
+//! | `slack/` | which message the payload of an incoming webhook becomes |
 //! | `sends.rs` | under which device and number a message is sent |
 //! | `polls/` | what a poll returns, given its cursors and the state of its session |
 //! | `limits.rs` | the numbers, with their reasons |
@@ -26,7 +28,9 @@ mod names;
 pub mod polls;
 mod refresh;
 mod reserved;
+pub mod scopes;
 mod sends;
+pub mod slack;
 mod weak;
 
 pub use fair_queue::FairQueue;

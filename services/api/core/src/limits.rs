@@ -120,3 +120,6 @@ pub const POLL_LARGE_PAUSE: Duration = Duration::from_secs(1);
 
 /// Up to this many waiting requests, a fair queue serves the oldest of equals first. 16 hashes take half a second.
 pub const SHORT_QUEUE_MAX: usize = 16;
+
+/// Length of the message of an incoming webhook, in bytes. That is about five screens.
+pub const POSTED_TEXT_BYTES_MAX: usize = 16 * 1024;

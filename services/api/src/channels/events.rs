@@ -27,7 +27,7 @@ pub(crate) struct Event {
     pub(crate) seq: u64,
     /// When it was stored, Unix milliseconds.
     #[schema(example = 1_790_000_000_000_u64)]
-    ts: u64,
+    pub(crate) ts: u64,
     /// Number of the member who sent it.
     #[schema(example = 1)]
     pub(super) sender: u32,

@@ -71,6 +71,9 @@ pub(crate) async fn make(
     if !(1..=INVITATION_DAYS_MAX).contains(&days) {
         return Err(Problem::new(Code::LIMIT, format!("A link lasts 1 to {INVITATION_DAYS_MAX} days.")));
     }
+    if caller.is_bot().await? {
+        return Err(Problem::new(Code::FORBIDDEN, "A bot cannot make links, which would outlast its keys."));
+    }
     let invitation = Some(frame::Invitation { inviter, head: Seq(varint::MAX) });
     let head = caller.app.ask(Bearer::service(tenant), Summarize { channel, invitation }).await?.head;
     let (invitation, expires_ms) =

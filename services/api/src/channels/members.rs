@@ -93,7 +93,7 @@ pub(super) async fn listed(
     (status = 422, description = "The channel is full, or you have 200 open invitations in it.", body = Problem),
 ), params(
     ("channel" = String, Path, description = "Id of the channel."),
-    ("user" = String, Path, description = "Id of the user, or `me`."),
+    ("user" = String, Path, description = "Id of the user, `sub:SUBJECT` or `me`."),
 ), security(("access_token" = [])))]
 pub(crate) async fn join(
     caller: Caller,
@@ -110,7 +110,7 @@ pub(crate) async fn join(
     (status = 404, description = "There is no such channel or member.", body = Problem),
 ), params(
     ("channel" = String, Path, description = "Id of the channel."),
-    ("user" = String, Path, description = "Id of the user, or `me`."),
+    ("user" = String, Path, description = "Id of the user, `sub:SUBJECT` or `me`."),
 ), security(("access_token" = [])))]
 pub(crate) async fn leave(
     caller: Caller,
@@ -125,5 +125,5 @@ pub(super) fn named(
     caller: &Caller,
     (channel, user): &(String, String),
 ) -> Result<(ChannelId, UserId), Problem> {
-    Ok((id(channel)?, if user == "me" { caller.bearer.user } else { id(user)? }))
+    Ok((id(channel)?, if user == "me" { caller.bearer.user } else { caller.app.user_id(user)? }))
 }

@@ -20,7 +20,7 @@ use crate::problem::Problem;
 /// Consecutive events of a channel, oldest first.
 #[derive(Serialize, ToSchema)]
 pub(crate) struct Events {
-    pub(super) events: Vec<Event>,
+    pub(crate) events: Vec<Event>,
     /// Number of the newest event in the channel that you may read.
     #[schema(example = 3)]
     head: u64,
@@ -193,18 +193,24 @@ async fn read_since(caller: &Caller, channel: ChannelId, ts: u64, limit: u16) ->
 }
 
 /// Reads the events after `after`. Those that retention has deleted are skipped.
-async fn read_on(caller: &Caller, channel: ChannelId, after: u64, limit: u16) -> Result<Events, Problem> {
+pub(crate) async fn read_on(
+    caller: &Caller,
+    channel: ChannelId,
+    after: u64,
+    limit: u16,
+) -> Result<Events, Problem> {
     let mut after = after;
     for _ in 0..READS_MAX {
         match caller.fetch(channel, Seq(after), limit).await? {
             Ok(frame::Page { head, messages, events, changes, .. }) => {
                 return Ok(Events::new(channel, head, messages, &events, &changes));
             }
+            // For a former member, the floor may be above the head.
+            Err(frame::ResetChannel { floor, .. }) if after + 1 < floor.0 => after = floor.0 - 1,
             Err(frame::ResetChannel { head, .. }) if after > head.0 => {
                 let detail = format!("The newest event has the number {head}.");
                 return Err(Problem::new(Code::STALE_EPOCH, detail));
             }
-            Err(frame::ResetChannel { floor, .. }) if after + 1 < floor.0 => after = floor.0 - 1,
             Err(_) => break, // the shard has another epoch than this node
         }
     }

@@ -17,7 +17,7 @@ pub(crate) mod reactors;
 pub(crate) mod readers;
 pub(crate) mod requests;
 pub(crate) mod search;
-mod senders;
+pub(crate) mod senders;
 pub(crate) mod sends;
 pub(crate) mod settings;
 pub(crate) mod threads;
@@ -31,7 +31,7 @@ use utoipa::ToSchema;
 use moderation::RoleName;
 
 use crate::caller::Caller;
-use crate::extract::{Json, Key, id};
+use crate::extract::{Json, Key};
 use crate::host::Bearer;
 use crate::problem::Problem;
 use crate::random::random;
@@ -64,19 +64,19 @@ impl From<ChannelClass> for Class {
 pub(crate) enum NewChannel {
     /// The channel with one other user, or with yourself.
     Direct {
-        /// Id of the other user.
+        /// Id of the other user, or `sub:SUBJECT`.
         #[schema(example = "00112233445566778899aabbccddeeff")]
         peer: String,
     },
     /// A channel whose members add other users.
     Group {
-        /// Ids of up to 200 members besides you.
+        /// Ids of up to 200 members besides you, or `sub:SUBJECT`.
         #[serde(default)]
         members: Vec<String>,
     },
     /// A channel that anyone who knows its id may join.
     Open {
-        /// Ids of up to 200 members besides you.
+        /// Ids of up to 200 members besides you, or `sub:SUBJECT`.
         #[serde(default)]
         members: Vec<String>,
     },
@@ -124,22 +124,22 @@ pub(crate) async fn open(
 ) -> Result<Json<Channel>, Problem> {
     let (class, channel, members) = match new {
         NewChannel::Direct { peer } => {
-            let (user, peer) = (caller.bearer.user, id(&peer)?);
+            let (user, peer) = (caller.bearer.user, caller.app.user_id(&peer)?);
             let others = if peer == user { Vec::new() } else { vec![peer] };
             (ChannelClass::Direct, ChannelId::direct_in(caller.bearer.tenant, user, peer), others)
         }
         NewChannel::Group { members } => {
-            (ChannelClass::Group, new_id(&caller, key.as_deref())?, ids(&members)?)
+            (ChannelClass::Group, new_id(&caller, key.as_deref())?, ids(&caller, &members)?)
         }
         NewChannel::Open { members } => {
-            (ChannelClass::Open, new_id(&caller, key.as_deref())?, ids(&members)?)
+            (ChannelClass::Open, new_id(&caller, key.as_deref())?, ids(&caller, &members)?)
         }
     };
     caller.ask(frame::Create { channel, class, members }).await.map(Channel::json)
 }
 
-fn ids(texts: &[String]) -> Result<Vec<UserId>, Problem> {
-    texts.iter().map(|text| id(text)).collect()
+fn ids(caller: &Caller, texts: &[String]) -> Result<Vec<UserId>, Problem> {
+    texts.iter().map(|text| caller.app.user_id(text)).collect()
 }
 
 /// Returns the id of a new channel. Creating it again changes nothing, so a repeated key gets the same channel.

@@ -83,7 +83,7 @@ fn time(until: u64) -> ServerTs {
     (status = 422, description = "The members of a direct channel are equal.", body = Problem),
 ), params(
     ("channel" = String, Path, description = "Id of the channel."),
-    ("user" = String, Path, description = "Id of the user, or `me`."),
+    ("user" = String, Path, description = "Id of the user, `sub:SUBJECT` or `me`."),
 ), request_body = MemberChange, security(("access_token" = [])))]
 pub(crate) async fn change(
     caller: Caller,

@@ -16,7 +16,7 @@ use crate::problem::Problem;
 ///
 /// # Errors
 /// Those of [`users_of`].
-pub(super) async fn name(caller: &Caller, channel: ChannelId, events: &mut [Event]) -> Result<(), Problem> {
+pub(crate) async fn name(caller: &Caller, channel: ChannelId, events: &mut [Event]) -> Result<(), Problem> {
     let users =
         users_of(caller, channel, events.iter().map(|event| MemberNo(event.sender)).collect()).await?;
     for event in events {

@@ -60,7 +60,7 @@ pub(crate) async fn send(
 }
 
 /// Sends an event, which a later request with the same key repeats.
-async fn publish(
+pub(crate) async fn publish(
     caller: &Caller,
     channel: ChannelId,
     key: Option<String>,

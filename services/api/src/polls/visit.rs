@@ -7,9 +7,6 @@ use std::time::Duration;
 
 use axum::extract::FromRequestParts;
 use axum::http::request::Parts;
-use base64::Engine;
-use base64::engine::general_purpose::URL_SAFE_NO_PAD;
-use serde::Deserialize;
 use throng_api_core::polls::{Ended, Expiry, Mirror, Owner, Ticket};
 use throng_base::Instant;
 use throng_wire::UserSeq;
@@ -19,7 +16,7 @@ use tokio::sync::watch;
 use tokio::time::{sleep, timeout_at};
 
 use crate::app::{App, Limiter};
-use crate::extract::{Client, Peer, access_token};
+use crate::extract::{Client, Peer, access_token, expiry_of};
 use crate::host::Bearer;
 use crate::limits::{EXPIRY_NOTICE_MAX, POLL_RATE_PAUSE, POLL_RATE_PAUSES};
 use crate::poll_counters::Kind;
@@ -63,6 +60,10 @@ impl Visitor {
     /// # Errors
     /// RATE_LIMITED, or the reason why the session was refused.
     pub(crate) async fn join(self, bearer: Bearer, is_call: bool) -> Result<Visit, Problem> {
+        if bearer.is_service {
+            let sentence = "A service token cannot wait for events. Set an outgoing webhook.";
+            return Err(Problem::new(throng_wire::Code::UNSUPPORTED, sentence));
+        }
         let Self { app, token, peer, client } = self;
         let Bearer { tenant, user, device, issued_s, .. } = bearer;
         let key =
@@ -90,16 +91,6 @@ async fn pace(rate: &Limiter, who: impl Hash + Copy) -> Result<(), Problem> {
         sleep(POLL_RATE_PAUSE).await;
     }
     Ok(())
-}
-
-/// Reads `exp` from a token that has been verified.
-fn expiry_of(token: &str) -> Option<u32> {
-    #[derive(Deserialize)]
-    struct Claims {
-        exp: f64,
-    }
-    let claims = URL_SAFE_NO_PAD.decode(token.split('.').nth(1)?).ok()?;
-    serde_json::from_slice::<Claims>(&claims).ok().map(|claims| claims.exp as u32)
 }
 
 impl Visit {

@@ -18,7 +18,8 @@ const CANDIDATES: &str = "SELECT id FROM (SELECT id FROM name_parts WHERE scope 
 impl Store {
     /// Returns people whose names may contain a text, and whose accounts are not disabled.
     pub(crate) async fn people_like(&self, query: &Query) -> Result<Vec<Person>, sqlx::Error> {
-        let select = "SELECT user_id, name, display_name, photo, findable FROM accounts WHERE disabled_ms = 0 AND user_id";
+        let select = "SELECT user_id, name, display_name, photo, findable, owner FROM accounts \
+                      WHERE disabled_ms = 0 AND user_id";
         let sql = format!("{select} IN ({CANDIDATES}) ORDER BY name");
         self.like(sql, (PEOPLE, FOUND_PEOPLE_MAX), query).await?.iter().map(person).collect()
     }

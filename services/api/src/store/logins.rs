@@ -5,10 +5,9 @@ use sqlx::any::{AnyArguments, AnyRow};
 use sqlx::query::Query;
 use sqlx::{Any, Row};
 use throng_api_core::{Login, RefreshId};
-use throng_runtime::unix_millis;
 use throng_wire::{DeviceId, UserId};
 
-use super::{Account, Person, Store, decoding, person};
+use super::{Account, Person, Store, decoding, now, number, parsed, person};
 
 /// A login that is about to be stored. Times are Unix milliseconds.
 #[derive(Clone, Debug)]
@@ -81,7 +80,7 @@ impl Store {
             "UPDATE logins SET expires_ms = 0 WHERE user_id = $1 AND expires_ms > 0 RETURNING device",
         );
         let ended = ended.bind(account.user.to_string()).fetch_all(&mut *changes).await?;
-        if changed.rows_affected() != 1 || !ended.iter().any(|row| device_of(row).ok() == Some(caller)) {
+        if changed.rows_affected() != 1 || !ended.iter().any(|row| parsed(row, 0).ok() == Some(caller)) {
             changes.rollback().await?;
             return Ok(false);
         }
@@ -150,9 +149,7 @@ impl Store {
         });
         let rows = rows.bind(now()).bind(limit as i64);
         let rows = user.into_iter().fold(rows, |rows, user| rows.bind(user.to_string()));
-        let ended = |row: &AnyRow| {
-            Ok((row.try_get::<String, _>(1)?.parse().map_err(|e| decoding(1, e))?, device_of(row)?))
-        };
+        let ended = |row: &AnyRow| Ok((parsed(row, 1)?, parsed(row, 0)?));
         rows.fetch_all(&self.0).await?.iter().map(ended).collect()
     }
 
@@ -173,7 +170,7 @@ impl Store {
         device: DeviceId,
     ) -> Result<Option<Person>, sqlx::Error> {
         let row = sqlx::query(
-            "SELECT accounts.user_id, name, display_name, photo, findable FROM accounts JOIN logins \
+            "SELECT accounts.user_id, name, display_name, photo, findable, owner FROM accounts JOIN logins \
              ON logins.user_id = accounts.user_id WHERE accounts.user_id = $1 AND device = $2 AND expires_ms > $3",
         );
         let row = row.bind(user.to_string()).bind(device.to_string()).bind(now());
@@ -202,7 +199,7 @@ impl Store {
         );
         let rows = rows.bind(user.to_string()).bind(now()).fetch_all(&self.0).await?;
         let device = |row: &AnyRow| {
-            Ok(Device { id: device_of(row)?, name: row.try_get(1)?, refreshed_ms: number(row, 2)? })
+            Ok(Device { id: parsed(row, 0)?, name: row.try_get(1)?, refreshed_ms: number(row, 2)? })
         };
         rows.iter().map(device).collect()
     }
@@ -211,22 +208,9 @@ impl Store {
 /// Sets the hash of an account if it is enabled and still has the one that the caller has checked.
 /// This locks the account's row until
 /// the transaction ends, so a login is either stored before a new password ends all logins, or refused.
-fn replace_password(account: &Account, hash: &str) -> Query<'static, Any, AnyArguments> {
+pub(super) fn replace_password(account: &Account, hash: &str) -> Query<'static, Any, AnyArguments> {
     let replaced = sqlx::query(
         "UPDATE accounts SET password = $1 WHERE user_id = $2 AND password = $3 AND disabled_ms = 0",
     );
     replaced.bind(hash.to_owned()).bind(account.user.to_string()).bind(account.password.clone())
-}
-
-fn now() -> i64 {
-    unix_millis() as i64
-}
-
-fn number(row: &AnyRow, column: usize) -> Result<u64, sqlx::Error> {
-    u64::try_from(row.try_get::<i64, _>(column)?).map_err(|e| decoding(column, e))
-}
-
-/// Reads the first column.
-fn device_of(row: &AnyRow) -> Result<DeviceId, sqlx::Error> {
-    row.try_get::<String, _>(0)?.parse().map_err(|e| decoding(0, e))
 }

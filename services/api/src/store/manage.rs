@@ -31,7 +31,7 @@ impl Store {
     pub(crate) async fn list(&self, after: Option<&Name>, limit: u32) -> Result<Vec<Listed>, sqlx::Error> {
         let rows = sqlx::query(
             "SELECT user_id, name, display_name, created_ms, disabled_ms, (SELECT COUNT(*) FROM logins \
-             WHERE logins.user_id = accounts.user_id AND expires_ms > $1), photo, findable FROM accounts \
+             WHERE logins.user_id = accounts.user_id AND expires_ms > $1), photo, findable, owner FROM accounts \
              WHERE name > $2 ORDER BY name LIMIT $3",
         );
         let rows =

@@ -24,6 +24,9 @@ const TABLES: &[(&str, &[&str])] = &[
     ("preferences", &["user_id", "name"]),
     ("name_parts", &["scope", "part", "id"]),
     ("listed_groups", &["channel"]),
+    ("incoming_webhooks", &["user_id"]),
+    ("outgoing_webhooks", &["id"]),
+    ("webhook_cursors", &["webhook", "channel"]),
     ("ownership", &["place"]),
 ];
 

@@ -48,9 +48,13 @@ impl Host for Process {
         let token = format!("token-{}", issued.len());
         issued.insert(
             token.clone(),
-            Bearer { tenant: Tenant(0), user: self.user_of(subject), device, issued_s: 0 },
+            Bearer { tenant: Tenant(0), user: self.user_of(subject), device, issued_s: 0, is_service: false },
         );
         token
+    }
+
+    fn issue_in(&self, _: Tenant, subject: &str, device: DeviceId, valid: Duration) -> String {
+        self.issue(subject, device, valid)
     }
 
     fn verify(&self, token: &str) -> Result<Bearer, (Code, &'static str)> {
@@ -194,6 +198,7 @@ impl Rig {
             push: None,
             media: None,
             feed: None,
+            integrations: throng_api::IntegrationOptions::default(),
             logins_per_account: throng_api::limits::LOGINS_PER_ACCOUNT,
             login_life: throng_api::limits::LOGIN_LIFE,
             token_life: Duration::from_secs(86_400),
@@ -243,7 +248,8 @@ impl Rig {
     /// Does the same for one of several devices.
     pub(crate) fn guest_on(&self, subject: &str, device: u64, issued_s: u32) -> String {
         let (token, user) = (format!("{subject}-{device}-{issued_s}"), self.process.user_of(subject));
-        let bearer = Bearer { tenant: Tenant(0), user, device: DeviceId(device), issued_s };
+        let bearer =
+            Bearer { tenant: Tenant(0), user, device: DeviceId(device), issued_s, is_service: false };
         self.process.issued.lock().expect("no test panics while holding it").insert(token.clone(), bearer);
         token
     }

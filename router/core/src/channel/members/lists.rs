@@ -82,7 +82,8 @@ impl Members {
     /// number. Readers and muted members are passed over (SPEC W-CH-9).
     pub(crate) fn heir(&self, disk: Disk<'_>, now: ServerTs) -> Result<Option<MemberNo>, Fatal> {
         for number in self.numbers(disk, (Entry::at(HEIRS, 0, 0), Entry::end_of(HEIRS)), HEIRS_MAX)? {
-            if !self.given(disk, number)?.is_restricted(now) {
+            let record = self.given(disk, number)?;
+            if !record.is_restricted(now) && !record.user.is_webhook() {
                 return Ok(Some(number));
             }
         }

@@ -76,6 +76,12 @@ function httpDirectory({ token, url }) {
     },
     accept: async (code) => (await call(server, "POST", invitationPath(code))).id,
     revoke: async (id) => call(server, "DELETE", `${channelPath(id)}/invitations`),
+    webhooks: async (id) => (await call(server, "GET", `${channelPath(id)}/hooks`)).hooks,
+    async addWebhook(id, name) {
+      const { path, ...hook } = await call(server, "POST", `${channelPath(id)}/hooks`, { name });
+      return { ...hook, url: String(httpAddressOf(path, url)) };
+    },
+    removeWebhook: async (id, hook) => call(server, "DELETE", `${channelPath(id)}/hooks/${checkId(hook, "webhook")}`),
     deleteGroup: async (id) => call(server, "DELETE", channelPath(id))
   };
 }

@@ -1,0 +1,91 @@
+/** Lists, creates and deletes the incoming webhooks of a group. */
+
+import type { ChannelId, UserId } from "@throng/client";
+import type { Webhook } from "@throng/client/directory";
+import { useEffect, useState } from "preact/hooks";
+import { copy } from "../clipboard.ts";
+import { full } from "../model/time.ts";
+import { Dialog } from "../ui/dialog.tsx";
+import { Field, Problem } from "../ui/field.tsx";
+import { useSession, useView } from "../ui/hooks.ts";
+import { useAttempt } from "../ui/use-attempt.ts";
+import { directoryOf } from "./server.ts";
+
+export function Webhooks({ id, onClose }: { id: ChannelId; onClose: () => void }) {
+  const server = directoryOf(useSession().accounts);
+  const [problem, attempt] = useAttempt("webhook");
+  const [hooks, setHooks] = useState<readonly Webhook[]>([]);
+  const [created, setCreated] = useState<Webhook & { readonly url: string }>();
+  const [isBusy, setBusy] = useState(false);
+  const load = async () => setHooks(await server.webhooks(id));
+  useEffect(() => attempt(load()), [id]);
+  const create = (event: SubmitEvent) => {
+    event.preventDefault();
+    if (isBusy) return;
+    const name = String(new FormData(event.currentTarget as HTMLFormElement).get("name"));
+    setBusy(true);
+    attempt(server.addWebhook(id, name).then(setCreated).then(load).finally(() => setBusy(false)));
+  };
+  const remove = async (hook: UserId) => {
+    await server.removeWebhook(id, hook);
+    if (hook === created?.id) setCreated(undefined);
+    await load();
+  };
+  return (
+    <Dialog title="Webhooks" onClose={onClose}>
+      <div class="fields">
+        <p>A webhook lets a program post to this group. Enter its URL where the program asks for one of Slack or Mattermost.</p>
+        {hooks.length > 0 && <ul>{hooks.map((hook) => <Row key={hook.id} hook={hook} onDelete={() => attempt(remove(hook.id))} />)}</ul>}
+        {created ? (
+          <Secret url={created.url} onDone={() => setCreated(undefined)} />
+        ) : (
+          <form class="fields" onSubmit={create}>
+            <Field label="Name" name="name" hint="Shown above its messages" />
+            <button class="go">Create webhook</button>
+          </form>
+        )}
+        <Problem>{problem}</Problem>
+      </div>
+    </Dialog>
+  );
+}
+
+function Row({ hook: { name, creator, created }, onDelete }: { hook: Webhook; onDelete: () => void }) {
+  const { people } = useSession();
+  useView(people);
+  const [isAsking, setAsking] = useState(false);
+  return (
+    <li class="set">
+      <div>
+        <b class="cut">{name}</b>
+        <small class="soft cut"><bdi>{people.nameOf(creator) ?? "…"}</bdi> · {full(created)}</small>
+      </div>
+      <button type="button" class="btn sm danger" onClick={isAsking ? onDelete : () => setAsking(true)} onBlur={() => setAsking(false)}>
+        {isAsking ? "Really delete" : "Delete"}<span class="hush"> {name}</span>
+      </button>
+    </li>
+  );
+}
+
+function Secret({ url, onDone }: { url: string; onDone: () => void }) {
+  const [isCopied, setCopied] = useState(false);
+  const [field, setField] = useState<HTMLInputElement | null>(null);
+  useEffect(() => field?.focus(), [field]);
+  const copyUrl = () => {
+    copy(url);
+    setCopied(true);
+  };
+  return (
+    <>
+      <label>
+        URL
+        <input readOnly value={url} ref={setField} onFocus={({ currentTarget }) => currentTarget.select()} />
+        <small>It is shown only now. Anyone who has it can post here.</small>
+      </label>
+      <p class="acts">
+        <button type="button" class="go" onClick={copyUrl}>{isCopied ? "Copied" : "Copy URL"}</button>
+        <button type="button" class="btn" onClick={onDone}>Add another</button>
+      </p>
+    </>
+  );
+}

@@ -1,0 +1,49 @@
+//! A file of JSON Lines that gets its name when it is complete.
+
+use std::fs::{self, File};
+use std::io::{self, BufRead, BufReader, Write};
+use std::path::{Path, PathBuf};
+
+use serde::de::DeserializeOwned;
+use serde_json::Value;
+
+pub(super) struct Lines {
+    file: File,
+    path: PathBuf,
+}
+
+impl Lines {
+    pub(super) fn create(path: &Path) -> io::Result<Self> {
+        Ok(Self { file: File::create(path.with_added_extension("part"))?, path: path.to_owned() })
+    }
+
+    /// Continues before the first line that a crash has torn. Also returns the last line that stays.
+    pub(super) fn resume<T: DeserializeOwned>(path: &Path) -> io::Result<(Self, Option<T>)> {
+        let file =
+            File::options().read(true).append(true).create(true).open(path.with_added_extension("part"))?;
+        let (mut reader, mut line, mut length, mut last) = (BufReader::new(&file), Vec::new(), 0, None);
+        while reader.read_until(b'\n', &mut line)? > 0
+            && line.ends_with(b"\n")
+            && let Ok(value) = serde_json::from_slice(&line)
+        {
+            (length, last) = (length + line.len() as u64, Some(value));
+            line.clear();
+        }
+        file.set_len(length)?;
+        Ok((Self { file, path: path.to_owned() }, last))
+    }
+
+    pub(super) fn append(&mut self, values: &[Value]) -> io::Result<()> {
+        let mut bytes = Vec::new();
+        for value in values {
+            serde_json::to_writer(&mut bytes, value)?;
+            bytes.push(b'\n');
+        }
+        self.file.write_all(&bytes)
+    }
+
+    pub(super) fn finish(self) -> io::Result<()> {
+        self.file.sync_data()?;
+        fs::rename(self.path.with_added_extension("part"), &self.path)
+    }
+}

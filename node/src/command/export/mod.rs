@@ -1,0 +1,160 @@
+//! `throng export`: channels as JSON Lines with their files (docs/use/export.md). It uses only the HTTP API.
+//!
+//! The files themselves are the state: each is written as `NAME.part`, and renamed when it is complete.
+
+mod channel;
+mod lines;
+mod progress;
+mod server;
+
+use std::cell::RefCell;
+use std::fs::{self, File};
+use std::io::BufReader;
+use std::path::Path;
+use std::time::Duration;
+
+use anyhow::{Context, Result, anyhow, ensure};
+use futures_util::future::try_join_all;
+use serde::{Deserialize, Serialize};
+use serde_json::{Value, json};
+use throng_client::ClientOptions;
+use throng_runtime::{outln, unix_millis};
+use throng_wire::Tenant;
+
+use self::channel::Planned;
+use self::lines::Lines;
+use self::progress::Progress;
+use self::server::Server;
+use super::connect::{block_on, endpoint, options};
+use super::token::minter;
+use crate::cli::{ExportArgs, Transport};
+use crate::error::Failure;
+
+/// Channels that are exported at the same time.
+const WORKERS: usize = 8;
+
+/// Life of the token that the command issues for itself, in seconds.
+const TOKEN_TTL_S: u64 = 7 * 86_400;
+
+/// The list of a tenant lacks the channels of the last second.
+const LIST_DELAY: Duration = Duration::from_secs(2);
+
+/// `export.json`. An export continues only if this is the same.
+#[derive(PartialEq, Serialize, Deserialize)]
+struct Manifest {
+    format: u32,
+    tenant: u32,
+    channel: Option<String>,
+    epoch: u64,
+}
+
+#[derive(Deserialize)]
+struct Page {
+    channels: Vec<String>,
+    next: Option<String>,
+    tenant: u32,
+    epoch: u64,
+}
+
+/// Begins an export, or continues it.
+///
+/// # Errors
+/// [`Failure::Runtime`] if the server refuses or stays away, or the directory is unsuitable.
+pub(crate) fn run(args: &ExportArgs) -> Result<(), Failure> {
+    let keys = args.data_dir.join("keys");
+    let token = match &args.token {
+        Some(token) => token.clone(),
+        None => minter(&keys)?.for_tenant(Tenant(args.tenant)).mint_for_service(
+            "export",
+            unix_millis() / 1_000,
+            TOKEN_TTL_S,
+        ),
+    };
+    let options = options(&endpoint(Transport::Ws, &args.server), &token, &keys);
+    let failed =
+        |error| Failure::Runtime(format!("the export in {} is not complete: {error:#}", args.dir.display()));
+    block_on(async { export(args, &options).await.map_err(failed) })
+}
+
+async fn export(args: &ExportArgs, options: &ClientOptions) -> Result<()> {
+    let (dir, mut server) = (&args.dir, Server::new(options)?);
+    let Page { tenant, epoch, .. } = server.get_once("/v1/service/channels").await?;
+    if let Some(id) = args.channel {
+        let found = server.get::<Value>(&format!("/v1/channels/{id}")).await;
+        found.with_context(|| format!("cannot read the channel in tenant {tenant}"))?;
+    }
+    let manifest = Manifest { format: 1, tenant, channel: args.channel.map(|id| id.to_string()), epoch };
+    let (_lock, list, progress) = (claim(dir, &manifest)?, dir.join("channels.jsonl"), Progress::new());
+    if !list.exists() {
+        write_list(&mut server, &list, manifest.channel, &progress).await?;
+    }
+    let planned = || {
+        anyhow::Ok(
+            serde_json::Deserializer::from_reader(BufReader::new(File::open(&list)?)).into_iter::<Planned>(),
+        )
+    };
+    planned()?.try_for_each(|channel| channel.map(|channel| progress.plan(channel.head)))?;
+    let channels = RefCell::new(planned()?);
+    let next = || channels.borrow_mut().next();
+    let work = async |_| {
+        let mut server = Server::new(options)?;
+        while let Some(planned) = next().transpose()? {
+            let exported = channel::export(&mut server, (dir, epoch), &planned, &progress).await;
+            exported.with_context(|| format!("channel {}", planned.id))?;
+        }
+        anyhow::Ok(())
+    };
+    try_join_all((0..WORKERS).map(work)).await?;
+    fs::write(dir.join("COMPLETE"), "")?;
+    outln!("{}", progress.finish());
+    Ok(())
+}
+
+/// Locks the directory, and checks that it is empty or has the same export.
+fn claim(dir: &Path, manifest: &Manifest) -> Result<File> {
+    fs::create_dir_all(dir)?;
+    let (lock, path) = (File::open(dir)?, dir.join("export.json"));
+    lock.try_lock().map_err(|_| anyhow!("another export is writing there"))?;
+    if path.exists() {
+        let known: Manifest = serde_json::from_slice(&fs::read(path)?)?;
+        ensure!(
+            known.epoch == manifest.epoch,
+            "the cluster was restored since it began; use a new directory"
+        );
+        ensure!(known == *manifest, "the directory has the export of another tenant or channel");
+    } else {
+        let is_empty = fs::read_dir(dir)?.flatten().all(|entry| entry.file_name() == "export.json.part");
+        ensure!(is_empty, "the directory has other files");
+        let mut file = Lines::create(&path)?;
+        file.append(&[json!(manifest)])?;
+        file.finish()?;
+    }
+    Ok(lock)
+}
+
+/// Writes the channels with their heads, which fix where the export ends.
+async fn write_list(
+    server: &mut Server,
+    path: &Path,
+    only: Option<String>,
+    progress: &Progress,
+) -> Result<()> {
+    let (mut list, mut query) = (Lines::create(path)?, only.is_none().then(String::new));
+    let (mut channels, mut count) = (Vec::from_iter(only), 0);
+    if query.is_some() {
+        tokio::time::sleep(LIST_DELAY).await;
+    }
+    loop {
+        for id in &channels {
+            let it: Value = server.get(&format!("/v1/channels/{id}")).await?;
+            list.append(&[
+                json!({ "id": id, "class": it["class"], "head": it["head"], "settings": it["settings"] }),
+            ])?;
+            count += 1;
+            progress.show(|| format!("listing channels: {count}"));
+        }
+        let Some(next) = query else { return Ok(list.finish()?) };
+        let page: Page = server.get(&format!("/v1/service/channels{next}")).await?;
+        (channels, query) = (page.channels, page.next.map(|cursor| format!("?cursor={cursor}")));
+    }
+}

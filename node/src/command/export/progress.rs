@@ -1,0 +1,86 @@
+//! The progress bar. Without a terminal, it is a line now and then.
+
+use std::cell::Cell;
+use std::io::{IsTerminal, Write, stderr};
+use std::time::{Duration, Instant};
+
+const WIDTH: usize = 30;
+const REDRAW_EVERY: Duration = Duration::from_millis(100);
+const LINE_EVERY: Duration = Duration::from_secs(10);
+const CLEAR_LINE: &str = "\r\x1b[K";
+
+pub(super) struct Progress {
+    is_watched: bool,
+    began: Instant,
+    shown: Cell<Instant>,
+    channels: Cell<u64>,
+    /// The sum of the heads, and how much of it is passed.
+    planned: Cell<u64>,
+    passed: Cell<u64>,
+    /// What this run has written.
+    events: Cell<u64>,
+    files: Cell<u64>,
+}
+
+impl Progress {
+    pub(super) fn new() -> Self {
+        let (began, [channels, planned, passed, events, files]) = (Instant::now(), Default::default());
+        Self {
+            is_watched: stderr().is_terminal(),
+            began,
+            shown: Cell::new(began),
+            channels,
+            planned,
+            passed,
+            events,
+            files,
+        }
+    }
+
+    pub(super) fn plan(&self, head: u64) {
+        self.channels.update(|count| count + 1);
+        self.planned.update(|sum| sum.saturating_add(head));
+    }
+
+    /// Notes that so many numbers of a channel are done, of which this run has written some.
+    pub(super) fn pass(&self, numbers: u64, written: usize) {
+        self.passed.update(|sum| sum.saturating_add(numbers));
+        self.events.update(|count| count + written as u64);
+        self.show(|| {
+            let (passed, planned) = (self.passed.get(), self.planned.get());
+            let bar = "#".repeat((passed as f64 / planned as f64 * WIDTH as f64) as usize);
+            format!("[{bar:WIDTH$}] {passed} of {planned} events, {} files", self.files.get())
+        });
+    }
+
+    pub(super) fn count_file(&self) {
+        self.files.update(|count| count + 1);
+        self.pass(0, 0);
+    }
+
+    pub(super) fn show(&self, text: impl FnOnce() -> String) {
+        let (every, before, after) =
+            if self.is_watched { (REDRAW_EVERY, CLEAR_LINE, "") } else { (LINE_EVERY, "", "\n") };
+        if self.shown.get().elapsed() >= every {
+            self.shown.set(Instant::now());
+            let _ = write!(stderr(), "{before}{}{after}", text());
+        }
+    }
+
+    /// Removes the bar, and returns a summary.
+    pub(super) fn finish(self) -> String {
+        let [channels, events, files] = [&self.channels, &self.events, &self.files].map(Cell::get);
+        let seconds = self.began.elapsed().as_secs_f64();
+        format!(
+            "the export is complete; channels: {channels}; written in {seconds:.1} s: {events} events, {files} files"
+        )
+    }
+}
+
+impl Drop for Progress {
+    fn drop(&mut self) {
+        if self.is_watched {
+            let _ = write!(stderr(), "{CLEAR_LINE}");
+        }
+    }
+}

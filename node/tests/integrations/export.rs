@@ -1,0 +1,48 @@
+//! `throng export`.
+
+use std::fs;
+
+use serde_json::{Value, json};
+
+use super::{id_of, minted, text};
+use crate::channels::Person;
+use crate::path;
+use crate::rig::{self, contents, throng};
+use crate::search::start;
+
+#[test]
+fn an_export_equals_the_history_and_continues_after_a_torn_line() {
+    let dir = tempfile::tempdir().expect("a directory");
+    let ([data, out, file], (node, mut alice)) =
+        (["data", "out", "menu"].map(|it| dir.path().join(it)), start(dir.path(), ""));
+    let direct = alice.open(&Person::log_in(&node, "bob"));
+    let sent = Vec::from_iter((0..210).map(|number| alice.write(&direct, &format!("line\n{number}"))));
+    alice.must("DELETE", &sent[7], Value::Null);
+    fs::write(&file, "abc").expect("written");
+    assert_eq!(rig::run(node.command("send", "alice", "bob").arg("--file").arg(file)).code, Some(0));
+    let closed = alice.open_group();
+    alice.must("DELETE", &closed, Value::Null);
+    minted(&node.websocket(), &data, &["--user=eve", "--tenant=7"]).open_group();
+
+    let export = |tenant| {
+        throng(&["export", path(&out), tenant, "--data-dir", path(&data), "--server", &node.websocket()])
+    };
+    let said = export("--tenant=0");
+    assert!(said.stdout.contains("channels: 2;"), "{}{}", said.stdout, said.stderr);
+    let (events, complete) = (out.join(format!("channels/{}/events.jsonl", id_of(&direct))), contents(&out));
+    let written = fs::read_to_string(&events).expect("there");
+    let lines =
+        Vec::from_iter(written.lines().map(|line| serde_json::from_str::<Value>(line).expect("JSON")));
+    assert_eq!(json!(lines[..200]), alice.get(&format!("{direct}/events?after=0&limit=200"))["events"]);
+    assert!(lines.iter().map(|line| line["seq"].as_u64()).eq((1..=214).map(Some)));
+    let file = &lines[213]["files"][0];
+    assert_eq!(file["sha256"], "ba7816bf8f01cfea414140de5dae2223b00361a396177a9cb410ff61f20015ad"); // FIPS 180-2, B.1
+    assert_eq!(fs::read(out.join(text(&file["path"]))).expect("there"), b"abc");
+
+    fs::write(events.with_added_extension("part"), &written[..written.len() / 2]).expect("written");
+    fs::remove_file(&events).expect("removed");
+    alice.write(&direct, "after the export began");
+    assert!(export("--tenant=7").stderr.contains("another tenant"));
+    assert_eq!(export("--tenant=0").code, Some(0));
+    assert!(contents(&out) == complete);
+}

@@ -1,0 +1,55 @@
+//! Incoming webhooks.
+
+use serde_json::{Value, json};
+use throng_rig::http;
+
+use super::text;
+use crate::channels::Person;
+use crate::rig::Node;
+use crate::search::start;
+
+const HELLO: &str = r#"{"text": "*hello*", "channel": "another"}"#;
+
+fn post(node: &Node, hook: &Value, body: &str) -> u16 {
+    let answer = http::Client::new(node.websocket())
+        .send("POST", text(&hook["path"]), "", &[], body)
+        .expect("an answer");
+    assert_eq!(answer.status == 200, answer.body == "ok", "{}", answer.body);
+    answer.status
+}
+
+#[test]
+fn a_webhook_posts_as_a_bot_until_it_is_ended_in_any_way() {
+    let dir = tempfile::tempdir().expect("a directory");
+    let (node, mut alice) = start(dir.path(), "[channels]\nconsent = true");
+    let group = alice.group_with(json!({"post": "admin"}));
+    let [deleted, removed, last] =
+        [(); 3].map(|()| alice.must("POST", &format!("{group}/hooks"), json!({"name": "Alerts"})));
+    for (body, status) in
+        [(HELLO, 200), ("payload=%7B%22text%22:%22a+b%22%7D", 200), ("{}", 400), (&"[".repeat(9_000), 400)]
+    {
+        assert_eq!(post(&node, &deleted, body), status, "{body}");
+    }
+    let events = alice.get(&format!("{group}/events?limit=2"))["events"].take();
+    assert_eq!([&events[0]["text"], &events[1]["text"]], ["**hello**", "a b"]);
+    let sender = alice.get(&format!("/v1/users?ids={}", text(&events[0]["sender_id"])))["users"][0].take();
+    assert_eq!((text(&sender["display_name"]), &sender["bot"]), ("Alerts", &json!(true)));
+
+    alice.must("DELETE", &format!("{group}/hooks/{}", text(&deleted["id"])), Value::Null);
+    alice.must("DELETE", &format!("{group}/members/{}", text(&removed["id"])), Value::Null);
+    assert_eq!([&deleted, &removed, &last].map(|hook| post(&node, hook, HELLO)), [404, 404, 200]);
+    assert_eq!(alice.status("PUT", &format!("{group}/members/{}", text(&removed["id"])), Value::Null), 403);
+    let listed = alice.get(&format!("{group}/hooks"))["hooks"].take();
+    assert_eq!((&listed[0]["id"], &listed[0]["path"], &listed[1]), (&last["id"], &Value::Null, &Value::Null));
+
+    let mut bob = Person::log_in(&node, "bob");
+    bob.set_membership("PUT", &group);
+    alice.set_membership("DELETE", &group);
+    assert_eq!(bob.get(&group)["role"], "owner", "a webhook inherits no group");
+    bob.set_membership("DELETE", &group);
+    bob.set_membership("PUT", &group);
+    assert_eq!(bob.get(&group)["role"], "owner", "and keeps no one from inheriting it");
+    assert_eq!(post(&node, &last, HELLO), 200);
+    assert_eq!(node.operate(&["user", "disable", "alice"]).code, Some(0));
+    assert_eq!(post(&node, &last, HELLO), 404);
+}

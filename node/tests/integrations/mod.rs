@@ -1,0 +1,163 @@
+//! Bots, service tokens, webhooks and exports on real nodes. The guides run Alertmanager and Apprise.
+
+mod export;
+mod incoming;
+mod outgoing;
+mod receiver;
+
+use std::fs;
+use std::path::Path;
+
+use serde_json::{Value, json};
+
+use crate::channels::Person;
+use crate::path;
+use crate::rig::{self, Node, throng, wait};
+use crate::search::start;
+
+const PASSWORD: &str = "correct horse battery staple";
+
+fn text(value: &Value) -> &str {
+    value.as_str().expect("a text")
+}
+
+fn id_of(group: &str) -> &str {
+    group.trim_start_matches("/v1/channels/")
+}
+
+/// A caller with a token from `throng token`.
+fn minted(address: &str, data: &Path, flags: &[&str]) -> Person {
+    Person::connect(address, throng(&[&["token", "--data-dir", path(data)], flags].concat()).stdout.trim())
+}
+
+impl Person {
+    /// Creates the bot `tides`, and adds it to a group.
+    fn add_bot(&mut self, group: &str) -> String {
+        let bot = self.must("POST", "/v1/bots", json!({"name": "tides"}));
+        self.must("PUT", &format!("{group}/members/{}", text(&bot["id"])), Value::Null);
+        text(&bot["id"]).to_owned()
+    }
+
+    /// Returns `tides` with a new key. Its `id` is the path of the key.
+    fn key(&mut self, node: &Node, scopes: &[&str]) -> Self {
+        let key = self.must("POST", "/v1/bots/tides/keys", json!({"scopes": scopes, "password": PASSWORD}));
+        Self::with_token(node, text(&key["key"]).into(), format!("/v1/bots/tides/keys/{}", text(&key["id"])))
+    }
+
+    fn status(&mut self, method: &str, path: &str, body: Value) -> u16 {
+        self.ask(method, path, Some(&body).filter(|body| !body.is_null())).0
+    }
+}
+
+#[test]
+fn a_key_does_only_what_its_scopes_allow_and_ends_with_its_tokens() {
+    let dir = tempfile::tempdir().expect("a directory");
+    let (node, mut alice) = start(dir.path(), "[integrations]\nbots_per_account = 1");
+    let group = alice.open_group();
+    alice.add_bot(&group);
+    let mut keys =
+        [&["read"][..], &["send"], &["manage"], &["read", "send", "manage"]].map(|it| alice.key(&node, it));
+    for (expected, method, path, body) in [
+        ([200, 200, 200, 200], "GET", "/v1/me", Value::Null),
+        ([200, 403, 403, 200], "GET", "GROUP/events?after=0&wait=1", Value::Null),
+        ([200, 403, 403, 200], "HEAD", "GROUP/members", Value::Null),
+        ([200, 403, 403, 200], "GET", "/v1/search?q=tide", Value::Null),
+        ([403, 201, 403, 201], "POST", "GROUP/messages", json!({"text": "high tide"})),
+        ([403, 403, 200, 200], "PUT", "GROUP/members/sub:bob", Value::Null),
+        ([403, 403, 403, 200], "POST", "/v1/bots/token", Value::Null),
+        ([403; 4], "POST", "GROUP/invitations", json!({})),
+        ([403; 4], "POST", "/v1/call", Value::Null),
+        ([403; 4], "GET", "/v1/service/channels", Value::Null),
+    ] {
+        let path = path.replace("GROUP", &group);
+        assert_eq!(
+            keys.each_mut().map(|key| key.status(method, &path, body.clone())),
+            expected,
+            "{method} {path}"
+        );
+    }
+    let [mut reader, .., mut all] = keys;
+    assert_eq!(alice.get("/v1/users?name=tides")["users"][0]["bot"], true);
+    assert_eq!(alice.status("POST", "/v1/bots", json!({"name": "second"})), 422);
+    assert_eq!(alice.status("POST", "/v1/login", json!({"name": "tides", "password": PASSWORD})), 401);
+    assert_eq!(
+        alice.status("POST", "/v1/bots/tides/keys", json!({"scopes": ["read"], "password": "a wrong one"})),
+        401
+    );
+    assert_eq!(Person::log_in(&node, "eve").status("DELETE", &all.id, Value::Null), 404);
+    assert_eq!(
+        Person::connect(&node.websocket(), &format!("{}0", all.token)).status("GET", &group, Value::Null),
+        401
+    );
+
+    let token = all.must("POST", "/v1/bots/token", Value::Null)["access_token"].take();
+    let mut session = Person::connect(&node.websocket(), text(&token));
+    assert_eq!(session.status("POST", "/v1/bots", json!({"name": "child"})), 403);
+    assert_eq!(session.status("POST", "/v1/bots/token", Value::Null), 403);
+    assert_eq!(session.status("POST", &format!("{group}/invitations"), json!({})), 403);
+    let sends = || {
+        rig::run(node.command("send", "tides", "alice").args(["--token", text(&token), "hi"])).code == Some(0)
+    };
+    assert!(sends());
+    alice.must("DELETE", &all.id, Value::Null);
+    assert!(!sends());
+    assert_eq!(
+        [&mut all, &mut session, &mut reader].map(|it| it.status("GET", &group, Value::Null)),
+        [401, 401, 200]
+    );
+    assert_eq!(node.operate(&["user", "disable", "alice"]).code, Some(0));
+    assert_eq!(reader.status("GET", &group, Value::Null), 401);
+}
+
+#[test]
+fn a_service_acts_only_in_its_tenant_and_leaves_a_record() {
+    let dir = tempfile::tempdir().expect("a directory");
+    let (data, (node, mut alice)) = (dir.path().join("data"), start(dir.path(), ""));
+    let (foreign, service) =
+        (alice.open_group(), || minted(&node.websocket(), &data, &["--service=shop", "--tenant=7"]));
+    let (mut shop, ann) = (service(), [("Throng-User", "sub:ann")]);
+    let group = shop
+        .ask_with("POST", "/v1/channels", &ann, Some(&json!({"class": "group", "members": ["sub:ben"]})))
+        .1;
+    let group = format!("/v1/channels/{}", text(&group["id"]));
+    let (messages, hello) = (format!("{group}/messages"), json!({"text": "hello"}));
+    for (user, status) in [("sub:ann", 201), ("sub:eve", 404), ("ann", 400), (&"0".repeat(32), 400)] {
+        assert_eq!(
+            shop.ask_with("POST", &messages, &[("Throng-User", user)], Some(&hello)).0,
+            status,
+            "{user}"
+        );
+    }
+    assert_eq!(shop.status("POST", &messages, hello), 403);
+    assert_eq!(alice.ask_with("GET", &foreign, &ann, None).0, 403);
+
+    let token =
+        shop.must("POST", "/v1/service/tokens", json!({"subject": "ben", "device": "0000000000000001"}));
+    let mut ben = Person::connect(&node.websocket(), text(&token["access_token"]));
+    assert_eq!(ben.get(&format!("{group}/events")), shop.get(&format!("{group}/events")));
+    for part in ["", "/events", "/members", "/bans", "/pins", "/messages/1/thread"] {
+        let path = format!("{foreign}{part}");
+        assert_eq!(
+            [
+                shop.ask("GET", &path, None).0,
+                shop.ask_with("GET", &path, &[("Throng-User", &alice.id)], None).0
+            ],
+            [404; 2]
+        );
+    }
+    assert_eq!(shop.get("/v1/users?name=alice")["users"], json!([]));
+    wait("only its own channel is listed", || {
+        (shop.get("/v1/service/channels")["channels"] == json!([id_of(&group)])).then_some(())
+    });
+    // Neither kind of token can be made into the other.
+    for token in [&shop.token[4..], &format!("ths_{}", ben.token)] {
+        assert_eq!(Person::connect(&node.websocket(), token).status("GET", &group, Value::Null), 401);
+    }
+
+    assert_eq!(node.operate(&["user", "revoke", "--service=shop", "--tenant=7"]).code, Some(0));
+    assert_eq!([shop, service()].map(|mut it| it.status("GET", &group, Value::Null)), [401, 200]);
+    let log = wait("the record", || {
+        fs::read_to_string(data.join("audit-service.log")).ok().filter(|it| it.contains(text(&token["user"])))
+    });
+    assert!(log.contains(&format!("POST {messages}")) && !log.contains("hello"), "{log}");
+}

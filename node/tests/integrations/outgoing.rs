@@ -1,0 +1,184 @@
+//! Outgoing webhooks.
+
+use std::collections::BTreeMap;
+use std::fs;
+use std::net::TcpListener;
+use std::sync::Arc;
+use std::sync::atomic::{AtomicI64, Ordering};
+
+use serde_json::{Value, json};
+
+use super::receiver::Receiver;
+use super::{id_of, minted, text};
+use crate::channels::Person;
+use crate::path;
+use crate::rig::{Cluster, throng, wait};
+use crate::search::start;
+
+fn allowing(urls: &[&str]) -> String {
+    format!("[integrations]\nprivate_urls = {urls:?}\n")
+}
+
+fn webhook(url: &str, group: Option<&str>) -> Value {
+    json!({"url": url, "secret": format!("whsec_{}", "A".repeat(32)), "channel": group.map(id_of)})
+}
+
+fn await_error(owner: &mut Person, words: &str) {
+    wait(words, || owner.ask("GET", "/v1/webhooks", None).1.to_string().contains(words).then_some(()));
+}
+
+#[test]
+fn every_event_arrives_in_order_while_requests_fail_and_a_leader_is_killed() {
+    let dir = tempfile::tempdir().expect("a directory");
+    let (receiver, silent) =
+        (Receiver::start(|number| number % 5 == 0), TcpListener::bind("127.0.0.1:0").expect("a port"));
+    let (config, hanging) =
+        (dir.path().join("throng.toml"), format!("http://{}/", silent.local_addr().expect("bound")));
+    fs::write(&config, allowing(&[&receiver.url, &hanging])).expect("written");
+    let cluster = Cluster::start(dir.path(), &["--shards", "4", "--config", path(&config)]);
+    let leads =
+        |node: &usize| cluster.status(*node).is_some_and(|it| it["router"]["serving"].as_u64() > Some(0));
+    let leader = wait("a node leads", || (0..3).find(leads));
+    let [mut shop, mut ann, mut stranger] =
+        [["--service=shop", "--tenant=7"], ["--user=ann", "--tenant=7"], ["--user=ann", "--tenant=8"]]
+            .map(|flags| minted(cluster.client((leader + 1) % 3), cluster.dir(), &flags));
+    shop.must("PUT", "/v1/webhooks/hanging", webhook(&hanging, None));
+    shop.must("PUT", "/v1/webhooks/all", webhook(&receiver.url, None));
+    stranger.open_group();
+    let groups = [(); 6].map(|()| ann.open_group());
+    for number in 0..300 {
+        if number == 150 {
+            wait("deliveries have begun", || receiver.events().pop());
+            cluster.kill_node(leader);
+        }
+        ann.write(&groups[number % 6], &"long ".repeat(number * 2 + 1));
+    }
+
+    let expected = BTreeMap::from(groups.map(|group| (id_of(&group).to_owned(), 51)));
+    wait("all events have arrived", || {
+        let mut heads = BTreeMap::new();
+        for event in receiver.events() {
+            let (head, seq) =
+                (heads.entry(text(&event["channel"]).to_owned()).or_insert(0), event["seq"].as_u64()?);
+            assert!(seq <= *head + 1, "{seq} follows {head}");
+            *head = seq.max(*head);
+        }
+        (heads == expected).then_some(())
+    });
+    await_error(&mut shop, "did not answer within 10 s");
+}
+
+#[test]
+fn a_bot_gets_only_what_it_may_read() {
+    check_bot("");
+}
+
+#[test]
+#[ignore = "needs an empty PostgreSQL database in THRONG_TEST_BOTS; `./x http` runs it"]
+fn a_bot_gets_only_what_it_may_read_on_postgresql() {
+    check_bot(&format!("[accounts]\ndatabase = {:?}", std::env::var("THRONG_TEST_BOTS").expect("a URL")));
+}
+
+fn check_bot(settings: &str) {
+    let (dir, failing) = (tempfile::tempdir().expect("a directory"), Arc::new(AtomicI64::new(i64::MAX)));
+    let left = Arc::clone(&failing);
+    let receiver = Receiver::start(move |_| left.fetch_sub(1, Ordering::Relaxed) > 0);
+    let (node, mut alice) = start(dir.path(), &(allowing(&[&receiver.url]) + settings));
+    let [group, other] = [(); 2].map(|()| alice.group_with(json!({"hide_history": true})));
+    alice.write(&group, "secret: before it joined");
+    let member = format!("{group}/members/{}", alice.add_bot(&group));
+    let (mut bot, own) = (alice.key(&node, &["read"]), webhook(&receiver.url, Some(&group)));
+    for url in [
+        "https://localhost/",
+        "https://[::1]/",
+        "https://169.254.169.254/",
+        "file:///x",
+        &format!("{}2", receiver.url),
+    ] {
+        assert_eq!(bot.status("PUT", "/v1/webhooks/a", webhook(url, Some(&group))), 422, "{url}");
+    }
+    assert_eq!(
+        [None, Some(&*other)].map(|of| bot.status("PUT", "/v1/webhooks/a", webhook(&receiver.url, of))),
+        [422, 404]
+    );
+    assert_eq!([&mut alice, &mut bot].map(|it| it.status("PUT", "/v1/webhooks/a", own.clone())), [403, 204]);
+
+    let [deleted, edited, _] = ["secret: deleted", "old", "first"].map(|text| alice.write(&group, text));
+    await_error(&mut bot, "answered 500");
+    alice.must("DELETE", &deleted, Value::Null);
+    alice.must("DELETE", &member, Value::Null);
+    alice.must("PATCH", &edited, json!({"text": "secret: edited after it left"}));
+    alice.write(&group, "secret: after it left");
+    assert_eq!(bot.get("/v1/webhooks")["webhooks"][0]["waiting"], 0, "a former member sees no activity");
+    failing.store(1, Ordering::Relaxed); // the request in flight may have been read before these changes
+    receiver.texts_until("first");
+
+    alice.must("PUT", &member, Value::Null);
+    alice.must("DELETE", &bot.id, Value::Null);
+    alice.write(&group, "second");
+    let mut bot = alice.key(&node, &["read"]);
+    await_error(&mut bot, "revoked");
+    assert_eq!(receiver.texts_until("first"), ["first"]);
+    bot.must("PUT", "/v1/webhooks/a", own);
+    assert_eq!(receiver.texts_until("second"), ["first", "second"]);
+    alice.must("DELETE", &group, Value::Null);
+    wait("it learns of the deletion", || {
+        receiver.events().into_iter().find(|event| event["kind"] == "closed")
+    });
+    alice.must("DELETE", "/v1/bots/tides", Value::Null);
+    assert_eq!((alice.get("/v1/bots"), bot.status("GET", "/v1/me", Value::Null)), (json!({"bots": []}), 401));
+}
+
+#[test]
+fn webhooks_and_search_continue_after_a_restore() {
+    let [old, new] = [(); 2].map(|()| tempfile::tempdir().expect("a directory"));
+    let (receiver, backup, data) =
+        (Receiver::start(|_| false), old.path().join("backup"), new.path().join("data"));
+    let (node, mut alice) = start(old.path(), &allowing(&[&receiver.url]));
+    let mut shop = minted(&node.websocket(), &old.path().join("data"), &["--service=shop"]);
+    shop.must("PUT", "/v1/webhooks/all", webhook(&receiver.url, None));
+    let (group, secret) = (alice.open_group(), old.path().join("secret"));
+    alice.write(&group, "note kept");
+    receiver.texts_until("note kept");
+    wait("the cursor is stored", || (shop.get("/v1/webhooks")["webhooks"][0]["waiting"] == 0).then_some(()));
+    fs::write(&secret, super::PASSWORD).expect("written");
+    assert_eq!(node.operate(&["backup", path(&backup), "--secret", path(&secret)]).code, Some(0));
+    alice.write(&group, "note lost");
+    receiver.texts_until("note lost");
+    node.kill();
+
+    let said = throng(&[
+        "restore",
+        path(&backup),
+        "--secret",
+        path(&secret),
+        "--data-dir",
+        path(&data),
+        "--keep-logins",
+    ]);
+    assert_eq!(said.code, Some(0), "{}", said.stderr);
+    let (_node, mut alice) = start(new.path(), &allowing(&[&receiver.url]));
+    assert_eq!(alice.search("note"), ["[note] kept"]);
+    alice.write(&group, "note new");
+    assert_eq!(receiver.texts_until("note new"), ["note kept", "note lost", "note new"]);
+}
+
+#[test]
+fn a_webhook_stops_with_the_key_that_has_signed_its_token() {
+    let dir = tempfile::tempdir().expect("a directory");
+    let (receiver, data) = (Receiver::start(|_| false), dir.path().join("data"));
+    let (node, _) = start(dir.path(), &allowing(&[&receiver.url]));
+    minted(&node.websocket(), &data, &["--service=thief"]).must(
+        "PUT",
+        "/v1/webhooks/all",
+        webhook(&receiver.url, None),
+    );
+    node.kill();
+    fs::remove_file(data.join("keys/token.pk8")).expect("removed");
+    throng_tokens::load_or_make_key(&data.join("keys")).expect("a new key");
+
+    let (node, mut alice) = start(dir.path(), &allowing(&[&receiver.url]));
+    alice.open_group();
+    await_error(&mut minted(&node.websocket(), &data, &["--service=thief"]), "revoked");
+    assert_eq!(receiver.events(), [Value::Null; 0]);
+}

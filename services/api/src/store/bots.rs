@@ -1,0 +1,138 @@
+//! Bots and their keys. A key is a login, and ends like any other.
+
+use sqlx::any::{AnyArguments, AnyRow};
+use sqlx::query::Query;
+use sqlx::{Any, Row};
+use throng_api_core::scopes::Scopes;
+use throng_wire::{DeviceId, UserId};
+
+use super::logins::replace_password;
+use super::{Account, Person, Store, finding, now, number, parsed, person};
+use crate::limits::KEYS_PER_BOT;
+
+/// The outcome of adding something with a unique name.
+pub(crate) enum Added {
+    Done,
+    Taken,
+    /// Its owner has too many.
+    Full,
+}
+
+#[derive(Clone, Copy)]
+pub(crate) struct KeyRow {
+    pub(crate) bot: UserId,
+    pub(crate) device: DeviceId,
+    pub(crate) scopes: Scopes,
+    pub(crate) created_ms: u64,
+}
+
+impl Person {
+    pub(crate) fn bot(user: UserId, name: &str, display_name: &str) -> Self {
+        let (name, display_name) = (name.to_owned(), display_name.to_owned());
+        Self { user, name, display_name, photo: None, is_findable: true, is_bot: true }
+    }
+
+    /// Adds the account of a bot, unless its name is taken.
+    pub(super) fn insert(&self, subject: &str, owner: String) -> Query<'static, Any, AnyArguments> {
+        let added = sqlx::query(
+            "INSERT INTO accounts (user_id, subject, name, display_name, password, created_ms, owner) \
+             VALUES ($1, $2, $3, $4, '', $5, $6) ON CONFLICT (name) DO NOTHING",
+        );
+        let added = added.bind(self.user.to_string()).bind(subject.to_owned()).bind(self.name.clone());
+        added.bind(self.display_name.clone()).bind(now()).bind(owner)
+    }
+}
+
+/// Locks an enabled account until the transaction ends, so that requests at the same time cannot pass a limit together.
+pub(super) fn lock(user: UserId) -> Query<'static, Any, AnyArguments> {
+    sqlx::query("UPDATE accounts SET disabled_ms = 0 WHERE user_id = $1 AND disabled_ms = 0")
+        .bind(user.to_string())
+}
+
+impl Store {
+    pub(crate) async fn add_bot(
+        &self,
+        owner: UserId,
+        bot: &Person,
+        subject: &str,
+        most: u8,
+    ) -> Result<Added, sqlx::Error> {
+        let mut changes = self.0.begin().await?;
+        lock(owner).execute(&mut *changes).await?;
+        let count = sqlx::query("SELECT COUNT(*) FROM accounts WHERE owner = $1 AND disabled_ms = 0");
+        let added = if number(&count.bind(owner.to_string()).fetch_one(&mut *changes).await?, 0)?
+            >= most.into()
+        {
+            Added::Full
+        } else if bot.insert(subject, owner.to_string()).execute(&mut *changes).await?.rows_affected() == 0 {
+            Added::Taken
+        } else {
+            finding::index_person(&mut changes, bot.user, &[&bot.name, &bot.display_name]).await?;
+            Added::Done
+        };
+        changes.commit().await.map(|()| added)
+    }
+
+    pub(crate) async fn is_bot(&self, user: UserId) -> Result<bool, sqlx::Error> {
+        Ok(self.people(&[user]).await?.iter().any(|person| person.is_bot))
+    }
+
+    pub(crate) async fn bots_of(&self, owner: UserId) -> Result<Vec<Person>, sqlx::Error> {
+        let rows = sqlx::query(
+            "SELECT user_id, name, display_name, photo, findable, owner FROM accounts WHERE owner = $1 \
+             AND disabled_ms = 0 ORDER BY name",
+        );
+        rows.bind(owner.to_string()).fetch_all(&self.0).await?.iter().map(person).collect()
+    }
+
+    /// Returns `false` if the bot has too many keys, or if it or its owner was locked out since `owner` was read.
+    pub(crate) async fn add_key(
+        &self,
+        owner: &Account,
+        key: KeyRow,
+        hash: &str,
+    ) -> Result<bool, sqlx::Error> {
+        let added = sqlx::query(
+            "INSERT INTO logins (device, user_id, generation, refresh_id, created_ms, refreshed_ms, expires_ms, \
+             key_hash, scopes) SELECT $1, $2, 0, '', $3, $3, $4, $5, $6 \
+             WHERE (SELECT COUNT(*) FROM logins WHERE user_id = $2) < $7",
+        );
+        let added = added.bind(key.device.to_string()).bind(key.bot.to_string()).bind(key.created_ms as i64);
+        let added =
+            added.bind(i64::MAX).bind(hash.to_owned()).bind(i64::from(key.scopes.0)).bind(KEYS_PER_BOT);
+        let mut changes = self.0.begin().await?;
+        for step in [replace_password(owner, &owner.password), lock(key.bot), added] {
+            if step.execute(&mut *changes).await?.rows_affected() != 1 {
+                return changes.rollback().await.map(|()| false);
+            }
+        }
+        changes.commit().await.map(|()| true)
+    }
+
+    /// Returns the subject of the bot and the scopes of a key, unless it is wrong or revoked.
+    pub(crate) async fn key(
+        &self,
+        device: DeviceId,
+        hash: &str,
+    ) -> Result<Option<(String, Scopes)>, sqlx::Error> {
+        let row = sqlx::query(
+            "SELECT subject, scopes FROM logins JOIN accounts ON accounts.user_id = logins.user_id \
+             WHERE device = $1 AND key_hash = $2 AND expires_ms > 0",
+        );
+        let row = row.bind(device.to_string()).bind(hash).fetch_optional(&self.0).await?;
+        row.map(|row| Ok((row.try_get(0)?, Scopes(number(&row, 1)? as u8)))).transpose()
+    }
+
+    /// Returns the keys of all bots of an account.
+    pub(crate) async fn keys_of(&self, owner: UserId) -> Result<Vec<KeyRow>, sqlx::Error> {
+        let rows = sqlx::query(
+            "SELECT logins.user_id, device, scopes, logins.created_ms FROM logins JOIN accounts \
+             ON accounts.user_id = logins.user_id WHERE owner = $1 AND expires_ms > 0 ORDER BY logins.created_ms",
+        );
+        let key = |row: &AnyRow| {
+            let (scopes, created_ms) = (Scopes(number(row, 2)? as u8), number(row, 3)?);
+            Ok(KeyRow { bot: parsed(row, 0)?, device: parsed(row, 1)?, scopes, created_ms })
+        };
+        rows.bind(owner.to_string()).fetch_all(&self.0).await?.iter().map(key).collect()
+    }
+}

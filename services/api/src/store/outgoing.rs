@@ -1,0 +1,125 @@
+//! Outgoing webhooks, as their owners set them.
+
+use sqlx::Row;
+use sqlx::any::AnyRow;
+use throng_wire::{ChannelId, Epoch, ShardId};
+
+use super::bots::lock;
+use super::deliveries::Lane;
+use super::{Added, Store, now, number};
+use crate::host::Bearer;
+use crate::limits::{OUTGOING_CLOCK_LEAD, OUTGOING_PER_BOT, OUTGOING_PER_SERVICE, OUTGOING_PER_TENANT};
+
+pub(crate) struct Outgoing {
+    pub(crate) id: String,
+    /// A bot with the key, or a service with the token, that has last set it.
+    pub(crate) owner: Bearer,
+    /// The `kid` and the `exp` of a service's token.
+    pub(crate) signer: String,
+    pub(crate) expires_s: u32,
+    pub(crate) url: String,
+    pub(crate) secret: String,
+    /// Failed requests in a row.
+    pub(crate) failures: u32,
+}
+
+pub(crate) struct OutgoingStatus {
+    pub(crate) name: String,
+    pub(crate) url: String,
+    /// Empty for a whole tenant.
+    pub(crate) channel: String,
+    pub(crate) failures: u64,
+    pub(crate) error: String,
+    /// Number of channels with events to deliver.
+    pub(crate) waiting: u64,
+}
+
+impl Store {
+    /// Adds a webhook, or changes it and ends its pause. [`Added::Taken`] means that it exists for another channel.
+    pub(crate) async fn set_outgoing(
+        &self,
+        name: &str,
+        hook: &Outgoing,
+        of: Option<(ChannelId, ShardId)>,
+    ) -> Result<Added, sqlx::Error> {
+        let (owner, channel) = (hook.owner, of.map(|(channel, _)| channel.to_string()).unwrap_or_default());
+        let bound = |sql: &'static str| {
+            sqlx::query(sql)
+                .bind(i64::from(owner.tenant.0))
+                .bind(owner.user.to_string())
+                .bind(name)
+                .bind(channel.clone())
+        };
+        let others = bound(
+            "SELECT COUNT(*) FROM outgoing_webhooks WHERE tenant = $1 AND NOT (owner = $2 AND name = $3) \
+             AND ((owner = $2 AND $4 <> '') OR (channel = '' AND $4 = ''))",
+        );
+        let set = bound(
+            "INSERT INTO outgoing_webhooks AS hook (tenant, owner, name, channel, id, is_service, device, issued_s, \
+             shard, url, secret, since_ms, lane, signer, expires_s, due_ms) \
+             VALUES ($1, $2, $3, $4, $5, $6, $7, $8, $9, $10, $11, $12, $13, $14, $15, $12) \
+             ON CONFLICT (tenant, owner, name) DO UPDATE SET device = $7, issued_s = $8, url = $10, secret = $11, \
+             signer = $14, expires_s = $15, \
+             due_ms = CASE WHEN hook.holder = '' AND hook.due_ms > $12 THEN $12 ELSE hook.due_ms END \
+             WHERE hook.channel = $4",
+        );
+        let set = set.bind(hook.id.as_str()).bind(i64::from(owner.is_service)).bind(owner.device.to_string());
+        let set = set.bind(i64::from(owner.issued_s)).bind(of.map_or(-1, |(_, shard)| i64::from(shard.0)));
+        let set = set.bind(hook.url.as_str()).bind(hook.secret.as_str());
+        let set = set.bind(now() - OUTGOING_CLOCK_LEAD.as_millis() as i64);
+        // Anyone may have bots, so a receiver has to prove that it is fast.
+        let set = set.bind(if owner.is_service { Lane::Services } else { Lane::SlowBots } as i64);
+        let set = set.bind(hook.signer.as_str()).bind(i64::from(hook.expires_s));
+        let most = match of {
+            None => OUTGOING_PER_TENANT,
+            Some(_) if owner.is_service => OUTGOING_PER_SERVICE,
+            Some(_) => OUTGOING_PER_BOT,
+        };
+        let mut changes = self.0.begin().await?;
+        lock(owner.user).execute(&mut *changes).await?;
+        let added = match number(&others.fetch_one(&mut *changes).await?, 0)? < most {
+            true if set.execute(&mut *changes).await?.rows_affected() == 1 => Added::Done,
+            true => Added::Taken,
+            false => Added::Full,
+        };
+        changes.commit().await.map(|()| added)
+    }
+
+    pub(crate) async fn outgoing_of(
+        &self,
+        owner: Bearer,
+        epoch: Epoch,
+    ) -> Result<Vec<OutgoingStatus>, sqlx::Error> {
+        let rows = sqlx::query(
+            "SELECT name, url, channel, failures, error, (SELECT COUNT(*) FROM webhook_cursors WHERE webhook = id \
+             AND queued_ms > 0 AND head_epoch = $3) FROM outgoing_webhooks WHERE tenant = $1 AND owner = $2 ORDER BY name",
+        );
+        let status = |row: &AnyRow| {
+            let (name, url, channel, error) =
+                (row.try_get(0)?, row.try_get(1)?, row.try_get(2)?, row.try_get(4)?);
+            Ok(OutgoingStatus {
+                name,
+                url,
+                channel,
+                failures: number(row, 3)?,
+                error,
+                waiting: number(row, 5)?,
+            })
+        };
+        let rows = rows.bind(i64::from(owner.tenant.0)).bind(owner.user.to_string());
+        rows.bind(epoch.0 as i64).fetch_all(&self.0).await?.iter().map(status).collect()
+    }
+
+    /// Deletes one webhook of an owner, or all. Returns whether there was any.
+    pub(crate) async fn delete_outgoing(
+        &self,
+        owner: Bearer,
+        name: Option<&str>,
+    ) -> Result<bool, sqlx::Error> {
+        let deleted = sqlx::query(
+            "DELETE FROM outgoing_webhooks WHERE tenant = $1 AND owner = $2 AND $3 IN ('', name)",
+        );
+        let deleted = deleted.bind(i64::from(owner.tenant.0)).bind(owner.user.to_string());
+        Ok(deleted.bind(name.unwrap_or_default()).execute(&self.0).await?.rows_affected() > 0)
+    }
+}
