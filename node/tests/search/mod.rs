@@ -165,6 +165,22 @@ fn pages_have_each_message_once_with_its_current_text() {
     alice.await_hits("corrected", 1);
 }
 
+/// With so many chats, some shards are asked before the others.
+#[test]
+fn short_pages_have_the_newest_hits_of_many_chats() {
+    let dir = tempfile::tempdir().expect("a directory");
+    let node = Node::start(dir.path(), &["--shards", "4"]);
+    let mut alice = Person::log_in(&node, "alice");
+    for number in 0..120 {
+        let group = alice.open_group();
+        alice.write(&group, if number % 3 == 0 { "note" } else { "other" });
+    }
+    let mut hits =
+        |limit| alice.complete_page(&format!("/v1/search?q=note&limit={limit}"))["hits"].as_array().cloned();
+    let all = wait("all are found", || hits(50).filter(|all| all.len() == 40));
+    (1..10).for_each(|limit| assert_eq!(hits(limit).as_deref(), Some(&all[..limit])));
+}
+
 /// A hidden hit would take the place of the one visible hit, or lead to a next page.
 #[test]
 fn hidden_messages_leave_no_trace_in_an_answer() {

@@ -173,6 +173,12 @@ pub const SEARCH_TIME_MAX: Duration = Duration::from_secs(3);
 /// Further operations that a search counts as. By default, a device can search 56 times at once, and then twice a second.
 pub const SEARCH_OPERATIONS: u32 = 3;
 
+/// A search in more channels asks some shards first, which is worth a second round trip.
+pub const SEARCH_SAMPLE_FROM: usize = 100;
+
+/// How long the other shards wait for that.
+pub const SEARCH_SAMPLE_WAIT_MAX: Duration = Duration::from_millis(50);
+
 /// Looking up the names of this many groups for `in:` counts as one more.
 pub const SEARCH_NAMES_PER_OPERATION: usize = 25;
 

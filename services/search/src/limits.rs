@@ -19,9 +19,9 @@ pub(crate) const RETRY_MIN: Duration = Duration::from_secs(1);
 pub(crate) const RETRY_MAX: Duration = Duration::from_secs(300);
 
 /// What one shard reads before it is the next one's turn, and what all read before a commit. A row counts as
-/// [`ROW_BYTES`] and its content, so a round has about 80,000 short messages.
+/// [`ROW_BYTES`] and its content, so a round has about 240,000 short messages.
 pub(crate) const STEP_BYTES: usize = 512 << 10;
-pub(crate) const ROUND_BYTES: usize = 16 << 20;
+pub(crate) const ROUND_BYTES: usize = 48 << 20;
 pub(crate) const ROW_BYTES: usize = 128;
 
 /// Channels of a shard whose last indexed event is remembered: 0.6 MB. Without it, events are indexed twice.
@@ -48,6 +48,9 @@ pub(crate) const USER_JOBS_MAX: usize = 1_024;
 
 /// How long a request may wait and run. It then returns what it has found.
 pub(crate) const QUERY_TIME_MAX: Duration = Duration::from_secs(2);
+
+/// Matches in a row that are of no use, after which a search jumps to the next wanted channel. A jump costs as much.
+pub(crate) const MISSES_PER_JUMP: u32 = 16;
 
 /// Matches between two looks at the clock.
 pub(crate) const MATCHES_PER_CHECK: u32 = 4_096;

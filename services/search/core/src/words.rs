@@ -58,6 +58,9 @@ impl Words {
     pub fn split(&mut self, text: &str) {
         self.letters.clear();
         self.entries.clear();
+        if text.is_ascii() {
+            return self.split_ascii(text);
+        }
         let mut rest = text.char_indices().peekable();
         while let Some((start, first)) = rest.next() {
             let mut span = start..start + first.len_utf8();
@@ -71,6 +74,21 @@ impl Words {
                     text[span.clone()].nfkc().flat_map(char::to_lowercase).for_each(|it| self.fold(it, &span))
                 }
             }
+        }
+    }
+
+    /// Has the same result as the general way, without a step for each letter.
+    fn split_ascii(&mut self, text: &str) {
+        self.letters.push_str(text);
+        self.letters.make_ascii_lowercase();
+        let mut start = 0;
+        for length in text.as_bytes().split(|byte| !byte.is_ascii_alphanumeric()).map(<[u8]>::len) {
+            self.is_separated = length == 0;
+            if length > 0 {
+                let letters = start..start + length.min(WORD_BYTES_MAX);
+                self.entries.push(Entry { letters, span: start..start + length, class: Class::Letter });
+            }
+            start += length + 1;
         }
     }
 
@@ -165,6 +183,16 @@ fn class_of(letter: char) -> Class {
 #[cfg(test)]
 mod tests {
     use super::*;
+
+    #[test]
+    fn ascii_is_split_like_any_other_text() {
+        let all = String::from_iter('\0'..='\x7f');
+        for text in ["", "It's 4pm", "end. ", &all, &"Long".repeat(WORD_BYTES_MAX)] {
+            // Both prefixes are separators of two bytes.
+            let [fast, general] = ["  ", "\u{a0}"].map(|prefix| Words::of(&format!("{prefix}{text}")));
+            assert!(fast.iter().eq(general.iter()) && fast.is_open() == general.is_open(), "{text:?}");
+        }
+    }
 
     #[test]
     fn case_width_and_latin_accents_do_not_matter() {

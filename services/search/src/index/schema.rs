@@ -76,7 +76,9 @@ pub(crate) struct Message {
 
 impl Message {
     pub(super) fn document(&self, shard: ShardId, key: u64, seq: Seq) -> TantivyDocument {
-        let mut document = TantivyDocument::new();
+        // The default capacity is 1 KB, and a whole round may wait in the writer's queue.
+        let mut document =
+            TantivyDocument::with_capacity(48 + self.texts.iter().map(String::len).sum::<usize>());
         for (column, value) in (0..).zip([key, seq.0, self.ts.0]) {
             document.add_u64(Field::from_field_id(column), value);
         }
@@ -109,7 +111,7 @@ fn shortened(user: UserId) -> u64 {
 /// Puts the shard in front of a text, as one character. The numbers from 0xd800 on are moved past the surrogates.
 fn tagged(shard: ShardId, text: &str) -> String {
     let number = if shard.0 < 0xd800 { shard.0 } else { shard.0 + 0x800 };
-    format!("{}{text}", char::from_u32(number).expect("a shard is below 2^16"))
+    [char::from_u32(number).expect("a shard is below 2^16").encode_utf8(&mut [0; 4]), text].concat()
 }
 
 /// Splits a [`tagged`] text into tagged words.

@@ -16,7 +16,7 @@ use throng_wire::{ChannelId, MessageId, Seq, ServerTs, ShardId};
 
 use super::columns::Columns;
 use super::schema::{Keys, file_term, sender_term, word_term};
-use crate::limits::{EXPANSIONS_MAX, MATCHES_PER_CHECK};
+use crate::limits::{EXPANSIONS_MAX, MATCHES_PER_CHECK, MISSES_PER_JUMP};
 
 type Clause = Box<dyn tantivy::query::Query>;
 
@@ -87,7 +87,7 @@ struct Newest<'a> {
 }
 
 impl Newest<'_> {
-    /// Jumps in turn to the next wanted channel and to the next match. Returns false if the time is up.
+    /// Goes through the matches, and jumps over long stretches of other channels. Returns false if the time is up.
     fn search(
         &mut self,
         weight: &dyn Weight,
@@ -95,48 +95,46 @@ impl Newest<'_> {
         columns: &Columns,
     ) -> tantivy::Result<bool> {
         let shard = columns.documents(Keys::of_shard(self.wanted.shard));
-        let mut next = self.next_channel(columns, shard.clone());
-        if next.is_none() || Instant::now() > self.wanted.deadline {
-            return Ok(next.is_none());
+        let first = self.next_wanted(columns, shard.clone());
+        if first == shard.end || Instant::now() > self.wanted.deadline {
+            return Ok(first == shard.end);
         }
-        let (mut matches, mut count) = (weight.scorer(segment, 1.0)?, 0_u32);
-        while let Some((documents, (channel, floor))) = next {
-            let mut at =
-                if matches.doc() < documents.start { matches.seek(documents.start) } else { matches.doc() };
-            while at < documents.end {
-                let ts = ServerTs(columns.ts.get_val(at));
-                if ts >= self.since && !segment.is_deleted(at) {
-                    self.offer(MessageId { ts, seq: Seq(columns.seq.get_val(at)), channel }, floor);
-                }
-                count += 1;
-                if count.is_multiple_of(MATCHES_PER_CHECK) && Instant::now() > self.wanted.deadline {
-                    return Ok(false);
-                }
-                at = matches.advance();
+        let (mut matches, mut count, mut misses) = (weight.scorer(segment, 1.0)?, 0_u32, 0);
+        let mut at = matches.seek(first.max(matches.doc()));
+        while at < shard.end {
+            let ts = ServerTs(columns.ts.get_val(at));
+            (count, misses) = (count + 1, misses + 1);
+            if ts >= self.since
+                && !segment.is_deleted(at)
+                && let Some(&(channel, floor)) = self.channels.get(&columns.key.get_val(at))
+            {
+                self.offer(MessageId { ts, seq: Seq(columns.seq.get_val(at)), channel }, floor);
+                misses = 0;
             }
-            next = self.next_channel(columns, at..shard.end);
+            if count.is_multiple_of(MATCHES_PER_CHECK) && Instant::now() > self.wanted.deadline {
+                return Ok(false);
+            }
+            at = matches.advance();
+            if misses >= MISSES_PER_JUMP && at < shard.end {
+                (at, misses) = (matches.seek(self.next_wanted(columns, at..shard.end)), 0);
+            }
         }
         Ok(true)
     }
 
-    /// The first wanted channel among these messages, with those that belong to it.
-    fn next_channel(
-        &self,
-        columns: &Columns,
-        mut among: Range<DocId>,
-    ) -> Option<(Range<DocId>, (ChannelId, Seq))> {
+    /// The first of these messages that is in a wanted channel, or their end.
+    fn next_wanted(&self, columns: &Columns, mut among: Range<DocId>) -> DocId {
         while !among.is_empty() {
             let found = columns.key.get_val(among.start);
-            let (&wanted, channel) = self.channels.range(found..).next()?;
-            if wanted == found {
-                return Some((
-                    among.start..columns.first(among.start + 1..among.end, |key| key > wanted),
-                    *channel,
-                ));
+            match self.channels.range(found..).next() {
+                Some((&wanted, _)) if wanted == found => return among.start,
+                Some((&wanted, _)) => {
+                    among.start = columns.first(among.start + 1..among.end, |key| key >= wanted)
+                }
+                None => break,
             }
-            among.start = columns.first(among.start + 1..among.end, |key| key >= wanted);
         }
-        None
+        among.end
     }
 
     fn offer(&mut self, hit: MessageId, floor: Seq) {

@@ -4,20 +4,23 @@ mod operators;
 
 use std::collections::BTreeMap;
 
+use futures_util::StreamExt;
 use futures_util::future::join_all;
+use futures_util::stream::FuturesUnordered;
 use serde::{Deserialize, Serialize};
 use throng_search_core::{Query as Parsed, texts_of};
 use throng_wire::frame::{Hits, Search};
 use throng_wire::limits::{SEARCH_CHANNELS_MAX, SEARCH_HITS_MAX};
 use throng_wire::{ChannelId, Code, MessageId, Seq, ShardId, Slot};
-use tokio::time::timeout;
+use tokio::time::error::Elapsed;
+use tokio::time::{sleep, timeout};
 use utoipa::ToSchema;
 
 use super::events::Event;
 use super::{limit, senders};
 use crate::caller::Caller;
 use crate::extract::{Json, Query, id};
-use crate::limits::{SEARCH_OPERATIONS, SEARCH_TIME_MAX};
+use crate::limits::{SEARCH_OPERATIONS, SEARCH_SAMPLE_FROM, SEARCH_SAMPLE_WAIT_MAX, SEARCH_TIME_MAX};
 use crate::problem::Problem;
 
 /// What to search for.
@@ -111,27 +114,35 @@ pub(crate) async fn find(caller: Caller, Query(wanted): Query<Wanted>) -> Result
 async fn gather(caller: &Caller, mut search: Search) -> Result<Hits, Problem> {
     let off = || Problem::new(Code::UNSUPPORTED, "Search is turned off on this server.");
     let (shards, mut by_shard) = (caller.app.feed.ok_or_else(off)?.shards, BTreeMap::<_, Vec<_>>::new());
+    let count = search.channels.len();
     for channel in std::mem::take(&mut search.channels) {
         by_shard.entry(ShardId::of_channel(&channel, shards)).or_default().push(channel);
     }
-    let mut asked = Vec::new();
-    for channels in by_shard.values().flat_map(|channels| channels.chunks(SEARCH_CHANNELS_MAX)) {
-        let request = Search { slot: channels[0].slot(), channels: channels.to_vec(), ..search.clone() };
-        asked.push(timeout(SEARCH_TIME_MAX, caller.ask(request)));
+    let parts = Vec::from_iter(by_shard.values().flat_map(|channels| channels.chunks(SEARCH_CHANNELS_MAX)));
+    let ask = |channels: &&[ChannelId], since| {
+        let request =
+            Search { slot: channels[0].slot(), channels: channels.to_vec(), since, ..search.clone() };
+        timeout(SEARCH_TIME_MAX, caller.ask(request))
+    };
+    // With many channels, each shard would find a whole page. A page from a few of them tells the others what is too old.
+    let (sample, rest) = parts.split_at(if count > SEARCH_SAMPLE_FROM { parts.len().isqrt() } else { 0 });
+    let mut asked = FuturesUnordered::from_iter(sample.iter().map(|part| ask(part, search.since)));
+    let mut answers: Vec<_> = asked.by_ref().take_until(sleep(SEARCH_SAMPLE_WAIT_MAX)).collect().await;
+    let since =
+        merge(&answers).messages.get(usize::from(search.limit) - 1).map_or(search.since, |last| last.ts);
+    asked.extend(rest.iter().map(|part| ask(part, since)));
+    answers.extend(asked.collect::<Vec<_>>().await);
+    match answers.iter().all(|it| matches!(it, Ok(Err(problem)) if problem.is(Code::UNSUPPORTED))) {
+        true if !answers.is_empty() => Err(off()),
+        _ => Ok(merge(&answers)),
     }
-    let (answers, mut all) = (join_all(asked).await, Hits { messages: Vec::new(), is_complete: true });
-    if !answers.is_empty()
-        && answers.iter().all(|it| matches!(it, Ok(Err(problem)) if problem.is(Code::UNSUPPORTED)))
-    {
-        return Err(off());
-    }
-    for answer in answers {
-        let hits = answer.ok().and_then(Result::ok).unwrap_or_default();
-        all.messages.extend(hits.messages);
-        all.is_complete &= hits.is_complete;
-    }
-    all.messages.sort_unstable_by(|one, other| other.cmp(one));
-    Ok(all)
+}
+
+fn merge(answers: &[Result<Result<Hits, Problem>, Elapsed>]) -> Hits {
+    let found = || answers.iter().flatten().flatten();
+    let mut messages = Vec::from_iter(found().flat_map(|hits| &hits.messages).copied());
+    messages.sort_unstable_by(|one, other| other.cmp(one));
+    Hits { messages, is_complete: found().filter(|hits| hits.is_complete).count() == answers.len() }
 }
 
 /// Reads a hit through its shard. `None` if it was deleted or edited, or the caller can no longer read it.
