@@ -125,6 +125,9 @@ pub const QUEUE_CHANNELS_IN_FLIGHT: usize = 64;
 /// Requests to receivers in one lane. All four take half of [`DESCRIPTORS_RESERVED`].
 pub const DELIVERIES_PER_LANE: usize = 128;
 
+/// Requests in one lane for the bots of one account, or the services of one tenant, in the whole cluster.
+pub const DELIVERIES_PER_ACCOUNT: i64 = 8;
+
 /// Blocking threads next to the first thread of the service. A lookup whose name server is silent keeps one for 30 s, five
 /// times as long as its place in a lane, and must leave some to the hashes of passwords.
 pub const BLOCKING_THREADS_MAX: usize = 5 * 4 * DELIVERIES_PER_LANE + 512;
@@ -172,6 +175,9 @@ pub const SEARCH_TIME_MAX: Duration = Duration::from_secs(3);
 
 /// Further operations that a search counts as. By default, a device can search 56 times at once, and then twice a second.
 pub const SEARCH_OPERATIONS: u32 = 3;
+
+/// A longer hit counts as one more operation.
+pub const SEARCH_LONG_HIT_BYTES: usize = 4_096;
 
 /// A search in more channels asks some shards first, which is worth a second round trip.
 pub const SEARCH_SAMPLE_FROM: usize = 100;

@@ -39,8 +39,8 @@ pub(crate) const MERGED_DOCUMENTS_MAX: usize = 500_000;
 /// Segments below this size count as equally small. A higher value would rewrite them more often.
 pub(crate) const SMALL_SEGMENT_DOCUMENTS: u32 = 1_000;
 
-/// Words of one shard and segment that may complete a phrase. Each takes about 2 KB during the query.
-pub(crate) const EXPANSIONS_MAX: u32 = 4_096;
+/// How often the index checks the same word of a phrase. Each time reads all its positions; the fetch of a hit checks the rest.
+pub(crate) const REPETITIONS_MAX: usize = 4;
 
 /// Requests that may wait, at most 17 KB each, and those of one user. A search makes one for each shard.
 pub(crate) const JOBS_MAX: usize = 4_096;
@@ -60,3 +60,12 @@ pub(crate) const STOP_MAX: Duration = Duration::from_secs(3);
 
 /// Up to this number of channels in a request, the user's rights in all of them are read before the index.
 pub(crate) const CHANNELS_CHECKED_FIRST: usize = 8;
+
+/// How often the files are checked for changes: about ten system calls for each segment.
+pub(crate) const SCRUB_EVERY: Duration = Duration::from_secs(1);
+
+/// How often the checksum of an unchanged file is verified.
+pub(crate) const CHECKSUM_EVERY: Duration = Duration::from_secs(86_400);
+
+/// With less room, opening the index again after a failure is of no use.
+pub(crate) const ROOM_BYTES_MIN: usize = 256 << 10;

@@ -24,9 +24,10 @@ pub struct Query {
 /// Words that follow one another: a text in quotes, or one without spaces.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Phrase {
-    /// At least one, each with its [position](crate::Word::position), from 0.
-    pub words: Vec<(usize, String)>,
-    /// Whether the last one also matches words that begin with it.
+    /// At least one.
+    pub words: Vec<String>,
+    /// Whether it also matches words that begin with it. Only a single word does: the completions of a longer phrase would
+    /// need a limit, and reaching that limit would reveal the words of other people.
     pub is_prefix: bool,
 }
 
@@ -80,8 +81,8 @@ impl Query {
 impl Phrase {
     fn of(text: &str) -> Option<Self> {
         let split = Words::of(text);
-        let words: Vec<_> = split.iter().map(|word| (word.position, word.text.to_owned())).collect();
-        let is_prefix = words.last()?.1.len() >= PREFIX_BYTES_MIN && split.is_open();
+        let words: Vec<_> = split.iter().map(|word| word.text.to_owned()).collect();
+        let is_prefix = words.last()?.len() >= PREFIX_BYTES_MIN && words.len() == 1 && split.is_open();
         Some(Self { words, is_prefix })
     }
 }

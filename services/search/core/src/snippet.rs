@@ -6,7 +6,7 @@ use throng_wire::{Event, EventKind};
 
 use crate::limits::{SNIPPET_BYTES_MAX, SNIPPET_LEAD_BYTES};
 use crate::query::{Phrase, Query};
-use crate::words::{Word, Words};
+use crate::words::Words;
 
 /// A part of a snippet.
 #[derive(Clone, Debug, PartialEq, Eq)]
@@ -30,12 +30,10 @@ impl Query {
     pub fn snippet(&self, texts: &[String]) -> Option<Vec<Piece>> {
         let (mut found, mut snippet) = (vec![false; self.phrases.len()], None);
         for text in texts {
-            let (split, mut spans) = (Words::of(text), Vec::new());
-            let words: Vec<_> = split.iter().collect();
+            let (line, mut spans) = (Line::of(text), Vec::new());
             for (phrase, is_found) in self.phrases.iter().zip(&mut found) {
                 let before = spans.len();
-                let matches = words.windows(phrase.words.len()).filter_map(|words| span_of(phrase, words));
-                spans.extend(matches.take(SNIPPET_BYTES_MAX));
+                spans.extend(line.matches(phrase).take(SNIPPET_BYTES_MAX));
                 *is_found |= spans.len() > before;
             }
             snippet = snippet.or_else(|| cut(text, spans));
@@ -44,15 +42,34 @@ impl Query {
     }
 }
 
-/// The bytes of these words, if they are the phrase.
-fn span_of(phrase: &Phrase, words: &[Word<'_>]) -> Option<Range<usize>> {
-    let (first, last) = (words.first()?, words.last()?);
-    let fits = |(word, (offset, wanted)): (&Word<'_>, &(usize, String))| {
-        let is_open = phrase.is_prefix && word.position == last.position;
-        word.position == first.position + offset
-            && if is_open { word.text.starts_with(wanted.as_str()) } else { word.text == wanted }
-    };
-    words.iter().zip(&phrase.words).all(fits).then_some(first.span.start..last.span.end)
+/// The words of a text with a space around each, so that finding a phrase takes linear time.
+struct Line {
+    text: String,
+    /// For each word, the space in front of it, and its bytes in the original text.
+    words: Vec<(usize, Range<usize>)>,
+}
+
+impl Line {
+    fn of(text: &str) -> Self {
+        let mut line = Self { text: " ".to_owned(), words: Vec::new() };
+        for word in Words::of(text).iter() {
+            line.words.push((line.text.len() - 1, word.span));
+            line.text.extend([word.text, " "]);
+        }
+        line
+    }
+
+    /// The bytes of each match in the original text.
+    fn matches(&self, phrase: &Phrase) -> impl Iterator<Item = Range<usize>> {
+        let (wanted, mut from) =
+            (format!(" {}{}", phrase.words.join(" "), if phrase.is_prefix { "" } else { " " }), 0);
+        core::iter::from_fn(move || {
+            let at = from + self.text[from..].find(&wanted)?;
+            let first = self.words.partition_point(|(space, _)| *space < at);
+            from = at + 1;
+            Some(self.words.get(first)?.1.start..self.words.get(first + phrase.words.len() - 1)?.1.end)
+        })
+    }
 }
 
 fn cut(text: &str, mut spans: Vec<Range<usize>>) -> Option<Vec<Piece>> {
@@ -100,7 +117,8 @@ mod tests {
         for (query, texts, expected) in [
             ("frau mull", "Müller, Frau Müller", Some("[Müller], [Frau] [Müller]")),
             ("mull frau", "Frau Müller", None),
-            ("\"frau mull", "Frau Müller", Some("[Frau Müller]")),
+            ("\"frau muller", "Frau Müller", Some("[Frau Müller]")),
+            ("\"frau mull", "Frau Müller", None),
             ("\"frau mull\"", "Frau Müller", None),
             ("mu", "Müller", None),
             ("東京", "明日は東京都へ", Some("明日は[東京]都へ")),

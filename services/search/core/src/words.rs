@@ -121,7 +121,8 @@ impl Words {
             'ħ' => "h",
             'ı' => "i",
             'ς' => "σ",
-            base if base.is_ascii_alphabetic() => return self.push(base, span),
+            // People often type alef without its hamza.
+            base if base.is_ascii_alphabetic() || base == '\u{627}' => return self.push(base, span),
             _ => return self.push(letter, span),
         };
         plain.chars().for_each(|letter| self.push(letter, span));
@@ -169,6 +170,8 @@ fn class_of(letter: char) -> Class {
         // The soft hyphen, accents that no letter has taken, zero-width characters, and what only varies an emoji.
         0xad | 0x300..=0x36f | 0x200b..=0x200f | 0x2060 | 0x20e3 => Class::Ignored,
         0xfe00..=0xfe0f | 0x1f3fb..=0x1f3ff | 0xe0000..=0xe01ef => Class::Ignored,
+        // The optional vowel marks of Hebrew and Arabic, and the tatweel.
+        0x591..=0x5bd | 0x5bf | 0x5c1 | 0x5c2 | 0x640 | 0x64b..=0x65f | 0x670 => Class::Ignored,
         // The blocks of emoji.
         0x2300..=0x23ff | 0x25a0..=0x27bf | 0x2b00..=0x2bff | 0x1f000..=0x1faff => Class::Single,
         _ if !letter.is_alphanumeric() && !is_combining_mark(letter) => Class::Separator,
@@ -200,6 +203,7 @@ mod tests {
             ("Müller, Mu\u{308}ller & MÜLLER", "muller muller muller"),
             ("Straße Łódź İstanbul Việt Acme™", "strasse lodz istanbul viet acme"),
             ("Йод ΟΔΟΣ οδος हिन्दी", "йод οδοσ οδοσ हिन्दी"),
+            ("مَرْحَبًا أحمد שָׁלוֹם", "مرحبا احمد שלום"),
             ("ＰＣでｶﾞス", "pc で ガ ス"),
             ("\u{1112}\u{1161}\u{11ab}국 ไม่", "한 국 _ ไ ม \u{e48}"),
             ("ok👍🏽❤\u{fe0f} ann@example.com", "ok 👍 ❤ ann example com"),

@@ -5,9 +5,7 @@ use std::collections::{BTreeMap, BTreeSet};
 use std::ops::{Bound, Range};
 use std::time::Instant;
 
-use tantivy::query::{
-    BooleanQuery, EnableScoring, InvertedIndexRangeQuery, PhrasePrefixQuery, PhraseQuery, TermQuery, Weight,
-};
+use tantivy::query::{BooleanQuery, EnableScoring, InvertedIndexRangeQuery, PhraseQuery, TermQuery, Weight};
 use tantivy::schema::IndexRecordOption;
 use tantivy::{DocId, DocSet, Searcher, SegmentReader, Term};
 use throng_search_core::{Phrase, Query};
@@ -16,7 +14,7 @@ use throng_wire::{ChannelId, MessageId, Seq, ServerTs, ShardId};
 
 use super::columns::Columns;
 use super::schema::{Keys, file_term, sender_term, word_term};
-use crate::limits::{EXPANSIONS_MAX, MATCHES_PER_CHECK, MISSES_PER_JUMP};
+use crate::limits::{MATCHES_PER_CHECK, MISSES_PER_JUMP, REPETITIONS_MAX};
 
 type Clause = Box<dyn tantivy::query::Query>;
 
@@ -155,21 +153,20 @@ fn clauses(Wanted { shard, search, query, .. }: Wanted<'_>) -> Clause {
 }
 
 fn phrase_clause(shard: ShardId, phrase: &Phrase) -> Clause {
-    let terms = || phrase.words.iter().map(|(position, word)| (*position, word_term(shard, word))).collect();
     match (&phrase.words[..], phrase.is_prefix) {
-        ([(_, word)], false) => term_clause(word_term(shard, word)),
-        ([(_, word)], true) => {
+        ([word], false) => term_clause(word_term(shard, word)),
+        ([word], true) => {
             let end = word_term(shard, &format!("{word}{}", char::MAX));
             Box::new(InvertedIndexRangeQuery::new(
                 Bound::Included(word_term(shard, word)),
                 Bound::Excluded(end),
             ))
         }
-        (_, false) => Box::new(PhraseQuery::new_with_offset(terms())),
-        (_, true) => {
-            let mut clause = PhrasePrefixQuery::new_with_offset(terms());
-            clause.set_max_expansions(EXPANSIONS_MAX);
-            Box::new(clause)
+        (words, _) => {
+            let is_checked =
+                |&at: &usize| words[..at].iter().filter(|it| **it == words[at]).count() < REPETITIONS_MAX;
+            let terms = (0..words.len()).filter(is_checked).map(|at| (at, word_term(shard, &words[at])));
+            Box::new(PhraseQuery::new_with_offset(terms.collect()))
         }
     }
 }

@@ -89,3 +89,43 @@ fn the_index_finds_what_a_scan_finds() {
     index.commit(&()).expect("committed");
     assert_eq!(index.snapshot().messages(), all.len() as u64);
 }
+
+/// All channels of a shard share one dictionary.
+#[test]
+fn hits_do_not_depend_on_the_words_of_other_channels() {
+    let [alone, crowded] = [0, 10_000].map(|words| {
+        let (dir, mut batch) = (tempfile::tempdir().expect("a directory"), Batch::default());
+        for (channel, text) in
+            [(1, "mark pinz".to_owned()), (2, (0..words).map(|n| format!("pin{n} ")).collect())]
+        {
+            let message =
+                Message { ts: ServerTs(1), sender: UserId::NIL, has_file: false, texts: vec![text] };
+            batch.messages.insert((ChannelId([channel; 16]), Seq(1)), message);
+        }
+        let mut index = create(dir.path());
+        index.write(ShardId(0), batch).and_then(|()| index.commit(&())).expect("committed");
+        ["pin", "mark pin", "mark-pin", "\"mark pin", "mark-pinz"].map(|typed| {
+            let (query, before) = (
+                Query::parse(typed).expect("valid"),
+                MessageId { ts: ServerTs(2), seq: Seq(0), channel: ChannelId::NIL },
+            );
+            let search = Search {
+                slot: Slot(0),
+                query: typed.into(),
+                sender: None,
+                since: ServerTs(0),
+                before,
+                limit: 1,
+                channels: Vec::new(),
+            };
+            let wanted = Wanted {
+                shard: ShardId(0),
+                search: &search,
+                query: &query,
+                deadline: Instant::now() + PATIENCE,
+            };
+            index.snapshot().find(wanted, [(ChannelId([1; 16]), Seq(0))]).expect("searched")
+        })
+    });
+    assert!(alone == crowded && alone[0].messages.len() == 1);
+}

@@ -12,6 +12,7 @@ use throng_search_core::{Query as Parsed, texts_of};
 use throng_wire::frame::{Hits, Search};
 use throng_wire::limits::{SEARCH_CHANNELS_MAX, SEARCH_HITS_MAX};
 use throng_wire::{ChannelId, Code, MessageId, Seq, ShardId, Slot};
+use tokio::task::yield_now;
 use tokio::time::error::Elapsed;
 use tokio::time::{sleep, timeout};
 use utoipa::ToSchema;
@@ -20,7 +21,9 @@ use super::events::Event;
 use super::{limit, senders};
 use crate::caller::Caller;
 use crate::extract::{Json, Query, id};
-use crate::limits::{SEARCH_OPERATIONS, SEARCH_SAMPLE_FROM, SEARCH_SAMPLE_WAIT_MAX, SEARCH_TIME_MAX};
+use crate::limits::{
+    SEARCH_LONG_HIT_BYTES, SEARCH_OPERATIONS, SEARCH_SAMPLE_FROM, SEARCH_SAMPLE_WAIT_MAX, SEARCH_TIME_MAX,
+};
 use crate::problem::Problem;
 
 /// What to search for.
@@ -86,7 +89,7 @@ pub(crate) async fn find(caller: Caller, Query(wanted): Query<Wanted>) -> Result
     let limit = limit(wanted.limit, 20, SEARCH_HITS_MAX)?;
     let (since, end) = operators::times(&query, wanted.utc_offset)?;
     let end = MessageId { ts: end, seq: Seq(0), channel: ChannelId([0; 16]) };
-    let before = wanted.cursor.as_deref().map_or(Ok(end), id)?.min(end);
+    let before = wanted.cursor.as_deref().filter(|it| !it.is_empty()).map_or(Ok(end), id)?.min(end);
     caller.charge(SEARCH_OPERATIONS)?;
     let channels = match &wanted.channel {
         Some(channel) => vec![id(channel)?],
@@ -99,13 +102,19 @@ pub(crate) async fn find(caller: Caller, Query(wanted): Query<Wanted>) -> Result
     messages.truncate(limit.into());
     let next = messages.last().filter(|_| has_more).map(MessageId::to_string);
     let mut page = SearchPage { hits: Vec::new(), next, complete: is_complete };
-    let fetches =
-        messages.into_iter().map(|message| timeout(SEARCH_TIME_MAX, fetch(&caller, &query, message)));
-    for fetched in join_all(fetches).await {
-        match fetched {
-            Ok(Ok(hit)) => page.hits.extend(hit),
-            _ => page.complete = false,
+    let fetches = messages.iter().map(|message| timeout(SEARCH_TIME_MAX, fetch(&caller, *message)));
+    for (fetched, message) in join_all(fetches).await.into_iter().zip(&messages) {
+        page.complete &= matches!(fetched, Ok(Ok(_)));
+        let Ok(Ok(Some((event, texts)))) = fetched else { continue };
+        // The thread also serves other users.
+        if texts.iter().map(String::len).sum::<usize>() > SEARCH_LONG_HIT_BYTES {
+            caller.charge(1)?;
+            yield_now().await;
         }
+        let Some(pieces) = query.snippet(&texts) else { continue }; // it was edited or deleted
+        let snippet =
+            pieces.into_iter().map(|it| SnippetPiece { text: it.text, marked: it.is_match }).collect();
+        page.hits.push(SearchHit { channel: message.channel.to_string(), event, snippet });
     }
     Ok(Json(page))
 }
@@ -145,8 +154,8 @@ fn merge(answers: &[Result<Result<Hits, Problem>, Elapsed>]) -> Hits {
     Hits { messages, is_complete: found().filter(|hits| hits.is_complete).count() == answers.len() }
 }
 
-/// Reads a hit through its shard. `None` if it was deleted or edited, or the caller can no longer read it.
-async fn fetch(caller: &Caller, query: &Parsed, hit: MessageId) -> Result<Option<SearchHit>, Problem> {
+/// Reads a hit and its texts through its shard. `None` if the caller can no longer read it.
+async fn fetch(caller: &Caller, hit: MessageId) -> Result<Option<(Event, Vec<String>)>, Problem> {
     let MessageId { ts, seq, channel } = hit;
     let page = match caller.fetch(channel, Seq(seq.0.saturating_sub(1)), 1).await {
         Ok(Ok(page)) => page,
@@ -156,10 +165,8 @@ async fn fetch(caller: &Caller, query: &Parsed, hit: MessageId) -> Result<Option
     let Some(event) = page.events.first().filter(|event| (event.seq, event.ts) == (seq, ts)) else {
         return Ok(None);
     };
-    let Some(pieces) = query.snippet(&texts_of(event)) else { return Ok(None) };
+    let texts = texts_of(event);
     let mut event = Event::new(channel, event, page.changes.first());
     senders::name(caller, channel, std::slice::from_mut(&mut event)).await?;
-    let snippet =
-        pieces.into_iter().map(|piece| SnippetPiece { text: piece.text, marked: piece.is_match }).collect();
-    Ok(Some(SearchHit { channel: channel.to_string(), event, snippet }))
+    Ok(Some((event, texts)))
 }

@@ -52,7 +52,7 @@ pub(super) async fn channels(caller: &Caller, query: &Query) -> Result<Vec<Chann
 
 /// `me`, an id, the name of an account, or else the subject of one of this server's tokens.
 async fn user(caller: &Caller, text: &str) -> Result<UserId, Problem> {
-    if let Ok(user) = if text == "me" { Ok(caller.bearer.user) } else { text.parse() } {
+    if let Ok(user) = if text == "me" { Ok(caller.bearer.user) } else { caller.app.user_id(text) } {
         return Ok(user);
     }
     let person = match (caller.app.accounts_of(caller.bearer.tenant).await?, Name::parse(text)) {
