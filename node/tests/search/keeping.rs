@@ -1,6 +1,7 @@
 //! The index after crashes, damage, deletions, and changes of the cluster.
 
 use std::fs;
+use std::io::Write;
 use std::path::{Path, PathBuf};
 
 use serde_json::{Value, json};
@@ -56,6 +57,18 @@ fn the_index_has_each_message_once_after_a_kill_damage_and_a_rebuild() {
         (node, alice) = start(dir.path(), "");
         go_on(&node, &mut alice);
     }
+    // Damage that no query meets is found too. The file keeps its length, because it is mapped.
+    let damaged = dictionaries(&folder)[0].with_extension("fast");
+    fs::File::options()
+        .write(true)
+        .open(&damaged)
+        .and_then(|mut file| file.write_all(&[0xff; 8]))
+        .expect("written");
+    fs::write(folder.join("notes.txt"), "not of the index").expect("written");
+    wait("the damaged file is gone", || (!damaged.exists()).then_some(()));
+    go_on(&node, &mut alice);
+    assert!(folder.join("notes.txt").exists());
+
     let old = dictionaries(&folder);
     assert_eq!(node.operate(&["search", "rebuild"]).code, Some(0));
     wait("the old files are gone", || old.iter().all(|file| !file.exists()).then_some(()));

@@ -12,6 +12,8 @@ pub(crate) enum Error {
     State(#[from] throng_router_core::Fatal),
     #[error("{0}")]
     Unusable(&'static str),
+    #[error("the file {0} is damaged")]
+    Damaged(std::path::PathBuf),
 }
 
 /// tantivy trusts its files, and may panic if they are damaged.

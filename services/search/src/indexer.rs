@@ -1,9 +1,11 @@
 //! The thread that keeps the index up to date, and opens it again after any failure.
 
 use std::collections::BTreeMap;
+use std::path::Path;
 use std::sync::atomic::Ordering::Relaxed;
 use std::thread::park_timeout;
 use std::time::{Duration, Instant};
+use std::{fs, io};
 
 use serde::{Deserialize, Serialize};
 use throng_router_core::feed::Source;
@@ -15,7 +17,9 @@ use throng_wire::ShardId;
 use crate::error::{Error, guarded};
 use crate::follower::{Follower, Position};
 use crate::index::{Files, Index};
-use crate::limits::{COMMIT_EVERY, COMMIT_PAUSE, POLL_EVERY, RETRY_MAX, RETRY_MIN, ROUND_BYTES};
+use crate::limits::{
+    COMMIT_EVERY, COMMIT_PAUSE, POLL_EVERY, RETRY_MAX, RETRY_MIN, ROOM_BYTES_MIN, ROUND_BYTES,
+};
 use crate::shared::{Options, Published, Shared};
 
 /// What each commit stores.
@@ -34,12 +38,26 @@ pub(crate) fn run(options: &Options, state: &RocksState, shared: &Shared) {
         let began = Instant::now();
         if let Err(error) = guarded(|| Indexer::open(options, state, shared)?.run()) {
             shared.failures.fetch_add(1, Relaxed);
-            tracing::warn!(%error, "the search index has failed, and will be opened again");
+            // The threads of tantivy do not pass on why they have failed.
+            let disk = try_disk(&options.folder).err().map(|error| error.to_string());
+            tracing::warn!(%error, disk, "the search index has failed, and will be opened again");
             pause = if began.elapsed() > RETRY_MAX { RETRY_MIN } else { pause };
             park_timeout(pause);
+            while try_disk(&options.folder).is_err()
+                && !shared.is_stopped.load(Relaxed)
+                && !shared.wants_rebuild.load(Relaxed)
+            {
+                park_timeout(RETRY_MIN);
+            }
             pause = RETRY_MAX.min(2 * pause);
         }
     }
+}
+
+fn try_disk(folder: &Path) -> io::Result<()> {
+    fs::create_dir_all(folder)?;
+    let path = folder.join(".tmp-room");
+    fs::write(&path, vec![1; ROOM_BYTES_MIN]).and(fs::remove_file(path))
 }
 
 struct Indexer<'a> {
@@ -96,6 +114,7 @@ impl<'a> Indexer<'a> {
 
     /// Reads and commits changes. Returns the time from its beginning to that of the next round.
     fn round(&mut self) -> Result<Duration, Error> {
+        self.index.scrub(&self.options.folder).inspect_err(|_| self.shared.published().snapshot = None)?;
         let has_more = |followers: &BTreeMap<_, _>| followers.values().any(Follower::has_more);
         let mut bytes = self.step_all()?;
         while bytes < ROUND_BYTES && has_more(&self.followers) {

@@ -3,6 +3,7 @@
 mod columns;
 mod removal;
 mod schema;
+mod scrub;
 mod snapshot;
 #[cfg(test)]
 mod tests;
@@ -25,6 +26,7 @@ pub(crate) use self::removal::Removal;
 use self::removal::Removals;
 pub(crate) use self::schema::Message;
 use self::schema::{FORMAT, Keys, TOKENIZER, WordTokenizer};
+use self::scrub::Scrub;
 pub(crate) use self::snapshot::{Snapshot, Wanted};
 use crate::error::Error;
 use crate::limits::{MERGE_THREADS, MERGED_DOCUMENTS_MAX, SMALL_SEGMENT_DOCUMENTS, WRITER_BYTES};
@@ -75,9 +77,18 @@ impl Files {
         Ok(Self { index: builder.create_in_dir(folder)?, keys: Keys(secret) })
     }
 
-    /// Deletes an index. The folder stays, because it may be a mount point.
+    /// Deletes an index. The folder and other files stay, because it may be a mount point.
     pub(crate) fn remove(folder: &Path) -> io::Result<()> {
-        let paths = fs::read_dir(folder)?.flatten().map(|entry| entry.path());
+        let is_own = |name: &str| {
+            let is_of_segment =
+                name.split_once('.').is_some_and(|(id, _)| SegmentId::from_uuid_string(id).is_ok());
+            is_of_segment
+                || ["meta.json", ".managed.json", ".tantivy-", ".tmp"].iter().any(|it| name.starts_with(it))
+        };
+        let paths = fs::read_dir(folder)?
+            .flatten()
+            .filter(|entry| entry.file_name().to_str().is_some_and(is_own))
+            .map(|entry| entry.path());
         paths.filter(|path| path.is_file()).try_for_each(fs::remove_file)
     }
 }
@@ -89,6 +100,7 @@ pub(crate) struct Index {
     keys: Keys,
     snapshot: Arc<Snapshot>,
     is_dirty: bool,
+    scrub: Scrub,
     /// The segments that the running purge has to rewrite, and its current merge.
     purging: Option<Vec<SegmentId>>,
     merge: Option<Pin<Box<FutureResult<Option<SegmentMeta>>>>>,
@@ -106,12 +118,26 @@ impl Index {
         writer.garbage_collect_files().wait()?; // what a failed commit has left would be in the way of the next
         let reader: IndexReader = index.reader_builder().reload_policy(ReloadPolicy::Manual).try_into()?;
         let snapshot = Arc::new(Snapshot::new(reader.searcher(), keys, None)?);
-        Ok(Self { writer, reader, keys, snapshot, is_dirty: false, purging: None, merge: None })
+        Ok(Self {
+            writer,
+            reader,
+            keys,
+            snapshot,
+            is_dirty: false,
+            scrub: Scrub::default(),
+            purging: None,
+            merge: None,
+        })
     }
 
     /// The last commit.
     pub(crate) fn snapshot(&self) -> Arc<Snapshot> {
         Arc::clone(&self.snapshot)
+    }
+
+    /// Looks for damage, if that is due.
+    pub(crate) fn scrub(&mut self, folder: &Path) -> Result<(), Error> {
+        self.scrub.step(self.writer.index(), folder)
     }
 
     /// Whether changes wait for a commit.
