@@ -32,6 +32,8 @@ export class Session {
   readonly people: People;
   readonly groups: Groups;
   readonly drafts: Drafts;
+  /** The text in the field above the chats, the only chat to search, and whether both stay when the page changes. */
+  readonly search = new Value<{ query: string; channel?: string | undefined; isKept?: boolean }>({ query: "" });
   /** Ends notifications; set by `notifier.ts`, which loads later. */
   onLeaving: ((reason: Leaving) => Promise<void>) | undefined;
   readonly me: UserId;

@@ -1,7 +1,7 @@
 import {
   checkNumber,
   checkType
-} from "./chunks/CHPNOYHZ.js";
+} from "./chunks/3LSCTP6X.js";
 
 // src/follow.ts
 async function* follow(client, id, options) {

@@ -11,7 +11,7 @@ import {
   noticeOf,
   presenceOf,
   tally
-} from "./chunks/JJKIA5W4.js";
+} from "./chunks/7DLLSWJH.js";
 import {
   SignedOut
 } from "./chunks/LSY6HNDM.js";
@@ -34,7 +34,7 @@ import {
   checkNumber,
   checkType,
   demand
-} from "./chunks/CHPNOYHZ.js";
+} from "./chunks/3LSCTP6X.js";
 import {
   FRESH_MS,
   IDS_MAX,

@@ -3,7 +3,7 @@ import {
   eventAt,
   messageAt,
   reactors
-} from "./chunks/REW6H2EV.js";
+} from "./chunks/6ZCPUOGO.js";
 export {
   copyFiles,
   eventAt,

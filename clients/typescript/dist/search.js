@@ -1,11 +1,11 @@
 import {
   call
-} from "./chunks/Q2KKPAV3.js";
+} from "./chunks/IGPPTO4A.js";
 import {
   checkId,
   checkNumber,
   checkType
-} from "./chunks/CHPNOYHZ.js";
+} from "./chunks/3LSCTP6X.js";
 
 // src/search.ts
 var hitOf = ({ channel, snippet, event: { seq, ts, sender_id, text = "", thread, also_in_chat } }) => ({ channel, seq, time: ts, sender: sender_id, text, thread: also_in_chat ? void 0 : thread, snippet });

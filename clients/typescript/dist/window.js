@@ -1,7 +1,7 @@
 import {
   timelineWindow,
   withChanges
-} from "./chunks/GJKGNM4O.js";
+} from "./chunks/VWVGR4N5.js";
 export {
   timelineWindow,
   withChanges

@@ -13,7 +13,8 @@ export function demand<T>(value: T, name: string, isRight: unknown, wanted: stri
 }
 
 export const checkType = <T>(value: T, name: string, type: "string" | "boolean" | "function" | "object"): T =>
-  demand(value, name, typeof value === type && value !== null, `of type ${type}`);
+  // Errors end up in logs, so they must not quote a token.
+  demand(name === "token" && typeof value === "string" ? ("…" as T) : value, name, typeof value === type && value !== null, `of type ${type}`);
 
 export const checkNumber = (value: number, name: string): number =>
   demand(value, name, Number.isSafeInteger(value) && value >= 0, "an integer >= 0");

@@ -6,19 +6,46 @@ import { Face } from "../ui/face.tsx";
 import { useSession, useView } from "../ui/hooks.ts";
 import { card } from "../ui/name.tsx";
 import { GroupRows } from "./directory.tsx";
-import { MessageRows, useMessageSearch } from "./messages.tsx";
+import { MessageRows } from "./messages.tsx";
 import { directoryOf } from "./server.ts";
+import { useMessageSearch } from "./use-message-search.ts";
 import { usePeopleSearch, useSearch } from "./use-search.ts";
 
 const PEOPLE_MAX = 20;
 
-export function Found({ query, hasChats }: { query: string; hasChats: boolean }) {
+const HINT = 'Narrow it down with "exact words", from:username, in:chat, after:2026-01-31, before: or has:file.';
+
+export function Found(props: { query: string; hasChats: boolean }) {
+  const { channel } = useView(useSession().search);
+  return channel ? <InChat id={channel} query={props.query} /> : <Everywhere {...props} />;
+}
+
+function InChat({ id, query }: { id: string; query: string }) {
+  const session = useSession();
+  const info = useView(session.client.channel(id).info);
+  const messages = useMessageSearch();
+  const status = messages.isSearching ? "Looking…" : "Nothing was found.";
+  return (
+    <>
+      <li class="heading cut">Only in <bdi>{session.title(info)}</bdi></li>
+      <MessageRows {...messages} />
+      <li class="note">
+        <p role="status">{messages.problem || (query.trim() && !messages.hits.length && status)}</p>
+        <button type="button" class="txt" onClick={() => session.search.set({ query })}>
+          Search all chats
+        </button>
+      </li>
+    </>
+  );
+}
+
+function Everywhere({ query, hasChats }: { query: string; hasChats: boolean }) {
   const { accounts, client, people } = useSession();
   const channels = useView(client.channels).filter(({ isRequest }) => !isRequest);
   const shown = new Set(channels.flatMap(({ id, peer }) => peer ?? id));
   const persons = usePeopleSearch(query);
   const listed = useSearch(query.trim(), directoryOf(accounts).groups);
-  const messages = useMessageSearch(query.trim());
+  const messages = useMessageSearch();
   const strangers = persons.found.filter(({ id }) => !shown.has(id)).slice(0, PEOPLE_MAX);
   const fits = matches(query);
   const groups = listed.found.filter(({ id, name }) => !shown.has(id) && (!listed.isSearching || fits(name)));
@@ -49,6 +76,7 @@ export function Found({ query, hasChats }: { query: string; hasChats: boolean })
       <MessageRows {...messages} />
       <li class="note">
         <p role="status">{persons.problem || listed.problem || messages.problem || (isEmpty && status)}</p>
+        <p><small>{HINT}</small></p>
         <a class="txt" href={hrefOf.groups}>
           Browse open groups
         </a>

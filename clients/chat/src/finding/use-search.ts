@@ -3,12 +3,12 @@
 import type { Profile } from "@throng/client";
 import { useEffect, useState } from "preact/hooks";
 import { sentence } from "../model/errors.ts";
-import { matches } from "../model/names.ts";
+import { isWebhook, matches } from "../model/names.ts";
 import { useSession, useView } from "../ui/hooks.ts";
 import { directoryOf } from "./server.ts";
 
 /** Milliseconds without typing before the server is asked. */
-const PAUSE_MS = 250;
+export const PAUSE_MS = 250;
 
 interface Search<T> {
   /** Until the answer arrives, this is the previous one. */
@@ -19,8 +19,9 @@ interface Search<T> {
 
 export function useSearch<T>(query: string, search: (query: string) => Promise<readonly T[]>): Search<T> {
   const [answer, setAnswer] = useState({ query: "", found: [] as readonly T[], problem: "" });
+  const isOnline = useView(useSession().client.state).status === "online";
   useEffect(() => {
-    if (!query) return;
+    if (!query || (answer.query === query && !answer.problem)) return;
     let isCurrent = true;
     const take = (found: readonly T[], problem = "") => isCurrent && setAnswer({ query, found, problem });
     const timer = setTimeout(() => search(query).then(take, (error) => take([], sentence(error, "find"))), PAUSE_MS);
@@ -28,7 +29,7 @@ export function useSearch<T>(query: string, search: (query: string) => Promise<r
       isCurrent = false;
       clearTimeout(timer);
     };
-  }, [query]);
+  }, [query, isOnline]);
   const isAnswered = answer.query === query;
   return { found: query ? answer.found : [], problem: isAnswered ? answer.problem : "", isSearching: !!query && !isAnswered };
 }
@@ -41,7 +42,7 @@ export function usePeopleSearch(text: string): Search<Profile> {
   const search = useSearch(query, directoryOf(accounts).people);
   const fits = matches(query);
   const found = [...profiles.values(), ...search.found.filter(({ id }) => !profiles.has(id))]
-    .filter(({ name, displayName }) => fits(`${displayName}@${name}`))
+    .filter(({ id, name, displayName }) => !isWebhook(id) && fits(`${displayName}@${name}`))
     .sort((a, b) => Number(b.name === query) - Number(a.name === query));
   // The server may take more letters for equal than the app does.
   const others = search.isSearching ? [] : search.found.filter(({ id }) => !found.some((other) => other.id === id));

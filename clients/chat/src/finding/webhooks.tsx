@@ -35,7 +35,7 @@ export function Webhooks({ id, onClose }: { id: ChannelId; onClose: () => void }
     <Dialog title="Webhooks" onClose={onClose}>
       <div class="fields">
         <p>A webhook lets a program post to this group. Enter its URL where the program asks for one of Slack or Mattermost.</p>
-        {hooks.length > 0 && <ul>{hooks.map((hook) => <Row key={hook.id} hook={hook} onDelete={() => attempt(remove(hook.id))} />)}</ul>}
+        {hooks.length > 0 && <ul class="hooks">{hooks.map((hook) => <Row key={hook.id} hook={hook} onDelete={() => attempt(remove(hook.id))} />)}</ul>}
         {created ? (
           <Secret url={created.url} onDone={() => setCreated(undefined)} />
         ) : (
@@ -54,13 +54,15 @@ function Row({ hook: { name, creator, created }, onDelete }: { hook: Webhook; on
   const { people } = useSession();
   useView(people);
   const [isAsking, setAsking] = useState(false);
+  // The second half of a double click is not an answer.
+  const onClick = ({ detail }: MouseEvent) => (isAsking && detail < 2 ? onDelete() : setAsking(true));
   return (
     <li class="set">
       <div>
         <b class="cut">{name}</b>
         <small class="soft cut"><bdi>{people.nameOf(creator) ?? "…"}</bdi> · {full(created)}</small>
       </div>
-      <button type="button" class="btn sm danger" onClick={isAsking ? onDelete : () => setAsking(true)} onBlur={() => setAsking(false)}>
+      <button type="button" class="btn sm danger" onClick={onClick} onBlur={() => setAsking(false)}>
         {isAsking ? "Really delete" : "Delete"}<span class="hush"> {name}</span>
       </button>
     </li>

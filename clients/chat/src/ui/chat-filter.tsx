@@ -6,7 +6,7 @@ import { matches } from "../model/names.ts";
 import { route } from "../route.ts";
 import type { Session } from "../session.ts";
 import { Value } from "../value.ts";
-import { useView } from "./hooks.ts";
+import { useSession, useView } from "./hooks.ts";
 import { Icon } from "./icons.tsx";
 
 /** True from Ctrl+K until the field has the focus. It may have to appear first. */
@@ -33,7 +33,10 @@ export function onListKey(event: KeyboardEvent): void {
   all[at + step]?.focus();
 }
 
-export function ChatFilter({ query, onChange }: { query: string; onChange: (query: string) => void }) {
+export function ChatFilter() {
+  const { search } = useSession();
+  const { query, channel } = useView(search);
+  const end = () => search.snapshot.isKept || search.set({ query: "" });
   const field = useRef<HTMLInputElement>(null);
   const isWanted = useView(isFieldWanted);
   useLayoutEffect(() => {
@@ -42,14 +45,17 @@ export function ChatFilter({ query, onChange }: { query: string; onChange: (quer
     field.current?.select();
     isFieldWanted.set(false);
   }, [isWanted]);
-  useLayoutEffect(() => route.subscribe(() => onChange("")), []);
+  useLayoutEffect(() => route.subscribe(end), []);
   const onKeyDown = (event: KeyboardEvent) => {
-    if (!query || event.isComposing || (event.key !== "Enter" && event.key !== "Escape")) return;
+    if (!(query || channel) || event.isComposing || (event.key !== "Enter" && event.key !== "Escape")) return;
     event.preventDefault();
-    const first = event.key === "Enter" ? rows()[1] : undefined;
-    first?.click();
-    // Without a row, the server may still be searching.
-    if (first || event.key === "Escape") onChange("");
+    if (event.key === "Escape") return search.set({ query: "" });
+    // The server may still be searching.
+    const first = rows()[1];
+    if (!first || first.ariaBusy === "true") return;
+    search.set({ query, channel });
+    first.click();
+    end();
   };
   return (
     <label class="find">
@@ -62,7 +68,7 @@ export function ChatFilter({ query, onChange }: { query: string; onChange: (quer
         placeholder="Find chats, people and messages"
         maxLength={170}
         value={query}
-        onInput={({ currentTarget }) => onChange(currentTarget.value)}
+        onInput={({ currentTarget }) => search.set({ query: currentTarget.value, channel })}
         onKeyDown={onKeyDown}
       />
     </label>

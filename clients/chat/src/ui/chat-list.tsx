@@ -84,7 +84,7 @@ interface SectionsProps {
 function Sections({ channels, current, onRelease, children }: SectionsProps) {
   const session = useSession();
   const [chosen, choose] = useState<Section>(lastSections.get(session) ?? "All");
-  const [query, setQuery] = useState("");
+  const { query, channel } = useView(session.search);
   const active = channels.filter(({ isArchived }) => !isArchived);
   const mentions = channels.reduce((sum, channel) => sum + channel.mentions + channel.replyMentions, 0);
   const replies = channels.reduce((sum, channel) => sum + channel.unreadReplies, 0);
@@ -92,25 +92,25 @@ function Sections({ channels, current, onRelease, children }: SectionsProps) {
   // The title of the page counts these too.
   const calling = archived.filter((channel) => calls(channel, Date.now())).length;
   const counts = { All: 0, Unread: active.filter(isUnread).length, Mentions: mentions, Threads: replies, Archive: calling };
-  const section = query.trim() ? "Found" : chosen === "Archive" && !archived.length ? "All" : chosen;
+  const section = query.trim() || channel ? "Found" : chosen === "Archive" && !archived.length ? "All" : chosen;
   const shown = {
     All: () => active,
     Unread: () => active.filter((channel) => isUnread(channel) || channel.id === current),
     Mentions: () => [],
     Threads: () => [],
     Archive: () => archived,
-    Found: () => findChats(session, channels, query),
+    Found: () => findChats(session, channel ? [] : channels, query),
   }[section]();
   const { box, onScroll, start, end } = useRows(shown.length, section + query);
   const show = (name: Section) => {
     choose(name);
     lastSections.set(session, name);
-    setQuery("");
+    session.search.set({ query: "" });
   };
   return (
     <>
       <div>
-        <ChatFilter query={query} onChange={setQuery} />
+        <ChatFilter />
         <div class="tabs">
           {channels.length > 0 &&
             SECTIONS.filter((name) => name !== "Archive" || archived.length).map((name) => (

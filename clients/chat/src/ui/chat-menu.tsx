@@ -7,6 +7,7 @@ import { go, hrefOf, route } from "../route.ts";
 import type { Session } from "../session.ts";
 import { threadsOf } from "../threads/followed.ts";
 import { aim } from "./aim.ts";
+import { isFieldWanted } from "./chat-filter.tsx";
 import { complain } from "./complaint.tsx";
 import { useSession, useView } from "./hooks.ts";
 import { PeerActions } from "./peer.tsx";
@@ -27,6 +28,7 @@ export function ChatMenu() {
     menu.current?.querySelector("button")?.focus();
   }, [aimed]);
   const extras = [...(aimed?.extras ?? [])];
+  if (info && extras.length) extras.push({ label: "Search this chat", run: () => searchIn(session, info.id) });
   if (info?.unreadReplies) extras.push({ label: "Mark threads as read", run: () => readThreads(session, info.id) });
   return (
     <div id={MENU} class="menu" popover="auto" ref={menu}>
@@ -61,6 +63,12 @@ export function ChatMenu() {
       )}
     </div>
   );
+}
+
+function searchIn({ search }: Session, channel: ChannelId): void {
+  if (!document.querySelector(".list")) go(hrefOf.chats); // a narrow window shows one pane
+  search.set({ query: "", channel });
+  isFieldWanted.set(true);
 }
 
 function readThreads(session: Session, id: ChannelId): void {

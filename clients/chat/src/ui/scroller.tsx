@@ -133,7 +133,10 @@ export class Scroller<Row extends Drawable> extends Component<ScrollerProps<Row>
       const row = this.#align(box, { seq, top });
       // Measuring again each time would add up the rounding of `scrollTop`.
       if (this.#isArriving || (row && Math.abs(topOf(row, box) - top) > 1)) this.#anchorTo(row, box);
-      if (this.#isArriving && this.#goal.isFocused) row?.focus({ preventScroll: true });
+      if (this.#isArriving && this.#goal.isFocused) {
+        row?.focus({ preventScroll: true });
+        row?.setAttribute("data-goal", "");
+      }
       this.#isAtEnd = this.#isNearEnd(box, 2);
     }
     this.#isArriving = false;

@@ -76,6 +76,18 @@ scenario("the field finds messages in pages, and a hit opens its chat there", NO
   await inspect(page, "hits");
   await oldest.click();
   await message(page, "Frau Müller has the").waitFor();
+  await page.locator("[data-goal]:focus").waitFor();
+  assert.equal(await page.locator(".hit").count(), 23, "the hits stay");
+  await page.setViewportSize(PHONE);
+  await page.getByRole("link", { name: "All chats" }).click();
+  await oldest.click();
+  await click(page, "Chat options", "Search this chat");
+  await page.getByText("Only in Bakers").waitFor();
+  await find(page, "muller from:Ida");
+  await oldest.waitFor();
+  await inspect(page, "hits-in-chat");
+  await club.delete(3);
+  await page.getByText("Nothing was found.").waitFor();
   await find(page, "from:me");
   await page.getByText("Add a word to search for.").waitFor();
 });
@@ -98,15 +110,18 @@ scenario("an admin creates a webhook, and programs post with the mark of a bot",
 
   await row(page, "On call").click();
   await click(page, "Members", "Webhooks");
-  await page.getByLabel("Name").fill("Alerts");
+  await page.getByLabel("Name").fill(LONG_NAME);
   await click(page, "Create webhook");
   const url = await page.getByRole("textbox", { name: /^URL/ }).inputValue();
   const alert = async () => (await fetch(url, { method: "POST", body: '{"attachments": [{"title": "Disk full"}]}' })).status;
   assert.equal(await alert(), 200);
-  for (const text of ["High water", "Disk full"]) await message(page, text).locator(".tag").waitFor();
+  for (const text of ["High water", "Disk full"]) await page.locator(".m", { hasText: text }).locator(".tag").waitFor();
+  const listed = page.getByRole("dialog").getByRole("listitem");
+  await listed.waitFor();
+  assert.ok(await page.getByRole("dialog").evaluate((box) => box.scrollWidth <= box.clientWidth), "the list fits");
   await inspect(page, "webhooks");
-  await click(page, "Delete Alerts", "Really delete Alerts");
-  await page.getByRole("button", { name: "Create webhook" }).waitFor();
+  await click(page, `Delete ${LONG_NAME}`, `Really delete ${LONG_NAME}`);
+  await listed.waitFor({ state: "detached" });
   assert.equal(await alert(), 404);
 });
 

@@ -1,7 +1,7 @@
 import {
   ChannelView,
   isOpen
-} from "../chunks/JJKIA5W4.js";
+} from "../chunks/7DLLSWJH.js";
 import {
   SignedOut
 } from "../chunks/LSY6HNDM.js";
@@ -13,7 +13,7 @@ import {
 } from "../chunks/US7C3BRQ.js";
 import {
   checkType
-} from "../chunks/CHPNOYHZ.js";
+} from "../chunks/3LSCTP6X.js";
 import {
   request
 } from "../chunks/HOLV4RSE.js";

@@ -1,6 +1,6 @@
 import {
   httpDirectory
-} from "../chunks/Q2KKPAV3.js";
+} from "../chunks/IGPPTO4A.js";
 import {
   groupPhoto,
   isDeletion,

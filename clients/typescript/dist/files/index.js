@@ -1,7 +1,7 @@
 import {
   sendFiles,
   shorten
-} from "../chunks/5T6SYJOO.js";
+} from "../chunks/QQKYDYUB.js";
 import {
   exchange
 } from "../chunks/6O5FS3EJ.js";
@@ -10,7 +10,7 @@ import {
   checkNumber,
   checkType,
   demand
-} from "../chunks/CHPNOYHZ.js";
+} from "../chunks/3LSCTP6X.js";
 import {
   httpAddressOf,
   request

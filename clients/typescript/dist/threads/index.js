@@ -1,13 +1,13 @@
 import {
   eventAt
-} from "../chunks/REW6H2EV.js";
+} from "../chunks/6ZCPUOGO.js";
 import {
   withChanges
-} from "../chunks/GJKGNM4O.js";
+} from "../chunks/VWVGR4N5.js";
 import {
   checkId,
   checkNumber
-} from "../chunks/CHPNOYHZ.js";
+} from "../chunks/3LSCTP6X.js";
 
 // src/threads/limits.ts
 var REPLIES_MAX = 500;

@@ -5,17 +5,17 @@ import {
 import {
   ChannelView,
   Source
-} from "../chunks/JJKIA5W4.js";
+} from "../chunks/7DLLSWJH.js";
 import {
   sendFiles
-} from "../chunks/5T6SYJOO.js";
+} from "../chunks/QQKYDYUB.js";
 import {
   checkId,
   checkIds,
   checkNumber,
   checkType,
   demand
-} from "../chunks/CHPNOYHZ.js";
+} from "../chunks/3LSCTP6X.js";
 import {
   closed,
   failure,

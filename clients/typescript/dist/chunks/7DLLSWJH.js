@@ -47,7 +47,7 @@ import {
   checkNumber,
   checkType,
   demand
-} from "./CHPNOYHZ.js";
+} from "./3LSCTP6X.js";
 import {
   httpAddressOf,
   request

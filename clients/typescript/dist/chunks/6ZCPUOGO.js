@@ -4,7 +4,7 @@ import {
 import {
   checkId,
   checkNumber
-} from "./CHPNOYHZ.js";
+} from "./3LSCTP6X.js";
 import {
   filesOf
 } from "./3TK5RWYK.js";

@@ -5,7 +5,7 @@ import {
   checkNumber,
   checkType,
   demand
-} from "./CHPNOYHZ.js";
+} from "./3LSCTP6X.js";
 import {
   FILES,
   FILES_MAX,

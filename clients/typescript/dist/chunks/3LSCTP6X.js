@@ -8,7 +8,10 @@ function demand(value, name, isRight, wanted) {
   const given = typeof value === "string" ? `"${value}"` : Object(value) === value ? `this ${typeof value}` : String(value);
   throw mistake(`${name} must be ${wanted}, not ${given}`);
 }
-var checkType = (value, name, type) => demand(value, name, typeof value === type && value !== null, `of type ${type}`);
+var checkType = (value, name, type) => (
+  // Errors end up in logs, so they must not quote a token.
+  demand(name === "token" && typeof value === "string" ? "\u2026" : value, name, typeof value === type && value !== null, `of type ${type}`)
+);
 var checkNumber = (value, name) => demand(value, name, Number.isSafeInteger(value) && value >= 0, "an integer >= 0");
 var checkChoice = (value, name, choices) => demand(value, name, choices.includes(value), `one of ${choices.join(", ")}`);
 var checkId = (id, name = "user") => demand(

@@ -7,7 +7,7 @@ import {
 } from "./ZOWFEIUB.js";
 import {
   checkNumber
-} from "./CHPNOYHZ.js";
+} from "./3LSCTP6X.js";
 import {
   BEFORE_ANCHOR,
   HISTORY_PAGE,

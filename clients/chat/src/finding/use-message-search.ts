@@ -1,0 +1,84 @@
+/** The pages of hits for the text in the field. They follow edits and deletions, and a failed search is repeated. */
+
+import type { ThrongError } from "@throng/client";
+import { search, type SearchPage } from "@throng/client/search";
+import { useEffect, useState } from "preact/hooks";
+import { sentence } from "../model/errors.ts";
+import { matches } from "../model/names.ts";
+import { SERVER } from "../server.ts";
+import type { Session } from "../session.ts";
+import { findChats } from "../ui/chat-filter.tsx";
+import { useSession, useView } from "../ui/hooks.ts";
+import { PAUSE_MS } from "./use-search.ts";
+
+const INCOMPLETE = "Some messages may be missing. The search goes on.";
+/** Milliseconds for each page until hits are loaded again. */
+const REFRESH_MS = 3_000;
+
+interface Answer {
+  readonly key: string;
+  readonly pages: readonly SearchPage[];
+  /** The newest event of each chat when the search began. */
+  readonly heads: ReadonlyMap<string, number>;
+  readonly error?: ThrongError | undefined;
+}
+
+/** On a phone, a chat replaces the list, and "Back" should return to the same hits. */
+const kept = new WeakMap<Session, Answer>();
+
+/** `more` loads the next page, if there is one. */
+export function useMessageSearch() {
+  const session = useSession();
+  const { query: typed, channel, isKept } = useView(session.search);
+  const heads = new Map(useView(session.client.channels).map(({ id, head }) => [id, head]));
+  const query = withIds(session, typed.trim());
+  const key = query && `${channel} ${query}`;
+  const [answer, setAnswer] = useState<Answer>((isKept && kept.get(session)) || { key: "", pages: [], heads });
+  kept.set(session, answer);
+  const ask = (cursor?: string) => search({ url: SERVER, token: session.accounts.token }, query, { cursor, channel });
+
+  const { pages, error } = answer;
+  const hits = key ? pages.flatMap((page) => page.hits) : [];
+  const isSearching = answer.key !== key;
+  const isComplete = pages.every((page) => page.isComplete);
+  const hasChanged = hits.some((hit) => heads.get(hit.channel) !== answer.heads.get(hit.channel));
+  const isDue = isSearching || (error ? error.rule !== "give up" : hasChanged || !isComplete);
+  useEffect(() => {
+    if (!isDue) return;
+    let isCurrent = true;
+    const old = isSearching ? [] : pages;
+    const load = async () => {
+      const fresh = key ? [await ask()] : [];
+      while (isCurrent && fresh.length < old.length && fresh.at(-1)?.next) fresh.push(await ask(fresh.at(-1)?.next));
+      return fresh;
+    };
+    const take = (pages: readonly SearchPage[], error?: ThrongError) => isCurrent && setAnswer({ key, pages, heads, error });
+    const pause = isSearching ? PAUSE_MS : REFRESH_MS * (old.length || 1);
+    const timer = setTimeout(() => load().then(take, (error) => take(old, error)), pause);
+    return () => {
+      isCurrent = false;
+      clearTimeout(timer);
+    };
+  }, [key, answer, isDue]);
+
+  const next = isSearching ? undefined : pages.at(-1)?.next;
+  const change = (fields: Partial<Answer>) => setAnswer((now) => (now === answer ? { ...now, ...fields } : now));
+  const more = () => ask(next).then((page) => change({ pages: [...pages, page] }), (error) => change({ error }));
+  const problem = error && error.code !== "unsupported" ? sentence(error, "find") : isComplete ? "" : INCOMPLETE;
+  return { hits, problem: isSearching ? "" : problem, isSearching, more: next ? more : undefined };
+}
+
+/** The server knows only usernames, and the names of recent groups. */
+function withIds(session: Session, query: string): string {
+  const { client, people } = session;
+  return query.replace(/(?<=^|\s)(from|in):("[^"]+"|[^\s"@]+)/g, (whole, operator: string, value: string) => {
+    const name = value.replaceAll('"', "").toLowerCase();
+    if (operator === "from" && (name === "me" || people.named(name))) return whole;
+    const fits = matches(name);
+    const [only, other] =
+      operator === "in"
+        ? findChats(session, client.channels.snapshot, name)
+        : [...people.snapshot.profiles.values()].filter(({ displayName }) => fits(displayName));
+    return only && !other ? `${operator}:${only.id}` : whole;
+  });
+}
