@@ -49,6 +49,11 @@ pub(crate) struct Connection {
 pub(crate) async fn connect(args: &ConnectArgs, subject: &str, purpose: Use) -> Result<Connection, Failure> {
     let keys = args.data_dir.join("keys");
     let (token, mut device) = match &args.token {
+        Some(token) if token.starts_with("thb_") => {
+            return Err(Failure::Config(
+                "--token is the key of a bot; POST /v1/bots/token gives a token for it".into(),
+            ));
+        }
         Some(token) => (token.clone(), None),
         None => {
             let minter = token::minter(&keys)?;

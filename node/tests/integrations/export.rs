@@ -39,6 +39,8 @@ fn an_export_equals_the_history_and_continues_after_a_torn_line() {
     assert_eq!(file["sha256"], "ba7816bf8f01cfea414140de5dae2223b00361a396177a9cb410ff61f20015ad"); // FIPS 180-2, B.1
     assert_eq!(fs::read(out.join(text(&file["path"]))).expect("there"), b"abc");
 
+    assert!(export("--tenant=0").stderr.contains("complete export already"));
+    fs::remove_file(out.join("COMPLETE")).expect("removed");
     fs::write(events.with_added_extension("part"), &written[..written.len() / 2]).expect("written");
     fs::remove_file(&events).expect("removed");
     alice.write(&direct, "after the export began");

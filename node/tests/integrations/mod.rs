@@ -8,6 +8,8 @@ mod receiver;
 use std::fs;
 use std::path::Path;
 
+use base64::Engine;
+use base64::engine::general_purpose::URL_SAFE_NO_PAD;
 use serde_json::{Value, json};
 
 use crate::channels::Person;
@@ -132,7 +134,7 @@ fn a_service_acts_only_in_its_tenant_and_leaves_a_record() {
     assert_eq!(alice.ask_with("GET", &foreign, &ann, None).0, 403);
 
     let token =
-        shop.must("POST", "/v1/service/tokens", json!({"subject": "ben", "device": "0000000000000001"}));
+        shop.must("POST", "/v1/service/tokens", json!({"subject": "sub:ben", "device": "0000000000000001"}));
     let mut ben = Person::connect(&node.websocket(), text(&token["access_token"]));
     assert_eq!(ben.get(&format!("{group}/events")), shop.get(&format!("{group}/events")));
     for part in ["", "/events", "/members", "/bans", "/pins", "/messages/1/thread"] {
@@ -149,6 +151,13 @@ fn a_service_acts_only_in_its_tenant_and_leaves_a_record() {
     wait("only its own channel is listed", || {
         (shop.get("/v1/service/channels")["channels"] == json!([id_of(&group)])).then_some(())
     });
+    let claims = URL_SAFE_NO_PAD.decode(alice.token.split('.').nth(1).expect("a JWT")).expect("base64");
+    let claims: Value = serde_json::from_slice(&claims).expect("JSON");
+    let account = json!({"subject": claims["sub"], "device": claims["dev"]});
+    assert_eq!(
+        minted(&node.websocket(), &data, &["--service=a"]).status("POST", "/v1/service/tokens", account),
+        403
+    );
     // Neither kind of token can be made into the other.
     for token in [&shop.token[4..], &format!("ths_{}", ben.token)] {
         assert_eq!(Person::connect(&node.websocket(), token).status("GET", &group, Value::Null), 401);

@@ -182,3 +182,29 @@ fn a_webhook_stops_with_the_key_that_has_signed_its_token() {
     await_error(&mut minted(&node.websocket(), &data, &["--service=thief"]), "revoked");
     assert_eq!(receiver.events(), [Value::Null; 0]);
 }
+
+#[test]
+fn one_tenant_takes_only_a_few_places_for_requests() {
+    let dir = tempfile::tempdir().expect("a directory");
+    let (receiver, silent) = (Receiver::start(|_| false), TcpListener::bind("127.0.0.1:0").expect("a port"));
+    let hanging = format!("http://{}/", silent.local_addr().expect("bound"));
+    let (node, mut alice) = start(dir.path(), &allowing(&[&receiver.url, &hanging]));
+    let [mut greedy, mut shop, mut ann] =
+        [["--service=a", "--tenant=0"], ["--service=a", "--tenant=7"], ["--user=ann", "--tenant=7"]]
+            .map(|flags| minted(&node.websocket(), &dir.path().join("data"), &flags));
+    let (own, other) = (alice.open_group(), ann.open_group());
+    (0..100)
+        .for_each(|n| drop(greedy.must("PUT", &format!("/v1/webhooks/{n}"), webhook(&hanging, Some(&own)))));
+    alice.write(&own, "never accepted");
+    shop.must("PUT", "/v1/webhooks/all", webhook(&receiver.url, None));
+    ann.write(&other, "hello");
+    receiver.texts_until("hello");
+
+    silent.set_nonblocking(true).expect("a socket");
+    let begun = Vec::from_iter(silent.incoming().map_while(Result::ok));
+    let ended = node.metric(r#"throng_webhook_requests_total{outcome="failed"}"#).expect("a counter");
+    assert!(
+        begun.len() as i64 - ended as i64 <= 2 * throng_api::limits::DELIVERIES_PER_ACCOUNT,
+        "in two lanes"
+    );
+}

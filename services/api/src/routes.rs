@@ -146,6 +146,7 @@ pub(crate) fn router(app: &Arc<App>) -> Router {
         .route(downloads::PATH, get(downloads::download))
         .route(portraits::PATH, get(portraits::download))
         .route(incoming::PATH, post(incoming::post))
+        .route(&format!("{}/", incoming::PATH), post(incoming::post))
         .merge(tus::routes())
         .with_state(Arc::clone(app))
         .merge(docs::pages())

@@ -406,8 +406,8 @@ const FULL: &str = "THRONG_TEST_FULL_DISK";
 /// No account that was confirmed is lost, and a name that was refused can sign up when there is space.
 #[test]
 fn a_full_disk_refuses_new_accounts_and_loses_none() {
-    // A sign-up writes about seven pages of 8 blocks. With these sizes, the disk fills up at different points of it.
-    for blocks in [800, 816, 832, 848] {
+    // A sign-up writes about eight pages of 8 blocks. With these sizes, the disk fills up at different points of it.
+    for blocks in [1_000, 1_016, 1_032, 1_048] {
         fill_the_disk_and_restart(blocks);
     }
 }

@@ -325,6 +325,7 @@ fn report(
             keys.display()
         ),
     }
+    outln!("incoming webhooks that were deleted after the backup work again");
     match args.keep_logins {
         true => outln!("logins kept: those that ended after the backup are valid again"),
         false => outln!(

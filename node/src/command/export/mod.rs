@@ -71,20 +71,26 @@ pub(crate) fn run(args: &ExportArgs) -> Result<(), Failure> {
         ),
     };
     let options = options(&endpoint(Transport::Ws, &args.server), &token, &keys);
-    let failed =
-        |error| Failure::Runtime(format!("the export in {} is not complete: {error:#}", args.dir.display()));
+    let failed = |error| Failure::Runtime(format!("cannot export to {}: {error:#}", args.dir.display()));
     block_on(async { export(args, &options).await.map_err(failed) })
 }
 
 async fn export(args: &ExportArgs, options: &ClientOptions) -> Result<()> {
     let (dir, mut server) = (&args.dir, Server::new(options)?);
-    let Page { tenant, epoch, .. } = server.get_once("/v1/service/channels").await?;
+    let Page { tenant, epoch, .. } = server
+        .get_once("/v1/service/channels")
+        .await
+        .with_context(|| format!("{} (the client port of a node)", args.server))?;
     if let Some(id) = args.channel {
         let found = server.get::<Value>(&format!("/v1/channels/{id}")).await;
         found.with_context(|| format!("cannot read the channel in tenant {tenant}"))?;
     }
     let manifest = Manifest { format: 1, tenant, channel: args.channel.map(|id| id.to_string()), epoch };
     let (_lock, list, progress) = (claim(dir, &manifest)?, dir.join("channels.jsonl"), Progress::new());
+    ensure!(
+        !dir.join("COMPLETE").exists(),
+        "it has a complete export already; use a new directory for later messages"
+    );
     if !list.exists() {
         write_list(&mut server, &list, manifest.channel, &progress).await?;
     }

@@ -39,7 +39,7 @@ async fn find(args: &SearchArgs) -> Result<(), Failure> {
         }
         error => failed("cannot search", &error),
     })?;
-    let text = args.query.join(" ");
+    let text = Vec::from_iter(args.query.iter().map(|word| requoted(word, args.query.len()))).join(" ");
     let (mut query, mut left, mut is_complete) = (Query::new(&text), usize::from(args.limit), true);
     while left > 0 {
         query.limit = left.min(SEARCH_HITS_MAX) as u16;
@@ -56,6 +56,15 @@ async fn find(args: &SearchArgs) -> Result<(), Failure> {
         errln!("throng: hits may be missing, because a part of the index is behind or did not answer");
     }
     Ok(())
+}
+
+/// Restores the quotes that the shell has taken from one of several arguments.
+fn requoted(word: &str, arguments: usize) -> String {
+    match word.strip_prefix("in:") {
+        _ if arguments == 1 || !word.contains(' ') || word.contains('"') => word.to_owned(),
+        Some(name) => format!("in:\"{name}\""),
+        None => format!("\"{word}\""),
+    }
 }
 
 /// The channel, the number, the sender and the snippet. On a terminal, matches are bold.

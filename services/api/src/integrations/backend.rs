@@ -20,7 +20,7 @@ use crate::problem::Problem;
 #[derive(Deserialize, ToSchema)]
 #[serde(deny_unknown_fields)]
 pub(crate) struct NewToken {
-    /// Your permanent id of the user, 1 to 128 bytes.
+    /// Your permanent id of the user, 1 to 128 bytes. It may have `sub:` in front, as elsewhere.
     #[schema(example = "customer-17")]
     subject: String,
     /// 16 hexadecimal digits, which each installation of your app draws once.
@@ -54,11 +54,20 @@ pub(crate) async fn issue_token(
     Backend(service): Backend,
     Json(NewToken { subject, device }): Json<NewToken>,
 ) -> Result<(Extension<UserId>, Json<AccessToken>), Problem> {
+    let subject = subject.strip_prefix("sub:").unwrap_or(&subject);
     if !(1..=SUBJECT_BYTES_MAX).contains(&subject.len()) {
         return Err(Problem::new(Code::LIMIT, format!("A subject has 1 to {SUBJECT_BYTES_MAX} bytes.")));
     }
-    let token = app.host.issue_in(service.tenant, &subject, id(&device)?, ACCESS_TOKEN_TIME);
-    let user = app.host.user_of(&subject);
+    let user = app.host.user_of(subject);
+    if let Some(store) = app.accounts_of(service.tenant).await?
+        && !store.people(&[user]).await?.is_empty()
+    {
+        return Err(Problem::new(
+            Code::FORBIDDEN,
+            "This subject belongs to an account, which has to log in.",
+        ));
+    }
+    let token = app.host.issue_in(service.tenant, subject, id(&device)?, ACCESS_TOKEN_TIME);
     Ok((Extension(user), AccessToken::json(token, user))) // the audit log names the user
 }
 

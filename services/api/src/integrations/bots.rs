@@ -128,6 +128,7 @@ pub(crate) async fn create_bot(
     let name = Name::parse(&new.name)?;
     name.check_unreserved()?;
     let display_name = new.display_name.map_or(Ok(DisplayName::from(&name)), |it| DisplayName::parse(&it))?;
+    app.admit_sign_up(client)?; // it has its own budgets
     app.new_bots.take((bearer.tenant, bearer.user))?;
     let (subject, most) = (random_hex::<16>()?, app.integrations.options.bots_per_account);
     let bot = Person::bot(app.host.user_of(&subject), name.as_str(), display_name.as_str());

@@ -140,6 +140,9 @@ fn acting_as(app: &App, service: Bearer, parts: &Parts) -> Result<Bearer, Proble
             })
         }
         (None, _, true) => Ok(Bearer { user: UserId::SERVICE, ..service }),
+        (None, ..) if (method, route) == ("GET", "/v1/channels") => {
+            refuse("Name a Throng-User, or use /v1/service/channels.")
+        }
         (None, true, _) => refuse("Name the user for whom you act, in the header Throng-User: sub:SUBJECT."),
         (Some(_), _, true) => refuse("This request is not made for a user. Leave out Throng-User."),
         _ => refuse("A service token cannot make this request."),

@@ -9,7 +9,7 @@ use throng_wire::{ChannelId, Epoch, Seq, ServerTs, ShardId, Tenant, varint};
 
 use super::{Outgoing, Store, now, number, parsed};
 use crate::host::Bearer;
-use crate::limits::{DELIVERY_CHANNELS_MAX, DELIVERY_LEASE};
+use crate::limits::{DELIVERIES_PER_ACCOUNT, DELIVERIES_PER_LANE, DELIVERY_CHANNELS_MAX, DELIVERY_LEASE};
 
 /// Each lane has its own places for requests, so that slow receivers and the bots of strangers delay no backend.
 #[derive(Clone, Copy, PartialEq, Eq)]
@@ -100,18 +100,22 @@ impl Store {
         Ok(queued.execute(&self.0).await?.rows_affected() > 0)
     }
 
-    /// Returns the webhooks of each lane that have waited longest with events.
-    pub(crate) async fn due(
-        &self,
-        epoch: Epoch,
-        per_lane: usize,
-    ) -> Result<Vec<(String, Lane)>, sqlx::Error> {
+    /// Returns webhooks with events, the fast lanes first. Accounts take turns, and their requests in flight count.
+    pub(crate) async fn due(&self, epoch: Epoch) -> Result<Vec<(String, Lane)>, sqlx::Error> {
         let rows = sqlx::query(
-            "SELECT id, lane FROM (SELECT id, lane, ROW_NUMBER() OVER (PARTITION BY lane ORDER BY due_ms) AS place \
-             FROM outgoing_webhooks WHERE due_ms <= $1 AND EXISTS (SELECT 1 FROM webhook_cursors WHERE webhook = id \
-             AND queued_ms > 0 AND head_epoch = $3)) AS due WHERE place <= $2 ORDER BY place",
+            "SELECT id, lane FROM (SELECT id, lane, due_ms, ROW_NUMBER() OVER (PARTITION BY lane, tenant, accounts.owner \
+             ORDER BY due_ms <= $1, due_ms) AS place FROM outgoing_webhooks AS hook \
+             LEFT JOIN accounts ON user_id = hook.owner WHERE (due_ms <= $1 OR holder <> '') \
+             AND EXISTS (SELECT 1 FROM webhook_cursors WHERE webhook = id AND queued_ms > 0 AND head_epoch = $3)) AS due \
+             WHERE place <= $2 AND due_ms <= $1 ORDER BY lane % 2, place, due_ms LIMIT $4",
         );
-        let rows = rows.bind(now()).bind(per_lane as i64).bind(epoch.0 as i64).fetch_all(&self.0).await?;
+        let rows = rows
+            .bind(now())
+            .bind(DELIVERIES_PER_ACCOUNT)
+            .bind(epoch.0 as i64)
+            .bind((Lane::ALL.len() * DELIVERIES_PER_LANE) as i64)
+            .fetch_all(&self.0)
+            .await?;
         rows.iter()
             .map(|row| Ok((row.try_get(0)?, Lane::ALL[number(row, 1)? as usize % Lane::ALL.len()])))
             .collect()

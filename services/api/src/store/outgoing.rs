@@ -59,7 +59,7 @@ impl Store {
              shard, url, secret, since_ms, lane, signer, expires_s, due_ms) \
              VALUES ($1, $2, $3, $4, $5, $6, $7, $8, $9, $10, $11, $12, $13, $14, $15, $12) \
              ON CONFLICT (tenant, owner, name) DO UPDATE SET device = $7, issued_s = $8, url = $10, secret = $11, \
-             signer = $14, expires_s = $15, \
+             signer = $14, expires_s = $15, failures = 0, \
              due_ms = CASE WHEN hook.holder = '' AND hook.due_ms > $12 THEN $12 ELSE hook.due_ms END \
              WHERE hook.channel = $4",
         );

@@ -37,7 +37,7 @@ pub(super) async fn run(app: &Arc<App>) {
     loop {
         let _ = timeout(QUEUE_EVERY, app.integrations.news.notified()).await;
         let Ok(store) = app.store().await else { continue };
-        for (id, lane) in store.due(app.host.epoch(), DELIVERIES_PER_LANE).await.unwrap_or_default() {
+        for (id, lane) in store.due(app.host.epoch()).await.unwrap_or_default() {
             let tasks = &mut lanes[lane as usize];
             while tasks.try_join_next().is_some() {}
             if tasks.len() < DELIVERIES_PER_LANE {
@@ -58,10 +58,13 @@ async fn deliver(app: Arc<App>, id: String) -> Result<(), Problem> {
             _ => Some(Batch::default()), // not the receiver's fault
         };
         let turn = take_turn(&app, &hook, batch, &mut kept).await;
-        let goes_on = turn.lane.is_some() && turn.error.is_none();
+        let (has_posted, has_failed) = (turn.lane.is_some(), turn.error.is_some());
         store.release(&id, &holder, turn).await?;
-        if !goes_on || store.queued(&id, app.host.epoch()).await?.is_empty() {
+        if !has_posted {
             return Ok(());
+        }
+        if has_failed || store.queued(&id, app.host.epoch()).await?.is_empty() {
+            break;
         }
     }
     app.integrations.news.notify_one();

@@ -94,6 +94,7 @@ pub(crate) async fn create_hook(
     }
     let (name, channel) = (DisplayName::parse(&new.name)?.as_str().to_owned(), group.channel);
     if !is_service {
+        app.admit_sign_up(client)?; // it has its own budgets
         app.new_bots.take((tenant, creator))?;
     }
     present(&caller, channel, (!is_service).then_some(creator)).await?;
@@ -146,7 +147,10 @@ pub(crate) async fn delete_hook(
 ) -> Result<StatusCode, Problem> {
     let (channel, user): (_, UserId) = (administered(&caller, &channel).await?.channel, id(&user)?);
     let hooks = caller.app.store().await?.incoming_of((caller.bearer.tenant, channel), None).await?;
-    remove(&caller.app, hooks.iter().find(|hook| hook.user == user).ok_or_else(unknown)?).await?;
+    let hook = hooks.iter().find(|hook| hook.user == user).ok_or_else(unknown)?;
+    // The group sees who has removed it, unless its role is too high for that.
+    let _ = caller.ask(Leave { channel, user }).await;
+    remove(&caller.app, hook).await?;
     caller.app.counters.count_change(Change::Webhook, client, &caller.bearer.user);
     Ok(StatusCode::NO_CONTENT)
 }
@@ -158,12 +162,14 @@ pub(crate) async fn post(
     Key(request): Key,
     body: Body,
 ) -> Result<&'static str, Problem> {
-    let sender = app.store().await?.incoming(&hash_of(&key)).await?.map(|hook| (member(&hook), hook.channel));
+    let (store, hash) = (app.store().await?, hash_of(&key));
+    let sender = store.incoming(&hash).await?.map(|hook| (member(&hook), hook.channel));
     let sent = async {
         let (bearer, channel) = sender.ok_or_else(unknown)?;
         let caller = Caller { app: Arc::clone(&app), bearer };
         caller.charge(1)?;
         let body = text_of(&read_body(body).await?)?.into();
+        store.incoming(&hash).await?.ok_or_else(unknown)?; // the body may have been held back
         let content = Content { kind: EventKind::MESSAGE, attributes: Attributes::default(), body };
         publish(&caller, channel, request, content)
             .await
@@ -181,11 +187,13 @@ pub(crate) async fn post(
 
 /// Programs often state a wrong content type, so the body alone decides.
 fn text_of(body: &[u8]) -> Result<String, Problem> {
-    let payload = serde_json::from_slice::<Value>(body).or_else(|error| {
+    let json = String::from_utf8_lossy(body);
+    let payload = serde_json::from_str::<Value>(json.trim_start_matches('\u{feff}')).or_else(|error| {
         let field = form_urlencoded::parse(body).find(|(name, _)| name == "payload");
         serde_json::from_str(&field.ok_or(error)?.1)
     });
-    let malformed = |error| format!("Send JSON, or a form with JSON in the field payload: {error}.");
+    let malformed =
+        |error| format!("Send JSON, or a URL-encoded form with JSON in the field payload: {error}.");
     let text = slack::render(&payload.map_err(|error| Problem::new(Code::PROTOCOL, malformed(error)))?);
     text.ok_or_else(|| Problem::new(Code::PROTOCOL, "The payload needs text, blocks or attachments."))
 }

@@ -11,7 +11,9 @@ use crate::limits::POSTED_TEXT_BYTES_MAX;
 /// Returns the text of a payload, or `None` if it has nothing to show. A long one is cut, and ends with `…`.
 pub fn render(payload: &Value) -> Option<String> {
     // Next to blocks, `text` is only for notifications.
-    let main = or(blocks(payload), || text(&payload["text"]));
+    let main = or(blocks(payload), || {
+        if payload["mrkdwn"] == false { verbatim(payload) } else { text(&payload["text"]) }
+    });
     let mut all = join([main].into_iter().chain(items(&payload["attachments"]).map(attachment)), "\n\n");
     if all.len() > POSTED_TEXT_BYTES_MAX {
         all.truncate(all.floor_char_boundary(POSTED_TEXT_BYTES_MAX - '…'.len_utf8()));
@@ -22,25 +24,50 @@ pub fn render(payload: &Value) -> Option<String> {
 
 /// An attachment becomes a quote.
 fn attachment(it: &Value) -> String {
-    let field = |field: &Value| join([bold(&field["title"]), text(&field["value"])], ": ");
-    let lines = [bold(&it["title"]), text(&it["author_name"]), text(&it["text"]), blocks(it)];
+    let field = |field: &Value| after(bold(&field["title"]), ": ", text(&field["value"]));
+    let lines = [
+        bold(&it["title"]),
+        address(&it["title_link"]),
+        text(&it["author_name"]),
+        text(&it["text"]),
+        blocks(it),
+    ];
     let content =
         or(join(lines.into_iter().chain(items(&it["fields"]).map(field)), "\n"), || text(&it["fallback"]));
-    let mark = match it["color"].as_str().filter(|_| !content.is_empty()) {
-        Some("danger") => "🔴",
-        Some("warning") => "🟡",
-        Some("good") => "🟢",
-        _ => "",
-    };
-    let separator = if content.starts_with("```") { "\n" } else { " " };
-    let rest = [
-        address(&it["title_link"]),
+    let mark = it["color"].as_str().filter(|_| !content.is_empty()).and_then(mark_of).unwrap_or_default();
+    let lines = [
+        after(mark.to_owned(), " ", content),
         address(&it["image_url"]),
         elements(&it["actions"]),
         text(&it["footer"]),
     ];
-    let quoted = join([join([mark.to_owned(), content], separator)].into_iter().chain(rest), "\n");
+    let quoted = join(lines, "\n");
     join([text(&it["pretext"])].into_iter().chain(quoted.lines().map(|line| format!("> {line}"))), "\n")
+}
+
+/// The colours of traffic lights say how things are. Other colours are decoration.
+fn mark_of(colour: &str) -> Option<&'static str> {
+    let [_, red, green, blue] =
+        u32::from_str_radix(colour.trim_start_matches('#'), 16).unwrap_or(0).to_be_bytes();
+    match colour {
+        "danger" => Some("🔴"),
+        "warning" => Some("🟡"),
+        "good" => Some("🟢"),
+        _ if red.max(green).saturating_sub(blue) < 48 => None,
+        _ if green < red / 2 => Some("🔴"),
+        _ if green <= red => Some("🟡"),
+        _ => Some("🟢"),
+    }
+}
+
+/// Puts a text after a label. A fence has to begin its line.
+fn after(label: String, separator: &str, text: String) -> String {
+    let separator = if text.starts_with("```") { "\n" } else { separator };
+    join([label, text], separator)
+}
+
+fn verbatim(object: &Value) -> String {
+    object["text"].as_str().unwrap_or_default().to_owned()
 }
 
 fn blocks(parent: &Value) -> String {
@@ -61,7 +88,7 @@ fn block(it: &Value) -> String {
         "button" if !it["url"].is_string() => String::new(), // nothing would answer it
         "button" | "link" => link(&text(&it["text"]), &address(&it["url"])),
         "emoji" => markdown(&format!(":{}:", text(&it["name"]))),
-        "text" | "markdown" => it["text"].as_str().unwrap_or_default().to_owned(),
+        "text" | "markdown" => verbatim(it),
         "rich_text" => join(children(), "\n"),
         "rich_text_list" => join(children().map(|item| format!("- {item}")), "\n"),
         "rich_text_preformatted" => format!("```\n{}\n```", String::from_iter(children())),
@@ -114,11 +141,11 @@ mod tests {
     #[test]
     fn an_attachment_becomes_a_quote() {
         let alert = json!({"attachments": [{
-            "color": "danger", "pretext": "Look", "title": "Disk full ", "title_link": "https://a.example/1",
+            "color": "#D63232", "pretext": "Look", "title": "Disk full ", "title_link": "https://a.example/1",
             "text": "db1\ndb2", "fallback": "unused", "fields": [{"title": "Used", "value": 99}], "footer": "",
         }, {"fallback": "only this"}]});
         let expected =
-            "Look\n> 🔴 **Disk full**\n> db1\n> db2\n> **Used**: 99\n> https://a.example/1\n\n> only this";
+            "Look\n> 🔴 **Disk full**\n> https://a.example/1\n> db1\n> db2\n> **Used**: 99\n\n> only this";
         assert_eq!(render(&alert).as_deref(), Some(expected));
     }
 

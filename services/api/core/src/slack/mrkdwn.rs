@@ -1,9 +1,9 @@
-//! Slack's markup as Markdown. Mattermost's is Markdown already, and stays as it is, except that `*this*` becomes bold.
+//! Slack's markup as Markdown. Mattermost's is Markdown already, and stays as it is, except that `*this*` and headings become bold.
 //!
 //! A search for the end of a span stops at the next character that could begin one, so the time is linear.
 
 /// The names of emoji that alerts often have.
-const EMOJI: [(&str, &str); 14] = [
+const EMOJI: [(&str, &str); 16] = [
     (":+1:", "👍"),
     (":bell:", "🔔"),
     (":boom:", "💥"),
@@ -11,6 +11,8 @@ const EMOJI: [(&str, &str); 14] = [
     (":fire:", "🔥"),
     (":heavy_check_mark:", "✔️"),
     (":information_source:", "ℹ️"),
+    (":large_green_circle:", "🟢"),
+    (":large_yellow_circle:", "🟡"),
     (":red_circle:", "🔴"),
     (":rocket:", "🚀"),
     (":rotating_light:", "🚨"),
@@ -64,9 +66,16 @@ fn fenced(code: &str) -> String {
 
 fn prose(text: &str) -> String {
     let text = links(&doubled(&doubled(text, '*'), '~'));
+    let text = Vec::from_iter(text.split('\n').map(heading)).join("\n");
     EMOJI
         .iter()
         .fold(text, |text, (name, emoji)| if text.contains(name) { text.replace(name, emoji) } else { text })
+}
+
+/// Chats have no headings. A single `#` may begin a comment.
+fn heading(line: &str) -> String {
+    let title = line.strip_prefix("##").and_then(|rest| rest.trim_start_matches('#').strip_prefix(' '));
+    title.map_or_else(|| line.to_owned(), |title| format!("**{}**", title.trim().replace("**", "")))
 }
 
 /// Doubles the single marks around words.
@@ -121,6 +130,7 @@ mod tests {
                 "<https://a.example/?a=1&amp;b=(2)|graph> <https://b.example>",
                 "[graph](https://a.example/?a=1&b=%282%29) https://b.example",
             ),
+            ("#### Build\n#7", "**Build**\n#7"),
             ("<!here> 1 &lt; 2 <!date^1^{date}|today>", "@here 1 < 2 today"),
             ("log: ```a *b*\nc``` end", "log: \n```\na *b*\nc\n```\n end"),
         ] {
