@@ -61,7 +61,7 @@ impl Target {
         Ok(Self { uri, is_tls, host, port })
     }
 
-    /// Whether the host is private, as far as that shows without a name server.
+    /// Whether the host is `localhost` or a private address.
     pub(crate) fn is_private(&self) -> bool {
         self.host.eq_ignore_ascii_case("localhost")
             || self.host.parse().is_ok_and(|address| !is_public(address))

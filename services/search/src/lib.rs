@@ -7,7 +7,7 @@
 //!                                      router loop ─ queue ─────►               ─ ids of hits ─► router loop
 //! ```
 //!
-//! The index stores no text. It is neither replicated nor backed up, and none of its failures stops the node.
+//! The index stores no text. It is neither replicated nor backed up, and after a failure it is opened or built again.
 
 mod error;
 mod follower;
