@@ -322,27 +322,39 @@ scenario("a visible tab takes over from one that hangs, which follows when it is
   const bob = await friend("bob", 9, "frank");
   const first = await open("frank", 10, "bob");
   const second = await open("frank", 10, "bob");
-  // A page that stops within a transaction would lock the store for all tabs.
-  await first.evaluate(async () => {
-    for (const { name } of await indexedDB.databases()) {
-      const opening = indexedDB.open(name!);
-      await new Promise((resolve) => (opening.onsuccess = resolve));
-      const stores = [...opening.result.objectStoreNames];
-      const last = opening.result.transaction(stores, "readwrite"); // begins after all others
-      last.objectStore(stores[0]!).count();
-      await new Promise((resolve) => (last.oncomplete = resolve));
-      opening.result.close();
-    }
-  });
   const devtools = await context.newCDPSession(first);
   await devtools.send("Debugger.enable");
-  await devtools.send("Debugger.pause"); // at the next line that runs
+  const paused = new Promise((resolve) => devtools.once("Debugger.paused", resolve));
+  // A page that stops within a transaction would lock the store for all tabs, and the engine may begin one at any time.
+  const hanging = first.evaluate(async () => {
+    const { transaction } = IDBDatabase.prototype;
+    let isWriting = true;
+    IDBDatabase.prototype.transaction = function (...args) {
+      isWriting = true;
+      return transaction.apply(this, args);
+    };
+    while (isWriting) {
+      isWriting = false;
+      for (const { name } of await indexedDB.databases()) {
+        const opening = indexedDB.open(name!);
+        await new Promise((resolve) => (opening.onsuccess = resolve));
+        const stores = [...opening.result.objectStoreNames];
+        const last = transaction.call(opening.result, stores, "readwrite"); // begins after all others
+        last.objectStore(stores[0]!).count();
+        await new Promise((resolve) => (last.oncomplete = resolve));
+        opening.result.close();
+      }
+    }
+    debugger;
+  });
+  await paused;
   await second.evaluate(() => document.dispatchEvent(new Event("visibilitychange")));
   await say(second, "is anyone there?");
   await shows(second, ({ texts, pending }) => texts.length === 1 && !pending.length);
   assert.equal(second.sockets, 1);
 
   await devtools.send("Debugger.disable");
+  await hanging;
   await say(first, "I was asleep");
   for (const page of [first, second]) await shows(page, ({ texts, pending }) => texts.length === 2 && !pending.length);
   assert.deepEqual([first.sockets, second.sockets, textsOf(bob).length], [1, 1, 2]);
