@@ -9,6 +9,15 @@ use super::{Chat, get, request};
 use crate::channels::Person;
 use crate::rig::{self, Node};
 
+/// Polls with HEAD, because the server breaks off a download whose file is deleted under it.
+fn await_gone(chat: &Chat, url: &Value) {
+    let start = format!("HEAD {}", url.as_str().expect("a URL"));
+    rig::wait("the photo is gone", || {
+        (request(&chat.node, "", &start, &[], &[]).status == 404).then_some(())
+    });
+    assert_eq!(get(&chat.node, url, &[]).status, 404);
+}
+
 #[test]
 fn a_forwarded_file_outlives_its_original_and_only_readers_can_copy_it() {
     let mut chat = Chat::start();
@@ -141,7 +150,7 @@ fn photos_go_when_they_are_replaced_and_with_their_group() {
         events["events"].as_array().expect("a list").iter().map(|event| &event["kind"]).collect();
     assert_eq!(kinds, ["closed", "left", "left"]);
     chat.await_blobs(&[]);
-    rig::wait("the old photo is gone", || (get(&chat.node, &old, &[]).status == 404).then_some(()));
+    await_gone(&chat, &old);
     assert_eq!([of_group, own].map(|url| get(&chat.node, &url, &[]).status), [404, 200]);
 }
 
@@ -154,5 +163,5 @@ fn a_disabled_account_loses_its_photo_and_is_not_found() {
     let said = chat.operate(&["user", "disable", "bob"]);
     assert_eq!(said.code, Some(0), "{}", said.stderr);
     assert_eq!(chat.alice.get("/v1/users?q=bo")["users"], json!([]));
-    rig::wait("the photo is gone", || (get(&chat.node, &photo, &[]).status == 404).then_some(()));
+    await_gone(&chat, &photo);
 }
