@@ -13,7 +13,7 @@
 //! UDP socket. The only call that blocks is [`Poller::wait`].
 //!
 //! This is the only crate that may contain `unsafe` code. It does so where rustix and io-uring lack a safe interface:
-//! in `option`, for socket options, in `stream`, for reads into spare capacity, and in `sockets::ring`.
+//! in `option`, for socket options, in `stream`, for reads into spare capacity, in `mappings`, and in `sockets::ring`.
 
 mod address;
 mod clock;
@@ -23,6 +23,7 @@ pub mod follow;
 pub mod latency;
 pub mod limits;
 mod link;
+pub mod mappings;
 mod option;
 mod poller;
 pub mod print;

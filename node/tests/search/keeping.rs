@@ -57,7 +57,7 @@ fn the_index_has_each_message_once_after_a_kill_damage_and_a_rebuild() {
         (node, alice) = start(dir.path(), "");
         go_on(&node, &mut alice);
     }
-    // Damage that no query meets is found too. The file keeps its length, because it is mapped.
+    // Damage that no query meets is found too.
     let damaged = dictionaries(&folder)[0].with_extension("fast");
     fs::File::options()
         .write(true)
@@ -68,6 +68,13 @@ fn the_index_has_each_message_once_after_a_kill_damage_and_a_rebuild() {
     wait("the damaged file is gone", || (!damaged.exists()).then_some(()));
     go_on(&node, &mut alice);
     assert!(folder.join("notes.txt").exists());
+
+    // The query is there before the next check of the files, and reads pages that no longer exist.
+    let old = dictionaries(&folder);
+    old.iter().for_each(|file| fs::write(file, "").expect("truncated"));
+    alice.ask("GET", "/v1/search?q=note", None);
+    wait("the truncated files are gone", || old.iter().all(|file| !file.exists()).then_some(()));
+    go_on(&node, &mut alice);
 
     let old = dictionaries(&folder);
     assert_eq!(node.operate(&["search", "rebuild"]).code, Some(0));

@@ -10,7 +10,7 @@ use std::{fs, io};
 use serde::{Deserialize, Serialize};
 use throng_router_core::feed::Source;
 use throng_router_core::history;
-use throng_runtime::unix_millis;
+use throng_runtime::{mappings, unix_millis};
 use throng_storage::RocksState;
 use throng_wire::ShardId;
 
@@ -33,10 +33,18 @@ struct Progress {
 }
 
 pub(crate) fn run(options: &Options, state: &RocksState, shared: &Shared) {
+    if let Err(error) = mappings::survive_faults() {
+        tracing::warn!(%error, "a file of the search index that cannot be read will end this process");
+    }
     let mut pause = RETRY_MIN;
     while !shared.is_stopped.load(Relaxed) {
-        let began = Instant::now();
-        if let Err(error) = guarded(|| Indexer::open(options, state, shared)?.run()) {
+        let (began, faults) = (Instant::now(), mappings::faults());
+        if let Err(error) = guarded(|| Indexer::open(options, state, shared)?.run(faults)) {
+            if mappings::faults() > faults {
+                // A merge may have copied the zeros into a file with a valid checksum.
+                shared.published().snapshot = None;
+                let _ = Files::remove(&options.folder); // the next attempt reports a disk that fails
+            }
             shared.failures.fetch_add(1, Relaxed);
             // The threads of tantivy do not pass on why they have failed.
             let disk = try_disk(&options.folder).err().map(|error| error.to_string());
@@ -99,9 +107,12 @@ impl<'a> Indexer<'a> {
         Ok(Self { options, state, shared, index, progress, followers, copies, committed_at, behind_since })
     }
 
-    fn run(mut self) -> Result<(), Error> {
+    fn run(mut self, faults: u64) -> Result<(), Error> {
         self.publish();
         while !self.shared.is_stopped.load(Relaxed) && !self.shared.wants_rebuild.load(Relaxed) {
+            if mappings::faults() > faults {
+                return Err(Error::Unusable("a file was truncated, or the disk cannot read it"));
+            }
             if self.shared.wants_check.load(Relaxed) {
                 return Err(Error::Unusable("a query has failed"));
             }
