@@ -5,6 +5,8 @@ use std::ffi::OsString;
 use std::fs::{self, File};
 use std::net::{Ipv4Addr, SocketAddr, TcpListener, UdpSocket};
 use std::ops::Range;
+use std::os::linux::net::SocketAddrExt;
+use std::os::unix::net as unix;
 use std::path::{Path, PathBuf};
 use std::time::{Duration, Instant};
 
@@ -12,7 +14,7 @@ use serde::{Deserialize, Serialize};
 use throng_admin::client;
 use throng_admin::ready::Ready;
 use throng_runtime::tls::PeerKind;
-use throng_runtime::{errln, noteln, outln};
+use throng_runtime::{errln, noteln, outln, unix_millis};
 use throng_wire::NodeId;
 use tokio::process::{Child, Command};
 use tokio::signal::unix::{SignalKind, signal};
@@ -21,7 +23,6 @@ use tokio::sync::watch;
 use crate::cli::{ClusterCertsArgs, ClusterJoinArgs, ClusterStartArgs};
 use crate::error::Failure;
 use crate::peer_certificates;
-use crate::random::random_u64;
 use crate::settings::accounts::DATABASE_FILE;
 use crate::settings::config::cores;
 
@@ -248,7 +249,7 @@ pub(crate) fn join(args: &ClusterJoinArgs) -> Result<(), Failure> {
         None => {
             let id = cluster.nodes.iter().map(|node| node.id).max().unwrap_or(0) + 1;
             let zone = args.zone.clone().unwrap_or_default();
-            let [client, peer, ops] = ports(args.port, &mut FreePorts::default())?;
+            let [client, peer, ops] = ports(args.port)?;
             let node = LocalNode { id, client, peer, ops, joined: true, zone };
             cluster.nodes.push(node.clone());
             save(&path, &cluster)?;
@@ -264,10 +265,10 @@ pub(crate) fn join(args: &ClusterJoinArgs) -> Result<(), Failure> {
 }
 
 /// Returns the addresses for clients, for other nodes and for operations.
-fn ports(first: u16, free: &mut FreePorts) -> Result<[SocketAddr; 3], Failure> {
+fn ports(first: u16) -> Result<[SocketAddr; 3], Failure> {
     let loopback = |port: u16| SocketAddr::from((Ipv4Addr::LOCALHOST, port));
     if first == 0 {
-        return Ok([loopback(free.take()?), loopback(free.take()?), loopback(free.take()?)]);
+        return Ok([loopback(free_port()?), loopback(free_port()?), loopback(free_port()?)]);
     }
     match first.checked_add(2) {
         Some(_) => Ok([first, first + 1, first + 2].map(loopback)),
@@ -276,13 +277,12 @@ fn ports(first: u16, free: &mut FreePorts) -> Result<[SocketAddr; 3], Failure> {
 }
 
 fn lay_out(args: &ClusterStartArgs) -> Result<LocalCluster, Failure> {
-    let mut free = FreePorts::default();
     let mut nodes = Vec::new();
     for id in 1..=args.nodes {
         let base = if args.port == 0 { 0 } else { u64::from(args.port) + 10 * (id - 1) };
         let base = u16::try_from(base)
             .map_err(|_| Failure::Config(format!("--port {} leaves no room for the nodes", args.port)))?;
-        let [client, peer, ops] = ports(base, &mut free)?;
+        let [client, peer, ops] = ports(base)?;
         nodes.push(LocalNode { id, client, peer, ops, joined: false, zone: String::new() });
     }
     let id = crate::random::random_id()?;
@@ -294,25 +294,24 @@ fn lay_out(args: &ClusterStartArgs) -> Result<LocalCluster, Failure> {
 /// those could be taken before its node starts, or while the node is stopped.
 const FREE_PORTS: Range<u16> = 15_000..32_768;
 
-/// Finds ports that are free for both TCP and UDP. It keeps all of them bound until the end, so it returns none twice.
-#[derive(Default)]
-struct FreePorts {
-    held: Vec<(TcpListener, UdpSocket)>,
-}
+/// The search for a port begins one further after this time. So the ports of a cluster that has stopped are offered to
+/// others only minutes later.
+const PORT_STEP_MS: u64 = 20;
 
-impl FreePorts {
-    fn take(&mut self) -> Result<u16, Failure> {
-        for _ in 0..64 {
-            let random = random_u64()? % u64::from(FREE_PORTS.end - FREE_PORTS.start);
-            let port = FREE_PORTS.start + random as u16;
-            let address = (Ipv4Addr::LOCALHOST, port);
-            if let (Ok(tcp), Ok(udp)) = (TcpListener::bind(address), UdpSocket::bind(address)) {
-                self.held.push((tcp, udp));
-                return Ok(port);
-            }
-        }
-        Err(Failure::Runtime("no port is free for both TCP and UDP".into()))
-    }
+/// Finds a port that is free for both TCP and UDP, and claims it until this process ends. The claim is an abstract Unix
+/// socket. It keeps other local clusters from choosing the port while its node has not bound it.
+fn free_port() -> Result<u16, Failure> {
+    let skipped = (unix_millis() / PORT_STEP_MS) as usize % FREE_PORTS.len();
+    let claim = |port: &u16| -> std::io::Result<()> {
+        let name = unix::SocketAddr::from_abstract_name(format!("throng port {port}"))?;
+        let claim = unix::UnixDatagram::bind_addr(&name)?;
+        TcpListener::bind((Ipv4Addr::LOCALHOST, *port))?;
+        UdpSocket::bind((Ipv4Addr::LOCALHOST, *port))?;
+        std::mem::forget(claim);
+        Ok(())
+    };
+    let port = FREE_PORTS.cycle().skip(skipped).take(FREE_PORTS.len()).find(|port| claim(port).is_ok());
+    port.ok_or_else(|| Failure::Runtime("no port is free for both TCP and UDP".into()))
 }
 
 fn ready_file(dir: &Path, id: u64) -> PathBuf {
