@@ -719,6 +719,9 @@ pub(crate) struct RestoreArgs {
     /// all nodes or for none.
     #[arg(long)]
     pub(crate) keep_logins: bool,
+    /// Keep incoming webhooks, also those that were deleted after the backup. `--keep-logins` includes this.
+    #[arg(long)]
+    pub(crate) keep_webhooks: bool,
 }
 
 /// Arguments of `throng move-accounts`.

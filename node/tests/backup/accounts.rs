@@ -33,14 +33,26 @@ fn a_restore_ends_all_logins_and_tokens_unless_the_operator_keeps_them() {
     let (dir, data) = (dir.path(), dir.path().join("data"));
     let node = Node::start(&data, &["--shards=2"]);
     let ann = Person::sign_up(&node, "ann");
+    let mut admin = crate::channels::Person::connect(&node.websocket(), ann.token());
+    let hooks = admin.open_group() + "/hooks";
+    let hook = admin.must("POST", &hooks, json!({"name": "Alerts"}))["path"].take();
     let said = node.operate(&["backup", path(&dir.join("backup")), "--secret", path(&secret(dir))]);
-    assert_done(&said, &["1 accounts included"]);
+    assert_done(&said, &["2 accounts included"]);
     let of_backend = throng(&["token", "--user", "bot", "--data-dir", path(&data)]).stdout;
     node.kill();
 
-    for (name, flags, status) in [("ended", &[][..], 401), ("kept", &["--keep-logins"], 200)] {
-        assert_done(&restore(dir, name, flags), &["1 accounts restored"]);
+    for (name, flags, status, posted) in [
+        ("ended", &[][..], 401, 404),
+        ("alerts", &["--keep-webhooks"], 401, 200),
+        ("kept", &["--keep-logins"], 200, 200),
+    ] {
+        assert_done(&restore(dir, name, flags), &["2 accounts restored"]);
         let node = Node::start(&dir.join(name), &[]);
+        let post = || {
+            crate::http::ask(&node, "POST", hook.as_str().expect("a path"), "", Some(&json!({"text": "up"})))
+                .0
+        };
+        assert_eq!(rig::wait("a leader", || Some(post()).filter(|status| *status != 503)), posted, "{name}");
         for token in [ann.token(), of_backend.trim()] {
             assert_eq!(request(&node, "GET", "/v1/channels", token, None).0, status, "{name}");
             let session = rig::run(node.command("send", "ann", "ben").args(["--token", token, "hello"]));

@@ -260,7 +260,8 @@ async fn restore_accounts(
         let (mut import, mut count) = (Import::begin(database).await?, 0);
         while let Some(page) = Page::read(&mut file)? {
             count += page.accounts();
-            if args.keep_logins || !page.has_logins() {
+            let ends = page.has_logins() || (page.has_incoming_webhooks() && !args.keep_webhooks);
+            if args.keep_logins || !ends {
                 import.add(page).await?;
             }
         }
@@ -325,7 +326,10 @@ fn report(
             keys.display()
         ),
     }
-    outln!("incoming webhooks that were deleted after the backup work again");
+    match args.keep_logins || args.keep_webhooks {
+        true => outln!("incoming webhooks kept: those that were deleted after the backup work again"),
+        false => outln!("incoming webhooks have ended; create new ones, or restore with --keep-webhooks"),
+    }
     match args.keep_logins {
         true => outln!("logins kept: those that ended after the backup are valid again"),
         false => outln!(

@@ -24,13 +24,14 @@ const TABLES: &[(&str, &[&str])] = &[
     ("preferences", &["user_id", "name"]),
     ("name_parts", &["scope", "part", "id"]),
     ("listed_groups", &["channel"]),
-    ("incoming_webhooks", &["user_id"]),
+    (INCOMING, &["user_id"]),
     ("outgoing_webhooks", &["id"]),
     ("webhook_cursors", &["webhook", "channel"]),
     ("ownership", &["place"]),
 ];
 
 const ACCOUNTS: &str = "accounts";
+const INCOMING: &str = "incoming_webhooks";
 const LOGINS: &str = "logins";
 
 /// Rows of a page. A page is inserted with one statement, for which SQLite allows 32,766 values.
@@ -95,6 +96,11 @@ impl Page {
     /// Returns whether the page has logins.
     pub fn has_logins(&self) -> bool {
         self.table == LOGINS
+    }
+
+    /// Returns whether the page has incoming webhooks.
+    pub fn has_incoming_webhooks(&self) -> bool {
+        self.table == INCOMING
     }
 
     /// Whether the names can be part of a statement, and each row has all columns.
