@@ -241,20 +241,51 @@ number! {
     RequestId(u64)
 }
 
+/// How the ids of programs end.
+const BOT: [u8; 6] = [0xbc; 6];
+const WEBHOOK: [u8; 6] = [0xbb; 6];
+
 impl UserId {
     /// The server as a caller (decision 0092). No token has this id, and no channel has it as a member.
     pub const SERVICE: Self = Self::NIL;
 
-    /// Turns a random id into that of an incoming webhook, whose last six bytes are 0xbb (SPEC W-CH-9).
+    /// An id for a bot of this user: its first six bytes, a number, and six bytes 0xbc (SPEC W-ID-1).
     #[must_use]
-    pub fn into_webhook(mut self) -> Self {
-        self.0[10..].fill(0xbb);
+    pub fn bot(self, number: [u8; 4]) -> Self {
+        self.program(number, BOT)
+    }
+
+    /// The same for an incoming webhook, whose last six bytes are 0xbb.
+    #[must_use]
+    pub fn webhook(self, number: [u8; 4]) -> Self {
+        self.program(number, WEBHOOK)
+    }
+
+    fn program(mut self, number: [u8; 4], kind: [u8; 6]) -> Self {
+        self.0[6..10].copy_from_slice(&number);
+        self.0[10..].copy_from_slice(&kind);
         self
     }
 
     /// Whether this is the id of an incoming webhook.
     pub fn is_webhook(self) -> bool {
-        self == self.into_webhook()
+        self.0.ends_with(&WEBHOOK)
+    }
+
+    /// Whether this is the id of a bot or an incoming webhook.
+    pub fn is_program(self) -> bool {
+        self.is_webhook() || self.0.ends_with(&BOT)
+    }
+
+    /// Whether this is that user, or a bot or an incoming webhook of that user.
+    pub fn belongs_to(self, user: Self) -> bool {
+        self == user || (self.is_program() && !user.is_program() && self.0[..6] == user.0[..6])
+    }
+
+    /// The id whose budgets this user draws on. All bots and incoming webhooks of one user have the same.
+    #[must_use]
+    pub fn budget_holder(self) -> Self {
+        if self.is_program() { self.bot([0; 4]) } else { self }
     }
 
     /// The id under which the blobs of the user's profile are kept. It has the slot of the user.

@@ -112,6 +112,44 @@ fn a_key_does_only_what_its_scopes_allow_and_ends_with_its_tokens() {
 }
 
 #[test]
+fn bots_share_one_budget_and_do_not_get_past_a_block_of_their_owner() {
+    let dir = tempfile::tempdir().expect("a directory");
+    let (node, mut alice) = start(dir.path(), "[budgets]\nnew_chats = { at_once = 3, per_day = 1 }");
+    let mut bob = Person::log_in(&node, "bob");
+    let bot_of = |owner: &mut Person, name: &str| {
+        owner.must("POST", "/v1/bots", json!({"name": name}));
+        let new = json!({"scopes": ["send", "manage"], "password": PASSWORD});
+        Person::connect(
+            &node.websocket(),
+            text(&owner.must("POST", &format!("/v1/bots/{name}/keys"), new)["key"]),
+        )
+    };
+    let mut old = bot_of(&mut alice, "old");
+    let chat = old.open(&bob);
+    wait("the chat has arrived", || bob.get("/v1/channels").to_string().contains(id_of(&chat)).then_some(()));
+    bob.must("PUT", &format!("/v1/me/blocks/{}", alice.id), Value::Null);
+    wait("the block", || {
+        (old.status("POST", &format!("{chat}/messages"), json!({"text": "hi"})) == 403).then_some(())
+    });
+
+    let (mut new, group) = (bot_of(&mut alice, "new"), json!({"class": "group", "members": [bob.id]}));
+    let hidden = [
+        id_of(&new.open(&bob)).to_owned(),
+        text(&new.must("POST", "/v1/channels", group.clone())["id"]).to_owned(),
+    ];
+    wait("bob has left", || {
+        (bob.status("GET", &format!("/v1/channels/{}", hidden[1]), Value::Null) == 404).then_some(())
+    });
+    let chats = bob.get("/v1/channels").to_string();
+    assert!(!hidden.iter().any(|id| chats.contains(id)), "{chats}");
+
+    let mut other = bot_of(&mut bob, "other");
+    let statuses = [&mut old, &mut new, &mut alice, &mut other]
+        .map(|it| it.status("POST", "/v1/channels", group.clone()));
+    assert_eq!(statuses.map(|status| status == 429), [true, true, false, false]);
+}
+
+#[test]
 fn a_service_acts_only_in_its_tenant_and_leaves_a_record() {
     let dir = tempfile::tempdir().expect("a directory");
     let (data, (node, mut alice)) = (dir.path().join("data"), start(dir.path(), ""));

@@ -139,9 +139,11 @@ impl Tokens {
             return Err(Denial::TokenRestore);
         }
         let is_account = claims.iss == ISSUER && claims.throng_account == true;
+        // The subject of a bot is its id (SPEC W-ID-1).
+        let bot = claims.sub.parse().ok().filter(|id: &UserId| is_account && id.is_program());
         Ok(Claims {
             tenant,
-            user: UserId::of(&claims.iss, &claims.sub),
+            user: bot.unwrap_or_else(|| UserId::of(&claims.iss, &claims.sub)),
             device,
             expires_ms,
             issued_s,

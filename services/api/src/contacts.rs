@@ -118,7 +118,8 @@ pub(crate) async fn blocked(caller: Caller) -> Result<Json<People>, Problem> {
 /// Block someone
 ///
 /// The person can neither open a direct chat with you nor write in it, and cannot watch whether you are online. Their
-/// open requests are declined, and you leave every group to which they add you without seeing it.
+/// open requests are declined, and you leave every group to which they add you without seeing it. Their bots cannot
+/// begin chats with you, and those that have a direct chat with you are added to the list.
 #[utoipa::path(put, path = "/v1/me/blocks/{user}", tag = "people", responses(
     (status = 202, description = "The block is stored. The server completes it by itself.", body = Pending),
     (status = 204, description = "The user is blocked."),
@@ -135,7 +136,23 @@ pub(crate) async fn block(caller: Caller, Path(other): Path<String>) -> Result<R
     if other == UserId::NIL {
         return Err(Problem::new(Code::NOT_FOUND, "No one has the nil id."));
     }
-    set_blocked(&caller, other, true).await
+    let answer = set_blocked(&caller, other, true).await?;
+    // The block must succeed while the database is down. The bots in these chats can also be blocked one by one.
+    let _ = timeout(BLOCK_WAIT_MAX, block_bots_in_chats(&caller, other)).await;
+    Ok(answer)
+}
+
+/// The user's shard keeps a blocked person's bots from beginning chats. A direct channel that exists needs its own block.
+async fn block_bots_in_chats(caller: &Caller, owner: UserId) -> Result<(), Problem> {
+    let Bearer { tenant, user, .. } = caller.bearer;
+    let Some(store) = caller.app.accounts_of(tenant).await? else { return Ok(()) };
+    for bot in store.bots_of(owner).await? {
+        if caller.ask(frame::Describe { channel: ChannelId::direct_in(tenant, user, bot.user) }).await.is_ok()
+        {
+            set_blocked(caller, bot.user, true).await?;
+        }
+    }
+    Ok(())
 }
 
 /// Lift a block

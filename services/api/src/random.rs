@@ -15,10 +15,14 @@ pub(crate) fn random<const N: usize>() -> io::Result<[u8; N]> {
     Ok(bytes)
 }
 
+/// Does the same for a request.
+pub(crate) fn random_bytes<const N: usize>() -> Result<[u8; N], Problem> {
+    random().map_err(|error| Problem::internal(&error))
+}
+
 /// Returns `N` random bytes in hexadecimal.
 pub(crate) fn random_hex<const N: usize>() -> Result<String, Problem> {
-    let bytes = random::<N>().map_err(|error| Problem::internal(&error))?;
-    Ok(bytes.iter().map(|byte| format!("{byte:02x}")).collect())
+    Ok(random_bytes::<N>()?.iter().map(|byte| format!("{byte:02x}")).collect())
 }
 
 /// Returns a generator for pauses.

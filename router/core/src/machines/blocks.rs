@@ -3,6 +3,7 @@
 
 use throng_storage_core::state::StateRead;
 use throng_wire::ids::{ChannelId, ShardId, Tenant, UserId};
+use throng_wire::link::PeopleList;
 use throng_wire::peer::Decision;
 
 use super::{Effects, Machines};
@@ -71,7 +72,7 @@ impl<S: StateRead> Machines<S> {
         let direct = ChannelId::direct_in(tenant, user, other);
         let key = self.find_inbox(tenant, &user, Need::Row(direct))?;
         let found = self.users.get(key).expect("it was found");
-        Ok(!found.has_blocked(&other) && found.consent(direct).is_none())
+        Ok(!found.people.has(PeopleList::Blocked, &other) && found.consent(direct).is_none())
     }
 
     /// The users who have blocked a user.

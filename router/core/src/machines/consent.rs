@@ -132,7 +132,9 @@ impl<S: StateRead> Machines<S> {
             return Ok(Outcome::Refused(Code::LIMIT));
         }
         let mut requests = if is_listed { found.requests_of(&other) } else { Vec::new() };
-        requests.retain(|channel| list == PeopleList::Blocked || channel.is_direct());
+        requests.retain(|channel| {
+            list == PeopleList::Blocked || *channel == ChannelId::direct_in(tenant, user, other)
+        });
         self.flush.add(2, 120 + found.people.bytes());
         self.users.changed(key);
         if list == PeopleList::Blocked {
@@ -166,7 +168,7 @@ impl<S: StateRead> Machines<S> {
         let replica = self.shard(ShardId::of_user(user, self.shard_count())).replica;
         let row = self.state.get(Table::Objects, &keys::people(replica, tenant, user))?;
         let people = row.map(|row| People::decode(&row)).transpose()?;
-        Ok(people.is_some_and(|people| people.has(PeopleList::Blocked, other)))
+        Ok(people.is_some_and(|people| people.blocks(other)))
     }
 
     /// A user's open requests, newest first.

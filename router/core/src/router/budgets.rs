@@ -105,7 +105,7 @@ impl<S: StateRead> Router<S> {
             return Ok(());
         }
         let cost = self.cost(request);
-        let owner = (request.tenant, request.user, matches!(request.op, Op::SetListed(_)));
+        let owner = (request.tenant, request.user.budget_holder(), matches!(request.op, Op::SetListed(_)));
         let Err((index, wait)) = self.balances.charge(self.now, owner, cost) else {
             self.share_charges();
             return Ok(());

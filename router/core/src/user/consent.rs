@@ -123,7 +123,7 @@ impl User {
     }
 
     pub(crate) fn has_blocked(&self, other: &UserId) -> bool {
-        self.people.has(PeopleList::Blocked, other)
+        self.people.blocks(other)
     }
 
     /// The state of a channel as clients see it; `None` if they see no row.
@@ -165,9 +165,12 @@ impl User {
         self.rows.index.requests.iter().filter_map(|channel| Some((channel, self.rows.get(channel)?)))
     }
 
-    /// The open requests that one person has made.
+    /// The open requests that one person and their bots have made.
     pub(crate) fn requests_of(&self, other: &UserId) -> Vec<ChannelId> {
-        self.request_rows().filter(|(_, row)| row.added_by == *other).map(|(channel, _)| *channel).collect()
+        self.request_rows()
+            .filter(|(_, row)| row.added_by.belongs_to(*other))
+            .map(|(channel, _)| *channel)
+            .collect()
     }
 
     /// The request to decline if there are too many: the oldest of the person who has made the most.

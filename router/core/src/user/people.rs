@@ -25,6 +25,14 @@ impl People {
         self.all(list).binary_search(user).is_ok()
     }
 
+    /// Whether a user is blocked, or the owner of a bot (SPEC W-BLK-2).
+    pub(crate) fn blocks(&self, user: &UserId) -> bool {
+        match user.is_program() {
+            true => self.all(PeopleList::Blocked).iter().any(|blocked| user.belongs_to(*blocked)),
+            false => self.has(PeopleList::Blocked, user),
+        }
+    }
+
     /// Removes a user who is on a list, and adds one who is not. Returns false if the list has no room.
     pub(crate) fn toggle(&mut self, list: PeopleList, user: UserId) -> bool {
         let users = &mut self.lists[list as usize];

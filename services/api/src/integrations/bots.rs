@@ -23,7 +23,7 @@ use crate::integration_state::hash_of;
 use crate::limits::KEYS_PER_BOT;
 use crate::people::Profile;
 use crate::problem::Problem;
-use crate::random::random_hex;
+use crate::random::{random_bytes, random_hex};
 use crate::store::{Added, KeyRow, Person};
 
 /// A permission of a key. The bot also needs the right in the channel.
@@ -128,11 +128,11 @@ pub(crate) async fn create_bot(
     let name = Name::parse(&new.name)?;
     name.check_unreserved()?;
     let display_name = new.display_name.map_or(Ok(DisplayName::from(&name)), |it| DisplayName::parse(&it))?;
-    app.admit_sign_up(client)?; // it has its own budgets
+    app.admit_sign_up(client)?; // it takes a name
     app.new_bots.take((bearer.tenant, bearer.user))?;
-    let (subject, most) = (random_hex::<16>()?, app.integrations.options.bots_per_account);
-    let bot = Person::bot(app.host.user_of(&subject), name.as_str(), display_name.as_str());
-    match app.store().await?.add_bot(bearer.user, &bot, &subject, most).await? {
+    let (user, most) = (bearer.user.bot(random_bytes()?), app.integrations.options.bots_per_account);
+    let bot = Person::bot(user, name.as_str(), display_name.as_str());
+    match app.store().await?.add_bot(bearer.user, &bot, most).await? {
         Added::Done => app.counters.count_change(Change::Bot, client, &bearer.user),
         Added::Taken => return Err(name_is_taken()),
         Added::Full => {

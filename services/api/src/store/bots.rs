@@ -32,13 +32,13 @@ impl Person {
         Self { user, name, display_name, photo: None, is_findable: true, is_bot: true }
     }
 
-    /// Adds the account of a bot, unless its name is taken.
-    pub(super) fn insert(&self, subject: &str, owner: String) -> Query<'static, Any, AnyArguments> {
+    /// Adds the account of a bot, unless its name is taken. Its subject is its id.
+    pub(super) fn insert(&self, owner: String) -> Query<'static, Any, AnyArguments> {
         let added = sqlx::query(
             "INSERT INTO accounts (user_id, subject, name, display_name, password, created_ms, owner) \
              VALUES ($1, $2, $3, $4, '', $5, $6) ON CONFLICT (name) DO NOTHING",
         );
-        let added = added.bind(self.user.to_string()).bind(subject.to_owned()).bind(self.name.clone());
+        let added = added.bind(self.user.to_string()).bind(self.user.to_string()).bind(self.name.clone());
         added.bind(self.display_name.clone()).bind(now()).bind(owner)
     }
 }
@@ -50,26 +50,19 @@ pub(super) fn lock(user: UserId) -> Query<'static, Any, AnyArguments> {
 }
 
 impl Store {
-    pub(crate) async fn add_bot(
-        &self,
-        owner: UserId,
-        bot: &Person,
-        subject: &str,
-        most: u8,
-    ) -> Result<Added, sqlx::Error> {
+    pub(crate) async fn add_bot(&self, owner: UserId, bot: &Person, most: u8) -> Result<Added, sqlx::Error> {
         let mut changes = self.0.begin().await?;
         lock(owner).execute(&mut *changes).await?;
         let count = sqlx::query("SELECT COUNT(*) FROM accounts WHERE owner = $1 AND disabled_ms = 0");
-        let added = if number(&count.bind(owner.to_string()).fetch_one(&mut *changes).await?, 0)?
-            >= most.into()
-        {
-            Added::Full
-        } else if bot.insert(subject, owner.to_string()).execute(&mut *changes).await?.rows_affected() == 0 {
-            Added::Taken
-        } else {
-            finding::index_person(&mut changes, bot.user, &[&bot.name, &bot.display_name]).await?;
-            Added::Done
-        };
+        let added =
+            if number(&count.bind(owner.to_string()).fetch_one(&mut *changes).await?, 0)? >= most.into() {
+                Added::Full
+            } else if bot.insert(owner.to_string()).execute(&mut *changes).await?.rows_affected() == 0 {
+                Added::Taken
+            } else {
+                finding::index_person(&mut changes, bot.user, &[&bot.name, &bot.display_name]).await?;
+                Added::Done
+            };
         changes.commit().await.map(|()| added)
     }
 

@@ -23,7 +23,7 @@ use crate::host::Bearer;
 use crate::integration_state::hash_of;
 use crate::limits::{INCOMING_PER_CHANNEL, INCOMING_PER_SERVED_USER, REQUEST_TIME_MAX};
 use crate::problem::Problem;
-use crate::random::random_hex;
+use crate::random::{random_bytes, random_hex};
 use crate::store::{Incoming, Person};
 
 /// The path is that of Mattermost, which some programs do not let their users change.
@@ -94,11 +94,12 @@ pub(crate) async fn create_hook(
     }
     let (name, channel) = (DisplayName::parse(&new.name)?.as_str().to_owned(), group.channel);
     if !is_service {
-        app.admit_sign_up(client)?; // it has its own budgets
         app.new_bots.take((tenant, creator))?;
     }
     present(&caller, channel, (!is_service).then_some(creator)).await?;
-    let (user, key) = (id::<UserId>(&random_hex::<16>()?)?.into_webhook(), random_hex::<16>()?);
+    // A backend may create the webhooks of all its customers as one user, so each gets its own budgets.
+    let owner = if is_service { UserId(random_bytes()?) } else { creator };
+    let (user, key) = (owner.webhook(random_bytes()?), random_hex::<16>()?);
     let account = Person::bot(user, &format!("hook-{}", random_hex::<6>()?), &name);
     let hook = Incoming { user, tenant, channel, name, creator, created_ms: unix_millis() };
     let most =
