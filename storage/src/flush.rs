@@ -18,7 +18,7 @@ pub struct FlushPolicy {
     /// The number of bytes written since the last flush.
     pub bytes: usize,
     /// The age of the oldest unflushed batch. Once the files of the state are larger than `bytes`, a batch that is not
-    /// urgent may wait [`FLUSH_DELAY_FACTOR`] times as long while others keep arriving.
+    /// urgent may wait [`FLUSH_DELAY_FACTOR`] times as long while others keep arriving, once the thread has run that long.
     pub delay: Duration,
 }
 
@@ -70,7 +70,14 @@ impl<T: Copy + Send + 'static> Flusher<T> {
         pressure: impl FnMut(bool) + Send + 'static,
     ) -> io::Result<Self> {
         let (jobs, queue) = bounded(FLUSH_QUEUE_MAX);
-        let worker = Worker { state, policy, open: None, is_slow: false, pressure: Box::new(pressure) };
+        let worker = Worker {
+            state,
+            policy,
+            started: Instant::now(),
+            open: None,
+            is_slow: false,
+            pressure: Box::new(pressure),
+        };
         let thread = std::thread::Builder::new().name("throng-flush".to_owned()).spawn(move || {
             background::yield_to_loops();
             guarded("flush", report, move |report| run(worker, queue, report))
@@ -105,6 +112,7 @@ impl<T> Drop for Flusher<T> {
 struct Worker<T> {
     state: RocksState,
     policy: FlushPolicy,
+    started: Instant,
     open: Option<Written<T>>,
     /// The last value passed to `pressure`.
     is_slow: bool,
@@ -171,7 +179,9 @@ impl<T: Copy> Worker<T> {
         }
         self.check_pressure()?;
         let bytes: usize = batch.iter().map(weight).sum();
-        let may_wait = !is_urgent && self.state.file_bytes()? > self.policy.bytes as u64;
+        // A process that always dies young would never flush, and replay more of its log at each start.
+        let is_young = self.started.elapsed() < self.policy.delay * FLUSH_DELAY_FACTOR;
+        let may_wait = !is_urgent && !is_young && self.state.file_bytes()? > self.policy.bytes as u64;
         let (now, before) = (Instant::now(), self.open.take());
         let bytes = bytes + before.as_ref().map_or(0, |written| written.bytes);
         let due = Due::after_batch(before.map(|written| written.due), now, self.policy.delay, may_wait);

@@ -187,6 +187,26 @@ fn a_large_state_under_steady_load_is_flushed_less_often_unless_that_is_urgent()
 }
 
 #[test]
+fn a_node_that_keeps_dying_soon_after_its_start_still_flushes() {
+    let dir = tempdir().expect("a temporary directory");
+    let (state, policy) =
+        (open(dir.path()).state, FlushPolicy { bytes: 100_000, delay: Duration::from_millis(200) });
+    state.write_batch(&batch(1, 2 * policy.bytes)).and_then(|()| state.flush_all()).expect("a large state");
+    // A pause of the thread changes the count, so there are several attempts.
+    assert!((0..20).any(|_| {
+        let (sender, reports) = unbounded();
+        let flusher =
+            Flusher::start(state.clone(), policy, move |report| sender.send(report).expect("listening"));
+        let flusher = flusher.expect("a thread can be started");
+        for token in 1..=30 {
+            flusher.submit(token, batch(0, 1), false).expect("the flusher runs");
+            std::thread::sleep(policy.delay / 10);
+        }
+        next_durable(&reports) < 30
+    }));
+}
+
+#[test]
 fn a_failed_flush_is_fatal_and_never_tried_again() {
     let dir = tempdir().expect("a temporary directory");
     let (sender, reports) = unbounded();
