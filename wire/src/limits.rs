@@ -87,6 +87,9 @@ pub const CHANNEL_WEBHOOKS_MAX: usize = 10;
 /// Chats of one user. Their ids take 320 KB.
 pub const CHATS_MAX: usize = 20_000;
 
+/// Messages that one step of an erasure deletes. A replica may have to read each from disk while it applies the step.
+pub const ERASED_MESSAGES_MAX: usize = 32;
+
 /// Length of a search query: 170 Chinese characters, or a long URL.
 pub const QUERY_BYTES_MAX: usize = 512;
 

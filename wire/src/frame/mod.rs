@@ -17,6 +17,7 @@ pub(crate) mod codec;
 mod control;
 mod deliver;
 mod digest;
+mod erasure;
 mod event;
 mod feed;
 mod fetch;
@@ -56,6 +57,10 @@ pub use codec::{FLAG_EXTENSION, FrameType, REQUEST_TYPES, Unknown, request_of};
 pub use control::{Close, ErrorFrame, ErrorScope, Goaway, Ping, Pong};
 pub use deliver::{Deliver, Lagged, Reset, ResetChannel, ResetInbox};
 pub use digest::{Digest, OwnReaction, Tally};
+pub use erasure::{
+    Depart, EraseInbox, EraseMessages, Expired, FindExpired, FindSent, MemberOf, Memberships, RaiseFloor,
+    SentRange,
+};
 pub use feed::{ChangeKinds, ChannelChange, Consumed, Consumer, FeedCursor, FeedPage, ReadFeed};
 pub use fetch::{Fetch, Freshness, Page};
 pub use flag::{Done, Flag, FlagChange, InboxFlags, NotifyLevel};

@@ -60,6 +60,13 @@ requests! {
     0xa0 CloseChannel   "CLOSE_CHANNEL" Servers   channel  Command  Done,                             0;
     0xa1 Chats          "CHATS"         Servers   caller   Read     ChatList,                         0;
     0xa2 Search         "SEARCH"        Servers   slot     Read     Hits,                             0;
+    0xa3 Memberships    "MEMBERSHIPS"   Servers   caller   Read     MemberOf,                         0;
+    0xa4 FindSent       "FIND_SENT"     Servers   channel  Read     SentRange,                        0;
+    0xa5 EraseMessages  "ERASE"         Servers   channel  Command  Done,                             0;
+    0xa6 Depart         "DEPART"        Servers   channel  Command  Done,                             0;
+    0xa7 EraseInbox     "ERASE_INBOX"   Servers   caller   Command  Done,                             0;
+    0xa8 FindExpired    "FIND_EXPIRED"  Servers   channel  Read     Expired,                          0;
+    0xa9 RaiseFloor     "RAISE_FLOOR"   Servers   channel  Command  Done,                             0;
 }
 
 answers! {
@@ -89,6 +96,9 @@ answers! {
     0xcc Summary      "SUMMARY";
     0xcd ChatList     "CHAT_LIST";
     0xce Hits         "HITS";
+    0xcf MemberOf     "MEMBER_OF";
+    0xd0 SentRange    "SENT_RANGE";
+    0xd1 Expired      "EXPIRED";
     0xd8 SharedPage   "SHARED_PAGE";
 }
 

@@ -80,8 +80,22 @@ fn op() -> impl Strategy<Value = Op> {
         any_of!(CloseChannel { channel: channel() }),
         Just(Chats.into()).boxed(),
         search(),
+        erasure(),
     ];
     prop_oneof![1 => publish, 4 => client_op(), 4 => internal]
+}
+
+fn erasure() -> BoxedStrategy<Op> {
+    prop_oneof![
+        Just(Memberships.into()).boxed(),
+        Just(EraseInbox.into()).boxed(),
+        any_of!(FindSent { channel: channel() }),
+        any_of!(EraseMessages { channel: channel(), messages: vec(seq(), 0..3) }),
+        any_of!(Depart { channel: channel() }),
+        any_of!(FindExpired { channel: channel(), cutoff: ts() }),
+        any_of!(RaiseFloor { channel: channel(), floor: seq() }),
+    ]
+    .boxed()
 }
 
 fn search() -> BoxedStrategy<Op> {
@@ -148,6 +162,9 @@ fn service_answer() -> BoxedStrategy<Answer> {
         mark().prop_map(Answer::from),
         any_of!(ReactorsPage { reactors: vec(reactor, 0..3), more: flag() }),
         any_of!(ChatList { channels: vec(channel(), 0..3) }),
+        any_of!(MemberOf { channels: vec(channel(), 0..3), is_complete: flag() }),
+        any_of!(SentRange { member: member(), first: seq(), last: seq(), peer: user() }),
+        any_of!(Expired { floor: proptest::option::of(seq()) }),
         any_of!(Hits { messages: vec(message_id(), 0..3), is_complete: flag() }),
         any_of!(Summary { head: seq(), members: number(), settings: Just(Attributes::NONE) }),
     ]

@@ -89,10 +89,7 @@ impl Channel {
             return Ok(Err(code));
         }
         let mut changed = self.changes.message(state, replica, &self.id, seq)?;
-        let before = match &changed.content {
-            Current::Edited(edit) => Some(edit.origin),
-            Current::Sent | Current::Deleted(_) => None,
-        };
+        let before = edit_origin(&changed);
         let effect = match action {
             Action::React { reaction, .. } => {
                 let own = self.changes.reactions(state, replica, &self.id, (seq, number))?;
@@ -125,6 +122,21 @@ impl Channel {
             }
         };
         Ok(Ok(Some(Plan { target, changed, effect })))
+    }
+
+    /// The deletion of a member's own message, even if the member cannot read it. `None` for any other event.
+    pub(super) fn plan_erasure(
+        &self,
+        state: &impl StateRead,
+        replica: Replica,
+        (number, seq): (MemberNo, Seq),
+    ) -> Result<Option<Plan>, Fatal> {
+        let target = self.message(state, replica, MemberNo(0), seq)?;
+        let Some(target) = target.filter(|target| target.event.sender == number) else { return Ok(None) };
+        let mut changed = self.changes.message(state, replica, &self.id, seq)?;
+        let effect = Effect::Delete(edit_origin(&changed));
+        changed.content = Current::Deleted(self.head.next());
+        Ok(Some(Plan { target, changed, effect }))
     }
 
     /// Adds the members whom an edit mentions, if they can read the message and it does not mention them yet (SPEC W-CHG-9).
@@ -340,6 +352,14 @@ impl Channel {
             }
             _ => event.clone(),
         }
+    }
+}
+
+/// The origin of the newest edit.
+fn edit_origin(changed: &Changed) -> Option<Origin> {
+    match &changed.content {
+        Current::Edited(edit) => Some(edit.origin),
+        Current::Sent | Current::Deleted(_) => None,
     }
 }
 

@@ -30,10 +30,26 @@ impl Channel {
         {
             return Ok(Outcome::Refused(code));
         }
+        Ok(self.close_as(ts, actor.number))
+    }
+
+    /// Does the same for a group in which no one but this user ever was, whether or not the user still is.
+    pub(crate) fn close_own(
+        &mut self,
+        disk: Disk<'_>,
+        ts: ServerTs,
+        user: &UserId,
+    ) -> Result<Outcome, Fatal> {
+        let may_close = self.members.ever() == 1 && self.class != ChannelClass::Direct && !self.is_held;
+        let member = self.members.find(disk, user)?.filter(|_| may_close);
+        Ok(member.map_or(Outcome::Refused(Code::FORBIDDEN), |member| self.close_as(ts, member.number)))
+    }
+
+    fn close_as(&mut self, ts: ServerTs, actor: MemberNo) -> Outcome {
         self.settings = Settings::erased();
-        let seq = self.append_own(ts, EventKind::CLOSED, actor.number, Bytes::new());
-        self.closed = Some(Box::new((seq, actor.number, MemberNo(0))));
-        Ok(Outcome::Stored)
+        let seq = self.append_own(ts, EventKind::CLOSED, actor, Bytes::new());
+        self.closed = Some(Box::new((seq, actor, MemberNo(0))));
+        Outcome::Stored
     }
 
     pub(crate) fn is_closed(&self) -> bool {

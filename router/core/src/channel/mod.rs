@@ -19,6 +19,7 @@ mod closing;
 mod consent;
 mod dedup;
 mod devices;
+mod erasure;
 mod event_row;
 mod invitations;
 mod members;

@@ -212,7 +212,11 @@ impl Channel {
                 self.devices.evict(state, replica, &self.id, number, evicted, DEVICES_PER_MEMBER_KEPT)?;
             (devices, evicted) = (left.devices, left.evicted);
         }
+        let next = self.head.next();
         self.members.change((state, replica), number, |record| {
+            if !record.has_sent() {
+                record.first_sent = next;
+            }
             (record.devices, record.evicted) = (devices + 1, evicted)
         })
     }

@@ -131,6 +131,12 @@ commands! {
     37 Close(Close) close;
     /// Removes some members and events of a closed channel.
     38 Dismantle(ChannelId) dismantle;
+    /// Deletes messages of a person who is being erased.
+    39 EraseMessages(EraseMessages) erase_messages;
+    /// Ends the membership of that person.
+    40 Depart(Close) depart;
+    /// Empties the inbox of that person for good.
+    41 EraseInbox((Tenant, UserId)) erase_inbox;
 }
 
 layouts! {
@@ -161,6 +167,16 @@ layouts! {
     MarkThread { tenant, user, thread, mark }
     Redeem { channel, tenant, user, invitation }
     Close { channel, tenant, user }
+    EraseMessages { channel, tenant, user, messages }
+}
+
+/// Messages of a present or former member.
+#[derive(Clone, Debug, PartialEq, Eq)]
+pub struct EraseMessages {
+    pub channel: ChannelId,
+    pub tenant: Tenant,
+    pub user: UserId,
+    pub messages: Vec<Seq>,
 }
 
 /// Released blobs of a channel or a profile that the store no longer has.
@@ -209,7 +225,7 @@ pub struct Redeem {
     pub invitation: Invitation,
 }
 
-/// A user deletes a channel.
+/// A user deletes a channel, or departs from it.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub struct Close {
     pub channel: ChannelId,

@@ -91,6 +91,11 @@ impl EntryBuilder {
         self.bytes.put_u8(tag);
         &mut self.bytes
     }
+
+    /// Keeps machines of older versions from applying the entry.
+    pub(crate) fn require(&mut self, version: u8) {
+        self.version = self.version.max(version);
+    }
 }
 
 /// Reads an entry. Bodies share the entry's memory.

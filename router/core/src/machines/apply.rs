@@ -15,6 +15,7 @@ use throng_wire::push::PushKey;
 use throng_wire::{ChannelSettings, Setting};
 
 use super::blobs::{Affected, named};
+use super::erasure::refusal_of;
 use super::notifications::Unread;
 use super::{Applied, Effects, Machines, Shard};
 use crate::channel::outbox::Outbox;
@@ -153,8 +154,11 @@ impl<S: StateRead> Machines<S> {
                     channel.redeem(disk, ts, &limits, &redeem)
                 })
             }
-            Command::Close(close) => self.close(shard, ts, &close, effects),
+            Command::Close(close) => self.close(shard, ts, &close, Channel::close, effects),
             Command::Dismantle(channel) => self.dismantle(shard, ts, channel, effects),
+            Command::EraseMessages(erase) => self.erase_messages(shard, ts, &erase, effects),
+            Command::Depart(from) => self.depart(shard, ts, &from, effects),
+            Command::EraseInbox(whose) => self.erase_inbox(shard, whose),
         }
     }
 
@@ -329,6 +333,10 @@ impl<S: StateRead> Machines<S> {
         }
         let key = self.find_inbox(row.tenant, &row.user, Need::Update(row, shared))?;
         let user = self.users.get_mut(key).expect("it was found");
+        if user.is_erased {
+            self.queue_decisions(shard, refusal_of(row));
+            return Ok(());
+        }
         let row = &*user.without_blocked(with_mentions(row, &shared.mentions), shared);
         // Messages that were unread before the user left and came back do not count.
         let is_back = row.joined.is_some_and(|joined| joined.mark.seq > user.reported(row.channel));
@@ -520,7 +528,7 @@ impl<S: StateRead> Machines<S> {
     }
 
     /// Records whether a user wants to be notified of every message of a channel.
-    fn note_follower(&mut self, shard: ShardId, follower: Follower, follows: bool) {
+    pub(super) fn note_follower(&mut self, shard: ShardId, follower: Follower, follows: bool) {
         if self.shards[shard.0 as usize].followers.set(follower, follows) {
             self.flush.add(1, 60);
         }

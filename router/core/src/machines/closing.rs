@@ -2,10 +2,11 @@
 //! leader proposes while the channel has a row here.
 
 use throng_storage_core::state::{StateRead, Table};
-use throng_wire::ids::{ChannelId, ServerTs, ShardId};
+use throng_wire::ids::{ChannelId, ServerTs, ShardId, UserId};
 
 use super::blobs::named;
 use super::{Effects, Machines};
+use crate::channel::{Channel, Disk};
 use crate::entry::{Close, Retain};
 use crate::fatal::Fatal;
 use crate::outcome::Outcome;
@@ -17,12 +18,13 @@ impl<S: StateRead> Machines<S> {
         shard: ShardId,
         ts: ServerTs,
         &Close { channel: id, tenant, user }: &Close,
+        close: fn(&mut Channel, Disk<'_>, ServerTs, &UserId) -> Result<Outcome, Fatal>,
         effects: &mut impl Effects,
     ) -> Result<Outcome, Fatal> {
         let mut photo = None;
         let outcome = self.change(shard, (id, tenant), effects, |channel, disk| {
             photo = channel.photo();
-            channel.close(disk, ts, &user)
+            close(channel, disk, ts, &user)
         })?;
         if outcome == Outcome::Stored {
             self.replace_photo(shard, user, [photo.map(named(tenant, id)), None])?;

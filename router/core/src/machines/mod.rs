@@ -11,6 +11,7 @@ mod blocks;
 mod closing;
 mod consent;
 mod copies;
+mod erasure;
 mod feed;
 mod flush;
 mod groups;

@@ -211,11 +211,12 @@ impl<S: StateRead, W: FnMut(&WriteBatch) -> Result<(), StateError>> Repair<S, W>
         Ok(())
     }
 
-    /// Whether a row is missing because its inbox is full. The next event of the channel adds it again.
+    /// Whether a row is missing because its inbox is erased or full. A full one gets it again with the next event.
     fn is_evicted(&mut self, row: &InboxRow) -> Result<bool, Fatal> {
         self.machines.shrink();
         let key = self.machines.find_user(row.tenant, &row.user)?;
-        Ok(self.machines.users.get(key).expect("it was found").is_full())
+        let user = self.machines.users.get(key).expect("it was found");
+        Ok(user.is_full() || user.is_erased)
     }
 
     fn recompute(&mut self, channel: &Channel, recount: &InboxRow, shared: &Shared) -> Result<(), Fatal> {

@@ -10,8 +10,8 @@
 
 use throng_storage_core::state::{StateRead, Table};
 use throng_wire::code::Code;
-use throng_wire::frame::{ChangeKinds, ChannelClass};
-use throng_wire::ids::{ChannelId, Seq, ServerTs, ShardId};
+use throng_wire::frame::{ChangeKinds, ChannelClass, Expired, FindExpired};
+use throng_wire::ids::{ChannelId, Seq, ServerTs, ShardId, Tenant};
 
 use super::Machines;
 use super::blobs::named;
@@ -154,6 +154,20 @@ impl<S: StateRead> Machines<S> {
             due.push(Command::Retain(Retain { channel: id, floor: from }));
         }
         Ok(from >= floor)
+    }
+
+    /// The next floor of a channel by a rule that the HTTP service keeps; `None` if the tenant has no such channel.
+    pub(crate) fn read_expired(
+        &mut self,
+        shard: ShardId,
+        tenant: Tenant,
+        find: &FindExpired,
+    ) -> Result<Option<Expired>, Fatal> {
+        let Some(key) = self.find_visible(shard, &find.channel, tenant)? else { return Ok(None) };
+        let (channel, (_, replica)) = self.on_disk(key);
+        let highest = channel.head.next().min(Seq(channel.floor.0 + RETAIN_EVENTS_MAX));
+        let floor = channel.floor_by_age(&self.state, replica, find.cutoff, highest)?;
+        Ok(Some(Expired { floor: (floor > channel.floor && !channel.is_held).then_some(floor) }))
     }
 
     pub(super) fn retain(&mut self, shard: ShardId, retain: &Retain) -> Result<Outcome, Fatal> {

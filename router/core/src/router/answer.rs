@@ -64,13 +64,15 @@ fn answer_of(outcome: Outcome, channel: ChannelId) -> Result<Answer, Refusal> {
     match outcome {
         Outcome::Published { seq, ts, duplicate } => Ok(Published { seq, ts, duplicate }.into()),
         Outcome::Channel { class, head, member } => Ok(Channel { channel, class, head, member }.into()),
-        Outcome::Read | Outcome::Flagged | Outcome::LoggedOut | Outcome::PushSet | Outcome::Stored => {
-            Ok(Done.into())
-        }
+        Outcome::Read
+        | Outcome::Flagged
+        | Outcome::LoggedOut
+        | Outcome::PushSet
+        | Outcome::Stored
+        | Outcome::Done => Ok(Done.into()),
         Outcome::Refused(code) => Err(Refusal { code, retry_after_ms: 0, leader: None }),
         Outcome::TooSoon { wait_ms } => {
             Err(Refusal { code: Code::RATE_LIMITED, retry_after_ms: wait_ms, leader: None })
         }
-        Outcome::Done => unreachable!("gateways cannot send internal commands"),
     }
 }

@@ -24,8 +24,9 @@ use super::reads::registration;
 use crate::channel::takes_kept_id;
 use crate::context::Link;
 use crate::entry::{
-    Change, Close, Collected, Command, Configure, Consumed, Create, EntryBuilder, Flag, HideReads, LogOut,
-    MarkThread, Moderate, Push, Quiet, Read, Redeem, SetListed, SetPhoto, Upload, knows_content,
+    Change, Close, Collected, Command, Configure, Consumed, Create, EntryBuilder, EraseMessages, Flag,
+    HideReads, LogOut, MarkThread, Moderate, Push, Quiet, RETENTION_VERSION, Read, Redeem, Retain, SetListed,
+    SetPhoto, Upload, VERSION, knows_content,
 };
 use crate::limits::{BUSY_RETRY_MS, UNAVAILABLE_RETRY_MS, UNFLUSHED_BYTES_MAX};
 use crate::machines::Effects;
@@ -180,7 +181,7 @@ impl<S: StateRead> Router<S> {
         })
     }
 
-    /// Does the same for the requests behind files, threads and groups that only the HTTP service makes.
+    /// Does the same for the requests that only the HTTP service makes.
     fn service_command(
         &mut self,
         shard: ShardId,
@@ -195,7 +196,7 @@ impl<S: StateRead> Router<S> {
             Op::SetPhoto(frame::SetPhoto { blob }) => {
                 (own, Command::SetPhoto(SetPhoto { tenant, user, blob }))
             }
-            Op::Collected(_) | Op::Consumed(_) if user != UserId::SERVICE => return None,
+            Op::Collected(_) | Op::Consumed(_) | Op::RaiseFloor(_) if user != UserId::SERVICE => return None,
             Op::Collected(frame::Collected { channel, blobs, has_more }) => {
                 (own, Command::Collected(Collected { tenant, channel, blobs, has_more }))
             }
@@ -211,6 +212,17 @@ impl<S: StateRead> Router<S> {
             }
             Op::CloseChannel(frame::CloseChannel { channel }) => {
                 (of_channel(channel), Command::Close(Close { channel, tenant, user }))
+            }
+            Op::EraseMessages(frame::EraseMessages { channel, messages }) => (
+                of_channel(channel),
+                Command::EraseMessages(EraseMessages { channel, tenant, user, messages }),
+            ),
+            Op::Depart(frame::Depart { channel }) => {
+                (of_channel(channel), Command::Depart(Close { channel, tenant, user }))
+            }
+            Op::EraseInbox(_) => (own, Command::EraseInbox((tenant, user))),
+            Op::RaiseFloor(frame::RaiseFloor { channel, floor }) if self.allows(RETENTION_VERSION) => {
+                (of_channel(channel), Command::Retain(Retain { channel, floor }))
             }
             _ => return None,
         })
@@ -367,7 +379,13 @@ impl<S: StateRead> Router<S> {
         encode: impl FnOnce(&mut EntryBuilder),
     ) {
         let (wall, deadline) = (self.wall, wait.map(|wait| self.now + wait));
-        self.queue(shard).push(waiter, wall, deadline, encode);
+        let is_next = cfg!(feature = "next-version") && self.allows(VERSION);
+        self.queue(shard).push(waiter, wall, deadline, |entry| {
+            encode(entry);
+            if is_next {
+                entry.require(VERSION);
+            }
+        });
         self.list(shard);
     }
 }

@@ -107,8 +107,10 @@ impl<S: StateRead> Router<S> {
 
     /// Whether a request reads an inbox of which rows are not applied yet.
     fn needs_news(&self, shard: ShardId, request: &Request) -> bool {
-        matches!(request.op, Op::Sync(_) | Op::Inbox(_) | Op::Chats(_) | Op::Register(_) | Op::Listen(_))
-            && self.exchange.has_news(shard, (request.tenant, request.user))
+        matches!(
+            request.op,
+            Op::Sync(_) | Op::Inbox(_) | Op::Chats(_) | Op::Memberships(_) | Op::Register(_) | Op::Listen(_)
+        ) && self.exchange.has_news(shard, (request.tenant, request.user))
     }
 
     /// Sends a read through the log behind these rows. Like a read index, that proves that this node still leads.
@@ -158,7 +160,7 @@ impl<S: StateRead> Router<S> {
                 self.view(&channel, request)?.is_some_and(|view| view.head >= seq)
             }
             // These may be a little old, and go to all shards. A read index would wake every idle group.
-            Op::ReadFeed(_) | Op::ListReleased(_) | Op::Usage(_) => true,
+            Op::ReadFeed(_) | Op::ListReleased(_) | Op::Usage(_) | Op::FindExpired(_) => true,
             _ => false,
         })
     }
@@ -276,7 +278,7 @@ impl<S: StateRead> Router<S> {
         }
     }
 
-    /// Answers the reads behind files, threads, groups and search that only the HTTP service makes.
+    /// Answers the reads that only the HTTP service makes.
     fn serve_service(&mut self, shard: ShardId, request: &Request) -> Served {
         let (tenant, user) = (request.tenant, request.user);
         Ok(match &request.op {
@@ -287,6 +289,12 @@ impl<S: StateRead> Router<S> {
             }
             Op::Usage(_) => Ok(self.machines.read_usage(shard, tenant, user)?.into()),
             Op::Chats(_) => Ok(ChatList { channels: self.machines.read_chats(tenant, &user)? }.into()),
+            Op::Memberships(_) => Ok(self.machines.read_memberships(tenant, &user)?.into()),
+            Op::FindSent(find) => self
+                .machines
+                .read_sent(shard, &find.channel, (tenant, user))?
+                .map(Answer::from)
+                .ok_or(Code::NOT_FOUND),
             Op::Threads(_) => Ok(ThreadList { threads: self.machines.read_threads(tenant, &user)? }.into()),
             Op::FindReply(find) => match self.view(&find.channel, request)?.filter(|view| view.is_present) {
                 Some(view) => Ok(self.machines.read_reply(view.member, find)?.into()),
@@ -298,12 +306,17 @@ impl<S: StateRead> Router<S> {
                 }
                 None => Err(Code::NOT_FOUND),
             },
-            Op::ReadFeed(_) | Op::ListReleased(_) | Op::Summarize(_) if user != UserId::SERVICE => {
+            Op::ReadFeed(_) | Op::ListReleased(_) | Op::Summarize(_) | Op::FindExpired(_)
+                if user != UserId::SERVICE =>
+            {
                 Err(Code::FORBIDDEN)
             }
             Op::ReadFeed(feed) => Ok(self.machines.read_feed((self.config.epoch, self.wall), feed)?.into()),
             Op::ListReleased(list) => {
                 self.machines.read_released(list)?.map(Answer::from).ok_or(Code::UNAVAILABLE)
+            }
+            Op::FindExpired(find) => {
+                self.machines.read_expired(shard, tenant, find)?.map(Answer::from).ok_or(Code::NOT_FOUND)
             }
             Op::Summarize(group) => self.machines.read_summary(tenant, group, self.wall)?.map(Answer::from),
             _ => Err(Code::UNSUPPORTED), // commands go to the log, and ONLINE has its own way

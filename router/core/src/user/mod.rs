@@ -64,6 +64,8 @@ pub(crate) struct User {
     pub(crate) hides_reads: bool,
     /// No message notifies the user before this time.
     pub(crate) quiet_until: ServerTs,
+    /// Invariant: if so, there are no rows.
+    pub(crate) is_erased: bool,
 }
 
 impl User {
@@ -83,6 +85,7 @@ impl User {
             mentions: 0,
             hides_reads: false,
             quiet_until: ServerTs(0),
+            is_erased: false,
         }
     }
 
@@ -259,6 +262,21 @@ impl User {
         let mut moved = self.rows.after(after).filter_map(|channel| self.entry(channel));
         let entries = moved.by_ref().take(limit).collect();
         (moved.next().is_some(), entries)
+    }
+
+    /// The channels of all rows.
+    pub(crate) fn channels(&self) -> impl Iterator<Item = ChannelId> {
+        self.rows.all().map(|(channel, _)| *channel)
+    }
+
+    /// Removes all rows and lists, and returns the channels. Revocations stay until their tokens have expired.
+    pub(crate) fn erase(&mut self) -> Vec<ChannelId> {
+        let channels: Vec<_> = self.channels().collect();
+        channels.iter().for_each(|channel| self.forget(*channel));
+        (self.people, self.blockers) = Default::default();
+        (self.people.is_dirty, self.blockers.is_dirty) = (true, true);
+        (self.is_erased, self.hides_reads, self.quiet_until) = (true, false, ServerTs(0));
+        channels
     }
 
     /// The channels of the chats that the user has not left.

@@ -21,35 +21,38 @@ use crate::state::keys::{self, Replica};
 const ROW_VERSION: u8 = 1;
 
 /// Flag of the head row: the user has push subscriptions.
-const HAS_PUSH: u8 = 1;
+const HAS_PUSH: u64 = 1;
 
 /// Flag of the head row: other members do not see what the user reads.
-const HIDES_READS: u8 = 2;
+const HIDES_READS: u64 = 2;
 
 /// Flag of the head row: others have blocked the user.
-const HAS_BLOCKERS: u8 = 4;
+const HAS_BLOCKERS: u64 = 4;
 
 /// Flag of the head row: it has the end of the user's quiet time.
-const QUIET: u8 = 8;
+const QUIET: u64 = 8;
 
 /// Flag of the head row: the user follows threads.
-const HAS_THREADS: u8 = 0x10;
+const HAS_THREADS: u64 = 0x10;
 
 /// Flag of the head row: it ends with the id of the user's photo.
-const HAS_PHOTO: u8 = 0x20;
+const HAS_PHOTO: u64 = 0x20;
 
 /// Flag of the head row: the user has large channels or open requests.
-const HAS_INDEX: u8 = 0x40;
+const HAS_INDEX: u64 = 0x40;
 
 /// Flag of the head row: the user has contacts, or has blocked someone.
-const HAS_PEOPLE: u8 = 0x80;
+const HAS_PEOPLE: u64 = 0x80;
+
+/// Flag of the head row: the person was erased.
+const ERASED: u64 = 0x100;
 
 /// The content of the head row.
 struct Head {
     user_seq: UserSeq,
     rows: usize,
     logouts: Logouts,
-    flags: u8,
+    flags: u64,
     mentions: u64,
     quiet_until: ServerTs,
     photo: Option<BlobId>,
@@ -68,7 +71,7 @@ impl User {
         let Some(head) = head else { return Ok(user) };
         let Head { user_seq, rows, logouts, flags, mentions, quiet_until, photo } = decode_head(&head)?;
         user = Self { user_seq, logouts, mentions, quiet_until, photo, ..user };
-        user.hides_reads = flags & HIDES_READS != 0;
+        (user.hides_reads, user.is_erased) = (flags & HIDES_READS != 0, flags & ERASED != 0);
         if flags & HAS_PUSH != 0 {
             let row = state.get(Table::Objects, &keys::push_devices(replica, tenant, &id))?;
             user.push = PushDevices::decode(&row.ok_or(Corrupt("push"))?)?;
@@ -103,16 +106,9 @@ impl User {
         let threads = if self.threads.is_empty() { 0 } else { HAS_THREADS };
         let photo = if self.photo.is_some() { HAS_PHOTO } else { 0 };
         let index = if self.rows.index.is_empty() { 0 } else { HAS_INDEX };
-        out.put_u8(
-            threads
-                | index
-                | photo
-                | push
-                | people
-                | blockers
-                | quiet
-                | if self.hides_reads { HIDES_READS } else { 0 },
-        );
+        let hides = if self.hides_reads { HIDES_READS } else { 0 };
+        let erased = if self.is_erased { ERASED } else { 0 };
+        put_var(out, threads | index | photo | push | people | blockers | quiet | hides | erased);
         put_var(out, self.mentions);
         if quiet != 0 {
             put_var(out, self.quiet_until.0);
@@ -189,7 +185,7 @@ fn decode_head(row: &[u8]) -> Result<Head, Corrupt> {
     let rows = usize::try_from(reader.var("user.rows")?).ok().filter(|rows| *rows <= INBOX_ROWS_MAX);
     let rows = rows.ok_or(Corrupt("user.rows"))?;
     let logouts = Logouts::decode(&mut reader)?;
-    let flags = reader.u8("user.flags")?;
+    let flags = reader.var("user.flags")?;
     let mentions = reader.var("user.mentions")?;
     let quiet_until = ServerTs(if flags & QUIET == 0 { 0 } else { reader.var("user.quiet")? });
     let photo = (flags & HAS_PHOTO != 0).then(|| reader.array("user.photo").map(BlobId)).transpose()?;

@@ -4,7 +4,7 @@ use core::time::Duration;
 
 use throng_base::Rate;
 use throng_router_core::Outcome;
-use throng_router_core::entry::{Close, Collected, Command, Hold, Publish, Retain, Upload};
+use throng_router_core::entry::{Close, Collected, Command, EraseMessages, Hold, Publish, Retain, Upload};
 use throng_router_core::limits::{BLOB_PENDING_MS, BLOBS_PENDING_PER_USER};
 use throng_router_core::machines::verify::Check;
 use throng_wire::attributes::File;
@@ -124,6 +124,31 @@ fn unsent_blobs_are_limited_and_expire_after_a_day() {
     replica.one(Command::Noop);
     assert_eq!(released(&replica), (1..=most).collect::<Vec<_>>());
     assert_eq!(replica.one(send_files(1, 2, &[1])), refused(Code::NO_TARGET));
+}
+
+#[test]
+fn an_erasure_deletes_only_the_messages_of_its_user_once_whatever_is_flushed() {
+    for flushes in [false, true] {
+        let (mut replica, tenant) = (replica(), Tenant(0));
+        replica.apply(&[upload(2, 1), send_files(2, 1, &[1]), upload(1, 2), send_files(1, 1, &[2])]);
+        let messages = [0, 2, 3, 3, 4, 99].map(Seq).to_vec();
+        let erase =
+            Command::EraseMessages(EraseMessages { channel: channel(1), tenant, user: user(2), messages });
+        let depart = Command::Depart(Close { channel: channel(1), tenant, user: user(2) });
+        for step in [depart.clone(), erase.clone(), erase, depart] {
+            assert_eq!(replica.one(step), Outcome::Stored);
+            if flushes {
+                replica.flush();
+                replica.crash_and_replay();
+            }
+        }
+        let view = replica
+            .machines
+            .read_channel(&channel(1), tenant, &user(1))
+            .expect("readable")
+            .expect("a member");
+        assert_eq!((view.head, released(&replica)), (Seq(6), vec![1]));
+    }
 }
 
 #[test]

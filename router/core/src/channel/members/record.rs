@@ -46,6 +46,8 @@ pub(crate) struct MemberRecord {
     pub(crate) left: Option<Left>,
     /// Number of devices for which the channel keeps dedup records.
     pub(crate) devices: u16,
+    /// The member has sent nothing before this event. It has no meaning while `devices` is 0.
+    pub(crate) first_sent: Seq,
     /// Dedup records last used at or before this event were evicted; 0 if none were.
     pub(crate) evicted: Seq,
     /// A mute, or the ban of a former member. It may have ended.
@@ -70,6 +72,7 @@ impl MemberRecord {
             role,
             left: None,
             devices: 0,
+            first_sent: Seq(0),
             evicted: Seq(0),
             restriction: Restriction::None,
             posted: ServerTs(0),
@@ -141,6 +144,7 @@ impl MemberRecord {
         out.put_u8(self.added.admission.number());
         out.put_u8(self.added.is_accepted.into());
         put_var(out, self.floor.0);
+        put_var(out, self.first_sent.0);
         [self.number.0, self.invitees, self.silent_guests].into_iter().for_each(|n| put_var(out, n.into()));
     }
 
@@ -168,6 +172,7 @@ impl MemberRecord {
             is_accepted: reader.bool("member.accepted")?,
         };
         let floor = Seq(reader.var("member.floor")?);
+        let first_sent = Seq(reader.var("member.sent")?);
         let number = MemberNo(read_count(&mut reader)?);
         let (invitees, silent_guests) = (read_count(&mut reader)?, read_count(&mut reader)?);
         reader.end("member")?;
@@ -179,6 +184,7 @@ impl MemberRecord {
             role,
             left,
             devices,
+            first_sent,
             evicted,
             restriction,
             posted,
@@ -202,7 +208,7 @@ mod tests {
             [(None, 0), (Some(Left { seq: Seq(300), messages: 12, is_voluntary: true }), 200)]
         {
             (record.left, record.floor) = (left, Seq(floor));
-            (record.devices, record.evicted) = (3, Seq(77));
+            (record.devices, record.first_sent, record.evicted) = (3, Seq(9), Seq(77));
             (record.restriction, record.posted) = (Restriction::Banned(ServerTs(900)), ServerTs(5));
             let mark = Mark { seq: Seq(200), messages: 7 };
             record.added = Added {
