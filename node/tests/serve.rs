@@ -20,6 +20,7 @@ mod moves;
 mod observability;
 mod overview;
 mod peer_tls;
+mod people;
 mod polls;
 mod proxies;
 mod push;

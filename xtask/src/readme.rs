@@ -47,6 +47,7 @@ const GUIDES: &[&str] = &[
     "docs/use/tokens.md",
     "docs/use/integrations.md",
     "docs/use/backend.md",
+    "docs/operate/administration.md",
 ];
 
 /// The guide that asks its readers for the URLs of two empty PostgreSQL databases.

@@ -34,6 +34,7 @@ export declare class Accounts implements AccountsApi {
     settings(changes?: Partial<UserSettings>): Promise<UserSettings>;
     find(name: string): Promise<Profile | undefined>;
     profiles(ids: readonly string[]): Promise<readonly Profile[]>;
+    enter(path: string, body: object): Promise<Account>;
     /** A request with the access token, repeated once with a new one. */
     request<T = unknown>(method: string, path: string, body?: object): Promise<T>;
 }

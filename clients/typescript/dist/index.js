@@ -91,10 +91,10 @@ var Accounts = class {
     return account;
   }
   signUp(name, password, displayName) {
-    return this.#enter("/v1/accounts", { name, password, display_name: displayName });
+    return this.enter("/v1/accounts", { name, password, display_name: displayName });
   }
   login(name, password) {
-    return this.#enter("/v1/login", { name, password });
+    return this.enter("/v1/login", { name, password });
   }
   token = async ({ refused = false } = {}) => this.#shown = await this.#tokenOf(this.#current, refused ? this.#shown : "");
   refresh() {
@@ -178,7 +178,7 @@ var Accounts = class {
   }
   #signedIn(device) {
     const login = this.#loginOf(device);
-    if (!login) throw new SignedOut("no account is signed in; call accounts.login() first");
+    if (!login) throw new SignedOut("no account is signed in; call accounts.login()");
     return login;
   }
   /** Devices with a key that begins with this. */
@@ -201,7 +201,7 @@ var Accounts = class {
     if (login) this.#save({ ...login, profile });
     return profile;
   }
-  async #enter(path, body) {
+  async enter(path, body) {
     const account = this.#begin(
       await this.#fetchTokens(path, { ...body, device_name: this.#options.deviceName })
     );

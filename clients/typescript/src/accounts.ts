@@ -88,11 +88,11 @@ export class Accounts implements AccountsApi {
   }
 
   signUp(name: string, password: string, displayName?: string): Promise<Account> {
-    return this.#enter("/v1/accounts", { name, password, display_name: displayName });
+    return this.enter("/v1/accounts", { name, password, display_name: displayName } satisfies Http.NewAccount);
   }
 
   login(name: string, password: string): Promise<Account> {
-    return this.#enter("/v1/login", { name, password });
+    return this.enter("/v1/login", { name, password } satisfies Http.Credentials);
   }
 
   readonly token = async ({ refused = false } = {}): Promise<string> =>
@@ -194,7 +194,7 @@ export class Accounts implements AccountsApi {
 
   #signedIn(device: string): Login {
     const login = this.#loginOf(device);
-    if (!login) throw new SignedOut("no account is signed in; call accounts.login() first");
+    if (!login) throw new SignedOut("no account is signed in; call accounts.login()");
     return login;
   }
 
@@ -222,9 +222,9 @@ export class Accounts implements AccountsApi {
     return profile;
   }
 
-  async #enter(path: string, body: Http.NewAccount | Http.Credentials): Promise<Account> {
+  async enter(path: string, body: object): Promise<Account> {
     const account = this.#begin(
-      await this.#fetchTokens<Http.Login>(path, { ...body, device_name: this.#options.deviceName } satisfies typeof body),
+      await this.#fetchTokens<Http.Login>(path, { ...body, device_name: this.#options.deviceName }),
     );
     await this.#store?.saved();
     return account;

@@ -467,6 +467,10 @@ export interface Profile {
   readonly findable?: boolean;
   /** True for a bot or an incoming webhook. Otherwise it is missing. */
   readonly bot?: boolean;
+  /** Only in the answer of `me`, and only for the moderators and admins of the server. */
+  readonly role?: "member" | "moderator" | "admin";
+  /** True in the answer of `me` if the account logs in through OpenID Connect, and has no password. */
+  readonly oidc?: boolean;
 }
 
 /** What people have set for themselves, on all their devices. */
@@ -525,6 +529,8 @@ export interface AccountsApi {
   use(device: DeviceId): Account;
   signUp(name: string, password: string, displayName?: string): Promise<Account>;
   login(name: string, password: string): Promise<Account>;
+  /** Posts to a path that answers with a login, and keeps it: with an invitation, a reset link or OpenID Connect. */
+  enter(path: string, body: object): Promise<Account>;
   /** The token callback for `connect`; needs no `this`. Throws `SignedOut` if no account is signed in. */
   readonly token: (options?: { refused: boolean }) => Promise<string>;
   /** Gets a new access token. `token` does so when necessary. */

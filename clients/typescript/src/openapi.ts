@@ -19,9 +19,10 @@ export type Login = Tokens & {
   device: string;
   profile: Profile;
 };
+export type ServerRole = "member" | "moderator" | "admin";
 
 export interface Confirmation {
-  password: string;
+  password?: string;
 }
 export interface Credentials {
   device_name?: string | null;
@@ -64,11 +65,14 @@ export interface Profile {
   findable?: boolean | null;
   id: string;
   name: string;
+  oidc?: boolean | null;
   photo?: string | null;
+  role?: ServerRole | null;
 }
 export interface NewAccount {
   device_name?: string | null;
   display_name?: string | null;
+  invitation?: string | null;
   name: string;
   password: string;
 }

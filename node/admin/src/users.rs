@@ -1,4 +1,4 @@
-//! `POST /users`: the requests, and the answer to one for the list. The other answers are a sentence.
+//! `POST /users`: the requests. [`UserOrder::Admin`] is answered with JSON, and the others with a sentence.
 
 use serde::{Deserialize, Serialize};
 
@@ -6,13 +6,29 @@ use serde::{Deserialize, Serialize};
 #[derive(Clone, Serialize, Deserialize)]
 #[serde(tag = "command", rename_all = "lowercase", deny_unknown_fields)]
 pub enum UserOrder {
-    Add { name: String, display_name: Option<String>, password: String },
-    List { after: Option<String>, limit: u32 },
-    Disable { name: String },
-    Enable { name: String },
-    Password { name: String, password: String },
-    Logout { user: Who, device: Option<String> },
-    Revoke { service: String, tenant: u32 },
+    Add {
+        name: String,
+        display_name: Option<String>,
+        password: String,
+    },
+    /// A request for a path below `/v1/admin/`.
+    Admin {
+        method: String,
+        path: String,
+        body: serde_json::Value,
+    },
+    Password {
+        name: String,
+        password: String,
+    },
+    Logout {
+        user: Who,
+        device: Option<String>,
+    },
+    Revoke {
+        service: String,
+        tenant: u32,
+    },
 }
 
 /// A user with or without an account.
@@ -25,20 +41,6 @@ pub enum Who {
     Own { subject: String, tenant: u32 },
     /// The subject of tokens from one of `tokens.issuers`.
     Foreign { issuer: String, subject: String },
-}
-
-/// An account in the list.
-#[derive(Clone, Debug, Serialize, Deserialize)]
-pub struct AccountView {
-    pub name: String,
-    pub display_name: String,
-    /// Id of the user, hexadecimal.
-    pub id: String,
-    /// When it was created, in the format of RFC 3339.
-    pub created: String,
-    pub is_disabled: bool,
-    /// Number of devices on which it is logged in.
-    pub devices: u64,
 }
 
 impl UserOrder {

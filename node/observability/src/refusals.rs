@@ -14,6 +14,7 @@ const LOG_EVERY: Duration = Duration::from_secs(10);
 pub struct Refusals {
     counts: ByDenial<AtomicU64>,
     logged: Mutex<ByDenial<Option<Instant>>>,
+    failed_downloads: AtomicU64,
 }
 
 impl Refusals {
@@ -26,6 +27,15 @@ impl Refusals {
             *logged = Some(Instant::now());
             tracing::warn!(reason = denial.label(), total, "HTTP request refused: {}", denial.sentence());
         }
+    }
+
+    /// Counts a failed download of an issuer's keys, without which its newer tokens are refused.
+    pub fn note_failed_download(&self) {
+        self.failed_downloads.fetch_add(1, Ordering::Relaxed);
+    }
+
+    pub(crate) fn failed_downloads(&self) -> u64 {
+        self.failed_downloads.load(Ordering::Relaxed)
     }
 
     /// Returns the number of refusals with the reason at this place.

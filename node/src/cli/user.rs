@@ -1,7 +1,7 @@
 //! The arguments of `throng user`.
 
 use clap::{Args, Subcommand};
-use throng_wire::DeviceId;
+use throng_wire::{ChannelId, DeviceId};
 
 use super::ClusterOpsArgs;
 
@@ -16,21 +16,8 @@ pub(crate) enum UserCommand {
         #[arg(long, value_name = "TEXT")]
         display_name: Option<String>,
     },
-    /// List accounts in the order of their names.
-    List {
-        /// Begin after this name.
-        #[arg(long, value_name = "NAME")]
-        after: Option<String>,
-        /// Maximum number of accounts to print.
-        #[arg(long, default_value_t = 100, value_parser = clap::value_parser!(u32).range(1..))]
-        limit: u32,
-        #[command(flatten)]
-        node: ClusterOpsArgs,
-    },
-    /// Log out an account everywhere, and refuse its logins. Its name, chats and messages stay.
-    Disable(AccountArgs),
-    /// Let a disabled account log in again.
-    Enable(AccountArgs),
+    #[command(flatten)]
+    Admin(AdminCommand),
     /// Give an account a new random password, print it, and log out the account everywhere.
     Password(PasswordArgs),
     /// Close the sessions of a user and revoke all tokens issued until now. The user can log in again.
@@ -46,6 +33,119 @@ pub(crate) enum UserCommand {
         #[command(flatten)]
         node: ClusterOpsArgs,
     },
+}
+
+const ROLES: [&str; 3] = ["member", "moderator", "admin"];
+
+/// The operations that admins also have in the app.
+#[derive(Debug, Subcommand)]
+pub(crate) enum AdminCommand {
+    /// List accounts in the order of their names.
+    List {
+        /// Begin after this name.
+        #[arg(long, value_name = "NAME")]
+        after: Option<String>,
+        /// Maximum number of accounts to print.
+        #[arg(long, default_value_t = 100, value_parser = clap::value_parser!(u32).range(1..))]
+        limit: u32,
+        #[command(flatten)]
+        node: ClusterOpsArgs,
+    },
+    /// Log out an account everywhere, and refuse its logins. Its name, chats and messages stay.
+    Disable(AccountArgs),
+    /// Let a disabled account log in again.
+    Enable(AccountArgs),
+    /// Print an account as JSON, with the size of its files and the state of its erasure. It also takes an id.
+    Show(AccountArgs),
+    /// Give an account a role. Moderators handle reports and remove members; admins manage the whole server.
+    Role {
+        #[command(flatten)]
+        account: AccountArgs,
+        #[arg(value_parser = ROLES)]
+        role: String,
+    },
+    /// Print a link with which a person chooses a new password. It works once, within a day.
+    Reset(AccountArgs),
+    /// Print a link to a ZIP archive with all that a person has sent. It lasts five minutes.
+    Export(AccountArgs),
+    /// Erase an account with its messages, files and bots, and wait for the result. It also takes an id.
+    Erase {
+        #[command(flatten)]
+        account: AccountArgs,
+        /// Confirm that this cannot be undone.
+        #[arg(long, required = true)]
+        yes: bool,
+    },
+    /// Print a link with which people create an account.
+    Invite(InviteArgs),
+    /// List the open invitations.
+    Invitations {
+        /// End the one with this id first.
+        #[arg(long, value_name = "ID")]
+        withdraw: Option<String>,
+        #[command(flatten)]
+        node: ClusterOpsArgs,
+    },
+    /// Show or choose who may create an account. The choice replaces `accounts.sign_up` on all nodes.
+    SignUp {
+        #[arg(value_parser = ["closed", "invitation", "open"])]
+        who: Option<String>,
+        #[command(flatten)]
+        node: ClusterOpsArgs,
+    },
+    /// List the open reports, or close one.
+    Reports {
+        /// Close the one with this id.
+        #[arg(long, value_name = "ID")]
+        close: Option<String>,
+        /// Also delete the reported messages.
+        #[arg(long, requires = "close")]
+        delete: bool,
+        #[command(flatten)]
+        node: ClusterOpsArgs,
+    },
+    /// Show or set how long the messages of a channel or a tenant are kept.
+    Retention(RetentionArgs),
+    /// Print how much the files of all accounts take, and the limits.
+    Storage(ClusterOpsArgs),
+    /// Print what admins, moderators and these commands have done, newest first.
+    Log(ClusterOpsArgs),
+}
+
+/// Arguments of `throng user invite`.
+#[derive(Debug, Args)]
+pub(crate) struct InviteArgs {
+    /// Tells admins what it is for.
+    #[arg(long, value_name = "TEXT")]
+    pub(crate) note: Option<String>,
+    /// How many people can use it.
+    #[arg(long, value_name = "N", default_value_t = 1)]
+    pub(crate) uses: u32,
+    /// How long it lasts, up to a year.
+    #[arg(long, value_name = "TIME", default_value = "7d")]
+    pub(crate) expires: String,
+    /// The role that they get.
+    #[arg(long, default_value = "member", value_parser = ROLES)]
+    pub(crate) role: String,
+    #[command(flatten)]
+    pub(crate) node: ClusterOpsArgs,
+}
+
+/// Arguments of `throng user retention`.
+#[derive(Debug, Args)]
+#[command(group = clap::ArgGroup::new("place").multiple(true).requires("keep"))]
+pub(crate) struct RetentionArgs {
+    /// Delete what is older than this, such as `90d`. `all` removes the rule.
+    #[arg(long, value_name = "TIME", requires = "place")]
+    pub(crate) keep: Option<String>,
+    /// The rule is for this channel.
+    #[arg(long, value_name = "ID", group = "place")]
+    pub(crate) channel: Option<ChannelId>,
+    /// The tenant of that channel, or the one whose channels the rule is for. Accounts are in 0.
+    #[arg(long, value_name = "N", group = "place")]
+    pub(crate) tenant: Option<u32>,
+    #[command(flatten)]
+    pub(crate) node: ClusterOpsArgs,
 }
 
 /// An account, and the node to send the request to.

@@ -67,6 +67,9 @@ impl HttpRole {
             claim: Arc::clone(claim),
             discovery: Arc::clone(&config.discovery.view),
             sign_up: config.accounts.sign_up,
+            url: config.accounts.url.clone(),
+            admins_reset_passwords: config.accounts.admins_reset_passwords,
+            oidc: config.accounts.oidc.clone(),
             logins_per_account: config.accounts.devices_max,
             login_life: config.accounts.login_life,
             token_life: tokens.accepted_max(),
@@ -235,6 +238,14 @@ impl Host for Process {
 
     fn audit(&self, action: &str, parameters: serde_json::Value, status: u16) {
         self.audit.service(action, parameters, status);
+    }
+
+    fn audit_admin(&self, action: &str, parameters: serde_json::Value) {
+        self.audit.admin(action, parameters);
+    }
+
+    fn open_signed(&self, token: &str, keys: &[u8]) -> Option<serde_json::Value> {
+        throng_tokens::open_signed(token, keys)
     }
 
     fn ticket(&self, token: &str) -> Vec<u8> {

@@ -50,6 +50,7 @@ mod drain;
 mod facts;
 mod gateways;
 mod http;
+mod issuers;
 mod join;
 mod links;
 pub(crate) mod logging;
@@ -222,6 +223,7 @@ impl Node {
         let claim = claim.inspect_err(|_| router.take().into_iter().for_each(RouterRole::stop))?;
         let tokens = Arc::new(Tokens::load(&config.keys, config.tokens.clone())?);
         let refusals = Arc::<Refusals>::default();
+        issuers::follow(&config.tokens.issuers, &tokens, &refusals);
         let access = Arc::new(access(config, ops)?);
         let audit = Audit::start(config.data_dir.clone(), config.node.0).map(Arc::new);
         let audit = audit.map_err(|e| Failure::runtime("cannot start the thread of the audit log", e))?;

@@ -7,9 +7,12 @@ use std::time::Duration;
 use anyhow::{Context, anyhow};
 use axum::extract::State;
 use axum::http::StatusCode;
-use throng_admin::users::{AccountView, UserOrder, Who};
-use throng_api::{Listed, Operator};
-use throng_observability::calendar;
+use axum::http::header::CONTENT_TYPE;
+use axum::response::{IntoResponse, Response};
+use throng_admin::users::{UserOrder, Who};
+use throng_api::Operator;
+use throng_observability::audit::requests::UNRECORDED;
+use throng_runtime::noteln;
 use throng_tokens::ISSUER;
 use throng_wire::{Tenant, UserId};
 
@@ -20,12 +23,17 @@ use crate::settings::config::Config;
 const HINT_PAUSE: Duration = Duration::from_secs(5);
 
 /// Carries out a request.
-pub(super) async fn serve(State(admin): State<Arc<Admin>>, body: String) -> (StatusCode, String) {
+pub(super) async fn serve(State(admin): State<Arc<Admin>>, body: String) -> Response {
     // The parser's error could quote a password.
     let Ok(order) = serde_json::from_str(&body) else {
-        return (StatusCode::BAD_REQUEST, "this is not a request of `throng user`\n".into());
+        return (StatusCode::BAD_REQUEST, "this is not a request of `throng user`\n").into_response();
     };
-    answer(carry_out(&admin, order).await.map(|text| text + "\n"))
+    let is_json = matches!(order, UserOrder::Admin { .. });
+    match carry_out(&admin, order).await {
+        // It may have a secret link or reported messages.
+        Ok(json) if is_json => ([(CONTENT_TYPE, UNRECORDED)], json).into_response(),
+        result => answer(result.map(|text| text + "\n")).into_response(),
+    }
 }
 
 async fn carry_out(admin: &Admin, order: UserOrder) -> anyhow::Result<String> {
@@ -37,18 +45,7 @@ async fn carry_out(admin: &Admin, order: UserOrder) -> anyhow::Result<String> {
             let user = accounts.add(name.clone(), display_name, password).await?;
             Ok(format!("created {name}, id {user}"))
         }
-        UserOrder::List { after, limit } => {
-            let page: Vec<_> = accounts.list(after, limit).await?.into_iter().map(view).collect();
-            Ok(serde_json::to_string(&page).expect("plain fields always serialize"))
-        }
-        UserOrder::Disable { name } => {
-            accounts.disable(name.clone()).await?;
-            Ok(format!("{name} is disabled and logged out"))
-        }
-        UserOrder::Enable { name } => {
-            accounts.enable(name.clone()).await?;
-            Ok(format!("{name} can log in"))
-        }
+        UserOrder::Admin { method, path, body } => Ok(accounts.administer(&method, &path, &body).await?),
         UserOrder::Password { name, password } => {
             accounts.set_password(name.clone(), password).await?;
             Ok(format!("{name} has a new password and is logged out"))
@@ -83,15 +80,9 @@ async fn resolve(admin: &Admin, accounts: &Operator, who: Who) -> anyhow::Result
     }
 }
 
-fn view(listed: Listed) -> AccountView {
-    let Listed { user, name, display_name, created_ms, is_disabled, devices } = listed;
-    let (id, created) = (user.to_string(), calendar::timestamp(created_ms));
-    AccountView { name, display_name, id, created, is_disabled, devices }
-}
-
-/// Says how to create the first account if people cannot create their own, as soon as the database answers.
+/// Says how to create the first account, as soon as the database answers. A server that knows its address prints a link.
 pub(super) fn hint_at_first_account(accounts: Operator, config: &Config, ops: SocketAddr) {
-    if config.accounts.sign_up || accounts.health().is_none() {
+    if (config.accounts.sign_up && config.accounts.url.is_none()) || accounts.health().is_none() {
         return;
     }
     let token = match config.keys.parent().filter(|_| config.keys.ends_with("keys")) {
@@ -101,16 +92,20 @@ pub(super) fn hint_at_first_account(accounts: Operator, config: &Config, ops: So
     };
     let command = format!("throng user add NAME --ops {ops} {token}");
     tokio::spawn(async move {
-        let is_empty = loop {
-            match accounts.list(None, 1).await {
-                Ok(page) => break page.is_empty(),
-                Err(_) => tokio::time::sleep(HINT_PAUSE).await,
-            }
-        };
-        if is_empty {
-            tracing::info!(
-                "sign-up is closed, and there is no account yet. To create the first one, run: {command}"
-            );
+        while hint(&accounts, &command).await.is_err() {
+            tokio::time::sleep(HINT_PAUSE).await;
         }
     });
+}
+
+async fn hint(accounts: &Operator, command: &str) -> anyhow::Result<()> {
+    if accounts.is_empty().await? {
+        match accounts.invite_first_admin().await? {
+            Some(link) => noteln!("to become the first admin, open this link within a day: {link}"),
+            None => tracing::info!(
+                "sign-up needs an invitation, and there is no account yet. To create the first one, run: {command}"
+            ),
+        }
+    }
+    Ok(())
 }

@@ -5,13 +5,15 @@ use std::time::Duration;
 
 use anyhow::{anyhow, bail};
 use serde::Deserialize;
-use throng_api::Postgres;
 use throng_api::limits::{
     DATABASE_CONNECTIONS_MAX, LOGIN_LIFE, LOGINS_PER_ACCOUNT, LOGINS_PER_ACCOUNT_MAX, OUTAGE_GRACE,
     OUTAGE_GRACE_MAX,
 };
+use throng_api::{OidcOptions, Postgres};
+use throng_push::Endpoint;
 
 use super::keep::milliseconds;
+use super::oidc::OidcSection;
 use crate::error::Failure;
 
 /// File of the embedded database in the data directory.
@@ -23,6 +25,9 @@ pub(crate) const DATABASE_FILE: &str = "accounts.sqlite";
 pub(crate) struct AccountsSection {
     enabled: Option<bool>,
     sign_up: Option<bool>,
+    url: Option<String>,
+    admins_reset_passwords: Option<bool>,
+    oidc: Option<OidcSection>,
     devices_max: Option<u32>,
     login_life: Option<String>,
     outage_grace: Option<String>,
@@ -39,6 +44,10 @@ pub(crate) struct AccountsSettings {
     pub(crate) enabled: bool,
     /// Whether anyone may create an account.
     pub(crate) sign_up: bool,
+    /// The address of the chat app, without a slash at its end.
+    pub(crate) url: Option<String>,
+    pub(crate) admins_reset_passwords: bool,
+    pub(crate) oidc: Option<OidcOptions>,
     /// Number of devices on which one account can be logged in.
     pub(crate) devices_max: u32,
     /// How long a login lasts at most, however often it is refreshed.
@@ -50,6 +59,13 @@ pub(crate) struct AccountsSettings {
     /// The SQLite file that the nodes on this machine share. Without it and without PostgreSQL, a node that is alone uses
     /// a file in its data directory.
     pub(crate) file: Option<PathBuf>,
+}
+
+impl AccountsSettings {
+    /// Whether strangers may meet here. A server with an address for its app has admins, who can open sign-up at any time.
+    pub(crate) fn may_be_open(&self) -> bool {
+        self.sign_up || self.url.is_some()
+    }
 }
 
 impl AccountsSection {
@@ -82,7 +98,17 @@ impl AccountsSection {
         let outage_grace = outage_grace.filter(|grace| *grace <= OUTAGE_GRACE_MAX).ok_or_else(|| {
             Failure::Config("accounts.outage_grace must be a time from \"0\" to \"1d\"".into())
         })?;
+        let url = self.url.map(|url| url.trim_end_matches('/').to_owned());
+        if url.as_ref().is_some_and(|url| Endpoint::check(url).is_err() || url.contains(['?', '#'])) {
+            return Err(Failure::Config(
+                "accounts.url must be an address such as \"https://chat.example.org\"".into(),
+            ));
+        }
+        let oidc = self.oidc.map(|oidc| oidc.resolve(url.as_deref())).transpose();
         Ok(AccountsSettings {
+            oidc: oidc.map_err(|why| Failure::Config(format!("accounts.{why}")))?,
+            url,
+            admins_reset_passwords: self.admins_reset_passwords.unwrap_or(true),
             outage_grace,
             devices_max,
             login_life,

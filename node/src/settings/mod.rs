@@ -10,6 +10,7 @@ pub(crate) mod keep;
 pub(crate) mod latency;
 pub(crate) mod media;
 pub(crate) mod memory;
+mod oidc;
 pub(crate) mod profile;
 pub(crate) mod proxies;
 pub(crate) mod push;

@@ -1,12 +1,13 @@
 //! `[tokens]`: the keys and issuers of tokens.
 
 use std::ops::RangeInclusive;
-use std::path::PathBuf;
+use std::path::{Path, PathBuf};
 use std::time::Duration;
 
 use serde::Deserialize;
+use throng_push::Endpoint;
 use throng_tokens::{ISSUER, IssuerSettings, TokenSettings};
-use throng_wire::Tenant;
+use throng_wire::{Tenant, UserId};
 
 use super::keep::milliseconds;
 use crate::error::Failure;
@@ -42,7 +43,7 @@ impl TokensSection {
     ///
     /// # Errors
     /// [`Failure::Config`] with the wrong setting.
-    pub(crate) fn resolve(self) -> Result<TokenSettings, Failure> {
+    pub(crate) fn resolve(self, data_dir: &Path) -> Result<TokenSettings, Failure> {
         let refuse = |why: String| Err(Failure::Config(format!("tokens.{why}")));
         let overlap = match &self.overlap {
             None => OVERLAP,
@@ -67,7 +68,13 @@ impl TokensSection {
                 return refuse(format!("issuers: {issuer:?} is empty, listed twice or the cluster itself"));
             }
             let device = device.unwrap_or_else(|| "dev".to_owned());
-            issuers.push(IssuerSettings { issuer, audience, keys, device, tenant: Tenant(tenant) });
+            let url = keys.to_str().filter(|keys| keys.contains("://")).map(str::to_owned);
+            if url.as_ref().is_some_and(|url| !Endpoint::is_confidential(url)) {
+                return refuse(format!("issuers: the keys of {issuer:?} must be a file or an https URL"));
+            }
+            let copy = |url: &String| data_dir.join(format!("issuer-{}.json", UserId::of(&issuer, url)));
+            let keys = url.as_ref().map_or(keys, copy);
+            issuers.push(IssuerSettings { issuer, audience, keys, url, device, tenant: Tenant(tenant) });
         }
         Ok(TokenSettings { overlap, life_max, issuers })
     }

@@ -17,36 +17,36 @@ use crate::path;
 use crate::rig::{self, Node, throng, wait};
 use crate::search::start;
 
-const PASSWORD: &str = "correct horse battery staple";
+pub(crate) const PASSWORD: &str = "correct horse battery staple";
 
-fn text(value: &Value) -> &str {
+pub(crate) fn text(value: &Value) -> &str {
     value.as_str().expect("a text")
 }
 
-fn id_of(group: &str) -> &str {
+pub(crate) fn id_of(group: &str) -> &str {
     group.trim_start_matches("/v1/channels/")
 }
 
 /// A caller with a token from `throng token`.
-fn minted(address: &str, data: &Path, flags: &[&str]) -> Person {
+pub(crate) fn minted(address: &str, data: &Path, flags: &[&str]) -> Person {
     Person::connect(address, throng(&[&["token", "--data-dir", path(data)], flags].concat()).stdout.trim())
 }
 
 impl Person {
     /// Creates the bot `tides`, and adds it to a group.
-    fn add_bot(&mut self, group: &str) -> String {
+    pub(crate) fn add_bot(&mut self, group: &str) -> String {
         let bot = self.must("POST", "/v1/bots", json!({"name": "tides"}));
         self.must("PUT", &format!("{group}/members/{}", text(&bot["id"])), Value::Null);
         text(&bot["id"]).to_owned()
     }
 
     /// Returns `tides` with a new key. Its `id` is the path of the key.
-    fn key(&mut self, node: &Node, scopes: &[&str]) -> Self {
+    pub(crate) fn key(&mut self, node: &Node, scopes: &[&str]) -> Self {
         let key = self.must("POST", "/v1/bots/tides/keys", json!({"scopes": scopes, "password": PASSWORD}));
         Self::with_token(node, text(&key["key"]).into(), format!("/v1/bots/tides/keys/{}", text(&key["id"])))
     }
 
-    fn status(&mut self, method: &str, path: &str, body: Value) -> u16 {
+    pub(crate) fn status(&mut self, method: &str, path: &str, body: Value) -> u16 {
         self.ask(method, path, Some(&body).filter(|body| !body.is_null())).0
     }
 }

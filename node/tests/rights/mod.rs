@@ -4,7 +4,7 @@
 
 mod http;
 mod model;
-mod routes;
+pub(crate) mod routes;
 mod scene;
 mod told;
 mod unanswered;

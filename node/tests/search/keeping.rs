@@ -16,7 +16,7 @@ fn dictionaries(folder: &Path) -> Vec<PathBuf> {
 }
 
 /// The words in all dictionaries, which a search through the bytes cannot see; `None` while there are files of other segments.
-fn words(folder: &Path) -> Option<String> {
+pub(crate) fn words(folder: &Path) -> Option<String> {
     let (index, mut words) = (tantivy::Index::open_in_dir(folder).ok()?, String::new());
     let segments = index.searchable_segments().ok()?;
     for segment in &segments {

@@ -1,6 +1,6 @@
 //! Search on real nodes.
 
-mod keeping;
+pub(crate) mod keeping;
 
 use std::fs;
 use std::path::Path;

@@ -1,10 +1,12 @@
 //! Issuers of tokens that the operator trusts, such as an identity provider.
 
+use std::fs;
+
 use ring::digest::{SHA256, digest};
 use serde_json::{Map, Value};
 use throng_wire::{DeviceId, Tenant};
 
-use super::jwk::{self, PublicKey};
+use super::jwk::{self, KeySetError, PublicKey};
 use crate::Error;
 use crate::settings::IssuerSettings;
 
@@ -22,18 +24,30 @@ pub(crate) struct Issuer {
     pub(crate) tenant: Tenant,
 }
 
+impl IssuerSettings {
+    /// Replaces the file of keys in one step.
+    ///
+    /// # Errors
+    /// The set has no suitable key, or the file cannot be written.
+    pub fn store_keys(&self, set: &[u8]) -> Result<(), KeySetError> {
+        jwk::read_set(set)?;
+        let partial = self.keys.with_extension("part");
+        self.keys.parent().map_or(Ok(()), throng_runtime::create_private_dir)?;
+        fs::write(&partial, set)?;
+        Ok(fs::rename(partial, &self.keys)?)
+    }
+}
+
 impl Issuer {
     /// Reads the keys of an issuer.
     ///
     /// # Errors
     /// The file cannot be read or has no suitable key.
     pub(crate) fn read(settings: &IssuerSettings) -> Result<Self, Error> {
-        let IssuerSettings { issuer, audience, keys: path, device, tenant } = settings.clone();
-        let keys = jwk::read_set(&path).map_err(|error| Error::IssuerKeys {
-            issuer: issuer.clone(),
-            path,
-            error,
-        })?;
+        let IssuerSettings { issuer, audience, keys: path, url, device, tenant } = settings.clone();
+        let keys = fs::read(&path).map_err(KeySetError::from).and_then(|set| jwk::read_set(&set));
+        let keys = if url.is_some() { Ok(keys.unwrap_or_default()) } else { keys };
+        let keys = keys.map_err(|error| Error::IssuerKeys { issuer: issuer.clone(), path, error })?;
         Ok(Self { name: issuer, audience, keys, device, tenant })
     }
 

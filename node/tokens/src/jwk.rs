@@ -9,8 +9,7 @@
 //! The kind of the key decides about the algorithm, never the token. This rules out algorithm confusion (RFC 8725
 //! §2.1).
 
-use std::path::Path;
-use std::{fs, io};
+use std::io;
 
 use base64::Engine;
 use base64::engine::general_purpose::URL_SAFE_NO_PAD;
@@ -119,8 +118,8 @@ pub enum KeySetError {
 }
 
 /// Reads a set of keys. Keys for other purposes and of other kinds are skipped (RFC 7517 §5).
-pub(crate) fn read_set(path: &Path) -> Result<Vec<PublicKey>, KeySetError> {
-    let set: JwkSet = serde_json::from_slice(&fs::read(path)?).map_err(KeySetError::Malformed)?;
+pub(crate) fn read_set(set: &[u8]) -> Result<Vec<PublicKey>, KeySetError> {
+    let set: JwkSet = serde_json::from_slice(set).map_err(KeySetError::Malformed)?;
     if set.keys.len() > KEYS_MAX {
         return Err(KeySetError::TooManyKeys);
     }

@@ -112,7 +112,10 @@ pub(super) struct Parts<'a> {
 impl<'a> Parts<'a> {
     /// Splits a token. Returns `None` if it is too long or has another form.
     pub(super) fn of(token: &'a [u8]) -> Option<Self> {
-        let token = std::str::from_utf8(token).ok().filter(|token| token.len() <= limits::TOKEN_MAX)?;
+        Self::of_any_length(str::from_utf8(token).ok().filter(|token| token.len() <= limits::TOKEN_MAX)?)
+    }
+
+    pub(super) fn of_any_length(token: &'a str) -> Option<Self> {
         let (signed, signature) = token.rsplit_once('.')?;
         let (header, claims) = signed.split_once('.')?;
         Some(Self { signed, header, claims, signature })

@@ -30,7 +30,7 @@ pub use self::files::write_private;
 pub use self::jwk::KeySetError;
 pub use self::keyring::KEY_FILE;
 pub use self::settings::{IssuerSettings, TokenSettings};
-pub use self::tokens::{SERVICE_LIFE_MAX, Tokens, service_id};
+pub use self::tokens::{SERVICE_LIFE_MAX, Tokens, open_signed, service_id};
 
 /// Issuer and audience of Throng's own tokens.
 pub const ISSUER: &str = "throng";

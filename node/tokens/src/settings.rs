@@ -34,6 +34,8 @@ pub struct IssuerSettings {
     pub audience: String,
     /// File with its public keys, a JSON Web Key Set.
     pub keys: PathBuf,
+    /// Where the process downloads that file, which may be missing until then.
+    pub url: Option<String>,
     /// The claim that distinguishes the devices of a user.
     pub device: String,
     /// Tenant of its users.

@@ -1,6 +1,7 @@
 //! Issues tokens and verifies them (JWT, RFC 7519).
 
 use std::path::{Path, PathBuf};
+use std::sync::atomic::{AtomicU64, Ordering};
 use std::sync::{Arc, Mutex, PoisonError};
 use std::time::Duration;
 
@@ -11,7 +12,7 @@ use throng_runtime::unix_millis;
 use throng_wire::{DeviceId, Tenant, UserId};
 
 use super::issuer::Issuer;
-use super::jwk::{Algorithm, PublicKey};
+use super::jwk::{Algorithm, PublicKey, read_set};
 use super::jwt::{Header, Parts, Payload, SKEW_MS, decoded};
 use super::keyring::{self, Keyring};
 use super::{ISSUER, not_before};
@@ -26,6 +27,16 @@ pub fn service_id(name: &str) -> UserId {
     UserId::of(SERVICE_AUDIENCE, name)
 }
 
+/// Returns the claims of a JWT of any length, such as an ID token, if a key of this JSON Web Key Set has signed it. The
+/// caller checks them.
+pub fn open_signed(token: &str, set: &[u8]) -> Option<serde_json::Value> {
+    let (parts, keys) = (Parts::of_any_length(token)?, read_set(set).ok()?);
+    let header = decoded::<Header>(parts.header).filter(|header| header.crit.is_none())?;
+    let keys =
+        suitable(&Vec::from_iter(&keys), header.kid.as_deref(), Algorithm::named(&header.alg)?).ok()?;
+    parts.check_signature(&keys).ok().and_then(|()| decoded(parts.claims))
+}
+
 /// Issues and verifies tokens with the keys in the keys directory, and with those of other issuers.
 ///
 /// A client with a valid token receives a ticket: a MAC over the token, with a secret derived from the signing key. When
@@ -37,6 +48,7 @@ pub struct Tokens {
     trusted: Mutex<Arc<Trusted>>,
     /// Digest of the files when they were last read.
     read: Mutex<Vec<u8>>,
+    unknown_keys: AtomicU64,
 }
 
 /// All keys that are trusted at a time.
@@ -55,7 +67,7 @@ impl Tokens {
     pub fn load(dir: &Path, settings: TokenSettings) -> Result<Self, Error> {
         let read = Mutex::new(digest_of(dir, &settings));
         let trusted = Mutex::new(Arc::new(Trusted::read(dir, &settings, &[])?));
-        Ok(Self { dir: dir.to_owned(), settings, trusted, read })
+        Ok(Self { dir: dir.to_owned(), settings, trusted, read, unknown_keys: AtomicU64::new(0) })
     }
 
     /// Reads the keys again if their files have changed. Keeps the old ones of the cluster or of an issuer if their files
@@ -79,6 +91,11 @@ impl Tokens {
                 Some(Err(error))
             }
         }
+    }
+
+    /// Returns the number of tokens that no known key has signed. If it rises, an issuer may have new keys.
+    pub fn unknown_keys(&self) -> u64 {
+        self.unknown_keys.load(Ordering::Relaxed)
     }
 
     fn trusted(&self) -> Arc<Trusted> {
@@ -119,7 +136,11 @@ impl Tokens {
     /// because the keys depend on it.
     pub fn verify(&self, token: &[u8], is_known: bool, now_unix_ms: u64) -> Result<Claims, Denial> {
         let trusted = self.trusted();
-        let (parts, claims, source) = trusted.open(token, is_known, now_unix_ms)?;
+        let (parts, claims, source) = trusted.open(token, is_known, now_unix_ms).inspect_err(|denial| {
+            if matches!(denial, Denial::TokenKey | Denial::TokenSignature) {
+                self.unknown_keys.fetch_add(1, Ordering::Relaxed);
+            }
+        })?;
         if !claims.aud.includes(source.audience()) {
             return Err(Denial::TokenAudience);
         }

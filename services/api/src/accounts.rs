@@ -17,10 +17,12 @@ use crate::counters::Change;
 use crate::discovery::{Discovered, Locality};
 use crate::extract::{Client, Json};
 use crate::host::Bearer;
+use crate::limits::FRESH_LOGIN;
+use crate::links::link_ended;
 use crate::people::Profile;
 use crate::problem::Problem;
 use crate::random::{random, random_hex};
-use crate::store::{Account, NewLogin};
+use crate::store::{Account, Added, NewLogin, Origin, PROVIDER_PREFIX, Purpose};
 
 /// A new account.
 #[derive(Deserialize, ToSchema)]
@@ -37,6 +39,8 @@ pub(crate) struct NewAccount {
     /// What you call this device, 1 to 64 visible characters.
     #[schema(example = "Bob's laptop")]
     device_name: Option<String>,
+    /// The code of an invitation to the server: the last part of its link.
+    invitation: Option<String>,
 }
 
 /// The credentials of an account.
@@ -81,14 +85,15 @@ pub(crate) struct Login {
     tokens: Tokens,
     /// Id of the device, 16 hexadecimal digits.
     #[schema(example = "0123456789abcdef")]
-    device: String,
+    pub(crate) device: String,
     profile: Profile,
 }
 
 /// Create an account and log in
 #[utoipa::path(post, path = "/v1/accounts", tag = "accounts", responses(
     (status = 201, description = "The account exists, and this device is logged in.", body = Login),
-    (status = 403, description = "The server does not let people create accounts.", body = Problem),
+    (status = 403, description = "Sign-up is closed, or needs an invitation.", body = Problem),
+    (status = 404, description = "The invitation was used up or withdrawn, or has expired.", body = Problem),
     (status = 409, description = "The name is taken.", body = Problem),
     (status = 422, description = "The name, password or display name is not allowed.", body = Problem),
     (status = 429, description = "Too many attempts from this address.", body = Problem),
@@ -100,9 +105,7 @@ pub(crate) async fn sign_up(
     Json(new): Json<NewAccount>,
 ) -> Result<(StatusCode, Json<Login>), Problem> {
     app.admit_sign_up(client)?;
-    if !app.sign_up {
-        return Err(Problem::new(Code::FORBIDDEN, "This server does not let people create accounts."));
-    }
+    let invitation = app.admit_newcomer(client, new.invitation.as_deref()).await?;
     let name = Name::parse(&new.name)?;
     name.check_unreserved()?;
     let password = Password::parse(&new.password)?;
@@ -111,13 +114,19 @@ pub(crate) async fn sign_up(
         new.display_name.map_or(Ok(DisplayName::from(&name)), |text| DisplayName::parse(&text))?;
     let device_name = name_of_device(new.device_name)?;
     let account = new_account(&app, client, &name, &display_name, password).await?;
-    let login = new_login(&app, device_name)?;
-    match app.store().await?.add(&account, Some(&login)).await? {
-        true => {
+    let login = new_login(&app, &account, device_name)?;
+    match app
+        .store()
+        .await?
+        .add(&account, Some(&login), Origin { invitation: invitation.as_ref(), identity: "" })
+        .await?
+    {
+        Added::Done => {
             app.counters.count_change(Change::SignUp, client, &account.name);
             Ok((StatusCode::CREATED, Json(logged_in(&app, &locality, account, login.device))))
         }
-        false => Err(name_is_taken()),
+        Added::Taken => Err(name_is_taken()),
+        Added::Full => Err(link_ended()),
     }
 }
 
@@ -203,6 +212,12 @@ pub(crate) async fn change_password(
 ) -> Result<Json<Login>, Problem> {
     let new = Password::parse(&change.new_password)?;
     let account = check_password(&app, client, bearer, &change.password).await?;
+    if account.subject.starts_with(PROVIDER_PREFIX) {
+        return Err(Problem::new(
+            Code::UNSUPPORTED,
+            "This account logs in through the provider, and has no password here.",
+        ));
+    }
     new.check_strength(&Name::parse(&account.name)?)?;
     let hash = app.passwords.hash(client, new).await?;
     // If the shard cannot end the sessions now, the password stays as it is.
@@ -210,22 +225,69 @@ pub(crate) async fn change_password(
     finish(async move {
         let store = app.store().await?;
         let this = store.devices(bearer.user).await?.into_iter().find(|device| device.id == bearer.device);
-        let login = new_login(&app, this.ok_or_else(login_ended)?.name)?;
+        let login = new_login(&app, &account, this.ok_or_else(login_ended)?.name)?;
         if !store.change_password(&account, bearer.device, &hash, &login).await? {
             return Err(login_ended()); // a new password ends all logins, so this is true in both cases
         }
         app.counters.count_change(Change::Password, client, &account.name);
-        app.confirm_ended(bearer.user).await.map_err(|_| {
-            let detail =
-                "The password has changed, but sessions may still be open. Log in with the new password.";
-            Problem::new(Code::UNAVAILABLE, detail)
-        })?;
+        app.confirm_ended(bearer.user).await.map_err(|_| sessions_remain())?;
         Ok(Json(logged_in(&app, &locality, account, login.device)))
     })
     .await
 }
 
-/// Checks the password of a user who is logged in, before a change that a stolen token must not be able to make.
+/// A new password, with the code of an admin's link.
+#[derive(Deserialize, ToSchema)]
+#[serde(deny_unknown_fields)]
+pub(crate) struct PasswordReset {
+    /// The last part of the link.
+    code: String,
+    /// 8 to 256 characters. Common passwords are refused.
+    password: String,
+    device_name: Option<String>,
+}
+
+/// Reset a password by an admin's link
+#[utoipa::path(post, path = "/v1/password/reset", tag = "accounts", responses(
+    (status = 200, description = "The password has changed, and this is the only login.", body = Login),
+    (status = 404, description = "The link was used or replaced, or has expired.", body = Problem),
+    (status = 422, description = "The password is not allowed. The link stays valid.", body = Problem),
+), request_body = PasswordReset)]
+pub(crate) async fn reset_password(
+    State(app): State<Arc<App>>,
+    Client(client): Client,
+    locality: Locality,
+    Json(reset): Json<PasswordReset>,
+) -> Result<Json<Login>, Problem> {
+    app.admit_login(client)?;
+    let link = app.link(client, &reset.code, &[Purpose::Reset]).await?;
+    let (password, device_name) = (Password::parse(&reset.password)?, name_of_device(reset.device_name)?);
+    finish(async move {
+        let store = app.store().await?;
+        let name = Name::parse(&store.listed(link.user).await?.ok_or_else(link_ended)?.person.name)?;
+        password.check_strength(&name)?;
+        let account = store.account(&name).await?.filter(|it| it.user == link.user).ok_or_else(link_ended)?;
+        let account = Account { password: app.passwords.hash(client, password).await?, ..account };
+        app.record(link.user, "use reset link", link.user, "").await?;
+        if !store.reset_password(link.user, &account.password, Some(&link)).await? {
+            return Err(link_ended());
+        }
+        app.counters.count_change(Change::Password, client, &account.name);
+        app.confirm_ended(link.user).await.map_err(|_| sessions_remain())?;
+        begin(&app, &locality, account, device_name).await.map(Json)
+    })
+    .await
+}
+
+fn sessions_remain() -> Problem {
+    Problem::new(
+        Code::UNAVAILABLE,
+        "The password has changed, but sessions may still be open. Log in with the new password.",
+    )
+}
+
+/// Checks the password of a user who is logged in, before a change that a stolen token must not be able to make. An
+/// account of the OpenID provider has none, and needs a fresh login instead.
 pub(crate) async fn check_password(
     app: &App,
     client: IpAddr,
@@ -233,8 +295,15 @@ pub(crate) async fn check_password(
     password: &str,
 ) -> Result<Account, Problem> {
     let name = Name::parse(&app.owner(bearer).await?.name)?;
+    let store = app.store().await?;
+    let account = store.account(&name).await?.filter(|it| it.user == bearer.user).ok_or_else(login_ended)?;
+    if account.subject.starts_with(PROVIDER_PREFIX) {
+        let is_fresh = store.is_newer(bearer.device, unix_millis() - FRESH_LOGIN.as_millis() as u64).await?;
+        let stale =
+            || Problem::new(Code::FORBIDDEN, "Log out and in again, and repeat this within ten minutes.");
+        return is_fresh.then_some(account).ok_or_else(stale);
+    }
     let Ok(password) = Password::parse(password) else { return Err(Problem::wrong_login()) };
-    let account = app.store().await?.account(&name).await?.ok_or_else(login_ended)?;
     match app
         .verify(client, Target::Device(bearer.user, bearer.device), password, Some(account.password.clone()))
         .await?
@@ -245,19 +314,19 @@ pub(crate) async fn check_password(
 }
 
 /// Checks the name of a device. It is empty if the client gives none.
-fn name_of_device(name: Option<String>) -> Result<String, Problem> {
+pub(crate) fn name_of_device(name: Option<String>) -> Result<String, Problem> {
     let name = name.map(|name| DisplayName::parse(&name)).transpose()?;
     Ok(name.map_or_else(String::new, |name| name.as_str().to_owned()))
 }
 
 /// Starts a login on a new device, unless the password has changed while it was being checked.
-async fn begin(
+pub(crate) async fn begin(
     app: &App,
     locality: &Locality,
     account: Account,
     device_name: String,
 ) -> Result<Login, Problem> {
-    let login = new_login(app, device_name)?;
+    let login = new_login(app, &account, device_name)?;
     if !app.store().await?.begin_login(&account, &login, app.logins_per_account).await? {
         return Err(Problem::wrong_login());
     }
@@ -266,10 +335,10 @@ async fn begin(
     Ok(logged_in(app, locality, account, login.device))
 }
 
-fn new_login(app: &App, device_name: String) -> Result<NewLogin, Problem> {
+fn new_login(app: &App, account: &Account, device_name: String) -> Result<NewLogin, Problem> {
     let device = DeviceId(u64::from_be_bytes(random().map_err(|error| Problem::internal(&error))?));
     let now_ms = unix_millis();
-    let expires_ms = throng_api_core::Login::expiry(now_ms, app.login_life, now_ms);
+    let expires_ms = throng_api_core::Login::expiry(now_ms, app.login_life(&account.subject), now_ms);
     Ok(NewLogin { device, device_name, now_ms, expires_ms })
 }
 
@@ -313,7 +382,7 @@ pub(crate) async fn refresh(
     // If another request refreshes the login at the same time, the second look finds its result.
     for _ in 0..2 {
         let (login, subject) = store.login(device).await?.ok_or_else(login_ended)?;
-        match login.judge(presented, &id, app.login_life, unix_millis()) {
+        match login.judge(presented, &id, app.login_life(&subject), unix_millis()) {
             RefreshOutcome::Next { expires_ms } => {
                 if store.refresh(device, presented, &id, expires_ms).await? {
                     return Ok(Json(tokens(&app, &locality, &subject, device, presented + 1)));

@@ -1,13 +1,15 @@
 //! The state that handlers share.
 
 use std::io;
+use std::sync::atomic::AtomicBool;
 use std::sync::{Arc, Mutex, PoisonError};
 use std::time::{Duration, Instant};
 
 use throng_api_core::{InvitationKey, Rate, Rates, RefreshKey, RequestIds, Senders};
 use throng_base::site_of;
 use throng_runtime::Clock;
-use throng_wire::{Code, Tenant, frame};
+use throng_wire::{Code, Tenant, UserId, frame};
+use tokio::sync::Notify;
 
 use crate::attempts::Attempts;
 use crate::counters::Counters;
@@ -15,15 +17,18 @@ use crate::discovery::Discovery;
 use crate::fair_semaphore::{current_client, for_client};
 use crate::host::{Bearer, Host};
 use crate::integration_state::Integrations;
-use crate::limits::{DATABASE_LOG_EVERY, NEW_BOTS, POLLING_DEVICES, SERVICE_REQUESTS};
+use crate::limits::{
+    DATABASE_LOG_EVERY, EXPORTS, NEW_BOTS, POLLING_DEVICES, PROVIDER_LOGIN_LIFE, SERVICE_REQUESTS,
+};
 use crate::media_state::Files;
 use crate::options::{FeedOptions, Options, Push};
 use crate::passwords::Passwords;
 use crate::poll_sessions::Sessions;
 use crate::problem::Problem;
+use crate::provider::Provider;
 use crate::random::random;
 use crate::sender_ids::SenderIds;
-use crate::store::{Database, Monitor, Person, Store};
+use crate::store::{Database, Monitor, PROVIDER_PREFIX, Person, SignUp, Store};
 
 /// The tenant of all accounts. The users of other tenants have tokens from the operator.
 pub const ACCOUNTS_TENANT: Tenant = Tenant(0);
@@ -56,13 +61,22 @@ pub(crate) struct App {
     /// `None` if this server has no place for files.
     pub(crate) files: Option<Files>,
     /// How long a login lasts at most.
-    pub(crate) login_life: Duration,
+    login_life: Duration,
     /// How long a token of any issuer is accepted at most.
     pub(crate) token_life: Duration,
     /// How long sessions may outlast their tokens while the database is down.
     pub(crate) outage_grace: Duration,
-    /// Whether anyone may create an account.
-    pub(crate) sign_up: bool,
+    /// Who may create an account until an admin chooses.
+    pub(crate) default_sign_up: SignUp,
+    /// Whether anyone could when the database was last asked.
+    pub(crate) is_open: Arc<AtomicBool>,
+    pub(crate) url: Option<String>,
+    pub(crate) admins_reset_passwords: bool,
+    pub(crate) provider: Option<Provider>,
+    /// Downloads of exports, by account.
+    pub(crate) exports: Limiter,
+    /// An erasure was requested here.
+    pub(crate) new_job: Notify,
     /// `None` if this server sends no notifications.
     pub(crate) push: Option<Push>,
     /// Number of devices on which one account can be logged in.
@@ -130,7 +144,13 @@ impl App {
             login_life: options.login_life,
             token_life: options.token_life,
             outage_grace: options.outage_grace,
-            sign_up: options.sign_up,
+            default_sign_up: if options.sign_up { SignUp::Open } else { SignUp::Invitation },
+            is_open: Arc::new(options.sign_up.into()),
+            url: options.url,
+            admins_reset_passwords: options.admins_reset_passwords,
+            provider: options.oidc.map(|oidc| Provider::new(oidc, &options.secret)),
+            exports: Limiter::new(clock, EXPORTS)?,
+            new_job: Notify::new(),
             push: options.push,
             logins_per_account: options.logins_per_account,
             idle: options.idle,
@@ -158,6 +178,29 @@ impl App {
             }
             (None, _) => unreachable!("every database has a monitor"),
         }
+    }
+
+    /// How long the logins of an account last at most.
+    pub(crate) fn login_life(&self, subject: &str) -> Duration {
+        match &self.provider {
+            _ if !subject.starts_with(PROVIDER_PREFIX) => self.login_life,
+            provider => provider.as_ref().map_or(PROVIDER_LOGIN_LIFE, |it| it.options.login_life),
+        }
+    }
+
+    /// Records an action on an account or the server before it is carried out. The operator is the nil `actor`. The copy in
+    /// the audit log of the process outlasts a restore.
+    pub(crate) async fn record(
+        &self,
+        actor: UserId,
+        action: &str,
+        user: UserId,
+        detail: &str,
+    ) -> Result<(), Problem> {
+        self.store().await?.log(actor, action, user, detail).await?;
+        let [actor, user] = [actor, user].map(|id| (id != UserId::NIL).then(|| id.to_string()));
+        self.host.audit_admin(action, serde_json::json!({ "actor": actor, "user": user, "detail": detail }));
+        Ok(())
     }
 
     /// Whether this process has a database of accounts.

@@ -15,6 +15,7 @@ use crate::host::Bearer;
 use crate::limits::LOG_LINES;
 use crate::poll_counters::PollCounters;
 use crate::problem::Problem;
+use crate::provider::Failure;
 
 /// Labels for the statuses of responses. 429 is separate, because it shows that a limit is reached.
 const STATUSES: [&str; 5] = ["2xx", "3xx", "4xx", "429", "5xx"];
@@ -41,7 +42,7 @@ const OUTCOMES: [(&str, &str); 4] = [
     ("busy", "too many passwords wait to be checked"),
 ];
 
-/// Something that a person has done to an account.
+/// Something that a person has done to an account, or has tried to.
 #[derive(Clone, Copy, Debug)]
 pub(crate) enum Change {
     SignUp,
@@ -50,16 +51,22 @@ pub(crate) enum Change {
     Bot,
     Key,
     Webhook,
+    Report,
+    BadLink,
+    AdminRefused,
 }
 
 /// Label and log message of each [`Change`].
-const CHANGES: [(&str, &str); 6] = [
+const CHANGES: [(&str, &str); 9] = [
     ("sign_up", "account created"),
     ("password", "password changed"),
     ("logout", "device logged out"),
     ("bot", "bot created or deleted"),
     ("key", "key of a bot created or revoked"),
     ("webhook", "webhook set or deleted"),
+    ("report", "report received"),
+    ("bad_link", "refused a link that has ended or never existed"),
+    ("admin_refused", "refused a request for administration"),
 ];
 
 /// Something that has happened to a file.
@@ -89,6 +96,9 @@ pub(crate) enum WebhookEvent {
 /// Label of each [`WebhookEvent`].
 const WEBHOOK_EVENTS: [&str; 4] = ["posted", "refused", "delivered", "failed"];
 
+/// The outcomes of logins through the OpenID provider.
+const OIDC_OUTCOMES: [&str; 3] = ["accepted", "refused", "unavailable"];
+
 /// Totals since the service started, and its present state.
 #[derive(Debug, Default)]
 pub struct Counters {
@@ -97,6 +107,8 @@ pub struct Counters {
     changes: [Logged; CHANGES.len()],
     files: [Logged; FILE_EVENTS.len()],
     webhooks: [Logged; WEBHOOK_EVENTS.len()],
+    oidc: [Logged; OIDC_OUTCOMES.len()],
+    job_failures: Logged,
     evictions: Logged,
     bad_polls: Logged,
     refused_sends: [AtomicU64; FAULTS.len()],
@@ -135,6 +147,16 @@ impl Counters {
     /// Returns the number of requests to and from webhooks, for each outcome.
     pub fn webhooks(&self) -> impl Iterator<Item = (&'static str, u64)> {
         WEBHOOK_EVENTS.into_iter().zip(self.webhooks.iter().map(Logged::total))
+    }
+
+    /// Returns the number of logins through the OpenID provider, for each outcome.
+    pub fn oidc(&self) -> impl Iterator<Item = (&'static str, u64)> {
+        OIDC_OUTCOMES.into_iter().zip(self.oidc.iter().map(Logged::total))
+    }
+
+    /// Returns the number of exports, and of turns of erasures and retention, that have failed.
+    pub fn job_failures(&self) -> u64 {
+        self.job_failures.total()
     }
 
     /// Returns the number of connections that were closed to make room for others.
@@ -190,6 +212,34 @@ impl Counters {
     pub(crate) fn count_change(&self, change: Change, client: IpAddr, account: &dyn std::fmt::Display) {
         let Some(others) = self.changes[change as usize].count() else { return };
         tracing::info!(%client, account = account.to_string(), others, "{}", CHANGES[change as usize].1);
+    }
+
+    /// A success has the name of the account.
+    pub(crate) fn count_oidc(&self, client: IpAddr, outcome: Result<&str, &Failure>) {
+        let [accepted, refused, unavailable] = &self.oidc;
+        match outcome {
+            Ok(account) if let Some(others) = accepted.count() => {
+                tracing::info!(%client, account, others, "login through the OpenID provider");
+            }
+            Err(Failure::Refused(reason)) if let Some(others) = refused.count() => {
+                tracing::warn!(%client, reason, others, "login through the OpenID provider refused");
+            }
+            Err(Failure::Unavailable(reason)) if let Some(others) = unavailable.count() => {
+                tracing::warn!(reason, others, "cannot use the OpenID provider");
+            }
+            _ => {}
+        }
+    }
+
+    pub(crate) fn count_job_failure(&self, job: &dyn std::fmt::Display, problem: Problem) {
+        if let Some(others) = self.job_failures.count() {
+            tracing::warn!(
+                job = job.to_string(),
+                reason = problem.into_detail(),
+                others,
+                "a job was interrupted"
+            );
+        }
     }
 
     pub(crate) fn count_bad_poll(&self, client: IpAddr, Bearer { user, device, .. }: Bearer, ended: &Ended) {

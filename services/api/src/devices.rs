@@ -56,8 +56,9 @@ pub(crate) async fn list(State(app): State<Arc<App>>, bearer: Bearer) -> Result<
 /// Proof that the request comes from the owner of the account, and not only from someone with a token.
 #[derive(Deserialize, ToSchema)]
 pub(crate) struct Confirmation {
-    /// The password of the account.
-    password: String,
+    /// Your password. An account of the OpenID provider needs a login from the last ten minutes instead.
+    #[serde(default)]
+    pub(crate) password: String,
 }
 
 /// Log out one of your devices

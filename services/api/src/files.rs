@@ -1,6 +1,7 @@
 //! The files of the chat app, which are part of the binary.
 
-use std::sync::LazyLock;
+use std::sync::atomic::{AtomicBool, Ordering};
+use std::sync::{Arc, LazyLock};
 
 use axum::extract::State;
 use axum::http::{HeaderMap, Method, StatusCode, Uri, header};
@@ -35,7 +36,7 @@ const NO_APP: &str = "<!doctype html><html lang=\"en\"><meta charset=\"utf-8\"><
 /// Serves a file of the chat app. This is the fallback for paths without a route. `sign_up` is whether anyone may create
 /// an account.
 pub(crate) async fn serve(
-    State(sign_up): State<bool>,
+    State(sign_up): State<Arc<AtomicBool>>,
     method: Method,
     uri: Uri,
     headers: HeaderMap,
@@ -47,7 +48,7 @@ pub(crate) async fn serve(
     let is_read = method == Method::GET || method == Method::HEAD;
     let place = FILES.iter().position(|(name, _)| is_read && *name == path);
     match place {
-        Some(place) => respond(place, sign_up, &headers),
+        Some(place) => respond(place, sign_up.load(Ordering::Relaxed), &headers),
         None if is_read && path == "index.html" => Html(NO_APP).into_response(),
         None => Problem::new(Code::NOT_FOUND, "There is nothing at this path.").into_response(),
     }

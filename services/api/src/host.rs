@@ -73,6 +73,14 @@ pub trait Host: Send + Sync + 'static {
     /// Records a request of a service, and the status of its answer. It must not block.
     fn audit(&self, _action: &str, _parameters: serde_json::Value, _status: u16) {}
 
+    /// Records an action of an administrator. It must not block.
+    fn audit_admin(&self, _action: &str, _parameters: serde_json::Value) {}
+
+    /// Returns the claims of a JWT if a key of this JSON Web Key Set has signed it. It checks no claim.
+    fn open_signed(&self, _token: &str, _keys: &[u8]) -> Option<serde_json::Value> {
+        None
+    }
+
     /// Returns the ticket for a valid access token (SPEC W-DISC-3).
     fn ticket(&self, token: &str) -> Vec<u8>;
 

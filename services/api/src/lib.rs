@@ -16,6 +16,9 @@
 //! | `app.rs` | which state the handlers share |
 //! | `routes.rs` | which path leads where, and what every request and response goes through |
 //! | `accounts.rs`, `devices.rs`, `people.rs`, `contacts.rs`, `channels/` | what the endpoints do |
+//! | `admin/`, `links.rs` | what admins and moderators do; invitations and the other secret links |
+//! | `oidc.rs`, `provider.rs` | how people log in through OpenID Connect |
+//! | `personal/`, `jobs.rs`, `scan.rs` | how a person's data is exported and erased |
 //! | `attempts.rs` | how often clients may try to sign up and log in |
 //! | `fair_semaphore.rs` | whose request gets a core or the database next |
 //! | `counters.rs` | what operators learn about requests and logins |
@@ -41,6 +44,7 @@
 //! tokens, and passes operations on channels to the shards ([`Host`]).
 
 mod accounts;
+mod admin;
 mod app;
 mod attempts;
 mod caller;
@@ -61,16 +65,20 @@ mod files;
 mod host;
 mod integration_state;
 mod integrations;
+mod jobs;
 mod keys;
 pub mod limits;
+mod links;
 mod logout;
 mod media;
 mod media_state;
+mod oidc;
 mod operator;
 mod options;
 mod packed;
 mod passwords;
 mod people;
+mod personal;
 mod poll_counters;
 mod poll_sessions;
 mod polls;
@@ -78,9 +86,11 @@ mod pool;
 mod preferences;
 mod presence;
 mod problem;
+mod provider;
 mod push;
 mod random;
 mod routes;
+mod scan;
 mod sender_ids;
 mod service;
 mod store;
@@ -94,10 +104,12 @@ pub use directory::Directory;
 pub use discovery::{Discovery, DiscoveryOptions};
 pub use host::{Answered, Bearer, Host, Received, Uplink};
 pub use operator::{Operator, OperatorError};
-pub use options::{FeedOptions, Hashing, IntegrationOptions, MediaOptions, Options, Push, RateLimits};
+pub use options::{
+    FeedOptions, Hashing, IntegrationOptions, MediaOptions, OidcOptions, Options, Push, RateLimits,
+};
 pub use poll_counters::PollCounters;
 pub use service::{Port, Service};
-pub use store::{Claim, Database, Health, InvalidUrl, Listed, Owner, Postgres, Right, Unfit, transfer};
+pub use store::{Claim, Database, Health, InvalidUrl, Owner, Postgres, Right, Unfit, transfer};
 pub use throng_api_core::discovery::{Known, Reach, Region, Regions};
 pub use throng_api_core::limits::REGION_NETWORKS_MAX;
 pub use throng_api_core::{GuessLimits, Rate};

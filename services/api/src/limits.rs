@@ -313,9 +313,6 @@ pub const POLL_SYNC_TIME_MAX: Duration = Duration::from_secs(2);
 /// The earliest that such a poll announces the expiry of its token.
 pub const EXPIRY_NOTICE_MAX: Duration = Duration::from_secs(120);
 
-/// Accounts in one page of the operator's list. At up to 500 bytes each, it has 500 KB.
-pub const ACCOUNTS_PAGE_MAX: u32 = 1_000;
-
 /// Maximum number of users in one lookup.
 pub const LOOKUP_MAX: usize = 100;
 
@@ -451,7 +448,7 @@ pub const HASHES_WAITING_MAX: usize = 256;
 /// limit a busy client might never be answered.
 pub const HASH_WAIT_MAX: Duration = Duration::from_secs(10);
 
-/// Log lines for each kind of event. With 17 kinds, an attacker can cause at most 300 MB a day, at 200 bytes a line.
+/// Log lines for each kind of event. With 33 kinds, an attacker can cause at most 600 MB a day, at 200 bytes a line.
 pub const LOG_LINES: Rate = Rate { every: Duration::from_secs(1), burst: 30 };
 
 /// Default number of logins of an account. A new one ends the login that was refreshed the longest time ago.
@@ -459,6 +456,102 @@ pub const LOGINS_PER_ACCOUNT: u32 = 50;
 
 /// Maximum that an operator can set, so that one operation can log out all devices and a new one.
 pub const LOGINS_PER_ACCOUNT_MAX: u32 = 60;
+
+/// Accounts, reports or entries of the audit log on one page.
+pub const ADMIN_PAGE: u32 = 100;
+
+/// How long the database keeps what administrators have done: more than the time between two yearly audits.
+pub const ADMIN_LOG_LIFE: Duration = Duration::from_hours(400 * 24);
+
+/// Open links for each purpose. Statements about them need no index.
+pub const LINKS_MAX: u32 = 1_000;
+
+/// People who can use one invitation to the server.
+pub const INVITED_PEOPLE_MAX: u32 = 10_000;
+
+/// How long such an invitation lasts by default.
+pub const SERVER_INVITATION_LIFE: Duration = Duration::from_hours(7 * 24);
+
+/// How long it lasts at most.
+pub const SERVER_INVITATION_LIFE_MAX: Duration = Duration::from_hours(366 * 24);
+
+/// How long a link lasts that resets a password or makes the first admin. People pass it on by hand.
+pub const RESET_LINK_LIFE: Duration = Duration::from_hours(24);
+
+/// How long the download of an export can begin.
+pub const EXPORT_LINK_LIFE: Duration = Duration::from_mins(5);
+
+/// Downloads of one person's export. Each may read years of large channels.
+pub const EXPORTS: Rate = Rate { every: Duration::from_mins(20), burst: 5 };
+
+/// Chats and files in an export. Its directory stays in memory, at about 400 bytes for each: 80 MB.
+pub const EXPORT_ENTRIES_MAX: usize = 200_000;
+
+/// Open reports of one person. With 20 KB each, an account can store 400 KB.
+pub const OPEN_REPORTS_PER_PERSON: u64 = 20;
+
+/// Messages in one report.
+pub const REPORTED_MESSAGES_MAX: usize = 10;
+
+/// Their texts together.
+pub const REPORTED_TEXT_BYTES: usize = 16 * 1024;
+
+/// The comment of a report.
+pub const REPORT_COMMENT_CHARS: usize = 500;
+
+/// How long a report waits for a moderator. Its copies must not outlast the messages forever.
+pub const REPORT_LIFE: Duration = Duration::from_hours(90 * 24);
+
+/// Rules of retention for channels and tenants. Each process looks at all of them every [`JOB_POLL`].
+pub const RETENTION_RULES_MAX: u32 = 10_000;
+
+/// How often a process looks for jobs, and the pause after a failure.
+pub const JOB_POLL: Duration = Duration::from_secs(2);
+
+/// How long a job runs before others get a turn. A shard that does not answer fails within it.
+pub const JOB_TURN: Duration = Duration::from_secs(15);
+
+/// After this time, another process continues the job of one that has died.
+pub const JOB_LEASE: Duration = Duration::from_secs(20);
+
+/// How often an erasure stores its place in a long channel.
+pub const JOB_SAVE_EVERY: Duration = Duration::from_secs(1);
+
+/// The pause between rounds of retention, and before an erasure tries its held channels again.
+pub const JOB_REPEAT: Duration = Duration::from_hours(1);
+
+/// Channels that one job works on at a time.
+pub const JOB_CHANNELS_IN_FLIGHT: usize = 8;
+
+/// Erasures that one process works on at a time.
+pub const ERASURES_IN_FLIGHT: usize = 4;
+
+/// Channels of an erasure that are read from the database at a time.
+pub const ERASURE_CHANNELS: u32 = 256;
+
+/// How long an erasure waits for inbox updates after all shards have answered. They usually take some milliseconds.
+pub const INBOX_SETTLES: Duration = Duration::from_secs(3);
+
+/// How long a person may take at the OpenID provider.
+pub const FLOW_LIFE: Duration = Duration::from_mins(10);
+
+/// How long a login through the provider takes the place of a password.
+pub const FRESH_LOGIN: Duration = Duration::from_mins(10);
+
+/// How long such a login lasts by default. Someone whom the provider has dismissed stays in for this time.
+pub const PROVIDER_LOGIN_LIFE: Duration = Duration::from_hours(7 * 24);
+
+/// Time for one request to the provider. A login makes up to four within [`REQUEST_TIME_MAX`].
+pub const PROVIDER_TIME_MAX: Duration = Duration::from_secs(4);
+
+/// How long the provider's endpoints are kept.
+pub const PROVIDER_METADATA_LIFE: Duration = Duration::from_mins(1);
+
+/// Tolerated difference between its clock and ours.
+pub const PROVIDER_CLOCK_SKEW: Duration = Duration::from_secs(30);
+
+/// Names that are tried for its new account. The last has eight random digits.
+pub const NAME_ATTEMPTS: usize = 5;
 
 const _: () = assert!(OPERATION_TIME_MAX.as_secs() < REQUEST_TIME_MAX.as_secs());
 const _: () = assert!(IDLE_MAX.as_secs() < CONNECTION_TIME_MAX.as_secs());

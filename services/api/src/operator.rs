@@ -3,16 +3,23 @@
 use std::net::{IpAddr, Ipv4Addr};
 use std::sync::Arc;
 
+use axum::body::{Body, to_bytes};
+use axum::http::Request;
+use axum::http::header::CONTENT_TYPE;
+use hyper::service::Service;
+use hyper_util::service::TowerToHyperService;
+use serde_json::Value;
 use throng_api_core::polls::Ended;
 use throng_api_core::{DisplayName, Name, Password};
 use throng_wire::{Code, DeviceId, Tenant, UserId};
 use tokio::runtime::Handle;
 
 use crate::accounts::{name_is_taken, new_account};
+use crate::admin::{self, FromOperator};
 use crate::app::{ACCOUNTS_TENANT, App};
-use crate::limits::ACCOUNTS_PAGE_MAX;
+use crate::limits::RESET_LINK_LIFE;
 use crate::problem::Problem;
-use crate::store::{Health, Listed, Monitor};
+use crate::store::{Added, Health, Link, Monitor, Origin, Purpose, ServerRole};
 
 /// The operator's place in the queue for hashes. No client has this address.
 const OPERATOR: IpAddr = IpAddr::V4(Ipv4Addr::UNSPECIFIED);
@@ -69,42 +76,54 @@ impl Operator {
             let display_name =
                 display_name.map_or(Ok(DisplayName::from(&name)), |it| DisplayName::parse(&it))?;
             let account = new_account(&app, OPERATOR, &name, &display_name, password).await?;
-            let is_added = app.store().await?.add(&account, None).await?;
-            is_added.then_some(account.user).ok_or_else(name_is_taken)
+            app.record(UserId::NIL, "add", account.user, "").await?;
+            let added = app.store().await?.add(&account, None, Origin::default()).await?;
+            matches!(added, Added::Done).then_some(account.user).ok_or_else(name_is_taken)
         })
         .await
     }
 
-    /// Returns accounts in the order of their names, at most [`ACCOUNTS_PAGE_MAX`].
-    pub async fn list(&self, after: Option<String>, limit: u32) -> Result<Vec<Listed>, OperatorError> {
+    /// Makes a request for a path below `/v1/admin/`, and returns the JSON of the answer or an empty text.
+    pub async fn administer(&self, method: &str, path: &str, body: &Value) -> Result<String, OperatorError> {
+        let request =
+            Request::builder().method(method).uri(format!("/v1/admin/{path}")).extension(FromOperator);
+        let request = request.header(CONTENT_TYPE, "application/json").body(Body::from(body.to_string()));
+        let request = request.map_err(|error| OperatorError::Refused(error.to_string()))?;
         self.run(async move |app| {
-            let after = after.as_deref().map(Name::parse).transpose()?;
-            Ok(app.store().await?.list(after.as_ref(), limit.min(ACCOUNTS_PAGE_MAX)).await?)
+            let (routes, _) = admin::routes().with_state(app).split_for_parts();
+            let Ok(response) = TowerToHyperService::new(routes).call(request).await;
+            let status = response.status();
+            let body = to_bytes(response.into_body(), usize::MAX)
+                .await
+                .map_err(|error| Problem::internal(&error))?;
+            if status.is_success() {
+                return Ok(String::from_utf8_lossy(&body).into_owned());
+            }
+            let problem: Value = serde_json::from_slice(&body).unwrap_or_default();
+            Err(Problem::new(
+                Code::UNSUPPORTED,
+                problem["detail"].as_str().unwrap_or("There is no such operation."),
+            ))
         })
         .await
+    }
+
+    /// Whether there is no account.
+    pub async fn is_empty(&self) -> Result<bool, OperatorError> {
+        self.run(async move |app| Ok(app.store().await?.list("", 1).await?.is_empty())).await
+    }
+
+    /// Returns a link with which the first admin signs up; `None` if the server does not know its address.
+    pub async fn invite_first_admin(&self) -> Result<Option<String>, OperatorError> {
+        let link = Link::new(Purpose::FirstAdmin, UserId::NIL, UserId::NIL, RESET_LINK_LIFE);
+        let link = Link { role: ServerRole::Admin, note: "The first admin".into(), ..link };
+        self.run(async move |app| Ok(if app.url.is_some() { app.make_link(link).await?.url } else { None }))
+            .await
     }
 
     /// Returns the user of an account.
     pub async fn find(&self, name: String) -> Result<UserId, OperatorError> {
         self.run(async move |app| user_named(&app, &Name::parse(&name)?).await).await
-    }
-
-    /// Ends all logins of an account and the keys of its bots, refuses new logins, and removes its photo.
-    pub async fn disable(&self, name: String) -> Result<(), OperatorError> {
-        self.run(async move |app| {
-            let user = user_named(&app, &Name::parse(&name)?).await?;
-            app.disable(user).await
-        })
-        .await
-    }
-
-    /// Lets a disabled account log in again.
-    pub async fn enable(&self, name: String) -> Result<(), OperatorError> {
-        self.run(async move |app| {
-            let user = user_named(&app, &Name::parse(&name)?).await?;
-            Ok(app.store().await?.enable(user).await?)
-        })
-        .await
     }
 
     /// Replaces the password of an account, and ends all its logins.
@@ -113,11 +132,21 @@ impl Operator {
             let (name, password) = (Name::parse(&name)?, Password::parse(&password)?);
             password.check_strength(&name)?;
             let user = user_named(&app, &name).await?;
-            if app.store().await?.is_bot(user).await? {
-                return Err(Problem::new(Code::UNSUPPORTED, "A bot has keys, and no password."));
+            if app
+                .store()
+                .await?
+                .listed(user)
+                .await?
+                .is_some_and(|it| it.person.is_bot || it.is_from_provider)
+            {
+                return Err(Problem::new(
+                    Code::UNSUPPORTED,
+                    "A bot or an account of the OpenID provider has no password.",
+                ));
             }
             let hash = app.passwords.hash(OPERATOR, password).await?;
-            app.store().await?.reset_password(user, &hash).await?;
+            app.record(UserId::NIL, "password", user, "").await?;
+            app.store().await?.reset_password(user, &hash, None).await?;
             app.end_all_logins(ACCOUNTS_TENANT, user).await
         })
         .await

@@ -48,6 +48,28 @@ impl Default for IntegrationOptions {
     }
 }
 
+/// The OpenID provider through which people can log in.
+#[derive(Clone, Default)]
+pub struct OidcOptions {
+    /// Its name on the button.
+    pub name: String,
+    pub issuer: String,
+    pub client_id: String,
+    /// `None` for a public client.
+    pub client_secret: Option<String>,
+    pub redirect_uri: String,
+    /// Whether the people whom it knows need no invitation.
+    pub sign_up: bool,
+    /// How long a login lasts before the provider is asked again.
+    pub login_life: Duration,
+}
+
+impl std::fmt::Debug for OidcOptions {
+    fn fmt(&self, f: &mut std::fmt::Formatter<'_>) -> std::fmt::Result {
+        f.debug_struct("OidcOptions").field("issuer", &self.issuer).finish_non_exhaustive()
+    }
+}
+
 /// How the service reads the feeds of the shards.
 #[derive(Clone, Copy, Debug)]
 pub struct FeedOptions {
@@ -111,8 +133,13 @@ pub struct Options {
     pub claim: Arc<Claim>,
     /// The gateways of the cluster.
     pub discovery: Arc<Discovery>,
-    /// Whether anyone may create an account.
+    /// Whether anyone may create an account, or only invited people, until an admin chooses.
     pub sign_up: bool,
+    /// The address of the chat app for links, without a slash at its end.
+    pub url: Option<String>,
+    /// Whether admins can make links that reset a password. The operator always can.
+    pub admins_reset_passwords: bool,
+    pub oidc: Option<OidcOptions>,
     /// Number of devices on which one account can be logged in, at most
     /// [`crate::limits::LOGINS_PER_ACCOUNT_MAX`].
     pub logins_per_account: u32,

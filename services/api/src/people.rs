@@ -8,12 +8,12 @@ use throng_api_core::{DisplayName, Name, finding};
 use throng_wire::{BlobId, Code, UserId};
 use utoipa::ToSchema;
 
-use crate::app::App;
+use crate::app::{App, login_ended};
 use crate::extract::{Json, Query};
 use crate::host::Bearer;
 use crate::limits::{FOUND_MAX, LOOKUP_MAX};
 use crate::problem::Problem;
-use crate::store::{Person, Store};
+use crate::store::{Listed, Person, ServerRole, Store};
 
 /// The public profile of a user.
 #[derive(Serialize, ToSchema)]
@@ -28,18 +28,33 @@ pub(crate) struct Profile {
     /// The path of the user's photo, which needs no token.
     #[serde(skip_serializing_if = "Option::is_none")]
     photo: Option<String>,
-    /// False if others cannot find you by a part of a name. Otherwise it is missing, and always outside `/v1/me`.
+    /// False if others cannot find you by a part of a name. Otherwise it is missing, and always outside `/v1/me` and `/v1/admin`.
     #[serde(skip_serializing_if = "Option::is_none")]
     findable: Option<bool>,
     /// True for a bot or an incoming webhook. Otherwise it is missing.
     #[serde(skip_serializing_if = "Option::is_none")]
     bot: Option<bool>,
+    /// Only for moderators and admins, and only in `GET /v1/me` and below `/v1/admin`.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    role: Option<ServerRole>,
+    /// True in the same places if the account logs in through the OpenID provider. Otherwise it is missing.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    oidc: Option<bool>,
 }
 
 impl Profile {
     pub(crate) fn new(user: UserId, name: String, display_name: String, photo: Option<BlobId>) -> Self {
         let photo = photo.map(|id| format!("/v1/photos/{user}/{id}"));
-        Self { id: user.to_string(), name, display_name, photo, findable: None, bot: None }
+        Self {
+            id: user.to_string(),
+            name,
+            display_name,
+            photo,
+            findable: None,
+            bot: None,
+            role: None,
+            oidc: None,
+        }
     }
 
     /// Returns the profile as its owner sees it.
@@ -52,6 +67,13 @@ impl From<Person> for Profile {
     fn from(person: Person) -> Self {
         let bot = person.is_bot.then_some(true);
         Self { bot, ..Self::new(person.user, person.name, person.display_name, person.photo) }
+    }
+}
+
+impl From<Listed> for Profile {
+    fn from(Listed { person, role, is_from_provider, .. }: Listed) -> Self {
+        let role = (role > ServerRole::Member).then_some(role);
+        Self { role, oidc: is_from_provider.then_some(true), ..Self::own(person).0 }
     }
 }
 
@@ -85,7 +107,8 @@ pub(crate) struct Wanted {
     (status = 200, description = "Your profile.", body = Profile),
 ), security(("access_token" = [])))]
 pub(crate) async fn me(State(app): State<Arc<App>>, bearer: Bearer) -> Result<Json<Profile>, Problem> {
-    app.person(bearer).await.map(Profile::own)
+    let user = app.person(bearer).await?.user;
+    Ok(Json(app.store().await?.listed(user).await?.ok_or_else(login_ended)?.into()))
 }
 
 /// Change your own profile
@@ -145,7 +168,7 @@ async fn named(store: &Store, name: &str) -> Result<Option<Person>, Problem> {
 }
 
 /// The owner of exactly this name comes first, so that no one can push them out with similar ones.
-async fn search(store: &Store, text: &str) -> Result<Vec<Person>, Problem> {
+pub(crate) async fn search(store: &Store, text: &str) -> Result<Vec<Person>, Problem> {
     let Some(query) = finding::Query::new(text) else { return Ok(Vec::new()) };
     let exact = named(store, text.trim().trim_start_matches('@')).await?;
     let rank = |person: &Person| {

@@ -34,12 +34,13 @@ use crate::limits::{
     BODY_BYTES_MAX, MESSAGE_BYTES_MAX, REFUSED_TOKEN_DELAY, REQUEST_TIME_MAX, UPLOAD_TIME_MAX, WAIT_MAX,
 };
 use crate::media::{copies, downloads, is_upload, portraits, tus, uploads};
+use crate::personal::{erasure, export};
 use crate::polls::transport::{self, CALL_PATH, POLL_PATH};
 use crate::problem::Problem;
 use crate::webhooks::{incoming, outgoing};
 use crate::{
-    accounts, channels, contacts, cors, devices, discovery, docs, files, keys, people, preferences, presence,
-    push,
+    accounts, admin, channels, contacts, cors, devices, discovery, docs, files, keys, links, oidc, people,
+    preferences, presence, push,
 };
 
 /// Headers of every response that lacks them. Pages load nothing from other hosts, run no inline scripts and cannot be framed.
@@ -61,10 +62,7 @@ const HSTS: HeaderValue = HeaderValue::from_static("max-age=31536000");
 /// Returns the routes that the OpenAPI document describes.
 fn documented() -> OpenApiRouter<Arc<App>> {
     OpenApiRouter::with_openapi(docs::Document::openapi())
-        .routes(routes!(accounts::sign_up))
-        .routes(routes!(accounts::log_in))
-        .routes(routes!(accounts::refresh))
-        .routes(routes!(accounts::log_out))
+        .merge(for_logins())
         .routes(routes!(discovery::discover))
         .routes(routes!(people::me, people::change_me))
         .routes(routes!(portraits::set_own, portraits::remove_own))
@@ -118,8 +116,23 @@ fn documented() -> OpenApiRouter<Arc<App>> {
         .routes(routes!(presence::of_user))
         .routes(routes!(presence::of_members))
         .routes(routes!(readers::list))
+        .routes(routes!(export::export_me))
+        .routes(routes!(erasure::erase_me))
+        .merge(admin::routes())
         .merge(for_programs())
         .routes(routes!(docs::document))
+}
+
+fn for_logins() -> OpenApiRouter<Arc<App>> {
+    OpenApiRouter::new()
+        .routes(routes!(accounts::sign_up))
+        .routes(routes!(oidc::entrance, accounts::log_in))
+        .routes(routes!(oidc::start_oidc))
+        .routes(routes!(oidc::complete_oidc))
+        .routes(routes!(links::inspect_link))
+        .routes(routes!(accounts::reset_password))
+        .routes(routes!(accounts::refresh))
+        .routes(routes!(accounts::log_out))
 }
 
 fn for_programs() -> OpenApiRouter<Arc<App>> {
@@ -144,6 +157,7 @@ pub(crate) fn router(app: &Arc<App>) -> Router {
         .route(POLL_PATH, post(transport::poll))
         .route(CALL_PATH, post(transport::call))
         .route(downloads::PATH, get(downloads::download))
+        .route(links::EXPORT_PATH, get(export::download))
         .route(portraits::PATH, get(portraits::download))
         .route(incoming::PATH, post(incoming::post))
         .route(&format!("{}/", incoming::PATH), post(incoming::post))
@@ -151,7 +165,7 @@ pub(crate) fn router(app: &Arc<App>) -> Router {
         .with_state(Arc::clone(app))
         .merge(docs::pages())
         .route("/v1/ws", any(no_websocket))
-        .fallback_service(files::serve.with_state(app.sign_up))
+        .fallback_service(files::serve.with_state(Arc::clone(&app.is_open)))
         .method_not_allowed_fallback(no_method)
         .layer(Extension(docs::Text::new(document)))
         .layer(DefaultBodyLimit::max(BODY_BYTES_MAX))

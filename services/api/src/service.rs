@@ -136,7 +136,12 @@ async fn run(
     let sweeping = tokio::spawn(async move { swept.sweep_logins().await });
     let collector = Arc::clone(app);
     let collecting = tokio::spawn(async move {
-        tokio::join!(collector.collect_blobs(), collector.keep_directory(), crate::webhooks::run(&collector))
+        tokio::join!(
+            collector.collect_blobs(),
+            collector.keep_directory(),
+            crate::webhooks::run(&collector),
+            crate::jobs::run(&collector)
+        )
     });
     // Each connection holds a copy of the sender, so the channel closes when the last one has ended.
     let (open, mut all_closed) = mpsc::channel::<()>(1);

@@ -5,17 +5,23 @@ mod bots;
 mod claim;
 mod deliveries;
 mod driver;
+mod erasures;
 mod executor;
 mod finding;
 mod incoming;
+mod links;
 mod logins;
 mod manage;
 mod monitor;
 mod outgoing;
 mod owner;
+mod parameters;
 mod pool;
 mod postgres;
 mod preferences;
+mod records;
+mod retention;
+mod roles;
 pub mod transfer;
 
 use std::fmt::Write;
@@ -33,15 +39,20 @@ use throng_wire::{BlobId, UserId};
 pub(crate) use self::bots::{Added, KeyRow};
 pub use self::claim::{Claim, Right, Unfit};
 pub(crate) use self::deliveries::{Cursor, Lane, Turn};
+pub(crate) use self::erasures::{ChannelState, Erasure};
 pub(crate) use self::incoming::Incoming;
+pub(crate) use self::links::{Link, Purpose};
 pub(crate) use self::logins::NewLogin;
-pub use self::manage::Listed;
+pub(crate) use self::manage::Listed;
 pub use self::monitor::Health;
 pub(crate) use self::monitor::Monitor;
 pub(crate) use self::outgoing::{Outgoing, OutgoingStatus};
 pub use self::owner::Owner;
 use self::pool::{Pool, Target};
 pub use self::postgres::{InvalidUrl, Postgres};
+pub(crate) use self::records::{LogRow, ReportRow};
+pub(crate) use self::retention::Rule;
+pub(crate) use self::roles::{ServerRole, SignUp};
 
 /// Where accounts are stored.
 #[derive(Clone, Debug)]
@@ -70,6 +81,17 @@ pub(crate) struct Account {
     pub(crate) password: String,
     pub(crate) is_disabled: bool,
     pub(crate) photo: Option<BlobId>,
+}
+
+/// How the subject of an account begins that logs in through the OpenID provider.
+pub(crate) const PROVIDER_PREFIX: &str = "oidc-";
+
+/// Where a new account comes from.
+#[derive(Clone, Copy, Default)]
+pub(crate) struct Origin<'a> {
+    pub(crate) invitation: Option<&'a Link>,
+    /// Its identity at the OpenID provider, or empty.
+    pub(crate) identity: &'a str,
 }
 
 /// What other users see of an account.
@@ -112,13 +134,23 @@ impl Store {
         self.0.migrate(migrator()).await
     }
 
-    /// Adds an account and its first login in one transaction, so that a failed sign-up leaves the name free. Returns
-    /// `false` if the name is taken.
-    pub(crate) async fn add(&self, account: &Account, login: Option<&NewLogin>) -> Result<bool, sqlx::Error> {
+    /// Adds an account and its first login in one transaction, so that a failed sign-up leaves the name free and the
+    /// invitation unused. [`Added::Full`] means that the invitation has ended.
+    pub(crate) async fn add(
+        &self,
+        account: &Account,
+        login: Option<&NewLogin>,
+        origin: Origin<'_>,
+    ) -> Result<Added, sqlx::Error> {
         let mut changes = self.0.begin().await?;
+        if let Some(link) = origin.invitation
+            && !links::redeem(&mut changes, link).await?
+        {
+            return Ok(Added::Full);
+        }
         let added = sqlx::query(
-            "INSERT INTO accounts (user_id, subject, name, display_name, password, created_ms) \
-             VALUES ($1, $2, $3, $4, $5, $6) ON CONFLICT (name) DO NOTHING",
+            "INSERT INTO accounts (user_id, subject, name, display_name, password, created_ms, role, identity) \
+             VALUES ($1, $2, $3, $4, $5, $6, $7, $8) ON CONFLICT DO NOTHING",
         );
         let added = added
             .bind(account.user.to_string())
@@ -127,18 +159,20 @@ impl Store {
             .bind(account.display_name.as_str())
             .bind(account.password.as_str())
             .bind(unix_millis() as i64)
+            .bind(origin.invitation.map_or(0, |link| link.role as i64))
+            .bind(origin.identity)
             .execute(&mut *changes)
             .await?;
         if added.rows_affected() != 1 {
             changes.rollback().await?;
-            return Ok(false);
+            return Ok(Added::Taken);
         }
         finding::index_person(&mut changes, account.user, &[&account.name, &account.display_name]).await?;
         if let Some(login) = login {
             login.insert(account.user).execute(&mut *changes).await?;
         }
         changes.commit().await?;
-        Ok(true)
+        Ok(Added::Done)
     }
 
     /// Returns the account with this name.
@@ -233,6 +267,7 @@ fn migrator() -> Migrator {
         ("ownership", include_str!("../migrations/4-ownership.sql")),
         ("finding", include_str!("../migrations/5-finding.sql")),
         ("integrations", include_str!("../migrations/6-integrations.sql")),
+        ("administration", include_str!("../migrations/7-administration.sql")),
     ];
     let steps = (1..).zip(steps).map(|(number, (name, sql))| {
         Migration::new(number, name.into(), MigrationType::Simple, sql.into_sql_str(), false)

@@ -407,7 +407,7 @@ const FULL: &str = "THRONG_TEST_FULL_DISK";
 #[test]
 fn a_full_disk_refuses_new_accounts_and_loses_none() {
     // A sign-up writes about eight pages of 8 blocks. With these sizes, the disk fills up at different points of it.
-    for blocks in [1_000, 1_016, 1_032, 1_048] {
+    for blocks in [1_200, 1_216, 1_232, 1_248] {
         fill_the_disk_and_restart(blocks);
     }
 }
@@ -455,6 +455,7 @@ fn accounts_until_the_disk_is_full() {
 }
 
 const ENDPOINTS: &[&str] = &[
+    "delete /v1/admin/invitations/{invitation}",
     "delete /v1/bots/{bot}",
     "delete /v1/bots/{bot}/keys/{key}",
     "delete /v1/channels/{channel}",
@@ -475,6 +476,14 @@ const ENDPOINTS: &[&str] = &[
     "delete /v1/threads/{channel}/{seq}",
     "delete /v1/webhooks/{name}",
     "get /.well-known/jwks.json",
+    "get /v1/admin/invitations",
+    "get /v1/admin/log",
+    "get /v1/admin/people",
+    "get /v1/admin/people/{person}",
+    "get /v1/admin/reports",
+    "get /v1/admin/reports/{report}/files/{seq}",
+    "get /v1/admin/retention",
+    "get /v1/admin/storage",
     "get /v1/bots",
     "get /v1/channels",
     "get /v1/channels/{channel}",
@@ -493,6 +502,7 @@ const ENDPOINTS: &[&str] = &[
     "get /v1/inbox",
     "get /v1/inbox/frames",
     "get /v1/invitations/{code}",
+    "get /v1/login",
     "get /v1/me",
     "get /v1/me/blocks",
     "get /v1/me/contacts",
@@ -509,6 +519,7 @@ const ENDPOINTS: &[&str] = &[
     "get /v1/updates",
     "get /v1/users",
     "get /v1/webhooks",
+    "patch /v1/admin/people/{person}",
     "patch /v1/channels/{channel}",
     "patch /v1/channels/{channel}/flags",
     "patch /v1/channels/{channel}/members/{user}",
@@ -516,6 +527,11 @@ const ENDPOINTS: &[&str] = &[
     "patch /v1/me",
     "patch /v1/me/settings",
     "post /v1/accounts",
+    "post /v1/admin/invitations",
+    "post /v1/admin/people/{person}/erase",
+    "post /v1/admin/people/{person}/export",
+    "post /v1/admin/people/{person}/reset",
+    "post /v1/admin/reports/{report}/close",
     "post /v1/bots",
     "post /v1/bots/token",
     "post /v1/bots/{bot}/keys",
@@ -527,12 +543,21 @@ const ENDPOINTS: &[&str] = &[
     "post /v1/channels/{channel}/messages",
     "post /v1/channels/{channel}/presence",
     "post /v1/invitations/{code}",
+    "post /v1/links/inspect",
     "post /v1/login",
     "post /v1/logout",
     "post /v1/me/devices/{device}/logout",
+    "post /v1/me/erase",
+    "post /v1/me/export",
     "post /v1/me/password",
+    "post /v1/oidc/login",
+    "post /v1/oidc/start",
+    "post /v1/password/reset",
+    "post /v1/reports",
     "post /v1/service/tokens",
     "post /v1/token",
+    "put /v1/admin/retention",
+    "put /v1/admin/sign-up",
     "put /v1/channels/{channel}/bans/{user}",
     "put /v1/channels/{channel}/members/{user}",
     "put /v1/channels/{channel}/messages/{seq}/reactions/{emoji}",

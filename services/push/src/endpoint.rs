@@ -1,4 +1,4 @@
-//! POST requests to one URL, such as a collector of traces or the receiver of a webhook.
+//! Requests to one URL, such as a collector of traces or the receiver of a webhook.
 
 use std::io;
 use std::sync::Arc;
@@ -8,7 +8,7 @@ use bytes::Bytes;
 use http_body_util::{BodyExt, Full, Limited};
 use hyper::body::Incoming;
 use hyper::client::conn::http1::SendRequest;
-use hyper::{HeaderMap, Response, StatusCode};
+use hyper::{HeaderMap, Method, Response, StatusCode};
 use rustls::ClientConfig;
 
 use crate::connection::{Idle, Target, Unreachable, connect, tls_config};
@@ -39,6 +39,13 @@ impl Endpoint {
     /// The URL is neither `http:` nor `https:`, or contains a user name.
     pub fn check(url: &str) -> io::Result<()> {
         Target::new(url, true).map(drop).map_err(to_io)
+    }
+
+    /// Whether a URL is `https:`, or stays on this machine.
+    pub fn is_confidential(url: &str) -> bool {
+        let is_local =
+            |target: Target| matches!(target.uri.host(), Some("localhost" | "127.0.0.1" | "[::1]"));
+        Target::new(url, false).is_ok() || Target::new(url, true).is_ok_and(is_local)
     }
 
     /// Prepares requests with these headers. The URL may be `http:` and may lead to a private address, so the
@@ -75,23 +82,33 @@ impl Endpoint {
     /// # Errors
     /// The network or the host failed, or the answer is too long.
     pub async fn post(&mut self, body: Bytes) -> io::Result<(StatusCode, Bytes)> {
-        let (requests, response) = self.send(body).await?;
+        let (requests, response) = self.send(Method::POST, body).await?;
         Ok((response.status(), self.read(requests, response.into_body()).await?))
     }
 
-    /// Does the same for a caller who needs only the status.
+    /// Fetches the document at the URL.
+    ///
+    /// # Errors
+    /// The same as for [`Self::post`].
+    pub async fn get(&mut self) -> io::Result<(StatusCode, Bytes)> {
+        let (requests, response) = self.send(Method::GET, Bytes::new()).await?;
+        Ok((response.status(), self.read(requests, response.into_body()).await?))
+    }
+
+    /// Sends a body for a caller who needs only the status.
     ///
     /// # Errors
     /// The network or the host failed before the status arrived.
     pub async fn notify(&mut self, body: Bytes) -> io::Result<StatusCode> {
-        let (requests, response) = self.send(body).await?;
+        let (requests, response) = self.send(Method::POST, body).await?;
         let status = response.status();
         let _ = tokio::time::timeout(DRAIN_TIME_MAX, self.read(requests, response.into_body())).await;
         Ok(status)
     }
 
-    async fn send(&mut self, body: Bytes) -> io::Result<(Requests, Response<Incoming>)> {
-        let mut request = post(&self.target).body(Full::new(body)).map_err(io::Error::other)?;
+    async fn send(&mut self, method: Method, body: Bytes) -> io::Result<(Requests, Response<Incoming>)> {
+        let mut request =
+            post(&self.target).method(method).body(Full::new(body)).map_err(io::Error::other)?;
         request.headers_mut().extend(self.headers.clone());
         let mut requests = match self.idle.take().filter(Idle::is_usable) {
             Some(idle) => idle.requests,

@@ -47,7 +47,7 @@ fn tests(postgres: &Postgres, target: &str) -> Result<Tally> {
     let mut tests = cargo();
     tests.args(["test", "--workspace", "--locked", "--test", target, "--", "--ignored", "on_postgresql"]);
     tests.env("THRONG_TEST_POSTGRES_PROGRAMS", postgres.programs());
-    for name in ["MOVED", "RESTORED", "BOTS"] {
+    for name in ["MOVED", "RESTORED", "BOTS", "PEOPLE"] {
         tests.env(format!("THRONG_TEST_{name}"), postgres.database(&format!("{target}_{name}"))?);
     }
     counted(tests.env("THRONG_TEST_POSTGRES", postgres.database(target)?), read_cargo_line)
@@ -68,7 +68,7 @@ fn requests(postgres: &Postgres, seed: u64, examples: u32) -> Result<Tally> {
     command.args(["--header", &format!("Authorization: Bearer {token}"), "--checks", CHECKS]);
     command.args(["--seed", &seed.to_string(), "--max-examples", &examples.to_string()]);
     // A logout would end the login of the requests that follow.
-    command.args(["--exclude-path", "/v1/logout"]);
+    command.args(["--exclude-path", "/v1/logout", "--exclude-path", "/v1/me/erase"]);
     // The requests that follow need the group.
     command.args(["--exclude-name", "DELETE /v1/channels/{channel}"]);
     // The node would send notifications to the hosts in the requests.

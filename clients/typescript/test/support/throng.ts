@@ -14,6 +14,8 @@ export const skip = THRONG_BIN ? false : "THRONG_BIN is not set";
 export class Throng {
   private readonly folder = mkdtempSync(join(tmpdir(), "throng-web-"));
   private process: ChildProcess | undefined;
+  /** What the node has printed. */
+  printed = "";
   private listen = "127.0.0.1:0";
 
   /** `origins`: pages that may connect, next to the server's own. */
@@ -49,9 +51,22 @@ export class Throng {
   private async launch(words: string[], ready: string): Promise<boolean> {
     const node = spawn(THRONG_BIN!, words, { stdio: ["ignore", "pipe", "pipe"] });
     for (const output of [node.stdout, node.stderr]) output.on("data", (data) => note("node", String(data)));
+    node.stdout.on("data", (data) => (this.printed += data));
     this.process = node;
     await until(() => existsSync(ready) || node.exitCode !== null);
     return existsSync(ready);
+  }
+
+  /** Starts again on the same port, with another configuration. */
+  async restartWith(settings: string): Promise<void> {
+    await this.kill();
+    writeFileSync(join(this.folder, "throng.toml"), settings);
+    await this.start();
+  }
+
+  async metrics(): Promise<string> {
+    const { ops } = JSON.parse(readFileSync(join(this.folder, "ready.json"), "utf8"));
+    return (await fetch(`http://${ops}/metrics`)).text();
   }
 
   token(user: string, device: number, seconds = 86_400): string {

@@ -117,6 +117,17 @@ impl Audit {
         self.submit(LogFile::Actions, &entry);
     }
 
+    /// Records what an admin, a moderator or the operator is about to do to accounts.
+    pub fn admin(&self, action: &str, parameters: Value) {
+        let entry = Entry {
+            action: format!("admin {action}"),
+            parameters,
+            outcome: Outcome::Started,
+            ..Entry::default()
+        };
+        self.submit(LogFile::Actions, &entry);
+    }
+
     /// Records a request with a service token.
     pub fn service(&self, action: &str, parameters: Value, status: u16) {
         let action = parameters::shorten(action, SERVICE_ACTION_MAX);

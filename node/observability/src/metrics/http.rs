@@ -5,6 +5,10 @@ use prometheus_client::metrics::MetricType::Counter;
 use super::metric::{Metric, Series, counter, gauge, labelled};
 
 pub(super) fn all() -> Vec<Metric> {
+    requests().into_iter().chain(accounts()).collect()
+}
+
+fn requests() -> Vec<Metric> {
     vec![
         labelled(Counter, "throng_http_requests_total", &["status"], "HTTP requests, by status.", |s| {
             series(s.http.iter().flat_map(|http| http.responses()))
@@ -46,6 +50,11 @@ pub(super) fn all() -> Vec<Metric> {
                 counts.map(|(labels, count)| (labels.map(str::to_owned).to_vec(), count.into())).collect()
             },
         ),
+    ]
+}
+
+fn accounts() -> Vec<Metric> {
+    vec![
         labelled(
             Counter,
             "throng_logins_total",
@@ -57,8 +66,23 @@ pub(super) fn all() -> Vec<Metric> {
             Counter,
             "throng_account_changes_total",
             &["kind"],
-            "Sign-ups, new passwords, logouts, and changes of bots, keys and webhooks.",
+            "Sign-ups, new passwords, logouts, reports, changes of bots, keys and webhooks; refused links and administration.",
             |s| series(s.http.iter().flat_map(|http| http.changes())),
+        ),
+        labelled(
+            Counter,
+            "throng_oidc_logins_total",
+            &["outcome"],
+            "Logins through the OpenID provider: accepted, refused or unavailable.",
+            |s| series(s.http.iter().flat_map(|http| http.oidc())),
+        ),
+        counter("throng_issuer_key_failures_total", "Failed downloads of the keys of issuers.", |s| {
+            Some(s.failed_key_downloads)
+        }),
+        counter(
+            "throng_job_failures_total",
+            "Failed exports, and failed turns of erasures and retention.",
+            |s| Some(s.http.as_ref()?.job_failures()),
         ),
     ]
 }

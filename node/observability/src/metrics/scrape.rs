@@ -38,6 +38,7 @@ pub(super) struct Scrape {
     /// Datagrams of WebTransport by their direction.
     pub(super) datagrams: [(&'static str, u64); 2],
     pub(super) tokens_renewed: u64,
+    pub(super) failed_key_downloads: u64,
     pub(super) pages_shared: u64,
     /// Probes by the probed node and their outcome.
     pub(super) probes: Vec<(u64, &'static str, u64)>,
@@ -64,6 +65,7 @@ impl Scrape {
             memory,
             memory_limit,
             tokens_renewed: sources.sum(|stats| &stats.tokens_renewed),
+            failed_key_downloads: sources.refusals.failed_downloads(),
             pages_shared: sources.sum(|stats| &stats.pages_shared),
             latency: sources.latency.clone(),
             http: sources.http.clone(),

@@ -57,7 +57,7 @@ fn check_table(stage: &Stage, table: &str) {
 }
 
 /// Whether a request of a table has this method and fits a path of the OpenAPI document.
-fn fits(request: &str, method: &str, template: &str) -> bool {
+pub(crate) fn fits(request: &str, method: &str, template: &str) -> bool {
     let mut words = request.split([' ', '?']);
     let (used, path) = (words.next().expect("a method"), words.next().expect("a path"));
     used.eq_ignore_ascii_case(method)
@@ -72,7 +72,11 @@ fn routes_without_row(stage: &Stage) -> Vec<String> {
         for (method, operation) in methods.as_object().expect("methods") {
             let ways = operation["security"].as_array();
             let needs_token = ways.is_some_and(|ways| !ways.contains(&json!({})));
-            if needs_token && !rows(GROUP).skip(1).any(|(_, request)| fits(request, method, path)) {
+            let is_elsewhere = path.starts_with("/v1/admin/"); // people/matrix.rs
+            if needs_token
+                && !is_elsewhere
+                && !rows(GROUP).skip(1).any(|(_, request)| fits(request, method, path))
+            {
                 missing.push(format!("{method} {path}"));
             }
         }

@@ -101,11 +101,14 @@ impl Stage {
                 3_600,
             )
         };
-        let mut tokens = vec![("owner", owner.token), ("foreign", mint("admin", 7))];
-        tokens.extend(names.iter().chain(&["stranger"]).map(|&name| (name, mint(name, 0))));
+        let stranger = Person::log_in(&node, "stranger").token;
+        assert_eq!(node.operate(&["user", "role", "stranger", "admin"]).code, Some(0));
+        let mut tokens = vec![("owner", owner.token), ("stranger", stranger), ("foreign", mint("admin", 7))];
+        tokens.extend(names.iter().map(|&name| (name, mint(name, 0))));
         let ids = names.iter().chain(&["user"]).map(|&name| (name, UserId::of("throng", name)));
         let values = ids.map(|(name, id)| (format!("{{{name}}}"), id.to_string())).collect();
         let mut stage = Self { node, callers: Vec::new(), values, _dir: dir };
+        stage.set("owner", &owner.id.into());
         for (at, (name, token)) in tokens.into_iter().enumerate() {
             stage.callers.push(Caller { name, token, notes: String::new() });
             stage.callers[at].notes =

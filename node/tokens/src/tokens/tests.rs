@@ -238,6 +238,7 @@ fn trusting(cluster: &Cluster, change: impl FnOnce(&mut IssuerSettings)) -> Toke
         issuer: "https://login.example".to_owned(),
         audience: "chat".to_owned(),
         keys,
+        url: None,
         device: "sid".to_owned(),
         tenant: Tenant(7),
     };

@@ -54,6 +54,16 @@ impl Name {
         }
     }
 
+    /// Makes a name from the first text that yields one, such as an address. It leaves room for a suffix of nine characters.
+    pub fn suggest<'a>(texts: impl IntoIterator<Item = &'a str>) -> Self {
+        let mut names = texts.into_iter().filter_map(|text| {
+            let letters = text.nfkd().take_while(|it| *it != '@').map(|it| if it == ' ' { '.' } else { it });
+            let letters = letters.filter(|it| it.is_ascii_alphanumeric() || "._-".contains(*it));
+            Self::parse(String::from_iter(letters.take(NAME_CHARS.end() - 9)).trim_matches('.')).ok()
+        });
+        names.find(|name| name.check_unreserved().is_ok()).unwrap_or_else(|| Self("person".to_owned()))
+    }
+
     /// Returns the name.
     pub fn as_str(&self) -> &str {
         &self.0

@@ -208,7 +208,7 @@ fn state_name(state: ContentState) -> Option<&'static str> {
 }
 
 /// Returns the length of the longest beginning of a text that takes at most this many bytes in JSON.
-fn fitting(text: &str, bytes: usize) -> usize {
+pub(crate) fn fitting(text: &str, bytes: usize) -> usize {
     let mut room = bytes;
     let end = text.char_indices().find(|(_, letter)| {
         let size = match letter {

@@ -6,8 +6,7 @@ use axum::Extension;
 use axum::extract::State;
 use serde::{Deserialize, Serialize};
 use throng_api_core::limits::ACCESS_TOKEN_TIME;
-use throng_wire::frame::{ChangeKinds, Consumer, FeedCursor, ReadFeed};
-use throng_wire::{ChannelId, Code, ShardId, UserId, varint};
+use throng_wire::{Code, UserId};
 use utoipa::ToSchema;
 
 use crate::app::App;
@@ -15,6 +14,7 @@ use crate::extract::{Backend, Json, Query, id};
 use crate::host::Bearer;
 use crate::limits::{LISTED_CHANNELS, LISTING_STEPS_MAX, SUBJECT_BYTES_MAX};
 use crate::problem::Problem;
+use crate::scan::Scan;
 
 /// A device of one of your users.
 #[derive(Deserialize, ToSchema)]
@@ -104,39 +104,21 @@ pub(crate) async fn all_channels(
     Backend(Bearer { tenant, .. }): Backend,
     Query(Position { cursor }): Query<Position>,
 ) -> Result<Json<ChannelIds>, Problem> {
-    let position = cursor.map_or(Some((0, None)), |cursor| decode(&app.integrations.open(&cursor)?));
-    let (mut shard, mut after) =
-        position.ok_or_else(|| Problem::new(Code::PROTOCOL, "The cursor is not the `next` of a page."))?;
-    let (shards, epoch, mut channels) =
-        (app.feed.map_or(0, |feed| feed.shards), app.host.epoch(), Vec::new());
+    let open = |cursor: String| Scan::parse(str::from_utf8(&app.integrations.open(&cursor)?).ok()?);
+    let malformed = || Problem::new(Code::PROTOCOL, "The cursor is not the `next` of a page.");
+    let mut scan = Some(cursor.map_or(Some(Scan::default()), open).ok_or_else(malformed)?);
+    let (epoch, mut channels) = (app.host.epoch(), Vec::new());
     for _ in 0..LISTING_STEPS_MAX {
-        if shard >= shards || channels.len() >= LISTED_CHANNELS {
-            break;
-        }
-        let scan = ReadFeed {
-            slot: ShardId(shard).first_slot(shards),
-            consumer: Consumer::Webhooks,
-            kinds: ChangeKinds::EVENTS,
-            after: Some(FeedCursor { epoch, bucket: varint::MAX, is_scan: true, after }),
-        };
-        let page = app.ask(Bearer::service(tenant), scan).await?;
-        channels
-            .extend(page.changes.iter().filter(|it| it.tenant == tenant).map(|it| it.channel.to_string()));
-        after = page.next.and_then(|next| next.after);
-        shard += u32::from(after.is_none());
+        let Some(position) = scan.filter(|_| channels.len() < LISTED_CHANNELS) else { break };
+        let (found, next) = position.step(&app, tenant).await?;
+        channels.extend(found.iter().map(ToString::to_string));
+        scan = next;
     }
-    let position = shard.to_be_bytes().into_iter().chain(after.into_iter().flat_map(|id| id.0));
-    let next = (shard < shards).then(|| app.integrations.seal(position.collect())).transpose();
+    let next = scan.map(|position| app.integrations.seal(position.to_string().into())).transpose();
     Ok(Json(ChannelIds {
         channels,
         next: next.map_err(|error| Problem::internal(&error))?,
         tenant: tenant.0,
         epoch: epoch.0,
     }))
-}
-
-/// A shard, and the last id of it that was passed.
-fn decode(position: &[u8]) -> Option<(u32, Option<ChannelId>)> {
-    let (shard, after) = position.split_first_chunk()?;
-    Some((u32::from_be_bytes(*shard), after.try_into().ok().map(ChannelId)))
 }

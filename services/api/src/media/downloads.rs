@@ -27,7 +27,10 @@ pub(crate) const PATH: &str = "/v1/blobs/{grant}";
 /// A file that is opened as a page runs no script and has no origin. Pages of other origins may embed it. Browsers keep no
 /// copy, which would outlast the message and the login.
 const HEADERS: [(HeaderName, &str); 4] = [
-    (header::CONTENT_SECURITY_POLICY, "sandbox; default-src 'none'; img-src 'self'; media-src 'self'"),
+    (
+        header::CONTENT_SECURITY_POLICY,
+        "sandbox; default-src 'none'; img-src 'self'; media-src 'self'; base-uri 'none'",
+    ),
     (HeaderName::from_static("cross-origin-resource-policy"), "cross-origin"),
     (header::ACCEPT_RANGES, "bytes"),
     (header::CACHE_CONTROL, "no-store"),

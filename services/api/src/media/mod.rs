@@ -36,12 +36,12 @@ pub(crate) fn is_upload(method: &Method, path: &str) -> bool {
 }
 
 impl App {
-    fn files(&self) -> Result<&Files, Problem> {
+    pub(crate) fn files(&self) -> Result<&Files, Problem> {
         self.files.as_ref().ok_or_else(|| Problem::new(Code::UNSUPPORTED, NO_STORE))
     }
 
     /// Converts an error of the store, and tells the operator of it.
-    fn problem_of(&self, error: Error) -> Problem {
+    pub(crate) fn problem_of(&self, error: Error) -> Problem {
         let sentence = format!("The request failed, because {error}.");
         let (event, problem) = match &error {
             Error::NotFound => return Problem::new(Code::NOT_FOUND, sentence),

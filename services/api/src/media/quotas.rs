@@ -5,29 +5,39 @@ use futures_util::{StreamExt, TryStreamExt, stream};
 use throng_wire::frame::{Usage, Used};
 use throng_wire::{Code, ShardId};
 
+use crate::app::App;
 use crate::caller::Caller;
 use crate::counters::FileEvent;
+use crate::host::Bearer;
 use crate::limits::USAGE_SHARDS_IN_FLIGHT;
 use crate::problem::Problem;
+
+impl App {
+    /// Returns how much a user and its tenant store in all shards.
+    pub(crate) async fn usage(&self, of: Bearer) -> Result<Used, Problem> {
+        let shards = self.feed.map_or(0, |feed| feed.shards);
+        let asked = stream::iter(0..shards)
+            .map(|shard| self.ask(of, Usage { slot: ShardId(shard).first_slot(shards) }));
+        let all: Vec<Used> = asked.buffer_unordered(USAGE_SHARDS_IN_FLIGHT).try_collect().await?;
+        let sum = |part: fn(&Used) -> u64| all.iter().map(part).fold(0, u64::saturating_add);
+        Ok(Used { user_kb: sum(|used| used.user_kb), tenant_kb: sum(|used| used.tenant_kb) })
+    }
+}
 
 impl Caller {
     /// Checks that this many more kilobytes fit.
     pub(super) async fn check_quotas(&self, kilobytes: u64) -> Result<(), Problem> {
         let options = &self.app.files()?.options;
-        let Some(feed) = self.app.feed.filter(|_| options.user_kb_max.or(options.tenant_kb_max).is_some())
-        else {
+        if options.user_kb_max.or(options.tenant_kb_max).is_none() {
             return Ok(());
-        };
-        let asked = stream::iter(0..feed.shards)
-            .map(|shard| self.ask(Usage { slot: ShardId(shard).first_slot(feed.shards) }));
-        let all: Vec<Used> = asked.buffer_unordered(USAGE_SHARDS_IN_FLIGHT).try_collect().await?;
-        let exceeded = |most: Option<u64>, part: fn(&Used) -> u64| {
-            most.filter(|most| all.iter().map(part).fold(kilobytes, u64::saturating_add) > *most)
-                .map(|most| most / 1_000)
+        }
+        let used = self.app.usage(self.bearer).await?;
+        let exceeded = |most: Option<u64>, used: u64| {
+            most.filter(|most| used.saturating_add(kilobytes) > *most).map(|most| most / 1_000)
         };
         let sentence = match (
-            exceeded(options.user_kb_max, |used| used.user_kb),
-            exceeded(options.tenant_kb_max, |used| used.tenant_kb),
+            exceeded(options.user_kb_max, used.user_kb),
+            exceeded(options.tenant_kb_max, used.tenant_kb),
         ) {
             (Some(mb), _) => {
                 format!("Your files would take more than your {mb} MB. Delete some messages with files.")

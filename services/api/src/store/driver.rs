@@ -41,7 +41,10 @@ impl Driver {
         let options = match is_read_only {
             true => options.read_only(true),
             // In this mode, other processes can read while one writes.
-            false => options.create_if_missing(true).journal_mode(SqliteJournalMode::Wal),
+            false => options
+                .create_if_missing(true)
+                .journal_mode(SqliteJournalMode::Wal)
+                .pragma("secure_delete", "on"),
         };
         loop {
             match options.connect().await {

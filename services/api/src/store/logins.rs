@@ -84,6 +84,7 @@ impl Store {
             changes.rollback().await?;
             return Ok(false);
         }
+        super::links::end_all(account.user).execute(&mut *changes).await?;
         login.insert(account.user).execute(&mut *changes).await?;
         changes.commit().await?;
         Ok(true)

@@ -1,75 +1,122 @@
-//! The statements for the operator's commands.
+//! The statements with which administrators and the operator manage accounts.
 
 use sqlx::Row;
 use sqlx::any::{Any, AnyArguments, AnyRow};
 use sqlx::query::Query;
-use throng_api_core::Name;
-use throng_runtime::unix_millis;
 use throng_wire::UserId;
 
-use super::{Person, Store, decoding, person};
+use super::parameters::sql;
+use super::{Link, Person, ServerRole, Store, links, now, number, person};
 
-/// An account in the operator's list.
-#[derive(Clone, Debug, PartialEq, Eq)]
-pub struct Listed {
-    /// Id of the user in the wire protocol.
-    pub user: UserId,
-    /// The name for logins, in lower case.
-    pub name: String,
-    /// The name that other people see.
-    pub display_name: String,
-    /// When it was created, Unix milliseconds.
-    pub created_ms: u64,
-    /// Whether its logins are refused.
-    pub is_disabled: bool,
-    /// Number of devices on which it is logged in.
-    pub devices: u64,
+/// An account as administrators see it. Times are Unix milliseconds.
+#[derive(Clone, Debug)]
+pub(crate) struct Listed {
+    pub(crate) person: Person,
+    pub(crate) role: ServerRole,
+    pub(crate) created_ms: u64,
+    pub(crate) is_disabled: bool,
+    pub(crate) is_from_provider: bool,
+    /// Number of devices on which it is logged in, and when one of them last got tokens.
+    pub(crate) devices: u64,
+    pub(crate) active_ms: u64,
+    /// If it is being erased, whether that has finished.
+    pub(crate) erasure: Option<bool>,
+}
+
+/// A statement for [`listed`] at the time `$1`.
+macro_rules! listing {
+    ($rest:literal) => {
+        concat!(
+            "SELECT it.user_id, name, display_name, created_ms, disabled_ms, role, identity, COALESCE(stage, -1), \
+             (SELECT COUNT(*) FROM logins WHERE user_id = it.user_id AND expires_ms > $1), \
+             (SELECT COALESCE(MAX(refreshed_ms), 0) FROM logins WHERE user_id = it.user_id), photo, findable, owner \
+             FROM accounts AS it LEFT JOIN erasures ON erasures.user_id = it.user_id WHERE ",
+            $rest
+        )
+    };
 }
 
 impl Store {
-    /// Returns the accounts that follow a name.
-    pub(crate) async fn list(&self, after: Option<&Name>, limit: u32) -> Result<Vec<Listed>, sqlx::Error> {
-        let rows = sqlx::query(
-            "SELECT user_id, name, display_name, created_ms, disabled_ms, (SELECT COUNT(*) FROM logins \
-             WHERE logins.user_id = accounts.user_id AND expires_ms > $1), photo, findable, owner FROM accounts \
-             WHERE name > $2 ORDER BY name LIMIT $3",
+    /// Returns the accounts from a name on, without those of which nothing is left to erase.
+    pub(crate) async fn list(&self, from: &str, limit: u32) -> Result<Vec<Listed>, sqlx::Error> {
+        let rows = sql!(
+            listing!("name >= $2 AND COALESCE(due_ms, 0) < $3 ORDER BY name LIMIT $4"),
+            now(),
+            from,
+            i64::MAX,
+            limit
         );
-        let rows =
-            rows.bind(unix_millis() as i64).bind(after.map_or("", Name::as_str)).bind(i64::from(limit));
-        let listed = |row: &AnyRow| {
-            let number =
-                |column| u64::try_from(row.try_get::<i64, _>(column)?).map_err(|e| decoding(column, e));
-            let Person { user, name, display_name, .. } = person(row)?;
-            let (created_ms, is_disabled, devices) = (number(3)?, number(4)? != 0, number(5)?);
-            Ok(Listed { user, name, display_name, created_ms, is_disabled, devices })
-        };
         rows.fetch_all(&self.0).await?.iter().map(listed).collect()
+    }
+
+    pub(crate) async fn listed(&self, user: UserId) -> Result<Option<Listed>, sqlx::Error> {
+        sql!(listing!("it.user_id = $2"), now(), user)
+            .fetch_optional(&self.0)
+            .await?
+            .as_ref()
+            .map(listed)
+            .transpose()
     }
 
     /// Refuses new logins of an account, and ends the present ones.
     pub(crate) async fn disable(&self, user: UserId, now_ms: u64) -> Result<(), sqlx::Error> {
-        let change = sqlx::query("UPDATE accounts SET disabled_ms = $1 WHERE user_id = $2");
-        self.lock_out(user, change.bind(now_ms as i64).bind(user.to_string())).await
+        self.lock_out(
+            user,
+            sql!("UPDATE accounts SET disabled_ms = $2 WHERE user_id = $1", user, now_ms),
+            None,
+        )
+        .await
+        .map(drop)
     }
 
     pub(crate) async fn enable(&self, user: UserId) -> Result<(), sqlx::Error> {
-        let change = sqlx::query("UPDATE accounts SET disabled_ms = 0 WHERE user_id = $1");
-        change.bind(user.to_string()).execute(&self.0).await.map(drop)
+        let change = "UPDATE accounts SET disabled_ms = 0 WHERE user_id = $1 \
+                      AND NOT EXISTS (SELECT 1 FROM erasures WHERE user_id = $1)";
+        sql!(change, user).execute(&self.0).await.map(drop)
     }
 
-    /// Replaces the hash of an account, and ends its logins.
-    pub(crate) async fn reset_password(&self, user: UserId, hash: &str) -> Result<(), sqlx::Error> {
-        let change = sqlx::query("UPDATE accounts SET password = $1 WHERE user_id = $2");
-        self.lock_out(user, change.bind(hash).bind(user.to_string())).await
+    /// Replaces the hash of an account, and ends its logins. Returns `false` if the link has ended.
+    pub(crate) async fn reset_password(
+        &self,
+        user: UserId,
+        hash: &str,
+        link: Option<&Link>,
+    ) -> Result<bool, sqlx::Error> {
+        self.lock_out(user, sql!("UPDATE accounts SET password = $2 WHERE user_id = $1", user, hash), link)
+            .await
     }
 
     /// Changes an account and ends its logins in one transaction, so that none survives if this process dies. The change
     /// locks the account's row: a login in flight is either stored before, and ends here, or sees the change.
-    async fn lock_out(&self, user: UserId, change: Query<'_, Any, AnyArguments>) -> Result<(), sqlx::Error> {
+    async fn lock_out(
+        &self,
+        user: UserId,
+        change: Query<'_, Any, AnyArguments>,
+        link: Option<&Link>,
+    ) -> Result<bool, sqlx::Error> {
         let mut changes = self.0.begin().await?;
         change.execute(&mut *changes).await?;
-        let ended = sqlx::query("UPDATE logins SET expires_ms = 0 WHERE user_id = $1");
-        ended.bind(user.to_string()).execute(&mut *changes).await?;
-        changes.commit().await
+        if let Some(link) = link
+            && !links::redeem(&mut changes, link).await?
+        {
+            return Ok(false);
+        }
+        sql!("UPDATE logins SET expires_ms = 0 WHERE user_id = $1", user).execute(&mut *changes).await?;
+        links::end_all(user).execute(&mut *changes).await?;
+        changes.commit().await.map(|()| true)
     }
+}
+
+fn listed(row: &AnyRow) -> Result<Listed, sqlx::Error> {
+    let stage: i64 = row.try_get(7)?;
+    Ok(Listed {
+        person: person(row)?,
+        created_ms: number(row, 3)?,
+        is_disabled: number(row, 4)? != 0,
+        role: ServerRole::read(row, 5)?,
+        is_from_provider: !row.try_get::<String, _>(6)?.is_empty(),
+        erasure: (stage >= 0).then_some(stage == super::erasures::FINISHED),
+        devices: number(row, 8)?,
+        active_ms: number(row, 9)?,
+    })
 }

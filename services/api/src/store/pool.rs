@@ -108,6 +108,15 @@ impl Pool {
         self.note(migrated.await).map(|()| connection.release())
     }
 
+    /// Removes the earlier versions of rows from the write-ahead log of SQLite, unless a backup is reading them.
+    pub(super) async fn empty_journal(&self) -> Result<(), sqlx::Error> {
+        if !matches!(self.0.target, Target::File { .. }) {
+            return Ok(());
+        }
+        let checkpoint = SqlStr::from_static("COMMIT; PRAGMA wal_checkpoint(TRUNCATE); BEGIN");
+        self.run(checkpoint, None).await.map(drop)
+    }
+
     /// Whether the database is a file that does not exist. A statement would create it.
     pub(super) fn lacks_file(&self) -> bool {
         matches!(&self.0.target, Target::File { path, .. } if matches!(path.try_exists(), Ok(false)))

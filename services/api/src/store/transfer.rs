@@ -27,11 +27,19 @@ const TABLES: &[(&str, &[&str])] = &[
     (INCOMING, &["user_id"]),
     ("outgoing_webhooks", &["id"]),
     ("webhook_cursors", &["webhook", "channel"]),
+    ("server_settings", &["name"]),
+    (LINKS, &["code_hash"]),
+    ("reports", &["id"]),
+    ("admin_log", &["id"]),
+    ("erasures", &["user_id"]),
+    ("erasure_channels", &["user_id", "channel"]),
+    ("retention_rules", &["tenant", "channel"]),
     ("ownership", &["place"]),
 ];
 
 const ACCOUNTS: &str = "accounts";
 const INCOMING: &str = "incoming_webhooks";
+const LINKS: &str = "links";
 const LOGINS: &str = "logins";
 
 /// Rows of a page. A page is inserted with one statement, for which SQLite allows 32,766 values.
@@ -93,9 +101,9 @@ impl Page {
         if self.table == ACCOUNTS { self.rows.len() as u64 } else { 0 }
     }
 
-    /// Returns whether the page has logins.
+    /// Returns whether the page has logins, or links that lead to one.
     pub fn has_logins(&self) -> bool {
-        self.table == LOGINS
+        self.table == LOGINS || self.table == LINKS
     }
 
     /// Returns whether the page has incoming webhooks.

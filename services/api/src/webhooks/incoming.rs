@@ -219,7 +219,10 @@ async fn join(
     admin.ask(Moderate { channel, user, measure: Measure::Role(role) }).await.map(drop)
 }
 
-async fn remove(app: &App, hook @ &Incoming { channel, user, .. }: &Incoming) -> Result<(), Problem> {
+pub(crate) async fn remove(
+    app: &App,
+    hook @ &Incoming { channel, user, .. }: &Incoming,
+) -> Result<(), Problem> {
     match app.ask(member(hook), Leave { channel, user }).await {
         Err(problem) if !problem.is(Code::NOT_FOUND) => Err(problem),
         _ => Ok(app.store().await?.delete_incoming(user).await?),

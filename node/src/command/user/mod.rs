@@ -1,15 +1,16 @@
 //! `throng user`: manages accounts through the operations port of a node. Passwords are never arguments, which other users
 //! of the machine could read.
 
+mod admin;
+
 use std::io::{self, BufRead, IsTerminal, Read};
 use std::time::Duration;
 
-use throng_admin::users::{AccountView, UserOrder, Who};
-use throng_api::limits::ACCOUNTS_PAGE_MAX;
-use throng_runtime::{errln, out, outln};
+use throng_admin::users::{UserOrder, Who};
+use throng_runtime::{out, outln};
 
 use crate::cli::ClusterOpsArgs;
-use crate::cli::user::{AccountArgs, LogoutArgs, PasswordArgs, UserCommand};
+use crate::cli::user::{LogoutArgs, PasswordArgs, UserCommand};
 use crate::command::operator::Operator;
 use crate::error::Failure;
 use crate::random::random_id;
@@ -26,15 +27,13 @@ const LINE_MAX: u64 = 2_048;
 /// [`Failure`] if the node does not answer or refuses.
 pub(crate) fn run(command: UserCommand) -> Result<(), Failure> {
     let (node, order) = match command {
-        UserCommand::List { after, limit, node } => return list(&node, after, limit),
+        UserCommand::Admin(command) => return admin::run(command),
         UserCommand::Add { account, display_name } => {
             return with_password(account, |name, password| UserOrder::Add { name, display_name, password });
         }
         UserCommand::Password(account) => {
             return with_password(account, |name, password| UserOrder::Password { name, password });
         }
-        UserCommand::Disable(AccountArgs { name, node }) => (node, UserOrder::Disable { name }),
-        UserCommand::Enable(AccountArgs { name, node }) => (node, UserOrder::Enable { name }),
         UserCommand::Revoke { service, tenant, node } => (node, UserOrder::Revoke { service, tenant }),
         UserCommand::Logout(args) => {
             let (user, device) = (who(&args)?, args.device.map(|device| device.to_string()));
@@ -90,31 +89,4 @@ fn random_password() -> Result<String, Failure> {
     let group =
         |bytes: &[u8]| bytes.iter().map(|byte| char::from(ALPHABET[usize::from(byte % 32)])).collect();
     Ok(random_id()?.chunks(4).map(group).collect::<Vec<String>>().join("-"))
-}
-
-/// Prints the list, which it fetches in pages.
-fn list(node: &ClusterOpsArgs, mut after: Option<String>, limit: u32) -> Result<(), Failure> {
-    let mut left = limit;
-    loop {
-        // One more shows whether the list goes on.
-        let wanted = left.saturating_add(1).min(ACCOUNTS_PAGE_MAX);
-        let page = send(node, &UserOrder::List { after: after.clone(), limit: wanted })?;
-        let page: Vec<AccountView> = serde_json::from_str(&page)
-            .map_err(|error| Failure::runtime(format!("{} sent an unexpected reply", node.ops), error))?;
-        if left == limit {
-            outln!("{:<20} {:<32} {:<10} {:<8} DEVICES DISPLAY NAME", "NAME", "ID", "CREATED", "STATE");
-        }
-        for AccountView { name, display_name, id, created, is_disabled, devices } in &page {
-            if left == 0 {
-                errln!("there are more; continue with --after {}", after.unwrap_or_default());
-                return Ok(());
-            }
-            let state = if *is_disabled { "disabled" } else { "enabled" };
-            outln!("{name:<20} {id} {created:.10} {state:<8} {devices:>7} {display_name}");
-            (after, left) = (Some(name.clone()), left - 1);
-        }
-        if page.len() < wanted as usize {
-            return Ok(());
-        }
-    }
 }

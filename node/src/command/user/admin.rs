@@ -1,0 +1,226 @@
+//! The commands of `throng user` that are requests below `/v1/admin`, as on the app's page.
+
+use std::time::Duration;
+
+use serde_json::{Value, json};
+use throng_admin::users::UserOrder;
+use throng_observability::calendar::timestamp;
+use throng_runtime::{errln, outln};
+
+use super::send;
+use crate::cli::ClusterOpsArgs;
+use crate::cli::user::{AccountArgs, AdminCommand, InviteArgs, RetentionArgs};
+use crate::error::Failure;
+use crate::settings::keep::milliseconds;
+
+/// How often the state of an erasure is asked for.
+const ERASURE_POLL: Duration = Duration::from_secs(2);
+
+pub(super) fn run(command: AdminCommand) -> Result<(), Failure> {
+    match command {
+        AdminCommand::List { after, limit, node } => list(&node, after, limit)?,
+        AdminCommand::Show(account) => outln!("{:#}", account.ask("GET", "", json!({}))?),
+        AdminCommand::Disable(account) => {
+            account.change(json!({"disabled": true}), "is disabled and logged out")?
+        }
+        AdminCommand::Enable(account) => account.change(json!({"disabled": false}), "can log in")?,
+        AdminCommand::Role { account, role } => {
+            account.change(json!({"role": role}), &format!("has the role {role}"))?
+        }
+        AdminCommand::Reset(account) => print_link(&account.ask("POST", "/reset", json!({}))?),
+        AdminCommand::Export(account) => print_link(&account.ask("POST", "/export", json!({}))?),
+        AdminCommand::Erase { account, .. } => erase(account)?,
+        AdminCommand::Invite(InviteArgs { note, uses, expires, role, node }) => {
+            let new = json!({"note": note, "uses": uses, "expires_in": seconds(&expires)?, "role": role});
+            print_link(&ask(&node, "POST", "invitations", new)?);
+        }
+        AdminCommand::Invitations { withdraw, node } => {
+            withdraw
+                .map(|id| ask(&node, "DELETE", &format!("invitations/{}", encoded(&id)), json!({})))
+                .transpose()?;
+            invitations(&get(&node, "invitations")?);
+        }
+        AdminCommand::SignUp { who, node } => {
+            who.map(|who| ask(&node, "PUT", "sign-up", json!({"sign_up": who}))).transpose()?;
+            outln!("sign-up: {}", text(&get(&node, "invitations")?["sign_up"]));
+        }
+        AdminCommand::Reports { close: Some(id), delete, node } => {
+            ask(&node, "POST", &format!("reports/{}/close", encoded(&id)), json!({"delete": delete}))?;
+            outln!("the report is closed");
+        }
+        AdminCommand::Reports { node, .. } => print_all(&node, "reports", "reports", report)?,
+        AdminCommand::Log(node) => print_all(&node, "log", "entries", entry)?,
+        AdminCommand::Storage(node) => outln!("{:#}", get(&node, "storage")?),
+        AdminCommand::Retention(args) => retention(&args)?,
+    }
+    Ok(())
+}
+
+fn ask(node: &ClusterOpsArgs, method: &str, path: &str, body: Value) -> Result<Value, Failure> {
+    let answer = send(node, &UserOrder::Admin { method: method.to_owned(), path: path.to_owned(), body })?;
+    Ok(serde_json::from_str(&answer).unwrap_or_default()) // many answers are empty
+}
+
+fn get(node: &ClusterOpsArgs, path: &str) -> Result<Value, Failure> {
+    ask(node, "GET", path, json!({}))
+}
+
+impl AccountArgs {
+    fn ask(&self, method: &str, rest: &str, body: Value) -> Result<Value, Failure> {
+        ask(&self.node, method, &format!("people/{}{rest}", encoded(&self.name)), body)
+    }
+
+    fn change(&self, change: Value, result: &str) -> Result<(), Failure> {
+        self.ask("PATCH", "", change)?;
+        outln!("{} {result}", self.name);
+        Ok(())
+    }
+}
+
+fn list(node: &ClusterOpsArgs, after: Option<String>, limit: u32) -> Result<(), Failure> {
+    let (mut last, mut left) = (after.unwrap_or_default().to_lowercase(), limit);
+    let mut page = get(node, &format!("people?from={}", encoded(&last)))?;
+    outln!("{:<20} {:<32} {:<10} {:<8} DEVICES {:<9} DISPLAY NAME", "NAME", "ID", "CREATED", "STATE", "ROLE");
+    loop {
+        for person in items(&page["people"]) {
+            let [name, id, shown] =
+                ["name", "id", "display_name"].map(|field| text(&person["profile"][field]));
+            let [state, devices, role] = ["state", "devices", "role"].map(|field| text(&person[field]));
+            if name == last {
+                continue;
+            }
+            if left == 0 {
+                errln!("there are more; continue with --after {last}");
+                return Ok(());
+            }
+            outln!(
+                "{name:<20} {id} {:.10} {state:<8} {devices:>7} {role:<9} {shown}",
+                time(&person["created"])
+            );
+            (last, left) = (name, left - 1);
+        }
+        let Some(next) = page["next"].as_str() else { return Ok(()) };
+        page = get(node, &format!("people?from={next}"))?;
+    }
+}
+
+fn erase(account: AccountArgs) -> Result<(), Failure> {
+    let mut person = account.ask("POST", "/erase", json!({}))?;
+    let account = AccountArgs { name: text(&person["profile"]["id"]), ..account };
+    errln!(
+        "erasing; the server goes on if you stop this command, and `throng user show {}` has the state",
+        account.name
+    );
+    while person["state"] != "erased" {
+        std::thread::sleep(ERASURE_POLL);
+        person = account.ask("GET", "", json!({}))?;
+    }
+    outln!("{} is erased", account.name);
+    items(&person["held"])
+        .iter()
+        .for_each(|channel| outln!("a legal hold keeps its messages in {}", text(channel)));
+    Ok(())
+}
+
+fn retention(RetentionArgs { keep, channel, tenant, node }: &RetentionArgs) -> Result<(), Failure> {
+    if let Some(keep) = keep {
+        let (max_age, channel) =
+            ((keep != "all").then(|| seconds(keep)).transpose()?, channel.map(|id| id.to_string()));
+        ask(
+            node,
+            "PUT",
+            "retention",
+            json!({"tenant": tenant.unwrap_or(0), "channel": channel, "max_age": max_age}),
+        )?;
+    }
+    let rules = get(node, "retention")?;
+    outln!("TENANT {:<32} KEPT FOR", "CHANNEL");
+    for rule in items(&rules["rules"]) {
+        let age = rule["max_age"].as_u64().unwrap_or(0);
+        let age = if age.is_multiple_of(86_400) { format!("{}d", age / 86_400) } else { format!("{age}s") };
+        outln!("{:>6} {:<32} {age}", text(&rule["tenant"]), rule["channel"].as_str().unwrap_or("all"));
+    }
+    Ok(())
+}
+
+fn invitations(list: &Value) {
+    outln!("{:<12} {:>11} {:<9} {:<16} NOTE", "ID", "USED", "ROLE", "EXPIRES");
+    for it in items(&list["invitations"]) {
+        let ([id, role, note], used) =
+            (["id", "role", "note"].map(|field| text(&it[field])), format!("{}/{}", it["used"], it["uses"]));
+        outln!("{id:<12} {used:>11} {role:<9} {:.16} {note}", time(&it["expires"]));
+    }
+}
+
+/// Prints all pages of a list. `show` gets an item and the profiles of its page.
+fn print_all(node: &ClusterOpsArgs, path: &str, list: &str, show: fn(&Value, &Value)) -> Result<(), Failure> {
+    let mut page = get(node, path)?;
+    if items(&page[list]).is_empty() {
+        errln!("there are no {list}");
+    }
+    loop {
+        items(&page[list]).iter().for_each(|item| show(item, &page["users"]));
+        let Some(next) = page["next"].as_str() else { return Ok(()) };
+        page = get(node, &format!("{path}?from={next}"))?;
+    }
+}
+
+/// What users wrote is quoted, so that it cannot control the terminal.
+fn report(it: &Value, users: &Value) {
+    let [reporter, user] = ["reporter", "user"].map(|field| name(&it[field], users));
+    let [id, reason, comment] = ["id", "reason", "comment"].map(|field| text(&it[field]));
+    outln!("{id} {:.16} {reporter} reports {user}: {reason} {comment:?}", time(&it["created"]));
+    items(&it["messages"])
+        .iter()
+        .for_each(|message| outln!("    {:?}, {} files", text(&message["text"]), message["files"]));
+}
+
+fn entry(it: &Value, users: &Value) {
+    let actor = if it["actor"].is_null() { "(operator)".to_owned() } else { name(&it["actor"], users) };
+    let mut words =
+        vec![time(&it["time"]), actor, text(&it["action"]), name(&it["user"], users), text(&it["detail"])];
+    words.retain(|word| !word.is_empty());
+    outln!("{}", words.join(" "));
+}
+
+fn print_link(link: &Value) {
+    outln!("{}", text(link.get("url").unwrap_or(&link["path"])));
+    let hint = if link["url"].is_null() {
+        "; put the address of the chat app in front, or set accounts.url"
+    } else {
+        ""
+    };
+    errln!("valid until {}{hint}", time(&link["expires"]));
+}
+
+fn name(id: &Value, users: &Value) -> String {
+    text(items(users).iter().find(|user| user["id"] == *id).map_or(id, |user| &user["name"]))
+}
+
+fn seconds(time: &str) -> Result<u32, Failure> {
+    let seconds = milliseconds(time).and_then(|ms| u32::try_from(ms / 1_000).ok());
+    seconds.ok_or_else(|| Failure::Config(format!("{time:?} is not a time such as 30d, 12h or 10m")))
+}
+
+fn encoded(part: &str) -> String {
+    let is_plain = |byte: u8| byte.is_ascii_alphanumeric() || b"._-".contains(&byte);
+    part.bytes()
+        .map(|byte| if is_plain(byte) { char::from(byte).to_string() } else { format!("%{byte:02x}") })
+        .collect()
+}
+
+fn items(list: &Value) -> &[Value] {
+    list.as_array().map_or(&[], Vec::as_slice)
+}
+
+fn text(value: &Value) -> String {
+    match value {
+        Value::Null => String::new(),
+        Value::String(text) => text.clone(),
+        other => other.to_string(),
+    }
+}
+
+fn time(unix_ms: &Value) -> String {
+    timestamp(unix_ms.as_u64().unwrap_or(0))
+}

@@ -1,0 +1,43 @@
+//! `[accounts.oidc]`: the OpenID provider through which people can log in.
+
+use std::time::Duration;
+
+use anyhow::{Context, ensure};
+use serde::Deserialize;
+use throng_api::OidcOptions;
+use throng_api::limits::PROVIDER_LOGIN_LIFE;
+use throng_push::Endpoint;
+
+use super::keep::milliseconds;
+
+/// The section as written.
+#[derive(Clone, Debug, Deserialize)]
+#[serde(deny_unknown_fields)]
+pub(super) struct OidcSection {
+    issuer: String,
+    client_id: String,
+    client_secret: Option<String>,
+    name: Option<String>,
+    sign_up: Option<bool>,
+    login_life: Option<String>,
+}
+
+impl OidcSection {
+    /// `url` is the address of the chat app.
+    pub(super) fn resolve(self, url: Option<&str>) -> anyhow::Result<OidcOptions> {
+        let Self { issuer, client_id, client_secret, name, sign_up, login_life } = self;
+        let url = url.context("oidc needs accounts.url or --domain: the provider sends people back there")?;
+        ensure!(Endpoint::is_confidential(&issuer), "oidc.issuer must be an https URL");
+        let life = login_life
+            .map_or(Some(PROVIDER_LOGIN_LIFE), |time| milliseconds(&time).map(Duration::from_millis));
+        Ok(OidcOptions {
+            name: name.unwrap_or_else(|| "single sign-on".to_owned()),
+            redirect_uri: format!("{url}/"),
+            sign_up: sign_up.unwrap_or(false),
+            login_life: life.context("oidc.login_life must be a time such as \"7d\"")?,
+            issuer,
+            client_id,
+            client_secret,
+        })
+    }
+}

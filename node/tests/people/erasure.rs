@@ -1,0 +1,263 @@
+//! The export and the erasure of a person.
+
+use std::collections::BTreeMap;
+use std::fs;
+use std::io::{Cursor, Read, Write, read_to_string};
+use std::net::TcpStream;
+use std::path::Path;
+use std::process::Command;
+use std::time::{Duration, Instant};
+
+use serde_json::{Value, json};
+use throng_rig::http;
+use throng_rig::wait::wait_for;
+
+use super::{PASSWORD, id_of, on_sqlite, proof, text, user};
+use crate::channels::Person;
+use crate::rig::{self, Node, cluster_of_three, wait};
+use crate::search::keeping::words;
+
+/// In all that the erased person has stored.
+const MARKER: &str = "zqxjmarker";
+
+impl Person {
+    fn send_file(&mut self, node: &Node, channel: &str, content: &str) {
+        let path = format!("{channel}/files?name={content}.txt");
+        let upload =
+            || http::Client::new(node.websocket()).send("POST", &path, &self.token, &[], content).ok();
+        let file: Value = wait("the upload", || upload().filter(|it| it.status == 201)?.json().ok());
+        self.must("POST", &format!("{channel}/messages"), json!({"files": [file]}));
+    }
+
+    /// Returns all events of a channel, which must have no gap.
+    fn history(&mut self, channel: &str) -> String {
+        let mut all = Vec::<Value>::new();
+        loop {
+            let page =
+                self.must("GET", &format!("{channel}/events?limit=200&after={}", all.len()), Value::Null);
+            all.extend_from_slice(page["events"].as_array().expect("events"));
+            assert!(all.iter().zip(1..).all(|(event, seq)| event["seq"] == seq), "{channel}");
+            if page["head"] == all.len() {
+                return json!(all).to_string();
+            }
+        }
+    }
+}
+
+/// Returns the files of an export by their names.
+fn download(node: &Node, path: &str) -> BTreeMap<String, String> {
+    // In this version of HTTP, the body has no chunks.
+    let (mut stream, mut bytes) = (TcpStream::connect(node.websocket()).expect("it listens"), Vec::new());
+    stream.set_read_timeout(Some(rig::PATIENCE)).expect("a socket");
+    write!(stream, "GET {} HTTP/1.0\r\nHost: x\r\n\r\n", path.trim())
+        .and_then(|()| stream.read_to_end(&mut bytes))
+        .expect("an answer");
+    let body = bytes.windows(4).position(|bytes| bytes == b"\r\n\r\n").expect("a head") + 4;
+    let mut archive = zip::ZipArchive::new(Cursor::new(&bytes[body..])).expect("an archive");
+    let files = (0..archive.len()).map(|index| {
+        let file = archive.by_index(index).expect("an entry");
+        (
+            String::from_utf8_lossy(file.name_raw()).into_owned(),
+            read_to_string(file).expect("a text with its checksum"),
+        )
+    });
+    files.collect()
+}
+
+#[test]
+fn an_export_has_what_a_person_has_sent_and_an_admin_gets_none_of_it() {
+    on_sqlite(|node, alice| {
+        let mut bob = Person::log_in(node, "bob");
+        let (left, direct) = (alice.open_group(), bob.open(alice));
+        bob.set_membership("PUT", &left);
+        let [edited, deleted] = ["draft", "deleted"].map(|text| bob.write(&left, text));
+        bob.must("PATCH", &edited, json!({"text": "corrected"}));
+        bob.must("DELETE", &deleted, Value::Null);
+        bob.set_membership("DELETE", &left);
+        alice.write(&direct, "foreign");
+        bob.send_file(node, &direct, "holiday");
+        wait("the inbox has the chat", || {
+            bob.get("/v1/channels").to_string().contains(id_of(&direct)).then_some(())
+        });
+
+        let own = download(node, text(&bob.must("POST", "/v1/me/export", proof())["path"]));
+        assert!(own[&format!("chats/{}.jsonl", id_of(&left))].contains("corrected"), "{own:?}");
+        assert!(
+            own.iter().any(|(name, content)| name.ends_with("/holiday.txt") && content == "holiday"),
+            "{own:?}"
+        );
+        assert!(
+            !["draft", "deleted", "foreign", "argon"].iter().any(|word| format!("{own:?}").contains(word)),
+            "{own:?}"
+        );
+        assert_eq!(download(node, &user(node, &["export", "bob"])), own);
+        let of_admin =
+            download(node, text(&alice.must("POST", "/v1/admin/people/bob/export", Value::Null)["path"]));
+        assert_eq!(Vec::from_iter(of_admin.keys()), ["account.json"]);
+    });
+}
+
+#[test]
+fn an_erasure_takes_bots_along_and_says_what_a_hold_keeps() {
+    on_sqlite(holds);
+}
+
+pub(super) fn holds(node: &Node, alice: &mut Person) {
+    let (mut spammer, [held, group]) =
+        (Person::log_in(node, "spammer"), [(); 2].map(|()| alice.open_group()));
+    for group in [&held, &group] {
+        spammer.set_membership("PUT", group);
+        spammer.write(group, MARKER);
+    }
+    spammer.add_bot(&group);
+    let mut bot = spammer.key(node, &["send"]);
+    bot.write(&group, MARKER);
+    let hold = |state| assert_eq!(node.operate(&["hold", id_of(&held), state]).code, Some(0));
+    hold("on");
+    let result = user(node, &["erase", "spammer", "--yes"]);
+    assert!(result.contains(&format!("hold keeps its messages in {}", id_of(&held))), "{result}");
+    wait("the bot's message is gone", || (!alice.history(&group).contains(MARKER)).then_some(()));
+    assert!(alice.history(&held).contains(MARKER));
+    assert_eq!([&mut spammer, &mut bot].map(|it| it.status("GET", "/v1/me", Value::Null)), [401; 2]);
+    assert_eq!(node.operate(&["user", "enable", &spammer.id]).code, Some(1));
+    assert_ne!(Person::log_in(node, "spammer").id, spammer.id, "the name is free");
+    alice.must("PUT", &format!("{group}/members/{}", spammer.id), Value::Null);
+    wait("it has left again", || {
+        (!alice.get(&format!("{group}/members")).to_string().contains(&spammer.id)).then_some(())
+    });
+    let direct = alice.open(&spammer) + "/messages";
+    wait("it takes no messages", || {
+        (alice.status("POST", &direct, json!({"text": "hello?"})) == 403).then_some(())
+    });
+
+    hold("off");
+    assert!(
+        !user(node, &["erase", &spammer.id, "--yes"]).contains("hold")
+            && !alice.history(&held).contains(MARKER)
+    );
+}
+
+#[test]
+fn an_erasure_survives_a_kill_and_leaves_the_marker_nowhere() {
+    erase_in_a_cluster(8, 10);
+}
+
+#[test]
+#[ignore = "takes minutes; `./x night` runs it"]
+fn an_erasure_of_ten_thousand_messages_at_night() {
+    erase_in_a_cluster(200, 50);
+}
+
+/// Lets the person write in groups, of which every second gets a file. Some hide their history, and the person has left
+/// some, was banned or has come back. Returns the channels that the other person can read.
+fn fill(
+    node: &Node,
+    person: &mut Person,
+    other: &mut Person,
+    (groups, messages): (usize, usize),
+) -> Vec<String> {
+    person.must("PATCH", "/v1/me", json!({"display_name": MARKER}));
+    person.must("PATCH", "/v1/me/settings", json!({"app": {"note": MARKER}}));
+    person.must("POST", "/v1/login", json!({"name": "bob", "password": PASSWORD, "device_name": MARKER}));
+    let own = person.group_with(json!({"name": MARKER}));
+    person.set_membership("DELETE", &own);
+    let mut channels = vec![person.open(other)];
+    let seq: u64 = super::code_of(&person.write(&channels[0], MARKER)).parse().expect("a number");
+    other.write(&channels[0], "stays");
+    let report =
+        json!({"user": person.id, "reason": "spam", "channel": id_of(&channels[0]), "messages": [seq]});
+    other.must("POST", "/v1/reports", report);
+    for number in 0..groups {
+        let group = other.group_with(json!({"hide_history": true}));
+        person.set_membership("PUT", &group);
+        let sent =
+            Vec::from_iter((0..messages).map(|line| person.write(&group, &format!("{MARKER} {line}"))));
+        person.must("PATCH", &sent[0], json!({"text": format!("{MARKER} edited")}));
+        other.write(&group, "stays");
+        if number % 2 == 0 {
+            person.send_file(node, &group, MARKER);
+        }
+        match number % 4 {
+            0 => person.set_membership("DELETE", &group),
+            1 => ["DELETE", "PUT"].iter().for_each(|method| person.set_membership(method, &group)),
+            2 => drop(other.must("PUT", &format!("{group}/bans/{}", person.id), json!({}))),
+            _ => {}
+        }
+        channels.push(group);
+    }
+    channels
+}
+
+fn erase_in_a_cluster(groups: usize, messages: usize) {
+    let dir = tempfile::tempdir().expect("a directory");
+    let file = dir.path().join("accounts.sqlite");
+    let start = cluster_of_three(
+        dir.path(),
+        &format!(
+            "[accounts]\nfile = {file:?}\n[media]\ncollect_every = '1s'\n[retention]\npurge_within = '10s'"
+        ),
+    );
+    let [first, second, third] = [0, 1, 2].map(&start);
+    let (mut bob, mut alice) = (Person::log_in(&first, "bob"), Person::log_in(&second, "alice"));
+    let channels = fill(&first, &mut bob, &mut alice, (groups, messages));
+    let grep = || rig::run(Command::new("grep").args(["-rlF", MARKER]).arg(dir.path()));
+    let indexed = |node: &Node| words(&node.data.join("search")).map(|words| words.contains(MARKER));
+    wait("the marker is everywhere", || {
+        let found = grep().stdout;
+        (["/state/", "/media/", "accounts.sqlite"].iter().all(|it| found.contains(it)) && indexed(&third)?)
+            .then_some(())
+    });
+
+    let began = Instant::now();
+    bob.must("POST", "/v1/me/erase", proof());
+    wait("the erasure has begun", || {
+        channels.iter().take(9).any(|it| alice.history(it).contains("\"delete\"")).then_some(())
+    });
+    first.kill();
+    let state = || {
+        rig::run(
+            rig::program()
+                .args(["user", "show", &bob.id, "--ops", &second.ops(), "--data-dir"])
+                .arg(dir.path()),
+        )
+        .stdout
+    };
+    println!(
+        "at the kill: {} channels have the marker",
+        channels.iter().filter(|it| alice.history(it).contains(MARKER)).count()
+    );
+    wait_for("another node has finished", Duration::from_mins(10), || {
+        state().contains("\"erased\"").then_some(())
+    })
+    .expect("in time");
+    println!("erased after {:?}", began.elapsed());
+    for history in channels.iter().map(|channel| alice.history(channel)) {
+        assert!(!history.contains(MARKER) && history.contains("stays"), "{history}");
+    }
+    assert_eq!(
+        alice.get(&format!("/v1/users?ids={}", bob.id))["users"][0]["display_name"],
+        "Deleted account"
+    );
+    assert_eq!(alice.status("POST", &format!("{}/messages", channels[0]), json!({"text": "hello?"})), 403);
+
+    let nodes = [start(0), second, third];
+    let is_clean = || grep().code == Some(1) && nodes.iter().all(|node| indexed(node) == Some(false));
+    let purged = wait_for("the purge", Duration::from_mins(3), || is_clean().then_some(()));
+    assert!(purged.is_ok(), "{}", grep().stdout);
+    println!("purged after {:?}", began.elapsed());
+    verify_and_back_up(&nodes, dir.path());
+    assert_eq!(grep().stdout, "");
+}
+
+/// Tables may be compressed, but a backup has the plain rows.
+fn verify_and_back_up(nodes: &[Node; 3], dir: &Path) {
+    fs::write(dir.join("secret"), "a secret of more than thirty-two bytes").expect("written");
+    let all = nodes.each_ref().map(|node| node.ops());
+    for (words, ops) in
+        [(&["verify"][..], &all.join(",")), (&["backup", "backup", "--secret", "secret"], &all[0])]
+    {
+        let said =
+            rig::run(rig::program().current_dir(dir).args(words).args(["--ops", ops, "--data-dir", "."]));
+        assert_eq!(said.code, Some(0), "{}{}", said.stdout, said.stderr);
+    }
+}

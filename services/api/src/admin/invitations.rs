@@ -1,0 +1,125 @@
+//! Invitations to the server.
+
+use std::time::Duration;
+
+use axum::http::StatusCode;
+use serde::{Deserialize, Serialize};
+use throng_api_core::DisplayName;
+use throng_wire::{Code, UserId};
+use utoipa::ToSchema;
+
+use super::{Admin, word};
+use crate::extract::{Json, Path};
+use crate::limits::{INVITED_PEOPLE_MAX, SERVER_INVITATION_LIFE, SERVER_INVITATION_LIFE_MAX};
+use crate::links::SecretLink;
+use crate::problem::Problem;
+use crate::store::{Link, Purpose, ServerRole, SignUp};
+
+/// An invitation to make.
+#[derive(Deserialize, ToSchema)]
+#[serde(deny_unknown_fields)]
+pub(super) struct NewServerInvitation {
+    /// Tells admins what it is for; 1 to 64 characters.
+    note: Option<String>,
+    /// How many people can use it, up to 10,000. One by default.
+    uses: Option<u32>,
+    /// Seconds until it expires, up to a year. A week by default.
+    expires_in: Option<u32>,
+    /// The role that they get.
+    #[serde(default)]
+    role: ServerRole,
+    /// Your own. You need it for any other role than `member`.
+    #[serde(default)]
+    password: String,
+}
+
+/// An invitation that can still be used.
+#[derive(Serialize, ToSchema)]
+struct ServerInvitation {
+    id: String,
+    note: String,
+    role: ServerRole,
+    used: u64,
+    uses: u64,
+    /// Unix milliseconds.
+    expires: u64,
+}
+
+/// The open invitations, those that expire first at the top.
+#[derive(Serialize, ToSchema)]
+pub(super) struct ServerInvitations {
+    sign_up: SignUp,
+    invitations: Vec<ServerInvitation>,
+}
+
+/// A part of the hash that can be an argument of a command.
+fn id_of(link: &Link) -> String {
+    link.hash.chars().filter(char::is_ascii_alphanumeric).take(12).collect()
+}
+
+/// Invite people to the server
+///
+/// The link also ends if your password or your role changes, or your account is disabled.
+#[utoipa::path(post, path = "/v1/admin/invitations", tag = "administration", responses(
+    (status = 201, description = "The link.", body = SecretLink),
+    (status = 409, description = "Sign-up is closed.", body = Problem),
+    (status = 422, description = "A value is out of its range, or there are too many invitations.", body = Problem),
+), request_body = NewServerInvitation, security(("access_token" = [])))]
+pub(super) async fn invite(
+    Admin(admin): Admin,
+    Json(new): Json<NewServerInvitation>,
+) -> Result<(StatusCode, Json<SecretLink>), Problem> {
+    let life = new.expires_in.map_or(SERVER_INVITATION_LIFE, |seconds| Duration::from_secs(seconds.into()));
+    let (uses, role) = (new.uses.unwrap_or(1), new.role);
+    if !(1..=INVITED_PEOPLE_MAX).contains(&uses) || life.is_zero() || life > SERVER_INVITATION_LIFE_MAX {
+        let sentence = format!(
+            "An invitation is for 1 to {INVITED_PEOPLE_MAX} people, and lasts from a second to a year."
+        );
+        return Err(Problem::new(Code::LIMIT, sentence));
+    }
+    let note = new.note.map(|note| DisplayName::parse(&note).map(|it| it.as_str().to_owned())).transpose();
+    let note = note
+        .map_err(|_| Problem::new(Code::LIMIT, "A note has 1 to 64 visible characters."))?
+        .unwrap_or_default();
+    if admin.app.sign_up().await? == SignUp::Closed {
+        return Err(Problem::new(Code::CONFLICT, "Sign-up is closed, so no one could use an invitation."));
+    }
+    if role > ServerRole::Member {
+        admin.confirm(&new.password).await?;
+    }
+    admin.record("invite", UserId::NIL, &format!("{uses} as {}", word(role))).await?;
+    let link = Link {
+        role,
+        note,
+        uses_max: uses.into(),
+        ..Link::new(Purpose::Invitation, admin.user(), UserId::NIL, life)
+    };
+    Ok((StatusCode::CREATED, Json(admin.app.make_link(link).await?)))
+}
+
+/// List the invitations to the server
+#[utoipa::path(get, path = "/v1/admin/invitations", tag = "administration", responses(
+    (status = 200, description = "The invitations, without their links.", body = ServerInvitations),
+), security(("access_token" = [])))]
+pub(super) async fn list_invitations(Admin(admin): Admin) -> Result<Json<ServerInvitations>, Problem> {
+    let sign_up = admin.app.sign_up().await?;
+    let invitations = admin.app.store().await?.invitations().await?.into_iter().map(|link| {
+        let Link { role, uses: used, uses_max: uses, expires_ms: expires, .. } = link;
+        ServerInvitation { id: id_of(&link), note: link.note, role, used, uses, expires }
+    });
+    Ok(Json(ServerInvitations { sign_up, invitations: invitations.collect() }))
+}
+
+/// Withdraw an invitation to the server
+#[utoipa::path(delete, path = "/v1/admin/invitations/{invitation}", tag = "administration", responses(
+    (status = 204, description = "Its link no longer works. Those who have used it stay."),
+    (status = 404, description = "There is no such open invitation.", body = Problem),
+), params(("invitation" = String, Path, description = "Its `id`.")), security(("access_token" = [])))]
+pub(super) async fn withdraw(Admin(admin): Admin, Path(id): Path<String>) -> Result<StatusCode, Problem> {
+    let store = admin.app.store().await?;
+    let link = store.invitations().await?.into_iter().find(|link| id_of(link) == id);
+    let link = link.ok_or_else(|| Problem::new(Code::NOT_FOUND, "There is no such open invitation."))?;
+    admin.record("withdraw", UserId::NIL, &id).await?;
+    store.delete_link(&link.hash).await?;
+    Ok(StatusCode::NO_CONTENT)
+}

@@ -1,0 +1,246 @@
+//! The accounts of a server.
+
+use std::sync::Arc;
+
+use axum::http::StatusCode;
+use serde::{Deserialize, Serialize};
+use throng_wire::{ChannelId, Code};
+use utoipa::ToSchema;
+
+use super::{Admin, Staff, cursor, surplus, word};
+use crate::app::{ACCOUNTS_TENANT, finish};
+use crate::devices::Confirmation;
+use crate::extract::{Json, Path, Query};
+use crate::host::Bearer;
+use crate::limits::{ADMIN_PAGE, EXPORT_LINK_LIFE, RESET_LINK_LIFE};
+use crate::links::SecretLink;
+use crate::people::{Profile, search};
+use crate::personal::erasure;
+use crate::problem::Problem;
+use crate::store::{ChannelState, Link, Listed, Purpose, ServerRole};
+
+/// An account as admins and moderators see it. Times are Unix milliseconds.
+#[derive(Serialize, ToSchema)]
+pub(super) struct ManagedPerson {
+    profile: Profile,
+    role: ServerRole,
+    /// `enabled`, `disabled`, `erasing` or `erased`.
+    state: &'static str,
+    created: u64,
+    /// When one of its devices last got tokens; 0 if it has none.
+    active: u64,
+    /// Number of devices on which it is logged in.
+    devices: u64,
+    /// The size of its files. Lists leave it out, and it is missing while a shard is down.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    stored_kb: Option<u64>,
+    /// Up to 256 channels in which a legal hold keeps its messages from being erased. Lists leave them out.
+    #[serde(skip_serializing_if = "Vec::is_empty")]
+    held: Vec<String>,
+}
+
+impl From<Listed> for ManagedPerson {
+    fn from(listed: Listed) -> Self {
+        let state = match listed.erasure {
+            Some(true) => "erased",
+            Some(false) => "erasing",
+            None if listed.is_disabled => "disabled",
+            None => "enabled",
+        };
+        let Listed { role, created_ms: created, active_ms: active, devices, .. } = listed;
+        Self {
+            profile: listed.into(),
+            role,
+            state,
+            created,
+            active,
+            devices,
+            stored_kb: None,
+            held: Vec::new(),
+        }
+    }
+}
+
+/// Accounts in the order of their names.
+#[derive(Serialize, ToSchema)]
+pub(super) struct ManagedPeople {
+    people: Vec<ManagedPerson>,
+    /// The `from` of the next page, if there is one.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    next: Option<String>,
+}
+
+#[derive(Deserialize)]
+#[serde(deny_unknown_fields)]
+pub(super) struct Wanted {
+    from: Option<String>,
+    q: Option<String>,
+}
+
+/// List accounts
+#[utoipa::path(get, path = "/v1/admin/people", tag = "administration", responses(
+    (status = 200, description = "Up to 100 accounts.", body = ManagedPeople),
+), params(
+    ("from" = Option<String>, Query, description = "Begin with this name."),
+    ("q" = Option<String>, Query, description = "Only those whose name begins so, and those that `/v1/users` finds."),
+), security(("access_token" = [])))]
+pub(super) async fn list_people(
+    staff: Staff,
+    Query(wanted): Query<Wanted>,
+) -> Result<Json<ManagedPeople>, Problem> {
+    let store = staff.app.store().await?;
+    let prefix = wanted.q.as_ref().map(|text| text.trim().trim_start_matches('@').to_ascii_lowercase());
+    let from = cursor(prefix.as_deref()).unwrap_or_default().or(cursor(wanted.from.as_deref())?);
+    let mut found = store.list(from.unwrap_or_default(), ADMIN_PAGE + 1).await?;
+    let next = surplus(&mut found).filter(|_| prefix.is_none()).map(|it| it.person.name);
+    if let Some(prefix) = prefix {
+        found.retain(|it| it.person.name.starts_with(&prefix));
+        for person in search(store, &prefix).await? {
+            if found.len() < ADMIN_PAGE as usize && !person.name.starts_with(&prefix) {
+                found.extend(store.listed(person.user).await?);
+            }
+        }
+    }
+    Ok(Json(ManagedPeople { people: found.into_iter().map(Into::into).collect(), next }))
+}
+
+/// Get an account, and the result of its erasure
+#[utoipa::path(get, path = "/v1/admin/people/{person}", tag = "administration", responses(
+    (status = 200, description = "The account.", body = ManagedPerson),
+), params(("person" = String, Path, description = "Id or name.")), security(("access_token" = [])))]
+pub(super) async fn show_person(
+    staff: Staff,
+    Path(person): Path<String>,
+) -> Result<Json<ManagedPerson>, Problem> {
+    let listed = staff.find(&person).await?;
+    let user = listed.person.user;
+    let held = staff.app.store().await?.erasure_channels(user, ChannelState::Held, ChannelId::NIL).await?;
+    let stored_kb = staff.app.usage(Bearer::of(ACCOUNTS_TENANT, user)).await.ok().map(|used| used.user_kb);
+    Ok(Json(ManagedPerson {
+        stored_kb,
+        held: held.iter().map(|it| it.0.to_string()).collect(),
+        ..listed.into()
+    }))
+}
+
+/// Changes to an account. Missing fields stay as they are.
+#[derive(Deserialize, ToSchema)]
+#[serde(deny_unknown_fields)]
+pub(super) struct PersonChange {
+    /// A disabled account is logged out, and cannot log in. Its messages stay.
+    disabled: Option<bool>,
+    /// Only admins change it.
+    role: Option<ServerRole>,
+    /// Your own. You need it to change a role, or an account that has one.
+    #[serde(default)]
+    password: String,
+}
+
+/// Disable or enable an account, or change its role
+#[utoipa::path(patch, path = "/v1/admin/people/{person}", tag = "administration", responses(
+    (status = 204, description = "The account is changed."),
+    (status = 403, description = "Your role does not allow it, or the account is your own.", body = Problem),
+), params(("person" = String, Path, description = "Id or name.")), request_body = PersonChange,
+security(("access_token" = [])))]
+pub(super) async fn change_person(
+    staff: Staff,
+    Path(person): Path<String>,
+    Json(change): Json<PersonChange>,
+) -> Result<StatusCode, Problem> {
+    let other = existing(staff.subordinate(&person).await?)?;
+    if change.role.is_some() || other.role > ServerRole::Member {
+        staff.require_admin()?;
+        staff.confirm(&change.password).await?;
+    }
+    if change.role.is_some() && other.person.is_bot {
+        return Err(Problem::new(Code::UNSUPPORTED, "A bot has no role."));
+    }
+    finish(async move {
+        let (store, user) = (staff.app.store().await?, other.person.user);
+        if let Some(role) = change.role.filter(|role| *role != other.role) {
+            staff.record("role", user, &word(role)).await?;
+            store.set_role(user, role).await?;
+        }
+        if let Some(is_disabled) = change.disabled {
+            staff.record(if is_disabled { "disable" } else { "enable" }, user, "").await?;
+            if is_disabled { staff.app.disable(user).await? } else { store.enable(user).await? }
+        }
+        Ok(StatusCode::NO_CONTENT)
+    })
+    .await
+}
+
+/// Make a link with which a person chooses a new password
+///
+/// It works once, within a day, and replaces an earlier one. Anyone with it can take over the account, which ends all its
+/// logins.
+#[utoipa::path(post, path = "/v1/admin/people/{person}/reset", tag = "administration", responses(
+    (status = 200, description = "The link.", body = SecretLink),
+    (status = 403, description = "You are not an admin, or only the operator makes such links here.", body = Problem),
+    (status = 422, description = "The account is disabled, or has no password.", body = Problem),
+), params(("person" = String, Path, description = "Id or name.")), request_body = Confirmation,
+security(("access_token" = [])))]
+pub(super) async fn make_reset_link(
+    Admin(admin): Admin,
+    Path(person): Path<String>,
+    Json(Confirmation { password }): Json<Confirmation>,
+) -> Result<Json<SecretLink>, Problem> {
+    admin.require(admin.app.admins_reset_passwords, "On this server, only the operator resets passwords.")?;
+    let other = admin.subordinate(&person).await?;
+    admin.confirm(&password).await?;
+    if other.is_disabled || other.is_from_provider || other.person.is_bot {
+        return Err(Problem::new(
+            Code::UNSUPPORTED,
+            "This account is disabled, or logs in without a password.",
+        ));
+    }
+    admin.record("reset link", other.person.user, "").await?;
+    admin
+        .app
+        .make_link(Link::new(Purpose::Reset, admin.user(), other.person.user, RESET_LINK_LIFE))
+        .await
+        .map(Json)
+}
+
+/// Export the data of an account
+///
+/// An admin gets the profile, devices and bots. Chats, contacts and settings are only in the exports of the person and of
+/// the operator.
+#[utoipa::path(post, path = "/v1/admin/people/{person}/export", tag = "administration", responses(
+    (status = 200, description = "Where to download a ZIP archive, for five minutes.", body = SecretLink),
+), params(("person" = String, Path, description = "Id or name.")), security(("access_token" = [])))]
+pub(super) async fn export_person(
+    Admin(admin): Admin,
+    Path(person): Path<String>,
+) -> Result<Json<SecretLink>, Problem> {
+    let user = existing(admin.find(&person).await?)?.person.user;
+    let purpose = if admin.login.is_some() { Purpose::AccountExport } else { Purpose::Export };
+    admin.record("export", user, "").await?;
+    admin.app.make_link(Link::new(purpose, admin.user(), user, EXPORT_LINK_LIFE)).await.map(Json)
+}
+
+/// Erase an account with all its messages, files and bots
+///
+/// This cannot be undone. It closes the reports about the person. Repeat it after a legal hold was lifted, or wait an hour.
+#[utoipa::path(post, path = "/v1/admin/people/{person}/erase", tag = "administration", responses(
+    (status = 202, description = "The erasure has begun. Ask for the result by the id.", body = ManagedPerson),
+    (status = 403, description = "Your role does not allow it, or the account is your own.", body = Problem),
+), params(("person" = String, Path, description = "Id or name.")), request_body = Confirmation,
+security(("access_token" = [])))]
+pub(super) async fn erase_person(
+    staff: Staff,
+    Path(person): Path<String>,
+    Json(Confirmation { password }): Json<Confirmation>,
+) -> Result<(StatusCode, Json<ManagedPerson>), Problem> {
+    let other = staff.subordinate(&person).await?;
+    staff.confirm(&password).await?;
+    erasure::begin(Arc::clone(&staff.app), staff.user(), other.person.user).await?;
+    Ok((StatusCode::ACCEPTED, Json(Listed { erasure: Some(false), ..other }.into())))
+}
+
+fn existing(account: Listed) -> Result<Listed, Problem> {
+    match account.erasure {
+        Some(_) => Err(Problem::new(Code::NOT_FOUND, "This account was erased.")),
+        None => Ok(account),
+    }
+}

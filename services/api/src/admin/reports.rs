@@ -1,0 +1,304 @@
+//! Reports of people and their messages. The server copies the messages with the reporter's rights, so they are genuine,
+//! and their sender cannot take them back.
+
+use std::collections::BTreeSet;
+use std::sync::Arc;
+
+use axum::http::StatusCode;
+use serde::{Deserialize, Serialize};
+use throng_wire::frame::{EraseMessages, FindSent};
+use throng_wire::{ChannelId, Code, ContentState, EventKind, Seq, UserId};
+use utoipa::ToSchema;
+
+use super::{Position, Staff, cursor, surplus, word};
+use crate::app::ACCOUNTS_TENANT;
+use crate::caller::Caller;
+use crate::channels::events::fitting;
+use crate::counters::Change;
+use crate::extract::{Client, Json, Path, Query, id};
+use crate::host::Bearer;
+use crate::limits::{
+    ADMIN_PAGE, OPEN_REPORTS_PER_PERSON, REPORT_COMMENT_CHARS, REPORTED_MESSAGES_MAX, REPORTED_TEXT_BYTES,
+};
+use crate::media::downloads::{FileLinks, links};
+use crate::people::Profile;
+use crate::problem::Problem;
+use crate::store::{ReportRow, ServerRole};
+
+/// Why something is reported.
+#[derive(Clone, Copy, Serialize, Deserialize, ToSchema)]
+#[serde(rename_all = "lowercase")]
+enum ReportReason {
+    Spam,
+    Abuse,
+    Illegal,
+    Other,
+}
+
+/// A report to make.
+#[derive(Deserialize, ToSchema)]
+#[serde(deny_unknown_fields)]
+pub(super) struct NewReport {
+    /// Id of the person.
+    user: String,
+    reason: ReportReason,
+    /// Up to 500 characters.
+    #[serde(default)]
+    comment: String,
+    /// The channel of `messages`.
+    channel: Option<String>,
+    /// The numbers of up to 10 messages of that person. Moderators see these and no others.
+    #[serde(default)]
+    messages: BTreeSet<u64>,
+}
+
+/// The content of a report.
+#[derive(Serialize, Deserialize, ToSchema)]
+struct Complaint {
+    reason: ReportReason,
+    messages: Vec<ReportedMessage>,
+}
+
+/// A message as it was when it was reported.
+#[derive(Serialize, Deserialize, ToSchema)]
+struct ReportedMessage {
+    seq: u64,
+    /// Unix milliseconds.
+    ts: u64,
+    /// The texts of a report are cut so that they have 16 KiB together.
+    text: String,
+    /// The number of its files.
+    files: usize,
+}
+
+/// The stored form. Moderators do not get the channel: anyone who knows the id of an open group can join it.
+type Stored = (Option<String>, Complaint);
+
+/// An open report.
+#[derive(Serialize, ToSchema)]
+struct Report {
+    id: String,
+    user: String,
+    reporter: String,
+    comment: String,
+    /// Unix milliseconds.
+    created: u64,
+    #[serde(flatten)]
+    complaint: Complaint,
+}
+
+/// Open reports, oldest first.
+#[derive(Serialize, ToSchema)]
+pub(super) struct Reports {
+    reports: Vec<Report>,
+    /// The people whom they name.
+    users: Vec<Profile>,
+    /// The `from` of the next page, if there is one.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    next: Option<String>,
+}
+
+/// Report a person, or some of their messages
+///
+/// The moderators of the server see the report with your name. A reported member is not told.
+#[utoipa::path(post, path = "/v1/reports", tag = "people", responses(
+    (status = 204, description = "The report is in the queue."),
+    (status = 404, description = "There is no such account, or you cannot read such a message of it.", body = Problem),
+    (status = 422, description = "The report is too long, or you have 20 open ones.", body = Problem),
+), request_body = NewReport, security(("access_token" = [])))]
+pub(super) async fn report(
+    caller: Caller,
+    Client(client): Client,
+    Json(new): Json<NewReport>,
+) -> Result<StatusCode, Problem> {
+    let (app, user): (_, UserId) = (&caller.app, id(&new.user)?);
+    let (reporter, store) = (app.person(caller.bearer).await?, app.store().await?);
+    if reporter.is_bot || reporter.user == user {
+        return Err(Problem::new(Code::FORBIDDEN, "Only people can report, and only others."));
+    }
+    if new.messages.len() > REPORTED_MESSAGES_MAX || new.comment.chars().count() > REPORT_COMMENT_CHARS {
+        let sentence = format!(
+            "A report has up to {REPORTED_MESSAGES_MAX} messages, and a comment {REPORT_COMMENT_CHARS} characters."
+        );
+        return Err(Problem::new(Code::LIMIT, sentence));
+    }
+    let messages = match (&new.channel, new.messages.is_empty()) {
+        (Some(channel), false) => copy(&caller, user, id(channel)?, &new.messages).await?,
+        (None, true) if store.listed(user).await?.is_some() => Vec::new(),
+        (None, true) => return Err(Problem::new(Code::NOT_FOUND, "There is no such account.")),
+        _ => return Err(Problem::new(Code::PROTOCOL, "Pass both `channel` and `messages`, or neither.")),
+    };
+    let stored: Stored = (new.channel, Complaint { reason: new.reason, messages });
+    if !store
+        .add_report(
+            reporter.user,
+            user,
+            &new.comment.replace('\0', ""),
+            &serde_json::json!(stored).to_string(),
+        )
+        .await?
+    {
+        let sentence =
+            format!("You have {OPEN_REPORTS_PER_PERSON} open reports. Wait until a moderator has seen them.");
+        return Err(Problem::new(Code::LIMIT, sentence));
+    }
+    app.counters.count_change(Change::Report, client, &reporter.user);
+    Ok(StatusCode::NO_CONTENT)
+}
+
+async fn copy(
+    caller: &Caller,
+    user: UserId,
+    channel: ChannelId,
+    numbers: &BTreeSet<u64>,
+) -> Result<Vec<ReportedMessage>, Problem> {
+    let unknown = || Problem::new(Code::NOT_FOUND, "You cannot read such a message of this person.");
+    let hide = |problem: Problem| if problem.is(Code::NOT_FOUND) { unknown() } else { problem };
+    caller.charge(numbers.len() as u32)?;
+    let mut messages = Vec::new();
+    for &seq in numbers {
+        let page = caller
+            .fetch(channel, Seq(seq.saturating_sub(1)), 1)
+            .await
+            .map_err(hide)?
+            .map_err(|_| unknown())?;
+        let is_erased = page.changes.iter().any(|change| change.state == ContentState::Erased);
+        let event =
+            page.events.first().filter(|it| it.seq.0 == seq && it.kind == EventKind::MESSAGE && !is_erased);
+        let event = event.ok_or_else(unknown)?;
+        if caller.app.ask(Bearer::of(ACCOUNTS_TENANT, user), FindSent { channel }).await.map_err(hide)?.member
+            != event.sender
+        {
+            return Err(unknown());
+        }
+        let text = String::from_utf8_lossy(&event.body);
+        let text = text[..fitting(&text, REPORTED_TEXT_BYTES / numbers.len())].to_owned();
+        messages.push(ReportedMessage {
+            seq,
+            ts: event.ts.0,
+            text,
+            files: event.attributes.as_ref().files().len(),
+        });
+    }
+    Ok(messages)
+}
+
+impl Staff {
+    /// No one handles the reports about themselves, except the only admin.
+    async fn reports(&self, from: Option<&str>, limit: u32) -> Result<Vec<(ReportRow, Stored)>, Problem> {
+        let store = self.app.store().await?;
+        let is_alone = self.role == ServerRole::Admin && store.admins().await? == 1;
+        let except = if is_alone { UserId::NIL } else { self.user() };
+        let rows = store.reports(cursor(from)?.unwrap_or_default(), except, limit).await?;
+        let read = |row: ReportRow| serde_json::from_str(&row.content).map(|stored| (row, stored));
+        rows.into_iter()
+            .map(read)
+            .collect::<Result<_, _>>()
+            .map_err(|_| Problem::internal(&"a report is malformed"))
+    }
+
+    async fn report(&self, id: &str) -> Result<(ReportRow, Stored), Problem> {
+        let found = self.reports(Some(id), 1).await?.pop().filter(|(row, _)| row.id == id);
+        found.ok_or_else(|| Problem::new(Code::NOT_FOUND, "There is no such open report."))
+    }
+}
+
+/// List the open reports
+#[utoipa::path(get, path = "/v1/admin/reports", tag = "administration", responses(
+    (status = 200, description = "Up to 100 reports. Those about you are left out, unless you are the only admin.", body = Reports),
+), params(("from" = Option<String>, Query, description = "`next` of the previous page.")), security(("access_token" = [])))]
+pub(super) async fn list_reports(
+    staff: Staff,
+    Query(Position { from }): Query<Position>,
+) -> Result<Json<Reports>, Problem> {
+    let mut rows = staff.reports(from.as_deref(), ADMIN_PAGE + 1).await?;
+    let next = surplus(&mut rows).map(|(row, _)| row.id);
+    let users = rows.iter().flat_map(|(row, _)| [row.user, row.reporter]).collect();
+    let users = staff.profiles(users).await?;
+    let reports = rows.into_iter().map(
+        |(ReportRow { id, reporter, user, comment, created_ms, .. }, (_, complaint))| Report {
+            id,
+            user: user.to_string(),
+            reporter: reporter.to_string(),
+            comment,
+            created: created_ms,
+            complaint,
+        },
+    );
+    Ok(Json(Reports { reports: reports.collect(), users, next }))
+}
+
+/// Get the URLs of a reported message's files
+#[utoipa::path(get, path = "/v1/admin/reports/{report}/files/{seq}", tag = "administration", responses(
+    (status = 200, description = "The URLs.", body = FileLinks),
+    (status = 404, description = "The report has no such message, or it was deleted.", body = Problem),
+), params(
+    ("report" = String, Path, description = "Its `id`."),
+    ("seq" = u64, Path, description = "Number of the message."),
+), security(("access_token" = [])))]
+pub(super) async fn reported_files(
+    staff: Staff,
+    Path((report, seq)): Path<(String, u64)>,
+) -> Result<Json<FileLinks>, Problem> {
+    let (_, (channel, complaint)) = staff.report(&report).await?;
+    let channel = channel.filter(|_| complaint.messages.iter().any(|message| message.seq == seq));
+    let channel = channel.ok_or_else(|| Problem::new(Code::NOT_FOUND, "The report has no such message."))?;
+    links(
+        Caller { app: Arc::clone(&staff.app), bearer: Bearer::service(ACCOUNTS_TENANT) },
+        Path((channel, seq)),
+    )
+    .await
+}
+
+/// What to do about a report.
+#[derive(Deserialize, ToSchema)]
+#[serde(deny_unknown_fields)]
+pub(super) struct Verdict {
+    /// Whether to delete its messages in their chat.
+    #[serde(default)]
+    delete: bool,
+    /// Your own. You need it to delete, because anyone can report anything that they can read.
+    #[serde(default)]
+    password: String,
+}
+
+/// Close a report
+#[utoipa::path(post, path = "/v1/admin/reports/{report}/close", tag = "administration", responses(
+    (status = 204, description = "The report and its copies are deleted."),
+    (status = 403, description = "A legal hold keeps the messages, or only an admin can delete them.", body = Problem),
+    (status = 404, description = "There is no such open report.", body = Problem),
+), params(("report" = String, Path, description = "Its `id`.")), request_body = Verdict, security(("access_token" = [])))]
+pub(super) async fn close_report(
+    staff: Staff,
+    Path(report): Path<String>,
+    Json(verdict): Json<Verdict>,
+) -> Result<StatusCode, Problem> {
+    let (row, (channel, complaint)) = staff.report(&report).await?;
+    let channel = channel.filter(|_| verdict.delete);
+    if channel.is_some() {
+        staff.outrank(row.user).await?;
+        staff.confirm(&verdict.password).await?;
+    }
+    staff
+        .record(
+            if channel.is_some() { "delete messages" } else { "close report" },
+            row.user,
+            &word(complaint.reason),
+        )
+        .await?;
+    if let Some(channel) = channel {
+        let erase = EraseMessages {
+            channel: id(&channel)?,
+            messages: complaint.messages.iter().map(|it| Seq(it.seq)).collect(),
+        };
+        match staff.app.ask(Bearer::of(ACCOUNTS_TENANT, row.user), erase).await {
+            Err(problem) if problem.is(Code::FORBIDDEN) => {
+                return Err(Problem::new(Code::FORBIDDEN, "A legal hold keeps these messages."));
+            }
+            Err(problem) if !problem.is(Code::NOT_FOUND) => return Err(problem),
+            _ => {} // the chat may have been deleted
+        }
+    }
+    staff.app.store().await?.delete_report(&row.id).await?;
+    Ok(StatusCode::NO_CONTENT)
+}

@@ -1,0 +1,158 @@
+//! Erases a person.
+//!
+//! ```text
+//!   request   database: logins end, names and settings go, the job is stored
+//!   job       sessions end ─► list the channels ─► in each: delete messages, depart ─► list again ─► erase the inbox
+//! ```
+
+use std::sync::Arc;
+
+use axum::extract::State;
+use axum::http::StatusCode;
+use futures_util::{StreamExt, TryStreamExt, stream};
+use throng_runtime::unix_millis;
+use throng_wire::frame::{Depart, EraseInbox, EraseMessages, Flag, FlagChange, Memberships};
+use throng_wire::limits::ERASED_MESSAGES_MAX;
+use throng_wire::{ChannelId, Code, EventKind, Seq, UserId};
+use tokio::time::{Instant, sleep, timeout};
+
+use super::{Sent, joined};
+use crate::accounts::check_password;
+use crate::app::{ACCOUNTS_TENANT, App, finish};
+use crate::caller::Caller;
+use crate::devices::Confirmation;
+use crate::extract::{Client, Json};
+use crate::host::Bearer;
+use crate::limits::{INBOX_SETTLES, JOB_CHANNELS_IN_FLIGHT, JOB_POLL, JOB_SAVE_EVERY, JOB_TURN};
+use crate::problem::Problem;
+use crate::random::random_bytes;
+use crate::scan::Scan;
+use crate::store::{ChannelState, Erasure, ServerRole};
+use crate::webhooks::incoming;
+
+/// Erase your account
+///
+/// This cannot be undone. Your logins end, and your messages, files, profile and bots are deleted.
+#[utoipa::path(post, path = "/v1/me/erase", tag = "accounts", responses(
+    (status = 202, description = "The erasure has begun. The server completes it by itself."),
+    (status = 401, description = "The access token is invalid, or the password is wrong.", body = Problem),
+    (status = 409, description = "You are the only admin.", body = Problem),
+), request_body = Confirmation, security(("access_token" = [])))]
+pub(crate) async fn erase_me(
+    State(app): State<Arc<App>>,
+    Client(client): Client,
+    bearer: Bearer,
+    Json(Confirmation { password }): Json<Confirmation>,
+) -> Result<StatusCode, Problem> {
+    check_password(&app, client, bearer, &password).await?;
+    let store = app.store().await?;
+    if store.listed(bearer.user).await?.is_some_and(|it| it.role == ServerRole::Admin)
+        && store.admins().await? == 1
+    {
+        return Err(Problem::new(
+            Code::CONFLICT,
+            "You are the only admin. Give someone else that role first.",
+        ));
+    }
+    begin(Arc::clone(&app), bearer.user, bearer.user).await.map(|()| StatusCode::ACCEPTED)
+}
+
+/// Begins an erasure, or tries the held channels of one again.
+pub(crate) async fn begin(app: Arc<App>, actor: UserId, user: UserId) -> Result<(), Problem> {
+    finish(async move {
+        app.record(actor, "erase", user, "").await?;
+        let store = app.store().await?;
+        store.begin_erasure(user, app.host.epoch()).await?;
+        app.new_job.notify_waiters();
+        let _ = app.report_ended(store, Some(user)).await; // otherwise the job ends the sessions
+        Ok(())
+    })
+    .await
+}
+
+pub(crate) async fn take_turn(app: &Arc<App>, job: Erasure) -> Result<(), Problem> {
+    let (user, mut next_ms) = (job.user, 0);
+    let person = Caller { app: Arc::clone(app), bearer: Bearer::of(ACCOUNTS_TENANT, user) };
+    if let Ok(Err(problem)) = timeout(JOB_TURN, erase(&person, job)).await {
+        app.counters.count_job_failure(&format_args!("erasure of {user}"), problem);
+        next_ms = JOB_POLL.as_millis() as u64;
+    }
+    Ok(app.store().await?.pause_erasure(user, unix_millis() + next_ms).await?)
+}
+
+async fn erase(person: &Caller, Erasure { user, is_listed, scan }: Erasure) -> Result<(), Problem> {
+    let (app, store, mut scan) = (&person.app, person.app.store().await?, Scan::parse(&scan));
+    let text = |scan: Option<Scan>| scan.map(|it| it.to_string()).unwrap_or_default();
+    if !is_listed {
+        app.disable(user).await?;
+        let inbox = person.ask(Memberships).await?;
+        scan = (!inbox.is_complete).then(Scan::default);
+        store.list_for_erasure(user, &inbox.channels, &text(scan)).await?;
+    }
+    erase_pending(person).await?;
+    while let Some(position) = scan {
+        let (channels, next) = position.step(app, ACCOUNTS_TENANT).await?;
+        store.list_for_erasure(user, &joined(person, channels).await?, &text(next)).await?;
+        scan = next;
+    }
+    // The inbox learns of a new chat only later, and not while the shard of that chat is down. This asks all shards.
+    app.usage(person.bearer).await?;
+    sleep(INBOX_SETTLES).await;
+    store.list_for_erasure(user, &person.ask(Memberships).await?.channels, "").await?;
+    erase_pending(person).await?;
+    for hook in store.incoming_of((ACCOUNTS_TENANT, ChannelId::NIL), Some(user)).await? {
+        incoming::remove(app, &hook).await?;
+    }
+    person.ask(EraseInbox).await?;
+    store.finish_erasure(user).await?;
+    tracing::info!(%user, "account erased");
+    Ok(())
+}
+
+/// Each turn begins at another channel, so that those of a shard that is down do not hold up the others.
+async fn erase_pending(person: &Caller) -> Result<(), Problem> {
+    let (store, user) = (person.app.store().await?, person.bearer.user);
+    for after in [ChannelId(random_bytes()?), ChannelId::NIL] {
+        while let pending = store.erasure_channels(user, ChannelState::Pending, after).await?
+            && !pending.is_empty()
+        {
+            let erased = stream::iter(pending).map(|(channel, seq)| erase_in(person, channel, seq));
+            erased.buffer_unordered(JOB_CHANNELS_IN_FLIGHT).try_collect::<()>().await?;
+        }
+    }
+    Ok(())
+}
+
+async fn erase_in(person: &Caller, channel: ChannelId, after: Seq) -> Result<(), Problem> {
+    let (store, mut state) = (person.app.store().await?, ChannelState::Done);
+    if let Some(mut sent) = Sent::open(person, channel, after).await? {
+        match delete_messages(person, &mut sent).await {
+            Err(problem) if problem.is(Code::FORBIDDEN) => state = ChannelState::Held,
+            deleted => deleted?,
+        }
+        person.ask(Depart { channel }).await?;
+        if sent.range.peer != UserId::NIL {
+            // A spammer's request leaves the inbox of the other user. A chat that was accepted stays.
+            let decline = Flag { channel, change: FlagChange::Accepted(false) };
+            let declined = person.app.ask(Bearer::of(ACCOUNTS_TENANT, sent.range.peer), decline).await;
+            declined.err().filter(|problem| !problem.is(Code::NOT_FOUND)).map_or(Ok(()), Err)?;
+        }
+    }
+    Ok(store.advance_erasure((person.bearer.user, channel), state, Seq(0)).await?)
+}
+
+async fn delete_messages(person: &Caller, sent: &mut Sent) -> Result<(), Problem> {
+    let (store, channel, mut saved) = (person.app.store().await?, sent.channel, Instant::now());
+    while let Some(events) = sent.next().await? {
+        let messages: Vec<_> =
+            events.iter().filter(|it| it.0.kind == EventKind::MESSAGE).map(|it| it.0.seq).collect();
+        for messages in messages.chunks(ERASED_MESSAGES_MAX) {
+            person.ask(EraseMessages { channel, messages: messages.to_vec() }).await?;
+        }
+        if saved.elapsed() > JOB_SAVE_EVERY {
+            store.advance_erasure((person.bearer.user, channel), ChannelState::Pending, sent.after).await?;
+            saved = Instant::now();
+        }
+    }
+    Ok(())
+}

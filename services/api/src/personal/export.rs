@@ -1,0 +1,245 @@
+//! A person's data as a ZIP archive. It is written while it is downloaded, so the server keeps no copy.
+
+use std::io::{self, Write};
+use std::sync::{Arc, Mutex, PoisonError};
+
+use axum::body::Body;
+use axum::extract::State;
+use axum::http::header;
+use axum::response::IntoResponse;
+use futures_util::{StreamExt, stream};
+use serde_json::{Map, Value, json};
+use throng_media::{Variant, file_name};
+use throng_wire::frame::{Blob, Describe, Memberships, People, PeopleList};
+use throng_wire::{BlobId, ChannelId, Code, EventKind, Seq};
+use tokio::sync::mpsc;
+use zip::ZipWriter;
+use zip::write::{SimpleFileOptions, StreamWriter};
+
+use super::{Sent, joined};
+use crate::accounts::check_password;
+use crate::app::{ACCOUNTS_TENANT, App};
+use crate::caller::Caller;
+use crate::channels::events::Event;
+use crate::devices::Confirmation;
+use crate::extract::{Client, Json, Path};
+use crate::host::Bearer;
+use crate::limits::{EXPORT_ENTRIES_MAX, EXPORT_LINK_LIFE};
+use crate::links::{SecretLink, link_ended};
+use crate::people::Profile;
+use crate::problem::Problem;
+use crate::scan::Scan;
+use crate::store::{Link, Purpose};
+
+/// Export your data
+///
+/// The link leads to a ZIP archive with your account, and the messages and files that you have sent. It needs no token,
+/// and lasts five minutes.
+#[utoipa::path(post, path = "/v1/me/export", tag = "accounts", responses(
+    (status = 200, description = "Where to download it.", body = SecretLink),
+    (status = 401, description = "The access token is invalid, or the password is wrong.", body = Problem),
+), request_body = Confirmation, security(("access_token" = [])))]
+pub(crate) async fn export_me(
+    State(app): State<Arc<App>>,
+    Client(client): Client,
+    bearer: Bearer,
+    Json(Confirmation { password }): Json<Confirmation>,
+) -> Result<Json<SecretLink>, Problem> {
+    let user = check_password(&app, client, bearer, &password).await?.user;
+    app.make_link(Link::new(Purpose::Export, user, user, EXPORT_LINK_LIFE)).await.map(Json)
+}
+
+/// After a failure, the connection ends without the last chunk, so no client takes the archive for complete.
+pub(crate) async fn download(
+    State(app): State<Arc<App>>,
+    Client(client): Client,
+    Path(code): Path<String>,
+) -> Result<impl IntoResponse, Problem> {
+    app.admit_login(client)?;
+    let Link { user, creator, purpose, .. } =
+        app.link(client, &code, &[Purpose::Export, Purpose::AccountExport]).await?;
+    app.exports.take((user, creator))?;
+    let (chunks, mut received) = mpsc::channel(1);
+    tokio::spawn(async move {
+        let (person, buffer) =
+            (Caller { app: Arc::clone(&app), bearer: Bearer::of(ACCOUNTS_TENANT, user) }, Buffer::default());
+        let archive = Archive {
+            person,
+            zip: ZipWriter::new_stream(buffer.clone()),
+            buffer,
+            chunks: chunks.clone(),
+            entries: 0,
+        };
+        let written = tokio::select! {
+            written = archive.write_all(purpose == Purpose::Export) => written,
+            () = chunks.closed() => Ok(()),
+        };
+        if let Err(problem) = written {
+            app.counters.count_job_failure(&format_args!("export of {user}"), problem);
+            let _ = chunks.send(Err(io::Error::other("the export has failed"))).await;
+        }
+    });
+    let headers = [
+        (header::CONTENT_TYPE, "application/zip"),
+        (header::CONTENT_DISPOSITION, "attachment; filename=\"throng-export.zip\""),
+        (header::CACHE_CONTROL, "no-store"),
+    ];
+    Ok((headers, Body::from_stream(stream::poll_fn(move |context| received.poll_recv(context)))))
+}
+
+/// Output of the ZIP writer that the client has not received yet.
+#[derive(Clone, Default)]
+struct Buffer(Arc<Mutex<Vec<u8>>>);
+
+impl Buffer {
+    fn take(&self) -> Vec<u8> {
+        std::mem::take(&mut self.0.lock().unwrap_or_else(PoisonError::into_inner))
+    }
+}
+
+impl Write for Buffer {
+    fn write(&mut self, bytes: &[u8]) -> io::Result<usize> {
+        self.0.lock().unwrap_or_else(PoisonError::into_inner).write(bytes)
+    }
+
+    fn flush(&mut self) -> io::Result<()> {
+        Ok(())
+    }
+}
+
+struct Archive {
+    person: Caller,
+    zip: ZipWriter<StreamWriter<Buffer>>,
+    buffer: Buffer,
+    chunks: mpsc::Sender<io::Result<Vec<u8>>>,
+    /// Chats and files so far. Each takes memory until the end.
+    entries: usize,
+}
+
+impl Archive {
+    async fn write_all(mut self, has_chats: bool) -> Result<(), Problem> {
+        self.write_account(has_chats).await?;
+        if has_chats {
+            let inbox = self.person.ask(Memberships).await?;
+            let (mut channels, mut scan) =
+                if inbox.is_complete { (inbox.channels, None) } else { (Vec::new(), Some(Scan::default())) };
+            loop {
+                for channel in channels {
+                    self.write_chat(channel).await?;
+                }
+                let Some(position) = scan else { break };
+                let (all, next) = position.step(&self.person.app, ACCOUNTS_TENANT).await?;
+                (channels, scan) = (joined(&self.person, all).await?, next);
+            }
+        }
+        self.zip.finish().map_err(|error| Problem::internal(&error))?;
+        let _ = self.chunks.send(Ok(self.buffer.take())).await;
+        Ok(())
+    }
+
+    async fn write_account(&mut self, has_private: bool) -> Result<(), Problem> {
+        let (store, user) = (self.person.app.store().await?, self.person.bearer.user);
+        let listed = store.listed(user).await?.ok_or_else(link_ended)?;
+        let (devices, bots) = (store.devices(user).await?, store.bots_of(user).await?);
+        let mut account = json!({
+            "profile": Profile::own(listed.person.clone()).0,
+            "role": listed.role,
+            "created": listed.created_ms,
+            "devices": Vec::from_iter(devices.iter().map(|it| json!({"name": it.name, "refreshed": it.refreshed_ms}))),
+            "bots": Vec::from_iter(bots.into_iter().map(Profile::from)),
+        });
+        if has_private {
+            let settings = store.preferences(user).await?.into_iter();
+            account["settings"] =
+                Map::from_iter(settings.map(|(name, value)| (name, value.parse().unwrap_or_default())))
+                    .into();
+            for (name, list) in [("contacts", PeopleList::Contacts), ("blocked", PeopleList::Blocked)] {
+                let people = store.people(&self.person.ask(People { list }).await?.users).await?;
+                account[name] = json!(Vec::from_iter(people.into_iter().map(Profile::from)));
+            }
+        }
+        self.begin("account.json")?;
+        self.write(format!("{account:#}\n").as_bytes()).await?;
+        match listed.person.photo {
+            Some(photo) => self.write_file("photo", (user.profile(), photo), Variant::Portrait).await,
+            None => Ok(()),
+        }
+    }
+
+    /// The first line describes the chat, and each other is an event.
+    async fn write_chat(&mut self, channel: ChannelId) -> Result<(), Problem> {
+        let Some(mut sent) = Sent::open(&self.person, channel, Seq(0)).await? else { return Ok(()) };
+        if sent.after >= sent.range.last {
+            return Ok(());
+        }
+        // A former member does not learn the present name.
+        let name =
+            self.person.ask(Describe { channel }).await.map_or(Value::Null, |it| json!(*it.values().name));
+        let peer = self.person.app.store().await?.people(&[sent.range.peer]).await?.pop().map(Profile::from);
+        self.count(1)?;
+        self.begin(&format!("chats/{channel}.jsonl"))?;
+        self.write(
+            format!("{}\n", json!({"channel": channel.to_string(), "name": name, "with": peer})).as_bytes(),
+        )
+        .await?;
+        let mut files = Vec::new();
+        while let Some(events) = sent.next().await? {
+            let mut lines = String::new();
+            for (event, mut change) in events.into_iter().filter(|it| it.0.kind != EventKind::EDIT) {
+                // Reactions and replies are those of others, perhaps from after the person has left.
+                change.iter_mut().for_each(|it| (it.reactions, it.replies) = Default::default());
+                lines += &format!("{}\n", json!(Event::new(channel, &event, change.as_ref())));
+                let named = event.attributes.as_ref().files();
+                self.count(named.len())?;
+                files.extend(named.iter().map(|it| (it.id, it.name.as_deref().and_then(file_name))));
+            }
+            self.write(lines.as_bytes()).await?;
+        }
+        for (id, name) in files {
+            let path = format!("files/{id}/{}", name.as_deref().unwrap_or("file"));
+            self.write_file(&path, (channel, id), Variant::Original).await?;
+        }
+        Ok(())
+    }
+
+    async fn write_file(
+        &mut self,
+        path: &str,
+        (channel, id): (ChannelId, BlobId),
+        variant: Variant,
+    ) -> Result<(), Problem> {
+        let app = Arc::clone(&self.person.app);
+        let opened = app.files()?.media.open(Blob { tenant: ACCOUNTS_TENANT, channel, id }, variant).await;
+        let object = match opened.map_err(|error| app.problem_of(error)) {
+            Err(problem) if problem.is(Code::NOT_FOUND) => return Ok(()), // its message was deleted meanwhile
+            object => object?,
+        };
+        self.begin(path)?;
+        let size = object.size;
+        let mut parts = object.read(0..size);
+        while let Some(part) = parts.next().await {
+            self.write(&part.map_err(|error| app.problem_of(error))?).await?;
+        }
+        Ok(())
+    }
+
+    fn count(&mut self, entries: usize) -> Result<(), Problem> {
+        self.entries += entries;
+        let refusal = || {
+            Problem::new(Code::LIMIT, format!("An export has at most {EXPORT_ENTRIES_MAX} chats and files."))
+        };
+        if self.entries > EXPORT_ENTRIES_MAX { Err(refusal()) } else { Ok(()) }
+    }
+
+    fn begin(&mut self, path: &str) -> Result<(), Problem> {
+        self.zip
+            .start_file(path, SimpleFileOptions::default().large_file(true))
+            .map_err(|error| Problem::internal(&error))
+    }
+
+    async fn write(&mut self, bytes: &[u8]) -> Result<(), Problem> {
+        self.zip.write_all(bytes).map_err(|error| Problem::internal(&error))?;
+        let _ = self.chunks.send(Ok(self.buffer.take())).await; // the task ends with the client
+        Ok(())
+    }
+}

@@ -1,0 +1,167 @@
+//! The progress of erasures, and what they remove from the database.
+
+use sqlx::any::AnyRow;
+use sqlx::{AssertSqlSafe, Row};
+use throng_wire::{ChannelId, Epoch, Seq, UserId};
+
+use super::parameters::sql;
+use super::pool::Transaction;
+use super::{Store, links, now, number, parsed};
+use crate::limits::{ERASURE_CHANNELS, JOB_LEASE, JOB_REPEAT};
+use crate::random::random;
+
+/// The stages of an erasure. At the first, the sessions may still be open.
+const NEW: i64 = 0;
+const LISTED: i64 = 1;
+pub(super) const FINISHED: i64 = 2;
+
+/// Rows of one statement.
+const INSERTED_MAX: usize = 500;
+
+/// An erasure whose lease this task has.
+pub(crate) struct Erasure {
+    pub(crate) user: UserId,
+    /// Whether the logins have ended, and the channels of the inbox are stored.
+    pub(crate) is_listed: bool,
+    /// Where the search through all channels continues; empty if there is none.
+    pub(crate) scan: String,
+}
+
+#[derive(Clone, Copy, PartialEq, Eq)]
+pub(crate) enum ChannelState {
+    Pending,
+    Done,
+    Held,
+}
+
+impl Store {
+    /// Locks out an account and its bots, removes what the database has about the account, and leaves the rest to jobs.
+    pub(crate) async fn begin_erasure(&self, user: UserId, epoch: Epoch) -> Result<(), sqlx::Error> {
+        let mut changes = self.0.begin().await?;
+        anonymize(&mut changes, user).await?;
+        let jobs = "INSERT INTO erasures (user_id, stage, scan, epoch, due_ms) SELECT user_id, 0, '', $2, 0 FROM accounts \
+                    WHERE user_id = $1 OR owner = $1 ON CONFLICT (user_id) DO UPDATE SET stage = 0, due_ms = 0 WHERE erasures.stage = 2";
+        sql!(jobs, user, epoch).execute(&mut *changes).await?;
+        changes.commit().await
+    }
+
+    /// Takes the erasure that has waited longest. One that has finished or is from before a restore begins again.
+    pub(crate) async fn lease_erasure(&self, epoch: Epoch) -> Result<Option<Erasure>, sqlx::Error> {
+        let next = "SELECT user_id, stage, scan, epoch, due_ms FROM erasures \
+                    WHERE (epoch = $1 AND due_ms <= $2) OR epoch < $1 ORDER BY due_ms LIMIT 1";
+        let Some(row) = sql!(next, epoch, now()).fetch_optional(&self.0).await? else { return Ok(None) };
+        let (user, mut changes): (UserId, _) = (parsed(&row, 0)?, self.0.begin().await?);
+        let is_listed = row.try_get::<i64, _>(1)? == LISTED && number(&row, 3)? == epoch.0;
+        let (stage, until) = (if is_listed { LISTED } else { NEW }, now() + JOB_LEASE.as_millis() as i64);
+        let lease =
+            "UPDATE erasures SET stage = $3, epoch = $4, due_ms = $5 WHERE user_id = $1 AND due_ms = $2";
+        if sql!(lease, user, number(&row, 4)?, stage, epoch, until)
+            .execute(&mut *changes)
+            .await?
+            .rows_affected()
+            == 0
+        {
+            return Ok(None);
+        }
+        if !is_listed {
+            sql!("UPDATE erasure_channels SET state = 0, seq = 0 WHERE user_id = $1", user)
+                .execute(&mut *changes)
+                .await?;
+        }
+        changes.commit().await?;
+        Ok(Some(Erasure { user, is_listed, scan: row.try_get(2)? }))
+    }
+
+    /// Gives up the lease of an erasure that has not finished.
+    pub(crate) async fn pause_erasure(&self, user: UserId, until_ms: u64) -> Result<(), sqlx::Error> {
+        let pause = sql!(
+            "UPDATE erasures SET due_ms = $2 WHERE user_id = $1 AND stage < $3",
+            user,
+            until_ms,
+            FINISHED
+        );
+        pause.execute(&self.0).await.map(drop)
+    }
+
+    /// Adds the channels that the erasure does not know yet, and then stores where its search continues.
+    pub(crate) async fn list_for_erasure(
+        &self,
+        user: UserId,
+        channels: &[ChannelId],
+        scan: &str,
+    ) -> Result<(), sqlx::Error> {
+        for channels in channels.chunks(INSERTED_MAX) {
+            let values =
+                Vec::from_iter(channels.iter().map(|channel| format!("($1, '{channel}')"))).join(", ");
+            let new = format!(
+                "INSERT INTO erasure_channels (user_id, channel) VALUES {values} ON CONFLICT DO NOTHING"
+            );
+            sql!(AssertSqlSafe(new), user).execute(&self.0).await?; // ids are hexadecimal
+        }
+        sql!("UPDATE erasures SET stage = $2, scan = $3 WHERE user_id = $1", user, LISTED, scan)
+            .execute(&self.0)
+            .await
+            .map(drop)
+    }
+
+    /// Returns the next channels in a state, each with the last event that was handled.
+    pub(crate) async fn erasure_channels(
+        &self,
+        user: UserId,
+        state: ChannelState,
+        after: ChannelId,
+    ) -> Result<Vec<(ChannelId, Seq)>, sqlx::Error> {
+        let rows = "SELECT channel, seq FROM erasure_channels WHERE user_id = $1 AND state = $2 AND channel > $3 \
+                    ORDER BY channel LIMIT $4";
+        let rows = sql!(rows, user, state as i64, after, ERASURE_CHANNELS).fetch_all(&self.0).await?;
+        rows.iter().map(|row: &AnyRow| Ok((parsed(row, 0)?, Seq(number(row, 1)?)))).collect()
+    }
+
+    pub(crate) async fn advance_erasure(
+        &self,
+        (user, channel): (UserId, ChannelId),
+        state: ChannelState,
+        seq: Seq,
+    ) -> Result<(), sqlx::Error> {
+        let change = "UPDATE erasure_channels SET state = $3, seq = $4 WHERE user_id = $1 AND channel = $2";
+        sql!(change, user, channel, state as i64, seq).execute(&self.0).await.map(drop)
+    }
+
+    /// Only the held channels stay, and are tried again later.
+    pub(crate) async fn finish_erasure(&self, user: UserId) -> Result<(), sqlx::Error> {
+        let mut changes = self.0.begin().await?;
+        anonymize(&mut changes, user).await?; // a request may have been in flight at the beginning
+        sql!("DELETE FROM erasure_channels WHERE user_id = $1 AND state = 1", user)
+            .execute(&mut *changes)
+            .await?;
+        let finish = "UPDATE erasures SET stage = $2, due_ms = CASE WHEN EXISTS \
+                      (SELECT 1 FROM erasure_channels WHERE user_id = $1) THEN $3 ELSE $4 END WHERE user_id = $1";
+        sql!(finish, user, FINISHED, now() + JOB_REPEAT.as_millis() as i64, i64::MAX)
+            .execute(&mut *changes)
+            .await?;
+        changes.commit().await?;
+        self.0.empty_journal().await
+    }
+}
+
+/// The row stays, so that apps have a name to show for the member.
+async fn anonymize(changes: &mut Transaction, user: UserId) -> Result<(), sqlx::Error> {
+    let account = "UPDATE accounts SET name = $2, display_name = 'Deleted account', password = '', identity = '', \
+                   photo = '', role = 0, findable = 0, created_ms = 0, disabled_ms = $3 WHERE user_id = $1";
+    let name = format!("deleted-{:016x}", u64::from_be_bytes(random()?));
+    sql!(account, user, name, now()).execute(&mut **changes).await?;
+    links::end_all(user).execute(&mut **changes).await?;
+    for statement in [
+        "UPDATE logins SET expires_ms = 0, device_name = '' WHERE user_id = $1",
+        "DELETE FROM name_parts WHERE scope = 'people' AND id = $1",
+        "DELETE FROM preferences WHERE user_id = $1",
+        "UPDATE logins SET expires_ms = 0 WHERE user_id IN (SELECT user_id FROM accounts WHERE owner = $1)",
+        "DELETE FROM reports WHERE user_id = $1",
+        "UPDATE reports SET comment = '' WHERE reporter = $1",
+        "DELETE FROM incoming_webhooks WHERE tenant = 0 AND user_id = $1",
+        "DELETE FROM outgoing_webhooks WHERE tenant = 0 AND owner = $1",
+    ] {
+        sql!(statement, user).execute(&mut **changes).await?;
+    }
+    Ok(())
+}

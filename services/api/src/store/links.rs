@@ -1,0 +1,122 @@
+//! Secret links. Only the hash of a code is stored.
+
+use sqlx::Row;
+use sqlx::any::{Any, AnyArguments, AnyRow};
+use sqlx::query::Query;
+use throng_wire::UserId;
+
+use super::parameters::sql;
+use super::pool::Transaction;
+use super::{ServerRole, Store, now, number, parsed};
+use crate::limits::LINKS_MAX;
+
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub(crate) enum Purpose {
+    Invitation,
+    /// An invitation that ends as soon as the server has an admin.
+    FirstAdmin,
+    Reset,
+    Export,
+    /// An export without chats, which an admin must not read.
+    AccountExport,
+}
+
+#[derive(Clone, Debug)]
+pub(crate) struct Link {
+    pub(crate) hash: String,
+    pub(crate) purpose: Purpose,
+    /// Nil for the operator.
+    pub(crate) creator: UserId,
+    /// Nil in an invitation.
+    pub(crate) user: UserId,
+    pub(crate) role: ServerRole,
+    pub(crate) note: String,
+    pub(crate) uses: u64,
+    pub(crate) uses_max: u64,
+    pub(crate) expires_ms: u64,
+}
+
+/// A statement about the links that are valid at the time `$1`.
+macro_rules! of_valid {
+    (SELECT, $rest:literal) => {
+        of_valid!(
+            "SELECT code_hash, purpose, creator, user_id, role, note, uses, uses_max, expires_ms FROM links",
+            $rest
+        )
+    };
+    ($start:literal, $rest:literal) => {
+        concat!(
+            $start,
+            " WHERE expires_ms > $1 AND uses < uses_max AND (purpose <> 1 OR NOT EXISTS \
+             (SELECT 1 FROM accounts WHERE accounts.role > 0 AND accounts.role = 2)) AND ",
+            $rest
+        )
+    };
+}
+
+impl Store {
+    /// Replaces the link that an account has for the same purpose. Returns `false` if there are too many for that purpose,
+    /// or if the creator was disabled or has lost the role meanwhile.
+    pub(crate) async fn add_link(&self, link: &Link) -> Result<bool, sqlx::Error> {
+        let (mut changes, purpose) = (self.0.begin().await?, link.purpose as i64);
+        let lock = "UPDATE accounts SET role = role WHERE user_id = $1 AND disabled_ms = 0 AND (role = 2 OR user_id = $2)";
+        if sql!(lock, link.creator, link.user).execute(&mut *changes).await?.rows_affected() == 0
+            && link.creator != UserId::NIL
+        {
+            return Ok(false);
+        }
+        let old = "DELETE FROM links WHERE expires_ms <= $1 OR uses >= uses_max \
+                   OR (purpose > 1 AND purpose = $2 AND user_id = $3)";
+        sql!(old, now(), purpose, link.user).execute(&mut *changes).await?;
+        let new = "INSERT INTO links (code_hash, purpose, creator, user_id, role, note, uses, uses_max, expires_ms) \
+                   SELECT $1, $2, $3, $4, $5, $6, 0, $7, $8 WHERE (SELECT COUNT(*) FROM links WHERE purpose = $2) < $9";
+        let Link { hash, creator, user, role, note, uses_max, expires_ms, .. } = link.clone();
+        let added =
+            sql!(new, hash, purpose, creator, user, role as i64, note, uses_max, expires_ms, LINKS_MAX);
+        let is_added = added.execute(&mut *changes).await?.rows_affected() == 1;
+        changes.commit().await.map(|()| is_added)
+    }
+
+    /// Returns a link, unless it is used up or has expired.
+    pub(crate) async fn link(&self, hash: &str) -> Result<Option<Link>, sqlx::Error> {
+        let row = sql!(of_valid!(SELECT, "code_hash = $2"), now(), hash).fetch_optional(&self.0).await?;
+        row.as_ref().map(link).transpose()
+    }
+
+    pub(crate) async fn invitations(&self) -> Result<Vec<Link>, sqlx::Error> {
+        let rows = sql!(of_valid!(SELECT, "purpose <= 1 ORDER BY expires_ms"), now());
+        rows.fetch_all(&self.0).await?.iter().map(link).collect()
+    }
+
+    pub(crate) async fn delete_link(&self, hash: &str) -> Result<(), sqlx::Error> {
+        sql!("DELETE FROM links WHERE code_hash = $1", hash).execute(&self.0).await.map(drop)
+    }
+}
+
+/// Counts a use. Returns `false` if the link has ended since it was read.
+pub(super) async fn redeem(changes: &mut Transaction, link: &Link) -> Result<bool, sqlx::Error> {
+    let used = sql!(of_valid!("UPDATE links SET uses = uses + 1", "code_hash = $2"), now(), link.hash);
+    Ok(used.execute(&mut **changes).await?.rows_affected() == 1)
+}
+
+/// Ends the links to an account, and those that it has made. An intruder may have kept them.
+pub(super) fn end_all(user: UserId) -> Query<'static, Any, AnyArguments> {
+    sql!("DELETE FROM links WHERE $1 IN (creator, user_id)", user)
+}
+
+fn link(row: &AnyRow) -> Result<Link, sqlx::Error> {
+    use Purpose::{AccountExport, Export, FirstAdmin, Invitation, Reset};
+    let purpose =
+        [Invitation, FirstAdmin, Reset, Export, AccountExport].get(number(row, 1)? as usize).copied();
+    Ok(Link {
+        hash: row.try_get(0)?,
+        purpose: purpose.ok_or(sqlx::Error::RowNotFound)?,
+        creator: parsed(row, 2)?,
+        user: parsed(row, 3)?,
+        role: ServerRole::read(row, 4)?,
+        note: row.try_get(5)?,
+        uses: number(row, 6)?,
+        uses_max: number(row, 7)?,
+        expires_ms: number(row, 8)?,
+    })
+}

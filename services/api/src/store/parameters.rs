@@ -1,0 +1,39 @@
+//! Statements with their parameters in one expression.
+
+use throng_wire::{ChannelId, DeviceId, Epoch, Seq, Tenant, UserId};
+
+/// A statement with the values of `$1`, `$2` and so on.
+macro_rules! sql {
+    ($text:expr $(, $value:expr)* $(,)?) => {
+        sqlx::query::<sqlx::Any>($text)$(.bind($crate::store::parameters::Parameter::stored(&$value)))*
+    };
+}
+pub(super) use sql;
+
+/// A value that is stored as a text or as a number.
+pub(super) trait Parameter {
+    type Stored;
+
+    fn stored(&self) -> Self::Stored;
+}
+
+macro_rules! parameters {
+    ($($($type:ty),* => $stored:ty: $convert:expr;)*) => {$($(
+        impl Parameter for $type {
+            type Stored = $stored;
+
+            fn stored(&self) -> $stored {
+                let convert: fn(&Self) -> $stored = $convert;
+                convert(self)
+            }
+        }
+    )*)*};
+}
+
+parameters! {
+    &str, String, UserId, ChannelId, DeviceId => String: ToString::to_string;
+    i64 => i64: |number| *number;
+    u32 => i64: |number| (*number).into();
+    u64 => i64: |number| i64::try_from(*number).unwrap_or(i64::MAX);
+    Tenant, Epoch, Seq => i64: |number| number.0.stored();
+}

@@ -1,0 +1,133 @@
+//! Reports, and the log of what administrators have done.
+
+use sqlx::Row;
+use sqlx::any::AnyRow;
+use throng_runtime::unix_millis;
+use throng_wire::UserId;
+
+use super::bots::lock;
+use super::parameters::sql;
+use super::{Store, now, number, parsed};
+use crate::limits::{ADMIN_LOG_LIFE, ADMIN_PAGE, OPEN_REPORTS_PER_PERSON, REPORT_LIFE};
+use crate::random::random;
+
+pub(crate) struct ReportRow {
+    pub(crate) id: String,
+    pub(crate) reporter: UserId,
+    pub(crate) user: UserId,
+    pub(crate) comment: String,
+    /// JSON.
+    pub(crate) content: String,
+    pub(crate) created_ms: u64,
+}
+
+pub(crate) struct LogRow {
+    pub(crate) id: String,
+    pub(crate) actor: UserId,
+    pub(crate) action: String,
+    pub(crate) user: UserId,
+    pub(crate) detail: String,
+    pub(crate) created_ms: u64,
+}
+
+/// The beginning of the ids of that time.
+fn id_at(time_ms: u64) -> String {
+    format!("{time_ms:012x}")
+}
+
+fn new_id() -> Result<String, sqlx::Error> {
+    Ok(format!("{}{:08x}", id_at(unix_millis()), u32::from_be_bytes(random()?)))
+}
+
+impl Store {
+    /// Returns `false` if the reporter has too many open reports. A copy of an open one is dropped, and so is one about a
+    /// person who is being erased.
+    pub(crate) async fn add_report(
+        &self,
+        reporter: UserId,
+        user: UserId,
+        comment: &str,
+        content: &str,
+    ) -> Result<bool, sqlx::Error> {
+        let mut changes = self.0.begin().await?;
+        lock(reporter).execute(&mut *changes).await?;
+        let open = sql!("SELECT COUNT(*) FROM reports WHERE reporter = $1", reporter)
+            .fetch_one(&mut *changes)
+            .await?;
+        if number(&open, 0)? >= OPEN_REPORTS_PER_PERSON {
+            return Ok(false);
+        }
+        let new = "INSERT INTO reports (id, reporter, user_id, content, created_ms, comment) SELECT $1, $2, $3, $4, $5, $6 \
+                   WHERE NOT EXISTS (SELECT 1 FROM reports WHERE reporter = $2 AND user_id = $3 AND content = $4 AND comment = $6) \
+                   AND NOT EXISTS (SELECT 1 FROM erasures WHERE user_id = $3)";
+        sql!(new, new_id()?, reporter, user, content, now(), comment).execute(&mut *changes).await?;
+        changes.commit().await.map(|()| true)
+    }
+
+    /// Returns reports from an id on, oldest first, except those about one user.
+    pub(crate) async fn reports(
+        &self,
+        from: &str,
+        except: UserId,
+        limit: u32,
+    ) -> Result<Vec<ReportRow>, sqlx::Error> {
+        let rows = "SELECT id, reporter, user_id, content, created_ms, comment FROM reports WHERE id >= $1 AND user_id <> $2 \
+                    ORDER BY id LIMIT $3";
+        let report = |row: &AnyRow| {
+            let (id, content) = (row.try_get(0)?, row.try_get(3)?);
+            Ok(ReportRow {
+                id,
+                reporter: parsed(row, 1)?,
+                user: parsed(row, 2)?,
+                content,
+                comment: row.try_get(5)?,
+                created_ms: number(row, 4)?,
+            })
+        };
+        sql!(rows, from, except, limit).fetch_all(&self.0).await?.iter().map(report).collect()
+    }
+
+    pub(crate) async fn delete_report(&self, id: &str) -> Result<(), sqlx::Error> {
+        sql!("DELETE FROM reports WHERE id = $1", id).execute(&self.0).await.map(drop)
+    }
+
+    pub(crate) async fn log(
+        &self,
+        actor: UserId,
+        action: &str,
+        user: UserId,
+        detail: &str,
+    ) -> Result<(), sqlx::Error> {
+        let new = "INSERT INTO admin_log (id, actor, action, user_id, detail, created_ms) VALUES ($1, $2, $3, $4, $5, $6)";
+        sql!(new, new_id()?, actor, action, user, detail, now()).execute(&self.0).await.map(drop)
+    }
+
+    /// Returns a page and the row after it, newest first.
+    pub(crate) async fn logged(&self, from: Option<&str>) -> Result<Vec<LogRow>, sqlx::Error> {
+        let rows = "SELECT id, actor, action, user_id, detail, created_ms FROM admin_log WHERE id <= $1 \
+                    ORDER BY id DESC LIMIT $2";
+        let entry = |row: &AnyRow| {
+            let (id, action, detail) = (row.try_get(0)?, row.try_get(2)?, row.try_get(4)?);
+            Ok(LogRow {
+                id,
+                actor: parsed(row, 1)?,
+                action,
+                user: parsed(row, 3)?,
+                detail,
+                created_ms: number(row, 5)?,
+            })
+        };
+        sql!(rows, from.unwrap_or("g"), ADMIN_PAGE + 1).fetch_all(&self.0).await?.iter().map(entry).collect()
+    }
+
+    pub(crate) async fn delete_old_records(&self) -> Result<(), sqlx::Error> {
+        let tables = [
+            ("DELETE FROM reports WHERE id < $1", REPORT_LIFE),
+            ("DELETE FROM admin_log WHERE id < $1", ADMIN_LOG_LIFE),
+        ];
+        for (old, life) in tables {
+            sql!(old, id_at(unix_millis().saturating_sub(life.as_millis() as u64))).execute(&self.0).await?;
+        }
+        self.0.empty_journal().await // a backup may have kept an erasure from it
+    }
+}

@@ -1,0 +1,75 @@
+//! The rules of retention that administrators have set.
+
+use sqlx::Row;
+use sqlx::any::AnyRow;
+use throng_wire::{ChannelId, Tenant};
+
+use super::parameters::sql;
+use super::{Store, now, number, parsed};
+use crate::limits::{JOB_LEASE, RETENTION_RULES_MAX};
+
+#[derive(Clone)]
+pub(crate) struct Rule {
+    pub(crate) tenant: Tenant,
+    /// Nil for all of the tenant.
+    pub(crate) channel: ChannelId,
+    pub(crate) max_age_s: u64,
+    /// Where the round continues; empty at its beginning.
+    pub(crate) scan: String,
+    pub(crate) due_ms: u64,
+}
+
+impl Store {
+    /// Replaces or removes a rule. Returns `false` if there are too many.
+    pub(crate) async fn set_rule(
+        &self,
+        (tenant, channel): (Tenant, ChannelId),
+        max_age_s: Option<u32>,
+        due_ms: u64,
+    ) -> Result<bool, sqlx::Error> {
+        let mut changes = self.0.begin().await?;
+        sql!("DELETE FROM retention_rules WHERE tenant = $1 AND channel = $2", tenant, channel)
+            .execute(&mut *changes)
+            .await?;
+        let new = "INSERT INTO retention_rules (tenant, channel, max_age_s, scan, due_ms) SELECT $1, $2, $3, '', $4 \
+                   WHERE (SELECT COUNT(*) FROM retention_rules) < $5";
+        if let Some(age) = max_age_s
+            && sql!(new, tenant, channel, age, due_ms, RETENTION_RULES_MAX)
+                .execute(&mut *changes)
+                .await?
+                .rows_affected()
+                == 0
+        {
+            return Ok(false);
+        }
+        changes.commit().await.map(|()| true)
+    }
+
+    pub(crate) async fn rules(&self) -> Result<Vec<Rule>, sqlx::Error> {
+        let rows = sql!(
+            "SELECT tenant, channel, max_age_s, scan, due_ms FROM retention_rules ORDER BY tenant, channel"
+        );
+        rows.fetch_all(&self.0).await?.iter().map(rule).collect()
+    }
+
+    /// Takes the rule that has waited longest.
+    pub(crate) async fn lease_rule(&self) -> Result<Option<Rule>, sqlx::Error> {
+        let next = "SELECT tenant, channel, max_age_s, scan, due_ms FROM retention_rules WHERE due_ms <= $1 \
+                    ORDER BY due_ms LIMIT 1";
+        let Some(row) = sql!(next, now()).fetch_optional(&self.0).await? else { return Ok(None) };
+        let (rule, due_ms) = (rule(&row)?, now() as u64 + JOB_LEASE.as_millis() as u64);
+        Ok(self.postpone_rule(&rule, due_ms).await?.then_some(Rule { due_ms, ..rule }))
+    }
+
+    /// Stores the position of a rule and its next turn, unless it has changed since it was read.
+    pub(crate) async fn postpone_rule(&self, rule: &Rule, until_ms: u64) -> Result<bool, sqlx::Error> {
+        let change = "UPDATE retention_rules SET scan = $4, due_ms = $5 WHERE tenant = $1 AND channel = $2 AND due_ms = $3";
+        let change = sql!(change, rule.tenant, rule.channel, rule.due_ms, rule.scan, until_ms);
+        Ok(change.execute(&self.0).await?.rows_affected() == 1)
+    }
+}
+
+fn rule(row: &AnyRow) -> Result<Rule, sqlx::Error> {
+    let (tenant, channel) = (Tenant(number(row, 0)? as u32), parsed(row, 1)?);
+    Ok(Rule { tenant, channel, max_age_s: number(row, 2)?, scan: row.try_get(3)?, due_ms: number(row, 4)? })
+}
