@@ -8,6 +8,9 @@ export type Route =
   | { readonly page: "new" }
   | { readonly page: "groups" }
   | { readonly page: "invite"; readonly code: string }
+  | { readonly page: "admin"; readonly part: string }
+  /** A link that lets someone in, or without a code the return from the OpenID provider. */
+  | { readonly page: "entrance"; readonly code: string }
   /** The link of an open group. */
   | { readonly page: "join"; readonly id: ChannelId }
   /** `thread`: the first message of the thread that is open. `seq`: a message to scroll to, in that thread or the chat. */
@@ -60,6 +63,9 @@ export function closeThread(): void {
 
 function parse(): Route {
   const [page, id = "", ...rest] = location.hash.replace(/^#\/?/, "").split("/");
+  if (/[?&]state=/.test(location.search)) return { page: "entrance", code: "" };
+  if ((page === "welcome" || page === "reset") && id) return { page: "entrance", code: id };
+  if (page === "admin") return { page, part: id };
   if (page === "new" || page === "groups") return { page };
   if (page === "invite" && id) return { page, code: id };
   const isId = /^[0-9a-f]{32}$/.test(id);

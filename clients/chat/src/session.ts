@@ -48,7 +48,7 @@ export class Session {
   readonly restored: Promise<void>;
   readonly #end = new AbortController();
   readonly ended = this.#end.signal;
-  #isChangingPassword = false;
+  #isEndingLogin = false;
 
   constructor(
     readonly accounts: Accounts,
@@ -88,19 +88,28 @@ export class Session {
     this.client.setInvisible(isInvisible);
   }
 
-  async changePassword(password: string, newPassword: string): Promise<void> {
-    this.#isChangingPassword = true;
+  changePassword(password: string, newPassword: string): Promise<void> {
+    return this.#endLogin(this.accounts.changePassword(password, newPassword), "password");
+  }
+
+  erase(proof: object): Promise<void> {
+    return this.#endLogin(this.accounts.request("POST", "/v1/me/erase", proof), "logout");
+  }
+
+  /** The server closes the session before it answers such a request. */
+  async #endLogin(request: Promise<unknown>, reason: Leaving): Promise<void> {
+    this.#isEndingLogin = true;
     try {
-      await this.accounts.changePassword(password, newPassword);
-      await this.leave("password");
+      await request;
+      await this.leave(reason);
     } finally {
-      this.#isChangingPassword = false;
+      this.#isEndingLogin = false;
       this.#leaveIfRefused();
     }
   }
 
   #leaveIfRefused(): void {
-    if (!this.#isChangingPassword && this.client.state.snapshot.status === "signed-out") void this.leave("refused");
+    if (!this.#isEndingLogin && this.client.state.snapshot.status === "signed-out") void this.leave("refused");
   }
 
   /** Ends the session. If the login has ended, only what the user wrote and did not send stays in the browser. */

@@ -2,6 +2,7 @@
 
 import { presenceOf, type Presence, type UserId } from "@throng/client";
 import { useEffect, useMemo, useState } from "preact/hooks";
+import { Report } from "../account/report.tsx";
 import { listsOf } from "../lists.ts";
 import { handleOf, isWebhook } from "../model/names.ts";
 import { activity } from "../model/time.ts";
@@ -44,6 +45,8 @@ function Person({ user }: { user: UserId }) {
     go(hrefOf.chat((await client.open(user)).id));
     close();
   };
+  const [isReporting, setReporting] = useState(false);
+  if (isReporting) return <Report user={user} onClose={close} />;
   return (
     <Dialog title={user === me ? "Your profile" : "Profile"} onClose={close}>
       <div class="card">
@@ -67,6 +70,7 @@ function Person({ user }: { user: UserId }) {
               <button type="button" class="btn danger" onClick={() => attemptChange(lists.blocks.change(user, !isBlocked))}>
                 {isBlocked ? "Unblock" : "Block"}
               </button>
+              <button type="button" class="btn danger" onClick={() => setReporting(true)}>Report</button>
             </>
           )}
         </p>

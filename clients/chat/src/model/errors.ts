@@ -6,7 +6,7 @@ import { duration } from "./time.ts";
 export type Action =
   | "sign up" | "log in" | "rename" | "notify" | "find" | "open" | "create" | "join" | "add" | "leave"
   | "send" | "change" | "pin" | "configure" | "moderate" | "flag" | "list" | "device" | "password"
-  | "request" | "edit" | "forward" | "photo" | "invite" | "accept" | "delete" | "webhook";
+  | "request" | "edit" | "forward" | "photo" | "invite" | "accept" | "delete" | "webhook" | "manage";
 
 const SENTENCES: Partial<Record<string, string | Partial<Record<Action, string>>>> = {
   offline: "The server can’t be reached. Check your connection and try again.",
@@ -50,7 +50,6 @@ const SENTENCES: Partial<Record<string, string | Partial<Record<Action, string>>
     delete: "Only owners can delete a group, and not while the people who run this server keep it on hold.",
     send: "You can’t write here.",
     password: "That is not your current password.",
-    device: "That is not your password.",
     change: "You can’t change this message.",
     edit: "You can’t change this message.",
     forward: "You can’t write in that chat.",
@@ -89,7 +88,10 @@ export function sentence(error: unknown, action: Action): string {
   }
   // Only the server knows which passwords are common, which names are reserved, and what a query lacks.
   if (code === "limit" && ["sign up", "password", "find"].includes(action)) return message.replace("limit: ", "");
-  if (action === "webhook" && /^(limit|forbidden|not_found)$/.test(code)) return message.replace(`${code}: `, "");
+  const isVerbatim = action === "manage" || action === "webhook" || (action === "device" && code === "forbidden");
+  if (isVerbatim && /^(limit|forbidden|not_found|conflict|unsupported|unavailable)$/.test(code)) {
+    return message.includes("password is wrong") ? "That is not your password." : message.replace(`${code}: `, "");
+  }
   if (code === "no_target" && action === "send") return "What it answers was deleted, or its files have expired.";
   const found = SENTENCES[code];
   const text = typeof found === "string" ? found : found?.[action];

@@ -4,7 +4,7 @@ import type { Account, Accounts } from "@throng/client";
 import { useEffect, useState } from "preact/hooks";
 import { markIcon } from "../icon.ts";
 import { calls } from "../model/attention.ts";
-import { go, hrefOf, route } from "../route.ts";
+import { go, hrefOf, route, type Route } from "../route.ts";
 import { Session, type Leaving } from "../session.ts";
 import { Announcer } from "./announcer.tsx";
 import { ChatList } from "./chat-list.tsx";
@@ -16,7 +16,9 @@ import { later, useLater, useMore } from "./later.tsx";
 import { useShortcuts } from "./shortcuts.ts";
 import { Start } from "./welcome.tsx";
 
+const AdminPage = later("AdminPage");
 const DirectoryPage = later("DirectoryPage");
+const Entrance = later("Entrance");
 const Invited = later("Invited");
 const Join = later("Join");
 const NewChat = later("NewChat");
@@ -31,7 +33,7 @@ export function App({ accounts }: { accounts: Accounts }) {
     }
     setSession(undefined);
     setReason(why);
-    go(hrefOf.chats);
+    if (!isEntering()) go(hrefOf.chats);
   };
   const enter = (account: Account) => {
     if (location.hash === hrefOf.signUp) go(hrefOf.chats);
@@ -39,8 +41,10 @@ export function App({ accounts }: { accounts: Accounts }) {
   };
   const [session, setSession] = useState(() => {
     const account = accountOfLink(accounts) ?? accounts.current ?? onlyAccount(accounts);
-    return account && new Session(accounts, account, leave);
+    return account && !isEntering() ? new Session(accounts, account, leave) : undefined;
   });
+  const place = useEntrance(session);
+  if (place && !session) return <Entrance key={place.code} accounts={accounts} place={place} onEnter={enter} />;
   if (!session) return <SignIn key={reason} accounts={accounts} reason={reason} onEnter={enter} />;
   return (
     <SessionContext.Provider key={session.account.device} value={session}>
@@ -50,6 +54,17 @@ export function App({ accounts }: { accounts: Accounts }) {
       <Announcer />
     </SessionContext.Provider>
   );
+}
+
+const entranceOf = (place: Route) => (place.page === "entrance" ? place : undefined);
+const isEntering = () => !!entranceOf(route.snapshot);
+
+/** A link that lets someone in takes the place of this window's account. Other routes do not draw the app again. */
+function useEntrance(session: Session | undefined) {
+  const [place, setPlace] = useState(entranceOf(route.snapshot));
+  useEffect(() => route.subscribe(() => setPlace(entranceOf(route.snapshot))), []);
+  useEffect(() => void (place && session?.leave("switch")), [place]);
+  return place;
 }
 
 /** Someone with one account does not want to choose it in every tab. "Switch account" leads to a second one. */
@@ -80,6 +95,7 @@ function Chats() {
   useShortcuts(session, current);
   useTitle();
   useLater(session);
+  if (place.page === "admin") return <AdminPage part={place.part} />;
   const list = <ChatList current={current} />;
   if (isNarrow && place.page === "chats") return <div class="app">{list}</div>;
   return (

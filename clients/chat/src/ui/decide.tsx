@@ -1,7 +1,8 @@
 /** Takes the place of the field to write in until the user has accepted a request. */
 
 import type { Channel, ChannelInfo, Timeline, UserId } from "@throng/client";
-import { useEffect } from "preact/hooks";
+import { useEffect, useState } from "preact/hooks";
+import { Report } from "../account/report.tsx";
 import { listsOf } from "../lists.ts";
 import { go, hrefOf } from "../route.ts";
 import { Problem } from "./field.tsx";
@@ -11,6 +12,8 @@ import { useAttempt } from "./use-attempt.ts";
 
 /** Events that are loaded at most to find out who has added the user to a group. */
 const SEARCHED_MAX = 2_000;
+/** Messages in one report. */
+const REPORTED_MAX = 10;
 
 export function Decide({ channel, info, timeline }: { channel: Channel; info: ChannelInfo; timeline: Timeline }) {
   const session = useSession();
@@ -18,6 +21,9 @@ export function Decide({ channel, info, timeline }: { channel: Channel; info: Ch
   const inviter = useInviter(channel, info, timeline);
   const name = (inviter && session.people.nameOf(inviter)) ?? "Someone";
   const dismiss = (done: Promise<void>) => attempt(done.then(() => go(hrefOf.chats)));
+  const [isReporting, setReporting] = useState(false);
+  const sent = timeline.events.filter(({ kind, sender, deleted }) => kind === "message" && sender === inviter && !deleted);
+  const of = sent.length ? { channel: channel.id, messages: sent.slice(-REPORTED_MAX).map(({ seq }) => seq) } : undefined;
   return (
     <div class="composer">
       <section class="decide" aria-label="Request">
@@ -46,7 +52,9 @@ export function Decide({ channel, info, timeline }: { channel: Channel; info: Ch
             Block
           </button>
         )}
+        {inviter && <button type="button" class="btn bare" onClick={() => setReporting(true)}>Report</button>}
       </section>
+      {isReporting && inviter && <Report user={inviter} of={of} onClose={() => setReporting(false)} />}
     </div>
   );
 }

@@ -2,8 +2,9 @@
 
 import { devices, type Device } from "@throng/client";
 import { useEffect, useRef, useState } from "preact/hooks";
+import { OwnPassword } from "../account/form.tsx";
 import { activity } from "../model/time.ts";
-import { Field, Problem } from "./field.tsx";
+import { Problem } from "./field.tsx";
 import { useSession } from "./hooks.ts";
 import { useAttempt } from "./use-attempt.ts";
 
@@ -40,13 +41,7 @@ export function Devices() {
       </ul>
       {chosen && (
         <form ref={form} class="fields" onSubmit={(event) => attempt(logOut(event, chosen.id))}>
-          <Field
-            label="Your password"
-            name="password"
-            type="password"
-            autocomplete="current-password"
-            hint={`Enter it to log out ${chosen.name}.`}
-          />
+          <OwnPassword hint={`Enter it to log out ${chosen.name}.`} />
           <button class="go">Confirm</button>
         </form>
       )}

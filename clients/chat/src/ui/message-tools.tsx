@@ -17,6 +17,7 @@ import { placeMenu } from "./place-menu.ts";
 
 const Forward = later("Forward");
 const Reactors = later("Reactors");
+const Report = later("Report");
 
 const REACT_MENU = "react";
 const MORE_MENU = "message-menu";
@@ -44,6 +45,7 @@ export function MessageTools({ message }: { message: ChannelEvent }) {
 export function MessageMenus({ message, chat }: { message?: ChannelEvent | undefined; chat: Chat }) {
   const [forwarded, setForwarded] = useState<ChannelEvent>();
   const [reacted, setReacted] = useState<ChannelEvent>();
+  const [reported, setReported] = useState<ChannelEvent>();
   const menu = useRef<HTMLDivElement>(null);
   const [pins, setPins] = useState<readonly ChannelEvent[]>([]);
   const isPinned = pins.some(({ seq }) => seq === message?.seq);
@@ -73,10 +75,11 @@ export function MessageMenus({ message, chat }: { message?: ChannelEvent | undef
         {chat.mayPin() && item(isPinned ? "Unpin" : "Pin", (chosen) => chat.pin(chosen, !isPinned))}
         {item("Copy text", ({ text }) => copy(text))}
         {item("Copy link", ({ seq }) => copy(`${SERVER}${hrefOf.message(chat.channel.id, seq)}`))}
-        {message?.own && item("Edit", chat.edit)}
+        {message?.own ? item("Edit", chat.edit) : item("Report", setReported)}
         {message && chat.mayRemove(message) && item("Delete", chat.remove)}
       </div>
       {forwarded && <Forward message={forwarded} onClose={() => setForwarded(undefined)} />}
+      {reported?.sender && <Report user={reported.sender} of={{ channel: chat.channel.id, messages: [reported.seq] }} onClose={() => setReported(undefined)} />}
       {reacted && <Reactors message={reacted} onClose={() => setReacted(undefined)} />}
     </>
   );

@@ -1,6 +1,8 @@
 /** Parts of the app that the first screen does not need. They are in a file of their own, see `later.tsx`. */
 
 export { eventAt, messageAt } from "@throng/client/messages";
+export { Entrance, ProviderButton, Report } from "../account/index.ts";
+export { AdminItem, AdminPage } from "../admin/index.tsx";
 export { watchBuilds } from "../builds.ts";
 export { Attached, Recorder, UploadTray, uploadsOf } from "../files/index.ts";
 export { Card, DirectoryPage, Found, Invited, InvitedBy, keepFresh } from "../finding/index.ts";

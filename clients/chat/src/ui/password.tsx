@@ -1,6 +1,7 @@
 /** The form that changes the password. */
 
 import { useEffect, useState } from "preact/hooks";
+import { useMe } from "../account/requests.ts";
 import { PASSWORD } from "../model/rules.ts";
 import { Field, Problem } from "./field.tsx";
 import { useSession } from "./hooks.ts";
@@ -23,6 +24,7 @@ export function Password() {
     event.preventDefault();
     if (state !== "busy") attempt(change(event.currentTarget as HTMLFormElement));
   };
+  if (useMe()?.oidc) return <p>You log in through single sign-on. Change your password there.</p>;
   return (
     <form class="fields" onSubmit={submit}>
       <Field label="Current password" name="old" type="password" autocomplete="current-password" />

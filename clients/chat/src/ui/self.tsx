@@ -8,6 +8,7 @@ import { useSession, useView } from "./hooks.ts";
 import { Icon } from "./icons.tsx";
 import { later } from "./later.tsx";
 
+const AdminItem = later("AdminItem");
 const KeyList = later("KeyList");
 const LogOut = later("LogOut");
 const Settings = later("Settings");
@@ -20,6 +21,7 @@ export function Self() {
   useView(people);
   const isInvisible = useView(session.client.invisible);
   const [dialog, setDialog] = useState<Shown>(session.hasNewPassword ? "settings" : undefined);
+  const [wasOpened, setOpened] = useState(false);
   const menu = useRef<HTMLDivElement>(null);
   const name = people.nameOf(me) ?? "";
   const choose = (action: () => void) => () => {
@@ -43,7 +45,8 @@ export function Self() {
       <button type="button" class="ico" aria-label="Account" popovertarget="account">
         <Icon name="more" />
       </button>
-      <div id="account" class="menu" popover="auto" ref={menu}>
+      <div id="account" class="menu" popover="auto" ref={menu} onToggle={() => setOpened(true)}>
+        {wasOpened && <AdminItem />}
         <button type="button" onClick={choose(() => setDialog("settings"))}>
           Settings
         </button>

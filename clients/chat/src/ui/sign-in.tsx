@@ -7,11 +7,12 @@ import { nameProblem, PASSWORD, passwordProblem } from "../model/rules.ts";
 import type { Leaving } from "../session.ts";
 import { Face } from "./face.tsx";
 import { Field, Problem } from "./field.tsx";
-import { Logo } from "./icons.tsx";
 import { later } from "./later.tsx";
+import { Title } from "./title.tsx";
 
 const Art = later("Art");
 const InvitedBy = later("InvitedBy");
+const ProviderButton = later("ProviderButton");
 
 interface SignInProps {
   readonly accounts: Accounts;
@@ -21,7 +22,7 @@ interface SignInProps {
 
 type Page = "choose" | "log in" | "sign up";
 
-/** A server that lets only its operator create accounts says so in the page. */
+/** A server on which not everyone can sign up says so in the page. */
 const maySignUp = () => !document.querySelector("meta[name=sign-up][content=closed]");
 
 export function SignIn({ accounts, reason, onEnter }: SignInProps) {
@@ -148,6 +149,7 @@ function Form({ page, accounts, reason, onEnter, onPage }: FormProps) {
       <button class="go" aria-busy={isBusy}>
         {isNew ? "Create account" : "Log in"}
       </button>
+      <ProviderButton isFresh={!!reason && reason !== "refused"} />
       {maySignUp() ? (
         <p class="soft">
           {isNew ? "Have an account? " : "New here? "}
@@ -156,21 +158,9 @@ function Form({ page, accounts, reason, onEnter, onPage }: FormProps) {
           </button>
         </p>
       ) : (
-        <p class="soft">New here? Ask the people who run this server for an account.</p>
+        <p class="soft">New here? Ask the people who run this server for an invitation.</p>
       )}
     </form>
-  );
-}
-
-function Title({ text }: { text: string }) {
-  return (
-    <>
-      <Logo />
-      <div>
-        <h1>{text}</h1>
-        <p class="soft">Throng at {location.host}</p>
-      </div>
-    </>
   );
 }
 

@@ -37,7 +37,7 @@ export async function startChat(page: Page, names: readonly string[], title?: st
   for (const name of names) {
     await people.fill(name);
     await people.press("Enter");
-    await page.getByRole("button", { name: `Remove ${name}` }).waitFor();
+    await page.getByRole("button", { name: new RegExp(`^Remove .*${name}`, "i") }).waitFor();
   }
   if (title) await page.getByLabel("Group name").fill(title);
   await people.press("Enter");

@@ -1,0 +1,54 @@
+/** A form with one button, which says why it has failed. */
+
+import type { ComponentChildren } from "preact";
+import { useState } from "preact/hooks";
+import { Field, Problem } from "../ui/field.tsx";
+import { useAttempt } from "../ui/use-attempt.ts";
+import { useMe } from "./requests.ts";
+
+/** The fields of a form by their names. */
+export type Values = Partial<Record<string, string>>;
+
+export interface FormProps {
+  readonly verb: string;
+  readonly act: (values: Values) => Promise<unknown>;
+  readonly children?: ComponentChildren;
+}
+
+export function Form({ verb, act, children }: FormProps) {
+  const [problem, attempt] = useAttempt("manage");
+  const [isBusy, setBusy] = useState(false);
+  const submit = (event: SubmitEvent) => {
+    event.preventDefault();
+    if (isBusy) return;
+    setBusy(true);
+    const values = Object.fromEntries(new FormData(event.currentTarget as HTMLFormElement)) as Values;
+    attempt(act(values).finally(() => setBusy(false)));
+  };
+  return (
+    <form class="fields" onSubmit={submit}>
+      {children}
+      <Problem>{problem}</Problem>
+      <button class="go" aria-busy={isBusy}>{verb}</button>
+    </form>
+  );
+}
+
+/** Proof that the owner of the account is there. */
+export function OwnPassword({ hint = "" }: { hint?: string }) {
+  if (useMe()?.oidc) return <p class="soft">This works only in the first ten minutes after you log in.</p>;
+  return <Field label="Your password" name="password" type="password" autocomplete="current-password" hint={hint} />;
+}
+
+/** `options`: labels by their values. */
+export function Choice({ label, name, options, value }: { label: string; name: string; options: Values; value?: string }) {
+  const [chosen, choose] = useState(value ?? Object.keys(options)[0]);
+  return (
+    <label>
+      {label}
+      <select name={name} value={chosen} onChange={({ currentTarget }) => choose(currentTarget.value)}>
+        {Object.entries(options).map(([key, text]) => <option key={key} value={key}>{text}</option>)}
+      </select>
+    </label>
+  );
+}

@@ -1,0 +1,4 @@
+/** Links and single sign-on, a person's own data, and reports. The first screen needs none of them. */
+
+export { Entrance, ProviderButton } from "./entrance.tsx";
+export { Report } from "./report.tsx";

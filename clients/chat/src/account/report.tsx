@@ -1,0 +1,43 @@
+/** Reports a person, or one of their messages, to the moderators of the server. */
+
+import type { ChannelId, UserId } from "@throng/client";
+import { useState } from "preact/hooks";
+import { listsOf } from "../lists.ts";
+import { Dialog } from "../ui/dialog.tsx";
+import { Field } from "../ui/field.tsx";
+import { useSession } from "../ui/hooks.ts";
+import { Choice, Form, type Values } from "./form.tsx";
+
+export const REASONS = { spam: "Spam", abuse: "Abuse or threat", illegal: "Illegal content", other: "Something else" };
+
+interface ReportProps {
+  readonly user: UserId;
+  readonly of?: { readonly channel: ChannelId; readonly messages: readonly number[] } | undefined;
+  readonly onClose: () => void;
+}
+
+export function Report({ user, of, onClose }: ReportProps) {
+  const session = useSession();
+  const [isSent, setSent] = useState(false);
+  const send = async (values: Values) => {
+    await session.accounts.request("POST", "/v1/reports", { user, ...of, ...values });
+    setSent(true);
+  };
+  const count = of?.messages.length ?? 0;
+  const seen = count > 1 ? `the last ${count} messages of this person` : count ? "this message" : "what you write here";
+  return (
+    <Dialog title={`Report ${session.people.nameOf(user) ?? "this person"}`} onClose={onClose}>
+      {isSent ? (
+        <Form key="block" verb="Also block" act={() => listsOf(session).blocks.change(user, true).then(onClose)}>
+          <p role="status">Thank you. The moderators have your report.</p>
+        </Form>
+      ) : (
+        <Form verb="Send report" act={send}>
+          <p>The moderators of this server will see your name and {seen}, but nothing else of your chats.</p>
+          <Choice label="Reason" name="reason" options={REASONS} />
+          <Field label="Comment" name="comment" hint="Optional" isOptional />
+        </Form>
+      )}
+    </Dialog>
+  );
+}

@@ -1,0 +1,129 @@
+/** What the parts of the page have in common. The types are those of the HTTP API. */
+
+import type { ComponentChildren } from "preact";
+import { useEffect, useState } from "preact/hooks";
+import { Form, OwnPassword, type Values } from "../account/form.tsx";
+import { useAnswer } from "../account/requests.ts";
+import { copy } from "../clipboard.ts";
+import { addressOf } from "../server.ts";
+import { Dialog } from "../ui/dialog.tsx";
+import { Problem } from "../ui/field.tsx";
+import { useSession } from "../ui/hooks.ts";
+import { Value } from "../value.ts";
+
+export const DAY_S = 86_400;
+export const ROLES = { member: "Member", moderator: "Moderator", admin: "Admin" };
+
+export interface Named {
+  readonly id: string;
+  readonly name: string;
+  readonly display_name: string;
+  readonly photo?: string;
+  readonly bot?: boolean;
+  readonly oidc?: boolean;
+}
+
+/** The users of a backend have no profile. */
+export const named = (id: string, users: readonly Named[] = []): Named =>
+  users.find((user) => user.id === id) ?? { id, name: id.slice(0, 8), display_name: "No account" };
+
+/** Gets a new value after each change, because one change can affect several parts. */
+const changed = new Value({});
+
+/** The answer for a path below `/v1/admin/`. It is renewed after each change, and when the window gets the focus. */
+export function useList<T>(path: string): [answer: T | undefined, problem: string] {
+  const [answer, problem, reload] = useAnswer<T>(`/v1/admin/${path}`);
+  useEffect(() => {
+    const end = changed.subscribe(reload);
+    addEventListener("focus", reload);
+    return () => (end(), removeEventListener("focus", reload));
+  }, []);
+  return [answer, problem];
+}
+
+/** A change that is confirmed first. */
+export interface Question {
+  readonly title: string;
+  readonly verb: string;
+  /** Names the consequence, and has the fields. */
+  readonly content: ComponentChildren;
+  readonly request: (values: Values) => [method: string, path: string, body?: object];
+}
+
+/** Returns the dialog, and a function that opens it. If the answer is a link, the dialog shows it. */
+export function useQuestion(): [dialog: ComponentChildren, ask: (question: Question) => void] {
+  const { accounts } = useSession();
+  const [question, ask] = useState<Question>();
+  const [link, setLink] = useState<string>();
+  const close = () => (ask(undefined), setLink(undefined));
+  if (!question) return [null, ask];
+  const act = async (values: Values) => {
+    const [method, path, body] = question.request(values);
+    const answer = await accounts.request<{ path?: string } | undefined>(method, `/v1/admin/${path}`, body);
+    changed.set({});
+    if (answer?.path) setLink(addressOf(answer.path));
+    else close();
+  };
+  const form = <Form verb={question.verb} act={act}>{question.content}</Form>;
+  return [<Dialog title={question.title} onClose={close}>{link ? <Link url={link} /> : form}</Dialog>, ask];
+}
+
+function Link({ url }: { url: string }) {
+  const [isCopied, setCopied] = useState(false);
+  const [field, setField] = useState<HTMLInputElement | null>(null);
+  useEffect(() => field?.focus(), [field]);
+  return (
+    <div class="fields">
+      <label>
+        Link
+        <input readOnly value={url} ref={setField} onFocus={({ currentTarget }) => currentTarget.select()} />
+        <small>It is shown only now, and works for anyone who has it.</small>
+      </label>
+      <button type="button" class="go" onClick={() => (copy(url), setCopied(true))}>{isCopied ? "Copied" : "Copy link"}</button>
+    </div>
+  );
+}
+
+export const erasing = ({ id, name }: Named): Question => ({
+  title: `Erase @${name}?`,
+  verb: "Erase for good",
+  content: <><p>This deletes the account with all its messages, files and bots, in every chat. <b>It cannot be undone.</b></p><OwnPassword /></>,
+  request: (proof) => ["POST", `people/${id}/erase`, proof],
+});
+
+export const disabling = ({ id, name }: Named, disabled: boolean, hasRole: boolean): Question => ({
+  title: `${disabled ? "Disable" : "Enable"} @${name}?`,
+  verb: disabled ? "Disable" : "Enable",
+  content: (
+    <>
+      <p>{disabled ? "The account is logged out, loses its photo and cannot log in. Its messages stay." : "The account can log in again."}</p>
+      {hasRole && <OwnPassword />}
+    </>
+  ),
+  request: (proof) => ["PATCH", `people/${id}`, { disabled, ...proof }],
+});
+
+export function Section({ title, problem, tool, children }: { title: string; problem: string; tool?: ComponentChildren; children: ComponentChildren }) {
+  return (
+    <section aria-label={title}>
+      <header><h2>{title}</h2>{tool}</header>
+      <Problem>{problem}</Problem>
+      {children}
+    </section>
+  );
+}
+
+/** `from` and `next` are empty or missing on the first and the last page. */
+export function Pages({ from, next, turn }: { from: string; next: string | undefined; turn: (from: string) => void }) {
+  const to = (place: string) => ({ currentTarget }: { currentTarget: Element }) => {
+    currentTarget.closest("section")?.scrollIntoView();
+    turn(place);
+  };
+  if (!from && !next) return null;
+  return (
+    <p class="line">
+      {from && <button type="button" class="txt" onClick={to("")}>First page</button>}
+      {next && <button type="button" class="txt" onClick={to(next)}>Next page</button>}
+    </p>
+  );
+}

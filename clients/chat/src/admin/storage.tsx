@@ -1,0 +1,74 @@
+/** How much is stored, and for how long. */
+
+import { Choice, OwnPassword } from "../account/form.tsx";
+import { sizeOf } from "../files/words.ts";
+import { useSession, useView } from "../ui/hooks.ts";
+import { DAY_S, Section, useList, useQuestion, type Question } from "./parts.tsx";
+
+/** The share of the limit from which the meter is red. */
+const NEARLY_FULL = 0.9;
+
+const size = (kilobytes: number | null) => (kilobytes === null ? "None" : sizeOf(kilobytes * 1_000));
+
+export function Storage() {
+  const [files, problem] = useList<{ used_kb: number; limit_kb: number | null; person_limit_kb: number | null; file_limit_kb: number }>("storage");
+  const share = files?.limit_kb ? files.used_kb / files.limit_kb : undefined;
+  return (
+    <Section title="Storage" problem={problem}>
+      {files && (
+        <>
+          <p class="total"><b>{size(files.used_kb)}</b> {share === undefined ? "in files" : `of ${size(files.limit_kb)}`}</p>
+          {share !== undefined && <progress aria-label="Used" class={share >= NEARLY_FULL ? "danger" : ""} value={share} />}
+          <p class="line"><span class="soft">Limit for one file</span>{size(files.file_limit_kb)}</p>
+          <p class="line"><span class="soft">Limit for one person</span>{size(files.person_limit_kb)}</p>
+        </>
+      )}
+    </Section>
+  );
+}
+
+/** `chats`: their names by id. The empty id stands for all. */
+const keeping = (chats: Record<string, string>, ageS?: number): Question => ({
+  title: "Delete old messages",
+  verb: "Save rule",
+  content: (
+    <>
+      <p>Older messages and their files are <b>deleted for good</b>, beginning in an hour. Of several rules, the shortest applies.</p>
+      <Choice label="In" name="channel" options={chats} />
+      <label>
+        Keep for this many days
+        <input name="days" type="number" min={1} max={36_500} defaultValue={ageS ? `${Math.ceil(ageS / DAY_S)}` : ""} />
+        <small>Leave it empty to remove the rule.</small>
+      </label>
+      <OwnPassword />
+    </>
+  ),
+  request: ({ channel, days, password }) => ["PUT", "retention", { channel: channel || undefined, max_age: Number(days) * DAY_S || undefined, password }],
+});
+
+const timeOf = (ageS?: number) => (!ageS ? "No rule" : ageS % DAY_S ? `${ageS} s` : ageS === DAY_S ? "1 day" : `${ageS / DAY_S} days`);
+
+export function Retention() {
+  const session = useSession();
+  const groups = useView(session.client.channels).filter((info) => info.class !== "direct");
+  const [list, problem] = useList<{ rules: { channel?: string; max_age: number }[] }>("retention");
+  const [dialog, ask] = useQuestion();
+  useView(session.groups);
+  const nameOf = (id: string) => {
+    const info = groups.find((info) => info.id === id);
+    return id ? (info && session.title(info)) || `Chat ${id.slice(0, 8)}` : "All chats";
+  };
+  const ages = new Map<string, number | undefined>([["", undefined], ...(list?.rules ?? []).map(({ channel = "", max_age }) => [channel, max_age] as const)]);
+  const add = () => ask(keeping(Object.fromEntries(groups.map(({ id }) => [id, nameOf(id)]))));
+  return (
+    <Section title="Keep messages" problem={problem} tool={groups.length > 0 && <button type="button" class="txt" onClick={add}>Rule for a group</button>}>
+      {list && [...ages].map(([id, ageS]) => (
+        <p key={id} class="line">
+          <span class="soft cut">{nameOf(id)}</span>
+          <button type="button" class="txt" onClick={() => ask(keeping({ [id]: nameOf(id) }, ageS))}>{timeOf(ageS)}</button>
+        </p>
+      ))}
+      {dialog}
+    </Section>
+  );
+}

@@ -1,0 +1,165 @@
+/** A server for real people: its first admin, invitations, reports, single sign-on, and a person's own data. */
+
+import assert from "node:assert/strict";
+import { readFileSync } from "node:fs";
+import { after, afterEach, before, beforeEach } from "node:test";
+import type { Browser, Page } from "playwright-core";
+import { scenario } from "../../../typescript/test/support/scenario.ts";
+import { skip, Throng } from "../../../typescript/test/support/throng.ts";
+import { untilIs } from "../../../typescript/test/support/until.ts";
+import { closeWindows, inspect, launch, openWindow } from "../support/browser.ts";
+import { choose, click, message, PASSWORD, row, say, signUp, startChat } from "../support/people.ts";
+import { CLIENT_SECRET, OpenIdProvider } from "../support/provider.ts";
+
+let browser: Browser;
+let node: Throng;
+let provider: OpenIdProvider;
+
+before(async () => void (browser = await launch()));
+after(() => browser?.close());
+
+beforeEach(async () => {
+  if (skip) return;
+  node = await Throng.start();
+  provider = new OpenIdProvider(node.url);
+  await provider.listen();
+});
+
+afterEach(async () => {
+  await closeWindows(browser);
+  provider?.close();
+  await node?.stop();
+});
+
+/** Gives the node its address and its provider, and returns the link of its first admin. */
+async function configure(isProviderTrusted: boolean): Promise<string> {
+  const oidc = `issuer = "${provider.issuer}", client_id = "chat", client_secret = "${CLIENT_SECRET}", name = "Example"`;
+  await node.restartWith(`[accounts]\nsign_up = false\nurl = "${node.url}"\noidc = { ${oidc}, sign_up = ${isProviderTrusted} }
+[tokens]\nissuers = [{ issuer = "${provider.issuer}", audience = "backend", keys = "${provider.issuer}/jwks" }]`);
+  const link = () => /http\S+\/welcome\/\w{32}/.exec(node.printed)?.[0];
+  await untilIs(async () => link(), Boolean);
+  return link()!;
+}
+
+async function throughProvider(page: Page, who: string): Promise<Page> {
+  await click(page, "Continue with Example");
+  await page.getByLabel("Who").fill(who);
+  await page.keyboard.press("Enter");
+  return page;
+}
+
+async function confirm(page: Page, verb: string): Promise<void> {
+  await page.getByLabel("Your password").fill(PASSWORD);
+  await click(page, verb);
+}
+
+async function takeLink(page: Page): Promise<string> {
+  const link = await page.getByRole("textbox", { name: /^Link/ }).inputValue();
+  await click(page, "Close");
+  return link;
+}
+
+const says = (page: Page, text: string) => page.getByRole("alert").getByText(text).waitFor();
+const isIn = (page: Page, name: string) => page.locator(".self").getByText(name).waitFor();
+
+scenario("the first admin invites people, erases a reported spammer and resets a password", skip, async () => {
+  const admin = await openWindow(browser, await configure(false));
+  await admin.getByText("You are invited as admin").waitFor();
+  await inspect(admin, "first-admin");
+  await signUp(admin, "alice");
+  await click(admin, "Account", "Administration", "Invite people");
+  await admin.getByLabel("How many people").fill("2");
+  await click(admin, "Make link");
+  const invitation = await takeLink(admin);
+  const bob = await openWindow(browser, invitation);
+  await signUp(bob, "bob");
+  const spammer = await throughProvider(await openWindow(browser, node.url), "deals");
+  await says(spammer, "You need an invitation");
+  await spammer.goto(invitation);
+  await click(spammer, "Continue with Example");
+  await isIn(spammer, "Dr deals");
+
+  await startChat(spammer, ["bob"]);
+  for (const text of ["passes at half price", "only for you"]) await say(spammer, text);
+  await row(bob, "Dr deals").click();
+  await choose(bob, "passes at half price", "Report");
+  await click(bob, "Send report");
+  await bob.getByText("The moderators have your report").waitFor();
+  await click(bob, "Close");
+  await admin.reload();
+  await admin.getByText("passes at half price").waitFor();
+  assert.equal(await admin.getByText("only for you").count(), 0);
+  await inspect(admin, "admin");
+  await admin.setViewportSize({ width: 390, height: 844 });
+  await inspect(admin, "admin-phone");
+  await click(admin, "Erase with all messages");
+  await confirm(admin, "Erase for good");
+  await admin.getByText("No report is open").waitFor();
+  await message(bob, "only for you").waitFor({ state: "detached" });
+  await spammer.getByText("You were logged out").waitFor();
+  await spammer.goto(invitation);
+  await says(spammer, "This link was used");
+
+  await click(admin, "Manage bob", "Reset password");
+  await confirm(admin, "Make link");
+  const reset = await takeLink(admin);
+  await bob.goto(reset);
+  await bob.getByLabel("New password").fill(PASSWORD);
+  await click(bob, "Save and log in", "Account", "Settings", "My data", "Export my data");
+  await confirm(bob, "Prepare the download");
+  const [download] = await Promise.all([bob.waitForEvent("download"), bob.getByRole("link", { name: "Download" }).click()]);
+  assert.match(readFileSync(await download.path(), "latin1"), /^PK[^]*"name": "bob"/);
+  await click(bob, "Erase my account");
+  await confirm(bob, "Erase my account for good");
+  await bob.getByRole("heading", { name: "Log in" }).waitFor();
+  await bob.goto(reset);
+  await says(bob, "This link was used");
+});
+
+scenario("people log in through a provider that replaces its keys, and forged logins are refused", skip, async () => {
+  await configure(true);
+  const status = async (token: string) => (await fetch(`${node.url}/v1/channels`, { headers: { authorization: `Bearer ${token}` } })).status;
+  const old = provider.token();
+  await untilIs(() => status(old), (status) => status === 200);
+  const first = await throughProvider(await openWindow(browser, node.url), "ann");
+  await isIn(first, "Dr ann");
+  assert.equal(new URL(first.url()).search, "");
+  await click(first, "Account", "Log out");
+  await throughProvider(first, "ann"); // it asks again, although its session goes on
+  await click(first, "Account", "Settings", "My data", "Export my data");
+  await first.getByText("first ten minutes").waitFor();
+  await click(first, "Prepare the download");
+  await first.getByRole("link", { name: "Download" }).waitFor();
+  await click(first, "Close");
+  provider.replaceKeys();
+  // Another subject with the same name gets another account.
+  const twin = await throughProvider(await openWindow(browser, node.url), "Ann");
+  await isIn(twin, "Dr Ann");
+  await startChat(twin, ["ann"]);
+  await say(twin, "hello, namesake");
+  await row(await throughProvider(await openWindow(browser, node.url), "ann"), "Dr Ann").waitFor();
+
+  for (const [field, reason] of [["state", "its state"], ["nonce", "another nonce"], ["code_challenge", "its code"]] as const) {
+    const page = await openWindow(browser, node.url);
+    await page.route("**/v1/oidc/start*", async (route) => {
+      const json = await (await route.fetch()).json();
+      await route.fulfill({ json: { ...json, url: json.url.replace(new RegExp(`${field}=....`), `${field}=evil`) } });
+    });
+    await says(await throughProvider(page, "ann"), reason);
+  }
+  const mixed = await openWindow(browser, node.url);
+  await mixed.route("**/v1/oidc/login*", (route) => route.continue({ postData: route.request().postData()!.replace("iss=http", "iss=https") }));
+  await says(await throughProvider(mixed, "ann"), "another issuer");
+
+  await untilIs(() => status(provider.token()), (status) => status === 200);
+  assert.equal(await status(old), 401);
+  provider.isDown = true;
+  await configure(true);
+  await mixed.goto(node.url);
+  await click(mixed, "Continue with Example");
+  await says(mixed, "The login provider does not answer");
+  assert.match(await node.metrics(), /oidc_logins_total\{outcome="unavailable"\} 1[^]*issuer_key_failures_total [1-9]/);
+  assert.equal(await status(provider.token()), 200);
+  await say(twin, "still here");
+  await row(first, "Dr Ann").getByText("still here").waitFor();
+});
