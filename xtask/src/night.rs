@@ -20,6 +20,7 @@ const FUZZ_SECONDS: u64 = 1_800;
 
 const STEPS: &[Step] = &[
     ("tests", || checks::tests(&[])),
+    ("large tests", || checks::tests(&["--test", "serve", "--", "--ignored", "at_night"].map(String::from))),
     ("autobahn", || autobahn::run(&[])),
     ("peers", || peers::run(&[])),
     ("slow line", peers::slow_line),
@@ -31,6 +32,7 @@ const STEPS: &[Step] = &[
     ("load", load::run),
     ("chaos", || throng_chaos::run(&[])),
     ("slow node", || throng_chaos::run(&["slow".to_owned()])),
+    ("upgrade", || throng_chaos::run(&["upgrade".to_owned()])),
     ("same seed", simulator::same_trace),
     ("sim", || simulator::seeds(SEEDS)),
     ("fuzz", fuzz_all),

@@ -55,7 +55,8 @@ pub(super) struct Node {
 
 /// The cluster.
 pub(super) struct Cluster {
-    throng: PathBuf,
+    /// The program with which nodes start from now on.
+    pub(super) throng: PathBuf,
     pub(super) folder: PathBuf,
     pub(super) id: String,
     pub(super) nodes: Vec<Node>,

@@ -30,6 +30,7 @@ mod space;
 mod split;
 mod timeline;
 pub mod tls;
+mod upgrade;
 
 use std::fs;
 use std::path::PathBuf;
@@ -74,8 +75,11 @@ const CAMPAIGNS: &[Campaign] = &[
     Campaign { name: "proxy", short: 1_000, long: 10_000, run: proxy::run },
 ];
 
-/// Campaigns that only run when they are named, because they need minutes of an otherwise idle machine.
-const BY_NAME: &[Campaign] = &[Campaign { name: "slow", short: 3, long: 3, run: slow::run }];
+/// Campaigns that only run when they are named, because they need minutes of an otherwise idle machine, or a second build.
+const BY_NAME: &[Campaign] = &[
+    Campaign { name: "slow", short: 3, long: 3, run: slow::run },
+    Campaign { name: "upgrade", short: 1, long: 1, run: upgrade::run },
+];
 
 /// `./x chaos NAME [--count N] [--seed N]`. Without a name, runs the short forms of all campaigns.
 pub fn run(args: &[String]) -> Result<Tally> {

@@ -6,7 +6,7 @@
 /// An entry carries the lowest version whose machines apply it in the same way as this one. Nodes of two versions can
 /// therefore share a cluster: commands that only the newer version knows are not proposed before all nodes run it
 /// ([`crate::meta::Meta::is_open`]).
-pub const VERSION: u8 = RETENTION_VERSION;
+pub const VERSION: u8 = RETENTION_VERSION + cfg!(feature = "next-version") as u8;
 
 /// The version of all commands that name no other.
 pub const FIRST_VERSION: u8 = 1;
