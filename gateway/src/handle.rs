@@ -9,7 +9,7 @@ use std::time::{Duration, Instant};
 
 use crossbeam_channel::{Receiver, Sender, TrySendError, bounded};
 use throng_base::Full;
-use throng_gateway_core::{ByDenial, DrainPlan, MemoryUse, Placement, Requester};
+use throng_gateway_core::{ByDenial, DrainPlan, GatewayConfig, MemoryUse, Placement, Requester};
 use throng_runtime::Waker;
 use throng_runtime::latency::{Latencies, ThreadKind};
 use throng_wire::NodeId;
@@ -52,6 +52,8 @@ pub enum LoopInput {
     Placement(Arc<Placement>, Vec<Arc<LoopStats>>),
     /// How long sessions of accounts may outlast their tokens from now on.
     Grace(Duration),
+    /// New limits on sessions and connects, and a random seed.
+    Limits(Box<GatewayConfig>, u64),
     /// Start a drain: no more accepts, GOAWAY for all sessions, and CLOSE for those that remain. The rate in the plan
     /// is this loop's share.
     Drain(DrainPlan),

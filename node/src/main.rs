@@ -25,7 +25,6 @@ use crate::command::{
     user, verify,
 };
 use crate::error::Failure;
-use crate::settings::config;
 
 /// mimalloc limits fragmentation when sessions connect and disconnect in bursts (docs/decisions/0010).
 #[global_allocator]
@@ -84,10 +83,7 @@ fn run(command: Command) -> Result<(), Failure> {
         Command::Doctor(args) => doctor::run(&args),
         Command::ConvertPhoto => throng_photo::run().map_err(|error| Failure::Runtime(error.to_string())),
         Command::Demo => demo::run(),
-        Command::Config => {
-            out!("{}", config::DEFAULT_FILE);
-            Ok(())
-        }
+        Command::Config { command } => command::config::run(command),
         Command::Metrics => {
             out!("{}", throng_observability::metrics::reference());
             Ok(())

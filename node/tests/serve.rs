@@ -31,6 +31,7 @@ mod roles;
 mod scripts;
 mod search;
 mod sessions;
+mod settings;
 mod terminal;
 
 use std::fs;

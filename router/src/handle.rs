@@ -9,7 +9,8 @@ use throng_base::Full;
 use throng_router_core::loops::{LoopId, Loops};
 use throng_router_core::meta::{Meta, MetaCommand, MetaDone, MetaError};
 use throng_router_core::{
-    AppliedRow, Checkpoint, FlushToken, ImportToken, LoadToken, Operation, Pressure, SearchToken, ViewId,
+    AppliedRow, Budgets, Checkpoint, FlushToken, GroupLimits, ImportToken, LoadToken, Operation, Pressure,
+    SearchToken, ViewId,
 };
 use throng_runtime::Waker;
 use throng_runtime::latency::Latencies;
@@ -60,6 +61,8 @@ pub enum RouterInput {
     Gateways(Box<dyn FnOnce(Vec<GatewayReport>) + Send>),
     /// The findings of this node's probes, for the lists that it sends.
     Probed(BTreeMap<NodeId, Probed>),
+    /// The operator has reloaded these settings.
+    Limits(Box<Budgets>, GroupLimits),
     /// The log is too large or too old because of these shards.
     LogOverBudget(Vec<ShardId>),
     /// The log should remove its segments before this one.

@@ -59,7 +59,7 @@ impl Gateway {
         let decoder = throng_ws::Decoder::new(throng_ws::Role::Server);
         let mut session = Session::new(Transport::Stream, decoder, stamp, deadline, self.config.rate);
         session.phase = Phase::Verifying;
-        let Some(key) = self.make_room(now).then(|| self.sessions.insert(session).ok()).flatten() else {
+        let Some(key) = self.make_room(now).then(|| self.insert_session(session)).flatten() else {
             self.note_denial(now, Denial::NoRoom, Some(client), "");
             return Err(Code::OVERLOADED);
         };

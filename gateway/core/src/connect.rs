@@ -110,7 +110,7 @@ impl Gateway {
         // Early enough to detect the first silence too, so that the session never needs a second timer.
         let armed = deadline.min(self.silence_deadline(&session));
         session.armed = armed;
-        let key = self.sessions.insert(session).map_err(|_| Denial::NoRoom)?;
+        let key = self.insert_session(session).ok_or(Denial::NoRoom)?;
         match is_proxied {
             true => self.admission.enter_proxied(stamp, key, peer, is_announced),
             false => self.admission.enter(stamp, key, peer),

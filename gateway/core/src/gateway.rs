@@ -110,7 +110,7 @@ impl Gateway {
         }
         Self {
             clock: Clock::new(now),
-            sessions: Slab::new(config.sessions_max.saturating_add(GIVEN_WAY_MAX).min(u32::MAX - 1)),
+            sessions: Slab::new(u32::MAX - 1), // `insert_session` has the limit
             tenants: BTreeMap::new(),
             registering: BTreeMap::new(),
             renews: Renews::default(),
@@ -154,6 +154,24 @@ impl Gateway {
             tamper: None,
             config,
         }
+    }
+
+    /// Takes the limits on sessions and on the rate of connects from `new`. Sessions above a lower limit stay.
+    pub fn handle_limits(&mut self, now: Instant, new: &GatewayConfig, seed: u64) {
+        if new.connects != self.config.connects {
+            self.connect_rates =
+                ConnectRates::new(seed, new.connects, self.config.connects_per_ip, self.stamp(now));
+        }
+        self.config.connects = new.connects;
+        self.config.sessions_max = new.sessions_max;
+        self.config.unauthenticated_max = new.unauthenticated_max;
+        self.config.unauthenticated_per_ip = new.unauthenticated_per_ip;
+    }
+
+    /// Adds a session, unless all slots are taken, including those for evicted sessions.
+    pub(crate) fn insert_session(&mut self, session: Session) -> Option<Key> {
+        let has_slot = self.sessions.len() < self.config.sessions_max.saturating_add(GIVEN_WAY_MAX) as usize;
+        has_slot.then(|| self.sessions.insert(session).ok()).flatten()
     }
 
     /// Returns the tenant of a session.

@@ -2,7 +2,7 @@
 
 use std::collections::BTreeMap;
 use std::sync::Arc;
-use std::sync::atomic::{AtomicU64, Ordering};
+use std::sync::atomic::{AtomicBool, AtomicU64, Ordering};
 use std::time::Instant;
 
 use throng_admin::members::NodeView;
@@ -67,6 +67,8 @@ pub struct Sources {
     pub claim: Arc<throng_api::Claim>,
     /// The log, if this process has the storage role.
     pub log: Option<LogReader>,
+    /// Whether the last reload of the settings was refused.
+    pub has_reload_failed: AtomicBool,
     /// The figures of the program that assembles the node.
     pub program: Arc<dyn Program>,
 }

@@ -1,6 +1,7 @@
 //! The command line. The doc comments here are what `--help` prints.
 
 mod address;
+pub(crate) mod config;
 mod help;
 mod talk;
 pub(crate) mod user;
@@ -90,8 +91,12 @@ pub(crate) enum Command {
     Doctor(DoctorArgs),
     /// Start a temporary node, deliver one message from a WebSocket client to a QUIC client, and exit.
     Demo,
-    /// Print the default configuration file with an explanation of every setting.
-    Config,
+    /// Print the default configuration file, or check, show and reload settings.
+    Config {
+        /// Without a command, the default file is printed with an explanation of every setting.
+        #[command(subcommand)]
+        command: Option<config::ConfigCommand>,
+    },
     /// Print a table of all metrics that a node exports, as Markdown.
     Metrics,
     /// Convert a photo from standard input. A node runs this for each upload.
@@ -128,7 +133,7 @@ pub(crate) enum LogFormat {
 /// Arguments of `throng serve`.
 #[derive(Clone, Debug, Args)]
 pub(crate) struct ServeArgs {
-    /// Configuration file (TOML). Flags override it.
+    /// Configuration file (TOML). Variables (`throng config env`) and flags override it.
     #[arg(long, value_name = "FILE")]
     pub(crate) config: Option<PathBuf>,
     /// Directory for all data of the node.

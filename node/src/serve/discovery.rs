@@ -7,7 +7,7 @@
 
 use std::net::Ipv4Addr;
 use std::sync::atomic::{AtomicU64, Ordering};
-use std::sync::{Arc, PoisonError};
+use std::sync::{Arc, Mutex, PoisonError};
 
 use throng_admin::status::{GatewayView, ProcessRole};
 use throng_api::{Discovery, Known, Reach};
@@ -42,14 +42,32 @@ pub(super) struct Reporter {
     settings: DiscoverySettings,
     /// The parts of the report that never change. `None` for a router without the roles gateway and api.
     constant: Option<GatewayReport>,
+    marks: Mutex<Marks>,
     push: Option<PushLinks>,
+}
+
+/// The number of sessions at which the gateway is full.
+#[derive(Clone, Copy)]
+struct Marks {
+    /// The operator's high-water mark.
+    given: Option<u64>,
+    /// That mark, or else the capacity of the loops. It is 0 without the gateway role.
+    reported: u64,
+}
+
+impl Marks {
+    fn of(config: &Config) -> Self {
+        let capacity = (u64::from(config.sessions_max) * config.loops as u64).min(GATEWAY_MARK_MAX);
+        let given = config.discovery.mark;
+        Self { given, reported: if config.roles.gateway { given.unwrap_or(capacity) } else { 0 } }
+    }
 }
 
 impl Reporter {
     /// Sends the first report, and continues until the process ends.
     pub(super) fn start(config: &Config, sources: &Arc<Sources>, push: Option<PushLinks>) -> Arc<Self> {
         let settings = config.discovery.clone();
-        let capacity = (u64::from(config.sessions_max) * config.loops as u64).min(GATEWAY_MARK_MAX);
+        let marks = Mutex::new(Marks::of(config));
         let gateway = sources.loops.first().map(GatewayHandle::id).zip(sources.ready.websocket);
         let sender = gateway.or(push.as_ref().map(|links| (links.id, sources.ready.ops)));
         let constant = sender.map(|(id, listen)| GatewayReport {
@@ -67,17 +85,22 @@ impl Reporter {
             has_proxies: config.clients.proxies.count() > 0,
             has_http: sources.http.is_some(),
             sessions: 0,
-            mark: settings.mark.unwrap_or(capacity),
+            mark: 0,
             probed: Probed::No,
         });
         // Api and push processes report too, so that operators see them. Without room and URLs, they are never listed.
         let constant = constant.map(|own| match config.roles.gateway {
             true => own,
-            false => GatewayReport { mark: 0, url: String::new(), quic_url: String::new(), ..own },
+            false => GatewayReport { url: String::new(), quic_url: String::new(), ..own },
         });
-        let reporter = Arc::new(Self { sources: Arc::clone(sources), settings, constant, push });
+        let reporter = Arc::new(Self { sources: Arc::clone(sources), settings, constant, marks, push });
         tokio::spawn(Arc::clone(&reporter).run(reporter.report()));
         reporter
+    }
+
+    /// Uses the high-water mark of these settings from the next report on.
+    pub(super) fn set_marks(&self, config: &Config) {
+        *self.marks.lock().unwrap_or_else(PoisonError::into_inner) = Marks::of(config);
     }
 
     async fn run(self: Arc<Self>, mut list: oneshot::Receiver<Vec<GatewayReport>>) {
@@ -129,10 +152,11 @@ impl Reporter {
     /// Passes the present state to the view and the loops, and returns it.
     fn update_loops(&self) -> Option<GatewayReport> {
         let drain = self.sources.program.drain();
-        let own = self.complete(self.constant.clone()?, &drain);
+        let marks = *self.marks.lock().unwrap_or_else(PoisonError::into_inner);
+        let own = self.complete(GatewayReport { mark: marks.reported, ..self.constant.clone()? }, &drain);
         if own.mark > 0 {
             self.settings.view.set_own(own.clone());
-            self.place(&own, &drain);
+            self.place(&own, marks.given, &drain);
         }
         Some(own)
     }
@@ -154,8 +178,8 @@ impl Reporter {
     }
 
     /// Notifies the loops of the load of the process, and of where their clients can go.
-    fn place(&self, own: &GatewayReport, drain: &DrainState) {
-        let DiscoverySettings { view, mark, max_age, .. } = &self.settings;
+    fn place(&self, own: &GatewayReport, mark: Option<u64>, drain: &DrainState) {
+        let DiscoverySettings { view, max_age, .. } = &self.settings;
         // GOAWAY is the same for all sessions, so it names listen addresses only if every client has come directly.
         let reach = match own.listen.ip().is_loopback() && self.sum(|stats| &stats.indirect) == 0 {
             true => Reach::Direct { has_tls: false, uses_name: false },
@@ -168,7 +192,7 @@ impl Reporter {
         let others = choices(true, CHOICES);
         let placement = Arc::new(Placement {
             listen: own.listen,
-            mark: *mark,
+            mark,
             is_at_mark: mark.is_some_and(|mark| own.sessions >= mark),
             // Otherwise the port closes, which is all that some load balancers notice.
             refers_in_drain: !others.is_empty() && !drain.is_cut_off && !drain.is_stopping,

@@ -8,31 +8,44 @@ use serde_json::{Value, json};
 use throng_admin::ready::Ready;
 use throng_observability::calendar;
 use throng_runtime::errln;
-use tracing_subscriber::EnvFilter;
+use tracing_subscriber::prelude::*;
+use tracing_subscriber::{EnvFilter, Registry, reload};
 
 use crate::cli::LogFormat;
 use crate::error::Failure;
 use crate::settings::config::Config;
+use crate::settings::log::LEVEL_DEFAULT;
 
 /// The format of this process. Only `throng serve` sets it.
 static FORMAT: OnceLock<LogFormat> = OnceLock::new();
 
-/// Sends logs to standard error, filtered by `THRONG_LOG` (default: info).
+/// Replaces the filter of the log.
+static FILTER: OnceLock<reload::Handle<EnvFilter, Registry>> = OnceLock::new();
+
+/// Sends logs to standard error.
 pub(super) fn init(format: LogFormat) {
-    let filter = EnvFilter::try_from_env("THRONG_LOG")
-        .unwrap_or_else(|_| EnvFilter::new("info,quinn=warn,rustls=warn"));
-    let logs = tracing_subscriber::fmt().with_env_filter(filter).with_writer(std::io::stderr);
+    let (filter, handle) = reload::Layer::new(EnvFilter::new(LEVEL_DEFAULT));
+    let _ = FILTER.set(handle);
+    let filtered = Registry::default().with(filter);
+    let logs = tracing_subscriber::fmt::layer().with_writer(std::io::stderr);
     // By default, the logger reports write errors to standard error, which panics if that is closed. The node must
     // survive that.
     let logs = logs.log_internal_errors(false);
     // A second call, as in tests, keeps the first subscriber.
     let _ = match FORMAT.get_or_init(|| format) {
-        LogFormat::Text => logs.try_init(),
+        LogFormat::Text => filtered.with(logs).try_init(),
         LogFormat::Json => {
             std::panic::set_hook(Box::new(report_panic));
-            logs.json().flatten_event(true).try_init()
+            filtered.with(logs.json().flatten_event(true)).try_init()
         }
     };
+}
+
+/// Filters the log by the setting `log.level`.
+pub(super) fn set_level(level: &str) {
+    if let Some(filter) = FILTER.get() {
+        let _ = filter.reload(EnvFilter::new(level)); // fails only without a subscriber
+    }
 }
 
 /// Whether the log consists of JSON lines.

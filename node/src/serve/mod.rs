@@ -33,6 +33,7 @@ use self::http::HttpRole;
 use self::links::Remote;
 use self::ops::Admin;
 use self::push::PushRelay;
+use self::reload::Reloader;
 use self::router::RouterRole;
 use crate::cli::ServeArgs;
 use crate::error::Failure;
@@ -40,6 +41,7 @@ use crate::random::random_u64;
 use crate::serve::access::Access;
 use crate::serve::drain::Drainer;
 use crate::settings::config::{Config, File};
+use crate::settings::given::{Given, environment};
 use crate::settings::memory::MemoryLimit;
 
 mod access;
@@ -61,6 +63,7 @@ mod ops;
 mod peer_tls;
 mod pipes;
 mod push;
+mod reload;
 mod router;
 mod unused_accounts;
 mod users;
@@ -98,23 +101,26 @@ pub(crate) struct Node {
 /// # Errors
 /// [`Failure`] with the reason why the node cannot start or continue.
 pub(crate) fn run(args: &ServeArgs) -> Result<(), Failure> {
-    let file = File::load(args);
-    let of_file = file.as_ref().ok().and_then(File::log_format);
+    let loaded = Given::load::<File>(args);
+    let of_file = loaded.as_ref().ok().and_then(|(_, file)| file.log_format());
     logging::init(args.log_format.or(of_file).unwrap_or_default());
     if args.exit_with_parent {
         rustix::process::set_parent_process_death_signal(Some(rustix::process::Signal::TERM))
             .map_err(|e| Failure::runtime("cannot follow the parent process", e))?;
     }
     raise_nofile_limit(); // sessions need file descriptors
-    let mut config = Config::resolve(args, file?)?;
+    let (given, file) = loaded?;
+    let mut config = Config::resolve(args, file)?;
+    logging::set_level(&config.log_level);
+    environment::near_misses().iter().for_each(|sentence| tracing::warn!("{sentence}"));
     let runtime = tokio::runtime::Builder::new_current_thread()
         .enable_all()
         .build()
         .map_err(|e| Failure::runtime("cannot start the async runtime", e))?;
-    runtime.block_on(serve(&mut config))
+    runtime.block_on(serve(args, given, &mut config))
 }
 
-async fn serve(config: &mut Config) -> Result<(), Failure> {
+async fn serve(args: &ServeArgs, given: Given, config: &mut Config) -> Result<(), Failure> {
     let on = |kind| signal(kind).map_err(|e| Failure::runtime("cannot watch for signals", e));
     let mut signals = [on(SignalKind::interrupt())?, on(SignalKind::terminate())?, on(SignalKind::hangup())?];
     unused_accounts::check(config).await?;
@@ -148,7 +154,8 @@ async fn serve(config: &mut Config) -> Result<(), Failure> {
         probes::start(Arc::clone(&sources), config.keys.clone())
             .map_err(|e| Failure::runtime("cannot start the probes", e))?;
     }
-    let routes = ops::routes(&admin, throng_observability::start(&sources), &audit);
+    let reloader = Reloader::new(args, given, config, &sources, &reporter);
+    let routes = ops::routes(&admin, throng_observability::start(&sources).merge(reloader.routes()), &audit);
     let routes = routes.into_make_service_with_connect_info::<SocketAddr>();
     tokio::spawn(async move { axum::serve(ops, routes).await });
     if let Some(drainer) = node.drainer.clone() {
@@ -162,7 +169,7 @@ async fn serve(config: &mut Config) -> Result<(), Failure> {
     if let Some(http) = &node.http {
         users::hint_at_first_account(http.operator(), config, ops_address);
     }
-    let outcome = match watch(&mut node, &mut certificates, &mut signals).await {
+    let outcome = match watch(&mut node, &mut certificates, &reloader, &mut signals).await {
         Ok(signal) => {
             audit.event("stop", json!({ "signal": signal })).await;
             node.drain(&mut signals).await
@@ -175,18 +182,22 @@ async fn serve(config: &mut Config) -> Result<(), Failure> {
     outcome
 }
 
-/// Waits for a signal or the failure of a thread. In the meantime, loads renewed certificates. Returns
+/// Waits for a signal or the failure of a thread. In the meantime, loads new certificates and settings. Returns
 /// the name of the signal.
 async fn watch(
     node: &mut Node,
     certificates: &mut peer_tls::Certificates,
+    reloader: &Arc<Reloader>,
     [interrupt, terminate, hangup]: &mut [Signal; 3],
 ) -> Result<&'static str, Failure> {
     loop {
         tokio::select! {
             _ = interrupt.recv() => return Ok("SIGINT"),
             _ = terminate.recv() => return Ok("SIGTERM"),
-            _ = hangup.recv() => node.reload_files(certificates),
+            _ = hangup.recv() => {
+                node.reload_files(certificates);
+                node.audit.reload("settings", Some(reloader.reload().await.map(drop)));
+            }
             () = tokio::time::sleep(WATCH_EVERY) => {
                 node.supervise()?;
                 if certificates.handle_timeout() {
@@ -317,6 +328,7 @@ impl Node {
             accounts: admin.accounts.clone(),
             claim: Arc::clone(&self.claim),
             log: admin.maintenance.as_ref().map(|it| it.log.clone()),
+            has_reload_failed: false.into(),
             program: admin.clone(),
         })
     }

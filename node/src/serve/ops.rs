@@ -82,7 +82,7 @@ impl Program for Admin {
 }
 
 /// Returns all routes of the operations port, behind access control and the audit log.
-pub(super) fn routes(admin: &Arc<Admin>, reads: Router, audit: &Arc<Audit>) -> Router {
+pub(super) fn routes(admin: &Arc<Admin>, others: Router, audit: &Arc<Audit>) -> Router {
     Router::new()
         .route("/users", post(users::serve))
         .route("/backup", post(backup::answer))
@@ -91,7 +91,7 @@ pub(super) fn routes(admin: &Arc<Admin>, reads: Router, audit: &Arc<Audit>) -> R
         .route("/cluster", post(change))
         .with_state(Arc::clone(admin))
         .merge(maintenance::routes(admin.maintenance.clone()))
-        .merge(reads)
+        .merge(others)
         .layer(from_fn_with_state(Arc::clone(audit), audit::requests::accepted))
         .layer(from_fn_with_state(Arc::clone(&admin.access), access::control))
         .layer(from_fn_with_state(Arc::clone(audit), audit::requests::refused))

@@ -9,6 +9,7 @@ use serde::Deserialize;
 use throng_api::IntegrationOptions;
 use throng_api::limits::{IDLE_DEFAULT, IDLE_MAX};
 use throng_gateway_core::limits::PHASE_TIMEOUT_DEFAULT;
+use throng_gateway_core::{GatewayConfig, Proxies};
 use throng_observability::settings::{LatencySettings, TraceSettings};
 use throng_router_core::GroupLimits;
 use throng_router_core::limits::{COMMIT_DELAY, META_NAME_MAX, PRESENCE_GRACE};
@@ -29,6 +30,7 @@ use crate::settings::discovery::{DiscoverySection, DiscoverySettings};
 use crate::settings::drain::{DrainSection, DrainSettings};
 use crate::settings::keep::{RetentionSection, ScrubPlan, ScrubSection};
 use crate::settings::latency::LatencySection;
+use crate::settings::log::LogSection;
 use crate::settings::media::{MediaSection, MediaSettings};
 use crate::settings::memory::{self, Caches, MemoryLimit};
 use crate::settings::profile::{ClientLimits, Profile};
@@ -83,24 +85,10 @@ pub(crate) struct File {
 }
 
 impl File {
-    /// Reads the file that the flags name, if there is one.
-    ///
-    /// # Errors
-    /// [`Failure::Config`] if it is unreadable or malformed.
-    pub(crate) fn load(args: &ServeArgs) -> Result<Self, Failure> {
-        args.config.as_deref().map_or_else(|| Ok(Self::default()), read)
-    }
-
     /// Returns the format of the log, which is needed before the other settings are checked.
     pub(crate) fn log_format(&self) -> Option<LogFormat> {
         self.log.format
     }
-}
-
-#[derive(Debug, Default, Deserialize)]
-#[serde(deny_unknown_fields, default)]
-struct LogSection {
-    format: Option<LogFormat>,
 }
 
 #[derive(Debug, Default, Deserialize)]
@@ -136,6 +124,15 @@ impl LimitsSection {
         Ok((limit, Caches::new(self.cache_mb, share)))
     }
 
+    fn clients(&self, profile: Profile, proxies: Proxies) -> ClientLimits {
+        ClientLimits {
+            profile,
+            connects_per_second: self.connects_per_second,
+            origins: self.origins.clone(),
+            proxies,
+        }
+    }
+
     fn presence_grace(&self) -> Option<Duration> {
         let grace = self.presence_grace_ms.map_or(PRESENCE_GRACE, |ms| Duration::from_millis(ms.into()));
         (!grace.is_zero()).then_some(grace)
@@ -149,9 +146,6 @@ impl LimitsSection {
         }
     }
 }
-
-/// What `throng config` prints: every setting with its default.
-pub(crate) const DEFAULT_FILE: &str = include_str!("defaults.toml");
 
 /// Default write rate of flushes and compactions, bytes per second per gateway loop (one per core): three times the
 /// rate at which one core's share of 128-byte messages fills the state store (decision 0030).
@@ -236,6 +230,8 @@ pub(crate) struct Config {
     pub(crate) drain: DrainSettings,
     /// The latency objective, and what is recorded.
     pub(crate) latency: LatencySettings,
+    /// The filter for the log.
+    pub(crate) log_level: String,
     /// Where traces are sent, if anywhere.
     pub(crate) traces: Option<TraceSettings>,
     /// How many members channels may have, and which of them are large.
@@ -277,7 +273,6 @@ impl Config {
         let data_dir = args.data_dir.clone().or(file.data_dir).unwrap_or_else(|| "throng-data".into());
         let roles = Roles::resolve(args.role.as_deref(), file.roles.as_deref())?;
         let number = args.node_id.or(file.cluster.node_id);
-        let connects_per_second = file.limits.connects_per_second;
         let loops = args.loops.or(file.loops).unwrap_or_else(cores);
         let listen = args.listen.or(file.listen).unwrap_or_else(|| loopback(4400));
         let (proxies, latency) = (file.proxies.resolve()?, file.latency.resolve(args.probes)?);
@@ -318,13 +313,14 @@ impl Config {
             presence_grace: file.limits.presence_grace(),
             http_idle: file.limits.http_idle_ms.map_or(IDLE_DEFAULT, |ms| Duration::from_millis(ms.into())),
             background_bytes_per_second: file.limits.background_bytes_per_second(loops),
-            clients: ClientLimits { profile, connects_per_second, origins: file.limits.origins, proxies },
+            clients: file.limits.clients(profile, proxies),
             discovery: file.discovery.resolve(args)?,
             memory,
             caches,
             drain: file.drain.resolve()?,
             traces: file.traces.resolve(&latency)?,
             latency,
+            log_level: file.log.level()?,
             budgets: file.budgets.resolve(profile)?,
             groups: file.channels.resolve()?,
             retention: file.retention.resolve()?,
@@ -350,7 +346,11 @@ impl Config {
         {
             return Err(Failure::Config(format!("integrations.private_urls: {url:?} is not an http URL")));
         }
-        self.check().map(|()| self)
+        self.check()?;
+        let limits = self.clients.of_loop(self.sessions_max, self.loops.min(self.quic_loops) as u32);
+        let heartbeat = Duration::from_millis(self.heartbeat_ms.into());
+        let limits = GatewayConfig { body_max: self.body_max, heartbeat, ..limits };
+        limits.check().map(|()| self).map_err(|sentence| Failure::Config(format!("limits: {sentence}")))
     }
 
     fn check(&self) -> Result<(), Failure> {
@@ -476,17 +476,6 @@ fn peer_tls(
     }
 }
 
-fn read(path: &Path) -> Result<File, Failure> {
-    let text = std::fs::read_to_string(path)
-        .map_err(|error| Failure::Config(format!("cannot read {}: {error}", path.display())))?;
-    toml::from_str(&text).map_err(|error| {
-        let line = error.span().map_or(1, |span| text[..span.start].matches('\n').count() + 1);
-        // Errors are printed on one line, and the parser's message may have several.
-        let message = error.message().lines().map(str::trim).collect::<Vec<_>>().join(", ");
-        Failure::Config(format!("{}, line {line}: {message}", path.display()))
-    })
-}
-
 fn tls(chain: Option<PathBuf>, key: Option<PathBuf>) -> Result<Option<(PathBuf, PathBuf)>, Failure> {
     match (chain, key) {
         (Some(chain), Some(key)) => Ok(Some((chain, key))),
@@ -568,6 +557,7 @@ mod tests {
 
     use super::*;
     use crate::cli::{Cli, Command};
+    use crate::settings::given::{DEFAULT_FILE, Given};
 
     #[test]
     fn the_printed_default_file_parses_commented_and_uncommented() {
@@ -595,7 +585,7 @@ mod tests {
         let typed = format!("throng serve --config {} {flags}", path.display());
         let cli = Cli::try_parse_from(typed.split_whitespace()).expect("well-formed flags");
         let Command::Serve(args) = cli.command else { unreachable!("typed above") };
-        File::load(&args).and_then(|file| Config::resolve(&args, file)).map_err(|failure| {
+        Given::load(&args).and_then(|(_, file)| Config::resolve(&args, file)).map_err(|failure| {
             assert_eq!(failure.exit_code(), 2);
             failure.to_string()
         })
@@ -610,7 +600,7 @@ mod tests {
     /// Flags, file, and a part of the error.
     const WRONG: &[(&str, &str, &str)] = &[
         ("", "listen = ", "line 1"),
-        ("", "\nlissten = \"127.0.0.1:1\"", "line 2: unknown field `lissten`"),
+        ("", "\nlissten = \"127.0.0.1:1\"", "line 2: unknown setting `lissten`"),
         ("", "listen = \"here\"", "line 1: invalid socket address"),
         ("", "roles = [\"gatway\"]", "unknown role \"gatway\""),
         ("", "roles = []", "roles is empty"),

@@ -1,4 +1,4 @@
-//! Settings from the configuration file and the flags.
+//! Settings from the configuration file, the environment and the flags.
 
 pub(crate) mod accounts;
 pub(crate) mod budgets;
@@ -6,8 +6,11 @@ pub(crate) mod channels;
 pub(crate) mod config;
 pub(crate) mod discovery;
 pub(crate) mod drain;
+pub(crate) mod effective;
+pub(crate) mod given;
 pub(crate) mod keep;
 pub(crate) mod latency;
+pub(crate) mod log;
 pub(crate) mod media;
 pub(crate) mod memory;
 mod oidc;

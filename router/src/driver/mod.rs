@@ -339,6 +339,7 @@ impl<S: StateRead> Driver<S> {
                 RouterInput::GatewayDown(gateway) => self.gateway_down(now, gateway),
                 RouterInput::Gateways(reply) => reply(self.leases.list(now)),
                 RouterInput::Probed(probed) => self.leases.probed = probed,
+                RouterInput::Limits(budgets, groups) => self.router.handle_limits(*budgets, groups),
                 RouterInput::Meta(command, reply) => self.ask_meta(now, &command, Caller::Local(reply)),
                 RouterInput::Metadata(reply) => drop(reply.try_send(self.router.machines().meta().cloned())),
                 RouterInput::Operate(operation, reply) => {

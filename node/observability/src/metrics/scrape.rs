@@ -2,6 +2,7 @@
 
 use std::collections::BTreeMap;
 use std::sync::Arc;
+use std::sync::atomic::Ordering;
 
 use throng_admin::status::{RouterView, Status};
 use throng_admin::store_view::StoreView;
@@ -42,6 +43,7 @@ pub(super) struct Scrape {
     pub(super) pages_shared: u64,
     /// Probes by the probed node and their outcome.
     pub(super) probes: Vec<(u64, &'static str, u64)>,
+    pub(super) has_reload_failed: bool,
     times: StageTimes,
 }
 
@@ -77,6 +79,7 @@ impl Scrape {
                 ("out", sources.sum(|stats| &stats.datagrams_out)),
             ],
             probes: sources.probes.totals(),
+            has_reload_failed: sources.has_reload_failed.load(Ordering::Relaxed),
             times: StageTimes::of(sources.latencies()),
         }
     }

@@ -387,6 +387,9 @@ fn process() -> Vec<Metric> {
                 (s.is_router_up != Some(false)).then_some(s.status.unknown_messages)
             },
         ),
+        gauge("throng_settings_reload_failed", "1 if the last reload of the settings was refused.", |s| {
+            Some(s.has_reload_failed)
+        }),
         gauge(
             "throng_peer_certificate_expiry_seconds",
             "Seconds until the certificate for peer links expires.",

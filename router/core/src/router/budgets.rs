@@ -17,6 +17,7 @@ use throng_wire::ids::ChannelId;
 use throng_wire::link::{Op, PeopleList, Request};
 
 use super::{Output, Router};
+use crate::entry::GroupLimits;
 use crate::limits::{BUDGET_REPORT_EVERY, CHARGES_LINGER, CHARGES_MAX};
 use crate::loops::{Charge, Cost, LoopMessage, Owner};
 
@@ -36,11 +37,16 @@ pub struct Budgets {
 impl Budgets {
     /// The names of the fields, for metrics.
     pub const NAMES: [&str; 4] = ["stored_bytes", "new_chats", "added_people", "uploaded_kb"];
+
+    fn rates(self) -> [Option<Rate>; 4] {
+        [self.stored_bytes, self.new_chats, self.added_people, self.uploaded_kb]
+    }
 }
 
 /// The remaining budgets of all users. The arrays are in the order of [`Budgets::NAMES`].
 #[derive(Debug)]
 pub(super) struct Balances {
+    seed: u64,
     rates: [Option<Rates>; 4],
     pub(super) refusals: [u64; 4],
     /// When a refusal was last reported, for each budget.
@@ -53,9 +59,9 @@ pub(super) struct Balances {
 
 impl Balances {
     pub(super) fn new(budgets: Budgets, seed: u64, has_siblings: bool) -> Self {
-        let rates = [budgets.stored_bytes, budgets.new_chats, budgets.added_people, budgets.uploaded_kb];
         Self {
-            rates: rates.map(|rate| rate.map(|rate| Rates::new(seed, rate))),
+            seed,
+            rates: budgets.rates().map(|rate| rate.map(|rate| Rates::new(seed, rate))),
             refusals: [0; 4],
             reported: [None; 4],
             unshared: has_siblings.then(Vec::new),
@@ -96,6 +102,17 @@ impl Balances {
 }
 
 impl<S: StateRead> Router<S> {
+    /// Replaces the operator's limits. A budget that has changed starts full, and the others keep their balances.
+    pub fn handle_limits(&mut self, budgets: Budgets, groups: GroupLimits) {
+        let changes = self.config.budgets.rates().into_iter().zip(budgets.rates());
+        for (rates, (old, new)) in self.balances.rates.iter_mut().zip(changes) {
+            if old != new {
+                *rates = new.map(|rate| Rates::new(self.balances.seed, rate));
+            }
+        }
+        (self.config.budgets, self.config.groups) = (budgets, groups);
+    }
+
     /// Charges a request to the budgets of its user.
     ///
     /// # Errors
