@@ -78,6 +78,7 @@ fn run(command: Command) -> Result<(), Failure> {
         Command::Restore(args) => backup::restore::run(&args),
         Command::MoveAccounts(args) => move_accounts::run(&args),
         Command::Verify(args) => verify::run(&args),
+        Command::Db { command } => command::db::run(command),
         Command::Hold(args) => hold::hold(&args),
         Command::Acquit(args) => hold::acquit(&args),
         Command::Doctor(args) => doctor::run(&args),

@@ -50,4 +50,4 @@ pub use log::{Log, LogConfig, LogDriver, LogReader, LogScrub, LogWriter};
 pub use open::{OpenOptions, Opened, open};
 pub use report::{Cause, Report, SubmitError, WorkerError};
 pub use space::{Space, SpaceWatch};
-pub use state::{BlockCounts, Pressure, RocksState, Scrub, StateConfig, View};
+pub use state::{BlockCounts, Pressure, RocksState, Scrub, StateConfig, TableFiles, View};

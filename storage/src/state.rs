@@ -5,6 +5,7 @@
 //! when its buffers are full, but never when it is closed. Only [`StateWrite::flush`] guarantees durability.
 
 mod blocks;
+mod inspect;
 mod levels;
 mod options;
 mod pressure;
@@ -26,6 +27,7 @@ use throng_storage_core::state::{
 };
 
 pub use blocks::BlockCounts;
+pub use inspect::TableFiles;
 pub use options::StateConfig;
 pub use pressure::Pressure;
 pub use scrub::Scrub;

@@ -2,6 +2,7 @@
 
 mod address;
 pub(crate) mod config;
+pub(crate) mod db;
 mod help;
 mod talk;
 pub(crate) mod user;
@@ -76,6 +77,12 @@ pub(crate) enum Command {
     MoveAccounts(MoveAccountsArgs),
     /// Compare all replicas of every shard and verify every checksum on disk.
     Verify(VerifyArgs),
+    /// Inspect the data directory of a node.
+    Db {
+        /// The command to run.
+        #[command(subcommand)]
+        command: db::DbCommand,
+    },
     /// Place or lift a legal hold on a channel. On hold, retention deletes nothing, and members cannot edit or delete
     /// messages.
     Hold(HoldArgs),

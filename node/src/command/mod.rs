@@ -4,6 +4,7 @@ pub(crate) mod backup;
 pub(crate) mod cluster;
 pub(crate) mod config;
 pub(crate) mod connect;
+pub(crate) mod db;
 pub(crate) mod demo;
 pub(crate) mod device;
 pub(crate) mod doctor;

@@ -1,5 +1,6 @@
 //! Retention, legal holds, `throng verify` and scrubs with real processes.
 
+mod inspect;
 mod purge;
 
 use std::fs;

@@ -13,7 +13,7 @@ use crate::limits::{SCRUB_OPEN_PAUSE, SCRUB_OPENS};
 
 /// A scrub in progress. It sees the files as of its start, so only data that was flushed by then.
 pub struct Scrub {
-    db: Db,
+    pub(super) db: Db,
     table: usize,
     from: Vec<u8>,
     rows: u64,
@@ -26,23 +26,27 @@ impl RocksState {
     /// # Errors
     /// [`StateError`] with the damaged file. The node must stop using this copy.
     pub fn scrub(&self) -> Result<Scrub, StateError> {
+        Scrub::start(self.inner.db.path())
+    }
+}
+
+impl Scrub {
+    pub(super) fn start(dir: &Path) -> Result<Self, StateError> {
         // If the first handle removes files after this one has read MANIFEST and before it opens them, they look lost.
         // Retrying tells these apart from files that are really lost.
-        let mut opened = Scrub::open(self.inner.db.path());
+        let mut opened = Self::open(dir);
         for _ in 0..SCRUB_OPENS {
             match &opened {
                 Err(error) if error.0.contains("No such file") => {
                     std::thread::sleep(SCRUB_OPEN_PAUSE);
-                    opened = Scrub::open(self.inner.db.path());
+                    opened = Self::open(dir);
                 }
                 _ => break,
             }
         }
         opened
     }
-}
 
-impl Scrub {
     fn open(dir: &Path) -> Result<Self, StateError> {
         let cache = rocksdb::Cache::new_lru_cache(4 << 20);
         let tables = TABLES.map(|table| {
