@@ -158,9 +158,14 @@ bootstrap_prometheus() {
     command -v ip >/dev/null || debian iproute2 "sets up the network of a namespace"
     command -v strace >/dev/null || debian "--no-install-recommends strace" "makes syncs slow"
     command -v curl >/dev/null || debian curl "guesses passwords"
+    command -v openssl >/dev/null || debian openssl "makes a certificate expire"
     command -v prometheus >/dev/null && command -v promtool >/dev/null && return
     debian "--no-install-recommends prometheus" "scrapes nodes and evaluates the alerts"
     as_root sh -c "service prometheus stop; update-rc.d prometheus disable" >/dev/null 2>&1 || true # as for nginx, above
+}
+
+bootstrap_pebble() {
+    command -v pebble-challtestsrv >/dev/null || debian "--no-install-recommends pebble" "a certificate authority for tests of ACME"
 }
 
 bootstrap_alertmanager() {
@@ -204,14 +209,14 @@ case ${1:-help} in
     help|-h|--help|tidy|seed|sim|spec|fuzz) ;; # nothing here links RocksDB
     ci)
         bootstrap_python; bootstrap_postgres; bootstrap_npm; bootstrap_browser; bootstrap_chaos; bootstrap_guest
-        bootstrap_prometheus; bootstrap_alertmanager; bootstrap_rocksdb
+        bootstrap_prometheus; bootstrap_alertmanager; bootstrap_pebble; bootstrap_rocksdb
         export THRONG_PROGRAMS=$root/target/debug # the suites use what `cargo test` has built
         ;;
     night)
         bootstrap_python; bootstrap_npm; bootstrap_browser; bootstrap_chaos; bootstrap_guest; bootstrap_rocksdb
         command -v "${FIREFOX_BIN:-firefox-esr}" >/dev/null || debian firefox-esr "tests WebTransport in a second browser"
         ;;
-    http) bootstrap_python; bootstrap_postgres; bootstrap_rocksdb ;;
+    http) bootstrap_python; bootstrap_postgres; bootstrap_pebble; bootstrap_rocksdb ;;
     peers|tls) bootstrap_python; bootstrap_npm; bootstrap_rocksdb ;;
     web) bootstrap_npm; bootstrap_browser; bootstrap_rocksdb ;;
     autobahn) bootstrap_python; bootstrap_rocksdb ;;

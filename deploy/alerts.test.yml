@@ -126,6 +126,24 @@ tests:
           - { labels: '{alertname="ThrongMemoryHigh"}', value: 1 }
           - { labels: '{alertname="ThrongCertificateExpiring"}', value: 1 }
 
+  - name: a public certificate fires if it is missing or its renewal is overdue
+    interval: 1m
+    input_series:
+      - { series: 'throng_public_certificate_expiry_seconds{name="missing"}', values: '0x10' }
+      - { series: 'throng_public_certificate_life_seconds{name="missing"}', values: '0x10' }
+      - { series: 'throng_public_certificate_expiry_seconds{name="overdue"}', values: '1123200x10' }
+      - { series: 'throng_public_certificate_life_seconds{name="overdue"}', values: '7776000x10' }
+      - { series: 'throng_public_certificate_expiry_seconds{name="short"}', values: '172800x10' }
+      - { series: 'throng_public_certificate_life_seconds{name="short"}', values: '518400x10' }
+      - { series: 'throng_public_certificate_expiry_seconds{name="long"}', values: '1296000x10' }
+      - { series: 'throng_public_certificate_life_seconds{name="long"}', values: '31536000x10' }
+    promql_expr_test:
+      - eval_time: 5m
+        expr: count by (name) (ALERTS{alertname="ThrongPublicCertificateExpiring", alertstate="firing"})
+        exp_samples:
+          - { labels: '{name="missing"}', value: 1 }
+          - { labels: '{name="overdue"}', value: 1 }
+
   - name: probes fire only if all probers of a node agree
     interval: 1m
     input_series:

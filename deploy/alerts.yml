@@ -201,6 +201,16 @@ groups:
           summary: "The peer certificate of {{ $labels.instance }} expires within a week."
           runbook: "runbook.md#throngcertificateexpiring"
 
+      # ACME renews with a third of the life left. Without a certificate, both sides are 0.
+      - alert: ThrongPublicCertificateExpiring
+        expr: throng_public_certificate_expiry_seconds <= clamp_max(throng_public_certificate_life_seconds / 5, 14 * 86400)
+        for: 5m
+        labels:
+          severity: warning
+        annotations:
+          summary: "The certificate {{ $labels.name }} of {{ $labels.instance }} is missing or expires soon."
+          runbook: "runbook.md#throngpubliccertificateexpiring"
+
       # More than one failure per second, and more failures than successes. The window replaces a waiting time.
       - alert: ThrongLoginsFailing
         expr: |

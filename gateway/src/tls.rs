@@ -1,20 +1,25 @@
 //! TLS configuration for TCP and QUIC: TLS 1.3 only, one provider (ring), no early data, no client certificates.
 
+mod domain;
 mod served;
 mod tickets;
 
 use std::path::Path;
 use std::sync::Arc;
+use std::time::Duration;
 
+use rustls::client::verify_server_cert_signed_by_trust_anchor;
 use rustls::crypto::{CryptoProvider, ring};
 use rustls::pki_types::pem::{self, PemObject};
-use rustls::pki_types::{CertificateDer, PrivateKeyDer};
-use rustls::server::{NoServerSessionStorage, ResolvesServerCert};
+use rustls::pki_types::{CertificateDer, PrivateKeyDer, UnixTime};
+use rustls::server::{NoServerSessionStorage, ParsedCertificate, ResolvesServerCert};
 use rustls::sign::{CertifiedKey, SingleCertAndKey};
-use rustls::{CipherSuite, ServerConfig, version};
+use rustls::{CipherSuite, RootCertStore, ServerConfig, version};
 use throng_runtime::quic::{self, QuicServerConfig};
+use throng_runtime::tls::CertificateLife;
 
-pub use served::ServedCertificate;
+pub use domain::Domain;
+pub use served::{CurrentCertificates, ServedCertificate};
 pub use tickets::TicketSecret;
 
 /// ALPN for frames on a QUIC stream.
@@ -63,6 +68,24 @@ impl Certificate {
         Ok(Self { chain, key: PrivateKeyDer::from_pem_file(key).map_err(CertificateError::Pem)? })
     }
 
+    /// Reads a key and its chain from one PEM text.
+    ///
+    /// # Errors
+    /// The text is malformed or has no key.
+    pub fn from_pem(pem: &str) -> Result<Self, CertificateError> {
+        let chain = CertificateDer::pem_slice_iter(pem.as_bytes()).collect::<Result<_, _>>();
+        let key = PrivateKeyDer::from_pem_slice(pem.as_bytes()).map_err(CertificateError::Pem)?;
+        Ok(Self { chain: chain.map_err(CertificateError::Pem)?, key })
+    }
+
+    /// Returns the validity period.
+    ///
+    /// # Errors
+    /// The chain is malformed or does not match the key.
+    pub fn life(&self) -> Result<CertificateLife, CertificateError> {
+        Ok(life_of(&self.certified()?)?)
+    }
+
     /// Builds the configuration for WebSocket over TLS.
     ///
     /// # Errors
@@ -87,6 +110,22 @@ impl Certificate {
     fn certified(&self) -> Result<CertifiedKey, CertificateError> {
         Ok(CertifiedKey::from_der(self.chain.clone(), self.key.clone_key(), &ring::default_provider())?)
     }
+}
+
+/// rustls reports the validity period only in its errors, and checks it before the issuer.
+fn life_of(certificate: &CertifiedKey) -> Result<CertificateLife, rustls::Error> {
+    use rustls::CertificateError::{BadEncoding, ExpiredContext, NotValidYetContext};
+    let parsed = ParsedCertificate::try_from(certificate.end_entity_cert()?)?;
+    let bound = |seconds| {
+        let time = UnixTime::since_unix_epoch(Duration::from_secs(seconds));
+        match verify_server_cert_signed_by_trust_anchor(&parsed, &RootCertStore::empty(), &[], time, &[]) {
+            Err(rustls::Error::InvalidCertificate(
+                NotValidYetContext { not_before: at, .. } | ExpiredContext { not_after: at, .. },
+            )) => Some(at.as_secs()),
+            _ => None,
+        }
+    };
+    Ok(CertificateLife { not_before: bound(0).unwrap_or(0), not_after: bound(u64::MAX).ok_or(BadEncoding)? })
 }
 
 /// Returns the cipher suites offered over TCP.

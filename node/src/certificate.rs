@@ -68,7 +68,7 @@ pub(crate) struct BrowserCertificates {
 impl BrowserCertificates {
     /// Makes the first two certificates, if they are needed.
     pub(crate) fn start(config: &Config, served: &ServedCertificate) -> Result<Option<Self>, Failure> {
-        if config.tls.is_some() || !config.roles.gateway {
+        if config.tls.is_some() || config.acme.is_some() || !config.roles.gateway {
             return Ok(None);
         }
         let mut own = Self { next: None, hashes: Arc::clone(&config.discovery.certificate_hashes) };
@@ -119,7 +119,8 @@ mod tests {
     fn a_certificate_for_browsers_is_announced_before_its_turn_and_never_presented_outside_its_life() {
         let keys = tempfile::tempdir().expect("a directory");
         let (chain, key) = paths(None, keys.path()).expect("made");
-        let served = ServedCertificate::load(chain, key, TicketSecret::shared(&[7; 32])).expect("loaded");
+        let served =
+            ServedCertificate::load(chain, key, Vec::new(), TicketSecret::shared(&[7; 32])).expect("loaded");
         let mut own = BrowserCertificates { next: None, hashes: Arc::default() };
         let mut on_day = |day: u64| -> Vec<String> {
             own.rotate((20_000 + day) * DAY_MS, &served).expect("made");

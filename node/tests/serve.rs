@@ -2,6 +2,7 @@
 
 mod access;
 mod accounts;
+mod acme;
 mod attacks;
 mod backup;
 mod channels;

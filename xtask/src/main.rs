@@ -42,8 +42,8 @@ Check it:
   spec            every requirement of wire/SPEC.md is cited by a test
   peers [ARGS]    clients on libraries that none of us wrote (websockets, aioquic, LSQUIC), against a real server
   web             the TypeScript packages: types, tests in Node.js and Chromium, sizes, committed builds
-  http [ARGS]     the accounts database on a real PostgreSQL, and Schemathesis against a real server; --seed N repeats
-                  a run
+  http [ARGS]     the accounts database on a real PostgreSQL, ACME against Pebble, and Schemathesis against a real
+                  server; --seed N repeats a run
   media [ARGS]    files with tus-js-client and a real S3 server (needs micromamba); --mib N, --cuts N, --stride N
   tls             sslyze and testssl.sh against a certificate of a private authority; records the verdicts
   autobahn        the Autobahn TestSuite against our WebSocket codec; records the verdicts

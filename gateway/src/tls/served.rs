@@ -1,40 +1,62 @@
 //! The certificate presented to clients. All loops of a process share it, and it is renewed without a restart.
 
 use std::path::PathBuf;
-use std::sync::{Arc, Mutex, MutexGuard, PoisonError};
+use std::sync::{Arc, Mutex};
 
 use rustls::ServerConfig;
 use rustls::server::{ClientHello, ResolvesServerCert};
 use rustls::sign::CertifiedKey;
 use throng_runtime::quic::{self, QuicServerConfig};
-use throng_runtime::tls::{FileWatch, Look};
+use throng_runtime::tls::{CertificateLife, FileWatch, Look};
 use throng_wire::http3;
 
-use super::{ALPN_QUIC, ALPN_TCP, Certificate, CertificateError, TicketSecret, server_config, tcp_provider};
+use super::domain::{Domain, lock};
+use super::{
+    ALPN_QUIC, ALPN_TCP, Certificate, CertificateError, TicketSecret, life_of, server_config, tcp_provider,
+};
+
+/// The only ALPN that an authority offers when it validates a name (RFC 8737 §3).
+const ALPN_ACME: &[u8] = b"acme-tls/1";
 
 /// A certificate and key loaded from files, and the secret for session tickets, which let returning clients skip the
 /// full handshake.
 #[derive(Debug)]
 pub struct ServedCertificate {
     files: FileWatch<2>,
-    current: Arc<Current>,
+    current: Arc<CurrentCertificates>,
     tickets: TicketSecret,
 }
 
 /// The current certificates. A lock is held only while copying a pointer.
 #[derive(Debug)]
-struct Current {
+pub struct CurrentCertificates {
+    /// These take precedence for their names.
+    domains: Vec<Arc<Domain>>,
     of_files: Mutex<Arc<CertifiedKey>>,
     /// Takes its place for WebTransport.
     for_browsers: Mutex<Option<Arc<CertifiedKey>>>,
 }
 
-fn lock<T>(mutex: &Mutex<T>) -> MutexGuard<'_, T> {
-    mutex.lock().unwrap_or_else(PoisonError::into_inner)
+impl CurrentCertificates {
+    /// Returns each domain with the validity period of its certificate. Without domains, the name is `tls_cert`.
+    pub fn lives(&self) -> Vec<(String, Option<CertificateLife>)> {
+        let of_files = Arc::clone(&lock(&self.of_files));
+        match self.domains.is_empty() {
+            true => vec![("tls_cert".into(), life_of(&of_files).ok())],
+            false => self.domains.iter().map(|domain| (domain.name().into(), domain.life())).collect(),
+        }
+    }
 }
 
-impl ResolvesServerCert for Current {
+impl ResolvesServerCert for CurrentCertificates {
     fn resolve(&self, hello: ClientHello<'_>) -> Option<Arc<CertifiedKey>> {
+        let domain = self.domains.iter().find(|domain| hello.server_name() == Some(domain.name()));
+        if hello.alpn().is_some_and(|mut offers| offers.all(|alpn| alpn == ALPN_ACME)) {
+            return lock(&domain?.challenge).clone();
+        }
+        if let Some(issued) = domain.and_then(|domain| lock(&domain.issued).clone()) {
+            return Some(issued);
+        }
         let is_browser = hello.alpn().is_some_and(|mut offers| offers.all(|alpn| alpn == http3::ALPN));
         let special = if is_browser { lock(&self.for_browsers).clone() } else { None };
         special.or_else(|| Some(Arc::clone(&lock(&self.of_files))))
@@ -46,11 +68,21 @@ impl ServedCertificate {
     ///
     /// # Errors
     /// [`CertificateError`].
-    pub fn load(chain: PathBuf, key: PathBuf, tickets: TicketSecret) -> Result<Self, CertificateError> {
+    pub fn load(
+        chain: PathBuf,
+        key: PathBuf,
+        domains: Vec<Arc<Domain>>,
+        tickets: TicketSecret,
+    ) -> Result<Self, CertificateError> {
         let files = FileWatch::new([chain, key]); // created before reading, so that a change in between is noticed
         let of_files = Mutex::new(Arc::new(certified(&files)?));
-        let current = Arc::new(Current { of_files, for_browsers: Mutex::default() });
+        let current = Arc::new(CurrentCertificates { domains, of_files, for_browsers: Mutex::default() });
         Ok(Self { files, current, tickets })
+    }
+
+    /// Returns a handle that follows all renewals.
+    pub fn current(&self) -> Arc<CurrentCertificates> {
+        Arc::clone(&self.current)
     }
 
     /// Returns the configuration for WebSocket over TLS, for all loops. It always uses the current certificate.
@@ -58,7 +90,9 @@ impl ServedCertificate {
     /// # Errors
     /// The provider lacks TLS 1.3, which ring does not.
     pub fn tcp_config(&self) -> Result<Arc<ServerConfig>, CertificateError> {
-        Ok(Arc::new(server_config(tcp_provider(), Arc::clone(&self.current) as _, &self.tickets, ALPN_TCP)?))
+        let mut config = server_config(tcp_provider(), self.current(), &self.tickets, ALPN_TCP)?;
+        config.alpn_protocols.extend(self.current.domains.first().map(|_| ALPN_ACME.to_vec()));
+        Ok(Arc::new(config))
     }
 
     /// Returns the configuration for QUIC, with Throng's transport settings.

@@ -33,7 +33,7 @@ fn paths(dir: &Path) -> [PathBuf; 2] {
 }
 
 fn load([chain, key]: [PathBuf; 2]) -> ServedCertificate {
-    ServedCertificate::load(chain, key, TicketSecret::shared(b"of the cluster")).expect("sound")
+    ServedCertificate::load(chain, key, Vec::new(), TicketSecret::shared(b"of the cluster")).expect("sound")
 }
 
 fn serve(certificate: &ServedCertificate) -> Running {

@@ -10,6 +10,7 @@ use throng_admin::ready::Ready;
 use throng_admin::scrub::ScrubView;
 use throng_admin::search::SearchView;
 use throng_admin::status::{DatabaseView, GatewayView, LOST};
+use throng_gateway::tls::CurrentCertificates;
 use throng_gateway::{CodeCounts, GatewayHandle, HOLDERS, LoopStats};
 use throng_gateway_core::{Denial, MemoryUse};
 use throng_router::RouterHandle;
@@ -55,6 +56,10 @@ pub struct Sources {
     pub cluster: String,
     /// Credentials for peer links.
     pub peer_tls: Option<PeerTls>,
+    /// The certificates for clients, if there is a client port.
+    pub certificates: Option<Arc<CurrentCertificates>>,
+    /// Numbers of ACME, if this process uses it.
+    pub orders: Option<Arc<throng_acme::Orders>>,
     /// Numbers of traces, if this process sends them.
     pub traces: Option<Arc<TraceCounts>>,
     /// Figures of the HTTP service, if this process has one.

@@ -195,6 +195,10 @@ pub(crate) struct ServeArgs {
     /// this node had before. Give this flag for one start only.
     #[arg(long)]
     pub(crate) adopt_database: bool,
+    /// Public name of this server. It gets a certificate from Let's Encrypt, whose terms you thereby accept, and listens
+    /// on port 443 with strict limits.
+    #[arg(long, value_delimiter = ',', value_name = "NAME,…")]
+    pub(crate) domain: Option<Vec<String>>,
     /// TLS certificate chain (PEM) for wss and QUIC. Without one, the node creates a development certificate.
     #[arg(long, value_name = "FILE", requires = "tls_key")]
     pub(crate) tls_cert: Option<PathBuf>,

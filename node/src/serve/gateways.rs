@@ -8,7 +8,7 @@ use std::sync::atomic::Ordering;
 use std::thread;
 use std::time::Duration;
 
-use throng_gateway::tls::{ServedCertificate, TicketSecret};
+use throng_gateway::tls::{CurrentCertificates, Domain, ServedCertificate, TicketSecret};
 use throng_gateway::{
     GatewayHandle, GatewayThread, HttpService, LoopConfig, LoopInput, QuicOptions, RemoteRouters, Routers,
     TcpOptions, TokenVerifier, spawn_quic, spawn_tcp,
@@ -113,11 +113,11 @@ impl GatewayRole {
         };
         machine.check().map_err(|sentence| Failure::Config(sentence.into()))?;
         let (chain, key) = certificate::paths(config.tls.as_ref(), &config.keys)?;
-        let bad =
-            |e| Failure::runtime(format!("certificate {} with key {}", chain.display(), key.display()), e);
+        let files = format!("certificate {} with key {}", chain.display(), key.display());
+        let bad = |e| Failure::runtime(&files, e);
         let secret = throng_tokens::shared_secret(&config.keys)?;
-        let tickets = TicketSecret::shared(&secret);
-        let certificate = ServedCertificate::load(chain.clone(), key.clone(), tickets).map_err(bad)?;
+        let (tickets, domains) = (TicketSecret::shared(&secret), domains(config));
+        let certificate = ServedCertificate::load(chain, key, domains, tickets).map_err(bad)?;
         let for_browsers = BrowserCertificates::start(config, &certificate)?;
         let Ports { listeners, sockets, address } = ports;
         let plan = Plan {
@@ -156,6 +156,10 @@ impl GatewayRole {
             })?);
         }
         Ok(Self { threads, quic_loops, backend, websocket: address, certificate, for_browsers, grace: None })
+    }
+
+    pub(crate) fn certificates(&self) -> Arc<CurrentCertificates> {
+        self.certificate.current()
     }
 
     pub(crate) fn backend(&self) -> Backend {
@@ -294,6 +298,10 @@ impl Plan<'_> {
     }
 }
 
+fn domains(config: &Config) -> Vec<Arc<Domain>> {
+    config.acme.as_ref().map(|acme| acme.domains.clone()).unwrap_or_default()
+}
+
 /// Returns the configured I/O back end, or by default io_uring if it is available and epoll otherwise.
 fn backend(config: &Config) -> Result<Backend, Failure> {
     let probed = config.backend.unwrap_or(Backend::IoUring).probe();
@@ -318,7 +326,11 @@ fn backend(config: &Config) -> Result<Backend, Failure> {
 pub(crate) fn bind(config: &Config) -> Result<Ports, Failure> {
     let wanted = config.listen;
     let failed = |what: &str, e: io::Error| {
-        Failure::runtime(format!("cannot listen on {wanted} ({what}); is another node running?"), e)
+        let hint = match e.kind() {
+            io::ErrorKind::PermissionDenied => "a port below 1024 needs root or CAP_NET_BIND_SERVICE",
+            _ => "is another node running?",
+        };
+        Failure::runtime(format!("cannot listen on {wanted} ({what}); {hint}"), e)
     };
     // With SO_REUSEPORT, a second process could silently share the port. This first bind without it detects that.
     let probe = |address| listen(address, ListenOptions::default());

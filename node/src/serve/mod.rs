@@ -45,6 +45,7 @@ use crate::settings::given::{Given, environment};
 use crate::settings::memory::MemoryLimit;
 
 mod access;
+mod acme;
 mod backup;
 mod claim;
 mod discovery;
@@ -83,6 +84,7 @@ pub(crate) struct Node {
     router: Option<RouterRole>,
     gateways: Option<GatewayRole>,
     http: Option<HttpRole>,
+    orders: Option<Arc<throng_acme::Orders>>,
     push: Option<PushRelay>,
     drainer: Option<Arc<Drainer>>,
     memory: Option<MemoryLimit>,
@@ -240,6 +242,7 @@ impl Node {
         let audit = audit.map_err(|e| Failure::runtime("cannot start the thread of the audit log", e))?;
         let http = HttpRole::start(config, &claim, &tokens, (&refusals, &audit), &cluster)?;
         let (remote, port) = (Remote { nodes: remote, tls: tls.clone() }, http.as_ref().map(HttpRole::port));
+        let orders = acme::start(config, http.as_ref())?;
         let push = PushRelay::start(config, &cluster, &remote)?;
         let start =
             |ports| GatewayRole::start(config, ports, &cluster, router.as_ref(), remote, &tokens, port);
@@ -267,6 +270,7 @@ impl Node {
             router,
             gateways,
             http,
+            orders,
             push,
             drainer,
             memory: config.memory.clone(),
@@ -322,6 +326,8 @@ impl Node {
             loops,
             cluster: cluster.to_string(),
             peer_tls: self.tls.clone(),
+            certificates: self.gateways.as_ref().map(GatewayRole::certificates),
+            orders: self.orders.clone(),
             traces: traces.transpose().map_err(|e| Failure::runtime("cannot start to send traces", e))?,
             http: self.http.as_ref().map(HttpRole::counters),
             refusals: Arc::clone(&self.refusals),
@@ -372,7 +378,8 @@ impl Node {
             }
             if self.http.as_ref().is_some_and(|http| http.has_accounts) {
                 let scheme = if websocket.ip().is_loopback() { "http" } else { "https" };
-                noteln!("  chat app    {scheme}://{websocket}");
+                let url = config.acme.as_ref().map_or(format!("{scheme}://{websocket}"), |acme| acme.url());
+                noteln!("  chat app    {url}");
             }
             let backend = self.gateways.as_ref().map_or(Backend::Epoll, GatewayRole::backend);
             let quic_loops = self.gateways.as_ref().map_or(0, GatewayRole::quic_loops);
@@ -398,7 +405,9 @@ impl Node {
             noteln!("  echo        ws://{echo}");
         }
         noteln!("  data        {}", config.data_dir.display());
-        if let Some(place) = quic.and_then(|address| place(address, &config.keys)) {
+        if let Some(place) =
+            quic.filter(|_| config.acme.is_none()).and_then(|address| place(address, &config.keys))
+        {
             // In a clone of the repository, `./x` runs the program.
             let is_clone = ["x", "xtask"].iter().all(|name| Path::new(name).exists());
             let program = if is_clone { "./x throng" } else { "throng" };

@@ -71,11 +71,16 @@ impl AccountsSettings {
 impl AccountsSection {
     /// Applies the defaults and checks the kind of database. `is_public` tells whether other hosts can reach the port:
     /// a server whose users come from its operator's own backend must not let strangers in by default. `file` is
-    /// the flag that replaces the setting.
+    /// the flag that replaces the setting, and `url` is the default of its setting.
     ///
     /// # Errors
     /// [`Failure::Config`] with the wrong setting.
-    pub(crate) fn resolve(self, is_public: bool, file: Option<&Path>) -> Result<AccountsSettings, Failure> {
+    pub(crate) fn resolve(
+        self,
+        is_public: bool,
+        file: Option<&Path>,
+        url: Option<String>,
+    ) -> Result<AccountsSettings, Failure> {
         let postgres = self.postgres().map_err(|why| Failure::Config(format!("accounts.{why}")))?;
         let devices_max = self.devices_max.unwrap_or(LOGINS_PER_ACCOUNT);
         if !(1..=LOGINS_PER_ACCOUNT_MAX).contains(&devices_max) {
@@ -98,7 +103,7 @@ impl AccountsSection {
         let outage_grace = outage_grace.filter(|grace| *grace <= OUTAGE_GRACE_MAX).ok_or_else(|| {
             Failure::Config("accounts.outage_grace must be a time from \"0\" to \"1d\"".into())
         })?;
-        let url = self.url.map(|url| url.trim_end_matches('/').to_owned());
+        let url = self.url.or(url).map(|url| url.trim_end_matches('/').to_owned());
         if url.as_ref().is_some_and(|url| Endpoint::check(url).is_err() || url.contains(['?', '#'])) {
             return Err(Failure::Config(
                 "accounts.url must be an address such as \"https://chat.example.org\"".into(),

@@ -24,6 +24,7 @@ use throng_wire::{NodeId, SLOTS, limits};
 use crate::cli::{LogFormat, ServeArgs};
 use crate::error::Failure;
 use crate::settings::accounts::{AccountsSection, AccountsSettings};
+use crate::settings::acme::{self, AcmeSection, AcmeSettings, Names};
 use crate::settings::budgets::BudgetsSection;
 use crate::settings::channels::ChannelsSection;
 use crate::settings::discovery::{DiscoverySection, DiscoverySettings};
@@ -53,6 +54,8 @@ pub(crate) struct File {
     join: Option<Vec<String>>,
     zone: Option<String>,
     keys: Option<PathBuf>,
+    domain: Option<Names>,
+    acme: AcmeSection,
     tls_cert: Option<PathBuf>,
     tls_key: Option<PathBuf>,
     peer_cert: Option<PathBuf>,
@@ -85,6 +88,23 @@ pub(crate) struct File {
 }
 
 impl File {
+    /// Returns the addresses for clients and for peers, and the profile that follows from them.
+    fn exposure(
+        &self,
+        args: &ServeArgs,
+        roles: Roles,
+        has_domain: bool,
+        proxies: &Proxies,
+    ) -> Result<(SocketAddr, SocketAddr, Profile), Failure> {
+        let default = || if has_domain { acme::public_address() } else { loopback(4400) };
+        let listen = args.listen.or(self.listen).unwrap_or_else(default);
+        let peer_listen = args.peer_listen.or(self.peer_listen).unwrap_or_else(|| loopback(4401));
+        // Without a client port, the requests of clients arrive at the peer port.
+        let entrance = if roles.gateway || roles.api { listen } else { peer_listen };
+        let name = self.limits.profile.as_deref().or(has_domain.then_some("strict"));
+        Ok((listen, peer_listen, Profile::choose(name, entrance, proxies)?))
+    }
+
     /// Returns the format of the log, which is needed before the other settings are checked.
     pub(crate) fn log_format(&self) -> Option<LogFormat> {
         self.log.format
@@ -181,6 +201,8 @@ pub(crate) struct Config {
     pub(crate) keys: PathBuf,
     /// Certificate chain and private key for clients.
     pub(crate) tls: Option<(PathBuf, PathBuf)>,
+    /// The public names, if their certificates come from ACME.
+    pub(crate) acme: Option<AcmeSettings>,
     /// Certificate, private key and authority for links to other nodes and gateways.
     pub(crate) peer_tls: Option<PeerTlsFiles>,
     /// Number of gateway loops for WebSocket.
@@ -270,17 +292,16 @@ impl Config {
     /// # Errors
     /// [`Failure::Config`] with the wrong setting and how to fix it.
     pub(crate) fn resolve(args: &ServeArgs, file: File) -> Result<Self, Failure> {
-        let data_dir = args.data_dir.clone().or(file.data_dir).unwrap_or_else(|| "throng-data".into());
+        let data_dir =
+            args.data_dir.clone().or(file.data_dir.clone()).unwrap_or_else(|| "throng-data".into());
         let roles = Roles::resolve(args.role.as_deref(), file.roles.as_deref())?;
         let number = args.node_id.or(file.cluster.node_id);
         let loops = args.loops.or(file.loops).unwrap_or_else(cores);
-        let listen = args.listen.or(file.listen).unwrap_or_else(|| loopback(4400));
+        let acme = file.acme.resolve(args.domain.as_deref(), file.domain.as_ref())?;
         let (proxies, latency) = (file.proxies.resolve()?, file.latency.resolve(args.probes)?);
-        let peer_listen = args.peer_listen.or(file.peer_listen).unwrap_or_else(|| loopback(4401));
-        // Without a client port, the requests of clients arrive at the peer port.
-        let entrance = if roles.gateway || roles.api { listen } else { peer_listen };
-        let profile = Profile::choose(file.limits.profile.as_deref(), entrance, &proxies)?;
-        let accounts = file.accounts.resolve(profile == Profile::Strict, args.accounts_file.as_deref())?;
+        let (listen, peer_listen, profile) = file.exposure(args, roles, acme.is_some(), &proxies)?;
+        let (is_public, url) = (profile == Profile::Strict, acme.as_ref().map(AcmeSettings::url));
+        let accounts = file.accounts.resolve(is_public, args.accounts_file.as_deref(), url)?;
         let (memory, caches) = file.limits.memory(args, roles)?;
         Self::checked(Self {
             listen,
@@ -293,6 +314,7 @@ impl Config {
             join: join(args.join.as_ref().or(file.join.as_ref()))?,
             keys: args.keys.clone().or(file.keys).unwrap_or_else(|| data_dir.join("keys")),
             tls: tls(args.tls_cert.clone().or(file.tls_cert), args.tls_key.clone().or(file.tls_key))?,
+            acme,
             peer_tls: peer_tls(args, [file.peer_cert, file.peer_key, file.peer_ca])?,
             loops,
             quic_loops: args.quic_loops.or(file.quic_loops).unwrap_or(loops),
@@ -326,7 +348,7 @@ impl Config {
             retention: file.retention.resolve()?,
             purge_every: file.retention.purge_every()?,
             scrub: file.scrub.resolve()?,
-            consent: file.channels.consent(profile == Profile::Strict && accounts.may_be_open()),
+            consent: file.channels.consent(is_public && accounts.may_be_open()),
             accounts,
             adopts_database: args.adopt_database,
             media: file.media.resolve()?,
@@ -347,10 +369,25 @@ impl Config {
             return Err(Failure::Config(format!("integrations.private_urls: {url:?} is not an http URL")));
         }
         self.check()?;
+        self.check_domain()?;
         let limits = self.clients.of_loop(self.sessions_max, self.loops.min(self.quic_loops) as u32);
         let heartbeat = Duration::from_millis(self.heartbeat_ms.into());
         let limits = GatewayConfig { body_max: self.body_max, heartbeat, ..limits };
         limits.check().map(|()| self).map_err(|sentence| Failure::Config(format!("limits: {sentence}")))
+    }
+
+    fn check_domain(&self) -> Result<(), Failure> {
+        let is_shared = self.accounts.postgres.is_some() || self.accounts.file.is_some();
+        let has_database =
+            self.accounts.enabled && (is_shared || (self.join.is_empty() && self.peers.len() <= 1));
+        let sentence = match self.acme {
+            Some(_) if self.tls.is_some() => "domain and tls_cert exclude each other",
+            Some(_) if self.gateway && !has_database => {
+                "domain needs accounts.enabled, and accounts.database in a cluster: certificates are stored there"
+            }
+            _ => return Ok(()),
+        };
+        Err(Failure::Config(sentence.into()))
     }
 
     fn check(&self) -> Result<(), Failure> {
@@ -606,6 +643,11 @@ mod tests {
         ("", "roles = []", "roles is empty"),
         ("", "tls_cert = \"a.pem\"", "tls_cert is set without tls_key"),
         ("", "tls_key = \"a.pem\"", "tls_key is set without tls_cert"),
+        ("--domain https://a.example", "", "is not a host name"),
+        ("", "domain = [\"../a\"]", "is not a host name"),
+        ("--domain a --tls-cert a --tls-key b", "", "exclude each other"),
+        ("--domain a --role gateway --join 127.0.0.1:1", "", "domain needs"),
+        ("--domain a", "acme.directory = \"http://a\"", "acme.directory is not"),
         ("", "[cluster]\nshards = 0", "shards must be between"),
         ("", "[cluster]\ncluster_id = \"xyz\"", "cluster_id \"xyz\" is not a cluster id"),
         ("", "[cluster]\npeers = { one = \"127.0.0.1:1\" }", "peers: \"one\" is not N=ADDR"),

@@ -1,6 +1,7 @@
 //! Settings from the configuration file, the environment and the flags.
 
 pub(crate) mod accounts;
+pub(crate) mod acme;
 pub(crate) mod budgets;
 pub(crate) mod channels;
 pub(crate) mod config;

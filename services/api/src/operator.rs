@@ -63,6 +63,21 @@ impl Operator {
         self.app.monitor.as_ref().map(Monitor::health)
     }
 
+    /// Returns what the gateways share about a public certificate.
+    pub async fn certificate(&self, name: String) -> Result<Option<String>, OperatorError> {
+        self.run(async move |app| Ok(app.store().await?.certificate(&name).await?)).await
+    }
+
+    /// Replaces the value of [`Self::certificate`]. Returns `false` if there is one, and it is not `old`.
+    pub async fn replace_certificate(
+        &self,
+        name: String,
+        old: String,
+        new: String,
+    ) -> Result<bool, OperatorError> {
+        self.run(async move |app| Ok(app.store().await?.replace_certificate(&name, &old, &new).await?)).await
+    }
+
     /// Creates an account, also if sign-up is closed or the name is reserved.
     pub async fn add(
         &self,

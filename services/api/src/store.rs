@@ -2,6 +2,7 @@
 //! tables have only texts and whole numbers.
 
 mod bots;
+mod certificates;
 mod claim;
 mod deliveries;
 mod driver;
@@ -268,6 +269,7 @@ fn migrator() -> Migrator {
         ("finding", include_str!("../migrations/5-finding.sql")),
         ("integrations", include_str!("../migrations/6-integrations.sql")),
         ("administration", include_str!("../migrations/7-administration.sql")),
+        ("certificates", include_str!("../migrations/8-certificates.sql")),
     ];
     let steps = (1..).zip(steps).map(|(number, (name, sql))| {
         Migration::new(number, name.into(), MigrationType::Simple, sql.into_sql_str(), false)

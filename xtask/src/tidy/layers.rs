@@ -55,6 +55,7 @@ const LAYERS: &[(&str, &[&str])] = &[
     ("throng-push", &["throng-base", "throng-wire", "throng-runtime", "throng-push-core"]),
     // The parts of a node that are not on the path of a message.
     ("throng-admin", &[]),
+    ("throng-acme", &["throng-runtime", "throng-gateway", "throng-api"]),
     (
         "throng-search",
         &[
@@ -84,6 +85,7 @@ const LAYERS: &[(&str, &[&str])] = &[
             "throng-api",
             "throng-push",
             "throng-admin",
+            "throng-acme",
             "throng-tokens",
         ],
     ),
@@ -112,6 +114,7 @@ const LAYERS: &[(&str, &[&str])] = &[
             "throng-push",
             "throng-search",
             "throng-admin",
+            "throng-acme",
             "throng-tokens",
             "throng-observability",
         ],

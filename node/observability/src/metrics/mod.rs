@@ -6,6 +6,7 @@
 //! ```
 
 mod buckets;
+mod certificates;
 mod discovery;
 mod encode;
 mod format;

@@ -7,6 +7,7 @@ use std::sync::atomic::Ordering;
 use throng_admin::status::{RouterView, Status};
 use throng_admin::store_view::StoreView;
 use throng_runtime::latency::{Stage, ThreadKind};
+use throng_runtime::tls::CertificateLife;
 use throng_wire::code::CODES;
 
 use super::StageTimes;
@@ -38,6 +39,10 @@ pub(super) struct Scrape {
     pub(super) transports: [(&'static str, u64); 3],
     /// Datagrams of WebTransport by their direction.
     pub(super) datagrams: [(&'static str, u64); 2],
+    /// The certificates for clients by their names.
+    pub(super) certificates: Vec<(String, Option<CertificateLife>)>,
+    /// Orders of certificates by their outcome.
+    pub(super) orders: Option<[(&'static str, u64); 2]>,
     pub(super) tokens_renewed: u64,
     pub(super) failed_key_downloads: u64,
     pub(super) pages_shared: u64,
@@ -66,6 +71,10 @@ impl Scrape {
             is_router_up,
             memory,
             memory_limit,
+            certificates: sources.certificates.iter().flat_map(|it| it.lives()).collect(),
+            orders: sources.orders.as_ref().map(|it| {
+                [("issued", it.issued.load(Ordering::Relaxed)), ("failed", it.failed.load(Ordering::Relaxed))]
+            }),
             tokens_renewed: sources.sum(|stats| &stats.tokens_renewed),
             failed_key_downloads: sources.refusals.failed_downloads(),
             pages_shared: sources.sum(|stats| &stats.pages_shared),

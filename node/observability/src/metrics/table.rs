@@ -27,6 +27,7 @@ pub(super) fn all() -> Vec<Metric> {
         super::search::all(),
         traces(),
         process(),
+        super::certificates::all(),
     ]
     .into_iter()
     .flatten()

@@ -24,6 +24,7 @@ pub(super) fn of(args: &ServeArgs) -> impl Iterator<Item = (&'static str, Value)
         ("join", args.join.clone().map(Value::from)),
         ("zone", text(&args.zone)),
         ("keys", path(&args.keys)),
+        ("domain", args.domain.clone().map(Value::from)),
         ("tls_cert", path(&args.tls_cert)),
         ("tls_key", path(&args.tls_key)),
         ("peer_cert", path(&args.peer_cert)),

@@ -35,6 +35,7 @@ const TABLES: &[(&str, &[&str])] = &[
     ("erasure_channels", &["user_id", "channel"]),
     ("retention_rules", &["tenant", "channel"]),
     ("ownership", &["place"]),
+    ("certificates", &["name"]),
 ];
 
 const ACCOUNTS: &str = "accounts";
@@ -201,6 +202,8 @@ impl Import {
         match account.map_err(failed)? {
             Some(_) => Err(io::Error::other("the database has accounts already")),
             None => {
+                // A gateway may have used the database before.
+                sqlx::query("DELETE FROM certificates").execute(&mut *changes).await.map_err(failed)?;
                 let mut import = Self { store, changes };
                 import.disown().await.map(|()| import)
             }

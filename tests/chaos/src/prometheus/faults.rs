@@ -49,6 +49,7 @@ pub(super) fn cause_all(nodes: &mut Nodes<'_>) -> Result<Vec<Process>> {
     damage_database(&nodes.slow)?;
     lasting.push(guess_passwords(&nodes.slow)?);
     shorten_certificates(&nodes.programs.throng, &nodes.three)?;
+    expire_public_certificate(&nodes.paused)?;
     nodes.three.kill(&[KILLED])?;
     Ok(lasting)
 }
@@ -103,6 +104,13 @@ fn damage_database(node: &Server) -> Result<()> {
         let path = node.data.join(format!("accounts.sqlite{ending}"));
         file::at(path, |path| File::options().write(true).open(path)?.write_all(&[0xff; 100]))
     })
+}
+
+/// Signs the certificate for clients again, so that it expires at once.
+fn expire_public_certificate(node: &Server) -> Result<()> {
+    let mut command = Command::new("openssl");
+    command.args(["x509", "-in", "dev-cert.pem", "-signkey", "dev-key.pem", "-days", "0"]);
+    file::write(node.keys().join("dev-cert.pem"), output_of(command.current_dir(node.keys()))?)
 }
 
 /// Replaces the peer certificates with ones that are valid for a day. Running nodes load them.
