@@ -217,7 +217,7 @@ case ${1:-help} in
         command -v "${FIREFOX_BIN:-firefox-esr}" >/dev/null || debian firefox-esr "tests WebTransport in a second browser"
         ;;
     http) bootstrap_python; bootstrap_postgres; bootstrap_pebble; bootstrap_rocksdb ;;
-    peers|tls) bootstrap_python; bootstrap_npm; bootstrap_rocksdb ;;
+    peers|phones|tls) bootstrap_python; bootstrap_npm; bootstrap_rocksdb ;;
     web) bootstrap_npm; bootstrap_browser; bootstrap_rocksdb ;;
     autobahn) bootstrap_python; bootstrap_rocksdb ;;
     readme) bootstrap_python; bootstrap_postgres; bootstrap_npm; bootstrap_chaos; bootstrap_alertmanager; bootstrap_rocksdb ;;

@@ -14,6 +14,15 @@ pub enum PushSubscription {
         p256dh: [u8; 65],
         /// Authentication secret of the browser.
         auth: [u8; 16],
+        /// Whether an app receives it, through UnifiedPush.
+        is_app: bool,
+    },
+    /// One of the operator's apps, which APNs or FCM reaches.
+    App {
+        /// Its name in the settings.
+        app: String,
+        /// The device's address at that provider, at most [`crate::limits::PUSH_ADDRESS_MAX`] bytes.
+        token: String,
     },
     /// Another provider, which the operator's webhook reaches.
     Webhook {
@@ -27,8 +36,13 @@ impl PushSubscription {
     pub fn address(&self) -> &str {
         match self {
             Self::Web { endpoint, .. } => endpoint,
-            Self::Webhook { token } => token,
+            Self::App { token, .. } | Self::Webhook { token } => token,
         }
+    }
+
+    /// Whether the device gets badges and removals. A browser must show a notification for every push message.
+    pub fn is_app(&self) -> bool {
+        matches!(self, Self::App { .. } | Self::Web { is_app: true, .. })
     }
 }
 
@@ -51,6 +65,10 @@ pub enum PushNotice {
         key: PushKey,
         /// The newest event of the channel.
         seq: Seq,
+        /// Whether the devices have to remove the notification of that event, because the user has read it.
+        is_removal: bool,
+        /// Number of channels whose notification the user has not read. Only apps get it.
+        badge: u32,
         /// The devices to notify.
         devices: Vec<(DeviceId, PushSubscription)>,
     },

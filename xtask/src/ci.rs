@@ -36,7 +36,8 @@ const BUILDS: &[Step] = &[("build tests", checks::build_tests), ("clippy", check
 
 /// Commands of `./x` that run next to [`BUILDS`], in two queues. They mostly wait for packages and for clients that
 /// pause. None of them uses cargo, which would wait until the builds have ended.
-const SUITES: [&[&str]; 2] = [&["peers", "load", "prometheus"], &["tls", "autobahn", "power", "media"]];
+const SUITES: [&[&str]; 2] =
+    [&["peers", "phones", "load", "prometheus"], &["tls", "autobahn", "power", "media"]];
 
 /// Steps that mostly wait for real nodes.
 const TESTS: &[Step] =

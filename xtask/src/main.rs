@@ -19,7 +19,7 @@ use std::fs;
 use std::process::ExitCode;
 
 use anyhow::{Result, anyhow};
-use throng_conformance::{autobahn, media, openapi, peers, tls};
+use throng_conformance::{autobahn, media, openapi, peers, phones, tls};
 use throng_rig::process::{cargo, run};
 use throng_rig::tally::Tally;
 use throng_rig::{programs, seed};
@@ -45,6 +45,7 @@ Check it:
   http [ARGS]     the accounts database on a real PostgreSQL, ACME against Pebble, and Schemathesis against a real
                   server; --seed N repeats a run
   media [ARGS]    files with tus-js-client and a real S3 server (needs micromamba); --mib N, --cuts N, --stride N
+  phones [ARGS]   notifications through stand-ins for APNs and FCM; --people N
   tls             sslyze and testssl.sh against a certificate of a private authority; records the verdicts
   autobahn        the Autobahn TestSuite against our WebSocket codec; records the verdicts
   load            short runs of the load generator against a real node, and its reports
@@ -105,6 +106,7 @@ fn main() -> ExitCode {
         "peers" => peers::run(&rest),
         "http" => openapi::run(&rest),
         "media" => media::run(&rest),
+        "phones" => phones::run(&rest),
         "tls" => tls::run(),
         "web" => web::run(),
         "readme" => readme::run(&rest),

@@ -5,7 +5,7 @@ use std::process::Command;
 
 use anyhow::{Context, Result};
 use serde_json::{Value, json};
-use throng_conformance::{autobahn, media, peers, tls};
+use throng_conformance::{autobahn, media, peers, phones, tls};
 use throng_rig::process::{cargo, output_of};
 use throng_rig::tally::Tally;
 use throng_rig::{results, seed};
@@ -28,6 +28,7 @@ const STEPS: &[Step] = &[
     ("web over polls", web::over_polls),
     ("firefox", web::firefox),
     ("media", media::night),
+    ("phones", phones::night),
     ("tls", tls::run),
     ("load", load::run),
     ("chaos", || throng_chaos::run(&[])),

@@ -149,8 +149,8 @@ fn connections_max(config: &Config) -> usize {
 fn push(config: &Config) -> Result<Option<Push>, Failure> {
     let key = if config.push.enabled { read_key(&config.keys)? } else { None };
     let (allow_private, has_webhook) = (config.push.allow_private, config.push.webhook.is_some());
-    let services = config.push.services.clone();
-    Ok(key.map(|key| Push { public_key: key.public(), allow_private, has_webhook, services }))
+    let (services, apps) = (config.push.services.clone(), config.push.apps.clone());
+    Ok(key.map(|key| Push { public_key: key.public(), allow_private, has_webhook, services, apps }))
 }
 
 /// Returns the database of accounts. A file in the data directory is right only for a node that is alone: with several,

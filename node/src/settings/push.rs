@@ -1,12 +1,18 @@
 //! `[push]`: notifications to devices without a session.
 
+use std::collections::BTreeMap;
+use std::path::PathBuf;
+
 use serde::Deserialize;
-use throng_push::Webhook;
+use throng_push::{ApnsSettings, AppSettings, Webhook};
 
 use crate::error::Failure;
 
 /// Shortest secret of the webhook, bytes.
 const SECRET_MIN: usize = 24;
+
+/// Longest name or id of an app, and longest text of its notifications, bytes. Apple accepts payloads of 4 KiB.
+const APP_TEXT_MAX: usize = 200;
 
 /// The push services of Chrome and most other browsers, Firefox, Safari and Edge.
 const SERVICES: [&str; 4] =
@@ -22,6 +28,27 @@ pub(crate) struct PushSection {
     webhook_secret: Option<String>,
     allow_private: bool,
     services: Option<Vec<String>>,
+    apns: BTreeMap<String, ApnsSection>,
+    fcm: BTreeMap<String, FcmSection>,
+}
+
+/// `[push.apns.NAME]` as written.
+#[derive(Clone, Debug, Deserialize)]
+#[serde(deny_unknown_fields)]
+struct ApnsSection {
+    key: PathBuf,
+    key_id: String,
+    team_id: String,
+    bundle_id: String,
+    sandbox: Option<bool>,
+    text: Option<String>,
+}
+
+/// `[push.fcm.NAME]` as written.
+#[derive(Clone, Debug, Deserialize)]
+#[serde(deny_unknown_fields)]
+struct FcmSection {
+    account: PathBuf,
 }
 
 /// How notifications are sent.
@@ -31,6 +58,8 @@ pub(crate) struct PushSettings {
     pub(crate) enabled: bool,
     /// The operator's address for push services, `mailto:` or `https:`.
     pub(crate) contact: Option<String>,
+    /// The apps that APNs and FCM reach, with their names.
+    pub(crate) apps: Vec<(String, AppSettings)>,
     /// Where notifications for other providers go.
     pub(crate) webhook: Option<Webhook>,
     /// Whether subscriptions may lead to private addresses, for tests.
@@ -75,6 +104,43 @@ impl PushSection {
                 "push.services has something other than host names in lower case, \"*.example\" and \"*\"",
             );
         }
-        Ok(PushSettings { enabled, contact, webhook, allow_private, services })
+        Ok(PushSettings {
+            enabled,
+            contact,
+            apps: apps(self.apns, self.fcm)?,
+            webhook,
+            allow_private,
+            services,
+        })
     }
+}
+
+fn apps(
+    apns: BTreeMap<String, ApnsSection>,
+    fcm: BTreeMap<String, FcmSection>,
+) -> Result<Vec<(String, AppSettings)>, Failure> {
+    if let Some(name) = apns.keys().find(|name| fcm.contains_key(*name)) {
+        return Err(Failure::Config(format!("push.apns.{name} and push.fcm.{name} need different names")));
+    }
+    let is_id = |id: &&String| {
+        (1..=APP_TEXT_MAX).contains(&id.len())
+            && id.bytes().all(|byte| byte.is_ascii_alphanumeric() || b".-_".contains(&byte))
+    };
+    let ids = apns.iter().flat_map(|(name, app)| [name, &app.key_id, &app.team_id, &app.bundle_id]);
+    if let Some(id) = ids.chain(fcm.keys()).find(|id| !is_id(id)) {
+        return Err(Failure::Config(format!(
+            "push: {id:?} is not the name or id of an app; use letters, digits, '.', '-' and '_'"
+        )));
+    }
+    let apns = apns.into_iter().map(|(name, app)| {
+        let ApnsSection { key, key_id, team_id, bundle_id, sandbox, text } = app;
+        let (is_sandbox, text) = (sandbox == Some(true), text.unwrap_or_else(|| "New message".into()));
+        if !(1..=APP_TEXT_MAX).contains(&text.len()) {
+            return Err(Failure::Config(format!(
+                "push.apns.{name}.text must have 1 to {APP_TEXT_MAX} bytes"
+            )));
+        }
+        Ok((name, AppSettings::Apns(ApnsSettings { key, key_id, team_id, bundle_id, is_sandbox, text })))
+    });
+    apns.chain(fcm.into_iter().map(|(name, app)| Ok((name, AppSettings::Fcm(app.account))))).collect()
 }

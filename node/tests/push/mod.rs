@@ -100,6 +100,7 @@ fn subscriptions_are_checked() {
         json!({"endpoint": "http://127.0.0.1:1/", "keys": keys}),
         json!({"endpoint": "https://push.example/1", "keys": {"p256dh": "BA", "auth": "BA"}}),
         json!({"token": "apns:1"}),
+        json!({"app": "ios", "token": "00"}),
         json!({"token": "x", "endpoint": "https://push.example/1", "keys": keys}),
     ] {
         let (status, answer) = bob.ask("PUT", "/v1/devices/self/push", Some(&wrong));
@@ -109,4 +110,46 @@ fn subscriptions_are_checked() {
     let right = json!({"endpoint": endpoint, "expirationTime": null, "keys": keys});
     assert_eq!(bob.ask("PUT", "/v1/devices/self/push", Some(&right)).0, 204);
     assert_eq!(bob.ask("DELETE", "/v1/devices/self/push", None).0, 204);
+}
+
+#[test]
+fn an_app_with_unified_push_gets_badges_and_removals() {
+    let dir = tempfile::tempdir().expect("a directory");
+    let (node, service) = (start(dir.path()), push_service(0));
+    let [mut alice, mut bob] = ["alice", "bob"].map(|name| Person::log_in(&node, name));
+    let mut body: Value =
+        serde_json::from_str(&service.subscribe().expect("random bytes").to_json()).expect("JSON");
+    body["unified_push"] = true.into();
+    assert_eq!(bob.ask("PUT", "/v1/devices/self/push", Some(&body)).0, 204);
+    let channel = alice.open(&bob);
+    let seq = send(&mut alice, &channel, "hello");
+    for (place, kind, badge) in [(0, "notification", 1), (1, "removal", 0)] {
+        let message = rig::wait(kind, || service.messages().get(place).cloned());
+        let expected = json!({"type": kind, "user": bob.id, "channel": channel.rsplit('/').next(), "seq": seq, "badge": badge});
+        assert_eq!(serde_json::from_str::<Value>(&message.payload).expect("JSON"), expected);
+        assert_eq!(bob.ask("PUT", &format!("{channel}/read"), Some(&json!({"seq": seq}))).0, 204);
+    }
+    assert_eq!(service.faults(), [""; 0]);
+}
+
+#[test]
+fn a_node_refuses_to_start_with_an_app_that_cannot_work() {
+    let dir = tempfile::tempdir().expect("a directory");
+    let file = dir.path().join("throng.toml");
+    let apns = format!("[push.apns.a]\nkey = {file:?}\nkey_id = \"K\"\nteam_id = \"T\"\nbundle_id = \"b\"\n");
+    let fcm = format!("[push.fcm.a]\naccount = {file:?}\n");
+    for (settings, words) in [
+        (&apns, ["push.apns.a.key", "not a .p8 key"]),
+        (&fcm, ["push.fcm.a.account", "service account"]),
+        (&apns.replace("\"b\"", "\"b c\""), ["\"b c\"", "use letters"]),
+        (&format!("{apns}{fcm}"), ["push.fcm.a", "different names"]),
+    ] {
+        fs::write(&file, settings).expect("written");
+        let said = rig::run(serve(&dir.path().join("data")).arg("--config").arg(&file));
+        assert!(
+            said.code == Some(2) && words.iter().all(|word| said.stderr.contains(word)),
+            "{}",
+            said.stderr
+        );
+    }
 }

@@ -148,6 +148,10 @@ const _: () = assert!(PUSH_DEVICES_MAX <= throng_wire::limits::LOG_OUT_DEVICES_M
 /// Open notifications of one user, one per channel. Above it, the oldest is dropped. *Replicated.*
 pub const PUSH_OPEN_PER_USER_MAX: usize = 32;
 
+/// Notifications that the apps of one user are known to show, 20 bytes each, and so the highest badge. Above it, the oldest
+/// is forgotten. A user may have as many open removals. *Replicated.*
+pub const PUSH_SHOWN_MAX: usize = 99;
+
 /// Open notifications of one shard's users, about 100 bytes each: 64 shards take at most 100 MB. Above it, new ones are
 /// dropped. *Replicated.*
 pub const PUSH_OPEN_MAX: usize = 16_384;

@@ -17,6 +17,8 @@ pub struct Push {
     pub allow_private: bool,
     /// Whether a webhook reaches other providers.
     pub has_webhook: bool,
+    /// The apps that APNs and FCM reach, with their names.
+    pub apps: Vec<(String, throng_push::AppSettings)>,
     /// Hosts of the push services that devices may choose. An asterisk at the beginning stands for any text.
     pub services: Vec<String>,
 }

@@ -27,14 +27,18 @@ pub(crate) struct PushKey {
     public_key: String,
 }
 
-/// Where a device gets notifications: the JSON of a browser's `PushSubscription`, or a `token`.
+/// Where a device gets notifications: the JSON of a browser's `PushSubscription`, `app` and `token`, or only a `token`.
 #[derive(Deserialize, ToSchema)]
 pub(crate) struct NewSubscription {
     /// URL of the browser's push service.
     #[schema(example = "https://push.example/send/abc")]
     endpoint: Option<String>,
     keys: Option<BrowserKeys>,
-    /// Address at another provider, which the operator's webhook gets with each notification.
+    /// Set it if `endpoint` is from UnifiedPush. The device then also gets badges and removals.
+    unified_push: Option<bool>,
+    /// The name that the operator has given to your app for APNs or FCM.
+    app: Option<String>,
+    /// The device's token from APNs, in hexadecimal, or from FCM. Without `app`, the operator's webhook gets it.
     token: Option<String>,
 }
 
@@ -95,8 +99,8 @@ fn push_of(app: &App) -> Result<&Push, Problem> {
 
 fn read(new: NewSubscription, push: &Push) -> Result<PushSubscription, Problem> {
     let wrong = |detail: &str| Problem::new(Code::PROTOCOL, detail);
-    let subscription = match (new.endpoint, new.keys, new.token) {
-        (Some(endpoint), Some(keys), None) => {
+    let subscription = match (new.endpoint, new.keys, new.token, new.app) {
+        (Some(endpoint), Some(keys), None, None) => {
             let is_allowed =
                 endpoint.starts_with("https://") || (push.allow_private && endpoint.starts_with("http://"));
             if !is_allowed {
@@ -113,11 +117,19 @@ fn read(new: NewSubscription, push: &Push) -> Result<PushSubscription, Problem> 
                 endpoint,
                 p256dh: p256dh.ok_or_else(|| wrong("keys.p256dh is not a public key."))?,
                 auth: decode(&keys.auth).ok_or_else(|| wrong("keys.auth is not a secret of 16 bytes."))?,
+                is_app: new.unified_push == Some(true),
             }
         }
-        (None, None, Some(token)) if push.has_webhook => PushSubscription::Webhook { token },
-        (None, None, Some(_)) => return Err(wrong("This server has no webhook for other providers.")),
-        _ => return Err(wrong("Send endpoint and keys, or a token.")),
+        (None, None, Some(token), Some(app)) => match push.apps.iter().find(|(name, _)| *name == app) {
+            Some((_, settings)) if settings.accepts(&token) => PushSubscription::App { app, token },
+            Some(_) => return Err(wrong("token is not a device token. Send those of APNs in hexadecimal.")),
+            None => return Err(wrong("This server has no such app in push.apns or push.fcm.")),
+        },
+        (None, None, Some(token), None) if push.has_webhook => PushSubscription::Webhook { token },
+        (None, None, Some(_), None) => {
+            return Err(wrong("Send app too: this server has no webhook for other providers."));
+        }
+        _ => return Err(wrong("Send endpoint and keys, or app and token.")),
     };
     match subscription.address().len() {
         1..=PUSH_ADDRESS_MAX => Ok(subscription),

@@ -115,7 +115,7 @@ fn a_server_may_keep_people_from_creating_accounts() {
 fn devices_choose_only_push_services_that_the_operator_allows() {
     let services = vec!["fcm.googleapis.com".into(), "*.push.apple.com".into()];
     let (public_key, allow_private, has_webhook) = ("key".into(), false, false);
-    let push = throng_api::Push { public_key, allow_private, has_webhook, services };
+    let push = throng_api::Push { public_key, allow_private, has_webhook, services, apps: Vec::new() };
     let rig = Rig::start_with(|options| options.push = Some(push));
     let token = text(&bob(&rig), "access_token");
     let keys = json!({"p256dh": format!("BA{}", "A".repeat(85)), "auth": "A".repeat(22)});

@@ -1,38 +1,32 @@
 //! Carries out one request and interprets the answer.
 
-use std::sync::{Arc, Mutex, PoisonError};
-use std::time::{Duration, Instant, SystemTime};
+use std::collections::HashMap;
+use std::sync::Arc;
+use std::time::Instant;
 
 use bytes::Bytes;
 use http_body_util::{BodyExt, Full, Limited};
 use hyper::body::Incoming;
-use hyper::header::RETRY_AFTER;
 use hyper::{Request, Response, StatusCode};
 use rustls::ClientConfig;
 use throng_push_core::Outcome;
 use throng_wire::push::PushSubscription;
 use tokio::time::timeout;
 
+use crate::answer::{ANSWER_BYTES_MAX, LastLogged, REQUEST_TIME_MAX, retry_after};
+use crate::apps::AppClient;
 use crate::connection::{Idle, Target, Unreachable, connect};
 use crate::options::Options;
 use crate::request::build;
-
-/// How long a request may take, with the connection.
-const REQUEST_TIME_MAX: Duration = Duration::from_secs(15);
-
-/// Bytes of an answer that are read, so that the connection can be used again.
-const ANSWER_BYTES_MAX: usize = 16 * 1024;
-
-/// Minimum time between log lines about failed notifications. Anyone may subscribe with a service that refuses all.
-const FAILURES_LOGGED_EVERY: Duration = Duration::from_secs(60);
 
 /// What all requests share.
 #[derive(Debug)]
 pub(crate) struct Client {
     pub(crate) options: Options,
     pub(crate) tls: Arc<ClientConfig>,
+    pub(crate) apps: HashMap<String, AppClient>,
     /// When a failure was last logged: of push services, and of the webhook, which users must not be able to hide.
-    pub(crate) logged: Mutex<[Option<Instant>; 2]>,
+    pub(crate) logged: [LastLogged; 2],
 }
 
 impl Client {
@@ -41,6 +35,7 @@ impl Client {
     pub(crate) fn pool_of(&self, notification: &throng_push_core::Request) -> String {
         match &notification.subscription {
             PushSubscription::Webhook { .. } => "webhook".into(),
+            PushSubscription::App { .. } => String::new(),
             PushSubscription::Web { endpoint, .. } => Target::new(endpoint, self.options.allow_private)
                 .map_or(String::new(), |target| target.origin()),
         }
@@ -52,6 +47,11 @@ impl Client {
         notification: &throng_push_core::Request,
         idle: Option<Idle>,
     ) -> (Outcome, Option<Idle>) {
+        if let PushSubscription::App { app, .. } = &notification.subscription
+            && let Some(app) = self.apps.get(app)
+        {
+            return (app.send(notification).await, None);
+        }
         let is_webhook = matches!(notification.subscription, PushSubscription::Webhook { .. });
         let (target, request) = match build(&self.options, notification) {
             Ok(built) => built,
@@ -112,9 +112,7 @@ impl Client {
     }
 
     fn log(&self, to: &str, is_webhook: bool, reason: &str) {
-        let logged = &mut self.logged.lock().unwrap_or_else(PoisonError::into_inner)[usize::from(is_webhook)];
-        if logged.is_none_or(|at| at.elapsed() >= FAILURES_LOGGED_EVERY) {
-            *logged = Some(Instant::now());
+        if self.logged[usize::from(is_webhook)].is_due() {
             let receiver = if is_webhook { "the webhook" } else { "a push service" };
             tracing::warn!(to, reason, "cannot send a push notification to {receiver}");
         }
@@ -136,11 +134,4 @@ fn judge(response: &Response<Incoming>, is_webhook: bool) -> Outcome {
         _ if status.is_server_error() => Outcome::Failed(retry_after(response)),
         _ => Outcome::Refused,
     }
-}
-
-/// Reads `Retry-After`: seconds or a date (RFC 9110 §10.2.3).
-fn retry_after(response: &Response<Incoming>) -> Option<Duration> {
-    let wish = response.headers().get(RETRY_AFTER)?.to_str().ok()?;
-    let seconds = wish.parse().ok().map(Duration::from_secs);
-    seconds.or_else(|| httpdate::parse_http_date(wish).ok()?.duration_since(SystemTime::now()).ok())
 }

@@ -8,8 +8,9 @@ use std::time::{Duration, Instant};
 
 use bytes::Bytes;
 use http_body_util::Full;
-use hyper::Uri;
 use hyper::client::conn::http1::{self, SendRequest};
+use hyper::header::HOST;
+use hyper::{Request, Uri};
 use hyper_util::rt::TokioIo;
 use rustls::pki_types::ServerName;
 use rustls::{ClientConfig, RootCertStore};
@@ -35,6 +36,20 @@ pub(crate) enum Unreachable {
     /// The network or the host failed.
     Failed(io::Error),
 }
+
+impl From<Unreachable> for io::Error {
+    fn from(reason: Unreachable) -> Self {
+        match reason {
+            Unreachable::Forbidden(reason) => Self::new(io::ErrorKind::InvalidInput, reason),
+            Unreachable::Failed(error) => error,
+        }
+    }
+}
+
+/// A connection with or without TLS and a proxy.
+pub(crate) trait Stream: AsyncRead + AsyncWrite + Unpin + Send + 'static {}
+
+impl<S: AsyncRead + AsyncWrite + Unpin + Send + 'static> Stream for S {}
 
 /// Where a request goes.
 #[derive(Clone, Debug)]
@@ -72,6 +87,13 @@ impl Target {
         let scheme = if self.is_tls { "https" } else { "http" };
         format!("{scheme}://{}", self.uri.authority().map_or("", |authority| authority.as_str()))
     }
+}
+
+/// Starts a POST request to a target.
+pub(crate) fn post(target: &Target) -> hyper::http::request::Builder {
+    let path = target.uri.path_and_query().map_or("/", |path| path.as_str());
+    let host = target.uri.authority().map_or("", |authority| authority.as_str());
+    Request::post(path).header(HOST, host)
 }
 
 /// An open connection that has no request.
@@ -118,18 +140,33 @@ pub(crate) async fn connect(
     tls: &Arc<ClientConfig>,
     allow_private: bool,
 ) -> Result<SendRequest<Full<Bytes>>, Unreachable> {
-    let addresses = resolve(target, allow_private).await;
+    let opened = http1::handshake(TokioIo::new(dial(target, tls, allow_private).await?)).await;
+    let (requests, connection) = opened.map_err(|error| Unreachable::Failed(io::Error::other(error)))?;
+    tokio::spawn(async move {
+        let _ = connection.await; // the request reports the error
+    });
+    Ok(requests)
+}
+
+/// Does the same as [`connect`], but leaves the version of HTTP to the caller.
+pub(crate) async fn dial(
+    target: &Target,
+    tls: &Arc<ClientConfig>,
+    allow_private: bool,
+) -> Result<Box<dyn Stream>, Unreachable> {
     if let Some(proxy) = proxy::of(&target.uri).filter(|_| target.is_tls) {
         // Behind a proxy, names of the outside often do not resolve. The proxy then decides which addresses are allowed.
-        if let Err(forbidden @ Unreachable::Forbidden(_)) = addresses {
+        if !allow_private && let Err(forbidden @ Unreachable::Forbidden(_)) = resolve(target, false).await {
             return Err(forbidden);
         }
         let authority = format!("{}:{}", target.uri.host().unwrap_or_default(), target.port);
         let stream = proxy::tunnel(&proxy, &authority).await.map_err(Unreachable::Failed)?;
         return open_tls(stream, target, tls).await;
     }
-    let stream = TcpStream::connect(&*addresses?).await.map_err(Unreachable::Failed)?;
-    if target.is_tls { open_tls(stream, target, tls).await } else { open(stream).await }
+    let stream =
+        TcpStream::connect(&*resolve(target, allow_private).await?).await.map_err(Unreachable::Failed)?;
+    stream.set_nodelay(true).map_err(Unreachable::Failed)?; // requests over HTTP/2 must not wait for each other
+    if target.is_tls { open_tls(stream, target, tls).await } else { Ok(Box::new(stream)) }
 }
 
 async fn resolve(target: &Target, allow_private: bool) -> Result<Vec<SocketAddr>, Unreachable> {
@@ -142,26 +179,15 @@ async fn resolve(target: &Target, allow_private: bool) -> Result<Vec<SocketAddr>
     }
 }
 
-async fn open_tls<S: AsyncRead + AsyncWrite + Unpin + Send + 'static>(
-    stream: S,
+async fn open_tls(
+    stream: impl Stream,
     target: &Target,
     tls: &Arc<ClientConfig>,
-) -> Result<SendRequest<Full<Bytes>>, Unreachable> {
+) -> Result<Box<dyn Stream>, Unreachable> {
     let name = ServerName::try_from(target.host.clone())
         .map_err(|_| Unreachable::Forbidden("the endpoint has no valid host name"))?;
     let stream = TlsConnector::from(Arc::clone(tls)).connect(name, stream).await;
-    open(stream.map_err(Unreachable::Failed)?).await
-}
-
-async fn open<S: AsyncRead + AsyncWrite + Unpin + Send + 'static>(
-    stream: S,
-) -> Result<SendRequest<Full<Bytes>>, Unreachable> {
-    let opened = http1::handshake(TokioIo::new(stream)).await;
-    let (requests, connection) = opened.map_err(|error| Unreachable::Failed(io::Error::other(error)))?;
-    tokio::spawn(async move {
-        let _ = connection.await; // the request reports the error
-    });
-    Ok(requests)
+    Ok(Box::new(stream.map_err(Unreachable::Failed)?))
 }
 
 #[cfg(test)]

@@ -11,8 +11,7 @@ use hyper::client::conn::http1::SendRequest;
 use hyper::{HeaderMap, Method, Response, StatusCode};
 use rustls::ClientConfig;
 
-use crate::connection::{Idle, Target, Unreachable, connect, tls_config};
-use crate::request::post;
+use crate::connection::{Idle, Target, connect, post, tls_config};
 
 /// Longest answer that is accepted, bytes.
 const ANSWER_BYTES_MAX: usize = 64 * 1024;
@@ -38,7 +37,7 @@ impl Endpoint {
     /// # Errors
     /// The URL is neither `http:` nor `https:`, or contains a user name.
     pub fn check(url: &str) -> io::Result<()> {
-        Target::new(url, true).map(drop).map_err(to_io)
+        Target::new(url, true).map(drop).map_err(io::Error::from)
     }
 
     /// Whether a URL is `https:`, or stays on this machine.
@@ -54,7 +53,7 @@ impl Endpoint {
     /// # Errors
     /// The same as for [`Self::check`].
     pub fn new(url: &str, headers: HeaderMap) -> io::Result<Self> {
-        let target = Target::new(url, true).map_err(to_io)?;
+        let target = Target::new(url, true)?;
         Ok(Self { target, headers, tls: tls_config()?, allow_private: true, idle: None })
     }
 
@@ -63,7 +62,7 @@ impl Endpoint {
     /// # Errors
     /// The URL is not `https:`, or contains a user name.
     pub fn public(url: &str, headers: HeaderMap) -> io::Result<Self> {
-        let target = Target::new(url, false).map_err(to_io)?;
+        let target = Target::new(url, false)?;
         Ok(Self { target, headers, tls: tls_config()?, allow_private: false, idle: None })
     }
 
@@ -112,7 +111,7 @@ impl Endpoint {
         request.headers_mut().extend(self.headers.clone());
         let mut requests = match self.idle.take().filter(Idle::is_usable) {
             Some(idle) => idle.requests,
-            None => connect(&self.target, &self.tls, self.allow_private).await.map_err(to_io)?,
+            None => connect(&self.target, &self.tls, self.allow_private).await?,
         };
         let response = requests.send_request(request).await.map_err(io::Error::other)?;
         Ok((requests, response))
@@ -124,12 +123,5 @@ impl Endpoint {
             self.idle = Some(Idle { requests, since: Instant::now() });
         }
         Ok(body.to_bytes())
-    }
-}
-
-fn to_io(reason: Unreachable) -> io::Error {
-    match reason {
-        Unreachable::Forbidden(reason) => io::Error::new(io::ErrorKind::InvalidInput, reason),
-        Unreachable::Failed(error) => error,
     }
 }

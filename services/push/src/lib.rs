@@ -2,7 +2,7 @@
 //!
 //! ```text
 //!   router loop ─ PushNotice ─► Service: one thread with the machine of `throng-push-core`
-//!               ◄ PushReport ──┘     └─ a task per request ─► push services of browsers (RFC 8030), webhook
+//!               ◄ PushReport ──┘     └─ a task per request ─► push services of browsers (RFC 8030), APNs, FCM, webhook
 //! ```
 //!
 //! [`Service::start`] starts the thread, and [`Port::give`] passes a notice to it. The service has no state that
@@ -10,6 +10,8 @@
 //!
 //! [`Endpoint`] offers the same HTTP client to other parts of a node.
 
+mod answer;
+mod apps;
 mod client;
 mod connection;
 mod endpoint;
@@ -19,6 +21,7 @@ mod proxy;
 mod request;
 mod service;
 
+pub use apps::{ApnsSettings, App, AppSettings};
 pub use endpoint::Endpoint;
 pub use keys::VapidKey;
 pub use options::{Options, Webhook};

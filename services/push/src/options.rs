@@ -4,6 +4,7 @@ use std::sync::Arc;
 
 use throng_runtime::follow::Followed;
 
+use crate::apps::App;
 use crate::keys::VapidKey;
 
 /// How notifications are sent.
@@ -13,7 +14,9 @@ pub struct Options {
     pub key: VapidKey,
     /// The operator's `mailto:` or `https:` address, for push services that require one.
     pub contact: Option<String>,
-    /// Reaches providers other than Web Push.
+    /// The apps that APNs and FCM reach.
+    pub apps: Vec<Arc<App>>,
+    /// Reaches other providers.
     pub webhook: Option<Webhook>,
     /// Allows endpoints on private networks, and without TLS. Only for tests: anyone who may subscribe could otherwise
     /// send requests into the network of the server.

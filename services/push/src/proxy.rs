@@ -31,6 +31,7 @@ async fn open(proxy: &Intercept, authority: &str) -> io::Result<TokioIo<Upgraded
     let host = uri.host().filter(|_| uri.scheme_str() == Some("http"));
     let host = host.ok_or_else(|| io::Error::other("its URL must begin with http://"))?;
     let stream = TcpStream::connect(format!("{host}:{}", uri.port_u16().unwrap_or(80))).await?;
+    stream.set_nodelay(true)?;
     let (mut requests, connection) =
         http1::handshake(TokioIo::new(stream)).await.map_err(io::Error::other)?;
     tokio::spawn(connection.with_upgrades()); // the request reports its error

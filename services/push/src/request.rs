@@ -5,14 +5,14 @@ use std::io;
 use bytes::Bytes;
 use http_body_util::Full;
 use hyper::Request;
-use hyper::header::{AUTHORIZATION, CONTENT_ENCODING, CONTENT_TYPE, HOST};
+use hyper::header::{AUTHORIZATION, CONTENT_ENCODING, CONTENT_TYPE};
 use ring::hmac;
 use throng_push_core::limits::TIME_TO_LIVE;
 use throng_push_core::{payload, topic, webhook};
 use throng_runtime::unix_millis;
 use throng_wire::push::PushSubscription;
 
-use crate::connection::{Target, Unreachable};
+use crate::connection::{Target, Unreachable, post};
 use crate::keys::seal;
 use crate::options::Options;
 
@@ -24,15 +24,17 @@ pub(crate) fn build(
     let throng_push_core::Request { key, seq, device, subscription, .. } = notification;
     let now_s = unix_millis() / 1_000;
     match subscription {
-        PushSubscription::Web { endpoint, p256dh, auth } => {
+        PushSubscription::Web { endpoint, p256dh, auth, .. } => {
             let target = Target::new(endpoint, options.allow_private)?;
             let body =
-                seal(p256dh, auth, payload(key, *seq).as_bytes()).map_err(|error| match error.kind() {
-                    io::ErrorKind::InvalidData => {
-                        Unreachable::Forbidden("the key of the subscription is not valid")
-                    }
-                    _ => Unreachable::Failed(error),
-                })?;
+                seal(p256dh, auth, payload(notification).to_string().as_bytes()).map_err(
+                    |error| match error.kind() {
+                        io::ErrorKind::InvalidData => {
+                            Unreachable::Forbidden("the key of the subscription is not valid")
+                        }
+                        _ => Unreachable::Failed(error),
+                    },
+                )?;
             let authorization =
                 options.key.authorization(&target.origin(), options.contact.as_deref(), now_s);
             let request = post(&target)
@@ -43,6 +45,9 @@ pub(crate) fn build(
                 .header(AUTHORIZATION, authorization.map_err(Unreachable::Failed)?);
             finish(target, request, body)
         }
+        PushSubscription::App { .. } => Err(Unreachable::Forbidden(
+            "the app of a device is in neither push.apns nor push.fcm of this node",
+        )),
         PushSubscription::Webhook { token } => {
             let none = Unreachable::Forbidden("push.webhook is not configured");
             let to = options.webhook.as_ref().ok_or(none)?;
@@ -57,13 +62,6 @@ pub(crate) fn build(
             finish(target, request, signed.body.into_bytes())
         }
     }
-}
-
-/// Starts a POST request to a target.
-pub(crate) fn post(target: &Target) -> hyper::http::request::Builder {
-    let path = target.uri.path_and_query().map_or("/", |path| path.as_str());
-    let host = target.uri.authority().map_or("", |authority| authority.as_str());
-    Request::post(path).header(HOST, host)
 }
 
 fn finish(

@@ -3,8 +3,8 @@
 use std::collections::HashMap;
 use std::future::pending;
 use std::io;
+use std::sync::Arc;
 use std::sync::atomic::{AtomicU64, Ordering};
-use std::sync::{Arc, Mutex};
 use std::thread::JoinHandle;
 use std::time::{Instant, SystemTime};
 
@@ -16,6 +16,7 @@ use throng_wire::push::{PushNotice, PushReport};
 use tokio::sync::{mpsc, watch};
 use tokio::time::sleep;
 
+use crate::apps::AppClient;
 use crate::client::Client;
 use crate::connection::{Idle, tls_config};
 use crate::options::Options;
@@ -89,7 +90,9 @@ impl Service {
         let runtime = tokio::runtime::Builder::new_current_thread().enable_all().build()?;
         let (port, notices) = mpsc::channel(NOTICES_MAX);
         let (stop, stopped) = watch::channel(false);
-        let client = Arc::new(Client { tls: tls_config()?, options, logged: Mutex::default() });
+        let tls = tls_config()?;
+        let apps = options.apps.iter().map(|app| (app.name.clone(), AppClient::new(app, &tls))).collect();
+        let client = Arc::new(Client { tls, apps, options, logged: Default::default() });
         let thread = std::thread::Builder::new().name("push".into()).spawn(move || {
             runtime.block_on(run(client, notices, stopped, &figures, report));
             runtime.shutdown_background(); // a name may still be resolved
@@ -170,7 +173,9 @@ fn begin(
     tokio::spawn(async move {
         let (began, message) = (Instant::now(), (request.key.channel, request.seq));
         let (outcome, connection) = client.send(&request, connection).await;
-        if let Some(followed) = client.options.followed.as_ref().filter(|it| it.contains(message)) {
+        if let Some(followed) =
+            client.options.followed.as_ref().filter(|it| !request.is_removal && it.contains(message))
+        {
             let error = match outcome {
                 Outcome::Accepted => None,
                 Outcome::Gone => Some("gone"),

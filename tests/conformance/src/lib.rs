@@ -4,4 +4,5 @@ pub mod autobahn;
 pub mod media;
 pub mod openapi;
 pub mod peers;
+pub mod phones;
 pub mod tls;

@@ -163,16 +163,27 @@ simple! {
 
     PushSubscription: 2, |subscription, out| {
         out.text(subscription.address());
-        matches!(subscription, PushSubscription::Web { .. }).write(out);
-        if let PushSubscription::Web { p256dh, auth, .. } = subscription {
-            out.raw(p256dh);
-            out.raw(auth);
+        match subscription {
+            PushSubscription::Webhook { .. } => 0u32.write(out),
+            PushSubscription::Web { p256dh, auth, is_app, .. } => {
+                (1 + u32::from(*is_app)).write(out);
+                out.raw(p256dh);
+                out.raw(auth);
+            }
+            PushSubscription::App { app, .. } => {
+                3u32.write(out);
+                out.text(app);
+            }
         }
     }, |fields| {
         let address = fields.text(PUSH_ADDRESS_MAX, "address")?.to_owned();
-        Ok(match bool::read(0, fields)? {
-            true => PushSubscription::Web { endpoint: address, p256dh: fields.array()?, auth: fields.array()? },
-            false => PushSubscription::Webhook { token: address },
+        Ok(match fields.u32("subscription")? {
+            0 => PushSubscription::Webhook { token: address },
+            kind @ (1 | 2) => {
+                PushSubscription::Web { endpoint: address, p256dh: fields.array()?, auth: fields.array()?, is_app: kind == 2 }
+            }
+            3 => PushSubscription::App { app: fields.text(PUSH_ADDRESS_MAX, "app")?.to_owned(), token: address },
+            _ => return Err(DecodeError::Unknown("subscription")),
         })
     };
 }

@@ -15,8 +15,8 @@ simple! {
     };
 
     PushNotice: 19, |notice, out| match notice {
-        PushNotice::Due { key, seq, devices } => {
-            (1u32, (*key, *seq)).write(out);
+        PushNotice::Due { key, seq, is_removal, badge, devices } => {
+            (1u32, ((*key, *seq), (*is_removal, *badge))).write(out);
             Devices::write(devices, out);
         }
         PushNotice::Cancelled { key } => (2u32, *key).write(out),
@@ -26,8 +26,8 @@ simple! {
         }
     }, |fields| Ok(match fields.u32("notice")? {
         1 => {
-            let (key, seq) = Layout::read(0, fields)?;
-            PushNotice::Due { key, seq, devices: Devices::read(0, fields, "devices")? }
+            let ((key, seq), (is_removal, badge)) = Layout::read(0, fields)?;
+            PushNotice::Due { key, seq, is_removal, badge, devices: Devices::read(0, fields, "devices")? }
         }
         2 => PushNotice::Cancelled { key: Layout::read(0, fields)? },
         3 => {

@@ -191,10 +191,11 @@ fn push() -> impl Strategy<Value = PushSubscription> {
             |(endpoint, x, auth)| {
                 let mut p256dh = [4; 65];
                 p256dh[1..33].copy_from_slice(&x);
-                PushSubscription::Web { endpoint, p256dh, auth }
+                PushSubscription::Web { endpoint, p256dh, auth, is_app: auth[0] < 128 }
             }
         ),
         "[ -~]{1,40}".prop_map(|token| PushSubscription::Webhook { token }),
+        ("[a-z]{1,9}", "[ -~]{1,40}").prop_map(|(app, token)| PushSubscription::App { app, token }),
     ]
 }
 
@@ -208,6 +209,8 @@ fn push_notice() -> impl Strategy<Value = PushNotice> {
         (push_key(), seq(), vec((device(), push()), 0..3)).prop_map(|(key, seq, devices)| PushNotice::Due {
             key,
             seq,
+            is_removal: key.user.0[0] < 128,
+            badge: key.user.0[1].into(),
             devices
         }),
         push_key().prop_map(|key| PushNotice::Cancelled { key }),

@@ -6,7 +6,7 @@ use std::fs;
 use std::path::Path;
 use std::sync::Arc;
 
-use throng_push::{Figures, Options, Port, Service, VapidKey};
+use throng_push::{App, Figures, Options, Port, Service, VapidKey};
 use throng_router::{RouterHandle, RouterInput};
 use throng_tokens::keyring::PUSH_KEY_FILE;
 use throng_tokens::write_private;
@@ -34,7 +34,7 @@ impl PushRole {
         }
         make_key(&config.keys)?;
         let figures = Arc::<Figures>::default();
-        let service = start_service(config, &figures, move |report| {
+        let service = start_service(config, &load_apps(config)?, &figures, move |report| {
             router.of(router.loops().of_report(&report)).send(RouterInput::Push(report))
         })?;
         Ok(Some(Self { service, figures }))
@@ -58,6 +58,7 @@ impl PushRole {
 /// Starts a service that sends the notifications of one router.
 fn start_service(
     config: &Config,
+    apps: &[Arc<App>],
     figures: &Arc<Figures>,
     report: impl Fn(PushReport) + Send + 'static,
 ) -> Result<Service, Failure> {
@@ -65,6 +66,7 @@ fn start_service(
     let options = Options {
         key: existing_key(&config.keys)?,
         contact: settings.contact,
+        apps: apps.to_vec(),
         webhook: settings.webhook,
         allow_private: settings.allow_private,
         followed: config.traces.as_ref().map(|traces| Arc::clone(&traces.followed)),
@@ -72,6 +74,12 @@ fn start_service(
     };
     Service::start(options, Arc::clone(figures), report)
         .map_err(|e| Failure::runtime("cannot start the push service", e))
+}
+
+/// Reads the keys of the apps. Only processes that send notifications need these files.
+fn load_apps(config: &Config) -> Result<Vec<Arc<App>>, Failure> {
+    let apps = config.push.apps.iter().map(|(name, settings)| App::load(name, settings).map(Arc::new));
+    apps.collect::<Result<_, _>>().map_err(|error| Failure::Config(error.to_string()))
 }
 
 fn existing_key(keys: &Path) -> Result<VapidKey, Failure> {

@@ -15,13 +15,13 @@ use std::time::Instant;
 
 use crossbeam_channel::{Receiver, Sender, bounded};
 use throng_gateway::{LoopInput, RemoteRouters, Report, Reporter, RouterPort, Routers};
-use throng_push::{Figures, Service};
+use throng_push::{App, Figures, Service};
 use throng_runtime::{Clock, Interest, Poller, Waker};
 use throng_wire::NodeId;
 use throng_wire::link::{GatewayId, ToGateway, ToRouter};
 use throng_wire::push::{PushNotice, PushReport};
 
-use super::{existing_key, start_service};
+use super::{existing_key, load_apps, start_service};
 use crate::error::Failure;
 use crate::random::random_u64;
 use crate::serve::drain::MISSED_MAX;
@@ -102,6 +102,7 @@ impl PushRelay {
         let links = PushLinks { id: GatewayId(random_u64()?), reports, waker: Waker::new().map_err(failed)? };
         let relay = Relay {
             config: config.clone(),
+            apps: load_apps(config)?,
             routers: RouterPort::new(routers, links.id, random_u64()?, clock.now()).map_err(failed)?,
             own_reports,
             reporter: Reporter::default(),
@@ -133,6 +134,7 @@ fn failed(error: std::io::Error) -> Failure {
 
 struct Relay {
     config: Config,
+    apps: Vec<Arc<App>>,
     routers: RouterPort,
     own_reports: Receiver<Report>,
     reporter: Reporter,
@@ -183,7 +185,8 @@ impl Relay {
                     let _ = sender.send(report); // an error means that the link has ended
                     waker.wake();
                 };
-                self.senders.insert(node, (start_service(&self.config, &self.figures, report)?, reports));
+                self.senders
+                    .insert(node, (start_service(&self.config, &self.apps, &self.figures, report)?, reports));
                 self.routers.push(node, ToRouter::PushOffer);
             }
             LoopInput::RouterDown(node) => self.end(node),

@@ -156,7 +156,7 @@ layouts! {
     HideReads { tenant, user, is_hidden }
     Quiet { tenant, user, until }
     Push { tenant, user, device, issued_s, subscription }
-    Pushed { key, seq }
+    Pushed { key, seq, is_removal, is_shown }
     PushGone { tenant, user, device, address }
     GroupLimits { small, group, open }
     MoveAhead { channel, head, ts, users, silent }
@@ -282,6 +282,10 @@ pub struct Pushed {
     pub key: PushKey,
     /// The event that the notification named.
     pub seq: Seq,
+    /// Whether it closes the removal of that notification.
+    pub is_removal: bool,
+    /// Whether an app may show the notification, so that it needs a removal later.
+    pub is_shown: bool,
 }
 
 /// Ends a push subscription, unless the device has a newer one.

@@ -243,17 +243,25 @@ impl Field for String {
 impl Field for PushSubscription {
     fn put(&self, out: &mut impl BufMut) {
         put_bytes(out, self.address().as_bytes());
-        let keys = match self {
-            Self::Web { p256dh, auth, .. } => Some((*p256dh, *auth)),
-            Self::Webhook { .. } => None,
-        };
-        keys.put(out);
+        match self {
+            Self::Webhook { .. } => out.put_u8(0),
+            Self::Web { p256dh, auth, is_app, .. } => (1 + u8::from(*is_app), (*p256dh, *auth)).put(out),
+            Self::App { app, .. } => {
+                out.put_u8(3);
+                app.put(out);
+            }
+        }
     }
 
     fn read(reader: &mut Reader<'_>, name: &'static str) -> Result<Self, Corrupt> {
-        Ok(match Field::read(reader, name)? {
-            (endpoint, Some((p256dh, auth))) => Self::Web { endpoint, p256dh, auth },
-            (token, None) => Self::Webhook { token },
+        Ok(match <(String, u8)>::read(reader, name)? {
+            (token, 0) => Self::Webhook { token },
+            (endpoint, kind @ (1 | 2)) => {
+                let (p256dh, auth) = Field::read(reader, name)?;
+                Self::Web { endpoint, p256dh, auth, is_app: kind == 2 }
+            }
+            (token, 3) => Self::App { app: Field::read(reader, name)?, token },
+            _ => return Err(Corrupt(name)),
         })
     }
 }

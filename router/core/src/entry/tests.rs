@@ -234,15 +234,17 @@ fn push() -> impl Strategy<Value = Command> {
         endpoint,
         p256dh: [auth[0]; 65],
         auth,
+        is_app: auth[1] < 128,
     });
     let webhook = "[a-z]{1,9}".prop_map(|token| PushSubscription::Webhook { token });
-    let subscription = prop::option::of(prop_oneof![web, webhook]);
+    let app = ("[a-z]{1,9}", "[a-z]{1,9}").prop_map(|(app, token)| PushSubscription::App { app, token });
+    let subscription = prop::option::of(prop_oneof![web, webhook, app]);
     let set = (who(), any::<u64>(), subscription).prop_map(|((tenant, user), device, subscription)| {
         Command::Push(Push { tenant, user, device: DeviceId(device), issued_s: device as u32, subscription })
     });
     let pushed = (who(), id(), any::<u64>()).prop_map(|((tenant, user), channel, seq)| {
         let key = PushKey { tenant, user, channel: ChannelId(channel) };
-        Command::Pushed(Pushed { key, seq: Seq(seq) })
+        Command::Pushed(Pushed { key, seq: Seq(seq), is_removal: seq % 3 == 1, is_shown: seq % 3 == 2 })
     });
     let gone = (who(), any::<u64>(), "[a-z]{0,9}").prop_map(|((tenant, user), device, address)| {
         Command::PushGone(PushGone { tenant, user, device: DeviceId(device), address })

@@ -134,7 +134,7 @@ impl<S: StateRead> Machines<S> {
             Command::HideReads(choice) => self.hide_reads(shard, &choice, effects),
             Command::Quiet(quiet) => self.quiet(shard, ts, &quiet, effects),
             Command::Push(push) => self.set_push(shard, ts, push, effects),
-            Command::Pushed(pushed) => Ok(self.pushed(shard, &pushed)),
+            Command::Pushed(pushed) => self.pushed(shard, ts, &pushed, effects),
             Command::PushGone(gone) => self.push_gone(shard, &gone, effects),
             Command::Limit(limits) => {
                 self.shards[shard.0 as usize].limit(limits);
@@ -382,7 +382,7 @@ impl<S: StateRead> Machines<S> {
             self.reply_to_update(shard, key, row, effects);
         }
         if let Some(unread) = unread {
-            self.note_unread(shard, ts, row, &unread, effects);
+            self.note_unread(shard, ts, row, &unread, effects)?;
         }
         Ok(())
     }
@@ -410,7 +410,7 @@ impl<S: StateRead> Machines<S> {
             let row = InboxRow::of_large((tenant, id), channel, to);
             effects.moved(shard, &row, user_seq);
             if let Some(unread) = unread {
-                self.note_unread(shard, ts, &row, &unread, effects);
+                self.note_unread(shard, ts, &row, &unread, effects)?;
             }
         }
         Ok(Outcome::Done)
@@ -439,7 +439,7 @@ impl<S: StateRead> Machines<S> {
             effects.advanced((read.tenant, read.user), read.channel, progress);
             if is_clear {
                 let key = PushKey { tenant: read.tenant, user: read.user, channel: read.channel };
-                self.close_notification(shard, key, effects);
+                self.end_notification(shard, ts, key, effects)?;
             }
         }
         Ok(Outcome::Read)
@@ -521,7 +521,7 @@ impl<S: StateRead> Machines<S> {
             effects.read(shard, (flag.tenant, flag.user), &entry);
             if is_muted {
                 let key = PushKey { tenant: flag.tenant, user: flag.user, channel: flag.channel };
-                self.close_notification(shard, key, effects);
+                self.end_notification(shard, ts, key, effects)?;
             }
         }
         Ok(Outcome::Flagged)

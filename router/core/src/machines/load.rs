@@ -4,7 +4,7 @@ use throng_storage_core::state::{Miss, StateRead};
 use throng_wire::ids::{ChannelId, ShardId, Tenant, UserId};
 
 use super::{Decoded, Machines};
-use crate::entry::{Change, Command, Publish};
+use crate::entry::{Change, Command, Publish, Pushed};
 use crate::fatal::Fatal;
 use crate::user::Need;
 
@@ -65,6 +65,9 @@ impl<S: StateRead> Ahead<'_, S> {
                 .try_for_each(|(tenant, user, channel, _)| self.row(*tenant, user, *channel)),
             Command::Read(read) => self.row(read.tenant, &read.user, read.channel),
             Command::Flag(flag) => self.row(flag.tenant, &flag.user, flag.channel),
+            Command::Pushed(Pushed { key, is_shown: true, .. }) => {
+                self.row(key.tenant, &key.user, key.channel)
+            }
             _ => Ok(()),
         }
     }

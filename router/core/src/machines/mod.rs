@@ -106,6 +106,9 @@ pub trait Effects {
 
     /// The user needs no notification for this channel any more.
     fn nothing_unread(&mut self, shard: ShardId, key: PushKey);
+
+    /// The user's apps have to remove the notification of this channel. `is_open` is false if the shard has no room for that.
+    fn removal(&mut self, shard: ShardId, key: PushKey, is_open: bool);
 }
 
 /// Ignores all effects, for replicas that do not lead.
@@ -134,6 +137,7 @@ impl Effects for NoEffects {
     fn unread(&mut self, _: ShardId, _: PushKey, _: Seq, _: bool) {}
 
     fn nothing_unread(&mut self, _: ShardId, _: PushKey) {}
+    fn removal(&mut self, _: ShardId, _: PushKey, _: bool) {}
 }
 
 /// Memory limits of the machines.

@@ -5,17 +5,16 @@ use std::collections::BTreeSet;
 use throng_storage_core::state::StateRead;
 use throng_wire::code::Code;
 use throng_wire::frame::Mark;
-use throng_wire::ids::{ChannelId, DeviceId, Seq, ServerTs, ShardId, Tenant, UserId};
+use throng_wire::ids::{ChannelId, Seq, ServerTs, ShardId, Tenant, UserId};
 use throng_wire::peer::{InboxRow, OwnRun};
-use throng_wire::push::{PushKey, PushSubscription};
+use throng_wire::push::PushKey;
 
 use super::{Effects, Machines};
 use crate::entry::{Push, PushGone, Pushed, Quiet};
 use crate::fatal::Fatal;
 use crate::outcome::Outcome;
-use crate::user::Need;
-use crate::user::User;
 use crate::user::open_notifications::Open;
+use crate::user::{Need, PushDevices, User};
 
 /// How a move has changed the number of unread messages that notify a user (`User::notable`).
 pub(super) struct Unread<'a> {
@@ -49,15 +48,21 @@ impl<S: StateRead> Machines<S> {
         row: &InboxRow,
         &Unread { from, before, now, silent }: &Unread<'_>,
         effects: &mut impl Effects,
-    ) {
+    ) -> Result<(), Fatal> {
         let &InboxRow { tenant, user, channel, head, has_left, .. } = row;
         let key = PushKey { tenant, user, channel };
-        let open = self.shard(shard).pushes.get(&key);
+        let mut open = self.shard(shard).pushes.get(&key);
+        let removal = open.take_if(|open| open.is_removal);
         if has_left || now == 0 {
-            self.close_notification(shard, key, effects);
+            self.end_notification(shard, ts, key, effects)?;
         } else if now > before {
+            if let Some(removal) = removal {
+                self.note_shown(key, removal.seq)?; // the new notification takes its place, but may never be sent
+            }
             let from = open.map_or(from, |open| open.from);
-            let is_open = self.shards[shard.0 as usize].pushes.add(key, Open { from, seq: head, since: ts });
+            let is_open = self.shards[shard.0 as usize]
+                .pushes
+                .add(key, Open { from, seq: head, since: ts, is_removal: false });
             self.flush.add(1, 80);
             effects.unread(shard, key, head, is_open);
         } else if let Some(open) = open.filter(|_| !silent.is_empty()) {
@@ -67,11 +72,58 @@ impl<S: StateRead> Machines<S> {
                 self.close_notification(shard, key, effects);
             }
         }
+        Ok(())
     }
 
-    /// Closes the notification of a user who has read or muted the channel, or may not see it any more.
-    pub(super) fn close_notification(&mut self, shard: ShardId, key: PushKey, effects: &mut impl Effects) {
-        if self.shards[shard.0 as usize].pushes.remove(&key) {
+    /// Ends the notification of a user who has read or muted the channel, or may not see it any more.
+    pub(super) fn end_notification(
+        &mut self,
+        shard: ShardId,
+        ts: ServerTs,
+        key: PushKey,
+        effects: &mut impl Effects,
+    ) -> Result<(), Fatal> {
+        self.close_notification(shard, key, effects);
+        self.remove_if_read(shard, ts, key, effects)
+    }
+
+    /// Opens a removal if apps show a notification that is no longer of use.
+    fn remove_if_read(
+        &mut self,
+        shard: ShardId,
+        ts: ServerTs,
+        key: PushKey,
+        effects: &mut impl Effects,
+    ) -> Result<(), Fatal> {
+        let found = self.find_inbox(key.tenant, &key.user, Need::Row(key.channel))?;
+        let user = self.users.get_mut(found).expect("it was found");
+        if !user.has_notable(key.channel, ts)
+            && let Some(seq) = user.push.take_shown(key.channel)
+        {
+            self.users.changed(found);
+            self.flush.add(3, 680);
+            let removal = Open { from: Mark::default(), seq, since: ts, is_removal: true };
+            let is_open = self.shards[shard.0 as usize].pushes.add(key, removal);
+            effects.removal(shard, key, is_open);
+        }
+        Ok(())
+    }
+
+    fn note_shown(&mut self, key: PushKey, seq: Seq) -> Result<(), Fatal> {
+        let found = self.find_user(key.tenant, &key.user)?;
+        let push = &mut self.users.get_mut(found).expect("it was found").push;
+        if !push.is_empty() {
+            push.show(key.channel, seq);
+            self.users.changed(found);
+            self.flush.add(2, 600);
+        }
+        Ok(())
+    }
+
+    /// A removal stays open.
+    fn close_notification(&mut self, shard: ShardId, key: PushKey, effects: &mut impl Effects) {
+        let queue = &mut self.shards[shard.0 as usize].pushes;
+        if queue.get(&key).is_some_and(|open| !open.is_removal) && queue.remove(&key) {
             self.flush.add(1, 40);
             effects.nothing_unread(shard, key);
         }
@@ -161,12 +213,21 @@ impl<S: StateRead> Machines<S> {
     }
 
     /// Closes notifications that were sent or dropped.
-    pub(super) fn pushed(&mut self, shard: ShardId, pushed: &Pushed) -> Outcome {
-        let queue = &mut self.shards[shard.0 as usize].pushes;
-        if queue.sent(&pushed.key, pushed.seq) {
+    pub(super) fn pushed(
+        &mut self,
+        shard: ShardId,
+        ts: ServerTs,
+        &Pushed { key, seq, is_removal, is_shown }: &Pushed,
+        effects: &mut impl Effects,
+    ) -> Result<Outcome, Fatal> {
+        if self.shards[shard.0 as usize].pushes.sent(&key, seq, is_removal) {
             self.flush.add(1, 40);
         }
-        Outcome::Done
+        if is_shown && ShardId::of_user(&key.user, self.shard_count()) == shard {
+            self.note_shown(key, seq)?;
+            self.remove_if_read(shard, ts, key, effects)?;
+        }
+        Ok(Outcome::Done)
     }
 
     /// The open notifications of a user.
@@ -203,11 +264,8 @@ impl<S: StateRead> Machines<S> {
     }
 
     /// The devices of a user that get push notifications.
-    pub(crate) fn push_devices(
-        &mut self,
-        (tenant, user): (Tenant, UserId),
-    ) -> Result<Vec<(DeviceId, PushSubscription)>, Fatal> {
+    pub(crate) fn push_devices(&mut self, (tenant, user): (Tenant, UserId)) -> Result<&PushDevices, Fatal> {
         let key = self.find_user(tenant, &user)?;
-        Ok(self.users.get(key).expect("it was found").push.all().to_vec())
+        Ok(&self.users.get(key).expect("it was found").push)
     }
 }

@@ -58,7 +58,7 @@ impl<S: StateRead> Machines<S> {
             self.flush.add(3, 240);
             effects.read(shard, (tenant, id), &entry);
             if is_clear {
-                self.close_notification(shard, PushKey { tenant, user: id, channel }, effects);
+                self.end_notification(shard, ts, PushKey { tenant, user: id, channel }, effects)?;
             }
         }
         Ok(Outcome::Stored)

@@ -7,6 +7,8 @@
 //!   user goes offline ───────────┤       └──── Cancelled, if the user reads the channel in the meantime
 //!   no acknowledgement in 10 s ──┘
 //! ```
+//!
+//! The removal of a notification that apps show takes the same way, whether the user is away or not.
 
 mod badges;
 
@@ -23,7 +25,7 @@ use crate::entry::{PushGone, Pushed};
 use crate::fatal::Fatal;
 use crate::limits::{
     PUSH_ACK_WAIT, PUSH_AGE_MAX_MS, PUSH_CHECKS, PUSH_CHECKS_MAX, PUSH_FLIGHTS_MAX, PUSH_PACE,
-    PUSH_POSTPONED, PUSH_WAITS_MAX, PUSH_WAITS_PER_TURN, PUSHED_PER_TURN,
+    PUSH_POSTPONED, PUSH_SHOWN_MAX, PUSH_WAITS_MAX, PUSH_WAITS_PER_TURN, PUSHED_PER_TURN,
 };
 use crate::presence::Presence;
 use crate::user::open_notifications::Open;
@@ -67,6 +69,9 @@ pub(crate) struct Notifications {
 #[derive(Clone, Copy, Debug)]
 struct Sending {
     seq: Seq,
+    is_removal: bool,
+    /// Whether an app may have got the notification.
+    is_shown: bool,
     is_finished: bool,
 }
 
@@ -88,7 +93,7 @@ impl Notifications {
         self.waits.retain(|(_, key, _)| cx.user_shard(&key.user) != shard);
         let keys: Vec<_> =
             self.sending.keys().copied().filter(|key| cx.user_shard(&key.user) == shard).collect();
-        keys.into_iter().for_each(|key| self.handle_cancelled(key));
+        keys.into_iter().for_each(|key| self.forget(key));
     }
 
     /// A user with push subscriptions has a new message. `is_open` is false if the shard had no room for the notification.
@@ -120,8 +125,25 @@ impl Notifications {
         }
     }
 
-    /// Stops a notification that is no longer needed, or that another node sends.
+    /// The apps of a user have to remove a notification.
+    pub(crate) fn handle_removal(&mut self, now: Instant, shard: ShardId, key: PushKey, is_open: bool) {
+        self.dropped += u64::from(!is_open);
+        self.handle_offline(now, shard, (key.tenant, key.user));
+    }
+
+    /// Stops a notification that is no longer needed. If an app may have it already, the log must record that.
     pub(crate) fn handle_cancelled(&mut self, key: PushKey) {
+        match self.sending.get(&key) {
+            Some(Sending { is_shown: true, is_finished: true, .. }) => {}
+            Some(Sending { is_shown: true, .. }) => {
+                self.outputs.push_back(Output::Notice(PushNotice::Cancelled { key }));
+                self.finish(key);
+            }
+            Some(_) | None => self.forget(key),
+        }
+    }
+
+    fn forget(&mut self, key: PushKey) {
         self.finished.remove(&key);
         if self.sending.remove(&key).is_some_and(|sending| !sending.is_finished) {
             self.outputs.push_back(Output::Notice(PushNotice::Cancelled { key }));
@@ -138,8 +160,7 @@ impl Notifications {
 
     /// Stops notifications to devices that were logged out.
     pub(crate) fn handle_logged_out(&mut self, (tenant, user): Who, devices: &[DeviceId]) {
-        let at = |channel| PushKey { tenant, user, channel: ChannelId(channel) };
-        if self.sending.range(at([0; 16])..=at([0xff; 16])).next().is_some() {
+        if self.sending_to((tenant, user)).next().is_some() {
             self.outputs.push_back(Output::Notice(PushNotice::Ended {
                 tenant,
                 user,
@@ -152,7 +173,7 @@ impl Notifications {
     pub(crate) fn handle_report(&mut self, cx: &Context<'_, impl StateRead>, report: PushReport) {
         let is_current = |key, seq| self.sending.get(&key).is_some_and(|sending| sending.seq == seq);
         match report {
-            PushReport::Finished { key, seq } if is_current(key, seq) => self.finish(key, seq),
+            PushReport::Finished { key, seq } if is_current(key, seq) => self.finish(key),
             // All users of the shard are checked later, unless they are anyway.
             PushReport::Postponed { key, seq } if is_current(key, seq) => {
                 self.sending.remove(&key);
@@ -206,9 +227,11 @@ impl Notifications {
             self.notify_overdue(cx)?;
         }
         for key in core::iter::from_fn(|| self.finished.pop_first()).take(PUSHED_PER_TURN) {
-            self.outputs.extend(
-                self.sending.get(&key).map(|sending| Output::Close(Pushed { key, seq: sending.seq })),
-            );
+            self.outputs.extend(self.sending.get(&key).map(
+                |&Sending { seq, is_removal, is_shown, .. }| {
+                    Output::Close(Pushed { key, seq, is_removal, is_shown })
+                },
+            ));
         }
         Ok(())
     }
@@ -262,13 +285,14 @@ impl Notifications {
         let is_away = status == PresenceStatus::Offline;
         let shard = cx.user_shard(&who.1);
         for (key, open) in cx.machines.open_notifications(who) {
-            if !self.is_new(&key, open.seq) {
+            if !self.is_new(&key, open) {
                 continue;
             }
             let is_acknowledged = cx.machines.acknowledged(&key)? >= open.seq;
             match (is_away, is_acknowledged) {
+                _ if open.is_removal => self.send(cx, key, open)?,
                 (true, false) => self.send(cx, key, open)?,
-                (true, true) => self.finish(key, open.seq),
+                (true, true) => self.skip(key, open),
                 (false, false) => self.await_ack(cx.now, shard, key, open.seq),
                 (false, true) => {} // a read mark closes it without another command
             }
@@ -285,7 +309,7 @@ impl Notifications {
                 break;
             };
             if let Some(open) = cx.machines.open_notification(&key)
-                && self.is_new(&key, open.seq)
+                && self.is_new(&key, open)
                 && cx.machines.acknowledged(&key)? < seq
             {
                 self.send(cx, key, open)?;
@@ -295,8 +319,10 @@ impl Notifications {
     }
 
     /// Whether a message has to be passed on, because neither it nor a newer one is being sent.
-    fn is_new(&self, key: &PushKey, seq: Seq) -> bool {
-        self.sending.get(key).is_none_or(|sending| sending.seq < seq && !sending.is_finished)
+    fn is_new(&self, key: &PushKey, open: Open) -> bool {
+        self.sending.get(key).is_none_or(|sending| {
+            (sending.seq, sending.is_removal) < (open.seq, open.is_removal) && !sending.is_finished
+        })
     }
 
     /// Passes a notification to the push service, unless it is too old. The service gives up after a day, but would begin
@@ -304,18 +330,39 @@ impl Notifications {
     fn send(&mut self, cx: &mut Context<'_, impl StateRead>, key: PushKey, open: Open) -> Result<(), Fatal> {
         if open.since.0 + PUSH_AGE_MAX_MS < cx.wall.0 {
             self.dropped += 1;
-            self.finish(key, open.seq);
-        } else {
-            let devices = cx.machines.push_devices((key.tenant, key.user))?;
-            self.sending.insert(key, Sending { seq: open.seq, is_finished: false });
-            self.outputs.push_back(Output::Notice(PushNotice::Due { key, seq: open.seq, devices }));
+            self.skip(key, open);
+            return Ok(());
         }
+        let (who, Open { seq, is_removal, .. }) = ((key.tenant, key.user), open);
+        let push = cx.machines.push_devices(who)?;
+        let devices: Vec<_> =
+            push.all().iter().filter(|(_, to)| !is_removal || to.is_app()).cloned().collect();
+        let is_shown = !is_removal && devices.iter().any(|(_, to)| to.is_app());
+        self.sending.insert(key, Sending { seq, is_removal, is_shown, is_finished: false });
+        let in_flight = self.sending_to(who).filter(|(_, sending)| sending.is_shown);
+        let shown: BTreeSet<_> = in_flight.map(|(key, _)| key.channel).chain(push.shown()).collect();
+        let badge = shown.len().min(PUSH_SHOWN_MAX) as u32;
+        self.outputs.push_back(Output::Notice(PushNotice::Due { key, seq, is_removal, badge, devices }));
         Ok(())
     }
 
-    /// Marks a notification that was sent, given up or dropped for closing.
-    fn finish(&mut self, key: PushKey, seq: Seq) {
-        self.sending.insert(key, Sending { seq, is_finished: true });
+    fn sending_to(&self, (tenant, user): Who) -> impl Iterator<Item = (&PushKey, &Sending)> {
+        let at = |channel| PushKey { tenant, user, channel: ChannelId(channel) };
+        self.sending.range(at([0; 16])..=at([0xff; 16]))
+    }
+
+    /// Closes a notification without sending it. An older one of the channel may be in flight.
+    fn skip(&mut self, key: PushKey, Open { seq, is_removal, .. }: Open) {
+        let is_shown = self.sending.get(&key).is_some_and(|older| older.is_shown);
+        self.sending.insert(key, Sending { seq, is_removal, is_shown, is_finished: true });
         self.finished.insert(key);
+    }
+
+    /// Marks a notification that was sent or given up for closing.
+    fn finish(&mut self, key: PushKey) {
+        if let Some(sending) = self.sending.get_mut(&key).filter(|sending| !sending.is_finished) {
+            sending.is_finished = true;
+            self.finished.insert(key);
+        }
     }
 }

@@ -136,4 +136,8 @@ impl Effects for Recipients<'_> {
     fn nothing_unread(&mut self, _: ShardId, key: PushKey) {
         self.notifications.handle_cancelled(key);
     }
+
+    fn removal(&mut self, shard: ShardId, key: PushKey, is_open: bool) {
+        self.notifications.handle_removal(self.now, shard, key, is_open);
+    }
 }

@@ -25,6 +25,7 @@ pub(crate) use blockers::Blockers;
 pub(crate) use entry::possible_mark;
 pub(crate) use load::Need;
 pub(crate) use people::People;
+pub(crate) use push_devices::PushDevices;
 pub(crate) use repair::StoredRow;
 pub(crate) use row::{check_row, photo_in_head_row};
 pub(crate) use threads::ThreadNews;
@@ -38,7 +39,6 @@ use crate::limits::{FOLLOWED_PER_USER_MAX, INBOX_ROWS_MAX, TS_MAX};
 use consent::State;
 use entry::Entry;
 use logouts::Logouts;
-use push_devices::PushDevices;
 use rows::Rows;
 use threads::Threads;
 
@@ -168,6 +168,14 @@ impl User {
     pub(crate) fn notable(&self, channel: ChannelId, now: ServerTs, silent: &[OwnRun]) -> u64 {
         self.rows.get(&channel).filter(|_| now >= self.quiet_until).map_or(0, |row| {
             row.notable(now, silent).saturating_add(self.notable_replies(channel, row, Seq(0), now))
+        })
+    }
+
+    /// Whether a notification that was sent is still of use. A quiet time does not end that.
+    pub(crate) fn has_notable(&self, channel: ChannelId, now: ServerTs) -> bool {
+        let row = self.rows.get(&channel).filter(|row| !row.has_left);
+        row.is_some_and(|row| {
+            row.notable(now, &[]) > 0 || self.notable_replies(channel, row, Seq(0), now) > 0
         })
     }
 

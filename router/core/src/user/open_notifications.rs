@@ -14,8 +14,9 @@ use throng_wire::ids::{ChannelId, Seq, ServerTs, ShardId, Tenant, UserId};
 use throng_wire::push::PushKey;
 
 use crate::codec::{Corrupt, Reader, put_var};
+use crate::entry::Field;
 use crate::fatal::Fatal;
-use crate::limits::{PUSH_OPEN_MAX, PUSH_OPEN_PER_USER_MAX};
+use crate::limits::{PUSH_OPEN_MAX, PUSH_OPEN_PER_USER_MAX, PUSH_SHOWN_MAX};
 use crate::state::batch::Batch;
 use crate::state::keys::{self, PREFIX_LEN, Replica};
 use crate::state::scan_all;
@@ -29,12 +30,14 @@ pub(crate) struct Open {
     pub(crate) seq: Seq,
     /// When the newest message arrived in the inbox.
     pub(crate) since: ServerTs,
+    /// Whether apps have to remove the notification of `seq`, which the user has read at `since`.
+    pub(crate) is_removal: bool,
 }
 
 /// All open notifications of one shard.
 #[derive(Clone, Debug, Default)]
 pub(crate) struct OpenNotifications {
-    /// Invariant: at most [`PUSH_OPEN_MAX`], and [`PUSH_OPEN_PER_USER_MAX`] of one user.
+    /// Invariant: at most [`PUSH_OPEN_MAX`], and [`PUSH_OPEN_PER_USER_MAX`] of one user, without removals.
     open: BTreeMap<PushKey, Open>,
     /// Rows changed since the last batch was cut.
     dirty: BTreeSet<PushKey>,
@@ -44,13 +47,14 @@ impl OpenNotifications {
     /// Opens a notification, or replaces the open one. If the user has too many, the oldest one is dropped. Returns
     /// `false` if the shard has too many.
     pub(crate) fn add(&mut self, key: PushKey, open: Open) -> bool {
-        if !self.open.contains_key(&key) {
-            if self.of((key.tenant, key.user)).count() >= PUSH_OPEN_PER_USER_MAX {
-                let oldest = self.of((key.tenant, key.user)).min_by_key(|(_, open)| open.since);
-                let (oldest, _) = oldest.expect("the user has several");
+        let is_alike = |other: &Open| other.is_removal == open.is_removal;
+        if !self.open.get(&key).is_some_and(is_alike) {
+            let alike = || self.of((key.tenant, key.user)).filter(|(_, other)| is_alike(other));
+            if alike().count() >= if open.is_removal { PUSH_SHOWN_MAX } else { PUSH_OPEN_PER_USER_MAX } {
+                let (oldest, _) = alike().min_by_key(|(_, open)| open.since).expect("the user has several");
                 self.remove(&oldest);
             }
-            if self.open.len() >= PUSH_OPEN_MAX {
+            if self.open.len() >= PUSH_OPEN_MAX && !self.open.contains_key(&key) {
                 return false;
             }
         }
@@ -69,8 +73,9 @@ impl OpenNotifications {
     }
 
     /// Closes a notification that was sent for the message at `seq`, unless a newer message has arrived.
-    pub(crate) fn sent(&mut self, key: &PushKey, seq: Seq) -> bool {
-        self.open.get(key).is_some_and(|open| open.seq <= seq) && self.remove(key)
+    pub(crate) fn sent(&mut self, key: &PushKey, seq: Seq, is_removal: bool) -> bool {
+        self.open.get(key).is_some_and(|open| open.seq <= seq && open.is_removal == is_removal)
+            && self.remove(key)
     }
 
     pub(crate) fn get(&self, key: &PushKey) -> Option<Open> {
@@ -125,13 +130,18 @@ impl Open {
         put_var(out, self.from.messages);
         put_var(out, self.seq.0);
         put_var(out, self.since.0);
+        self.is_removal.put(out);
     }
 
     pub(crate) fn decode(row: &[u8]) -> Result<Self, Corrupt> {
         let mut reader = Reader::new(row);
         let from = Mark { seq: Seq(reader.var("push.from")?), messages: reader.var("push.messages")? };
-        let open =
-            Self { from, seq: Seq(reader.var("push.seq")?), since: ServerTs(reader.var("push.since")?) };
+        let open = Self {
+            from,
+            seq: Seq(reader.var("push.seq")?),
+            since: ServerTs(reader.var("push.since")?),
+            is_removal: Field::read(&mut reader, "push.removal")?,
+        };
         reader.end("push")?;
         Ok(open)
     }
@@ -156,7 +166,7 @@ mod tests {
     }
 
     fn open(seq: u64) -> Open {
-        Open { from: Mark::default(), seq: Seq(seq), since: ServerTs(seq) }
+        Open { from: Mark::default(), seq: Seq(seq), since: ServerTs(seq), is_removal: false }
     }
 
     #[test]
@@ -164,8 +174,8 @@ mod tests {
         let mut queue = OpenNotifications::default();
         assert!(queue.add(key(1, 1), open(4)) && queue.add(key(1, 1), open(6)));
         assert_eq!(queue.of((Tenant(0), key(1, 1).user)).collect::<Vec<_>>(), [(key(1, 1), open(6))]);
-        assert!(!queue.sent(&key(1, 1), Seq(4)), "6 is still open");
-        assert!(queue.sent(&key(1, 1), Seq(6)));
+        assert!(!queue.sent(&key(1, 1), Seq(4), false), "6 is still open");
+        assert!(queue.sent(&key(1, 1), Seq(6), false));
         assert_eq!(queue.len(), 0);
     }
 

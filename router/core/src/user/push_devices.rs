@@ -1,12 +1,12 @@
 //! The devices of a user that get push notifications.
 
 use bytes::BufMut;
-use throng_wire::ids::DeviceId;
+use throng_wire::ids::{ChannelId, DeviceId, Seq};
 use throng_wire::push::PushSubscription;
 
 use crate::codec::{Corrupt, Reader};
 use crate::entry::{Field, read_list};
-use crate::limits::PUSH_DEVICES_MAX;
+use crate::limits::{PUSH_DEVICES_MAX, PUSH_SHOWN_MAX};
 
 /// First byte of the row.
 const ROW_VERSION: u8 = 1;
@@ -16,6 +16,8 @@ const ROW_VERSION: u8 = 1;
 pub(crate) struct PushDevices {
     /// The newest last. Invariant: at most [`PUSH_DEVICES_MAX`], each device and each address once.
     devices: Vec<(DeviceId, PushSubscription)>,
+    /// The notifications that apps may show, the newest last. Invariant: each channel once, and none without an app.
+    shown: Vec<(ChannelId, Seq)>,
     /// Whether they changed since the last flush batch was cut.
     pub(super) is_dirty: bool,
 }
@@ -29,6 +31,7 @@ impl PushDevices {
         self.devices.extend(subscription.map(|subscription| (device, subscription)));
         let excess = self.devices.len().saturating_sub(PUSH_DEVICES_MAX);
         self.devices.drain(..excess);
+        self.clear_without_apps();
         self.is_dirty = true;
     }
 
@@ -46,6 +49,35 @@ impl PushDevices {
         let before = self.devices.len();
         self.devices.retain(|(device, subscription)| keep(*device, subscription));
         self.is_dirty |= self.devices.len() < before;
+        self.clear_without_apps();
+    }
+
+    fn clear_without_apps(&mut self) {
+        if !self.devices.iter().any(|(_, subscription)| subscription.is_app()) {
+            self.shown.clear();
+        }
+    }
+
+    /// Records that the user's apps may show a notification.
+    pub(crate) fn show(&mut self, channel: ChannelId, seq: Seq) {
+        self.take_shown(channel);
+        if self.shown.len() == PUSH_SHOWN_MAX {
+            self.shown.remove(0);
+        }
+        self.shown.push((channel, seq));
+        self.clear_without_apps();
+        self.is_dirty = true;
+    }
+
+    /// Forgets the notification of a channel, and returns the event that it named.
+    pub(crate) fn take_shown(&mut self, channel: ChannelId) -> Option<Seq> {
+        let place = self.shown().position(|other| other == channel)?;
+        self.is_dirty = true;
+        Some(self.shown.remove(place).1)
+    }
+
+    pub(crate) fn shown(&self) -> impl Iterator<Item = ChannelId> {
+        self.shown.iter().map(|(channel, _)| *channel)
     }
 
     pub(crate) fn is_empty(&self) -> bool {
@@ -59,12 +91,15 @@ impl PushDevices {
     /// Memory used by the list.
     pub(crate) fn bytes(&self) -> usize {
         let texts: usize = self.devices.iter().map(|(_, subscription)| subscription.address().len()).sum();
-        self.devices.capacity() * size_of::<(DeviceId, PushSubscription)>() + texts
+        self.devices.capacity() * size_of::<(DeviceId, PushSubscription)>()
+            + texts
+            + self.shown.capacity() * size_of::<(ChannelId, Seq)>()
     }
 
     pub(super) fn encode(&self, out: &mut impl BufMut) {
         out.put_u8(ROW_VERSION);
         self.devices.put(out);
+        self.shown.put(out);
     }
 
     pub(super) fn decode(row: &[u8]) -> Result<Self, Corrupt> {
@@ -73,8 +108,9 @@ impl PushDevices {
             return Err(Corrupt("push.version"));
         }
         let devices = read_list(&mut reader, PUSH_DEVICES_MAX, "push.devices")?;
+        let shown = read_list(&mut reader, PUSH_SHOWN_MAX, "push.shown")?;
         reader.end("push")?;
-        Ok(Self { devices, is_dirty: false })
+        Ok(Self { devices, shown, is_dirty: false })
     }
 }
 
@@ -87,6 +123,7 @@ mod tests {
             endpoint: format!("https://push.example/{name}"),
             p256dh: [4; 65],
             auth: [7; 16],
+            is_app: true,
         }
     }
 
@@ -114,6 +151,8 @@ mod tests {
         push.set(DeviceId(99), Some(PushSubscription::Webhook { token: "apns:é".into() }));
         assert_eq!(push.all().len(), PUSH_DEVICES_MAX);
         assert_eq!(push.all()[0].0, DeviceId(2), "the oldest have ended");
+        (0..=200).for_each(|n| push.show(ChannelId([n; 16]), Seq(1)));
+        assert_eq!((push.shown().count(), push.take_shown(ChannelId([0; 16]))), (PUSH_SHOWN_MAX, None));
         let mut row = Vec::new();
         push.encode(&mut row);
         push.is_dirty = false;

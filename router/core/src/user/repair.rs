@@ -101,6 +101,7 @@ impl User {
     /// Removes the row of a channel.
     pub(crate) fn forget(&mut self, channel: ChannelId) {
         self.rows.remove(channel);
+        self.push.take_shown(channel);
         self.threads.forget(channel);
     }
 }

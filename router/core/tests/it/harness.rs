@@ -90,6 +90,7 @@ impl Effects for Recorder {
     fn unread(&mut self, _: ShardId, _: PushKey, _: Seq, _: bool) {}
 
     fn nothing_unread(&mut self, _: ShardId, _: PushKey) {}
+    fn removal(&mut self, _: ShardId, _: PushKey, _: bool) {}
 }
 
 /// A replica of a one-shard cluster.

@@ -35,7 +35,12 @@ fn cluster(nodes: u64) -> World {
 }
 
 fn web(n: u8) -> PushSubscription {
-    PushSubscription::Web { endpoint: format!("https://push.example/{n}"), p256dh: [4; 65], auth: [n; 16] }
+    PushSubscription::Web {
+        endpoint: format!("https://push.example/{n}"),
+        p256dh: [4; 65],
+        auth: [n; 16],
+        is_app: false,
+    }
 }
 
 fn subscribe_device(
@@ -430,4 +435,98 @@ fn users_who_are_online_cost_nothing_in_the_log() {
         applied(&mut world) - before
     };
     assert_eq!(entries(true), entries(false));
+}
+
+/// User 4 has an app, which is being notified of a message. Also returns the number of that message.
+fn with_app(nodes: u64) -> (World, u64) {
+    let mut world = cluster(nodes);
+    let app = PushSubscription::App { app: "ios".into(), token: "00".into() };
+    for (device, subscription) in [(4, app), (5, web(4))] {
+        subscribe_device(&mut world, 4, device, Some(subscription)).expect("a valid subscription");
+    }
+    let seq = world.publish(channel(1), user(1), 1, "hello").expect("a member");
+    assert_eq!(to_app(&mut world), [(false, 1)]);
+    (world, seq)
+}
+
+/// What user 4 gets in the next moments: whether it is a removal, and the badge.
+fn to_app(world: &mut World) -> Vec<(bool, u32)> {
+    world.pass_ms(2_000);
+    let due = notices(world).into_iter().filter_map(|(_, notice)| match notice {
+        PushNotice::Due { key, is_removal, badge, devices, .. } if key.user == user(4) => {
+            assert_eq!(devices.len(), if is_removal { 1 } else { 2 }, "a browser gets no removal");
+            Some((is_removal, badge))
+        }
+        _ => None,
+    });
+    due.collect()
+}
+
+fn read(world: &mut World, seq: u64, messages: u64) {
+    let mark = Mark { seq: Seq(seq), messages };
+    world.call(user(4), Op::Read(Read { channel: channel(1), mark, is_arrival: false })).expect("a member");
+}
+
+#[test]
+fn a_notification_is_removed_once_also_if_it_is_read_on_its_way() {
+    for is_finished in [true, false] {
+        let (mut world, seq) = with_app(1);
+        if is_finished {
+            report(&mut world, PushReport::Finished { key: key(4), seq: Seq(seq) });
+        }
+        connect(&mut world, 4);
+        read(&mut world, seq, 1);
+        assert_eq!(to_app(&mut world), [(true, 0)]);
+        report(&mut world, PushReport::Finished { key: key(4), seq: Seq(seq) });
+        let seq = world.publish(channel(1), user(1), 2, "again").expect("a member");
+        world.pass_ms(2_000);
+        read(&mut world, seq, 2);
+        world.pass_ms(20_000);
+        assert_eq!(to_app(&mut world), [], "what was never shown needs no removal");
+    }
+}
+
+#[test]
+fn badges_and_removals_survive_restarts() {
+    let (mut world, seq) = with_app(1);
+    let restart = |world: &mut World| {
+        world.pass_ms(3_000);
+        world.restart(NodeId(1));
+        world.pass_ms(SETTLED_MS + 5_000);
+    };
+    report(&mut world, PushReport::Finished { key: key(4), seq: Seq(seq) });
+    restart(&mut world);
+    world.group(channel(2), &[1, 4]);
+    let other = Seq(world.publish(channel(2), user(1), 1, "hello").expect("a member"));
+    assert_eq!(to_app(&mut world), [(false, 2)]);
+    report(&mut world, PushReport::Finished { key: PushKey { channel: channel(2), ..key(4) }, seq: other });
+    read(&mut world, seq, 1);
+    assert_eq!(to_app(&mut world), [(true, 1)]);
+    read(&mut world, seq, 1);
+    restart(&mut world);
+    assert_eq!(to_app(&mut world), [(true, 1)]);
+}
+
+#[test]
+fn a_removal_is_not_lost_to_a_message_that_is_read_in_time() {
+    let (mut world, seq) = with_app(3);
+    connect(&mut world, 4);
+    read(&mut world, seq, 1);
+    assert_eq!(to_app(&mut world), [(true, 0)]);
+    let seq = world.publish(channel(1), user(1), 2, "again").expect("a member");
+    assert_eq!(to_app(&mut world), []);
+    read(&mut world, seq, 2);
+    assert_eq!(to_app(&mut world), [(true, 0)], "the first one is cancelled");
+}
+
+#[test]
+fn muting_removes_a_notification_and_a_quiet_time_does_not() {
+    let (mut world, _) = with_app(1);
+    let until = ServerTs(world.wall_ms + 600_000);
+    world.call(user(4), Op::Quiet(Quiet { until })).expect("allowed");
+    world.publish(channel(1), user(1), 2, "again").expect("a member");
+    assert_eq!(to_app(&mut world), []);
+    let change = FlagChange::MutedUntil(until);
+    world.call(user(4), Op::Flag(Flag { channel: channel(1), change })).expect("a member");
+    assert_eq!(to_app(&mut world), [(true, 0)]);
 }

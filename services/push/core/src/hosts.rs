@@ -60,10 +60,11 @@ impl<T> Hosts<T> {
     }
 }
 
-/// Scheme and host of a subscription. All addresses behind the webhook have the same.
+/// Scheme and host of a subscription. All addresses behind the webhook have the same, and each app counts as a host.
 pub(crate) fn host_of(subscription: &PushSubscription) -> &str {
     match subscription {
-        PushSubscription::Webhook { .. } => "webhook",
+        PushSubscription::Webhook { .. } => "the webhook",
+        PushSubscription::App { app, .. } => app,
         PushSubscription::Web { endpoint, .. } => {
             let host = endpoint.find("://").map_or(0, |at| at + 3);
             endpoint[host..].find('/').map_or(endpoint, |end| &endpoint[..host + end])

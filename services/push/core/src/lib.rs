@@ -1,16 +1,18 @@
 //! The core of push notifications: which request is sent when, and what is in it.
 //!
 //! ```text
-//!   router ─ PushNotice ─► Sender ─ Send ─► driver ─ HTTPS ─► push service of the browser, or the operator's webhook
+//!   router ─ PushNotice ─► Sender ─ Send ─► driver ─ HTTPS ─► push service of a browser, APNs, FCM, or the operator's webhook
 //!          ◄ PushReport ─┘    ▲               │
 //!                             └── Outcome ────┘
 //! ```
 //!
 //! [`Sender`] retries and paces deliveries, [`webpush`] encrypts payloads (RFC 8291), [`vapid`] and [`webhook`]
-//! authenticate requests, and [`is_public`] decides which addresses a subscription may lead to. This crate uses no
-//! sockets, clocks or randomness.
+//! authenticate requests, and [`is_public`] decides which addresses a subscription may lead to. [`apns`] and [`fcm`] have
+//! the formats of Apple and Google. This crate uses no sockets, clocks or randomness.
 
 mod address;
+pub mod apns;
+pub mod fcm;
 mod hosts;
 pub mod limits;
 mod payload;

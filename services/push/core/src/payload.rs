@@ -3,12 +3,20 @@
 use base64::Engine;
 use base64::engine::general_purpose::URL_SAFE_NO_PAD;
 use ring::digest::{SHA256, digest};
-use throng_wire::ids::Seq;
+use serde_json::{Value, json};
 use throng_wire::push::PushKey;
 
-/// The payload as JSON. It includes the user, because one browser may have several accounts.
-pub fn payload(key: &PushKey, seq: Seq) -> String {
-    format!(r#"{{"user":"{}","channel":"{}","seq":{}}}"#, key.user, key.channel, seq.0)
+use crate::sender::Request;
+
+/// The payload. It includes the user, because one device may have several accounts.
+pub fn payload(request: &Request) -> Value {
+    let Request { key, seq, .. } = request;
+    let mut payload = json!({"user": key.user.to_string(), "channel": key.channel.to_string(), "seq": seq.0});
+    if request.subscription.is_app() {
+        payload["type"] = if request.is_removal { "removal" } else { "notification" }.into();
+        payload["badge"] = request.badge.into();
+    }
+    payload
 }
 
 /// The topic of a notification (RFC 8030 §5.4): a push service that has not delivered one yet replaces it with the next

@@ -12,6 +12,7 @@
 //! Push services that never answer must not keep the others waiting either. If there is no room for a new notification,
 //! those that keep failing go back to the router, which repeats them later.
 
+use core::ops::RangeInclusive;
 use core::time::Duration;
 use std::collections::{BTreeMap, BTreeSet, VecDeque};
 
@@ -26,6 +27,9 @@ use crate::users::Users;
 /// One device that has to get one notification.
 type Place = (PushKey, DeviceId);
 
+/// The event that a notification names, and whether it is a removal.
+type Content = (Seq, bool);
+
 /// A request to send now. Answer with [`Sender::handle_outcome`].
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Request {
@@ -35,6 +39,10 @@ pub struct Request {
     pub key: PushKey,
     /// The newest event.
     pub seq: Seq,
+    /// Whether the device has to remove the notification of that event.
+    pub is_removal: bool,
+    /// Number of channels whose notification the user has not read.
+    pub badge: u32,
     pub device: DeviceId,
     /// Where the device gets it.
     pub subscription: PushSubscription,
@@ -88,13 +96,14 @@ struct Open {
 
 #[derive(Debug)]
 struct Delivery {
-    seq: Seq,
+    content: Content,
+    badge: u32,
     subscription: PushSubscription,
     since: Instant,
     /// Failed attempts in a row.
     failures: u32,
     /// The request in flight and the event it names.
-    request: Option<(u64, Seq)>,
+    request: Option<(u64, Content)>,
     /// The time of its entry in [`Sender::waiting`].
     waits_until: Option<Instant>,
 }
@@ -140,15 +149,15 @@ impl Sender {
     pub fn handle_notice(&mut self, now: Instant, notice: PushNotice) {
         self.now = now;
         match notice {
-            PushNotice::Due { key, seq, devices } => self.due(key, seq, devices),
+            PushNotice::Due { key, seq, is_removal, badge, devices } => {
+                self.due(key, (seq, is_removal), badge, devices)
+            }
             PushNotice::Cancelled { key } => {
                 self.open.remove(&key);
                 self.places(key).into_iter().for_each(|place| self.forget(&place));
             }
             PushNotice::Ended { tenant, user, devices } => {
-                let at = |channel| PushKey { tenant, user, channel: ChannelId(channel) };
-                let range = (at([0; 16]), DeviceId(0))..=(at([0xff; 16]), DeviceId(u64::MAX));
-                let places = self.deliveries.range(range).map(|(place, _)| *place);
+                let places = self.deliveries.range(places_of(tenant, user)).map(|(place, _)| *place);
                 let places = places.filter(|(_, device)| devices.contains(device));
                 for place in places.collect::<Vec<_>>() {
                     self.forget(&place);
@@ -158,7 +167,13 @@ impl Sender {
         }
     }
 
-    fn due(&mut self, key: PushKey, seq: Seq, devices: Vec<(DeviceId, PushSubscription)>) {
+    fn due(
+        &mut self,
+        key: PushKey,
+        content @ (seq, _): Content,
+        badge: u32,
+        devices: Vec<(DeviceId, PushSubscription)>,
+    ) {
         if !self.make_room(devices.len()) {
             return self.outputs.push_back(Output::Report(PushReport::Busy { key }));
         }
@@ -167,21 +182,24 @@ impl Sender {
                 self.forget(&place);
             }
         }
+        // A notification of another channel that is repeated later must not bring back an older badge.
+        self.deliveries.range_mut(places_of(key.tenant, key.user)).for_each(|(_, other)| other.badge = badge);
         self.open.insert(key, Open { seq, is_sent: false, is_postponed: false });
         for (device, subscription) in devices {
             let place = (key, device);
             match self.deliveries.get_mut(&place) {
                 // It keeps its pause after a failure, but not the time at which it is given up.
                 Some(known) if known.subscription == subscription => {
-                    if known.seq < seq {
-                        (known.seq, known.since) = (seq, self.now);
+                    if known.content != content {
+                        (known.content, known.since) = (content, self.now);
                     }
                 }
                 // The outcome of a request to the old subscription does not matter any more.
                 Some(_) | None => {
                     self.forget(&place);
                     let (since, failures, request, waits_until) = (self.now, 0, None, None);
-                    let delivery = Delivery { seq, subscription, since, failures, request, waits_until };
+                    let delivery =
+                        Delivery { content, badge, subscription, since, failures, request, waits_until };
                     self.deliveries.insert(place, delivery);
                     self.wait(place, self.now);
                 }
@@ -195,7 +213,7 @@ impl Sender {
         self.now = now;
         let Some((place, host)) = self.requests.remove(&request) else { return };
         self.hosts.ended(&host);
-        self.users.ended(owner(&place));
+        self.users.ended(owner(&place), place.1);
         self.release(&place);
         let delivery = self.deliveries.get_mut(&place);
         // The notification may have been cancelled in the meantime.
@@ -207,7 +225,7 @@ impl Sender {
             Outcome::Accepted => {
                 self.counters.sent += 1;
                 delivery.failures = 0;
-                if delivery.seq > sent {
+                if delivery.content != sent {
                     return self.wait(place, now); // a newer message has arrived
                 }
                 self.open.get_mut(&place.0).expect("a device waits for it").is_sent = true;
@@ -280,15 +298,16 @@ impl Sender {
                 self.release(&place); // this one was cancelled in the meantime
                 continue;
             };
-            if !self.users.begin(owner(&place), place) {
+            if !self.users.begin(owner(&place), place.1, delivery.subscription.is_app(), place) {
                 self.hosts.ended(&host);
                 continue;
             }
-            let (id, seq, (key, device)) = (self.next_request, delivery.seq, place);
+            let (id, (seq, is_removal), (key, device)) = (self.next_request, delivery.content, place);
             self.next_request += 1;
-            delivery.request = Some((id, seq));
+            delivery.request = Some((id, delivery.content));
             self.requests.insert(id, (place, host));
-            return Some(Request { id, key, seq, device, subscription: delivery.subscription.clone() });
+            let (badge, subscription) = (delivery.badge, delivery.subscription.clone());
+            return Some(Request { id, key, seq, is_removal, badge, device, subscription });
         }
         None
     }
@@ -342,6 +361,11 @@ impl Sender {
             }));
         }
     }
+}
+
+fn places_of(tenant: Tenant, user: UserId) -> RangeInclusive<Place> {
+    let at = |channel| PushKey { tenant, user, channel: ChannelId(channel) };
+    (at([0; 16]), DeviceId(0))..=(at([0xff; 16]), DeviceId(u64::MAX))
 }
 
 /// The user to notify.

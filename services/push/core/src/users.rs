@@ -3,13 +3,14 @@
 
 use std::collections::{BTreeMap, BTreeSet};
 
-use throng_wire::ids::{Tenant, UserId};
+use throng_wire::ids::{DeviceId, Tenant, UserId};
 
 use crate::limits::REQUESTS_PER_USER;
 
 #[derive(Debug)]
 struct User<T> {
-    requests: usize,
+    /// The device of each request.
+    requests: Vec<DeviceId>,
     /// Deliveries that wait for the end of a request.
     held: BTreeSet<T>,
 }
@@ -23,27 +24,36 @@ impl<T: Ord> Users<T> {
         Self(BTreeMap::new())
     }
 
-    /// Counts a request. If the user has too many, keeps the delivery for [`Self::next_held`] and returns false.
-    pub(crate) fn begin(&mut self, who: (Tenant, UserId), delivery: T) -> bool {
-        let user = self.0.entry(who).or_insert_with(|| User { requests: 0, held: BTreeSet::new() });
-        if user.requests >= REQUESTS_PER_USER {
+    /// Counts a request. If the user has too many, keeps the delivery for [`Self::next_held`] and returns false. An app
+    /// gets one request at a time, so that neither an older badge nor a removed notification arrives last.
+    pub(crate) fn begin(
+        &mut self,
+        who: (Tenant, UserId),
+        device: DeviceId,
+        is_app: bool,
+        delivery: T,
+    ) -> bool {
+        let user = self.0.entry(who).or_insert_with(|| User { requests: Vec::new(), held: BTreeSet::new() });
+        if user.requests.len() >= REQUESTS_PER_USER || (is_app && user.requests.contains(&device)) {
             user.held.insert(delivery);
             return false;
         }
-        user.requests += 1;
+        user.requests.push(device);
         true
     }
 
     /// A request has ended. Call [`Self::next_held`] after it.
-    pub(crate) fn ended(&mut self, who: (Tenant, UserId)) {
-        self.0.get_mut(&who).expect("a user with requests is kept").requests -= 1;
+    pub(crate) fn ended(&mut self, who: (Tenant, UserId), device: DeviceId) {
+        let requests = &mut self.0.get_mut(&who).expect("a user with requests is kept").requests;
+        let place = requests.iter().position(|other| *other == device).expect("it has begun");
+        requests.swap_remove(place);
     }
 
     /// Takes the next delivery that waits for a request of this user.
     pub(crate) fn next_held(&mut self, who: (Tenant, UserId)) -> Option<T> {
         let user = self.0.get_mut(&who)?;
         let next = user.held.pop_first();
-        if user.requests == 0 && user.held.is_empty() {
+        if user.requests.is_empty() && user.held.is_empty() {
             self.0.remove(&who);
         }
         next

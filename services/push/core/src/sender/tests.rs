@@ -6,12 +6,17 @@ fn key(user: u8) -> PushKey {
 }
 
 fn web(host: &str) -> PushSubscription {
-    PushSubscription::Web { endpoint: format!("https://{host}/x"), p256dh: [4; 65], auth: [0; 16] }
+    PushSubscription::Web {
+        endpoint: format!("https://{host}/x"),
+        p256dh: [4; 65],
+        auth: [0; 16],
+        is_app: false,
+    }
 }
 
 fn due(user: u8, seq: u64, devices: &[u64]) -> PushNotice {
     let devices = devices.iter().map(|n| (DeviceId(*n), web("push.example"))).collect();
-    PushNotice::Due { key: key(user), seq: Seq(seq), devices }
+    PushNotice::Due { key: key(user), seq: Seq(seq), is_removal: false, badge: 0, devices }
 }
 
 /// Runs the machine at a time; returns the requests (id, device, event) and the reports.
@@ -114,7 +119,11 @@ fn a_new_subscription_does_not_end_with_the_old_one() {
     notice(&mut sender, 0, due(1, 5, &[1]));
     run(&mut sender, 0);
     let devices = vec![(DeviceId(1), web("other.example"))];
-    notice(&mut sender, 1, PushNotice::Due { key: key(1), seq: Seq(6), devices });
+    notice(
+        &mut sender,
+        1,
+        PushNotice::Due { key: key(1), seq: Seq(6), is_removal: false, badge: 0, devices },
+    );
     assert_eq!(run(&mut sender, 1).0, [(2, 1, 6)]);
     ends(&mut sender, 2, 1, Outcome::Gone);
     ends(&mut sender, 2, 2, Outcome::Accepted);
@@ -126,7 +135,11 @@ fn the_devices_of_one_user_cannot_take_all_places() {
     let mut sender = Sender::new(1, Instant::ZERO);
     let slow = |n: u64| (DeviceId(n), web(&format!("{n}.slow.example")));
     let devices = (0..2 * REQUESTS_MAX as u64).map(slow).collect();
-    notice(&mut sender, 0, PushNotice::Due { key: key(1), seq: Seq(5), devices });
+    notice(
+        &mut sender,
+        0,
+        PushNotice::Due { key: key(1), seq: Seq(5), is_removal: false, badge: 0, devices },
+    );
     notice(&mut sender, 0, due(2, 7, &[1]));
     let (mut requests, _) = run(&mut sender, 0);
     assert_eq!(requests.len(), REQUESTS_PER_USER + 1);
@@ -148,7 +161,11 @@ fn a_slow_host_does_not_delay_the_others() {
         notice(&mut sender, 0, due(user, 1, &[1]));
     }
     let devices = vec![(DeviceId(7), web("other.example"))];
-    notice(&mut sender, 0, PushNotice::Due { key: key(200), seq: Seq(1), devices });
+    notice(
+        &mut sender,
+        0,
+        PushNotice::Due { key: key(200), seq: Seq(1), is_removal: false, badge: 0, devices },
+    );
     let (requests, _) = run(&mut sender, 0);
     assert_eq!(requests.len(), REQUESTS_PER_HOST + 1);
     assert!(requests.iter().any(|(_, device, _)| *device == 7));
@@ -170,7 +187,7 @@ fn notifications_that_keep_failing_give_their_room_to_others() {
     for user in 2..DELIVERIES_MAX as u128 {
         let (key, devices) =
             (PushKey { user: UserId(user.to_be_bytes()), ..key(0) }, vec![(DeviceId(1), web("slow"))]);
-        notice(&mut sender, 0, PushNotice::Due { key, seq: Seq(5), devices });
+        notice(&mut sender, 0, PushNotice::Due { key, seq: Seq(5), is_removal: false, badge: 0, devices });
     }
     loop {
         let (requests, reports) = run(&mut sender, 0);
@@ -187,4 +204,35 @@ fn notifications_that_keep_failing_give_their_room_to_others() {
     let postponed = PushReport::Postponed { key: waits.0, seq: waits.1 };
     let finished = PushReport::Finished { key: sent.0, seq: sent.1 };
     assert_eq!(reports, [postponed, finished], "one device of user 98 has got it");
+}
+
+#[test]
+fn an_app_gets_one_request_at_a_time_and_always_the_newest_badge() {
+    let mut sender = Sender::new(1, Instant::ZERO);
+    let key = |channel| PushKey { channel: ChannelId([channel; 16]), ..key(1) };
+    let due = |channel, is_removal, badge| {
+        let devices = vec![(DeviceId(1), PushSubscription::App { app: "ios".into(), token: "00".into() })];
+        PushNotice::Due { key: key(channel), seq: Seq(5), is_removal, badge, devices }
+    };
+    let sent = |sender: &mut Sender, ms| {
+        sender.handle_timeout(Instant::from_millis(ms));
+        let requests = core::iter::from_fn(|| sender.poll_output()).filter_map(|output| match output {
+            Output::Send(request) => Some((request.key.channel.0[0], request.is_removal, request.badge)),
+            Output::Report(_) => None,
+        });
+        requests.collect::<Vec<_>>()
+    };
+    notice(&mut sender, 0, due(1, false, 1));
+    assert_eq!(sent(&mut sender, 0), [(1, false, 1)]);
+    notice(&mut sender, 0, due(2, false, 2));
+    assert_eq!(sent(&mut sender, 0), []);
+    ends(&mut sender, 0, 1, Outcome::Failed(None));
+    assert_eq!(sent(&mut sender, 0), [(2, false, 2)]);
+    ends(&mut sender, 0, 2, Outcome::Accepted);
+    assert_eq!(sent(&mut sender, 1_000), [(1, false, 2)]);
+    notice(&mut sender, 1_000, PushNotice::Cancelled { key: key(1) });
+    notice(&mut sender, 1_000, due(1, true, 1));
+    assert_eq!(sent(&mut sender, 1_000), [], "the removal does not overtake its notification");
+    ends(&mut sender, 1_000, 3, Outcome::Accepted);
+    assert_eq!(sent(&mut sender, 1_000), [(1, true, 1)]);
 }
