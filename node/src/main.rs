@@ -9,6 +9,7 @@
 mod certificate;
 mod cli;
 mod command;
+mod duration;
 mod error;
 mod peer_certificates;
 mod random;

@@ -4,6 +4,7 @@ mod address;
 pub(crate) mod config;
 pub(crate) mod db;
 mod help;
+mod series;
 mod talk;
 pub(crate) mod user;
 
@@ -595,9 +596,11 @@ pub(crate) struct BackupArgs {
     /// The nodes. The first one names the others, and sends the files, the accounts and the keys.
     #[command(flatten)]
     pub(crate) nodes: NodesArgs,
-    /// Directory for the backup, or `s3://BUCKET/PREFIX`. It must be empty or not exist yet.
+    /// Directory for the backup, or `s3://BUCKET/PREFIX`. Without --keep, it must be empty or not exist yet.
     #[arg(value_name = "DIR")]
     pub(crate) out: throng_media::Location,
+    #[command(flatten)]
+    pub(crate) series: series::SeriesArgs,
     /// What to do with the token key.
     #[command(flatten)]
     pub(crate) token_key: TokenKeyArgs,
@@ -698,7 +701,7 @@ pub(crate) enum Switch {
 /// Arguments of `throng restore`.
 #[derive(Clone, Debug, Args)]
 pub(crate) struct RestoreArgs {
-    /// Directory of the backup, or `s3://BUCKET/PREFIX`.
+    /// Directory of the backup, or `s3://BUCKET/PREFIX`. That of a series stands for its newest backup.
     #[arg(value_name = "DIR")]
     pub(crate) from: throng_media::Location,
     /// Data directory to create. It must be empty or not exist yet.

@@ -10,8 +10,8 @@ use throng_tokens::keyring::{self, Keyring};
 use throng_wire::{DeviceId, Tenant};
 
 use crate::cli::{RotateKeyArgs, TokenArgs};
+use crate::duration::milliseconds;
 use crate::error::Failure;
-use crate::settings::keep::milliseconds;
 
 /// Prints a token and nothing else on standard output.
 ///

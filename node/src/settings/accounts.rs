@@ -12,8 +12,8 @@ use throng_api::limits::{
 use throng_api::{OidcOptions, Postgres};
 use throng_push::Endpoint;
 
-use super::keep::milliseconds;
 use super::oidc::OidcSection;
+use crate::duration::milliseconds;
 use crate::error::Failure;
 
 /// File of the embedded database in the data directory.

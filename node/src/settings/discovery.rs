@@ -9,9 +9,9 @@ use throng_wire::discovery::{PublicUrl, is_place_name};
 use throng_wire::limits::{GATEWAY_MARK_MAX, PLACE_NAME_MAX};
 
 use crate::cli::ServeArgs;
+use crate::duration::milliseconds;
 use crate::error::Failure;
 use crate::random::random_u64;
-use crate::settings::keep::milliseconds;
 
 /// `[discovery]` as written.
 #[derive(Debug, Default, Deserialize)]

@@ -5,6 +5,7 @@ use std::time::Duration;
 use serde::Deserialize;
 use throng_router_core::machines::{Retention, RetentionRule};
 
+use crate::duration::milliseconds;
 use crate::error::Failure;
 
 /// `[retention]` as written.
@@ -59,20 +60,6 @@ fn rule(setting: &str, age: Option<&str>, events: u64) -> Result<RetentionRule, 
     Ok(RetentionRule { max_age_ms, max_events: (events > 0).then_some(events) })
 }
 
-/// Parses a whole number of days, hours, minutes or seconds above 0 and returns milliseconds.
-pub(crate) fn milliseconds(text: &str) -> Option<u64> {
-    let (number, unit) = text.split_at_checked(text.len().checked_sub(1)?)?;
-    let seconds = match unit {
-        "d" => 86_400,
-        "h" => 3_600,
-        "m" => 60,
-        "s" => 1,
-        _ => return None,
-    };
-    let number: u64 = number.parse().ok().filter(|number| *number > 0)?;
-    number.checked_mul(seconds * 1_000)
-}
-
 /// `[scrub]` as written.
 #[derive(Clone, Debug, Default, Deserialize)]
 #[serde(deny_unknown_fields, default)]
@@ -105,22 +92,5 @@ impl ScrubSection {
         }
         let every = (hours > 0).then(|| Duration::from_secs(hours * 3_600));
         Ok(ScrubPlan { every, bytes_per_second: megabytes * 1_000_000 })
-    }
-}
-
-#[cfg(test)]
-mod tests {
-    use super::*;
-
-    #[test]
-    fn ages_have_units() {
-        let day = 86_400_000;
-        let good = [("30d", 30 * day), ("36h", 36 * 3_600_000), ("5m", 300_000), ("2s", 2_000)];
-        for (text, expected) in good {
-            assert_eq!(milliseconds(text), Some(expected), "{text}");
-        }
-        for text in ["", "d", "0d", "30", "-1d", "1.5d", "30 d", "30\u{e4}", "99999999999999999d"] {
-            assert_eq!(milliseconds(text), None, "{text}");
-        }
     }
 }

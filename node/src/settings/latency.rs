@@ -7,8 +7,8 @@ use serde::Deserialize;
 use throng_observability::settings::{IntervalLogSettings, LatencySettings};
 use throng_runtime::latency::PUBLISH_EVERY;
 
+use crate::duration::milliseconds;
 use crate::error::Failure;
-use crate::settings::keep::milliseconds;
 
 /// Longest interval of an interval log: each file covers one hour.
 const INTERVAL_MAX: Duration = Duration::from_secs(3_600);

@@ -6,7 +6,7 @@ use serde::Deserialize;
 use throng_media::Location;
 use throng_media::limits::S3_BLOB_BYTES_MAX;
 
-use super::keep::milliseconds;
+use crate::duration::milliseconds;
 use crate::error::Failure;
 
 /// The name of the folder next to the file of accounts.

@@ -8,7 +8,7 @@ use throng_api::OidcOptions;
 use throng_api::limits::PROVIDER_LOGIN_LIFE;
 use throng_push::Endpoint;
 
-use super::keep::milliseconds;
+use crate::duration::milliseconds;
 
 /// The section as written.
 #[derive(Clone, Debug, Deserialize)]

@@ -9,7 +9,7 @@ use throng_push::Endpoint;
 use throng_tokens::{ISSUER, IssuerSettings, TokenSettings};
 use throng_wire::{Tenant, UserId};
 
-use super::keep::milliseconds;
+use crate::duration::milliseconds;
 use crate::error::Failure;
 
 /// How long a key is accepted by default after its successor has begun to sign.

@@ -5,6 +5,7 @@ mod groups;
 mod photos;
 mod resumable;
 mod sdk;
+mod series;
 
 use std::fs;
 use std::io::{Read, Write};

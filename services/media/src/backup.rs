@@ -140,8 +140,31 @@ impl Archive {
         Ok(self.0.objects.delete(&self.path(name)).await?)
     }
 
+    /// Deletes a folder with all its files, and with the uploads that a killed process has left open.
+    ///
+    /// # Errors
+    /// A failure of the store.
+    pub async fn delete_folder(&self, name: &str) -> Result<(), Error> {
+        self.0.delete_all(&self.path(name)).await
+    }
+
+    /// # Errors
+    /// A failure of the store.
+    pub async fn folders(&self) -> Result<Vec<String>, Error> {
+        let found = self.0.objects.list_with_delimiter(Some(&self.0.root)).await?.common_prefixes;
+        Ok(found.iter().filter_map(Path::filename).map(str::to_owned).collect())
+    }
+
+    /// # Errors
+    /// [`Error::NotFound`], or a failure of the store.
+    pub async fn size(&self, name: &str) -> Result<u64, Error> {
+        Ok(self.0.open(self.path(name)).await?.size)
+    }
+
     fn path(&self, name: &str) -> Path {
-        self.0.root.clone().join(name)
+        name.split('/')
+            .filter(|part| !part.is_empty())
+            .fold(self.0.root.clone(), |path, part| path.join(part))
     }
 }
 

@@ -25,6 +25,32 @@ pub struct BucketUrl {
 #[error("expected a path, s3://BUCKET/PREFIX or https://HOST/BUCKET/PREFIX, without credentials")]
 pub struct BadLocation;
 
+impl Location {
+    /// Returns the folder with this name in this one.
+    pub fn join(&self, name: &str) -> Self {
+        match self {
+            Self::Folder(path) => Self::Folder(path.join(name)),
+            Self::Bucket(url) => {
+                let prefix = format!("{}/{name}", url.prefix.trim_end_matches('/'));
+                Self::Bucket(BucketUrl { prefix: prefix.trim_start_matches('/').to_owned(), ..url.clone() })
+            }
+        }
+    }
+
+    /// Returns the folder that contains this one.
+    pub fn parent(&self) -> Self {
+        match self {
+            Self::Folder(path) => {
+                Self::Folder(path.join("..").canonicalize().unwrap_or_else(|_| path.join("..")))
+            }
+            Self::Bucket(url) => {
+                let (prefix, _) = url.prefix.trim_end_matches('/').rsplit_once('/').unwrap_or_default();
+                Self::Bucket(BucketUrl { prefix: prefix.to_owned(), ..url.clone() })
+            }
+        }
+    }
+}
+
 impl FromStr for Location {
     type Err = BadLocation;
 

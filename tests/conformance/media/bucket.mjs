@@ -4,6 +4,7 @@ import assert from "node:assert/strict";
 import { randomBytes } from "node:crypto";
 import fs from "node:fs";
 import net from "node:net";
+import { setTimeout as sleep } from "node:timers/promises";
 import { Node, User, eventually, folder, hashOf, listen, throng } from "./rig.mjs";
 
 const PHOTO = Buffer.from("R0lGODlhAQABAIAAAP8AAAAAACwAAAAAAQABAAACAkQBADs=", "base64");
@@ -65,6 +66,28 @@ export async function backup(s3) {
 
   await s3.ask("PUT", `/${(await s3.keys("monday")).find((key) => key.endsWith(".blobs"))}`, "damaged");
   assert.match(restore().stderr, /checksum does not match/);
+}
+
+export async function series(s3) {
+  const node = await Node.start("series", "node", "", "--shards", "2");
+  const user = await User.start(node);
+  const sent = new Map();
+  for (const [kind, age] of [["full", "1d"], ["incremental", "1d"], ["full", "1s"], ["incremental", "1d"]]) {
+    const bytes = randomBytes(1_000);
+    sent.set(await user.send(await user.ask("POST", `${user.chat}/files`, bytes)), bytes);
+    if (sent.size > 2) await sleep(1_100);
+    const flags = ["--keep", "1s", "--full-every", age, "--without-token-key", "--ops", node.ready.ops, "--data-dir", node.dir];
+    const made = throng("backup", `${s3.url}/series`, ...flags);
+    assert.match(made.stdout, new RegExp(`^2 shards.*-${kind}\\n`), made.stdout + made.stderr);
+  }
+  await node.kill();
+  assert.equal(new Set((await s3.keys("series")).map((key) => key.split("/")[1])).size, 2);
+  fs.mkdirSync(`${folder}/newest`);
+  const restored = throng("restore", `${s3.url}/series`, "--data-dir", "newest/node", "--accounts-file", "newest/accounts.sqlite");
+  assert.match(restored.stdout, /^4 files restored/m, restored.stderr);
+  const again = await User.start(await Node.start("newest", "node", ""), "/v1/login");
+  for (const [message, bytes] of sent) assert.equal(await again.hashOf(message), await hashOf([bytes]));
+  await again.node.kill();
 }
 
 export async function outage(s3) {

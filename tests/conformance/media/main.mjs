@@ -1,7 +1,7 @@
 // Runs all checks. The arguments are the size of the large file in MiB, its cuts, the first step at which the node is
 // killed, and the distance to the next one.
 
-import { backup, downloads, outage } from "./bucket.mjs";
+import { backup, downloads, outage, series } from "./bucket.mjs";
 import { uploadWithCuts } from "./cuts.mjs";
 import { killAtEachStep } from "./kills.mjs";
 import { S3 } from "./rig.mjs";
@@ -16,6 +16,8 @@ const checks = {
   "while S3 is down, uploads are refused and text is sent": () => outage(s3),
   "a node that is killed loses no blob and leaves none": () => killAtEachStep(s3, { first, stride }),
 };
+// Only the long version has time for this one.
+if (stride === 1) checks["a series in S3 is incremental, restores, and loses its old backups"] = () => series(s3);
 
 let failed = 0;
 for (const [name, check] of Object.entries(checks)) {

@@ -2,7 +2,7 @@
 
 use std::collections::BTreeSet;
 use std::fs::File;
-use std::io::{BufReader, Read};
+use std::io::{self, BufRead, BufReader, Read};
 use std::path::Path;
 
 use anyhow::ensure;
@@ -10,6 +10,7 @@ use throng_admin::backup::Order;
 use throng_media::backup::Packed;
 use throng_media::{Location, Media, Variant};
 use throng_wire::frame::Blob;
+use throng_wire::{BlobId, ChannelId, Tenant};
 use tokio::runtime::Runtime;
 
 use super::bucket::runtime;
@@ -44,6 +45,28 @@ pub(super) fn list(pack: &File) -> anyhow::Result<Vec<Blob>> {
         pack.seek_relative(size.try_into()?)?;
     }
     Ok(blobs)
+}
+
+/// Returns the file with the names of these blobs.
+pub(super) fn encode_names(blobs: &BTreeSet<Blob>) -> Vec<u8> {
+    blobs
+        .iter()
+        .flat_map(|blob| [&blob.tenant.0.to_be_bytes()[..], &blob.channel.0, &blob.id.0].concat())
+        .collect()
+}
+
+/// Adds the blobs of such a file to a set.
+pub(super) fn read_names(file: File, blobs: &mut BTreeSet<Blob>) -> io::Result<()> {
+    let (mut file, mut tenant, mut channel, mut id) = (BufReader::new(file), [0; 4], [0; 16], [0; 16]);
+    while !file.fill_buf()?.is_empty() {
+        [&mut tenant[..], &mut channel, &mut id].into_iter().try_for_each(|field| file.read_exact(field))?;
+        blobs.insert(Blob {
+            tenant: Tenant(u32::from_be_bytes(tenant)),
+            channel: ChannelId(channel),
+            id: BlobId(id),
+        });
+    }
+    Ok(())
 }
 
 /// The store that a restore fills.

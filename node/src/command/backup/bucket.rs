@@ -39,6 +39,18 @@ impl Bucket {
         self.wait(self.archive.delete(name))
     }
 
+    pub(super) fn delete_folder(&self, name: &str) -> io::Result<()> {
+        self.wait(self.archive.delete_folder(name))
+    }
+
+    pub(super) fn folders(&self) -> io::Result<Vec<String>> {
+        self.wait(self.archive.folders())
+    }
+
+    pub(super) fn size(&self, name: &str) -> io::Result<u64> {
+        self.wait(self.archive.size(name))
+    }
+
     fn wait<T>(&self, work: impl Future<Output = Result<T, Error>>) -> io::Result<T> {
         self.runtime.block_on(work).map_err(|error| match error {
             Error::NotFound => ErrorKind::NotFound.into(),

@@ -3,9 +3,12 @@
 //! ```text
 //!   shard-00000.rows …     rows of one shard at one entry of its log: the chunks of a snapshot, as nodes send them
 //!   shard-00000.0.blobs …  packs with the blobs that these rows name
+//!   shard-00000.names      the names of the blobs in these packs
 //!   accounts.jsonl         all tables of the database of accounts
 //!   MANIFEST.json          size and checksum of each file, and the encrypted keys; written last
 //! ```
+//!
+//! An incremental backup has only the changes of the rows (`delta.rs`), and the blobs that no earlier backup of its chain has.
 
 use std::collections::BTreeMap;
 use std::fs::File;
@@ -42,14 +45,26 @@ pub(crate) struct Manifest {
     pub(crate) created_ms: u64,
     /// Whether it has everything that was acknowledged before it began.
     pub(crate) is_current: bool,
+    /// The backup before this one, if this one is incremental.
+    pub(crate) base: Option<Base>,
     /// The file of each shard. Invariant: there are `shards` of them.
     pub(crate) parts: Vec<Checksum>,
     /// The packs of each shard that names blobs; `None` if they were left out.
     pub(crate) packs: Option<BTreeMap<u32, Vec<Checksum>>>,
+    /// The list of blobs of each shard with packs.
+    pub(crate) lists: BTreeMap<u32, Checksum>,
     /// The file of the accounts, if the backup has them.
     pub(crate) accounts: Option<Checksum>,
     /// The encrypted keys, unless they were left out.
     pub(crate) keys: Option<SealedKeys>,
+}
+
+/// A backup in a neighbouring folder.
+#[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
+pub(crate) struct Base {
+    pub(crate) folder: String,
+    /// [`Manifest::checksum`].
+    pub(crate) sha256: String,
 }
 
 /// Size and checksum of a file.
@@ -89,7 +104,7 @@ impl Manifest {
         serde_json::to_string_pretty(&checked).expect("plain fields always serialize") + "\n"
     }
 
-    fn checksum(&self) -> String {
+    pub(crate) fn checksum(&self) -> String {
         hex(digest(&SHA256, &serde_json::to_vec(self).expect("plain fields always serialize")).as_ref())
     }
 
@@ -115,7 +130,8 @@ impl Manifest {
     pub(crate) fn files(&self) -> impl Iterator<Item = (String, &Checksum)> {
         let accounts = self.accounts.iter().map(|part| (ACCOUNTS.to_owned(), part));
         let packs = (0..self.shards).flat_map(|shard| self.packs_of(shard));
-        accounts.chain((0..).map(part_name).zip(&self.parts)).chain(packs)
+        let lists = self.lists.iter().map(|(shard, list)| (list_name(*shard), list));
+        accounts.chain((0..).map(part_name).zip(&self.parts)).chain(packs).chain(lists)
     }
 
     /// Returns the packs of a shard with their names.
@@ -128,6 +144,11 @@ impl Manifest {
 /// Returns the file name of a pack.
 pub(crate) fn pack_name(shard: u32, number: usize) -> String {
     format!("shard-{shard:05}.{number}.blobs")
+}
+
+/// Returns the file name of a shard's list of blobs.
+pub(crate) fn list_name(shard: u32) -> String {
+    format!("shard-{shard:05}.names")
 }
 
 /// Returns the file name of a shard.
@@ -153,6 +174,8 @@ mod tests {
             is_current: true,
             parts: vec![Checksum { bytes: 77, sha256: "00".into() }],
             packs: Some([(0, vec![Checksum { bytes: 5, sha256: "01".into() }])].into()),
+            base: None,
+            lists: BTreeMap::new(),
             accounts: None,
             keys: None,
         }

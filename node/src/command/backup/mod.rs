@@ -5,22 +5,27 @@
 //! ```
 //!
 //! `serve/backup.rs` sends the parts, [`manifest`] describes the files, and [`restore`] makes a data directory of them.
+//! [`series`] repeats backups, makes them incremental and deletes old ones.
 //!
 //! The accounts come after the shards, so every user who appears in a channel has its account in the backup.
 
 mod blobs;
 mod bucket;
+mod delta;
 mod manifest;
+mod name;
 mod nodes;
+mod place;
 pub(crate) mod restore;
 mod rows;
 mod seal;
+mod series;
 mod source;
 mod target;
 
 use std::collections::{BTreeMap, BTreeSet};
 use std::fs::File;
-use std::io::{BufReader, Read};
+use std::io::{BufReader, Read, Seek};
 use std::net::SocketAddr;
 use std::time::{Duration, Instant};
 
@@ -28,12 +33,15 @@ use anyhow::anyhow;
 use throng_admin::backup::{Order, Summary};
 use throng_admin::members::POLL_EVERY;
 use throng_api::transfer::Page;
+use throng_media::Location;
 use throng_runtime::{outln, unix_millis};
 use throng_wire::frame::Blob;
 
-use self::manifest::{ACCOUNTS, Checksum, Manifest, pack_name, part_name};
+use self::manifest::{ACCOUNTS, Base, Checksum, Manifest, list_name, pack_name, part_name};
+use self::name::Name;
 use self::nodes::Nodes;
 use self::seal::{SealedKeys, read_secret};
+use self::source::Source;
 use self::target::{CopyError, Target};
 use crate::cli::BackupArgs;
 use crate::command::operator::Operator;
@@ -60,21 +68,62 @@ pub(crate) fn run(args: &BackupArgs) -> Result<(), Failure> {
                 .into(),
         ));
     }
-    let secret = args.token_key.secret.as_deref().map(read_secret).transpose()?;
+    args.token_key.secret.as_deref().map(read_secret).transpose()?; // a schedule may wait for hours before it needs it
+    match args.series.keep {
+        Some(keep) => series::run(args, keep),
+        None => Ok(write(args, connect(args)?, &args.out, None)?),
+    }
+}
+
+fn connect(args: &BackupArgs) -> Result<(Nodes, Operator), Failure> {
     let (addresses, operator) = crate::command::nodes::nodes(&args.nodes)?;
-    let (created_ms, nodes) = (unix_millis(), Nodes::find(addresses)?);
-    let (target, files) = (Target::create(&args.out)?, Files::default());
-    let mut backup = Backup { args, operator, nodes, target, files };
+    Ok((Nodes::find(addresses)?, operator))
+}
+
+/// Why a backup was not made.
+enum Error {
+    /// The backups before it cannot be used, but a full one may succeed.
+    Base(Failure),
+    Other(Failure),
+}
+
+impl From<Failure> for Error {
+    fn from(failure: Failure) -> Self {
+        Self::Other(failure)
+    }
+}
+
+impl From<Error> for Failure {
+    fn from((Error::Base(failure) | Error::Other(failure)): Error) -> Self {
+        failure
+    }
+}
+
+/// Writes a full backup, or the changes since `base`.
+fn write(
+    args: &BackupArgs,
+    (nodes, operator): (Nodes, Operator),
+    out: &Location,
+    base: Option<(&Name, &Source)>,
+) -> Result<(), Error> {
+    let (created_ms, secret) =
+        (unix_millis(), args.token_key.secret.as_deref().map(read_secret).transpose()?);
+    let (target, files, chain) = (Target::create(out)?, Files::default(), base.map(|(_, chain)| chain));
+    let mut backup = Backup { args, operator, nodes, target, chain, files };
     let summary = backup.summary()?;
+    let layout = (summary.format, summary.shards, summary.epoch);
+    if chain.map(Source::manifest).is_some_and(|old| (old.format, old.shards, old.epoch) != layout) {
+        return Err(Error::Base(Failure::Runtime("the cluster has another data format or history".into())));
+    }
     let parts = (0..summary.shards).map(|shard| backup.shard(shard, &summary));
     let parts = parts.collect::<Result<Vec<_>, _>>()?;
-    let Files { packs, copied, missing } = std::mem::take(&mut backup.files);
+    let Files { packs, lists, copied, missing } = std::mem::take(&mut backup.files);
     if copied == 0 && missing > 0 {
         return Err(Failure::Runtime(format!(
             "no backup was made: the store of the node at {} has none of the {missing} files; check its media.store, or use \
              --without-files",
             backup.nodes.first()
-        )));
+        )).into());
     }
     let has_accounts = summary.has_accounts == Some(true) && !args.without_accounts;
     let (accounts, count) = has_accounts.then(|| backup.accounts()).transpose()?.unzip();
@@ -83,10 +132,24 @@ pub(crate) fn run(args: &BackupArgs) -> Result<(), Failure> {
     let (Summary { format, shards, epoch, .. }, keys) = (summary, keys.transpose()?);
     let is_current = !args.without_quorum;
     let packs = (!args.without_files).then_some(packs);
-    let manifest =
-        Manifest { format, cluster, shards, epoch, created_ms, is_current, parts, packs, accounts, keys };
+    let base =
+        base.map(|(name, chain)| Base { folder: name.to_string(), sha256: chain.manifest().checksum() });
+    let manifest = Manifest {
+        format,
+        cluster,
+        shards,
+        epoch,
+        created_ms,
+        is_current,
+        base,
+        parts,
+        packs,
+        lists,
+        accounts,
+        keys,
+    };
     backup.target.finish(&manifest)?;
-    report(args, &manifest, count, (copied, missing));
+    report(args, out, &manifest, count, (copied, missing));
     Ok(())
 }
 
@@ -95,6 +158,8 @@ struct Backup<'a> {
     operator: Operator,
     nodes: Nodes,
     target: Target,
+    /// The backups that this one continues.
+    chain: Option<&'a Source>,
     files: Files,
 }
 
@@ -102,6 +167,7 @@ struct Backup<'a> {
 #[derive(Default)]
 struct Files {
     packs: BTreeMap<u32, Vec<Checksum>>,
+    lists: BTreeMap<u32, Checksum>,
     copied: usize,
     missing: usize,
 }
@@ -124,31 +190,47 @@ impl Backup<'_> {
     }
 
     /// A blob that the store lacks was probably deleted after the rows were copied. Newer rows then no longer name it.
-    fn shard(&mut self, number: u32, summary: &Summary) -> Result<Checksum, Failure> {
+    fn shard(&mut self, number: u32, summary: &Summary) -> Result<Checksum, Error> {
+        let earlier = self.chain.map(|chain| Ok((chain.rows(number)?, chain.blobs(number)?)));
+        let (old, known) = earlier.transpose().map_err(Error::Base)?.unwrap_or_default();
         let (mut asked, mut packed, mut copies) = (BTreeSet::new(), BTreeSet::new(), 0);
-        loop {
-            let (part, named) = self.rows(number, summary.shards)?;
+        let (part, named) = loop {
+            let (part, named) = self.rows(number, summary.shards, &old)?;
             if self.args.without_files {
                 return Ok(part);
             }
-            let new: Vec<_> = named.iter().copied().filter(|blob| asked.insert(*blob)).collect();
+            let new: Vec<_> = named.difference(&known).copied().filter(|blob| asked.insert(*blob)).collect();
             for order in blobs::orders(&new) {
                 packed.extend(self.pack(number, &order, summary)?);
             }
             copies += 1;
             if copies == SHARD_COPIES_MAX || new.iter().all(|blob| packed.contains(blob)) {
-                self.files.copied += named.intersection(&packed).count();
-                self.files.missing += named.difference(&packed).count();
-                return Ok(part);
+                break (part, named);
             }
+        };
+        let missing = named.difference(&known).filter(|blob| !packed.contains(blob)).count();
+        self.files.copied += named.len() - missing;
+        self.files.missing += missing;
+        if !packed.is_empty() {
+            self.files
+                .lists
+                .insert(number, self.target.write(&list_name(number), &blobs::encode_names(&packed))?);
         }
+        Ok(part)
     }
 
-    fn rows(&mut self, number: u32, shards: u32) -> Result<(Checksum, BTreeSet<Blob>), Failure> {
+    /// Copies the rows, or their changes if there are `old` files.
+    fn rows(
+        &mut self,
+        number: u32,
+        shards: u32,
+        old: &[File],
+    ) -> Result<(Checksum, BTreeSet<Blob>), Failure> {
         let is_current = !self.args.without_quorum;
         let source = |nodes: &Nodes| if is_current { nodes.leader(number) } else { nodes.newest(number) };
-        let check = |file: &File| Ok(rows::read(file, (number, shards), |_| Ok(()))?.1);
-        let fetched = self.fetch(&Order::Shard { number, is_current }, &part_name(number), source, check);
+        let check = |file: &File| Ok(rows::read(old.iter().chain([file]), (number, shards), |_| Ok(()))?.1);
+        let fetched =
+            self.fetch(&Order::Shard { number, is_current }, (&part_name(number), old), source, check);
         fetched.map_err(|failure| incomplete(&format!("shard {number}"), failure))
     }
 
@@ -161,7 +243,7 @@ impl Backup<'_> {
             )));
         }
         let name = pack_name(shard, self.files.packs.get(&shard).map_or(0, Vec::len));
-        let fetched = self.fetch(order, &name, |nodes| Ok(nodes.first()), blobs::list);
+        let fetched = self.fetch(order, (&name, &[]), |nodes| Ok(nodes.first()), blobs::list);
         let (pack, found) = fetched.map_err(|failure| incomplete("the files", failure))?;
         self.files.packs.entry(shard).or_default().push(pack);
         Ok(found)
@@ -169,7 +251,8 @@ impl Backup<'_> {
 
     /// Returns the file of the accounts, and their number.
     fn accounts(&mut self) -> Result<(Checksum, u64), Failure> {
-        let fetched = self.fetch(&Order::Accounts, ACCOUNTS, |nodes| Ok(nodes.first()), count_accounts);
+        let fetched =
+            self.fetch(&Order::Accounts, (ACCOUNTS, &[]), |nodes| Ok(nodes.first()), count_accounts);
         fetched.map_err(|failure| incomplete("the accounts", failure))
     }
 
@@ -177,7 +260,7 @@ impl Backup<'_> {
     fn fetch<T>(
         &mut self,
         order: &Order,
-        name: &str,
+        (name, old): (&str, &[File]),
         source: impl Fn(&Nodes) -> anyhow::Result<SocketAddr>,
         check: impl Fn(&File) -> anyhow::Result<T>,
     ) -> Result<(Checksum, T), Failure> {
@@ -187,7 +270,11 @@ impl Backup<'_> {
                 let answer = self.ask(ops, order)?;
                 let broken =
                     |why| CopyError::Source(anyhow!("the transfer from {ops} failed ({why}); see its log"));
-                self.target.copy(name, answer, |file| check(file).map_err(broken))
+                let check = |file: &File| check(file).map_err(broken);
+                match old {
+                    [] => self.target.copy(name, answer, check),
+                    _ => self.target.copy(name, changes(old, answer).map_err(broken)?, check),
+                }
             });
             match attempt {
                 Ok(copied) => return Ok(copied),
@@ -219,6 +306,14 @@ impl Backup<'_> {
     }
 }
 
+/// Returns a temporary file with the changes from the `old` rows of a shard to those that a node sends.
+fn changes(old: &[File], answer: impl Read) -> anyhow::Result<File> {
+    let mut file = tempfile::tempfile().map_err(|error| anyhow!("cannot write to TMPDIR: {error}"))?;
+    delta::write(rows::chain(old)?, rows::full(answer), &file)?;
+    file.rewind()?;
+    Ok(file)
+}
+
 fn count_accounts(file: &File) -> anyhow::Result<u64> {
     let (mut file, mut count) = (BufReader::new(file), 0);
     while let Some(page) = Page::read(&mut file)? {
@@ -234,10 +329,16 @@ fn incomplete(part: &str, failure: Failure) -> Failure {
     }
 }
 
-fn report(args: &BackupArgs, manifest: &Manifest, accounts: Option<u64>, (files, missing): (usize, usize)) {
+fn report(
+    args: &BackupArgs,
+    out: &Location,
+    manifest: &Manifest,
+    accounts: Option<u64>,
+    (files, missing): (usize, usize),
+) {
     let bytes: u64 = manifest.files().map(|(_, file)| file.bytes).sum();
     let Manifest { shards, epoch, .. } = manifest;
-    outln!("{shards} shards, {bytes} bytes, history epoch {epoch}: {}", args.out);
+    outln!("{shards} shards, {bytes} bytes, history epoch {epoch}: {out}");
     if !manifest.is_current {
         outln!("made without a quorum: messages that only the missing nodes have stored are not included");
     }

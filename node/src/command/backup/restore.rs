@@ -57,10 +57,10 @@ pub(crate) fn run(args: &RestoreArgs) -> Result<(), Failure> {
     let options = open_options(args, &manifest)?;
     let is_new = !args.data_dir.exists();
     let dir = unfinished(&args.data_dir)?;
-    source.check(&manifest)?;
+    source.check()?;
     let keys = keys(&manifest, &args.token_key)?;
     let database = database(args, &manifest, &options, &dir)?;
-    let has_blobs = !args.without_files && manifest.packs.as_ref().is_some_and(|packs| !packs.is_empty());
+    let has_blobs = !args.without_files && source.has_blobs();
     let mut store = has_blobs.then(|| blobs::Store::new(args, &dir, options.founders.len())).transpose()?;
     let accounts = manifest.accounts.as_ref().map(|file| source.file(ACCOUNTS, file)).transpose()?;
     let restore = || {
@@ -161,13 +161,13 @@ fn restore_shards(
     let opened = throng_storage::open(dir, options).map_err(|error| Failure::Runtime(error.to_string()))?;
     let conf = Conf { voters: options.founders.iter().map(|node| node.0).collect(), ..Conf::default() };
     let state = &opened.state;
-    for (shard, part) in (0..).zip(&manifest.parts) {
+    for shard in 0..manifest.shards {
         let name = part_name(shard);
-        let restored = restore_shard(state, &source.file(&name, part)?, (shard, options.shards), &conf);
+        let restored = restore_shard(state, &source.rows(shard)?, (shard, options.shards), &conf);
         let named = restored.map_err(|why| source.failure(&name, why))?;
         let Some(store) = &mut store else { continue };
-        for (name, pack) in manifest.packs_of(shard) {
-            let unpacked = store.unpack(source.file(&name, pack)?, &named);
+        for (pack, name) in source.packs(shard) {
+            let unpacked = store.unpack(pack?, &named);
             unpacked.map_err(|why| Failure::runtime(format!("cannot restore the files of {name}"), why))?;
         }
     }
@@ -182,12 +182,12 @@ fn restore_shards(
 
 fn restore_shard(
     state: &RocksState,
-    file: &File,
+    files: &[File],
     (shard, shards): (u32, u32),
     conf: &Conf,
 ) -> anyhow::Result<BTreeSet<Blob>> {
     let write = |batch: &_| state.write_batch(batch).map_err(anyhow::Error::from);
-    let (row, named) = rows::read(file, (shard, shards), write)?;
+    let (row, named) = rows::read(files, (shard, shards), write)?;
     // The row in the file has the group and the members of the old cluster.
     let (Applied { index, term }, group) = (BEGIN, Layout::founding(shards).group_of(ShardId(shard)));
     let row = AppliedRow { index, term, conf: Some(conf.clone()), group, splits: Vec::new(), ..row };
@@ -314,7 +314,8 @@ fn report(
     }
     match store {
         Some(blobs::Store { blobs, place, .. }) => outln!("{blobs} files restored to {place}"),
-        None if manifest.packs.as_ref().is_some_and(BTreeMap::is_empty) => {}
+        None if !args.without_files && manifest.packs.is_some() => {}
+        None if manifest.base.is_none() && manifest.packs.as_ref().is_some_and(BTreeMap::is_empty) => {}
         None => outln!("files not restored: set media.store to the store that has them"),
     }
     let keys = args.data_dir.join("keys");

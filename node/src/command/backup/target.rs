@@ -4,13 +4,13 @@ use std::collections::BTreeSet;
 use std::fs::{self, File};
 use std::io::{self, Read, Seek, Write};
 use std::os::unix::fs::OpenOptionsExt;
-use std::path::{Path, PathBuf};
+use std::path::Path;
 
 use anyhow::anyhow;
 use throng_media::Location;
 
-use super::bucket::Bucket;
 use super::manifest::{Checksum, MANIFEST, Manifest};
+use super::place::Place;
 use crate::error::Failure;
 
 /// Name of the manifest until it is complete. It is created first, so that two backups cannot share a place.
@@ -33,11 +33,6 @@ impl From<Failure> for CopyError {
     }
 }
 
-enum Place {
-    Folder(PathBuf),
-    Bucket(Bucket),
-}
-
 /// A backup without a manifest. Its files are removed if it is dropped before [`Target::finish`].
 pub(super) struct Target {
     location: Location,
@@ -48,10 +43,7 @@ pub(super) struct Target {
 impl Target {
     /// Creates the directory, or takes an empty place.
     pub(super) fn create(location: &Location) -> Result<Self, Failure> {
-        let place = match location {
-            Location::Folder(dir) => Place::Folder(dir.clone()),
-            Location::Bucket(_) => Place::Bucket(Bucket::new(location)?),
-        };
+        let place = Place::new(location)?;
         let is_claimed = match &place {
             Place::Folder(dir) => claim(dir),
             Place::Bucket(bucket) => bucket.claim(UNFINISHED),
@@ -94,6 +86,14 @@ impl Target {
         Ok((checksum, checked))
     }
 
+    pub(super) fn write(&mut self, name: &str, bytes: &[u8]) -> Result<Checksum, Failure> {
+        match self.copy(name, bytes, |_| Ok(())) {
+            Ok((checksum, ())) => Ok(checksum),
+            Err(CopyError::Source(reason)) => Err(Failure::runtime(name, reason)),
+            Err(CopyError::Final(failure)) => Err(failure),
+        }
+    }
+
     /// Writes the manifest once all other files are durable. It gets its name when it is durable itself.
     pub(super) fn finish(mut self, manifest: &Manifest) -> Result<(), Failure> {
         self.names.insert(MANIFEST.to_owned());
@@ -105,6 +105,8 @@ impl Target {
                 file.sync_all()?;
                 File::open(dir)?.sync_all()?;
                 fs::rename(dir.join(UNFINISHED), dir.join(MANIFEST))?;
+                // Older backups may be deleted next. The directory above may be unreadable, but not that of a series.
+                File::open(dir.join("..")).map_or(Ok(()), |parent| parent.sync_all())?;
                 File::open(dir)?.sync_all()
             }
             Place::Bucket(bucket) => {

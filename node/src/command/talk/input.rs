@@ -4,7 +4,7 @@ use throng_wire::frame::{Measure, Role, Selection};
 use throng_wire::{Content, Reaction, Seq, ServerTs, Setting};
 
 use super::format::role_name;
-use crate::settings::keep::milliseconds;
+use crate::duration::milliseconds;
 
 /// What `/help` prints. Each command has a line that begins with its name.
 pub(super) const HELP: &str = "\

@@ -10,8 +10,8 @@ use throng_runtime::{errln, outln};
 use super::send;
 use crate::cli::ClusterOpsArgs;
 use crate::cli::user::{AccountArgs, AdminCommand, InviteArgs, RetentionArgs};
+use crate::duration::milliseconds;
 use crate::error::Failure;
-use crate::settings::keep::milliseconds;
 
 /// How often the state of an erasure is asked for.
 const ERASURE_POLL: Duration = Duration::from_secs(2);

@@ -1,0 +1,45 @@
+//! The name of a backup in a series, such as `20260301T090507.042Z-5f3a91c2…-full`. It has all that decides when the backup is
+//! deleted, because a later program may be unable to read its manifest.
+
+use std::fmt;
+
+use throng_observability::calendar::timestamp;
+
+#[derive(Clone, Debug, PartialEq, Eq, PartialOrd, Ord)]
+pub(super) struct Name {
+    time: String,
+    pub(super) cluster: String,
+    pub(super) is_full: bool,
+}
+
+impl Name {
+    pub(super) fn new(unix_ms: u64, cluster: &str, is_full: bool) -> Self {
+        Self { time: time(unix_ms), cluster: cluster.to_owned(), is_full }
+    }
+
+    pub(super) fn parse(text: &str) -> Option<Self> {
+        let [time, cluster, kind @ ("full" | "incremental")] = text.split('-').collect::<Vec<_>>()[..] else {
+            return None;
+        };
+        let is_time = time.replace(|char: char| char.is_ascii_digit(), "0") == "00000000T000000.000Z";
+        (is_time && cluster.bytes().all(|byte| byte.is_ascii_hexdigit())).then(|| Self {
+            time: time.to_owned(),
+            cluster: cluster.to_owned(),
+            is_full: kind == "full",
+        })
+    }
+
+    pub(super) fn is_before(&self, unix_ms: u64) -> bool {
+        self.time < time(unix_ms)
+    }
+}
+
+impl fmt::Display for Name {
+    fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
+        write!(f, "{}-{}-{}", self.time, self.cluster, if self.is_full { "full" } else { "incremental" })
+    }
+}
+
+fn time(unix_ms: u64) -> String {
+    timestamp(unix_ms).replace(['-', ':'], "")
+}

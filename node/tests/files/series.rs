@@ -1,0 +1,183 @@
+//! Series of backups: incremental ones, the deletion of old ones, and the schedule.
+
+use std::fs::{self, File};
+use std::path::{Path, PathBuf};
+use std::time::Duration;
+
+use serde_json::json;
+use throng_rig::process::Process;
+
+use super::{Chat, get, start};
+use crate::channels::Person;
+use crate::push::send;
+use crate::rig::{self, Node, Said};
+use crate::{assert_refused, path};
+
+fn entries(dir: &Path) -> Vec<PathBuf> {
+    let mut found: Vec<_> =
+        fs::read_dir(dir).into_iter().flatten().flatten().map(|entry| entry.path()).collect();
+    found.retain(|entry| !entry.ends_with(".lock"));
+    found.sort();
+    found
+}
+
+/// Everything that is stored in a folder and below it.
+fn content(at: &Path) -> String {
+    match at.is_dir() {
+        true => entries(at).iter().map(|entry| content(entry)).collect(),
+        false => String::from_utf8_lossy(&fs::read(at).expect("readable")).into_owned(),
+    }
+}
+
+fn try_restore(from: &Path, dir: &Path) -> Said {
+    let (data, accounts) = (dir.join("node"), dir.join("accounts.sqlite"));
+    rig::throng(&["restore", path(from), "--data-dir", path(&data), "--accounts-file", path(&accounts)])
+}
+
+impl Chat {
+    fn series(&self) -> PathBuf {
+        self.dir.path().join("series")
+    }
+
+    /// Adds a backup, which must be of this kind. Returns its folder.
+    #[track_caller]
+    fn back_up(&self, flags: &[&str], kind: &str) -> PathBuf {
+        let said = self.operate(&[&["backup", path(&self.series()), "--without-token-key"], flags].concat());
+        let made = said.stdout.lines().find_map(|line| line.split_once("history epoch 1: "));
+        let made = made.filter(|(_, folder)| said.code == Some(0) && folder.ends_with(kind));
+        made.unwrap_or_else(|| panic!("{}{}", said.stdout, said.stderr)).1.into()
+    }
+
+    fn restored(&self, from: &Path) -> Self {
+        let dir = tempfile::tempdir().expect("a directory");
+        let said = try_restore(from, dir.path());
+        assert_eq!(said.code, Some(0), "{}", said.stderr);
+        let node = start(dir.path(), "node", &[]);
+        let [alice, bob] = ["alice", "bob"].map(|name| Person::log_in(&node, name));
+        Self { node, alice, bob, channel: self.channel.clone(), dir }
+    }
+
+    /// Sends a word as a text and as a file. Returns the paths of both messages.
+    fn say(&mut self, word: &str) -> [String; 2] {
+        let seq = send(&mut self.alice, &self.channel, &format!("text-{word}"));
+        let file = self.upload("", format!("file-{word}").as_bytes()).json(201);
+        [format!("{}/messages/{seq}", self.channel), self.send(&file)]
+    }
+
+    fn delete(&mut self, messages: &[String]) {
+        messages.iter().for_each(|message| assert_eq!(self.alice.ask("DELETE", message, None).0, 200));
+    }
+
+    fn events(&mut self) -> String {
+        self.bob.get(&format!("{}/events?limit=100", self.channel))["events"].to_string()
+    }
+}
+
+#[test]
+fn incremental_backups_have_only_the_changes_and_each_restores_its_moment() {
+    let mut chat = Chat::start();
+    let group = chat.alice.ask("POST", "/v1/channels", Some(&json!({"class": "group", "members": []}))).1;
+    let group = format!("/v1/channels/{}", group["id"].as_str().expect("an id"));
+    for _ in 0..20 {
+        send(&mut chat.alice, &group, &"several chunks ".repeat(3_000));
+    }
+    let [kept, deleted] = ["kept", "deleted"].map(|word| chat.say(word));
+    let full = chat.back_up(&["--keep=1d"], "full");
+    let added = chat.say("added");
+    send(&mut chat.alice, &group, "one more");
+    let (second, then) = (chat.back_up(&["--keep=1d"], "incremental"), chat.events());
+    chat.delete(&deleted);
+    let (third, now) = (chat.back_up(&["--keep=1d"], "incremental"), chat.events());
+    assert!(then.contains("text-deleted") && now.contains("text-added") && !now.contains("text-deleted"));
+    let [whole, changes] = [content(&full), content(&second) + &content(&third)];
+    assert!(changes.len() * 20 < whole.len(), "{} of {} bytes", changes.len(), whole.len());
+    assert_eq!(["file-kept", "text-kept", "file-added"].map(|word| changes.matches(word).count()), [0, 0, 1]);
+
+    for (from, events, has_deleted) in [(&second, then, true), (&chat.series(), now, false)] {
+        let mut new = chat.restored(from);
+        assert_eq!(new.events(), events);
+        for ([_, message], bytes) in [(&kept, "file-kept"), (&added, "file-added")] {
+            let link = new.link(message);
+            assert_eq!(get(&new.node, &link["url"], &[]).body, bytes.as_bytes());
+        }
+        assert_eq!(content(&new.dir.path().join("media")).contains("file-deleted"), has_deleted);
+    }
+}
+
+#[test]
+fn a_damaged_chain_is_refused_and_the_next_backup_is_full() {
+    let (mut chat, new) = (Chat::with_shards("1"), tempfile::tempdir().expect("a directory"));
+    chat.say("kept");
+    let mut full = chat.back_up(&["--keep=1d"], "full");
+    for name in ["shard-00000.rows", "shard-00000.0.blobs", "MANIFEST.json"] {
+        let (last, file) = (chat.back_up(&["--keep=1d"], "incremental"), full.join(name));
+        let mut bytes = fs::read(&file).expect("there");
+        bytes[50] ^= 1;
+        if name.ends_with("rows") { fs::write(file, bytes) } else { fs::remove_file(file) }.expect("damaged");
+        assert_refused(
+            &try_restore(&last, new.path()),
+            1,
+            &[&format!("{}", full.file_name().expect("named").display()), name],
+        );
+        full = chat.back_up(&["--keep=1d"], "full");
+    }
+    // A backup that was killed has no manifest.
+    fs::remove_file(chat.back_up(&["--keep=1d"], "incremental").join("MANIFEST.json")).expect("removed");
+    chat.say("added");
+    chat.back_up(&["--keep=1d", "--without-files"], "incremental");
+    chat.back_up(&["--keep=1d"], "incremental");
+    assert!(try_restore(&chat.series(), new.path()).stdout.contains("2 files restored"));
+}
+
+#[test]
+fn deleted_data_leaves_the_backups_and_nothing_that_is_needed_does() {
+    let mut chat = Chat::start();
+    let others = ["notes", "20000101T000000.000Z-00ff-full"].map(|name| chat.series().join(name));
+    others.iter().for_each(|dir| fs::create_dir_all(dir).expect("created"));
+    let age = || std::thread::sleep(Duration::from_millis(1_100));
+    let [_, secret] = ["kept", "secret"].map(|word| chat.say(word));
+    let traces =
+        |chat: &Chat| ["text-secret", "file-secret"].map(|word| content(&chat.series()).contains(word));
+    chat.back_up(&["--keep=1s"], "full");
+    chat.delete(&secret);
+    age();
+    chat.back_up(&["--keep=1s"], "incremental");
+    let full = chat.back_up(&["--keep=1s", "--full-every=1s"], "full");
+    age();
+    let second = chat.back_up(&["--keep=1d"], "incremental");
+    assert_eq!(traces(&chat), [true; 2]);
+    let third = chat.back_up(&["--keep=1s"], "incremental");
+    assert_eq!(traces(&chat), [false; 2]);
+    let [notes, foreign] = others;
+    assert_eq!(entries(&chat.series()), [foreign, full, second, third, notes]);
+    assert_eq!(chat.restored(&chat.series()).events(), chat.events());
+}
+
+#[test]
+fn a_schedule_goes_on_after_a_failure_and_keeps_its_interval_after_a_restart() {
+    let dir = tempfile::tempdir().expect("a directory");
+    let [data, series, metrics, log] =
+        ["data", "series", "backup.prom", "log"].map(|name| dir.path().join(name));
+    let node = Node::start(&data, &["--shards=2"]);
+    let schedule = |every| {
+        let (mut command, log) = (rig::program(), File::create(&log).expect("created"));
+        command.args(["backup", path(&series), "--without-token-key", "--keep=1d", "--every", every]);
+        command.args(["--metrics-file", path(&metrics), "--data-dir", path(&data), "--ops", &node.ops()]);
+        Process::start_logged(&mut command, log).expect("started")
+    };
+    let running = schedule("1s");
+    rig::wait("the second backup", || content(&log).find("-incremental"));
+    assert!(content(&metrics).contains("\nthrong_backup_timestamp_seconds "));
+    let lock = File::open(series.join(".lock")).expect("there");
+    let future = series.join("29990101T000000.000Z-00-full");
+    fs::create_dir(&future).expect("created");
+    rig::wait("a failure", || content(&log).find("from the future"));
+    rig::wait("the lock", || lock.try_lock().ok());
+    rig::wait("another failure", || content(&log).find("another backup is being written"));
+    fs::remove_dir(future).and_then(|()| fs::remove_file(&metrics)).expect("removed");
+    lock.unlock().expect("unlocked");
+    rig::wait("the next backup", || metrics.exists().then_some(()));
+    drop(running);
+    let _running = schedule("1d");
+    rig::wait("it waits for most of a day", || content(&log).find("next backup in 8"));
+}
