@@ -316,7 +316,7 @@ fn a_gateway_that_starts_before_the_nodes_waits_for_them() {
     router().kill(); // it has created the keys
     assert_eq!(gateway().terminate(rig::PATIENCE).expect("it ends").code(), Some(0));
     let _gateway = gateway();
-    assert_eq!(["/healthz", "/readyz"].map(|path| rig::get(&ops, path).status), [200, 503]);
+    assert_eq!(["/livez", "/readyz"].map(|path| rig::get(&ops, path).status), [200, 503]);
     assert!(std::net::TcpStream::connect(&client).is_err(), "clients try another gateway at once");
     let _router = router();
     rig::wait("the gateway is ready", || ready.exists().then_some(()));

@@ -67,7 +67,10 @@ pub(crate) const JOIN_FILE: &str = "JOIN";
 pub(crate) async fn discover(config: &Config, tls: Option<&PeerTls>) -> Result<Discovered, Failure> {
     let mut reported: Option<Instant> = None;
     loop {
-        match ask_all(&config.join, tls)? {
+        // The resolver and the links block, and this thread also answers health checks.
+        let (addresses, tls) = (config.join.clone(), tls.cloned());
+        let asked = tokio::task::spawn_blocking(move || ask_all(&addresses, tls.as_ref()));
+        match asked.await.expect("asking does not panic")? {
             Ok((_, nodes)) if config.is_numbered && nodes.iter().any(|(node, _)| *node == config.node) => {
                 let sentence = format!(
                     "node_id: a node of the cluster has the number {}; a gateway needs its own",

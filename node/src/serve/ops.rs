@@ -102,7 +102,7 @@ pub(super) fn while_starting() -> Router {
     let close = || [(CONNECTION, "close")];
     let waiting = "not ready: starting, or waiting for a router; the log says why\n";
     Router::new()
-        .route("/healthz", get(move || async move { (close(), "ok\n") }))
+        .route("/livez", get(move || async move { (close(), "ok\n") }))
         .fallback(move || async move { (StatusCode::SERVICE_UNAVAILABLE, close(), waiting) })
 }
 
