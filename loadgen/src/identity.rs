@@ -283,6 +283,12 @@ pub(crate) fn resolve(endpoint: &Endpoint) -> std::io::Result<SocketAddr> {
         .ok_or_else(|| std::io::Error::new(std::io::ErrorKind::NotFound, "the host has no address"))
 }
 
+/// Resolves an argument of the form `IP:PORT` or `NAME:PORT`. Like a node, it prefers IPv4.
+pub(crate) fn address(text: &str) -> std::io::Result<SocketAddr> {
+    let found = text.to_socket_addrs()?.min_by_key(SocketAddr::is_ipv6);
+    found.ok_or_else(|| std::io::Error::other("the host has no address"))
+}
+
 /// Source address for session number `index`. With `first`, each session gets the next address from there on.
 /// Otherwise, loopback connections change the address every [`SESSIONS_PER_SOURCE`] sessions, and all others let the
 /// system choose.

@@ -6,6 +6,7 @@
     reason = "these panic on a closed pipe: use outln!, noteln! or errln! of throng_runtime"
 )]
 
+mod address;
 mod certificate;
 mod cli;
 mod command;

@@ -22,7 +22,7 @@ pub(crate) enum Command {
 #[derive(Debug, Args)]
 pub(crate) struct AgentArgs {
     /// Address for the coordinator. The connection is authenticated but not encrypted.
-    #[arg(long, default_value = "127.0.0.1:4410", value_name = "ADDR")]
+    #[arg(long, default_value = "127.0.0.1:4410", value_name = "ADDR", value_parser = crate::identity::address)]
     pub(super) listen: SocketAddr,
     /// File with the secret that the coordinator must know: at least 32 random bytes.
     #[arg(long, value_name = "FILE")]

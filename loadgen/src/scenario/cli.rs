@@ -489,7 +489,7 @@ pub(crate) struct HandshakesArgs {
 #[derive(Clone, Debug, Args)]
 pub(crate) struct PlainArgs {
     /// Server: host:port. It must broadcast messages from /publish to all other connections.
-    #[arg(long = "target", required = true, value_name = "ADDR")]
+    #[arg(long = "target", required = true, value_name = "ADDR", value_parser = crate::identity::address)]
     pub(crate) target: SocketAddr,
     #[command(flatten)]
     pub(crate) waves: WavesArgs,

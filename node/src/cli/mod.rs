@@ -148,13 +148,13 @@ pub(crate) struct ServeArgs {
     #[arg(long, value_name = "DIR")]
     pub(crate) data_dir: Option<PathBuf>,
     /// Address for clients: HTTP and WebSocket on TCP, and QUIC on UDP with the same port number.
-    #[arg(long, value_name = "ADDR")]
+    #[arg(long, value_name = "ADDR", value_parser = crate::address::resolve)]
     pub(crate) listen: Option<SocketAddr>,
     /// Address for other nodes and gateways. Outside loopback it requires `--peer-cert`, `--peer-key` and `--peer-ca`.
-    #[arg(long, value_name = "ADDR")]
+    #[arg(long, value_name = "ADDR", value_parser = crate::address::resolve)]
     pub(crate) peer_listen: Option<SocketAddr>,
     /// Address for health checks, status, metrics and administration. Changes require the token in `keys/ops.token`.
-    #[arg(long, value_name = "ADDR")]
+    #[arg(long, value_name = "ADDR", value_parser = crate::address::resolve)]
     pub(crate) ops_listen: Option<SocketAddr>,
     /// Roles of this process; all of them by default.
     #[arg(long, value_enum, value_delimiter = ',', value_name = "ROLE,…")]
@@ -221,7 +221,7 @@ pub(crate) struct ServeArgs {
     #[arg(long, value_name = "FILE")]
     pub(crate) ready_file: Option<PathBuf>,
     /// Additional address that echoes WebSocket messages, for conformance tests.
-    #[arg(long, value_name = "ADDR")]
+    #[arg(long, value_name = "ADDR", value_parser = crate::address::resolve)]
     pub(crate) ws_echo: Option<SocketAddr>,
     /// Number of gateway event loops for WebSocket. Defaults to one per core.
     #[arg(long, value_name = "N")]

@@ -46,8 +46,11 @@ use crate::settings::traces::TracesSection;
 #[serde(deny_unknown_fields, default)]
 pub(crate) struct File {
     data_dir: Option<PathBuf>,
+    #[serde(deserialize_with = "crate::address::setting")]
     listen: Option<SocketAddr>,
+    #[serde(deserialize_with = "crate::address::setting")]
     peer_listen: Option<SocketAddr>,
+    #[serde(deserialize_with = "crate::address::setting")]
     ops_listen: Option<SocketAddr>,
     ops_hosts: Vec<String>,
     roles: Option<Vec<String>>,

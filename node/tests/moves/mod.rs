@@ -90,3 +90,28 @@ fn peers_may_be_host_names_and_the_registry_gets_ip_addresses() {
         throng(&["cluster", "nodes", "--ops", &nodes[1].ops()]).stdout.contains(&listen[0]).then_some(())
     });
 }
+
+#[test]
+fn a_node_listens_on_host_names_and_refuses_a_mistyped_ip_address() {
+    let dir = tempfile::tempdir().expect("a directory");
+    let (data, file) = (dir.path().join("data"), dir.path().join("throng.toml"));
+    let command = || {
+        let flags = ["--listen", "--peer-listen", "--ops-listen"].map(|flag| (flag, "localhost:0"));
+        let mut command = serve_with(&data, &flags);
+        command.args(["--exit-with-parent", "--config"]).arg(&file);
+        command
+    };
+    std::fs::write(&file, "listen = 'localhost:0'\nops_listen = '127.0.1:0'").expect("written");
+    let refused = run(&mut command());
+    assert_eq!(refused.code, Some(2));
+    assert!(
+        ["line 2", "not IP:PORT or NAME:PORT"].iter().all(|it| refused.stderr.contains(it)),
+        "{}",
+        refused.stderr
+    );
+
+    std::fs::write(&file, "listen = 'localhost:0'\nops_listen = 'localhost:0'").expect("written");
+    let node = Node::spawn(command(), &data, &dir.path().join("scratch"));
+    assert!(node.ops().starts_with("127.0.0.1:"));
+    send(&node, "by name");
+}
