@@ -179,6 +179,25 @@ bootstrap_browser() {
     command -v chromium >/dev/null || debian "--no-install-recommends chromium" "tests the web client and the chat app"
 }
 
+# Packages are made with Debian's tools, and the image takes its root certificates from Debian's package.
+bootstrap_package() {
+    bootstrap_npm
+    command -v dpkg-deb >/dev/null || { say "packages can be built only on Debian or a derivative"; exit 2; }
+    [ -d /usr/share/ca-certificates/mozilla ] || debian ca-certificates "the image has root certificates"
+    command -v libdeflate-gzip >/dev/null || debian libdeflate-tools "compresses the image"
+}
+
+bootstrap_image() {
+    PATH=$PATH:/usr/sbin:/sbin
+    hash bwrap umoci ip pgrep 2>/dev/null || debian "--no-install-recommends bubblewrap umoci iproute2 procps" "unpack and run the image"
+}
+
+bootstrap_installations() {
+    bootstrap_python; bootstrap_postgres; bootstrap_npm; bootstrap_image
+    hash debootstrap systemd-nspawn skopeo 2>/dev/null ||
+        debian "--no-install-recommends debootstrap systemd-container skopeo" "boot a fresh Debian, and read the image"
+}
+
 # Power cuts are recorded in a virtual machine. Its kernel is unpacked next to RocksDB and not installed.
 bootstrap_guest() {
     local dir package name
@@ -206,13 +225,18 @@ unset CARGO_TARGET_DIR
 case ${1:-help} in
     rocksdb) bootstrap_rocksdb; say "RocksDB library: $ROCKSDB_LIB_DIR"; exit 0 ;;
     env) bootstrap_rocksdb; printf 'export ROCKSDB_LIB_DIR=%q ROCKSDB_STATIC=1\n' "$ROCKSDB_LIB_DIR"; exit 0 ;;
-    help|-h|--help|tidy|seed|sim|spec|fuzz) ;; # nothing here links RocksDB
+    help|-h|--help|tidy|seed|sim|spec|fuzz|advisories) ;; # nothing here links RocksDB
+    package) bootstrap_package; bootstrap_rocksdb ;;
+    package-check) bootstrap_installations ;;
+    ci-package) bootstrap_npm; bootstrap_image; bootstrap_rocksdb ;;
     ci)
+        bootstrap_image
         bootstrap_python; bootstrap_postgres; bootstrap_npm; bootstrap_browser; bootstrap_chaos; bootstrap_guest
         bootstrap_prometheus; bootstrap_alertmanager; bootstrap_pebble; bootstrap_rocksdb
         export THRONG_PROGRAMS=$root/target/debug # the suites use what `cargo test` has built
         ;;
     night)
+        bootstrap_package; bootstrap_installations
         bootstrap_python; bootstrap_npm; bootstrap_browser; bootstrap_chaos; bootstrap_guest; bootstrap_rocksdb
         command -v "${FIREFOX_BIN:-firefox-esr}" >/dev/null || debian firefox-esr "tests WebTransport in a second browser"
         ;;

@@ -48,9 +48,11 @@ mod slo;
 mod timeline;
 mod units;
 
+use std::path::{Path, PathBuf};
 use std::process::ExitCode;
 
-use clap::{Parser, Subcommand};
+use clap::{CommandFactory, Parser, Subcommand};
+use clap_complete::Shell;
 use throng_runtime::errln;
 
 #[global_allocator]
@@ -90,6 +92,9 @@ enum Command {
     Capacity(capacity::Command),
     #[command(flatten)]
     Agents(agent::Command),
+    /// Write man pages and shell completions to a directory, for packages.
+    #[command(hide = true)]
+    Manuals { dir: PathBuf },
 }
 
 fn main() -> ExitCode {
@@ -121,7 +126,18 @@ fn run(args: Cli) -> Result<exit::Exit, exit::Failure> {
         Command::Merge(args) => merge::run(&args),
         Command::Capacity(command) => capacity::run(command),
         Command::Agents(command) => agent::run(command),
+        Command::Manuals { dir } => manuals(&dir).map(|()| exit::Exit::Passed).map_err(exit::Failure::usage),
     }
+}
+
+fn manuals(dir: &Path) -> std::io::Result<()> {
+    for shell in [Shell::Bash, Shell::Fish, Shell::Zsh] {
+        let path = clap_complete::generate_to(shell, &mut Cli::command(), "throng-loadgen", dir)?;
+        // In some labels for bash, clap_complete 4.6 takes the hyphen for the beginning of a subcommand.
+        let script = std::fs::read_to_string(&path)?.replace("throng__subcmd__loadgen", "throng__loadgen");
+        std::fs::write(path, script)?;
+    }
+    clap_mangen::generate_to(Cli::command(), dir)
 }
 
 #[cfg(test)]
@@ -130,7 +146,6 @@ mod tests {
 
     #[test]
     fn the_command_line_is_consistent() {
-        use clap::CommandFactory;
         Cli::command().debug_assert();
     }
 }

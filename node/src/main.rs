@@ -84,6 +84,7 @@ fn run(command: Command) -> Result<(), Failure> {
         Command::Hold(args) => hold::hold(&args),
         Command::Acquit(args) => hold::acquit(&args),
         Command::Doctor(args) => doctor::run(&args),
+        Command::Manuals { dir } => command::manuals::run(&dir),
         Command::ConvertPhoto => throng_photo::run().map_err(|error| Failure::Runtime(error.to_string())),
         Command::Demo => demo::run(),
         Command::Config { command } => command::config::run(command),

@@ -22,7 +22,7 @@ use throng_wire::{ClusterId, NodeId};
 use crate::error::Failure;
 
 const CA_FILE: &str = "peer-ca.pem";
-const CA_KEY_FILE: &str = "peer-ca-key.pem";
+pub(crate) const CA_KEY_FILE: &str = "peer-ca-key.pem";
 
 /// Default lifetime of a certificate, days.
 pub(crate) const DAYS_DEFAULT: u64 = 30;

@@ -27,6 +27,7 @@ pub(crate) type Step = (&'static str, fn() -> Result<Tally>);
 const FIRST: &[Step] = &[
     ("fmt", checks::formatting),
     ("tidy", tidy::run),
+    ("advisories", crate::advisories::run),
     ("vectors", checks::vectors),
     ("build", checks::build_programs),
 ];
@@ -35,9 +36,9 @@ const FIRST: &[Step] = &[
 const BUILDS: &[Step] = &[("build tests", checks::build_tests), ("clippy", checks::clippy)];
 
 /// Commands of `./x` that run next to [`BUILDS`], in two queues. They mostly wait for packages and for clients that
-/// pause. None of them uses cargo, which would wait until the builds have ended.
+/// pause. None of them builds with cargo, which would wait until the builds have ended.
 const SUITES: [&[&str]; 2] =
-    [&["peers", "phones", "load", "prometheus"], &["tls", "autobahn", "power", "media"]];
+    [&["peers", "phones", "load", "prometheus", "ci-package"], &["tls", "autobahn", "power", "media"]];
 
 /// Steps that mostly wait for real nodes.
 const TESTS: &[Step] =

@@ -3,12 +3,14 @@
 //! `./x` (bash) prepares a new machine for building and then runs this crate. CI uses the same commands as
 //! developers. Every command that checks something ends with a [`Tally`], printed as the last line.
 
+mod advisories;
 mod background;
 mod checks;
 mod ci;
 mod fuzz;
 mod load;
 mod night;
+mod package;
 mod readme;
 mod simulator;
 mod tidy;
@@ -33,11 +35,16 @@ Use it:
   throng ARGS     the built `throng`
   loadgen ARGS    the built `throng-loadgen`
   push-service    a local push service for tests; --fail-every N
+  package         archive, .deb, image, Helm chart and npm package, into target/package; --fast compresses less
 
 Check it:
   test [ARGS]     cargo tests of the whole workspace; ARGS go to cargo test
   ci              everything that CI checks, the tests among it; a table of seconds per step (needs micromamba)
   ci-sim          only the simulator's part of it
+  ci-package      only its part for packages
+  package-check [NAME…]  installs and runs what `package` has built: contents, image, release, deb, chart (needs root and
+                  micromamba)
+  advisories      our dependencies against a clone of RustSec's database in RUSTSEC_DB or ~/.cargo/advisory-db
   tidy            layers, purity, unsafe, supply chain, left-overs; sizes as a report
   spec            every requirement of wire/SPEC.md is cited by a test
   peers [ARGS]    clients on libraries that none of us wrote (websockets, aioquic, LSQUIC), against a real server
@@ -113,6 +120,10 @@ fn main() -> ExitCode {
         "test" => checks::tests(&rest),
         "ci" => ci::run(),
         "ci-sim" => ci::run_simulator(),
+        "ci-package" => package::ci(),
+        "package" => package::run(&rest),
+        "package-check" => throng_conformance::packages::run(&rest),
+        "advisories" => advisories::run(),
         "seed" => seed::advance().map(|()| Tally::PASS),
         "tidy" => tidy::run(),
         unknown => Err(anyhow!("no command '{unknown}'; ./x help lists them")),

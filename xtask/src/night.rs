@@ -34,6 +34,7 @@ const STEPS: &[Step] = &[
     ("chaos", || throng_chaos::run(&[])),
     ("slow node", || throng_chaos::run(&["slow".to_owned()])),
     ("upgrade", || throng_chaos::run(&["upgrade".to_owned()])),
+    ("packages", crate::package::night),
     ("same seed", simulator::same_trace),
     ("sim", || simulator::seeds(SEEDS)),
     ("fuzz", fuzz_all),

@@ -110,6 +110,9 @@ pub(crate) enum Command {
     /// Convert a photo from standard input. A node runs this for each upload.
     #[command(hide = true)]
     ConvertPhoto,
+    /// Write man pages and shell completions to a directory, for packages.
+    #[command(hide = true)]
+    Manuals { dir: PathBuf },
 }
 
 /// The roles of a process.
@@ -404,6 +407,10 @@ pub(crate) struct ClusterCertsArgs {
     /// Number of nodes, numbered from 1, for a cluster that `throng cluster start` did not create.
     #[arg(long, value_name = "N", requires = "cluster_id", value_parser = clap::value_parser!(u64).range(1..=1024))]
     pub(crate) nodes: Option<u64>,
+    /// Also create the keys that nodes share, and copy all files but the authority's key to this directory, for example
+    /// for a Kubernetes Secret.
+    #[arg(long, value_name = "DIR")]
+    pub(crate) export: Option<PathBuf>,
 }
 
 /// Arguments of `throng cluster start`.

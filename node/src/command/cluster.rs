@@ -124,7 +124,7 @@ pub(crate) fn certs(args: &ClusterCertsArgs) -> Result<(), Failure> {
     let keys = args.data_dir.join("keys");
     peer_certificates::issue(&keys, id, &nodes, args.days)?;
     outln!("{} certificates valid for {} days in {}", nodes.len() + 1, args.days, keys.display());
-    Ok(())
+    args.export.as_ref().map_or(Ok(()), |to| super::shared_keys::export(&keys, to))
 }
 
 fn load(path: &Path) -> Result<Option<LocalCluster>, Failure> {

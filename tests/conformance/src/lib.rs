@@ -3,6 +3,7 @@
 pub mod autobahn;
 pub mod media;
 pub mod openapi;
+pub mod packages;
 pub mod peers;
 pub mod phones;
 pub mod tls;

@@ -1,15 +1,13 @@
 //! `./x media`: files with tus-js-client and a real S3 server. The checks are in `tests/conformance/media`.
 
-use std::path::PathBuf;
 use std::process::Command;
 
-use anyhow::{Context, Result};
+use anyhow::Result;
 use throng_rig::options::Options;
-use throng_rig::process::{self, counted, read_plain_line};
+use throng_rig::process::{counted, read_plain_line};
 use throng_rig::programs::THRONG;
-use throng_rig::python::made_once;
 use throng_rig::tally::Tally;
-use throng_rig::{npm, seed};
+use throng_rig::{conda, npm, seed};
 
 /// Exact versions, so that failures are caused by our changes.
 const SEAWEEDFS: &str = "seaweedfs=4.18";
@@ -23,7 +21,8 @@ pub fn run(args: &[String]) -> Result<Tally> {
     let numbers = [options.get("--mib", 64)?, options.get("--cuts", 6)?, 1 + seed::get()? % stride, stride];
     let mut node = Command::new("node");
     node.arg("tests/conformance/media/main.mjs").args(numbers.map(|number| number.to_string()));
-    node.env("THRONG_BIN", std::path::absolute(THRONG.build()?)?).env("WEED_BIN", seaweedfs()?);
+    node.env("THRONG_BIN", std::path::absolute(THRONG.build()?)?)
+        .env("WEED_BIN", conda::programs(&[SEAWEEDFS])?.join("weed"));
     node.env("TUS_MODULES", npm::modules(TUS)?).env("AWS_MODULES", npm::modules(AWS)?);
     counted(&mut node, read_plain_line)
 }
@@ -31,14 +30,4 @@ pub fn run(args: &[String]) -> Result<Tally> {
 /// The long version: 1 GiB with 20 cuts, and a kill at every step.
 pub fn night() -> Result<Tally> {
     run(&["--mib", "1024", "--cuts", "20", "--stride", "1"].map(str::to_owned))
-}
-
-fn seaweedfs() -> Result<PathBuf> {
-    let folder = made_once(SEAWEEDFS, |folder| {
-        let mut install = Command::new("micromamba");
-        install.args(["create", "--yes", "--quiet", "--channel", "conda-forge", SEAWEEDFS, "--prefix"]);
-        process::run(install.arg(folder.join("env")))
-            .context("this check needs micromamba, to install SeaweedFS")
-    })?;
-    Ok(folder.join("env/bin/weed"))
 }

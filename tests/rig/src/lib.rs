@@ -20,6 +20,7 @@ pub mod server;
 pub mod stages;
 
 // Programs of others.
+pub mod conda;
 pub mod npm;
 pub mod postgres;
 pub mod python;

@@ -29,7 +29,8 @@ pub const SIM: Program = Program { name: "throng-sim" };
 
 /// The packages of all programs. Every build names all of them, even for a single program. This way, cargo always
 /// enables the same features of shared dependencies and compiles each dependency only once.
-const PACKAGES: [&str; 5] = ["throng-node", "throng-loadgen", "throng-power", "throng-reads", "throng-sim"];
+pub const PACKAGES: [&str; 5] =
+    ["throng-node", "throng-loadgen", "throng-power", "throng-reads", "throng-sim"];
 
 impl Program {
     /// Builds the release program if necessary, and returns its path. `THRONG_BIN` can name an existing `throng` to

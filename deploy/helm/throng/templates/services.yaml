@@ -1,0 +1,32 @@
+apiVersion: v1
+kind: Service
+metadata:
+  name: {{ include "throng.name" . }}
+  labels: {{- include "throng.labels" . | nindent 4 }}
+  annotations: {{ toJson .Values.service.annotations }}
+spec:
+  type: {{ .Values.service.type }}
+  {{- if ne .Values.service.type "ClusterIP" }}
+  # Limits apply to each client's address, which only this policy preserves.
+  externalTrafficPolicy: Local
+  {{- end }}
+  selector: {{- include "throng.labels" . | nindent 4 }}
+  ports:
+    - { name: clients, port: {{ .Values.service.port }}, targetPort: clients, protocol: TCP }
+    {{- if .Values.service.quic }}
+    - { name: quic, port: {{ .Values.service.port }}, targetPort: quic, protocol: UDP }
+    {{- end }}
+---
+apiVersion: v1
+kind: Service
+metadata:
+  name: {{ include "throng.name" . }}-peers
+  labels: {{- include "throng.labels" . | nindent 4 }}
+spec:
+  clusterIP: None
+  # Nodes must find each other to become ready.
+  publishNotReadyAddresses: true
+  selector: {{- include "throng.labels" . | nindent 4 }}
+  ports:
+    - { name: peers, port: 4401, protocol: TCP }
+    - { name: operations, port: 4402, protocol: TCP }
