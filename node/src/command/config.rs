@@ -47,6 +47,9 @@ fn check(args: &ServeArgs) -> Result<(), Failure> {
     if let Some(files) = &config.peer_tls {
         PeerTls::load(files).map_err(|error| Failure::Config(format!("peer TLS: {error}")))?;
     }
+    for (name, app) in config.push.apps.iter().filter(|_| config.roles.router || config.roles.push) {
+        throng_push::App::load(name, app).map_err(|error| Failure::Config(error.to_string()))?;
+    }
     for sentence in environment::near_misses() {
         errln!("warning: {sentence}");
     }

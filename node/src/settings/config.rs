@@ -366,10 +366,10 @@ impl Config {
     }
 
     fn checked(self) -> Result<Self, Failure> {
-        if let Some(url) =
-            self.integrations.private_urls.iter().find(|url| throng_push::Endpoint::check(url).is_err())
+        if let Some(at) =
+            self.integrations.private_urls.iter().position(|url| throng_push::Endpoint::check(url).is_err())
         {
-            return Err(Failure::Config(format!("integrations.private_urls: {url:?} is not an http URL")));
+            return Err(Failure::Config(format!("integrations.private_urls.{at} is not an http URL")));
         }
         self.check()?;
         self.check_domain()?;

@@ -107,3 +107,17 @@ fn a_check_names_wrong_variables_and_files_without_their_values() {
     assert_eq!((said.code, &*said.stdout), (Some(0), "the settings are valid\n"));
     assert!(said.stderr.contains("did you mean THRONG_LIMITS__BODY_MAX?"), "{}", said.stderr);
 }
+
+#[test]
+fn a_misplaced_secret_is_refused_and_not_repeated() {
+    for (name, value, words) in [
+        ("THRONG_TLS_KEY", "-----BEGIN PRIVATE KEY----- hunter2", "path of its file"),
+        ("THRONG_PUSH__FCM__A__ACCOUNT", "{ PRIVATE KEY hunter2 }", "path of its file"),
+        ("THRONG_PUSH__FCM__A__ACCOUNT", "secret", "service account"),
+        ("THRONG_ACCOUNTS__DATABASE", "postgres://a/d?sslpassword=hunter2", "sslpassword"),
+        ("THRONG_INTEGRATIONS__PRIVATE_URLS", "a/hunter2", "private_urls.0"),
+    ] {
+        let said = config(&["check"], "", &[(name, value)]);
+        assert!(said.code == Some(2) && said.stderr.contains(words), "{}", said.stderr);
+    }
+}

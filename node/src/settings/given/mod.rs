@@ -62,6 +62,13 @@ impl Given {
         for (path, value) in flags::of(args) {
             given.set(path, value, Origin::Named("flag".into()));
         }
+        // An error about a file quotes its path.
+        let is_key = |value: &Value| value.as_str().is_some_and(|text| text.contains("PRIVATE KEY"));
+        if let Some((path, _)) = tree::leaves(&given.tree).into_iter().find(|(_, value)| is_key(value)) {
+            return Err(Failure::Config(format!(
+                "{path} contains a private key; give the path of its file instead"
+            )));
+        }
         Ok((given, typed))
     }
 

@@ -16,11 +16,10 @@ pub(super) fn is_secret(path: &str) -> bool {
         && path.split('.').any(|key| ENDINGS.iter().any(|ending| key.ends_with(ending)))
 }
 
-/// Hides private keys, and the user, password and query of URLs.
+/// Hides the user, password and query of URLs.
 pub(super) fn redact(value: &Value) -> Value {
     match value {
         Value::Array(items) => Value::Array(items.iter().map(redact).collect()),
-        Value::String(text) if text.contains("PRIVATE KEY") => HIDDEN.into(),
         Value::String(text) => redact_url(text).as_deref().unwrap_or(text).into(),
         _ => value.clone(),
     }

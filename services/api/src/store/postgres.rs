@@ -31,6 +31,8 @@ pub enum InvalidUrl {
     ReadOnly,
     #[error("has a list in a parameter; write postgres://host-1:port,host-2:port/database")]
     List,
+    #[error("has sslpassword, but only keys without a password are supported")]
+    KeyPassword,
     #[error("is not valid: {0}")]
     Driver(sqlx::Error),
 }
@@ -110,6 +112,7 @@ fn parameters(query: &str) -> Result<(String, bool), InvalidUrl> {
             ("target_session_attrs", "read-write" | "primary" | "any") => continue,
             ("target_session_attrs", _) => return Err(InvalidUrl::ReadOnly),
             ("host" | "hostaddr" | "port", list) if list.contains(',') => return Err(InvalidUrl::List),
+            ("sslpassword", _) => return Err(InvalidUrl::KeyPassword), // the driver would log it
             ("sslmode" | "ssl-mode", _) => has_mode = true,
             _ => {}
         }
