@@ -109,7 +109,7 @@ fn read(new: NewSubscription, push: &Push) -> Result<PushSubscription, Problem> 
             if !is_listed(&endpoint, push) {
                 return Err(Problem::new(
                     Code::FORBIDDEN,
-                    "This server does not use the push service of endpoint.",
+                    "This server does not use the push service of endpoint. Its setting push.services lists those that it does.",
                 ));
             }
             let p256dh = decode(&keys.p256dh).filter(|key: &[u8; 65]| key[0] == 4);

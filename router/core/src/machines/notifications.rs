@@ -54,7 +54,8 @@ impl<S: StateRead> Machines<S> {
         let mut open = self.shard(shard).pushes.get(&key);
         let removal = open.take_if(|open| open.is_removal);
         if has_left || now == 0 {
-            self.end_notification(shard, ts, key, effects)?;
+            self.close_notification(shard, key, effects);
+            self.remove_if_read(shard, ts, key, silent, effects)?;
         } else if now > before {
             if let Some(removal) = removal {
                 self.note_shown(key, removal.seq)?; // the new notification takes its place, but may never be sent
@@ -84,7 +85,7 @@ impl<S: StateRead> Machines<S> {
         effects: &mut impl Effects,
     ) -> Result<(), Fatal> {
         self.close_notification(shard, key, effects);
-        self.remove_if_read(shard, ts, key, effects)
+        self.remove_if_read(shard, ts, key, &[], effects)
     }
 
     /// Opens a removal if apps show a notification that is no longer of use.
@@ -93,11 +94,12 @@ impl<S: StateRead> Machines<S> {
         shard: ShardId,
         ts: ServerTs,
         key: PushKey,
+        silent: &[OwnRun],
         effects: &mut impl Effects,
     ) -> Result<(), Fatal> {
         let found = self.find_inbox(key.tenant, &key.user, Need::Row(key.channel))?;
         let user = self.users.get_mut(found).expect("it was found");
-        if !user.has_notable(key.channel, ts)
+        if !user.has_notable(key.channel, ts, silent)
             && let Some(seq) = user.push.take_shown(key.channel)
         {
             self.users.changed(found);
@@ -225,7 +227,7 @@ impl<S: StateRead> Machines<S> {
         }
         if is_shown && ShardId::of_user(&key.user, self.shard_count()) == shard {
             self.note_shown(key, seq)?;
-            self.remove_if_read(shard, ts, key, effects)?;
+            self.remove_if_read(shard, ts, key, &[], effects)?;
         }
         Ok(Outcome::Done)
     }

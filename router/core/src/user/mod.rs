@@ -172,10 +172,10 @@ impl User {
     }
 
     /// Whether a notification that was sent is still of use. A quiet time does not end that.
-    pub(crate) fn has_notable(&self, channel: ChannelId, now: ServerTs) -> bool {
+    pub(crate) fn has_notable(&self, channel: ChannelId, now: ServerTs, silent: &[OwnRun]) -> bool {
         let row = self.rows.get(&channel).filter(|row| !row.has_left);
         row.is_some_and(|row| {
-            row.notable(now, &[]) > 0 || self.notable_replies(channel, row, Seq(0), now) > 0
+            row.notable(now, silent) > 0 || self.notable_replies(channel, row, Seq(0), now) > 0
         })
     }
 

@@ -530,3 +530,12 @@ fn muting_removes_a_notification_and_a_quiet_time_does_not() {
     world.call(user(4), Op::Flag(Flag { channel: channel(1), change })).expect("a member");
     assert_eq!(to_app(&mut world), [(true, 0)]);
 }
+
+#[test]
+fn deleting_the_only_unread_message_removes_its_notification() {
+    let (mut world, seq) = with_app(1);
+    report(&mut world, PushReport::Finished { key: key(4), seq: Seq(seq) });
+    assert_eq!(to_app(&mut world), []);
+    world.call(user(1), publish_content(channel(1), 2, Content::deletion(Seq(seq)))).expect("its sender");
+    assert_eq!(to_app(&mut world), [(true, 0)]);
+}

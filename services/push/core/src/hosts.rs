@@ -67,7 +67,7 @@ pub(crate) fn host_of(subscription: &PushSubscription) -> &str {
         PushSubscription::App { app, .. } => app,
         PushSubscription::Web { endpoint, .. } => {
             let host = endpoint.find("://").map_or(0, |at| at + 3);
-            endpoint[host..].find('/').map_or(endpoint, |end| &endpoint[..host + end])
+            endpoint[host..].find(['/', '?', '#']).map_or(endpoint, |end| &endpoint[..host + end])
         }
     }
 }
