@@ -67,6 +67,7 @@ denials! {
     TokenMalformed "token_malformed" TOKEN_INVALID "The token is not a JWT with iss, aud, sub, dev and exp.";
     TokenAlgorithm "token_algorithm" TOKEN_INVALID "The token's alg is not that of its issuer's key, or its header has crit.";
     TokenKey "token_key" TOKEN_INVALID "No accepted key of the issuer has the token's kid.";
+    TokenKeyPending "token_key_pending" UNAVAILABLE "The server is asking the issuer for a key with the token's kid. Try again.";
     TokenSignature "token_signature" TOKEN_INVALID "The token is not signed with a key of its issuer.";
     TokenIssuer "token_issuer" TOKEN_INVALID "The server does not trust the token's issuer (iss).";
     TokenAudience "token_audience" TOKEN_INVALID "The token's audience (aud) does not include the one that the server expects.";

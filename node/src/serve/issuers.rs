@@ -7,11 +7,8 @@ use std::time::{Duration, Instant};
 use anyhow::ensure;
 use throng_observability::Refusals;
 use throng_push::Endpoint;
-use throng_tokens::{IssuerSettings, Tokens};
+use throng_tokens::{IssuerSettings, KEYS_REFRESH, Tokens};
 use tokio::time::{sleep, timeout};
-
-/// A key that its issuer has withdrawn is accepted for this long.
-const REFRESH: Duration = Duration::from_mins(5);
 
 /// The shortest time between two requests to an issuer. Anyone can send a token with an unknown key.
 const PAUSE: Duration = Duration::from_secs(10);
@@ -32,7 +29,7 @@ pub(super) fn follow(issuers: &[IssuerSettings], tokens: &Arc<Tokens>, refusals:
                     tracing::warn!(issuer = issuer.issuer, %error, "cannot download the keys of an issuer, keeping the old ones");
                 }
                 sleep(PAUSE).await;
-                while result.is_ok() && tokens.unknown_keys() == unknown && began.elapsed() < REFRESH {
+                while result.is_ok() && tokens.unknown_keys() == unknown && began.elapsed() < KEYS_REFRESH {
                     sleep(CHECK_EVERY).await;
                 }
             }

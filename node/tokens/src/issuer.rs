@@ -1,6 +1,7 @@
 //! Issuers of tokens that the operator trusts, such as an identity provider.
 
 use std::fs;
+use std::time::Duration;
 
 use ring::digest::{SHA256, digest};
 use serde_json::{Map, Value};
@@ -10,6 +11,9 @@ use super::jwk::{self, KeySetError, PublicKey};
 use crate::Error;
 use crate::settings::IssuerSettings;
 
+/// How often keys at a URL are downloaded. A key that its issuer has withdrawn is accepted for this long.
+pub const KEYS_REFRESH: Duration = Duration::from_mins(5);
+
 /// A trusted issuer with its keys.
 #[derive(Clone)]
 pub(crate) struct Issuer {
@@ -18,6 +22,8 @@ pub(crate) struct Issuer {
     /// What their `aud` must include.
     pub(crate) audience: String,
     pub(crate) keys: Vec<PublicKey>,
+    /// Whether the keys come from a URL.
+    is_downloaded: bool,
     /// The claim that distinguishes the devices of a user.
     device: String,
     /// Tenant of its users. An issuer cannot choose it, so that it has no access to other customers.
@@ -48,7 +54,13 @@ impl Issuer {
         let keys = fs::read(&path).map_err(KeySetError::from).and_then(|set| jwk::read_set(&set));
         let keys = if url.is_some() { Ok(keys.unwrap_or_default()) } else { keys };
         let keys = keys.map_err(|error| Error::IssuerKeys { issuer: issuer.clone(), path, error })?;
-        Ok(Self { name: issuer, audience, keys, device, tenant })
+        Ok(Self { name: issuer, audience, keys, is_downloaded: url.is_some(), device, tenant })
+    }
+
+    /// Whether a token of this time may have a key that has not been downloaded yet.
+    pub(crate) fn may_lack_key(&self, issued_s: Option<f64>, now_unix_ms: u64) -> bool {
+        let is_recent = |issued_s| issued_s + 2.0 * KEYS_REFRESH.as_secs_f64() > (now_unix_ms / 1_000) as f64;
+        self.is_downloaded && (self.keys.is_empty() || issued_s.is_some_and(is_recent))
     }
 
     /// Returns the device of a token. A device id is used as it is, and any other text is hashed.

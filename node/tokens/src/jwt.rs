@@ -43,7 +43,7 @@ pub(super) struct Payload {
     /// `true` in the tokens of accounts. Other issuers may use this name for anything.
     #[serde(default)]
     pub(super) throng_account: serde_json::Value,
-    iat: Option<f64>,
+    pub(super) iat: Option<f64>,
 }
 
 fn no_tenant() -> serde_json::Value {

@@ -137,7 +137,7 @@ impl Tokens {
     pub fn verify(&self, token: &[u8], is_known: bool, now_unix_ms: u64) -> Result<Claims, Denial> {
         let trusted = self.trusted();
         let (parts, claims, source) = trusted.open(token, is_known, now_unix_ms).inspect_err(|denial| {
-            if matches!(denial, Denial::TokenKey | Denial::TokenSignature) {
+            if matches!(denial, Denial::TokenKey | Denial::TokenKeyPending | Denial::TokenSignature) {
                 self.unknown_keys.fetch_add(1, Ordering::Relaxed);
             }
         })?;
@@ -233,7 +233,15 @@ impl Trusted {
         let algorithm = algorithm.ok_or(Denial::TokenAlgorithm)?;
         let claims: Payload = decoded(parts.claims).ok_or(Denial::TokenMalformed)?;
         let source = self.source(&claims.iss).ok_or(Denial::TokenIssuer)?;
-        let keys = suitable(&source.keys(now_unix_ms), header.kid.as_deref(), algorithm)?;
+        let keys = match (suitable(&source.keys(now_unix_ms), header.kid.as_deref(), algorithm), &source) {
+            // Clients take an invalid token for the end of their login.
+            (Err(Denial::TokenKey), Source::Other(issuer))
+                if issuer.may_lack_key(claims.iat, now_unix_ms) =>
+            {
+                return Err(Denial::TokenKeyPending);
+            }
+            (keys, _) => keys?,
+        };
         // A ticket may come from a later key than the token, and must not extend its life. It cannot if the token names
         // its key, or if there has been only one.
         let names_key = header.kid.is_some() || source.has_one_key();

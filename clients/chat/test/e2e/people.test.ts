@@ -119,7 +119,7 @@ scenario("the first admin invites people, erases a reported spammer and resets a
 scenario("people log in through a provider that replaces its keys, and forged logins are refused", skip, async () => {
   await configure(true);
   const status = async (token: string) => (await fetch(`${node.url}/v1/channels`, { headers: { authorization: `Bearer ${token}` } })).status;
-  const old = provider.token();
+  const old = provider.token(900);
   await untilIs(() => status(old), (status) => status === 200);
   const first = await throughProvider(await openWindow(browser, node.url), "ann");
   await isIn(first, "Dr ann");
@@ -132,6 +132,7 @@ scenario("people log in through a provider that replaces its keys, and forged lo
   await first.getByRole("link", { name: "Download" }).waitFor();
   await click(first, "Close");
   provider.replaceKeys();
+  assert.notEqual(await status(provider.token()), 401, "a new key must sign no one out");
   // Another subject with the same name gets another account.
   const twin = await throughProvider(await openWindow(browser, node.url), "Ann");
   await isIn(twin, "Dr Ann");

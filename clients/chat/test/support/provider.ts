@@ -40,8 +40,9 @@ export class OpenIdProvider {
   }
 
   /** A token that a backend of this issuer would give to its user. */
-  token(): string {
-    const claims = { iss: this.issuer, aud: "backend", sub: "ann", dev: "phone", exp: Date.now() / 1_000 + 3_600 };
+  token(ageS = 0): string {
+    const iat = Date.now() / 1_000 - ageS;
+    const claims = { iss: this.issuer, aud: "backend", sub: "ann", dev: "phone", iat, exp: iat + 3_600 };
     const signed = [{ alg: "RS256", kid: this.#key!.id }, claims].map((part) => Buffer.from(JSON.stringify(part)).toString("base64url")).join(".");
     return `${signed}.${sign("sha256", Buffer.from(signed), this.#key!.secret).toString("base64url")}`;
   }
