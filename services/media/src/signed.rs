@@ -4,6 +4,7 @@ use std::io;
 
 use base64::Engine;
 use base64::engine::general_purpose::URL_SAFE_NO_PAD;
+use ring::aead::{Aad, CHACHA20_POLY1305, LessSafeKey, Nonce, UnboundKey};
 use ring::hmac;
 use ring::rand::SystemRandom;
 use serde::Serialize;
@@ -47,7 +48,9 @@ pub struct Grant {
 pub struct Signer {
     ids: hmac::Key,
     uploads: hmac::Key,
-    grants: hmac::Key,
+    /// A moderator who opens a reported file must not learn the id of its channel, so grants are encrypted.
+    grants: LessSafeKey,
+    nonces: hmac::Key,
 }
 
 impl Signer {
@@ -56,7 +59,14 @@ impl Signer {
         let master = hmac::Key::new(hmac::HMAC_SHA256, secret);
         let key =
             |label: &str| hmac::Key::new(hmac::HMAC_SHA256, hmac::sign(&master, label.as_bytes()).as_ref());
-        Self { ids: key("throng blob id"), uploads: key("throng upload"), grants: key("throng download") }
+        let grants = UnboundKey::new(&CHACHA20_POLY1305, hmac::sign(&master, b"throng download").as_ref());
+        let grants = LessSafeKey::new(grants.expect("the key has 32 bytes"));
+        Self {
+            ids: key("throng blob id"),
+            uploads: key("throng upload"),
+            grants,
+            nonces: key("throng nonce"),
+        }
     }
 
     /// Draws a new upload without a name.
@@ -86,13 +96,23 @@ impl Signer {
     /// Returns the last segment of the URL of a download.
     pub fn sign_grant(&self, Grant { blob, variant, name, media_type, expires_s }: &Grant) -> String {
         let ids = [blob.channel.to_string(), blob.id.to_string()];
-        sign(&self.grants, &(blob.tenant.0, ids, variant, name, media_type, expires_s))
+        let mut bytes = to_json(&(blob.tenant.0, ids, variant, name, media_type, expires_s));
+        // Only equal grants share a nonce.
+        let nonce = *hmac::sign(&self.nonces, &bytes).as_ref().first_chunk().expect("32 bytes hold 12");
+        self.grants
+            .seal_in_place_append_tag(Nonce::assume_unique_for_key(nonce), Aad::empty(), &mut bytes)
+            .expect("a grant is short");
+        URL_SAFE_NO_PAD.encode([&nonce[..], &bytes].concat())
     }
 
     /// Returns `None` if the text is forged or has expired.
     pub fn verify_grant(&self, text: &str, now_s: u64) -> Option<Grant> {
+        let mut bytes = URL_SAFE_NO_PAD.decode(text).ok()?;
+        let (nonce, sealed) = bytes.split_first_chunk_mut()?;
+        let json =
+            self.grants.open_in_place(Nonce::assume_unique_for_key(*nonce), Aad::empty(), sealed).ok()?;
         let (tenant, [channel, id], variant, name, media_type, expires_s): (_, [String; 2], _, _, _, _) =
-            verify(&self.grants, text)?;
+            serde_json::from_slice(json).ok()?;
         let blob = Blob { tenant: Tenant(tenant), channel: channel.parse().ok()?, id: id.parse().ok()? };
         (now_s < expires_s).then_some(Grant { blob, variant, name, media_type, expires_s })
     }
@@ -105,8 +125,12 @@ impl Signer {
     }
 }
 
+fn to_json(fields: &impl Serialize) -> Vec<u8> {
+    serde_json::to_vec(fields).expect("plain fields always serialize")
+}
+
 fn sign(key: &hmac::Key, fields: &impl Serialize) -> String {
-    let json = serde_json::to_vec(fields).expect("plain fields always serialize");
+    let json = to_json(fields);
     URL_SAFE_NO_PAD.encode([hmac::sign(key, &json).as_ref(), &json].concat())
 }
 
@@ -146,6 +170,8 @@ mod tests {
         );
         assert_eq!((signer.verify_upload(&of_grant, 99), signer.verify_grant(&of_upload, 99)), (None, None));
         assert_eq!((other.verify_upload(&of_upload, 99), other.verify_grant(&of_grant, 99)), (None, None));
+        let shown = URL_SAFE_NO_PAD.decode(&of_grant).expect("base64");
+        assert!(!String::from_utf8_lossy(&shown).contains("01010101"), "a grant hides its channel");
         assert!((0..of_grant.len()).all(|length| signer.verify_grant(&of_grant[..length], 99).is_none()));
     }
 }

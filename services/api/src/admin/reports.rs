@@ -20,7 +20,7 @@ use crate::host::Bearer;
 use crate::limits::{
     ADMIN_PAGE, OPEN_REPORTS_PER_PERSON, REPORT_COMMENT_CHARS, REPORTED_MESSAGES_MAX, REPORTED_TEXT_BYTES,
 };
-use crate::media::downloads::{FileLinks, links};
+use crate::media::downloads::{FileLinks, Via, links_via};
 use crate::people::Profile;
 use crate::problem::Problem;
 use crate::store::{ReportRow, ServerRole};
@@ -243,11 +243,8 @@ pub(super) async fn reported_files(
     let (_, (channel, complaint)) = staff.report(&report).await?;
     let channel = channel.filter(|_| complaint.messages.iter().any(|message| message.seq == seq));
     let channel = channel.ok_or_else(|| Problem::new(Code::NOT_FOUND, "The report has no such message."))?;
-    links(
-        Caller { app: Arc::clone(&staff.app), bearer: Bearer::service(ACCOUNTS_TENANT) },
-        Path((channel, seq)),
-    )
-    .await
+    let reader = Caller { app: Arc::clone(&staff.app), bearer: Bearer::service(ACCOUNTS_TENANT) };
+    links_via(&reader, id(&channel)?, seq, Via::Node).await
 }
 
 /// What to do about a report.

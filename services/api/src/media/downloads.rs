@@ -69,18 +69,37 @@ pub(crate) async fn links(
     caller: Caller,
     Path((channel, seq)): Path<(String, u64)>,
 ) -> Result<Json<FileLinks>, Problem> {
+    links_via(&caller, id(&channel)?, seq, Via::Any).await
+}
+
+/// Who serves a download.
+#[derive(Clone, Copy)]
+pub(crate) enum Via {
+    Any,
+    /// Not the bucket, whose URLs show the channel.
+    Node,
+}
+
+pub(crate) async fn links_via(
+    caller: &Caller,
+    channel: ChannelId,
+    seq: u64,
+    via: Via,
+) -> Result<Json<FileLinks>, Problem> {
     caller.app.files()?;
-    let (channel, expires_s) = (id(&channel)?, now_s() + DOWNLOAD_URL_LIFE.as_secs());
+    let expires_s = now_s() + DOWNLOAD_URL_LIFE.as_secs();
     let mut files = Vec::new();
     for file in caller.files_of(channel, seq).await? {
         let blob = Blob { tenant: caller.bearer.tenant, channel, id: file.id };
         let thumbnail = Grant { blob, variant: Variant::Thumbnail, name: None, media_type: None, expires_s };
         let name = file.name.as_deref().and_then(file_name);
         let media_type = Some(served_type(file.media_type.as_deref()).into());
-        let url =
-            caller.app.url_of(&Grant { variant: Variant::Original, name, media_type, ..thumbnail }).await?;
+        let url = caller
+            .app
+            .url_of(&Grant { variant: Variant::Original, name, media_type, ..thumbnail }, via)
+            .await?;
         let thumbnail_url = match file.placeholder {
-            Some(_) => Some(caller.app.url_of(&thumbnail).await?),
+            Some(_) => Some(caller.app.url_of(&thumbnail, via).await?),
             None => None,
         };
         files.push(FileLink { id: file.id.to_string(), url, thumbnail_url });
@@ -89,10 +108,16 @@ pub(crate) async fn links(
 }
 
 impl App {
-    async fn url_of(&self, grant: &Grant) -> Result<String, Problem> {
+    async fn url_of(&self, grant: &Grant, via: Via) -> Result<String, Problem> {
         let files = self.files()?;
-        let direct =
-            files.media.direct_url(grant, DOWNLOAD_URL_LIFE).await.map_err(|error| self.problem_of(error))?;
+        let direct = match via {
+            Via::Any => files
+                .media
+                .direct_url(grant, DOWNLOAD_URL_LIFE)
+                .await
+                .map_err(|error| self.problem_of(error))?,
+            Via::Node => None,
+        };
         Ok(direct.unwrap_or_else(|| PATH.replace("{grant}", &files.signer.sign_grant(grant))))
     }
 }
