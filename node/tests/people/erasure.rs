@@ -112,11 +112,17 @@ pub(super) fn holds(node: &Node, alice: &mut Person) {
     spammer.add_bot(&group);
     let mut bot = spammer.key(node, &["send"]);
     bot.write(&group, MARKER);
+    alice.must("PATCH", &format!("{group}/members/{}", spammer.id), json!({"role": "admin"}));
+    let hook = spammer.must("POST", &format!("{group}/hooks"), json!({"name": "Deals"}));
+    assert_eq!(
+        crate::http::ask(node, "POST", text(&hook["path"]), "", Some(&json!({"text": MARKER}))).0,
+        200
+    );
     let hold = |state| assert_eq!(node.operate(&["hold", id_of(&held), state]).code, Some(0));
     hold("on");
     let result = user(node, &["erase", "spammer", "--yes"]);
     assert!(result.contains(&format!("hold keeps its messages in {}", id_of(&held))), "{result}");
-    wait("the bot's message is gone", || (!alice.history(&group).contains(MARKER)).then_some(()));
+    wait("the messages of its programs are gone", || (!alice.history(&group).contains(MARKER)).then_some(()));
     assert!(alice.history(&held).contains(MARKER));
     assert_eq!([&mut spammer, &mut bot].map(|it| it.status("GET", "/v1/me", Value::Null)), [401; 2]);
     assert_eq!(node.operate(&["user", "enable", &spammer.id]).code, Some(1));
@@ -214,20 +220,16 @@ fn erase_in_a_cluster(groups: usize, messages: usize) {
         channels.iter().take(9).any(|it| alice.history(it).contains("\"delete\"")).then_some(())
     });
     first.kill();
-    let state = || {
-        rig::run(
-            rig::program()
-                .args(["user", "show", &bob.id, "--ops", &second.ops(), "--data-dir"])
-                .arg(dir.path()),
-        )
-        .stdout
+    let user = |words: &[&str]| {
+        let flags = ["--ops", &second.ops(), "--data-dir", "."];
+        rig::run(rig::program().current_dir(&dir).arg("user").args(words).args(flags)).stdout
     };
     println!(
         "at the kill: {} channels have the marker",
         channels.iter().filter(|it| alice.history(it).contains(MARKER)).count()
     );
     wait_for("another node has finished", Duration::from_mins(10), || {
-        state().contains("\"erased\"").then_some(())
+        user(&["show", &bob.id]).contains("\"erased\"").then_some(())
     })
     .expect("in time");
     println!("erased after {:?}", began.elapsed());
@@ -239,6 +241,9 @@ fn erase_in_a_cluster(groups: usize, messages: usize) {
         "Deleted account"
     );
     assert_eq!(alice.status("POST", &format!("{}/messages", channels[0]), json!({"text": "hello?"})), 403);
+    let report = user(&["reports"]);
+    assert!(report.contains(MARKER), "the evidence stays until it was seen");
+    user(&["reports", "--close", &report[..20]]);
 
     let nodes = [start(0), second, third];
     let is_clean = || grep().code == Some(1) && nodes.iter().all(|node| indexed(node) == Some(false));

@@ -12,6 +12,7 @@ const TABLE: &str = r#"200 200 GET people
 200 200 GET people?q=%00%E6%9D%B1
 200 200 GET people/bob
 204 204 PATCH people/bob {"disabled": false}
+401 401 PATCH people/bob {"disabled": true}
 403 401 PATCH people/bob {"role": "admin"}
 403 204 PATCH people/bob {"role": "member", PROOF}
 403 403 PATCH people/alice {"disabled": true, PROOF}
@@ -33,7 +34,9 @@ const TABLE: &str = r#"200 200 GET people
 403 200 GET retention
 403 401 PUT retention {"max_age": 1}
 403 403 PUT retention {"tenant": 7, "max_age": 1, PROOF}
-403 204 PUT sign-up {"sign_up": "open"}
+403 401 PUT retention {}
+403 401 PUT sign-up {"sign_up": "open"}
+403 204 PUT sign-up {"sign_up": "open", PROOF}
 403 200 GET storage
 403 200 GET log"#;
 
@@ -75,6 +78,8 @@ fn only_the_right_role_gets_through_to_each_route() {
         requests.push(format!("{method} {path}"));
     }
     assert_eq!(alice.status("POST", "/v1/me/erase", super::proof()), 409, "the only admin stays");
+    let mut act = || mona.status("PATCH", "/v1/admin/people/member", json!({"disabled": false}));
+    assert!((0..400).any(|_| act() == 429), "no one can flood the audit log");
     let document = alice.get("/v1/openapi.json");
     for (path, methods) in
         document["paths"].as_object().expect("paths").iter().filter(|it| it.0.starts_with("/v1/admin/"))

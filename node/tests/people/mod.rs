@@ -77,6 +77,7 @@ fn invitations(node: &Node, alice: &mut Person) {
     });
     statuses.sort_unstable();
     assert_eq!(statuses, [201, 201, 201, 404, 404]);
+    assert_eq!(user(node, &["log"]).matches("alice admit").count(), 3);
 
     let list = wait("the short one has expired", || {
         Some(user(node, &["invitations"])).filter(|it| it.lines().count() == 3)
@@ -165,7 +166,17 @@ fn reports(node: &Node, alice: &mut Person) {
     );
     assert!(!listed.contains('\u{1b}') && !alice.get("/v1/admin/reports").to_string().contains(id_of(&chat)));
     user(node, &["role", "troll", "moderator"]);
-    assert_eq!(troll.get("/v1/admin/reports")["reports"], json!([]));
+    let bot = troll.must("POST", "/v1/bots", json!({"name": "proxy"}));
+    assert_eq!(alice.get("/v1/admin/people/proxy")["owner"], "troll");
+    for reported in [text(&bot["id"]), &alice.id] {
+        victim.must("POST", "/v1/reports", json!({"user": reported, "reason": "spam"}));
+    }
+    let seen = troll.get("/v1/admin/reports")["reports"].take();
+    assert!(seen[0]["user"] == alice.id && seen[1].is_null(), "{seen}");
+    assert_eq!(
+        troll.status("POST", &format!("/v1/admin/reports/{}/close", text(&seen[0]["id"])), json!({})),
+        403
+    );
     assert_eq!(troll.status("POST", &format!("/v1/admin/reports/{}/close", &listed[..20]), json!({})), 404);
 
     user(node, &["reports", "--close", &listed[..20], "--delete"]);
@@ -178,7 +189,7 @@ fn reports(node: &Node, alice: &mut Person) {
             json!({"user": troll.id, "reason": "spam", "comment": n.to_string()}),
         )
     };
-    assert_eq!((0..30).map(flood).position(|status| status == 422), Some(20));
+    assert_eq!((0..30).map(flood).position(|status| status == 422), Some(20 - 2));
 }
 
 #[test]
@@ -200,17 +211,19 @@ fn retention(node: &Node, alice: &mut Person) {
     };
     assert_eq!(node.operate(&["user", "retention", "--keep", "1s"]).code, Some(2), "no scope is implied");
     user(node, &["retention", "--tenant=0", "--keep=30d"]);
+    // The rule of an admin waits for an hour, however short it is.
+    alice.must(
+        "PUT",
+        "/v1/admin/retention",
+        json!({"channel": id_of(&other), "max_age": 1, "password": PASSWORD}),
+    );
     for group in [&far, &held, &ruled] {
-        alice.must(
-            "PUT",
-            "/v1/admin/retention",
-            json!({"channel": id_of(group), "max_age": 1, "password": PASSWORD}),
-        );
+        user(node, &["retention", "--keep=1s", "--channel", id_of(group)]);
     }
     wait("the rule of the channel", || (!keeps(alice, &ruled)).then_some(()));
     assert!(keeps(alice, &other));
     user(node, &["retention", "--tenant=0", "--keep=1s"]);
     wait("the rule of the tenant", || (!keeps(alice, &other)).then_some(()));
     assert!(keeps(alice, &held) && keeps(&mut foreign, &far));
-    assert_eq!(user(node, &["retention", "--tenant=0", "--keep=all"]).lines().count(), 4);
+    assert_eq!(user(node, &["retention", "--tenant=0", "--keep=all"]).lines().count(), 5);
 }

@@ -123,6 +123,7 @@ pub(crate) async fn sign_up(
     {
         Added::Done => {
             app.counters.count_change(Change::SignUp, client, &account.name);
+            app.record_admission(invitation.as_ref(), account.user).await;
             Ok((StatusCode::CREATED, Json(logged_in(&app, &locality, account, login.device))))
         }
         Added::Taken => Err(name_is_taken()),

@@ -19,6 +19,7 @@ use crate::host::{Bearer, Host};
 use crate::integration_state::Integrations;
 use crate::limits::{
     DATABASE_LOG_EVERY, EXPORTS, NEW_BOTS, POLLING_DEVICES, PROVIDER_LOGIN_LIFE, SERVICE_REQUESTS,
+    STAFF_ACTIONS,
 };
 use crate::media_state::Files;
 use crate::options::{FeedOptions, Options, Push};
@@ -75,6 +76,8 @@ pub(crate) struct App {
     pub(crate) provider: Option<Provider>,
     /// Downloads of exports, by account.
     pub(crate) exports: Limiter,
+    /// Entries in the audit log, by admin or moderator.
+    pub(crate) staff_actions: Limiter,
     /// An erasure was requested here.
     pub(crate) new_job: Notify,
     /// `None` if this server sends no notifications.
@@ -150,6 +153,7 @@ impl App {
             admins_reset_passwords: options.admins_reset_passwords,
             provider: options.oidc.map(|oidc| Provider::new(oidc, &options.secret)),
             exports: Limiter::new(clock, EXPORTS)?,
+            staff_actions: Limiter::new(clock, STAFF_ACTIONS)?,
             new_job: Notify::new(),
             push: options.push,
             logins_per_account: options.logins_per_account,

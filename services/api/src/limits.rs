@@ -481,6 +481,9 @@ pub const RESET_LINK_LIFE: Duration = Duration::from_hours(24);
 /// How long the download of an export can begin.
 pub const EXPORT_LINK_LIFE: Duration = Duration::from_mins(5);
 
+/// Actions of one admin or moderator. At this rate, it takes a week to push an entry out of `audit.log`.
+pub const STAFF_ACTIONS: Rate = Rate { every: Duration::from_secs(5), burst: 200 };
+
 /// Downloads of one person's export. Each may read years of large channels.
 pub const EXPORTS: Rate = Rate { every: Duration::from_mins(20), burst: 5 };
 

@@ -75,6 +75,13 @@ impl App {
         link.ok_or_else(link_ended).inspect_err(|_| self.counters.count_change(Change::BadLink, client, &""))
     }
 
+    /// Records whose invitation a new account has used. The account exists, so a failure is only logged.
+    pub(crate) async fn record_admission(&self, invitation: Option<&Link>, user: UserId) {
+        if let Some(Link { creator, role, .. }) = invitation {
+            let _ = self.record(*creator, "admit", user, &format!("as {role:?}").to_lowercase()).await;
+        }
+    }
+
     /// Returns who may create an account, and notes it for the app's page.
     pub(crate) async fn sign_up(&self) -> Result<SignUp, Problem> {
         let sign_up = self.store().await?.sign_up().await?.unwrap_or(self.default_sign_up);

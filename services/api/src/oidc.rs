@@ -150,6 +150,7 @@ async fn create(
         match app.store().await?.add(&account, None, origin).await? {
             Added::Done => {
                 app.counters.count_change(Change::SignUp, client, &account.name);
+                app.record_admission(invitation.as_ref(), account.user).await;
                 return Ok(account);
             }
             Added::Taken => {

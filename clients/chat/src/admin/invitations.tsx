@@ -1,6 +1,6 @@
 /** Invitations to the server, and who can sign up. */
 
-import { Choice } from "../account/form.tsx";
+import { Choice, OwnPassword } from "../account/form.tsx";
 import { full } from "../model/time.ts";
 import { Field } from "../ui/field.tsx";
 import { Icon } from "../ui/icons.tsx";
@@ -40,7 +40,7 @@ const withdrawing = (id: string): Question => ({
 const admitting = (value: string): Question => ({
   title: "Sign-up",
   verb: "Save",
-  content: <Choice label="Who can sign up" name="sign_up" options={SIGN_UP} value={value} />,
+  content: <><Choice label="Who can sign up" name="sign_up" options={SIGN_UP} value={value} /><OwnPassword /></>,
   request: (values) => ["PUT", "sign-up", values],
 });
 

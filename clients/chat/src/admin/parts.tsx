@@ -97,7 +97,7 @@ export const disabling = ({ id, name }: Named, disabled: boolean, hasRole: boole
   content: (
     <>
       <p>{disabled ? "The account is logged out, loses its photo and cannot log in. Its messages stay." : "The account can log in again."}</p>
-      {hasRole && <OwnPassword />}
+      {(disabled || hasRole) && <OwnPassword />}
     </>
   ),
   request: (proof) => ["PATCH", `people/${id}`, { disabled, ...proof }],

@@ -24,6 +24,7 @@ interface Person {
   readonly active: number;
   readonly devices: number;
   readonly stored_kb?: number;
+  readonly owner?: string;
   readonly held?: readonly string[];
 }
 
@@ -72,7 +73,7 @@ function Row({ person: { profile, role, state, active }, onChoose }: { person: P
 }
 
 function Details({ person, isAdmin, ask, onClose }: { person: Person; isAdmin: boolean; ask: (question: Question) => void; onClose: () => void }) {
-  const { profile, role, state, created, devices, stored_kb: stored, held } = useList<Person>(`people/${person.profile.id}`)[0] ?? person;
+  const { profile, role, state, created, devices, stored_kb: stored, owner, held } = useList<Person>(`people/${person.profile.id}`)[0] ?? person;
   const exists = state === "enabled" || state === "disabled";
   const mayChange = profile.id !== useSession().me && exists && (isAdmin || role === "member");
   const button = (label: string, question: Question) => <button type="button" class="btn" onClick={() => (onClose(), ask(question))}>{label}</button>;
@@ -80,7 +81,7 @@ function Details({ person, isAdmin, ask, onClose }: { person: Person; isAdmin: b
     <Dialog title={profile.display_name} onClose={onClose}>
       <div class="fields">
         <p class="soft">
-          @{profile.name}{exists && ` · since ${full(created)}`}<br />
+          @{profile.name}{owner && ` · made by @${owner}`}{exists && ` · since ${full(created)}`}<br />
           Devices: {devices}{stored !== undefined && ` · Files: ${sizeOf(stored * 1_000)}`}{profile.oidc && " · Single sign-on"}
         </p>
         {held && <p>A legal hold keeps its messages in {held.length} of its chats. They are erased when it ends.</p>}

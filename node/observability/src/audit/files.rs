@@ -13,15 +13,22 @@ pub(super) enum LogFile {
     Actions,
     Refusals,
     Services,
+    /// Needed after a restore, so nothing else may displace them.
+    Erasures,
 }
 
 /// Returns all names that the audit log may use in the data directory.
 pub fn file_names() -> impl Iterator<Item = String> {
     let names = |file: LogFile| (0..=file.limits().1).map(move |age| file.name(age));
-    [LogFile::Actions, LogFile::Refusals, LogFile::Services].into_iter().flat_map(names)
+    [LogFile::Actions, LogFile::Refusals, LogFile::Services, LogFile::Erasures].into_iter().flat_map(names)
 }
 
 impl LogFile {
+    /// Whether its lines are synced, and may fill the whole queue.
+    pub(super) fn is_vital(self) -> bool {
+        matches!(self, Self::Actions | Self::Erasures)
+    }
+
     /// Appends a line. It opens the file each time, so other programs may move the file away.
     pub(super) fn append(self, dir: &Path, line: &str) -> io::Result<File> {
         let path = dir.join(self.name(0));
@@ -47,7 +54,7 @@ impl LogFile {
     /// Returns the size of each file and the number of rotated copies.
     fn limits(self) -> (u64, u32) {
         match self {
-            Self::Actions | Self::Services => (ACTIONS_BYTES_MAX, ACTIONS_COPIES),
+            Self::Actions | Self::Services | Self::Erasures => (ACTIONS_BYTES_MAX, ACTIONS_COPIES),
             Self::Refusals => (REFUSALS_BYTES_MAX, REFUSALS_COPIES),
         }
     }
@@ -58,6 +65,7 @@ impl LogFile {
             Self::Actions => "audit.log",
             Self::Refusals => "audit-refused.log",
             Self::Services => "audit-service.log",
+            Self::Erasures => "audit-erasures.log",
         };
         if age == 0 { name.into() } else { format!("{name}.{age}") }
     }

@@ -125,7 +125,7 @@ impl Audit {
             outcome: Outcome::Started,
             ..Entry::default()
         };
-        self.submit(LogFile::Actions, &entry);
+        self.submit(if action == "erase" { LogFile::Erasures } else { LogFile::Actions }, &entry);
     }
 
     /// Records a request with a service token.
@@ -170,7 +170,7 @@ impl Audit {
         let line = serde_json::to_string(&line).expect("plain fields always serialize") + "\n";
         let (written, receiver) = oneshot::channel();
         // The others leave half of the queue to the actions of operators.
-        if file != LogFile::Actions && self.jobs.len() >= QUEUE_MAX / 2 {
+        if !file.is_vital() && self.jobs.len() >= QUEUE_MAX / 2 {
             report_loss(&"the disk is too slow", &line);
         } else if let Err(full) = self.jobs.try_send(Job { file, line, written }) {
             report_loss(&"the disk is too slow", &full.into_inner().line);
@@ -184,8 +184,7 @@ fn write_all(dir: PathBuf, queue: Receiver<Job>) {
         let appended = file.append(&dir, &line);
         // The action does not wait for the sync: the line already survives a crash of the process.
         drop(written);
-        let synced =
-            appended.and_then(|open| if file == LogFile::Actions { open.sync_data() } else { Ok(()) });
+        let synced = appended.and_then(|open| if file.is_vital() { open.sync_data() } else { Ok(()) });
         if let Err(error) = synced {
             report_loss(&error, &line);
         }

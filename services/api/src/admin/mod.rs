@@ -144,6 +144,9 @@ impl Staff {
     }
 
     async fn record(&self, action: &str, user: UserId, detail: &str) -> Result<(), Problem> {
+        if self.login.is_some() {
+            self.app.staff_actions.take(self.user())?;
+        }
         self.app.record(self.user(), action, user, detail).await
     }
 

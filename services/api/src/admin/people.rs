@@ -34,6 +34,9 @@ pub(super) struct ManagedPerson {
     /// The size of its files. Lists leave it out, and it is missing while a shard is down.
     #[serde(skip_serializing_if = "Option::is_none")]
     stored_kb: Option<u64>,
+    /// The name of the person who has made this bot or webhook. Lists leave it out.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    owner: Option<String>,
     /// Up to 256 channels in which a legal hold keeps its messages from being erased. Lists leave them out.
     #[serde(skip_serializing_if = "Vec::is_empty")]
     held: Vec<String>,
@@ -56,6 +59,7 @@ impl From<Listed> for ManagedPerson {
             active,
             devices,
             stored_kb: None,
+            owner: None,
             held: Vec::new(),
         }
     }
@@ -118,6 +122,7 @@ pub(super) async fn show_person(
     let stored_kb = staff.app.usage(Bearer::of(ACCOUNTS_TENANT, user)).await.ok().map(|used| used.user_kb);
     Ok(Json(ManagedPerson {
         stored_kb,
+        owner: staff.app.store().await?.owner_name(user).await?,
         held: held.iter().map(|it| it.0.to_string()).collect(),
         ..listed.into()
     }))
@@ -131,7 +136,7 @@ pub(super) struct PersonChange {
     disabled: Option<bool>,
     /// Only admins change it.
     role: Option<ServerRole>,
-    /// Your own. You need it to change a role, or an account that has one.
+    /// Your own. You need it except to enable a member.
     #[serde(default)]
     password: String,
 }
@@ -148,8 +153,10 @@ pub(super) async fn change_person(
     Json(change): Json<PersonChange>,
 ) -> Result<StatusCode, Problem> {
     let other = existing(staff.subordinate(&person).await?)?;
-    if change.role.is_some() || other.role > ServerRole::Member {
+    if change.role.is_some() {
         staff.require_admin()?;
+    }
+    if change.role.is_some() || change.disabled == Some(true) || other.role > ServerRole::Member {
         staff.confirm(&change.password).await?;
     }
     if change.role.is_some() && other.person.is_bot {

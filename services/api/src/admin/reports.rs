@@ -23,7 +23,7 @@ use crate::limits::{
 use crate::media::downloads::{FileLinks, Via, links_via};
 use crate::people::Profile;
 use crate::problem::Problem;
-use crate::store::{ReportRow, ServerRole};
+use crate::store::ReportRow;
 
 /// Why something is reported.
 #[derive(Clone, Copy, Serialize, Deserialize, ToSchema)]
@@ -184,12 +184,10 @@ async fn copy(
 }
 
 impl Staff {
-    /// No one handles the reports about themselves, except the only admin.
+    /// No one handles the reports about themselves and their programs.
     async fn reports(&self, from: Option<&str>, limit: u32) -> Result<Vec<(ReportRow, Stored)>, Problem> {
-        let store = self.app.store().await?;
-        let is_alone = self.role == ServerRole::Admin && store.admins().await? == 1;
-        let except = if is_alone { UserId::NIL } else { self.user() };
-        let rows = store.reports(cursor(from)?.unwrap_or_default(), except, limit).await?;
+        let rows =
+            self.app.store().await?.reports(cursor(from)?.unwrap_or_default(), self.user(), limit).await?;
         let read = |row: ReportRow| serde_json::from_str(&row.content).map(|stored| (row, stored));
         rows.into_iter()
             .map(read)
@@ -205,7 +203,7 @@ impl Staff {
 
 /// List the open reports
 #[utoipa::path(get, path = "/v1/admin/reports", tag = "administration", responses(
-    (status = 200, description = "Up to 100 reports. Those about you are left out, unless you are the only admin.", body = Reports),
+    (status = 200, description = "Up to 100 reports. Those about you and your bots are left out.", body = Reports),
 ), params(("from" = Option<String>, Query, description = "`next` of the previous page.")), security(("access_token" = [])))]
 pub(super) async fn list_reports(
     staff: Staff,
@@ -262,7 +260,7 @@ pub(super) struct Verdict {
 /// Close a report
 #[utoipa::path(post, path = "/v1/admin/reports/{report}/close", tag = "administration", responses(
     (status = 204, description = "The report and its copies are deleted."),
-    (status = 403, description = "A legal hold keeps the messages, or only an admin can delete them.", body = Problem),
+    (status = 403, description = "A legal hold keeps the messages, or only an admin can close it.", body = Problem),
     (status = 404, description = "There is no such open report.", body = Problem),
 ), params(("report" = String, Path, description = "Its `id`.")), request_body = Verdict, security(("access_token" = [])))]
 pub(super) async fn close_report(
@@ -272,8 +270,8 @@ pub(super) async fn close_report(
 ) -> Result<StatusCode, Problem> {
     let (row, (channel, complaint)) = staff.report(&report).await?;
     let channel = channel.filter(|_| verdict.delete);
+    staff.outrank(row.user).await?;
     if channel.is_some() {
-        staff.outrank(row.user).await?;
         staff.confirm(&verdict.password).await?;
     }
     staff

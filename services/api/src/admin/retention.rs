@@ -48,7 +48,7 @@ pub(super) struct RetentionChange {
     channel: Option<String>,
     /// Seconds, at least 1. Leave it out to remove the rule.
     max_age: Option<u32>,
-    /// Your own. You need it to set a rule.
+    /// Your own.
     #[serde(default)]
     password: String,
 }
@@ -69,7 +69,7 @@ pub(super) async fn list_rules(Admin(admin): Admin) -> Result<Json<RetentionRule
 /// Set how long messages and their files are kept
 ///
 /// Older ones are deleted for good, except under a legal hold. That begins after an hour, so that a mistake can be undone,
-/// and is repeated every hour. If `max_age` is shorter, it takes the place of the hour.
+/// and is repeated every hour, or every `max_age` if that is shorter.
 #[utoipa::path(put, path = "/v1/admin/retention", tag = "administration", responses(
     (status = 204, description = "The rule is stored. The answer does not show whether the channel exists."),
     (status = 422, description = "The age is 0, or there are too many rules.", body = Problem),
@@ -84,15 +84,14 @@ pub(super) async fn set_rule(
     if change.max_age == Some(0) || channel == Some(ChannelId::NIL) {
         return Err(Problem::new(Code::LIMIT, "Neither the age nor the id of the channel can be zero."));
     }
-    if change.max_age.is_some() {
-        admin.confirm(&change.password).await?;
-    }
+    admin.confirm(&change.password).await?;
     // Admins read the log, and must not learn the channels of other tenants.
     let place =
         channel.map_or_else(|| "all channels".to_owned(), |id| format!("channel {:.8}…", id.to_string()));
     let age = change.max_age.map_or_else(|| "no limit".to_owned(), |age| format!("{age} s"));
     admin.record("retention", UserId::NIL, &format!("{age} for {place} of tenant {}", tenant.0)).await?;
-    let due_ms = unix_millis() + pause(change.max_age.unwrap_or(0).into()).as_millis() as u64;
+    let wait = if admin.login.is_some() { JOB_REPEAT } else { pause(change.max_age.unwrap_or(0).into()) };
+    let due_ms = unix_millis() + wait.as_millis() as u64;
     match admin
         .app
         .store()

@@ -18,6 +18,9 @@ use crate::store::{LogRow, SignUp};
 #[serde(deny_unknown_fields)]
 pub(super) struct SignUpChange {
     sign_up: SignUp,
+    /// Your own. You need it for `open`.
+    #[serde(default)]
+    password: String,
 }
 
 /// Choose who may create an account
@@ -26,8 +29,11 @@ pub(super) struct SignUpChange {
 ), request_body = SignUpChange, security(("access_token" = [])))]
 pub(super) async fn set_sign_up(
     Admin(admin): Admin,
-    Json(SignUpChange { sign_up }): Json<SignUpChange>,
+    Json(SignUpChange { sign_up, password }): Json<SignUpChange>,
 ) -> Result<StatusCode, Problem> {
+    if sign_up == SignUp::Open {
+        admin.confirm(&password).await?;
+    }
     admin.record("sign-up", UserId::NIL, &word(sign_up)).await?;
     admin.app.store().await?.set_sign_up(sign_up).await?;
     admin.app.sign_up().await.map(|_| StatusCode::NO_CONTENT)

@@ -62,7 +62,7 @@ pub(crate) async fn begin(app: Arc<App>, actor: UserId, user: UserId) -> Result<
     finish(async move {
         app.record(actor, "erase", user, "").await?;
         let store = app.store().await?;
-        store.begin_erasure(user, app.host.epoch()).await?;
+        store.begin_erasure(actor, user, app.host.epoch()).await?;
         app.new_job.notify_waiters();
         let _ = app.report_ended(store, Some(user)).await; // otherwise the job ends the sessions
         Ok(())

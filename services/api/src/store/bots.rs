@@ -129,3 +129,8 @@ impl Store {
         rows.bind(owner.to_string()).fetch_all(&self.0).await?.iter().map(key).collect()
     }
 }
+
+/// The first and the last id that a person and their programs can have, given any of them (SPEC W-ID-1).
+pub(super) fn ids_around(user: UserId) -> (UserId, UserId) {
+    [0, 0xff].map(|byte| UserId(std::array::from_fn(|at| if at < 6 { user.0[at] } else { byte }))).into()
+}

@@ -4,6 +4,7 @@ use sqlx::any::AnyRow;
 use sqlx::{AssertSqlSafe, Row};
 use throng_wire::{ChannelId, Epoch, Seq, UserId};
 
+use super::bots::ids_around;
 use super::parameters::sql;
 use super::pool::Transaction;
 use super::{Store, links, now, number, parsed};
@@ -35,13 +36,26 @@ pub(crate) enum ChannelState {
 }
 
 impl Store {
-    /// Locks out an account and its bots, removes what the database has about the account, and leaves the rest to jobs.
-    pub(crate) async fn begin_erasure(&self, user: UserId, epoch: Epoch) -> Result<(), sqlx::Error> {
+    /// Locks out an account and its programs, removes what the database has about the account, and leaves the rest to jobs.
+    /// No one gets rid of a report by erasing their own account.
+    pub(crate) async fn begin_erasure(
+        &self,
+        actor: UserId,
+        user: UserId,
+        epoch: Epoch,
+    ) -> Result<(), sqlx::Error> {
         let mut changes = self.0.begin().await?;
         anonymize(&mut changes, user).await?;
         let jobs = "INSERT INTO erasures (user_id, stage, scan, epoch, due_ms) SELECT user_id, 0, '', $2, 0 FROM accounts \
-                    WHERE user_id = $1 OR owner = $1 ON CONFLICT (user_id) DO UPDATE SET stage = 0, due_ms = 0 WHERE erasures.stage = 2";
-        sql!(jobs, user, epoch).execute(&mut *changes).await?;
+                    WHERE user_id = $1 OR owner = $1 OR (user_id BETWEEN $3 AND $4 AND owner <> '') \
+                    ON CONFLICT (user_id) DO UPDATE SET stage = 0, due_ms = 0 WHERE erasures.stage = 2";
+        let (first, last) = if user.is_program() { (user, user) } else { ids_around(user) };
+        sql!(jobs, user, epoch, first, last).execute(&mut *changes).await?;
+        if actor != user {
+            sql!("DELETE FROM reports WHERE user_id BETWEEN $1 AND $2", first, last)
+                .execute(&mut *changes)
+                .await?;
+        }
         changes.commit().await
     }
 
@@ -156,7 +170,6 @@ async fn anonymize(changes: &mut Transaction, user: UserId) -> Result<(), sqlx::
         "DELETE FROM name_parts WHERE scope = 'people' AND id = $1",
         "DELETE FROM preferences WHERE user_id = $1",
         "UPDATE logins SET expires_ms = 0 WHERE user_id IN (SELECT user_id FROM accounts WHERE owner = $1)",
-        "DELETE FROM reports WHERE user_id = $1",
         "UPDATE reports SET comment = '' WHERE reporter = $1",
         "DELETE FROM incoming_webhooks WHERE tenant = 0 AND user_id = $1",
         "DELETE FROM outgoing_webhooks WHERE tenant = 0 AND owner = $1",

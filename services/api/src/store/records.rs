@@ -5,7 +5,7 @@ use sqlx::any::AnyRow;
 use throng_runtime::unix_millis;
 use throng_wire::UserId;
 
-use super::bots::lock;
+use super::bots::{ids_around, lock};
 use super::parameters::sql;
 use super::{Store, now, number, parsed};
 use crate::limits::{ADMIN_LOG_LIFE, ADMIN_PAGE, OPEN_REPORTS_PER_PERSON, REPORT_LIFE};
@@ -64,15 +64,15 @@ impl Store {
         changes.commit().await.map(|()| true)
     }
 
-    /// Returns reports from an id on, oldest first, except those about one user.
+    /// Returns reports from an id on, oldest first, except those about one user and its programs.
     pub(crate) async fn reports(
         &self,
         from: &str,
         except: UserId,
         limit: u32,
     ) -> Result<Vec<ReportRow>, sqlx::Error> {
-        let rows = "SELECT id, reporter, user_id, content, created_ms, comment FROM reports WHERE id >= $1 AND user_id <> $2 \
-                    ORDER BY id LIMIT $3";
+        let rows = "SELECT id, reporter, user_id, content, created_ms, comment FROM reports WHERE id >= $1 \
+                    AND user_id NOT BETWEEN $2 AND $4 ORDER BY id LIMIT $3";
         let report = |row: &AnyRow| {
             let (id, content) = (row.try_get(0)?, row.try_get(3)?);
             Ok(ReportRow {
@@ -84,11 +84,13 @@ impl Store {
                 created_ms: number(row, 4)?,
             })
         };
-        sql!(rows, from, except, limit).fetch_all(&self.0).await?.iter().map(report).collect()
+        let (first, last) = ids_around(except);
+        sql!(rows, from, first, limit, last).fetch_all(&self.0).await?.iter().map(report).collect()
     }
 
     pub(crate) async fn delete_report(&self, id: &str) -> Result<(), sqlx::Error> {
-        sql!("DELETE FROM reports WHERE id = $1", id).execute(&self.0).await.map(drop)
+        sql!("DELETE FROM reports WHERE id = $1", id).execute(&self.0).await?;
+        self.0.empty_journal().await
     }
 
     pub(crate) async fn log(

@@ -6,6 +6,7 @@ use sqlx::any::AnyRow;
 use throng_wire::{DeviceId, UserId};
 use utoipa::ToSchema;
 
+use super::bots::ids_around;
 use super::parameters::sql;
 use super::{Store, links, number, parsed};
 
@@ -52,6 +53,14 @@ impl Store {
         let rank = "SELECT COALESCE(MAX(role), 0) FROM accounts WHERE user_id IN ($1, \
                     (SELECT owner FROM accounts WHERE user_id = $1), (SELECT creator FROM incoming_webhooks WHERE user_id = $1))";
         ServerRole::read(&sql!(rank, user).fetch_one(&self.0).await?, 0)
+    }
+
+    /// Returns the name of the person who has made a bot or a webhook.
+    pub(crate) async fn owner_name(&self, program: UserId) -> Result<Option<String>, sqlx::Error> {
+        let (first, last) = ids_around(program);
+        let owner =
+            "SELECT name FROM accounts WHERE user_id BETWEEN $1 AND $2 AND owner = '' AND user_id <> $3";
+        sql!(owner, first, last, program).fetch_optional(&self.0).await?.map(|row| row.try_get(0)).transpose()
     }
 
     /// Returns the number of admins who can log in.
