@@ -20,19 +20,21 @@ pub(super) struct OidcSection {
     name: Option<String>,
     sign_up: Option<bool>,
     login_life: Option<String>,
+    #[serde(default)]
+    redirect_uris: Vec<String>,
 }
 
 impl OidcSection {
     /// `url` is the address of the chat app.
     pub(super) fn resolve(self, url: Option<&str>) -> anyhow::Result<OidcOptions> {
-        let Self { issuer, client_id, client_secret, name, sign_up, login_life } = self;
+        let Self { issuer, client_id, client_secret, name, sign_up, login_life, redirect_uris } = self;
         let url = url.context("oidc needs accounts.url or --domain: the provider sends people back there")?;
         ensure!(Endpoint::is_confidential(&issuer), "oidc.issuer must be an https URL");
         let life = login_life
             .map_or(Some(PROVIDER_LOGIN_LIFE), |time| milliseconds(&time).map(Duration::from_millis));
         Ok(OidcOptions {
             name: name.unwrap_or_else(|| "single sign-on".to_owned()),
-            redirect_uri: format!("{url}/"),
+            redirect_uris: [vec![format!("{url}/")], redirect_uris].concat(),
             sign_up: sign_up.unwrap_or(false),
             login_life: life.context("oidc.login_life must be a time such as \"7d\"")?,
             issuer,

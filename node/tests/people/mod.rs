@@ -65,7 +65,7 @@ fn an_invitation_admits_no_more_people_than_it_says() {
 
 fn invitations(node: &Node, alice: &mut Person) {
     user(node, &["sign-up", "invitation"]);
-    assert_eq!([None, Some("guess")].map(|code| sign_up(node, "eve", code)), [403, 404]);
+    assert_eq!([None, Some("guess")].map(|code| sign_up(node, "eve", code)), [403, 410]);
     let [three, short, withdrawn, last] =
         [json!({"uses": 3}), json!({"expires_in": 1}), json!({"note": "Oops"}), json!({})]
             .map(|new| code_of(text(&alice.must("POST", "/v1/admin/invitations", new)["path"])));
@@ -76,7 +76,7 @@ fn invitations(node: &Node, alice: &mut Person) {
         guests.map(|guest| guest.join().expect("it ends"))
     });
     statuses.sort_unstable();
-    assert_eq!(statuses, [201, 201, 201, 404, 404]);
+    assert_eq!(statuses, [201, 201, 201, 410, 410]);
     assert_eq!(user(node, &["log"]).matches("alice admit").count(), 3);
 
     let list = wait("the short one has expired", || {
@@ -90,7 +90,7 @@ fn invitations(node: &Node, alice: &mut Person) {
             &list.lines().find(|line| line.ends_with("Oops")).expect("listed")[..12],
         ],
     );
-    assert_eq!([&short, &withdrawn].map(|code| sign_up(node, "fay", Some(code))), [404; 2]);
+    assert_eq!([&short, &withdrawn].map(|code| sign_up(node, "fay", Some(code))), [410; 2]);
     alice.must("PUT", "/v1/admin/sign-up", json!({"sign_up": "closed"}));
     assert_eq!(sign_up(node, "fay", Some(&last)), 403);
     for words in [&["sign-up", "open"][..], &["role", "alice", "member"], &["role", "alice", "admin"]] {
@@ -98,7 +98,7 @@ fn invitations(node: &Node, alice: &mut Person) {
     }
     assert_eq!(
         [Some(&*last), None].map(|code| sign_up(node, "fay", code)),
-        [404, 201],
+        [410, 201],
         "links end with the role"
     );
 }
@@ -116,14 +116,14 @@ fn resets(node: &Node, alice: &mut Person) {
     let replaced = code_of(text(&alice.must("POST", "/v1/admin/people/bob/reset", proof())["path"]));
     let [link, export, invitation] =
         [&["reset", "bob"][..], &["export", "bob"], &["invite"]].map(|words| code_of(&user(node, words)));
-    assert_eq!([&replaced, &export, &invitation].map(|code| reset(code, "a new long sentence")), [404; 3]);
+    assert_eq!([&replaced, &export, &invitation].map(|code| reset(code, "a new long sentence")), [410; 3]);
     assert_eq!(
         [sign_up(node, "gus", Some(&link)), bob.status("GET", "/v1/channels", Value::Null)],
-        [404, 200]
+        [410, 200]
     );
     assert_eq!(
         ["password", "a new long sentence", "a third long sentence"].map(|new| reset(&link, new)),
-        [422, 200, 404]
+        [422, 200, 410]
     );
     assert_eq!(bob.status("GET", "/v1/channels", Value::Null), 401);
     let logins = [PASSWORD, "a new long sentence"]

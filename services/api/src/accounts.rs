@@ -93,7 +93,7 @@ pub(crate) struct Login {
 #[utoipa::path(post, path = "/v1/accounts", tag = "accounts", responses(
     (status = 201, description = "The account exists, and this device is logged in.", body = Login),
     (status = 403, description = "Sign-up is closed, or needs an invitation.", body = Problem),
-    (status = 404, description = "The invitation was used up or withdrawn, or has expired.", body = Problem),
+    (status = 410, description = "The invitation was used up or withdrawn, or has expired.", body = Problem),
     (status = 409, description = "The name is taken.", body = Problem),
     (status = 422, description = "The name, password or display name is not allowed.", body = Problem),
     (status = 429, description = "Too many attempts from this address.", body = Problem),
@@ -251,7 +251,7 @@ pub(crate) struct PasswordReset {
 /// Reset a password by an admin's link
 #[utoipa::path(post, path = "/v1/password/reset", tag = "accounts", responses(
     (status = 200, description = "The password has changed, and this is the only login.", body = Login),
-    (status = 404, description = "The link was used or replaced, or has expired.", body = Problem),
+    (status = 410, description = "The link was used or replaced, or has expired.", body = Problem),
     (status = 422, description = "The password is not allowed. The link stays valid.", body = Problem),
 ), request_body = PasswordReset)]
 pub(crate) async fn reset_password(
@@ -303,6 +303,10 @@ pub(crate) async fn check_password(
         let stale =
             || Problem::new(Code::FORBIDDEN, "Log out and in again, and repeat this within ten minutes.");
         return is_fresh.then_some(account).ok_or_else(stale);
+    }
+    if password.is_empty() {
+        let missing = Problem::new(Code::FORBIDDEN, "Confirm this with your own password.");
+        return Err(missing.with_status(StatusCode::UNAUTHORIZED));
     }
     let Ok(password) = Password::parse(password) else { return Err(Problem::wrong_login()) };
     match app

@@ -7,6 +7,7 @@ use std::sync::atomic::Ordering;
 use std::time::Duration;
 
 use axum::extract::State;
+use axum::http::StatusCode;
 use serde::{Deserialize, Serialize};
 use throng_runtime::unix_millis;
 use throng_wire::{Code, UserId};
@@ -70,6 +71,7 @@ impl App {
         code: &str,
         purposes: &[Purpose],
     ) -> Result<Link, Problem> {
+        let code = code.trim().rsplit('/').next().unwrap_or_default(); // people paste the whole link
         let link =
             self.store().await?.link(&hash_of(code)).await?.filter(|link| purposes.contains(&link.purpose));
         link.ok_or_else(link_ended).inspect_err(|_| self.counters.count_change(Change::BadLink, client, &""))
@@ -112,6 +114,7 @@ impl App {
 
 pub(crate) fn link_ended() -> Problem {
     Problem::new(Code::NOT_FOUND, "This link was used or withdrawn, or has expired. Ask for a new one.")
+        .with_status(StatusCode::GONE)
 }
 
 /// The last part of a link.
@@ -137,7 +140,7 @@ pub(crate) struct LinkOffer {
 /// Look at an invitation to the server, or at a link that resets a password
 #[utoipa::path(post, path = "/v1/links/inspect", tag = "accounts", responses(
     (status = 200, description = "The link is valid, and stays so.", body = LinkOffer),
-    (status = 404, description = "It was used or withdrawn, or has expired.", body = Problem),
+    (status = 410, description = "It was used or withdrawn, or has expired.", body = Problem),
 ), request_body = LinkCode)]
 pub(crate) async fn inspect_link(
     State(app): State<Arc<App>>,

@@ -51,25 +51,32 @@ pub(crate) struct OidcStart {
 }
 
 #[derive(Deserialize)]
-pub(crate) struct Freshness {
+pub(crate) struct Wishes {
     #[serde(default)]
     fresh: bool,
+    redirect_uri: Option<String>,
 }
 
 /// Begin a login through the OpenID provider
 #[utoipa::path(post, path = "/v1/oidc/start", tag = "accounts", responses(
     (status = 200, description = "Where the person logs in.", body = OidcStart),
+    (status = 403, description = "The server does not list the `redirect_uri`.", body = Problem),
     (status = 422, description = "The server has no provider.", body = Problem),
     (status = 503, description = "The provider is down.", body = Problem),
-), params(("fresh" = Option<bool>, Query, description = "Have the provider ask for credentials again.")))]
+), params(
+    ("fresh" = Option<bool>, Query, description = "Have the provider ask for credentials again."),
+    ("redirect_uri" = Option<String>, Query, description = "The address of your own app."),
+))]
 pub(crate) async fn start_oidc(
-    Query(Freshness { fresh }): Query<Freshness>,
+    Query(Wishes { fresh, redirect_uri }): Query<Wishes>,
     State(app): State<Arc<App>>,
     Client(client): Client,
 ) -> Result<Json<OidcStart>, Problem> {
     app.admit_login(client)?;
-    let (flow, url) =
-        provider(&app)?.begin(&random_hex::<16>()?, fresh).await.map_err(|why| problem(&app, client, why))?;
+    let (flow, url) = provider(&app)?
+        .begin(&random_hex::<16>()?, fresh, redirect_uri.as_deref())
+        .await
+        .map_err(|why| problem(&app, client, why))?;
     Ok(Json(OidcStart { url, flow }))
 }
 
@@ -90,7 +97,7 @@ pub(crate) struct OidcReturn {
 #[utoipa::path(post, path = "/v1/oidc/login", tag = "accounts", responses(
     (status = 200, description = "This device is logged in.", body = Login),
     (status = 403, description = "The login is not valid, the account is disabled, or a new one needs an invitation.", body = Problem),
-    (status = 404, description = "The invitation has ended.", body = Problem),
+    (status = 410, description = "The invitation has ended.", body = Problem),
     (status = 503, description = "The provider is down.", body = Problem),
 ), request_body = OidcReturn)]
 pub(crate) async fn complete_oidc(

@@ -59,7 +59,8 @@ pub struct OidcOptions {
     pub client_id: String,
     /// `None` for a public client.
     pub client_secret: Option<String>,
-    pub redirect_uri: String,
+    /// Where the provider may send people back. The first is the chat app.
+    pub redirect_uris: Vec<String>,
     /// Whether the people whom it knows need no invitation.
     pub sign_up: bool,
     /// How long a login lasts before the provider is asked again.

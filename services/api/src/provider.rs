@@ -76,15 +76,23 @@ impl Provider {
     }
 
     /// Returns a new flow, and the URL at which the person logs in. A fresh login must not rely on a session there.
-    pub(crate) async fn begin(&self, random: &str, is_fresh: bool) -> Result<(String, String), Failure> {
-        let flow = format!("{}.{random}", unix_millis() + FLOW_LIFE.as_millis() as u64);
+    pub(crate) async fn begin(
+        &self,
+        random: &str,
+        is_fresh: bool,
+        redirect_uri: Option<&str>,
+    ) -> Result<(String, String), Failure> {
+        let listed = self.options.redirect_uris.iter().find(|uri| redirect_uri.is_none_or(|it| it == *uri));
+        let redirect_uri =
+            listed.ok_or(Failure::Refused("accounts.oidc.redirect_uris lacks its redirect_uri"))?;
+        let flow = format!("{}.{random}.{redirect_uri}", unix_millis() + FLOW_LIFE.as_millis() as u64);
         let endpoint = &self.metadata().await?.authorization_endpoint;
         let max_age = if is_fresh { 0 } else { self.options.login_life.as_secs() };
         let query = form(&[
             ("response_type", "code"),
             ("scope", "openid profile"),
             ("client_id", &self.options.client_id),
-            ("redirect_uri", &self.options.redirect_uri),
+            ("redirect_uri", redirect_uri),
             ("max_age", &max_age.to_string()),
             ("state", &self.derive("state", &flow)),
             ("nonce", &self.derive("nonce", &flow)),
@@ -110,8 +118,13 @@ impl Provider {
         require(is_ours, "its state is not that of this window")?;
         require(unix_millis() < expires_ms, "it took too long")?;
         require(field("iss").is_none_or(|it| it == self.options.issuer), "it comes from another issuer")?; // RFC 9207
-        let code =
-            field("code").ok_or(Failure::Refused("it was cancelled or not allowed at the provider"))?;
+        let code = field("code").filter(|code| !code.is_empty()).ok_or(Failure::Refused(
+            match field("error").as_deref() {
+                Some("access_denied") => "it was cancelled or not allowed at the provider",
+                Some(_) => "the provider has sent an error, which is in the address of this page",
+                None => "its query has no code",
+            },
+        ))?;
         let metadata = self.metadata().await?;
         let tokens = self.exchange(&metadata.token_endpoint, &code, flow).await?;
         // The keys are never stale, and only someone with a valid code can cause this request.
@@ -182,7 +195,8 @@ impl Provider {
     }
 
     async fn exchange(&self, url: &str, code: &str, flow: &str) -> Result<Value, Failure> {
-        let OidcOptions { client_id, client_secret, redirect_uri, .. } = &self.options;
+        let OidcOptions { client_id, client_secret, .. } = &self.options;
+        let redirect_uri = flow.splitn(3, '.').last().unwrap_or_default();
         let verifier = self.derive("verifier", flow);
         let mut fields = vec![
             ("grant_type", "authorization_code"),

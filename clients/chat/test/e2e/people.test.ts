@@ -33,7 +33,7 @@ afterEach(async () => {
 
 /** Gives the node its address and its provider, and returns the link of its first admin. */
 async function configure(isProviderTrusted: boolean): Promise<string> {
-  const oidc = `issuer = "${provider.issuer}", client_id = "chat", client_secret = "${CLIENT_SECRET}", name = "Example"`;
+  const oidc = `issuer = "${provider.issuer}", client_id = "chat", client_secret = "${CLIENT_SECRET}", name = "Example", redirect_uris = ["my.app:/"]`;
   await node.restartWith(`[accounts]\nsign_up = false\nurl = "${node.url}"\noidc = { ${oidc}, sign_up = ${isProviderTrusted} }
 [tokens]\nissuers = [{ issuer = "${provider.issuer}", audience = "backend", keys = "${provider.issuer}/jwks" }]`);
   const link = () => /http\S+\/welcome\/\w{32}/.exec(node.printed)?.[0];
@@ -148,6 +148,9 @@ scenario("people log in through a provider that replaces its keys, and forged lo
     });
     await says(await throughProvider(page, "ann"), reason);
   }
+  const start = async (uri: string) => (await fetch(`${node.url}/v1/oidc/start?redirect_uri=${uri}`, { method: "POST" })).json();
+  assert.equal(new URL((await start("my.app:/")).url).searchParams.get("redirect_uri"), "my.app:/");
+  assert.equal((await start("my.app:/evil")).status, 403);
   const mixed = await openWindow(browser, node.url);
   await mixed.route("**/v1/oidc/login*", (route) => route.continue({ postData: route.request().postData()!.replace("iss=http", "iss=https") }));
   await says(await throughProvider(mixed, "ann"), "another issuer");

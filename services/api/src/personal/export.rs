@@ -5,7 +5,7 @@ use std::sync::{Arc, Mutex, PoisonError};
 
 use axum::body::Body;
 use axum::extract::State;
-use axum::http::header;
+use axum::http::{Method, header};
 use axum::response::IntoResponse;
 use futures_util::{StreamExt, stream};
 use serde_json::{Map, Value, json};
@@ -54,10 +54,19 @@ pub(crate) async fn download(
     State(app): State<Arc<App>>,
     Client(client): Client,
     Path(code): Path<String>,
+    method: Method,
 ) -> Result<impl IntoResponse, Problem> {
     app.admit_login(client)?;
     let Link { user, creator, purpose, .. } =
         app.link(client, &code, &[Purpose::Export, Purpose::AccountExport]).await?;
+    let headers = [
+        (header::CONTENT_TYPE, "application/zip"),
+        (header::CONTENT_DISPOSITION, "attachment; filename=\"throng-export.zip\""),
+        (header::CACHE_CONTROL, "no-store"),
+    ];
+    if method == Method::HEAD {
+        return Ok((headers, Body::empty()));
+    }
     app.exports.take((user, creator))?;
     let (chunks, mut received) = mpsc::channel(1);
     tokio::spawn(async move {
@@ -79,11 +88,6 @@ pub(crate) async fn download(
             let _ = chunks.send(Err(io::Error::other("the export has failed"))).await;
         }
     });
-    let headers = [
-        (header::CONTENT_TYPE, "application/zip"),
-        (header::CONTENT_DISPOSITION, "attachment; filename=\"throng-export.zip\""),
-        (header::CACHE_CONTROL, "no-store"),
-    ];
     Ok((headers, Body::from_stream(stream::poll_fn(move |context| received.poll_recv(context)))))
 }
 
