@@ -2,6 +2,7 @@
 
 mod erasure;
 mod matrix;
+mod restore;
 
 use std::fs;
 use std::path::Path;

@@ -59,10 +59,11 @@ CREATE TABLE erasures (
 CREATE INDEX erasures_by_turn ON erasures (epoch, due_ms);
 
 CREATE TABLE erasure_channels (
-    user_id TEXT   NOT NULL,
-    channel TEXT   NOT NULL,
-    state   BIGINT NOT NULL DEFAULT 0, -- pending, done, held
-    seq     BIGINT NOT NULL DEFAULT 0, -- the last event that was handled
+    user_id    TEXT   NOT NULL,
+    channel    TEXT   NOT NULL,
+    state      BIGINT NOT NULL DEFAULT 0, -- pending, done, held
+    seq        BIGINT NOT NULL DEFAULT 0, -- the last event that was handled
+    changed_ms BIGINT NOT NULL DEFAULT 0,
     PRIMARY KEY (user_id, channel)
 );
 
@@ -72,5 +73,6 @@ CREATE TABLE retention_rules (
     max_age_s BIGINT NOT NULL,
     scan      TEXT   NOT NULL, -- where the round continues; empty at its beginning
     due_ms    BIGINT NOT NULL,
+    epoch     BIGINT NOT NULL,
     PRIMARY KEY (tenant, channel)
 );

@@ -30,7 +30,7 @@ pub(crate) async fn run(app: &Arc<App>) {
         loop {
             sleep(JOB_REPEAT).await;
             let Ok(store) = app.store().await else { continue };
-            let _ = store.delete_old_records().await; // the pool logs failures
+            let _ = store.delete_old_records(app.host.epoch()).await; // the pool logs failures
         }
     };
     let follow = || async { app.sign_up().await.map(|_| false) };

@@ -481,6 +481,10 @@ pub const RESET_LINK_LIFE: Duration = Duration::from_hours(24);
 /// How long the download of an export can begin.
 pub const EXPORT_LINK_LIFE: Duration = Duration::from_mins(5);
 
+/// How long an erasure remembers its channels: longer than any backup takes. A backup may have a channel from before the
+/// erasure, and the empty inbox from after it.
+pub const ERASED_CHANNELS_LIFE: Duration = Duration::from_hours(7 * 24);
+
 /// Actions of one admin or moderator. At this rate, it takes a week to push an entry out of `audit.log`.
 pub const STAFF_ACTIONS: Rate = Rate { every: Duration::from_secs(5), burst: 200 };
 

@@ -327,6 +327,9 @@ fn report(
             keys.display()
         ),
     }
+    outln!(
+        "legal holds, erasures and `throng user retention` are as in the backup; those rules wait for an hour after the start"
+    );
     match args.keep_logins || args.keep_webhooks {
         true => outln!("incoming webhooks kept: those that were deleted after the backup work again"),
         false => outln!("incoming webhooks have ended; create new ones, or restore with --keep-webhooks"),

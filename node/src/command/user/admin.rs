@@ -1,6 +1,6 @@
 //! The commands of `throng user` that are requests below `/v1/admin`, as on the app's page.
 
-use std::time::Duration;
+use std::time::{Duration, Instant};
 
 use serde_json::{Value, json};
 use throng_admin::users::UserOrder;
@@ -15,6 +15,9 @@ use crate::error::Failure;
 
 /// How often the state of an erasure is asked for.
 const ERASURE_POLL: Duration = Duration::from_secs(2);
+
+/// How long these requests may fail.
+const OUTAGE_MAX: Duration = Duration::from_mins(1);
 
 pub(super) fn run(command: AdminCommand) -> Result<(), Failure> {
     match command {
@@ -111,9 +114,14 @@ fn erase(account: AccountArgs) -> Result<(), Failure> {
         "erasing; the server goes on if you stop this command, and `throng user show {}` has the state",
         account.name
     );
+    let mut answered = Instant::now();
     while person["state"] != "erased" {
         std::thread::sleep(ERASURE_POLL);
-        person = account.ask("GET", "", json!({}))?;
+        match account.ask("GET", "", json!({})) {
+            Ok(answer) => (person, answered) = (answer, Instant::now()),
+            Err(failure) if answered.elapsed() > OUTAGE_MAX => return Err(failure),
+            Err(_) => {}
+        }
     }
     outln!("{} is erased", account.name);
     items(&person["held"])

@@ -96,7 +96,11 @@ pub(super) async fn set_rule(
         .app
         .store()
         .await?
-        .set_rule((tenant, channel.unwrap_or(ChannelId::NIL)), change.max_age, due_ms)
+        .set_rule(
+            (tenant, channel.unwrap_or(ChannelId::NIL)),
+            change.max_age,
+            (due_ms, admin.app.host.epoch()),
+        )
         .await?
     {
         true => Ok(StatusCode::NO_CONTENT),
@@ -111,7 +115,7 @@ fn pause(max_age_s: u64) -> Duration {
 /// Applies the rule that has waited longest, for a while. Returns whether any was due.
 pub(crate) async fn take_turn(app: &App) -> Result<bool, Problem> {
     let store = app.store().await?;
-    let Some(mut rule) = store.lease_rule().await? else { return Ok(false) };
+    let Some(mut rule) = store.lease_rule(app.host.epoch()).await? else { return Ok(false) };
     let wait = match timeout(JOB_TURN, apply(app, &mut rule)).await {
         Ok(Ok(())) => pause(rule.max_age_s),
         Ok(Err(problem)) => {

@@ -9,7 +9,7 @@ use std::sync::Arc;
 
 use axum::extract::State;
 use axum::http::StatusCode;
-use futures_util::{StreamExt, TryStreamExt, stream};
+use futures_util::{StreamExt, stream};
 use throng_runtime::unix_millis;
 use throng_wire::frame::{Depart, EraseInbox, EraseMessages, Flag, FlagChange, Memberships};
 use throng_wire::limits::ERASED_MESSAGES_MAX;
@@ -109,18 +109,19 @@ async fn erase(person: &Caller, Erasure { user, is_listed, scan }: Erasure) -> R
     Ok(())
 }
 
-/// Each turn begins at another channel, so that those of a shard that is down do not hold up the others.
+/// A shard that is down must not hold up the others. So all channels are tried, and each turn begins at another.
 async fn erase_pending(person: &Caller) -> Result<(), Problem> {
-    let (store, user) = (person.app.store().await?, person.bearer.user);
-    for after in [ChannelId(random_bytes()?), ChannelId::NIL] {
+    let (store, user, mut result) = (person.app.store().await?, person.bearer.user, Ok(()));
+    for mut after in [ChannelId(random_bytes()?), ChannelId::NIL] {
         while let pending = store.erasure_channels(user, ChannelState::Pending, after).await?
-            && !pending.is_empty()
+            && let Some(&(last, _)) = pending.last()
         {
             let erased = stream::iter(pending).map(|(channel, seq)| erase_in(person, channel, seq));
-            erased.buffer_unordered(JOB_CHANNELS_IN_FLIGHT).try_collect::<()>().await?;
+            let results: Vec<_> = erased.buffer_unordered(JOB_CHANNELS_IN_FLIGHT).collect().await;
+            (after, result) = (last, result.and(results.into_iter().collect()));
         }
     }
-    Ok(())
+    result
 }
 
 async fn erase_in(person: &Caller, channel: ChannelId, after: Seq) -> Result<(), Problem> {

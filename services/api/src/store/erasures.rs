@@ -137,19 +137,16 @@ impl Store {
         state: ChannelState,
         seq: Seq,
     ) -> Result<(), sqlx::Error> {
-        let change = "UPDATE erasure_channels SET state = $3, seq = $4 WHERE user_id = $1 AND channel = $2";
-        sql!(change, user, channel, state as i64, seq).execute(&self.0).await.map(drop)
+        let change = "UPDATE erasure_channels SET state = $3, seq = $4, changed_ms = $5 WHERE user_id = $1 AND channel = $2";
+        sql!(change, user, channel, state as i64, seq, now()).execute(&self.0).await.map(drop)
     }
 
-    /// Only the held channels stay, and are tried again later.
+    /// Held channels are tried again later.
     pub(crate) async fn finish_erasure(&self, user: UserId) -> Result<(), sqlx::Error> {
         let mut changes = self.0.begin().await?;
         anonymize(&mut changes, user).await?; // a request may have been in flight at the beginning
-        sql!("DELETE FROM erasure_channels WHERE user_id = $1 AND state = 1", user)
-            .execute(&mut *changes)
-            .await?;
         let finish = "UPDATE erasures SET stage = $2, due_ms = CASE WHEN EXISTS \
-                      (SELECT 1 FROM erasure_channels WHERE user_id = $1) THEN $3 ELSE $4 END WHERE user_id = $1";
+                      (SELECT 1 FROM erasure_channels WHERE user_id = $1 AND state <> 1) THEN $3 ELSE $4 END WHERE user_id = $1";
         sql!(finish, user, FINISHED, now() + JOB_REPEAT.as_millis() as i64, i64::MAX)
             .execute(&mut *changes)
             .await?;

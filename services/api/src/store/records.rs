@@ -3,12 +3,12 @@
 use sqlx::Row;
 use sqlx::any::AnyRow;
 use throng_runtime::unix_millis;
-use throng_wire::UserId;
+use throng_wire::{Epoch, UserId};
 
 use super::bots::{ids_around, lock};
 use super::parameters::sql;
 use super::{Store, now, number, parsed};
-use crate::limits::{ADMIN_LOG_LIFE, ADMIN_PAGE, OPEN_REPORTS_PER_PERSON, REPORT_LIFE};
+use crate::limits::{ADMIN_LOG_LIFE, ADMIN_PAGE, ERASED_CHANNELS_LIFE, OPEN_REPORTS_PER_PERSON, REPORT_LIFE};
 use crate::random::random;
 
 pub(crate) struct ReportRow {
@@ -122,7 +122,7 @@ impl Store {
         sql!(rows, from.unwrap_or("g"), ADMIN_PAGE + 1).fetch_all(&self.0).await?.iter().map(entry).collect()
     }
 
-    pub(crate) async fn delete_old_records(&self) -> Result<(), sqlx::Error> {
+    pub(crate) async fn delete_old_records(&self, epoch: Epoch) -> Result<(), sqlx::Error> {
         let tables = [
             ("DELETE FROM reports WHERE id < $1", REPORT_LIFE),
             ("DELETE FROM admin_log WHERE id < $1", ADMIN_LOG_LIFE),
@@ -130,6 +130,9 @@ impl Store {
         for (old, life) in tables {
             sql!(old, id_at(unix_millis().saturating_sub(life.as_millis() as u64))).execute(&self.0).await?;
         }
+        let done = "DELETE FROM erasure_channels WHERE state = 1 AND changed_ms < $1 \
+                    AND user_id IN (SELECT user_id FROM erasures WHERE epoch = $2)";
+        sql!(done, now() - ERASED_CHANNELS_LIFE.as_millis() as i64, epoch).execute(&self.0).await?;
         self.0.empty_journal().await // a backup may have kept an erasure from it
     }
 }

@@ -2,11 +2,11 @@
 
 use sqlx::Row;
 use sqlx::any::AnyRow;
-use throng_wire::{ChannelId, Tenant};
+use throng_wire::{ChannelId, Epoch, Tenant};
 
 use super::parameters::sql;
 use super::{Store, now, number, parsed};
-use crate::limits::{JOB_LEASE, RETENTION_RULES_MAX};
+use crate::limits::{JOB_LEASE, JOB_REPEAT, RETENTION_RULES_MAX};
 
 #[derive(Clone)]
 pub(crate) struct Rule {
@@ -25,16 +25,16 @@ impl Store {
         &self,
         (tenant, channel): (Tenant, ChannelId),
         max_age_s: Option<u32>,
-        due_ms: u64,
+        (due_ms, epoch): (u64, Epoch),
     ) -> Result<bool, sqlx::Error> {
         let mut changes = self.0.begin().await?;
         sql!("DELETE FROM retention_rules WHERE tenant = $1 AND channel = $2", tenant, channel)
             .execute(&mut *changes)
             .await?;
-        let new = "INSERT INTO retention_rules (tenant, channel, max_age_s, scan, due_ms) SELECT $1, $2, $3, '', $4 \
+        let new = "INSERT INTO retention_rules (tenant, channel, max_age_s, scan, due_ms, epoch) SELECT $1, $2, $3, '', $4, $6 \
                    WHERE (SELECT COUNT(*) FROM retention_rules) < $5";
         if let Some(age) = max_age_s
-            && sql!(new, tenant, channel, age, due_ms, RETENTION_RULES_MAX)
+            && sql!(new, tenant, channel, age, due_ms, RETENTION_RULES_MAX, epoch)
                 .execute(&mut *changes)
                 .await?
                 .rows_affected()
@@ -52,11 +52,18 @@ impl Store {
         rows.fetch_all(&self.0).await?.iter().map(rule).collect()
     }
 
-    /// Takes the rule that has waited longest.
-    pub(crate) async fn lease_rule(&self) -> Result<Option<Rule>, sqlx::Error> {
-        let next = "SELECT tenant, channel, max_age_s, scan, due_ms FROM retention_rules WHERE due_ms <= $1 \
+    /// Takes the rule that has waited longest. After a restore, all wait once more: it may have revived a rule, or lost a hold.
+    pub(crate) async fn lease_rule(&self, epoch: Epoch) -> Result<Option<Rule>, sqlx::Error> {
+        let next = "SELECT tenant, channel, max_age_s, scan, due_ms, epoch FROM retention_rules WHERE due_ms <= $1 \
                     ORDER BY due_ms LIMIT 1";
         let Some(row) = sql!(next, now()).fetch_optional(&self.0).await? else { return Ok(None) };
+        if number(&row, 5)? < epoch.0 {
+            let pause = "UPDATE retention_rules SET epoch = $1, due_ms = $2, scan = '' WHERE epoch < $1";
+            return sql!(pause, epoch, now() + JOB_REPEAT.as_millis() as i64)
+                .execute(&self.0)
+                .await
+                .map(|_| None);
+        }
         let (rule, due_ms) = (rule(&row)?, now() as u64 + JOB_LEASE.as_millis() as u64);
         Ok(self.postpone_rule(&rule, due_ms).await?.then_some(Rule { due_ms, ..rule }))
     }
