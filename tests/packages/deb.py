@@ -64,7 +64,8 @@ class TheDebianPackage(unittest.TestCase):
         self.assertIn(b"<html", fetch(SERVER))
         ada.upload_photo(chat)
         self.check_sandbox(first)
-        self.inside("systemctl reload throng")
+        self.inside("echo mistake=1 >>/etc/throng/throng.toml; ! systemctl reload throng")
+        self.inside("sed -i /^mistake/d /etc/throng/throng.toml; systemctl reload throng")
         self.inside(f"echo {PASSWORD} | runuser -u throng -- throng user add eve --password-stdin --data-dir /var/lib/throng/data")
         self.assertEqual(self.ready(), first)
 

@@ -50,6 +50,9 @@ fn check(args: &ServeArgs) -> Result<(), Failure> {
     for (name, app) in config.push.apps.iter().filter(|_| config.roles.router || config.roles.push) {
         throng_push::App::load(name, app).map_err(|error| Failure::Config(error.to_string()))?;
     }
+    if args.config.is_none() {
+        errln!("warning: no file was checked; name it with --config");
+    }
     for sentence in environment::near_misses() {
         errln!("warning: {sentence}");
     }

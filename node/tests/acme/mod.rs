@@ -68,6 +68,9 @@ fn an_authority_that_is_down_gives_a_sentence_and_a_metric_and_affects_nothing_e
     assert_eq!(seconds(&node, "expiry", "chat.example"), 0);
     assert!(node.operate(&["config", "running"]).stdout.contains("\"strict\""), "also on loopback");
     node.send("alice", "bob", "hello");
+    wait("the page says so", || {
+        rig::get(&node.ops(), "/overview").body.contains("no valid certificate").then_some(())
+    });
     wait("it is ready", || (rig::get(&node.ops(), "/readyz").status == 200).then_some(()));
     assert_eq!(node.terminate(), Some(0));
 }

@@ -165,6 +165,7 @@ impl Recorder {
             memory_bytes,
             resources: Resources { memory_limit_bytes, ..state.totals.resources },
             certificate_seconds: sources.peer_tls.as_ref().map(|tls| tls.life().left(now / 1_000)),
+            uncertified: sources.uncertified(now / 1_000),
             drain: state.drain,
             has_database: sources.database().is_some(),
             database_outage: sources.database().and_then(|database| database.outage),

@@ -28,6 +28,8 @@ pub(super) struct Report {
     pub(super) disk_bytes_per_day: Option<u64>,
     /// Seconds until the peer certificate expires, if there is one.
     pub(super) certificate_seconds: Option<u64>,
+    /// A name for which clients get no valid certificate.
+    pub(super) uncertified: Option<String>,
     pub(super) drain: Option<Drain>,
     /// Whether the node has the setting for a database of accounts.
     pub(super) has_database: bool,

@@ -69,6 +69,9 @@ pub(crate) fn run(args: &BackupArgs) -> Result<(), Failure> {
         ));
     }
     args.token_key.secret.as_deref().map(read_secret).transpose()?; // a schedule may wait for hours before it needs it
+    if args.nodes.operator.data_dir.is_some() {
+        crate::command::nodes::nodes(&args.nodes)?; // the same for the operator's token
+    }
     match args.series.keep {
         Some(keep) => series::run(args, keep),
         None => Ok(write(args, connect(args)?, &args.out, None)?),

@@ -37,6 +37,7 @@ pub(super) fn diagnose(cluster: &Cluster) -> Diagnosis {
         clients::broken_link,
         database::unset,
         gateways::closed,
+        gateways::uncertified,
         suffering,
         unknown,
         full_disk,
