@@ -35,6 +35,11 @@ pub fn environment(packages: &[&str]) -> Result<PathBuf> {
 pub fn made_once(name: &str, make: impl FnOnce(&Path) -> Result<()>) -> Result<PathBuf> {
     let folder = cache_dir()?.join(name);
     let marker = folder.join("complete");
+    // Two suites may need it at the same time.
+    let lock = file::at(file::create_dir(cache_dir()?)?.join(format!("{name}.lock")), |path| {
+        fs::File::create(path)
+    })?;
+    lock.lock()?;
     if !marker.exists() {
         eprintln!("./x: creating {} (once)", folder.display());
         // An incomplete directory is useless, and an environment cannot be moved after it was created.
