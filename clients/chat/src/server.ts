@@ -3,3 +3,6 @@ export const SERVER = new URL(".", location.href).href;
 
 /** The address of a path such as `/v1/photos/…`. */
 export const addressOf = (path: string) => SERVER + path.slice(1);
+
+/** A server on which not everyone can sign up says so in the page. */
+export const maySignUp = (): boolean => !document.querySelector("meta[name=sign-up][content=closed]");

@@ -300,8 +300,12 @@ pub(crate) async fn check_password(
     let account = store.account(&name).await?.filter(|it| it.user == bearer.user).ok_or_else(login_ended)?;
     if account.subject.starts_with(PROVIDER_PREFIX) {
         let is_fresh = store.is_newer(bearer.device, unix_millis() - FRESH_LOGIN.as_millis() as u64).await?;
-        let stale =
-            || Problem::new(Code::FORBIDDEN, "Log out and in again, and repeat this within ten minutes.");
+        let stale = || {
+            Problem::new(
+                Code::FORBIDDEN,
+                "Confirm who you are at the login provider, and repeat this within ten minutes.",
+            )
+        };
         return is_fresh.then_some(account).ok_or_else(stale);
     }
     if password.is_empty() {

@@ -4,6 +4,7 @@ use std::net::IpAddr;
 use std::sync::Arc;
 
 use axum::extract::State;
+use axum::http::StatusCode;
 use serde::{Deserialize, Serialize};
 use throng_api_core::{DisplayName, Name};
 use throng_wire::Code;
@@ -14,6 +15,7 @@ use crate::app::App;
 use crate::counters::Change;
 use crate::discovery::Locality;
 use crate::extract::{Client, Json, Query};
+use crate::host::Bearer;
 use crate::limits::NAME_ATTEMPTS;
 use crate::links::link_ended;
 use crate::problem::Problem;
@@ -107,9 +109,8 @@ pub(crate) async fn complete_oidc(
     Json(back): Json<OidcReturn>,
 ) -> Result<Json<Login>, Problem> {
     app.admit_login(client)?;
-    let (store, device_name) = (app.store().await?, name_of_device(back.device_name)?);
-    let person = provider(&app)?.complete(&*app.host, &back.flow, back.query.trim_start_matches('?')).await;
-    let person = person.map_err(|why| problem(&app, client, why))?;
+    let (store, device_name) = (app.store().await?, name_of_device(back.device_name.clone())?);
+    let person = back.authenticate(&app, client).await?;
     let account = match store.name_of_identity(&person.identity).await? {
         // The name is free for others as soon as the account is erased.
         Some((user, name)) => {
@@ -123,6 +124,38 @@ pub(crate) async fn complete_oidc(
     let login = begin(&app, &locality, account, device_name).await?;
     store.set_authenticated(&login.device, person.time_ms()).await?;
     Ok(Json(login))
+}
+
+/// Prove through the OpenID provider that you are still there
+///
+/// For ten minutes, this login can then do what others need their password for. Begin with `fresh=true`.
+#[utoipa::path(post, path = "/v1/oidc/confirm", tag = "accounts", responses(
+    (status = 204, description = "The login is confirmed."),
+    (status = 403, description = "The proof is not valid, or is that of another person.", body = Problem),
+    (status = 503, description = "The provider is down.", body = Problem),
+), request_body = OidcReturn, security(("access_token" = [])))]
+pub(crate) async fn confirm_oidc(
+    State(app): State<Arc<App>>,
+    Client(client): Client,
+    bearer: Bearer,
+    Json(back): Json<OidcReturn>,
+) -> Result<StatusCode, Problem> {
+    app.admit_login(client)?;
+    let (user, store) = (app.owner(bearer).await?.user, app.store().await?);
+    let person = back.authenticate(&app, client).await?;
+    if store.name_of_identity(&person.identity).await?.is_none_or(|(found, _)| found != user) {
+        return Err(problem(&app, client, Failure::Refused("it is that of another person")));
+    }
+    store.set_authenticated(&bearer.device.to_string(), person.time_ms()).await?;
+    Ok(StatusCode::NO_CONTENT)
+}
+
+impl OidcReturn {
+    async fn authenticate(&self, app: &App, client: IpAddr) -> Result<Authenticated, Problem> {
+        let person =
+            provider(app)?.complete(&*app.host, &self.flow, self.query.trim_start_matches('?')).await;
+        person.map_err(|why| problem(app, client, why))
+    }
 }
 
 async fn create(

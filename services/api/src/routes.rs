@@ -129,6 +129,7 @@ fn for_logins() -> OpenApiRouter<Arc<App>> {
         .routes(routes!(oidc::entrance, accounts::log_in))
         .routes(routes!(oidc::start_oidc))
         .routes(routes!(oidc::complete_oidc))
+        .routes(routes!(oidc::confirm_oidc))
         .routes(routes!(links::inspect_link))
         .routes(routes!(accounts::reset_password))
         .routes(routes!(accounts::refresh))

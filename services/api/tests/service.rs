@@ -550,6 +550,7 @@ const ENDPOINTS: &[&str] = &[
     "post /v1/me/erase",
     "post /v1/me/export",
     "post /v1/me/password",
+    "post /v1/oidc/confirm",
     "post /v1/oidc/login",
     "post /v1/oidc/start",
     "post /v1/password/reset",

@@ -4,15 +4,14 @@ import type { Account, Accounts } from "@throng/client";
 import { useEffect, useState } from "preact/hooks";
 import { PASSWORD } from "../model/rules.ts";
 import { hrefOf, replace, type Route } from "../route.ts";
+import { write } from "../storage.ts";
 import { Art } from "../ui/art.tsx";
 import { Field, Problem } from "../ui/field.tsx";
 import { Title } from "../ui/title.tsx";
 import { useAttempt } from "../ui/use-attempt.ts";
 import { Form } from "./form.tsx";
+import { FLOW, ProviderButton, WAS_USED } from "./provider.tsx";
 import { askPublicly } from "./requests.ts";
-
-/** The key of the login that this window has begun. No other window can complete it. */
-const FLOW = "throng.oidc";
 
 interface EntranceProps {
   readonly accounts: Accounts;
@@ -42,10 +41,15 @@ export function Entrance({ accounts, place: { code }, onEnter }: EntranceProps) 
     onEnter(accounts.use(device));
     leaveFor(href);
   };
+  const [{ flow = "", invitation, href, renews }] = useState(() => (code ? {} : JSON.parse(sessionStorage.getItem(FLOW) ?? "{}")));
   const complete = async () => {
-    const { flow = "", invitation, href } = JSON.parse(sessionStorage.getItem(FLOW) ?? "{}");
     sessionStorage.removeItem(FLOW);
-    await enter("/v1/oidc/login", { flow, invitation, query: location.search }, href);
+    write(WAS_USED, "yes");
+    if (!renews) return enter("/v1/oidc/login", { flow, invitation, query: location.search }, href);
+    const account = accounts.use(renews);
+    await accounts.request("POST", "/v1/oidc/confirm", { flow, query: location.search });
+    onEnter(account);
+    leaveFor(href);
   };
   useEffect(() => attempt(code ? askPublicly<Offer>("POST", "/v1/links/inspect", { code }).then(setOffer) : complete()), []);
   const hint = `At least ${PASSWORD.min} characters. A short sentence works well.`;
@@ -75,29 +79,10 @@ export function Entrance({ accounts, place: { code }, onEnter }: EntranceProps) 
           </>
         )}
         <Problem>{problem}</Problem>
+        {problem && invitation && <ProviderButton invitation={invitation} />}
         <p><button type="button" class="txt" onClick={() => leaveFor(hrefOf.chats)}>Go to Throng</button></p>
       </main>
       <Art />
     </div>
-  );
-}
-
-/** Appears if the server has an OpenID provider. `isFresh`: it must ask who is there, as after a logout. */
-export function ProviderButton({ invitation, isFresh = false }: { invitation?: string; isFresh?: boolean }) {
-  const [name, setName] = useState<string>();
-  const [problem, attempt] = useAttempt("manage");
-  useEffect(() => void askPublicly<{ provider?: string }>("GET", "/v1/login").then(({ provider }) => setName(provider), () => {}), []);
-  const begin = async () => {
-    const { url, flow } = await askPublicly<{ url: string; flow: string }>("POST", `/v1/oidc/start?fresh=${isFresh}`);
-    const href = invitation || location.hash === hrefOf.signUp ? hrefOf.chats : location.hash;
-    sessionStorage.setItem(FLOW, JSON.stringify({ flow, invitation, href }));
-    location.assign(url);
-  };
-  if (!name) return null;
-  return (
-    <>
-      <button type="button" class="btn" onClick={() => attempt(begin())}>Continue with {name}</button>
-      <Problem>{problem}</Problem>
-    </>
   );
 }

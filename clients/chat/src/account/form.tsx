@@ -3,7 +3,9 @@
 import type { ComponentChildren } from "preact";
 import { useState } from "preact/hooks";
 import { Field, Problem } from "../ui/field.tsx";
+import { useSession } from "../ui/hooks.ts";
 import { useAttempt } from "../ui/use-attempt.ts";
+import { ProviderButton } from "./provider.tsx";
 import { useMe } from "./requests.ts";
 
 /** The fields of a form by their names. */
@@ -36,7 +38,8 @@ export function Form({ verb, act, children }: FormProps) {
 
 /** Proof that the owner of the account is there. */
 export function OwnPassword({ hint = "" }: { hint?: string }) {
-  if (useMe()?.oidc) return <p class="soft">This works only in the first ten minutes after you log in.</p>;
+  const { device } = useSession().account;
+  if (useMe()?.oidc) return <><p class="soft">This works in the first ten minutes after you log in or confirm who you are.</p><ProviderButton renews={device} /></>;
   return <Field label="Your password" name="password" type="password" autocomplete="current-password" hint={hint} />;
 }
 

@@ -1,4 +1,5 @@
 /** Links and single sign-on, a person's own data, and reports. The first screen needs none of them. */
 
-export { Entrance, ProviderButton } from "./entrance.tsx";
+export { Entrance } from "./entrance.tsx";
+export { ProviderButton } from "./provider.tsx";
 export { Report } from "./report.tsx";

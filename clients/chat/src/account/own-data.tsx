@@ -19,6 +19,7 @@ export function OwnData() {
       <Form verb="Erase my account for good" act={(proof) => session.erase(proof)}>
         <p>Your messages and files are deleted for everyone, with your profile, contacts and bots. <b>This cannot be undone.</b></p>
         <p class="soft">Groups show that a deleted account was there. Copies that others have made stay.</p>
+        <label>Type “erase” to confirm<input required pattern="[Ee]rase ?" autocapitalize="none" /></label>
         <OwnPassword />
       </Form>
     );

@@ -4,14 +4,15 @@ import type { Profile } from "@throng/client";
 import { useEffect, useState } from "preact/hooks";
 import { sentence } from "../model/errors.ts";
 import { addressOf } from "../server.ts";
-import { useSession } from "../ui/hooks.ts";
+import { useSession, useView } from "../ui/hooks.ts";
 
 /** The profile of this window's account. Only this answer has its role, and says whether it has a password. */
 export const useMe = () => useAnswer<Pick<Profile, "role" | "oidc">>("/v1/me")[0];
 
 /** The answer to a GET, why it has failed, and a function that asks again. The last answer stays until the next. */
 export function useAnswer<T>(path: string): [answer: T | undefined, problem: string, reload: () => void] {
-  const { accounts } = useSession();
+  const { accounts, client } = useSession();
+  const isOnline = useView(client.state).status === "online";
   const [answer, setAnswer] = useState<T>();
   const [problem, setProblem] = useState("");
   const [attempt, again] = useState({});
@@ -23,6 +24,7 @@ export function useAnswer<T>(path: string): [answer: T | undefined, problem: str
     );
     return () => void (isCurrent = false);
   }, [path, attempt]);
+  useEffect(() => void (isOnline && problem && again({})), [isOnline]);
   return [answer, problem, () => again({})];
 }
 

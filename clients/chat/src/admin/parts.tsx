@@ -59,8 +59,7 @@ export function useQuestion(): [dialog: ComponentChildren, ask: (question: Quest
   if (!question) return [null, ask];
   const act = async (values: Values) => {
     const [method, path, body] = question.request(values);
-    const answer = await accounts.request<{ path?: string } | undefined>(method, `/v1/admin/${path}`, body);
-    changed.set({});
+    const answer = await accounts.request<{ path?: string } | undefined>(method, `/v1/admin/${path}`, body).finally(() => changed.set({}));
     if (answer?.path) setLink(addressOf(answer.path));
     else close();
   };

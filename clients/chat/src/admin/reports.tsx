@@ -1,6 +1,6 @@
 /** The queue of reports. Their texts are plain, so no link in them opens. */
 
-import { useState } from "preact/hooks";
+import { useEffect, useState } from "preact/hooks";
 import { OwnPassword } from "../account/form.tsx";
 import { REASONS } from "../account/report.tsx";
 import { full } from "../model/time.ts";
@@ -34,6 +34,7 @@ export function Reports({ isBrief }: { isBrief: boolean }) {
   const [page, problem] = useList<{ reports: Report[]; users: Named[]; next?: string }>(`reports?from=${from}`);
   const [dialog, ask] = useQuestion();
   const { reports = [], users } = page ?? {};
+  useEffect(() => void (page && !reports.length && turn("")), [page]);
   const button = (label: string, question: Question) => <button type="button" class="btn sm" onClick={() => ask(question)}>{label}</button>;
   return (
     <Section title="Reports" problem={problem} tool={isBrief && reports.length > BRIEF && <a class="txt" href="#/admin/reports">Show all</a>}>
@@ -47,7 +48,7 @@ export function Reports({ isBrief }: { isBrief: boolean }) {
               <div>
                 <p><b><bdi>{person.display_name}</bdi></b> <small class="soft">@{person.name} · {full(created)}</small></p>
                 {messages.map(({ seq, text, files }) => (
-                  <blockquote key={seq} dir="auto">{text} {files > 0 && <Files path={`reports/${id}/files/${seq}`} />}</blockquote>
+                  <blockquote key={seq} dir="auto" tabIndex={0}>{text} {files > 0 && <Files path={`reports/${id}/files/${seq}`} />}</blockquote>
                 ))}
                 <small class="soft"><span class="tag">{REASONS[reason]}</span>Reported by @{named(reporter, users).name}. <bdi>{comment}</bdi></small>
                 <p class="acts">

@@ -4,7 +4,7 @@ import { presenceOf, type Presence, type UserId } from "@throng/client";
 import { useEffect, useMemo, useState } from "preact/hooks";
 import { Report } from "../account/report.tsx";
 import { listsOf } from "../lists.ts";
-import { handleOf, isWebhook } from "../model/names.ts";
+import { handleOf, isErased, isWebhook } from "../model/names.ts";
 import { activity } from "../model/time.ts";
 import { go, hrefOf, route } from "../route.ts";
 import { Dialog } from "../ui/dialog.tsx";
@@ -57,7 +57,7 @@ function Person({ user }: { user: UserId }) {
           <p class="soft">{presence}</p>
         </div>
       </div>
-      {!isWebhook(user) && (
+      {!isWebhook(user) && !isErased(profile?.name) && (
         <p class="acts">
           <button type="button" class="go" autofocus onClick={() => attempt(write())}>
             {user === me ? "Notes to self" : "Message"}

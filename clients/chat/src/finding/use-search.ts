@@ -3,7 +3,7 @@
 import type { Profile } from "@throng/client";
 import { useEffect, useState } from "preact/hooks";
 import { sentence } from "../model/errors.ts";
-import { isWebhook, matches } from "../model/names.ts";
+import { isErased, isWebhook, matches } from "../model/names.ts";
 import { useSession, useView } from "../ui/hooks.ts";
 import { directoryOf } from "./server.ts";
 
@@ -42,7 +42,7 @@ export function usePeopleSearch(text: string): Search<Profile> {
   const search = useSearch(query, directoryOf(accounts).people);
   const fits = matches(query);
   const found = [...profiles.values(), ...search.found.filter(({ id }) => !profiles.has(id))]
-    .filter(({ id, name, displayName }) => !isWebhook(id) && fits(`${displayName}@${name}`))
+    .filter(({ id, name, displayName }) => !isWebhook(id) && !isErased(name) && fits(`${displayName}@${name}`))
     .sort((a, b) => Number(b.name === query) - Number(a.name === query));
   // The server may take more letters for equal than the app does.
   const others = search.isSearching ? [] : search.found.filter(({ id }) => !found.some((other) => other.id === id));

@@ -56,7 +56,7 @@ function withIds(titles: readonly (readonly [ChannelId, string])[]): (readonly [
 /** The name to show for each person. If another one has it too, in either of their names, the username follows. */
 export function distinctNames(profiles: readonly Profile[]): ReadonlyMap<UserId, string> {
   // The app calls the reader "you".
-  const holders = new Map([["you", 1]]);
+  const holders = new Map([["you", 1], ["deletedaccount", 1]]);
   const keys = profiles.map(({ name, displayName }) => folded(displayName || name));
   for (const [at, { name }] of profiles.entries()) {
     for (const key of new Set([name, keys[at] ?? ""])) holders.set(key, (holders.get(key) ?? 0) + 1);
@@ -64,7 +64,7 @@ export function distinctNames(profiles: readonly Profile[]): ReadonlyMap<UserId,
   return new Map(
     profiles.map(({ id, name, displayName }, at) => {
       // A display name could also imitate the form with the username.
-      const isClear = holders.get(keys[at] ?? "") === 1 && !keys[at]?.includes("@");
+      const isClear = isErased(name) || (holders.get(keys[at] ?? "") === 1 && !keys[at]?.includes("@"));
       return [id, isClear ? displayName || name : `${displayName || name} (@${name})`];
     }),
   );
@@ -73,5 +73,8 @@ export function distinctNames(profiles: readonly Profile[]): ReadonlyMap<UserId,
 /** An incoming webhook only posts, and its username is random (SPEC W-CH-9). */
 export const isWebhook = (user: UserId): boolean => user.endsWith("bbbbbbbbbbbb");
 
+/** No one can choose such a username. */
+export const isErased = (name = ""): boolean => name.startsWith("deleted-");
+
 /** The line below a display name. */
-export const handleOf = ({ id, name, bot }: Profile): string => (isWebhook(id) ? "Webhook" : `${bot ? "Bot · " : ""}@${name}`);
+export const handleOf = ({ id, name, bot }: Profile): string => (isErased(name) ? "" : isWebhook(id) ? "Webhook" : `${bot ? "Bot · " : ""}@${name}`);

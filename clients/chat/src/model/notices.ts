@@ -14,6 +14,7 @@ export function noticeText(notice: Notice, actor: string, name: string): string 
   if (notice.kind === "pin") return `${actor} ${notice.isPinned ? "pinned" : "unpinned"} a message`;
   if (notice.kind === "role") {
     if (notice.bannedUntil) return `${actor} banned ${name}`;
+    if ((actor === "You" ? "you" : actor) === name) return `${actor} became ${ROLES[notice.role]}`;
     return notice.mutedUntil ? `${actor} muted ${name}` : `${actor} made ${name} ${ROLES[notice.role]}`;
   }
   const { name: title, topic, avatar, post, slowMode, hideHistory } = notice.changes;

@@ -53,12 +53,12 @@ export function transcript(
       line = undefined;
       before = undefined;
     }
-    if (isMessage) {
+    if (isMessage && group.length === 1) {
       rows.push({ type: "message", key: event.key, seq, event, first: !continues(before, event) });
     } else {
-      rows.push({ type: "members", key: event.key, seq, text: happening(group, reader) });
+      rows.push({ type: "members", key: event.key, seq, text: isMessage ? `${group.length} more messages were deleted` : happening(group, reader) });
     }
-    before = event;
+    before = group.length > 1 ? { ...event, kind: "other" } : event;
   }
   return rows;
 }
@@ -76,9 +76,11 @@ type Group = readonly [ChannelEvent, ...ChannelEvent[]];
 /** "alice added bob" and "alice added carol", one directly after the other, become one sentence. */
 function sentences(events: readonly ChannelEvent[]): readonly Group[] {
   const groups: [ChannelEvent, ...ChannelEvent[]][] = [];
-  for (const event of events) {
+  for (const [at, event] of events.entries()) {
     const group = groups.at(-1);
-    if (group && extendsSentence(group[0], event)) group.push(event);
+    // So does a run of deleted messages. Its ends keep their rows, by which the reader's place is known.
+    const isInRun = [-2, -1, 0, 1].every((step) => events[at + step]?.deleted && !events[at + step]?.replies);
+    if (group && (isInRun || extendsSentence(group[0], event))) group.push(event);
     else groups.push([event]);
   }
   return groups;

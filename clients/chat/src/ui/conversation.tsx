@@ -4,7 +4,7 @@ import { noticeOf, type ChannelId } from "@throng/client";
 import { isDeletion } from "@throng/client/groups";
 import { useMemo, useRef } from "preact/hooks";
 import { mentioned } from "../model/mentions.ts";
-import { plural } from "../model/names.ts";
+import { isErased, plural } from "../model/names.ts";
 import { silence } from "../model/roles.ts";
 import { transcript, type Row } from "../model/transcript.ts";
 import { closeThread } from "../route.ts";
@@ -70,7 +70,7 @@ export function Conversation({ id, thread, seq }: ConversationProps) {
   const notice = timeline.events.findLast(noticeOf)?.seq;
   const group = info.class === "direct" ? undefined : groups.of(info, notice);
   const pins = usePins(channel, notice, position.isOpen && !!position.goal);
-  const silent = silence(group, Date.now());
+  const silent = info.peer && isErased(people.profile(info.peer)?.name) ? "This account was deleted." : silence(group, Date.now());
   const mentionable = session.mentionable(info);
 
   const { panel, setPanel, closePanel, ...actions } = usePanel(channel, thread, position);

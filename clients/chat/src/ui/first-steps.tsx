@@ -1,6 +1,8 @@
 /** What someone without any chat sees. */
 
+import { useMe } from "../account/requests.ts";
 import { hrefOf } from "../route.ts";
+import { maySignUp } from "../server.ts";
 import { Face } from "./face.tsx";
 import { useSession, useView } from "./hooks.ts";
 
@@ -18,24 +20,9 @@ export function Welcome() {
           <i class="p d out" aria-hidden="true" />
         </p>
         <h1>No chats yet</h1>
-        <p>Write to someone who has an account here. Or try it alone: a second window can be a second person.</p>
-        <ol class="steps">
-          <li>
-            <p>
-              <a class="btn" href={hrefOf.signUp} target="_blank" rel="noopener">
-                Open a second window
-              </a>
-            </p>
-          </li>
-          <li>
-            <p>
-              Create another account there, <b>bob</b> for example.
-            </p>
-          </li>
-          <li>
-            <p>Come back here and write to bob.</p>
-          </li>
-        </ol>
+        <p>Write to someone who has an account here.{maySignUp() && " Or try it alone: a second window can be a second person."}</p>
+        {maySignUp() && <Steps />}
+        <Invite />
         <p>
           <a class="go" href={hrefOf.new}>
             New chat
@@ -52,9 +39,36 @@ export function WelcomeRow() {
     <li class="begin">
       <h2>No chats yet</h2>
       <p class="soft">Write to someone who has an account here, or start a group.</p>
+      <Invite />
       <a class="go" href={hrefOf.new}>
         Start a chat
       </a>
     </li>
   );
+}
+
+function Steps() {
+  return (
+    <ol class="steps">
+      <li>
+        <p>
+          <a class="btn" href={hrefOf.signUp} target="_blank" rel="noopener">
+            Open a second window
+          </a>
+        </p>
+      </li>
+      <li>
+        <p>
+          Create another account there, <b>bob</b> for example.
+        </p>
+      </li>
+      <li>
+        <p>Come back here and write to bob.</p>
+      </li>
+    </ol>
+  );
+}
+
+function Invite() {
+  return useMe()?.role === "admin" ? <p><a class="btn" href="#/admin/invitations">Invite people</a></p> : null;
 }

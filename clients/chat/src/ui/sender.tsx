@@ -1,6 +1,6 @@
 import type { UserId } from "@throng/client";
 import { useEffect } from "preact/hooks";
-import { isWebhook } from "../model/names.ts";
+import { isErased, isWebhook } from "../model/names.ts";
 import { useSession } from "./hooks.ts";
 import { Name } from "./name.tsx";
 
@@ -29,7 +29,7 @@ export function Sender({ user, name, isShown }: SenderProps) {
     <span class="who">
       <b><Name user={user} isSkipped>{shown}</Name></b>{" "}
       {profile.bot && <span class="tag">Bot</span>}
-      {shown.toLowerCase() !== profile.name && !isWebhook(profile.id) && <small class="soft">@{profile.name}</small>}
+      {shown.toLowerCase() !== profile.name && !isWebhook(profile.id) && !isErased(profile.name) && <small class="soft">@{profile.name}</small>}
     </span>
   );
 }

@@ -4,6 +4,7 @@ import type { Account, Accounts } from "@throng/client";
 import { useEffect, useLayoutEffect, useRef, useState } from "preact/hooks";
 import { sentence } from "../model/errors.ts";
 import { nameProblem, PASSWORD, passwordProblem } from "../model/rules.ts";
+import { maySignUp } from "../server.ts";
 import type { Leaving } from "../session.ts";
 import { Face } from "./face.tsx";
 import { Field, Problem } from "./field.tsx";
@@ -21,9 +22,6 @@ interface SignInProps {
 }
 
 type Page = "choose" | "log in" | "sign up";
-
-/** A server on which not everyone can sign up says so in the page. */
-const maySignUp = () => !document.querySelector("meta[name=sign-up][content=closed]");
 
 export function SignIn({ accounts, reason, onEnter }: SignInProps) {
   const [page, setPage] = useState<Page>(() => {
@@ -149,7 +147,7 @@ function Form({ page, accounts, reason, onEnter, onPage }: FormProps) {
       <button class="go" aria-busy={isBusy}>
         {isNew ? "Create account" : "Log in"}
       </button>
-      <ProviderButton isFresh={!!reason && reason !== "refused"} />
+      <ProviderButton />
       {maySignUp() ? (
         <p class="soft">
           {isNew ? "Have an account? " : "New here? "}
@@ -158,7 +156,7 @@ function Form({ page, accounts, reason, onEnter, onPage }: FormProps) {
           </button>
         </p>
       ) : (
-        <p class="soft">New here? Ask the people who run this server for an invitation.</p>
+        <p class="soft">New here? Ask the people who run this server for an invitation. They also reset passwords.</p>
       )}
     </form>
   );

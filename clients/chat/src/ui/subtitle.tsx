@@ -2,7 +2,7 @@
 
 import type { ChannelInfo, UserId } from "@throng/client";
 import { useEffect } from "preact/hooks";
-import { handleOf, plural } from "../model/names.ts";
+import { handleOf, isErased, plural } from "../model/names.ts";
 import { activity } from "../model/time.ts";
 import { useOnline, useSession, useView } from "./hooks.ts";
 
@@ -24,6 +24,7 @@ function Person({ user, info: { isRequest, isAwaited } }: { user: UserId; info: 
   useEffect(() => people.refresh(user), [user]);
   const { lastActiveAt = 0 } = useView(client.presence).get(user) ?? {};
   const profile = people.profile(user);
+  if (isErased(profile?.name)) return null;
   const activityNow = isOnline(user) ? "Online" : lastActiveAt && activity(lastActiveAt, Date.now());
   const status = isAwaited ? "Has not accepted yet" : activityNow;
   return <>{[isRequest && "Request", profile && handleOf(profile), status].filter(Boolean).join(" · ")}</>;

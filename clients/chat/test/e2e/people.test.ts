@@ -41,8 +41,8 @@ async function configure(isProviderTrusted: boolean): Promise<string> {
   return link()!;
 }
 
-async function throughProvider(page: Page, who: string): Promise<Page> {
-  await click(page, "Continue with Example");
+async function throughProvider(page: Page, who: string, verb = "Continue"): Promise<Page> {
+  await click(page, `${verb} with Example`);
   await page.getByLabel("Who").fill(who);
   await page.keyboard.press("Enter");
   return page;
@@ -67,6 +67,7 @@ scenario("the first admin invites people, erases a reported spammer and resets a
   await admin.getByText("You are invited as admin").waitFor();
   await inspect(admin, "first-admin");
   await signUp(admin, "alice");
+  await admin.getByRole("link", { name: "Invite people" }).waitFor();
   await click(admin, "Account", "Administration", "Invite people");
   await admin.getByLabel("How many people").fill("2");
   await click(admin, "Make link");
@@ -76,7 +77,8 @@ scenario("the first admin invites people, erases a reported spammer and resets a
   const spammer = await throughProvider(await openWindow(browser, node.url), "deals");
   await says(spammer, "You need an invitation");
   await spammer.goto(invitation);
-  await click(spammer, "Continue with Example");
+  await spammer.getByText("invites you").waitFor();
+  await throughProvider(spammer, "deals");
   await isIn(spammer, "Dr deals");
 
   await startChat(spammer, ["bob"]);
@@ -96,6 +98,8 @@ scenario("the first admin invites people, erases a reported spammer and resets a
   await confirm(admin, "Erase for good");
   await admin.getByText("No report is open").waitFor();
   await message(bob, "only for you").waitFor({ state: "detached" });
+  await bob.reload();
+  await bob.getByText("This account was deleted.").waitFor();
   await spammer.getByText("You were logged out").waitFor();
   await spammer.goto(invitation);
   await says(spammer, "This link was used");
@@ -110,6 +114,7 @@ scenario("the first admin invites people, erases a reported spammer and resets a
   const [download] = await Promise.all([bob.waitForEvent("download"), bob.getByRole("link", { name: "Download" }).click()]);
   assert.match(readFileSync(await download.path(), "latin1"), /^PK[^]*"name": "bob"/);
   await click(bob, "Erase my account");
+  await bob.getByLabel("Type “erase”").fill("erase");
   await confirm(bob, "Erase my account for good");
   await bob.getByRole("heading", { name: "Log in" }).waitFor();
   await bob.goto(reset);
@@ -125,10 +130,12 @@ scenario("people log in through a provider that replaces its keys, and forged lo
   await isIn(first, "Dr ann");
   assert.equal(new URL(first.url()).search, "");
   await click(first, "Account", "Log out");
+  await first.getByRole("heading", { name: "Log in" }).waitFor();
+  await first.reload();
   await throughProvider(first, "ann"); // it asks again, although its session goes on
   await click(first, "Account", "Settings", "My data", "Export my data");
-  await first.getByText("first ten minutes").waitFor();
-  await click(first, "Prepare the download");
+  await throughProvider(first, "ann", "Confirm");
+  await click(first, "Account", "Settings", "My data", "Export my data", "Prepare the download");
   await first.getByRole("link", { name: "Download" }).waitFor();
   await click(first, "Close");
   provider.replaceKeys();

@@ -22,6 +22,12 @@ test("messages of one sender within ten minutes form a group, and each day begin
   ]);
 });
 
+test("the middle of a run of deleted messages is one sentence", () => {
+  const events = [0, 1, 2, 3, 4].map((minute) => ({ ...say("bob", minute), deleted: true }));
+  assert.deepEqual(show(events), ["day", "bob first", "3 more messages were deleted", "bob first"]);
+  assert.deepEqual(show(events.slice(2)), ["day", "bob first", "bob", "bob"]);
+});
+
 test("the line above new messages goes before the first one of someone else and breaks the group", () => {
   const events = [say("bob", 0), say("alice", 1), say("bob", 2), say("bob", 3)];
   assert.deepEqual(show(events, { from: 2, count: 2 }), ["day", "bob first", "alice first", "2 new", "bob first", "bob"]);

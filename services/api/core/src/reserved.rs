@@ -55,6 +55,7 @@ impl Name {
         let whole = self.as_str().replace(SEPARATORS, "");
         let is_official = |part: &str| has_affix(part) || is_made_of(part, &WORDS) || is_misspelled(part);
         let is_reserved = whole.is_empty()
+            || self.as_str().starts_with("deleted-") // apps recognise erased accounts by it
             || is_official(&whole)
             || is_made_of(&whole, &NAMES)
             || self.as_str().split(SEPARATORS).any(is_official);
@@ -142,6 +143,7 @@ mod tests {
             "r00t",
             "he1p",
             "---",
+            "deleted-0123",
         ] {
             assert_eq!(check(name), Err(Invalid::ReservedName), "{name}");
         }
