@@ -1,6 +1,6 @@
 import {
   createStore
-} from "./chunks/QPBBM3RN.js";
+} from "./chunks/E6REG3AE.js";
 export {
   createStore
 };

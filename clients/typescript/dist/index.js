@@ -11,7 +11,7 @@ import {
   noticeOf,
   presenceOf,
   tally
-} from "./chunks/7DLLSWJH.js";
+} from "./chunks/NCZQ2A3N.js";
 import {
   SignedOut
 } from "./chunks/LSY6HNDM.js";
@@ -27,7 +27,7 @@ import {
   inRegion,
   learn,
   requestAnywhere
-} from "./chunks/V4RLJSTY.js";
+} from "./chunks/5DZDDJED.js";
 import {
   checkId,
   checkIds,

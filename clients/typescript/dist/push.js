@@ -1,6 +1,6 @@
 import {
   request
-} from "./chunks/HOLV4RSE.js";
+} from "./chunks/LP6CJ744.js";
 
 // src/push.ts
 var SUBSCRIPTION = "/v1/devices/self/push";

@@ -1,6 +1,6 @@
 import {
   call
-} from "./chunks/IGPPTO4A.js";
+} from "./chunks/3CZYLVYY.js";
 import {
   checkId,
   checkNumber,

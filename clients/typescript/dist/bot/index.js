@@ -1,7 +1,7 @@
 import {
   ChannelView,
   isOpen
-} from "../chunks/7DLLSWJH.js";
+} from "../chunks/NCZQ2A3N.js";
 import {
   SignedOut
 } from "../chunks/LSY6HNDM.js";
@@ -16,7 +16,7 @@ import {
 } from "../chunks/3LSCTP6X.js";
 import {
   request
-} from "../chunks/HOLV4RSE.js";
+} from "../chunks/LP6CJ744.js";
 import {
   closed,
   failure,

@@ -1,6 +1,6 @@
 import {
   httpDirectory
-} from "../chunks/IGPPTO4A.js";
+} from "../chunks/3CZYLVYY.js";
 import {
   groupPhoto,
   isDeletion,

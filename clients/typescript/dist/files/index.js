@@ -14,7 +14,7 @@ import {
 import {
   httpAddressOf,
   request
-} from "../chunks/HOLV4RSE.js";
+} from "../chunks/LP6CJ744.js";
 import {
   failure,
   thrown

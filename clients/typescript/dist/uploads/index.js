@@ -5,7 +5,7 @@ import {
 import {
   ChannelView,
   Source
-} from "../chunks/7DLLSWJH.js";
+} from "../chunks/NCZQ2A3N.js";
 import {
   sendFiles
 } from "../chunks/QQKYDYUB.js";

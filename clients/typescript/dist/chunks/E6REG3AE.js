@@ -3,7 +3,7 @@ import {
 } from "./JSBJPH5E.js";
 import {
   mirror
-} from "./V4RLJSTY.js";
+} from "./5DZDDJED.js";
 import {
   mistake
 } from "./NZ5FA67D.js";

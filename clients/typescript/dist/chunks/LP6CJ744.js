@@ -61,7 +61,7 @@ async function unanswered({ origin }, isProven, error, signal) {
     }
     if (page && page !== origin) {
       const probe = fetch(`${origin}/healthz`, { mode: "no-cors", credentials: "include", signal });
-      const advice = `add "${page}" to limits.origins in its configuration`;
+      const advice = `add "${page}" to limits.origins there`;
       if (await probe.catch(() => {
       })) return mistake(`${origin} does not allow this page (CORS); ${advice}`);
       what += `; if it is running, ${advice}`;

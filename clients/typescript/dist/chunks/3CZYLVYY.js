@@ -13,7 +13,7 @@ import {
 import {
   httpAddressOf,
   request
-} from "./HOLV4RSE.js";
+} from "./LP6CJ744.js";
 import {
   HTTP_MS_MAX
 } from "./PPNBZ22S.js";

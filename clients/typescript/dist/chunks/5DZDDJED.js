@@ -4,7 +4,7 @@ import {
 import {
   httpAddressOf,
   request
-} from "./HOLV4RSE.js";
+} from "./LP6CJ744.js";
 import {
   DISCOVERY_MS,
   FAILED_MAX,

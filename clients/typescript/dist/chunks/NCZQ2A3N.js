@@ -20,7 +20,7 @@ import {
   Gateways,
   hasWebTransport,
   webTransport
-} from "./V4RLJSTY.js";
+} from "./5DZDDJED.js";
 import {
   lost
 } from "./LMHCXDVK.js";
@@ -51,7 +51,7 @@ import {
 import {
   httpAddressOf,
   request
-} from "./HOLV4RSE.js";
+} from "./LP6CJ744.js";
 import {
   ANSWER_MS,
   ARRIVALS_MS,
