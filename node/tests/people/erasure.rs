@@ -14,6 +14,7 @@ use throng_rig::wait::wait_for;
 
 use super::{PASSWORD, id_of, on_sqlite, proof, text, user};
 use crate::channels::Person;
+use crate::integrations::minted;
 use crate::rig::{self, Node, cluster_of_three, wait};
 use crate::search::keeping::words;
 
@@ -141,6 +142,40 @@ pub(super) fn holds(node: &Node, alice: &mut Person) {
         !user(node, &["erase", &spammer.id, "--yes"]).contains("hold")
             && !alice.history(&held).contains(MARKER)
     );
+}
+
+#[test]
+fn a_backend_erases_its_user_only_in_its_tenant_and_no_account() {
+    on_sqlite(erasure_by_a_backend);
+}
+
+pub(super) fn erasure_by_a_backend(node: &Node, alice: &mut Person) {
+    let erasure = "/v1/service/users/sub:ann/erasure";
+    let [(mut own, mut ann, group), (mut other, mut namesake, foreign), (mut first, ..)] =
+        ["--tenant=7", "--tenant=8", "--tenant=0"].map(|tenant| {
+            let mut shop = minted(&node.websocket(), &node.data, &["--service=shop", tenant]);
+            let ann = json!({"subject": "ann", "device": "0000000000000001"});
+            let token = shop.must("POST", "/v1/service/tokens", ann);
+            let mut ann = Person::connect(&node.websocket(), text(&token["access_token"]));
+            let group = ann.must("POST", "/v1/channels", json!({"class": "group", "members": ["sub:ben"]}));
+            let group = format!("/v1/channels/{}", text(&group["id"]));
+            ann.write(&group, MARKER);
+            (shop, ann, group)
+        });
+    assert_eq!(first.status("POST", &format!("/v1/service/users/{}/erasure", alice.id), Value::Null), 403);
+    for shop in [&mut own, &mut first] {
+        assert_eq!(shop.status("GET", erasure, Value::Null), 404);
+        assert_eq!(shop.status("POST", erasure, Value::Null), 202);
+    }
+    for shop in [&mut own, &mut first] {
+        wait("it has finished", || {
+            (shop.get(erasure) == json!({"state": "erased", "held": []})).then_some(())
+        });
+    }
+    assert!(!own.history(&group).contains(MARKER));
+    assert_eq!(ann.status("GET", "/v1/channels", Value::Null), 401);
+    assert!(namesake.history(&foreign).contains(MARKER));
+    assert_eq!(other.status("GET", erasure, Value::Null), 404);
 }
 
 #[test]

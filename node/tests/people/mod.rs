@@ -54,7 +54,7 @@ fn people_are_managed_on_postgresql() {
     let (dir, url) =
         (tempfile::tempdir().expect("a directory"), std::env::var("THRONG_TEST_PEOPLE").expect("a URL"));
     let (node, mut alice) = start(dir.path(), &format!("[accounts]\ndatabase = {url:?}"));
-    for scenario in [invitations, resets, reports, erasure::holds, retention] {
+    for scenario in [invitations, resets, reports, erasure::holds, erasure::erasure_by_a_backend, retention] {
         scenario(&node, &mut alice);
     }
 }

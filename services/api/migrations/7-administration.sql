@@ -49,22 +49,25 @@ CREATE TABLE admin_log (
 
 -- The row of a finished erasure stays, so that a restore repeats it.
 CREATE TABLE erasures (
-    user_id TEXT   NOT NULL PRIMARY KEY,
+    tenant  BIGINT NOT NULL,
+    user_id TEXT   NOT NULL,
     stage   BIGINT NOT NULL,
     scan    TEXT   NOT NULL, -- where the search through all channels continues; empty if there is none
     epoch   BIGINT NOT NULL,
-    due_ms  BIGINT NOT NULL  -- the end of the lease, or of a pause
+    due_ms  BIGINT NOT NULL, -- the end of the lease, or of a pause
+    PRIMARY KEY (tenant, user_id)
 );
 
 CREATE INDEX erasures_by_turn ON erasures (epoch, due_ms);
 
 CREATE TABLE erasure_channels (
+    tenant     BIGINT NOT NULL,
     user_id    TEXT   NOT NULL,
     channel    TEXT   NOT NULL,
     state      BIGINT NOT NULL DEFAULT 0, -- pending, done, held
     seq        BIGINT NOT NULL DEFAULT 0, -- the last event that was handled
     changed_ms BIGINT NOT NULL DEFAULT 0,
-    PRIMARY KEY (user_id, channel)
+    PRIMARY KEY (tenant, user_id, channel)
 );
 
 CREATE TABLE retention_rules (

@@ -7,7 +7,7 @@ use axum::extract::FromRequestParts;
 use axum::http::request::Parts;
 use throng_wire::frame::{Ask, Expected, Fetch, Freshness, Inbox, Page, ResetChannel, Synced};
 use throng_wire::link::Refusal;
-use throng_wire::{ChannelId, Code, DeviceId, Seq};
+use throng_wire::{ChannelId, Code, DeviceId, Seq, Tenant, UserId};
 use tokio::time::timeout;
 
 use crate::app::App;
@@ -101,6 +101,10 @@ impl App {
 }
 
 impl Caller {
+    pub(crate) fn id(&self) -> (Tenant, UserId) {
+        (self.bearer.tenant, self.bearer.user)
+    }
+
     /// Does the same as [`App::ask`] for this user.
     pub(crate) fn ask<R: Ask>(
         &self,

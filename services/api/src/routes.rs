@@ -118,6 +118,7 @@ fn documented() -> OpenApiRouter<Arc<App>> {
         .routes(routes!(readers::list))
         .routes(routes!(export::export_me))
         .routes(routes!(erasure::erase_me))
+        .routes(routes!(erasure::erase_user, erasure::show_erasure))
         .merge(admin::routes())
         .merge(for_programs())
         .routes(routes!(docs::document))

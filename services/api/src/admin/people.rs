@@ -118,7 +118,12 @@ pub(super) async fn show_person(
 ) -> Result<Json<ManagedPerson>, Problem> {
     let listed = staff.find(&person).await?;
     let user = listed.person.user;
-    let held = staff.app.store().await?.erasure_channels(user, ChannelState::Held, ChannelId::NIL).await?;
+    let held = staff
+        .app
+        .store()
+        .await?
+        .erasure_channels((ACCOUNTS_TENANT, user), ChannelState::Held, ChannelId::NIL)
+        .await?;
     let stored_kb = staff.app.usage(Bearer::of(ACCOUNTS_TENANT, user)).await.ok().map(|used| used.user_kb);
     Ok(Json(ManagedPerson {
         stored_kb,
@@ -214,7 +219,7 @@ pub(super) async fn make_reset_link(
 /// An admin gets the profile, devices and bots. Chats, contacts and settings are only in the exports of the person and of
 /// the operator.
 #[utoipa::path(post, path = "/v1/admin/people/{person}/export", tag = "administration", responses(
-    (status = 200, description = "Where to download a ZIP archive, for five minutes.", body = SecretLink),
+    (status = 200, description = "Where to download a ZIP archive: once, within five minutes.", body = SecretLink),
 ), params(("person" = String, Path, description = "Id or name.")), security(("access_token" = [])))]
 pub(super) async fn export_person(
     Admin(admin): Admin,

@@ -6,7 +6,7 @@ use axum::Extension;
 use axum::extract::State;
 use serde::{Deserialize, Serialize};
 use throng_api_core::limits::ACCESS_TOKEN_TIME;
-use throng_wire::{Code, UserId};
+use throng_wire::{Code, Tenant, UserId};
 use utoipa::ToSchema;
 
 use crate::app::App;
@@ -58,17 +58,27 @@ pub(crate) async fn issue_token(
     if !(1..=SUBJECT_BYTES_MAX).contains(&subject.len()) {
         return Err(Problem::new(Code::LIMIT, format!("A subject has 1 to {SUBJECT_BYTES_MAX} bytes.")));
     }
-    let user = app.host.user_of(subject);
-    if let Some(store) = app.accounts_of(service.tenant).await?
-        && !store.people(&[user]).await?.is_empty()
-    {
-        return Err(Problem::new(
-            Code::FORBIDDEN,
-            "This subject belongs to an account, which has to log in.",
-        ));
-    }
+    let (_, user) = app.user_of_backend(service, app.host.user_of(subject)).await?;
     let token = app.host.issue_in(service.tenant, subject, id(&device)?, ACCESS_TOKEN_TIME);
     Ok((Extension(user), AccessToken::json(token, user))) // the audit log names the user
+}
+
+impl App {
+    /// Checks that a backend may manage a user: it cannot take over or erase an account.
+    pub(crate) async fn user_of_backend(
+        &self,
+        service: Bearer,
+        user: UserId,
+    ) -> Result<(Tenant, UserId), Problem> {
+        let has_account = match self.accounts_of(service.tenant).await? {
+            Some(store) => !store.people(&[user]).await?.is_empty(),
+            None => false,
+        };
+        if has_account || user == UserId::SERVICE {
+            return Err(Problem::new(Code::FORBIDDEN, "This is not a user of your backend, but an account."));
+        }
+        Ok((service.tenant, user))
+    }
 }
 
 /// Some channels of a tenant.

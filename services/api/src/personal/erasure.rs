@@ -7,21 +7,24 @@
 
 use std::sync::Arc;
 
+use axum::Extension;
 use axum::extract::State;
 use axum::http::StatusCode;
 use futures_util::{StreamExt, stream};
+use serde::Serialize;
 use throng_runtime::unix_millis;
 use throng_wire::frame::{Depart, EraseInbox, EraseMessages, Flag, FlagChange, Memberships};
 use throng_wire::limits::ERASED_MESSAGES_MAX;
 use throng_wire::{ChannelId, Code, EventKind, Seq, UserId};
 use tokio::time::{Instant, sleep, timeout};
+use utoipa::ToSchema;
 
 use super::{Sent, joined};
 use crate::accounts::check_password;
 use crate::app::{ACCOUNTS_TENANT, App, finish};
 use crate::caller::Caller;
 use crate::devices::Confirmation;
-use crate::extract::{Client, Json};
+use crate::extract::{Backend, Client, Json, Path};
 use crate::host::Bearer;
 use crate::limits::{INBOX_SETTLES, JOB_CHANNELS_IN_FLIGHT, JOB_POLL, JOB_SAVE_EVERY, JOB_TURN};
 use crate::problem::Problem;
@@ -70,50 +73,100 @@ pub(crate) async fn begin(app: Arc<App>, actor: UserId, user: UserId) -> Result<
     .await
 }
 
+/// The state of an erasure.
+#[derive(Serialize, ToSchema)]
+pub(crate) struct ErasureState {
+    /// `erasing` or `erased`.
+    state: &'static str,
+    /// Up to 256 channels in which a legal hold keeps the user's messages. They are erased when it ends.
+    held: Vec<String>,
+}
+
+/// Erase one of your users
+///
+/// This cannot be undone. The user's tokens are revoked, and their messages, files and inbox are deleted. The id cannot be
+/// used again, so stop issuing tokens for it first.
+#[utoipa::path(post, path = "/v1/service/users/{user}/erasure", tag = "backend", responses(
+    (status = 202, description = "The erasure has begun. The server completes it by itself."),
+    (status = 403, description = "This needs a service token, or the user has an account.", body = Problem),
+), params(("user" = String, Path, description = "Id, or `sub:SUBJECT`.")), security(("access_token" = [])))]
+pub(crate) async fn erase_user(
+    State(app): State<Arc<App>>,
+    Backend(service): Backend,
+    Path(user): Path<String>,
+) -> Result<(Extension<UserId>, StatusCode), Problem> {
+    let of @ (_, user) = app.user_of_backend(service, app.user_id(&user)?).await?;
+    app.store().await?.begin_bare_erasure(of, app.host.epoch()).await?;
+    app.new_job.notify_waiters();
+    Ok((Extension(user), StatusCode::ACCEPTED)) // the audit log names the user
+}
+
+/// Get the state of a user's erasure
+#[utoipa::path(get, path = "/v1/service/users/{user}/erasure", tag = "backend", responses(
+    (status = 200, description = "The state.", body = ErasureState),
+    (status = 403, description = "This needs a service token, or the user has an account.", body = Problem),
+    (status = 404, description = "No erasure has begun.", body = Problem),
+), params(("user" = String, Path, description = "Id, or `sub:SUBJECT`.")), security(("access_token" = [])))]
+pub(crate) async fn show_erasure(
+    State(app): State<Arc<App>>,
+    Backend(service): Backend,
+    Path(user): Path<String>,
+) -> Result<Json<ErasureState>, Problem> {
+    let (of, store) = (app.user_of_backend(service, app.user_id(&user)?).await?, app.store().await?);
+    let none = || Problem::new(Code::NOT_FOUND, "No erasure of this user has begun.");
+    let state = if store.is_erased(of).await?.ok_or_else(none)? { "erased" } else { "erasing" };
+    let held = store.erasure_channels(of, ChannelState::Held, ChannelId::NIL).await?;
+    Ok(Json(ErasureState { state, held: held.iter().map(|it| it.0.to_string()).collect() }))
+}
+
 pub(crate) async fn take_turn(app: &Arc<App>, job: Erasure) -> Result<(), Problem> {
-    let (user, mut next_ms) = (job.user, 0);
-    let person = Caller { app: Arc::clone(app), bearer: Bearer::of(ACCOUNTS_TENANT, user) };
+    let ((tenant, user), mut next_ms) = (job.of, 0);
+    let person = Caller { app: Arc::clone(app), bearer: Bearer::of(tenant, user) };
     if let Ok(Err(problem)) = timeout(JOB_TURN, erase(&person, job)).await {
         app.counters.count_job_failure(&format_args!("erasure of {user}"), problem);
         next_ms = JOB_POLL.as_millis() as u64;
     }
-    Ok(app.store().await?.pause_erasure(user, unix_millis() + next_ms).await?)
+    Ok(app.store().await?.pause_erasure((tenant, user), unix_millis() + next_ms).await?)
 }
 
-async fn erase(person: &Caller, Erasure { user, is_listed, scan }: Erasure) -> Result<(), Problem> {
+async fn erase(person: &Caller, Erasure { of, is_listed, scan }: Erasure) -> Result<(), Problem> {
+    let (tenant, user) = of;
     let (app, store, mut scan) = (&person.app, person.app.store().await?, Scan::parse(&scan));
     let text = |scan: Option<Scan>| scan.map(|it| it.to_string()).unwrap_or_default();
     if !is_listed {
-        app.disable(user).await?;
+        match tenant {
+            ACCOUNTS_TENANT => app.disable(user).await?,
+            _ => app.end_all_logins(tenant, user).await?,
+        }
         let inbox = person.ask(Memberships).await?;
         scan = (!inbox.is_complete).then(Scan::default);
-        store.list_for_erasure(user, &inbox.channels, &text(scan)).await?;
+        store.list_for_erasure(of, &inbox.channels, &text(scan)).await?;
     }
     erase_pending(person).await?;
     while let Some(position) = scan {
-        let (channels, next) = position.step(app, ACCOUNTS_TENANT).await?;
-        store.list_for_erasure(user, &joined(person, channels).await?, &text(next)).await?;
+        let (channels, next) = position.step(app, tenant).await?;
+        store.list_for_erasure(of, &joined(person, channels).await?, &text(next)).await?;
         scan = next;
     }
     // The inbox learns of a new chat only later, and not while the shard of that chat is down. This asks all shards.
     app.usage(person.bearer).await?;
     sleep(INBOX_SETTLES).await;
-    store.list_for_erasure(user, &person.ask(Memberships).await?.channels, "").await?;
+    store.list_for_erasure(of, &person.ask(Memberships).await?.channels, "").await?;
     erase_pending(person).await?;
-    for hook in store.incoming_of((ACCOUNTS_TENANT, ChannelId::NIL), Some(user)).await? {
+    for hook in store.incoming_of((tenant, ChannelId::NIL), Some(user)).await? {
         incoming::remove(app, &hook).await?;
     }
     person.ask(EraseInbox).await?;
-    store.finish_erasure(user).await?;
-    tracing::info!(%user, "account erased");
+    store.finish_erasure(of).await?;
+    tracing::info!(tenant = tenant.0, %user, "user erased");
     Ok(())
 }
 
 /// A shard that is down must not hold up the others. So all channels are tried, and each turn begins at another.
 async fn erase_pending(person: &Caller) -> Result<(), Problem> {
-    let (store, user, mut result) = (person.app.store().await?, person.bearer.user, Ok(()));
+    let (store, mut result) = (person.app.store().await?, Ok(()));
     for mut after in [ChannelId(random_bytes()?), ChannelId::NIL] {
-        while let pending = store.erasure_channels(user, ChannelState::Pending, after).await?
+        while let pending = store.erasure_channels(person.id(), ChannelState::Pending, after).await?
             && let Some(&(last, _)) = pending.last()
         {
             let erased = stream::iter(pending).map(|(channel, seq)| erase_in(person, channel, seq));
@@ -135,11 +188,11 @@ async fn erase_in(person: &Caller, channel: ChannelId, after: Seq) -> Result<(),
         if sent.range.peer != UserId::NIL {
             // A spammer's request leaves the inbox of the other user. A chat that was accepted stays.
             let decline = Flag { channel, change: FlagChange::Accepted(false) };
-            let declined = person.app.ask(Bearer::of(ACCOUNTS_TENANT, sent.range.peer), decline).await;
+            let declined = person.app.ask(Bearer::of(person.bearer.tenant, sent.range.peer), decline).await;
             declined.err().filter(|problem| !problem.is(Code::NOT_FOUND)).map_or(Ok(()), Err)?;
         }
     }
-    Ok(store.advance_erasure((person.bearer.user, channel), state, Seq(0)).await?)
+    Ok(store.advance_erasure(person.id(), channel, state, Seq(0)).await?)
 }
 
 async fn delete_messages(person: &Caller, sent: &mut Sent) -> Result<(), Problem> {
@@ -151,7 +204,7 @@ async fn delete_messages(person: &Caller, sent: &mut Sent) -> Result<(), Problem
             person.ask(EraseMessages { channel, messages: messages.to_vec() }).await?;
         }
         if saved.elapsed() > JOB_SAVE_EVERY {
-            store.advance_erasure((person.bearer.user, channel), ChannelState::Pending, sent.after).await?;
+            store.advance_erasure(person.id(), channel, ChannelState::Pending, sent.after).await?;
             saved = Instant::now();
         }
     }

@@ -2,12 +2,13 @@
 
 use sqlx::any::AnyRow;
 use sqlx::{AssertSqlSafe, Row};
-use throng_wire::{ChannelId, Epoch, Seq, UserId};
+use throng_wire::{ChannelId, Epoch, Seq, Tenant, UserId};
 
 use super::bots::ids_around;
 use super::parameters::sql;
 use super::pool::Transaction;
 use super::{Store, links, now, number, parsed};
+use crate::app::ACCOUNTS_TENANT;
 use crate::limits::{ERASURE_CHANNELS, JOB_LEASE, JOB_REPEAT};
 use crate::random::random;
 
@@ -21,7 +22,7 @@ const INSERTED_MAX: usize = 500;
 
 /// An erasure whose lease this task has.
 pub(crate) struct Erasure {
-    pub(crate) user: UserId,
+    pub(crate) of: (Tenant, UserId),
     /// Whether the logins have ended, and the channels of the inbox are stored.
     pub(crate) is_listed: bool,
     /// Where the search through all channels continues; empty if there is none.
@@ -46,9 +47,9 @@ impl Store {
     ) -> Result<(), sqlx::Error> {
         let mut changes = self.0.begin().await?;
         anonymize(&mut changes, user).await?;
-        let jobs = "INSERT INTO erasures (user_id, stage, scan, epoch, due_ms) SELECT user_id, 0, '', $2, 0 FROM accounts \
+        let jobs = "INSERT INTO erasures (tenant, user_id, stage, scan, epoch, due_ms) SELECT 0, user_id, 0, '', $2, 0 FROM accounts \
                     WHERE user_id = $1 OR owner = $1 OR (user_id BETWEEN $3 AND $4 AND owner <> '') \
-                    ON CONFLICT (user_id) DO UPDATE SET stage = 0, due_ms = 0 WHERE erasures.stage = 2";
+                    ON CONFLICT (tenant, user_id) DO UPDATE SET stage = 0, due_ms = 0 WHERE erasures.stage = 2";
         let (first, last) = if user.is_program() { (user, user) } else { ids_around(user) };
         sql!(jobs, user, epoch, first, last).execute(&mut *changes).await?;
         if actor != user {
@@ -59,17 +60,37 @@ impl Store {
         changes.commit().await
     }
 
+    /// Begins the erasure of a user who has no account, or begins it again if it has finished.
+    pub(crate) async fn begin_bare_erasure(
+        &self,
+        (tenant, user): (Tenant, UserId),
+        epoch: Epoch,
+    ) -> Result<(), sqlx::Error> {
+        let job = "INSERT INTO erasures (tenant, user_id, stage, scan, epoch, due_ms) VALUES ($1, $2, 0, '', $3, 0) \
+                   ON CONFLICT (tenant, user_id) DO UPDATE SET stage = 0, due_ms = 0 WHERE erasures.stage = 2";
+        sql!(job, tenant, user, epoch).execute(&self.0).await.map(drop)
+    }
+
+    /// Returns whether an erasure has finished; `None` if none has begun.
+    pub(crate) async fn is_erased(
+        &self,
+        (tenant, user): (Tenant, UserId),
+    ) -> Result<Option<bool>, sqlx::Error> {
+        let stage = sql!("SELECT stage FROM erasures WHERE tenant = $1 AND user_id = $2", tenant, user);
+        stage.fetch_optional(&self.0).await?.map(|row| Ok(row.try_get::<i64, _>(0)? == FINISHED)).transpose()
+    }
+
     /// Takes the erasure that has waited longest. One that has finished or is from before a restore begins again.
     pub(crate) async fn lease_erasure(&self, epoch: Epoch) -> Result<Option<Erasure>, sqlx::Error> {
-        let next = "SELECT user_id, stage, scan, epoch, due_ms FROM erasures \
+        let next = "SELECT user_id, stage, scan, epoch, due_ms, tenant FROM erasures \
                     WHERE (epoch = $1 AND due_ms <= $2) OR epoch < $1 ORDER BY due_ms LIMIT 1";
         let Some(row) = sql!(next, epoch, now()).fetch_optional(&self.0).await? else { return Ok(None) };
-        let (user, mut changes): (UserId, _) = (parsed(&row, 0)?, self.0.begin().await?);
+        let (tenant, user): (_, UserId) = (Tenant(number(&row, 5)? as u32), parsed(&row, 0)?);
+        let mut changes = self.0.begin().await?;
         let is_listed = row.try_get::<i64, _>(1)? == LISTED && number(&row, 3)? == epoch.0;
         let (stage, until) = (if is_listed { LISTED } else { NEW }, now() + JOB_LEASE.as_millis() as i64);
-        let lease =
-            "UPDATE erasures SET stage = $3, epoch = $4, due_ms = $5 WHERE user_id = $1 AND due_ms = $2";
-        if sql!(lease, user, number(&row, 4)?, stage, epoch, until)
+        let lease = "UPDATE erasures SET stage = $4, epoch = $5, due_ms = $6 WHERE tenant = $1 AND user_id = $2 AND due_ms = $3";
+        if sql!(lease, tenant, user, number(&row, 4)?, stage, epoch, until)
             .execute(&mut *changes)
             .await?
             .rows_affected()
@@ -78,76 +99,82 @@ impl Store {
             return Ok(None);
         }
         if !is_listed {
-            sql!("UPDATE erasure_channels SET state = 0, seq = 0 WHERE user_id = $1", user)
-                .execute(&mut *changes)
-                .await?;
+            sql!(
+                "UPDATE erasure_channels SET state = 0, seq = 0 WHERE tenant = $1 AND user_id = $2",
+                tenant,
+                user
+            )
+            .execute(&mut *changes)
+            .await?;
         }
         changes.commit().await?;
-        Ok(Some(Erasure { user, is_listed, scan: row.try_get(2)? }))
+        Ok(Some(Erasure { of: (tenant, user), is_listed, scan: row.try_get(2)? }))
     }
 
     /// Gives up the lease of an erasure that has not finished.
-    pub(crate) async fn pause_erasure(&self, user: UserId, until_ms: u64) -> Result<(), sqlx::Error> {
-        let pause = sql!(
-            "UPDATE erasures SET due_ms = $2 WHERE user_id = $1 AND stage < $3",
-            user,
-            until_ms,
-            FINISHED
-        );
-        pause.execute(&self.0).await.map(drop)
+    pub(crate) async fn pause_erasure(
+        &self,
+        (tenant, user): (Tenant, UserId),
+        until_ms: u64,
+    ) -> Result<(), sqlx::Error> {
+        let pause = "UPDATE erasures SET due_ms = $3 WHERE tenant = $1 AND user_id = $2 AND stage < $4";
+        sql!(pause, tenant, user, until_ms, FINISHED).execute(&self.0).await.map(drop)
     }
 
     /// Adds the channels that the erasure does not know yet, and then stores where its search continues.
     pub(crate) async fn list_for_erasure(
         &self,
-        user: UserId,
+        (tenant, user): (Tenant, UserId),
         channels: &[ChannelId],
         scan: &str,
     ) -> Result<(), sqlx::Error> {
         for channels in channels.chunks(INSERTED_MAX) {
             let values =
-                Vec::from_iter(channels.iter().map(|channel| format!("($1, '{channel}')"))).join(", ");
+                Vec::from_iter(channels.iter().map(|channel| format!("($1, $2, '{channel}')"))).join(", ");
             let new = format!(
-                "INSERT INTO erasure_channels (user_id, channel) VALUES {values} ON CONFLICT DO NOTHING"
+                "INSERT INTO erasure_channels (tenant, user_id, channel) VALUES {values} ON CONFLICT DO NOTHING"
             );
-            sql!(AssertSqlSafe(new), user).execute(&self.0).await?; // ids are hexadecimal
+            sql!(AssertSqlSafe(new), tenant, user).execute(&self.0).await?; // ids are hexadecimal
         }
-        sql!("UPDATE erasures SET stage = $2, scan = $3 WHERE user_id = $1", user, LISTED, scan)
-            .execute(&self.0)
-            .await
-            .map(drop)
+        let listed = "UPDATE erasures SET stage = $3, scan = $4 WHERE tenant = $1 AND user_id = $2";
+        sql!(listed, tenant, user, LISTED, scan).execute(&self.0).await.map(drop)
     }
 
     /// Returns the next channels in a state, each with the last event that was handled.
     pub(crate) async fn erasure_channels(
         &self,
-        user: UserId,
+        (tenant, user): (Tenant, UserId),
         state: ChannelState,
         after: ChannelId,
     ) -> Result<Vec<(ChannelId, Seq)>, sqlx::Error> {
-        let rows = "SELECT channel, seq FROM erasure_channels WHERE user_id = $1 AND state = $2 AND channel > $3 \
-                    ORDER BY channel LIMIT $4";
-        let rows = sql!(rows, user, state as i64, after, ERASURE_CHANNELS).fetch_all(&self.0).await?;
+        let rows = "SELECT channel, seq FROM erasure_channels WHERE tenant = $1 AND user_id = $2 AND state = $3 \
+                    AND channel > $4 ORDER BY channel LIMIT $5";
+        let rows = sql!(rows, tenant, user, state as i64, after, ERASURE_CHANNELS).fetch_all(&self.0).await?;
         rows.iter().map(|row: &AnyRow| Ok((parsed(row, 0)?, Seq(number(row, 1)?)))).collect()
     }
 
     pub(crate) async fn advance_erasure(
         &self,
-        (user, channel): (UserId, ChannelId),
+        (tenant, user): (Tenant, UserId),
+        channel: ChannelId,
         state: ChannelState,
         seq: Seq,
     ) -> Result<(), sqlx::Error> {
-        let change = "UPDATE erasure_channels SET state = $3, seq = $4, changed_ms = $5 WHERE user_id = $1 AND channel = $2";
-        sql!(change, user, channel, state as i64, seq, now()).execute(&self.0).await.map(drop)
+        let change = "UPDATE erasure_channels SET state = $4, seq = $5, changed_ms = $6 \
+                      WHERE tenant = $1 AND user_id = $2 AND channel = $3";
+        sql!(change, tenant, user, channel, state as i64, seq, now()).execute(&self.0).await.map(drop)
     }
 
     /// Held channels are tried again later.
-    pub(crate) async fn finish_erasure(&self, user: UserId) -> Result<(), sqlx::Error> {
+    pub(crate) async fn finish_erasure(&self, (tenant, user): (Tenant, UserId)) -> Result<(), sqlx::Error> {
         let mut changes = self.0.begin().await?;
-        anonymize(&mut changes, user).await?; // a request may have been in flight at the beginning
-        let finish = "UPDATE erasures SET stage = $2, due_ms = CASE WHEN EXISTS \
-                      (SELECT 1 FROM erasure_channels WHERE user_id = $1 AND state <> 1) THEN $3 ELSE $4 END WHERE user_id = $1";
-        sql!(finish, user, FINISHED, now() + JOB_REPEAT.as_millis() as i64, i64::MAX)
+        if tenant == ACCOUNTS_TENANT {
+            anonymize(&mut changes, user).await?; // a request may have been in flight at the beginning
+        }
+        let finish = "UPDATE erasures SET stage = $3, due_ms = CASE WHEN EXISTS \
+                      (SELECT 1 FROM erasure_channels WHERE tenant = $1 AND user_id = $2 AND state <> 1) \
+                      THEN $4 ELSE $5 END WHERE tenant = $1 AND user_id = $2";
+        sql!(finish, tenant, user, FINISHED, now() + JOB_REPEAT.as_millis() as i64, i64::MAX)
             .execute(&mut *changes)
             .await?;
         changes.commit().await?;

@@ -30,7 +30,7 @@ macro_rules! listing {
             "SELECT it.user_id, name, display_name, created_ms, disabled_ms, role, identity, COALESCE(stage, -1), \
              (SELECT COUNT(*) FROM logins WHERE user_id = it.user_id AND expires_ms > $1), \
              (SELECT COALESCE(MAX(refreshed_ms), 0) FROM logins WHERE user_id = it.user_id), photo, findable, owner \
-             FROM accounts AS it LEFT JOIN erasures ON erasures.user_id = it.user_id WHERE ",
+             FROM accounts AS it LEFT JOIN erasures ON tenant = 0 AND erasures.user_id = it.user_id WHERE ",
             $rest
         )
     };
@@ -71,7 +71,7 @@ impl Store {
 
     pub(crate) async fn enable(&self, user: UserId) -> Result<(), sqlx::Error> {
         let change = "UPDATE accounts SET disabled_ms = 0 WHERE user_id = $1 \
-                      AND NOT EXISTS (SELECT 1 FROM erasures WHERE user_id = $1)";
+                      AND NOT EXISTS (SELECT 1 FROM erasures WHERE tenant = 0 AND user_id = $1)";
         sql!(change, user).execute(&self.0).await.map(drop)
     }
 

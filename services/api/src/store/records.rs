@@ -59,7 +59,7 @@ impl Store {
         }
         let new = "INSERT INTO reports (id, reporter, user_id, content, created_ms, comment) SELECT $1, $2, $3, $4, $5, $6 \
                    WHERE NOT EXISTS (SELECT 1 FROM reports WHERE reporter = $2 AND user_id = $3 AND content = $4 AND comment = $6) \
-                   AND NOT EXISTS (SELECT 1 FROM erasures WHERE user_id = $3)";
+                   AND NOT EXISTS (SELECT 1 FROM erasures WHERE tenant = 0 AND user_id = $3)";
         sql!(new, new_id()?, reporter, user, content, now(), comment).execute(&mut *changes).await?;
         changes.commit().await.map(|()| true)
     }
@@ -131,7 +131,7 @@ impl Store {
             sql!(old, id_at(unix_millis().saturating_sub(life.as_millis() as u64))).execute(&self.0).await?;
         }
         let done = "DELETE FROM erasure_channels WHERE state = 1 AND changed_ms < $1 \
-                    AND user_id IN (SELECT user_id FROM erasures WHERE epoch = $2)";
+                    AND (tenant, user_id) IN (SELECT tenant, user_id FROM erasures WHERE epoch = $2)";
         sql!(done, now() - ERASED_CHANNELS_LIFE.as_millis() as i64, epoch).execute(&self.0).await?;
         self.0.empty_journal().await // a backup may have kept an erasure from it
     }
