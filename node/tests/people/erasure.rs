@@ -145,6 +145,26 @@ pub(super) fn holds(node: &Node, alice: &mut Person) {
 }
 
 #[test]
+fn only_the_groups_that_an_erased_person_owned_alone_leave_the_directory() {
+    on_sqlite(|node, alice| {
+        let mut spammer = Person::log_in(node, "spammer");
+        let [own, shared] =
+            ["Cheap pills", "Chess"].map(|name| spammer.group_with(json!({"name": name, "listed": true})));
+        [&own, &shared].iter().for_each(|group| alice.set_membership("PUT", group));
+        spammer.must("PATCH", &format!("{shared}/members/{}", alice.id), json!({"role": "owner"}));
+        let listed = |alice: &mut Person| {
+            let directory = alice.get("/v1/directory").to_string();
+            [&own, &shared].map(|group| directory.contains(id_of(group)))
+        };
+        wait("both are listed", || (listed(alice) == [true, true]).then_some(()));
+        user(node, &["erase", "spammer", "--yes"]);
+        assert_eq!(listed(alice), [false, true]);
+        alice.must("PATCH", &own, json!({"name": "Pharmacists", "listed": true}));
+        wait("the heir has listed it", || (listed(alice) == [true, true]).then_some(()));
+    });
+}
+
+#[test]
 fn a_backend_erases_its_user_only_in_its_tenant_and_no_account() {
     on_sqlite(erasure_by_a_backend);
 }

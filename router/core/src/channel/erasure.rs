@@ -4,7 +4,7 @@ use bytes::Bytes;
 use throng_storage_core::state::StateRead;
 use throng_wire::Attributes;
 use throng_wire::event::EventKind;
-use throng_wire::frame::{ChannelClass, SentRange};
+use throng_wire::frame::{ChannelClass, Role, SentRange};
 use throng_wire::ids::{MemberNo, Seq, ServerTs, UserId};
 
 use super::chain::content_hash;
@@ -45,6 +45,14 @@ impl Channel {
         if self.class == ChannelClass::Direct {
             self.block(*user, true);
             return Ok(());
+        }
+        // A spammer's group must not go on advertising. Its heir can list it again.
+        if record.is_present()
+            && record.role == Role::Owner
+            && self.members.owners() == 1
+            && !self.is_closed()
+        {
+            self.unlist(ts, record.number);
         }
         let invited = self.members.unproven(disk, record.number, ServerTs::MAX)?;
         for member in invited.iter().chain([&record]).filter(|member| member.is_present()) {

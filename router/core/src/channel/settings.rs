@@ -6,7 +6,7 @@ use throng_storage_core::state::StateRead;
 use throng_wire::code::Code;
 use throng_wire::event::EventKind;
 use throng_wire::frame::ChannelClass;
-use throng_wire::ids::{BlobId, Seq, ServerTs};
+use throng_wire::ids::{BlobId, MemberNo, Seq, ServerTs};
 use throng_wire::{Attributes, AttributesRef, ChannelSettings, Rules, Setting};
 
 use super::rights::{Operation, authorize};
@@ -42,6 +42,10 @@ impl Settings {
     /// Default settings, in place of others.
     pub(super) fn erased() -> Self {
         Self { row: None, is_dirty: true }
+    }
+
+    fn changed(row: Row) -> Self {
+        Self { row: (row.values != ChannelSettings::default()).then(|| Box::new(row)), is_dirty: true }
     }
 
     /// The blob that the avatar names.
@@ -163,9 +167,24 @@ impl Channel {
                 self.erase_setting(state, replica, earlier, id)?;
             }
         }
-        let is_default = row.values == ChannelSettings::default();
-        self.settings = Settings { row: (!is_default).then(|| Box::new(row)), is_dirty: true };
+        self.settings = Settings::changed(row);
         self.outcome((state, replica), actor)
+    }
+
+    /// Takes the channel out of the directory, if it is listed there.
+    pub(super) fn unlist(&mut self, ts: ServerTs, actor: MemberNo) {
+        let (mut row, setting) =
+            (self.settings.row.as_deref().cloned().unwrap_or_default(), Setting::Listed(false));
+        if row.values.set(&setting) {
+            let change = Setting::write_all(&[setting]).expect("one flag fits");
+            self.append_own(
+                ts,
+                EventKind::SETTINGS,
+                actor,
+                Bytes::copy_from_slice(change.as_ref().as_bytes()),
+            );
+            self.settings = Settings::changed(row);
+        }
     }
 
     /// The changes, if the member may make them.
