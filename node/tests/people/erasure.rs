@@ -81,7 +81,10 @@ fn an_export_has_what_a_person_has_sent_and_an_admin_gets_none_of_it() {
             bob.get("/v1/channels").to_string().contains(id_of(&direct)).then_some(())
         });
 
-        let own = download(node, text(&bob.must("POST", "/v1/me/export", proof())["path"]));
+        let link = bob.must("POST", "/v1/me/export", proof());
+        let own = download(node, text(&link["path"]));
+        assert_eq!(bob.status("GET", text(&link["path"]), Value::Null), 410, "a link works once");
+        assert!(user(node, &["log"]).contains("bob download export bob"));
         assert!(own[&format!("chats/{}.jsonl", id_of(&left))].contains("corrected"), "{own:?}");
         assert!(
             own.iter().any(|(name, content)| name.ends_with("/holiday.txt") && content == "holiday"),

@@ -28,7 +28,7 @@ export function OwnData() {
     <div class="fields">
       <p>Get your profile, and all messages and files that you have sent, as a ZIP archive.</p>
       <button type="button" class="btn" onClick={() => setStep("export")}>Export my data</button>
-      {archive && <a class="go" download href={addressOf(archive.path)}>Download (for five minutes)</a>}
+      {archive && <a class="go" download href={addressOf(archive.path)}>Download (once, within five minutes)</a>}
       <p>Leave this server, and delete what you have sent.</p>
       <button type="button" class="btn danger" onClick={() => setStep("erase")}>Erase my account</button>
     </div>

@@ -34,7 +34,7 @@ use crate::store::{Link, Purpose};
 /// Export your data
 ///
 /// The link leads to a ZIP archive with your account, and the messages and files that you have sent. It needs no token,
-/// and lasts five minutes.
+/// and works once, within five minutes.
 #[utoipa::path(post, path = "/v1/me/export", tag = "accounts", responses(
     (status = 200, description = "Where to download it.", body = SecretLink),
     (status = 401, description = "The access token is invalid, or the password is wrong.", body = Problem),
@@ -57,7 +57,7 @@ pub(crate) async fn download(
     method: Method,
 ) -> Result<impl IntoResponse, Problem> {
     app.admit_login(client)?;
-    let Link { user, creator, purpose, .. } =
+    let link @ Link { user, creator, purpose, .. } =
         app.link(client, &code, &[Purpose::Export, Purpose::AccountExport]).await?;
     let headers = [
         (header::CONTENT_TYPE, "application/zip"),
@@ -68,6 +68,11 @@ pub(crate) async fn download(
         return Ok((headers, Body::empty()));
     }
     app.exports.take((user, creator))?;
+    // The code is in the path, so it may be in the logs of proxies by now.
+    if !app.store().await?.redeem_link(&link).await? {
+        return Err(link_ended());
+    }
+    app.record(creator, "download export", user, "").await?;
     let (chunks, mut received) = mpsc::channel(1);
     tokio::spawn(async move {
         let (person, buffer) =

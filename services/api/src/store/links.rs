@@ -83,6 +83,13 @@ impl Store {
         row.as_ref().map(link).transpose()
     }
 
+    /// Counts a use. Returns `false` if the link has ended since it was read.
+    pub(crate) async fn redeem_link(&self, link: &Link) -> Result<bool, sqlx::Error> {
+        let mut changes = self.0.begin().await?;
+        let is_valid = redeem(&mut changes, link).await?;
+        changes.commit().await.map(|()| is_valid)
+    }
+
     pub(crate) async fn invitations(&self) -> Result<Vec<Link>, sqlx::Error> {
         let rows = sql!(of_valid!(SELECT, "purpose <= 1 ORDER BY expires_ms"), now());
         rows.fetch_all(&self.0).await?.iter().map(link).collect()
