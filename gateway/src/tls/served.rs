@@ -7,16 +7,13 @@ use rustls::ServerConfig;
 use rustls::server::{ClientHello, ResolvesServerCert};
 use rustls::sign::CertifiedKey;
 use throng_runtime::quic::{self, QuicServerConfig};
-use throng_runtime::tls::{CertificateLife, FileWatch, Look};
+use throng_runtime::tls::{ALPN_ACME, CertificateLife, FileWatch, Look};
 use throng_wire::http3;
 
 use super::domain::{Domain, lock};
 use super::{
     ALPN_QUIC, ALPN_TCP, Certificate, CertificateError, TicketSecret, life_of, server_config, tcp_provider,
 };
-
-/// The only ALPN that an authority offers when it validates a name (RFC 8737 §3).
-const ALPN_ACME: &[u8] = b"acme-tls/1";
 
 /// A certificate and key loaded from files, and the secret for session tickets, which let returning clients skip the
 /// full handshake.

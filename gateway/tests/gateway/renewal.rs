@@ -1,6 +1,7 @@
 //! Certificates that change while a gateway is running, and tickets that are accepted by another gateway.
 
 use std::fs;
+use std::io::ErrorKind::{BrokenPipe, ConnectionReset, UnexpectedEof};
 use std::io::Write;
 use std::net::TcpStream;
 use std::path::{Path, PathBuf};
@@ -8,9 +9,9 @@ use std::sync::Arc;
 
 use rustls::pki_types::CertificateDer;
 use rustls::{ClientConfig, ClientConnection, HandshakeKind};
-use throng_gateway::tls::{ALPN_TCP, CertificateError, ServedCertificate, TicketSecret};
+use throng_gateway::tls::{ALPN_TCP, Certificate, CertificateError, Domain, ServedCertificate, TicketSecret};
 use throng_gateway::{Routers, TcpOptions, spawn_tcp};
-use throng_runtime::tls::Look;
+use throng_runtime::tls::{ALPN_ACME, Look};
 use throng_runtime::{ListenOptions, listen};
 
 use crate::fixture::{PATIENCE, Running, backend, client_of, config, machine};
@@ -85,6 +86,22 @@ fn a_renewed_certificate_is_served_without_a_restart() {
     fs::write(&files[1], "half a fi").expect("written");
     assert!(matches!(certificate.look(), Look::Refused(CertificateError::Pem(_))));
     visit(&gateway, &new).expect("still trusted");
+}
+
+#[test]
+fn the_validation_of_a_domain_gets_a_handshake_and_nothing_else() {
+    let dir = tempfile::tempdir().expect("a directory");
+    let ([chain, key], domain) = (paths(dir.path()), Arc::new(Domain::new("localhost".into())));
+    let ordinary = issue(&paths(dir.path()));
+    domain.answer_challenge(Certificate::from_pem_files(&chain, &key).ok()).expect("sound");
+    let certificate = ServedCertificate::load(chain, key, vec![domain], TicketSecret::shared(b"any"));
+    let gateway = serve(&certificate.expect("sound"));
+    visit(&gateway, &ordinary).expect("answered");
+
+    let mut authority = ClientConfig::clone(&ordinary);
+    authority.alpn_protocols = vec![ALPN_ACME.into()];
+    let error = visit(&gateway, &Arc::new(authority)).expect_err("no answer");
+    assert!(matches!(error.kind(), UnexpectedEof | ConnectionReset | BrokenPipe), "{error}");
 }
 
 #[test]

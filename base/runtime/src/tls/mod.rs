@@ -36,5 +36,5 @@ pub use credentials::{CertificateLife, CredentialsError, PeerTls, PeerTlsFiles};
 pub use name::{Expected, NameError, PeerKind, PeerName};
 pub use server_verifier::server_verifier;
 pub use session::{Session, TlsError};
-pub use tunnel::{Received, Tunnel};
+pub use tunnel::{ALPN_ACME, Received, Tunnel};
 pub use watch::{CertificateWatch, FileWatch, Look};

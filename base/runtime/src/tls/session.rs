@@ -119,6 +119,14 @@ impl Session {
         PeerName::of_certificate(own).ok() // the verifiers have already checked the name
     }
 
+    /// Returns the application protocol that an accepted session has chosen.
+    pub(super) fn accepted_protocol(&self) -> Option<&[u8]> {
+        match &self.side {
+            Side::Dialled(_) => None,
+            Side::Accepted(connection) => connection.alpn_protocol(),
+        }
+    }
+
     /// Takes the ciphertext to send.
     pub(super) fn take_sealed(&mut self) -> Vec<u8> {
         assert_eq!(self.sent, 0, "taken whole or sent from here, not both");

@@ -89,6 +89,10 @@ impl Handshake {
         self.session.is_established()
     }
 
+    pub(super) fn is_acme_validation(&self) -> bool {
+        self.session.accepted_protocol() == Some(super::ALPN_ACME)
+    }
+
     /// Extracts the secrets and drops everything else, except what a client needs until its first ticket has arrived.
     pub(super) fn finish(self) -> Result<(Traffic, Option<Resumption>), TlsError> {
         let client = Secrets::take(&self.secrets.client);

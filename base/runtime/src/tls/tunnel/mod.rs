@@ -23,6 +23,9 @@ use super::traffic::{CONTENT_BYTES_MAX, Content, Opened, Traffic};
 use crate::limits::{TLS_CLIENT_HANDSHAKE_BYTES_MAX, TLS_HANDSHAKE_BYTES};
 use handshake::{Handshake, Resumption};
 
+/// The only ALPN that an authority offers when it validates a name. Such a session ends with its handshake (RFC 8737 §4).
+pub const ALPN_ACME: &[u8] = b"acme-tls/1";
+
 /// One end of a TLS session.
 pub struct Tunnel {
     state: State,
@@ -169,7 +172,9 @@ impl Tunnel {
 
     /// Replaces rustls with the extracted secrets.
     fn establish(&mut self) -> Result<(), TlsError> {
-        if let State::Handshake(handshake) = std::mem::replace(&mut self.state, State::Over) {
+        if let State::Handshake(handshake) = std::mem::replace(&mut self.state, State::Over)
+            && !handshake.is_acme_validation()
+        {
             let (traffic, resumption) = handshake.finish()?;
             self.state = State::Established(traffic);
             if let Some(resumption) = resumption {
