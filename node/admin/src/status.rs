@@ -61,6 +61,9 @@ pub struct Status {
     pub voters: usize,
     /// The certificate for peer links. Without one, the links are unencrypted.
     pub peer_certificate: Option<CertificateView>,
+    /// The certificates for clients: of each domain, or else `tls_cert`. A missing one has no time left.
+    #[serde(default)]
+    pub public_certificates: Vec<CertificateView>,
     /// Requests refused by the operations port, by reason.
     #[serde(default)]
     pub refused_requests: BTreeMap<String, u64>,

@@ -14,7 +14,7 @@ use throng_push::{Counters, Figures};
 use throng_router::{RouterHandle, RouterInput, RouterStatus};
 use throng_router_core::meta::{NodeRow, NodeState};
 use throng_router_core::{Budgets, Pressure};
-use throng_runtime::tls::PeerTls;
+use throng_runtime::tls::CertificateLife;
 use throng_runtime::unix_millis;
 use throng_storage_core::groups::GroupsStats;
 use throng_wire::{NodeId, ShardId};
@@ -139,7 +139,16 @@ impl Sources {
             drain_endpoints: drain.endpoints,
             gateways: self.program.gateways(),
             voters,
-            peer_certificate: self.peer_tls.as_ref().map(certificate_view),
+            peer_certificate: self
+                .peer_tls
+                .as_ref()
+                .map(|tls| certificate_view((tls.name().to_string(), Some(tls.life())))),
+            public_certificates: self
+                .certificates
+                .iter()
+                .flat_map(|it| it.lives())
+                .map(certificate_view)
+                .collect(),
             refused_requests: self.program.refused_requests(),
             unknown_messages,
             router,
@@ -170,12 +179,12 @@ fn push_view(figures: &Figures, router: Option<&RouterStatus>) -> PushView {
     PushView { queued, sent, failed, dropped: dropped + lost, gone }
 }
 
-fn certificate_view(tls: &PeerTls) -> CertificateView {
-    let (life, now) = (tls.life(), unix_millis() / 1000);
+fn certificate_view((name, life): (String, Option<CertificateLife>)) -> CertificateView {
+    let now = unix_millis() / 1000;
     CertificateView {
-        name: tls.name().to_string(),
-        seconds_left: life.left(now),
-        is_ending: life.is_ending(now),
+        name,
+        seconds_left: life.map_or(0, |life| life.left(now)),
+        is_ending: life.is_none_or(|life| life.is_ending(now)),
     }
 }
 

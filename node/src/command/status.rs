@@ -1,7 +1,7 @@
 //! `throng status`.
 
 use throng_admin::client::{get, parse};
-use throng_admin::status::{GatewayView, ProcessRole, Status};
+use throng_admin::status::{CertificateView, GatewayView, ProcessRole, Status};
 use throng_runtime::out;
 
 use crate::cli::StatusArgs;
@@ -74,6 +74,11 @@ fn describe(status: &Status) -> String {
             }
         ),
     };
+    for CertificateView { name, .. } in status.public_certificates.iter().filter(|it| it.seconds_left == 0) {
+        text += &format!(
+            "  TLS       NO VALID CERTIFICATE for {name}, so clients that check it cannot connect\n"
+        );
+    }
     if let Some(outage) = status.database.as_ref().and_then(|database| database.outage.as_ref()) {
         text += &format!("  DATABASE  down, so no one can log in here: {outage}\n");
     }

@@ -72,6 +72,8 @@ fn an_authority_that_is_down_gives_a_sentence_and_a_metric_and_affects_nothing_e
         rig::get(&node.ops(), "/overview").body.contains("no valid certificate").then_some(())
     });
     wait("it is ready", || (rig::get(&node.ops(), "/readyz").status == 200).then_some(()));
+    let status = rig::throng(&["status", "--ops", &node.ops()]).stdout;
+    assert!(status.contains("NO VALID CERTIFICATE for chat.example"), "{status}");
     assert_eq!(node.terminate(), Some(0));
 }
 
