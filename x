@@ -159,6 +159,10 @@ bootstrap_prometheus() {
     command -v strace >/dev/null || debian "--no-install-recommends strace" "makes syncs slow"
     command -v curl >/dev/null || debian curl "guesses passwords"
     command -v openssl >/dev/null || debian openssl "makes a certificate expire"
+    if ! command -v prometheus-node-exporter >/dev/null; then
+        debian "--no-install-recommends prometheus-node-exporter" "exports the time of the last backup"
+        as_root sh -c "service prometheus-node-exporter stop; update-rc.d prometheus-node-exporter disable" >/dev/null 2>&1 || true
+    fi
     command -v prometheus >/dev/null && command -v promtool >/dev/null && return
     debian "--no-install-recommends prometheus" "scrapes nodes and evaluates the alerts"
     as_root sh -c "service prometheus stop; update-rc.d prometheus disable" >/dev/null 2>&1 || true # as for nginx, above

@@ -327,3 +327,29 @@ tests:
         expr: count by (alertname, instance) (ALERTS{alertstate="firing"})
         exp_samples:
           - { labels: '{alertname="ThrongSearchBehind", instance="stuck"}', value: 1 }
+
+  - name: jobs fire only if they keep failing
+    interval: 1m
+    input_series:
+      - { series: 'throng_job_failures_total{cluster="stuck", instance="a"}', values: '0+5x30' }
+      - { series: 'throng_job_failures_total{cluster="once", instance="b"}', values: '0 1x29' }
+    promql_expr_test:
+      - { eval_time: 15m, expr: 'ALERTS{alertstate="firing"}', exp_samples: [] }
+      - eval_time: 16m
+        expr: count by (alertname, cluster) (ALERTS{alertstate="firing"})
+        exp_samples:
+          - { labels: '{alertname="ThrongJobsFail", cluster="stuck"}', value: 1 }
+
+  - name: refused settings and an old backup fire
+    interval: 1m
+    input_series:
+      - { series: 'throng_settings_reload_failed{instance="wrong"}', values: '1x10' }
+      - { series: 'throng_settings_reload_failed{instance="corrected"}', values: '1x3 0x6' }
+      - { series: 'throng_backup_timestamp_seconds{instance="old"}', values: '-180000x10' }
+      - { series: 'throng_backup_timestamp_seconds{instance="yesterday"}', values: '-90000x10' }
+    promql_expr_test:
+      - eval_time: 5m
+        expr: count by (alertname, instance) (ALERTS{alertstate="firing"})
+        exp_samples:
+          - { labels: '{alertname="ThrongReloadFailed", instance="wrong"}', value: 1 }
+          - { labels: '{alertname="ThrongBackupOld", instance="old"}', value: 1 }

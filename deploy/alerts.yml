@@ -231,3 +231,32 @@ groups:
         annotations:
           summary: "The search index of {{ $labels.instance }} is {{ $value | humanizeDuration }} behind."
           runbook: "runbook.md#throngsearchbehind"
+
+      # A single failure leaves the window before the waiting time ends. Any process may take the next turn of a job.
+      - alert: ThrongJobsFail
+        expr: sum by (cluster) (rate(throng_job_failures_total[10m])) > 0
+        for: 15m
+        labels:
+          severity: warning
+        annotations:
+          summary: "Erasures, exports or rules of retention keep failing in cluster {{ $labels.cluster }}."
+          runbook: "runbook.md#throngjobsfail"
+
+      - alert: ThrongReloadFailed
+        expr: throng_settings_reload_failed > 0
+        for: 5m
+        labels:
+          severity: warning
+        annotations:
+          summary: "{{ $labels.instance }} has refused its new settings, and would not start with them."
+          runbook: "runbook.md#throngreloadfailed"
+
+      # The node exporter reads this from the file of `throng backup --metrics-file`. Two days suit daily backups.
+      - alert: ThrongBackupOld
+        expr: time() - throng_backup_timestamp_seconds > 2 * 86400
+        for: 5m
+        labels:
+          severity: warning
+        annotations:
+          summary: "The last backup on {{ $labels.instance }} is {{ $value | humanizeDuration }} old."
+          runbook: "runbook.md#throngbackupold"

@@ -85,6 +85,13 @@ impl Server {
         self.process.id()
     }
 
+    /// Returns a command of the operator for this node.
+    pub fn command(&self, throng: &Path, words: &[&str]) -> Command {
+        let mut command = Command::new(throng);
+        command.args(words).args(["--ops", &self.ops(), "--data-dir"]).arg(&self.data);
+        command
+    }
+
     /// Path of the directory with the token key and the development certificate.
     pub fn keys(&self) -> PathBuf {
         self.data.join("keys")

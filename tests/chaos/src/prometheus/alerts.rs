@@ -55,6 +55,9 @@ pub(super) fn cases(nodes: &Nodes<'_>) -> Vec<Case> {
         ("ThrongNoGatewayOpen", cluster("paused"), "as many sessions as its mark"),
         ("ThrongGatewaysAlmostFull", cluster("paused"), "as many sessions as its mark"),
         ("ThrongRequestsFail", cluster("slow"), "logins with a damaged database"),
+        ("ThrongJobsFail", cluster("full"), "an erasure on a full disk"),
+        ("ThrongReloadFailed", node(SURVIVOR), "an unknown setting"),
+        ("ThrongBackupOld", cluster("backups"), "a backup from three days ago"),
     ];
     cases.into_iter().map(|(alert, place, fault)| Case { alert, place, fault }).collect()
 }

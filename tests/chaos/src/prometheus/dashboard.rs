@@ -56,7 +56,10 @@ fn names_exist(text: &str, table: &str) -> Result<()> {
         base.is_some_and(|base| table.contains(&format!("| `{base}` | histogram |")))
     };
     let exists = |name: &str| {
-        recorded.contains(name) || table.contains(&format!("| `{name}` |")) || is_series_of_histogram(name)
+        name == super::backups::METRIC
+            || recorded.contains(name)
+            || table.contains(&format!("| `{name}` |"))
+            || is_series_of_histogram(name)
     };
     names(text)
         .into_iter()

@@ -7,10 +7,11 @@ use std::process::Command;
 
 use anyhow::{Context, Result};
 use throng_rig::file;
-use throng_rig::process::{Process, output_of, run};
+use throng_rig::process::{Process, output_of, run, signal};
 use throng_rig::server::Server;
 use throng_rig::usage::thread_named;
 
+use super::eventually;
 use super::nodes::{MARK, Nodes};
 use crate::cluster::{Cluster, NODES};
 
@@ -45,13 +46,24 @@ pub(super) fn cause_all(nodes: &mut Nodes<'_>) -> Result<Vec<Process>> {
         pause_repeatedly(&nodes.paused)?,
         guess_passwords(&nodes.paused)?,
     ];
+    let user = |words: &[&str]| nodes.full.command(&nodes.programs.throng, &[&["user"], words].concat());
+    output_of(&mut user(&["add", "bob"]))?;
     fill_disk(&nodes.full)?;
+    eventually(|| (nodes.full.metric("throng_busy")? > 0).then_some(()).context("the node takes writes"))?;
+    lasting.push(Process::start_quiet(&mut user(&["erase", "bob", "--yes"]))?);
+    nodes.backups.backdate(3)?;
+    reload_unknown_setting(&nodes.three)?;
     damage_database(&nodes.slow)?;
     lasting.push(guess_passwords(&nodes.slow)?);
     shorten_certificates(&nodes.programs.throng, &nodes.three)?;
     expire_public_certificate(&nodes.paused)?;
     nodes.three.kill(&[KILLED])?;
     Ok(lasting)
+}
+
+fn reload_unknown_setting(cluster: &Cluster) -> Result<()> {
+    file::write(cluster.config.as_ref().context("the cluster has settings")?, "no_such_setting = 1\n")?;
+    signal(cluster.pid(SURVIVOR)?.into(), "HUP")
 }
 
 /// Delays some system calls of one thread. The other threads are not affected.

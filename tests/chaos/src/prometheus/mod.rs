@@ -8,6 +8,7 @@
 //! the files runs in separate namespaces ([`super::space`]), with root rights for mounts and for `strace`.
 
 mod alerts;
+mod backups;
 mod dashboard;
 mod faults;
 mod files;

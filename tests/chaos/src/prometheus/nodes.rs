@@ -9,6 +9,7 @@ use throng_rig::file::{self, Folder};
 use throng_rig::process::{Process, run};
 use throng_rig::server::{LOOPBACK, Server};
 
+use super::backups::{self, Backups};
 use super::eventually;
 use super::server::Target;
 use crate::Programs;
@@ -46,6 +47,8 @@ pub(super) struct Nodes<'a> {
     pub(super) paused: Server,
     /// A gateway of `full`, whose memory fills up with sessions.
     pub(super) gateway: Server,
+    /// Its time is set back.
+    pub(super) backups: Backups,
 }
 
 impl<'a> Nodes<'a> {
@@ -58,7 +61,8 @@ impl<'a> Nodes<'a> {
         let mark = format!("[discovery]\nsessions_high = {MARK}\n");
         let (slow, full, paused) = (single(throng, "")?, single(throng, "")?, single(throng, &mark)?);
         let gateway = small_gateway(throng, &full)?;
-        Ok(Self { programs, three, slow, full, paused, gateway })
+        let backups = Backups::start(throng, &slow)?;
+        Ok(Self { programs, three, slow, full, paused, gateway, backups })
     }
 
     pub(super) fn targets(&self) -> Vec<Target> {
@@ -68,6 +72,7 @@ impl<'a> Nodes<'a> {
         {
             targets.push((server.ops(), name));
         }
+        targets.push((backups::ADDRESS.to_owned(), "backups"));
         targets
     }
 

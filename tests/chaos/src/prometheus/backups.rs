@@ -1,0 +1,42 @@
+//! A real backup, and the node exporter that publishes its time.
+
+use std::path::{Path, PathBuf};
+use std::process::Command;
+
+use anyhow::{Context, Result};
+use throng_rig::file::{self, Folder};
+use throng_rig::process::{Process, output_of};
+use throng_rig::server::Server;
+
+use super::eventually;
+
+/// A fixed port is safe, because this run has a separate network namespace.
+pub(super) const ADDRESS: &str = "127.0.0.1:9100";
+
+/// The only metric that comes from a command instead of a node.
+pub(super) const METRIC: &str = "throng_backup_timestamp_seconds";
+
+pub(super) struct Backups {
+    metrics: PathBuf,
+    _exporter: Process,
+}
+
+impl Backups {
+    pub(super) fn start(throng: &Path, node: &Server) -> Result<Self> {
+        let folder = Folder::new()?.keep();
+        let (metrics, mut backup) = (folder.join("backup.prom"), node.command(throng, &["backup"]));
+        backup.arg(folder.join("series")).args(["--without-token-key", "--keep=1d", "--metrics-file"]);
+        backup.arg(&metrics);
+        eventually(|| output_of(&mut backup))?;
+        let mut exporter = Command::new("prometheus-node-exporter");
+        exporter.args(["--log.level=warn", "--web.listen-address", ADDRESS, "--collector.disable-defaults"]);
+        exporter.args(["--collector.textfile", "--collector.textfile.directory"]).arg(folder);
+        Ok(Self { metrics, _exporter: Process::start_quiet(&mut exporter)? })
+    }
+
+    pub(super) fn backdate(&self, days: u64) -> Result<()> {
+        let text = file::read(&self.metrics)?;
+        let (start, seconds) = text.trim_end().rsplit_once(' ').context("a file without a value")?;
+        file::write(&self.metrics, format!("{start} {}\n", seconds.parse::<u64>()? - days * 86_400))
+    }
+}
