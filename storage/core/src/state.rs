@@ -80,6 +80,15 @@ pub trait StateRead {
     /// [`StateError`] if the store cannot read them; the node stops.
     fn scan(&self, table: Table, from: &[u8], to: &[u8], limit: usize) -> Result<Rows, StateError>;
 
+    /// Like [`StateRead::scan`], for a range that has room for no more than `count` keys. A store that finds that many among
+    /// its newest writes need not search its files.
+    ///
+    /// # Errors
+    /// Those of [`StateRead::scan`].
+    fn scan_dense(&self, table: Table, from: &[u8], to: &[u8], count: usize) -> Result<Rows, StateError> {
+        self.scan(table, from, to, count)
+    }
+
     /// Like [`StateRead::get`], but returns `None` if it would have to read a file.
     fn get_cached(&self, table: Table, key: &[u8]) -> Option<Result<Option<Bytes>, StateError>> {
         Some(self.get(table, key))

@@ -11,8 +11,8 @@ use std::time::Instant;
 
 use bytes::Bytes;
 use crossbeam_channel::{Receiver, bounded};
-use rocksdb::{ReadOptions, SnapshotWithThreadMode};
-use throng_storage_core::state::{StateError, StateRead, Table};
+use rocksdb::{ReadOptions, ReadTier, SnapshotWithThreadMode};
+use throng_storage_core::state::{Rows, StateError, StateRead, Table};
 
 use super::{Db, RocksState, failed, scan_with};
 use crate::limits::{VIEW_IDLE_MAX, VIEW_TIME_MAX, VIEWS_MAX};
@@ -31,6 +31,23 @@ impl View<'_> {
         }
         Err(StateError("the view was open for too long".to_owned()))
     }
+
+    fn scan_tier(
+        &self,
+        tier: ReadTier,
+        table: Table,
+        (from, to): (&[u8], &[u8]),
+        limit: usize,
+    ) -> Result<Rows, StateError> {
+        self.check_time()?;
+        let mut options = ReadOptions::default();
+        options.set_read_tier(tier);
+        // Each row is read only once, so it must not evict data that the loop reads repeatedly.
+        options.fill_cache(false);
+        let table = self.state.table(table)?;
+        scan_with(from, to, limit, options, |options| self.snapshot.raw_iterator_cf_opt(&table, options))
+            .map_err(failed)
+    }
 }
 
 impl StateRead for View<'_> {
@@ -42,20 +59,14 @@ impl StateRead for View<'_> {
             .map_err(failed)
     }
 
-    fn scan(
-        &self,
-        table: Table,
-        from: &[u8],
-        to: &[u8],
-        limit: usize,
-    ) -> Result<Vec<(Bytes, Bytes)>, StateError> {
-        self.check_time()?;
-        let mut options = ReadOptions::default();
-        // Each row is read only once, so it must not evict data that the loop reads repeatedly.
-        options.fill_cache(false);
-        let table = self.state.table(table)?;
-        scan_with(from, to, limit, options, |options| self.snapshot.raw_iterator_cf_opt(&table, options))
-            .map_err(failed)
+    fn scan(&self, table: Table, from: &[u8], to: &[u8], limit: usize) -> Result<Rows, StateError> {
+        self.scan_tier(ReadTier::All, table, (from, to), limit)
+    }
+
+    /// A full scan reads a block of each file that has any row of the channel, even if none is in the range.
+    fn scan_dense(&self, table: Table, from: &[u8], to: &[u8], count: usize) -> Result<Rows, StateError> {
+        let newest = self.scan_tier(ReadTier::Memtable, table, (from, to), count)?;
+        if newest.len() == count { Ok(newest) } else { self.scan(table, from, to, count) }
     }
 }
 

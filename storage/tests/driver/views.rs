@@ -9,7 +9,7 @@ use crossbeam_channel::unbounded;
 use tempfile::tempdir;
 use throng_base::Rng;
 use throng_storage::limits::VIEWS_MAX;
-use throng_storage::{FlushPolicy, Flusher, Report, RocksState, StateConfig};
+use throng_storage::{BlockCounts, FlushPolicy, Flusher, Report, RocksState, StateConfig};
 use throng_storage_core::state::{Change, StateRead, Table, WriteBatch};
 
 use crate::kit::{PATIENCE, noise, open, options};
@@ -48,6 +48,25 @@ fn a_view_does_not_change_while_the_store_is_written() {
             assert_eq!(view.get(Table::Events, &key), Ok(Some(value)));
         })
         .expect("no other view is open");
+}
+
+#[test]
+fn a_dense_scan_reads_files_only_if_unflushed_rows_do_not_fill_its_range() {
+    let dir = tempdir().expect("a temporary directory");
+    let state = open(dir.path()).state;
+    write(&state, (0..10).map(|n| put(n, "flushed")).collect());
+    state.flush_all().expect("flushed");
+    write(&state, (8..20).map(|n| put(n, "new")).chain([Change::Delete(Table::Events, key(15))]).collect());
+    state.with_short_view(|view| {
+        write(&state, vec![put(9, "later"), put(15, "later")]);
+        for (from, to, reads_files) in [(8, 15, false), (7, 15, true), (8, 16, true), (0, 8, true)] {
+            let (from, to, count, before) =
+                (key(from), key(to), (to - from) as usize, BlockCounts::of_this_thread());
+            let rows = view.scan_dense(Table::Events, &from, &to, count);
+            assert_eq!(BlockCounts::of_this_thread() != before, reads_files, "{from:?} to {to:?}");
+            assert_eq!(rows, view.scan(Table::Events, &from, &to, count));
+        }
+    });
 }
 
 #[test]

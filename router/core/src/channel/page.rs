@@ -220,12 +220,12 @@ impl Channel {
         page: &mut Page,
         shown: &mut Shown<'_, S>,
     ) -> Result<(), Fatal> {
-        let high = keys::event(replica, &self.id, end);
         while from < end && page.events.len() < page.limits.events {
-            let low = keys::event(replica, &self.id, from);
             let room = page.limits.events - page.events.len();
             let limit = SCAN_ROWS.min(room).min((end.0 - from.0) as usize);
-            let rows = state.scan(Table::Events, &low, &high, limit)?;
+            let [low, high] =
+                [from, Seq(from.0 + limit as u64)].map(|seq| keys::event(replica, &self.id, seq));
+            let rows = state.scan_dense(Table::Events, &low, &high, limit)?;
             if rows.len() < limit {
                 return Err(Fatal::CorruptRow("event range: a number is missing"));
             }
