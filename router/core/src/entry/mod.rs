@@ -98,10 +98,10 @@ impl EntryBuilder {
     }
 }
 
-/// Reads an entry. Bodies share the entry's memory.
+/// Reads an entry.
 #[derive(Debug)]
 pub struct EntryReader<'a> {
-    payload: &'a Bytes,
+    payload: &'a [u8],
     at: usize,
     left: u32,
     ts: ServerTs,
@@ -114,7 +114,7 @@ impl<'a> EntryReader<'a> {
     ///
     /// # Errors
     /// [`EntryError`] if the version is unknown or the header does not parse.
-    pub fn new(payload: &'a Bytes) -> Result<Self, EntryError> {
+    pub fn new(payload: &'a [u8]) -> Result<Self, EntryError> {
         if payload.is_empty() {
             return Ok(Self { payload, at: 0, left: 0, ts: ServerTs(0), version: FIRST_VERSION });
         }
@@ -158,7 +158,7 @@ impl<'a> EntryReader<'a> {
             return Ok(None);
         }
         let command = match reader.u8("tag")? {
-            PUBLISH => Command::Publish(Publish::read(&mut reader, self.payload)?),
+            PUBLISH => Command::Publish(Publish::read(&mut reader)?),
             tag => read_command(tag, self.version, &mut reader)?,
         };
         self.at = reader.position();

@@ -1,4 +1,4 @@
-//! The layout of a send. It is written from borrowed parts, and its body is read without a copy.
+//! The layout of a send. It is written from borrowed parts.
 
 use bytes::{BufMut, Bytes};
 use throng_wire::attributes::APPLICATION_ATTRIBUTE_MIN;
@@ -60,8 +60,7 @@ impl Publish {
         entry.publish(self.channel, sender, self.device, id, self.salt, content);
     }
 
-    /// `reader` reads from `payload`.
-    pub(super) fn read(reader: &mut Reader<'_>, payload: &Bytes) -> Result<Self, EntryError> {
+    pub(super) fn read(reader: &mut Reader<'_>) -> Result<Self, EntryError> {
         let channel = ChannelId(reader.array("publish.channel")?);
         let tenant = reader.tenant("publish.tenant")?;
         let user = UserId(reader.array("publish.user")?);
@@ -74,7 +73,8 @@ impl Publish {
         let salt = Salt(reader.array("publish.salt")?);
         let kind = EventKind(reader.u8("publish.kind")?);
         let attributes = Attributes::read(reader, "publish.attributes")?;
-        let body = payload.slice_ref(reader.bytes("publish.body")?);
+        // The body stays in the cache of recent events. A slice would keep its whole entry there, uncounted.
+        let body = Bytes::copy_from_slice(reader.bytes("publish.body")?);
         if !knows_content(kind, attributes.as_ref()) {
             return Err(EntryError::UnknownContent);
         }

@@ -1,5 +1,4 @@
-//! Orders the recent events of all channels by age, so that the oldest flushed event is evicted first. This frees log
-//! entries, whose memory the bodies share, in the order they arrived.
+//! Orders the recent events of all channels by age, so that the oldest flushed event is evicted first.
 
 use throng_base::{ChunkedDeque, Key};
 

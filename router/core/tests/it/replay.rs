@@ -192,3 +192,11 @@ fn an_object_stays_until_the_batch_that_last_wrote_it_is_flushed() {
     assert_eq!(replica.machines.memory().channels, 0);
     assert_eq!(replica.history(channel(1), user(1)).len(), 2);
 }
+
+#[test]
+fn a_cached_message_does_not_keep_its_log_entry_in_memory() {
+    let mut shard = Replica::new();
+    shard.apply(&[group(1, &[1, 2]), send(channel(1), user(1), 1, "hello")]);
+    assert!(shard.log[0].is_unique());
+    assert_eq!(shard.history(channel(1), user(2)).last().expect("an event").body, "hello");
+}
