@@ -245,6 +245,9 @@ number! {
 const BOT: [u8; 6] = [0xbc; 6];
 const WEBHOOK: [u8; 6] = [0xbb; 6];
 
+/// How the ids of backends end.
+const BACKEND: [u8; 6] = [0xbd; 6];
+
 impl UserId {
     /// The server as a caller (decision 0092). No token has this id, and no channel has it as a member.
     pub const SERVICE: Self = Self::NIL;
@@ -265,6 +268,18 @@ impl UserId {
         self.0[6..10].copy_from_slice(&number);
         self.0[10..].copy_from_slice(&kind);
         self
+    }
+
+    /// The id under which a backend with a service token is revoked, and owns webhooks. It is never a member.
+    #[must_use]
+    pub fn backend(mut self) -> Self {
+        self.0[10..].copy_from_slice(&BACKEND);
+        self
+    }
+
+    /// Whether this is the id of a backend, or [`Self::SERVICE`].
+    pub fn is_service(self) -> bool {
+        self == Self::SERVICE || self.0.ends_with(&BACKEND)
     }
 
     /// Whether this is the id of an incoming webhook.

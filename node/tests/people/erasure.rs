@@ -186,6 +186,8 @@ pub(super) fn erasure_by_a_backend(node: &Node, alice: &mut Person) {
             (shop, ann, group)
         });
     assert_eq!(first.status("POST", &format!("/v1/service/users/{}/erasure", alice.id), Value::Null), 403);
+    let rival = format!("/v1/service/users/{}/erasure", throng_tokens::service_id("rival"));
+    assert_eq!(own.status("POST", &rival, Value::Null), 403, "it would revoke the other's tokens");
     for shop in [&mut own, &mut first] {
         assert_eq!(shop.status("GET", erasure, Value::Null), 404);
         assert_eq!(shop.status("POST", erasure, Value::Null), 202);
@@ -199,6 +201,20 @@ pub(super) fn erasure_by_a_backend(node: &Node, alice: &mut Person) {
     assert_eq!(ann.status("GET", "/v1/channels", Value::Null), 401);
     assert!(namesake.history(&foreign).contains(MARKER));
     assert_eq!(other.status("GET", erasure, Value::Null), 404);
+}
+
+#[test]
+fn a_tenant_with_many_erasures_has_to_wait_and_others_do_not() {
+    on_sqlite(|node, _| {
+        let [mut busy, mut other] = ["--tenant=7", "--tenant=8"]
+            .map(|it| minted(&node.websocket(), &node.data, &["--service=shop", it]));
+        let erase = |shop: &mut Person, n: usize| {
+            shop.status("POST", &format!("/v1/service/users/sub:{n}/erasure"), Value::Null)
+        };
+        let refused = (0..2_000).find(|n| erase(&mut busy, *n) == 429).expect("a limit");
+        assert!(refused >= 100, "{refused}");
+        assert_eq!(erase(&mut other, 0), 202);
+    });
 }
 
 #[test]

@@ -24,7 +24,7 @@ pub const SERVICE_LIFE_MAX: Duration = Duration::from_secs(3_650 * 86_400);
 
 /// The id under which the shards keep the revocations of a service.
 pub fn service_id(name: &str) -> UserId {
-    UserId::of(SERVICE_AUDIENCE, name)
+    UserId::of(SERVICE_AUDIENCE, name).backend()
 }
 
 /// Returns the claims of a JWT of any length, such as an ID token, if a key of this JSON Web Key Set has signed it. The
@@ -192,7 +192,7 @@ impl Tokens {
         }
         // All tokens of a service have the same device, so that a new one can repeat an Idempotency-Key.
         let user = service_id(&claims.sub);
-        let device = DeviceId(u128::from_be_bytes(user.0) as u64);
+        let device = DeviceId((u128::from_be_bytes(user.0) >> 64) as u64);
         Ok((claims.sub, Claims { tenant, user, device, expires_ms, issued_s, is_account: false }))
     }
 

@@ -533,6 +533,10 @@ pub const JOB_CHANNELS_IN_FLIGHT: usize = 8;
 /// Erasures that one process works on at a time.
 pub const ERASURES_IN_FLIGHT: usize = 4;
 
+/// Unfinished erasures that the backends of one tenant may have. A process finishes about one a second, and those of others
+/// wait behind them.
+pub const TENANT_ERASURES_MAX: u64 = 100;
+
 /// Channels of an erasure that are read from the database at a time.
 pub const ERASURE_CHANNELS: u32 = 256;
 

@@ -64,7 +64,7 @@ pub(crate) async fn issue_token(
 }
 
 impl App {
-    /// Checks that a backend may manage a user: it cannot take over or erase an account.
+    /// Checks that a backend may manage a user: it cannot take over or erase an account, or revoke another backend.
     pub(crate) async fn user_of_backend(
         &self,
         service: Bearer,
@@ -74,8 +74,11 @@ impl App {
             Some(store) => !store.people(&[user]).await?.is_empty(),
             None => false,
         };
-        if has_account || user == UserId::SERVICE {
-            return Err(Problem::new(Code::FORBIDDEN, "This is not a user of your backend, but an account."));
+        if has_account || user.is_service() {
+            return Err(Problem::new(
+                Code::FORBIDDEN,
+                "This is an account or a service, not one of your users.",
+            ));
         }
         Ok((service.tenant, user))
     }

@@ -26,7 +26,9 @@ use crate::caller::Caller;
 use crate::devices::Confirmation;
 use crate::extract::{Backend, Client, Json, Path};
 use crate::host::Bearer;
-use crate::limits::{INBOX_SETTLES, JOB_CHANNELS_IN_FLIGHT, JOB_POLL, JOB_SAVE_EVERY, JOB_TURN};
+use crate::limits::{
+    INBOX_SETTLES, JOB_CHANNELS_IN_FLIGHT, JOB_POLL, JOB_SAVE_EVERY, JOB_TURN, TENANT_ERASURES_MAX,
+};
 use crate::problem::Problem;
 use crate::random::random_bytes;
 use crate::scan::Scan;
@@ -84,11 +86,12 @@ pub(crate) struct ErasureState {
 
 /// Erase one of your users
 ///
-/// This cannot be undone. The user's tokens are revoked, and their messages, files and inbox are deleted. The id cannot be
-/// used again, so stop issuing tokens for it first.
+/// This cannot be undone. The user's tokens are revoked, and their messages, files and inbox are deleted. First stop issuing
+/// tokens and acting for the user, and never use the id again.
 #[utoipa::path(post, path = "/v1/service/users/{user}/erasure", tag = "backend", responses(
     (status = 202, description = "The erasure has begun. The server completes it by itself."),
     (status = 403, description = "This needs a service token, or the user has an account.", body = Problem),
+    (status = 429, description = "100 erasures of your tenant have not finished yet.", body = Problem),
 ), params(("user" = String, Path, description = "Id, or `sub:SUBJECT`.")), security(("access_token" = [])))]
 pub(crate) async fn erase_user(
     State(app): State<Arc<App>>,
@@ -96,7 +99,10 @@ pub(crate) async fn erase_user(
     Path(user): Path<String>,
 ) -> Result<(Extension<UserId>, StatusCode), Problem> {
     let of @ (_, user) = app.user_of_backend(service, app.user_id(&user)?).await?;
-    app.store().await?.begin_bare_erasure(of, app.host.epoch()).await?;
+    if !app.store().await?.begin_bare_erasure(of, app.host.epoch()).await? {
+        let sentence = format!("{TENANT_ERASURES_MAX} erasures of this tenant have not finished yet.");
+        return Err(Problem::new(Code::RATE_LIMITED, sentence).with_retry_after(INBOX_SETTLES));
+    }
     app.new_job.notify_waiters();
     Ok((Extension(user), StatusCode::ACCEPTED)) // the audit log names the user
 }
@@ -153,8 +159,12 @@ async fn erase(person: &Caller, Erasure { of, is_listed, scan }: Erasure) -> Res
     sleep(INBOX_SETTLES).await;
     store.list_for_erasure(of, &person.ask(Memberships).await?.channels, "").await?;
     erase_pending(person).await?;
-    for hook in store.incoming_of((tenant, ChannelId::NIL), Some(user)).await? {
-        incoming::remove(app, &hook).await?;
+    while let hooks = store.incoming_of((tenant, ChannelId::NIL), Some(user)).await?
+        && !hooks.is_empty()
+    {
+        for hook in hooks {
+            incoming::remove(app, &hook).await?;
+        }
     }
     person.ask(EraseInbox).await?;
     store.finish_erasure(of).await?;

@@ -9,7 +9,7 @@ use super::parameters::sql;
 use super::pool::Transaction;
 use super::{Store, links, now, number, parsed};
 use crate::app::ACCOUNTS_TENANT;
-use crate::limits::{ERASURE_CHANNELS, JOB_LEASE, JOB_REPEAT};
+use crate::limits::{ERASURE_CHANNELS, JOB_LEASE, JOB_REPEAT, TENANT_ERASURES_MAX};
 use crate::random::random;
 
 /// The stages of an erasure. At the first, the sessions may still be open.
@@ -60,15 +60,25 @@ impl Store {
         changes.commit().await
     }
 
-    /// Begins the erasure of a user who has no account, or begins it again if it has finished.
+    /// Begins the erasure of a user who has no account, or begins it again if it has finished. Returns `false` if the tenant
+    /// has too many unfinished ones.
     pub(crate) async fn begin_bare_erasure(
         &self,
         (tenant, user): (Tenant, UserId),
         epoch: Epoch,
-    ) -> Result<(), sqlx::Error> {
-        let job = "INSERT INTO erasures (tenant, user_id, stage, scan, epoch, due_ms) VALUES ($1, $2, 0, '', $3, 0) \
-                   ON CONFLICT (tenant, user_id) DO UPDATE SET stage = 0, due_ms = 0 WHERE erasures.stage = 2";
-        sql!(job, tenant, user, epoch).execute(&self.0).await.map(drop)
+    ) -> Result<bool, sqlx::Error> {
+        let others = "SELECT COUNT(*) FROM erasures WHERE epoch = $3 AND due_ms < $4 AND stage < 2 AND tenant = $1 AND user_id <> $2";
+        if number(&sql!(others, tenant, user, epoch, i64::MAX).fetch_one(&self.0).await?, 0)?
+            >= TENANT_ERASURES_MAX
+        {
+            return Ok(false);
+        }
+        if tenant == ACCOUNTS_TENANT {
+            sql!("DELETE FROM reports WHERE user_id = $1", user).execute(&self.0).await?;
+        }
+        let job = "INSERT INTO erasures (tenant, user_id, stage, scan, epoch, due_ms) VALUES ($1, $2, 0, '', $3, $4) \
+                   ON CONFLICT (tenant, user_id) DO UPDATE SET stage = 0, due_ms = $4 WHERE erasures.stage = 2";
+        sql!(job, tenant, user, epoch, now()).execute(&self.0).await.map(|_| true)
     }
 
     /// Returns whether an erasure has finished; `None` if none has begun.
