@@ -118,6 +118,6 @@ const resetting = ({ id, name }: Named): Question => ({
 const exporting = ({ id, name }: Named): Question => ({
   title: `Export @${name}`,
   verb: "Make link",
-  content: <p>You get the profile, devices and bots. People export their messages themselves, in Settings.</p>,
+  content: <p>You get the profile, devices and bots. The link works once. People export their messages themselves, in Settings.</p>,
   request: () => ["POST", `people/${id}/export`],
 });
