@@ -37,7 +37,7 @@ use throng_client::{ALPN_QUIC, Roots};
 use throng_client_core::{Client, ClientEvent, Config, Login, Output, SavedState, Second};
 use throng_runtime::limits::AHEAD_READS_MAX;
 use throng_runtime::{Backend, Clock, Event, Interest, Sockets, Waker, Write};
-use throng_wire::ClientMsgId;
+use throng_wire::{ClientMsgId, Code};
 
 use crate::identity::{Tokens, Waiting};
 use crate::limits::{CONNECTING_SLICE, READ_BYTES, TIMERS_PER_TURN};
@@ -355,7 +355,11 @@ impl Fleet {
                 Output::Event(event) => {
                     match event {
                         ClientEvent::Connected(_) | ClientEvent::TokenRenewed => self.drop_token(number, now),
-                        ClientEvent::TokenExpiring { .. } => self.renew_token(number, now),
+                        // During a long outage, the token of a session that keeps trying expires.
+                        ClientEvent::TokenExpiring { .. }
+                        | ClientEvent::TokenRefused { code: Code::TOKEN_EXPIRED } => {
+                            self.renew_token(number, now)
+                        }
                         _ => {}
                     }
                     if let Some(placement) = &mut self.placement {
