@@ -29,10 +29,8 @@ use crate::problem::Problem;
 use crate::provider::Provider;
 use crate::random::random;
 use crate::sender_ids::SenderIds;
+pub use crate::store::ACCOUNTS_TENANT;
 use crate::store::{Database, Monitor, PROVIDER_PREFIX, Person, SignUp, Store};
-
-/// The tenant of all accounts. The users of other tenants have tokens from the operator.
-pub const ACCOUNTS_TENANT: Tenant = Tenant(0);
 
 /// State of the service.
 pub(crate) struct App {

@@ -35,7 +35,7 @@ use sqlx::{AssertSqlSafe, Row, SqlSafeStr};
 use throng_api_core::Name;
 use throng_runtime::unix_millis;
 use throng_wire::ids::ParseIdError;
-use throng_wire::{BlobId, UserId};
+use throng_wire::{BlobId, Tenant, UserId};
 
 pub(crate) use self::bots::{Added, KeyRow};
 pub use self::claim::{Claim, Right, Unfit};
@@ -54,6 +54,9 @@ pub use self::postgres::{InvalidUrl, Postgres};
 pub(crate) use self::records::{LogRow, ReportRow};
 pub(crate) use self::retention::Rule;
 pub(crate) use self::roles::{ServerRole, SignUp};
+
+/// The tenant of all accounts. The users of other tenants have tokens from the operator.
+pub const ACCOUNTS_TENANT: Tenant = Tenant(0);
 
 /// Where accounts are stored.
 #[derive(Clone, Debug)]

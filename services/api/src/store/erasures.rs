@@ -7,8 +7,7 @@ use throng_wire::{ChannelId, Epoch, Seq, Tenant, UserId};
 use super::bots::ids_around;
 use super::parameters::sql;
 use super::pool::Transaction;
-use super::{Store, links, now, number, parsed};
-use crate::app::ACCOUNTS_TENANT;
+use super::{ACCOUNTS_TENANT, Store, links, now, number, parsed};
 use crate::limits::{ERASURE_CHANNELS, JOB_LEASE, JOB_REPEAT, TENANT_ERASURES_MAX};
 use crate::random::random;
 
