@@ -61,24 +61,7 @@ fn describe(status: &Status) -> String {
     for (component, bytes) in status.connection_bytes.iter().filter(|_| status.gateway_sessions > 0) {
         text += &format!("    {component:<13} {:.1} MiB\n", mib(*bytes));
     }
-    text += &match &status.peer_certificate {
-        None => "  peer TLS  none: links to other processes are unencrypted, on loopback only\n".to_owned(),
-        Some(certificate) => format!(
-            "  peer TLS  {}, {:.1} days left{}\n",
-            certificate.name,
-            certificate.seconds_left as f64 / 86_400.0,
-            if certificate.is_ending {
-                ": RENEW IT (run throng cluster certs, or replace the files)"
-            } else {
-                ""
-            }
-        ),
-    };
-    for CertificateView { name, .. } in status.public_certificates.iter().filter(|it| it.seconds_left == 0) {
-        text += &format!(
-            "  TLS       NO VALID CERTIFICATE for {name}, so clients that check it cannot connect\n"
-        );
-    }
+    text += &describe_certificates(status);
     if let Some(outage) = status.database.as_ref().and_then(|database| database.outage.as_ref()) {
         text += &format!("  DATABASE  down, so no one can log in here: {outage}\n");
     }
@@ -112,6 +95,28 @@ fn describe(status: &Status) -> String {
         text += &format!(
             "  registry  {} sessions in {} bytes; {} entries applied\n",
             router.registered_sessions, router.registry_bytes, router.applied_entries
+        );
+    }
+    text
+}
+
+fn describe_certificates(status: &Status) -> String {
+    let mut text = match &status.peer_certificate {
+        None => "  peer TLS  none: links to other processes are unencrypted, on loopback only\n".to_owned(),
+        Some(certificate) => format!(
+            "  peer TLS  {}, {:.1} days left{}\n",
+            certificate.name,
+            certificate.seconds_left as f64 / 86_400.0,
+            if certificate.is_ending {
+                ": RENEW IT (run throng cluster certs, or replace the files)"
+            } else {
+                ""
+            }
+        ),
+    };
+    for CertificateView { name, .. } in status.public_certificates.iter().filter(|it| it.seconds_left == 0) {
+        text += &format!(
+            "  TLS       NO VALID CERTIFICATE for {name}, so clients that check it cannot connect\n"
         );
     }
     text
