@@ -295,9 +295,9 @@ impl Channel {
     }
 }
 
-/// Recent events of a channel in one allocation: a few KiB. All busy channels of a node grow at the same time, so
-/// growing must not move their events.
-const EVENTS_PER_CHUNK: usize = 64;
+/// Recent events of a channel in one allocation. All busy channels of a node grow at the same time, so growing must not
+/// move their events. The unused room in a channel's first and last chunk is outside the cache's budget, so it is small.
+const EVENTS_PER_CHUNK: usize = 16;
 
 /// Approximate memory used by an event.
 pub(crate) fn event_bytes(stored: &StoredEvent) -> usize {
