@@ -226,6 +226,7 @@ impl World {
         self.starts += 1;
         let mut config = GroupsConfig::new(id, self.founders.clone(), self.shards + 1);
         config.balance = false;
+        config.tail_age = Duration::MAX; // The groups cannot read the log.
         let is_founder = self.founders.contains(&id);
         let found = throng_router_core::recover(
             &disk,

@@ -26,6 +26,8 @@ pub struct GroupsConfig {
     pub election_ticks: usize,
     /// Bytes of log entries kept in memory over all groups ([`limits::TAIL_BYTES_MAX`]).
     pub tail_bytes_max: usize,
+    /// How long an applied entry stays in memory at least, if there is room ([`limits::TAIL_AGE`]).
+    pub tail_age: Duration,
     /// Bytes of entries per shard that the log keeps for followers ([`limits::LOG_KEEP_BYTES`]).
     pub log_keep_bytes: u64,
     /// Entries per group that the log keeps for followers ([`limits::LOG_KEEP_ENTRIES`]).
@@ -49,6 +51,7 @@ impl GroupsConfig {
             heartbeat_ticks: 2,
             election_ticks: 18,
             tail_bytes_max: limits::TAIL_BYTES_MAX,
+            tail_age: limits::TAIL_AGE,
             log_keep_bytes: limits::LOG_KEEP_BYTES,
             log_keep_entries: limits::LOG_KEEP_ENTRIES,
             persists_in_flight_max: limits::PERSISTS_IN_FLIGHT_MAX,

@@ -336,6 +336,12 @@ impl Group {
         self.raw.mut_store().evict(applied, want)
     }
 
+    /// Evicts the entries that had been applied at the previous call. Returns the number of bytes freed.
+    pub(super) fn evict_old(&mut self) -> usize {
+        let applied = self.applied;
+        self.raw.mut_store().evict_old(applied)
+    }
+
     fn unapplied(&self) -> u64 {
         self.raw.raft.raft_log.committed - self.applied
     }

@@ -44,6 +44,10 @@ pub const UNAPPLIED_MAX: u64 = 65_536;
 /// served without reading the log. Unapplied entries stay in memory regardless; the limits above bound them per group.
 pub const TAIL_BYTES_MAX: usize = 64 << 20;
 
+/// An applied entry stays in memory for one to two times this long. A follower that was away for longer is served from
+/// the log, so a quiet node does not fill [`TAIL_BYTES_MAX`] with entries that nobody needs.
+pub const TAIL_AGE: Duration = Duration::from_secs(10);
+
 /// The maximum number of `Ready`s handled per group and turn. The rest waits for the next turn, so no group starves
 /// others.
 pub const READIES_PER_TURN_MAX: usize = 16;

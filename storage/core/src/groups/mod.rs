@@ -114,6 +114,8 @@ pub struct RaftGroups {
     tail_bytes: usize,
     /// The next group to evict entries from.
     evict_next: usize,
+    /// When old entries are evicted next.
+    next_aging: Instant,
     retired: bool,
     /// Set while this node prefers not to lead: the next time it tries to hand over its leaderships.
     reluctant: Option<Instant>,
@@ -158,6 +160,7 @@ impl RaftGroups {
             next_id: 1,
             tail_bytes: groups.iter().map(|group| group.log().bytes()).sum(),
             evict_next: 0,
+            next_aging: now + config.tail_age,
             retired: false,
             reluctant: None,
             stats: GroupsStats::default(),
@@ -472,9 +475,13 @@ impl RaftGroups {
         }
     }
 
-    /// Keeps the entries in memory within their budget, taking groups in turn. It frees an extra eighth so that this
-    /// runs rarely.
+    /// Evicts old entries, and keeps the others within their budget, taking groups in turn. It frees an extra eighth so
+    /// that this runs rarely.
     fn evict(&mut self) {
+        if self.now >= self.next_aging {
+            self.next_aging = self.now + self.config.tail_age;
+            self.tail_bytes -= self.groups.iter_mut().map(Group::evict_old).sum::<usize>();
+        }
         if self.tail_bytes <= self.config.tail_bytes_max {
             return;
         }

@@ -29,6 +29,8 @@ pub(super) struct GroupLog {
     tail: VecDeque<eraftpb::Entry>,
     /// Memory used by the tail, in bytes.
     bytes: usize,
+    /// The applied index at the last call of [`Self::evict_old`].
+    old_through: u64,
     older: Arc<dyn LogRead>,
     /// The number of requests to `older`. It is a cell because raft reads through a shared reference.
     reads: Cell<u64>,
@@ -63,6 +65,7 @@ impl GroupLog {
             terms,
             tail: VecDeque::new(),
             bytes: 0,
+            old_through: 0,
             older,
             reads: Cell::new(0),
             failure: RefCell::default(),
@@ -168,6 +171,18 @@ impl GroupLog {
             self.bytes -= cost(&dropped);
         }
         before - self.bytes
+    }
+
+    /// Evicts the entries through the index `applied` of the previous call, and releases the room that a burst has left
+    /// unused. Returns the number of bytes freed by entries.
+    pub(super) fn evict_old(&mut self, applied: u64) -> usize {
+        let old_through = std::mem::replace(&mut self.old_through, applied);
+        let room = 2 * self.tail.len();
+        let freed = self.evict(old_through, usize::MAX);
+        if self.tail.capacity() > 2 * room {
+            self.tail.shrink_to(room);
+        }
+        freed
     }
 
     fn drop_front(&mut self, index: u64) {
@@ -337,6 +352,16 @@ mod tests {
         assert_eq!(indices(log.entries(4, 7, None, GetEntriesContext::empty(false))), [4, 5, 6]);
         assert_eq!(log.reads(), 1);
         assert_eq!(log.term(2), Ok(1));
+    }
+
+    #[test]
+    fn the_room_for_a_burst_is_released() {
+        let mut log = log(Arc::new(Disk));
+        log.append(&entries(1..=10_000, 1));
+        assert_eq!(log.evict_old(9_998), 0);
+        assert_eq!(log.evict_old(9_998), 9_998 * (ENTRY_OVERHEAD + 7));
+        assert_eq!(log.evict_old(9_998), 0, "entries that are not applied stay");
+        assert_eq!((log.tail.len(), log.tail.capacity()), (2, 4));
     }
 
     #[test]

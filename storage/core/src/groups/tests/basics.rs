@@ -297,6 +297,21 @@ fn memory_holds_a_bounded_tail_and_a_returning_follower_is_served_from_the_log()
 }
 
 #[test]
+fn old_entries_leave_memory_although_there_is_room() {
+    let mut world = World::tuned(3, 2, 3, Weather::calm(), |config| config.tail_age = 2 * SECOND);
+    world.until("leadership", SECOND, |world| all_serving(world, 2));
+    world.isolate(2);
+    assert!(world.propose(0, ShardId(0)));
+    world.run(2 * SECOND);
+    assert!(world.stats(0).tail_bytes > 0);
+    world.run(3 * SECOND);
+    assert_eq!((world.stats(0).tail_bytes, world.stats(1).tail_bytes), (0, 0));
+    world.heal();
+    world.until("catching up", SECOND, World::is_even);
+    assert!(world.stats(0).log_reads > 0);
+}
+
+#[test]
 fn a_returning_node_does_not_disturb_the_others() {
     let mut world = World::tuned(3, 3, 11, Weather::calm(), |config| config.balance = false);
     world.until("leadership", SECOND, |world| all_serving(world, 3));
