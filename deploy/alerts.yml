@@ -258,5 +258,5 @@ groups:
         labels:
           severity: warning
         annotations:
-          summary: "The last backup on {{ $labels.instance }} is {{ $value | humanizeDuration }} old."
+          summary: "No backup on {{ $labels.instance }} has succeeded within two days."
           runbook: "runbook.md#throngbackupold"

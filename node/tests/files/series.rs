@@ -175,8 +175,10 @@ fn a_schedule_goes_on_after_a_failure_and_keeps_its_interval_after_a_restart() {
     rig::wait("the lock", || lock.try_lock().ok());
     rig::wait("another failure", || content(&log).find("another backup is being written"));
     fs::remove_dir(future).and_then(|()| fs::remove_file(&metrics)).expect("removed");
+    let has_none = || metrics.exists().then(|| content(&metrics).ends_with("_seconds 0\n"));
+    assert!(rig::wait("a failure without an earlier success", has_none));
     lock.unlock().expect("unlocked");
-    rig::wait("the next backup", || metrics.exists().then_some(()));
+    rig::wait("the next backup", || (has_none() == Some(false)).then_some(()));
     drop(running);
     let _running = schedule("1d");
     rig::wait("it waits for most of a day", || content(&log).find("next backup in 8"));

@@ -28,6 +28,17 @@ const RETRY_MAX: Duration = Duration::from_secs(600);
 
 /// Adds one backup to the series, or with `--every` does so until the process is stopped.
 pub(super) fn run(args: &BackupArgs, keep: Duration) -> Result<(), Failure> {
+    repeat(args, keep).inspect_err(|_| report_no_backup(args))
+}
+
+/// Lets the alert fire if even the first backup fails. The failure itself is printed, so this one is not.
+fn report_no_backup(args: &BackupArgs) {
+    if let Some(file) = args.series.metrics_file.as_ref().filter(|file| !file.exists()) {
+        let _ = write_metrics(file, 0);
+    }
+}
+
+fn repeat(args: &BackupArgs, keep: Duration) -> Result<(), Failure> {
     let Some(every) = args.series.every else { return Series::open(args)?.add()?.finish(keep) };
     // A restart must not cause an additional backup.
     let mut pause = Series::open(args)?.age().map_or(Duration::ZERO, |age| every.saturating_sub(age));
@@ -44,6 +55,7 @@ pub(super) fn run(args: &BackupArgs, keep: Duration) -> Result<(), Failure> {
             }
             Err(failure @ Failure::Config(_)) => return Err(failure),
             Err(failure) => {
+                report_no_backup(args);
                 errln!("throng: {failure}");
                 every.min(RETRY_MAX)
             }
@@ -180,7 +192,7 @@ fn lock(dir: &Path) -> io::Result<File> {
 /// Replaces the file in one step, as the textfile collector of Prometheus's node exporter requires.
 fn write_metrics(file: &Path, began_ms: u64) -> io::Result<()> {
     let (name, draft) = ("throng_backup_timestamp_seconds", file.with_added_extension("new"));
-    let help = format!("# HELP {name} When the last successful backup began.");
+    let help = format!("# HELP {name} When the last successful backup began; 0 if there is none.");
     fs::write(&draft, format!("{help}\n# TYPE {name} gauge\n{name} {}\n", began_ms / 1_000))?;
     fs::rename(draft, file)
 }
