@@ -199,6 +199,12 @@ pub(super) fn erasure_by_a_backend(node: &Node, alice: &mut Person) {
     }
     assert!(!own.history(&group).contains(MARKER));
     assert_eq!(ann.status("GET", "/v1/channels", Value::Null), 401);
+    let (as_ann, late) = ([("Throng-User", "sub:ann")], json!({"class": "group", "members": []}));
+    let device = json!({"subject": "ann", "device": "0000000000000002"});
+    for (shop, statuses) in [(&mut own, (403, 403)), (&mut other, (200, 200))] {
+        let created = shop.ask_with("POST", "/v1/channels", &as_ann, Some(&late)).0;
+        assert_eq!((created, shop.status("POST", "/v1/service/tokens", device.clone())), statuses);
+    }
     assert!(namesake.history(&foreign).contains(MARKER));
     assert_eq!(other.status("GET", erasure, Value::Null), 404);
 }

@@ -278,6 +278,13 @@ impl App {
             .await
     }
 
+    /// Checks that a service does not act for a user who was erased. What it stored would outlast the erasure.
+    pub(crate) async fn check_not_erased(&self, acting: Bearer) -> Result<(), Problem> {
+        let erased = || Problem::new(Code::FORBIDDEN, "This user was erased. Use a new subject.");
+        // No logout covers a token from the future.
+        self.check_token(Bearer { issued_s: u32::MAX, ..acting }, erased).await
+    }
+
     async fn check_token(&self, bearer: Bearer, revoked: fn() -> Problem) -> Result<(), Problem> {
         match self.ask(bearer, frame::CheckToken { issued_s: bearer.issued_s }).await {
             Err(problem) if problem.is(Code::TOKEN_INVALID) => Err(revoked()),

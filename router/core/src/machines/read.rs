@@ -365,7 +365,7 @@ impl<S: StateRead> Machines<S> {
         Ok(Some((ChannelHead { channel: *id, seq, messages, ts, silent }, channel.dests().collect())))
     }
 
-    /// Whether a token of a device, issued at `issued_s`, is revoked at this time.
+    /// Whether a token of a device, issued at `issued_s`, is revoked at this time. All tokens of an erased user are.
     ///
     /// # Errors
     /// [`Fatal`] if the state store cannot be read.
@@ -378,7 +378,8 @@ impl<S: StateRead> Machines<S> {
         now: ServerTs,
     ) -> Result<bool, Fatal> {
         let key = self.find_user(tenant, user)?;
-        Ok(self.users.get(key).expect("it was found").logouts.covers(device, issued_s, now))
+        let user = self.users.get(key).expect("it was found");
+        Ok(user.is_erased || user.logouts.covers(device, issued_s, now))
     }
 
     /// The row of a channel in a user's inbox.

@@ -47,7 +47,7 @@ impl AccessToken {
 /// Issue a token for one of your users
 #[utoipa::path(post, path = "/v1/service/tokens", tag = "backend", responses(
     (status = 200, description = "A token for the tenant of the service.", body = AccessToken),
-    (status = 403, description = "This needs a service token.", body = Problem),
+    (status = 403, description = "This needs a service token, or the user was erased.", body = Problem),
 ), request_body = NewToken, security(("access_token" = [])))]
 pub(crate) async fn issue_token(
     State(app): State<Arc<App>>,
@@ -59,6 +59,7 @@ pub(crate) async fn issue_token(
         return Err(Problem::new(Code::LIMIT, format!("A subject has 1 to {SUBJECT_BYTES_MAX} bytes.")));
     }
     let (_, user) = app.user_of_backend(service, app.host.user_of(subject)).await?;
+    app.check_not_erased(Bearer { user, ..service }).await?;
     let token = app.host.issue_in(service.tenant, subject, id(&device)?, ACCESS_TOKEN_TIME);
     Ok((Extension(user), AccessToken::json(token, user))) // the audit log names the user
 }

@@ -102,6 +102,10 @@ async fn run_for_service(
     let (action, acting) =
         (format!("{} {}", parts.method, parts.uri.path()), acting_as(&app, service, &parts));
     let user = acting.as_ref().ok().map(|it| it.user).filter(|user| *user != UserId::SERVICE);
+    let acting = match acting {
+        Ok(bearer) if user.is_some() => app.check_not_erased(bearer).await.map(|()| bearer),
+        other => other,
+    };
     // A backend that disconnects must not keep its action out of the audit log.
     finish(async move {
         let response = match acting {
