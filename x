@@ -181,6 +181,9 @@ bootstrap_alertmanager() {
 # Pages are tested in a real browser. Browsers also throttle hidden pages, which no other client does.
 bootstrap_browser() {
     command -v chromium >/dev/null || debian "--no-install-recommends chromium" "tests the web client and the chat app"
+    command -v turnserver >/dev/null && return
+    debian "--no-install-recommends coturn" "relays the media of calls in tests"
+    as_root sh -c "PATH=\$PATH:/usr/sbin; service coturn stop; update-rc.d coturn disable" >/dev/null 2>&1 || true # as for nginx, above
 }
 
 # Packages are made with Debian's tools, and the image takes its root certificates from Debian's package.

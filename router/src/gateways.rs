@@ -70,7 +70,9 @@ impl GatewayOut {
             {
                 return Disposition::Keep;
             }
-            ToGateway::Counted { .. } if self.pending.len() >= GATEWAY_DELIVERIES_MAX => {
+            ToGateway::Counted { .. } | ToGateway::Signal { .. }
+                if self.pending.len() >= GATEWAY_DELIVERIES_MAX =>
+            {
                 return Disposition::Keep;
             }
             ToGateway::Deliver { channel, event, .. }
@@ -130,6 +132,7 @@ fn weight(message: &ToGateway) -> usize {
         + match message {
             ToGateway::Deliver { event, .. } => event.content_len(),
             ToGateway::Reply(Reply { result: Ok(answer), .. }) => answer.size(),
+            ToGateway::Signal { signal, .. } => signal.kind.len() + signal.body.len(),
             ToGateway::Leads { shards } => shards.len() * OVERHEAD,
             ToGateway::Nodes { nodes } => nodes.len() * OVERHEAD,
             ToGateway::Gateways { gateways } => gateways.len() * 2 * OVERHEAD,

@@ -355,6 +355,18 @@ class Conversation:
         self.assertEqual([state.status for state in answer.states], [wire.UNKNOWN, wire.ONLINE])
         await self.refused(at_carol.request("ONLINE", channel=channel, users=[bob.user]), wire.Code.NOT_FOUND)
 
+    async def test_a_call_rings_and_is_answered(self):
+        """W-SIG-3, W-CALL-1, W-CALL-6."""
+        alice, bob, at_alice, at_bob, channel = await self.pair(self.first, self.second)
+        state = await at_alice.request("CALL", wire.VIDEO, channel=channel, action=wire.START, call=0, party=1)
+        everyone = {"user": bytes(16), "device": 0}
+        await at_alice.request("SIGNAL", channel=channel, call=state.call, kind="ring", body=b"\x01", **everyone)
+        await at_bob.until(lambda: hasattr(at_bob.newest("SIGNALED"), "kind"))
+        ring = at_bob.newest("SIGNALED")
+        self.assertEqual((ring.user, ring.call, ring.kind, ring.body), (alice.user, state.call, "ring", b"\x01"))
+        state = await at_bob.request("CALL", channel=channel, action=wire.JOIN, call=ring.call, party=2)
+        self.assertEqual([(it.user, it.party) for it in state.participants], [(alice.user, 1), (bob.user, 2)])
+
     async def test_a_retry_gets_the_original_number(self):
         """C3, W-PUB-4: on the same session, on another one, and over the other transport."""
         alice, _, at_alice, _, channel = await self.pair(self.first, self.second)

@@ -37,6 +37,9 @@ pub const FILES: u16 = 6;
 /// The message causes no push notification. The value is empty.
 pub const SILENT: u16 = 7;
 
+/// The message began a call. The value is one byte: 1 for video, 0 for voice. Only servers set it.
+pub const CALL: u16 = 8;
+
 /// The first id for applications. Servers store these attributes and return them unchanged. All lower ids are reserved
 /// for the protocol (SPEC W-ATT-2).
 pub const APPLICATION_ATTRIBUTE_MIN: u16 = 64;

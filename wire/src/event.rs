@@ -31,6 +31,8 @@ impl EventKind {
     pub const ROLE: Self = Self(7);
     /// A message, the target, was pinned or unpinned; the body is one byte, 1 or 0.
     pub const PIN: Self = Self(8);
+    /// Someone joined or left a call, or it ended; the body is [`crate::frame::CallUpdate`].
+    pub const CALL: Self = Self(9);
     /// An invited member accepted the invitation; the body is [`Membership`].
     pub const ACCEPTED: Self = Self(10);
     /// An owner deleted the channel; the body is empty. No one can read earlier events.

@@ -47,7 +47,7 @@ pub enum Erasure {
 }
 
 /// All kinds that this version defines, by number.
-pub const KINDS: [KindRules; 11] = {
+pub const KINDS: [KindRules; 12] = {
     use Carries::{MessageAttributes, Nothing, Target, TargetAndMentions};
     use Erasure::{EditOrDeletion, Never, Replacement, WithTarget};
     const fn row(kind: EventKind, name: &'static str, carries: Carries, erasure: Erasure) -> KindRules {
@@ -63,6 +63,7 @@ pub const KINDS: [KindRules; 11] = {
         row(EventKind::SETTINGS, "settings", Nothing, Replacement),
         row(EventKind::ROLE, "role", Nothing, Never),
         row(EventKind::PIN, "pin", Target, Never),
+        row(EventKind::CALL, "call", Nothing, Never),
         row(EventKind::ACCEPTED, "accepted", Nothing, Never),
         row(EventKind::CLOSED, "closed", Nothing, Never),
     ]

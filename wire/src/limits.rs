@@ -128,6 +128,18 @@ pub const WATCHED_USERS_MAX: usize = 200;
 /// Users in one ONLINE.
 pub const ONLINE_USERS_MAX: usize = 1_000;
 
+/// Body of a signal, in bytes. An offer of WebRTC with video takes about 6 KB. It fits the smallest frame limit.
+pub const SIGNAL_BODY_MAX: usize = BODY_MAX_FLOOR;
+
+/// Body of a signal for all members or of a ring, in bytes.
+pub const SIGNAL_TO_ALL_BODY_MAX: usize = 1024;
+
+/// Members of a channel in which a signal can go to all, and in which calls ring.
+pub const SIGNAL_MEMBERS_MAX: usize = 32;
+
+/// Participants of a call. Each sends its media to all others, so a fifth would need a fourth upload.
+pub const CALL_PARTICIPANTS_MAX: usize = 4;
+
 /// Members in one TYPING_UPDATE. Clients write "several people are typing" for fewer.
 pub const TYPING_MEMBERS_MAX: usize = 16;
 

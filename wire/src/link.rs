@@ -12,7 +12,7 @@ use crate::code::Code;
 use crate::discovery::GatewayReport;
 use crate::event::Event;
 pub use crate::frame::{Answer, Op, PeopleList, SessionRef};
-use crate::frame::{Audience, Progress, SyncEntry, UserPresence};
+use crate::frame::{Audience, Progress, Signaled, SyncEntry, UserPresence};
 use crate::ids::*;
 use crate::push::{PushNotice, PushReport};
 use crate::revocation::Revocation;
@@ -181,6 +181,8 @@ pub enum ToGateway {
     },
     /// A session of another device has taken the place of a registered one, which ends (SPEC W-AUTH-6).
     Evicted { session: SessionRef },
+    /// A signal for a registered session. It may be dropped.
+    Signal { session: SessionRef, signal: Signaled },
     /// Work for the process whose [`ToRouter::PushOffer`] this node has taken. It ends with the link.
     Push { notice: PushNotice },
     /// Leaders of shards. Sent on connect and after every change.

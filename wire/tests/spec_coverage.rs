@@ -208,6 +208,12 @@ fn limits() -> String {
         ("tallies in a DIGEST", DIGEST_TALLIES_MAX.to_string()),
         ("reads in an AUDIENCE", AUDIENCE_READS_MAX.to_string()),
         ("users in an ONLINE", ONLINE_USERS_MAX.to_string()),
+        (
+            "body of a signal, and of one for all members",
+            format!("{SIGNAL_BODY_MAX} and {SIGNAL_TO_ALL_BODY_MAX} bytes"),
+        ),
+        ("members of a channel with signals for all", SIGNAL_MEMBERS_MAX.to_string()),
+        ("participants of a call", CALL_PARTICIPANTS_MAX.to_string()),
         ("mentions in a MENTIONS_PAGE", MENTIONS_PAGE_MAX.to_string()),
         ("endpoints in a GOAWAY", ENDPOINTS_MAX.to_string()),
         ("token", format!("{TOKEN_MAX} bytes")),

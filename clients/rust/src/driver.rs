@@ -467,6 +467,7 @@ impl Driver {
             | ClientEvent::Typing { .. }
             | ClientEvent::SeenBy { .. }
             | ClientEvent::Audience(_)
+            | ClientEvent::Signal(_)
             | ClientEvent::Presence(_)
             | ClientEvent::Pong { .. }
             | ClientEvent::ServerError { .. } => self.notice(event),

@@ -7,7 +7,7 @@ use throng_client_core::{CURRENT_EPOCH, Cursor, SavedState, Session, Start};
 use throng_wire::frame::{
     Ask, Channel, ChannelClass, Configure, Create, Describe, Expected, Fetch, Flag, FlagChange, Freshness,
     Join, Leave, List, Listed, Mark, Measure, MemberList, Members, MembersPage, Mentions, MentionsPage,
-    Moderate, Online, OnlineList, Open, Page, Selection, Settings, Sync, SyncEntry, Synced,
+    Moderate, Online, OnlineList, Open, Page, Selection, Settings, Signal, Sync, SyncEntry, Synced,
 };
 use throng_wire::limits::{LIST_EVENTS_MAX, MEMBERS_PAGE_MAX, MENTIONS_PAGE_MAX, SYNC_ENTRIES_MAX};
 use throng_wire::{
@@ -449,6 +449,15 @@ impl Client {
     /// [`Error::Refused`] with NOT_FOUND if the user is not a member; otherwise see [`Error`].
     pub async fn online(&self, channel: ChannelId, users: Vec<UserId>) -> Result<OnlineList, Error> {
         self.ask(Online { channel, users }).await
+    }
+
+    /// Passes a signal to the sessions that its recipients have now. It is not stored, and may be lost or doubled.
+    /// [`Client::notices`] reports those of others as [`ClientEvent::Signal`](crate::ClientEvent::Signal).
+    ///
+    /// # Errors
+    /// [`Error::Refused`] with NOT_FOUND, FORBIDDEN or LIMIT (SPEC W-SIG-1, W-SIG-2); otherwise see [`Error`].
+    pub async fn signal(&self, signal: Signal) -> Result<(), Error> {
+        self.ask(signal).await.map(drop)
     }
 
     /// Reports that the user is typing in a subscribed channel. Call it for every keystroke: the client sends at most one

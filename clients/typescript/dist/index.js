@@ -11,7 +11,7 @@ import {
   noticeOf,
   presenceOf,
   tally
-} from "./chunks/NCZQ2A3N.js";
+} from "./chunks/K63HCYU6.js";
 import {
   SignedOut
 } from "./chunks/LSY6HNDM.js";

@@ -3,10 +3,10 @@ import {
 } from "./chunks/EF77UDDX.js";
 import {
   eventOf
-} from "./chunks/ZOWFEIUB.js";
+} from "./chunks/XDWKB5EZ.js";
 import {
   addSummaries
-} from "./chunks/BOP5P4SQ.js";
+} from "./chunks/N5HCL6NY.js";
 
 // src/summaries.ts
 var NO_SENDER = 0;

@@ -1,7 +1,7 @@
 import {
   timelineWindow,
   withChanges
-} from "./chunks/VWVGR4N5.js";
+} from "./chunks/EJQBXMZH.js";
 export {
   timelineWindow,
   withChanges

@@ -8,10 +8,12 @@ import { join } from "node:path";
 const ENTRIES = [
   "index", "push", "react", "follow", "window", "custom-store", "attachments", "files/index", "bot/index", "node/index",
   "messages", "threads/index", "uploads/index", "worker", "groups", "directory/index", "summaries", "search",
+  "signals", "calls/index",
 ];
 /** Declarations that the entry points refer to. */
 const TYPES = [
   ...ENTRIES, "accounts", "api", "bot/api", "bot/token", "directory/api", "files/api", "threads/api", "uploads/api", "ids", "signed-out",
+  "calls/api", "calls/records",
 ];
 
 process.chdir(new URL("..", import.meta.url).pathname);

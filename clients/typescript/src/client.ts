@@ -16,7 +16,7 @@ import { settingsOf, writeSettings } from "./settings.js";
 import { checkOptions } from "./setup.js";
 import type { Backend, Emit, Records, Reusable, Row } from "./store.js";
 import { encodeText, toHex, varints } from "./wire/bytes.js";
-import type { Answer, Request, RequestName } from "./wire/frames.js";
+import type { Answer, Fields, Request, RequestName } from "./wire/frames.js";
 import { ALSO_IN_CHAT, Attribute, EVERYONE, Flag, Kind, Measure, MemberList, ROLES, Selection } from "./wire/values.js";
 
 /** The end of a mute or a ban that does not end. */
@@ -287,6 +287,7 @@ export class ClientView implements Client {
   readonly states = new Source<ReadonlyMap<string, Presence>>(new Map());
   declare readonly invisible: Source<boolean>;
   declare user: string | undefined;
+  declare onSignal: ((signal: Fields<"SIGNALED">) => void) | undefined;
   readonly #known = new Map<string, ChannelView>();
   declare readonly backend: Backend;
   readonly call = ((name, ...args) => this.backend.call(name, args)) as Call;
@@ -313,12 +314,14 @@ export class ClientView implements Client {
 
   /** Takes a snapshot from the engine. */
   readonly #take: Emit = (key, value) => {
-    if (key === "state") this.state.set(value);
+    if (key === "state" || key === "invisible") this[key].set(value as never);
     else if (key === "user") this.user = value;
     else if (key === "timeline") this.#known.get(value.channel)?.events.set(value.timeline);
-    else if (key === "invisible") this.invisible.set(value);
-    else if (key === "presence") for (const view of [this.presence, this.states]) view.set(value);
-    else {
+    else if (key === "signal") this.onSignal?.(value);
+    else if (key === "presence") {
+      this.presence.set(value);
+      this.states.set(value);
+    } else {
       const isAll = key === "all rows";
       this.channels.take(value, isAll);
       for (const id of isAll ? this.#known.keys() : value.map(([{ id }]) => id)) this.#showRow(id);

@@ -276,7 +276,7 @@ export class Engine implements Session, Backend {
     const meta = this.meta;
     if (meta.user && meta.user !== user) {
       // The app has switched accounts. This user must not send the messages of the other one.
-      return this.connection.close("the store belongs to another user; give each user a store, or delete it");
+      return this.connection.close("the store belongs to another user; give each user a store");
     }
     if (!meta.user) this.emit("user", (meta.user = user));
     if (meta.device && meta.device !== device) this.sender.disown();
@@ -299,6 +299,7 @@ export class Engine implements Session, Backend {
 
   frame(frame: Frame): void {
     if (this.#activity.take(frame)) return;
+    if (frame.name === "SIGNALED") return this.emit("signal", frame);
     this.summaries?.(this, frame);
     switch (frame.name) {
       case "ACK": {

@@ -4,6 +4,7 @@ export type Schema =
   | Confirmation
   | Credentials
   | Devices
+  | IceConfiguration
   | Login
   | NewAccount
   | PasswordChange
@@ -37,6 +38,16 @@ export interface Device {
   is_current: boolean;
   name?: string | null;
   refreshed: number;
+}
+export interface IceConfiguration {
+  expires_in: number;
+  ice_servers: IceServer[];
+  relay_only: boolean;
+}
+export interface IceServer {
+  credential?: string | null;
+  urls: string[];
+  username?: string | null;
 }
 export interface Tokens {
   access_token: string;

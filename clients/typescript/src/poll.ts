@@ -116,7 +116,7 @@ class Polls implements Link {
       const fields = this.#state.map(() => bytes().read(reader, 0));
       this.#state = fields.map((field, at) => (field.length ? field : this.#state[at]!));
     } catch {
-      return this.#fail(lost("the answer to a poll is malformed"), poll);
+      return this.#fail(lost("the server sent a broken frame"), poll);
     }
     this.#poll = undefined;
     this.#isAnswered = true;

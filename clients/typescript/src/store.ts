@@ -3,6 +3,7 @@
 import type { Account, ChannelInfo, ConnectionState, Presence, Store, Timeline } from "./api.js";
 import type { Calls, Engine } from "./engine.js";
 import type { SafeStorage } from "./storage.js";
+import type { Fields } from "./wire/frames.js";
 
 /**
  * `meta`, `inbox`, `c/` and the id of a channel, `s/` and the key of a send, or `b/` for the positions of a bot. Undefined
@@ -13,13 +14,14 @@ export type Entry = readonly [key: string, value: unknown];
 /** A channel with its position in the list, as in `Facts.moved`. */
 export type Row = readonly [info: ChannelInfo, moved: number];
 
-/** A new snapshot, or the changed rows of the list. */
+/** A new snapshot, the changed rows of the list, or a signal. */
 export type Update =
   | [key: "state", value: ConnectionState]
   | [key: "user", value: string | undefined]
   | [key: "rows" | "all rows", value: readonly Row[]]
   | [key: "timeline", value: { channel: string; timeline: Timeline }]
   | [key: "presence", value: ReadonlyMap<string, Presence>]
+  | [key: "signal", value: Fields<"SIGNALED">]
   | [key: "invisible", value: boolean];
 export type Emit = (...update: Update) => void;
 

@@ -44,7 +44,7 @@ export function eventOf(wired: Wired): Event {
 
 function publicKind(kind: Kind, user: string | undefined): ChannelEvent["kind"] {
   if (user) return kind === Kind.Joined ? "joined" : "left";
-  if (isChange(kind) || kind === Kind.Accepted) return "change"; // neither needs a line on a screen
+  if (isChange(kind) || kind === Kind.Call || kind === Kind.Accepted) return "change"; // none needs its own line on a screen
   return kind === Kind.Message ? "message" : "other";
 }
 

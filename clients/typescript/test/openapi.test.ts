@@ -10,7 +10,7 @@ const FILE = "src/openapi.ts";
 const BANNER = "// Generated from /v1/openapi.json by `npm run openapi`. Do not edit.";
 /** The schemas that the SDK uses. Those that they refer to are included. */
 const USED = [
-  "Confirmation", "Credentials", "Devices", "Login", "NewAccount", "PasswordChange", "People", "Problem", "ProfileChange",
+  "Confirmation", "Credentials", "Devices", "IceConfiguration", "Login", "NewAccount", "PasswordChange", "People", "Problem", "ProfileChange",
   "Profiles", "PushKey", "Refresh", "UserSettings", "UserSettingsChange",
 ];
 

@@ -61,6 +61,7 @@ impl Gateway {
                     self.handle_denial(now, key, Denial::UserSessions, "");
                 }
             }
+            ToGateway::Signal { session, signal } => self.signal(now, Key::from_u64(session.0), signal),
             ToGateway::Push { .. } => {} // only for those who have offered to send notifications
             ToGateway::Leads { shards } => self.leads(now, node, &shards),
             // For the driver, which opens the links and reports which are up.

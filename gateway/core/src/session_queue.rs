@@ -57,6 +57,7 @@ impl Lane {
             | Frame::Digest(_)
             | Frame::Lagged(_)
             | Frame::TypingUpdate(_)
+            | Frame::Signaled(_)
             | Frame::SeenBy(_) => Self::Delivery,
             _ => Self::Ordered,
         }

@@ -4,7 +4,7 @@
 //! are dropped and requests refused.
 
 use throng_base::{Instant, Key};
-use throng_wire::frame::{Progress, SeenBy, Typing};
+use throng_wire::frame::{Progress, SeenBy, Signaled, Typing};
 use throng_wire::link::ToRouter;
 use throng_wire::{ChannelId, Frame, MemberNo, NodeId, Seq, UserId};
 
@@ -97,10 +97,22 @@ impl Gateway {
         self.hub.channel_mut(index).expect("found above").subscriptions = subscriptions;
     }
 
+    /// Queues a signal. It may take twice the room of the others, and still leaves room for events (SPEC W-SIG-4).
+    pub(crate) fn signal(&mut self, now: Instant, key: Key, signal: Signaled) {
+        self.push_below(now, key, &Encoded::of(&Frame::Signaled(signal)), 2);
+    }
+
     /// Queues a frame that may be lost. Returns false if the session or the loop has too much to send already.
     pub(crate) fn hint_to(&mut self, now: Instant, key: Key, frame: &Encoded) -> bool {
+        self.push_below(now, key, frame, 4)
+    }
+
+    /// Queues a frame unless the session or the loop has used more than one of so many `parts` of its room.
+    fn push_below(&mut self, now: Instant, key: Key, frame: &Encoded, parts: usize) -> bool {
         let Some(session) = self.sessions.get(key).filter(|session| session.is_open()) else { return false };
-        if session.footprint() > self.config.queue_bytes / 4 || self.queued > self.config.queued_total / 4 {
+        if session.footprint() > self.config.queue_bytes / parts
+            || self.queued > self.config.queued_total / parts
+        {
             self.counters.hints_dropped += 1;
             return false;
         }

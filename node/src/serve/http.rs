@@ -79,6 +79,7 @@ impl HttpRole {
             rates: config.clients.of_accounts(),
             push: push(config)?,
             media: media(config),
+            calls: config.calls.clone(),
             integrations: config.integrations.clone(),
             feed: Some(FeedOptions { read_every: config.media.collect_every, shards }),
             idle: config.http_idle,

@@ -19,6 +19,8 @@ pub(crate) struct BudgetsSection {
     new_chats: Option<Budget>,
     added_people: Option<Budget>,
     uploaded_mb: Option<Budget>,
+    signals: Option<Budget>,
+    new_calls: Option<Budget>,
 }
 
 #[derive(Clone, Copy, Debug, Deserialize)]
@@ -43,6 +45,8 @@ impl BudgetsSection {
             new_chats: rate("new_chats", self.new_chats, 1, (100, 500))?,
             added_people: rate("added_people", self.added_people, 1, (1_000, 2_000))?,
             uploaded_kb: rate("uploaded_mb", self.uploaded_mb, 1_000, (1_000, 1_000))?,
+            signals: rate("signals", self.signals, 1, (1_000, 1_000_000))?,
+            new_calls: rate("new_calls", self.new_calls, 1, (20, 1_000))?,
         })
     }
 }

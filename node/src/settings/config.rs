@@ -6,8 +6,8 @@ use std::path::{Path, PathBuf};
 use std::time::Duration;
 
 use serde::Deserialize;
-use throng_api::IntegrationOptions;
 use throng_api::limits::{IDLE_DEFAULT, IDLE_MAX};
+use throng_api::{CallOptions, IntegrationOptions};
 use throng_gateway_core::limits::PHASE_TIMEOUT_DEFAULT;
 use throng_gateway_core::{GatewayConfig, Proxies};
 use throng_observability::settings::{LatencySettings, TraceSettings};
@@ -87,6 +87,7 @@ pub(crate) struct File {
     search: Option<bool>,
     push: PushSection,
     integrations: IntegrationOptions,
+    calls: CallOptions,
     tokens: TokensSection,
 }
 
@@ -281,6 +282,7 @@ pub(crate) struct Config {
     /// How notifications are sent.
     pub(crate) push: PushSettings,
     pub(crate) integrations: IntegrationOptions,
+    pub(crate) calls: CallOptions,
     /// The keys and issuers of tokens.
     pub(crate) tokens: TokenSettings,
     /// File for the bound addresses.
@@ -295,8 +297,7 @@ impl Config {
     /// # Errors
     /// [`Failure::Config`] with the wrong setting and how to fix it.
     pub(crate) fn resolve(args: &ServeArgs, file: File) -> Result<Self, Failure> {
-        let data_dir =
-            args.data_dir.clone().or(file.data_dir.clone()).unwrap_or_else(|| "throng-data".into());
+        let data_dir = args.data_dir.clone().or(file.data_dir.clone()).unwrap_or("throng-data".into());
         let roles = Roles::resolve(args.role.as_deref(), file.roles.as_deref())?;
         let number = args.node_id.or(file.cluster.node_id);
         let loops = args.loops.or(file.loops).unwrap_or_else(cores);
@@ -358,6 +359,7 @@ impl Config {
             has_search: file.search.unwrap_or(true),
             push: file.push.resolve()?,
             integrations: file.integrations,
+            calls: file.calls,
             tokens: file.tokens.resolve(&data_dir)?,
             ready_file: args.ready_file.clone(),
             ws_echo: args.ws_echo,
@@ -370,6 +372,9 @@ impl Config {
             self.integrations.private_urls.iter().position(|url| throng_push::Endpoint::check(url).is_err())
         {
             return Err(Failure::Config(format!("integrations.private_urls.{at} is not an http URL")));
+        }
+        if let Some(fault) = self.calls.fault() {
+            return Err(Failure::Config(format!("calls.{fault}")));
         }
         self.check()?;
         self.check_domain()?;
@@ -668,6 +673,9 @@ mod tests {
         ("", "[proxies]\nforwarded_for = [\"nginx\"]", "proxies.forwarded_for: \"nginx\" is not an address"),
         ("", "[limits]\nmemory_max_mb = 1", "limits.memory_max_mb is 1, but"),
         ("--public-url http://0.0.0.0", "", "discovery.public_urls: \"http://0.0.0.0\" is not"),
+        ("", "[calls]\nice_urls = ['turn://a']", "calls.ice_urls must have the form"),
+        ("", "[calls]\nice_urls = ['turn:a']", "calls.turn_secret must have"),
+        ("", "[calls]\nice_urls = ['stun:a']\nrelay_only = true", "calls.relay_only needs"),
         ("--public-url quic://a", "", "discovery.public_urls needs one URL for https"),
         ("", "[discovery]\nsession_age_max = \"1s\"", "discovery.session_age_max must be a time"),
         ("", "[drain]\nper_second = 0", "drain: a drain needs a rate"),

@@ -255,6 +255,18 @@ pub const SUBSCRIPTIONS_MAX: usize = 1 << 21;
 /// Channels of one node in which someone is typing. A list takes about 200 bytes, so 13 MB.
 pub const TYPING_CHANNELS_MAX: usize = 1 << 16;
 
+/// A participant of a call who has sent no signal for this long loses the place (SPEC W-CALL-7). *Replicated.*
+pub const CALL_SILENCE: core::time::Duration = core::time::Duration::from_secs(25);
+
+/// Participants whose last signal a loop remembers: 2¹⁸ × about 60 bytes = 16 MB. Above it, no one counts as silent.
+pub const CALL_HEARD_MAX: usize = 1 << 18;
+
+/// A call rings, and waits for its first answer, for at most this time in milliseconds. The SDKs give up after 45 s. *Replicated.*
+pub const CALL_RING_MAX_MS: u64 = 60_000;
+
+/// The cost of a signal for all members, in units of the budget. Other signals cost one for each kilobyte begun.
+pub const SIGNAL_TO_ALL_COST: usize = 8;
+
 /// Number of members above which a channel has no typing lists (SPEC W-TYP-5). Above it, changes would reach more than
 /// 500 subscribers every second.
 pub const TYPING_CHANNEL_MEMBERS_MAX: usize = 500;

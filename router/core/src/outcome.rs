@@ -31,6 +31,8 @@ pub enum Outcome {
         /// After this time, the member may send it again, milliseconds.
         wait_ms: u32,
     },
+    /// A CALL was carried out. The answer is the state of the call.
+    Call,
     /// A read mark was handled. Effects report the result.
     Read,
     /// A flag has the requested value. Effects report the result.

@@ -22,7 +22,7 @@ use crate::limits::{
     STAFF_ACTIONS,
 };
 use crate::media_state::Files;
-use crate::options::{FeedOptions, Options, Push};
+use crate::options::{CallOptions, FeedOptions, Options, Push};
 use crate::passwords::Passwords;
 use crate::poll_sessions::Sessions;
 use crate::problem::Problem;
@@ -53,6 +53,7 @@ pub(crate) struct App {
     /// Bots and incoming webhooks, by their creator.
     pub(crate) new_bots: Limiter,
     pub(crate) integrations: Integrations,
+    pub(crate) calls: CallOptions,
     pub(crate) request_ids: RequestIds,
     pub(crate) senders: Mutex<Senders>,
     pub(crate) sender_ids: SenderIds,
@@ -126,6 +127,7 @@ impl App {
             invitations: InvitationKey::new(&options.secret),
             feed: options.feed,
             discovery: options.discovery,
+            calls: options.calls,
             attempts: Attempts::new(clock, &rates)?,
             by_user: Limiter::new(clock, rates.requests_per_user)?,
             operations: Limiter::new(clock, rates.operations_per_user)?,
@@ -278,7 +280,7 @@ impl App {
             .await
     }
 
-    /// Checks that a service does not act for a user who was erased. What it stored would outlast the erasure.
+    /// Checks that a service does not act for a user who was erased. Its messages would outlast the erasure.
     pub(crate) async fn check_not_erased(&self, acting: Bearer) -> Result<(), Problem> {
         let erased = || Problem::new(Code::FORBIDDEN, "This user was erased. Use a new subject.");
         // No logout covers a token from the future.

@@ -23,6 +23,7 @@
 //! | `fair_semaphore.rs` | whose request gets a core or the database next |
 //! | `counters.rs` | what operators learn about requests and logins |
 //! | `discovery.rs` | which gateways a client should use |
+//! | `ice.rs` | which STUN and TURN servers calls use |
 //! | `logout.rs` | how logins end and tokens are revoked |
 //! | `polls/`, `poll_sessions.rs` | how requests wait for news |
 //! | `media/`, `media_state.rs` | how the files of messages are uploaded, downloaded and collected |
@@ -63,6 +64,7 @@ mod fair_semaphore;
 mod feed;
 mod files;
 mod host;
+mod ice;
 mod integration_state;
 mod integrations;
 mod jobs;
@@ -105,7 +107,8 @@ pub use discovery::{Discovery, DiscoveryOptions};
 pub use host::{Answered, Bearer, Host, Received, Uplink};
 pub use operator::{Operator, OperatorError};
 pub use options::{
-    FeedOptions, Hashing, IntegrationOptions, MediaOptions, OidcOptions, Options, Push, RateLimits,
+    CallOptions, FeedOptions, Hashing, IntegrationOptions, MediaOptions, OidcOptions, Options, Push,
+    RateLimits,
 };
 pub use poll_counters::PollCounters;
 pub use service::{Port, Service};

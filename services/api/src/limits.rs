@@ -80,6 +80,9 @@ pub const SERVICE_REQUESTS: Rate = Rate { every: Duration::from_micros(200), bur
 /// Length of a subject for which a service gets a token. Six times as much fits into a token, if JSON escapes it all.
 pub const SUBJECT_BYTES_MAX: usize = 128;
 
+/// How long credentials for TURN are valid. An allocation lasts longer, and clients ask again before they need a new one.
+pub(crate) const TURN_CREDENTIAL_LIFE: Duration = Duration::from_secs(3_600);
+
 /// A page of a tenant's channels ends once it has this many.
 pub const LISTED_CHANNELS: usize = 1_000;
 

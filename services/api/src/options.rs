@@ -50,6 +50,43 @@ impl Default for IntegrationOptions {
     }
 }
 
+/// The servers that help the devices of a call to reach each other.
+#[derive(Clone, Default, serde::Deserialize)]
+#[serde(deny_unknown_fields, default)]
+pub struct CallOptions {
+    /// URLs of STUN and TURN servers (RFC 7064, RFC 7065).
+    pub ice_urls: Vec<String>,
+    /// The secret with which the TURN servers check credentials.
+    pub turn_secret: Option<String>,
+    /// Whether clients must use only TURN.
+    pub relay_only: bool,
+}
+
+impl CallOptions {
+    /// Returns what is wrong with the options, if anything.
+    pub fn fault(&self) -> Option<&'static str> {
+        let schemes = || {
+            self.ice_urls.iter().map(|url| {
+                url.split_once(':').filter(|it| !it.1.is_empty() && !it.1.starts_with('/')).map(|it| it.0)
+            })
+        };
+        let has_turn = schemes().any(|scheme| matches!(scheme, Some("turn" | "turns")));
+        if !schemes().all(|scheme| matches!(scheme, Some("stun" | "stuns" | "turn" | "turns"))) {
+            Some("ice_urls must have the form stun:HOST:PORT, turn:HOST:PORT or turns:HOST:PORT")
+        } else if has_turn && self.turn_secret.as_ref().is_none_or(|secret| secret.len() < 24) {
+            Some("turn_secret must have at least 24 characters if there is a TURN server")
+        } else {
+            (self.relay_only && !has_turn).then_some("relay_only needs a TURN server in ice_urls")
+        }
+    }
+}
+
+impl std::fmt::Debug for CallOptions {
+    fn fmt(&self, f: &mut std::fmt::Formatter<'_>) -> std::fmt::Result {
+        f.debug_struct("CallOptions").field("ice_urls", &self.ice_urls).finish_non_exhaustive()
+    }
+}
+
 /// The OpenID provider through which people can log in.
 #[derive(Clone, Default)]
 pub struct OidcOptions {
@@ -164,6 +201,7 @@ pub struct Options {
     /// How files are stored; `None` if this server has no place for them.
     pub media: Option<MediaOptions>,
     pub integrations: IntegrationOptions,
+    pub calls: CallOptions,
     /// `None` if the host has no shards.
     pub feed: Option<FeedOptions>,
     /// How long a connection may be idle, and how long a client may take to send the head of a request; at most

@@ -39,8 +39,8 @@ use crate::polls::transport::{self, CALL_PATH, POLL_PATH};
 use crate::problem::Problem;
 use crate::webhooks::{incoming, outgoing};
 use crate::{
-    accounts, admin, channels, contacts, cors, devices, discovery, docs, files, keys, links, oidc, people,
-    preferences, presence, push,
+    accounts, admin, channels, contacts, cors, devices, discovery, docs, files, ice, keys, links, oidc,
+    people, preferences, presence, push,
 };
 
 /// Headers of every response that lacks them. Pages load nothing from other hosts, run no inline scripts and cannot be framed.
@@ -107,6 +107,7 @@ fn documented() -> OpenApiRouter<Arc<App>> {
         .routes(routes!(messages::read))
         .routes(routes!(channels::updates::updates))
         .routes(routes!(messages::mark))
+        .routes(routes!(ice::configuration))
         .routes(routes!(push::key))
         .routes(routes!(push::subscribe, push::unsubscribe))
         .routes(routes!(keys::list))

@@ -499,6 +499,7 @@ const ENDPOINTS: &[&str] = &[
     "get /v1/directory",
     "get /v1/discover",
     "get /v1/events/{id}",
+    "get /v1/ice",
     "get /v1/inbox",
     "get /v1/inbox/frames",
     "get /v1/invitations/{code}",

@@ -108,6 +108,7 @@ words! {
     Role { Reader "reader", Member "member", Admin "admin", Owner "owner" }
     MemberList { Present "present", Banned "banned", All "all" }
     PresenceStatus { Unknown "unknown", Online "online", Offline "offline" }
+    CallAction { Start "start", Join "join", Leave "leave" }
     OwnReaction { None "none", Added "added", Removed "removed" }
     ContentState { Sent "sent", Edited "edited", Erased "erased" }
     ClientRule { Retry "retry", Resume "resume", Reauthenticate "reauthenticate", GiveUp "give up" }
@@ -124,7 +125,7 @@ macro_rules! objects {
     };
 }
 objects!(Origin, Event, EventChange, ReactionCount, SyncEntry, Member, Mention, UserPresence, Tally);
-objects!((MemberNo, Progress), (PresenceStatus, ServerTs), ReadCount);
+objects!((MemberNo, Progress), (PresenceStatus, ServerTs), ReadCount, Participant);
 
 impl<'a, T: Field<'a>> Field<'a> for Option<T> {
     fn write(&self, out: &mut Writer) {

@@ -36,6 +36,8 @@ fields! {
     Flag { channel, change: flat }
     Mentions { before = 0, limit = LIMIT }
     List { channel, limit = LIMIT, selection: flat }
+    Signal { channel, user = (UserId::NIL), device = (Signal::ALL_DEVICES), call = (Seq(0)), kind, body as "data" = (Bytes::new()) }
+    Call { channel, action, is_video as "video" = false, call = (Seq(0)), party = 0 }
     Online { channel, users }
 
     Ack { channel, client_msg_id, seq, ts, duplicate }
@@ -47,6 +49,7 @@ fields! {
     SeenBy { channel, marks }
     Digest { channel, after, last, tallies }
     Audience { channel, members, online, reads }
+    Signaled { channel, user, device, call, kind, body as "data" }
     Renewed { request }
 
     Synced { cursor, more, entries }
@@ -57,6 +60,7 @@ fields! {
     Done {}
     MentionsPage { more, mentions }
     Listed { channel, more, head, events, changes }
+    CallState { channel, is_video as "video", call, participants }
     OnlineList { states }
     ResetChannel { channel, epoch, floor, head }
     ResetInbox { epoch, user_seq }
@@ -66,6 +70,7 @@ fields! {
     ReactionCount { emoji, count, is_own as "own" }
     Tally { seq, target, emoji, count, own }
     ReadCount { seq, count }
+    Participant { user, device, party }
     Mark { seq, messages }
     Progress { read, received }
     Member { member, user, role, until }
@@ -123,16 +128,17 @@ frames! {
         Hello "HELLO" Unsubscribe "UNSUBSCRIBE" Read "READ" Typing "TYPING" Ping "PING" Pong "PONG" Close "CLOSE"
         Presence "PRESENCE" Ack "ACK" Error "ERROR" Lagged "LAGGED" Reset "RESET" ReadUpdate "READ_UPDATE"
         TypingUpdate "TYPING_UPDATE" Expiring "EXPIRING" PresenceUpdate "PRESENCE_UPDATE" SeenBy "SEEN_BY"
-        Renewed "RENEWED" Digest "DIGEST" Audience "AUDIENCE"
+        Renewed "RENEWED" Digest "DIGEST" Audience "AUDIENCE" Signaled "SIGNALED"
     }
     requests {
         Fetch "FETCH" Sync "SYNC" Subscribe "SUBSCRIBE" Create "CREATE" Open "OPEN" Join "JOIN" Leave "LEAVE"
         Members "MEMBERS" Describe "DESCRIBE" Configure "CONFIGURE" Moderate "MODERATE" Flag "FLAG" Mentions "MENTIONS"
-        List "LIST" Online "ONLINE"
+        List "LIST" Online "ONLINE" Signal "SIGNAL" Call "CALL"
     }
     answers {
         Page "PAGE" Synced "SYNCED" Subscribed "SUBSCRIBED" Channel "CHANNEL" MembersPage "MEMBERS_PAGE"
         Settings "SETTINGS" Done "FLAGGED" MentionsPage "MENTIONS_PAGE" Listed "LISTED" OnlineList "ONLINE_LIST"
+        CallState "CALL_STATE"
     }
 }
 

@@ -1,5 +1,7 @@
 //! How values become flags and fields. [`layout!`] derives both directions from the declaration of a struct.
 
+use bytes::Bytes;
+
 use super::fields::{Reader, U48_MAX, Writer};
 use crate::attributes::{Attributes, AttributesRef};
 use crate::error::DecodeError;
@@ -67,7 +69,7 @@ macro_rules! layout {
                 const LEN_MIN: usize = 0 $(+ <$form as Form<$type>>::LEN_MIN)*;
 
                 fn flags(&self) -> u8 {
-                    0 $(| <$form>::flags(&self.$field))*
+                    0 $(| <$form as Form<$type>>::flags(&self.$field))*
                 }
 
                 fn write(&self, out: &mut impl Writer) {
@@ -159,6 +161,32 @@ impl<T: for<'a> Layout<'a>, const MAX: usize> Form<Vec<T>> for AtMost<MAX> {
 
     fn read(_flags: u8, fields: &mut Reader<'_>, name: &'static str) -> Result<Vec<T>, DecodeError> {
         fields.list(MAX, T::LEN_MIN, name, |fields| T::read(0, fields))
+    }
+}
+
+/// A length, and at most `MAX` bytes.
+pub(crate) struct Opaque<const MAX: usize>;
+
+impl<const MAX: usize> Form<Bytes> for Opaque<MAX> {
+    fn write(bytes: &Bytes, out: &mut impl Writer) {
+        out.bytes(bytes);
+    }
+
+    fn read(_flags: u8, fields: &mut Reader<'_>, name: &'static str) -> Result<Bytes, DecodeError> {
+        fields.bytes_max(MAX, name).map(Bytes::copy_from_slice)
+    }
+}
+
+/// A length, and at most `MAX` bytes of UTF-8.
+pub(crate) struct Text<const MAX: usize>;
+
+impl<T: AsRef<str> + for<'a> From<&'a str>, const MAX: usize> Form<T> for Text<MAX> {
+    fn write(text: &T, out: &mut impl Writer) {
+        out.text(text.as_ref());
+    }
+
+    fn read(_flags: u8, fields: &mut Reader<'_>, name: &'static str) -> Result<T, DecodeError> {
+        fields.text(MAX, name).map(T::from)
     }
 }
 

@@ -12,6 +12,7 @@
 mod audience;
 mod auth;
 mod blobs;
+mod call;
 pub(crate) mod channel;
 pub(crate) mod codec;
 mod control;
@@ -40,6 +41,7 @@ mod rows;
 mod search;
 mod settings;
 mod shared;
+mod signal;
 mod split;
 mod subscribe;
 mod sync;
@@ -52,6 +54,7 @@ pub use auth::{Auth, Hello, Welcome};
 pub use blobs::{
     AddBlob, Blob, CheckBlob, Collected, ListReleased, ReleaseBlob, Released, SetPhoto, Usage, Used,
 };
+pub use call::{Call, CallAction, CallState, CallStatus, CallUpdate, Participant};
 pub use channel::{Channel, ChannelClass, Create, Join, Leave, Open};
 pub use codec::{FLAG_EXTENSION, FrameType, REQUEST_TYPES, Unknown, request_of};
 pub use control::{Close, ErrorFrame, ErrorScope, Goaway, Ping, Pong};
@@ -80,6 +83,7 @@ pub use rows::{Ask, Callers, Expected, OpInfo, OpKind};
 pub use search::{ChatList, Chats, Hits, Search};
 pub use settings::{Configure, Describe, Measure, Moderate, Settings};
 pub use shared::{SharePage, SharedPage};
+pub use signal::{Signal, Signaled};
 pub use split::{Split, split};
 pub use subscribe::{Subscribe, Subscribed, Unsubscribe};
 pub use sync::{Consent, Sync, SyncEntry, Synced, UnreadReplies};

@@ -23,6 +23,8 @@ requests! {
     0x1c Flag           "FLAG"          Anyone    caller   Command  Done,                             0;
     0x1d Mentions       "MENTIONS"      Anyone    caller   Read     MentionsPage,                     MENTIONS_PAGE_MAX * 32;
     0x20 List           "LIST"          Anyone    channel  Read     Listed,                           FRAME;
+    0x22 Signal         "SIGNAL"        Anyone    channel  Read     Done,                             0;
+    0x23 Call           "CALL"          Anyone    channel  Command  CallState,                        CALL_PARTICIPANTS_MAX * 32;
     0x24 Online         "ONLINE"        Anyone    channel  Read     OnlineList,                       ONLINE_USERS_MAX * 7;
 
     0x80 Register       "REGISTER"      Gateways  caller   Read     Registered,                       0;
@@ -79,6 +81,7 @@ answers! {
     0x5c Done         "FLAGGED";
     0x5d MentionsPage "MENTIONS_PAGE";
     0x60 Listed       "LISTED";
+    0x63 CallState    "CALL_STATE";
     0x64 OnlineList   "ONLINE_LIST";
 
     0xc0 Published    "PUBLISHED";

@@ -1,8 +1,6 @@
 //! The requests with which the HTTP service searches messages (decision 0110).
 
-use super::fields::{Reader, Writer};
-use super::layout::{AtMost, Form, Limit, layout, simple};
-use crate::error::DecodeError;
+use super::layout::{AtMost, Limit, Text, layout, simple};
 use crate::ids::{ChannelId, MessageId, ServerTs, Slot, UserId};
 use crate::limits::{CHATS_MAX, QUERY_BYTES_MAX, SEARCH_CHANNELS_MAX, SEARCH_HITS_MAX};
 
@@ -21,7 +19,7 @@ layout! {
     pub struct Search {
         slot: Slot,
         /// As it was typed. The other fields take the place of the operators with names and dates.
-        query: String as QueryText,
+        query: String as Text<QUERY_BYTES_MAX>,
         sender: Option<UserId>,
         /// Only messages from this time on.
         since: ServerTs,
@@ -39,18 +37,6 @@ layout! {
         messages: Vec<MessageId> as AtMost<{ SEARCH_HITS_MAX + 1 }>,
         /// False if the index is behind, or the time was up.
         is_complete: bool,
-    }
-}
-
-struct QueryText;
-
-impl Form<String> for QueryText {
-    fn write(text: &String, out: &mut impl Writer) {
-        out.text(text);
-    }
-
-    fn read(_flags: u8, fields: &mut Reader<'_>, name: &'static str) -> Result<String, DecodeError> {
-        fields.text(QUERY_BYTES_MAX, name).map(Into::into)
     }
 }
 

@@ -93,6 +93,7 @@ frames! {
     0x49 Expiring       "EXPIRING"        Server  Expiring;
     0x4a Digest         "DIGEST"          Server  Digest;
     0x4b Audience       "AUDIENCE"        Server  Audience;
+    0x4c Signaled       "SIGNALED"        Server  Signaled;
     0x58 PresenceUpdate "PRESENCE_UPDATE" Server  PresenceUpdate;
     0x5e SeenBy         "SEEN_BY"         Server  SeenBy;
     0x61 Renewed        "RENEWED"         Server  Renewed;

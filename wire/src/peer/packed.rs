@@ -108,6 +108,7 @@ notices! {
     14 Gateways { gateways as AtMost<GATEWAYS_MAX> }
     15 Counted { channel, seq, count }
     16 Audience { summary, is_news }
+    17 Signal { session, signal }
     20 Push { notice }
 }
 

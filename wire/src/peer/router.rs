@@ -7,9 +7,9 @@ use super::packed::notices;
 use crate::error::DecodeError;
 use crate::frame::channel::Known;
 use crate::frame::fields::{Reader, Writer};
-use crate::frame::layout::{AtMost, Form, layout, simple};
-use crate::frame::{ChannelClass, Mark, Progress, UserPresence};
-use crate::ids::{ChannelId, NodeId, Seq, ServerTs, ShardId, Tenant, UserId};
+use crate::frame::layout::{AtMost, Form, Opaque, layout, simple};
+use crate::frame::{ChannelClass, Mark, Progress, Signaled, UserPresence};
+use crate::ids::{ChannelId, DeviceId, NodeId, Seq, ServerTs, ShardId, Tenant, UserId};
 use crate::limits::{
     MENTION_SENDERS_MAX, MENTIONS_MAX, MENTIONS_OF_ALL_MAX, META_BYTES_MAX, ONLINE_USERS_MAX, OWN_RUNS_MAX,
     PEER_DECISIONS_MAX, PEER_ROWS_MAX, RETRACTIONS_MAX, SILENT_RUNS_MAX, THREAD_REPLIES_WEIGHT_MAX,
@@ -296,6 +296,17 @@ pub enum RouterMessage {
         /// Those of whom the node knows something.
         users: Vec<UserPresence>,
     },
+    /// A signal that the shard of its channel has checked, for the shard of a recipient. It may be lost.
+    Signal {
+        tenant: Tenant,
+        /// The recipient.
+        user: UserId,
+        /// As in [`crate::frame::Signal`].
+        device: DeviceId,
+        /// Whether it is the ring of a call.
+        is_ring: bool,
+        signal: Signaled,
+    },
     /// Reports a shard's leader, in answer to a message that only the leader can handle.
     LeaderIs {
         shard: ShardId,
@@ -374,8 +385,9 @@ notices! {
     5 WhoIsOnline { ticket as Fixed, tenant, viewer, users as AtMost<ONLINE_USERS_MAX> }
     6 Online { ticket as Fixed, users as AtMost<ONLINE_USERS_MAX> }
     7 LeaderIs { shard, leader }
-    8 Meta { ticket as Fixed, command as MetaBytes }
-    9 MetaAnswer { ticket as Fixed, answer as MetaBytes }
+    8 Meta { ticket as Fixed, command as Opaque<META_BYTES_MAX> }
+    9 MetaAnswer { ticket as Fixed, answer as Opaque<META_BYTES_MAX> }
+    10 Signal { tenant, user, device, is_ring, signal }
 }
 
 simple! {
@@ -413,17 +425,5 @@ impl Form<u64> for Fixed {
 
     fn read(_flags: u8, fields: &mut Reader<'_>, _name: &'static str) -> Result<u64, DecodeError> {
         fields.u64()
-    }
-}
-
-struct MetaBytes;
-
-impl Form<Bytes> for MetaBytes {
-    fn write(bytes: &Bytes, out: &mut impl Writer) {
-        out.bytes(bytes);
-    }
-
-    fn read(_flags: u8, fields: &mut Reader<'_>, name: &'static str) -> Result<Bytes, DecodeError> {
-        fields.bytes_max(META_BYTES_MAX, name).map(Bytes::copy_from_slice)
     }
 }

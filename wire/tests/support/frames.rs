@@ -294,6 +294,51 @@ fn changes() -> BoxedStrategy<Vec<Option<EventChange>>> {
     vec(proptest::option::of(change), 0..12).boxed()
 }
 
+pub(crate) fn signaled() -> BoxedStrategy<Signaled> {
+    let (device, body) = (any::<u64>().prop_map(DeviceId), bytes(80).prop_map(Into::into));
+    any_of!(Signaled {
+        channel: channel(),
+        user: user(),
+        device: device,
+        call: seq(),
+        kind: text().prop_map(Into::into),
+        body: body
+    })
+}
+
+fn call_op() -> impl Strategy<Value = Op> {
+    let action = proptest::sample::select(vec![CallAction::Start, CallAction::Join, CallAction::Leave]);
+    prop_oneof![
+        signaled().prop_map(|Signaled { channel, user, device, call, kind, body }| Signal {
+            channel,
+            user,
+            device,
+            call,
+            kind,
+            body
+        }
+        .into()),
+        any_of!(Call {
+            channel: channel(),
+            action: action,
+            is_video: flag(),
+            call: seq(),
+            party: any::<u32>()
+        }),
+    ]
+}
+
+fn call_state() -> BoxedStrategy<Answer> {
+    let participant: BoxedStrategy<Participant> =
+        any_of!(Participant { user: user(), device: any::<u64>().prop_map(DeviceId), party: any::<u32>() });
+    any_of!(CallState {
+        channel: channel(),
+        is_video: flag(),
+        call: seq(),
+        participants: vec(participant, 0..=4)
+    })
+}
+
 /// Any request that is a frame.
 pub(crate) fn client_op() -> impl Strategy<Value = Op> {
     let fetch = any_of!(Fetch {
@@ -320,6 +365,7 @@ pub(crate) fn client_op() -> impl Strategy<Value = Op> {
         any_of!(Configure { channel: channel(), changes: attributes() }),
         any_of!(Moderate { channel: channel(), user: user(), measure: measure() }),
         any_of!(Online { channel: channel(), users: users() }),
+        call_op(),
     ]
 }
 
@@ -358,6 +404,7 @@ pub(crate) fn client_answer() -> impl Strategy<Value = Answer> {
         any_of!(Channel { channel: channel(), class: class(), head: seq(), member: member() }),
         any_of!(MembersPage { channel: channel(), more: flag(), members: vec(listed(), 0..8) }),
         any_of!(OnlineList { states: vec(state, 0..6) }),
+        call_state(),
         any_of!(ResetChannel { channel: channel(), epoch: epoch(), floor: seq(), head: seq() }),
         any_of!(ResetInbox { epoch: epoch(), user_seq: user_seq() }),
     ]
@@ -443,6 +490,7 @@ fn hint_frame() -> impl Strategy<Value = Frame<'static>> {
     prop_oneof![
         digest,
         audience().prop_map(Frame::Audience),
+        signaled().prop_map(Frame::Signaled),
         unsubscribe,
         read,
         read_update,

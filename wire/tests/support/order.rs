@@ -145,6 +145,7 @@ impl Order {
             | Frame::SeenBy(_)
             | Frame::Digest(_)
             | Frame::Audience(_)
+            | Frame::Signaled(_)
             | Frame::PresenceUpdate(PresenceUpdate { request: None, .. })
             | Frame::Expiring(_)
             | Frame::Goaway(_) => true,

@@ -14,7 +14,7 @@ use throng_wire::*;
 
 use super::frames::{
     any_of, attributes, audience, channel, class, client_answer, client_op, entry, epoch, event, flag, kind,
-    limit, mark, marks, member, number, presence, progress, sent, seq, ts, user, user_seq, users,
+    limit, mark, marks, member, number, presence, progress, sent, seq, signaled, ts, user, user_seq, users,
 };
 
 fn bytes() -> impl Strategy<Value = Bytes> {
@@ -348,6 +348,7 @@ fn to_gateway() -> impl Strategy<Value = ToGateway> {
             .prop_map(|(session, is_hidden)| ToGateway::ReadsHidden { session: SessionRef(session), is_hidden }),
         1 => (any::<u64>(), vec(user(), 0..5))
             .prop_map(|(session, users)| ToGateway::Blockers { session: SessionRef(session), users }),
+        1 => (any::<u64>(), signaled()).prop_map(|(session, signal)| ToGateway::Signal { session: SessionRef(session), signal }),
         1 => push_notice().prop_map(|notice| ToGateway::Push { notice }),
         1 => any::<u64>().prop_map(|session| ToGateway::Evicted { session: SessionRef(session) }),
         1 => (any::<u64>(), revocation())
@@ -479,6 +480,15 @@ fn router_message() -> impl Strategy<Value = RouterMessage> {
         }),
         (shard(), any::<u64>())
             .prop_map(|(shard, leader)| RouterMessage::LeaderIs { shard, leader: NodeId(leader) }),
+        (tenant(), user(), any::<u64>().prop_map(DeviceId), flag(), signaled()).prop_map(
+            |(tenant, user, device, is_ring, signal)| RouterMessage::Signal {
+                tenant,
+                user,
+                device,
+                is_ring,
+                signal
+            }
+        ),
         (any::<u64>(), bytes()).prop_map(|(ticket, command)| RouterMessage::Meta { ticket, command }),
         (any::<u64>(), bytes()).prop_map(|(ticket, answer)| RouterMessage::MetaAnswer { ticket, answer }),
     ]

@@ -236,6 +236,15 @@ def valid(m):
     seen = [{key: user[key] for key in ("status", "last_active_at")} for user in (there, unclear)]
     add("online-list", "W-PRES-8", "ONLINE_LIST", request=9, states=seen)
 
+    cursor = {"channel": m.CHANNEL, "call": 0, "kind": "cursor", "body": "0207"}
+    add("signal", "W-SIG-1", "SIGNAL", request=9, user=m.USER_B, device="00" * 8, **cursor)
+    add("signaled", "W-SIG-3", "SIGNALED", user=m.USER_A, device="d1" * 8, **cursor)
+    add("call", "W-CALL-1", "CALL", video=True, request=9, channel=m.CHANNEL, action="start", call=0, party=5)
+    add("call-leave", "W-CALL-4", "CALL", video=False, request=9, channel=m.CHANNEL, action="leave", call=7, party=2**32 - 1)
+    caller = {"user": m.USER_A, "device": "d1" * 8, "party": 5}
+    add("call-state", "W-CALL-1", "CALL_STATE", video=True, request=9, channel=m.CHANNEL, call=7, participants=[caller])
+    add("call-state-ended", "W-CALL-4", "CALL_STATE", video=False, request=9, channel=m.CHANNEL, call=0, participants=[])
+
     add("goaway", "W-GO-1", "GOAWAY", after_ms=3000, endpoints=["wss://b.example/v1/ws"], ticket="746b")
     add("goaway-bare", "W-GO-1", "GOAWAY", after_ms=0, endpoints=[], ticket="")
     add("close", "W-CLOSE-1", "CLOSE", code=1, rule="resume", retry_after_ms=0, reason="bye")

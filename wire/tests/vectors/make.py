@@ -70,6 +70,8 @@ WRITE = {
     "tallies": lambda value: items(value, [
         ("seq", "varint"), ("target", "varint"), ("emoji", "text"), ("count", "varint"), ("own", "own")]),
     "reads": lambda value: items(value, [("seq", "varint"), ("count", "varint")]),
+    "action": lambda value: bytes([["start", "join", "leave"].index(value)]),
+    "participants": lambda value: items(value, [("user", "id"), ("device", "device"), ("party", "varint")]),
     "entries": lambda value: varint(len(value)) + b"".join(map(entry, value)),
     "events": lambda value: varint(len(value)) + b"".join(map(event, value)),
     "numbered_events": lambda value: varint(len(value)) + b"".join(varint(one["seq"]) + event(one) for one in value),
@@ -143,6 +145,7 @@ def reaction(adds, emoji):
 
 REQUEST = ("request", "varint")
 ID = ("channel", "id")
+SIGNAL = [ID, ("user", "id"), ("device", "device"), ("call", "varint"), ("kind", "text"), ("body", "bytes")]
 PLAIN = {  # types without flags, whose fields follow one another
     "HELLO": (0x01, [("version_min", "varint"), ("version_max", "varint"), ("client", "text")]),
     "UNSUBSCRIBE": (0x04, [ID]),
@@ -154,6 +157,8 @@ PLAIN = {  # types without flags, whose fields follow one another
     "DESCRIBE": (0x19, [REQUEST, ID]),
     "CONFIGURE": (0x1A, [REQUEST, ID, ("settings", "settings")]),
     "MENTIONS": (0x1D, [REQUEST, ("before", "varint"), ("limit", "varint")]),
+    "SIGNAL": (0x22, [REQUEST, *SIGNAL]),
+    "SIGNALED": (0x4C, SIGNAL),
     "ONLINE": (0x24, [REQUEST, ID, ("users", "ids")]),
     "ONLINE_LIST": (0x64, [REQUEST, ("states", "states")]),
     "FLAG": (0x1C, [REQUEST, ID, ("flag", "u8"), ("value", "varint")]),
@@ -184,6 +189,8 @@ FLAGGED = {  # types with a single flag, 0x01, which is shown as a field
     "SYNC": (0x11, "newest", [REQUEST, ("after", "varint"), ("epoch", "varint"), ("limit", "varint")]),
     "SUBSCRIBE": (0x12, "digests", [REQUEST, ID, ("after", "varint"), ("epoch", "varint")]),
     "PRESENCE": (0x18, "invisible", [REQUEST, ("users", "ids")]),
+    "CALL": (0x23, "video", [REQUEST, ID, ("action", "action"), ("call", "varint"), ("party", "varint")]),
+    "CALL_STATE": (0x63, "video", [REQUEST, ID, ("call", "varint"), ("participants", "participants")]),
     "ACK": (0x41, "duplicate", [ID, ("client_msg_id", "varint"), ("seq", "varint"), ("ts", "u48")]),
     "SYNCED": (0x51, "more", [REQUEST, ("cursor", "varint"), ("entries", "entries")]),
     "MENTIONS_PAGE": (0x5D, "more", [REQUEST, ("mentions", "mentions")]),

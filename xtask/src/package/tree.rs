@@ -17,11 +17,12 @@ pub(super) const PROGRAMS: [&str; 2] = ["throng-node", "throng-loadgen"];
 /// The beginnings of the names of glibc's libraries.
 const GLIBC: [&str; 3] = ["libc.so.", "libm.so.", "ld-linux"];
 
-const EXAMPLES: [&str; 7] = [
+const EXAMPLES: [&str; 8] = [
     "throng.service",
     "throng.toml",
     "compose.yaml",
     "nginx",
+    "turnserver.conf",
     "prometheus.yml",
     "alerts.yml",
     "grafana-dashboard.json",

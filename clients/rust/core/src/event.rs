@@ -207,6 +207,8 @@ pub enum ClientEvent {
     },
     /// How many members of a subscribed channel have it open and have read it. See [`crate::Config::digests`].
     Audience(throng_wire::frame::Audience),
+    /// A member has sent a signal to this device. It needs no subscription.
+    Signal(throng_wire::frame::Signaled),
     /// The presence of a watched user, when it is first known and after each change. See [`crate::Client::watch`]. For
     /// a user who is online, `last_active_at` is the time of the report.
     Presence(UserPresence),

@@ -3,6 +3,7 @@
 mod discovery;
 mod fallback;
 mod proxy;
+mod signals;
 mod store;
 
 use std::path::PathBuf;

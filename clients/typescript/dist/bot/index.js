@@ -1,7 +1,7 @@
 import {
   ChannelView,
   isOpen
-} from "../chunks/NCZQ2A3N.js";
+} from "../chunks/K63HCYU6.js";
 import {
   SignedOut
 } from "../chunks/LSY6HNDM.js";
@@ -10,7 +10,7 @@ import {
 } from "../chunks/7YWJITPW.js";
 import {
   EVERYONE
-} from "../chunks/US7C3BRQ.js";
+} from "../chunks/BS7HCGMW.js";
 import {
   checkType
 } from "../chunks/3LSCTP6X.js";

@@ -1,7 +1,7 @@
 import {
   sendFiles,
   shorten
-} from "../chunks/QQKYDYUB.js";
+} from "../chunks/C6GMWQ46.js";
 import {
   exchange
 } from "../chunks/6O5FS3EJ.js";

@@ -3,7 +3,7 @@ import {
 } from "../chunks/6ZCPUOGO.js";
 import {
   withChanges
-} from "../chunks/VWVGR4N5.js";
+} from "../chunks/EJQBXMZH.js";
 import {
   checkId,
   checkNumber

@@ -5,10 +5,10 @@ import {
 import {
   ChannelView,
   Source
-} from "../chunks/NCZQ2A3N.js";
+} from "../chunks/K63HCYU6.js";
 import {
   sendFiles
-} from "../chunks/QQKYDYUB.js";
+} from "../chunks/C6GMWQ46.js";
 import {
   checkId,
   checkIds,

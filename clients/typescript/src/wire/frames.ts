@@ -1,4 +1,4 @@
-/** The frames of SPEC §6 to §17. Names and numbers are those of the specification. */
+/** The frames of SPEC §6 to §21. Names and numbers are those of the specification. */
 
 import { Reader, WireError, Writer, check, varints } from "./bytes.js";
 import { Code, RuleNo } from "./codes.js";
@@ -230,7 +230,21 @@ const summaryLayouts = () => ({
   }),
   AUDIENCE: layout(0x4b, { channel: id, members: varint32, online: varint32, reads: list(32, struct({ seq: varint, count: varint32 })) }),
 });
-type Layouts = typeof LAYOUTS & ReturnType<typeof summaryLayouts>;
+
+/** The same for {@link addSignals}. */
+function signalLayouts() {
+  const signal = { channel: id, user: id, device, call: varint, kind: text, body: bytes(16_384) };
+  const call = { video: flag(1), request: varint, channel: id };
+  return {
+    SIGNAL: layout(0x22, { request: varint, ...signal }),
+    CALL: layout(0x23, { ...call, action: oneOf(["start", "join", "leave"]), call: varint, party: varint32 }),
+    SIGNALED: layout(0x4c, signal),
+    CALL_STATE: layout(0x63, { ...call, call: varint, participants: list(4, struct({ user: id, device, party: varint32 })) }),
+  };
+}
+const SIGNAL_ANSWERS = { SIGNAL: "FLAGGED", CALL: "CALL_STATE" } as const;
+
+type Layouts = typeof LAYOUTS & ReturnType<typeof summaryLayouts> & ReturnType<typeof signalLayouts>;
 
 /** The frame that answers each request. */
 const ANSWERS = {
@@ -238,31 +252,40 @@ const ANSWERS = {
   LEAVE: "CHANNEL", MEMBERS: "MEMBERS_PAGE", PRESENCE: "PRESENCE_UPDATE", DESCRIBE: "SETTINGS", CONFIGURE: "CHANNEL",
   MODERATE: "CHANNEL", FLAG: "FLAGGED", MENTIONS: "MENTIONS_PAGE", LIST: "LISTED", ONLINE: "ONLINE_LIST",
 } as const;
+type Answers = typeof ANSWERS & typeof SIGNAL_ANSWERS;
 
 export type FrameName = keyof Layouts;
 /** The fields of each frame. */
 export type Fields<N extends FrameName> = ValueOf<Layouts[N]>;
 export type Frame<N extends FrameName = FrameName> = { [K in N]: { name: K } & Fields<K> }[N];
 
-export type RequestName = keyof typeof ANSWERS;
+export type RequestName = keyof Answers;
 /** The fields of a request, without its number. */
 export type Request<N extends RequestName> = { [K in RequestName]: Omit<Fields<K>, "request"> }[N];
 /** The answer to a request that was not refused. One with a cursor may get RESET. */
 export type Answer<N extends RequestName> = Frame<
-  (typeof ANSWERS)[N] | (N extends "FETCH" | "SYNC" | "SUBSCRIBE" ? "RESET" : never)
+  Answers[N] | (N extends "FETCH" | "SYNC" | "SUBSCRIBE" ? "RESET" : never)
 >;
 
 const BY_TYPE = new Map(Object.entries(LAYOUTS).map(([name, { type }]) => [type, name as FrameName]));
 
+function add(layouts: Partial<Layouts>): void {
+  for (const [name, { type }] of Object.entries(Object.assign(LAYOUTS, layouts))) BY_TYPE.set(type, name as FrameName);
+}
+
 /** Lets the codec read and write DIGEST and AUDIENCE. */
-export function addSummaries(): void {
-  for (const [name, { type }] of Object.entries(Object.assign(LAYOUTS, summaryLayouts()))) BY_TYPE.set(type, name as FrameName);
+export const addSummaries = (): void => add(summaryLayouts());
+
+/** Lets it read and write the frames of signals and calls. */
+export function addSignals(): void {
+  add(signalLayouts());
+  Object.assign(ANSWERS, SIGNAL_ANSWERS);
 }
 
 /** Whether a frame may answer a request of this name. */
 export function isAnswer(frame: Frame, request: RequestName): boolean {
   if (frame.name === "RESET") return frame.about === (request === "SYNC" ? About.Inbox : About.Channel);
-  return frame.name === "ERROR" || frame.name === ANSWERS[request];
+  return frame.name === "ERROR" || frame.name === (ANSWERS as Answers)[request];
 }
 
 /** Encodes a frame, length included. */

@@ -11,6 +11,8 @@ export const enum Kind {
   Settings = 6,
   Role = 7,
   Pin = 8,
+  /** A call has changed or ended (W-CALL-2). */
+  Call = 9,
   /** Completes a `joined` (W-CON-4). */
   Accepted = 10,
   /** The channel was deleted. */
@@ -25,6 +27,8 @@ export const MEMBERSHIP_BYTES = 20;
 
 /** Attributes whose value is the number of an event, or several numbers. */
 export const enum Attribute { Target = 1, Thread, ReplyTo, Mentions }
+/** The attribute of a message that began a call. */
+export const CALL_ATTRIBUTE = 8;
 /** Follows the number in {@link Attribute.Thread} if the reply is also in the chat. */
 export const ALSO_IN_CHAT = 1;
 /** The member number that mentions all members. */

@@ -10,6 +10,7 @@
 
 use throng_base::planted::{Bug, is_planted};
 use throng_storage_core::state::{StateRead, Table};
+use throng_wire::attributes::CALL;
 use throng_wire::code::Code;
 use throng_wire::emoji::is_same;
 use throng_wire::event::{Event, EventKind, Origin};
@@ -77,8 +78,11 @@ impl Channel {
             return Ok(Err(Code::NO_TARGET));
         };
         let operation = match (action, target.event.sender == number) {
-            (Action::Edit { .. }, true) => Operation::EditOwn,
-            (Action::Edit { .. }, false) => Operation::EditOther,
+            // The text of a call is the server's, and apps do not show it.
+            (Action::Edit { .. }, true) if target.event.attributes.as_ref().get(CALL).is_none() => {
+                Operation::EditOwn
+            }
+            (Action::Edit { .. }, _) => Operation::EditOther,
             (Action::Delete { .. }, true) => Operation::DeleteOwn,
             (Action::Delete { .. }, false) => Operation::DeleteOther,
             // The members of a direct channel are equal.

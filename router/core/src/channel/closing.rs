@@ -46,7 +46,7 @@ impl Channel {
     }
 
     fn close_as(&mut self, ts: ServerTs, actor: MemberNo) -> Outcome {
-        self.settings = Settings::erased();
+        (self.settings, self.call) = (Settings::erased(), None);
         let seq = self.append_own(ts, EventKind::CLOSED, actor, Bytes::new());
         self.closed = Some(Box::new((seq, actor, MemberNo(0))));
         Outcome::Stored

@@ -6,12 +6,14 @@
 //!   create, join, leave ─────► allowed? ─► append JOINED or LEFT
 //!   configure, moderate ─────► allowed? ─► append SETTINGS or ROLE
 //!   accept, decline ─────────► still invited? ─► append ACCEPTED or LEFT
+//!   call ────────────────────► allowed? ─► append a message or CALL, change the participants
 //!   block, unblock ──────────► change the list of users who have blocked the other
 //! ```
 //!
 //! It uses no clock and no randomness: the result depends only on the rows and the entry (contract C1).
 
 mod blocks;
+mod calls;
 mod chain;
 mod change;
 mod changes;
@@ -85,6 +87,7 @@ pub(crate) struct Channel {
     pub(crate) is_held: bool,
     /// Set once an owner has deleted the channel.
     closed: Option<Box<closing::Closed>>,
+    call: Option<Box<calls::Ongoing>>,
     /// Whether the members' inboxes know the channel as large: its events do not move their rows.
     pub(crate) is_large: bool,
     /// Members of a direct channel who have blocked the other. Invariant: at most two, sorted.
@@ -149,6 +152,7 @@ impl Channel {
             floor_chain: [0; 16],
             is_held: false,
             closed: None,
+            call: None,
             is_large: false,
             blockers: Vec::new(),
             last_ts: ServerTs(0),
@@ -291,7 +295,8 @@ impl Channel {
     /// Approximate memory used by the object, without its recent events.
     pub(crate) fn bytes(&self) -> usize {
         let rows = self.members.bytes() + self.settings.bytes() + self.devices.bytes() + self.changes.bytes();
-        size_of::<Self>() + rows + size_of_val(self.silent.runs())
+        let call = self.call.as_ref().map_or(0, |_| calls::Ongoing::BYTES);
+        size_of::<Self>() + rows + call + size_of_val(self.silent.runs())
     }
 }
 

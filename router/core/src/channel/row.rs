@@ -34,6 +34,8 @@ const SILENT: u8 = 16;
 const CLOSED: u8 = 32;
 /// The number of the newest changed message follows.
 const CHANGED: u8 = 64;
+/// The call follows.
+const CALL: u8 = 128;
 
 impl Channel {
     /// Reads a channel; `None` if it does not exist.
@@ -114,7 +116,8 @@ impl Channel {
         let closed = if self.is_closed() { CLOSED } else { 0 };
         let changed = if self.last_changed == Seq(0) { 0 } else { CHANGED };
         let held = if self.is_held { HELD } else { 0 };
-        out.put_u8(changed | closed | settings | blocked | large | silent | held);
+        let call = if self.call.is_some() { CALL } else { 0 };
+        out.put_u8(call | changed | closed | settings | blocked | large | silent | held);
         if blocked != 0 {
             out.put_u8(self.blockers.len() as u8);
             self.blockers.iter().for_each(|user| out.put_slice(&user.0));
@@ -127,6 +130,7 @@ impl Channel {
         if changed != 0 {
             put_var(out, self.last_changed.0);
         }
+        self.call.iter().for_each(|call| call.put(out));
     }
 }
 
@@ -173,9 +177,6 @@ fn decode_head(id: ChannelId, row: &[u8], keyed: Keyed, shards: u32) -> Result<(
     channel.chain = reader.array("channel.chain")?;
     channel.floor_chain = reader.array("channel.floor_chain")?;
     let flags = reader.u8("channel.flags")?;
-    if flags & !(HELD | SETTINGS | BLOCKED | LARGE | SILENT | CLOSED | CHANGED) != 0 {
-        return Err(Corrupt("channel.flags"));
-    }
     (channel.is_held, channel.is_large) = (flags & HELD != 0, flags & LARGE != 0);
     if flags & BLOCKED != 0 {
         let count = reader.u8("channel.blockers")?;
@@ -195,6 +196,9 @@ fn decode_head(id: ChannelId, row: &[u8], keyed: Keyed, shards: u32) -> Result<(
     }
     if flags & CHANGED != 0 {
         channel.last_changed = Seq(reader.var("channel.changed")?);
+    }
+    if flags & CALL != 0 {
+        channel.call = Some(Box::new(Field::read(&mut reader, "channel.call")?));
     }
     if channel.floor == Seq(0) || channel.floor > channel.head.next() {
         return Err(Corrupt("channel.floor"));

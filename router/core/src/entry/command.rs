@@ -2,7 +2,9 @@
 
 use bytes::Bytes;
 use throng_wire::event::EventKind;
-use throng_wire::frame::{Blob, ChannelClass, Consumer, FeedCursor, FlagChange, Invitation, Mark, Measure};
+use throng_wire::frame::{
+    Blob, CallAction, ChannelClass, Consumer, FeedCursor, FlagChange, Invitation, Mark, Measure, Participant,
+};
 use throng_wire::ids::{
     BlobId, ChannelId, ClientMsgId, DeviceId, MemberNo, Seq, ServerTs, ShardId, Tenant, UserId,
 };
@@ -137,6 +139,8 @@ commands! {
     40 Depart(Close) depart;
     /// Empties the inbox of that person for good.
     41 EraseInbox((Tenant, UserId)) erase_inbox;
+    /// Begins, joins or leaves the call of a channel.
+    42 Call(Call) call;
 }
 
 layouts! {
@@ -168,6 +172,20 @@ layouts! {
     Redeem { channel, tenant, user, invitation }
     Close { channel, tenant, user }
     EraseMessages { channel, tenant, user, messages }
+    Call { channel, tenant, participant, action, is_video, call, silent }
+}
+
+/// A [`throng_wire::frame::Call`].
+#[derive(Clone, Debug, PartialEq, Eq)]
+pub struct Call {
+    pub channel: ChannelId,
+    pub tenant: Tenant,
+    pub participant: Participant,
+    pub action: CallAction,
+    pub is_video: bool,
+    pub call: Seq,
+    /// The participants whom the leader has not heard for [`crate::limits::CALL_SILENCE`].
+    pub silent: Vec<UserId>,
 }
 
 /// Messages of a present or former member.

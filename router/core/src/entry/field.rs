@@ -2,7 +2,8 @@
 
 use bytes::BufMut;
 use throng_wire::frame::{
-    Blob, ChangeKinds, ChannelClass, Consumer, FeedCursor, FlagChange, Invitation, Mark, Measure, Role,
+    Blob, CallAction, ChangeKinds, ChannelClass, Consumer, FeedCursor, FlagChange, Invitation, Mark, Measure,
+    Participant, Role,
 };
 use throng_wire::ids::{
     BlobId, ChannelId, DeviceId, Epoch, MemberNo, Seq, ServerTs, ShardId, Tenant, UserId,
@@ -91,6 +92,7 @@ layouts! {
     ThreadReply { first, author, reply, sender, is_in_chat, is_silent, mentions_all, mentioned, invited }
     FeedCursor { epoch, bucket, is_scan, after }
     Invitation { inviter, head }
+    Participant { user, device, party }
 }
 
 converted! {
@@ -111,6 +113,7 @@ converted! {
     BlobId as [u8; 16]: |id| id.0, |bytes| Some(BlobId(bytes));
     Salt as [u8; 16]: |salt| salt.0, |bytes| Some(Salt(bytes));
     ChannelClass as u8: |class| class_byte(*class), class_of;
+    CallAction as u8: |action| *action as u8, CallAction::from_number;
     Subject as u8: |subject| subject.number(), Subject::from_number;
     FlagChange as (u8, u64): |change| change.numbers(), |(flag, value)| FlagChange::from_numbers(flag, value);
     Measure as (u8, u64): measure_numbers, measure_of;

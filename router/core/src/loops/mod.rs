@@ -48,7 +48,7 @@ pub enum PeerMessage {
 }
 
 /// The units that a request takes from each budget, in the order of [`crate::Budgets::NAMES`].
-pub(crate) type Cost = [usize; 4];
+pub(crate) type Cost = [usize; 6];
 
 /// A user, and whether the balance is that for blocks. Opening chats must not take away the means to block someone.
 pub(crate) type Owner = (Tenant, UserId, bool);
@@ -204,6 +204,7 @@ impl Loops {
             RouterMessage::WhoIsOnline { users, .. } => {
                 users.first().map_or(LoopId::FIRST, |user| self.of_user(user))
             }
+            RouterMessage::Signal { user, .. } => self.of_user(user),
             RouterMessage::Online { ticket, .. } => self.of_shard(shard_of_ticket(*ticket)),
             RouterMessage::Meta { .. } | RouterMessage::MetaAnswer { .. } => LoopId::FIRST,
         })

@@ -21,8 +21,8 @@ use super::{Applied, Effects, Machines, Shard};
 use crate::channel::outbox::Outbox;
 use crate::channel::{Channel, Disk, StoredEvent};
 use crate::entry::{
-    Command, Configure, Create, EntryReader, Flag, HideReads, InboxUpdate, LogOut, MoveAhead, OutboxClear,
-    Publish, Read, Received,
+    Command, Configure, Create, EntryReader, Flag, GroupLimits, HideReads, InboxUpdate, LogOut, MoveAhead,
+    OutboxClear, Publish, Read, Received,
 };
 use crate::fatal::{Fatal, check_version};
 use crate::limits::AVATAR_KILOBYTES_MAX;
@@ -136,11 +136,7 @@ impl<S: StateRead> Machines<S> {
             Command::Push(push) => self.set_push(shard, ts, push, effects),
             Command::Pushed(pushed) => self.pushed(shard, ts, &pushed, effects),
             Command::PushGone(gone) => self.push_gone(shard, &gone, effects),
-            Command::Limit(limits) => {
-                self.shards[shard.0 as usize].limit(limits);
-                self.flush.add(1, 40);
-                Ok(Outcome::Done)
-            }
+            Command::Limit(limits) => Ok(self.limit(shard, limits)),
             Command::MoveAhead(ahead) => self.move_ahead(shard, ts, &ahead, effects),
             Command::AddBlob(upload) => self.add_blob(shard, ts, &upload),
             Command::ReleaseBlob(upload) => self.release_blob(shard, &upload),
@@ -154,12 +150,19 @@ impl<S: StateRead> Machines<S> {
                     channel.redeem(disk, ts, &limits, &redeem)
                 })
             }
+            Command::Call(call) => self.call(shard, ts, &call, effects),
             Command::Close(close) => self.close(shard, ts, &close, Channel::close, effects),
             Command::Dismantle(channel) => self.dismantle(shard, ts, channel, effects),
             Command::EraseMessages(erase) => self.erase_messages(shard, ts, &erase, effects),
             Command::Depart(from) => self.depart(shard, ts, &from, effects),
             Command::EraseInbox(whose) => self.erase_inbox(shard, whose),
         }
+    }
+
+    fn limit(&mut self, shard: ShardId, limits: GroupLimits) -> Outcome {
+        self.shards[shard.0 as usize].limit(limits);
+        self.flush.add(1, 40);
+        Outcome::Done
     }
 
     fn publish(

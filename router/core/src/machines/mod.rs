@@ -8,6 +8,7 @@
 mod apply;
 mod blobs;
 mod blocks;
+mod calls;
 mod closing;
 mod consent;
 mod copies;

@@ -125,6 +125,20 @@ impl Notifications {
         }
     }
 
+    /// A call rings. Its open notification goes to all devices at once, even if one of them has a session.
+    pub(crate) fn handle_ring(
+        &mut self,
+        cx: &mut Context<'_, impl StateRead>,
+        key: PushKey,
+        call: Seq,
+    ) -> Result<(), Fatal> {
+        let open = cx.machines.open_notification(&key).filter(|open| !open.is_removal && open.seq >= call);
+        match open.filter(|open| self.is_on && self.has_room() && self.is_new(&key, *open)) {
+            Some(open) => self.send(cx, key, open),
+            None => Ok(()),
+        }
+    }
+
     /// The apps of a user have to remove a notification.
     pub(crate) fn handle_removal(&mut self, now: Instant, shard: ShardId, key: PushKey, is_open: bool) {
         self.dropped += u64::from(!is_open);

@@ -13,7 +13,7 @@ use std::collections::{BTreeMap, BTreeSet, VecDeque};
 use throng_base::Instant;
 use throng_storage_core::state::StateRead;
 use throng_wire::frame::UserPresence;
-use throng_wire::ids::{ChannelId, NodeId, ServerTs, ShardId, Tenant};
+use throng_wire::ids::{ChannelId, DeviceId, NodeId, ServerTs, ShardId, Tenant};
 use throng_wire::link::{GatewayId, ToGateway};
 use throng_wire::peer::RouterMessage;
 
@@ -149,12 +149,18 @@ impl Presence {
     }
 
     /// The sessions of a user of this shard.
-    pub(crate) fn sessions_of(&self, shard: ShardId, (tenant, user): &Who) -> impl Iterator<Item = Session> {
-        self.shards[shard.0 as usize]
-            .registries
-            .get(tenant)
-            .into_iter()
-            .flat_map(|registry| registry.of(user))
+    pub(crate) fn sessions_of(&self, shard: ShardId, who: &Who) -> impl Iterator<Item = Session> {
+        self.devices_of(shard, who).map(|(session, _)| session)
+    }
+
+    /// The same with their devices.
+    pub(crate) fn devices_of(
+        &self,
+        shard: ShardId,
+        (tenant, user): &Who,
+    ) -> impl Iterator<Item = (Session, DeviceId)> {
+        let registry = self.shards[shard.0 as usize].registries.get(tenant);
+        registry.into_iter().flat_map(|registry| registry.with_devices(user)).copied()
     }
 
     /// Number of sessions registered here, and bytes their tables take.

@@ -220,7 +220,11 @@ impl Registry {
 
     /// The sessions of a user.
     pub(super) fn of(&self, user: &UserId) -> impl ExactSizeIterator<Item = Session> {
-        self.sessions.get(user).map_or(&[][..], Few::as_slice).iter().map(|(session, _)| *session)
+        self.with_devices(user).iter().map(|(session, _)| *session)
+    }
+
+    pub(super) fn with_devices(&self, user: &UserId) -> &[(Session, DeviceId)] {
+        self.sessions.get(user).map_or(&[][..], Few::as_slice)
     }
 
     /// Removes all sessions of a gateway. Returns how many there were, and their users in a fixed order.

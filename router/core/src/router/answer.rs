@@ -11,6 +11,7 @@ use super::Router;
 use super::proposals::Proposal;
 use super::queue::Waiter;
 use crate::exchange::Received;
+use crate::fatal::Fatal;
 use crate::outcome::Outcome;
 
 impl<S: StateRead> Router<S> {
@@ -35,7 +36,10 @@ impl<S: StateRead> Router<S> {
         match waiter {
             Waiter::Request { link, id, counted_as, .. } => {
                 self.in_flight.end(&counted_as);
-                self.outputs.reply(&link, id, answer_of(outcome, counted_as.channel));
+                match self.answer_of(outcome, counted_as.channel) {
+                    Ok(answer) => self.outputs.reply(&link, id, answer),
+                    Err(reason) => self.stop(reason),
+                }
             }
             Waiter::News { number, .. } => self.exchange.handle_released(shard, number),
             Waiter::Read { number, .. } => {
@@ -57,22 +61,24 @@ impl<S: StateRead> Router<S> {
             Waiter::Pushed { key } => self.notifications.handle_closed(key),
         }
     }
-}
 
-/// `channel` is the one that the command counted towards.
-fn answer_of(outcome: Outcome, channel: ChannelId) -> Result<Answer, Refusal> {
-    match outcome {
-        Outcome::Published { seq, ts, duplicate } => Ok(Published { seq, ts, duplicate }.into()),
-        Outcome::Channel { class, head, member } => Ok(Channel { channel, class, head, member }.into()),
-        Outcome::Read
-        | Outcome::Flagged
-        | Outcome::LoggedOut
-        | Outcome::PushSet
-        | Outcome::Stored
-        | Outcome::Done => Ok(Done.into()),
-        Outcome::Refused(code) => Err(Refusal { code, retry_after_ms: 0, leader: None }),
-        Outcome::TooSoon { wait_ms } => {
-            Err(Refusal { code: Code::RATE_LIMITED, retry_after_ms: wait_ms, leader: None })
-        }
+    /// `channel` is the one that the command counted towards.
+    fn answer_of(&mut self, outcome: Outcome, channel: ChannelId) -> Result<Result<Answer, Refusal>, Fatal> {
+        let refusal = |code, retry_after_ms| Refusal { code, retry_after_ms, leader: None };
+        Ok(match outcome {
+            Outcome::Call => {
+                self.machines.read_call(&channel)?.map(Answer::from).ok_or(refusal(Code::NOT_FOUND, 0))
+            }
+            Outcome::Published { seq, ts, duplicate } => Ok(Published { seq, ts, duplicate }.into()),
+            Outcome::Channel { class, head, member } => Ok(Channel { channel, class, head, member }.into()),
+            Outcome::Read
+            | Outcome::Flagged
+            | Outcome::LoggedOut
+            | Outcome::PushSet
+            | Outcome::Stored
+            | Outcome::Done => Ok(Done.into()),
+            Outcome::Refused(code) => Err(refusal(code, 0)),
+            Outcome::TooSoon { wait_ms } => Err(refusal(Code::RATE_LIMITED, wait_ms)),
+        })
     }
 }

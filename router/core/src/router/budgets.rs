@@ -1,4 +1,4 @@
-//! Budgets for what a user can make grow: stored bytes, chats, the members of chats, and files (SPEC W-LIM-4).
+//! Budgets for what a user can make grow: stored bytes, chats, the members of chats, files and signals (SPEC W-LIM-4).
 //!
 //! Every request passes through the router that leads its shard, whichever gateway, transport or device it came from.
 //! The balances are soft state of that node, whose loops tell each other what they have charged
@@ -12,13 +12,13 @@ use core::time::Duration;
 use throng_base::{Instant, Rate, Rates};
 use throng_storage_core::state::StateRead;
 use throng_wire::event::EventKind;
-use throng_wire::frame::{Configure, Create, Join, Redeem, SetListed};
-use throng_wire::ids::ChannelId;
+use throng_wire::frame::{Call, CallAction, Configure, Create, Join, Redeem, SetListed};
+use throng_wire::ids::{ChannelId, UserId};
 use throng_wire::link::{Op, PeopleList, Request};
 
 use super::{Output, Router};
 use crate::entry::GroupLimits;
-use crate::limits::{BUDGET_REPORT_EVERY, CHARGES_LINGER, CHARGES_MAX};
+use crate::limits::{BUDGET_REPORT_EVERY, CHARGES_LINGER, CHARGES_MAX, SIGNAL_TO_ALL_COST};
 use crate::loops::{Charge, Cost, LoopMessage, Owner};
 
 /// The budgets of each user. `None` means unlimited.
@@ -32,14 +32,19 @@ pub struct Budgets {
     pub added_people: Option<Rate>,
     /// Kilobytes of the files that the user begins to upload.
     pub uploaded_kb: Option<Rate>,
+    /// Signals, by their size and reach.
+    pub signals: Option<Rate>,
+    /// Calls that the user starts. If they counted as signals, a call could use up what it needs to ring.
+    pub new_calls: Option<Rate>,
 }
 
 impl Budgets {
     /// The names of the fields, for metrics.
-    pub const NAMES: [&str; 4] = ["stored_bytes", "new_chats", "added_people", "uploaded_kb"];
+    pub const NAMES: [&str; 6] =
+        ["stored_bytes", "new_chats", "added_people", "uploaded_kb", "signals", "new_calls"];
 
-    fn rates(self) -> [Option<Rate>; 4] {
-        [self.stored_bytes, self.new_chats, self.added_people, self.uploaded_kb]
+    fn rates(self) -> [Option<Rate>; 6] {
+        [self.stored_bytes, self.new_chats, self.added_people, self.uploaded_kb, self.signals, self.new_calls]
     }
 }
 
@@ -47,10 +52,10 @@ impl Budgets {
 #[derive(Debug)]
 pub(super) struct Balances {
     seed: u64,
-    rates: [Option<Rates>; 4],
-    pub(super) refusals: [u64; 4],
+    rates: [Option<Rates>; 6],
+    pub(super) refusals: [u64; 6],
     /// When a refusal was last reported, for each budget.
-    reported: [Option<Instant>; 4],
+    reported: [Option<Instant>; 6],
     /// Charges that the other loops do not know yet; `None` if there are no other loops.
     unshared: Option<Vec<Charge>>,
     /// When to tell them.
@@ -62,8 +67,8 @@ impl Balances {
         Self {
             seed,
             rates: budgets.rates().map(|rate| rate.map(|rate| Rates::new(seed, rate))),
-            refusals: [0; 4],
-            reported: [None; 4],
+            refusals: [0; 6],
+            reported: [None; 6],
             unshared: has_siblings.then(Vec::new),
             share_at: None,
         }
@@ -78,11 +83,12 @@ impl Balances {
             }
         }
         self.copy(now, &[Charge(owner, cost)]);
-        if let Some(unshared) = self.unshared.as_mut().filter(|_| cost != [0; 4]) {
+        if let Some(unshared) = self.unshared.as_mut().filter(|_| cost != [0; 6]) {
             unshared.push(Charge(owner, cost));
-            // Only messages are frequent enough to be worth collecting.
+            // Only messages and signals are frequent enough to be worth collecting.
             let has_bytes_left = self.rates[0].as_ref().is_none_or(|bytes| bytes.check(now, owner).is_ok());
-            let may_wait = cost[1..] == [0; 3] && has_bytes_left && unshared.len() < CHARGES_MAX;
+            let may_wait =
+                cost[1..4] == [0; 3] && cost[5] == 0 && has_bytes_left && unshared.len() < CHARGES_MAX;
             let at = if may_wait { now + CHARGES_LINGER } else { now };
             self.share_at = Some(self.share_at.map_or(at, |earlier| earlier.min(at)));
         }
@@ -147,27 +153,31 @@ impl<S: StateRead> Router<S> {
     /// The cost depends only on what the sender already knows. Otherwise, a refusal would reveal who is a member.
     fn cost(&mut self, request: &Request) -> Cost {
         match &request.op {
-            Op::Publish { kind: EventKind::DELETE, .. } => [0; 4],
+            Op::Publish { kind: EventKind::DELETE, .. } => [0; 6],
             Op::Publish { attributes, body, .. } => {
-                [attributes.as_ref().as_bytes().len() + body.len(), 0, 0, 0]
+                [attributes.as_ref().as_bytes().len() + body.len(), 0, 0, 0, 0, 0]
             }
-            Op::Configure(Configure { changes, .. }) => [changes.as_ref().as_bytes().len(), 0, 0, 0],
+            Op::Configure(Configure { changes, .. }) => [changes.as_ref().as_bytes().len(), 0, 0, 0, 0, 0],
             Op::Create(Create { channel, members, .. }) if self.is_new_to(request, channel) => {
-                [0, 1, members.len(), 0]
+                [0, 1, members.len(), 0, 0, 0]
             }
-            Op::Join(Join { user, .. }) if *user != request.user => [0, 0, 1, 0],
+            Op::Join(Join { user, .. }) if *user != request.user => [0, 0, 1, 0, 0, 0],
             Op::Join(Join { channel, .. }) | Op::Redeem(Redeem { channel, .. })
                 if self.is_new_to(request, channel) =>
             {
-                [0, 1, 0, 0]
+                [0, 1, 0, 0, 0, 0]
             }
             // A block reserves the direct channel, also with an id that belongs to no one.
             &Op::SetListed(SetListed { list: PeopleList::Blocked, user, is_listed: true }) => {
                 let is_stranger = self.machines.blocks_stranger(request.tenant, request.user, user);
-                [0, is_stranger.map_err(|reason| self.stop(reason)).map_or(0, usize::from), 0, 0]
+                [0, is_stranger.map_err(|reason| self.stop(reason)).map_or(0, usize::from), 0, 0, 0, 0]
             }
-            Op::AddBlob(add) => [0, 0, 0, usize::try_from(add.blob.kilobytes()).unwrap_or(usize::MAX)],
-            _ => [0; 4],
+            Op::Signal(signal) if signal.user == UserId::NIL => [0, 0, 0, 0, SIGNAL_TO_ALL_COST, 0],
+            Op::Signal(signal) => [0, 0, 0, 0, 1 + signal.body.len() / 1_000, 0],
+            Op::Call(Call { action: CallAction::Start, .. }) => [0, 0, 0, 0, 0, 1],
+            Op::Call(Call { action: CallAction::Join, .. }) => [0, 0, 0, 0, SIGNAL_TO_ALL_COST, 0],
+            Op::AddBlob(add) => [0, 0, 0, usize::try_from(add.blob.kilobytes()).unwrap_or(usize::MAX), 0, 0],
+            _ => [0; 6],
         }
     }
 

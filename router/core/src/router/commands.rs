@@ -10,7 +10,7 @@ use throng_wire::frame::{self, Blob, Done, FlagChange, NotifyLevel, OpKind, Publ
 use throng_wire::ids::{ChannelId, ClientMsgId, ShardId, Tenant, UserId};
 use throng_wire::limits::{
     ATTRIBUTES_MAX, CREATE_MEMBERS_MAX, LOG_OUT_DEVICES_MAX, ONLINE_USERS_MAX, PUSH_ADDRESS_MAX,
-    WATCHED_USERS_MAX,
+    SIGNAL_TO_ALL_BODY_MAX, WATCHED_USERS_MAX,
 };
 use throng_wire::link::{Op, Refusal, Request};
 use throng_wire::{Action, AttributesRef, Setting, varint};
@@ -177,6 +177,10 @@ impl<S: StateRead> Router<S> {
             Op::HideReads(frame::HideReads { is_hidden }) => {
                 (own, Command::HideReads(HideReads { tenant, user, is_hidden }))
             }
+            Op::Call(call) => (
+                of_channel(call.channel),
+                Command::Call(self.call_command(shard, ((tenant, user), device), call)),
+            ),
             op => return self.service_command(shard, (tenant, user), op),
         })
     }
@@ -238,6 +242,11 @@ impl<S: StateRead> Router<S> {
             Op::Create(create) if create.members.len() > CREATE_MEMBERS_MAX => Some(Code::LIMIT),
             Op::Create(create) if takes_kept_id(create.class, &create.channel) => Some(Code::LIMIT),
             Op::Watch(watch) if watch.users.len() > WATCHED_USERS_MAX => Some(Code::LIMIT),
+            Op::Signal(signal)
+                if signal.user == UserId::NIL && signal.body.len() > SIGNAL_TO_ALL_BODY_MAX =>
+            {
+                Some(Code::LIMIT)
+            }
             Op::Online(online) if online.users.len() > ONLINE_USERS_MAX => Some(Code::LIMIT),
             // SPEC W-CH-7. LEAVE could not name such a member, because there the nil id means the sender.
             Op::Create(create)

@@ -62,6 +62,9 @@ impl<S: StateRead> Router<S> {
             RouterMessage::Online { ticket, users } => {
                 self.presence.handle_answer(cx, (node, ticket), &users)
             }
+            RouterMessage::Signal { tenant, user, device, is_ring, signal } => {
+                self.deliver_signal(((tenant, user), device), is_ring, &signal)?;
+            }
             RouterMessage::LeaderIs { shard, leader } => self.leader_is(shard, leader),
             RouterMessage::Meta { ticket, command } => self.meta_asked(node, ticket, &command),
             RouterMessage::MetaAnswer { ticket, answer } => self.meta_answered(ticket, &answer),
@@ -94,6 +97,8 @@ impl<S: StateRead> Router<S> {
             self.carry_out_receipts(output);
         } else if let Some(output) = self.notifications.poll_output() {
             self.carry_out_notifications(output);
+        } else if let Some((node, signal)) = self.signals.outgoing.pop_front() {
+            self.send_router(node, signal);
         } else {
             return false;
         }

@@ -137,6 +137,7 @@ impl<S: StateRead> Router<S> {
             let known_from = self.presence.handle_shard_gained(self.now, shard);
             self.notifications.handle_shard_gained(known_from, shard);
             self.exchange.handle_shard_gained(cx, shard);
+            self.signals.handle_shard_gained(self.now, shard);
             self.continue_closing(shard);
         }
         if leader.is_some() && (before.leader, before.term) != (leader, term) {

@@ -72,6 +72,7 @@ mod retain;
 mod rounds;
 mod search;
 mod siblings;
+mod signals;
 mod splits;
 mod timing;
 mod transfer;
@@ -150,6 +151,7 @@ pub struct Router<S> {
     pages: Pages,
     loads: Loads,
     reactions: reactions::Reactions,
+    signals: signals::Signals,
 
     transfers: Transfers,
     meta: MetaTasks,
@@ -270,6 +272,7 @@ impl<S: StateRead> Router<S> {
             pages: Pages::default(),
             loads: Loads::default(),
             reactions: Default::default(),
+            signals: Default::default(),
             transfers: Transfers::new(seed, next_replica),
             meta: MetaTasks::default(),
             retainer: Retainer::new(&config, now),
@@ -294,10 +297,8 @@ impl<S: StateRead> Router<S> {
             machines,
         };
         router.recover_splits();
-        match limited {
-            Ok(()) => router.meta_changed(),
-            Err(reason) => router.stop(reason),
-        }
+        let started = limited.map(|()| router.meta_changed());
+        router.stop_on_error(started);
         Ok(router)
     }
 

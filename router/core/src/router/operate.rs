@@ -107,6 +107,7 @@ impl<S: StateRead> Router<S> {
             Outcome::TooSoon { wait_ms } => Err(refusal(Code::RATE_LIMITED, wait_ms)),
             Outcome::Published { .. }
             | Outcome::Channel { .. }
+            | Outcome::Call
             | Outcome::Read
             | Outcome::Flagged
             | Outcome::LoggedOut

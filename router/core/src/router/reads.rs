@@ -258,6 +258,7 @@ impl<S: StateRead> Router<S> {
                 let entries = self.machines.read_requests(tenant, user)?;
                 Ok(Ok(Synced { cursor: UserSeq(0), more: false, entries }.into()))
             }
+            Op::Signal(signal) => self.serve_signal(shard, request, signal),
             Op::Readers(readers) => self.serve_readers(request, &readers.channel),
             Op::MemberProgress(of) if self.machines.has_blocked(tenant, &of.user, user)? => {
                 Ok(Ok(Progress::default().into()))

@@ -18,7 +18,7 @@ fn world() -> World {
         let hourly = |burst| Some(Rate { every: Duration::from_secs(3_600), burst });
         let stored_bytes = Some(Rate { every: Duration::from_millis(100), burst: 100 });
         config.budgets =
-            Budgets { stored_bytes, new_chats: hourly(2), added_people: hourly(3), uploaded_kb: None };
+            Budgets { stored_bytes, new_chats: hourly(2), added_people: hourly(3), ..Budgets::default() };
     })
 }
 
@@ -42,7 +42,7 @@ fn stored_bytes_are_counted_across_channels_and_return_with_time() {
     let refusal = world.call(user(1), publish(channel(1), 2, "x")).expect_err("used up");
     assert_eq!(refusal.code, Code::RATE_LIMITED);
     assert_eq!(world.publish(channel(1), user(2), 1, &long), Ok(4), "each user has a budget");
-    assert_eq!(world.node(1).router.stats().budget_refusals, [1, 0, 0, 0]);
+    assert_eq!(world.node(1).router.stats().budget_refusals, [1, 0, 0, 0, 0, 0]);
 
     let (Content { kind, attributes, body }, client_msg_id) = (Content::deletion(Seq(2)), ClientMsgId(2));
     let delete =

@@ -5,6 +5,7 @@ mod audience;
 mod blobs;
 mod blocks;
 mod budgets;
+mod calls;
 mod change_model;
 mod changes;
 mod channels;

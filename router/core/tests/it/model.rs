@@ -238,6 +238,7 @@ fn answer_of(outcome: &Outcome) -> Answer {
         Outcome::Channel { head, member, .. } => Answer::Fine { head: head.0, member: member.0 },
         Outcome::Refused(code) => Answer::No(code),
         Outcome::TooSoon { .. }
+        | Outcome::Call
         | Outcome::Read
         | Outcome::LoggedOut
         | Outcome::PushSet

@@ -100,6 +100,12 @@ pub const POLL_RIGHTS_LIFE: Duration = Duration::from_secs(2);
 /// Read marks of others that a session keeps: 20 full groups. At 24 bytes each, they take 48 KB.
 pub const POLL_MARKS_MAX: usize = 2_000;
 
+/// How long a session keeps a signal for the next poll. A later one would be outdated.
+pub const POLL_SIGNAL_LIFE: Duration = Duration::from_secs(3);
+
+/// Bytes of signals that it keeps: the offers and candidates of a full call.
+pub const POLL_SIGNAL_BYTES_MAX: usize = 32 * 1024;
+
 /// Answers that a call may have collected before further long ones are replaced by BUSY, in bytes.
 pub const CALL_ANSWER_BYTES_MAX: usize = 256 * 1024;
 

@@ -5,8 +5,9 @@ use std::collections::BTreeMap;
 use base64::Engine;
 use base64::engine::general_purpose::STANDARD;
 use serde::Serialize;
-use throng_wire::attributes::{FILES, MENTIONS, REPLY_TO, SILENT, TARGET, THREAD};
+use throng_wire::attributes::{CALL, FILES, MENTIONS, REPLY_TO, SILENT, TARGET, THREAD};
 use throng_wire::event::{Membership, Restriction, Standing};
+use throng_wire::frame::{CallStatus, CallUpdate};
 use throng_wire::{ChannelId, ContentState, EventChange, EventKind, MessageId, Reaction, varint};
 use utoipa::ToSchema;
 
@@ -35,7 +36,7 @@ pub(crate) struct Event {
     #[serde(skip_serializing_if = "Option::is_none")]
     #[schema(example = "00112233445566778899aabbccddeeff")]
     pub(super) sender_id: Option<String>,
-    /// `message`, `joined`, `left`, `edit`, `delete`, `reaction`, `settings`, `role`, `pin`, `accepted` or `closed`;
+    /// `message`, `joined`, `left`, `edit`, `delete`, `reaction`, `settings`, `role`, `pin`, `call`, `accepted` or `closed`;
     /// `other` for kinds that this server does not know.
     #[schema(example = "message")]
     kind: &'static str,
@@ -61,7 +62,7 @@ pub(crate) struct Event {
     /// The settings that were changed, with their new values.
     #[serde(skip_serializing_if = "Option::is_none")]
     settings: Option<Settings>,
-    /// The message that an edit, deletion, reaction or pin is about.
+    /// The message that an edit, deletion, reaction, pin or change of a call is about.
     #[serde(skip_serializing_if = "Option::is_none")]
     target: Option<u64>,
     /// The event that a message answers.
@@ -82,6 +83,15 @@ pub(crate) struct Event {
     /// True if the message has caused no push notification. Otherwise it is missing.
     #[serde(skip_serializing_if = "Option::is_none")]
     silent: Option<bool>,
+    /// `voice` or `video` if the message began a call.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    call: Option<&'static str>,
+    /// The state of the call that `target` began: `ongoing`, `ended`, `missed`, `declined` or `lost`.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    status: Option<&'static str>,
+    /// How long that call has lasted since the first answer.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    seconds: Option<u64>,
     /// How many messages the thread has that begins with this one.
     #[serde(skip_serializing_if = "Option::is_none")]
     replies: Option<u32>,
@@ -128,11 +138,8 @@ impl Event {
             _ => standing.map(|standing| standing.member),
         };
         let settings = (event.kind == EventKind::SETTINGS).then(|| Settings::changed_by(event)).flatten();
-        let (muted_until, banned_until) = match standing.map(|standing| standing.restriction) {
-            Some(Restriction::Muted(until)) => (Some(until.0), None),
-            Some(Restriction::Banned(until)) => (None, Some(until.0)),
-            Some(Restriction::None) | None => (None, None),
-        };
+        let (muted_until, banned_until) = ends_of(standing.map_or(Restriction::None, |it| it.restriction));
+        let update = (event.kind == EventKind::CALL).then(|| CallUpdate::decode(&event.body)).flatten();
         let reaction = match event.kind {
             EventKind::REACTION => Reaction::decode(&event.body).ok(),
             _ => None,
@@ -145,7 +152,7 @@ impl Event {
         });
         let (text, data) = match (reaction, std::str::from_utf8(&event.body)) {
             _ if membership.is_some() || settings.is_some() || is_gone => (None, None),
-            _ if event.kind == EventKind::PIN => (None, None),
+            _ if event.kind == EventKind::PIN || update.is_some() => (None, None),
             (Some(reaction), _) => (Some(reaction.emoji.to_owned()), None),
             (None, Ok(text)) => (Some(text.to_owned()), None),
             (None, Err(_)) => (None, Some(STANDARD.encode(&event.body))),
@@ -154,7 +161,7 @@ impl Event {
         let number = |id| attributes.get(id).and_then(|mut value| varint::decode(&mut value).ok());
         let others = attributes
             .iter()
-            .filter(|(id, _)| ![TARGET, THREAD, REPLY_TO, MENTIONS, FILES, SILENT].contains(id));
+            .filter(|(id, _)| ![TARGET, THREAD, REPLY_TO, MENTIONS, FILES, SILENT, CALL].contains(id));
         Self {
             id: MessageId { ts: event.ts, seq: event.seq, channel }.to_string(),
             seq: event.seq.0,
@@ -169,13 +176,16 @@ impl Event {
             muted_until,
             banned_until,
             settings,
-            target: number(TARGET),
+            target: number(TARGET).or(update.map(|update| update.call.0)),
             reply_to: number(REPLY_TO),
             thread: number(THREAD),
             also_in_chat: (attributes.thread().is_some() && event.counts_as_message()).then_some(true),
             mentions: attributes.mentions().iter().map(|member| member.0).collect(),
             files: attributes.files().into_iter().map(File::from).collect(),
             silent: attributes.get(SILENT).map(|_| true),
+            call: attributes.get(CALL).map(|value| if value == [1] { "video" } else { "voice" }),
+            status: update.map(|update| status_name(update.status)),
+            seconds: update.map(|update| update.seconds),
             replies: change.map(|change| change.replies).filter(|&replies| replies > 0),
             added: match event.kind {
                 EventKind::PIN => Some(event.body == [1][..]),
@@ -196,6 +206,25 @@ impl Event {
         }
         (self.data, self.mentions, self.files) = (None, Vec::new(), Vec::new());
         Self { attributes: BTreeMap::new(), reactions: Vec::new(), ..self }
+    }
+}
+
+/// When a mute and a ban end.
+fn ends_of(restriction: Restriction) -> (Option<u64>, Option<u64>) {
+    match restriction {
+        Restriction::Muted(until) => (Some(until.0), None),
+        Restriction::Banned(until) => (None, Some(until.0)),
+        Restriction::None => (None, None),
+    }
+}
+
+fn status_name(status: CallStatus) -> &'static str {
+    match status {
+        CallStatus::Ongoing => "ongoing",
+        CallStatus::Ended => "ended",
+        CallStatus::Missed => "missed",
+        CallStatus::Declined => "declined",
+        CallStatus::Lost => "lost",
     }
 }
 

@@ -201,6 +201,7 @@ impl Rig {
             push: None,
             media: None,
             feed: None,
+            calls: throng_api::CallOptions::default(),
             integrations: throng_api::IntegrationOptions::default(),
             logins_per_account: throng_api::limits::LOGINS_PER_ACCOUNT,
             login_life: throng_api::limits::LOGIN_LIFE,

@@ -350,6 +350,7 @@ impl World {
             | ClientEvent::TokenRenewed
             | ClientEvent::Pong { .. }
             | ClientEvent::Audience(_)
+            | ClientEvent::Signal(_)
             | ClientEvent::ServerError { .. } => {}
         }
     }

@@ -53,6 +53,7 @@ impl Client {
             Frame::TypingUpdate(update) => self.typing_update(now, update),
             Frame::PresenceUpdate(update) => self.presence_update(update),
             Frame::Audience(audience) => self.emit(ClientEvent::Audience(audience)),
+            Frame::Signaled(signal) => self.emit(ClientEvent::Signal(signal)),
             Frame::SeenBy(SeenBy { channel, marks }) => self.emit(ClientEvent::SeenBy { channel, marks }),
             Frame::Ping(Ping { wants_answer: true, nonce }) => self.terms.pong = Some(nonce),
             Frame::Ping(_) => {}

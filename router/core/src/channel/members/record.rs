@@ -106,7 +106,7 @@ impl MemberRecord {
 
     /// Whether the member has ever sent anything, which shows that the id belongs to someone.
     pub(crate) fn has_sent(&self) -> bool {
-        self.devices > 0
+        self.devices > 0 || self.first_sent != Seq(0)
     }
 
     /// Whether the member is muted or banned at this time.

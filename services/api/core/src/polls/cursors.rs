@@ -111,6 +111,8 @@ pub(super) struct State {
     pub(super) inbox: InboxCursor,
     /// Expiry of the last token for which EXPIRING was sent, Unix seconds.
     pub(super) warned_s: u32,
+    /// Digest of the last signal.
+    pub(super) signal: u32,
 }
 
 impl State {
@@ -135,6 +137,7 @@ impl State {
         }
         out.extend(&self.statuses);
         out.extend(self.warned_s.to_be_bytes());
+        out.extend(self.signal.to_be_bytes());
         self.inbox.write(&mut out);
         out
     }
@@ -159,6 +162,7 @@ impl State {
             state.statuses.extend(cursors.array::<1>()?);
         }
         state.warned_s = u32::from_be_bytes(cursors.array()?);
+        state.signal = u32::from_be_bytes(cursors.array()?);
         state.inbox = InboxCursor::read(&mut cursors)?;
         // A channel that was listed twice would get its events twice.
         let is_sorted = state.channels.is_sorted_by(|a, b| a.channel < b.channel);

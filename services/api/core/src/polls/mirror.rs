@@ -16,6 +16,7 @@ use throng_wire::{
 
 use super::cursors::WatchList;
 use super::feed::{Feed, Following, Standing};
+use super::signals::Signals;
 use crate::limits::{
     CALL_ANSWER_BYTES_MAX, POLL_ASKS_MAX, POLL_CHANNEL_LIFE, POLL_CHANNELS_MAX, POLL_EVENT_BYTES_MAX,
     POLL_HIDING_MAX, POLL_MARKS_MAX, POLL_RETRY, POLL_RIGHTS_LIFE,
@@ -88,6 +89,7 @@ pub struct Mirror {
     pub(super) hints_synced: u64,
     /// Whether a sync has listed a large channel.
     pub(super) has_large: bool,
+    pub(super) signals: Signals,
     asked: Vec<Asked>,
     answers: Vec<(Ticket, Vec<u8>)>,
     /// The last ticket or request id.
@@ -186,6 +188,7 @@ impl Mirror {
 
     /// Unsubscribes from the channels that no request has named for a while, and drops old events.
     pub fn sweep(&mut self, now: Instant) {
+        self.signals.forget_old(now);
         self.feeds.values_mut().for_each(|feed| feed.forget_stale(now, &mut self.room));
         let unused = self.feeds.iter().filter(|(_, feed)| now.since(feed.used_at) > POLL_CHANNEL_LIFE);
         for channel in unused.map(|(channel, _)| *channel).collect::<Vec<_>>() {
@@ -218,6 +221,7 @@ impl Mirror {
             Frame::Close(Close { code, retry_after_ms, reason, .. }) => {
                 self.end(Ended { retry_after_ms, ..Ended::new(code, reason) });
             }
+            Frame::Signaled(_) => self.signals.keep(now, bytes),
             Frame::Deliver(deliver) => self.deliver(now, &deliver, bytes),
             Frame::Lagged(Lagged::Channel { channel, head }) => {
                 self.hints += 1;

@@ -14,6 +14,7 @@ mod feed;
 mod inbox;
 mod mirror;
 mod poll;
+mod signals;
 #[cfg(test)]
 mod tests;
 

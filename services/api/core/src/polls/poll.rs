@@ -178,6 +178,7 @@ impl Poll {
         }
         let is_settled = self.write_events(now, mirror) && self.has_set_watch_list;
         self.write_rows();
+        mirror.signals.write(now, &mut self.state.signal, &mut self.out);
         let notice_at = self.write_expiring(now);
         let (hints_at, is_due) = (self.began + POLL_HINT_DELAY, is_late || self.has_frames);
         if is_due || !self.out.is_empty() || now >= hints_at {

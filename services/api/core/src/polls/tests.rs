@@ -1,12 +1,14 @@
 //! A mirror whose gateway is played by the test.
 
 use throng_base::Instant;
-use throng_wire::frame::{Deliver, Lagged, PresenceStatus, PresenceUpdate, UserPresence};
-use throng_wire::{AttributesRef, ChannelId, EventKind, Frame, MemberNo, Seq, ServerTs, UserId, UserSeq};
+use throng_wire::frame::{Deliver, Lagged, PresenceStatus, PresenceUpdate, Signaled, UserPresence};
+use throng_wire::{
+    AttributesRef, ChannelId, DeviceId, EventKind, Frame, MemberNo, Seq, ServerTs, UserId, UserSeq,
+};
 
 use super::cursors::{Followed, WatchList};
 use super::mirror::{Mirror, decode};
-use crate::limits::{POLL_CHANNEL_LIFE, POLL_EVENT_LIFE, POLL_RIGHTS_LIFE};
+use crate::limits::{POLL_CHANNEL_LIFE, POLL_EVENT_LIFE, POLL_RIGHTS_LIFE, POLL_SIGNAL_LIFE};
 
 const NOW: Instant = Instant::ZERO;
 const CHANNEL: ChannelId = ChannelId([1; 16]);
@@ -77,4 +79,26 @@ fn a_session_is_invisible_while_any_of_its_clients_is() {
     assert_eq!([sends(NOW, 1, true), sends(NOW, 2, false), sends(NOW, 0, false)], [Some(true), None, None]);
     assert_eq!([sends(NOW, 1, false), sends(NOW, 2, true)], [Some(false), Some(true)]);
     assert_eq!(sends(NOW + 2 * POLL_CHANNEL_LIFE, 1, false), Some(false), "the other client has left");
+}
+
+/// SPEC W-SIG-6.
+#[test]
+fn a_poll_gets_the_recent_signals_after_its_last_one_from_any_gateway() {
+    let signal = |n: u8| {
+        let (user, device, body) = (UserId::NIL, DeviceId(1), vec![n; 10_000].into());
+        Frame::Signaled(Signaled { channel: CHANNEL, user, device, call: Seq(0), kind: "k".into(), body })
+    };
+    let poll = |received: &[u8], now, last: &mut u32| {
+        let (mut mirror, mut out) = (Mirror::new(), Vec::new());
+        received.iter().for_each(|n| receive(&mut mirror, &signal(*n)));
+        mirror.signals.write(now, last, &mut out);
+        let frames = out.chunks(signal(0).encoded().len());
+        frames.map(|frame| *frame.last().expect("a body")).collect::<Vec<_>>()
+    };
+    let mut last = 0;
+    assert_eq!(poll(&[1, 2], NOW, &mut last), [1, 2]);
+    assert_eq!(poll(&[1, 2], NOW, &mut last), [0; 0]);
+    assert_eq!(poll(&[1, 2, 3], NOW + POLL_SIGNAL_LIFE, &mut last), [3]);
+    assert_eq!(poll(&[4], NOW + 2 * POLL_SIGNAL_LIFE, &mut last), [0; 0]);
+    assert_eq!(poll(&[4, 5, 6, 7], NOW, &mut last), [5, 6, 7], "the room is limited");
 }

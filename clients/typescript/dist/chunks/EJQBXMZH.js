@@ -4,7 +4,7 @@ import {
 import {
   Timeline,
   messagesIn
-} from "./ZOWFEIUB.js";
+} from "./XDWKB5EZ.js";
 import {
   checkNumber
 } from "./3LSCTP6X.js";

@@ -7,7 +7,7 @@ import {
   eventOf,
   eventsOf,
   messagesIn
-} from "./ZOWFEIUB.js";
+} from "./XDWKB5EZ.js";
 import {
   apply,
   isOn,
@@ -31,7 +31,7 @@ import {
   isAnswer,
   numbered,
   split
-} from "./BOP5P4SQ.js";
+} from "./N5HCL6NY.js";
 import {
   ALSO_IN_CHAT,
   EVERYONE,
@@ -39,7 +39,7 @@ import {
   ROLES,
   USER_BYTES,
   bitsOf
-} from "./US7C3BRQ.js";
+} from "./BS7HCGMW.js";
 import {
   checkChoice,
   checkId,
@@ -699,7 +699,7 @@ var Polls = class {
       const fields = this.#state.map(() => bytes().read(reader, 0));
       this.#state = fields.map((field, at) => field.length ? field : this.#state[at]);
     } catch {
-      return this.#fail(lost("the answer to a poll is malformed"), poll2);
+      return this.#fail(lost("the server sent a broken frame"), poll2);
     }
     this.#poll = void 0;
     this.#isAnswered = true;
@@ -1895,7 +1895,7 @@ var Engine = class {
     for (const chan of this.channels.values()) this.#marks.add(chan);
     const meta = this.meta;
     if (meta.user && meta.user !== user) {
-      return this.connection.close("the store belongs to another user; give each user a store, or delete it");
+      return this.connection.close("the store belongs to another user; give each user a store");
     }
     if (!meta.user) this.emit("user", meta.user = user);
     if (meta.device && meta.device !== device) this.sender.disown();
@@ -1915,6 +1915,7 @@ var Engine = class {
   }
   frame(frame) {
     if (this.#activity.take(frame)) return;
+    if (frame.name === "SIGNALED") return this.emit("signal", frame);
     this.summaries?.(this, frame);
     switch (frame.name) {
       case "ACK": {
@@ -2413,12 +2414,14 @@ var ClientView = class {
   };
   /** Takes a snapshot from the engine. */
   #take = (key, value) => {
-    if (key === "state") this.state.set(value);
+    if (key === "state" || key === "invisible") this[key].set(value);
     else if (key === "user") this.user = value;
     else if (key === "timeline") this.#known.get(value.channel)?.events.set(value.timeline);
-    else if (key === "invisible") this.invisible.set(value);
-    else if (key === "presence") for (const view of [this.presence, this.states]) view.set(value);
-    else {
+    else if (key === "signal") this.onSignal?.(value);
+    else if (key === "presence") {
+      this.presence.set(value);
+      this.states.set(value);
+    } else {
       const isAll = key === "all rows";
       this.channels.take(value, isAll);
       for (const id of isAll ? this.#known.keys() : value.map(([{ id: id2 }]) => id2)) this.#showRow(id);

@@ -1,6 +1,6 @@
 import {
   numbered
-} from "./BOP5P4SQ.js";
+} from "./N5HCL6NY.js";
 import {
   checkNumber,
   checkType,

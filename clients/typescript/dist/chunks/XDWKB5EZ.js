@@ -8,7 +8,7 @@ import {
 import {
   MEMBERSHIP_BYTES,
   USER_BYTES
-} from "./US7C3BRQ.js";
+} from "./BS7HCGMW.js";
 import {
   EVENTS_MAX,
   HELD_MAX
@@ -30,7 +30,7 @@ function eventOf(wired) {
 }
 function publicKind(kind, user) {
   if (user) return kind === 1 /* Joined */ ? "joined" : "left";
-  if (isChange(kind) || kind === 10 /* Accepted */) return "change";
+  if (isChange(kind) || kind === 9 /* Call */ || kind === 10 /* Accepted */) return "change";
   return kind === 0 /* Message */ ? "message" : "other";
 }
 function read({ seq, kind, sender, ts, origin, attributes, body }) {

@@ -1,7 +1,7 @@
 import {
   ROLES,
   bitsOf
-} from "./US7C3BRQ.js";
+} from "./BS7HCGMW.js";
 import {
   Reader,
   Writer,
@@ -383,6 +383,17 @@ var summaryLayouts = () => ({
   }),
   AUDIENCE: layout(75, { channel: id, members: varint32, online: varint32, reads: list(32, struct({ seq: varint, count: varint32 })) })
 });
+function signalLayouts() {
+  const signal = { channel: id, user: id, device, call: varint, kind: text, body: bytes(16384) };
+  const call = { video: flag(1), request: varint, channel: id };
+  return {
+    SIGNAL: layout(34, { request: varint, ...signal }),
+    CALL: layout(35, { ...call, action: oneOf(["start", "join", "leave"]), call: varint, party: varint32 }),
+    SIGNALED: layout(76, signal),
+    CALL_STATE: layout(99, { ...call, call: varint, participants: list(4, struct({ user: id, device, party: varint32 })) })
+  };
+}
+var SIGNAL_ANSWERS = { SIGNAL: "FLAGGED", CALL: "CALL_STATE" };
 var ANSWERS = {
   FETCH: "PAGE",
   SYNC: "SYNCED",
@@ -402,8 +413,13 @@ var ANSWERS = {
   ONLINE: "ONLINE_LIST"
 };
 var BY_TYPE = new Map(Object.entries(LAYOUTS).map(([name, { type }]) => [type, name]));
-function addSummaries() {
-  for (const [name, { type }] of Object.entries(Object.assign(LAYOUTS, summaryLayouts()))) BY_TYPE.set(type, name);
+function add(layouts) {
+  for (const [name, { type }] of Object.entries(Object.assign(LAYOUTS, layouts))) BY_TYPE.set(type, name);
+}
+var addSummaries = () => add(summaryLayouts());
+function addSignals() {
+  add(signalLayouts());
+  Object.assign(ANSWERS, SIGNAL_ANSWERS);
 }
 function isAnswer(frame, request) {
   if (frame.name === "RESET") return frame.about === (request === "SYNC" ? 1 /* Inbox */ : 0 /* Channel */);
@@ -444,6 +460,7 @@ export {
   bytes,
   numbered,
   addSummaries,
+  addSignals,
   isAnswer,
   encode,
   split,

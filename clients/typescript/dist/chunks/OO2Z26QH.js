@@ -1,0 +1,53 @@
+import {
+  addSignals
+} from "./N5HCL6NY.js";
+import {
+  checkId,
+  checkNumber,
+  checkType,
+  demand
+} from "./3LSCTP6X.js";
+import {
+  decodeText,
+  encodeText
+} from "./TTRQMW5O.js";
+
+// src/signals.ts
+var ALL_MEMBERS = "0".repeat(32);
+var ALL_DEVICES = "0".repeat(16);
+var BODY_MAX = 16384;
+var KIND_MAX = 256;
+var known = /* @__PURE__ */ new WeakMap();
+function signalsOf(client) {
+  const signals = known.get(client) ?? open(client);
+  known.set(client, signals);
+  return signals;
+}
+function open(client) {
+  addSignals();
+  const listeners = /* @__PURE__ */ new Set();
+  client.onSignal = ({ channel, user, device, call, kind, body }) => {
+    const signal = { channel, user, device, call, kind, body, text: decodeText(body) };
+    for (const listener of listeners) queueMicrotask(() => listeners.has(listener) && listener(signal));
+  };
+  return {
+    async send(channel, kind, content, { user = ALL_MEMBERS, device = ALL_DEVICES, call = 0 } = {}) {
+      const body = typeof content === "string" ? encodeText(content) : content;
+      demand(body, "content", body instanceof Uint8Array && body.length <= BODY_MAX, `a string or a Uint8Array of at most ${BODY_MAX} bytes`);
+      demand(kind, "kind", encodeText(checkType(kind, "kind", "string")).length <= KIND_MAX, `at most ${KIND_MAX} bytes long`);
+      demand(device, "device", /^[0-9a-f]{16}$/.test(device), "16 hexadecimal digits");
+      const to = { channel: checkId(channel, "channel"), user: checkId(user), device, call: checkNumber(call, "call") };
+      await client.call("ask", "SIGNAL", { ...to, kind, body: body.slice() });
+    },
+    listen(listener) {
+      checkType(listener, "listener", "function");
+      const own = (signal) => listener(signal);
+      listeners.add(own);
+      return () => void listeners.delete(own);
+    }
+  };
+}
+
+export {
+  signalsOf
+};

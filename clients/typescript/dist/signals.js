@@ -1,0 +1,6 @@
+import {
+  signalsOf
+} from "./chunks/OO2Z26QH.js";
+export {
+  signalsOf
+};

@@ -1,0 +1,117 @@
+/**
+ * Voice and video calls in browsers, for up to four people (docs/use/calls.md).
+ *
+ *     index.ts: rings ─► session.ts: one call ─► link.ts: one peer ─► mailbox.ts ─► signals
+ */
+
+import type { ChannelId, Client, ConnectOptions } from "../api.js";
+import { checkId, checkType } from "../arguments.js";
+import { Source, type ClientView } from "../client.js";
+import { signalsOf, type Signal } from "../signals.js";
+import type { Calls, CallsState, Ending, Ring, Sending } from "./api.js";
+import { iceOf } from "./ice.js";
+import { DISMISSED_MAX, LEAVING_MS, RING_LIFE_MS } from "./limits.js";
+import { noteOf, sendNote } from "./notes.js";
+import { CallSession, ask } from "./session.js";
+
+export type { Call, CallRecord, Calls, CallsState, Ending, Peer, Ring, Sending } from "./api.js";
+export { callOf } from "./records.js";
+
+/** Listens for rings. Call it once at the start of every tab, with `token` and `url` as for `connect`. */
+export const calls = (client: Client, { token, url }: Pick<ConnectOptions, "token" | "url">): Calls =>
+  new Phone(client as ClientView, iceOf({ token: checkType(token, "token", "function"), url }));
+
+class Phone extends Source<CallsState> implements Calls {
+  readonly #rings = new Map<ChannelId, { ring: Ring; timer: ReturnType<typeof setTimeout> }>();
+  /** Channel and number of the calls that must not ring again, oldest first. */
+  #dismissed: string[] = [];
+  #session: CallSession | undefined;
+  /** The same, also after its end. */
+  #last: CallSession | undefined;
+  readonly #end = new AbortController();
+
+  constructor(private readonly client: ClientView, private readonly ice: () => Promise<RTCConfiguration>) {
+    super({ rings: [], call: undefined });
+    const { signal } = this.#end;
+    signal.addEventListener("abort", signalsOf(client).listen((received) => this.#receive(received)));
+    globalThis.addEventListener?.("online", () => this.#session?.restart(), { signal });
+    globalThis.addEventListener?.("pagehide", () => this.hangUp(), { signal });
+  }
+
+  async start(channel: ChannelId, { video = false } = {}): Promise<Ending> {
+    return this.#begin(checkId(channel, "channel"), 0, video);
+  }
+
+  answer({ channel, call, isVideo }: Ring, { video = isVideo } = {}): Promise<Ending> {
+    return this.#begin(channel, call, video);
+  }
+
+  decline({ channel, call, caller }: Ring): void {
+    const signals = signalsOf(this.client);
+    this.#dismiss(channel, call);
+    sendNote(signals, channel, { type: "stop", call }, { user: this.client.user }).catch(() => {});
+    const tellCaller = () => sendNote(signals, channel, { type: "bye", call, from: 0 }, { user: caller });
+    ask(this.client, channel, "leave", call).then(tellCaller).catch(() => {}); // otherwise the call counts as missed
+  }
+
+  hangUp(): void {
+    this.#session?.end("left");
+  }
+
+  setMuted(isMuted: boolean): void {
+    this.#session?.media.setMuted(isMuted);
+  }
+
+  async show(source: Sending["shows"]): Promise<void> {
+    await this.#session?.media.show(source);
+  }
+
+  async close(): Promise<void> {
+    this.#end.abort();
+    this.hangUp();
+    for (const channel of this.#rings.keys()) this.#silence(channel);
+    if (this.#last) await Promise.race([this.#last.quiet, new Promise((resolve) => setTimeout(resolve, LEAVING_MS))]);
+  }
+
+  #begin(channel: ChannelId, call: number, isVideo: boolean): Promise<Ending> {
+    if (this.#session?.channel === channel) return this.#session.over;
+    this.hangUp();
+    const session = new CallSession(this.client, channel, this.ice, () => this.#publish());
+    const previous = this.#last?.channel === channel ? this.#last.quiet : undefined;
+    this.#session = this.#last = session;
+    this.#silence(channel);
+    session.begin(call, isVideo, previous);
+    return session.over;
+  }
+
+  #receive(signal: Signal): void {
+    const [{ channel, user, call }, note] = [signal, noteOf(signal)];
+    if (!note) return;
+    const known = this.#rings.get(channel);
+    const mayStop = (stopped: number) => user === this.client.user || (user === known?.ring.caller && stopped === known.ring.call);
+    if (note.type === "stop" && mayStop(note.call)) this.#dismiss(channel, note.call);
+    if (this.#session?.channel === channel) return this.#session.receive(signal, note);
+    // Only participants can send a signal with a call.
+    if (note.type !== "ring" || !call || user === this.client.user || this.#dismissed.includes(`${channel} ${call}`)) return;
+    clearTimeout(known?.timer);
+    const ring = known?.ring.call === call ? known.ring : { channel, call, caller: user, isVideo: note.video === true };
+    this.#rings.set(channel, { ring, timer: setTimeout(() => this.#silence(channel), RING_LIFE_MS) });
+    if (ring !== known?.ring) this.#publish();
+  }
+
+  #dismiss(channel: ChannelId, call: number): void {
+    this.#dismissed = [...this.#dismissed.slice(1 - DISMISSED_MAX), `${channel} ${Number(call)}`];
+    if (this.#rings.get(channel)?.ring.call === call) this.#silence(channel);
+  }
+
+  #silence(channel: ChannelId): void {
+    clearTimeout(this.#rings.get(channel)?.timer);
+    this.#rings.delete(channel);
+    this.#publish();
+  }
+
+  #publish(): void {
+    if (this.#session?.isOver) this.#session = undefined;
+    this.set({ rings: [...this.#rings.values()].map(({ ring }) => ring), call: this.#session?.snapshot });
+  }
+}

@@ -1,0 +1,81 @@
+/** The microphone, and the camera or the screen. */
+
+import type { Sending } from "./api.js";
+
+const CAMERA = { width: { ideal: 960 }, height: { ideal: 540 }, frameRate: { ideal: 24 }, facingMode: "user" };
+
+export class Media {
+  audio: MediaStreamTrack | undefined;
+  video: MediaStreamTrack | undefined;
+  /** `video`, for an element. */
+  preview: MediaStream | undefined;
+  sending: Sending = { isMuted: false, shows: undefined };
+  /** Counts the choices of a picture. One that the browser grants after a newer one is dropped. */
+  #choices = 0;
+  #isClosed = false;
+
+  constructor(private readonly changed: () => void) {}
+
+  /** Whether opening needs no answer from the user. */
+  static async isAllowed(wantsVideo: boolean): Promise<boolean> {
+    const names = (wantsVideo ? ["microphone", "camera"] : ["microphone"]) as PermissionName[];
+    const asked = await Promise.all(names.map((name) => navigator.permissions?.query({ name }).catch(() => {})));
+    return asked.every((permission) => permission?.state === "granted");
+  }
+
+  /** Asks for both at once, so that the browser shows one question. */
+  async open(wantsVideo: boolean): Promise<void> {
+    if (!navigator.mediaDevices) throw new DOMException("calls need https", "NotSupportedError");
+    const get = (video: MediaTrackConstraints | false) => navigator.mediaDevices.getUserMedia({ audio: true, video });
+    const stream = await (wantsVideo ? get(CAMERA).catch(() => get(false)) : get(false));
+    this.#listen(stream);
+    if (this.#choices) stream.getVideoTracks()[0]?.stop();
+    else this.#take(stream.getVideoTracks()[0], "camera");
+    if (this.#isClosed) this.close();
+  }
+
+  setMuted(isMuted: boolean): void {
+    if (this.audio) this.audio.enabled = !isMuted;
+    if (this.audio?.readyState === "ended" && !isMuted) this.#reopen();
+    this.sending = { ...this.sending, isMuted };
+    this.changed();
+  }
+
+  async show(source: Sending["shows"]): Promise<void> {
+    const [choice, before, devices] = [++this.#choices, this.sending.shows, navigator.mediaDevices];
+    const stream = source && (await (source === "camera" ? devices.getUserMedia({ video: CAMERA }) : devices.getDisplayMedia()));
+    const track = stream?.getVideoTracks()[0];
+    if (choice !== this.#choices) return track?.stop();
+    this.#take(track, source);
+    // The browser has its own button that ends sharing.
+    if (track && source === "screen" && before === "camera") track.onended = () => void this.show(before).catch(() => this.#take());
+  }
+
+  close(): void {
+    this.#isClosed = true;
+    this.#choices++;
+    for (const track of [this.audio, this.video]) track?.stop();
+  }
+
+  #listen(stream: MediaStream): void {
+    this.audio?.stop();
+    this.audio = stream.getAudioTracks()[0]!;
+    this.audio.onended = () => this.#reopen();
+    this.setMuted(this.sending.isMuted);
+    if (this.#isClosed) this.audio.stop();
+  }
+
+  /** A headset was unplugged. Without another microphone, the user is shown as muted. */
+  #reopen(): void {
+    navigator.mediaDevices.getUserMedia({ audio: true }).then((stream) => this.#listen(stream), () => this.setMuted(true));
+  }
+
+  /** Stopping the old track turns the light of the camera off. */
+  #take(track?: MediaStreamTrack, source?: Sending["shows"]): void {
+    this.video?.stop();
+    [this.video, this.preview] = [track, track && new MediaStream([track])];
+    if (track) track.onended = () => this.#take();
+    this.sending = { ...this.sending, shows: track && source };
+    this.changed();
+  }
+}
