@@ -36,6 +36,8 @@ export class Session {
   readonly search = new Value<{ query: string; channel?: string | undefined; isKept?: boolean }>({ query: "" });
   /** Ends notifications; set by `notifier.ts`, which loads later. */
   onLeaving: ((reason: Leaving) => Promise<void>) | undefined;
+  /** Ends a call while the client is still open; set by `calls/phone.ts`, which loads later too. */
+  hangUp: (() => Promise<void>) | undefined;
   readonly me: UserId;
   /** Whether this login began with a new password, and the settings have not confirmed that yet. */
   hasNewPassword = false;
@@ -117,6 +119,7 @@ export class Session {
     if (this.#end.signal.aborted) return;
     this.#end.abort();
     const next = this.accounts.all.find(({ before }) => before.includes(this.account.device));
+    if (this.hangUp) await this.hangUp();
     await Promise.all([this.onLeaving?.(next ? "switch" : reason), this.client.close()]);
     if (reason !== "switch" && !next) {
       this.groups.clear();

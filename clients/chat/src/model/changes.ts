@@ -3,6 +3,12 @@ import type { ChannelEvent } from "@throng/client";
 /** The attribute with the number of the changed message, a varint of QUIC (SPEC W-CHG-1). */
 const TARGET = 1;
 
+/** The attribute of a message that began a call (SPEC W-CALL-2). */
+const CALL = 8;
+
+export const isCall = ({ attributes }: ChannelEvent): boolean => attributes.has(CALL);
+export const isEditable = (message: ChannelEvent): boolean => message.own && !isCall(message);
+
 /** The number of the newest event that changes one of these messages. Copies loaded before it are out of date. */
 export function lastChangeOf(events: readonly ChannelEvent[], seqs: readonly number[]): number | undefined {
   const target = ({ attributes }: ChannelEvent) =>

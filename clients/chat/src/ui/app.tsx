@@ -73,10 +73,10 @@ function onlyAccount(accounts: Accounts): Account | undefined {
   return only && !others.length && location.hash !== hrefOf.signUp ? accounts.use(only.device) : undefined;
 }
 
-/** The menu of chats, the offer of a new version and the card of a person, which load after the first screen. */
+/** The menu of chats, the offer of a new version, the card of a person and calls, which load after the first screen. */
 function Menu() {
   const more = useMore();
-  return more ? <><more.ChatMenu /><more.NewVersion /><more.Card /></> : null;
+  return more ? <><more.ChatMenu /><more.NewVersion /><more.Card /><more.CallLayer /></> : null;
 }
 
 /** The account of a notification, which opens a new window or, on a phone, the one of another account. */

@@ -8,16 +8,14 @@ import { useView } from "./hooks.ts";
 
 const SHOWN_MS = 8_000;
 
-const last = new Value("");
+export const complaint = new Value("");
 
-export function complain(error: unknown, action: Action): void {
-  last.set(sentence(error, action));
-}
+export const complain = (error: unknown, action: Action): void => complaint.set(sentence(error, action));
 
 export function Complaint() {
-  const text = useView(last);
+  const text = useView(complaint);
   useEffect(() => {
-    const timer = setTimeout(() => last.set(""), SHOWN_MS);
+    const timer = setTimeout(() => complaint.set(""), SHOWN_MS);
     return () => clearTimeout(timer);
   }, [text]);
   return (

@@ -3,6 +3,7 @@
 import { noticeOf, type ChannelId } from "@throng/client";
 import { isDeletion } from "@throng/client/groups";
 import { useMemo, useRef } from "preact/hooks";
+import { isEditable } from "../model/changes.ts";
 import { mentioned } from "../model/mentions.ts";
 import { isErased, plural } from "../model/names.ts";
 import { silence } from "../model/roles.ts";
@@ -149,7 +150,7 @@ export function Conversation({ id, thread, seq }: ConversationProps) {
             onSendFiles={toEnd}
             onEdit={change}
             onEditLast={() => {
-              const last = timeline.events.findLast((one) => one.kind === "message" && one.own && !one.deleted && !one.threadOnly);
+              const last = timeline.events.findLast((one) => one.kind === "message" && isEditable(one) && !one.deleted && !one.threadOnly);
               if (last) chat.edit(last);
             }}
             onTyping={(isTyping) => channel.typing(isTyping)}

@@ -7,6 +7,7 @@ import { openChatMenu, type Extra } from "./aim.ts";
 import { ConnectionLine } from "./connection-line.tsx";
 import { ChatFace } from "./face.tsx";
 import { Icon } from "./icons.tsx";
+import { useMore } from "./later.tsx";
 import { Name } from "./name.tsx";
 import { NewestPin } from "./pinned.tsx";
 import { Subtitle } from "./subtitle.tsx";
@@ -25,6 +26,7 @@ interface HeaderProps {
 
 export function Header({ info, title, isPanelOpen, onPanel, pins, onPins, extras }: HeaderProps) {
   const members = useRef<HTMLButtonElement>(null);
+  const more = useMore();
   const wasOpen = useRef(false);
   useEffect(() => {
     if (wasOpen.current && !isPanelOpen) members.current?.focus();
@@ -44,6 +46,7 @@ export function Header({ info, title, isPanelOpen, onPanel, pins, onPins, extras
       </div>
       <div class="acts">
         <NewestPin pins={pins} onClick={onPins} />
+        {more && <more.CallButtons info={info} />}
         {info.class !== "direct" && (
           <button
             ref={members}

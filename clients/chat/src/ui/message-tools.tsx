@@ -3,6 +3,7 @@
 import type { ChannelEvent } from "@throng/client";
 import { useRef, useState } from "preact/hooks";
 import { copy } from "../clipboard.ts";
+import { isEditable } from "../model/changes.ts";
 import { list } from "../model/names.ts";
 import { readBy } from "../model/seen.ts";
 import { hrefOf } from "../route.ts";
@@ -75,7 +76,7 @@ export function MessageMenus({ message, chat }: { message?: ChannelEvent | undef
         {chat.mayPin() && item(isPinned ? "Unpin" : "Pin", (chosen) => chat.pin(chosen, !isPinned))}
         {item("Copy text", ({ text }) => copy(text))}
         {item("Copy link", ({ seq }) => copy(`${SERVER}${hrefOf.message(chat.channel.id, seq)}`))}
-        {message?.own ? item("Edit", chat.edit) : item("Report", setReported)}
+        {message?.own ? isEditable(message) && item("Edit", chat.edit) : item("Report", setReported)}
         {message && chat.mayRemove(message) && item("Delete", chat.remove)}
       </div>
       {forwarded && <Forward message={forwarded} onClose={() => setForwarded(undefined)} />}
@@ -103,7 +104,7 @@ export function placeMenus(anchor: Element): void {
 export function pressOn(message: ChannelEvent, key: string, row: Element, chat: Chat): boolean {
   if (key === "r") chat.reply(message);
   else if (key === "t") chat.openThread(message.thread ?? message.seq);
-  else if (key === "e" && message.own) chat.edit(message);
+  else if (key === "e" && isEditable(message)) chat.edit(message);
   else if (key === "p") card.set(message.sender);
   else if (key === "Delete" && chat.mayRemove(message)) chat.remove(message);
   else if (key === "+") {

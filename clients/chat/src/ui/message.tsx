@@ -1,12 +1,14 @@
 /** One message: time, name, face, text, and for one's own its state. */
 
 import type { ChannelEvent, PendingMessage, ThrongError, UserId } from "@throng/client";
+import { isCall } from "../model/changes.ts";
 import { isForwarded } from "../model/forwarded.ts";
 import { clock, full } from "../model/time.ts";
 import { Attachments } from "./attachments.tsx";
 import { useChat } from "./chat-context.ts";
 import { Face } from "./face.tsx";
 import { useSession } from "./hooks.ts";
+import { useMore } from "./later.tsx";
 import { Quote, Reactions, RepliesLink, ThreadLink } from "./message-parts.tsx";
 import { State, Why, type Actions, type MessageState } from "./message-state.tsx";
 import { MessageTools } from "./message-tools.tsx";
@@ -49,7 +51,13 @@ export function Message(props: MessageProps) {
           {isForwarded(message) && <small class="forwarded">Forwarded</small>}
           {replyTo && <Quote seq={replyTo} />}
           {message.thread && !isInThread && <ThreadLink first={message.thread} seq={event?.seq} />}
-          {event?.deleted ? <p class="gone">This message was deleted</p> : <Text text={text} edited={event?.edited} />}
+          {event?.deleted ? (
+            <p class="gone">This message was deleted</p>
+          ) : event && isCall(event) ? (
+            <Call event={event} />
+          ) : (
+            <Text text={text} edited={event?.edited} />
+          )}
           <Attachments message={message} seq={event?.seq} />
         </div>
         {state && !event?.deleted && <State state={state} />}
@@ -62,4 +70,9 @@ export function Message(props: MessageProps) {
       {event && !event.deleted && <MessageTools message={event} />}
     </li>
   );
+}
+
+function Call(props: { event: ChannelEvent }) {
+  const more = useMore();
+  return more ? <more.CallLine {...props} /> : <Text text={props.event.text} />;
 }

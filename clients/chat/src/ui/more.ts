@@ -1,9 +1,12 @@
 /** Parts of the app that the first screen does not need. They are in a file of their own, see `later.tsx`. */
 
+import styles from "./more.css" with { type: "text" };
+
 export { eventAt, messageAt } from "@throng/client/messages";
 export { Entrance, ProviderButton, Report } from "../account/index.ts";
 export { AdminItem, AdminPage } from "../admin/index.tsx";
 export { watchBuilds } from "../builds.ts";
+export { CallButtons, CallLayer, CallLine } from "../calls/index.ts";
 export { Attached, Recorder, UploadTray, uploadsOf } from "../files/index.ts";
 export { Card, DirectoryPage, Found, Invited, InvitedBy, keepFresh } from "../finding/index.ts";
 export { listsOf } from "../lists.ts";
@@ -28,3 +31,7 @@ export { BlockNotice } from "./peer.tsx";
 export { Pins } from "./pins.tsx";
 export { Reactors } from "./reactors.tsx";
 export { Settings } from "./settings.tsx";
+
+const sheet = new CSSStyleSheet();
+sheet.replaceSync(styles);
+document.adoptedStyleSheets.push(sheet);

@@ -3,18 +3,16 @@
 import assert from "node:assert/strict";
 import { after, before } from "node:test";
 import type { Browser, Page } from "playwright-core";
-import { userId } from "../../../typescript/src/ids.ts";
 import { scenario } from "../../../typescript/test/support/scenario.ts";
 import { untilIs } from "../../../typescript/test/support/until.ts";
 import { launch, openWindow } from "../support/browser.ts";
 import { Cluster, THRONG } from "../support/cluster.ts";
-import { Balancer } from "../support/balancer.ts";
+import type { Balancer } from "../support/balancer.ts";
 
 const NAMES = ["alice", "bob"];
 
 let browser: Browser;
 let cluster: Cluster;
-const balancers: Balancer[] = [];
 
 before(async () => {
   if (!THRONG) return;
@@ -23,7 +21,6 @@ before(async () => {
 
 after(async () => {
   await browser?.close();
-  for (const balancer of balancers) balancer.close();
   await cluster?.stop();
 });
 
@@ -76,36 +73,9 @@ scenario("three devices show the same chat after failures", THRONG ? false : "TH
   }
 });
 
-/** Opens the app on a device, through a load balancer that prefers one of the nodes. */
 async function device(name: string, node: number): Promise<[Page, Balancer]> {
-  const ports = cluster.nodes.map(({ port }) => port);
-  const balancer = await Balancer.open([...ports.slice(node), ...ports.slice(0, node)]);
-  balancers.push(balancer);
   const page = await openWindow(browser, "about:blank");
-  const id = (node + 1).toString(16).padStart(16, "0");
-  const people = await Promise.all(
-    NAMES.map(async (name) => ({ id: await userId("throng", name), name, display_name: name })),
-  );
-  // Accounts in a cluster need PostgreSQL. The nodes accept tokens without it, so only names come from here.
-  await page.route("**/v1/users?*", (route) => {
-    const query = new URL(route.request().url()).searchParams;
-    const ids = query.get("ids")?.split(",") ?? [];
-    const users = people.filter((person) => ids.includes(person.id) || person.name === query.get("q"));
-    return route.fulfill({ json: { users } });
-  });
-  await page.route(/\/v1\/me\/(contacts|blocks)$/, (route) => route.fulfill({ json: { users: [] } }));
-  const profile = { id: await userId("throng", name), name, displayName: name };
-  const login = { device: id, profile, access: cluster.token(name, id), expires: Date.now() + 3_000_000, refresh: "" };
-  await page.addInitScript(
-    ([device, login]) => {
-      localStorage.setItem(`throng:${device}`, login);
-      sessionStorage.setItem("throng", device);
-    },
-    [id, JSON.stringify(login)] as const,
-  );
-  await page.goto(balancer.url);
-  await page.locator(".self").getByText(name).waitFor();
-  return [page, balancer];
+  return [page, await cluster.logIn(page, name, node, NAMES)];
 }
 
 /** The network is back. Without this event, the app tries again within a minute. */

@@ -64,7 +64,7 @@ export async function sayLines(page: Page, count: number): Promise<void> {
   await message(page, `line ${count}`).waitFor();
 }
 
-export function message(page: Page, text: string) {
+export function message(page: Page, text: string | RegExp) {
   return page.getByRole("log").getByText(text);
 }
 

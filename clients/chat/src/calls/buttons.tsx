@@ -1,0 +1,32 @@
+/** The buttons in the header of a chat. */
+
+import type { ChannelInfo } from "@throng/client";
+import { isErased } from "../model/names.ts";
+import { silence } from "../model/roles.ts";
+import { useSession, useView } from "../ui/hooks.ts";
+import { CallIcon } from "./parts.tsx";
+import { phoneOf } from "./phone.ts";
+
+/** Whether the user can call in a chat, as far as the app knows. */
+export function useMayCall(info: ChannelInfo): boolean {
+  const { me, people, groups } = useSession();
+  useView(groups);
+  if (info.isRequest || info.isAwaited) return false;
+  if (info.class !== "direct") return !silence(groups.of(info), Date.now());
+  return !!info.peer && info.peer !== me && !isErased(people.profile(info.peer)?.name);
+}
+
+export function CallButtons({ info }: { info: ChannelInfo }) {
+  const phone = phoneOf(useSession());
+  if (!useMayCall(info)) return null;
+  return (
+    <>
+      <button type="button" class="ico" aria-label="Voice call" onClick={() => phone.start(info.id, false)}>
+        <CallIcon name="phone" />
+      </button>
+      <button type="button" class="ico call-video" aria-label="Video call" onClick={() => phone.start(info.id, true)}>
+        <CallIcon name="camera" />
+      </button>
+    </>
+  );
+}

@@ -1,0 +1,117 @@
+/** The call and the rings, above the chats. A call goes on in other chats, with a bar that leads back. */
+
+import type { Call, Peer } from "@throng/client/calls";
+import { useEffect, useLayoutEffect, useRef, useState } from "preact/hooks";
+import { isMuted } from "../model/attention.ts";
+import { go, hrefOf, route } from "../route.ts";
+import { ChatFace } from "../ui/face.tsx";
+import { isViewing, useSession, useView } from "../ui/hooks.ts";
+import { CallIcon, Key, elapsed, useStream } from "./parts.tsx";
+import { phoneOf } from "./phone.ts";
+import { Ringing } from "./ringing.tsx";
+import { Tiles } from "./tiles.tsx";
+import { useTone } from "./tones.ts";
+
+export function CallLayer() {
+  const session = useSession();
+  const phone = phoneOf(session);
+  const { call, rings } = useView(phone.calls);
+  const isSmall = useView(phone.isSmall);
+  useTone(call?.status === "ringing" ? "outgoing" : undefined);
+  useEffect(() => route.subscribe(() => phone.isSmall.set(true)), []);
+  const ring = rings.find(({ channel }) => !isMuted(session.client.channel(channel).info.snapshot, Date.now()));
+  return (
+    <>
+      {call?.peers.map((peer) => <Sound key={peer.user} peer={peer} />)}
+      {call && (isSmall ? <Bar call={call} /> : <Screen call={call} />)}
+      {ring && <Ringing key={ring.channel} ring={ring} isBusy={!!call} />}
+    </>
+  );
+}
+
+function Sound({ peer }: { peer: Peer }) {
+  return <audio ref={useStream<HTMLAudioElement>(peer.audio)} autoPlay />;
+}
+
+function Screen({ call }: { call: Call }) {
+  const session = useSession();
+  const phone = phoneOf(session);
+  const info = useView(session.client.channel(call.channel).info);
+  useView(session.people);
+  const [title, { isMuted, shows }] = [session.title(info), call];
+  const screen = useCovering();
+  const toChat = () => {
+    go(hrefOf.chat(call.channel));
+    phone.isSmall.set(true);
+  };
+  return (
+    <main ref={screen} class="call" aria-label="Call" tabIndex={-1}>
+      <header>
+        <ChatFace info={info} name={title} />
+        <div>
+          <h1 class="cut">{title}</h1>
+          <small class="soft"><Status call={call} /></small>
+        </div>
+      </header>
+      <Tiles call={call} />
+      <div class="call-keys">
+        <Key icon={isMuted ? "mic-off" : "mic"} look={isMuted ? "off" : ""} onClick={() => phone.calls.setMuted(!isMuted)}>
+          {isMuted ? "Unmute" : "Mute"}
+        </Key>
+        <Key icon={shows === "camera" ? "camera" : "camera-off"} onClick={() => phone.show(shows === "camera" ? undefined : "camera")}>
+          {shows === "camera" ? "Stop video" : "Start video"}
+        </Key>
+        {"getDisplayMedia" in (navigator.mediaDevices ?? {}) && (
+          <Key icon="screen" look={shows === "screen" ? "off" : ""} onClick={() => phone.show(shows === "screen" ? undefined : "screen")}>
+            {shows === "screen" ? "Stop sharing" : "Share"}
+          </Key>
+        )}
+        <Key icon="chat" onClick={toChat}>Chat</Key>
+        <Key icon="phone" look="end" onClick={() => phone.calls.hangUp()}>Leave</Key>
+      </div>
+    </main>
+  );
+}
+
+/** Takes the focus, and keeps the chats below from being reached or marked as read. */
+function useCovering() {
+  const screen = useRef<HTMLElement>(null);
+  useLayoutEffect(() => {
+    const before = document.activeElement as HTMLElement | null;
+    for (const dialog of document.querySelectorAll("dialog")) dialog.close();
+    isViewing.set(true);
+    screen.current?.focus();
+    return () => {
+      isViewing.set(false);
+      setTimeout(() => document.activeElement === document.body && before?.focus());
+    };
+  }, []);
+  return screen;
+}
+
+function Bar({ call }: { call: Call }) {
+  const session = useSession();
+  const phone = phoneOf(session);
+  const title = session.title(useView(session.client.channel(call.channel).info));
+  return (
+    <section class="call-bar" aria-label="Call">
+      <button type="button" onClick={() => phone.isSmall.set(false)}>
+        <CallIcon name={call.isMuted ? "mic-off" : call.shows ?? "phone"} />
+        <span class="hush">Back to the call: </span>
+        <b class="cut">{title}</b>
+        <span><Status call={call} /></span>
+      </button>
+      <button type="button" class="txt" onClick={() => phone.calls.hangUp()}>Leave</button>
+    </section>
+  );
+}
+
+function Status({ call: { status, since, peers } }: { call: Call }) {
+  const [, redraw] = useState({});
+  useEffect(() => {
+    const timer = setInterval(() => redraw({}), 1_000);
+    return () => clearInterval(timer);
+  }, []);
+  if (!since) return <>{status === "ringing" ? "Ringing…" : "Connecting…"}</>;
+  return <>{peers.length > 1 && `${peers.length + 1} people · `}{elapsed((Date.now() - since) / 1_000)}</>;
+}

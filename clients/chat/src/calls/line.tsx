@@ -1,0 +1,57 @@
+/** The message of a call, with what has become of it. */
+
+import type { ChannelEvent } from "@throng/client";
+import { callOf, type CallRecord } from "@throng/client/calls";
+import { useEffect, useState } from "preact/hooks";
+import { useChat } from "../ui/chat-context.ts";
+import { useSession, useView } from "../ui/hooks.ts";
+import { useMayCall } from "./buttons.tsx";
+import { CallIcon, elapsed } from "./parts.tsx";
+import { phoneOf } from "./phone.ts";
+
+/** The server records the end of a call whose participants have vanished only with the next one. These are the limits until then. */
+const RINGING_MS = 60_000;
+const ONGOING_MS = 12 * 3_600_000;
+
+export function CallLine({ event }: { event: ChannelEvent }) {
+  const { channel } = useChat();
+  const phone = phoneOf(useSession());
+  const { events } = useView(channel.events);
+  const mayCall = useMayCall(useView(channel.info));
+  const [isRecent, isToday] = [useBefore(event.time + RINGING_MS), useBefore(event.time + ONGOING_MS)];
+  const record = callOf(event, events);
+  if (!record) return null;
+  const isLive = record.status === "ongoing" ? isToday : record.status === "unanswered" && isRecent;
+  // The events after an old message may not be loaded.
+  const isKnown = (events[0]?.seq ?? Infinity) <= event.seq;
+  const status = record.status === "unanswered" && !isLive && isKnown ? "missed" : record.status;
+  const isMissed = status === "missed" && !event.own;
+  return (
+    <p class={`call-line ${isMissed ? "missed" : isLive ? "live" : ""}`}>
+      <CallIcon name={record.isVideo ? "camera" : "phone"} /> <b>{words({ ...record, status }, event.own, isLive)}</b>{" "}
+      {mayCall && (
+        <button type="button" class="txt" onClick={() => phone.start(channel.id, record.isVideo)}>
+          {isLive ? "Join" : isMissed ? "Call back" : "Call again"}
+        </button>
+      )}
+    </p>
+  );
+}
+
+function words({ isVideo, status, participants, seconds }: CallRecord, isOwn: boolean, isLive: boolean): string {
+  const call = isVideo ? "Video call" : "Voice call";
+  if (isLive) return participants > 1 ? `${call}, ${participants} people` : `${call}, ringing`;
+  if (status === "missed") return isOwn ? `${call}, no answer` : `Missed ${call.toLowerCase()}`;
+  return status === "declined" ? `${call}, declined` : status === "ended" ? `${call}, ${elapsed(seconds)}` : call;
+}
+
+/** Whether a time is still to come. */
+function useBefore(time: number): boolean {
+  const [, redraw] = useState({});
+  const isBefore = Date.now() < time;
+  useEffect(() => {
+    const timer = isBefore ? setTimeout(() => redraw({}), Math.min(time - Date.now() + 100, ONGOING_MS)) : undefined;
+    return () => clearTimeout(timer);
+  }, [time, isBefore]);
+  return isBefore;
+}

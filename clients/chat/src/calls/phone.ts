@@ -1,0 +1,71 @@
+/** The calls of a session, and what the app says when one fails or ends. */
+
+import type { ChannelId } from "@throng/client";
+import { calls, type Calls, type Ending, type Ring } from "@throng/client/calls";
+import { sentence } from "../model/errors.ts";
+import { SERVER } from "../server.ts";
+import type { Session } from "../session.ts";
+import { announce } from "../ui/announcer.tsx";
+import { complaint } from "../ui/complaint.tsx";
+import { Value } from "../value.ts";
+
+/** By the name of the browser's error, or the code of the server's. */
+const PROBLEMS: Partial<Record<string, string>> = {
+  NotAllowedError: "Allow the microphone and the camera for this site in your browser, and try again.",
+  NotFoundError: "No microphone or camera was found.",
+  NotReadableError: "Another program uses the microphone or the camera.",
+  NotSupportedError: "Calls work only if this site is opened with https.",
+  forbidden: "You can’t call in this chat.",
+  not_found: "You are no longer in this chat.",
+  limit: "This call is full. Up to four people can take part.",
+};
+
+const ENDINGS: Partial<Record<Ending, string>> = {
+  elsewhere: "The call continues on your other device.",
+  lost: "The call has ended because there was no connection to the others.",
+};
+
+export class Phone {
+  readonly calls: Calls;
+  /** Whether the call has made room for the chats. */
+  readonly isSmall = new Value(false);
+
+  constructor(session: Session) {
+    this.calls = calls(session.client, { url: SERVER, token: session.accounts.token });
+    session.hangUp = () => this.calls.close();
+  }
+
+  start(channel: ChannelId, video: boolean): void {
+    this.#follow(this.calls.start(channel, { video }));
+  }
+
+  answer(ring: Ring, video: boolean): void {
+    this.#follow(this.calls.answer(ring, { video }));
+  }
+
+  show(source: "camera" | "screen" | undefined): void {
+    // Browsers report a cancelled choice of a screen like a refusal.
+    this.calls.show(source).catch((error) => (source === "screen" && error.name === "NotAllowedError") || complain(error));
+  }
+
+  #follow(call: Promise<Ending>): void {
+    this.isSmall.set(false);
+    call.then((ending) => {
+      const text = ENDINGS[ending];
+      if (text) complaint.set(text);
+      else announce(ending === "missed" ? "No answer" : ending === "declined" ? "Call declined" : "Call ended");
+    }, complain);
+  }
+}
+
+function complain(error: Error & { code?: unknown }): void {
+  complaint.set(PROBLEMS[error.name] ?? PROBLEMS[String(error.code)] ?? sentence(error, "request"));
+}
+
+const phones = new WeakMap<Session, Phone>();
+
+export function phoneOf(session: Session): Phone {
+  const phone = phones.get(session) ?? new Phone(session);
+  phones.set(session, phone);
+  return phone;
+}

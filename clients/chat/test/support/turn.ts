@@ -1,0 +1,41 @@
+/** A real coturn with the configuration of `deploy/`, which also relays to loopback. */
+
+import { spawn } from "node:child_process";
+import { once } from "node:events";
+import { mkdtempSync, rmSync } from "node:fs";
+import { connect, createServer, type AddressInfo } from "node:net";
+import { tmpdir } from "node:os";
+import { join } from "node:path";
+import { note } from "../../../typescript/test/support/scenario.ts";
+import { untilIs } from "../../../typescript/test/support/until.ts";
+
+const SECRET = "a secret that only this test knows";
+
+/** Returns the settings for nodes that use it alone. */
+export async function startTurn(): Promise<{ settings: string; stop(): void }> {
+  // coturn cannot choose its port.
+  const probe = createServer().listen(0, "127.0.0.1");
+  await once(probe, "listening");
+  const { port } = probe.address() as AddressInfo;
+  await once(probe.close(), "close");
+  const folder = mkdtempSync(join(tmpdir(), "throng-turn-"));
+  const words = [
+    "-c", "../../deploy/turnserver.conf", `--static-auth-secret=${SECRET}`, "--no-tls", `--listening-port=${port}`,
+    "--listening-ip=127.0.0.1", "--relay-ip=127.0.0.1", "--allow-loopback-peers", "--allowed-peer-ip=127.0.0.1",
+    "--log-file=stdout", `--pidfile=${folder}/pid`, `--userdb=${folder}/users`,
+  ];
+  const server = spawn("turnserver", words, { stdio: ["ignore", "pipe", "ignore"] });
+  server.stdout.on("data", (data) => note("coturn", String(data)));
+  const accepts = () => {
+    const socket = connect(port, "127.0.0.1");
+    return once(socket, "connect").then(() => !!socket.destroy(), () => false);
+  };
+  await untilIs(accepts, Boolean);
+  return {
+    settings: `[calls]\nice_urls = ["turn:127.0.0.1:${port}"]\nturn_secret = "${SECRET}"\nrelay_only = true\n`,
+    stop() {
+      server.kill("SIGKILL");
+      rmSync(folder, { recursive: true, force: true });
+    },
+  };
+}
