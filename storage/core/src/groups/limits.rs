@@ -45,7 +45,7 @@ pub const UNAPPLIED_MAX: u64 = 65_536;
 pub const TAIL_BYTES_MAX: usize = 64 << 20;
 
 /// An applied entry stays in memory for one to two times this long. A follower that was away for longer is served from
-/// the log, so a quiet node does not fill [`TAIL_BYTES_MAX`] with entries that nobody needs.
+/// the log, so a quiet node does not fill [`TAIL_BYTES_MAX`] with entries that are no longer read.
 pub const TAIL_AGE: Duration = Duration::from_secs(10);
 
 /// The maximum number of `Ready`s handled per group and turn. The rest waits for the next turn, so no group starves
