@@ -221,7 +221,7 @@ impl Mirror {
             Frame::Close(Close { code, retry_after_ms, reason, .. }) => {
                 self.end(Ended { retry_after_ms, ..Ended::new(code, reason) });
             }
-            Frame::Signaled(_) => self.signals.keep(now, bytes),
+            Frame::Signaled(signal) => self.signals.keep(now, signal.user, bytes),
             Frame::Deliver(deliver) => self.deliver(now, &deliver, bytes),
             Frame::Lagged(Lagged::Channel { channel, head }) => {
                 self.hints += 1;

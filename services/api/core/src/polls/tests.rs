@@ -85,7 +85,7 @@ fn a_session_is_invisible_while_any_of_its_clients_is() {
 #[test]
 fn a_poll_gets_the_recent_signals_after_its_last_one_from_any_gateway() {
     let signal = |n: u8| {
-        let (user, device, body) = (UserId::NIL, DeviceId(1), vec![n; 10_000].into());
+        let (user, device, body) = (UserId([n / 10; 16]), DeviceId(1), vec![n; 10_000].into());
         Frame::Signaled(Signaled { channel: CHANNEL, user, device, call: Seq(0), kind: "k".into(), body })
     };
     let poll = |received: &[u8], now, last: &mut u32| {
@@ -101,4 +101,5 @@ fn a_poll_gets_the_recent_signals_after_its_last_one_from_any_gateway() {
     assert_eq!(poll(&[1, 2, 3], NOW + POLL_SIGNAL_LIFE, &mut last), [3]);
     assert_eq!(poll(&[4], NOW + 2 * POLL_SIGNAL_LIFE, &mut last), [0; 0]);
     assert_eq!(poll(&[4, 5, 6, 7], NOW, &mut last), [5, 6, 7], "the room is limited");
+    assert_eq!(poll(&[8, 10, 11, 12, 13], NOW, &mut last), [8, 12, 13], "a flood evicts its own signals");
 }
