@@ -174,8 +174,7 @@ impl<S: StateRead> Router<S> {
             }
             Op::Signal(signal) if signal.user == UserId::NIL => [0, 0, 0, 0, SIGNAL_TO_ALL_COST, 0],
             Op::Signal(signal) => [0, 0, 0, 0, 1 + signal.body.len() / 1_000, 0],
-            Op::Call(Call { action: CallAction::Start, .. }) => [0, 0, 0, 0, 0, 1],
-            Op::Call(Call { action: CallAction::Join, .. }) => [0, 0, 0, 0, SIGNAL_TO_ALL_COST, 0],
+            Op::Call(Call { action: CallAction::Start | CallAction::Join, .. }) => [0, 0, 0, 0, 0, 1],
             Op::AddBlob(add) => [0, 0, 0, usize::try_from(add.blob.kilobytes()).unwrap_or(usize::MAX), 0, 0],
             _ => [0; 6],
         }

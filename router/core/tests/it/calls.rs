@@ -325,4 +325,9 @@ fn floods_of_calls_and_rings_are_refused_and_messages_go_on() {
     assert_eq!(scene.call(11, Start, 0), Err(Code::RATE_LIMITED));
     scene.world.publish(scene.channel, user(1), 1, "sorry").expect("another budget");
     assert_eq!(scene.call(20, Join, last), Ok((last, vec![10, 20])));
+    assert_eq!(
+        [(); 2].map(|()| scene.call(21, Join, last).err()),
+        [None, Some(Code::RATE_LIMITED)],
+        "joins are stored"
+    );
 }
