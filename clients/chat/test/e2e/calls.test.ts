@@ -9,7 +9,7 @@ import { untilIs } from "../../../typescript/test/support/until.ts";
 import { closeWindows, inspect, launch, openWindow } from "../support/browser.ts";
 import { Cluster } from "../support/cluster.ts";
 import { click, field, message, say, startChat } from "../support/people.ts";
-import { startTurn } from "../support/turn.ts";
+import { startTurn, type Turn } from "../support/turn.ts";
 
 const NAMES = ["alice", "bob", "carol", "dave", "erin"];
 const PHONE = { width: 390, height: 844 };
@@ -19,7 +19,8 @@ let browser: Browser;
 let cluster: Cluster;
 
 before(async () => {
-  browser = await launch("--use-fake-device-for-media-stream", "--allow-loopback-in-peer-connection");
+  // All pages share the few buffers of one camera. If each dropped other frames, they could hold all buffers and stop it.
+  browser = await launch("--use-fake-device-for-media-stream=fps=5", "--allow-loopback-in-peer-connection");
 });
 after(() => browser?.close());
 afterEach(async () => {
@@ -102,14 +103,15 @@ for (const path of ["host", "relay"]) {
     const turn = path === "relay" ? await startTurn() : undefined;
     try {
       cluster = await Cluster.start(turn?.settings);
-      await callOfFour(path === "relay");
+      await callOfFour(turn);
     } finally {
       turn?.stop();
     }
   });
 }
 
-async function callOfFour(isRelayed: boolean): Promise<void> {
+async function callOfFour(turn: Turn | undefined): Promise<void> {
+  const isRelayed = !!turn;
   const [alice, bob, carol] = [await device("alice", 0), await device("bob", 1), await device("carol", 2, PHONE)];
   const [dave, erin] = [await device("dave", 0, LAPTOP, true), await device("erin", 1)];
   await startChat(alice, NAMES.slice(1), "Crew");
@@ -133,6 +135,9 @@ async function callOfFour(isRelayed: boolean): Promise<void> {
   const before = (await flows(bob, 3)).map(({ fragment }) => fragment);
   await bob.evaluate(() => dispatchEvent(new Event("online")));
   await untilIs(() => flows(bob, 3), (paths) => paths.every(({ fragment }) => !before.includes(fragment)));
+  // A relay that has lost its allocations breaks all paths without any report.
+  await turn?.restart();
+  for (const page of [bob, dave]) await flows(page, 3);
 
   // The call goes on without its caller, and ends with the last but one.
   await click(alice, "Leave");
@@ -159,7 +164,7 @@ function watch(): void {
   const get = devices?.getUserMedia.bind(devices);
   const getUserMedia = async ({ audio = false, video }: MediaStreamConstraints = { video: true }) => {
     const plain = { echoCancellation: false, noiseSuppression: false, autoGainControl: false };
-    const stream = await get({ audio: !!audio && plain, video: !!video && { width: 160, height: 120, frameRate: 5 } });
+    const stream = await get({ audio: !!audio && plain, video: !!video && { width: 160, height: 120 } });
     tracks.push(...stream.getTracks());
     return stream;
   };
@@ -191,7 +196,7 @@ async function flows(page: Page, count: number, counter = "framesDecoded") {
       const transport = all.find(({ type }) => type === "transport");
       const local = report.get(report.get(transport?.selectedCandidatePairId ?? "")?.localCandidateId ?? "");
       const decoded = Number(all.find((it) => it.type === "inbound-rtp" && counter in it)?.[counter] ?? 0);
-      return { decoded, isRelayed: !!local?.relayProtocol, fragment: local?.usernameFragment };
+      return { decoded, isRelayed: !!local?.relayProtocol, fragment: transport?.iceLocalUsernameFragment };
     }));
   }, counter);
   const before = await untilIs(read, (paths) => paths.length === count);

@@ -11,8 +11,14 @@ import { untilIs } from "../../../typescript/test/support/until.ts";
 
 const SECRET = "a secret that only this test knows";
 
-/** Returns the settings for nodes that use it alone. */
-export async function startTurn(): Promise<{ settings: string; stop(): void }> {
+export interface Turn {
+  /** For nodes that use it alone. */
+  readonly settings: string;
+  restart(): Promise<void>;
+  stop(): void;
+}
+
+export async function startTurn(): Promise<Turn> {
   // coturn cannot choose its port.
   const probe = createServer().listen(0, "127.0.0.1");
   await once(probe, "listening");
@@ -24,8 +30,12 @@ export async function startTurn(): Promise<{ settings: string; stop(): void }> {
     "--listening-ip=127.0.0.1", "--relay-ip=127.0.0.1", "--allow-loopback-peers", "--allowed-peer-ip=127.0.0.1",
     "--log-file=stdout", `--pidfile=${folder}/pid`, `--userdb=${folder}/users`,
   ];
-  const server = spawn("turnserver", words, { stdio: ["ignore", "pipe", "ignore"] });
-  server.stdout.on("data", (data) => note("coturn", String(data)));
+  const run = () => {
+    const child = spawn("turnserver", words, { stdio: ["ignore", "pipe", "ignore"] });
+    child.stdout.on("data", (data) => note("coturn", String(data)));
+    return child;
+  };
+  let server = run();
   const accepts = () => {
     const socket = connect(port, "127.0.0.1");
     return once(socket, "connect").then(() => !!socket.destroy(), () => false);
@@ -33,6 +43,12 @@ export async function startTurn(): Promise<{ settings: string; stop(): void }> {
   await untilIs(accepts, Boolean);
   return {
     settings: `[calls]\nice_urls = ["turn:127.0.0.1:${port}"]\nturn_secret = "${SECRET}"\nrelay_only = true\n`,
+    async restart() {
+      server.kill("SIGKILL");
+      await once(server, "exit");
+      server = run();
+      await untilIs(accepts, Boolean);
+    },
     stop() {
       server.kill("SIGKILL");
       rmSync(folder, { recursive: true, force: true });
