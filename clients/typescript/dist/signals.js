@@ -1,6 +1,6 @@
 import {
   signalsOf
-} from "./chunks/OO2Z26QH.js";
+} from "./chunks/S7RVS5J2.js";
 export {
   signalsOf
 };

@@ -9,6 +9,7 @@ import { addSignals } from "./wire/frames.js";
 const ALL_MEMBERS = "0".repeat(32);
 const ALL_DEVICES = "0".repeat(16);
 const BODY_MAX = 16_384;
+const BODY_TO_ALL_MAX = 1_024;
 const KIND_MAX = 256;
 
 export interface Signal {
@@ -49,7 +50,7 @@ const known = new WeakMap<Client, Signals>();
 
 /** The signals of a client. Call it at the start of every tab, because any of them may hold the connection. */
 export function signalsOf(client: Client): Signals {
-  const signals = known.get(client) ?? open(client as ClientView);
+  const signals = known.get(checkType(client, "client", "object")) ?? open(client as ClientView);
   known.set(client, signals);
   return signals;
 }
@@ -63,9 +64,14 @@ function open(client: ClientView): Signals {
     for (const listener of listeners) queueMicrotask(() => listeners.has(listener) && listener(signal));
   };
   return {
-    async send(channel, kind, content, { user = ALL_MEMBERS, device = ALL_DEVICES, call = 0 } = {}) {
+    async send(channel, kind, content, options = {}) {
+      // A recipient in the wrong place must not turn a private signal into one for all.
+      const { user = ALL_MEMBERS, device = ALL_DEVICES, call = 0, ...rest } = checkType(options, "options", "object");
+      for (const name in rest) demand(name, "an option", false, "user, device or call");
       const body = typeof content === "string" ? encodeText(content) : content;
-      demand(body, "content", body instanceof Uint8Array && body.length <= BODY_MAX, `a string or a Uint8Array of at most ${BODY_MAX} bytes`);
+      demand(body, "content", body instanceof Uint8Array, "a string or a Uint8Array");
+      const isAllowed = body.length <= (user === ALL_MEMBERS ? BODY_TO_ALL_MAX : BODY_MAX);
+      demand(body.length, "content", isAllowed, `at most ${BODY_MAX} bytes, or ${BODY_TO_ALL_MAX} for all members`);
       demand(kind, "kind", encodeText(checkType(kind, "kind", "string")).length <= KIND_MAX, `at most ${KIND_MAX} bytes long`);
       demand(device, "device", /^[0-9a-f]{16}$/.test(device), "16 hexadecimal digits");
       const to = { channel: checkId(channel, "channel"), user: checkId(user), device, call: checkNumber(call, "call") };

@@ -2,7 +2,8 @@
 
 import assert from "node:assert/strict";
 import { test } from "node:test";
-import { RESEND_MS } from "../src/calls/limits.js";
+import { RESEND_MS, UNHEARD_MS } from "../src/calls/limits.js";
+import { Link, type Owner } from "../src/calls/link.js";
 import { Mailbox } from "../src/calls/mailbox.js";
 import type { Batch, Item } from "../src/calls/notes.js";
 import { userId } from "../src/ids.js";
@@ -39,7 +40,8 @@ for (const transport of ["websocket", "poll"] as const) {
 
       await assert.rejects(eve.send(chat.id, "cursor", "", { user }), { code: "not_found" });
       await assert.rejects(alice.send(chat.id, "cursor", "", { user, call: 9 }), { code: "no_target" });
-      await assert.rejects(alice.send(chat.id, "cursor", new Uint8Array(1_025)), { code: "limit" });
+      await assert.rejects(alice.send(chat.id, "cursor", new Uint8Array(1_025)), /1024 for all members/);
+      for (const wrong of [user, { to: user }]) await assert.rejects(alice.send(chat.id, "cursor", "", wrong as {}), /option/);
       await assert.rejects(alice.send(chat.id, "cursor", new Uint8Array(16_385), { user }), /at most 16384 bytes/);
     } finally {
       await Promise.all(devices.map(({ client }) => client.close()));
@@ -47,6 +49,29 @@ for (const transport of ["websocket", "poll"] as const) {
     }
   });
 }
+
+test("a peer whose signals have ended is given up, but not while the server is away", async (context) => {
+  let [now, isAway, ending] = [1e6, true, undefined as string | undefined];
+  context.mock.method(Date, "now", () => now);
+  const connection = { connectionState: "connected", getReceivers: () => [], getTransceivers: () => [] };
+  Object.assign(globalThis, { MediaStream: class {}, RTCPeerConnection: function () { return connection; } });
+  const owner = {
+    media: { sending: {} }, configuration: async () => ({}), changed() {}, hasPath: true,
+    send: () => (isAway ? Promise.reject({ rule: "retry" }) : Promise.resolve()),
+    drop: (_: Link, why: string) => void (ending = why),
+  };
+  const link = new Link({ user: "", device: "", party: 1 }, false, owner as unknown as Owner);
+  const pass = async (ms: number) => {
+    for (const end = now + ms; now < end; now += 1_000) await new Promise(setImmediate).then(() => link.tick());
+    return ending;
+  };
+  assert.equal(await pass(3 * UNHEARD_MS), undefined);
+  isAway = false;
+  assert.equal(await pass(UNHEARD_MS - 5_000), undefined);
+  link.receive({ first: 0, items: [], received: 0 });
+  assert.equal(await pass(UNHEARD_MS - 5_000), undefined);
+  assert.equal(await pass(20_000), "lost");
+});
 
 test("items arrive once and in order over signals that are lost, doubled and overtaken", async (context) => {
   let now = 1e6;

@@ -8,4 +8,4 @@ import type { Calls } from "./api.js";
 export type { Call, CallRecord, Calls, CallsState, Ending, Peer, Ring, Sending } from "./api.js";
 export { callOf } from "./records.js";
 /** Listens for rings. Call it once at the start of every tab, with `token` and `url` as for `connect`. */
-export declare const calls: (client: Client, { token, url }: Pick<ConnectOptions, "token" | "url">) => Calls;
+export declare function calls(client: Client, options: Pick<ConnectOptions, "token" | "url">): Calls;

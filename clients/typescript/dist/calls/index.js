@@ -1,6 +1,6 @@
 import {
   signalsOf
-} from "../chunks/OO2Z26QH.js";
+} from "../chunks/S7RVS5J2.js";
 import {
   call
 } from "../chunks/3CZYLVYY.js";
@@ -12,8 +12,12 @@ import {
 } from "../chunks/BS7HCGMW.js";
 import {
   checkId,
-  checkType
+  checkType,
+  demand
 } from "../chunks/3LSCTP6X.js";
+import {
+  httpAddressOf
+} from "../chunks/LP6CJ744.js";
 import {
   failure,
   thrown
@@ -56,6 +60,9 @@ var HEARTBEAT_MS = 5e3;
 var RESEND_MS = 1500;
 var RESTART_MS = 5e3;
 var PATIENCE_MS = 3e4;
+var UNHEARD_MS = 6e4;
+var CONNECTING_MS = 5e3;
+var CONSENT_MS = 1e3;
 var LINKS_PER_USER_MAX = 16;
 var LEAVING_MS = 1e3;
 var BATCH_MAX = 15e3;
@@ -155,10 +162,12 @@ var Link = class {
   #connectedAt = Date.now();
   #restartAt = Date.now() + 2 * RESTART_MS;
   #heardAt = Date.now();
+  /** Since when the server has allowed all signals to the peer, and none has come back. */
+  #unheardSince;
   #offeredAt = 0;
   #spokeAt = 0;
   receive(batch) {
-    this.#heardAt = Date.now();
+    [this.#heardAt, this.#unheardSince] = [Date.now(), void 0];
     for (const item of this.#mailbox.take(batch)) this.#step(() => this.#handle(item));
   }
   /** Sends the present tracks, and says what they are. */
@@ -238,7 +247,14 @@ var Link = class {
     }
   }
   async #send(batch) {
-    if (!this.#isClosed) await this.owner.send(this.other, batch).catch((error) => isFinal(error) && this.owner.drop(this, "ended"));
+    if (this.#isClosed) return;
+    try {
+      await this.owner.send(this.other, batch);
+      if (Date.now() - (this.#unheardSince ??= Date.now()) > UNHEARD_MS) this.owner.drop(this, "lost");
+    } catch (error) {
+      this.#unheardSince = void 0;
+      if (isFinal(error)) this.owner.drop(this, "ended");
+    }
   }
   #update(change) {
     this.peer = { ...this.peer, ...change };
@@ -265,13 +281,13 @@ var Media = class {
   /** Whether opening needs no answer from the user. */
   static async isAllowed(wantsVideo) {
     const names = wantsVideo ? ["microphone", "camera"] : ["microphone"];
-    const asked = await Promise.all(names.map((name) => navigator.permissions?.query({ name }).catch(() => {
+    const asked = await Promise.all(names.map((name) => globalThis.navigator?.permissions?.query({ name }).catch(() => {
     })));
     return asked.every((permission) => permission?.state === "granted");
   }
   /** Asks for both at once, so that the browser shows one question. */
   async open(wantsVideo) {
-    if (!navigator.mediaDevices) throw new DOMException("calls need https", "NotSupportedError");
+    if (!globalThis.navigator?.mediaDevices) throw new DOMException("calls need a browser on https or localhost", "NotSupportedError");
     const get = (video) => navigator.mediaDevices.getUserMedia({ audio: true, video });
     const stream = await (wantsVideo ? get(CAMERA).catch(() => get(false)) : get(false));
     this.#listen(stream);
@@ -321,6 +337,7 @@ var Media = class {
 
 // src/calls/session.ts
 var ask = (client, channel, action, call2, party = 0, video = false) => client.call("ask", "CALL", { channel, action, call: call2, party, video });
+var pause = (ms) => new Promise((resolve) => setTimeout(resolve, ms));
 var CallSession = class {
   constructor(client, channel, configuration, changed) {
     this.client = client;
@@ -367,7 +384,6 @@ var CallSession = class {
   /** Answers a call or, with 0, starts one. `previous`: a CALL of an earlier session, which must not overtake this one's. */
   begin(call2, isVideo, previous) {
     const fail = (error) => this.isOver || this.end(Promise.reject(error));
-    if (!call2 && this.client.state.snapshot.status !== "online") return void fail(thrown(failure("offline", "there is no connection")));
     this.configuration().catch(() => {
     });
     const opened = this.media.open(isVideo).catch(fail);
@@ -375,8 +391,15 @@ var CallSession = class {
     this.quiet = Promise.all([allowed, previous]).then(() => this.#enter(call2, isVideo)).catch(fail);
   }
   async #enter(call2, isVideo) {
+    for (const end = Date.now() + CONNECTING_MS; !call2 && !this.isOver && this.client.state.snapshot.status !== "online"; await pause(TICK_MS)) {
+      if (Date.now() > end) throw thrown(failure("offline", "there is no connection"));
+    }
     if (this.isOver) return;
-    const asked = ask(this.client, this.channel, call2 ? "join" : "start", call2, this.#party, isVideo);
+    const enter = () => ask(this.client, this.channel, call2 ? "join" : "start", call2, this.#party, isVideo);
+    const asked = enter().catch(async (error) => {
+      if (error.code === "forbidden") await pause(CONSENT_MS);
+      return error.code === "forbidden" && !this.isOver ? enter() : Promise.reject(error);
+    });
     const state = await asked.catch((error) => error.code === "no_target" ? void 0 : Promise.reject(error));
     const own = state?.participants.findIndex(({ user, party }) => user === this.client.user && party === this.#party) ?? -1;
     if (!state || own < 0) return this.end(state?.call ? "elsewhere" : "ended");
@@ -392,24 +415,24 @@ var CallSession = class {
   receive(signal, note) {
     if (!this.#call) return void (note.type !== "stop" && this.#early.length < EARLY_MAX && this.#early.push([signal, note]));
     const { user, device } = signal;
-    const known = this.#links.get(user);
+    const known2 = this.#links.get(user);
     if (note.type === "stop" && user === this.client.user && signal.call === this.#call && note.from !== this.#party) {
       for (const link2 of this.#links.values()) this.#close(link2);
       this.#ringing = void 0;
       return this.end("elsewhere");
     }
     if (note.type === "bye" && note.call === this.#call) {
-      if (known?.other.party === note.from) return this.drop(known, "ended");
+      if (known2?.other.party === note.from) return this.drop(known2, "ended");
       if (this.#ringing && this.#ringing.at < Infinity && !this.#declined.has(user)) this.#ringing.at = 0;
       if (this.#ringing) this.#declined.add(user);
     }
     const isMine = note.type === "link" && signal.call === this.#call && note.to === this.#party && user !== this.client.user;
     if (!isMine) return;
-    if (known?.other.party === note.from) return known.receive(note);
+    if (known2?.other.party === note.from) return known2.receive(note);
     const gone = this.#gone.get(user) ?? [];
     if (gone.includes(note.from) || gone.length >= LINKS_PER_USER_MAX) return;
     const link = new Link({ user, device, party: note.from }, false, this);
-    if (known) this.#close(known);
+    if (known2) this.#close(known2);
     this.#links.set(user, link);
     link.receive(note);
     this.changed();
@@ -458,9 +481,9 @@ var CallSession = class {
     if (this.#links.size && (isDirect || now >= ringing.until)) this.#ringing = void 0;
     else if (now >= ringing.until) this.end("missed");
     else if (now >= ringing.at) {
-      const pause = ringing.until - now > RINGING_MS - FIRST_RING_MS ? FIRST_RING_MS : RING_MS;
+      const wait = ringing.until - now > RINGING_MS - FIRST_RING_MS ? FIRST_RING_MS : RING_MS;
       ringing.at = Infinity;
-      sendNote(signalsOf(this.client), this.channel, { type: "ring", video: ringing.isVideo }, { call: this.#call }).catch((error) => isFinal(error) && this.end(isDirect && !this.#links.size ? "declined" : "ended")).then(() => ringing.at = Date.now() + pause);
+      sendNote(signalsOf(this.client), this.channel, { type: "ring", video: ringing.isVideo }, { call: this.#call }).catch((error) => isFinal(error) && this.end(isDirect && !this.#links.size ? "declined" : "ended")).then(() => ringing.at = Date.now() + wait);
     }
   }
   /** Sends a signal whose loss only delays something. */
@@ -475,15 +498,16 @@ var STATUSES = ["ongoing", "ended", "missed", "declined", "lost"];
 function callOf(message, events) {
   const value = message.attributes.get(CALL_ATTRIBUTE);
   if (!value) return void 0;
-  const isVideo = value[0] === 1;
-  for (let at = events.length - 1; at >= 0 && events[at].seq > message.seq; at--) {
-    const { call: call2, ...update } = updateOf(events[at]) ?? {};
-    if (call2 === message.seq) return { isVideo, ...update };
-  }
-  return { isVideo, status: "unanswered", participants: 1, seconds: 0 };
+  const last = events.findLast((event) => event.type === 9 /* Call */ && known(event)?.call === message.seq);
+  const { status = "unanswered", participants = 1, seconds = 0 } = (last && known(last)) ?? {};
+  return { isVideo: value[0] === 1, status, participants, seconds };
 }
-function updateOf({ type, body }) {
-  if (type !== 9 /* Call */) return void 0;
+var updates = /* @__PURE__ */ new WeakMap();
+function known(event) {
+  if (!updates.has(event)) updates.set(event, updateOf(event));
+  return updates.get(event);
+}
+function updateOf({ body }) {
   try {
     const reader = new Reader(body);
     const status = STATUSES[reader.uint(1)];
@@ -494,7 +518,15 @@ function updateOf({ type, body }) {
 }
 
 // src/calls/index.ts
-var calls = (client, { token, url }) => new Phone(client, iceOf({ token: checkType(token, "token", "function"), url }));
+function calls(client, options) {
+  const { token, url } = checkType(options, "options", "object");
+  httpAddressOf("/", url);
+  return new Phone(client, iceOf({ token: checkType(token, "token", "function"), url }));
+}
+function checkRing(ring) {
+  checkId(demand(ring, "ring", Number.isSafeInteger(ring?.call) && ring.call > 0, "one of snapshot.rings").channel, "channel");
+  return ring;
+}
 var Phone = class extends Source {
   constructor(client, ice) {
     super({ rings: [], call: void 0 });
@@ -517,10 +549,11 @@ var Phone = class extends Source {
   async start(channel, { video = false } = {}) {
     return this.#begin(checkId(channel, "channel"), 0, video);
   }
-  answer({ channel, call: call2, isVideo }, { video = isVideo } = {}) {
-    return this.#begin(channel, call2, video);
+  async answer(ring, { video } = {}) {
+    return this.#begin(checkRing(ring).channel, ring.call, video ?? ring.isVideo);
   }
-  decline({ channel, call: call2, caller }) {
+  decline(ring) {
+    const { channel, call: call2, caller } = checkRing(ring);
     const signals = signalsOf(this.client);
     this.#dismiss(channel, call2);
     sendNote(signals, channel, { type: "stop", call: call2 }, { user: this.client.user }).catch(() => {
@@ -557,15 +590,15 @@ var Phone = class extends Source {
   #receive(signal) {
     const [{ channel, user, call: call2 }, note] = [signal, noteOf(signal)];
     if (!note) return;
-    const known = this.#rings.get(channel);
-    const mayStop = (stopped) => user === this.client.user || user === known?.ring.caller && stopped === known.ring.call;
+    const known2 = this.#rings.get(channel);
+    const mayStop = (stopped) => user === this.client.user || user === known2?.ring.caller && stopped === known2.ring.call;
     if (note.type === "stop" && mayStop(note.call)) this.#dismiss(channel, note.call);
     if (this.#session?.channel === channel) return this.#session.receive(signal, note);
     if (note.type !== "ring" || !call2 || user === this.client.user || this.#dismissed.includes(`${channel} ${call2}`)) return;
-    clearTimeout(known?.timer);
-    const ring = known?.ring.call === call2 ? known.ring : { channel, call: call2, caller: user, isVideo: note.video === true };
+    clearTimeout(known2?.timer);
+    const ring = known2?.ring.call === call2 ? known2.ring : { channel, call: call2, caller: user, isVideo: note.video === true };
     this.#rings.set(channel, { ring, timer: setTimeout(() => this.#silence(channel), RING_LIFE_MS) });
-    if (ring !== known?.ring) this.#publish();
+    if (ring !== known2?.ring) this.#publish();
   }
   #dismiss(channel, call2) {
     this.#dismissed = [...this.#dismissed.slice(1 - DISMISSED_MAX), `${channel} ${Number(call2)}`];

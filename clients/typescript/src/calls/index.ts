@@ -5,8 +5,9 @@
  */
 
 import type { ChannelId, Client, ConnectOptions } from "../api.js";
-import { checkId, checkType } from "../arguments.js";
+import { checkId, checkType, demand } from "../arguments.js";
 import { Source, type ClientView } from "../client.js";
+import { httpAddressOf } from "../http.js";
 import { signalsOf, type Signal } from "../signals.js";
 import type { Calls, CallsState, Ending, Ring, Sending } from "./api.js";
 import { iceOf } from "./ice.js";
@@ -18,8 +19,16 @@ export type { Call, CallRecord, Calls, CallsState, Ending, Peer, Ring, Sending }
 export { callOf } from "./records.js";
 
 /** Listens for rings. Call it once at the start of every tab, with `token` and `url` as for `connect`. */
-export const calls = (client: Client, { token, url }: Pick<ConnectOptions, "token" | "url">): Calls =>
-  new Phone(client as ClientView, iceOf({ token: checkType(token, "token", "function"), url }));
+export function calls(client: Client, options: Pick<ConnectOptions, "token" | "url">): Calls {
+  const { token, url } = checkType(options, "options", "object");
+  httpAddressOf("/", url);
+  return new Phone(client as ClientView, iceOf({ token: checkType(token, "token", "function"), url }));
+}
+
+function checkRing(ring: Ring): Ring {
+  checkId(demand(ring, "ring", Number.isSafeInteger(ring?.call) && ring.call > 0, "one of snapshot.rings").channel, "channel");
+  return ring;
+}
 
 class Phone extends Source<CallsState> implements Calls {
   readonly #rings = new Map<ChannelId, { ring: Ring; timer: ReturnType<typeof setTimeout> }>();
@@ -42,11 +51,12 @@ class Phone extends Source<CallsState> implements Calls {
     return this.#begin(checkId(channel, "channel"), 0, video);
   }
 
-  answer({ channel, call, isVideo }: Ring, { video = isVideo } = {}): Promise<Ending> {
-    return this.#begin(channel, call, video);
+  async answer(ring: Ring, { video }: { video?: boolean } = {}): Promise<Ending> {
+    return this.#begin(checkRing(ring).channel, ring.call, video ?? ring.isVideo);
   }
 
-  decline({ channel, call, caller }: Ring): void {
+  decline(ring: Ring): void {
+    const { channel, call, caller } = checkRing(ring);
     const signals = signalsOf(this.client);
     this.#dismiss(channel, call);
     sendNote(signals, channel, { type: "stop", call }, { user: this.client.user }).catch(() => {});

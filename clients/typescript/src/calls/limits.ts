@@ -18,6 +18,11 @@ export const RESEND_MS = 1_500;
 export const RESTART_MS = 5_000;
 /** A peer without a path for this long is given up. */
 export const PATIENCE_MS = 30_000;
+/** A peer who sends no signal for this long, although the server works, is given up. Its login may have been ended. */
+export const UNHEARD_MS = 60_000;
+/** How long a call waits for a first connection, and for the channel to learn that a request was accepted. */
+export const CONNECTING_MS = 5_000;
+export const CONSENT_MS = 1_000;
 /** Links that one user may open in a call, by joining again or from other devices. */
 export const LINKS_PER_USER_MAX = 16;
 /** How long closing waits for the server to note that the user has left. */

@@ -5,7 +5,7 @@
 
 import type { UserId } from "../api.js";
 import type { Ending, Peer, Sending } from "./api.js";
-import { PATIENCE_MS, RESEND_MS, RESTART_MS, SPEECH_LEVEL, SPEECH_MS } from "./limits.js";
+import { PATIENCE_MS, RESEND_MS, RESTART_MS, SPEECH_LEVEL, SPEECH_MS, UNHEARD_MS } from "./limits.js";
 import { Mailbox } from "./mailbox.js";
 import type { Media } from "./media.js";
 import { isFinal, type Batch, type Item } from "./notes.js";
@@ -37,6 +37,8 @@ export class Link {
   #connectedAt = Date.now();
   #restartAt = Date.now() + 2 * RESTART_MS;
   #heardAt = Date.now();
+  /** Since when the server has allowed all signals to the peer, and none has come back. */
+  #unheardSince: number | undefined;
   #offeredAt = 0;
   #spokeAt = 0;
 
@@ -52,7 +54,7 @@ export class Link {
   }
 
   receive(batch: Batch): void {
-    this.#heardAt = Date.now();
+    [this.#heardAt, this.#unheardSince] = [Date.now(), undefined];
     for (const item of this.#mailbox.take(batch)) this.#step(() => this.#handle(item));
   }
 
@@ -144,7 +146,14 @@ export class Link {
   }
 
   async #send(batch: Batch): Promise<void> {
-    if (!this.#isClosed) await this.owner.send(this.other, batch).catch((error) => isFinal(error) && this.owner.drop(this, "ended"));
+    if (this.#isClosed) return;
+    try {
+      await this.owner.send(this.other, batch);
+      if (Date.now() - (this.#unheardSince ??= Date.now()) > UNHEARD_MS) this.owner.drop(this, "lost");
+    } catch (error) {
+      this.#unheardSince = undefined;
+      if (isFinal(error)) this.owner.drop(this, "ended");
+    }
   }
 
   #update(change: Partial<Peer>): void {

@@ -19,13 +19,13 @@ export class Media {
   /** Whether opening needs no answer from the user. */
   static async isAllowed(wantsVideo: boolean): Promise<boolean> {
     const names = (wantsVideo ? ["microphone", "camera"] : ["microphone"]) as PermissionName[];
-    const asked = await Promise.all(names.map((name) => navigator.permissions?.query({ name }).catch(() => {})));
+    const asked = await Promise.all(names.map((name) => globalThis.navigator?.permissions?.query({ name }).catch(() => {})));
     return asked.every((permission) => permission?.state === "granted");
   }
 
   /** Asks for both at once, so that the browser shows one question. */
   async open(wantsVideo: boolean): Promise<void> {
-    if (!navigator.mediaDevices) throw new DOMException("calls need https", "NotSupportedError");
+    if (!globalThis.navigator?.mediaDevices) throw new DOMException("calls need a browser on https or localhost", "NotSupportedError");
     const get = (video: MediaTrackConstraints | false) => navigator.mediaDevices.getUserMedia({ audio: true, video });
     const stream = await (wantsVideo ? get(CAMERA).catch(() => get(false)) : get(false));
     this.#listen(stream);

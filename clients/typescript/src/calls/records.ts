@@ -12,16 +12,20 @@ const STATUSES = ["ongoing", "ended", "missed", "declined", "lost"] as const;
 export function callOf(message: ChannelEvent, events: readonly ChannelEvent[]): CallRecord | undefined {
   const value = message.attributes.get(CALL_ATTRIBUTE);
   if (!value) return undefined;
-  const isVideo = value[0] === 1;
-  for (let at = events.length - 1; at >= 0 && events[at]!.seq > message.seq; at--) {
-    const { call, ...update } = updateOf(events[at] as Event) ?? {};
-    if (call === message.seq) return { isVideo, ...(update as Omit<CallRecord, "isVideo">) };
-  }
-  return { isVideo, status: "unanswered", participants: 1, seconds: 0 };
+  const last = (events as readonly Event[]).findLast((event) => event.type === Kind.Call && known(event)?.call === message.seq);
+  const { status = "unanswered", participants = 1, seconds = 0 } = (last && known(last)) ?? {};
+  return { isVideo: value[0] === 1, status, participants, seconds };
 }
 
-function updateOf({ type, body }: Event) {
-  if (type !== Kind.Call) return undefined;
+/** A timeline asks for each of its calls after every change. */
+const updates = new WeakMap<Event, ReturnType<typeof updateOf>>();
+
+function known(event: Event) {
+  if (!updates.has(event)) updates.set(event, updateOf(event));
+  return updates.get(event);
+}
+
+function updateOf({ body }: Event) {
   try {
     const reader = new Reader(body);
     const status = STATUSES[reader.uint(1)];

@@ -6,7 +6,7 @@ import { failure, thrown } from "../errors.js";
 import { signalsOf, type Signal, type SignalOptions } from "../signals.js";
 import type { Answer } from "../wire/frames.js";
 import type { Call, Ending } from "./api.js";
-import { EARLY_MAX, FIRST_RING_MS, LINKS_PER_USER_MAX, RINGING_MS, RING_MS, TICK_MS } from "./limits.js";
+import { CONNECTING_MS, CONSENT_MS, EARLY_MAX, FIRST_RING_MS, LINKS_PER_USER_MAX, RINGING_MS, RING_MS, TICK_MS } from "./limits.js";
 import { Link, type Owner, type Participant } from "./link.js";
 import { Media } from "./media.js";
 import { isFinal, sendNote, type Batch, type Note } from "./notes.js";
@@ -14,6 +14,8 @@ import { isFinal, sendNote, type Batch, type Note } from "./notes.js";
 /** Sends a CALL. */
 export const ask = (client: ClientView, channel: ChannelId, action: "start" | "join" | "leave", call: number, party = 0, video = false) =>
   client.call("ask", "CALL", { channel, action, call, party, video }) as Promise<Answer<"CALL">>;
+
+const pause = (ms: number) => new Promise((resolve) => setTimeout(resolve, ms));
 
 export class CallSession implements Owner {
   readonly media = new Media(() => {
@@ -62,8 +64,6 @@ export class CallSession implements Owner {
   /** Answers a call or, with 0, starts one. `previous`: a CALL of an earlier session, which must not overtake this one's. */
   begin(call: number, isVideo: boolean, previous?: Promise<unknown>): void {
     const fail = (error: unknown) => this.isOver || this.end(Promise.reject(error));
-    // A request cannot be withdrawn, and would ring long after the user has given up.
-    if (!call && this.client.state.snapshot.status !== "online") return void fail(thrown(failure("offline", "there is no connection")));
     this.configuration().catch(() => {}); // links ask again
     const opened = this.media.open(isVideo).catch(fail);
     // No one's phone should ring while the browser asks for permission.
@@ -72,8 +72,16 @@ export class CallSession implements Owner {
   }
 
   async #enter(call: number, isVideo: boolean): Promise<void> {
+    // A request cannot be withdrawn, and would ring long after the user has given up.
+    for (const end = Date.now() + CONNECTING_MS; !call && !this.isOver && this.client.state.snapshot.status !== "online"; await pause(TICK_MS)) {
+      if (Date.now() > end) throw thrown(failure("offline", "there is no connection"));
+    }
     if (this.isOver) return;
-    const asked = ask(this.client, this.channel, call ? "join" : "start", call, this.#party, isVideo);
+    const enter = () => ask(this.client, this.channel, call ? "join" : "start", call, this.#party, isVideo);
+    const asked = enter().catch(async (error) => {
+      if (error.code === "forbidden") await pause(CONSENT_MS);
+      return error.code === "forbidden" && !this.isOver ? enter() : Promise.reject(error);
+    });
     const state = await asked.catch((error) => (error.code === "no_target" ? undefined : Promise.reject(error)));
     const own = state?.participants.findIndex(({ user, party }) => user === this.client.user && party === this.#party) ?? -1;
     if (!state || own < 0) return this.end(state?.call ? "elsewhere" : "ended");
@@ -165,11 +173,11 @@ export class CallSession implements Owner {
     if (this.#links.size && (isDirect || now >= ringing.until)) this.#ringing = undefined;
     else if (now >= ringing.until) this.end("missed");
     else if (now >= ringing.at) {
-      const pause = ringing.until - now > RINGING_MS - FIRST_RING_MS ? FIRST_RING_MS : RING_MS;
+      const wait = ringing.until - now > RINGING_MS - FIRST_RING_MS ? FIRST_RING_MS : RING_MS;
       ringing.at = Infinity;
       sendNote(signalsOf(this.client), this.channel, { type: "ring", video: ringing.isVideo }, { call: this.#call })
         .catch((error) => isFinal(error) && this.end(isDirect && !this.#links.size ? "declined" : "ended"))
-        .then(() => (ringing.at = Date.now() + pause));
+        .then(() => (ringing.at = Date.now() + wait));
     }
   }
 

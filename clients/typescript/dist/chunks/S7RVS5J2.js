@@ -16,10 +16,11 @@ import {
 var ALL_MEMBERS = "0".repeat(32);
 var ALL_DEVICES = "0".repeat(16);
 var BODY_MAX = 16384;
+var BODY_TO_ALL_MAX = 1024;
 var KIND_MAX = 256;
 var known = /* @__PURE__ */ new WeakMap();
 function signalsOf(client) {
-  const signals = known.get(client) ?? open(client);
+  const signals = known.get(checkType(client, "client", "object")) ?? open(client);
   known.set(client, signals);
   return signals;
 }
@@ -31,9 +32,13 @@ function open(client) {
     for (const listener of listeners) queueMicrotask(() => listeners.has(listener) && listener(signal));
   };
   return {
-    async send(channel, kind, content, { user = ALL_MEMBERS, device = ALL_DEVICES, call = 0 } = {}) {
+    async send(channel, kind, content, options = {}) {
+      const { user = ALL_MEMBERS, device = ALL_DEVICES, call = 0, ...rest } = checkType(options, "options", "object");
+      for (const name in rest) demand(name, "an option", false, "user, device or call");
       const body = typeof content === "string" ? encodeText(content) : content;
-      demand(body, "content", body instanceof Uint8Array && body.length <= BODY_MAX, `a string or a Uint8Array of at most ${BODY_MAX} bytes`);
+      demand(body, "content", body instanceof Uint8Array, "a string or a Uint8Array");
+      const isAllowed = body.length <= (user === ALL_MEMBERS ? BODY_TO_ALL_MAX : BODY_MAX);
+      demand(body.length, "content", isAllowed, `at most ${BODY_MAX} bytes, or ${BODY_TO_ALL_MAX} for all members`);
       demand(kind, "kind", encodeText(checkType(kind, "kind", "string")).length <= KIND_MAX, `at most ${KIND_MAX} bytes long`);
       demand(device, "device", /^[0-9a-f]{16}$/.test(device), "16 hexadecimal digits");
       const to = { channel: checkId(channel, "channel"), user: checkId(user), device, call: checkNumber(call, "call") };
