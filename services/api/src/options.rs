@@ -65,20 +65,39 @@ pub struct CallOptions {
 impl CallOptions {
     /// Returns what is wrong with the options, if anything.
     pub fn fault(&self) -> Option<&'static str> {
-        let schemes = || {
-            self.ice_urls.iter().map(|url| {
-                url.split_once(':').filter(|it| !it.1.is_empty() && !it.1.starts_with('/')).map(|it| it.0)
-            })
-        };
-        let has_turn = schemes().any(|scheme| matches!(scheme, Some("turn" | "turns")));
-        if !schemes().all(|scheme| matches!(scheme, Some("stun" | "stuns" | "turn" | "turns"))) {
-            Some("ice_urls must have the form stun:HOST:PORT, turn:HOST:PORT or turns:HOST:PORT")
+        let has_turn = self.ice_urls.iter().any(|url| url.starts_with("turn"));
+        if !self.ice_urls.iter().all(|url| is_ice_url(url)) {
+            Some(
+                "ice_urls must have the form stun:HOST:PORT, turn:HOST:PORT or turns:HOST:PORT; \
+                 the last two may end in ?transport=udp or ?transport=tcp",
+            )
         } else if has_turn && self.turn_secret.as_ref().is_none_or(|secret| secret.len() < 24) {
             Some("turn_secret must have at least 24 characters if there is a TURN server")
         } else {
             (self.relay_only && !has_turn).then_some("relay_only needs a TURN server in ice_urls")
         }
     }
+}
+
+/// RFC 7064 §3.1 and RFC 7065 §3.1. Browsers refuse the whole list if one URL is wrong.
+fn is_ice_url(url: &str) -> bool {
+    let address = match url.split_once(':') {
+        Some(("stun" | "stuns", rest)) => rest,
+        Some(("turn" | "turns", rest)) => {
+            rest.strip_suffix("?transport=udp").or(rest.strip_suffix("?transport=tcp")).unwrap_or(rest)
+        }
+        _ => return false,
+    };
+    let (host, port) =
+        address.rsplit_once(':').filter(|_| !address.ends_with(']')).unwrap_or((address, "3478"));
+    let is_host = match host.strip_prefix('[').and_then(|host| host.strip_suffix(']')) {
+        Some(address) => address.parse::<std::net::Ipv6Addr>().is_ok(),
+        None => {
+            !host.is_empty()
+                && host.bytes().all(|byte| byte.is_ascii_alphanumeric() || b".-_".contains(&byte))
+        }
+    };
+    is_host && port.parse::<std::num::NonZeroU16>().is_ok()
 }
 
 impl std::fmt::Debug for CallOptions {
