@@ -1,6 +1,7 @@
 /** The buttons in the header of a chat. */
 
 import type { ChannelInfo } from "@throng/client";
+import { listsOf } from "../lists.ts";
 import { isErased } from "../model/names.ts";
 import { silence } from "../model/roles.ts";
 import { useSession, useView } from "../ui/hooks.ts";
@@ -9,11 +10,13 @@ import { phoneOf } from "./phone.ts";
 
 /** Whether the user can call in a chat, as far as the app knows. */
 export function useMayCall(info: ChannelInfo): boolean {
-  const { me, people, groups } = useSession();
+  const session = useSession();
+  const { me, people, groups } = session;
+  const blocked = useView(listsOf(session).blocks);
   useView(groups);
   if (info.isRequest || info.isAwaited) return false;
   if (info.class !== "direct") return !silence(groups.of(info), Date.now());
-  return !!info.peer && info.peer !== me && !isErased(people.profile(info.peer)?.name);
+  return !!info.peer && info.peer !== me && !blocked?.includes(info.peer) && !isErased(people.profile(info.peer)?.name);
 }
 
 export function CallButtons({ info }: { info: ChannelInfo }) {

@@ -2,6 +2,7 @@
 
 import type { Call, Peer } from "@throng/client/calls";
 import { useEffect, useLayoutEffect, useRef, useState } from "preact/hooks";
+import { listsOf } from "../lists.ts";
 import { isMuted } from "../model/attention.ts";
 import { go, hrefOf, route } from "../route.ts";
 import { ChatFace } from "../ui/face.tsx";
@@ -19,7 +20,8 @@ export function CallLayer() {
   const isSmall = useView(phone.isSmall);
   useTone(call?.status === "ringing" ? "outgoing" : undefined);
   useEffect(() => route.subscribe(() => phone.isSmall.set(true)), []);
-  const ring = rings.find(({ channel }) => !isMuted(session.client.channel(channel).info.snapshot, Date.now()));
+  const blocked = useView(listsOf(session).blocks);
+  const ring = rings.find(({ channel, caller }) => !blocked?.includes(caller) && !isMuted(session.client.channel(channel).info.snapshot, Date.now()));
   return (
     <>
       {call?.peers.map((peer) => <Sound key={peer.user} peer={peer} />)}

@@ -31,11 +31,16 @@ export function CallLine({ event }: { event: ChannelEvent }) {
       <CallIcon name={record.isVideo ? "camera" : "phone"} /> <b>{words({ ...record, status }, event.own, isLive)}</b>{" "}
       {mayCall && (
         <button type="button" class="txt" onClick={() => phone.start(channel.id, record.isVideo)}>
-          {isLive ? "Join" : isMissed ? "Call back" : "Call again"}
+          {isLive ? <JoinOrReturn /> : isMissed ? "Call back" : "Call again"}
         </button>
       )}
     </p>
   );
+}
+
+function JoinOrReturn() {
+  const { channel } = useChat();
+  return <>{useView(phoneOf(useSession()).calls).call?.channel === channel.id ? "Return" : "Join"}</>;
 }
 
 function words({ isVideo, status, participants, seconds }: CallRecord, isOwn: boolean, isLive: boolean): string {

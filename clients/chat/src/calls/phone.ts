@@ -30,17 +30,32 @@ export class Phone {
   /** Whether the call has made room for the chats. */
   readonly isSmall = new Value(false);
 
-  constructor(session: Session) {
+  constructor(private readonly session: Session) {
     this.calls = calls(session.client, { url: SERVER, token: session.accounts.token });
     session.hangUp = () => this.calls.close();
   }
 
   start(channel: ChannelId, video: boolean): void {
+    const current = this.calls.snapshot.call;
+    if (current && current.channel !== channel) return complaint.set("Leave your call before you begin another.");
     this.#follow(this.calls.start(channel, { video }));
   }
 
   answer(ring: Ring, video: boolean): void {
     this.#follow(this.calls.answer(ring, { video }));
+    this.#markRead(ring);
+  }
+
+  decline(ring: Ring): void {
+    this.calls.decline(ring);
+    this.#markRead(ring);
+  }
+
+  /** The call's message is no news any more, but a mark would also pass the messages before it. */
+  #markRead(ring: Ring): void {
+    const channel = this.session.client.channel(ring.channel);
+    const { unread, last } = channel.info.snapshot;
+    if (unread === 1 && last?.seq === ring.call) channel.markRead();
   }
 
   show(source: "camera" | "screen" | undefined): void {

@@ -30,16 +30,18 @@ export function Ringing({ ring, isBusy }: { ring: Ring; isBusy: boolean }) {
       <section class="ringing" aria-label="Incoming call">
         <Face user={ring.caller} name={name} />
         <div>
-          <h2>{name ?? "…"}</h2>
+          <h2><bdi>{name ?? "…"}</bdi></h2>
           <p class="soft">
             {kind}
             {info.class === "direct" ? login && ` · @${login}` : <> in <bdi>{session.title(info)}</bdi></>}
           </p>
         </div>
         <div class="call-keys">
-          <Key icon="phone" look="end" onClick={() => phone.calls.decline(ring)}>Decline</Key>
-          {ring.isVideo && <Key icon="mic" onClick={() => phone.answer(ring, false)}>Voice only</Key>}
-          <Key icon={ring.isVideo ? "camera" : "phone"} look="yes" onClick={() => phone.answer(ring, ring.isVideo)}>Answer</Key>
+          <Key icon="phone" look="end" onClick={() => phone.decline(ring)}>Decline</Key>
+          {ring.isVideo && !isBusy && <Key icon="mic" onClick={() => phone.answer(ring, false)}>Voice only</Key>}
+          <Key icon={ring.isVideo ? "camera" : "phone"} look="yes" onClick={() => phone.answer(ring, ring.isVideo)}>
+            {isBusy ? "End and answer" : "Answer"}
+          </Key>
         </div>
       </section>
     </div>

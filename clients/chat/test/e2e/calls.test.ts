@@ -98,6 +98,43 @@ scenario("two people have one call at a time, whoever answers and whichever node
   assert.equal(await alice.locator(".call-line").count(), 4);
 });
 
+scenario("a call of vanished people is replaced, and an answered one is read and not ended by mistake", skip, async () => {
+  cluster = await Cluster.start("");
+  const [alice, carol] = [await device("alice", 0), await device("carol", 2, { width: 844, height: 390 })];
+  let bob = await device("bob", 1, PHONE);
+  await startChat(alice, ["bob"]);
+  await click(alice, "Voice call");
+  await bob.getByText("1 new").waitFor({ state: "attached" });
+  await click(bob, "Answer");
+  await bob.getByText("1 new").waitFor({ state: "detached" });
+  await flows(alice, 1, "totalSamplesReceived");
+
+  await startChat(carol, ["alice"]);
+  await click(alice, "Chat");
+  await startChat(alice, ["carol"]);
+  await click(alice, "Voice call");
+  await alice.getByText("Leave your call before you begin another.").waitFor();
+  await click(carol, "Voice call");
+  await ringing(alice).getByRole("button", { name: "End and answer" }).waitFor();
+  await click(alice, "Decline");
+
+  // Bob's place outlives his page.
+  await bob.evaluate(() => void (WebSocket.prototype.send = () => {}));
+  await bob.context().close();
+  const again = await device("alice", 0, PHONE);
+  await alice.evaluate(() => void (WebSocket.prototype.send = () => {}));
+  await alice.context().close();
+  bob = await device("bob", 1, { width: 844, height: 390 });
+  await again.locator("a.row", { hasText: "bob" }).click();
+  await inspect(again, "call-buttons-phone");
+  await click(again, "Video call");
+  await again.getByText("Ringing…").waitFor();
+  await ringing(bob).waitFor();
+  await inspect(bob, "ringing-landscape");
+  await click(bob, "Answer");
+  await flows(bob, 1);
+});
+
 for (const path of ["host", "relay"]) {
   scenario(`four people see each other, and find a new path (${path})`, skip, async () => {
     const turn = path === "relay" ? await startTurn() : undefined;

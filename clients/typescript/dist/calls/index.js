@@ -63,6 +63,7 @@ var PATIENCE_MS = 3e4;
 var UNHEARD_MS = 6e4;
 var CONNECTING_MS = 5e3;
 var CONSENT_MS = 1e3;
+var ABANDONED_MS = 8e3;
 var LINKS_PER_USER_MAX = 16;
 var LEAVING_MS = 1e3;
 var BATCH_MAX = 15e3;
@@ -146,6 +147,7 @@ var Link = class {
     this.peer = { user: other.user, status: "connecting", isMuted: false, shows: void 0, isSpeaking: false, audio, video };
     this.#connection.ontrack = ({ track }) => this.#update({ [track.kind]: new MediaStream([track]) });
     this.#connection.onicecandidate = ({ candidate }) => candidate && this.#mailbox.post({ candidate: candidate.toJSON() });
+    this.#connection.onicecandidateerror = ({ url, errorCode, errorText }) => console.warn(`throng: ${url}: ${errorCode} ${errorText}`);
     this.#connection.onconnectionstatechange = () => this.tick();
     if (makesOffers) for (const kind of ["audio", "video"]) this.#connection.addTransceiver(kind);
     this.#step(() => makesOffers ? this.#offer() : this.#configure());
@@ -155,6 +157,7 @@ var Link = class {
   makesOffers;
   owner;
   peer;
+  isHeard = false;
   #connection = new RTCPeerConnection();
   #mailbox = new Mailbox((batch) => this.#send(batch));
   /** Steps of the negotiation run one after the other. */
@@ -167,7 +170,7 @@ var Link = class {
   #offeredAt = 0;
   #spokeAt = 0;
   receive(batch) {
-    [this.#heardAt, this.#unheardSince] = [Date.now(), void 0];
+    [this.isHeard, this.#heardAt, this.#unheardSince] = [true, Date.now(), void 0];
     for (const item of this.#mailbox.take(batch)) this.#step(() => this.#handle(item));
   }
   /** Sends the present tracks, and says what they are. */
@@ -389,6 +392,21 @@ var CallSession = class {
     const opened = this.media.open(isVideo).catch(fail);
     const allowed = Media.isAllowed(isVideo).then((isAllowed) => isAllowed || Promise.race([opened, this.over]));
     this.quiet = Promise.all([allowed, previous]).then(() => this.#enter(call2, isVideo)).catch(fail);
+    if (!call2) this.quiet.then(() => this.#replaceAbandoned(isVideo)).catch(fail);
+  }
+  /** Those who have vanished keep their places for a while (W-CALL-7), and would not be rung. */
+  async #replaceAbandoned(isVideo) {
+    if (!this.#links.size) return;
+    await Promise.race([pause(ABANDONED_MS), this.over]);
+    const links = [...this.#links.values()];
+    if (this.isOver || links.some(({ isHeard }) => isHeard) || this.client.state.snapshot.status !== "online") return;
+    const left = this.#leave();
+    for (const link of links) this.#close(link);
+    this.#call = 0;
+    const entered = left.then(() => this.#enter(0, isVideo));
+    this.quiet = entered.catch(() => {
+    });
+    await entered;
   }
   async #enter(call2, isVideo) {
     for (const end = Date.now() + CONNECTING_MS; !call2 && !this.isOver && this.client.state.snapshot.status !== "online"; await pause(TICK_MS)) {

@@ -30,6 +30,7 @@ export interface Owner {
 
 export class Link {
   peer: Peer;
+  isHeard = false;
   readonly #connection = new RTCPeerConnection();
   readonly #mailbox = new Mailbox((batch) => this.#send(batch));
   /** Steps of the negotiation run one after the other. */
@@ -47,6 +48,7 @@ export class Link {
     this.peer = { user: other.user, status: "connecting", isMuted: false, shows: undefined, isSpeaking: false, audio, video };
     this.#connection.ontrack = ({ track }) => this.#update({ [track.kind]: new MediaStream([track]) });
     this.#connection.onicecandidate = ({ candidate }) => candidate && this.#mailbox.post({ candidate: candidate.toJSON() });
+    this.#connection.onicecandidateerror = ({ url, errorCode, errorText }) => console.warn(`throng: ${url}: ${errorCode} ${errorText}`);
     this.#connection.onconnectionstatechange = () => this.tick();
     if (makesOffers) for (const kind of ["audio", "video"]) this.#connection.addTransceiver(kind);
     this.#step(() => (makesOffers ? this.#offer() : this.#configure()));
@@ -54,7 +56,7 @@ export class Link {
   }
 
   receive(batch: Batch): void {
-    [this.#heardAt, this.#unheardSince] = [Date.now(), undefined];
+    [this.isHeard, this.#heardAt, this.#unheardSince] = [true, Date.now(), undefined];
     for (const item of this.#mailbox.take(batch)) this.#step(() => this.#handle(item));
   }
 

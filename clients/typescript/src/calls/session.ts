@@ -6,7 +6,7 @@ import { failure, thrown } from "../errors.js";
 import { signalsOf, type Signal, type SignalOptions } from "../signals.js";
 import type { Answer } from "../wire/frames.js";
 import type { Call, Ending } from "./api.js";
-import { CONNECTING_MS, CONSENT_MS, EARLY_MAX, FIRST_RING_MS, LINKS_PER_USER_MAX, RINGING_MS, RING_MS, TICK_MS } from "./limits.js";
+import { ABANDONED_MS, CONNECTING_MS, CONSENT_MS, EARLY_MAX, FIRST_RING_MS, LINKS_PER_USER_MAX, RINGING_MS, RING_MS, TICK_MS } from "./limits.js";
 import { Link, type Owner, type Participant } from "./link.js";
 import { Media } from "./media.js";
 import { isFinal, sendNote, type Batch, type Note } from "./notes.js";
@@ -69,6 +69,21 @@ export class CallSession implements Owner {
     // No one's phone should ring while the browser asks for permission.
     const allowed = Media.isAllowed(isVideo).then((isAllowed) => isAllowed || Promise.race([opened, this.over]));
     this.quiet = Promise.all([allowed, previous]).then(() => this.#enter(call, isVideo)).catch(fail);
+    if (!call) this.quiet.then(() => this.#replaceAbandoned(isVideo)).catch(fail);
+  }
+
+  /** Those who have vanished keep their places for a while (W-CALL-7), and would not be rung. */
+  async #replaceAbandoned(isVideo: boolean): Promise<void> {
+    if (!this.#links.size) return;
+    await Promise.race([pause(ABANDONED_MS), this.over]);
+    const links = [...this.#links.values()];
+    if (this.isOver || links.some(({ isHeard }) => isHeard) || this.client.state.snapshot.status !== "online") return;
+    const left = this.#leave();
+    for (const link of links) this.#close(link);
+    this.#call = 0;
+    const entered = left.then(() => this.#enter(0, isVideo));
+    this.quiet = entered.catch(() => {});
+    await entered;
   }
 
   async #enter(call: number, isVideo: boolean): Promise<void> {
