@@ -42,6 +42,7 @@ function Screen({ call }: { call: Call }) {
   useView(session.people);
   const [title, { isMuted, shows }] = [session.title(info), call];
   const screen = useCovering();
+  useBodyClass("covered");
   const toChat = () => {
     go(hrefOf.chat(call.channel));
     phone.isSmall.set(true);
@@ -91,10 +92,19 @@ function useCovering() {
   return screen;
 }
 
+/** With `body:has()`, Chromium would compute the style of the whole page again for every new message. */
+function useBodyClass(name: string): void {
+  useLayoutEffect(() => {
+    document.body.classList.add(name);
+    return () => document.body.classList.remove(name);
+  }, [name]);
+}
+
 function Bar({ call }: { call: Call }) {
   const session = useSession();
   const phone = phoneOf(session);
   const title = session.title(useView(session.client.channel(call.channel).info));
+  useBodyClass("barred");
   return (
     <section class="call-bar" aria-label="Call">
       <button type="button" onClick={() => phone.isSmall.set(false)}>

@@ -26,7 +26,7 @@ export function Ringing({ ring, isBusy }: { ring: Ring; isBusy: boolean }) {
   useTone(mayDisturb && !isBusy ? "incoming" : undefined);
   const host = useReachable();
   return (
-    <div ref={host}>
+    <div ref={host} class="ring-host">
       <section class="ringing" aria-label="Incoming call">
         <Face user={ring.caller} name={name} />
         <div>
