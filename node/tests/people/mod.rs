@@ -200,7 +200,7 @@ fn a_rule_of_retention_deletes_only_in_its_channel_or_tenant() {
 
 fn retention(node: &Node, alice: &mut Person) {
     let mut foreign =
-        crate::integrations::minted(&node.websocket(), &node.data, &["--user=ann", "--tenant=7"]);
+        crate::integrations::minted(&node.websocket(), &node.data, &["--user=kim", "--tenant=7"]);
     let ([ruled, other, held], far) = ([(); 3].map(|()| alice.open_group()), foreign.open_group());
     foreign.write(&far, "old");
     for group in [&other, &held, &ruled] {
