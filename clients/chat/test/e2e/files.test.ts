@@ -303,7 +303,7 @@ scenario("false descriptions do no harm, and uploaded pages run no script", NO_N
 async function swipeAndGoBack(page: Page): Promise<void> {
   const address = page.url();
   const viewer = page.getByRole("dialog");
-  await page.getByRole("button", { name: /^Video/ }).click();
+  await page.getByRole("log").getByRole("button", { name: /^Video/ }).click();
   await viewer.getByText("3 of 3").waitFor();
   const stage = page.locator(".viewer-stage");
   await stage.dispatchEvent("touchstart", { touches: [{ identifier: 0, clientX: 300, clientY: 400 }] });
