@@ -97,11 +97,13 @@ pub enum Bug {
     AllLeadAfterSplit,
     /// A leader proposes commands after a split, before it has applied it.
     ProposalsAfterSplit,
+    /// An encrypted channel accepts a second commit for a key epoch.
+    TwoCommitsInOneEpoch,
 }
 
 impl Bug {
     /// All bugs.
-    pub const ALL: [Self; 44] = [
+    pub const ALL: [Self; 45] = [
         Self::NoFsync,
         Self::AckBeforeQuorum,
         Self::HardStateAfterSend,
@@ -146,6 +148,7 @@ impl Bug {
         Self::OwnRepliesUnread,
         Self::AllLeadAfterSplit,
         Self::ProposalsAfterSplit,
+        Self::TwoCommitsInOneEpoch,
     ];
 }
 

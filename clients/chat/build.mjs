@@ -26,6 +26,19 @@ const EMOJI_TABLE = {
   },
 };
 
+/**
+ * esbuild makes a chunk for each set of entry points that share code, and several small ones compress worse. So the SDK's
+ * encryption imports `more.ts`, which encrypted chats need anyway.
+ */
+const FEWER_CHUNKS = {
+  name: "fewer-chunks",
+  setup({ onLoad }) {
+    onLoad({ filter: /dist.encryption.layer\.js$/ }, async ({ path }) => ({
+      contents: `import ${JSON.stringify(here("src/ui/more.ts"))};\n${await readFile(path, "utf8")}`,
+    }));
+  },
+};
+
 const OPTIONS = {
   absWorkingDir: here("."),
   outdir: "dist",
@@ -51,7 +64,7 @@ async function buildApp() {
     ...OPTIONS,
     entryPoints: ["src/main.tsx"],
     splitting: true,
-    plugins: [EMOJI_TABLE],
+    plugins: [EMOJI_TABLE, FEWER_CHUNKS],
     entryNames: "assets/[name]-[hash]",
     chunkNames: "assets/[name]-[hash]",
   });
@@ -107,7 +120,8 @@ async function licencesOf(inputs) {
     const text = file ? await read(file) : `${license}; its notice is at ${repository.url ?? repository}`;
     texts.push(`# ${name}\n\n${text.trim()}\n`);
   }
-  return texts.join("\n");
+  // Those that the SDK has bundled.
+  return [...texts, await readFile(here("node_modules/@throng/client/dist/licences.txt"), "utf8")].join("\n");
 }
 
 const hashOf = (contents) => createHash("sha256").update(contents).digest("hex").slice(0, 10);

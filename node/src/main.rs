@@ -71,6 +71,7 @@ fn run(command: Command) -> Result<(), Failure> {
         Command::Send(args) => talk::send(&args),
         Command::Tail(args) => talk::tail(&args),
         Command::History(args) => talk::history(&args),
+        Command::Keys(args) => talk::keys(&args),
         Command::Search(args) => talk::search(&args),
         Command::Status(args) => status::run(&args),
         Command::Top(args) => top::run(&args),

@@ -8,6 +8,7 @@ mod backup;
 mod channels;
 mod discovery;
 mod drain;
+mod encryption;
 mod files;
 mod http;
 mod integrations;

@@ -6,8 +6,9 @@ use crate::attributes::AttributesRef;
 use crate::code::Code;
 use crate::emoji::is_emoji;
 use crate::event::EventKind;
-use crate::ids::Seq;
+use crate::ids::{ChannelId, Seq};
 use crate::limits::EMOJI_MAX;
+use crate::mls;
 
 /// The action that a send requests. All actions except [`Action::Message`] are about an earlier message.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
@@ -30,6 +31,11 @@ pub enum Action<'a> {
         target: Seq,
         reaction: Reaction<'a>,
     },
+    /// React in an encrypted channel, where only clients know how.
+    ReactEncrypted {
+        /// The message.
+        target: Seq,
+    },
     /// Pin or unpin a message.
     Pin {
         /// The message.
@@ -40,6 +46,30 @@ pub enum Action<'a> {
 }
 
 impl<'a> Action<'a> {
+    /// Like [`Self::read`], but refuses plaintext if the channel is encrypted (SPEC W-KEY-3).
+    ///
+    /// # Errors
+    /// The code with which a server refuses the send.
+    pub fn read_in(
+        channel: &ChannelId,
+        kind: EventKind,
+        attributes: AttributesRef<'a>,
+        body: &'a [u8],
+    ) -> Result<Self, Code> {
+        if !channel.is_encrypted() || matches!(kind, EventKind::DELETE | EventKind::PIN) {
+            return Self::read(kind, attributes, body);
+        }
+        if mls::key_epoch_of(channel, body).is_none() || !mls::are_bare(attributes) {
+            return Err(Code::UNSUPPORTED);
+        }
+        // Apart from its body, a reaction has the form of a deletion.
+        match Self::read(if kind == EventKind::REACTION { EventKind::DELETE } else { kind }, attributes, &[])?
+        {
+            Self::Delete { target } => Ok(Self::ReactEncrypted { target }),
+            action => Ok(action),
+        }
+    }
+
     /// Reads the content of a send. This is all that can be checked without knowing the channel.
     ///
     /// # Errors
@@ -192,7 +222,7 @@ mod tests {
         let attributes = Attributes::new(ids.iter().map(|&id| (id, &[7][..]))).expect("short");
         Ok(match Action::read(kind, attributes.as_ref(), body)? {
             Action::Message => Seq(0),
-            Action::Edit { target } | Action::Delete { target } => target,
+            Action::Edit { target } | Action::Delete { target } | Action::ReactEncrypted { target } => target,
             Action::React { target, .. } | Action::Pin { target, .. } => target,
         })
     }

@@ -122,6 +122,7 @@ codes! {
     68  FORBIDDEN          "forbidden"          4068 403 GiveUp "The user is a member of the channel but may not do this.";
     69  NO_TARGET          "no_target"          4069 404 GiveUp "The message that this is about does not exist or was deleted; nothing was done.";
     70  UNCHANGED          "unchanged"          4070 409 GiveUp "The channel is already as requested; nothing was done.";
+    71  STALE_KEYS         "stale_keys"         4071 409 GiveUp "The encrypted channel has another key epoch, or needs a commit first; nothing was done.";
 }
 
 impl Code {
@@ -161,6 +162,7 @@ impl Code {
                 | Self::TOO_MANY_INFLIGHT
                 | Self::NO_TARGET
                 | Self::UNCHANGED
+                | Self::STALE_KEYS
         )
     }
 

@@ -37,6 +37,10 @@ impl EventKind {
     pub const ACCEPTED: Self = Self(10);
     /// An owner deleted the channel; the body is empty. No one can read earlier events.
     pub const CLOSED: Self = Self(11);
+    /// A commit has begun a key epoch; the body is its number, a varint.
+    pub const COMMIT: Self = Self(12);
+    /// The sender has enrolled or lost a device, so the channel needs a commit; the body is empty.
+    pub const DEVICES: Self = Self(13);
 }
 
 impl Event {

@@ -319,6 +319,9 @@ impl UserId {
 /// direct channel, and could otherwise create a group under it first.
 const DIRECT_BIT: u8 = 0x80;
 
+/// The last bytes of the id of an encrypted channel.
+const ENCRYPTED_MARK: [u8; 5] = [0xe2; 5];
+
 impl ChannelId {
     /// The id of the direct channel between two users, in either order, or of the self channel if both are the same:
     /// the first 16 bytes of SHA-256("throng-direct" 0x00 low high) with the first bit set (SPEC W-ID-2).
@@ -344,6 +347,24 @@ impl ChannelId {
     pub fn group(mut bits: [u8; 16]) -> Self {
         bits[0] &= !DIRECT_BIT;
         Self(bits)
+    }
+
+    /// The id of an encrypted channel: that of a direct channel or a group, with a mark at its end (SPEC W-KEY-1). No server
+    /// can therefore pass such a channel off as a plain one.
+    pub fn encrypted(mut self) -> Self {
+        self.0[16 - ENCRYPTED_MARK.len()..].copy_from_slice(&ENCRYPTED_MARK);
+        self
+    }
+
+    /// Whether the channel is encrypted from end to end.
+    pub fn is_encrypted(&self) -> bool {
+        self.0.ends_with(&ENCRYPTED_MARK)
+    }
+
+    /// The plain and the encrypted channel between two users.
+    pub fn of_pair(tenant: Tenant, a: UserId, b: UserId) -> [Self; 2] {
+        let plain = Self::direct_in(tenant, a, b);
+        [plain, plain.encrypted()]
     }
 
     /// Whether the id is reserved for direct and self channels.

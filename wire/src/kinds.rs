@@ -47,7 +47,7 @@ pub enum Erasure {
 }
 
 /// All kinds that this version defines, by number.
-pub const KINDS: [KindRules; 12] = {
+pub const KINDS: [KindRules; 14] = {
     use Carries::{MessageAttributes, Nothing, Target, TargetAndMentions};
     use Erasure::{EditOrDeletion, Never, Replacement, WithTarget};
     const fn row(kind: EventKind, name: &'static str, carries: Carries, erasure: Erasure) -> KindRules {
@@ -66,6 +66,8 @@ pub const KINDS: [KindRules; 12] = {
         row(EventKind::CALL, "call", Nothing, Never),
         row(EventKind::ACCEPTED, "accepted", Nothing, Never),
         row(EventKind::CLOSED, "closed", Nothing, Never),
+        row(EventKind::COMMIT, "commit", Nothing, Never),
+        row(EventKind::DEVICES, "devices", Nothing, Never),
     ]
 };
 

@@ -22,6 +22,7 @@ pub mod ids;
 pub mod kinds;
 pub mod limits;
 pub mod link;
+pub mod mls;
 pub mod peer;
 pub mod push;
 mod revocation;

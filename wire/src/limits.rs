@@ -140,6 +140,39 @@ pub const SIGNAL_MEMBERS_MAX: usize = 32;
 /// Participants of a call. Each sends its media to all others, so a fifth would need a fourth upload.
 pub const CALL_PARTICIPANTS_MAX: usize = 4;
 
+/// Present members of an encrypted channel: 500 devices at two each.
+pub const ENCRYPTED_MEMBERS_MAX: usize = 250;
+
+/// Devices in the MLS group of a channel. Their key ids take 3,200 bytes of [`FRAME_OVERHEAD_MAX`].
+pub const LEAVES_MAX: usize = 800;
+
+/// Enrolled devices of a user. One package of each fits the smallest frame limit.
+pub const ENROLLED_DEVICES_MAX: usize = 20;
+
+/// A key package, in bytes. Those of the SDKs have about 430.
+pub const KEY_PACKAGE_MAX: usize = 768;
+
+/// Key packages of a device, next to that of last resort.
+pub const KEY_PACKAGES_MAX: usize = 16;
+
+/// How many of them one user can claim.
+pub const CLAIMS_PER_USER_MAX: usize = 4;
+
+/// A piece of a commit and its Welcome, in bytes.
+pub const COMMIT_PIECE_MAX: usize = BODY_MAX_FLOOR;
+
+/// Pieces of a commit. A Welcome for [`LEAVES_MAX`] devices takes about 25.
+pub const COMMIT_PIECES_MAX: usize = 48;
+
+/// A segment of an archive, in bytes.
+pub const ARCHIVE_SEGMENT_MAX: usize = BODY_MAX_FLOOR;
+
+/// Segments in one ARCHIVE_PAGE.
+pub const ARCHIVE_PAGE_MAX: usize = 64;
+
+/// The archive of a user, in bytes: about two million short messages.
+pub const ARCHIVE_BYTES_MAX: u64 = 256 << 20;
+
 /// Members in one TYPING_UPDATE. Clients write "several people are typing" for fewer.
 pub const TYPING_MEMBERS_MAX: usize = 16;
 

@@ -214,6 +214,20 @@ fn limits() -> String {
         ),
         ("members of a channel with signals for all", SIGNAL_MEMBERS_MAX.to_string()),
         ("participants of a call", CALL_PARTICIPANTS_MAX.to_string()),
+        (
+            "members of an encrypted channel, and their devices",
+            format!("{ENCRYPTED_MEMBERS_MAX} and {LEAVES_MAX}"),
+        ),
+        ("enrolled devices of a user", ENROLLED_DEVICES_MAX.to_string()),
+        (
+            "key packages in an ENROLL, and each of them",
+            format!("{KEY_PACKAGES_MAX} and {KEY_PACKAGE_MAX} bytes"),
+        ),
+        ("pieces of a commit, and each of them", format!("{COMMIT_PIECES_MAX} and {COMMIT_PIECE_MAX} bytes")),
+        (
+            "segment of an archive, and all of them",
+            format!("{ARCHIVE_SEGMENT_MAX} and {ARCHIVE_BYTES_MAX} bytes"),
+        ),
         ("mentions in a MENTIONS_PAGE", MENTIONS_PAGE_MAX.to_string()),
         ("endpoints in a GOAWAY", ENDPOINTS_MAX.to_string()),
         ("token", format!("{TOKEN_MAX} bytes")),

@@ -3,6 +3,7 @@
 import {
   browserStore, connect, type Account, type Accounts, type ChannelId, type ChannelInfo, type Client, type UserId,
 } from "@throng/client";
+import { encryption } from "@throng/client/encryption";
 import { summaries } from "@throng/client/summaries";
 import { Connection } from "./connection.ts";
 import { Drafts } from "./drafts.ts";
@@ -15,6 +16,7 @@ import { NO_NAMES, deleteNames, readNames } from "./names.ts";
 import { People } from "./people.ts";
 import { SERVER } from "./server.ts";
 import { read, write } from "./storage.ts";
+import { withMore } from "./ui/later.tsx";
 import { Value } from "./value.ts";
 
 /** Prefix of a key in the storage. It outlasts a logout, so that the next login does not reveal the user. */
@@ -31,6 +33,8 @@ export class Session {
   readonly connection: Connection;
   readonly people: People;
   readonly groups: Groups;
+  /** Counts the times that the recovery key was entered. What was loaded before may be readable now. */
+  readonly unlocks = new Value(0);
   readonly drafts: Drafts;
   /** The text in the field above the chats, the only chat to search, and whether both stay when the page changes. */
   readonly search = new Value<{ query: string; channel?: string | undefined; isKept?: boolean }>({ query: "" });
@@ -61,7 +65,7 @@ export class Session {
     this.me = account.profile.id;
     const invisible = !!read(INVISIBLE + this.me);
     const store = browserStore(account);
-    this.client = connect({ url: SERVER, token: accounts.token, store, app: "throng-chat/0.1", invisible, summaries: summaries() });
+    this.client = connect({ url: SERVER, token: accounts.token, store, app: "throng-chat/0.1", invisible, summaries: summaries(), encryption });
     this.connection = new Connection(this.client);
     this.people = new People(this.client, accounts, account.profile);
     this.groups = new Groups(this.client, this.me);
@@ -120,8 +124,10 @@ export class Session {
     this.#end.abort();
     const next = this.accounts.all.find(({ before }) => before.includes(this.account.device));
     if (this.hangUp) await this.hangUp();
+    const isOver = reason !== "switch" && !next;
+    if (isOver) await withMore(({ endKeys }) => endKeys(this));
     await Promise.all([this.onLeaving?.(next ? "switch" : reason), this.client.close()]);
-    if (reason !== "switch" && !next) {
+    if (isOver) {
       this.groups.clear();
       await deleteNames(this.me);
     }

@@ -5,13 +5,15 @@ use std::sync::{Arc, OnceLock};
 use bytes::Bytes;
 use throng_client_core::{CURRENT_EPOCH, Cursor, SavedState, Session, Start};
 use throng_wire::frame::{
-    Ask, Channel, ChannelClass, Configure, Create, Describe, Expected, Fetch, Flag, FlagChange, Freshness,
-    Join, Leave, List, Listed, Mark, Measure, MemberList, Members, MembersPage, Mentions, MentionsPage,
-    Moderate, Online, OnlineList, Open, Page, Selection, Settings, Signal, Sync, SyncEntry, Synced,
+    Answer, Ask, Channel, ChannelClass, Configure, Create, Describe, Expected, Fetch, Flag, FlagChange,
+    Freshness, Join, Leave, List, Listed, Mark, Measure, MemberList, Members, MembersPage, Mentions,
+    MentionsPage, Moderate, Online, OnlineList, Op, Open, Page, Selection, Settings, Signal, Sync, SyncEntry,
+    Synced,
 };
 use throng_wire::limits::{LIST_EVENTS_MAX, MEMBERS_PAGE_MAX, MENTIONS_PAGE_MAX, SYNC_ENTRIES_MAX};
 use throng_wire::{
-    ChannelId, ClientMsgId, Code, Content, MemberNo, Reaction, Seq, ServerTs, Setting, UserId, UserSeq,
+    Action, ChannelId, ClientMsgId, Code, Content, MemberNo, Reaction, Seq, ServerTs, Setting, UserId,
+    UserSeq,
 };
 use tokio::sync::{broadcast, mpsc, oneshot, watch};
 use tokio::task::JoinHandle;
@@ -163,7 +165,12 @@ impl Client {
     /// [`Error::Store`] or [`Error::Closed`].
     pub async fn enqueue(&self, channel: ChannelId, content: impl Into<Content>) -> Result<Pending, Error> {
         let ((reply, answer), (accepted, acceptance)) = (oneshot::channel(), oneshot::channel());
-        let command = PublishCommand { channel, content: content.into(), reply, accepted: Some(accepted) };
+        let command = PublishCommand {
+            channel,
+            content: guarded(channel, content.into())?,
+            reply,
+            accepted: Some(accepted),
+        };
         self.publishes.send(command).await.map_err(|_| Error::Closed)?;
         acceptance.await.unwrap_or(Err(Error::Closed)).map(|()| Pending(answer))
     }
@@ -176,7 +183,8 @@ impl Client {
     /// [`Error::Refused`] if the server refused the message permanently, [`Error::Store`] or [`Error::Closed`].
     pub async fn publish(&self, channel: ChannelId, content: impl Into<Content>) -> Result<Ack, Error> {
         let (reply, answer) = oneshot::channel();
-        let command = PublishCommand { channel, content: content.into(), reply, accepted: None };
+        let command =
+            PublishCommand { channel, content: guarded(channel, content.into())?, reply, accepted: None };
         self.publishes.send(command).await.map_err(|_| Error::Closed)?;
         answer.await.unwrap_or(Err(Error::Closed))
     }
@@ -243,9 +251,11 @@ impl Client {
     /// # Errors
     /// See [`Error`].
     pub async fn ask<R: Ask>(&self, request: R) -> Result<R::Answer, Error> {
-        let request = request.into();
-        let answer = self.command(|reply| Command::Request { request, reply }).await?;
-        R::Answer::take(answer).ok_or(Error::Refused(Code::PROTOCOL))
+        R::Answer::take(self.request(request.into()).await?).ok_or(Error::Refused(Code::PROTOCOL))
+    }
+
+    pub(crate) async fn request(&self, request: Op) -> Result<Answer, Error> {
+        self.command(|reply| Command::Request { request, reply }).await
     }
 
     /// Opens the direct channel with another user, and creates it if necessary. With the user's own id, this is the
@@ -254,10 +264,11 @@ impl Client {
     /// # Errors
     /// See [`Error`].
     pub async fn open(&self, peer: UserId) -> Result<Channel, Error> {
-        self.ask(Open { peer }).await
+        self.ask(Open { peer, is_encrypted: false }).await
     }
 
     /// Creates a group. Its id is [`ChannelId::group`] of 128 random bits, so repeating the call is harmless.
+    /// [`ChannelId::encrypted`] makes it that of an encrypted group.
     ///
     /// # Errors
     /// See [`Error`].
@@ -563,6 +574,15 @@ impl Client {
         self.commands.send(make(reply)).await.map_err(|_| Error::Closed)?;
         answer.await.unwrap_or(Err(Error::Closed))
     }
+}
+
+/// Keeps plaintext for an encrypted channel from reaching the server.
+fn guarded(channel: ChannelId, content: Content) -> Result<Content, Error> {
+    if channel.is_encrypted() {
+        Action::read_in(&channel, content.kind, content.attributes.as_ref(), &content.body)
+            .map_err(Error::Refused)?;
+    }
+    Ok(content)
 }
 
 /// The reason why the last connection attempt failed.

@@ -47,6 +47,8 @@
 
 pub mod api;
 mod driver;
+#[cfg(feature = "encryption")]
+pub mod encryption;
 mod error;
 #[cfg(feature = "files")]
 pub mod files;

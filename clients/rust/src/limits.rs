@@ -61,3 +61,11 @@ pub(crate) const API_BYTES_MAX: usize = 20 << 20;
 
 /// How long such a request may take, with its connection.
 pub(crate) const API_TIME_MAX: Duration = Duration::from_secs(30);
+
+/// How often a device archives its history, and checks its key packages.
+#[cfg(feature = "encryption")]
+pub(crate) const UPKEEP_EVERY: Duration = Duration::from_secs(300);
+
+/// How long after its first event the inbox is asked about an encrypted channel.
+#[cfg(feature = "encryption")]
+pub(crate) const INBOX_LAG: Duration = Duration::from_secs(1);

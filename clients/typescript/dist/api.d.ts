@@ -45,6 +45,8 @@ export interface ConnectOptions {
     invisible?: boolean;
     /** From `@throng/client/summaries`, for apps that show large channels. Leave it out if you need each reaction. */
     summaries?: Summaries;
+    /** From `@throng/client/encryption`. Without it, encrypted channels show ciphertext, and sends to them are rejected. */
+    encryption?: Encryption;
     /** Name and version of the app, for the server's logs. */
     app?: string;
     /** The WebSocket class, for runtimes without a global one, such as Node.js before 22. */
@@ -309,6 +311,15 @@ export type SendOutcome =
     readonly outcome: "unknown";
     readonly error: ThrongError;
 };
+/** Only the client uses it. */
+export interface Encryption {
+    readonly kind: "throng-encryption";
+}
+/**
+ * `locked`: this device is not enrolled. `earlier`: it was sent before this device joined, and is not in the archive. `lost`: this
+ * device had lost the keys of the chat. `damaged`: it is no valid message. `untrusted`: its sender's key has not signed the device.
+ */
+export type Unreadable = "locked" | "earlier" | "lost" | "damaged" | "untrusted";
 /** Only the client calls it. */
 export type Summaries = (engine: unknown, frame: unknown) => void;
 /** Estimates for a channel with more than 100 members. They are up to ten seconds old. */
@@ -378,6 +389,8 @@ export interface ChannelEvent {
     /** How many messages the thread has that begins with this one. */
     readonly replies: number;
     readonly reactions: readonly Reaction[];
+    /** Why a message of an encrypted channel cannot be read. Its text and body are empty then. */
+    readonly unreadable?: Unreadable | undefined;
 }
 /** An emoji on a message. */
 export interface Reaction {

@@ -22,6 +22,8 @@ export interface Attachment {
     readonly waveform?: Uint8Array | undefined;
     /** The photo that stands for a video until it plays. */
     readonly poster?: Attachment | undefined;
+    /** In an encrypted channel: what `decryptFile` needs. */
+    readonly key?: Uint8Array | undefined;
 }
 /** The files of an event or a pending message. Never throws: parts that cannot be read are left out. */
 export declare function filesOf(message: {

@@ -1,6 +1,6 @@
 import {
   filesOf
-} from "./chunks/3TK5RWYK.js";
+} from "./chunks/I3TT4MGO.js";
 export {
   filesOf
 };

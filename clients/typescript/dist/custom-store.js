@@ -1,6 +1,6 @@
 import {
   createStore
-} from "./chunks/E6REG3AE.js";
+} from "./chunks/A7JPDHAF.js";
 export {
   createStore
 };

@@ -1,7 +1,7 @@
 import {
   checkNumber,
   checkType
-} from "./chunks/3LSCTP6X.js";
+} from "./chunks/UXGC6CU7.js";
 
 // src/follow.ts
 async function* follow(client, id, options) {

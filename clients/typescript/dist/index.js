@@ -6,12 +6,14 @@ import {
   settled
 } from "./chunks/LGZPL6WX.js";
 import {
-  checkStore,
   connect,
   noticeOf,
-  presenceOf,
+  presenceOf
+} from "./chunks/S6IPXFQI.js";
+import {
+  checkStore,
   tally
-} from "./chunks/K63HCYU6.js";
+} from "./chunks/U44HCDNC.js";
 import {
   SignedOut
 } from "./chunks/LSY6HNDM.js";
@@ -21,20 +23,20 @@ import {
 import {
   SavedRecords,
   inherit
-} from "./chunks/JSBJPH5E.js";
+} from "./chunks/6XRIRA2L.js";
 import {
   SafeStorage,
   inRegion,
   learn,
   requestAnywhere
-} from "./chunks/5DZDDJED.js";
+} from "./chunks/FOSJXT6X.js";
 import {
   checkId,
   checkIds,
   checkNumber,
   checkType,
   demand
-} from "./chunks/3LSCTP6X.js";
+} from "./chunks/UXGC6CU7.js";
 import {
   FRESH_MS,
   IDS_MAX,
@@ -45,7 +47,7 @@ import {
   MISCONFIGURED,
   closed,
   thrown
-} from "./chunks/NZ5FA67D.js";
+} from "./chunks/JNFHIPCI.js";
 import {
   encodeText,
   fromHex,
@@ -294,7 +296,7 @@ var devices = (accounts) => ({
 });
 
 // src/tabs.ts
-var SHARED = ["user", "state", "invisible"];
+var SHARED = ["user", "state", "invisible", "keys"];
 var Tabs = class {
   #tab = Math.random().toString(36).slice(2);
   #broadcast;

@@ -3,7 +3,7 @@ import {
   eventAt,
   messageAt,
   reactors
-} from "./chunks/6ZCPUOGO.js";
+} from "./chunks/37W3OJRK.js";
 export {
   copyFiles,
   eventAt,

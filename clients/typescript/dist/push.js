@@ -1,6 +1,6 @@
 import {
   request
-} from "./chunks/LP6CJ744.js";
+} from "./chunks/SBOJ6NRS.js";
 
 // src/push.ts
 var SUBSCRIPTION = "/v1/devices/self/push";

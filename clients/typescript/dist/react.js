@@ -3,7 +3,7 @@ import {
 } from "./chunks/PPNBZ22S.js";
 import {
   mistake
-} from "./chunks/NZ5FA67D.js";
+} from "./chunks/JNFHIPCI.js";
 
 // src/react.ts
 import {

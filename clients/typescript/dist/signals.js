@@ -1,6 +1,6 @@
 import {
   signalsOf
-} from "./chunks/S7RVS5J2.js";
+} from "./chunks/CHVLNHFH.js";
 export {
   signalsOf
 };

@@ -3,10 +3,10 @@ import {
 } from "./chunks/EF77UDDX.js";
 import {
   eventOf
-} from "./chunks/XDWKB5EZ.js";
+} from "./chunks/5KNFFJOO.js";
 import {
   addSummaries
-} from "./chunks/N5HCL6NY.js";
+} from "./chunks/TYUIAMEW.js";
 
 // src/summaries.ts
 var NO_SENDER = 0;

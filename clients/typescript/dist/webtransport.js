@@ -1,6 +1,6 @@
 import {
   lost
-} from "./chunks/LMHCXDVK.js";
+} from "./chunks/LROHMUYS.js";
 import {
   Reader,
   fromHex

@@ -1,7 +1,7 @@
 import {
   timelineWindow,
   withChanges
-} from "./chunks/EJQBXMZH.js";
+} from "./chunks/RUDOTXE6.js";
 export {
   timelineWindow,
   withChanges

@@ -3,7 +3,7 @@ import {
 } from "./chunks/LSY6HNDM.js";
 import {
   request
-} from "./chunks/LP6CJ744.js";
+} from "./chunks/SBOJ6NRS.js";
 
 // src/worker.ts
 var nameOf = (user) => `/throng-login/${user}`;

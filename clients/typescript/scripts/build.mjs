@@ -4,23 +4,24 @@ import { build } from "esbuild";
 import { execFileSync } from "node:child_process";
 import { copyFileSync, mkdirSync, readFileSync, readdirSync, rmSync, writeFileSync } from "node:fs";
 import { join } from "node:path";
+import { tsMls } from "./ts-mls.mjs";
 
 const ENTRIES = [
   "index", "push", "react", "follow", "window", "custom-store", "attachments", "files/index", "bot/index", "node/index",
   "messages", "threads/index", "uploads/index", "worker", "groups", "directory/index", "summaries", "search",
-  "signals", "calls/index",
+  "signals", "calls/index", "encryption/index", "encryption/keys", "encryption/peek",
 ];
 /** Declarations that the entry points refer to. */
 const TYPES = [
   ...ENTRIES, "accounts", "api", "bot/api", "bot/token", "directory/api", "files/api", "threads/api", "uploads/api", "ids", "signed-out",
-  "calls/api", "calls/records",
+  "calls/api", "calls/records", "encryption/api", "encryption/files",
 ];
 
 process.chdir(new URL("..", import.meta.url).pathname);
 rmSync("dist", { recursive: true, force: true });
 mkdirSync("dist");
-await build({
-  entryPoints: [...ENTRIES, "webtransport"].map((name) => `src/${name}.ts`),
+const { metafile } = await build({
+  entryPoints: [...ENTRIES, "webtransport", "encryption/layer"].map((name) => `src/${name}.ts`),
   bundle: true,
   splitting: true,
   chunkNames: "chunks/[hash]",
@@ -28,10 +29,17 @@ await build({
   target: "es2022",
   external: ["react", "node:*", "./webtransport.js"],
   outdir: "dist",
+  plugins: [tsMls],
+  legalComments: "none",
+  metafile: true,
   logLevel: "warning",
 });
+// The libraries of encryption are in the chunks, and every copy must include their licences.
+const libraries = new Set(Object.keys(metafile.inputs).flatMap((path) => /^node_modules\/(@[^/]+\/)?[^/]+/.exec(path)?.[0] ?? []));
+const licenceOf = (folder) => `# ${folder.replace("node_modules/", "")}\n\n${readFileSync(`${folder}/LICENSE`, "utf8").trim()}\n`;
+writeFileSync("dist/licences.txt", [...libraries].sort().map(licenceOf).join("\n"));
 // No chunk has side effects, and the bundlers of apps warn about imports without names.
-for (const path of [...ENTRIES, "webtransport"].map((name) => `dist/${name}.js`)) {
+for (const path of Object.keys(metafile.outputs)) {
   writeFileSync(path, readFileSync(path, "utf8").replace(/^import "\.[^"]+";\n/gm, ""));
 }
 // esbuild leaves the path of an external import as it is, also in a chunk, which is one folder further down.

@@ -5,6 +5,7 @@
 import { build } from "esbuild";
 import { spawnSync } from "node:child_process";
 import { mkdirSync, readFileSync, readdirSync, rmSync, writeFileSync } from "node:fs";
+import { tsMls } from "./ts-mls.mjs";
 
 process.chdir(new URL("..", import.meta.url).pathname);
 
@@ -30,6 +31,7 @@ await build({
   entryPoints: tests.map((name) => `test/${name}`),
   bundle: true,
   platform: "node",
+  plugins: [tsMls],
   format: "esm",
   outdir: "build/test",
   sourcemap: "inline",

@@ -26,6 +26,8 @@ export interface Attachment {
   readonly waveform?: Uint8Array | undefined;
   /** The photo that stands for a video until it plays. */
   readonly poster?: Attachment | undefined;
+  /** In an encrypted channel: what `decryptFile` needs. */
+  readonly key?: Uint8Array | undefined;
 }
 
 const NONE: readonly Attachment[] = [];
@@ -75,6 +77,7 @@ function describe(id: string, fields: Map<Field, Uint8Array>): Attachment {
     placeholder: fields.get(Field.Placeholder),
     durationMs: number(Field.Duration, 2 ** 32),
     waveform: fields.get(Field.Waveform)?.subarray(0, WAVEFORM_MAX),
+    ...(fields.has(Field.Key) && { key: fields.get(Field.Key) }),
   };
 }
 

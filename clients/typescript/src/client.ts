@@ -286,6 +286,8 @@ export class ClientView implements Client {
   /** The same states, for listeners that do not want the most recent people watched. */
   readonly states = new Source<ReadonlyMap<string, Presence>>(new Map());
   declare readonly invisible: Source<boolean>;
+  /** For `keysOf`. */
+  readonly keys = new Source<unknown>(undefined);
   declare user: string | undefined;
   declare onSignal: ((signal: Fields<"SIGNALED">) => void) | undefined;
   readonly #known = new Map<string, ChannelView>();
@@ -297,7 +299,7 @@ export class ClientView implements Client {
     this.invisible = new Source(!!options.invisible);
     const store = (options.store as Reusable | undefined)?.open?.() ?? (options.store as Records | undefined);
     // If this tab takes over the connection, its engine starts with the latest choice of any tab.
-    const start = (emit: Emit) => new Engine({ ...options, invisible: this.invisible.snapshot }, store, emit);
+    const start = (emit: Emit) => new ((options.encryption as unknown as typeof Engine) ?? Engine)({ ...options, invisible: this.invisible.snapshot }, store, emit);
     this.backend = store?.share?.(start, this.#take) ?? start(this.#take);
     if (options.invisible) this.setInvisible(true); // another tab may be connected already
     globalThis.addEventListener?.("online", this.#wake);
@@ -314,17 +316,16 @@ export class ClientView implements Client {
 
   /** Takes a snapshot from the engine. */
   readonly #take: Emit = (key, value) => {
-    if (key === "state" || key === "invisible") this[key].set(value as never);
-    else if (key === "user") this.user = value;
+    if (key === "user") this.user = value;
     else if (key === "timeline") this.#known.get(value.channel)?.events.set(value.timeline);
     else if (key === "signal") this.onSignal?.(value);
-    else if (key === "presence") {
-      this.presence.set(value);
-      this.states.set(value);
-    } else {
+    else if (key === "rows" || key === "all rows") {
       const isAll = key === "all rows";
       this.channels.take(value, isAll);
       for (const id of isAll ? this.#known.keys() : value.map(([{ id }]) => id)) this.#showRow(id);
+    } else {
+      this[key].set(value as never);
+      if (key === "presence") this.states.set(value);
     }
   };
 

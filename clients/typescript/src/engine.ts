@@ -22,7 +22,7 @@ import type { Backend, Emit, Records, Row } from "./store.js";
 import { eventOf, Timeline, type Event } from "./timeline.js";
 import { RuleNo } from "./wire/codes.js";
 import type { Answer, Attributes, Fields, Frame, Request, RequestName } from "./wire/frames.js";
-import { About, Kind, RowState, Scope, USER_BYTES } from "./wire/values.js";
+import { About, Kind, RowState, Scope, USER_BYTES, isEncrypted } from "./wire/values.js";
 
 /** In JOIN and LEAVE: the user of the session. */
 const NIL = "0".repeat(32);
@@ -54,7 +54,7 @@ export type Calls = Pick<
 >;
 
 export class Engine implements Session, Backend {
-  readonly #loaded: Promise<void>;
+  declare readonly loaded: Promise<void>;
   /** Since when the server owes an answer and has not given any; 0 if it owes none. */
   owedSince = 0;
   declare readonly store: Records | undefined;
@@ -101,7 +101,7 @@ export class Engine implements Session, Backend {
     this.#diagnose = () => diagnose(options.url);
     const token: ConnectOptions["token"] = async (asked) => (this.#firstScreen.token = await options.token(asked));
     this.connection = new Connection({ ...options, token }, this);
-    this.#loaded = this.#start();
+    this.loaded = this.#start();
   }
 
   /** Continues from the store, then connects. */
@@ -131,24 +131,24 @@ export class Engine implements Session, Backend {
   /** Makes a call when the store is loaded. */
   async call(name: keyof Calls, args: unknown[]): Promise<unknown> {
     if (this.isClosed) throw closed();
-    await this.#loaded;
+    await this.loaded;
     return (this[name] as (...args: unknown[]) => unknown)(...args);
   }
 
   // Calls
 
   async open(peer: string): Promise<string> {
-    for (const chan of this.channels.values()) if (chan.moved && chan.peer === peer) return chan.id;
-    return this.#entered(await this.ask("OPEN", { peer }), peer);
+    for (const chan of this.channels.values()) if (chan.moved && chan.peer === peer && !isEncrypted(chan.id)) return chan.id;
+    return this.entered(await this.ask("OPEN", { encrypted: false, peer }), peer);
   }
 
   async create(channel: string, members: string[], kind: ChannelInfo["class"]): Promise<string> {
-    return this.#entered(await this.ask("CREATE", { channel, members, class: kind }));
+    return this.entered(await this.ask("CREATE", { channel, members, class: kind }));
   }
 
   async join(channel: string, user = NIL): Promise<string> {
     const answer = await this.ask("JOIN", { channel, user });
-    return user === NIL ? this.#entered(answer) : channel;
+    return user === NIL ? this.entered(answer) : channel;
   }
 
   async leave(channel: string, user = NIL): Promise<void> {
@@ -470,7 +470,7 @@ export class Engine implements Session, Backend {
   }
 
   /** Takes the CHANNEL that answers OPEN, CREATE and JOIN. */
-  #entered(answer: Fields<"CHANNEL">, peer?: string): string {
+  entered(answer: Fields<"CHANNEL">, peer?: string): string {
     const chan = this.channel(answer.channel);
     chan.class = answer.class;
     chan.peer = peer;

@@ -10,7 +10,7 @@ import { isOpen, type Send } from "./outbox.js";
 import type { Entry, Records } from "./store.js";
 import { Code, RuleNo } from "./wire/codes.js";
 import type { Attributes, Fields } from "./wire/frames.js";
-import { Kind } from "./wire/values.js";
+import { Kind, isEncrypted } from "./wire/values.js";
 
 /** What the sender needs from the engine. */
 export interface Host {
@@ -52,6 +52,8 @@ export class Sender {
     const known = meta.outcomes.find(([other]) => other === key);
     if (known) return known[1];
     if (sends.length >= SENDS_MAX) return { outcome: "rejected", error: failure("busy", "too many unsent messages") };
+    // Only the keys of encryption/room.ts begin like this.
+    if (isEncrypted(chan.id) && key[0] !== "!") return { outcome: "rejected", error: failure(MISCONFIGURED, "no encryption", "give up") };
     if (!sends.some((send) => send.key === key)) {
       const { id: channel } = chan;
       const send: Send = {

@@ -4,7 +4,7 @@ import type { ChannelId, Client, UserId } from "./api.js";
 import { checkId, checkNumber, checkType, demand } from "./arguments.js";
 import type { ClientView } from "./client.js";
 import { decodeText, encodeText } from "./wire/bytes.js";
-import { addSignals } from "./wire/frames.js";
+import { addSignals } from "./wire/signals.js";
 
 const ALL_MEMBERS = "0".repeat(32);
 const ALL_DEVICES = "0".repeat(16);

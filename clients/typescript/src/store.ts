@@ -22,6 +22,7 @@ export type Update =
   | [key: "timeline", value: { channel: string; timeline: Timeline }]
   | [key: "presence", value: ReadonlyMap<string, Presence>]
   | [key: "signal", value: Fields<"SIGNALED">]
+  | [key: "keys", value: unknown]
   | [key: "invisible", value: boolean];
 export type Emit = (...update: Update) => void;
 

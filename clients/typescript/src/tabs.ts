@@ -15,7 +15,7 @@ import { TAB_ANSWER_MS } from "./limits.js";
 import type { Backend, Emit, Update } from "./store.js";
 
 /** What every tab shows, next to the list. The snapshots of a channel follow when a tab watches it. */
-const SHARED: readonly Update[0][] = ["user", "state", "invisible"];
+const SHARED: readonly Update[0][] = ["user", "state", "invisible", "keys"];
 
 type Message =
   /** A tab looks for the engine. */

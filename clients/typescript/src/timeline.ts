@@ -44,7 +44,8 @@ export function eventOf(wired: Wired): Event {
 
 function publicKind(kind: Kind, user: string | undefined): ChannelEvent["kind"] {
   if (user) return kind === Kind.Joined ? "joined" : "left";
-  if (isChange(kind) || kind === Kind.Call || kind === Kind.Accepted) return "change"; // none needs its own line on a screen
+  // None of these needs its own line on a screen.
+  if ([Kind.Edit, Kind.Delete, Kind.Reaction, Kind.Call, Kind.Accepted, Kind.Commit, Kind.Devices].includes(kind)) return "change";
   return kind === Kind.Message ? "message" : "other";
 }
 

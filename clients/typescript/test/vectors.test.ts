@@ -5,11 +5,14 @@ import { test } from "node:test";
 import { directChannelId, messageId, parseMessageId, shardOf, userId } from "../src/ids.js";
 import { Reader, WireError, Writer, fromHex, toHex } from "../src/wire/bytes.js";
 import { Code, RULES as PUBLIC, codeOfWebSocket, isOutcomeOpen, labelOf, ruleOf } from "../src/wire/codes.js";
-import { addSignals, addSummaries, decode, encode, requestOf, split, type Frame } from "../src/wire/frames.js";
+import { addEncryption } from "../src/wire/encryption.js";
+import { addSummaries, decode, encode, requestOf, split, type Frame } from "../src/wire/frames.js";
+import { addSignals } from "../src/wire/signals.js";
 import { FRAME_MAX, RULES, codes, json, unhex, vectors } from "./support/vectors.js";
 
 addSummaries();
 addSignals();
+addEncryption();
 
 const MEMBER_LISTS = ["present", "banned", "all"];
 const MEASURES = ["role", "mute", "ban"];
@@ -64,7 +67,7 @@ function refusal(what: () => unknown): string {
 }
 
 test("codes have the labels and rules of SPEC §14 (W-ERR-3)", () => {
-  assert.equal(codes.length, 32);
+  assert.equal(codes.length, 33);
   assert.equal(codes.find(({ name }) => name === "TICKET_REQUIRED")?.code, Code.TICKET_REQUIRED);
   for (const { code, webSocket, rule, label } of codes) {
     const isRepeated = rule === "retry" || rule === "resume";
@@ -105,7 +108,7 @@ test("valid.json: the bytes mean these fields, and the fields make these bytes",
     const isKept = !row.name.startsWith("later-") || row.name === "later-entry-state";
     assert.equal(again === toHex(bytes), isKept, row.name);
   }
-  assert.equal(names.size, 55, "every type has a vector");
+  assert.equal(names.size, 67, "every type has a vector");
 });
 
 /** The client checks no values in frames that it writes but never reads, and skips changes of events outside a page. */

@@ -78,7 +78,7 @@ impl Gateway {
             return self.refuse(now, key, scope, Code::LIMIT, 0);
         }
         // The router checks this as well; checking here saves a round trip.
-        if let Err(code) = Action::read(publish.kind, publish.attributes, publish.body) {
+        if let Err(code) = Action::read_in(&publish.channel, publish.kind, publish.attributes, publish.body) {
             return self.refuse(now, key, scope, code, 0);
         }
         self.ask(now, key, Purpose::Publish, publish.into());
@@ -347,7 +347,8 @@ fn fault(op: &Op) -> Option<Code> {
     }
 }
 
-fn direct_channel(tenant: Tenant, user: UserId, Open { peer }: Open) -> Create {
+fn direct_channel(tenant: Tenant, user: UserId, Open { peer, is_encrypted }: Open) -> Create {
     let members = if peer == user { Vec::new() } else { vec![peer] };
-    Create { channel: ChannelId::direct_in(tenant, user, peer), class: ChannelClass::Direct, members }
+    let channel = ChannelId::of_pair(tenant, user, peer)[usize::from(is_encrypted)];
+    Create { channel, class: ChannelClass::Direct, members }
 }

@@ -73,7 +73,11 @@ impl Fill {
         if writer.opened < self.past.chats / 2 {
             writer.opened += 1;
             let peer = driver.identities.user((user + writer.opened) % self.past.users);
-            if driver.fleet.act(user, |client, now| client.request(now, Op::Open(Open { peer }))).is_err() {
+            if driver
+                .fleet
+                .act(user, |client, now| client.request(now, Op::Open(Open { peer, is_encrypted: false })))
+                .is_err()
+            {
                 self.fail("the session has ended");
             }
         }

@@ -66,9 +66,9 @@ impl Watcher {
     pub(super) fn due(&mut self, driver: &mut Driver, now: Instant) {
         if self.asked < self.users.len() {
             let peer = self.users[self.asked];
-            let is_asked = driver
-                .fleet
-                .act(self.session, |client, now| client.request(now, Op::Open(Open { peer })).is_ok());
+            let is_asked = driver.fleet.act(self.session, |client, now| {
+                client.request(now, Op::Open(Open { peer, is_encrypted: false })).is_ok()
+            });
             self.asked += usize::from(is_asked);
         } else if self.opened == self.users.len() && !self.sees_all() && now >= self.watch_at {
             self.watch_at = now + AGAIN;

@@ -6,7 +6,7 @@ use super::Cli;
 
 const GROUPS: [(&str, &[&str]); 6] = [
     ("Run a node", &["serve", "demo", "config", "doctor"]),
-    ("Chat", &["chat", "group", "send", "tail", "history", "search"]),
+    ("Chat", &["chat", "group", "send", "tail", "history", "keys", "search"]),
     ("Accounts and tokens", &["user", "token", "rotate-key", "move-accounts"]),
     ("Observe", &["status", "top", "metrics"]),
     ("Operate a cluster", &["cluster", "drain", "hold", "acquit"]),

@@ -66,6 +66,8 @@ pub(crate) enum Command {
     Tail(TailArgs),
     /// Print past messages of a conversation.
     History(HistoryArgs),
+    /// Set this device up for end-to-end encryption.
+    Keys(KeysArgs),
     /// Search the messages of a user's chats, or rebuild the search index.
     Search(SearchArgs),
     /// Back up a cluster to a directory on this machine: all shards, the accounts and the keys.

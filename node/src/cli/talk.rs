@@ -3,13 +3,13 @@
 use std::path::PathBuf;
 
 use clap::builder::NonEmptyStringValueParser;
-use clap::{Args, Subcommand};
+use clap::{ArgGroup, Args, Subcommand};
 
 use super::{ConnectArgs, NodesArgs};
 
 /// The conversation that a command opens.
 #[derive(Clone, Debug, Args)]
-#[group(required = true, multiple = false)]
+#[command(group = ArgGroup::new("conversation").required(true).args(["with", "group"]))]
 pub(crate) struct ConversationArgs {
     /// Name of the other user.
     #[arg(long = "with", value_name = "NAME", value_parser = NonEmptyStringValueParser::new())]
@@ -17,6 +17,24 @@ pub(crate) struct ConversationArgs {
     /// Name or id of a group of which the user is a member.
     #[arg(long = "in", value_name = "GROUP", value_parser = NonEmptyStringValueParser::new())]
     pub(crate) group: Option<String>,
+    /// Use the end-to-end encrypted chat with that user. With `--in`, fail unless the group is encrypted.
+    #[arg(long)]
+    pub(crate) encrypted: bool,
+}
+
+/// Arguments of `throng keys`.
+#[derive(Clone, Debug, Args)]
+pub(crate) struct KeysArgs {
+    /// How to connect.
+    #[command(flatten)]
+    pub(crate) connect: ConnectArgs,
+    /// Read the user's recovery key from the input, and load the archived history.
+    #[arg(long)]
+    pub(crate) recover: bool,
+    /// Make a new recovery key, if the old one is lost or stolen. The other devices then need it, the archive can no longer be
+    /// read, and other users are warned.
+    #[arg(long, conflicts_with = "recover")]
+    pub(crate) replace: bool,
 }
 
 /// Arguments of `throng group`.
@@ -30,6 +48,9 @@ pub(crate) struct GroupArgs {
     pub(crate) name: String,
     /// Names of the other members.
     pub(crate) members: Vec<String>,
+    /// Encrypt the group from end to end. This cannot be changed later.
+    #[arg(long)]
+    pub(crate) encrypted: bool,
 }
 
 /// Arguments of `throng chat`.

@@ -1,7 +1,8 @@
 //! The devices that commands send from. Each has a file with a counter, which a command locks while it uses the device.
 //!
 //! ```text
-//!   DATA-DIR/devices/USER-ID/DEVICE    the next client_msg_id, as decimal text
+//!   DATA-DIR/devices/USER-ID/DEVICE         the next client_msg_id, as decimal text
+//!   DATA-DIR/devices/USER-ID/DEVICE.keys    its vault, if it has used an encrypted conversation
 //! ```
 //!
 //! A command takes the first free device, so there are as many devices as commands ever ran at the same time. SPEC
@@ -118,12 +119,21 @@ fn folder(data_dir: &Path, user: UserId) -> PathBuf {
     data_dir.join("devices").join(user.to_string())
 }
 
-/// Returns the existing devices in a fixed order.
+/// Returns the place for the vault of a device, and makes its folder.
+pub(crate) fn vault_path(data_dir: &Path, user: UserId, device: DeviceId) -> io::Result<PathBuf> {
+    let folder = folder(data_dir, user);
+    throng_runtime::create_private_dir(&folder).map(|()| folder.join(format!("{device}.keys")))
+}
+
+/// Returns the existing devices in a fixed order: first those with a vault, by its age.
 fn known(folder: &Path) -> Vec<(DeviceId, PathBuf)> {
     let entries = fs::read_dir(folder).into_iter().flatten().flatten();
     let mut known: Vec<_> =
         entries.filter_map(|entry| Some((entry.file_name().to_str()?.parse().ok()?, entry.path()))).collect();
-    known.sort_unstable();
+    known.sort_by_cached_key(|(id, path): &(DeviceId, PathBuf)| {
+        let vault = fs::metadata(path.with_extension("keys")).ok();
+        (vault.is_none(), vault.and_then(|vault| vault.created().ok()), *id)
+    });
     known
 }
 

@@ -17,13 +17,13 @@ use crate::rig::{LOOPBACK, wait};
 /// The head of each request in lower case, and its body.
 type Requests = Mutex<Vec<(String, ExportTraceServiceRequest)>>;
 
-pub(super) struct Collector {
-    pub(super) url: String,
+pub(crate) struct Collector {
+    pub(crate) url: String,
     requests: Arc<Requests>,
 }
 
 impl Collector {
-    pub(super) fn plain() -> Self {
+    pub(crate) fn plain() -> Self {
         Self::start(None)
     }
 
@@ -56,7 +56,7 @@ impl Collector {
     }
 
     /// Returns the spans of all requests so far.
-    pub(super) fn spans(&self) -> Vec<Span> {
+    pub(crate) fn spans(&self) -> Vec<Span> {
         let requests = self.requests.lock().expect("no panic");
         let resources = requests.iter().flat_map(|(_, request)| &request.resource_spans);
         resources.flat_map(|it| &it.scope_spans).flat_map(|scope| scope.spans.clone()).collect()

@@ -1,7 +1,7 @@
 //! The log, the audit log, interval logs and traces of real nodes.
 
 mod audit;
-mod collector;
+pub(crate) mod collector;
 mod intervals;
 mod logs;
 mod traces;
@@ -15,7 +15,7 @@ use serde_json::Value;
 use crate::rig::{self, Node};
 
 /// Returns `throng serve` with these settings. All its files are in `dir`, the data in `dir/data`.
-fn serve(dir: &Path, settings: &str) -> Command {
+pub(crate) fn serve(dir: &Path, settings: &str) -> Command {
     let file = dir.join("throng.toml");
     fs::write(&file, settings).expect("written");
     let mut command = rig::serve(&dir.join("data"));
@@ -24,7 +24,7 @@ fn serve(dir: &Path, settings: &str) -> Command {
 }
 
 /// Starts a command from [`serve`]. Its standard error goes to `dir/log`.
-fn start(dir: &Path, command: Command) -> Node {
+pub(crate) fn start(dir: &Path, command: Command) -> Node {
     Node::spawn(command, &dir.join("data"), dir)
 }
 

@@ -127,7 +127,8 @@ impl Scene {
     fn create(&mut self) {
         if self.place.class == Class::Direct {
             let peer = self.people[1].session.user;
-            let answer = self.act(0, |request| Frame::Request(request, Op::Open(Open { peer })));
+            let answer =
+                self.act(0, |request| Frame::Request(request, Op::Open(Open { peer, is_encrypted: false })));
             let Ok(Some(Frame::Answer(_, Answer::Channel(opened)))) = Frame::decode(&answer) else {
                 panic!("a channel")
             };

@@ -261,6 +261,24 @@ pub const CALL_SILENCE: core::time::Duration = core::time::Duration::from_secs(2
 /// Participants whose last signal a loop remembers: 2¹⁸ × about 60 bytes = 16 MB. Above it, no one counts as silent.
 pub const CALL_HEARD_MAX: usize = 1 << 18;
 
+/// Charges to the budget for stored bytes: for a piece of a commit next to its data, a segment of an archive, a CLAIM, and an ENROLL.
+pub(crate) const PIECE_COST: usize = 1_000;
+pub(crate) const CLAIM_COST: usize = 250;
+pub(crate) const ENROLL_COST: usize = 100_000;
+
+/// How long commits are kept, whatever the retention, milliseconds (SPEC W-KEY-8).
+pub const COMMITS_KEPT_MS: u64 = 30 * 24 * 3_600 * 1_000;
+
+/// Commits that one RETAIN deletes. Each had an event, so they go as fast as those do.
+pub(crate) const COMMITS_EXPIRED_MAX: usize = RETAIN_EVENTS_MAX as usize;
+
+/// How long after a change of a user's devices a channel that is new to the inbox is told of it, milliseconds. It covers the time
+/// from joining until the inbox knows.
+pub(crate) const DEVICES_CHANGED_MS: u64 = 10 * 60 * 1_000;
+
+/// How long after its logout a device cannot enroll, milliseconds. Requests of its sessions have ended by then.
+pub(crate) const ENROLL_AFTER_LOGOUT_MS: u64 = 10_000;
+
 /// A call rings, and waits for its first answer, for at most this time in milliseconds. The SDKs give up after 45 s. *Replicated.*
 pub const CALL_RING_MAX_MS: u64 = 60_000;
 

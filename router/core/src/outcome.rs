@@ -26,13 +26,15 @@ pub enum Outcome {
     },
     /// The command was refused for this reason and changed nothing.
     Refused(Code),
-    /// A message was refused because of slow mode, and changed nothing.
+    /// The command came too early, for instance in slow mode, and changed nothing.
     TooSoon {
         /// After this time, the member may send it again, milliseconds.
         wait_ms: u32,
     },
     /// A CALL was carried out. The answer is the state of the call.
     Call,
+    /// Key packages were claimed. [`crate::machines::Machines::take_claimed`] has the answer.
+    Claimed,
     /// A read mark was handled. Effects report the result.
     Read,
     /// A flag has the requested value. Effects report the result.

@@ -262,16 +262,15 @@ async fn with_body(app: &Arc<App>, request: Request) -> Result<Request, Problem>
     Ok(Request::from_parts(parts, body))
 }
 
-/// Lets the chat app connect to the gateways that discovery lists, and show the files that S3 serves.
+/// Lets the chat app connect to the gateways that discovery lists, and show or decrypt the files that S3 serves.
 fn allow_other_hosts(app: &App, response: &mut Response) {
     let (name, policy) = HEADERS[0].clone();
-    let mut policy = match app.files.as_ref().and_then(|files| files.media.public_url()) {
-        Some(bucket) => policy.replace("blob:", &format!("blob: {bucket}")),
-        None => policy.to_owned(),
-    };
-    let gateways = app.discovery.connect_sources();
-    if !gateways.is_empty() {
-        policy = format!("{policy}; connect-src 'self'{gateways}");
+    let bucket = app.files.as_ref().and_then(|files| files.media.public_url());
+    let bucket = bucket.map(|bucket| format!(" {bucket}")).unwrap_or_default();
+    let (mut policy, gateways) =
+        (policy.replace("blob:", &format!("blob:{bucket}")), app.discovery.connect_sources());
+    if !(gateways.is_empty() && bucket.is_empty()) {
+        policy = format!("{policy}; connect-src 'self'{gateways}{bucket}");
     }
     if let Ok(policy) = HeaderValue::try_from(policy) {
         response.headers_mut().insert(name, policy);

@@ -7,7 +7,7 @@ use bytes::Bytes;
 use throng_base::{Instant, Rng};
 use throng_client_core::{Client, Config, Endpoint, Login, SavedState};
 use throng_wire::frame::PresenceStatus;
-use throng_wire::{ChannelId, ClientMsgId, Content, RequestId, UserId};
+use throng_wire::{ChannelId, ClientMsgId, Content, DeviceId, RequestId, UserId};
 
 use crate::check::TimeQuery;
 
@@ -61,6 +61,8 @@ pub(crate) enum GuestState {
 }
 
 pub(crate) struct Actor {
+    /// The beginning of its tokens; see [`login_of`].
+    pub(crate) name: String,
     pub(crate) user: UserId,
     pub(crate) machine: Client,
     pub(crate) connection: Option<Connection>,
@@ -78,13 +80,8 @@ pub(crate) struct Actor {
     pub(crate) seen: BTreeMap<UserId, PresenceStatus>,
 }
 
-/// Returns the name of user number `n`.
-pub(crate) fn user_name(n: usize) -> String {
-    format!("user-{n}")
-}
-
 impl Actor {
-    pub(crate) fn new(n: usize, nodes: usize, websocket: bool, rng: &mut Rng, now: Instant) -> Self {
+    pub(crate) fn new(name: String, nodes: usize, websocket: bool, rng: &mut Rng, now: Instant) -> Self {
         let first = rng.below(nodes as u64) as usize;
         let endpoints: Vec<Arc<Endpoint>> = (0..nodes)
             .map(|i| {
@@ -93,15 +90,16 @@ impl Actor {
                 Arc::new(format!("{scheme}://node-{node}:4400").parse().expect("a well-formed endpoint"))
             })
             .collect();
-        let login = Login { endpoints: endpoints.into(), token: Bytes::from(user_name(n)) };
+        let login = Login { endpoints: endpoints.into(), token: Bytes::from(name.clone()) };
         let config = Config {
             // Short enough for a run of a few virtual seconds, and long enough for elections.
             answer_timeout: core::time::Duration::from_secs(2),
-            digests: n % 2 == 1,
+            digests: !websocket,
             ..Config::default()
         };
         Self {
-            user: UserId::of("throng", &user_name(n)),
+            user: login_of(&name).0,
+            name,
             machine: Client::new(Arc::new(config), login, SavedState::default(), rng.next_u64(), now),
             connection: None,
             channels: Vec::new(),
@@ -113,6 +111,12 @@ impl Actor {
             seen: BTreeMap::new(),
         }
     }
+}
+
+/// The user and the device of a name such as `user-3`, or `holder-1/9` for a user with several devices.
+pub(crate) fn login_of(name: &str) -> (UserId, DeviceId) {
+    let device = name.rsplit(['-', '/']).next().and_then(|number| number.parse::<u64>().ok());
+    (UserId::of("throng", name.split('/').next().unwrap_or(name)), DeviceId(device.map_or(0, |n| n + 1)))
 }
 
 /// Returns the number of the node that an endpoint refers to.

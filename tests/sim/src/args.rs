@@ -10,7 +10,7 @@ pub(crate) const USAGE: &str =
        sim --hunt BUG|all|five:N [--seconds N] [--json FILE]      (build with --features planted)
 
   --seeds N       how many seeds (default 300), --from the first (default 1), --seconds at most so long
-  --every N       only multiples of N; those of 8 split their Raft groups
+  --every N       only multiples of N; those of 8 split their Raft groups, those of 25 have an encrypted group
   --twice         run every seed twice and compare the traces
   --json FILE     write the counts there
   --seed N        run one seed (twice, comparing traces) and print what happened

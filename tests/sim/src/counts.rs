@@ -56,6 +56,14 @@ counts! {
     reads_by_time: "reads by time",
     /// Reads of users who have added someone, or were added, where consent or a block applies.
     consent: "reads around requests",
+    /// Key epochs of encrypted groups in which the devices were compared.
+    key_epochs: "key epochs",
+    /// Messages and edits that a device had to read, for each device.
+    decrypted: "messages decrypted",
+    /// Devices that ended between the beginning of a send and its answer.
+    broken_sends: "encrypted sends broken off",
+    /// Devices that began again with nothing but the recovery key.
+    lost_vaults: "vaults lost",
     /// Refusals that the rules explain.
     forbidden: "sends forbidden",
     /// Comparisons of the settings, members and pins of a replica.

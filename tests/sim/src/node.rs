@@ -19,7 +19,7 @@ use crate::faults::FaultPlan;
 use crate::routers::Routers;
 
 /// Unix time at the start of every run.
-const WALL_START_MS: u64 = 1_800_000_000_000;
+pub(crate) const WALL_START_MS: u64 = 1_800_000_000_000;
 
 /// Time between two retention checks of a leader. Each covers the next few channels.
 const RETENTION_PAUSE: core::time::Duration = core::time::Duration::from_millis(50);

@@ -6,6 +6,7 @@ mod consent;
 mod describe;
 mod disks;
 mod editing;
+mod encryption;
 mod feed;
 mod links;
 mod moderation;
@@ -41,6 +42,7 @@ use crate::net::{Net, Ordered};
 use crate::node::Node;
 use crate::queue::Queue;
 
+use encryption::Circle;
 use push::Sleeper;
 use trace::Trace;
 pub use trace::first_difference;
@@ -70,6 +72,8 @@ pub struct Scenario {
     pub has_references: bool,
     /// Number of pairs of further users, in which one adds the other to a channel.
     pub encounters: usize,
+    /// Number of messages that the devices of further users send to an encrypted group; 0 for no such group.
+    pub encrypted: u64,
     pub plan: FaultPlan,
     /// Which events to show.
     pub watch: Watch,
@@ -77,6 +81,9 @@ pub struct Scenario {
 
 /// Seeds that are multiples of this have 64 shards, whose four Raft groups split.
 const SPLIT_SEEDS: u64 = 8;
+
+/// Seeds that are multiples of the first have an encrypted group. In those of the second, a device sleeps for 1,000 messages.
+const ENCRYPTED_SEEDS: [u64; 2] = [25, 125];
 
 impl Scenario {
     /// Draws a scenario.
@@ -95,6 +102,11 @@ impl Scenario {
             is_moderated: rng.chance(400_000),
             has_references: rng.chance(500_000),
             encounters: if rng.chance(400_000) { 4 } else { 0 },
+            encrypted: match ENCRYPTED_SEEDS.map(|every| seed.is_multiple_of(every)) {
+                [_, true] => 1_000,
+                [true, _] => rng.between(30, 150),
+                _ => 0,
+            },
             plan,
             watch: Watch::default(),
         }
@@ -157,6 +169,10 @@ pub(crate) enum Event {
     Subscribe,
     Encounter {
         number: usize,
+    },
+    /// A device of the encrypted group has an answer, or has slept.
+    Holder {
+        actor: usize,
     },
     Pushed {
         node: usize,
@@ -331,6 +347,7 @@ pub struct World {
     pub(crate) pairs: Vec<consent::Pair>,
     /// Their operations in the order of the tickets, each with the number of its pair.
     pub(crate) pair_tickets: Vec<(usize, consent::Asked)>,
+    pub(crate) circle: Circle,
     consumers: [feed::Progress; 3],
     pub(crate) model: Model,
     pub(crate) faults: FaultCounts,
@@ -362,7 +379,7 @@ impl World {
         self.begin();
         let scenario = self.scenario.clone();
         let faults_end = Instant::ZERO + scenario.plan.duration;
-        let deadline = faults_end + SETTLE;
+        let deadline = faults_end + SETTLE + Duration::from_secs(scenario.encrypted);
         let mut settled_at = None;
         while let Some(next) = self.queue.pop() {
             if next.at > deadline || self.handled >= EVENTS_MAX || !self.model.violations.is_empty() {
@@ -400,7 +417,12 @@ impl World {
         let mut rng = Rng::new(scenario.seed ^ 0x7468_726f_6e67);
         let (nodes, now) = (scenario.nodes + scenario.spares, Instant::ZERO);
         let ids: Vec<NodeId> = (1..=nodes as u64).map(NodeId).collect();
-        let actors = (0..scenario.clients).map(|n| Actor::new(n, nodes, n % 2 == 0, &mut rng, now)).collect();
+        let actor = |n| Actor::new(format!("user-{n}"), nodes, n % 2 == 0, &mut rng, now);
+        let mut actors = (0..scenario.clients).map(actor).collect();
+        let circle = match scenario.encrypted {
+            0 => Circle::default(),
+            messages => Circle::draw(messages, nodes, &mut actors, &mut rng),
+        };
         let members = ids.iter().map(|id| Node::new(*id, scenario.shards, &mut rng)).collect();
         let damaged = scenario.plan.damage && scenario.nodes > 2;
         let victim = damaged.then(|| rng.below(scenario.nodes as u64) as usize);
@@ -421,6 +443,7 @@ impl World {
             sleeper: Sleeper::new(),
             pairs: (0..scenario.encounters).map(|number| consent::Pair::draw(number, &mut rng)).collect(),
             pair_tickets: Vec::new(),
+            circle,
             consumers: Default::default(),
             model: Model::new(scenario.plan.keep_events),
             faults: FaultCounts::default(),
@@ -428,7 +451,7 @@ impl World {
             down: BTreeSet::new(),
             victim,
             asked_hold: None,
-            trace: Trace::new(scenario.watch.clone()),
+            trace: Trace::new(scenario.watch.clone(), scenario.encrypted == 0),
             scenario,
             rng,
         }
@@ -442,7 +465,8 @@ impl World {
         self.subscribe();
         self.make_channels();
         (0..self.pairs.len()).for_each(|number| self.encounter(number));
-        for actor in 0..self.actors.len() {
+        (self.scenario.clients..self.actors.len()).for_each(|actor| self.wake_holder(actor));
+        for actor in 0..self.scenario.clients {
             self.meet(actor);
             self.schedule_send(actor);
             self.schedule_read(actor);
@@ -466,6 +490,7 @@ impl World {
             Event::ActorTimer { actor, at } => self.actor_timer(actor, at),
             Event::Subscribe => self.subscribe(),
             Event::Encounter { number } => self.encounter(number),
+            Event::Holder { actor } => self.wake_holder(actor),
             Event::Pushed { node, life, key, seq } => self.pushed(node, life, key, seq),
             Event::Written { node, life } => self.written(node, life),
             Event::Flushed { node, life, token } => self.flushed(node, life, token),
@@ -521,9 +546,11 @@ impl World {
     }
 
     fn has_converged(&mut self) -> bool {
-        let all_sent = self.actors.iter().all(|actor| actor.sent >= self.scenario.sends);
+        let all_sent =
+            self.actors[..self.scenario.clients].iter().all(|actor| actor.sent >= self.scenario.sends);
         let served = all_sent && self.model.open_sends() == 0 && self.model.is_caught_up(&self.followers());
         served
+            && self.circle.unfinished().is_empty()
             && self.unseen().is_empty()
             && self.unsettled().is_empty()
             && self.sleeper.missed().is_empty()
@@ -551,6 +578,7 @@ impl World {
             let long = self.long_logs();
             let unseen = self.unseen();
             self.model.violations.extend(self.unsettled());
+            self.model.violations.extend(self.circle.unfinished());
             self.model.violations.extend(self.unsplit());
             let missed = self.sleeper.missed();
             self.model.violations.extend(unequal.into_iter().chain(long).chain(unseen).chain(missed));

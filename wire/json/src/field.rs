@@ -74,6 +74,11 @@ simple! {
     Box<str>: |text, out| out.text(text), |value, name| <&str>::read(value, name).map(Box::from);
 }
 
+simple! {
+    KeyPackage: |package, out| Field::write(&package.data, out), |value, name| Field::read(value, name).map(|data| Self { data });
+    Segment: |segment, out| Field::write(&segment.data, out), |value, name| Field::read(value, name).map(|data| Self { data });
+}
+
 macro_rules! numbers {
     ($($type:ident)*) => {
         simple! { $($type: |number, out| Field::write(&number.0, out), |value, name| Field::read(value, name).map($type);)* }
@@ -125,7 +130,7 @@ macro_rules! objects {
     };
 }
 objects!(Origin, Event, EventChange, ReactionCount, SyncEntry, Member, Mention, UserPresence, Tally);
-objects!((MemberNo, Progress), (PresenceStatus, ServerTs), ReadCount, Participant);
+objects!((MemberNo, Progress), (PresenceStatus, ServerTs), ReadCount, Participant, EnrolledDevice, KeyHolder);
 
 impl<'a, T: Field<'a>> Field<'a> for Option<T> {
     fn write(&self, out: &mut Writer) {

@@ -26,7 +26,7 @@ fields! {
     Sync { after = (UserSeq(0)), epoch = current_epoch, limit = LIMIT, newest = false }
     Subscribe { channel, after = (Seq(0)), epoch = current_epoch, wants_digests as "digests" = false }
     Create { channel, class = (ChannelClass::Group), members }
-    Open { peer }
+    Open { peer, is_encrypted as "encrypted" = false }
     Join { channel, user = (UserId::NIL) }
     Leave { channel, user = (UserId::NIL) }
     Members { channel, after = (MemberNo(0)), limit = LIMIT, list = (MemberList::Present) }
@@ -39,6 +39,14 @@ fields! {
     Signal { channel, user = (UserId::NIL), device = (Signal::ALL_DEVICES), call = (Seq(0)), kind, body as "data" = (Bytes::new()) }
     Call { channel, action, is_video as "video" = false, call = (Seq(0)), party = 0 }
     Online { channel, users }
+    Enroll { replaces = false, batch, last_resort, packages }
+    Devices { user }
+    Claim { user, known = (Vec::new()) }
+    Keys { channel, key }
+    Commit { channel, key_epoch, changes, piece, summary: flat, data }
+    ReadCommit { channel, key_epoch, piece = 0 }
+    Archive { segment }
+    ReadArchive { from = 0 }
 
     Ack { channel, client_msg_id, seq, ts, duplicate }
     ErrorFrame<'a> { scope: flat, code: flat, rule, retry_after_ms, detail }
@@ -62,6 +70,10 @@ fields! {
     Listed { channel, more, head, events, changes }
     CallState { channel, is_video as "video", call, participants }
     OnlineList { states }
+    DeviceList { user_key, devices }
+    KeyState { is_stale as "stale", key_epoch, oldest, changes, head, first_epoch, first_seq, members }
+    CommitPiece { summary: flat, data }
+    ArchivePage { next, segments }
     ResetChannel { channel, epoch, floor, head }
     ResetInbox { epoch, user_seq }
 
@@ -71,6 +83,9 @@ fields! {
     Tally { seq, target, emoji, count, own }
     ReadCount { seq, count }
     Participant { user, device, party }
+    EnrolledDevice { device, stock, package }
+    KeyHolder { user, has_changed as "changed" }
+    CommitSummary { id, pieces, commit_bytes, added }
     Mark { seq, messages }
     Progress { read, received }
     Member { member, user, role, until }
@@ -133,12 +148,14 @@ frames! {
     requests {
         Fetch "FETCH" Sync "SYNC" Subscribe "SUBSCRIBE" Create "CREATE" Open "OPEN" Join "JOIN" Leave "LEAVE"
         Members "MEMBERS" Describe "DESCRIBE" Configure "CONFIGURE" Moderate "MODERATE" Flag "FLAG" Mentions "MENTIONS"
-        List "LIST" Online "ONLINE" Signal "SIGNAL" Call "CALL"
+        List "LIST" Online "ONLINE" Signal "SIGNAL" Call "CALL" Enroll "ENROLL" Devices "DEVICES" Claim "CLAIM" Keys "KEYS"
+        Commit "COMMIT" ReadCommit "READ_COMMIT" Archive "ARCHIVE" ReadArchive "READ_ARCHIVE"
     }
     answers {
         Page "PAGE" Synced "SYNCED" Subscribed "SUBSCRIBED" Channel "CHANNEL" MembersPage "MEMBERS_PAGE"
         Settings "SETTINGS" Done "FLAGGED" MentionsPage "MENTIONS_PAGE" Listed "LISTED" OnlineList "ONLINE_LIST"
-        CallState "CALL_STATE"
+        CallState "CALL_STATE" DeviceList "DEVICE_LIST" KeyState "KEY_STATE" CommitPiece "COMMIT_PIECE"
+        ArchivePage "ARCHIVE_PAGE"
     }
 }
 

@@ -23,6 +23,7 @@ const PLACEHOLDER: u16 = 6;
 const DURATION: u16 = 7;
 const WAVEFORM: u16 = 8;
 const IS_POSTER: u16 = 9;
+const KEY: u16 = 10;
 
 /// A blob, and what a screen needs before it loads it. The sender writes all of this, so it may be untrue.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
@@ -44,6 +45,8 @@ pub struct File {
     pub waveform: Option<Vec<u8>>,
     /// Whether this picture stands for the video before it.
     pub is_poster: bool,
+    /// The key with which the blob is encrypted (SPEC W-KEY-15).
+    pub key: Option<[u8; 32]>,
 }
 
 impl File {
@@ -68,6 +71,7 @@ impl File {
             (DURATION, number(self.duration_ms)),
             (WAVEFORM, self.waveform.clone()),
             (IS_POSTER, self.is_poster.then(Vec::new)),
+            (KEY, self.key.map(Vec::from)),
         ];
         Attributes::new(fields.iter().filter_map(|(id, value)| Some((*id, value.as_deref()?))))
     }
@@ -89,6 +93,7 @@ impl File {
             duration_ms: number(DURATION),
             waveform: bytes(WAVEFORM),
             is_poster: fields.get(IS_POSTER).is_some(),
+            key: fields.get(KEY).and_then(|key| key.try_into().ok()),
         }
     }
 }

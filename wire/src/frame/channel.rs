@@ -1,7 +1,7 @@
 //! CREATE, OPEN, JOIN, LEAVE and CHANNEL.
 
 use super::fields::{Reader, Writer};
-use super::layout::{AtMost, Form, Layout, layout, simple};
+use super::layout::{AtMost, Bit, Form, Layout, layout, simple};
 use crate::error::DecodeError;
 use crate::ids::{ChannelId, MemberNo, Seq, UserId};
 use crate::limits::CREATE_MEMBERS_MAX;
@@ -33,6 +33,8 @@ layout! {
     #[derive(Copy)]
     pub struct Open {
         peer: UserId,
+        /// Two users have an encrypted channel next to their plain one.
+        is_encrypted: bool as Bit<0x01>,
     }
 
     /// JOIN: add a user to a channel, or join an open channel oneself.

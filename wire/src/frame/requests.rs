@@ -26,6 +26,14 @@ requests! {
     0x22 Signal         "SIGNAL"        Anyone    channel  Read     Done,                             0;
     0x23 Call           "CALL"          Anyone    channel  Command  CallState,                        CALL_PARTICIPANTS_MAX * 32;
     0x24 Online         "ONLINE"        Anyone    channel  Read     OnlineList,                       ONLINE_USERS_MAX * 7;
+    0x25 Enroll         "ENROLL"        Anyone    caller   Command  Done,                             0;
+    0x26 Devices        "DEVICES"       Anyone    user     Read     DeviceList,                       DEVICE_LIST;
+    0x27 Claim          "CLAIM"         Anyone    user     Command  DeviceList,                       DEVICE_LIST;
+    0x28 Keys           "KEYS"          Anyone    channel  Read     KeyState,                         ENCRYPTED_MEMBERS_MAX * 17 + 64;
+    0x29 Commit         "COMMIT"        Anyone    channel  Command  Done,                             0;
+    0x2a ReadCommit     "READ_COMMIT"   Anyone    channel  Read     CommitPiece,                      COMMIT_PIECE;
+    0x2b Archive        "ARCHIVE"       Anyone    caller   Command  Done,                             0;
+    0x2c ReadArchive    "READ_ARCHIVE"  Anyone    caller   Read     ArchivePage,                      ARCHIVE_SEGMENT_MAX + ARCHIVE_PAGE_MAX * 4;
 
     0x80 Register       "REGISTER"      Gateways  caller   Read     Registered,                       0;
     0x90 Listen         "LISTEN"        Gateways  caller   Read     Registered,                       0;
@@ -83,6 +91,10 @@ answers! {
     0x60 Listed       "LISTED";
     0x63 CallState    "CALL_STATE";
     0x64 OnlineList   "ONLINE_LIST";
+    0x66 DeviceList   "DEVICE_LIST";
+    0x68 KeyState     "KEY_STATE";
+    0x6a CommitPiece  "COMMIT_PIECE";
+    0x6c ArchivePage  "ARCHIVE_PAGE";
 
     0xc0 Published    "PUBLISHED";
     0xc1 ResetChannel "RESET_CHANNEL";
@@ -109,3 +121,7 @@ answers! {
 const FRAME: usize = usize::MAX;
 
 const SYNCED: usize = SYNC_ENTRIES_MAX * SYNC_ENTRY_BYTES_MAX;
+
+const DEVICE_LIST: usize = 33 + ENROLLED_DEVICES_MAX * (KEY_PACKAGE_MAX + 12);
+
+const COMMIT_PIECE: usize = COMMIT_PIECE_MAX + LEAVES_MAX * 4;

@@ -165,6 +165,8 @@ pub enum Subject {
     Messages,
     /// Being watched by the other person. It goes to that person's shard.
     Watching,
+    /// The user's present devices, for which an encrypted channel needs a commit. It goes to the channel's shard.
+    Devices,
 }
 
 impl Subject {
@@ -175,29 +177,25 @@ impl Subject {
 
     /// Returns `None` for an unknown number.
     pub fn from_number(number: u8) -> Option<Self> {
-        [Self::Invitation, Self::Messages, Self::Watching].get(usize::from(number)).copied()
+        [Self::Invitation, Self::Messages, Self::Watching, Self::Devices].get(usize::from(number)).copied()
     }
 }
 
 impl Decision {
-    /// Returns the two decisions that make up a block, or its end.
-    pub fn of_block(tenant: Tenant, user: UserId, other: UserId, is_blocked: bool) -> [Self; 2] {
-        let (channel, head, is_accepted) = (ChannelId::direct_in(tenant, user, other), Seq(0), !is_blocked);
-        [Subject::Messages, Subject::Watching].map(|subject| Self {
-            tenant,
-            user,
-            subject,
-            channel,
-            other,
-            head,
-            is_accepted,
-        })
+    /// Returns the decisions that make up a block, or its end.
+    pub fn of_block(tenant: Tenant, user: UserId, other: UserId, is_blocked: bool) -> [Self; 3] {
+        let ([plain, encrypted], head, is_accepted) =
+            (ChannelId::of_pair(tenant, user, other), Seq(0), !is_blocked);
+        [(Subject::Messages, plain), (Subject::Messages, encrypted), (Subject::Watching, plain)]
+            .map(|(subject, channel)| Self { tenant, user, subject, channel, other, head, is_accepted })
     }
 
     /// Returns the shard that enforces it.
     pub fn dest(&self, shards: u32) -> ShardId {
         match self.subject {
-            Subject::Invitation | Subject::Messages => ShardId::of_channel(&self.channel, shards),
+            Subject::Invitation | Subject::Messages | Subject::Devices => {
+                ShardId::of_channel(&self.channel, shards)
+            }
             Subject::Watching => ShardId::of_user(&self.other, shards),
         }
     }

@@ -339,6 +339,76 @@ fn call_state() -> BoxedStrategy<Answer> {
     })
 }
 
+fn opaque() -> impl Strategy<Value = bytes::Bytes> {
+    bytes(32).prop_map(Into::into)
+}
+
+fn package() -> BoxedStrategy<KeyPackage> {
+    any_of!(KeyPackage { data: opaque() })
+}
+
+fn segment() -> BoxedStrategy<Segment> {
+    any_of!(Segment { data: opaque() })
+}
+
+fn summary() -> BoxedStrategy<CommitSummary> {
+    any_of!(CommitSummary {
+        id: number(),
+        pieces: any::<u32>(),
+        commit_bytes: any::<u32>(),
+        added: vec(any::<u32>(), 0..4)
+    })
+}
+
+fn key_op() -> impl Strategy<Value = Op> {
+    prop_oneof![
+        any_of!(Enroll {
+            replaces: flag(),
+            batch: number(),
+            last_resort: package(),
+            packages: vec(package(), 0..4)
+        }),
+        any_of!(Devices { user: user() }),
+        any_of!(Claim { user: user(), known: vec(any::<u32>(), 0..4) }),
+        any_of!(Keys { channel: channel(), key: any::<u32>() }),
+        any_of!(Commit {
+            channel: channel(),
+            key_epoch: number(),
+            changes: number(),
+            piece: any::<u32>(),
+            summary: summary(),
+            data: opaque()
+        }),
+        any_of!(ReadCommit { channel: channel(), key_epoch: number(), piece: any::<u32>() }),
+        any_of!(Archive { segment: segment() }),
+        any_of!(ReadArchive { from: number() }),
+    ]
+}
+
+fn key_answer() -> impl Strategy<Value = Answer> {
+    let device: BoxedStrategy<EnrolledDevice> = any_of!(EnrolledDevice {
+        device: any::<u64>().prop_map(DeviceId),
+        stock: any::<u32>(),
+        package: package()
+    });
+    let holder: BoxedStrategy<KeyHolder> = any_of!(KeyHolder { user: user(), has_changed: flag() });
+    prop_oneof![
+        any_of!(DeviceList { user_key: opaque(), devices: vec(device, 0..4) }),
+        any_of!(KeyState {
+            is_stale: flag(),
+            key_epoch: number(),
+            oldest: number(),
+            changes: number(),
+            head: seq(),
+            first_epoch: number(),
+            first_seq: seq(),
+            members: vec(holder, 0..4)
+        }),
+        any_of!(CommitPiece { summary: summary(), data: opaque() }),
+        any_of!(ArchivePage { next: number(), segments: vec(segment(), 0..4) }),
+    ]
+}
+
 /// Any request that is a frame.
 pub(crate) fn client_op() -> impl Strategy<Value = Op> {
     let fetch = any_of!(Fetch {
@@ -357,7 +427,7 @@ pub(crate) fn client_op() -> impl Strategy<Value = Op> {
         any_of!(Flag { channel: channel(), change: flag_change() }),
         any_of!(Mentions { before: number(), limit: limit() }),
         any_of!(Create { channel: channel(), class: class(), members: users() }),
-        any_of!(Open { peer: user() }),
+        any_of!(Open { peer: user(), is_encrypted: flag() }),
         any_of!(Join { channel: channel(), user: user() }),
         any_of!(Leave { channel: channel(), user: user() }),
         any_of!(Members { channel: channel(), after: member(), limit: limit(), list: member_list() }),
@@ -366,6 +436,7 @@ pub(crate) fn client_op() -> impl Strategy<Value = Op> {
         any_of!(Moderate { channel: channel(), user: user(), measure: measure() }),
         any_of!(Online { channel: channel(), users: users() }),
         call_op(),
+        key_op(),
     ]
 }
 
@@ -405,6 +476,7 @@ pub(crate) fn client_answer() -> impl Strategy<Value = Answer> {
         any_of!(MembersPage { channel: channel(), more: flag(), members: vec(listed(), 0..8) }),
         any_of!(OnlineList { states: vec(state, 0..6) }),
         call_state(),
+        key_answer(),
         any_of!(ResetChannel { channel: channel(), epoch: epoch(), floor: seq(), head: seq() }),
         any_of!(ResetInbox { epoch: epoch(), user_seq: user_seq() }),
     ]

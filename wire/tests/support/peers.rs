@@ -448,7 +448,7 @@ fn router_message() -> impl Strategy<Value = RouterMessage> {
         any_of!(ChannelHead { channel: channel(), seq: seq(), messages: number(), ts: ts(), silent: runs() });
     let mark =
         any_of!(ReaderMark { tenant: tenant(), user: user(), channel: channel(), progress: progress() });
-    let subject = || (0..3u8).prop_map(|number| Subject::from_number(number).expect("0 to 2"));
+    let subject = || (0..4u8).prop_map(|number| Subject::from_number(number).expect("0 to 3"));
     let reply = any_of!(Decision {
         subject: subject(),
         other: user(),

@@ -178,7 +178,8 @@ def valid(m):
     add("create", "W-CH-1", "CREATE", **{"request": 5, "channel": m.GROUP, "class": "group", "members": [m.USER_B]})
     add("create-full", "W-FIELD-4", "CREATE",
         **{"request": 5, "channel": m.GROUP, "class": "open", "members": [f"{n:032x}" for n in range(1, 201)]})
-    add("open", "W-CH-2", "OPEN", request=6, peer=m.USER_B)
+    add("open", "W-CH-2", "OPEN", encrypted=False, request=6, peer=m.USER_B)
+    add("open-encrypted", "W-KEY-1", "OPEN", encrypted=True, request=6, peer=m.USER_B)
     add("join", "W-CH-3", "JOIN", request=7, channel=m.GROUP, user=m.USER_B)
     add("leave-oneself", "W-CH-3", "LEAVE", request=7, channel=m.GROUP, user=NIL)
     add("channel", "W-CH-1", "CHANNEL", **{"request": 5, "channel": m.GROUP, "class": "group", "head": 2, "member": 1})
@@ -244,6 +245,22 @@ def valid(m):
     caller = {"user": m.USER_A, "device": "d1" * 8, "party": 5}
     add("call-state", "W-CALL-1", "CALL_STATE", video=True, request=9, channel=m.CHANNEL, call=7, participants=[caller])
     add("call-state-ended", "W-CALL-4", "CALL_STATE", video=False, request=9, channel=m.CHANNEL, call=0, participants=[])
+
+    add("enroll", "W-KEY-11", "ENROLL", replaces=True, request=9, batch=1, last_resort="0a0b", packages=["0c", "0d"])
+    add("devices", "W-KEY-11", "DEVICES", request=9, user=m.USER_B)
+    add("claim", "W-KEY-12", "CLAIM", request=9, user=m.USER_B, known=[2**30 - 1])
+    enrolled = {"device": "d1" * 8, "stock": 11, "package": "0c"}
+    add("device-list", "W-KEY-12", "DEVICE_LIST", request=9, user_key="ee" * 32, devices=[enrolled])
+    at, piece = {"request": 9, "channel": m.CHANNEL}, {"id": 77, "pieces": 1, "commit_bytes": 2, "added": [5], "data": "0a0b0c"}
+    add("keys", "W-KEY-4", "KEYS", **at, key=5)
+    add("key-state", "W-KEY-4", "KEY_STATE", stale=True, request=9, key_epoch=3, oldest=1, changes=4, head=20, first_epoch=2,
+        first_seq=12, members=[{"user": m.USER_A, "changed": False}, {"user": m.USER_B, "changed": True}])
+    add("commit", "W-KEY-5", "COMMIT", **at, key_epoch=3, changes=4, piece=0, **piece)
+    add("read-commit", "W-KEY-8", "READ_COMMIT", **at, key_epoch=3, piece=0)
+    add("commit-piece", "W-KEY-8", "COMMIT_PIECE", request=9, **piece)
+    add("archive", "W-KEY-14", "ARCHIVE", request=9, segment="0a0b")
+    add("read-archive", "W-KEY-14", "READ_ARCHIVE", request=9, **{"from": 3})
+    add("archive-page", "W-KEY-14", "ARCHIVE_PAGE", request=9, next=4, segments=["0a0b"])
 
     add("goaway", "W-GO-1", "GOAWAY", after_ms=3000, endpoints=["wss://b.example/v1/ws"], ticket="746b")
     add("goaway-bare", "W-GO-1", "GOAWAY", after_ms=0, endpoints=[], ticket="")
@@ -546,9 +563,9 @@ def traces(m):
         "channels": ("Open a direct channel twice (harmless), create a group, add, list, remove; two ids that CREATE refuses.",
                      ["W-CH-1", "W-CH-2", "W-CH-3", "W-CH-6", "W-MEM-1"],
                      [*opening,
-                      (client, "OPEN", {"request": 1, "peer": m.USER_B}),
+                      (client, "OPEN", {"encrypted": False, "request": 1, "peer": m.USER_B}),
                       (server, "CHANNEL", {"request": 1, "channel": direct(m), "class": "direct", "head": 2, "member": 1}),
-                      (client, "OPEN", {"request": 2, "peer": m.USER_B}),
+                      (client, "OPEN", {"encrypted": False, "request": 2, "peer": m.USER_B}),
                       (server, "CHANNEL", {"request": 2, "channel": direct(m), "class": "direct", "head": 2, "member": 1}),
                       (client, "CREATE", {"request": 3, "channel": m.GROUP, "class": "direct", "members": [m.USER_B]}),
                       (server, "ERROR", {"scope": {"request": 3}, "code": 61, "rule": "give up", "retry_after_ms": 0, "detail": ""}),

@@ -30,8 +30,10 @@ def form(fields):
             result.update(body(fields))
         elif name == "token":
             result[name] = bytes.fromhex(value).decode()
-        elif name == "ticket":
+        elif name in ("ticket", "last_resort", "package", "user_key", "data", "segment"):
             result[name] = encoded(value)
+        elif name in ("packages", "segments"):
+            result[name] = [encoded(item) for item in value]
         elif name == "code":
             result.update(code=value, label=LABELS.get(value, "unknown"))
         elif name == "scope":

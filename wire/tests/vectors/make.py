@@ -72,6 +72,9 @@ WRITE = {
     "reads": lambda value: items(value, [("seq", "varint"), ("count", "varint")]),
     "action": lambda value: bytes([["start", "join", "leave"].index(value)]),
     "participants": lambda value: items(value, [("user", "id"), ("device", "device"), ("party", "varint")]),
+    "blobs": lambda value: varint(len(value)) + b"".join(map(WRITE["bytes"], value)),
+    "devices": lambda value: items(value, [("device", "device"), ("stock", "varint"), ("package", "bytes")]),
+    "holders": lambda value: items(value, [("user", "id"), ("changed", "u8")]),
     "entries": lambda value: varint(len(value)) + b"".join(map(entry, value)),
     "events": lambda value: varint(len(value)) + b"".join(map(event, value)),
     "numbered_events": lambda value: varint(len(value)) + b"".join(varint(one["seq"]) + event(one) for one in value),
@@ -143,7 +146,12 @@ def reaction(adds, emoji):
 
 # ---- frames (SPEC §6 to §14) ----------------------------------------------------------------------------------------
 
+def varints(names):
+    return [(name, "varint") for name in names.split()]
+
+
 REQUEST = ("request", "varint")
+PIECE = [*varints("id pieces commit_bytes"), ("added", "numbers"), ("data", "bytes")]
 ID = ("channel", "id")
 SIGNAL = [ID, ("user", "id"), ("device", "device"), ("call", "varint"), ("kind", "text"), ("body", "bytes")]
 PLAIN = {  # types without flags, whose fields follow one another
@@ -151,7 +159,6 @@ PLAIN = {  # types without flags, whose fields follow one another
     "UNSUBSCRIBE": (0x04, [ID]),
     "PONG": (0x09, [("nonce", "varint")]),
     "CREATE": (0x13, [REQUEST, ID, ("class", "class"), ("members", "ids")]),
-    "OPEN": (0x14, [REQUEST, ("peer", "id")]),
     "JOIN": (0x15, [REQUEST, ID, ("user", "id")]),
     "LEAVE": (0x16, [REQUEST, ID, ("user", "id")]),
     "DESCRIBE": (0x19, [REQUEST, ID]),
@@ -161,6 +168,16 @@ PLAIN = {  # types without flags, whose fields follow one another
     "SIGNALED": (0x4C, SIGNAL),
     "ONLINE": (0x24, [REQUEST, ID, ("users", "ids")]),
     "ONLINE_LIST": (0x64, [REQUEST, ("states", "states")]),
+    "DEVICES": (0x26, [REQUEST, ("user", "id")]),
+    "CLAIM": (0x27, [REQUEST, ("user", "id"), ("known", "numbers")]),
+    "DEVICE_LIST": (0x66, [REQUEST, ("user_key", "bytes"), ("devices", "devices")]),
+    "KEYS": (0x28, [REQUEST, ID, ("key", "varint")]),
+    "COMMIT": (0x29, [REQUEST, ID, *varints("key_epoch changes piece"), *PIECE]),
+    "READ_COMMIT": (0x2A, [REQUEST, ID, *varints("key_epoch piece")]),
+    "COMMIT_PIECE": (0x6A, [REQUEST, *PIECE]),
+    "ARCHIVE": (0x2B, [REQUEST, ("segment", "bytes")]),
+    "READ_ARCHIVE": (0x2C, [REQUEST, ("from", "varint")]),
+    "ARCHIVE_PAGE": (0x6C, [REQUEST, ("next", "varint"), ("segments", "blobs")]),
     "FLAG": (0x1C, [REQUEST, ID, ("flag", "u8"), ("value", "varint")]),
     "WELCOME": (0x40, [
         ("version", "varint"), ("version_max", "varint"), ("server", "text"), ("user", "id"), ("device", "device"),
@@ -188,6 +205,9 @@ FLAGGED = {  # types with a single flag, 0x01, which is shown as a field
     "PING": (0x08, "wants_answer", [("nonce", "varint")]),
     "SYNC": (0x11, "newest", [REQUEST, ("after", "varint"), ("epoch", "varint"), ("limit", "varint")]),
     "SUBSCRIBE": (0x12, "digests", [REQUEST, ID, ("after", "varint"), ("epoch", "varint")]),
+    "OPEN": (0x14, "encrypted", [REQUEST, ("peer", "id")]),
+    "ENROLL": (0x25, "replaces", [REQUEST, ("batch", "varint"), ("last_resort", "bytes"), ("packages", "blobs")]),
+    "KEY_STATE": (0x68, "stale", [REQUEST, *varints("key_epoch oldest changes head first_epoch first_seq"), ("members", "holders")]),
     "PRESENCE": (0x18, "invisible", [REQUEST, ("users", "ids")]),
     "CALL": (0x23, "video", [REQUEST, ID, ("action", "action"), ("call", "varint"), ("party", "varint")]),
     "CALL_STATE": (0x63, "video", [REQUEST, ID, ("call", "varint"), ("participants", "participants")]),

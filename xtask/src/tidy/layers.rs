@@ -17,6 +17,7 @@ const LAYERS: &[(&str, &[&str])] = &[
     ("throng-router-core", &["throng-base", "throng-wire", "throng-ws", "throng-storage-core"]),
     ("throng-gateway-core", &["throng-base", "throng-wire", "throng-wire-json", "throng-ws"]),
     ("throng-client-core", &["throng-base", "throng-wire", "throng-ws"]),
+    ("throng-mls", &["throng-wire"]),
     ("throng-api-core", &["throng-base", "throng-wire"]),
     ("throng-push-core", &["throng-base", "throng-wire"]),
     ("throng-search-core", &["throng-wire"]),
@@ -37,7 +38,10 @@ const LAYERS: &[(&str, &[&str])] = &[
         ],
     ),
     ("throng-gateway", &["throng-base", "throng-wire", "throng-ws", "throng-runtime", "throng-gateway-core"]),
-    ("throng-client", &["throng-base", "throng-wire", "throng-ws", "throng-runtime", "throng-client-core"]),
+    (
+        "throng-client",
+        &["throng-base", "throng-wire", "throng-ws", "throng-runtime", "throng-client-core", "throng-mls"],
+    ),
     ("throng-media", &["throng-wire"]),
     ("throng-photo", &[]),
     (
@@ -134,6 +138,7 @@ const LAYERS: &[(&str, &[&str])] = &[
             "throng-router-core",
             "throng-gateway-core",
             "throng-client-core",
+            "throng-mls",
         ],
     ),
     (

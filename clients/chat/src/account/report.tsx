@@ -1,6 +1,7 @@
 /** Reports a person, or one of their messages, to the moderators of the server. */
 
 import type { ChannelId, UserId } from "@throng/client";
+import { isEncrypted } from "@throng/client/encryption";
 import { useState } from "preact/hooks";
 import { listsOf } from "../lists.ts";
 import { Dialog } from "../ui/dialog.tsx";
@@ -19,11 +20,12 @@ interface ReportProps {
 export function Report({ user, of, onClose }: ReportProps) {
   const session = useSession();
   const [isSent, setSent] = useState(false);
+  const isSealed = !!of && isEncrypted(of.channel);
   const send = async (values: Values) => {
-    await session.accounts.request("POST", "/v1/reports", { user, ...of, ...values });
+    await session.accounts.request("POST", "/v1/reports", { user, ...(isSealed ? {} : of), ...values });
     setSent(true);
   };
-  const count = of?.messages.length ?? 0;
+  const count = isSealed ? 0 : (of?.messages.length ?? 0);
   const seen = count > 1 ? `the last ${count} messages of this person` : count ? "this message" : "what you write here";
   return (
     <Dialog title={`Report ${session.people.nameOf(user) ?? "this person"}`} onClose={onClose}>
@@ -34,6 +36,7 @@ export function Report({ user, of, onClose }: ReportProps) {
       ) : (
         <Form verb="Send report" act={send}>
           <p>The moderators of this server will see your name and {seen}, but nothing else of your chats.</p>
+          {isSealed && <p>They can’t read encrypted messages. Copy what you want them to see into the comment.</p>}
           <Choice label="Reason" name="reason" options={REASONS} />
           <Field label="Comment" name="comment" hint="Optional" isOptional />
         </Form>

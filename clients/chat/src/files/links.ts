@@ -1,5 +1,6 @@
 /** The addresses of files in messages. They expire, so each use asks for them again. */
 
+import { isEncrypted } from "@throng/client/encryption";
 import type { Attachment, Link } from "@throng/client/files";
 import { useContext, useEffect, useRef, useState } from "preact/hooks";
 import { LiveLinks, useChat } from "../ui/chat-context.ts";
@@ -14,11 +15,12 @@ const YOUNG_MS = 30_000;
 
 /** Undefined until the message is stored, and in a request, where nothing is loaded. */
 export function useLocate(seq: number | undefined): Locate | undefined {
-  const { transfers } = uploadsOf(useSession());
+  const { transfers, decrypted } = uploadsOf(useSession());
   const { id } = useChat().channel;
   if (!useContext(LiveLinks) || !seq) return undefined;
-  return async (file, isRefused) =>
+  const locate: Locate = async (file, isRefused) =>
     (await transfers.links(id, seq, isRefused)).get(file.id) ?? Promise.reject({ rule: "give up" });
+  return isEncrypted(id) ? (file, isRefused) => decrypted.link(file, () => locate(file, isRefused)) : locate;
 }
 
 /** The link for an element that loads a file. It loads nothing without `file` or `locate`. */

@@ -1,6 +1,7 @@
 /** What the browser does with a file before the upload: it compresses photos, and describes videos and voice notes. */
 
 import type { OutboxFile, Prepared } from "@throng/client/uploads";
+import { rgbaToThumbHash } from "thumbhash";
 
 /** Photos are scaled down to this. A limit on the area keeps long screenshots readable. */
 const PHOTO_PIXELS = 5_000_000;
@@ -9,6 +10,8 @@ const POSTER_PIXELS = 500_000;
 const PHOTO_BYTES = 1_000_000;
 /** Larger ones are not decoded. */
 const DECODED_BYTES = 64_000_000;
+/** A ThumbHash is made from at most 100 × 100 pixels. */
+const HASHED_SIDE = 64;
 const QUALITY = 0.85;
 const VIDEO_MS_MAX = 10_000;
 const BARS = 48;
@@ -54,6 +57,22 @@ async function compress(file: File): Promise<Prepared> {
   try {
     const content = await encode(bitmap, bitmap.width, bitmap.height, PHOTO_PIXELS, file);
     return { content: isForeign || content.size < file.size ? content : file };
+  } finally {
+    bitmap.close();
+  }
+}
+
+/** A photo without its metadata, with its size and placeholder. A GIF has no position, and keeps its animation. */
+export async function describePhoto(file: File): Promise<Prepared> {
+  const bitmap = await createImageBitmap(file);
+  try {
+    const content = file.type === "image/gif" ? file : await encode(bitmap, bitmap.width, bitmap.height, PHOTO_PIXELS, file);
+    const scaled = (scale: number) => [bitmap.width, bitmap.height].map((side) => Math.ceil(side * Math.min(scale, 1))) as [number, number];
+    const [width, height] = scaled(content === file ? 1 : Math.sqrt(PHOTO_PIXELS / (bitmap.width * bitmap.height)));
+    const small = scaled(HASHED_SIDE / Math.max(bitmap.width, bitmap.height));
+    const context = new OffscreenCanvas(...small).getContext("2d")!;
+    context.drawImage(bitmap, 0, 0, ...small);
+    return { content, described: { width, height, placeholder: rgbaToThumbHash(...small, context.getImageData(0, 0, ...small).data) } };
   } finally {
     bitmap.close();
   }

@@ -6,6 +6,7 @@ import { fileOutbox, type Destination, type FileOutbox, type OutboxFile, type Pr
 import { SERVER } from "../server.ts";
 import type { Session } from "../session.ts";
 import { Value } from "../value.ts";
+import { Decrypted, withEncryption } from "./encrypted.ts";
 import { isPhoto, prepare } from "./prepare.ts";
 import { trayState } from "./words.ts";
 
@@ -30,6 +31,7 @@ function pictureOf({ file, asFile, prepared, result }: OutboxFile): Blob | undef
 export class Uploads {
   readonly transfers: Transfers;
   readonly outbox: FileOutbox;
+  readonly decrypted = new Decrypted();
   /** The addresses of photos and posters that were uploaded from here, by the ids of their files. */
   readonly previews = new Map<string, string>();
   /** The place at which files were last left out because its tray was full. */
@@ -39,7 +41,7 @@ export class Uploads {
   #isClosed = false;
 
   constructor({ accounts, client, me, trays }: Session) {
-    this.transfers = transfers({ url: SERVER, token: accounts.token });
+    this.transfers = withEncryption(transfers({ url: SERVER, token: accounts.token }));
     this.outbox = fileOutbox(client, { user: me, transfers: this.transfers, prepare });
     this.outbox.subscribe(() => {
       this.#keepPictures();
@@ -55,6 +57,7 @@ export class Uploads {
       this.#isClosed = true;
       removeEventListener("beforeunload", warn);
       this.previews.clear();
+      this.decrypted.clear();
       this.#keepPictures();
     });
   }

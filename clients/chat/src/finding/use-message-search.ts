@@ -1,8 +1,10 @@
 /** The pages of hits for the text in the field. They follow edits and deletions, and a failed search is repeated. */
 
 import type { ThrongError } from "@throng/client";
+import { isEncrypted } from "@throng/client/encryption";
 import { search, type SearchPage } from "@throng/client/search";
 import { useEffect, useState } from "preact/hooks";
+import { keysIn } from "../encryption/state.ts";
 import { sentence } from "../model/errors.ts";
 import { matches } from "../model/names.ts";
 import { SERVER } from "../server.ts";
@@ -35,7 +37,7 @@ export function useMessageSearch() {
   const key = query && `${channel} ${query}`;
   const [answer, setAnswer] = useState<Answer>((isKept && kept.get(session)) || { key: "", pages: [], heads });
   kept.set(session, answer);
-  const ask = (cursor?: string) => search({ url: SERVER, token: session.accounts.token }, query, { cursor, channel });
+  const ask = (cursor?: string) => pageOf(session, query, channel, cursor);
 
   const { pages, error } = answer;
   const hits = key ? pages.flatMap((page) => page.hits) : [];
@@ -66,6 +68,25 @@ export function useMessageSearch() {
   const more = () => ask(next).then((page) => change({ pages: [...pages, page] }), (error) => change({ error }));
   const problem = error && error.code !== "unsupported" ? sentence(error, "find") : isComplete ? "" : INCOMPLETE;
   return { hits, problem: isSearching ? "" : problem, isSearching, more: next ? more : undefined };
+}
+
+/** A page of the server's hits. The first one also has those of encrypted chats, which are searched on this device. */
+async function pageOf(session: Session, query: string, chosen: string | undefined, cursor: string | undefined): Promise<SearchPage> {
+  const keys = keysIn(session);
+  const valueOf = (operator: string) => query.match(new RegExp(`(?:^|\\s)${operator}:@?(\\S+)`))?.[1]?.toLowerCase();
+  const [place, from] = [valueOf("in"), valueOf("from")];
+  const channel = chosen ?? session.client.channels.snapshot.find(({ id }) => id === place)?.id;
+  const sender = from === "me" ? session.me : from && (session.people.named(from)?.id ?? (/^[0-9a-f]{32}$/.test(from) ? from : undefined));
+  const words = query.replace(/(?<=^|\s)(from|in):\S+/g, (whole, operator) => ((operator === "in" ? channel : sender) ? "" : whole));
+  const hasOwn = !cursor && keys.snapshot?.standing === "ready" && (!channel || isEncrypted(channel));
+  const own = hasOwn ? await keys.search(words, { channel, sender }) : [];
+  // The server must not learn what someone looks for in an encrypted chat.
+  if (channel && isEncrypted(channel)) return { hits: own, next: undefined, isComplete: true };
+  const page = await search({ url: SERVER, token: session.accounts.token }, query, { cursor, channel: chosen }).catch((error) =>
+    own.length ? { hits: [], next: undefined, isComplete: error.rule === "give up" } : Promise.reject(error),
+  );
+  const plain = page.hits.filter((hit) => !isEncrypted(hit.channel)); // the server could only have invented the others
+  return { ...page, hits: own.length ? [...own, ...plain].sort((a, b) => b.time - a.time) : plain };
 }
 
 /** The server knows only usernames, and the names of recent groups. */

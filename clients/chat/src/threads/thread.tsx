@@ -1,8 +1,10 @@
 /** The replies to one message, next to the chat, or over it in a narrow window. */
 
 import type { ChannelEvent, Timeline } from "@throng/client";
+import { isEncrypted } from "@throng/client/encryption";
 import type { ComponentChildren } from "preact";
 import { useEffect, useMemo, useRef, useState } from "preact/hooks";
+import { KeyNotice } from "../encryption/notices.tsx";
 import { gist } from "../gist.ts";
 import { mentioned, type Mentionable } from "../model/mentions.ts";
 import { plural } from "../model/names.ts";
@@ -14,7 +16,7 @@ import { complain } from "../ui/complaint.tsx";
 import { Composer, type ComposerHandle } from "../ui/composer.tsx";
 import { Problem } from "../ui/field.tsx";
 import { History } from "../ui/history.tsx";
-import { useSession, useView } from "../ui/hooks.ts";
+import { useNarrow, useSession, useView } from "../ui/hooks.ts";
 import { Icon } from "../ui/icons.tsx";
 import { onMessageKey } from "../ui/message-keys.ts";
 import { Panel } from "../ui/panel.tsx";
@@ -53,6 +55,7 @@ export function Thread({ first, seq, people, silence, problem, onEdit, onClose, 
   const composer = useRef<ComposerHandle>(null);
   const chat = useThreadChat(first, place, composer);
   const [alsoInChat, setAlsoInChat] = useState(false);
+  const isNarrow = useNarrow();
   useFocus(first, composer, !seq);
 
   const onSent = () => {
@@ -104,6 +107,7 @@ export function Thread({ first, seq, people, silence, problem, onEdit, onClose, 
               {isAtEnd ? "Mark all as read" : row?.unread ? plural(row.unread, "new reply", "new replies") : "Jump to latest"}
             </button>
           )}
+          {isNarrow && isEncrypted(channel.id) && <KeyNotice info={channel.info.snapshot} />}
           <Problem>{problem || place.problem}</Problem>
           {!refusal && (
             <label class="also">

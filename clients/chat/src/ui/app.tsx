@@ -73,10 +73,10 @@ function onlyAccount(accounts: Accounts): Account | undefined {
   return only && !others.length && location.hash !== hrefOf.signUp ? accounts.use(only.device) : undefined;
 }
 
-/** The menu of chats, the offer of a new version, the card of a person and calls, which load after the first screen. */
+/** The menu of chats, the offer of a new version, the card of a person, calls and keys, which load after the first screen. */
 function Menu() {
   const more = useMore();
-  return more ? <><more.ChatMenu /><more.NewVersion /><more.Card /><more.CallLayer /></> : null;
+  return more ? <><more.ChatMenu /><more.NewVersion /><more.Card /><more.CallLayer /><more.KeyDialogs /></> : null;
 }
 
 /** The account of a notification, which opens a new window or, on a phone, the one of another account. */
@@ -92,6 +92,7 @@ function Chats() {
   const place = useView(route);
   const isNarrow = useNarrow();
   const { id: current = undefined, seq = undefined, thread = undefined } = place.page === "chat" ? place : {};
+  const unlocks = useView(session.unlocks);
   useShortcuts(session, current);
   useTitle();
   useLater(session);
@@ -101,7 +102,7 @@ function Chats() {
   return (
     <div class="app">
       {!isNarrow && list}
-      {current && <Conversation key={current} id={current} seq={seq} thread={thread} />}
+      {current && <Conversation key={current + unlocks} id={current} seq={seq} thread={thread} />}
       {place.page === "join" && <Join key={`join ${place.id}`} id={place.id} />}
       {place.page === "invite" && <Invited key={place.code} code={place.code} />}
       {place.page === "groups" && <DirectoryPage />}

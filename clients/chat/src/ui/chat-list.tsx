@@ -11,13 +11,14 @@ import { ChatRow } from "./chat-row.tsx";
 import { useNarrow, useSession, useView } from "./hooks.ts";
 import { Icon, Logo } from "./icons.tsx";
 import { later } from "./later.tsx";
-import { RequestList, RequestsRow } from "./requests.tsx";
+import { RequestsRow } from "./requests.tsx";
 import { Self } from "./self.tsx";
 import { ROW_REM, useRows } from "./use-rows.ts";
 import { EmptyList } from "./welcome.tsx";
 
 const Found = later("Found");
 const Mentions = later("Mentions");
+const RequestList = later("RequestList");
 const Threads = later("Threads");
 
 /** What the list shows. Chats in the archive are only there. */

@@ -1,7 +1,9 @@
 /** The menu of a chat: read, mute, archive, block. It opens from the list and from the chat. */
 
 import type { ChannelId, ChannelInfo } from "@throng/client";
+import { isEncrypted } from "@throng/client/encryption";
 import { useLayoutEffect, useRef } from "preact/hooks";
+import { showKeysOf } from "../encryption/state.ts";
 import { actionsOn, type ChatAction } from "../model/chat-actions.ts";
 import { go, hrefOf, route } from "../route.ts";
 import type { Session } from "../session.ts";
@@ -29,6 +31,7 @@ export function ChatMenu() {
   }, [aimed]);
   const extras = [...(aimed?.extras ?? [])];
   if (info && extras.length) extras.push({ label: "Search this chat", run: () => searchIn(session, info.id) });
+  if (info && extras.length && isEncrypted(info.id)) extras.push({ label: "Who can read this", run: () => showKeysOf(session, info) });
   if (info?.unreadReplies) extras.push({ label: "Mark threads as read", run: () => readThreads(session, info.id) });
   return (
     <div id={MENU} class="menu" popover="auto" ref={menu}>

@@ -1,6 +1,7 @@
 /** A row of the list of chats: its name, the last line, and what is unread. */
 
 import type { ChannelEvent, ChannelInfo } from "@throng/client";
+import { isEncrypted } from "@throng/client/encryption";
 import { isDeletion } from "@throng/client/groups";
 import { useEffect, useState } from "preact/hooks";
 import { gist } from "../gist.ts";
@@ -56,6 +57,7 @@ export function ChatRow({ info: listed, isCurrent, isEntry, isFar }: ChatRowProp
       >
         <ChatFace info={info} name={title} />
         <b class="cut">
+          {isEncrypted(info.id) && <Icon name="lock" label="Encrypted" />}
           <Distinct name={title || "…"} isGroup={!info.peer} />
           {isQuiet && <Icon name="mute" label="Muted" />}
         </b>

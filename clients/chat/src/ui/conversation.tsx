@@ -1,6 +1,7 @@
 /** One chat: its header, its messages and the field to write in. */
 
 import { noticeOf, type ChannelId } from "@throng/client";
+import { isEncrypted } from "@throng/client/encryption";
 import { isDeletion } from "@throng/client/groups";
 import { useMemo, useRef } from "preact/hooks";
 import { isEditable } from "../model/changes.ts";
@@ -11,8 +12,6 @@ import { transcript, type Row } from "../model/transcript.ts";
 import { closeThread } from "../route.ts";
 import { ChatContext, LiveLinks } from "./chat-context.ts";
 import { Composer, type ComposerHandle } from "./composer.tsx";
-import { DeleteMessage } from "./delete-message.tsx";
-import { Empty } from "./empty.tsx";
 import { Problem } from "./field.tsx";
 import { Header } from "./header.tsx";
 import { History } from "./history.tsx";
@@ -21,7 +20,6 @@ import { Icon } from "./icons.tsx";
 import { later, useMore } from "./later.tsx";
 import { onMessageKey } from "./message-keys.ts";
 import { MessageMenus } from "./message-tools.tsx";
-import { NotAvailable } from "./not-available.tsx";
 import { Pinned, usePins } from "./pinned.tsx";
 import { useReading } from "./reading.ts";
 import { Scroller } from "./scroller.tsx";
@@ -33,8 +31,11 @@ import { usePanel } from "./use-panel.ts";
 import { usePlace } from "./use-place.ts";
 
 const Decide = later("Decide");
+const DeleteMessage = later("DeleteMessage");
+const Empty = later("Empty");
 const GoToDate = later("GoToDate");
 const Members = later("Members");
+const NotAvailable = later("NotAvailable");
 const Pins = later("Pins");
 const Thread = later("Thread");
 
@@ -164,6 +165,7 @@ export function Conversation({ id, thread, seq }: ConversationProps) {
             {more && info.unreadReplies > 0 && <more.RepliesNotice open={thread} />}
             <Typing users={timeline.typing} />
             {more && info.peer && <more.BlockNotice user={info.peer} />}
+            {more && isEncrypted(id) && <more.KeyNotice info={info} />}
             <Problem>{problem || position.problem}</Problem>
           </Composer>
         )}

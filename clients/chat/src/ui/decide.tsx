@@ -1,8 +1,10 @@
 /** Takes the place of the field to write in until the user has accepted a request. */
 
 import type { Channel, ChannelInfo, Timeline, UserId } from "@throng/client";
+import { isEncrypted } from "@throng/client/encryption";
 import { useEffect, useState } from "preact/hooks";
 import { Report } from "../account/report.tsx";
+import { KeyNotice } from "../encryption/notices.tsx";
 import { listsOf } from "../lists.ts";
 import { go, hrefOf } from "../route.ts";
 import { Problem } from "./field.tsx";
@@ -26,6 +28,7 @@ export function Decide({ channel, info, timeline }: { channel: Channel; info: Ch
   const of = sent.length ? { channel: channel.id, messages: sent.slice(-REPORTED_MAX).map(({ seq }) => seq) } : undefined;
   return (
     <div class="composer">
+      {isEncrypted(info.id) && <KeyNotice info={info} />}
       <section class="decide" aria-label="Request">
         <div>
           <b>{info.peer ? `Let ${name} write to you?` : `${name} added you to this group. Do you want to stay?`}</b>

@@ -1,7 +1,8 @@
 /** Sends the text and the files of a message to other chats. */
 
 import type { ChannelEvent, ChannelId, SendOutcome } from "@throng/client";
-import { sendFiles } from "@throng/client/files";
+import { isEncrypted } from "@throng/client/encryption";
+import { filesOf, sendFiles } from "@throng/client/files";
 import { copyFiles } from "@throng/client/messages";
 import { useEffect, useRef, useState } from "preact/hooks";
 import { sentence } from "../model/errors.ts";
@@ -38,6 +39,10 @@ export function Forward({ message, onClose }: { message: ChannelEvent; onClose: 
     setProblem(chosen.length ? "" : "Choose a chat first.");
     setBusy(true);
     for (const to of chosen) {
+      if (filesOf(message).length && isEncrypted(from) !== isEncrypted(to)) {
+        setProblem(`Not forwarded to ${titleOf(to)}. Only one of the two chats is encrypted, so save the files and send them there.`);
+        continue;
+      }
       try {
         await forward(session, from, message, to);
         setDone((ids) => [...ids, to]);
@@ -135,6 +140,7 @@ function Picker({ chosen, done, onChange }: PickerProps) {
               <ChatFace info={info} name={session.title(info)} />
               <div>
                 <b class="cut"><Distinct name={session.title(info) || "…"} isGroup={!info.peer} /></b>
+                {isEncrypted(info.id) && <small class="soft">Encrypted</small>}
               </div>
               <input
                 type="checkbox"

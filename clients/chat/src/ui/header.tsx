@@ -1,6 +1,7 @@
 /** The title of a chat, the line below it, and buttons. */
 
 import type { ChannelEvent, ChannelInfo } from "@throng/client";
+import { isEncrypted } from "@throng/client/encryption";
 import { useEffect, useRef } from "preact/hooks";
 import { hrefOf } from "../route.ts";
 import { openChatMenu, type Extra } from "./aim.ts";
@@ -46,6 +47,7 @@ export function Header({ info, title, isPanelOpen, onPanel, pins, onPins, extras
       </div>
       <div class="acts">
         <NewestPin pins={pins} onClick={onPins} />
+        {more && isEncrypted(info.id) && <more.VerifyButton info={info} />}
         {more && <more.CallButtons info={info} />}
         {info.class !== "direct" && (
           <button

@@ -23,9 +23,9 @@ async function load(): Promise<void> {
 export const useMore = () => useView(more);
 
 /** Does something with the parts, at once if they are loaded. */
-export async function withMore(action: (loaded: More) => void): Promise<void> {
+export async function withMore(action: (loaded: More) => unknown): Promise<void> {
   if (!more.snapshot) await load();
-  if (more.snapshot) action(more.snapshot);
+  if (more.snapshot) await action(more.snapshot);
 }
 
 /** Starts loading when the first screen had its time, and then the parts of the session that run in the background. */

@@ -8,7 +8,7 @@ import { Attachments } from "./attachments.tsx";
 import { useChat } from "./chat-context.ts";
 import { Face } from "./face.tsx";
 import { useSession } from "./hooks.ts";
-import { useMore } from "./later.tsx";
+import { later, useMore } from "./later.tsx";
 import { Quote, Reactions, RepliesLink, ThreadLink } from "./message-parts.tsx";
 import { State, Why, type Actions, type MessageState } from "./message-state.tsx";
 import { MessageTools } from "./message-tools.tsx";
@@ -16,6 +16,8 @@ import { PinMark } from "./pinned.tsx";
 import { Seen } from "./seen.tsx";
 import { Sender } from "./sender.tsx";
 import { Text } from "./text.tsx";
+
+const Unreadable = later("Unreadable");
 
 export interface MessageProps {
   readonly message: Pick<ChannelEvent | PendingMessage, "text" | "time" | "replyTo" | "thread" | "attributes">;
@@ -53,6 +55,8 @@ export function Message(props: MessageProps) {
           {message.thread && !isInThread && <ThreadLink first={message.thread} seq={event?.seq} />}
           {event?.deleted ? (
             <p class="gone">This message was deleted</p>
+          ) : event?.unreadable ? (
+            <Unreadable reason={event.unreadable} />
           ) : event && isCall(event) ? (
             <Call event={event} />
           ) : (

@@ -2,6 +2,7 @@
 
 import type { Profile } from "@throng/client";
 import { useEffect, useState } from "preact/hooks";
+import { keysIn } from "../encryption/state.ts";
 import { listsOf } from "../lists.ts";
 import { sentence } from "../model/errors.ts";
 import { list } from "../model/names.ts";
@@ -14,9 +15,11 @@ import { PeopleField } from "./people-field.tsx";
 import { useNewGroup } from "./use-new-group.ts";
 
 export function NewChat() {
-  const { client, me, people } = useSession();
+  const session = useSession();
+  const { client, me, people } = session;
+  const [isEncrypted, setEncrypted] = useState(false);
   const contacts = useContacts();
-  const create = useNewGroup("group");
+  const create = useNewGroup(isEncrypted ? "encrypted" : "group");
   const [chosen, setChosen] = useState<readonly Profile[]>([]);
   const [problem, setProblem] = useState("");
   const [isBusy, setBusy] = useState(false);
@@ -30,7 +33,7 @@ export function NewChat() {
     setBusy(true);
     const outcome = await (chosen.length > 1
       ? create(chosen.map(({ id }) => id), name)
-      : client.open(first.id).catch((error) => ({ problem: sentence(error, "open") })));
+      : (isEncrypted ? keysIn(session) : client).open(first.id).catch((error) => ({ problem: sentence(error, "open") })));
     if ("id" in outcome) return go(hrefOf.chat(outcome.id));
     setProblem(outcome.problem);
     setBusy(false);
@@ -61,6 +64,15 @@ export function NewChat() {
             onCancel={() => history.back()}
           />
           {chosen.length > 1 && <div class="fields"><Field label="Group name (optional)" name="group" isOptional /></div>}
+          {chosen.length > 0 && (
+            <label class="choice">
+              <input type="checkbox" checked={isEncrypted} onChange={() => setEncrypted(!isEncrypted)} />
+              <span>
+                Encrypt from end to end
+                <small>The server can’t read the messages. Each device needs your recovery key, and bots can’t take part.</small>
+              </span>
+            </label>
+          )}
           <Problem>{problem}</Problem>
           {chosen.length > 0 && (
             <button class="go" aria-busy={isBusy}>

@@ -1,8 +1,10 @@
 /** Who has reacted to a message, and with what. */
 
 import type { ChannelEvent } from "@throng/client";
+import { isEncrypted } from "@throng/client/encryption";
 import { reactors, type Reactor } from "@throng/client/messages";
 import { useEffect, useRef, useState } from "preact/hooks";
+import { keysIn } from "../encryption/state.ts";
 import { useChat } from "./chat-context.ts";
 import { Dialog } from "./dialog.tsx";
 import { Face } from "./face.tsx";
@@ -16,7 +18,8 @@ import { useAttempt } from "./use-attempt.ts";
 const SHOWN_MAX = 300;
 
 export function Reactors({ message, onClose }: { message: ChannelEvent; onClose: () => void }) {
-  const { accounts, me, people } = useSession();
+  const session = useSession();
+  const { accounts, me, people } = session;
   const { channel } = useChat();
   useView(people);
   const [list, setList] = useState<{ reactors: readonly Reactor[]; more: boolean }>();
@@ -24,7 +27,9 @@ export function Reactors({ message, onClose }: { message: ChannelEvent; onClose:
   const box = useRef<HTMLUListElement>(null);
   const load = async () => {
     const known = list?.reactors ?? [];
-    const page = await reactors(accounts, channel.id, message.seq, known.at(-1)?.member);
+    const page = isEncrypted(channel.id)
+      ? { reactors: (await keysIn(session).reactors(channel.id, message.seq)).map((one, member) => ({ ...one, member })), more: false }
+      : await reactors(accounts, channel.id, message.seq, known.at(-1)?.member);
     setList({ reactors: [...known, ...page.reactors].slice(-SHOWN_MAX), more: page.more });
     if (known.length && !page.more) box.current?.focus(); // the button is about to disappear
   };

@@ -1,5 +1,6 @@
 /** The account of this window: its name, the state of the connection, and a menu. */
 
+import { isEncrypted } from "@throng/client/encryption";
 import { useRef, useState } from "preact/hooks";
 import { toggleTheme } from "../theme.ts";
 import { ConnectionLine } from "./connection-line.tsx";
@@ -29,7 +30,7 @@ export function Self() {
     action();
   };
   const logOut = () => {
-    if (session.hasUnsent) setDialog("log out");
+    if (session.hasUnsent || session.client.channels.snapshot.some(({ id }) => isEncrypted(id))) setDialog("log out");
     else void session.leave("logout");
   };
   return (

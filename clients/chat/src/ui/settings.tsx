@@ -2,6 +2,7 @@
 
 import { useEffect, useId, useState } from "preact/hooks";
 import { OwnData } from "../account/own-data.tsx";
+import { KeySettings } from "../encryption/dialogs.tsx";
 import { Photo } from "../finding/photo.tsx";
 import { directoryOf } from "../finding/server.ts";
 import { sentence } from "../model/errors.ts";
@@ -15,7 +16,7 @@ import { useSession, useView } from "./hooks.ts";
 import { Password } from "./password.tsx";
 import { PeopleSettings } from "./people-settings.tsx";
 
-const SECTIONS = ["General", "People", "Devices", "Password", "My data"] as const;
+const SECTIONS = ["General", "People", "Devices", "Encryption", "Password", "My data"] as const;
 
 export function Settings({ onClose }: { onClose: () => void }) {
   const { hasNewPassword } = useSession();
@@ -42,6 +43,7 @@ export function Settings({ onClose }: { onClose: () => void }) {
       )}
       {section === "People" && <PeopleSettings />}
       {section === "Devices" && <Devices />}
+      {section === "Encryption" && <KeySettings onChosen={onClose} />}
       {section === "Password" && <Password />}
       {section === "My data" && <OwnData />}
     </Dialog>

@@ -2,7 +2,10 @@
 
 import type { UserId } from "@throng/client";
 import type { Attachment } from "@throng/client/attachments";
+import { isEncrypted } from "@throng/client/encryption";
+import { peek } from "@throng/client/peek";
 import { sharedToken } from "@throng/client/worker";
+import { gist } from "../gist.ts";
 import { labelOf } from "../model/files.ts";
 import { distinctNames } from "../model/names.ts";
 import { oneLine } from "../model/text.ts";
@@ -32,6 +35,7 @@ interface Message {
   readonly state?: string;
   readonly silent?: boolean;
   readonly target?: number;
+  readonly call?: unknown;
   readonly mentions?: readonly number[];
   readonly files?: readonly File[];
 }
@@ -62,15 +66,16 @@ export async function describe(push: Push, { titles, people }: Names): Promise<W
     find(push, get),
     get<{ class: string; settings: { name?: string } }>(`channels/${push.channel}`),
   ]);
-  const { sender_id: sender, seq } = message;
+  const { seq } = message;
+  const { sender, text } = isEncrypted(push.channel) ? await decrypted(push, message) : { sender: message.sender_id, text: textOf(message) };
   type Users = { users: { id: UserId; name: string; display_name: string }[] };
   const { users } = await get<Users>(`users?ids=${sender}`).catch(() => ({ users: [] }));
   const fresh = users.map(({ id, name, display_name: displayName }) => ({ id, name, displayName }));
   const known = [...people.filter(({ id }) => id !== fresh[0]?.id), ...fresh];
   const name = distinctNames(known).get(sender ?? "") ?? "Someone";
-  if (chat.class === "direct") return { title: name, body: textOf(message), seq };
+  if (chat.class === "direct") return { title: name, body: text, seq };
   // The isolate keeps a name that is written from right to left apart from the text.
-  return { title: chat.settings.name || titles[push.channel] || "Group", body: `\u2068${name}\u2069: ${textOf(message)}`, seq };
+  return { title: chat.settings.name || titles[push.channel] || "Group", body: `\u2068${name}\u2069: ${text}`, seq };
 }
 
 /**
@@ -88,6 +93,12 @@ async function find({ user, channel, seq }: Push, get: Get): Promise<Message> {
   const message = found?.kind === "edit" ? (await page(found.target ?? 0, 1)).events[0] : found;
   if (message && newest.head >= seq) return message;
   throw new Error("there is no such message");
+}
+
+async function decrypted({ user, channel }: Push, { seq, state, sender_id: sender, call }: Message) {
+  if (state === "erased" || call) return { sender, text: call ? "Call" : "Message deleted" };
+  const found = await peek({ url: self.registration.scope, token: () => tokenOf(user) }, user, channel, seq).catch(() => {});
+  return found ? { sender: found.sender, text: gist(found) || "New message" } : { sender, text: "Encrypted message" };
 }
 
 function textOf({ text = "", files = [], state }: Message): string {

@@ -321,7 +321,7 @@ function loaded(picture: Locator): Promise<number> {
 }
 
 /** Runs in the page. Pastes a photo of 3,000 × 2,000 pixels, and returns its size. */
-async function pastePhoto(target: Element): Promise<number> {
+async function pastePhoto(): Promise<number> {
   const canvas = new OffscreenCanvas(3000, 2000);
   const context = canvas.getContext("2d")!;
   for (let at = 0; at < 3000; at++) {
@@ -331,7 +331,8 @@ async function pastePhoto(target: Element): Promise<number> {
   const blob = await canvas.convertToBlob({ type: "image/jpeg", quality: 1 });
   const clipboardData = new DataTransfer();
   clipboardData.items.add(new File([blob], "harbour.jpg", { type: blob.type }));
-  target.dispatchEvent(new ClipboardEvent("paste", { clipboardData, bubbles: true, cancelable: true }));
+  // A new chat may draw its field again in the meantime.
+  document.querySelector(".composer textarea")!.dispatchEvent(new ClipboardEvent("paste", { clipboardData, bubbles: true, cancelable: true }));
   return blob.size;
 }
 

@@ -202,7 +202,7 @@ mod tests {
     }
 
     fn open() -> Op {
-        Open { peer: UserId::NIL }.into()
+        Open { peer: UserId::NIL, is_encrypted: false }.into()
     }
 
     #[test]

@@ -28,6 +28,9 @@ pub enum FileError {
     /// The size or the modification time of the local file differs from that at the beginning of the upload.
     #[error("the file has changed since its upload began")]
     Changed,
+    /// A server cannot remove the metadata of an encrypted photo. Remove it first, and upload the result as a file.
+    #[error("an encrypted photo would keep its metadata, such as the position")]
+    Metadata,
     /// The message has files, but none with this id.
     #[error("the message has no such file")]
     NoSuchFile,

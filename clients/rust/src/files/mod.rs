@@ -19,8 +19,12 @@
 //!
 //! The files of a received message are in `event.attributes.as_ref().files()`. Their sender has written these
 //! descriptions, so **never use a name as a path**.
+//!
+//! Uploads to an encrypted channel are encrypted. Add them to a message with `Attributes::with_files`, and load them with
+//! [`Files::download_encrypted`].
 
 mod download;
+mod encrypted;
 mod error;
 mod http;
 mod limits;

@@ -1,7 +1,7 @@
 //! Uploads with tus 1.0.
 
 use core::convert::Infallible;
-use std::io::SeekFrom;
+use std::io::{self, SeekFrom};
 use std::path::Path;
 
 use base64::Engine;
@@ -10,11 +10,13 @@ use bytes::Bytes;
 use hyper::Method;
 use hyper::header::{CONTENT_LENGTH, CONTENT_TYPE};
 use hyper::http::request::Builder;
+use ring::rand::{SystemRandom, generate};
 use serde_json::Value;
 use throng_wire::ChannelId;
 use tokio::io::{AsyncReadExt, AsyncSeekExt};
 use tokio::sync::mpsc;
 
+use super::encrypted::{media_type, read_blob};
 use super::error::FileError;
 use super::http::{Chunks, Response, within};
 use super::limits::{CHUNK_BYTES, STALL_MAX, STORING_MAX};
@@ -29,7 +31,7 @@ impl Files {
     ///
     /// # Errors
     /// [`FileError::Refused`] if the user may not send there, the file is empty or too large, or a quota is used up;
-    /// otherwise see [`FileError`].
+    /// [`FileError::Metadata`] for a photo in an encrypted channel; otherwise see [`FileError`].
     pub async fn begin(
         &self,
         channel: ChannelId,
@@ -39,16 +41,25 @@ impl Files {
         let path = path.as_ref();
         let source = Source::of(path).await.map_err(FileError::Local)?;
         let name = STANDARD.encode(path.file_name().unwrap_or_default().as_encoded_bytes());
-        let metadata =
-            format!("filename {name}{}", if treatment == Treatment::AsFile { ",as_file" } else { "" });
+        let is_photo = media_type(path).is_some_and(|it| it.starts_with("image/"));
+        let (metadata, key) = match (channel.is_encrypted(), treatment) {
+            (false, Treatment::Photo) => (format!("filename {name}"), None),
+            (false, Treatment::AsFile) => (format!("filename {name},as_file"), None),
+            (true, Treatment::Photo) if is_photo => return Err(FileError::Metadata),
+            (true, _) => {
+                let key = generate(&SystemRandom::new()).map_err(|_| io::Error::other("no random bytes"));
+                ("as_file".to_owned(), Some(key.map_err(FileError::Local)?.expose()))
+            }
+        };
+        let upload = Upload { id: String::new(), source, key };
         let create = || {
             let request = self.tus(Method::POST, &format!("/v1/channels/{channel}/uploads"));
-            request.header("upload-length", source.size).header("upload-metadata", metadata.as_str())
+            request.header("upload-length", upload.size()).header("upload-metadata", metadata.as_str())
         };
         let created = self.insist(create).await?;
         // Only the last segment is used, so no location can lead the token to another server.
         let id = created.header("location").and_then(|location| location.rsplit('/').next());
-        Ok(Upload { id: id.ok_or(FileError::Invalid("Location"))?.to_owned(), source })
+        Ok(Upload { id: id.ok_or(FileError::Invalid("Location"))?.to_owned(), ..upload })
     }
 
     /// Sends the bytes that the server lacks, and returns the file for [`Client::publish_files`], which must follow within a
@@ -100,7 +111,18 @@ impl Files {
         upload.source.check().await?;
         let mut finished =
             self.ask(self.request(Method::POST, &format!("{location}/file")), STORING_MAX).await?;
-        described(&finished.json().await?).ok_or(FileError::Invalid("description of the file"))
+        let file = described(&finished.json().await?).ok_or(FileError::Invalid("description of the file"))?;
+        Ok(match (upload.key, upload.path()) {
+            (None, _) => file,
+            (key, path) => File {
+                id: file.id,
+                name: path.file_name().map(|name| name.to_string_lossy().into()),
+                media_type: media_type(path).map(str::to_owned),
+                size: Some(upload.source.size),
+                key,
+                ..File::default()
+            },
+        })
     }
 
     /// Sends the rest in one request, because the server need not copy a file that has only one part. Returns the new offset.
@@ -135,15 +157,25 @@ async fn feed(
 ) -> Result<Infallible, FileError> {
     let mut file = tokio::fs::File::open(upload.path()).await.map_err(FileError::Local)?;
     file.seek(SeekFrom::Start(offset)).await.map_err(FileError::Local)?;
-    while offset < upload.size() {
-        let length = (upload.size() - offset).min(CHUNK_BYTES);
-        let mut chunk = vec![0; length as usize];
-        file.read_exact(&mut chunk).await.map_err(FileError::Local)?;
-        if within(STALL_MAX, chunks.send(chunk.into())).await?.is_err() {
-            break; // the response has the reason
+    'file: while offset < upload.size() {
+        let mut bytes = Bytes::from(if let Some(key) = &upload.key {
+            let bytes =
+                read_blob(&mut file, upload.source.size, key, offset).await.map_err(FileError::Local)?;
+            upload.source.check().await?; // other bytes under the same nonce would give away both
+            bytes
+        } else {
+            let mut bytes = vec![0; (upload.size() - offset).min(CHUNK_BYTES) as usize];
+            file.read_exact(&mut bytes).await.map_err(FileError::Local)?;
+            bytes
+        });
+        while !bytes.is_empty() {
+            let chunk = bytes.split_to(bytes.len().min(CHUNK_BYTES as usize));
+            offset += chunk.len() as u64;
+            if within(STALL_MAX, chunks.send(chunk)).await?.is_err() {
+                break 'file; // the response has the reason
+            }
+            progress(offset);
         }
-        offset += length;
-        progress(offset);
     }
     tokio::time::sleep(STORING_MAX).await;
     Err(FileError::stalled())

@@ -6,6 +6,7 @@ use std::time::UNIX_EPOCH;
 
 use serde_json::{Value, json};
 
+use super::encrypted::blob_size;
 use super::error::FileError;
 
 /// How the server treats a JPEG, PNG, GIF or WebP. All other files keep every byte.
@@ -23,6 +24,8 @@ pub struct Upload {
     /// The last segment of its location.
     pub(super) id: String,
     pub(super) source: Source,
+    /// Only for an encrypted channel.
+    pub(super) key: Option<[u8; 32]>,
 }
 
 impl Upload {
@@ -31,16 +34,16 @@ impl Upload {
         &self.source.path
     }
 
-    /// The size of the local file in bytes.
+    /// The number of bytes to send: the size of the local file, and a little more if it is encrypted.
     pub fn size(&self) -> u64 {
-        self.source.size
+        self.key.map_or(self.source.size, |_| blob_size(self.source.size))
     }
 
-    /// The upload as one line of JSON, without the token. A path that is not UTF-8 does not survive this.
+    /// The upload as one line of JSON, without the token but with the key of an encrypted file. A path that is not UTF-8 does not survive this.
     pub fn to_json(&self) -> String {
         let Source { path, size, modified_ns } = &self.source;
-        json!({"id": self.id, "path": path.to_string_lossy(), "size": size, "modified_ns": modified_ns})
-            .to_string()
+        let (id, path, key) = (&self.id, path.to_string_lossy(), self.key);
+        json!({"id": id, "path": path, "size": size, "modified_ns": modified_ns, "key": key}).to_string()
     }
 
     /// Reads the result of [`Upload::to_json`]. Returns `None` for damaged text.
@@ -51,7 +54,8 @@ impl Upload {
             size: saved["size"].as_u64()?,
             modified_ns: saved["modified_ns"].as_u64()?,
         };
-        Some(Self { id: saved["id"].as_str()?.to_owned(), source })
+        let key = serde_json::from_value(saved["key"].clone()).ok()?;
+        Some(Self { id: saved["id"].as_str()?.to_owned(), source, key })
     }
 
     pub(super) fn location(&self) -> String {

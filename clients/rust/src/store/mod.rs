@@ -8,6 +8,8 @@
 
 #[cfg(feature = "sqlite")]
 mod sqlite;
+#[cfg(feature = "encryption")]
+pub(crate) use sqlite::open_file;
 
 use std::sync::Arc;
 

@@ -59,7 +59,7 @@ impl From<rusqlite::Error> for StoreError {
 
 /// Opens the file, and works until the store is closed or has no handle left.
 pub(super) fn serve(path: &Path, limits: CacheLimits, opened: Reply<()>, mut jobs: mpsc::Receiver<Job>) {
-    let mut db = match open(path) {
+    let mut db = match open_file(path, FORMAT, SCHEMA) {
         Ok(db) => db,
         Err(error) => return drop(opened.send(Err(error))),
     };
@@ -78,7 +78,8 @@ pub(super) fn serve(path: &Path, limits: CacheLimits, opened: Reply<()>, mut job
     }
 }
 
-fn open(path: &Path) -> Result<Connection, StoreError> {
+/// Opens and locks a file that only its owner can read. A new one gets this `application_id` and schema.
+pub(crate) fn open_file(path: &Path, format: i32, schema: &str) -> Result<Connection, StoreError> {
     let failed = |error: io::Error| StoreError::Failed(format!("{}: {error}", path.display()));
     // An existing file is not opened here: closing any descriptor of it would release this process's lock.
     let mut options = OpenOptions::new();
@@ -90,9 +91,9 @@ fn open(path: &Path) -> Result<Connection, StoreError> {
     }
     let db = Connection::open(path)?;
     db.busy_timeout(Duration::ZERO)?;
-    let format: i32 = db.query_row("PRAGMA application_id", [], |row| row.get(0))?;
+    let found: i32 = db.query_row("PRAGMA application_id", [], |row| row.get(0))?;
     let is_new: bool = db.query_row("SELECT count(*) = 0 FROM sqlite_schema", [], |row| row.get(0))?;
-    if format != FORMAT && !is_new {
+    if found != format && !is_new {
         return Err(failed(io::Error::other("not a store of this version")));
     }
     // SQLite gives the journal the permissions of the file.
@@ -100,7 +101,7 @@ fn open(path: &Path) -> Result<Connection, StoreError> {
     std::fs::set_permissions(path, std::os::unix::fs::PermissionsExt::from_mode(0o600)).map_err(failed)?;
     db.execute_batch(SETTINGS)?;
     if is_new {
-        db.execute_batch(&format!("{SCHEMA} PRAGMA application_id = {FORMAT}"))?;
+        db.execute_batch(&format!("{schema} PRAGMA application_id = {format}"))?;
     }
     db.execute_batch("COMMIT")?;
     Ok(db)

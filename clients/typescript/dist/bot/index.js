@@ -1,7 +1,9 @@
 import {
-  ChannelView,
+  ChannelView
+} from "../chunks/S6IPXFQI.js";
+import {
   isOpen
-} from "../chunks/K63HCYU6.js";
+} from "../chunks/LSHCCV3B.js";
 import {
   SignedOut
 } from "../chunks/LSY6HNDM.js";
@@ -9,20 +11,21 @@ import {
   numbersIn
 } from "../chunks/7YWJITPW.js";
 import {
-  EVERYONE
-} from "../chunks/BS7HCGMW.js";
+  EVERYONE,
+  isEncrypted
+} from "../chunks/NYGN4DTP.js";
 import {
   checkType
-} from "../chunks/3LSCTP6X.js";
+} from "../chunks/UXGC6CU7.js";
 import {
   request
-} from "../chunks/LP6CJ744.js";
+} from "../chunks/SBOJ6NRS.js";
 import {
   closed,
   failure,
   mistake,
   thrown
-} from "../chunks/NZ5FA67D.js";
+} from "../chunks/JNFHIPCI.js";
 
 // src/bot/limits.ts
 var DEFAULTS = {
@@ -336,7 +339,7 @@ async function takeTurn(context, chan, slot) {
   for (let event; (event = events.shift()) && !context.isStopped(); ) {
     const isAway = !!position.isAway && event.seq === position.seq + 1;
     const isOwn = event.own || event.sender === engine.meta.user;
-    if (event.kind === "message" && !isOwn && !event.deleted && !isAway) {
+    if (event.kind === "message" && !isEncrypted(id) && !isOwn && !event.deleted && !isAway) {
       const pause = await handle(context, id, position, event, park);
       if (pause !== void 0) return pause;
       if (slot.isOver()) events.length = 0;

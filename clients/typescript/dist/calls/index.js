@@ -1,27 +1,27 @@
 import {
   signalsOf
-} from "../chunks/S7RVS5J2.js";
+} from "../chunks/CHVLNHFH.js";
 import {
   call
-} from "../chunks/3CZYLVYY.js";
+} from "../chunks/CHLDJFU6.js";
 import {
   Source
-} from "../chunks/K63HCYU6.js";
+} from "../chunks/S6IPXFQI.js";
 import {
   CALL_ATTRIBUTE
-} from "../chunks/BS7HCGMW.js";
+} from "../chunks/NYGN4DTP.js";
 import {
   checkId,
   checkType,
   demand
-} from "../chunks/3LSCTP6X.js";
+} from "../chunks/UXGC6CU7.js";
 import {
   httpAddressOf
-} from "../chunks/LP6CJ744.js";
+} from "../chunks/SBOJ6NRS.js";
 import {
   failure,
   thrown
-} from "../chunks/NZ5FA67D.js";
+} from "../chunks/JNFHIPCI.js";
 import {
   Reader
 } from "../chunks/TTRQMW5O.js";

@@ -1,6 +1,6 @@
 import {
   httpDirectory
-} from "../chunks/3CZYLVYY.js";
+} from "../chunks/CHLDJFU6.js";
 import {
   groupPhoto,
   isDeletion,

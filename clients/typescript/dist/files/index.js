@@ -1,27 +1,30 @@
 import {
   sendFiles,
   shorten
-} from "../chunks/C6GMWQ46.js";
+} from "../chunks/RQRFP2SS.js";
 import {
   exchange
-} from "../chunks/6O5FS3EJ.js";
+} from "../chunks/6JAWZCNF.js";
+import {
+  isEncrypted
+} from "../chunks/NYGN4DTP.js";
 import {
   checkId,
   checkNumber,
   checkType,
   demand
-} from "../chunks/3LSCTP6X.js";
+} from "../chunks/UXGC6CU7.js";
 import {
   httpAddressOf,
   request
-} from "../chunks/LP6CJ744.js";
+} from "../chunks/SBOJ6NRS.js";
 import {
   failure,
   thrown
-} from "../chunks/NZ5FA67D.js";
+} from "../chunks/JNFHIPCI.js";
 import {
   filesOf
-} from "../chunks/3TK5RWYK.js";
+} from "../chunks/I3TT4MGO.js";
 import {
   encodeText,
   fromBase64
@@ -171,7 +174,8 @@ var HttpTransfers = class {
   }
   async upload(channel, content, options = {}) {
     demand(content, "content", content instanceof Blob && content.size, "a Blob or File that is not empty");
-    const upload = new Upload(this.#server, checkId(channel, "channel"), content, checkType(options, "options", "object"));
+    demand(channel, "channel", !isEncrypted(checkId(channel, "channel")) || "isEncrypted" in options, "plain; see `encryptedTransfers`");
+    const upload = new Upload(this.#server, channel, content, checkType(options, "options", "object"));
     await this.#slot(options.signal);
     try {
       return await upload.run();

@@ -1,9 +1,9 @@
 import {
   createStore
-} from "../chunks/E6REG3AE.js";
+} from "../chunks/A7JPDHAF.js";
 import {
   mistake
-} from "../chunks/NZ5FA67D.js";
+} from "../chunks/JNFHIPCI.js";
 
 // src/node/index.ts
 import { mkdir } from "node:fs/promises";

@@ -1,13 +1,13 @@
 import {
   eventAt
-} from "../chunks/6ZCPUOGO.js";
+} from "../chunks/37W3OJRK.js";
 import {
   withChanges
-} from "../chunks/EJQBXMZH.js";
+} from "../chunks/RUDOTXE6.js";
 import {
   checkId,
   checkNumber
-} from "../chunks/3LSCTP6X.js";
+} from "../chunks/UXGC6CU7.js";
 
 // src/threads/limits.ts
 var REPLIES_MAX = 500;

@@ -5,22 +5,22 @@ import {
 import {
   ChannelView,
   Source
-} from "../chunks/K63HCYU6.js";
+} from "../chunks/S6IPXFQI.js";
 import {
   sendFiles
-} from "../chunks/C6GMWQ46.js";
+} from "../chunks/RQRFP2SS.js";
 import {
   checkId,
   checkIds,
   checkNumber,
   checkType,
   demand
-} from "../chunks/3LSCTP6X.js";
+} from "../chunks/UXGC6CU7.js";
 import {
   closed,
   failure,
   thrown
-} from "../chunks/NZ5FA67D.js";
+} from "../chunks/JNFHIPCI.js";
 
 // src/uploads/saved.ts
 var SAVED_BYTES_MAX = 512e6;

@@ -2,7 +2,7 @@
 
 import type { Chan } from "../channel.js";
 import type { Event } from "../timeline.js";
-import { Attribute, Flag, RowState } from "../wire/values.js";
+import { Attribute, Flag, RowState, isEncrypted } from "../wire/values.js";
 import { Attempt, type Context } from "./attempt.js";
 import { pauseAfter } from "./limits.js";
 import { isLarge, type Position } from "./positions.js";
@@ -37,7 +37,7 @@ export async function takeTurn(context: Context, chan: Chan, slot: Slot): Promis
     // Retention, or a hidden history, may have taken the `joined` that ends an absence.
     const isAway = !!position.isAway && event.seq === position.seq + 1;
     const isOwn = event.own || event.sender === engine.meta.user;
-    if (event.kind === "message" && !isOwn && !event.deleted && !isAway) {
+    if (event.kind === "message" && !isEncrypted(id) && !isOwn && !event.deleted && !isAway) {
       const pause = await handle(context, id, position, event, park);
       if (pause !== undefined) return pause;
       if (slot.isOver()) events.length = 0;

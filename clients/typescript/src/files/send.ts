@@ -51,6 +51,7 @@ function entryOf(file: Attachment, isPoster = false): Uint8Array {
     [Field.Duration, number("durationMs")],
     [Field.Waveform, file.waveform?.subarray(0, WAVEFORM_MAX)],
     [Field.IsPoster, isPoster ? new Uint8Array() : undefined],
+    [Field.Key, file.key],
   ];
   const writer = new Writer();
   writer.put(fromHex(file.id, ID_BYTES));

@@ -2,6 +2,7 @@ import type { ConnectOptions, ThrongError } from "../api.js";
 import { checkId, checkNumber, checkType, demand } from "../arguments.js";
 import type { Attachment } from "../attachments.js";
 import { httpAddressOf, request } from "../http.js";
+import { isEncrypted } from "../wire/values.js";
 import type { Link, Transfers, UploadOptions } from "./api.js";
 import { Upload } from "./upload.js";
 
@@ -40,7 +41,8 @@ export class HttpTransfers implements Transfers {
 
   async upload(channel: string, content: Blob, options: UploadOptions = {}): Promise<Attachment> {
     demand(content, "content", content instanceof Blob && content.size, "a Blob or File that is not empty");
-    const upload = new Upload(this.#server, checkId(channel, "channel"), content, checkType(options, "options", "object"));
+    demand(channel, "channel", !isEncrypted(checkId(channel, "channel")) || "isEncrypted" in options, "plain; see `encryptedTransfers`");
+    const upload = new Upload(this.#server, channel, content, checkType(options, "options", "object"));
     await this.#slot(options.signal);
     try {
       return await upload.run();

@@ -129,15 +129,11 @@ export const flag = (mask: number): Field<boolean> => ({
 
 export const variant = <T extends number>(last: T): Field<T> => bits(Bits.Variant, last);
 
-/** A field that only these variants have. A field before it sets the variant. */
+/** A field that only these variants have. A field before it sets the variant, which may be a single flag. */
 export const when = <T>(variants: readonly number[], field: Field<T>): Field<T | undefined> => ({
   read: (r, flags) => (variants.includes(flags & Bits.Variant) ? field.read(r, flags) : undefined),
   write: (w, v) => void (variants.includes(w.flags & Bits.Variant) && field.write(w, v!)),
 });
-
-/** A field that depends on the only flag of its frame. */
-export const ifSet = <T>(field: Field<T>) => when([1], field);
-export const ifClear = <T>(field: Field<T>) => when([0], field);
 
 /** A field that may be missing, with a flag that is set if it is present. */
 export const optional = <T>(mask: number, field: Field<T>): Field<T | undefined> => ({
@@ -150,10 +146,11 @@ export const optional = <T>(mask: number, field: Field<T>): Field<T | undefined>
   },
 });
 
-/** Fields that follow a byte with their flags. */
-export const flagged = <T>(inner: Field<T>): Field<T> => ({
-  read: (r) => inner.read(r, r.uint(1)),
+/** Some fields, and then others that follow a byte with their flags. */
+export const flagged = <B, T>(before: Field<B>, inner: Field<T>): Field<B & T> => ({
+  read: (r) => ({ ...before.read(r, 0), ...inner.read(r, r.uint(1)) }),
   write(w, v) {
+    before.write(w, v);
     const content = new Writer();
     inner.write(content, v);
     w.uint(1, content.flags);

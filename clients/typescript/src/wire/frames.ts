@@ -1,11 +1,13 @@
-/** The frames of SPEC §6 to §21. Names and numbers are those of the specification. */
+/** The frames of SPEC §6 to §22. Names and numbers are those of the specification. */
 
 import { Reader, WireError, Writer, check, varints } from "./bytes.js";
 import { Code, RuleNo } from "./codes.js";
+import type { ENCRYPTION_ANSWERS, encryptionLayouts } from "./encryption.js";
 import {
-  bits, byte, bytes, device, emoji, flag, flagged, id, ifClear, ifSet, layout, list, oneOf, optional, rest, struct, text,
+  bits, byte, bytes, device, emoji, flag, flagged, id, layout, list, oneOf, optional, rest, struct, text,
   time, variant, varint, varint16, varint32, when, wide, type Field, type Layout, type ValueOf,
 } from "./fields.js";
+import type { SIGNAL_ANSWERS, signalLayouts } from "./signals.js";
 import { About, Bits, Freshness, Measure, MemberList, ROLES, Scope, Selection } from "./values.js";
 
 export type Attributes = ReadonlyMap<number, Uint8Array>;
@@ -74,17 +76,12 @@ const role = oneOf(ROLES, "reader");
 const channelClass = oneOf(["direct", "group", "open"], "open");
 const presence = { status: oneOf(["unknown", "online", "offline"], "unknown"), lastActiveAt: time };
 
-const pageEvent = flagged(struct({ kind, sender: varint32, ts: time, origin, attributes, body: bytes() }));
-export type PageEvent = ValueOf<typeof pageEvent>;
+const eventFields = struct({ kind, sender: varint32, ts: time, origin, attributes, body: bytes() });
+const pageEvent = flagged(struct({}), eventFields);
+export type PageEvent = ValueOf<typeof eventFields>;
 
 /** An event of LISTED: its number, then as in a PAGE. */
-const listedEvent: Field<PageEvent & { seq: number }> = {
-  read: (r) => ({ seq: r.varint(), ...pageEvent.read(r, 0) }),
-  write(w, v) {
-    w.varint(v.seq);
-    pageEvent.write(w, v);
-  },
-};
+const listedEvent = flagged(struct({ seq: varint }), eventFields);
 
 /** What later events have changed in an event of a PAGE. */
 const change = struct({
@@ -143,7 +140,7 @@ const LAYOUTS = {
   SYNC: layout(0x11, { newest: flag(1), request: varint, after: varint, epoch: varint, limit: varint16 }),
   SUBSCRIBE: layout(0x12, { digests: flag(1), request: varint, channel: id, after: varint, epoch: varint }),
   CREATE: layout(0x13, { request: varint, channel: id, class: channelClass, members: list(200, id) }),
-  OPEN: layout(0x14, { request: varint, peer: id }),
+  OPEN: layout(0x14, { encrypted: flag(1), request: varint, peer: id }),
   JOIN: layout(0x15, membership),
   LEAVE: layout(0x16, membership),
   MEMBERS: layout(0x17, {
@@ -178,7 +175,7 @@ const LAYOUTS = {
     clientMsgId: when([Scope.Send], wide), code: varint16, retryAfterMs: varint32, detail: text,
   }),
   DELIVER: layout(0x43, { kind, channel: id, seq: varint, sender: varint32, ts: time, origin, attributes, body: rest }),
-  LAGGED: layout(0x44, { all: flag(1), channel: ifClear(id), head: ifClear(varint), userSeq: ifSet(varint) }),
+  LAGGED: layout(0x44, { all: flag(1), channel: when([0], id), head: when([0], varint), userSeq: when([1], varint) }),
   RESET: layout(0x45, {
     about: variant<About>(About.Subscription), request: when([About.Channel, About.Inbox], varint),
     channel: when([About.Channel, About.Subscription], id), epoch: when([About.Channel, About.Inbox], varint),
@@ -204,7 +201,7 @@ const LAYOUTS = {
     members: list(200, struct({ member: varint32, user: id, role, until: time })),
   }),
   PRESENCE_UPDATE: layout(0x58, {
-    change: flag(1), request: ifClear(varint), users: list(200, struct({ user: id, ...presence })),
+    change: flag(1), request: when([0], varint), users: list(200, struct({ user: id, ...presence })),
   }),
   SETTINGS: layout(0x59, {
     request: varint, channel: id, class: channelClass, head: varint, member: varint32, role, until: time,
@@ -231,28 +228,17 @@ const summaryLayouts = () => ({
   AUDIENCE: layout(0x4b, { channel: id, members: varint32, online: varint32, reads: list(32, struct({ seq: varint, count: varint32 })) }),
 });
 
-/** The same for {@link addSignals}. */
-function signalLayouts() {
-  const signal = { channel: id, user: id, device, call: varint, kind: text, body: bytes(16_384) };
-  const call = { video: flag(1), request: varint, channel: id };
-  return {
-    SIGNAL: layout(0x22, { request: varint, ...signal }),
-    CALL: layout(0x23, { ...call, action: oneOf(["start", "join", "leave"]), call: varint, party: varint32 }),
-    SIGNALED: layout(0x4c, signal),
-    CALL_STATE: layout(0x63, { ...call, call: varint, participants: list(4, struct({ user: id, device, party: varint32 })) }),
-  };
-}
-const SIGNAL_ANSWERS = { SIGNAL: "FLAGGED", CALL: "CALL_STATE" } as const;
-
-type Layouts = typeof LAYOUTS & ReturnType<typeof summaryLayouts> & ReturnType<typeof signalLayouts>;
+type Layouts = typeof LAYOUTS & ReturnType<typeof summaryLayouts> & ReturnType<typeof signalLayouts> & ReturnType<typeof encryptionLayouts>;
 
 /** The frame that answers each request. */
-const ANSWERS = {
-  FETCH: "PAGE", SYNC: "SYNCED", SUBSCRIBE: "SUBSCRIBED", CREATE: "CHANNEL", OPEN: "CHANNEL", JOIN: "CHANNEL",
-  LEAVE: "CHANNEL", MEMBERS: "MEMBERS_PAGE", PRESENCE: "PRESENCE_UPDATE", DESCRIBE: "SETTINGS", CONFIGURE: "CHANNEL",
-  MODERATE: "CHANNEL", FLAG: "FLAGGED", MENTIONS: "MENTIONS_PAGE", LIST: "LISTED", ONLINE: "ONLINE_LIST",
-} as const;
-type Answers = typeof ANSWERS & typeof SIGNAL_ANSWERS;
+type Answers = typeof SIGNAL_ANSWERS & typeof ENCRYPTION_ANSWERS & {
+  FETCH: "PAGE"; SYNC: "SYNCED"; SUBSCRIBE: "SUBSCRIBED"; CREATE: "CHANNEL"; OPEN: "CHANNEL"; JOIN: "CHANNEL";
+  LEAVE: "CHANNEL"; MEMBERS: "MEMBERS_PAGE"; PRESENCE: "PRESENCE_UPDATE"; DESCRIBE: "SETTINGS"; CONFIGURE: "CHANNEL";
+  MODERATE: "CHANNEL"; FLAG: "FLAGGED"; MENTIONS: "MENTIONS_PAGE"; LIST: "LISTED"; ONLINE: "ONLINE_LIST";
+};
+
+/** Those of the requests that were added. The others get the frame whose type is 0x40 higher, or else CHANNEL. */
+const ANSWERS: Partial<Answers> = {};
 
 export type FrameName = keyof Layouts;
 /** The fields of each frame. */
@@ -269,23 +255,19 @@ export type Answer<N extends RequestName> = Frame<
 
 const BY_TYPE = new Map(Object.entries(LAYOUTS).map(([name, { type }]) => [type, name as FrameName]));
 
-function add(layouts: Partial<Layouts>): void {
+/** Lets the codec read and write more frames. They have their own modules, which a page loads only when it needs them. */
+export function add(layouts: Partial<Layouts>, answers?: Partial<Answers>): void {
+  Object.assign(ANSWERS, answers);
   for (const [name, { type }] of Object.entries(Object.assign(LAYOUTS, layouts))) BY_TYPE.set(type, name as FrameName);
 }
 
 /** Lets the codec read and write DIGEST and AUDIENCE. */
 export const addSummaries = (): void => add(summaryLayouts());
 
-/** Lets it read and write the frames of signals and calls. */
-export function addSignals(): void {
-  add(signalLayouts());
-  Object.assign(ANSWERS, SIGNAL_ANSWERS);
-}
-
 /** Whether a frame may answer a request of this name. */
 export function isAnswer(frame: Frame, request: RequestName): boolean {
   if (frame.name === "RESET") return frame.about === (request === "SYNC" ? About.Inbox : About.Channel);
-  return frame.name === "ERROR" || frame.name === (ANSWERS as Answers)[request];
+  return frame.name === "ERROR" || frame.name === (ANSWERS[request] ?? BY_TYPE.get((LAYOUTS as Layouts)[request].type + 0x40) ?? "CHANNEL");
 }
 
 /** Encodes a frame, length included. */

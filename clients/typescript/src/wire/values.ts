@@ -17,9 +17,15 @@ export const enum Kind {
   Accepted = 10,
   /** The channel was deleted. */
   Closed = 11,
+  /** A key epoch begins, or a member has other devices (SPEC §22). */
+  Commit = 12,
+  Devices = 13,
   /** Not on the wire: stands for the kind of an event that cannot be read. */
   Unreadable = -1,
 }
+
+/** W-KEY-1. */
+export const isEncrypted = (channel: string): boolean => channel.endsWith("e2e2e2e2e2");
 
 /** The body of `joined` and `left`: the user's id, then the member number. */
 export const USER_BYTES = 16;

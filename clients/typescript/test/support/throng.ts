@@ -35,11 +35,15 @@ export class Throng {
     return `http://${this.listen}`;
   }
 
+  get data(): string {
+    return join(this.folder, "data");
+  }
+
   async start(): Promise<void> {
     const ready = join(this.folder, "ready.json");
     rmSync(ready, { force: true });
     const anywhere = "127.0.0.1:0";
-    const words = ["serve", "--config", join(this.folder, "throng.toml"), "--data-dir", join(this.folder, "data")];
+    const words = ["serve", "--config", join(this.folder, "throng.toml"), "--data-dir", this.data];
     words.push("--listen", this.listen, "--peer-listen", anywhere, "--ops-listen", anywhere, "--ready-file", ready);
     words.push("--exit-with-parent");
     // Another program may have the port of the last start for a moment.

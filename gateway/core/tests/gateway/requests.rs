@@ -88,7 +88,10 @@ fn the_gateway_completes_requests_that_depend_on_their_sender() {
     let state = Channel { channel, class, head: Seq(1), member: MemberNo(1) };
     for (peer, members) in [(bob, vec![bob]), (alice, vec![])] {
         let create = Create { channel: ChannelId::direct(alice, peer), class, members };
-        assert_eq!(exchange(Open { peer }, state), (create.into(), "CHANNEL 1 Direct member 1".into()));
+        assert_eq!(
+            exchange(Open { peer, is_encrypted: false }, state),
+            (create.into(), "CHANNEL 1 Direct member 1".into())
+        );
     }
     assert_eq!(exchange(Join { channel, user: UserId::NIL }, state).0, Join { channel, user: alice }.into());
     // SPEC W-SYNC-4

@@ -128,7 +128,7 @@ impl SetUp {
 /// The request with which the first member of a channel creates it.
 fn creation(driver: &Driver, layout: &Layout, number: usize, channel: ChannelId) -> Op {
     if let Some([_, other]) = layout.pair(number) {
-        return Op::Open(Open { peer: driver.identities.user(other) });
+        return Op::Open(Open { peer: driver.identities.user(other), is_encrypted: false });
     }
     let online = layout.sessions[layout.channels[number].clone()].iter().skip(1).copied();
     let others: Vec<usize> = layout.offline[number].clone().chain(online).collect();

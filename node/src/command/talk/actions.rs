@@ -2,6 +2,7 @@
 
 use std::ops::ControlFlow;
 
+use throng_client::encryption::{self, Encryption};
 use throng_client::{Cursor, Error};
 use throng_runtime::{outln, unix_millis};
 use throng_wire::attributes::AttributesError;
@@ -10,7 +11,7 @@ use throng_wire::{Attributes, Code, Content, ServerTs};
 
 use super::conversation::Conversation;
 use super::failed;
-use super::format::role_name;
+use super::format::{escaped, role_name};
 use super::input::Line;
 use crate::error::Failure;
 
@@ -19,6 +20,22 @@ enum NotDone {
     /// The server has refused it for this reason. The chat continues.
     Refused(String),
     Failed(Failure),
+    Unsent(encryption::Error),
+}
+
+/// The most hits that `/search` prints.
+const HITS_MAX: usize = 20;
+
+impl From<encryption::Error> for NotDone {
+    fn from(error: encryption::Error) -> Self {
+        match error {
+            encryption::Error::Refused(code) => Error::Refused(code).into(),
+            encryption::Error::Vault(_) | encryption::Error::Locked => {
+                Self::Failed(failed("the request failed", &error))
+            }
+            error => Self::Unsent(error),
+        }
+    }
 }
 
 impl From<Failure> for NotDone {
@@ -46,6 +63,7 @@ impl Conversation {
             Ok(()) if leaves => return Ok(ControlFlow::Break(())),
             Ok(()) => {}
             Err(NotDone::Refused(reason)) => outln!("(refused: {reason})"),
+            Err(NotDone::Unsent(error)) => outln!("(failed: {})", self.explain(&error)),
             Err(NotDone::Failed(failure)) => return Err(failure),
         }
         Ok(ControlFlow::Continue(()))
@@ -55,11 +73,11 @@ impl Conversation {
         let (client, channel) = (self.client.clone(), self.channel);
         match line {
             Line::Message("") => {}
-            Line::Message(text) => _ = client.publish(channel, self.message(text).await?).await?,
+            Line::Message(text) => self.answer(text, |others| Ok(others.clone())).await?,
             Line::Reply(seq, text) => self.answer(text, |others| others.with_reply_to(seq)).await?,
             Line::InThread(seq, text) => self.answer(text, |others| others.with_thread(seq)).await?,
-            Line::Edit(seq, text) => _ = client.edit(channel, seq, text.to_owned()).await?,
-            Line::Change(content) => _ = client.publish(channel, content).await?,
+            Line::Edit(seq, text) => _ = self.publish(Content::edit(seq, text.to_owned())).await?,
+            Line::Change(content) => _ = self.publish(content).await?,
             Line::History { after, limit } => {
                 let page = client
                     .fetch_current(channel, Cursor::after(after), limit, Freshness::Linearizable)
@@ -67,7 +85,10 @@ impl Conversation {
                 self.print(&page.events, &page.changes).await?;
             }
             Line::List(selection) => self.list(selection).await?,
-            Line::Members => self.list_members().await?,
+            Line::Members => {
+                self.list_members().await?;
+                self.list_readers().await?;
+            }
             Line::Add(name) => _ = client.add(channel, self.names.user(name).await?).await?,
             Line::Remove(name) => _ = client.remove(channel, self.names.user(name).await?).await?,
             Line::Leave => _ = client.leave(channel).await?,
@@ -75,9 +96,30 @@ impl Conversation {
                 _ = client.moderate(channel, self.names.user(name).await?, measure).await?
             }
             Line::Configure(setting) => _ = client.configure(channel, &[setting]).await?,
+            Line::Search(words) => {
+                for (seq, hit) in self.encrypted()?.device().await.search(channel, words, HITS_MAX)? {
+                    outln!(
+                        "#{seq} {}: {}",
+                        self.name_of(&hit.sender),
+                        escaped(&String::from_utf8_lossy(&hit.content.body))
+                    );
+                }
+            }
+            Line::Verify(name) => {
+                let user = self.names.user(name).await?;
+                self.verify(self.encrypted()?, user).await?;
+            }
+            Line::Trust(name) => {
+                let user = self.names.user(name).await?;
+                self.encrypted()?.device().await.trust(user)?;
+            }
             Line::Help(text) => outln!("{text}"),
         }
         Ok(())
+    }
+
+    fn encrypted(&self) -> Result<&Encryption, NotDone> {
+        self.encryption.as_ref().ok_or_else(|| NotDone::Refused("this chat is not encrypted".into()))
     }
 
     /// Sends a message with the attribute that `add` adds.
@@ -88,7 +130,7 @@ impl Conversation {
     ) -> Result<(), NotDone> {
         let message = self.message(text).await?;
         let attributes = add(&message.attributes).map_err(|_| Error::Refused(Code::LIMIT))?;
-        self.client.publish(self.channel, Content { attributes, ..message }).await?;
+        self.publish(Content { attributes, ..message }).await?;
         Ok(())
     }
 

@@ -3,14 +3,15 @@
 use std::collections::BTreeMap;
 use std::time::Duration;
 
+use throng_client::encryption::Encryption;
 use throng_client::{Client, ClientOptions, Cursor, Error, Start, Subscription};
 use throng_wire::attributes::EVERYONE;
 use throng_wire::event::Membership;
-use throng_wire::frame::{Member, MemberList, MembersPage};
+use throng_wire::frame::{Member, MemberList, MembersPage, Open};
 use throng_wire::limits::{MENTIONS_MAX, SYNC_ENTRIES_MAX};
 use throng_wire::{ChannelId, Code, Content, Event, EventKind, MemberNo, Seq, UserId};
 
-use super::{NO_MAJORITY, failed, input, patiently};
+use super::{NO_MAJORITY, NOT_STORED, close, encryption, failed, input, patiently};
 use crate::cli::{ConnectArgs, ConversationArgs};
 use crate::command::connect::{self, Connection};
 use crate::command::device::{Device, Use};
@@ -24,6 +25,8 @@ const SEARCH_PAUSES_MS: [u64; 5] = [0, 100, 400, 1_500, 3_000];
 pub(super) struct Conversation {
     pub(super) client: Client,
     pub(super) options: ClientOptions,
+    /// Only for an encrypted channel.
+    pub(super) encryption: Option<Encryption>,
     /// Keeps the device locked while the conversation is open.
     _device: Option<Device>,
     pub(super) channel: ChannelId,
@@ -54,16 +57,33 @@ impl Conversation {
         let not_opened = |error: Error| failed("cannot open the conversation", &error);
         let state =
             format!("{} has not opened the conversation yet: its shard may have no leader", args.server);
-        let channel = match (&which.with, &which.group) {
+        let mut peer = None;
+        let mut channel = match (&which.with, &which.group) {
             (Some(other), _) => {
-                patiently(&state, client.open(names.user(other).await?)).await.map_err(not_opened)?.channel
+                let open =
+                    Open { peer: *peer.insert(names.user(other).await?), is_encrypted: which.encrypted };
+                patiently(&state, client.ask(open)).await.map_err(not_opened)?.channel
             }
             (None, group) => find_group(&client, group.as_deref().unwrap_or_default()).await?,
         };
+        if which.encrypted && !channel.is_encrypted() {
+            return Err(Failure::Config("this group is not encrypted".into()));
+        }
+        if channel.is_encrypted() && purpose == Use::Read {
+            // Reading changes the keys of a device, so it cannot be shared.
+            close(&client).await?;
+            return Box::pin(Self::open(args, which, Use::Send)).await;
+        }
+        let encryption =
+            if channel.is_encrypted() { Some(encryption::unlock(args, &client).await?) } else { None };
+        if let Some((encryption, peer)) = encryption.as_ref().zip(peer) {
+            let opened = encryption.device().await.open_direct(peer).await;
+            channel = opened.map_err(|e| failed("cannot open the conversation", &e))?;
+        }
         let own = patiently(NO_MAJORITY, client.settings(channel)).await.map_err(not_opened)?;
         let (head, me) = (own.head, own.member);
         let mut conversation =
-            Self { client, options, _device, channel, head, me, names, members: BTreeMap::new() };
+            Self { client, options, encryption, _device, channel, head, me, names, members: BTreeMap::new() };
         conversation.load_members(MemberList::All).await?;
         Ok(conversation)
     }
@@ -94,6 +114,20 @@ impl Conversation {
             self.names.load(&[user]).await?;
         }
         Ok(())
+    }
+
+    pub(super) fn user_of(&self, member: MemberNo) -> Option<UserId> {
+        self.members.get(&member).copied()
+    }
+
+    pub(super) fn name_of(&self, user: &UserId) -> String {
+        self.names.of(user).map_or_else(|| user.to_string(), str::to_owned)
+    }
+
+    /// Sends the message of `throng send`, and returns its number.
+    pub(super) async fn store(&self, content: Content) -> Result<Seq, Failure> {
+        let sent = patiently(NOT_STORED, self.publish(content)).await;
+        sent.map_err(|error| Failure::runtime("the message was not stored", self.explain(&error)))
     }
 
     pub(super) fn name(&self, member: MemberNo) -> String {

@@ -4,13 +4,13 @@ use std::io::{IsTerminal, Write, stderr};
 use std::path::Path;
 use std::time::Duration;
 
+use throng_client::ConnectError;
 use throng_client::files::{FileError, Files, Treatment, Upload};
-use throng_client::{Ack, ConnectError, Error};
-use throng_wire::{Code, Content};
+use throng_wire::{Content, Seq};
 
 use super::conversation::Conversation;
 use super::format::escaped;
-use super::{NOT_STORED, failed, patiently};
+use super::{failed, patiently};
 use crate::cli::SendArgs;
 use crate::error::Failure;
 
@@ -19,7 +19,7 @@ const CLEANUP_MAX: Duration = Duration::from_secs(10);
 
 impl Conversation {
     /// Uploads the files and sends them in one message. After a failure or Ctrl-C, it deletes the uploads.
-    pub(super) async fn send_files(&self, args: &SendArgs, content: Content) -> Result<Ack, Failure> {
+    pub(super) async fn send_files(&self, args: &SendArgs, content: Content) -> Result<Seq, Failure> {
         let files = Files::new(&self.options).map_err(|error| match error {
             ConnectError::NoEndpoint => Failure::Config(
                 "files do not travel over QUIC; use --transport ws or wss, or an https URL".into(),
@@ -44,7 +44,7 @@ impl Conversation {
         args: &SendArgs,
         content: Content,
         uploads: &mut Vec<Upload>,
-    ) -> Result<Ack, Failure> {
+    ) -> Result<Seq, Failure> {
         let treatment = if args.as_file { Treatment::AsFile } else { Treatment::Photo };
         // All uploads begin first, so that a wrong path is reported before any bytes are sent.
         for path in &args.files {
@@ -57,18 +57,16 @@ impl Conversation {
             let file = files.upload(upload, meter(path, upload.size())).await;
             uploaded.push(file.map_err(|error| not_uploaded(path, &error))?);
         }
-        let sent = patiently(NOT_STORED, self.client.publish_files(self.channel, content, &uploaded)).await;
-        sent.map_err(|error| match error {
-            Error::Refused(Code::LIMIT) => {
-                failed("the files do not fit into one message; send fewer", &error)
-            }
-            error => failed("the message was not stored", &error),
-        })
+        let attributes = content.attributes.with_files(&uploaded);
+        let attributes =
+            attributes.map_err(|e| failed("the files do not fit into one message; send fewer", &e))?;
+        self.store(Content { attributes, ..content }).await
     }
 }
 
 fn not_uploaded(path: &Path, error: &FileError) -> Failure {
-    Failure::Runtime(escaped(&format!("cannot upload {}: {error}", path.display())))
+    let advice = if matches!(error, FileError::Metadata) { "; --as-file sends it as it is" } else { "" };
+    Failure::Runtime(escaped(&format!("cannot upload {}: {error}{advice}", path.display())))
 }
 
 /// Returns a function that shows the progress of an upload, if standard error is a terminal.

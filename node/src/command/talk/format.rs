@@ -15,9 +15,13 @@ impl Conversation {
     pub(super) async fn print(&mut self, events: &[Event], changes: &[EventChange]) -> Result<(), Failure> {
         for event in events {
             self.note_member(event).await?;
-            if !matches!(event.kind, EventKind::EDIT | EventKind::DELETE | EventKind::REACTION) {
-                let change = changes.iter().find(|change| change.seq == event.seq);
-                outln!("{}{}", self.line(event), change.map(notes).unwrap_or_default());
+            if !matches!(event.kind, EventKind::EDIT | EventKind::DELETE | EventKind::REACTION)
+                && let Some(event) = self.decrypted(event).await?
+            {
+                let change = changes.iter().find(|change| change.seq == event.seq).cloned();
+                let mut change = change.unwrap_or(EventChange { seq: event.seq, ..EventChange::default() });
+                self.count_reactions(&mut change).await?;
+                outln!("{}{}", self.line(&event), notes(&change));
             }
         }
         Ok(())
@@ -44,6 +48,7 @@ impl Conversation {
             EventKind::JOINED => format!("{} joined", self.name(Membership::decode(&event.body)?.member)),
             EventKind::LEFT => format!("{} left", self.name(Membership::decode(&event.body)?.member)),
             EventKind::ACCEPTED => format!("{} accepted the invitation", self.name(event.sender)),
+            EventKind::DEVICES => "has added or removed a device".into(),
             EventKind::EDIT => format!("edited #{}: {body}", target?),
             EventKind::DELETE => format!("deleted #{}", target?),
             EventKind::PIN if event.body == [1][..] => format!("pinned #{}", target?),

@@ -35,6 +35,9 @@ pub(super) const HELP: &str = "\
 /post ROLE          set the lowest role that may write
 /slow SECONDS       set the pause between two messages of a member; 0 for none
 /history hide|show  set whether new members can read earlier messages
+/search WORDS       in an encrypted chat, search the messages on this device
+/verify NAME        in an encrypted chat, print the code to compare with a member
+/trust NAME         accept the changed key of a member
 /help               print this list
 Every other line is a message. @NAME mentions a member, and @everyone all of them.";
 
@@ -61,6 +64,9 @@ pub(super) enum Line<'a> {
     Leave,
     Moderate(&'a str, Measure),
     Configure(Setting),
+    Search(&'a str),
+    Verify(&'a str),
+    Trust(&'a str),
     /// All of [`HELP`], or its line for a command with wrong arguments.
     Help(&'static str),
 }
@@ -122,6 +128,9 @@ impl<'a> Line<'a> {
             ("/since", age, "") => {
                 Self::List(Selection::Since(ServerTs(now.0.saturating_sub(milliseconds(age)?))))
             }
+            ("/search", ..) => Self::Search(arguments),
+            ("/verify", name, "") => Self::Verify(name),
+            ("/trust", name, "") => Self::Trust(name),
             ("/add", name, "") => Self::Add(name),
             ("/remove", name, "") => Self::Remove(name),
             ("/role", name, new) => Self::Moderate(name, Measure::Role(role(new)?)),

@@ -1,7 +1,8 @@
-//! `throng chat`, `group`, `send`, `tail` and `history`: conversations from the terminal.
+//! `throng chat`, `group`, `send`, `tail`, `history` and `keys`: conversations from the terminal.
 
 mod actions;
 mod conversation;
+mod encryption;
 mod files;
 pub(super) mod format;
 mod input;
@@ -19,6 +20,7 @@ use throng_wire::{ChannelId, ContentState, EventKind, Seq, Setting};
 use tokio::io::{AsyncBufReadExt, BufReader};
 
 use self::conversation::{Conversation, sign_in};
+pub(crate) use self::encryption::keys;
 pub(crate) use self::search::search;
 use crate::cli::{ChatArgs, GroupArgs, HistoryArgs, SendArgs, TailArgs};
 use crate::command::connect::{Connection, block_on, chain};
@@ -87,7 +89,7 @@ pub(crate) fn chat(args: &ChatArgs) -> Result<(), Failure> {
                 }
             }
         }
-        close(&talk.client).await
+        talk.close().await
     })
 }
 
@@ -98,7 +100,8 @@ async fn show(talk: &mut Conversation, event: Option<SubscriptionEvent>) -> Resu
             talk.note_member(&event).await?;
             let is_replaced = state == ContentState::Erased && event.kind != EventKind::MESSAGE;
             let opens_direct_chat = event.kind == EventKind::JOINED && talk.channel.is_direct();
-            if !is_replaced && !opens_direct_chat {
+            if let Some(event) = talk.decrypted(&event).await?.filter(|_| !is_replaced && !opens_direct_chat)
+            {
                 outln!("{}{}", talk.line(&event), format::note(state));
             }
             Ok(Some(Mark { seq: event.seq, messages }))
@@ -135,6 +138,7 @@ pub(crate) fn group(args: &GroupArgs) -> Result<(), Failure> {
             members.push(names.user(member).await?);
         }
         let channel = ChannelId::group(random_id()?);
+        let channel = if args.encrypted { channel.encrypted() } else { channel };
         let create = async {
             client.create(channel, ChannelClass::Group, members).await?;
             client.configure(channel, &name).await
@@ -157,14 +161,13 @@ pub(crate) fn send(args: &SendArgs) -> Result<(), Failure> {
     block_on(async {
         let mut talk = Conversation::open(&args.connect, &args.conversation, Use::Send).await?;
         let content = talk.message(args.text.as_deref().unwrap_or_default()).await?;
-        let ack = if args.files.is_empty() {
-            let sent = patiently(NOT_STORED, talk.client.publish(talk.channel, content)).await;
-            sent.map_err(|e| failed("the message was not stored", &e))?
+        let seq = if args.files.is_empty() {
+            talk.store(content).await?
         } else {
             talk.send_files(args, content).await?
         };
-        outln!("stored as #{}", ack.seq);
-        close(&talk.client).await
+        outln!("stored as #{seq}");
+        talk.close().await
     })
 }
 
@@ -184,7 +187,7 @@ pub(crate) fn tail(args: &TailArgs) -> Result<(), Failure> {
             );
             show(&mut talk, event).await?;
         }
-        close(&talk.client).await
+        talk.close().await
     })
 }
 
@@ -216,7 +219,7 @@ pub(crate) fn history(args: &HistoryArgs) -> Result<(), Failure> {
             let Some(last) = page.events.last() else { break };
             (after, left) = (last.seq, left.saturating_sub(page.events.len() as u64));
         }
-        close(&talk.client).await
+        talk.close().await
     })
 }
 

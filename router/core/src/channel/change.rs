@@ -71,7 +71,7 @@ impl Channel {
         let seq = match *action {
             Action::Message if publish.attributes.as_ref().is_empty() => return Ok(Ok(None)),
             Action::Message => return self.plan_reply(state, replica, number, publish.attributes.as_ref()),
-            Action::Edit { target } | Action::Delete { target } => target,
+            Action::Edit { target } | Action::Delete { target } | Action::ReactEncrypted { target } => target,
             Action::React { target, .. } | Action::Pin { target, .. } => target,
         };
         let Some(target) = self.message(state, replica, number, seq)? else {
@@ -87,7 +87,7 @@ impl Channel {
             (Action::Delete { .. }, false) => Operation::DeleteOther,
             // The members of a direct channel are equal.
             (Action::Pin { .. }, _) if self.class != ChannelClass::Direct => Operation::Pin,
-            (Action::React { .. } | Action::Pin { .. } | Action::Message, _) => Operation::React,
+            _ => Operation::React,
         };
         if let Err(code) = authorize(self.role_of(member, now), &self.rules(), self.is_held, operation) {
             return Ok(Err(code));
@@ -95,6 +95,7 @@ impl Channel {
         let mut changed = self.changes.message(state, replica, &self.id, seq)?;
         let before = edit_origin(&changed);
         let effect = match action {
+            Action::ReactEncrypted { .. } => return Ok(Ok(None)),
             Action::React { reaction, .. } => {
                 let own = self.changes.reactions(state, replica, &self.id, (seq, number))?;
                 match react(&mut changed, own, reaction) {

@@ -7,7 +7,7 @@ use throng_wire::code::Code;
 use throng_wire::event::{EventKind, Membership};
 use throng_wire::frame::{ChannelClass, Role};
 use throng_wire::ids::{MemberNo, ServerTs};
-use throng_wire::limits::INVITATIONS_MAX;
+use throng_wire::limits::{ENCRYPTED_MEMBERS_MAX, INVITATIONS_MAX};
 use throng_wire::peer::{Admission, Decision, Joined};
 
 use super::members::Added;
@@ -56,6 +56,7 @@ impl Channel {
         let reserved =
             if is_invited && self.class == ChannelClass::Open { MEMBERS_SELF_JOINED_MIN } else { 0 };
         self.members.accepted() + places <= limits.members_max(self.class)
+            && (self.keys.is_none() || self.members.present() < ENCRYPTED_MEMBERS_MAX)
             && (has_number || self.members.ever() + reserved < MEMBERS_EVER_MAX)
             && actor.is_none_or(|actor| open_invitations(actor, is_invited) < INVITATIONS_MAX)
     }

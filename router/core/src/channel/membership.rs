@@ -40,6 +40,9 @@ impl Channel {
         if create.members.len() > CREATE_MEMBERS_MAX || takes_kept_id(create.class, &create.channel) {
             return Ok(Err(Code::LIMIT));
         }
+        if create.class == ChannelClass::Open && create.channel.is_encrypted() {
+            return Ok(Err(Code::UNSUPPORTED)); // SPEC W-KEY-1
+        }
         let members = first_members(create);
         if create.class == ChannelClass::Direct && !is_direct_pair(create, &members) {
             return Ok(Err(Code::CONFLICT));
@@ -209,6 +212,7 @@ impl Channel {
         } else {
             self.members.change(disk, member, join)?;
         }
+        self.require_commit(member, false);
         self.find_owner(disk, ts, false)
     }
 
@@ -225,6 +229,7 @@ impl Channel {
         let left = Some(Left { seq, messages: self.messages, is_voluntary: member == actor });
         self.members
             .change(disk, member, |record| (record.left, record.role) = (left, role.min(Role::Member)))?;
+        self.require_commit(member, true);
         self.find_owner(disk, ts, role == Role::Owner)
     }
 
@@ -292,12 +297,12 @@ pub(crate) fn takes_kept_id(class: ChannelClass, channel: &ChannelId) -> bool {
 }
 
 fn is_direct_pair(create: &Create, members: &[UserId]) -> bool {
-    let id = match *members {
-        [own] => ChannelId::direct_in(create.tenant, own, own),
-        [one, other] => ChannelId::direct_in(create.tenant, one, other),
-        _ => return false,
-    };
-    create.channel == id
+    match *members {
+        [one @ other] | [one, other] => {
+            ChannelId::of_pair(create.tenant, one, other).contains(&create.channel)
+        }
+        _ => false,
+    }
 }
 
 /// A fingerprint of a CREATE request. It does not depend on the order of the member list.

@@ -7,6 +7,7 @@
 //!   configure, moderate ─────► allowed? ─► append SETTINGS or ROLE
 //!   accept, decline ─────────► still invited? ─► append ACCEPTED or LEFT
 //!   call ────────────────────► allowed? ─► append a message or CALL, change the participants
+//!   commit ──────────────────► this key epoch? ─► append COMMIT
 //!   block, unblock ──────────► change the list of users who have blocked the other
 //! ```
 //!
@@ -24,6 +25,7 @@ mod devices;
 mod erasure;
 mod event_row;
 mod invitations;
+mod key_epoch;
 mod members;
 mod membership;
 pub(crate) mod outbox;
@@ -50,6 +52,7 @@ use throng_wire::limits::SILENT_RUNS_MAX;
 
 pub(crate) use chain::{Chain, StoredEvent};
 pub(crate) use change::Retracted;
+pub(crate) use key_epoch::Piece;
 pub(crate) use members::{Disk, Entry, MemberRecord};
 pub(crate) use membership::takes_kept_id;
 pub(crate) use page::{Page, PageLimits};
@@ -88,6 +91,8 @@ pub(crate) struct Channel {
     /// Set once an owner has deleted the channel.
     closed: Option<Box<closing::Closed>>,
     call: Option<Box<calls::Ongoing>>,
+    /// Set if the channel is encrypted.
+    pub(crate) keys: Option<Box<key_epoch::KeyEpoch>>,
     /// Whether the members' inboxes know the channel as large: its events do not move their rows.
     pub(crate) is_large: bool,
     /// Members of a direct channel who have blocked the other. Invariant: at most two, sorted.
@@ -153,6 +158,7 @@ impl Channel {
             is_held: false,
             closed: None,
             call: None,
+            keys: id.is_encrypted().then(Box::default),
             is_large: false,
             blockers: Vec::new(),
             last_ts: ServerTs(0),
@@ -296,7 +302,8 @@ impl Channel {
     pub(crate) fn bytes(&self) -> usize {
         let rows = self.members.bytes() + self.settings.bytes() + self.devices.bytes() + self.changes.bytes();
         let call = self.call.as_ref().map_or(0, |_| calls::Ongoing::BYTES);
-        size_of::<Self>() + rows + call + size_of_val(self.silent.runs())
+        let keys = self.keys.as_ref().map_or(0, |keys| keys.bytes());
+        size_of::<Self>() + rows + call + keys + size_of_val(self.silent.runs())
     }
 }
 

@@ -46,7 +46,8 @@ impl Channel {
         let Some(member) = self.members.find((state, replica), &publish.user)? else {
             return Ok(Outcome::Refused(Code::NOT_FOUND));
         };
-        let action = match Action::read(publish.kind, publish.attributes.as_ref(), &publish.body) {
+        let action = match Action::read_in(&self.id, publish.kind, publish.attributes.as_ref(), &publish.body)
+        {
             Ok(action) => action,
             Err(code) => return Ok(Outcome::Refused(code)),
         };
@@ -153,11 +154,11 @@ impl Channel {
         if !publish.attributes.as_ref().is_empty() && publish.attributes.as_ref().mentions_all() {
             check(Operation::MentionAll)?;
         }
-        if !is_post(publish) {
-            return Ok(());
+        if is_post(publish) {
+            check(Operation::Post)?;
+            self.check_slow_mode(member, now)?;
         }
-        check(Operation::Post)?;
-        self.check_slow_mode(member, now)
+        self.check_key_epoch(publish).map_err(Outcome::Refused)
     }
 
     pub(super) fn check_slow_mode(&self, member: &MemberRecord, now: ServerTs) -> Result<(), Outcome> {

@@ -131,6 +131,7 @@ impl Channel {
             put_var(out, self.last_changed.0);
         }
         self.call.iter().for_each(|call| call.put(out));
+        self.keys.iter().for_each(|keys| keys.put(out));
     }
 }
 
@@ -199,6 +200,9 @@ fn decode_head(id: ChannelId, row: &[u8], keyed: Keyed, shards: u32) -> Result<(
     }
     if flags & CALL != 0 {
         channel.call = Some(Box::new(Field::read(&mut reader, "channel.call")?));
+    }
+    if let Some(keys) = &mut channel.keys {
+        **keys = Field::read(&mut reader, "channel.keys")?;
     }
     if channel.floor == Seq(0) || channel.floor > channel.head.next() {
         return Err(Corrupt("channel.floor"));

@@ -3,7 +3,8 @@
 use bytes::Bytes;
 use throng_wire::event::EventKind;
 use throng_wire::frame::{
-    Blob, CallAction, ChannelClass, Consumer, FeedCursor, FlagChange, Invitation, Mark, Measure, Participant,
+    Blob, CallAction, ChannelClass, Claim, Commit, Consumer, Enroll, FeedCursor, FlagChange, Invitation,
+    Mark, Measure, Participant,
 };
 use throng_wire::ids::{
     BlobId, ChannelId, ClientMsgId, DeviceId, MemberNo, Seq, ServerTs, ShardId, Tenant, UserId,
@@ -141,6 +142,14 @@ commands! {
     41 EraseInbox((Tenant, UserId)) erase_inbox;
     /// Begins, joins or leaves the call of a channel.
     42 Call(Call) call;
+    /// Lists a device of a user with its key packages.
+    43 Enroll((Tenant, UserId, DeviceId, Enroll)) enroll;
+    /// Takes key packages from the devices of another user.
+    44 Claim((Tenant, UserId, Claim)) claim;
+    /// Stores a piece of a commit.
+    45 Commit((Tenant, UserId, Commit)) commit;
+    /// Appends a segment to the archive of a user.
+    46 Archive((Tenant, UserId, Bytes)) archive;
 }
 
 layouts! {

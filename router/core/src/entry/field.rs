@@ -1,9 +1,9 @@
 //! How each type of field is written and read. Most of these layouts are also used in rows.
 
-use bytes::BufMut;
+use bytes::{BufMut, Bytes};
 use throng_wire::frame::{
-    Blob, CallAction, ChangeKinds, ChannelClass, Consumer, FeedCursor, FlagChange, Invitation, Mark, Measure,
-    Participant, Role,
+    Blob, CallAction, ChangeKinds, ChannelClass, Claim, Commit, CommitSummary, Consumer, Enroll, FeedCursor,
+    FlagChange, Invitation, KeyPackage, Mark, Measure, Participant, Role,
 };
 use throng_wire::ids::{
     BlobId, ChannelId, DeviceId, Epoch, MemberNo, Seq, ServerTs, ShardId, Tenant, UserId,
@@ -93,6 +93,11 @@ layouts! {
     FeedCursor { epoch, bucket, is_scan, after }
     Invitation { inviter, head }
     Participant { user, device, party }
+    KeyPackage { data }
+    Enroll { replaces, batch, last_resort, packages }
+    Claim { user, known }
+    CommitSummary { id, pieces, commit_bytes, added }
+    Commit { channel, key_epoch, changes, piece, summary, data }
 }
 
 converted! {
@@ -176,6 +181,16 @@ impl<const N: usize> Field for [u8; N] {
 
     fn read(reader: &mut Reader<'_>, name: &'static str) -> Result<Self, Corrupt> {
         reader.array(name)
+    }
+}
+
+impl Field for Bytes {
+    fn put(&self, out: &mut impl BufMut) {
+        put_bytes(out, self);
+    }
+
+    fn read(reader: &mut Reader<'_>, name: &'static str) -> Result<Self, Corrupt> {
+        reader.bytes(name).map(Self::copy_from_slice)
     }
 }
 

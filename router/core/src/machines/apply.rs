@@ -21,8 +21,8 @@ use super::{Applied, Effects, Machines, Shard};
 use crate::channel::outbox::Outbox;
 use crate::channel::{Channel, Disk, StoredEvent};
 use crate::entry::{
-    Command, Configure, Create, EntryReader, Flag, GroupLimits, HideReads, InboxUpdate, LogOut, MoveAhead,
-    OutboxClear, Publish, Read, Received,
+    Change, Command, Configure, Create, EntryReader, Flag, GroupLimits, HideReads, InboxUpdate, LogOut,
+    MoveAhead, OutboxClear, Publish, Read, Received,
 };
 use crate::fatal::{Fatal, check_version};
 use crate::limits::AVATAR_KILOBYTES_MAX;
@@ -81,6 +81,7 @@ impl<S: StateRead> Machines<S> {
         assert!(at.term >= before.term, "terms do not fall");
         self.shards[shard.0 as usize].feed.advance(ts, self.flush.events());
         self.shards[shard.0 as usize].outbox.grown.clear();
+        self.claimed.clear();
         self.expire_blobs(shard, ts)?;
         for command in commands {
             outcomes.push(self.command(shard, ts, command, effects)?);
@@ -102,14 +103,8 @@ impl<S: StateRead> Machines<S> {
             Command::Noop => Ok(Outcome::Done),
             Command::Publish(publish) => self.publish(shard, ts, publish, effects),
             Command::Create(create) => self.create(shard, ts, &create, effects),
-            Command::Join(change) | Command::Invite(change) => {
-                let (of, needs_consent) =
-                    ((change.channel, change.tenant), matches!(command, Command::Invite(_)));
-                let limits = self.shard(shard).limits.unwrap_or_default();
-                self.change(shard, of, effects, |channel, disk| {
-                    channel.join(disk, ts, &limits, &change, needs_consent)
-                })
-            }
+            Command::Join(change) => self.join(shard, ts, (&change, false), effects),
+            Command::Invite(change) => self.join(shard, ts, (&change, true), effects),
             Command::Decisions(decisions) => self.decisions(shard, ts, &decisions, effects),
             Command::DecisionsStored(decisions) => Ok(self.decisions_stored(shard, &decisions)),
             Command::SetListed(change) => self.set_listed(shard, &change, effects),
@@ -127,7 +122,7 @@ impl<S: StateRead> Machines<S> {
             Command::LogOut(log_out) => self.log_out(shard, ts, &log_out, effects),
             Command::InboxUpdate(update) => self.inbox_update(shard, ts, &update, effects),
             Command::OutboxClear(clear) => self.outbox_clear(shard, &clear),
-            Command::Retain(retain) => self.retain(shard, &retain),
+            Command::Retain(retain) => self.retain(shard, ts, &retain),
             Command::Hold(hold) => self.hold(shard, &hold),
             Command::Seen(seen) => Ok(self.store_seen(shard, &seen)),
             Command::Received(received) => self.received(shard, &received, effects),
@@ -151,12 +146,29 @@ impl<S: StateRead> Machines<S> {
                 })
             }
             Command::Call(call) => self.call(shard, ts, &call, effects),
+            Command::Enroll(enroll) => self.enroll(shard, ts, enroll),
+            Command::Claim(claim) => self.claim(shard, claim),
+            Command::Commit(commit) => self.commit(shard, ts, &commit, effects),
+            Command::Archive(segment) => self.archive(shard, segment),
             Command::Close(close) => self.close(shard, ts, &close, Channel::close, effects),
             Command::Dismantle(channel) => self.dismantle(shard, ts, channel, effects),
             Command::EraseMessages(erase) => self.erase_messages(shard, ts, &erase, effects),
             Command::Depart(from) => self.depart(shard, ts, &from, effects),
             Command::EraseInbox(whose) => self.erase_inbox(shard, whose),
         }
+    }
+
+    fn join(
+        &mut self,
+        shard: ShardId,
+        ts: ServerTs,
+        (change, needs_consent): (&Change, bool),
+        effects: &mut impl Effects,
+    ) -> Result<Outcome, Fatal> {
+        let limits = self.shard(shard).limits.unwrap_or_default();
+        self.change(shard, (change.channel, change.tenant), effects, |channel, disk| {
+            channel.join(disk, ts, &limits, change, needs_consent)
+        })
     }
 
     fn limit(&mut self, shard: ShardId, limits: GroupLimits) -> Outcome {
@@ -387,7 +399,7 @@ impl<S: StateRead> Machines<S> {
         if let Some(unread) = unread {
             self.note_unread(shard, ts, row, &unread, effects)?;
         }
-        Ok(())
+        if is_back && row.channel.is_encrypted() { self.report_devices_late(shard, ts, row) } else { Ok(()) }
     }
 
     fn move_ahead(
@@ -558,6 +570,7 @@ impl<S: StateRead> Machines<S> {
             }
             effects.logged_out(shard, (*tenant, *user), revocation, &devices);
             self.close_unless_subscribed(shard, (*tenant, *user), effects)?;
+            self.unenroll(shard, ts, (*tenant, *user), revocation.devices.as_deref())?;
         }
         Ok(Outcome::LoggedOut)
     }

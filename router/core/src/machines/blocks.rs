@@ -16,7 +16,7 @@ impl<S: StateRead> Machines<S> {
     /// Stores or removes the channel's copy. A channel that does not exist yet is reserved, so that it remembers the block.
     pub(super) fn block_messages(&mut self, decision: &Decision) -> Result<(), Fatal> {
         let &Decision { tenant, user, channel: id, other, is_accepted, .. } = decision;
-        if user == other || ChannelId::direct_in(tenant, user, other) != id {
+        if user == other || !ChannelId::of_pair(tenant, user, other).contains(&id) {
             return Ok(());
         }
         let key = match self.find_channel(&id)? {

@@ -42,6 +42,7 @@ impl<S: StateRead> Machines<S> {
                     _ = self.change(shard, (decision.channel, decision.tenant), effects, reply)?
                 }
                 Subject::Messages => self.block_messages(decision)?,
+                Subject::Devices => self.change_devices(shard, ts, decision, effects)?,
                 Subject::Watching => self.block_watching(shard, decision, effects)?,
             }
         }
@@ -133,7 +134,7 @@ impl<S: StateRead> Machines<S> {
         }
         let mut requests = if is_listed { found.requests_of(&other) } else { Vec::new() };
         requests.retain(|channel| {
-            list == PeopleList::Blocked || *channel == ChannelId::direct_in(tenant, user, other)
+            list == PeopleList::Blocked || ChannelId::of_pair(tenant, user, other).contains(channel)
         });
         self.flush.add(2, 120 + found.people.bytes());
         self.users.changed(key);

@@ -113,6 +113,7 @@ impl<S: StateRead> Machines<S> {
         let mentions = keys::mentions(replica, tenant, &id);
         self.flush.events().delete_range(Table::Objects, &mentions, &mentions.range_end());
         self.flush.events().delete(Table::Objects, &keys::seen(replica, tenant, &id));
+        self.erase_keys((tenant, id))?;
         Ok(Outcome::Stored)
     }
 }

@@ -16,6 +16,7 @@ mod erasure;
 mod feed;
 mod flush;
 mod groups;
+mod keys;
 mod load;
 mod mentions;
 mod metadata;
@@ -30,12 +31,14 @@ mod shard;
 mod threads;
 pub mod verify;
 
+use std::collections::VecDeque;
+
 use throng_base::Key;
 use throng_base::planted::{Bug, is_planted};
 use throng_storage_core::state::StateRead;
 use throng_wire::Revocation;
 use throng_wire::event::Event;
-use throng_wire::frame::{Progress, SyncEntry};
+use throng_wire::frame::{DeviceList, Progress, SyncEntry};
 use throng_wire::ids::{ChannelId, DeviceId, Seq, ShardId, Tenant, UserId, UserSeq};
 use throng_wire::peer::InboxRow;
 use throng_wire::push::PushKey;
@@ -47,6 +50,7 @@ use crate::hash::Keyed;
 use crate::limits;
 use crate::state::cache::{Cache, Object};
 use crate::state::recent::Recent;
+use crate::state::rows::UnflushedRows;
 use crate::state::store::Store;
 use crate::user::{Need, User};
 
@@ -203,6 +207,9 @@ pub struct Machines<S> {
     found: Option<Key>,
     users: Cache<User>,
     recent: Recent,
+    rows: UnflushedRows,
+    /// The answers to the claims of the entry that was applied last.
+    claimed: VecDeque<DeviceList>,
     flush: flush::WriteBehind,
     memory: MemoryLimits,
     misses: Misses,
@@ -253,6 +260,8 @@ impl<S: StateRead> Machines<S> {
             found: None,
             users: Cache::new(keyed),
             recent: Recent::default(),
+            rows: UnflushedRows::default(),
+            claimed: VecDeque::new(),
             flush: flush::WriteBehind::default(),
             memory,
             misses: Misses::default(),

@@ -170,7 +170,7 @@ impl<S: StateRead> Machines<S> {
         Ok(Some(Expired { floor: (floor > channel.floor && !channel.is_held).then_some(floor) }))
     }
 
-    pub(super) fn retain(&mut self, shard: ShardId, retain: &Retain) -> Result<Outcome, Fatal> {
+    pub(super) fn retain(&mut self, shard: ShardId, ts: ServerTs, retain: &Retain) -> Result<Outcome, Fatal> {
         let Some(key) = self.find_own(shard, &retain.channel)? else {
             return Ok(Outcome::Refused(Code::NOT_FOUND));
         };
@@ -188,6 +188,7 @@ impl<S: StateRead> Machines<S> {
             self.note_change(shard, of, Seq(0), ChangeKinds::FLOOR);
         }
         released.into_iter().try_for_each(|(id, owner)| self.release(shard, named(id), Some(owner)))?;
+        self.expire_commits(shard, ts, &retain.channel)?;
         Ok(Outcome::Done)
     }
 

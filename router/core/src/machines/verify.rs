@@ -272,6 +272,7 @@ fn check_row(tag: u8, row: &Bytes) -> Result<(), Corrupt> {
         keys::tag::DECISION => decisions::decode_row(row).map(drop),
         keys::tag::BLOB | keys::tag::RELEASED | keys::tag::USAGE => crate::blobs::check_row(tag, row),
         keys::tag::FEED | keys::tag::FEED_HEAD => crate::feed::check_row(tag, row),
+        keys::tag::COMMIT..=keys::tag::SEGMENT => super::keys::check_row(tag, row),
         keys::tag::CLOSING if row.is_empty() => Ok(()),
         keys::tag::LIMITS => GroupLimits::decode(row).map(drop),
         keys::tag::FOLLOWER => followers::check_row(row),

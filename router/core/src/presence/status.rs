@@ -120,12 +120,15 @@ impl Presence {
             return Ok(visible);
         }
         for &user in users {
-            let channel = ChannelId::direct_in(tenant, own, user);
-            let entry = cx.machines.read_entry(tenant, &own, channel)?;
-            let entry = entry
-                .filter(|entry| entry.consent != Consent::Awaited || is_planted(Bug::RequestShowsPresence));
-            if entry.is_some_and(|entry| entry.class == ChannelClass::Direct && entry.peer == user) {
-                visible.push(user);
+            for channel in ChannelId::of_pair(tenant, own, user) {
+                let entry = cx.machines.read_entry(tenant, &own, channel)?;
+                let entry = entry.filter(|entry| {
+                    entry.consent != Consent::Awaited || is_planted(Bug::RequestShowsPresence)
+                });
+                if entry.is_some_and(|entry| entry.class == ChannelClass::Direct && entry.peer == user) {
+                    visible.push(user);
+                    break;
+                }
             }
         }
         let blockers = cx.machines.blockers(tenant, &own)?;

@@ -69,6 +69,9 @@ impl<S: StateRead> Router<S> {
             Outcome::Call => {
                 self.machines.read_call(&channel)?.map(Answer::from).ok_or(refusal(Code::NOT_FOUND, 0))
             }
+            Outcome::Claimed => {
+                Ok(self.machines.take_claimed().expect("each claim has left its answer").into())
+            }
             Outcome::Published { seq, ts, duplicate } => Ok(Published { seq, ts, duplicate }.into()),
             Outcome::Channel { class, head, member } => Ok(Channel { channel, class, head, member }.into()),
             Outcome::Read

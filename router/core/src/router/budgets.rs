@@ -18,7 +18,9 @@ use throng_wire::link::{Op, PeopleList, Request};
 
 use super::{Output, Router};
 use crate::entry::GroupLimits;
-use crate::limits::{BUDGET_REPORT_EVERY, CHARGES_LINGER, CHARGES_MAX, SIGNAL_TO_ALL_COST};
+use crate::limits::{
+    BUDGET_REPORT_EVERY, CHARGES_LINGER, CHARGES_MAX, CLAIM_COST, ENROLL_COST, PIECE_COST, SIGNAL_TO_ALL_COST,
+};
 use crate::loops::{Charge, Cost, LoopMessage, Owner};
 
 /// The budgets of each user. `None` means unlimited.
@@ -157,6 +159,14 @@ impl<S: StateRead> Router<S> {
             Op::Publish { attributes, body, .. } => {
                 [attributes.as_ref().as_bytes().len() + body.len(), 0, 0, 0, 0, 0]
             }
+            Op::Commit(commit) => {
+                [PIECE_COST + commit.data.len() + 64 * commit.summary.added.len(), 0, 0, 0, 0, 0]
+            }
+            // The size of an archive is limited, and others decide how much a user receives.
+            Op::Archive(_) => [PIECE_COST, 0, 0, 0, 0, 0],
+            Op::Claim(_) => [CLAIM_COST, 0, 0, 0, 0, 0],
+            // A new device costs a commit in each encrypted channel of its user.
+            Op::Enroll(_) => [ENROLL_COST, 0, 0, 0, 0, 0],
             Op::Configure(Configure { changes, .. }) => [changes.as_ref().as_bytes().len(), 0, 0, 0, 0, 0],
             Op::Create(Create { channel, members, .. }) if self.is_new_to(request, channel) => {
                 [0, 1, members.len(), 0, 0, 0]

@@ -181,6 +181,10 @@ impl<S: StateRead> Router<S> {
                 of_channel(call.channel),
                 Command::Call(self.call_command(shard, ((tenant, user), device), call)),
             ),
+            Op::Enroll(enroll) => (own, Command::Enroll((tenant, user, device, enroll))),
+            Op::Claim(claim) => (own, Command::Claim((tenant, user, claim))),
+            Op::Commit(commit) => (of_channel(commit.channel), Command::Commit((tenant, user, commit))),
+            Op::Archive(archive) => (own, Command::Archive((tenant, user, archive.segment.data))),
             op => return self.service_command(shard, (tenant, user), op),
         })
     }
@@ -235,8 +239,9 @@ impl<S: StateRead> Router<S> {
     /// The error in an operation, if it can be found without any state.
     fn fault(&self, op: &Op) -> Option<Code> {
         match op {
-            Op::Publish { client_msg_id, kind, attributes, body, .. } => {
-                self.fault_of_send(*client_msg_id, *kind, attributes.as_ref(), body)
+            Op::Commit(commit) if !commit.is_well_formed() => Some(Code::UNSUPPORTED),
+            Op::Publish { channel, client_msg_id, kind, attributes, body, .. } => {
+                self.fault_of_send((channel, *client_msg_id), *kind, attributes.as_ref(), body)
             }
             Op::LogOut(out) if out.revocation.device_count() > LOG_OUT_DEVICES_MAX => Some(Code::LIMIT),
             Op::Create(create) if create.members.len() > CREATE_MEMBERS_MAX => Some(Code::LIMIT),
@@ -267,7 +272,7 @@ impl<S: StateRead> Router<S> {
 
     fn fault_of_send(
         &self,
-        id: ClientMsgId,
+        (channel, id): (&ChannelId, ClientMsgId),
         kind: EventKind,
         attributes: AttributesRef<'_>,
         body: &[u8],
@@ -282,7 +287,7 @@ impl<S: StateRead> Router<S> {
         if attributes.as_bytes().len() > ATTRIBUTES_MAX || !(1..=varint::MAX).contains(&id.0) {
             return Some(Code::LIMIT);
         }
-        Action::read(kind, attributes, body).err()
+        Action::read_in(channel, kind, attributes, body).err()
     }
 
     /// Handles READ. Only a mark that rises is written to the log. Marks never fall, so that can be decided from

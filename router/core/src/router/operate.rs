@@ -113,6 +113,7 @@ impl<S: StateRead> Router<S> {
             | Outcome::LoggedOut
             | Outcome::PushSet
             | Outcome::Stored
+            | Outcome::Claimed
             | Outcome::Done => Ok(()),
         };
         self.operated(ask, result);

@@ -275,8 +275,20 @@ impl<S: StateRead> Router<S> {
                 Ok(Err(Code::TOKEN_INVALID))
             }
             Op::CheckToken(_) => Ok(Ok(Done.into())),
-            _ => self.serve_service(shard, request),
+            _ => self.serve_keys(shard, request),
         }
+    }
+
+    /// Answers the reads of the delivery service.
+    fn serve_keys(&mut self, shard: ShardId, request: &Request) -> Served {
+        let who = (request.tenant, request.user);
+        Ok(match &request.op {
+            Op::Devices(of) => Ok(self.machines.read_devices((request.tenant, of.user))?.into()),
+            Op::Keys(keys) => self.machines.read_keys(who, keys)?.map(Answer::from),
+            Op::ReadCommit(read) => self.machines.read_commit(who, read)?.map(Answer::from),
+            Op::ReadArchive(read) => Ok(self.machines.read_archive(who, read.from)?.into()),
+            _ => return self.serve_service(shard, request),
+        })
     }
 
     /// Answers the reads that only the HTTP service makes.

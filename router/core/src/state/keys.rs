@@ -66,6 +66,13 @@ pub(crate) mod tag {
     pub(crate) const INBOX_INDEX: u8 = 33;
     pub(crate) const MEMBER_NUMBER: u8 = 34;
     pub(crate) const MEMBER_LIST: u8 = 35;
+    pub(crate) const COMMIT: u8 = 36;
+    pub(crate) const COMMIT_PIECE: u8 = 37;
+    pub(crate) const FIRST_COMMIT: u8 = 38;
+    pub(crate) const ENROLLED: u8 = 39;
+    pub(crate) const STOCK: u8 = 40;
+    pub(crate) const ARCHIVE: u8 = 41;
+    pub(crate) const SEGMENT: u8 = 42;
 }
 
 /// A key, on the stack.
@@ -93,6 +100,11 @@ impl Key {
     /// The start of the rows of a channel or a profile with this tag.
     pub(crate) fn of_channel(replica: Replica, id: &ChannelId, tag: u8) -> Self {
         Self::new(replica, id.slot(), &id.0).with(&[tag])
+    }
+
+    /// The start of a user's rows in a tenant with this tag.
+    pub(crate) fn of_user(replica: Replica, tenant: Tenant, id: &UserId, tag: u8) -> Self {
+        Self::new(replica, id.slot(), &id.0).with(&[tag]).with(&tenant.0.to_be_bytes())
     }
 
     /// This key with a further part.
@@ -347,50 +359,32 @@ pub(crate) fn follower(
 
 /// The row with a user's push subscriptions in a tenant.
 pub(crate) fn push_devices(replica: Replica, tenant: Tenant, id: &UserId) -> Key {
-    let mut key = Key::new(replica, id.slot(), &id.0);
-    key.put(&[tag::PUSH_DEVICES]);
-    key.put(&tenant.0.to_be_bytes());
-    key
+    Key::of_user(replica, tenant, id, tag::PUSH_DEVICES)
 }
 
 /// The row with the users who have blocked a user in a tenant.
 pub(crate) fn blockers(replica: Replica, tenant: Tenant, id: &UserId) -> Key {
-    let mut key = Key::new(replica, id.slot(), &id.0);
-    key.put(&[tag::BLOCKERS]);
-    key.put(&tenant.0.to_be_bytes());
-    key
+    Key::of_user(replica, tenant, id, tag::BLOCKERS)
 }
 
 /// The row with a user's contacts and blocks in a tenant.
 pub(crate) fn people(replica: Replica, tenant: Tenant, id: &UserId) -> Key {
-    let mut key = Key::new(replica, id.slot(), &id.0);
-    key.put(&[tag::PEOPLE]);
-    key.put(&tenant.0.to_be_bytes());
-    key
+    Key::of_user(replica, tenant, id, tag::PEOPLE)
 }
 
 /// The head row of a user in a tenant.
 pub(crate) fn user(replica: Replica, tenant: Tenant, id: &UserId) -> Key {
-    let mut key = Key::new(replica, id.slot(), &id.0);
-    key.put(&[tag::USER]);
-    key.put(&tenant.0.to_be_bytes());
-    key
+    Key::of_user(replica, tenant, id, tag::USER)
 }
 
 /// The row with the time at which a user was last online in a tenant.
 pub(crate) fn seen(replica: Replica, tenant: Tenant, id: &UserId) -> Key {
-    let mut key = Key::new(replica, id.slot(), &id.0);
-    key.put(&[tag::SEEN]);
-    key.put(&tenant.0.to_be_bytes());
-    key
+    Key::of_user(replica, tenant, id, tag::SEEN)
 }
 
 /// The start of the rows with the newest mentions of a user in a tenant.
 pub(crate) fn mentions(replica: Replica, tenant: Tenant, id: &UserId) -> Key {
-    let mut key = Key::new(replica, id.slot(), &id.0);
-    key.put(&[tag::MENTION]);
-    key.put(&tenant.0.to_be_bytes());
-    key
+    Key::of_user(replica, tenant, id, tag::MENTION)
 }
 
 /// The row of a mention. The rows are used in turn.
@@ -402,10 +396,7 @@ pub(crate) fn mention(replica: Replica, tenant: Tenant, id: &UserId, place: u16)
 
 /// The start of a user's inbox rows in a tenant.
 pub(crate) fn inbox(replica: Replica, tenant: Tenant, id: &UserId) -> Key {
-    let mut key = Key::new(replica, id.slot(), &id.0);
-    key.put(&[tag::INBOX]);
-    key.put(&tenant.0.to_be_bytes());
-    key
+    Key::of_user(replica, tenant, id, tag::INBOX)
 }
 
 /// An inbox row.
@@ -417,12 +408,12 @@ pub(crate) fn inbox_row(replica: Replica, tenant: Tenant, id: &UserId, channel: 
 
 /// The row that names the large channels and the requests in an inbox.
 pub(crate) fn inbox_index(replica: Replica, tenant: Tenant, id: &UserId) -> Key {
-    Key::new(replica, id.slot(), &id.0).with(&[tag::INBOX_INDEX]).with(&tenant.0.to_be_bytes())
+    Key::of_user(replica, tenant, id, tag::INBOX_INDEX)
 }
 
 /// The start of the rows of the threads that a user follows in a tenant.
 pub(crate) fn threads(replica: Replica, tenant: Tenant, id: &UserId) -> Key {
-    Key::new(replica, id.slot(), &id.0).with(&[tag::THREAD]).with(&tenant.0.to_be_bytes())
+    Key::of_user(replica, tenant, id, tag::THREAD)
 }
 
 /// The channel and the first message in the key of such a row.

@@ -14,6 +14,7 @@ pub(crate) mod batch;
 pub(crate) mod cache;
 pub(crate) mod keys;
 pub(crate) mod recent;
+pub(crate) mod rows;
 pub mod snapshot;
 pub(crate) mod store;
 

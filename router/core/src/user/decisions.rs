@@ -1,5 +1,5 @@
-//! Decisions that a users' shard has to send to the shards that enforce them: replies to invitations, and blocks. They
-//! are replicated state and travel with inbox updates, so none is lost when a leader changes.
+//! Decisions that a users' shard has to send to the shards that enforce them: replies to invitations, blocks, and
+//! changes of devices. They are replicated state and travel with inbox updates, so none is lost when a leader changes.
 
 use std::collections::BTreeMap;
 
@@ -17,7 +17,7 @@ use crate::state::scan_all;
 /// A newer decision replaces an older one with the same key.
 type Key = (ChannelId, Tenant, UserId, Subject);
 
-/// The unsent decisions of one shard: at most one for each inbox row, and two for each person who was blocked.
+/// The unsent decisions of one shard: at most two for each inbox row, and three for each person who was blocked.
 #[derive(Clone, Debug, Default)]
 pub(crate) struct Decisions {
     /// By the shard that enforces them. Invariant: no value is empty.

@@ -16,7 +16,7 @@ fn chat() -> ChannelId {
     ChannelId::direct(user(1), user(2))
 }
 
-fn copies(actor: u8, other: u8, is_blocked: bool) -> [Decision; 2] {
+fn copies(actor: u8, other: u8, is_blocked: bool) -> [Decision; 3] {
     Decision::of_block(Tenant(0), user(actor), user(other), is_blocked)
 }
 
@@ -83,7 +83,7 @@ fn a_user_can_be_blocked_before_there_is_a_channel() {
 #[test]
 fn a_block_belongs_to_the_direct_channel_of_the_pair() {
     let mut replica = Replica::new();
-    let [right, _] = copies(1, 2, true);
+    let [right, ..] = copies(1, 2, true);
     replica.one(Command::Decisions(vec![
         Decision { other: user(3), ..right },
         Decision { tenant: Tenant(7), ..right },

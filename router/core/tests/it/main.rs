@@ -19,6 +19,7 @@ mod hidden_history;
 mod hints;
 mod inbox;
 mod keeping;
+mod keys;
 mod large;
 mod lists;
 mod loads;

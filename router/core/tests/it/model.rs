@@ -239,6 +239,7 @@ fn answer_of(outcome: &Outcome) -> Answer {
         Outcome::Refused(code) => Answer::No(code),
         Outcome::TooSoon { .. }
         | Outcome::Call
+        | Outcome::Claimed
         | Outcome::Read
         | Outcome::LoggedOut
         | Outcome::PushSet

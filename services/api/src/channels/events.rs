@@ -36,8 +36,8 @@ pub(crate) struct Event {
     #[serde(skip_serializing_if = "Option::is_none")]
     #[schema(example = "00112233445566778899aabbccddeeff")]
     pub(super) sender_id: Option<String>,
-    /// `message`, `joined`, `left`, `edit`, `delete`, `reaction`, `settings`, `role`, `pin`, `call`, `accepted` or `closed`;
-    /// `other` for kinds that this server does not know.
+    /// `message`, `joined`, `left`, `edit`, `delete`, `reaction`, `settings`, `role`, `pin`, `call`, `accepted`, `closed`,
+    /// `commit` or `devices`; `other` for kinds that this server does not know.
     #[schema(example = "message")]
     kind: &'static str,
     /// The content, if it is a text.

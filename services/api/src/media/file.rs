@@ -70,6 +70,18 @@ impl TryFrom<File> for attributes::File {
         let File { name, media_type, size, width, height, duration_ms, .. } = file;
         let (placeholder, waveform) = (decode(file.placeholder)?, decode(file.waveform)?);
         let (id, is_poster) = (id(&file.id)?, file.is_poster == Some(true));
-        Ok(Self { id, name, media_type, size, width, height, placeholder, duration_ms, waveform, is_poster })
+        Ok(Self {
+            id,
+            name,
+            media_type,
+            size,
+            width,
+            height,
+            placeholder,
+            duration_ms,
+            waveform,
+            is_poster,
+            key: None,
+        })
     }
 }

@@ -14,7 +14,7 @@ use throng_wire::{
 use super::editing::content_of;
 use super::links::STREAM_DELAY_MAX;
 use super::{Event, World};
-use crate::actor::{Asked, Connection, Guest, GuestState, node_of, user_name};
+use crate::actor::{Asked, Connection, Guest, GuestState, node_of};
 use crate::check::{Change, Content, What};
 use crate::net::Ordered;
 
@@ -89,6 +89,7 @@ impl World {
                     self.client_leaves(actor);
                 }
                 Output::Second(_) => unreachable!("`Config::overlap` is off"),
+                Output::Event(event) if self.holder_event(actor, &event) => {}
                 Output::Event(event) => self.client_event(actor, event),
             }
         }
@@ -334,7 +335,7 @@ impl World {
             }
             // A token expires if its user's shard stays without a leader.
             ClientEvent::TokenExpiring { .. } | ClientEvent::TokenRefused { code: Code::TOKEN_EXPIRED } => {
-                let token = format!("{} {}", user_name(actor), self.now.as_millis());
+                let token = format!("{} {}", self.actors[actor].name, self.now.as_millis());
                 self.actors[actor].machine.set_token(self.now, token.into());
             }
             ClientEvent::TokenRefused { code } => {

@@ -6,9 +6,10 @@ use throng_base::{Instant, Key};
 use throng_gateway_core::{Claims, Output as GatewayOutput};
 use throng_router_core::Output as RouterOutput;
 use throng_router_core::loops::{LoopId, LoopMessage};
-use throng_wire::{DeviceId, Tenant, UserId};
+use throng_wire::Tenant;
 
 use super::{Event, World};
+use crate::actor::login_of;
 use crate::node::{Process, StartError};
 
 /// How long a token is valid from its check, including the tolerance of 30 s. Sessions renew it about every 4 s.
@@ -163,12 +164,11 @@ impl World {
             }
             GatewayOutput::Authenticate { session, token, .. } => {
                 let name = String::from_utf8_lossy(&token).split(' ').next().unwrap_or_default().to_owned();
-                let device = name.trim_start_matches("user-").parse::<u64>().map_or(0, |n| n + 1);
-                let user = UserId::of("throng", &name);
+                let (user, device) = login_of(&name);
                 let claims = Claims {
                     tenant: Tenant(0),
                     user,
-                    device: DeviceId(device),
+                    device,
                     expires_ms: self.nodes[node].wall_ms(self.now) + TOKEN_LIFE_MS,
                     issued_s: 0,
                     is_account: false,

@@ -12,8 +12,8 @@ use crate::actor::Asked;
 impl World {
     /// Opens the direct channel with the next client, without which the two may not watch each other.
     pub(crate) fn meet(&mut self, actor: usize) {
-        let peer = self.actors[(actor + 1) % self.actors.len()].user;
-        self.ask(actor, Op::Open(Open { peer }), Asked::Open);
+        let peer = self.actors[(actor + 1) % self.scenario.clients].user;
+        self.ask(actor, Op::Open(Open { peer, is_encrypted: false }), Asked::Open);
     }
 
     /// Handles a direct channel in a client's inbox: its other user can be watched from now on.
@@ -53,9 +53,9 @@ impl World {
 
     /// Lists clients that do not see someone online who is.
     pub(crate) fn unseen(&self) -> Vec<String> {
-        let clients = self.actors.iter().enumerate();
+        let clients = self.actors[..self.scenario.clients].iter().enumerate();
         let unseen = clients.filter_map(|(actor, state)| {
-            let next = self.actors[(actor + 1) % self.actors.len()].user;
+            let next = self.actors[(actor + 1) % self.scenario.clients].user;
             let wrong = state.seen.iter().find(|(_, status)| **status != PresenceStatus::Online);
             match wrong {
                 None if state.seen.contains_key(&next) => None,

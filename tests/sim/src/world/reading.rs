@@ -300,7 +300,7 @@ impl World {
         let now = self.now;
         // Feeds must recover without help from the inbox, so check them before syncing.
         let fed = self.model.is_fed(&self.followers());
-        for actor in (0..self.actors.len()).filter(|_| fed) {
+        for actor in (0..self.scenario.clients).filter(|_| fed) {
             self.actors[actor].machine.sync(now);
             self.pump_actor(actor);
         }

@@ -40,7 +40,7 @@ impl World {
             return (Vec::new(), Vec::new());
         }
         if !self.scenario.plan.has_large_channels() && self.rng.chance(250_000) {
-            return (vec![EVERYONE], (0..self.actors.len()).collect());
+            return (vec![EVERYONE], (0..self.scenario.clients).collect());
         }
         (1..).map(MemberNo).zip(members.iter().copied()).filter(|_| self.rng.chance(500_000)).unzip()
     }

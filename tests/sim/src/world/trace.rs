@@ -9,6 +9,8 @@ pub(crate) struct Trace {
     hash: u64,
     handled: u64,
     watch: Watch,
+    /// Whether the bytes of messages count, or only their lengths. Ciphertext differs from run to run.
+    has_bytes: bool,
     lines: Vec<String>,
 }
 
@@ -16,8 +18,8 @@ pub(crate) struct Trace {
 const LINES_MAX: usize = 2_000_000;
 
 impl Trace {
-    pub(crate) fn new(watch: Watch) -> Self {
-        Self { hash: 0xcbf2_9ce4_8422_2325, handled: 0, watch, lines: Vec::new() }
+    pub(crate) fn new(watch: Watch, has_bytes: bool) -> Self {
+        Self { hash: 0xcbf2_9ce4_8422_2325, handled: 0, watch, has_bytes, lines: Vec::new() }
     }
 
     pub(crate) fn hash(&self) -> u64 {
@@ -77,6 +79,7 @@ impl Trace {
             Event::EndFaults => (24, 0, 0),
             Event::Change => (31, 0, 0),
             Event::Install { node, version } => (33, *node as u64, u64::from(*version)),
+            Event::Holder { actor } => (44, *actor as u64, 0),
             Event::Split => (43, 0, 0),
             Event::Hold => (34, 0, 0),
             Event::Full => (35, 0, 0),
@@ -91,7 +94,7 @@ impl Trace {
         for word in [now.0, kind as u64, a, b, content.len() as u64] {
             self.fold(word);
         }
-        self.fold_bytes(content);
+        self.fold_bytes(if self.has_bytes { content } else { &[] });
         self.handled += 1;
         if self.watch.print || self.watch.keep {
             self.show(now, KINDS[kind], (a, b), content);
@@ -129,7 +132,7 @@ impl Trace {
     }
 }
 
-const KINDS: [&str; 44] = [
+const KINDS: [&str; 45] = [
     "node timer",
     "actor timer",
     "written",
@@ -174,6 +177,7 @@ const KINDS: [&str; 44] = [
     "loaded",
     "sibling",
     "split",
+    "holder",
 ];
 
 /// The first difference between two traces: its position and the two lines. A line is `None` if its trace has ended

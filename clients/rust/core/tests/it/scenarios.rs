@@ -82,7 +82,7 @@ fn a_session_never_has_more_open_requests_than_every_server_accepts() {
         publish(&mut world, n % 12 + 1, "body");
     }
     for _ in 0..60 {
-        let request = Op::Open(Open { peer: UserId::NIL });
+        let request = Op::Open(Open { peer: UserId::NIL, is_encrypted: false });
         world.client.request(world.now, request).expect("room");
         world.drain();
     }
@@ -104,7 +104,10 @@ fn requests_leave_room_for_sends() {
     world.server.log.clear();
     world.server.mood.drop_answer = 1_000_000;
     for _ in 0..64 {
-        world.client.request(world.now, Op::Open(Open { peer: UserId::NIL })).expect("room");
+        world
+            .client
+            .request(world.now, Op::Open(Open { peer: UserId::NIL, is_encrypted: false }))
+            .expect("room");
         world.drain();
     }
     for _ in 0..16 {
@@ -124,7 +127,7 @@ fn a_request_behind_a_full_transport_waits_without_spinning() {
     (0..5).for_each(|_| {
         publish(&mut world, 1, &body);
     });
-    world.client.request(world.now, Op::Open(Open { peer: UserId::NIL })).expect("room");
+    world.client.request(world.now, Op::Open(Open { peer: UserId::NIL, is_encrypted: false })).expect("room");
     world.drain();
     let is_answered = |event: &ClientEvent| matches!(event, ClientEvent::Answered { result: Ok(_), .. });
     world.run_until("the answer", MINUTE, |world| world.count(is_answered) == 1);
@@ -299,7 +302,10 @@ fn a_user_without_room_is_not_flooded_and_misses_nothing() {
 fn requests_are_repeated_until_answered_and_fail_at_their_deadline() {
     let mut world = connected(STREAM, 13);
     world.server.mood.refuse = 900_000;
-    let request = world.client.request(world.now, Op::Open(Open { peer: UserId::NIL })).expect("room");
+    let request = world
+        .client
+        .request(world.now, Op::Open(Open { peer: UserId::NIL, is_encrypted: false }))
+        .expect("room");
     world.drain();
     let answered = |world: &World| world.count(|event| matches!(event, ClientEvent::Answered { .. }));
     world.run_until("an answer", MINUTE, |world| answered(world) == 1);
@@ -308,7 +314,7 @@ fn requests_are_repeated_until_answered_and_fail_at_their_deadline() {
         Some(ClientEvent::Answered { request: id, result: Ok(Answer::Channel(_)) }) if *id == request
     ));
     world.server.mood.refuse = 1_000_000;
-    world.client.request(world.now, Op::Open(Open { peer: UserId::NIL })).expect("room");
+    world.client.request(world.now, Op::Open(Open { peer: UserId::NIL, is_encrypted: false })).expect("room");
     world.drain();
     world.run_until("a failure", MINUTE, |world| answered(world) == 2);
     let timeout = ClientEvent::Answered {

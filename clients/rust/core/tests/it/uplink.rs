@@ -33,7 +33,7 @@ fn publishes(world: &World) -> usize {
 fn a_large_send_on_a_slow_uplink_goes_out_once() {
     for (url, buffer) in [(STREAM, 10), (STREAM, 32 * 1024), (WEBSOCKET, 32 * 1024), (STREAM, 128 * 1024)] {
         let mut world = sending_slowly(url, 43, buffer);
-        let request = Op::Open(Open { peer: UserId::NIL });
+        let request = Op::Open(Open { peer: UserId::NIL, is_encrypted: false });
         world.client.request(world.now, request).expect("room");
         world.drain();
         world.run_until("the ack", 14 * SECOND, |world| world.client.unanswered_sends() == 0);

@@ -1,0 +1,46 @@
+/** The keys of a session, and the dialog about them that is open. */
+
+import type { ChannelId, ChannelInfo, UserId } from "@throng/client";
+import { deleteKeys, keysOf, type Keys } from "@throng/client/keys";
+import type { Session } from "../session.ts";
+import { useSession, useView } from "../ui/hooks.ts";
+import { Value } from "../value.ts";
+
+/** How long a logout waits for the archive. */
+const ARCHIVE_MS = 5_000;
+
+export type Shown =
+  | { readonly dialog: "set up" | "recover" | "replace" }
+  | { readonly dialog: "verify"; readonly user: UserId }
+  | { readonly dialog: "members"; readonly channel: ChannelId };
+
+export const shown = new Value<Shown | undefined>(undefined);
+
+const known = new WeakMap<Session, Keys>();
+
+export function keysIn(session: Session): Keys {
+  if (!known.has(session)) known.set(session, keysOf(session.client));
+  return known.get(session)!;
+}
+
+export const useKeyState = () => useView(keysIn(useSession()));
+
+/** Opens the dialog that says who can read a chat, or the one that this device needs first. */
+export function showKeysOf(session: Session, { id, peer }: ChannelInfo): void {
+  const { standing } = keysIn(session).snapshot ?? {};
+  if (standing === "new" || standing === "locked") shown.set({ dialog: standing === "new" ? "set up" : "recover" });
+  if (standing === "ready") shown.set(peer && peer !== session.me ? { dialog: "verify", user: peer } : { dialog: "members", channel: id });
+}
+
+/** Deletes the keys and the plaintext when a login ends. Before that, unsent texts become drafts, and the rest is archived. */
+export async function endKeys(session: Session): Promise<void> {
+  const keys = keysIn(session);
+  shown.set(undefined);
+  const keep = async () => {
+    const { drafts } = session;
+    for (const { channel, text } of await keys.unsent()) drafts.put(channel, `${drafts.of(channel)}\n${text}`.trim());
+    await keys.archive();
+  };
+  if (keys.snapshot) await Promise.race([keep().catch(() => {}), new Promise((resolve) => setTimeout(resolve, ARCHIVE_MS))]);
+  deleteKeys(session.me);
+}

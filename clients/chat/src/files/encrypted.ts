@@ -1,0 +1,55 @@
+/** For the files of encrypted chats, the browser does what the server does for others. */
+
+import { isEncrypted } from "@throng/client/encryption";
+import type { Attachment, Link, Transfers } from "@throng/client/files";
+import { decryptFile, encryptedTransfers } from "@throng/client/keys";
+import { describePhoto, isPhoto } from "./prepare.ts";
+
+/** Photos load without a click, so a larger one does not load at all. */
+const PHOTO_BYTES_MAX = 32_000_000;
+/** Decrypted files that are kept, and their size. */
+const KEPT_MAX = 60;
+const KEPT_BYTES_MAX = 256_000_000;
+
+/** Transfers that encrypt. Before that, they remove the metadata of a photo and describe it. */
+export function withEncryption(plain: Transfers): Transfers {
+  const transfers = encryptedTransfers(plain);
+  return {
+    ...transfers,
+    async upload(channel, content, options) {
+      if (!isEncrypted(channel) || options?.asFile || !isPhoto(content as File)) return transfers.upload(channel, content, options);
+      const photo = await describePhoto(content as File).catch(() => Promise.reject({ code: "unsupported", rule: "give up", status: 422 }));
+      const onProgress = (bytes: number) => options?.onProgress?.((bytes * content.size) / photo.content.size);
+      return { ...(await transfers.upload(channel, photo.content, { ...options, onProgress })), ...photo.described };
+    },
+  };
+}
+
+/** The addresses of decrypted files. */
+export class Decrypted {
+  readonly #kept = new Map<string, { url: Promise<string>; size: number }>();
+
+  async link(file: Attachment, locate: () => Promise<Link>): Promise<Link> {
+    const { id, size = 0, placeholder } = file;
+    if (placeholder && size > PHOTO_BYTES_MAX) throw { rule: "give up" };
+    const load = async () => URL.createObjectURL(await decryptFile(file, (await locate()).url));
+    const kept = this.#kept.get(id) ?? { url: load(), size };
+    this.#kept.delete(id);
+    this.#trim(KEPT_MAX - 1, KEPT_BYTES_MAX - size);
+    this.#kept.set(id, kept);
+    const url = await kept.url.catch((error) => (this.#kept.delete(id), Promise.reject(error)));
+    return { url, thumbnailUrl: url };
+  }
+
+  clear(): void {
+    this.#trim(0, 0);
+  }
+
+  #trim(count: number, bytes: number): void {
+    for (const [id, { url }] of this.#kept) {
+      if (this.#kept.size <= count && [...this.#kept.values()].reduce((sum, { size }) => sum + size, 0) <= bytes) return;
+      this.#kept.delete(id);
+      url.then(URL.revokeObjectURL, () => {});
+    }
+  }
+}

@@ -1,0 +1,279 @@
+/** Encrypted chats: `ts-mls` in the browser, and `mls-rs` in the terminal. */
+
+import assert from "node:assert/strict";
+import { spawn, spawnSync } from "node:child_process";
+import { readFileSync } from "node:fs";
+import { after, afterEach, before } from "node:test";
+import type { Browser, Page } from "playwright-core";
+import WebSocket from "ws";
+import type { ClientView } from "../../../typescript/src/client.ts";
+import { Accounts, connect } from "../../../typescript/src/index.ts";
+import { addEncryption } from "../../../typescript/src/wire/encryption.ts";
+import type { Answer } from "../../../typescript/src/wire/frames.ts";
+import { scenario } from "../../../typescript/test/support/scenario.ts";
+import { THRONG_BIN, Throng, skip as noNode } from "../../../typescript/test/support/throng.ts";
+import { until, untilIs } from "../../../typescript/test/support/until.ts";
+import { OVER_POLLS } from "../support/balancer.ts";
+import { closeWindows, inspect, launch, openWindow } from "../support/browser.ts";
+import { PASSWORD, choose, click, field, logIn, message, row, say, signUp } from "../support/people.ts";
+import { PushService } from "../support/push-service.ts";
+
+const skip = noNode || (OVER_POLLS && "they have their own node");
+
+let browser: Browser;
+let server: Throng;
+
+before(async () => {
+  if (skip) return;
+  server = await Throng.startWith("[push]\nallow_private = true\n[limits]\npresence_grace_ms = 200\n");
+  browser = await launch("--use-fake-device-for-media-stream", "--use-fake-ui-for-media-stream");
+});
+
+afterEach(() => browser && closeWindows(browser));
+
+after(async () => {
+  await browser?.close();
+  await server?.stop();
+});
+
+/** Goes on from the button that begins it, and returns the recovery key. */
+async function setUp(page: Page, isInspected = false): Promise<string> {
+  await click(page, "Set up encryption", "Create my key");
+  const key = await page.locator("code.recovery").innerText();
+  if (isInspected) await inspect(page, "recovery-key");
+  await click(page, "I have saved it");
+  return key;
+}
+
+async function enrolled(name: string, options = {}): Promise<[Page, key: string]> {
+  const page = await openWindow(browser, server.url, options);
+  await signUp(page, name);
+  await click(page, "Account", "Settings", "Encryption");
+  return [page, await setUp(page)];
+}
+
+async function recover(page: Page, key: string): Promise<void> {
+  await click(page, "Enter your recovery key");
+  await page.getByRole("textbox", { name: "Recovery key" }).fill(key);
+  await click(page, "Unlock this device");
+}
+
+async function startEncrypted(page: Page, names: readonly string[], title?: string): Promise<void> {
+  await page.evaluate(() => void (location.hash = "#/new"));
+  for (const name of names) {
+    await page.getByRole("combobox").fill(name);
+    await page.getByRole("combobox").press("Enter");
+    await page.getByRole("button", { name: `Remove ${name}` }).waitFor();
+  }
+  if (title) await page.getByLabel("Group name").fill(title);
+  await page.getByLabel("Encrypt from end to end").check();
+  await page.getByRole("combobox").press("Enter");
+  await field(page).waitFor();
+}
+
+const commandOf = (user: string, ...words: string[]) => [...words, "--as", user, "--server", server.url, "--data-dir", server.data];
+
+function run(user: string, words: string[], input = ""): string {
+  const { status, stdout, stderr } = spawnSync(THRONG_BIN!, commandOf(user, ...words), { input, encoding: "utf8", timeout: 60_000 });
+  assert.equal(status, 0, stderr);
+  return stdout;
+}
+
+scenario("a browser and a terminal add and remove each other's devices, and all read everything", skip, async () => {
+  const [[ada, adaKey], [ben]] = [await enrolled("ada"), await enrolled("ben")];
+  for (const name of ["tom", "una"]) await new Accounts({ url: server.url }).signUp(name, PASSWORD);
+  const [tomKey] = ["tom", "una"].map((name) => run(name, ["keys"]));
+  await startEncrypted(ada, ["tom", "una"], "Mixed");
+  await say(ada, "from the browser");
+  const terminal = spawn(THRONG_BIN!, commandOf("tom", "chat", "--in", "Mixed"));
+  let printed = "";
+  for (const output of [terminal.stdout, terminal.stderr]) output.on("data", (data) => (printed += data));
+  const prints = (text: string) => untilIs(async () => printed, (all) => all.includes(text));
+  try {
+    await prints("ada: from the browser");
+    // With Ada away, only the terminal can add Ben's browser and remove it again.
+    await ada.goto("about:blank");
+    terminal.stdin.write("/add ben\nwelcome, Ben\n");
+    await row(ben, "Mixed").click();
+    await message(ben, "welcome, Ben").waitFor();
+    await say(ben, "thanks");
+    await prints("ben: thanks");
+    await ben.goto("about:blank");
+    await ada.goto(server.url);
+    await row(ada, "Mixed").click();
+    await click(ada, "Members");
+    await ada.getByRole("button", { name: "Change una" }).click();
+    await click(ada, "Remove");
+    await say(ada, "without Una");
+    await prints("ada: without Una");
+    await ada.goto("about:blank");
+    terminal.stdin.end("/verify ada\n/verify una\n");
+    await until(() => terminal.exitCode === 0);
+    assert.match(printed, /ada must see the same code; devices: Chrome on Linux\).*una must see the same code; devices: \)/s);
+  } finally {
+    terminal.kill();
+  }
+  assert.doesNotMatch(printed, /cannot be read/);
+
+  // Each kind of device reads the archive of the other, and they show the same code.
+  await ada.goto(server.url);
+  await row(ada, "Mixed").click();
+  await message(ada, "thanks").waitFor();
+  await click(ada, "Encryption", "Verify ben");
+  const code = (await ada.locator(".digits").innerText()).split(/\s+/).join(" ").trim();
+  await inspect(ada, "verify");
+  await click(ada, "They match", "Account", "Log out", "Delete and log out");
+  await ada.getByLabel("Password").waitFor();
+  run("ada", ["keys", "--recover"], adaKey);
+  const history = run("ada", ["chat", "--in", "Mixed"], "/after 0\n/verify ben\n/remove ben\nwithout Ben\n/verify ben\n");
+  for (const text of ["ada: from the browser", "tom: welcome, Ben", "ben: thanks", code, "devices: )"]) assert.ok(history.includes(text), history);
+  await logIn(ada, "tom");
+  await row(ada, "Mixed").click();
+  await recover(ada, tomKey!);
+  await message(ada, "thanks").waitFor();
+  await say(ada, "Tom in a browser");
+  await untilIs(async () => run("ada", ["history", "--in", "Mixed"]), (text) => text.includes("tom: Tom in a browser"));
+});
+
+scenario("two people set up, share files, and are told of a forged device and a new key", skip, async () => {
+  const [[eva], fay] = [await enrolled("eva"), await openWindow(browser, server.url)];
+  await signUp(fay, "fay");
+  const sent: Buffer[] = [];
+  eva.on("request", (request) => sent.push(Buffer.from(request.url()), request.postDataBuffer() ?? Buffer.of()));
+  await startEncrypted(eva, ["fay"]);
+  await say(eva, "zqxj one");
+  await eva.getByText("fay has no device that can read this").waitFor();
+  await row(fay, "eva").click();
+  await setUp(fay, true);
+  await message(fay, "zqxj one").waitFor();
+  await choose(eva, "zqxj one", "Edit");
+  await eva.keyboard.insertText(" and two");
+  await eva.keyboard.press("Enter");
+  await row(fay, "eva").getByText("zqxj one and two").waitFor();
+
+  const photo = { name: "zqxj.png", mimeType: "image/png", buffer: readFileSync("src/icon.png") };
+  await eva.locator("input[type=file]").setInputFiles([photo, { name: "zqxj.txt", mimeType: "text/plain", buffer: Buffer.from("zqxj") }]);
+  await eva.getByRole("button", { name: "Remove zqxj.txt" }).waitFor();
+  await field(eva).press("Enter");
+  const picture = fay.getByRole("button", { name: "Photo zqxj" }).locator("img[src^='blob:']");
+  await untilIs(() => picture.evaluate((image: HTMLImageElement) => image.naturalWidth), Boolean);
+  const [saved] = await Promise.all([fay.waitForEvent("download"), fay.getByRole("button", { name: "Download zqxj.txt" }).click()]);
+  assert.equal(readFileSync(await saved.path(), "utf8"), "zqxj");
+  await click(eva, "Record a voice note");
+  await eva.getByRole("timer").filter({ hasNotText: "0:00" }).waitFor();
+  await eva.getByRole("group", { name: "Voice note" }).getByRole("button", { name: "Send" }).click();
+  await click(fay, "Play");
+  await untilIs(() => fay.locator("audio").evaluate((audio: HTMLAudioElement) => audio.played.length), Boolean);
+  assert.ok(sent.length && !sent.some((bytes) => bytes.includes("zqxj")));
+  await fay.getByRole("searchbox").fill("ZQXJ two");
+  await fay.locator(".hit mark", { hasText: "zqxj" }).waitFor();
+
+  await forgeDevice("fay");
+  await eva.getByText("The server lists a device that fay has not signed. It was refused").waitFor();
+  await say(eva, "not for the server");
+  await message(fay, "not for the server").waitFor();
+
+  const other = await openWindow(browser, server.url);
+  await logIn(other, "fay");
+  await row(other, "eva").click();
+  await other.getByText("This device does not have your keys yet").first().waitFor();
+  await inspect(other, "locked");
+  await click(other, "Enter your recovery key", "I have lost it", "Replace the key", "I have saved it");
+  await eva.getByText("fay has a new key").waitFor();
+  await say(eva, "after the change");
+  await click(eva, "Compare the code", "Accept without comparing");
+  await message(other, "after the change").waitFor();
+  await fay.getByRole("button", { name: "Enter your recovery key" }).waitFor();
+});
+
+/** Enrolls a device as a server could: with the user's key in its certificate, and another signature key. */
+async function forgeDevice(name: string): Promise<void> {
+  const accounts = new Accounts({ url: server.url });
+  const { profile } = await accounts.login(name, PASSWORD);
+  const client = connect({ url: server.url, token: accounts.token, webSocket: WebSocket as never }) as ClientView;
+  addEncryption();
+  const { devices } = (await client.call("ask", "DEVICES", { user: profile.id })) as Answer<"DEVICES">;
+  const SIGNATURE_KEY = 8 + 2 * 33 + 1;
+  const lastResort = devices[0]!.package.fill(7, SIGNATURE_KEY, SIGNATURE_KEY + 32);
+  await client.call("ask", "ENROLL", { replaces: false, batch: 1, lastResort, packages: [] });
+  await client.close();
+}
+
+scenario("each message shows once with two tabs, after a reload before its ACK, and on a new device", skip, async () => {
+  const [[gus, key], [hal]] = [await enrolled("gus"), await enrolled("hal")];
+  let [isDeaf, isMute] = [false, false];
+  await gus.context().addInitScript(() => Reflect.deleteProperty(globalThis, "WebTransport"));
+  await gus.context().routeWebSocket(/./, (page) => {
+    const node = page.connectToServer();
+    node.onMessage((frame) => isDeaf || page.send(frame));
+    page.onMessage((frame) => isMute || node.send(frame));
+  });
+  await gus.reload();
+  await startEncrypted(gus, ["hal"]);
+  await say(gus, "line 1");
+  await row(hal, "gus").click();
+  await message(hal, "line 1").waitFor();
+  await gus.getByRole("img", { name: "Sending" }).waitFor({ state: "detached" });
+
+  isDeaf = true;
+  await say(gus, "line 2");
+  await message(hal, "line 2").waitFor();
+  await gus.goto("about:blank");
+  [isDeaf, isMute] = [false, false];
+  await gus.goBack();
+  await gus.getByRole("img", { name: /Stored|Delivered/ }).nth(1).waitFor();
+  isMute = true;
+  await say(gus, "line 3");
+  await gus.waitForTimeout(300);
+  await gus.goto("about:blank");
+  isMute = false;
+  await gus.goBack();
+  await message(hal, "line 3").waitFor();
+
+  const tab = await gus.context().newPage();
+  await tab.goto(gus.url());
+  await say(tab, "line 4");
+  await message(hal, "line 4").waitFor();
+  await say(hal, "line 5");
+  await message(tab, "line 5").waitFor();
+  await gus.close();
+  await say(tab, "line 6");
+  const hasAll = (page: Page) => untilIs(() => page.locator(".m .say").allInnerTexts(), (all) => all.join().replace(/\D/g, "") === "123456");
+  await Promise.all([hasAll(tab), hasAll(hal)]);
+
+  await hal.close();
+  await click(tab, "Account", "Log out", "Delete and log out");
+  await tab.getByLabel("Password").waitFor();
+  await untilIs(() => tab.evaluate(() => indexedDB.databases()), (all) => !all.some(({ name }) => name?.includes("keys")));
+  await logIn(tab, "gus");
+  await row(tab, "hal").click();
+  await recover(tab, key);
+  await hasAll(tab);
+});
+
+scenario("the service worker decrypts a notification, and the page reads the message later", skip, async () => {
+  const [service, [ida], [jon]] = [await PushService.start(), await enrolled("ida", { permissions: ["notifications"] }), await enrolled("jon")];
+  await service.serve(ida);
+  await ida.reload();
+  const subscribed = ida.waitForResponse((answer) => answer.url().endsWith("/self/push") && answer.ok());
+  await click(ida, "Account", "Settings");
+  await ida.getByRole("switch", { name: "Notifications" }).check();
+  await subscribed;
+  await untilIs(() => ida.evaluate(async () => (await caches.keys()).join()), (names) => names.includes("throng-login"));
+  await ida.goto(`${server.url}/licences.txt`);
+  await startEncrypted(jon, ["ida"]);
+  await say(jon, "only for Ida");
+  await until(() => service.messages.length);
+
+  const tools = await ida.context().newCDPSession(ida);
+  const registrationId = new Promise<string>((resolve) =>
+    tools.on("ServiceWorker.workerRegistrationUpdated", ({ registrations: [first] }) => first && resolve(first.registrationId)),
+  );
+  await tools.send("ServiceWorker.enable");
+  await tools.send("ServiceWorker.deliverPushMessage", { origin: server.url, registrationId: await registrationId, data: service.messages[0]! });
+  const shown = async () => (await (await navigator.serviceWorker.ready).getNotifications()).map(({ title, body }) => `${title}: ${body}`).join();
+  await untilIs(() => ida.evaluate(shown), (text) => text === "jon: only for Ida");
+  await ida.goto(server.url);
+  await row(ida, "jon").getByText("only for Ida").waitFor();
+  service.stop();
+});

@@ -1,0 +1,131 @@
+//! The history of a user at the server, for new devices (SPEC W-KEY-14). Devices have only the public key, so one that was
+//! stolen reads nothing that the others archive later.
+
+use std::collections::BTreeMap;
+
+use mls_rs::CipherSuiteProvider;
+use mls_rs::crypto::{HpkeCiphertext, HpkeSecretKey};
+use mls_rs::mls_rs_codec::{self, MlsDecode, MlsEncode, MlsSize};
+use throng_wire::frame::{Archive, ReadArchive, Segment};
+use throng_wire::limits::ARCHIVE_SEGMENT_MAX;
+use throng_wire::{ChannelId, UserId};
+
+use crate::device::{Device, encoded};
+use crate::history::{HISTORY, Record, UNARCHIVED};
+use crate::host::{Changes, Error};
+use crate::identity::RecoveryKey;
+use crate::limits::{BATCH_BYTES, OPEN_BATCHES_MAX, ROWS_AT_ONCE};
+use crate::suite::{failed, suite};
+
+/// A segment begins with the encapsulated key of its batch, its index, and the number of segments.
+const HEADER: usize = 32 + 2;
+
+/// The keys for writing the archive.
+#[derive(Clone, MlsSize, MlsEncode, MlsDecode)]
+pub(crate) struct ArchiveKey {
+    public: Vec<u8>,
+    /// A secret, so that the server cannot add records.
+    info: [u8; 32],
+}
+
+impl ArchiveKey {
+    pub(crate) fn of(key: &RecoveryKey, user: UserId) -> Result<(Self, HpkeSecretKey), Error> {
+        let (secret, public) =
+            suite().kem_derive(&key.derive(user, "throng archive key")?).map_err(failed)?;
+        Ok((Self { public: public.to_vec(), info: key.derive(user, "throng archive info")? }, secret))
+    }
+}
+
+/// The row with the newest event of a channel that the archive has had.
+pub(crate) fn restored_key(channel: ChannelId) -> Vec<u8> {
+    [b"r", &channel.0[..]].concat()
+}
+
+impl Device {
+    /// Marks the whole history as not archived, for the archive of a new key.
+    pub(crate) fn archive_again(&mut self) -> Result<(), Error> {
+        let mut after = Vec::new();
+        loop {
+            let rows = self.vault.scan(&[HISTORY], &after, ROWS_AT_ONCE)?;
+            let Some((last, _)) = rows.last() else { return Ok(()) };
+            after = last.clone();
+            let is_readable =
+                |row: &[u8]| Record::mls_decode(&mut &*row).is_ok_and(|it| it.decrypted().is_ok());
+            let readable = rows.into_iter().filter(|(_, row)| is_readable(row));
+            self.vault.write(
+                readable.map(|(key, row)| ([&[UNARCHIVED], &key[1..]].concat(), Some(row))).collect(),
+            )?;
+        }
+    }
+
+    /// Adds what this device has decrypted since the last call to the user's archive. Call it every few minutes, and before
+    /// the program ends.
+    ///
+    /// # Errors
+    /// See [`Error`]. The next call continues.
+    pub async fn archive(&mut self) -> Result<(), Error> {
+        let key = self.keys.as_ref().ok_or(Error::Locked)?.0.archive.clone();
+        loop {
+            let (mut batch, mut done) = (Vec::new(), Changes::new());
+            for (row, record) in self.vault.scan(&[UNARCHIVED], &[], ROWS_AT_ONCE)? {
+                if batch.len() < BATCH_BYTES {
+                    batch.extend(record);
+                    done.insert(row, None);
+                }
+            }
+            if done.is_empty() {
+                return Ok(());
+            }
+            let sealed =
+                suite().hpke_seal(&key.public.clone().into(), &key.info, None, &batch).map_err(failed)?;
+            let parts = sealed.ciphertext.chunks(ARCHIVE_SEGMENT_MAX - HEADER);
+            let count = parts.len() as u8;
+            for (part, index) in parts.zip(0..) {
+                let data = [&sealed.kem_output[..], &[index, count], part].concat().into();
+                self.ask(Archive { segment: Segment { data } }).await?;
+            }
+            self.vault.write(done)?;
+        }
+    }
+
+    /// Reads the whole archive. Batches that are incomplete, or are for an earlier key, are skipped.
+    pub(crate) async fn restore(&mut self, recovery: &RecoveryKey) -> Result<(), Error> {
+        let (key, secret) = ArchiveKey::of(recovery, self.user)?;
+        let (mut open, mut from) = (Vec::<([u8; 32], BTreeMap<u8, Vec<u8>>)>::new(), 0);
+        let mut newest = BTreeMap::<_, u64>::new();
+        loop {
+            let (page, mut changes) = (self.ask(ReadArchive { from }).await?, Changes::new());
+            for segment in &page.segments {
+                let Some((id, [index, count, part @ ..])) = segment.data.split_first_chunk() else {
+                    continue;
+                };
+                let known = open.iter().position(|(other, _)| other == id);
+                let mut parts = known.map(|at| open.remove(at).1).unwrap_or_default();
+                parts.insert(*index, part.to_vec());
+                if parts.len() < usize::from(*count) {
+                    open.drain(..open.len().saturating_sub(OPEN_BATCHES_MAX));
+                    open.push((*id, parts));
+                    continue;
+                }
+                let sealed = HpkeCiphertext {
+                    kem_output: id.to_vec(),
+                    ciphertext: parts.into_values().flatten().collect(),
+                };
+                let batch = suite().hpke_open(&sealed, &secret, &key.public.clone().into(), &key.info, None);
+                let batch = batch.unwrap_or_default();
+                let mut rest = &batch[..];
+                while let Ok(record) = Record::mls_decode(&mut rest) {
+                    self.record(&mut changes, &record, true)?;
+                    let seq = newest.entry(record.channel).or_default();
+                    *seq = record.seq.max(*seq);
+                    changes.insert(restored_key(ChannelId(record.channel)), Some(encoded(seq)?));
+                }
+            }
+            self.vault.write(changes)?;
+            if page.segments.is_empty() || page.next <= from {
+                return Ok(());
+            }
+            from = page.next;
+        }
+    }
+}

@@ -1,0 +1,258 @@
+//! A device: its keys, its entry at the server, and its rows in the vault.
+//!
+//! ```text
+//!   d                        the device        u │ user                      what it knows of a user's key
+//!   c │ channel              a group           m │ channel │ target │ seq    a message, or a change of one
+//!   p │ channel              its other user    a │ channel │ target │ seq    the same, until it is archived
+//!   r │ channel              the newest event that the archive has had
+//! ```
+
+use core::time::Duration;
+use std::collections::BTreeMap;
+
+use mls_rs::ExtensionList;
+use mls_rs::mls_rs_codec::{self, MlsDecode, MlsEncode, MlsSize};
+use mls_rs::time::MlsTime;
+use mls_rs_core::key_package::KeyPackageData;
+use throng_wire::frame::{Ask, DeviceList, Devices, Enroll, Expected, KeyPackage};
+use throng_wire::mls::Owner;
+use throng_wire::{ChannelId, Code, UserId};
+
+use crate::archive::ArchiveKey;
+use crate::chat::Chat;
+use crate::host::{Changes, Error, Host, Vault};
+use crate::identity::{Certificate, RecoveryKey};
+use crate::limits::{PACKAGE_LEAD, PACKAGES_KEPT, RESTOCK_EVERY, STOCK, STOCK_MIN};
+use crate::suite::{Mls, failed};
+
+const OWN: &[u8] = b"d";
+
+/// Whether a device can take part in encrypted channels.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub enum Standing {
+    /// The user has no key yet: call [`Device::set_up`].
+    New,
+    /// The user has a key, and this device is not enrolled under it: call [`Device::recover`].
+    Locked,
+    Ready,
+}
+
+/// The row of the device.
+#[derive(Clone, MlsSize, MlsEncode, MlsDecode)]
+pub(crate) struct Own {
+    seed: [u8; 32],
+    certificate: Vec<u8>,
+    pub(crate) archive: ArchiveKey,
+    /// The time of the last ENROLL; 0 until it is confirmed.
+    stocked: u64,
+    batch: u64,
+    /// The epoch of the server's history for which it has enrolled again.
+    pub(crate) history: u64,
+    /// Set until [`Device::set_up`] has returned the recovery key, and until [`Device::recover`] has read the archive.
+    is_unseen: bool,
+    is_restoring: bool,
+    /// Oldest first.
+    pub(crate) packages: Vec<Package>,
+}
+
+/// The private keys of a key package.
+#[derive(Clone, MlsSize, MlsEncode, MlsDecode)]
+pub(crate) struct Package {
+    pub(crate) reference: Vec<u8>,
+    pub(crate) data: KeyPackageData,
+    pub(crate) is_last_resort: bool,
+}
+
+/// One device of a user. Any of its futures may be dropped: the next call continues from the vault.
+pub struct Device {
+    pub(crate) user: UserId,
+    pub(crate) host: Box<dyn Host>,
+    pub(crate) vault: Box<dyn Vault>,
+    pub(crate) keys: Option<(Own, Mls)>,
+    /// States that are as in the vault.
+    pub(crate) chats: BTreeMap<ChannelId, Chat>,
+    /// Users for whom the server has listed a device without a valid certificate.
+    pub(crate) refused: Vec<UserId>,
+}
+
+impl Device {
+    /// Continues from a vault, which may be empty. Call [`Self::standing`] next.
+    ///
+    /// # Errors
+    /// [`Error::Vault`], or [`Error::Locked`] if the vault is another user's.
+    pub fn open(user: UserId, host: Box<dyn Host>, vault: Box<dyn Vault>) -> Result<Self, Error> {
+        let mut device = Self { user, host, vault, keys: None, chats: BTreeMap::new(), refused: Vec::new() };
+        if let Some(own) = device.get::<Own>(OWN)? {
+            let mls = Mls::new(&own.seed, own.certificate.clone())?;
+            if mls.certificate.user != user {
+                return Err(Error::Locked);
+            }
+            device.keys = Some((own, mls));
+        }
+        Ok(device)
+    }
+
+    /// Compares the device with its entry at the server, and enrolls new key packages if they are due. Call it at every start,
+    /// and every few minutes.
+    ///
+    /// # Errors
+    /// See [`Error`].
+    pub async fn standing(&mut self) -> Result<Standing, Error> {
+        let DeviceList { user_key, devices } = self.ask(Devices { user: self.user }).await?;
+        // A new session may be with a server that was restored.
+        self.chats.values_mut().for_each(|chat| chat.progress.is_reviewed = false);
+        let is_current =
+            |(_, mls): &&(Own, Mls)| user_key.is_empty() || user_key == mls.certificate.user_key[..];
+        let Some((own, mls)) = self.keys.as_ref().filter(is_current) else {
+            return Ok(if user_key.is_empty() { Standing::New } else { Standing::Locked });
+        };
+        if own.is_unseen || own.is_restoring {
+            return Ok(if own.is_unseen { Standing::New } else { Standing::Locked });
+        }
+        let is_own = |owner: Owner| owner.signature_key[..] == mls.certificate.signature_key;
+        let listed = devices.iter().rfind(|device| Owner::of(&device.package.data).is_some_and(is_own));
+        if listed.is_none_or(|device| device.stock < STOCK_MIN) || self.has_passed(own.stocked, RESTOCK_EVERY)
+        {
+            self.enroll(false).await?;
+        }
+        Ok(Standing::Ready)
+    }
+
+    /// Gives the user a new key, and enrolls this device under it. The user must keep the result: it is stored nowhere. With
+    /// `replaces`, this is allowed if the user has a key. All other devices are then locked, and others see the change.
+    ///
+    /// # Errors
+    /// [`Error::Refused`] with [`Code::CONFLICT`] if the user has a key and `replaces` is false.
+    pub async fn set_up(&mut self, name: &str, replaces: bool) -> Result<RecoveryKey, Error> {
+        let listed = self.ask(Devices { user: self.user }).await?.user_key;
+        let replaces = replaces
+            || self.keys.iter().any(|(own, mls)| own.is_unseen && listed == mls.certificate.user_key[..]);
+        if !replaces && !listed.is_empty() {
+            return Err(Error::Refused(Code::CONFLICT));
+        }
+        let key = RecoveryKey(*self.host.random().first_chunk().expect("32 bytes hold 16"));
+        let (own, mls) = self.certified(&key, name)?;
+        self.keys = Some((Own { is_unseen: true, ..own }, mls));
+        self.archive_again()?;
+        self.enroll(replaces).await?;
+        self.finish().map(|()| key)
+    }
+
+    /// Enrolls this device under the user's key, and reads the history from the archive.
+    ///
+    /// # Errors
+    /// [`Error::WrongKey`]; otherwise see [`Error`]. The call may be repeated.
+    pub async fn recover(&mut self, key: &RecoveryKey, name: &str) -> Result<(), Error> {
+        let (own, mls) = self.certified(key, name)?;
+        if self.ask(Devices { user: self.user }).await?.user_key != mls.certificate.user_key[..] {
+            return Err(Error::WrongKey);
+        }
+        if self.keys.as_ref().is_none_or(|(_, old)| old.certificate.user_key != mls.certificate.user_key) {
+            self.keys = Some((Own { is_restoring: true, ..own }, mls));
+        }
+        self.enroll(false).await?;
+        self.restore(key).await?;
+        self.finish()
+    }
+
+    fn finish(&mut self) -> Result<(), Error> {
+        self.keys.iter_mut().for_each(|(own, _)| (own.is_unseen, own.is_restoring) = (false, false));
+        self.save_own(Changes::new())
+    }
+
+    /// The certificate of this device; `None` if it has never enrolled.
+    pub fn certificate(&self) -> Option<&Certificate> {
+        self.keys.as_ref().map(|(_, mls)| &mls.certificate)
+    }
+
+    /// Returns, once, the users for whom the server has listed a device that their key has not signed. It was left out.
+    pub fn take_refused(&mut self) -> Vec<UserId> {
+        core::mem::take(&mut self.refused)
+    }
+
+    fn certified(&mut self, key: &RecoveryKey, name: &str) -> Result<(Own, Mls), Error> {
+        let seed = self.host.random();
+        let signature_key = ed25519_dalek::SigningKey::from_bytes(&seed).verifying_key();
+        let certificate = key.certify(self.user, signature_key.as_bytes(), name)?;
+        let (archive, mls) = (ArchiveKey::of(key, self.user)?.0, Mls::new(&seed, certificate.clone())?);
+        self.chats.clear();
+        Ok((
+            Own {
+                seed,
+                certificate,
+                archive,
+                stocked: 0,
+                batch: 0,
+                history: 0,
+                is_unseen: false,
+                is_restoring: false,
+                packages: Vec::new(),
+            },
+            mls,
+        ))
+    }
+
+    /// Makes new key packages. Their private keys are on disk before anyone can claim them.
+    pub(crate) async fn enroll(&mut self, replaces: bool) -> Result<(), Error> {
+        let now = self.host.now().0;
+        let (own, mls) = self.keys.as_mut().ok_or(Error::Locked)?;
+        let from = MlsTime::from(Duration::from_millis(now).saturating_sub(PACKAGE_LEAD));
+        let mut packages = Vec::new();
+        for left in (0..=STOCK).rev() {
+            let package = mls.client.generate_key_package_message(
+                ExtensionList::new(),
+                ExtensionList::new(),
+                Some(from),
+            )?;
+            packages.push(KeyPackage { data: package.to_bytes()?.into() });
+            for (reference, data) in mls.packages.key_packages() {
+                mls.packages.delete(&reference);
+                own.packages.push(Package { reference, data, is_last_resort: left == 0 });
+            }
+        }
+        own.packages.drain(..own.packages.len().saturating_sub(PACKAGES_KEPT));
+        (own.stocked, own.batch) = (0, now.max(own.batch + 1));
+        let (batch, last_resort) = (own.batch, packages.pop().expect("there is one more than the stock"));
+        self.save_own(Changes::new())?;
+        self.ask(Enroll { replaces, batch, last_resort, packages }).await?;
+        self.keys.iter_mut().for_each(|(own, _)| own.stocked = now);
+        self.save_own(Changes::new())
+    }
+
+    /// Writes the row of the device together with other changes.
+    pub(crate) fn save_own(&mut self, mut changes: Changes) -> Result<(), Error> {
+        changes.insert(OWN.to_vec(), Some(encoded(&self.keys.as_ref().ok_or(Error::Locked)?.0)?));
+        Ok(self.vault.write(changes)?)
+    }
+
+    pub(crate) fn mls(&self) -> Result<&Mls, Error> {
+        self.keys.as_ref().map(|(_, mls)| mls).ok_or(Error::Locked)
+    }
+
+    pub(crate) async fn ask<R: Ask>(&self, request: R) -> Result<R::Answer, Error> {
+        R::Answer::take(self.host.ask(request.into()).await?).ok_or(Error::Refused(Code::PROTOCOL))
+    }
+
+    /// Reads a row. One that is damaged counts as missing.
+    pub(crate) fn get<T: MlsDecode>(&self, key: &[u8]) -> Result<Option<T>, Error> {
+        let row = self.vault.scan(key, &[], 1)?.pop();
+        Ok(row.and_then(|(_, value)| T::mls_decode(&mut &value[..]).ok()))
+    }
+
+    pub(crate) fn has_passed(&self, since_ms: u64, time: Duration) -> bool {
+        self.host.now().0 >= since_ms + time.as_millis() as u64 || since_ms == 0
+    }
+
+    pub(crate) fn random(&self) -> u64 {
+        u64::from_be_bytes(*self.host.random().first_chunk().expect("32 bytes hold 8"))
+    }
+
+    /// Waits for a random part of this time.
+    pub(crate) async fn sleep_up_to(&self, time: Duration) {
+        self.host.sleep(time * (self.random() % 1_000) as u32 / 1_000).await;
+    }
+}
+
+pub(crate) fn encoded(value: &impl MlsEncode) -> Result<Vec<u8>, Error> {
+    value.mls_encode_to_vec().map_err(failed)
+}

@@ -1,0 +1,289 @@
+//! The decrypted messages of a device.
+
+use std::collections::BTreeMap;
+
+use mls_rs::mls_rs_codec::{self, MlsDecode, MlsEncode, MlsSize};
+use throng_wire::emoji::is_same;
+use throng_wire::limits::{MEMBER_EMOJI_MAX, MESSAGE_EMOJI_MAX};
+use throng_wire::{
+    AttributesRef, ChannelId, Content, Event, EventKind, Reaction, ReactionCount, Seq, ServerTs, UserId,
+};
+
+use crate::device::{Device, encoded};
+use crate::host::{Changes, Error};
+use crate::limits::ROWS_AT_ONCE;
+
+/// Why a device cannot read an event.
+#[derive(Clone, Copy, Debug, PartialEq, Eq, thiserror::Error)]
+pub enum Unreadable {
+    #[error("this device has not got that far yet")]
+    Pending,
+    #[error("it was sent before this device joined")]
+    Earlier,
+    #[error("it was deleted or replaced")]
+    Erased,
+    #[error("this device had lost the keys of the chat")]
+    Lost,
+    #[error("it is damaged")]
+    Damaged,
+    #[error("it comes from a device that its sender's key has not signed")]
+    Untrusted,
+}
+
+/// The kinds of the records that stand for events which could not be read.
+const FAILURES: [(u8, Unreadable); 4] = [
+    (255, Unreadable::Lost),
+    (254, Unreadable::Damaged),
+    (253, Unreadable::Untrusted),
+    (252, Unreadable::Earlier),
+];
+
+/// An event as its sender has written it.
+#[derive(Clone, Debug, PartialEq, Eq)]
+pub struct Decrypted {
+    /// Proven by the signature. Show this user, or check that the event's member number stands for it.
+    pub sender: UserId,
+    pub content: Content,
+}
+
+/// The content of a ciphertext (SPEC W-KEY-3).
+#[derive(Clone, Debug, Default, PartialEq, Eq, MlsSize, MlsEncode, MlsDecode)]
+pub(crate) struct Plaintext {
+    pub(crate) kind: u8,
+    pub(crate) attributes: Vec<u8>,
+    pub(crate) body: Vec<u8>,
+}
+
+impl Plaintext {
+    pub(crate) fn of(content: &Content) -> Self {
+        let attributes = content.attributes.as_ref().as_bytes().to_vec();
+        Self { kind: content.kind.0, attributes, body: content.body.to_vec() }
+    }
+
+    /// A record for an event that could not be read; `None` if the reason goes without saying. That of an edit
+    /// replaces the earlier text.
+    pub(crate) fn of_failure(reason: Unreadable, kind: EventKind) -> Option<Self> {
+        let is_needed =
+            kind == EventKind::EDIT || (kind == EventKind::MESSAGE && reason != Unreadable::Earlier);
+        FAILURES
+            .iter()
+            .find(|(_, other)| is_needed && *other == reason)
+            .map(|&(kind, _)| Self { kind, ..Self::default() })
+    }
+
+    /// Whether it agrees with what the server has acted on, and has the form of its kind.
+    pub(crate) fn fits(&self, event: &Event) -> bool {
+        let (Ok(inner), outer) = (AttributesRef::decode(&self.attributes), event.attributes.as_ref()) else {
+            return false;
+        };
+        (self.kind, inner.target()) == (event.kind.0, outer.target())
+            && (event.kind != EventKind::MESSAGE || inner.thread() == outer.thread())
+            && (event.kind != EventKind::REACTION || self.reaction().is_some())
+    }
+
+    fn reaction(&self) -> Option<Reaction<'_>> {
+        Reaction::decode(&self.body).ok().filter(|_| self.kind == EventKind::REACTION.0)
+    }
+
+    fn failure(&self) -> Option<Unreadable> {
+        FAILURES.iter().find(|(kind, _)| *kind == self.kind).map(|(_, reason)| *reason)
+    }
+}
+
+/// A message or a change of one, in the vault and in the archive (SPEC W-KEY-14).
+#[derive(Clone, Debug, MlsSize, MlsEncode, MlsDecode)]
+pub(crate) struct Record {
+    pub(crate) channel: [u8; 16],
+    /// The message that it is or changes.
+    target: u64,
+    pub(crate) seq: u64,
+    ts: u64,
+    sender: [u8; 16],
+    plaintext: Plaintext,
+}
+
+impl Record {
+    pub(crate) fn new(
+        channel: ChannelId,
+        (seq, ts, target): (Seq, ServerTs, Option<Seq>),
+        sender: UserId,
+        plaintext: Plaintext,
+    ) -> Self {
+        let target = target.unwrap_or(seq).0;
+        Self { channel: channel.0, target, seq: seq.0, ts: ts.0, sender: sender.0, plaintext }
+    }
+
+    fn key(&self, table: u8) -> Vec<u8> {
+        [&prefix(table, ChannelId(self.channel), self.target)[..], &self.seq.to_be_bytes()].concat()
+    }
+
+    fn is(&self, kind: EventKind) -> bool {
+        self.plaintext.kind == kind.0
+    }
+
+    /// Whether this record makes another one of the same message needless.
+    fn replaces(&self, other: &Self) -> bool {
+        // A server that was restored from a backup gives a later message the same number.
+        let succeeds = |one: &Self, two: &Self| one.seq == one.target && one.ts > two.ts;
+        let order = |it: &Self| (it.ts, it.seq, it.plaintext.failure().is_none());
+        match (self.plaintext.reaction(), other.plaintext.reaction()) {
+            _ if succeeds(self, other) || succeeds(other, self) => succeeds(self, other),
+            _ if self.is(EventKind::DELETE) || other.is(EventKind::DELETE) => self.is(EventKind::DELETE),
+            (Some(one), Some(two)) => {
+                order(self) >= order(other) && self.sender == other.sender && is_same(one.emoji, two.emoji)
+            }
+            (None, None) => order(self) >= order(other),
+            _ => false,
+        }
+    }
+
+    pub(crate) fn decrypted(&self) -> Result<Decrypted, Unreadable> {
+        let Plaintext { kind, attributes, body } = &self.plaintext;
+        self.plaintext.failure().map_or(Ok(()), Err)?;
+        let attributes = AttributesRef::decode(attributes).map_err(|_| Unreadable::Damaged)?.into();
+        let content = Content { kind: EventKind(*kind), attributes, body: body.clone().into() };
+        Ok(Decrypted { sender: UserId(self.sender), content })
+    }
+}
+
+pub(crate) const HISTORY: u8 = b'm';
+pub(crate) const UNARCHIVED: u8 = b'a';
+
+fn prefix(table: u8, channel: ChannelId, target: u64) -> Vec<u8> {
+    [&[table], &channel.0[..], &target.to_be_bytes()].concat()
+}
+
+impl Device {
+    /// Adds a record to `changes`, and deletes those that it replaces. The order in which records arrive does not matter.
+    pub(crate) fn record(
+        &self,
+        changes: &mut Changes,
+        record: &Record,
+        is_archived: bool,
+    ) -> Result<(), Error> {
+        let known = self.records(changes, ChannelId(record.channel), record.target)?;
+        let is_reaction = |other: &&Record| other.is(EventKind::REACTION) && other.sender == record.sender;
+        let reactions = known.iter().filter(is_reaction).filter(|other| !record.replaces(other)).count();
+        // Removed reactions have records too.
+        let is_excess = record.is(EventKind::REACTION) && reactions >= 4 * MEMBER_EMOJI_MAX;
+        if is_excess || known.iter().any(|other| other.replaces(record)) {
+            return Ok(());
+        }
+        for other in known.iter().filter(|other| record.replaces(other)) {
+            changes.extend([HISTORY, UNARCHIVED].map(|table| (other.key(table), None)));
+        }
+        if !is_archived && record.plaintext.failure().is_none() {
+            changes.insert(record.key(UNARCHIVED), Some(encoded(record)?));
+        }
+        changes.insert(record.key(HISTORY), Some(encoded(record)?));
+        Ok(())
+    }
+
+    /// Deletes all records of a channel.
+    pub(crate) fn erase(&mut self, channel: ChannelId) -> Result<(), Error> {
+        for prefix in [HISTORY, UNARCHIVED].map(|table| [&[table], &channel.0[..]].concat()) {
+            while let Some(rows) =
+                Some(self.vault.scan(&prefix, &[], ROWS_AT_ONCE)?).filter(|rows| !rows.is_empty())
+            {
+                self.vault.write(rows.into_iter().map(|(key, _)| (key, None)).collect())?;
+            }
+        }
+        Ok(())
+    }
+
+    /// The records of a message as they will be after these changes, oldest first.
+    pub(crate) fn records(
+        &self,
+        changes: &Changes,
+        channel: ChannelId,
+        target: u64,
+    ) -> Result<Vec<Record>, Error> {
+        let prefix = prefix(HISTORY, channel, target);
+        let stored = self.vault.scan(&prefix, &[], usize::MAX)?;
+        let mut rows: BTreeMap<_, _> = stored.iter().map(|(key, value)| (key, Some(value))).collect();
+        let changed = changes.range(prefix.clone()..).take_while(|(key, _)| key.starts_with(&prefix));
+        rows.extend(changed.map(|(key, value)| (key, value.as_ref())));
+        Ok(rows.into_values().filter_map(|row| Record::mls_decode(&mut &row?[..]).ok()).collect())
+    }
+
+    /// The newest content of a message, which is that of an edit if it has one.
+    ///
+    /// # Errors
+    /// [`Error::Vault`].
+    pub fn message(&self, channel: ChannelId, seq: Seq) -> Result<Result<Decrypted, Unreadable>, Error> {
+        self.message_since(channel, seq, ServerTs(0))
+    }
+
+    fn message_since(
+        &self,
+        channel: ChannelId,
+        seq: Seq,
+        since: ServerTs,
+    ) -> Result<Result<Decrypted, Unreadable>, Error> {
+        let records = self.records(&Changes::new(), channel, seq.0)?;
+        Ok(match records.iter().rfind(|record| record.ts >= since.0 && !record.is(EventKind::REACTION)) {
+            Some(record) if record.is(EventKind::DELETE) => Err(Unreadable::Erased),
+            Some(record) => record.decrypted(),
+            None if self.cursor(channel)? < seq.0 => Err(Unreadable::Pending),
+            None => Err(Unreadable::Earlier),
+        })
+    }
+
+    /// The plaintext of a message, edit or reaction, once [`Self::update`] has passed it.
+    ///
+    /// # Errors
+    /// [`Error::Vault`].
+    pub fn reveal(&self, channel: ChannelId, event: &Event) -> Result<Result<Decrypted, Unreadable>, Error> {
+        let Some(target) = event.attributes.as_ref().target() else {
+            return self.message_since(channel, event.seq, event.ts);
+        };
+        let records = self.records(&Changes::new(), channel, target.0)?;
+        let found = records.iter().find(|record| record.seq == event.seq.0);
+        Ok(found.map_or(Err(Unreadable::Erased), Record::decrypted))
+    }
+
+    /// The reactions to a message.
+    ///
+    /// # Errors
+    /// [`Error::Vault`].
+    pub fn reactions(&self, channel: ChannelId, seq: Seq) -> Result<Vec<ReactionCount>, Error> {
+        let mut counts: Vec<ReactionCount> = Vec::new();
+        for record in self.records(&Changes::new(), channel, seq.0)? {
+            let Some(Reaction { is_added: true, emoji }) = record.plaintext.reaction() else { continue };
+            let is_own = record.sender == self.user.0;
+            match counts.iter_mut().find(|count| is_same(&count.emoji, emoji)) {
+                Some(count) => (count.count, count.is_own) = (count.count + 1, count.is_own || is_own),
+                None => counts.push(ReactionCount { emoji: emoji.into(), count: 1, is_own }),
+            }
+        }
+        counts.truncate(MESSAGE_EMOJI_MAX);
+        Ok(counts)
+    }
+
+    /// The newest messages on this device whose text has all of these words, in any case; oldest first.
+    ///
+    /// # Errors
+    /// [`Error::Vault`].
+    pub fn search(
+        &self,
+        channel: ChannelId,
+        words: &str,
+        limit: usize,
+    ) -> Result<Vec<(Seq, Decrypted)>, Error> {
+        let (words, prefix) = (words.to_lowercase(), [&[HISTORY], &channel.0[..]].concat());
+        let (mut found, mut after) = (Vec::new(), Vec::new());
+        loop {
+            let rows = self.vault.scan(&prefix, &after, ROWS_AT_ONCE)?;
+            for record in rows.iter().filter_map(|(_, row)| Record::mls_decode(&mut &row[..]).ok()) {
+                let text = String::from_utf8_lossy(&record.plaintext.body).to_lowercase();
+                if !record.is(EventKind::REACTION) && words.split_whitespace().all(|word| text.contains(word))
+                {
+                    found.extend(record.decrypted().ok().map(|hit| (Seq(record.target), hit)));
+                }
+            }
+            found.drain(..found.len().saturating_sub(limit));
+            let Some((last, _)) = rows.into_iter().next_back() else { return Ok(found) };
+            after = last;
+        }
+    }
+}

@@ -1,0 +1,28 @@
+//! One device's part in end-to-end encryption ([guide](../../../../docs/use/encryption.md), SPEC §22). MLS itself (RFC 9420) is
+//! that of `mls-rs`.
+//!
+//! ```text
+//!   send    ─► is the group up to date? ─ no ─► claim key packages, commit ─► encrypt ─► publish
+//!   update  ─► fetch events ─► follow commits, decrypt ─► vault ─► reveal, search, archive
+//! ```
+//!
+//! A message decrypts only once, so the [`Vault`] is the history. The crate has no sockets, files or timers: a [`Host`] supplies
+//! them. `throng_client::encryption` has one for a real client, and the simulator has another.
+
+mod archive;
+mod chat;
+mod commit;
+mod device;
+mod history;
+mod host;
+mod identity;
+mod limits;
+mod receive;
+mod send;
+mod suite;
+mod trust;
+
+pub use device::{Device, Standing};
+pub use history::{Decrypted, Unreadable};
+pub use host::{Changes, Error, Host, MemoryVault, Vault};
+pub use identity::{Certificate, RecoveryKey};

@@ -1,0 +1,62 @@
+//! The numbers of a device. The TypeScript SDK has the same.
+
+use core::time::Duration;
+
+const DAY: Duration = Duration::from_secs(24 * 3_600);
+
+/// Key packages that a device enrolls, and the stock below which it enrolls new ones.
+pub(crate) const STOCK: usize = 12;
+pub(crate) const STOCK_MIN: u32 = 4;
+
+/// How often the package of last resort is replaced.
+pub(crate) const RESTOCK_EVERY: Duration = DAY.saturating_mul(30);
+
+/// How long a key package is valid. It begins a day early, for clocks that are behind.
+pub(crate) const PACKAGE_LIFE: Duration = DAY.saturating_mul(366);
+pub(crate) const PACKAGE_LEAD: Duration = DAY;
+
+/// Private keys of packages that are kept, because a Welcome may still name them: those of about 20 enrollments.
+pub(crate) const PACKAGES_KEPT: usize = 256;
+
+/// After so many sends, or so long, a sender commits new keys. Receivers skip at most 1,024 deleted messages of a sender.
+pub(crate) const SENDS_PER_KEY_EPOCH: u32 = 250;
+pub(crate) const KEY_LIFE: Duration = DAY.saturating_mul(7);
+
+/// Sends without an answer whose plaintext is kept, in case they were stored.
+pub(crate) const UNCONFIRMED_MAX: usize = 16;
+
+/// Rounds of a send or a commit. Each is lost only to another commit or a change of members.
+pub(crate) const ATTEMPTS_MAX: u32 = 32;
+
+/// A device that wants to send waits so many pauses to be added, before it resets the group.
+pub(crate) const WAITS_MAX: u32 = 6;
+pub(crate) const WAIT: Duration = Duration::from_millis(250);
+
+/// Devices that may all make the same commit wait up to this long for each of them, and in all, so that usually one makes it.
+pub(crate) const SPREAD: Duration = Duration::from_millis(50);
+pub(crate) const SPREAD_MAX: Duration = Duration::from_millis(400);
+
+/// How often a device that others have left out returns without having something to send.
+pub(crate) const RETURN_EVERY: Duration = Duration::from_secs(600);
+
+/// How often one that has lost its keys does. Each time costs a commit, and a member can make it lose them.
+pub(crate) const RESET_EVERY: Duration = Duration::from_secs(30);
+
+/// The width of a tree that holds the devices of the largest group. A wider one only costs time.
+pub(crate) const TREE_WIDTH_MAX: u32 = 1_024;
+
+/// Claims that are on their way at once.
+pub(crate) const CLAIMS_AT_ONCE: usize = 8;
+
+/// Channels whose state stays in memory.
+pub(crate) const CHATS_CACHED: usize = 64;
+
+/// Bytes of records after which a batch of the archive is complete, and the incomplete batches that a reader keeps.
+pub(crate) const BATCH_BYTES: usize = 48 * 1024;
+pub(crate) const OPEN_BATCHES_MAX: usize = 64;
+
+/// Rows that are read from the vault at a time.
+pub(crate) const ROWS_AT_ONCE: usize = 512;
+
+/// The name of a device, in bytes.
+pub(crate) const NAME_MAX: usize = 64;

@@ -1,0 +1,97 @@
+//! Encrypts and sends.
+
+use throng_wire::attributes::{FILES, MENTIONS, SILENT, TARGET, THREAD};
+use throng_wire::{Action, Attributes, ChannelId, Code, Content, EventKind, Seq, ServerTs};
+
+use crate::chat::Chat;
+use crate::device::{Device, encoded};
+use crate::history::{Plaintext, Record};
+use crate::host::Error;
+use crate::limits::{ATTEMPTS_MAX, UNCONFIRMED_MAX};
+
+impl Device {
+    /// Sends a message or a change of one, for the devices that the members have now. Returns its number and time.
+    ///
+    /// # Errors
+    /// [`Error::KeyChanged`], [`Error::NoDevice`] and [`Error::Locked`] if nothing was sent; otherwise see [`Error`].
+    pub async fn send(&mut self, channel: ChannelId, content: Content) -> Result<(Seq, ServerTs), Error> {
+        Action::read(content.kind, content.attributes.as_ref(), &content.body).map_err(Error::Refused)?;
+        if !channel.is_encrypted()
+            || content.attributes.as_ref().files().iter().any(|file| file.key.is_none())
+        {
+            return Err(Error::Refused(Code::UNSUPPORTED));
+        }
+        if matches!(content.kind, EventKind::DELETE | EventKind::PIN) {
+            return self.host.publish(channel, content).await;
+        }
+        let (mut chat, plaintext) = (self.take_chat(channel).await?, self.plaintext(channel, &content)?);
+        let mut sent = Err(Error::Refused(Code::STALE_KEYS));
+        for _ in 0..ATTEMPTS_MAX {
+            if !chat.progress.is_reviewed || chat.progress.pending.is_some() || self.is_worn(&chat) {
+                self.prepare(&mut chat, true).await?;
+            }
+            sent = self.attempt(&mut chat, &content, &plaintext).await;
+            if !matches!(sent, Err(Error::Refused(Code::STALE_KEYS))) {
+                break;
+            }
+            chat.progress.is_reviewed = false;
+        }
+        self.save(&mut chat)?;
+        self.put_chat(chat);
+        sent
+    }
+
+    /// An edit repeats the attributes of its message, because it erases the ciphertext that has them.
+    fn plaintext(&self, channel: ChannelId, content: &Content) -> Result<Plaintext, Error> {
+        let own = content.attributes.as_ref();
+        let Some(target) = own.target().filter(|_| content.kind == EventKind::EDIT) else {
+            return Ok(Plaintext::of(content));
+        };
+        let before =
+            self.message(channel, target)?.map_err(|_| Error::Refused(Code::NO_TARGET))?.content.attributes;
+        let kept = before.as_ref().iter().filter(|(id, _)| own.get(*id).is_none());
+        let attributes = Attributes::new(own.iter().chain(kept)).map_err(|_| Error::Refused(Code::LIMIT))?;
+        Ok(Plaintext::of(&Content { attributes, ..content.clone() }))
+    }
+
+    async fn attempt(
+        &mut self,
+        chat: &mut Chat,
+        content: &Content,
+        plaintext: &Plaintext,
+    ) -> Result<(Seq, ServerTs), Error> {
+        let group = chat.group.as_mut().ok_or(Error::Refused(Code::STALE_KEYS))?;
+        let body = group.encrypt_application_message(&encoded(plaintext)?, Vec::new())?.to_bytes()?;
+        let unconfirmed = &mut chat.progress.unconfirmed;
+        unconfirmed.drain(..unconfirmed.len().saturating_sub(UNCONFIRMED_MAX - 1));
+        unconfirmed.push((body.clone(), plaintext.clone()));
+        chat.progress.sends += 1;
+        self.save(chat)?; // the key of this message must never be used again
+        let sealed = Content { kind: content.kind, attributes: bare(&content.attributes), body: body.into() };
+        let sent = self.host.publish(chat.id, sealed).await;
+        if let Ok((seq, ts)) = sent {
+            let record = Record::new(
+                chat.id,
+                (seq, ts, content.attributes.as_ref().target()),
+                self.user,
+                plaintext.clone(),
+            );
+            self.record(&mut chat.changes, &record, false)?;
+        }
+        if matches!(sent, Ok(_) | Err(Error::Refused(Code::STALE_KEYS))) {
+            chat.progress.unconfirmed.pop();
+        }
+        sent
+    }
+}
+
+/// The attributes that servers act on (SPEC W-KEY-3).
+fn bare(attributes: &Attributes) -> Attributes {
+    let blobs: Vec<u8> = attributes.as_ref().blobs().flat_map(|blob| blob.0.into_iter().chain([0])).collect();
+    let kept = attributes.as_ref().iter().filter_map(|(id, value)| match id {
+        TARGET | THREAD | MENTIONS | SILENT => Some((id, value)),
+        FILES => Some((id, &blobs[..])),
+        _ => None,
+    });
+    Attributes::new(kept).expect("a part of valid attributes is valid")
+}

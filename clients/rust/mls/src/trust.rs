@@ -1,0 +1,104 @@
+//! The keys of other users. The first one seen is trusted, and a change needs the user's consent.
+
+use mls_rs::mls_rs_codec::{self, MlsDecode, MlsEncode, MlsSize};
+use throng_wire::frame::{Devices, Open};
+use throng_wire::{ChannelId, Code, UserId};
+
+use crate::device::{Device, encoded};
+use crate::host::Error;
+use crate::identity::{self, Certificate};
+
+#[derive(Clone, Copy, PartialEq, Eq, MlsSize, MlsEncode, MlsDecode)]
+pub(crate) struct Trust {
+    pub(crate) key: [u8; 32],
+    /// The key that the server lists instead.
+    pub(crate) offered: Option<[u8; 32]>,
+}
+
+fn key_of(user: UserId) -> Vec<u8> {
+    [b"u", &user.0[..]].concat()
+}
+
+impl Device {
+    /// Opens the encrypted channel that two users have next to their plain one.
+    ///
+    /// # Errors
+    /// See [`Error`].
+    pub async fn open_direct(&mut self, peer: UserId) -> Result<ChannelId, Error> {
+        let channel = self.ask(Open { peer, is_encrypted: true }).await?.channel;
+        if !channel.is_encrypted() || !channel.is_direct() {
+            return Err(Error::Refused(Code::PROTOCOL));
+        }
+        self.pin_peer(channel, peer).map(|()| channel)
+    }
+
+    /// Remembers the other user of a direct channel, and fails if it had another one (SPEC W-KEY-9).
+    pub(crate) fn pin_peer(&mut self, channel: ChannelId, peer: UserId) -> Result<(), Error> {
+        let key = [b"p", &channel.0[..]].concat();
+        match self.get::<[u8; 16]>(&key)? {
+            Some(pinned) => (pinned == peer.0).then_some(()).ok_or(Error::Refused(Code::PROTOCOL)),
+            None => Ok(self.vault.write([(key, Some(peer.0.to_vec()))].into())?),
+        }
+    }
+
+    pub(crate) fn trust_in(&self, user: UserId) -> Result<Option<Trust>, Error> {
+        match user == self.user {
+            true => Ok(Some(Trust { key: self.mls()?.certificate.user_key, offered: None })),
+            false => self.get(&key_of(user)),
+        }
+    }
+
+    /// Takes the key that the server lists for a user. A change back is a change too: others may have written in between.
+    pub(crate) fn note_key(&mut self, user: UserId, listed: &[u8]) -> Result<Option<Trust>, Error> {
+        let (before, listed) = (self.trust_in(user)?, <[u8; 32]>::try_from(listed).ok());
+        let Some(key) = before.map(|trust| trust.key).or(listed) else { return Ok(None) };
+        let offered = before.and_then(|trust| trust.offered);
+        let trust =
+            Trust { key, offered: listed.filter(|listed| *listed != key || offered.is_some()).or(offered) };
+        if before != Some(trust) && user != self.user {
+            self.vault.write([(key_of(user), Some(encoded(&trust)?))].into())?;
+        }
+        Ok(Some(trust))
+    }
+
+    /// Whether a device's messages count as its user's. Those under a changed key do, because the change is shown.
+    pub(crate) async fn is_trusted(&mut self, sender: &Certificate) -> Result<bool, Error> {
+        let covers = |trust: Trust| trust.key == sender.user_key || trust.offered == Some(sender.user_key);
+        if self.trust_in(sender.user)?.is_some_and(covers) {
+            return Ok(true);
+        }
+        let listed = self.ask(Devices { user: sender.user }).await?.user_key;
+        Ok(self.note_key(sender.user, &listed)?.is_some_and(covers))
+    }
+
+    /// Whether the server lists another key for a user than the one that this device trusts.
+    ///
+    /// # Errors
+    /// [`Error::Vault`] or [`Error::Locked`].
+    pub fn has_changed(&self, user: UserId) -> Result<bool, Error> {
+        Ok(self.trust_in(user)?.is_some_and(|trust| trust.offered.is_some()))
+    }
+
+    /// Accepts the changed key of a user. Compare [`Self::code`] first.
+    ///
+    /// # Errors
+    /// [`Error::Vault`] or [`Error::Locked`].
+    pub fn trust(&mut self, user: UserId) -> Result<(), Error> {
+        let Some(key) = self.trust_in(user)?.and_then(|trust| trust.offered) else { return Ok(()) };
+        Ok(self.vault.write([(key_of(user), Some(encoded(&Trust { key, offered: None })?))].into())?)
+    }
+
+    /// The 60 digits that this user and another one both see, unless one of them has a forged key. After a change, they are
+    /// those of the new key.
+    ///
+    /// # Errors
+    /// [`Error::Refused`] with [`Code::NOT_FOUND`] if the other user has no key.
+    pub async fn code(&mut self, user: UserId) -> Result<String, Error> {
+        let listed = self.ask(Devices { user }).await?.user_key;
+        let trust = self.note_key(user, &listed)?.ok_or(Error::Refused(Code::NOT_FOUND))?;
+        identity::code([
+            (self.user, self.mls()?.certificate.user_key),
+            (user, trust.offered.unwrap_or(trust.key)),
+        ])
+    }
+}

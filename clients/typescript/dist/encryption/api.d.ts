@@ -1,0 +1,68 @@
+/** The public types of end-to-end encryption. */
+import type { Channel, ChannelId, UserId, View } from "../api.js";
+import type { SearchHit } from "../search.js";
+export interface KeyState {
+    /**
+     * `new`: the user has no key yet, so call `setUp`. `locked`: the user has one and this device is not enrolled under it, so call
+     * `recover`. `unsupported`: the runtime lacks Ed25519 or X25519, or the page is not served over https.
+     */
+    readonly standing: "new" | "locked" | "ready" | "unsupported";
+    /** The channels whose sends wait for a user: for a first device, for this one, or for the `trust` in a changed key. */
+    readonly waiting: ReadonlyMap<ChannelId, UserId>;
+    /** Users for whom the server lists another key than the one that this device trusts. */
+    readonly changed: readonly UserId[];
+    /** Users for whom the server has listed a device that their key has not signed, since this client began. It was left out. */
+    readonly refused: readonly UserId[];
+}
+export interface Safety {
+    /** 60 digits in groups of five. Both users see the same ones, unless someone stands between them. */
+    readonly code: string;
+    /** Whether `trust` was called with this code as compared. */
+    readonly isVerified: boolean;
+    /** The names of the user's devices. */
+    readonly devices: readonly string[];
+}
+/** The keys of this device. The snapshot is undefined until they are loaded. All methods reject with a ThrongError. */
+export interface Keys extends View<KeyState | undefined> {
+    /** Loads the keys. The client does so by itself if the user has an encrypted channel. */
+    load(): Promise<void>;
+    /**
+     * Gives the user a key, enrolls this device under a name that others see, and returns the recovery key, which is stored nowhere.
+     * Rejects with `conflict` if the user has a key. With `replaces` it does not: the other devices are then locked, the archive
+     * has only what this device adds, and other users are warned.
+     */
+    setUp(deviceName: string, options?: {
+        replaces?: boolean;
+    }): Promise<string>;
+    /** Enrolls this device, and loads the archived history. Rejects with `wrong_key`. Repeat it to load what was archived later. */
+    recover(recoveryKey: string, deviceName: string): Promise<void>;
+    /** Like `client.open`, for the encrypted chat that two users have next to their plain one. */
+    open(user: UserId): Promise<Channel>;
+    /** Like `client.create`, for an encrypted group. `add` lets it grow to 250 members. */
+    create(members: readonly UserId[]): Promise<Channel>;
+    /** Rejects with `not_found` if the user has no key. After a change, the code is that of the new key. */
+    safety(user: UserId): Promise<Safety>;
+    /** Accepts the key with this code, which lets waiting sends go. Rejects with `conflict` if it has changed again. */
+    trust(user: UserId, code: string, options?: {
+        isCompared?: boolean;
+    }): Promise<void>;
+    /** The newest 50 messages on this device whose text or file names have all of these words, in any case and with any accents. */
+    search(words: string, only?: {
+        channel?: ChannelId | undefined;
+        sender?: UserId | undefined;
+    }): Promise<readonly SearchHit[]>;
+    /** Whose devices have the keys of a channel. Unlike its members, this does not come from the server. */
+    readers(channel: ChannelId): Promise<readonly UserId[]>;
+    /** The texts that are not sent, which `deleteKeys` would delete. It also works when the login has ended. */
+    unsent(): Promise<readonly {
+        readonly channel: ChannelId;
+        readonly text: string;
+    }[]>;
+    /** Who has reacted to a message, and with what. */
+    reactors(channel: ChannelId, seq: number): Promise<readonly {
+        readonly user: UserId;
+        readonly emoji: readonly string[];
+    }[]>;
+    /** Adds the newest messages to the archive, as the client does after 20 s. Call it before a device ends for good. */
+    archive(): Promise<void>;
+}

@@ -1,0 +1,92 @@
+/** The history of a user at the server, for new devices (SPEC W-KEY-14). Devices have only the public key. */
+
+import type { CiphersuiteImpl as Suite } from "ts-mls";
+import { Reader, Writer, fromHex, toHex } from "../wire/bytes.js";
+import type { Device } from "./device.js";
+import { readPlaintext, writePlaintext, type Entry } from "./history.js";
+import { derive } from "./identity.js";
+import { BATCH_BYTES, OPEN_BATCHES_MAX, PIECE_BYTES, ROWS_AT_ONCE } from "./limits.js";
+import { joined } from "./suite.js";
+import type { Changes } from "./vault.js";
+
+/** A segment begins with the encapsulated key of its batch, its index, and the number of segments. */
+const ENC = 32;
+const PART = PIECE_BYTES - ENC - 2;
+
+export interface ArchiveKey {
+  readonly publicKey: Uint8Array;
+  /** A secret, so that the server cannot add records. */
+  readonly info: Uint8Array;
+}
+
+export async function archiveKeyOf(suite: Suite, recoveryKey: string, user: string) {
+  const { publicKey, privateKey } = await suite.hpke.deriveKeyPair(await derive(suite, recoveryKey, user, "throng archive key"));
+  const info = await derive(suite, recoveryKey, user, "throng archive info");
+  return [{ publicKey: await suite.hpke.exportPublicKey(publicKey), info }, privateKey] as const;
+}
+
+function writeEntry(channel: string, entry: Entry): Uint8Array {
+  const head = new Writer();
+  head.put(fromHex(channel, 16));
+  for (const number of [entry.target, entry.seq, entry.ts]) head.uint(8, number);
+  head.put(fromHex(entry.sender, 16));
+  return joined(head.done(), writePlaintext(entry));
+}
+
+/** Adds what this device has decrypted since the last call. */
+export async function archive({ own, suite: { hpke }, vault, history, ask }: Device): Promise<void> {
+  history.hasNews = false;
+  for (;;) {
+    const [records, done] = [[] as Uint8Array[], new Map() as Changes];
+    let bytes = 0;
+    for (const [key, entry] of await vault.scan<Entry>("a/", undefined, ROWS_AT_ONCE)) {
+      if (bytes >= BATCH_BYTES) break;
+      records.push(writeEntry(key.split("/")[1]!, entry));
+      bytes += records.at(-1)!.length;
+      done.set(key, undefined);
+    }
+    if (!own || !done.size) return;
+    const { enc, ct } = await hpke.seal(await hpke.importPublicKey(own.archive.publicKey), joined(...records), own.archive.info);
+    const count = Math.ceil(ct.length / PART);
+    for (let index = 0; index < count; index++) {
+      await ask("ARCHIVE", { segment: joined(enc, [index, count], ct.subarray(index * PART, (index + 1) * PART)) });
+    }
+    await vault.write(done);
+  }
+}
+
+/** Reads the archive, and pauses whenever it is at the end. Batches that are incomplete, or are for an earlier key, are skipped. */
+export async function* restore({ user, suite, vault, history, ask }: Device, recoveryKey: string): AsyncGenerator<void> {
+  const [{ info }, secret] = await archiveKeyOf(suite, recoveryKey, user);
+  const open = new Map<string, Uint8Array[]>();
+  const newest = new Map<string, number>();
+  for (let from = 0; ; ) {
+    const { next, segments } = await ask("READ_ARCHIVE", { from });
+    for (const segment of segments.filter(({ length }) => length > ENC + 2)) {
+      const enc = segment.slice(0, ENC);
+      const parts = open.get(toHex(enc)) ?? [];
+      parts[segment[ENC]!] = segment.subarray(ENC + 2);
+      open.set(toHex(enc), parts);
+      if (open.size > OPEN_BATCHES_MAX) open.delete(open.keys().next().value!);
+      const present = parts.filter(Boolean);
+      if (present.length < segment[ENC + 1]!) continue;
+      open.delete(toHex(enc));
+      const batch = new Reader(await suite.hpke.open(secret, enc, joined(...present), info).catch(() => new Uint8Array()));
+      const [records, changes] = [[...recordsIn(batch)], new Map()];
+      await Promise.all(records.map(([channel, entry]) => history.add(changes, channel, entry, true)));
+      for (const [channel, { seq }] of records) if (seq > (newest.get(channel) ?? 0)) changes.set(`r/${channel}`, (newest.set(channel, seq), seq));
+      await vault.write(changes);
+    }
+    if (segments.length && next > from) from = next;
+    else yield;
+  }
+}
+
+function* recordsIn(batch: Reader): Generator<[channel: string, entry: Entry]> {
+  const id = () => toHex(batch.take(16));
+  try {
+    while (batch.left) yield [id(), { target: batch.uint(8), seq: batch.uint(8), ts: batch.uint(8), sender: id(), ...readPlaintext(batch) }];
+  } catch {
+    // The rest of the batch has another form.
+  }
+}

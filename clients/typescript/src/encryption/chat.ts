@@ -1,0 +1,261 @@
+/** What a device knows of one encrypted channel. It follows the events: applies their commits, and decrypts their messages. */
+
+import type { SendOutcome, ThrongError, Unreadable } from "../api.js";
+import { numberIn } from "../changes.js";
+import { failure, thrown, type Failure } from "../errors.js";
+import type { Wired } from "../timeline.js";
+import { Reader } from "../wire/bytes.js";
+import type { Attributes, Fields } from "../wire/frames.js";
+import { Attribute, Freshness, Kind } from "../wire/values.js";
+import type { Device } from "./device.js";
+import { keyEpochOf, ratchetsOf, read, restOf, type Group } from "./group.js";
+import { EMPTY, NOBODY, plaintextOf, type Entry, type Plaintext } from "./history.js";
+import { keyIdOf } from "./identity.js";
+import { OUTCOMES_MAX, PIECES_MAX, PIECE_BYTES } from "./limits.js";
+import { isSame, joined } from "./suite.js";
+import type { Changes } from "./vault.js";
+
+/** Why a device is not in the group: it has never been, a commit has left it out, or it could not follow. */
+type Absence = "new" | "removed" | "lost";
+
+/** A commit that may have been stored. It is repeated until its key epoch has ended. */
+export interface Pending {
+  readonly id: number;
+  readonly changes: number;
+  readonly added: number[];
+  readonly commit: Uint8Array;
+  readonly welcome: Uint8Array;
+  /** The group after it. */
+  readonly next: readonly [rest: Uint8Array, ratchets: Uint8Array];
+}
+
+export interface Progress {
+  /** The key of the device that this is about. */
+  readonly signatureKey: string;
+  /** The last event that was handled, and the epoch of the server's history; 0 before the server has named it. */
+  cursor: number;
+  history: number;
+  keyEpoch: number;
+  absence: Absence;
+  /** Whether the leaves are known to be the devices of the members. */
+  isReviewed?: boolean;
+  /** Whether an event suggests that the group needs a commit. */
+  isDue?: boolean;
+  /** Whether a member has left since the last review. It may have put other leaves into the group before. */
+  hasLostMember?: boolean;
+  /** Own sends in this key epoch. */
+  sends: number;
+  /** When the device got its keys in the group; 0 if it needs new ones before it sends. */
+  keyed: number;
+  /** When it last came back after it was left out. */
+  returned: number;
+  pending?: Pending | undefined;
+}
+
+/** A message, edit or reaction that the server has not stored. */
+export interface Unsent extends Plaintext {
+  readonly key: string;
+  readonly time: number;
+  /** Its ciphertext, the attributes in that, and the key under which the engine sends it. A sender cannot decrypt its own messages. */
+  attempt?: { readonly key: string; readonly body: Uint8Array; readonly attributes: Attributes } | undefined;
+  outcome?: { readonly outcome: "rejected" | "unknown"; readonly error: Failure } | undefined;
+}
+
+export interface Outbox {
+  unsent: Unsent[];
+  outcomes: [key: string, outcome: SendOutcome][];
+}
+
+/** An epoch of the history that no server has. A cursor with it gets RESET. */
+const UNKNOWN = Number.MAX_SAFE_INTEGER;
+
+export class Chat {
+  progress: Progress | undefined;
+  group: Group | undefined;
+  outbox: Outbox = { unsent: [], outcomes: [] };
+  /** The rows that are written together with the state. */
+  readonly changes: Changes = new Map();
+  /** The group whose epoch is in the vault. */
+  #saved: Group["groupContext"] | undefined;
+  #isLoaded = false;
+  /** Learns that a send has ended. */
+  onOutcome = (_key: string, _outcome: SendOutcome): void => {};
+
+  constructor(readonly device: Device, readonly id: string) {}
+
+  /** Reads the state from the vault, or begins at the server. All other methods need it. */
+  async load(): Promise<Progress> {
+    const { device, id } = this;
+    if (!this.#isLoaded) {
+      const [[progress, ratchets] = [], rest] = await device.vault.get<[[Progress, Uint8Array?], Uint8Array]>(`c/${id}`, `g/${id}`);
+      [this.progress, this.group, this.#isLoaded] = [progress, rest && ratchets && device.mls.load(rest, ratchets), true];
+      this.#saved = this.group?.groupContext;
+      if (ratchets && !this.group) this.leave("lost");
+    }
+    return this.progress?.signatureKey === device.certificate.signatureKey ? this.progress : this.#begin();
+  }
+
+  /** Frees the group, if the vault has all of it. */
+  unload(): void {
+    if (!this.changes.size) [this.group, this.#isLoaded] = [undefined, false];
+  }
+
+  /** Makes the chat count as unread, so that it is loaded again. */
+  forget(): void {
+    if (this.progress) this.progress.cursor = -1;
+  }
+
+  /** Begins before the first commit that has added this device, or else at the head. Where the archive ends earlier, it begins there. */
+  async #begin(): Promise<Progress> {
+    const { certificate } = this.device;
+    const { firstSeq, firstEpoch, head, keyEpoch } = await this.device.ask("KEYS", { channel: this.id, key: keyIdOf(certificate) });
+    const place = firstSeq ? { cursor: firstSeq - 1, keyEpoch: firstEpoch } : { cursor: head, keyEpoch };
+    const [restored = Infinity] = await this.device.vault.get<[number]>(`r/${this.id}`);
+    [this.group, place.cursor] = [undefined, Math.min(place.cursor, restored)];
+    this.changes.set(`r/${this.id}`, undefined);
+    return (this.progress = { signatureKey: certificate.signatureKey, ...place, history: 0, absence: "new", sends: 0, keyed: 0, returned: 0 });
+  }
+
+  /** Writes the state, and what was decrypted with it, in one transaction. */
+  async save(isStrict = false): Promise<void> {
+    const { id, group, changes } = this;
+    changes.set(`c/${id}`, [this.progress, group && ratchetsOf(group)]);
+    if (group?.groupContext !== this.#saved) changes.set(`g/${id}`, group && restOf(group));
+    if (changes.has("d")) changes.set("d", this.device.own);
+    const written = new Map(changes);
+    await this.device.vault.write(written, isStrict);
+    for (const [key, value] of written) if (changes.get(key) === value) changes.delete(key);
+    this.#saved = group?.groupContext;
+  }
+
+  leave(absence: Absence): void {
+    this.group = undefined;
+    Object.assign(this.progress!, { absence, isDue: true });
+  }
+
+  /** Handles all events up to the head. */
+  async catchUp(): Promise<void> {
+    for (;;) {
+      const { cursor: after, history } = this.progress!;
+      const fields = { channel: this.id, after, epoch: history || UNKNOWN, limit: 200, current: false };
+      const page = await this.device.ask("FETCH", { ...fields, freshness: Freshness.Linearizable });
+      if (page.name === "RESET") {
+        await this.#skip(page);
+        continue;
+      }
+      for (const [at, event] of page.events.entries()) await this.handle({ ...event, seq: page.first + at });
+      await this.save();
+      if (!page.events.length || this.progress!.cursor >= page.head) return;
+    }
+  }
+
+  /** Continues at the floor, or begins again if the server was restored from a backup. */
+  async #skip({ epoch: history, floor = 0 }: Fields<"RESET">): Promise<void> {
+    const before = { ...this.progress! };
+    if (before.history && before.history !== history) {
+      await this.device.enrollAfterRestore(history!);
+      await this.#begin();
+    }
+    const progress = this.progress!;
+    progress.isDue ||= floor - 1 > progress.cursor;
+    Object.assign(progress, { cursor: Math.max(progress.cursor, floor - 1), history });
+    if (progress.cursor === before.cursor && history === before.history) throw thrown(failure("protocol", "RESET leads nowhere"));
+  }
+
+  /** Takes the event after the cursor. */
+  async handle(event: Wired): Promise<void> {
+    const { kind, seq, ts, body } = event;
+    const progress = this.progress!;
+    const record = (found: Omit<Entry, "target" | "seq" | "ts">) =>
+      this.device.history.add(this.changes, this.id, { ...found, target: numberIn(event.attributes, Attribute.Target) ?? seq, seq, ts });
+    const { privateMessage } = read(body, "mls_private_message") ?? {};
+    const keyEpoch = privateMessage && keyEpochOf(this.id, privateMessage);
+    if (kind === Kind.Left) progress.hasLostMember = true;
+    if (kind === Kind.Closed) this.group = void (await this.device.history.erase(this.id));
+    else if (kind === Kind.Commit) await this.advance(new Reader(body).varint());
+    else if (kind === Kind.Joined || kind === Kind.Left || kind === Kind.Devices) Object.assign(progress, { isDue: true, isReviewed: false });
+    else if (kind === Kind.Delete) await record({ kind, sender: NOBODY, ...EMPTY });
+    else if (keyEpoch !== undefined && [Kind.Message, Kind.Edit, Kind.Reaction].includes(kind)) {
+      await this.advance(keyEpoch);
+      const own = this.outbox.unsent.find(({ attempt }) => attempt && isSame(attempt.body, body));
+      const isRecorded = this.outbox.outcomes.some(([, it]) => it.outcome === "stored" && it.seq === seq && it.time === ts);
+      const found = own ? await this.finish(own, { outcome: "stored", seq, time: ts }) : !isRecorded && (await this.#decrypt(event));
+      if (typeof found === "object") {
+        await record(found.content);
+        this.group = found.next;
+      } else if (found && kind !== Kind.Reaction) await record({ kind, sender: NOBODY, ...EMPTY, failure: found });
+    }
+    progress.cursor = seq;
+  }
+
+  /** Undefined if the message was sent before this device joined. For an edit that needs a record, which replaces the earlier text. */
+  async #decrypt(event: Wired): Promise<{ next: Group; content: Plaintext & { sender: string } } | Unreadable | undefined> {
+    const { device, group } = this;
+    if (!group) return this.progress!.absence === "lost" ? "lost" : event.kind === Kind.Edit ? "earlier" : undefined;
+    const opened = await device.mls.decrypt(group, event.body);
+    const plaintext = opened && plaintextOf(opened.plaintext, event);
+    if (!plaintext) return "damaged"; // or this device's own, whose record is there and stays
+    const { next, sender } = opened;
+    return (await device.isTrusted(sender)) ? { next, content: { ...plaintext, sender: sender.user } } : "untrusted";
+  }
+
+  /** Ends a send. A message that has failed stays in the outbox, until the user discards it. */
+  async finish(unsent: Unsent, outcome: SendOutcome): Promise<undefined> {
+    const { device, outbox, changes, id } = this;
+    const [{ key, kind, body }, { attributes }] = [unsent, unsent.attempt ?? unsent];
+    if (outcome.outcome === "stored") {
+      const { seq, time: ts } = outcome;
+      const target = numberIn(attributes, Attribute.Target) ?? seq;
+      await device.history.add(changes, id, { kind, attributes, body, key, sender: device.user, target, seq, ts });
+    } else unsent.outcome = outcome;
+    if (outcome.outcome === "stored" || kind !== Kind.Message) outbox.unsent = outbox.unsent.filter((other) => other !== unsent);
+    outbox.outcomes = [...outbox.outcomes.filter(([other]) => other !== key).slice(1 - OUTCOMES_MAX), [key, outcome]];
+    changes.set(`o/${id}`, outbox);
+    this.onOutcome(key, outcome);
+  }
+
+  /** Applies the commits up to a key epoch. All earlier messages must have been handled. */
+  async advance(to: number): Promise<void> {
+    const [{ device: { ask }, id: channel }, progress] = [this, this.progress!];
+    while (progress.keyEpoch < to) {
+      const { keyEpoch } = progress;
+      try {
+        await this.#apply((piece) => ask("READ_COMMIT", { channel, keyEpoch, piece }));
+        progress.keyEpoch++;
+      } catch (error) {
+        const isGone = (error as ThrongError).code === "no_target";
+        const { oldest } = isGone ? await ask("KEYS", { channel, key: 0 }) : { oldest: 0 };
+        if (oldest <= keyEpoch) throw error;
+        this.leave("lost");
+        progress.keyEpoch = oldest;
+      }
+      Object.assign(progress, { pending: undefined, sends: 0, isReviewed: false });
+    }
+  }
+
+  async #apply(piece: (number: number) => Promise<Fields<"COMMIT_PIECE">>): Promise<void> {
+    const [{ device, group }, progress] = [this, this.progress!];
+    const { id, pieces, commitBytes, added, data: first } = await piece(0);
+    const { pending } = progress;
+    if (pending?.id === id) {
+      this.group = device.mls.load(...pending.next);
+      if (!pending.added.length || !pending.commit.length) progress.keyed = Date.now();
+      return;
+    }
+    const isAdded = added.includes(keyIdOf(device.certificate));
+    if (!isAdded && !group) return;
+    const needed = Math.min(isAdded ? pieces : Math.ceil(commitBytes / PIECE_BYTES), PIECES_MAX);
+    const others = await Promise.all(Array.from({ length: needed - 1 }, (_, at) => piece(at + 1)));
+    const data = joined(first, ...others.map(({ data }) => data));
+    const [welcomed, used] = (isAdded && (await device.mls.join(data.slice(commitBytes), device.own!.packages))) || [];
+    if (welcomed && used && keyEpochOf(this.id, welcomed.groupContext) === progress.keyEpoch + 1) {
+      // Other groups have the same keys of last resort.
+      [this.group, progress.keyed] = [welcomed, used.isLastResort ? 0 : Date.now()];
+      if (!used.isLastResort) device.spend(this.changes, used);
+      return;
+    }
+    const next = group && commitBytes ? await device.mls.follow(group, data.slice(0, commitBytes)) : "removed";
+    if (typeof next === "object") this.group = next;
+    else this.leave(next && !isAdded ? "removed" : "lost");
+  }
+}

@@ -1,0 +1,180 @@
+/** A device: its keys, its entry at the server, and the keys of other users. The first one seen is trusted. */
+
+import type { CiphersuiteImpl as Suite } from "ts-mls";
+import { failure, thrown } from "../errors.js";
+import { toHex } from "../wire/bytes.js";
+import type { Answer, Request, RequestName } from "../wire/frames.js";
+import { archiveKeyOf, type ArchiveKey } from "./archive.js";
+import { Mls, read, type Package } from "./group.js";
+import { History } from "./history.js";
+import { certificateOf, certify, isSameDevice, wrongKey, type Certificate, type Leaf } from "./identity.js";
+import { PACKAGES_KEPT, RESTOCK_MS, STOCK, STOCK_MIN } from "./limits.js";
+import { publicKeyOf, randomBytes } from "./suite.js";
+import type { Changes, Vault } from "./vault.js";
+
+export type Ask = <N extends RequestName>(name: N, fields: Request<N>) => Promise<Answer<N>>;
+
+/** The row of the device. */
+export interface Own extends Leaf {
+  readonly seed: Uint8Array;
+  readonly archive: ArchiveKey;
+  /** The time of the last ENROLL; 0 until it is confirmed. */
+  stocked: number;
+  batch: number;
+  /** The epoch of the server's history for which it has enrolled again. */
+  history?: number;
+  /** Set until it has read the archive. */
+  isRestoring?: boolean;
+  /** Oldest first. */
+  packages: (Package & { readonly isLastResort: boolean })[];
+}
+
+export interface Trust {
+  readonly key: string;
+  /** The key that the server lists instead. */
+  readonly offered?: string | undefined;
+  readonly isCompared?: boolean | undefined;
+}
+
+export const isDirect = (channel: string): boolean => channel >= "8";
+
+/** An error that sends wait out. `user` is who they wait for. */
+export const held = (code: "locked" | "key_changed" | "no_device", user?: string) =>
+  Object.assign(thrown(failure(code, code === "locked" ? "call keys.setUp() or keys.recover() first" : "nothing can be sent yet")), { isHeld: true, user });
+
+export class Device {
+  own: Own | undefined;
+  readonly mls: Mls;
+  readonly history: History;
+  readonly trusted = new Map<string, Trust>();
+  /** Users for whom the server has listed a device without a valid certificate. */
+  readonly refused = new Set<string>();
+  /** A user key whose recovery key may not have reached the user. */
+  unseen: string | undefined;
+  /** The other users of direct channels. */
+  readonly #peers = new Map<string, string>();
+  #enrolling: Promise<void> | undefined;
+
+  constructor(readonly user: string, readonly suite: Suite, readonly vault: Vault, readonly ask: Ask) {
+    this.mls = new Mls(suite);
+    this.history = new History(vault);
+  }
+
+  async load(): Promise<void> {
+    [this.own, this.unseen] = await this.vault.get<[Own, string]>("d", "n");
+    for (const [key, trust] of await this.vault.scan<Trust>("u/")) this.trusted.set(key.slice(2), trust);
+  }
+
+  /** What the other members see of this device. */
+  get certificate(): Certificate {
+    if (!this.own) throw held("locked");
+    return certificateOf(this.own);
+  }
+
+  /** Compares the device with its entry at the server, and enrolls new key packages if they are due. */
+  async standing(): Promise<"new" | "locked" | "ready"> {
+    const { userKey, devices } = await this.ask("DEVICES", { user: this.user });
+    if (this.unseen && (!userKey.length || toHex(userKey) === this.unseen)) return "new";
+    if (!this.own || this.own.isRestoring || (userKey.length && toHex(userKey) !== this.certificate.userKey)) return userKey.length ? "locked" : "new";
+    const listed = devices.findLast((device) => {
+      const leaf = read(device.package, "mls_key_package")?.keyPackage.leafNode;
+      return leaf && isSameDevice(certificateOf(leaf), this.certificate);
+    });
+    if (!listed || listed.stock < STOCK_MIN || Date.now() >= this.own.stocked + RESTOCK_MS) await this.enroll();
+    return "ready";
+  }
+
+  /** Enrolls under a recovery key, which must be the user's unless it is a new one. */
+  async begin(recoveryKey: string, name: string, isNew: boolean, replaces = false): Promise<void> {
+    const { suite, user } = this;
+    const seed = randomBytes(32);
+    const signaturePublicKey = await publicKeyOf(seed);
+    const credential = { credentialType: "basic", identity: await certify(suite, recoveryKey, user, signaturePublicKey, name) } as const;
+    const { userKey } = certificateOf({ credential, signaturePublicKey });
+    const listed = toHex((await this.ask("DEVICES", { user })).userKey);
+    if (listed !== userKey && !isNew) throw wrongKey();
+    replaces ||= isNew && listed === this.unseen;
+    if (listed !== userKey && listed && !replaces) throw thrown(failure("conflict", "the user has a key: recover it, or pass `replaces`", "give up"));
+    await this.#setUnseen(isNew ? userKey : undefined);
+    if (isNew) await this.history.archiveAgain();
+    const before = this.own;
+    if (!before || this.certificate.userKey !== userKey) {
+      const [archive] = await archiveKeyOf(suite, recoveryKey, user);
+      this.own = { seed, credential, signaturePublicKey, archive, stocked: 0, batch: 0, isRestoring: !isNew, packages: [] };
+    }
+    await this.enroll(replaces).catch(async (error) => {
+      // No one has seen the new recovery key, so the next check must not enroll under it.
+      if (isNew) await this.vault.write(new Map([["d", (this.own = before)]]), true);
+      throw error;
+    });
+    await this.#setUnseen(undefined);
+  }
+
+  async #setUnseen(userKey: string | undefined): Promise<void> {
+    await this.vault.write(new Map([["n", (this.unseen = userKey)]]), true);
+  }
+
+  /** The restored stock has packages whose private keys are gone. Every chat notices that, and one enrollment is enough. */
+  async enrollAfterRestore(history: number): Promise<void> {
+    const own = this.own!;
+    if (own.history === history) return;
+    await (this.#enrolling ??= this.enroll().finally(() => (this.#enrolling = undefined)));
+    own.history = history;
+    await this.vault.write(new Map([["d", this.own]]));
+  }
+
+  /** Makes new key packages. Their private keys are on disk before anyone can claim them. */
+  async enroll(replaces = false): Promise<void> {
+    const own = this.own!;
+    const made = await Promise.all(Array.from({ length: STOCK + 1 }, () => this.mls.newPackage(own, own.seed)));
+    own.packages = [...own.packages, ...made.map((one, at) => ({ ...one, isLastResort: !at }))].slice(-PACKAGES_KEPT);
+    const batch = (own.batch = Math.max(Date.now(), own.batch + 1));
+    own.stocked = 0;
+    await this.vault.write(new Map([["d", own]]), true);
+    const [lastResort, ...packages] = made.map(({ bytes }) => bytes);
+    await this.ask("ENROLL", { replaces, batch, lastResort: lastResort!, packages });
+    own.stocked = Date.now();
+    await this.vault.write(new Map([["d", this.own]]));
+  }
+
+  /** Forgets the private keys of a package that was used. */
+  spend(changes: Changes, used: Package): void {
+    this.own!.packages = this.own!.packages.filter((other) => other !== used);
+    changes.set("d", this.own);
+  }
+
+  /** Remembers the other user of a direct channel, and rejects if it had another one (SPEC W-KEY-9). */
+  async pinPeer(channel: string, peer: string): Promise<void> {
+    if (!this.#peers.has(channel)) {
+      const [stored] = await this.vault.get<[string]>(`p/${channel}`);
+      if (!this.#peers.has(channel)) this.#peers.set(channel, stored ?? peer);
+      if (!stored) await this.vault.write(new Map([[`p/${channel}`, this.#peers.get(channel)]]));
+    }
+    if (this.#peers.get(channel) !== peer) throw thrown(failure("protocol", "the server names a third user in a direct chat", "give up"));
+  }
+
+  trustIn(user: string): Trust | undefined {
+    return user === this.user ? { key: this.certificate.userKey } : this.trusted.get(user);
+  }
+
+  async setTrust(user: string, trust: Trust): Promise<void> {
+    this.trusted.set(user, trust);
+    await this.vault.write(new Map([[`u/${user}`, trust]]), true);
+  }
+
+  /** Takes the key that the server lists for a user. A change back is a change too: others may have written in between. */
+  async noteKey(user: string, bytes: Uint8Array): Promise<Trust | undefined> {
+    const [before, listed] = [this.trustIn(user), bytes.length === 32 ? toHex(bytes) : undefined];
+    const key = before?.key ?? listed;
+    if (!key) return undefined;
+    const trust = { ...before, key, offered: listed && (listed !== key || before?.offered) ? listed : before?.offered };
+    if (user !== this.user && (!before || before.offered !== trust.offered)) await this.setTrust(user, trust);
+    return trust;
+  }
+
+  /** Whether a device's messages count as its user's. Those under a changed key do, because the change is shown. */
+  async isTrusted({ user, userKey }: Certificate): Promise<boolean> {
+    const covers = (trust: Trust | undefined) => trust?.key === userKey || (trust?.offered === userKey && user !== this.user);
+    return covers(this.trustIn(user)) || covers(await this.noteKey(user, (await this.ask("DEVICES", { user })).userKey));
+  }
+}

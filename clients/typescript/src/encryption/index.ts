@@ -1,0 +1,67 @@
+/** End-to-end encryption (SPEC §22). This entry point is small: it loads the rest with the first encrypted channel. */
+
+import type { ConnectOptions, Encryption } from "../api.js";
+import { Engine, type Calls } from "../engine.js";
+import type { Emit, Records } from "../store.js";
+import type { Frame } from "../wire/frames.js";
+import { isEncrypted as hasMark } from "../wire/values.js";
+import type { Layer } from "./layer.js";
+
+/** Whether a channel is encrypted. Its id says so, and no server can change that. */
+export const isEncrypted: (channel: string) => boolean = hasMark;
+
+/** An engine that leaves everything about encrypted channels to a {@link Layer}. */
+class Gate extends Engine {
+  #layer: Layer | undefined;
+  #loading: Promise<Layer> | undefined;
+  readonly #emit: Emit;
+
+  constructor(options: ConnectOptions, store: Records | undefined, emit: Emit) {
+    super(options, store, (...update) => {
+      if (this.#layer) return this.#layer.take(update);
+      const [key, value] = update;
+      const isSealed = key === "timeline" ? hasMark(value.channel) : /rows/.test(key) && this.#hide(value as never);
+      if (isSealed) this.#load().catch(() => {}); // again with the next change
+      if (!isSealed || key !== "timeline") emit(...update);
+    });
+    this.#emit = emit;
+  }
+
+  /** Takes the ciphertext out of rows. Returns whether there was any. */
+  #hide(rows: [{ id: string; last?: undefined }][]): boolean {
+    return rows.filter((row) => hasMark(row[0].id) && (row[0] = { ...row[0], last: undefined })).length > 0;
+  }
+
+  #load(): Promise<Layer> {
+    return (this.#loading ??= import("./layer.js").then(
+      ({ Layer }) => (this.#layer = new Layer(this, this.#emit)),
+      (error) => ((this.#loading = undefined), Promise.reject(error)),
+    ));
+  }
+
+  override async call(name: keyof Calls | "keys", args: unknown[]): Promise<unknown> {
+    const plain = () => super.call(name as keyof Calls, args);
+    return name === "keys" || (name !== "watch" && hasMark(`${args[0]}`)) ? (await this.#load()).call(name, args, plain) : plain();
+  }
+
+  override async close(ownsStore = true): Promise<void> {
+    if (ownsStore && this.#loading) await this.#loading.then((layer) => layer.settle(), () => {});
+    return super.close(ownsStore);
+  }
+
+  override watch(id: string, change: number): void {
+    this.#layer?.watched(id);
+    super.watch(id, change);
+  }
+
+  override frame(frame: Frame): void {
+    this.#layer?.frame(frame);
+    super.frame(frame);
+  }
+}
+
+/**
+ * For `connect({ encryption })`, in all tabs that share a store. Encrypted channels then work like the others, once
+ * `@throng/client/keys` has enrolled the device. The store has its keys and the plaintext.
+ */
+export const encryption = Gate as unknown as Encryption;

@@ -1,0 +1,59 @@
+/** The keys of a device, encrypted channels and their files: `@throng/client/keys`. */
+
+import type { Client, UserId } from "../api.js";
+import { checkId, checkIds, checkNumber, checkType } from "../arguments.js";
+import type { ClientView } from "../client.js";
+import { mistake } from "../errors.js";
+import { toHex } from "../wire/bytes.js";
+import type { KeyState, Keys } from "./api.js";
+import type { Methods } from "./layer.js";
+import { vaultName } from "./vault.js";
+
+export type * from "./api.js";
+export { decryptFile, encryptedTransfers } from "./files.js";
+
+/** The keys of a client that was made with the option `encryption`. */
+export function keysOf(client: Client): Keys {
+  const { backend, keys } = checkType(client, "client", "object") as ClientView;
+  if (!keys) throw mistake("keysOf() takes the result of connect()");
+  const call = async <N extends keyof Methods>(name: N, ...args: Parameters<Methods[N]>): Promise<Awaited<ReturnType<Methods[N]>>> => {
+    const answer = await backend.call("keys" as never, [name, ...args]).catch((error) => {
+      throw /is not a function/.test(error.message) ? mistake("pass `encryption` to connect(), in every tab") : error;
+    });
+    return answer as Awaited<ReturnType<Methods[N]>>;
+  };
+  const text = (value: string, name: string) => checkType(value, name, "string");
+  const random = (bytes: number) => toHex(crypto.getRandomValues(new Uint8Array(bytes)));
+  return {
+    get snapshot() {
+      return keys.snapshot as KeyState | undefined;
+    },
+    subscribe: keys.subscribe,
+    load: () => call("load"),
+    async setUp(name, { replaces = false } = {}) {
+      // Drawn here, because a call is repeated if another tab takes over.
+      const key = random(16).toUpperCase().replace(/(.{4})(?!$)/g, "$1-");
+      return call("setUp", key, text(name, "deviceName"), replaces).then(() => key);
+    },
+    recover: async (key, name) => call("recover", text(key, "recoveryKey"), text(name, "deviceName")),
+    open: async (user) => client.channel(await call("open", checkId(user))),
+    async create(members) {
+      await call("load");
+      const id = `0${random(11).slice(1)}e2e2e2e2e2`;
+      return client.channel(await (client as ClientView).call("create", id, checkIds(members, "members"), "group"));
+    },
+    safety: async (user) => call("safety", checkId(user)),
+    trust: async (user, code, { isCompared = false } = {}) => call("trust", checkId(user), text(code, "code"), isCompared),
+    search: async (words, { channel, sender } = {}) =>
+      call("search", text(words, "words"), channel && checkId(channel, "channel"), sender && checkId(sender)),
+    readers: async (channel) => call("readers", checkId(channel, "channel")),
+    unsent: () => call("unsent"),
+    reactors: async (channel, seq) => call("reactors", checkId(channel, "channel"), checkNumber(seq, "seq")),
+    archive: () => call("archive"),
+  };
+}
+
+/** Deletes a user's keys and plaintext from this browser. Call it after a logout: `browserStore` keeps them for the next login. */
+export function deleteKeys(user: UserId): void {
+  globalThis.indexedDB?.deleteDatabase(vaultName(checkId(user)));
+}

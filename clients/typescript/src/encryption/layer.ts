@@ -1,0 +1,387 @@
+/**
+ * Stands between the engine, which has only ciphertext, and the tabs, which get only plaintext.
+ *
+ *     calls ─► Layer ─► Room ─► Chat ─► ts-mls          snapshots ◄─ Layer ◄─ Engine
+ *                        └─► Engine     └─► Vault ─────────────────────┘
+ */
+
+import type { ChannelInfo, Timeline, Unreadable } from "../api.js";
+import type { Engine } from "../engine.js";
+import { failure, thrown } from "../errors.js";
+import { Rounds } from "../rounds.js";
+import type { Emit, Row, Update } from "../store.js";
+import type { Event } from "../timeline.js";
+import { decodeText } from "../wire/bytes.js";
+import { addEncryption } from "../wire/encryption.js";
+import type { Attributes, Frame } from "../wire/frames.js";
+import { Kind, isEncrypted } from "../wire/values.js";
+import type { KeyState, Safety } from "./api.js";
+import { archive, restore } from "./archive.js";
+import type { Outbox } from "./chat.js";
+import { sleep } from "./commit.js";
+import { Device, isDirect } from "./device.js";
+import { leavesOf, read } from "./group.js";
+import { addedIn, emojiOf } from "./history.js";
+import { certificateOf, isCertified, safetyCode } from "./identity.js";
+import { ARCHIVE_MS, GROUPS_CACHED, LATE_READS, RETRY_MS, SETTLE_MS, UNDRAWN_MS, UPKEEP_MS, WAIT_MS } from "./limits.js";
+import { pendingOf, reveal } from "./reveal.js";
+import { Room, type Owner } from "./room.js";
+import { search } from "./search.js";
+import { loadSuite } from "./suite.js";
+import { browserVault, storeVault } from "./vault.js";
+
+/** What `keysOf` calls. */
+export type Methods =
+  Pick<Layer, "load" | "setUp" | "recover" | "open" | "safety" | "trust" | "search" | "readers" | "reactors" | "unsent" | "archive">;
+
+/** What the engine has last said of a channel, and what the tabs have got. */
+interface View {
+  readonly drawing: Rounds;
+  row?: Row;
+  timeline?: Timeline | undefined;
+  shown?: Row;
+  drawn?: Timeline | undefined;
+  /** The event for whose plaintext snapshots wait no longer. */
+  overdue?: number;
+}
+
+/** Whether two values have the same parts, down to a depth. */
+function isAlike(one: unknown, other: unknown, depth: number): boolean {
+  if (one === other || !depth || !one || !other || typeof one !== "object") return one === other;
+  const partsOf = (it: object) => (it instanceof Map ? [...it] : Object.entries(it));
+  const [left, right] = [partsOf(one), partsOf(other)];
+  return left.length === right.length && left.every(([key, value], at) => key === right[at]![0] && isAlike(value, right[at]![1], depth - 1));
+}
+
+export class Layer implements Owner {
+  #standing: KeyState["standing"] | undefined;
+  #device: Device | undefined;
+  #loading: Promise<Device> | undefined;
+  /** The most recently used last. */
+  readonly #rooms = new Map<string, Room>();
+  readonly #views = new Map<string, View>();
+  /** Changes of the enrollment and writes to the archive, one after the other. */
+  #last: Promise<unknown> = Promise.resolve();
+  #announced = "";
+  #upkeepAt = Infinity;
+  #timer: ReturnType<typeof setTimeout> | undefined;
+
+  constructor(readonly engine: Engine, private readonly emit: Emit) {
+    addEncryption();
+    queueMicrotask(() => {
+      for (const chan of engine.channels.values()) if (isEncrypted(chan.id)) engine.touch(chan);
+    });
+    this.doubt();
+  }
+
+  get isReady(): boolean {
+    return this.#standing === "ready" && !this.engine.ending;
+  }
+
+  isRequest(id: string): boolean {
+    return this.#views.get(id)?.row?.[0].isRequest ?? true;
+  }
+
+  #isFollowed(id: string): boolean {
+    return !this.isRequest(id) || !!this.engine.channel(id).watchers;
+  }
+
+  /** Resolves when the sends so far are in the vault, or that takes too long. */
+  async settle(): Promise<void> {
+    let timer;
+    const written = this.#opened().then(() => sleep(0)).then(() => Promise.all([...this.#rooms.values()].map((room) => room.settle())));
+    await Promise.race([written.catch(() => {}), new Promise((resolve) => (timer = setTimeout(resolve, SETTLE_MS)))]);
+    clearTimeout(timer);
+  }
+
+  #opened(): Promise<Device> {
+    this.#loading ??= this.#open();
+    return this.#loading.catch((error) => ((this.#loading = undefined), Promise.reject(error)));
+  }
+
+  async #open(): Promise<Device> {
+    const { engine } = this;
+    await engine.loaded;
+    if (!engine.meta.user) await engine.ask("MENTIONS", { before: 0, limit: 1 }); // any answer needs a session
+    const user = engine.meta.user!;
+    const suite = await loadSuite().catch(() => {
+      this.#stand("unsupported");
+      throw thrown(failure("unsupported", "this runtime lacks Ed25519 or X25519, or the page has no https", "give up"));
+    });
+    const vault = engine.store?.share ? await browserVault(user) : storeVault(engine);
+    const device = new Device(user, suite, vault, (name, fields) => engine.ask(name, fields));
+    await device.load();
+    this.#device = device;
+    if (device.own && !device.own.isRestoring && !device.unseen) this.#stand("ready"); // until the server says otherwise
+    return device;
+  }
+
+  #room(id: string): Room {
+    const room = this.#rooms.get(id) ?? new Room(this, this.#device!, id);
+    if (this.#rooms.delete(id)) return this.#rooms.set(id, room), room;
+    this.#rooms.set(id, room);
+    room.resume();
+    return room;
+  }
+
+  #stand(standing: KeyState["standing"]): void {
+    this.#standing = standing;
+    this.#announce();
+    for (const room of this.#rooms.values()) room.resume();
+    for (const id of this.#views.keys()) this.#draw(id);
+  }
+
+  #announce(): void {
+    const { trusted = [], refused = [] } = this.#device ?? {};
+    const waiting = [...this.#rooms].flatMap(([id, { waitsFor }]) => (waitsFor ? [[id, waitsFor] as const] : [])).sort();
+    const changed = [...trusted].flatMap(([user, { offered }]) => (offered ? user : []));
+    const state = { standing: this.#standing, waiting, changed, refused: [...refused] };
+    if (!state.standing || this.#announced === (this.#announced = JSON.stringify(state))) return;
+    this.emit("keys", { ...state, waiting: new Map(waiting) });
+  }
+
+  #alone<T>(task: (device: Device) => Promise<T>): Promise<T> {
+    const result = this.#last.then(() => this.#opened()).then(task);
+    this.#last = result.catch(() => {});
+    return result;
+  }
+
+  doubt(): void {
+    this.#keepUpIn(this.#standing ? RETRY_MS : 0);
+  }
+
+  /** Checks the enrollment and archives, no later than after this time. */
+  #keepUpIn(ms: number): void {
+    if (Date.now() + ms >= this.#upkeepAt || this.engine.ending) return;
+    clearTimeout(this.#timer);
+    this.#upkeepAt = Date.now() + ms;
+    this.#timer = setTimeout(async () => {
+      this.#upkeepAt = Infinity;
+      const isDone = await this.load().then(() => this.archive()).then(() => true, () => false);
+      this.#keepUpIn(isDone || this.#standing === "unsupported" ? UPKEEP_MS : RETRY_MS);
+    }, ms);
+  }
+
+  // Between the engine and the tabs
+
+  frame(frame: Frame): void {
+    if (frame.name !== "DELIVER" || !this.#device || !isEncrypted(frame.channel) || !this.#isFollowed(frame.channel)) return;
+    this.#room(frame.channel).deliver(frame);
+    if (frame.kind === Kind.Devices && this.#device.history.hasNews) this.#keepUpIn(WAIT_MS); // it may be a new one of this user
+  }
+
+  /** Takes what the engine emits. */
+  take(update: Update): void {
+    const [key, value] = update;
+    if (key === "timeline" && isEncrypted(value.channel)) return this.#see(value.channel, { timeline: value.timeline });
+    if (key === "rows" || key === "all rows") {
+      const rows = value.flatMap((row): Row[] => {
+        const [info, moved] = row;
+        if (!isEncrypted(info.id)) return [row];
+        this.#see(info.id, { row });
+        const [shown] = this.#views.get(info.id)!.shown ?? [];
+        return shown && key === "rows" ? [] : [[shown ?? { ...info, last: undefined }, moved]];
+      });
+      return rows.length || key !== "rows" ? this.emit(key, rows) : undefined;
+    }
+    this.emit(...update);
+    const { ending } = this.engine;
+    if (key === "state" && value.status === "online") this.#keepUpIn(0);
+    if (key !== "state" || !ending) return;
+    clearTimeout(this.#timer);
+    this.#upkeepAt = Infinity;
+    for (const room of this.#rooms.values()) room.end(ending);
+    if (this.engine.isClosed) this.#device?.vault.close();
+  }
+
+  /** A new watcher needs a snapshot, even if nothing has changed. */
+  watched(id: string): void {
+    delete this.#views.get(id)?.drawn;
+  }
+
+  #see(id: string, seen: Partial<View>): void {
+    this.#views.set(id, Object.assign(this.#views.get(id) ?? { drawing: new Rounds() }, seen));
+    this.#draw(id);
+  }
+
+  changed({ id }: Room): void {
+    this.#announce();
+    this.#draw(id);
+    if (this.#device?.history.hasNews) this.#keepUpIn(ARCHIVE_MS);
+    if (this.#rooms.size <= GROUPS_CACHED) return;
+    for (const room of [...this.#rooms.values()].slice(0, -GROUPS_CACHED)) if (!room.tasks) room.chat.unload();
+  }
+
+  #draw(id: string): void {
+    const view = this.#views.get(id);
+    if (this.#standing === "unsupported" && view?.timeline) {
+      const timeline = { ...view.timeline, events: [], pending: [], hasOlder: false };
+      return this.emit("timeline", { channel: id, timeline });
+    }
+    if (this.#standing && this.#device) void view?.drawing.run(() => this.#show(this.#room(id), view).catch(() => {}));
+  }
+
+  /** Emits a channel as far as the device has followed it, so that no event shows before its plaintext. */
+  async #show(room: Room, view: View): Promise<void> {
+    const { chat, id } = room;
+    await room.opened;
+    const { row, timeline } = view;
+    const { head = 0 } = row?.[0] ?? {};
+    if (!head) room.head = 0; // the user has left, or the server was restored
+    if (row?.[1] && this.#isFollowed(id)) void room.follow(head);
+    if (row && !row[1] && view.shown?.[1]) {
+      delete view.shown;
+      room.conclude();
+    }
+    if (room.tasks && head === room.cursor + 1 && view.overdue !== head) {
+      return void setTimeout(() => this.#see(id, { overdue: head }), UNDRAWN_MS);
+    }
+    const through = this.isReady ? room.cursor : Infinity;
+    const isKnown = ({ seq }: { seq: number }) => seq <= through;
+    // Read before the events, so that a message is always in one of the two.
+    const { unsent } = chat.outbox;
+    if (timeline && this.engine.channel(id).watchers) {
+      const events = await this.#reveal(room, (timeline.events as Event[]).filter(isKnown), true);
+      const last = events.at(-1)?.seq ?? 0;
+      const stored = await Promise.all(chat.outbox.outcomes.map(async ([key, outcome]) => {
+        if (outcome.outcome !== "stored" || outcome.seq <= last || !last) return [];
+        const entries = (await chat.device.history.of(id, outcome.seq)).filter((entry) => entry.key === key && entry.kind === Kind.Message);
+        return entries.map((entry) => ({ ...pendingOf(id, { ...entry, key, time: entry.ts }), state: "stored" as const }));
+      }));
+      const isShown = (key: string) => [...events.slice(-unsent.length - 50), ...stored.flat()].some((other) => other.key === key);
+      const open = unsent.filter(({ kind, key }) => kind === Kind.Message && !isShown(key)).map((one) => pendingOf(id, one));
+      const loading = timeline.loading || (!events.length && timeline.events.length > 0);
+      const drawn = { ...timeline, events, pending: [...stored.flat(), ...open], loading };
+      // Every step of a message gets here, and each snapshot costs the page a frame.
+      if (!isAlike(drawn, view.drawn, 3)) this.emit("timeline", { channel: id, timeline: (view.drawn = drawn) });
+    } else view.timeline = view.drawn = undefined;
+    if (!row) return;
+    const [info, before] = [row[0], view.shown?.[0]];
+    const last = info.last && (isKnown(info.last) ? (await this.#reveal(room, [info.last as Event], true))[0] : before?.last);
+    const next: ChannelInfo = { ...info, last, unsent: unsent.length };
+    if (isAlike(next, before, 1) && view.shown?.[1] === view.row![1]) return;
+    this.emit("rows", [(view.shown = [next, view.row![1]])]);
+  }
+
+  #reveal({ chat }: Room, events: readonly Event[], isLive: boolean): Promise<Event[]> {
+    const otherwise: Unreadable = this.isReady ? "earlier" : "locked";
+    return Promise.all(events.map((event) => reveal(chat, event, otherwise, isLive)));
+  }
+
+  /** Takes a call about an encrypted channel, or one of {@link Methods}. `plain` passes it to the engine. */
+  async call(name: string, [id, ...args]: unknown[], plain: () => Promise<unknown>): Promise<unknown> {
+    if (name === "markRead" && this.#standing && !this.isReady) return; // the user has seen only placeholders
+    if (this.engine.isClosed || !["keys", "send", "discard", "history", "listed"].includes(name)) return plain();
+    if (name === "keys") return (this[id as keyof Methods] as (...args: unknown[]) => unknown)(...args);
+    await this.#opened();
+    const room = this.#room(id as string);
+    if (name === "discard") return room.discard(args[0] as string);
+    if (name === "send") {
+      const [key, kind, body, attributes, time] = args as [string, Kind, Uint8Array, Attributes, number];
+      if (kind === Kind.Delete || kind === Kind.Pin) return this.engine.send(room.id, `!${key}`, kind, body, attributes, time);
+      return room.send({ key, kind, body, attributes, time });
+    }
+    const answer = (await plain()) as Event[] | { events: Event[] };
+    const events = Array.isArray(answer) ? answer : answer.events;
+    await room.reach(Math.max(0, ...events.map(({ asOf }) => asOf)));
+    const revealed = await this.#reveal(room, events, false);
+    return Array.isArray(answer) ? revealed : { ...answer, events: revealed };
+  }
+
+  // Methods
+
+  load(): Promise<void> {
+    return this.#alone(async (device) => this.#stand(await device.standing()));
+  }
+
+  setUp(recoveryKey: string, name: string, replaces: boolean): Promise<void> {
+    return this.#alone(async (device) => {
+      await device.begin(recoveryKey, name, true, replaces);
+      this.#restart();
+    });
+  }
+
+  recover(recoveryKey: string, name: string): Promise<void> {
+    return this.#alone(async (device) => {
+      await device.begin(recoveryKey, name, false);
+      const reads = restore(device, recoveryKey);
+      await reads.next();
+      device.own!.isRestoring = false;
+      await device.vault.write(new Map([["d", device.own]]));
+      this.#restart();
+      this.#readOn(reads).catch(() => {}); // the user can recover again
+    });
+  }
+
+  async #readOn(reads: AsyncGenerator<void>): Promise<void> {
+    for (let left = LATE_READS; left && !this.engine.ending; left--) {
+      await sleep(RETRY_MS);
+      await reads.next();
+      for (const id of this.#views.keys()) this.#draw(id);
+    }
+  }
+
+  /** The device may have another key now. */
+  #restart(): void {
+    const { signatureKey } = this.#device!.certificate;
+    for (const { chat } of this.#rooms.values()) if (chat.progress?.signatureKey !== signatureKey) chat.forget();
+    this.#stand("ready");
+  }
+
+  async open(peer: string): Promise<string> {
+    const [device, answer] = await Promise.all([this.#opened(), this.engine.ask("OPEN", { encrypted: true, peer })]);
+    if (!isEncrypted(answer.channel) || !isDirect(answer.channel)) throw thrown(failure("protocol", "the server has opened another chat", "give up"));
+    await device.pinPeer(answer.channel, peer);
+    return this.engine.entered(answer, peer);
+  }
+
+  async safety(user: string): Promise<Safety> {
+    const device = await this.#opened();
+    const { userKey, devices } = await device.ask("DEVICES", { user });
+    const trust = await device.noteKey(user, userKey);
+    this.#announce();
+    if (!trust) throw thrown(failure("not_found", "the user has no key", "give up"));
+    const [key, names] = [trust.offered ?? trust.key, []] as [string, string[]];
+    for (const leaf of devices.flatMap((one) => read(one.package, "mls_key_package")?.keyPackage.leafNode ?? [])) {
+      const found = certificateOf(leaf);
+      if (found.user === user && found.userKey === key && (await isCertified(device.suite, leaf))) names.push(found.name);
+    }
+    const code = await safetyCode(device.suite, [device.user, device.certificate.userKey], [user, key]);
+    return { code, isVerified: !trust.offered && !!trust.isCompared, devices: names };
+  }
+
+  async trust(user: string, code: string, isCompared: boolean): Promise<void> {
+    const device = await this.#opened();
+    const { offered, key = "" } = device.trustIn(user) ?? {};
+    const present = key && (await safetyCode(device.suite, [device.user, device.certificate.userKey], [user, offered ?? key]));
+    if (present !== code) throw thrown(failure("conflict", "this is not the code of the user's key", "give up"));
+    if (user !== device.user) await device.setTrust(user, { key: offered ?? key, isCompared });
+    this.#stand(this.#standing!);
+  }
+
+  async search(words: string, channel: string | undefined, sender: string | undefined) {
+    const listed = [...this.engine.channels.values()].filter(({ id, moved }) => moved && isEncrypted(id) && id === (channel ?? id));
+    return search((await this.#opened()).vault, words, listed.map(({ id }) => id), sender);
+  }
+
+  async readers(channel: string) {
+    await this.#opened();
+    return [...new Set(leavesOf(await this.#room(channel).group()).map(({ user }) => user))];
+  }
+
+  async unsent() {
+    const rows = await (await this.#opened()).vault.scan<Outbox>("o/");
+    const messages = rows.flatMap(([key, { unsent }]) => unsent.map((one) => ({ ...one, channel: key.slice(2) })));
+    return messages.filter(({ kind }) => kind === Kind.Message).map(({ channel, body }) => ({ channel, text: decodeText(body) }));
+  }
+
+  async reactors(channel: string, seq: number) {
+    const added = addedIn(await (await this.#opened()).history.of(channel, seq));
+    const users = [...new Set(added.map(({ sender }) => sender))];
+    return users.map((user) => ({ user, emoji: added.filter(({ sender }) => sender === user).map(emojiOf) }));
+  }
+
+  archive(): Promise<void> {
+    return this.#alone(async (device) => void (this.isReady && (await archive(device))));
+  }
+}

@@ -1,0 +1,79 @@
+/**
+ * Where a device keeps its private keys and the plaintext.
+ *
+ *     d          the device         c/CHANNEL   its cursor and ratchets       m/CHANNEL/SEQ   the records of a message
+ *     u/USER     a trusted key      g/CHANNEL   the rest of its group         a/CHANNEL/SEQ   those that are not archived
+ *     owner      who may write      o/CHANNEL   its unsent messages
+ */
+
+import { settled } from "../database.js";
+import type { Engine } from "../engine.js";
+import { closed } from "../errors.js";
+
+/** Rows to write. Undefined deletes one. */
+export type Changes = Map<string, unknown>;
+
+export interface Vault {
+  /** Reads rows at one moment. */
+  get<T extends unknown[]>(...keys: string[]): Promise<Partial<T>>;
+  /** Up to `limit` rows with this prefix and a key above `after`, in the order of their keys. */
+  scan<T>(prefix: string, after?: string, limit?: number): Promise<[key: string, value: T][]>;
+  /** Makes all changes or none, after those of earlier calls. Without `isStrict`, a crash of the system may lose them. */
+  write(changes: Changes, isStrict?: boolean): Promise<void>;
+  close(): void;
+}
+
+const TABLE = "rows";
+
+export const vaultName = (user: string): string => `throng-keys-${user}`;
+
+/** A vault in IndexedDB. Opening it takes it from the tab that had it, which may be frozen. A reader's changes are dropped. */
+export async function browserVault(user: string, isReader = false): Promise<Vault> {
+  const opening = indexedDB.open(vaultName(user));
+  opening.onupgradeneeded = () => (isReader ? opening.transaction!.abort() : opening.result.createObjectStore(TABLE));
+  const database = await settled(opening);
+  database.onversionchange = () => database.close();
+  const table = (mode?: IDBTransactionMode, isStrict?: boolean) =>
+    database.transaction(TABLE, mode, { durability: isStrict ? "strict" : "relaxed" }).objectStore(TABLE);
+  const owner = Math.random();
+  if (!isReader) await settled(table("readwrite").put(owner, "owner"));
+  return {
+    async get(...keys) {
+      const rows = table();
+      return Promise.all(keys.map((key) => settled(rows.get(key)))) as never;
+    },
+    async scan(prefix, after = prefix, limit) {
+      const [rows, range] = [table(), IDBKeyRange.bound(after, `${prefix}~`, true)];
+      const [keys, values] = await Promise.all([settled(rows.getAllKeys(range, limit)), settled(rows.getAll(range, limit))]);
+      return keys.map((key, at) => [key as string, values[at]]);
+    },
+    write: (changes, isStrict) =>
+      new Promise((resolve, reject) => {
+        if (isReader) return resolve();
+        const rows = table("readwrite", isStrict);
+        const [{ transaction }, found] = [rows, rows.get("owner")];
+        found.onsuccess = () => found.result === owner || transaction.abort();
+        for (const [key, value] of changes) void (value === undefined ? rows.delete(key) : rows.put(value, key));
+        transaction.oncomplete = () => resolve();
+        transaction.onabort = () => reject(transaction.error ?? closed("another tab has the keys"));
+      }),
+    close: () => database.close(),
+  };
+}
+
+/** A vault among the records of any other store, or in memory without one. */
+export function storeVault({ store, botRecords: rows }: Engine): Vault {
+  const own = (key: string) => `keys/${key}`;
+  return {
+    get: async (...keys) => keys.map((key) => structuredClone(rows.get(own(key)))) as never,
+    async scan(prefix, after = prefix, limit) {
+      const keys = [...rows.keys()].filter((key) => key.startsWith(own(prefix)) && key > own(after));
+      return keys.sort().slice(0, limit).map((key) => [key.slice(own("").length), rows.get(key) as never]);
+    },
+    async write(changes) {
+      for (const [key, value] of changes) void (value === undefined ? rows.delete(own(key)) : rows.set(own(key), structuredClone(value)));
+      await store?.write([...changes].map(([key, value]) => [`b/${own(key)}`, value]));
+    },
+    close() {},
+  };
+}

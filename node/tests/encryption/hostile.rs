@@ -1,0 +1,246 @@
+//! Servers and members that mean harm, and servers that forget.
+
+use std::pin::Pin;
+use std::sync::{Arc, Mutex};
+use std::time::Duration;
+
+use bytes::Bytes;
+use throng_client::Client;
+use throng_client::encryption::{Device, Error, Host, MemoryVault, Standing, Unreadable};
+use throng_wire::frame::{Answer, Commit, CommitSummary, DeviceList, Devices, KeyHolder, Keys, Op};
+use throng_wire::{ChannelId, Code, Content, Seq, ServerTs, UserId, mls};
+
+use super::{Member, options, read};
+use crate::path;
+use crate::rig::{self, Node};
+
+type Later<'a, T> = Pin<Box<dyn Future<Output = T> + Send + 'a>>;
+
+/// A server's accomplice. Its client can be exchanged, and with a user key it pretends that this key has signed it.
+#[derive(Clone)]
+struct Accomplice {
+    client: Arc<Mutex<Client>>,
+    user_key: Option<Bytes>,
+    /// A user that it passes off as a member.
+    ghost: Arc<Mutex<Option<UserId>>>,
+}
+
+impl Accomplice {
+    fn new(member: &Member, user_key: Option<Bytes>) -> (Self, Device) {
+        let host =
+            Self { client: Arc::new(Mutex::new(member.client.clone())), user_key, ghost: Arc::default() };
+        (
+            host.clone(),
+            Device::open(member.user, Box::new(host), Box::new(MemoryVault::default())).expect("empty"),
+        )
+    }
+
+    fn client(&self) -> Client {
+        self.client.lock().expect("no panic").clone()
+    }
+}
+
+impl Host for Accomplice {
+    fn ask(&self, mut request: Op) -> Later<'_, Result<Answer, Error>> {
+        match (&mut request, &self.user_key) {
+            (Op::Devices(_), Some(_)) => return Box::pin(async { Ok(DeviceList::default().into()) }),
+            (Op::Enroll(enroll), Some(key)) => {
+                for package in enroll.packages.iter_mut().chain([&mut enroll.last_resort]) {
+                    let own = mls::Owner::of(&package.data).expect("a package").user_key;
+                    let at = package.data.windows(32).position(|bytes| bytes == own).expect("it is there");
+                    package.data = [&package.data[..at], key, &package.data[at + 32..]].concat().into();
+                }
+            }
+            _ => {}
+        }
+        Box::pin(async move {
+            let mut answer = Host::ask(&self.client(), request).await?;
+            if let (Answer::KeyState(state), Some(user)) =
+                (&mut answer, *self.ghost.lock().expect("no panic"))
+            {
+                state.members.push(KeyHolder { user, has_changed: true });
+            }
+            Ok(answer)
+        })
+    }
+
+    fn publish(&self, channel: ChannelId, content: Content) -> Later<'_, Result<(Seq, ServerTs), Error>> {
+        Box::pin(async move { Host::publish(&self.client(), channel, content).await })
+    }
+
+    fn sleep(&self, time: Duration) -> Later<'_, ()> {
+        Box::pin(tokio::time::sleep(time))
+    }
+
+    fn now(&self) -> ServerTs {
+        self.client().now()
+    }
+
+    fn random(&self) -> [u8; 32] {
+        self.client().random()
+    }
+}
+
+#[tokio::test]
+async fn a_removed_member_and_a_logged_out_device_read_nothing_of_what_the_server_gives_them() {
+    let dir = tempfile::tempdir().expect("a directory");
+    let node = Node::start(dir.path(), &[]);
+    let ((mut alice, _), (mut bob, key)) =
+        (Member::set_up(&node, "alice").await, Member::set_up(&node, "bob").await);
+    let (mut stolen, eve) = (Member::log_in(&node, "bob").await, Member::log_in(&node, "eve").await);
+    let mut spies = [&stolen, &eve].map(|member| Accomplice::new(member, None));
+    spies[0].1.recover(&key, "stolen").await.expect("enrolled");
+    spies[1].1.set_up("eve", false).await.expect("enrolled");
+    let room = alice.found(&[bob.user, eve.user]).await;
+    let before = alice.send(room, "before").await;
+    for (_, device) in &mut spies {
+        assert_eq!(read(device, room, before).await.as_deref(), Ok("before"));
+    }
+
+    assert_eq!(stolen.person.ask("POST", "/v1/logout", None).0, 204);
+    alice.await_devices(room, 3).await;
+    alice.client.remove(room, eve.user).await.expect("removed");
+    let after = [alice.send(room, "after").await, bob.send(room, "after").await];
+    assert_eq!(bob.read(room, after[0]).await.as_deref(), Ok("after"));
+    for (host, device) in &mut spies {
+        *host.client.lock().expect("no panic") = alice.client.clone();
+        let _ = device.update(room).await; // its attempt to come back fails
+        assert!(device.cursor(room).expect("readable") >= after[1].0, "it has had all ciphertext");
+        assert_eq!(
+            after.map(|seq| device.message(room, seq).expect("readable").err()),
+            [Some(Unreadable::Earlier); 2]
+        );
+    }
+}
+
+/// SPEC W-KEY-9.
+#[tokio::test]
+async fn the_server_cannot_add_a_third_user_to_a_direct_chat() {
+    let dir = tempfile::tempdir().expect("a directory");
+    let node = Node::start(dir.path(), &[]);
+    let ((bob, _), (eve, _)) = (Member::set_up(&node, "bob").await, Member::set_up(&node, "eve").await);
+    let (host, mut alice) = Accomplice::new(&Member::log_in(&node, "alice").await, None);
+    alice.set_up("alice", false).await.expect("enrolled");
+    let room = alice.open_direct(bob.user).await.expect("opened");
+    *host.ghost.lock().expect("no panic") = Some(eve.user);
+    assert!(matches!(alice.send(room, "secret".into()).await, Err(Error::Refused(Code::PROTOCOL))));
+    *host.ghost.lock().expect("no panic") = None;
+    alice.send(room, "secret".into()).await.expect("sent");
+}
+
+/// SPEC W-KEY-9, W-KEY-13.
+#[tokio::test]
+async fn a_device_of_the_server_is_refused_and_a_new_user_key_holds_sends() {
+    let dir = tempfile::tempdir().expect("a directory");
+    let node = Node::start(dir.path(), &[]);
+    let ((mut alice, _), (mut bob, _)) =
+        (Member::set_up(&node, "alice").await, Member::set_up(&node, "bob").await);
+    let mut server = Member::log_in(&node, "bob").await;
+    let user_key = server.client.ask(Devices { user: bob.user }).await.expect("listed").user_key;
+    Accomplice::new(&server, Some(user_key)).1.set_up("spy", false).await.expect("the server takes it");
+    let room = alice.found(&[bob.user]).await;
+    let seq = alice.send(room, "hello").await;
+    assert_eq!(
+        (alice.device.take_refused(), alice.device.devices(room).expect("enrolled").len()),
+        (vec![bob.user], 2)
+    );
+    assert_eq!(bob.read(room, seq).await.as_deref(), Ok("hello"));
+    let code = bob.device.code(alice.user).await.expect("a code");
+    assert_eq!((code.len(), alice.device.code(bob.user).await.ok()), (71, Some(code.clone())));
+
+    server.device.set_up("spy", true).await.expect("the server takes it");
+    // Until the channel knows, messages go to Bob's old device alone.
+    let held = async { while alice.device.send(room, "for Bob".into()).await.is_ok() {} };
+    tokio::time::timeout(rig::PATIENCE, held).await.expect("in time");
+    assert!(
+        matches!(alice.device.send(room, "hello".into()).await, Err(Error::KeyChanged(user)) if user == bob.user)
+    );
+    assert_ne!(alice.device.code(bob.user).await.expect("a code"), code);
+    alice.device.trust(bob.user).expect("written");
+    let seq = alice.send(room, "trusted").await;
+    assert_eq!(server.read(room, seq).await.as_deref(), Ok("trusted"));
+}
+
+#[tokio::test]
+async fn the_group_goes_on_after_a_bad_commit_and_bad_ciphertext() {
+    let dir = tempfile::tempdir().expect("a directory");
+    let node = Node::start(dir.path(), &[]);
+    let ((mut alice, _), (mut bob, _)) =
+        (Member::set_up(&node, "alice").await, Member::set_up(&node, "bob").await);
+    let eve = Member::log_in(&node, "eve").await;
+    let room = alice.found(&[bob.user, eve.user]).await;
+    alice.send(room, "hello").await;
+    let state = eve.client.ask(Keys { channel: room, key: 0 }).await.expect("a member");
+    let noise = |format: u8| {
+        [&[0, 1, 0, format, 24][..], &mls::group_id(&room, 0), &state.key_epoch.to_be_bytes(), &[1; 99]]
+            .concat()
+    };
+    let damaged =
+        eve.client.publish(room, Bytes::from(noise(2))).await.expect("it looks like ciphertext").seq;
+    let summary = CommitSummary { id: 1, pieces: 0, commit_bytes: 0, added: Vec::new() };
+    let whole = Commit {
+        channel: room,
+        key_epoch: state.key_epoch,
+        changes: state.changes,
+        piece: 0,
+        summary,
+        data: Bytes::new(),
+    };
+    eve.client.ask(whole.pieces(&noise(1), &[]).remove(0)).await.expect("it looks like a commit");
+
+    let seq = alice.send(room, "still here").await;
+    assert_eq!(
+        [bob.read(room, damaged).await, bob.read(room, seq).await],
+        [Err(Unreadable::Damaged), Ok("still here".into())]
+    );
+}
+
+/// The restored server gives the number of the lost message to another one.
+#[tokio::test]
+async fn new_messages_do_not_show_the_texts_that_a_restore_has_lost() {
+    let [old, new] = [(); 2].map(|()| tempfile::tempdir().expect("a directory"));
+    let node = Node::start(old.path(), &[]);
+    let members = [Member::log_in(&node, "alice").await, Member::log_in(&node, "bob").await];
+    let [(alices, mut alice), (bobs, mut bob)] =
+        members.each_ref().map(|member| Accomplice::new(member, None));
+    for device in [&mut alice, &mut bob] {
+        device.set_up("laptop", false).await.expect("enrolled");
+    }
+    let room = members[0].found(&[members[1].user]).await;
+    let kept = alice.send(room, "kept".into()).await.expect("sent").0;
+    let (backup, secret, data) =
+        (old.path().join("backup"), new.path().join("secret"), new.path().join("data"));
+    std::fs::write(&secret, "correct horse battery staple").expect("written");
+    assert_eq!(node.operate(&["backup", path(&backup), "--secret", path(&secret)]).code, Some(0));
+    let mut lost = kept;
+    for _ in 0..8 {
+        lost = alice.send(room, "lost".into()).await.expect("sent").0;
+    }
+    assert_eq!(read(&mut bob, room, lost).await.as_deref(), Ok("lost"));
+    node.kill();
+
+    let said = rig::throng(&[
+        "restore",
+        path(&backup),
+        "--secret",
+        path(&secret),
+        "--data-dir",
+        path(&data),
+        "--keep-logins",
+    ]);
+    assert_eq!(said.code, Some(0), "{}", said.stderr);
+    let node = Node::start(&data, &[]);
+    for (host, member) in [alices, bobs].iter().zip(&members) {
+        let client = Client::connect(options(&node, &member.person)).await.expect("connected");
+        *host.client.lock().expect("no panic") = client;
+    }
+    assert_eq!(alice.standing().await.expect("answered"), Standing::Ready);
+    let seq = alice.send(room, "new".into()).await.expect("sent").0;
+    assert!(seq <= lost);
+    for device in [&mut alice, &mut bob] {
+        assert_eq!(
+            [read(device, room, kept).await, read(device, room, seq).await],
+            ["kept", "new"].map(|it| Ok(it.into()))
+        );
+    }
+}

@@ -1,0 +1,38 @@
+//! `throng keys`, and the other commands with `--encrypted`.
+
+use crate::assert_refused;
+use crate::rig::{self, Node};
+
+#[test]
+fn two_people_chat_from_the_terminal_and_one_moves_to_a_new_device() {
+    let dir = tempfile::tempdir().expect("a directory");
+    let node = Node::start(dir.path(), &[]);
+    let command = |user, args: &[&str]| {
+        let mut command = rig::program();
+        command.args(args).args(["--as", user, "--server", &node.websocket(), "--data-dir"]).arg(dir.path());
+        command
+    };
+    let run = |user, args: &[&str]| rig::run(&mut command(user, args));
+    assert_eq!(run("alice", &["keys"]).code, Some(0));
+    assert_refused(&run("alice", &["send", "--with=bob", "--encrypted", "early"]), 1, &["bob has no device"]);
+    assert_refused(&run("bob", &["history", "--with=alice", "--encrypted"]), 2, &["throng keys --as bob"]);
+    let key = run("bob", &["keys"]).stdout;
+    let stored = run("alice", &["send", "--with=bob", "--encrypted", "six?"]).stdout;
+    let seq = stored.trim().trim_start_matches("stored as #");
+    let chat = |user, with, lines: &str| rig::chat(&mut command(user, &["chat", with, "--encrypted"]), lines);
+    let of_bob = chat("bob", "--with=alice", &format!("/react {seq} 👍\n/reply {seq} yes\n/verify alice"));
+    let of_alice = chat("alice", "--with=bob", &format!("/edit {seq} seven?\n/search SEVEN\n/verify bob"));
+    let code = of_bob.lines().find(|line| line.len() == 71 && line.starts_with(char::is_numeric));
+    assert!(of_alice.contains(code.expect("a code")) && of_alice.contains("alice: seven?"), "{of_alice}");
+
+    let history =
+        |device: &[&str]| run("bob", &[&["history", "--with=alice", "--encrypted"], device].concat());
+    let expected = [format!("#{seq} alice: seven? (edited) [👍 1]"), format!("bob: (to #{seq}) yes")];
+    let is_complete = |text: String| assert!(expected.iter().all(|line| text.contains(line)), "{text}");
+    is_complete(history(&[]).stdout);
+    let new = "--device=00000000000000aa";
+    assert_refused(&history(&[new]), 2, &["--recover"]);
+    rig::chat(&mut command("bob", &["keys", "--recover", new]), key.trim());
+    is_complete(history(&[new]).stdout);
+    assert!(!node.history("bob", "alice").contains("seven"), "the plain chat is another one");
+}
