@@ -40,10 +40,10 @@ await build({
 const tests = entryPoints.map(({ out }) => `${outdir}/${out}.mjs`);
 // On two cores, Node.js would run one file at a time, which leaves half of the machine idle.
 const words = ["--enable-source-maps", "--test", "--test-reporter=spec", "--test-concurrency=2"];
-const { status } = spawnSync(process.execPath, [...words, ...options, ...tests], {
-  stdio: "inherit",
-  cwd: `${here}..`,
-  env: { TZ: "UTC", ...process.env },
-});
+// A call of four needs both cores.
+const isAlone = (path) => path.endsWith("-calls.test.mjs");
+const rounds = [tests.filter((path) => !isAlone(path)), tests.filter(isAlone)].filter(({ length }) => length);
+const settings = { stdio: "inherit", cwd: `${here}..`, env: { TZ: "UTC", ...process.env } };
+const results = rounds.map((round) => spawnSync(process.execPath, [...words, ...options, ...round], settings));
 await rm(outdir, { recursive: true });
-process.exit(status ?? 1);
+process.exit(results.length && results.every(({ status }) => status === 0) ? 0 : 1);
