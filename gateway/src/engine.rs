@@ -328,7 +328,10 @@ impl Engine {
         for (place, info) in CODES.iter().enumerate() {
             LoopStats::set(&stats.closes.0[place], counters.closed(info.code));
             LoopStats::set(&stats.refused_sends.0[place], counters.refused_sends(info.code));
+            LoopStats::set(&stats.refused_requests.0[place], counters.refused_requests(info.code));
         }
+        LoopStats::set(&stats.signals, counters.signals);
+        LoopStats::set(&stats.signals_dropped, counters.signals_dropped);
         LoopStats::set(&stats.aged, counters.aged);
         LoopStats::set(&stats.lost, counters.lost);
         LoopStats::set(&stats.acked_sends, counters.acked);

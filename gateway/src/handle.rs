@@ -157,6 +157,12 @@ pub struct LoopStats {
     pub acked_sends: AtomicU64,
     /// Messages refused since the start, updated once a second.
     pub refused_sends: CodeCounts,
+    /// Other requests refused since the start, updated once a second.
+    pub refused_requests: CodeCounts,
+    /// Signals queued for sessions since the start, updated once a second.
+    pub signals: AtomicU64,
+    /// Signals that sessions had no room for.
+    pub signals_dropped: AtomicU64,
     /// Records about single messages and clients.
     pub journal: Journal,
 }

@@ -11,7 +11,7 @@ import { connect } from "../src/index.js";
 import { signalsOf, type Signal } from "../src/signals.js";
 import { scenario } from "./support/scenario.js";
 import { Throng, skip } from "./support/throng.js";
-import { until } from "./support/until.js";
+import { until, untilIs } from "./support/until.js";
 
 for (const transport of ["websocket", "poll"] as const) {
   scenario(`signals reach a member or one device, and leave no event (${transport})`, skip, async () => {
@@ -43,6 +43,8 @@ for (const transport of ["websocket", "poll"] as const) {
       await assert.rejects(alice.send(chat.id, "cursor", new Uint8Array(1_025)), /1024 for all members/);
       for (const wrong of [user, { to: user }]) await assert.rejects(alice.send(chat.id, "cursor", "", wrong as {}), /option/);
       await assert.rejects(alice.send(chat.id, "cursor", new Uint8Array(16_385), { user }), /at most 16384 bytes/);
+      const counts = ['signals_total{outcome="queued"} 6', 'requests_refused_total{reason="no_target"} 1'];
+      await untilIs(() => server.metrics(), (page) => counts.every((line) => page.includes(`\nthrong_${line}\n`)));
     } finally {
       await Promise.all(devices.map(({ client }) => client.close()));
       await server.stop();

@@ -38,8 +38,6 @@ pub struct Counters {
     pub pages_shared: u64,
     /// Messages acknowledged.
     pub acked: u64,
-    /// Requests answered with ERROR.
-    pub errors: u64,
     /// Events received for channels of this loop.
     pub events: u64,
     /// Events ignored because they were duplicates or did not come from the channel's leader.
@@ -54,9 +52,10 @@ pub struct Counters {
     pub lagged: u64,
     /// Hints skipped because a delivery had already made them redundant.
     pub hints_passed: u64,
-    /// Typing lists and changes of presence that were not sent because the session or the loop was behind. The session
-    /// gets its watch list again later.
-    pub hints_dropped: u64,
+    /// Signals queued for sessions.
+    pub signals: u64,
+    /// Signals that were not, because the session or the loop was behind.
+    pub signals_dropped: u64,
     /// Subscriptions ended because the user left the channel.
     pub left: u64,
     /// Registrations and subscriptions renewed after a leader change or a broken link.
@@ -71,6 +70,8 @@ pub struct Counters {
     closes: ByCode,
     /// Messages refused, by code.
     refused_sends: ByCode,
+    /// Other requests of sessions refused, by code.
+    refused_requests: ByCode,
 }
 
 impl Counters {
@@ -82,6 +83,15 @@ impl Counters {
     /// Returns the number of messages refused with this code, by the gateway or by a router.
     pub fn refused_sends(&self, code: Code) -> u64 {
         self.refused_sends.get(code)
+    }
+
+    /// Returns the number of other requests refused with this code.
+    pub fn refused_requests(&self, code: Code) -> u64 {
+        self.refused_requests.get(code)
+    }
+
+    pub(crate) fn count_refused_request(&mut self, code: Code) {
+        self.refused_requests.add(code);
     }
 
     pub(crate) fn count_close(&mut self, code: Code) {

@@ -63,7 +63,7 @@ impl Gateway {
                 detail,
             );
         }
-        self.counters.errors += 1;
+        self.counters.count_refused_request(code);
         let scope = error.request.map_or(ErrorScope::Session, ErrorScope::Request);
         let error = ErrorFrame { scope, code, rule: code.rule(), retry_after_ms: 0, detail };
         self.push_unreserved(now, key, &Frame::Error(error));

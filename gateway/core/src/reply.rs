@@ -2,7 +2,9 @@
 
 use throng_base::{Instant, Key};
 use throng_wire::code::ClientRule;
-use throng_wire::frame::{Ack, ErrorFrame, Page, Published, Registered, Reset, Synced, TypingUpdate};
+use throng_wire::frame::{
+    Ack, ErrorFrame, ErrorScope, Page, Published, Registered, Reset, Synced, TypingUpdate,
+};
 use throng_wire::link::{Answer, Op, Refusal, Reply, ToGateway, ToRouter};
 use throng_wire::{Code, Event, EventChange, Frame, NodeId, RequestId, UserSeq};
 
@@ -220,7 +222,9 @@ impl Gateway {
         }
         if pending.purpose.is_client() && pending.purpose != Purpose::Read {
             let scope = scope_of(pending.purpose, &pending.op);
-            self.counters.errors += 1;
+            if !matches!(scope, ErrorScope::Publish(..)) {
+                self.counters.count_refused_request(refusal.code);
+            }
             let (code, rule) = (refusal.code, refusal.code.rule());
             let error = ErrorFrame { scope, code, rule, retry_after_ms, detail: "" };
             self.answer(now, key, &Frame::Error(error));

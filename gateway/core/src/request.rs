@@ -302,9 +302,9 @@ impl Gateway {
         code: Code,
         retry_after_ms: u32,
     ) {
-        self.counters.errors += 1;
-        if matches!(scope, ErrorScope::Publish(..)) {
-            self.counters.count_refused_send(code);
+        match scope {
+            ErrorScope::Publish(..) => self.counters.count_refused_send(code),
+            _ => self.counters.count_refused_request(code),
         }
         let error = ErrorFrame { scope, code, rule: code.rule(), retry_after_ms, detail: "" };
         self.push_unreserved(now, key, &Frame::Error(error));

@@ -199,7 +199,7 @@ impl Gateway {
         let Some(session) = self.sessions.get(key) else { return };
         let who = format!("RENEW of user {} device {}", session.user, session.device);
         self.note_denial(now, denial, None, &who);
-        self.counters.errors += 1;
+        self.counters.count_refused_request(denial.code());
         let (scope, code, detail) = (ErrorScope::Request(request), denial.code(), denial.sentence());
         let error = ErrorFrame { scope, code, rule: code.rule(), retry_after_ms: 0, detail };
         self.push_unreserved(now, key, &Frame::Error(error));

@@ -99,7 +99,11 @@ impl Gateway {
 
     /// Queues a signal. It may take twice the room of the others, and still leaves room for events (SPEC W-SIG-4).
     pub(crate) fn signal(&mut self, now: Instant, key: Key, signal: Signaled) {
-        self.push_below(now, key, &Encoded::of(&Frame::Signaled(signal)), 2);
+        if self.push_below(now, key, &Encoded::of(&Frame::Signaled(signal)), 2) {
+            self.counters.signals += 1;
+        } else if self.sessions.get(key).is_some_and(Session::is_open) {
+            self.counters.signals_dropped += 1;
+        }
     }
 
     /// Queues a frame that may be lost. Returns false if the session or the loop has too much to send already.
@@ -113,7 +117,6 @@ impl Gateway {
         if session.footprint() > self.config.queue_bytes / parts
             || self.queued > self.config.queued_total / parts
         {
-            self.counters.hints_dropped += 1;
             return false;
         }
         let bytes = frame.on(session.transport);

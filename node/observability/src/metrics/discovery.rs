@@ -46,6 +46,13 @@ pub(super) fn all() -> Vec<Metric> {
             "Datagrams of WebTransport: in or out.",
             |s| by_label(&s.datagrams),
         ),
+        labelled(
+            Counter,
+            "throng_signals_total",
+            &["outcome"],
+            "Signals for sessions, such as those of calls: queued or dropped.",
+            |s| by_label(&s.signals),
+        ),
     ]
 }
 

@@ -39,6 +39,8 @@ pub(super) struct Scrape {
     pub(super) transports: [(&'static str, u64); 3],
     /// Datagrams of WebTransport by their direction.
     pub(super) datagrams: [(&'static str, u64); 2],
+    pub(super) signals: [(&'static str, u64); 2],
+    pub(super) refused_requests: BTreeMap<String, u64>,
     /// The certificates for clients by their names.
     pub(super) certificates: Vec<(String, Option<CertificateLife>)>,
     /// Orders of certificates by their outcome.
@@ -87,6 +89,11 @@ impl Scrape {
                 ("in", sources.sum(|stats| &stats.datagrams_in)),
                 ("out", sources.sum(|stats| &stats.datagrams_out)),
             ],
+            signals: [
+                ("queued", sources.sum(|stats| &stats.signals)),
+                ("dropped", sources.sum(|stats| &stats.signals_dropped)),
+            ],
+            refused_requests: sources.by_code(|stats| &stats.refused_requests),
             probes: sources.probes.totals(),
             has_reload_failed: sources.has_reload_failed.load(Ordering::Relaxed),
             times: StageTimes::of(sources.latencies()),

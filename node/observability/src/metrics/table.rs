@@ -107,6 +107,13 @@ fn clients() -> Vec<Metric> {
         labelled(Counter, "throng_refusals_total", &["reason"], "Messages refused, by error code.", |s| {
             by_code(&s.status.send_refusals, &[])
         }),
+        labelled(
+            Counter,
+            "throng_requests_refused_total",
+            &["reason"],
+            "Other requests of sessions refused, by error code.",
+            |s| by_code(&s.refused_requests, &[]),
+        ),
         labelled(Counter, "throng_clients_refused_total", &["reason"], "Clients refused, by reason.", |s| {
             by_label(&s.status.denials)
         }),
