@@ -16,7 +16,7 @@ use std::time::Duration;
 use throng_api::transfer::{Import, Page};
 use throng_api::{Claim, Database, Owner};
 use throng_router_core::limits::META_REPLICAS_MAX;
-use throng_router_core::machines::{Subscriptions, repair};
+use throng_router_core::machines::{Logins, repair};
 use throng_router_core::{Applied, AppliedRow, Layout, applied_row};
 use throng_runtime::outln;
 use throng_storage::{OpenOptions, Opened, Report, RocksState};
@@ -171,8 +171,8 @@ fn restore_shards(
             unpacked.map_err(|why| Failure::runtime(format!("cannot restore the files of {name}"), why))?;
         }
     }
-    let subscriptions = if args.keep_logins { Subscriptions::Keep } else { Subscriptions::End };
-    let repaired = repair(state.clone(), options.shards, subscriptions, |batch| state.write_batch(batch));
+    let logins = if args.keep_logins { Logins::Keep } else { Logins::End };
+    let repaired = repair(state.clone(), options.shards, logins, |batch| state.write_batch(batch));
     let repaired = repaired.map_err(|error| Failure::runtime("cannot repair the inboxes", error))?;
     state.flush_all().map_err(|error| Failure::Runtime(error.to_string()))?;
     let groups = Layout::founding(options.shards).groups();

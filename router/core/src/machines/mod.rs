@@ -60,7 +60,7 @@ pub use flush::FlushToken;
 pub use named_blobs::NamedBlobs;
 pub use outgoing::Unsent;
 pub use read::{InboxView, PageView, ReadChannel, SettingsView};
-pub use repair::{Subscriptions, repair};
+pub use repair::{Logins, repair};
 pub use retention::{Retention, RetentionBudget, RetentionRule};
 
 pub(crate) use apply::Decoded;

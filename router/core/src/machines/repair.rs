@@ -34,12 +34,12 @@ const SCAN_ROWS: usize = 1_000;
 /// Changed users stay in memory until their batch is written. A full inbox takes 4 MB.
 const CHANGES_PER_BATCH: u64 = 64;
 
-/// What becomes of the push subscriptions in a backup.
+/// What becomes of the logins in a backup, and with them of their devices' push subscriptions and key packages.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub enum Subscriptions {
-    /// They stay, like the logins of their devices.
+pub enum Logins {
+    /// They stay.
     Keep,
-    /// They end with the logins of their devices.
+    /// They end.
     End,
 }
 
@@ -51,21 +51,24 @@ pub enum Subscriptions {
 pub fn repair(
     state: impl StateRead,
     shards: u32,
-    subscriptions: Subscriptions,
+    logins: Logins,
     write: impl FnMut(&WriteBatch) -> Result<(), StateError>,
 ) -> Result<u64, Fatal> {
     let machines = Machines::load(state, &first_replicas(shards), 0, MemoryLimits::default())?;
-    let mut repair = Repair { machines, write, subscriptions, changes: 0, inbox_rows: 0 };
+    let mut repair = Repair { machines, write, logins, changes: 0, inbox_rows: 0 };
     repair.release_pending_blobs()?;
     repair.scan(Repair::check_user_row)?;
     repair.scan(Repair::check_channel)?;
+    if logins == Logins::End {
+        repair.scan(Repair::unenroll)?; // last, because it tells the channels in the repaired inboxes
+    }
     Ok(repair.inbox_rows)
 }
 
 struct Repair<S, W> {
     machines: Machines<S>,
     write: W,
-    subscriptions: Subscriptions,
+    logins: Logins,
     changes: u64,
     inbox_rows: u64,
 }
@@ -159,7 +162,7 @@ impl<S: StateRead, W: FnMut(&WriteBatch) -> Result<(), StateError>> Repair<S, W>
     /// Closes a user's open notifications, whose messages may be missing, and ends the subscriptions if asked to.
     fn reset_push(&mut self, (tenant, id): (Tenant, UserId)) -> Result<(), Fatal> {
         let machines = &mut self.machines;
-        if self.subscriptions == Subscriptions::End {
+        if self.logins == Logins::End {
             let key = machines.find_user(tenant, &id)?;
             let push = &mut machines.users.get_mut(key).expect("it was found").push;
             push.log_out(&push.all().iter().map(|(device, _)| *device).collect::<Vec<_>>());
@@ -168,6 +171,18 @@ impl<S: StateRead, W: FnMut(&WriteBatch) -> Result<(), StateError>> Repair<S, W>
         let shard = ShardId::of_user(&id, machines.shard_count());
         machines.close_all(shard, (tenant, id), &mut NoEffects);
         machines.shard_mut(shard).is_dirty = true;
+        self.count_change()
+    }
+
+    /// Removes a user's devices. One of them may have been logged out after the backup, and must get no more keys.
+    fn unenroll(&mut self, key: &Bytes, _: &Bytes) -> Result<(), Fatal> {
+        if keys::tag_of(key) != Some(tag::ENROLLED) {
+            return Ok(());
+        }
+        let who = keys::user_of(key)?;
+        let shard = ShardId::of_user(&who.1, self.machines.shard_count());
+        self.machines.unenroll(shard, ServerTs(0), who, None)?;
+        self.machines.shard_mut(shard).is_dirty = true;
         self.count_change()
     }
 

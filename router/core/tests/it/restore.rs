@@ -6,7 +6,7 @@ use std::rc::Rc;
 
 use proptest::prelude::*;
 use throng_router_core::entry::{Command, Create, Flag, Push, Retain, SetListed};
-use throng_router_core::machines::{Subscriptions, repair};
+use throng_router_core::machines::{Logins, repair};
 use throng_router_core::{GroupLimits, Operation, PREFIX_LEN, applied, applied_row};
 use throng_storage_core::state::{Change, MemState, StateRead, StateWrite, TABLES};
 use throng_wire::Content;
@@ -35,7 +35,7 @@ fn capture(replica: &mut Replica) -> MemState {
 }
 
 /// Restores the rows of users from one capture and all other rows from another. Returns the number of repaired rows.
-fn restore(users: &MemState, channels: &MemState, subscriptions: Subscriptions) -> (Replica, u64) {
+fn restore(users: &MemState, channels: &MemState, logins: Logins) -> (Replica, u64) {
     let is_of_user = |key: &[u8]| USERS.iter().any(|n| key.get(6..PREFIX_LEN) == Some(&user(*n).0[..]));
     let mut batch = Vec::new();
     for (table, (state, of_users)) in
@@ -50,7 +50,7 @@ fn restore(users: &MemState, channels: &MemState, subscriptions: Subscriptions) 
     batch.push(applied_row(SHARD, 0, &throng_router_core::AppliedRow { index: 0, ..row }));
     let disk = Disk(Rc::new(RefCell::new(MemState::new())), Rc::default(), Rc::default(), Rc::default());
     disk.0.borrow_mut().write(&batch).expect("memory");
-    let repaired = repair(disk.clone(), 1, subscriptions, |batch| disk.0.borrow_mut().write(batch));
+    let repaired = repair(disk.clone(), 1, logins, |batch| disk.0.borrow_mut().write(batch));
     (Replica::from_copy(&Replica::new(), disk, 0), repaired.expect("intact rows"))
 }
 
@@ -93,7 +93,7 @@ fn an_inbox_that_is_ahead_forgets_what_its_channels_lack_and_counts_the_next_mes
     let late = capture(&mut replica);
     assert_eq!(mentions(&replica, 2), [4]);
 
-    let (mut restored, _) = restore(&late, &early, Subscriptions::End);
+    let (mut restored, _) = restore(&late, &early, Logins::End);
     assert_eq!((entry(&mut restored, 3, chat), entry(&mut restored, 2, channel(12))), (None, None));
     assert_eq!(mentions(&restored, 2), [0; 0]);
     restored.one(send(chat, user(1), 2, "new"));
@@ -116,7 +116,7 @@ fn a_block_reaches_a_channel_that_was_captured_before_it() {
         is_listed: true,
     }));
     deliver_decisions(&mut replica);
-    let (mut restored, _) = restore(&capture(&mut replica), &early, Subscriptions::End);
+    let (mut restored, _) = restore(&capture(&mut replica), &early, Logins::End);
     deliver_decisions(&mut restored);
     assert_eq!(restored.one(send(chat, user(2), 1, "hi")), refused(Code::FORBIDDEN));
 }
@@ -129,7 +129,7 @@ fn an_inbox_that_is_behind_learns_what_the_outbox_has_cleared() {
     replica.apply(&[mentioning(send(chat, user(1), 1, "a"), &[2]), send(chat, user(2), 1, "b")]);
     deliver(&mut replica);
 
-    let (mut restored, repaired) = restore(&early, &capture(&mut replica), Subscriptions::End);
+    let (mut restored, repaired) = restore(&early, &capture(&mut replica), Logins::End);
     let row = entry(&mut restored, 2, chat).expect("a member");
     assert_eq!((row.class, row.peer, row.unread(), row.mentions), (ChannelClass::Direct, user(1), 1, 1));
     assert_eq!((mentions(&restored, 2), repaired), (vec![3], 2));
@@ -150,7 +150,7 @@ fn the_answer_to_a_request_holds_whichever_side_has_it() {
         }));
         deliver(&mut replica);
         let asked = capture(&mut replica);
-        let (mut restored, repaired) = restore(&asked, &asked, Subscriptions::End);
+        let (mut restored, repaired) = restore(&asked, &asked, Logins::End);
         assert_eq!(
             (entry(&mut restored, 2, channel).map(|row| row.consent), repaired),
             (Some(Consent::Request), 0)
@@ -165,7 +165,7 @@ fn the_answer_to_a_request_holds_whichever_side_has_it() {
         deliver(&mut replica);
         let answered = capture(&mut replica);
         for (users, channels) in [(&asked, &answered), (&answered, &asked)] {
-            let (mut restored, _) = restore(users, channels, Subscriptions::End);
+            let (mut restored, _) = restore(users, channels, Logins::End);
             deliver_decisions(&mut restored);
             deliver(&mut restored);
             let view = restored.machines.read_channel(&channel, tenant, &user(2)).expect("a readable disk");
@@ -189,7 +189,7 @@ fn a_mention_counts_and_is_listed_unless_the_channel_has_its_deletion() {
     deliver(&mut replica);
     let deleted = capture(&mut replica);
     for (users, channels, listed) in [(&sent, &deleted, vec![]), (&deleted, &sent, vec![3])] {
-        let (mut restored, _) = restore(users, channels, Subscriptions::End);
+        let (mut restored, _) = restore(users, channels, Logins::End);
         let counted = entry(&mut restored, 2, chat).expect("a member").mentions;
         assert_eq!((counted, mentions(&restored, 2)), (listed.len() as u64, listed));
     }
@@ -206,11 +206,11 @@ fn followed_threads_have_the_replies_that_their_channel_has() {
     deliver(&mut replica);
     let late = capture(&mut replica);
 
-    let (mut behind, _) = restore(&early, &late, Subscriptions::End);
+    let (mut behind, _) = restore(&early, &late, Logins::End);
     assert_eq!(followed(&mut behind, 1), [[4, 1, 1, 0], [3, 2, 2, 1]]);
     assert_eq!(mentions(&behind, 1), [6]);
 
-    let (mut ahead, _) = restore(&late, &early, Subscriptions::End);
+    let (mut ahead, _) = restore(&late, &early, Logins::End);
     assert_eq!(followed(&mut ahead, 1), [[3, 1, 1, 0]]);
     assert_eq!(mentions(&ahead, 1), [0; 0]);
     // The next reply gets the number of one that was lost.
@@ -232,7 +232,7 @@ fn the_mention_of_an_edit_counts_and_is_listed_if_the_channel_has_the_edit() {
     for (users, channels, listed) in
         [(&sent, &edited, vec![4]), (&edited, &edited, vec![4]), (&edited, &sent, vec![])]
     {
-        let (mut restored, _) = restore(users, channels, Subscriptions::End);
+        let (mut restored, _) = restore(users, channels, Logins::End);
         let counted = entry(&mut restored, 2, chat).expect("a member").mentions;
         assert_eq!((counted, mentions(&restored, 2)), (listed.len() as u64, listed));
     }
@@ -247,7 +247,7 @@ fn own_messages_that_retention_has_deleted_stay_read() {
     replica.flush();
     replica.one(Command::Retain(Retain { channel: chat, floor: Seq(5) }));
     let state = capture(&mut replica);
-    let (mut restored, repaired) = restore(&state, &state, Subscriptions::End);
+    let (mut restored, repaired) = restore(&state, &state, Logins::End);
     assert_eq!((entry(&mut restored, 1, chat).map(|row| row.unread()), repaired), (Some(0), 0));
 }
 
@@ -266,12 +266,12 @@ fn push_subscriptions_end_unless_the_logins_are_kept() {
     deliver(&mut replica);
     assert_eq!(replica.machines.notifications(SHARD), 1);
     let state = capture(&mut replica);
-    for (subscriptions, notifications) in [(Subscriptions::Keep, 1), (Subscriptions::End, 0)] {
-        let (mut restored, _) = restore(&state, &state, subscriptions);
+    for (logins, notifications) in [(Logins::Keep, 1), (Logins::End, 0)] {
+        let (mut restored, _) = restore(&state, &state, logins);
         assert_eq!(restored.machines.notifications(SHARD), 0);
         restored.one(send(channel(11), user(1), 2, "after"));
         deliver(&mut restored);
-        assert_eq!(restored.machines.notifications(SHARD), notifications, "{subscriptions:?}");
+        assert_eq!(restored.machines.notifications(SHARD), notifications, "{logins:?}");
     }
 }
 
@@ -365,7 +365,7 @@ proptest! {
             captures.push(capture(&mut replica));
         }
         let [users, channels] = moments.map(|moment| moment.get(&captures));
-        let (mut restored, _) = restore(users, channels, Subscriptions::End);
+        let (mut restored, _) = restore(users, channels, Logins::End);
         assert_recount(&mut restored);
         // The updates that were in the outbox, and those of new messages, must not count anything twice.
         for (n, number) in USERS.into_iter().zip(CHANNELS.into_iter().cycle()) {
