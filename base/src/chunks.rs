@@ -30,6 +30,12 @@ impl<T, const N: usize> ChunkedDeque<T, N> {
         self.len == 0
     }
 
+    /// Number of places that are allocated and hold no item.
+    pub fn spare(&self) -> usize {
+        let spare = |chunk: Option<&VecDeque<T>>| chunk.map_or(0, |chunk| chunk.capacity() - chunk.len());
+        spare(self.chunks.front()) + spare(self.chunks.back().filter(|_| self.chunks.len() > 1))
+    }
+
     /// Appends an item.
     pub fn push_back(&mut self, item: T) {
         match self.chunks.back_mut().filter(|chunk| chunk.len() < N) {

@@ -298,17 +298,18 @@ impl Channel {
         self.members.is_changed() || self.devices.is_changed()
     }
 
-    /// Approximate memory used by the object, without its recent events.
+    /// Approximate memory used by the object, without its recent events but with the unused room around them.
     pub(crate) fn bytes(&self) -> usize {
         let rows = self.members.bytes() + self.settings.bytes() + self.devices.bytes() + self.changes.bytes();
         let call = self.call.as_ref().map_or(0, |_| calls::Ongoing::BYTES);
         let keys = self.keys.as_ref().map_or(0, |keys| keys.bytes());
-        size_of::<Self>() + rows + call + keys + size_of_val(self.silent.runs())
+        let room = self.recent.spare() * size_of::<StoredEvent>();
+        size_of::<Self>() + rows + call + keys + room + size_of_val(self.silent.runs())
     }
 }
 
 /// Recent events of a channel in one allocation. All busy channels of a node grow at the same time, so growing must not
-/// move their events. The unused room in a channel's first and last chunk is outside the cache's budget, so it is small.
+/// move their events.
 const EVENTS_PER_CHUNK: usize = 16;
 
 /// Approximate memory used by an event.

@@ -379,7 +379,10 @@ impl<S: StateRead> Machines<S> {
         self.weigh_found();
         while let Some(key) = self.recent.evict(self.memory.event_bytes) {
             let bytes = self.channels.get_mut(key).and_then(Channel::evict_oldest);
-            self.recent.forget(bytes.unwrap_or(0));
+            if let Some(bytes) = bytes {
+                self.recent.forget(bytes);
+                self.channels.weigh(key); // its place in the chunk stays allocated
+            }
         }
         let flushed = self.flush.flushed();
         // Users get a quarter, and what channels leave.

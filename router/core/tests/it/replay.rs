@@ -155,6 +155,21 @@ fn memory_stays_within_its_limits_once_flushed() {
 }
 
 #[test]
+fn the_room_that_evicted_events_leave_behind_counts_as_memory() {
+    let used = |event_bytes| {
+        let mut replica = Replica::with_memory(MemoryLimits { event_bytes, ..MemoryLimits::default() });
+        replica.one(group(1, &[1]));
+        (1..=15).for_each(|id| _ = replica.one(send(channel(1), user(1), id, "x")));
+        replica.flush();
+        replica.history(channel(1), user(1));
+        let memory = replica.machines.memory();
+        (memory.event_bytes, memory.object_bytes)
+    };
+    let [all, one] = [100_000, 200].map(used);
+    assert!(one.0 > 0 && one.1 - all.1 > (all.0 - one.0) / 2, "{all:?} {one:?}");
+}
+
+#[test]
 fn several_batches_may_be_in_flight_and_one_report_covers_them() {
     let mut replica = Replica::with_memory(MemoryLimits { event_bytes: 0, object_bytes: 0 });
     replica.one(group(1, &[1]));
