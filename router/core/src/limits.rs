@@ -272,8 +272,8 @@ pub const COMMITS_KEPT_MS: u64 = 30 * 24 * 3_600 * 1_000;
 /// Commits that one RETAIN deletes. Each had an event, so they go as fast as those do.
 pub(crate) const COMMITS_EXPIRED_MAX: usize = RETAIN_EVENTS_MAX as usize;
 
-/// How long after a change of a user's devices a channel that is new to the inbox is told of it, milliseconds. It covers the time
-/// from joining until the inbox knows.
+/// A change of a user's devices is also reported to channels that enter the inbox within this time, milliseconds.
+/// It covers the time between the join and the update of the inbox.
 pub(crate) const DEVICES_CHANGED_MS: u64 = 10 * 60 * 1_000;
 
 /// How long after its logout a device cannot enroll, milliseconds. Requests of its sessions have ended by then.

@@ -51,7 +51,7 @@ layout! {
     /// A device that takes part in encrypted channels.
     pub struct EnrolledDevice {
         device: DeviceId,
-        /// The number of its packages that no one has claimed.
+        /// The number of its packages that no one has claimed. Only DEVICES about the own user gets it; otherwise 0.
         stock: u32,
         package: KeyPackage,
     }
@@ -75,8 +75,8 @@ layout! {
         /// The number of changes of members and devices so far.
         changes: u64,
         head: Seq,
-        /// The first commit that has added the sender's key, by the key epoch that it ends and by its event. 0 and 0 if
-        /// there is none.
+        /// The first commit that has added the sender's key, by the key epoch that it ends and by its event. Both are 0 if
+        /// no commit has added it.
         first_epoch: u64,
         first_seq: Seq,
         /// The present members. Empty for a former one.

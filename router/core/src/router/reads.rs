@@ -283,7 +283,9 @@ impl<S: StateRead> Router<S> {
     fn serve_keys(&mut self, shard: ShardId, request: &Request) -> Served {
         let who = (request.tenant, request.user);
         Ok(match &request.op {
-            Op::Devices(of) => Ok(self.machines.read_devices((request.tenant, of.user))?.into()),
+            Op::Devices(of) => {
+                Ok(self.machines.read_devices((request.tenant, of.user), request.user)?.into())
+            }
             Op::Keys(keys) => self.machines.read_keys(who, keys)?.map(Answer::from),
             Op::ReadCommit(read) => self.machines.read_commit(who, read)?.map(Answer::from),
             Op::ReadArchive(read) => Ok(self.machines.read_archive(who, read.from)?.into()),

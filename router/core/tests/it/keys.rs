@@ -4,12 +4,13 @@ use bytes::Bytes;
 use throng_wire::code::Code;
 use throng_wire::frame::{
     Archive, Ask, ChannelClass, Claim, Commit, CommitSummary, Create, Devices, Enroll, Expected, Join,
-    KeyPackage, KeyState, Keys, Leave, LogOut, ReadArchive, ReadCommit, Segment,
+    KeyPackage, KeyState, Keys, Leave, LogOut, ReadArchive, ReadCommit, Segment, SetListed,
 };
 use throng_wire::ids::*;
 use throng_wire::limits::{
     ARCHIVE_SEGMENT_MAX, COMMIT_PIECE_MAX, ENCRYPTED_MEMBERS_MAX, ENROLLED_DEVICES_MAX,
 };
+use throng_wire::link::{Op, PeopleList};
 use throng_wire::{Attributes, Content, Reaction, mls};
 
 use crate::harness::{channel, user};
@@ -230,6 +231,12 @@ fn no_one_can_claim_all_key_packages() {
     assert_eq!(claim(&mut scene, 1, &[]), 8);
     scene.enroll(2, 5, enrollment(2, 9, 5, 2)).expect("a new batch");
     assert_eq!(claim(&mut scene, 66, &[]), 12);
+
+    let block = SetListed { list: PeopleList::Blocked, user: user(66), is_listed: true };
+    scene.world.call(user(2), Op::SetListed(block)).expect("blocked");
+    assert_eq!(claim(&mut scene, 66, &[]), 0);
+    let stock = |by| scene.ask(by, Devices { user: user(2) }).expect("listed").devices[0].stock;
+    assert_eq!([2, 1].map(stock), [11, 0]);
 }
 
 /// SPEC W-KEY-14.

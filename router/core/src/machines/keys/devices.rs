@@ -37,7 +37,7 @@ pub(super) struct Stock {
     batch: u64,
     last_resort: KeyPackage,
     packages: Vec<KeyPackage>,
-    /// Who has taken the others of this batch.
+    /// The users who have claimed packages of this batch.
     claimers: Vec<UserId>,
 }
 
@@ -187,17 +187,19 @@ impl<S: StateRead> Machines<S> {
         }
         let (who, mut devices) = ((tenant, user), Vec::new());
         let Enrolled { user_key, devices: enrolled, .. } = self.enrolled(who)?;
+        let is_blocked = self.has_blocked(tenant, &user, &claimer)?;
         for (device, signature_key) in enrolled {
             let mut stock = self.stock(who, device)?;
             let taken = stock.claimers.iter().filter(|other| **other == claimer).count();
-            let may_take = taken < CLAIMS_PER_USER_MAX && !known.contains(&key_id(&signature_key));
+            let may_take =
+                !is_blocked && taken < CLAIMS_PER_USER_MAX && !known.contains(&key_id(&signature_key));
             let package = stock.packages.pop_if(|_| may_take);
             if package.is_some() {
                 stock.claimers.push(claimer);
                 self.put_row(&self.stock_key(who, device), &stock);
             }
             let package = package.unwrap_or(stock.last_resort);
-            devices.push(EnrolledDevice { device, stock: stock.packages.len() as u32, package });
+            devices.push(EnrolledDevice { device, stock: 0, package });
         }
         self.claimed.push_back(DeviceList { user_key, devices });
         Ok(Outcome::Claimed)
@@ -208,12 +210,16 @@ impl<S: StateRead> Machines<S> {
         self.claimed.pop_front()
     }
 
-    /// Answers DEVICES.
-    pub(crate) fn read_devices(&self, who: Who) -> Result<DeviceList, Fatal> {
+    /// Answers DEVICES. The stock would show others when a device is online.
+    pub(crate) fn read_devices(&self, who: Who, asker: UserId) -> Result<DeviceList, Fatal> {
         let Enrolled { user_key, devices, .. } = self.enrolled(who)?;
         let devices = devices.into_iter().map(|(device, _)| {
             let Stock { last_resort: package, packages, .. } = self.stock(who, device)?;
-            Ok(EnrolledDevice { device, stock: packages.len() as u32, package })
+            Ok(EnrolledDevice {
+                device,
+                stock: if asker == who.1 { packages.len() as u32 } else { 0 },
+                package,
+            })
         });
         Ok(DeviceList { user_key, devices: devices.collect::<Result<_, Fatal>>()? })
     }
