@@ -32,8 +32,8 @@ pub(crate) struct KeysArgs {
     #[arg(long)]
     pub(crate) recover: bool,
     /// Make a new recovery key, if the old one is lost or stolen. The other devices then need it, the archive can no longer be
-    /// read, and other users are warned.
-    #[arg(long, conflicts_with = "recover")]
+    /// read, and other users are warned. With `--recover`, take back a key that someone else has replaced.
+    #[arg(long)]
     pub(crate) replace: bool,
 }
 

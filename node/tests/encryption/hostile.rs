@@ -203,8 +203,9 @@ async fn new_messages_do_not_show_the_texts_that_a_restore_has_lost() {
     let members = [Member::log_in(&node, "alice").await, Member::log_in(&node, "bob").await];
     let [(alices, mut alice), (bobs, mut bob)] =
         members.each_ref().map(|member| Accomplice::new(member, None));
+    let mut keys = Vec::new();
     for device in [&mut alice, &mut bob] {
-        device.set_up("laptop", false).await.expect("enrolled");
+        keys.push(device.set_up("laptop", false).await.expect("enrolled"));
     }
     let room = members[0].found(&[members[1].user]).await;
     let kept = alice.send(room, "kept".into()).await.expect("sent").0;
@@ -217,6 +218,7 @@ async fn new_messages_do_not_show_the_texts_that_a_restore_has_lost() {
         lost = alice.send(room, "lost".into()).await.expect("sent").0;
     }
     assert_eq!(read(&mut bob, room, lost).await.as_deref(), Ok("lost"));
+    bob.archive().await.expect("archived");
     node.kill();
 
     let said = rig::throng(&[
@@ -242,5 +244,46 @@ async fn new_messages_do_not_show_the_texts_that_a_restore_has_lost() {
             [read(device, room, kept).await, read(device, room, seq).await],
             ["kept", "new"].map(|it| Ok(it.into()))
         );
+    }
+    bob.archive().await.expect("archived");
+    assert_eq!(Member::recover(&node, "bob", &keys[1]).await.read(room, kept).await.as_deref(), Ok("kept"));
+    node.kill();
+
+    // Without their logins, the devices are gone too. The user keys and the archives stay.
+    let data = new.path().join("again");
+    let said = rig::throng(&["restore", path(&backup), "--secret", path(&secret), "--data-dir", path(&data)]);
+    assert_eq!(said.code, Some(0), "{}", said.stderr);
+    let node = Node::start(&data, &[]);
+    tokio::time::sleep(Duration::from_secs(1)).await; // tokens of the restore's own second are refused
+    let mut alice = Member::recover(&node, "alice", &keys[0]).await;
+    alice.send(room, "alone").await;
+    let readers = alice.device.devices(room).expect("enrolled");
+    assert_eq!(Vec::from_iter(readers.iter().map(|device| &device.name[..])), ["alice"]);
+}
+
+#[tokio::test]
+async fn a_key_that_a_thief_has_replaced_is_taken_back_and_no_one_sender_fills_the_archive() {
+    let dir = tempfile::tempdir().expect("a directory");
+    let node = Node::start(dir.path(), &[]);
+    let ((mut alice, key), (mut bob, wrong)) =
+        (Member::set_up(&node, "alice").await, Member::set_up(&node, "bob").await);
+    let room = alice.found(&[bob.user]).await;
+    let own = alice.send(room, "mine").await;
+    for _ in 0..20 {
+        bob.send(room, "flood ".repeat(8_000)).await;
+    }
+    alice.device.update(room).await.expect("updated");
+    alice.device.archive().await.expect("archived");
+    let mut thief = Member::log_in(&node, "alice").await.device;
+    thief.set_up("stolen", true).await.expect("replaced");
+
+    let mut new = Member::log_in(&node, "alice").await;
+    assert!(matches!(new.device.recover(&key, "new").await, Err(Error::WrongKey)));
+    assert!(matches!(new.device.take_back(&wrong, "new").await, Err(Error::WrongKey)));
+    new.device.take_back(&key, "new").await.expect("enrolled");
+    assert_eq!(new.read(room, own).await.as_deref(), Ok("mine"));
+    assert_eq!(new.device.search(room, "flood", 99).expect("read").len(), 10);
+    for (device, standing) in [(&mut alice.device, Standing::Ready), (&mut thief, Standing::Locked)] {
+        assert_eq!(device.standing().await.expect("answered"), standing);
     }
 }

@@ -211,3 +211,31 @@ async fn a_new_device_needs_only_the_recovery_key() {
     old.device.update(room).await.expect("updated");
     assert_eq!(old.device.search(room, "archived", 1).expect("readable"), []);
 }
+
+#[tokio::test]
+async fn devices_drop_what_retention_has_passed_and_what_the_archive_has_of_deleted_groups() {
+    let dir = tempfile::tempdir().expect("a directory");
+    let node =
+        observability::start(dir.path(), observability::serve(dir.path(), "[retention]\ndirect_events = 3"));
+    let ((mut alice, key), (bob, _)) =
+        (Member::set_up(&node, "alice").await, Member::set_up(&node, "bob").await);
+    let (group, direct) =
+        (alice.found(&[bob.user]).await, alice.device.open_direct(bob.user).await.expect("opened"));
+    alice.send(group, "text").await;
+    let mut sent = Vec::new();
+    for _ in 0..20 {
+        sent.push(alice.send(direct, "text").await);
+    }
+    alice.device.archive().await.expect("archived");
+    assert_eq!(alice.person.ask("DELETE", &format!("/v1/channels/{group}"), None).0, 204);
+    let path = format!("/v1/channels/{direct}/events");
+    let mut oldest = || alice.person.get(&path)["events"][0]["seq"].as_u64();
+    wait("half of the messages are gone", || oldest().filter(|seq| *seq > sent[9].0));
+
+    let mut new = Member::recover(&node, "alice", &key).await.device;
+    let counts =
+        |device: &Device| [group, direct].map(|id| device.search(id, "text", 99).expect("read").len());
+    assert_eq!(counts(&new), [1, 20]);
+    new.expire().await.expect("answered");
+    assert!(matches!(counts(&new), [0, 1..=10]), "{:?}", counts(&new));
+}

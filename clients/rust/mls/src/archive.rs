@@ -11,10 +11,10 @@ use throng_wire::limits::ARCHIVE_SEGMENT_MAX;
 use throng_wire::{ChannelId, UserId};
 
 use crate::device::{Device, encoded};
-use crate::history::{HISTORY, Record, UNARCHIVED};
+use crate::history::{EXPIRED, Record, UNARCHIVED};
 use crate::host::{Changes, Error};
 use crate::identity::RecoveryKey;
-use crate::limits::{BATCH_BYTES, OPEN_BATCHES_MAX, ROWS_AT_ONCE};
+use crate::limits::{BATCH_BYTES, DAY, OPEN_BATCHES_MAX, ROWS_AT_ONCE, SHARE_BYTES, SHARES_MAX};
 use crate::suite::{failed, suite};
 
 /// A segment begins with the encapsulated key of its batch, its index, and the number of segments.
@@ -42,11 +42,10 @@ pub(crate) fn restored_key(channel: ChannelId) -> Vec<u8> {
 }
 
 impl Device {
-    /// Marks the whole history as not archived, for the archive of a new key.
-    pub(crate) fn archive_again(&mut self) -> Result<(), Error> {
-        let mut after = Vec::new();
+    /// Marks the rows of the history with a prefix as not archived, from the one after a key.
+    pub(crate) fn archive_again(&mut self, prefix: &[u8], mut after: Vec<u8>) -> Result<(), Error> {
         loop {
-            let rows = self.vault.scan(&[HISTORY], &after, ROWS_AT_ONCE)?;
+            let rows = self.vault.scan(prefix, &after, ROWS_AT_ONCE)?;
             let Some((last, _)) = rows.last() else { return Ok(()) };
             after = last.clone();
             let is_readable =
@@ -69,12 +68,18 @@ impl Device {
             let (mut batch, mut done) = (Vec::new(), Changes::new());
             for (row, record) in self.vault.scan(&[UNARCHIVED], &[], ROWS_AT_ONCE)? {
                 if batch.len() < BATCH_BYTES {
-                    batch.extend(record);
+                    if self.is_within_share(&record) {
+                        batch.extend(record);
+                    }
                     done.insert(row, None);
                 }
             }
             if done.is_empty() {
                 return Ok(());
+            }
+            if batch.is_empty() {
+                self.vault.write(done)?;
+                continue;
             }
             let sealed =
                 suite().hpke_seal(&key.public.clone().into(), &key.info, None, &batch).map_err(failed)?;
@@ -88,8 +93,19 @@ impl Device {
         }
     }
 
-    /// Reads the whole archive. Batches that are incomplete, or are for an earlier key, are skipped.
-    pub(crate) async fn restore(&mut self, recovery: &RecoveryKey) -> Result<(), Error> {
+    /// Counts a record. The server drops the oldest segments, so one sender must not be able to fill the archive.
+    fn is_within_share(&mut self, row: &[u8]) -> bool {
+        let Ok(Record { sender, ts, .. }) = Record::mls_decode(&mut &*row) else { return false };
+        if self.shares.len() >= SHARES_MAX {
+            self.shares.pop_first();
+        }
+        let share = self.shares.entry((sender, ts / DAY.as_millis() as u64)).or_default();
+        *share += row.len();
+        *share <= SHARE_BYTES || [self.user.0, UserId::NIL.0].contains(&sender)
+    }
+
+    /// Reads the whole archive, and returns whether it had a record. Batches that are incomplete, or are for another key, are skipped.
+    pub(crate) async fn restore(&mut self, recovery: &RecoveryKey) -> Result<bool, Error> {
         let (key, secret) = ArchiveKey::of(recovery, self.user)?;
         let (mut open, mut from) = (Vec::<([u8; 32], BTreeMap<u8, Vec<u8>>)>::new(), 0);
         let mut newest = BTreeMap::<_, u64>::new();
@@ -123,7 +139,8 @@ impl Device {
             }
             self.vault.write(changes)?;
             if page.segments.is_empty() || page.next <= from {
-                return Ok(());
+                self.vault.write([(EXPIRED.to_vec(), None)].into())?;
+                return Ok(!newest.is_empty());
             }
             from = page.next;
         }

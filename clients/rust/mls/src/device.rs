@@ -20,6 +20,7 @@ use throng_wire::{ChannelId, Code, UserId};
 
 use crate::archive::ArchiveKey;
 use crate::chat::Chat;
+use crate::history::HISTORY;
 use crate::host::{Changes, Error, Host, Vault};
 use crate::identity::{Certificate, RecoveryKey};
 use crate::limits::{PACKAGE_LEAD, PACKAGES_KEPT, RESTOCK_EVERY, STOCK, STOCK_MIN};
@@ -73,6 +74,8 @@ pub struct Device {
     pub(crate) chats: BTreeMap<ChannelId, Chat>,
     /// Users for whom the server has listed a device without a valid certificate.
     pub(crate) refused: Vec<UserId>,
+    /// The bytes that this process has archived, by sender and day. At most [`crate::limits::SHARES_MAX`].
+    pub(crate) shares: BTreeMap<([u8; 16], u64), usize>,
 }
 
 impl Device {
@@ -81,7 +84,8 @@ impl Device {
     /// # Errors
     /// [`Error::Vault`], or [`Error::Locked`] if the vault is another user's.
     pub fn open(user: UserId, host: Box<dyn Host>, vault: Box<dyn Vault>) -> Result<Self, Error> {
-        let mut device = Self { user, host, vault, keys: None, chats: BTreeMap::new(), refused: Vec::new() };
+        let (chats, shares) = (BTreeMap::new(), BTreeMap::new());
+        let mut device = Self { user, host, vault, keys: None, chats, refused: Vec::new(), shares };
         if let Some(own) = device.get::<Own>(OWN)? {
             let mls = Mls::new(&own.seed, own.certificate.clone())?;
             if mls.certificate.user != user {
@@ -133,7 +137,7 @@ impl Device {
         let key = RecoveryKey(*self.host.random().first_chunk().expect("32 bytes hold 16"));
         let (own, mls) = self.certified(&key, name)?;
         self.keys = Some((Own { is_unseen: true, ..own }, mls));
-        self.archive_again()?;
+        self.archive_again(&[HISTORY], Vec::new())?;
         self.enroll(replaces).await?;
         self.finish().map(|()| key)
     }
@@ -153,6 +157,19 @@ impl Device {
         self.enroll(false).await?;
         self.restore(key).await?;
         self.finish()
+    }
+
+    /// Like [`Self::recover`], after someone else has replaced the user's key: makes this earlier one the user's again.
+    ///
+    /// # Errors
+    /// [`Error::WrongKey`] if it opens nothing in the archive; otherwise see [`Error`]. The call may be repeated.
+    pub async fn take_back(&mut self, key: &RecoveryKey, name: &str) -> Result<(), Error> {
+        if !self.restore(key).await? {
+            return Err(Error::WrongKey);
+        }
+        let (own, mls) = self.certified(key, name)?;
+        self.keys = Some((own, mls));
+        self.enroll(true).await
     }
 
     fn finish(&mut self) -> Result<(), Error> {

@@ -4,14 +4,17 @@ use std::collections::BTreeMap;
 
 use mls_rs::mls_rs_codec::{self, MlsDecode, MlsEncode, MlsSize};
 use throng_wire::emoji::is_same;
+use throng_wire::frame::{Fetch, Freshness};
 use throng_wire::limits::{MEMBER_EMOJI_MAX, MESSAGE_EMOJI_MAX};
 use throng_wire::{
-    AttributesRef, ChannelId, Content, Event, EventKind, Reaction, ReactionCount, Seq, ServerTs, UserId,
+    AttributesRef, ChannelId, Code, Content, Epoch, Event, EventKind, Reaction, ReactionCount, Seq, ServerTs,
+    UserId,
 };
 
+use crate::chat::UNKNOWN_HISTORY;
 use crate::device::{Device, encoded};
 use crate::host::{Changes, Error};
-use crate::limits::ROWS_AT_ONCE;
+use crate::limits::{EXPIRE_EVERY, ROWS_AT_ONCE};
 
 /// Why a device cannot read an event.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, thiserror::Error)]
@@ -97,8 +100,8 @@ pub(crate) struct Record {
     /// The message that it is or changes.
     target: u64,
     pub(crate) seq: u64,
-    ts: u64,
-    sender: [u8; 16],
+    pub(crate) ts: u64,
+    pub(crate) sender: [u8; 16],
     plaintext: Plaintext,
 }
 
@@ -148,8 +151,10 @@ impl Record {
 
 pub(crate) const HISTORY: u8 = b'm';
 pub(crate) const UNARCHIVED: u8 = b'a';
+/// The time of the last [`Device::expire`].
+pub(crate) const EXPIRED: &[u8] = b"x";
 
-fn prefix(table: u8, channel: ChannelId, target: u64) -> Vec<u8> {
+pub(crate) fn prefix(table: u8, channel: ChannelId, target: u64) -> Vec<u8> {
     [&[table], &channel.0[..], &target.to_be_bytes()].concat()
 }
 
@@ -179,16 +184,45 @@ impl Device {
         Ok(())
     }
 
-    /// Deletes all records of a channel.
-    pub(crate) fn erase(&mut self, channel: ChannelId) -> Result<(), Error> {
-        for prefix in [HISTORY, UNARCHIVED].map(|table| [&[table], &channel.0[..]].concat()) {
-            while let Some(rows) =
-                Some(self.vault.scan(&prefix, &[], ROWS_AT_ONCE)?).filter(|rows| !rows.is_empty())
-            {
-                self.vault.write(rows.into_iter().map(|(key, _)| (key, None)).collect())?;
+    /// Deletes the records of a channel's messages below a number.
+    pub(crate) fn erase(&mut self, channel: ChannelId, floor: Seq) -> Result<(), Error> {
+        for table in [HISTORY, UNARCHIVED] {
+            let (all, end) = ([&[table], &channel.0[..]].concat(), prefix(table, channel, floor.0));
+            loop {
+                let keys = self.vault.scan(&all, &[], ROWS_AT_ONCE)?.into_iter().map(|(key, _)| key);
+                let gone: Changes = keys.filter(|key| *key < end).map(|key| (key, None)).collect();
+                if gone.is_empty() {
+                    break;
+                }
+                self.vault.write(gone)?;
             }
         }
         Ok(())
+    }
+
+    /// Deletes the messages that the server no longer has for this user: those past retention, and those of deleted groups,
+    /// which the archive may have brought back. It asks once for each channel, and does nothing if it has run within a day.
+    ///
+    /// # Errors
+    /// See [`Error`]. The next call begins again.
+    pub async fn expire(&mut self) -> Result<(), Error> {
+        if !self.has_passed(self.get(EXPIRED)?.unwrap_or(0), EXPIRE_EVERY) {
+            return Ok(());
+        }
+        let mut after = Vec::new();
+        while let Some((key, _)) = self.vault.scan(&[HISTORY], &after, 1)?.pop() {
+            let Some(channel) = key[1..].first_chunk().copied().map(ChannelId) else { break };
+            let (epoch, freshness) = (Epoch(UNKNOWN_HISTORY), Freshness::Linearizable);
+            let fetch = Fetch { channel, after: Seq(0), epoch, limit: 1, freshness, is_current: false };
+            let floor = match self.ask(fetch).await {
+                Ok(answer) => answer.map_or_else(|reset| reset.floor, |_| Seq(0)),
+                Err(Error::Refused(Code::NOT_FOUND)) => Seq(u64::MAX),
+                Err(error) => return Err(error),
+            };
+            self.erase(channel, floor)?;
+            after = [prefix(HISTORY, channel, u64::MAX), vec![u8::MAX; 8]].concat();
+        }
+        Ok(self.vault.write([(EXPIRED.to_vec(), Some(encoded(&self.host.now().0)?))].into())?)
     }
 
     /// The records of a message as they will be after these changes, oldest first.

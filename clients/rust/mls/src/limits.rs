@@ -2,7 +2,7 @@
 
 use core::time::Duration;
 
-const DAY: Duration = Duration::from_secs(24 * 3_600);
+pub(crate) const DAY: Duration = Duration::from_secs(24 * 3_600);
 
 /// Key packages that a device enrolls, and the stock below which it enrolls new ones.
 pub(crate) const STOCK: usize = 12;
@@ -54,6 +54,16 @@ pub(crate) const CHATS_CACHED: usize = 64;
 /// Bytes of records after which a batch of the archive is complete, and the incomplete batches that a reader keeps.
 pub(crate) const BATCH_BYTES: usize = 48 * 1024;
 pub(crate) const OPEN_BATCHES_MAX: usize = 64;
+
+/// Bytes that a device archives for each other user and day. They hold several thousand ordinary messages.
+pub(crate) const SHARE_BYTES: usize = 512 * 1024;
+pub(crate) const SHARES_MAX: usize = 10_000;
+
+/// The last events of a channel that a device archives again after a restore, because the backup may lack them in the archive.
+pub(crate) const REARCHIVED: u64 = 100;
+
+/// How often a device drops the messages that the server no longer has.
+pub(crate) const EXPIRE_EVERY: Duration = DAY;
 
 /// Rows that are read from the vault at a time.
 pub(crate) const ROWS_AT_ONCE: usize = 512;

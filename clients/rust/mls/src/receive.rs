@@ -10,10 +10,10 @@ use throng_wire::{ChannelId, Code, Epoch, Event, EventKind, Seq, UserId, mls, va
 
 use crate::chat::{Absence, Chat, UNKNOWN_HISTORY};
 use crate::device::Device;
-use crate::history::{Plaintext, Record, Unreadable};
+use crate::history::{HISTORY, Plaintext, Record, Unreadable, prefix};
 use crate::host::{Changes, Error};
 use crate::identity::Certificate;
-use crate::limits::{SPREAD, SPREAD_MAX, TREE_WIDTH_MAX};
+use crate::limits::{REARCHIVED, SPREAD, SPREAD_MAX, TREE_WIDTH_MAX};
 
 impl Device {
     /// Decrypts the new events of a channel, and then commits if its members or their devices have changed, or this device has
@@ -71,7 +71,7 @@ impl Device {
     async fn skip(
         &mut self,
         chat: &mut Chat,
-        ResetChannel { epoch, floor, .. }: ResetChannel,
+        ResetChannel { epoch, floor, head, .. }: ResetChannel,
     ) -> Result<(), Error> {
         let before = (chat.progress.cursor, chat.progress.history);
         if ![epoch.0, UNKNOWN_HISTORY].contains(&chat.progress.history) {
@@ -81,6 +81,8 @@ impl Device {
                 self.keys.iter_mut().for_each(|(own, _)| own.history = epoch.0);
                 self.save_own(Changes::new())?;
             }
+            let from = prefix(HISTORY, chat.id, head.0.saturating_sub(REARCHIVED));
+            self.archive_again(&[&[HISTORY], &chat.id.0[..]].concat(), from)?;
             *chat = self.begin_chat(chat.id).await?;
         }
         let floor = floor.0.saturating_sub(1);
@@ -105,7 +107,7 @@ impl Device {
             }
             EventKind::CLOSED => {
                 chat.group = None;
-                return self.erase(chat.id);
+                return self.erase(chat.id, Seq(u64::MAX));
             }
             EventKind::DELETE => (UserId::NIL, Plaintext { kind: event.kind.0, ..Plaintext::default() }),
             _ => {

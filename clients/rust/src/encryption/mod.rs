@@ -130,7 +130,7 @@ async fn keep_up(client: Client, mut notices: Notices, device: Arc<Mutex<Device>
     }
 }
 
-/// Renews the key packages, archives, and finds the channels that have moved since an inbox cursor.
+/// Renews the key packages, archives, drops expired messages, and finds the channels that have moved since an inbox cursor.
 async fn review(
     client: &Client,
     device: &Mutex<Device>,
@@ -155,7 +155,8 @@ async fn review(
             break;
         }
     }
-    device.lock().await.archive().await
+    device.lock().await.archive().await?;
+    device.lock().await.expire().await
 }
 
 impl From<crate::Error> for Error {

@@ -35,7 +35,10 @@ pub(crate) fn keys(args: &KeysArgs) -> Result<(), Failure> {
         match device.standing().await.map_err(failure)? {
             _ if args.recover => {
                 let key: RecoveryKey = line.parse().map_err(failure)?;
-                device.recover(&key, DEVICE_NAME).await.map_err(failure)?;
+                match args.replace {
+                    true => device.take_back(&key, DEVICE_NAME).await.map_err(failure)?,
+                    false => device.recover(&key, DEVICE_NAME).await.map_err(failure)?,
+                }
                 errln!("throng: this device is enrolled, and has the archived history");
             }
             Standing::Ready if !args.replace => errln!("throng: this device is enrolled"),
@@ -77,9 +80,10 @@ fn not_enrolled(args: &ConnectArgs, error: &Error) -> Failure {
              `throng keys --as {} --recover` enrolls one with the recovery key",
             args.user
         )),
-        Error::WrongKey => {
-            Failure::Config(format!("{error}; `throng keys --as {} --replace` makes a new one", args.user))
-        }
+        Error::WrongKey => Failure::Config(format!(
+            "{error}; `throng keys --as {} --replace` makes a new one, and `--recover --replace` takes an earlier one back",
+            args.user
+        )),
         _ => failed("cannot enroll this device", error),
     }
 }
