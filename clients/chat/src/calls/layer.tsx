@@ -1,7 +1,7 @@
 /** The call and the rings, above the chats. A call goes on in other chats, with a bar that leads back. */
 
 import type { Call, Peer } from "@throng/client/calls";
-import { useEffect, useLayoutEffect, useRef, useState } from "preact/hooks";
+import { useEffect, useLayoutEffect, useMemo, useRef, useState } from "preact/hooks";
 import { listsOf } from "../lists.ts";
 import { isMuted } from "../model/attention.ts";
 import { go, hrefOf, route } from "../route.ts";
@@ -12,6 +12,9 @@ import { phoneOf } from "./phone.ts";
 import { Ringing } from "./ringing.tsx";
 import { Tiles } from "./tiles.tsx";
 import { useTone } from "./tones.ts";
+
+/** A path is usually found within a second or two. */
+const SLOW_MS = 10_000;
 
 export function CallLayer() {
   const session = useSession();
@@ -124,6 +127,8 @@ function Status({ call: { status, since, peers } }: { call: Call }) {
     const timer = setInterval(() => redraw({}), 1_000);
     return () => clearInterval(timer);
   }, []);
+  const changed = useMemo(Date.now, [status]);
+  if (status === "connecting" && Date.now() > changed + SLOW_MS) return <>Still connecting. A firewall may block calls.</>;
   if (!since) return <>{status === "ringing" ? "Ringing…" : "Connecting…"}</>;
   return <>{peers.length > 1 && `${peers.length + 1} people · `}{elapsed((Date.now() - since) / 1_000)}</>;
 }

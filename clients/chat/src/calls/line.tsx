@@ -5,6 +5,7 @@ import { callOf, type CallRecord } from "@throng/client/calls";
 import { useEffect, useState } from "preact/hooks";
 import { useChat } from "../ui/chat-context.ts";
 import { useSession, useView } from "../ui/hooks.ts";
+import { pure } from "../ui/pure.tsx";
 import { useMayCall } from "./buttons.tsx";
 import { CallIcon, elapsed } from "./parts.tsx";
 import { phoneOf } from "./phone.ts";
@@ -15,7 +16,6 @@ const ONGOING_MS = 12 * 3_600_000;
 
 export function CallLine({ event }: { event: ChannelEvent }) {
   const { channel } = useChat();
-  const phone = phoneOf(useSession());
   const { events } = useView(channel.events);
   const mayCall = useMayCall(useView(channel.info));
   const [isRecent, isToday] = [useBefore(event.time + RINGING_MS), useBefore(event.time + ONGOING_MS)];
@@ -25,18 +25,25 @@ export function CallLine({ event }: { event: ChannelEvent }) {
   // The events after an old message may not be loaded.
   const isKnown = (events[0]?.seq ?? Infinity) <= event.seq;
   const status = record.status === "unanswered" && !isLive && isKnown ? "missed" : record.status;
-  const isMissed = status === "missed" && !event.own;
+  const look = status === "missed" && !event.own ? "missed" : isLive ? "live" : "";
+  return <Line text={words({ ...record, status }, event.own, isLive)} look={look} isVideo={record.isVideo} mayCall={mayCall} />;
+}
+
+/** Every event of the chat reaches all of its calls, and changes at most one. */
+const Line = pure(({ text, look, isVideo, mayCall }: { text: string; look: string; isVideo: boolean; mayCall: boolean }) => {
+  const { channel } = useChat();
+  const phone = phoneOf(useSession());
   return (
-    <p class={`call-line ${isMissed ? "missed" : isLive ? "live" : ""}`}>
-      <CallIcon name={record.isVideo ? "camera" : "phone"} /> <b>{words({ ...record, status }, event.own, isLive)}</b>{" "}
+    <p class={`call-line ${look}`}>
+      <CallIcon name={isVideo ? "camera" : "phone"} /> <b>{text}</b>{" "}
       {mayCall && (
-        <button type="button" class="txt" onClick={() => phone.start(channel.id, record.isVideo)}>
-          {isLive ? <JoinOrReturn /> : isMissed ? "Call back" : "Call again"}
+        <button type="button" class="txt" onClick={() => phone.start(channel.id, isVideo)}>
+          {look === "live" ? <JoinOrReturn /> : look === "missed" ? "Call back" : "Call again"}
         </button>
       )}
     </p>
   );
-}
+});
 
 function JoinOrReturn() {
   const { channel } = useChat();

@@ -62,7 +62,7 @@ export function useFiles({ place, isOn, options, focus, restore, onSent }: Compo
         <button type="button" class="ico" aria-label="Attach files" onClick={() => chooser.current?.click()}>
           <Icon name="clip" />
         </button>
-        <button type="button" class="ico" aria-label="Record a voice note" onClick={() => setRecordingIn(place)}>
+        <button type="button" class="ico record" aria-label="Record a voice note" onClick={() => setRecordingIn(place)}>
           <Icon name="mic" />
         </button>
         {recordingIn === place && <Recorder place={place} options={options} onEnd={onRecorded} />}
