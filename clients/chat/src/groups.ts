@@ -31,7 +31,8 @@ export class Groups extends Value<ReadonlyMap<ChannelId, Group>> {
   /** Groups that wait for their check. */
   readonly #due = new Set<ChannelId>();
   readonly #wanted: ChannelId[] = [];
-  #loading = 0;
+  /** Requests that are not answered. */
+  loading = 0;
   /** Made from the groups when it is first needed. */
   #titles: ReadonlyMap<ChannelId, string> | undefined;
 
@@ -88,16 +89,16 @@ export class Groups extends Value<ReadonlyMap<ChannelId, Group>> {
   }
 
   async #load(): Promise<void> {
-    if (this.#loading >= AT_ONCE) return;
+    if (this.loading >= AT_ONCE) return;
     const id = this.#wanted.shift();
     if (!id) return;
-    this.#loading += 1;
+    this.loading += 1;
     try {
       this.#keep(id, await this.#client.channel(id).settings());
     } catch {
       this.#askedFor.delete(id); // again when a component is drawn
     } finally {
-      this.#loading -= 1;
+      this.loading -= 1;
     }
     void this.#load();
   }

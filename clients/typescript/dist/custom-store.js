@@ -1,6 +1,6 @@
 import {
   createStore
-} from "./chunks/A7JPDHAF.js";
+} from "./chunks/VW6K5QZE.js";
 export {
   createStore
 };

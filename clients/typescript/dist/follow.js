@@ -1,7 +1,7 @@
 import {
   checkNumber,
   checkType
-} from "./chunks/UXGC6CU7.js";
+} from "./chunks/46XYUH5D.js";
 
 // src/follow.ts
 async function* follow(client, id, options) {
@@ -28,8 +28,8 @@ async function* follow(client, id, options) {
         if (!isOver && error.code !== "timeout" && error.code !== "closed") throw error;
         isOver ||= error.code === "closed";
       });
-      if (events?.length === 0) await changed;
-      for (const event of events ?? []) {
+      if (events?.length === 0 || events?.some((event) => event.unreadable === "locked")) await changed;
+      else for (const event of events ?? []) {
         if (isOver) return;
         after = event.seq;
         yield event;

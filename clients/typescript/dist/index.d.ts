@@ -1,8 +1,8 @@
+export { SignedOut } from "./signed-out.js";
+export { directChannelId, messageId, parseMessageId, userId, type MessageId } from "./ids.js";
 export { Accounts, blocks, contacts, devices, type AccountsOptions } from "./accounts.js";
 import type { Account, ChannelEvent, Client, ConnectOptions, DeviceId, Notice, Store, UserId } from "./api.js";
 export type * from "./api.js";
-export { directChannelId, messageId, parseMessageId, userId, type MessageId } from "./ids.js";
-export { SignedOut } from "./signed-out.js";
 /** Connects a device to Throng. Returns at once; the views fill as answers arrive. */
 export declare const connect: (options: ConnectOptions) => Client;
 /**

@@ -9,11 +9,11 @@ import {
   connect,
   noticeOf,
   presenceOf
-} from "./chunks/S6IPXFQI.js";
+} from "./chunks/O2MC6CWS.js";
 import {
   checkStore,
   tally
-} from "./chunks/U44HCDNC.js";
+} from "./chunks/AZLTTP3R.js";
 import {
   SignedOut
 } from "./chunks/LSY6HNDM.js";
@@ -23,26 +23,26 @@ import {
 import {
   SavedRecords,
   inherit
-} from "./chunks/6XRIRA2L.js";
+} from "./chunks/MAFQ66NA.js";
 import {
   SafeStorage,
   inRegion,
   learn,
   requestAnywhere
-} from "./chunks/FOSJXT6X.js";
+} from "./chunks/JYOVXPBR.js";
 import {
   checkId,
   checkIds,
   checkNumber,
   checkType,
   demand
-} from "./chunks/UXGC6CU7.js";
+} from "./chunks/46XYUH5D.js";
 import {
   FRESH_MS,
   IDS_MAX,
   PROFILES_MAX,
   TAB_ANSWER_MS
-} from "./chunks/PPNBZ22S.js";
+} from "./chunks/3JSYZTAU.js";
 import {
   MISCONFIGURED,
   closed,
@@ -53,6 +53,28 @@ import {
   fromHex,
   toHex
 } from "./chunks/TTRQMW5O.js";
+
+// src/ids.ts
+var hex = (value, name, digits) => checkNumber(value, name).toString(16).padStart(digits, "0");
+async function hash(text, suffix = "") {
+  const bytes = [...encodeText(text), ...fromHex(suffix, suffix.length / 2)];
+  return new Uint8Array(await crypto.subtle.digest("SHA-256", Uint8Array.from(bytes))).slice(0, 16);
+}
+async function userId(issuer, subject) {
+  const text = `throng-user\0${checkType(issuer, "issuer", "string")}\0${checkType(subject, "subject", "string")}`;
+  return toHex(await hash(text));
+}
+async function directChannelId(one, other, tenant = 0) {
+  const users = checkIds([one, other], "users").sort().join("");
+  const id = await hash("throng-direct\0", users + (tenant ? hex(tenant, "tenant", 8) : ""));
+  id[0] |= 128;
+  return toHex(id);
+}
+var messageId = (channel, event) => hex(event?.time, "time", 12) + hex(event.seq, "seq", 16) + checkId(channel, "channel");
+function parseMessageId(id) {
+  const [, time, seq, channel] = /^([0-9a-f]{12})([0-9a-f]{16})([0-9a-f]{32})$/.exec(id) ?? [];
+  return channel ? { channel, seq: parseInt(seq, 16), time: parseInt(time, 16) } : void 0;
+}
 
 // src/accounts.ts
 var LOGIN = "throng:";
@@ -526,28 +548,6 @@ function browserStore(owner) {
   if (!globalThis.indexedDB) return void 0;
   const share = (start, emit) => new Tabs(nameOf(device), start, emit);
   return new SavedRecords(new IndexedRecords(device, before), globalThis.navigator?.locks && share);
-}
-
-// src/ids.ts
-var hex = (value, name, digits) => checkNumber(value, name).toString(16).padStart(digits, "0");
-async function hash(text, suffix = "") {
-  const bytes = [...encodeText(text), ...fromHex(suffix, suffix.length / 2)];
-  return new Uint8Array(await crypto.subtle.digest("SHA-256", Uint8Array.from(bytes))).slice(0, 16);
-}
-async function userId(issuer, subject) {
-  const text = `throng-user\0${checkType(issuer, "issuer", "string")}\0${checkType(subject, "subject", "string")}`;
-  return toHex(await hash(text));
-}
-async function directChannelId(one, other, tenant = 0) {
-  const users = checkIds([one, other], "users").sort().join("");
-  const id = await hash("throng-direct\0", users + (tenant ? hex(tenant, "tenant", 8) : ""));
-  id[0] |= 128;
-  return toHex(id);
-}
-var messageId = (channel, event) => hex(event?.time, "time", 12) + hex(event.seq, "seq", 16) + checkId(channel, "channel");
-function parseMessageId(id) {
-  const [, time, seq, channel] = /^([0-9a-f]{12})([0-9a-f]{16})([0-9a-f]{32})$/.exec(id) ?? [];
-  return channel ? { channel, seq: parseInt(seq, 16), time: parseInt(time, 16) } : void 0;
 }
 
 // src/index.ts

@@ -3,7 +3,7 @@ import {
   eventAt,
   messageAt,
   reactors
-} from "./chunks/37W3OJRK.js";
+} from "./chunks/OKK42H7E.js";
 export {
   copyFiles,
   eventAt,

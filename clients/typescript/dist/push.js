@@ -1,6 +1,6 @@
 import {
   request
-} from "./chunks/SBOJ6NRS.js";
+} from "./chunks/TEZ6J5VK.js";
 
 // src/push.ts
 var SUBSCRIPTION = "/v1/devices/self/push";

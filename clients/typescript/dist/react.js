@@ -1,6 +1,6 @@
 import {
   UNUSED_MS
-} from "./chunks/PPNBZ22S.js";
+} from "./chunks/3JSYZTAU.js";
 import {
   mistake
 } from "./chunks/JNFHIPCI.js";

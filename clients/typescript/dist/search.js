@@ -1,11 +1,11 @@
 import {
   call
-} from "./chunks/CHLDJFU6.js";
+} from "./chunks/GU7IJTYS.js";
 import {
   checkId,
   checkNumber,
   checkType
-} from "./chunks/UXGC6CU7.js";
+} from "./chunks/46XYUH5D.js";
 
 // src/search.ts
 var hitOf = ({ channel, snippet, event: { seq, ts, sender_id, text = "", thread, also_in_chat } }) => ({ channel, seq, time: ts, sender: sender_id, text, thread: also_in_chat ? void 0 : thread, snippet });

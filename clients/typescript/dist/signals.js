@@ -1,6 +1,6 @@
 import {
   signalsOf
-} from "./chunks/CHVLNHFH.js";
+} from "./chunks/SBKPESNC.js";
 export {
   signalsOf
 };

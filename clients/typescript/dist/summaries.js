@@ -3,7 +3,7 @@ import {
 } from "./chunks/EF77UDDX.js";
 import {
   eventOf
-} from "./chunks/5KNFFJOO.js";
+} from "./chunks/6HLIFZMT.js";
 import {
   addSummaries
 } from "./chunks/TYUIAMEW.js";

@@ -1,7 +1,7 @@
 import {
   timelineWindow,
   withChanges
-} from "./chunks/RUDOTXE6.js";
+} from "./chunks/SASR3EQG.js";
 export {
   timelineWindow,
   withChanges

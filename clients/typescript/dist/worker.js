@@ -3,7 +3,7 @@ import {
 } from "./chunks/LSY6HNDM.js";
 import {
   request
-} from "./chunks/SBOJ6NRS.js";
+} from "./chunks/TEZ6J5VK.js";
 
 // src/worker.ts
 var nameOf = (user) => `/throng-login/${user}`;

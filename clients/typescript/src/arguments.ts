@@ -22,6 +22,12 @@ export const checkNumber = (value: number, name: string): number =>
 export const checkChoice = <T>(value: T, name: string, choices: readonly T[]): T =>
   demand(value, name, choices.includes(value), `one of ${choices.join(", ")}`);
 
+/** Someone who asks for encryption in the wrong place must not get a plain chat. */
+export function checkPlain<T>(options: T): T {
+  if ((checkType(options, "options", "object") as { encrypted?: unknown }).encrypted) throw mistake("use keysOf(client)");
+  return options;
+}
+
 export const checkId = (id: string, name = "user"): string =>
   demand(id, name, typeof id === "string" && /^[0-9a-f]{32}$/.test(id),
     "an id of 32 hexadecimal digits (see accounts.find)");

@@ -5,7 +5,7 @@ import type {
   Channel, ChannelEvent, ChannelFlags, ChannelInfo, ChannelSettings, Client, ConnectOptions, ConnectionState, EditOptions,
   Mention, OwnRole, Presence, Role, SendOptions, SendOutcome, Timeline, View,
 } from "./api.js";
-import { checkChoice, checkId, checkIds, checkNumber, checkType, demand } from "./arguments.js";
+import { checkChoice, checkId, checkIds, checkNumber, checkPlain, checkType, demand } from "./arguments.js";
 import { switchOf } from "./changes.js";
 import { infoOf, newChannel, snapshotOf } from "./channel.js";
 import { Engine, type Calls } from "./engine.js";
@@ -125,7 +125,7 @@ export class ChannelView implements Channel {
     const { replyTo, thread, alsoInChat, mentions, attributes: given = new Map() } = checkType(options, "options", "object");
     const attributes = new Map(demand(given, "attributes", given instanceof Map, "a Map"));
     for (const [key, value] of attributes) {
-      demand(value, `attribute ${checkNumber(key, "attribute id")}`, isBytes(value), "a Uint8Array");
+      demand(value, `attribute ${demand(key, "attribute id", checkNumber(key, "attribute id") < 65_536, "< 65536")}`, isBytes(value), "a Uint8Array");
     }
     if (checkNumber(replyTo ?? 0, "replyTo")) attributes.set(Attribute.ReplyTo, varints(replyTo!));
     if (checkNumber(thread ?? 0, "thread")) {
@@ -344,12 +344,13 @@ export class ClientView implements Client {
     return channel;
   }
 
-  async open(user: string): Promise<Channel> {
+  async open(user: string, options = {}): Promise<Channel> {
+    checkPlain(options);
     return this.channel(await this.call("open", checkId(user)));
   }
 
   async create(members: readonly string[], options: { class?: "group" | "open" } = {}): Promise<Channel> {
-    const kind = checkChoice(checkType(options, "options", "object").class ?? "group", "class", ["group", "open"] as const);
+    const kind = checkChoice(checkPlain(options).class ?? "group", "class", ["group", "open"] as const);
     const id = `0${randomHex(16).slice(1)}`; // the first bit belongs to direct channels (W-ID-2)
     return this.channel(await this.call("create", id, checkIds(members, "members"), kind));
   }

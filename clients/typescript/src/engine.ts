@@ -11,10 +11,10 @@ import { Connection, type Session, type Welcome } from "./connection.js";
 import { closed, failure, thrown } from "./errors.js";
 import { FirstScreen } from "./first-screen.js";
 import type { Route } from "./gateways.js";
-import { EVENTS_MAX, PAGE, PREVIEWS_MAX, RETRY_MS, SLOTS_FOR_SENDS, SYNC_MS } from "./limits.js";
+import { EVENTS_MAX, FOREGROUND, PAGE, PREVIEWS_MAX, RETRY_MS, SLOTS_FOR_SENDS, SYNC_MS } from "./limits.js";
 import { Loader, type ListQuery } from "./loader.js";
 import { Marks, countLoaded, countThrough, markOf, updateMark } from "./marks.js";
-import { Requests, type Reply } from "./requests.js";
+import { Requests, type Expiry, type Reply } from "./requests.js";
 import { Rounds } from "./rounds.js";
 import { Sender } from "./sender.js";
 import { diagnose } from "./setup.js";
@@ -374,7 +374,8 @@ export class Engine implements Session, Backend {
       const slots = welcome.requestsMax - this.#requests.open - this.sender.inFlight;
       // Requests leave some slots and half of a burst for sends.
       const forRequests = Math.min(slots - SLOTS_FOR_SENDS, allowance - welcome.burst / 2);
-      const requestAt = this.#requests.transmit(now, forRequests, (name, fields) => this.connection.send(name, fields));
+      const reserve = Math.min(FOREGROUND, welcome.burst / 4);
+      const requestAt = this.#requests.transmit(now, forRequests, reserve, (name, fields) => this.connection.send(name, fields));
       const sendAt = this.sender.transmit(now, slots);
       const markAt = this.#marks.transmit(now, (fields) => this.connection.send("READ", fields));
       next = Math.min(next, markAt, Math.max(Math.min(requestAt, sendAt), now + RETRY_MS));
@@ -403,7 +404,7 @@ export class Engine implements Session, Backend {
     void this.#sync();
   }
 
-  ask<N extends RequestName>(name: N, fields: Request<N>, expires = true): Promise<Answer<N>> {
+  ask<N extends RequestName>(name: N, fields: Request<N>, expires: Expiry = true): Promise<Answer<N>> {
     const answer = this.#requests.add(name, fields, expires);
     this.pump();
     return answer;
@@ -424,6 +425,8 @@ export class Engine implements Session, Backend {
         if (markOf(chan).state & RowState.Left) chan.moved = 0;
       }
     }
+    // The newest events may have been changes, and these the ones before them.
+    if (chan.moved && chan.line.cursor >= chan.line.head) chan.moved = chan.line.last?.time ?? chan.moved;
     this.touch(chan);
   }
 
@@ -432,7 +435,7 @@ export class Engine implements Session, Backend {
     const { origin, user, seq, body } = event;
     chan.line.affect(event);
     if (event.kind === "message") chan.typing = chan.typing.filter((member) => member !== event.from);
-    if (!event.own) this.#marks.arrived(chan);
+    if (!event.own && event.type < Kind.Commit) this.#marks.arrived(chan);
     if (event.type === Kind.Role) chan.members = undefined;
     if (seq === chan.line.head) this.#moved = Math.max(this.#moved, (chan.moved = (chan.line.last ?? event).time));
     if (user) {
@@ -485,9 +488,10 @@ export class Engine implements Session, Backend {
     this.load(chan);
   }
 
-  /** Puts a channel with a new event to the top of the list. */
+  /** Puts a channel that may have a new message to the top of the list. Other events move it when they are loaded. */
   #raise(chan: Chan, head: number, messages?: number): void {
-    if (chan.line.raise(head, messages) || !chan.moved) chan.moved = ++this.#moved;
+    const { count } = chan.line;
+    if ((chan.line.raise(head, messages) && messages !== count) || !chan.moved) chan.moved = ++this.#moved;
     this.touch(chan);
   }
 

@@ -16,7 +16,8 @@ export interface FollowOptions {
  * and reactions that the option `summaries` has replaced.
  *
  * Ends when the client is closed or signed out, or when the channel disappears from the list: the user has left it, or
- * the server was restored from a backup. Waits if the user is not a member yet.
+ * the server was restored from a backup. Waits if the user is not a member yet, and in an encrypted channel until the
+ * device has its keys.
  */
 export async function* follow(client: Client, id: ChannelId, options: FollowOptions): AsyncGenerator<ChannelEvent, void> {
   let { after, signal } = checkType(options, "options", "object");
@@ -41,8 +42,8 @@ export async function* follow(client: Client, id: ChannelId, options: FollowOpti
         if (!isOver && error.code !== "timeout" && error.code !== "closed") throw error;
         isOver ||= error.code === "closed";
       });
-      if (events?.length === 0) await changed;
-      for (const event of events ?? []) {
+      if (events?.length === 0 || events?.some((event) => event.unreadable === "locked")) await changed;
+      else for (const event of events ?? []) {
         if (isOver) return;
         after = event.seq;
         yield event;

@@ -55,7 +55,7 @@ export async function request<T = void>(
     if (proven.has(base) || status >= 500 || status === 408 || status === 429) {
       throw thrown(failure(`http_${status}`, what));
     }
-    throw mistake(`${what}, which is not Throng's HTTP API; set the option url to the server's address for clients`);
+    throw mistake(`${what}, which is not Throng's HTTP API; set url to the server's address for clients`);
   }
   proven.add(base);
   if (ok) return json as T;
@@ -70,7 +70,7 @@ async function unanswered({ origin }: URL, isProven: boolean, error: Error, sign
   const page = globalThis.location?.origin;
   if (!isProven) {
     if (/CERT|SSL|SIGNATURE/.test(cause.code!)) {
-      return mistake(`${what}; check the scheme in url, or name the certificate's issuer in NODE_EXTRA_CA_CERTS`);
+      return mistake(`${what}; check the scheme in url, or set NODE_EXTRA_CA_CERTS`);
     }
     if (page && page !== origin) {
       // Browsers report a refused origin like a network error. A request without CORS tells the two apart, but only on a

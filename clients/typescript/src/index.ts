@@ -1,14 +1,14 @@
-// The bundle follows the order of this file, and compresses best with the accounts at its beginning.
+// The bundle follows the order of this file, and compresses best with these at its beginning.
+export { SignedOut } from "./signed-out.js";
+export { directChannelId, messageId, parseMessageId, userId, type MessageId } from "./ids.js";
+import { noticeOf as read } from "./settings.js";
 export { Accounts, blocks, contacts, devices, type AccountsOptions } from "./accounts.js";
 
 import type { Account, ChannelEvent, Client, ConnectOptions, DeviceId, Notice, Store, UserId } from "./api.js";
 import { browserStore as openBrowserStore } from "./browser-store.js";
 import { connect as start, presenceOf as watch } from "./client.js";
-import { noticeOf as read } from "./settings.js";
 
 export type * from "./api.js";
-export { directChannelId, messageId, parseMessageId, userId, type MessageId } from "./ids.js";
-export { SignedOut } from "./signed-out.js";
 
 // The types are repeated here, so that the published declarations do not refer to internal modules.
 

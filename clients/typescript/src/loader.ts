@@ -8,6 +8,7 @@ import type { Member } from "./api.js";
 import type { Chan } from "./channel.js";
 import type { Engine } from "./engine.js";
 import { GAP_MAX, HISTORY_PAGE, PAGE } from "./limits.js";
+import type { Expiry } from "./requests.js";
 import { currentOf, eventsOf, messagesIn, type Event } from "./timeline.js";
 import type { Answer, Fields, Request } from "./wire/frames.js";
 import { Freshness, MemberList } from "./wire/values.js";
@@ -73,14 +74,14 @@ export class Loader {
       }
       return this.#gap(chan);
     }
-    if ((isShown ? line.events.length < PAGE / 2 : !line.last) && line.hasOlder) return this.older(chan);
-    return this.#name(chan, line.events);
+    if ((isShown ? line.events.length < PAGE / 2 : !line.last) && line.hasOlder) return this.older(chan, line.before, chan);
+    return this.#name(chan, line.events, chan);
   }
 
   async #gap(chan: Chan): Promise<boolean> {
     const { line } = chan;
     const after = line.cursor;
-    const page = await this.#fetch(chan, after, Math.min(line.head - after, 200), false);
+    const page = await this.#fetch(chan, after, Math.min(line.head - after, 200), chan);
     if (page.name === "RESET") return this.#reset(chan, page);
     if (page.first === line.cursor + 1) line.messages ??= page.messages;
     this.#host.add(chan, eventsOf(page));
@@ -89,7 +90,7 @@ export class Loader {
     return line.head === after;
   }
 
-  #fetch({ id: channel, line }: Chan, after: number, limit: number, expires = true): Promise<Answer<"FETCH">> {
+  #fetch({ id: channel, line }: Chan, after: number, limit: number, expires: Expiry): Promise<Answer<"FETCH">> {
     const { epoch } = this.#host;
     const fields = { channel, after, epoch, limit, freshness: Freshness.AtLeast, atLeast: line.head, current: true };
     return this.#host.ask("FETCH", fields, expires);
@@ -112,19 +113,19 @@ export class Loader {
    * Loads a page of older events, which may reach into the loaded ones up to `end`. Returns whether there are more. Calls
    * during a call get the same answer.
    */
-  older(chan: Chan, end = chan.line.before): Promise<boolean> {
-    chan.older ??= this.#older(chan, end).finally(() => (chan.older = undefined));
+  older(chan: Chan, end = chan.line.before, expires: Expiry = true): Promise<boolean> {
+    chan.older ??= this.#older(chan, end, expires).finally(() => (chan.older = undefined));
     return chan.older;
   }
 
-  async #older(chan: Chan, end: number): Promise<boolean> {
+  async #older(chan: Chan, end: number, expires: Expiry): Promise<boolean> {
     const { line } = chan;
     const { before } = line;
     if (!line.hasOlder) return false;
     const events: Event[] = [];
     const first = Math.max(end - PAGE, line.floor - 1);
     for (let after = first; after < before || !events.length; after = events.at(-1)!.seq) {
-      const page = await this.#fetch(chan, after, end - after);
+      const page = await this.#fetch(chan, after, end - after, expires);
       if (page.name === "RESET") return this.#reset(chan, page);
       if (!page.first) return false;
       events.push(...eventsOf(page)); // a page may end early (W-FETCH-1)
@@ -162,23 +163,23 @@ export class Loader {
   }
 
   /** Looks up a page of senders who are not known, even if they have left. Returns false if all are known. */
-  async #name(chan: Chan, events: readonly Event[]): Promise<boolean> {
+  async #name(chan: Chan, events: readonly Event[], expires: Expiry = false): Promise<boolean> {
     const { names } = chan;
     const missing = [...events.map(({ from }) => from), ...chan.typing].filter((from) => !names.has(from));
     if (!missing.length) return false;
     const before = Math.min(...missing) - 1;
-    await this.#page(chan, before, MemberList.All, Math.min(Math.max(...missing) - before, 200));
+    await this.#page(chan, before, MemberList.All, expires, Math.min(Math.max(...missing) - before, 200));
     names.set(before + 1, names.get(before + 1)); // do not ask again, even if an older server has not listed this one
     return true;
   }
 
   members(chan: Chan): Promise<readonly Member[]> {
-    return allMembers((after) => this.#page(chan, after, MemberList.Present));
+    return allMembers((after) => this.#page(chan, after, MemberList.Present, true));
   }
 
-  /** Asks for members with higher numbers, and remembers them. Only the app's request for the present members expires. */
-  async #page({ id: channel, names }: Chan, after: number, list: MemberList, limit = 200): Promise<MembersPage> {
-    const page = await this.#host.ask("MEMBERS", { list, channel, after, limit }, list === MemberList.Present);
+  /** Asks for members with higher numbers, and remembers them. */
+  async #page({ id: channel, names }: Chan, after: number, list: MemberList, expires: Expiry, limit = 200): Promise<MembersPage> {
+    const page = await this.#host.ask("MEMBERS", { list, channel, after, limit }, expires);
     for (const { member, user } of page.members) names.set(member, user);
     return page;
   }

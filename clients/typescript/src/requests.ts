@@ -8,12 +8,20 @@ import { isAnswer, type Answer, type Fields, type Frame, type Request, type Requ
 /** A frame that may answer a request. */
 export type Reply = Frame & { request?: number | undefined };
 
+/** Whether a request fails in time. One for a chat does not, and lets others go first for as long as no one watches that. */
+export type Expiry = boolean | Watched;
+
+interface Watched {
+  readonly watchers: number;
+}
+
 interface Pending {
   readonly name: RequestName;
   readonly fields: Request<RequestName>;
   readonly resolve: (answer: Frame) => void;
   readonly reject: (error: unknown) => void;
   readonly deadline: number;
+  readonly expires: Expiry;
   /** Not sent before this time. Infinity: sent, and not answered. */
   at: number;
   tries: number;
@@ -33,10 +41,10 @@ export class Requests {
   }
 
   /** Returns the answer, or RESET. Rejects with a ThrongError after a final refusal and, with `expires`, in time. */
-  add<N extends RequestName>(name: N, fields: Request<N>, expires: boolean): Promise<Answer<N>> {
+  add<N extends RequestName>(name: N, fields: Request<N>, expires: Expiry): Promise<Answer<N>> {
     const answer = new Promise<Frame>((resolve, reject) => {
-      const deadline = expires ? Date.now() + REQUEST_MS_MAX : Infinity;
-      this.#pending.set(++this.#last, { name, fields, resolve, reject, deadline, at: 0, tries: 0 });
+      const deadline = expires === true ? Date.now() + REQUEST_MS_MAX : Infinity;
+      this.#pending.set(++this.#last, { name, fields, resolve, reject, deadline, expires, at: 0, tries: 0 });
     });
     return answer as Promise<Answer<N>>; // `take` checks the name
   }
@@ -54,11 +62,12 @@ export class Requests {
     return next;
   }
 
-  /** Sends up to `slots` requests that are due. Returns when to call this again. */
-  transmit(now: number, slots: number, send: (name: RequestName, fields: Fields<RequestName>) => void): number {
+  /** Sends up to `slots` requests that are due; the last `reserve` only for those that someone waits for. Returns when to call this again. */
+  transmit(now: number, slots: number, reserve: number, send: (name: RequestName, fields: Fields<RequestName>) => void): number {
     let next = Infinity;
     for (const [request, entry] of this.#pending) {
-      if (entry.at <= now && slots-- > 0) {
+      if (entry.at <= now && slots > ((entry.expires as Watched).watchers === 0 ? reserve : 0)) {
+        slots--;
         entry.at = Infinity;
         send(entry.name, { ...entry.fields, request });
       }

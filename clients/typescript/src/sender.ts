@@ -53,7 +53,7 @@ export class Sender {
     if (known) return known[1];
     if (sends.length >= SENDS_MAX) return { outcome: "rejected", error: failure("busy", "too many unsent messages") };
     // Only the keys of encryption/room.ts begin like this.
-    if (isEncrypted(chan.id) && key[0] !== "!") return { outcome: "rejected", error: failure(MISCONFIGURED, "no encryption", "give up") };
+    if (isEncrypted(chan.id) && key[0] !== "!") return { outcome: "rejected", error: failure(MISCONFIGURED, "pass encryption to connect()", "give up") };
     if (!sends.some((send) => send.key === key)) {
       const { id: channel } = chan;
       const send: Send = {

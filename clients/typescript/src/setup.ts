@@ -15,7 +15,7 @@ export function checkOptions(options: ConnectOptions): void {
   const names = ADAPTERS.map(({ name }) => name);
   demand(transports, "transports", !transports || names.some((name) => transports.includes?.(name)), `an array of ${names}`);
   if (!webSocket && !("transports" in options)) {
-    throw mistake('there is no WebSocket here; use Node.js 22, or pass the class of the package "ws" as webSocket');
+    throw mistake('there is no WebSocket; use Node.js 22, or pass the class of "ws" as webSocket');
   }
 }
 

@@ -57,6 +57,7 @@ export function withChanges(events: readonly ChannelEvent[], newest: Pick<Newest
 }
 
 const isListed = ({ kind, threadOnly }: ChannelEvent): boolean => kind !== "change" && !threadOnly;
+const isLocked = ({ unreadable }: ChannelEvent): boolean => unreadable === "locked";
 const endOf = (events: readonly Event[]): number => events.at(-1)?.seq ?? 0;
 
 class Part implements TimelineWindow {
@@ -74,7 +75,7 @@ class Part implements TimelineWindow {
   #floor = 1;
   /** The events include all changes through this one. */
   #asOf = 0;
-  /** Whether changes were missed, because the newest events have skipped a gap. */
+  /** Whether changes were missed, because the newest events have skipped a gap, or the device has got its keys. */
   #isStale = false;
   #moves = 0;
   readonly #running = new Map<string, Promise<void>>();
@@ -257,6 +258,7 @@ class Part implements TimelineWindow {
       this.#events = withChanges(this.#events, { events: missed }) as readonly Event[];
       this.#asOf = endOf(newest);
       if (!this.#last || start <= this.#last + 1) this.#merge(newest);
+      this.#isStale ||= this.#events.some(isLocked) && !newest.some(isLocked);
       if (!hasOlder) this.#floor = start;
     }
     this.#trim();

@@ -1,57 +1,25 @@
 /** End-to-end encryption against a real server. The chat app's tests have it in a browser, and together with the Rust SDK. */
 
 import assert from "node:assert/strict";
-import type { ClientView } from "../src/client.js";
-import { createStore, type StoreBackend } from "../src/custom-store.js";
-import { Mls } from "../src/encryption/group.js";
-import { certify } from "../src/encryption/identity.js";
-import { encryption } from "../src/encryption/index.js";
-import { decryptFile, encryptedTransfers, keysOf } from "../src/encryption/keys.js";
-import { loadSuite, publicKeyOf, randomBytes } from "../src/encryption/suite.js";
+import { mock } from "node:test";
+import { onMessage } from "../src/bot/index.js";
+import type { StoreBackend } from "../src/custom-store.js";
+import { decryptFile, encryptedTransfers } from "../src/encryption/keys.js";
+import { Engine } from "../src/engine.js";
+import { failure, thrown } from "../src/errors.js";
 import { filesOf, sendFiles, transfers } from "../src/files/index.js";
-import { userId } from "../src/ids.js";
-import { connect, type Channel, type ChannelEvent, type Client } from "../src/index.js";
+import { follow } from "../src/follow.js";
+import { connect, type ChannelEvent } from "../src/index.js";
+import { timelineWindow } from "../src/window.js";
+import { Scene, messagesIn, textsIn } from "./support/devices.js";
 import { scenario } from "./support/scenario.js";
-import { Throng, skip } from "./support/throng.js";
-import { until } from "./support/until.js";
+import { skip } from "./support/throng.js";
+import { until, untilIs } from "./support/until.js";
 
-const idOf = (name: string) => userId("throng", name);
-const messagesIn = ({ events }: Channel): readonly ChannelEvent[] => events.snapshot.events.filter(({ kind }) => kind === "message");
-const textsIn = (chat: Channel) => messagesIn(chat).map(({ text, unreadable }) => unreadable ?? text);
-
-class Scene {
-  readonly #clients: Client[] = [];
-  #devices = 0;
-  #end = () => {};
-  readonly ended = new Promise<void>((resolve) => (this.#end = resolve));
-
-  constructor(readonly server: Throng) {}
-
-  async connect(name: string, backend?: StoreBackend, device = ++this.#devices) {
-    const token = this.server.token(name, device);
-    const options = { url: this.server.url, token: async () => token };
-    const client = connect({ ...options, encryption, store: backend && (await createStore(backend)) });
-    this.#clients.push(client);
-    const watch = (id: string) => (client.channel(id).events.subscribe(() => {}), client.channel(id));
-    return { client, keys: keysOf(client), id: await idOf(name), device, options, watch };
-  }
-
-  async setUp(name: string, backend?: StoreBackend) {
-    const device = await this.connect(name, backend);
-    return { ...device, key: await device.keys.setUp(`${name}'s first`) };
-  }
-
-  static async play(action: (scene: Scene) => Promise<void>): Promise<void> {
-    const scene = new Scene(await Throng.start());
-    try {
-      await action(scene);
-    } finally {
-      scene.#end();
-      await Promise.all(scene.#clients.map((client) => client.close()));
-      await scene.server.stop();
-    }
-  }
-}
+const diskOf = (rows = new Map<string, string>()): StoreBackend => ({
+  read: async () => rows,
+  write: async (changes) => [...changes].forEach(([key, value]) => (value === undefined ? rows.delete(key) : rows.set(key, value))),
+});
 
 scenario("messages wait for a first device, and then changes, threads, files and search work", skip, () => Scene.play(async (scene) => {
   const [alice, bob] = [await scene.setUp("alice"), await scene.connect("bob")];
@@ -132,28 +100,8 @@ scenario("a new device has the archive, and a changed key holds sends until it i
   await until(() => textsIn(late).at(-1) === "trusted"); // archived after that
 }));
 
-scenario("a member's two devices with one key do not block the group", skip, () => Scene.play(async (scene) => {
-  const [alice, bob, eve] = [await scene.setUp("alice"), await scene.setUp("bob"), await scene.setUp("eve")];
-  const [suite, seed] = [await loadSuite(), randomBytes(32)];
-  const signaturePublicKey = await publicKeyOf(seed);
-  for (const name of ["one", "two"]) {
-    const credential = { credentialType: "basic", identity: await certify(suite, eve.key, eve.id, signaturePublicKey, name) } as const;
-    const { bytes: lastResort } = await new Mls(suite).newPackage({ credential, signaturePublicKey }, seed);
-    await ((await scene.connect("eve")).client as ClientView).call("ask", "ENROLL", { replaces: false, batch: 1, lastResort, packages: [] });
-  }
-  await eve.client.close();
-  const group = await alice.keys.create([bob.id, eve.id]);
-  await group.send("hello");
-  const there = bob.watch(group.id);
-  await until(() => textsIn(there).join() === "hello" && [alice, bob].some(({ keys }) => keys.snapshot?.refused.includes(eve.id)));
-}));
-
 scenario("what is sent just before the end arrives after the next start", skip, () => Scene.play(async (scene) => {
-  const rows = new Map<string, string>();
-  const disk: StoreBackend = {
-    read: async () => rows,
-    write: async (changes) => [...changes].forEach(([key, value]) => (value === undefined ? rows.delete(key) : rows.set(key, value))),
-  };
+  const disk = diskOf();
   const [alice, bob] = [await scene.setUp("alice", disk), await scene.setUp("bob")];
   const chat = await alice.keys.open(bob.id);
   for (const text of "abc") void chat.send(text);
@@ -204,4 +152,124 @@ scenario("everyone reads on while members come, go and send at once", skip, () =
     await Promise.all([chats[0]!, chats[1 + (round % 3)]!].map((chat) => chat.send(`round ${round}`)));
     await until(() => chats.every((chat) => textsIn(chat).filter((text) => text === `round ${round}`).length === 2));
   }
+}));
+
+scenario("a stream and a window that began without keys show the texts when the device has them", skip, () => Scene.play(async (scene) => {
+  const alice = await scene.setUp("alice");
+  const group = await alice.keys.create([]);
+  const sent = Array.from({ length: 150 }, (_, at) => `${at}`);
+  await Promise.all(sent.map((text) => group.send(text)));
+  await alice.keys.archive();
+
+  const { client, keys } = await scene.connect("alice");
+  const [part, streamed] = [timelineWindow(client, group.id), [] as string[]];
+  const firstOf = () => part.snapshot.events.find(({ kind }) => kind === "message");
+  part.subscribe(() => {});
+  void (async () => {
+    for await (const { kind, text } of follow(client, group.id, { after: 0 })) if (kind === "message") streamed.push(text);
+  })();
+  await until(() => textsIn(client.channel(group.id)).length);
+  await part.moveTo(1);
+  assert.equal(firstOf()!.unreadable, "locked");
+  await keys.recover(alice.key, "phone");
+  await until(() => firstOf()!.text === "0" && streamed.length === sent.length);
+  assert.deepEqual(streamed, sent);
+}));
+
+scenario("devices drop what retention has passed, and what the archive has of deleted groups", skip, () => Scene.play(async (scene) => {
+  const [alice, bob, rows] = [await scene.setUp("alice"), await scene.setUp("bob"), new Map<string, string>()];
+  const [direct, group] = [await alice.keys.open(bob.id), await alice.keys.create([bob.id])];
+  await Promise.all([group, ...Array<typeof direct>(20).fill(direct)].map((chat) => chat.send("text")));
+  await alice.keys.archive();
+  const headers = { authorization: `Bearer ${await alice.options.token()}` };
+  assert.equal((await fetch(`${scene.server.url}/v1/channels/${group.id}`, { method: "DELETE", headers })).status, 204);
+  await untilIs(() => direct.history({ after: 0 }), ({ length }) => length < 10);
+
+  await (await scene.connect("alice", diskOf(rows))).keys.recover(alice.key, "phone");
+  const countOf = ({ id }: typeof direct) => [...rows.keys()].filter((key) => key.includes(`keys/m/${id}`)).length;
+  await until(() => !countOf(group) && countOf(direct) > 0 && countOf(direct) < 10);
+}, "[retention]\ndirect_events = 3"));
+
+scenario("a key that a thief has replaced is taken back, and no one sender fills the archive", skip, () => Scene.play(async (scene) => {
+  const [alice, bob] = [await scene.setUp("alice"), await scene.setUp("bob")];
+  const chat = alice.watch((await alice.keys.open(bob.id)).id);
+  await chat.send("mine");
+  await Promise.all(Array.from({ length: 20 }, () => bob.client.channel(chat.id).send("flood ".repeat(8_000))));
+  await until(() => textsIn(chat).length === 21);
+  await alice.keys.archive();
+  await (await scene.connect("alice")).keys.setUp("stolen", { replaces: true });
+
+  const { keys } = await scene.connect("alice");
+  await assert.rejects(keys.recover(alice.key, "new"), { code: "wrong_key" });
+  await assert.rejects(keys.recover(bob.key, "new", { replaces: true }), { code: "wrong_key" });
+  await keys.recover(alice.key, "new", { replaces: true });
+  assert.deepEqual((await Promise.all(["mine", "flood"].map((word) => keys.search(word)))).map(({ length }) => length), [1, 10]);
+  await alice.keys.load();
+  assert.equal(alice.keys.snapshot!.standing, "ready");
+}));
+
+scenario("a new device neither holds up the user nor shuffles the list, on a server that allows few requests", skip, () => Scene.play(async (scene) => {
+  const [alice, ids] = [await scene.setUp("alice"), [] as string[]];
+  for (let count = 0; count < 40; count++) {
+    const chat = await alice.keys.create([]);
+    await chat.send(`${count}`);
+    ids.unshift(chat.id);
+  }
+  await alice.keys.archive();
+  const orderOf = ({ client }: typeof fresh) => client.channels.snapshot.map(({ id }) => id).join();
+  await scene.server.restartWith('[limits]\nprofile = "strict"');
+  const fresh = await scene.connect("alice");
+  await fresh.keys.recover(alice.key, "phone");
+
+  // Adding the device to all chats takes minutes here. The oldest chat is the last to get its turn.
+  const oldest = ids.at(-1)!;
+  await until(() => alice.client.channel(oldest).info.snapshot.head > 3);
+  assert.equal(orderOf(alice), ids.join());
+  const [here, there] = [alice.watch(oldest), fresh.watch(oldest)];
+  void here.send("old");
+  await until(() => textsIn(there).at(-1) === "old");
+  void there.send("new");
+  await until(() => textsIn(here).at(-1) === "new");
+}));
+
+scenario("a set-up or a recovery that is interrupted can be repeated", skip, () => Scene.play(async (scene) => {
+  const { ask } = Engine.prototype;
+  /** The server handles the first such request, and its answer is lost. */
+  const lose = (lost: string) => {
+    const asking = mock.method(Engine.prototype, "ask", async function (this: Engine, ...args: Parameters<typeof ask>) {
+      const answer = await ask.apply(this, args);
+      if (args[0] !== lost) return answer;
+      asking.mock.restore();
+      throw thrown(failure("timeout", "no answer"));
+    });
+  };
+  const standingOf = ({ keys }: typeof first) => keys.load().then(() => keys.snapshot?.standing);
+  const [first, second] = [await scene.connect("alice"), await scene.connect("alice")];
+  lose("ENROLL");
+  await assert.rejects(first.keys.setUp("laptop"));
+  assert.equal(await standingOf(first), "new"); // no one has seen that recovery key
+  const key = await first.keys.setUp("laptop");
+  await (await first.keys.create([])).send("archived");
+  await first.keys.archive();
+
+  lose("READ_ARCHIVE");
+  await assert.rejects(second.keys.recover(key, "phone"));
+  assert.equal(await standingOf(second), "locked");
+  await second.keys.recover(key, "phone");
+  await untilIs(() => second.keys.search("archived"), ({ length }) => length === 1);
+}));
+
+scenario("a bot gets no ciphertext, and no one gets a plain chat by asking for an encrypted one", skip, () => Scene.play(async (scene) => {
+  const [rows, heard] = [new Map<string, string>(), [] as string[]];
+  const [alice, bot] = [await scene.setUp("alice"), await scene.setUp("bot", diskOf(rows))];
+  void onMessage(bot.client, ({ text }) => void heard.push(text)).catch(() => {});
+  await until(() => rows.has("b/"));
+  await (await alice.keys.open(bot.id)).send("sealed");
+  await (await alice.client.open(bot.id)).send("plain");
+  await until(() => heard.length);
+  assert.deepEqual(heard, ["plain"]);
+
+  const wrongly = alice.client as unknown as Record<"open" | "create", (who: unknown, options: object) => Promise<unknown>>;
+  await assert.rejects(wrongly.open(bot.id, { encrypted: true }), /keysOf/);
+  await assert.rejects(wrongly.create([bot.id], { encrypted: true }), /keysOf/);
 }));

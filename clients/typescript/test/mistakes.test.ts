@@ -75,7 +75,7 @@ test("a wrong argument is refused by its name, and never reaches a session", asy
     ["thread", [...numbers, -1], (thread) => chat.send("hi", { thread })],
     ["mentions", lists, (mentions) => chat.send("hi", { mentions })],
     ["attributes", lists, (attributes) => chat.send("hi", { attributes })],
-    ["attribute id", numbers, (key) => chat.send("hi", { attributes: new Map([[key, Uint8Array.of(1)]]) })],
+    ["attribute id", [...numbers, 65_536], (key) => chat.send("hi", { attributes: new Map([[key, Uint8Array.of(1)]]) })],
     ["attribute 64", ids, (value) => chat.send("hi", { attributes: new Map([[64, value]]) })],
     ["content", [...texts, undefined], (v) => chat.send(v), (v) => chat.edit(1, v)],
     ["emoji", [...texts, undefined], (v) => chat.react(1, v)],
@@ -154,7 +154,7 @@ test("neither a password nor a token follows a redirect", async (context) => {
   context.after(() => server.close().closeAllConnections());
   context.mock.method(console, "error", () => {});
   const url = `http://127.0.0.1:${(server.address() as AddressInfo).port}`;
-  await assert.rejects(new Accounts({ url }).login("alice", "password"), mistake(/answered 307.*option url/));
+  await assert.rejects(new Accounts({ url }).login("alice", "password"), mistake(/answered 307.*set url/));
   const client = connect({ url, token, transports: ["poll"] });
   await until(() => client.state.snapshot.status === "offline").finally(() => client.close());
   assert.ok(paths.includes("/v1/poll") && !paths.includes("/other"), paths.join());
@@ -194,7 +194,7 @@ scenario("an untrusted certificate and a wrong path are mistakes, and a server t
   try {
     await assert.rejects(login(server.url.replace("http", "https")), mistake(/NODE_EXTRA_CA_CERTS/));
     await assert.rejects(login(server.url), { code: "forbidden" });
-    await assert.rejects(login(`${server.url}/v1`), mistake(/\/v1\/v1\/login answered 404.*option url/));
+    await assert.rejects(login(`${server.url}/v1`), mistake(/\/v1\/v1\/login answered 404.*set url/));
   } finally {
     await server.stop();
   }

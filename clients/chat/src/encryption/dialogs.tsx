@@ -102,14 +102,17 @@ function SetUp({ replaces }: { replaces: boolean }) {
 function Recover() {
   const session = useSession();
   const [keys, { unlocks }] = [keysIn(session), session];
+  const [replaces, setReplaces] = useState(false);
   const done = () => (close(), unlocks.set(unlocks.snapshot + 1));
   return (
     <Dialog title="Enter your recovery key" onClose={close}>
-      <Form verb="Unlock this device" act={({ key = "" }) => keys.recover(key, thisDevice()).then(done)}>
-        <Field label="Recovery key" name="key" hint="Eight groups of four characters" />
+      <Form verb={replaces ? "Take my key back" : "Unlock this device"} act={({ key = "" }) => keys.recover(key, thisDevice(), { replaces }).then(done)}>
+        {replaces && <p>First change your password, which logs out all other devices. Then enter the key that you had.</p>}
+        <Field label="Recovery key" name="key" hint="Eight groups of four characters. Loading a long history can take a minute." />
       </Form>
       <p class="apart">
         <button type="button" class="txt" onClick={() => shown.set({ dialog: "replace" })}>I have lost it</button>
+        {!replaces && <> · <button type="button" class="txt" onClick={() => setReplaces(true)}>Someone else has replaced it</button></>}
       </p>
     </Dialog>
   );

@@ -173,7 +173,7 @@ export function Conversation({ id, thread, seq }: ConversationProps) {
       </main>
       {doomed && <DeleteMessage message={doomed} onDelete={() => decide(true)} onClose={() => decide(false)} />}
       {panel === "members" && <Members channel={channel} info={info} group={group} onClose={closePanel} />}
-      {panel === "pins" && <Pins channel={channel} notice={notice} onClose={closePanel} />}
+      {panel === "pins" && <Pins channel={channel} notice={notice} shown={pins} onClose={closePanel} />}
       {panel === "date" && <GoToDate info={info} onClose={closePanel} />}
       {thread && (!panel || panel === "date") && (
         <Thread

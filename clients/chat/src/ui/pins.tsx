@@ -16,10 +16,12 @@ interface PinsProps {
   readonly channel: Channel;
   /** Number of the last event about settings and pins. The list is loaded again when it changes. */
   readonly notice: number | undefined;
+  /** The pins that the chat shows. They are replaced when one is edited or deleted. */
+  readonly shown: readonly ChannelEvent[];
   readonly onClose: () => void;
 }
 
-export function Pins({ channel, notice, onClose }: PinsProps) {
+export function Pins({ channel, notice, shown, onClose }: PinsProps) {
   const { me, people } = useSession();
   const { mayPin, show } = useChat();
   const now = useToday();
@@ -28,7 +30,7 @@ export function Pins({ channel, notice, onClose }: PinsProps) {
   const [problem, setProblem] = useState("");
   useEffect(() => {
     channel.pins().then(setPins, (error) => setProblem(sentence(error, "find")));
-  }, [channel, notice]);
+  }, [channel, notice, shown]);
   const unpin = ({ seq }: ChannelEvent) =>
     channel.pin(seq, false).catch((error) => setProblem(sentence(error, "pin")));
   return (

@@ -1,9 +1,9 @@
 import {
   ChannelView
-} from "../chunks/S6IPXFQI.js";
+} from "../chunks/O2MC6CWS.js";
 import {
   isOpen
-} from "../chunks/LSHCCV3B.js";
+} from "../chunks/4WN5YIXZ.js";
 import {
   SignedOut
 } from "../chunks/LSY6HNDM.js";
@@ -16,10 +16,10 @@ import {
 } from "../chunks/NYGN4DTP.js";
 import {
   checkType
-} from "../chunks/UXGC6CU7.js";
+} from "../chunks/46XYUH5D.js";
 import {
   request
-} from "../chunks/SBOJ6NRS.js";
+} from "../chunks/TEZ6J5VK.js";
 import {
   closed,
   failure,

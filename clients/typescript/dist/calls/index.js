@@ -1,12 +1,12 @@
 import {
   signalsOf
-} from "../chunks/CHVLNHFH.js";
+} from "../chunks/SBKPESNC.js";
 import {
   call
-} from "../chunks/CHLDJFU6.js";
+} from "../chunks/GU7IJTYS.js";
 import {
   Source
-} from "../chunks/S6IPXFQI.js";
+} from "../chunks/O2MC6CWS.js";
 import {
   CALL_ATTRIBUTE
 } from "../chunks/NYGN4DTP.js";
@@ -14,10 +14,10 @@ import {
   checkId,
   checkType,
   demand
-} from "../chunks/UXGC6CU7.js";
+} from "../chunks/46XYUH5D.js";
 import {
   httpAddressOf
-} from "../chunks/SBOJ6NRS.js";
+} from "../chunks/TEZ6J5VK.js";
 import {
   failure,
   thrown

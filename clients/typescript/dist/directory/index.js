@@ -1,6 +1,6 @@
 import {
   httpDirectory
-} from "../chunks/CHLDJFU6.js";
+} from "../chunks/GU7IJTYS.js";
 import {
   groupPhoto,
   isDeletion,

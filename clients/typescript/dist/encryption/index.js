@@ -1,6 +1,6 @@
 import {
   Engine
-} from "../chunks/U44HCDNC.js";
+} from "../chunks/AZLTTP3R.js";
 import {
   isEncrypted
 } from "../chunks/NYGN4DTP.js";

@@ -1,11 +1,13 @@
 import {
   ARCHIVE_MS,
   ATTEMPTS_MAX,
+  BACKGROUND_MAX,
   Chat,
   DELIVERED_MAX,
   DEVICES_MAX,
   Device,
   EMPTY,
+  EXPIRE_MS,
   GROUPS_CACHED,
   HITS_MAX,
   KEY_LIFE_MS,
@@ -16,11 +18,13 @@ import {
   RETRY_MS,
   RETURN_MS,
   ROWS_AT_ONCE,
+  ROWS_MS,
   SENDS_PER_KEY_EPOCH,
   SETTLE_MS,
   SPREAD_MS,
   SPREAD_MS_MAX,
   UNDRAWN_MS,
+  UNKNOWN,
   UNSAVED_MS,
   UNSENT_MAX,
   UPKEEP_MS,
@@ -50,8 +54,9 @@ import {
   restore,
   safetyCode,
   withEntry,
-  writePlaintext
-} from "../chunks/4OIEDQFK.js";
+  writePlaintext,
+  wrongKey
+} from "../chunks/J7SO7KDE.js";
 import {
   browserVault,
   storeVault
@@ -59,10 +64,10 @@ import {
 import {
   Rounds,
   shown
-} from "../chunks/LSHCCV3B.js";
+} from "../chunks/4WN5YIXZ.js";
 import {
   eventOf
-} from "../chunks/5KNFFJOO.js";
+} from "../chunks/6HLIFZMT.js";
 import {
   isThreadOnly,
   numberIn
@@ -161,16 +166,16 @@ async function planOf({ device, group, id }, { members }, isDoubted) {
     members.map(({ user, changed }) => {
       const [own, trust] = [leaves.filter((leaf) => leaf.user === user), device.trustIn(user)];
       const isSettled = !isDoubted && !changed && own.every(({ userKey }) => userKey === trust?.key && !trust.offered);
-      return isSettled ? { removed: [], added: [] } : compare(device, user, own);
+      return isSettled ? { removed: [], added: [] } : compare(device, id, user, own);
     })
   );
   const former = leaves.filter((leaf) => members.every(({ user }) => user !== leaf.user));
   const removed = [...former.map(({ index }) => index), ...plans.flatMap(({ removed: removed2 }) => removed2)];
   return { removed, added: plans.flatMap(({ added }) => added).slice(0, Math.max(LEAVES_MAX + removed.length - (leaves.length || 1), 0)) };
 }
-async function compare(device, user, leaves) {
+async function compare(device, channel, user, leaves) {
   const own = device.certificate;
-  const list = await device.ask("CLAIM", { user, known: [...leaves, own].slice(0, DEVICES_MAX).map(keyIdOf) });
+  const list = await device.ask("CLAIM", { user, known: [...leaves, own].slice(0, DEVICES_MAX).map(keyIdOf) }, channel);
   const trust = await device.noteKey(user, list.userKey);
   if (trust?.offered) throw user === device.user ? held("locked") : held("key_changed", user);
   const [listed, added] = [[], []];
@@ -202,6 +207,19 @@ async function build({ device, group, id, progress }, changes, { removed, added 
   const ids = [...added.map(({ leafNode }) => leafNode), ...group ? [] : [own]].map((leaf) => keyIdOf(certificateOf(leaf)));
   const state = [restOf(next), ratchetsOf(next)];
   return { id: Math.floor(Math.random() * 2 ** 53), changes, added: ids, commit: group ? commit : new Uint8Array(), welcome, next: state };
+}
+
+// src/encryption/expiry.ts
+async function expire({ vault, history, ask }) {
+  const [last = 0] = await vault.get("x");
+  if (Date.now() < last + EXPIRE_MS) return;
+  for (let channel = "", rows; (rows = await vault.scan("m/", channel ? `m/${channel}/~` : void 0, 1)).length; ) {
+    channel = rows[0][0].split("/")[1];
+    const fields = { channel, after: 0, epoch: UNKNOWN, limit: 1, current: false, freshness: 2 /* Linearizable */ };
+    const answer = await ask("FETCH", fields).catch((error) => error.code === "not_found" ? void 0 : Promise.reject(error));
+    await history.erase(channel, answer && (answer.name === "RESET" ? answer.floor ?? 0 : 0));
+  }
+  await vault.write(/* @__PURE__ */ new Map([["x", Date.now()]]));
 }
 
 // src/encryption/reveal.ts
@@ -286,6 +304,8 @@ var Room = class {
   waitsFor;
   /** Tasks that have the chat, or wait for it. */
   tasks = 0;
+  /** Those of them that the app has asked for. */
+  #callers = 0;
   #last = Promise.resolve();
   #delivered = /* @__PURE__ */ new Map();
   #calls = /* @__PURE__ */ new Map();
@@ -296,11 +316,20 @@ var Room = class {
   #hasFailed = false;
   #writing;
   #timer;
+  /** How many screens, calls and sends wait for the chat. */
+  get watchers() {
+    return this.owner.engine.channel(this.id).watchers + this.#callers + this.chat.outbox.unsent.filter(({ outcome }) => !outcome).length;
+  }
   /** Runs a task when no other one has the chat. */
-  #with(task) {
+  #with(task, isAwaited = false) {
+    const { turns } = this.owner;
     this.tasks++;
-    const result = this.#last.then(() => this.opened).then(() => this.chat.load()).then(task).finally(() => {
+    if (isAwaited) this.#callers++;
+    if (this.watchers) turns.admit(this.id);
+    const run = () => this.chat.load().then(task);
+    const result = this.#last.then(() => this.opened).then(() => this.watchers ? run() : turns.run(this.id, run)).finally(() => {
       this.tasks--;
+      if (isAwaited) this.#callers--;
       this.owner.changed(this);
     });
     this.#last = result.catch(() => {
@@ -335,7 +364,7 @@ var Room = class {
   /** Like {@link follow}, but it resolves only when that has been tried. */
   async reach(head) {
     void this.follow(head);
-    if (this.owner.isReady && this.cursor < head) await this.#with(() => this.#take());
+    if (this.owner.isReady && this.cursor < head) await this.#with(() => this.#take(), true);
   }
   async #take() {
     const { chat, owner } = this;
@@ -347,7 +376,7 @@ var Room = class {
     for (const seq of this.#delivered.keys()) if (seq <= progress.cursor || !isSameHistory) this.#delivered.delete(seq);
     owner.changed(this);
     if (this.cursor < this.head && !(isSameHistory && this.#delivered.has(progress.cursor + 1))) await chat.catchUp();
-    else if (progress.cursor > before) await chat.save();
+    else if (progress.cursor > before || chat.changes.size) await chat.save();
     this.#history = epoch ?? 0;
   }
   /** Reads the last events of a channel that is gone from the list. They say whether it was deleted. */
@@ -356,7 +385,7 @@ var Room = class {
     });
   }
   group() {
-    return this.#with(async () => this.chat.group);
+    return this.#with(async () => this.chat.group, true);
   }
   /** Resolves when the sends so far are in the vault. */
   async settle() {
@@ -366,6 +395,7 @@ var Room = class {
   async #commit() {
     const { chat } = this;
     if (!chat.progress?.isDue || this.owner.isRequest(this.id)) return;
+    if (!chat.group && chat.progress.absence === "new" && !chat.progress.pending) return;
     await this.#rounds.committing.run(async () => {
       if (!chat.progress?.isDue) return;
       const count = leavesOf(chat.group).length + 1;
@@ -525,6 +555,31 @@ function hitOf(channel, content, words) {
   return { channel, seq, time, sender, text, thread: isThreadOnly(attributes) ? numberIn(attributes, 2 /* Thread */) : void 0, snippet };
 }
 
+// src/encryption/turns.ts
+var Turns = class {
+  /** `rank`: the highest goes first. */
+  constructor(rank) {
+    this.rank = rank;
+  }
+  rank;
+  #running = 0;
+  /** By channel: each has at most one task. */
+  #waiting = /* @__PURE__ */ new Map();
+  async run(channel, task) {
+    if (this.#running < BACKGROUND_MAX) this.#running++;
+    else await new Promise((resolve) => this.#waiting.set(channel, resolve));
+    return task().finally(() => {
+      if (--this.#running >= BACKGROUND_MAX || !this.#waiting.size) return;
+      this.admit([...this.#waiting.keys()].reduce((best, other) => this.rank(other) > this.rank(best) ? other : best));
+    });
+  }
+  /** Begins the task of a channel at once, if one is waiting. */
+  admit(channel) {
+    this.#waiting.get(channel)?.();
+    if (this.#waiting.delete(channel)) this.#running++;
+  }
+};
+
 // src/encryption/layer.ts
 function isAlike(one, other, depth) {
   if (one === other || !depth || !one || !other || typeof one !== "object") return one === other;
@@ -544,6 +599,7 @@ var Layer = class {
   }
   engine;
   emit;
+  turns = new Turns((id) => this.engine.channel(id).moved);
   #standing;
   #device;
   #loading;
@@ -552,6 +608,9 @@ var Layer = class {
   #views = /* @__PURE__ */ new Map();
   /** Changes of the enrollment and writes to the archive, one after the other. */
   #last = Promise.resolve();
+  /** Rows that wait for the next snapshot of the list. */
+  #rows = /* @__PURE__ */ new Set();
+  #expiring = new Rounds();
   #announced = "";
   #upkeepAt = Infinity;
   #timer;
@@ -586,12 +645,16 @@ var Layer = class {
       throw thrown(failure("unsupported", "this runtime lacks Ed25519 or X25519, or the page has no https", "give up"));
     });
     const vault = engine.store?.share ? await browserVault(user) : storeVault(engine);
-    const device = new Device(user, suite, vault, (name, fields) => engine.ask(name, fields));
+    const device = new Device(user, suite, vault, this.#ask, () => engine.epoch);
     await device.load();
     this.#device = device;
     if (device.own && !device.own.isRestoring && !device.unseen) this.#stand("ready");
     return device;
   }
+  #ask = (name, fields, channel = fields.channel) => {
+    const room = this.#rooms.get(channel);
+    return this.engine.ask(name, fields, !channel || !!room?.watchers || (room ?? { watchers: 0 }));
+  };
   #room(id) {
     const room = this.#rooms.get(id) ?? new Room(this, this.#device, id);
     if (this.#rooms.delete(id)) return this.#rooms.set(id, room), room;
@@ -622,7 +685,7 @@ var Layer = class {
   doubt() {
     this.#keepUpIn(this.#standing ? RETRY_MS : 0);
   }
-  /** Checks the enrollment and archives, no later than after this time. */
+  /** Checks the enrollment, archives and drops expired messages, no later than after this time. */
   #keepUpIn(ms) {
     if (Date.now() + ms >= this.#upkeepAt || this.engine.ending) return;
     clearTimeout(this.#timer);
@@ -630,8 +693,14 @@ var Layer = class {
     this.#timer = setTimeout(async () => {
       this.#upkeepAt = Infinity;
       const isDone = await this.load().then(() => this.archive()).then(() => true, () => false);
+      this.#expire();
       this.#keepUpIn(isDone || this.#standing === "unsupported" ? UPKEEP_MS : RETRY_MS);
     }, ms);
+  }
+  /** The next check repeats it after a failure. */
+  #expire() {
+    if (this.isReady) void this.#expiring.run(() => expire(this.#device).catch(() => {
+    }));
   }
   // Between the engine and the tabs
   frame(frame) {
@@ -665,6 +734,7 @@ var Layer = class {
   /** A new watcher needs a snapshot, even if nothing has changed. */
   watched(id) {
     delete this.#views.get(id)?.drawn;
+    this.turns.admit(id);
   }
   #see(id, seen) {
     this.#views.set(id, Object.assign(this.#views.get(id) ?? { drawing: new Rounds() }, seen));
@@ -720,10 +790,23 @@ var Layer = class {
     } else view.timeline = view.drawn = void 0;
     if (!row) return;
     const [info, before] = [row[0], view.shown?.[0]];
-    const last = info.last && (isKnown(info.last) ? (await this.#reveal(room, [info.last], true))[0] : before?.last);
+    if (!info.last && row[1] && view.previewed !== head) void this.engine.load(this.engine.channel(id));
+    view.previewed = head;
+    const [found] = await this.#reveal(room, info.last ? [info.last] : [], true);
+    const last = found && (isKnown(found) || !found.unreadable ? found : before?.last);
     const next = { ...info, last, unsent: unsent.length };
     if (isAlike(next, before, 1) && view.shown?.[1] === view.row[1]) return;
-    this.emit("rows", [view.shown = [next, view.row[1]]]);
+    view.shown = [next, view.row[1]];
+    const isFirst = !this.#rows.size;
+    this.#rows.add(view);
+    if (room.watchers || unsent.length !== (before?.unsent ?? 0)) this.#emitRows();
+    else if (isFirst) setTimeout(() => this.#emitRows(), ROWS_MS);
+  }
+  /** Each snapshot costs the page a frame, and hundreds of chats may change at once. */
+  #emitRows() {
+    const rows = [...this.#rows].flatMap(({ shown: shown2 }) => shown2 ? [shown2] : []);
+    this.#rows.clear();
+    if (rows.length && !this.engine.isClosed) this.emit("rows", rows);
   }
   #reveal({ chat }, events, isLive) {
     const otherwise = this.isReady ? "earlier" : "locked";
@@ -758,16 +841,18 @@ var Layer = class {
       this.#restart();
     });
   }
-  recover(recoveryKey, name) {
+  recover(recoveryKey, name, replaces) {
     return this.#alone(async (device) => {
-      await device.begin(recoveryKey, name, false);
       const reads = restore(device, recoveryKey);
+      if (replaces && !(await reads.next()).value) throw wrongKey();
+      await device.begin(recoveryKey, name, false, replaces);
       await reads.next();
       device.own.isRestoring = false;
-      await device.vault.write(/* @__PURE__ */ new Map([["d", device.own]]));
+      await device.vault.write(/* @__PURE__ */ new Map([["d", device.own], ["x", void 0]]));
       this.#restart();
       this.#readOn(reads).catch(() => {
       });
+      this.#expire();
     });
   }
   async #readOn(reads) {

@@ -4,16 +4,16 @@ import {
   addEncryption,
   contentOf,
   loadSuite
-} from "../chunks/4OIEDQFK.js";
+} from "../chunks/J7SO7KDE.js";
 import {
   browserVault
 } from "../chunks/7LEP5ETB.js";
 import {
   Connection
-} from "../chunks/BQHME4SS.js";
+} from "../chunks/H3TUOMWM.js";
 import {
   Requests
-} from "../chunks/6RIJW2BQ.js";
+} from "../chunks/OJ2677CO.js";
 import {
   decodeText
 } from "../chunks/TTRQMW5O.js";
@@ -25,7 +25,7 @@ async function peek(server, user, channel, seq) {
   const [suite, vault, requests] = [await loadSuite(), await browserVault(user, true), new Requests()];
   const pump = () => {
     requests.expire(Date.now(), "");
-    if (connection.welcome) requests.transmit(Date.now(), connection.allowance, (name, fields) => connection.send(name, fields));
+    if (connection.welcome) requests.transmit(Date.now(), connection.allowance, 0, (name, fields) => connection.send(name, fields));
   };
   const connection = new Connection({ ...server, invisible: true, transports: ["websocket", "poll"] }, {
     meta: {},

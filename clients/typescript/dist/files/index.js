@@ -1,7 +1,7 @@
 import {
   sendFiles,
   shorten
-} from "../chunks/RQRFP2SS.js";
+} from "../chunks/4WBUY4OR.js";
 import {
   exchange
 } from "../chunks/6JAWZCNF.js";
@@ -13,11 +13,11 @@ import {
   checkNumber,
   checkType,
   demand
-} from "../chunks/UXGC6CU7.js";
+} from "../chunks/46XYUH5D.js";
 import {
   httpAddressOf,
   request
-} from "../chunks/SBOJ6NRS.js";
+} from "../chunks/TEZ6J5VK.js";
 import {
   failure,
   thrown

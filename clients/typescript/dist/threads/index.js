@@ -1,13 +1,13 @@
 import {
   eventAt
-} from "../chunks/37W3OJRK.js";
+} from "../chunks/OKK42H7E.js";
 import {
   withChanges
-} from "../chunks/RUDOTXE6.js";
+} from "../chunks/SASR3EQG.js";
 import {
   checkId,
   checkNumber
-} from "../chunks/UXGC6CU7.js";
+} from "../chunks/46XYUH5D.js";
 
 // src/threads/limits.ts
 var REPLIES_MAX = 500;

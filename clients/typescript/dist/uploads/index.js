@@ -5,17 +5,17 @@ import {
 import {
   ChannelView,
   Source
-} from "../chunks/S6IPXFQI.js";
+} from "../chunks/O2MC6CWS.js";
 import {
   sendFiles
-} from "../chunks/RQRFP2SS.js";
+} from "../chunks/4WBUY4OR.js";
 import {
   checkId,
   checkIds,
   checkNumber,
   checkType,
   demand
-} from "../chunks/UXGC6CU7.js";
+} from "../chunks/46XYUH5D.js";
 import {
   closed,
   failure,

@@ -36,8 +36,11 @@ export interface Keys extends View<KeyState | undefined> {
    * has only what this device adds, and other users are warned.
    */
   setUp(deviceName: string, options?: { replaces?: boolean }): Promise<string>;
-  /** Enrolls this device, and loads the archived history. Rejects with `wrong_key`. Repeat it to load what was archived later. */
-  recover(recoveryKey: string, deviceName: string): Promise<void>;
+  /**
+   * Enrolls this device, and loads the archived history. Rejects with `wrong_key`. Repeat it to load what was archived later. With
+   * `replaces` it takes back a key that someone else has replaced, if that opens a part of the archive.
+   */
+  recover(recoveryKey: string, deviceName: string, options?: { replaces?: boolean }): Promise<void>;
   /** Like `client.open`, for the encrypted chat that two users have next to their plain one. */
   open(user: UserId): Promise<Channel>;
   /** Like `client.create`, for an encrypted group. `add` lets it grow to 250 members. */

@@ -3,9 +3,9 @@
 import type { CiphersuiteImpl as Suite } from "ts-mls";
 import { Reader, Writer, fromHex, toHex } from "../wire/bytes.js";
 import type { Device } from "./device.js";
-import { readPlaintext, writePlaintext, type Entry } from "./history.js";
+import { NOBODY, readPlaintext, writePlaintext, type Entry } from "./history.js";
 import { derive } from "./identity.js";
-import { BATCH_BYTES, OPEN_BATCHES_MAX, PIECE_BYTES, ROWS_AT_ONCE } from "./limits.js";
+import { BATCH_BYTES, DAY_MS, OPEN_BATCHES_MAX, PIECE_BYTES, ROWS_AT_ONCE, SHARES_MAX, SHARE_BYTES } from "./limits.js";
 import { joined } from "./suite.js";
 import type { Changes } from "./vault.js";
 
@@ -33,21 +33,32 @@ function writeEntry(channel: string, entry: Entry): Uint8Array {
   return joined(head.done(), writePlaintext(entry));
 }
 
+/** Counts a record. The server drops the oldest segments, so one sender must not be able to fill the archive. */
+function isWithinShare({ user, shares }: Device, { sender, ts }: Entry, bytes: number): boolean {
+  const key = `${sender} ${Math.floor(ts / DAY_MS)}`;
+  if (shares.size >= SHARES_MAX) shares.delete(shares.keys().next().value!);
+  shares.set(key, (shares.get(key) ?? 0) + bytes);
+  return shares.get(key)! <= SHARE_BYTES || sender === user || sender === NOBODY;
+}
+
 /** Adds what this device has decrypted since the last call. */
-export async function archive({ own, suite: { hpke }, vault, history, ask }: Device): Promise<void> {
+export async function archive(device: Device): Promise<void> {
+  const { own, suite: { hpke }, vault, history, ask } = device;
   history.hasNews = false;
   for (;;) {
     const [records, done] = [[] as Uint8Array[], new Map() as Changes];
     let bytes = 0;
     for (const [key, entry] of await vault.scan<Entry>("a/", undefined, ROWS_AT_ONCE)) {
       if (bytes >= BATCH_BYTES) break;
-      records.push(writeEntry(key.split("/")[1]!, entry));
-      bytes += records.at(-1)!.length;
+      const record = writeEntry(key.split("/")[1]!, entry);
       done.set(key, undefined);
+      if (!isWithinShare(device, entry, record.length)) continue;
+      records.push(record);
+      bytes += record.length;
     }
     if (!own || !done.size) return;
     const { enc, ct } = await hpke.seal(await hpke.importPublicKey(own.archive.publicKey), joined(...records), own.archive.info);
-    const count = Math.ceil(ct.length / PART);
+    const count = bytes && Math.ceil(ct.length / PART);
     for (let index = 0; index < count; index++) {
       await ask("ARCHIVE", { segment: joined(enc, [index, count], ct.subarray(index * PART, (index + 1) * PART)) });
     }
@@ -55,8 +66,8 @@ export async function archive({ own, suite: { hpke }, vault, history, ask }: Dev
   }
 }
 
-/** Reads the archive, and pauses whenever it is at the end. Batches that are incomplete, or are for an earlier key, are skipped. */
-export async function* restore({ user, suite, vault, history, ask }: Device, recoveryKey: string): AsyncGenerator<void> {
+/** Reads the archive. At its end it pauses, and yields whether it had a record. Incomplete batches, and those for another key, are skipped. */
+export async function* restore({ user, suite, vault, history, ask }: Device, recoveryKey: string): AsyncGenerator<boolean> {
   const [{ info }, secret] = await archiveKeyOf(suite, recoveryKey, user);
   const open = new Map<string, Uint8Array[]>();
   const newest = new Map<string, number>();
@@ -78,7 +89,7 @@ export async function* restore({ user, suite, vault, history, ask }: Device, rec
       await vault.write(changes);
     }
     if (segments.length && next > from) from = next;
-    else yield;
+    else yield newest.size > 0;
   }
 }
 

@@ -11,7 +11,7 @@ import type { Device } from "./device.js";
 import { keyEpochOf, ratchetsOf, read, restOf, type Group } from "./group.js";
 import { EMPTY, NOBODY, plaintextOf, type Entry, type Plaintext } from "./history.js";
 import { keyIdOf } from "./identity.js";
-import { OUTCOMES_MAX, PIECES_MAX, PIECE_BYTES } from "./limits.js";
+import { OUTCOMES_MAX, PIECES_MAX, PIECE_BYTES, REARCHIVED } from "./limits.js";
 import { isSame, joined } from "./suite.js";
 import type { Changes } from "./vault.js";
 
@@ -67,7 +67,7 @@ export interface Outbox {
 }
 
 /** An epoch of the history that no server has. A cursor with it gets RESET. */
-const UNKNOWN = Number.MAX_SAFE_INTEGER;
+export const UNKNOWN = Number.MAX_SAFE_INTEGER;
 
 export class Chat {
   progress: Progress | undefined;
@@ -109,11 +109,12 @@ export class Chat {
   async #begin(): Promise<Progress> {
     const { certificate } = this.device;
     const { firstSeq, firstEpoch, head, keyEpoch } = await this.device.ask("KEYS", { channel: this.id, key: keyIdOf(certificate) });
+    const history = this.device.epoch();
     const place = firstSeq ? { cursor: firstSeq - 1, keyEpoch: firstEpoch } : { cursor: head, keyEpoch };
     const [restored = Infinity] = await this.device.vault.get<[number]>(`r/${this.id}`);
     [this.group, place.cursor] = [undefined, Math.min(place.cursor, restored)];
     this.changes.set(`r/${this.id}`, undefined);
-    return (this.progress = { signatureKey: certificate.signatureKey, ...place, history: 0, absence: "new", sends: 0, keyed: 0, returned: 0 });
+    return (this.progress = { signatureKey: certificate.signatureKey, ...place, history, absence: "new", sends: 0, keyed: 0, returned: 0 });
   }
 
   /** Writes the state, and what was decrypted with it, in one transaction. */
@@ -150,10 +151,11 @@ export class Chat {
   }
 
   /** Continues at the floor, or begins again if the server was restored from a backup. */
-  async #skip({ epoch: history, floor = 0 }: Fields<"RESET">): Promise<void> {
+  async #skip({ epoch: history, floor = 0, head = 0 }: Fields<"RESET">): Promise<void> {
     const before = { ...this.progress! };
     if (before.history && before.history !== history) {
       await this.device.enrollAfterRestore(history!);
+      await this.device.history.archiveAgain(this.id, Math.max(head - REARCHIVED, 0));
       await this.#begin();
     }
     const progress = this.progress!;

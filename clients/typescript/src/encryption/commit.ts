@@ -97,7 +97,7 @@ async function planOf({ device, group, id }: Chat, { members }: State, isDoubted
     members.map(({ user, changed }) => {
       const [own, trust] = [leaves.filter((leaf) => leaf.user === user), device.trustIn(user)];
       const isSettled = !isDoubted && !changed && own.every(({ userKey }) => userKey === trust?.key && !trust.offered);
-      return isSettled ? { removed: [], added: [] } : compare(device, user, own);
+      return isSettled ? { removed: [], added: [] } : compare(device, id, user, own);
     }),
   );
   const former = leaves.filter((leaf) => members.every(({ user }) => user !== leaf.user));
@@ -106,9 +106,9 @@ async function planOf({ device, group, id }: Chat, { members }: State, isDoubted
 }
 
 /** The differences between a user's leaves and the devices that the server lists. */
-async function compare(device: Device, user: string, leaves: ReturnType<typeof leavesOf>): Promise<Plan> {
+async function compare(device: Device, channel: string, user: string, leaves: ReturnType<typeof leavesOf>): Promise<Plan> {
   const own = device.certificate;
-  const list = await device.ask("CLAIM", { user, known: [...leaves, own].slice(0, DEVICES_MAX).map(keyIdOf) });
+  const list = await device.ask("CLAIM", { user, known: [...leaves, own].slice(0, DEVICES_MAX).map(keyIdOf) }, channel);
   const trust = await device.noteKey(user, list.userKey);
   if (trust?.offered) throw user === device.user ? held("locked") : held("key_changed", user);
   const [listed, added] = [[] as Certificate[], [] as KeyPackage[]];

@@ -12,7 +12,8 @@ import { PACKAGES_KEPT, RESTOCK_MS, STOCK, STOCK_MIN } from "./limits.js";
 import { publicKeyOf, randomBytes } from "./suite.js";
 import type { Changes, Vault } from "./vault.js";
 
-export type Ask = <N extends RequestName>(name: N, fields: Request<N>) => Promise<Answer<N>>;
+/** `channel`: the chat for which it asks, if the fields name none. */
+export type Ask = <N extends RequestName>(name: N, fields: Request<N>, channel?: string) => Promise<Answer<N>>;
 
 /** The row of the device. */
 export interface Own extends Leaf {
@@ -51,11 +52,14 @@ export class Device {
   readonly refused = new Set<string>();
   /** A user key whose recovery key may not have reached the user. */
   unseen: string | undefined;
+  /** The bytes that it has archived since its start, by sender and day. */
+  readonly shares = new Map<string, number>();
   /** The other users of direct channels. */
   readonly #peers = new Map<string, string>();
   #enrolling: Promise<void> | undefined;
 
-  constructor(readonly user: string, readonly suite: Suite, readonly vault: Vault, readonly ask: Ask) {
+  /** `epoch`: that of the server's history in the present session, or 0. */
+  constructor(readonly user: string, readonly suite: Suite, readonly vault: Vault, readonly ask: Ask, readonly epoch = () => 0) {
     this.mls = new Mls(suite);
     this.history = new History(vault);
   }
@@ -84,7 +88,7 @@ export class Device {
     return "ready";
   }
 
-  /** Enrolls under a recovery key, which must be the user's unless it is a new one. */
+  /** Enrolls under a recovery key, which must be the user's unless it is a new one or `replaces` that. */
   async begin(recoveryKey: string, name: string, isNew: boolean, replaces = false): Promise<void> {
     const { suite, user } = this;
     const seed = randomBytes(32);
@@ -92,7 +96,7 @@ export class Device {
     const credential = { credentialType: "basic", identity: await certify(suite, recoveryKey, user, signaturePublicKey, name) } as const;
     const { userKey } = certificateOf({ credential, signaturePublicKey });
     const listed = toHex((await this.ask("DEVICES", { user })).userKey);
-    if (listed !== userKey && !isNew) throw wrongKey();
+    if (listed !== userKey && !isNew && !replaces) throw wrongKey();
     replaces ||= isNew && listed === this.unseen;
     if (listed !== userKey && listed && !replaces) throw thrown(failure("conflict", "the user has a key: recover it, or pass `replaces`", "give up"));
     await this.#setUnseen(isNew ? userKey : undefined);

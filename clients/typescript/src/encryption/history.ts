@@ -137,21 +137,22 @@ export class History {
     this.hasNews = true;
   }
 
-  /** Marks all records as not archived, for the archive of a new key. */
-  async archiveAgain(): Promise<void> {
-    for (let rows, after; (rows = await this.vault.scan<Entry[]>("m/", after, ROWS_AT_ONCE)).length; after = rows.at(-1)![0]) {
+  /** Marks records as not archived: all, or those of a channel after a message. */
+  async archiveAgain(channel = "", seq = 0): Promise<void> {
+    this.hasNews = true;
+    for (let rows, after = `m/${channel && placeOf(channel, seq)}`; (rows = await this.vault.scan<Entry[]>(`m/${channel}`, after, ROWS_AT_ONCE)).length; after = rows.at(-1)![0]) {
       const readable = rows.flatMap(([key, entries]) => entries.flatMap((entry) => (entry.failure ? [] : [[`a${key.slice(1)}/${entry.seq}`, entry] as const])));
       await this.vault.write(new Map(readable));
     }
   }
 
-  /** Deletes all records of a channel. */
-  async erase(channel: string): Promise<void> {
-    for (const table of ["m", "a"]) {
-      for (let rows; (rows = await this.vault.scan(`${table}/${channel}/`, undefined, ROWS_AT_ONCE)).length; ) {
-        await this.vault.write(new Map(rows.map(([key]) => [key, undefined])));
-      }
+  /** Deletes the records of a channel's messages below a number. */
+  async erase(channel: string, floor = Number.MAX_SAFE_INTEGER): Promise<void> {
+    const isGone = (place: string) => place.startsWith(channel) && place < placeOf(channel, floor);
+    for (const table of floor > 1 ? ["m", "a"] : []) {
+      const next = async () => (await this.vault.scan(`${table}/${channel}/`, undefined, ROWS_AT_ONCE)).filter(([key]) => isGone(key.slice(2)));
+      for (let rows; (rows = await next()).length; ) await this.vault.write(new Map(rows.map(([key]) => [key, undefined])));
     }
-    for (const place of this.#cache.keys()) if (place.startsWith(channel)) this.#cache.delete(place);
+    for (const place of this.#cache.keys()) if (isGone(place)) this.#cache.delete(place);
   }
 }

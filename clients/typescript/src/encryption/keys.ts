@@ -35,7 +35,7 @@ export function keysOf(client: Client): Keys {
       const key = random(16).toUpperCase().replace(/(.{4})(?!$)/g, "$1-");
       return call("setUp", key, text(name, "deviceName"), replaces).then(() => key);
     },
-    recover: async (key, name) => call("recover", text(key, "recoveryKey"), text(name, "deviceName")),
+    recover: async (key, name, { replaces = false } = {}) => call("recover", text(key, "recoveryKey"), text(name, "deviceName"), replaces),
     open: async (user) => client.channel(await call("open", checkId(user))),
     async create(members) {
       await call("load");

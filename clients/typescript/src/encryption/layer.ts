@@ -19,15 +19,17 @@ import type { KeyState, Safety } from "./api.js";
 import { archive, restore } from "./archive.js";
 import type { Outbox } from "./chat.js";
 import { sleep } from "./commit.js";
-import { Device, isDirect } from "./device.js";
+import { Device, isDirect, type Ask } from "./device.js";
+import { expire } from "./expiry.js";
 import { leavesOf, read } from "./group.js";
 import { addedIn, emojiOf } from "./history.js";
-import { certificateOf, isCertified, safetyCode } from "./identity.js";
-import { ARCHIVE_MS, GROUPS_CACHED, LATE_READS, RETRY_MS, SETTLE_MS, UNDRAWN_MS, UPKEEP_MS, WAIT_MS } from "./limits.js";
+import { certificateOf, isCertified, safetyCode, wrongKey } from "./identity.js";
+import { ARCHIVE_MS, GROUPS_CACHED, LATE_READS, RETRY_MS, ROWS_MS, SETTLE_MS, UNDRAWN_MS, UPKEEP_MS, WAIT_MS } from "./limits.js";
 import { pendingOf, reveal } from "./reveal.js";
 import { Room, type Owner } from "./room.js";
 import { search } from "./search.js";
 import { loadSuite } from "./suite.js";
+import { Turns } from "./turns.js";
 import { browserVault, storeVault } from "./vault.js";
 
 /** What `keysOf` calls. */
@@ -43,6 +45,8 @@ interface View {
   drawn?: Timeline | undefined;
   /** The event for whose plaintext snapshots wait no longer. */
   overdue?: number;
+  /** The head for which it has had the engine load a preview. */
+  previewed?: number;
 }
 
 /** Whether two values have the same parts, down to a depth. */
@@ -54,6 +58,7 @@ function isAlike(one: unknown, other: unknown, depth: number): boolean {
 }
 
 export class Layer implements Owner {
+  readonly turns = new Turns((id) => this.engine.channel(id).moved);
   #standing: KeyState["standing"] | undefined;
   #device: Device | undefined;
   #loading: Promise<Device> | undefined;
@@ -62,6 +67,9 @@ export class Layer implements Owner {
   readonly #views = new Map<string, View>();
   /** Changes of the enrollment and writes to the archive, one after the other. */
   #last: Promise<unknown> = Promise.resolve();
+  /** Rows that wait for the next snapshot of the list. */
+  readonly #rows = new Set<View>();
+  readonly #expiring = new Rounds();
   #announced = "";
   #upkeepAt = Infinity;
   #timer: ReturnType<typeof setTimeout> | undefined;
@@ -109,12 +117,17 @@ export class Layer implements Owner {
       throw thrown(failure("unsupported", "this runtime lacks Ed25519 or X25519, or the page has no https", "give up"));
     });
     const vault = engine.store?.share ? await browserVault(user) : storeVault(engine);
-    const device = new Device(user, suite, vault, (name, fields) => engine.ask(name, fields));
+    const device = new Device(user, suite, vault, this.#ask, () => engine.epoch);
     await device.load();
     this.#device = device;
     if (device.own && !device.own.isRestoring && !device.unseen) this.#stand("ready"); // until the server says otherwise
     return device;
   }
+
+  readonly #ask: Ask = (name, fields, channel = (fields as { channel?: string }).channel) => {
+    const room = this.#rooms.get(channel!);
+    return this.engine.ask(name, fields, !channel || !!room?.watchers || (room ?? { watchers: 0 }));
+  };
 
   #room(id: string): Room {
     const room = this.#rooms.get(id) ?? new Room(this, this.#device!, id);
@@ -150,7 +163,7 @@ export class Layer implements Owner {
     this.#keepUpIn(this.#standing ? RETRY_MS : 0);
   }
 
-  /** Checks the enrollment and archives, no later than after this time. */
+  /** Checks the enrollment, archives and drops expired messages, no later than after this time. */
   #keepUpIn(ms: number): void {
     if (Date.now() + ms >= this.#upkeepAt || this.engine.ending) return;
     clearTimeout(this.#timer);
@@ -158,8 +171,14 @@ export class Layer implements Owner {
     this.#timer = setTimeout(async () => {
       this.#upkeepAt = Infinity;
       const isDone = await this.load().then(() => this.archive()).then(() => true, () => false);
+      this.#expire();
       this.#keepUpIn(isDone || this.#standing === "unsupported" ? UPKEEP_MS : RETRY_MS);
     }, ms);
+  }
+
+  /** The next check repeats it after a failure. */
+  #expire(): void {
+    if (this.isReady) void this.#expiring.run(() => expire(this.#device!).catch(() => {}));
   }
 
   // Between the engine and the tabs
@@ -197,6 +216,7 @@ export class Layer implements Owner {
   /** A new watcher needs a snapshot, even if nothing has changed. */
   watched(id: string): void {
     delete this.#views.get(id)?.drawn;
+    this.turns.admit(id);
   }
 
   #see(id: string, seen: Partial<View>): void {
@@ -257,10 +277,25 @@ export class Layer implements Owner {
     } else view.timeline = view.drawn = undefined;
     if (!row) return;
     const [info, before] = [row[0], view.shown?.[0]];
-    const last = info.last && (isKnown(info.last) ? (await this.#reveal(room, [info.last as Event], true))[0] : before?.last);
+    // The engine loads the newest chats, but a change of keys makes all of them look new.
+    if (!info.last && row[1] && view.previewed !== head) void this.engine.load(this.engine.channel(id));
+    view.previewed = head;
+    const [found] = await this.#reveal(room, info.last ? [info.last as Event] : [], true);
+    const last = found && (isKnown(found) || !found.unreadable ? found : before?.last);
     const next: ChannelInfo = { ...info, last, unsent: unsent.length };
     if (isAlike(next, before, 1) && view.shown?.[1] === view.row![1]) return;
-    this.emit("rows", [(view.shown = [next, view.row![1]])]);
+    view.shown = [next, view.row![1]];
+    const isFirst = !this.#rows.size;
+    this.#rows.add(view);
+    if (room.watchers || unsent.length !== (before?.unsent ?? 0)) this.#emitRows();
+    else if (isFirst) setTimeout(() => this.#emitRows(), ROWS_MS);
+  }
+
+  /** Each snapshot costs the page a frame, and hundreds of chats may change at once. */
+  #emitRows(): void {
+    const rows = [...this.#rows].flatMap(({ shown }) => (shown ? [shown] : []));
+    this.#rows.clear();
+    if (rows.length && !this.engine.isClosed) this.emit("rows", rows);
   }
 
   #reveal({ chat }: Room, events: readonly Event[], isLive: boolean): Promise<Event[]> {
@@ -301,19 +336,21 @@ export class Layer implements Owner {
     });
   }
 
-  recover(recoveryKey: string, name: string): Promise<void> {
+  recover(recoveryKey: string, name: string, replaces: boolean): Promise<void> {
     return this.#alone(async (device) => {
-      await device.begin(recoveryKey, name, false);
       const reads = restore(device, recoveryKey);
+      if (replaces && !(await reads.next()).value) throw wrongKey(); // only the archive shows that it was the user's
+      await device.begin(recoveryKey, name, false, replaces);
       await reads.next();
       device.own!.isRestoring = false;
-      await device.vault.write(new Map([["d", device.own]]));
+      await device.vault.write(new Map([["d", device.own], ["x", undefined]]));
       this.#restart();
       this.#readOn(reads).catch(() => {}); // the user can recover again
+      this.#expire();
     });
   }
 
-  async #readOn(reads: AsyncGenerator<void>): Promise<void> {
+  async #readOn(reads: AsyncGenerator<boolean>): Promise<void> {
     for (let left = LATE_READS; left && !this.engine.ending; left--) {
       await sleep(RETRY_MS);
       await reads.next();

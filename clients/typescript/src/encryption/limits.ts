@@ -1,6 +1,6 @@
 /** The numbers of a device. The Rust SDK has the same, with their reasons. */
 
-const DAY_MS = 86_400_000;
+export const DAY_MS = 86_400_000;
 
 export const STOCK = 12;
 export const STOCK_MIN = 4;
@@ -22,6 +22,10 @@ export const BATCH_BYTES = 48 * 1024;
 export const OPEN_BATCHES_MAX = 64;
 export const ROWS_AT_ONCE = 512;
 export const NAME_MAX = 64;
+export const SHARE_BYTES = 512 * 1024;
+export const SHARES_MAX = 10_000;
+export const REARCHIVED = 100;
+export const EXPIRE_MS = DAY_MS;
 export const UPKEEP_MS = 300_000;
 
 /** Of SPEC §15. */
@@ -42,6 +46,9 @@ export const DELIVERED_MAX = 200;
 /** Messages and groups that stay in memory. */
 export const MESSAGES_CACHED = 10_000;
 export const GROUPS_CACHED = 32;
+/** Chats that work at a time although no one waits for them, and how long their rows are collected for one snapshot. */
+export const BACKGROUND_MAX = 4;
+export const ROWS_MS = 100;
 /** The pause after a failure that may pass. */
 export const RETRY_MS = 3_000;
 /** How long after a new message it is archived. */

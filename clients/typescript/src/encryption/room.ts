@@ -25,6 +25,7 @@ import { leavesOf } from "./group.js";
 import { contentOf, isReaction, writePlaintext } from "./history.js";
 import { DELIVERED_MAX, RETRY_MS, SPREAD_MS, SPREAD_MS_MAX, UNDRAWN_MS, UNSAVED_MS, UNSENT_MAX } from "./limits.js";
 import { joined, randomBytes } from "./suite.js";
+import type { Turns } from "./turns.js";
 
 const SILENT = 7;
 const ATTRIBUTES_MAX = 1024;
@@ -32,6 +33,7 @@ const ATTRIBUTES_MAX = 1024;
 /** What a room needs from the layer. */
 export interface Owner {
   readonly engine: Engine;
+  readonly turns: Turns;
   /** Whether the device is enrolled. */
   readonly isReady: boolean;
   /** Whether the user has not accepted a channel. A stranger must not make the device work. */
@@ -62,6 +64,8 @@ export class Room {
   waitsFor: string | undefined;
   /** Tasks that have the chat, or wait for it. */
   tasks = 0;
+  /** Those of them that the app has asked for. */
+  #callers = 0;
   #last: Promise<unknown> = Promise.resolve();
   readonly #delivered = new Map<number, Wired>();
   readonly #calls = new Map<string, (outcome: SendOutcome) => void>();
@@ -83,11 +87,21 @@ export class Room {
     this.opened.catch(() => {}); // its users report that
   }
 
+  /** How many screens, calls and sends wait for the chat. */
+  get watchers(): number {
+    return this.owner.engine.channel(this.id).watchers + this.#callers + this.chat.outbox.unsent.filter(({ outcome }) => !outcome).length;
+  }
+
   /** Runs a task when no other one has the chat. */
-  #with<T>(task: () => Promise<T>): Promise<T> {
+  #with<T>(task: () => Promise<T>, isAwaited = false): Promise<T> {
+    const { turns } = this.owner;
     this.tasks++;
-    const result = this.#last.then(() => this.opened).then(() => this.chat.load()).then(task).finally(() => {
+    if (isAwaited) this.#callers++;
+    if (this.watchers) turns.admit(this.id);
+    const run = () => this.chat.load().then(task);
+    const result = this.#last.then(() => this.opened).then(() => (this.watchers ? run() : turns.run(this.id, run))).finally(() => {
       this.tasks--;
+      if (isAwaited) this.#callers--;
       this.owner.changed(this);
     });
     this.#last = result.catch(() => {});
@@ -124,7 +138,7 @@ export class Room {
   /** Like {@link follow}, but it resolves only when that has been tried. */
   async reach(head: number): Promise<void> {
     void this.follow(head);
-    if (this.owner.isReady && this.cursor < head) await this.#with(() => this.#take());
+    if (this.owner.isReady && this.cursor < head) await this.#with(() => this.#take(), true);
   }
 
   async #take(): Promise<void> {
@@ -138,7 +152,7 @@ export class Room {
     // What is shown before it is saved can be decrypted again after a crash.
     owner.changed(this);
     if (this.cursor < this.head && !(isSameHistory && this.#delivered.has(progress.cursor + 1))) await chat.catchUp();
-    else if (progress.cursor > before) await chat.save();
+    else if (progress.cursor > before || chat.changes.size) await chat.save();
     this.#history = epoch ?? 0;
   }
 
@@ -148,7 +162,7 @@ export class Room {
   }
 
   group(): Promise<Chat["group"]> {
-    return this.#with(async () => this.chat.group);
+    return this.#with(async () => this.chat.group, true);
   }
 
   /** Resolves when the sends so far are in the vault. */
@@ -160,6 +174,7 @@ export class Room {
   async #commit(): Promise<void> {
     const { chat } = this;
     if (!chat.progress?.isDue || this.owner.isRequest(this.id)) return;
+    if (!chat.group && chat.progress.absence === "new" && !chat.progress.pending) return; // the others add it
     await this.#rounds.committing.run(async () => {
       if (!chat.progress?.isDue) return;
       // Of many devices, few wait briefly, and their commit stops the others (Nonnenmacher and Biersack, 1999).

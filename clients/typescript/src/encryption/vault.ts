@@ -3,7 +3,7 @@
  *
  *     d          the device         c/CHANNEL   its cursor and ratchets       m/CHANNEL/SEQ   the records of a message
  *     u/USER     a trusted key      g/CHANNEL   the rest of its group         a/CHANNEL/SEQ   those that are not archived
- *     owner      who may write      o/CHANNEL   its unsent messages
+ *     owner      who may write      o/CHANNEL   its unsent messages           x               the time of the last expiry
  */
 
 import { settled } from "../database.js";

@@ -9,14 +9,14 @@ import {
   checkNumber,
   checkType,
   demand
-} from "./UXGC6CU7.js";
+} from "./46XYUH5D.js";
 import {
   httpAddressOf,
   request
-} from "./SBOJ6NRS.js";
+} from "./TEZ6J5VK.js";
 import {
   HTTP_MS_MAX
-} from "./PPNBZ22S.js";
+} from "./3JSYZTAU.js";
 import {
   failure,
   thrown

@@ -96,6 +96,10 @@ var BATCH_BYTES = 48 * 1024;
 var OPEN_BATCHES_MAX = 64;
 var ROWS_AT_ONCE = 512;
 var NAME_MAX = 64;
+var SHARE_BYTES = 512 * 1024;
+var SHARES_MAX = 1e4;
+var REARCHIVED = 100;
+var EXPIRE_MS = DAY_MS;
 var UPKEEP_MS = 3e5;
 var PIECE_BYTES = 16384;
 var PIECES_MAX = 48;
@@ -109,6 +113,8 @@ var OUTCOMES_MAX = 64;
 var DELIVERED_MAX = 200;
 var MESSAGES_CACHED = 1e4;
 var GROUPS_CACHED = 32;
+var BACKGROUND_MAX = 4;
+var ROWS_MS = 100;
 var RETRY_MS = 3e3;
 var ARCHIVE_MS = 2e4;
 var LATE_READS = 20;
@@ -2498,21 +2504,22 @@ var History = class {
     changes.set(`a/${place}/${entry.seq}`, entry);
     this.hasNews = true;
   }
-  /** Marks all records as not archived, for the archive of a new key. */
-  async archiveAgain() {
-    for (let rows, after; (rows = await this.vault.scan("m/", after, ROWS_AT_ONCE)).length; after = rows.at(-1)[0]) {
+  /** Marks records as not archived: all, or those of a channel after a message. */
+  async archiveAgain(channel = "", seq = 0) {
+    this.hasNews = true;
+    for (let rows, after = `m/${channel && placeOf(channel, seq)}`; (rows = await this.vault.scan(`m/${channel}`, after, ROWS_AT_ONCE)).length; after = rows.at(-1)[0]) {
       const readable = rows.flatMap(([key, entries]) => entries.flatMap((entry) => entry.failure ? [] : [[`a${key.slice(1)}/${entry.seq}`, entry]]));
       await this.vault.write(new Map(readable));
     }
   }
-  /** Deletes all records of a channel. */
-  async erase(channel) {
-    for (const table of ["m", "a"]) {
-      for (let rows; (rows = await this.vault.scan(`${table}/${channel}/`, void 0, ROWS_AT_ONCE)).length; ) {
-        await this.vault.write(new Map(rows.map(([key]) => [key, void 0])));
-      }
+  /** Deletes the records of a channel's messages below a number. */
+  async erase(channel, floor = Number.MAX_SAFE_INTEGER) {
+    const isGone = (place) => place.startsWith(channel) && place < placeOf(channel, floor);
+    for (const table of floor > 1 ? ["m", "a"] : []) {
+      const next = async () => (await this.vault.scan(`${table}/${channel}/`, void 0, ROWS_AT_ONCE)).filter(([key]) => isGone(key.slice(2)));
+      for (let rows; (rows = await next()).length; ) await this.vault.write(new Map(rows.map(([key]) => [key, void 0])));
     }
-    for (const place of this.#cache.keys()) if (place.startsWith(channel)) this.#cache.delete(place);
+    for (const place of this.#cache.keys()) if (isGone(place)) this.#cache.delete(place);
   }
 };
 
@@ -2568,20 +2575,29 @@ function writeEntry(channel, entry) {
   head.put(fromHex(entry.sender, 16));
   return joined(head.done(), writePlaintext(entry));
 }
-async function archive({ own, suite: { hpke }, vault, history, ask }) {
+function isWithinShare({ user, shares }, { sender, ts }, bytes2) {
+  const key = `${sender} ${Math.floor(ts / DAY_MS)}`;
+  if (shares.size >= SHARES_MAX) shares.delete(shares.keys().next().value);
+  shares.set(key, (shares.get(key) ?? 0) + bytes2);
+  return shares.get(key) <= SHARE_BYTES || sender === user || sender === NOBODY;
+}
+async function archive(device2) {
+  const { own, suite: { hpke }, vault, history, ask } = device2;
   history.hasNews = false;
   for (; ; ) {
     const [records, done] = [[], /* @__PURE__ */ new Map()];
     let bytes2 = 0;
     for (const [key, entry] of await vault.scan("a/", void 0, ROWS_AT_ONCE)) {
       if (bytes2 >= BATCH_BYTES) break;
-      records.push(writeEntry(key.split("/")[1], entry));
-      bytes2 += records.at(-1).length;
+      const record = writeEntry(key.split("/")[1], entry);
       done.set(key, void 0);
+      if (!isWithinShare(device2, entry, record.length)) continue;
+      records.push(record);
+      bytes2 += record.length;
     }
     if (!own || !done.size) return;
     const { enc, ct } = await hpke.seal(await hpke.importPublicKey(own.archive.publicKey), joined(...records), own.archive.info);
-    const count = Math.ceil(ct.length / PART);
+    const count = bytes2 && Math.ceil(ct.length / PART);
     for (let index = 0; index < count; index++) {
       await ask("ARCHIVE", { segment: joined(enc, [index, count], ct.subarray(index * PART, (index + 1) * PART)) });
     }
@@ -2610,7 +2626,7 @@ async function* restore({ user, suite, vault, history, ask }, recoveryKey) {
       await vault.write(changes);
     }
     if (segments.length && next > from) from = next;
-    else yield;
+    else yield newest.size > 0;
   }
 }
 function* recordsIn(batch) {
@@ -6510,11 +6526,13 @@ var Mls = class {
 var isDirect = (channel) => channel >= "8";
 var held = (code, user) => Object.assign(thrown(failure(code, code === "locked" ? "call keys.setUp() or keys.recover() first" : "nothing can be sent yet")), { isHeld: true, user });
 var Device = class {
-  constructor(user, suite, vault, ask) {
+  /** `epoch`: that of the server's history in the present session, or 0. */
+  constructor(user, suite, vault, ask, epoch = () => 0) {
     this.user = user;
     this.suite = suite;
     this.vault = vault;
     this.ask = ask;
+    this.epoch = epoch;
     this.mls = new Mls(suite);
     this.history = new History(vault);
   }
@@ -6522,6 +6540,7 @@ var Device = class {
   suite;
   vault;
   ask;
+  epoch;
   own;
   mls;
   history;
@@ -6530,6 +6549,8 @@ var Device = class {
   refused = /* @__PURE__ */ new Set();
   /** A user key whose recovery key may not have reached the user. */
   unseen;
+  /** The bytes that it has archived since its start, by sender and day. */
+  shares = /* @__PURE__ */ new Map();
   /** The other users of direct channels. */
   #peers = /* @__PURE__ */ new Map();
   #enrolling;
@@ -6554,7 +6575,7 @@ var Device = class {
     if (!listed || listed.stock < STOCK_MIN || Date.now() >= this.own.stocked + RESTOCK_MS) await this.enroll();
     return "ready";
   }
-  /** Enrolls under a recovery key, which must be the user's unless it is a new one. */
+  /** Enrolls under a recovery key, which must be the user's unless it is a new one or `replaces` that. */
   async begin(recoveryKey, name, isNew, replaces2 = false) {
     const { suite, user } = this;
     const seed = randomBytes(32);
@@ -6562,7 +6583,7 @@ var Device = class {
     const credential = { credentialType: "basic", identity: await certify(suite, recoveryKey, user, signaturePublicKey, name) };
     const { userKey } = certificateOf({ credential, signaturePublicKey });
     const listed = toHex((await this.ask("DEVICES", { user })).userKey);
-    if (listed !== userKey && !isNew) throw wrongKey();
+    if (listed !== userKey && !isNew && !replaces2) throw wrongKey();
     replaces2 ||= isNew && listed === this.unseen;
     if (listed !== userKey && listed && !replaces2) throw thrown(failure("conflict", "the user has a key: recover it, or pass `replaces`", "give up"));
     await this.#setUnseen(isNew ? userKey : void 0);
@@ -6682,11 +6703,12 @@ var Chat = class {
   async #begin() {
     const { certificate } = this.device;
     const { firstSeq, firstEpoch, head, keyEpoch } = await this.device.ask("KEYS", { channel: this.id, key: keyIdOf(certificate) });
+    const history = this.device.epoch();
     const place = firstSeq ? { cursor: firstSeq - 1, keyEpoch: firstEpoch } : { cursor: head, keyEpoch };
     const [restored = Infinity] = await this.device.vault.get(`r/${this.id}`);
     [this.group, place.cursor] = [void 0, Math.min(place.cursor, restored)];
     this.changes.set(`r/${this.id}`, void 0);
-    return this.progress = { signatureKey: certificate.signatureKey, ...place, history: 0, absence: "new", sends: 0, keyed: 0, returned: 0 };
+    return this.progress = { signatureKey: certificate.signatureKey, ...place, history, absence: "new", sends: 0, keyed: 0, returned: 0 };
   }
   /** Writes the state, and what was decrypted with it, in one transaction. */
   async save(isStrict = false) {
@@ -6719,10 +6741,11 @@ var Chat = class {
     }
   }
   /** Continues at the floor, or begins again if the server was restored from a backup. */
-  async #skip({ epoch: history, floor = 0 }) {
+  async #skip({ epoch: history, floor = 0, head = 0 }) {
     const before = { ...this.progress };
     if (before.history && before.history !== history) {
       await this.device.enrollAfterRestore(history);
+      await this.device.history.archiveAgain(this.id, Math.max(head - REARCHIVED, 0));
       await this.#begin();
     }
     const progress = this.progress;
@@ -6834,6 +6857,7 @@ export {
   RETURN_MS,
   RESET_MS,
   ROWS_AT_ONCE,
+  EXPIRE_MS,
   UPKEEP_MS,
   PIECE_BYTES,
   LEAVES_MAX,
@@ -6841,6 +6865,8 @@ export {
   UNSENT_MAX,
   DELIVERED_MAX,
   GROUPS_CACHED,
+  BACKGROUND_MAX,
+  ROWS_MS,
   RETRY_MS,
   ARCHIVE_MS,
   LATE_READS,
@@ -6859,6 +6885,7 @@ export {
   contentOf,
   addedIn,
   reactionsOf,
+  wrongKey,
   certificateOf,
   isCertified,
   isSameDevice,
@@ -6874,5 +6901,6 @@ export {
   isDirect,
   held,
   Device,
+  UNKNOWN,
   Chat
 };

@@ -4,7 +4,7 @@ import {
 import {
   httpAddressOf,
   request
-} from "./SBOJ6NRS.js";
+} from "./TEZ6J5VK.js";
 import {
   DISCOVERY_MS,
   FAILED_MAX,
@@ -14,7 +14,7 @@ import {
   TICKET_BYTES_MAX,
   TRIED_MAX,
   TTL_S_MAX
-} from "./PPNBZ22S.js";
+} from "./3JSYZTAU.js";
 import {
   MISCONFIGURED
 } from "./JNFHIPCI.js";

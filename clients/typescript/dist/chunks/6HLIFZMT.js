@@ -12,7 +12,7 @@ import {
 import {
   EVENTS_MAX,
   HELD_MAX
-} from "./PPNBZ22S.js";
+} from "./3JSYZTAU.js";
 import {
   decodeText,
   toHex

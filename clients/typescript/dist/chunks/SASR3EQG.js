@@ -4,15 +4,15 @@ import {
 import {
   Timeline,
   messagesIn
-} from "./5KNFFJOO.js";
+} from "./6HLIFZMT.js";
 import {
   checkNumber
-} from "./UXGC6CU7.js";
+} from "./46XYUH5D.js";
 import {
   BEFORE_ANCHOR,
   HISTORY_PAGE,
   WINDOW_EVENTS
-} from "./PPNBZ22S.js";
+} from "./3JSYZTAU.js";
 
 // src/window.ts
 var timelineWindow = (client, id) => new Part(client, id);
@@ -26,6 +26,7 @@ function withChanges(events, newest) {
   return line.events;
 }
 var isListed = ({ kind, threadOnly }) => kind !== "change" && !threadOnly;
+var isLocked = ({ unreadable }) => unreadable === "locked";
 var endOf = (events) => events.at(-1)?.seq ?? 0;
 var Part = class {
   snapshot = { events: [], first: 1, last: 0, hasOlder: false, hasNewer: false, anchor: void 0 };
@@ -43,7 +44,7 @@ var Part = class {
   #floor = 1;
   /** The events include all changes through this one. */
   #asOf = 0;
-  /** Whether changes were missed, because the newest events have skipped a gap. */
+  /** Whether changes were missed, because the newest events have skipped a gap, or the device has got its keys. */
   #isStale = false;
   #moves = 0;
   #running = /* @__PURE__ */ new Map();
@@ -204,6 +205,7 @@ var Part = class {
       this.#events = withChanges(this.#events, { events: missed });
       this.#asOf = endOf(newest);
       if (!this.#last || start <= this.#last + 1) this.#merge(newest);
+      this.#isStale ||= this.#events.some(isLocked) && !newest.some(isLocked);
       if (!hasOlder) this.#floor = start;
     }
     this.#trim();

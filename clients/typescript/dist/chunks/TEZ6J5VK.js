@@ -1,7 +1,7 @@
 import {
   HTTP_MS_MAX,
   QUOTE_MAX
-} from "./PPNBZ22S.js";
+} from "./3JSYZTAU.js";
 import {
   failure,
   mistake,
@@ -44,7 +44,7 @@ async function request(url, method, path, body, token) {
     if (proven.has(base) || status >= 500 || status === 408 || status === 429) {
       throw thrown(failure(`http_${status}`, what));
     }
-    throw mistake(`${what}, which is not Throng's HTTP API; set the option url to the server's address for clients`);
+    throw mistake(`${what}, which is not Throng's HTTP API; set url to the server's address for clients`);
   }
   proven.add(base);
   if (ok) return json;
@@ -57,7 +57,7 @@ async function unanswered({ origin }, isProven, error, signal) {
   const page = globalThis.location?.origin;
   if (!isProven) {
     if (/CERT|SSL|SIGNATURE/.test(cause.code)) {
-      return mistake(`${what}; check the scheme in url, or name the certificate's issuer in NODE_EXTRA_CA_CERTS`);
+      return mistake(`${what}; check the scheme in url, or set NODE_EXTRA_CA_CERTS`);
     }
     if (page && page !== origin) {
       const probe = fetch(`${origin}/healthz`, { mode: "no-cors", credentials: "include", signal });

@@ -1,9 +1,9 @@
 import {
   SavedRecords
-} from "./6XRIRA2L.js";
+} from "./MAFQ66NA.js";
 import {
   mirror
-} from "./FOSJXT6X.js";
+} from "./JYOVXPBR.js";
 import {
   mistake
 } from "./JNFHIPCI.js";

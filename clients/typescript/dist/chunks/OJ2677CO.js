@@ -3,7 +3,7 @@ import {
 } from "./TYUIAMEW.js";
 import {
   REQUEST_MS_MAX
-} from "./PPNBZ22S.js";
+} from "./3JSYZTAU.js";
 import {
   failure,
   refusal,
@@ -22,8 +22,8 @@ var Requests = class {
   /** Returns the answer, or RESET. Rejects with a ThrongError after a final refusal and, with `expires`, in time. */
   add(name, fields, expires) {
     const answer = new Promise((resolve, reject) => {
-      const deadline = expires ? Date.now() + REQUEST_MS_MAX : Infinity;
-      this.#pending.set(++this.#last, { name, fields, resolve, reject, deadline, at: 0, tries: 0 });
+      const deadline = expires === true ? Date.now() + REQUEST_MS_MAX : Infinity;
+      this.#pending.set(++this.#last, { name, fields, resolve, reject, deadline, expires, at: 0, tries: 0 });
     });
     return answer;
   }
@@ -39,11 +39,12 @@ var Requests = class {
     }
     return next;
   }
-  /** Sends up to `slots` requests that are due. Returns when to call this again. */
-  transmit(now, slots, send) {
+  /** Sends up to `slots` requests that are due; the last `reserve` only for those that someone waits for. Returns when to call this again. */
+  transmit(now, slots, reserve, send) {
     let next = Infinity;
     for (const [request, entry] of this.#pending) {
-      if (entry.at <= now && slots-- > 0) {
+      if (entry.at <= now && slots > (entry.expires.watchers === 0 ? reserve : 0)) {
+        slots--;
         entry.at = Infinity;
         send(entry.name, { ...entry.fields, request });
       }

@@ -8,7 +8,7 @@ import {
   newChannel,
   snapshotOf,
   withStates
-} from "./U44HCDNC.js";
+} from "./AZLTTP3R.js";
 import {
   isOn,
   numberIn,
@@ -29,9 +29,10 @@ import {
   checkId,
   checkIds,
   checkNumber,
+  checkPlain,
   checkType,
   demand
-} from "./UXGC6CU7.js";
+} from "./46XYUH5D.js";
 import {
   thrown
 } from "./JNFHIPCI.js";
@@ -185,7 +186,7 @@ var ChannelView = class {
     const { replyTo, thread, alsoInChat, mentions, attributes: given = /* @__PURE__ */ new Map() } = checkType(options, "options", "object");
     const attributes = new Map(demand(given, "attributes", given instanceof Map, "a Map"));
     for (const [key, value] of attributes) {
-      demand(value, `attribute ${checkNumber(key, "attribute id")}`, isBytes(value), "a Uint8Array");
+      demand(value, `attribute ${demand(key, "attribute id", checkNumber(key, "attribute id") < 65536, "< 65536")}`, isBytes(value), "a Uint8Array");
     }
     if (checkNumber(replyTo ?? 0, "replyTo")) attributes.set(3 /* ReplyTo */, varints(replyTo));
     if (checkNumber(thread ?? 0, "thread")) {
@@ -363,11 +364,12 @@ var ClientView = class {
     }
     return channel;
   }
-  async open(user) {
+  async open(user, options = {}) {
+    checkPlain(options);
     return this.channel(await this.call("open", checkId(user)));
   }
   async create(members, options = {}) {
-    const kind = checkChoice(checkType(options, "options", "object").class ?? "group", "class", ["group", "open"]);
+    const kind = checkChoice(checkPlain(options).class ?? "group", "class", ["group", "open"]);
     const id = `0${randomHex(16).slice(1)}`;
     return this.channel(await this.call("create", id, checkIds(members, "members"), kind));
   }

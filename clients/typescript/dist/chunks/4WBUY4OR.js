@@ -5,7 +5,7 @@ import {
   checkNumber,
   checkType,
   demand
-} from "./UXGC6CU7.js";
+} from "./46XYUH5D.js";
 import {
   FILES,
   FILES_MAX,

@@ -1,6 +1,6 @@
 import {
   backoff
-} from "./6RIJW2BQ.js";
+} from "./OJ2677CO.js";
 import {
   isThreadOnly,
   numberIn

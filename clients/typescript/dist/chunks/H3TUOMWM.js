@@ -5,7 +5,7 @@ import {
   Gateways,
   hasWebTransport,
   webTransport
-} from "./FOSJXT6X.js";
+} from "./JYOVXPBR.js";
 import {
   lost
 } from "./LROHMUYS.js";
@@ -43,7 +43,7 @@ import {
   UPLINK_BYTES_PER_MS,
   UPLINK_MS_MAX,
   WELCOME_MS
-} from "./PPNBZ22S.js";
+} from "./3JSYZTAU.js";
 import {
   Reader,
   WireError,

@@ -4,7 +4,7 @@ import {
 import {
   checkId,
   checkNumber
-} from "./UXGC6CU7.js";
+} from "./46XYUH5D.js";
 import {
   filesOf
 } from "./I3TT4MGO.js";

@@ -1,7 +1,7 @@
 import {
   SAVED_EVENTS,
   SAVE_MS
-} from "./PPNBZ22S.js";
+} from "./3JSYZTAU.js";
 import {
   disowned
 } from "./JNFHIPCI.js";

@@ -14,6 +14,10 @@ var checkType = (value, name, type) => (
 );
 var checkNumber = (value, name) => demand(value, name, Number.isSafeInteger(value) && value >= 0, "an integer >= 0");
 var checkChoice = (value, name, choices) => demand(value, name, choices.includes(value), `one of ${choices.join(", ")}`);
+function checkPlain(options) {
+  if (checkType(options, "options", "object").encrypted) throw mistake("use keysOf(client)");
+  return options;
+}
 var checkId = (id, name = "user") => demand(
   id,
   name,
@@ -27,6 +31,7 @@ export {
   checkType,
   checkNumber,
   checkChoice,
+  checkPlain,
   checkId,
   checkIds
 };

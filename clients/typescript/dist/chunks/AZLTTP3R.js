@@ -3,21 +3,21 @@ import {
   Rounds,
   isOpen,
   shown
-} from "./LSHCCV3B.js";
+} from "./4WN5YIXZ.js";
 import {
   ADAPTERS,
   Connection
-} from "./BQHME4SS.js";
+} from "./H3TUOMWM.js";
 import {
   Requests
-} from "./6RIJW2BQ.js";
+} from "./OJ2677CO.js";
 import {
   Timeline,
   currentOf,
   eventOf,
   eventsOf,
   messagesIn
-} from "./5KNFFJOO.js";
+} from "./6HLIFZMT.js";
 import {
   apply,
   numberIn,
@@ -38,11 +38,11 @@ import {
   checkNumber,
   checkType,
   demand
-} from "./UXGC6CU7.js";
+} from "./46XYUH5D.js";
 import {
   httpAddressOf,
   request
-} from "./SBOJ6NRS.js";
+} from "./TEZ6J5VK.js";
 import {
   ARRIVALS_MS,
   ARRIVAL_MS,
@@ -51,6 +51,7 @@ import {
   EVENT_BYTES,
   FIRST_CHANNELS,
   FIRST_SCREEN_MS,
+  FOREGROUND,
   GAP_MAX,
   HISTORY_BYTES,
   HISTORY_PAGE,
@@ -69,7 +70,7 @@ import {
   TYPING_MS_MAX,
   WATCHED_MAX,
   WINDOW_MAX
-} from "./PPNBZ22S.js";
+} from "./3JSYZTAU.js";
 import {
   MISCONFIGURED,
   closed,
@@ -493,13 +494,13 @@ var Loader = class {
       }
       return this.#gap(chan);
     }
-    if ((isShown ? line.events.length < PAGE / 2 : !line.last) && line.hasOlder) return this.older(chan);
-    return this.#name(chan, line.events);
+    if ((isShown ? line.events.length < PAGE / 2 : !line.last) && line.hasOlder) return this.older(chan, line.before, chan);
+    return this.#name(chan, line.events, chan);
   }
   async #gap(chan) {
     const { line } = chan;
     const after = line.cursor;
-    const page = await this.#fetch(chan, after, Math.min(line.head - after, 200), false);
+    const page = await this.#fetch(chan, after, Math.min(line.head - after, 200), chan);
     if (page.name === "RESET") return this.#reset(chan, page);
     if (page.first === line.cursor + 1) line.messages ??= page.messages;
     this.#host.add(chan, eventsOf(page));
@@ -507,7 +508,7 @@ var Loader = class {
     line.head = Math.max(page.head, after);
     return line.head === after;
   }
-  #fetch({ id: channel, line }, after, limit, expires = true) {
+  #fetch({ id: channel, line }, after, limit, expires) {
     const { epoch } = this.#host;
     const fields = { channel, after, epoch, limit, freshness: 1 /* AtLeast */, atLeast: line.head, current: true };
     return this.#host.ask("FETCH", fields, expires);
@@ -528,18 +529,18 @@ var Loader = class {
    * Loads a page of older events, which may reach into the loaded ones up to `end`. Returns whether there are more. Calls
    * during a call get the same answer.
    */
-  older(chan, end = chan.line.before) {
-    chan.older ??= this.#older(chan, end).finally(() => chan.older = void 0);
+  older(chan, end = chan.line.before, expires = true) {
+    chan.older ??= this.#older(chan, end, expires).finally(() => chan.older = void 0);
     return chan.older;
   }
-  async #older(chan, end) {
+  async #older(chan, end, expires) {
     const { line } = chan;
     const { before } = line;
     if (!line.hasOlder) return false;
     const events = [];
     const first = Math.max(end - PAGE, line.floor - 1);
     for (let after = first; after < before || !events.length; after = events.at(-1).seq) {
-      const page = await this.#fetch(chan, after, end - after);
+      const page = await this.#fetch(chan, after, end - after, expires);
       if (page.name === "RESET") return this.#reset(chan, page);
       if (!page.first) return false;
       events.push(...eventsOf(page));
@@ -573,21 +574,21 @@ var Loader = class {
     return events.map((event) => ({ ...event, sender: chan.names.get(event.from) }));
   }
   /** Looks up a page of senders who are not known, even if they have left. Returns false if all are known. */
-  async #name(chan, events) {
+  async #name(chan, events, expires = false) {
     const { names } = chan;
     const missing = [...events.map(({ from }) => from), ...chan.typing].filter((from) => !names.has(from));
     if (!missing.length) return false;
     const before = Math.min(...missing) - 1;
-    await this.#page(chan, before, 2 /* All */, Math.min(Math.max(...missing) - before, 200));
+    await this.#page(chan, before, 2 /* All */, expires, Math.min(Math.max(...missing) - before, 200));
     names.set(before + 1, names.get(before + 1));
     return true;
   }
   members(chan) {
-    return allMembers((after) => this.#page(chan, after, 0 /* Present */));
+    return allMembers((after) => this.#page(chan, after, 0 /* Present */, true));
   }
-  /** Asks for members with higher numbers, and remembers them. Only the app's request for the present members expires. */
-  async #page({ id: channel, names }, after, list, limit = 200) {
-    const page = await this.#host.ask("MEMBERS", { list, channel, after, limit }, list === 0 /* Present */);
+  /** Asks for members with higher numbers, and remembers them. */
+  async #page({ id: channel, names }, after, list, expires, limit = 200) {
+    const page = await this.#host.ask("MEMBERS", { list, channel, after, limit }, expires);
     for (const { member, user } of page.members) names.set(member, user);
     return page;
   }
@@ -615,7 +616,7 @@ var Sender = class {
     const known = meta.outcomes.find(([other]) => other === key);
     if (known) return known[1];
     if (sends.length >= SENDS_MAX) return { outcome: "rejected", error: failure("busy", "too many unsent messages") };
-    if (isEncrypted(chan.id) && key[0] !== "!") return { outcome: "rejected", error: failure(MISCONFIGURED, "no encryption", "give up") };
+    if (isEncrypted(chan.id) && key[0] !== "!") return { outcome: "rejected", error: failure(MISCONFIGURED, "pass encryption to connect()", "give up") };
     if (!sends.some((send) => send.key === key)) {
       const { id: channel } = chan;
       const send = {
@@ -782,7 +783,7 @@ function checkOptions(options) {
   const names = ADAPTERS.map(({ name }) => name);
   demand(transports, "transports", !transports || names.some((name) => transports.includes?.(name)), `an array of ${names}`);
   if (!webSocket && !("transports" in options)) {
-    throw mistake('there is no WebSocket here; use Node.js 22, or pass the class of the package "ws" as webSocket');
+    throw mistake('there is no WebSocket; use Node.js 22, or pass the class of "ws" as webSocket');
   }
 }
 function checkStore(store) {
@@ -1071,7 +1072,8 @@ var Engine = class {
     if (welcome) {
       const slots = welcome.requestsMax - this.#requests.open - this.sender.inFlight;
       const forRequests = Math.min(slots - SLOTS_FOR_SENDS, allowance - welcome.burst / 2);
-      const requestAt = this.#requests.transmit(now, forRequests, (name, fields) => this.connection.send(name, fields));
+      const reserve = Math.min(FOREGROUND, welcome.burst / 4);
+      const requestAt = this.#requests.transmit(now, forRequests, reserve, (name, fields) => this.connection.send(name, fields));
       const sendAt = this.sender.transmit(now, slots);
       const markAt = this.#marks.transmit(now, (fields) => this.connection.send("READ", fields));
       next = Math.min(next, markAt, Math.max(Math.min(requestAt, sendAt), now + RETRY_MS));
@@ -1114,6 +1116,7 @@ var Engine = class {
         if (markOf(chan).state & 1 /* Left */) chan.moved = 0;
       }
     }
+    if (chan.moved && chan.line.cursor >= chan.line.head) chan.moved = chan.line.last?.time ?? chan.moved;
     this.touch(chan);
   }
   /** Takes an event that is new and next. */
@@ -1121,7 +1124,7 @@ var Engine = class {
     const { origin, user, seq, body } = event;
     chan.line.affect(event);
     if (event.kind === "message") chan.typing = chan.typing.filter((member) => member !== event.from);
-    if (!event.own) this.#marks.arrived(chan);
+    if (!event.own && event.type < 12 /* Commit */) this.#marks.arrived(chan);
     if (event.type === 7 /* Role */) chan.members = void 0;
     if (seq === chan.line.head) this.#moved = Math.max(this.#moved, chan.moved = (chan.line.last ?? event).time);
     if (user) {
@@ -1168,9 +1171,10 @@ var Engine = class {
     this.#raise(chan, head);
     this.load(chan);
   }
-  /** Puts a channel with a new event to the top of the list. */
+  /** Puts a channel that may have a new message to the top of the list. Other events move it when they are loaded. */
   #raise(chan, head, messages) {
-    if (chan.line.raise(head, messages) || !chan.moved) chan.moved = ++this.#moved;
+    const { count } = chan.line;
+    if (chan.line.raise(head, messages) && messages !== count || !chan.moved) chan.moved = ++this.#moved;
     this.touch(chan);
   }
   /** Takes a row of the inbox. */

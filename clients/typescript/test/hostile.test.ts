@@ -1,0 +1,181 @@
+/** Encrypted chats with a server or a member that means harm. */
+
+import assert from "node:assert/strict";
+import { afterEach, mock } from "node:test";
+import type { ClientView } from "../src/client.js";
+import type { Ask } from "../src/encryption/device.js";
+import { Mls, keyEpochOf, read, type Group } from "../src/encryption/group.js";
+import { writePlaintext } from "../src/encryption/history.js";
+import { certificateOf, certify, keyIdOf } from "../src/encryption/identity.js";
+import { PIECE_BYTES, TREE_WIDTH_MAX } from "../src/encryption/limits.js";
+import { loadSuite, publicKeyOf, randomBytes } from "../src/encryption/suite.js";
+import { Engine } from "../src/engine.js";
+import { encodeText, toHex } from "../src/wire/bytes.js";
+import { addEncryption } from "../src/wire/encryption.js";
+import type { Answer, RequestName } from "../src/wire/frames.js";
+import { Kind } from "../src/wire/values.js";
+import { Scene, idOf, textsIn } from "./support/devices.js";
+import { scenario } from "./support/scenario.js";
+import { skip } from "./support/throng.js";
+import { until, untilIs } from "./support/until.js";
+
+addEncryption();
+const mls = new Mls(await loadSuite());
+const packageIn = (bytes: Uint8Array) => read(bytes, "mls_key_package")!.keyPackage;
+
+afterEach(() => mock.restoreAll());
+
+/** Changes the server's answers to one kind of request. */
+function tamper<N extends RequestName>(name: N, change: (answer: Answer<N>) => Answer<N>): void {
+  const { ask } = Engine.prototype;
+  mock.method(Engine.prototype, "ask", async function (this: Engine, ...args: Parameters<typeof ask>) {
+    const answer = await ask.apply(this, args);
+    return args[0] === name ? change(answer as Answer<N>) : answer;
+  });
+}
+
+/** A key package in a user's name, by default under a new user key. */
+async function leafOf(user: string, recoveryKey = toHex(randomBytes(16)), seed = randomBytes(32), name = "x") {
+  const signaturePublicKey = await publicKeyOf(seed);
+  const identity = await certify(mls.suite, recoveryKey, user, signaturePublicKey, name);
+  return mls.newPackage({ credential: { credentialType: "basic", identity }, signaturePublicKey }, seed);
+}
+
+/** Sends frames and MLS messages of its own making. */
+class Attacker {
+  readonly ask: Ask;
+  #batch = 0;
+
+  constructor(readonly client: ClientView) {
+    this.ask = ((name: never, fields: never) => client.call("ask", name, fields)) as Ask;
+  }
+
+  async enroll(lastResort: Uint8Array): Promise<void> {
+    await this.ask("ENROLL", { replaces: true, batch: ++this.#batch, lastResort, packages: [] });
+  }
+
+  /** Replaces the group by one of this leaf and all devices of these users. */
+  async reset(channel: string, leaf: Awaited<ReturnType<typeof leafOf>>, users: string[], spoil = (group: Group) => group): Promise<Group> {
+    const lists = await Promise.all(users.map((user) => this.ask("DEVICES", { user })));
+    const packages = lists.flatMap(({ devices }) => devices.map((device) => packageIn(device.package)));
+    const added = packages.map(({ leafNode }) => keyIdOf(certificateOf(leafNode)));
+    const attempt = async () => {
+      const { keyEpoch, changes } = await this.ask("KEYS", { channel, key: 0 });
+      const { next, welcome: data } = await mls.commit(spoil(await mls.found(channel, keyEpoch, leaf)), { removed: [], added: packages });
+      assert.ok(data.length <= PIECE_BYTES);
+      const stored = this.ask("COMMIT", { channel, keyEpoch, changes, piece: 0, id: ++this.#batch, pieces: 1, commitBytes: 0, added, data });
+      return stored.then(() => next, (error) => (error.code === "stale_keys" ? undefined : Promise.reject(error)));
+    };
+    return (await untilIs(attempt, Boolean))!;
+  }
+
+  /** Resets the group until it is the first to send in the new key epoch. */
+  async say(text: string, ...reset: Parameters<Attacker["reset"]>): Promise<Group> {
+    const plaintext = writePlaintext({ kind: Kind.Message, attributes: new Map(), body: encodeText(text) });
+    const attempt = async () => {
+      const [group, body] = await mls.encrypt(await this.reset(...reset), plaintext);
+      const { outcome } = await this.client.call("send", reset[0], `!${++this.#batch}`, Kind.Message, body, new Map(), Date.now());
+      return outcome === "stored" ? group : undefined;
+    };
+    return (await untilIs(attempt, Boolean))!;
+  }
+}
+
+/** A group of Alice and Mallory, which Alice has begun. */
+async function groupIn(scene: Scene, ...others: string[]) {
+  const [alice, mallory, id] = [await scene.setUp("alice"), new Attacker(scene.bare("mallory")), await idOf("mallory")];
+  const leaf = await leafOf(id);
+  await mallory.enroll(leaf.bytes);
+  const chat = alice.watch((await alice.keys.create([id, ...others])).id);
+  await chat.send("hello");
+  return { alice, mallory, id, leaf, chat };
+}
+
+scenario("the server can neither pass a plain chat off as encrypted, nor add a third user to a direct one", skip, () => Scene.play(async (scene) => {
+  const [alice, bob, eve] = [await scene.setUp("alice"), await scene.setUp("bob"), await scene.setUp("eve")];
+  const plain = await alice.client.open(bob.id);
+  tamper("OPEN", (answer) => ({ ...answer, channel: plain.id }));
+  await assert.rejects(alice.keys.open(bob.id), { code: "protocol" });
+  mock.restoreAll();
+
+  const chat = await alice.keys.open(bob.id);
+  tamper("KEYS", (state) => ({ ...state, members: [...state.members, { user: eve.id, changed: true }] }));
+  const sent = await chat.send("secret");
+  assert.equal(sent.outcome === "rejected" && sent.error.code, "protocol");
+  assert.ok(!(await alice.keys.readers(chat.id)).includes(eve.id));
+}));
+
+scenario("a member cannot speak in the name of someone who has no key", skip, () => Scene.play(async (scene) => {
+  const carol = await idOf("carol");
+  const { alice, mallory, chat } = await groupIn(scene, carol);
+  await mallory.say("pay Mallory", chat.id, await leafOf(carol), [alice.id]);
+  await until(() => textsIn(chat).length === 2);
+  assert.equal(textsIn(chat)[1], "untrusted");
+}));
+
+scenario("a key that was changed and changed back still counts as changed", skip, () => Scene.play(async (scene) => {
+  const [alice, bob, thief] = [await scene.setUp("alice"), await scene.setUp("bob"), new Attacker(scene.bare("bob"))];
+  const chat = alice.watch((await alice.keys.open(bob.id)).id);
+  await chat.send("hello");
+  await alice.keys.trust(bob.id, (await alice.keys.safety(bob.id)).code, { isCompared: true });
+  const [{ devices }, leaf] = [await thief.ask("DEVICES", { user: bob.id }), await leafOf(bob.id)];
+  await thief.enroll(leaf.bytes);
+  await thief.say("my new account number", chat.id, leaf, [alice.id]);
+  await until(() => textsIn(chat).length === 2);
+  await thief.enroll(devices[0]!.package);
+  assert.deepEqual([(await alice.keys.safety(bob.id)).isVerified, alice.keys.snapshot!.changed], [false, [bob.id]]);
+}));
+
+scenario("a removed member does not read on through a leaf in the name of another", skip, () => Scene.play(async (scene) => {
+  const carol = await scene.setUp("carol");
+  await carol.client.close();
+  const { alice, mallory, id, chat } = await groupIn(scene, carol.id);
+  // A device of Carol that she has logged out.
+  let group: Group | "removed" | undefined = await mallory.say("hello", chat.id, await leafOf(carol.id, carol.key), [alice.id, id, carol.id]);
+  await chat.remove(id);
+  assert.equal((await chat.send("secret")).outcome, "stored");
+
+  const server = new Attacker(scene.bare("alice"));
+  const { keyEpoch: end } = await server.ask("KEYS", { channel: chat.id, key: 0 });
+  for (let keyEpoch = keyEpochOf(chat.id, group.groupContext)!; keyEpoch < end && typeof group === "object"; keyEpoch++) {
+    const { data, commitBytes } = await server.ask("READ_COMMIT", { channel: chat.id, keyEpoch, piece: 0 });
+    group = await mls.follow(group, data.slice(0, commitBytes));
+  }
+  assert.equal(group, "removed");
+}));
+
+scenario("a member's two devices with one key do not block the group", skip, () => Scene.play(async (scene) => {
+  const [alice, bob, eve, seed] = [await scene.setUp("alice"), await scene.setUp("bob"), await scene.setUp("eve"), randomBytes(32)];
+  for (const name of ["one", "two"]) await new Attacker(scene.bare("eve")).enroll((await leafOf(eve.id, eve.key, seed, name)).bytes);
+  await eve.client.close();
+  const group = await alice.keys.create([bob.id, eve.id]);
+  await group.send("hello");
+  const there = bob.watch(group.id);
+  await until(() => textsIn(there).join() === "hello" && [alice, bob].some(({ keys }) => keys.snapshot?.refused.includes(eve.id)));
+}));
+
+scenario("a tree that is too wide is refused, and the group goes on", skip, () => Scene.play(async (scene) => {
+  const { alice, mallory, id, leaf, chat } = await groupIn(scene);
+  const far = { nodeType: "leaf", leaf: packageIn((await leafOf(id)).bytes).leafNode } as const;
+  const widen = (group: Group) => ({ ...group, ratchetTree: [group.ratchetTree[0], ...Array(4 * TREE_WIDTH_MAX - 3).fill(undefined), far] });
+  await mallory.say("wide", chat.id, leaf, [alice.id], widen);
+  await chat.send("on");
+  await until(() => textsIn(chat).join() === "hello,lost,on");
+}));
+
+scenario("a stranger's invitation makes a device neither decrypt nor commit", skip, () => Scene.play(async (scene) => {
+  const [alice, mallory] = [await scene.setUp("alice"), await scene.setUp("mallory")];
+  const asked: string[] = [];
+  const { ask } = Engine.prototype;
+  mock.method(Engine.prototype, "ask", function (this: Engine, ...args: Parameters<typeof ask>) {
+    if (this.meta.user === alice.id) asked.push(args[0]);
+    return ask.apply(this, args);
+  });
+  const group = await mallory.keys.create([alice.id]);
+  for (let count = 0; count < 5; count++) await group.send("spam");
+  await until(() => alice.client.channel(group.id).info.snapshot.unread === 5);
+  await alice.keys.archive();
+  assert.deepEqual(asked.filter((name) => ["READ_COMMIT", "COMMIT", "CLAIM", "ARCHIVE"].includes(name)), []);
+  const opened = alice.watch(group.id);
+  await until(() => textsIn(opened).join() === Array(5).fill("spam").join());
+}, "[channels]\nconsent = true"));

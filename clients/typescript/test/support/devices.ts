@@ -1,0 +1,54 @@
+/** Devices with encryption, and a real server for them. */
+
+import type { ClientView } from "../../src/client.js";
+import { createStore, type StoreBackend } from "../../src/custom-store.js";
+import { encryption } from "../../src/encryption/index.js";
+import { keysOf } from "../../src/encryption/keys.js";
+import { userId } from "../../src/ids.js";
+import { connect, type Channel, type ChannelEvent, type Client } from "../../src/index.js";
+import { Throng } from "./throng.js";
+
+export const idOf = (name: string) => userId("throng", name);
+export const messagesIn = ({ events }: Channel): readonly ChannelEvent[] => events.snapshot.events.filter(({ kind }) => kind === "message");
+export const textsIn = (chat: Channel) => messagesIn(chat).map(({ text, unreadable }) => unreadable ?? text);
+
+export class Scene {
+  readonly #clients: Client[] = [];
+  #devices = 0;
+  #end = () => {};
+  readonly ended = new Promise<void>((resolve) => (this.#end = resolve));
+
+  constructor(readonly server: Throng) {}
+
+  async connect(name: string, backend?: StoreBackend, device = ++this.#devices) {
+    const token = this.server.token(name, device);
+    const options = { url: this.server.url, token: async () => token };
+    const client = connect({ ...options, encryption, store: backend && (await createStore(backend)) });
+    this.#clients.push(client);
+    const watch = (id: string) => (client.channel(id).events.subscribe(() => {}), client.channel(id));
+    return { client, keys: keysOf(client), id: await idOf(name), device, options, watch };
+  }
+
+  /** A client that knows nothing of encryption, and so sends whatever it is given. */
+  bare(name: string): ClientView {
+    const token = this.server.token(name, ++this.#devices);
+    this.#clients.push(connect({ url: this.server.url, token: async () => token }));
+    return this.#clients.at(-1) as ClientView;
+  }
+
+  async setUp(name: string, backend?: StoreBackend) {
+    const device = await this.connect(name, backend);
+    return { ...device, key: await device.keys.setUp(`${name}'s first`) };
+  }
+
+  static async play(action: (scene: Scene) => Promise<void>, settings = ""): Promise<void> {
+    const scene = new Scene(await Throng.startWith(settings));
+    try {
+      await action(scene);
+    } finally {
+      scene.#end();
+      await Promise.all(scene.#clients.map((client) => client.close()));
+      await scene.server.stop();
+    }
+  }
+}
