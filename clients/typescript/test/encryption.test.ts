@@ -196,6 +196,12 @@ scenario("a key that a thief has replaced is taken back, and no one sender fills
   await chat.send("mine");
   await Promise.all(Array.from({ length: 20 }, () => bob.client.channel(chat.id).send("flood ".repeat(8_000))));
   await until(() => textsIn(chat).length === 21);
+  const { ask } = Engine.prototype;
+  const refusing = mock.method(Engine.prototype, "ask", function (this: Engine, ...args: Parameters<typeof ask>) {
+    return args[0] === "ARCHIVE" ? Promise.reject(thrown(failure("timeout", "no answer"))) : ask.apply(this, args);
+  });
+  for (let count = 0; count < 3; count++) await assert.rejects(alice.keys.archive());
+  refusing.mock.restore();
   await alice.keys.archive();
   await (await scene.connect("alice")).keys.setUp("stolen", { replaces: true });
 

@@ -41,6 +41,24 @@ pub(crate) fn restored_key(channel: ChannelId) -> Vec<u8> {
     [b"r", &channel.0[..]].concat()
 }
 
+/// The bytes that a process has archived, by sender and day. At most [`SHARES_MAX`] entries. The server drops the oldest
+/// segments, so one sender must not be able to fill the archive.
+#[derive(Clone, Default)]
+pub(crate) struct Shares(BTreeMap<([u8; 16], u64), usize>);
+
+impl Shares {
+    /// Counts a record for the archive of a user, and returns whether it may go there.
+    fn admit(&mut self, user: UserId, row: &[u8]) -> bool {
+        let Ok(Record { sender, ts, .. }) = Record::mls_decode(&mut &*row) else { return false };
+        if self.0.len() >= SHARES_MAX {
+            self.0.pop_first();
+        }
+        let share = self.0.entry((sender, ts / DAY.as_millis() as u64)).or_default();
+        *share += row.len();
+        *share <= SHARE_BYTES || [user.0, UserId::NIL.0].contains(&sender)
+    }
+}
+
 impl Device {
     /// Marks the rows of the history with a prefix as not archived, from the one after a key.
     pub(crate) fn archive_again(&mut self, prefix: &[u8], mut after: Vec<u8>) -> Result<(), Error> {
@@ -66,9 +84,10 @@ impl Device {
         let key = self.keys.as_ref().ok_or(Error::Locked)?.0.archive.clone();
         loop {
             let (mut batch, mut done) = (Vec::new(), Changes::new());
+            let mut shares = self.shares.clone(); // a batch that fails must not count
             for (row, record) in self.vault.scan(&[UNARCHIVED], &[], ROWS_AT_ONCE)? {
                 if batch.len() < BATCH_BYTES {
-                    if self.is_within_share(&record) {
+                    if shares.admit(self.user, &record) {
                         batch.extend(record);
                     }
                     done.insert(row, None);
@@ -90,18 +109,8 @@ impl Device {
                 self.ask(Archive { segment: Segment { data } }).await?;
             }
             self.vault.write(done)?;
+            self.shares = shares;
         }
-    }
-
-    /// Counts a record. The server drops the oldest segments, so one sender must not be able to fill the archive.
-    fn is_within_share(&mut self, row: &[u8]) -> bool {
-        let Ok(Record { sender, ts, .. }) = Record::mls_decode(&mut &*row) else { return false };
-        if self.shares.len() >= SHARES_MAX {
-            self.shares.pop_first();
-        }
-        let share = self.shares.entry((sender, ts / DAY.as_millis() as u64)).or_default();
-        *share += row.len();
-        *share <= SHARE_BYTES || [self.user.0, UserId::NIL.0].contains(&sender)
     }
 
     /// Reads the whole archive, and returns whether it had a record. Batches that are incomplete, or are for another key, are skipped.

@@ -18,7 +18,7 @@ use throng_wire::frame::{Ask, DeviceList, Devices, Enroll, Expected, KeyPackage}
 use throng_wire::mls::Owner;
 use throng_wire::{ChannelId, Code, UserId};
 
-use crate::archive::ArchiveKey;
+use crate::archive::{ArchiveKey, Shares};
 use crate::chat::Chat;
 use crate::history::HISTORY;
 use crate::host::{Changes, Error, Host, Vault};
@@ -74,8 +74,7 @@ pub struct Device {
     pub(crate) chats: BTreeMap<ChannelId, Chat>,
     /// Users for whom the server has listed a device without a valid certificate.
     pub(crate) refused: Vec<UserId>,
-    /// The bytes that this process has archived, by sender and day. At most [`crate::limits::SHARES_MAX`].
-    pub(crate) shares: BTreeMap<([u8; 16], u64), usize>,
+    pub(crate) shares: Shares,
 }
 
 impl Device {
@@ -84,7 +83,7 @@ impl Device {
     /// # Errors
     /// [`Error::Vault`], or [`Error::Locked`] if the vault is another user's.
     pub fn open(user: UserId, host: Box<dyn Host>, vault: Box<dyn Vault>) -> Result<Self, Error> {
-        let (chats, shares) = (BTreeMap::new(), BTreeMap::new());
+        let (chats, shares) = (BTreeMap::new(), Shares::default());
         let mut device = Self { user, host, vault, keys: None, chats, refused: Vec::new(), shares };
         if let Some(own) = device.get::<Own>(OWN)? {
             let mls = Mls::new(&own.seed, own.certificate.clone())?;

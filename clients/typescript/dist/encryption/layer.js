@@ -56,7 +56,7 @@ import {
   withEntry,
   writePlaintext,
   wrongKey
-} from "../chunks/J7SO7KDE.js";
+} from "../chunks/HBD3VESQ.js";
 import {
   browserVault,
   storeVault

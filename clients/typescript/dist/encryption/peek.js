@@ -4,7 +4,7 @@ import {
   addEncryption,
   contentOf,
   loadSuite
-} from "../chunks/J7SO7KDE.js";
+} from "../chunks/HBD3VESQ.js";
 import {
   browserVault
 } from "../chunks/7LEP5ETB.js";

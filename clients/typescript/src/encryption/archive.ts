@@ -34,7 +34,7 @@ function writeEntry(channel: string, entry: Entry): Uint8Array {
 }
 
 /** Counts a record. The server drops the oldest segments, so one sender must not be able to fill the archive. */
-function isWithinShare({ user, shares }: Device, { sender, ts }: Entry, bytes: number): boolean {
+function isWithinShare(shares: Device["shares"], user: string, { sender, ts }: Entry, bytes: number): boolean {
   const key = `${sender} ${Math.floor(ts / DAY_MS)}`;
   if (shares.size >= SHARES_MAX) shares.delete(shares.keys().next().value!);
   shares.set(key, (shares.get(key) ?? 0) + bytes);
@@ -47,12 +47,13 @@ export async function archive(device: Device): Promise<void> {
   history.hasNews = false;
   for (;;) {
     const [records, done] = [[] as Uint8Array[], new Map() as Changes];
+    const shares = new Map(device.shares); // a batch that fails must not count
     let bytes = 0;
     for (const [key, entry] of await vault.scan<Entry>("a/", undefined, ROWS_AT_ONCE)) {
       if (bytes >= BATCH_BYTES) break;
       const record = writeEntry(key.split("/")[1]!, entry);
       done.set(key, undefined);
-      if (!isWithinShare(device, entry, record.length)) continue;
+      if (!isWithinShare(shares, device.user, entry, record.length)) continue;
       records.push(record);
       bytes += record.length;
     }
@@ -63,6 +64,7 @@ export async function archive(device: Device): Promise<void> {
       await ask("ARCHIVE", { segment: joined(enc, [index, count], ct.subarray(index * PART, (index + 1) * PART)) });
     }
     await vault.write(done);
+    device.shares = shares;
   }
 }
 

@@ -53,7 +53,7 @@ export class Device {
   /** A user key whose recovery key may not have reached the user. */
   unseen: string | undefined;
   /** The bytes that it has archived since its start, by sender and day. */
-  readonly shares = new Map<string, number>();
+  shares = new Map<string, number>();
   /** The other users of direct channels. */
   readonly #peers = new Map<string, string>();
   #enrolling: Promise<void> | undefined;

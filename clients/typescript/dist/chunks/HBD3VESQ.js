@@ -2575,7 +2575,7 @@ function writeEntry(channel, entry) {
   head.put(fromHex(entry.sender, 16));
   return joined(head.done(), writePlaintext(entry));
 }
-function isWithinShare({ user, shares }, { sender, ts }, bytes2) {
+function isWithinShare(shares, user, { sender, ts }, bytes2) {
   const key = `${sender} ${Math.floor(ts / DAY_MS)}`;
   if (shares.size >= SHARES_MAX) shares.delete(shares.keys().next().value);
   shares.set(key, (shares.get(key) ?? 0) + bytes2);
@@ -2586,12 +2586,13 @@ async function archive(device2) {
   history.hasNews = false;
   for (; ; ) {
     const [records, done] = [[], /* @__PURE__ */ new Map()];
+    const shares = new Map(device2.shares);
     let bytes2 = 0;
     for (const [key, entry] of await vault.scan("a/", void 0, ROWS_AT_ONCE)) {
       if (bytes2 >= BATCH_BYTES) break;
       const record = writeEntry(key.split("/")[1], entry);
       done.set(key, void 0);
-      if (!isWithinShare(device2, entry, record.length)) continue;
+      if (!isWithinShare(shares, device2.user, entry, record.length)) continue;
       records.push(record);
       bytes2 += record.length;
     }
@@ -2602,6 +2603,7 @@ async function archive(device2) {
       await ask("ARCHIVE", { segment: joined(enc, [index, count], ct.subarray(index * PART, (index + 1) * PART)) });
     }
     await vault.write(done);
+    device2.shares = shares;
   }
 }
 async function* restore({ user, suite, vault, history, ask }, recoveryKey) {
