@@ -316,10 +316,12 @@ export interface Encryption {
     readonly kind: "throng-encryption";
 }
 /**
- * `locked`: this device is not enrolled. `earlier`: it was sent before this device joined, and is not in the archive. `lost`: this
- * device had lost the keys of the chat. `damaged`: it is no valid message. `untrusted`: its sender's key has not signed the device.
+ * `locked`: this device is not enrolled. `loading`: it has just enrolled, and waits up to a minute for another device to archive the
+ * message. `earlier`: it was sent before this device joined, and is not in the archive. `lost`: this device had lost the keys of the
+ * chat. `damaged`: it is no valid message. `untrusted`: its sender's key has not signed the device. `unsupported`: the client lacks the
+ * option `encryption`.
  */
-export type Unreadable = "locked" | "earlier" | "lost" | "damaged" | "untrusted";
+export type Unreadable = "locked" | "loading" | "earlier" | "lost" | "damaged" | "untrusted" | "unsupported";
 /** Only the client calls it. */
 export type Summaries = (engine: unknown, frame: unknown) => void;
 /** Estimates for a channel with more than 100 members. They are up to ten seconds old. */

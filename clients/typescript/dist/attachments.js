@@ -1,6 +1,6 @@
 import {
   filesOf
-} from "./chunks/I3TT4MGO.js";
+} from "./chunks/XWQ5TU6W.js";
 export {
   filesOf
 };

@@ -1,6 +1,6 @@
 import {
   createStore
-} from "./chunks/VW6K5QZE.js";
+} from "./chunks/RY25XSPO.js";
 export {
   createStore
 };

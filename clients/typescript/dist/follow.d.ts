@@ -12,7 +12,7 @@ export interface FollowOptions {
  * and reactions that the option `summaries` has replaced.
  *
  * Ends when the client is closed or signed out, or when the channel disappears from the list: the user has left it, or
- * the server was restored from a backup. Waits if the user is not a member yet, and in an encrypted channel until the
- * device has its keys.
+ * the server was restored from a backup. Waits if the user is not a member yet, and in an encrypted channel while a
+ * message is `locked` or `loading`.
  */
 export declare function follow(client: Client, id: ChannelId, options: FollowOptions): AsyncGenerator<ChannelEvent, void>;

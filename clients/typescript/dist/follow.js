@@ -28,12 +28,13 @@ async function* follow(client, id, options) {
         if (!isOver && error.code !== "timeout" && error.code !== "closed") throw error;
         isOver ||= error.code === "closed";
       });
-      if (events?.length === 0 || events?.some((event) => event.unreadable === "locked")) await changed;
-      else for (const event of events ?? []) {
-        if (isOver) return;
+      const before = after;
+      for (const event of events ?? []) {
+        if (isOver || event.unreadable === "locked" || event.unreadable === "loading") break;
         after = event.seq;
         yield event;
       }
+      if (events && after === before && !isOver) await changed;
     }
   } finally {
     signal?.removeEventListener("abort", check);

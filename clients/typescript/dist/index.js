@@ -9,11 +9,11 @@ import {
   connect,
   noticeOf,
   presenceOf
-} from "./chunks/O2MC6CWS.js";
+} from "./chunks/RGKJD2Z2.js";
 import {
   checkStore,
   tally
-} from "./chunks/AZLTTP3R.js";
+} from "./chunks/GFP6N4HL.js";
 import {
   SignedOut
 } from "./chunks/LSY6HNDM.js";
@@ -29,7 +29,7 @@ import {
   inRegion,
   learn,
   requestAnywhere
-} from "./chunks/JYOVXPBR.js";
+} from "./chunks/VZGN77B5.js";
 import {
   checkId,
   checkIds,
@@ -51,8 +51,9 @@ import {
 import {
   encodeText,
   fromHex,
+  randomHex,
   toHex
-} from "./chunks/TTRQMW5O.js";
+} from "./chunks/ZEZED7CE.js";
 
 // src/ids.ts
 var hex = (value, name, digits) => checkNumber(value, name).toString(16).padStart(digits, "0");
@@ -253,7 +254,7 @@ var Accounts = class {
     return this.#exclusively(device, async () => {
       const login = this.#signedIn(device);
       if (login.access !== access) return login.access;
-      const { refreshId = crypto.getRandomValues(new Uint32Array(4)).join("-").padEnd(16, "-") } = login;
+      const { refreshId = randomHex(16) } = login;
       this.#save({ ...login, refreshId });
       await this.#store?.saved({ ...login, refreshId });
       try {
@@ -320,7 +321,7 @@ var devices = (accounts) => ({
 // src/tabs.ts
 var SHARED = ["user", "state", "invisible", "keys"];
 var Tabs = class {
-  #tab = Math.random().toString(36).slice(2);
+  #tab = randomHex(8);
   #broadcast;
   #calls = /* @__PURE__ */ new Map();
   #last = 0;

@@ -3,7 +3,7 @@ import {
   eventAt,
   messageAt,
   reactors
-} from "./chunks/OKK42H7E.js";
+} from "./chunks/6V4CQZIM.js";
 export {
   copyFiles,
   eventAt,

@@ -45,7 +45,7 @@ function ThrongProvider({ name, connect, children }) {
 }
 function useClient() {
   const client = useContext(ClientContext);
-  if (!client) throw mistake("useClient needs a ThrongProvider around the component");
+  if (!client) throw mistake("useClient needs a ThrongProvider");
   return client;
 }
 function useView(view) {

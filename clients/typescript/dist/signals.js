@@ -1,6 +1,6 @@
 import {
   signalsOf
-} from "./chunks/SBKPESNC.js";
+} from "./chunks/E7EPCTFP.js";
 export {
   signalsOf
 };

@@ -1,12 +1,12 @@
 import {
   withTallies
-} from "./chunks/EF77UDDX.js";
+} from "./chunks/P54CBVOB.js";
 import {
   eventOf
-} from "./chunks/6HLIFZMT.js";
+} from "./chunks/FMWK2BHH.js";
 import {
   addSummaries
-} from "./chunks/TYUIAMEW.js";
+} from "./chunks/OUJRLGCH.js";
 
 // src/summaries.ts
 var NO_SENDER = 0;

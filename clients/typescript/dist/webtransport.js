@@ -4,7 +4,7 @@ import {
 import {
   Reader,
   fromHex
-} from "./chunks/TTRQMW5O.js";
+} from "./chunks/ZEZED7CE.js";
 
 // src/webtransport.ts
 var TYPING = 6;

@@ -1,7 +1,7 @@
 import {
   timelineWindow,
   withChanges
-} from "./chunks/SASR3EQG.js";
+} from "./chunks/RZEMNKN2.js";
 export {
   timelineWindow,
   withChanges

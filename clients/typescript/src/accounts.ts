@@ -19,6 +19,7 @@ import { profileOf } from "./profile.js";
 import { checkStore } from "./setup.js";
 import { SignedOut } from "./signed-out.js";
 import { SafeStorage } from "./storage.js";
+import { randomHex } from "./wire/bytes.js";
 
 /** Keys in `localStorage` begin with one of these; the device follows. */
 const LOGIN = "throng:";
@@ -252,7 +253,7 @@ export class Accounts implements AccountsApi {
     return this.#exclusively(device, async () => {
       const login = this.#signedIn(device);
       if (login.access !== access) return login.access;
-      const { refreshId = crypto.getRandomValues(new Uint32Array(4)).join("-").padEnd(16, "-") } = login;
+      const { refreshId = randomHex(16) } = login;
       this.#save({ ...login, refreshId });
       await this.#store?.saved({ ...login, refreshId }); // after a crash, only the same id may repeat the request
       try {

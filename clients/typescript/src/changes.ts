@@ -15,7 +15,7 @@ export interface Change {
   readonly attributes: Attributes;
 }
 
-const EMPTY = new Uint8Array();
+export const EMPTY = new Uint8Array();
 
 export const isChange = (type: number): boolean => type >= Kind.Edit && type <= Kind.Reaction;
 

@@ -15,7 +15,7 @@ import { allMembers } from "./loader.js";
 import { settingsOf, writeSettings } from "./settings.js";
 import { checkOptions } from "./setup.js";
 import type { Backend, Emit, Records, Reusable, Row } from "./store.js";
-import { encodeText, toHex, varints } from "./wire/bytes.js";
+import { encodeText, randomHex, varints } from "./wire/bytes.js";
 import type { Answer, Fields, Request, RequestName } from "./wire/frames.js";
 import { ALSO_IN_CHAT, Attribute, EVERYONE, Flag, Kind, Measure, MemberList, ROLES, Selection } from "./wire/values.js";
 
@@ -95,8 +95,6 @@ class ChannelList implements View<readonly ChannelInfo[]> {
     if (list.length !== snapshot.length || snapshot.some((info, at) => info !== list[at])) this.#sorted.set(list);
   }
 }
-
-const randomHex = (bytes: number): string => toHex(crypto.getRandomValues(new Uint8Array(bytes)));
 
 const isBytes = (value: Uint8Array | undefined): boolean => value?.BYTES_PER_ELEMENT === 1;
 

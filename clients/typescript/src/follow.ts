@@ -16,8 +16,8 @@ export interface FollowOptions {
  * and reactions that the option `summaries` has replaced.
  *
  * Ends when the client is closed or signed out, or when the channel disappears from the list: the user has left it, or
- * the server was restored from a backup. Waits if the user is not a member yet, and in an encrypted channel until the
- * device has its keys.
+ * the server was restored from a backup. Waits if the user is not a member yet, and in an encrypted channel while a
+ * message is `locked` or `loading`.
  */
 export async function* follow(client: Client, id: ChannelId, options: FollowOptions): AsyncGenerator<ChannelEvent, void> {
   let { after, signal } = checkType(options, "options", "object");
@@ -42,12 +42,13 @@ export async function* follow(client: Client, id: ChannelId, options: FollowOpti
         if (!isOver && error.code !== "timeout" && error.code !== "closed") throw error;
         isOver ||= error.code === "closed";
       });
-      if (events?.length === 0 || events?.some((event) => event.unreadable === "locked")) await changed;
-      else for (const event of events ?? []) {
-        if (isOver) return;
+      const before = after;
+      for (const event of events ?? []) {
+        if (isOver || event.unreadable === "locked" || event.unreadable === "loading") break;
         after = event.seq;
         yield event;
       }
+      if (events && after === before && !isOver) await changed;
     }
   } finally {
     signal?.removeEventListener("abort", check);

@@ -13,6 +13,7 @@ import type { Calls, Engine } from "./engine.js";
 import { closed, thrown, type Failure } from "./errors.js";
 import { TAB_ANSWER_MS } from "./limits.js";
 import type { Backend, Emit, Update } from "./store.js";
+import { randomHex } from "./wire/bytes.js";
 
 /** What every tab shows, next to the list. The snapshots of a channel follow when a tab watches it. */
 const SHARED: readonly Update[0][] = ["user", "state", "invisible", "keys"];
@@ -34,7 +35,7 @@ interface Open {
 }
 
 export class Tabs implements Backend {
-  readonly #tab = Math.random().toString(36).slice(2);
+  readonly #tab = randomHex(8);
   readonly #broadcast: BroadcastChannel;
   readonly #calls = new Map<number, Open>();
   #last = 0;

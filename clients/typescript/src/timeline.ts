@@ -6,11 +6,11 @@
  */
 
 import type { ChannelEvent } from "./api.js";
-import { apply, isChange, isThreadOnly, numberIn, numbersIn } from "./changes.js";
+import { EMPTY, apply, isChange, isThreadOnly, numberIn, numbersIn } from "./changes.js";
 import { EVENTS_MAX, HELD_MAX } from "./limits.js";
 import { decodeText, toHex } from "./wire/bytes.js";
 import type { Fields, PageEvent } from "./wire/frames.js";
-import { Attribute, Kind, MEMBERSHIP_BYTES, USER_BYTES } from "./wire/values.js";
+import { Attribute, Kind, MEMBERSHIP_BYTES, USER_BYTES, isEncrypted } from "./wire/values.js";
 
 /** An event with what is not public. */
 export interface Event extends ChannelEvent {
@@ -28,7 +28,7 @@ export interface Event extends ChannelEvent {
   readonly tallies?: Fields<"DIGEST">["tallies"];
 }
 
-export type Wired = PageEvent & { seq: number };
+export type Wired = PageEvent & { seq: number; channel?: string };
 
 /** An event that cannot be read becomes one of kind "other", so that it does not hold up later ones (W-KIND-2). */
 export function eventOf(wired: Wired): Event {
@@ -49,7 +49,10 @@ function publicKind(kind: Kind, user: string | undefined): ChannelEvent["kind"] 
   return kind === Kind.Message ? "message" : "other";
 }
 
-function read({ seq, kind, sender, ts, origin, attributes, body }: Wired): Event {
+function read({ channel = "", seq, kind, sender, ts, origin, attributes, body }: Wired): Event {
+  // Ciphertext must not pass for text. The option `encryption` decrypts from the frames, and fills in these events.
+  const isSealed = isEncrypted(channel) && (kind === Kind.Message || kind === Kind.Edit);
+  if (isSealed) body = EMPTY;
   const isMembership = (kind === Kind.Joined || kind === Kind.Left) && body.length >= MEMBERSHIP_BYTES;
   const user = isMembership ? toHex(body.subarray(0, USER_BYTES)) : undefined;
   return {
@@ -74,14 +77,15 @@ function read({ seq, kind, sender, ts, origin, attributes, body }: Wired): Event
     from: sender,
     origin,
     asOf: seq,
+    ...(isSealed && { unreadable: "unsupported" }),
   };
 }
 
 /** Events as they were at a head, with their changes (W-FETCH-7). */
-export const currentOf = (events: Wired[], { head: asOf, changes }: Pick<Fields<"PAGE">, "head" | "changes">): Event[] =>
+export const currentOf = (events: Wired[], { channel, head: asOf, changes }: Pick<Fields<"PAGE">, "channel" | "head" | "changes">): Event[] =>
   events.map((event) => {
     const { state, replies = 0, reactions = [] } = changes.find(({ seq }) => seq === event.seq) ?? {};
-    return { ...eventOf(event), asOf, replies, reactions, edited: state === "edited", deleted: state === "erased" };
+    return { ...eventOf({ ...event, channel }), asOf, replies, reactions, edited: state === "edited", deleted: state === "erased" };
   });
 
 /** The events of a page. */

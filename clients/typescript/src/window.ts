@@ -57,7 +57,6 @@ export function withChanges(events: readonly ChannelEvent[], newest: Pick<Newest
 }
 
 const isListed = ({ kind, threadOnly }: ChannelEvent): boolean => kind !== "change" && !threadOnly;
-const isLocked = ({ unreadable }: ChannelEvent): boolean => unreadable === "locked";
 const endOf = (events: readonly Event[]): number => events.at(-1)?.seq ?? 0;
 
 class Part implements TimelineWindow {
@@ -258,7 +257,10 @@ class Part implements TimelineWindow {
       this.#events = withChanges(this.#events, { events: missed }) as readonly Event[];
       this.#asOf = endOf(newest);
       if (!this.#last || start <= this.#last + 1) this.#merge(newest);
-      this.#isStale ||= this.#events.some(isLocked) && !newest.some(isLocked);
+      for (const reason of ["locked", "loading"]) {
+        const waits = ({ unreadable }: ChannelEvent) => unreadable === reason;
+        this.#isStale ||= this.#events.some(waits) && !newest.some(waits);
+      }
       if (!hasOlder) this.#floor = start;
     }
     this.#trim();

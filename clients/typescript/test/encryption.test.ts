@@ -5,6 +5,7 @@ import { mock } from "node:test";
 import { onMessage } from "../src/bot/index.js";
 import type { StoreBackend } from "../src/custom-store.js";
 import { decryptFile, encryptedTransfers } from "../src/encryption/keys.js";
+import { RETRY_MS } from "../src/encryption/limits.js";
 import { Engine } from "../src/engine.js";
 import { failure, thrown } from "../src/errors.js";
 import { filesOf, sendFiles, transfers } from "../src/files/index.js";
@@ -59,7 +60,16 @@ scenario("messages wait for a first device, and then changes, threads, files and
   assert.deepEqual(await alice.keys.search("map"), []);
 
   const plain = connect(alice.options);
-  assert.equal((await plain.channel(chat.id).send("oops")).outcome, "rejected");
+  const sealed = plain.channel(chat.id);
+  assert.equal((await sealed.send("oops")).outcome, "rejected");
+  sealed.events.subscribe(() => {});
+  await until(() => messagesIn(sealed).length === 2);
+  await Promise.all([chat.edit(seq, "eight?"), chat.pin(seq)]);
+  await there.send("live");
+  await until(() => messagesIn(sealed).length === 3);
+  for (const event of [...messagesIn(sealed), ...(await sealed.pins()), (await sealed.history({ after: seq - 1 }))[0]!]) {
+    assert.deepEqual([event.text, event.body.length, event.unreadable], ["", 0, "unsupported"]);
+  }
   await plain.close();
 }));
 
@@ -79,7 +89,7 @@ scenario("a new device has the archive, and a changed key holds sends until it i
   await assert.rejects(fresh.keys.setUp("laptop"), { code: "conflict" });
   await fresh.keys.recover(old.key.toLowerCase(), "laptop");
   await there.send("back");
-  await until(() => textsIn(there).slice(1).join() === "archived,earlier,back" && textsIn(group).at(-1) === "back");
+  await until(() => textsIn(there).slice(1).join() === "archived,loading,back" && textsIn(group).at(-1) === "back");
   assert.equal(textsIn(there)[0]!.length, 60_000);
   const before = await alice.keys.safety(old.id);
   assert.deepEqual(before, { code: (await fresh.keys.safety(alice.id)).code, isVerified: false, devices: ["bob's first", "laptop"] });
@@ -180,6 +190,24 @@ scenario("devices drop what retention has passed, and what the archive has of de
   const [alice, bob, rows] = [await scene.setUp("alice"), await scene.setUp("bob"), new Map<string, string>()];
   const [direct, group] = [await alice.keys.open(bob.id), await alice.keys.create([bob.id])];
   await Promise.all([group, ...Array<typeof direct>(20).fill(direct)].map((chat) => chat.send("text")));
+scenario("`follow` waits for what is archived after the enrollment, and goes on if that does not come", skip, () => Scene.play(async (scene) => {
+  const [alice, bob] = [await scene.setUp("alice"), await scene.setUp("bob")];
+  const [shared, alone] = [await alice.keys.create([]), await bob.keys.create([])];
+  await Promise.all([shared.send("late"), alone.send("never")]);
+  await bob.client.close();
+  const { setTimeout } = globalThis;
+  const hurry = mock.method(globalThis, "setTimeout", (action: () => void, ms: number, ...args: []) =>
+    setTimeout(action, ms === RETRY_MS ? 400 : ms, ...args));
+  const firstOf = async (name: string, key: string, id: string) => {
+    const { client, keys } = await scene.connect(name);
+    await keys.recover(key, "phone");
+    void until(() => textsIn(client.channel(id))[0] === "loading").then(() => (name === "alice" ? alice.keys.archive() : undefined));
+    for await (const { kind, text, unreadable } of follow(client, id, { after: 0 })) if (kind === "message") return unreadable ?? text;
+  };
+  const firsts = Promise.all([firstOf("alice", alice.key, shared.id), firstOf("bob", bob.key, alone.id)]);
+  assert.deepEqual(await firsts.finally(() => hurry.mock.restore()), ["late", "earlier"]);
+}));
+
   await alice.keys.archive();
   const headers = { authorization: `Bearer ${await alice.options.token()}` };
   assert.equal((await fetch(`${scene.server.url}/v1/channels/${group.id}`, { method: "DELETE", headers })).status, 204);

@@ -3,7 +3,7 @@
 import type { ChannelId, ChannelInfo, UserId } from "@throng/client";
 import type { Safety } from "@throng/client/keys";
 import { useEffect, useState } from "preact/hooks";
-import { Form } from "../account/form.tsx";
+import { Form, type Values } from "../account/form.tsx";
 import { copy } from "../clipboard.ts";
 import { deviceName } from "../model/device.ts";
 import { sentence } from "../model/errors.ts";
@@ -156,7 +156,8 @@ function Verify({ user }: { user: UserId }) {
   const hasChanged = !!useKeyState()?.changed.includes(user);
   const [safety, setSafety] = useState<Safety>();
   const [problem, setProblem] = useState("");
-  const fail = (error: { code?: string }) => setProblem(error.code === "not_found" ? `${name} has not set up encryption.` : sentence(error, "verify"));
+  const sentences: Values = { not_found: `${name} has not set up encryption.`, conflict: "The code has changed again. Open this window once more." };
+  const fail = (error: { code: string }) => setProblem(sentences[error.code] ?? sentence(error, "manage"));
   useEffect(() => void keys.safety(user).then(setSafety, fail), []);
   const accept = (isCompared: boolean) => void keys.trust(user, safety!.code, { isCompared }).then(close, fail);
   return (

@@ -8,10 +8,12 @@ import { shown, useKeyState, type Shown } from "./state.ts";
 
 const REASONS: Record<Reason, string> = {
   locked: "This device does not have your keys yet.",
+  loading: "It is waiting for your other devices to pass it on.",
   earlier: "It was sent before this device joined the chat.",
   lost: "This device had lost the keys of the chat. It has new ones now.",
   damaged: "It is damaged. Ask the sender to send it again.",
   untrusted: "It comes from a device that does not belong to its sender.",
+  unsupported: "This browser can’t use encrypted chats.",
 };
 
 export function Unreadable({ reason }: { reason: Reason }) {

@@ -6,7 +6,7 @@ import { duration } from "./time.ts";
 export type Action =
   | "sign up" | "log in" | "rename" | "notify" | "find" | "open" | "create" | "join" | "add" | "leave"
   | "send" | "change" | "pin" | "configure" | "moderate" | "flag" | "list" | "device" | "password"
-  | "request" | "edit" | "forward" | "photo" | "invite" | "accept" | "delete" | "webhook" | "manage" | "verify";
+  | "request" | "edit" | "forward" | "photo" | "invite" | "accept" | "delete" | "webhook" | "manage";
 
 const SENTENCES: Partial<Record<string, string | Partial<Record<Action, string>>>> = {
   offline: "The server can’t be reached. Check your connection and try again.",
@@ -20,10 +20,9 @@ const SENTENCES: Partial<Record<string, string | Partial<Record<Action, string>>
   conflict: {
     "sign up": "That name is taken. Choose another one.",
     send: "The server mistook this for an earlier message. Send it again.",
-    verify: "The code has changed again. Open this window once more.",
   },
   wrong_key: "That is not your recovery key. Check it and try again.",
-  unsupported: "This server can’t do this. Reload the page, in case the app is older than the server.",
+  unsupported: "This server can’t do this. Reload the page and try again.",
   token_expired: "Your login has ended. Reload the page to log in again.",
   limit: {
     rename: "Names have 1 to 64 characters.",

@@ -1,15 +1,15 @@
 import {
   ChannelView
-} from "../chunks/O2MC6CWS.js";
+} from "../chunks/RGKJD2Z2.js";
 import {
   isOpen
-} from "../chunks/4WN5YIXZ.js";
+} from "../chunks/NDHIFZ75.js";
 import {
   SignedOut
 } from "../chunks/LSY6HNDM.js";
 import {
   numbersIn
-} from "../chunks/7YWJITPW.js";
+} from "../chunks/I76RLGTL.js";
 import {
   EVERYONE,
   isEncrypted

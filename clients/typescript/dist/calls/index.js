@@ -1,12 +1,12 @@
 import {
   signalsOf
-} from "../chunks/SBKPESNC.js";
+} from "../chunks/E7EPCTFP.js";
 import {
   call
 } from "../chunks/GU7IJTYS.js";
 import {
   Source
-} from "../chunks/O2MC6CWS.js";
+} from "../chunks/RGKJD2Z2.js";
 import {
   CALL_ATTRIBUTE
 } from "../chunks/NYGN4DTP.js";
@@ -24,7 +24,7 @@ import {
 } from "../chunks/JNFHIPCI.js";
 import {
   Reader
-} from "../chunks/TTRQMW5O.js";
+} from "../chunks/ZEZED7CE.js";
 
 // src/calls/ice.ts
 function iceOf(server) {

@@ -1,6 +1,6 @@
 import {
   Engine
-} from "../chunks/AZLTTP3R.js";
+} from "../chunks/GFP6N4HL.js";
 import {
   isEncrypted
 } from "../chunks/NYGN4DTP.js";

@@ -16,8 +16,8 @@ import {
   thrown
 } from "../chunks/JNFHIPCI.js";
 import {
-  toHex
-} from "../chunks/TTRQMW5O.js";
+  randomHex
+} from "../chunks/ZEZED7CE.js";
 
 // src/encryption/files.ts
 var SEGMENT = 2 ** 20;
@@ -74,7 +74,6 @@ function keysOf(client) {
     return answer;
   };
   const text = (value, name) => checkType(value, name, "string");
-  const random = (bytes) => toHex(crypto.getRandomValues(new Uint8Array(bytes)));
   return {
     get snapshot() {
       return keys.snapshot;
@@ -82,14 +81,14 @@ function keysOf(client) {
     subscribe: keys.subscribe,
     load: () => call("load"),
     async setUp(name, { replaces = false } = {}) {
-      const key = random(16).toUpperCase().replace(/(.{4})(?!$)/g, "$1-");
+      const key = randomHex(16).toUpperCase().replace(/(.{4})(?!$)/g, "$1-");
       return call("setUp", key, text(name, "deviceName"), replaces).then(() => key);
     },
     recover: async (key, name, { replaces = false } = {}) => call("recover", text(key, "recoveryKey"), text(name, "deviceName"), replaces),
     open: async (user) => client.channel(await call("open", checkId(user))),
     async create(members) {
       await call("load");
-      const id = `0${random(11).slice(1)}e2e2e2e2e2`;
+      const id = `0${randomHex(11).slice(1)}e2e2e2e2e2`;
       return client.channel(await client.call("create", id, checkIds(members, "members"), "group"));
     },
     safety: async (user) => call("safety", checkId(user)),

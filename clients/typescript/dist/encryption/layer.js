@@ -56,7 +56,7 @@ import {
   withEntry,
   writePlaintext,
   wrongKey
-} from "../chunks/HBD3VESQ.js";
+} from "../chunks/4CAZJD37.js";
 import {
   browserVault,
   storeVault
@@ -64,14 +64,14 @@ import {
 import {
   Rounds,
   shown
-} from "../chunks/4WN5YIXZ.js";
+} from "../chunks/NDHIFZ75.js";
 import {
   eventOf
-} from "../chunks/6HLIFZMT.js";
+} from "../chunks/FMWK2BHH.js";
 import {
   isThreadOnly,
   numberIn
-} from "../chunks/7YWJITPW.js";
+} from "../chunks/I76RLGTL.js";
 import {
   CALL_ATTRIBUTE,
   isEncrypted
@@ -82,7 +82,7 @@ import {
 } from "../chunks/JNFHIPCI.js";
 import {
   filesOf
-} from "../chunks/I3TT4MGO.js";
+} from "../chunks/XWQ5TU6W.js";
 import {
   FILES,
   ID_BYTES
@@ -92,7 +92,7 @@ import {
   decodeText,
   encodeText,
   toHex
-} from "../chunks/TTRQMW5O.js";
+} from "../chunks/ZEZED7CE.js";
 
 // src/encryption/commit.ts
 var sleep = (ms) => new Promise((resolve) => setTimeout(resolve, ms));
@@ -246,7 +246,7 @@ async function reveal({ device, id, outbox }, event, otherwise, isLive) {
 }
 function message(event, entries, otherwise, user) {
   const [content, call] = [contentOf(entries), event.attributes.get(CALL_ATTRIBUTE)];
-  const blank = { ...event, text: "", body: EMPTY.body, attributes: EMPTY.attributes, replyTo: void 0, reactions: reactionsOf(entries, user) };
+  const blank = { ...event, unreadable: void 0, attributes: EMPTY.attributes, replyTo: void 0, reactions: reactionsOf(entries, user) };
   if (event.deleted || content?.kind === 4 /* Delete */) return { ...blank, reactions: [], deleted: true };
   if (call) {
     const text2 = call[0] ? "Video call" : "Voice call";
@@ -263,8 +263,8 @@ function message(event, entries, otherwise, user) {
 }
 function change(event, entries, user) {
   const entry = entries.find(({ seq, failure: failure2 }) => seq === event.seq && !failure2);
-  if (!entry) return { ...event, body: EMPTY.body, type: -1 /* Unreadable */ };
-  return { ...event, body: entry.body, sender: entry.sender, own: entry.sender === user };
+  if (!entry) return { ...event, unreadable: void 0, body: EMPTY.body, type: -1 /* Unreadable */ };
+  return { ...event, unreadable: void 0, body: entry.body, sender: entry.sender, own: entry.sender === user };
 }
 function pendingOf(channel, { key, time, kind: type, body, attributes, outcome }) {
   return shown({ key, channel, id: 0, time, type, body, attributes, state: outcome?.outcome ?? "ready", error: outcome?.error, tried: false, hidden: false });
@@ -611,6 +611,8 @@ var Layer = class {
   /** Rows that wait for the next snapshot of the list. */
   #rows = /* @__PURE__ */ new Set();
   #expiring = new Rounds();
+  /** What the archive had at the enrollment, for as long as this device looks for more. */
+  #restored;
   #announced = "";
   #upkeepAt = Infinity;
   #timer;
@@ -809,8 +811,9 @@ var Layer = class {
     if (rows.length && !this.engine.isClosed) this.emit("rows", rows);
   }
   #reveal({ chat }, events, isLive) {
-    const otherwise = this.isReady ? "earlier" : "locked";
-    return Promise.all(events.map((event) => reveal(chat, event, otherwise, isLive)));
+    const restored = this.#restored ? this.#restored.get(chat.id) ?? 0 : Infinity;
+    const otherwise = ({ seq }) => !this.isReady ? "locked" : seq > restored ? "loading" : "earlier";
+    return Promise.all(events.map((event) => reveal(chat, event, otherwise(event), isLive)));
   }
   /** Takes a call about an encrypted channel, or one of {@link Methods}. `plain` passes it to the engine. */
   async call(name, [id, ...args], plain) {
@@ -844,22 +847,27 @@ var Layer = class {
   recover(recoveryKey, name, replaces) {
     return this.#alone(async (device) => {
       const reads = restore(device, recoveryKey);
-      if (replaces && !(await reads.next()).value) throw wrongKey();
+      if (replaces && !(await reads.next()).value.size) throw wrongKey();
       await device.begin(recoveryKey, name, false, replaces);
-      await reads.next();
+      const restored = new Map((await reads.next()).value);
       device.own.isRestoring = false;
       await device.vault.write(/* @__PURE__ */ new Map([["d", device.own], ["x", void 0]]));
+      this.#restored = restored;
       this.#restart();
-      this.#readOn(reads).catch(() => {
-      });
+      void this.#readOn(reads, restored);
       this.#expire();
     });
   }
-  async #readOn(reads) {
-    for (let left = LATE_READS; left && !this.engine.ending; left--) {
+  /** The other devices archive their newest messages when they learn of this one. */
+  async #readOn(reads, restored) {
+    for (let left = LATE_READS; this.#restored === restored && !this.engine.ending; ) {
       await sleep(RETRY_MS);
-      await reads.next();
-      for (const id of this.#views.keys()) this.#draw(id);
+      const hasFailed = await reads.next().then(() => false, () => true);
+      if ((hasFailed || !--left) && this.#restored === restored) this.#restored = void 0;
+      for (const [id, view] of this.#views) {
+        delete view.drawn;
+        this.#draw(id);
+      }
     }
   }
   /** The device may have another key now. */

@@ -4,19 +4,19 @@ import {
   addEncryption,
   contentOf,
   loadSuite
-} from "../chunks/HBD3VESQ.js";
+} from "../chunks/4CAZJD37.js";
 import {
   browserVault
 } from "../chunks/7LEP5ETB.js";
 import {
   Connection
-} from "../chunks/H3TUOMWM.js";
+} from "../chunks/73D7IHGA.js";
 import {
   Requests
-} from "../chunks/OJ2677CO.js";
+} from "../chunks/QUG23VK6.js";
 import {
   decodeText
-} from "../chunks/TTRQMW5O.js";
+} from "../chunks/ZEZED7CE.js";
 
 // src/encryption/peek.ts
 var TURN_MS = 500;

@@ -1,7 +1,7 @@
 import {
   sendFiles,
   shorten
-} from "../chunks/4WBUY4OR.js";
+} from "../chunks/7U2L6JHM.js";
 import {
   exchange
 } from "../chunks/6JAWZCNF.js";
@@ -24,11 +24,11 @@ import {
 } from "../chunks/JNFHIPCI.js";
 import {
   filesOf
-} from "../chunks/I3TT4MGO.js";
+} from "../chunks/XWQ5TU6W.js";
 import {
   encodeText,
   fromBase64
-} from "../chunks/TTRQMW5O.js";
+} from "../chunks/ZEZED7CE.js";
 
 // src/files/upload.ts
 var PIECE_BYTES = 8 * 2 ** 20;

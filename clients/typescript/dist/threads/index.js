@@ -1,9 +1,9 @@
 import {
   eventAt
-} from "../chunks/OKK42H7E.js";
+} from "../chunks/6V4CQZIM.js";
 import {
   withChanges
-} from "../chunks/SASR3EQG.js";
+} from "../chunks/RZEMNKN2.js";
 import {
   checkId,
   checkNumber

@@ -5,10 +5,10 @@ import {
 import {
   ChannelView,
   Source
-} from "../chunks/O2MC6CWS.js";
+} from "../chunks/RGKJD2Z2.js";
 import {
   sendFiles
-} from "../chunks/4WBUY4OR.js";
+} from "../chunks/7U2L6JHM.js";
 import {
   checkId,
   checkIds,

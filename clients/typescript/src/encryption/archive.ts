@@ -19,6 +19,9 @@ export interface ArchiveKey {
   readonly info: Uint8Array;
 }
 
+/** The last event of each channel that the archive has. */
+export type Newest = ReadonlyMap<string, number>;
+
 export async function archiveKeyOf(suite: Suite, recoveryKey: string, user: string) {
   const { publicKey, privateKey } = await suite.hpke.deriveKeyPair(await derive(suite, recoveryKey, user, "throng archive key"));
   const info = await derive(suite, recoveryKey, user, "throng archive info");
@@ -68,8 +71,8 @@ export async function archive(device: Device): Promise<void> {
   }
 }
 
-/** Reads the archive. At its end it pauses, and yields whether it had a record. Incomplete batches, and those for another key, are skipped. */
-export async function* restore({ user, suite, vault, history, ask }: Device, recoveryKey: string): AsyncGenerator<boolean> {
+/** Reads the archive. At its end it pauses, and yields the newest event of each channel. It skips batches that do not open. */
+export async function* restore({ user, suite, vault, history, ask }: Device, recoveryKey: string): AsyncGenerator<Newest, never> {
   const [{ info }, secret] = await archiveKeyOf(suite, recoveryKey, user);
   const open = new Map<string, Uint8Array[]>();
   const newest = new Map<string, number>();
@@ -91,7 +94,7 @@ export async function* restore({ user, suite, vault, history, ask }: Device, rec
       await vault.write(changes);
     }
     if (segments.length && next > from) from = next;
-    else yield newest.size > 0;
+    else yield newest;
   }
 }
 

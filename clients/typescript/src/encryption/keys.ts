@@ -4,7 +4,7 @@ import type { Client, UserId } from "../api.js";
 import { checkId, checkIds, checkNumber, checkType } from "../arguments.js";
 import type { ClientView } from "../client.js";
 import { mistake } from "../errors.js";
-import { toHex } from "../wire/bytes.js";
+import { randomHex } from "../wire/bytes.js";
 import type { KeyState, Keys } from "./api.js";
 import type { Methods } from "./layer.js";
 import { vaultName } from "./vault.js";
@@ -23,7 +23,6 @@ export function keysOf(client: Client): Keys {
     return answer as Awaited<ReturnType<Methods[N]>>;
   };
   const text = (value: string, name: string) => checkType(value, name, "string");
-  const random = (bytes: number) => toHex(crypto.getRandomValues(new Uint8Array(bytes)));
   return {
     get snapshot() {
       return keys.snapshot as KeyState | undefined;
@@ -32,14 +31,14 @@ export function keysOf(client: Client): Keys {
     load: () => call("load"),
     async setUp(name, { replaces = false } = {}) {
       // Drawn here, because a call is repeated if another tab takes over.
-      const key = random(16).toUpperCase().replace(/(.{4})(?!$)/g, "$1-");
+      const key = randomHex(16).toUpperCase().replace(/(.{4})(?!$)/g, "$1-");
       return call("setUp", key, text(name, "deviceName"), replaces).then(() => key);
     },
     recover: async (key, name, { replaces = false } = {}) => call("recover", text(key, "recoveryKey"), text(name, "deviceName"), replaces),
     open: async (user) => client.channel(await call("open", checkId(user))),
     async create(members) {
       await call("load");
-      const id = `0${random(11).slice(1)}e2e2e2e2e2`;
+      const id = `0${randomHex(11).slice(1)}e2e2e2e2e2`;
       return client.channel(await (client as ClientView).call("create", id, checkIds(members, "members"), "group"));
     },
     safety: async (user) => call("safety", checkId(user)),

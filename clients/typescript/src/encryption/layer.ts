@@ -16,7 +16,7 @@ import { addEncryption } from "../wire/encryption.js";
 import type { Attributes, Frame } from "../wire/frames.js";
 import { Kind, isEncrypted } from "../wire/values.js";
 import type { KeyState, Safety } from "./api.js";
-import { archive, restore } from "./archive.js";
+import { archive, restore, type Newest } from "./archive.js";
 import type { Outbox } from "./chat.js";
 import { sleep } from "./commit.js";
 import { Device, isDirect, type Ask } from "./device.js";
@@ -70,6 +70,8 @@ export class Layer implements Owner {
   /** Rows that wait for the next snapshot of the list. */
   readonly #rows = new Set<View>();
   readonly #expiring = new Rounds();
+  /** What the archive had at the enrollment, for as long as this device looks for more. */
+  #restored: Newest | undefined;
   #announced = "";
   #upkeepAt = Infinity;
   #timer: ReturnType<typeof setTimeout> | undefined;
@@ -299,8 +301,9 @@ export class Layer implements Owner {
   }
 
   #reveal({ chat }: Room, events: readonly Event[], isLive: boolean): Promise<Event[]> {
-    const otherwise: Unreadable = this.isReady ? "earlier" : "locked";
-    return Promise.all(events.map((event) => reveal(chat, event, otherwise, isLive)));
+    const restored = this.#restored ? (this.#restored.get(chat.id) ?? 0) : Infinity;
+    const otherwise = ({ seq }: Event): Unreadable => (!this.isReady ? "locked" : seq > restored ? "loading" : "earlier");
+    return Promise.all(events.map((event) => reveal(chat, event, otherwise(event), isLive)));
   }
 
   /** Takes a call about an encrypted channel, or one of {@link Methods}. `plain` passes it to the engine. */
@@ -339,22 +342,28 @@ export class Layer implements Owner {
   recover(recoveryKey: string, name: string, replaces: boolean): Promise<void> {
     return this.#alone(async (device) => {
       const reads = restore(device, recoveryKey);
-      if (replaces && !(await reads.next()).value) throw wrongKey(); // only the archive shows that it was the user's
+      if (replaces && !(await reads.next()).value.size) throw wrongKey(); // only the archive shows that it was the user's
       await device.begin(recoveryKey, name, false, replaces);
-      await reads.next();
+      const restored = new Map((await reads.next()).value);
       device.own!.isRestoring = false;
       await device.vault.write(new Map([["d", device.own], ["x", undefined]]));
+      this.#restored = restored;
       this.#restart();
-      this.#readOn(reads).catch(() => {}); // the user can recover again
+      void this.#readOn(reads, restored);
       this.#expire();
     });
   }
 
-  async #readOn(reads: AsyncGenerator<boolean>): Promise<void> {
-    for (let left = LATE_READS; left && !this.engine.ending; left--) {
+  /** The other devices archive their newest messages when they learn of this one. */
+  async #readOn(reads: AsyncGenerator<Newest>, restored: Newest): Promise<void> {
+    for (let left = LATE_READS; this.#restored === restored && !this.engine.ending; ) {
       await sleep(RETRY_MS);
-      await reads.next();
-      for (const id of this.#views.keys()) this.#draw(id);
+      const hasFailed = await reads.next().then(() => false, () => true); // the user can recover again
+      if ((hasFailed || !--left) && this.#restored === restored) this.#restored = undefined;
+      for (const [id, view] of this.#views) {
+        delete view.drawn; // `follow` and windows may wait for events before the snapshot
+        this.#draw(id);
+      }
     }
   }
 

@@ -40,7 +40,7 @@ export async function reveal({ device, id, outbox }: Chat, event: Event, otherwi
 
 function message(event: Event, entries: readonly Entry[], otherwise: Unreadable, user: string): Event {
   const [content, call] = [contentOf(entries), event.attributes.get(CALL_ATTRIBUTE)];
-  const blank = { ...event, text: "", body: EMPTY.body, attributes: EMPTY.attributes, replyTo: undefined, reactions: reactionsOf(entries, user) };
+  const blank = { ...event, unreadable: undefined, attributes: EMPTY.attributes, replyTo: undefined, reactions: reactionsOf(entries, user) };
   if (event.deleted || content?.kind === Kind.Delete) return { ...blank, reactions: [], deleted: true };
   if (call) {
     // The server writes the message of a call, and must not choose its words.
@@ -60,8 +60,8 @@ function message(event: Event, entries: readonly Entry[], otherwise: Unreadable,
 /** An edit or a reaction. One that cannot be read, or was replaced, changes nothing. */
 function change(event: Event, entries: readonly Entry[], user: string): Event {
   const entry = entries.find(({ seq, failure }) => seq === event.seq && !failure);
-  if (!entry) return { ...event, body: EMPTY.body, type: Kind.Unreadable };
-  return { ...event, body: entry.body, sender: entry.sender, own: entry.sender === user };
+  if (!entry) return { ...event, unreadable: undefined, body: EMPTY.body, type: Kind.Unreadable };
+  return { ...event, unreadable: undefined, body: entry.body, sender: entry.sender, own: entry.sender === user };
 }
 
 export function pendingOf(channel: string, { key, time, kind: type, body, attributes, outcome }: Unsent): PendingMessage {

@@ -121,3 +121,5 @@ export function varints(...numbers: number[]): Uint8Array {
   for (const number of numbers) writer.varint(number);
   return writer.done();
 }
+
+export const randomHex = (bytes: number): string => toHex(crypto.getRandomValues(new Uint8Array(bytes)));

@@ -3,30 +3,30 @@ import {
   Rounds,
   isOpen,
   shown
-} from "./4WN5YIXZ.js";
+} from "./NDHIFZ75.js";
 import {
   ADAPTERS,
   Connection
-} from "./H3TUOMWM.js";
+} from "./73D7IHGA.js";
 import {
   Requests
-} from "./OJ2677CO.js";
+} from "./QUG23VK6.js";
 import {
   Timeline,
   currentOf,
   eventOf,
   eventsOf,
   messagesIn
-} from "./6HLIFZMT.js";
+} from "./FMWK2BHH.js";
 import {
   apply,
   numberIn,
   numbersIn
-} from "./7YWJITPW.js";
+} from "./I76RLGTL.js";
 import {
   decode,
   split
-} from "./TYUIAMEW.js";
+} from "./OUJRLGCH.js";
 import {
   EVERYONE,
   USER_BYTES,
@@ -82,7 +82,7 @@ import {
 } from "./JNFHIPCI.js";
 import {
   Reader
-} from "./TTRQMW5O.js";
+} from "./ZEZED7CE.js";
 
 // src/activity.ts
 var PRESENCE = "presence";

@@ -1,13 +1,13 @@
 import {
   backoff
-} from "./OJ2677CO.js";
+} from "./QUG23VK6.js";
 import {
   isThreadOnly,
   numberIn
-} from "./7YWJITPW.js";
+} from "./I76RLGTL.js";
 import {
   decodeText
-} from "./TTRQMW5O.js";
+} from "./ZEZED7CE.js";
 import {
   isOutcomeOpen
 } from "./5LBKDCEX.js";

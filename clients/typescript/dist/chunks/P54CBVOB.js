@@ -1,6 +1,6 @@
 import {
   plain
-} from "./7YWJITPW.js";
+} from "./I76RLGTL.js";
 
 // src/tallies.ts
 var withTallies = (events, { tallies }) => tallies ? events.map((event) => event.kind === "message" && !event.deleted ? tallies.reduce(counted, event) : event) : events;

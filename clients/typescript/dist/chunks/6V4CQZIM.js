@@ -1,13 +1,13 @@
 import {
   numberIn
-} from "./7YWJITPW.js";
+} from "./I76RLGTL.js";
 import {
   checkId,
   checkNumber
 } from "./46XYUH5D.js";
 import {
   filesOf
-} from "./I3TT4MGO.js";
+} from "./XWQ5TU6W.js";
 
 // src/messages.ts
 async function eventAt(client, id, seq) {

@@ -91,6 +91,7 @@ function varints(...numbers) {
   for (const number of numbers) writer.varint(number);
   return writer.done();
 }
+var randomHex = (bytes) => toHex(crypto.getRandomValues(new Uint8Array(bytes)));
 
 export {
   WireError,
@@ -102,5 +103,6 @@ export {
   fromHex,
   Reader,
   Writer,
-  varints
+  varints,
+  randomHex
 };

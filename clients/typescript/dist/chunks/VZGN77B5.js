@@ -20,7 +20,7 @@ import {
 } from "./JNFHIPCI.js";
 import {
   fromBase64
-} from "./TTRQMW5O.js";
+} from "./ZEZED7CE.js";
 
 // src/storage.ts
 var SafeStorage = class {

@@ -5,7 +5,7 @@ import {
   Gateways,
   hasWebTransport,
   webTransport
-} from "./JYOVXPBR.js";
+} from "./VZGN77B5.js";
 import {
   lost
 } from "./LROHMUYS.js";
@@ -14,7 +14,7 @@ import {
   decode,
   encode,
   split
-} from "./TYUIAMEW.js";
+} from "./OUJRLGCH.js";
 import {
   ANSWER_MS,
   BACKOFF_MS,
@@ -51,7 +51,7 @@ import {
   decodeText,
   encodeText,
   fromBase64
-} from "./TTRQMW5O.js";
+} from "./ZEZED7CE.js";
 import {
   codeOfWebSocket,
   labelOf

@@ -3,7 +3,7 @@ import {
 } from "./MAFQ66NA.js";
 import {
   mirror
-} from "./JYOVXPBR.js";
+} from "./VZGN77B5.js";
 import {
   mistake
 } from "./JNFHIPCI.js";

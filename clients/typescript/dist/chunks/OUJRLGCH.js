@@ -10,7 +10,7 @@ import {
   fromHex,
   toHex,
   varints
-} from "./TTRQMW5O.js";
+} from "./ZEZED7CE.js";
 
 // src/wire/fields.ts
 function struct(shape, valid) {

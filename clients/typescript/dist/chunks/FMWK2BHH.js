@@ -1,13 +1,15 @@
 import {
+  EMPTY,
   apply,
   isChange,
   isThreadOnly,
   numberIn,
   numbersIn
-} from "./7YWJITPW.js";
+} from "./I76RLGTL.js";
 import {
   MEMBERSHIP_BYTES,
-  USER_BYTES
+  USER_BYTES,
+  isEncrypted
 } from "./NYGN4DTP.js";
 import {
   EVENTS_MAX,
@@ -16,7 +18,7 @@ import {
 import {
   decodeText,
   toHex
-} from "./TTRQMW5O.js";
+} from "./ZEZED7CE.js";
 
 // src/timeline.ts
 function eventOf(wired) {
@@ -33,7 +35,9 @@ function publicKind(kind, user) {
   if ([3 /* Edit */, 4 /* Delete */, 5 /* Reaction */, 9 /* Call */, 10 /* Accepted */, 12 /* Commit */, 13 /* Devices */].includes(kind)) return "change";
   return kind === 0 /* Message */ ? "message" : "other";
 }
-function read({ seq, kind, sender, ts, origin, attributes, body }) {
+function read({ channel = "", seq, kind, sender, ts, origin, attributes, body }) {
+  const isSealed = isEncrypted(channel) && (kind === 0 /* Message */ || kind === 3 /* Edit */);
+  if (isSealed) body = EMPTY;
   const isMembership = (kind === 1 /* Joined */ || kind === 2 /* Left */) && body.length >= MEMBERSHIP_BYTES;
   const user = isMembership ? toHex(body.subarray(0, USER_BYTES)) : void 0;
   return {
@@ -57,12 +61,13 @@ function read({ seq, kind, sender, ts, origin, attributes, body }) {
     type: kind,
     from: sender,
     origin,
-    asOf: seq
+    asOf: seq,
+    ...isSealed && { unreadable: "unsupported" }
   };
 }
-var currentOf = (events, { head: asOf, changes }) => events.map((event) => {
+var currentOf = (events, { channel, head: asOf, changes }) => events.map((event) => {
   const { state, replies = 0, reactions = [] } = changes.find(({ seq }) => seq === event.seq) ?? {};
-  return { ...eventOf(event), asOf, replies, reactions, edited: state === "edited", deleted: state === "erased" };
+  return { ...eventOf({ ...event, channel }), asOf, replies, reactions, edited: state === "edited", deleted: state === "erased" };
 });
 var eventsOf = (page) => currentOf(page.events.map((event, at) => ({ ...event, seq: page.first + at })), page);
 var messagesIn = (events) => events.filter(({ type, threadOnly }) => type === 0 /* Message */ && !threadOnly).length;

@@ -2,7 +2,7 @@ import {
   isOn,
   numberIn,
   plain
-} from "./7YWJITPW.js";
+} from "./I76RLGTL.js";
 import {
   add,
   bytes,
@@ -17,7 +17,7 @@ import {
   varint,
   varint32,
   wide
-} from "./TYUIAMEW.js";
+} from "./OUJRLGCH.js";
 import {
   failure,
   thrown
@@ -31,7 +31,7 @@ import {
   fromHex,
   toHex,
   varints
-} from "./TTRQMW5O.js";
+} from "./ZEZED7CE.js";
 
 // src/wire/encryption.ts
 function encryptionLayouts() {
@@ -2628,7 +2628,7 @@ async function* restore({ user, suite, vault, history, ask }, recoveryKey) {
       await vault.write(changes);
     }
     if (segments.length && next > from) from = next;
-    else yield newest.size > 0;
+    else yield newest;
   }
 }
 function* recordsIn(batch) {

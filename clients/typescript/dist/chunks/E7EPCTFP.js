@@ -11,7 +11,7 @@ import {
   text,
   varint,
   varint32
-} from "./TYUIAMEW.js";
+} from "./OUJRLGCH.js";
 import {
   checkId,
   checkNumber,
@@ -21,7 +21,7 @@ import {
 import {
   decodeText,
   encodeText
-} from "./TTRQMW5O.js";
+} from "./ZEZED7CE.js";
 
 // src/wire/signals.ts
 function signalLayouts() {

@@ -1,6 +1,6 @@
 import {
   numbered
-} from "./TYUIAMEW.js";
+} from "./OUJRLGCH.js";
 import {
   checkNumber,
   checkType,
@@ -17,7 +17,7 @@ import {
   encodeText,
   fromHex,
   varints
-} from "./TTRQMW5O.js";
+} from "./ZEZED7CE.js";
 
 // src/files/send.ts
 var ROOM = 992;

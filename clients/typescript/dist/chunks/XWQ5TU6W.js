@@ -8,7 +8,7 @@ import {
   Reader,
   decodeText,
   toHex
-} from "./TTRQMW5O.js";
+} from "./ZEZED7CE.js";
 
 // src/attachments.ts
 var NONE = [];

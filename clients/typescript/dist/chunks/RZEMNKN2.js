@@ -1,10 +1,10 @@
 import {
   withTallies
-} from "./EF77UDDX.js";
+} from "./P54CBVOB.js";
 import {
   Timeline,
   messagesIn
-} from "./6HLIFZMT.js";
+} from "./FMWK2BHH.js";
 import {
   checkNumber
 } from "./46XYUH5D.js";
@@ -26,7 +26,6 @@ function withChanges(events, newest) {
   return line.events;
 }
 var isListed = ({ kind, threadOnly }) => kind !== "change" && !threadOnly;
-var isLocked = ({ unreadable }) => unreadable === "locked";
 var endOf = (events) => events.at(-1)?.seq ?? 0;
 var Part = class {
   snapshot = { events: [], first: 1, last: 0, hasOlder: false, hasNewer: false, anchor: void 0 };
@@ -205,7 +204,10 @@ var Part = class {
       this.#events = withChanges(this.#events, { events: missed });
       this.#asOf = endOf(newest);
       if (!this.#last || start <= this.#last + 1) this.#merge(newest);
-      this.#isStale ||= this.#events.some(isLocked) && !newest.some(isLocked);
+      for (const reason of ["locked", "loading"]) {
+        const waits = ({ unreadable }) => unreadable === reason;
+        this.#isStale ||= this.#events.some(waits) && !newest.some(waits);
+      }
       if (!hasOlder) this.#floor = start;
     }
     this.#trim();

@@ -1,7 +1,7 @@
 import {
   Reader,
   decodeText
-} from "./TTRQMW5O.js";
+} from "./ZEZED7CE.js";
 
 // src/changes.ts
 var EMPTY = new Uint8Array();
@@ -47,6 +47,7 @@ function react(reactions, emoji, isAdded, own) {
 }
 
 export {
+  EMPTY,
   isChange,
   numbersIn,
   numberIn,

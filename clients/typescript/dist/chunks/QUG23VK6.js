@@ -1,6 +1,6 @@
 import {
   isAnswer
-} from "./TYUIAMEW.js";
+} from "./OUJRLGCH.js";
 import {
   REQUEST_MS_MAX
 } from "./3JSYZTAU.js";

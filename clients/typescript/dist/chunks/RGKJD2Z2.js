@@ -8,15 +8,15 @@ import {
   newChannel,
   snapshotOf,
   withStates
-} from "./AZLTTP3R.js";
+} from "./GFP6N4HL.js";
 import {
   isOn,
   numberIn,
   switchOf
-} from "./7YWJITPW.js";
+} from "./I76RLGTL.js";
 import {
   numbered
-} from "./TYUIAMEW.js";
+} from "./OUJRLGCH.js";
 import {
   ALSO_IN_CHAT,
   EVERYONE,
@@ -40,9 +40,10 @@ import {
   Reader,
   decodeText,
   encodeText,
+  randomHex,
   toHex,
   varints
-} from "./TTRQMW5O.js";
+} from "./ZEZED7CE.js";
 
 // src/settings.ts
 var text = { read: decodeText, write: (v, name) => encodeText(checkType(v, name, "string")) };
@@ -163,7 +164,6 @@ var ChannelList = class {
     if (list.length !== snapshot.length || snapshot.some((info, at) => info !== list[at])) this.#sorted.set(list);
   }
 };
-var randomHex = (bytes) => toHex(crypto.getRandomValues(new Uint8Array(bytes)));
 var isBytes = (value) => value?.BYTES_PER_ELEMENT === 1;
 var ChannelView = class {
   constructor(id, call) {
