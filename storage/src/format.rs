@@ -25,7 +25,7 @@ use throng_wire::ids::{ClusterId, Epoch, NodeId};
 use crate::error::{Doing, OpenError};
 
 /// The version of the data directory's layout.
-pub const FORMAT_VERSION: u32 = 18;
+pub const FORMAT_VERSION: u32 = 19;
 
 /// The name of the format file.
 pub(crate) const FORMAT: &str = "FORMAT";

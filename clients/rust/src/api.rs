@@ -1,9 +1,10 @@
-//! Reads from the HTTP API what the SDK has no method for.
+//! Requests to the HTTP API for which the SDK has no method.
 
 use std::io;
 use std::sync::Arc;
 use std::time::Duration;
 
+use bytes::Bytes;
 use serde_json::Value;
 
 use crate::error::ConnectError;
@@ -50,10 +51,25 @@ impl Api {
     /// # Errors
     /// [`ApiError`].
     pub async fn get(&mut self, path: &str) -> Result<Value, ApiError> {
-        let asked = self.http.ask(path, self.token.as_bytes(), None, API_BYTES_MAX);
+        self.ask(path, None).await
+    }
+
+    /// Sends JSON to a path, and returns the answer: `null` if it is empty. The request may arrive twice.
+    ///
+    /// # Errors
+    /// [`ApiError`].
+    pub async fn post(&mut self, path: &str, body: &Value) -> Result<Value, ApiError> {
+        self.ask(path, Some(("application/json", body.to_string().into()))).await
+    }
+
+    async fn ask(&mut self, path: &str, body: Option<(&'static str, Bytes)>) -> Result<Value, ApiError> {
+        let asked = self.http.ask(path, self.token.as_bytes(), body, API_BYTES_MAX);
         let response = tokio::time::timeout(API_TIME_MAX, asked).await.map_err(io::Error::from)??;
-        let body = serde_json::from_slice::<Value>(&response.body);
-        if response.status != 200 {
+        let body = match response.status {
+            204 => Ok(Value::Null),
+            _ => serde_json::from_slice(&response.body),
+        };
+        if !(200..300).contains(&response.status) {
             let detail = body.unwrap_or_default()["detail"].as_str().unwrap_or_default().to_owned();
             return Err(ApiError::Refused {
                 status: response.status,

@@ -104,10 +104,22 @@ impl Minter {
         self.sign(&claims)
     }
 
-    /// Does the same as [`Minter::mint`] for a user of any tenant.
-    pub fn mint_in(&self, tenant: Tenant, user: &str, device: DeviceId, now_s: u64, ttl_s: u64) -> String {
+    /// Does the same as [`Minter::mint`] for a user of any tenant. `auth_time_s` is when the user has last proved who they are
+    /// (RFC 9470 §6.1). For ten minutes from then, the token can permit a new key for encryption.
+    pub fn mint_in(
+        &self,
+        tenant: Tenant,
+        user: &str,
+        device: DeviceId,
+        now_s: u64,
+        ttl_s: u64,
+        auth_time_s: Option<u64>,
+    ) -> String {
         let mut claims = self.claims(user, device, now_s, ttl_s);
         claims["tenant"] = tenant.0.into();
+        if let Some(time_s) = auth_time_s {
+            claims["auth_time"] = time_s.into();
+        }
         self.sign(&claims)
     }
 

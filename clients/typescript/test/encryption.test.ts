@@ -94,6 +94,10 @@ scenario("a new device has the archive, and a changed key holds sends until it i
   const before = await alice.keys.safety(old.id);
   assert.deepEqual(before, { code: (await fresh.keys.safety(alice.id)).code, isVerified: false, devices: ["bob's first", "laptop"] });
 
+  assert.equal(await fresh.permit(660), 403);
+  await assert.rejects(fresh.keys.setUp("laptop", { replaces: true }), { code: "forbidden", message: /key-permit/ });
+  await fresh.keys.load();
+  assert.deepEqual([fresh.keys.snapshot!.standing, await fresh.permit()], ["ready", 204]);
   await fresh.keys.setUp("laptop", { replaces: true });
   await until(() => alice.keys.snapshot?.changed.includes(old.id));
   const held = group.send("trusted");
@@ -186,10 +190,6 @@ scenario("a stream and a window that began without keys show the texts when the 
   assert.deepEqual(streamed, sent);
 }));
 
-scenario("devices drop what retention has passed, and what the archive has of deleted groups", skip, () => Scene.play(async (scene) => {
-  const [alice, bob, rows] = [await scene.setUp("alice"), await scene.setUp("bob"), new Map<string, string>()];
-  const [direct, group] = [await alice.keys.open(bob.id), await alice.keys.create([bob.id])];
-  await Promise.all([group, ...Array<typeof direct>(20).fill(direct)].map((chat) => chat.send("text")));
 scenario("`follow` waits for what is archived after the enrollment, and goes on if that does not come", skip, () => Scene.play(async (scene) => {
   const [alice, bob] = [await scene.setUp("alice"), await scene.setUp("bob")];
   const [shared, alone] = [await alice.keys.create([]), await bob.keys.create([])];
@@ -208,6 +208,10 @@ scenario("`follow` waits for what is archived after the enrollment, and goes on 
   assert.deepEqual(await firsts.finally(() => hurry.mock.restore()), ["late", "earlier"]);
 }));
 
+scenario("devices drop what retention has passed, and what the archive has of deleted groups", skip, () => Scene.play(async (scene) => {
+  const [alice, bob, rows] = [await scene.setUp("alice"), await scene.setUp("bob"), new Map<string, string>()];
+  const [direct, group] = [await alice.keys.open(bob.id), await alice.keys.create([bob.id])];
+  await Promise.all([group, ...Array<typeof direct>(20).fill(direct)].map((chat) => chat.send("text")));
   await alice.keys.archive();
   const headers = { authorization: `Bearer ${await alice.options.token()}` };
   assert.equal((await fetch(`${scene.server.url}/v1/channels/${group.id}`, { method: "DELETE", headers })).status, 204);
@@ -231,9 +235,13 @@ scenario("a key that a thief has replaced is taken back, and no one sender fills
   for (let count = 0; count < 3; count++) await assert.rejects(alice.keys.archive());
   refusing.mock.restore();
   await alice.keys.archive();
-  await (await scene.connect("alice")).keys.setUp("stolen", { replaces: true });
+  const thief = await scene.connect("alice");
+  await thief.permit();
+  await thief.keys.setUp("stolen", { replaces: true });
 
-  const { keys } = await scene.connect("alice");
+  const { keys, permit } = await scene.connect("alice");
+  await assert.rejects(keys.recover(alice.key, "new", { replaces: true }), { code: "forbidden" });
+  await permit();
   await assert.rejects(keys.recover(alice.key, "new"), { code: "wrong_key" });
   await assert.rejects(keys.recover(bob.key, "new", { replaces: true }), { code: "wrong_key" });
   await keys.recover(alice.key, "new", { replaces: true });

@@ -114,9 +114,9 @@ scenario("a member cannot speak in the name of someone who has no key", skip, ()
 }));
 
 scenario("a key that was changed and changed back still counts as changed", skip, () => Scene.play(async (scene) => {
-  const [alice, bob, thief] = [await scene.setUp("alice"), await scene.setUp("bob"), new Attacker(scene.bare("bob"))];
+  const [alice, bob, thief] = [await scene.setUp("alice"), await scene.setUp("bob"), new Attacker(scene.bare("bob", 99))];
   const chat = alice.watch((await alice.keys.open(bob.id)).id);
-  await chat.send("hello");
+  await Promise.all([chat.send("hello"), scene.server.permit("bob", 99)]);
   await alice.keys.trust(bob.id, (await alice.keys.safety(bob.id)).code, { isCompared: true });
   const [{ devices }, leaf] = [await thief.ask("DEVICES", { user: bob.id }), await leafOf(bob.id)];
   await thief.enroll(leaf.bytes);

@@ -227,8 +227,15 @@ impl Host for Process {
         claims.map(bearer).map_err(|denial| self.refuse(token, denial))
     }
 
-    fn issue_in(&self, tenant: Tenant, subject: &str, device: DeviceId, valid: Duration) -> String {
-        self.tokens.issue_in(tenant, subject, device, valid)
+    fn issue_in(
+        &self,
+        tenant: Tenant,
+        subject: &str,
+        device: DeviceId,
+        valid: Duration,
+        auth_time_s: Option<u64>,
+    ) -> String {
+        self.tokens.issue_in(tenant, subject, device, valid, auth_time_s)
     }
 
     fn verify_service(&self, token: &str) -> Result<(String, Bearer), (Code, &'static str)> {

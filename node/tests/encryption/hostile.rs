@@ -10,7 +10,7 @@ use throng_client::encryption::{Device, Error, Host, MemoryVault, Standing, Unre
 use throng_wire::frame::{Answer, Commit, CommitSummary, DeviceList, Devices, KeyHolder, Keys, Op};
 use throng_wire::{ChannelId, Code, Content, Seq, ServerTs, UserId, mls};
 
-use super::{Member, options, read};
+use super::{Member, PASSWORD, options, read};
 use crate::path;
 use crate::rig::{self, Node};
 
@@ -148,6 +148,7 @@ async fn a_device_of_the_server_is_refused_and_a_new_user_key_holds_sends() {
     let code = bob.device.code(alice.user).await.expect("a code");
     assert_eq!((code.len(), alice.device.code(bob.user).await.ok()), (71, Some(code.clone())));
 
+    assert_eq!(server.permit(PASSWORD), 204);
     server.device.set_up("spy", true).await.expect("the server takes it");
     // Until the channel knows, messages go to Bob's old device alone.
     let held = async { while alice.device.send(room, "for Bob".into()).await.is_ok() {} };
@@ -261,6 +262,23 @@ async fn new_messages_do_not_show_the_texts_that_a_restore_has_lost() {
     assert_eq!(Vec::from_iter(readers.iter().map(|device| &device.name[..])), ["alice"]);
 }
 
+/// SPEC W-KEY-11.
+#[tokio::test]
+async fn a_token_alone_does_not_replace_the_user_key() {
+    let dir = tempfile::tempdir().expect("a directory");
+    let node = Node::start(dir.path(), &[]);
+    let ((mut alice, key), (bob, _)) =
+        (Member::set_up(&node, "alice").await, Member::set_up(&node, "bob").await);
+    let (mut stolen, room) = (Member::recover(&node, "alice", &key).await, alice.found(&[bob.user]).await);
+    assert_eq!(["", "a guess that is wrong"].map(|password| stolen.permit(password)), [401; 2]);
+    assert_eq!(alice.permit(PASSWORD), 204);
+    assert!(matches!(stolen.device.set_up("stolen", true).await, Err(Error::Refused(Code::FORBIDDEN))));
+    for member in [&mut alice, &mut stolen] {
+        assert_eq!(member.device.standing().await.expect("answered"), Standing::Ready);
+        member.send(room, "as before").await;
+    }
+}
+
 #[tokio::test]
 async fn a_key_that_a_thief_has_replaced_is_taken_back_and_no_one_sender_fills_the_archive() {
     let dir = tempfile::tempdir().expect("a directory");
@@ -274,16 +292,18 @@ async fn a_key_that_a_thief_has_replaced_is_taken_back_and_no_one_sender_fills_t
     }
     alice.device.update(room).await.expect("updated");
     alice.device.archive().await.expect("archived");
-    let mut thief = Member::log_in(&node, "alice").await.device;
-    thief.set_up("stolen", true).await.expect("replaced");
+    let mut thief = Member::log_in(&node, "alice").await;
+    assert_eq!(thief.permit(PASSWORD), 204);
+    thief.device.set_up("stolen", true).await.expect("replaced");
 
     let mut new = Member::log_in(&node, "alice").await;
     assert!(matches!(new.device.recover(&key, "new").await, Err(Error::WrongKey)));
     assert!(matches!(new.device.take_back(&wrong, "new").await, Err(Error::WrongKey)));
+    assert_eq!(new.permit(PASSWORD), 204);
     new.device.take_back(&key, "new").await.expect("enrolled");
     assert_eq!(new.read(room, own).await.as_deref(), Ok("mine"));
     assert_eq!(new.device.search(room, "flood", 99).expect("read").len(), 10);
-    for (device, standing) in [(&mut alice.device, Standing::Ready), (&mut thief, Standing::Locked)] {
+    for (device, standing) in [(&mut alice.device, Standing::Ready), (&mut thief.device, Standing::Locked)] {
         assert_eq!(device.standing().await.expect("answered"), standing);
     }
 }

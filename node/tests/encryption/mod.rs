@@ -23,6 +23,8 @@ use crate::{observability, path, push};
 /// A word and a reaction that occur nowhere else.
 const WORDS: [&str; 2] = ["zqxjsecret", "🧑‍🚀"];
 
+const PASSWORD: &str = "correct horse battery staple";
+
 /// A new login of a person.
 struct Member {
     person: Person,
@@ -53,6 +55,11 @@ impl Member {
         assert_eq!(member.device.standing().await.expect("answered"), Standing::Locked);
         member.device.recover(&key.to_string().parse().expect("a key"), name).await.expect("enrolled");
         member
+    }
+
+    /// Returns the status of a request for a permit to replace the user key.
+    fn permit(&mut self, password: &str) -> u16 {
+        self.person.ask("POST", "/v1/me/key-permit", Some(&serde_json::json!({"password": password}))).0
     }
 
     async fn found(&self, others: &[UserId]) -> ChannelId {

@@ -35,4 +35,7 @@ fn two_people_chat_from_the_terminal_and_one_moves_to_a_new_device() {
     rig::chat(&mut command("bob", &["keys", "--recover", new]), key.trim());
     is_complete(history(&[new]).stdout);
     assert!(!node.history("bob", "alice").contains("seven"), "the plain chat is another one");
+    let replaced = run("bob", &["keys", "--replace", new]);
+    assert!(replaced.code == Some(0) && replaced.stdout != key, "{}", replaced.stderr);
+    assert_refused(&history(&[]), 2, &["--recover"]);
 }

@@ -109,9 +109,16 @@ impl Tokens {
     }
 
     /// Does the same for a user without an account.
-    pub fn issue_in(&self, tenant: Tenant, subject: &str, device: DeviceId, valid: Duration) -> String {
+    pub fn issue_in(
+        &self,
+        tenant: Tenant,
+        subject: &str,
+        device: DeviceId,
+        valid: Duration,
+        auth_time_s: Option<u64>,
+    ) -> String {
         let now_s = unix_millis() / 1_000;
-        self.trusted().own.signer(now_s).mint_in(tenant, subject, device, now_s, valid.as_secs())
+        self.trusted().own.signer(now_s).mint_in(tenant, subject, device, now_s, valid.as_secs(), auth_time_s)
     }
 
     /// Returns the public keys of the cluster as a JSON Web Key Set.

@@ -279,6 +279,9 @@ pub(crate) const DEVICES_CHANGED_MS: u64 = 10 * 60 * 1_000;
 /// How long after its logout a device cannot enroll, milliseconds. Requests of its sessions have ended by then.
 pub(crate) const ENROLL_AFTER_LOGOUT_MS: u64 = 10_000;
 
+/// How long a device may replace the user key, milliseconds. Taking a key back first reads the whole archive. *Replicated.*
+pub(crate) const KEY_PERMIT_MS: u64 = 10 * 60 * 1_000;
+
 /// A call rings, and waits for its first answer, for at most this time in milliseconds. The SDKs give up after 45 s. *Replicated.*
 pub const CALL_RING_MAX_MS: u64 = 60_000;
 

@@ -54,10 +54,11 @@ pub(crate) enum Change {
     Report,
     BadLink,
     AdminRefused,
+    KeyPermit,
 }
 
 /// Label and log message of each [`Change`].
-const CHANGES: [(&str, &str); 9] = [
+const CHANGES: [(&str, &str); 10] = [
     ("sign_up", "account created"),
     ("password", "password changed"),
     ("logout", "device logged out"),
@@ -67,6 +68,7 @@ const CHANGES: [(&str, &str); 9] = [
     ("report", "report received"),
     ("bad_link", "refused a link that has ended or never existed"),
     ("admin_refused", "refused a request for administration"),
+    ("key_permit", "device permitted to replace the key for encryption"),
 ];
 
 /// Something that has happened to a file.

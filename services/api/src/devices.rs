@@ -3,16 +3,20 @@
 use std::sync::Arc;
 
 use axum::extract::State;
-use axum::http::StatusCode;
+use axum::http::{HeaderMap, StatusCode};
 use serde::{Deserialize, Serialize};
+use throng_runtime::unix_millis;
 use throng_wire::Code;
+use throng_wire::frame::PermitKey;
 use utoipa::ToSchema;
 
 use crate::accounts::check_password;
 use crate::app::App;
+use crate::caller::Caller;
 use crate::counters::Change;
-use crate::extract::{Client, Json, Path, id};
+use crate::extract::{Client, Json, Path, access_token, auth_time_of, id};
 use crate::host::Bearer;
+use crate::limits::FRESH_LOGIN;
 use crate::problem::Problem;
 
 /// A device on which you are logged in.
@@ -86,5 +90,34 @@ pub(crate) async fn log_out(
         return Err(Problem::new(Code::NOT_FOUND, "You are not logged in on this device."));
     }
     app.counters.count_change(Change::Logout, client, &bearer.user);
+    Ok(StatusCode::NO_CONTENT)
+}
+
+/// Let this device replace your key for encryption
+///
+/// For ten minutes, it can then enroll under another key, which locks your other devices. A token whose claim `auth_time` is
+/// from the last ten minutes needs no password. Users without an account need such a token.
+#[utoipa::path(post, path = "/v1/me/key-permit", tag = "accounts", responses(
+    (status = 204, description = "The device has the permit."),
+    (status = 401, description = "The access token is invalid, or the password is wrong.", body = Problem),
+    (status = 403, description = "The user must first prove to the issuer of the token who they are.", body = Problem),
+    (status = 429, description = "Too many attempts.", body = Problem),
+), request_body = Confirmation, security(("access_token" = [])))]
+pub(crate) async fn permit_key(
+    Caller { app, bearer }: Caller,
+    Client(client): Client,
+    headers: HeaderMap,
+    Json(Confirmation { password }): Json<Confirmation>,
+) -> Result<StatusCode, Problem> {
+    let auth_time = access_token(&headers).filter(|_| !bearer.is_service).and_then(auth_time_of);
+    if auth_time.is_none_or(|time| u128::from(time.abs_diff(unix_millis())) > FRESH_LOGIN.as_millis()) {
+        if app.has_login(bearer).await? != Some(true) {
+            let sentence = "This needs a token whose claim auth_time is from the last ten minutes.";
+            return Err(Problem::new(Code::FORBIDDEN, sentence));
+        }
+        check_password(&app, client, bearer, &password).await?;
+    }
+    app.ask(bearer, PermitKey).await?;
+    app.counters.count_change(Change::KeyPermit, client, &bearer.user);
     Ok(StatusCode::NO_CONTENT)
 }

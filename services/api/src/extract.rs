@@ -157,6 +157,11 @@ pub(crate) fn expiry_of(token: &str) -> Option<u32> {
     part_of::<Claims>(token, 1).map(|claims| claims.exp as u32)
 }
 
+/// Reads `auth_time` from a token that has been verified, Unix milliseconds.
+pub(crate) fn auth_time_of(token: &str) -> Option<u64> {
+    part_of::<serde_json::Value>(token, 1)?["auth_time"].as_f64().map(|seconds| (seconds * 1e3) as u64)
+}
+
 /// Reads `kid` from a service token that has been verified.
 pub(crate) fn signer_of(token: &str) -> Option<String> {
     part_of::<serde_json::Value>(token.strip_prefix(SERVICE_PREFIX)?, 0)?["kid"].as_str().map(str::to_owned)

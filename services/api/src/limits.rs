@@ -549,7 +549,7 @@ pub const INBOX_SETTLES: Duration = Duration::from_secs(3);
 /// How long a person may take at the OpenID provider.
 pub const FLOW_LIFE: Duration = Duration::from_mins(10);
 
-/// How long a login through the provider takes the place of a password.
+/// How long a login through the provider, or the `auth_time` of a token, takes the place of a password.
 pub const FRESH_LOGIN: Duration = Duration::from_mins(10);
 
 /// How long such a login lasts by default. Someone whom the provider has dismissed stays in for this time.

@@ -70,6 +70,7 @@ fn documented() -> OpenApiRouter<Arc<App>> {
         .routes(routes!(preferences::get, preferences::change))
         .routes(routes!(devices::list))
         .routes(routes!(devices::log_out))
+        .routes(routes!(devices::permit_key))
         .routes(routes!(contacts::list))
         .routes(routes!(contacts::add, contacts::remove))
         .routes(routes!(contacts::blocked))

@@ -551,6 +551,7 @@ const ENDPOINTS: &[&str] = &[
     "post /v1/me/devices/{device}/logout",
     "post /v1/me/erase",
     "post /v1/me/export",
+    "post /v1/me/key-permit",
     "post /v1/me/password",
     "post /v1/oidc/confirm",
     "post /v1/oidc/login",

@@ -13,7 +13,7 @@ use crate::mls;
 layout! {
     /// ENROLL: lists the sender's device, and replaces its key packages.
     pub struct Enroll {
-        /// Whether the user key may differ from the stored one. That ends the entries of all other devices.
+        /// Whether the user key may differ from the stored one. That needs a permit, and ends the entries of all other devices.
         replaces: bool as Bit<0x01>,
         /// Rises with each new set of packages, so that a repeated request does not bring back claimed ones.
         batch: u64,
@@ -151,6 +151,11 @@ layout! {
         next: u64,
         segments: Vec<Segment> as AtMost<ARCHIVE_PAGE_MAX>,
     }
+}
+
+layout! {
+    /// Lets the caller's device replace the user key for some minutes (SPEC W-KEY-11).
+    pub struct PermitKey;
 }
 
 impl Commit {

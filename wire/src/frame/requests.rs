@@ -77,6 +77,7 @@ requests! {
     0xa7 EraseInbox     "ERASE_INBOX"   Servers   caller   Command  Done,                             0;
     0xa8 FindExpired    "FIND_EXPIRED"  Servers   channel  Read     Expired,                          0;
     0xa9 RaiseFloor     "RAISE_FLOOR"   Servers   channel  Command  Done,                             0;
+    0xaa PermitKey      "PERMIT_KEY"    Servers   caller   Command  Done,                             0;
 }
 
 answers! {

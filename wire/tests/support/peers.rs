@@ -89,6 +89,7 @@ fn erasure() -> BoxedStrategy<Op> {
     prop_oneof![
         Just(Memberships.into()).boxed(),
         Just(EraseInbox.into()).boxed(),
+        Just(PermitKey.into()).boxed(),
         any_of!(FindSent { channel: channel() }),
         any_of!(EraseMessages { channel: channel(), messages: vec(seq(), 0..3) }),
         any_of!(Depart { channel: channel() }),

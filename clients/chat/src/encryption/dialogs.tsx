@@ -3,10 +3,11 @@
 import type { ChannelId, ChannelInfo, UserId } from "@throng/client";
 import type { Safety } from "@throng/client/keys";
 import { useEffect, useState } from "preact/hooks";
-import { Form, type Values } from "../account/form.tsx";
+import { Form, OwnPassword, type Values } from "../account/form.tsx";
 import { copy } from "../clipboard.ts";
 import { deviceName } from "../model/device.ts";
 import { sentence } from "../model/errors.ts";
+import type { Session } from "../session.ts";
 import { Dialog } from "../ui/dialog.tsx";
 import { Face } from "../ui/face.tsx";
 import { Field, Problem } from "../ui/field.tsx";
@@ -63,8 +64,20 @@ export function KeySettings({ onChosen }: { onChosen: () => void }) {
   );
 }
 
+/** A stolen token must not be enough to replace the key. */
+const permit = ({ accounts }: Session, { password }: Values) => accounts.request("POST", "/v1/me/key-permit", { password });
+
 function SetUp({ replaces }: { replaces: boolean }) {
-  const keys = keysIn(useSession());
+  const session = useSession();
+  const [needsPermit, setNeedsPermit] = useState(replaces);
+  const setUp = async (values: Values) => {
+    if (needsPermit) await permit(session, values);
+    // An interrupted attempt may have left a key that no one has seen.
+    await keysIn(session).setUp(thisDevice(), { replaces }).then(setKey, (error) => {
+      if (needsPermit || error.code !== "forbidden") throw error;
+      setNeedsPermit(true);
+    });
+  };
   const [key, setKey] = useState("");
   const [isCopied, setCopied] = useState(false);
   const [dismissals, setDismissals] = useState(0);
@@ -88,12 +101,13 @@ function SetUp({ replaces }: { replaces: boolean }) {
   }
   return (
     <Dialog title={replaces ? "Replace your recovery key?" : "Set up encryption"} onClose={close}>
-      <Form verb={replaces ? "Replace the key" : "Create my key"} act={() => keys.setUp(thisDevice(), { replaces }).then(setKey)}>
+      <Form verb={replaces ? "Replace the key" : "Create my key"} act={setUp}>
         <p>
           {replaces
             ? "Do this if the key is lost or stolen. Your other devices then need the new one, new devices get only the messages that this one has, and the people you write to are warned."
             : "In an encrypted chat, the server sees who writes and when, but not what. You get a recovery key, with which you add other devices."}
         </p>
+        {needsPermit && <OwnPassword />}
       </Form>
     </Dialog>
   );
@@ -103,12 +117,18 @@ function Recover() {
   const session = useSession();
   const [keys, { unlocks }] = [keysIn(session), session];
   const [replaces, setReplaces] = useState(false);
-  const done = () => (close(), unlocks.set(unlocks.snapshot + 1));
+  const recover = async (values: Values) => {
+    if (replaces) await permit(session, values);
+    await keys.recover(values["key"] ?? "", thisDevice(), { replaces });
+    close();
+    unlocks.set(unlocks.snapshot + 1);
+  };
   return (
     <Dialog title="Enter your recovery key" onClose={close}>
-      <Form verb={replaces ? "Take my key back" : "Unlock this device"} act={({ key = "" }) => keys.recover(key, thisDevice(), { replaces }).then(done)}>
+      <Form verb={replaces ? "Take my key back" : "Unlock this device"} act={recover}>
         {replaces && <p>First change your password, which logs out all other devices. Then enter the key that you had.</p>}
         <Field label="Recovery key" name="key" hint="Eight groups of four characters. Loading a long history can take a minute." />
+        {replaces && <OwnPassword />}
       </Form>
       <p class="apart">
         <button type="button" class="txt" onClick={() => shown.set({ dialog: "replace" })}>I have lost it</button>

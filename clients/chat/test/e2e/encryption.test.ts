@@ -144,7 +144,7 @@ scenario("two people set up, share files, and are told of a forged device and a 
   await say(eva, "zqxj one");
   await eva.getByText("fay has no device that can read this").waitFor();
   await row(fay, "eva").click();
-  await setUp(fay, true);
+  const key = await setUp(fay, true);
   await message(fay, "zqxj one").waitFor();
   await choose(eva, "zqxj one", "Edit");
   await eva.keyboard.insertText(" and two");
@@ -178,12 +178,22 @@ scenario("two people set up, share files, and are told of a forged device and a 
   await row(other, "eva").click();
   await other.getByText("This device does not have your keys yet").first().waitFor();
   await inspect(other, "locked");
-  await click(other, "Enter your recovery key", "I have lost it", "Replace the key", "I have saved it");
+  await click(other, "Enter your recovery key", "I have lost it");
+  await other.getByLabel("Your password").fill("a guess that is wrong");
+  await click(other, "Replace the key");
+  await other.getByText("That is not your password.").waitFor();
+  await other.getByLabel("Your password").fill(PASSWORD);
+  await inspect(other, "replace-key");
+  await click(other, "Replace the key", "I have saved it");
   await eva.getByText("fay has a new key").waitFor();
   await say(eva, "after the change");
   await click(eva, "Compare the code", "Accept without comparing");
   await message(other, "after the change").waitFor();
-  await fay.getByRole("button", { name: "Enter your recovery key" }).waitFor();
+  await click(fay, "Enter your recovery key", "Someone else has replaced it");
+  await fay.getByRole("textbox", { name: "Recovery key" }).fill(key);
+  await fay.getByLabel("Your password").fill(PASSWORD);
+  await click(fay, "Take my key back");
+  await other.getByRole("button", { name: "Enter your recovery key" }).waitFor();
 });
 
 /** Enrolls a device as a server could: with the user's key in its certificate, and another signature key. */

@@ -125,7 +125,8 @@ impl Device {
     /// `replaces`, this is allowed if the user has a key. All other devices are then locked, and others see the change.
     ///
     /// # Errors
-    /// [`Error::Refused`] with [`Code::CONFLICT`] if the user has a key and `replaces` is false.
+    /// [`Error::Refused`] with [`Code::CONFLICT`] if the user has a key and `replaces` is false, and with [`Code::FORBIDDEN`] if
+    /// the device has no permit from `POST /v1/me/key-permit`.
     pub async fn set_up(&mut self, name: &str, replaces: bool) -> Result<RecoveryKey, Error> {
         let listed = self.ask(Devices { user: self.user }).await?.user_key;
         let replaces = replaces
@@ -135,9 +136,8 @@ impl Device {
         }
         let key = RecoveryKey(*self.host.random().first_chunk().expect("32 bytes hold 16"));
         let (own, mls) = self.certified(&key, name)?;
-        self.keys = Some((Own { is_unseen: true, ..own }, mls));
+        self.enroll_as((Own { is_unseen: true, ..own }, mls), replaces).await?;
         self.archive_again(&[HISTORY], Vec::new())?;
-        self.enroll(replaces).await?;
         self.finish().map(|()| key)
     }
 
@@ -159,6 +159,7 @@ impl Device {
     }
 
     /// Like [`Self::recover`], after someone else has replaced the user's key: makes this earlier one the user's again.
+    /// It needs a permit, as [`Self::set_up`] does.
     ///
     /// # Errors
     /// [`Error::WrongKey`] if it opens nothing in the archive; otherwise see [`Error`]. The call may be repeated.
@@ -166,9 +167,19 @@ impl Device {
         if !self.restore(key).await? {
             return Err(Error::WrongKey);
         }
-        let (own, mls) = self.certified(key, name)?;
-        self.keys = Some((own, mls));
-        self.enroll(true).await
+        let keys = self.certified(key, name)?;
+        self.enroll_as(keys, true).await
+    }
+
+    /// Enrolls with new keys. The device keeps its old ones if the server refuses.
+    async fn enroll_as(&mut self, keys: (Own, Mls), replaces: bool) -> Result<(), Error> {
+        let before = self.keys.replace(keys);
+        let result = self.enroll(replaces).await;
+        if before.is_some() && matches!(result, Err(Error::Refused(Code::FORBIDDEN | Code::CONFLICT))) {
+            self.keys = before;
+            self.save_own(Changes::new())?;
+        }
+        result
     }
 
     fn finish(&mut self) -> Result<(), Error> {

@@ -12,7 +12,7 @@ use throng_wire::frame::{Frame, Ping};
 use throng_ws::handshake::{Key, RequestOptions, ResponseError, parse_response, request};
 use tokio::io::{AsyncReadExt, AsyncWriteExt, join};
 
-use super::http::{self, Http, Refusal};
+use super::http::{self, FRAMES, Http, Refusal};
 use super::polling;
 use crate::limits::DISCOVERY_BYTES_MAX;
 use crate::transport::{Dialer, Transport};
@@ -75,7 +75,7 @@ fn refusal(error: ResponseError, head: &str, endpoint: &Endpoint) -> Refusal {
 async fn call(mut http: Http, token: &[u8]) -> Result<Transport, Refusal> {
     let mut ping = BytesMut::new();
     Frame::Ping(Ping { wants_answer: true, nonce: 0 }).encode(&mut ping);
-    let response = http.ask(CALL_PATH, token, Some(ping.freeze()), DISCOVERY_BYTES_MAX).await?;
+    let response = http.ask(CALL_PATH, token, Some((FRAMES, ping.freeze())), DISCOVERY_BYTES_MAX).await?;
     match response.status {
         // The first poll reports a refused token to the machine.
         200 | 401 => Ok(polling::start(http)),

@@ -14,6 +14,9 @@ use throng_client_core::Endpoint;
 
 use crate::transport::Dialer;
 
+/// The media type of a body of frames.
+pub(super) const FRAMES: &str = "application/octet-stream";
+
 /// Why an attempt or a request for the list of gateways has failed.
 #[derive(Debug, thiserror::Error)]
 #[error("{text}")]
@@ -61,13 +64,13 @@ impl Http {
         Self::new(self.dialer.clone(), Arc::clone(&self.base))
     }
 
-    /// Sends a POST with a body or a GET without one, and reads up to `max` bytes. The request must be safe to repeat,
+    /// Sends a POST with a body and its media type, or a GET without one, and reads up to `max` bytes. The request must be safe to repeat,
     /// because the server may close an idle connection at the same moment.
     pub(crate) async fn ask(
         &mut self,
         path: &str,
         token: &[u8],
-        body: Option<Bytes>,
+        body: Option<(&'static str, Bytes)>,
         max: usize,
     ) -> io::Result<Response> {
         if let Some(sender) = self.idle.take()
@@ -82,15 +85,20 @@ impl Http {
         self.exchange(sender, self.request(path, token, body)?, max).await
     }
 
-    fn request(&self, path: &str, token: &[u8], body: Option<Bytes>) -> io::Result<Request<Full<Bytes>>> {
+    fn request(
+        &self,
+        path: &str,
+        token: &[u8],
+        body: Option<(&str, Bytes)>,
+    ) -> io::Result<Request<Full<Bytes>>> {
         let mut bearer = HeaderValue::from_bytes(&[b"Bearer ", token].concat()).map_err(io::Error::other)?;
         bearer.set_sensitive(true);
         let request = Request::builder().uri(format!("{}{path}", self.base.path));
         let mut request = request.header(HOST, self.base.authority()).header(AUTHORIZATION, bearer);
-        if body.is_some() {
-            request = request.method(Method::POST).header(CONTENT_TYPE, "application/octet-stream");
+        if let Some((media_type, _)) = body {
+            request = request.method(Method::POST).header(CONTENT_TYPE, media_type);
         }
-        request.body(Full::new(body.unwrap_or_default())).map_err(io::Error::other)
+        request.body(Full::new(body.unwrap_or_default().1)).map_err(io::Error::other)
     }
 
     async fn exchange(

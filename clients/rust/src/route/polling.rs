@@ -8,7 +8,7 @@ use tokio::io::{AsyncReadExt, AsyncWriteExt, DuplexStream};
 use tokio::task::{AbortHandle, JoinSet};
 use tokio::time::timeout;
 
-use super::http::{Http, Response};
+use super::http::{FRAMES, Http, Response};
 use crate::limits::{LINGER, POLL_TIMEOUT};
 use crate::transport::Transport;
 
@@ -50,7 +50,7 @@ impl Polling {
                     Output::Post { id, path, token, body } => {
                         let mut http = self.idle.pop().unwrap_or_else(|| self.template.sibling());
                         let handle = self.requests.spawn(async move {
-                            let asked = http.ask(path, &token, Some(body), POLL_RESPONSE_MAX);
+                            let asked = http.ask(path, &token, Some((FRAMES, body)), POLL_RESPONSE_MAX);
                             let response = timeout(POLL_TIMEOUT, asked).await;
                             (id, http, response.unwrap_or_else(|late| Err(late.into())))
                         });

@@ -29,14 +29,15 @@ export interface Keys extends View<KeyState | undefined> {
     /**
      * Gives the user a key, enrolls this device under a name that others see, and returns the recovery key, which is stored nowhere.
      * Rejects with `conflict` if the user has a key. With `replaces` it does not: the other devices are then locked, the archive
-     * has only what this device adds, and other users are warned.
+     * has only what this device adds, and other users are warned. That rejects with `forbidden` unless this device has a permit:
+     * `accounts.request("POST", "/v1/me/key-permit", { password })`. So may a call that repeats an interrupted one.
      */
     setUp(deviceName: string, options?: {
         replaces?: boolean;
     }): Promise<string>;
     /**
      * Enrolls this device, and loads the archived history. Rejects with `wrong_key`. Repeat it to load what was archived later. With
-     * `replaces` it takes back a key that someone else has replaced, if that opens a part of the archive.
+     * `replaces` it takes back a key that someone else has replaced, if that opens a part of the archive. That needs a permit too.
      */
     recover(recoveryKey: string, deviceName: string, options?: {
         replaces?: boolean;

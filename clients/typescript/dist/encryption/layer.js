@@ -56,7 +56,7 @@ import {
   withEntry,
   writePlaintext,
   wrongKey
-} from "../chunks/4CAZJD37.js";
+} from "../chunks/OZBHWIFP.js";
 import {
   browserVault,
   storeVault

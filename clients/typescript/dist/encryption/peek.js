@@ -4,7 +4,7 @@ import {
   addEncryption,
   contentOf,
   loadSuite
-} from "../chunks/4CAZJD37.js";
+} from "../chunks/OZBHWIFP.js";
 import {
   browserVault
 } from "../chunks/7LEP5ETB.js";

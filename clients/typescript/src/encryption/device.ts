@@ -99,18 +99,21 @@ export class Device {
     if (listed !== userKey && !isNew && !replaces) throw wrongKey();
     replaces ||= isNew && listed === this.unseen;
     if (listed !== userKey && listed && !replaces) throw thrown(failure("conflict", "the user has a key: recover it, or pass `replaces`", "give up"));
+    const { own: before, unseen } = this;
     await this.#setUnseen(isNew ? userKey : undefined);
-    if (isNew) await this.history.archiveAgain();
-    const before = this.own;
     if (!before || this.certificate.userKey !== userKey) {
       const [archive] = await archiveKeyOf(suite, recoveryKey, user);
       this.own = { seed, credential, signaturePublicKey, archive, stocked: 0, batch: 0, isRestoring: !isNew, packages: [] };
     }
     await this.enroll(replaces).catch(async (error) => {
-      // No one has seen the new recovery key, so the next check must not enroll under it.
-      if (isNew) await this.vault.write(new Map([["d", (this.own = before)]]), true);
-      throw error;
+      const isRefused = error.code === "forbidden";
+      // No one has seen a new recovery key, so the next check must not enroll under it.
+      if (isNew || isRefused) await this.vault.write(new Map([["d", (this.own = before)]]), true);
+      if (!isRefused) throw error;
+      await this.#setUnseen(unseen);
+      throw thrown(failure("forbidden", "to replace the key, first POST /v1/me/key-permit from this device", "give up"));
     });
+    if (isNew) await this.history.archiveAgain();
     await this.#setUnseen(undefined);
   }
 

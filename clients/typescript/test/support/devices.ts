@@ -26,12 +26,13 @@ export class Scene {
     const client = connect({ ...options, encryption, store: backend && (await createStore(backend)) });
     this.#clients.push(client);
     const watch = (id: string) => (client.channel(id).events.subscribe(() => {}), client.channel(id));
-    return { client, keys: keysOf(client), id: await idOf(name), device, options, watch };
+    const permit = (ago = 0) => this.server.permit(name, device, ago);
+    return { client, keys: keysOf(client), id: await idOf(name), device, options, watch, permit };
   }
 
   /** A client that knows nothing of encryption, and so sends whatever it is given. */
-  bare(name: string): ClientView {
-    const token = this.server.token(name, ++this.#devices);
+  bare(name: string, device = ++this.#devices): ClientView {
+    const token = this.server.token(name, device);
     this.#clients.push(connect({ url: this.server.url, token: async () => token }));
     return this.#clients.at(-1) as ClientView;
   }

@@ -4,15 +4,17 @@ use std::collections::BTreeSet;
 use std::io::stdin;
 
 use throng_client::Client;
+use throng_client::api::Api;
 use throng_client::encryption::{Decrypted, Encryption, Error, FileVault, RecoveryKey, Standing, Unreadable};
-use throng_runtime::{errln, outln};
-use throng_wire::{Content, Event, EventChange, EventKind, Seq, UserId};
+use throng_runtime::{errln, outln, unix_millis};
+use throng_wire::{Code, Content, Event, EventChange, EventKind, Seq, Tenant, UserId};
 
 use super::conversation::{Conversation, sign_in};
 use super::{close, failed};
 use crate::cli::{ConnectArgs, KeysArgs};
-use crate::command::connect::block_on;
+use crate::command::connect::{Connection, block_on};
 use crate::command::device::{Use, vault_path};
+use crate::command::token;
 use crate::error::Failure;
 
 /// The name of this device for other members.
@@ -29,7 +31,10 @@ pub(crate) fn keys(args: &KeysArgs) -> Result<(), Failure> {
         stdin().read_line(&mut line).map_err(|e| failed("cannot read the input", &e))?;
     }
     block_on(async {
-        let (connection, _) = sign_in(&args.connect, Use::Send).await?;
+        let (connection, mut names) = sign_in(&args.connect, Use::Send).await?;
+        if args.replace {
+            permit(&args.connect, &connection, &names.subject(&args.connect.user).await?).await?;
+        }
         let encryption = start(&args.connect, &connection.client)?;
         let (mut device, failure) = (encryption.device().await, |error| not_enrolled(&args.connect, &error));
         match device.standing().await.map_err(failure)? {
@@ -50,6 +55,16 @@ pub(crate) fn keys(args: &KeysArgs) -> Result<(), Failure> {
         }
         close(&connection.client).await
     })
+}
+
+/// Lets the device replace the user's key. With `--token`, the user must have done that.
+async fn permit(args: &ConnectArgs, connection: &Connection, subject: &str) -> Result<(), Failure> {
+    let Some(device) = &connection.device else { return Ok(()) };
+    let (minter, now_s) = (token::minter(&args.data_dir.join("keys"))?, unix_millis() / 1_000);
+    let mut api = Api::new(&connection.options).map_err(|e| failed("--replace needs HTTP", &e))?;
+    api.set_token(minter.mint_in(Tenant(0), subject, device.id, now_s, 60, Some(now_s)));
+    let answer = api.post("/v1/me/key-permit", &serde_json::json!({})).await;
+    answer.map(drop).map_err(|e| failed("cannot replace the key", &e))
 }
 
 fn start(args: &ConnectArgs, client: &Client) -> Result<Encryption, Failure> {
@@ -84,6 +99,9 @@ fn not_enrolled(args: &ConnectArgs, error: &Error) -> Failure {
             "{error}; `throng keys --as {} --replace` makes a new one, and `--recover --replace` takes an earlier one back",
             args.user
         )),
+        Error::Refused(Code::FORBIDDEN) => Failure::Config(
+            "this device may not replace the user's key; use --replace, and with --token first POST /v1/me/key-permit".into(),
+        ),
         _ => failed("cannot enroll this device", error),
     }
 }

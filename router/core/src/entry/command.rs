@@ -150,6 +150,8 @@ commands! {
     45 Commit((Tenant, UserId, Commit)) commit;
     /// Appends a segment to the archive of a user.
     46 Archive((Tenant, UserId, Bytes)) archive;
+    /// Lets a device replace the key of its user.
+    47 PermitKey((Tenant, UserId, DeviceId)) permit_key;
 }
 
 layouts! {

@@ -147,6 +147,7 @@ impl<S: StateRead> Machines<S> {
             }
             Command::Call(call) => self.call(shard, ts, &call, effects),
             Command::Enroll(enroll) => self.enroll(shard, ts, enroll),
+            Command::PermitKey(device) => self.permit_key(shard, ts, device),
             Command::Claim(claim) => self.claim(shard, claim),
             Command::Commit(commit) => self.commit(shard, ts, &commit, effects),
             Command::Archive(segment) => self.archive(shard, segment),

@@ -182,6 +182,7 @@ impl<S: StateRead> Router<S> {
                 Command::Call(self.call_command(shard, ((tenant, user), device), call)),
             ),
             Op::Enroll(enroll) => (own, Command::Enroll((tenant, user, device, enroll))),
+            Op::PermitKey(_) => (own, Command::PermitKey((tenant, user, device))),
             Op::Claim(claim) => (own, Command::Claim((tenant, user, claim))),
             Op::Commit(commit) => (of_channel(commit.channel), Command::Commit((tenant, user, commit))),
             Op::Archive(archive) => (own, Command::Archive((tenant, user, archive.segment.data))),

@@ -4,7 +4,7 @@ use bytes::Bytes;
 use throng_wire::code::Code;
 use throng_wire::frame::{
     Archive, Ask, ChannelClass, Claim, Commit, CommitSummary, Create, Devices, Enroll, Expected, Join,
-    KeyPackage, KeyState, Keys, Leave, LogOut, ReadArchive, ReadCommit, Segment, SetListed,
+    KeyPackage, KeyState, Keys, Leave, LogOut, PermitKey, ReadArchive, ReadCommit, Segment, SetListed,
 };
 use throng_wire::ids::*;
 use throng_wire::limits::{
@@ -212,8 +212,25 @@ fn a_user_has_one_key_and_twenty_devices() {
     (1..=22).for_each(|device| scene.enroll(2, device, enrollment(2, 9, device, 1)).expect("enrolled"));
     assert_eq!(scene.devices(2), Vec::from_iter((3..).take(ENROLLED_DEVICES_MAX)));
     assert_eq!(scene.enroll(2, 30, enrollment(2, 8, 30, 1)), Err(Code::CONFLICT));
-    scene.enroll(2, 30, Enroll { replaces: true, ..enrollment(2, 8, 30, 1) }).expect("enrolled");
-    assert_eq!(scene.devices(2), [30]);
+}
+
+/// SPEC W-KEY-11.
+#[test]
+fn only_a_device_with_a_permit_replaces_the_user_key() {
+    let mut scene = Scene::new(World::new(1, 4));
+    let replace = |scene: &mut Scene, device, key| {
+        scene.enroll(2, device, Enroll { replaces: true, ..enrollment(2, key, device, key.into()) })
+    };
+    for key in [7, 8] {
+        replace(&mut scene, 5, key).expect("the first device may begin again");
+    }
+    assert_eq!(replace(&mut scene, 6, 9), Err(Code::FORBIDDEN));
+    scene.ask(2, PermitKey).expect("stored"); // for device 6
+    assert_eq!((replace(&mut scene, 5, 9), scene.devices(2)), (Err(Code::FORBIDDEN), vec![5]));
+    scene.world.pass_ms(540_000);
+    assert_eq!((replace(&mut scene, 6, 9), scene.devices(2)), (Ok(()), vec![6]));
+    scene.world.pass_ms(120_000);
+    assert_eq!(replace(&mut scene, 6, 10), Err(Code::FORBIDDEN));
 }
 
 /// SPEC W-KEY-12.

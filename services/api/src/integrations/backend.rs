@@ -26,6 +26,9 @@ pub(crate) struct NewToken {
     /// 16 hexadecimal digits, which each installation of your app draws once.
     #[schema(example = "00112233aabbccdd")]
     device: String,
+    /// When the user has last proved to you who they are, Unix seconds. `POST /v1/me/key-permit` needs a recent time.
+    #[schema(example = 1_790_000_000)]
+    auth_time: Option<u64>,
 }
 
 /// A token for sessions and for HTTP.
@@ -52,7 +55,7 @@ impl AccessToken {
 pub(crate) async fn issue_token(
     State(app): State<Arc<App>>,
     Backend(service): Backend,
-    Json(NewToken { subject, device }): Json<NewToken>,
+    Json(NewToken { subject, device, auth_time }): Json<NewToken>,
 ) -> Result<(Extension<UserId>, Json<AccessToken>), Problem> {
     let subject = subject.strip_prefix("sub:").unwrap_or(&subject);
     if !(1..=SUBJECT_BYTES_MAX).contains(&subject.len()) {
@@ -60,7 +63,7 @@ pub(crate) async fn issue_token(
     }
     let (_, user) = app.user_of_backend(service, app.host.user_of(subject)).await?;
     app.check_not_erased(Bearer { user, ..service }).await?;
-    let token = app.host.issue_in(service.tenant, subject, id(&device)?, ACCESS_TOKEN_TIME);
+    let token = app.host.issue_in(service.tenant, subject, id(&device)?, ACCESS_TOKEN_TIME, auth_time);
     Ok((Extension(user), AccessToken::json(token, user))) // the audit log names the user
 }
 

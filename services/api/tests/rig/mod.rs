@@ -53,7 +53,14 @@ impl Host for Process {
         token
     }
 
-    fn issue_in(&self, _: Tenant, subject: &str, device: DeviceId, valid: Duration) -> String {
+    fn issue_in(
+        &self,
+        _: Tenant,
+        subject: &str,
+        device: DeviceId,
+        valid: Duration,
+        _: Option<u64>,
+    ) -> String {
         self.issue(subject, device, valid)
     }
 

@@ -12,7 +12,7 @@ use throng_wire::peer::{Decision, InboxRow, Subject};
 use crate::codec::Reader;
 use crate::entry::{Field, layouts};
 use crate::fatal::Fatal;
-use crate::limits::{DEVICES_CHANGED_MS, ENROLL_AFTER_LOGOUT_MS};
+use crate::limits::{DEVICES_CHANGED_MS, ENROLL_AFTER_LOGOUT_MS, KEY_PERMIT_MS};
 use crate::machines::Machines;
 use crate::outcome::Outcome;
 use crate::state::keys::{Key, tag};
@@ -29,6 +29,8 @@ pub(super) struct Enrolled {
     changed: ServerTs,
     /// With their signature keys, in the order of their last ENROLL. At most [`ENROLLED_DEVICES_MAX`].
     devices: Vec<(DeviceId, [u8; 32])>,
+    /// The device that may replace the user key, and until when.
+    permit: Option<(DeviceId, ServerTs)>,
 }
 
 /// The row of a device.
@@ -42,7 +44,7 @@ pub(super) struct Stock {
 }
 
 layouts! {
-    Enrolled { user_key, changes, changed, devices }
+    Enrolled { user_key, changes, changed, devices, permit }
     Stock { batch, last_resort, packages, claimers }
 }
 
@@ -68,9 +70,15 @@ impl<S: StateRead> Machines<S> {
             return Ok(Outcome::TooSoon { wait_ms: 1_000 });
         }
         let mut enrolled = self.enrolled(who)?;
-        if !enrolled.user_key.is_empty() && enrolled.user_key != owner.user_key[..] {
+        if enrolled.user_key.is_empty() {
+            // If the answer is lost, no one has seen the recovery key, and the device begins again.
+            enrolled.permit = Some(permit(device, ts));
+        } else if enrolled.user_key != owner.user_key[..] {
             if !replaces {
                 return Ok(Outcome::Refused(Code::CONFLICT));
+            }
+            if enrolled.permit.is_none_or(|(holder, until)| holder != device || until <= ts) {
+                return Ok(Outcome::Refused(Code::FORBIDDEN));
             }
             self.drop_devices(who, &mut enrolled, |_| true);
         }
@@ -92,6 +100,22 @@ impl<S: StateRead> Machines<S> {
         if !is_known {
             self.report_devices(shard, ts, who, &mut enrolled)?;
         }
+        self.put_row(&self.user_key(who, tag::ENROLLED), &enrolled);
+        Ok(Outcome::Stored)
+    }
+
+    /// Applies PERMIT_KEY. It ends the permit of any other device.
+    pub(in crate::machines) fn permit_key(
+        &mut self,
+        shard: ShardId,
+        ts: ServerTs,
+        (tenant, user, device): (Tenant, UserId, DeviceId),
+    ) -> Result<Outcome, Fatal> {
+        let who = (tenant, user);
+        if let Err(code) = self.check_writer(shard, who)? {
+            return Ok(Outcome::Refused(code));
+        }
+        let enrolled = Enrolled { permit: Some(permit(device, ts)), ..self.enrolled(who)? };
         self.put_row(&self.user_key(who, tag::ENROLLED), &enrolled);
         Ok(Outcome::Stored)
     }
@@ -235,6 +259,10 @@ impl<S: StateRead> Machines<S> {
     fn stock_key(&self, who: Who, device: DeviceId) -> Key {
         self.user_key(who, tag::STOCK).with(&device.0.to_be_bytes())
     }
+}
+
+fn permit(device: DeviceId, from: ServerTs) -> (DeviceId, ServerTs) {
+    (device, ServerTs(from.0 + KEY_PERMIT_MS))
 }
 
 /// The number of the change keeps the confirmation of an earlier report from clearing this one.

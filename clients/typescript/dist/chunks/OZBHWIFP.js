@@ -6588,17 +6588,20 @@ var Device = class {
     if (listed !== userKey && !isNew && !replaces2) throw wrongKey();
     replaces2 ||= isNew && listed === this.unseen;
     if (listed !== userKey && listed && !replaces2) throw thrown(failure("conflict", "the user has a key: recover it, or pass `replaces`", "give up"));
+    const { own: before, unseen } = this;
     await this.#setUnseen(isNew ? userKey : void 0);
-    if (isNew) await this.history.archiveAgain();
-    const before = this.own;
     if (!before || this.certificate.userKey !== userKey) {
       const [archive2] = await archiveKeyOf(suite, recoveryKey, user);
       this.own = { seed, credential, signaturePublicKey, archive: archive2, stocked: 0, batch: 0, isRestoring: !isNew, packages: [] };
     }
     await this.enroll(replaces2).catch(async (error) => {
-      if (isNew) await this.vault.write(/* @__PURE__ */ new Map([["d", this.own = before]]), true);
-      throw error;
+      const isRefused = error.code === "forbidden";
+      if (isNew || isRefused) await this.vault.write(/* @__PURE__ */ new Map([["d", this.own = before]]), true);
+      if (!isRefused) throw error;
+      await this.#setUnseen(unseen);
+      throw thrown(failure("forbidden", "to replace the key, first POST /v1/me/key-permit from this device", "give up"));
     });
+    if (isNew) await this.history.archiveAgain();
     await this.#setUnseen(void 0);
   }
   async #setUnseen(userKey) {
