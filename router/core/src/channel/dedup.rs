@@ -122,6 +122,7 @@ impl Record {
             self.forget_lowest();
         }
         self.used = sent.seq;
+        self.window.reserve_exact(REMEMBERED_PER_DEVICE - self.window.len());
         self.window.push(sent);
         self.floor = self.floor.max(oldest.0.checked_sub(1).map(ClientMsgId));
         assert!(self.window.len() <= REMEMBERED_PER_DEVICE);
@@ -181,7 +182,7 @@ impl Record {
         if count > REMEMBERED_PER_DEVICE {
             return Err(Corrupt("device.count"));
         }
-        let mut window: Vec<Sent> = Vec::with_capacity(count);
+        let mut window: Vec<Sent> = Vec::with_capacity(REMEMBERED_PER_DEVICE);
         for _ in 0..count {
             let sent = Sent {
                 id: ClientMsgId(reader.var("device.id")?),
@@ -198,7 +199,7 @@ impl Record {
         Ok(Self { floor, complete_from, used, window })
     }
 
-    /// Approximate memory used by one record.
+    /// Approximate memory used by one record. The window is allocated as a whole, or a full cache would go on growing.
     pub(crate) const BYTES: usize = 96 + REMEMBERED_PER_DEVICE * size_of::<Sent>();
 }
 
@@ -299,6 +300,11 @@ mod tests {
         record.give_up(id(7), Seq(3));
         assert_eq!(record.send(7, open_since(7)), Lookup::Forgotten);
         assert_eq!(record.send(8, open_since(7)), Lookup::New);
+    }
+
+    #[test]
+    fn a_record_takes_its_memory_with_the_first_send() {
+        assert_eq!([1, 5, 40].map(|last| stored(1..=last).window.capacity()), [REMEMBERED_PER_DEVICE; 3]);
     }
 
     #[test]

@@ -309,8 +309,8 @@ impl Channel {
 }
 
 /// Recent events of a channel in one allocation. All busy channels of a node grow at the same time, so growing must not
-/// move their events.
-const EVENTS_PER_CHUNK: usize = 16;
+/// move their events. Four is the least that a `VecDeque` allocates, so all chunks have one size, and can take each other's place.
+const EVENTS_PER_CHUNK: usize = 4;
 
 /// Approximate memory used by an event.
 pub(crate) fn event_bytes(stored: &StoredEvent) -> usize {

@@ -159,7 +159,7 @@ fn the_room_that_evicted_events_leave_behind_counts_as_memory() {
     let used = |event_bytes| {
         let mut replica = Replica::with_memory(MemoryLimits { event_bytes, ..MemoryLimits::default() });
         replica.one(group(1, &[1]));
-        (1..=15).for_each(|id| _ = replica.one(send(channel(1), user(1), id, "x")));
+        (1..=3).for_each(|id| _ = replica.one(send(channel(1), user(1), id, "x")));
         replica.flush();
         replica.history(channel(1), user(1));
         let memory = replica.machines.memory();
