@@ -9,11 +9,11 @@ import {
   connect,
   noticeOf,
   presenceOf
-} from "./chunks/RGKJD2Z2.js";
+} from "./chunks/F6PMAYGM.js";
 import {
   checkStore,
   tally
-} from "./chunks/GFP6N4HL.js";
+} from "./chunks/6UT67IOO.js";
 import {
   SignedOut
 } from "./chunks/LSY6HNDM.js";

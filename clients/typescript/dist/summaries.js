@@ -3,7 +3,7 @@ import {
 } from "./chunks/P54CBVOB.js";
 import {
   eventOf
-} from "./chunks/FMWK2BHH.js";
+} from "./chunks/RGJ55JMZ.js";
 import {
   addSummaries
 } from "./chunks/OUJRLGCH.js";

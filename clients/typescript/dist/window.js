@@ -1,7 +1,7 @@
 import {
   timelineWindow,
   withChanges
-} from "./chunks/RZEMNKN2.js";
+} from "./chunks/ZN53EWIG.js";
 export {
   timelineWindow,
   withChanges

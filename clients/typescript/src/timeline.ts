@@ -51,7 +51,7 @@ function publicKind(kind: Kind, user: string | undefined): ChannelEvent["kind"] 
 
 function read({ channel = "", seq, kind, sender, ts, origin, attributes, body }: Wired): Event {
   // Ciphertext must not pass for text. The option `encryption` decrypts from the frames, and fills in these events.
-  const isSealed = isEncrypted(channel) && (kind === Kind.Message || kind === Kind.Edit);
+  const isSealed = isEncrypted(channel) && [Kind.Message, Kind.Edit, Kind.Reaction].includes(kind);
   if (isSealed) body = EMPTY;
   const isMembership = (kind === Kind.Joined || kind === Kind.Left) && body.length >= MEMBERSHIP_BYTES;
   const user = isMembership ? toHex(body.subarray(0, USER_BYTES)) : undefined;

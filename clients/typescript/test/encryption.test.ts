@@ -67,7 +67,8 @@ scenario("messages wait for a first device, and then changes, threads, files and
   await Promise.all([chat.edit(seq, "eight?"), chat.pin(seq)]);
   await there.send("live");
   await until(() => messagesIn(sealed).length === 3);
-  for (const event of [...messagesIn(sealed), ...(await sealed.pins()), (await sealed.history({ after: seq - 1 }))[0]!]) {
+  const reaction = (await sealed.history({ after: seq })).find(({ kind, attributes }) => kind === "change" && attributes.size)!;
+  for (const event of [reaction, ...messagesIn(sealed), ...(await sealed.pins()), (await sealed.history({ after: seq - 1 }))[0]!]) {
     assert.deepEqual([event.text, event.body.length, event.unreadable], ["", 0, "unsupported"]);
   }
   await plain.close();
@@ -94,7 +95,7 @@ scenario("a new device has the archive, and a changed key holds sends until it i
   const before = await alice.keys.safety(old.id);
   assert.deepEqual(before, { code: (await fresh.keys.safety(alice.id)).code, isVerified: false, devices: ["bob's first", "laptop"] });
 
-  assert.equal(await fresh.permit(660), 403);
+  assert.deepEqual([await fresh.permit(660), await fresh.permit(-120)], [403, 403]);
   await assert.rejects(fresh.keys.setUp("laptop", { replaces: true }), { code: "forbidden", message: /key-permit/ });
   await fresh.keys.load();
   assert.deepEqual([fresh.keys.snapshot!.standing, await fresh.permit()], ["ready", 204]);
@@ -190,7 +191,7 @@ scenario("a stream and a window that began without keys show the texts when the 
   assert.deepEqual(streamed, sent);
 }));
 
-scenario("`follow` waits for what is archived after the enrollment, and goes on if that does not come", skip, () => Scene.play(async (scene) => {
+scenario("`follow` waits for what is archived after the enrollment and a restart, and goes on if that does not come", skip, () => Scene.play(async (scene) => {
   const [alice, bob] = [await scene.setUp("alice"), await scene.setUp("bob")];
   const [shared, alone] = [await alice.keys.create([]), await bob.keys.create([])];
   await Promise.all([shared.send("late"), alone.send("never")]);
@@ -198,14 +199,20 @@ scenario("`follow` waits for what is archived after the enrollment, and goes on 
   const { setTimeout } = globalThis;
   const hurry = mock.method(globalThis, "setTimeout", (action: () => void, ms: number, ...args: []) =>
     setTimeout(action, ms === RETRY_MS ? 400 : ms, ...args));
-  const firstOf = async (name: string, key: string, id: string) => {
-    const { client, keys } = await scene.connect(name);
-    await keys.recover(key, "phone");
+  const rows = { alice: new Map<string, string>(), bob: new Map<string, string>() };
+  const hasSecrets = (name: "alice" | "bob") => [...rows[name].values()].some((value) => value.includes("newest"));
+  const firstOf = async (name: "alice" | "bob", key: string, id: string) => {
+    const first = await scene.connect(name, diskOf(rows[name]));
+    await first.keys.recover(key, "phone");
+    await first.client.close();
+    assert.ok(hasSecrets(name));
+    const { client } = await scene.connect(name, diskOf(rows[name]), first.device);
     void until(() => textsIn(client.channel(id))[0] === "loading").then(() => (name === "alice" ? alice.keys.archive() : undefined));
     for await (const { kind, text, unreadable } of follow(client, id, { after: 0 })) if (kind === "message") return unreadable ?? text;
   };
   const firsts = Promise.all([firstOf("alice", alice.key, shared.id), firstOf("bob", bob.key, alone.id)]);
   assert.deepEqual(await firsts.finally(() => hurry.mock.restore()), ["late", "earlier"]);
+  await until(() => !hasSecrets("bob"));
 }));
 
 scenario("devices drop what retention has passed, and what the archive has of deleted groups", skip, () => Scene.play(async (scene) => {

@@ -1,6 +1,7 @@
 //! The devices on which a user is logged in.
 
 use std::sync::Arc;
+use std::time::Duration;
 
 use axum::extract::State;
 use axum::http::{HeaderMap, StatusCode};
@@ -16,7 +17,7 @@ use crate::caller::Caller;
 use crate::counters::Change;
 use crate::extract::{Client, Json, Path, access_token, auth_time_of, id};
 use crate::host::Bearer;
-use crate::limits::FRESH_LOGIN;
+use crate::limits::{AUTH_TIME_LEAD, FRESH_LOGIN};
 use crate::problem::Problem;
 
 /// A device on which you are logged in.
@@ -110,9 +111,11 @@ pub(crate) async fn permit_key(
     Json(Confirmation { password }): Json<Confirmation>,
 ) -> Result<StatusCode, Problem> {
     let auth_time = access_token(&headers).filter(|_| !bearer.is_service).and_then(auth_time_of);
-    if auth_time.is_none_or(|time| u128::from(time.abs_diff(unix_millis())) > FRESH_LOGIN.as_millis()) {
+    let now = Duration::from_millis(unix_millis());
+    if !auth_time.is_some_and(|time| (now - FRESH_LOGIN..now + AUTH_TIME_LEAD).contains(&time)) {
         if app.has_login(bearer).await? != Some(true) {
-            let sentence = "This needs a token whose claim auth_time is from the last ten minutes.";
+            let sentence =
+                "This needs a token whose claim auth_time, in Unix seconds, is from the last ten minutes.";
             return Err(Problem::new(Code::FORBIDDEN, sentence));
         }
         check_password(&app, client, bearer, &password).await?;

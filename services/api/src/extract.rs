@@ -3,6 +3,7 @@
 use std::net::IpAddr;
 use std::str::FromStr;
 use std::sync::Arc;
+use std::time::Duration;
 
 use axum::body::{Body, Bytes};
 use axum::extract::rejection::{JsonRejection, PathRejection, QueryRejection};
@@ -157,9 +158,9 @@ pub(crate) fn expiry_of(token: &str) -> Option<u32> {
     part_of::<Claims>(token, 1).map(|claims| claims.exp as u32)
 }
 
-/// Reads `auth_time` from a token that has been verified, Unix milliseconds.
-pub(crate) fn auth_time_of(token: &str) -> Option<u64> {
-    part_of::<serde_json::Value>(token, 1)?["auth_time"].as_f64().map(|seconds| (seconds * 1e3) as u64)
+/// Reads `auth_time` from a token that has been verified.
+pub(crate) fn auth_time_of(token: &str) -> Option<Duration> {
+    Duration::try_from_secs_f64(part_of::<serde_json::Value>(token, 1)?["auth_time"].as_f64()?).ok()
 }
 
 /// Reads `kid` from a service token that has been verified.

@@ -552,6 +552,9 @@ pub const FLOW_LIFE: Duration = Duration::from_mins(10);
 /// How long a login through the provider, or the `auth_time` of a token, takes the place of a password.
 pub const FRESH_LOGIN: Duration = Duration::from_mins(10);
 
+/// How far `auth_time` may be in the future: the tolerance for the other times of a token.
+pub const AUTH_TIME_LEAD: Duration = Duration::from_secs(30);
+
 /// How long such a login lasts by default. Someone whom the provider has dismissed stays in for this time.
 pub const PROVIDER_LOGIN_LIFE: Duration = Duration::from_hours(7 * 24);
 

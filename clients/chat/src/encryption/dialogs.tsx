@@ -125,8 +125,8 @@ function Recover() {
   };
   return (
     <Dialog title="Enter your recovery key" onClose={close}>
-      <Form verb={replaces ? "Take my key back" : "Unlock this device"} act={recover}>
-        {replaces && <p>First change your password, which logs out all other devices. Then enter the key that you had.</p>}
+      <Form key={`${replaces}`} verb={replaces ? "Take my key back" : "Unlock this device"} act={recover}>
+        {replaces && <p>First change your password in the settings, which logs out all other devices. Then enter the key that you had.</p>}
         <Field label="Recovery key" name="key" hint="Eight groups of four characters. Loading a long history can take a minute." />
         {replaces && <OwnPassword />}
       </Form>

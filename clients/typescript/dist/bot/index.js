@@ -1,6 +1,6 @@
 import {
   ChannelView
-} from "../chunks/RGKJD2Z2.js";
+} from "../chunks/F6PMAYGM.js";
 import {
   isOpen
 } from "../chunks/NDHIFZ75.js";

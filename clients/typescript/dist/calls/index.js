@@ -6,7 +6,7 @@ import {
 } from "../chunks/GU7IJTYS.js";
 import {
   Source
-} from "../chunks/RGKJD2Z2.js";
+} from "../chunks/F6PMAYGM.js";
 import {
   CALL_ATTRIBUTE
 } from "../chunks/NYGN4DTP.js";

@@ -1,6 +1,6 @@
 import {
   Engine
-} from "../chunks/GFP6N4HL.js";
+} from "../chunks/6UT67IOO.js";
 import {
   isEncrypted
 } from "../chunks/NYGN4DTP.js";

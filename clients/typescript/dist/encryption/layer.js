@@ -33,6 +33,7 @@ import {
   addEncryption,
   addedIn,
   archive,
+  beginningOf,
   certificateOf,
   contentOf,
   distinct,
@@ -54,9 +55,8 @@ import {
   restore,
   safetyCode,
   withEntry,
-  writePlaintext,
-  wrongKey
-} from "../chunks/OZBHWIFP.js";
+  writePlaintext
+} from "../chunks/YTONJRH3.js";
 import {
   browserVault,
   storeVault
@@ -67,7 +67,7 @@ import {
 } from "../chunks/NDHIFZ75.js";
 import {
   eventOf
-} from "../chunks/FMWK2BHH.js";
+} from "../chunks/RGJ55JMZ.js";
 import {
   isThreadOnly,
   numberIn
@@ -648,8 +648,9 @@ var Layer = class {
     });
     const vault = engine.store?.share ? await browserVault(user) : storeVault(engine);
     const device = new Device(user, suite, vault, this.#ask, () => engine.epoch);
-    await device.load();
+    const [, [restored]] = await Promise.all([device.load(), vault.get("l")]);
     this.#device = device;
+    if (restored) void this.#readOn(restore(device, restored), restored);
     if (device.own && !device.own.isRestoring && !device.unseen) this.#stand("ready");
     return device;
   }
@@ -811,7 +812,7 @@ var Layer = class {
     if (rows.length && !this.engine.isClosed) this.emit("rows", rows);
   }
   #reveal({ chat }, events, isLive) {
-    const restored = this.#restored ? this.#restored.get(chat.id) ?? 0 : Infinity;
+    const restored = this.#restored ? this.#restored.newest.get(chat.id) ?? 0 : Infinity;
     const otherwise = ({ seq }) => !this.isReady ? "locked" : seq > restored ? "loading" : "earlier";
     return Promise.all(events.map((event) => reveal(chat, event, otherwise(event), isLive)));
   }
@@ -846,24 +847,31 @@ var Layer = class {
   }
   recover(recoveryKey, name, replaces) {
     return this.#alone(async (device) => {
-      const reads = restore(device, recoveryKey);
-      if (replaces && !(await reads.next()).value.size) throw wrongKey();
+      const reads = restore(device, await beginningOf(device.suite, recoveryKey, device.user));
+      if (replaces && !(await reads.next()).value.newest.size) {
+        throw thrown(failure("wrong_key", "this key opens nothing in the archive, so nothing shows that it was the user's", "give up"));
+      }
       await device.begin(recoveryKey, name, false, replaces);
-      const restored = new Map((await reads.next()).value);
+      const { value: restored } = await reads.next();
       device.own.isRestoring = false;
-      await device.vault.write(/* @__PURE__ */ new Map([["d", device.own], ["x", void 0]]));
-      this.#restored = restored;
-      this.#restart();
+      await device.vault.write(/* @__PURE__ */ new Map([["d", device.own], ["x", void 0], ["l", restored]]));
       void this.#readOn(reads, restored);
+      this.#restart();
       this.#expire();
     });
   }
-  /** The other devices archive their newest messages when they learn of this one. */
+  /** The other devices archive their newest messages when they learn of this one. Until this ends, the vault has the secrets for it. */
   async #readOn(reads, restored) {
-    for (let left = LATE_READS; this.#restored === restored && !this.engine.ending; ) {
+    this.#restored = restored;
+    for (let left = LATE_READS; this.#restored; ) {
       await sleep(RETRY_MS);
       const hasFailed = await reads.next().then(() => false, () => true);
-      if ((hasFailed || !--left) && this.#restored === restored) this.#restored = void 0;
+      if (this.#restored !== restored || this.engine.ending) return;
+      if (hasFailed || !--left) {
+        this.#restored = void 0;
+        await this.#device.vault.write(/* @__PURE__ */ new Map([["l", void 0]])).catch(() => {
+        });
+      }
       for (const [id, view] of this.#views) {
         delete view.drawn;
         this.#draw(id);

@@ -4,7 +4,7 @@ import {
   addEncryption,
   contentOf,
   loadSuite
-} from "../chunks/OZBHWIFP.js";
+} from "../chunks/YTONJRH3.js";
 import {
   browserVault
 } from "../chunks/7LEP5ETB.js";

@@ -3,7 +3,7 @@ import {
 } from "../chunks/6V4CQZIM.js";
 import {
   withChanges
-} from "../chunks/RZEMNKN2.js";
+} from "../chunks/ZN53EWIG.js";
 import {
   checkId,
   checkNumber

@@ -5,7 +5,7 @@ import {
 import {
   ChannelView,
   Source
-} from "../chunks/RGKJD2Z2.js";
+} from "../chunks/F6PMAYGM.js";
 import {
   sendFiles
 } from "../chunks/7U2L6JHM.js";

@@ -19,13 +19,23 @@ export interface ArchiveKey {
   readonly info: Uint8Array;
 }
 
-/** The last event of each channel that the archive has. */
-export type Newest = ReadonlyMap<string, number>;
+/** A place in the archive, and the secrets with which to read on. */
+export interface Reading {
+  readonly seed: Uint8Array;
+  readonly info: Uint8Array;
+  readonly from: number;
+  /** The last event of each channel before it. */
+  readonly newest: ReadonlyMap<string, number>;
+}
 
-export async function archiveKeyOf(suite: Suite, recoveryKey: string, user: string) {
-  const { publicKey, privateKey } = await suite.hpke.deriveKeyPair(await derive(suite, recoveryKey, user, "throng archive key"));
-  const info = await derive(suite, recoveryKey, user, "throng archive info");
-  return [{ publicKey: await suite.hpke.exportPublicKey(publicKey), info }, privateKey] as const;
+export async function beginningOf(suite: Suite, recoveryKey: string, user: string): Promise<Reading> {
+  const secret = (label: string) => derive(suite, recoveryKey, user, label);
+  return { seed: await secret("throng archive key"), info: await secret("throng archive info"), from: 0, newest: new Map() };
+}
+
+export async function archiveKeyOf(suite: Suite, recoveryKey: string, user: string): Promise<ArchiveKey> {
+  const { seed, info } = await beginningOf(suite, recoveryKey, user);
+  return { publicKey: await suite.hpke.exportPublicKey((await suite.hpke.deriveKeyPair(seed)).publicKey), info };
 }
 
 function writeEntry(channel: string, entry: Entry): Uint8Array {
@@ -71,12 +81,13 @@ export async function archive(device: Device): Promise<void> {
   }
 }
 
-/** Reads the archive. At its end it pauses, and yields the newest event of each channel. It skips batches that do not open. */
-export async function* restore({ user, suite, vault, history, ask }: Device, recoveryKey: string): AsyncGenerator<Newest, never> {
-  const [{ info }, secret] = await archiveKeyOf(suite, recoveryKey, user);
+/** Reads the archive. At its end it pauses, and yields that place. Incomplete batches, and those for another key, are skipped. */
+export async function* restore({ suite, vault, history, ask }: Device, reading: Reading): AsyncGenerator<Reading, never> {
+  const { seed, info } = reading;
+  const { privateKey: secret } = await suite.hpke.deriveKeyPair(seed);
   const open = new Map<string, Uint8Array[]>();
-  const newest = new Map<string, number>();
-  for (let from = 0; ; ) {
+  const newest = new Map(reading.newest);
+  for (let { from } = reading; ; ) {
     const { next, segments } = await ask("READ_ARCHIVE", { from });
     for (const segment of segments.filter(({ length }) => length > ENC + 2)) {
       const enc = segment.slice(0, ENC);
@@ -94,7 +105,7 @@ export async function* restore({ user, suite, vault, history, ask }: Device, rec
       await vault.write(changes);
     }
     if (segments.length && next > from) from = next;
-    else yield newest;
+    else yield { seed, info, from, newest: new Map(newest) };
   }
 }
 

@@ -102,7 +102,7 @@ export class Device {
     const { own: before, unseen } = this;
     await this.#setUnseen(isNew ? userKey : undefined);
     if (!before || this.certificate.userKey !== userKey) {
-      const [archive] = await archiveKeyOf(suite, recoveryKey, user);
+      const archive = await archiveKeyOf(suite, recoveryKey, user);
       this.own = { seed, credential, signaturePublicKey, archive, stocked: 0, batch: 0, isRestoring: !isNew, packages: [] };
     }
     await this.enroll(replaces).catch(async (error) => {

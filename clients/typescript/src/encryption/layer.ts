@@ -16,14 +16,14 @@ import { addEncryption } from "../wire/encryption.js";
 import type { Attributes, Frame } from "../wire/frames.js";
 import { Kind, isEncrypted } from "../wire/values.js";
 import type { KeyState, Safety } from "./api.js";
-import { archive, restore, type Newest } from "./archive.js";
+import { archive, beginningOf, restore, type Reading } from "./archive.js";
 import type { Outbox } from "./chat.js";
 import { sleep } from "./commit.js";
 import { Device, isDirect, type Ask } from "./device.js";
 import { expire } from "./expiry.js";
 import { leavesOf, read } from "./group.js";
 import { addedIn, emojiOf } from "./history.js";
-import { certificateOf, isCertified, safetyCode, wrongKey } from "./identity.js";
+import { certificateOf, isCertified, safetyCode } from "./identity.js";
 import { ARCHIVE_MS, GROUPS_CACHED, LATE_READS, RETRY_MS, ROWS_MS, SETTLE_MS, UNDRAWN_MS, UPKEEP_MS, WAIT_MS } from "./limits.js";
 import { pendingOf, reveal } from "./reveal.js";
 import { Room, type Owner } from "./room.js";
@@ -71,7 +71,7 @@ export class Layer implements Owner {
   readonly #rows = new Set<View>();
   readonly #expiring = new Rounds();
   /** What the archive had at the enrollment, for as long as this device looks for more. */
-  #restored: Newest | undefined;
+  #restored: Reading | undefined;
   #announced = "";
   #upkeepAt = Infinity;
   #timer: ReturnType<typeof setTimeout> | undefined;
@@ -120,8 +120,9 @@ export class Layer implements Owner {
     });
     const vault = engine.store?.share ? await browserVault(user) : storeVault(engine);
     const device = new Device(user, suite, vault, this.#ask, () => engine.epoch);
-    await device.load();
+    const [, [restored]] = await Promise.all([device.load(), vault.get<[Reading]>("l")]);
     this.#device = device;
+    if (restored) void this.#readOn(restore(device, restored), restored);
     if (device.own && !device.own.isRestoring && !device.unseen) this.#stand("ready"); // until the server says otherwise
     return device;
   }
@@ -301,7 +302,7 @@ export class Layer implements Owner {
   }
 
   #reveal({ chat }: Room, events: readonly Event[], isLive: boolean): Promise<Event[]> {
-    const restored = this.#restored ? (this.#restored.get(chat.id) ?? 0) : Infinity;
+    const restored = this.#restored ? (this.#restored.newest.get(chat.id) ?? 0) : Infinity;
     const otherwise = ({ seq }: Event): Unreadable => (!this.isReady ? "locked" : seq > restored ? "loading" : "earlier");
     return Promise.all(events.map((event) => reveal(chat, event, otherwise(event), isLive)));
   }
@@ -341,25 +342,31 @@ export class Layer implements Owner {
 
   recover(recoveryKey: string, name: string, replaces: boolean): Promise<void> {
     return this.#alone(async (device) => {
-      const reads = restore(device, recoveryKey);
-      if (replaces && !(await reads.next()).value.size) throw wrongKey(); // only the archive shows that it was the user's
+      const reads = restore(device, await beginningOf(device.suite, recoveryKey, device.user));
+      if (replaces && !(await reads.next()).value.newest.size) {
+        throw thrown(failure("wrong_key", "this key opens nothing in the archive, so nothing shows that it was the user's", "give up"));
+      }
       await device.begin(recoveryKey, name, false, replaces);
-      const restored = new Map((await reads.next()).value);
+      const { value: restored } = await reads.next();
       device.own!.isRestoring = false;
-      await device.vault.write(new Map([["d", device.own], ["x", undefined]]));
-      this.#restored = restored;
-      this.#restart();
+      await device.vault.write(new Map<string, unknown>([["d", device.own], ["x", undefined], ["l", restored]]));
       void this.#readOn(reads, restored);
+      this.#restart();
       this.#expire();
     });
   }
 
-  /** The other devices archive their newest messages when they learn of this one. */
-  async #readOn(reads: AsyncGenerator<Newest>, restored: Newest): Promise<void> {
-    for (let left = LATE_READS; this.#restored === restored && !this.engine.ending; ) {
+  /** The other devices archive their newest messages when they learn of this one. Until this ends, the vault has the secrets for it. */
+  async #readOn(reads: AsyncGenerator<Reading>, restored: Reading): Promise<void> {
+    this.#restored = restored;
+    for (let left = LATE_READS; this.#restored; ) {
       await sleep(RETRY_MS);
       const hasFailed = await reads.next().then(() => false, () => true); // the user can recover again
-      if ((hasFailed || !--left) && this.#restored === restored) this.#restored = undefined;
+      if (this.#restored !== restored || this.engine.ending) return;
+      if (hasFailed || !--left) {
+        this.#restored = undefined;
+        await this.#device!.vault.write(new Map([["l", undefined]])).catch(() => {}); // again after the next start
+      }
       for (const [id, view] of this.#views) {
         delete view.drawn; // `follow` and windows may wait for events before the snapshot
         this.#draw(id);

@@ -100,7 +100,7 @@ fn not_enrolled(args: &ConnectArgs, error: &Error) -> Failure {
             args.user
         )),
         Error::Refused(Code::FORBIDDEN) => Failure::Config(
-            "this device may not replace the user's key; use --replace, and with --token first POST /v1/me/key-permit".into(),
+            "this device may not replace the user's key; that takes --replace or, with --token, a permit from POST /v1/me/key-permit".into(),
         ),
         _ => failed("cannot enroll this device", error),
     }

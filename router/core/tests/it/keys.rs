@@ -231,6 +231,10 @@ fn only_a_device_with_a_permit_replaces_the_user_key() {
     assert_eq!((replace(&mut scene, 6, 9), scene.devices(2)), (Ok(()), vec![6]));
     scene.world.pass_ms(120_000);
     assert_eq!(replace(&mut scene, 6, 10), Err(Code::FORBIDDEN));
+
+    scene.ask(2, PermitKey).expect("stored");
+    scene.ask(2, LogOut { revocation: of_devices(&[6]), tokens_s: 1 }).expect("stored");
+    assert_eq!(replace(&mut scene, 6, 10), Err(Code::FORBIDDEN));
 }
 
 /// SPEC W-KEY-12.

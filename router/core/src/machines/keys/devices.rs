@@ -133,7 +133,7 @@ impl<S: StateRead> Machines<S> {
         Ok(if self.users.get(key).expect("it was found").is_erased { Err(Code::FORBIDDEN) } else { Ok(()) })
     }
 
-    /// Removes devices that were logged out; all without a list.
+    /// Removes devices that were logged out, and their permit; all without a list.
     pub(in crate::machines) fn unenroll(
         &mut self,
         shard: ShardId,
@@ -142,8 +142,13 @@ impl<S: StateRead> Machines<S> {
         devices: Option<&[DeviceId]>,
     ) -> Result<(), Fatal> {
         let mut enrolled = self.enrolled(who)?;
-        if self.drop_devices(who, &mut enrolled, |device| devices.is_none_or(|all| all.contains(&device))) {
+        let has_ended = |device| devices.is_none_or(|all| all.contains(&device));
+        let had_permit = enrolled.permit.take_if(|(holder, _)| has_ended(*holder)).is_some();
+        let was_enrolled = self.drop_devices(who, &mut enrolled, has_ended);
+        if was_enrolled {
             self.report_devices(shard, ts, who, &mut enrolled)?;
+        }
+        if was_enrolled || had_permit {
             self.put_row(&self.user_key(who, tag::ENROLLED), &enrolled);
         }
         Ok(())

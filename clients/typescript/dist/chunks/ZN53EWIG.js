@@ -4,7 +4,7 @@ import {
 import {
   Timeline,
   messagesIn
-} from "./FMWK2BHH.js";
+} from "./RGJ55JMZ.js";
 import {
   checkNumber
 } from "./46XYUH5D.js";

@@ -36,7 +36,7 @@ function publicKind(kind, user) {
   return kind === 0 /* Message */ ? "message" : "other";
 }
 function read({ channel = "", seq, kind, sender, ts, origin, attributes, body }) {
-  const isSealed = isEncrypted(channel) && (kind === 0 /* Message */ || kind === 3 /* Edit */);
+  const isSealed = isEncrypted(channel) && [0 /* Message */, 3 /* Edit */, 5 /* Reaction */].includes(kind);
   if (isSealed) body = EMPTY;
   const isMembership = (kind === 1 /* Joined */ || kind === 2 /* Left */) && body.length >= MEMBERSHIP_BYTES;
   const user = isMembership ? toHex(body.subarray(0, USER_BYTES)) : void 0;

@@ -17,7 +17,7 @@ import {
   eventOf,
   eventsOf,
   messagesIn
-} from "./FMWK2BHH.js";
+} from "./RGJ55JMZ.js";
 import {
   apply,
   numberIn,

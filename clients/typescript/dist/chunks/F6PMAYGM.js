@@ -8,7 +8,7 @@ import {
   newChannel,
   snapshotOf,
   withStates
-} from "./GFP6N4HL.js";
+} from "./6UT67IOO.js";
 import {
   isOn,
   numberIn,

@@ -2563,10 +2563,13 @@ async function safetyCode({ hash }, ...users) {
 // src/encryption/archive.ts
 var ENC = 32;
 var PART = PIECE_BYTES - ENC - 2;
+async function beginningOf(suite, recoveryKey, user) {
+  const secret = (label) => derive(suite, recoveryKey, user, label);
+  return { seed: await secret("throng archive key"), info: await secret("throng archive info"), from: 0, newest: /* @__PURE__ */ new Map() };
+}
 async function archiveKeyOf(suite, recoveryKey, user) {
-  const { publicKey, privateKey } = await suite.hpke.deriveKeyPair(await derive(suite, recoveryKey, user, "throng archive key"));
-  const info = await derive(suite, recoveryKey, user, "throng archive info");
-  return [{ publicKey: await suite.hpke.exportPublicKey(publicKey), info }, privateKey];
+  const { seed, info } = await beginningOf(suite, recoveryKey, user);
+  return { publicKey: await suite.hpke.exportPublicKey((await suite.hpke.deriveKeyPair(seed)).publicKey), info };
 }
 function writeEntry(channel, entry) {
   const head = new Writer();
@@ -2606,11 +2609,12 @@ async function archive(device2) {
     device2.shares = shares;
   }
 }
-async function* restore({ user, suite, vault, history, ask }, recoveryKey) {
-  const [{ info }, secret] = await archiveKeyOf(suite, recoveryKey, user);
+async function* restore({ suite, vault, history, ask }, reading) {
+  const { seed, info } = reading;
+  const { privateKey: secret } = await suite.hpke.deriveKeyPair(seed);
   const open = /* @__PURE__ */ new Map();
-  const newest = /* @__PURE__ */ new Map();
-  for (let from = 0; ; ) {
+  const newest = new Map(reading.newest);
+  for (let { from } = reading; ; ) {
     const { next, segments } = await ask("READ_ARCHIVE", { from });
     for (const segment of segments.filter(({ length }) => length > ENC + 2)) {
       const enc = segment.slice(0, ENC);
@@ -2628,7 +2632,7 @@ async function* restore({ user, suite, vault, history, ask }, recoveryKey) {
       await vault.write(changes);
     }
     if (segments.length && next > from) from = next;
-    else yield newest;
+    else yield { seed, info, from, newest: new Map(newest) };
   }
 }
 function* recordsIn(batch) {
@@ -6591,7 +6595,7 @@ var Device = class {
     const { own: before, unseen } = this;
     await this.#setUnseen(isNew ? userKey : void 0);
     if (!before || this.certificate.userKey !== userKey) {
-      const [archive2] = await archiveKeyOf(suite, recoveryKey, user);
+      const archive2 = await archiveKeyOf(suite, recoveryKey, user);
       this.own = { seed, credential, signaturePublicKey, archive: archive2, stocked: 0, batch: 0, isRestoring: !isNew, packages: [] };
     }
     await this.enroll(replaces2).catch(async (error) => {
@@ -6890,12 +6894,12 @@ export {
   contentOf,
   addedIn,
   reactionsOf,
-  wrongKey,
   certificateOf,
   isCertified,
   isSameDevice,
   keyIdOf,
   safetyCode,
+  beginningOf,
   archive,
   restore,
   read,
