@@ -77,7 +77,8 @@ fn hunt(bug: Bug, args: &Args) -> String {
     }
     plant(None);
     let (seed, violation) = answer.clone().unwrap_or_default();
-    let violation: String = violation.replace(['"', '\\', '\n'], "'").chars().take(200).collect();
+    let needs_escape = |it: char| it.is_control() || it == '"' || it == '\\';
+    let violation: String = violation.replace(needs_escape, "'").chars().take(200).collect();
     format!(
         "{{\"bug\": \"{bug:?}\", \"found\": {}, \"seed\": {seed}, \"seeds\": {seeds}, \"cpu_seconds\": {:.2}, \"violation\": \"{violation}\"}}",
         answer.is_some(),
