@@ -170,14 +170,21 @@ async fn the_group_goes_on_after_a_bad_commit_and_bad_ciphertext() {
         (Member::set_up(&node, "alice").await, Member::set_up(&node, "bob").await);
     let eve = Member::log_in(&node, "eve").await;
     let room = alice.found(&[bob.user, eve.user]).await;
-    alice.send(room, "hello").await;
-    let state = eve.client.ask(Keys { channel: room, key: 0 }).await.expect("a member");
-    let noise = |format: u8| {
-        [&[0, 1, 0, format, 24][..], &mls::group_id(&room, 0), &state.key_epoch.to_be_bytes(), &[1; 99]]
-            .concat()
+    let noise = |format: u8, key_epoch: u64| {
+        [&[0, 1, 0, format, 24][..], &mls::group_id(&room, 0), &key_epoch.to_be_bytes(), &[1; 99]].concat()
     };
-    let damaged =
-        eve.client.publish(room, Bytes::from(noise(2))).await.expect("it looks like ciphertext").seq;
+    // The channel may learn of the new devices after the first commit, and then needs another one, which Eve cannot make.
+    let accepted = async {
+        loop {
+            alice.send(room, "hello").await;
+            let state = eve.client.ask(Keys { channel: room, key: 0 }).await.expect("a member");
+            match eve.client.publish(room, Bytes::from(noise(2, state.key_epoch))).await {
+                Err(throng_client::Error::Refused(Code::STALE_KEYS)) => {}
+                answer => break (state, answer.expect("it looks like ciphertext").seq),
+            }
+        }
+    };
+    let (state, damaged) = tokio::time::timeout(rig::PATIENCE, accepted).await.expect("in time");
     let summary = CommitSummary { id: 1, pieces: 0, commit_bytes: 0, added: Vec::new() };
     let whole = Commit {
         channel: room,
@@ -187,7 +194,8 @@ async fn the_group_goes_on_after_a_bad_commit_and_bad_ciphertext() {
         summary,
         data: Bytes::new(),
     };
-    eve.client.ask(whole.pieces(&noise(1), &[]).remove(0)).await.expect("it looks like a commit");
+    let piece = whole.pieces(&noise(1, state.key_epoch), &[]).remove(0);
+    eve.client.ask(piece).await.expect("it looks like a commit");
 
     let seq = alice.send(room, "still here").await;
     assert_eq!(
