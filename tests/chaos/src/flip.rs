@@ -333,7 +333,11 @@ fn kind(path: &Path, root: &Path) -> &'static str {
 /// Number of bytes up to the last one that is not zero. The preallocated space after it is unused.
 fn used_bytes(file: &Path) -> Result<u64> {
     let bytes = fs::read(file).with_context(|| file.display().to_string())?;
-    Ok(bytes.iter().rposition(|byte| *byte != 0).map_or(0, |last| last as u64 + 1))
+    // Byte by byte, a debug build needs seconds for the zeros of a log segment.
+    let zeros = [0; 4096];
+    let unused: usize =
+        bytes.rchunks_exact(zeros.len()).take_while(|block| *block == zeros).map(<[u8]>::len).sum();
+    Ok(bytes[..bytes.len() - unused].iter().rposition(|byte| *byte != 0).map_or(0, |last| last as u64 + 1))
 }
 
 #[cfg(test)]
