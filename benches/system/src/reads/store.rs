@@ -40,7 +40,9 @@ impl Store {
         fill.arg("fill").arg(folder.join("data")).args([messages.to_string(), channels.to_string()]);
         let text = output_of(&mut fill)?;
         print!("{text}");
-        let server = Server::start_in(folder, LOOPBACK, Command::new(throng), &[])?;
+        let mut node = Command::new(throng);
+        node.env("THRONG_SEARCH", "false"); // or the largest node would still build its index while it is measured
+        let server = Server::start_in(folder, LOOPBACK, node, &[])?;
         let description = serde_json::from_str(&text).context("throng-reads")?;
         Ok(Self { messages, channels, description, server })
     }
