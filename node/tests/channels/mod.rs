@@ -81,8 +81,10 @@ impl Person {
 
     /// Opens the direct channel with another person and returns its path.
     pub(crate) fn open(&mut self, peer: &Self) -> String {
-        let (status, channel) =
-            self.ask("POST", "/v1/channels", Some(&json!({"class": "direct", "peer": peer.id})));
+        let body = json!({"class": "direct", "peer": peer.id});
+        let (status, channel) = rig::wait("the shard has a leader", || {
+            Some(self.ask("POST", "/v1/channels", Some(&body))).filter(|(status, _)| *status != 503)
+        });
         assert_eq!(status, 200, "{channel}");
         format!("/v1/channels/{}", channel["id"].as_str().expect("an id"))
     }
