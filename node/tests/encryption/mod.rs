@@ -7,7 +7,9 @@ use std::fs;
 use std::path::Path;
 use std::time::Duration;
 
-use throng_client::encryption::{Device, Error, MemoryVault, RecoveryKey, Standing, Unreadable};
+use throng_client::encryption::{
+    Device, Encryption, Error, FileVault, MemoryVault, RecoveryKey, Standing, Unreadable,
+};
 use throng_client::files::{FileError, Files, Treatment};
 use throng_client::{Client, ClientOptions};
 use throng_push_service::PushService;
@@ -217,6 +219,41 @@ async fn a_new_device_needs_only_the_recovery_key() {
     assert_eq!(alice.person.ask("DELETE", &format!("/v1/channels/{room}"), None).0, 204);
     old.device.update(room).await.expect("updated");
     assert_eq!(old.device.search(room, "archived", 1).expect("readable"), []);
+}
+
+/// SPEC W-LIM-3. Adding the device to all chats takes twice as many requests as a session may make at once.
+#[tokio::test]
+async fn adding_a_device_to_many_chats_leaves_the_rate_for_sends() {
+    let dir = tempfile::tempdir().expect("a directory");
+    let start = |settings| observability::start(dir.path(), observability::serve(dir.path(), settings));
+    let vault = || FileVault::open(dir.path().join("vault")).expect("opened");
+    let rooms = Vec::from_iter((1..=20).map(|byte| ChannelId::group([byte; 16]).encrypted()));
+    let node = start("");
+    let Member { person, user, client, .. } = Member::log_in(&node, "alice").await;
+    let mut device = Device::open(user, Box::new(client.clone()), Box::new(vault())).expect("empty");
+    let key = device.set_up("old", false).await.expect("enrolled");
+    for room in &rooms {
+        client.create(*room, ChannelClass::Group, Vec::new()).await.expect("created");
+        device.send(*room, "first".into()).await.expect("sent");
+    }
+    client.close().await.expect("closed");
+    drop(device);
+    assert_eq!(node.terminate(), Some(0));
+
+    let node = start("[limits]\nprofile = 'strict'\n[accounts]\nsign_up = true");
+    Member::recover(&node, "alice", &key).await;
+    let client = Client::connect(options(&node, &person)).await.expect("connected");
+    let old = Encryption::start(&client, vault()).expect("started");
+    let has_begun = |device: &Device| rooms.iter().any(|id| device.devices(*id).expect("read").len() == 2);
+    let begun = async {
+        while !has_begun(&*old.device().await) {
+            tokio::time::sleep(Duration::from_millis(20)).await;
+        }
+    };
+    tokio::time::timeout(PATIENCE, begun).await.expect("in time");
+    tokio::time::sleep(Duration::from_secs(2)).await;
+    old.device().await.send(rooms[19], "next".into()).await.expect("sent");
+    assert_eq!(node.metric("throng_requests_refused_total{reason=\"rate_limited\"}").ok(), Some(0));
 }
 
 #[tokio::test]

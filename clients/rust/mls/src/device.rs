@@ -7,6 +7,7 @@
 //!   r │ channel              the newest event that the archive has had
 //! ```
 
+use core::sync::atomic::{AtomicU32, Ordering};
 use core::time::Duration;
 use std::collections::BTreeMap;
 
@@ -75,6 +76,7 @@ pub struct Device {
     /// Users for whom the server has listed a device without a valid certificate.
     pub(crate) refused: Vec<UserId>,
     pub(crate) shares: Shares,
+    requests: AtomicU32,
 }
 
 impl Device {
@@ -83,8 +85,8 @@ impl Device {
     /// # Errors
     /// [`Error::Vault`], or [`Error::Locked`] if the vault is another user's.
     pub fn open(user: UserId, host: Box<dyn Host>, vault: Box<dyn Vault>) -> Result<Self, Error> {
-        let (chats, shares) = (BTreeMap::new(), Shares::default());
-        let mut device = Self { user, host, vault, keys: None, chats, refused: Vec::new(), shares };
+        let (chats, shares, requests) = (BTreeMap::new(), Shares::default(), AtomicU32::new(0));
+        let mut device = Self { user, host, vault, keys: None, chats, refused: Vec::new(), shares, requests };
         if let Some(own) = device.get::<Own>(OWN)? {
             let mls = Mls::new(&own.seed, own.certificate.clone())?;
             if mls.certificate.user != user {
@@ -256,7 +258,13 @@ impl Device {
         self.keys.as_ref().map(|(_, mls)| mls).ok_or(Error::Locked)
     }
 
+    /// The number of requests since the last call.
+    pub fn take_requests(&mut self) -> u32 {
+        core::mem::take(self.requests.get_mut())
+    }
+
     pub(crate) async fn ask<R: Ask>(&self, request: R) -> Result<R::Answer, Error> {
+        self.requests.fetch_add(1, Ordering::Relaxed);
         R::Answer::take(self.host.ask(request.into()).await?).ok_or(Error::Refused(Code::PROTOCOL))
     }
 

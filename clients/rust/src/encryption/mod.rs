@@ -37,13 +37,14 @@ use throng_wire::frame::{Answer, Consent, Op};
 use throng_wire::{ChannelId, Content, Event, EventKind, Seq, ServerTs, UserSeq};
 use tokio::sync::{Mutex, MutexGuard};
 use tokio::task::AbortHandle;
+use tokio::time::{Instant, sleep_until};
 pub use vault::FileVault;
 
 use crate::limits::{INBOX_LAG, UPKEEP_EVERY};
 use crate::{Client, Notices};
 
 /// The encrypted channels of a client. Until it is dropped, it follows those that the user has accepted, adds and removes the devices
-/// of their members, archives the history, and enrolls key packages.
+/// of their members, archives the history, and enrolls key packages. Following takes at most half of the server's rate (SPEC W-LIM-3).
 pub struct Encryption {
     device: Arc<Mutex<Device>>,
     upkeep: AbortHandle,
@@ -98,6 +99,7 @@ async fn keep_up(client: Client, mut notices: Notices, device: Arc<Mutex<Device>
     let (mut tick, mut inbox) = (tokio::time::interval(UPKEEP_EVERY), UserSeq(0));
     // At most one entry for each channel of the user. Failed ones are tried again at the next tick.
     let (mut due, mut failed, mut consents) = (BTreeSet::new(), BTreeSet::new(), BTreeMap::new());
+    let mut next_update = Instant::now();
     loop {
         tokio::select! {
             biased;
@@ -113,11 +115,16 @@ async fn keep_up(client: Client, mut notices: Notices, device: Arc<Mutex<Device>
                 Some(Ok(_)) => {}
                 None => return,
             },
-            () = async {}, if !due.is_empty() => {
-                let channel = due.pop_first().expect("it is not empty");
-                match device.lock().await.update(channel).await {
+            () = sleep_until(next_update), if !due.is_empty() => {
+                let (channel, mut device) = (due.pop_first().expect("it is not empty"), device.lock().await);
+                device.take_requests();
+                match device.update(channel).await {
                     Ok(()) | Err(Error::Refused(_)) => {}
                     Err(_) => _ = failed.insert(channel),
+                }
+                // A new device makes all channels due. Above the rate, each would keep the device from the app for seconds.
+                if let Some(rate) = client.session().and_then(|session| session.rate_max) {
+                    next_update = Instant::now() + Duration::from_secs(2) * device.take_requests() / rate;
                 }
             }
             _ = tick.tick() => {
