@@ -9,11 +9,11 @@ import {
   connect,
   noticeOf,
   presenceOf
-} from "./chunks/F6PMAYGM.js";
+} from "./chunks/7FWUAX4B.js";
 import {
   checkStore,
   tally
-} from "./chunks/6UT67IOO.js";
+} from "./chunks/UOJDOU3R.js";
 import {
   SignedOut
 } from "./chunks/LSY6HNDM.js";
@@ -23,13 +23,13 @@ import {
 import {
   SavedRecords,
   inherit
-} from "./chunks/MAFQ66NA.js";
+} from "./chunks/JDAFKPUB.js";
 import {
   SafeStorage,
   inRegion,
   learn,
   requestAnywhere
-} from "./chunks/VZGN77B5.js";
+} from "./chunks/A6KYZB4W.js";
 import {
   checkId,
   checkIds,
@@ -42,7 +42,7 @@ import {
   IDS_MAX,
   PROFILES_MAX,
   TAB_ANSWER_MS
-} from "./chunks/3JSYZTAU.js";
+} from "./chunks/P4MNVE7P.js";
 import {
   MISCONFIGURED,
   closed,

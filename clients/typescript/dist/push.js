@@ -1,6 +1,6 @@
 import {
   request
-} from "./chunks/TEZ6J5VK.js";
+} from "./chunks/773TFW2F.js";
 
 // src/push.ts
 var SUBSCRIPTION = "/v1/devices/self/push";

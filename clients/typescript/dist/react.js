@@ -1,6 +1,6 @@
 import {
   UNUSED_MS
-} from "./chunks/3JSYZTAU.js";
+} from "./chunks/P4MNVE7P.js";
 import {
   mistake
 } from "./chunks/JNFHIPCI.js";

@@ -1,6 +1,6 @@
 import {
   call
-} from "./chunks/GU7IJTYS.js";
+} from "./chunks/ZKDJVTCM.js";
 import {
   checkId,
   checkNumber,

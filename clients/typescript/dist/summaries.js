@@ -3,7 +3,7 @@ import {
 } from "./chunks/P54CBVOB.js";
 import {
   eventOf
-} from "./chunks/RGJ55JMZ.js";
+} from "./chunks/LST3DZGA.js";
 import {
   addSummaries
 } from "./chunks/OUJRLGCH.js";

@@ -1,7 +1,7 @@
 import {
   timelineWindow,
   withChanges
-} from "./chunks/ZN53EWIG.js";
+} from "./chunks/L55367S5.js";
 export {
   timelineWindow,
   withChanges

@@ -3,7 +3,7 @@ import {
 } from "./chunks/LSY6HNDM.js";
 import {
   request
-} from "./chunks/TEZ6J5VK.js";
+} from "./chunks/773TFW2F.js";
 
 // src/worker.ts
 var nameOf = (user) => `/throng-login/${user}`;

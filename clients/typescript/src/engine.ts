@@ -368,20 +368,20 @@ export class Engine implements Session, Backend {
       return this.sender.fail(ending);
     }
     const now = Date.now();
-    const { welcome, allowance } = this.connection;
+    const { connection } = this;
+    const { welcome } = connection;
     let next = this.#requests.expire(now, this.#reason);
     if (welcome) {
       const slots = welcome.requestsMax - this.#requests.open - this.sender.inFlight;
-      // Requests leave some slots and half of a burst for sends.
-      const forRequests = Math.min(slots - SLOTS_FOR_SENDS, allowance - welcome.burst / 2);
-      const reserve = Math.min(FOREGROUND, welcome.burst / 4);
-      const requestAt = this.#requests.transmit(now, forRequests, reserve, (name, fields) => this.connection.send(name, fields));
+      // Some slots and a quarter of a burst are only for sends, and the reserve also for requests that someone waits for.
+      const quarter = welcome.burst / 4;
+      const reserve = Math.min(FOREGROUND, quarter);
+      const markAt = this.#marks.transmit(now, connection, reserve + quarter);
+      const requestAt = this.#requests.transmit(now, connection, reserve, Math.min(slots - SLOTS_FOR_SENDS, connection.allowance - quarter));
       const sendAt = this.sender.transmit(now, slots);
-      const markAt = this.#marks.transmit(now, (fields) => this.connection.send("READ", fields));
-      next = Math.min(next, markAt, Math.max(Math.min(requestAt, sendAt), now + RETRY_MS));
-      const isOwed = this.#requests.open + this.sender.inFlight > 0;
-      this.owedSince = isOwed ? this.owedSince || now : 0;
-      if (isOwed) this.connection.expect();
+      next = Math.min(next, Math.max(Math.min(markAt, requestAt, sendAt), now + RETRY_MS));
+      this.owedSince = this.#requests.open + this.sender.inFlight ? this.owedSince || now : 0;
+      if (this.owedSince) connection.expect();
     }
     clearTimeout(this.#wakeTimer);
     if (next < Infinity) this.#wakeTimer = setTimeout(() => this.pump(), next - now);

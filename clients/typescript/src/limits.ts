@@ -96,7 +96,7 @@ export const SYNC_MS = 1000;
 /** Number of slots that requests leave free for sends (W-LIM-3). */
 export const SLOTS_FOR_SENDS = 16;
 /** Requests that may go at once after the background has used all that it can. */
-export const FOREGROUND = 8;
+export const FOREGROUND = 16;
 /** Pause before checking again whether the server's limits allow more. Answers lead to a check at once. */
 export const RETRY_MS = 100;
 

@@ -8,6 +8,7 @@
 import { numberIn, numbersIn } from "./changes.js";
 import type { ChannelInfo } from "./api.js";
 import type { Chan } from "./channel.js";
+import type { Connection } from "./connection.js";
 import { ARRIVALS_MS, ARRIVAL_MS, MARK_NEXT_MS, MARK_REPEAT_MS } from "./limits.js";
 import { messagesIn, type Timeline } from "./timeline.js";
 import type { Fields } from "./wire/frames.js";
@@ -93,27 +94,27 @@ export class Marks {
     if (!this.#sent.has(chan)) this.#sent.set(chan, [0, 0, 0]);
   }
 
-  /** Sends the marks that are due. Returns when to call this again. */
-  transmit(now: number, send: (fields: Fields<"READ">) => void): number {
+  /** Sends the marks that are due, while the connection allows more than `reserve` frames. Returns when to call this again. */
+  transmit(now: number, connection: Connection, reserve: number): number {
     let next = Infinity;
     for (const [chan, due] of this.#arrivals) {
-      if (due > now) {
+      if (due > now || connection.allowance <= reserve) {
         next = due;
         break;
       }
       this.#arrivals.delete(chan);
       const { id: channel, line: { cursor: seq } } = chan;
       // The chat's mark passes over replies, so it does not tell the server that they have arrived.
-      if (seq > markOf(chan).seq || markOf(chan).replies) send({ received: true, channel, seq, messages: 0 });
+      if (seq > markOf(chan).seq || markOf(chan).replies) connection.send("READ", { received: true, channel, seq, messages: 0 });
     }
     for (const [chan, [at, before, pause]] of this.#sent) {
       const { seq, messages, shown } = markOf(chan);
       const isNew = seq > before;
       let due = at + (isNew ? MARK_NEXT_MS : pause);
-      if (due <= now) {
+      if (due <= now && connection.allowance > reserve) {
         this.#sent.delete(chan);
         if (seq <= shown) continue;
-        send({ received: false, channel: chan.id, seq, messages });
+        connection.send("READ", { received: false, channel: chan.id, seq, messages });
         const wait = isNew ? MARK_REPEAT_MS : 2 * pause;
         this.#sent.set(chan, [now, seq, wait]);
         due = now + wait;

@@ -1,9 +1,10 @@
 /** Numbered requests: repeated after refusals that pass and on new sessions, until there is an answer. */
 
+import type { Connection } from "./connection.js";
 import { failure, refusal, thrown } from "./errors.js";
 import { REQUEST_MS_MAX } from "./limits.js";
 import { RuleNo } from "./wire/codes.js";
-import { isAnswer, type Answer, type Fields, type Frame, type Request, type RequestName } from "./wire/frames.js";
+import { isAnswer, type Answer, type Frame, type Request, type RequestName } from "./wire/frames.js";
 
 /** A frame that may answer a request. */
 export type Reply = Frame & { request?: number | undefined };
@@ -63,13 +64,13 @@ export class Requests {
   }
 
   /** Sends up to `slots` requests that are due; the last `reserve` only for those that someone waits for. Returns when to call this again. */
-  transmit(now: number, slots: number, reserve: number, send: (name: RequestName, fields: Fields<RequestName>) => void): number {
+  transmit(now: number, connection: Connection, reserve: number, slots: number): number {
     let next = Infinity;
     for (const [request, entry] of this.#pending) {
       if (entry.at <= now && slots > ((entry.expires as Watched).watchers === 0 ? reserve : 0)) {
         slots--;
         entry.at = Infinity;
-        send(entry.name, { ...entry.fields, request });
+        connection.send(entry.name, { ...entry.fields, request });
       }
       next = Math.min(next, entry.at);
     }

@@ -323,6 +323,21 @@ test("a long channel list loads at the server's rate, the most recent channels f
   assert.deepEqual([server.sessions.length, client.state.snapshot.status], [1, "online"]);
 });
 
+test("marks for a long list keep to the server's rate, and leave some of it for requests (W-LIM-3)", async () => {
+  const server = new FakeServer();
+  [server.rate, server.burst] = [100, 20];
+  for (let at = 0; at < 100; at++) server.say(server.direct("alice", `friend ${at}`), `friend ${at}`, `${at}`);
+  const client = start(server);
+  await until(() => client.channels.snapshot.filter(({ unread }) => unread).length === 100);
+  const channels = client.channels.snapshot.map(({ id }) => client.channel(id));
+  const marks = () => server.session.frames.filter((frame) => frame.name === "READ" && !frame.received).length;
+  for (const channel of channels) channel.markRead();
+  await channels[0]!.members();
+  assert.ok(marks() < 100);
+  await until(() => marks() >= 100);
+  assert.deepEqual([server.sessions.length, client.state.snapshot.status], [1, "online"]);
+});
+
 test("a long inbox begins with the newest channels, also after a long absence (W-SYNC-4)", async () => {
   const server = new FakeServer();
   const names = Array.from({ length: 450 }, (_, at) => `friend ${at}`);

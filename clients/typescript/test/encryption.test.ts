@@ -265,15 +265,19 @@ scenario("a new device neither holds up the user nor shuffles the list, on a ser
     ids.unshift(chat.id);
   }
   await alice.keys.archive();
-  const orderOf = ({ client }: typeof fresh) => client.channels.snapshot.map(({ id }) => id).join();
+  const order = () => alice.client.channels.snapshot.map(({ id }) => id).join();
+  await until(() => alice.client.channels.snapshot.every(({ last }) => last?.text));
+  assert.equal(order(), ids.join());
+  const oldest = ids.at(-1)!;
+  const headOf = () => alice.client.channel(oldest).info.snapshot.head;
+  const before = headOf();
   await scene.server.restartWith('[limits]\nprofile = "strict"');
   const fresh = await scene.connect("alice");
   await fresh.keys.recover(alice.key, "phone");
 
   // Adding the device to all chats takes minutes here. The oldest chat is the last to get its turn.
-  const oldest = ids.at(-1)!;
-  await until(() => alice.client.channel(oldest).info.snapshot.head > 3);
-  assert.equal(orderOf(alice), ids.join());
+  await until(() => headOf() > before);
+  assert.equal(order(), ids.join());
   const [here, there] = [alice.watch(oldest), fresh.watch(oldest)];
   void here.send("old");
   await until(() => textsIn(there).at(-1) === "old");

@@ -1,9 +1,9 @@
 import {
   ChannelView
-} from "../chunks/F6PMAYGM.js";
+} from "../chunks/7FWUAX4B.js";
 import {
   isOpen
-} from "../chunks/NDHIFZ75.js";
+} from "../chunks/LJUCF2SM.js";
 import {
   SignedOut
 } from "../chunks/LSY6HNDM.js";
@@ -19,7 +19,7 @@ import {
 } from "../chunks/46XYUH5D.js";
 import {
   request
-} from "../chunks/TEZ6J5VK.js";
+} from "../chunks/773TFW2F.js";
 import {
   closed,
   failure,

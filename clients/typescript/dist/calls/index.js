@@ -3,10 +3,10 @@ import {
 } from "../chunks/E7EPCTFP.js";
 import {
   call
-} from "../chunks/GU7IJTYS.js";
+} from "../chunks/ZKDJVTCM.js";
 import {
   Source
-} from "../chunks/F6PMAYGM.js";
+} from "../chunks/7FWUAX4B.js";
 import {
   CALL_ATTRIBUTE
 } from "../chunks/NYGN4DTP.js";
@@ -17,7 +17,7 @@ import {
 } from "../chunks/46XYUH5D.js";
 import {
   httpAddressOf
-} from "../chunks/TEZ6J5VK.js";
+} from "../chunks/773TFW2F.js";
 import {
   failure,
   thrown

@@ -1,6 +1,6 @@
 import {
   httpDirectory
-} from "../chunks/GU7IJTYS.js";
+} from "../chunks/ZKDJVTCM.js";
 import {
   groupPhoto,
   isDeletion,

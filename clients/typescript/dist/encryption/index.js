@@ -1,6 +1,6 @@
 import {
   Engine
-} from "../chunks/6UT67IOO.js";
+} from "../chunks/UOJDOU3R.js";
 import {
   isEncrypted
 } from "../chunks/NYGN4DTP.js";

@@ -64,10 +64,10 @@ import {
 import {
   Rounds,
   shown
-} from "../chunks/NDHIFZ75.js";
+} from "../chunks/LJUCF2SM.js";
 import {
   eventOf
-} from "../chunks/RGJ55JMZ.js";
+} from "../chunks/LST3DZGA.js";
 import {
   isThreadOnly,
   numberIn
@@ -709,7 +709,7 @@ var Layer = class {
   frame(frame) {
     if (frame.name !== "DELIVER" || !this.#device || !isEncrypted(frame.channel) || !this.#isFollowed(frame.channel)) return;
     this.#room(frame.channel).deliver(frame);
-    if (frame.kind === 13 /* Devices */ && this.#device.history.hasNews) this.#keepUpIn(WAIT_MS);
+    if (frame.kind === 13 /* Devices */) void sleep(WAIT_MS).then(() => this.#device.history.hasNews && this.#keepUpIn(0));
   }
   /** Takes what the engine emits. */
   take(update) {

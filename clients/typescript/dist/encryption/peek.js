@@ -10,10 +10,10 @@ import {
 } from "../chunks/7LEP5ETB.js";
 import {
   Connection
-} from "../chunks/73D7IHGA.js";
+} from "../chunks/KFJASE7Y.js";
 import {
   Requests
-} from "../chunks/QUG23VK6.js";
+} from "../chunks/TUE4H4YI.js";
 import {
   decodeText
 } from "../chunks/ZEZED7CE.js";
@@ -25,7 +25,7 @@ async function peek(server, user, channel, seq) {
   const [suite, vault, requests] = [await loadSuite(), await browserVault(user, true), new Requests()];
   const pump = () => {
     requests.expire(Date.now(), "");
-    if (connection.welcome) requests.transmit(Date.now(), connection.allowance, 0, (name, fields) => connection.send(name, fields));
+    if (connection.welcome) requests.transmit(Date.now(), connection, 0, connection.allowance);
   };
   const connection = new Connection({ ...server, invisible: true, transports: ["websocket", "poll"] }, {
     meta: {},

@@ -17,7 +17,7 @@ import {
 import {
   httpAddressOf,
   request
-} from "../chunks/TEZ6J5VK.js";
+} from "../chunks/773TFW2F.js";
 import {
   failure,
   thrown

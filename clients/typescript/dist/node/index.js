@@ -1,6 +1,6 @@
 import {
   createStore
-} from "../chunks/RY25XSPO.js";
+} from "../chunks/WHQYYNPI.js";
 import {
   mistake
 } from "../chunks/JNFHIPCI.js";

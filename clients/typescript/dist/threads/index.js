@@ -3,7 +3,7 @@ import {
 } from "../chunks/6V4CQZIM.js";
 import {
   withChanges
-} from "../chunks/ZN53EWIG.js";
+} from "../chunks/L55367S5.js";
 import {
   checkId,
   checkNumber

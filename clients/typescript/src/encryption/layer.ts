@@ -189,7 +189,8 @@ export class Layer implements Owner {
   frame(frame: Frame): void {
     if (frame.name !== "DELIVER" || !this.#device || !isEncrypted(frame.channel) || !this.#isFollowed(frame.channel)) return;
     this.#room(frame.channel).deliver(frame);
-    if (frame.kind === Kind.Devices && this.#device.history.hasNews) this.#keepUpIn(WAIT_MS); // it may be a new one of this user
+    // It may be a new one of this user, which needs the message just before this event too.
+    if (frame.kind === Kind.Devices) void sleep(WAIT_MS).then(() => this.#device!.history.hasNews && this.#keepUpIn(0));
   }
 
   /** Takes what the engine emits. */

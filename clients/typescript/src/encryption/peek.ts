@@ -30,7 +30,7 @@ export async function peek(
   const [suite, vault, requests] = [await loadSuite(), await browserVault(user, true), new Requests()];
   const pump = () => {
     requests.expire(Date.now(), "");
-    if (connection.welcome) requests.transmit(Date.now(), connection.allowance, 0, (name, fields) => connection.send(name, fields));
+    if (connection.welcome) requests.transmit(Date.now(), connection, 0, connection.allowance);
   };
   const connection = new Connection({ ...server, invisible: true, transports: ["websocket", "poll"] }, {
     meta: {},

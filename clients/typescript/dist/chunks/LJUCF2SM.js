@@ -1,6 +1,6 @@
 import {
   backoff
-} from "./QUG23VK6.js";
+} from "./TUE4H4YI.js";
 import {
   isThreadOnly,
   numberIn

@@ -8,7 +8,7 @@ import {
   newChannel,
   snapshotOf,
   withStates
-} from "./6UT67IOO.js";
+} from "./UOJDOU3R.js";
 import {
   isOn,
   numberIn,

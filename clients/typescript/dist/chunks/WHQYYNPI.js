@@ -1,9 +1,9 @@
 import {
   SavedRecords
-} from "./MAFQ66NA.js";
+} from "./JDAFKPUB.js";
 import {
   mirror
-} from "./VZGN77B5.js";
+} from "./A6KYZB4W.js";
 import {
   mistake
 } from "./JNFHIPCI.js";

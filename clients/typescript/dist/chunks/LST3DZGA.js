@@ -14,7 +14,7 @@ import {
 import {
   EVENTS_MAX,
   HELD_MAX
-} from "./3JSYZTAU.js";
+} from "./P4MNVE7P.js";
 import {
   decodeText,
   toHex

@@ -13,10 +13,10 @@ import {
 import {
   httpAddressOf,
   request
-} from "./TEZ6J5VK.js";
+} from "./773TFW2F.js";
 import {
   HTTP_MS_MAX
-} from "./3JSYZTAU.js";
+} from "./P4MNVE7P.js";
 import {
   failure,
   thrown

@@ -5,7 +5,7 @@ import {
   Gateways,
   hasWebTransport,
   webTransport
-} from "./VZGN77B5.js";
+} from "./A6KYZB4W.js";
 import {
   lost
 } from "./LROHMUYS.js";
@@ -43,7 +43,7 @@ import {
   UPLINK_BYTES_PER_MS,
   UPLINK_MS_MAX,
   WELCOME_MS
-} from "./3JSYZTAU.js";
+} from "./P4MNVE7P.js";
 import {
   Reader,
   WireError,

@@ -1,7 +1,7 @@
 import {
   SAVED_EVENTS,
   SAVE_MS
-} from "./3JSYZTAU.js";
+} from "./P4MNVE7P.js";
 import {
   disowned
 } from "./JNFHIPCI.js";

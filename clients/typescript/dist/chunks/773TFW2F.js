@@ -1,7 +1,7 @@
 import {
   HTTP_MS_MAX,
   QUOTE_MAX
-} from "./3JSYZTAU.js";
+} from "./P4MNVE7P.js";
 import {
   failure,
   mistake,

@@ -3,7 +3,7 @@ import {
 } from "./OUJRLGCH.js";
 import {
   REQUEST_MS_MAX
-} from "./3JSYZTAU.js";
+} from "./P4MNVE7P.js";
 import {
   failure,
   refusal,
@@ -40,13 +40,13 @@ var Requests = class {
     return next;
   }
   /** Sends up to `slots` requests that are due; the last `reserve` only for those that someone waits for. Returns when to call this again. */
-  transmit(now, slots, reserve, send) {
+  transmit(now, connection, reserve, slots) {
     let next = Infinity;
     for (const [request, entry] of this.#pending) {
       if (entry.at <= now && slots > (entry.expires.watchers === 0 ? reserve : 0)) {
         slots--;
         entry.at = Infinity;
-        send(entry.name, { ...entry.fields, request });
+        connection.send(entry.name, { ...entry.fields, request });
       }
       next = Math.min(next, entry.at);
     }

@@ -4,7 +4,7 @@ import {
 import {
   Timeline,
   messagesIn
-} from "./RGJ55JMZ.js";
+} from "./LST3DZGA.js";
 import {
   checkNumber
 } from "./46XYUH5D.js";
@@ -12,7 +12,7 @@ import {
   BEFORE_ANCHOR,
   HISTORY_PAGE,
   WINDOW_EVENTS
-} from "./3JSYZTAU.js";
+} from "./P4MNVE7P.js";
 
 // src/window.ts
 var timelineWindow = (client, id) => new Part(client, id);

@@ -4,7 +4,7 @@ import {
 import {
   httpAddressOf,
   request
-} from "./TEZ6J5VK.js";
+} from "./773TFW2F.js";
 import {
   DISCOVERY_MS,
   FAILED_MAX,
@@ -14,7 +14,7 @@ import {
   TICKET_BYTES_MAX,
   TRIED_MAX,
   TTL_S_MAX
-} from "./3JSYZTAU.js";
+} from "./P4MNVE7P.js";
 import {
   MISCONFIGURED
 } from "./JNFHIPCI.js";

@@ -3,21 +3,21 @@ import {
   Rounds,
   isOpen,
   shown
-} from "./NDHIFZ75.js";
+} from "./LJUCF2SM.js";
 import {
   ADAPTERS,
   Connection
-} from "./73D7IHGA.js";
+} from "./KFJASE7Y.js";
 import {
   Requests
-} from "./QUG23VK6.js";
+} from "./TUE4H4YI.js";
 import {
   Timeline,
   currentOf,
   eventOf,
   eventsOf,
   messagesIn
-} from "./RGJ55JMZ.js";
+} from "./LST3DZGA.js";
 import {
   apply,
   numberIn,
@@ -42,7 +42,7 @@ import {
 import {
   httpAddressOf,
   request
-} from "./TEZ6J5VK.js";
+} from "./773TFW2F.js";
 import {
   ARRIVALS_MS,
   ARRIVAL_MS,
@@ -70,7 +70,7 @@ import {
   TYPING_MS_MAX,
   WATCHED_MAX,
   WINDOW_MAX
-} from "./3JSYZTAU.js";
+} from "./P4MNVE7P.js";
 import {
   MISCONFIGURED,
   closed,
@@ -256,26 +256,26 @@ var Marks = class {
   add(chan) {
     if (!this.#sent.has(chan)) this.#sent.set(chan, [0, 0, 0]);
   }
-  /** Sends the marks that are due. Returns when to call this again. */
-  transmit(now, send) {
+  /** Sends the marks that are due, while the connection allows more than `reserve` frames. Returns when to call this again. */
+  transmit(now, connection, reserve) {
     let next = Infinity;
     for (const [chan, due] of this.#arrivals) {
-      if (due > now) {
+      if (due > now || connection.allowance <= reserve) {
         next = due;
         break;
       }
       this.#arrivals.delete(chan);
       const { id: channel, line: { cursor: seq } } = chan;
-      if (seq > markOf(chan).seq || markOf(chan).replies) send({ received: true, channel, seq, messages: 0 });
+      if (seq > markOf(chan).seq || markOf(chan).replies) connection.send("READ", { received: true, channel, seq, messages: 0 });
     }
     for (const [chan, [at, before, pause]] of this.#sent) {
       const { seq, messages, shown: shown2 } = markOf(chan);
       const isNew = seq > before;
       let due = at + (isNew ? MARK_NEXT_MS : pause);
-      if (due <= now) {
+      if (due <= now && connection.allowance > reserve) {
         this.#sent.delete(chan);
         if (seq <= shown2) continue;
-        send({ received: false, channel: chan.id, seq, messages });
+        connection.send("READ", { received: false, channel: chan.id, seq, messages });
         const wait = isNew ? MARK_REPEAT_MS : 2 * pause;
         this.#sent.set(chan, [now, seq, wait]);
         due = now + wait;
@@ -1067,19 +1067,19 @@ var Engine = class {
       return this.sender.fail(ending);
     }
     const now = Date.now();
-    const { welcome, allowance } = this.connection;
+    const { connection } = this;
+    const { welcome } = connection;
     let next = this.#requests.expire(now, this.#reason);
     if (welcome) {
       const slots = welcome.requestsMax - this.#requests.open - this.sender.inFlight;
-      const forRequests = Math.min(slots - SLOTS_FOR_SENDS, allowance - welcome.burst / 2);
-      const reserve = Math.min(FOREGROUND, welcome.burst / 4);
-      const requestAt = this.#requests.transmit(now, forRequests, reserve, (name, fields) => this.connection.send(name, fields));
+      const quarter = welcome.burst / 4;
+      const reserve = Math.min(FOREGROUND, quarter);
+      const markAt = this.#marks.transmit(now, connection, reserve + quarter);
+      const requestAt = this.#requests.transmit(now, connection, reserve, Math.min(slots - SLOTS_FOR_SENDS, connection.allowance - quarter));
       const sendAt = this.sender.transmit(now, slots);
-      const markAt = this.#marks.transmit(now, (fields) => this.connection.send("READ", fields));
-      next = Math.min(next, markAt, Math.max(Math.min(requestAt, sendAt), now + RETRY_MS));
-      const isOwed = this.#requests.open + this.sender.inFlight > 0;
-      this.owedSince = isOwed ? this.owedSince || now : 0;
-      if (isOwed) this.connection.expect();
+      next = Math.min(next, Math.max(Math.min(markAt, requestAt, sendAt), now + RETRY_MS));
+      this.owedSince = this.#requests.open + this.sender.inFlight ? this.owedSince || now : 0;
+      if (this.owedSince) connection.expect();
     }
     clearTimeout(this.#wakeTimer);
     if (next < Infinity) this.#wakeTimer = setTimeout(() => this.pump(), next - now);
