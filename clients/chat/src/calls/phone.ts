@@ -25,6 +25,9 @@ const ENDINGS: Partial<Record<Ending, string>> = {
   lost: "The call has ended because there was no connection to the others.",
 };
 
+/** How long after an answer the list may get the call's message. The ring is faster. */
+const MESSAGE_MS = 30_000;
+
 export class Phone {
   readonly calls: Calls;
   /** Whether the call has made room for the chats. */
@@ -54,8 +57,15 @@ export class Phone {
   /** The call's message is no news any more, but a mark would also pass the messages before it. */
   #markRead(ring: Ring): void {
     const channel = this.session.client.channel(ring.channel);
-    const { unread, last } = channel.info.snapshot;
-    if (unread === 1 && last?.seq === ring.call) channel.markRead();
+    const check = () => {
+      const { unread, last } = channel.info.snapshot;
+      if (!last || last.seq < ring.call) return;
+      stop();
+      if (unread === 1 && last.seq === ring.call) channel.markRead();
+    };
+    const stop = channel.info.subscribe(check);
+    setTimeout(stop, MESSAGE_MS);
+    check();
   }
 
   show(source: "camera" | "screen" | undefined): void {

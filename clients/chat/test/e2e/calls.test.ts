@@ -103,9 +103,10 @@ scenario("a call of vanished people is replaced, and an answered one is read and
   const [alice, carol] = [await device("alice", 0), await device("carol", 2, { width: 844, height: 390 })];
   let bob = await device("bob", 1, PHONE);
   await startChat(alice, ["bob"]);
+  const answering = bob.waitForFunction(answerIfRinging); // before the list has the call's message
   await click(alice, "Voice call");
-  await bob.getByText("1 new").waitFor({ state: "attached" });
-  await click(bob, "Answer");
+  await answering;
+  await bob.locator("a.row", { hasText: "Voice call" }).waitFor({ state: "attached" });
   await bob.getByText("1 new").waitFor({ state: "detached" });
   await flows(alice, 1, "totalSamplesReceived");
 
@@ -209,8 +210,10 @@ function watch(): void {
   Object.assign(devices ?? {}, { getUserMedia, getDisplayMedia: getUserMedia });
 }
 
-function answerIfRinging(): void {
-  document.querySelector<HTMLElement>(".ringing .yes")?.click();
+function answerIfRinging(): boolean {
+  const button = document.querySelector<HTMLElement>(".ringing .yes");
+  button?.click();
+  return !!button;
 }
 
 async function device(name: string, node: number, viewport = LAPTOP, isPolling = false): Promise<Page> {
