@@ -22,6 +22,7 @@
 mod vault;
 
 use std::collections::{BTreeMap, BTreeSet};
+use std::ops::Bound;
 use std::pin::Pin;
 use std::sync::Arc;
 use std::time::{Duration, UNIX_EPOCH};
@@ -99,7 +100,7 @@ async fn keep_up(client: Client, mut notices: Notices, device: Arc<Mutex<Device>
     let (mut tick, mut inbox) = (tokio::time::interval(UPKEEP_EVERY), UserSeq(0));
     // At most one entry for each channel of the user. Failed ones are tried again at the next tick.
     let (mut due, mut failed, mut consents) = (BTreeSet::new(), BTreeSet::new(), BTreeMap::new());
-    let mut next_update = Instant::now();
+    let (mut next_update, mut last) = (Instant::now(), None::<ChannelId>);
     loop {
         tokio::select! {
             biased;
@@ -116,7 +117,11 @@ async fn keep_up(client: Client, mut notices: Notices, device: Arc<Mutex<Device>
                 None => return,
             },
             () = sleep_until(next_update), if !due.is_empty() => {
-                let (channel, mut device) = (due.pop_first().expect("it is not empty"), device.lock().await);
+                // In turn, so that a busy channel does not keep the others waiting.
+                let later = last.and_then(|last| due.range((Bound::Excluded(last), Bound::Unbounded)).next());
+                let channel = *last.insert(*later.or(due.first()).expect("it is not empty"));
+                due.remove(&channel);
+                let mut device = device.lock().await;
                 device.take_requests();
                 match device.update(channel).await {
                     Ok(()) | Err(Error::Refused(_)) => {}
