@@ -9,11 +9,11 @@ import {
   connect,
   noticeOf,
   presenceOf
-} from "./chunks/7FWUAX4B.js";
+} from "./chunks/BAPCD6MC.js";
 import {
   checkStore,
   tally
-} from "./chunks/UOJDOU3R.js";
+} from "./chunks/CBB45CEY.js";
 import {
   SignedOut
 } from "./chunks/LSY6HNDM.js";

@@ -97,16 +97,6 @@ export class Marks {
   /** Sends the marks that are due, while the connection allows more than `reserve` frames. Returns when to call this again. */
   transmit(now: number, connection: Connection, reserve: number): number {
     let next = Infinity;
-    for (const [chan, due] of this.#arrivals) {
-      if (due > now || connection.allowance <= reserve) {
-        next = due;
-        break;
-      }
-      this.#arrivals.delete(chan);
-      const { id: channel, line: { cursor: seq } } = chan;
-      // The chat's mark passes over replies, so it does not tell the server that they have arrived.
-      if (seq > markOf(chan).seq || markOf(chan).replies) connection.send("READ", { received: true, channel, seq, messages: 0 });
-    }
     for (const [chan, [at, before, pause]] of this.#sent) {
       const { seq, messages, shown } = markOf(chan);
       const isNew = seq > before;
@@ -120,6 +110,13 @@ export class Marks {
         due = now + wait;
       }
       next = Math.min(next, due);
+    }
+    for (const [chan, due] of this.#arrivals) {
+      if (due > now || connection.allowance <= reserve) return Math.min(next, due);
+      this.#arrivals.delete(chan);
+      const seq = chan.line.cursor;
+      // The chat's mark passes over replies, so it does not tell the server that they have arrived.
+      if (seq > markOf(chan).seq || markOf(chan).replies) connection.send("READ", { received: true, channel: chan.id, seq, messages: 0 });
     }
     return next;
   }

@@ -1,6 +1,6 @@
 import {
   ChannelView
-} from "../chunks/7FWUAX4B.js";
+} from "../chunks/BAPCD6MC.js";
 import {
   isOpen
 } from "../chunks/LJUCF2SM.js";

@@ -6,7 +6,7 @@ import {
 } from "../chunks/ZKDJVTCM.js";
 import {
   Source
-} from "../chunks/7FWUAX4B.js";
+} from "../chunks/BAPCD6MC.js";
 import {
   CALL_ATTRIBUTE
 } from "../chunks/NYGN4DTP.js";

@@ -1,6 +1,6 @@
 import {
   Engine
-} from "../chunks/UOJDOU3R.js";
+} from "../chunks/CBB45CEY.js";
 import {
   isEncrypted
 } from "../chunks/NYGN4DTP.js";

@@ -5,7 +5,7 @@ import {
 import {
   ChannelView,
   Source
-} from "../chunks/7FWUAX4B.js";
+} from "../chunks/BAPCD6MC.js";
 import {
   sendFiles
 } from "../chunks/7U2L6JHM.js";

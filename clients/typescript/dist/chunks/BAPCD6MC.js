@@ -8,7 +8,7 @@ import {
   newChannel,
   snapshotOf,
   withStates
-} from "./UOJDOU3R.js";
+} from "./CBB45CEY.js";
 import {
   isOn,
   numberIn,

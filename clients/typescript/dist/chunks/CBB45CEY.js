@@ -259,15 +259,6 @@ var Marks = class {
   /** Sends the marks that are due, while the connection allows more than `reserve` frames. Returns when to call this again. */
   transmit(now, connection, reserve) {
     let next = Infinity;
-    for (const [chan, due] of this.#arrivals) {
-      if (due > now || connection.allowance <= reserve) {
-        next = due;
-        break;
-      }
-      this.#arrivals.delete(chan);
-      const { id: channel, line: { cursor: seq } } = chan;
-      if (seq > markOf(chan).seq || markOf(chan).replies) connection.send("READ", { received: true, channel, seq, messages: 0 });
-    }
     for (const [chan, [at, before, pause]] of this.#sent) {
       const { seq, messages, shown: shown2 } = markOf(chan);
       const isNew = seq > before;
@@ -281,6 +272,12 @@ var Marks = class {
         due = now + wait;
       }
       next = Math.min(next, due);
+    }
+    for (const [chan, due] of this.#arrivals) {
+      if (due > now || connection.allowance <= reserve) return Math.min(next, due);
+      this.#arrivals.delete(chan);
+      const seq = chan.line.cursor;
+      if (seq > markOf(chan).seq || markOf(chan).replies) connection.send("READ", { received: true, channel: chan.id, seq, messages: 0 });
     }
     return next;
   }
