@@ -232,13 +232,14 @@ scenario("devices drop what retention has passed, and what the archive has of de
 scenario("a key that a thief has replaced is taken back, and no one sender fills the archive", skip, () => Scene.play(async (scene) => {
   const [alice, bob] = [await scene.setUp("alice"), await scene.setUp("bob")];
   const chat = alice.watch((await alice.keys.open(bob.id)).id);
-  await chat.send("mine");
-  await Promise.all(Array.from({ length: 20 }, () => bob.client.channel(chat.id).send("flood ".repeat(8_000))));
-  await until(() => textsIn(chat).length === 21);
+  // From the start, or the device might archive all by itself.
   const { ask } = Engine.prototype;
   const refusing = mock.method(Engine.prototype, "ask", function (this: Engine, ...args: Parameters<typeof ask>) {
     return args[0] === "ARCHIVE" ? Promise.reject(thrown(failure("timeout", "no answer"))) : ask.apply(this, args);
   });
+  await chat.send("mine");
+  await Promise.all(Array.from({ length: 20 }, () => bob.client.channel(chat.id).send("flood ".repeat(8_000))));
+  await until(() => textsIn(chat).length === 21);
   for (let count = 0; count < 3; count++) await assert.rejects(alice.keys.archive());
   refusing.mock.restore();
   await alice.keys.archive();
