@@ -128,6 +128,9 @@ scenario("a call of vanished people is replaced, and an answered one is read and
   bob = await device("bob", 1, { width: 844, height: 390 });
   await again.locator("a.row", { hasText: "bob" }).click();
   await inspect(again, "call-buttons-phone");
+  const join = again.getByRole("button", { name: "Join", exact: true });
+  await join.focus(); // shows the actions of its message, which must not cover it
+  await join.click({ trial: true });
   await click(again, "Video call");
   await again.getByText("Ringing…").waitFor();
   await ringing(bob).waitFor();
