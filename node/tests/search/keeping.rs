@@ -33,6 +33,22 @@ pub(crate) fn words(folder: &Path) -> Option<String> {
 }
 
 #[test]
+fn the_index_stores_its_progress_through_messages_without_text() {
+    let dir = tempfile::tempdir().expect("a directory");
+    let (_node, mut alice) = start(dir.path(), "");
+    let group = alice.open_group();
+    alice.write(&group, "note");
+    alice.await_hits("note", 1);
+    let last_commit = || fs::read(dir.path().join("data/search/meta.json")).expect("read");
+    let before = last_commit();
+    for _ in 0..150 {
+        // 60,000 bytes of 0xff, which are not UTF-8.
+        alice.must("POST", &format!("{group}/messages"), json!({"data": "/".repeat(80_000)}));
+    }
+    wait("another commit", || (last_commit() != before).then_some(()));
+}
+
+#[test]
 fn the_index_has_each_message_once_after_a_kill_damage_and_a_rebuild() {
     let dir = tempfile::tempdir().expect("a directory");
     let (folder, (mut node, mut alice)) = (dir.path().join("data/search"), start(dir.path(), ""));

@@ -18,7 +18,8 @@ use crate::error::{Error, guarded};
 use crate::follower::{Follower, Position};
 use crate::index::{Files, Index};
 use crate::limits::{
-    COMMIT_EVERY, COMMIT_PAUSE, POLL_EVERY, RETRY_MAX, RETRY_MIN, ROOM_BYTES_MIN, ROUND_BYTES,
+    COMMIT_AFTER_BYTES, COMMIT_EVERY, COMMIT_PAUSE, POLL_EVERY, RETRY_MAX, RETRY_MIN, ROOM_BYTES_MIN,
+    ROUND_BYTES,
 };
 use crate::shared::{Options, Published, Shared};
 
@@ -78,6 +79,8 @@ struct Indexer<'a> {
     /// The copies in the state store with their newest entries, and the store's number of writes when they were listed.
     copies: (BTreeMap<ShardId, (Source, u64)>, Option<u64>),
     committed_at: Option<Instant>,
+    /// What the followers have read since then.
+    uncommitted_bytes: usize,
     /// Shards that have not caught up yet count as behind since then, so that the lag grows across failures.
     behind_since: Option<Instant>,
 }
@@ -103,8 +106,19 @@ impl<'a> Indexer<'a> {
         let follow = |&(shard, position)| (ShardId(shard), Follower::new(options.epoch, position, now));
         let (index, followers) = (Index::new(files)?, progress.positions.iter().map(follow).collect());
         shared.wants_check.store(false, Relaxed);
-        let (copies, committed_at) = Default::default();
-        Ok(Self { options, state, shared, index, progress, followers, copies, committed_at, behind_since })
+        let (copies, committed_at, uncommitted_bytes) = Default::default();
+        Ok(Self {
+            options,
+            state,
+            shared,
+            index,
+            progress,
+            followers,
+            copies,
+            committed_at,
+            uncommitted_bytes,
+            behind_since,
+        })
     }
 
     fn run(mut self, faults: u64) -> Result<(), Error> {
@@ -131,13 +145,15 @@ impl<'a> Indexer<'a> {
         while bytes < ROUND_BYTES && has_more(&self.followers) {
             bytes += self.step_all()?;
         }
-        let is_due = self.committed_at.is_none_or(|at| at.elapsed() > COMMIT_EVERY);
+        self.uncommitted_bytes += bytes;
+        let is_due = self.uncommitted_bytes >= COMMIT_AFTER_BYTES
+            || self.committed_at.is_none_or(|at| at.elapsed() > COMMIT_EVERY);
         let commits = self.purge()? || self.index.is_dirty() || is_due;
         if commits {
             self.progress.positions =
                 self.followers.iter().map(|(shard, it)| (shard.0, it.position)).collect();
             self.index.commit(&self.progress)?;
-            self.committed_at = Some(Instant::now());
+            (self.committed_at, self.uncommitted_bytes) = (Some(Instant::now()), 0);
         }
         self.publish();
         Ok(match has_more(&self.followers) {

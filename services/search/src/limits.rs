@@ -11,6 +11,10 @@ pub(crate) const COMMIT_PAUSE: Duration = Duration::from_millis(500);
 /// Cursors are stored this often even without messages, long before the feed drops their buckets.
 pub(crate) const COMMIT_EVERY: Duration = Duration::from_secs(3_600);
 
+/// They are also stored after this much was read without any text, as in encrypted channels. A restart reads it again, and
+/// answers are incomplete until then.
+pub(crate) const COMMIT_AFTER_BYTES: usize = 8 << 20;
+
 /// With more lag, answers say that they are incomplete.
 pub(crate) const LAG_MAX: Duration = Duration::from_secs(5);
 
