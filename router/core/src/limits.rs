@@ -498,6 +498,10 @@ pub const LOAD_ROUNDS: u8 = 8;
 /// up messages, and a disk that hangs stops the heartbeats, so that other nodes take over.
 pub const LOAD_WAIT_MAX: core::time::Duration = core::time::Duration::from_millis(200);
 
+/// How long after a miss a leader loads the rows of entries when it proposes them. That decodes them once more, which is
+/// wasted while everything is in memory.
+pub const PREFETCH_AFTER_MISS: core::time::Duration = core::time::Duration::from_secs(1);
+
 /// Committed entries of one group that wait for loads. A group that is further behind reads the disk on the loop.
 pub const LOAD_ENTRIES_MAX: usize = 32;
 

@@ -36,10 +36,13 @@ use crate::user::mentions::{retracted, with_mentions};
 use crate::user::{ThreadNews, User};
 
 /// The content of an entry.
+#[derive(Debug)]
 pub(crate) struct Decoded {
     version: u8,
     ts: ServerTs,
     pub(super) commands: Vec<Command>,
+    /// Whether [`Machines::load_ahead`] has found all their objects.
+    pub(super) is_loaded: bool,
 }
 
 impl<S: StateRead> Machines<S> {
@@ -50,7 +53,12 @@ impl<S: StateRead> Machines<S> {
         while let Some(command) = reader.read()? {
             commands.push(command);
         }
-        Ok(Decoded { version: reader.version(), ts: ServerTs(reader.ts().0.min(TS_MAX)), commands })
+        Ok(Decoded {
+            version: reader.version(),
+            ts: ServerTs(reader.ts().0.min(TS_MAX)),
+            commands,
+            is_loaded: false,
+        })
     }
 
     /// Applies the next entry of a shard and appends one outcome per command.
@@ -72,7 +80,7 @@ impl<S: StateRead> Machines<S> {
         &mut self,
         shard: ShardId,
         at: Applied,
-        Decoded { version, ts, commands }: Decoded,
+        Decoded { version, ts, commands, .. }: Decoded,
         outcomes: &mut Vec<Outcome>,
         effects: &mut impl Effects,
     ) -> Result<(), Fatal> {

@@ -1,11 +1,13 @@
 //! Loading what an entry needs before it is applied. It only fills caches, so replicas may differ in what they load.
 
-use throng_storage_core::state::{Miss, StateRead};
-use throng_wire::ids::{ChannelId, ShardId, Tenant, UserId};
+use bytes::Bytes;
+use throng_storage_core::state::{Miss, StateRead, Table};
+use throng_wire::ids::{ChannelId, MemberNo, ShardId, Tenant, UserId};
 
 use super::{Decoded, Machines};
 use crate::entry::{Change, Command, Publish, Pushed};
 use crate::fatal::Fatal;
+use crate::state::keys::{self, Key};
 use crate::user::Need;
 
 impl<S: StateRead> Machines<S> {
@@ -31,9 +33,13 @@ impl<S: StateRead> Machines<S> {
     }
 
     /// Loads the objects of the frequent commands from the cache, and returns the reads that missed it.
-    pub(crate) fn load_ahead(&mut self, shard: ShardId, entry: &Decoded) -> Result<Vec<Miss>, Fatal> {
+    pub(crate) fn load_ahead(&mut self, shard: ShardId, part: &mut Decoded) -> Result<Vec<Miss>, Fatal> {
+        if part.is_loaded {
+            return Ok(Vec::new());
+        }
         let mut ahead = Ahead { machines: self, shard, misses: Vec::new() };
-        entry.commands.iter().try_for_each(|command| ahead.command(command))?;
+        part.commands.iter().try_for_each(|command| ahead.command(command))?;
+        part.is_loaded = ahead.misses.is_empty();
         Ok(ahead.misses)
     }
 }
@@ -74,34 +80,53 @@ impl<S: StateRead> Ahead<'_, S> {
         }
     }
 
-    fn load<T>(&mut self, read: impl FnOnce(&mut Machines<S>) -> Result<T, Fatal>) -> Result<(), Fatal> {
-        if let Err(misses) = self.machines.attempt(read)?
-            && !self.misses.ends_with(&misses)
-        {
-            self.misses.extend(misses);
+    /// A read ends at its first miss. `path` lists the rows that it is likely to need, in their order, so that those after the
+    /// miss are loaded in the same round.
+    fn load<T>(
+        &mut self,
+        read: impl FnOnce(&mut Machines<S>) -> Result<T, Fatal>,
+        path: impl FnOnce() -> Vec<Key>,
+    ) -> Result<(), Fatal> {
+        let Err(mut misses) = self.machines.attempt(read)? else { return Ok(()) };
+        if let [Miss::Get(_, missed)] = &misses[..] {
+            let missed = missed.clone();
+            let rest = path().into_iter().skip_while(|key| **key != *missed).skip(1);
+            misses.extend(rest.map(|key| Miss::Get(Table::Objects, Bytes::copy_from_slice(&key))));
+        }
+        if !self.misses.ends_with(&misses) {
+            self.misses.append(&mut misses);
         }
         Ok(())
     }
 
     fn members(&mut self, id: &ChannelId, users: &[UserId]) -> Result<(), Fatal> {
         let shard = self.shard;
-        self.load(|machines| {
+        let read = |machines: &mut Machines<S>| {
             let Some(key) = machines.find_own(shard, id)? else { return Ok(()) };
             let (channel, disk) = machines.on_disk(key);
             users.iter().try_for_each(|user| channel.members.find(disk, user).map(drop))
-        })
+        };
+        self.load(read, Vec::new)
     }
 
     fn sender(&mut self, publish: &Publish) -> Result<(), Fatal> {
-        let shard = self.shard;
-        self.load(|machines| {
-            let Some(key) = machines.find_own(shard, &publish.channel)? else { return Ok(()) };
-            let replica = machines.shard(shard).replica;
+        let (shard, replica, id) = (self.shard, self.machines.shard(self.shard).replica, &publish.channel);
+        let read = |machines: &mut Machines<S>| {
+            let Some(key) = machines.find_own(shard, id)? else { return Ok(()) };
             machines.channels.get_mut(key).expect("it was found").load_sender(
                 &machines.state,
                 replica,
                 publish,
             )
+        };
+        self.load(read, || {
+            let head = keys::channel(replica, id);
+            if !id.is_direct() {
+                return vec![head, keys::member_number(replica, id, &publish.user)];
+            }
+            let member = |number| keys::member(replica, id, MemberNo(number));
+            let device = |number| keys::device(replica, id, MemberNo(number), publish.device);
+            vec![head, member(1), member(2), device(1), device(2)]
         })
     }
 
@@ -109,6 +134,10 @@ impl<S: StateRead> Ahead<'_, S> {
         if ShardId::of_user(user, self.machines.shard_count()) != self.shard {
             return Ok(());
         }
-        self.load(|machines| machines.find_inbox(tenant, user, Need::Row(channel)))
+        let replica = self.machines.shard(self.shard).replica;
+        self.load(
+            |machines| machines.find_inbox(tenant, user, Need::Row(channel)),
+            || vec![keys::user(replica, tenant, user), keys::inbox_row(replica, tenant, user, &channel)],
+        )
     }
 }

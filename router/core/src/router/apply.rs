@@ -13,9 +13,15 @@ use crate::fatal::Fatal;
 use crate::machines::{Applied, Decoded};
 
 impl<S: StateRead> Router<S> {
-    pub(super) fn decode(&self, group: ShardId, payload: &Bytes) -> Result<Content<Decoded>, Fatal> {
+    /// Content that was decoded `earlier` is checked again, because the group may have split since.
+    pub(super) fn decode(
+        &self,
+        group: ShardId,
+        payload: &Bytes,
+        earlier: Option<Content<Decoded>>,
+    ) -> Result<Content<Decoded>, Fatal> {
         let shards = self.machines.group(group);
-        match read_content(payload, |part| self.machines.decode(part))? {
+        match earlier.map_or_else(|| read_content(payload, |part| self.machines.decode(part)), Ok)? {
             Content::Parts(parts) if !parts.iter().all(|(shard, _)| shards.contains(&shard.0)) => {
                 Err(EntryError::Corrupt("part.shard").into())
             }

@@ -61,8 +61,12 @@ impl<S: StateRead> Router<S> {
         let mut worked = false;
         while let Some(parts) = self.proposals[group.0 as usize].next_entry(&mut self.queues, now, wall) {
             let payload = write_parts(parts.iter().map(|(shard, part)| (*shard, &part.payload)));
-            match self.groups.propose(now, group, payload) {
-                Ok(id) => self.proposals(group).proposed(now, id, parts),
+            match self.groups.propose(now, group, payload.clone()) {
+                Ok(id) => {
+                    self.proposals(group).proposed(now, id, parts);
+                    let loaded = self.prefetch(group, &payload);
+                    self.stop_on_error(loaded);
+                }
                 Err(error) => {
                     parts.into_iter().for_each(|(shard, part)| self.queue(shard).put_back(part));
                     self.handle_refusal(group, error);

@@ -3,6 +3,7 @@
 
 use std::collections::{BTreeMap, VecDeque};
 
+use bytes::Bytes;
 use throng_base::Instant;
 use throng_storage_core::entry::EntryKind;
 use throng_storage_core::groups::Committed;
@@ -16,7 +17,10 @@ use super::{LoadToken, Output, Router};
 use crate::context::{Link, Who};
 use crate::entry::Content;
 use crate::fatal::Fatal;
-use crate::limits::{LOAD_BACKLOG_MAX, LOAD_ENTRIES_MAX, LOAD_MISSES, LOAD_ROUNDS, LOAD_WAIT_MAX, LOADS_MAX};
+use crate::limits::{
+    LOAD_BACKLOG_MAX, LOAD_ENTRIES_MAX, LOAD_MISSES, LOAD_ROUNDS, LOAD_WAIT_MAX, LOADS_MAX,
+    PREFETCH_AFTER_MISS,
+};
 use crate::machines::Decoded;
 
 /// A request that reads, on its way to its answer.
@@ -71,7 +75,7 @@ pub(super) enum Waiting {
     Watched(Watched),
     /// The inbox updates from one shard to another.
     Outbox((ShardId, ShardId)),
-    /// The read was answered without its load.
+    /// The entry is not committed yet, or the read was answered without its load.
     NoOne,
 }
 
@@ -79,6 +83,8 @@ pub(super) enum Waiting {
 #[derive(Debug)]
 struct Queued {
     entry: Committed,
+    /// Kept from one round of loads to the next.
+    content: Option<Content<Decoded>>,
     /// When it stops waiting, and with it all entries of its group.
     deadline: Instant,
 }
@@ -102,6 +108,7 @@ pub(super) struct Loads {
     backlog_len: usize,
     /// By group, for those with entries or loads.
     stalled: BTreeMap<ShardId, Stalled>,
+    prefetch_until: Instant,
 }
 
 impl Loads {
@@ -201,9 +208,24 @@ impl<S: StateRead> Router<S> {
         });
     }
 
+    /// Starts the first round of loads for a proposed entry, so that it runs while the entry is replicated.
+    pub(super) fn prefetch(&mut self, group: ShardId, payload: &Bytes) -> Result<(), Fatal> {
+        if self.now >= self.loads.prefetch_until {
+            return Ok(());
+        }
+        // An invalid entry is reported when its turn comes.
+        let Ok(mut content) = self.decode(group, payload, None) else { return Ok(()) };
+        for misses in self.misses_of(&mut content)?.chunks(LOAD_MISSES) {
+            if self.loads.has_room_for_many() {
+                self.load(misses.to_vec(), Waiting::NoOne);
+            }
+        }
+        Ok(())
+    }
+
     /// Applies a committed entry, unless it has to wait for loads or for earlier entries.
     pub(super) fn apply_when_loaded(&mut self, shard: ShardId, entry: Committed) -> Result<(), Fatal> {
-        let queued = Queued { entry, deadline: self.now + LOAD_WAIT_MAX };
+        let queued = Queued { entry, content: None, deadline: self.now + LOAD_WAIT_MAX };
         let Some(stalled) = self.loads.stalled.get_mut(&shard).filter(|it| !it.entries.is_empty()) else {
             return self.try_apply(shard, queued, 0).map(drop);
         };
@@ -243,7 +265,7 @@ impl<S: StateRead> Router<S> {
         let Stalled { mut entries, mut rounds, .. } = self.loads.stalled.remove(&shard).unwrap_or_default();
         while let Some(queued) = entries.pop_front() {
             if !self.try_apply(shard, queued, core::mem::take(&mut rounds))? {
-                self.load_behind(shard, &entries)?;
+                self.load_behind(shard, &mut entries)?;
                 self.loads.stalled.entry(shard).or_default().entries.append(&mut entries);
             }
             self.dispatch_outputs();
@@ -253,40 +275,43 @@ impl<S: StateRead> Router<S> {
 
     /// Lets the entries behind a waiting one share its round of loads. If each had its own rounds, a group could apply only
     /// one entry in the time of several disk reads.
-    fn load_behind(&mut self, group: ShardId, entries: &VecDeque<Queued>) -> Result<(), Fatal> {
+    fn load_behind(&mut self, group: ShardId, entries: &mut VecDeque<Queued>) -> Result<(), Fatal> {
         let mut misses = Vec::new();
-        for Queued { entry, .. } in entries {
+        for Queued { entry, content, .. } in entries {
             // An invalid entry is reported when its turn comes.
-            let Ok(content) = self.decode(group, &entry.payload) else { break };
-            misses.append(&mut self.misses_of(&content)?);
+            let Ok(decoded) = self.decode(group, &entry.payload, content.take()) else { break };
+            misses.append(&mut self.misses_of(content.insert(decoded))?);
         }
         self.load_for_entries(group, &misses);
         Ok(())
     }
 
     /// Applies the next entry of a group, after this many rounds of loads. Returns false if it waits for another one.
-    fn try_apply(&mut self, shard: ShardId, queued: Queued, rounds: u8) -> Result<bool, Fatal> {
+    fn try_apply(&mut self, shard: ShardId, mut queued: Queued, rounds: u8) -> Result<bool, Fatal> {
         let entry = &queued.entry;
         if entry.kind != EntryKind::Normal || self.is_meta(shard) {
             return self.apply(shard, entry, Content::Parts(Vec::new())).map(|()| true);
         }
-        let content = self.decode(shard, &entry.payload)?;
-        let misses = if rounds < LOAD_ROUNDS { self.misses_of(&content)? } else { Vec::new() };
+        let mut content = self.decode(shard, &entry.payload, queued.content.take())?;
+        let misses = if rounds < LOAD_ROUNDS { self.misses_of(&mut content)? } else { Vec::new() };
         if !self.load_for_entries(shard, &misses) {
             return self.apply(shard, entry, content).map(|()| true);
         }
         let stalled = self.loads.stalled.entry(shard).or_default();
-        stalled.entries.push_back(queued);
+        stalled.entries.push_back(Queued { content: Some(content), ..queued });
         stalled.rounds = rounds + 1;
         Ok(false)
     }
 
-    fn misses_of(&mut self, content: &Content<Decoded>) -> Result<Vec<Miss>, Fatal> {
+    fn misses_of(&mut self, content: &mut Content<Decoded>) -> Result<Vec<Miss>, Fatal> {
         let mut misses = Vec::new();
         if let Content::Parts(parts) = content {
             for (shard, part) in parts {
                 misses.append(&mut self.machines.load_ahead(*shard, part)?);
             }
+        }
+        if !misses.is_empty() {
+            self.loads.prefetch_until = self.now + PREFETCH_AFTER_MISS;
         }
         Ok(misses)
     }

@@ -1,6 +1,6 @@
 //! Entries and reads whose rows are not in the cache.
 
-use throng_router_core::limits::{LOAD_MISSES, LOAD_ROUNDS, LOAD_WAIT_MAX, SEEN_READS};
+use throng_router_core::limits::{LOAD_MISSES, LOAD_ROUNDS, LOAD_WAIT_MAX, PREFETCH_AFTER_MISS, SEEN_READS};
 use throng_wire::frame::{Describe, Online};
 use throng_wire::ids::*;
 use throng_wire::link::*;
@@ -26,7 +26,7 @@ fn scene() -> (World, [ChannelId; 2]) {
 
 fn finish_loads(world: &mut World) {
     let now = world.now;
-    for token in core::mem::take(&mut world.node(1).loads) {
+    for (token, _) in core::mem::take(&mut world.node(1).loads) {
         world.node(1).router.handle_loaded(now, token);
     }
     world.run();
@@ -61,9 +61,30 @@ fn the_entries_of_a_group_share_their_rounds_of_loads() {
         world.ask(1, user(1), publish(cold, id, "x"));
         world.pass_ms(20);
     }
-    assert_eq!(world.node(1).loads.len(), 1);
     finish_loads(&mut world);
     assert_eq!(world.node(1).loads.len(), 2, "the second entry does not wait until the first is applied");
+}
+
+#[test]
+fn the_number_of_a_sender_is_loaded_along_with_the_channel() {
+    let (mut world, [cold, _]) = scene();
+    world.ask(1, user(1), publish(cold, 1, "x"));
+    world.run();
+    assert_eq!(Vec::from_iter(world.node(1).loads.iter().map(|(_, rows)| rows.len())), [2]);
+}
+
+#[test]
+fn soon_after_a_miss_a_leader_loads_rows_before_their_entry_is_committed() {
+    for (pause, loads) in [(PREFETCH_AFTER_MISS / 2, 1), (PREFETCH_AFTER_MISS * 5, 0)] {
+        let (mut world, [cold, _]) = scene();
+        world.ask(1, user(1), publish(channel(200), 1, "x"));
+        world.pass(pause);
+        finish_loads(&mut world);
+        world.node(1).log_hangs = true;
+        world.ask(1, user(1), publish(cold, 1, "x"));
+        world.run();
+        assert_eq!(world.node(1).loads.len(), loads, "after {pause:?}");
+    }
 }
 
 #[test]

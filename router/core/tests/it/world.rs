@@ -14,7 +14,7 @@ use throng_router_core::{
 };
 use throng_storage_core::entry::{Entry, HardState, Record};
 use throng_storage_core::groups::{GroupsConfig, NoLog, PersistToken, RaftGroups, RecoveredGroup};
-use throng_storage_core::state::{MemState, StateWrite};
+use throng_storage_core::state::{MemState, Miss, StateWrite};
 use throng_wire::frame::{ChannelClass, Create, Fetch, Freshness, Published, SetListed, Subscribe, Sync};
 use throng_wire::ids::*;
 use throng_wire::link::*;
@@ -41,7 +41,7 @@ pub(crate) struct Node {
     /// Flushes are not reported while this is set. It collects whether each is urgent.
     pub(crate) unreported_flushes: Option<Vec<bool>>,
     /// Loads, which the test reports.
-    pub(crate) loads: Vec<LoadToken>,
+    pub(crate) loads: Vec<(LoadToken, Vec<Miss>)>,
     /// Groups whose logs may drop entries.
     pub(crate) truncated: BTreeSet<ShardId>,
     /// Answers that operators received.
@@ -104,7 +104,7 @@ impl Node {
                 self.views.insert(view, (state, shard, replica, Some(Cursor::start_of_group())));
                 reports.opened.push((view, row));
             }
-            Output::Load { token, .. } => self.loads.push(token),
+            Output::Load { token, misses } => self.loads.push((token, misses)),
             Output::ReadView { view } => reports.asked.push(view),
             Output::CloseView { view } => drop(self.views.remove(&view)),
             Output::ToPeer { node, message } => return Some((node, message)),
