@@ -43,6 +43,7 @@ mod recovery;
 pub mod router;
 mod runs;
 pub mod salt;
+mod sha256;
 mod state;
 mod user;
 

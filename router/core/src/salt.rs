@@ -5,7 +5,7 @@
 //! bytes, which are erased together with the text. The leader draws them, because all replicas must apply the same
 //! bytes.
 
-use sha2::{Digest, Sha256};
+use crate::sha256::Sha256;
 
 /// Random bytes that are hashed with the content of one event.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
@@ -31,9 +31,6 @@ impl SaltSource {
 
     pub(crate) fn draw(&mut self) -> Salt {
         self.drawn += 1;
-        let hash = Sha256::new().chain_update(self.key).chain_update(self.drawn.to_be_bytes()).finalize();
-        let mut salt = Salt::NONE;
-        salt.0.copy_from_slice(&hash[..16]);
-        salt
+        Salt(Sha256::of(&[&self.key, &self.drawn.to_be_bytes()]))
     }
 }

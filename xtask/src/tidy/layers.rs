@@ -199,7 +199,7 @@ const PURE: &[(&str, &[&str])] = &[
     ("throng-wire", &["bytes", "prost", "sha2"]),
     ("throng-wire-json", &["base64", "bytes", "serde_json"]),
     ("throng-storage-core", &["bytes", "prost", "raft", "protobuf", "slog", "crc32c"]),
-    ("throng-router-core", &["bytes", "sha2"]),
+    ("throng-router-core", &["bytes", "ring"]),
     ("throng-gateway-core", &["bytes"]),
     ("throng-client-core", &["bytes"]),
     ("throng-push-core", &["base64", "ring", "serde_json"]),

@@ -6,11 +6,11 @@
 //!   chain        = H(chain before, seal, seq, ts, sender, kind, target, thread)
 //! ```
 
-use sha2::{Digest, Sha256};
 use throng_wire::attributes::{AttributesRef, THREAD};
 use throng_wire::event::{Event, EventKind};
 
 use crate::salt::Salt;
+use crate::sha256::Sha256;
 
 /// A rolling hash over a channel's history.
 pub(crate) type Chain = [u8; 16];
@@ -88,12 +88,12 @@ pub(super) fn content_hash(kind: EventKind, attributes: AttributesRef<'_>, body:
     let attributes = attributes.as_bytes();
     let [.., high, low] = attributes.len().to_be_bytes();
     let head = [kind.0, high, low];
-    Sha256::new().chain_update(head).chain_update(attributes).chain_update(body).finalize().into()
+    Sha256::of(&[&head, attributes, body])
 }
 
 /// The hash by which the chain covers an event's content.
 pub(super) fn seal(salt: &Salt, content: &ContentHash) -> [u8; 16] {
-    first16(Sha256::new().chain_update(salt.0).chain_update(content))
+    Sha256::of(&[&salt.0, content])
 }
 
 /// The chain through an event whose seal is known.
@@ -105,19 +105,13 @@ pub(super) fn extend(before: &Chain, event: &Event, seal: &[u8; 16]) -> Chain {
     link[40..48].copy_from_slice(&event.ts.0.to_be_bytes());
     link[48..52].copy_from_slice(&event.sender.0.to_be_bytes());
     link[52] = event.kind.0;
-    first16(Sha256::new().chain_update(link).chain_update(kept(event).as_bytes()))
+    Sha256::of(&[&link, kept(event).as_bytes()])
 }
 
 /// The attributes that survive when an event's content is erased: target and thread, because other events are counted
 /// by them.
 fn kept(event: &Event) -> AttributesRef<'_> {
     event.attributes.as_ref().through(THREAD)
-}
-
-fn first16(sha: Sha256) -> [u8; 16] {
-    let mut hash = [0u8; 16];
-    hash.copy_from_slice(&sha.finalize()[..16]);
-    hash
 }
 
 #[cfg(test)]

@@ -8,7 +8,6 @@
 //!
 //! The rules of a channel may restrict who adds users. Banned users cannot join or be added.
 
-use sha2::{Digest, Sha256};
 use throng_wire::code::Code;
 use throng_wire::event::{EventKind, Membership, Restriction};
 use throng_wire::frame::{ChannelClass, Mark, Role};
@@ -26,6 +25,7 @@ use crate::fatal::Fatal;
 use crate::hash::Keyed;
 use crate::limits::SILENT_REJOIN_MS;
 use crate::outcome::Outcome;
+use crate::sha256::Sha256;
 
 impl Channel {
     /// Creates a channel, or refuses with the reason.
@@ -309,7 +309,8 @@ fn is_direct_pair(create: &Create, members: &[UserId]) -> bool {
 fn content_of(class: ChannelClass, members: &[UserId]) -> u64 {
     let mut sorted = members.to_vec();
     sorted.sort_unstable();
-    let mut sha = Sha256::new().chain_update([class_byte(class)]);
-    sorted.iter().for_each(|user| sha.update(user.0));
-    u64::from_be_bytes(sha.finalize()[..8].try_into().expect("32 bytes hold 8"))
+    let mut sha = Sha256::new();
+    sha.update(&[class_byte(class)]);
+    sorted.iter().for_each(|user| sha.update(&user.0));
+    u64::from_be_bytes(sha.finish())
 }

@@ -10,7 +10,6 @@
 //! position and is compared field by field.
 
 use bytes::Bytes;
-use sha2::{Digest, Sha256};
 use throng_storage_core::state::{StateRead, Table};
 use throng_wire::ids::{ChannelId, Seq, ShardId};
 
@@ -23,6 +22,7 @@ use crate::entry::GroupLimits;
 use crate::fatal::Fatal;
 use crate::hash::Keyed;
 use crate::meta::Meta;
+use crate::sha256::Sha256;
 use crate::state::keys::{self, PREFIX_LEN, Replica};
 use crate::user::{self, decisions, followers, open_notifications};
 
@@ -93,7 +93,7 @@ pub struct VerifyReport {
 }
 
 /// A check of one copy of a shard.
-#[derive(Clone, Debug)]
+#[derive(Clone)]
 pub struct Check {
     shard: ShardId,
     shards: u32,
@@ -149,7 +149,7 @@ impl Check {
             let from = self.objects_from.as_deref().expect("set above");
             let Some((key, value)) = view.scan(Table::Objects, from, &end, 1)?.pop() else {
                 self.find_strays(view, &end)?;
-                self.report.digest.copy_from_slice(&self.sha.clone().finalize()[..16]);
+                self.report.digest = self.sha.clone().finish();
                 return Ok(true);
             };
             self.objects_from = Some([&key, &[0][..]].concat());
@@ -227,7 +227,7 @@ impl Check {
         let mut head = [table as u8; 9];
         head[1..5].copy_from_slice(&(suffix.len() as u32).to_be_bytes());
         head[5..].copy_from_slice(&(value.len() as u32).to_be_bytes());
-        self.sha.update(head);
+        self.sha.update(&head);
         self.sha.update(suffix);
         self.sha.update(value);
     }

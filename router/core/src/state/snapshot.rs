@@ -13,7 +13,6 @@
 //! chains, it decides whether two copies are equal, and hashing costs less than reading the rows.
 
 use bytes::Bytes;
-use sha2::{Digest, Sha256};
 use throng_base::planted::{Bug, is_planted};
 use throng_storage_core::state::{Change, StateRead, Table, WriteBatch};
 use throng_wire::ids::{ShardId, Slot};
@@ -23,6 +22,7 @@ use super::applied::AppliedRow;
 use super::keys::{self, PREFIX_LEN, Replica};
 use crate::fatal::Fatal;
 use crate::layout::Layout;
+use crate::sha256::Sha256;
 
 /// Bytes of the replica number, which is removed from the keys in a snapshot.
 const REPLICA_LEN: usize = 4;
@@ -163,16 +163,17 @@ impl Filling {
 
 /// Extends a digest by the rows of a chunk.
 fn fold(before: u64, rows: &[SnapshotRow]) -> u64 {
-    let mut sha = Sha256::new().chain_update(before.to_be_bytes());
+    let mut sha = Sha256::new();
+    sha.update(&before.to_be_bytes());
     for row in rows {
         let mut head = [row.table; 9];
         head[1..5].copy_from_slice(&(row.key.len() as u32).to_be_bytes());
         head[5..].copy_from_slice(&(row.value.len() as u32).to_be_bytes());
-        sha.update(head);
+        sha.update(&head);
         sha.update(&row.key);
         sha.update(&row.value);
     }
-    u64::from_be_bytes(*sha.finalize().first_chunk().expect("32 bytes hold 8"))
+    u64::from_be_bytes(sha.finish())
 }
 
 /// Why a snapshot is rejected. The transfer is abandoned and its rows are dropped.
