@@ -21,7 +21,7 @@ pub const ZERO_RESTS: u32 = 8;
 /// that fills a segment faster than that has to wait.
 pub const ZERO_REST_MAX: Duration = Duration::from_millis(12);
 
-/// Added to the nice value of the threads that flush and prepare segments. On a contended core they get a third of
+/// Added to the nice value of the threads that flush, compact and prepare segments. On a contended core they get a third of
 /// another thread's share. That is enough to keep up on a busy machine, and threads that serve clients run first.
 pub const BACKGROUND_NICE: i32 = 5;
 
@@ -146,8 +146,11 @@ pub const COMPACT_FILES: u32 = 8;
 /// The size of the first sorted level. See [`COMPACT_FILES`].
 pub const LEVEL_BYTES: u64 = 256 << 20;
 
-/// The number of level-0 files at which writes are slowed down. Compaction runs only when a core is free, so a busy
-/// period may leave this much work behind: 24 × 32 MiB.
+/// RocksDB's threads: one for flushes and three for compactions. It runs one compaction at a time unless they fall behind, as
+/// from 12 level-0 files on. A long merge then holds up neither the other tables nor a merge within level 0.
+pub const BACKGROUND_JOBS: i32 = 4;
+
+/// The number of level-0 files at which writes are slowed down. A burst may leave this much work behind: 24 × 32 MiB.
 pub const SLOWDOWN_FILES: u32 = 24;
 /// The number of level-0 files at which writes are stopped. See [`SLOWDOWN_FILES`].
 pub const STOP_FILES: u32 = 48;

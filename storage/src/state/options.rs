@@ -4,15 +4,15 @@
 use std::time::Duration;
 
 use rocksdb::{
-    BlockBasedOptions, Cache, DBCompressionType, Env, InfoLogger, LogLevel, LruCacheOptions, Options,
+    BlockBasedOptions, Cache, DBCompressionType, InfoLogger, LogLevel, LruCacheOptions, Options,
     SliceTransform,
 };
 use throng_storage_core::state::{StateError, Table};
 
 use super::failed;
 use crate::limits::{
-    BLOCK_CACHE_BYTES, BLOCK_CACHE_SHARD_BYTES, COMPACT_AFTER, COMPACT_FILES, LEVEL_BYTES, SLOWDOWN_FILES,
-    STATE_FILES_MAX, STOP_FILES, WRITE_BUFFER_BYTES, WRITE_BUFFERS_BYTES,
+    BACKGROUND_JOBS, BLOCK_CACHE_BYTES, BLOCK_CACHE_SHARD_BYTES, COMPACT_AFTER, COMPACT_FILES, LEVEL_BYTES,
+    SLOWDOWN_FILES, STATE_FILES_MAX, STOP_FILES, WRITE_BUFFER_BYTES, WRITE_BUFFERS_BYTES,
 };
 
 /// The RocksDB settings that an operator may change.
@@ -69,13 +69,7 @@ pub(super) fn database(create: bool, config: &StateConfig) -> Result<Options, St
     // shards would close files long before the total is reached.
     options.set_table_cache_num_shard_bits(2);
     options.set_db_write_buffer_size(WRITE_BUFFERS_BYTES);
-    // One thread for flushes and one for compactions. The remaining cores are for the event loops.
-    options.set_max_background_jobs(2);
-    // Compactions are not urgent, so they run at low priority and leave the cores to threads that serve clients.
-    let mut env = Env::new().map_err(failed)?;
-    env.lower_thread_pool_cpu_priority();
-    env.lower_thread_pool_io_priority();
-    options.set_env(&env);
+    options.set_max_background_jobs(BACKGROUND_JOBS);
     // Write large files back gradually, so that an fdatasync of the log never has to wait for a whole one.
     options.set_bytes_per_sync(1 << 20);
     options.set_log_level(LogLevel::Warn);

@@ -201,4 +201,17 @@ fn a_write_stall_is_reported_and_its_end_too() {
         }
     }
     assert_eq!(all(&state).len(), 100 * token as usize);
+    assert_eq!(
+        nice_of("rocksdb:low"),
+        nice_of("throng-flush"),
+        "busy threads must not starve the compactions"
+    );
+}
+
+/// The highest nice value of the threads with this name: field 19 in proc_pid_stat(5).
+fn nice_of(name: &str) -> i32 {
+    let threads = std::fs::read_dir("/proc/self/task").expect("procfs").flatten();
+    let stats = threads.filter_map(|thread| std::fs::read_to_string(thread.path().join("stat")).ok());
+    let nice = |stat: String| stat.split_once(&format!("({name}) "))?.1.split(' ').nth(16)?.parse().ok();
+    stats.filter_map(nice).max().expect("a thread with this name")
 }
