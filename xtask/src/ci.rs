@@ -48,7 +48,7 @@ const TESTS: &[Step] =
 const SIMULATOR: &[Step] = &[
     ("same seed", simulator::same_trace),
     ("same builds", simulator::builds_agree),
-    ("sim", || simulator::seeds("300")),
+    ("sim", || simulator::seeds(300)),
     ("planted", simulator::five_planted),
 ];
 

@@ -14,7 +14,7 @@ use crate::ci::{Step, run_all};
 use crate::{checks, fuzz, load, simulator, web};
 
 /// Number of seeds per night. CI runs a few hundred.
-const SEEDS: &str = "20000";
+const SEEDS: u64 = 20_000;
 /// Seconds for each fuzz target.
 const FUZZ_SECONDS: u64 = 1_800;
 

@@ -2,6 +2,7 @@
 
 use std::path::PathBuf;
 use std::process::{Command, Stdio};
+use std::thread;
 
 use anyhow::{Context, Result};
 use serde_json::{Map, Value, json};
@@ -11,7 +12,7 @@ use throng_rig::programs::SIM;
 use throng_rig::tally::Tally;
 use throng_rig::{results, seed};
 
-/// Number of processes in a night run: one per core of the reference machine.
+/// Number of processes that share the seeds: one per core of the reference machine.
 const PROCESSES: u64 = 2;
 /// Number of seeds that a night run repeats to compare traces, over all processes.
 const TWICE: u64 = 1_000;
@@ -25,10 +26,21 @@ const COMPARED: &str = "12";
 const HUNT: &str = "600";
 
 /// Runs `count` simulated clusters. The simulator prints seeds that fail, and ends with a tally.
-pub(crate) fn seeds(count: &str) -> Result<Tally> {
-    let from = seed::get()?.to_string();
-    println!("{count} seeds from {from}");
-    counted(simulator()?.args(["--seeds", count, "--from", &from]), read_plain_line)
+pub(crate) fn seeds(count: u64) -> Result<Tally> {
+    let (first, each) = (seed::get()?, count.div_ceil(PROCESSES));
+    println!("{count} seeds from {first}");
+    let run_part = |part: u64| {
+        let (from, each) = ((first + part * each).to_string(), each.to_string());
+        counted(simulator()?.args(["--seeds", &each, "--from", &from]), read_plain_line)
+    };
+    thread::scope(|scope| {
+        let parts = Vec::from_iter((0..PROCESSES).map(|part| scope.spawn(move || run_part(part))));
+        let mut sum = Tally::default();
+        for part in parts {
+            sum += part.join().expect("a part returns its errors")?;
+        }
+        Ok(sum)
+    })
 }
 
 /// Checks seeds that once revealed a bug, and that a seed always produces the same trace. The simulator runs each
