@@ -55,12 +55,19 @@ impl<S: StateRead> Router<S> {
         if let Some(meta) = self.machines.meta()
             && self.is_too_wide(group)
             && !self.proposals[group.0 as usize].is_splitting()
-            && self.groups.may_split(group, meta.replicas(group))
+            && let awaited = if self.has_late_learner(group) { &[] } else { meta.replicas(group) }
+            && self.groups.may_split(group, awaited)
             && let Ok(id) = self.groups.propose(self.now, group, write_split(meta.layout().width))
         {
             self.proposals[group.0 as usize].proposed(self.now, id, Vec::new());
         }
         self.proposals(group).is_splitting()
+    }
+
+    /// Whether a learner has not caught up. Its node may take only snapshots of narrower groups ([`Router::may_restore`]),
+    /// so the split must not wait for a voter that is down.
+    fn has_late_learner(&self, group: ShardId) -> bool {
+        self.groups.conf(group).learners.iter().any(|peer| !self.groups.keeps_up(group, PeerId(*peer)))
     }
 
     /// Applies a split. A replica that was removed before it is in none of the new groups, and soon drops its copies.

@@ -287,6 +287,28 @@ fn a_split_needs_no_election_and_waits_for_all_voters() {
     assert_eq!(world.meta(1, &MetaCommand::Split { groups: 8 }), Ok(MetaDone::Unchanged));
 }
 
+/// The loops of the learner's node may be too narrow for the group as it is, and refuse each of its snapshots.
+#[test]
+fn a_split_does_not_wait_for_a_dead_voter_while_a_learner_waits_for_its_copy() {
+    let mut world = World::new(3, 64);
+    world.send_to_forty(1);
+    world.join(4);
+    world.cut_off.insert(NodeId(4));
+    let (shard, from, to) = (ShardId(16), NodeId(2), NodeId(4));
+    assert!(matches!(world.meta(1, &MetaCommand::Move { shard, from, to }), Ok(MetaDone::Changed(_))));
+    world.until("the group has a learner", |world| world.members(shard).is_empty());
+    world.cut_off.insert(NodeId(3));
+    world.pass_ms(3_000);
+    assert!(matches!(world.meta(1, &MetaCommand::Split { groups: 16 }), Ok(MetaDone::Changed(_))));
+    world.pass_ms(3_000);
+    let groups = [15, 31].map(|shard| world.node(1).router.group_of(ShardId(shard)).0);
+    assert_eq!(groups, [0, 28], "only the group with the learner has split");
+
+    world.cut_off.remove(&NodeId(4));
+    world.until("the move ends", |world| (16..32).all(|shard| world.members(ShardId(shard)) == [1, 3, 4]));
+    world.send_to_forty(2);
+}
+
 #[test]
 fn groups_move_as_a_whole_and_split_once_there_are_more_nodes_than_replicas() {
     let mut world = World::new(1, 64);
