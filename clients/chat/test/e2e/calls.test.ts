@@ -3,6 +3,7 @@
 import assert from "node:assert/strict";
 import { after, afterEach, before } from "node:test";
 import type { Browser, Page } from "playwright-core";
+import { PATIENCE_MS } from "../../../typescript/src/calls/limits.ts";
 import { scenario } from "../../../typescript/test/support/scenario.ts";
 import { skip } from "../../../typescript/test/support/throng.ts";
 import { untilIs } from "../../../typescript/test/support/until.ts";
@@ -176,9 +177,10 @@ async function callOfFour(turn: Turn | undefined): Promise<void> {
   const before = (await flows(bob, 3)).map(({ fragment }) => fragment);
   await bob.evaluate(() => dispatchEvent(new Event("online")));
   await untilIs(() => flows(bob, 3), (paths) => paths.every(({ fragment }) => !before.includes(fragment)));
-  // A relay that has lost its allocations breaks all paths without any report.
+  // A relay that has lost its allocations breaks all paths without any report. Timers alone then take up to 10 s, and as much
+  // again for a second attempt, so the limit is the time after which a call gives up.
   await turn?.restart();
-  for (const page of [bob, dave]) await flows(page, 3);
+  await Promise.all([bob, dave].map((page) => flows(page, 3, "framesDecoded", PATIENCE_MS)));
 
   // The call goes on without its caller, and ends with the last but one.
   await click(alice, "Leave");
@@ -230,7 +232,7 @@ const ringing = (page: Page) => page.getByRole("region", { name: "Incoming call"
 const call = (page: Page) => page.getByRole("main", { name: "Call" });
 
 /** Waits until a page has this many connections, and each has decoded more. Returns their paths. */
-async function flows(page: Page, count: number, counter = "framesDecoded") {
+async function flows(page: Page, count: number, counter = "framesDecoded", patienceMs?: number) {
   const read = () => page.evaluate((counter) => {
     const open = (globalThis as Watched).connections!.filter(({ signalingState }) => signalingState !== "closed");
     return Promise.all(open.map(async (connection) => {
@@ -244,5 +246,5 @@ async function flows(page: Page, count: number, counter = "framesDecoded") {
   }, counter);
   const before = await untilIs(read, (paths) => paths.length === count);
   const later = () => page.waitForTimeout(200).then(read);
-  return untilIs(later, (paths) => paths.length === count && paths.every(({ decoded }, at) => decoded > before[at]!.decoded + 1));
+  return untilIs(later, (paths) => paths.length === count && paths.every(({ decoded }, at) => decoded > before[at]!.decoded + 1), patienceMs);
 }

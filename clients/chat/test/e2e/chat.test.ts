@@ -6,7 +6,7 @@ import type { Browser, Page } from "playwright-core";
 import { scenario } from "../../../typescript/test/support/scenario.ts";
 import { Balancer } from "../support/balancer.ts";
 import { closeWindows, hasValue, inspect, launch, openWindow } from "../support/browser.ts";
-import { field, fresh, message, PASSWORD, row, say, signUp, startChat } from "../support/people.ts";
+import { field, fresh, message, PASSWORD, press, row, say, signUp, startChat } from "../support/people.ts";
 import { startServer, type Server } from "../support/server.ts";
 
 /** The stand-in has no roles. */
@@ -91,8 +91,7 @@ scenario("both see replies, reactions, changes, and who is typing and online", f
   await field(one).press("ArrowUp");
   await one.getByRole("textbox", { name: "Edit your message" }).fill("see you at seven");
   await one.keyboard.press("Enter");
-  await message(other, "see you at seven").hover();
-  await other.getByRole("button", { name: "React" }).click();
+  await press(other.getByRole("log").getByRole("listitem").filter({ hasText: "see you at seven" }).last(), "React");
   await other.keyboard.type("thumbs");
   await other.keyboard.press("Enter");
   await one.getByRole("button", { name: "👍, 1" }).click();

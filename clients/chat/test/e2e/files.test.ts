@@ -3,7 +3,7 @@
 import assert from "node:assert/strict";
 import { readFileSync } from "node:fs";
 import { after, afterEach, before } from "node:test";
-import type { Browser, Locator, Page, WebSocketRoute } from "playwright-core";
+import type { Browser, Locator, Page } from "playwright-core";
 import WebSocket from "ws";
 import { sendFiles, transfers } from "../../../typescript/src/files/index.ts";
 import { Accounts, connect } from "../../../typescript/src/index.ts";
@@ -154,17 +154,14 @@ async function loadFromStore(reader: string, sender: string): Promise<void> {
     return route.fulfill({ contentType: "application/json", body });
   });
   // The session begins after the links have failed, as after a restart of the server.
-  const sessions: WebSocketRoute[] = [];
-  await page.routeWebSocket(/./, (socket) => void sessions.push(socket.connectToServer()));
-  await page.addInitScript(() => Reflect.deleteProperty(globalThis, "WebTransport"));
+  await page.addInitScript(useClosableWebSockets);
   await page.route("**/v1/poll**", (route) => (OVER_POLLS ? route.continue() : route.abort()));
   await page.reload();
   await logIn(page, reader);
   await row(page, sender).click();
   await page.getByRole("button", { name: "Photo harbour.jpg Not loaded" }).waitFor();
   isDown = false;
-  if (OVER_POLLS) await page.evaluate(() => dispatchEvent(new Event("online")));
-  else await Promise.all(sessions.map((socket) => socket.close()));
+  await page.evaluate((name) => dispatchEvent(new Event(name)), OVER_POLLS ? "online" : "close-sockets");
   await loaded(page.getByRole("button", { name: "Photo harbour.jpg" }).locator(`img[src^='${store}']`));
 
   await click(page, "Play");
@@ -178,6 +175,17 @@ async function loadFromStore(reader: string, sender: string): Promise<void> {
   await Promise.all([page.context().waitForEvent("page"), card.click()]);
   assert.equal(page.url(), address);
   await page.context().close();
+}
+
+/** Runs in the page. With `routeWebSocket`, Playwright would send to a socket that it is closing, which is an error on the console. */
+function useClosableWebSockets(): void {
+  Reflect.deleteProperty(globalThis, "WebTransport");
+  globalThis.WebSocket = class extends globalThis.WebSocket {
+    constructor(url: string | URL, protocols?: string | string[]) {
+      super(url, protocols);
+      addEventListener("close-sockets", () => this.close());
+    }
+  };
 }
 
 async function editRejected(one: Page, two: Page): Promise<void> {

@@ -1,6 +1,7 @@
 /** What people do in the app, on any server. */
 
 import type { Locator, Page } from "playwright-core";
+import { untilIs } from "../../../typescript/test/support/until.ts";
 
 export const PASSWORD = "correct horse battery";
 
@@ -71,15 +72,18 @@ export function message(page: Page, text: string | RegExp) {
 /** Presses a button that appears when the pointer is over a message. If the list moves meanwhile, the pointer follows. */
 export async function press(shown: Locator, name: string): Promise<void> {
   const button = shown.getByRole("button", { name, exact: true });
-  for (let attempt = 0; attempt < 10; attempt += 1) {
+  // A click that has run out of time may still have arrived, and a second one would close a menu.
+  const clicks = await shown.page().evaluateHandle(() => {
+    const clicks = { count: 0 };
+    document.addEventListener("click", ({ target }) => (target as Element).closest("button") && (clicks.count += 1), true);
+    return clicks;
+  });
+  const attempt = async () => {
     await shown.hover();
-    const isReady = await button.click({ trial: true, timeout: 1000 }).then(
-      () => true,
-      () => false,
-    );
-    if (isReady) break;
-  }
-  await button.click();
+    const error = await button.click({ timeout: 2000 }).catch(String);
+    return { error, isPressed: await clicks.evaluate(({ count }) => count > 0) };
+  };
+  await untilIs(attempt, ({ isPressed }) => isPressed);
 }
 
 /** Chooses something in the menu of a message. */
