@@ -9,6 +9,7 @@ mod inspect;
 mod levels;
 mod options;
 mod pressure;
+mod read_ahead;
 mod reclaim;
 mod scrub;
 mod view;
@@ -230,15 +231,32 @@ impl StateRead for RocksState {
     }
 }
 
-/// Reads rows through the cursor that `open` returns.
+/// Reads at most `limit` rows through the cursor that `open` returns.
 fn scan_with<'a>(
     from: &[u8],
     to: &[u8],
-    limit: usize,
+    mut limit: usize,
+    options: ReadOptions,
+    open: impl FnOnce(ReadOptions) -> DBRawIteratorWithThreadMode<'a, Db>,
+) -> Result<Rows, rocksdb::Error> {
+    if limit == 0 {
+        return Ok(Vec::new());
+    }
+    let is_last = |_: &[u8], _: &[u8]| {
+        limit -= 1;
+        limit == 0
+    };
+    scan_until(from, to, is_last, options, open)
+}
+
+fn scan_until<'a>(
+    from: &[u8],
+    to: &[u8],
+    mut is_last: impl FnMut(&[u8], &[u8]) -> bool,
     mut options: ReadOptions,
     open: impl FnOnce(ReadOptions) -> DBRawIteratorWithThreadMode<'a, Db>,
 ) -> Result<Rows, rocksdb::Error> {
-    if from >= to || limit == 0 {
+    if from >= to {
         return Ok(Vec::new());
     }
     options.set_iterate_upper_bound(to);
@@ -253,7 +271,7 @@ fn scan_with<'a>(
     cursor.seek(from);
     while let Some((key, value)) = cursor.item() {
         rows.push((Bytes::copy_from_slice(key), Bytes::copy_from_slice(value)));
-        if rows.len() == limit {
+        if is_last(key, value) {
             return Ok(rows);
         }
         cursor.next();

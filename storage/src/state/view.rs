@@ -5,6 +5,7 @@
 //! during the call that reads it. [`RocksState::stream`] reads one on a separate thread, for callers that must never
 //! block.
 
+use std::cell::RefCell;
 use std::sync::Arc;
 use std::sync::atomic::{AtomicUsize, Ordering};
 use std::time::Instant;
@@ -12,9 +13,10 @@ use std::time::Instant;
 use bytes::Bytes;
 use crossbeam_channel::{Receiver, bounded};
 use rocksdb::{ReadOptions, ReadTier, SnapshotWithThreadMode};
-use throng_storage_core::state::{Rows, StateError, StateRead, Table};
+use throng_storage_core::state::{Rows, StateError, StateRead, TABLES, Table};
 
-use super::{Db, RocksState, failed, scan_with};
+use super::read_ahead::ReadAhead;
+use super::{Db, RocksState, failed, scan_until, scan_with};
 use crate::limits::{VIEW_IDLE_MAX, VIEW_TIME_MAX, VIEWS_MAX};
 
 /// An immutable view. Reads fail once it has been open for [`VIEW_TIME_MAX`]. That ends the view, not the node.
@@ -22,6 +24,8 @@ pub struct View<'a> {
     state: &'a RocksState,
     snapshot: SnapshotWithThreadMode<'a, Db>,
     until: Instant,
+    /// By table. A short view has none: it reads scattered rows, for which it needs the indexes of the files in the cache.
+    ahead: Option<RefCell<[ReadAhead; TABLES.len()]>>,
 }
 
 impl View<'_> {
@@ -42,8 +46,6 @@ impl View<'_> {
         self.check_time()?;
         let mut options = ReadOptions::default();
         options.set_read_tier(tier);
-        // Each row is read only once, so it must not evict data that the loop reads repeatedly.
-        options.fill_cache(false);
         let table = self.state.table(table)?;
         scan_with(from, to, limit, options, |options| self.snapshot.raw_iterator_cf_opt(&table, options))
             .map_err(failed)
@@ -60,7 +62,15 @@ impl StateRead for View<'_> {
     }
 
     fn scan(&self, table: Table, from: &[u8], to: &[u8], limit: usize) -> Result<Rows, StateError> {
-        self.scan_tier(ReadTier::All, table, (from, to), limit)
+        let Some(ahead) = &self.ahead else { return self.scan_tier(ReadTier::All, table, (from, to), limit) };
+        self.check_time()?;
+        ahead.borrow_mut()[table as usize].scan((from, to), limit, |end, is_last| {
+            let (table, mut options) = (self.state.table(table)?, ReadOptions::default());
+            // Each row is read only once, so it must not evict data that the loop reads repeatedly.
+            options.fill_cache(false);
+            let open = |options| self.snapshot.raw_iterator_cf_opt(&table, options);
+            scan_until(from, end, is_last, options, open).map_err(failed)
+        })
     }
 
     /// A full scan reads a block of each file that has any row of the channel, even if none is in the range.
@@ -91,13 +101,13 @@ impl Drop for Place {
 }
 
 impl RocksState {
-    /// Reads a view on the caller's thread.
+    /// Reads a view on the caller's thread. It reads ahead, so scan each table in rising order.
     ///
     /// # Errors
     /// [`StateError`] if [`VIEWS_MAX`] views are already open. Retry later.
     pub fn with_view<R>(&self, read: impl FnOnce(&View<'_>) -> R) -> Result<R, StateError> {
         let _place = Place::take(&self.inner.views)?;
-        Ok(self.with_short_view(read))
+        Ok(self.with_long_view(read))
     }
 
     /// Reads a view on a separate thread, which sends the values that `next` returns. It ends when `next` returns
@@ -120,7 +130,7 @@ impl RocksState {
         let state = self.clone();
         let body = move || {
             let _place = place;
-            state.with_short_view(|view| {
+            state.with_long_view(|view| {
                 drop(opened);
                 while let Some(value) = next(view) {
                     if sender.send_timeout(value, VIEW_IDLE_MAX).is_err() {
@@ -147,8 +157,15 @@ impl RocksState {
 
     /// Reads a view that does not count towards [`VIEWS_MAX`]. It is for a fixed number of threads that need it for seconds.
     pub fn with_short_view<R>(&self, read: impl FnOnce(&View<'_>) -> R) -> R {
-        let view =
-            View { state: self, snapshot: self.inner.db.snapshot(), until: Instant::now() + VIEW_TIME_MAX };
-        read(&view)
+        read(&self.view())
+    }
+
+    fn with_long_view<R>(&self, read: impl FnOnce(&View<'_>) -> R) -> R {
+        read(&View { ahead: Some(RefCell::default()), ..self.view() })
+    }
+
+    fn view(&self) -> View<'_> {
+        let (snapshot, until) = (self.inner.db.snapshot(), Instant::now() + VIEW_TIME_MAX);
+        View { state: self, snapshot, until, ahead: None }
     }
 }

@@ -9,7 +9,7 @@ use crossbeam_channel::unbounded;
 use tempfile::tempdir;
 use throng_base::Rng;
 use throng_storage::limits::VIEWS_MAX;
-use throng_storage::{BlockCounts, FlushPolicy, Flusher, Report, RocksState, StateConfig};
+use throng_storage::{BlockCounts, FlushPolicy, Flusher, Report, RocksState, StateConfig, View};
 use throng_storage_core::state::{Change, StateRead, Table, WriteBatch};
 
 use crate::kit::{PATIENCE, noise, open, options};
@@ -48,6 +48,58 @@ fn a_view_does_not_change_while_the_store_is_written() {
             assert_eq!(view.get(Table::Events, &key), Ok(Some(value)));
         })
         .expect("no other view is open");
+}
+
+/// Writes a file with 1,000 rows of 4 KB, under the even numbers. Returns their bytes.
+fn fill(state: &RocksState, rng: &mut Rng) -> u64 {
+    write(state, (0..1_000).map(|n| Change::Put(Table::Events, key(2 * n), noise(rng, 4_000))).collect());
+    state.flush_all().expect("flushed");
+    4_000_000
+}
+
+#[test]
+fn small_scans_of_a_view_do_not_read_the_same_blocks_again() {
+    let dir = tempdir().expect("a temporary directory");
+    let state = open(dir.path()).state;
+    let bytes = fill(&state, &mut Rng::new(1));
+    let pass = |view: &View<'_>| {
+        let before = BlockCounts::of_this_thread();
+        for n in 0..1_000 {
+            let rows = view.scan(Table::Events, &key(2 * n), &key(2_000), 1).expect("readable");
+            assert_eq!(rows[0].0, key(2 * n));
+        }
+        let read = BlockCounts::of_this_thread().since(before).read_bytes;
+        assert!((bytes..bytes * 11 / 10).contains(&read), "{read} bytes for {bytes}");
+    };
+    state.with_view(pass).expect("no other view is open");
+    assert!(state.cached_bytes().expect("known") < bytes / 10, "a long view leaves the cache alone");
+    state.with_short_view(pass);
+}
+
+#[test]
+fn a_view_that_reads_ahead_answers_scans_in_any_order() {
+    let (dir, mut rng) = (tempdir().expect("a temporary directory"), Rng::new(2));
+    let state = open(dir.path()).state;
+    fill(&state, &mut rng);
+    let of_next_copy = Change::Put(Table::Events, vec![0, 0, 0, 1, 7].into(), "next".into());
+    write(
+        &state,
+        vec![put(301, "new"), Change::DeleteRange(Table::Events, key(700), key(900)), of_next_copy],
+    );
+    let compare = |view: &View<'_>| {
+        let mut first = 0;
+        for _ in 0..500 {
+            first = (first + 2_080 + rng.below(100) as u32) % 2_100; // up to 20 back, or 80 on
+            let limit = [0, 1, 30, 400, usize::MAX][rng.below(5) as usize];
+            let to = if rng.below(20) == 0 { vec![1].into() } else { key(first + rng.below(700) as u32) };
+            let expected = state.scan(Table::Events, &key(first), &to, limit);
+            assert!(
+                view.scan(Table::Events, &key(first), &to, limit) == expected,
+                "{limit} from {first} to {to:?}"
+            );
+        }
+    };
+    state.with_view(compare).expect("no other view is open");
 }
 
 #[test]
