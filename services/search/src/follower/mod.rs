@@ -3,6 +3,9 @@
 //! The feed repeats the rows of its open bucket. A follower remembers how far it has read the channels of recent rows. If it
 //! may have forgotten that, as after a restart, it first removes what it is about to add.
 
+#[cfg(test)]
+mod tests;
+
 use std::collections::HashMap;
 use std::time::Instant;
 
@@ -43,16 +46,24 @@ pub(crate) struct Follower {
     pub(crate) fresh_at: Instant,
 }
 
+/// The time, the newest entry and the open bucket when a sweep began.
+#[derive(Clone, Copy)]
+struct Start {
+    at: Instant,
+    applied: u64,
+    bucket: u64,
+}
+
 /// One pass from the cursor to the end of the feed. It may take many steps.
 struct Sweep {
-    began: Instant,
-    applied: u64,
+    start: Start,
     /// The rest of the current page, last row first.
     changes: Vec<ChannelChange>,
     may_repeat: bool,
     resume: Option<FeedCursor>,
     next: Option<FeedCursor>,
-    is_in_open_bucket: bool,
+    /// The bucket in which `next` is, if that was still open.
+    open: Option<u64>,
 }
 
 /// One turn of a follower, on one view of the state store.
@@ -70,7 +81,7 @@ impl Follower {
         Self { epoch, position, heads, forgotten, sweep: None, indexed: None, fresh_at: now }
     }
 
-    /// Whether it has reached the end of the feed at least once.
+    /// Whether it has all that was in the feed at its first step.
     pub(crate) fn has_caught_up(&self) -> bool {
         self.indexed.is_some()
     }
@@ -103,9 +114,10 @@ impl Follower {
             return Ok(step); // after a crash, the store is behind the index until it has applied its log again
         }
         self.position.open = open;
+        let start = Start { at: now, applied, bucket: open };
         let mut sweep = match self.sweep.take() {
             Some(sweep) => sweep,
-            None => self.read_page(&mut step, self.cursor(), (now, applied), false)?,
+            None => self.read_page(&mut step, self.cursor(), start)?,
         };
         while step.bytes < STEP_BYTES {
             if let Some(change) = sweep.changes.last() {
@@ -115,12 +127,19 @@ impl Follower {
                 continue;
             }
             sweep.resume.inspect(|cursor| self.pass(cursor));
+            // In a busy shard, the end of the feed may stay out of reach.
+            let has_passed = sweep.resume.is_some_and(|it| !it.is_scan && it.bucket > sweep.start.bucket);
+            if has_passed || sweep.next.is_none() {
+                (self.indexed, self.fresh_at) = (Some(sweep.start.applied), sweep.start.at);
+                sweep.start = start;
+            }
             if sweep.next.is_none() {
-                (self.indexed, self.fresh_at) = (Some(sweep.applied), sweep.began);
                 return Ok(step);
             }
-            sweep =
-                self.read_page(&mut step, sweep.next, (sweep.began, sweep.applied), sweep.is_in_open_bucket)?;
+            // Rows may have appeared in front of `next`. They must be read before later rows of the same channels.
+            let has_closed = sweep.open.is_some_and(|bucket| bucket < open);
+            let from = if has_closed || has_passed { self.cursor() } else { sweep.next };
+            sweep = self.read_page(&mut step, from, sweep.start)?;
         }
         self.sweep = Some(sweep);
         Ok(step)
@@ -141,8 +160,7 @@ impl Follower {
         &mut self,
         step: &mut Step<'_, impl StateRead>,
         from: Option<FeedCursor>,
-        (began, applied): (Instant, u64),
-        was_in_open_bucket: bool,
+        start: Start,
     ) -> Result<Sweep, Fatal> {
         if self.heads.len() > HEADS_MAX {
             (self.heads, self.forgotten) = (HashMap::new(), self.position.open);
@@ -151,12 +169,11 @@ impl Follower {
         let page = feed::follow(step.state, step.source, self.epoch, from, kinds)?;
         step.bytes += ROW_BYTES * FEED_SCAN_OBJECTS;
         Ok(Sweep {
-            began,
-            applied,
+            start,
             may_repeat: from.is_none_or(|from| from.bucket <= self.forgotten),
-            resume: page.resume.filter(|_| !was_in_open_bucket),
+            resume: page.resume,
             next: page.next,
-            is_in_open_bucket: was_in_open_bucket || page.ends_in_open_bucket(),
+            open: page.ends_in_open_bucket().then_some(page.open),
             changes: page.changes.into_iter().rev().collect(),
         })
     }
@@ -181,6 +198,11 @@ impl Follower {
         if known.is_none() && (may_repeat || kinds == ChangeKinds::ALL) {
             let kept = &mut step.batch.removals.entry(channel).or_default().kept;
             kept.end = kept.end.min(first);
+            // Removals do not reach the messages of their own batch.
+            step.batch
+                .messages
+                .extract_if((channel, first)..=(channel, Seq(u64::MAX)), |_, _| true)
+                .for_each(drop);
         }
         let from = known.unwrap_or(first);
         let last = step.add_events(&history, channel, from)?.unwrap_or(history.head());
