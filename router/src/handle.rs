@@ -25,10 +25,11 @@ use throng_wire::push::PushReport;
 use throng_wire::{Code, NodeId, ShardId};
 
 use crate::asks::Operated;
+use crate::deferral::Deferral;
 use crate::error::RouterError;
 use crate::gateways::GatewaySink;
 use crate::limits::{CAUSE_WAIT, INPUTS_MAX, REPORTS_MAX};
-use crate::siblings::FromSibling;
+use crate::siblings::{FromSibling, Passed};
 use crate::status::RouterStatus;
 
 /// One input of a loop.
@@ -94,6 +95,19 @@ pub enum RouterInput {
     Stop,
 }
 
+impl RouterInput {
+    /// The number of its messages if all are sends, or else 0.
+    fn deferrable(&self) -> usize {
+        match self {
+            Self::Gateway(_, messages, _) if messages.iter().all(ToRouter::is_send) => messages.len(),
+            Self::Sibling(FromSibling(_, messages, _)) if messages.iter().all(Passed::is_send) => {
+                messages.len()
+            }
+            _ => 0,
+        }
+    }
+}
+
 /// The result of a command for the metadata group.
 pub type MetaReply = Result<MetaDone, MetaError>;
 
@@ -122,6 +136,7 @@ pub struct RouterHandle {
 pub struct LoopHandle {
     inputs: Sender<RouterInput>,
     waker: Waker,
+    deferral: Deferral,
 }
 
 /// A loop's end of its [`LoopHandle`].
@@ -129,6 +144,7 @@ pub struct LoopInputs {
     pub(crate) id: LoopId,
     pub(crate) queue: Receiver<RouterInput>,
     pub(crate) waker: Waker,
+    pub(crate) deferral: Deferral,
 }
 
 impl RouterHandle {
@@ -139,7 +155,9 @@ impl RouterHandle {
     pub fn new(loops: Loops) -> std::io::Result<(Self, Vec<LoopInputs>)> {
         let pair = |id| {
             let ((inputs, queue), waker) = (bounded(INPUTS_MAX + REPORTS_MAX), Waker::new()?);
-            Ok((LoopHandle { inputs, waker: waker.clone() }, LoopInputs { id, queue, waker }))
+            let deferral = Deferral::default();
+            let handle = LoopHandle { inputs, waker: waker.clone(), deferral: deferral.clone() };
+            Ok((handle, LoopInputs { id, queue, waker, deferral }))
         };
         let (handles, inputs): (Vec<_>, _) = loops.ids().map(pair).collect::<std::io::Result<_>>()?;
         Ok((Self { loops, handles: handles.into(), latencies: Latencies::default() }, inputs))
@@ -234,7 +252,9 @@ impl LoopHandle {
         if self.inputs.len() >= INPUTS_MAX {
             return Err(Full(input));
         }
+        let sends = input.deferrable();
         match self.inputs.try_send(input) {
+            Ok(()) if self.deferral.defer(sends) => Ok(()),
             Ok(()) => {
                 self.waker.wake();
                 Ok(())

@@ -13,6 +13,7 @@
 //! shard of another loop goes there through that loop's queue (`siblings.rs`).
 
 mod asks;
+mod deferral;
 mod driver;
 mod error;
 mod gateways;

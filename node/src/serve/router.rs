@@ -377,7 +377,7 @@ impl Plan {
         found: &Recovered,
         inputs: Vec<LoopInputs>,
     ) -> Result<(Vec<LoopThread>, SocketAddr), Failure> {
-        let (listen, clock) = (self.config.peer_listen, Clock::new());
+        let (listen, clock) = (self.config.peer_listen, Clock::aligned()); // for the rounds of decision 0104
         let listener = bind(listen)?;
         let address = listener.local_addr().map_err(|e| not_listening(listen, e))?;
         let routers = self.recover(&opened, found, clock)?;

@@ -1,5 +1,7 @@
 //! A loop's gateways, with their leases and their offers to send notifications.
 
+use std::time::Duration;
+
 use throng_base::{Instant, Key};
 use throng_router_core::loops::LoopId;
 use throng_storage_core::state::StateRead;
@@ -15,14 +17,20 @@ use crate::siblings::Passed;
 
 impl<S: StateRead> Driver<S> {
     /// Handles a message that concerns this loop.
-    pub(super) fn handle_gateway(&mut self, now: Instant, gateway: GatewayId, message: ToRouter) {
+    pub(super) fn handle_gateway(
+        &mut self,
+        now: Instant,
+        deferred: Duration,
+        gateway: GatewayId,
+        message: ToRouter,
+    ) {
         match message {
             ToRouter::Report { report, wants_list } => self.handle_report(now, gateway, report, wants_list),
             ToRouter::PushOffer if self.gateways.contains_key(&gateway) => self.note_push_offer(now, gateway),
             ToRouter::Push { report } if self.push_link() == Some(gateway) => {
                 self.router.handle_push(now, report)
             }
-            message => self.router.handle_gateway(now, gateway, message),
+            message => self.router.handle_deferred(now, deferred, gateway, message),
         }
     }
 

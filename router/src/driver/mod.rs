@@ -27,6 +27,7 @@ use throng_wire::push::PushNotice;
 use throng_wire::{Code, Epoch, NodeId, ShardId};
 
 use crate::asks::Asks;
+use crate::deferral::Deferral;
 use crate::error::RouterError;
 use crate::gateways::{GatewayOut, Gateways, Reach};
 use crate::handle::{LoopInputs, MetaReply, RouterHandle, RouterInput, cause};
@@ -99,6 +100,9 @@ pub struct Driver<S: StateRead> {
     pages: Option<PageMeter>,
     poller: Poller,
     waker: Waker,
+    deferral: Deferral,
+    /// The round for which sends were deferred before this turn.
+    deferred_to: Option<Instant>,
     siblings: Siblings,
     peers: Peers,
     inbound: Inbound,
@@ -144,7 +148,7 @@ impl<S: StateRead> Driver<S> {
         mut router: Router<S>,
         drivers: StorageDrivers,
         clock: Clock,
-        LoopInputs { id, queue: inputs, waker }: LoopInputs,
+        LoopInputs { id, queue: inputs, waker, deferral }: LoopInputs,
         handle: &RouterHandle,
     ) -> std::io::Result<Self> {
         let (loops, latencies) = (handle.loops(), handle.latencies());
@@ -181,6 +185,8 @@ impl<S: StateRead> Driver<S> {
             pages,
             poller,
             waker,
+            deferral,
+            deferred_to: None,
             inputs,
             siblings: Siblings::new(id, handle.clone()),
             peers,
@@ -211,7 +217,10 @@ impl<S: StateRead> Driver<S> {
             let now = self.clock.now();
             let timeout = self.timeout(now);
             self.last_turn.1 = timeout.unwrap_or_default();
-            self.poller.wait(&mut ready, timeout).map_err(RouterError::Poller)?;
+            let (round, room) = self.router.next_round().unwrap_or_default();
+            let (waited, has_deferred) = self.deferral.during(room, || self.poller.wait(&mut ready, timeout));
+            waited.map_err(RouterError::Poller)?;
+            self.deferred_to = has_deferred.then_some(round);
             self.turn(&ready);
             if let Some(end) = self.stop.take() {
                 let end = end.map_err(|known| cause(&self.inputs, known));
@@ -298,12 +307,20 @@ impl<S: StateRead> Driver<S> {
             .map(|at| at.since(now))
     }
 
+    /// The part of an input's time in the queue that it would have waited for its round anyway. It is no sign of a late loop.
+    fn deferred(&self, now: Instant, handed: std::time::Instant) -> Duration {
+        self.deferred_to.map_or(Duration::ZERO, |round| round.min(now).since(self.clock.from_std(handed)))
+    }
+
     fn handle_inputs(&mut self, now: Instant) {
         for _ in 0..INPUTS_PER_TURN {
             let Ok(input) = self.inputs.try_recv() else { return };
             match input {
-                RouterInput::Sibling(FromSibling(from, messages)) => {
-                    messages.into_iter().for_each(|message| self.handle_sibling(now, from, message));
+                RouterInput::Sibling(FromSibling(from, messages, handed)) => {
+                    let deferred = self.deferred(now, handed);
+                    messages
+                        .into_iter()
+                        .for_each(|message| self.handle_sibling(now, deferred, from, message));
                 }
                 RouterInput::Persisted(token) => self.router.handle_persisted(now, token),
                 RouterInput::Flushed(token) => self.router.handle_flushed(now, token),
@@ -333,8 +350,11 @@ impl<S: StateRead> Driver<S> {
                     self.router.handle_gateway_up(now, gateway);
                 }
                 RouterInput::Gateway(gateway, messages, handed) => {
-                    self.meter.note_messages(now, handed, &messages);
-                    messages.into_iter().for_each(|message| self.handle_gateway(now, gateway, message));
+                    let deferred = self.deferred(now, handed);
+                    self.meter.note_messages(now, handed + deferred, &messages);
+                    messages
+                        .into_iter()
+                        .for_each(|message| self.handle_gateway(now, deferred, gateway, message));
                 }
                 RouterInput::GatewayDown(gateway) => self.gateway_down(now, gateway),
                 RouterInput::Gateways(reply) => reply(self.leases.list(now)),

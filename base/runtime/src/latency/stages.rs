@@ -106,12 +106,12 @@ pub const STAGES: [StageInfo; 18] = [
     time(
         Stage::RouterQueue,
         "router_queue",
-        "From a gateway loop passing on a message until the router loop of the same node takes it.",
+        "From a gateway loop passing on a message until the router loop of the same node takes it, without a wait for its round.",
     ),
     time(
         Stage::Propose,
         "propose",
-        "From taking a message until it is proposed in a log entry. An earlier entry of the same shard may delay it.",
+        "From the arrival of a message until it is proposed in a log entry. It may wait for its round, and for an earlier entry of the same shard.",
     ),
     time(
         Stage::LocalSync,

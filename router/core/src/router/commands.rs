@@ -352,7 +352,7 @@ impl<S: StateRead> Router<S> {
         if let Err(code) = counted {
             return self.outputs.refuse(&link, id, code, BUSY_RETRY_MS);
         }
-        let since = self.now;
+        let since = self.rounds.arrival(self.now);
         self.push(shard, Waiter::Request { link, id, counted_as, since }, encode);
     }
 

@@ -3,8 +3,11 @@
 use core::time::Duration;
 
 use throng_base::Instant;
+use throng_storage_core::state::StateRead;
 use throng_wire::ids::UserId;
+use throng_wire::link::{GatewayId, ToRouter};
 
+use super::Router;
 use crate::limits::ROUND_REQUESTS_MAX;
 
 /// The requests that have arrived since the last round.
@@ -21,6 +24,29 @@ pub(super) struct Rounds {
     /// When the last round with several users began. All that is proposed in that turn belongs to it.
     shared_at: Option<Instant>,
     waiting: Waiting,
+    /// How long the driver has deferred the request that is being handled.
+    deferred: Duration,
+}
+
+impl<S: StateRead> Router<S> {
+    /// When the next round begins, and how many more sends would only wait for it. A driver may defer these until its next turn,
+    /// which [`Router::poll_timeout`] asks for in time.
+    pub fn next_round(&self) -> Option<(Instant, usize)> {
+        Some((self.rounds.next_round(self.now)?, self.rounds.room()))
+    }
+
+    /// Like [`Router::handle_gateway`]. The time for which a send was `deferred` counts as its wait for the proposal.
+    pub fn handle_deferred(
+        &mut self,
+        now: Instant,
+        deferred: Duration,
+        gateway: GatewayId,
+        message: ToRouter,
+    ) {
+        self.rounds.deferred = deferred;
+        self.handle_gateway(now, gateway, message);
+        self.rounds.deferred = Duration::ZERO;
+    }
 }
 
 impl Rounds {
@@ -34,6 +60,11 @@ impl Rounds {
         self.waiting.has_other_users |= *self.waiting.first_user.get_or_insert(user) != user;
     }
 
+    /// Since when the request that is being handled has waited for its round.
+    pub(super) fn arrival(&self, now: Instant) -> Instant {
+        Instant(now.0.saturating_sub(self.deferred.as_nanos() as u64))
+    }
+
     /// Records that something was proposed.
     pub(super) fn handle_proposed(&mut self, now: Instant) {
         if core::mem::take(&mut self.waiting).has_other_users {
@@ -41,10 +72,17 @@ impl Rounds {
         }
     }
 
-    /// When the next round may begin, if that is after `now`.
+    /// When the next round may begin, if that is after `now`. It is rounded down to a multiple of the delay, so that loops with
+    /// aligned clocks share their syncs.
     pub(super) fn next_round(&self, now: Instant) -> Option<Instant> {
-        Some(self.shared_at? + self.delay)
+        let latest = (self.shared_at? + self.delay).0;
+        Some(Instant(latest - latest.checked_rem(self.delay.as_nanos() as u64)?))
             .filter(|next| *next > now && self.waiting.count < ROUND_REQUESTS_MAX)
+    }
+
+    /// How many more requests would wait for the next round.
+    fn room(&self) -> usize {
+        ROUND_REQUESTS_MAX.saturating_sub(self.waiting.count + 1)
     }
 
     /// Whether proposals have to wait for the next round.
@@ -73,9 +111,19 @@ mod tests {
     }
 
     #[test]
+    fn loops_that_began_at_different_times_have_their_next_round_together() {
+        let (now, early) = (Instant::from_millis(13), after_round(&[1, 2]));
+        let late = Rounds { shared_at: Some(now), ..after_round(&[1, 2]) };
+        assert_eq!([early, late].map(|rounds| rounds.next_round(now)), [Some(Instant::from_millis(15)); 2]);
+    }
+
+    #[test]
     fn a_full_round_does_not_wait() {
         let mut rounds = after_round(&[1, 2]);
-        (0..ROUND_REQUESTS_MAX).for_each(|_| rounds.handle_request(UserId::NIL));
+        assert_eq!(rounds.room(), ROUND_REQUESTS_MAX - 1);
+        (0..rounds.room()).for_each(|_| rounds.handle_request(UserId::NIL));
+        assert!(rounds.holds(Instant::from_millis(11)));
+        rounds.handle_request(UserId::NIL);
         assert!(!rounds.holds(Instant::from_millis(11)));
     }
 }
