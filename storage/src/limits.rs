@@ -87,7 +87,7 @@ pub const VIEW_TIME_MAX: Duration = store::SNAPSHOT_SEND_MAX;
 /// How long a view waits for a reader that takes nothing.
 pub const VIEW_IDLE_MAX: Duration = Duration::from_secs(600);
 
-/// What a view reads ahead in each table: about ten times the index of a file, which each read may need again.
+/// The read-ahead of a view in each table: about ten times the index of a file, which each read may need again.
 pub const READ_AHEAD_BYTES: usize = 1 << 20;
 
 /// How often a scrub retries opening the database while flushes and merges are replacing files.

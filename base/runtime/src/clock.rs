@@ -18,8 +18,8 @@ impl Clock {
         Self { origin: now.checked_sub(Duration::from_secs(1)).unwrap_or(now) }
     }
 
-    /// Creates a clock whose seconds begin with those of the wall clock, and so with those of other machines, as far as their
-    /// clocks agree. It ignores later steps of the wall clock.
+    /// Creates a clock whose seconds begin with those of the wall clock. Machines with synchronised clocks therefore share
+    /// them. It ignores later steps of the wall clock.
     pub fn aligned() -> Self {
         let (Self { origin }, wall) = (Self::new(), UNIX_EPOCH.elapsed().unwrap_or_default());
         Self { origin: origin.checked_sub(Duration::new(0, wall.subsec_nanos())).unwrap_or(origin) }

@@ -198,7 +198,7 @@ impl Follower {
         if known.is_none() && (may_repeat || kinds == ChangeKinds::ALL) {
             let kept = &mut step.batch.removals.entry(channel).or_default().kept;
             kept.end = kept.end.min(first);
-            // Removals do not reach the messages of their own batch.
+            // A removal does not affect messages in the same batch.
             step.batch
                 .messages
                 .extract_if((channel, first)..=(channel, Seq(u64::MAX)), |_, _| true)
