@@ -59,4 +59,13 @@ mod tests {
         assert_eq!(copy.from_std(clock.to_std(first)), first);
         assert!(unix_millis() > 1_700_000_000_000, "the machine's clock is past 2023");
     }
+
+    #[test]
+    fn the_seconds_of_an_aligned_clock_begin_with_those_of_the_wall_clock() {
+        let wall = || UNIX_EPOCH.elapsed().expect("after 1970").as_nanos() as i128;
+        let (before, now, after) = (wall(), Clock::aligned().now(), wall());
+        let ahead = (i128::from(now.0) - before).rem_euclid(1_000_000_000);
+        // A pause between the readings of the two system clocks counts twice.
+        assert!(ahead <= 2 * (after - before), "{ahead} ns");
+    }
 }
