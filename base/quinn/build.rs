@@ -56,7 +56,9 @@ fn copy(from: &Path, to: &Path) -> Result<()> {
 
 /// Applies the hunks of a unified diff. Returns `None` unless every line is exactly where the diff expects it.
 fn apply(original: &str, hunks: &str) -> Option<String> {
-    let (old, mut new, mut at) = (original.lines().collect::<Vec<_>>(), Vec::new(), 0);
+    let old = original.lines().collect::<Vec<_>>();
+    let mut new = Vec::new();
+    let mut at = 0;
     for line in hunks.lines().skip_while(|line| !line.starts_with("@@")) {
         if let Some(range) = line.strip_prefix("@@ -") {
             let start = range.split([',', ' ']).next()?.parse::<usize>().ok()?.checked_sub(1)?;

@@ -120,7 +120,8 @@ mod tests {
     fn behaves_like_a_deque() {
         for seed in 0..200 {
             let mut rng = Rng::new(seed);
-            let (mut ours, mut model) = (ChunkedDeque::<_, 4>::new(), VecDeque::new());
+            let mut ours = ChunkedDeque::<_, 4>::new();
+            let mut model = VecDeque::new();
             for number in 0..200 {
                 if rng.below(5) < 3 {
                     ours.push_back(number);
@@ -147,7 +148,8 @@ mod tests {
         (0..16).for_each(|item| deque.push_back(item));
         let at =
             |deque: &ChunkedDeque<u64, 8>, index| std::ptr::from_ref(deque.get(index).expect("it is there"));
-        let (first, last) = (at(&deque, 0), at(&deque, 15));
+        let first = at(&deque, 0);
+        let last = at(&deque, 15);
         (16..10_000).for_each(|item| deque.push_back(item));
         assert_eq!((at(&deque, 0), at(&deque, 15)), (first, last));
     }

@@ -67,7 +67,8 @@ mod tests {
     fn same_seed_same_sequence_and_published_first_value() {
         // SplitMix64 with seed 0 begins with this value in the reference implementation.
         assert_eq!(Rng::new(0).next_u64(), 0xe220_a839_7b1d_cdaf);
-        let (mut a, mut b) = (Rng::new(7), Rng::new(7));
+        let mut a = Rng::new(7);
+        let mut b = Rng::new(7);
         assert!((0..1000).all(|_| a.next_u64() == b.next_u64()));
     }
 

@@ -103,7 +103,8 @@ mod tests {
         for (key, &deadline) in deadlines.iter().enumerate() {
             wheel.insert(deadline, key);
         }
-        let (mut fired, mut due) = (vec![None; deadlines.len()], Vec::new());
+        let mut fired = vec![None; deadlines.len()];
+        let mut due = Vec::new();
         while let Some(at) = wheel.poll_timeout() {
             wheel.expire(at, &mut due);
             for key in due.drain(..) {

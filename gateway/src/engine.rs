@@ -138,7 +138,8 @@ impl Engine {
     }
 
     fn take_inputs(&mut self, now: Instant) -> Control {
-        let (mut inputs, mut messages) = (0, 0);
+        let mut inputs = 0;
+        let mut messages = 0;
         self.more_inputs = false;
         while let Ok(input) = self.inbox.receiver.try_recv() {
             inputs += 1;
@@ -268,7 +269,8 @@ impl Engine {
                     }
                 }
                 Output::Denied { denial, peer, detail, others } => {
-                    let (reason, peer) = (denial.label(), peer.map(tracing::field::display));
+                    let reason = denial.label();
+                    let peer = peer.map(tracing::field::display);
                     tracing::warn!(reason, peer, ?detail, others, "client refused: {}", denial.sentence());
                 }
             }
@@ -279,7 +281,8 @@ impl Engine {
     pub(crate) fn flush_routers(&mut self, now: Instant) {
         self.measure(|meter| meter.hand_over(now));
         self.routers.flush(now);
-        let (stats, counters) = (&self.inbox.stats, self.machine.counters());
+        let stats = &self.inbox.stats;
+        let counters = self.machine.counters();
         LoopStats::set(&stats.sessions, self.machine.session_count() as u64);
         LoopStats::set(&stats.admitted, self.machine.admitted());
         LoopStats::set(&stats.indirect, counters.indirect);
@@ -301,7 +304,8 @@ impl Engine {
         LoopStats::set(&stats.webtransport, self.machine.webtransport_count() as u64);
         LoopStats::set(&stats.datagrams_in, counters.datagrams_in);
         LoopStats::set(&stats.datagrams_out, counters.datagrams_out);
-        let (Carried { connections, tls }, held) = (self.carried, self.machine.holdings());
+        let Carried { connections, tls } = self.carried;
+        let held = self.machine.holdings();
         let of_machine =
             [held.sessions, held.subscriptions, held.queues, held.tails, held.timers, held.requests];
         let held = [connections, tls].into_iter().chain(of_machine);
@@ -324,7 +328,8 @@ impl Engine {
 
     /// Publishes the counts by code, and the records about single messages and clients.
     fn publish_notes(&mut self) {
-        let (stats, counters) = (&self.inbox.stats, self.machine.counters());
+        let stats = &self.inbox.stats;
+        let counters = self.machine.counters();
         for (place, info) in CODES.iter().enumerate() {
             LoopStats::set(&stats.closes.0[place], counters.closed(info.code));
             LoopStats::set(&stats.refused_sends.0[place], counters.refused_sends(info.code));

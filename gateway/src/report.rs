@@ -21,7 +21,8 @@ impl Reporter {
             own.machine = routers.machine();
         }
         let nodes = routers.reachable();
-        (self.round, self.reply) = (self.round.wrapping_add(1), Some(reply));
+        self.round = self.round.wrapping_add(1);
+        self.reply = Some(reply);
         for (place, node) in nodes.iter().enumerate() {
             let wants_list = place == self.round % nodes.len();
             routers.push(*node, ToRouter::Report { report: own.clone(), wants_list });

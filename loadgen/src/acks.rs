@@ -33,7 +33,8 @@ impl Acks {
     pub(crate) fn record(&mut self, channel: &ChannelId, intended: Instant, acked: Instant) {
         let slot = ShardId::of_channel(channel, SLOTS).0;
         let unix_ms = |at: Instant| self.zero_unix_ms + at.as_millis();
-        let (intended, acked) = (unix_ms(intended), unix_ms(acked));
+        let intended = unix_ms(intended);
+        let acked = unix_ms(acked);
         self.write(|out| writeln!(out, "{slot} {intended} {acked}"));
     }
 

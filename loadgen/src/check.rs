@@ -147,7 +147,8 @@ impl Track {
     /// Records a delivered event.
     pub(crate) fn delivered(&mut self, event: &Event, checks: &mut Checks) {
         checks.events_checked += 1;
-        let (digest, next) = (digest(event), self.head() + 1);
+        let digest = digest(event);
+        let next = self.head() + 1;
         match event.seq.0 {
             seq if seq == next => self.digests.push(digest),
             seq if seq > next => {
@@ -193,7 +194,8 @@ pub(crate) fn digest(event: &Event) -> u64 {
 pub(crate) fn compare_head(lane: &Lane, base: u64, head: u64, checks: &mut Checks) {
     let mut seqs: Vec<u64> = lane.seqs.iter().copied().filter(|seq| *seq != 0).collect();
     seqs.sort_unstable();
-    let (acked, stored) = (seqs.len() as u64, head.saturating_sub(base));
+    let acked = seqs.len() as u64;
+    let stored = head.saturating_sub(base);
     checks.events_checked += acked;
     checks.stored_twice += seqs.windows(2).filter(|pair| pair[0] == pair[1]).count() as u64;
     checks.ack_mismatches += seqs.iter().filter(|seq| **seq <= base || **seq > head).count() as u64;
@@ -264,7 +266,8 @@ impl HistoryCheck {
 #[cfg(test)]
 pub(crate) fn message(seq: u64, body: bytes::Bytes) -> Event {
     use throng_wire::{Attributes, MemberNo, Seq, ServerTs};
-    let (kind, attributes) = (EventKind::MESSAGE, Attributes::NONE);
+    let kind = EventKind::MESSAGE;
+    let attributes = Attributes::NONE;
     Event { seq: Seq(seq), kind, sender: MemberNo(1), ts: ServerTs(0), origin: None, attributes, body }
 }
 
@@ -293,13 +296,15 @@ mod tests {
     }
 
     fn delivered(seqs: &[u64]) -> Checks {
-        let (mut track, mut checks) = (Track::default(), Checks::default());
+        let mut track = Track::default();
+        let mut checks = Checks::default();
         seqs.iter().for_each(|seq| track.delivered(&event(*seq, *seq), &mut checks));
         checks
     }
 
     fn history(acked: &[u64], counters: &[u64]) -> Checks {
-        let (lanes, mut checks) = ([lane(acked)], Checks::default());
+        let lanes = [lane(acked)];
+        let mut checks = Checks::default();
         let mut history = HistoryCheck::new(0, 1);
         for (n, counter) in counters.iter().enumerate() {
             history.event(&event(n as u64 + 1, *counter), &lanes, &mut checks);
@@ -330,7 +335,8 @@ mod tests {
 
     #[test]
     fn a_late_subscription_owes_only_the_later_events() {
-        let (mut track, mut checks) = (Track::after(5), Checks::default());
+        let mut track = Track::after(5);
+        let mut checks = Checks::default();
         [6, 8, 5].into_iter().for_each(|seq| track.delivered(&event(seq, seq), &mut checks));
         assert_eq!((track.head(), checks.gaps, checks.duplicates), (8, 1, 1));
         (1..=8).for_each(|seq| track.compare(&event(seq, seq), &mut checks));
@@ -339,7 +345,8 @@ mod tests {
 
     #[test]
     fn delivery_and_history_must_agree() {
-        let (mut track, mut checks) = (Track::default(), Checks::default());
+        let mut track = Track::default();
+        let mut checks = Checks::default();
         track.delivered(&event(1, 1), &mut checks);
         track.compare(&event(1, 1), &mut checks);
         assert_eq!(checks.violations(), 0);

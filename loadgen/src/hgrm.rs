@@ -23,7 +23,8 @@ pub(crate) fn render(histogram: &Histogram<u64>) -> String {
         }
         text.push('\n');
     }
-    let (mean, deviation) = (histogram.mean() / 1e6, histogram.stdev() / 1e6);
+    let mean = histogram.mean() / 1e6;
+    let deviation = histogram.stdev() / 1e6;
     let _ = writeln!(text, "#[Mean    = {mean:12.3}, StdDeviation   = {deviation:12.3}]");
     let _ =
         writeln!(text, "#[Max     = {:12.3}, Total count    = {:12}]", ms(histogram.max()), histogram.len());

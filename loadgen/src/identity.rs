@@ -116,7 +116,8 @@ impl Discover {
         if schemes.len() > usize::from(u8::MAX) {
             return Err(Failure::usage("--transport has too many values"));
         }
-        let (mut regions, mut sum) = (Vec::new(), 0);
+        let mut regions = Vec::new();
+        let mut sum = 0;
         for region in &route.region {
             let (name, weight) = region.split_once('=').unwrap_or((region, "1"));
             let weight = weight.parse::<u16>().ok().filter(|weight| *weight > 0 && !name.is_empty());
@@ -177,7 +178,8 @@ impl Identities {
         // A session is asked to renew in the last quarter of its token's life (SPEC W-RENEW-1).
         let ttl_s = ((gap_s * 8.0 / 7.0) as u64).clamp(STAGGERED_MIN_S, TOKEN_TTL.as_secs() / 2);
         let tokens = self.unshared();
-        (tokens.ttl_s, tokens.is_staggered) = (ttl_s, true);
+        tokens.ttl_s = ttl_s;
+        tokens.is_staggered = true;
     }
 
     /// Takes the sessions from the `users` of the fill with this name, `stride` places apart.
@@ -185,7 +187,8 @@ impl Identities {
         // This does not follow from the seed, so that a run does not find the chats of the last one in the caches.
         let first = Rng::new(throng_runtime::unix_millis()).below(users as u64) as usize;
         let tokens = self.unshared();
-        (tokens.run, tokens.ring) = (name.into(), Some(Ring { users, sessions, first, stride }));
+        tokens.run = name.into();
+        tokens.ring = Some(Ring { users, sessions, first, stride });
     }
 
     fn unshared(&mut self) -> &mut Tokens {

@@ -163,8 +163,10 @@ impl Lane {
     pub(crate) fn acked(&mut self, now: Instant, id: ClientMsgId, seq: Seq) -> Option<Acked> {
         let send = self.find(id)?;
         let counter = send.counter as usize;
-        let (copies, body) = (send.copies, core::mem::take(&mut send.body));
-        let (intended, sent) = (send.intended, send.sent.unwrap_or(now));
+        let copies = send.copies;
+        let body = core::mem::take(&mut send.body);
+        let intended = send.intended;
+        let sent = send.sent.unwrap_or(now);
         let acked = Acked { intended, sent, later: copies.later, body: body.clone() };
         self.seqs[counter] = seq.0;
         if copies.all > 0 {

@@ -97,10 +97,8 @@ impl Latency {
         let mut text = format!("{title} ({} measured)\n", self.corrected.len());
         let _ = writeln!(text, "  {:<8} {:>14} {:>14}", "", "corrected ms", "uncorrected ms");
         for (percentile, name) in PERCENTILES {
-            let (c, u) = (
-                self.corrected.value_at_percentile(percentile),
-                self.uncorrected.value_at_percentile(percentile),
-            );
+            let c = self.corrected.value_at_percentile(percentile);
+            let u = self.uncorrected.value_at_percentile(percentile);
             let _ = writeln!(text, "  {name:<8} {:>14.3} {:>14.3}", ms(c), ms(u));
         }
         text

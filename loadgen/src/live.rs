@@ -85,7 +85,8 @@ impl Progress<'_> {
         let (open, all) = self.sessions;
         let mut status = format!("sessions {} of {}", count(open as u64), count(all as u64));
         if !self.lag.is_empty() {
-            let (p99, max) = (ms(self.lag.value_at_percentile(99.0)), ms(self.lag.max()));
+            let p99 = ms(self.lag.value_at_percentile(99.0));
+            let max = ms(self.lag.max());
             status += &format!("   generator lag p99 {}, max {}", millis(p99), millis(max));
         }
         let mut lines =

@@ -33,7 +33,8 @@ impl Pace {
     /// Schedules a Poisson process with a mean of `per_second` sends from `start` on, for `duration`. Many independent
     /// users send like this.
     pub(crate) fn poisson(start: Instant, per_second: f64, duration: Duration, mut rng: Rng) -> Self {
-        let (position, end) = (exponential(&mut rng), per_second * duration.as_secs_f64());
+        let position = exponential(&mut rng);
+        let end = per_second * duration.as_secs_f64();
         Self { start, per_second, position, end, rng: Some(rng) }
     }
 

@@ -16,7 +16,8 @@ pub(crate) fn cpu_seconds(pid: u32) -> io::Result<f64> {
     // The name in parentheses may contain anything, so count the fields after it.
     let fields: Vec<&str> = stat.rsplit(')').next().unwrap_or_default().split_whitespace().collect();
     let ticks = |at: usize| fields.get(at).and_then(|field| field.parse::<f64>().ok());
-    let (user, system) = (ticks(11), ticks(12));
+    let user = ticks(11);
+    let system = ticks(12);
     let sum = user.zip(system).map(|(user, system)| (user + system) / TICKS_PER_S);
     sum.ok_or_else(|| io::Error::other("/proc/PID/stat contains no CPU times"))
 }

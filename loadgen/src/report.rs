@@ -225,7 +225,8 @@ impl Report {
     /// Sets the outcome unless a more serious one is already set.
     pub(crate) fn outcome(&mut self, exit: Exit, reason: impl Into<String>) {
         let worse = self.exit().worse(exit);
-        (self.exit_code, self.outcome) = (worse.code(), worse.as_str());
+        self.exit_code = worse.code();
+        self.outcome = worse.as_str();
         self.has_ended_early |=
             matches!(exit, Exit::Interrupted | Exit::AgentLost | Exit::TargetLost | Exit::Preflight);
         self.reasons.push(reason.into());

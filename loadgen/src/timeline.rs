@@ -51,7 +51,8 @@ impl Timeline {
     /// Adds the values of a period.
     pub(crate) fn add(&mut self, kind: &'static str, from: Duration, to: Duration, values: &Histogram<u64>) {
         if self.series(kind).is_none() && !values.is_empty() {
-            let (total, open) = (Histogram::new_from(values), Histogram::new_from(values));
+            let total = Histogram::new_from(values);
+            let open = Histogram::new_from(values);
             self.0.push(Series {
                 kind,
                 total,

@@ -36,7 +36,8 @@ pub(crate) fn paths(
     if let Some(configured) = configured {
         return Ok(configured.clone());
     }
-    let (chain, key) = (keys.join(DEV_CERT_FILE), keys.join(DEV_KEY_FILE));
+    let chain = keys.join(DEV_CERT_FILE);
+    let key = keys.join(DEV_KEY_FILE);
     if !chain.exists() || !key.exists() {
         make(&chain, &key, keys)?;
     }

@@ -93,7 +93,8 @@ fn authority_params(cluster: [u8; 16]) -> CertificateParams {
 }
 
 fn authority(keys: &Path, cluster: [u8; 16]) -> Result<Issuer<'static, KeyPair>, Failure> {
-    let (path, key_path) = (keys.join(CA_FILE), keys.join(CA_KEY_FILE));
+    let path = keys.join(CA_FILE);
+    let key_path = keys.join(CA_KEY_FILE);
     let params = authority_params(cluster);
     if path.exists() && key_path.exists() {
         let unusable =
@@ -166,7 +167,8 @@ mod tests {
     fn every_member_gets_its_certificate_and_renewal_keeps_the_authority() {
         let place = tempfile::tempdir().expect("a directory");
         let dir = place.path().join("keys");
-        let (cluster, nodes) = ([7; 16], [NodeId(1), NodeId(2)]);
+        let cluster = [7; 16];
+        let nodes = [NodeId(1), NodeId(2)];
         issue(&dir, cluster, &nodes, 2).expect("issued");
         let authority = fs::read(dir.join(CA_FILE)).expect("made");
         let load = |kind| PeerTls::load(&files(&dir, kind)).expect("sound");
@@ -199,7 +201,8 @@ mod tests {
     #[test]
     fn refreshing_issues_only_what_is_due() {
         let dir = tempfile::tempdir().expect("a directory");
-        let (cluster, nodes) = ([7; 16], [NodeId(1)]);
+        let cluster = [7; 16];
+        let nodes = [NodeId(1)];
         let certificate = || fs::read(dir.path().join("node-1.pem")).expect("there");
         refresh(dir.path(), cluster, &nodes).expect("issued");
         let first = certificate();

@@ -61,7 +61,8 @@ fn path(path: &Path) -> &str {
 #[test]
 fn an_invalid_configuration_exits_with_2_and_creates_nothing() {
     let dir = tempfile::tempdir().expect("a directory");
-    let (file, data) = (dir.path().join("throng.toml"), dir.path().join("data"));
+    let file = dir.path().join("throng.toml");
+    let data = dir.path().join("data");
     let missing = dir.path().join("absent.toml");
     let said = rig::run(serve(&data).args(["--config", path(&missing)]));
     assert_refused(&said, 2, &["configuration", "cannot read", "absent.toml"]);
@@ -233,7 +234,8 @@ fn two_tenants_may_have_users_with_the_same_names() {
         let said = throng(&["token", "--user", user, "--tenant", "7", "--data-dir", path(dir.path())]);
         said.stdout.trim().to_owned()
     };
-    let (alice, bob) = (token("alice"), token("bob"));
+    let alice = token("alice");
+    let bob = token("bob");
     let sent = rig::run(node.command("send", "alice", "bob").args(["--token", &alice, "for the second"]));
     assert_eq!(sent.code, Some(0), "{}", sent.stderr);
     let history = rig::run(node.command("history", "bob", "alice").args(["--token", &bob])).stdout;
@@ -275,7 +277,8 @@ fn a_refused_token_is_reported_by_its_code_and_status_describes_the_node() {
 #[test]
 fn two_users_talk_through_a_separate_gateway_process() {
     let dir = tempfile::tempdir().expect("a directory");
-    let (data, own) = (dir.path().join("router"), dir.path().join("gateway"));
+    let data = dir.path().join("router");
+    let own = dir.path().join("gateway");
     let router = Node::start(&data, &["--role", "router,storage"]);
     let keys = data.join("keys");
     let flags = ["--role", "gateway", "--keys", path(&keys), "--join", &router.peer()];
@@ -301,8 +304,11 @@ fn a_gateway_cannot_take_the_number_of_a_node() {
 #[test]
 fn a_gateway_that_starts_before_the_nodes_waits_for_them() {
     let dir = tempfile::tempdir().expect("a directory");
-    let (data, ready, peer) = (dir.path().join("router"), dir.path().join("ready.json"), rig::own_address());
-    let (ops, client) = (rig::own_address(), rig::own_address());
+    let data = dir.path().join("router");
+    let ready = dir.path().join("ready.json");
+    let peer = rig::own_address();
+    let ops = rig::own_address();
+    let client = rig::own_address();
     let gateway = || {
         let mut command =
             rig::serve_with(&dir.path().join("gateway"), &[("--ops-listen", &ops), ("--listen", &client)]);
@@ -385,7 +391,9 @@ fn a_local_cluster_starts_again_after_a_node_has_left_and_its_data_was_removed()
 #[test]
 fn a_restored_backup_serves_its_messages_and_accepts_new_ones() {
     let dir = tempfile::tempdir().expect("a directory");
-    let (data, backup, new) = (dir.path().join("data"), dir.path().join("backup"), dir.path().join("new"));
+    let data = dir.path().join("data");
+    let backup = dir.path().join("backup");
+    let new = dir.path().join("new");
     let node = Node::start(&data, &[]);
     for number in 0..5 {
         node.send("alice", "bob", &format!("message {number}"));
@@ -393,7 +401,8 @@ fn a_restored_backup_serves_its_messages_and_accepts_new_ones() {
     let history = node.history("alice", "bob");
     // There is no default, because without the key every client needs a new token after a restore.
     assert_refused(&node.operate(&["backup", path(&backup)]), 2, &["--secret FILE", "--without-token-key"]);
-    let (secret, other) = (dir.path().join("secret"), dir.path().join("other"));
+    let secret = dir.path().join("secret");
+    let other = dir.path().join("other");
     fs::write(&secret, "correct horse battery staple\n").expect("written");
     fs::write(&other, "incorrect horse battery staple\n").expect("written");
     let said = node.operate(&["backup", path(&backup), "--secret", path(&secret)]);

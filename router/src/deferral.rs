@@ -42,7 +42,9 @@ mod tests {
     use crate::RouterHandle;
 
     fn send() -> ToRouter {
-        let (channel, client_msg_id, kind) = (ChannelId::NIL, ClientMsgId(1), EventKind::MESSAGE);
+        let channel = ChannelId::NIL;
+        let client_msg_id = ClientMsgId(1);
+        let kind = EventKind::MESSAGE;
         let attempt = Attempt { oldest: client_msg_id, after: None, is_retry: false };
         let op = Op::Publish {
             channel,
@@ -52,14 +54,18 @@ mod tests {
             attributes: Attributes::NONE,
             body: "hi".into(),
         };
-        let (tenant, user, device) = (Tenant(0), UserId::NIL, DeviceId(1));
+        let tenant = Tenant(0);
+        let user = UserId::NIL;
+        let device = DeviceId(1);
         ToRouter::Request(Request { id: 1, tenant, user, device, needs_consent: false, op })
     }
 
     #[test]
     fn only_sends_that_fit_into_the_round_let_a_loop_sleep() {
         let (handle, inputs) = RouterHandle::new(Loops::new(1, Layout::founding(1))).expect("an eventfd");
-        let (inputs, mut poller, mut ready) = (&inputs[0], Poller::new().expect("epoll"), Vec::new());
+        let inputs = &inputs[0];
+        let mut poller = Poller::new().expect("epoll");
+        let mut ready = Vec::new();
         poller.register(&inputs.waker, 0, Interest::Read).expect("registered");
         let mut wakes = |messages| {
             inputs.waker.reset();

@@ -254,7 +254,9 @@ mod tests {
         let mut gateway = GatewayOut::new(Reach::Local(Box::new(Never)));
         for seq in 1..=40 {
             let body = Bytes::from(vec![0; 64 * 1024]);
-            let (kind, sender, ts) = (EventKind::MESSAGE, MemberNo(1), ServerTs(1));
+            let kind = EventKind::MESSAGE;
+            let sender = MemberNo(1);
+            let ts = ServerTs(1);
             let event =
                 Event { seq: Seq(seq), kind, sender, ts, origin: None, attributes: Attributes::NONE, body };
             gateway.push(ToGateway::Deliver { channel: ChannelId([1; 16]), event, sender: UserId::NIL });

@@ -154,7 +154,8 @@ impl RouterHandle {
     /// The process is out of file descriptors.
     pub fn new(loops: Loops) -> std::io::Result<(Self, Vec<LoopInputs>)> {
         let pair = |id| {
-            let ((inputs, queue), waker) = (bounded(INPUTS_MAX + REPORTS_MAX), Waker::new()?);
+            let (inputs, queue) = bounded(INPUTS_MAX + REPORTS_MAX);
+            let waker = Waker::new()?;
             let deferral = Deferral::default();
             let handle = LoopHandle { inputs, waker: waker.clone(), deferral: deferral.clone() };
             Ok((handle, LoopInputs { id, queue, waker, deferral }))
@@ -207,7 +208,8 @@ impl RouterHandle {
             let (reply, answer) = bounded(1);
             handle.try_send(RouterInput::Status(reply)).ok().map(|()| answer)
         };
-        let (answers, deadline) = (self.all().iter().map(ask).collect::<Vec<_>>(), Instant::now() + patience);
+        let answers = self.all().iter().map(ask).collect::<Vec<_>>();
+        let deadline = Instant::now() + patience;
         let all = answers.into_iter().map(|answer| answer?.recv_deadline(deadline).ok());
         all.collect::<Option<Vec<_>>>()?.into_iter().reduce(RouterStatus::merged)
     }
@@ -221,7 +223,8 @@ impl RouterHandle {
         gateway: GatewayId,
         messages: Vec<ToRouter>,
     ) -> Result<(), Full<Vec<ToRouter>>> {
-        let (mut refused, handed) = (Vec::new(), Instant::now());
+        let mut refused = Vec::new();
+        let handed = Instant::now();
         let mut send = |handle: &LoopHandle, messages| {
             if let Err(Full(RouterInput::Gateway(_, back, _))) =
                 handle.try_send(RouterInput::Gateway(gateway, messages, handed))

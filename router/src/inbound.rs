@@ -238,14 +238,16 @@ impl Inbound {
         let Some(connection) = self.connections.get_mut(key) else { return };
         connection.heard = now;
         let mut frames = Vec::new();
-        let (mut malformed, mut unknown) = (None, 0);
+        let mut malformed = None;
+        let mut unknown = 0;
         let read = connection.link.read(|payload| match PeerFrame::decode(payload) {
             Ok(Some(frame)) => frames.push(frame),
             Ok(None) => unknown += 1,
             Err(error) => malformed = Some(error),
         });
         self.unknown += unknown;
-        let (mut keep, mut frames) = (malformed.is_none(), frames.into_iter());
+        let mut keep = malformed.is_none();
+        let mut frames = frames.into_iter();
         while keep && let Some(frame) = frames.next() {
             let owner = if let PeerFrame::Hello(hello) = &frame { Some(self.owner(hello)) } else { None };
             keep = self.handle_frame(now, key, frame, arrived);
@@ -571,7 +573,9 @@ mod tests {
         PeerFrame::ToRouter(messages.clone()).encode(&mut bytes);
         gateway.write_all(&bytes).expect("sent");
 
-        let (now, mut events, mut arrived) = (Instant::ZERO, Vec::new(), Vec::new());
+        let now = Instant::ZERO;
+        let mut events = Vec::new();
+        let mut arrived = Vec::new();
         while arrived.len() < 2 {
             poller.wait(&mut events, Some(Duration::from_secs(10))).expect("epoll works");
             assert!(!events.is_empty(), "no event within 10 s");
@@ -601,7 +605,8 @@ mod tests {
 
     #[test]
     fn a_hello_must_match_the_certificate_of_its_connection() {
-        let (cluster, other) = ([1; 16], [2; 16]);
+        let cluster = [1; 16];
+        let other = [2; 16];
         let own = hello(PeerRole::Node(NodeId(1)));
         let [two, three] = [2, 3].map(|number| PeerRole::Node(NodeId(number)));
         let loops = PeerRole::Gateway(GatewayId(7));

@@ -126,7 +126,9 @@ mod tests {
         assert!(
             leases.renew(NOW, GatewayId(4), GatewayReport { zone: "\x1b[2J".into(), ..report() }).is_err()
         );
-        let (id, sessions, mark) = (GatewayId(2), GATEWAY_MARK_MAX, GATEWAY_MARK_MAX);
+        let id = GatewayId(2);
+        let sessions = GATEWAY_MARK_MAX;
+        let mark = GATEWAY_MARK_MAX;
         assert_eq!(leases.list(NOW), [report(), GatewayReport { id, sessions, mark, ..report() }]);
 
         let accepted =

@@ -105,8 +105,8 @@ impl Meter {
         });
         for (timing, own) in timings.zip(&unsent.earlier) {
             if let Some((turn, _)) = own {
-                (timing.apply, timing.fan_out) =
-                    (Timing::micros(turn.took), Timing::micros(hand_over.at.since(turn.at)));
+                timing.apply = Timing::micros(turn.took);
+                timing.fan_out = Timing::micros(hand_over.at.since(turn.at));
             }
             hand_over.timings += 1;
         }
@@ -132,7 +132,9 @@ mod tests {
 
     #[test]
     fn a_timing_that_waits_for_room_keeps_its_turn_and_is_counted_once() {
-        let (clock, latencies, mut unsent) = (Clock::new(), Latencies::default(), Unsent::default());
+        let clock = Clock::new();
+        let latencies = Latencies::default();
+        let mut unsent = Unsent::default();
         let mut meter = Meter::new(clock, &latencies);
         let zero = Duration::ZERO;
         let mut batch = Vec::new();

@@ -44,7 +44,8 @@ mod tests {
 
     #[test]
     fn every_refusal_is_counted_and_logged_at_intervals() {
-        let (mut refusals, start) = (Refusals::default(), Instant::ZERO);
+        let mut refusals = Refusals::default();
+        let start = Instant::ZERO;
         let ip = |last: u8| IpAddr::from([10, 0, 0, last]);
         assert!(refusals.should_log(start, ip(1), "left"));
         assert!(!refusals.should_log(start + REFUSAL_LOG_EVERY / 2, ip(1), "left"));

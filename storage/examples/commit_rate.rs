@@ -49,7 +49,8 @@ fn measure(
     drop((writer, opened.state, opened.lock));
     std::fs::remove_dir_all(&dir)?;
     latencies.sort_unstable();
-    let (count, per_second) = (latencies.len(), |n: usize| n as f64 / elapsed.as_secs_f64());
+    let count = latencies.len();
+    let per_second = |n: usize| n as f64 / elapsed.as_secs_f64();
     println!(
         "{records:7}  {in_flight:9}  {:9.0}  {:9.0}  {:>11.1?} {:>8.1?} {:>8.1?}",
         per_second(count),
@@ -69,8 +70,10 @@ fn drive(
     in_flight: usize,
     time: Duration,
 ) -> Result<(Vec<Duration>, Duration), Box<dyn std::error::Error>> {
-    let (mut waiting, mut latencies) = (VecDeque::new(), Vec::new());
-    let (begin, mut token) = (Instant::now(), 0u64);
+    let mut waiting = VecDeque::new();
+    let mut latencies = Vec::new();
+    let begin = Instant::now();
+    let mut token = 0u64;
     while begin.elapsed() < time {
         while waiting.len() < in_flight {
             token += 1;
@@ -94,7 +97,8 @@ fn record(token: u64, n: u64, records: u64) -> Record {
     static BODY: [u8; 256] = [0x61; 256];
     // Each shard's indexes must be contiguous. So a record's shard is its place in the commit, or one shard takes
     // several.
-    let (shard, round) = ((n % 64) as u32, n / 64);
+    let shard = (n % 64) as u32;
+    let round = n / 64;
     let index = (token - 1) * records.div_ceil(64) + round + 1;
     let entry = Entry {
         kind: EntryKind::Normal,

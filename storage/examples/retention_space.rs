@@ -89,7 +89,8 @@ impl Store {
         let begin = Instant::now();
         for n in 0..100 {
             let channel = n * self.channels / 100;
-            let (from, to) = (key(channel, floor), key(channel, u64::MAX));
+            let from = key(channel, floor);
+            let to = key(channel, u64::MAX);
             let rows = self.state.scan(Table::Events, &from, &to, 32)?;
             assert_eq!(rows.len(), 32, "what is above the floor is there");
         }

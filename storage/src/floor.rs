@@ -43,7 +43,8 @@ fn probe(path: &Path, samples: usize) -> io::Result<Floor> {
     let file = File::options().write(true).create(true).truncate(true).open(path)?;
     zero_fill(&file, 0, BLOCKS * BLOCK as u64, &|_| false)?;
     let block = [0x5a; BLOCK];
-    let (mut taken, begin) = (Vec::with_capacity(samples), Instant::now());
+    let mut taken = Vec::with_capacity(samples);
+    let begin = Instant::now();
     for n in 0..samples as u64 {
         let start = Instant::now();
         file.write_all_at(&block, n % BLOCKS * BLOCK as u64)?;

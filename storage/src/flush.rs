@@ -182,7 +182,8 @@ impl<T: Copy> Worker<T> {
         // A process that always dies young would never flush, and replay more of its log at each start.
         let is_young = self.started.elapsed() < self.policy.delay * FLUSH_DELAY_FACTOR;
         let may_wait = !is_urgent && !is_young && self.state.file_bytes()? > self.policy.bytes as u64;
-        let (now, before) = (Instant::now(), self.open.take());
+        let now = Instant::now();
+        let before = self.open.take();
         let bytes = bytes + before.as_ref().map_or(0, |written| written.bytes);
         let due = Due::after_batch(before.map(|written| written.due), now, self.policy.delay, may_wait);
         self.open = Some(Written { token, bytes, due });

@@ -29,7 +29,9 @@ impl<T: Send + 'static> Loader<T> {
     ) -> io::Result<Self> {
         let (jobs, queue) = bounded::<(T, Vec<Miss>)>(jobs_max);
         let start = |_| {
-            let (state, queue, report) = (state.clone(), queue.clone(), report.clone());
+            let state = state.clone();
+            let queue = queue.clone();
+            let report = report.clone();
             std::thread::Builder::new().name("throng-state-load".to_owned()).spawn(move || {
                 // `recv` yields four times before it sleeps. A selection sleeps at once.
                 let mut select = Select::new();

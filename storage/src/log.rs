@@ -77,7 +77,8 @@ impl LogConfig {
     pub(crate) fn check(&self) -> Result<(), OpenError> {
         let range = limits::SEGMENT_BYTES_MIN..=limits::SEGMENT_BYTES_MAX;
         if !range.contains(&self.segment_bytes) || !self.segment_bytes.is_multiple_of(BLOCK as u64) {
-            let (low, high) = (range.start(), range.end());
+            let low = range.start();
+            let high = range.end();
             return Err(OpenError::Options(format!(
                 "log segments have {low} to {high} bytes in blocks of {BLOCK}"
             )));

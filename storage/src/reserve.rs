@@ -64,7 +64,8 @@ mod tests {
     #[test]
     fn the_reserve_is_created_if_there_is_room_and_released_if_there_is_none() {
         let dir = tempfile::tempdir().expect("a directory");
-        let (reserve, path) = (Reserve::of(dir.path()), dir.path().join(RESERVE));
+        let reserve = Reserve::of(dir.path());
+        let path = dir.path().join(RESERVE);
         let total = 40 * RESERVE_BYTES_MIN;
         reserve.restore(Space { total, free: total / 20 });
         assert!(!path.exists(), "no room");

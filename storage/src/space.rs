@@ -25,7 +25,8 @@ impl Space {
     /// Any error from the operating system.
     pub fn of(dir: &Path) -> io::Result<Self> {
         let found = rustix::fs::statvfs(dir)?;
-        let (used, free) = (found.f_blocks.saturating_sub(found.f_bfree), found.f_bavail);
+        let used = found.f_blocks.saturating_sub(found.f_bfree);
+        let free = found.f_bavail;
         Ok(Self { total: (used + free) * found.f_frsize, free: free * found.f_frsize })
     }
 
@@ -58,7 +59,8 @@ impl SpaceWatch {
         Space::of(&dir)?;
         let (stop, stopped) = channel::<()>();
         let body = move || {
-            let (mut was_low, reserve) = (false, Reserve::of(&dir));
+            let mut was_low = false;
+            let reserve = Reserve::of(&dir);
             while stopped.recv_timeout(SPACE_POLL) == Err(RecvTimeoutError::Timeout) {
                 // Ignore errors from the file system here. The next write will report them.
                 let Ok(space) = Space::of(&dir) else { continue };

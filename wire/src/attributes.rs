@@ -59,7 +59,8 @@ impl<'a> AttributesRef<'a> {
     /// # Errors
     /// [`DecodeError`] if an attribute is cut off, or if the ids do not rise (SPEC W-ATT-1).
     pub fn decode(bytes: &'a [u8]) -> Result<Self, DecodeError> {
-        let (mut rest, mut lowest) = (bytes, 0);
+        let mut rest = bytes;
+        let mut lowest = 0;
         while !rest.is_empty() {
             let (id, _) = take(&mut rest)?;
             if u32::from(id) < lowest {

@@ -471,7 +471,8 @@ mod tests {
 
     #[test]
     fn direct_channel_is_symmetric_and_distinct_from_self_channels() {
-        let (a, b) = (UserId::of("throng", "alice"), UserId::of("throng", "bob"));
+        let a = UserId::of("throng", "alice");
+        let b = UserId::of("throng", "bob");
         assert_eq!(ChannelId::direct(a, b), ChannelId::direct(b, a));
         assert_ne!(ChannelId::direct(a, a), ChannelId::direct(a, b));
     }
@@ -480,7 +481,8 @@ mod tests {
     fn no_group_can_have_the_id_of_a_direct_channel() {
         // SPEC W-ID-2. The number of pairs is large enough to include hashes with and without the first bit set.
         for n in 0..64 {
-            let (a, b) = (UserId([n; 16]), UserId([n ^ 0xff; 16]));
+            let a = UserId([n; 16]);
+            let b = UserId([n ^ 0xff; 16]);
             for direct in [ChannelId::direct(a, b), ChannelId::direct(a, a)] {
                 assert!(direct.is_direct());
                 let group = ChannelId::group(direct.0);

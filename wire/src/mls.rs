@@ -66,7 +66,8 @@ impl Owner {
         let [_init_key, _encryption_key, signature_key] = [(); 3].map(|()| vector(&mut rest));
         let mut credential = rest.strip_prefix(BASIC_CREDENTIAL)?;
         let (user, identity) = vector(&mut credential)?.split_first_chunk()?;
-        let (user_key, signature_key) = (*identity.first_chunk()?, signature_key?.try_into().ok()?);
+        let user_key = *identity.first_chunk()?;
+        let signature_key = signature_key?.try_into().ok()?;
         Some(Self { user: UserId(*user), user_key, signature_key })
     }
 }

@@ -25,7 +25,8 @@ fn request(fields: &[u8]) -> Vec<u8> {
 
 #[test]
 fn a_request_is_decoded_once_the_settings_are_there() {
-    let (authority, path) = ("www.example.com".into(), "/v1/wt".into());
+    let authority = "www.example.com".into();
+    let path = "/v1/wt".into();
     let expected = Request { is_webtransport: true, authority, path, origin: None };
     assert_eq!(outcome(CONTROL, &request(FIELDS), 1), Ok(Some(Box::new(expected))));
     assert_eq!(outcome(b"", &request(FIELDS), 1), Ok(None));

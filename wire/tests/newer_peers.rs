@@ -67,7 +67,9 @@ fn fields_of(frame: &PeerFrame) -> Vec<u8> {
 proptest! {
     #[test]
     fn unknown_requests_are_answered_and_notices_skipped(id in 0u64..1 << 40, unknown in unknown_field()) {
-        let (tenant, user, session) = (Tenant(0), UserId([7; 16]), SessionRef(3));
+        let tenant = Tenant(0);
+        let user = UserId([7; 16]);
+        let session = SessionRef(3);
         let known = ToRouter::Unregister { tenant, user, session, is_final: true };
         let after = fields_of(&PeerFrame::ToRouter(vec![known.clone()]));
         let frame = payload(TO_ROUTER, &[message(id, &unknown), after].concat());

@@ -90,7 +90,8 @@ proptest! {
         let mut stream = BytesMut::new();
         frames.iter().for_each(|frame| frame.encode(&mut stream));
         let seen_at = cut.index(stream.len() + 1);
-        let (mut at, mut found) = (0, Vec::new());
+        let mut at = 0;
+        let mut found = Vec::new();
         for end in [seen_at, stream.len()] {
             loop {
                 match split(&stream[at..end], PEER_FRAME_MAX).expect("valid frames") {
@@ -226,9 +227,11 @@ fn frame_types_are_unique_and_only_requests_are_in_the_request_range() {
 
 #[test]
 fn a_shared_page_crosses_a_link() {
-    let (channel, user) = (ChannelId([7; 16]), UserId([9; 16]));
+    let channel = ChannelId([7; 16]);
+    let user = UserId([9; 16]);
     let page = Box::new(Page { channel, head: Seq(3), messages: 2, events: Vec::new(), changes: Vec::new() });
-    let (senders, reactors) = (vec![(user, MemberNo(4))], vec![(user, (Seq(2), u32::MAX))]);
+    let senders = vec![(user, MemberNo(4))];
+    let reactors = vec![(user, (Seq(2), u32::MAX))];
     let result = Ok(SharedPage { page, senders, reactors, excluded: vec![user] }.into());
     let frame = PeerFrame::ToGateway(vec![ToGateway::Reply(Reply { id: 1, result })]);
     let mut out = BytesMut::new();

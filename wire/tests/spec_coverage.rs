@@ -169,9 +169,13 @@ fn codes() -> String {
         "| Code | Name | WebSocket | HTTP | Rule | Label | Meaning |\n|--:|---|--:|--:|---|---|---|\n",
     );
     for row in CODES {
-        let (rule, code) = (row.rule.as_str(), row.code.0);
-        let (name, label, meaning) = (row.name, row.label, row.meaning);
-        let (websocket, http) = (row.websocket, row.http);
+        let rule = row.rule.as_str();
+        let code = row.code.0;
+        let name = row.name;
+        let label = row.label;
+        let meaning = row.meaning;
+        let websocket = row.websocket;
+        let http = row.http;
         writeln!(table, "| {code} | {name} | {websocket} | {http} | {rule} | `{label}` | {meaning} |")
             .expect("a string grows");
     }
@@ -248,7 +252,8 @@ fn with_examples(text: &str) -> String {
     let mut text = text.to_owned();
     let mut count = 0;
     for row in vectors.as_array().expect("a list") {
-        let (name, hex) = (row["name"].as_str().expect("a name"), row["hex"].as_str().expect("bytes"));
+        let name = row["name"].as_str().expect("a name");
+        let hex = row["hex"].as_str().expect("bytes");
         let Some(at) = text.find(&format!("`{name}`:")) else { continue };
         let start = at + name.len() + 3;
         let open = start + text[start..].find('`').expect("the example is quoted") + 1;

@@ -110,7 +110,8 @@ fn json_texts_are_the_frames_or_the_errors_in_the_vectors() {
             assert_eq!(error.code, code_named(str(&row, "code")), "{name}: {error:?}");
             assert!(error.detail.contains(str(&row, "says")), "{name}: {error:?}");
         } else {
-            let (bytes, found) = (unhex(str(&row, "hex")), found.expect(name));
+            let bytes = unhex(str(&row, "hex"));
+            let found = found.expect(name);
             assert_eq!(Frame::decode(&found), payload(&bytes, FRAME_MAX).and_then(Frame::decode), "{name}");
         }
     }

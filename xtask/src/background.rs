@@ -61,7 +61,8 @@ fn timed(name: &str) -> (Result<Tally>, f64) {
 }
 
 fn run(name: &str) -> Result<Tally> {
-    let (log, counts) = (log(name), Path::new(LOGS).join(name).with_extension("tally"));
+    let log = log(name);
+    let counts = Path::new(LOGS).join(name).with_extension("tally");
     file::create_dir(LOGS)?;
     let _ = fs::remove_file(&counts); // an earlier run may have left it
     let mut command = Command::new(env::current_exe()?);

@@ -26,7 +26,8 @@ const HDRHISTOGRAM: &str = "hdrhistogram==0.10.8";
 
 /// Lets pairs of users write to each other over WebSocket and QUIC. Passes if the generator finds no errors.
 pub(crate) fn run() -> Result<Tally> {
-    let (loadgen, throng) = (LOADGEN.build()?, THRONG.build()?);
+    let loadgen = LOADGEN.build()?;
+    let throng = THRONG.build()?;
     let server = Server::start(&throng, &[])?;
     let mut tally = Tally::default();
     for words in [MANY, LONG] {

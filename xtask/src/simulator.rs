@@ -27,10 +27,12 @@ const HUNT: &str = "600";
 
 /// Runs `count` simulated clusters. The simulator prints seeds that fail, and ends with a tally.
 pub(crate) fn seeds(count: u64) -> Result<Tally> {
-    let (first, each) = (seed::get()?, count.div_ceil(PROCESSES));
+    let first = seed::get()?;
+    let each = count.div_ceil(PROCESSES);
     println!("{count} seeds from {first}");
     let run_part = |part: u64| {
-        let (from, each) = ((first + part * each).to_string(), each.to_string());
+        let from = (first + part * each).to_string();
+        let each = each.to_string();
         counted(simulator()?.args(["--seeds", &each, "--from", &from]), read_plain_line)
     };
     thread::scope(|scope| {

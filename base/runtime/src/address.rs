@@ -102,7 +102,8 @@ impl Lookup {
     /// There are no descriptors or threads left.
     pub(crate) fn start(addresses: Vec<PeerAddress>) -> io::Result<Self> {
         let lookup = Self { done: Waker::new()?, answer: Arc::default() };
-        let (done, answer) = (lookup.done.clone(), Arc::clone(&lookup.answer));
+        let done = lookup.done.clone();
+        let answer = Arc::clone(&lookup.answer);
         thread::Builder::new().name("lookup".into()).spawn(move || {
             let resolve = |address: &PeerAddress| {
                 address.resolve().unwrap_or_else(|error| {

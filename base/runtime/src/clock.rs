@@ -21,7 +21,8 @@ impl Clock {
     /// Creates a clock whose seconds begin with those of the wall clock. Machines with synchronised clocks therefore share
     /// them. It ignores later steps of the wall clock.
     pub fn aligned() -> Self {
-        let (Self { origin }, wall) = (Self::new(), UNIX_EPOCH.elapsed().unwrap_or_default());
+        let Self { origin } = Self::new();
+        let wall = UNIX_EPOCH.elapsed().unwrap_or_default();
         Self { origin: origin.checked_sub(Duration::new(0, wall.subsec_nanos())).unwrap_or(origin) }
     }
 
@@ -53,7 +54,8 @@ mod tests {
     #[test]
     fn the_clock_rises_and_copies_agree() {
         let clock = Clock::new();
-        let (copy, first) = (clock, clock.now());
+        let copy = clock;
+        let first = clock.now();
         assert!(first > Instant::ZERO);
         assert!(copy.now() >= first);
         assert_eq!(copy.from_std(clock.to_std(first)), first);
@@ -63,7 +65,9 @@ mod tests {
     #[test]
     fn the_seconds_of_an_aligned_clock_begin_with_those_of_the_wall_clock() {
         let wall = || UNIX_EPOCH.elapsed().expect("after 1970").as_nanos() as i128;
-        let (before, now, after) = (wall(), Clock::aligned().now(), wall());
+        let before = wall();
+        let now = Clock::aligned().now();
+        let after = wall();
         let ahead = (i128::from(now.0) - before).rem_euclid(1_000_000_000);
         // A pause between the readings of the two system clocks counts twice.
         assert!(ahead <= 2 * (after - before), "{ahead} ns");

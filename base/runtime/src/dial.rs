@@ -217,7 +217,8 @@ impl DialledLink {
             State::Up { .. } => {}
             State::Greeting { .. } if self.address == self.route.address() => {}
             State::Greeting { .. } | State::Down { .. } => {
-                (self.state, self.link) = (State::Down { until: now }, None);
+                self.state = State::Down { until: now };
+                self.link = None;
             }
         }
     }
@@ -225,7 +226,8 @@ impl DialledLink {
     /// Reports that the node has answered a frame of this link in another way. That replaces the next ping and its pong.
     pub fn handle_round_trip(&mut self, now: Instant) {
         if let State::Up { heard, ping_due, is_silent: false } = &mut self.state {
-            (*heard, *ping_due) = (now, now + self.config.limits.ping_every);
+            *heard = now;
+            *ping_due = now + self.config.limits.ping_every;
         }
     }
 
@@ -351,7 +353,8 @@ impl DialledLink {
 
     fn record_sign_of_life(&mut self, now: Instant) {
         if let State::Up { heard, is_silent, .. } = &mut self.state {
-            (*heard, *is_silent) = (now, false);
+            *heard = now;
+            *is_silent = false;
         }
     }
 
@@ -382,7 +385,8 @@ impl DialledLink {
     /// link works.
     fn write(&mut self, now: Instant, poller: &Poller) -> Result<(), DialError> {
         let Some(link) = &mut self.link else { return Ok(()) };
-        let (was_full, before) = (link.wants_write(), link.outgoing_len());
+        let was_full = link.wants_write();
+        let before = link.outgoing_len();
         link.flush()?;
         link.watch(poller, self.token)?;
         if was_full && link.outgoing_len() < before && self.is_eager() {
@@ -419,7 +423,8 @@ impl DialledLink {
             self.backoff = (self.backoff * 2).min(backoff_max).max(DIAL_BACKOFF_MIN);
         }
         let pause = Duration::from_nanos(self.rng.between(least.as_nanos() as u64, most.as_nanos() as u64));
-        (self.state, self.link) = (State::Down { until: now + pause }, None);
+        self.state = State::Down { until: now + pause };
+        self.link = None;
         self.events.push_back(LinkEvent::Down { error, was_up, is_refused });
     }
 
@@ -493,7 +498,8 @@ mod tests {
 
         /// Sends a frame from the node, and returns the next event.
         fn answer(&mut self, frame: PeerFrame) -> LinkEvent {
-            let (mut bytes, mut ready) = (bytes::BytesMut::new(), Vec::new());
+            let mut bytes = bytes::BytesMut::new();
+            let mut ready = Vec::new();
             frame.encode(&mut bytes);
             self.node.write_all(&bytes).expect("sent");
             loop {

@@ -47,7 +47,8 @@ type Totals = BTreeMap<(Stage, ThreadKind), Histogram<u64>>;
 impl Latencies {
     /// Returns a recorder for one thread.
     pub fn recorder(&self, thread: ThreadKind) -> Recorder {
-        let (totals, is_on) = (Arc::clone(&self.totals), !self.is_off.load(Ordering::Relaxed));
+        let totals = Arc::clone(&self.totals);
+        let is_on = !self.is_off.load(Ordering::Relaxed);
         Recorder { thread, is_on, own: [const { None }; STAGES.len()], totals, due: Instant::ZERO }
     }
 
@@ -146,8 +147,10 @@ mod tests {
 
     #[test]
     fn recorders_pass_on_their_values_once_a_second_and_totals_add_up() {
-        let (first, second) = (Latencies::default(), Latencies::default());
-        let (mut a, mut b) = (first.recorder(ThreadKind::Quic), second.recorder(ThreadKind::Quic));
+        let first = Latencies::default();
+        let second = Latencies::default();
+        let mut a = first.recorder(ThreadKind::Quic);
+        let mut b = second.recorder(ThreadKind::Quic);
         let mut now = Instant::from_millis(1);
         let read = || {
             let mut sum = BTreeMap::new();

@@ -80,7 +80,8 @@ impl FrameLink {
     /// Creates a link on a socket that is connected or connecting. With a TLS session the link is encrypted and mutually
     /// authenticated; without one the peer is not authenticated.
     pub fn new(stream: Stream, tls: Option<Session>, limits: LinkLimits) -> Self {
-        let (incoming, outgoing) = (BytesMut::new(), BytesMut::new());
+        let incoming = BytesMut::new();
+        let outgoing = BytesMut::new();
         Self { stream, tls: tls.map(Box::new), incoming, outgoing, limits, blocked: false, watched: None }
     }
 
@@ -289,7 +290,8 @@ mod tests {
     const LIMITS: LinkLimits = LinkLimits { frame_max: 4 << 20, outgoing_max: 1 << 20 };
 
     fn wait(source: impl AsFd, interest: Interest) {
-        let (mut poller, mut events) = (Poller::new().expect("epoll"), Vec::new());
+        let mut poller = Poller::new().expect("epoll");
+        let mut events = Vec::new();
         poller.register(source, 0, interest).expect("registered");
         poller.wait(&mut events, Some(Duration::from_secs(10))).expect("waited");
         assert!(!events.is_empty(), "not ready in time");
@@ -317,7 +319,8 @@ mod tests {
     fn frames_of_all_sizes_cross_in_order() {
         let (mut near, mut far) = pair();
         let sizes = [20_000usize, 3 << 20, 16_384, 100_000];
-        let (mut queued, mut seen) = (0, Vec::new());
+        let mut queued = 0;
+        let mut seen = Vec::new();
         for _ in 0..100_000 {
             if queued < sizes.len() && near.queue(frame(&vec![queued as u8; sizes[queued]])).is_ok() {
                 queued += 1;

@@ -69,7 +69,9 @@ fn replace(address: usize) -> bool {
 /// Returns the mapping that contains an address, if it is shared and read-only.
 fn shared_mapping(address: usize) -> Option<Range<usize>> {
     let maps = open(c"/proc/self/maps", OFlags::RDONLY | OFlags::CLOEXEC, Mode::empty()).ok()?;
-    let (mut chunk, mut head, mut column) = ([0_u8; 1024], [0; HEAD_BYTES], 0);
+    let mut chunk = [0_u8; 1024];
+    let mut head = [0; HEAD_BYTES];
+    let mut column = 0;
     loop {
         let count = rustix::io::read(&maps, &mut chunk).ok().filter(|count| *count > 0)?;
         for &byte in &chunk[..count] {

@@ -138,7 +138,8 @@ impl AsFd for Poller {
 }
 
 fn event(raw: &epoll::Event) -> Event {
-    let (flags, data) = (raw.flags, raw.data);
+    let flags = raw.flags;
+    let data = raw.data;
     let broken = flags.intersects(epoll::EventFlags::ERR | epoll::EventFlags::HUP);
     Event {
         token: data.u64(),
@@ -168,7 +169,8 @@ mod tests {
     #[test]
     fn an_event_is_reported_until_its_cause_is_gone() {
         let (mut near, far) = UnixStream::pair().expect("a pair");
-        let (mut poller, mut ready) = (Poller::new().expect("epoll"), Vec::new());
+        let mut poller = Poller::new().expect("epoll");
+        let mut ready = Vec::new();
         poller.register(&far, 7, Interest::Read).expect("registered");
         poller.wait(&mut ready, SHORT).expect("waited");
         assert_eq!(ready, []);
@@ -182,7 +184,8 @@ mod tests {
     #[test]
     fn interest_can_change_and_a_hang_up_is_always_reported() {
         let (near, far) = UnixStream::pair().expect("a pair");
-        let (mut poller, mut ready) = (Poller::new().expect("epoll"), Vec::new());
+        let mut poller = Poller::new().expect("epoll");
+        let mut ready = Vec::new();
         poller.register(&far, 1, Interest::None).expect("registered");
         poller.modify(&far, 2, Interest::Both).expect("modified");
         poller.wait(&mut ready, LONG).expect("waited");

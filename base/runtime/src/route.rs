@@ -156,7 +156,8 @@ mod tests {
 
     #[test]
     fn addresses_that_other_nodes_may_have_are_dialled_once_in_a_while() {
-        let (start, mut route) = (Instant::ZERO, Route::with_seeds(vec![at(1).into(), at(2).into()]));
+        let start = Instant::ZERO;
+        let mut route = Route::with_seeds(vec![at(1).into(), at(2).into()]);
         route.register(at(3));
         let mut dial = |now| {
             let address = route.address().expect("known");

@@ -149,7 +149,8 @@ mod tests {
 
     /// Waits until the socket is ready, for at most ten seconds.
     fn ready(source: impl AsFd, interest: Interest) {
-        let (mut poller, mut events) = (Poller::new().expect("epoll"), Vec::new());
+        let mut poller = Poller::new().expect("epoll");
+        let mut events = Vec::new();
         poller.register(source, 0, interest).expect("registered");
         poller.wait(&mut events, Some(Duration::from_secs(10))).expect("waited");
         assert!(!events.is_empty(), "not ready in time");

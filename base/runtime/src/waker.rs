@@ -68,12 +68,14 @@ mod tests {
     #[test]
     fn every_item_sent_from_other_threads_is_seen() {
         const ITEMS: usize = 20_000;
-        let (mut poller, waker) = (Poller::new().expect("epoll"), Waker::new().expect("eventfd"));
+        let mut poller = Poller::new().expect("epoll");
+        let waker = Waker::new().expect("eventfd");
         poller.register(&waker, 0, Interest::Read).expect("registered");
         let (sender, receiver) = mpsc::channel();
         let threads: Vec<_> = (0..2)
             .map(|_| {
-                let (sender, waker) = (sender.clone(), waker.clone());
+                let sender = sender.clone();
+                let waker = waker.clone();
                 std::thread::spawn(move || {
                     for item in 0..ITEMS {
                         sender.send(item).expect("the receiver exists");
@@ -82,7 +84,8 @@ mod tests {
                 })
             })
             .collect();
-        let (mut seen, mut ready) = (0, Vec::new());
+        let mut seen = 0;
+        let mut ready = Vec::new();
         while seen < ITEMS * 2 {
             poller.wait(&mut ready, Some(Duration::from_secs(10))).expect("waited");
             assert!(!ready.is_empty(), "a wake-up was lost after {seen} items");

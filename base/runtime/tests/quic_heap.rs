@@ -59,7 +59,8 @@ fn run<T>(side: usize, act: impl FnOnce() -> T) -> T {
 
 fn configs() -> (QuicServerConfig, QuicClientConfig) {
     let made = rcgen::generate_simple_self_signed(vec!["localhost".to_owned()]).expect("made");
-    let (root, key) = (made.cert.der().clone(), PrivatePkcs8KeyDer::from(made.signing_key.serialize_der()));
+    let root = made.cert.der().clone();
+    let key = PrivatePkcs8KeyDer::from(made.signing_key.serialize_der());
     let mut roots = rustls::RootCertStore::empty();
     roots.add(root.clone()).expect("a certificate");
     let provider = Arc::new(provider());
@@ -81,7 +82,9 @@ fn configs() -> (QuicServerConfig, QuicClientConfig) {
 /// Transfers datagrams and echoes every message; returns how many echoes the client received.
 fn turn(clock: Clock, poller: &mut Poller, server: &mut QuicEndpoint, client: &mut QuicEndpoint) -> usize {
     poller.wait(&mut vec![], Some(Duration::from_millis(1))).expect("waited");
-    let (now, mut buffer, mut back) = (clock.now(), [0; 256], 0);
+    let now = clock.now();
+    let mut buffer = [0; 256];
+    let mut back = 0;
     run(SERVER, || {
         server.handle_readable(now).expect("a socket");
         server.handle_timeout(now);
@@ -115,7 +118,8 @@ fn turn(clock: Clock, poller: &mut Poller, server: &mut QuicEndpoint, client: &m
 
 #[test]
 fn an_idle_connection_takes_little_memory() {
-    let (clock, mut poller) = (Clock::new(), Poller::new().expect("epoll"));
+    let clock = Clock::new();
+    let mut poller = Poller::new().expect("epoll");
     let (server_config, client_config) = configs();
     let socket = || UdpSocket::bind("127.0.0.1:0").expect("bound");
     let rules = QuicRules {
@@ -134,7 +138,9 @@ fn an_idle_connection_takes_little_memory() {
     let address = server.local_addr().expect("bound");
     let before: Vec<usize> = BYTES.iter().map(|bytes| bytes.load(Ordering::Relaxed)).collect();
 
-    let (mut begun, mut back, deadline) = (0, 0, clock.now() + Duration::from_secs(60));
+    let mut begun = 0;
+    let mut back = 0;
+    let deadline = clock.now() + Duration::from_secs(60);
     while back < CONNECTIONS {
         assert!(clock.now() < deadline, "{back} of {begun} connections in a minute");
         run(CLIENT, || {

@@ -20,7 +20,8 @@ pub(crate) struct TableFiles {
 
 impl TableFiles {
     pub(crate) fn open(dir: &Path) -> io::Result<Self> {
-        let (mut files, mut pages) = (Vec::new(), 0);
+        let mut files = Vec::new();
+        let mut pages = 0;
         for entry in fs::read_dir(dir.join("state"))? {
             let path = entry?.path();
             if path.extension().is_some_and(|extension| extension == "sst") {

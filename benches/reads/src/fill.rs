@@ -125,14 +125,19 @@ impl Pass {
     }
 
     fn entry(&self, channel: u64, messages: Range<u64>) -> EntryBuilder {
-        let (id, [reader, author]) = (history::channel_id(channel), self.members);
-        let (mut entry, sender) = (EntryBuilder::new(), (Tenant(0), author));
+        let id = history::channel_id(channel);
+        let [reader, author] = self.members;
+        let mut entry = EntryBuilder::new();
+        let sender = (Tenant(0), author);
         if messages.start == 0 {
-            let (tenant, class, members) = (Tenant(0), ChannelClass::Group, vec![reader]);
+            let tenant = Tenant(0);
+            let class = ChannelClass::Group;
+            let members = vec![reader];
             entry.create(&Create { channel: id, tenant, user: author, class, members, needs_consent: false });
         }
         for message in messages.clone() {
-            let (sent, body) = (ClientMsgId(message + 1), history::body(channel, message));
+            let sent = ClientMsgId(message + 1);
+            let body = history::body(channel, message);
             let content = (EventKind::MESSAGE, AttributesRef::NONE, &body[..]);
             // Any salt but `Salt::NONE` gives the row its real size.
             entry.publish(id, sender, DeviceId(1), (sent, Attempt::first(sent)), Salt([1; 16]), content);

@@ -54,7 +54,8 @@ pub(crate) fn body(channel: u64, message: u64) -> [u8; BODY_BYTES] {
 }
 
 fn random_bytes<const N: usize>(seed: u64) -> [u8; N] {
-    let (mut random, mut bytes) = (Rng::new(seed), [0; N]);
+    let mut random = Rng::new(seed);
+    let mut bytes = [0; N];
     for word in bytes.as_chunks_mut().0 {
         *word = random.next_u64().to_be_bytes();
     }

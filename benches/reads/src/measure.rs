@@ -86,7 +86,8 @@ fn parse_target(text: &str) -> Result<Target> {
 /// Returns the percentiles of the client and of the floor for each node.
 pub(crate) fn run(plan: &Plan) -> Result<Value> {
     tokio::runtime::Builder::new_current_thread().enable_all().build()?.block_on(async {
-        let (mut readers, mut random) = (Vec::new(), Rng::new(plan.seed));
+        let mut readers = Vec::new();
+        let mut random = Rng::new(plan.seed);
         for target in &plan.nodes {
             readers.push(Reader::connect(plan, target).await?);
         }
@@ -151,7 +152,8 @@ impl<'a> Reader<'a> {
 
     /// Reads as an application does that shows history: linearizable, and with later changes applied.
     async fn read(&self, channel: u64, first: u64) -> Result<Duration> {
-        let (id, limit) = (history::channel_id(channel), self.plan.limit);
+        let id = history::channel_id(channel);
+        let limit = self.plan.limit;
         let cursor = Cursor { after: history::seq_before(first), epoch: None };
         let began = Instant::now();
         let fetch = self.client.fetch_current(id, cursor, limit, Freshness::Linearizable);

@@ -45,17 +45,21 @@ const TARGETS: [Target; 3] = [
 /// Runs the measurement. Each target is one check, which passes if it is met at every rate.
 pub(super) fn run(args: &[String]) -> Result<Tally> {
     let options = Options::read(args, &["--nodes", "--rates", "--rounds", "--seconds"])?;
-    let (nodes, rounds): (usize, usize) = (options.get("--nodes", 3)?, options.get("--rounds", 3)?);
-    let (rates, seconds) =
-        (options.get("--rates", "200,1000,2000".to_owned())?, options.get("--seconds", 6)?);
-    let (throng, loadgen) = (THRONG.build()?, LOADGEN.build()?);
+    let nodes: usize = options.get("--nodes", 3)?;
+    let rounds: usize = options.get("--rounds", 3)?;
+    let rates = options.get("--rates", "200,1000,2000".to_owned())?;
+    let seconds = options.get("--seconds", 6)?;
+    let throng = THRONG.build()?;
+    let loadgen = LOADGEN.build()?;
     let cores = take_last_core()?;
     let start = || {
         let mut pinned = Command::new("taskset");
         pinned.args(["-c", &cores]).arg(&throng);
         LocalCluster::start(pinned, nodes, SHARDS, &[])
     };
-    let (mut rows, mut figures, mut met) = (Vec::new(), Vec::new(), [true; TARGETS.len()]);
+    let mut rows = Vec::new();
+    let mut figures = Vec::new();
+    let mut met = [true; TARGETS.len()];
     for rate in rates.split(',') {
         let rate: f64 = rate.parse().ok().with_context(|| format!("--rates: {rate} is not a number"))?;
         let round = |_| measure(&loadgen, &start()?, rate, seconds);
@@ -70,7 +74,8 @@ pub(super) fn run(args: &[String]) -> Result<Tally> {
     }
     let columns = [&FIGURES.map(|(name, _)| name)[..], &["stolen by the hypervisor"]].concat();
     println!("\n{}", markdown(&[&["messages/s"], &columns[..]].concat(), &rows));
-    let (mut tally, mut targets) = (Tally::default(), serde_json::Map::new());
+    let mut tally = Tally::default();
+    let mut targets = serde_json::Map::new();
     for ((name, ..), is_met) in TARGETS.into_iter().zip(met) {
         println!("target: {name}: {}", if is_met { "met" } else { "missed" });
         targets.insert(name.to_owned(), is_met.into());

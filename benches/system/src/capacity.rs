@@ -36,7 +36,8 @@ struct Bench {
 /// Passes if the claim holds on a fresh cluster, or with `--slower`, if it does not hold.
 pub(super) fn run(args: &[String]) -> Result<Tally> {
     let options = Options::read(args, &[OWN, PASSED_ON].concat())?;
-    let (verify, slower) = (options.given("--verify"), options.given("--slower"));
+    let verify = options.given("--verify");
+    let slower = options.given("--slower");
     let claim = verify.map_or_else(|| claim_path(&options), PathBuf::from);
     let bench = Bench { loadgen: LOADGEN.build()?, commit: results::commit()?, claim };
     if let Some(slower) = slower {

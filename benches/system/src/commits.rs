@@ -65,12 +65,14 @@ struct Programs {
 /// Runs the comparison. Passes if the targets are met.
 pub(super) fn run(args: &[String]) -> Result<Tally> {
     let options = Options::read(args, &["--rounds", "--seconds"])?;
-    let (rounds, seconds) = (options.get("--rounds", 3_usize)?, options.get("--seconds", 10)?);
+    let rounds = options.get("--rounds", 3_usize)?;
+    let seconds = options.get("--seconds", 10)?;
     let programs =
         Programs { throng: THRONG.build()?, loadgen: peer::generator()?, nats: peer::binary()?, seconds };
     let mut floors = vec![floor(&programs.throng)?];
     let shape = programs.best_shape()?;
-    let (mut throng, mut nats) = (Vec::new(), Vec::new());
+    let mut throng = Vec::new();
+    let mut nats = Vec::new();
     for round in 0..rounds {
         // The first to run has a cooler machine, so they take turns.
         for turn in 0..2 {
@@ -95,7 +97,8 @@ impl Programs {
         let cluster = LocalCluster::start(Command::new(&self.throng), NODES, SHARDS, &[])?;
         let mut args = vec!["publish".to_owned(), "--quiet".to_owned()];
         args.extend(self.load());
-        let (sessions, channels) = (SESSIONS.to_string(), CHANNELS.to_string());
+        let sessions = SESSIONS.to_string();
+        let channels = CHANNELS.to_string();
         args.extend(["--sessions", &sessions, "--channels", &channels, "--key"].map(str::to_owned));
         args.push(cluster.key());
         Round::of(&generator::report(&self.loadgen, &args, &cluster.targets())?)
@@ -178,10 +181,13 @@ fn report(throng: &[Round], nats: &[Round], shape: &str, floors: &[String]) -> R
         rounds.iter().map(|round| round.figures()[figure]).collect()
     };
     let mut tally = Tally::default();
-    let (mut rows, mut figures) = (Vec::new(), Vec::new());
+    let mut rows = Vec::new();
+    let mut figures = Vec::new();
     for (figure, (name, more)) in FIGURES.into_iter().enumerate() {
-        let (ours, theirs) = (all(throng, figure), all(nats, figure));
-        let (our, their) = (median(ours.clone()), median(theirs.clone()));
+        let ours = all(throng, figure);
+        let theirs = all(nats, figure);
+        let our = median(ours.clone());
+        let their = median(theirs.clone());
         let is_met = if more { our >= RATE_RATIO * their } else { our <= their };
         let counted = !name.contains("p50 at half");
         if counted {

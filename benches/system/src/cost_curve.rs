@@ -32,9 +32,11 @@ const IDLE_FOR: Duration = Duration::from_secs(10);
 /// Measures both curves and the idle cluster. Passes if the idle cluster stays below its limit.
 pub(super) fn run(args: &[String]) -> Result<Tally> {
     let seconds: u32 = Options::read(args, &["--seconds"])?.get("--seconds", 8)?;
-    let (throng, loadgen) = (THRONG.build()?, LOADGEN.build()?);
+    let throng = THRONG.build()?;
+    let loadgen = LOADGEN.build()?;
     let floor = floor(&throng)?;
-    let (mut rows, mut points) = (Vec::new(), Vec::new());
+    let mut rows = Vec::new();
+    let mut points = Vec::new();
     for &(shards, channels) in BY_SHARDS.iter().chain(BY_CHANNELS) {
         let report = point(&throng, &loadgen, shards, channels, seconds)?;
         let max = generator::phase(&report, "max")?;

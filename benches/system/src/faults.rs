@@ -48,7 +48,8 @@ impl Run {
 /// Runs the measurement. Passes if every fault is found as often as it was planted, and none where none was planted.
 pub(super) fn run(args: &[String]) -> Result<Tally> {
     let options = Options::read(args, &["--every", "--rate", "--faulty"])?;
-    let (every, rate): (u64, u64) = (options.get("--every", 100_000)?, options.get("--rate", 20_000)?);
+    let every: u64 = options.get("--every", 100_000)?;
+    let rate: u64 = options.get("--rate", 20_000)?;
     let loadgen = LOADGEN.build()?;
     let faulty = match options.get("--faulty", PathBuf::new())? {
         given if given.as_os_str().is_empty() => build_faulty()?,
@@ -88,7 +89,9 @@ fn stalls(faulty: &Path, loadgen: &Path, rate: u64) -> Result<(Vec<String>, bool
     let load = ["--duration".into(), format!("{STALL_RUN_S}s"), "--rate".into(), rate.to_string()];
     let run = play(faulty, loadgen, Some("stall".into()), &load)?;
     let at = |name: &str| number(&run.report, &format!("/phases/0/ack/corrected/{name}_ms"));
-    let (max, p99, p99_expected) = (at("max")?, at("p99")?, STALL_MS - 0.01 * STALL_RUN_S * 1e3 / 2.0);
+    let max = at("max")?;
+    let p99 = at("p99")?;
+    let p99_expected = STALL_MS - 0.01 * STALL_RUN_S * 1e3 / 2.0;
     let is_true = [max - STALL_MS, p99 - p99_expected].iter().all(|error| error.abs() <= STALL_TOLERANCE_MS);
     let found = format!("max {max:.0} ms; p99 {p99:.0} ms, {p99_expected:.0} expected");
     Ok((row("stall of 1 s every 30 s", run.planted, found), is_true))

@@ -42,7 +42,9 @@ impl Nats {
     /// Starts the cluster. It syncs every message before acknowledging it (`sync_interval: always`).
     pub(super) fn start(binary: &Path) -> Result<Self> {
         let folder = Folder::new()?;
-        let (ports, routes, monitors) = (free_ports()?, free_ports()?, free_ports()?);
+        let ports = free_ports()?;
+        let routes = free_ports()?;
+        let monitors = free_ports()?;
         let all: Vec<String> = routes.iter().map(|port| format!("nats://127.0.0.1:{port}")).collect();
         let mut nats = Self { servers: Vec::new(), folder, ports };
         for server in 0..SERVERS {

@@ -26,16 +26,20 @@ const TURNS: [usize; 4] = [0, 1, 1, 0];
 /// Runs the measurement. Passes if the median of the pairs meets the target.
 pub(super) fn run(args: &[String]) -> Result<Tally> {
     let options = Options::read(args, &["--pairs", "--seconds", "--rate"])?;
-    let (pairs, seconds): (usize, u32) = (options.get("--pairs", 10)?, options.get("--seconds", 2)?);
+    let pairs: usize = options.get("--pairs", 10)?;
+    let seconds: u32 = options.get("--seconds", 2)?;
     let rate: u32 = options.get("--rate", 10_000)?;
-    let (throng, loadgen, folder) = (THRONG.build()?, LOADGEN.build()?, Folder::new()?);
+    let throng = THRONG.build()?;
+    let loadgen = LOADGEN.build()?;
+    let folder = Folder::new()?;
     let start = |record: bool| {
         let config = folder.write(&format!("{record}.toml"), &format!("[latency]\nrecord = {record}\n"))?;
         LocalCluster::start(Command::new(&throng), NODES, SHARDS, &["--config", &config])
     };
     let mut measured = Vec::new();
     for pair in 0..pairs {
-        let (clusters, mut micros) = ([start(false)?, start(true)?], [0.0; 2]);
+        let clusters = [start(false)?, start(true)?];
+        let mut micros = [0.0; 2];
         for turn in TURNS.map(|turn| turn ^ (pair % 2)) {
             micros[turn] += micros_per_message(&loadgen, &clusters[turn], rate, seconds)? / 2.0;
         }
@@ -62,8 +66,9 @@ fn micros_per_message(loadgen: &Path, cluster: &LocalCluster, rate: u32, seconds
 
 fn report(rate: u32, measured: &[[f64; 2]]) -> Result<Tally> {
     let ratios = || measured.iter().map(|[off, on]| on / off);
-    let (ratio, least, most) =
-        (median(ratios()), ratios().fold(f64::MAX, f64::min), ratios().fold(0.0, f64::max));
+    let ratio = median(ratios());
+    let least = ratios().fold(f64::MAX, f64::min);
+    let most = ratios().fold(0.0, f64::max);
     let of = |side: usize| format!("{:.1}", median(measured.iter().map(|pair| pair[side])));
     let row = vec![rate.to_string(), of(0), of(1), format!("{ratio:.3} ({least:.3} to {most:.3})")];
     println!("\n{}", markdown(&["messages/s", "off, µs", "on, µs", "ratio, median of the pairs"], &[row]));

@@ -283,7 +283,9 @@ impl Driver {
         let now = self.now();
         if let Some(keeper) = &mut self.keeper {
             if matches!(event, ClientEvent::Connected(session) if keeper.changes_owner(session)) {
-                (self.wire, self.second, self.stalled) = (Wire::default(), Wire::default(), None);
+                self.wire = Wire::default();
+                self.second = Wire::default();
+                self.stalled = None;
                 (self.acks, self.answers, self.subscribers) = Default::default();
                 self.machine.start_over(now);
                 self.finder.iter_mut().for_each(Finder::parked);

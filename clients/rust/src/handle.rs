@@ -101,7 +101,8 @@ impl Client {
         dialer: Dialer,
         options: ClientOptions,
     ) -> Result<(Self, Notices), ConnectError> {
-        let (timeout, has_store) = (options.connect_timeout, options.store.is_some());
+        let timeout = options.connect_timeout;
+        let has_store = options.store.is_some();
         let (ready, ready_in) = oneshot::channel();
         let (client, notices, task) = Self::spawn(dialer, options, ready).await?;
         let error = match tokio::time::timeout(timeout, ready_in).await {
@@ -134,7 +135,8 @@ impl Client {
         options: ClientOptions,
         ready: Ready,
     ) -> Result<(Self, Notices, JoinHandle<()>), ConnectError> {
-        let (origin, capacity) = (std::time::Instant::now(), options.subscription_capacity);
+        let origin = std::time::Instant::now();
+        let capacity = options.subscription_capacity;
         let (route, route_in) = watch::channel(Route::default());
         let parts = start::parts(options, &dialer, route, now_since(origin)).await?;
         let (publishes, publishes_in) = mpsc::channel(PUBLISHES_WAITING_MAX);
@@ -164,7 +166,8 @@ impl Client {
     /// # Errors
     /// [`Error::Store`] or [`Error::Closed`].
     pub async fn enqueue(&self, channel: ChannelId, content: impl Into<Content>) -> Result<Pending, Error> {
-        let ((reply, answer), (accepted, acceptance)) = (oneshot::channel(), oneshot::channel());
+        let (reply, answer) = oneshot::channel();
+        let (accepted, acceptance) = oneshot::channel();
         let command = PublishCommand {
             channel,
             content: guarded(channel, content.into())?,
@@ -371,7 +374,8 @@ impl Client {
         limit: u16,
         freshness: Freshness,
     ) -> Result<Page, Error> {
-        let (after, epoch) = (cursor.after, cursor.epoch.unwrap_or(CURRENT_EPOCH));
+        let after = cursor.after;
+        let epoch = cursor.epoch.unwrap_or(CURRENT_EPOCH);
         Ok(self.ask(Fetch { channel, after, epoch, limit, freshness, is_current: false }).await??)
     }
 
@@ -387,7 +391,8 @@ impl Client {
         limit: u16,
         freshness: Freshness,
     ) -> Result<Page, Error> {
-        let (after, epoch) = (cursor.after, cursor.epoch.unwrap_or(CURRENT_EPOCH));
+        let after = cursor.after;
+        let epoch = cursor.epoch.unwrap_or(CURRENT_EPOCH);
         Ok(self.ask(Fetch { channel, after, epoch, limit, freshness, is_current: true }).await??)
     }
 

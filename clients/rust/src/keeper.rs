@@ -83,7 +83,8 @@ impl Keeper {
         if self.has_failed {
             return command.refuse(Error::Store);
         }
-        let (channel, content) = (command.channel, command.content.clone());
+        let channel = command.channel;
+        let content = command.content.clone();
         self.changes.push(Change::Send(SavedSend {
             channel,
             client_msg_id: self.next_id,
@@ -107,7 +108,9 @@ impl Keeper {
             return false;
         }
         self.sends.clear();
-        (self.durable, self.committing, self.next_id) = (0, 0, ClientMsgId(0));
+        self.durable = 0;
+        self.committing = 0;
+        self.next_id = ClientMsgId(0);
         self.changes = vec![Change::Clear];
         true
     }
@@ -119,7 +122,9 @@ impl Keeper {
                 if self.next_id == ClientMsgId(0) {
                     self.next_id = machine.saved_state().next_client_msg_id;
                 }
-                (self.owner, self.epoch, self.had_session) = (Some((user, device)), epoch, true);
+                self.owner = Some((user, device));
+                self.epoch = epoch;
+                self.had_session = true;
                 Change::Session { owner: (user, device), epoch, next_id: self.next_id }
             }
             // A token that has had a session becomes invalid through a logout (SPEC W-AUTH-4). Any other may be a mistake
@@ -183,8 +188,10 @@ impl Keeper {
             }
         }
         if self.commit.is_empty() && !self.changes.is_empty() {
-            let (store, changes) = (self.store.clone(), core::mem::take(&mut self.changes));
-            (self.committing, self.event_bytes) = (self.sends.len() - self.durable, 0);
+            let store = self.store.clone();
+            let changes = core::mem::take(&mut self.changes);
+            self.committing = self.sends.len() - self.durable;
+            self.event_bytes = 0;
             if !self.has_failed {
                 self.commit.spawn(async move { store.commit(changes).await });
             }

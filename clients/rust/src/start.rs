@@ -38,7 +38,8 @@ pub(crate) async fn parts(
         next_client_msg_id: ClientMsgId(0), // not known yet
         ..SavedState::default()
     });
-    let (mut keeper, mut lists) = (None, vec![core::mem::take(&mut options.gateways)]);
+    let mut keeper = None;
+    let mut lists = vec![core::mem::take(&mut options.gateways)];
     if let Some(store) = options.store.take() {
         let (opened, contents) = Keeper::open(store, route.subscribe()).await.map_err(ConnectError::Store)?;
         saved = SavedState {

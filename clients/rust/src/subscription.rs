@@ -65,7 +65,9 @@ impl Subscription {
             // Grant room in halves of the buffer. A steady reader then sends two signals per buffer, not one per
             // event.
             if self.taken * 2 >= self.capacity {
-                let (channel, generation, events) = (self.channel, self.generation, self.taken);
+                let channel = self.channel;
+                let generation = self.generation;
+                let events = self.taken;
                 let _ = self.signals.send(Signal::Room { channel, generation, events });
                 self.taken = 0;
             }

@@ -211,8 +211,8 @@ async fn slow_uplink(server: String) -> String {
     tokio::spawn(async move {
         while let Ok((client, _)) = listener.accept().await {
             let server = TcpStream::connect(server.trim_start_matches("ws://")).await.expect("there");
-            let ((mut from_client, mut to_client), (mut from_server, mut to_server)) =
-                (client.into_split(), server.into_split());
+            let (mut from_client, mut to_client) = client.into_split();
+            let (mut from_server, mut to_server) = server.into_split();
             tokio::spawn(async move { tokio::io::copy(&mut from_server, &mut to_client).await });
             let mut buffer = [0u8; 1000];
             while let Ok(bytes @ 1..) = from_client.read(&mut buffer).await {

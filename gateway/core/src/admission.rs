@@ -224,7 +224,8 @@ mod tests {
 
     #[test]
     fn the_addresses_of_one_site_leave_half_of_the_total_rate_to_others() {
-        let (all, by_address) = (Rate { per_second: 100, burst: 100 }, Rate { per_second: 1, burst: 10 });
+        let all = Rate { per_second: 100, burst: 100 };
+        let by_address = Rate { per_second: 1, burst: 10 };
         let mut rates = ConnectRates::new(1, Some(all), Some(by_address), Stamp(0));
         let mut admitted = |site: &str| {
             (0..500).filter(|n| rates.admit(Stamp(0), peer(&format!("{site}:{n:x}::1"))).is_ok()).count()

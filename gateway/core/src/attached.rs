@@ -45,7 +45,8 @@ impl Gateway {
     /// # Errors
     /// `OVERLOADED` or `GOING_AWAY`.
     pub fn handle_attach(&mut self, now: Instant, applicant: Applicant, elsewhere: u64) -> Result<Key, Code> {
-        let (Applicant { claims, client, is_successor }, stamp) = (applicant, self.stamp(now));
+        let Applicant { claims, client, is_successor } = applicant;
+        let stamp = self.stamp(now);
         let admitted = match self.drain {
             Some(_) => Err(Denial::Draining),
             None if is_successor => Ok(()),

@@ -17,7 +17,8 @@ impl Gateway {
         let Some(found) = self.live_channel(node, &channel).and_then(|index| self.hub.channel(index)) else {
             return;
         };
-        let (mut users, mut recipients) = (Vec::new(), Vec::new());
+        let mut users = Vec::new();
+        let mut recipients = Vec::new();
         for subscription in found.subscriptions.iter().filter(|it| it.state == State::Live) {
             let Some(key) = self.sessions.key_at(subscription.session) else { continue };
             let Some(session) = self.sessions.get(key) else { continue };

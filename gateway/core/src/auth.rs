@@ -58,7 +58,8 @@ impl Gateway {
         if let Some(session) = self.sessions.get_mut(key).filter(|_| auth.is_invisible) {
             session.raise(FLAG_INVISIBLE);
         }
-        let (token, ticket) = (auth.token.to_vec(), auth.ticket.to_vec());
+        let token = auth.token.to_vec();
+        let ticket = auth.ticket.to_vec();
         self.outputs.push_back(Output::Authenticate { session: key, token, ticket });
     }
 
@@ -119,7 +120,8 @@ impl Gateway {
         }
         session.phase = phase;
         session.hear(stamp, self.config.rate); // SPEC W-HB-2: the client had to be silent since AUTH
-        let (user, device) = (session.user, session.device);
+        let user = session.user;
+        let device = session.device;
         self.set_expiry(now, key, expiry);
         self.counters.authenticated += 1;
         self.welcome(now, key, (user, device), &ticket);

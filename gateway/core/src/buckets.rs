@@ -27,7 +27,8 @@ impl Bucket {
         let gained = ticks * u64::from(rate.per_second) * TICK.as_millis() as u64;
         let level = (u64::from(self.level) + gained).min(u64::from(rate.burst * ONE_MILLI)) as u32;
         let left = level.checked_sub(ONE_MILLI);
-        (self.level, self.at) = (left.unwrap_or(level), now);
+        self.level = left.unwrap_or(level);
+        self.at = now;
         left.is_some()
     }
 }
@@ -53,7 +54,8 @@ impl SharedBuckets {
     pub(crate) fn take(&mut self, now: Stamp, name: impl Hash) -> bool {
         let mut hasher = DefaultHasher::new();
         (self.seed, name).hash(&mut hasher);
-        let (hash, len) = (hasher.finish(), self.buckets.len() / 2);
+        let hash = hasher.finish();
+        let len = self.buckets.len() / 2;
         let places = [hash as u32 as usize % len, len + (hash >> 32) as usize % len];
         // Take from both buckets, even if only one has a token.
         places.map(|place| self.buckets[place].take(now, self.rate)) != [false, false]

@@ -206,7 +206,8 @@ impl Gateway {
         }
         let Some(session) = self.sessions.get_mut(key) else { return };
         if session.registration.end() {
-            let (user, is_final) = (session.user, session.has(FLAG_LEFT));
+            let user = session.user;
+            let is_final = session.has(FLAG_LEFT);
             if let Some(node) = self.routes.leader(self.routes.shard(user.slot())) {
                 let tenant = self.tenant(key);
                 let message = ToRouter::Unregister { tenant, user, session: session_ref(key), is_final };
@@ -234,7 +235,8 @@ impl Gateway {
             self.note_left(key); // the token was revoked by a logout
         }
         let Some(session) = self.sessions.get(key) else { return };
-        let (phase, transport) = (session.phase, session.transport);
+        let phase = session.phase;
+        let transport = session.transport;
         if phase == Phase::Closing {
             return;
         }

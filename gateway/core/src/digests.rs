@@ -81,7 +81,8 @@ impl Gateway {
     /// Otherwise it sends the open digest, which must come before the event.
     pub(crate) fn summarise(&mut self, now: Instant, index: u32, event: &Event, sender: UserId) {
         let channel = self.hub.channel(index).expect("the caller found it");
-        let (id, open) = (channel.id, self.digests.open.get(&channel.id));
+        let id = channel.id;
+        let open = self.digests.open.get(&channel.id);
         let is_reader = |it: &Subscription| it.state == State::Live && it.summaries != Summaries::Unwanted;
         let counted = self.digests.counted.take_if(|(of, seq, _)| (*of, *seq) == (id, event.seq));
         let has_room = open.is_some() || self.digests.open.len() < DIGESTS_MAX;
@@ -102,7 +103,8 @@ impl Gateway {
         let open = self.digests.open.entry(id).or_insert_with(|| {
             let subscriptions = &mut self.hub.channel_mut(index).expect("found above").subscriptions;
             subscriptions.iter_mut().filter(|it| is_reader(it)).for_each(|it| it.summaries = Summaries::Owed);
-            let (after, due) = (Seq(event.seq.0 - 1), now + DIGEST_LINGER);
+            let after = Seq(event.seq.0 - 1);
+            let due = now + DIGEST_LINGER;
             self.digests.due.insert((due, id));
             let digest = Digest { channel: id, after, last: after, tallies: Vec::new() };
             Open { digest, due, singles: Vec::new(), own: BTreeMap::new() }
@@ -140,7 +142,8 @@ impl Gateway {
     /// Delivers the reactions that have left their batch to stay ahead of their sender's next event.
     fn send_singles(&mut self, now: Instant, id: ChannelId, sender: UserId) {
         let Some((Open { singles, digest, .. }, keys)) = self.take_digest(id) else { return };
-        let (plain, own) = (encode(id, &singles, |_| None), encode(id, &singles, |event| event.origin));
+        let plain = encode(id, &singles, |_| None);
+        let own = encode(id, &singles, |event| event.origin);
         for key in keys {
             let is_own = self.sessions.get(key).is_some_and(|session| session.user == sender);
             self.deliver_to(now, key, id, digest.last, if is_own { &own } else { &plain });

@@ -76,7 +76,8 @@ pub(crate) struct Goaways {
 impl Goaways {
     fn new<'a>(after: Duration, variants: impl Fn(Transport) -> Vec<Vec<&'a str>>) -> Self {
         let encode = |transport| {
-            let (mut variants, after_ms) = (variants(transport), after.as_millis() as u32);
+            let mut variants = variants(transport);
+            let after_ms = after.as_millis() as u32;
             variants.resize(variants.len().max(1), Vec::new());
             let goaway = |endpoints| Encoded::of(&Frame::Goaway(Goaway { after_ms, endpoints, ticket: &[] }));
             variants.into_iter().map(goaway).collect()
@@ -172,7 +173,8 @@ impl Gateway {
             let leave_by = now + plan.after;
             drain.leaving.iter_mut().for_each(|(at, _)| *at = leave_by.min(*at));
             drain.due = drain.due.map(|due| due.min(now + DRAIN_PACE));
-            (drain.plan, drain.goaways) = (plan, goaways);
+            drain.plan = plan;
+            drain.goaways = goaways;
             return;
         }
         self.drain = Some(Drain {

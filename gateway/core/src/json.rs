@@ -52,7 +52,8 @@ impl Gateway {
 
     /// Names the mistake in a message. A person is likely to have typed it, so an open session continues.
     fn bad_text(&mut self, now: Instant, key: Key, error: &throng_wire_json::Error) {
-        let (code, detail) = (error.code, error.detail.as_str());
+        let code = error.code;
+        let detail = error.detail.as_str();
         self.note_denial(now, Denial::Json, self.admission.peer(key.index), detail);
         self.take_of_session(now, key);
         if !self.sessions.get(key).is_some_and(|session| session.is_open()) {

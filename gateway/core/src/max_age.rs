@@ -29,7 +29,8 @@ pub(crate) struct AgeCycle {
 
 impl AgeCycle {
     pub(crate) fn new(max_age: Duration, now: Instant) -> Self {
-        let (pace, notice) = (max_age / AGE_STEPS, AGE_NOTICE_MAX.min(max_age / 2));
+        let pace = max_age / AGE_STEPS;
+        let notice = AGE_NOTICE_MAX.min(max_age / 2);
         Self { pace, notice, step: 0, due: now + pace, leaving: VecDeque::new() }
     }
 

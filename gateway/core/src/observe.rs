@@ -113,7 +113,9 @@ impl Gateway {
         if kind == EventKind::REACTION && refusal.is_none() {
             return; // it may have waited on purpose (SPEC W-DIG-4), which must not count against the latency objective
         }
-        let (since, node, user) = (pending.since, pending.node, pending.from.user);
+        let since = pending.since;
+        let node = pending.node;
+        let user = pending.from.user;
         let report = SendReport { since, node, user, channel, seq, timing, refusal };
         self.outputs.push_back(Output::Sent { report });
     }
@@ -127,7 +129,9 @@ impl Gateway {
         let Some(session) = self.sessions.get(key) else { return };
         let closed = self.observations.closed.entry(code).or_default();
         if closed.len() < CLOSES_PER_CODE_MAX {
-            let (unix_ms, user, queued) = (self.clock.wall_ms(now), session.user, session.queued());
+            let unix_ms = self.clock.wall_ms(now);
+            let user = session.user;
+            let queued = session.queued();
             closed.push(Closed { unix_ms, user, code, reason, queued });
         }
     }

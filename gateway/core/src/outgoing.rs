@@ -121,7 +121,8 @@ impl Gateway {
         frame: &Encoded,
     ) {
         let Some(session) = self.sessions.get_mut(key).filter(|session| session.is_open()) else { return };
-        let (held, len) = (session.footprint(), frame.len(session.transport));
+        let held = session.footprint();
+        let len = frame.len(session.transport);
         let loop_is_full = self.queued + len > self.config.queued_total;
         let is_full = held > 0 && (loop_is_full || held + len > self.config.queue_bytes);
         // An owed LAGGED has to go first, or the client would see the channel's head move backwards.

@@ -98,7 +98,8 @@ impl Pages {
             let entry = self.entries.get_mut(&PageId::Newest(channel, is_current));
             let Some((_, Entry::Read(shared, size))) = entry else { continue };
             for event in events {
-                let (page, more) = (&mut shared.page, size_of_event(event) + size_of::<(UserId, MemberNo)>());
+                let page = &mut shared.page;
+                let more = size_of_event(event) + size_of::<(UserId, MemberNo)>();
                 let fits =
                     page.events.len() < SHARED_PAGE_EVENTS_MAX && self.bytes + more <= SHARED_PAGES_BYTES_MAX;
                 if !fits || event.seq != page.head.next() || !keeps_page(page, is_current, event) {
@@ -109,7 +110,8 @@ impl Pages {
                     if event.origin.is_some() && !shared.senders.contains(&(sender, event.sender)) {
                         shared.senders.push((sender, event.sender));
                     }
-                    (*size, self.bytes) = (*size + more, self.bytes + more);
+                    *size += more;
+                    self.bytes += more;
                 }
                 page.head = event.seq;
             }
@@ -137,7 +139,8 @@ impl Gateway {
             (false, page) => (PageId::Older(page), page),
         };
         let pages = &mut self.pages;
-        let (has_room, may_wait) = (pages.entries.len() < SHARED_PAGES_MAX, pages.waiters < PAGE_WAITERS_MAX);
+        let has_room = pages.entries.len() < SHARED_PAGES_MAX;
+        let may_wait = pages.waiters < PAGE_WAITERS_MAX;
         let is_repeated = match pages.entries.get_mut(&id) {
             Some((_, Entry::Reading(_, waiters))) => {
                 waiters.extend(may_wait.then_some(waiter));
@@ -178,7 +181,8 @@ impl Gateway {
         let index = self.live_channel(leader, &fetch.channel).filter(|_| self.config.shares_pages)?;
         let place = self.hub.place(index, &self.sessions, key.index)?;
         let channel = self.hub.channel(index)?;
-        let (head, subscribers) = (channel.head, channel.subscriptions.len());
+        let head = channel.head;
+        let subscribers = channel.subscriptions.len();
         let is_live = subscribers > 1 && channel.subscriptions[place].state == State::Live;
         (is_live && fetch.after < head && needed <= head && fetch.epoch == self.config.epoch)
             .then_some((head, subscribers))
@@ -259,7 +263,8 @@ fn offset_in(page: &Page, fetch: &Fetch) -> Option<usize> {
 
 /// Returns the answer to a FETCH of this user, if it is a part of a shared page.
 fn part_of(shared: &SharedPage, user: UserId, fetch: &Fetch) -> Option<Page> {
-    let (offset, mut page) = (offset_in(&shared.page, fetch)?, shared.of(user)?);
+    let offset = offset_in(&shared.page, fetch)?;
+    let mut page = shared.of(user)?;
     page.messages += page.events.drain(..offset).filter(|event| event.counts_as_message()).count() as u64;
     page.events.truncate(limit_of(fetch));
     let last = page.events.last()?.seq;

@@ -28,7 +28,8 @@ impl Gateway {
     /// The connection must be dropped: it has no valid header, or its client may not connect now.
     pub fn handle_proxy_header(&mut self, now: Instant, session: Key, input: &[u8]) -> Result<usize, Denial> {
         let Some(record) = self.sessions.get_mut(session) else { return Ok(input.len()) };
-        let (before, tail) = (record.partial(), record.tail.take());
+        let before = record.partial();
+        let tail = record.tail.take();
         let mut header = tail.map(|tail| tail.raw).unwrap_or_default();
         header.extend_from_slice(input);
         let parsed = parse_proxy_header(&header);

@@ -67,7 +67,8 @@ impl Gateway {
 
     /// Charges one frame to the session. If it came too early, returns by how many milliseconds.
     pub(crate) fn take_of_session(&mut self, now: Instant, key: Key) -> Option<u32> {
-        let (rate, session) = (self.config.rate?, self.sessions.get_mut(key)?);
+        let rate = self.config.rate?;
+        let session = self.sessions.get_mut(key)?;
         match session.allowance.charge(rate) {
             Charge::Accepted => None,
             Charge::Early(wait_ms) => Some(wait_ms),

@@ -83,7 +83,8 @@ impl Gateway {
     }
 
     pub(crate) fn leads(&mut self, now: Instant, from: NodeId, shards: &[(ShardId, Option<NodeId>, u64)]) {
-        let (mut is_news, mut moved) = (false, BTreeMap::new());
+        let mut is_news = false;
+        let mut moved = BTreeMap::new();
         for &(shard, leader, term) in shards {
             if self.routes.learn(from, shard, leader, term) {
                 is_news = true;
@@ -141,7 +142,8 @@ impl Gateway {
             return; // the next scan registers it once there is a leader
         }
         self.counters.renewals += u64::from(!first);
-        let (is_invisible, issued_s) = (session.has(FLAG_INVISIBLE), session.registration.issued_s());
+        let is_invisible = session.has(FLAG_INVISIBLE);
+        let issued_s = session.registration.issued_s();
         let op = self.registration(key, Register { session: session_ref(key), is_invisible, issued_s });
         self.submit(now, key, Purpose::Register { first }, op);
     }
@@ -198,7 +200,9 @@ impl Gateway {
             if subscription.state == State::Silent && subscription.asking >= ASKING_MAX {
                 self.renewal.again = true; // wait for the answers in flight first
             } else if subscription.state == State::Silent {
-                let (session, id, after) = (subscription.session, channel.id, channel.silent_since);
+                let session = subscription.session;
+                let id = channel.id;
+                let after = channel.silent_since;
                 if *budget == 0 || !self.pending.may_renew() {
                     return false;
                 }

@@ -132,7 +132,8 @@ impl Gateway {
 
     /// Sends an answer as it is, unless it is one of the few that concern the gateway.
     fn complete_request(&mut self, now: Instant, pending: &Pending, request: RequestId, mut answer: Answer) {
-        let (key, frame_max) = (pending.session, self.config.frame_max());
+        let key = pending.session;
+        let frame_max = self.config.frame_max();
         let mut subscription = None;
         match (&pending.op, &mut answer) {
             (_, Answer::Page(page)) => fit_page(frame_max, page),
@@ -225,7 +226,8 @@ impl Gateway {
             if !matches!(scope, ErrorScope::Publish(..)) {
                 self.counters.count_refused_request(refusal.code);
             }
-            let (code, rule) = (refusal.code, refusal.code.rule());
+            let code = refusal.code;
+            let rule = refusal.code.rule();
             let error = ErrorFrame { scope, code, rule, retry_after_ms, detail: "" };
             self.answer(now, key, &Frame::Error(error));
         }
@@ -281,7 +283,8 @@ fn cut(frame_max: usize, events: &mut Vec<Event>, changes: &mut Vec<EventChange>
         changed += usize::from(fits && change.is_some());
         fits
     });
-    let (fitting, all) = (fitting.count(), events.len());
+    let fitting = fitting.count();
+    let all = events.len();
     events.truncate(fitting);
     changes.truncate(changed);
     fitting < all

@@ -246,7 +246,8 @@ impl Gateway {
     }
 
     fn send(&mut self, pending: Pending) {
-        let (Requester { tenant, user, device }, node) = (pending.from, pending.node);
+        let Requester { tenant, user, device } = pending.from;
+        let node = pending.node;
         let op = pending.op.clone();
         self.counters.requests += 1;
         let id = self.pending.insert(pending);

@@ -88,7 +88,8 @@ impl Gateway {
             }
             (SubscribeOutcome::Reset, _) => channel.set_state(place, State::Idle),
             (SubscribeOutcome::Refused, before) => {
-                let (id, beyond) = (channel.id, channel.silent_since.next());
+                let id = channel.id;
+                let beyond = channel.silent_since.next();
                 channel.set_state(place, State::Idle);
                 if pending.purpose == Purpose::Renew && before == State::Asked {
                     // The LEFT event comes after what the session has received. The LAGGED makes the client fetch,

@@ -149,8 +149,8 @@ impl Gateway {
         verdict: Result<Claims, Denial>,
     ) {
         let Some(session) = self.sessions.get(key) else { return };
-        let (owner, issued_s) =
-            ((self.tenant(key), session.user, session.device), session.registration.issued_s());
+        let owner = (self.tenant(key), session.user, session.device);
+        let issued_s = session.registration.issued_s();
         match verdict {
             Err(denial) => self.refuse_token(now, key, request, denial),
             Ok(claims) if (claims.tenant, claims.user, claims.device) != owner => {
@@ -200,7 +200,9 @@ impl Gateway {
         let who = format!("RENEW of user {} device {}", session.user, session.device);
         self.note_denial(now, denial, None, &who);
         self.counters.count_refused_request(denial.code());
-        let (scope, code, detail) = (ErrorScope::Request(request), denial.code(), denial.sentence());
+        let scope = ErrorScope::Request(request);
+        let code = denial.code();
+        let detail = denial.sentence();
         let error = ErrorFrame { scope, code, rule: code.rule(), retry_after_ms: 0, detail };
         self.push_unreserved(now, key, &Frame::Error(error));
     }

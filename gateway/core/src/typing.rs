@@ -28,7 +28,8 @@ impl Gateway {
         let node = self.routes.leader(self.routes.shard(channel.slot()));
         let (Some(node), Some(session)) = (node, self.sessions.get(key)) else { return };
         if is_live && self.pending.len() <= PENDING_PER_LOOP / 4 {
-            let (tenant, user) = (self.tenant(key), session.user);
+            let tenant = self.tenant(key);
+            let user = session.user;
             let message = ToRouter::Typing { tenant, user, channel, has_stopped };
             self.outputs.push_back(Output::ToRouter { node, message });
         }

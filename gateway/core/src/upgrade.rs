@@ -68,7 +68,8 @@ impl Gateway {
                     false => (SUBPROTOCOL_JSON, Transport::Json),
                 };
                 if let Some(session) = self.sessions.get_mut(key) {
-                    (session.phase, session.transport) = (Phase::Hello, transport);
+                    session.phase = Phase::Hello;
+                    session.transport = transport;
                     // The timer is set for the earlier deadline. When it fires, it is set again.
                     session.deadline = deadline;
                 }
@@ -183,7 +184,8 @@ impl<'a> Refused<'a> {
     fn of(rejection: Rejection, input: &'a [u8]) -> Self {
         let denial = match rejection {
             Rejection::UpgradeRequired if path_of(input) != PATH.as_bytes() => {
-                let (denial, rejection) = (Denial::Path, Rejection::NotFound(Denial::Path.sentence()));
+                let denial = Denial::Path;
+                let rejection = Rejection::NotFound(Denial::Path.sentence());
                 return Self {
                     denial,
                     rejection,

@@ -160,7 +160,9 @@ fn a_session_that_does_not_read_holds_at_most_64_kib() {
         let before = LIVE.load(Ordering::Relaxed);
         for seq in 2..2_000 {
             for n in 0..READERS {
-                let (sender, ts, kind) = (MemberNo(1), ServerTs(1), EventKind::MESSAGE);
+                let sender = MemberNo(1);
+                let ts = ServerTs(1);
+                let kind = EventKind::MESSAGE;
                 let event = Event {
                     seq: Seq(seq),
                     kind,

@@ -153,9 +153,11 @@ impl Meter {
 
     /// Records the messages whose answers were taken at `taken` and written within `write`.
     fn record_answered(&mut self, taken: Instant, write: Duration) {
-        let (queued, mut acks) = (std::mem::take(&mut self.queued), 0);
+        let queued = std::mem::take(&mut self.queued);
+        let mut acks = 0;
         for report in self.answered.drain(..) {
-            let (waited, is_local) = (taken.since(report.since), self.home == Some(report.node));
+            let waited = taken.since(report.since);
+            let is_local = self.home == Some(report.node);
             let stages = || {
                 let decode = decode_of(&self.decodes, report.since).min(waited);
                 split(&report, (decode, waited, write), is_local.then_some(queued))

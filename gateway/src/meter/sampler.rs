@@ -52,8 +52,10 @@ mod tests {
 
     fn offer(sampler: &mut Sampler, messages: u64) {
         for unix_us in 0..messages {
-            let (user, channel, leader, stages) =
-                (UserId::NIL, ChannelId([0; 16]), NodeId(1), Default::default());
+            let user = UserId::NIL;
+            let channel = ChannelId([0; 16]);
+            let leader = NodeId(1);
+            let stages = Default::default();
             sampler.offer(|| Sample {
                 unix_us,
                 user,

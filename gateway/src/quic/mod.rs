@@ -56,7 +56,8 @@ pub struct QuicOptions {
 pub fn spawn_quic(config: LoopConfig, options: QuicOptions) -> io::Result<GatewayThread> {
     let waker = Waker::new()?;
     let (handle, inbox) = GatewayHandle::new(config.id, ThreadKind::Quic, Wake::Epoll(waker.clone()));
-    let (name, rules) = (config.name.clone(), rules(&config.machine));
+    let name = config.name.clone();
+    let rules = rules(&config.machine);
     let engine = Engine::new(config, inbox)?;
     let mut quic_loop = QuicLoop::new(engine, waker, options, rules)?;
     let thread = std::thread::Builder::new().name(name).spawn(move || quic_loop.run())?;
@@ -92,7 +93,8 @@ struct QuicLoop {
 impl QuicLoop {
     fn new(engine: Engine, waker: Waker, options: QuicOptions, rules: QuicRules) -> io::Result<Self> {
         let endpoint = QuicEndpoint::server(options.socket, &options.server, rules, engine.clock)?;
-        let (poller, interest) = (Poller::new()?, endpoint.interest());
+        let poller = Poller::new()?;
+        let interest = endpoint.interest();
         poller.register(&endpoint, SOCKET, interest)?;
         poller.register(&waker, WAKER, Interest::Read)?;
         if let Some(routers) = engine.routers.as_fd() {

@@ -56,7 +56,8 @@ pub(super) struct Sessions {
 impl Sessions {
     /// Adds a session.
     pub(super) fn enter(&mut self, key: Key, link: QuicKey) {
-        let (session, connection) = (key.index as usize, link.index as usize);
+        let session = key.index as usize;
+        let connection = link.index as usize;
         if self.sessions.len() <= session {
             self.sessions.resize_with(session + 1, || None);
         }

@@ -92,7 +92,8 @@ impl RouterPort {
 
     /// Sends queued messages until the routers accept no more.
     pub fn flush(&mut self, now: Instant) {
-        let (local, links) = (&mut self.local, &mut self.links);
+        let local = &mut self.local;
+        let links = &mut self.links;
         self.waiting.retain(|&node, messages| {
             let batch = std::mem::take(messages);
             let outcome = match (local.as_mut(), links.as_mut()) {

@@ -100,7 +100,8 @@ struct TcpLoop {
 
 impl TcpLoop {
     fn new(engine: Engine, waker: Waker, options: TcpOptions) -> io::Result<Self> {
-        let (sockets, quiet_poller) = (Sockets::new(options.backend)?, Poller::new()?);
+        let sockets = Sockets::new(options.backend)?;
+        let quiet_poller = Poller::new()?;
         for poller in [sockets.poller(), &quiet_poller] {
             poller.register(&waker, WAKER, Interest::Read)?;
             if let Some(routers) = engine.routers.as_fd() {

@@ -140,7 +140,8 @@ mod tests {
 
     #[test]
     fn gateways_with_the_same_secret_accept_each_others_tickets_for_hours() {
-        let (one, two) = (of(b"secret", b"http/1.1"), of(b"secret", b"http/1.1"));
+        let one = of(b"secret", b"http/1.1");
+        let two = of(b"secret", b"http/1.1");
         let ticket = one.seal(1000, b"session").expect("randomness");
         for hour in 999..=1006 {
             assert_eq!(two.open(hour, &ticket).as_deref(), Some(&b"session"[..]), "{hour}");

@@ -166,7 +166,8 @@ impl<C: Carrier> Client<C> {
         for n in first..first + count {
             let body = vec![n as u8; size];
             let client_msg_id = ClientMsgId(n);
-            let (attempt, kind) = (Attempt::first(client_msg_id), EventKind::MESSAGE);
+            let attempt = Attempt::first(client_msg_id);
+            let kind = EventKind::MESSAGE;
             let publish = Publish {
                 channel,
                 client_msg_id,
@@ -176,7 +177,8 @@ impl<C: Carrier> Client<C> {
                 body: &body,
             };
             self.send(&[Frame::Publish(publish)]).await;
-            let (mut acked, mut delivered) = (false, false);
+            let mut acked = false;
+            let mut delivered = false;
             while !(acked && delivered) {
                 match decode(&self.receive().await.expect("open")) {
                     Frame::Ack(ack) => {

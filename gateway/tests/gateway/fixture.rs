@@ -43,7 +43,8 @@ impl TokenVerifier for Tokens {
             return Err(Denial::TokenSignature);
         }
         let device = DeviceId(device.parse().map_err(|_| Denial::TokenMalformed)?);
-        let (tenant, user) = (Tenant(0), UserId::of("test", user));
+        let tenant = Tenant(0);
+        let user = UserId::of("test", user);
         Ok(Claims {
             tenant,
             user,
@@ -69,7 +70,9 @@ pub(crate) fn drain() -> DrainPlan {
 }
 
 pub(crate) fn config(machine: GatewayConfig, routers: Routers) -> LoopConfig {
-    let (name, id, seed) = ("gateway-test".to_owned(), GatewayId(7), 1);
+    let name = "gateway-test".to_owned();
+    let id = GatewayId(7);
+    let seed = 1;
     LoopConfig {
         name,
         id,
@@ -140,7 +143,8 @@ impl Running {
     /// Waits until one of [`HOLDERS`] holds this many bytes.
     pub(crate) fn wait_until_held(&self, holder: &str, expected: RangeInclusive<u64>) {
         let place = HOLDERS.iter().position(|name| *name == holder).expect("a holder");
-        let (handle, deadline) = (self.handle(), Instant::now() + PATIENCE);
+        let handle = self.handle();
+        let deadline = Instant::now() + PATIENCE;
         loop {
             let bytes = handle.stats().held[place].load(Ordering::Relaxed);
             if expected.contains(&bytes) {

@@ -48,7 +48,8 @@ fn open(stream: &mut (impl Read + Write), device: usize) {
     out.extend_from_slice(&frames);
     stream.write_all(&out).expect("sent");
     // The HTTP head and WELCOME may arrive separately, so wait for bytes after the head.
-    let (mut answer, mut chunk) = (Vec::new(), [0u8; 1024]);
+    let mut answer = Vec::new();
+    let mut chunk = [0u8; 1024];
     while !answer.windows(4).any(|four| four == b"\r\n\r\n") || answer.ends_with(b"\r\n\r\n") {
         let bytes = stream.read(&mut chunk).expect("answered");
         assert!(bytes > 0, "closed");

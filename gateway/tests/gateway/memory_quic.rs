@@ -49,7 +49,8 @@ fn measured() {
     while gateway.handle().stats().sessions() > 0 {
         std::thread::sleep(Duration::from_millis(10));
     }
-    let (before, began) = (resident_bytes(), Instant::now());
+    let before = resident_bytes();
+    let began = Instant::now();
     let clients = start(sessions());
     let took = began.elapsed();
     assert_eq!(gateway.handle().stats().sessions(), sessions() as u64);
@@ -92,8 +93,9 @@ fn hold() {
     let root: Vec<u8> = (0..root.len()).step_by(2).map(digits).collect();
     let config = QuicClientConfig::new(trusting(provider(), &root.into(), b"throng/1")).expect("QUIC");
 
-    let (clock, mut poller, waker) =
-        (Clock::new(), Poller::new().expect("epoll"), Waker::new().expect("a waker"));
+    let clock = Clock::new();
+    let mut poller = Poller::new().expect("epoll");
+    let waker = Waker::new().expect("a waker");
     let socket = UdpSocket::bind("127.0.0.1:0").expect("bound");
     let mut endpoint = QuicEndpoint::client(socket, clock).expect("an endpoint");
     poller.register(&endpoint, 0, endpoint.interest()).expect("registered");
@@ -106,7 +108,9 @@ fn hold() {
         theirs.wake();
     });
 
-    let (mut begun, mut welcome, mut ready) = (0, 0, vec![]);
+    let mut begun = 0;
+    let mut welcome = 0;
+    let mut ready = vec![];
     loop {
         let now = clock.now();
         if parent.is_finished() {

@@ -42,9 +42,11 @@ impl Node {
     fn start(greeting: Greeting) -> Self {
         let listener = TcpListener::bind("127.0.0.1:0").expect("bound");
         let address = listener.local_addr().expect("bound");
-        let (links, current) = (Arc::new(AtomicU64::new(0)), Arc::default());
+        let links = Arc::new(AtomicU64::new(0));
+        let current = Arc::default();
         let node = Self { address, links, current };
-        let (links, current) = (node.links.clone(), node.current.clone());
+        let links = node.links.clone();
+        let current = node.current.clone();
         thread::spawn(move || {
             for stream in listener.incoming() {
                 let stream = stream.expect("accepted");
@@ -78,7 +80,8 @@ impl Node {
 }
 
 fn serve(mut stream: TcpStream, greeting: Greeting) {
-    let (mut input, mut router) = (Vec::new(), FakeRouter::default());
+    let mut input = Vec::new();
+    let mut router = FakeRouter::default();
     let mut chunk = [0u8; 4096];
     while let Ok(bytes @ 1..) = stream.read(&mut chunk) {
         input.extend_from_slice(&chunk[..bytes]);
@@ -141,7 +144,8 @@ fn a_tcp_loop_reaches_its_router_and_restores_the_link() {
 
 #[test]
 fn a_quic_loop_reaches_its_router_and_restores_the_link() {
-    let (node, identity) = (Node::start(Greeting::Accept), identity());
+    let node = Node::start(Greeting::Accept);
+    let identity = identity();
     let gateway = quic_over(config(machine(), node.routers()), &identity);
     run(async { survives_a_cut(quic(gateway.address, &identity).await, &node).await });
 }

@@ -91,7 +91,8 @@ fn a_renewed_certificate_is_served_without_a_restart() {
 #[test]
 fn the_validation_of_a_domain_gets_a_handshake_and_nothing_else() {
     let dir = tempfile::tempdir().expect("a directory");
-    let ([chain, key], domain) = (paths(dir.path()), Arc::new(Domain::new("localhost".into())));
+    let [chain, key] = paths(dir.path());
+    let domain = Arc::new(Domain::new("localhost".into()));
     let ordinary = issue(&paths(dir.path()));
     domain.answer_challenge(Certificate::from_pem_files(&chain, &key).ok()).expect("sound");
     let certificate = ServedCertificate::load(chain, key, vec![domain], TicketSecret::shared(b"any"));

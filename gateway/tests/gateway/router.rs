@@ -47,7 +47,8 @@ impl FakeRouter {
             Op::Publish { channel, client_msg_id, body, kind, .. } => {
                 let head = self.heads.entry(channel).or_default();
                 *head += 1;
-                let (seq, ts) = (Seq(*head), ServerTs(1_000 + *head));
+                let seq = Seq(*head);
+                let ts = ServerTs(1_000 + *head);
                 let origin = Some(Origin { device: request.device, client_msg_id });
                 let event =
                     Event { seq, kind, sender: MemberNo(1), ts, origin, attributes: Attributes::NONE, body };

@@ -57,7 +57,8 @@ impl Intervals {
             && first.key().0 + OPEN_SECONDS <= elapsed.as_secs()
         {
             let ((second, kind), histogram) = first.remove_entry();
-            let (from, length) = (Duration::from_secs(second), Duration::from_secs(1));
+            let from = Duration::from_secs(second);
+            let length = Duration::from_secs(1);
             if kind == "ack" && !self.is_quiet {
                 let acks = summary(&histogram);
                 let [p50, p99] = [acks.p50_ms, acks.p99_ms].map(millis);

@@ -121,7 +121,8 @@ impl Receiver {
 
 /// Reads exactly `count` bytes. The deadline is for all of them, so a peer cannot extend it by sending slowly.
 fn read(stream: &mut TcpStream, count: usize, deadline: Instant) -> io::Result<Vec<u8>> {
-    let (mut bytes, mut filled) = (vec![0; count], 0);
+    let mut bytes = vec![0; count];
+    let mut filled = 0;
     while filled < count {
         let left = deadline.saturating_duration_since(Instant::now());
         if left == Duration::ZERO {

@@ -30,7 +30,8 @@ struct Agent<'a> {
 
 /// Serves until Ctrl-C or SIGTERM.
 pub(super) fn run(args: &AgentArgs) -> Result<Exit, Failure> {
-    let (secret, key) = (Secret::read(&args.secret)?, &args.credentials.key);
+    let secret = Secret::read(&args.secret)?;
+    let key = &args.credentials.key;
     Minter::from_file(key).map_err(|error| Failure::usage(format!("--key {}: {error}", key.display())))?;
     let agent =
         Agent { secret, credentials: &args.credentials, stop: Stop::watch()?, reserved: Mutex::new(()) };
@@ -62,7 +63,8 @@ impl Agent<'_> {
     }
 
     fn serve(&self, connection: &Connection) -> io::Result<()> {
-        let (stream, peer) = (connection.stream.try_clone()?, connection.stream.peer_addr()?);
+        let stream = connection.stream.try_clone()?;
+        let peer = connection.stream.peer_addr()?;
         let (mut sender, mut receiver) = protocol::open(stream, &self.secret, Role::Agent)?;
         let _hello: Order = receiver.receive(ORDER_BYTES_MAX)?;
         connection.trust();
@@ -74,7 +76,8 @@ impl Agent<'_> {
         let Order::Run(job) = receiver.receive(ORDER_BYTES_MAX)? else {
             return Err(io::Error::other("it sent no job"));
         };
-        let (sessions, targets) = (job.profile.sessions, &job.route.targets);
+        let sessions = job.profile.sessions;
+        let targets = &job.route.targets;
         noteln!("{peer}: running {sessions} sessions at {} messages a second against {targets:?}", job.rate);
         match Child::start(&job, self.credentials, &[]) {
             Ok(child) => self.supervise(child, &mut sender, receiver),
@@ -118,7 +121,8 @@ impl Agent<'_> {
                 Ok(Ok(Order::Hello | Order::Run(_))) | Err(RecvTimeoutError::Timeout) => {}
             }
             // In this order, the log is complete if there is a report.
-            let (report, lines) = (child.poll(), child.take_intervals(INTERVALS_BYTES_MAX));
+            let report = child.poll();
+            let lines = child.take_intervals(INTERVALS_BYTES_MAX);
             if let Some(report) = report.filter(|_| lines.is_empty()) {
                 return sender
                     .send(&report.map_or_else(|failure| Update::Failed(failure.text), Update::Report));

@@ -31,7 +31,8 @@ struct Coordinator {
 
 pub(super) fn run(args: &SpreadArgs) -> Result<Exit, Failure> {
     output::check(&[("--json", &args.json), ("--hlog", &args.hlog)])?;
-    let (secret, run_id) = (Secret::read(&args.secret)?, identity::new_run_id());
+    let secret = Secret::read(&args.secret)?;
+    let run_id = identity::new_run_id();
     let jobs = split(args, &run_id)?;
     let (agents, receivers): (Vec<_>, Vec<_>) = reserve(&args.agents, &secret)?.into_iter().unzip();
     let stop = Stop::watch()?;
@@ -39,8 +40,8 @@ pub(super) fn run(args: &SpreadArgs) -> Result<Exit, Failure> {
     let hlog =
         hlog.map_err(|error| Failure::preflight(format!("cannot start a thread for --hlog: {error}")))?;
     let mut report = Report::new("spread", &run_id);
-    (report.sessions, report.targets) =
-        (jobs.iter().map(|job| job.profile.sessions).sum(), args.route.targets.clone());
+    report.sessions = jobs.iter().map(|job| job.profile.sessions).sum();
+    report.targets = args.route.targets.clone();
     let rate = jobs.iter().map(|job| job.rate).sum();
     let mut coordinator =
         Coordinator { agents, intervals: Intervals::new(hlog, args.quiet), started: Instant::now() };
@@ -55,7 +56,8 @@ pub(super) fn run(args: &SpreadArgs) -> Result<Exit, Failure> {
 /// Gives each agent its share of the sessions and of the rate, its own users and its own seed.
 fn split(args: &SpreadArgs, run_id: &str) -> Result<Vec<Job>, Failure> {
     let profile = Profile::load(&args.profile, args.sessions, args.read_ratio)?;
-    let (sessions, agents) = (profile.sessions, args.agents.len());
+    let sessions = profile.sessions;
+    let agents = args.agents.len();
     if agents > AGENTS_MAX {
         return Err(Failure::usage(format!("a run may have at most {AGENTS_MAX} agents")));
     }
@@ -108,7 +110,8 @@ impl Coordinator {
             let queue = queue.clone();
             std::thread::spawn(move || forward(number, receiver, &queue));
         }
-        let (mut last_heartbeat, mut is_interrupted) = (Instant::now(), false);
+        let mut last_heartbeat = Instant::now();
+        let mut is_interrupted = false;
         while self.agents.iter().any(Remote::is_running) {
             if let Ok((number, update)) = updates.recv_timeout(POLL) {
                 self.handle(number, update);

@@ -76,7 +76,8 @@ fn note_overlap(overlap: Option<f64>, report: &mut Report) {
 fn overlap(agents: &[Remote]) -> Option<f64> {
     let periods: Vec<(Duration, Duration)> =
         agents.iter().map(|agent| agent.measured).collect::<Option<_>>()?;
-    let (starts, ends) = (periods.iter().map(|period| period.0), periods.iter().map(|period| period.1));
+    let starts = periods.iter().map(|period| period.0);
+    let ends = periods.iter().map(|period| period.1);
     let all = ends.clone().min()?.saturating_sub(starts.clone().max()?);
     let any = ends.max()?.saturating_sub(starts.min()?);
     (!any.is_zero()).then(|| all.div_duration_f64(any))
@@ -91,7 +92,9 @@ fn print_results(report: &Report, agents: &[Remote]) {
             continue;
         };
         let count = |pointer| own.pointer(pointer).and_then(Value::as_u64).unwrap_or(0);
-        let (sessions, sent, acked) = (count("/sessions"), count("/phases/0/sent"), count("/phases/0/acked"));
+        let sessions = count("/sessions");
+        let sent = count("/phases/0/sent");
+        let acked = count("/phases/0/acked");
         outln!("agent {address}: {sessions} sessions, {sent} sent, {acked} acked");
     }
     let summaries =
@@ -159,9 +162,10 @@ impl Reports<'_> {
     }
 
     fn fill(&self, report: &mut Report) {
-        (report.channels, report.body_bytes) =
-            (self.sum("/channels") as usize, self.max("/body_bytes") as usize);
-        (report.checks, report.traffic) = (self.counters("checks"), self.counters("traffic"));
+        report.channels = self.sum("/channels") as usize;
+        report.body_bytes = self.max("/body_bytes") as usize;
+        report.checks = self.counters("checks");
+        report.traffic = self.counters("traffic");
         report.has_ended_early |= self.0.iter().any(|report| report["has_ended_early"] == true);
         report.pushes = self.counters("pushes").unwrap_or_default();
         report.connections = Connections {

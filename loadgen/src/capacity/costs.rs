@@ -91,7 +91,8 @@ fn cores_together(report: &Value) -> Option<u64> {
     for node in nodes(report) {
         let (host, _) = node["address"].as_str()?.rsplit_once(':')?;
         let host = if host.starts_with("127.") || host == "[::1]" { "localhost" } else { host };
-        let (resources, cores) = (&node["after"]["resources"], machines.entry(host).or_default());
+        let resources = &node["after"]["resources"];
+        let cores = machines.entry(host).or_default();
         *cores = cores.saturating_add(resources["cores"].as_u64()?).min(resources["machine_cores"].as_u64()?);
     }
     Some(machines.values().sum())
@@ -189,9 +190,11 @@ mod tests {
 
     #[test]
     fn there_are_no_costs_if_ops_omits_a_voter_or_a_gateway() {
-        let (mut two_nodes, mut more_sessions) = (report(), report());
+        let mut two_nodes = report();
+        let mut more_sessions = report();
         two_nodes["server"]["nodes"].as_array_mut().expect("a list").pop();
-        (two_nodes["sessions"], more_sessions["sessions"]) = (200.into(), 400.into());
+        two_nodes["sessions"] = 200.into();
+        more_sessions["sessions"] = 400.into();
         assert!(Costs::of(&[two_nodes]).is_none() && Costs::of(&[more_sessions]).is_none());
     }
 

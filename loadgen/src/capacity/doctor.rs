@@ -68,7 +68,8 @@ impl Facts {
 }
 
 fn findings(facts: &Facts, sessions: u64) -> Vec<Finding> {
-    let (machine, files) = (&facts.machine, sessions + DESCRIPTORS_SPARE);
+    let machine = &facts.machine;
+    let files = sessions + DESCRIPTORS_SPARE;
     let udp = QUIC_SOCKET_BYTES as u64;
     vec![
         descriptors(facts, files),
@@ -145,7 +146,8 @@ fn tcp_memory(machine: &Machine, sessions: u64) -> Finding {
 
 fn memory(facts: &Facts, sessions: u64) -> Finding {
     let Some(available) = facts.available_bytes else { return absent("memory", "MemAvailable") };
-    let (available, needed) = (available as f64, sessions as f64 * SESSION_BYTES as f64);
+    let available = available as f64;
+    let needed = sessions as f64 * SESSION_BYTES as f64;
     let seen =
         format!("{} available; needed without TLS, sockets included: {}", bytes(available), bytes(needed));
     let remedy = format!("throng-loadgen spread, with {} such machines", number((needed / available).ceil()));

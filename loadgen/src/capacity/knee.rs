@@ -151,7 +151,8 @@ impl Knee {
             (Purpose::Bracket | Purpose::Bisect, None) => Step::Try { rate: rate / 2, purpose },
             (Purpose::Confirm | Purpose::Claim, _) => {
                 let lower = less(rate, self.rules.precision).min(rate - 1);
-                (self.good, self.confirmed) = (Some(lower), 0);
+                self.good = Some(lower);
+                self.confirmed = 0;
                 self.confirm(lower)
             }
         }
@@ -191,7 +192,8 @@ mod tests {
 
     /// Runs a search against a model of a cluster. Returns the rates that were tried, and the end.
     fn search(rules: Rules, mut cluster: impl FnMut(u64, Purpose) -> TrialResult) -> (Vec<u64>, Step) {
-        let (mut knee, mut rates) = (Knee::new(rules), Vec::new());
+        let mut knee = Knee::new(rules);
+        let mut rates = Vec::new();
         while let Step::Try { rate, purpose } = knee.step() {
             assert!(rates.len() < 1000, "the search does not end");
             rates.push(rate);
@@ -243,7 +245,8 @@ mod tests {
 
     #[test]
     fn a_single_void_trial_is_repeated_and_changes_nothing() {
-        let (mut cluster, mut trials) = (up_to(5200, TrialResult::Missed), 0);
+        let mut cluster = up_to(5200, TrialResult::Missed);
+        let mut trials = 0;
         let (rates, end) = search(RULES, |rate, purpose| {
             trials += 1;
             if trials % 2 == 1 { TrialResult::Void } else { cluster(rate, purpose) }

@@ -45,7 +45,8 @@ pub(super) fn run(args: &SearchArgs) -> Result<Exit, Failure> {
         run_id: None,
         objectives: Some(args.slo.clone()),
     };
-    let (mut progress, partial) = (Progress::default(), args.out.with_extension("trials.toml"));
+    let mut progress = Progress::default();
+    let partial = args.out.with_extension("trials.toml");
     output::check(&[("--out", &Some(args.out.clone())), ("the file of trials", &Some(partial.clone()))])?;
     outln!(
         "Searching with profile {} and {} sessions: {}\n",
@@ -170,7 +171,8 @@ fn summarize(Record { claim, search, costs, .. }: &Record) {
     };
     outln!("\nknee:  {} messages a second", number(search.knee_per_second as f64));
     outln!("limit: {why}");
-    let (rate, margin) = (number(claim.messages_per_second as f64), number(search.margin * 100.0));
+    let rate = number(claim.messages_per_second as f64);
+    let margin = number(search.margin * 100.0);
     outln!("claim: {rate} messages a second, {margin} % below the knee");
     if costs.is_none() {
         outln!("costs: not measured; `plan` needs a search with --ops for every node and gateway");

@@ -78,7 +78,8 @@ impl Trial {
     }
 
     pub(super) fn row(&self) -> String {
-        let (rate, acked) = (Some(self.rate as f64), Some(self.acked_per_second));
+        let rate = Some(self.rate as f64);
+        let acked = Some(self.acked_per_second);
         let figures = [
             rate,
             acked,

@@ -22,9 +22,11 @@ const VOID_MAX: usize = 3;
 
 pub(super) fn run(args: &VerifyArgs) -> Result<Exit, Failure> {
     let record = Record::read(&args.claim)?;
-    let (job, runner) = (job(args, &record)?, Runner::new(&args.credentials, &args.ops)?);
+    let job = job(args, &record)?;
+    let runner = Runner::new(&args.credentials, &args.ops)?;
     let claim = &record.claim;
-    let (rate, name) = (claim.messages_per_second, &record.profile.name);
+    let rate = claim.messages_per_second;
+    let name = &record.profile.name;
     outln!(
         "Claim: {} messages a second with profile {name} and {} sessions",
         number(rate as f64),

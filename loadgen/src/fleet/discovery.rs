@@ -35,7 +35,8 @@ impl Asker {
     pub(super) fn start(url: Arc<Endpoint>, roots: &Roots, waker: Waker) -> io::Result<Self> {
         let dialer = Dialer::new(roots)?;
         let runtime = tokio::runtime::Builder::new_current_thread().enable_all().build()?;
-        let ((questions, queue), (replies, answers)) = (channel(DISCOVERIES_WAITING_MAX), mpsc::channel());
+        let (questions, queue) = channel(DISCOVERIES_WAITING_MAX);
+        let (replies, answers) = mpsc::channel();
         let queue = Arc::new(Mutex::new(queue));
         let mut workers = tokio::task::JoinSet::new();
         for _ in 0..DISCOVERIES_MAX {

@@ -19,10 +19,12 @@ impl Interrupt {
     pub(crate) fn watch(waker: Waker) -> io::Result<Self> {
         let runtime = tokio::runtime::Builder::new_current_thread().enable_all().build()?;
         let guard = runtime.enter();
-        let (interrupt, terminate) = (signal(SignalKind::interrupt())?, signal(SignalKind::terminate())?);
+        let interrupt = signal(SignalKind::interrupt())?;
+        let terminate = signal(SignalKind::terminate())?;
         drop(guard);
         let asked = Self::default();
-        let (pressed, finishing) = (Arc::clone(&asked.is_pressed), Arc::clone(&asked.is_finishing));
+        let pressed = Arc::clone(&asked.is_pressed);
+        let finishing = Arc::clone(&asked.is_finishing);
         std::thread::Builder::new().name("signals".into()).spawn(move || {
             runtime.block_on(async {
                 tokio::join!(note(interrupt, &pressed, &waker), note(terminate, &finishing, &waker))

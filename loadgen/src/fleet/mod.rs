@@ -140,7 +140,8 @@ impl Fleet {
         let clock = Clock::new();
         // io_uring can hold more sockets than this process may open files.
         let backend = Backend::IoUring.probe().map_or(Backend::Epoll, |()| Backend::IoUring);
-        let (sockets, waker) = (Sockets::new(backend)?, Waker::new()?);
+        let sockets = Sockets::new(backend)?;
+        let waker = Waker::new()?;
         sockets.poller().register(&waker, WAKER, Interest::Read)?;
         let tls = tickets::configs(&*verify::config(roots, ring::default_provider(), None)?);
         Ok(Self {

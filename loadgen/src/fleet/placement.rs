@@ -45,7 +45,8 @@ pub(crate) struct GatewayLoad {
 impl Placed {
     /// Adds the figures of another generator.
     pub(crate) fn merge(mut self, other: Self) -> Self {
-        (self.requests, self.failures) = (self.requests + other.requests, self.failures + other.failures);
+        self.requests += other.requests;
+        self.failures += other.failures;
         self.last_failure = other.last_failure.or(self.last_failure);
         for (url, load) in other.gateways {
             let sum = self.gateways.entry(url).or_default();
@@ -188,11 +189,13 @@ impl Fleet {
             placement.places[slot.number].attempted = placement.number(asked).unwrap_or(0);
             return Some(Arc::clone(asked));
         };
-        let (place, session) = (&mut placement.places[slot.number], &mut self.sessions[slot.number]);
+        let place = &mut placement.places[slot.number];
+        let session = &mut self.sessions[slot.number];
         place.transport = transport as u8;
         if place.left == 0 {
             placement.figures.requests += 1;
-            let (token, region) = (session.client.token().clone(), placement.discover.region(slot.number));
+            let token = session.client.token().clone();
+            let region = placement.discover.region(slot.number);
             let question =
                 Question { slot: slot.token(generation), token, region, since: std::time::Instant::now() };
             if placement.asker.questions.try_send(question).is_ok() {

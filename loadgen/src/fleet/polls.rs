@@ -66,7 +66,8 @@ impl Polling {
             }
             None => ("GET", "accept: text/event-stream".into()),
         };
-        let (base, host) = (&self.endpoint.path, self.endpoint.authority());
+        let base = &self.endpoint.path;
+        let host = self.endpoint.authority();
         let head =
             format!("{method} {base}{path} HTTP/1.1\r\nhost: {host}\r\n{field}\r\nauthorization: Bearer ");
         [head.as_bytes(), token, b"\r\n\r\n", body.unwrap_or_default()].concat()
@@ -90,7 +91,9 @@ impl Polling {
             }
             Frame::Answer(id, Answer::Page(page)) => {
                 self.subscribing.swap_remove(self.subscribing.iter().position(|own| *own == id)?);
-                let (channel, head, messages) = (page.channel, page.head, page.messages);
+                let channel = page.channel;
+                let head = page.head;
+                let messages = page.messages;
                 Some(Frame::Answer(id, Subscribed { channel, head, messages, member: MemberNo(0) }.into()))
             }
             _ => None,
@@ -151,10 +154,11 @@ impl Fleet {
 
     /// Passes all output of a client to its adapter.
     pub(super) fn write_polls(&mut self, slot: Slot) {
-        let (now, session) = (self.clock.now(), &mut self.sessions[slot.number]);
+        let now = self.clock.now();
+        let session = &mut self.sessions[slot.number];
         let transport = &mut session.transports[slot.side];
-        let (owner, outgoing) =
-            (slot.token(transport.generation), slot::outgoing(&session.client, slot.side));
+        let owner = slot.token(transport.generation);
+        let outgoing = slot::outgoing(&session.client, slot.side);
         let Wire::Polls(polling) = &mut transport.wire else { return };
         let replaced = (self.waiting == Waiting::Stream).then(|| polling.replace_subscriptions(outgoing));
         polling.adapter.handle_bytes(replaced.as_deref().unwrap_or(outgoing));
@@ -187,8 +191,9 @@ impl Fleet {
     }
 
     fn post(&mut self, owner: u64, id: u64, path: &str, token: &[u8], body: &[u8]) {
-        let (waiting, interval, now) =
-            (self.waiting, self.poll_interval.as_nanos().max(1) as u64, self.clock.now());
+        let waiting = self.waiting;
+        let interval = self.poll_interval.as_nanos().max(1) as u64;
+        let now = self.clock.now();
         let Some((slot, polling)) = self.polling(owner) else { return };
         let waiting = if polling.adapter.is_waiting(id) { waiting } else { Waiting::Long };
         let bytes = match waiting {
@@ -285,8 +290,8 @@ impl Fleet {
             && let Some(output) = polling.adapter.poll_output()
         {
             if let Output::Post { path: CALL_PATH, token, body, .. } = output {
-                let (number, bytes) =
-                    (Slot::of_token(owner).0.number, polling.encode(CALL_PATH, &token, Some(&body)));
+                let number = Slot::of_token(owner).0.number;
+                let bytes = polling.encode(CALL_PATH, &token, Some(&body));
                 let _ = self.send_request(None, (number, owner), &polling.endpoint, bytes); // best effort
             }
         }

@@ -230,7 +230,8 @@ impl Fleet {
         let endpoint = self.quic.endpoint.as_mut().ok_or_else(|| io::Error::other("no session uses QUIC"))?;
         let socket = socket_for(endpoint.local_addr()?.ip())?;
         endpoint.rebind(socket)?;
-        let (now, sessions) = (self.clock.now(), self.sessions.len());
+        let now = self.clock.now();
+        let sessions = self.sessions.len();
         let pace = Pace::new(now, MOVES_PER_SECOND, Duration::MAX, Some(sessions as u64));
         self.quic.moving = Some((pace, 0));
         self.quic.interest = endpoint.interest();

@@ -118,7 +118,8 @@ impl Fleet {
         if let Some(token) = idle
             && let Some(connection) = self.http.all.get_mut(&token)
         {
-            (connection.owner, connection.unsent) = (Some(owner), unsent.clone());
+            connection.owner = Some(owner);
+            connection.unsent = unsent.clone();
             match self.write_request(token) {
                 Ok(()) => return Ok(token),
                 Err(_) => self.close_connection(token),
@@ -128,7 +129,8 @@ impl Fleet {
         let address = self.address(endpoint)?;
         let index = if self.first_source.is_some() { number } else { number * SESSIONS_PER_SOURCE };
         let options = ConnectOptions { source: identity::source(address, index, self.first_source) };
-        let (stream, tls) = (throng_runtime::connect(address, options)?, self.tunnel(number, endpoint)?);
+        let stream = throng_runtime::connect(address, options)?;
+        let tls = self.tunnel(number, endpoint)?;
         self.http.opened += 1;
         // The lower half stays below the value that the poller reserves.
         let token = HTTP | self.http.opened >> 31 << 32 | self.http.opened & 0x7fff_ffff;

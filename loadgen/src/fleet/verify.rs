@@ -103,14 +103,16 @@ mod tests {
         let remembering = Remembering { verifier, last: Mutex::default() };
         let certificate = |bytes: &[u8]| CertificateDer::from(bytes.to_vec());
         let asks = |own: &[u8], others: &[&[u8]], name: &'static str, at_s: u64| {
-            let (before, others) = (calls.load(Ordering::Relaxed), others.iter().map(|der| certificate(der)));
+            let before = calls.load(Ordering::Relaxed);
+            let others = others.iter().map(|der| certificate(der));
             let name = ServerName::try_from(name).expect("a name");
             let now = UnixTime::since_unix_epoch(Duration::from_secs(at_s));
             let is_good =
                 remembering.check(&certificate(own), &others.collect::<Vec<_>>(), &name, now).is_ok();
             (is_good, calls.load(Ordering::Relaxed) > before)
         };
-        let (good, refused) = (true, false);
+        let good = true;
+        let refused = false;
         assert_eq!(asks(b"a", &[b"ca"], "one", 100), (good, true));
         assert_eq!(asks(b"a", &[b"ca"], "one", 159), (good, false));
         assert_eq!(asks(b"a", &[b"ca"], "one", 160), (good, true), "a minute is over");

@@ -361,7 +361,8 @@ impl Fleet {
             }
             Wire::Quic { is_up: false, .. } => false,
             Wire::Quic { key, .. } => {
-                let (key, len) = (*key, outgoing.len());
+                let key = *key;
+                let len = outgoing.len();
                 let Ok(taken) = self.write_quic(slot, key) else { return false }; // an event reports the end
                 if taken == 0 {
                     return false; // an event reports when it accepts more

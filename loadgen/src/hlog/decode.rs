@@ -50,7 +50,8 @@ mod tests {
     use super::*;
 
     fn encoded(digits: u8) -> Vec<u8> {
-        let (mut values, mut bytes) = (Histogram::<u64>::new(digits).expect("valid"), Vec::new());
+        let mut values = Histogram::<u64>::new(digits).expect("valid");
+        let mut bytes = Vec::new();
         values.record(1_000_000).expect("it grows");
         V2DeflateSerializer::new().serialize(&values, &mut bytes).expect("written");
         bytes

@@ -54,7 +54,8 @@ impl Chart<'_> {
     }
 
     fn grid(&self) -> String {
-        let (width, height) = (RIGHT - LEFT, BOTTOM - TOP);
+        let width = RIGHT - LEFT;
+        let height = BOTTOM - TOP;
         let mut svg = format!("<rect x=\"{LEFT}\" y=\"{TOP}\" width=\"{width}\" height=\"{height}\"/>");
         for (value, label) in &self.y.ticks {
             let y = self.down(*value);

@@ -61,7 +61,8 @@ pub(super) fn rates(report: &Report) -> String {
     let lines =
         lines.map(|((kind, points), class)| over_time(kind, class, points, Point::per_second)).collect();
     let description = format!("Operations per second over time, at most {highest:.0}");
-    let (x, y) = (&time_axis(&every), &Axis::linear(0.0, highest * 1.15, ""));
+    let x = &time_axis(&every);
+    let y = &Axis::linear(0.0, highest * 1.15, "");
     Chart { title: "Per second".into(), description, x, y, lines }.render()
 }
 

@@ -22,8 +22,10 @@ const STYLE: &str = include_str!("style.css");
 
 pub(crate) fn render(report: &Report, objectives: &[Objective]) -> String {
     let scenario = escape(report.profile.as_ref().map_or(report.scenario, |workload| &workload.profile.name));
-    let (outcome, started) = (title(report.outcome), utc(report.started_unix_ms));
-    let (targets, elapsed_s) = (escape(&report.targets.join(", ")), report.elapsed_s);
+    let outcome = title(report.outcome);
+    let started = utc(report.started_unix_ms);
+    let targets = escape(&report.targets.join(", "));
+    let elapsed_s = report.elapsed_s;
     let sections = [
         summary(report),
         latency::render(report, objectives),
@@ -111,8 +113,10 @@ fn checks(report: &Report) -> String {
 }
 
 fn command(report: &Report) -> String {
-    let (generator, version) = (&report.generator, report.version);
-    let (p99, max) = (millis(generator.lag_p99_ms), millis(generator.lag_max_ms));
+    let generator = &report.generator;
+    let version = report.version;
+    let p99 = millis(generator.lag_p99_ms);
+    let max = millis(generator.lag_max_ms);
     let body = format!(
         "<pre>{}</pre><p class=\"soft\">The generator used {:.0} % of a core. Its sends were late by {p99} at p99, and \
         by {max} at most.</p>",

@@ -63,9 +63,10 @@ fn waterfall(breakdown: &Breakdown, top: &str) -> String {
 }
 
 fn bar_row(row: &Row<'_>, scale_ms: f64, is_top: bool) -> String {
-    let (start, width) = (row.start_ms / scale_ms * 100.0, row.mean_ms / scale_ms * 100.0);
-    let (sum, top) =
-        (if row.summary.is_none() { " class=\"sum\"" } else { "" }, if is_top { " top" } else { "" });
+    let start = row.start_ms / scale_ms * 100.0;
+    let width = row.mean_ms / scale_ms * 100.0;
+    let sum = if row.summary.is_none() { " class=\"sum\"" } else { "" };
+    let top = if is_top { " top" } else { "" };
     let [p50, p99] =
         row.summary.map(|summary| [summary.p50_ms, summary.p99_ms].map(millis)).unwrap_or_default();
     format!(

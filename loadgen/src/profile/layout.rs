@@ -57,7 +57,10 @@ impl Layout {
 
     /// Gives each session one more direct chat of the past. The rounds take turns between its two sides on the ring.
     fn add_neighbours(&mut self, profile: &Profile, past: &Past, group: &Group, round: usize) {
-        let (sessions, stride, step, side) = (profile.sessions, profile.stride(), round / 2, round % 2);
+        let sessions = profile.sessions;
+        let stride = profile.stride();
+        let step = round / 2;
+        let side = round % 2;
         for session in 0..sessions {
             if group.offline == 0 {
                 if session / (step + 1) % 2 == side && session + step + 1 < sessions {
@@ -162,7 +165,8 @@ mod tests {
     fn two_sessions_have_one_direct_chat() {
         let mut profile = Profile::read("messenger").expect("built in");
         profile.groups.truncate(1);
-        (profile.sessions, profile.groups[0].per_session) = (2, 5);
+        profile.sessions = 2;
+        profile.groups[0].per_session = 5;
         assert_eq!(Layout::new(&profile, Rng::new(1)).channels.len(), 1);
     }
 }

@@ -64,7 +64,8 @@ impl Profile {
             bail!("groups.size = {} is larger than the {sessions} sessions", group.size);
         }
         if let Some(past) = &self.past {
-            let (stride, reach) = (self.stride(), past.chats / 2);
+            let stride = self.stride();
+            let reach = past.chats / 2;
             let wanted = self.direct(1).map(|group| group.per_session).sum::<usize>();
             ensure!(
                 stride > 0 && wanted <= 2 * (reach - reach / stride),

@@ -74,7 +74,8 @@ impl Workload {
 
     /// Checks the workload against the limits that a gateway has announced for a session.
     pub(crate) fn check_limits(&self, session: &Session) -> anyhow::Result<()> {
-        let (source, most) = (&self.source, session.body_max);
+        let source = &self.source;
+        let most = session.body_max;
         if let Some(size) = self.profile.messages.iter().find(|size| size.bytes > most) {
             bail!("{source}: messages.bytes = {} is above the gateway's limit of {most}", size.bytes);
         }

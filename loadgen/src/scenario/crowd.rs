@@ -57,7 +57,8 @@ impl RoomScenario for Crowd<'_> {
     }
 
     fn measure(&mut self, driver: &mut Driver, report: &mut Report) -> Result<(), Failure> {
-        let (args, inside) = (self.args, driver.fleet.len());
+        let args = self.args;
+        let inside = driver.fleet.len();
         if !self.phase(driver, report, "without a crowd")? {
             return Ok(());
         }
@@ -89,7 +90,8 @@ impl RoomScenario for Crowd<'_> {
 
 impl Crowd<'_> {
     fn phase(&mut self, driver: &mut Driver, report: &mut Report, name: &str) -> Result<bool, Failure> {
-        let (now, duration) = (driver.fleet.now(), self.args.duration);
+        let now = driver.fleet.now();
+        let duration = self.args.duration;
         self.deliver = Latency::new();
         self.traffic = Some(Traffic::new(&self.args.rooms, report, now, duration));
         Ok(driver.drive(self, duration + SET_UP)?.note(report, name))

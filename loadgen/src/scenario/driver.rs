@@ -133,8 +133,10 @@ impl Driver {
         }
         let roots = if ca.is_empty() { Roots::System } else { Roots::Files(ca.clone()) };
         let mut fleet = Fleet::new(config, &roots).map_err(Failure::preflight)?;
-        (fleet.first_source, fleet.is_busy_polling) = (*from, common.busy_poll);
-        (fleet.waiting, fleet.poll_interval) = (identities.over_http.1, common.poll_interval);
+        fleet.first_source = *from;
+        fleet.is_busy_polling = common.busy_poll;
+        fleet.waiting = identities.over_http.1;
+        fleet.poll_interval = common.poll_interval;
         fleet.has_past = workload.is_some_and(|workload| workload.profile.past.is_some());
         fleet.tokens = Some(identities.tokens());
         if let Some(discover) = identities.discover.clone() {
@@ -187,12 +189,14 @@ impl Driver {
         let mut ramp = Ramp { task, sessions, start, transport, reach, last_reason: None, is_refused: false };
         let end = self.drive(&mut ramp, timeout)?;
         if let Some((transport, problem)) = ramp.problem(self.fleet.now()).filter(|_| end == End::Over) {
-            let (open, target) = (self.fleet.open(), self.identities.targets(transport));
+            let open = self.fleet.open();
+            let target = self.identities.targets(transport);
             return Err(Failure::preflight(format!(
                 "{open} of {sessions} sessions connected: {target} {problem}"
             )));
         }
-        let (last_reason, is_refused) = (ramp.last_reason, ramp.is_refused);
+        let last_reason = ramp.last_reason;
+        let is_refused = ramp.is_refused;
         self.connections.connect_s = self.fleet.now().since(start).as_secs_f64();
         if is_refused || end == End::TimeUp || (end == End::TargetLost && self.connections.established == 0) {
             let why = last_reason.map(|reason| format!("; last: {reason}")).unwrap_or_default();
@@ -316,7 +320,8 @@ impl Driver {
             return;
         }
         self.next_progress = now + Duration::from_secs(1);
-        let (part, detail) = (self.observer.part(&self.fleet, now), task.line());
+        let part = self.observer.part(&self.fleet, now);
+        let detail = task.line();
         self.take_interval(task);
         self.observer.live.show(&Progress {
             elapsed: now.since(self.started),
@@ -330,7 +335,8 @@ impl Driver {
 
     /// Passes the latencies since the last call to the interval log and the timeline.
     pub(super) fn take_interval(&mut self, task: &mut dyn Task) {
-        let (from, to) = (self.last_interval, self.elapsed());
+        let from = self.last_interval;
+        let to = self.elapsed();
         task.take_interval(&mut |kind, latency| self.observer.interval(kind, latency, from, to));
         self.last_interval = to;
     }
@@ -344,7 +350,8 @@ impl Driver {
         report.connections = self.connections.clone();
         report.discovery = self.fleet.placed();
         report.pushes = self.pushes;
-        let (p99, max) = (self.lag.value_at_quantile(0.99) as f64 / 1e6, self.lag.max() as f64 / 1e6);
+        let p99 = self.lag.value_at_quantile(0.99) as f64 / 1e6;
+        let max = self.lag.max() as f64 / 1e6;
         report.generator = Generator {
             lag_p99_ms: p99,
             lag_max_ms: max,

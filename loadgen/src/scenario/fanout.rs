@@ -30,9 +30,11 @@ pub(super) fn run(args: &FanoutArgs) -> Result<Exit, Failure> {
     let sessions = args.waves.subscribers + 1;
     let mut driver = Driver::new(&args.common, sessions, Config { inbox: false, ..Config::default() })?;
     let mut report = Report::new("fanout", driver.identities.run_id());
-    (report.channels, report.body_bytes) = (1, args.waves.body.max(crate::lane::BODY_MIN));
+    report.channels = 1;
+    report.body_bytes = args.waves.body.max(crate::lane::BODY_MIN);
     let plan = Plan { rooms: 1, size: sessions, writer_listens: false };
-    let (mut rooms, mut figures) = (Rooms::new(plan), None);
+    let mut rooms = Rooms::new(plan);
+    let mut figures = None;
     let mut set_up = SetUp::new(&mut rooms, Duration::ZERO);
     let connected = driver.connect(sessions, |user| user, &mut set_up)?;
     if connected.note(&mut report, "connecting")

@@ -56,7 +56,8 @@ pub(super) fn run(args: &FillArgs) -> Result<Exit, Failure> {
     let mut driver = Driver::new(&args.common, FILL_SESSIONS_MAX, config)?;
     let mut report = Report::new("fill", &past.name);
     report.channels = past.users * past.chats / 2;
-    let (messages, rng) = (args.messages.into(), Rng::new(1));
+    let messages = args.messages.into();
+    let rng = Rng::new(1);
     let mut fill = Fill { past, messages, lines, rng, writers: HashMap::new(), done: 0, failed: None };
     driver.drive(&mut fill, LONGEST)?.note(&mut report, "filling");
     if let Some(why) = fill.failed.take() {

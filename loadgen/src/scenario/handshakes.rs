@@ -81,7 +81,8 @@ fn measure(
             let _ = helper.wait();
         }
         let during = run.connect.corrected();
-        let (standing, begun) = (run.standing(), run.slow.as_ref().map_or(0, Slowloris::begun));
+        let standing = run.standing();
+        let begun = run.slow.as_ref().map_or(0, Slowloris::begun);
         let replaced = begun.saturating_sub(args.slow);
         outln!("{standing} slow connections are open at the end, {replaced} were replaced");
         if let Some(slow) = run.slow.take() {

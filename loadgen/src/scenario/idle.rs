@@ -79,7 +79,8 @@ fn hold(
 ) -> Result<Option<f64>, Failure> {
     let lost_before = driver.lost();
     let cpu = || args.gateway_pid.and_then(|pid| procfs::cpu_seconds(pid).ok());
-    let (began, cpu_before) = (driver.fleet.now(), cpu());
+    let began = driver.fleet.now();
+    let cpu_before = cpu();
     let until = began + args.hold;
     let end = driver.drive(&mut Hold { until: Some(until) }, args.hold + Duration::from_secs(60))?;
     end.note(report, "holding");
@@ -89,7 +90,8 @@ fn hold(
     if let Some(cpu_us) = cpu_us {
         outln!("gateway: {cpu_us:.2} µs of CPU time per session and second");
     }
-    let (open, lost) = (driver.fleet.open(), driver.lost() - lost_before);
+    let open = driver.fleet.open();
+    let lost = driver.lost() - lost_before;
     outln!("sessions: {open} of {} open, {lost} lost while held for {:?}", args.sessions, args.hold);
     if end == End::Over && (open < args.sessions || lost > 0) {
         report.outcome(

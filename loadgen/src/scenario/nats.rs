@@ -67,8 +67,9 @@ pub(super) fn run(args: &NatsArgs) -> Result<Exit, Failure> {
     let runtime = tokio::runtime::Builder::new_current_thread().enable_all().build();
     let runtime = runtime.map_err(Failure::preflight)?;
     let mut report = Report::new("nats", "nats");
-    (report.targets, report.channels, report.sessions) =
-        (args.targets.clone(), args.subjects, args.connections);
+    report.targets = args.targets.clone();
+    report.channels = args.subjects;
+    report.sessions = args.connections;
     report.body_bytes = args.load.body.max(crate::lane::BODY_MIN);
     report.transports = vec!["nats"];
     tokio::task::LocalSet::new().block_on(&runtime, async {
@@ -94,8 +95,8 @@ impl<'a> Nats<'a> {
                 .map_err(|error| trouble("subscribe", error))?;
             if args.direct {
                 let messages = client.subscribe(format!("throng-out.{}", number ^ 1)).await;
-                let (mut messages, acks) =
-                    (messages.map_err(|error| trouble("subscribe", error))?, Rc::clone(&acks));
+                let mut messages = messages.map_err(|error| trouble("subscribe", error))?;
+                let acks = Rc::clone(&acks);
                 tokio::task::spawn_local(async move {
                     while let Some(message) = messages.next().await {
                         acks.deliver(&message.payload);
@@ -199,7 +200,9 @@ impl<'a> Nats<'a> {
         mut model: Model,
     ) -> Result<f64, Failure> {
         let load = &self.args.load;
-        let (begin, sent, acked) = (self.clock.now(), self.sent, self.acks.acked());
+        let begin = self.clock.now();
+        let sent = self.sent;
+        let acked = self.acks.acked();
         let refused = |acks: &Acks| acks.refused().map_or(0, |(count, _)| count);
         let refused_before = refused(&self.acks);
         let from = begin + load.warmup.min(load.duration / 2);

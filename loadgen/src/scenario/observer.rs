@@ -44,7 +44,8 @@ impl Observer {
         let Common { json, hlog, hgrm, html, .. } = common;
         output::check(&[("--json", json), ("--hlog", hlog), ("--hgrm", hgrm), ("--html", html)])?;
         let watch = (!common.ops.is_empty()).then(|| Watch::start(&common.ops, &|| fleet.is_interrupted()));
-        let (watch, hlog) = (watch.transpose()?, hlog.clone().map(Stream::start).transpose());
+        let watch = watch.transpose()?;
+        let hlog = hlog.clone().map(Stream::start).transpose();
         Ok(Self {
             live: Live::new(common.quiet),
             timeline: Timeline::default(),
@@ -61,7 +62,9 @@ impl Observer {
 
     /// Notes that sending starts now. The warm-up ends at `from`.
     pub(super) fn begin(&mut self, from: Instant, until: Option<Instant>) {
-        (self.state, self.from, self.until) = (State::WarmUp, from, until);
+        self.state = State::WarmUp;
+        self.from = from;
+        self.until = until;
         self.probe = self.watch.is_some().then(|| Probe::new(from));
         self.request(Moment::Before);
     }

@@ -58,7 +58,9 @@ pub(super) fn run(args: &PlainArgs) -> Result<Exit, Failure> {
         return Err(Failure::preflight(format!("{needed} file descriptors are needed (ulimit -n)")));
     }
     let mut report = Report::new("plain", "");
-    (report.sessions, report.channels, report.body_bytes) = (args.waves.subscribers, 1, args.waves.body);
+    report.sessions = args.waves.subscribers;
+    report.channels = 1;
+    report.body_bytes = args.waves.body;
     report.targets = vec![args.target.to_string()];
     let failed = |error: std::io::Error| Failure::preflight(format!("{}: {error}", args.target));
     let mut plain = Plain::connect(args).map_err(failed)?;
@@ -77,7 +79,8 @@ pub(super) fn run(args: &PlainArgs) -> Result<Exit, Failure> {
 
 impl Plain {
     fn connect(args: &PlainArgs) -> std::io::Result<Self> {
-        let (clock, poller) = (Clock::new(), Poller::new()?);
+        let clock = Clock::new();
+        let poller = Poller::new()?;
         let mut rng = Rng::new(throng_runtime::unix_millis());
         let mut subscribers = Vec::new();
         for number in 0..args.waves.subscribers {
@@ -89,13 +92,15 @@ impl Plain {
         }
         let (publisher, _) = open(args.target, "/publish", &mut rng)?;
         let waves = Waves::new(&args.waves, clock.now());
-        let (body, checks) = (args.waves.body, Checks::default());
+        let body = args.waves.body;
+        let checks = Checks::default();
         Ok(Self { clock, poller, subscribers, publisher, rng, waves, body, sent: 0, checks })
     }
 
     fn run(&mut self) -> Result<(), Failure> {
         let lost = |error: std::io::Error| Failure { exit: Exit::TargetLost, text: error.to_string() };
-        let (mut ready, mut buffer) = (Vec::<Event>::new(), vec![0; READ_BYTES]);
+        let mut ready = Vec::<Event>::new();
+        let mut buffer = vec![0; READ_BYTES];
         loop {
             let now = self.clock.now();
             let due = self.waves.due(now)?;
@@ -143,7 +148,8 @@ impl Plain {
             Err(error) => return Err(error),
         };
         let now = self.clock.now();
-        let (waves, checks) = (&mut self.waves, &mut self.checks);
+        let waves = &mut self.waves;
+        let checks = &mut self.checks;
         subscriber.feed(&mut buffer[..bytes], |next, message| {
             let Some(stamp) = Stamp::decode(message) else {
                 checks.content_mismatches += 1;
@@ -171,7 +177,8 @@ impl Subscriber {
             joined.extend_from_slice(input);
             &mut joined[..]
         };
-        let (limits, mut used) = (Limits::new(MESSAGE_MAX), 0);
+        let limits = Limits::new(MESSAGE_MAX);
+        let mut used = 0;
         while let Some((bytes, item)) = self.decoder.decode(&mut input[used..], &limits).map_err(broken)? {
             if let Item::Data { payload, end, .. } = item {
                 let piece = &input[used..][payload];
@@ -201,14 +208,16 @@ fn open(target: SocketAddr, path: &str, rng: &mut Rng) -> std::io::Result<(TcpSt
     let mut nonce = [0u8; 16];
     nonce[..8].copy_from_slice(&rng.next_u64().to_le_bytes());
     nonce[8..].copy_from_slice(&rng.next_u64().to_le_bytes());
-    let (key, host) = (Key::from_nonce(nonce), target.to_string());
+    let key = Key::from_nonce(nonce);
+    let host = target.to_string();
     let mut stream = TcpStream::connect(target)?;
     stream.set_nodelay(true)?;
     stream.set_read_timeout(Some(SILENCE_MAX))?;
     let mut head = BytesMut::new();
     request(&mut head, &key, &RequestOptions { host: &host, path, protocols: &[], origin: None });
     stream.write_all(&head)?;
-    let (mut answer, mut buffer) = (Vec::new(), [0; 4096]);
+    let mut answer = Vec::new();
+    let mut buffer = [0; 4096];
     loop {
         let bytes = stream.read(&mut buffer)?;
         if bytes == 0 {

@@ -56,7 +56,8 @@ impl RoomScenario for Rebind<'_> {
     }
 
     fn measure(&mut self, driver: &mut Driver, report: &mut Report) -> Result<(), Failure> {
-        let (now, took) = (driver.fleet.now(), self.args.every * (self.args.moves + 1));
+        let now = driver.fleet.now();
+        let took = self.args.every * (self.args.moves + 1);
         self.traffic = Some(Traffic::new(&self.args.rooms, report, now, took));
         self.next_move = now + self.args.every;
         driver.drive(self, took + SET_UP)?.note(report, "moving");

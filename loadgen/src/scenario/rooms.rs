@@ -176,7 +176,8 @@ impl Rooms {
 
     fn answered(&mut self, session: SessionNo, error: Option<RequestError>) {
         self.in_flight -= 1;
-        let (number, place) = (session / self.plan.size, session % self.plan.size);
+        let number = session / self.plan.size;
+        let place = session % self.plan.size;
         match error {
             None => {}
             Some(RequestError::Timeout) => {
@@ -214,7 +215,8 @@ impl Rooms {
         let room = &mut self.rooms[number];
         let counter = room.sends.len() as u64;
         let stamp = Stamp { lane: number as u32, counter, intended, handed: driver.fleet.now() };
-        let (channel, body) = (room.channel, stamp.encode(body));
+        let channel = room.channel;
+        let body = stamp.encode(body);
         let session = number * self.plan.size;
         let Ok(id) = driver.fleet.act(session, |client, now| client.publish(now, channel, body)) else {
             return false;
@@ -264,7 +266,8 @@ impl Rooms {
     }
 
     fn delivered(&mut self, session: SessionNo, event: &Event) -> Option<Stamp> {
-        let (seat, checks) = (&mut self.seats[session], &mut self.checks);
+        let seat = &mut self.seats[session];
+        let checks = &mut self.checks;
         checks.events_checked += 1;
         if event.seq.0 <= seat.at {
             checks.duplicates += 1;
@@ -447,7 +450,8 @@ mod tests {
         let channel = rooms.rooms[0].channel;
         rooms.rooms[0].sends.push((ClientMsgId(1), 0));
         rooms.rooms[0].unanswered = 1;
-        let (client_msg_id, ts) = (ClientMsgId(1), ServerTs(0));
+        let client_msg_id = ClientMsgId(1);
+        let ts = ServerTs(0);
         rooms.event(0, &ClientEvent::Acked { channel, client_msg_id, seq: Seq(4), ts, duplicate: false });
         assert!(!rooms.are_in_sync(), "no session has received it");
         rooms.count_missing();

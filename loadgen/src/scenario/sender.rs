@@ -112,11 +112,13 @@ impl Sender {
     /// Starts a phase with empty histograms.
     pub(super) fn begin(&mut self, now: Instant, load: &Load, model: Model) {
         self.ack = Latency::new();
-        (self.measured_acks, self.before) = (0, (self.sent, self.acked, self.refused));
+        self.measured_acks = 0;
+        self.before = (self.sent, self.acked, self.refused);
         let warmup = load.warmup.min(load.duration / 2);
         self.measure_from = now + warmup;
         self.measure_until = now + load.duration;
-        (self.is_closed, self.is_new_phase) = (false, true);
+        self.is_closed = false;
+        self.is_new_phase = true;
         self.idle = match model {
             Model::Closed { .. } => (0..self.lanes.len()).collect(),
             Model::Open(_) | Model::Off => Vec::new(),
@@ -181,7 +183,8 @@ impl Sender {
                 Remind::Settled => {}
                 Remind::GiveUp(copies) => self.checks.copies_given_up += u64::from(copies),
                 Remind::Again(body, copies) => {
-                    let (session, channel) = (self.lanes[lane].session, self.lanes[lane].channel);
+                    let session = self.lanes[lane].session;
+                    let channel = self.lanes[lane].channel;
                     for _ in 0..copies {
                         repeat(driver, session, channel, id, &body);
                     }
@@ -253,7 +256,8 @@ impl Sender {
         let to = &mut self.lanes[lane];
         let stamp = Stamp { lane: lane as u32, counter: to.handed, intended, handed: now };
         let body = stamp.encode(size);
-        let (session, channel) = (to.session, to.channel);
+        let session = to.session;
+        let channel = to.channel;
         let published = driver.fleet.act(session, |client, now| client.publish(now, channel, body.clone()));
         let Ok(id) = published else { return false };
         self.sent += 1;
@@ -326,7 +330,8 @@ impl Sender {
         if self.measures(acked.intended) {
             self.ack.record(now.since(acked.intended), now.since(acked.sent));
         }
-        let (session, channel) = (self.lanes[lane].session, self.lanes[lane].channel);
+        let session = self.lanes[lane].session;
+        let channel = self.lanes[lane].channel;
         if let Some(acks) = &mut self.acks {
             acks.record(&channel, acked.intended, now);
         }
@@ -418,7 +423,9 @@ mod tests {
         let slots: Vec<u16> = (0..1000).map(|_| rng.below(1 << 16) as u16).collect();
         let mut by_slot: Vec<_> = (0..2000).map(|lane| (slots[lane / 2], lane)).collect();
         by_slot.sort_unstable();
-        let (mut seen, mut used, mut longest) = ([0usize; 64], vec![0u32; 2000], 0);
+        let mut seen = [0usize; 64];
+        let mut used = vec![0u32; 2000];
+        let mut longest = 0;
         for turn in 0..20_000 {
             let lane = spread(&by_slot, turn);
             used[lane] += 1;
@@ -463,7 +470,8 @@ mod tests {
 
     #[test]
     fn unanswered_sends_count_with_the_time_that_they_have_waited() {
-        let (mut sender, at) = (sender(Instant::ZERO), Instant::from_millis);
+        let mut sender = sender(Instant::ZERO);
+        let at = Instant::from_millis;
         let mut lane = Lane::new(0, ChannelId::NIL);
         for (id, due) in [(1, at(1_000)), (2, at(3_000))] {
             lane.sent(due, ClientMsgId(id), due, Bytes::new(), Copies::default());

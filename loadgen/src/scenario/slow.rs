@@ -125,7 +125,8 @@ impl Slow<'_> {
         let now = driver.fleet.now();
         self.deliver = Latency::new();
         let measured = self.args.duration;
-        (self.measure_from, self.measure_until) = (now + (long - measured), now + long + SETTLE);
+        self.measure_from = now + (long - measured);
+        self.measure_until = now + long + SETTLE;
         self.traffic = Some(Traffic::new(&self.args.rooms, report, now, long));
         Ok(driver.drive(self, long + SET_UP)?.note(report, name))
     }

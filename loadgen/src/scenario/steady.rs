@@ -90,13 +90,15 @@ pub(super) fn transports(args: &TransportsArgs) -> Result<Exit, Failure> {
             Err(failure) => report.outcome(failure.exit, format!("{name}: {}", failure.text)),
         }
         let plan = steady.rooms.plan();
-        (report.sessions, report.channels) = (plan.sessions(), plan.rooms);
+        report.sessions = plan.sessions();
+        report.channels = plan.rooms;
         costs.extend(steady.cost.map(|cost| Cost { checks: steady.rooms.checks, ..cost }));
         if report.exit() == Exit::Interrupted {
             break;
         }
     }
-    (report.targets, report.body_bytes) = (route.targets.clone(), args.rooms.body.max(crate::lane::BODY_MIN));
+    report.targets = route.targets.clone();
+    report.body_bytes = args.rooms.body.max(crate::lane::BODY_MIN);
     report.transports = costs.iter().map(|cost| cost.transport).collect();
     report.elapsed_s = throng_runtime::unix_millis().saturating_sub(report.started_unix_ms) as f64 / 1e3;
     print_table(&costs);
@@ -110,7 +112,9 @@ fn print_table(costs: &[Cost]) {
     for Cost { transport, delivered, cpu_us, wire_bytes, socket_bytes, deliver, checks, .. } in costs {
         let [cpu, wire] =
             [cpu_us, wire_bytes].map(|value| value.map_or("-".into(), |value| format!("{value:.0}")));
-        let (p50, p99, violations) = (deliver.p50_ms, deliver.p99_ms, checks.violations());
+        let p50 = deliver.p50_ms;
+        let p99 = deliver.p99_ms;
+        let violations = checks.violations();
         outln!(
             "{transport:<10} {delivered:>10} {cpu:>14} {wire:>11} {socket_bytes:>13.0} {p50:>9.1} {p99:>9.1} {violations:>11}"
         );
@@ -170,11 +174,14 @@ impl<'a> Steady<'a> {
             let traffic = driver.fleet.traffic;
             Ok([cpu_s * 1e6, wire as f64, (traffic.sent_bytes + traffic.received_bytes) as f64])
         };
-        let (before, delivered, lost) = (totals(driver)?, self.delivered, driver.lost());
+        let before = totals(driver)?;
+        let delivered = self.delivered;
+        let lost = driver.lost();
         if !self.send(driver, report, Some(args.duration))? {
             return Ok(());
         }
-        let (after, delivered) = (totals(driver)?, self.delivered - delivered);
+        let after = totals(driver)?;
+        let delivered = self.delivered - delivered;
         let [cpu_us, wire_bytes, socket_bytes] =
             [0, 1, 2].map(|at| (after[at] - before[at]) / delivered.max(1) as f64);
         self.send(driver, report, None)?;
@@ -197,12 +204,14 @@ impl<'a> Steady<'a> {
         report: &mut Report,
         args: &FailoverArgs,
     ) -> Result<(), Failure> {
-        (self.trigger, self.cuts) = (Some(super::storm::start(&args.trigger)?), args.cut);
+        self.trigger = Some(super::storm::start(&args.trigger)?);
+        self.cuts = args.cut;
         if self.send(driver, report, Some(args.duration))? {
             self.send(driver, report, None)?;
         }
         let _ = self.trigger.take().map(|mut trigger| trigger.wait()); // the command prints its own errors
-        let (noticed, resumed) = (self.noticed.corrected(), self.resumed.corrected());
+        let noticed = self.noticed.corrected();
+        let resumed = self.resumed.corrected();
         for (what, times) in [("noticed the loss", &noticed), ("resumed and caught up", &resumed)] {
             let [p50, p99, max] = [times.p50_ms, times.p99_ms, times.max_ms].map(|ms| ms / 1e3);
             outln!(
@@ -244,7 +253,8 @@ impl Task for Steady<'_> {
         if let Some(stamp) = stamp.filter(|stamp| stamp.intended >= since) {
             self.deliver.record(now.since(stamp.intended), now.since(stamp.handed));
         }
-        let (state, took) = (&mut self.sessions[session], now.since(since));
+        let state = &mut self.sessions[session];
+        let took = now.since(since);
         match event {
             ClientEvent::Disconnected { .. } if *state == Recovery::Up => {
                 *state = Recovery::Away;
@@ -261,7 +271,8 @@ impl Task for Steady<'_> {
 
     fn due(&mut self, driver: &mut Driver, now: Instant) -> Option<Instant> {
         if self.cuts && self.trigger.as_mut().is_some_and(|trigger| !matches!(trigger.try_wait(), Ok(None))) {
-            (self.cuts, self.since) = (false, Some(now));
+            self.cuts = false;
+            self.since = Some(now);
             (0..self.sessions.len()).for_each(|session| driver.fleet.cut(session));
         }
         self.traffic.as_mut()?.due(driver, &mut self.rooms, now)

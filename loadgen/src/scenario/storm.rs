@@ -97,7 +97,8 @@ impl RoomScenario for Storm<'_> {
         }
         self.memory.begin();
         let events = self.rooms.events();
-        let (cpu_s, before) = (self.cpu_seconds()?, self.watcher.as_ref().map(|watcher| watcher.changes));
+        let cpu_s = self.cpu_seconds()?;
+        let before = self.watcher.as_ref().map(|watcher| watcher.changes);
         let since = driver.fleet.now();
         self.state = State::Storm { since };
         let helper = args.trigger.as_deref().map(start).transpose()?;

@@ -38,7 +38,8 @@ impl Watcher {
         let number = driver.fleet.len();
         let users = (0..count.min(number)).map(|user| driver.identities.user(user)).collect();
         let login = driver.identities.login(number, number);
-        let (session, now) = (driver.fleet.add(login), driver.fleet.now());
+        let session = driver.fleet.add(login);
+        let now = driver.fleet.now();
         let seen = BTreeMap::new();
         Self { session, users, asked: 0, opened: 0, seen, watch_at: now, last_news: now, changes: 0 }
     }

@@ -99,7 +99,8 @@ impl Waves {
 
     /// The measurements, or `None` if the run ended early.
     pub(super) fn figures(&self) -> Option<Fanout> {
-        let (begun, ended) = (self.begun.as_ref()?, self.ended.as_ref()?);
+        let begun = self.begun.as_ref()?;
+        let ended = self.ended.as_ref()?;
         let deliveries = ended.delivered - begun.delivered;
         let measured_s = ended.at.since(begun.at).as_secs_f64().max(0.001);
         let cpu_s: Vec<f64> =

@@ -73,7 +73,8 @@ impl Breakdown {
 
     /// The stages, their sum, and the measurements to compare it with.
     pub(crate) fn rows(&self) -> Vec<Row<'_>> {
-        let (mut rows, mut start_ms) = (Vec::new(), 0.0);
+        let mut rows = Vec::new();
+        let mut start_ms = 0.0;
         for StageTime { name, per_message_ms, summary } in &self.stages {
             rows.push(Row { name, mean_ms: *per_message_ms, start_ms, summary: Some(summary) });
             start_ms += per_message_ms;

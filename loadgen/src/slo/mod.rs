@@ -147,7 +147,8 @@ impl Statistic {
 impl Counter {
     /// Returns `None` if the run could not have found such a fault.
     fn of(self, report: &Report) -> Option<u64> {
-        let (checks, pushes) = (report.checks.as_ref(), report.pushes);
+        let checks = report.checks.as_ref();
+        let pushes = report.pushes;
         let found = |count: u64, has_checked: bool| (count > 0 || has_checked).then_some(count);
         let is_complete = !report.has_ended_early && checks.is_some_and(|checks| checks.events_checked > 0);
         let has_deliveries =

@@ -68,7 +68,8 @@ fn quantity(name: &str) -> anyhow::Result<Quantity> {
         (_, Some((_, counter)), [_]) => Ok(Quantity::Counter(counter)),
         (.., ["rate"]) => Ok(Quantity::Rate),
         _ => {
-            let (kinds, counters) = (KINDS.join(", "), COUNTERS.map(|(name, _)| name).join(", "));
+            let kinds = KINDS.join(", ");
+            let counters = COUNTERS.map(|(name, _)| name).join(", ");
             Err(anyhow!("'{}' is not one of {kinds}, {counters}, rate", name.trim()))
         }
     }

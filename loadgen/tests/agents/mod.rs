@@ -31,7 +31,8 @@ impl Scene {
 
     fn spread(&self, secret: &str, duration: &str, objectives: &str) -> Process {
         let load = "spread --profile messenger --sessions 21 --rate 105 --warmup 0 --json report.json --hlog all.hlog";
-        let ([first, second], target) = (&self.addresses, self.node.target());
+        let [first, second] = &self.addresses;
+        let target = self.node.target();
         let mut args: Vec<&str> = load.split(' ').collect();
         args.extend(["--agent", first, "--agent", second, "--secret", secret, "--target", &target]);
         Process::loadgen(&[&args[..], &["--duration", duration, "--slo", objectives]].concat())

@@ -101,9 +101,11 @@ fn ctrl_c_keeps_the_trials_of_a_search_and_ends_its_child() {
 
 #[test]
 fn a_search_that_cannot_start_keeps_the_trials_of_an_earlier_one() {
-    let (key, target, dir) =
-        (super::key("retry"), super::nobody(), tempfile::tempdir().expect("a directory"));
-    let (out, trials) = (dir.path().join("capacity.toml"), dir.path().join("capacity.trials.toml"));
+    let key = super::key("retry");
+    let target = super::nobody();
+    let dir = tempfile::tempdir().expect("a directory");
+    let out = dir.path().join("capacity.toml");
+    let trials = dir.path().join("capacity.trials.toml");
     fs::write(&trials, "earlier").expect("written");
     let mut args = vec!["search", "--profile", "messenger", "--sessions", "10", "--target", &target];
     args.extend(["--connect-timeout", "300ms", "--slo", "lost = 0"]);
@@ -114,7 +116,8 @@ fn a_search_that_cannot_start_keeps_the_trials_of_an_earlier_one() {
 
 #[test]
 fn a_search_that_cannot_start_says_why_in_one_sentence() {
-    let (key, target) = (super::key("search"), super::nobody());
+    let key = super::key("search");
+    let target = super::nobody();
     for (option, value, code, words) in [
         ("--connect-timeout", "300ms", 2, "0 of 10 sessions connected"),
         ("--slo", "fast", 1, "expected a comparison"),

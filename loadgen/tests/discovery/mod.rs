@@ -31,7 +31,8 @@ fn failover_measures_the_sessions_of_a_killed_gateway_and_all_sessions_after_a_c
     let dir = Folder::new().expect("a directory");
     dir.write("throng.toml", "").expect("written");
     let node = start(&dir, "node", &["--region", "eu"]);
-    let (keys, peer) = (node.keys().display().to_string(), node.peer());
+    let keys = node.keys().display().to_string();
+    let peer = node.peer();
     for (id, cut, lost) in [("11", None, 10), ("12", Some("--cut"), 20)] {
         let flags = ["--region", id, "--role", "gateway", "--node-id", id, "--join", &peer, "--keys", &keys];
         let gateway = start(&dir, id, &flags);
@@ -40,8 +41,10 @@ fn failover_measures_the_sessions_of_a_killed_gateway_and_all_sessions_after_a_c
                 .filter(|list| list["gateways"][1].is_object())
         });
         // The gateway that will be killed is also the only URL.
-        let (target, key) = (format!("http://{}", gateway.websocket()), format!("{keys}/token.pk8"));
-        let (kill, regions) = (format!("kill -9 {}", gateway.process.id()), format!("eu,{id}"));
+        let target = format!("http://{}", gateway.websocket());
+        let key = format!("{keys}/token.pk8");
+        let kill = format!("kill -9 {}", gateway.process.id());
+        let regions = format!("eu,{id}");
         let load =
             "run failover --sessions 20 --room 5 --rate 40 --duration 1s --lag-max 60s --json report.json";
         let route = ["--target", &target, "--key", &key, "--region", &regions, "--trigger", &kill];
@@ -59,7 +62,8 @@ fn sessions_are_placed_in_their_regions_with_tickets_and_leave_a_killed_gateway(
     let dir = Folder::new().expect("a directory");
     dir.write("throng.toml", "[discovery]\nrequire_ticket = true\n").expect("written");
     let eu = start(&dir, "eu", &["--region", "eu"]);
-    let (keys, peer) = (eu.keys().display().to_string(), eu.peer());
+    let keys = eu.keys().display().to_string();
+    let peer = eu.peer();
     let mut us = start(
         &dir,
         "us",
@@ -68,7 +72,8 @@ fn sessions_are_placed_in_their_regions_with_tickets_and_leave_a_killed_gateway(
     wait("both gateways are listed", || {
         http::poll::<Value>(eu.websocket(), "/v1/discover").filter(|list| list["gateways"][1].is_object())
     });
-    let (target, key) = (format!("http://{}", eu.websocket()), format!("{keys}/token.pk8"));
+    let target = format!("http://{}", eu.websocket());
+    let key = format!("{keys}/token.pk8");
     let run = |duration: &str| {
         let load =
             ["run", "messenger", "--sessions", &SESSIONS.to_string(), "--rate", "20", "--duration", duration];

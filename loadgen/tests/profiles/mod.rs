@@ -39,7 +39,8 @@ fn assert_correct(report: &Value) {
 fn an_invalid_profile_gets_one_sentence_with_file_and_key() {
     let dir = tempfile::tempdir().expect("a directory");
     let file = dir.path().join("mine.toml");
-    let (path, original) = (file.to_str().expect("text"), built_in("messenger"));
+    let path = file.to_str().expect("text");
+    let original = built_in("messenger");
     for (from, to, words) in [
         ("think_time =", "thinking_time =", "unknown key `thinking_time`"),
         ("page =", "pages =", "unknown key `pages`"),
@@ -102,7 +103,8 @@ fn a_changed_copy_of_a_profile_runs_with_exact_checks_and_follows_its_seed() {
     let [first, again, other] = ["7", "7", "8"].map(run);
     assert_correct(&first);
     let phase = |key: &str| number(&first, &format!("/phases/0/{key}"));
-    let (sent, reads) = (phase("sent"), phase("reads"));
+    let sent = phase("sent");
+    let reads = phase("reads");
     assert!((150.0..250.0).contains(&sent) && (65.0..135.0).contains(&reads), "{first:#}");
     assert_eq!((phase("delivered"), phase("deliver/corrected/count")), (4.0 * sent, 3.0 * sent));
     assert_eq!((phase("ack/corrected/count"), phase("read/corrected/count")), (sent, reads));

@@ -6,7 +6,8 @@ use std::process::Output;
 use crate::{code, key, loadgen, nobody};
 
 fn run(name: &str, options: &[&str]) -> Output {
-    let (key, target) = (key(name), nobody());
+    let key = key(name);
+    let target = nobody();
     let path = key.to_string_lossy();
     let output =
         loadgen(&[&["run", "messenger", "--quiet", "--target", &target, "--key", &path], options].concat());
@@ -55,7 +56,8 @@ fn an_unreachable_operations_port_fails_the_preflight() {
 
 #[test]
 fn a_closed_port_fails_before_the_connect_timeout_and_leaves_files_unchanged() {
-    let (old, new) = (temporary("old"), temporary("new"));
+    let old = temporary("old");
+    let new = temporary("new");
     fs::write(&old, "an earlier run").expect("written");
     let output = run("closed", &["--pairs", "1", "--hlog", &old, "--json", &new]);
     assert_sentence(&output, 2, "is not reachable (transport failed: Connection refused");

@@ -10,7 +10,8 @@ const CERTIFIED: &str = "127.0.0.1:0";
 #[test]
 fn one_command_compares_all_transports() {
     let node = Node::start_at("", CERTIFIED);
-    let (quic, pid) = (format!("quic://{}", node.server.quic()), node.server.process.id().to_string());
+    let quic = format!("quic://{}", node.server.quic());
+    let pid = node.server.process.id().to_string();
     let ca = node.server.keys().join("dev-cert.pem").display().to_string();
     let load =
         "run transports --sessions 6 --room 3 --rate 20 --duration 1s --poll-interval 200ms --interface lo";
@@ -38,7 +39,8 @@ fn one_command_compares_all_transports() {
 #[test]
 fn idle_sessions_hold_one_waiting_poll_each_also_with_tls() {
     let node = Node::start_at("", CERTIFIED);
-    let (target, key) = (format!("wss://{}", node.server.websocket()), node.key());
+    let target = format!("wss://{}", node.server.websocket());
+    let key = node.key();
     let ca = node.server.keys().join("dev-cert.pem").display().to_string();
     let load = "run idle --transport long-poll --sessions 50 --hold 100s --json report.json";
     let more = ["--target", &target, "--key", &key, "--ca", &ca];

@@ -76,8 +76,8 @@ impl Row {
     /// Returns `false` and writes nothing if another process has changed the row in the meantime.
     pub(crate) async fn replace(&mut self, record: &Record) -> Result<bool> {
         let nonce = generate::<[u8; 32]>(&SystemRandom::new()).ok().context("no random bytes")?.expose();
-        let (nonce, mut bytes) =
-            (*nonce.first_chunk::<NONCE_LEN>().expect("32 bytes"), serde_json::to_vec(record)?);
+        let nonce = *nonce.first_chunk::<NONCE_LEN>().expect("32 bytes");
+        let mut bytes = serde_json::to_vec(record)?;
         let encrypted =
             self.key.seal_in_place_append_tag(Nonce::assume_unique_for_key(nonce), Aad::empty(), &mut bytes);
         encrypted.ok().context("the record is too long")?;

@@ -94,7 +94,8 @@ impl Renewal {
         if now_s() < due_s || is_quiet || !record.allows_order(now_s(), self.node, has_just_started) {
             return Ok(());
         }
-        (record.holder, record.wait_until_s) = (Some(self.node), now_s() + LEASE_S);
+        record.holder = Some(self.node);
+        record.wait_until_s = now_s() + LEASE_S;
         if !self.row.replace(&record).await? {
             return Ok(());
         }
@@ -133,7 +134,8 @@ impl Renewal {
                 "using the certificate for {}",
                 self.domain.name()
             );
-            let (file, pem) = (self.file.clone(), pem.to_owned());
+            let file = self.file.clone();
+            let pem = pem.to_owned();
             if let Err(error) = tokio::task::spawn_blocking(move || store(&file, &pem)).await? {
                 tracing::warn!(%error, file = %self.file.display(), "cannot store a copy of the certificate");
             }
@@ -158,7 +160,9 @@ impl Renewal {
         }
         let reason: String = reason.chars().filter(|it| !it.is_control()).take(REASON_MAX).collect();
         let failures = record.failures.saturating_add(1);
-        let (name, directory, pause_s) = (self.domain.name(), &self.authority.directory, pause_s(failures));
+        let name = self.domain.name();
+        let directory = &self.authority.directory;
+        let pause_s = pause_s(failures);
         tracing::warn!(
             "no certificate for {name} from {directory}: {reason}; the next attempt is in {pause_s} s"
         );
@@ -230,7 +234,8 @@ impl Renewal {
 
 /// RFC 8737 §3.
 fn challenge_certificate(name: &str, digest: &[u8]) -> Result<String> {
-    let (key, mut params) = (KeyPair::generate()?, CertificateParams::new([name.to_owned()])?);
+    let key = KeyPair::generate()?;
+    let mut params = CertificateParams::new([name.to_owned()])?;
     params.custom_extensions.push(CustomExtension::new_acme_identifier(digest));
     Ok(key.serialize_pem() + &params.self_signed(&key)?.pem())
 }

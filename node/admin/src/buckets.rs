@@ -91,7 +91,8 @@ mod tests {
 
     #[test]
     fn quantiles_are_exact_to_a_bucket_and_need_enough_values() {
-        let (mut odd, mut all) = (Buckets::default(), Buckets::default());
+        let mut odd = Buckets::default();
+        let mut all = Buckets::default();
         for ms in 1..=200 {
             if ms % 2 == 1 { &mut odd } else { &mut all }.count(bucket_of(ms.into()), 1);
         }

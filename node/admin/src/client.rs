@@ -97,7 +97,8 @@ fn accept(
         ureq::Error::Io(error) if error.kind() == io::ErrorKind::UnexpectedEof => Error::NotHttp(ops),
         error => no_answer(ops, timeout, error),
     })?;
-    let (status, body) = (answer.status(), answer.into_body().into_reader());
+    let status = answer.status();
+    let body = answer.into_body().into_reader();
     match status {
         StatusCode::OK => Ok(body),
         StatusCode::UNAUTHORIZED => Err(Error::Unauthorized(ops)),

@@ -174,7 +174,8 @@ impl Sources {
     }
 
     pub(crate) fn closes(&self) -> BTreeMap<String, u64> {
-        let (mut closes, lost) = (self.by_code(|stats| &stats.closes), self.sum(|stats| &stats.lost));
+        let mut closes = self.by_code(|stats| &stats.closes);
+        let lost = self.sum(|stats| &stats.lost);
         closes.extend((lost > 0).then(|| (LOST.to_owned(), lost)));
         closes
     }

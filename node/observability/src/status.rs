@@ -120,7 +120,8 @@ impl Sources {
         let push = self.push.as_ref().filter(|_| router.is_some() == self.router.is_some());
         let push = push.map(|figures| push_view(figures, router.as_ref()));
         let block_cache = router.as_ref().and_then(|router| self.block_cache(router));
-        let (router, drain) = (router.map(router_view), self.program.drain());
+        let router = router.map(router_view);
+        let drain = self.program.drain();
         Status {
             ready: self.ready.clone(),
             cluster: self.cluster.clone(),
@@ -189,7 +190,8 @@ fn certificate_view((name, life): (String, Option<CertificateLife>)) -> Certific
 }
 
 fn router_view(status: RouterStatus) -> RouterView {
-    let (shards, metadata) = (|| status.shards.iter(), status.metadata.as_ref());
+    let shards = || status.shards.iter();
+    let metadata = status.metadata.as_ref();
     let here = || shards().filter(|shard| !shard.members.is_empty());
     let suspects = shards().chain(metadata).filter(|shard| shard.is_suspect);
     let number = |node: Option<NodeId>| node.map_or(0, |node| node.0);

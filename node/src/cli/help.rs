@@ -16,7 +16,8 @@ const GROUPS: [(&str, &[&str]); 6] = [
 /// Returns the command line with the groups in its help.
 pub(super) fn grouped() -> clap::Command {
     let cli = Cli::command();
-    let (header, literal) = (*cli.get_styles().get_header(), *cli.get_styles().get_literal());
+    let header = *cli.get_styles().get_header();
+    let literal = *cli.get_styles().get_literal();
     let width = cli.get_subcommands().map(|command| command.get_name().len()).max().unwrap_or(0);
     let mut template = String::from("{about-with-newline}\n{usage-heading} {usage}\n");
     for (heading, names) in GROUPS {
@@ -36,10 +37,12 @@ mod tests {
 
     #[test]
     fn every_command_is_in_one_group_with_its_description() {
-        let (cli, help) = (Cli::command(), grouped().render_help().to_string());
+        let cli = Cli::command();
+        let help = grouped().render_help().to_string();
         let shown = || cli.get_subcommands().filter(|command| !command.is_hide_set());
         for command in shown() {
-            let (name, about) = (command.get_name(), command.get_about().expect("a doc comment").to_string());
+            let name = command.get_name();
+            let about = command.get_about().expect("a doc comment").to_string();
             let lines =
                 help.lines().filter(|line| line.starts_with(&format!("  {name} ")) && line.ends_with(&about));
             assert_eq!(lines.count(), 1, "{name} in {help}");

@@ -72,7 +72,8 @@ pub(crate) async fn connect(args: &ConnectArgs, subject: &str, purpose: Use) -> 
     gateways::keep(&args.data_dir, stored, client.route());
     if let Some(device) = &mut device {
         // The keys are read again each time, because they may have been rotated.
-        let (subject, id) = (subject.to_owned(), device.id);
+        let subject = subject.to_owned();
+        let id = device.id;
         client.renew_tokens_with(move || {
             std::future::ready(token::mint(&keys, &subject, id, TOKEN_TTL_S).ok())
         });

@@ -17,8 +17,8 @@ use crate::error::Failure;
 /// # Errors
 /// [`Failure::Runtime`] if no node accepts it.
 pub(crate) fn hold(args: &HoldArgs) -> Result<(), Failure> {
-    let (channel, state) =
-        (connect::block_on(channel(args))?, if args.state == Switch::On { "on" } else { "off" });
+    let channel = connect::block_on(channel(args))?;
+    let state = if args.state == Switch::On { "on" } else { "off" };
     let (addresses, operator) = nodes(&args.nodes)?;
     let mut refusals = Vec::new();
     for ops in addresses {

@@ -284,9 +284,11 @@ pub(crate) fn balance(args: &ClusterBalanceArgs) -> Result<(), Failure> {
 /// # Errors
 /// [`Failure::Config`] if there are fewer shards; [`Failure::Runtime`] if the groups do not split in time.
 pub(crate) fn split(args: &ClusterSplitArgs) -> Result<(), Failure> {
-    let (ops, groups) = (args.ops.ops, args.groups);
+    let ops = args.ops.ops;
+    let groups = args.groups;
     let before = client::cluster(ops)?;
-    let (least, most) = (before.groups.len(), before.map.len());
+    let least = before.groups.len();
+    let most = before.map.len();
     if !(least..=most).contains(&(groups as usize)) {
         return Err(Failure::Config(format!(
             "choose {least} to {most} groups: they never merge, and each needs a shard"
@@ -322,7 +324,9 @@ fn say(operator: &Operator, ops: SocketAddr, change: &Change) -> Result<(), Fail
 
 /// Waits until the members of all groups match the map, and prints the progress.
 fn await_members(ops: SocketAddr, timeout_s: u64) -> Result<(), Failure> {
-    let (begun, mut said, mut is_obstacle_named) = (Instant::now(), None, false);
+    let begun = Instant::now();
+    let mut said = None;
+    let mut is_obstacle_named = false;
     loop {
         let view = client::cluster(ops)?;
         let seen = look(&view);

@@ -17,7 +17,8 @@ use crate::error::Failure;
 /// # Errors
 /// [`Failure`] if a node uses the file, or the other database is not empty or cannot be written.
 pub(crate) fn run(args: &MoveAccountsArgs) -> Result<(), Failure> {
-    let (file, target) = (&args.file, postgres(&args.to)?);
+    let file = &args.file;
+    let target = postgres(&args.to)?;
     check_unused(file)?;
     let failed = |error| Failure::runtime("no accounts were moved", error);
     let count = block_on(async { copy(&Database::File(file.clone()), &target).await.map_err(failed) })?;
@@ -51,7 +52,9 @@ fn check_unused(path: &Path) -> Result<(), Failure> {
 }
 
 async fn copy(source: &Database, target: &Database) -> io::Result<u64> {
-    let (mut export, mut import, mut count) = (Export::begin(source).await?, Import::begin(target).await?, 0);
+    let mut export = Export::begin(source).await?;
+    let mut import = Import::begin(target).await?;
+    let mut count = 0;
     while let Some(page) = export.next_page().await? {
         count += page.accounts();
         import.add(page).await?;

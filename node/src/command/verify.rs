@@ -57,7 +57,8 @@ enum Compared {
 /// node refuses the operator token.
 pub(crate) fn run(args: &VerifyArgs) -> Result<(), Failure> {
     let (addresses, operator) = nodes(&args.nodes)?;
-    let (nodes, operator) = (ask_all(&addresses)?, &operator);
+    let nodes = ask_all(&addresses)?;
+    let operator = &operator;
     let shards =
         nodes.iter().filter_map(|node| node.status.router.as_ref()).map(|router| router.shards).max();
     let shards = shards.ok_or_else(|| Failure::Runtime("none of these nodes has the storage role".into()))?;
@@ -142,7 +143,8 @@ impl Aim {
             self.index = highest + self.lead;
             self.lead = (self.lead * 2).clamp(1, LEAD_MAX);
         } else {
-            (self.index, self.lead) = (highest, 0);
+            self.index = highest;
+            self.lead = 0;
         }
     }
 }
@@ -169,7 +171,8 @@ fn compare(
 ) -> Result<Compared, Failure> {
     let seen = |node: &Asked| node.status.router.as_ref().and_then(&applied);
     let mut aim = Aim { index: nodes.iter().filter_map(seen).max().unwrap_or(0), lead: 0 };
-    let (begin, mut last) = (Instant::now(), BTreeMap::new());
+    let begin = Instant::now();
+    let mut last = BTreeMap::new();
     while begin.elapsed() < COMPARE_MAX {
         let views = match ask_replicas(operator, nodes, shard, aim.index) {
             Ok(views) => views,
@@ -243,7 +246,8 @@ fn show(shard: &str, compared: &Compared) -> bool {
     let is_split = groups.len() > 1;
     for ((applied, hash), members) in groups {
         let names: Vec<_> = members.iter().map(|(node, _)| node.to_string()).collect();
-        let (names, view) = (names.join(" "), members[0].1);
+        let names = names.join(" ");
+        let view = members[0].1;
         let word = if is_split || matches!(compared, Compared::Apart(_)) { word } else { "" };
         outln!(
             "{shard:>7} {applied:>12}  {hash:<32}  {names:<12} {:>9} {:>11}{word}",
@@ -264,7 +268,8 @@ fn show(shard: &str, compared: &Compared) -> bool {
 
 /// Scrubs all nodes in parallel. Returns the number of nodes with damage or without a result.
 fn scrub(operator: &Operator, nodes: &[Asked], args: &VerifyArgs) -> usize {
-    let (pace, most) = (args.scrub_rate.to_string(), Duration::from_secs(args.timeout));
+    let pace = args.scrub_rate.to_string();
+    let most = Duration::from_secs(args.timeout);
     let ask = |node: &Asked| -> anyhow::Result<ScrubReport> {
         Ok(serde_json::from_str(&operator.post(node.ops, "/scrub", &pace, most)?)?)
     };
@@ -307,7 +312,8 @@ mod tests {
     /// Simulates a comparison while `entries` are applied between two rounds. Returns the number of rounds until the
     /// replicas meet at one entry, and how many rounds waited in vain.
     fn rounds(entries: u64) -> (u32, u32) {
-        let (mut newest, mut waits) = (1_000, 0);
+        let mut newest = 1_000;
+        let mut waits = 0;
         let mut aim = Aim { index: 10, lead: 0 }; // from a status that was fetched some time ago
         for round in 1..100 {
             if aim.index == newest || (aim.index > newest && entries > 0) {

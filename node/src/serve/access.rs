@@ -137,7 +137,8 @@ impl Access {
         if logged.is_none_or(|at| at.elapsed() >= LOG_EVERY) {
             *logged = Some(Instant::now());
             let from = request.extensions().get::<ConnectInfo<SocketAddr>>().map(|info| info.0);
-            let (method, path) = (request.method(), request.uri().path());
+            let method = request.method();
+            let path = request.uri().path();
             tracing::warn!(why = why.name(), ?from, %method, path, "operations port: request refused");
         }
         why.answer().into_response()
@@ -202,7 +203,8 @@ mod tests {
 
     #[test]
     fn foreign_web_pages_neither_read_nor_change() {
-        let (host, token) = ((header::HOST, "127.0.0.1:4402"), format!("Bearer {TOKEN}"));
+        let host = (header::HOST, "127.0.0.1:4402");
+        let token = format!("Bearer {TOKEN}");
         for method in [Method::GET, Method::POST] {
             for origin in ["https://evil.example", "http://127.0.0.1:4400", "null"] {
                 let headers = [host.clone(), (header::ORIGIN, origin), (header::AUTHORIZATION, &*token)];

@@ -85,12 +85,15 @@ pub(super) async fn answer(State(admin): State<Arc<Admin>>, body: String) -> Res
     let order = serde_json::from_str(&body).map_err(|e| conflict(format!("invalid backup request: {e}")))?;
     let no_storage =
         || conflict("this node does not have the storage role; send the request to one that does");
-    let (source, storage) = (&admin.backup, admin.maintenance.clone().ok_or_else(no_storage)?);
+    let source = &admin.backup;
+    let storage = admin.maintenance.clone().ok_or_else(no_storage)?;
     let body = match order {
         Order::Summary => {
             admin.events.note("backup started".to_owned());
-            let (epoch, has_accounts) = (source.epoch.0, source.has_accounts(&admin.claim));
-            let (shards, has_store) = (storage.shards, source.store.is_some());
+            let epoch = source.epoch.0;
+            let has_accounts = source.has_accounts(&admin.claim);
+            let shards = storage.shards;
+            let has_store = source.store.is_some();
             let summary = Summary { format: FORMAT_VERSION, shards, epoch, has_accounts, has_store };
             return Ok(serde_json::to_string(&summary)
                 .expect("plain fields always serialize")
@@ -167,12 +170,15 @@ struct Chunks {
 
 impl Chunks {
     fn next(&mut self, view: &View<'_>) -> Option<Bytes> {
-        let (shard, number) = (self.shard, self.number);
+        let shard = self.shard;
+        let number = self.number;
         let chunk = next_chunk(view, shard, self.replica, &self.cursor.take()?, SNAPSHOT_CHUNK_BYTES);
         let chunk =
             chunk.inspect_err(|error| tracing::warn!(%shard, %error, "backup: cannot read a shard")).ok()?;
-        (self.cursor, self.number) = (chunk.next, number + 1);
-        let (stream, mut frame) = (u64::from(shard.0), BytesMut::new());
+        self.cursor = chunk.next;
+        self.number = number + 1;
+        let stream = u64::from(shard.0);
+        let mut frame = BytesMut::new();
         let message = SnapshotMessage::Chunk { stream, number, rows: chunk.rows, digest: chunk.digest };
         PeerFrame::Snapshot(message).encode(&mut frame);
         Some(frame.freeze())

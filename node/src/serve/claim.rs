@@ -18,7 +18,8 @@ const CHECK_TIME_MAX: Duration = Duration::from_secs(4);
 /// # Errors
 /// [`Failure::Config`] if it is the wrong one, [`Failure::Runtime`] if the data directory cannot be read.
 pub(super) async fn settle(config: &Config, cluster: ClusterId) -> Result<Arc<Claim>, Failure> {
-    let (accounts, file) = (&config.accounts, config.data_dir.join(Claim::FILE));
+    let accounts = &config.accounts;
+    let file = config.data_dir.join(Claim::FILE);
     let has_joined = !config.join.is_empty() || config.data_dir.join(JOIN_FILE).exists();
     // If every process could take an empty database, a mistyped URL would give the cluster a second one.
     let is_first = !has_joined && config.peers.keys().all(|node| *node >= config.node);

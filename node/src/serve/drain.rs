@@ -64,7 +64,8 @@ impl Drainer {
     pub(crate) fn new(loops: Vec<GatewayHandle>, settings: DrainSettings, data_dir: &Path) -> Self {
         let [is_draining, is_stopping, is_cut_off] = [false; 3].map(AtomicBool::new);
         let sending = tokio::sync::Mutex::new(());
-        let (missed_leader, ends) = (AtomicU64::new(0), Mutex::new(None));
+        let missed_leader = AtomicU64::new(0);
+        let ends = Mutex::new(None);
         let drained_file = data_dir.join(DRAINED_FILE);
         Self {
             loops,
@@ -97,7 +98,8 @@ impl Drainer {
     /// The polls of `http` end sooner than sessions, as a proxy can simply repeat them elsewhere.
     pub(crate) async fn follow_links(self: Arc<Self>, http: Option<throng_api::Operator>) {
         let is_alone = |handle: &GatewayHandle| handle.stats().is_cut_off.load(Ordering::Relaxed) == 1;
-        let (mut linked, mut complete) = (Instant::now(), Instant::now());
+        let mut linked = Instant::now();
+        let mut complete = Instant::now();
         loop {
             tokio::time::sleep(CUT_OFF_EVERY).await;
             let is_alone = self.loops.iter().all(is_alone);

@@ -116,7 +116,8 @@ impl GatewayRole {
         let files = format!("certificate {} with key {}", chain.display(), key.display());
         let bad = |e| Failure::runtime(&files, e);
         let secret = throng_tokens::shared_secret(&config.keys)?;
-        let (tickets, domains) = (TicketSecret::shared(&secret), domains(config));
+        let tickets = TicketSecret::shared(&secret);
+        let domains = domains(config);
         let certificate = ServedCertificate::load(chain, key, domains, tickets).map_err(bad)?;
         let for_browsers = BrowserCertificates::start(config, &certificate)?;
         let Ports { listeners, sockets, address } = ports;
@@ -145,13 +146,15 @@ impl GatewayRole {
             let name = format!("gateway-{index}");
             threads.push(plan.spawn((name, id(threads.len())), |config| spawn_tcp(config, options))?);
         }
-        let (name, quic_loops) = (format!("{} {address}", config.node), sockets.len());
+        let name = format!("{} {address}", config.node);
+        let quic_loops = sockets.len();
         let server = certificate.quic_config().map_err(bad)?.with_reset_key(&secret, &name);
         let connects = config.clients.of_loop(config.sessions_max, quic_loops.max(1) as u32).connects;
         for (index, socket) in sockets.into_iter().enumerate() {
             let options = QuicOptions { socket, server: server.clone() };
             threads.push(plan.spawn((format!("quic-{index}"), id(threads.len())), |mut config| {
-                (config.machine.connects, config.machine.has_http) = (connects, http.is_some());
+                config.machine.connects = connects;
+                config.machine.has_http = http.is_some();
                 spawn_quic(config, options)
             })?);
         }

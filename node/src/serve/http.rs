@@ -149,8 +149,10 @@ fn connections_max(config: &Config) -> usize {
 /// key of its cluster.
 fn push(config: &Config) -> Result<Option<Push>, Failure> {
     let key = if config.push.enabled { read_key(&config.keys)? } else { None };
-    let (allow_private, has_webhook) = (config.push.allow_private, config.push.webhook.is_some());
-    let (services, apps) = (config.push.services.clone(), config.push.apps.clone());
+    let allow_private = config.push.allow_private;
+    let has_webhook = config.push.webhook.is_some();
+    let services = config.push.services.clone();
+    let apps = config.push.apps.clone();
     Ok(key.map(|key| Push { public_key: key.public(), allow_private, has_webhook, services, apps }))
 }
 

@@ -19,10 +19,12 @@ const REQUEST_TIME_MAX: Duration = Duration::from_secs(10);
 /// Starts a task for each issuer with a URL.
 pub(super) fn follow(issuers: &[IssuerSettings], tokens: &Arc<Tokens>, refusals: &Arc<Refusals>) {
     for (url, issuer) in issuers.iter().filter_map(|it| Some((it.url.clone()?, it.clone()))) {
-        let (tokens, refusals) = (Arc::clone(tokens), Arc::clone(refusals));
+        let tokens = Arc::clone(tokens);
+        let refusals = Arc::clone(refusals);
         tokio::spawn(async move {
             loop {
-                let (unknown, began) = (tokens.unknown_keys(), Instant::now());
+                let unknown = tokens.unknown_keys();
+                let began = Instant::now();
                 let result = download(&url, &issuer).await;
                 if let Err(error) = &result {
                     refusals.note_failed_download();

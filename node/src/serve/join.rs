@@ -68,7 +68,8 @@ pub(crate) async fn discover(config: &Config, tls: Option<&PeerTls>) -> Result<D
     let mut reported: Option<Instant> = None;
     loop {
         // The resolver and the links block, and this thread also answers health checks.
-        let (addresses, tls) = (config.join.clone(), tls.cloned());
+        let addresses = config.join.clone();
+        let tls = tls.cloned();
         let asked = tokio::task::spawn_blocking(move || ask_all(&addresses, tls.as_ref()));
         match asked.await.expect("asking does not panic")? {
             Ok((_, nodes)) if config.is_numbered && nodes.iter().any(|(node, _)| *node == config.node) => {
@@ -101,7 +102,8 @@ fn ask_all(addresses: &[PeerAddress], tls: Option<&PeerTls>) -> Result<Result<Di
         let asked: Vec<_> = addresses.iter().map(|address| scope.spawn(move || ask(address))).collect();
         asked.into_iter().map(|thread| thread.join().expect("asking does not panic")).collect()
     });
-    let (mut nodes, mut failures) = (Vec::<(NodeId, PeerAddress)>::new(), Vec::new());
+    let mut nodes = Vec::<(NodeId, PeerAddress)>::new();
+    let mut failures = Vec::new();
     let mut facts: Option<ClusterFacts> = None;
     for (address, answer) in addresses.iter().zip(answers) {
         match answer {
@@ -280,7 +282,8 @@ impl Contact {
             first_shard: throng_wire::ShardId(0),
         };
         let config = DialConfig { hello, tls: tls.cloned(), limits: LIMITS, seed: 0 };
-        let (clock, route) = (Clock::new(), Route::new(vec![address.into()]));
+        let clock = Clock::new();
+        let route = Route::new(vec![address.into()]);
         let link = DialledLink::new(config, Expected::FirstContact, route, 0, clock.now());
         let poller = Poller::new().map_err(|e| failure(address, DialError::Start(e)))?;
         Ok(Self { address, link, poller, clock, deadline: clock.now() + TIMEOUT })

@@ -134,7 +134,8 @@ async fn serve(args: &ServeArgs, given: Given, config: &mut Config) -> Result<()
     let ops = tokio::net::TcpListener::from_std(ops).map_err(failed)?;
     let ops_address = ops.local_addr().map_err(failed)?;
     // A gateway may wait for a router indefinitely, and has nothing to shut down until then.
-    let (is_gateway_only, [interrupt, terminate, _]) = (!config.router, &mut signals);
+    let is_gateway_only = !config.router;
+    let [interrupt, terminate, _] = &mut signals;
     let starting = axum::serve(early, ops::while_starting()).into_future();
     let mut node = tokio::select! {
         node = Node::start(config, certificates.tls(), ops_address) => node?,
@@ -241,7 +242,8 @@ impl Node {
         let audit = Audit::start(config.data_dir.clone(), config.node.0).map(Arc::new);
         let audit = audit.map_err(|e| Failure::runtime("cannot start the thread of the audit log", e))?;
         let http = HttpRole::start(config, &claim, &tokens, (&refusals, &audit), &cluster)?;
-        let (remote, port) = (Remote { nodes: remote, tls: tls.clone() }, http.as_ref().map(HttpRole::port));
+        let remote = Remote { nodes: remote, tls: tls.clone() };
+        let port = http.as_ref().map(HttpRole::port);
         let orders = acme::start(config, http.as_ref())?;
         let push = PushRelay::start(config, &cluster, &remote)?;
         let start =
@@ -305,8 +307,10 @@ impl Node {
     fn sources(&self, config: &Config, admin: &Arc<Admin>) -> Result<Sources, Failure> {
         let loops: Vec<_> = self.gateways.iter().flat_map(GatewayRole::handles).collect();
         let storage = admin.maintenance.as_ref().map(|it| (config.data_dir.clone(), it.state.clone()));
-        let (notes, cluster) = (notes::collect(loops.clone()), throng_wire::ClusterId(self.cluster.id));
-        let (origin, seed) = (traces::Origin::new(cluster.to_string(), &self.ready), random_u64()?);
+        let notes = notes::collect(loops.clone());
+        let cluster = throng_wire::ClusterId(self.cluster.id);
+        let origin = traces::Origin::new(cluster.to_string(), &self.ready);
+        let seed = random_u64()?;
         let traces =
             config.traces.as_ref().map(|settings| traces::start(settings, origin, seed, notes.subscribe()));
         Ok(Sources {

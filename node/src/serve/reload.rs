@@ -110,10 +110,12 @@ impl Reloader {
     }
 
     fn apply(&self, config: &Config) -> Result<(), Failure> {
-        let (deadline, loops) = (Instant::now() + QUEUE_TIME_MAX, &self.sources.loops);
+        let deadline = Instant::now() + QUEUE_TIME_MAX;
+        let loops = &self.sources.loops;
         for handle in loops {
             let sharing = loops.iter().filter(|other| other.thread_kind() == handle.thread_kind()).count();
-            let (limits, seed) = (config.clients.of_loop(config.sessions_max, sharing as u32), random_u64()?);
+            let limits = config.clients.of_loop(config.sessions_max, sharing as u32);
+            let seed = random_u64()?;
             repeat(deadline, || handle.send(LoopInput::Limits(Box::new(limits.clone()), seed)).is_ok())?;
         }
         for handle in self.sources.router.iter().flat_map(|router| router.all()) {

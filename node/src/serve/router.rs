@@ -88,7 +88,8 @@ impl RouterRole {
             epoch: opened.format.epoch,
         };
         let me = introduce(config, drawn.unwrap_or_else(|| founder_id(&opened.format, config.node)));
-        let (log, found) = (opened.log.reader(), read_groups(&opened)?);
+        let log = opened.log.reader();
+        let found = read_groups(&opened)?;
         let (handle, inputs) = RouterHandle::new(Loops::new(config.router_loops, found.layout))
             .map_err(|e| Failure::runtime("cannot create the queue of the router", e))?;
         if !config.latency.is_recorded {
@@ -109,7 +110,8 @@ impl RouterRole {
         let peers =
             enrolled.map(|enrolled| enrolled.peers).unwrap_or_else(|| super::links::other_nodes(config));
         let peers = peers.into_iter().collect();
-        let (own, known) = (config.clone(), facts.clone());
+        let own = config.clone();
+        let known = facts.clone();
         let push = PushRole::start(config, handle.clone())?;
         let port = push.as_ref().map(PushRole::port);
         let plan =
@@ -347,7 +349,8 @@ fn open_options(
 }
 
 fn read_groups(Opened { format, state, log, .. }: &Opened) -> Result<Recovered, Failure> {
-    let (reader, is_founder) = (log.reader(), format.founders.contains(&format.node));
+    let reader = log.reader();
+    let is_founder = format.founders.contains(&format.node);
     let log = |shard, at: Applied| reader.recovered_group(shard, at.index, at.term);
     recover(state, format.shards, is_founder, |shard| reader.mark(shard), log)
         .map_err(|e| Failure::runtime("cannot recover the state", e))
@@ -377,13 +380,15 @@ impl Plan {
         found: &Recovered,
         inputs: Vec<LoopInputs>,
     ) -> Result<(Vec<LoopThread>, SocketAddr), Failure> {
-        let (listen, clock) = (self.config.peer_listen, Clock::aligned()); // for the rounds of decision 0104
+        let listen = self.config.peer_listen;
+        let clock = Clock::aligned(); // for the rounds of decision 0104
         let listener = bind(listen)?;
         let address = listener.local_addr().map_err(|e| not_listening(listen, e))?;
         let routers = self.recover(&opened, found, clock)?;
         let suspicions = routers.iter().flat_map(|router| router.groups().suspicions()).cloned().collect();
         let workers = Workers::start(opened, &self.handle, suspicions)?;
-        let (mut listener, mut threads) = (Some(listener), Vec::new());
+        let mut listener = Some(listener);
+        let mut threads = Vec::new();
         for (id, (router, inputs)) in self.handle.loops().ids().zip(routers.into_iter().zip(inputs)) {
             let config = DriverConfig {
                 node: self.config.node,
@@ -398,8 +403,8 @@ impl Plan {
                 tls: self.tls.clone(),
                 seed: random_u64()?,
             };
-            let (drivers, handle) =
-                (workers.drivers(id, self.push.clone(), self.search.clone()), self.handle.clone());
+            let drivers = workers.drivers(id, self.push.clone(), self.search.clone());
+            let handle = self.handle.clone();
             let run = move || {
                 Driver::new(config, router, drivers, clock, inputs, &handle)
                     .map_err(RouterError::Poller)?
@@ -420,12 +425,15 @@ impl Plan {
         clock: Clock,
     ) -> Result<Vec<Router<RocksState>>, Failure> {
         let founders = &opened.format.founders;
-        let (state, reader) = (&opened.state, opened.log.reader());
+        let state = &opened.state;
+        let reader = opened.log.reader();
         let loops = self.handle.loops();
         let mut store_config = GroupsConfig::new(self.config.node, founders.clone(), opened.format.groups());
         store_config.tail_bytes_max /= loops.count();
         let recover = |id| {
-            let (seed, own, log) = (random_u64()?, loops.share(id, &found.groups), Box::new(reader.clone()));
+            let seed = random_u64()?;
+            let own = loops.share(id, &found.groups);
+            let log = Box::new(reader.clone());
             let store = RaftGroups::new(store_config.clone(), seed, clock.now(), own, log)
                 .map_err(|e| Failure::runtime("cannot recover the state", e))?;
             let config = RouterConfig { layout: found.layout, ..self.router_config(&opened.format, id)? };
@@ -467,9 +475,12 @@ impl Plan {
             }),
         };
         let founder = |node: &NodeId| {
-            let (client, ops) = (None, None);
-            let (zone, certificate) = (String::new(), String::new());
-            let (join, peer) = (founder_id(format, *node), address(*node)?);
+            let client = None;
+            let ops = None;
+            let zone = String::new();
+            let certificate = String::new();
+            let join = founder_id(format, *node);
+            let peer = address(*node)?;
             let speaks = Versions { oldest: FIRST_VERSION, newest: FIRST_VERSION };
             Some((*node, Registration { join, peer, client, ops, zone, certificate, speaks }))
         };

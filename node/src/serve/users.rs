@@ -57,7 +57,8 @@ async fn carry_out(admin: &Admin, order: UserOrder) -> anyhow::Result<String> {
         UserOrder::Logout { user, device } => {
             let device = device.map(|id| id.parse().context("a device id has 16 hexadecimal digits"));
             let has_account = matches!(user, Who::Account(_));
-            let (device, (tenant, user)) = (device.transpose()?, resolve(admin, accounts, user).await?);
+            let device = device.transpose()?;
+            let (tenant, user) = resolve(admin, accounts, user).await?;
             match device {
                 Some(device) if has_account => accounts.end_login(user, device).await?,
                 // Only the issuer of its tokens knows the devices of a user without an account.

@@ -35,7 +35,8 @@ impl Views for StateViews {
     fn open(&mut self, view: ViewId, shard: ShardId, replica: u32) {
         let (ask, asked) = bounded(1);
         let copy = Copy { view, shard, replica };
-        let (state, handle) = (self.state.clone(), self.handle.clone());
+        let state = self.state.clone();
+        let handle = self.handle.clone();
         let thread = std::thread::Builder::new().name("throng-view".to_owned()).spawn(move || {
             let served = state.with_view(|rows| copy.serve(rows, &asked, &handle));
             if !matches!(served, Ok(Ok(()))) {

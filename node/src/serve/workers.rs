@@ -35,8 +35,11 @@ impl Workers {
         router: &RouterHandle,
         suspicions: Vec<Record>,
     ) -> Result<Arc<Self>, Failure> {
-        let (commits, flushes, state) = (Arc::<Tokens>::default(), Arc::<Tokens>::default(), opened.state);
-        let (to, tokens) = (router.clone(), Arc::clone(&commits));
+        let commits = Arc::<Tokens>::default();
+        let flushes = Arc::<Tokens>::default();
+        let state = opened.state;
+        let to = router.clone();
+        let tokens = Arc::clone(&commits);
         let persisted = |token| RouterInput::Persisted(PersistToken(token));
         let log = (opened.log.measured(router.latencies().clone()))
             .start(move |said| heed(&to, said, |token| tokens.report(&to, token.0, persisted)))
@@ -46,7 +49,9 @@ impl Workers {
             (commits.submit(LoopId::FIRST, 0, |token| log.submit(PersistToken(token), suspicions)))
                 .map_err(|e| Failure::runtime("cannot start the log", e))?;
         }
-        let (to, tokens, pressed) = (router.clone(), Arc::clone(&flushes), router.clone());
+        let to = router.clone();
+        let tokens = Arc::clone(&flushes);
+        let pressed = router.clone();
         let flushed = |token| RouterInput::Flushed(FlushToken(token));
         let flusher = Flusher::start_watched(
             state.clone(),
@@ -82,7 +87,8 @@ impl Workers {
         StorageDrivers {
             push: Box::new(move |notice| push.as_ref().is_some_and(|push| push.give(notice))),
             search: Box::new(move |token, request| {
-                let (search, to) = (search.as_ref().ok_or(Code::UNSUPPORTED)?, own.clone());
+                let search = search.as_ref().ok_or(Code::UNSUPPORTED)?;
+                let to = own.clone();
                 let reply = Box::new(move |result| to.send(RouterInput::Searched(token, result)));
                 search.submit(throng_search::Job { request, reply }).then_some(()).ok_or(Code::BUSY)
             }),

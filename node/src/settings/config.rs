@@ -302,9 +302,11 @@ impl Config {
         let number = args.node_id.or(file.cluster.node_id);
         let loops = args.loops.or(file.loops).unwrap_or_else(cores);
         let acme = file.acme.resolve(args.domain.as_deref(), file.domain.as_ref())?;
-        let (proxies, latency) = (file.proxies.resolve()?, file.latency.resolve(args.probes)?);
+        let proxies = file.proxies.resolve()?;
+        let latency = file.latency.resolve(args.probes)?;
         let (listen, peer_listen, profile) = file.exposure(args, roles, acme.is_some(), &proxies)?;
-        let (is_public, url) = (profile == Profile::Strict, acme.as_ref().map(AcmeSettings::url));
+        let is_public = profile == Profile::Strict;
+        let url = acme.as_ref().map(AcmeSettings::url);
         let accounts = file.accounts.resolve(is_public, args.accounts_file.as_deref(), url)?;
         let (memory, caches) = file.limits.memory(args, roles)?;
         Self::checked(Self {

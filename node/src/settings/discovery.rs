@@ -100,7 +100,8 @@ fn time(setting: &str, text: &str) -> Result<Duration, Failure> {
 
 /// Returns the URL for TCP and the one for UDP.
 fn urls(texts: &[String]) -> Result<(String, String), Failure> {
-    let (mut url, mut quic_url) = (String::new(), String::new());
+    let mut url = String::new();
+    let mut quic_url = String::new();
     for text in texts {
         let parsed = PublicUrl::parse(text).ok_or_else(|| {
             refuse(format!("public_urls: {text:?} is not a lower-case https, http or quic URL of a host"))

@@ -83,7 +83,8 @@ impl ScrubSection {
     /// # Errors
     /// [`Failure::Config`] with the setting that is out of range.
     pub(crate) fn resolve(&self) -> Result<ScrubPlan, Failure> {
-        let (hours, megabytes) = (self.every_hours.unwrap_or(168), self.mb_per_second.unwrap_or(20));
+        let hours = self.every_hours.unwrap_or(168);
+        let megabytes = self.mb_per_second.unwrap_or(20);
         if hours > 24 * 366 {
             return Err(Failure::Config("scrub.every_hours must be between 0 (never) and 8784".into()));
         }

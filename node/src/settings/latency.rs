@@ -32,7 +32,8 @@ impl LatencySection {
     /// # Errors
     /// [`Failure::Config`] for a number out of its range.
     pub(crate) fn resolve(&self, probes: Option<bool>) -> Result<LatencySettings, Failure> {
-        let (ms, percent) = (self.objective_ms.unwrap_or(50), self.objective_percent.unwrap_or(99.9));
+        let ms = self.objective_ms.unwrap_or(50);
+        let percent = self.objective_percent.unwrap_or(99.9);
         if !(1..=10_000).contains(&ms) {
             return Err(Failure::Config(format!("latency.objective_ms is {ms}; it must be from 1 to 10000")));
         }
@@ -55,8 +56,8 @@ impl LatencySection {
 
     /// Returns `None` without a directory.
     fn interval_log(&self) -> Result<Option<IntervalLogSettings>, Failure> {
-        let (interval, keep) =
-            (self.log_interval.as_deref().unwrap_or("10s"), self.log_keep.as_deref().unwrap_or("7d"));
+        let interval = self.log_interval.as_deref().unwrap_or("10s");
+        let keep = self.log_keep.as_deref().unwrap_or("7d");
         let time = |text| milliseconds(text).map(Duration::from_millis);
         let refuse = |name, text: &str, rule| Failure::Config(format!("latency.{name} is {text:?}; {rule}"));
         let interval = time(interval)

@@ -80,7 +80,9 @@ impl Cgroup {
     fn find(groups: &str, root: &Path) -> Option<Self> {
         let of_line = |line: &str| {
             let mut fields = line.splitn(3, ':');
-            let (number, controllers, path) = (fields.next()?, fields.next()?, fields.next()?);
+            let number = fields.next()?;
+            let controllers = fields.next()?;
+            let path = fields.next()?;
             let is_v2 = number == "0" && controllers.is_empty();
             (is_v2 || controllers.split(',').any(|name| name == "memory")).then(|| (is_v2, path.to_owned()))
         };

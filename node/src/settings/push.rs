@@ -90,8 +90,9 @@ impl PushSection {
             }
             _ => return refuse("push.webhook and push.webhook_secret (at least 24 bytes) go together"),
         };
-        let (enabled, contact, allow_private) =
-            (self.enabled.unwrap_or(true), self.contact, self.allow_private);
+        let enabled = self.enabled.unwrap_or(true);
+        let contact = self.contact;
+        let allow_private = self.allow_private;
         let known = if allow_private { &["*"][..] } else { &SERVICES };
         let services = self.services.unwrap_or_else(|| known.iter().map(|&host| host.into()).collect());
         let is_host = |name: &str| {
@@ -134,7 +135,8 @@ fn apps(
     }
     let apns = apns.into_iter().map(|(name, app)| {
         let ApnsSection { key, key_id, team_id, bundle_id, sandbox, text } = app;
-        let (is_sandbox, text) = (sandbox == Some(true), text.unwrap_or_else(|| "New message".into()));
+        let is_sandbox = sandbox == Some(true);
+        let text = text.unwrap_or_else(|| "New message".into());
         if !(1..=APP_TEXT_MAX).contains(&text.len()) {
             return Err(Failure::Config(format!(
                 "push.apns.{name}.text must have 1 to {APP_TEXT_MAX} bytes"

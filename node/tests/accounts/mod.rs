@@ -59,7 +59,8 @@ fn open_session(node: &Node, token: &str) -> Probe {
 
 /// Starts a node with these lines in `[accounts]`. Its log is `scratch/log`. Sessions may be silent for minutes.
 fn start(dir: &Path, settings: &str) -> Node {
-    let (data, file) = (dir.join("data"), dir.join("throng.toml"));
+    let data = dir.join("data");
+    let file = dir.join("throng.toml");
     fs::write(&file, format!("[limits]\nheartbeat_ms = 60000\n[accounts]\n{settings}\n")).expect("written");
     let mut command = rig::serve(&data);
     command.args(["--shards", "4", "--config"]).arg(&file);
@@ -155,7 +156,8 @@ fn a_database_that_fails_shows_in_the_metrics_the_status_and_the_headline() {
 #[test]
 fn sessions_of_accounts_outlast_their_tokens_while_the_database_is_down_and_logouts_hold() {
     let dir = tempfile::tempdir().expect("a directory");
-    let (node, data) = (start(dir.path(), ""), dir.path().join("data"));
+    let node = start(dir.path(), "");
+    let data = dir.path().join("data");
     let server = node.websocket();
     let gone = sign_up(&server, "bob");
     assert_eq!(ask(&server, "POST /v1/logout", token(&gone), &Value::Null).0, 204);
@@ -198,7 +200,8 @@ fn no_one_signs_up_with_a_name_that_looks_official() {
 #[test]
 fn a_gateway_without_a_database_names_the_missing_setting_in_its_answers_and_once_in_its_log() {
     let dir = tempfile::tempdir().expect("a directory");
-    let (node, scratch) = (start(dir.path(), ""), dir.path().join("gateway-scratch"));
+    let node = start(dir.path(), "");
+    let scratch = dir.path().join("gateway-scratch");
     let gateway = Node::spawn(gateway_of(&node, dir.path()), dir.path(), &scratch);
     for _ in 0..5 {
         let (status, problem) = enter(&gateway.websocket(), "/v1/login", "alice", PASSWORD);

@@ -84,7 +84,8 @@ fn founding_nodes_wait_for_the_first_and_a_backup_needs_one_with_the_database() 
     let _first = start(0);
     wait_for_database(&second, true);
     fs::write(dir.path().join("throng.toml"), "").expect("written");
-    let (third, backup) = (start(2), dir.path().join("backup"));
+    let third = start(2);
+    let backup = dir.path().join("backup");
     let ops = format!("{},{}", third.ops(), second.ops());
     let said = throng(&[
         "backup",
@@ -102,7 +103,9 @@ fn founding_nodes_wait_for_the_first_and_a_backup_needs_one_with_the_database() 
 fn a_restored_node_needs_the_database_with_its_accounts() {
     let dirs = [(); 3].map(|()| tempfile::tempdir().expect("a directory"));
     let [old, restored, kept] = dirs.each_ref().map(|dir| dir.path());
-    let (backup, survivor, filled) = (old.join("backup"), old.join("shared.sqlite"), restored.join("db"));
+    let backup = old.join("backup");
+    let survivor = old.join("shared.sqlite");
+    let filled = restored.join("db");
     assert_eq!(back_up(&with_account(old, "alice"), &backup).code, Some(0));
     for (dir, flags) in [(restored, &["--accounts-file", path(&filled)][..]), (kept, &["--without-accounts"])]
     {
@@ -123,7 +126,8 @@ fn a_restored_node_needs_the_database_with_its_accounts() {
 #[test]
 #[ignore = "needs PostgreSQL; `./x http` runs it"]
 fn a_wrong_database_that_is_down_at_the_start_is_refused_later_on_postgresql() {
-    let (dir, postgres) = (tempfile::tempdir().expect("a directory"), Postgres::create());
+    let dir = tempfile::tempdir().expect("a directory");
+    let postgres = Postgres::create();
     let start_on =
         |name| start(dir.path(), &format!("database = \"postgres://postgres@{}/{name}\"", postgres.host()));
     postgres.sql("CREATE DATABASE chat");

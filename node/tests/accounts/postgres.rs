@@ -15,7 +15,8 @@ fn database(hosts: &str) -> String {
 #[test]
 #[ignore = "needs PostgreSQL; `./x http` runs it"]
 fn logins_follow_the_primary_through_a_switchover_and_an_outage_on_postgresql() {
-    let (dir, old) = (tempfile::tempdir().expect("a directory"), Postgres::create());
+    let dir = tempfile::tempdir().expect("a directory");
+    let old = Postgres::create();
     let new = old.standby();
     let node = start(dir.path(), &database(&format!("{},{}", new.host(), old.host())));
     let server = node.websocket();
@@ -46,7 +47,8 @@ fn logins_follow_the_primary_through_a_switchover_and_an_outage_on_postgresql() 
 #[test]
 #[ignore = "needs PostgreSQL; `./x http` runs it"]
 fn commits_that_hang_count_as_an_outage_on_postgresql() {
-    let (dir, postgres) = (tempfile::tempdir().expect("a directory"), Postgres::create());
+    let dir = tempfile::tempdir().expect("a directory");
+    let postgres = Postgres::create();
     let node = start(dir.path(), &database(&postgres.host()));
     let server = node.websocket();
     sign_up(&server, "alice");
@@ -65,7 +67,8 @@ fn commits_that_hang_count_as_an_outage_on_postgresql() {
 #[test]
 #[ignore = "needs PostgreSQL and PgBouncer; `./x http` runs it"]
 fn everyone_gets_their_own_answers_through_pgbouncer_on_postgresql() {
-    let (dir, postgres) = (tempfile::tempdir().expect("a directory"), Postgres::create());
+    let dir = tempfile::tempdir().expect("a directory");
+    let postgres = Postgres::create();
     let bouncer = Bouncer::start(&postgres);
     let node = start(dir.path(), &database(&bouncer.host()));
     let server = &node.websocket();
@@ -90,7 +93,8 @@ fn everyone_gets_their_own_answers_through_pgbouncer_on_postgresql() {
 #[test]
 #[ignore = "needs PostgreSQL; `./x http` runs it"]
 fn a_node_starts_on_the_tables_of_a_newer_release_on_postgresql() {
-    let (dir, postgres) = (tempfile::tempdir().expect("a directory"), Postgres::create());
+    let dir = tempfile::tempdir().expect("a directory");
+    let postgres = Postgres::create();
     let node = start(dir.path(), &database(&postgres.host()));
     sign_up(&node.websocket(), "alice");
     postgres.sql("ALTER TABLE accounts ADD COLUMN mood TEXT NOT NULL DEFAULT ''");
@@ -105,7 +109,8 @@ fn a_node_starts_on_the_tables_of_a_newer_release_on_postgresql() {
 #[test]
 #[ignore = "needs PostgreSQL; `./x http` runs it"]
 fn a_node_keeps_to_its_connections_and_reads_a_new_password_from_its_file_on_postgresql() {
-    let (dir, postgres) = (tempfile::tempdir().expect("a directory"), Postgres::create());
+    let dir = tempfile::tempdir().expect("a directory");
+    let postgres = Postgres::create();
     postgres.sql("CREATE ROLE chat LOGIN PASSWORD 'p@ss/1' CONNECTION LIMIT 2");
     postgres.sql("CREATE DATABASE chat OWNER chat");
     let file = dir.path().join("password");
@@ -132,6 +137,7 @@ fn a_node_keeps_to_its_connections_and_reads_a_new_password_from_its_file_on_pos
 #[test]
 #[ignore = "needs PostgreSQL; `./x http` runs it"]
 fn operators_manage_accounts_on_postgresql() {
-    let (dir, postgres) = (tempfile::tempdir().expect("a directory"), Postgres::create());
+    let dir = tempfile::tempdir().expect("a directory");
+    let postgres = Postgres::create();
     super::commands::manage(&start(dir.path(), &database(&postgres.host())));
 }

@@ -20,7 +20,8 @@ use crate::rig::{self, Node, wait};
 const NAME: &str = "localhost";
 
 fn start(dir: &Path, name: &str, settings: &str, flags: &[&str]) -> Node {
-    let (data, file) = (dir.join(name).join("data"), dir.join(format!("{name}.toml")));
+    let data = dir.join(name).join("data");
+    let file = dir.join(format!("{name}.toml"));
     fs::write(&file, settings).expect("written");
     let mut command = rig::serve(&data);
     command.env("NO_PROXY", "127.0.0.0/8").args(flags).arg("--config").arg(file);
@@ -91,7 +92,8 @@ async fn chat_until(gateways: &[Node], minter: &Minter, root: &Path, is_done: im
         client.create(channel, ChannelClass::Group, Vec::new()).await.expect("created");
         sessions.push((client, notices, channel));
     }
-    let (mut messages, mut was_done) = (0, false);
+    let mut messages = 0;
+    let mut was_done = false;
     while !was_done {
         was_done = is_done();
         for (client, notices, channel) in &mut sessions {
@@ -116,8 +118,10 @@ async fn chat_until(gateways: &[Node], minter: &Minter, root: &Path, is_done: im
 #[ignore = "needs Pebble and PostgreSQL; `./x http` runs it"]
 fn three_gateways_get_and_renew_a_certificate_and_close_no_session_on_postgresql() {
     let folder = tempfile::tempdir().expect("a directory");
-    let (dir, database) = (folder.path(), std::env::var("THRONG_TEST_ACME").expect("an empty database"));
-    let (pebble, keys) = (Pebble::start(dir), dir.join("keys"));
+    let dir = folder.path();
+    let database = std::env::var("THRONG_TEST_ACME").expect("an empty database");
+    let pebble = Pebble::start(dir);
+    let keys = dir.join("keys");
     let common =
         format!("keys = {keys:?}\ndomain = '{NAME}'\n[accounts]\ndatabase = '{database}'\nconnections = 2\n");
     let settings = format!("{common}{}", pebble.settings);

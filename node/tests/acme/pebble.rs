@@ -49,7 +49,8 @@ impl Balancer {
             _ => self.turns.fetch_add(1, Ordering::Relaxed) % 3,
         };
         let mut gateway = TcpStream::connect(&self.gateways.wait()[index])?;
-        let (mut from, mut to) = (client.try_clone()?, gateway.try_clone()?);
+        let mut from = client.try_clone()?;
+        let mut to = gateway.try_clone()?;
         thread::spawn(move || (io::copy(&mut from, &mut to), to.shutdown(Shutdown::Both)));
         io::copy(&mut gateway, &mut client).and(client.shutdown(Shutdown::Both))
     }
@@ -58,9 +59,10 @@ impl Balancer {
 impl Pebble {
     pub(super) fn start(dir: &Path) -> Self {
         let [acme, management, dns, unused] = [(); 4].map(|()| own_address());
-        let (listener, balancer) =
-            (TcpListener::bind(rig::LOOPBACK).expect("a port"), Arc::<Balancer>::default());
-        let (port, shared) = (listener.local_addr().expect("bound").port(), Arc::clone(&balancer));
+        let listener = TcpListener::bind(rig::LOOPBACK).expect("a port");
+        let balancer = Arc::<Balancer>::default();
+        let port = listener.local_addr().expect("bound").port();
+        let shared = Arc::clone(&balancer);
         thread::spawn(move || {
             for client in listener.incoming().flatten() {
                 let balancer = Arc::clone(&shared);
@@ -71,13 +73,14 @@ impl Pebble {
             |name, text: &str| fs::write(dir.join(name), text).map(|()| dir.join(name)).expect("written");
         let host = acme.split(':').next().expect("an address");
         let own = rcgen::generate_simple_self_signed([host.to_owned()]).expect("a certificate");
-        let (certificate, key) =
-            (write("pebble.pem", &own.cert.pem()), write("pebble.key", &own.signing_key.serialize_pem()));
+        let certificate = write("pebble.pem", &own.cert.pem());
+        let key = write("pebble.key", &own.signing_key.serialize_pem());
         let config = json!({"pebble": {
             "listenAddress": acme, "managementListenAddress": management, "certificate": certificate, "privateKey": key,
             "tlsPort": port, "certificateValidityPeriod": LIFE_S,
         }});
-        let (mut names, mut pebble) = (Command::new("pebble-challtestsrv"), Command::new("pebble"));
+        let mut names = Command::new("pebble-challtestsrv");
+        let mut pebble = Command::new("pebble");
         names.args([
             "-dns01",
             &dns,
@@ -109,8 +112,8 @@ impl Pebble {
 pub(super) fn get(address: &str, name: &str, root: &Path, path: &str) -> Option<(Vec<u8>, String)> {
     let config = tls_config(&Roots::Files(vec![root.into()]), rustls::crypto::ring::default_provider(), None);
     let session = ClientConnection::new(config.expect("a root"), name.to_owned().try_into().expect("a name"));
-    let (mut stream, mut answer) =
-        (StreamOwned::new(session.ok()?, TcpStream::connect(address).ok()?), Vec::new());
+    let mut stream = StreamOwned::new(session.ok()?, TcpStream::connect(address).ok()?);
+    let mut answer = Vec::new();
     stream.sock.set_read_timeout(Some(rig::PATIENCE)).expect("a socket");
     stream
         .write_all(format!("GET {path} HTTP/1.1\r\nHost: {name}\r\nConnection: close\r\n\r\n").as_bytes())

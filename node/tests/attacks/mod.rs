@@ -13,7 +13,8 @@ use crate::rig::{self, Node, wait};
 
 /// Starts a node with the profile `strict`. Its data is in `dir/data`, and its log in `dir/log`.
 fn public_node(dir: &Path, more: &str) -> Node {
-    let (settings, data) = (dir.join("throng.toml"), dir.join("data"));
+    let settings = dir.join("throng.toml");
+    let data = dir.join("data");
     let text = format!("[limits]\nprofile = 'strict'\n[accounts]\nsign_up = true\n{more}");
     fs::write(&settings, text).expect("written");
     let mut command = rig::serve(&data);
@@ -42,7 +43,8 @@ fn frames_and_requests_of_all_devices_share_the_budgets_of_their_user() {
         mallory.ask("POST", "/v1/channels", Some(&json!({"class": "direct", "peer": carol.id})));
     assert_eq!(refusal["code"], "rate_limited");
 
-    let (messages, message) = (mallory.open(&bob) + "/messages", json!({"text": long}));
+    let messages = mallory.open(&bob) + "/messages";
+    let message = json!({"text": long});
     let mut other_device = Person::log_in(&node, "mallory");
     let statuses = [(); 9].map(|()| other_device.ask("POST", &messages, Some(&message)).0);
     assert_eq!(statuses, [201, 201, 201, 201, 201, 201, 201, 201, 429]);
@@ -76,7 +78,8 @@ fn guessed_passwords_show_in_the_log_the_metrics_and_the_page() {
     let mut alice = Person::log_in(&node, "alice");
     let has_alert = || rig::get(&node.ops(), "/overview?minutes=5").body.contains("ThrongLoginsFailing");
     assert!(!has_alert());
-    let (guess, began) = (json!({"name": "alice", "password": "a wrong guess"}), std::time::Instant::now());
+    let guess = json!({"name": "alice", "password": "a wrong guess"});
+    let began = std::time::Instant::now();
     for _ in 0..GUESSES {
         assert!(matches!(alice.ask("POST", "/v1/login", Some(&guess)).0, 401 | 429));
     }
@@ -104,7 +107,8 @@ fn files_are_private_in_a_directory_that_others_can_read() {
     let dir = tempfile::tempdir().expect("a directory");
     let data = dir.path().join("data");
     DirBuilder::new().mode(0o755).create(&data).expect("created");
-    let (serve, mut command) = (rig::serve(&data), Command::new("/bin/sh"));
+    let serve = rig::serve(&data);
+    let mut command = Command::new("/bin/sh");
     command.args(["-c", "umask 0; exec \"$0\" \"$@\""]).arg(serve.get_program()).args(serve.get_args());
     let node = Node::spawn(command, &data, dir.path());
     Person::log_in(&node, "alice");

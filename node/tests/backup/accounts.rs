@@ -73,7 +73,8 @@ fn a_restore_ends_all_logins_and_tokens_unless_the_operator_keeps_them() {
 #[test]
 fn a_node_does_not_start_if_it_would_leave_its_accounts_behind() {
     let dir = tempfile::tempdir().expect("a directory");
-    let (data, url) = (dir.path().join("data"), "postgres://127.0.0.1:1/throng");
+    let data = dir.path().join("data");
+    let url = "postgres://127.0.0.1:1/throng";
     let node = Node::start(&data, &["--shards=2"]);
     Person::sign_up(&node, "ann");
     let move_accounts = || throng(&["move-accounts", path(&data.join("accounts.sqlite")), "--to", url]);
@@ -96,10 +97,8 @@ fn a_node_does_not_start_if_it_would_leave_its_accounts_behind() {
 #[test]
 fn a_router_that_cannot_read_the_accounts_of_its_gateways_makes_no_backup_unless_asked_to() {
     let dir = tempfile::tempdir().expect("a directory");
-    let (node, backup) = (
-        Node::start(&dir.path().join("data"), &["--role=router,storage", "--shards=2"]),
-        dir.path().join("backup"),
-    );
+    let node = Node::start(&dir.path().join("data"), &["--role=router,storage", "--shards=2"]);
+    let backup = dir.path().join("backup");
     let back_up =
         |flags: &[&str]| node.operate(&[&["backup", "--without-token-key", path(&backup)], flags].concat());
     assert_refused(&back_up(&[]), 2, &["accounts.database", "--without-accounts"]);

@@ -33,7 +33,8 @@ impl<'a> Layout<'a> {
     /// Returns the flags that `serve` and `restore` have in common, except for the data directory.
     fn flags(&self, node: usize) -> Vec<String> {
         let peers: Vec<_> = self.peers.iter().zip(1..).map(|(peer, id)| format!("{id}={peer}")).collect();
-        let (peers, cluster) = (peers.join(","), format!("{:032x}", self.peers.len()));
+        let peers = peers.join(",");
+        let cluster = format!("{:032x}", self.peers.len());
         let file = self.dir.join("accounts.sqlite").display().to_string();
         let flags = [
             ("node-id", node.to_string()),
@@ -94,7 +95,8 @@ fn chat(
     acknowledged: &Mutex<Acknowledged>,
     has_ended: &AtomicBool,
 ) {
-    let (person, others) = (&people[own], [1, 2].map(|step| people[(own + step) % people.len()].id()));
+    let person = &people[own];
+    let others = [1, 2].map(|step| people[(own + step) % people.len()].id());
     let create = |request: Value| {
         let channel = person.call(node, "POST", "/v1/channels", Some(request));
         format!("/v1/channels/{}", channel["id"].as_str().expect("an id"))
@@ -132,7 +134,9 @@ fn events(node: &Node, person: &Person, channel: &str) -> Vec<Value> {
 
 /// Logs everyone in, and compares their lists of chats with the histories and with what was acknowledged.
 fn assert_complete(nodes: &[Node], acknowledged: &Acknowledged) {
-    let (mut found, mut rows, mut members) = (Acknowledged::new(), 0, BTreeMap::new());
+    let mut found = Acknowledged::new();
+    let mut rows = 0;
+    let mut members = BTreeMap::new();
     for (name, node) in NAMES.iter().zip(nodes.iter().cycle()) {
         let person = Person::log_in(node, name);
         let mut list = vec![person.call(node, "GET", "/v1/channels", None)];
@@ -173,7 +177,8 @@ fn assert_damage_is_refused(backup: &Path, secret: &Path, data: &Path) {
         fs::read_dir(backup).expect("there").map(|entry| entry.expect("an entry").path()).collect();
     assert_eq!(files.len(), 32 + 2, "the shards, the accounts and the manifest");
     for file in files {
-        let (intact, name) = (fs::read(&file).expect("readable"), file.file_name().expect("a name"));
+        let intact = fs::read(&file).expect("readable");
+        let name = file.file_name().expect("a name");
         let mut flipped = intact.clone();
         flipped[intact.len() / 2] ^= 1;
         for content in [None, Some(&intact[..intact.len() / 2]), Some(&flipped[..])] {
@@ -191,15 +196,18 @@ fn assert_damage_is_refused(backup: &Path, secret: &Path, data: &Path) {
 #[test]
 fn a_backup_of_five_busy_nodes_is_complete_on_one_node_and_on_four() {
     let dir = tempfile::tempdir().expect("a directory");
-    let ([old, backup, one, four], secret) =
-        (["old", "backup", "one", "four"].map(|name| dir.path().join(name)), secret(dir.path()));
+    let [old, backup, one, four] = ["old", "backup", "one", "four"].map(|name| dir.path().join(name));
+    let secret = secret(dir.path());
     let nodes = five_nodes(&old);
     let people = NAMES.map(|name| Person::sign_up(&nodes[0], name));
-    let (acknowledged, has_ended) = (Mutex::default(), AtomicBool::new(false));
+    let acknowledged = Mutex::default();
+    let has_ended = AtomicBool::new(false);
     let so_far = || -> Acknowledged { Acknowledged::clone(&acknowledged.lock().expect("no panic")) };
     let (before, said) = std::thread::scope(|scope| {
         for (own, node) in (0..people.len()).zip(nodes.iter().cycle()) {
-            let (people, acknowledged, has_ended) = (&people, &acknowledged, &has_ended);
+            let people = &people;
+            let acknowledged = &acknowledged;
+            let has_ended = &has_ended;
             scope.spawn(move || chat(node, people, own, acknowledged, has_ended));
         }
         let before = wait("people write", || Some(so_far()).filter(|all| all.len() >= MESSAGES));

@@ -29,11 +29,13 @@ fn assert_done(said: &Said, words: &[&str]) {
 #[test]
 fn a_backup_that_is_killed_or_runs_out_of_space_cannot_be_restored() {
     let dir = tempfile::tempdir().expect("a directory");
-    let (data, new) = (dir.path().join("data"), dir.path().join("new"));
+    let data = dir.path().join("data");
+    let new = dir.path().join("new");
     let node = Node::start(&data, &["--shards=4"]);
     node.send("alice", "bob", &"long ".repeat(2_000));
     for (name, trap, code) in [("killed", "", None), ("full", "trap '' XFSZ;", Some(1))] {
-        let (backup, mut shell) = (dir.path().join(name), Command::new("sh"));
+        let backup = dir.path().join(name);
+        let mut shell = Command::new("sh");
         shell.args([
             "-c",
             &format!("{trap} ulimit -c 0; ulimit -f 8; exec \"$@\""),
@@ -67,7 +69,9 @@ fn a_backup_that_is_killed_or_runs_out_of_space_cannot_be_restored() {
 #[test]
 fn a_backup_without_the_token_key_explains_the_consequences_at_every_step() {
     let dir = tempfile::tempdir().expect("a directory");
-    let (data, backup, new) = (dir.path().join("data"), dir.path().join("backup"), dir.path().join("new"));
+    let data = dir.path().join("data");
+    let backup = dir.path().join("backup");
+    let new = dir.path().join("new");
     let node = Node::start(&data, &[]);
     node.send("alice", "bob", "hello");
     let said = node.operate(&["backup", path(&backup), "--without-token-key"]);
@@ -90,7 +94,9 @@ fn a_backup_without_the_token_key_explains_the_consequences_at_every_step() {
 #[test]
 fn a_backup_of_one_node_becomes_a_cluster_of_three() {
     let dir = tempfile::tempdir().expect("a directory");
-    let (data, backup, secret) = (dir.path().join("data"), dir.path().join("backup"), secret(dir.path()));
+    let data = dir.path().join("data");
+    let backup = dir.path().join("backup");
+    let secret = secret(dir.path());
     let node = Node::start(&data, &["--shards", "8"]);
     node.send("alice", "bob", "before");
     let history = node.history("alice", "bob");
@@ -101,7 +107,8 @@ fn a_backup_of_one_node_becomes_a_cluster_of_three() {
     let peers = [(); 3].map(|()| own_address());
     let list = [1, 2, 3].map(|number| format!("{number}={}", peers[number - 1])).join(",");
     let nodes = [1, 2, 3].map(|number: usize| {
-        let (data, number_text) = (dir.path().join(format!("node-{number}")), number.to_string());
+        let data = dir.path().join(format!("node-{number}"));
+        let number_text = number.to_string();
         let cluster =
             ["--cluster-id", "00112233445566778899aabbccddeeff", "--node-id", &number_text, "--peers", &list];
         let restore = ["restore", path(&backup), "--secret", path(&secret), "--data-dir", path(&data)];
@@ -127,7 +134,9 @@ fn a_backup_of_one_node_becomes_a_cluster_of_three() {
 #[test]
 fn a_backup_begins_with_the_next_node_if_the_first_is_dead() {
     let dir = tempfile::tempdir().expect("a directory");
-    let (data, backup, secret) = (dir.path().join("data"), dir.path().join("backup"), secret(dir.path()));
+    let data = dir.path().join("data");
+    let backup = dir.path().join("backup");
+    let secret = secret(dir.path());
     let node = Node::start(&data, &["--shards=2"]);
     people::Person::sign_up(&node, "ann");
     let back_up = |ops: &str| {

@@ -26,7 +26,8 @@ fn all_attributes() -> Vec<Attributes> {
     let highest = u64::from(u32::MAX);
     let single = [0, TARGET, highest, (1 << 53) - 1, 1 << 53, varint::MAX].map(|number| numbers([number]));
     let others = [Vec::new(), vec![0xff], vec![0xff; 1_000], numbers(highest - 49..=highest)];
-    let (values, target) = ([&single[..], &others].concat(), numbers([TARGET]));
+    let values = [&single[..], &others].concat();
+    let target = numbers([TARGET]);
     let lists =
         IDS.iter().flat_map(|id| values.iter().map(|value| vec![(*id, &value[..])])).chain([Vec::new()]);
     let lists = lists.flat_map(|list| [[&list[..], &[(1, &target[..])]].concat(), list]);
@@ -84,7 +85,8 @@ fn later_messages_appear_after_everything_that_the_server_accepts() {
     };
     let runtime = tokio::runtime::Builder::new_current_thread().enable_all().build().expect("a runtime");
     let stored = runtime.block_on(async {
-        let (mallory, bob) = (connect("mallory", 1).await, connect("bob", 1).await);
+        let mallory = connect("mallory", 1).await;
+        let bob = connect("bob", 1).await;
         let channel = mallory.open(UserId::of("throng", "bob")).await.expect("opened").channel;
         assert_eq!(mallory.publish(channel, "the target").await.expect("stored").seq, Seq(TARGET));
         let start = || Start::After(Cursor::default());

@@ -13,7 +13,8 @@ fn a_link_holds_until_it_is_revoked_its_inviter_leaves_or_the_guest_is_removed()
     let node = Node::start(dir.path(), &["--shards", "4"]);
     let mut people = ["alice", "bob", "carol"].map(|name| Person::log_in(&node, name));
     let chat = group(&mut people, "group", 2);
-    let ([alice, bob, carol], links) = (&mut people, format!("{chat}/invitations"));
+    let [alice, bob, carol] = &mut people;
+    let links = format!("{chat}/invitations");
     let link = |by: &mut Person| {
         format!(
             "/v1/invitations/{}",
@@ -29,7 +30,8 @@ fn a_link_holds_until_it_is_revoked_its_inviter_leaves_or_the_guest_is_removed()
     assert_eq!(alice.ask("DELETE", &format!("{chat}/members/{}", carol.id), None).0, 200);
     assert_eq!(carol.ask("POST", &first, None).0, 404);
 
-    let (of_bob, of_alice) = (link(bob), link(alice));
+    let of_bob = link(bob);
+    let of_alice = link(alice);
     assert_eq!(
         [bob.ask("DELETE", &links, None).0, bob.ask("DELETE", &format!("{chat}/members/me"), None).0],
         [403, 200]

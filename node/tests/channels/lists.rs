@@ -22,7 +22,8 @@ fn pins_threads_and_links_work_over_http() {
     let channel = alice.open(&bob);
     let mut say = |message: Value| alice.ask("POST", &format!("{channel}/messages"), Some(&message));
     let plan = say(json!({"text": "lunch?"})).1;
-    let (seq, ts) = (&plan["seq"], plan["ts"].as_u64().expect("a time"));
+    let seq = &plan["seq"];
+    let ts = plan["ts"].as_u64().expect("a time");
     assert_eq!(say(json!({"text": "yes", "thread": seq})).0, 201);
     assert_eq!(say(json!({"text": "at one", "thread": seq, "reply_to": 4})).0, 201);
     assert_eq!(say(json!({"text": "x", "thread": 4})).1["code"], "no_target");

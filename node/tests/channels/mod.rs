@@ -38,7 +38,8 @@ impl Person {
         };
         assert!(matches!(status, 200 | 201), "{body}");
         let text = |value: &Value| value.as_str().expect("a text").to_owned();
-        (person.token, person.id) = (text(&body["access_token"]), text(&body["profile"]["id"]));
+        person.token = text(&body["access_token"]);
+        person.id = text(&body["profile"]["id"]);
         person
     }
 
@@ -111,14 +112,16 @@ fn a_thousand_sends_over_one_connection_get_consecutive_numbers() {
 
     // The whole history, backwards and forwards.
     let last = first + 999;
-    let (mut back, mut before) = (Vec::new(), String::new());
+    let mut back = Vec::new();
+    let mut before = String::new();
     loop {
         let page = seqs(&bob.get(&format!("{channel}/events?limit=200{before}")));
         let Some(oldest) = page.first() else { break };
         before = format!("&before={oldest}");
         back.splice(0..0, page);
     }
-    let (mut on, mut after) = (Vec::new(), 0);
+    let mut on = Vec::new();
+    let mut after = 0;
     while after < last {
         on.extend(seqs(&bob.get(&format!("{channel}/events?limit=200&after={after}"))));
         after = *on.last().expect("there are more");
@@ -347,7 +350,8 @@ fn a_first_screen_with_long_names_and_texts_has_fewer_channels() {
     let dir = tempfile::tempdir().expect("a directory");
     let node = Node::start(dir.path(), &[]);
     let mut alice = Person::log_in(&node, "alice");
-    let (name, text) = ("\"".repeat(128), json!({"text": "x".repeat(500)}));
+    let name = "\"".repeat(128);
+    let text = json!({"text": "x".repeat(500)});
     for _ in 0..50 {
         let (_, channel) = alice.ask("POST", "/v1/channels", Some(&json!({"class": "group", "members": []})));
         let path = format!("/v1/channels/{}", channel["id"].as_str().expect("an id"));

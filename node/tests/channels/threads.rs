@@ -72,7 +72,8 @@ fn an_edit_mentions_each_member_once_and_members_see_who_has_reacted() {
     let node = Node::start(dir.path(), &["--shards", "4"]);
     let mut people = ["alice", "bob", "carol"].map(|name| Person::log_in(&node, name));
     let chat = group(&mut people, "group", 2);
-    let ([alice, bob, stranger], message) = (&mut people, format!("{chat}/messages/3"));
+    let [alice, bob, stranger] = &mut people;
+    let message = format!("{chat}/messages/3");
     assert_eq!(alice.ask("POST", &format!("{chat}/messages"), Some(&json!({"text": "lunch?"}))).0, 201);
     let statuses = [2, 2, 0]
         .map(|member| alice.ask("PATCH", &message, Some(&json!({"text": "@bob", "mentions": [member]}))).0);

@@ -18,8 +18,8 @@ fn relay(listener: TcpListener, target: String) -> Arc<[AtomicBool; 2]> {
         for near in listener.incoming().map_while(Result::ok) {
             let Ok(far) = TcpStream::connect(&target) else { continue };
             for (direction, ends) in [[&near, &far], [&far, &near]].into_iter().enumerate() {
-                let ([mut from, mut to], cuts) =
-                    (ends.map(|end| end.try_clone().expect("a socket")), Arc::clone(&shared));
+                let [mut from, mut to] = ends.map(|end| end.try_clone().expect("a socket"));
+                let cuts = Arc::clone(&shared);
                 thread::spawn(move || {
                     let mut bytes = [0; 4_096];
                     while let Ok(length @ 1..) = from.read(&mut bytes) {
@@ -38,9 +38,11 @@ fn relay(listener: TcpListener, target: String) -> Arc<[AtomicBool; 2]> {
 #[test]
 fn a_gateway_that_is_killed_or_cut_off_in_one_direction_leaves_the_list() {
     // The node announces the relay as its address, so a gateway that has joined through it knows no other.
-    let (dir, listener, peer) =
-        (tempfile::tempdir().expect("a directory"), rig::own_listener(), rig::own_address());
-    let (announced, data) = (listener.local_addr().expect("bound").to_string(), dir.path().join("router"));
+    let dir = tempfile::tempdir().expect("a directory");
+    let listener = rig::own_listener();
+    let peer = rig::own_address();
+    let announced = listener.local_addr().expect("bound").to_string();
+    let data = dir.path().join("router");
     let cuts = relay(listener, peer.clone());
     let mut command = rig::serve_with(&data, &[("--peer-listen", &peer)]);
     command.args(["--exit-with-parent", "--shards", "4", "--peers", &format!("1={announced}")]);
@@ -77,9 +79,11 @@ fn the_list_outlasts_the_nodes_and_a_planned_stop_is_not_a_loss() {
 #[test]
 fn a_gateway_that_fails_its_probes_is_listed_last_even_for_its_own_region() {
     let site = Site::start_with(&["--probes", "true"]);
-    let (_healthy, other) = (site.gateway("us", "a", ""), site.dir.path().join("other"));
+    let _healthy = site.gateway("us", "a", "");
+    let other = site.dir.path().join("other");
     Node::start(&other, &[]).kill(); // it has created keys
-    let (peer, keys) = (site.router.peer(), other.join("keys"));
+    let peer = site.router.peer();
+    let keys = other.join("keys");
     let flags = ["--role", "gateway", "--node-id", "9", "--join", &peer, "--keys", path(&keys)];
     let place = ["--region", "eu", "--zone", "b", "--public-url", "https://b.example"];
     let wrong = Node::start(&site.dir.path().join("b"), &[&flags[..], &place].concat());

@@ -44,7 +44,8 @@ impl Site {
     }
 
     fn gateway_through(&self, peer: &str, region: &str, zone: &str, settings: &str) -> Node {
-        let (file, keys) = (self.dir.path().join(format!("{zone}.toml")), self.router.keys());
+        let file = self.dir.path().join(format!("{zone}.toml"));
+        let keys = self.router.keys();
         let common = "[limits]\nprofile = \"strict\"\nheartbeat_ms = 600000";
         fs::write(
             &file,
@@ -111,7 +112,8 @@ fn upgrade(gateway: &Node, headers: &str) -> String {
 fn separate_gateways_are_listed_by_region_and_their_pages_may_use_each_other() {
     let site = Site::start();
     let table = "region_header = \"CF-IPCountry\"\nregions = [{ name = \"us\", header_values = [\"CA\"] }]";
-    let (eu, us) = (site.gateway("eu", "a", table), site.gateway("us", "b", ""));
+    let eu = site.gateway("eu", "a", table);
+    let us = site.gateway("us", "b", "");
     await_zones(&eu, &["a", "b"]);
     let entry = |region: &str, zone: &str| {
         let endpoints = [format!("wss://{zone}.example:443/v1/ws"), format!("https://{zone}.example:443")];
@@ -167,7 +169,8 @@ fn a_local_cluster_lists_its_nodes_at_login_but_not_through_a_proxy() {
         .expect("JSON")
     };
     let bob = json!({ "name": "bob", "password": "correct horse battery staple" });
-    let (sign_up, login) = (post("/v1/accounts", bob.clone()), post("/v1/login", bob));
+    let sign_up = post("/v1/accounts", bob.clone());
+    let login = post("/v1/login", bob);
     let refresh = post("/v1/token", json!({ "refresh_token": login["refresh_token"] }));
     for answer in [sign_up, login, refresh] {
         assert!(answer["discovery"]["ticket"].is_string(), "{answer}");
@@ -182,7 +185,8 @@ fn a_local_cluster_lists_its_nodes_at_login_but_not_through_a_proxy() {
         assert_eq!(discover(address, "", "", &[header])["gateways"], json!([]), "{header:?}");
     }
     // This is what nginx sends by default.
-    let (mut stream, mut answer) = (TcpStream::connect(address).expect("it listens"), String::new());
+    let mut stream = TcpStream::connect(address).expect("it listens");
+    let mut answer = String::new();
     stream
         .write_all(format!("GET /v1/discover HTTP/1.0\r\nHost: {address}\r\n\r\n").as_bytes())
         .expect("sent");
@@ -194,8 +198,10 @@ fn a_local_cluster_lists_its_nodes_at_login_but_not_through_a_proxy() {
 #[test]
 fn a_gateway_can_require_the_ticket_of_the_token() {
     let site = Site::start();
-    let (lenient, strict) = (site.gateway("", "a", ""), site.gateway("", "b", "require_ticket = true"));
-    let (alice, bob) = (site.token("alice"), site.token("bob"));
+    let lenient = site.gateway("", "a", "");
+    let strict = site.gateway("", "b", "require_ticket = true");
+    let alice = site.token("alice");
+    let bob = site.token("bob");
     let ticket = |token: &str| {
         let answer = discover(&lenient.websocket(), "", token, &[]);
         URL_SAFE_NO_PAD.decode(answer["ticket"].as_str().expect("a ticket")).expect("base64url")

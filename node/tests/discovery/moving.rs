@@ -18,7 +18,8 @@ fn await_referral(gateway: &Node) {
 #[test]
 fn a_full_gateway_stays_at_its_mark_and_names_another() {
     let site = Site::start();
-    let (small, _large) = (site.gateway("", "a", "sessions_high = 3"), site.gateway("", "b", ""));
+    let small = site.gateway("", "a", "sessions_high = 3");
+    let _large = site.gateway("", "b", "");
     await_zones(&small, &["a", "b"]);
     // All upgrades come before the first token, so no report can have noticed the crowd.
     let mut crowd: Vec<_> = (0..8).map(|_| Probe::upgrade(&small.websocket())).collect();
@@ -38,7 +39,8 @@ fn a_full_gateway_stays_at_its_mark_and_names_another() {
 #[test]
 fn a_zone_is_drained_to_the_other_gateways_unless_it_is_the_last() {
     let site = Site::start();
-    let (first, second) = (site.gateway("eu", "a", ""), site.gateway("eu", "b", ""));
+    let first = site.gateway("eu", "a", "");
+    let second = site.gateway("eu", "b", "");
     await_zones(&first, &["a", "b"]);
     let await_state = |state: &str, count| {
         let series = format!("throng_gateways{{state=\"{state}\"}}");

@@ -11,7 +11,8 @@ use crate::{assert_refused, path};
 impl Site {
     /// Starts a process without a public URL.
     fn unlisted(&self, name: &str, role: &str, id: &str) -> Node {
-        let (peer, keys) = (self.router.peer(), self.router.keys());
+        let peer = self.router.peer();
+        let keys = self.router.keys();
         let flags = ["--role", role, "--node-id", id, "--join", &peer, "--keys", path(&keys)];
         Node::start(&self.dir.path().join(name), &flags)
     }
@@ -52,8 +53,10 @@ fn a_gateway_that_discovery_never_lists_is_no_room() {
 #[test]
 fn a_gateway_that_hangs_does_not_keep_its_zone_drained() {
     let site = Site::start();
-    let (hanging, _other) = (site.gateway("eu", "a", ""), site.gateway("eu", "b", ""));
-    let (peer, keys) = (site.router.peer(), site.router.keys());
+    let hanging = site.gateway("eu", "a", "");
+    let _other = site.gateway("eu", "b", "");
+    let peer = site.router.peer();
+    let keys = site.router.keys();
     let flags = ["--role", "gateway", "--node-id", "9", "--join", &peer, "--keys", path(&keys)];
     let place = ["--region", "eu", "--zone", "a", "--public-url", "https://a2.example"];
     let healthy = Node::start(&site.dir.path().join("a2"), &[&flags[..], &place].concat());
@@ -92,13 +95,14 @@ fn an_api_process_is_on_the_page_and_is_missed_when_it_dies() {
 #[test]
 fn a_push_process_without_a_number_is_on_the_page_and_is_missed_when_it_dies() {
     let site = Site::start();
-    let (peer, keys) = (site.router.peer(), site.router.keys());
+    let peer = site.router.peer();
+    let keys = site.router.keys();
     let push = Node::start(
         &site.dir.path().join("push"),
         &["--role", "push", "--join", &peer, "--keys", path(&keys)],
     );
-    let (number, role) =
-        (push.ready.node, || Some(rig::status(&site.router.ops())?["gateways"][0]["role"].clone()));
+    let number = push.ready.node;
+    let role = || Some(rig::status(&site.router.ops())?["gateways"][0]["role"].clone());
     rig::wait("the node knows it", || role().filter(|role| role == "push"));
     push.kill();
     assert_eq!(site.await_overview("ThrongNodeDown")["diagnosis"]["node"], number);

@@ -25,7 +25,8 @@ async fn talk(client: &Client, channel: ChannelId) {
 /// Reads all messages and checks that every sequence number arrives once and in order.
 async fn read(client: &Client, channel: ChannelId) {
     let mut events = client.subscribe(channel, Start::After(Cursor::default())).await.expect("subscribed");
-    let (mut next, mut seen) = (1, 0);
+    let mut next = 1;
+    let mut seen = 0;
     while seen < MESSAGES {
         let event = tokio::time::timeout(Duration::from_secs(30), events.next()).await.expect("in time");
         let Some(SubscriptionEvent::Event { event, .. }) = event else { panic!("not an event: {event:?}") };
@@ -37,7 +38,8 @@ async fn read(client: &Client, channel: ChannelId) {
 
 /// Returns how often the client reconnected, and how often it was disconnected.
 async fn moves(mut notices: Notices) -> (usize, usize) {
-    let (mut connected, mut lost) = (0, 0);
+    let mut connected = 0;
+    let mut lost = 0;
     while let Some(notice) = notices.next().await {
         match notice.expect("a reader that keeps up") {
             ClientEvent::Connected(_) => connected += 1,
@@ -83,19 +85,22 @@ fn clients_move_to_another_gateway_at_the_rate_given_and_miss_nothing() {
     let dir = tempfile::tempdir().expect("a directory");
     let data = dir.path().join("router");
     let router = Node::start(&data, &["--role", "router,storage"]);
-    let (keys, peer) = (data.join("keys"), router.peer());
+    let keys = data.join("keys");
+    let peer = router.peer();
     let flags = ["--role", "gateway", "--keys", path(&keys), "--join", &peer];
     let old = Node::start(&dir.path().join("old"), &flags);
     let new = Node::start(&dir.path().join("new"), &flags);
     let minter = Minter::from_file(&keys.join("token.pk8")).expect("the router created it");
-    let (url, now) = (format!("ws://{}", old.websocket()), throng_runtime::unix_millis() / 1_000);
+    let url = format!("ws://{}", old.websocket());
+    let now = throng_runtime::unix_millis() / 1_000;
     let tokens =
         (1..=CLIENTS).map(|number| minter.mint(&format!("alice {number}"), DeviceId(number), now, 600));
     let tokens: Vec<String> = tokens.collect();
     let clients = std::thread::spawn(move || live_all(&url, tokens));
     rig::wait("all have a session", || (sessions(&old) == CLIENTS).then_some(()));
 
-    let (to, begin) = (format!("ws://{}", new.websocket()), Instant::now());
+    let to = format!("ws://{}", new.websocket());
+    let begin = Instant::now();
     let said = throng(&[
         "drain",
         "--ops",
@@ -154,7 +159,8 @@ impl Deaf {
         let data = dir.path().join("data");
         let node = Node::start(&data, &["--config", path(&file)]);
         let minter = Minter::from_file(&data.join("keys/token.pk8")).expect("the node created it");
-        let (url, now) = (format!("ws://{}", node.websocket()), throng_runtime::unix_millis() / 1_000);
+        let url = format!("ws://{}", node.websocket());
+        let now = throng_runtime::unix_millis() / 1_000;
         let runtime = tokio::runtime::Builder::new_current_thread().enable_all().build().expect("a runtime");
         let connect = |device| {
             let options = ClientOptions::new([&url], minter.mint("alice", DeviceId(device), now, 600));

@@ -85,9 +85,10 @@ impl Host for Accomplice {
 async fn a_removed_member_and_a_logged_out_device_read_nothing_of_what_the_server_gives_them() {
     let dir = tempfile::tempdir().expect("a directory");
     let node = Node::start(dir.path(), &[]);
-    let ((mut alice, _), (mut bob, key)) =
-        (Member::set_up(&node, "alice").await, Member::set_up(&node, "bob").await);
-    let (mut stolen, eve) = (Member::log_in(&node, "bob").await, Member::log_in(&node, "eve").await);
+    let (mut alice, _) = Member::set_up(&node, "alice").await;
+    let (mut bob, key) = Member::set_up(&node, "bob").await;
+    let mut stolen = Member::log_in(&node, "bob").await;
+    let eve = Member::log_in(&node, "eve").await;
     let mut spies = [&stolen, &eve].map(|member| Accomplice::new(member, None));
     spies[0].1.recover(&key, "stolen").await.expect("enrolled");
     spies[1].1.set_up("eve", false).await.expect("enrolled");
@@ -118,7 +119,8 @@ async fn a_removed_member_and_a_logged_out_device_read_nothing_of_what_the_serve
 async fn the_server_cannot_add_a_third_user_to_a_direct_chat() {
     let dir = tempfile::tempdir().expect("a directory");
     let node = Node::start(dir.path(), &[]);
-    let ((bob, _), (eve, _)) = (Member::set_up(&node, "bob").await, Member::set_up(&node, "eve").await);
+    let (bob, _) = Member::set_up(&node, "bob").await;
+    let (eve, _) = Member::set_up(&node, "eve").await;
     let (host, mut alice) = Accomplice::new(&Member::log_in(&node, "alice").await, None);
     alice.set_up("alice", false).await.expect("enrolled");
     let room = alice.open_direct(bob.user).await.expect("opened");
@@ -133,8 +135,8 @@ async fn the_server_cannot_add_a_third_user_to_a_direct_chat() {
 async fn a_device_of_the_server_is_refused_and_a_new_user_key_holds_sends() {
     let dir = tempfile::tempdir().expect("a directory");
     let node = Node::start(dir.path(), &[]);
-    let ((mut alice, _), (mut bob, _)) =
-        (Member::set_up(&node, "alice").await, Member::set_up(&node, "bob").await);
+    let (mut alice, _) = Member::set_up(&node, "alice").await;
+    let (mut bob, _) = Member::set_up(&node, "bob").await;
     let mut server = Member::log_in(&node, "bob").await;
     let user_key = server.client.ask(Devices { user: bob.user }).await.expect("listed").user_key;
     Accomplice::new(&server, Some(user_key)).1.set_up("spy", false).await.expect("the server takes it");
@@ -166,8 +168,8 @@ async fn a_device_of_the_server_is_refused_and_a_new_user_key_holds_sends() {
 async fn the_group_goes_on_after_a_bad_commit_and_bad_ciphertext() {
     let dir = tempfile::tempdir().expect("a directory");
     let node = Node::start(dir.path(), &[]);
-    let ((mut alice, _), (mut bob, _)) =
-        (Member::set_up(&node, "alice").await, Member::set_up(&node, "bob").await);
+    let (mut alice, _) = Member::set_up(&node, "alice").await;
+    let (mut bob, _) = Member::set_up(&node, "bob").await;
     let eve = Member::log_in(&node, "eve").await;
     let room = alice.found(&[bob.user, eve.user]).await;
     let noise = |format: u8, key_epoch: u64| {
@@ -218,8 +220,9 @@ async fn new_messages_do_not_show_the_texts_that_a_restore_has_lost() {
     }
     let room = members[0].found(&[members[1].user]).await;
     let kept = alice.send(room, "kept".into()).await.expect("sent").0;
-    let (backup, secret, data) =
-        (old.path().join("backup"), new.path().join("secret"), new.path().join("data"));
+    let backup = old.path().join("backup");
+    let secret = new.path().join("secret");
+    let data = new.path().join("data");
     std::fs::write(&secret, "correct horse battery staple").expect("written");
     assert_eq!(node.operate(&["backup", path(&backup), "--secret", path(&secret)]).code, Some(0));
     let mut lost = kept;
@@ -275,9 +278,10 @@ async fn new_messages_do_not_show_the_texts_that_a_restore_has_lost() {
 async fn a_token_alone_does_not_replace_the_user_key() {
     let dir = tempfile::tempdir().expect("a directory");
     let node = Node::start(dir.path(), &[]);
-    let ((mut alice, key), (bob, _)) =
-        (Member::set_up(&node, "alice").await, Member::set_up(&node, "bob").await);
-    let (mut stolen, room) = (Member::recover(&node, "alice", &key).await, alice.found(&[bob.user]).await);
+    let (mut alice, key) = Member::set_up(&node, "alice").await;
+    let (bob, _) = Member::set_up(&node, "bob").await;
+    let mut stolen = Member::recover(&node, "alice", &key).await;
+    let room = alice.found(&[bob.user]).await;
     assert_eq!(["", "a guess that is wrong"].map(|password| stolen.permit(password)), [401; 2]);
     assert_eq!(alice.permit(PASSWORD), 204);
     assert!(matches!(stolen.device.set_up("stolen", true).await, Err(Error::Refused(Code::FORBIDDEN))));
@@ -291,8 +295,8 @@ async fn a_token_alone_does_not_replace_the_user_key() {
 async fn a_key_that_a_thief_has_replaced_is_taken_back_and_no_one_sender_fills_the_archive() {
     let dir = tempfile::tempdir().expect("a directory");
     let node = Node::start(dir.path(), &[]);
-    let ((mut alice, key), (mut bob, wrong)) =
-        (Member::set_up(&node, "alice").await, Member::set_up(&node, "bob").await);
+    let (mut alice, key) = Member::set_up(&node, "alice").await;
+    let (mut bob, wrong) = Member::set_up(&node, "bob").await;
     let room = alice.found(&[bob.user]).await;
     let own = alice.send(room, "mine").await;
     for _ in 0..20 {

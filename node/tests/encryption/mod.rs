@@ -102,7 +102,8 @@ async fn read(device: &mut Device, room: ChannelId, seq: Seq) -> Result<String, 
 /// The words of the plain chat show that the search for the others would find them. SPEC W-KEY-15.
 #[test]
 fn no_word_of_an_encrypted_chat_reaches_the_server() {
-    let (collector, service) = (Collector::plain(), push::push_service(0));
+    let collector = Collector::plain();
+    let service = push::push_service(0);
     let runtime = tokio::runtime::Builder::new_current_thread().enable_all().build().expect("a runtime");
     runtime.block_on(chat_and_search(&collector, &service));
 }
@@ -115,8 +116,8 @@ async fn chat_and_search(collector: &Collector, service: &PushService) {
         collector.url
     );
     let node = observability::start(server.path(), observability::serve(server.path(), &settings));
-    let ((mut alice, _), (mut away, key)) =
-        (Member::set_up(&node, "alice").await, Member::set_up(&node, "bob").await);
+    let (mut alice, _) = Member::set_up(&node, "alice").await;
+    let (mut away, key) = Member::set_up(&node, "bob").await;
     let mut bob = Member::recover(&node, "bob", &key).await;
     push::subscribe(&mut away.person, service);
     let room = alice.device.open_direct(bob.user).await.expect("opened");
@@ -125,8 +126,8 @@ async fn chat_and_search(collector: &Collector, service: &PushService) {
         Err(throng_client::Error::Refused(Code::UNSUPPORTED))
     );
 
-    let (files, source) =
-        (Files::new(&options(&node, &alice.person)).expect("a URL"), home.path().join("zqxjsecret.png"));
+    let files = Files::new(&options(&node, &alice.person)).expect("a URL");
+    let source = home.path().join("zqxjsecret.png");
     fs::write(&source, WORDS[0].repeat(250_000)).expect("written");
     assert!(matches!(files.begin(room, &source, Treatment::Photo).await, Err(FileError::Metadata)));
     let upload = files.begin(room, &source, Treatment::AsFile).await.expect("begun");
@@ -143,7 +144,8 @@ async fn chat_and_search(collector: &Collector, service: &PushService) {
     assert_eq!(bob.device.search(room, "EDITED zqxj", 10).expect("readable").len(), 1);
 
     let edited = bob.device.message(room, seq).expect("readable").expect("decrypted").content;
-    let (mut file, copy) = (edited.attributes.as_ref().files().remove(0), home.path().join("copy"));
+    let mut file = edited.attributes.as_ref().files().remove(0);
+    let copy = home.path().join("copy");
     files.download_encrypted(room, seq, &file, &copy, |_| {}).await.expect("decrypted");
     assert!(file.name.as_deref() == Some("zqxjsecret.png") && fs::read(&copy).ok() == fs::read(&source).ok());
     file.key = Some([0; 32]);
@@ -187,12 +189,13 @@ fn assert_secret(folder: &Path, told: String) {
 async fn a_new_device_needs_only_the_recovery_key() {
     let dir = tempfile::tempdir().expect("a directory");
     let node = Node::start(dir.path(), &[]);
-    let ((mut alice, wrong), (mut old, key)) =
-        (Member::set_up(&node, "alice").await, Member::set_up(&node, "bob").await);
+    let (mut alice, wrong) = Member::set_up(&node, "alice").await;
+    let (mut old, key) = Member::set_up(&node, "bob").await;
     let room = alice.found(&[old.user]).await;
     let long = "long ".repeat(10_000);
     let [first, deleted] = [alice.send(room, long.clone()).await, alice.send(room, "oops").await];
-    let (own, edited) = (old.send(room, "mine").await, alice.send(room, "at six").await);
+    let own = old.send(room, "mine").await;
+    let edited = alice.send(room, "at six").await;
     old.device.archive().await.expect("archived");
     alice.send(room, Content::deletion(deleted)).await;
     old.device.update(room).await.expect("updated");
@@ -261,10 +264,10 @@ async fn devices_drop_what_retention_has_passed_and_what_the_archive_has_of_dele
     let dir = tempfile::tempdir().expect("a directory");
     let node =
         observability::start(dir.path(), observability::serve(dir.path(), "[retention]\ndirect_events = 3"));
-    let ((mut alice, key), (bob, _)) =
-        (Member::set_up(&node, "alice").await, Member::set_up(&node, "bob").await);
-    let (group, direct) =
-        (alice.found(&[bob.user]).await, alice.device.open_direct(bob.user).await.expect("opened"));
+    let (mut alice, key) = Member::set_up(&node, "alice").await;
+    let (bob, _) = Member::set_up(&node, "bob").await;
+    let group = alice.found(&[bob.user]).await;
+    let direct = alice.device.open_direct(bob.user).await.expect("opened");
     alice.send(group, "text").await;
     let mut sent = Vec::new();
     for _ in 0..20 {

@@ -23,7 +23,8 @@ fn a_backup_has_exactly_the_files_that_are_named_and_says_what_the_store_lacks()
         request(&chat.node, &chat.alice.token, &format!("PUT {group}/photo"), &[], &photo).status / 100,
         2
     );
-    let (old, new) = (chat.dir.path().to_owned(), tempfile::tempdir().expect("a directory"));
+    let old = chat.dir.path().to_owned();
+    let new = tempfile::tempdir().expect("a directory");
     let blobs = old.join("media/0").join(chat.channel.rsplit('/').next().expect("an id"));
     fs::remove_dir_all(blobs.join(lost["id"].as_str().expect("an id"))).expect("removed");
 
@@ -36,8 +37,9 @@ fn a_backup_has_exactly_the_files_that_are_named_and_says_what_the_store_lacks()
     assert_refused(&backup("refused", &[]), 1, &["has none of the 4 files", "--without-files"]);
     assert!(backup("text", &["--without-files"]).stdout.contains("files not included"));
 
-    let (whole, data, accounts) =
-        (old.join("whole"), new.path().join("node"), new.path().join("accounts.sqlite"));
+    let whole = old.join("whole");
+    let data = new.path().join("node");
+    let accounts = new.path().join("accounts.sqlite");
     let said = rig::throng(&[
         "restore",
         path(&whole),

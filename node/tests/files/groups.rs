@@ -24,7 +24,8 @@ fn a_forwarded_file_outlives_its_original_and_only_readers_can_copy_it() {
     let mut carol = Person::log_in(&chat.node, "carol");
     let minutes = b"minutes".repeat(700_000); // large files are freed in steps
     let file = chat.upload("name=a.txt", &minutes).json(201);
-    let (message, other) = (chat.send(&file), chat.bob.open(&carol));
+    let message = chat.send(&file);
+    let other = chat.bob.open(&carol);
     let original = json!({"channel": chat.channel.rsplit('/').next(), "seq": 3});
     assert_eq!(carol.ask("POST", &format!("{other}/files/copies"), Some(&original)).0, 404);
     let (status, copies) = chat.bob.ask("POST", &format!("{other}/files/copies"), Some(&original));
@@ -87,7 +88,8 @@ fn a_quota_covers_all_channels_of_a_user_and_returns_with_a_release() {
 #[test]
 fn the_users_of_a_tenant_share_its_quota_and_other_tenants_keep_theirs() {
     let dir = tempfile::tempdir().expect("a directory");
-    let (data, settings) = (dir.path().join("node"), dir.path().join("throng.toml"));
+    let data = dir.path().join("node");
+    let settings = dir.path().join("throng.toml");
     std::fs::write(&settings, "[media]\ntenant_mb_max = 2").expect("written");
     let node = Node::start(&data, &["--shards", "4", "--config", crate::path(&settings)]);
     let [alice, bob, foreigner] = [("alice", 0), ("bob", 0), ("carol", 7)].map(|(name, tenant)| {

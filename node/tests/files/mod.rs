@@ -74,7 +74,9 @@ fn get(node: &Node, url: &Value, headers: &[&str]) -> Reply {
 }
 
 fn start(dir: &Path, name: &str, flags: &[&str]) -> Node {
-    let (settings, keys, accounts) = (dir.join("throng.toml"), dir.join("keys"), dir.join("accounts.sqlite"));
+    let settings = dir.join("throng.toml");
+    let keys = dir.join("keys");
+    let accounts = dir.join("accounts.sqlite");
     fs::write(&settings, "[media]\ncollect_every = \"1s\"\nuser_mb_max = 200").expect("written");
     let common = ["--config", path(&settings), "--keys", path(&keys), "--accounts-file", path(&accounts)];
     Node::start(&dir.join(name), &[&common[..], flags].concat())

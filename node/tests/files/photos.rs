@@ -41,7 +41,8 @@ pub(super) fn has_secret(bytes: &[u8]) -> bool {
 
 #[test]
 fn a_photo_loses_its_position_and_stays_upright_unless_it_is_sent_as_a_file() {
-    let (mut chat, photo) = (Chat::start(), from_a_phone());
+    let mut chat = Chat::start();
+    let photo = from_a_phone();
     let file = chat.upload("name=a.jpg", &photo).json(201);
     assert_eq!(
         [&file["type"], &file["width"], &file["height"]],

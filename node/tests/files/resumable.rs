@@ -59,7 +59,9 @@ fn an_upload_survives_cuts_a_repeated_request_and_the_death_of_a_process() {
     let mut chat = Chat::start();
     let other = start(chat.dir.path(), "api", &["--role", "api", "--join", &chat.node.peer()]);
     let bytes: Vec<u8> = (0..3_000_000u32).map(|n| (n % 251) as u8).collect();
-    let (upload, size, mut offset) = (chat.location(bytes.len() as u64), bytes.len(), 0);
+    let upload = chat.location(bytes.len() as u64);
+    let size = bytes.len();
+    let mut offset = 0;
     for node in [&chat.node, &other, &chat.node] {
         drop(chat.patch_partly(node, &upload, (offset, size), &bytes[offset..][..400_000]));
         offset = rig::wait("some of it is kept", || {
@@ -96,7 +98,8 @@ fn an_upload_survives_cuts_a_repeated_request_and_the_death_of_a_process() {
 fn an_upload_is_its_users_alone_and_leaves_nothing_when_it_is_ended() {
     let chat = Chat::start();
     assert_eq!(chat.create(10_000_000_000_000).status, 413);
-    let (upload, node) = (chat.location(10), &chat.node);
+    let upload = chat.location(10);
+    let node = &chat.node;
     assert_eq!(chat.patch(node, &upload, 0, b"12345"), 204);
     for method in ["HEAD", "DELETE"] {
         assert_eq!(request(node, &chat.bob.token, &format!("{method} {upload}"), &[TUS], &[]).status, 404);
@@ -130,7 +133,8 @@ fn of_two_attempts_to_finish_with_different_bytes_the_first_stays() {
 #[test]
 fn bytes_that_arrive_after_collection_or_after_a_logout_are_not_kept() {
     let mut chat = Chat::start();
-    let (ended, stolen) = (chat.location(10), chat.location(10));
+    let ended = chat.location(10);
+    let stolen = chat.location(10);
     let [mut late, mut of_thief] =
         [&ended, &stolen].map(|it| chat.patch_partly(&chat.node, it, (0, 10), b"12345"));
     assert_eq!(request(&chat.node, &chat.alice.token, &format!("DELETE {ended}"), &[TUS], &[]).status, 204);

@@ -53,7 +53,8 @@ async fn cutting_proxy(node: String) -> String {
             let (from_node, mut to_node) = TcpStream::connect(&node).await.expect("it listens").into_split();
             let (from_client, mut to_client) = client.into_split();
             tokio::spawn(async move {
-                let (mut up, mut down) = (from_client.take(CUT_AFTER), from_node.take(CUT_AFTER));
+                let mut up = from_client.take(CUT_AFTER);
+                let mut down = from_node.take(CUT_AFTER);
                 tokio::select! {
                     _ = copy(&mut up, &mut to_node) => {}
                     _ = copy(&mut down, &mut to_client) => {}
@@ -116,8 +117,10 @@ async fn the_command_line_sends_files_and_names_them() {
         assert_eq!(run(&chat, "send", wrong).code, Some(2));
     }
 
-    let (bob, channel) = (files(&chat.node.websocket(), &chat.bob.token), channel_of(&chat));
-    let (copy, mut received) = (chat.dir.path().join("copy"), Vec::new());
+    let bob = files(&chat.node.websocket(), &chat.bob.token);
+    let channel = channel_of(&chat);
+    let copy = chat.dir.path().join("copy");
+    let mut received = Vec::new();
     for args in
         [["--file=ä.bin", "--file=photo.jpg"], ["--file=photo.jpg", "--as-file"], ["--file=ä.bin", "again"]]
     {
@@ -140,10 +143,13 @@ async fn the_command_line_sends_files_and_names_them() {
 #[tokio::test]
 async fn transfers_resume_after_cuts_and_in_the_next_run() {
     let chat = Chat::start();
-    let (channel, proxy) = (channel_of(&chat), cutting_proxy(chat.node.websocket()).await);
-    let (first_run, path) = (files(&proxy, &chat.alice.token), write(&chat, "a.bin", &bytes()));
+    let channel = channel_of(&chat);
+    let proxy = cutting_proxy(chat.node.websocket()).await;
+    let first_run = files(&proxy, &chat.alice.token);
+    let path = write(&chat, "a.bin", &bytes());
     let upload = soon(first_run.begin(channel, &path, Treatment::Photo)).await.expect("begun");
-    let (stop, mut last) = (Notify::new(), 0);
+    let stop = Notify::new();
+    let mut last = 0;
     let stop_after_a_cut = |sent: u64| {
         if (1..=last).contains(&sent) {
             stop.notify_one();
@@ -152,18 +158,22 @@ async fn transfers_resume_after_cuts_and_in_the_next_run() {
     };
     interrupt(first_run.upload(&upload, stop_after_a_cut), &stop).await;
 
-    let (alice, saved) =
-        (files(&proxy, &chat.alice.token), Upload::from_json(&upload.to_json()).expect("valid"));
+    let alice = files(&proxy, &chat.alice.token);
+    let saved = Upload::from_json(&upload.to_json()).expect("valid");
     let mut progress = Vec::new();
     let file = soon(alice.upload(&saved, |sent| progress.push(sent))).await.expect("uploaded");
     assert!(progress[0] > 0 && progress.last() == Some(&SIZE), "{progress:?}");
     let options = ClientOptions::new([format!("ws://{}", chat.node.websocket())], chat.alice.token.as_str());
-    let (client, id, sent) = (soon(Client::connect(options)).await.expect("connected"), file.id, [file]);
+    let client = soon(Client::connect(options)).await.expect("connected");
+    let id = file.id;
+    let sent = [file];
     let seq = soon(client.publish_files(channel, "", &sent)).await.expect("stored").seq;
     assert_eq!(soon(client.publish_files(channel, "", &sent)).await, Err(Error::Refused(Code::NO_TARGET)));
     soon(alice.cancel(&saved)).await.expect("it leaves a file that was sent");
 
-    let (bob, copy, stop) = (files(&proxy, &chat.bob.token), chat.dir.path().join("copy"), Notify::new());
+    let bob = files(&proxy, &chat.bob.token);
+    let copy = chat.dir.path().join("copy");
+    let stop = Notify::new();
     let stop_after_a_cut = |received: u64| {
         if received > CUT_AFTER {
             stop.notify_one();
@@ -182,9 +192,11 @@ async fn transfers_resume_after_cuts_and_in_the_next_run() {
 #[tokio::test]
 async fn a_cancelled_upload_leaves_nothing_and_errors_have_their_types() {
     let chat = Chat::start();
-    let (channel, alice) = (channel_of(&chat), files(&chat.node.websocket(), &chat.alice.token));
+    let channel = channel_of(&chat);
+    let alice = files(&chat.node.websocket(), &chat.alice.token);
     let begin = |path: PathBuf| soon(alice.begin(channel, path, Treatment::Photo));
-    let (upload, stop) = (begin(write(&chat, "a.bin", &bytes())).await.expect("begun"), Notify::new());
+    let upload = begin(write(&chat, "a.bin", &bytes())).await.expect("begun");
+    let stop = Notify::new();
     let stop_early = |sent: u64| {
         if sent > CUT_AFTER {
             stop.notify_one();
@@ -211,10 +223,14 @@ async fn a_cancelled_upload_leaves_nothing_and_errors_have_their_types() {
 
 #[tokio::test]
 async fn another_server_gets_its_signed_url_and_not_the_token() {
-    let ((service, service_at), (store, store_at)) = (listen().await, listen().await);
-    let (dir, id) = (tempfile::tempdir().expect("a directory"), BlobId([7; 16]));
+    let (service, service_at) = listen().await;
+    let (store, store_at) = listen().await;
+    let dir = tempfile::tempdir().expect("a directory");
+    let id = BlobId([7; 16]);
     let links = json!({"files": [{"id": id.to_string(), "url": format!("http://{store_at}/a?sign=b%2Fc")}]});
-    let (links, bob, copy) = (links.to_string(), files(&service_at, "secret"), dir.path().join("copy"));
+    let links = links.to_string();
+    let bob = files(&service_at, "secret");
+    let copy = dir.path().join("copy");
     fs::write(dir.path().join(format!("{id}.part")), "this server ignores ranges").expect("written");
     let (downloaded, asked, fetched) = tokio::join!(
         soon(bob.download(ChannelId::NIL, Seq(1), id, &copy, |_| {})),

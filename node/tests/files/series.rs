@@ -30,7 +30,8 @@ fn content(at: &Path) -> String {
 }
 
 fn try_restore(from: &Path, dir: &Path) -> Said {
-    let (data, accounts) = (dir.join("node"), dir.join("accounts.sqlite"));
+    let data = dir.join("node");
+    let accounts = dir.join("accounts.sqlite");
     rig::throng(&["restore", path(from), "--data-dir", path(&data), "--accounts-file", path(&accounts)])
 }
 
@@ -85,9 +86,11 @@ fn incremental_backups_have_only_the_changes_and_each_restores_its_moment() {
     let full = chat.back_up(&["--keep=1d"], "full");
     let added = chat.say("added");
     send(&mut chat.alice, &group, "one more");
-    let (second, then) = (chat.back_up(&["--keep=1d"], "incremental"), chat.events());
+    let second = chat.back_up(&["--keep=1d"], "incremental");
+    let then = chat.events();
     chat.delete(&deleted);
-    let (third, now) = (chat.back_up(&["--keep=1d"], "incremental"), chat.events());
+    let third = chat.back_up(&["--keep=1d"], "incremental");
+    let now = chat.events();
     assert!(then.contains("text-deleted") && now.contains("text-added") && !now.contains("text-deleted"));
     let [whole, changes] = [content(&full), content(&second) + &content(&third)];
     assert!(changes.len() * 20 < whole.len(), "{} of {} bytes", changes.len(), whole.len());
@@ -106,11 +109,13 @@ fn incremental_backups_have_only_the_changes_and_each_restores_its_moment() {
 
 #[test]
 fn a_damaged_chain_is_refused_and_the_next_backup_is_full() {
-    let (mut chat, new) = (Chat::with_shards("1"), tempfile::tempdir().expect("a directory"));
+    let mut chat = Chat::with_shards("1");
+    let new = tempfile::tempdir().expect("a directory");
     chat.say("kept");
     let mut full = chat.back_up(&["--keep=1d"], "full");
     for name in ["shard-00000.rows", "shard-00000.0.blobs", "MANIFEST.json"] {
-        let (last, file) = (chat.back_up(&["--keep=1d"], "incremental"), full.join(name));
+        let last = chat.back_up(&["--keep=1d"], "incremental");
+        let file = full.join(name);
         let mut bytes = fs::read(&file).expect("there");
         bytes[50] ^= 1;
         if name.ends_with("rows") { fs::write(file, bytes) } else { fs::remove_file(file) }.expect("damaged");
@@ -160,7 +165,8 @@ fn a_schedule_goes_on_after_a_failure_and_keeps_its_interval_after_a_restart() {
         ["data", "series", "backup.prom", "log"].map(|name| dir.path().join(name));
     let node = Node::start(&data, &["--shards=2"]);
     let schedule = |every| {
-        let (mut command, log) = (rig::program(), File::create(&log).expect("created"));
+        let mut command = rig::program();
+        let log = File::create(&log).expect("created");
         command.args(["backup", path(&series), "--without-token-key", "--keep=1d", "--every", every]);
         command.args(["--metrics-file", path(&metrics), "--data-dir", path(&data), "--ops", &node.ops()]);
         Process::start_logged(&mut command, log).expect("started")

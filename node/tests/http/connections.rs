@@ -19,7 +19,8 @@ const REQUEST: &str = "HEAD /v1/me HTTP/1.1\r\nHost: x\r\n\r\n";
 /// Sends a request and returns the status of the next answer, whose head it reads.
 fn status(stream: &mut (impl Read + Write), request: impl AsRef<[u8]>) -> String {
     stream.write_all(request.as_ref()).expect("sent");
-    let (mut head, mut byte) = (Vec::new(), [0]);
+    let mut head = Vec::new();
+    let mut byte = [0];
     while !head.ends_with(b"\r\n\r\n") {
         stream.read_exact(&mut byte).expect("a complete head");
         head.push(byte[0]);
@@ -99,9 +100,11 @@ fn an_upgrade_on_a_used_connection_needs_no_second_proxy_header() {
 fn the_limit_on_descriptors_decides_how_many_connections_stay_open() {
     throng_runtime::raise_nofile_limit();
     let dir = tempfile::tempdir().expect("a directory");
-    let (data, file) = (dir.path().join("data"), dir.path().join("throng.toml"));
+    let data = dir.path().join("data");
+    let file = dir.path().join("throng.toml");
     fs::write(&file, "backend = 'epoll'\n[limits]\nhttp_idle_ms = 240000\n").expect("written");
-    let (serve, mut command) = (rig::serve(&data), Command::new("/bin/sh"));
+    let serve = rig::serve(&data);
+    let mut command = Command::new("/bin/sh");
     command
         .args(["-c", "ulimit -n 3424; exec \"$0\" \"$@\""])
         .arg(serve.get_program())

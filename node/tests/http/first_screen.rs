@@ -24,7 +24,8 @@ impl Reply {
 }
 
 fn get(node: &Node, path: &str, token: &str, field: &str) -> Reply {
-    let (mut stream, mut bytes) = (connect(node), Vec::new());
+    let mut stream = connect(node);
+    let mut bytes = Vec::new();
     let head =
         format!("GET {path} HTTP/1.1\r\nHost: x\r\nConnection: close\r\nAuthorization: Bearer {token}");
     write!(stream, "{head}\r\n{field}\r\n\r\n")
@@ -41,7 +42,8 @@ fn get(node: &Node, path: &str, token: &str, field: &str) -> Reply {
 }
 
 fn count_chats(person: &mut Person) -> usize {
-    let (mut count, mut after) = (0, String::new());
+    let mut count = 0;
+    let mut after = String::new();
     loop {
         let page = person.get(&format!("/v1/channels?limit=200{after}"));
         count += page["channels"].as_array().expect("a list").len();
@@ -82,7 +84,8 @@ fn fill(alice: &mut Person) -> String {
 
 /// Returns the answers in the form for SDKs, with their request ids.
 fn answers(body: &[u8]) -> Vec<(u64, Answer)> {
-    let (mut rest, mut answers) = (body.strip_prefix(&[1]).expect("the first epoch"), Vec::new());
+    let mut rest = body.strip_prefix(&[1]).expect("the first epoch");
+    let mut answers = Vec::new();
     while let Ok(Split::Frame { payload, .. }) = split(rest, usize::MAX) {
         let Ok(Some(Frame::Answer(request, answer))) = Frame::decode(&rest[payload.clone()]) else {
             panic!("{rest:?}")
@@ -99,7 +102,8 @@ fn the_first_screen_of_500_chats_takes_at_most_32_kib_and_is_not_sent_twice() {
     let dir = tempfile::tempdir().expect("a directory");
     let node = Node::start(dir.path(), &["--shards", "4"]);
     let mut alice = Person::log_in(&node, "alice");
-    let (top, token) = (fill(&mut alice), alice.token.clone());
+    let top = fill(&mut alice);
+    let token = alice.token.clone();
     let paths = ["/v1/inbox", "/v1/inbox/frames"];
     let [json, frames] = paths.map(|path| get(&node, path, &token, "Accept-Encoding: br, gzip;q=0.5"));
     for (path, packed) in paths.into_iter().zip([&json, &frames]) {

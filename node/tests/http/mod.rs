@@ -107,7 +107,8 @@ fn answers_over_tls_tell_browsers_to_keep_using_it() {
 fn operators_set_how_long_a_connection_may_be_idle() {
     let dir = tempfile::tempdir().expect("a directory");
     let start = |name: &str, idle_ms: u32| {
-        let (data, settings) = (dir.path().join(name), dir.path().join(format!("{name}.toml")));
+        let data = dir.path().join(name);
+        let settings = dir.path().join(format!("{name}.toml"));
         fs::write(&settings, format!("[limits]\nhttp_idle_ms = {idle_ms}\n")).expect("written");
         let mut command = serve(&data);
         command.arg("--config").arg(&settings);
@@ -134,7 +135,8 @@ fn operators_set_how_long_a_connection_may_be_idle() {
 #[test]
 fn requests_cannot_add_lines_to_the_log() {
     let dir = tempfile::tempdir().expect("a directory");
-    let (data, scratch) = (dir.path().join("data"), dir.path().join("scratch"));
+    let data = dir.path().join("data");
+    let scratch = dir.path().join("scratch");
     let node = Node::spawn(serve(&data), &data, &scratch);
     let forged = "x\n2026-01-01T00:00:00Z ERROR forged\u{1b}[31m";
     let claims =
@@ -189,8 +191,9 @@ fn profiles_are_visible_only_in_their_own_tenant() {
 #[test]
 fn a_node_of_a_cluster_asks_for_a_shared_database_and_the_service_can_be_turned_off() {
     let dir = tempfile::tempdir().expect("a directory");
-    let (data, scratch, settings) =
-        (dir.path().join("data"), dir.path().join("s"), dir.path().join("c.toml"));
+    let data = dir.path().join("data");
+    let scratch = dir.path().join("s");
+    let settings = dir.path().join("c.toml");
     let login = json!({"name": "alice", "password": "correct horse battery staple"});
 
     let own = rig::own_address();

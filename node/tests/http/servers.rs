@@ -26,7 +26,8 @@ fn ask(servers: &Servers, request: (&str, &str), token: &str, body: &Value) -> (
         };
         let mut client = http::Client::with_timeout(server, Duration::from_secs(30));
         let response = client.ask(method, path, token, Some(body)).ok()?;
-        let (status, answer) = (response.status, response.json::<Value>().ok()?);
+        let status = response.status;
+        let answer = response.json::<Value>().ok()?;
         (answer["rule"] != "retry").then_some((status, answer))
     })
 }
@@ -63,10 +64,13 @@ fn people_log_in_while_each_server_fails_on_postgresql() {
     let mut nodes: Vec<_> = (0..3).map(|node| Some(start(node))).collect();
     let address = |node: &Option<rig::Node>| node.as_ref().expect("it runs").websocket();
     let servers = Mutex::new(nodes.iter().map(address).collect::<Vec<_>>());
-    let (has_ended, used) = (AtomicBool::new(false), AtomicUsize::new(0));
+    let has_ended = AtomicBool::new(false);
+    let used = AtomicUsize::new(0);
     std::thread::scope(|scope| {
         for client in 0..CLIENTS {
-            let (servers, has_ended, used) = (&servers, &has_ended, &used);
+            let servers = &servers;
+            let has_ended = &has_ended;
+            let used = &used;
             scope.spawn(move || {
                 let numbers = (0..).take_while(|_| !has_ended.load(Ordering::Relaxed));
                 for number in numbers {

@@ -41,7 +41,8 @@ fn listed_keys(node: &Node) -> Vec<Value> {
 }
 
 fn start(dir: &Path, settings: &str) -> Node {
-    let (data, file) = (dir.join("data"), dir.join("throng.toml"));
+    let data = dir.join("data");
+    let file = dir.join("throng.toml");
     fs::write(&file, settings).expect("written");
     let mut command = serve(&data);
     command.arg("--config").arg(&file);

@@ -13,8 +13,8 @@ use crate::search::start;
 #[test]
 fn an_export_equals_the_history_and_continues_after_a_torn_line() {
     let dir = tempfile::tempdir().expect("a directory");
-    let ([data, out, file], (node, mut alice)) =
-        (["data", "out", "menu"].map(|it| dir.path().join(it)), start(dir.path(), ""));
+    let [data, out, file] = ["data", "out", "menu"].map(|it| dir.path().join(it));
+    let (node, mut alice) = start(dir.path(), "");
     let direct = alice.open(&Person::log_in(&node, "bob"));
     let sent = Vec::from_iter((0..210).map(|number| alice.write(&direct, &format!("line\n{number}"))));
     alice.must("DELETE", &sent[7], Value::Null);
@@ -29,7 +29,8 @@ fn an_export_equals_the_history_and_continues_after_a_torn_line() {
     };
     let said = export("--tenant=0");
     assert!(said.stdout.contains("channels: 2;"), "{}{}", said.stdout, said.stderr);
-    let (events, complete) = (out.join(format!("channels/{}/events.jsonl", id_of(&direct))), contents(&out));
+    let events = out.join(format!("channels/{}/events.jsonl", id_of(&direct)));
+    let complete = contents(&out);
     let written = fs::read_to_string(&events).expect("there");
     let lines =
         Vec::from_iter(written.lines().map(|line| serde_json::from_str::<Value>(line).expect("JSON")));

@@ -132,7 +132,8 @@ fn bots_share_one_budget_and_do_not_get_past_a_block_of_their_owner() {
         (old.status("POST", &format!("{chat}/messages"), json!({"text": "hi"})) == 403).then_some(())
     });
 
-    let (mut new, group) = (bot_of(&mut alice, "new"), json!({"class": "group", "members": [bob.id]}));
+    let mut new = bot_of(&mut alice, "new");
+    let group = json!({"class": "group", "members": [bob.id]});
     let hidden = [
         id_of(&new.open(&bob)).to_owned(),
         text(&new.must("POST", "/v1/channels", group.clone())["id"]).to_owned(),
@@ -152,15 +153,18 @@ fn bots_share_one_budget_and_do_not_get_past_a_block_of_their_owner() {
 #[test]
 fn a_service_acts_only_in_its_tenant_and_leaves_a_record() {
     let dir = tempfile::tempdir().expect("a directory");
-    let (data, (node, mut alice)) = (dir.path().join("data"), start(dir.path(), ""));
-    let (foreign, service) =
-        (alice.open_group(), || minted(&node.websocket(), &data, &["--service=shop", "--tenant=7"]));
-    let (mut shop, ann) = (service(), [("Throng-User", "sub:ann")]);
+    let data = dir.path().join("data");
+    let (node, mut alice) = start(dir.path(), "");
+    let foreign = alice.open_group();
+    let service = || minted(&node.websocket(), &data, &["--service=shop", "--tenant=7"]);
+    let mut shop = service();
+    let ann = [("Throng-User", "sub:ann")];
     let group = shop
         .ask_with("POST", "/v1/channels", &ann, Some(&json!({"class": "group", "members": ["sub:ben"]})))
         .1;
     let group = format!("/v1/channels/{}", text(&group["id"]));
-    let (messages, hello) = (format!("{group}/messages"), json!({"text": "hello"}));
+    let messages = format!("{group}/messages");
+    let hello = json!({"text": "hello"});
     for (user, status) in [("sub:ann", 201), ("sub:eve", 404), ("ann", 400), (&"0".repeat(32), 400)] {
         assert_eq!(
             shop.ask_with("POST", &messages, &[("Throng-User", user)], Some(&hello)).0,

@@ -30,10 +30,10 @@ fn await_error(owner: &mut Person, words: &str) {
 #[test]
 fn every_event_arrives_in_order_while_requests_fail_and_a_leader_is_killed() {
     let dir = tempfile::tempdir().expect("a directory");
-    let (receiver, silent) =
-        (Receiver::start(|number| number % 5 == 0), TcpListener::bind("127.0.0.1:0").expect("a port"));
-    let (config, hanging) =
-        (dir.path().join("throng.toml"), format!("http://{}/", silent.local_addr().expect("bound")));
+    let receiver = Receiver::start(|number| number % 5 == 0);
+    let silent = TcpListener::bind("127.0.0.1:0").expect("a port");
+    let config = dir.path().join("throng.toml");
+    let hanging = format!("http://{}/", silent.local_addr().expect("bound"));
     fs::write(&config, allowing(&[&receiver.url, &hanging])).expect("written");
     let cluster = Cluster::start(dir.path(), &["--shards", "4", "--config", path(&config)]);
     let leads =
@@ -58,8 +58,8 @@ fn every_event_arrives_in_order_while_requests_fail_and_a_leader_is_killed() {
     wait("all events have arrived", || {
         let mut heads = BTreeMap::new();
         for event in receiver.events() {
-            let (head, seq) =
-                (heads.entry(text(&event["channel"]).to_owned()).or_insert(0), event["seq"].as_u64()?);
+            let head = heads.entry(text(&event["channel"]).to_owned()).or_insert(0);
+            let seq = event["seq"].as_u64()?;
             assert!(seq <= *head + 1, "{seq} follows {head}");
             *head = seq.max(*head);
         }
@@ -80,14 +80,16 @@ fn a_bot_gets_only_what_it_may_read_on_postgresql() {
 }
 
 fn check_bot(settings: &str) {
-    let (dir, failing) = (tempfile::tempdir().expect("a directory"), Arc::new(AtomicI64::new(i64::MAX)));
+    let dir = tempfile::tempdir().expect("a directory");
+    let failing = Arc::new(AtomicI64::new(i64::MAX));
     let left = Arc::clone(&failing);
     let receiver = Receiver::start(move |_| left.fetch_sub(1, Ordering::Relaxed) > 0);
     let (node, mut alice) = start(dir.path(), &(allowing(&[&receiver.url]) + settings));
     let [group, other] = [(); 2].map(|()| alice.group_with(json!({"hide_history": true})));
     alice.write(&group, "secret: before it joined");
     let member = format!("{group}/members/{}", alice.add_bot(&group));
-    let (mut bot, own) = (alice.key(&node, &["read"]), webhook(&receiver.url, Some(&group)));
+    let mut bot = alice.key(&node, &["read"]);
+    let own = webhook(&receiver.url, Some(&group));
     for url in [
         "https://localhost/",
         "https://[::1]/",
@@ -132,12 +134,14 @@ fn check_bot(settings: &str) {
 #[test]
 fn webhooks_and_search_continue_after_a_restore() {
     let [old, new] = [(); 2].map(|()| tempfile::tempdir().expect("a directory"));
-    let (receiver, backup, data) =
-        (Receiver::start(|_| false), old.path().join("backup"), new.path().join("data"));
+    let receiver = Receiver::start(|_| false);
+    let backup = old.path().join("backup");
+    let data = new.path().join("data");
     let (node, mut alice) = start(old.path(), &allowing(&[&receiver.url]));
     let mut shop = minted(&node.websocket(), &old.path().join("data"), &["--service=shop"]);
     shop.must("PUT", "/v1/webhooks/all", webhook(&receiver.url, None));
-    let (group, secret) = (alice.open_group(), old.path().join("secret"));
+    let group = alice.open_group();
+    let secret = old.path().join("secret");
     alice.write(&group, "note kept");
     receiver.texts_until("note kept");
     wait("the cursor is stored", || (shop.get("/v1/webhooks")["webhooks"][0]["waiting"] == 0).then_some(()));
@@ -166,7 +170,8 @@ fn webhooks_and_search_continue_after_a_restore() {
 #[test]
 fn a_webhook_stops_with_the_key_that_has_signed_its_token() {
     let dir = tempfile::tempdir().expect("a directory");
-    let (receiver, data) = (Receiver::start(|_| false), dir.path().join("data"));
+    let receiver = Receiver::start(|_| false);
+    let data = dir.path().join("data");
     let (node, _) = start(dir.path(), &allowing(&[&receiver.url]));
     minted(&node.websocket(), &data, &["--service=thief"]).must(
         "PUT",
@@ -186,13 +191,15 @@ fn a_webhook_stops_with_the_key_that_has_signed_its_token() {
 #[test]
 fn one_tenant_takes_only_a_few_places_for_requests() {
     let dir = tempfile::tempdir().expect("a directory");
-    let (receiver, silent) = (Receiver::start(|_| false), TcpListener::bind("127.0.0.1:0").expect("a port"));
+    let receiver = Receiver::start(|_| false);
+    let silent = TcpListener::bind("127.0.0.1:0").expect("a port");
     let hanging = format!("http://{}/", silent.local_addr().expect("bound"));
     let (node, mut alice) = start(dir.path(), &allowing(&[&receiver.url, &hanging]));
     let [mut greedy, mut shop, mut ann] =
         [["--service=a", "--tenant=0"], ["--service=a", "--tenant=7"], ["--user=ann", "--tenant=7"]]
             .map(|flags| minted(&node.websocket(), &dir.path().join("data"), &flags));
-    let (own, other) = (alice.open_group(), ann.open_group());
+    let own = alice.open_group();
+    let other = ann.open_group();
     (0..100)
         .for_each(|n| drop(greedy.must("PUT", &format!("/v1/webhooks/{n}"), webhook(&hanging, Some(&own)))));
     alice.write(&own, "never accepted");

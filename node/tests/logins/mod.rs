@@ -120,15 +120,18 @@ fn each<T: Send, R: Send>(items: impl IntoIterator<Item = T>, task: impl Fn(T) -
 fn no_path_is_open_after_any_end_of_a_login() {
     let attempts = env::var("THRONG_LOGOUT_ATTEMPTS").map_or(4, |text| text.parse().expect("a number"));
     let dir = tempfile::tempdir().expect("a directory");
-    let (keys, file) = (dir.path().join("keys"), dir.path().join("accounts.sqlite"));
+    let keys = dir.path().join("keys");
+    let file = dir.path().join("accounts.sqlite");
     // The sessions of victims are silent.
     let settings = format!("{}heartbeat_ms = 600000\n[accounts]\nfile = {file:?}\n", crate::push::SETTINGS);
     let start = rig::cluster_of_three(dir.path(), &settings);
-    let (first, mut others) = (start(0), vec![start(1), start(2)]);
+    let first = start(0);
+    let mut others = vec![start(1), start(2)];
     let [home, gateway] = [("home", 86_400), ("short", SHORT_LIFE.as_secs())].map(|(name, life_s)| {
         let config = dir.path().join(format!("{name}.toml"));
         fs::write(&config, format!("{settings}login_life = \"{life_s}s\"\n")).expect("written");
-        let ([keys, config], peer) = ([&keys, &config].map(|path| crate::path(path)), first.peer());
+        let [keys, config] = [&keys, &config].map(|path| crate::path(path));
+        let peer = first.peer();
         Node::start(
             &dir.path().join(name),
             &["--role", "gateway", "--keys", keys, "--config", config, "--join", &peer],
@@ -153,9 +156,10 @@ fn no_path_is_open_after_any_end_of_a_login() {
         others.iter().chain([&first]).map(|node| node.websocket()).chain(survivors.clone()).collect()
     };
 
-    let (logins, outages) =
-        (usize::div_ceil(attempts, ATTEMPTS_PER_LOGIN), attempts.div_ceil(ATTEMPTS_PER_OUTAGE));
-    let (mut ended, mut open_for) = (Vec::new(), Vec::new());
+    let logins = usize::div_ceil(attempts, ATTEMPTS_PER_LOGIN);
+    let outages = attempts.div_ceil(ATTEMPTS_PER_OUTAGE);
+    let mut ended = Vec::new();
+    let mut open_for = Vec::new();
     for _ in 0..logins {
         let all = &with(&others);
         ended = each(Way::ALL, |way| Victim::new(scene, way, all));
@@ -193,7 +197,8 @@ fn no_path_is_open_after_any_end_of_a_login() {
 fn a_user_has_no_sessions_that_a_logout_would_miss() {
     let dir = tempfile::tempdir().expect("a directory");
     let node = Node::start(dir.path(), &[]);
-    let (mut alice, address) = (Person::log_in(&node, "alice"), node.websocket());
+    let mut alice = Person::log_in(&node, "alice");
+    let address = node.websocket();
     let connect = |expected| {
         let mut session = Probe::greet(&address, &alice.token);
         assert_eq!(session.receive(PATIENCE), Some(expected));
@@ -212,7 +217,9 @@ fn a_device_without_an_account_logs_in_again_with_a_token_that_is_newer_than_its
     let node = Node::start(dir.path(), &[]);
     let minter = Minter::from_file(&dir.path().join("keys/token.pk8")).expect("the node created it");
     let token = |device| minter.mint("alice", DeviceId(device), unix_millis() / 1_000, 600);
-    let (address, old, other) = (node.websocket(), token(1), token(2));
+    let address = node.websocket();
+    let old = token(1);
+    let other = token(2);
     let status = |token: &str, method, path| ask(&address, token, method, path, &Value::Null).0;
     rig::wait("the shard has a leader", || (status(&old, "GET", "/v1/channels") == 200).then_some(()));
     assert_eq!(status(&old, "POST", "/v1/logout"), 204);

@@ -89,7 +89,8 @@ impl Victim {
                 (first, login)
             }
         };
-        let (began, token) = (Instant::now(), text(&login["access_token"]).to_owned());
+        let began = Instant::now();
+        let token = text(&login["access_token"]).to_owned();
         let owner = match way {
             Way::FromAnotherDevice => scene.succeed("", "POST", "/v1/login", &credentials),
             Way::StolenRefreshToken => {
@@ -172,7 +173,8 @@ impl Victim {
                 None
             })
         });
-        let (confirmed, mut sessions) = (Instant::now(), std::mem::take(&mut self.sessions));
+        let confirmed = Instant::now();
+        let mut sessions = std::mem::take(&mut self.sessions);
         let open_for = thread::scope(|scope| {
             let closed = scope.spawn(move || {
                 sessions.iter_mut().for_each(|one| assert_eq!(one.await_close(), Some(Code::TOKEN_INVALID)));
@@ -189,7 +191,8 @@ impl Victim {
 
     /// Tries each path this many times, at these addresses in turn.
     pub(super) fn attack(&self, addresses: &[String], attempts: usize) {
-        let (token, channel) = (text(&self.login["access_token"]), self.channel);
+        let token = text(&self.login["access_token"]);
+        let channel = self.channel;
         let requests = [
             ("GET", format!("/v1/channels/{channel}/events"), Value::Null),
             ("POST", format!("/v1/channels/{channel}/messages"), json!({"text": THIEF})),
@@ -230,10 +233,14 @@ impl Victim {
 
     /// Returns a read that needs no leader, and a message.
     fn thief_frames(&self, client_msg_id: ClientMsgId) -> [Frame<'static>; 2] {
-        let (channel, after, epoch, freshness) = (self.channel, Seq(0), Epoch(1), Freshness::Stale);
+        let channel = self.channel;
+        let after = Seq(0);
+        let epoch = Epoch(1);
+        let freshness = Freshness::Stale;
         let fetch = Op::Fetch(Fetch { channel, after, epoch, limit: 9, freshness, is_current: true });
-        let (attempt, kind, attributes) =
-            (Attempt::first(client_msg_id), EventKind::MESSAGE, AttributesRef::NONE);
+        let attempt = Attempt::first(client_msg_id);
+        let kind = EventKind::MESSAGE;
+        let attributes = AttributesRef::NONE;
         let publish = Publish { channel, client_msg_id, attempt, kind, attributes, body: THIEF.as_bytes() };
         [Frame::Request(RequestId(1), fetch), Frame::Publish(publish)]
     }

@@ -40,7 +40,8 @@ fn send_in_all_chats(nodes: &[Node], text: &str) {
 
 #[test]
 fn nodes_with_different_numbers_of_loops_work_together_and_change_them_at_a_restart() {
-    let (dir, peers) = (tempfile::tempdir().expect("a directory"), [(); 3].map(|()| own_address()));
+    let dir = tempfile::tempdir().expect("a directory");
+    let peers = [(); 3].map(|()| own_address());
     let nodes = start_all(dir.path(), &peers, ["1", "2", "4"]);
     send_in_all_chats(&nodes, "before the change");
     assert_eq!(nodes[0].operate(&["cluster", "split", "12"]).code, Some(0));

@@ -18,7 +18,8 @@ fn numbers(history: &str) -> Vec<u64> {
 #[test]
 fn old_messages_are_deleted_by_count_and_age_unless_the_channel_is_held() {
     let dir = tempfile::tempdir().expect("a directory");
-    let (data, file) = (dir.path().join("data"), dir.path().join("throng.toml"));
+    let data = dir.path().join("data");
+    let file = dir.path().join("throng.toml");
     let settings = "[retention]\ndirect_events = 4\n\n[scrub]\nevery_hours = 0\n";
     fs::write(&file, settings).expect("written");
     let node = Node::start(&data, &["--config", path(&file)]);

@@ -22,7 +22,8 @@ fn the_documentation_has_the_table_of_all_metrics() {
 
 #[test]
 fn the_documentation_explains_every_measured_quantity() {
-    let (page, table) = (include_str!("../../../docs/operate/latency.md"), table());
+    let page = include_str!("../../../docs/operate/latency.md");
+    let table = table();
     for info in &STAGES {
         let (metric, labels) = match (info.name, info.name.strip_prefix("read_")) {
             (name, _) if MESSAGE_STAGES.contains(&info.stage) => ("stage", format!("{{stage=\"{name}\"}}")),

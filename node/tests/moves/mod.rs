@@ -51,7 +51,9 @@ fn send(node: &Node, text: &str) {
 #[test]
 fn nodes_that_restart_at_new_addresses_find_each_other_and_update_the_registry() {
     let dir = tempfile::tempdir().expect("a directory");
-    let (old, new, newer) = (addresses(), addresses(), addresses());
+    let old = addresses();
+    let new = addresses();
+    let newer = addresses();
     let nodes = start_all(dir.path(), &old, &old);
     send(&nodes[0], "before");
 
@@ -94,7 +96,8 @@ fn peers_may_be_host_names_and_the_registry_gets_ip_addresses() {
 #[test]
 fn a_node_listens_on_host_names_and_refuses_a_mistyped_ip_address() {
     let dir = tempfile::tempdir().expect("a directory");
-    let (data, file) = (dir.path().join("data"), dir.path().join("throng.toml"));
+    let data = dir.path().join("data");
+    let file = dir.path().join("throng.toml");
     let command = || {
         let flags = ["--listen", "--peer-listen", "--ops-listen"].map(|flag| (flag, "localhost:0"));
         let mut command = serve_with(&data, &flags);

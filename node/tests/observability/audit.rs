@@ -23,9 +23,11 @@ fn wait_for(dir: &Path, action: &str, outcome: &str) -> Value {
 #[test]
 fn actions_are_recorded_in_order_and_without_secrets() {
     let dir = tempfile::tempdir().expect("a directory");
-    let (dir, secret) = (dir.path(), "c2VjcmV0IHNlY3JldCBzZWNyZXQgc2VjcmV0IHNlY3I=");
+    let dir = dir.path();
+    let secret = "c2VjcmV0IHNlY3JldCBzZWNyZXQgc2VjcmV0IHNlY3I=";
     let node = start(dir, serve(dir, ""));
-    let (token, backup) = (node.token(), dir.join("backup"));
+    let token = node.token();
+    let backup = dir.join("backup");
     fs::write(dir.join("secret"), "correct horse battery staple").expect("written");
     let said =
         node.operate(&["backup", path(&backup), "--secret", path(&dir.join("secret")), "--without-accounts"]);

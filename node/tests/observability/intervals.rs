@@ -17,7 +17,8 @@ use crate::rig::wait;
 fn intervals(dir: &Path, tag: &str) -> Vec<(SystemTime, u64)> {
     let mut found = Vec::new();
     for file in fs::read_dir(dir).expect("a directory") {
-        let (log, mut base) = (read(&file.expect("an entry").path()), Duration::ZERO);
+        let log = read(&file.expect("an entry").path());
+        let mut base = Duration::ZERO;
         for entry in IntervalLogIterator::new(log.as_bytes()) {
             match entry.expect("a valid log") {
                 LogEntry::BaseTime(time) => base = time,
@@ -37,7 +38,8 @@ fn intervals(dir: &Path, tag: &str) -> Vec<(SystemTime, u64)> {
 #[test]
 fn each_message_is_in_one_interval_also_the_last_before_the_shutdown() {
     let dir = tempfile::tempdir().expect("a directory");
-    let (logs, began) = (dir.path().join("latency"), SystemTime::now());
+    let logs = dir.path().join("latency");
+    let began = SystemTime::now();
     fs::create_dir(&logs).expect("created");
     let others = [("throng-latency-old.hlog", 3), ("throng-latency-recent.hlog", 1), ("loadgen.hlog", 3)];
     for (name, days) in others {
@@ -54,7 +56,8 @@ fn each_message_is_in_one_interval_also_the_last_before_the_shutdown() {
     assert_eq!(node.terminate(), Some(0));
 
     assert_eq!(["message.websocket", "quorum.router"].map(count), [3, 3]);
-    let (intervals, run) = (intervals(&logs, "message.websocket"), began..SystemTime::now());
+    let intervals = intervals(&logs, "message.websocket");
+    let run = began..SystemTime::now();
     assert!(intervals.len() >= 2 && intervals.iter().all(|(from, _)| run.contains(from)), "{intervals:?}");
     assert_eq!(others.map(|(name, _)| logs.join(name).exists()), [false, true, true]);
 }

@@ -27,8 +27,8 @@ fn every_line_of_a_json_log_is_an_object_with_time_level_and_target() {
 fn a_fatal_error_is_json_too_and_the_flag_overrides_the_file() {
     let dir = tempfile::tempdir().expect("a directory");
     let wrong_value = "[log]\nformat = 'json'\n[latency]\nlog_interval = '2h'";
-    let (of_file, mut of_variable) =
-        (rig::run(&mut serve(dir.path(), wrong_value)), serve(dir.path(), "listen = ["));
+    let of_file = rig::run(&mut serve(dir.path(), wrong_value));
+    let mut of_variable = serve(dir.path(), "listen = [");
     let of_variable = rig::run(of_variable.env("THRONG_LOG_FORMAT", "json").env("THRONG_LOG", "off"));
     for (said, word) in [(of_file, "latency.log_interval"), (of_variable, "line 1")] {
         let [line] = &json_lines(&said.stderr)[..] else { panic!("not one line: {}", said.stderr) };

@@ -56,7 +56,8 @@ fn a_trace_follows_a_message_from_a_gateway_process_to_its_leader() {
     for line in ["post /v1/traces http/1.1", "content-type: application/x-protobuf", "x-key: abc"] {
         assert!(head.lines().any(|other| other == line), "{line} is not in {head}");
     }
-    let ((gateway_name, root), (_, commit)) = (named(&spans, "message"), named(&spans, "commit"));
+    let (gateway_name, root) = named(&spans, "message");
+    let (_, commit) = named(&spans, "commit");
     assert_eq!(children(&spans, root), ["decode", "link", "commit", "link", "socket_write"]);
     assert_eq!(children(&spans, commit), AT_LEADER);
     assert!(gateway_name.starts_with("gateway-"), "{gateway_name}");
@@ -78,7 +79,8 @@ fn a_trace_follows_a_message_from_a_gateway_process_to_its_leader() {
 #[test]
 fn a_trace_has_the_delivery_and_the_notification_from_another_process() {
     let [at_node, at_gateway] = [(); 2].map(|()| tempfile::tempdir().expect("a directory"));
-    let (collectors, service) = ([Collector::plain(), Collector::plain()], push::push_service(0));
+    let collectors = [Collector::plain(), Collector::plain()];
+    let service = push::push_service(0);
     let settings = |of: usize| {
         format!("{}[traces]\nendpoint = '{}'\nfollow_one_in = 1", push::SETTINGS, collectors[of].url)
     };

@@ -32,7 +32,9 @@ impl Drop for Done<'_> {
 #[test]
 fn probes_show_a_gateway_that_stutters_or_is_gone() {
     let dir = tempfile::tempdir().expect("a directory");
-    let (data, file, ops) = (dir.path().join("router"), dir.path().join("throng.toml"), rig::own_address());
+    let data = dir.path().join("router");
+    let file = dir.path().join("throng.toml");
+    let ops = rig::own_address();
     fs::write(&file, "[latency]\nobjective_ms = 200\n").expect("written");
     let router =
         Node::start(&data, &["--role", "router,storage", "--probes", "true", "--config", path(&file)]);
@@ -70,7 +72,8 @@ fn probes_show_a_gateway_that_stutters_or_is_gone() {
 #[test]
 fn a_gateway_with_other_keys_is_named() {
     let dir = tempfile::tempdir().expect("a directory");
-    let (ops, other) = (rig::own_address(), dir.path().join("other"));
+    let ops = rig::own_address();
+    let other = dir.path().join("other");
     Node::start(&other, &[]).kill(); // it has created keys
     let flags = ["--role", "router,storage", "--probes", "true"];
     let router = Node::start(&dir.path().join("router"), &flags);
@@ -84,7 +87,8 @@ fn a_gateway_with_other_keys_is_named() {
 #[test]
 fn a_token_from_before_a_restore_is_refused_even_if_the_gateway_lacks_its_time() {
     let dir = tempfile::tempdir().expect("a directory");
-    let (data, keys) = (dir.path().join("router"), dir.path().join("keys"));
+    let data = dir.path().join("router");
+    let keys = dir.path().join("keys");
     Node::start(&data, &["--keys", path(&keys)]).kill(); // it has created the keys
     fs::create_dir_all(data.join("keys")).expect("created");
     fs::copy(keys.join("token.pk8"), data.join("keys/token.pk8")).expect("copied");
@@ -125,7 +129,8 @@ fn a_gateway_starts_while_a_router_is_down_and_drains_while_it_is_cut_off() {
 #[test]
 fn a_gateway_is_not_ready_while_it_misses_a_leader_but_is_if_there_is_no_leader_to_reach() {
     let dir = tempfile::tempdir().expect("a directory");
-    let (keys, peers) = (dir.path().join("keys"), [(); 3].map(|()| rig::own_address()));
+    let keys = dir.path().join("keys");
+    let peers = [(); 3].map(|()| rig::own_address());
     let start = |id: usize| {
         // Node 3 registers an address at which nothing listens. Only the other nodes know the right one.
         let third = if id == 3 { rig::own_address() } else { peers[2].clone() };

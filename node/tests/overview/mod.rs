@@ -135,7 +135,8 @@ fn the_headline_names_a_stopped_leader_and_the_link_to_it() {
 #[test]
 fn a_gateway_without_a_router_is_shown_without_a_list_and_missed_when_it_dies() {
     let dir = tempfile::tempdir().expect("a directory");
-    let (data, ops) = (dir.path().join("router"), rig::own_address());
+    let data = dir.path().join("router");
+    let ops = rig::own_address();
     let router = Node::start(&data, &["--role", "router,storage"]);
     assert_refused(&throng(&["top", "--ops", &ops]), 1, &["no node answers"]);
 

@@ -28,8 +28,10 @@ impl Traffic {
     /// Returns when every client has stored a message.
     pub(super) fn start(node: &Node, keys: &Path) -> Self {
         let minter = Minter::from_file(&keys.join("token.pk8")).expect("a node created it");
-        let (url, pid) = (format!("ws://{}", node.websocket()), node.pid());
-        let ((stop, stopped), (started, ready)) = (oneshot::channel(), mpsc::channel());
+        let url = format!("ws://{}", node.websocket());
+        let pid = node.pid();
+        let (stop, stopped) = oneshot::channel();
+        let (started, ready) = mpsc::channel();
         let thread = std::thread::spawn(move || {
             let runtime =
                 tokio::runtime::Builder::new_current_thread().enable_all().build().expect("a runtime");

@@ -80,7 +80,8 @@ fn wait_for_words(log: &Path, words: &[&str]) {
 #[test]
 fn nodes_of_one_authority_link_and_others_are_refused_with_a_reason() {
     let pair = Pair::new();
-    let (keys, foreign) = (issue(&pair.path("ours")), issue(&pair.path("theirs")));
+    let keys = issue(&pair.path("ours"));
+    let foreign = issue(&pair.path("theirs"));
     let (one, log) = pair.start(1, 0, [1, 2], &certified(&keys, "node-1"));
     let name = status(&one.ops()).expect("it answers")["peer_certificate"]["name"].clone();
     assert_eq!(name, format!("node-1.{CLUSTER}.throng"));

@@ -48,7 +48,8 @@ impl Person {
 /// Returns the files of an export by their names.
 fn download(node: &Node, path: &str) -> BTreeMap<String, String> {
     // In this version of HTTP, the body has no chunks.
-    let (mut stream, mut bytes) = (TcpStream::connect(node.websocket()).expect("it listens"), Vec::new());
+    let mut stream = TcpStream::connect(node.websocket()).expect("it listens");
+    let mut bytes = Vec::new();
     stream.set_read_timeout(Some(rig::PATIENCE)).expect("a socket");
     write!(stream, "GET {} HTTP/1.0\r\nHost: x\r\n\r\n", path.trim())
         .and_then(|()| stream.read_to_end(&mut bytes))
@@ -69,7 +70,8 @@ fn download(node: &Node, path: &str) -> BTreeMap<String, String> {
 fn an_export_has_what_a_person_has_sent_and_an_admin_gets_none_of_it() {
     on_sqlite(|node, alice| {
         let mut bob = Person::log_in(node, "bob");
-        let (left, direct) = (alice.open_group(), bob.open(alice));
+        let left = alice.open_group();
+        let direct = bob.open(alice);
         bob.set_membership("PUT", &left);
         let [edited, deleted] = ["draft", "deleted"].map(|text| bob.write(&left, text));
         bob.must("PATCH", &edited, json!({"text": "corrected"}));
@@ -107,8 +109,8 @@ fn an_erasure_takes_bots_along_and_says_what_a_hold_keeps() {
 }
 
 pub(super) fn holds(node: &Node, alice: &mut Person) {
-    let (mut spammer, [held, group]) =
-        (Person::log_in(node, "spammer"), [(); 2].map(|()| alice.open_group()));
+    let mut spammer = Person::log_in(node, "spammer");
+    let [held, group] = [(); 2].map(|()| alice.open_group());
     for group in [&held, &group] {
         spammer.set_membership("PUT", group);
         spammer.write(group, MARKER);
@@ -199,7 +201,8 @@ pub(super) fn erasure_by_a_backend(node: &Node, alice: &mut Person) {
     }
     assert!(!own.history(&group).contains(MARKER));
     assert_eq!(ann.status("GET", "/v1/channels", Value::Null), 401);
-    let (as_ann, late) = ([("Throng-User", "sub:ann")], json!({"class": "group", "members": []}));
+    let as_ann = [("Throng-User", "sub:ann")];
+    let late = json!({"class": "group", "members": []});
     let device = json!({"subject": "ann", "device": "0000000000000002"});
     for (shop, statuses) in [(&mut own, (403, 403)), (&mut other, (200, 200))] {
         let created = shop.ask_with("POST", "/v1/channels", &as_ann, Some(&late)).0;
@@ -284,7 +287,8 @@ fn erase_in_a_cluster(groups: usize, messages: usize) {
         ),
     );
     let [first, second, third] = [0, 1, 2].map(&start);
-    let (mut bob, mut alice) = (Person::log_in(&first, "bob"), Person::log_in(&second, "alice"));
+    let mut bob = Person::log_in(&first, "bob");
+    let mut alice = Person::log_in(&second, "alice");
     let channels = fill(&first, &mut bob, &mut alice, (groups, messages));
     let grep = || rig::run(Command::new("grep").args(["-rlF", MARKER]).arg(dir.path()));
     let indexed = |node: &Node| words(&node.data.join("search")).map(|words| words.contains(MARKER));

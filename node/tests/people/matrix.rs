@@ -58,11 +58,13 @@ fn only_the_right_role_gets_through_to_each_route() {
     );
     let [mut service, foreign] =
         ["--service=shop", "--user=alice"].map(|flag| minted(&node.websocket(), &node.data, &[flag]));
-    let (mut others, mut requests) = ([member, demoted, key, session, foreign], Vec::new());
+    let mut others = [member, demoted, key, session, foreign];
+    let mut requests = Vec::new();
     for row in TABLE.replace("PROOF", &format!("\"password\": {PASSWORD:?}")).lines() {
         let mut words = row.splitn(5, ' ');
         let [of_moderator, of_admin, method, path, body] = [(); 5].map(|()| words.next().unwrap_or("null"));
-        let (path, body): (_, Value) = (format!("/v1/admin/{path}"), body.parse().expect("JSON"));
+        let path = format!("/v1/admin/{path}");
+        let body: Value = body.parse().expect("JSON");
         let ask = |person: &mut Person| person.status(method, &path, body.clone());
         assert_eq!(
             (ask(&mut ended), ask(&mut service), others.each_mut().map(ask)),

@@ -51,8 +51,8 @@ fn on_sqlite(scenario: fn(&Node, &mut Person)) {
 #[test]
 #[ignore = "needs an empty PostgreSQL database in THRONG_TEST_PEOPLE; `./x http` runs it"]
 fn people_are_managed_on_postgresql() {
-    let (dir, url) =
-        (tempfile::tempdir().expect("a directory"), std::env::var("THRONG_TEST_PEOPLE").expect("a URL"));
+    let dir = tempfile::tempdir().expect("a directory");
+    let url = std::env::var("THRONG_TEST_PEOPLE").expect("a URL");
     let (node, mut alice) = start(dir.path(), &format!("[accounts]\ndatabase = {url:?}"));
     for scenario in [invitations, resets, reports, erasure::holds, erasure::erasure_by_a_backend, retention] {
         scenario(&node, &mut alice);
@@ -110,7 +110,8 @@ fn a_reset_link_works_once_and_ends_all_logins() {
 }
 
 fn resets(node: &Node, alice: &mut Person) {
-    let (mut bob, mut visitor) = (Person::log_in(node, "bob"), Person::connect(&node.websocket(), ""));
+    let mut bob = Person::log_in(node, "bob");
+    let mut visitor = Person::connect(&node.websocket(), "");
     let mut reset = |code: &str, password| {
         visitor.status("POST", "/v1/password/reset", json!({"code": code, "password": password}))
     };
@@ -131,8 +132,8 @@ fn resets(node: &Node, alice: &mut Person) {
         .map(|it| bob.status("POST", "/v1/login", json!({"name": "bob", "password": it})));
     assert_eq!(logins, [401, 200]);
 
-    let (log, file) =
-        (user(node, &["log"]), fs::read_to_string(node.data.join("audit.log")).expect("written"));
+    let log = user(node, &["log"]);
+    let file = fs::read_to_string(node.data.join("audit.log")).expect("written");
     assert!(log.contains("alice reset link bob") && log.contains("bob use reset link bob"), "{log}");
     assert!(
         file.contains("admin reset link")
@@ -201,7 +202,8 @@ fn a_rule_of_retention_deletes_only_in_its_channel_or_tenant() {
 fn retention(node: &Node, alice: &mut Person) {
     let mut foreign =
         crate::integrations::minted(&node.websocket(), &node.data, &["--user=kim", "--tenant=7"]);
-    let ([ruled, other, held], far) = ([(); 3].map(|()| alice.open_group()), foreign.open_group());
+    let [ruled, other, held] = [(); 3].map(|()| alice.open_group());
+    let far = foreign.open_group();
     foreign.write(&far, "old");
     for group in [&other, &held, &ruled] {
         alice.write(group, "old");

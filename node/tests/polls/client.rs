@@ -82,7 +82,8 @@ impl Frames {
     }
 
     pub(super) fn payloads(&self) -> Vec<&[u8]> {
-        let (mut rest, mut payloads) = (&self.0[..], Vec::new());
+        let mut rest = &self.0[..];
+        let mut payloads = Vec::new();
         while !rest.is_empty() {
             let Ok(Split::Frame { consumed, payload }) = split(rest, 1 << 20) else {
                 panic!("a frame is cut")

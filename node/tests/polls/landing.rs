@@ -44,7 +44,8 @@ impl Network<'_> {
     }
 
     fn texts(&mut self, page: &Value) -> Vec<String> {
-        let (events, now) = (page["events"].as_array().expect("events"), unix_millis());
+        let events = page["events"].as_array().expect("events");
+        let now = unix_millis();
         assert!(!events.is_empty(), "a poll has missed its event");
         self.late_ms
             .extend(events.iter().map(|event| now.saturating_sub(event["ts"].as_u64().expect("a time"))));
@@ -68,7 +69,8 @@ fn by_long_polls(
     channel: &str,
     (first, last): (u64, u64),
 ) -> Vec<String> {
-    let (mut after, mut got) = (first, Vec::new());
+    let mut after = first;
+    let mut got = Vec::new();
     while after < last {
         let page = network
             .send(|to| Pending::get(to, token, &format!("{channel}/events?after={after}&wait=25")))
@@ -86,7 +88,8 @@ fn by_updates(
     channel: &str,
     (first, last): (u64, u64),
 ) -> Vec<String> {
-    let (mut cursor, mut got) = (String::new(), Vec::new());
+    let mut cursor = String::new();
+    let mut got = Vec::new();
     while first + (got.len() as u64) < last {
         let answer =
             network.send(|to| Pending::get(to, token, &format!("/v1/updates?cursor={cursor}&wait=25"))).ok();
@@ -108,10 +111,12 @@ fn by_frames(
     channel: &str,
     (first, last): (u64, u64),
 ) -> Vec<String> {
-    let (channel, mut adapter) = (id_of(channel), Adapter::connect(&network.address(), token));
+    let channel = id_of(channel);
+    let mut adapter = Adapter::connect(&network.address(), token);
     let subscribe = Subscribe { channel, after: Seq(0), epoch: Epoch(1), wants_digests: false };
     let mut answer = adapter.poll(&network.address(), &[Frame::Request(RequestId(1), subscribe.into())]);
-    let (mut announced, mut got) = (0, Vec::new());
+    let mut announced = 0;
+    let mut got = Vec::new();
     let text = |body: &[u8]| String::from_utf8_lossy(body).into_owned();
     loop {
         for frame in answer.all() {
@@ -131,7 +136,8 @@ fn by_frames(
             }
         }
         while first + (got.len() as u64) < announced {
-            let (after, freshness) = (Seq(first + got.len() as u64), Freshness::AtLeast(Seq(announced)));
+            let after = Seq(first + got.len() as u64);
+            let freshness = Freshness::AtLeast(Seq(announced));
             let limit = (announced - after.0).min(200) as u16;
             let fetch = Fetch { channel, after, epoch: Epoch(1), limit, freshness, is_current: false };
             match &adapter.call(&network.address(), &[Frame::Request(RequestId(2), fetch.into())]).all()[..] {
@@ -167,10 +173,8 @@ fn every_event_arrives_once<T>(front: impl FnOnce(&Path, Vec<String>) -> (Vec<St
         let readers =
             [(1, "one channel", by_long_polls as Read), (2, "updates", by_updates), (3, "frames", by_frames)];
         let readers = readers.map(|(device, name, read)| {
-            let (mut network, token) = (
-                Network { rng: Rng::new(device), addresses: &addresses, late_ms: Vec::new() },
-                token("bob", device),
-            );
+            let mut network = Network { rng: Rng::new(device), addresses: &addresses, late_ms: Vec::new() };
+            let token = token("bob", device);
             scope.spawn(move || {
                 let got = read(&mut network, &token, channel, range);
                 network.print_latency(name);
@@ -178,8 +182,8 @@ fn every_event_arrives_once<T>(front: impl FnOnce(&Path, Vec<String>) -> (Vec<St
             })
         });
         let send = |device| {
-            let (mut person, texts) =
-                (sender(device), (0..count / SENDERS).map(move |n| format!("{device}-{n}")));
+            let mut person = sender(device);
+            let texts = (0..count / SENDERS).map(move |n| format!("{device}-{n}"));
             scope
                 .spawn(move || texts.map(|text| (say(&mut person, channel, &text), text)).collect::<Vec<_>>())
         };
@@ -207,7 +211,8 @@ fn polls_on_random_gateways_with_random_disconnects_lose_and_repeat_nothing() {
 #[ignore = "needs nginx"]
 fn polls_lose_and_repeat_nothing_behind_nginx_with_default_settings() {
     every_event_arrives_once(|dir, nodes| {
-        let (address, own) = (own_address(), dir.display());
+        let address = own_address();
+        let own = dir.display();
         let servers: String = nodes.iter().map(|node| format!("server {node};")).collect();
         let temporary = ["client_body", "proxy", "fastcgi", "uwsgi", "scgi"];
         let temporary = temporary.map(|name| format!("{name}_temp_path {own}/{name};")).join(" ");

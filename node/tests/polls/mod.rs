@@ -26,7 +26,8 @@ fn start(dir: &Path, settings: &str) -> Node {
 /// Starts a node, and two processes that have only the gateway role.
 fn three_gateways(dir: &Path) -> [Node; 3] {
     let node = start(dir, "");
-    let (keys, peer) = (node.keys(), node.peer());
+    let keys = node.keys();
+    let peer = node.peer();
     let flags = ["--role", "gateway", "--keys", path(&keys), "--join", &peer];
     let [second, third] = ["second", "third"].map(|name| Node::start(&dir.join(name), &flags));
     [node, second, third]
@@ -141,7 +142,8 @@ fn updates_list_new_chats_read_marks_and_every_message_of_a_large_channel() {
     let dir = tempfile::tempdir().expect("a directory");
     let node = start(dir.path(), "[channels]\nlarge_above = 2\n");
     let [mut alice, mut bob, carol] = ["alice", "bob", "carol"].map(|name| Person::log_in(&node, name));
-    let (token, mut cursor) = (bob.token.clone(), Value::Null);
+    let token = bob.token.clone();
+    let mut cursor = Value::Null;
     cursor = updates(&node, &token, &cursor, "").ok()["cursor"].clone();
 
     // A poll for the channel shares the session, and must not keep its news from the others.
@@ -194,7 +196,8 @@ fn a_stream_of_updates_continues_from_its_last_id_and_ends_with_its_token() {
     // Tokens are accepted for 30 s after their expiry.
     let mut expiring = open(&mint(&node.keys(), ("guest", 1), 80, 60), "");
     expiring.until("event: updates\n");
-    let (mut stream, channel) = (open(&bob.token, ""), alice.open(&bob));
+    let mut stream = open(&bob.token, "");
+    let channel = alice.open(&bob);
     let head = stream.until("\r\n\r\n");
     for field in ["content-type: text/event-stream", "x-accel-buffering: no", "no-transform"] {
         assert!(head.contains(field), "{head}");
@@ -252,7 +255,8 @@ fn waiting_polls_have_their_own_limits_and_are_freed_when_abandoned() {
     let node = start(dir.path(), "");
     let mut alice = Person::log_in(&node, "alice");
     let tokens: Vec<_> = (0..5).map(|device| mint(&node.keys(), ("greedy", device), 0, 600)).collect();
-    let (mut cursor, mut waiting) = (Value::Null, Vec::new());
+    let mut cursor = Value::Null;
+    let mut waiting = Vec::new();
     for token in &tokens[..4] {
         cursor = updates(&node, token, &cursor, "").ok()["cursor"].clone(); // the shard has accepted the token
         waiting.extend((0..16).map(|_| updates(&node, token, &cursor, "wait=25")));

@@ -15,7 +15,9 @@ use crate::channels::Person;
 use crate::rig::wait;
 
 fn publish(channel: ChannelId, id: u64, body: &[u8]) -> Frame<'_> {
-    let (client_msg_id, kind, attributes) = (ClientMsgId(id), EventKind::MESSAGE, AttributesRef::default());
+    let client_msg_id = ClientMsgId(id);
+    let kind = EventKind::MESSAGE;
+    let attributes = AttributesRef::default();
     Frame::Publish(Publish {
         channel,
         client_msg_id,
@@ -103,8 +105,8 @@ fn a_chat_works_when_every_request_lands_on_another_gateway() {
 fn a_removed_member_gets_nothing_after_its_removal_whatever_its_cursors_are() {
     let dir = tempfile::tempdir().expect("a directory");
     let node = start(dir.path(), "");
-    let ([mut alice, bob], address) =
-        (["alice", "bob"].map(|name| Person::log_in(&node, name)), node.websocket());
+    let [mut alice, bob] = ["alice", "bob"].map(|name| Person::log_in(&node, name));
+    let address = node.websocket();
     let (_, group) = alice.ask("POST", "/v1/channels", Some(&json!({"class": "group", "members": [bob.id]})));
     let path = format!("/v1/channels/{}", group["id"].as_str().expect("an id"));
     let mut adapter = Adapter::connect(&address, &bob.token);
@@ -139,10 +141,11 @@ fn a_bad_request_gets_a_close_and_leaves_the_session_of_its_token_alone() {
     // SPEC W-POLL-6.
     let dir = tempfile::tempdir().expect("a directory");
     let node = start(dir.path(), "");
-    let ([mut alice, bob], address) =
-        (["alice", "bob"].map(|name| Person::log_in(&node, name)), node.websocket());
+    let [mut alice, bob] = ["alice", "bob"].map(|name| Person::log_in(&node, name));
+    let address = node.websocket();
     let path = alice.open(&bob);
-    let (channel, mut good) = (id_of(&path), Adapter::connect(&address, &bob.token));
+    let channel = id_of(&path);
+    let mut good = Adapter::connect(&address, &bob.token);
     good.subscribe(&address, channel);
     let waiting = good.begin(&address, 25, &[]);
 

@@ -24,8 +24,9 @@ fn upgrade(node: &Node, client: &str, fields: &str) -> (TcpStream, String) {
 #[test]
 fn behind_a_proxy_limits_apply_to_each_client_and_refusals_are_explained() {
     let dir = tempfile::tempdir().expect("a directory");
-    let (settings, data, scratch) =
-        (dir.path().join("c.toml"), dir.path().join("data"), dir.path().join("scratch"));
+    let settings = dir.path().join("c.toml");
+    let data = dir.path().join("data");
+    let scratch = dir.path().join("scratch");
     fs::write(&settings, "[proxies]\nforwarded_for = [\"127.0.0.1\"]\n").expect("written");
     let mut command = serve(&data);
     command.arg("--config").arg(&settings);

@@ -39,7 +39,8 @@ fn write_to(author: &mut Person, members: &[(String, String)]) -> (String, u64) 
 fn everyone_is_notified_except_those_who_have_read() {
     let count = std::env::var("THRONG_PUSH_USERS").map_or(60, |count| count.parse().expect("a number"));
     let dir = tempfile::tempdir().expect("a directory");
-    let (node, service) = (start(dir.path()), push_service(FAIL_EVERY));
+    let node = start(dir.path());
+    let service = push_service(FAIL_EVERY);
     let minter = Minter::from_file(&dir.path().join("data/keys/token.pk8")).expect("the node created it");
     let person = |n: usize| {
         let subject = format!("person-{n}");

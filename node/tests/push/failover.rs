@@ -12,7 +12,8 @@ use crate::rig::{self, Node};
 fn another_node_sends_what_a_failed_one_has_not_sent() {
     let dir = tempfile::tempdir().expect("a directory");
     let start = rig::cluster_of_three(dir.path(), SETTINGS);
-    let (mut nodes, service) = ((0..3).map(start).collect::<Vec<_>>(), push_service(0));
+    let mut nodes = (0..3).map(start).collect::<Vec<_>>();
+    let service = push_service(0);
     service.set_down(true);
     let minter = Minter::from_file(&dir.path().join("keys/token.pk8")).expect("a node created it");
     let now_s = throng_runtime::unix_millis() / 1_000;

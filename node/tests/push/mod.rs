@@ -53,7 +53,8 @@ pub(crate) fn send(from: &mut Person, channel: &str, text: &str) -> u64 {
 #[test]
 fn a_message_to_an_away_user_reaches_the_browser_encrypted_and_without_its_text() {
     let dir = tempfile::tempdir().expect("a directory");
-    let (node, service) = (start(dir.path()), push_service(0));
+    let node = start(dir.path());
+    let service = push_service(0);
     let [mut alice, mut bob] = ["alice", "bob"].map(|name| Person::log_in(&node, name));
     let subscription = subscribe(&mut bob, &service);
     let channel = alice.open(&bob);
@@ -69,7 +70,8 @@ fn a_message_to_an_away_user_reaches_the_browser_encrypted_and_without_its_text(
 #[test]
 fn a_subscription_ends_with_the_logout_and_when_the_browser_drops_it() {
     let dir = tempfile::tempdir().expect("a directory");
-    let (node, service) = (start(dir.path()), push_service(0));
+    let node = start(dir.path());
+    let service = push_service(0);
     let [mut alice, mut bob, mut eve] = ["alice", "bob", "eve"].map(|name| Person::log_in(&node, name));
     let [dropped, ended] = [&mut bob, &mut eve].map(|person| subscribe(person, &service));
     service.end(dropped.number);
@@ -115,7 +117,8 @@ fn subscriptions_are_checked() {
 #[test]
 fn an_app_with_unified_push_gets_badges_and_removals() {
     let dir = tempfile::tempdir().expect("a directory");
-    let (node, service) = (start(dir.path()), push_service(0));
+    let node = start(dir.path());
+    let service = push_service(0);
     let [mut alice, mut bob] = ["alice", "bob"].map(|name| Person::log_in(&node, name));
     let mut body: Value =
         serde_json::from_str(&service.subscribe().expect("random bytes").to_json()).expect("JSON");

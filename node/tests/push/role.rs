@@ -9,7 +9,9 @@ use crate::path;
 use crate::rig::{self, Node};
 
 fn start(dir: &Path, name: &str, flags: &[&str]) -> Node {
-    let (keys, file, data) = (dir.join("keys"), dir.join("throng.toml"), dir.join(name));
+    let keys = dir.join("keys");
+    let file = dir.join("throng.toml");
+    let data = dir.join(name);
     fs::write(&file, SETTINGS).expect("written");
     let mut command = rig::serve(&data);
     command.args(["--keys", path(&keys), "--config", path(&file)]).args(flags);
@@ -23,8 +25,8 @@ fn await_count(node: &Node, series: &str, is_reached: impl Fn(u64) -> bool) {
 #[test]
 fn a_push_process_takes_over_from_its_router_and_nothing_is_lost_or_repeated_when_it_dies() {
     let dir = tempfile::tempdir().expect("a directory");
-    let (router, service) =
-        (start(dir.path(), "router", &["--role", "gateway,router,storage"]), push_service(0));
+    let router = start(dir.path(), "router", &["--role", "gateway,router,storage"]);
+    let service = push_service(0);
     let pusher = |name| start(dir.path(), name, &["--role", "push", "--join", &router.peer()]);
     let [mut alice, mut bob] = ["alice", "bob"].map(|name| Person::log_in(&router, name));
     subscribe(&mut bob, &service);
@@ -48,7 +50,8 @@ fn a_push_process_takes_over_from_its_router_and_nothing_is_lost_or_repeated_whe
     complete(&first, 1);
 
     let links = || throng_rig::http::status(router.ops())?.router.map(|router| router.gateways);
-    let (before, second) = (rig::wait("the router answers", links), pusher("second"));
+    let before = rig::wait("the router answers", links);
+    let second = pusher("second");
     rig::wait("the second one has a link", || links().filter(|links| *links > before));
     begin(&first);
     first.kill();

@@ -96,7 +96,8 @@ fn requests_go_through_the_proxy_and_failures_are_logged() {
         requests.send((head, record_type))
     });
     let dir = tempfile::tempdir().expect("a directory");
-    let (file, data) = (dir.path().join("throng.toml"), dir.path().join("data"));
+    let file = dir.path().join("throng.toml");
+    let data = dir.path().join("data");
     let webhook = format!("[push]\nwebhook = \"https://127.0.0.9:1/push\"\nwebhook_secret = \"{SECRET}\"\n");
     std::fs::write(&file, SETTINGS.replace("[push]\n", &webhook)).expect("written");
     let mut command = serve(&data);

@@ -58,7 +58,8 @@ fn block_cache(node: &Node) -> Value {
 #[test]
 fn pages_are_counted_by_their_source() {
     let dir = tempfile::tempdir().expect("a directory");
-    let (data, backup) = (dir.path().join("data"), dir.path().join("backup"));
+    let data = dir.path().join("data");
+    let backup = dir.path().join("backup");
     let node = Node::start(&data, &["--shards", "4"]);
     as_alice(&node, &data, 1, async |client, channel| {
         write(&client, channel).await;
@@ -96,7 +97,8 @@ fn pages_are_counted_by_their_source() {
 #[test]
 fn no_page_and_no_stage_is_measured_if_recording_is_off() {
     let dir = tempfile::tempdir().expect("a directory");
-    let (data, settings) = (dir.path().join("data"), dir.path().join("throng.toml"));
+    let data = dir.path().join("data");
+    let settings = dir.path().join("throng.toml");
     std::fs::write(&settings, "[latency]\nrecord = false\n").expect("written");
     let node = Node::start(&data, &["--shards", "4", "--config", crate::path(&settings)]);
     as_alice(&node, &data, 1, async |client, channel| {

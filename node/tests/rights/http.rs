@@ -103,7 +103,8 @@ fn check_presence(http: &mut Http, scene: &Scene, person: &Person, report: &Mute
         // The status may be unknown at first (SPEC W-PRES-5).
         return wait("the peer is online", || ask(person.author).1.contains("online").then_some(()));
     }
-    let (found, missing) = (ask(person.author), ask(UserId([7; 16])));
+    let found = ask(person.author);
+    let missing = ask(UserId([7; 16]));
     let case = format!("HTTP {:?} presence in {:?}: {found:?}, not {missing:?}", person.who, scene.place);
     report.lock().expect("no panic").add(&case, found.0 == 200 && found == missing);
 }

@@ -117,7 +117,8 @@ fn places() -> Vec<Place> {
 #[test]
 fn everyone_may_do_what_the_rules_say_and_strangers_learn_nothing() {
     let dir = tempfile::tempdir().expect("a directory");
-    let (data, settings) = (dir.path().join("data"), dir.path().join("throng.toml"));
+    let data = dir.path().join("data");
+    let settings = dir.path().join("throng.toml");
     // The sessions send no heartbeats, however slow the machine is.
     fs::write(&settings, "[limits]\nheartbeat_ms = 600000").expect("written");
     let node = Node::start(&data, &["--config", settings.to_str().expect("a plain name")]);
@@ -126,7 +127,8 @@ fn everyone_may_do_what_the_rules_say_and_strangers_learn_nothing() {
     let report = Mutex::new(Report::default());
     thread::scope(|scope| {
         for (number, place) in places().into_iter().enumerate() {
-            let (tokens, report) = (&tokens, &report);
+            let tokens = &tokens;
+            let report = &report;
             scope.spawn(move || play(tokens, number, place, report));
         }
     });
@@ -170,10 +172,12 @@ fn play(tokens: &Tokens, number: usize, place: Place, report: &Mutex<Report>) {
 /// Carries out one case. If the channel must not exist for the user, compares the answer with that for a missing one.
 fn check(scene: &Scene, person: &mut Person, act: Act, report: &Mutex<Report>) {
     let expected = decision(act, person.who, &scene.place);
-    let (request, id) = (person.session.next_request(), person.next_id);
+    let request = person.session.next_request();
+    let id = person.next_id;
     person.next_id.0 += 1;
     let frame = |channel| frame(scene, person, act, channel, (request, id));
-    let (asked, missing) = (frame(scene.channel), frame(scene.missing));
+    let asked = frame(scene.channel);
+    let missing = frame(scene.missing);
     let answer = person.session.ask(&asked);
     let found = verdict_of(&answer);
     let mut is_right = found == expected;
@@ -193,7 +197,8 @@ fn frame(
     (request, id): (RequestId, ClientMsgId),
 ) -> Frame<'static> {
     let is_old = person.who == Who::OldEpoch || matches!(act, Act::FetchOldEpoch | Act::SubscribeOldEpoch);
-    let (after, epoch) = (Seq(0), Epoch(person.session.epoch.0 + u64::from(is_old)));
+    let after = Seq(0);
+    let epoch = Epoch(person.session.epoch.0 + u64::from(is_old));
     let own = |at: usize| person.own.get(at).copied().unwrap_or(person.others[0]);
     let send = |content| publish(channel, id, &content);
     let react = |is_added| send(Content::reaction(person.others[0], Reaction { is_added, emoji: "👍" }));
@@ -206,7 +211,8 @@ fn frame(
     let members = |list| ask(Members { channel, after: MemberNo(0), limit: 5, list }.into());
     match act {
         Act::Fetch | Act::FetchCurrent | Act::FetchOldEpoch => {
-            let (freshness, is_current) = (Freshness::Linearizable, act == Act::FetchCurrent);
+            let freshness = Freshness::Linearizable;
+            let is_current = act == Act::FetchCurrent;
             ask(Fetch { channel, after, epoch, limit: 5, freshness, is_current }.into())
         }
         Act::Subscribe | Act::SubscribeOldEpoch => {

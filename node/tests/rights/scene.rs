@@ -81,7 +81,8 @@ impl Scene {
         let people = ALL.iter().filter(|who| present(who)).map(person).collect();
         let ids = [number as u8 + 1, 99 - number as u8].map(|n| ChannelId::group([n; 16]));
         let [channel, missing] = ids;
-        let (outcast, second_owner) = (user("outcast"), user("second owner"));
+        let outcast = user("outcast");
+        let second_owner = user("second owner");
         let mut scene = Self {
             place,
             channel,
@@ -160,7 +161,8 @@ impl Scene {
     }
 
     fn say(&mut self, by: usize) -> MessageId {
-        let (channel, id) = (self.channel, self.people[by].next_id);
+        let channel = self.channel;
+        let id = self.people[by].next_id;
         self.people[by].next_id.0 += 1;
         let answer = self.act(by, |_| publish(channel, id, &Content::from("hello")));
         let Ok(Some(Frame::Ack(ack))) = Frame::decode(&answer) else { panic!("an ACK") };
@@ -204,7 +206,8 @@ impl Scene {
 /// A first attempt to send something.
 pub(super) fn publish(channel: ChannelId, id: ClientMsgId, content: &Content) -> Frame<'static> {
     let Content { kind, attributes, body } = content.clone();
-    let (attributes, body) = (Box::leak(Box::new(attributes)).as_ref(), &*body.to_vec().leak());
+    let attributes = Box::leak(Box::new(attributes)).as_ref();
+    let body = &*body.to_vec().leak();
     Frame::Publish(Publish {
         channel,
         client_msg_id: id,

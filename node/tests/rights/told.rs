@@ -100,7 +100,8 @@ impl Check<'_> {
     }
 
     fn inbox(&self, session: &mut Session, http: &mut Http) {
-        let (history, head) = (self.history, self.head);
+        let history = self.history;
+        let head = self.head;
         let entry = wait("the inbox has the head", || {
             session.entry(self.scene.channel).filter(|entry| entry.head.0 >= head)
         });
@@ -118,8 +119,8 @@ impl Check<'_> {
 
     /// All these people have a session, but only the members may be seen (SPEC W-PRES-8).
     fn presence(&self, session: &mut Session, people: &[(Who, UserId)]) {
-        let (channel, users): (_, Vec<_>) =
-            (self.scene.channel, people.iter().map(|(_, user)| *user).collect());
+        let channel = self.scene.channel;
+        let users: Vec<_> = people.iter().map(|(_, user)| *user).collect();
         let statuses = wait("the members are online", || {
             let request = session.next_request();
             let answer =
@@ -150,8 +151,8 @@ pub(super) fn check_all(tokens: &Tokens, scene: &Scene, people: &mut [Person], r
     let late = latecomer.iter_mut().map(|(session, token)| ("Latecomer".to_owned(), session, &*token, true));
     for (name, session, token, is_late) in known.chain(late) {
         let seq_of = |kind| history.find(kind, session.user).map(|(seq, _)| seq);
-        let (floor, left) =
-            (seq_of(EventKind::JOINED).filter(|_| is_late).unwrap_or(1), seq_of(EventKind::LEFT));
+        let floor = seq_of(EventKind::JOINED).filter(|_| is_late).unwrap_or(1);
+        let left = seq_of(EventKind::LEFT);
         let check =
             Check { scene, history, report, name, floor, head: left.unwrap_or(history.0.len() as u64) };
         let mut http = Http::open(&tokens.address, token);
@@ -167,8 +168,8 @@ fn add_latecomer(tokens: &Tokens, scene: &Scene, owner: &mut Session) -> (Sessio
     let channel = scene.channel;
     let token = tokens.mint(&format!("latecomer {channel}"), DeviceId(1));
     let session = Session::open(&tokens.address, &token);
-    let (request, changes) =
-        (owner.next_request(), Setting::write_all(&[Setting::HideHistory(true)]).expect("short"));
+    let request = owner.next_request();
+    let changes = Setting::write_all(&[Setting::HideHistory(true)]).expect("short");
     owner.ask(&Frame::Request(request, Op::Configure(Configure { channel, changes })));
     let request = owner.next_request();
     owner.ask(&Frame::Request(request, Op::Join(Join { channel, user: session.user })));
@@ -176,7 +177,9 @@ fn add_latecomer(tokens: &Tokens, scene: &Scene, owner: &mut Session) -> (Sessio
 }
 
 fn fetch(session: &mut Session, channel: ChannelId, after: u64) -> Vec<u8> {
-    let (request, epoch, freshness) = (session.next_request(), session.epoch, Freshness::Linearizable);
+    let request = session.next_request();
+    let epoch = session.epoch;
+    let freshness = Freshness::Linearizable;
     session.ask(&Frame::Request(
         request,
         Op::Fetch(Fetch { channel, after: Seq(after), epoch, limit: 200, freshness, is_current: false }),

@@ -15,7 +15,8 @@ use crate::rig::wait;
 pub(super) fn check_read(scene: &Scene, person: &mut Person, report: &Mutex<Report>) {
     // All events from the creator's first message to this one are messages.
     let seq = person.others[0];
-    let (channel, mark) = (scene.channel, Mark { seq, messages: seq.0 + 1 - scene.first_message.0 });
+    let channel = scene.channel;
+    let mark = Mark { seq, messages: seq.0 + 1 - scene.first_message.0 };
     // A READ may get lost, so it is repeated (SPEC W-READ-4).
     let found = wait("the read mark rises", || {
         person.session.send(&Frame::Read(Read { channel, mark, is_arrival: false }));
@@ -31,7 +32,8 @@ pub(super) fn check_read(scene: &Scene, person: &mut Person, report: &Mutex<Repo
 
 /// Users who are not members neither appear as typing nor see who types (SPEC W-TYP-1, W-TYP-3).
 pub(super) fn check_typing(scene: &Scene, people: &mut [Person], report: &Mutex<Report>) {
-    let (channel, place) = (scene.channel, scene.place);
+    let channel = scene.channel;
+    let place = scene.place;
     let typing = Frame::Typing(Typing { channel, has_stopped: false });
     let (witness, others) = people.split_first_mut().expect("the creator is first");
     let witness = &mut witness.session;
@@ -60,7 +62,8 @@ pub(super) fn check_typing(scene: &Scene, people: &mut [Person], report: &Mutex<
 
 /// Returns the user's member number, or `None` if the subscription is refused.
 fn subscribe(session: &mut Session, channel: ChannelId) -> Option<MemberNo> {
-    let (request, epoch) = (session.next_request(), session.epoch);
+    let request = session.next_request();
+    let epoch = session.epoch;
     let answer = session.ask(&Frame::Request(
         request,
         Op::Subscribe(Subscribe { channel, after: Seq(0), epoch, wants_digests: false }),

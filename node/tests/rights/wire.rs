@@ -42,13 +42,17 @@ impl Session {
             line.clear();
             assert!(stream.read_line(&mut line).expect("a line") > 0, "it refused the upgrade");
         }
-        let (epoch, user, arrived, typing) = (Epoch(0), UserId::NIL, Vec::new(), Vec::new());
+        let epoch = Epoch(0);
+        let user = UserId::NIL;
+        let arrived = Vec::new();
+        let typing = Vec::new();
         let mut session = Self { stream, arrived, epoch, user, last_request: 0, pushed: 0, typing };
         session.send(&Frame::Hello(Hello { version_min: 1, version_max: 1, client: "rights" }));
         session.send(&Frame::Auth(Auth { token: token.as_bytes(), ticket: b"", is_invisible: false }));
         let payload = session.receive();
         let Ok(Some(Frame::Welcome(welcome))) = Frame::decode(&payload) else { panic!("no WELCOME") };
-        (session.epoch, session.user) = (welcome.epoch, welcome.user);
+        session.epoch = welcome.epoch;
+        session.user = welcome.user;
         session
     }
 
@@ -79,7 +83,9 @@ impl Session {
 
     /// Returns the entry of a channel in the user's inbox.
     pub(super) fn entry(&mut self, channel: ChannelId) -> Option<SyncEntry> {
-        let (request, after, epoch) = (self.next_request(), UserSeq(0), self.epoch);
+        let request = self.next_request();
+        let after = UserSeq(0);
+        let epoch = self.epoch;
         let answer = self
             .ask(&Frame::Request(request, Op::Sync(frame::Sync { after, epoch, limit: 200, newest: false })));
         let Ok(Some(Frame::Answer(_, Answer::Synced(synced)))) = Frame::decode(&answer) else {
@@ -164,7 +170,8 @@ impl Http {
     }
 
     pub(super) fn ask(&mut self, method: &str, path: &str, body: &str) -> Response {
-        let (token, length) = (&self.token, body.len());
+        let token = &self.token;
+        let length = body.len();
         let request = format!(
             "{method} {path} HTTP/1.1\r\nHost: x\r\nAuthorization: Bearer {token}\r\n\
              Content-Type: application/json\r\nContent-Length: {length}\r\n\r\n{body}"

@@ -13,7 +13,8 @@ use crate::rig::{self, Node};
 #[test]
 fn an_api_process_serves_accounts_messages_and_the_app_but_no_sessions() {
     let dir = tempfile::tempdir().expect("a directory");
-    let (keys, file) = (dir.path().join("keys"), dir.path().join("accounts.sqlite"));
+    let keys = dir.path().join("keys");
+    let file = dir.path().join("accounts.sqlite");
     let common = ["--keys", path(&keys), "--accounts-file", path(&file)];
     let router =
         Node::start(&dir.path().join("router"), &[&common[..], &["--role", "router,storage"]].concat());
@@ -28,7 +29,8 @@ fn an_api_process_serves_accounts_messages_and_the_app_but_no_sessions() {
     assert!(rig::get(&api.websocket(), "/").body.contains("<html"));
     assert_eq!(rig::get(&api.websocket(), "/healthz").status, 200);
 
-    let (mut stream, mut answer) = (TcpStream::connect(api.websocket()).expect("it listens"), String::new());
+    let mut stream = TcpStream::connect(api.websocket()).expect("it listens");
+    let mut answer = String::new();
     stream.set_read_timeout(Some(rig::PATIENCE)).expect("a socket");
     stream
         .write_all(UPGRADE.as_bytes())

@@ -44,7 +44,8 @@ fn a_command_ends_quietly_when_its_output_is_not_read() {
 #[test]
 fn a_node_serves_when_neither_its_output_nor_its_log_is_read() {
     let dir = tempfile::tempdir().expect("a directory");
-    let (data, ready) = (dir.path().join("data"), dir.path().join("ready.json"));
+    let data = dir.path().join("data");
+    let ready = dir.path().join("ready.json");
     let mut command = serve(&data);
     command.env("THRONG_LOG", "debug").arg("--ready-file").arg(&ready);
     command.stdin(Stdio::null()).stdout(closed_pipe()).stderr(closed_pipe());

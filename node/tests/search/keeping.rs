@@ -17,7 +17,8 @@ fn dictionaries(folder: &Path) -> Vec<PathBuf> {
 
 /// The words in all dictionaries, which a search through the bytes cannot see; `None` while there are files of other segments.
 pub(crate) fn words(folder: &Path) -> Option<String> {
-    let (index, mut words) = (tantivy::Index::open_in_dir(folder).ok()?, String::new());
+    let index = tantivy::Index::open_in_dir(folder).ok()?;
+    let mut words = String::new();
     let segments = index.searchable_segments().ok()?;
     for segment in &segments {
         let text = tantivy::SegmentReader::open(segment)
@@ -51,8 +52,10 @@ fn the_index_stores_its_progress_through_messages_without_text() {
 #[test]
 fn the_index_has_each_message_once_after_a_kill_damage_and_a_rebuild() {
     let dir = tempfile::tempdir().expect("a directory");
-    let (folder, (mut node, mut alice)) = (dir.path().join("data/search"), start(dir.path(), ""));
-    let (group, mut count) = (alice.group_with(json!({"name": "notes"})), 0);
+    let folder = dir.path().join("data/search");
+    let (mut node, mut alice) = start(dir.path(), "");
+    let group = alice.group_with(json!({"name": "notes"}));
+    let mut count = 0;
     let mut go_on = |node: &Node, alice: &mut Person| {
         alice.write(&group, "note");
         count += 1;
@@ -116,7 +119,8 @@ fn the_index_has_each_message_once_after_a_kill_damage_and_a_rebuild() {
 #[test]
 fn the_words_of_erased_messages_leave_the_dictionaries() {
     let dir = tempfile::tempdir().expect("a directory");
-    let (folder, (node, mut alice)) = (dir.path().join("data/search"), start(dir.path(), ""));
+    let folder = dir.path().join("data/search");
+    let (node, mut alice) = start(dir.path(), "");
     let direct = alice.open(&Person::log_in(&node, "bob"));
     let [group, closed] = ["a", "b"].map(|name| alice.group_with(json!({"name": name})));
     let [deleted, edited, _] = ["secret1", "secret2", "stays"].map(|text| alice.write(&group, text));

@@ -40,8 +40,8 @@ impl Person {
     pub(crate) fn must(&mut self, method: &str, path: &str, body: Value) -> Value {
         static REQUESTS: AtomicU64 = AtomicU64::new(0);
         let key = format!("request {}", REQUESTS.fetch_add(1, Ordering::Relaxed));
-        let (headers, body) =
-            ([("Idempotency-Key", key.as_str())], Some(&body).filter(|body| !body.is_null()));
+        let headers = [("Idempotency-Key", key.as_str())];
+        let body = Some(&body).filter(|body| !body.is_null());
         let (status, answer) =
             wait(path, || Some(self.ask_with(method, path, &headers, body)).filter(|it| it.0 != 503));
         assert!(status < 300, "{method} {path}: {answer}");
@@ -89,7 +89,8 @@ fn words_phrases_and_operators_find_messages_in_any_script() {
     let dir = tempfile::tempdir().expect("a directory");
     let node = Node::start(dir.path(), &[]);
     let [mut alice, mut bob] = ["alice", "bob"].map(|name| Person::log_in(&node, name));
-    let (direct, group) = (alice.open(&bob), alice.group_with(json!({"name": "Chess club"})));
+    let direct = alice.open(&bob);
+    let group = alice.group_with(json!({"name": "Chess club"}));
     bob.open(&alice);
     bob.write(&direct, "Lunch with Frau Müller 👍🏽");
     for text in ["ann@example.com has lunch", "see https://example.org/a?b=1", "明日は東京へ", "กินข้าวยัง"]
@@ -155,7 +156,8 @@ fn pages_have_each_message_once_with_its_current_text() {
     alice.must("DELETE", &sent[28], Value::Null);
     assert_eq!([alice.search("n29x"), alice.search("n28x")], [[""; 0]; 2]);
 
-    let (mut page, mut ids) = (alice.complete_page("/v1/search?q=note&limit=7"), Vec::new());
+    let mut page = alice.complete_page("/v1/search?q=note&limit=7");
+    let mut ids = Vec::new();
     loop {
         ids.extend(page["hits"].as_array().expect("hits").iter().map(|hit| hit["event"]["id"].to_string()));
         let Some(next) = page["next"].as_str() else { break };

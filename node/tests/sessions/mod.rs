@@ -45,7 +45,8 @@ fn a_client_renews_three_tokens_on_one_connection_until_it_is_logged_out() {
     run(async {
         let connected = Client::connect_with_notices(options(&node, token(&data, "alice", 2))).await;
         let (client, mut notices) = connected.expect("connected");
-        let (keys, mut lives) = (data.clone(), [2, 2, 600].into_iter());
+        let keys = data.clone();
+        let mut lives = [2, 2, 600].into_iter();
         client.renew_tokens_with(move || {
             std::future::ready(lives.next().map(|life| token(&keys, "alice", life)))
         });
@@ -78,7 +79,8 @@ fn a_shared_page_is_what_each_reader_gets_alone() {
             clients.push(Client::connect(options(&node, token(&data, name, 600))).await.expect("connected"));
         }
         let users: Vec<UserId> = names.iter().map(|name| UserId::of("throng", name)).collect();
-        let (owner, channel) = (&clients[0], ChannelId::group([7; 16]));
+        let owner = &clients[0];
+        let channel = ChannelId::group([7; 16]);
         owner.create(channel, ChannelClass::Group, users[1..20].to_vec()).await.expect("created");
         owner.configure(channel, &[Setting::HideHistory(true)]).await.expect("changed");
         let old = owner.publish(channel, "before the last four").await.expect("stored").seq;

@@ -74,8 +74,8 @@ fn an_unknown_setting_names_its_line_and_the_nearest_known_one() {
         ("sign_up = true", 1, "accounts.sign_up"),
         ("[[discovery.regions]]\n[[discovery.regions]]\nnmae = 'a'", 3, "discovery.regions.1.name"),
     ] {
-        let (line, nearest) =
-            (format!("throng.toml, line {line}: unknown setting"), format!("known one is `{nearest}`"));
+        let line = format!("throng.toml, line {line}: unknown setting");
+        let nearest = format!("known one is `{nearest}`");
         assert_refused(&config(&["check"], file, &[]), 2, &[&line, &nearest]);
     }
 }

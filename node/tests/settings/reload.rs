@@ -21,7 +21,8 @@ struct Scene {
 impl Scene {
     fn start(settings: &str) -> Self {
         let dir = tempfile::tempdir().expect("a directory");
-        let (file, data) = (dir.path().join("throng.toml"), dir.path().join("data"));
+        let file = dir.path().join("throng.toml");
+        let data = dir.path().join("data");
         fs::write(&file, settings).expect("written");
         let mut command = rig::serve(&data);
         command.env("THRONG_CLUSTER__SHARDS", "1").arg("--config").arg(file);
@@ -39,7 +40,8 @@ impl Scene {
 
     /// Opens a WebSocket, if the gateway admits one.
     fn connect(&self) -> Option<TcpStream> {
-        let (mut stream, mut answer) = (TcpStream::connect(self.node.websocket()).ok()?, [0; 12]);
+        let mut stream = TcpStream::connect(self.node.websocket()).ok()?;
+        let mut answer = [0; 12];
         stream.set_read_timeout(Some(rig::PATIENCE)).expect("a socket");
         stream.write_all(UPGRADE.as_bytes()).and_then(|()| stream.read_exact(&mut answer)).ok()?;
         (&answer == b"HTTP/1.1 101").then_some(stream)
@@ -49,7 +51,8 @@ impl Scene {
 #[test]
 fn sighup_changes_the_log_level_and_a_wrong_file_changes_nothing() {
     let scene = Scene::start("log.level = 'error'");
-    let (node, log) = (&scene.node, || fs::read_to_string(scene.dir.path().join("log")).expect("a log"));
+    let node = &scene.node;
+    let log = || fs::read_to_string(scene.dir.path().join("log")).expect("a log");
     assert_refused(&scene.reload("log.level = 'info'\nzon = 'a'"), 1, &["line 2", "`zone`"]);
     assert_eq!(node.metric("throng_settings_reload_failed").ok(), Some(1));
     assert!(log().contains("were not reloaded") && !log().contains("INFO"), "{}", log());

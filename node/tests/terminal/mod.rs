@@ -66,7 +66,8 @@ fn a_command_finds_a_gateway_from_one_url_and_keeps_the_list() {
     let dir = tempfile::tempdir().expect("a directory");
     let node = Node::start(dir.path(), &[]);
     let send = |url: &str| rig::run(rig::command("send", "alice", "bob", url, dir.path()).arg("hello")).code;
-    let (url, down) = (format!("http://{}", node.websocket()), format!("http://{}", rig::own_address()));
+    let url = format!("http://{}", node.websocket());
+    let down = format!("http://{}", rig::own_address());
     assert_eq!(send(&url), Some(0));
     // The same list, as if it had come from a server that is down now.
     let file = dir.path().join("devices/gateways.json");

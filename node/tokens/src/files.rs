@@ -61,7 +61,8 @@ mod tests {
     #[test]
     fn a_key_is_written_once_even_if_hard_links_are_refused() {
         let dir = tempfile::tempdir().expect("a directory");
-        let (temporary, path) = (dir.path().join("key.tmp"), dir.path().join("key"));
+        let temporary = dir.path().join("key.tmp");
+        let path = dir.path().join("key");
         let refuse = |_: &Path, _: &Path| Err(ErrorKind::PermissionDenied.into());
         fs::write(&temporary, "first").expect("written");
         name_unless_taken(&temporary, &path, refuse).expect("it has the name");

@@ -146,7 +146,8 @@ impl Jwk {
             }
             ("RSA", _) => {
                 let number = |text| bytes(text).map(|mut number| number.split_off(leading_zeros(&number)));
-                let (n, e) = (number(&self.n)?, number(&self.e)?);
+                let n = number(&self.n)?;
+                let e = number(&self.e)?;
                 Material::Rsa(
                     Some(RsaPublicKeyComponents { n, e }).filter(|key| key.n.len() >= RSA_BYTES_MIN)?,
                 )

@@ -30,7 +30,8 @@ pub fn service_id(name: &str) -> UserId {
 /// Returns the claims of a JWT of any length, such as an ID token, if a key of this JSON Web Key Set has signed it. The
 /// caller checks them.
 pub fn open_signed(token: &str, set: &[u8]) -> Option<serde_json::Value> {
-    let (parts, keys) = (Parts::of_any_length(token)?, read_set(set).ok()?);
+    let parts = Parts::of_any_length(token)?;
+    let keys = read_set(set).ok()?;
     let header = decoded::<Header>(parts.header).filter(|header| header.crit.is_none())?;
     let keys =
         suitable(&Vec::from_iter(&keys), header.kid.as_deref(), Algorithm::named(&header.alg)?).ok()?;
@@ -184,15 +185,16 @@ impl Tokens {
     /// # Errors
     /// The reason for refusing the token. Only the cluster's own keys can sign one.
     pub fn verify_service(&self, token: &str, now_unix_ms: u64) -> Result<(String, Claims), Denial> {
-        let (trusted, token) =
-            (self.trusted(), token.strip_prefix(SERVICE_PREFIX).ok_or(Denial::TokenMalformed)?);
+        let trusted = self.trusted();
+        let token = token.strip_prefix(SERVICE_PREFIX).ok_or(Denial::TokenMalformed)?;
         let (_, claims, Source::Own(_)) = trusted.open(token.as_bytes(), false, now_unix_ms)? else {
             return Err(Denial::TokenIssuer);
         };
         if !claims.aud.includes(SERVICE_AUDIENCE) {
             return Err(Denial::TokenAudience);
         }
-        let ((_, tenant), expires_ms) = (claims.owner()?, claims.expiry(now_unix_ms)?);
+        let (_, tenant) = claims.owner()?;
+        let expires_ms = claims.expiry(now_unix_ms)?;
         let issued_s = claims.issued(SERVICE_LIFE_MAX, now_unix_ms)?;
         if u64::from(issued_s) < trusted.not_before_s {
             return Err(Denial::TokenRestore);

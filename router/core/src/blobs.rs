@@ -47,7 +47,8 @@ impl Blobs {
     }
 
     pub(crate) fn load(state: &impl StateRead, source: Source) -> Result<Self, Fatal> {
-        let (mut blobs, begin) = (Self::empty(source), source.key(tag::BLOB));
+        let mut blobs = Self::empty(source);
+        let begin = source.key(tag::BLOB);
         scan_all(state, &begin, |key, row| {
             blobs.insert(
                 Field::read(&mut Reader::at(key, begin.len()), "blob.key")?,

@@ -235,7 +235,8 @@ fn scan(
     source: Source,
     mut after: Option<ChannelId>,
 ) -> Result<(Vec<ChannelChange>, Option<ChannelId>), Fatal> {
-    let (replica, mut changes) = (Replica(source.replica), Vec::new());
+    let replica = Replica(source.replica);
+    let mut changes = Vec::new();
     let (begin, end) = keys::copy_range(replica);
     let mut from = after.map_or(begin.to_vec(), |id| Key::of_channel(replica, &id, u8::MAX).to_vec());
     for _ in 0..FEED_SCAN_OBJECTS {
@@ -270,12 +271,14 @@ fn scan(
 fn decode_key(key: &[u8]) -> Result<(u64, ChannelId), Corrupt> {
     let mut reader = Reader::new(key);
     reader.take(PREFIX_LEN + 1, "feed.key")?;
-    let (bucket, _slot) = (reader.u64("feed.key")?, reader.u16("feed.key")?);
+    let bucket = reader.u64("feed.key")?;
+    let _slot = reader.u16("feed.key")?;
     Ok((bucket, ChannelId(reader.array("feed.key")?)))
 }
 
 fn decode_change(key: &Bytes, row: &Bytes) -> Result<(u64, ChannelChange), Corrupt> {
-    let ((bucket, channel), (tenant, first, kinds)) = (decode_key(key)?, Row::from_row(row, "feed.row")?);
+    let (bucket, channel) = decode_key(key)?;
+    let (tenant, first, kinds) = Row::from_row(row, "feed.row")?;
     Ok((bucket, ChannelChange { tenant, channel, first, kinds }))
 }
 

@@ -73,7 +73,8 @@ impl<'a, S: StateRead> History<'a, S> {
 
     /// A page of events from this one on, or from the floor. Messages are as they are now.
     pub fn events(&self, from: Seq, limit: u16) -> Result<Vec<Event>, Fatal> {
-        let (after, limits) = (Seq(from.0.saturating_sub(1)), PageLimits::new(limit, BODY_MAX_CAP));
+        let after = Seq(from.0.saturating_sub(1));
+        let limits = PageLimits::new(limit, BODY_MAX_CAP);
         Ok(self.channel.page(self.state, self.replica, MemberNo(0), (after, true), limits)?.events)
     }
 

@@ -40,8 +40,11 @@ pub fn recover(
     mark: impl Fn(ShardId) -> Option<Mark>,
     log: impl Fn(ShardId, Applied) -> Result<RecoveredGroup, LogReadError>,
 ) -> Result<Recovered, Fatal> {
-    let (founding, mut width) = (Layout::founding(shards), 1);
-    let (mut groups, mut replicas, mut carried) = (Vec::new(), Vec::<u32>::new(), 0..0);
+    let founding = Layout::founding(shards);
+    let mut width = 1;
+    let mut groups = Vec::new();
+    let mut replicas = Vec::<u32>::new();
+    let mut carried = 0..0;
     for shard in (0..=shards).map(ShardId) {
         let is_founding = founding.group_of(shard).start == shard.0;
         let mark = mark(shard).filter(|mark| is_founding || mark.peer != 0);

@@ -47,7 +47,8 @@ impl<S: StateRead> Driver<S> {
     }
 
     pub(super) fn handle_arrived(&mut self, now: Instant) {
-        let (loops, own) = (self.siblings.loops, self.siblings.own);
+        let loops = self.siblings.loops;
+        let own = self.siblings.own;
         for arrived in core::mem::take(&mut self.arrived) {
             match arrived {
                 Arrived::NodeUp(node, address) => {

@@ -151,7 +151,8 @@ impl<S: StateRead> Driver<S> {
         LoopInputs { id, queue: inputs, waker, deferral }: LoopInputs,
         handle: &RouterHandle,
     ) -> std::io::Result<Self> {
-        let (loops, latencies) = (handle.loops(), handle.latencies());
+        let loops = handle.loops();
+        let latencies = handle.latencies();
         let mut hello = PeerHello {
             versions: PeerVersions::OURS,
             role: PeerRole::Node(config.node),

@@ -48,7 +48,8 @@ impl<S: StateRead> Driver<S> {
 
     fn shard_status(&mut self, shard: ShardId) -> ShardStatus {
         let applied = self.router.machines().applied(shard).index;
-        let (store, group) = (self.router.groups(), self.router.group_of(shard));
+        let store = self.router.groups();
+        let group = self.router.group_of(shard);
         let conf = store.conf(group);
         let nodes = |peers: &mut dyn Iterator<Item = u64>| peers.map(|peer| PeerId(peer).node()).collect();
         ShardStatus {

@@ -262,7 +262,8 @@ pub(crate) async fn reset_password(
 ) -> Result<Json<Login>, Problem> {
     app.admit_login(client)?;
     let link = app.link(client, &reset.code, &[Purpose::Reset]).await?;
-    let (password, device_name) = (Password::parse(&reset.password)?, name_of_device(reset.device_name)?);
+    let password = Password::parse(&reset.password)?;
+    let device_name = name_of_device(reset.device_name)?;
     finish(async move {
         let store = app.store().await?;
         let name = Name::parse(&store.listed(link.user).await?.ok_or_else(link_ended)?.person.name)?;

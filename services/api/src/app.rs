@@ -116,7 +116,8 @@ impl Limiter {
 
 impl App {
     pub(crate) fn new(options: Options, host: Arc<dyn Host>) -> io::Result<Self> {
-        let (clock, rates) = (Clock::new(), options.rates);
+        let clock = Clock::new();
+        let rates = options.rates;
         let Rate { every, burst } = rates.operations_per_user;
         Ok(Self {
             host,

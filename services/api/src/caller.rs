@@ -152,7 +152,8 @@ impl Caller {
         after: Seq,
         limit: u16,
     ) -> impl Future<Output = Result<Result<Page, ResetChannel>, Problem>> + Send + use<> {
-        let (epoch, freshness) = (self.app.host.epoch(), Freshness::Linearizable);
+        let epoch = self.app.host.epoch();
+        let freshness = Freshness::Linearizable;
         self.ask(Fetch { channel, after, epoch, limit, freshness, is_current: true })
     }
 }

@@ -72,7 +72,8 @@ struct Tls {
 impl Wire {
     /// Puts bytes in front of those that are read next.
     pub(crate) fn unread(&mut self, bytes: &[u8]) {
-        (self.received, self.taken) = ([bytes, &self.received[self.taken..]].concat(), 0);
+        self.received = [bytes, &self.received[self.taken..]].concat();
+        self.taken = 0;
     }
 
     /// Waits until the client has left. If it sends more instead, that is kept for the next read.
@@ -174,7 +175,8 @@ impl AsyncRead for Wire {
         out.put_slice(&rest[..count]);
         *taken += count;
         if *taken == received.len() {
-            (*received, *taken) = (Vec::new(), 0);
+            *received = Vec::new();
+            *taken = 0;
         }
         Poll::Ready(Ok(()))
     }
@@ -191,7 +193,8 @@ impl AsyncWrite for Wire {
         if let Poll::Ready(Ok(bytes)) = written {
             wire.progress += bytes;
             if wire.progress >= WRITE_PROGRESS_BYTES {
-                (wire.blocked, wire.progress) = (None, 0);
+                wire.blocked = None;
+                wire.progress = 0;
             }
         }
         wire.in_time(cx, written)

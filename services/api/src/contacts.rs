@@ -78,7 +78,8 @@ async fn set_listed(caller: &Caller, list: PeopleList, user: UserId, is_listed: 
     ("user" = String, Path, description = "Id of the user."),
 ), security(("access_token" = [])))]
 pub(crate) async fn add(caller: Caller, Path(contact): Path<String>) -> Result<StatusCode, Problem> {
-    let (user, contact) = (caller.bearer.user, id(&contact)?);
+    let user = caller.bearer.user;
+    let contact = id(&contact)?;
     set_listed(&caller, PeopleList::Contacts, contact, true).await?;
     // Each request reads after it has written, so if both people add each other at once, at least one sees that.
     if user != contact && listed(&caller, contact, PeopleList::Contacts).await?.contains(&user) {

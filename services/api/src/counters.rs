@@ -192,7 +192,8 @@ impl Counters {
             500.. => 4,
         };
         let Some(others) = self.responses[index].count() else { return };
-        let (method, path) = (word(method.as_str()), route_of(uri.path()));
+        let method = word(method.as_str());
+        let path = route_of(uri.path());
         match status {
             ..400 => tracing::debug!(%client, method, path, status, others, "HTTP request answered"),
             400.. => tracing::info!(%client, method, path, status, others, "HTTP request failed"),
@@ -246,7 +247,8 @@ impl Counters {
 
     pub(crate) fn count_bad_poll(&self, client: IpAddr, Bearer { user, device, .. }: Bearer, ended: &Ended) {
         if let Some(others) = self.bad_polls.count() {
-            let (code, reason) = (ended.code, ended.reason.as_str());
+            let code = ended.code;
+            let reason = ended.reason.as_str();
             tracing::info!(%client, %user, %device, %code, reason, others, "poll refused");
         }
     }
@@ -254,7 +256,8 @@ impl Counters {
     /// `detail` is the id of the blob, or the reason of a failure.
     pub(crate) fn count_file(&self, event: FileEvent, detail: &dyn std::fmt::Display) {
         let Some(others) = self.files[event as usize].count() else { return };
-        let (outcome, detail) = (FILE_EVENTS[event as usize], detail.to_string());
+        let outcome = FILE_EVENTS[event as usize];
+        let detail = detail.to_string();
         match event {
             FileEvent::Stored | FileEvent::Deleted => tracing::debug!(outcome, detail, others, "file"),
             FileEvent::BadPhoto => tracing::info!(detail, others, "photo refused"),

@@ -55,7 +55,8 @@ impl Server {
     /// Serves the requests of a connection until the client closes it or is idle for too long, or until the first response
     /// after its maximum age.
     pub(crate) async fn serve(&self, connection: Connection, peer: Arc<Peer>) -> Option<()> {
-        let (mut wire, mut answer) = (connection.open().ok()?, None);
+        let mut wire = connection.open().ok()?;
+        let mut answer = None;
         let last_from = Instant::now() + self.connection_time_max;
         loop {
             let pause;
@@ -155,7 +156,8 @@ struct Http {
 
 impl Http {
     fn new(wire: Wire, idle: Duration, peer: Arc<Peer>) -> Self {
-        let (outlet, is_flushed) = (Outlet::default(), Arc::clone(&wire.is_flushed));
+        let outlet = Outlet::default();
+        let is_flushed = Arc::clone(&wire.is_flushed);
         let mut builder = http1::Builder::new();
         builder.timer(TokioTimer::new()).header_read_timeout(idle).max_buf_size(READ_BUFFER_BYTES);
         let connection = builder.serve_connection(TokioIo::new(wire), outlet.clone());

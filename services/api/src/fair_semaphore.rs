@@ -69,7 +69,8 @@ impl FairSemaphore {
     /// Refuses all who wait, and all who come later.
     pub(crate) fn close(&self) {
         let mut state = self.lock();
-        (state.waiters, state.is_closed) = (FairQueue::new(0), true);
+        state.waiters = FairQueue::new(0);
+        state.is_closed = true;
     }
 
     /// Gives free permits to waiters. It sends without the lock, because dropping a permit takes it.

@@ -66,7 +66,9 @@ impl App {
         (consumer, kinds): (Consumer, ChangeKinds),
         handle: impl Fn(Vec<ChannelChange>, u64) -> F,
     ) -> Result<(), Problem> {
-        let (service, mut after, mut is_in_open_bucket) = (Bearer::service(Tenant(0)), None, false);
+        let service = Bearer::service(Tenant(0));
+        let mut after = None;
+        let mut is_in_open_bucket = false;
         for _ in 0..FEED_PAGES_MAX {
             let page = self.ask(service, ReadFeed { slot, consumer, kinds, after }).await?;
             let resume = page.resume.filter(|_| !is_in_open_bucket);

@@ -41,7 +41,8 @@ pub(crate) struct IceServer {
     (status = 200, description = "The servers, with credentials for you.", body = IceConfiguration),
 ), security(("access_token" = [])))]
 pub(crate) async fn configuration(State(app): State<Arc<App>>, caller: Caller) -> Json<IceConfiguration> {
-    let (options, expires_in) = (&app.calls, TURN_CREDENTIAL_LIFE.as_secs());
+    let options = &app.calls;
+    let expires_in = TURN_CREDENTIAL_LIFE.as_secs();
     // coturn counts its quota of each user by the part after the colon.
     let (tenant, user) = caller.id();
     let username = format!("{}:{}-{user}", unix_millis() / 1_000 + expires_in, tenant.0);

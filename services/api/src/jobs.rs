@@ -18,7 +18,8 @@ pub(crate) async fn run(app: &Arc<App>) {
         return;
     }
     let erase = || async {
-        let (store, mut turns) = (app.store().await?, Vec::new());
+        let store = app.store().await?;
+        let mut turns = Vec::new();
         while turns.len() < ERASURES_IN_FLIGHT
             && let Some(job) = store.lease_erasure(app.host.epoch()).await?
         {

@@ -143,7 +143,8 @@ impl App {
                 asked.push((devices, self.revoke(ACCOUNTS_TENANT, *user, revocation, LOGGED_OUT_TIME)));
             }
         }
-        let (mut confirmed, mut result) = (Vec::new(), Ok(ended.len() == SWEEP_LOGINS_MAX));
+        let mut confirmed = Vec::new();
+        let mut result = Ok(ended.len() == SWEEP_LOGINS_MAX);
         for (devices, answer) in asked {
             match answer.await {
                 Ok(_) => confirmed.extend_from_slice(devices),

@@ -27,7 +27,8 @@ pub(crate) struct Files {
 impl Files {
     pub(crate) fn new(options: MediaOptions, secret: &[u8]) -> std::io::Result<Self> {
         let media = Media::new(options.store.clone()).map_err(std::io::Error::other)?;
-        let (places, waiting) = (Arc::new(Semaphore::new(UPLOADS_MAX)), watch::Sender::new(()));
+        let places = Arc::new(Semaphore::new(UPLOADS_MAX));
+        let waiting = watch::Sender::new(());
         Ok(Self { media, signer: Signer::new(secret), options, writers: Mutex::default(), places, waiting })
     }
 }

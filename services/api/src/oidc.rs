@@ -109,7 +109,8 @@ pub(crate) async fn complete_oidc(
     Json(back): Json<OidcReturn>,
 ) -> Result<Json<Login>, Problem> {
     app.admit_login(client)?;
-    let (store, device_name) = (app.store().await?, name_of_device(back.device_name.clone())?);
+    let store = app.store().await?;
+    let device_name = name_of_device(back.device_name.clone())?;
     let person = back.authenticate(&app, client).await?;
     let account = match store.name_of_identity(&person.identity).await? {
         // The name is free for others as soon as the account is erased.
@@ -141,7 +142,8 @@ pub(crate) async fn confirm_oidc(
     Json(back): Json<OidcReturn>,
 ) -> Result<StatusCode, Problem> {
     app.admit_login(client)?;
-    let (user, store) = (app.owner(bearer).await?.user, app.store().await?);
+    let user = app.owner(bearer).await?.user;
+    let store = app.store().await?;
     let person = back.authenticate(&app, client).await?;
     if store.name_of_identity(&person.identity).await?.is_none_or(|(found, _)| found != user) {
         return Err(problem(&app, client, Failure::Refused("it is that of another person")));

@@ -86,7 +86,8 @@ impl Operator {
         password: String,
     ) -> Result<UserId, OperatorError> {
         self.run(async move |app| {
-            let (name, password) = (Name::parse(&name)?, Password::parse(&password)?);
+            let name = Name::parse(&name)?;
+            let password = Password::parse(&password)?;
             password.check_strength(&name)?;
             let display_name =
                 display_name.map_or(Ok(DisplayName::from(&name)), |it| DisplayName::parse(&it))?;
@@ -144,7 +145,8 @@ impl Operator {
     /// Replaces the password of an account, and ends all its logins.
     pub async fn set_password(&self, name: String, password: String) -> Result<(), OperatorError> {
         self.run(async move |app| {
-            let (name, password) = (Name::parse(&name)?, Password::parse(&password)?);
+            let name = Name::parse(&name)?;
+            let password = Password::parse(&password)?;
             password.check_strength(&name)?;
             let user = user_named(&app, &name).await?;
             if app

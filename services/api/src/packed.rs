@@ -61,7 +61,8 @@ pub(crate) fn respond(request: &HeaderMap, kind: &'static str, parts: &[Part]) -
 }
 
 fn gzip(parts: &[Part], plain: &[u8]) -> Vec<u8> {
-    let (mut out, mut checksum) = (GZIP_HEAD.to_vec(), Crc::new());
+    let mut out = GZIP_HEAD.to_vec();
+    let mut checksum = Crc::new();
     parts.iter().for_each(|part| out.extend_from_slice(&part.packed));
     checksum.update(plain);
     out.extend(
@@ -117,7 +118,8 @@ mod tests {
         let mut packer = Packer::new();
         let mut noise = |bytes| (0..bytes).map(|_| rng.between(0, 255) as u8).collect::<Vec<u8>>();
         let texts = [noise(1), noise(0), noise(200_000), vec![7; 70_000], noise(33_000), noise(90)];
-        let (plain, parts) = (texts.concat(), texts.map(|text| packer.pack(text)));
+        let plain = texts.concat();
+        let parts = texts.map(|text| packer.pack(text));
         let mut read = Vec::new();
         flate2::read::GzDecoder::new(&gzip(&parts, &plain)[..]).read_to_end(&mut read).expect("valid");
         assert!(read == plain);

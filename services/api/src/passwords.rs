@@ -52,7 +52,8 @@ impl Passwords {
         hash: Option<String>,
     ) -> Result<bool, Problem> {
         let hash = hash.filter(|hash| !hash.is_empty()); // a bot has none
-        let (argon2, is_known) = (self.argon2.clone(), hash.is_some());
+        let argon2 = self.argon2.clone();
+        let is_known = hash.is_some();
         let hash: Arc<str> = hash.map_or_else(|| Arc::clone(&self.decoy), Into::into);
         match self.run(client, move || argon2.verify_password(password.as_bytes(), &*hash)).await? {
             Ok(()) if is_known => Ok(true),

@@ -148,7 +148,8 @@ impl Sessions {
 
     /// Removes a session that has had no request for too long. Returns when to check it again.
     fn expire(&self, key: TokenKey) -> Instant {
-        let (now, mut entries) = (self.clock.now(), self.lock());
+        let now = self.clock.now();
+        let mut entries = self.lock();
         let idle = entries.get(&key).filter(|entry| entry.visits == 0);
         let end = idle.map_or(now, |entry| entry.left_at) + POLL_SESSION_LIFE;
         if end <= now {

@@ -93,7 +93,8 @@ impl Pool {
         {
             self.evict(&mut state, victim.id, "too many connections");
         }
-        let (id, (keep_open, evicted)) = (state.tick(), oneshot::channel());
+        let id = state.tick();
+        let (keep_open, evicted) = oneshot::channel();
         let rank = Rank { activity: Activity::Busy, since: id, id };
         state.insert(Entry { site: site_of(peer), rank, keep_open });
         self.counters.set_connections(state.entries.len());
@@ -191,7 +192,8 @@ impl Slot {
 
     /// Stops counting the request for its client.
     fn release(&self, client: IpAddr) {
-        let (mut state, address) = (self.pool.lock(), network_of(client));
+        let mut state = self.pool.lock();
+        let address = network_of(client);
         if self.is_counted.swap(false, Ordering::Relaxed) {
             match state.requests.get_mut(&address) {
                 Some(requests @ 2..) => *requests -= 1,

@@ -105,7 +105,8 @@ pub(crate) async fn change(
     bearer: Bearer,
     Json(change): Json<UserSettingsChange>,
 ) -> Result<Json<UserSettings>, Problem> {
-    let (user, rows) = (app.person(bearer).await?.user, change.rows()?);
+    let user = app.person(bearer).await?.user;
+    let rows = change.rows()?;
     finish(async move {
         // The shard of the user enforces these settings. In this order, a step that fails neither shows read marks nor
         // stops notifications against the stored settings.

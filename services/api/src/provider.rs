@@ -145,8 +145,8 @@ impl Provider {
         let audiences = claims["aud"].as_array().map_or(std::slice::from_ref(&claims["aud"]), Vec::as_slice);
         let is_party = claims.get("azp").map_or(audiences.len() == 1, |party| party == client_id);
         let time = |name: &str| claims[name].as_f64().map_or(0, |seconds| (seconds * 1_000.0) as u64);
-        let (skew, subject) =
-            (PROVIDER_CLOCK_SKEW.as_millis() as u64, claims["sub"].as_str().unwrap_or_default());
+        let skew = PROVIDER_CLOCK_SKEW.as_millis() as u64;
+        let subject = claims["sub"].as_str().unwrap_or_default();
         require(claims["iss"] == *issuer, "its ID token is from another issuer")?;
         require(
             is_party && audiences.iter().any(|it| it == client_id),

@@ -186,7 +186,8 @@ async fn guard(
     next: Next,
 ) -> Response {
     // A clone of the URI would keep the connection's read buffer alive while a poll waits.
-    let (method, uri) = (request.method().clone(), Uri::try_from(request.uri().path()).unwrap_or_default());
+    let method = request.method().clone();
+    let uri = Uri::try_from(request.uri().path()).unwrap_or_default();
     let has_token = request.headers().contains_key(header::AUTHORIZATION);
     let needs_hsts = peer.has_tls && !is_for_localhost(&request);
     let mut response = match peer.slot.begin_request(client) {
@@ -268,8 +269,8 @@ fn allow_other_hosts(app: &App, response: &mut Response) {
     let (name, policy) = HEADERS[0].clone();
     let bucket = app.files.as_ref().and_then(|files| files.media.public_url());
     let bucket = bucket.map(|bucket| format!(" {bucket}")).unwrap_or_default();
-    let (mut policy, gateways) =
-        (policy.replace("blob:", &format!("blob:{bucket}")), app.discovery.connect_sources());
+    let mut policy = policy.replace("blob:", &format!("blob:{bucket}"));
+    let gateways = app.discovery.connect_sources();
     if !(gateways.is_empty() && bucket.is_empty()) {
         policy = format!("{policy}; connect-src 'self'{gateways}{bucket}");
     }

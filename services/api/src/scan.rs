@@ -29,7 +29,8 @@ impl Scan {
         app: &App,
         tenant: Tenant,
     ) -> Result<(Vec<ChannelId>, Option<Self>), Problem> {
-        let (Self(shard, after), shards) = (self, app.feed.map_or(0, |feed| feed.shards));
+        let Self(shard, after) = self;
+        let shards = app.feed.map_or(0, |feed| feed.shards);
         if shard >= shards {
             return Ok((Vec::new(), None));
         }

@@ -125,7 +125,8 @@ async fn run(
     mut connections: mpsc::Receiver<Connection>,
     threads: &[&Handle],
 ) {
-    let (app, mut stopped) = (&server.app, server.stopped.clone());
+    let app = &server.app;
+    let mut stopped = server.stopped.clone();
     let watched = Arc::clone(app);
     let monitoring = tokio::spawn(async move {
         if let Some(monitor) = &watched.monitor {
@@ -153,7 +154,8 @@ async fn run(
         let Some(connection) = connection else { break };
         let (slot, evicted) = pool.admit(connection.peer);
         let peer = Arc::new(Peer { address: connection.peer, has_tls: connection.tls.is_some(), slot });
-        let (server, open) = (Arc::clone(&server), open.clone());
+        let server = Arc::clone(&server);
+        let open = open.clone();
         thread.spawn(async move {
             tokio::select! {
                 _ = server.serve(connection, peer) => {}

@@ -188,7 +188,8 @@ impl Store {
         let row = row.bind(name.as_str()).fetch_optional(&self.0).await?;
         row.map(|row| {
             let Person { user, name, display_name, photo, .. } = person(&row)?;
-            let (subject, password) = (row.try_get(3)?, row.try_get(4)?);
+            let subject = row.try_get(3)?;
+            let password = row.try_get(4)?;
             Ok(Account {
                 user,
                 name,
@@ -283,8 +284,8 @@ fn migrator() -> Migrator {
 /// Reads the first three columns, and those named `photo`, `findable` and `owner`.
 fn person(row: &AnyRow) -> Result<Person, sqlx::Error> {
     let user = parsed(row, 0)?;
-    let (photo, is_findable) =
-        (row.try_get::<String, _>("photo")?.parse().ok(), row.try_get::<i64, _>("findable")? != 0);
+    let photo = row.try_get::<String, _>("photo")?.parse().ok();
+    let is_findable = row.try_get::<i64, _>("findable")? != 0;
     let is_bot = !row.try_get::<String, _>("owner")?.is_empty();
     Ok(Person { user, name: row.try_get(1)?, display_name: row.try_get(2)?, photo, is_findable, is_bot })
 }

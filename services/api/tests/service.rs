@@ -85,9 +85,10 @@ fn a_refresh_token_works_once_and_its_reuse_ends_the_login() {
 #[test]
 fn a_new_password_logs_out_all_other_devices() {
     let rig = Rig::start();
-    let (here, there) =
-        (bob(&rig), rig.post("/v1/login", &json!({"name": "bob", "password": PASSWORD})).json());
-    let (mine, other) = (text(&here, "access_token"), text(&there, "access_token"));
+    let here = bob(&rig);
+    let there = rig.post("/v1/login", &json!({"name": "bob", "password": PASSWORD})).json();
+    let mine = text(&here, "access_token");
+    let other = text(&there, "access_token");
     let change = |password: &str, new: &str| {
         let body = json!({"password": password, "new_password": new});
         rig.send("POST", "/v1/me/password", &mine, Some(&body))
@@ -114,7 +115,9 @@ fn a_server_may_keep_people_from_creating_accounts() {
 #[test]
 fn devices_choose_only_push_services_that_the_operator_allows() {
     let services = vec!["fcm.googleapis.com".into(), "*.push.apple.com".into()];
-    let (public_key, allow_private, has_webhook) = ("key".into(), false, false);
+    let public_key = "key".into();
+    let allow_private = false;
+    let has_webhook = false;
     let push = throng_api::Push { public_key, allow_private, has_webhook, services, apps: Vec::new() };
     let rig = Rig::start_with(|options| options.push = Some(push));
     let token = text(&bob(&rig), "access_token");
@@ -146,7 +149,8 @@ fn a_logout_ends_one_device() {
     let rig = Rig::start();
     let here = bob(&rig);
     let there = rig.post("/v1/login", &json!({"name": "bob", "password": PASSWORD})).json();
-    let (mine, other) = (text(&here, "access_token"), text(&there, "access_token"));
+    let mine = text(&here, "access_token");
+    let other = text(&there, "access_token");
     assert_eq!(rig.send("POST", "/v1/logout", &mine, None).status, 204);
     rig.get("/v1/me", &mine).is_problem(401, "token_invalid", "reauthenticate");
     let refreshed = rig.post("/v1/token", &json!({"refresh_token": text(&here, "refresh_token")}));
@@ -164,7 +168,8 @@ fn users_find_each_other_by_name_and_by_id() {
     assert_eq!(users("name=Bob"), json!([bob["profile"]]));
     assert_eq!(users("name=bo"), json!([]));
     assert_eq!(users("name=%27%20OR%201=1%20--"), json!([]));
-    let (a, b) = (text(&alice["profile"], "id"), text(&bob["profile"], "id"));
+    let a = text(&alice["profile"], "id");
+    let b = text(&bob["profile"], "id");
     let unknown = "0".repeat(32);
     assert_eq!(users(&format!("ids={b},{unknown},{a}")), json!([alice["profile"], bob["profile"]]));
     assert_eq!(users("ids="), json!([]));
@@ -248,7 +253,8 @@ fn people_see_their_devices_and_log_out_a_lost_one() {
     };
     let phone = login("Bob's phone").json();
     login("\u{7}").is_problem(422, "limit", "give up");
-    let (mine, lost) = (text(&here, "access_token"), text(&phone, "access_token"));
+    let mine = text(&here, "access_token");
+    let lost = text(&phone, "access_token");
     let devices = || rig.get("/v1/me/devices", &mine).json()["devices"].clone();
     let found = devices().as_array().expect("a list").clone();
     assert_eq!(found.len(), 2);

@@ -39,7 +39,9 @@ impl Packed {
     /// # Errors
     /// The pack is truncated, or cannot be read.
     pub fn read(pack: &mut impl Read) -> io::Result<Option<Self>> {
-        let (mut header, mut channel, mut id) = ([0; HEADER_BYTES], [0; 16], [0; 16]);
+        let mut header = [0; HEADER_BYTES];
+        let mut channel = [0; 16];
+        let mut id = [0; 16];
         pack.read_exact(&mut header)?;
         let mut fields = &header[..];
         let tenant = Tenant(fields.get_u32());

@@ -36,8 +36,8 @@ impl Bucket {
             retry_timeout: S3_RETRY_TIME_MAX,
             ..RetryConfig::default()
         };
-        let (builder, seconds) =
-            (AmazonS3Builder::from_env(), |time: Duration| format!("{}s", time.as_secs()));
+        let builder = AmazonS3Builder::from_env();
+        let seconds = |time: Duration| format!("{}s", time.as_secs());
         let endpoint = url.endpoint.clone().unwrap_or_else(|| default_endpoint(&builder));
         let builder = builder
             .with_bucket_name(&url.name)
@@ -74,7 +74,8 @@ impl Bucket {
             self.s3.put(to, first).await?;
             return Ok(());
         }
-        let (note, id) = (Path::from(format!("{draft}.{NOTE}")), self.s3.create_multipart(to).await?);
+        let note = Path::from(format!("{draft}.{NOTE}"));
+        let id = self.s3.create_multipart(to).await?;
         let written = async {
             self.s3.put(&note, format!("{to}\n{id}").into()).await?;
             self.write_parts(to, &id, first, blocks).await

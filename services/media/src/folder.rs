@@ -60,7 +60,8 @@ impl Folder {
         loop {
             // The next block arrives while the last one is written.
             let block = blocks.next(SYNC_BYTES).await;
-            let (mut file, block) = (done(writing).await?, block?);
+            let mut file = done(writing).await?;
+            let block = block?;
             if block.content_length() == 0 {
                 return Ok(());
             }

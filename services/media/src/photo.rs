@@ -139,7 +139,8 @@ mod tests {
         let script = dir.path().join("convert");
         std::fs::write(&script, "#!/bin/sh\nread seconds\nexec /bin/sleep $seconds").expect("written");
         std::fs::set_permissions(&script, PermissionsExt::from_mode(0o700)).expect("it is ours");
-        let (location, photo_command) = (Location::Folder(dir.path().into()), (script, ""));
+        let location = Location::Folder(dir.path().into());
+        let photo_command = (script, "");
         let media = Media::new(Options { location, public_endpoint: None, photo_command, photos_at_once: 1 });
         let media = media.expect("a folder");
         let blob = Blob { tenant: Tenant(0), channel: ChannelId([1; 16]), id: BlobId([2; 16]) };

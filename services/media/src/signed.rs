@@ -152,7 +152,8 @@ mod tests {
 
     #[test]
     fn a_url_is_valid_for_its_purpose_its_cluster_and_its_time() {
-        let (signer, other) = (Signer::new(b"secret"), Signer::new(b"other"));
+        let signer = Signer::new(b"secret");
+        let other = Signer::new(b"other");
         let upload = signer.begin(Tenant(3), ChannelId([1; 16]), 9, 100).expect("random bytes");
         let grant = Grant {
             blob: upload.blob,
@@ -161,7 +162,8 @@ mod tests {
             media_type: None,
             expires_s: 100,
         };
-        let (of_upload, of_grant) = (signer.sign_upload(&upload), signer.sign_grant(&grant));
+        let of_upload = signer.sign_upload(&upload);
+        let of_grant = signer.sign_grant(&grant);
         assert_eq!(signer.verify_upload(&of_upload, 99), Some(upload));
         assert_eq!(signer.verify_grant(&of_grant, 99), Some(grant));
         assert_eq!(

@@ -43,7 +43,8 @@ impl Store {
     pub(crate) fn new(location: &Location, public_endpoint: Option<&str>) -> Result<Self, Error> {
         Ok(match location {
             Location::Folder(path) => {
-                let (folder, files) = (Folder::new(path)?, Arc::new(LocalFileSystem::new().with_fsync(true)));
+                let folder = Folder::new(path)?;
+                let files = Arc::new(LocalFileSystem::new().with_fsync(true));
                 let root = Path::from_absolute_path(&folder.path).map_err(object_store::Error::from)?;
                 Self { objects: Arc::clone(&files) as _, root, kind: Kind::Folder(folder, files) }
             }
@@ -102,7 +103,8 @@ impl Store {
         let draft = unique(scratch, "draft")?;
         match &self.kind {
             Kind::Folder(folder, files) => {
-                let (path, draft) = (files.path_to_filesystem(path)?, files.path_to_filesystem(&draft)?);
+                let path = files.path_to_filesystem(path)?;
+                let draft = files.path_to_filesystem(&draft)?;
                 folder.write(path, draft, &mut blocks).await?;
             }
             Kind::Bucket(bucket) => bucket.write(path, &draft, &mut blocks).await?,

@@ -61,7 +61,8 @@ impl Media {
         offset: u64,
         bytes: impl Stream<Item = Result<Bytes, Error>> + Send,
     ) -> Result<u64, Error> {
-        let (parts, prefix) = (self.parts(upload.blob).await?, self.parts_prefix(upload.blob));
+        let parts = self.parts(upload.blob).await?;
+        let prefix = self.parts_prefix(upload.blob);
         let end = if self.description(upload.blob).await?.is_some() { upload.size } else { parts.end };
         if offset != end {
             return Err(Error::Offset(end));
@@ -87,14 +88,16 @@ impl Media {
     }
 
     async fn make_file(&self, upload: &Upload) -> Result<(), Error> {
-        let (blob, chain) = (upload.blob, self.seal(upload).await?);
+        let blob = upload.blob;
+        let chain = self.seal(upload).await?;
         let first =
             Blocks::new(self.read_parts(blob, &chain, SNIFFED_BYTES)).next(SNIFFED_BYTES as usize).await?;
-        let (media_type, name) = (sniff(&Bytes::from(first)), upload.name.clone());
+        let media_type = sniff(&Bytes::from(first));
+        let name = upload.name.clone();
         let mut file =
             File { name, media_type: Some(media_type.into()), size: Some(upload.size), ..File::default() };
-        let (bytes, original) =
-            (|| self.read_parts(blob, &chain, u64::MAX), self.path(blob, Variant::Original));
+        let bytes = || self.read_parts(blob, &chain, u64::MAX);
+        let original = self.path(blob, Variant::Original);
         if !upload.as_file && PHOTO_TYPES.contains(&media_type) && upload.size <= PHOTO_BYTES_MAX {
             self.convert(blob, bytes, &mut file).await?;
         } else if let Some(whole) = chain.first().filter(|part| part.size == upload.size) {
@@ -109,8 +112,8 @@ impl Media {
 
     /// Fixes the parts of which a blob is made. The first attempt to finish decides, so all attempts write the same bytes.
     async fn seal(&self, upload: &Upload) -> Result<Vec<Part>, Error> {
-        let (Parts { chain, end, .. }, seal) =
-            (self.parts(upload.blob).await?, self.prefix(upload.blob).join("seal"));
+        let Parts { chain, end, .. } = self.parts(upload.blob).await?;
+        let seal = self.prefix(upload.blob).join("seal");
         if end != upload.size {
             return Err(Error::Offset(end));
         }

@@ -169,9 +169,11 @@ fn begin(
         connections.retain(Idle::is_usable);
         connections.pop()
     });
-    let (client, ended) = (Arc::clone(client), ended.clone());
+    let client = Arc::clone(client);
+    let ended = ended.clone();
     tokio::spawn(async move {
-        let (began, message) = (Instant::now(), (request.key.channel, request.seq));
+        let began = Instant::now();
+        let message = (request.key.channel, request.seq);
         let (outcome, connection) = client.send(&request, connection).await;
         if let Some(followed) =
             client.options.followed.as_ref().filter(|it| !request.is_removal && it.contains(message))

@@ -39,7 +39,8 @@ pub(crate) fn run(options: &Options, state: &RocksState, shared: &Shared) {
     }
     let mut pause = RETRY_MIN;
     while !shared.is_stopped.load(Relaxed) {
-        let (began, faults) = (Instant::now(), mappings::faults());
+        let began = Instant::now();
+        let faults = mappings::faults();
         if let Err(error) = guarded(|| Indexer::open(options, state, shared)?.run(faults)) {
             if mappings::faults() > faults {
                 // A merge may have copied the zeros into a file with a valid checksum.
@@ -102,9 +103,11 @@ impl<'a> Indexer<'a> {
             let progress = Progress { history, purged_ms: unix_millis(), positions: Vec::new() };
             Files::create(&options.folder, options.secret).map(|files| (files, progress))
         })?;
-        let (now, behind_since) = (Instant::now(), shared.published().behind_since);
+        let now = Instant::now();
+        let behind_since = shared.published().behind_since;
         let follow = |&(shard, position)| (ShardId(shard), Follower::new(options.epoch, position, now));
-        let (index, followers) = (Index::new(files)?, progress.positions.iter().map(follow).collect());
+        let index = Index::new(files)?;
+        let followers = progress.positions.iter().map(follow).collect();
         shared.wants_check.store(false, Relaxed);
         let (copies, committed_at, uncommitted_bytes) = Default::default();
         Ok(Self {
@@ -153,7 +156,8 @@ impl<'a> Indexer<'a> {
             self.progress.positions =
                 self.followers.iter().map(|(shard, it)| (shard.0, it.position)).collect();
             self.index.commit(&self.progress)?;
-            (self.committed_at, self.uncommitted_bytes) = (Some(Instant::now()), 0);
+            self.committed_at = Some(Instant::now());
+            self.uncommitted_bytes = 0;
         }
         self.publish();
         Ok(match has_more(&self.followers) {
@@ -165,7 +169,8 @@ impl<'a> Indexer<'a> {
 
     /// Gives each shard one step, so that a new replica does not hold up the others. Returns the bytes that they have read.
     fn step_all(&mut self) -> Result<usize, Error> {
-        let (now, writes) = (Instant::now(), Some(self.state.writes()));
+        let now = Instant::now();
+        let writes = Some(self.state.writes());
         self.state.with_short_view(|view| {
             // A copy that was dropped before the view was opened must not be read as an empty one.
             if self.copies.1 != Some(self.state.writes()) {

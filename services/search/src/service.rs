@@ -39,14 +39,17 @@ impl Service {
     /// # Errors
     /// If a thread cannot be started.
     pub fn start(options: Options, state: &RocksState) -> io::Result<Self> {
-        let (shared, folder, threads) = (Arc::<Shared>::default(), options.folder.clone(), options.threads);
+        let shared = Arc::<Shared>::default();
+        let folder = options.folder.clone();
+        let threads = options.threads;
         shared.published().behind_since = Some(Instant::now());
         let own = (state.clone(), Arc::clone(&shared));
         let indexer = spawn("throng-index", move || indexer::run(&options, &own.0, &own.1))?;
         let port = Port { shared, queue: Arc::new(Queue::new()), indexer: indexer.thread().clone(), folder };
         let mut service = Self { port, threads: vec![indexer] };
         for _ in 0..threads {
-            let (state, port) = (state.clone(), service.port());
+            let state = state.clone();
+            let port = service.port();
             service.threads.push(spawn("throng-search", move || {
                 while let Some((Job { request, reply }, deadline)) = port.queue.pop() {
                     reply(queries::answer(&state, &port.shared, &request, deadline));
@@ -113,7 +116,8 @@ impl Port {
     pub fn view(&self) -> SearchView {
         let files = fs::read_dir(&self.folder).into_iter().flatten().flatten();
         let bytes = files.filter_map(|file| Some(file.metadata().ok()?.len())).sum();
-        let (shared, published) = (&self.shared, self.shared.published());
+        let shared = &self.shared;
+        let published = self.shared.published();
         SearchView {
             lag_ms: published.behind_since.map_or(0, |since| since.elapsed().as_millis() as u64),
             messages: published.snapshot.as_ref().map_or(0, |snapshot| snapshot.messages()),

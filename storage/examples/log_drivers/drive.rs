@@ -110,9 +110,11 @@ fn await_spare(log: &Path) -> Result<()> {
 
 /// Writes the same bytes without a log.
 fn bare(dir: &Path, cell: Cell) -> Result<Measured> {
-    let (mut pool, floor) = (Pool::make(dir, Past::Zeroed)?, floor(dir)?);
+    let mut pool = Pool::make(dir, Past::Zeroed)?;
+    let floor = floor(dir)?;
     let bytes = vec![0x5a; cell.bytes];
-    let (mut latencies, begin) = (Vec::new(), Instant::now());
+    let mut latencies = Vec::new();
+    let begin = Instant::now();
     while begin.elapsed() < cell.time {
         let start = Instant::now();
         if !pool.write(&bytes)? {
@@ -135,13 +137,18 @@ impl Drive<'_> {
     /// Keeps groups queued until the time is over or `most` bytes are used. Returns latencies, commits and elapsed
     /// time.
     fn run(&self, most: u64) -> Result<(Vec<Duration>, u64, Duration)> {
-        let (bytes, in_flight) = (self.cell.bytes as u64, self.cell.in_flight);
+        let bytes = self.cell.bytes as u64;
+        let in_flight = self.cell.in_flight;
         let body = Bytes::from(vec![0x61; body_len(self.cell.bytes)]);
         // A commit that does not fit the rest of a segment leaves that space unused, at most as much as is in flight.
         let last =
             (most / SEGMENT_BYTES).saturating_mul(SEGMENT_BYTES - bytes * (in_flight as u64 + 1)) / bytes;
-        let (mut waiting, mut latencies, mut commits) = (VecDeque::new(), Vec::new(), 0);
-        let (begin, mut token, mut truncated) = (Instant::now(), 0, 0);
+        let mut waiting = VecDeque::new();
+        let mut latencies = Vec::new();
+        let mut commits = 0;
+        let begin = Instant::now();
+        let mut token = 0;
+        let mut truncated = 0;
         while begin.elapsed() < self.cell.time && token < last {
             while waiting.len() < in_flight {
                 token += 1;

@@ -56,7 +56,8 @@ fn main() -> Result<()> {
     let [dir, seconds, turn] = args.as_slice() else {
         return Err("usage: log_drivers DIR SECONDS TURN".into());
     };
-    let (dir, turn): (PathBuf, usize) = (dir.into(), turn.parse()?);
+    let dir: PathBuf = dir.into();
+    let turn: usize = turn.parse()?;
     let time = Duration::from_secs_f64(seconds.parse()?);
     // Without io_uring the log would fall back to the plain thread, and the results would be wrong.
     let has_uring = tokio_uring::Runtime::new(&tokio_uring::builder()).map(drop);

@@ -87,7 +87,8 @@ impl LogFs for OsFs {
     }
 
     fn open_direct(&self, name: &str) -> io::Result<File> {
-        let (path, flags) = (self.dir.join(name), OFlags::WRONLY | OFlags::DSYNC | OFlags::CLOEXEC);
+        let path = self.dir.join(name);
+        let flags = OFlags::WRONLY | OFlags::DSYNC | OFlags::CLOEXEC;
         let opened = match rustix::fs::open(&path, flags | OFlags::DIRECT, Mode::empty()) {
             // The file system has no direct I/O. Writes are as durable without it.
             Err(Errno::INVAL) => rustix::fs::open(&path, flags, Mode::empty()),

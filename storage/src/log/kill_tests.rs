@@ -100,7 +100,8 @@ fn verify(fs: &SimFs, model: &Model, seen: &mut Seen, what: &str) -> bool {
 
 fn formatted(seed: u64) -> Arc<SimFs> {
     let fs = Arc::new(SimFs::new(seed));
-    let (generation, begin) = (Generation::FIRST, Generation::FIRST);
+    let generation = Generation::FIRST;
+    let begin = Generation::FIRST;
     let header = SegmentHeader { log: LOG, generation, capacity: SEGMENT, begin };
     files::make(&*fs, None, header, &|_| false).expect("nothing stops the format");
     fs
@@ -108,10 +109,12 @@ fn formatted(seed: u64) -> Arc<SimFs> {
 
 /// Crashes logs `count` times, each log [`LIVES`] times in a row.
 fn kill(count: u64, seed: u64) -> Seen {
-    let (mut seen, mut rng) = (Seen::default(), Rng::new(seed));
+    let mut seen = Seen::default();
+    let mut rng = Rng::new(seed);
     while seen.crashes < count {
         let life_seed = rng.next_u64();
-        let (fs, mut model) = (formatted(life_seed), Model::new(SHARDS));
+        let fs = formatted(life_seed);
+        let mut model = Model::new(SHARDS);
         let mut rng = Rng::new(life_seed);
         for life in 0..LIVES.min(count - seen.crashes) {
             let crash = Crash::draw(&mut rng);
@@ -133,7 +136,8 @@ fn number(name: &str, default: u64) -> u64 {
 
 #[test]
 fn killed_anywhere_the_log_keeps_what_it_acknowledged() {
-    let (count, seed) = (number("THRONG_LOG_KILLS", 1000), number("THRONG_LOG_SEED", 3));
+    let count = number("THRONG_LOG_KILLS", 1000);
+    let seed = number("THRONG_LOG_SEED", 3);
     let seen = kill(count, seed);
     println!(
         "LOG-KILL {{\"seed\": {seed}, \"crashes\": {}, \"records_acknowledged\": {}, \"records_lost\": {}, \
@@ -157,7 +161,9 @@ fn killed_at_every_operation_of_one_life() {
     let mut seen = Seen::default();
     for crash in Crash::ALL {
         for stop in 0..400 {
-            let (fs, mut model, mut rng) = (formatted(7), Model::new(SHARDS), Rng::new(11));
+            let fs = formatted(7);
+            let mut model = Model::new(SHARDS);
+            let mut rng = Rng::new(11);
             fs.stop_after(stop);
             live(&fs, &mut model, &mut rng, &mut seen).expect_err("the disk stops");
             fs.crash(crash);
@@ -172,7 +178,8 @@ fn killed_at_every_operation_of_one_life() {
 fn a_disk_that_lies_about_a_sync_is_found_out() {
     let mut seen = Seen::default();
     for seed in 0..200 {
-        let (fs, mut model) = (formatted(seed), Model::new(SHARDS));
+        let fs = formatted(seed);
+        let mut model = Model::new(SHARDS);
         fs.lie();
         fs.stop_after(100);
         let mut rng = Rng::new(seed);

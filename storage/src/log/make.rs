@@ -52,7 +52,8 @@ impl Maker {
         if let Some(spare) = self.spares.pop_front() {
             return Ok(spare);
         }
-        let (generation, capacity) = (self.next, self.capacity);
+        let generation = self.next;
+        let capacity = self.capacity;
         let header = SegmentHeader { log: self.log, generation, capacity, begin: self.begin };
         let old = self.next_free()?;
         // Creating a new file would fail, and until then take space from the flushes that allow the log to be

@@ -40,7 +40,8 @@ struct Shared {
 
 impl Preparer {
     pub(crate) fn start(maker: Maker) -> io::Result<Self> {
-        let ((sender, ready), (nudge, nudged)) = (bounded(0), bounded(1));
+        let (sender, ready) = bounded(0);
+        let (nudge, nudged) = bounded(1);
         let begin = AtomicU64::new(maker.begin.0);
         let shared = Arc::new(Shared { begin, ..Shared::default() });
         let seen = Arc::clone(&shared);
@@ -88,7 +89,8 @@ impl Drop for Preparer {
     fn drop(&mut self) {
         self.shared.stopped.store(true, Ordering::Relaxed);
         self.wake();
-        (self.ready, self.nudge) = (None, None);
+        self.ready = None;
+        self.nudge = None;
         if let Some(thread) = self.thread.take() {
             // The thread has reported its error, or a panic was printed.
             let _ended = thread.join();

@@ -40,7 +40,8 @@ impl LogReader {
         recovered: &Recovered,
         budget_bytes: u64,
     ) -> Self {
-        let (contents, segments) = (RwLock::new(contents), Mutex::new(recovered.segments.clone()));
+        let contents = RwLock::new(contents);
+        let segments = Mutex::new(recovered.segments.clone());
         let is_suspect = recovered.tail != Tail::Clean;
         Self {
             shared: Arc::new(Shared {
@@ -162,7 +163,8 @@ impl LogReader {
 
     fn read(&self, shard: ShardId, index: u64, place: &Place) -> Result<Entry, LogReadError> {
         let failed = |why: &dyn std::fmt::Display| {
-            let (generation, offset) = (place.generation(), place.offset);
+            let generation = place.generation();
+            let offset = place.offset;
             LogReadError(format!(
                 "entry {index} of shard {shard} in segment {generation} at byte {offset}: {why}"
             ))

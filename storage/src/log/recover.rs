@@ -53,7 +53,8 @@ pub(crate) fn read(fs: &dyn LogFs, log: LogId, shards: u32) -> Result<Found, Rea
     };
     let mut contents = Contents::before_replay(shards, first);
     let mut recovery = Recovery::new(log, first);
-    let (mut on_disk, mut bytes) = (Vec::new(), Vec::new());
+    let mut on_disk = Vec::new();
+    let mut bytes = Vec::new();
     let mut generation = first;
     while generation <= last {
         read_segment(fs, generation, &mut bytes)?;
@@ -169,7 +170,8 @@ impl Log {
     ) -> io::Result<LogWriter> {
         let Self { log, config, recovered, reader, lock, latencies, .. } = self;
         let appender = Appender::new(log, recovered.end, recovered.segments);
-        let (writer, budget_bytes) = (Writer::new(appender, config.segment_bytes), config.budget_bytes);
+        let writer = Writer::new(appender, config.segment_bytes);
+        let budget_bytes = config.budget_bytes;
         LogWriter::start(Start { writer, reader, budget_bytes, lock, latencies }, make, report)
     }
 
@@ -195,7 +197,8 @@ pub(crate) fn maker(
     recovered: &Recovered,
     on_disk: &[Segment],
 ) -> Maker {
-    let (begin, end) = (recovered.segments.begin().generation, recovered.end.generation);
+    let begin = recovered.segments.begin().generation;
+    let end = recovered.end.generation;
     let last = on_disk.last().expect("a log has a segment").generation;
     let spares = on_disk.iter().filter(|segment| segment.generation > end).copied().collect();
     let leftovers = on_disk.iter().map(|segment| segment.generation).filter(|found| *found < begin);

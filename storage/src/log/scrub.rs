@@ -38,7 +38,8 @@ impl LogScrub {
             let (first, end) = self.reader.with_contents(|contents| contents.bounds(shard));
             self.next = self.next.max(first);
             if self.next >= end {
-                (self.shard, self.next) = (self.shard + 1, 0);
+                self.shard += 1;
+                self.next = 0;
                 continue;
             }
             if self.bytes >= until {

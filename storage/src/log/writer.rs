@@ -133,7 +133,8 @@ fn run<D: LogDisk>(
     recorder: &mut Recorder,
     report: &mut impl FnMut(Report<PersistToken>),
 ) -> Result<(), Cause> {
-    let (mut over, clock) = (None, Clock::new());
+    let mut over = None;
+    let clock = Clock::new();
     while let Some(first) = next_job(queue, recorder, clock) {
         let jobs = std::iter::once(first).chain(queue.try_iter()).take(LOG_QUEUE_MAX);
         let began = clock.now();
@@ -191,9 +192,11 @@ mod tests {
 
     #[test]
     fn a_log_that_is_soon_within_its_budget_again_is_no_warning_and_one_that_stays_beyond_is_one() {
-        let (begin, mut over) = (Instant::now(), None);
+        let begin = Instant::now();
+        let mut over = None;
         let mut lasts = |after: Duration, is_over| lasts(&mut over, is_over, begin + after);
-        let (second, patience) = (Duration::from_secs(1), OVER_BUDGET_PATIENCE);
+        let second = Duration::from_secs(1);
+        let patience = OVER_BUDGET_PATIENCE;
         assert!(!lasts(Duration::ZERO, true) && !lasts(second, false));
         assert!(!lasts(patience, true) && !lasts(2 * patience - second, true));
         assert!(lasts(2 * patience, true) && !lasts(3 * patience, true), "once");

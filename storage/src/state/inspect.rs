@@ -23,7 +23,8 @@ impl RocksState {
     /// # Errors
     /// [`StateError`] with the file that is missing or damaged.
     pub fn open_read_only(dir: &Path) -> Result<Self, StateError> {
-        let (db, config) = (Scrub::start(dir)?.db, StateConfig::default());
+        let db = Scrub::start(dir)?.db;
+        let config = StateConfig::default();
         Ok(Self {
             inner: Arc::new(Inner {
                 db,

@@ -33,7 +33,8 @@ impl ReadAhead {
         }
         drop((known, std::mem::take(self))); // before the next rows are read, which may be as large
         let mut end = end_of_copy(from).max(to.to_vec());
-        let (mut count, mut bytes) = (0, 0);
+        let mut count = 0;
+        let mut bytes = 0;
         let rows = read(&end.clone(), &mut |key, value| {
             count += 1;
             bytes += size_of::<(Bytes, Bytes)>() + key.len() + value.len();

@@ -65,7 +65,8 @@ impl StateRead for View<'_> {
         let Some(ahead) = &self.ahead else { return self.scan_tier(ReadTier::All, table, (from, to), limit) };
         self.check_time()?;
         ahead.borrow_mut()[table as usize].scan((from, to), limit, |end, is_last| {
-            let (table, mut options) = (self.state.table(table)?, ReadOptions::default());
+            let table = self.state.table(table)?;
+            let mut options = ReadOptions::default();
             // Each row is read only once, so it must not evict data that the loop reads repeatedly.
             options.fill_cache(false);
             let open = |options| self.snapshot.raw_iterator_cf_opt(&table, options);
@@ -165,7 +166,8 @@ impl RocksState {
     }
 
     fn view(&self) -> View<'_> {
-        let (snapshot, until) = (self.inner.db.snapshot(), Instant::now() + VIEW_TIME_MAX);
+        let snapshot = self.inner.db.snapshot();
+        let until = Instant::now() + VIEW_TIME_MAX;
         View { state: self, snapshot, until, ahead: None }
     }
 }

@@ -105,7 +105,8 @@ fn kill_one(dir: &Path, lines: usize) -> (u64, u64) {
         .stdout(Stdio::piped())
         .spawn()
         .expect("the victim starts");
-    let (mut log, mut state) = (0, 0);
+    let mut log = 0;
+    let mut state = 0;
     let output = BufReader::new(child.stdout.take().expect("piped"));
     for (number, line) in output.lines().enumerate() {
         let line = line.unwrap_or_default();

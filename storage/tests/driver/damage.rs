@@ -16,7 +16,8 @@ type Rows = BTreeMap<(u8, Bytes), Bytes>;
 /// Creates and closes a store with several flushes. Returns its contents after each flush.
 fn store(dir: &Path) -> Vec<Rows> {
     let state = open(dir).state;
-    let (mut rows, mut after) = (Rows::new(), vec![Rows::new()]);
+    let mut rows = Rows::new();
+    let mut after = vec![Rows::new()];
     for round in 0..4u8 {
         let mut batch = vec![Change::Put(Table::Meta, Bytes::from_static(b"applied"), vec![round].into())];
         for n in 0..60u8 {
@@ -70,7 +71,8 @@ struct Seen {
 }
 
 fn flip(kind: &str, count: u64, seed: u64) -> Seen {
-    let (mut seen, mut rng) = (Seen::default(), Rng::new(seed));
+    let mut seen = Seen::default();
+    let mut rng = Rng::new(seed);
     let dir = tempdir().expect("a temporary directory");
     let after = store(dir.path());
     let all = after.last().expect("flushed");
@@ -80,7 +82,8 @@ fn flip(kind: &str, count: u64, seed: u64) -> Seen {
         let files = files(copy.path(), kind);
         let file = &files[rng.below(files.len() as u64) as usize];
         let mut bytes = std::fs::read(file).expect("readable");
-        let (at, bit) = (rng.below(bytes.len() as u64) as usize, rng.below(8));
+        let at = rng.below(bytes.len() as u64) as usize;
+        let bit = rng.below(8);
         bytes[at] ^= 1 << bit;
         std::fs::write(file, bytes).expect("writable");
         let Ok(opened) = throng_storage::open(copy.path(), &options()) else {

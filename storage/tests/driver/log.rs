@@ -282,7 +282,8 @@ struct SlowDisk {
 
 impl SlowDisk {
     fn new() -> (Self, Receiver<usize>, Sender<io::Result<()>>) {
-        let ((calls, seen), (answer, go)) = (unbounded(), bounded(64));
+        let (calls, seen) = unbounded();
+        let (answer, go) = bounded(64);
         (Self { calls, go, attempts: Arc::default() }, seen, answer)
     }
 }

@@ -104,7 +104,8 @@ fn another_version_or_a_damaged_format_file_is_refused() {
     let dir = filled();
     let path = dir.path().join("FORMAT");
     let good = fs::read_to_string(&path).expect("read");
-    let (now, title) = (FORMAT_VERSION, format!("throng data {FORMAT_VERSION}"));
+    let now = FORMAT_VERSION;
+    let title = format!("throng data {FORMAT_VERSION}");
     for (version, advice) in
         [(now - 1, "versions before 1.0 do not convert older data"), (now + 1, "run the newer version")]
     {

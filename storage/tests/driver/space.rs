@@ -65,7 +65,8 @@ fn the_space_of_dropped_ranges_is_freed() {
     assert_eq!(state.reclaim(Duration::from_secs(3_600), &|| false), Ok(false), "too soon");
     assert_eq!(state.reclaim(Duration::ZERO, &|| false), Ok(true));
     assert_eq!(state.reclaim(Duration::ZERO, &|| false), Ok(false), "nothing more");
-    let (begin, mut left) = (Instant::now(), table_bytes(dir.path()));
+    let begin = Instant::now();
+    let mut left = table_bytes(dir.path());
     while left * 6 > filled {
         assert!(begin.elapsed() < PATIENCE, "{left} of {filled} bytes are still there");
         std::thread::sleep(Duration::from_millis(20));
@@ -92,7 +93,8 @@ fn merged_events_are_compressed_and_stay_readable() {
             state.flush_all().expect("flushed");
         }
     }
-    let (begin, bodies) = (Instant::now(), 10 * events * BODY as u64);
+    let begin = Instant::now();
+    let bodies = 10 * events * BODY as u64;
     while table_bytes(dir.path()) * 2 > bodies {
         assert!(begin.elapsed() < PATIENCE, "{} bytes for bodies of {bodies}", table_bytes(dir.path()));
         std::thread::sleep(Duration::from_millis(20));
@@ -149,7 +151,8 @@ fn a_scrub_of_the_log_reads_needed_entries_and_reports_all_damage() {
         bytes[end - 1] ^= 1;
     }
     fs::write(&path, &bytes).expect("written");
-    let (mut scrub, mut errors) = (reader.scrub(4), Vec::new());
+    let mut scrub = reader.scrub(4);
+    let mut errors = Vec::new();
     loop {
         match scrub.step(500) {
             Ok(true) => break,

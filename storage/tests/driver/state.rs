@@ -75,7 +75,9 @@ fn rocksdb_passes_the_contract_suite_when_it_is_never_closed() {
 #[test]
 fn the_changes_of_a_batch_take_effect_in_their_order() {
     let dir = tempdir().expect("a temporary directory");
-    let (mut state, mut model, mut rng) = (open(dir.path()).state, MemState::default(), Rng::new(1));
+    let mut state = open(dir.path()).state;
+    let mut model = MemState::default();
+    let mut rng = Rng::new(1);
     for _ in 0..20 {
         let change = |number: u8| {
             let table = TABLES[rng.below(3) as usize];
@@ -159,7 +161,8 @@ fn a_large_state_under_steady_load_is_flushed_less_often_unless_that_is_urgent()
     let policy = FlushPolicy { bytes: 100_000, delay: Duration::from_millis(100) };
     let flusher =
         Flusher::start(open(dir.path()).state, policy, move |report| sender.send(report).expect("listening"));
-    let (flusher, mut token) = (flusher.expect("a thread can be started"), 0_u32);
+    let flusher = flusher.expect("a thread can be started");
+    let mut token = 0_u32;
     // Submits ten batches per delay, and returns how many the first flush covers.
     let mut flushed_together = |first_bytes, is_urgent| {
         let before = token;
@@ -189,8 +192,8 @@ fn a_large_state_under_steady_load_is_flushed_less_often_unless_that_is_urgent()
 #[test]
 fn a_node_that_keeps_dying_soon_after_its_start_still_flushes() {
     let dir = tempdir().expect("a temporary directory");
-    let (state, policy) =
-        (open(dir.path()).state, FlushPolicy { bytes: 100_000, delay: Duration::from_millis(200) });
+    let state = open(dir.path()).state;
+    let policy = FlushPolicy { bytes: 100_000, delay: Duration::from_millis(200) };
     state.write_batch(&batch(1, 2 * policy.bytes)).and_then(|()| state.flush_all()).expect("a large state");
     // A pause of the thread changes the count, so there are several attempts.
     assert!((0..20).any(|_| {

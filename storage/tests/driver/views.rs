@@ -78,7 +78,8 @@ fn small_scans_of_a_view_do_not_read_the_same_blocks_again() {
 
 #[test]
 fn a_view_that_reads_ahead_answers_scans_in_any_order() {
-    let (dir, mut rng) = (tempdir().expect("a temporary directory"), Rng::new(2));
+    let dir = tempdir().expect("a temporary directory");
+    let mut rng = Rng::new(2);
     let state = open(dir.path()).state;
     fill(&state, &mut rng);
     let of_next_copy = Change::Put(Table::Events, vec![0, 0, 0, 1, 7].into(), "next".into());
@@ -142,8 +143,10 @@ fn a_stream_waits_for_credit_and_ends() {
     let dir = tempdir().expect("a temporary directory");
     let state = open(dir.path()).state;
     write(&state, (0..10).map(|n| put(n, "x")).collect());
-    let (made, woken) = (Arc::new(AtomicUsize::new(0)), Arc::new(AtomicUsize::new(0)));
-    let (counted, wakes) = (Arc::clone(&made), Arc::clone(&woken));
+    let made = Arc::new(AtomicUsize::new(0));
+    let woken = Arc::new(AtomicUsize::new(0));
+    let counted = Arc::clone(&made);
+    let wakes = Arc::clone(&woken);
     let values = state
         .stream(
             2,
@@ -227,7 +230,8 @@ fn a_write_stall_is_reported_and_its_end_too() {
         move |is_slow| say.send((is_slow, Instant::now())).expect("listening"),
     )
     .expect("a thread can be started");
-    let (mut token, mut rng) = (0u32, Rng::new(1));
+    let mut token = 0u32;
+    let mut rng = Rng::new(1);
     let until = Instant::now() + PATIENCE;
     while pressure.is_empty() {
         assert!(Instant::now() < until, "RocksDB stalls");

@@ -403,8 +403,10 @@ impl Node {
         let mut take = || -> Result<String> { Ok(format!("127.0.0.1:{}", free_port(held)?)) };
         let listen = [take()?, take()?, take()?];
         let [client, peer, ops] = listen.clone();
-        let (wrap, env) = (Vec::new(), Vec::new());
-        let (joined, is_gone) = (None, false);
+        let wrap = Vec::new();
+        let env = Vec::new();
+        let joined = None;
+        let is_gone = false;
         Ok(Self { client, listen, peer, ops, data, has_quic: true, joined, is_gone, wrap, env, child: None })
     }
 
@@ -414,7 +416,9 @@ impl Node {
         let at = |host: &str, port: u16| format!("{host}:{port}");
         let [client, peer, ops] = [at(host, 4400), at(host, 4401), at(host, 4402)];
         let listen = [4400, 4401, 4402].map(|port| at("127.0.0.1", port));
-        let (joined, is_gone, env) = (None, false, Vec::new());
+        let joined = None;
+        let is_gone = false;
+        let env = Vec::new();
         Self { client, listen, peer, ops, data, has_quic: false, joined, is_gone, wrap, env, child: None }
     }
 }

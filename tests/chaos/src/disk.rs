@@ -179,7 +179,8 @@ impl Run {
         if !are_all_full && !silent.is_empty() {
             explain(cluster, &silent);
         }
-        let (left, begin) = (self.form.full - takeover, Instant::now());
+        let left = self.form.full - takeover;
+        let begin = Instant::now();
         let reads_ok = self.reads(cluster);
         let reads_ms = begin.elapsed().as_millis() as u64;
         ended.extend(supervise(cluster, left.saturating_sub(begin.elapsed()), |_| false)?);
@@ -278,7 +279,8 @@ pub(super) fn supervise(
     most: Duration,
     mut done: impl FnMut(&Cluster) -> bool,
 ) -> Result<Vec<String>> {
-    let (begin, mut ends) = (Instant::now(), Vec::new());
+    let begin = Instant::now();
+    let mut ends = Vec::new();
     let mut down: [Option<Instant>; NODES] = [None; NODES];
     while begin.elapsed() < most && !done(cluster) {
         for (node, since) in down.iter_mut().enumerate() {

@@ -27,10 +27,8 @@ impl Disks {
         run(Command::new("ip").args(["link", "set", "lo", "up"]))?;
         let mut disks = Self { mounts: Vec::new() };
         for node in 0..NODES {
-            let (image, mount) = (
-                cluster.folder.join(format!("disk-{}.img", node + 1)),
-                cluster.folder.join(format!("disk-{}", node + 1)),
-            );
+            let image = cluster.folder.join(format!("disk-{}.img", node + 1));
+            let mount = cluster.folder.join(format!("disk-{}", node + 1));
             file::create_dir(&mount)?;
             run(Command::new("truncate").args(["-s", IMAGE_BYTES]).arg(&image))?;
             run(Command::new("mkfs.ext4").args(["-q", "-m", "0"]).arg(&image))?;

@@ -74,7 +74,8 @@ pub(super) fn run(options: &Extent) -> Result<Tally> {
     println!("chaos: {} leader changes, seed {}", options.count, options.seed);
     let spaces = Spaces::make()?;
     let mut cluster = Cluster::start_in(&programs.throng, &spaces)?;
-    let (mut rng, mut counts) = (Rng(options.seed), Counts::default());
+    let mut rng = Rng(options.seed);
+    let mut counts = Counts::default();
     let begin = Instant::now();
     let mut outcome = Ok(());
     while counts.done() < options.count && outcome.is_ok() {
@@ -141,9 +142,11 @@ fn round(
 
 /// Takes all shards from the node that leads the most, and then restores that node.
 fn change(cluster: &mut Cluster, spaces: &Spaces, rng: &mut Rng, counts: &mut Counts) -> Result<()> {
-    let (before, leader) = (cluster.leaders(), cluster.first_leader());
+    let before = cluster.leaders();
+    let leader = cluster.first_leader();
     let way = DRAWN[rng.below(DRAWN.len() as u64) as usize];
-    let (number, begin) = (leader as u64 + 1, Instant::now());
+    let number = leader as u64 + 1;
+    let begin = Instant::now();
     let left = |cluster: &Cluster| led_by(cluster, |node| node == leader);
     match way {
         Transfer => {

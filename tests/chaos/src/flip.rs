@@ -83,13 +83,16 @@ pub(super) fn run(options: &Extent) -> Result<Tally> {
     let programs = Programs::build()?;
     println!("chaos: {} damages, seed {}", options.count, options.seed);
     let mut bench = Bench::prepare(&programs.throng, &programs.loadgen)?;
-    let (mut rng, begin) = (Rng(options.seed), Instant::now());
+    let mut rng = Rng(options.seed);
+    let begin = Instant::now();
     let mut fates: BTreeMap<(&'static str, &'static str), [usize; 4]> = BTreeMap::new();
-    let (mut wrong, mut deleted) = (Vec::new(), Vec::new());
+    let mut wrong = Vec::new();
+    let mut deleted = Vec::new();
     for number in 1..=options.count {
         let damage = bench.draw(&mut rng)?;
         let (fate, words) = bench.verdict(&damage)?;
-        let (file, op) = (damage.file.display(), damage.op());
+        let file = damage.file.display();
+        let op = damage.op();
         let told = format!("{file}, {op} at {} of {}: {fate:?}: {words}", damage.at, damage.used);
         println!("chaos: damage {number:>4}: {told}");
         fates.entry((damage.kind, op)).or_default()[fate as usize] += 1;
@@ -196,7 +199,8 @@ impl Bench {
             files.iter().filter(|(known, _)| *known == kind).map(|(_, file)| file).collect();
         let file = of_kind[rng.below(of_kind.len() as u64) as usize].clone();
         let used = used_bytes(&file)?.max(1);
-        let (at, bit) = (rng.below(used), rng.below(8));
+        let at = rng.below(used);
+        let bit = rng.below(8);
         let bit = (rng.below(4) != 0).then_some(bit);
         let file = file.strip_prefix(&self.golden)?.to_owned();
         Ok(Damage { kind, file, at, bit, used })

@@ -59,7 +59,8 @@ pub(super) fn run(options: &Extent) -> Result<Tally> {
         preload(&mut cluster, node);
     }
     cluster.launch()?;
-    let (mut rng, begin) = (Rng(options.seed), Instant::now());
+    let mut rng = Rng(options.seed);
+    let begin = Instant::now();
     let mut counts = Counts {
         failing: Recovery::new("writes at every shard after syncs began to fail"),
         hung: Recovery::new("writes at every shard after the disk hung"),

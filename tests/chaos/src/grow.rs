@@ -23,8 +23,11 @@ pub(super) fn run(options: &Extent) -> Result<Tally> {
     let programs = Programs::build()?;
     println!("chaos: {} nodes exchanged, seed {}", options.count, options.seed);
     let mut cluster = Cluster::start(&programs.throng)?;
-    let (mut rng, mut tally, mut cycles) = (Rng(options.seed), Tally::default(), Vec::new());
-    let (begin, mut outcome) = (Instant::now(), Ok(()));
+    let mut rng = Rng(options.seed);
+    let mut tally = Tally::default();
+    let mut cycles = Vec::new();
+    let begin = Instant::now();
+    let mut outcome = Ok(());
     while cycles.len() < options.count && outcome.is_ok() {
         outcome = cycle(&mut cluster, &programs, &mut rng, &mut cycles).map(|good| tally += Tally::one(good));
     }

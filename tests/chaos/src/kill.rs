@@ -86,7 +86,8 @@ fn round(
     // A kill takes about two seconds, so a short campaign does not need two minutes.
     let messages = PLAN.messages.min(PLAN.rate * (10 + left * 5 / 2));
     let mut load = Load::start(loadgen, cluster, &Plan { messages, ..PLAN })?;
-    let (begin, first) = (Instant::now(), counts.done());
+    let begin = Instant::now();
+    let first = counts.done();
     while counts.done() < options.count && begin.elapsed() + Duration::from_secs(4) < load.schedule() {
         if !load.is_running() {
             break;

@@ -72,7 +72,8 @@ impl Load {
 
     /// Like [`Load::start`], with additional arguments for the generator.
     pub(super) fn start_with(loadgen: &Path, cluster: &Cluster, plan: &Plan, words: &[&str]) -> Result<Self> {
-        let (pipe, report) = (cluster.folder.join("acks"), cluster.folder.join("load.json"));
+        let pipe = cluster.folder.join("acks");
+        let report = cluster.folder.join("load.json");
         for old in [&pipe, &report] {
             if old.exists() {
                 fs::remove_file(old).with_context(|| old.display().to_string())?;

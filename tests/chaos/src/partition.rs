@@ -229,7 +229,8 @@ fn is_home(leaders: &[(u64, u64)]) -> bool {
 /// Number of shards with a new election, not counting a single handover to the preferred node.
 fn elections_between(before: &[(u64, u64)], after: &[(u64, u64)]) -> usize {
     let rose = |shard: usize| {
-        let ((old, old_term), (new, new_term)) = (before[shard], after[shard]);
+        let (old, old_term) = before[shard];
+        let (new, new_term) = after[shard];
         let is_balance = new_term == old_term + 1 && new != old && new == preferred_leader(shard);
         new_term > old_term && !is_balance
     };

@@ -52,7 +52,8 @@ pub(super) fn run(options: &Extent) -> Result<Tally> {
     let programs = Programs::build()?;
     println!("chaos: {} clients behind nginx, and an abuser", options.count);
     let _spaces = Spaces::make()?;
-    let (begin, folder) = (Instant::now(), Folder::new()?);
+    let begin = Instant::now();
+    let folder = Folder::new()?;
     let mut figures = json!({});
     let outcome = crowd(options, &programs, &folder, &mut figures);
 
@@ -116,7 +117,8 @@ struct Abuse {
 
 /// Connects repeatedly from one address, and claims to be forwarded from a different one each time.
 fn abuse(is_over: &AtomicBool) -> Result<Abuse> {
-    let (begin, mut abuse) = (Instant::now(), Abuse::default());
+    let begin = Instant::now();
+    let mut abuse = Abuse::default();
     while !is_over.load(Ordering::Relaxed) {
         let status = upgrade(&format!("10.78.{}.{}", abuse.tries / 250 % 250, abuse.tries % 250))
             .context("the abuser at nginx")?;
@@ -151,7 +153,8 @@ impl Nginx {
     fn start(folder: &Folder, node: &str, clients: usize) -> Result<Self> {
         let site = folder.write("site.conf", &adapt(&file::read(CONFIGURATION)?, node)?)?;
         // Two descriptors per client, spread unevenly over four workers. Many machines allow 20,000 per process.
-        let (own, files) = (folder.display(), 3 * clients / 2 + 1_000);
+        let own = folder.display();
+        let files = 3 * clients / 2 + 1_000;
         let temporary = ["client_body", "proxy", "fastcgi", "uwsgi", "scgi"];
         let temporary = temporary.map(|name| format!("{name}_temp_path {own}/{name};")).join(" ");
         let main = folder.write(

@@ -47,7 +47,8 @@ impl Recovery {
     }
 
     fn within_bar(&self) -> Tally {
-        let (p50, p99) = (self.times.value_at_quantile(0.5), self.times.value_at_quantile(0.99));
+        let p50 = self.times.value_at_quantile(0.5);
+        let p99 = self.times.value_at_quantile(0.99);
         Tally::one(!self.times.is_empty() && p50 <= P50_MAX_MS && p99 <= P99_MAX_MS)
     }
 

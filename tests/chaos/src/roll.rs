@@ -36,8 +36,11 @@ pub(super) fn run(options: &Extent) -> Result<Tally> {
     // The development certificate only contains 127.0.0.1, so QUIC clients could not follow a node to another
     // address.
     cluster.nodes.iter_mut().for_each(|node| node.has_quic = false);
-    let (mut tally, mut rounds, mut back) = (Tally::default(), Vec::new(), Recovery::new("service back"));
-    let (begin, mut outcome) = (Instant::now(), Ok(()));
+    let mut tally = Tally::default();
+    let mut rounds = Vec::new();
+    let mut back = Recovery::new("service back");
+    let begin = Instant::now();
+    let mut outcome = Ok(());
     while rounds.len() < options.count && outcome.is_ok() {
         outcome = round(options, &mut cluster, &programs, &mut rounds, &mut back)
             .map(|good| tally += Tally::one(good));

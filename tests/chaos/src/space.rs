@@ -32,7 +32,8 @@ pub(super) const LINKS: [(usize, usize); 6] = [(0, 1), (0, 2), (1, 0), (1, 2), (
 
 /// Runs the same campaign again in separate namespaces. Returns `None` if this process is already inside them.
 pub(super) fn enter(name: &str, options: &Extent) -> Option<Result<Tally>> {
-    let (count, seed) = (options.count.to_string(), options.seed.to_string());
+    let count = options.count.to_string();
+    let seed = options.seed.to_string();
     let args = [if options.keeps { "night" } else { "chaos" }, name, "--count", &count, "--seed", &seed];
     (!is_inside()).then(|| run_inside(&args))
 }

@@ -25,7 +25,9 @@ const PAUSE_MAX_MS: f64 = 1_000.0;
 pub(super) fn run(options: &Extent) -> Result<Tally> {
     let programs = Programs::build()?;
     println!("chaos: {} clusters split, seed {}", options.count, options.seed);
-    let (mut rng, mut tally, mut rounds) = (Rng(options.seed), Tally::default(), Vec::new());
+    let mut rng = Rng(options.seed);
+    let mut tally = Tally::default();
+    let mut rounds = Vec::new();
     let begin = Instant::now();
     let outcome = (0..options.count).try_for_each(|count| {
         let (is_good, figures) = round(&programs, &mut rng, count % 2 == 1)?;
@@ -44,7 +46,8 @@ fn round(programs: &Programs, rng: &mut Rng, kills: bool) -> Result<(bool, Value
         cluster.post(0, "/cluster", &json!({ "split": { "groups": groups } }).to_string())?;
         // Leaders propose the split 20 ms after the command.
         thread::sleep(rng.pause(20, 60));
-        let (victim, begin_ms) = (rng.below(NODES as u64) as usize, unix_ms());
+        let victim = rng.below(NODES as u64) as usize;
+        let begin_ms = unix_ms();
         if kills {
             cluster.kill(&[victim])?;
             cluster.spawn(victim)?;

@@ -32,7 +32,8 @@ impl Timeline {
         process::run(Command::new("mkfifo").arg(pipe))?;
         let state = State { since_ms: 0, first_ms: vec![None; shards], acks: 0 };
         let timeline = Self { state: Arc::new(Mutex::new(state)) };
-        let (state, pipe) = (Arc::clone(&timeline.state), pipe.to_owned());
+        let state = Arc::clone(&timeline.state);
+        let pipe = pipe.to_owned();
         // Opening the pipe waits for the writer. The thread ends with the generator or with this process.
         thread::spawn(move || {
             let Ok(file) = File::open(&pipe) else { return };

@@ -51,7 +51,9 @@ pub fn run(args: &[String]) -> Result<Tally> {
     };
     let programs = Programs::build()?;
     let mut floors = vec![floor(&programs.throng)?];
-    let (mut tls, mut clear, mut voids) = (Vec::new(), Vec::new(), 0);
+    let mut tls = Vec::new();
+    let mut clear = Vec::new();
+    let mut voids = 0;
     for round in 0..plan.rounds {
         for turn in 0..2 {
             let has_tls = (round + turn) % 2 == 0;
@@ -81,7 +83,8 @@ fn measure(programs: &Programs, plan: &Plan, has_tls: bool) -> Result<Round> {
     let cluster = Cluster::start_with(&programs.throng, Shape { has_tls, ..Shape::default() })?;
     cluster.wait_balanced()?;
     check(&cluster, has_tls)?;
-    let (seconds, rate) = (format!("{}s", plan.seconds), plan.rate.to_string());
+    let seconds = format!("{}s", plan.seconds);
+    let rate = plan.rate.to_string();
     let mut args: Vec<String> =
         ["publish", "--quiet", "--find-max", "--unloaded", &rate, "--duration", &seconds]
             .map(str::to_owned)
@@ -95,7 +98,9 @@ fn measure(programs: &Programs, plan: &Plan, has_tls: bool) -> Result<Round> {
     let acked: u64 =
         said["phases"].as_array().into_iter().flatten().filter_map(|phase| phase["acked"].as_u64()).sum();
     let [max, half, same] = ["max", "rate", "unloaded"].map(|name| generator::phase(&said, name));
-    let (max, half, same): (Measured, Measured, Measured) = (max?, half?, same?);
+    let max: Measured = max?;
+    let half: Measured = half?;
+    let same: Measured = same?;
     Ok([max.per_s, half.p50_ms, half.p99_ms, same.p50_ms, same.p99_ms, cpu * 1e6 / acked.max(1) as f64])
 }
 
@@ -118,11 +123,14 @@ fn report(
     voids: usize,
     floors: &[String],
 ) -> Result<Tally> {
-    let (mut rows, mut values) = (Vec::new(), Vec::new());
+    let mut rows = Vec::new();
+    let mut values = Vec::new();
     for (figure, (name, digits)) in FIGURES.into_iter().enumerate() {
         let all = |rounds: &[Round]| rounds.iter().map(|round| round[figure]).collect::<Vec<_>>();
-        let (ours, theirs) = (all(tls), all(clear));
-        let (our, their) = (median(ours.iter().copied()), median(theirs.iter().copied()));
+        let ours = all(tls);
+        let theirs = all(clear);
+        let our = median(ours.iter().copied());
+        let their = median(theirs.iter().copied());
         let write = |value: f64| if digits == 0 { grouped(value) } else { format!("{value:.digits$}") };
         rows.push(vec![name.to_owned(), write(our), write(their), format!("{:.2}", our / their)]);
         values.push(json!({ "figure": name, "tls": ours, "clear": theirs, "ratio_of_medians": our / their }));

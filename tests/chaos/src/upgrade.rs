@@ -34,12 +34,14 @@ pub(super) fn run(options: &Extent) -> Result<Tally> {
     THRONG.build()?; // no one must find the other build in its place
     let begin = Instant::now();
     let figures = upgrade(&programs, &next);
-    let (tally, kept) = (Tally::one(figures.is_ok()), figures.as_ref().cloned().unwrap_or(json!({})));
+    let tally = Tally::one(figures.is_ok());
+    let kept = figures.as_ref().cloned().unwrap_or(json!({}));
     end("upgrade", options, &programs, begin, figures.map(drop), tally, kept)
 }
 
 fn upgrade(programs: &Programs, next: &Path) -> Result<Value> {
-    let (this, mut cluster) = (programs.throng.as_path(), Cluster::start(&programs.throng)?);
+    let this = programs.throng.as_path();
+    let mut cluster = Cluster::start(&programs.throng)?;
     let load = Load::start(&programs.loadgen, &cluster, &PLAN)?;
     let before = version(&cluster)?;
     for (node, program) in [(0, next), (1, next), (0, this), (1, this), (2, next), (1, next), (0, next)] {

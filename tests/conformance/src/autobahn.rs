@@ -32,7 +32,8 @@ const REPORT: &str = "target/autobahn";
 
 /// Runs the suite on both back ends, counts the verdicts and saves them in `tests/conformance/results`.
 pub fn run(args: &[String]) -> Result<Tally> {
-    let (wstest, throng) = (install()?, THRONG.build()?);
+    let wstest = install()?;
+    let throng = THRONG.build()?;
     let mut tally = Tally::default();
     for backend in ["epoll", "io_uring"] {
         let verdicts = judge(&wstest, &throng, backend, args)?;

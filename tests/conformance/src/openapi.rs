@@ -34,7 +34,8 @@ const CONNECT_MAX: Duration = Duration::from_secs(60);
 /// repeats the requests of another run, and `--examples N` sets how many each endpoint gets.
 pub fn run(args: &[String]) -> Result<Tally> {
     let options = Options::read(args, &["--seed", "--examples"])?;
-    let (seed, examples) = (options.get("--seed", seed::get()?)?, options.get("--examples", 10)?);
+    let seed = options.get("--seed", seed::get()?)?;
+    let examples = options.get("--examples", 10)?;
     let postgres = Postgres::start()?;
     let mut tally = tests(&postgres, "service")?;
     tally += tests(&postgres, "serve")?;
@@ -56,7 +57,8 @@ fn tests(postgres: &Postgres, target: &str) -> Result<Tally> {
 /// Sends valid and invalid requests to every endpoint, and sequences of requests that use ids from earlier responses.
 fn requests(postgres: &Postgres, seed: u64, examples: u32) -> Result<Tally> {
     let python = python::environment(&[PACKAGE])?;
-    let (folder, database) = (Folder::new()?, postgres.database("requests")?);
+    let folder = Folder::new()?;
+    let database = postgres.database("requests")?;
     let settings = folder.write("throng.toml", &format!("[accounts]\ndatabase = \"{database}\"\n"))?;
     let mut server = Server::start(&THRONG.build()?, &["--config", &settings])?;
     let address = server.websocket();
@@ -102,8 +104,10 @@ fn prepare(address: &str, folder: &Path) -> Result<String> {
             thread::sleep(Duration::from_millis(100)); // the node is still connecting to the database
         }
     };
-    let (own, other) = (sign_up("alice")?, sign_up("carol")?);
-    let (token, user) = (text(&own["access_token"])?, text(&other["profile"]["id"])?);
+    let own = sign_up("alice")?;
+    let other = sign_up("carol")?;
+    let token = text(&own["access_token"])?;
+    let user = text(&other["profile"]["id"])?;
     let group =
         ask(address, "POST", "/v1/channels", &token, Some(&json!({"class": "group", "members": [user]})))?;
     let channel = text(&group["id"])?;

@@ -17,7 +17,8 @@ const LENGTHS: usize = 4;
 
 fuzz_target!(|input: &[u8]| {
     let Some((lengths, mut rest)) = input.split_first_chunk::<LENGTHS>() else { return };
-    let (mut tunnel, mut said) = (Tunnel::accept(config()), 0);
+    let mut tunnel = Tunnel::accept(config());
+    let mut said = 0;
     for length in lengths.iter().cycle() {
         if rest.is_empty() {
             break;

@@ -127,7 +127,8 @@ mod tests {
     fn a_write_may_be_kept_in_part_but_never_the_superblock() {
         let write = |sector, is_metadata| Write { sector, sectors: 16, data: 0, is_metadata };
         let mut rng = Rng::new(1);
-        let (mut torn, mut torn_block) = (0, 0);
+        let mut torn = 0;
+        let mut torn_block = 0;
         for _ in 0..500 {
             let whole = remains(&write(2, false), false, &mut rng, 500_000);
             assert!(whole.len() <= 1 && whole.iter().all(|range| *range == (0..16)));

@@ -79,7 +79,8 @@ impl Image {
         let file = File::create(path).with_context(name)?;
         file.set_len(self.len()).with_context(name)?;
         for piece in &self.filled {
-            let (from, to) = (piece * PIECE, ((piece + 1) * PIECE).min(self.len()));
+            let from = piece * PIECE;
+            let to = ((piece + 1) * PIECE).min(self.len());
             file.write_all_at(&self.disk[from as usize..to as usize], from).with_context(name)?;
         }
         let Some(seed) = point.kept else { return Ok(0) };
@@ -111,7 +112,8 @@ mod tests {
 
     fn cut_of(point: Point) -> (Vec<u8>, usize) {
         let dir = tempfile::tempdir().expect("a temporary directory");
-        let (base, cut) = (dir.path().join("base"), dir.path().join("cut"));
+        let base = dir.path().join("base");
+        let cut = dir.path().join("cut");
         std::fs::write(&base, vec![0xee; 32 * SECTOR as usize]).expect("write");
         let recording = open(&example()).expect("sound");
         let mut image = Image::open(&base).expect("readable");

@@ -82,7 +82,9 @@ impl Node {
         let mut open = OpenOptions::new(CLUSTER, NODE, SHARDS);
         open.log = LogConfig { segment_bytes: options.segment_bytes, ..LogConfig::default() };
         let opened = throng_storage::open(dir, &open).context("refused to open")?;
-        let (clock, state, reader) = (Clock::new(), opened.state, opened.log.reader());
+        let clock = Clock::new();
+        let state = opened.state;
+        let reader = opened.log.reader();
         let tail = opened.log.tail();
         let log = |shard, at: throng_router_core::Applied| reader.recovered_group(shard, at.index, at.term);
         let found = recover(&state, SHARDS, true, |shard| reader.mark(shard), log).context("state")?;
@@ -93,7 +95,8 @@ impl Node {
         config.flush_age = options.flush_age;
         // Use little memory, so that reads come from the disk.
         config.memory = MemoryLimits { event_bytes: 256 << 10, object_bytes: 256 << 10 };
-        let (now, wall) = (clock.now(), unix_millis());
+        let now = clock.now();
+        let wall = unix_millis();
         let mut router = Router::new(config, wall, now, wall, store, state.clone(), &found.replicas)
             .context("refused to load")?;
         router.handle_gateway_up(clock.now(), GATEWAY);

@@ -117,11 +117,13 @@ fn read(file: &File, disk_sectors: u64) -> Result<Vec<Entry>> {
     let end = file.metadata()?.len();
     let mut sector = [0; SECTOR as usize];
     file.read_exact_at(&mut sector, 0)?;
-    let (count, size) = (u64_at(&sector, 16), u64_at(&sector, 24) & 0xffff_ffff);
+    let count = u64_at(&sector, 16);
+    let size = u64_at(&sector, 24) & 0xffff_ffff;
     if (u64_at(&sector, 0), u64_at(&sector, 8), size) != (MAGIC, VERSION, SECTOR) || count > ENTRIES_MAX {
         bail!("not a recording of a disk with 512-byte sectors");
     }
-    let (mut entries, mut at) = (Vec::with_capacity(count as usize), SECTOR);
+    let mut entries = Vec::with_capacity(count as usize);
+    let mut at = SECTOR;
     for number in 0..count {
         file.read_exact_at(&mut sector, at)?;
         let (entry, data_bytes) = decode(&sector, at + SECTOR, disk_sectors)
@@ -178,7 +180,8 @@ fn untold(entries: &[Entry], commits: &[(usize, u64)]) -> Vec<Range<usize>> {
         let flush = entries[at..].iter().position(|entry| *entry == Entry::Flush);
         at + flush.map_or(entries.len() - at, |behind| behind + 1)
     };
-    let (mut ranges, mut newest) = (Vec::new(), 0);
+    let mut ranges = Vec::new();
+    let mut newest = 0;
     for (place, &(at, number)) in commits.iter().enumerate() {
         if number < newest {
             let before = commits[..place].iter().rev().find(|(_, earlier)| *earlier < number);
@@ -265,7 +268,8 @@ pub(crate) mod tests {
             bytes[SECTOR as usize + 16..][..8].copy_from_slice(&number.to_le_bytes());
             bytes
         };
-        let (flush, ack) = (|| head(0, 0, FLUSH, ""), || head(0, 0, MARK, "acks:3.1.4"));
+        let flush = || head(0, 0, FLUSH, "");
+        let ack = || head(0, 0, MARK, "acks:3.1.4");
         let entries = |numbers: [u64; 3]| {
             let [a, b, c] = numbers.map(commit);
             recording(&[a, flush(), ack(), flush(), b, flush(), ack(), c, flush(), ack()])

@@ -117,7 +117,9 @@ impl Workshop {
 
     /// Mounts the cut, which makes the kernel recover the journal, and checks the contents.
     fn check(&self, acks: &Acks, seed: u64) -> Result<Found> {
-        let (cut, mounted, file) = (self.path("cut"), self.path("mounted"), self.path("acks"));
+        let cut = self.path("cut");
+        let mounted = self.path("mounted");
+        let file = self.path("acks");
         std::fs::write(&file, acks.text())?;
         run(Command::new("mount").args(["-t", "ext4", "-o", "loop,noatime"]).arg(&cut).arg(&mounted))?;
         let program = std::env::current_exe()?;
@@ -150,10 +152,12 @@ pub(crate) fn run_all(base: &Path, recording: &Path, seed: u64, points: usize) -
     let recording = Recording::open(recording, image.len())?;
     let workshop = Workshop::open(image.len())?;
     let entries = &recording.entries;
-    let (untold, bases) = (&recording.untold, cut::bases(entries, &recording.untold).len());
+    let untold = &recording.untold;
+    let bases = cut::bases(entries, &recording.untold).len();
     let mut report =
         Report { seed, entries: entries.len(), bases, untold: untold.len(), ..Report::default() };
-    let (mut acks, mut read) = (Acks::default(), 0);
+    let mut acks = Acks::default();
+    let mut read = 0;
     for point in cut::choose(entries, untold, seed, points) {
         take_acks(&entries[read..point.base], &mut acks);
         read = point.base;

@@ -92,7 +92,9 @@ fn drive(
     senders: &mut [Sender],
     aborts: bool,
 ) -> Result<u64> {
-    let (begin, mut rng, mut acknowledged) = (Instant::now(), Rng::new(seed).fork(senders[0].sent), 0);
+    let begin = Instant::now();
+    let mut rng = Rng::new(seed).fork(senders[0].sent);
+    let mut acknowledged = 0;
     let mut waiting: BTreeMap<u64, (u16, u64)> = BTreeMap::new();
     loop {
         let over = begin.elapsed() >= time;

@@ -72,7 +72,8 @@ impl LocalCluster {
 
     /// Starts a cluster with its files in `folder`, and waits until the command has printed its nodes.
     pub fn announced(mut throng: Command, folder: &Path, nodes: usize, args: &[&str]) -> Result<Self> {
-        let (data, log) = (folder.join("cluster"), folder.join(SUPERVISOR_LOG));
+        let data = folder.join("cluster");
+        let log = folder.join(SUPERVISOR_LOG);
         throng.args(["cluster", "start", "--port", "0", "--nodes", &nodes.to_string(), "--data-dir"]);
         throng.arg(&data).args(args).stdin(Stdio::null());
         let mut supervisor = Process::start_logged(&mut throng, file::create(&log)?)?;

@@ -66,7 +66,8 @@ fn command_line() -> String {
 /// The current time, formatted like `2026-01-31T12:34:56Z`.
 fn date_utc() -> String {
     let seconds = unix_ms() / 1_000;
-    let (day, second) = (seconds / 86_400, seconds % 86_400);
+    let day = seconds / 86_400;
+    let second = seconds % 86_400;
     let (year, month, day) = civil(day);
     format!("{year}-{month:02}-{day:02}T{:02}:{:02}:{:02}Z", second / 3600, second / 60 % 60, second % 60)
 }

@@ -71,13 +71,15 @@ mod tests {
     use super::*;
 
     fn log(values_ms: &[u64]) -> Vec<u8> {
-        let (mut file, mut serializer) = (Vec::new(), V2DeflateSerializer::new());
+        let mut file = Vec::new();
+        let mut serializer = V2DeflateSerializer::new();
         let mut writer = IntervalLogWriterBuilder::new()
             .begin_log_with(&mut file, &mut serializer)
             .expect("memory takes it");
         let mut histogram = Histogram::<u64>::new(2).expect("two digits are allowed");
         values_ms.iter().for_each(|ms| histogram.record(ms * 1_000_000).expect("it grows"));
-        let (zero, tag) = (Duration::ZERO, Tag::new("decode.quic"));
+        let zero = Duration::ZERO;
+        let tag = Tag::new("decode.quic");
         writer.write_histogram(&histogram, zero, zero, tag).expect("memory takes it");
         drop(writer);
         file
@@ -85,7 +87,8 @@ mod tests {
 
     #[test]
     fn the_time_between_two_downloads_is_their_difference() {
-        let (mut before, mut after) = (Stages::default(), Stages::default());
+        let mut before = Stages::default();
+        let mut after = Stages::default();
         before.add(&log(&[1])).expect("sound");
         for node in [&[1, 5][..], &[7]] {
             after.add(&log(node)).expect("sound");

@@ -28,14 +28,16 @@ pub fn cpu_seconds(pid: u32) -> Result<f64> {
     // The name in parentheses may contain anything, so count the fields after it.
     let fields: Vec<&str> = stat.rsplit(')').next().unwrap_or_default().split_whitespace().collect();
     let ticks = |at: usize| fields.get(at).and_then(|field| field.parse::<f64>().ok());
-    let (user, system) = (ticks(11), ticks(12));
+    let user = ticks(11);
+    let system = ticks(12);
     Ok((user.context("no utime")? + system.context("no stime")?) / TICKS_PER_S)
 }
 
 /// The machine of this run: processor, cores, memory in MiB and kernel.
 pub fn machine() -> Value {
     let read = |path: &str| fs::read_to_string(path).unwrap_or_default();
-    let (cpu, memory) = (read("/proc/cpuinfo"), read("/proc/meminfo"));
+    let cpu = read("/proc/cpuinfo");
+    let memory = read("/proc/meminfo");
     let memory_kib: u64 =
         field(&memory, "MemTotal").and_then(|text| text.split(' ').next()?.parse().ok()).unwrap_or(0);
     json!({
@@ -105,7 +107,8 @@ pub fn sync_floor_us(folder: &Path) -> Result<f64> {
     let path = folder.join("sync-floor");
     let failed = || path.display().to_string();
     let file = file::create(&path)?;
-    let (block, mut taken) = ([0x5a; 4096], Vec::new());
+    let block = [0x5a; 4096];
+    let mut taken = Vec::new();
     // The first write allocates the block.
     for _ in 0..=FLOOR_SAMPLES {
         let begin = Instant::now();

@@ -153,7 +153,8 @@ impl Node {
         rng: &mut Rng,
     ) -> Result<u64, StartError> {
         self.life += 1;
-        let (seed, local) = (rng.next_u64(), self.local(now));
+        let seed = rng.next_u64();
+        let local = self.local(now);
         let state = self.disk.state.clone();
         self.disk.log.recover()?;
         let log = |shard, at: Applied| Ok(self.disk.log.recovered(shard, at.index, at.term));
@@ -171,7 +172,8 @@ impl Node {
         let wall = self.wall_ms(now);
         let loops = Loops::new(config.loop_count, layout);
         let start = |own_loop: LoopId| -> Result<_, StartError> {
-            let (seed, log) = (seed ^ (own_loop.0 as u64) << 32, Box::new(self.disk.log.reader()));
+            let seed = seed ^ (own_loop.0 as u64) << 32;
+            let log = Box::new(self.disk.log.reader());
             let store =
                 RaftGroups::new(groups_config.clone(), seed, local, loops.share(own_loop, &groups), log)?;
             let config = RouterConfig { own_loop, layout, ..config.clone() };
@@ -185,7 +187,8 @@ impl Node {
         let mut gateway = Gateway::new(config, rng.next_u64(), local);
         gateway.handle_wall_clock(local, wall);
         let gateway_id = GatewayId(rng.next_u64());
-        (self.flushed_until, self.imported_until) = (now, now);
+        self.flushed_until = now;
+        self.imported_until = now;
         self.process = Some(Process { routers, passed_until: now, gateway, gateway_id, timer_at: None });
         Ok(half)
     }

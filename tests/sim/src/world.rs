@@ -415,7 +415,8 @@ impl World {
 
     fn new(scenario: Scenario) -> Self {
         let mut rng = Rng::new(scenario.seed ^ 0x7468_726f_6e67);
-        let (nodes, now) = (scenario.nodes + scenario.spares, Instant::ZERO);
+        let nodes = scenario.nodes + scenario.spares;
+        let now = Instant::ZERO;
         let ids: Vec<NodeId> = (1..=nodes as u64).map(NodeId).collect();
         let actor = |n| Actor::new(format!("user-{n}"), nodes, n % 2 == 0, &mut rng, now);
         let mut actors = (0..scenario.clients).map(actor).collect();
@@ -590,7 +591,8 @@ impl World {
             self.collect_counters(node);
             self.faults.recycled += self.nodes[node].disk.log.recycled();
         }
-        let (acked, deliveries) = (self.model.acked_sends(), self.model.deliveries());
+        let acked = self.model.acked_sends();
+        let deliveries = self.model.deliveries();
         let chat = self.model.chat;
         let (history, violations) = self.model.into_history();
         Outcome {

@@ -65,7 +65,9 @@ fn is_linearizable(steps: &[Step]) -> bool {
     answers.sort_unstable();
     let mut tester = LinearizabilityTester::new(Log { answers: answers.into(), next: 0 });
     // A thread makes one call at a time. Assigning calls to threads adds no information beyond their real-time order.
-    let (mut idle, mut threads, mut busy) = (Vec::new(), 0_usize, BTreeMap::new());
+    let mut idle = Vec::new();
+    let mut threads = 0_usize;
+    let mut busy = BTreeMap::new();
     for (call, step) in steps.iter().filter(|(call, _)| answered.contains_key(call)) {
         match step {
             Ok(op) => {
@@ -159,7 +161,8 @@ fn bad_histories_are_rejected() {
 
 #[test]
 fn channels_of_simulated_clusters_are_linearizable() {
-    let (mut channels, mut calls) = (0, 0);
+    let mut channels = 0;
+    let mut calls = 0;
     for seed in 1..=SEEDS {
         let outcome = run(&Scenario::draw(seed));
         assert!(outcome.violations.is_empty(), "seed {seed}: {:?}", outcome.violations);

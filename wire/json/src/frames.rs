@@ -175,7 +175,8 @@ fn write_auth(Auth { token, ticket, is_invisible }: &Auth<'_>, out: &mut Writer)
 }
 
 fn read_auth(from: &mut Reader<'_>) -> Result<Bytes, Error> {
-    let (token, ticket) = (read_token(from)?, from.or("ticket", Bytes::new())?);
+    let token = read_token(from)?;
+    let ticket = from.or("ticket", Bytes::new())?;
     Ok(Frame::Auth(Auth { token, ticket: &ticket, is_invisible: from.or("invisible", false)? }).encoded())
 }
 
@@ -187,7 +188,8 @@ macro_rules! welcome {
         }
 
         fn read_welcome(from: &mut Reader<'_>) -> Result<Bytes, Error> {
-            let (ServerTs(time_ms), ticket): (_, Bytes) = (from.get("time_ms")?, from.get("ticket")?);
+            let ServerTs(time_ms): _ = from.get("time_ms")?;
+            let ticket: Bytes = from.get("ticket")?;
             Ok(Frame::Welcome(Welcome { $($field: from.get(stringify!($field))?,)* time_ms, ticket: &ticket }).encoded())
         }
     };
@@ -202,8 +204,9 @@ fn write_goaway(Goaway { after_ms, endpoints, ticket }: &Goaway<'_>, out: &mut W
 }
 
 fn read_goaway(from: &mut Reader<'_>) -> Result<Bytes, Error> {
-    let (after_ms, endpoints, ticket): (_, _, Bytes) =
-        (from.get("after_ms")?, from.get("endpoints")?, from.get("ticket")?);
+    let after_ms = from.get("after_ms")?;
+    let endpoints = from.get("endpoints")?;
+    let ticket: Bytes = from.get("ticket")?;
     Ok(Frame::Goaway(Goaway { after_ms, endpoints, ticket: &ticket }).encoded())
 }
 
@@ -218,7 +221,8 @@ fn write_publish(
 }
 
 fn read_publish(from: &mut Reader<'_>) -> Result<Bytes, Error> {
-    let (channel, client_msg_id) = (from.get("channel")?, from.get("client_msg_id")?);
+    let channel = from.get("channel")?;
+    let client_msg_id = from.get("client_msg_id")?;
     let attempt = Attempt::from_distances(
         client_msg_id,
         from.or("oldest", 0)?,
@@ -227,7 +231,8 @@ fn read_publish(from: &mut Reader<'_>) -> Result<Bytes, Error> {
     );
     let attempt =
         attempt.ok_or_else(|| Error::must_be("oldest", "at least after and at most client_msg_id"))?;
-    let (kind, (attributes, body)) = (from.or("kind", EventKind::MESSAGE)?, read_content(from)?);
+    let kind = from.or("kind", EventKind::MESSAGE)?;
+    let (attributes, body) = read_content(from)?;
     let attributes = attributes.as_ref();
     Ok(Frame::Publish(Publish { channel, client_msg_id, attempt, kind, attributes, body: &body }).encoded())
 }
@@ -241,8 +246,8 @@ fn write_deliver(
 }
 
 fn read_deliver(from: &mut Reader<'_>) -> Result<Bytes, Error> {
-    let (channel, Event { seq, kind, sender, ts, origin, attributes, body }) =
-        (from.get("channel")?, Fields::read(from)?);
+    let channel = from.get("channel")?;
+    let Event { seq, kind, sender, ts, origin, attributes, body } = Fields::read(from)?;
     let attributes = attributes.as_ref();
     Ok(Frame::Deliver(Deliver { channel, seq, kind, sender, ts, origin, attributes, body: &body }).encoded())
 }

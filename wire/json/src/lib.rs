@@ -76,7 +76,9 @@ fn payload(value: &Value, epoch: Epoch) -> Result<Bytes, Error> {
 
 /// Checks the limits on nesting and on the number of values, before anything is allocated.
 fn check_size(text: &[u8]) -> Result<(), Error> {
-    let (mut depth, mut values, mut is_string) = (0usize, 0, false);
+    let mut depth = 0usize;
+    let mut values = 0;
+    let mut is_string = false;
     let mut bytes = text.iter();
     while let Some(byte) = bytes.next() {
         match (is_string, byte) {

@@ -112,8 +112,12 @@ by_hand! {
         out.put("seq", seq).put("kind", kind).put("sender", sender).put("ts", ts).put("origin", origin);
         write_content(*kind, attributes.as_ref(), body, out)
     }, |from| {
-        let (seq, kind, sender, ts) = (from.get("seq")?, from.get("kind")?, from.get("sender")?, from.get("ts")?);
-        let (origin, (attributes, body)) = (from.get("origin")?, read_content(from)?);
+        let seq = from.get("seq")?;
+        let kind = from.get("kind")?;
+        let sender = from.get("sender")?;
+        let ts = from.get("ts")?;
+        let origin = from.get("origin")?;
+        let (attributes, body) = read_content(from)?;
         Self { seq, kind, sender, ts, origin, attributes, body }
     };
 
@@ -125,7 +129,9 @@ by_hand! {
         if events.windows(2).any(|pair| pair[0].seq.next() != pair[1].seq) {
             return Err(Error::must_be("events", "without gaps"));
         }
-        let (channel, head, messages) = (from.get("channel")?, from.get("head")?, from.get("messages")?);
+        let channel = from.get("channel")?;
+        let head = from.get("head")?;
+        let messages = from.get("messages")?;
         Self { channel, head, messages, events, changes: from.get("changes")? }
     };
 

@@ -108,7 +108,8 @@ impl CallUpdate {
         use CallStatus::{Declined, Ended, Lost, Missed, Ongoing};
         let (&[status, participants], mut rest) = body.split_first_chunk()?;
         let status = *[Ongoing, Ended, Missed, Declined, Lost].get(usize::from(status))?;
-        let (call, seconds) = (Seq(varint::decode(&mut rest).ok()?), varint::decode(&mut rest).ok()?);
+        let call = Seq(varint::decode(&mut rest).ok()?);
+        let seconds = varint::decode(&mut rest).ok()?;
         Some(Self { status, participants, call, seconds })
     }
 }

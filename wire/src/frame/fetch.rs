@@ -111,8 +111,10 @@ impl Layout<'_> for Page {
     }
 
     fn read(_flags: u8, fields: &mut Reader<'_>) -> Result<Self, DecodeError> {
-        let (channel, head) = (fields.channel()?, fields.seq()?);
-        let (first, messages) = (fields.seq()?, fields.varint()?);
+        let channel = fields.channel()?;
+        let head = fields.seq()?;
+        let first = fields.seq()?;
+        let messages = fields.varint()?;
         let mut seq = first;
         let events = fields.list(PAGE_EVENTS_MAX, PAGE_EVENT_LEN_MIN, "events", |fields| {
             let event = Event::read(seq, fields);
@@ -194,7 +196,9 @@ impl EventChange {
 
 impl ReactionCount {
     fn read(fields: &mut Reader<'_>) -> Result<Self, DecodeError> {
-        let (emoji, count, own) = (fields.text(EMOJI_MAX, "emoji")?, fields.u32("count")?, fields.byte()?);
+        let emoji = fields.text(EMOJI_MAX, "emoji")?;
+        let count = fields.u32("count")?;
+        let own = fields.byte()?;
         if emoji.is_empty() || count == 0 || own > 1 {
             return Err(DecodeError::BadValue("reactions"));
         }

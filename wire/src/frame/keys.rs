@@ -161,8 +161,9 @@ layout! {
 impl Commit {
     /// Whether this piece has the form of SPEC W-KEY-6.
     pub fn is_well_formed(&self) -> bool {
-        let (piece, pieces, commit_bytes) =
-            (self.piece as usize, self.summary.pieces as usize, self.summary.commit_bytes as usize);
+        let piece = self.piece as usize;
+        let pieces = self.summary.pieces as usize;
+        let commit_bytes = self.summary.commit_bytes as usize;
         if piece >= pieces || pieces > COMMIT_PIECES_MAX {
             return false;
         }

@@ -111,7 +111,8 @@ impl Layout<'_> for Listed {
     }
 
     fn read(flags: u8, fields: &mut Reader<'_>) -> Result<Self, DecodeError> {
-        let (channel, head) = (fields.channel()?, fields.seq()?);
+        let channel = fields.channel()?;
+        let head = fields.seq()?;
         let events = fields.list(LIST_EVENTS_MAX, 1 + PAGE_EVENT_LEN_MIN, "events", |fields| {
             let seq = fields.seq()?;
             Event::read(seq, fields)

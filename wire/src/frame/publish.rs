@@ -84,8 +84,9 @@ impl<'a> Layout<'a> for Publish<'a> {
     }
 
     fn read(flags: u8, fields: &mut Reader<'a>) -> Result<Self, DecodeError> {
-        let (kind, channel, client_msg_id) =
-            (read_kind(flags, fields)?, fields.channel()?, fields.client_msg_id()?);
+        let kind = read_kind(flags, fields)?;
+        let channel = fields.channel()?;
+        let client_msg_id = fields.client_msg_id()?;
         let oldest = fields.varint()?;
         let after = match flags & FLAG_ORDERED {
             0 => 0,

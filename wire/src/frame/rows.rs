@@ -93,7 +93,8 @@ pub(super) const PUBLISH: OpInfo = OpInfo {
 
 impl From<Publish<'_>> for Op {
     fn from(Publish { channel, client_msg_id, attempt, kind, attributes, body }: Publish<'_>) -> Self {
-        let (attributes, body) = (attributes.into(), Bytes::copy_from_slice(body));
+        let attributes = attributes.into();
+        let body = Bytes::copy_from_slice(body);
         Self::Publish { channel, client_msg_id, attempt, kind, attributes, body }
     }
 }

@@ -42,7 +42,8 @@ pub struct Request {
 impl Request {
     pub(super) fn decode(mut input: &[u8]) -> Result<Self, Fault> {
         let input = &mut input;
-        let (inserts, _base) = (integer(input, 8)?, integer(input, 7)?);
+        let inserts = integer(input, 8)?;
+        let _base = integer(input, 7)?;
         if inserts != 0 {
             return Err(Fault::Qpack);
         }
@@ -73,7 +74,8 @@ impl Request {
 
 /// Returns the fields of a response: a status of three digits, and the draft that Chromium and Firefox implement.
 pub(super) fn response(status: u16) -> Vec<u8> {
-    let (prefix, status_name) = (b"\0\0", b"\x5f\x09\x03");
+    let prefix = b"\0\0";
+    let status_name = b"\x5f\x09\x03";
     let draft = b"\x27\x15sec-webtransport-http3-draft\x07draft02";
     [&prefix[..], status_name, status.to_string().as_bytes(), draft].concat()
 }
@@ -136,14 +138,18 @@ impl<'a> Literal<'a> {
 fn huffman(input: &[u8]) -> Result<Vec<u8>, Fault> {
     let mut out = Vec::new();
     // The bits since the last symbol, their number, and the first code of the next length.
-    let (mut code, mut length, mut first) = (0, 0, 0);
+    let mut code = 0;
+    let mut length = 0;
+    let mut first = 0;
     for bit in input.iter().flat_map(|byte| (0..8).rev().map(move |at| usize::from(byte >> at & 1))) {
         let symbols = SYMBOLS.get(length).ok_or(Fault::Qpack)?;
         code = code << 1 | bit;
         match symbols.get(code - first) {
             Some(&symbol) => {
                 out.push(symbol);
-                (code, length, first) = (0, 0, 0);
+                code = 0;
+                length = 0;
+                first = 0;
             }
             None => (length, first) = (length + 1, (first + symbols.len()) << 1),
         }

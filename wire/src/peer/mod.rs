@@ -103,7 +103,8 @@ impl PeerFrame {
         if payload.remaining() < 2 {
             return Err(DecodeError::ShortFrame);
         }
-        let (type_, flags) = (payload.get_u8(), payload.get_u8());
+        let type_ = payload.get_u8();
+        let flags = payload.get_u8();
         if flags != 0 {
             return Err(DecodeError::BadFlags(flags));
         }

@@ -184,8 +184,9 @@ impl Subject {
 impl Decision {
     /// Returns the decisions that make up a block, or its end.
     pub fn of_block(tenant: Tenant, user: UserId, other: UserId, is_blocked: bool) -> [Self; 3] {
-        let ([plain, encrypted], head, is_accepted) =
-            (ChannelId::of_pair(tenant, user, other), Seq(0), !is_blocked);
+        let [plain, encrypted] = ChannelId::of_pair(tenant, user, other);
+        let head = Seq(0);
+        let is_accepted = !is_blocked;
         [(Subject::Messages, plain), (Subject::Messages, encrypted), (Subject::Watching, plain)]
             .map(|(subject, channel)| Self { tenant, user, subject, channel, other, head, is_accepted })
     }
@@ -329,7 +330,9 @@ pub enum RouterMessage {
 impl InboxRow {
     /// A row that only says that a large channel has moved.
     pub fn of_large((tenant, user): (Tenant, UserId), channel: ChannelId, to: Mark) -> Self {
-        let (joined, own, mentions) = (None, Vec::new(), Vec::new());
+        let joined = None;
+        let own = Vec::new();
+        let mentions = Vec::new();
         let Mark { seq: head, messages } = to;
         Self {
             tenant,

@@ -98,7 +98,8 @@ fn known(message: proto::ToGateway) -> Result<ToGateway, DecodeError> {
             ToGateway::Timing(Timing { sends, propose, local_sync, quorum, apply, fan_out })
         }
         GatewayWhat::Published(published) => {
-            let (seq, ts) = (proto::seq(published.seq)?, ts(published.ts)?);
+            let seq = proto::seq(published.seq)?;
+            let ts = ts(published.ts)?;
             reply(Ok(Published { seq, ts, duplicate: published.duplicate }.into()))
         }
         GatewayWhat::Refusal(proto::Refusal { code, retry_after_ms, leader }) => {

@@ -67,7 +67,9 @@ fn known(message: proto::ToRouter) -> Result<ToRouter, DecodeError> {
         RouterOp::Request(bytes) => unpack(&bytes, Op::reader)?,
         RouterOp::Notice(bytes) => return ToRouter::unpack_notice(&bytes),
     };
-    let (tenant, user, device) = (Tenant(tenant), UserId(user.into()), DeviceId(device));
+    let tenant = Tenant(tenant);
+    let user = UserId(user.into());
+    let device = DeviceId(device);
     Ok(ToRouter::Request(Request { id, tenant, user, device, needs_consent, op }))
 }
 

@@ -295,7 +295,8 @@ fn changes() -> BoxedStrategy<Vec<Option<EventChange>>> {
 }
 
 pub(crate) fn signaled() -> BoxedStrategy<Signaled> {
-    let (device, body) = (any::<u64>().prop_map(DeviceId), bytes(80).prop_map(Into::into));
+    let device = any::<u64>().prop_map(DeviceId);
+    let body = bytes(80).prop_map(Into::into);
     any_of!(Signaled {
         channel: channel(),
         user: user(),
@@ -644,8 +645,10 @@ const REQUEST: RequestId = RequestId(varint::MAX);
 
 /// The lists without bodies, each at its limit and with its longest fields.
 pub(crate) fn largest_lists() -> Vec<Frame<'static>> {
-    let (channel, request) = (CHANNEL, REQUEST);
-    let (seq, number) = (Seq(varint::MAX), varint::MAX);
+    let channel = CHANNEL;
+    let request = REQUEST;
+    let seq = Seq(varint::MAX);
+    let number = varint::MAX;
     let entry = SyncEntry {
         channel,
         has_left: true,
@@ -666,7 +669,8 @@ pub(crate) fn largest_lists() -> Vec<Frame<'static>> {
         Member { member: MemberNo((1 << 30) - 1), user: USER, role: Role::Owner, until: ServerTs::MAX };
     let text: &str = "x".repeat(TEXT_MAX).leak();
     let presence = UserPresence { user: USER, status: PresenceStatus::Online, last_active_at: ServerTs(1) };
-    let (ask, answer) = (|op| Frame::Request(request, op), |answer| Frame::Answer(request, answer));
+    let ask = |op| Frame::Request(request, op);
+    let answer = |answer| Frame::Answer(request, answer);
     let mentions = vec![Mention { number, channel, seq }; MENTIONS_PAGE_MAX];
     vec![
         answer(Synced { cursor: UserSeq(number), more: true, entries: vec![entry; SYNC_ENTRIES_MAX] }.into()),

@@ -169,7 +169,8 @@ impl Decoder {
             return Err(ProtocolError::ReservedBit);
         }
         let opcode = Opcode::from_u8(first & 0x0f).ok_or(ProtocolError::ReservedOpcode)?;
-        let (fin, masked) = (first & 0x80 != 0, second & 0x80 != 0);
+        let fin = first & 0x80 != 0;
+        let masked = second & 0x80 != 0;
         match (masked, self.flags & MASKED != 0) {
             (false, true) => return Err(ProtocolError::Unmasked),
             (true, false) => return Err(ProtocolError::Masked),
@@ -216,7 +217,9 @@ impl Decoder {
     fn begin_frame(&mut self, head: &Head) {
         let payload_len = u32::try_from(head.payload_len).expect("checked against message_max, a u32");
         if head.opcode != Opcode::Continuation {
-            (self.message_len, self.empty, self.utf8) = (0, 0, Utf8::default());
+            self.message_len = 0;
+            self.empty = 0;
+            self.utf8 = Utf8::default();
             self.flags &= !TEXT;
             self.flags |= IN_MESSAGE | if head.opcode == Opcode::Text { TEXT } else { 0 };
         }

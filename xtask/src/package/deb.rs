@@ -11,7 +11,8 @@ use throng_rig::process::{output_of, run};
 use super::{Build, VERSION, architecture, copy, set_modes, size};
 
 pub(super) fn build(build: &Build, glibc: &str) -> Result<()> {
-    let (root, architecture) = (build.scratch.join("deb"), architecture()?);
+    let root = build.scratch.join("deb");
+    let architecture = architecture()?;
     let share = root.join("usr/share");
     copy(&build.tree, &root.join("usr"))?;
     copy("deploy/throng.service", &root.join("usr/lib/systemd/system/throng.service"))?;

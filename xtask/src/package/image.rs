@@ -19,7 +19,8 @@ const HOME: &str = "/var/lib/throng";
 const MEDIA_TYPE: &str = "application/vnd.oci.image";
 
 pub(super) fn build(build: &Build, materials: &Materials) -> Result<()> {
-    let (root, layout) = (build.scratch.join("root"), build.scratch.join("layout"));
+    let root = build.scratch.join("root");
+    let layout = build.scratch.join("layout");
     fill(&root, &build.tree, materials)?;
     let tar = build.scratch.join("layer");
     run(build.tar(&root, &tar, 0).args(["--create", "."]))?;
@@ -118,7 +119,8 @@ fn config(layer_digest: &str, time: &str) -> Result<Value> {
 
 /// Moves a file into the layout. Returns its descriptor and its path there.
 fn add(layout: &Path, blob: &Path, kind: &str) -> Result<(Value, String)> {
-    let (digest, size) = (sha256(blob)?, size(blob)?);
+    let digest = sha256(blob)?;
+    let size = size(blob)?;
     fs::rename(blob, file::create_dir(layout.join("blobs/sha256"))?.join(&digest))?;
     let kind = format!("{MEDIA_TYPE}.{kind}");
     let descriptor = json!({ "mediaType": kind, "digest": format!("sha256:{digest}"), "size": size });

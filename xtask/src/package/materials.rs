@@ -32,9 +32,12 @@ impl Materials {
     pub(super) fn find() -> Result<Self> {
         let metadata = output_of(cargo().args(["metadata", "--format-version", "1", "--locked", "--quiet"]))?;
         let metadata: Value = serde_json::from_str(&metadata)?;
-        let (lock, mut graph, mut crates) = (file::read("Cargo.lock")?, graph()?, BTreeMap::new());
+        let lock = file::read("Cargo.lock")?;
+        let mut graph = graph()?;
+        let mut crates = BTreeMap::new();
         for package in metadata["packages"].as_array().context("cargo lists no packages")? {
-            let (name, version) = (text(&package["name"]), text(&package["version"]));
+            let name = text(&package["name"]);
+            let version = text(&package["version"]);
             let Some((id, uses)) = graph.remove_entry(&(name.into(), version.into())) else { continue };
             let sum = checksum(&lock, name, version);
             // Our crates are in no registry, where the same name could be another project.
@@ -132,7 +135,8 @@ fn graph() -> Result<BTreeMap<Id, BTreeSet<Id>>> {
         "--format= {p}",
     ]);
     let tree = output_of(tree.args(PACKAGES.iter().flat_map(|package| ["-p", package])))?;
-    let (mut graph, mut path) = (BTreeMap::<Id, BTreeSet<Id>>::new(), Vec::<Id>::new());
+    let mut graph = BTreeMap::<Id, BTreeSet<Id>>::new();
+    let mut path = Vec::<Id>::new();
     for line in tree.lines() {
         let [depth, name, version, ..] = line.split(' ').collect::<Vec<_>>()[..] else { continue };
         let id = (name.to_owned(), version.trim_start_matches('v').to_owned());
@@ -164,8 +168,8 @@ fn native(crates: &BTreeMap<Id, Crate>) -> Result<Vec<Value>> {
     let header = file::read(sqlite.join("sqlite3/sqlite3.h"))?;
     let sqlite =
         header.lines().find_map(|line| line.strip_prefix("#define SQLITE_VERSION ")?.split('"').nth(1));
-    let (gcc, rust) =
-        (line_of("cc", &["-dumpfullversion", "-dumpversion"])?, line_of("rustc", &["--version"])?);
+    let gcc = line_of("cc", &["-dumpfullversion", "-dumpversion"])?;
+    let rust = line_of("rustc", &["--version"])?;
     let libraries = [
         ("rocksdb", bundled("librocksdb-sys")?, "Apache-2.0"),
         ("zstd", bundled("zstd-sys")?.trim_start_matches("zstd."), "BSD-3-Clause"),

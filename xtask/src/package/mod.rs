@@ -61,7 +61,8 @@ fn build(level: u8) -> Result<()> {
     let _ = fs::remove_dir_all(FOLDER); // it may not exist
     let time = env::var("SOURCE_DATE_EPOCH").or_else(|_| line_of("git", &["log", "-1", "--format=%ct"]));
     let time = time.context("outside a git clone, set SOURCE_DATE_EPOCH")?;
-    let (scratch, name) = (Folder::new()?, format!("throng-{VERSION}-linux-{ARCH}"));
+    let scratch = Folder::new()?;
+    let name = format!("throng-{VERSION}-linux-{ARCH}");
     let build = Build { out: file::create_dir(FOLDER)?, tree: scratch.join(&name), scratch, time, level };
     let materials = Materials::find()?;
     let glibc = tree::fill(&build.tree, &materials)?;

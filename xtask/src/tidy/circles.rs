@@ -88,7 +88,9 @@ fn paths<'a>(code: &'a str, start: &str) -> Vec<Vec<&'a str>> {
     for (at, _) in
         code.match_indices(start).filter(|(at, _)| !code[..*at].ends_with(|c| is_name(c) || c == ':'))
     {
-        let (mut rest, mut path, mut open) = (&code[at + start.len()..], Vec::new(), Vec::new());
+        let mut rest = &code[at + start.len()..];
+        let mut path = Vec::new();
+        let mut open = Vec::new();
         loop {
             rest = rest.trim_start();
             if let Some(inner) = rest.strip_prefix('{') {
@@ -115,7 +117,8 @@ fn paths<'a>(code: &'a str, start: &str) -> Vec<Vec<&'a str>> {
 
 /// The steps of a shortest way from a module back to itself.
 fn circle(graph: &Graph<'_>, start: &Module) -> Option<Vec<String>> {
-    let (mut ways, mut seen) = (vec![(start, Vec::new())], BTreeSet::new());
+    let mut ways = vec![(start, Vec::new())];
+    let mut seen = BTreeSet::new();
     while !ways.is_empty() {
         for (module, steps) in std::mem::take(&mut ways) {
             for (next, file) in graph.get(module).into_iter().flatten().filter(|(next, _)| seen.insert(*next))

@@ -40,7 +40,8 @@ fn tests(line: &str) -> Vec<(&str, &str)> {
 /// Whether a file has a test with this name: a function in Rust or Python, or a text in TypeScript. Ignored tests count
 /// only if a command of CI runs them, which their reason has to say.
 fn has_test(text: &str, name: &str) -> bool {
-    let (function, others) = (format!("fn {name}("), [format!("def {name}("), format!("\"{name}\"")]);
+    let function = format!("fn {name}(");
+    let others = [format!("def {name}("), format!("\"{name}\"")];
     let mut is_test = false;
     text.lines().map(str::trim_start).any(|line| {
         let is_found = is_test && line.contains(&function) || others.iter().any(|other| line.contains(other));

@@ -18,7 +18,8 @@ fn compare(script: &str, manifest: &str) -> Breaches {
         let line = script.lines().find_map(|line| line.strip_prefix(name)?.strip_prefix('='));
         line.unwrap_or_default().to_owned()
     };
-    let (version, features) = (in_script("rocksdb_version"), in_script("rocksdb_features"));
+    let version = in_script("rocksdb_version");
+    let features = in_script("rocksdb_features");
     let quoted: Vec<String> = features.split(',').map(|feature| format!("\"{feature}\"")).collect();
     let wanted = format!(
         "rocksdb = {{ version = \"={version}\", default-features = false, features = [{}] }}",

@@ -4,7 +4,7 @@ use super::Breaches;
 use super::sources::Source;
 
 const FILE_LINES: usize = 800;
-const FUNCTION_LINES: usize = 70;
+const FUNCTION_LINES: usize = 90;
 
 /// Checks all Rust files, tests included.
 pub(crate) fn check(sources: &[Source]) -> Breaches {

@@ -56,10 +56,8 @@ impl QuicServerConfig {
     /// Servers that share the `secret` must differ in `name`, or each would reveal the resets of the others (§21.11).
     #[must_use]
     pub fn with_reset_key(self, secret: &[u8], name: &str) -> Self {
-        let (secret, info) = (
-            hkdf::Salt::new(hkdf::HKDF_SHA256, b"throng stateless resets").extract(secret),
-            [name.as_bytes()],
-        );
+        let secret = hkdf::Salt::new(hkdf::HKDF_SHA256, b"throng stateless resets").extract(secret);
+        let info = [name.as_bytes()];
         let key = secret.expand(&info, hmac::HMAC_SHA256).expect("one hash long");
         Self { reset_key: Some(Arc::new(key.into())), ..self }
     }

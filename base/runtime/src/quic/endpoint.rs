@@ -248,7 +248,8 @@ impl QuicEndpoint {
         let Some(connection) = self.connections.get_mut(index) else { return };
         let was_opening = matches!(connection.phase, Phase::Accepted { .. });
         let outcome = connection.take_events(&mut self.events, &mut self.web_events);
-        let (key, phase) = (connection.key, connection.phase);
+        let key = connection.key;
+        let phase = connection.phase;
         if was_opening && !matches!(phase, Phase::Accepted { .. }) {
             self.openings.leave(now, key, phase);
         }

@@ -27,7 +27,8 @@ impl QuicEndpoint {
     }
 
     fn flush_connection(&mut self, now: Instant, index: u32) {
-        let (handle, instant) = (ConnectionHandle(index as usize), self.clock.to_std(now));
+        let handle = ConnectionHandle(index as usize);
+        let instant = self.clock.to_std(now);
         let Some(connection) = self.connections.get_mut(index) else { return };
         connection.is_touched = false;
         while let Some(event) = connection.quic.poll_endpoint_events() {

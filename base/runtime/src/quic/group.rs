@@ -225,12 +225,13 @@ mod tests {
                 .swap_remove(0)
         };
         let (sender, receiver) = std::sync::mpsc::sync_channel::<Box<[u8]>>(1024);
-        let (waker, mut poller) =
-            (crate::Waker::new().expect("an eventfd"), crate::Poller::new().expect("epoll"));
+        let waker = crate::Waker::new().expect("an eventfd");
+        let mut poller = crate::Poller::new().expect("epoll");
         poller.register(&waker, 0, crate::Interest::Read).expect("registered");
         let theirs = waker.clone();
         let other = std::thread::spawn(move || {
-            let (mut events, mut count) = (vec![], 0);
+            let mut events = vec![];
+            let mut count = 0;
             while count < DATAGRAMS {
                 poller.wait(&mut events, Some(Duration::from_millis(100))).expect("waited");
                 theirs.reset();

@@ -48,7 +48,8 @@ fn resting(suite: SupportedCipherSuite) -> Option<SupportedCipherSuite> {
         confidentiality_limit: suite.common.confidentiality_limit,
     };
     let quic: &'static Resting = Box::leak(Box::new(Resting(facts)));
-    let (hkdf_provider, aead_alg) = (suite.hkdf_provider, suite.aead_alg);
+    let hkdf_provider = suite.hkdf_provider;
+    let aead_alg = suite.aead_alg;
     let suite = Tls13CipherSuite { common, hkdf_provider, aead_alg, quic: Some(quic) };
     Some(SupportedCipherSuite::Tls13(Box::leak(Box::new(suite))))
 }
@@ -179,7 +180,8 @@ mod tests {
             };
             let packet = seal(&make(ours, Side::Client));
             assert_eq!(packet, seal(&make(&theirs, Side::Client)), "{ours:?}");
-            let (server, mut opened) = (make(ours, Side::Server), packet);
+            let server = make(ours, Side::Server);
+            let mut opened = packet;
             let (header, payload) = opened.split_at_mut(5);
             let (first, number) = header.split_at_mut(1);
             let sample = payload[..server.remote.header.sample_len()].to_vec();

@@ -13,7 +13,8 @@ const IDS: u8 = 2;
 
 /// Returns a peer's transport parameters with the limit lowered to [`IDS`].
 pub(super) fn with_fewer_ids(parameters: &[u8]) -> Vec<u8> {
-    let (mut changed, mut rest) = (parameters.to_vec(), parameters);
+    let mut changed = parameters.to_vec();
+    let mut rest = parameters;
     // Leave malformed parameters as they are: quinn-proto reports the error.
     while let (Ok(id), Ok(len)) = (VarInt::decode(&mut rest), VarInt::decode(&mut rest)) {
         let start = parameters.len() - rest.len();

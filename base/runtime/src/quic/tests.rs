@@ -58,7 +58,8 @@ struct World {
 impl World {
     fn new(rules: QuicRules) -> Self {
         let (server, config) = configs();
-        let (clock, poller) = (Clock::new(), Poller::new().expect("epoll"));
+        let clock = Clock::new();
+        let poller = Poller::new().expect("epoll");
         let server = QuicEndpoint::server(socket().into(), &server, rules, clock).expect("a server");
         let client = QuicEndpoint::client(socket(), clock).expect("a client");
         for endpoint in [&server, &client] {
@@ -117,7 +118,8 @@ impl World {
     /// Sends a message and waits for its echo.
     fn echo(&mut self, key: QuicKey, text: &[u8]) {
         assert_eq!(self.client.write(key, text), Ok(text.len()));
-        let (mut echo, mut buffer) = (vec![], [0; 4096]);
+        let mut echo = vec![];
+        let mut buffer = [0; 4096];
         while echo.len() < text.len() {
             self.until(|event| *event == QuicEvent::Readable(key));
             while let Ok(Read::Bytes(bytes)) = self.client.read(key, &mut buffer) {
@@ -150,7 +152,8 @@ fn a_restarted_server_resets_its_former_connections_and_another_server_cannot() 
     world.until(is_opened);
     world.echo(key, b"before");
     let mut restart = |name| {
-        let (socket, config) = (world.server.socket.udp.try_clone().expect("cloned"), configs().0);
+        let socket = world.server.socket.udp.try_clone().expect("cloned");
+        let config = configs().0;
         let config = config.with_reset_key(b"secret", name);
         world.server = QuicEndpoint::server(socket.into(), &config, rules(), world.clock).expect("a server");
         assert_eq!(world.client.write(key, b"after the restart"), Ok(17));

@@ -89,8 +89,11 @@ mod tests {
     #[test]
     fn an_idle_connection_has_one_entry_and_never_misses_its_deadline() {
         let ms = Instant::from_millis;
-        let (mut timers, mut alarm, mut due) = (Timers::new(Instant::ZERO), Alarm::NONE, vec![]);
-        let (mut deadline, mut looks) = (ms(120_000), 0);
+        let mut timers = Timers::new(Instant::ZERO);
+        let mut alarm = Alarm::NONE;
+        let mut due = vec![];
+        let mut deadline = ms(120_000);
+        let mut looks = 0;
         timers.set(Instant::ZERO, 7, &mut alarm, deadline);
         for now in 1..=600_000 {
             match now {

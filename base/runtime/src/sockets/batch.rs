@@ -69,7 +69,8 @@ impl Batch {
 
     /// Ends the batch and returns the result of each write, in order.
     pub(super) fn finish(&mut self, outcomes: &mut Vec<(u64, io::Result<Write>)>) {
-        (self.filled, self.last) = (0, 0..0);
+        self.filled = 0;
+        self.last = 0..0;
         outcomes.extend(self.entries.drain(..).map(|entry| {
             let written = outcome(entry.result.expect("all requests are complete"));
             (

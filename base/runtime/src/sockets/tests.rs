@@ -193,7 +193,8 @@ fn writes_of_many_sockets_go_out_together_and_in_order() {
         let mut outcomes = Vec::new();
         for round in 0..3u8 {
             for (n, (_, socket)) in &mut pairs {
-                let (head, tail) = ([*n as u8], [round; 9]);
+                let head = [*n as u8];
+                let tail = [round; 9];
                 let slices = [IoSlice::new(&head), IoSlice::new(&tail)];
                 if !rig.sockets.queue_write(socket, *n, &slices) {
                     assert_eq!(rig.backend, Backend::Epoll, "a ring takes as many");

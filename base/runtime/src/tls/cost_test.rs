@@ -13,7 +13,8 @@ use crate::FrameLink;
 
 /// Sends frames in one direction over loopback as fast as possible, with both ends on this thread.
 fn carry(near: &mut FrameLink, far: &mut FrameLink, payload: &[u8], lasting: Duration) -> (u64, Duration) {
-    let (mut frames, start) = (0u64, Instant::now());
+    let mut frames = 0u64;
+    let start = Instant::now();
     while start.elapsed() < lasting {
         for _ in 0..64 {
             let wire: &dyn Fn(&mut BytesMut) = &|out| frame(payload)(out);
@@ -39,7 +40,8 @@ fn shake_hands(near: &mut FrameLink, far: &mut FrameLink) {
 #[test]
 #[ignore = "a measurement: cargo test -p throng-runtime --lib -- --ignored --nocapture cost"]
 fn cost_of_tls_on_a_link() {
-    let (dir, authority) = (tempfile::tempdir().expect("a directory"), Authority::new());
+    let dir = tempfile::tempdir().expect("a directory");
+    let authority = Authority::new();
     let [one, two] = ["node-1", "node-2"].map(|who| member(dir.path(), &authority, who, Odd::default()));
     let start = Instant::now();
     for _ in 0..200 {
@@ -83,7 +85,8 @@ fn cost_of_a_record_from_a_secret() {
     for suite in [Suite::Aes128Gcm, Suite::Aes256Gcm, Suite::ChaCha20Poly1305] {
         let direction = || Direction::new(suite, &vec![7; suite.secret_len()], 0).expect("its length");
         for size in [64, 256, 4096] {
-            let (content, mut out) = (vec![1; size], Vec::with_capacity(size + 64));
+            let content = vec![1; size];
+            let mut out = Vec::with_capacity(size + 64);
             let mut kept = direction();
             let mut ready = kept.ready(suite);
             let by_key = each(|| {

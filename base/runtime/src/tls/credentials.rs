@@ -208,7 +208,8 @@ impl Parts {
     }
 
     fn callers(&self) -> Result<CallerVerifier, Error> {
-        let (roots, provider) = (Arc::clone(&self.roots), Arc::clone(&self.provider));
+        let roots = Arc::clone(&self.roots);
+        let provider = Arc::clone(&self.provider);
         let chain = WebPkiClientVerifier::builder_with_provider(roots, provider)
             .build()
             .map_err(|error| Error::General(error.to_string()))?;

@@ -167,8 +167,9 @@ mod tests {
     fn a_certificate_names_exactly_one_member() {
         let authority = Authority::new();
         let of = |names: &[&str]| PeerName::of_certificate(&authority.issue(names).certificate);
-        let (three, four, any) =
-            (format!("node-3.{HEX}.throng"), format!("node-4.{HEX}.throng"), format!("*.{HEX}.throng"));
+        let three = format!("node-3.{HEX}.throng");
+        let four = format!("node-4.{HEX}.throng");
+        let any = format!("*.{HEX}.throng");
         assert_eq!(of(&[&three]), PeerName::parse(&three));
         assert_eq!(of(&["db.example.com", &three, "localhost"]), PeerName::parse(&three));
         assert_eq!(of(&["localhost"]), Err(NameError::Missing));

@@ -243,7 +243,8 @@ fn drive<R: Records>(
     mut task: Task<'_>,
     sealed: &mut Vec<u8>,
 ) -> (usize, Result<bool, TlsError>) {
-    let (mut used, mut is_open) = (0, true);
+    let mut used = 0;
+    let mut is_open = true;
     loop {
         let UnbufferedStatus { mut discard, state } = records.process(&mut input[used..]);
         let done = match (state, &mut task) {

@@ -29,7 +29,8 @@ fn sockets() -> (Stream, Stream) {
     let listener =
         listen("127.0.0.1:0".parse().expect("an address"), ListenOptions::default()).expect("listening");
     let near = connect(listener.local_addr().expect("bound"), ConnectOptions::default()).expect("started");
-    let (mut poller, mut events) = (Poller::new().expect("epoll"), Vec::new());
+    let mut poller = Poller::new().expect("epoll");
+    let mut events = Vec::new();
     poller.register(&listener, 0, Interest::Read).expect("registered");
     poller.wait(&mut events, Some(Duration::from_secs(10))).expect("waited");
     let Ok(Accepted::Connection(far, _)) = accept(&listener) else { panic!("no connection") };
@@ -58,7 +59,8 @@ pub(super) fn member(dir: &Path, authority: &Authority, member: &str, odd: Odd) 
 fn meet(dialled: Option<Session>, accepted: Option<Session>) -> [Result<(), LinkError>; 2] {
     let (mut near, mut far) = links(dialled, accepted);
     near.queue(frame(b"hello")).expect("room");
-    let (mut ends, mut arrived) = ([const { None }; 2], false);
+    let mut ends = [const { None }; 2];
+    let mut arrived = false;
     for _ in 0..TURNS_MAX {
         for (link, end) in [&mut near, &mut far].into_iter().zip(&mut ends) {
             if end.is_none() {
@@ -91,7 +93,8 @@ pub(super) const NODE_2: Expected = Expected::Node(NodeId(2));
 
 #[test]
 fn members_of_a_cluster_authenticate_each_other() {
-    let (dir, authority) = (tempfile::tempdir().expect("a directory"), Authority::new());
+    let dir = tempfile::tempdir().expect("a directory");
+    let authority = Authority::new();
     let [one, two, gateway] =
         ["node-1", "node-2", "gateway"].map(|who| member(dir.path(), &authority, who, Odd::default()));
     for (dialler, expected) in [(&one, NODE_2), (&gateway, NODE_2), (&gateway, Expected::FirstContact)] {
@@ -114,7 +117,8 @@ fn members_of_a_cluster_authenticate_each_other() {
 
 #[test]
 fn frames_of_all_sizes_cross_both_ways_in_order() {
-    let (dir, authority) = (tempfile::tempdir().expect("a directory"), Authority::new());
+    let dir = tempfile::tempdir().expect("a directory");
+    let authority = Authority::new();
     let [one, two] = ["node-1", "node-2"].map(|who| member(dir.path(), &authority, who, Odd::default()));
     let (mut near, mut far) = links(Some(one.dial(NODE_2).expect("made")), Some(two.accept().expect("made")));
     let sizes = [2usize, 3, 20_000, 3 << 20, 16_384, 16_383, 100_000, 2];
@@ -140,7 +144,8 @@ fn frames_of_all_sizes_cross_both_ways_in_order() {
 
 #[test]
 fn a_peer_that_does_not_read_fills_only_its_queue() {
-    let (dir, authority) = (tempfile::tempdir().expect("a directory"), Authority::new());
+    let dir = tempfile::tempdir().expect("a directory");
+    let authority = Authority::new();
     let [one, two] = ["node-1", "node-2"].map(|who| member(dir.path(), &authority, who, Odd::default()));
     let (mut near, mut far) = links(Some(one.dial(NODE_2).expect("made")), Some(two.accept().expect("made")));
     for _ in 0..TURNS_MAX {
@@ -163,7 +168,8 @@ fn a_peer_that_does_not_read_fills_only_its_queue() {
 
 #[test]
 fn a_peer_other_than_the_dialled_one_is_refused() {
-    let (dir, authority) = (tempfile::tempdir().expect("a directory"), Authority::new());
+    let dir = tempfile::tempdir().expect("a directory");
+    let authority = Authority::new();
     let [one, two, three, gateway] = ["node-1", "node-2", "node-3", "gateway"]
         .map(|who| member(dir.path(), &authority, who, Odd::default()));
     let foreign = Authority::new();
@@ -203,7 +209,8 @@ fn parts(files: &PeerTlsFiles, provider: CryptoProvider) -> Parts {
 
 #[test]
 fn a_caller_without_a_good_certificate_is_refused() {
-    let (dir, authority) = (tempfile::tempdir().expect("a directory"), Authority::new());
+    let dir = tempfile::tempdir().expect("a directory");
+    let authority = Authority::new();
     let two = member(dir.path(), &authority, "node-2", Odd::default());
     let good = name("node-1");
     let other = good.replace("abab", "acac");
@@ -227,7 +234,8 @@ fn a_caller_without_a_good_certificate_is_refused() {
 
 #[test]
 fn a_caller_without_any_certificate_is_refused() {
-    let (dir, authority) = (tempfile::tempdir().expect("a directory"), Authority::new());
+    let dir = tempfile::tempdir().expect("a directory");
+    let authority = Authority::new();
     let two = member(dir.path(), &authority, "node-2", Odd::default());
     let files = authority.write(&dir.path().join("caller"), &authority.issue(&[&name("node-1")]));
     let parts = parts(&files, ring::default_provider());
@@ -245,7 +253,8 @@ fn a_caller_without_any_certificate_is_refused() {
 
 #[test]
 fn tls_and_plaintext_do_not_mix() {
-    let (dir, authority) = (tempfile::tempdir().expect("a directory"), Authority::new());
+    let dir = tempfile::tempdir().expect("a directory");
+    let authority = Authority::new();
     let [one, two] = ["node-1", "node-2"].map(|who| member(dir.path(), &authority, who, Odd::default()));
     let [near, far] = meet(None, Some(two.accept().expect("made")));
     assert!(said(&far).contains("does not speak TLS"), "{}", said(&far));
@@ -268,13 +277,15 @@ fn carry(from: &mut Session, to: &mut Session, spoil: impl FnOnce(&mut Vec<u8>))
 
 #[test]
 fn no_flipped_bit_and_no_cut_in_a_handshake_gets_through_or_panics() {
-    let (dir, authority) = (tempfile::tempdir().expect("a directory"), Authority::new());
+    let dir = tempfile::tempdir().expect("a directory");
+    let authority = Authority::new();
     let [one, two] = ["node-1", "node-2"].map(|who| member(dir.path(), &authority, who, Odd::default()));
     let mut spoiled = 0;
     // Flip a bit in nearly every byte of each flight.
     for flight in 0..3 {
         for at in (0..usize::MAX).step_by(9) {
-            let (mut near, mut far) = (one.dial(NODE_2).expect("made"), two.accept().expect("made"));
+            let mut near = one.dial(NODE_2).expect("made");
+            let mut far = two.accept().expect("made");
             let mut length = 0;
             let mut flip = |bytes: &mut Vec<u8>| {
                 length = bytes.len();
@@ -306,7 +317,8 @@ fn no_flipped_bit_and_no_cut_in_a_handshake_gets_through_or_panics() {
 
 #[test]
 fn keys_are_updated_before_their_limit() {
-    let (dir, authority) = (tempfile::tempdir().expect("a directory"), Authority::new());
+    let dir = tempfile::tempdir().expect("a directory");
+    let authority = Authority::new();
     let mut provider = ring::default_provider();
     for suite in &mut provider.cipher_suites {
         let Some(original) = suite.tls13() else { continue };
@@ -352,8 +364,10 @@ fn keys_are_updated_before_their_limit() {
 
 #[test]
 fn unusable_files_are_named_with_the_reason() {
-    let (dir, authority) = (tempfile::tempdir().expect("a directory"), Authority::new());
-    let (good, foreign) = (name("node-1"), Authority::new());
+    let dir = tempfile::tempdir().expect("a directory");
+    let authority = Authority::new();
+    let good = name("node-1");
+    let foreign = Authority::new();
     let day = 86_400;
     let load = |authority: &Authority, issued| PeerTls::load(&authority.write(dir.path(), &issued));
     let mut cases = vec![
@@ -389,7 +403,8 @@ fn unusable_files_are_named_with_the_reason() {
 
 #[test]
 fn renewed_files_are_loaded_and_unusable_ones_are_ignored() {
-    let (dir, authority) = (tempfile::tempdir().expect("a directory"), Authority::new());
+    let dir = tempfile::tempdir().expect("a directory");
+    let authority = Authority::new();
     let write = |who: &str, lasts| {
         let issued = authority.issue_odd(&[&name(who)], Odd { lasts, ..Odd::default() });
         authority.write(dir.path(), &issued)

@@ -50,7 +50,8 @@ impl<const FILES: usize> FileWatch<FILES> {
         }
         match take(self) {
             Ok(()) => {
-                (self.used, self.refused) = (found, None);
+                self.used = found;
+                self.refused = None;
                 Look::Reloaded
             }
             Err(_) if self.refused == Some(found) => Look::Unchanged,

@@ -37,8 +37,10 @@ pub(crate) fn compare(script: &[u8]) -> bool {
     let piece = usize::from(script.byte()) * 8 + 1;
     let stream = script.stream(suite, direction(&client));
 
-    let (mut by_us, mut by_them) = (Outcome::default(), Outcome::default());
-    let (mut tail, mut partial) = (Vec::new(), Vec::new());
+    let mut by_us = Outcome::default();
+    let mut by_them = Outcome::default();
+    let mut tail = Vec::new();
+    let mut partial = Vec::new();
     for piece in stream.chunks(piece) {
         open(&mut ours, &mut tail, &mut partial, piece, &mut by_us);
         read(&mut theirs, piece, &mut by_them);
@@ -51,7 +53,8 @@ pub(crate) fn compare(script: &[u8]) -> bool {
     assert_eq!(by_us, by_them);
     if !by_us.has_failed {
         // If both have the same keys and record numbers, their output is identical, also after key updates.
-        let (mut sealed, mut expected) = (Vec::new(), Vec::new());
+        let mut sealed = Vec::new();
+        let mut expected = Vec::new();
         ours.seal(ContentType::ApplicationData, b"answer", &mut sealed);
         theirs.writer().write_all(b"answer").expect("room");
         while theirs.wants_write() {
@@ -101,7 +104,8 @@ impl Script<'_> {
     }
 
     fn stream(&mut self, suite: Suite, mut client: Direction) -> Vec<u8> {
-        let (mut stream, mut ready) = (Vec::new(), client.ready(suite));
+        let mut stream = Vec::new();
+        let mut ready = client.ready(suite);
         for _ in 0..RECORDS_MAX {
             if self.0.is_empty() {
                 break;
@@ -121,13 +125,15 @@ impl Script<'_> {
                 // Any encrypted content except empty handshake messages: RFC 8446 §5.4 forbids them, but rustls only
                 // counts them.
                 6..=9 => {
-                    let (kind, len) = (self.byte() % 32, usize::from(self.byte() % 16) + 1);
+                    let kind = self.byte() % 32;
+                    let len = usize::from(self.byte() % 16) + 1;
                     let content = tamed(self.bytes(len));
                     ready.seal(kind.into(), &content, &mut stream);
                 }
                 // The same with padding, or with nothing but padding.
                 10 | 11 => {
-                    let (len, zeros) = (usize::from(self.byte() % 16), usize::from(self.byte()));
+                    let len = usize::from(self.byte() % 16);
+                    let zeros = usize::from(self.byte());
                     let mut content = self.bytes(len);
                     content.extend([1, 23]);
                     content.resize(content.len() + zeros, 0);
@@ -183,7 +189,8 @@ impl KeyLog for Secrets {
 fn shake_hands(suite: usize) -> (Suite, ServerConnection, [Vec<u8>; 2]) {
     static CONFIGS: OnceLock<Vec<(ServerConfig, Arc<ClientConfig>)>> = OnceLock::new();
     let (server, client) = &CONFIGS.get_or_init(configs)[suite];
-    let (mut server, secrets) = (server.clone(), Arc::new(Secrets::default()));
+    let mut server = server.clone();
+    let secrets = Arc::new(Secrets::default());
     server.key_log = Arc::clone(&secrets) as _;
     let mut server = ServerConnection::new(Arc::new(server)).expect("made");
     let name = "localhost".try_into().expect("a name");

@@ -51,14 +51,17 @@ impl Home {
         loadgen: &Path,
         text: &str,
     ) -> Result<Self> {
-        let (folder, facts) = (file::create_dir(folder)?, Value::Null);
-        let (filled, mut home) = (folder.join("filled.json"), Self { throng, folder, users, facts });
+        let folder = file::create_dir(folder)?;
+        let facts = Value::Null;
+        let filled = folder.join("filled.json");
+        let mut home = Self { throng, folder, users, facts };
         // An older build has caches of a fixed size.
         let has_setting = output_of(Command::new(&home.throng).arg("config"))?.contains("cache_mb");
         if !filled.exists() {
             file::write(home.folder.join("throng.toml"), if has_setting { FILL_SETTINGS } else { "" })?;
             let facts = home.with(|cluster| {
-                let (began, key) = (Instant::now(), cluster.key());
+                let began = Instant::now();
+                let key = cluster.key();
                 let words = format!("fill --run-id {PAST} --users {users} --chats {CHATS}");
                 let args = words.split(' ').chain(["--key", &key, "--text", text]).map(str::to_owned);
                 generator::report_aloud(loadgen, &Vec::from_iter(args), &cluster.targets())?;

@@ -64,13 +64,15 @@ pub(super) fn run(args: &[String]) -> Result<Tally> {
     let known =
         ["--users", "--baseline", "--rounds", "--loads", "--seconds", "--start-rate", "--dir", "--text"];
     let options = Options::read(args, &known)?;
-    let (users, rounds) = (options.get("--users", USERS)?, options.get("--rounds", 3_usize)?);
+    let users = options.get("--users", USERS)?;
+    let rounds = options.get("--rounds", 3_usize)?;
     let loads = options.get("--loads", LOADS.to_owned())?;
     ensure!(
         loads.split(',').all(|load| LOADS.split(',').any(|known| known == load)),
         "--loads: known are {LOADS}"
     );
-    let (loadgen, scratch) = (peer::generator()?, Folder::new()?);
+    let loadgen = peer::generator()?;
+    let scratch = Folder::new()?;
     let text = options.get("--text", scratch.write("text", &home::sentences()?)?)?;
     let dir = options.get("--dir", scratch.to_path_buf())?;
     let mut systems = Vec::new();
@@ -103,7 +105,8 @@ impl Bench {
                 // Only the claim of this build is kept, for `plan`.
                 let folder =
                     if system == "Throng" { Path::new(results::CAPACITY_FOLDER) } else { &self.scratch };
-                let (profile, claim) = (home.lived_in(LIVED_IN), folder.join("lived-in.toml"));
+                let profile = home.lived_in(LIVED_IN);
+                let claim = folder.join("lived-in.toml");
                 let rate = home.with(|cluster| {
                     self.load(cluster, &profile, self.users / 10, WARM_UP)?;
                     self.search(cluster, &profile, self.users / 10, &claim)
@@ -183,7 +186,8 @@ impl Bench {
         println!("\n{}", markdown(&[&["median of the rounds"][..], &systems].concat(), &rows));
         let state = number(&states, "/Throng/state_per_cache").unwrap_or(0.0);
         println!("the state is {state:.1} times as large as the caches; the target is {STATE_PER_CACHE}");
-        let (mut tally, mut ratios) = (Tally::one(state >= STATE_PER_CACHE), Vec::new());
+        let mut tally = Tally::one(state >= STATE_PER_CACHE);
+        let mut ratios = Vec::new();
         for (figure, other, least, most) in TARGETS {
             let Some(ratio) = of(figure, "Throng").zip(of(figure, other)).map(|(ours, theirs)| ours / theirs)
             else {

@@ -22,7 +22,9 @@ const BURSTS: [(usize, f64); 2] = [(1, 1.0), (16, 0.8)];
 pub(super) fn run(bench: &Bench) -> Result<Shown> {
     let peers = peers::prepare()?;
     let rounds = bench.rounds();
-    let (mut figure, mut is_met, mut details) = (String::new(), true, Vec::new());
+    let mut figure = String::new();
+    let mut is_met = true;
+    let mut details = Vec::new();
     for (burst, share) in BURSTS {
         let mut measured = [const { Vec::new() }; NAMES.len()];
         for round in 0..rounds {
@@ -52,11 +54,13 @@ pub(super) fn run(bench: &Bench) -> Result<Shown> {
 
 /// Measures one server while the others are stopped.
 fn one(bench: &Bench, peers: &[Peer; 2], contender: usize, burst: usize) -> Result<Value> {
-    let (burst, duration) = (burst.to_string(), bench.seconds(6, 2));
+    let burst = burst.to_string();
+    let duration = bench.seconds(6, 2);
     let load = ["--burst", &burst, "--duration", &duration, "--warmup", "1s", "--server-pid"];
     if contender == 0 {
         let servers = Servers::start(&bench.throng, 1)?;
-        let (gateway, router) = (servers.gateway_pid(), servers.router_pid());
+        let gateway = servers.gateway_pid();
+        let router = servers.router_pid();
         let mut args = vec!["fanout"];
         args.extend(load);
         args.extend([gateway.as_str(), "--server-pid", &router]);

@@ -37,14 +37,16 @@ const DELIVERY_MS_MAX: f64 = 100.0;
 /// target is met.
 pub(crate) fn run(args: &[String]) -> Result<Tally> {
     let options = Options::read(args, &["--load", "--sessions", "--ramp", "--heartbeat"])?;
-    let (sessions, ramp) = (options.get("--sessions", SESSIONS)?, options.get("--ramp", 8_000u32)?);
+    let sessions = options.get("--sessions", SESSIONS)?;
+    let ramp = options.get("--ramp", 8_000u32)?;
     let heartbeat_s = options.get("--heartbeat", CALM_HEARTBEAT_S)?;
     let (name, measure): (_, Measure) = match options.given("--load") {
         None | Some("chats") => ("million-chats", chats),
         Some("idle") => ("million", idle),
         Some(_) => bail!("--load: known are chats and idle"),
     };
-    let (throng, loadgen) = (THRONG.build()?, LOADGEN.build()?);
+    let throng = THRONG.build()?;
+    let loadgen = LOADGEN.build()?;
     let servers = Servers::start_as(&throng, &throng, 1, &heartbeats_every(heartbeat_s))?;
     println!(
         "{sessions} plaintext WebSocket sessions, heartbeats every {heartbeat_s} s; progress of the generator:"
@@ -62,7 +64,8 @@ pub(crate) fn run(args: &[String]) -> Result<Tally> {
 type Measure = fn(&Servers, &Path, &str) -> Result<(Value, [bool; 3])>;
 
 fn idle(servers: &Servers, loadgen: &Path, words: &str) -> Result<(Value, [bool; 3])> {
-    let (pid, router) = (servers.gateway_pid(), servers.router_operations());
+    let pid = servers.gateway_pid();
+    let router = servers.router_operations();
     let words =
         format!("idle {words} --hold 100s --gateway-pid {pid} --router-status http://{router}/status");
     let report = servers.load_aloud(loadgen, "ws", &Vec::from_iter(words.split(' ')))?;
@@ -92,10 +95,11 @@ fn idle(servers: &Servers, loadgen: &Path, words: &str) -> Result<(Value, [bool;
 /// Measures the gateway's highest use of memory and the deliveries, with every session subscribed.
 fn chats(servers: &Servers, loadgen: &Path, words: &str) -> Result<(Value, [bool; 3])> {
     let folder = Folder::new()?;
-    let (profile, words) = (folder.write("direct.toml", DIRECT)?, format!("{words} --lag-max 1m {MESSAGES}"));
+    let profile = folder.write("direct.toml", DIRECT)?;
+    let words = format!("{words} --lag-max 1m {MESSAGES}");
     let args = Vec::from_iter(["profile", &profile].into_iter().chain(words.split(' ')));
-    let (status, slab) =
-        (format!("/proc/{}/status", servers.gateway_pid()), bytes("/proc/meminfo", "Slab:")?);
+    let status = format!("/proc/{}/status", servers.gateway_pid());
+    let slab = bytes("/proc/meminfo", "Slab:")?;
     let mut most = 0.0_f64;
     let report = thread::scope(|scope| {
         let run = scope.spawn(|| servers.load_aloud(loadgen, "ws", &args));
@@ -105,8 +109,8 @@ fn chats(servers: &Servers, loadgen: &Path, words: &str) -> Result<(Value, [bool
         }
         run.join().map_err(|_| anyhow!("the generator's thread panicked"))?
     })?;
-    let (p99_ms, lost) =
-        (number(&report, "/phases/0/deliver/corrected/p99_ms")?, number(&report, "/checks/lost")?);
+    let p99_ms = number(&report, "/phases/0/deliver/corrected/p99_ms")?;
+    let lost = number(&report, "/checks/lost")?;
     println!(
         "in chats: at most {:.2} GB with the kernel's share, delivery p99 {p99_ms:.1} ms, {lost} lost",
         most / 1e9

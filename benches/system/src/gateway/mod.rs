@@ -125,7 +125,9 @@ pub(super) fn run(args: &[String]) -> Result<Tally> {
         bail!("there is no row {wanted}; choose one of {}", known.join(", "));
     }
     let bench = Bench { throng: THRONG.build()?, loadgen: LOADGEN.build()?, is_quick: !flags.is_empty() };
-    let (mut tally, mut lines, mut results) = (Tally::default(), Vec::new(), Vec::new());
+    let mut tally = Tally::default();
+    let mut lines = Vec::new();
+    let mut results = Vec::new();
     for row in rows {
         println!("row {}: {}", row.number, row.what);
         // If a row fails, show the error in the table and continue with the next row.
@@ -137,7 +139,8 @@ pub(super) fn run(args: &[String]) -> Result<Tally> {
             None => "not measured",
         };
         tally += Tally::one(shown.is_met == Some(true));
-        let (number, words) = (row.number.to_string(), [row.what, row.bar, &shown.figure, verdict]);
+        let number = row.number.to_string();
+        let words = [row.what, row.bar, &shown.figure, verdict];
         lines.push(std::iter::once(number).chain(words.map(str::to_owned)).collect());
         results.push(json!({
             "row": row.number, "what": row.what, "bar": row.bar, "figure": shown.figure, "verdict": verdict,

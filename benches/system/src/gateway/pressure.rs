@@ -20,10 +20,13 @@ pub(super) fn slow(bench: &Bench) -> Result<Shown> {
     const RATIO_MAX: f64 = 1.10;
     const BYTES_MAX: f64 = 65_536.0;
     let duration = bench.seconds(8, 3);
-    let (mut ratios, mut bytes, mut details) = (Vec::new(), Vec::new(), Vec::new());
+    let mut ratios = Vec::new();
+    let mut bytes = Vec::new();
+    let mut details = Vec::new();
     for _ in 0..bench.rounds() {
         let servers = Servers::start(&bench.throng, 1)?;
-        let (pid, status) = (servers.gateway_pid(), format!("http://{}/status", servers.operations(0)));
+        let pid = servers.gateway_pid();
+        let status = format!("http://{}/status", servers.operations(0));
         let mut args = vec!["slow", "--gateway-pid", &pid, "--gateway-status", &status];
         // 80 KB/s for each session, which is too much to fit into the sockets' buffers if a session is slow.
         args.extend(["--sessions", "1000", "--room", "100", "--rate", "200", "--body", "4096"]);
@@ -33,7 +36,8 @@ pub(super) fn slow(bench: &Bench) -> Result<Shown> {
         bytes.push(number(&figures, "/bytes_per_slow")?);
         details.push(figures);
     }
-    let (ratio, bytes) = (median(ratios), median(bytes));
+    let ratio = median(ratios);
+    let bytes = median(bytes);
     let figure = format!("{ratio:.2} ×, {} B", grouped(bytes));
     let is_met = ratio <= RATIO_MAX && bytes <= BYTES_MAX;
     Ok(Shown { figure, is_met: Some(is_met), details: details.into() })
@@ -56,7 +60,8 @@ pub(super) fn handshakes(bench: &Bench) -> Result<Shown> {
     }
     let gather = bench.seconds(30, 5);
     let attack = |target: usize| {
-        let (slow, gather) = (&slow, &gather);
+        let slow = &slow;
+        let gather = &gather;
         move |servers: &Servers| {
             let url = servers.target(target, "http");
             let attack =
@@ -64,7 +69,8 @@ pub(super) fn handshakes(bench: &Bench) -> Result<Shown> {
             Ok(["--slow", "0", "--gather", gather, "--trigger", &attack].map(str::to_owned).to_vec())
         }
     };
-    let (target, neighbour) = (Honest::measure(bench, attack(0))?, Honest::measure(bench, attack(1))?);
+    let target = Honest::measure(bench, attack(0))?;
+    let neighbour = Honest::measure(bench, attack(1))?;
     let ratio = target.p99_ms / neighbour.p99_ms;
     let figure = format!(
         "{figure}; slowhttptest: {ratio:.2} × the time during an attack on a neighbour ({:.2} × and {:.2} × without)",
@@ -86,7 +92,9 @@ impl Honest {
     /// Connects normal clients to the first of two gateways. `args` returns the arguments for the attack.
     fn measure(bench: &Bench, args: impl Fn(&Servers) -> Result<Vec<String>>) -> Result<Self> {
         let duration = bench.seconds(10, 3);
-        let (mut p99s, mut ratios, mut details) = (Vec::new(), Vec::new(), Vec::new());
+        let mut p99s = Vec::new();
+        let mut ratios = Vec::new();
+        let mut details = Vec::new();
         for _ in 0..bench.rounds() {
             let servers = Servers::start_patient(&bench.throng, 2)?;
             let args = args(&servers)?;
@@ -109,15 +117,19 @@ pub(super) fn drain(bench: &Bench) -> Result<Shown> {
         return Ok(Shown::missing("this build has no `throng drain`"));
     }
     let servers = Servers::start_calm(&bench.throng, &bench.throng, 2)?;
-    let (sessions, cap) = (bench.size(100_000, 1_000), if bench.is_quick { 500.0 } else { 2_000.0 });
-    let (ops, to) = (servers.operations(0), servers.target(1, "ws"));
-    let (throng, data) = (bench.throng.display(), servers.data_dir());
+    let sessions = bench.size(100_000, 1_000);
+    let cap = if bench.is_quick { 500.0 } else { 2_000.0 };
+    let ops = servers.operations(0);
+    let to = servers.target(1, "ws");
+    let throng = bench.throng.display();
+    let data = servers.data_dir();
     let trigger = format!("{throng} drain --ops {ops} --data-dir {data} --rate {cap} --to {to}");
     let mut args = vec!["drain", "--sessions", &sessions, "--trigger", &trigger, "--rate", "50"];
     args.extend(["--ramp", "6000", "--within", "300s"]);
     let report = servers.load_untimed(&bench.loadgen, "ws", &args)?;
     let figures = &report["figures"];
-    let (most, missed) = (number(figures, "/moved_per_s_max")?, number(figures, "/interrupted")?);
+    let most = number(figures, "/moved_per_s_max")?;
+    let missed = number(figures, "/interrupted")?;
     let figure = format!("{most:.0} a second with a cap of {cap}, {missed:.0} interrupted of {sessions}");
     Ok(Shown { figure, is_met: Some(missed == 0.0 && most <= cap), details: figures.clone() })
 }
@@ -130,7 +142,8 @@ pub(super) fn rebind(bench: &Bench) -> Result<Shown> {
     let args = ["rebind", "--sessions", &sessions, "--rate", "10"];
     let report = servers.load_untimed(&bench.loadgen, "quic", &args)?;
     let figures = &report["figures"];
-    let (moves, lost) = (number(figures, "/moves")?, number(figures, "/lost")?);
+    let moves = number(figures, "/moves")?;
+    let lost = number(figures, "/lost")?;
     let figure = format!("{lost:.0} connections ended of {sessions} after {moves:.0} moves, 0 gaps");
     Ok(Shown { figure, is_met: Some(lost == 0.0 && moves > 0.0), details: figures.clone() })
 }
@@ -148,17 +161,20 @@ pub(super) fn crowd(bench: &Bench) -> Result<Shown> {
     file::at(&program, |path| fs::set_permissions(path, fs::Permissions::from_mode(0o755)))?;
     let servers = Servers::start_calm(&bench.throng, &program, 1)?;
 
-    let (inside, crowd) = (bench.size(2_000, 500), bench.size(230_000, 30_000));
+    let inside = bench.size(2_000, 500);
+    let crowd = bench.size(230_000, 30_000);
     let mut args = vec!["crowd", "--sessions", &inside, "--crowd", &crowd, "--rate", "40"];
     let duration = bench.seconds(100, 10);
     args.extend(["--ramp", "5000", "--duration", &duration]);
     let mut report = servers.load_untimed(&bench.loadgen, "ws", &args)?;
     let figures = report["figures"].take();
-    let (admitted, disturbed) = (number(&figures, "/admitted")?, number(&figures, "/disturbed")?);
+    let admitted = number(&figures, "/admitted")?;
+    let disturbed = number(&figures, "/disturbed")?;
     let came = number(&report, "/sessions")?;
     let fit = admitted + inside.parse::<f64>()?;
     let times = came / fit;
-    let (peak, kills) = (group.peak()?, group.kills()?);
+    let peak = group.peak()?;
+    let kills = group.kills()?;
     drop(servers); // before its cgroup is dropped
     let figure = format!(
         "{times:.1} × as many clients as fit ({fit:.0}): {kills} OOM kills, {disturbed:.0} disturbed, at most {} MB of {}",

@@ -59,7 +59,8 @@ impl Servers {
     }
 
     fn join(router: Server, program: &Path, gateways: usize, more: &[&str]) -> Result<Self> {
-        let (peer, keys) = (router.peer(), router.keys().display().to_string());
+        let peer = router.peer();
+        let keys = router.keys().display().to_string();
         let flags = [&["--role", "gateway", "--join", &peer, "--keys", &keys], more].concat();
         let gateways = (0..gateways).map(|_| Server::start(program, &flags)).collect::<Result<Vec<_>>>()?;
         Ok(Self { gateways, router })
@@ -114,7 +115,8 @@ impl Servers {
     /// Adds the paths of key and certificate to the arguments.
     fn words(&self, args: &[&str]) -> Vec<String> {
         let file = |name: &str| self.router.keys().join(name).display().to_string();
-        let (key, certificate) = (file("token.pk8"), file("dev-cert.pem"));
+        let key = file("token.pk8");
+        let certificate = file("dev-cert.pem");
         let words = [args, &["--key", &key, "--ca", &certificate]].concat();
         words.into_iter().map(str::to_owned).collect()
     }

@@ -33,7 +33,8 @@ const GROWTH_MAX: f64 = 1.05;
 /// Measures idle sessions and takes the median round, because the allocator's pages make single rounds differ by a
 /// megabyte. There are enough sessions to make small changes visible.
 fn idle(bench: &Bench, row: u32, scheme: &str, sessions: usize, most: f64) -> Result<Shown> {
-    let (sessions, hold) = (bench.size(sessions, 1_000), bench.seconds(15, 3));
+    let sessions = bench.size(sessions, 1_000);
+    let hold = bench.seconds(15, 3);
     let mut rounds = Vec::new();
     for _ in 0..bench.rounds() {
         let servers = Servers::start(&bench.throng, 1)?;
@@ -44,7 +45,8 @@ fn idle(bench: &Bench, row: u32, scheme: &str, sessions: usize, most: f64) -> Re
     }
     rounds.sort_by(|one, other| one.0.total_cmp(&other.0));
     let (bytes, memory) = rounds.swap_remove(rounds.len() / 2);
-    let (mut figure, mut is_met) = (format!("{} B, {sessions} sessions", grouped(bytes)), bytes <= most);
+    let mut figure = format!("{} B, {sessions} sessions", grouped(bytes));
+    let mut is_met = bytes <= most;
     if let Some(before) = committed(&results::committed("gateway"), row, &sessions)
         && bytes > before * GROWTH_MAX
     {
@@ -80,7 +82,8 @@ pub(super) fn great_storm_tls(bench: &Bench) -> Result<Shown> {
 fn cut(bench: &Bench, scheme: &str, sessions: usize, seconds_max: f64) -> Result<Shown> {
     const MEMORY_MAX: f64 = 1.3;
     let servers = Servers::start_calm(&bench.throng, &bench.throng, 1)?;
-    let (sessions, pid) = (bench.size(sessions, 2_000), servers.gateway_pid());
+    let sessions = bench.size(sessions, 2_000);
+    let pid = servers.gateway_pid();
     let mut args = vec!["storm", "--sessions", &sessions, "--gateway-pid", &pid];
     args.extend(["--ramp", "6000", "--connect-timeout", "180s", "--within", "180s"]);
     if scheme == "wss" {
@@ -102,19 +105,22 @@ pub(super) fn unseen_storm(bench: &Bench) -> Result<Shown> {
     const RATIO_MAX: f64 = 1.1;
     let sessions = bench.size(10_000, 1_000);
     let measure = |servers: &Servers, watched: &str| -> Result<Value> {
-        let (gateway, router) = (servers.gateway_pid(), servers.router_pid());
+        let gateway = servers.gateway_pid();
+        let router = servers.router_pid();
         let mut args = vec!["storm", "--sessions", &sessions, "--within", "10s", "--watched", watched];
         args.extend(["--server-pid", &gateway, "--server-pid", &router]);
         Ok(servers.load(&bench.loadgen, "ws", &args)?["figures"].take())
     };
-    let (mut ratios, mut seen) = (Vec::new(), Vec::new());
+    let mut ratios = Vec::new();
+    let mut seen = Vec::new();
     for _ in 0..bench.rounds() {
         let with = measure(&Servers::start(&bench.throng, 1)?, "200")?;
         let without = measure(&Servers::start_without_presence(&bench.throng)?, "0")?;
         ratios.push(number(&with, "/cpu_s")? / number(&without, "/cpu_s")?);
         seen.push(number(&with, "/presence_changes")?);
     }
-    let (ratio, details) = (median(ratios.clone()), json!({ "cpu_ratios": ratios, "changes": seen }));
+    let ratio = median(ratios.clone());
+    let details = json!({ "cpu_ratios": ratios, "changes": seen });
     let most = seen.iter().copied().fold(0.0, f64::max);
     let figure = format!("{ratio:.2} ×, {most} changes seen, {sessions} sessions");
     let is_met = ratio <= RATIO_MAX && most == 0.0;

@@ -54,12 +54,14 @@ pub(super) fn run(args: &[String]) -> Result<Tally> {
     let options = Options::read(args, &["--messages", "--channels", "--reads"])?;
     let sizes = parse_sizes(&options.get("--messages", SIZES.to_owned())?)?;
     let reads = options.get("--reads", READS_DEFAULT)?;
-    let (throng, program) = (THRONG.build()?, READS.build()?);
+    let throng = THRONG.build()?;
+    let program = READS.build()?;
     let channels = |messages: u64| options.get("--channels", messages / CHANNEL_MESSAGES);
     let stores = sizes.iter().map(|&messages| Store::fill(&program, &throng, messages, channels(messages)?));
     let stores = stores.collect::<Result<Vec<_>>>()?;
     measure(&program, &stores, WARM_UP, reads.saturating_mul(WARM_UP_FACTOR), 0)?;
-    let (mut cases, mut tally) = (Vec::new(), Tally::default());
+    let mut cases = Vec::new();
+    let mut tally = Tally::default();
     for (case, seed) in CASES.into_iter().zip(1..) {
         let points = measure(&program, &stores, case, reads, seed)?;
         let is_met = table::is_flat(&points);

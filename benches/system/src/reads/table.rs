@@ -38,7 +38,8 @@ pub(super) fn format(cases: &[Value]) -> String {
 }
 
 fn row(name: &str, first: &Value, point: &Value) -> Vec<String> {
-    let (node, change) = (&point["node"], change(first, point));
+    let node = &point["node"];
+    let change = change(first, point);
     let reads: f64 = SOURCES.iter().filter_map(|source| node[source]["count"].as_f64()).sum();
     let source = |source: &str| match node[source]["count"].as_f64() {
         Some(count) => format!("{:.0} %: {:.1}", count / reads * 100.0, number(&node[source]["p50_us"])),

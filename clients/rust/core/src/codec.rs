@@ -355,7 +355,8 @@ mod tests {
             Frame::Pong(throng_wire::frame::Pong { nonce: n << (n % 40) }).encode(&mut stream);
         }
         for size in 1..40 {
-            let (mut tail, mut nonces) = (Lazy::default(), Vec::new());
+            let mut tail = Lazy::default();
+            let mut nonces = Vec::new();
             for piece in stream.chunks(size) {
                 take_frames(&mut tail, piece, &mut |payload| {
                     let Ok(Some(Frame::Pong(pong))) = Frame::decode(payload) else { panic!("not a PONG") };

@@ -75,7 +75,9 @@ impl Marks {
     /// Schedules all marks for the next connection.
     pub(crate) fn connection_lost(&mut self, now: Instant) {
         for pending in self.by_channel.get_mut().into_iter().flat_map(BTreeMap::values_mut) {
-            (pending.due, pending.sent, pending.tries) = (now, None, 0);
+            pending.due = now;
+            pending.sent = None;
+            pending.tries = 0;
         }
     }
 

@@ -145,7 +145,8 @@ impl Outbox {
         }
         self.in_flight -= usize::from(send.phase != Phase::Ready);
         send.phase = Phase::Done;
-        let (content, position) = (core::mem::take(&mut send.content), send.position);
+        let content = core::mem::take(&mut send.content);
+        let position = send.position;
         self.tries = 0;
         while self.queue.front().is_some_and(|send| send.phase == Phase::Done) {
             self.queue.pop_front();

@@ -165,8 +165,8 @@ impl Polls {
             Ok(Some(Frame::Renew(renew))) => return self.renew(&renew),
             Ok(Some(Frame::Close(close))) => return self.close(frame, close.code),
             Ok(Some(Frame::Auth(auth))) => {
-                (self.token, self.is_invisible) =
-                    (Some(Bytes::copy_from_slice(auth.token)), auth.is_invisible);
+                self.token = Some(Bytes::copy_from_slice(auth.token));
+                self.is_invisible = auth.is_invisible;
             }
             Ok(Some(Frame::Presence(presence))) => self.is_invisible = presence.is_invisible,
             _ => {}
@@ -185,7 +185,8 @@ impl Polls {
     fn renew(&mut self, renew: &Renew<'_>) {
         let Some((version, ..)) = self.session else { return };
         self.outputs.extend(self.renewal.take().map(|(id, ..)| Output::Abort { id }));
-        let (mut body, token) = (BytesMut::zeroed(2), Bytes::copy_from_slice(renew.token));
+        let mut body = BytesMut::zeroed(2);
+        let token = Bytes::copy_from_slice(renew.token);
         Frame::Hello(Hello { version_min: version, version_max: version, client: "" }).encode(&mut body);
         Frame::Auth(Auth { token: &token, ticket: b"", is_invisible: self.is_invisible }).encode(&mut body);
         let post = self.post(POLL_PATH, token.clone(), body.freeze());
@@ -242,7 +243,8 @@ impl Polls {
                 }
             }
         }
-        let (frames, mut is_closed) = (body.slice(body.len() - rest.len()..), false);
+        let frames = body.slice(body.len() - rest.len()..);
+        let mut is_closed = false;
         // The frames of several responses share one stream, so a response must end with a complete frame.
         while !rest.is_empty() {
             let Split::Frame { consumed, payload } = split(rest, FRAME_MAX).ok()? else { return None };
@@ -369,8 +371,8 @@ mod tests {
 
     #[test]
     fn only_a_poll_without_frames_is_aborted_and_empty_fields_mean_unchanged() {
-        let (mut polls, frame) =
-            (waiting(), encoded(&Frame::Unsubscribe(Unsubscribe { channel: ChannelId([1; 16]) })));
+        let mut polls = waiting();
+        let frame = encoded(&Frame::Unsubscribe(Unsubscribe { channel: ChannelId([1; 16]) }));
         polls.handle_bytes(&frame);
         let third = post(3, POLL_PATH, "old", &[b"\x01L\x01C", &frame[..]].concat());
         assert_eq!(outputs(&mut polls), [Output::Abort { id: 2 }, third]);
@@ -382,7 +384,8 @@ mod tests {
 
     #[test]
     fn calls_are_limited_in_number_and_size() {
-        let (mut polls, ping) = (waiting(), encoded(&Frame::Ping(Ping { wants_answer: true, nonce: 1 })));
+        let mut polls = waiting();
+        let ping = encoded(&Frame::Ping(Ping { wants_answer: true, nonce: 1 }));
         polls.handle_bytes(&encoded(&Frame::Ping(Ping { wants_answer: false, nonce: 1 })));
         polls.handle_bytes(&ping.repeat(49));
         assert_eq!(outputs(&mut polls), [3, 4, 5].map(|id| post(id, CALL_PATH, "old", &ping.repeat(16))));

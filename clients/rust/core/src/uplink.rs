@@ -72,7 +72,8 @@ impl Uplink {
         self.arrived(now, position);
         if self.told.1 + for_a_while <= now {
             // Record a new pair only now and then. If every PONG replaced it, none would ever become old enough.
-            (self.told_before, self.told) = (self.told.0, (sent_at, now));
+            self.told_before = self.told.0;
+            self.told = (sent_at, now);
         }
     }
 

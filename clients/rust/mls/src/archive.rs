@@ -83,7 +83,8 @@ impl Device {
     pub async fn archive(&mut self) -> Result<(), Error> {
         let key = self.keys.as_ref().ok_or(Error::Locked)?.0.archive.clone();
         loop {
-            let (mut batch, mut done) = (Vec::new(), Changes::new());
+            let mut batch = Vec::new();
+            let mut done = Changes::new();
             let mut shares = self.shares.clone(); // a batch that fails must not count
             for (row, record) in self.vault.scan(&[UNARCHIVED], &[], ROWS_AT_ONCE)? {
                 if batch.len() < BATCH_BYTES {
@@ -116,10 +117,12 @@ impl Device {
     /// Reads the whole archive, and returns whether it had a record. Batches that are incomplete, or are for another key, are skipped.
     pub(crate) async fn restore(&mut self, recovery: &RecoveryKey) -> Result<bool, Error> {
         let (key, secret) = ArchiveKey::of(recovery, self.user)?;
-        let (mut open, mut from) = (Vec::<([u8; 32], BTreeMap<u8, Vec<u8>>)>::new(), 0);
+        let mut open = Vec::<([u8; 32], BTreeMap<u8, Vec<u8>>)>::new();
+        let mut from = 0;
         let mut newest = BTreeMap::<_, u64>::new();
         loop {
-            let (page, mut changes) = (self.ask(ReadArchive { from }).await?, Changes::new());
+            let page = self.ask(ReadArchive { from }).await?;
+            let mut changes = Changes::new();
             for segment in &page.segments {
                 let Some((id, [index, count, part @ ..])) = segment.data.split_first_chunk() else {
                     continue;

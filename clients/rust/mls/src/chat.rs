@@ -90,7 +90,9 @@ impl Chat {
     }
 
     pub(crate) fn leave(&mut self, absence: Absence) {
-        (self.group, self.progress.absence, self.progress.is_due) = (None, absence, true);
+        self.group = None;
+        self.progress.absence = absence;
+        self.progress.is_due = true;
     }
 }
 
@@ -111,7 +113,8 @@ impl Device {
     }
 
     fn stored_chat(&self, id: ChannelId) -> Result<Option<Chat>, Error> {
-        let (mls, row) = (self.mls()?, self.get::<(Progress, Option<Snapshot>)>(&key_of(id))?);
+        let mls = self.mls()?;
+        let row = self.get::<(Progress, Option<Snapshot>)>(&key_of(id))?;
         let row = row.filter(|(progress, _)| progress.signature_key == mls.certificate.signature_key);
         Ok(row.map(|(progress, snapshot)| {
             let progress = Progress { is_reviewed: false, ..progress };
@@ -133,7 +136,8 @@ impl Device {
             0 => (state.head.0, state.key_epoch),
             seq => (seq - 1, state.first_epoch),
         };
-        let (cursor, ts) = (cursor.min(self.get(&restored_key(id))?.unwrap_or(cursor)), self.host.now().0);
+        let cursor = cursor.min(self.get(&restored_key(id))?.unwrap_or(cursor));
+        let ts = self.host.now().0;
         let progress = Progress {
             signature_key,
             cursor,

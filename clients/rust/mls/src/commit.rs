@@ -91,8 +91,9 @@ impl Device {
         if let Some(peer) = absent.filter(|_| chat.id.is_direct()) {
             return Err(Error::NoDevice(peer.user));
         }
-        (chat.progress.is_reviewed, chat.progress.is_due, chat.progress.has_lost_member) =
-            (true, false, false);
+        chat.progress.is_reviewed = true;
+        chat.progress.is_due = false;
+        chat.progress.has_lost_member = false;
         Ok(())
     }
 
@@ -126,7 +127,9 @@ impl Device {
     }
 
     async fn plan(&mut self, chat: &Chat, state: &KeyState) -> Result<Plan, Error> {
-        let (leaves, mut plan, mut claims) = (chat.leaves(), Plan::default(), Vec::new());
+        let leaves = chat.leaves();
+        let mut plan = Plan::default();
+        let mut claims = Vec::new();
         let is_member = |user| state.members.iter().any(|member| member.user == user);
         plan.removed.extend(leaves.iter().filter(|(_, leaf)| !is_member(leaf.user)).map(|(index, _)| index));
         let own = self.mls()?.certificate.clone();
@@ -168,7 +171,8 @@ impl Device {
         if trust.is_some_and(|trust| trust.offered.is_some()) {
             return Err(if user == self.user { Error::Locked } else { Error::KeyChanged(user) });
         }
-        let (own, mut listed) = (self.mls()?.certificate.clone(), Vec::new());
+        let own = self.mls()?.certificate.clone();
+        let mut listed = Vec::new();
         for device in list.devices {
             let package = MlsMessage::from_bytes(&device.package.data).ok();
             let certificate = package
@@ -240,7 +244,8 @@ impl Device {
 
     fn new_group(&self, chat: &Chat) -> Result<Group, Error> {
         let from = MlsTime::from(Duration::from_millis(self.host.now().0).saturating_sub(PACKAGE_LEAD));
-        let (id, none) = (group_id(&chat.id, chat.progress.key_epoch), ExtensionList::new);
+        let id = group_id(&chat.id, chat.progress.key_epoch);
+        let none = ExtensionList::new;
         Ok(self.mls()?.client.create_group_with_id(id, none(), none(), Some(from))?)
     }
 

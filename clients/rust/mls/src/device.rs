@@ -85,7 +85,9 @@ impl Device {
     /// # Errors
     /// [`Error::Vault`], or [`Error::Locked`] if the vault is another user's.
     pub fn open(user: UserId, host: Box<dyn Host>, vault: Box<dyn Vault>) -> Result<Self, Error> {
-        let (chats, shares, requests) = (BTreeMap::new(), Shares::default(), AtomicU32::new(0));
+        let chats = BTreeMap::new();
+        let shares = Shares::default();
+        let requests = AtomicU32::new(0);
         let mut device = Self { user, host, vault, keys: None, chats, refused: Vec::new(), shares, requests };
         if let Some(own) = device.get::<Own>(OWN)? {
             let mls = Mls::new(&own.seed, own.certificate.clone())?;
@@ -203,7 +205,8 @@ impl Device {
         let seed = self.host.random();
         let signature_key = ed25519_dalek::SigningKey::from_bytes(&seed).verifying_key();
         let certificate = key.certify(self.user, signature_key.as_bytes(), name)?;
-        let (archive, mls) = (ArchiveKey::of(key, self.user)?.0, Mls::new(&seed, certificate.clone())?);
+        let archive = ArchiveKey::of(key, self.user)?.0;
+        let mls = Mls::new(&seed, certificate.clone())?;
         self.chats.clear();
         Ok((
             Own {
@@ -240,8 +243,10 @@ impl Device {
             }
         }
         own.packages.drain(..own.packages.len().saturating_sub(PACKAGES_KEPT));
-        (own.stocked, own.batch) = (0, now.max(own.batch + 1));
-        let (batch, last_resort) = (own.batch, packages.pop().expect("there is one more than the stock"));
+        own.stocked = 0;
+        own.batch = now.max(own.batch + 1);
+        let batch = own.batch;
+        let last_resort = packages.pop().expect("there is one more than the stock");
         self.save_own(Changes::new())?;
         self.ask(Enroll { replaces, batch, last_resort, packages }).await?;
         self.keys.iter_mut().for_each(|(own, _)| own.stocked = now);

@@ -187,7 +187,8 @@ impl Device {
     /// Deletes the records of a channel's messages below a number.
     pub(crate) fn erase(&mut self, channel: ChannelId, floor: Seq) -> Result<(), Error> {
         for table in [HISTORY, UNARCHIVED] {
-            let (all, end) = ([&[table], &channel.0[..]].concat(), prefix(table, channel, floor.0));
+            let all = [&[table], &channel.0[..]].concat();
+            let end = prefix(table, channel, floor.0);
             loop {
                 let keys = self.vault.scan(&all, &[], ROWS_AT_ONCE)?.into_iter().map(|(key, _)| key);
                 let gone: Changes = keys.filter(|key| *key < end).map(|key| (key, None)).collect();
@@ -212,7 +213,8 @@ impl Device {
         let mut after = Vec::new();
         while let Some((key, _)) = self.vault.scan(&[HISTORY], &after, 1)?.pop() {
             let Some(channel) = key[1..].first_chunk().copied().map(ChannelId) else { break };
-            let (epoch, freshness) = (Epoch(UNKNOWN_HISTORY), Freshness::Linearizable);
+            let epoch = Epoch(UNKNOWN_HISTORY);
+            let freshness = Freshness::Linearizable;
             let fetch = Fetch { channel, after: Seq(0), epoch, limit: 1, freshness, is_current: false };
             let floor = match self.ask(fetch).await {
                 Ok(answer) => answer.map_or_else(|reset| reset.floor, |_| Seq(0)),
@@ -304,8 +306,10 @@ impl Device {
         words: &str,
         limit: usize,
     ) -> Result<Vec<(Seq, Decrypted)>, Error> {
-        let (words, prefix) = (words.to_lowercase(), [&[HISTORY], &channel.0[..]].concat());
-        let (mut found, mut after) = (Vec::new(), Vec::new());
+        let words = words.to_lowercase();
+        let prefix = [&[HISTORY], &channel.0[..]].concat();
+        let mut found = Vec::new();
+        let mut after = Vec::new();
         loop {
             let rows = self.vault.scan(&prefix, &after, ROWS_AT_ONCE)?;
             for record in rows.iter().filter_map(|(_, row)| Record::mls_decode(&mut &row[..]).ok()) {

@@ -82,7 +82,8 @@ impl Certificate {
         let (user, rest) = identity.credential.as_basic()?.identifier.split_first_chunk()?;
         let (user_key, rest) = rest.split_first_chunk()?;
         let (signature, name) = rest.split_first_chunk().filter(|(_, name)| name.len() <= NAME_MAX)?;
-        let (user, signature_key) = (UserId(*user), identity.signature_key.to_vec());
+        let user = UserId(*user);
+        let signature_key = identity.signature_key.to_vec();
         if verifies {
             let key = VerifyingKey::from_bytes(user_key).ok()?;
             key.verify_strict(&signed(user, &signature_key, name), &Signature::from_bytes(signature)).ok()?;

@@ -44,8 +44,10 @@ impl Device {
     /// Handles all events up to the head.
     pub(crate) async fn catch_up(&mut self, chat: &mut Chat) -> Result<(), Error> {
         loop {
-            let (after, epoch) = (Seq(chat.progress.cursor), Epoch(chat.progress.history));
-            let (limit, freshness) = (PAGE_EVENTS_MAX as u16, Freshness::Linearizable);
+            let after = Seq(chat.progress.cursor);
+            let epoch = Epoch(chat.progress.history);
+            let limit = PAGE_EVENTS_MAX as u16;
+            let freshness = Freshness::Linearizable;
             let page = match self
                 .ask(Fetch { channel: chat.id, after, epoch, limit, freshness, is_current: false })
                 .await?
@@ -58,7 +60,8 @@ impl Device {
             };
             for event in &page.events {
                 self.handle(chat, event).await?;
-                (chat.progress.cursor, chat.progress.ts) = (event.seq.0, event.ts.0);
+                chat.progress.cursor = event.seq.0;
+                chat.progress.ts = event.ts.0;
             }
             self.save(chat)?;
             if page.events.last().is_none_or(|last| last.seq >= page.head) {
@@ -87,7 +90,8 @@ impl Device {
         }
         let floor = floor.0.saturating_sub(1);
         chat.progress.is_due |= floor > chat.progress.cursor;
-        (chat.progress.cursor, chat.progress.history) = (chat.progress.cursor.max(floor), epoch.0);
+        chat.progress.cursor = chat.progress.cursor.max(floor);
+        chat.progress.history = epoch.0;
         match before == (chat.progress.cursor, chat.progress.history) {
             true => Err(Error::Refused(Code::PROTOCOL)),
             false => Ok(()),
@@ -101,7 +105,8 @@ impl Device {
                 return self.advance(chat, varint::decode(&mut &event.body[..]).unwrap_or(0)).await;
             }
             EventKind::JOINED | EventKind::LEFT | EventKind::DEVICES => {
-                (chat.progress.is_due, chat.progress.is_reviewed) = (true, false);
+                chat.progress.is_due = true;
+                chat.progress.is_reviewed = false;
                 chat.progress.has_lost_member |= event.kind == EventKind::LEFT;
                 return Ok(());
             }
@@ -182,7 +187,9 @@ impl Device {
             if last.is_some_and(|member| member.index >= TREE_WIDTH_MAX) {
                 chat.leave(Absence::Lost);
             }
-            (chat.progress.pending, chat.progress.sends, chat.progress.is_reviewed) = (None, 0, false);
+            chat.progress.pending = None;
+            chat.progress.sends = 0;
+            chat.progress.is_reviewed = false;
         }
         Ok(())
     }
@@ -229,7 +236,8 @@ impl Device {
 
     /// Returns false if the Welcome is not for this device, or not valid.
     fn join(&mut self, chat: &mut Chat, welcome: &[u8]) -> Result<bool, Error> {
-        let (now, (own, client)) = (self.host.now().0, self.keys.as_mut().ok_or(Error::Locked)?);
+        let now = self.host.now().0;
+        let (own, client) = self.keys.as_mut().ok_or(Error::Locked)?;
         let Ok(welcome) = MlsMessage::from_bytes(welcome) else { return Ok(false) };
         let named = welcome.welcome_key_package_references();
         let at = own.packages.iter().position(|it| named.iter().any(|name| name[..] == it.reference));

@@ -24,7 +24,8 @@ impl Device {
         if matches!(content.kind, EventKind::DELETE | EventKind::PIN) {
             return self.host.publish(channel, content).await;
         }
-        let (mut chat, plaintext) = (self.take_chat(channel).await?, self.plaintext(channel, &content)?);
+        let mut chat = self.take_chat(channel).await?;
+        let plaintext = self.plaintext(channel, &content)?;
         let mut sent = Err(Error::Refused(Code::STALE_KEYS));
         for _ in 0..ATTEMPTS_MAX {
             if !chat.progress.is_reviewed || chat.progress.pending.is_some() || self.is_worn(&chat) {

@@ -62,7 +62,8 @@ impl Mls {
         let credential = BasicCredential::new(certificate).into_credential();
         let identity = SigningIdentity::new(credential, key.verifying_key().to_bytes().to_vec().into());
         let certificate = Certificate::of(&identity).ok_or(Error::Locked)?;
-        let (packages, slot) = (InMemoryKeyPackageStorage::new(), Slot::default());
+        let packages = InMemoryKeyPackageStorage::new();
+        let slot = Slot::default();
         let client = mls_rs::Client::builder()
             .crypto_provider(RustCryptoProvider::with_enabled_cipher_suites(vec![SUITE]))
             .identity_provider(Certified)

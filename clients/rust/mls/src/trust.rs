@@ -50,7 +50,8 @@ impl Device {
 
     /// Takes the key that the server lists for a user. A change back is a change too: others may have written in between.
     pub(crate) fn note_key(&mut self, user: UserId, listed: &[u8]) -> Result<Option<Trust>, Error> {
-        let (before, listed) = (self.trust_in(user)?, <[u8; 32]>::try_from(listed).ok());
+        let before = self.trust_in(user)?;
+        let listed = <[u8; 32]>::try_from(listed).ok();
         let Some(key) = before.map(|trust| trust.key).or(listed) else { return Ok(None) };
         let offered = before.and_then(|trust| trust.offered);
         let trust =

@@ -97,10 +97,14 @@ impl Drop for Encryption {
 }
 
 async fn keep_up(client: Client, mut notices: Notices, device: Arc<Mutex<Device>>) {
-    let (mut tick, mut inbox) = (tokio::time::interval(UPKEEP_EVERY), UserSeq(0));
+    let mut tick = tokio::time::interval(UPKEEP_EVERY);
+    let mut inbox = UserSeq(0);
     // At most one entry for each channel of the user. Failed ones are tried again at the next tick.
-    let (mut due, mut failed, mut consents) = (BTreeSet::new(), BTreeSet::new(), BTreeMap::new());
-    let (mut next_update, mut last) = (Instant::now(), None::<ChannelId>);
+    let mut due = BTreeSet::new();
+    let mut failed = BTreeSet::new();
+    let mut consents = BTreeMap::new();
+    let mut next_update = Instant::now();
+    let mut last = None::<ChannelId>;
     loop {
         tokio::select! {
             biased;

@@ -34,7 +34,8 @@ impl FileVault {
 impl Vault for FileVault {
     fn scan(&self, prefix: &[u8], after: &[u8], limit: usize) -> io::Result<Vec<(Vec<u8>, Vec<u8>)>> {
         // No key is longer than 64 bytes.
-        let (end, limit) = ([prefix, &[0xff; 64]].concat(), i64::try_from(limit).unwrap_or(i64::MAX));
+        let end = [prefix, &[0xff; 64]].concat();
+        let limit = i64::try_from(limit).unwrap_or(i64::MAX);
         let db = self.0.lock().unwrap_or_else(PoisonError::into_inner);
         let query = "SELECT key, value FROM rows WHERE key BETWEEN ? AND ? AND key != ? ORDER BY key LIMIT ?";
         let rows = db.prepare(query).and_then(|mut query| {

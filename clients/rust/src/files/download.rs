@@ -145,7 +145,8 @@ async fn open_at(path: &Path, length: u64) -> io::Result<fs::File> {
 /// Returns the server, `Host` and the target of a URL. S3 signs the last two, so they stay as they are written.
 fn split(url: &str) -> Option<(Endpoint, String, String)> {
     let url: Uri = url.parse().ok()?;
-    let (scheme, host) = (url.scheme_str()?, url.authority()?.as_str());
+    let scheme = url.scheme_str()?;
+    let host = url.authority()?.as_str();
     let server: Endpoint = format!("{scheme}://{host}").parse().ok()?;
     let target = url.path_and_query()?.to_string();
     server.scheme.is_http().then(|| (server, host.to_owned(), target))

@@ -37,7 +37,8 @@ pub(super) async fn read_blob(
     offset: u64,
 ) -> io::Result<Vec<u8>> {
     let index = offset / (SEGMENT + TAG);
-    let (start, end) = (index * SEGMENT, size.min((index + 1) * SEGMENT));
+    let start = index * SEGMENT;
+    let end = size.min((index + 1) * SEGMENT);
     let mut segment = vec![0; (end - start) as usize];
     file.seek(SeekFrom::Start(start)).await?;
     file.read_exact(&mut segment).await?;
@@ -89,7 +90,8 @@ impl Files {
 
 /// Returns whether all of the blob is authentic.
 async fn decrypt(key: &[u8; 32], from: &Path, to: &Path) -> io::Result<bool> {
-    let (mut blob, mut plain) = (fs::File::open(from).await?, fs::File::create(to).await?);
+    let mut blob = fs::File::open(from).await?;
+    let mut plain = fs::File::create(to).await?;
     let size = blob.metadata().await?.len();
     for (index, start) in (0..).zip((0..size.max(1)).step_by((SEGMENT + TAG) as usize)) {
         let mut segment = vec![0; (size - start).min(SEGMENT + TAG) as usize];

@@ -42,7 +42,9 @@ impl Upload {
     /// The upload as one line of JSON, without the token but with the key of an encrypted file. A path that is not UTF-8 does not survive this.
     pub fn to_json(&self) -> String {
         let Source { path, size, modified_ns } = &self.source;
-        let (id, path, key) = (&self.id, path.to_string_lossy(), self.key);
+        let id = &self.id;
+        let path = path.to_string_lossy();
+        let key = self.key;
         json!({"id": id, "path": path, "size": size, "modified_ns": modified_ns, "key": key}).to_string()
     }
 

@@ -33,7 +33,9 @@ pub(super) async fn open(
 async fn upgrade(Transport { mut stream }: Transport, endpoint: &Endpoint) -> Result<Transport, Refusal> {
     let mut nonce = [0; 16];
     SystemRandom::new().fill(&mut nonce).map_err(|_| Refusal::new("no randomness", None))?;
-    let (key, host, mut bytes) = (Key::from_nonce(nonce), endpoint.authority(), Vec::new());
+    let key = Key::from_nonce(nonce);
+    let host = endpoint.authority();
+    let mut bytes = Vec::new();
     let options =
         RequestOptions { host: &host, path: &endpoint.path, protocols: &[SUBPROTOCOL], origin: None };
     request(&mut bytes, &key, &options);

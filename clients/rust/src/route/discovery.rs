@@ -90,8 +90,8 @@ impl GatewayList {
             let endpoints: Vec<_> = gateway.endpoints.iter().map(ToString::to_string).collect();
             json!({"region": gateway.region, "endpoints": endpoints})
         };
-        let (Self { url, expires_s, is_withdrawn, .. }, gateways) =
-            (self, Vec::from_iter(self.gateways.iter().map(gateway)));
+        let Self { url, expires_s, is_withdrawn, .. } = self;
+        let gateways = Vec::from_iter(self.gateways.iter().map(gateway));
         json!({"url": url, "gateways": gateways, "expires_s": expires_s, "is_withdrawn": is_withdrawn})
             .to_string()
     }

@@ -183,7 +183,9 @@ impl Finder {
 
     /// The machine has no session, and waits for a token or starts over.
     pub(crate) fn parked(&mut self) {
-        (self.race, self.better_at, self.unproven) = (None, None, None);
+        self.race = None;
+        self.better_at = None;
+        self.unproven = None;
         self.set_endpoint(None);
     }
 
@@ -232,7 +234,8 @@ impl Finder {
         }
         self.ask_at = now + DISCOVERY_INTERVAL;
         let source = sources.swap_remove(self.failed_asks % sources.len());
-        let (mut discovery, token) = (Discovery::new(self.dialer.clone(), source), token.clone());
+        let mut discovery = Discovery::new(self.dialer.clone(), source);
+        let token = token.clone();
         let region = self.region.clone();
         self.discovery.spawn(async move { (token.clone(), discovery.ask(&token, region.as_deref()).await) });
     }
@@ -246,7 +249,9 @@ impl Finder {
     ) {
         match answer {
             Ok(Discovered { gateways, ttl, ticket }) => {
-                (self.failed_asks, self.fresh_until, self.needs_list) = (0, now + ttl, false);
+                self.failed_asks = 0;
+                self.fresh_until = now + ttl;
+                self.needs_list = false;
                 if token == *machine.token() {
                     machine.set_ticket(&ticket);
                 }
@@ -328,7 +333,8 @@ impl Finder {
         }
         let mut race = Race::new(None, now);
         race.waiting = Some(better.into());
-        (self.race, self.better_at) = (Some(race), Some(now + BETTER_TIMEOUT));
+        self.race = Some(race);
+        self.better_at = Some(now + BETTER_TIMEOUT);
     }
 
     /// Returns the previous endpoint.

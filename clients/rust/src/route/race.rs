@@ -89,7 +89,8 @@ impl Race {
         self.started += 1;
         self.tcp.0 += usize::from(endpoint.scheme != Scheme::Quic);
         self.due = Some(now + ATTEMPT_DELAY * if self.started < QUICK_ATTEMPTS { 1 } else { 2 });
-        let (dialer, token) = (dialer.clone(), token.clone());
+        let dialer = dialer.clone();
+        let token = token.clone();
         self.attempts
             .spawn(async move { (Arc::clone(&endpoint), attempt::open(dialer, endpoint, &token).await) });
         true
@@ -108,6 +109,7 @@ impl Race {
             waiting.retain(|endpoint| endpoint != elsewhere);
             waiting.push_front(Arc::clone(elsewhere));
         }
-        (self.due, self.is_overdue) = (Some(now), false);
+        self.due = Some(now);
+        self.is_overdue = false;
     }
 }

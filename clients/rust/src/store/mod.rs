@@ -127,7 +127,8 @@ impl Store {
     #[cfg(feature = "sqlite")]
     pub async fn open(path: impl Into<std::path::PathBuf>, limits: CacheLimits) -> Result<Self, StoreError> {
         let (jobs, queue) = mpsc::channel(crate::limits::STORE_JOBS_MAX);
-        let (path, (reply, opened)) = (path.into(), oneshot::channel());
+        let path = path.into();
+        let (reply, opened) = oneshot::channel();
         let thread = std::thread::Builder::new().name("throng-store".into());
         let started = thread.spawn(move || sqlite::serve(&path, limits, reply, queue));
         started.map_err(|error| StoreError::Failed(error.to_string()))?;

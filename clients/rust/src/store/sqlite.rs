@@ -121,7 +121,8 @@ fn load(db: &Connection) -> Result<Contents> {
     let mut query =
         db.prepare("SELECT id, channel, kind, attributes, body, answered FROM sends ORDER BY id")?;
     let sends = query.query_map([], |row| {
-        let (id, channel) = (ClientMsgId(number(row, 0)?), ChannelId(row.get(1)?));
+        let id = ClientMsgId(number(row, 0)?);
+        let channel = ChannelId(row.get(1)?);
         let content =
             Content { kind: EventKind(row.get(2)?), attributes: attributes(row, 3)?, body: bytes(row, 4)? };
         match id < contents.next_id {
@@ -183,7 +184,8 @@ fn apply(db: &Connection, change: &Change, limits: CacheLimits) -> Result<()> {
             content: Content { kind, attributes, body },
             ..
         }) => {
-            let (id, attributes) = (client_msg_id.0 as i64, attributes.as_ref().as_bytes());
+            let id = client_msg_id.0 as i64;
+            let attributes = attributes.as_ref().as_bytes();
             let values = params![id, channel.0, kind.0, attributes, &body[..]];
             db.execute("INSERT INTO sends VALUES (?, ?, ?, ?, ?, 0)", values)?;
             db.execute("UPDATE device SET next_id = ?", [id + 1])?;
@@ -221,7 +223,9 @@ fn cache(
     new: &CachedEvent,
     limits: CacheLimits,
 ) -> Result<()> {
-    let (event, id, seq) = (&new.event, channel.0, new.event.seq.0 as i64);
+    let event = &new.event;
+    let id = channel.0;
+    let seq = new.event.seq.0 as i64;
     match cursor(db, channel)?.filter(|&(own, _)| own == epoch) {
         Some((_, after)) if event.seq <= after => return Ok(()),
         Some((_, after)) if event.seq == after.next() => {}
@@ -256,8 +260,10 @@ fn cache(
             let (device, send) =
                 event.origin.map(|one| (one.device.0 as i64, one.client_msg_id.0 as i64)).unzip();
             let state = STATES.iter().position(|state| *state == new.state).unwrap_or_default() as i64;
-            let (ts, messages) = (event.ts.0 as i64, new.messages as i64);
-            let (attributes, body) = (event.attributes.as_ref().as_bytes(), &event.body[..]);
+            let ts = event.ts.0 as i64;
+            let messages = new.messages as i64;
+            let attributes = event.attributes.as_ref().as_bytes();
+            let body = &event.body[..];
             db.execute(
                 "INSERT INTO events VALUES (?, ?, ?, ?, ?, ?, ?, ?, ?, ?, ?, ?)",
                 params![

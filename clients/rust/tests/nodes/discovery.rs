@@ -24,7 +24,8 @@ async fn one_url_leads_to_a_gateway_of_the_region_with_a_ticket_and_to_the_next_
     wait("both gateways are listed", LIMIT, are_listed).expect("in time");
     // The gateway that will be killed is also the only URL. Without its certificate, QUIC fails.
     let mut options = node.options(&format!("http://{}", gateway.websocket()), "alice");
-    (options.region, options.roots) = (Some("far-away".into()), throng_client::Roots::Files(Vec::new()));
+    options.region = Some("far-away".into());
+    options.roots = throng_client::Roots::Files(Vec::new());
     options.better_transport_after = std::time::Duration::from_millis(200);
     // On a busy machine, polls or the second gateway of the list can win a race.
     let client = soon(async {
@@ -58,7 +59,8 @@ async fn one_url_leads_to_a_gateway_of_the_region_with_a_ticket_and_to_the_next_
 
 #[tokio::test]
 async fn a_stored_list_serves_while_discovery_hangs_but_only_for_its_own_url() {
-    let (node, deaf) = (Node::start(""), own_listener());
+    let node = Node::start("");
+    let deaf = own_listener();
     let url = format!("http://{}", deaf.local_addr().expect("bound"));
     let mut options = node.options(&url, "alice");
     options.gateways =
@@ -120,7 +122,8 @@ async fn an_empty_answer_drops_a_stored_list_only_after_its_expiry() {
     let node = Node::start("");
     // A gateway names no address to a client that has reached it through a proxy.
     let proxy = Proxy::start(&node.server, Upgrades::Pass).await;
-    let (url, given_up) = (&proxy.urls[2], [format!("ws://{}", throng_rig::server::own_address())]);
+    let url = &proxy.urls[2];
+    let given_up = [format!("ws://{}", throng_rig::server::own_address())];
     for (expires_s, kept) in [(u64::MAX, 1), (0, 0)] {
         let mut options = node.options(url, "alice");
         options.gateways = throng_client::GatewayList { expires_s, ..list(url, &[&given_up]) };

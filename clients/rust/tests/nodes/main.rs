@@ -49,7 +49,8 @@ impl Node {
 
     /// Starts a gateway process of this node.
     fn gateway(&self, args: &[&str]) -> Server {
-        let (peer, keys) = (self.server.peer(), self.server.keys().display().to_string());
+        let peer = self.server.peer();
+        let keys = self.server.keys().display().to_string();
         let own = ["--role", "gateway", "--node-id", "11", "--join", &peer, "--keys", &keys];
         Self::spawn(&self.dir, "gateway", &[&own, args].concat())
     }

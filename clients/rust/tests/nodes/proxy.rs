@@ -32,7 +32,8 @@ impl Proxy {
     pub(crate) async fn start(node: &Server, upgrades: Upgrades) -> Self {
         let tcp = TcpListener::bind("127.0.0.1:0").await.expect("bound");
         let udp = UdpSocket::bind("127.0.0.1:0").await.expect("bound");
-        let (tcp_at, udp_at) = (tcp.local_addr().expect("bound"), udp.local_addr().expect("bound"));
+        let tcp_at = tcp.local_addr().expect("bound");
+        let udp_at = udp.local_addr().expect("bound");
         let proxy = Self {
             urls: [format!("quic://{udp_at}"), format!("ws://{tcp_at}"), format!("http://{tcp_at}")],
             passes_udp: Arc::default(),
@@ -41,12 +42,14 @@ impl Proxy {
             cut: watch::Sender::new(()),
         };
         tokio::spawn(relay(udp, node.quic(), Arc::clone(&proxy.passes_udp)));
-        let (node, upgrades, cut) = (node.websocket(), proxy.upgrades.subscribe(), proxy.cut.clone());
+        let node = node.websocket();
+        let upgrades = proxy.upgrades.subscribe();
+        let cut = proxy.cut.clone();
         let seen = Arc::clone(&proxy.upgrades_seen);
         tokio::spawn(async move {
             while let Ok((client, _)) = tcp.accept().await {
-                let (served, mut cut) =
-                    (serve(client, node.clone(), *upgrades.borrow(), Arc::clone(&seen)), cut.subscribe());
+                let served = serve(client, node.clone(), *upgrades.borrow(), Arc::clone(&seen));
+                let mut cut = cut.subscribe();
                 tokio::spawn(async move {
                     tokio::select! {
                         _ = served => {}
@@ -88,7 +91,8 @@ async fn serve(
 /// Passes packets between the node and the client that has sent last.
 async fn relay(socket: UdpSocket, node: String, passes: Arc<AtomicBool>) {
     let node = node.parse().expect("an address");
-    let (mut packet, mut client) = ([0; 2048], node);
+    let mut packet = [0; 2048];
+    let mut client = node;
     while let Ok((len, from)) = socket.recv_from(&mut packet).await {
         if from != node {
             client = from;

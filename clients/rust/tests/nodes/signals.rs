@@ -13,7 +13,8 @@ async fn a_signal_is_a_notice_and_a_call_is_a_message() {
     let client = Client::connect(options).await.expect("connected");
     let mut notices = client.notices();
     let mut notes = Notes::open(&client).await;
-    let (channel, alice) = (notes.channel, UserId::of("throng", "alice"));
+    let channel = notes.channel;
+    let alice = UserId::of("throng", "alice");
     soon(client.signal(Signal::new(channel, alice, "cursor", "12,7"))).await.expect("allowed");
     let signal = loop {
         if let Some(Ok(ClientEvent::Signal(signal))) = soon(notices.next()).await {

@@ -69,7 +69,8 @@ async fn accepted_sends_survive_kill_9_and_are_stored_exactly_once() {
     if let Ok(words) = env::var(SENDER) {
         return send_until_killed(&words).await;
     }
-    let (node, mut accepted) = (Node::start(""), Vec::new());
+    let node = Node::start("");
+    let mut accepted = Vec::new();
     for round in 0..4 {
         let mut sender = Command::new(env::current_exe().expect("a path"));
         sender.args([
@@ -121,7 +122,8 @@ async fn the_cache_is_private_and_resumable_and_erased_text_leaves_the_file() {
     let options = ClientOptions { store: Some(store.clone()), ..node.options(&url(&node), "alice") };
     assert!(matches!(Client::connect(options).await, Err(ConnectError::Store(StoreError::InUse))));
     let notes = Notes::open(&client).await;
-    let (channel, mut seqs) = (notes.channel, Vec::new());
+    let channel = notes.channel;
+    let mut seqs = Vec::new();
     for text in ["first-draft".into(), "a-secret ".repeat(1000), "stays".into()] {
         seqs.push(client.publish(channel, text).await.expect("stored").seq);
     }

@@ -401,7 +401,8 @@ impl Chaos {
             self.check();
         }
         for ((key, n), watch) in &self.watches {
-            let (name, log) = (self.sessions[key], &self.logs[n]);
+            let name = self.sessions[key];
+            let log = &self.logs[n];
             let stayed = self.leaves(*n, name) == watch.leaves_before && log.members.contains(&user(name));
             if stayed {
                 assert_eq!(watch.known, log.readers.len() as u64, "{name} in channel {n}");

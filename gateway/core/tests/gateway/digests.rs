@@ -11,10 +11,12 @@ use crate::harness::{NODE, World, channel, user};
 
 /// Alice and bob accept digests, and carol does not. The channel has one message.
 fn three() -> (World, [SessionKey; 3]) {
-    let (mut world, names) = (World::new(), ["alice", "bob", "carol"]);
+    let mut world = World::new();
+    let names = ["alice", "bob", "carol"];
     world.router.add(1, &names);
     let keys = names.map(|name| {
-        let (key, wants_digests) = (world.login(name), name != "carol");
+        let key = world.login(name);
+        let wants_digests = name != "carol";
         let subscribe = Subscribe { channel: channel(1), after: Seq(0), epoch: Epoch(1), wants_digests };
         world.send(key, Frame::Request(RequestId(1), subscribe.into()));
         key
@@ -71,7 +73,8 @@ fn a_digest_comes_before_the_next_event_and_shows_users_their_own_reactions() {
     react(&mut world, "alice", "❤\u{fe0f}", false, 0);
     assert_eq!(world.received(alice), [""; 0]);
     world.event(1, "y");
-    let (alice, bob) = (world.received(alice), world.received(bob));
+    let alice = world.received(alice);
+    let bob = world.received(bob);
     assert_eq!(alice[0], "DIGEST 2..5 #4:1👍=2 None #5:1❤=0 Removed");
     assert_eq!(bob[0], "DIGEST 2..5 #4:1👍=2 Added #5:1❤=0 None");
     assert!(alice.len() == 2 && alice[1].starts_with("DELIVER"), "{alice:?}");

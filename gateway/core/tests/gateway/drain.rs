@@ -23,7 +23,8 @@ struct Seen {
 
 /// Records a drain in steps of a millisecond. Sometimes the loop is busy and a step comes late.
 fn watch(world: &mut World, keys: &[SessionKey], ms: u64, rng: &mut Rng) -> Seen {
-    let (mut seen, begin) = (Seen::default(), world.now);
+    let mut seen = Seen::default();
+    let begin = world.now;
     while world.now < begin + Duration::from_millis(ms) {
         let busy = if rng.chance(2_000) { rng.below(120) } else { 1 };
         world.now += Duration::from_millis(busy);
@@ -52,7 +53,8 @@ fn most_in_a_second(moments: &BTreeMap<SessionKey, u64>) -> usize {
 #[test]
 fn goaways_and_closes_stay_within_the_rate_and_every_session_has_its_notice() {
     for (seed, rate, sessions) in [(1, 100, 250), (2, 7, 20), (3, 333, 700)] {
-        let (mut world, mut rng) = (World::new(), Rng::new(seed));
+        let mut world = World::new();
+        let mut rng = Rng::new(seed);
         let keys: Vec<SessionKey> = (0..sessions).map(|n| world.login(&format!("user {n}"))).collect();
         world.gateway.handle_drain(world.now, plan(rate, 1_500));
         let seen = watch(&mut world, &keys, 6_000, &mut rng);

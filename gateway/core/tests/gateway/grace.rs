@@ -11,7 +11,8 @@ const MINUTE: Duration = Duration::from_secs(60);
 
 /// Sends a token that is valid for this time.
 pub(crate) fn greet(world: &mut World, left_ms: u64) -> SessionKey {
-    let (token, key) = (world.token("alice", left_ms), world.connect(Transport::Stream));
+    let token = world.token("alice", left_ms);
+    let key = world.connect(Transport::Stream);
     let hello = Frame::Hello(Hello { version_min: 1, version_max: 1, client: "" });
     world.send_all(key, &[hello, Frame::Auth(Auth { token: &token, ticket: &[], is_invisible: false })]);
     key

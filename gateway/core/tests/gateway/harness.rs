@@ -647,8 +647,10 @@ impl FakeRouter {
 
 /// The inbox entry of a group that was read up to its head.
 fn entry(channel: ChannelId, read: Mark, user_seq: UserSeq) -> SyncEntry {
-    let (class, peer) = (ChannelClass::Group, UserId::NIL);
-    let (head, messages) = (read.seq, read.messages);
+    let class = ChannelClass::Group;
+    let peer = UserId::NIL;
+    let head = read.seq;
+    let messages = read.messages;
     let flags = InboxFlags::default();
     SyncEntry {
         channel,

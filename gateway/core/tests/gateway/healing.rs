@@ -15,7 +15,8 @@ use crate::harness::{NODE, OTHER, SHARDS, World, channel};
 fn scene() -> (World, SessionKey, SessionKey) {
     let mut world = World::new();
     world.router.add(1, &["alice", "bob"]);
-    let (alice, bob) = (world.login("alice"), world.login("bob"));
+    let alice = world.login("alice");
+    let bob = world.login("bob");
     for key in [alice, bob] {
         world.subscribe(key, 1, 1);
     }
@@ -290,7 +291,9 @@ fn a_renewed_registration_reports_how_far_the_inbox_moved() {
     assert_eq!(world.received(carol), [""; 0]);
     // A later registration does not repeat what a SYNC has already shown.
     world.router.user_seq = UserSeq(50);
-    let (request, after, epoch) = (RequestId(1), UserSeq(40), Epoch(1));
+    let request = RequestId(1);
+    let after = UserSeq(40);
+    let epoch = Epoch(1);
     world.send(carol, Frame::Request(request, Op::Sync(Sync { after, epoch, limit: 10, newest: false })));
     link_breaks(&mut world);
     link_returns(&mut world);

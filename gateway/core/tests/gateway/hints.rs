@@ -34,7 +34,8 @@ fn report(name: &str, status: PresenceStatus) -> ToGateway {
 fn two() -> (World, SessionKey, SessionKey) {
     let mut world = World::new();
     world.router.add(1, &["alice", "bob"]);
-    let (alice, bob) = (world.login("alice"), world.login("bob"));
+    let alice = world.login("alice");
+    let bob = world.login("bob");
     world.subscribe(bob, 1, 1);
     world.received(bob);
     (world, alice, bob)
@@ -48,7 +49,9 @@ fn typing_goes_from_subscribers_to_subscribers() {
     world.send(alice, typing(1));
     assert_eq!(world.asked(), [], "alice is a member, but not subscribed");
     world.send(bob, typing(1));
-    let (tenant, user, channel) = (Tenant(0), user("bob"), channel(1));
+    let tenant = Tenant(0);
+    let user = user("bob");
+    let channel = channel(1);
     assert_eq!(world.asked(), [(NODE, ToRouter::Typing { tenant, user, channel, has_stopped: false })]);
     world.router_says(
         NODE,
@@ -83,7 +86,8 @@ fn a_blocked_user_sees_neither_typing_nor_marks_of_the_one_who_has_blocked() {
     let (mut world, alice, bob) = two();
     world.subscribe(alice, 2, 1);
     world.received(alice);
-    let (carol, dave) = ((user("carol"), MemberNo(3)), (user("dave"), MemberNo(4)));
+    let carol = (user("carol"), MemberNo(3));
+    let dave = (user("dave"), MemberNo(4));
     let mut seen = |blockers: &[UserId], members: &[(UserId, MemberNo)]| {
         world.router_says(
             NODE,
@@ -108,7 +112,8 @@ fn a_block_also_holds_for_a_session_that_begins_after_it() {
     world.is_answering = false;
     let bob = world.connect(Transport::Stream);
     world.log_in(bob, "bob");
-    let (session, users) = (SessionRef(bob.to_u64()), vec![user("carol")]);
+    let session = SessionRef(bob.to_u64());
+    let users = vec![user("carol")];
     world.router_says(NODE, ToGateway::Blockers { session, users });
     world.answer_all();
     world.subscribe(bob, 1, 1);
@@ -166,7 +171,8 @@ fn a_block_removes_a_user_from_an_active_watch_list() {
     world.router_says(NODE, report("carol", PresenceStatus::Online));
     world.received(alice);
     world.received(bob);
-    let (session, users) = (SessionRef(alice.to_u64()), vec![user("carol"), user("stranger")]);
+    let session = SessionRef(alice.to_u64());
+    let users = vec![user("carol"), user("stranger")];
     world.router_says(NODE, ToGateway::Blockers { session, users });
     assert_eq!(world.received(alice), ["PRESENCE_UPDATE: Offline"]);
     world.router_says(NODE, report("carol", PresenceStatus::Offline));
@@ -244,7 +250,8 @@ fn the_shard_learns_whether_the_user_ended_the_session() {
         };
         world.is_answering = false;
         if is_final {
-            let (code, rule) = (Code::NORMAL, Code::NORMAL.rule());
+            let code = Code::NORMAL;
+            let rule = Code::NORMAL.rule();
             world.send(key, Frame::Close(Close { code, rule, retry_after_ms: 0, reason: "" }));
         } else {
             world.disconnect(key);

@@ -42,7 +42,8 @@ fn events_that_follow_each_other_leave_as_one_message() {
     let mut world = World::new();
     world.router.add(1, &["alice", "bob"]);
     world.router.add(2, &["alice"]);
-    let (alice, bob) = (world.login_websocket("alice"), world.login("bob"));
+    let alice = world.login_websocket("alice");
+    let bob = world.login("bob");
     for (key, n) in [(alice, 1), (alice, 2), (bob, 1)] {
         world.subscribe(key, 1, n);
         world.received(key);
@@ -72,7 +73,8 @@ fn events_that_follow_each_other_leave_as_one_message() {
 fn a_user_who_is_not_a_member_is_refused_and_gets_no_events() {
     let mut world = World::new();
     world.router.add(1, &["alice"]);
-    let (alice, mallory) = (world.login("alice"), world.login("mallory"));
+    let alice = world.login("alice");
+    let mallory = world.login("mallory");
     world.subscribe(alice, 1, 1);
     world.subscribe(mallory, 1, 1);
     assert_eq!(world.received(mallory), ["ERROR NOT_FOUND for 1"]);
@@ -85,7 +87,8 @@ fn a_user_who_is_not_a_member_is_refused_and_gets_no_events() {
 fn deliveries_begin_after_the_point_of_subscription() {
     let mut world = World::new();
     world.router.add(1, &["alice", "bob"]);
-    let (alice, bob) = (world.login("alice"), world.login("bob"));
+    let alice = world.login("alice");
+    let bob = world.login("bob");
     world.subscribe(alice, 1, 1);
     world.is_answering = false;
     world.subscribe(bob, 1, 1);
@@ -112,7 +115,8 @@ fn subscribing_twice_delivers_once() {
 fn the_last_unsubscribe_ends_the_gateways_subscription() {
     let mut world = World::new();
     world.router.add(1, &["alice", "bob"]);
-    let (alice, bob) = (world.login("alice"), world.login("bob"));
+    let alice = world.login("alice");
+    let bob = world.login("bob");
     world.subscribe(alice, 1, 1);
     world.subscribe(bob, 1, 1);
     world.send(alice, unsubscribe(1));
@@ -130,7 +134,8 @@ fn the_last_unsubscribe_ends_the_gateways_subscription() {
 fn the_gateway_does_not_unsubscribe_while_a_request_is_in_flight() {
     let mut world = World::new();
     world.router.add(1, &["alice", "bob"]);
-    let (alice, bob) = (world.login("alice"), world.login("bob"));
+    let alice = world.login("alice");
+    let bob = world.login("bob");
     world.subscribe(alice, 1, 1);
     world.is_answering = false;
     world.subscribe(bob, 1, 1);
@@ -157,7 +162,9 @@ fn the_gateway_does_not_unsubscribe_while_a_request_is_in_flight() {
 fn a_user_who_leaves_gets_the_left_event_and_nothing_after_it() {
     let mut world = World::new();
     world.router.add(1, &["alice", "bob"]);
-    let (alice, phone, laptop) = (world.login("alice"), world.login("bob"), world.login("bob"));
+    let alice = world.login("alice");
+    let phone = world.login("bob");
+    let laptop = world.login("bob");
     for key in [phone, alice, laptop] {
         world.subscribe(key, 1, 1);
     }
@@ -186,7 +193,8 @@ fn a_user_who_leaves_gets_the_left_event_and_nothing_after_it() {
 fn a_user_who_leaves_and_rejoins_is_subscribed_by_the_answer_in_flight() {
     let mut world = World::new();
     world.router.add(1, &["alice", "bob"]);
-    let (alice, bob) = (world.login("alice"), world.login("bob"));
+    let alice = world.login("alice");
+    let bob = world.login("bob");
     for key in [alice, bob] {
         world.subscribe(key, 1, 1);
         world.received(key);
@@ -283,7 +291,8 @@ fn events_are_delivered_in_ascending_order_only() {
     let alice = world.login("alice");
     world.subscribe(alice, 1, 1);
     let deliver = |world: &mut World| world.router.event(1, EventKind::MESSAGE, "x".into(), None);
-    let (first, second) = (deliver(&mut world), deliver(&mut world));
+    let first = deliver(&mut world);
+    let second = deliver(&mut world);
     world.router_says(NODE, second.clone());
     world.router_says(NODE, second);
     world.router_says(NODE, first);

@@ -19,7 +19,8 @@ fn say(world: &mut World, key: SessionKey, text: &str) -> Vec<String> {
 
 /// Opens a session of Alice that is subscribed to channel 1.
 fn session(world: &mut World) -> SessionKey {
-    let (key, token) = (upgrade(world, "throng.v1.json"), world.token("alice", 3_600_000));
+    let key = upgrade(world, "throng.v1.json");
+    let token = world.token("alice", 3_600_000);
     world.router.add(1, &["alice"]);
     say(world, key, r#"{"type":"HELLO"}"#);
     let auth = format!(r#"{{"type":"AUTH","token":"{}"}}"#, String::from_utf8_lossy(&token));
@@ -33,7 +34,8 @@ fn session(world: &mut World) -> SessionKey {
 #[test]
 fn sessions_of_both_forms_talk_to_each_other_however_a_message_is_split() {
     let mut world = World::new();
-    let (json, binary) = (session(&mut world), world.login_websocket("bob"));
+    let json = session(&mut world);
+    let binary = world.login_websocket("bob");
     world.router.add(1, &["bob"]);
     world.subscribe(binary, 1, 1);
     let publish =

@@ -21,7 +21,8 @@ fn hello_and_auth_in_one_flight_are_answered_by_welcome() {
     world.is_checking = false;
     let key = world.connect(Transport::Stream);
     world.stuck.insert(key); // the test reads the bytes itself
-    let (gateway, now) = (&mut world.gateway, world.now);
+    let gateway = &mut world.gateway;
+    let now = world.now;
     let mut flight = Frame::Hello(Hello { version_min: 1, version_max: 9, client: "x" }).encoded().to_vec();
     flight.extend_from_slice(
         &Frame::Auth(Auth { token: b"t", ticket: b"unknown", is_invisible: false }).encoded(),
@@ -119,7 +120,8 @@ fn hello_and_auth_have_a_deadline() {
 #[test]
 fn a_silent_client_is_pinged_before_it_is_closed() {
     let mut world = World::new();
-    let (stream, websocket) = (world.login("a"), world.login_websocket("b"));
+    let stream = world.login("a");
+    let websocket = world.login_websocket("b");
     world.pass(Duration::from_millis(9_900));
     assert_eq!((world.received(stream), world.clients[&websocket].pings), (vec![], 0));
     world.pass(Duration::from_millis(400));
@@ -137,7 +139,8 @@ fn a_silent_client_is_pinged_before_it_is_closed() {
 #[test]
 fn a_client_that_only_answers_pings_keeps_its_session() {
     let mut world = World::new();
-    let (stream, websocket) = (world.login("a"), world.login_websocket("b"));
+    let stream = world.login("a");
+    let websocket = world.login_websocket("b");
     for pings in 1..=20 {
         world.pass(Duration::from_millis(10_400));
         assert_eq!(world.received(stream), ["PING for an answer"]);
@@ -364,7 +367,8 @@ fn a_flood_of_half_open_sessions_does_not_keep_clients_out() {
 #[test]
 fn bytes_that_trickle_in_do_not_extend_a_deadline() {
     let mut world = World::new();
-    let (upgrading, greeting) = (world.connect(Transport::WebSocket), world.connect(Transport::Stream));
+    let upgrading = world.connect(Transport::WebSocket);
+    let greeting = world.connect(Transport::Stream);
     let hello = Frame::Hello(Hello { version_min: 1, version_max: 1, client: &"x".repeat(200) }).encoded();
     for at in 0..160 {
         world.bytes(upgrading, &UPGRADE.as_bytes()[at..=at]);
@@ -381,7 +385,8 @@ fn bytes_that_trickle_in_do_not_extend_a_deadline() {
 fn simultaneous_deadlines_are_spread_over_the_next_tick() {
     let mut world = World::new();
     let crowd: Vec<_> = (0..1_000).map(|_| world.connect(Transport::Stream)).collect();
-    let (mut most, mut before) = (0, 0);
+    let mut most = 0;
+    let mut before = 0;
     for _ in 0..16_000 {
         world.pass(Duration::from_millis(1));
         most = most.max(world.closed.len() - before);
@@ -543,7 +548,8 @@ fn the_total_of_incomplete_frames_is_limited() {
 
 #[test]
 fn half_sent_upgrades_do_not_close_authenticated_sessions() {
-    let (partial_total, strangers_partial_total) = (10_000, 10_000);
+    let partial_total = 10_000;
+    let strangers_partial_total = 10_000;
     let mut world = World::with(GatewayConfig {
         shards: SHARDS,
         partial_total,

@@ -45,7 +45,8 @@ fn refuse_registration(world: &mut World, code: Code) {
 #[test]
 fn the_sessions_of_a_device_end_when_it_is_logged_out() {
     let mut world = World::new();
-    let (laptop, phone) = (world.login_websocket("alice"), world.login("alice")); // devices 1 and 2
+    let laptop = world.login_websocket("alice");
+    let phone = world.login("alice"); // devices 1 and 2
     world.router.add(1, &["alice"]);
     for session in [laptop, phone] {
         world.router_says(NODE, logged_out(session, Some(&[7, 1]), 1));
@@ -150,7 +151,8 @@ fn a_registration_that_outlives_its_session_is_removed() {
 #[test]
 fn a_session_that_has_lost_its_place_ends() {
     let mut world = World::new();
-    let (evicted, other) = (world.login("alice"), world.login("alice"));
+    let evicted = world.login("alice");
+    let other = world.login("alice");
     for _ in 0..2 {
         world.router_says(NODE, ToGateway::Evicted { session: SessionRef(evicted.to_u64()) });
     }

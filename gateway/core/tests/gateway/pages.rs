@@ -184,7 +184,8 @@ fn if_the_shared_read_fails_each_session_gets_its_own_answer() {
 
 /// Asks for the events after `after`, at least as new as the router's head.
 fn fetch_after(world: &mut World, key: SessionKey, after: u64, limit: u16) {
-    let (after, freshness) = (Seq(after), Freshness::AtLeast(world.router.head(1)));
+    let after = Seq(after);
+    let freshness = Freshness::AtLeast(world.router.head(1));
     let fetch = Fetch { channel: channel(1), after, epoch: Epoch(1), limit, freshness, is_current: true };
     world.send(key, Frame::Request(RequestId(2), fetch.into()));
 }
@@ -207,7 +208,8 @@ fn a_thousand_sessions_that_open_a_busy_channel_far_from_the_router_cause_one_re
         world.event(1, "new");
         world.pass(Duration::from_millis(10));
         if step == 7 {
-            let ((requests, id), head) = (asked(&mut world), world.router.head(1).0);
+            let (requests, id) = asked(&mut world);
+            let head = world.router.head(1).0;
             assert_eq!(requests, ["SHARE_PAGE"]);
             answer_after(&mut world, id, 10, head, &[]);
         }

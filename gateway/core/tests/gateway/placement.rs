@@ -47,7 +47,8 @@ fn the_maximum_age_moves_only_sockets_and_only_if_another_gateway_has_room() {
     let age = Duration::from_secs(4);
     let mut world =
         World::with(GatewayConfig { shards: SHARDS, max_age: Some(age), ..GatewayConfig::default() });
-    let (socket, poll) = (world.login("alice"), world.attach(LOCALHOST, false, 0).expect("room"));
+    let socket = world.login("alice");
+    let poll = world.attach(LOCALHOST, false, 0).expect("room");
     place(&mut world, None, false);
     world.pass_alive(socket, 2 * age);
     assert_eq!(world.received(socket), [""; 0]);

@@ -46,7 +46,8 @@ fn seen(transport: Transport, sizes: &[usize]) -> Vec<String> {
     let bytes = conversation(&mut world, transport);
     let key = world.connect(transport);
     let flight = flight_len(transport);
-    let (mut at, mut sizes) = (0, sizes.iter().cycle());
+    let mut at = 0;
+    let mut sizes = sizes.iter().cycle();
     while at < bytes.len() {
         let size = *sizes.next().expect("a cycle");
         let end = if at < flight { (at + size).min(flight) } else { (at + size).min(bytes.len()) };

@@ -44,11 +44,17 @@ fn exchange(op: impl Into<Op>, answer: impl Into<Answer>) -> (Op, String) {
 
 #[test]
 fn every_request_becomes_its_operation_and_every_answer_its_frame() {
-    let (bob, channel, class) = (user("bob"), channel(1), ChannelClass::Group);
+    let bob = user("bob");
+    let channel = channel(1);
+    let class = ChannelClass::Group;
     let name = Setting::write_all(&[Setting::Name("x".into())]).expect("short");
-    let (head, member, epoch) = (Seq(9), MemberNo(7), Epoch(1));
+    let head = Seq(9);
+    let member = MemberNo(7);
+    let epoch = Epoch(1);
     let state = || Answer::from(Channel { channel, class, head, member });
-    let (role, until, settings) = (Role::Admin, ServerTs(0), name.clone());
+    let role = Role::Admin;
+    let until = ServerTs(0);
+    let settings = name.clone();
     let sync = Sync { after: UserSeq(3), epoch, limit: 50, newest: false };
     let cases: [(Op, Answer, &str); 9] = [
         (Create { channel, class, members: vec![bob] }.into(), state(), "CHANNEL 1 Group member 7"),
@@ -84,7 +90,10 @@ fn every_request_becomes_its_operation_and_every_answer_its_frame() {
 
 #[test]
 fn the_gateway_completes_requests_that_depend_on_their_sender() {
-    let (alice, bob, channel, class) = (user("alice"), user("bob"), channel(1), ChannelClass::Direct);
+    let alice = user("alice");
+    let bob = user("bob");
+    let channel = channel(1);
+    let class = ChannelClass::Direct;
     let state = Channel { channel, class, head: Seq(1), member: MemberNo(1) };
     for (peer, members) in [(bob, vec![bob]), (alice, vec![])] {
         let create = Create { channel: ChannelId::direct(alice, peer), class, members };
@@ -204,7 +213,8 @@ fn without_a_leader_or_link_requests_are_refused_at_once() {
 #[test]
 fn a_broken_link_fails_all_requests_in_flight() {
     let mut world = World::new();
-    let (alice, bob) = (world.login("alice"), world.login("bob"));
+    let alice = world.login("alice");
+    let bob = world.login("bob");
     world.is_answering = false;
     world.send_all(alice, &[publish(1, 1, "x"), fetch(2, 1)]);
     world.send(bob, publish(2, 1, "x"));
@@ -383,7 +393,9 @@ fn a_read_goes_to_the_leader_if_the_local_replica_is_cut_off() {
 fn a_read_mark_reaches_all_sessions_of_the_user_without_an_answer() {
     // SPEC W-READ-2
     let mut world = World::new();
-    let (laptop, phone, bob) = (world.login("alice"), world.login("alice"), world.login("bob"));
+    let laptop = world.login("alice");
+    let phone = world.login("alice");
+    let bob = world.login("bob");
     world.send(laptop, read(1, 7));
     for alice in [laptop, phone] {
         assert_eq!(world.received(alice), ["READ_UPDATE 1.7"]);

@@ -14,7 +14,8 @@ use crate::harness::{SHARDS, UPGRADE, World, channel, masked, publish, read};
 fn scene(config: GatewayConfig) -> (World, SessionKey, SessionKey) {
     let mut world = World::with(GatewayConfig { shards: SHARDS, ..config });
     world.router.add(1, &["slow", "quick"]);
-    let (slow, quick) = (world.login_websocket("slow"), world.login_websocket("quick"));
+    let slow = world.login_websocket("slow");
+    let quick = world.login_websocket("quick");
     for key in [slow, quick] {
         world.subscribe(key, 1, 1);
         world.received(key);
@@ -155,7 +156,9 @@ fn requests_for_pages_wait_until_the_client_reads() {
     };
     let page = || {
         let body: bytes::Bytes = vec![b'x'; 60_000].into();
-        let (sender, ts, kind) = (MemberNo(1), ServerTs(1), EventKind::MESSAGE);
+        let sender = MemberNo(1);
+        let ts = ServerTs(1);
+        let kind = EventKind::MESSAGE;
         let event = Event { seq: Seq(1), kind, sender, ts, origin: None, attributes: Attributes::NONE, body };
         Answer::Page(Page {
             channel: channel(1),

@@ -20,7 +20,8 @@ const SECOND: Duration = Duration::from_secs(1);
 /// Opens a session of Alice's device 1 with a token from second 100. Later tokens are from second 200.
 fn session() -> (World, SessionKey) {
     let mut world = World::new();
-    (world.issued_s, world.is_account) = (100, true);
+    world.issued_s = 100;
+    world.is_account = true;
     let key = greet(&mut world, LIFE_MS);
     assert_eq!(world.received(key), ["WELCOME throng"]);
     world.issued_s = 200;
@@ -106,7 +107,9 @@ fn a_bad_older_or_foreign_token_is_refused_and_the_session_keeps_its_own() {
         (7, "alice", 1, 200, Denial::TokenOwner),
         (0, "alice", 1, 99, Denial::TokenOlder),
     ] {
-        (world.tenant, world.next_device, world.issued_s) = (Tenant(tenant), device, issued_s);
+        world.tenant = Tenant(tenant);
+        world.next_device = device;
+        world.issued_s = issued_s;
         tokens.push((world.token(name, 10 * LIFE_MS), denial));
     }
     for (token, denial) in tokens {

@@ -101,8 +101,8 @@ fn with_http() -> World {
 #[test]
 fn requests_for_the_http_service_leave_with_all_their_bytes() {
     let mut world = with_http();
-    let (head, body) =
-        ("POST /v1/login HTTP/1.1\r\nHost: x\r\nContent-Length: 12\r\n\r\n", "{\"name\":\"a\"}");
+    let head = "POST /v1/login HTTP/1.1\r\nHost: x\r\nContent-Length: 12\r\n\r\n";
+    let body = "{\"name\":\"a\"}";
     let key = world.connect(Transport::WebSocket);
     for byte in head.bytes() {
         world.bytes(key, &[byte]);

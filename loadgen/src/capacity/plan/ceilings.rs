@@ -39,7 +39,8 @@ pub(super) fn of(inputs: &Inputs, plan: &Plan) -> Vec<Ceiling> {
         used: need / limit,
     };
     // A gateway process has a loop per core for TCP and one for QUIC.
-    let (state, links) = (plan.history_bytes / plan.nodes, plan.gateways * inputs.cores * 2.0);
+    let state = plan.history_bytes / plan.nodes;
+    let links = plan.gateways * inputs.cores * 2.0;
     let copies = plan.peak_rate * inputs.habits.presence * links / plan.nodes;
     let mut all = vec![
         row("nodes of a cluster", plan.nodes, NODES_MAX, number),

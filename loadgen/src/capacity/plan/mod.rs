@@ -26,7 +26,9 @@ pub(super) fn run(args: &PlanArgs) -> Result<Exit, Failure> {
     let record = Record::read(&args.from)?;
     let inputs = inputs(args, &record)?;
     let plan = Plan::of(&inputs).map_err(Failure::usage)?;
-    let (nodes, cores, memory) = (number(plan.nodes), number(inputs.cores), bytes(inputs.memory_bytes));
+    let nodes = number(plan.nodes);
+    let cores = number(inputs.cores);
+    let memory = bytes(inputs.memory_bytes);
     outln!(
         "Plan for profile {}: {nodes} nodes, each with {cores} cores and {memory} of memory\n",
         args.profile.as_ref().unwrap_or(&record.profile.name)
@@ -51,7 +53,8 @@ fn inputs(args: &PlanArgs, record: &Record) -> Result<Inputs, Failure> {
     };
     let given = args.profile.as_deref().map(|name| Profile::load(name, None, None)).transpose()?;
     let profile = given.as_ref().unwrap_or(&record.profile);
-    let (measured_work, work) = (Work::of(&record.profile), Work::of(profile));
+    let measured_work = Work::of(&record.profile);
+    let work = Work::of(profile);
     work.scale(&measured_work, &mut costs);
     let replicas = args.replicas.unwrap_or(cluster.replicas) as f64;
     costs.peer_bytes_per_message *= replicas / cluster.replicas as f64;
@@ -108,14 +111,18 @@ fn show_nodes(inputs: &Inputs, plan: &Plan) {
 }
 
 fn show_caveats(record: &Record, inputs: &Inputs, plan: &Plan) {
-    let (claim, cluster) = (&record.claim, &inputs.cluster);
-    let (rate, sessions) = (inputs.claimed_rate, claim.sessions as f64);
-    let (more_rate, more_sessions) = (number(plan.peak_rate / rate), number(plan.sessions / sessions));
+    let claim = &record.claim;
+    let cluster = &inputs.cluster;
+    let rate = inputs.claimed_rate;
+    let sessions = claim.sessions as f64;
+    let more_rate = number(plan.peak_rate / rate);
+    let more_sessions = number(plan.sessions / sessions);
     outln!(
         "\nThis is an extrapolation to {more_rate} times the measured rate and {more_sessions} times the sessions."
     );
     outln!("- Measured: {}/s and {} sessions on {} nodes.", number(rate), number(sessions), cluster.nodes);
-    let (transports, reads) = (claim.transports.join(" and "), number(record.profile.read_ratio));
+    let transports = claim.transports.join(" and ");
+    let reads = number(record.profile.read_ratio);
     outln!("- That was with {transports} and a read ratio of {reads}. The plan assumes an even load.");
     outln!(
         "- Not included: push, search, backups and packet headers. Gateways, PostgreSQL and files rest on assumptions."

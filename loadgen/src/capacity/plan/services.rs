@@ -16,7 +16,9 @@ const LOGIN_BYTES: f64 = 500.0;
 
 impl Plan {
     pub(super) fn services(&mut self, inputs: &Inputs) {
-        let (sessions, peak, habits) = (self.sessions, self.peak_rate, inputs.habits);
+        let sessions = self.sessions;
+        let peak = self.peak_rate;
+        let habits = inputs.habits;
         let zones_left = (inputs.zones - 1.0).max(1.0);
         let needed = (sessions / GATEWAY_SESSIONS).max(self.cores * GATEWAY_CPU_SHARE / inputs.cores);
         let numbers = [sessions, GATEWAY_SESSIONS, self.cores, GATEWAY_CPU_SHARE, inputs.cores].map(number);
@@ -44,8 +46,9 @@ impl Plan {
         let formula = "{}/s × {} renewed tokens per message, each a write on one primary";
         self.note("its writes", rate(peak * habits.renewals), formula, &[peak, habits.renewals].map(number));
 
-        let (daily, days, each) =
-            (self.messages_per_day, inputs.retention_days, inputs.file_bytes_per_message);
+        let daily = self.messages_per_day;
+        let days = inputs.retention_days;
+        let each = inputs.file_bytes_per_message;
         let formula = "{} a day × {} days × {} B per message, before the store's own replicas";
         self.note("files", bytes(daily * days * each), formula, &[daily, days, each].map(number));
         self.note(

@@ -166,13 +166,14 @@ impl Plan {
                 self.note("sessions", number(self.sessions), "{} users × {} online × {} devices", &numbers);
                 let numbers = [self.sessions, think_seconds].map(number);
                 self.note("peak rate", rate(self.peak_rate), "{} sessions / {} s think time", &numbers);
-                let (daily, numbers) =
-                    (number(self.messages_per_day), [rate(self.peak_rate), number(peak_factor)]);
+                let daily = number(self.messages_per_day);
+                let numbers = [rate(self.peak_rate), number(peak_factor)];
                 self.note("messages a day", daily, "{} / {} peak factor × 86,400 s", &numbers);
             }
             Size::MessagesPerDay(daily) => {
                 let mean = daily / DAY_SECONDS;
-                (self.messages_per_day, self.peak_rate) = (daily, mean * peak_factor);
+                self.messages_per_day = daily;
+                self.peak_rate = mean * peak_factor;
                 self.sessions = self.peak_rate * think_seconds;
                 self.note("mean rate", rate(mean), "{} messages a day / 86,400 s", &[number(daily)]);
                 let numbers = [rate(mean), number(peak_factor)];
@@ -207,7 +208,8 @@ impl Plan {
         let Some(knee) = inputs.knee else { return 0.0 };
         let cluster = &inputs.cluster;
         let together = cluster.cores_together.unwrap_or(cluster.nodes.saturating_mul(cluster.cores)) as f64;
-        let (count, each) = (cluster.nodes as f64, inputs.cores_in_use().max(CORES_PER_LOOP));
+        let count = cluster.nodes as f64;
+        let each = inputs.cores_in_use().max(CORES_PER_LOOP);
         let per_core = knee / together.min(count * each) / self.cost_factor;
         let formula =
             "{}/s at the knee / min({} cores of all measured nodes, {} nodes × {} usable) / {} cost factor";
@@ -247,7 +249,8 @@ impl Plan {
         );
 
         let room = inputs.memory_bytes * (1.0 - inputs.headroom) - self.base_bytes;
-        let (memory, base) = (bytes(inputs.memory_bytes), bytes(self.base_bytes));
+        let memory = bytes(inputs.memory_bytes);
+        let base = bytes(self.base_bytes);
         if room <= 0.0 {
             bail!("--memory: {memory} is too little; a node needs {base} and headroom without sessions");
         }
@@ -259,7 +262,8 @@ impl Plan {
 
     /// Returns an error if the log alone fills a disk.
     fn nodes_for_disk(&mut self, inputs: &Inputs) -> anyhow::Result<f64> {
-        let (per_message, replicas) = (inputs.work.disk_bytes(), inputs.replicas);
+        let per_message = inputs.work.disk_bytes();
+        let replicas = inputs.replicas;
         self.history_bytes = self.messages_per_day * inputs.retention_days * per_message * replicas;
         let numbers = [self.messages_per_day, inputs.retention_days, per_message, replicas].map(number);
         self.note("history", bytes(self.history_bytes), "{} a day × {} days × {} B × {} replicas", &numbers);
@@ -277,7 +281,8 @@ impl Plan {
 
     /// With several zones, the others must carry the whole load if one of them fails. They do not take over its history.
     fn nodes_in_zones(&mut self, inputs: &Inputs, needed: f64, for_disk: f64) {
-        let (zones, least) = (inputs.zones, for_disk.max(inputs.replicas));
+        let zones = inputs.zones;
+        let least = for_disk.max(inputs.replicas);
         if zones > 1.0 {
             self.nodes = zones * (needed / (zones - 1.0)).max(least / zones).ceil();
             let numbers = [zones, needed, zones - 1.0, least, zones].map(number);
@@ -292,7 +297,8 @@ impl Plan {
 
     /// The size and the operations of a node's disk.
     fn disk(&mut self, inputs: &Inputs) {
-        let (costs, replicas) = (&inputs.costs, inputs.replicas);
+        let costs = &inputs.costs;
+        let replicas = inputs.replicas;
         let disk = (self.history_bytes / self.nodes + costs.log_bytes_per_node) / (1.0 - inputs.headroom);
         let numbers = [
             bytes(self.history_bytes),
@@ -302,12 +308,14 @@ impl Plan {
         ];
         self.note("disk per node", bytes(disk), "({} / {} nodes + {} log) / (1 − {} headroom)", &numbers);
 
-        let (peak, size) = (self.peak_rate, inputs.work.disk_bytes());
+        let peak = self.peak_rate;
+        let size = inputs.work.disk_bytes();
         let written = peak * replicas * size * (1.0 + WRITE_AMPLIFICATION) / self.nodes;
         let numbers = [peak, replicas, size, WRITE_AMPLIFICATION, self.nodes].map(number);
         let formula = "{}/s × {} replicas × {} B × (1 for the log + {} for compactions) / {} nodes";
         self.note("disk writes", prefixed(written, "B/s"), formula, &numbers);
-        let (state, formula) = (self.history_bytes / self.nodes, "{} per node × 2 / 7 days, at most");
+        let state = self.history_bytes / self.nodes;
+        let formula = "{} per node × 2 / 7 days, at most";
         self.note(
             "purge writes",
             prefixed(state * 2.0 / (7.0 * DAY_SECONDS), "B/s"),
@@ -329,7 +337,8 @@ impl Plan {
     }
 
     fn network(&mut self, costs: &Costs) {
-        let (peak, peers) = (self.peak_rate, costs.peer_bytes_per_message);
+        let peak = self.peak_rate;
+        let peers = costs.peer_bytes_per_message;
         let mut direction = |name, clients: f64| {
             let bits = peak * (clients + peers) * 8.0;
             let formula = "{}/s × ({} B with clients + {} B between nodes) × 8";
@@ -338,14 +347,16 @@ impl Plan {
         };
         let bits_in = direction("network in", costs.client_sent_bytes_per_message);
         let bits_out = direction("network out", costs.client_received_bytes_per_message);
-        (self.bits_in, self.bits_out) = (bits_in, bits_out);
+        self.bits_in = bits_in;
+        self.bits_out = bits_out;
     }
 
     fn shards(&mut self, inputs: &Inputs) {
         let groups = self.nodes * inputs.loops;
         let formula = "{} nodes × {} loops, so that each loop can lead one";
         self.note("Raft groups", number(groups), formula, &[self.nodes, inputs.loops].map(number));
-        let (copy, most) = (self.history_bytes / inputs.replicas, COPY_BYTES_PER_SECOND * COPY_SECONDS_MAX);
+        let copy = self.history_bytes / inputs.replicas;
+        let most = COPY_BYTES_PER_SECOND * COPY_SECONDS_MAX;
         self.shards = (copy / most).ceil().max(groups);
         let numbers = [number(groups), bytes(copy), bytes(most)];
         let formula = "max({} groups, ⌈{} / {} that can be copied in three hours⌉), at least";

@@ -38,8 +38,8 @@ impl Work {
     pub(super) fn of(profile: &Profile) -> Self {
         let mean =
             |of: fn(&Group) -> usize| profile.groups.iter().map(|it| it.share * of(it) as f64).sum::<f64>();
-        let (deliveries, activity) =
-            (mean(|group| group.size.saturating_sub(group.offline)), profile.activity);
+        let deliveries = mean(|group| group.size.saturating_sub(group.offline));
+        let activity = profile.activity;
         Self {
             body_bytes: profile.messages.iter().map(|it| it.share * it.bytes as f64).sum(),
             members: mean(|group| group.size),

@@ -67,7 +67,8 @@ impl Acks {
         let mut inner = self.inner.borrow_mut();
         inner.ack = Latency::new();
         inner.measured = 0;
-        (inner.measure_from, inner.measure_until) = (from, until);
+        inner.measure_from = from;
+        inner.measure_until = until;
     }
 
     /// Records a send. Returns the number for its reply subject.
@@ -102,7 +103,8 @@ impl Acks {
 
     /// Handles a message that a stream has passed on.
     pub(super) fn deliver(&self, body: &[u8]) {
-        let (now, mut inner) = (self.clock.now(), self.inner.borrow_mut());
+        let now = self.clock.now();
+        let mut inner = self.inner.borrow_mut();
         let Some(stamp) = Stamp::decode(body) else { return };
         inner.delivered += 1;
         if stamp.intended >= inner.measure_from {

@@ -57,7 +57,8 @@ impl Chats {
 
     /// The member that an event of a session concerns.
     pub(super) fn member_of(&self, session: SessionNo, event: &ClientEvent) -> Option<usize> {
-        let (channels, channel) = (&self.by_session[session], channel_of(event)?);
+        let channels = &self.by_session[session];
+        let channel = channel_of(event)?;
         channels.binary_search_by_key(&channel, |(id, _)| *id).ok().map(|at| channels[at].1)
     }
 

@@ -33,15 +33,16 @@ pub(super) struct Hints {
 
 impl Hints {
     pub(super) fn new(activity: Activity, sessions: usize, mix: Mix, mut rng: Rng) -> Self {
-        let (marks, is_hidden) = (rng.fork(0), vec![None; sessions]);
+        let marks = rng.fork(0);
+        let is_hidden = vec![None; sessions];
         Self { activity, mix, rng, marks, pace: None, is_hidden, echoes: Echoes::default() }
     }
 
     /// Starts the schedule, for `rate` messages per second.
     pub(super) fn begin(&mut self, now: Instant, rate: f64, duration: Duration) {
         let rate = rate * (self.activity.typing + self.activity.presence);
-        (self.pace, self.echoes) =
-            (Some(Pace::poisson(now, rate, duration, self.rng.fork(1))), Echoes::default());
+        self.pace = Some(Pace::poisson(now, rate, duration, self.rng.fork(1)));
+        self.echoes = Echoes::default();
     }
 
     /// Sends everything that is due. Returns when to call this again.

@@ -91,7 +91,8 @@ impl<'a> Histories<'a> {
     }
 
     fn page(&mut self, driver: &mut Driver, mut reading: Reading, head: Seq, events: &[Event]) {
-        let (lanes, checks) = (&self.sender.lanes[reading.members.clone()], &mut self.sender.checks);
+        let lanes = &self.sender.lanes[reading.members.clone()];
+        let checks = &mut self.sender.checks;
         let tracks = &self.chats.tracks[reading.compared.clone()];
         if self.audit == Audit::Heads {
             check::compare_head(&lanes[0], tracks[0].head(), head.0, checks);

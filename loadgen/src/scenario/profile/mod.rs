@@ -33,16 +33,20 @@ use users::State;
 
 pub(super) fn run(args: &ProfileArgs) -> Result<Exit, Failure> {
     let workload = Workload::new(&args.options)?;
-    let (profile, load, mut rng) = (&workload.profile, args.load(), Rng::new(workload.seed));
+    let profile = &workload.profile;
+    let load = args.load();
+    let mut rng = Rng::new(workload.seed);
     let layout = || Layout::new(profile, rng.fork(0));
     let mut run = Run::new(&Kind::PROFILE, &args.common, &load, profile.sessions, Some(&workload), layout)?;
-    let (users, report) = (&mut run.users, &mut run.report);
+    let users = &mut run.users;
+    let report = &mut run.report;
     let layout = &users.chats.layout;
     users.sender.mix = Some(Mix::new(profile, layout, rng.fork(1)));
     users.reads = Some(Reads::new(profile.reads, Mix::new(profile, layout, rng.fork(2)), rng.fork(3)));
     let mix = Mix::new(profile, layout, rng.fork(6));
     users.hints = Some(Hints::new(profile.activity, profile.sessions, mix, rng.fork(7)));
-    (report.body_bytes, report.profile) = (workload.body_bytes(), Some(workload.clone()));
+    report.body_bytes = workload.body_bytes();
+    report.profile = Some(workload.clone());
     if run.set_up()? && send(&mut run, &workload, &load, rng)? {
         run.verify()?;
     }

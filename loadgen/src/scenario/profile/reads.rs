@@ -134,8 +134,8 @@ impl Reads {
             }
             // Retention has deleted these events.
             Ok(Answer::ResetChannel(_)) => {
-                (self.failed, self.last_error) =
-                    (self.failed + 1, Some(RequestError::Refused(Code::STALE_EPOCH)));
+                self.failed += 1;
+                self.last_error = Some(RequestError::Refused(Code::STALE_EPOCH));
             }
             Ok(_) => sender.checks.history_errors += 1,
             Err(error) => (self.failed, self.last_error) = (self.failed + 1, Some(error)),
@@ -167,7 +167,8 @@ impl Reads {
 /// for older pages.
 fn page_start(pages: Pages, head: Seq, rng: &mut Rng) -> Seq {
     let newest = head.0.saturating_sub(pages.page.into());
-    let (is_older, older) = (uniform(rng) < pages.older_share, rng.below(newest.max(1)));
+    let is_older = uniform(rng) < pages.older_share;
+    let older = rng.below(newest.max(1));
     Seq(if is_older { older } else { newest })
 }
 
@@ -189,7 +190,8 @@ mod tests {
 
     #[test]
     fn most_reads_ask_for_the_newest_page_and_some_for_older_ones() {
-        let (pages, mut rng) = (Pages { page: 20, older_share: 0.1 }, Rng::new(1));
+        let pages = Pages { page: 20, older_share: 0.1 };
+        let mut rng = Rng::new(1);
         let starts: Vec<_> = (0..1000).map(|_| page_start(pages, Seq(500), &mut rng).0).collect();
         let older = starts.iter().filter(|start| **start < 480).count();
         assert!((70..130).contains(&older) && starts.iter().max() == Some(&480), "{older}");

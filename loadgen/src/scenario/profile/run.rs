@@ -56,7 +56,8 @@ impl<'a> Run<'a> {
         let mut sender = Sender::new(load, throng_runtime::unix_millis(), driver.fleet.now())?;
         let chats = Chats::new(&driver.identities, layout(), sessions, &mut sender.lanes);
         let mut report = Report::new(kind.name, driver.identities.run_id());
-        (report.channels, report.body_bytes) = (chats.layout.channels.len(), load.body.max(BODY_MIN));
+        report.channels = chats.layout.channels.len();
+        report.body_bytes = load.body.max(BODY_MIN);
         Ok(Self {
             kind,
             common,
@@ -131,7 +132,8 @@ impl<'a> Run<'a> {
         let Users { sender, chats, reads, .. } = &*users;
         let mut phase = sender.phase(name, rate);
         if kind.audit.has_subscribers() {
-            (phase.deliver, phase.delivered) = (Some(Pair::of(&chats.latency)), chats.delivered);
+            phase.deliver = Some(Pair::of(&chats.latency));
+            phase.delivered = chats.delivered;
         }
         if let Some(reads) = reads {
             let has_reads = users.workload.is_some_and(|workload| workload.read_rate() > 0.0);
@@ -190,7 +192,8 @@ impl<'a> Run<'a> {
 fn print_phase(audit: Audit, phase: &Phase, users: &Users<'_>) {
     let Phase { name, model, sent, acked, acked_per_s, delivered, reads, read_events, .. } = phase;
     let counts = format!("{sent} sent, {acked} acked ({acked_per_s:.0} per second), {delivered} delivered");
-    let (acks, deliveries) = (users.sender.ack.table("ack latency"), &users.chats.latency);
+    let acks = users.sender.ack.table("ack latency");
+    let deliveries = &users.chats.latency;
     match audit {
         Audit::Heads => out!("{name} ({model}): {acked_per_s:.0} committed messages per second\n{acks}"),
         Audit::EveryMember => {
@@ -236,7 +239,8 @@ mod tests {
         let Words { args } = Words::parse_from(words);
         let run = Run::new(&Kind::MESSENGER, &args.common, &args.load, 2, None, || Layout::pairs(1));
         let Run { mut driver, mut users, .. } = run.expect("a fleet");
-        let (channel, head) = (users.sender.lanes[0].channel, Seq(2 + messages));
+        let channel = users.sender.lanes[0].channel;
+        let head = Seq(2 + messages);
         users.state = State::SetUp;
         users.event(&mut driver, 0, ClientEvent::Subscribed { channel, head, messages, member: MemberNo(2) });
         users.failed

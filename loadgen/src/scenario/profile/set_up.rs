@@ -43,7 +43,9 @@ pub(super) struct SetUp {
 
 impl SetUp {
     pub(super) fn new(audit: Audit, chats: &Chats) -> Self {
-        let (layout, mut steps, mut ready) = (&chats.layout, VecDeque::new(), 0);
+        let layout = &chats.layout;
+        let mut steps = VecDeque::new();
+        let mut ready = 0;
         for (number, members) in layout.channels.iter().enumerate() {
             if !layout.has_past || layout.pair(number).is_none() {
                 steps.push_back(Step::Create(members.start));

@@ -82,7 +82,8 @@ impl<'a> Users<'a> {
 
     /// Ends the schedules and begins to drain.
     pub(super) fn stop_sending(&mut self) {
-        (self.sender.model, self.state) = (Model::Off, State::Drain);
+        self.sender.model = Model::Off;
+        self.state = State::Drain;
         if let Some(reads) = &mut self.reads {
             reads.pace = None;
         }
@@ -94,7 +95,8 @@ impl<'a> Users<'a> {
     /// Describes what has not arrived yet.
     pub(super) fn missing(&self) -> String {
         let deliveries: u64 = self.chats.missing(&self.sender.lanes).sum();
-        let (acks, pages) = (self.sender.unanswered(), self.unanswered_reads());
+        let acks = self.sender.unanswered();
+        let pages = self.unanswered_reads();
         format!("{acks} acks, {deliveries} deliveries and {pages} pages were missing")
     }
 

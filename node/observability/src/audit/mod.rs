@@ -140,8 +140,8 @@ impl Audit {
 
     /// Records the end of the process, with the error that caused it.
     pub async fn exit(&self, failure: Option<&impl Display>) {
-        let (outcome, detail) =
-            (failure.map_or(Outcome::Done, |_| Outcome::Failed), failure.map(ToString::to_string));
+        let outcome = failure.map_or(Outcome::Done, |_| Outcome::Failed);
+        let detail = failure.map(ToString::to_string);
         let entry = Entry { action: "exit".into(), outcome, detail, ..Entry::default() };
         let _ = tokio::time::timeout(EXIT_WAIT, self.submit(LogFile::Actions, &entry)).await;
     }

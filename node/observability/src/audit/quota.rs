@@ -18,7 +18,8 @@ impl Quota {
     /// Counts a request. If it gets a line, returns the number of requests omitted since the previous line.
     pub(super) fn admit(&mut self, now: Instant) -> Option<u64> {
         if now.duration_since(self.period_began) >= QUOTA_PERIOD {
-            (self.period_began, self.used) = (now, 0);
+            self.period_began = now;
+            self.used = 0;
         }
         if self.used == QUOTA {
             self.omitted += 1;

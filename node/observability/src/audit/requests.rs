@@ -59,7 +59,8 @@ fn describe(request: &Request) -> Option<Entry> {
 async fn carry_out(audit: &Audit, entry: Entry, request: Request, next: Next) -> Response {
     let (head, body) = request.into_parts();
     let Ok(body) = to_bytes(body, BODY_MAX).await else {
-        let (status, text) = (StatusCode::BAD_REQUEST, "the request is incomplete or too long\n");
+        let status = StatusCode::BAD_REQUEST;
+        let text = "the request is incomplete or too long\n";
         audit.record(&ended(entry, status, Some(text.as_bytes()))).await;
         return (status, text).into_response();
     };

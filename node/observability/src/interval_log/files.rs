@@ -74,7 +74,9 @@ impl Files {
 
 /// Returns the lines of an interval, after the header of a file if `is_first`.
 fn encode(interval: &Interval, base_ms: u64, is_first: bool) -> io::Result<Vec<u8>> {
-    let (mut header, mut lines, mut serializer) = (Vec::new(), Vec::new(), V2DeflateSerializer::new());
+    let mut header = Vec::new();
+    let mut lines = Vec::new();
+    let mut serializer = V2DeflateSerializer::new();
     let base = SystemTime::UNIX_EPOCH + Duration::from_millis(base_ms);
     let mut builder = IntervalLogWriterBuilder::new();
     builder.add_comment("throng; times in nanoseconds").with_start_time(base).with_base_time(base);

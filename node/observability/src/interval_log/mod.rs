@@ -46,9 +46,11 @@ impl IntervalLog {
         loops: Vec<Latencies>,
         started: Instant,
     ) -> io::Result<Self> {
-        let ((stop, stopping), (running, stopped)) = (bounded(0), bounded::<()>(0));
+        let (stop, stopping) = bounded(0);
+        let (running, stopped) = bounded::<()>(0);
         let from_unix_ms = unix_millis().saturating_sub(started.elapsed().as_millis() as u64);
-        let (files, every) = (Files::new(settings), settings.interval);
+        let files = Files::new(settings);
+        let every = settings.interval;
         let writer = Writer { files, loops, written: Histograms::new(), from: started, from_unix_ms };
         std::thread::Builder::new().name("interval-log".into()).spawn(move || {
             writer.run(every, &stopping);
@@ -95,14 +97,17 @@ impl Writer {
     fn write(&mut self) -> io::Result<()> {
         let mut totals = Histograms::new();
         self.loops.iter().for_each(|latencies| latencies.add_to(&mut totals));
-        let (now, now_unix_ms) = (Instant::now(), unix_millis());
+        let now = Instant::now();
+        let now_unix_ms = unix_millis();
         let histograms = difference(&totals, &self.written);
         self.files.append(&Interval {
             from_unix_ms: self.from_unix_ms,
             length: now - self.from,
             histograms,
         })?;
-        (self.written, self.from, self.from_unix_ms) = (totals, now, now_unix_ms);
+        self.written = totals;
+        self.from = now;
+        self.from_unix_ms = now_unix_ms;
         Ok(())
     }
 }

@@ -46,7 +46,8 @@ impl Buckets {
         };
         let classic = bounds.iter().map(|bound| (*bound as f64 / per_base_unit, 0)).collect();
         let mut buckets = Self { count: histogram.len(), classic, ..Self::default() };
-        let (mut native, mut sum) = (BTreeMap::new(), 0);
+        let mut native = BTreeMap::new();
+        let mut sum = 0;
         for (value, count) in values(histogram) {
             sum += u128::from(value) * u128::from(count);
             if let Some(bucket) = buckets.classic.get_mut(bounds.partition_point(|bound| *bound < value)) {
@@ -63,14 +64,16 @@ impl Buckets {
     }
 
     fn set_native(&mut self, counts: BTreeMap<i32, u64>) {
-        let (mut next_index, mut previous_count) = (0, 0);
+        let mut next_index = 0;
+        let mut previous_count = 0;
         for (index, count) in counts {
             match self.spans.last_mut() {
                 Some((_, length)) if index == next_index => *length += 1,
                 _ => self.spans.push((index - next_index, 1)),
             }
             self.deltas.push(count.cast_signed() - previous_count);
-            (next_index, previous_count) = (index + 1, count.cast_signed());
+            next_index = index + 1;
+            previous_count = count.cast_signed();
         }
     }
 }

@@ -33,7 +33,8 @@ impl StageTimes {
     /// # Errors
     /// Never in practice, since it writes to memory.
     pub(crate) fn log(&self, uptime: Duration) -> io::Result<Vec<u8>> {
-        let (mut log, mut serializer) = (Vec::new(), V2DeflateSerializer::new());
+        let mut log = Vec::new();
+        let mut serializer = V2DeflateSerializer::new();
         let started = SystemTime::now() - uptime;
         let mut writer = IntervalLogWriterBuilder::new()
             .add_comment("throng; times in nanoseconds, since the start of the node")

@@ -57,7 +57,8 @@ pub(super) struct Scrape {
 fn transports(sources: &Sources) -> [(&'static str, u64); 3] {
     let of_udp = sources.loops.iter().filter(|handle| handle.thread_kind() == ThreadKind::Quic);
     let on_udp: u64 = of_udp.map(|handle| handle.stats().sessions()).sum();
-    let (on_tcp, web) = (sources.sum(|stats| &stats.sockets), sources.sum(|stats| &stats.webtransport));
+    let on_tcp = sources.sum(|stats| &stats.sockets);
+    let web = sources.sum(|stats| &stats.webtransport);
     [("websocket", on_tcp), ("quic", on_udp.saturating_sub(web)), ("webtransport", web)]
 }
 

@@ -377,7 +377,8 @@ fn process() -> Vec<Metric> {
             &["node", "zone", "version"],
             "Always 1. Its labels describe the node.",
             |s| {
-                let (node, version) = (s.status.ready.node.to_string(), env!("CARGO_PKG_VERSION").to_owned());
+                let node = s.status.ready.node.to_string();
+                let version = env!("CARGO_PKG_VERSION").to_owned();
                 vec![(vec![node, s.status.zone.clone(), version], Value::Whole(1))]
             },
         ),

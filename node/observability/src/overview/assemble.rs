@@ -27,7 +27,8 @@ pub(super) fn axis(minutes: u64, now: u64) -> Axis {
 /// Returns the answer, without the ids of the cluster and the serving node.
 pub(super) fn assemble(cluster: &Cluster, minutes: u64) -> Overview {
     let axis = axis(minutes, cluster.now);
-    let (samples, mut clients) = (cluster.samples_since(axis.start_unix_ms), Vec::new());
+    let samples = cluster.samples_since(axis.start_unix_ms);
+    let mut clients = Vec::new();
     cluster
         .answering()
         .flat_map(|member| &member.report.clients)
@@ -58,7 +59,8 @@ pub(super) fn assemble(cluster: &Cluster, minutes: u64) -> Overview {
 
 fn figures(cluster: &Cluster) -> Figures {
     let Cluster { now, objective, members, .. } = cluster;
-    let (counts, mut budget) = (cluster.counts(), Counts::default());
+    let counts = cluster.counts();
+    let mut budget = Counts::default();
     members.iter().for_each(|member| budget += member.report.budget);
     let started = members.iter().filter_map(|member| member.report.started_unix_ms).min().unwrap_or(*now);
     let mut figures = Figures {

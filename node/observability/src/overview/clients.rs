@@ -23,7 +23,8 @@ pub(super) struct Clients {
 impl Clients {
     pub(super) fn new(node: u64, objective_ms: f64) -> Self {
         let slots = RECENT_MS / PRESENT_MS + 1;
-        let (slowest, late) = (Tier::new(PRESENT_MS, slots), Tier::new(PRESENT_MS, slots));
+        let slowest = Tier::new(PRESENT_MS, slots);
+        let late = Tier::new(PRESENT_MS, slots);
         Self { node, objective_ms, slowest, late, closed: BTreeMap::new() }
     }
 
@@ -50,7 +51,9 @@ impl Clients {
     }
 
     fn note_wait(&mut self, now: u64, user: UserId, [ours_ms, unread_ms]: [f64; 2], queued: usize) {
-        let (node, slowest_ms, queued_bytes) = (self.node, ours_ms.max(unread_ms), queued as u64);
+        let node = self.node;
+        let slowest_ms = ours_ms.max(unread_ms);
+        let queued_bytes = queued as u64;
         let late = self.late.at(now);
         if slowest_ms > self.objective_ms && late.len() < LATE_USERS_MAX {
             late.insert(user);

@@ -104,7 +104,8 @@ impl History {
     pub(super) fn describe(&self, axis: Axis, now: u64, report: &mut Report) {
         let [fine, _, hourly, daily] = &self.tiers;
         let ago = |ms| now.saturating_sub(ms);
-        (report.column_ms, report.series) = (axis.column_ms, self.series(axis));
+        report.column_ms = axis.column_ms;
+        report.series = self.series(axis);
         report.recent = Slot::sum(fine.since(ago(RECENT_MS))).by_name();
         report.beats = fine.since(ago(RECENT_MS)).map(|(start, slot)| slot.beat(start)).collect();
         self.budget.since(ago(BUDGET_MS)).for_each(|(_, counts)| report.budget += *counts);
@@ -141,12 +142,14 @@ mod tests {
 
     #[test]
     fn after_two_days_every_range_and_yesterday_have_their_own_messages() {
-        let (mut history, start) = (History::new(), 20_000 * DAY_MS);
+        let mut history = History::new();
+        let start = 20_000 * DAY_MS;
         // One message, one close and one byte on disk per minute. Messages of the second day are in another bucket.
         for minute in 0..2 * 1_440 {
             let mut slot = Slot { disk_free_bytes: Some(10_000 - minute), ..Slot::default() };
             slot.latencies[Stage::Message as usize].count(if minute < 1_440 { 0 } else { 80 }, 1);
-            (slot.counts.messages, slot.usage.seconds) = (1, 60.0);
+            slot.counts.messages = 1;
+            slot.usage.seconds = 60.0;
             slot.closes.insert("normal".into(), 1);
             history.add(start + minute * MINUTE_MS, &slot);
         }

@@ -13,7 +13,8 @@ use super::samples::{location, stages};
 
 /// Describes a node. `samples` are those of the whole cluster, oldest first.
 pub(super) fn describe(member: &Member, samples: &[&Sample], axis: Axis, now: u64) -> Node {
-    let (report, resources) = (&member.report, member.report.resources);
+    let report = &member.report;
+    let resources = member.report.resources;
     let usage =
         report.last(PRESENT_MS, member.silent.as_ref().map_or(now, |silent| silent.since_unix_ms)).usage;
     let busy = |seconds| (usage.per_second(seconds) / resources.machine_cores.max(1) as f64).clamp(0.0, 1.0);
@@ -67,7 +68,8 @@ fn series_of(report: &Report, axis: Axis) -> BTreeMap<String, Series> {
 
 /// Returns the time that messages spent on a node: over the range, and recently.
 fn time_on(node: u64, samples: &[&Sample], axis: Axis, now: u64) -> (Series, Buckets) {
-    let (mut series, mut recent) = (Series::new(), Buckets::default());
+    let mut series = Series::new();
+    let mut recent = Buckets::default();
     for sample in samples.iter().filter(|sample| sample.gateway == node || sample.leader == node) {
         let ms: f64 = stages(sample)
             .filter(|(stage, _)| location(sample, *stage) == Some(node))

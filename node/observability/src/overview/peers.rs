@@ -70,7 +70,8 @@ impl Peers {
             asked.spawn_blocking(move || (id, ask(&cluster, id, &target, minutes), target.zone));
         }
         let answers = asked.join_all().await;
-        let (now, mut last) = (unix_millis(), self.0.lock().unwrap_or_else(PoisonError::into_inner));
+        let now = unix_millis();
+        let mut last = self.0.lock().unwrap_or_else(PoisonError::into_inner);
         last.retain(|id, _| targets.contains_key(id));
         let member = |(id, answer, zone): (u64, Result<Report, NoReport>, String)| {
             let (at, report) =

@@ -43,7 +43,8 @@ struct State {
 impl Recorder {
     /// Starts recording, until the process ends.
     pub(super) fn start(sources: Arc<Sources>) -> Arc<Self> {
-        let (node, objective_ms) = (sources.ready.node, sources.latency.objective.as_secs_f64() * 1e3);
+        let node = sources.ready.node;
+        let objective_ms = sources.latency.objective.as_secs_f64() * 1e3;
         sources.events.note(format!("node {node} started"));
         let state = Mutex::new(State {
             totals: Totals::zero(&sources),
@@ -91,7 +92,9 @@ impl Recorder {
     }
 
     fn add_notes(&self, collected: &Collected) {
-        let (now, node, mut state) = (unix_millis(), self.sources.ready.node, self.lock());
+        let now = unix_millis();
+        let node = self.sources.ready.node;
+        let mut state = self.lock();
         collected.iter().for_each(|(_, notes)| state.clients.add(now, notes));
         let samples = collected.iter().flat_map(|(_, notes)| &notes.samples);
         state.samples.add(now, &samples.map(|sample| convert(sample, node)).collect::<Vec<_>>());
@@ -99,7 +102,8 @@ impl Recorder {
 
     /// Adds everything since the last reading to the history.
     fn measure(&self, state: &mut State) {
-        let (now, totals) = (unix_millis(), Totals::read(&self.sources));
+        let now = unix_millis();
+        let totals = Totals::read(&self.sources);
         // A reading at the end of a slot belongs to that slot, not to the next.
         let passed_ms = totals.at.duration_since(state.totals.at).as_millis() as u64;
         state.history.add(now.saturating_sub(passed_ms.min(BEAT_MS) / 2), &totals.since(&state.totals));
@@ -149,7 +153,8 @@ impl Recorder {
 
     /// Returns the report of this node up to the present, without the part of the router.
     pub(super) fn report(&self, minutes: u64) -> Report {
-        let (sources, mut state) = (&self.sources, self.lock());
+        let sources = &self.sources;
+        let mut state = self.lock();
         self.measure(&mut state);
         let now = unix_millis();
         let axis = axis(minutes, now);

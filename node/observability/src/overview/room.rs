@@ -23,7 +23,8 @@ pub(super) fn bytes_per_session(cluster: &Cluster) -> BTreeMap<String, u64> {
 
 /// Works out the loss of each zone, in addition to the nodes that are silent or cut off.
 pub(super) fn room(cluster: &Cluster) -> Room {
-    let (shards, names) = (cluster.shards(), cluster.answering().map(zone_of).collect::<BTreeSet<_>>());
+    let shards = cluster.shards();
+    let names = cluster.answering().map(zone_of).collect::<BTreeSet<_>>();
     let zones: Vec<_> =
         names.iter().filter(|_| names.len() > 1).map(|name| loss(cluster, &shards, name)).collect();
     let is_complete = cluster.silent().next().is_none();

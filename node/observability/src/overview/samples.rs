@@ -92,7 +92,8 @@ mod tests {
 
     #[test]
     fn a_flood_of_samples_is_bounded_and_keeps_its_weights_and_its_slowest() {
-        let (mut samples, start) = (Samples::new(50.0), 1_000 * HOUR_MS);
+        let mut samples = Samples::new(50.0);
+        let start = 1_000 * HOUR_MS;
         for second in 0..2_000 {
             let unix_ms = start + second * 1_000;
             let sample = |ms: u8| Sample { unix_ms, weight: 2.0, ms: [ms.into(); 10], ..Sample::default() };

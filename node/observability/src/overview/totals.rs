@@ -54,8 +54,8 @@ impl Totals {
         for ((stage, _), histogram) in &histograms {
             let Some(place) = QUANTITIES.iter().position(|kept| kept == stage) else { continue };
             for value in histogram.iter_recorded() {
-                let (nanos, count) =
-                    (histogram.median_equivalent(value.value_iterated_to()), value.count_at_value());
+                let nanos = histogram.median_equivalent(value.value_iterated_to());
+                let count = value.count_at_value();
                 totals.latencies[place][usize::from(bucket_of(nanos as f64 / 1e6))] += count;
                 if *stage == Stage::Message {
                     let late = if nanos > objective { count } else { 0 };

@@ -36,8 +36,9 @@ pub(super) fn start(sources: Arc<Sources>) -> watch::Receiver<Known> {
     let Some(router) = sources.router.clone() else { return receiver };
     tokio::spawn(async move {
         loop {
-            let (sources, router, mut known) =
-                (Arc::clone(&sources), router.clone(), sender.borrow().clone());
+            let sources = Arc::clone(&sources);
+            let router = router.clone();
+            let mut known = sender.borrow().clone();
             let asked = tokio::task::spawn_blocking(move || {
                 known.update(&sources, &router);
                 known
@@ -58,11 +59,13 @@ impl Known {
             return;
         };
         let own = self.router.get_or_insert_default();
-        (own.is_hanging, own.is_busy) = (false, !status.pressures.is_empty());
+        own.is_hanging = false;
+        own.is_busy = !status.pressures.is_empty();
         own.replace_shards(status.shards.iter().map(shard).collect(), sources.ready.node);
         let led = status.shards.iter().filter(|shard| shard.serving).count();
-        let (before, node, shards) =
-            (std::mem::replace(&mut self.led, led), sources.ready.node, status.shards.len());
+        let before = std::mem::replace(&mut self.led, led);
+        let node = sources.ready.node;
+        let shards = status.shards.len();
         if led != before {
             sources.events.note(format!("node {node} leads {led} of {shards} shards instead of {before}"));
         }
@@ -71,7 +74,8 @@ impl Known {
             && let Some(view) = crate::status::cluster_view(router)
         {
             self.changes(&view.nodes).for_each(|text| sources.events.note(text));
-            (self.nodes, self.applied) = (view.nodes, applied);
+            self.nodes = view.nodes;
+            self.applied = applied;
         }
     }
 

@@ -117,7 +117,8 @@ mod tests {
             zone: String::new(),
             speaks: 1,
         };
-        let (any, local) = ("0.0.0.0:4400", "127.0.0.1:4400");
+        let any = "0.0.0.0:4400";
+        let local = "127.0.0.1:4400";
         let members = [
             (1, any, "active"),
             (2, local, "active"),

@@ -130,13 +130,16 @@ impl Prober {
 
     async fn connect(&self) -> Result<Session, NoSession> {
         let unfit = |error: &dyn Display| NoSession::Unfit(error.to_string());
-        let (address, now_s) = (self.target.client, unix_millis() / 1_000);
+        let address = self.target.client;
+        let now_s = unix_millis() / 1_000;
         let subject = format!("probe {} {}", self.sources.ready.node, self.node);
         let minter =
             Keyring::read(&self.keys, Duration::ZERO).map_err(|error| unfit(&error))?.into_signer(now_s);
         let token = minter.for_tenant(PROBE_TENANT).mint(&subject, DeviceId(1), now_s, TOKEN_SECONDS);
         let mut options = ClientOptions::new([format!("{}://{address}", self.target.scheme)], token);
-        (options.connect_timeout, options.invisible, options.is_fixed) = (ANSWER_MAX, true, true);
+        options.connect_timeout = ANSWER_MAX;
+        options.invisible = true;
+        options.is_fixed = true;
         let client =
             match Client::connect_through(tls::dialer().map_err(|error| unfit(&error))?, options).await {
                 Ok((client, _)) => client,

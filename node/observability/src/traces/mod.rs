@@ -81,7 +81,8 @@ pub fn start(
     let endpoint = Endpoint::new(&settings.url, headers)?;
     let encoder = Encoder::new(origin, settings.has_user_ids, seed);
     let runtime = tokio::runtime::Builder::new_current_thread().enable_all().build()?;
-    let (counts, (queue, queued)) = (Arc::<TraceCounts>::default(), mpsc::channel(QUEUE_MAX));
+    let counts = Arc::<TraceCounts>::default();
+    let (queue, queued) = mpsc::channel(QUEUE_MAX);
     let exporter = Exporter { endpoint, encoder, counts: Arc::clone(&counts) };
     let thread = std::thread::Builder::new().name("traces".into());
     thread.spawn(move || runtime.block_on(exporter.run(queued)))?;

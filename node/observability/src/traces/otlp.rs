@@ -95,7 +95,9 @@ impl Encoder {
             None => ([self.id(), self.id()].concat(), self.id()),
         };
         let commit = self.id();
-        let (began, mut at_gateway, mut at_leader) = (sample.unix_us * 1_000, Vec::new(), Vec::new());
+        let began = sample.unix_us * 1_000;
+        let mut at_gateway = Vec::new();
+        let mut at_leader = Vec::new();
         for placed in place(sample, is_local) {
             let (spans, span_id, parent_span_id, kind) = match placed.role {
                 Role::Message => (&mut at_gateway, root.clone(), Vec::new(), SpanKind::Server),
@@ -171,7 +173,8 @@ impl Encoder {
             text("service.namespace", &self.origin.cluster),
             text("service.instance.id", instance),
         ];
-        let (name, version) = ("throng".into(), env!("CARGO_PKG_VERSION").into());
+        let name = "throng".into();
+        let version = env!("CARGO_PKG_VERSION").into();
         let scope = Some(InstrumentationScope { name, version, ..InstrumentationScope::default() });
         ResourceSpans {
             resource: Some(Resource { attributes, ..Resource::default() }),

@@ -91,7 +91,9 @@ pub(super) mod tests {
 
     /// Returns a sample with these stages, in nanoseconds.
     pub(in crate::traces) fn sample(stages: [u64; 10]) -> Sample {
-        let (user, channel, stages) = (UserId::NIL, ChannelId([7; 16]), stages.map(Duration::from_nanos));
+        let user = UserId::NIL;
+        let channel = ChannelId([7; 16]);
+        let stages = stages.map(Duration::from_nanos);
         Sample { unix_us: 1, user, channel, seq: None, leader: NodeId(2), stages, refusal: None, weight: 1.0 }
     }
 

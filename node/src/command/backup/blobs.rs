@@ -28,7 +28,8 @@ const PACK_BLOBS_MAX: usize = 10_000;
 pub(super) fn orders(blobs: &[Blob]) -> impl Iterator<Item = Order> {
     let mut blobs = blobs.iter().peekable();
     std::iter::from_fn(move || {
-        let (mut names, mut kilobytes) = (Vec::new(), 0);
+        let mut names = Vec::new();
+        let mut kilobytes = 0;
         while let Some(blob) = blobs.next_if(|_| names.len() < PACK_BLOBS_MAX && kilobytes < PACK_KILOBYTES) {
             names.push((blob.tenant.0, blob.channel.to_string(), blob.id.to_string()));
             kilobytes += blob.id.kilobytes();
@@ -39,7 +40,8 @@ pub(super) fn orders(blobs: &[Blob]) -> impl Iterator<Item = Order> {
 
 /// Returns the blobs of a pack, or why it is incomplete.
 pub(super) fn list(pack: &File) -> anyhow::Result<Vec<Blob>> {
-    let (mut pack, mut blobs) = (BufReader::new(pack), Vec::new());
+    let mut pack = BufReader::new(pack);
+    let mut blobs = Vec::new();
     while let Some(Packed { blob, variant, size }) = Packed::read(&mut pack)? {
         blobs.extend((variant == Variant::Original).then_some(blob));
         pack.seek_relative(size.try_into()?)?;
@@ -57,7 +59,10 @@ pub(super) fn encode_names(blobs: &BTreeSet<Blob>) -> Vec<u8> {
 
 /// Adds the blobs of such a file to a set.
 pub(super) fn read_names(file: File, blobs: &mut BTreeSet<Blob>) -> io::Result<()> {
-    let (mut file, mut tenant, mut channel, mut id) = (BufReader::new(file), [0; 4], [0; 16], [0; 16]);
+    let mut file = BufReader::new(file);
+    let mut tenant = [0; 4];
+    let mut channel = [0; 16];
+    let mut id = [0; 16];
     while !file.fill_buf()?.is_empty() {
         [&mut tenant[..], &mut channel, &mut id].into_iter().try_for_each(|field| file.read_exact(field))?;
         blobs.insert(Blob {

@@ -36,7 +36,8 @@ pub(super) type Snapshot<'a> = Box<dyn FnMut() -> Result<Item> + 'a>;
 
 /// Writes the steps from `old` to `new`.
 pub(super) fn write(mut old: Snapshot<'_>, mut new: Snapshot<'_>, out: impl Write) -> Result<()> {
-    let (mut steps, mut next) = (Steps { out: BufWriter::new(out), run: None }, next_row(&mut old)?);
+    let mut steps = Steps { out: BufWriter::new(out), run: None };
+    let mut next = next_row(&mut old)?;
     loop {
         match new()? {
             Item::Row(row) => {
@@ -62,17 +63,20 @@ pub(super) fn write(mut old: Snapshot<'_>, mut new: Snapshot<'_>, out: impl Writ
 
 /// Returns the snapshot that the steps make of `old`.
 pub(super) fn apply<'a>(mut old: Snapshot<'a>, steps: impl Read + 'a) -> Snapshot<'a> {
-    let (mut steps, mut kept) = (BufReader::new(steps), 0);
+    let mut steps = BufReader::new(steps);
+    let mut kept = 0;
     let mut take =
         move || next_row(&mut old)?.ok_or_else(|| anyhow::anyhow!("it does not fit the backup before it"));
     Box::new(move || {
         while kept == 0 {
-            let ([kind], number) = (array(&mut steps)?, u64::from_be_bytes(array(&mut steps)?));
+            let [kind] = array(&mut steps)?;
+            let number = u64::from_be_bytes(array(&mut steps)?);
             match kind {
                 KEEP => kept = number,
                 SKIP => (0..number).try_for_each(|_| take().map(drop))?,
                 ROW => {
-                    let (key, value) = (bytes(&mut steps)?, bytes(&mut steps)?);
+                    let key = bytes(&mut steps)?;
+                    let value = bytes(&mut steps)?;
                     return Ok(Item::Row(SnapshotRow { table: number.try_into()?, key, value }));
                 }
                 END | LAST => return Ok(Item::End((kind == LAST).then_some(number))),
@@ -157,7 +161,8 @@ mod tests {
         let mut items = Vec::new();
         for table in [Table::Objects, Table::Events, Table::Meta] {
             for key in 0..rng.below(8) as u8 {
-                let (key, value) = (vec![key].into(), vec![0; rng.below(2) as usize].into());
+                let key = vec![key].into();
+                let value = vec![0; rng.below(2) as usize].into();
                 let row = Item::Row(SnapshotRow { table: table as u8, key, value });
                 items.push(if rng.below(4) == 0 { Item::End(None) } else { row });
             }

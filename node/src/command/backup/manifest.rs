@@ -77,7 +77,9 @@ pub(crate) struct Checksum {
 impl Checksum {
     /// Reads a whole file, and returns to its beginning.
     pub(crate) fn of(mut file: &File) -> io::Result<Self> {
-        let (mut bytes, mut sha, mut buffer) = (0, Context::new(&SHA256), vec![0; 256 << 10]);
+        let mut bytes = 0;
+        let mut sha = Context::new(&SHA256);
+        let mut buffer = vec![0; 256 << 10];
         file.rewind()?;
         loop {
             let read = file.read(&mut buffer)?;

@@ -109,9 +109,11 @@ fn write(
     out: &Location,
     base: Option<(&Name, &Source)>,
 ) -> Result<(), Error> {
-    let (created_ms, secret) =
-        (unix_millis(), args.token_key.secret.as_deref().map(read_secret).transpose()?);
-    let (target, files, chain) = (Target::create(out)?, Files::default(), base.map(|(_, chain)| chain));
+    let created_ms = unix_millis();
+    let secret = args.token_key.secret.as_deref().map(read_secret).transpose()?;
+    let target = Target::create(out)?;
+    let files = Files::default();
+    let chain = base.map(|(_, chain)| chain);
     let mut backup = Backup { args, operator, nodes, target, chain, files };
     let summary = backup.summary()?;
     let layout = (summary.format, summary.shards, summary.epoch);
@@ -132,7 +134,8 @@ fn write(
     let (accounts, count) = has_accounts.then(|| backup.accounts()).transpose()?.unzip();
     let cluster = backup.nodes.cluster().to_owned();
     let keys = secret.map(|secret| SealedKeys::new(&backup.fetch_small(&Order::Keys)?, &secret, &cluster));
-    let (Summary { format, shards, epoch, .. }, keys) = (summary, keys.transpose()?);
+    let Summary { format, shards, epoch, .. } = summary;
+    let keys = keys.transpose()?;
     let is_current = !args.without_quorum;
     let packs = (!args.without_files).then_some(packs);
     let base =
@@ -177,7 +180,8 @@ struct Files {
 
 impl Backup<'_> {
     fn summary(&self) -> Result<Summary, Failure> {
-        let (ops, summary) = (self.nodes.first(), self.fetch_small(&Order::Summary)?);
+        let ops = self.nodes.first();
+        let summary = self.fetch_small(&Order::Summary)?;
         let summary: Summary = serde_json::from_slice(&summary).map_err(|e| Failure::runtime(ops, e))?;
         if summary.has_accounts.is_none() && !self.args.without_accounts {
             return Err(Failure::Config(format!(
@@ -196,7 +200,9 @@ impl Backup<'_> {
     fn shard(&mut self, number: u32, summary: &Summary) -> Result<Checksum, Error> {
         let earlier = self.chain.map(|chain| Ok((chain.rows(number)?, chain.blobs(number)?)));
         let (old, known) = earlier.transpose().map_err(Error::Base)?.unwrap_or_default();
-        let (mut asked, mut packed, mut copies) = (BTreeSet::new(), BTreeSet::new(), 0);
+        let mut asked = BTreeSet::new();
+        let mut packed = BTreeSet::new();
+        let mut copies = 0;
         let (part, named) = loop {
             let (part, named) = self.rows(number, summary.shards, &old)?;
             if self.args.without_files {
@@ -295,7 +301,8 @@ impl Backup<'_> {
     }
 
     fn fetch_small(&self, order: &Order) -> Result<Vec<u8>, Failure> {
-        let (ops, mut bytes) = (self.nodes.first(), Vec::new());
+        let ops = self.nodes.first();
+        let mut bytes = Vec::new();
         let read = self.ask(ops, order)?.take(SMALL_MAX).read_to_end(&mut bytes);
         // Both are JSON, which shows whether they are complete.
         let json = read.and_then(|_| Ok(serde_json::from_slice::<serde_json::Value>(&bytes)?));
@@ -318,7 +325,8 @@ fn changes(old: &[File], answer: impl Read) -> anyhow::Result<File> {
 }
 
 fn count_accounts(file: &File) -> anyhow::Result<u64> {
-    let (mut file, mut count) = (BufReader::new(file), 0);
+    let mut file = BufReader::new(file);
+    let mut count = 0;
     while let Some(page) = Page::read(&mut file)? {
         count += page.accounts();
     }

@@ -67,7 +67,8 @@ impl Place {
 
     /// The manifest goes first, so that what an interruption leaves is not taken for a backup.
     pub(super) fn delete(&self, name: &Name) -> io::Result<()> {
-        let (folder, manifest) = (name.to_string(), format!("{name}/{MANIFEST}"));
+        let folder = name.to_string();
+        let manifest = format!("{name}/{MANIFEST}");
         let if_found = |deleted: io::Result<()>| match deleted {
             Err(error) if error.kind() == ErrorKind::NotFound => Ok(()),
             other => other,

@@ -96,7 +96,8 @@ fn open_options(args: &RestoreArgs, manifest: &Manifest) -> Result<OpenOptions, 
         None => random_id()?,
     };
     let mut options = OpenOptions::new(cluster, NodeId(args.node_id), manifest.shards);
-    (options.epoch, options.founders) = (Epoch(manifest.epoch.saturating_add(1)), nodes);
+    options.epoch = Epoch(manifest.epoch.saturating_add(1));
+    options.founders = nodes;
     Ok(options)
 }
 
@@ -189,7 +190,8 @@ fn restore_shard(
     let write = |batch: &_| state.write_batch(batch).map_err(anyhow::Error::from);
     let (row, named) = rows::read(files, (shard, shards), write)?;
     // The row in the file has the group and the members of the old cluster.
-    let (Applied { index, term }, group) = (BEGIN, Layout::founding(shards).group_of(ShardId(shard)));
+    let Applied { index, term } = BEGIN;
+    let group = Layout::founding(shards).group_of(ShardId(shard));
     let row = AppliedRow { index, term, conf: Some(conf.clone()), group, splits: Vec::new(), ..row };
     write(&vec![applied_row(ShardId(shard), shard, &row)])?;
     Ok(named)
@@ -257,7 +259,8 @@ async fn restore_accounts(
     owner: &Owner,
 ) -> Result<u64, Failure> {
     let restore = async {
-        let (mut import, mut count) = (Import::begin(database).await?, 0);
+        let mut import = Import::begin(database).await?;
+        let mut count = 0;
         while let Some(page) = Page::read(&mut file)? {
             count += page.accounts();
             let ends = page.has_logins() || (page.has_incoming_webhooks() && !args.keep_webhooks);
@@ -292,8 +295,10 @@ fn report(
     (accounts, store): (Option<u64>, Option<&blobs::Store>),
     has_keys: bool,
 ) {
-    let (Manifest { shards, cluster, .. }, dir) = (manifest, args.data_dir.display());
-    let (node, epoch) = (args.node_id, manifest.epoch.saturating_add(1));
+    let Manifest { shards, cluster, .. } = manifest;
+    let dir = args.data_dir.display();
+    let node = args.node_id;
+    let epoch = manifest.epoch.saturating_add(1);
     outln!("restored {shards} shards of cluster {cluster} into {dir} as node {node}, history epoch {epoch}");
     if !manifest.is_current {
         outln!("the backup was made without a quorum: the newest messages may be missing");

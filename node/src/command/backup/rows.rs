@@ -30,7 +30,8 @@ pub(crate) fn read<'a>(
     mut write: impl FnMut(&WriteBatch) -> anyhow::Result<()>,
 ) -> anyhow::Result<(AppliedRow, BTreeSet<Blob>)> {
     let mut import = Import::new(ShardId(shard), shards, shard);
-    let (mut snapshot, mut named) = (chain(files)?, NamedBlobs::default());
+    let mut snapshot = chain(files)?;
+    let mut named = NamedBlobs::default();
     loop {
         let (rows, digest) = next_chunk(&mut snapshot)?;
         let (batch, own) = match import.take(import.next(), rows, digest)? {
@@ -58,7 +59,8 @@ pub(super) fn chain<'a>(files: impl IntoIterator<Item = &'a File>) -> anyhow::Re
 
 /// Reads a snapshot as nodes send it.
 pub(super) fn full<'a>(mut bytes: impl Read + 'a) -> Snapshot<'a> {
-    let (mut buffer, mut items) = (Vec::new(), VecDeque::new());
+    let mut buffer = Vec::new();
+    let mut items = VecDeque::new();
     Box::new(move || {
         if items.is_empty() {
             let frame = next_frame(&mut bytes, &mut buffer)?;
@@ -72,7 +74,8 @@ pub(super) fn full<'a>(mut bytes: impl Read + 'a) -> Snapshot<'a> {
 }
 
 fn next_chunk(snapshot: &mut Snapshot<'_>) -> anyhow::Result<(Vec<SnapshotRow>, Option<u64>)> {
-    let (mut rows, mut bytes) = (Vec::new(), 0);
+    let mut rows = Vec::new();
+    let mut bytes = 0;
     while rows.len() <= PEER_ROWS_MAX && bytes <= PEER_FRAME_MAX {
         match snapshot()? {
             Item::Row(row) => {

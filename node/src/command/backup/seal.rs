@@ -65,7 +65,8 @@ impl SealedKeys {
     }
 
     fn with_rounds(keys: &[u8], secret: &[u8], cluster: &str, rounds: u32) -> Result<Self, Failure> {
-        let (salt, mut bytes) = (random_id()?, keys.to_vec());
+        let salt = random_id()?;
+        let mut bytes = keys.to_vec();
         let cipher =
             stretch(secret, &salt, rounds).and_then(|key| cipher(&key)).expect("the rounds are in range");
         cipher

@@ -74,7 +74,8 @@ struct Series<'a> {
 
 impl<'a> Series<'a> {
     fn open(args: &'a BackupArgs) -> Result<Self, Failure> {
-        let (place, failed) = (Place::new(&args.out)?, |error| Failure::runtime(&args.out, error));
+        let place = Place::new(&args.out)?;
+        let failed = |error| Failure::runtime(&args.out, error);
         let _lock = if let Place::Folder(dir) = &place { Some(lock(dir).map_err(failed)?) } else { None };
         if place.size(MANIFEST).is_ok() {
             return Err(Failure::Config(format!(
@@ -92,8 +93,9 @@ impl<'a> Series<'a> {
     }
 
     fn add(mut self) -> Result<Self, Failure> {
-        let (cluster, now, all) =
-            (connect(self.args)?.0.cluster().to_owned(), self.began_ms, self.names.len());
+        let cluster = connect(self.args)?.0.cluster().to_owned();
+        let now = self.began_ms;
+        let all = self.names.len();
         if let Some(newest) = self.names.last().filter(|newest| !newest.is_before(now)) {
             return Err(Failure::runtime(
                 self.location(newest),
@@ -191,7 +193,8 @@ fn lock(dir: &Path) -> io::Result<File> {
 
 /// Replaces the file in one step, as the textfile collector of Prometheus's node exporter requires.
 fn write_metrics(file: &Path, began_ms: u64) -> io::Result<()> {
-    let (name, draft) = ("throng_backup_timestamp_seconds", file.with_added_extension("new"));
+    let name = "throng_backup_timestamp_seconds";
+    let draft = file.with_added_extension("new");
     let help = format!("# HELP {name} When the last successful backup began; 0 if there is none.");
     fs::write(&draft, format!("{help}\n# TYPE {name} gauge\n{name} {}\n", began_ms / 1_000))?;
     fs::rename(draft, file)

@@ -131,7 +131,8 @@ impl Source {
 
     /// Returns the blobs in the packs of a shard.
     pub(super) fn blobs(&self, shard: u32) -> Result<BTreeSet<Blob>, Failure> {
-        let (mut packed, name) = (BTreeSet::new(), list_name(shard));
+        let mut packed = BTreeSet::new();
+        let name = list_name(shard);
         for stored in &self.chain {
             let Some(list) = stored.manifest.lists.get(&shard) else { continue };
             blobs::read_names(stored.checked(&name, list)?, &mut packed)

@@ -69,7 +69,8 @@ impl Target {
             Place::Folder(dir) => open(&dir.join(name)),
             Place::Bucket(_) => tempfile::tempfile(),
         };
-        let (mut file, mut buffer) = (file.map_err(failed)?, vec![0; 256 << 10]);
+        let mut file = file.map_err(failed)?;
+        let mut buffer = vec![0; 256 << 10];
         loop {
             match source.read(&mut buffer) {
                 Ok(0) => break,
@@ -78,7 +79,8 @@ impl Target {
             }
         }
         file.rewind().map_err(failed)?;
-        let (checked, checksum) = (check(&file)?, Checksum::of(&file).map_err(failed)?);
+        let checked = check(&file)?;
+        let checksum = Checksum::of(&file).map_err(failed)?;
         match &self.place {
             Place::Folder(_) => file.sync_all().map_err(failed)?,
             Place::Bucket(bucket) => bucket.upload(name, &file).map_err(failed)?,
@@ -97,7 +99,8 @@ impl Target {
     /// Writes the manifest once all other files are durable. It gets its name when it is durable itself.
     pub(super) fn finish(mut self, manifest: &Manifest) -> Result<(), Failure> {
         self.names.insert(MANIFEST.to_owned());
-        let (text, place) = (manifest.text(), &self.place);
+        let text = manifest.text();
+        let place = &self.place;
         let write = || match place {
             Place::Folder(dir) => {
                 let mut file = open(&dir.join(UNFINISHED))?;

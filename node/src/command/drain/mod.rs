@@ -76,7 +76,8 @@ fn announce(node: u64, sessions: u64, endpoints: &[String]) -> String {
 }
 
 fn watch(ports: &[SocketAddr], ends: Instant) -> Result<(), Failure> {
-    let (mut shown, mut was_empty) = (None, false);
+    let mut shown = None;
+    let mut was_empty = false;
     loop {
         let all = ports.iter().map(|ops| client::status(*ops)).collect::<Result<Vec<_>, _>>()?;
         // A gateway that refers clients to others keeps its port open, so it may always have connections. Its report

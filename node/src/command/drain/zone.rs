@@ -58,7 +58,8 @@ fn on_all<G: Sync, T: Send>(
     gateways: &[G],
     ask: impl Fn(&G) -> Result<T, Failure> + Sync,
 ) -> Result<Vec<T>, Failure> {
-    let (mut answers, mut failures) = (Vec::new(), Vec::new());
+    let mut answers = Vec::new();
+    let mut failures = Vec::new();
     thread::scope(|scope| {
         let ask = &ask;
         let threads: Vec<_> = gateways.iter().map(|gateway| scope.spawn(move || ask(gateway))).collect();

@@ -63,7 +63,8 @@ pub(super) async fn export(
     while after < head {
         let path =
             format!("/v1/channels/{channel}/events?after={after}&limit={PAGE_EVENTS_MAX}&epoch={epoch}");
-        let (mut events, mut last) = (server.get::<List>(&path).await?.items, head);
+        let mut events = server.get::<List>(&path).await?.items;
+        let mut last = head;
         events.retain(|event| event["seq"].as_u64() <= Some(head));
         for event in &mut events {
             last = event["seq"].as_u64().filter(|seq| *seq > after).context("an event has a wrong number")?;
@@ -83,7 +84,8 @@ pub(super) async fn export(
 
 /// Writes present and former members, with the names of those who have accounts.
 async fn write_members(server: &mut Server, channel: ChannelId, path: &Path) -> Result<()> {
-    let (mut lines, mut after) = (Lines::create(path)?, 0);
+    let mut lines = Lines::create(path)?;
+    let mut after = 0;
     loop {
         let path = format!("/v1/channels/{channel}/members?after={after}&limit={LOOKUP_MAX}");
         let List { items: mut members, more } = server.get(&format!("{path}&former=true")).await?;
@@ -134,7 +136,8 @@ async fn download(
 }
 
 fn sha256(path: &Path) -> io::Result<String> {
-    let (mut reader, mut hash) = (BufReader::new(File::open(path)?), digest::Context::new(&digest::SHA256));
+    let mut reader = BufReader::new(File::open(path)?);
+    let mut hash = digest::Context::new(&digest::SHA256);
     while !reader.fill_buf()?.is_empty() {
         hash.update(reader.buffer());
         reader.consume(reader.buffer().len());

@@ -21,12 +21,16 @@ impl Lines {
     pub(super) fn resume<T: DeserializeOwned>(path: &Path) -> io::Result<(Self, Option<T>)> {
         let file =
             File::options().read(true).append(true).create(true).open(path.with_added_extension("part"))?;
-        let (mut reader, mut line, mut length, mut last) = (BufReader::new(&file), Vec::new(), 0, None);
+        let mut reader = BufReader::new(&file);
+        let mut line = Vec::new();
+        let mut length = 0;
+        let mut last = None;
         while reader.read_until(b'\n', &mut line)? > 0
             && line.ends_with(b"\n")
             && let Ok(value) = serde_json::from_slice(&line)
         {
-            (length, last) = (length + line.len() as u64, Some(value));
+            length += line.len() as u64;
+            last = Some(value);
             line.clear();
         }
         file.set_len(length)?;

@@ -76,7 +76,8 @@ pub(crate) fn run(args: &ExportArgs) -> Result<(), Failure> {
 }
 
 async fn export(args: &ExportArgs, options: &ClientOptions) -> Result<()> {
-    let (dir, mut server) = (&args.dir, Server::new(options)?);
+    let dir = &args.dir;
+    let mut server = Server::new(options)?;
     let Page { tenant, epoch, .. } = server
         .get_once("/v1/service/channels")
         .await
@@ -86,7 +87,9 @@ async fn export(args: &ExportArgs, options: &ClientOptions) -> Result<()> {
         found.with_context(|| format!("cannot read the channel in tenant {tenant}"))?;
     }
     let manifest = Manifest { format: 1, tenant, channel: args.channel.map(|id| id.to_string()), epoch };
-    let (_lock, list, progress) = (claim(dir, &manifest)?, dir.join("channels.jsonl"), Progress::new());
+    let _lock = claim(dir, &manifest)?;
+    let list = dir.join("channels.jsonl");
+    let progress = Progress::new();
     ensure!(
         !dir.join("COMPLETE").exists(),
         "it has a complete export already; use a new directory for later messages"
@@ -119,7 +122,8 @@ async fn export(args: &ExportArgs, options: &ClientOptions) -> Result<()> {
 /// Locks the directory, and checks that it is empty or has the same export.
 fn claim(dir: &Path, manifest: &Manifest) -> Result<File> {
     fs::create_dir_all(dir)?;
-    let (lock, path) = (File::open(dir)?, dir.join("export.json"));
+    let lock = File::open(dir)?;
+    let path = dir.join("export.json");
     lock.try_lock().map_err(|_| anyhow!("another export is writing there"))?;
     if path.exists() {
         let known: Manifest = serde_json::from_slice(&fs::read(path)?)?;
@@ -145,8 +149,10 @@ async fn write_list(
     only: Option<String>,
     progress: &Progress,
 ) -> Result<()> {
-    let (mut list, mut query) = (Lines::create(path)?, only.is_none().then(String::new));
-    let (mut channels, mut count) = (Vec::from_iter(only), 0);
+    let mut list = Lines::create(path)?;
+    let mut query = only.is_none().then(String::new);
+    let mut channels = Vec::from_iter(only);
+    let mut count = 0;
     if query.is_some() {
         tokio::time::sleep(LIST_DELAY).await;
     }

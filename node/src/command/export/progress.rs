@@ -24,7 +24,8 @@ pub(super) struct Progress {
 
 impl Progress {
     pub(super) fn new() -> Self {
-        let (began, [channels, planned, passed, events, files]) = (Instant::now(), Default::default());
+        let began = Instant::now();
+        let [channels, planned, passed, events, files] = Default::default();
         Self {
             is_watched: stderr().is_terminal(),
             began,
@@ -47,7 +48,8 @@ impl Progress {
         self.passed.update(|sum| sum.saturating_add(numbers));
         self.events.update(|count| count + written as u64);
         self.show(|| {
-            let (passed, planned) = (self.passed.get(), self.planned.get());
+            let passed = self.passed.get();
+            let planned = self.planned.get();
             let bar = "#".repeat((passed as f64 / planned as f64 * WIDTH as f64) as usize);
             format!("[{bar:WIDTH$}] {passed} of {planned} events, {} files", self.files.get())
         });

@@ -70,7 +70,8 @@ impl Conversation {
     }
 
     async fn carry_out(&mut self, line: Line<'_>) -> Result<(), NotDone> {
-        let (client, channel) = (self.client.clone(), self.channel);
+        let client = self.client.clone();
+        let channel = self.channel;
         match line {
             Line::Message("") => {}
             Line::Message(text) => self.answer(text, |others| Ok(others.clone())).await?,

@@ -81,7 +81,8 @@ impl Conversation {
             channel = opened.map_err(|e| failed("cannot open the conversation", &e))?;
         }
         let own = patiently(NO_MAJORITY, client.settings(channel)).await.map_err(not_opened)?;
-        let (head, me) = (own.head, own.member);
+        let head = own.head;
+        let me = own.member;
         let mut conversation =
             Self { client, options, encryption, _device, channel, head, me, names, members: BTreeMap::new() };
         conversation.load_members(MemberList::All).await?;
@@ -180,7 +181,8 @@ async fn find_group(client: &Client, name: &str) -> Result<ChannelId, Failure> {
 }
 
 async fn groups_named(client: &Client, name: &str) -> Result<Vec<ChannelId>, Error> {
-    let (newest, mut found) = (client.newest(SYNC_ENTRIES_MAX as u16).await?, Vec::new());
+    let newest = client.newest(SYNC_ENTRIES_MAX as u16).await?;
+    let mut found = Vec::new();
     for entry in newest.iter().filter(|entry| !entry.channel.is_direct() && !entry.has_left) {
         match client.settings(entry.channel).await {
             Ok(state) if *state.values().name == *name => found.push(entry.channel),

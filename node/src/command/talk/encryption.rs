@@ -36,7 +36,8 @@ pub(crate) fn keys(args: &KeysArgs) -> Result<(), Failure> {
             permit(&args.connect, &connection, &names.subject(&args.connect.user).await?).await?;
         }
         let encryption = start(&args.connect, &connection.client)?;
-        let (mut device, failure) = (encryption.device().await, |error| not_enrolled(&args.connect, &error));
+        let mut device = encryption.device().await;
+        let failure = |error| not_enrolled(&args.connect, &error);
         match device.standing().await.map_err(failure)? {
             _ if args.recover => {
                 let key: RecoveryKey = line.parse().map_err(failure)?;
@@ -60,7 +61,8 @@ pub(crate) fn keys(args: &KeysArgs) -> Result<(), Failure> {
 /// Lets the device replace the user's key. With `--token`, the user must have done that.
 async fn permit(args: &ConnectArgs, connection: &Connection, subject: &str) -> Result<(), Failure> {
     let Some(device) = &connection.device else { return Ok(()) };
-    let (minter, now_s) = (token::minter(&args.data_dir.join("keys"))?, unix_millis() / 1_000);
+    let minter = token::minter(&args.data_dir.join("keys"))?;
+    let now_s = unix_millis() / 1_000;
     let mut api = Api::new(&connection.options).map_err(|e| failed("--replace needs HTTP", &e))?;
     api.set_token(minter.mint_in(Tenant(0), subject, device.id, now_s, 60, Some(now_s)));
     let answer = api.post("/v1/me/key-permit", &serde_json::json!({})).await;
@@ -77,7 +79,8 @@ fn start(args: &ConnectArgs, client: &Client) -> Result<Encryption, Failure> {
 
 /// Opens the vault for a conversation.
 pub(super) async fn unlock(args: &ConnectArgs, client: &Client) -> Result<Encryption, Failure> {
-    let (encryption, failure) = (start(args, client)?, |error| not_enrolled(args, &error));
+    let encryption = start(args, client)?;
+    let failure = |error| not_enrolled(args, &error);
     let standing = encryption.device().await.standing().await.map_err(failure)?;
     match standing {
         Standing::New => {

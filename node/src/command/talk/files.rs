@@ -71,7 +71,8 @@ fn not_uploaded(path: &Path, error: &FileError) -> Failure {
 
 /// Returns a function that shows the progress of an upload, if standard error is a terminal.
 fn meter(path: &Path, size: u64) -> impl FnMut(u64) {
-    let (name, is_watched) = (escaped(&path.to_string_lossy()), stderr().is_terminal());
+    let name = escaped(&path.to_string_lossy());
+    let is_watched = stderr().is_terminal();
     let mut shown = None;
     move |bytes| {
         let percent = bytes.saturating_mul(100) / size.max(1);

@@ -35,7 +35,8 @@ impl Conversation {
 
     /// Returns what an event says; `None` if this program cannot read it.
     fn describe(&self, event: &Event) -> Option<String> {
-        let (attributes, body) = (event.attributes.as_ref(), String::from_utf8_lossy(&event.body));
+        let attributes = event.attributes.as_ref();
+        let body = String::from_utf8_lossy(&event.body);
         let target = attributes.target();
         Some(match event.kind {
             EventKind::MESSAGE => {

@@ -199,7 +199,8 @@ pub(crate) fn tail(args: &TailArgs) -> Result<(), Failure> {
 pub(crate) fn history(args: &HistoryArgs) -> Result<(), Failure> {
     block_on(async {
         let mut talk = Conversation::open(&args.connect, &args.conversation, Use::Read).await?;
-        let (mut after, mut left) = (Seq(args.after), args.limit);
+        let mut after = Seq(args.after);
+        let mut left = args.limit;
         while left > 0 {
             let limit =
                 u16::try_from(left.min(throng_wire::limits::PAGE_EVENTS_MAX as u64)).unwrap_or(u16::MAX);
@@ -217,7 +218,8 @@ pub(crate) fn history(args: &HistoryArgs) -> Result<(), Failure> {
             };
             talk.print(&page.events, &page.changes).await?;
             let Some(last) = page.events.last() else { break };
-            (after, left) = (last.seq, left.saturating_sub(page.events.len() as u64));
+            after = last.seq;
+            left = left.saturating_sub(page.events.len() as u64);
         }
         talk.close().await
     })

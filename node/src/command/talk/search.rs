@@ -40,7 +40,9 @@ async fn find(args: &SearchArgs) -> Result<(), Failure> {
         error => failed("cannot search", &error),
     })?;
     let text = Vec::from_iter(args.query.iter().map(|word| requoted(word, args.query.len()))).join(" ");
-    let (mut query, mut left, mut is_complete) = (Query::new(&text), usize::from(args.limit), true);
+    let mut query = Query::new(&text);
+    let mut left = usize::from(args.limit);
+    let mut is_complete = true;
     while left > 0 {
         query.limit = left.min(SEARCH_HITS_MAX) as u16;
         let page = search.find(query).await.map_err(|error| match error {
@@ -50,7 +52,8 @@ async fn find(args: &SearchArgs) -> Result<(), Failure> {
         names.load(&Vec::from_iter(page.hits.iter().filter_map(|hit| hit.sender))).await?;
         page.hits.iter().for_each(|hit| outln!("{}", line(hit, &names)));
         is_complete &= page.is_complete;
-        (query.cursor, left) = (page.next, page.next.map_or(0, |_| left.saturating_sub(page.hits.len())));
+        query.cursor = page.next;
+        left = page.next.map_or(0, |_| left.saturating_sub(page.hits.len()));
     }
     if !is_complete {
         errln!("throng: hits may be missing, because a part of the index is behind or did not answer");

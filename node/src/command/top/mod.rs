@@ -42,7 +42,8 @@ fn parse(ops: SocketAddr, body: &str) -> Result<Overview, throng_admin::Error> {
 
 /// Redraws in place. It changes no mode of the terminal, so a signal can end the process at any time.
 fn refresh(ops: SocketAddr, mut overview: Overview) -> ! {
-    let (mut answered, mut is_stale) = (Instant::now(), false);
+    let mut answered = Instant::now();
+    let mut is_stale = false;
     out!("\x1b[2J");
     loop {
         let mut lines = screen(&overview, Fit::Terminal);
@@ -59,7 +60,8 @@ fn refresh(ops: SocketAddr, mut overview: Overview) -> ! {
         let answer = get(ops, PATH).and_then(|body| parse(ops, &body));
         is_stale = answer.is_err();
         if let Ok(new) = answer {
-            (overview, answered) = (new, Instant::now());
+            overview = new;
+            answered = Instant::now();
         }
     }
 }

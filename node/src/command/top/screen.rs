@@ -26,7 +26,8 @@ pub(super) fn screen(overview: &Overview, fit: Fit) -> Vec<String> {
     let mut lines = wrap(&format!("{}: {}", word(diagnosis.level), diagnosis.headline), "", most(1));
     lines.extend(wrap(&diagnosis.reason, "", most(3)));
     lines.extend(wrap(&figures(overview), "", most(1)));
-    let (left, right) = (tables::stages(overview), tables::nodes_and_clients(overview, most(TABLE_LINES)));
+    let left = tables::stages(overview);
+    let right = tables::nodes_and_clients(overview, most(TABLE_LINES));
     lines.push(String::new());
     for row in 0..left.len().max(right.len()) {
         let [left, right] = [&left, &right].map(|lines| lines.get(row).map_or("", String::as_str));
@@ -89,7 +90,8 @@ fn list(items: impl Iterator<Item = String>) -> String {
 
 /// Escapes a text and breaks it into at most `most` lines after a label. An ellipsis shows that there is more.
 fn wrap(text: &str, label: &str, most: usize) -> Vec<String> {
-    let (mut lines, mut line) = (Vec::new(), label.to_owned());
+    let mut lines = Vec::new();
+    let mut line = label.to_owned();
     for word in escaped(text).split(' ') {
         if line.chars().count() + word.chars().count() >= WIDTH && line.len() > label.len() {
             if lines.len() + 1 == most {
@@ -113,8 +115,10 @@ mod tests {
     fn a_large_cluster_with_hostile_texts_fits_a_terminal_and_keeps_the_slow_node() {
         let hostile = "\x1b[2J very\nlong ".repeat(50);
         let mut overview = Overview::default();
-        (overview.diagnosis.reason, overview.diagnosis.node) = (hostile.clone(), Some(29));
-        (overview.diagnosis.headline, overview.room.answer) = (hostile.clone(), hostile.clone());
+        overview.diagnosis.reason = hostile.clone();
+        overview.diagnosis.node = Some(29);
+        overview.diagnosis.headline = hostile.clone();
+        overview.room.answer = hostile.clone();
         overview.nodes = (1..30).map(|id| Node { id, ..Node::default() }).collect();
         overview.clients = vec![Client { user: hostile, ..Client::default() }; 10];
         let lines = screen(&overview, Fit::Terminal);

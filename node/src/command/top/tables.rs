@@ -34,7 +34,8 @@ pub(super) fn stages(overview: &Overview) -> Vec<String> {
 /// Returns at most `most` lines. If not all nodes fit, those that need attention come first.
 pub(super) fn nodes_and_clients(overview: &Overview, most: usize) -> Vec<String> {
     let is_named = |node: &Node| overview.diagnosis.node == Some(node.id);
-    let (mut nodes, room) = (overview.nodes.iter().collect::<Vec<_>>(), most - 1 - CLIENT_LINES_MIN);
+    let mut nodes = overview.nodes.iter().collect::<Vec<_>>();
+    let room = most - 1 - CLIENT_LINES_MIN;
     if nodes.len() > room {
         nodes.sort_by_key(|node| (!is_named(node), node.silent.is_none(), node.drain.is_none()));
         nodes.truncate(room - 1);

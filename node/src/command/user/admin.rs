@@ -81,7 +81,8 @@ impl AccountArgs {
 }
 
 fn list(node: &ClusterOpsArgs, after: Option<String>, limit: u32) -> Result<(), Failure> {
-    let (mut last, mut left) = (after.unwrap_or_default().to_lowercase(), limit);
+    let mut last = after.unwrap_or_default().to_lowercase();
+    let mut left = limit;
     let mut page = get(node, &format!("people?from={}", encoded(&last)))?;
     outln!("{:<20} {:<32} {:<10} {:<8} DEVICES {:<9} DISPLAY NAME", "NAME", "ID", "CREATED", "STATE", "ROLE");
     loop {
@@ -100,7 +101,8 @@ fn list(node: &ClusterOpsArgs, after: Option<String>, limit: u32) -> Result<(), 
                 "{name:<20} {id} {:.10} {state:<8} {devices:>7} {role:<9} {shown}",
                 time(&person["created"])
             );
-            (last, left) = (name, left - 1);
+            last = name;
+            left -= 1;
         }
         let Some(next) = page["next"].as_str() else { return Ok(()) };
         page = get(node, &format!("people?from={next}"))?;
@@ -132,8 +134,8 @@ fn erase(account: AccountArgs) -> Result<(), Failure> {
 
 fn retention(RetentionArgs { keep, channel, tenant, node }: &RetentionArgs) -> Result<(), Failure> {
     if let Some(keep) = keep {
-        let (max_age, channel) =
-            ((keep != "all").then(|| seconds(keep)).transpose()?, channel.map(|id| id.to_string()));
+        let max_age = (keep != "all").then(|| seconds(keep)).transpose()?;
+        let channel = channel.map(|id| id.to_string());
         ask(
             node,
             "PUT",
@@ -154,8 +156,8 @@ fn retention(RetentionArgs { keep, channel, tenant, node }: &RetentionArgs) -> R
 fn invitations(list: &Value) {
     outln!("{:<12} {:>11} {:<9} {:<16} NOTE", "ID", "USED", "ROLE", "EXPIRES");
     for it in items(&list["invitations"]) {
-        let ([id, role, note], used) =
-            (["id", "role", "note"].map(|field| text(&it[field])), format!("{}/{}", it["used"], it["uses"]));
+        let [id, role, note] = ["id", "role", "note"].map(|field| text(&it[field]));
+        let used = format!("{}/{}", it["used"], it["uses"]);
         outln!("{id:<12} {used:>11} {role:<9} {:.16} {note}", time(&it["expires"]));
     }
 }

@@ -36,7 +36,8 @@ pub(crate) fn run(command: UserCommand) -> Result<(), Failure> {
         }
         UserCommand::Revoke { service, tenant, node } => (node, UserOrder::Revoke { service, tenant }),
         UserCommand::Logout(args) => {
-            let (user, device) = (who(&args)?, args.device.map(|device| device.to_string()));
+            let user = who(&args)?;
+            let device = args.device.map(|device| device.to_string());
             (args.node, UserOrder::Logout { user, device })
         }
     };

@@ -42,7 +42,8 @@ impl Purger {
         if log.is_purged(end) {
             tracing::info!("removed old segments of the log");
             self.last.renew();
-            (self.end, self.is_late) = (None, false);
+            self.end = None;
+            self.is_late = false;
             return;
         }
         if age / 2 > self.every && !std::mem::replace(&mut self.is_late, true) {

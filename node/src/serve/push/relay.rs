@@ -96,7 +96,8 @@ impl PushRelay {
             name: format!("node {} push", config.node),
             tls: remote.tls.clone(),
         });
-        let (clock, figures) = (Clock::new(), Arc::<Figures>::default());
+        let clock = Clock::new();
+        let figures = Arc::<Figures>::default();
         let unlinked = Arc::new(Unlinked(Mutex::new(Some(Instant::now()))));
         let (reports, own_reports) = bounded(1);
         let links = PushLinks { id: GatewayId(random_u64()?), reports, waker: Waker::new().map_err(failed)? };
@@ -148,7 +149,8 @@ struct Relay {
 
 impl Relay {
     fn run(mut self) -> Result<(), Failure> {
-        let (mut poller, mut events) = (Poller::new().map_err(failed)?, Vec::new());
+        let mut poller = Poller::new().map_err(failed)?;
+        let mut events = Vec::new();
         poller.register(&self.waker, 0, Interest::Read).map_err(failed)?;
         let links = self.routers.as_fd().expect("all routers are remote");
         poller.register(links, 1, Interest::Read).map_err(failed)?;
@@ -180,7 +182,8 @@ impl Relay {
         match input {
             LoopInput::RouterUp(node) => {
                 self.end(node);
-                let ((sender, reports), waker) = (bounded(REPORTS_MAX), self.waker.clone());
+                let (sender, reports) = bounded(REPORTS_MAX);
+                let waker = self.waker.clone();
                 let report = move |report| {
                     let _ = sender.send(report); // an error means that the link has ended
                     waker.wake();

@@ -34,7 +34,8 @@ pub(crate) fn names() -> Vec<String> {
 
 /// Returns the variables that name settings, a table before its parts and the items of a list in their order.
 pub(super) fn read(all: impl Iterator<Item = (OsString, OsString)>) -> Result<Vec<Variable>, Failure> {
-    let (known, mut variables) = (documented(), Vec::new());
+    let known = documented();
+    let mut variables = Vec::new();
     // Compose passes variables without a value as empty ones.
     for (name, value) in all.filter(|(_, value)| !value.is_empty()) {
         let name = name.to_string_lossy().into_owned();
@@ -74,7 +75,8 @@ fn path_of(name: &str, known: &Value) -> Option<(String, bool)> {
 
 /// Returns a sentence for each ignored variable that differs from that of a setting in one character.
 pub(crate) fn near_misses() -> Vec<String> {
-    let (known, names) = (documented(), names());
+    let known = documented();
+    let names = names();
     let all = std::env::vars_os().filter_map(|(name, _)| name.into_string().ok());
     let ignored = all.filter(|name| path_of(name, &known).is_none() && name != "THRONG_LOG_FORMAT");
     let sentence = |name: String| {

@@ -214,7 +214,8 @@ impl Given {
 
     /// Returns the paths of the settings that differ.
     pub(crate) fn differences(&self, other: &Self) -> BTreeSet<String> {
-        let (ours, theirs) = (tree::leaves(&self.tree), tree::leaves(&other.tree));
+        let ours = tree::leaves(&self.tree);
+        let theirs = tree::leaves(&other.tree);
         let all = ours.iter().chain(&theirs);
         all.filter(|leaf| !ours.contains(leaf) || !theirs.contains(leaf))
             .map(|(path, _)| path.clone())
@@ -251,7 +252,8 @@ fn nearest(path: &str, expected: &str) -> String {
     let documented = tree::documented();
     let others = tree::leaves(&documented).into_iter().map(|(other, _)| (other, 0.2));
     let score = |(other, penalty): &(String, f64)| {
-        let (written, known) = (key(path), key(other));
+        let written = key(path);
+        let known = key(other);
         // The first measure finds typing errors, the second one words in the wrong order.
         strsim::normalized_damerau_levenshtein(written, known).max(strsim::sorensen_dice(written, known))
             - penalty

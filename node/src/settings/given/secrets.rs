@@ -27,7 +27,8 @@ pub(super) fn redact(value: &Value) -> Value {
 
 fn redact_url(text: &str) -> Option<String> {
     let (scheme, rest) = text.split_once("://")?;
-    let (start, end) = (rest.rfind('@').unwrap_or(0), rest.find('?').map_or(rest.len(), |at| at + 1));
+    let start = rest.rfind('@').unwrap_or(0);
+    let end = rest.find('?').map_or(rest.len(), |at| at + 1);
     let mark = |is_cut| if is_cut { HIDDEN } else { "" };
     Some(match rest.get(start..end).filter(|place| !place.is_empty()) {
         Some(place) => format!("{scheme}://{}{place}{}", mark(start > 0), mark(end < rest.len())),

@@ -24,7 +24,8 @@ pub(super) fn get<'a>(tree: &'a Value, path: &str) -> Option<&'a Value> {
 /// Sets a value, and creates the tables and lists above it. Returns `None` if the path leads through a plain value, or
 /// would leave a gap in a list.
 pub(super) fn set(tree: &mut Value, path: &str, new: Value) -> Option<()> {
-    let (mut value, mut keys) = (tree, path.split('.').peekable());
+    let mut value = tree;
+    let mut keys = path.split('.').peekable();
     while let Some(key) = keys.next() {
         let empty = if keys.peek() == Some(&"0") { Value::Array(Vec::new()) } else { Table::new().into() };
         value = match value {

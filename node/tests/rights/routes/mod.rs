@@ -30,7 +30,8 @@ fn hidden_from(caller: &str) -> (Option<(&'static str, &'static str)>, &'static 
 
 /// Carries out one case, and returns what is wrong with its answer.
 fn check(stage: &Stage, caller: &Caller, request: &str, expected: &str) -> Option<String> {
-    let (found, (replacement, secrets)) = (stage.ask(caller, request), hidden_from(caller.name));
+    let found = stage.ask(caller, request);
+    let (replacement, secrets) = hidden_from(caller.name);
     let (status, body) = &found;
     // Many refused tokens would make the server delay its answers.
     let twin = replacement.filter(|(hidden, _)| request.contains(hidden) && *status != 401);
@@ -46,7 +47,8 @@ fn check(stage: &Stage, caller: &Caller, request: &str, expected: &str) -> Optio
 }
 
 fn check_table(stage: &Stage, table: &str) {
-    let (mut rows, mut wrong) = (rows(table), Vec::new());
+    let mut rows = rows(table);
+    let mut wrong = Vec::new();
     let (names, _) = rows.next().expect("a heading");
     for (cells, request) in rows {
         assert_eq!(cells.len(), names.len(), "{request}");
@@ -59,7 +61,8 @@ fn check_table(stage: &Stage, table: &str) {
 /// Whether a request of a table has this method and fits a path of the OpenAPI document.
 pub(crate) fn fits(request: &str, method: &str, template: &str) -> bool {
     let mut words = request.split([' ', '?']);
-    let (used, path) = (words.next().expect("a method"), words.next().expect("a path"));
+    let used = words.next().expect("a method");
+    let path = words.next().expect("a path");
     used.eq_ignore_ascii_case(method)
         && path.split('/').count() == template.split('/').count()
         && path.split('/').zip(template.split('/')).all(|(part, form)| part == form || form.starts_with('{'))
@@ -67,7 +70,8 @@ pub(crate) fn fits(request: &str, method: &str, template: &str) -> bool {
 
 /// Returns the routes of the OpenAPI document that need a token and have no row.
 fn routes_without_row(stage: &Stage) -> Vec<String> {
-    let (document, mut missing) = (stage.succeed("owner", "GET /v1/openapi.json"), Vec::new());
+    let document = stage.succeed("owner", "GET /v1/openapi.json");
+    let mut missing = Vec::new();
     for (path, methods) in document["paths"].as_object().expect("paths") {
         for (method, operation) in methods.as_object().expect("methods") {
             let ways = operation["security"].as_array();

@@ -42,7 +42,8 @@ const CLAIMS: &str = r#"{"iss":"throng","aud":"throng","sub":"alice","dev":"ffff
 #[test]
 fn a_genuine_token_names_user_and_device_until_it_expires() {
     let cluster = Cluster::new();
-    let (tokens, token) = (cluster.tokens(), cluster.sign(HEADER, CLAIMS));
+    let tokens = cluster.tokens();
+    let token = cluster.sign(HEADER, CLAIMS);
     let claims = tokens.verify(token.as_bytes(), false, 999_000).expect("genuine");
     assert_eq!((claims.user, claims.device), (UserId::of("throng", "alice"), DeviceId(u64::MAX)));
     assert!(tokens.verify(token.as_bytes(), false, 1_029_999).is_ok(), "within the tolerated skew");
@@ -67,7 +68,8 @@ fn only_the_tokens_of_accounts_are_marked() {
 #[test]
 fn a_token_has_a_longest_life_and_counts_as_old_unless_it_names_its_time() {
     let cluster = Cluster::new();
-    let (tokens, now_s) = (cluster.tokens(), 1_000_000);
+    let tokens = cluster.tokens();
+    let now_s = 1_000_000;
     for (times, expected) in [
         (r#""iat":999999.5,"exp":1003600"#, Ok(999_999)),
         (r#""iat":1000000,"exp":1086400"#, Ok(1_000_000)),
@@ -86,8 +88,11 @@ fn a_token_has_a_longest_life_and_counts_as_old_unless_it_names_its_time() {
 
 #[test]
 fn a_ticket_replaces_the_signature_check_of_its_own_token_only() {
-    let (cluster, other) = (Cluster::new(), Cluster::new());
-    let (here, there, foreign) = (cluster.tokens(), cluster.tokens(), other.tokens());
+    let cluster = Cluster::new();
+    let other = Cluster::new();
+    let here = cluster.tokens();
+    let there = cluster.tokens();
+    let foreign = other.tokens();
     let good = cluster.sign(HEADER, CLAIMS);
     let ticket = here.ticket(good.as_bytes());
     let verify = |tokens: &Tokens, token: &str, ticket: &[u8], now_ms| {
@@ -143,7 +148,8 @@ fn an_audience_may_be_a_list_that_includes_ours() {
 #[test]
 fn everything_else_is_refused_with_its_reason() {
     use Denial::*;
-    let (cluster, other) = (Cluster::new(), Cluster::new());
+    let cluster = Cluster::new();
+    let other = Cluster::new();
     let tokens = cluster.tokens();
     let good = cluster.sign(HEADER, CLAIMS);
     let claiming = |from: &str, to: &str| cluster.sign(HEADER, &CLAIMS.replace(from, to));
@@ -191,7 +197,8 @@ fn a_new_key_signs_from_its_time_and_the_old_one_is_accepted_until_the_overlap_e
     let old = cluster.tokens();
     keyring::make_key(dir, 1_000).expect("written");
     let read = || Keyring::read(dir, Duration::from_secs(100)).expect("readable");
-    let (first, second) = (read().signer(999).key_id().to_owned(), read().signer(1_000).key_id().to_owned());
+    let first = read().signer(999).key_id().to_owned();
+    let second = read().signer(1_000).key_id().to_owned();
     assert_ne!(first, second);
     let accepted = |now_s| {
         let set = read().to_set(now_s);
@@ -218,7 +225,8 @@ fn a_new_key_signs_from_its_time_and_the_old_one_is_accepted_until_the_overlap_e
 
 #[test]
 fn a_backup_has_all_keys() {
-    let (cluster, restored) = (Cluster::new(), tempfile::tempdir().expect("a directory"));
+    let cluster = Cluster::new();
+    let restored = tempfile::tempdir().expect("a directory");
     keyring::make_key(cluster.dir.path(), 1_000).expect("written");
     keyring::unpack(restored.path(), &keyring::pack(cluster.dir.path()).expect("readable")).expect("written");
     let set = |dir: &Path| Keyring::read(dir, Duration::ZERO).expect("readable").to_set(0);

@@ -23,7 +23,8 @@ impl Channel {
 
     /// Replaces a reserved place by the new channel.
     pub(crate) fn begin(&mut self, channel: Self) {
-        let (blockers, is_held) = (core::mem::take(&mut self.blockers), self.is_held);
+        let blockers = core::mem::take(&mut self.blockers);
+        let is_held = self.is_held;
         *self = Self { blockers, is_held, ..channel };
     }
 

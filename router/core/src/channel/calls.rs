@@ -64,7 +64,8 @@ impl Ongoing {
 impl Channel {
     /// Applies a CALL. Repeating one changes nothing.
     pub(crate) fn call(&mut self, disk: Disk<'_>, ts: ServerTs, command: &Call) -> Result<Outcome, Fatal> {
-        let (own, now) = (command.participant, self.time(ts));
+        let own = command.participant;
+        let now = self.time(ts);
         let Some(member) = self.members.find_present(disk, &own.user)? else {
             return Ok(Outcome::Refused(Code::NOT_FOUND));
         };
@@ -123,7 +124,9 @@ impl Channel {
             self.members.change(disk, member.number, |record| record.posted = now)?;
         }
         self.drop_call(now, member.number);
-        let (kind, sender, salt) = (EventKind::MESSAGE, member.number, Salt::NONE);
+        let kind = EventKind::MESSAGE;
+        let sender = member.number;
+        let salt = Salt::NONE;
         let attributes = Attributes::new([(CALL, &[u8::from(is_video)][..])]).expect("it is short");
         let body = Bytes::from_static(if is_video { b"Video call" } else { b"Voice call" });
         let origin = Some(Origin { device: participant.device, client_msg_id: ClientMsgId(0) });
@@ -165,7 +168,8 @@ impl Channel {
 
     fn update_call(&mut self, now: ServerTs, actor: MemberNo, call: Ongoing, status: CallStatus) {
         let since = call.answered.filter(|_| status != CallStatus::Lost).unwrap_or(now);
-        let (seq, seconds) = (call.seq, (now.0 - since.0) / 1_000);
+        let seq = call.seq;
+        let seconds = (now.0 - since.0) / 1_000;
         self.call = (status == CallStatus::Ongoing).then(|| Box::new(call));
         let participants = self.call.as_ref().map_or(0, |call| call.places.len() as u8);
         let body = CallUpdate { status, participants, call: seq, seconds }.encode();

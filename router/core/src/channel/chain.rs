@@ -123,7 +123,9 @@ mod tests {
 
     fn event(attributes: &[(u16, &[u8])], body: &'static [u8]) -> StoredEvent {
         let attributes = Attributes::new(attributes.iter().copied()).expect("short");
-        let (kind, sender, ts) = (EventKind::MESSAGE, MemberNo(1), ServerTs(9));
+        let kind = EventKind::MESSAGE;
+        let sender = MemberNo(1);
+        let ts = ServerTs(9);
         let event = Event { seq: Seq(7), kind, sender, ts, origin: None, attributes, body: body.into() };
         StoredEvent { event, messages: 3, seal: Seal::Salt(Salt([5; 16])) }
     }

@@ -152,7 +152,8 @@ impl Channel {
         message: &Event,
         edit: AttributesRef<'_>,
     ) -> Result<Result<(), Code>, Fatal> {
-        let (named, sent) = (edit.mentions(), message.attributes.as_ref());
+        let named = edit.mentions();
+        let sent = message.attributes.as_ref();
         if named.is_empty() || sent.mentions_all() {
             return Ok(Ok(()));
         }
@@ -203,7 +204,8 @@ impl Channel {
         plan: Plan,
     ) -> Result<(), Fatal> {
         let Plan { target, mut changed, effect } = plan;
-        let (seq, author) = (target.event.seq, target.event.sender);
+        let seq = target.event.seq;
+        let author = target.event.sender;
         match effect {
             Effect::React(own) => self.changes.set_reactions((seq, number), own),
             Effect::Pin(is_pinned) => self.changes.set_listed(PINS, seq, is_pinned.then_some(0)),
@@ -310,7 +312,8 @@ impl Channel {
         author: MemberNo,
         sent: impl IntoIterator<Item = Origin>,
     ) -> Result<(), Fatal> {
-        let (id, evicted) = (self.id, self.members.given((state, replica), author)?.evicted);
+        let id = self.id;
+        let evicted = self.members.given((state, replica), author)?.evicted;
         for origin in sent {
             let key = (author, origin.device);
             let record = self.devices.load(state, replica, &id, key, evicted)?;

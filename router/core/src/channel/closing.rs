@@ -46,7 +46,8 @@ impl Channel {
     }
 
     fn close_as(&mut self, ts: ServerTs, actor: MemberNo) -> Outcome {
-        (self.settings, self.call) = (Settings::erased(), None);
+        self.settings = Settings::erased();
+        self.call = None;
         let seq = self.append_own(ts, EventKind::CLOSED, actor, Bytes::new());
         self.closed = Some(Box::new((seq, actor, MemberNo(0))));
         Outcome::Stored
@@ -62,7 +63,8 @@ impl Channel {
         // A search from the beginning would pass the deleted rows of all earlier steps.
         let members = self.members.present_after(disk, *last, CLOSING_MEMBERS_MAX)?;
         *last = members.last().copied().unwrap_or(*last);
-        let (seq, actor) = (*seq, *actor);
+        let seq = *seq;
+        let actor = *actor;
         for member in self.members.all_given(disk, &members)? {
             self.remove_member(disk, ts, member.number, actor)?;
         }

@@ -153,7 +153,8 @@ impl Record {
     fn forget_lowest(&mut self) {
         let lowest =
             self.window.iter().enumerate().min_by_key(|(_, sent)| sent.id).expect("the window is full");
-        let (at, id) = (lowest.0, lowest.1.id);
+        let at = lowest.0;
+        let id = lowest.1.id;
         self.window.remove(at);
         self.floor = self.floor.max(Some(id));
     }

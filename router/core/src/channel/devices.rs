@@ -137,7 +137,8 @@ impl Devices {
         all: &mut Vec<(Seq, DeviceId)>,
     ) -> Result<(), Fatal> {
         let begin = keys::devices(replica, channel, number);
-        let (mut from, end) = (begin.to_vec(), begin.range_end());
+        let mut from = begin.to_vec();
+        let end = begin.range_end();
         loop {
             let rows = state.scan(Table::Objects, &from, &end, SCAN_ROWS)?;
             for (key, row) in &rows {

@@ -32,7 +32,8 @@ impl Channel {
     ) -> Result<bool, Fatal> {
         let Some(plan) = self.plan_erasure(state, replica, (sender, seq))? else { return Ok(false) };
         let attributes = Attributes::NONE.with_target(seq).expect("the number of an event fits");
-        let (kind, body) = (EventKind::DELETE, Bytes::new());
+        let kind = EventKind::DELETE;
+        let body = Bytes::new();
         let hash = content_hash(kind, attributes.as_ref(), &body);
         self.append(ts, Draft { kind, sender, origin: None, attributes, body, hash, salt: Salt::NONE });
         self.carry_out(state, replica, sender, plan).map(|()| true)

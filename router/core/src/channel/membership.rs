@@ -118,7 +118,8 @@ impl Channel {
         change: &Change,
         needs_consent: bool,
     ) -> Result<Outcome, Fatal> {
-        let (now, joins_self) = (self.time(ts), change.actor == change.user);
+        let now = self.time(ts);
+        let joins_self = change.actor == change.user;
         let known = self.members.find(disk, &change.user)?;
         if let Some(member) = known.filter(MemberRecord::is_present) {
             // A repeated request is harmless.
@@ -173,7 +174,8 @@ impl Channel {
             return Ok(Outcome::Refused(Code::UNSUPPORTED));
         }
         let role = known.map_or(Role::Reader, |record| record.role);
-        let (own, operation) = (self.role_of(&actor, self.time(ts)), Operation::Restrict(role));
+        let own = self.role_of(&actor, self.time(ts));
+        let operation = Operation::Restrict(role);
         if !leaves_self && let Err(code) = authorize(own, &self.rules(), self.is_held, operation) {
             return Ok(Outcome::Refused(code));
         }
@@ -197,11 +199,13 @@ impl Channel {
     ) -> Result<(), Fatal> {
         let MemberRecord { user, number: member, .. } = record;
         let seq = self.append_own(ts, EventKind::JOINED, by, Membership { user, member }.encode());
-        let (mark, at) = (Mark { seq, messages: self.messages }, self.time(ts));
+        let mark = Mark { seq, messages: self.messages };
+        let at = self.time(ts);
         let floor = if self.rules().hides_history { seq } else { Seq(0) };
         let join = |record: &mut MemberRecord| {
             record.added = Added { by, mark, at, admission, is_accepted: false };
-            (record.left, record.floor) = (None, floor);
+            record.left = None;
+            record.floor = floor;
             if matches!(record.restriction, Restriction::Banned(_)) {
                 record.restriction = Restriction::None; // it has ended
             }

@@ -195,7 +195,8 @@ impl Channel {
             EventKind::EDIT => StoredEvent::without_content(&event, self.messages, seal),
             _ => StoredEvent { event, messages: self.messages, seal: Seal::Salt(salt) },
         });
-        (self.head, self.last_ts) = (seq, ts);
+        self.head = seq;
+        self.last_ts = ts;
         assert_eq!(
             self.recent.back().map(|stored| stored.event.seq),
             Some(self.head),
@@ -224,7 +225,8 @@ impl Channel {
         body: Bytes,
         salt: Salt,
     ) -> Seq {
-        let (attributes, hash) = (Attributes::NONE, content_hash(kind, AttributesRef::NONE, &body));
+        let attributes = Attributes::NONE;
+        let hash = content_hash(kind, AttributesRef::NONE, &body);
         self.append(ts, Draft { kind, sender, origin: None, attributes, body, hash, salt })
     }
 

@@ -99,7 +99,8 @@ impl Outbox {
     /// Records that a member joined.
     pub(crate) fn mark_joined(&mut self, dest: ShardId, channel: ChannelId, member: MemberNo, joined: Mark) {
         let personal = self.personal(dest, channel, member);
-        (personal.joined, personal.left) = (Some(joined), None);
+        personal.joined = Some(joined);
+        personal.left = None;
     }
 
     /// Records that a member left.

@@ -58,7 +58,8 @@ impl Channel {
         let key = (number, publish.device);
         let hash = content_hash(publish.kind, publish.attributes.as_ref(), &publish.body);
         let id = self.id;
-        let (sent, attempt) = (publish.client_msg_id, publish.attempt);
+        let sent = publish.client_msg_id;
+        let attempt = publish.attempt;
         let new_record = Record::new(evicted > Seq(0));
         let record = self.devices.load(state, replica, &id, key, evicted)?.unwrap_or(&new_record);
         let lookup = record.look_up(sent, &attempt, short(&hash));
@@ -149,7 +150,8 @@ impl Channel {
 
     /// Checks a new message against the rules of the channel.
     fn may_send(&self, (member, now): (&MemberRecord, ServerTs), publish: &Publish) -> Result<(), Outcome> {
-        let (role, rules) = (self.role_of(member, now), self.rules());
+        let role = self.role_of(member, now);
+        let rules = self.rules();
         let check = |operation| authorize(role, &rules, self.is_held, operation).map_err(Outcome::Refused);
         if !publish.attributes.as_ref().is_empty() && publish.attributes.as_ref().mentions_all() {
             check(Operation::MentionAll)?;
@@ -216,7 +218,8 @@ impl Channel {
         if devices >= DEVICES_PER_MEMBER_MAX {
             let left =
                 self.devices.evict(state, replica, &self.id, number, evicted, DEVICES_PER_MEMBER_KEPT)?;
-            (devices, evicted) = (left.devices, left.evicted);
+            devices = left.devices;
+            evicted = left.evicted;
         }
         let next = self.head.next();
         self.members.change((state, replica), number, |record| {

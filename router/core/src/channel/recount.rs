@@ -57,7 +57,8 @@ impl Channel {
         let mut counts: Vec<_> = begin.collect();
         let open = counts.iter().filter(|count| count.start() < count.end);
         let mut next = open.map(Recount::start).min().unwrap_or(self.head).next().max(self.floor);
-        let (known, mut replies) = (counts.iter().map(|count| count.reported).min(), VecDeque::new());
+        let known = counts.iter().map(|count| count.reported).min();
+        let mut replies = VecDeque::new();
         let end = keys::event(replica, &self.id, self.head.next());
         while next <= self.head {
             let events = state.scan(Table::Events, &keys::event(replica, &self.id, next), &end, SCAN_ROWS)?;
@@ -109,7 +110,9 @@ impl Channel {
 
     fn begin_recount(&self, record: &MemberRecord, row: Option<&StoredRow>) -> Recount {
         let (read, reported) = row.map(|row| (row.read(), row.reported())).unwrap_or_default();
-        let (member, joined, end) = (record.number, record.added.mark, self.visible_to(Some(record)).head);
+        let member = record.number;
+        let joined = record.added.mark;
+        let end = self.visible_to(Some(record)).head;
         if reported < joined.seq {
             let personal = Personal { joined: Some(joined), ..Personal::default() };
             return Recount { member, read: read.max(joined.seq), reported: joined.seq, end, personal };

@@ -46,8 +46,8 @@ impl Channel {
     ) -> Result<(), Fatal> {
         let resting = end.min(self.recent_first());
         if self.floor < resting {
-            let (low, high) =
-                (keys::event(replica, &self.id, self.floor), keys::event(replica, &self.id, resting));
+            let low = keys::event(replica, &self.id, self.floor);
+            let high = keys::event(replica, &self.id, resting);
             let rows = state.scan(Table::Events, &low, &high, (resting.0 - self.floor.0) as usize)?;
             for (key, value) in rows {
                 if key[..] != *keys::event(replica, &self.id, self.floor) {
@@ -80,7 +80,8 @@ impl Channel {
         cutoff: ServerTs,
         highest: Seq,
     ) -> Result<Seq, Fatal> {
-        let (mut low, mut high) = (self.floor, highest);
+        let mut low = self.floor;
+        let mut high = highest;
         if low >= high || self.stamp_of(state, replica, low)? > cutoff {
             return Ok(low);
         }

@@ -178,7 +178,8 @@ fn decode_head(id: ChannelId, row: &[u8], keyed: Keyed, shards: u32) -> Result<(
     channel.chain = reader.array("channel.chain")?;
     channel.floor_chain = reader.array("channel.floor_chain")?;
     let flags = reader.u8("channel.flags")?;
-    (channel.is_held, channel.is_large) = (flags & HELD != 0, flags & LARGE != 0);
+    channel.is_held = flags & HELD != 0;
+    channel.is_large = flags & LARGE != 0;
     if flags & BLOCKED != 0 {
         let count = reader.u8("channel.blockers")?;
         let blockers = (0..count.min(2)).map(|_| Ok(UserId(reader.array("channel.blocker")?)));

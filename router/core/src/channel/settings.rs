@@ -73,7 +73,8 @@ impl Settings {
 
     /// Reads the row.
     pub(super) fn decode(bytes: &[u8]) -> Result<Self, Corrupt> {
-        let (mut reader, mut row) = (Reader::new(bytes), Row::default());
+        let mut reader = Reader::new(bytes);
+        let mut row = Row::default();
         if reader.u8("settings.version")? != ROW_VERSION {
             return Err(Corrupt("settings.version"));
         }
@@ -173,8 +174,8 @@ impl Channel {
 
     /// Takes the channel out of the directory, if it is listed there.
     pub(super) fn unlist(&mut self, ts: ServerTs, actor: MemberNo) {
-        let (mut row, setting) =
-            (self.settings.row.as_deref().cloned().unwrap_or_default(), Setting::Listed(false));
+        let mut row = self.settings.row.as_deref().cloned().unwrap_or_default();
+        let setting = Setting::Listed(false);
         if row.values.set(&setting) {
             let change = Setting::write_all(&[setting]).expect("one flag fits");
             self.append_own(

@@ -82,7 +82,8 @@ impl Channel {
         measure: Measure,
     ) -> Result<(Role, Restriction), Code> {
         let is_last_owner = record.role == Role::Owner && self.members.owners() == 1;
-        let (mut role, mut restriction) = (record.role, record.restriction);
+        let mut role = record.role;
+        let mut restriction = record.restriction;
         match measure {
             // SPEC W-MOD-2: leaving does not protect from a mute, but a mute must not replace a ban.
             Measure::Mute(_) if record.is_banned(now) => return Err(Code::NOT_FOUND),

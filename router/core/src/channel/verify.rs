@@ -78,8 +78,11 @@ mod tests {
     use crate::salt::Salt;
 
     fn event(seq: u64) -> StoredEvent {
-        let (kind, sender, ts) = (EventKind::MESSAGE, MemberNo(1), ServerTs(seq));
-        let (attributes, body) = (Default::default(), format!("message {seq}").into());
+        let kind = EventKind::MESSAGE;
+        let sender = MemberNo(1);
+        let ts = ServerTs(seq);
+        let attributes = Default::default();
+        let body = format!("message {seq}").into();
         let event = Event { seq: Seq(seq), kind, sender, ts, origin: None, attributes, body };
         StoredEvent { event, messages: seq, seal: Seal::Salt(Salt([seq as u8; 16])) }
     }

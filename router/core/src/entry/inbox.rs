@@ -89,7 +89,8 @@ fn read_row(reader: &mut Reader<'_>, before: Option<&InboxRow>) -> Result<InboxR
     let mentions =
         if flags & ROW_MENTIONS == 0 { Vec::new() } else { Field::read(reader, "inbox.mentions")? };
     let shared = if flags & ROW_SHARED == 0 { None } else { Some(Box::new(read_shared(reader)?)) };
-    let (has_left, is_large) = (flags & ROW_LEFT != 0, flags & ROW_LARGE != 0);
+    let has_left = flags & ROW_LEFT != 0;
+    let is_large = flags & ROW_LARGE != 0;
     Ok(InboxRow { tenant, user, channel, head, messages, joined, has_left, is_large, own, mentions, shared })
 }
 

@@ -49,7 +49,8 @@ pub(crate) fn read_content<Part, E: From<EntryError>>(
             Err(EntryError::Version(version).into())
         }
         [] | [_, 0, 0, ..] => {
-            let (mut reader, mut parts) = (Reader::new(payload.get(3..).unwrap_or_default()), Vec::new());
+            let mut reader = Reader::new(payload.get(3..).unwrap_or_default());
+            let mut parts = Vec::new();
             while reader.left() > 0 {
                 let (shard, part) = read_part(&mut reader)?;
                 parts.push((shard, decode(&payload.slice_ref(part))?));
@@ -64,7 +65,8 @@ pub(crate) fn read_content<Part, E: From<EntryError>>(
 }
 
 fn read_part<'a>(reader: &mut Reader<'a>) -> Result<(ShardId, &'a [u8]), EntryError> {
-    let (shard, len) = (reader.u16("part.shard")?, reader.u32("part.length")?);
+    let shard = reader.u16("part.shard")?;
+    let len = reader.u32("part.length")?;
     Ok((ShardId(shard.into()), reader.take(len as usize, "part")?))
 }
 

@@ -55,7 +55,8 @@ impl EntryBuilder {
 
 impl Publish {
     pub(super) fn add_to(&self, entry: &mut EntryBuilder) {
-        let (sender, id) = ((self.tenant, self.user), (self.client_msg_id, self.attempt));
+        let sender = (self.tenant, self.user);
+        let id = (self.client_msg_id, self.attempt);
         let content = (self.kind, self.attributes.as_ref(), &self.body[..]);
         entry.publish(self.channel, sender, self.device, id, self.salt, content);
     }
@@ -67,7 +68,8 @@ impl Publish {
         let device = DeviceId(reader.u64("publish.device")?);
         let client_msg_id = ClientMsgId(reader.var("publish.id")?);
         let is_retry = reader.bool("publish.retry")?;
-        let (oldest, after) = (reader.var("publish.oldest")?, reader.var("publish.after")?);
+        let oldest = reader.var("publish.oldest")?;
+        let after = reader.var("publish.after")?;
         let attempt = Attempt::from_distances(client_msg_id, oldest, after, is_retry);
         let attempt = attempt.ok_or(Corrupt("publish.oldest"))?;
         let salt = Salt(reader.array("publish.salt")?);

@@ -59,7 +59,8 @@ fn inbox_row() -> impl Strategy<Value = InboxRow> {
     let whose = (who(), id(), any::<u64>(), any::<u64>());
     (whose, prop::option::of(joined), any::<(bool, bool)>(), (runs(), runs(), prop::option::of(shared)))
         .prop_map(|(((tenant, user), channel, head, messages), joined, (has_left, is_large), lists)| {
-            let (channel, head) = (ChannelId(channel), Seq(head));
+            let channel = ChannelId(channel);
+            let head = Seq(head);
             let (own, mentions, shared) = lists;
             InboxRow {
                 tenant,
@@ -200,7 +201,9 @@ fn consent() -> impl Strategy<Value = Command> {
     let reply = (who(), 0..3u8, id(), id(), any::<(u64, bool)>()).prop_map(
         |((tenant, user), subject, channel, other, (head, is_accepted))| {
             let subject = Subject::from_number(subject).expect("0 to 2");
-            let (channel, other, head) = (ChannelId(channel), UserId(other), Seq(head));
+            let channel = ChannelId(channel);
+            let other = UserId(other);
+            let head = Seq(head);
             Decision { tenant, user, subject, channel, other, head, is_accepted }
         },
     );
@@ -313,11 +316,13 @@ fn newer_versions_unknown_commands_and_trailing_bytes_are_errors() {
 #[test]
 fn a_kind_or_an_attribute_that_the_entrys_version_does_not_know_stops_the_replica() {
     let mut builder = EntryBuilder::new();
-    let (id, attempt) =
-        (ClientMsgId(1), Attempt::from_distances(ClientMsgId(1), 0, 0, false).expect("alone"));
+    let id = ClientMsgId(1);
+    let attempt = Attempt::from_distances(ClientMsgId(1), 0, 0, false).expect("alone");
     let content = |attributes| (EventKind::MESSAGE, attributes, &b""[..]);
     let application = Attributes::new([(64, &b"x"[..])]).expect("short");
-    let (channel, device, salt) = (ChannelId([1; 16]), DeviceId(3), Salt([4; 16]));
+    let channel = ChannelId([1; 16]);
+    let device = DeviceId(3);
+    let salt = Salt([4; 16]);
     let from = (Tenant(0), UserId([2; 16]));
     builder.publish(channel, from, device, (id, attempt), salt, content(application.as_ref()));
     let entry = builder.seal(ServerTs(1)).to_vec();
@@ -346,7 +351,8 @@ fn a_kind_or_an_attribute_that_the_entrys_version_does_not_know_stops_the_replic
 
 #[test]
 fn an_entry_carries_the_lowest_version_that_knows_its_commands() {
-    let (channel, floor) = (ChannelId([1; 16]), Seq(1));
+    let channel = ChannelId([1; 16]);
+    let floor = Seq(1);
     let commands = [
         (Command::Noop, 1),
         (Command::Received(Received::default()), 1),

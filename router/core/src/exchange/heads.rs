@@ -361,7 +361,8 @@ mod tests {
     #[test]
     fn a_question_is_repeated_until_it_is_answered_but_not_forever() {
         let ask = |answer_at: u64| {
-            let (mut heads, mut asked) = (Heads::default(), Vec::new());
+            let mut heads = Heads::default();
+            let mut asked = Vec::new();
             heads.look(at(0), CHANNEL);
             while let Some(next) = heads.poll_timeout() {
                 if next >= at(answer_at) {

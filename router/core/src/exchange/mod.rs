@@ -96,7 +96,8 @@ pub(crate) struct Exchange {
 
 impl Exchange {
     pub(crate) fn new(shards: u32, pace: Pace, seed: u64) -> Self {
-        let (updates, news) = (Updates::new(shards, seed), News::new(shards));
+        let updates = Updates::new(shards, seed);
+        let news = News::new(shards);
         Self { pace, updates, news, heads: Heads::default(), outputs: VecDeque::new() }
     }
 

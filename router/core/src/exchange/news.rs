@@ -84,13 +84,15 @@ impl News {
     /// Busy shards tick at evenly spaced times. Together, the rows of a whole tick would hold up the messages behind them.
     fn next_tick(&self, shard: ShardId, now: Instant) -> Instant {
         let period = INBOX_TICK.as_nanos() as u64;
-        let (latest, phase) = (now.0 + period, period * u64::from(shard.0) / self.shards.len() as u64);
+        let latest = now.0 + period;
+        let phase = period * u64::from(shard.0) / self.shards.len() as u64;
         Instant(latest - (latest - phase) % period)
     }
 
     /// Keeps a row, unless a newer one is here. Returns whether it was kept. A row repeats all that is not confirmed.
     fn add(&mut self, shard: ShardId, row: InboxRow) -> bool {
-        let (rows, key) = (&mut self.shards[shard.0 as usize].rows, ((row.tenant, row.user), row.channel));
+        let rows = &mut self.shards[shard.0 as usize].rows;
+        let key = ((row.tenant, row.user), row.channel);
         let is_newer = rows.get(&key).is_none_or(|known| known.row.head < row.head);
         if is_newer {
             self.counter += 1;
@@ -154,9 +156,11 @@ impl Exchange {
         if is_planted(Bug::InboxReportedEarly) {
             self.send(node, RouterMessage::InboxStored { to_shard: from, from_shard: shard, batch });
         }
-        let (is_plain, waiting) = (is_plain(&rows, &decisions), &mut self.news.shards[shard.0 as usize]);
+        let is_plain = is_plain(&rows, &decisions);
+        let waiting = &mut self.news.shards[shard.0 as usize];
         waiting.received.push(received);
-        let (tick, has_room) = (waiting.tick, waiting.rows.len() + waiting.received.len() < NEWS_MAX);
+        let tick = waiting.tick;
+        let has_room = waiting.rows.len() + waiting.received.len() < NEWS_MAX;
         if is_plain && has_room && cx.now < tick {
             rows = self.keep_news(cx, shard, rows, has_sessions)?;
             if rows.is_empty() {
@@ -209,9 +213,11 @@ impl Exchange {
 
     /// Stores all that waits in a shard, and then these decisions and rows.
     fn store(&mut self, shard: ShardId, decisions: Vec<Decision>, rows: Vec<InboxRow>) {
-        let (news, waiting) = (self.news.release(shard, None), &mut self.news.shards[shard.0 as usize]);
+        let news = self.news.release(shard, None);
+        let waiting = &mut self.news.shards[shard.0 as usize];
         self.news.ticks.remove(&(waiting.tick, shard));
-        let (update, received) = (InboxUpdate { rows }, core::mem::take(&mut waiting.received));
+        let update = InboxUpdate { rows };
+        let received = core::mem::take(&mut waiting.received);
         self.outputs.push_back(Output::Store { shard, news, decisions, update, received });
     }
 
@@ -261,7 +267,8 @@ mod tests {
 
     #[test]
     fn shards_that_ticked_together_part_and_keep_their_pace() {
-        let (news, now) = (News::new(4), Instant::ZERO + 7 * INBOX_TICK);
+        let news = News::new(4);
+        let now = Instant::ZERO + 7 * INBOX_TICK;
         let ticks = [1, 2, 3, 0].map(|shard| news.next_tick(ShardId(shard), now));
         assert_eq!(ticks, [1, 2, 3, 4].map(|quarters| now + INBOX_TICK * quarters / 4));
         assert_eq!(news.next_tick(ShardId(1), ticks[0]), ticks[0] + INBOX_TICK);

@@ -99,13 +99,15 @@ impl Lane {
         machines: &mut Machines<impl StateRead>,
         shards: (ShardId, ShardId),
     ) -> Result<Outgoing, Fatal> {
-        let (passes, may_wait) = (core::mem::take(&mut self.passes), self.rounds >= LOAD_ROUNDS);
+        let passes = core::mem::take(&mut self.passes);
+        let may_wait = self.rounds >= LOAD_ROUNDS;
         let next = || match self.rounds {
             0 => self.take_next(),
             _ => self.unsent.take(&self.cold.pop()?),
         };
         let mut outgoing = machines.outgoing(shards, core::iter::from_fn(next), &passes, may_wait)?;
-        (self.passes, self.cold) = (passes, core::mem::take(&mut outgoing.cold));
+        self.passes = passes;
+        self.cold = core::mem::take(&mut outgoing.cold);
         self.unsent.extend(&self.cold);
         self.is_loading = !self.cold.is_empty();
         self.rounds = if self.is_loading { self.rounds + 1 } else { 0 };
@@ -236,7 +238,8 @@ impl Exchange {
             return;
         };
         let is_plain = ticket.is_plain;
-        (ticket.is_clearing, ticket.resend_at) = (true, self.pace.resend_at(now, is_plain));
+        ticket.is_clearing = true;
+        ticket.resend_at = self.pace.resend_at(now, is_plain);
         let clear =
             OutboxClear { dest, rows: ticket.channels.clone(), pages: core::mem::take(&mut ticket.pages) };
         let decisions = core::mem::take(&mut ticket.decisions);

@@ -235,7 +235,8 @@ mod tests {
         for (wanted, shards) in
             (0..20).flat_map(|wanted| [1, 2, 7, 64, 65_535].map(|shards| (wanted, shards)))
         {
-            let (loops, mut next) = (Loops::new(wanted, Layout::founding(shards).split(16)), 0);
+            let loops = Loops::new(wanted, Layout::founding(shards).split(16));
+            let mut next = 0;
             for id in loops.ids() {
                 let owned = loops.shards_of(id);
                 assert!(owned.start == next && owned.end > next, "{loops:?}: {id:?} has {owned:?}");

@@ -196,7 +196,8 @@ impl<S: StateRead> Machines<S> {
         let Some(key) = self.find_visible(shard, &publish.channel, publish.tenant)? else {
             return Ok(Outcome::Refused(Code::NOT_FOUND));
         };
-        let (replica, limits) = (self.shard(shard).replica, self.shard(shard).limits.unwrap_or_default());
+        let replica = self.shard(shard).replica;
+        let limits = self.shard(shard).limits.unwrap_or_default();
         let channel = self.channels.get_mut(key).expect("it was found");
         let before = channel.head;
         let attributes = publish.attributes.as_ref();
@@ -371,7 +372,8 @@ impl<S: StateRead> Machines<S> {
             !row.mentions.is_empty() || !shared.retractions.is_empty() || !shared.replies.is_empty();
         let reported = has_mentions.then(|| user.reported(row.channel));
         let stamp = self.shards[shard.0 as usize].limits.map(|_| ts);
-        let (consent_before, newest) = (user.consent(row.channel), user.user_seq);
+        let consent_before = user.consent(row.channel);
+        let newest = user.user_seq;
         let Some(user_seq) = user.update(row, stamp) else { return Ok(()) };
         let consent = user.consent(row.channel);
         let is_chat = user.is_chat(row.channel);
@@ -705,7 +707,8 @@ fn mark_personal(
     let about = || Membership::decode(&event.body).expect("membership events are written by this machine");
     match event.kind {
         EventKind::JOINED => {
-            let (about, mark) = (about(), Mark { seq: event.seq, messages: *messages });
+            let about = about();
+            let mark = Mark { seq: event.seq, messages: *messages };
             outbox.mark_joined(channel.dest_of(&about.user), channel.id, about.member, mark);
         }
         EventKind::LEFT => {

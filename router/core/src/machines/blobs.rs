@@ -34,11 +34,12 @@ impl Affected {
         state: &impl StateRead,
         replica: Replica,
     ) -> Result<Self, Fatal> {
-        let (attributes, named) = (publish.attributes.as_ref(), named(publish.tenant, publish.channel));
+        let attributes = publish.attributes.as_ref();
+        let named = named(publish.tenant, publish.channel);
         if let Some(target) = attributes.target().filter(|_| publish.kind == EventKind::DELETE) {
             let owned = channel.blobs_of(state, replica, target)?;
-            let (blobs, released_by) =
-                (owned.iter().map(|(id, _)| named(*id)).collect(), owned.first().map(|it| it.1));
+            let blobs = owned.iter().map(|(id, _)| named(*id)).collect();
+            let released_by = owned.first().map(|it| it.1);
             return Ok(Self { blobs, released_by, are_available: true });
         }
         let blobs: Vec<_> = attributes.blobs().map(named).collect();
@@ -102,7 +103,8 @@ impl<S: StateRead> Machines<S> {
     }
 
     pub(super) fn set_photo(&mut self, shard: ShardId, photo: &SetPhoto) -> Result<Outcome, Fatal> {
-        let (&SetPhoto { tenant, user, blob }, named) = (photo, named(photo.tenant, photo.user.profile()));
+        let &SetPhoto { tenant, user, blob } = photo;
+        let named = named(photo.tenant, photo.user.profile());
         if ShardId::of_user(&user, self.shard_count()) != shard {
             return Ok(Outcome::Refused(Code::NOT_FOUND));
         }
@@ -166,7 +168,8 @@ impl<S: StateRead> Machines<S> {
     }
 
     fn count(&mut self, shard: ShardId, blob: Blob, user: UserId, sign: i64) -> Result<(), Fatal> {
-        let (kilobytes, number) = (sign * blob.id.kilobytes().cast_signed(), self.newest_flush(true).0);
+        let kilobytes = sign * blob.id.kilobytes().cast_signed();
+        let number = self.newest_flush(true).0;
         let blobs = &mut self.shards[shard.0 as usize].blobs;
         blobs.count(&self.state, (blob.tenant, user), kilobytes, (number, self.flush.events()))
     }

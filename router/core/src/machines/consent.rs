@@ -32,7 +32,8 @@ impl<S: StateRead> Machines<S> {
         decisions: &[Decision],
         effects: &mut impl Effects,
     ) -> Result<Outcome, Fatal> {
-        let (limits, shards) = (self.shard(shard).limits.unwrap_or_default(), self.shard_count());
+        let limits = self.shard(shard).limits.unwrap_or_default();
+        let shards = self.shard_count();
         for decision in decisions.iter().filter(|decision| decision.dest(shards) == shard) {
             let reply = |channel: &mut Channel, disk: Disk<'_>| {
                 channel.reply(disk, ts, &limits, decision).map(|()| Outcome::Done)
@@ -94,7 +95,8 @@ impl<S: StateRead> Machines<S> {
                 false => Outcome::Refused(Code::NOT_FOUND),
             };
         };
-        let (whose, reply) = ((found.tenant, found.id), found.reply(channel));
+        let whose = (found.tenant, found.id);
+        let reply = found.reply(channel);
         effects.read(shard, whose, &entry);
         effects.advanced(whose, channel, found.progress(&channel));
         self.queue_decisions(shard, reply);

@@ -100,7 +100,8 @@ impl<S: StateRead> Machines<S> {
     /// # Errors
     /// [`Fatal`] if the new copy cannot be read.
     pub fn switch(&mut self, group: ShardId, replica: u32) -> Result<(), Fatal> {
-        let (old, shards) = (self.replica(group), self.shard_count());
+        let old = self.replica(group);
+        let shards = self.shard_count();
         if self.is_metadata(group) {
             self.switch_metadata(replica)?;
             self.drop_old(group, old);
@@ -110,7 +111,8 @@ impl<S: StateRead> Machines<S> {
             NO_REPLICA => group.0,
             _ => applied(&self.state, group, replica)?.shards(group, shards).end,
         };
-        let (changed, recent) = (group.0..end.max(self.group(group).end), &mut self.recent);
+        let changed = group.0..end.max(self.group(group).end);
+        let recent = &mut self.recent;
         self.channels.forget(
             |channel| changed.contains(&ShardId::of_channel(&channel.id, shards).0),
             |channel| recent.forget(channel.recent_bytes()),

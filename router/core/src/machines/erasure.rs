@@ -62,7 +62,8 @@ impl<S: StateRead> Machines<S> {
         };
         for &seq in messages {
             let channel = self.channels.get_mut(key).expect("it was found");
-            let (before, blobs) = (channel.head, channel.blobs_of(&self.state, replica, seq)?);
+            let before = channel.head;
+            let blobs = channel.blobs_of(&self.state, replica, seq)?;
             if !channel.erase_message(&self.state, replica, ts, (member, seq))? {
                 continue;
             }
@@ -105,7 +106,8 @@ impl<S: StateRead> Machines<S> {
         if ShardId::of_user(&id, self.shard_count()) != shard {
             return Ok(Outcome::Refused(Code::NOT_FOUND));
         }
-        let (key, replica) = (self.find_inbox(tenant, &id, Need::All)?, self.shard(shard).replica);
+        let key = self.find_inbox(tenant, &id, Need::All)?;
+        let replica = self.shard(shard).replica;
         let channels = self.users.get_mut(key).expect("it was found").erase();
         self.users.changed(key);
         self.flush.add(channels.len() + 3, channels.len() * 48 + 200);

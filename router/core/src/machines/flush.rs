@@ -112,22 +112,25 @@ impl<S: StateRead> Machines<S> {
         let groups = self.shards.iter().chain(self.metadata.iter().map(|copy| &copy.shard));
         let dirty = groups.zip(0..).filter(|(shard, _)| shard.is_dirty);
         let applied = dirty.map(|(shard, number)| (ShardId(number), shard.applied.index)).collect();
-        let (bytes, mark) = (flush.open_bytes(), self.recent.mark());
+        let bytes = flush.open_bytes();
+        let mark = self.recent.mark();
         flush.pending.push_back(UnderWay { number, bytes, mark, applied });
         let mut batch = core::mem::take(&mut flush.events);
-        (flush.rows, flush.bytes, flush.is_dirty) = (0, 0, false);
-        let (shards, all) = (self.shards.len() as u32, &mut self.shards);
-        let (state, flushed) = (&self.state, self.flush.flushed);
+        flush.rows = 0;
+        flush.bytes = 0;
+        flush.is_dirty = false;
+        let shards = self.shards.len() as u32;
+        let all = &mut self.shards;
+        let state = &self.state;
+        let flushed = self.flush.flushed;
         self.channels.cut(number, |channel| {
             let shard = ShardId::of_channel(&channel.id, shards);
             let replica = all[shard.0 as usize].replica;
             if is_planted(Bug::RetentionWithoutCommand) && number.is_multiple_of(4) {
                 let wanted = Seq(channel.head.0.saturating_sub(30));
                 if let Ok(Some(before)) = channel.retain(state, replica, wanted, &mut Vec::new()) {
-                    let (from, to) = (
-                        keys::event(replica, &channel.id, before),
-                        keys::event(replica, &channel.id, channel.floor),
-                    );
+                    let from = keys::event(replica, &channel.id, before);
+                    let to = keys::event(replica, &channel.id, channel.floor);
                     batch.delete_range(Table::Events, &from, &to);
                 }
             }

@@ -110,7 +110,9 @@ impl<S: StateRead> Ahead<'_, S> {
     }
 
     fn sender(&mut self, publish: &Publish) -> Result<(), Fatal> {
-        let (shard, replica, id) = (self.shard, self.machines.shard(self.shard).replica, &publish.channel);
+        let shard = self.shard;
+        let replica = self.machines.shard(self.shard).replica;
+        let id = &publish.channel;
         let read = |machines: &mut Machines<S>| {
             let Some(key) = machines.find_own(shard, id)? else { return Ok(()) };
             machines.channels.get_mut(key).expect("it was found").load_sender(

@@ -386,7 +386,8 @@ impl<S: StateRead> Machines<S> {
         }
         let flushed = self.flush.flushed();
         // Users get a quarter, and what channels leave.
-        let (recent, limit) = (&mut self.recent, self.memory.object_bytes);
+        let recent = &mut self.recent;
+        let limit = self.memory.object_bytes;
         self.channels.shrink(limit / 4 * 3, flushed, |channel| recent.forget(channel.recent_bytes()));
         self.users.shrink(limit.saturating_sub(self.channels.bytes()).max(limit / 4), flushed, |_| {});
     }

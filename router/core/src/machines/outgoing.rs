@@ -67,8 +67,8 @@ fn page(
     if let Some(entry) = next {
         return Ok((members, Some(Next::Reached(entry))));
     }
-    let (first, reached) =
-        (if let Some(Next::Single(first)) = from { first } else { MemberNo(0) }, members.len());
+    let first = if let Some(Next::Single(first)) = from { first } else { MemberNo(0) };
+    let reached = members.len();
     for (&member, _) in unsent.members.range(first..) {
         if members[..reached].binary_search(&member).is_ok() {
             continue;

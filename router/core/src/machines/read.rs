@@ -360,7 +360,9 @@ impl<S: StateRead> Machines<S> {
     pub(crate) fn read_head(&mut self, id: &ChannelId) -> Result<Option<(ChannelHead, Vec<ShardId>)>, Fatal> {
         let Some(key) = self.find_channel(id)? else { return Ok(None) };
         let channel = self.channels.get(key).expect("it was found");
-        let (seq, messages, ts) = (channel.head, channel.messages, channel.last_ts());
+        let seq = channel.head;
+        let messages = channel.messages;
+        let ts = channel.last_ts();
         let silent = channel.silent.runs().to_vec();
         Ok(Some((ChannelHead { channel: *id, seq, messages, ts, silent }, channel.dests().collect())))
     }

@@ -118,7 +118,8 @@ impl<S: StateRead, W: FnMut(&WriteBatch) -> Result<(), StateError>> Repair<S, W>
     fn check_user_row(&mut self, key: &Bytes, value: &Bytes) -> Result<(), Fatal> {
         match keys::tag_of(key) {
             Some(tag::INBOX) => {
-                let (who, channel) = (keys::user_of(key)?, keys::channel_of_inbox_row(key)?);
+                let who = keys::user_of(key)?;
+                let channel = keys::channel_of_inbox_row(key)?;
                 if !self.was_member(channel, &who.1, StoredRow::decode(value)?.reported())? {
                     let key = self.machines.find_inbox(who.0, &who.1, Need::All)?;
                     self.machines.users.get_mut(key).expect("it was found").forget(channel);
@@ -248,7 +249,9 @@ impl<S: StateRead, W: FnMut(&WriteBatch) -> Result<(), StateError>> Repair<S, W>
     fn note_row(&mut self, key: Key, channel: ChannelId) -> Result<(), Fatal> {
         let machines = &mut self.machines;
         let user = machines.users.get(key).expect("the caller found it");
-        let (tenant, id, follows) = (user.tenant, user.id, user.follows(channel));
+        let tenant = user.tenant;
+        let id = user.id;
+        let follows = user.follows(channel);
         machines.users.changed(key);
         let shard = machines.shard_mut(ShardId::of_user(&id, machines.shard_count()));
         shard.followers.set((channel, tenant, id), follows);

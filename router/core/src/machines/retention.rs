@@ -176,10 +176,11 @@ impl<S: StateRead> Machines<S> {
         };
         let replica = self.shard(shard).replica;
         let channel = self.channels.get_mut(key).expect("it was found");
-        let (named, mut released) = (named(channel.tenant, channel.id), Vec::new());
+        let named = named(channel.tenant, channel.id);
+        let mut released = Vec::new();
         if let Some(before) = channel.retain(&self.state, replica, retain.floor, &mut released)? {
-            let (from, to) =
-                (keys::event(replica, &channel.id, before), keys::event(replica, &channel.id, channel.floor));
+            let from = keys::event(replica, &channel.id, before);
+            let to = keys::event(replica, &channel.id, channel.floor);
             self.flush.events().delete_range(Table::Events, &from, &to);
             let of = (channel.tenant, channel.id);
             if self.channels.changed(key) {

@@ -13,7 +13,8 @@ use crate::state::keys;
 impl<S: StateRead> Machines<S> {
     /// Stores times. The newest command wins, so the row that exists does not matter.
     pub(super) fn store_seen(&mut self, shard: ShardId, seen: &Seen) -> Outcome {
-        let (replica, shards) = (self.shard(shard).replica, self.shard_count());
+        let replica = self.shard(shard).replica;
+        let shards = self.shard_count();
         for (tenant, user, at) in &seen.users {
             if ShardId::of_user(user, shards) == shard {
                 let key = keys::seen(replica, *tenant, user);

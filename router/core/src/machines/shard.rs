@@ -68,8 +68,10 @@ impl Shard {
         let limits = state.get(Table::Objects, &keys::limits(Replica(replica), shard, shards))?;
         let limits = limits.map(|row| GroupLimits::decode(&row)).transpose()?;
         let source = Source { shard, shards, replica };
-        let (blobs, feed) = (Blobs::load(state, source)?, Feed::load(state, source, keyed)?);
-        let (mut closing, begin) = (BTreeSet::new(), source.key(keys::tag::CLOSING));
+        let blobs = Blobs::load(state, source)?;
+        let feed = Feed::load(state, source, keyed)?;
+        let mut closing = BTreeSet::new();
+        let begin = source.key(keys::tag::CLOSING);
         scan_all(state, &begin, |key, _| {
             closing.insert(ChannelId::from_row(&key[begin.len()..], "closing.key")?);
             Ok(())
@@ -115,7 +117,8 @@ impl Shard {
 
     /// Sets the limits for channels.
     pub(super) fn limit(&mut self, limits: GroupLimits) {
-        (self.limits, self.are_limits_dirty) = (Some(limits.within_range()), true);
+        self.limits = Some(limits.within_range());
+        self.are_limits_dirty = true;
     }
 
     /// Records that an entry of this machine version was applied.
@@ -143,7 +146,9 @@ impl Shard {
     /// Writes the shard's own row.
     pub(super) fn cut_row(&self, shard: ShardId, batch: &mut Batch) {
         let Applied { index, term } = self.applied;
-        let (conf, group, splits) = (self.conf.clone(), self.group.clone(), self.splits.clone());
+        let conf = self.conf.clone();
+        let group = self.group.clone();
+        let splits = self.splits.clone();
         let row = AppliedRow { index, term, version: self.version, conf, group, splits };
         batch.put_at(Table::Meta, &keys::shard_meta(shard, self.replica), |out| row.encode(out));
     }

@@ -18,8 +18,8 @@ use crate::user::Need;
 impl<S: StateRead> Machines<S> {
     /// Reports a reply that was just stored to the shards of the present members who follow its thread.
     pub(super) fn report_reply(&mut self, shard: ShardId, channel: Key, seq: Seq) -> Result<(), Fatal> {
-        let (channel, shard) =
-            (self.channels.get(channel).expect("the caller found it"), &mut self.shards[shard.0 as usize]);
+        let channel = self.channels.get(channel).expect("the caller found it");
+        let shard = &mut self.shards[shard.0 as usize];
         let event = channel.stored(&self.state, shard.replica, seq)?.event;
         let Some(reply) = channel.thread_reply(&self.state, shard.replica, &event)? else { return Ok(()) };
         let mut dests = BTreeSet::new();
@@ -34,7 +34,8 @@ impl<S: StateRead> Machines<S> {
             let at_dest = |users: &[UserId]| {
                 users.iter().copied().filter(|user| channel.dest_of(user) == dest).collect()
             };
-            let (mentioned, invited) = (at_dest(&reply.mentioned), at_dest(&reply.invited));
+            let mentioned = at_dest(&reply.mentioned);
+            let invited = at_dest(&reply.invited);
             shard.outbox.mark_reply(dest, channel.id, ThreadReply { mentioned, invited, ..reply });
         }
         Ok(())
@@ -50,7 +51,8 @@ impl<S: StateRead> Machines<S> {
         if ShardId::of_user(&id, self.shard_count()) != shard {
             return Ok(Outcome::Stored);
         }
-        let (key, channel) = (self.find_inbox(tenant, &id, Need::Row(thread.0))?, thread.0);
+        let key = self.find_inbox(tenant, &id, Need::Row(thread.0))?;
+        let channel = thread.0;
         let user = self.users.get_mut(key).expect("it was found");
         if let Some(entry) = user.mark_thread(thread, mark) {
             let is_clear = !user.push.is_empty() && user.notable(channel, ts, &[]) == 0;

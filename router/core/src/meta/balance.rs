@@ -46,7 +46,8 @@ impl Meta {
             self.replicas = replicas;
             self.dirty.head = true;
         }
-        let (epoch, nodes) = (self.epoch, self.usable().count());
+        let epoch = self.epoch;
+        let nodes = self.usable().count();
         let size = self.replicas.min(nodes);
         if nodes > size {
             self.split((GROUPS_PER_NODE_MIN * nodes).div_ceil(size.max(1)) as u32);

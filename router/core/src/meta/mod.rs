@@ -240,7 +240,9 @@ impl Meta {
         if layout == self.layout {
             return MetaDone::Unchanged;
         }
-        (self.layout, self.epoch, self.dirty.head) = (layout, self.epoch + 1, true);
+        self.layout = layout;
+        self.epoch += 1;
+        self.dirty.head = true;
         MetaDone::Changed(self.epoch)
     }
 

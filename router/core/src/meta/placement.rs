@@ -42,7 +42,8 @@ pub fn next_step(
         return NextStep::Wait; // the store ends a joint change, and an empty set of wanted nodes is invalid
     }
     let peers = |list: &[u64]| -> Vec<PeerId> { list.iter().map(|peer| PeerId(*peer)).collect() };
-    let (voters, learners) = (peers(&conf.voters), peers(&conf.learners));
+    let voters = peers(&conf.voters);
+    let learners = peers(&conf.learners);
     let is_wanted = |peer: &PeerId| wanted.contains(&peer.node());
     let follows = |peer: &PeerId| followers.contains(&peer.node());
     let strays: Vec<ConfStep> = learners
@@ -131,7 +132,8 @@ mod tests {
         use ConfStep::{AddLearner, Demote, Promote};
         let step =
             |voters: &[u64], learners: &[u64], wanted: &[u64], followers: &[u64], is_caught_up: bool| {
-                let (wanted, followers) = (nodes(wanted), nodes(followers));
+                let wanted = nodes(wanted);
+                let followers = nodes(followers);
                 next_step(&conf(voters, learners), &wanted, &followers, PeerId(1), |_| is_caught_up)
             };
         let propose = |steps: &[ConfStep]| NextStep::Propose(steps.to_vec());

@@ -138,7 +138,8 @@ impl Meta {
 
 /// All rows with a tag, as sub-key and value.
 fn rows(state: &impl StateRead, replica: u32, tag: u8) -> Result<BTreeMap<Bytes, Bytes>, Fatal> {
-    let (mut from, to) = (key(replica, tag, &[]), key(replica, tag + 1, &[]));
+    let mut from = key(replica, tag, &[]);
+    let to = key(replica, tag + 1, &[]);
     let mut all = BTreeMap::new();
     loop {
         let found = state.scan(Table::Objects, &from, &to, SCAN_ROWS)?;

@@ -283,7 +283,8 @@ proptest! {
         let mut meta = founded(&(1..=founders).collect::<Vec<_>>());
         let mut disk = MemState::default();
         disk.write(&meta.take_changes(7)).expect("written");
-        let (mut owner_by_number, mut epoch) = (BTreeMap::new(), meta.epoch());
+        let mut owner_by_number = BTreeMap::new();
+        let mut epoch = meta.epoch();
         for command in &commands {
             let before = meta.clone();
             let done = meta.apply(command);
@@ -348,7 +349,8 @@ proptest! {
             return Ok(());
         }
         let [old, new] = [&before, &meta].map(|meta| loads(meta).iter().map(|(_, load)| *load).collect::<Vec<_>>());
-        let (floor, ceiling) = (24 * 3 / new.len(), (24 * 3usize).div_ceil(new.len()));
+        let floor = 24 * 3 / new.len();
+        let ceiling = (24 * 3usize).div_ceil(new.len());
         prop_assert!(new.iter().all(|load| (floor..=ceiling).contains(load)), "{:?}", new);
         let moved: usize = (0..24)
             .map(|shard| {

@@ -137,7 +137,8 @@ mod tests {
     #[test]
     fn nobody_gets_a_second_hint_without_a_sync() {
         let mut badges = Badges::default();
-        let (channel, at) = (ChannelId([1; 16]), Instant::from_millis);
+        let channel = ChannelId([1; 16]);
+        let at = Instant::from_millis;
         badges.watch(WHO, channel);
         assert_eq!(badges.moved(at(0), channel), [WHO]);
         assert_eq!(badges.moved(at(50_000), channel), []);

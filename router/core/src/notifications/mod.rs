@@ -347,7 +347,8 @@ impl Notifications {
             self.skip(key, open);
             return Ok(());
         }
-        let (who, Open { seq, is_removal, .. }) = ((key.tenant, key.user), open);
+        let who = (key.tenant, key.user);
+        let Open { seq, is_removal, .. } = open;
         let push = cx.machines.push_devices(who)?;
         let devices: Vec<_> =
             push.all().iter().filter(|(_, to)| !is_removal || to.is_app()).cloned().collect();

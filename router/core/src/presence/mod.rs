@@ -116,7 +116,8 @@ impl Presence {
     pub(crate) fn handle_shard_gained(&mut self, now: Instant, shard: ShardId) -> Instant {
         let known_from = now + self.grace.unwrap_or_default();
         let users = &mut self.shards[shard.0 as usize];
-        (users.known_from, users.saved_at) = (Some(known_from), now);
+        users.known_from = Some(known_from);
+        users.saved_at = now;
         known_from
     }
 

@@ -229,7 +229,8 @@ impl Registry {
 
     /// Removes all sessions of a gateway. Returns how many there were, and their users in a fixed order.
     pub(super) fn drop_gateway(&mut self, gateway: GatewayId, end: End) -> (usize, Vec<UserId>) {
-        let (mut gone, mut users) = (0, Vec::new());
+        let mut gone = 0;
+        let mut users = Vec::new();
         self.sessions.retain(|user, sessions| {
             let lost = sessions.retain(|((other, _), _)| *other != gateway);
             gone += lost;

@@ -188,9 +188,11 @@ impl Presence {
     ) -> T {
         let shard = &mut self.shards[cx.user_shard(&user).0 as usize];
         let registry = shard.registries.entry(tenant).or_insert_with(|| Registry::new(self.keyed));
-        let (before, sessions) = (registry.is_online(&user), registry.of(&user).len());
+        let before = registry.is_online(&user);
+        let sessions = registry.of(&user).len();
         let result = change(registry);
-        let (after, is_new) = (registry.is_online(&user), registry.of(&user).len() > sessions);
+        let after = registry.is_online(&user);
+        let is_new = registry.of(&user).len() > sessions;
         if registry.is_empty() {
             shard.registries.remove(&tenant);
         }
@@ -251,7 +253,8 @@ impl Presence {
     }
 
     fn end_graces(&mut self, cx: &Context<'_, impl StateRead>) {
-        let (now, grace) = (cx.now, self.grace.unwrap_or_default());
+        let now = cx.now;
+        let grace = self.grace.unwrap_or_default();
         for _ in 0..PRESENCE_ENDS_PER_TURN {
             let Some((_, who)) = self.graces.pop_front_if(|(until, _)| *until <= now) else {
                 return;

@@ -70,7 +70,9 @@ impl Presence {
         if self.surveys.open.len() >= SURVEYS_MAX {
             return Ok(Err(Code::BUSY));
         }
-        let (mut questions, mut asked, mut local) = (BTreeMap::new(), BTreeMap::new(), Vec::new());
+        let mut questions = BTreeMap::new();
+        let mut asked = BTreeMap::new();
+        let mut local = Vec::new();
         for user in visible.into_iter().filter(|_| self.is_on()) {
             let shard = cx.user_shard(&user);
             let misses = self.surveys.misses.get(&shard).copied().unwrap_or(0);

@@ -114,7 +114,8 @@ impl List {
             self.sent_at = self.sent_at.filter(|_| !self.members.is_empty());
             return None;
         }
-        (self.has_changed, self.sent_at) = (false, Some(now));
+        self.has_changed = false;
+        self.sent_at = Some(now);
         Some(self.members.iter().map(|(member, (_, user))| (*user, *member)).collect())
     }
 

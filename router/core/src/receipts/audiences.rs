@@ -90,7 +90,8 @@ impl Receipts {
                 continue;
             }
             due.push_back((cx.now + AUDIENCE_PACE, channel));
-            let (members, answers) = (census.members as u32, census.online.replace(BTreeMap::new()));
+            let members = census.members as u32;
+            let answers = census.online.replace(BTreeMap::new());
             let online = answers.iter().flat_map(BTreeMap::values).copied().fold(0, u32::saturating_add);
             let summary = Audience {
                 channel,

@@ -319,7 +319,8 @@ mod tests {
     #[test]
     fn a_question_is_repeated_until_it_is_answered_but_not_forever() {
         let ask = |answer_at: u64| {
-            let (mut readers, mut asked) = (ReadMarks::default(), Vec::new());
+            let mut readers = ReadMarks::default();
+            let mut asked = Vec::new();
             readers.want(at(0), ShardId(3), READER);
             while let Some(next) = readers.poll_timeout() {
                 if next >= at(answer_at) {

@@ -50,7 +50,8 @@ mod tests {
     #[test]
     fn a_million_readers_are_estimated_from_a_sample() {
         // SPEC W-AUD-3
-        let (mut sample, mut rng) = (Sample::default(), throng_base::Rng::new(1));
+        let mut sample = Sample::default();
+        let mut rng = throng_base::Rng::new(1);
         for n in 0..1_000_000 {
             let reader = rng.next_u64();
             [Seq(n + 1), Seq(1)].into_iter().for_each(|read| sample.add(reader, read));

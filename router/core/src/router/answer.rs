@@ -19,8 +19,10 @@ impl<S: StateRead> Router<S> {
     pub(super) fn answer_all(&mut self, shard: ShardId, waiters: Vec<Waiter>, proposal: &Proposal) {
         let outcomes = core::mem::take(&mut self.outcomes);
         assert_eq!(outcomes.len(), waiters.len(), "every command has one outcome and one waiter");
-        let (times, proposed) = (self.entry_times(proposal), proposal.at);
-        let (mut waiters, mut reported) = (waiters.into_iter(), 0_usize);
+        let times = self.entry_times(proposal);
+        let proposed = proposal.at;
+        let mut waiters = waiters.into_iter();
+        let mut reported = 0_usize;
         for outcome in &outcomes {
             if reported == 0 {
                 reported = self.report_times(waiters.as_slice(), proposed, times);

@@ -36,7 +36,8 @@ impl<S: StateRead> Router<S> {
         entry: &Committed,
         content: Content<Decoded>,
     ) -> Result<(), Fatal> {
-        let (before, at) = (self.machines.applied(group), Applied { index: entry.index, term: entry.term });
+        let before = self.machines.applied(group);
+        let at = Applied { index: entry.index, term: entry.term };
         assert_eq!(at.index, before.index + 1, "entries are applied once, in order and without gaps");
         if entry.kind != EntryKind::Normal {
             let conf = self.groups.apply_conf(group, entry.index, &entry.payload)?;

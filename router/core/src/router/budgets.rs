@@ -118,7 +118,8 @@ impl<S: StateRead> Router<S> {
                 *rates = new.map(|rate| Rates::new(self.balances.seed, rate));
             }
         }
-        (self.config.budgets, self.config.groups) = (budgets, groups);
+        self.config.budgets = budgets;
+        self.config.groups = groups;
     }
 
     /// Charges a request to the budgets of its user.

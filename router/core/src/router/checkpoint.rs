@@ -73,7 +73,8 @@ impl<S: StateRead> Router<S> {
     pub(super) fn look_at_checkpoint(&mut self) {
         let Some(awaited @ Awaited { shard, is_cut: false, .. }) = self.checkpoint else { return };
         let applied = self.machines.applied(shard).index;
-        let (ask, replica) = (awaited.ask, self.machines.replica(shard));
+        let ask = awaited.ask;
+        let replica = self.machines.replica(shard);
         // Changes of other shards can wait: the number of batches in flight is limited.
         let is_dirty = self.machines.shard(shard).is_dirty;
         if applied < awaited.index {

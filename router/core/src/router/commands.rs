@@ -197,7 +197,8 @@ impl<S: StateRead> Router<S> {
         (tenant, user): (Tenant, UserId),
         op: Op,
     ) -> Option<(InFlightKey, Command)> {
-        let (own, of_channel) = (of_user(&user), |channel| InFlightKey { channel, sender: None });
+        let own = of_user(&user);
+        let of_channel = |channel| InFlightKey { channel, sender: None };
         let upload = |channel, id| Upload { blob: Blob { tenant, channel, id }, user };
         Some(match op {
             Op::AddBlob(add) => (own, Command::AddBlob(upload(add.channel, add.blob))),
@@ -375,7 +376,8 @@ impl<S: StateRead> Router<S> {
     ) {
         let Ok(Some(view)) = self.machines.read_channel(channel, tenant, user) else { return };
         if !self.queue(shard).has_work() {
-            let (seq, ts) = (view.head.next(), self.wall);
+            let seq = view.head.next();
+            let ts = self.wall;
             self.outputs.reply(link, id, Ok(Published { seq, ts, duplicate: false }.into()));
         }
     }
@@ -393,7 +395,8 @@ impl<S: StateRead> Router<S> {
         waiter: Waiter,
         encode: impl FnOnce(&mut EntryBuilder),
     ) {
-        let (wall, deadline) = (self.wall, wait.map(|wait| self.now + wait));
+        let wall = self.wall;
+        let deadline = wait.map(|wait| self.now + wait);
         let is_next = cfg!(feature = "next-version") && self.allows(VERSION);
         self.queue(shard).push(waiter, wall, deadline, |entry| {
             encode(entry);

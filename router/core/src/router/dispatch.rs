@@ -133,8 +133,8 @@ impl<S: StateRead> Router<S> {
                 if !decisions.is_empty() {
                     self.push(shard, Waiter::NoOne, |entry| entry.decisions_stored(&decisions));
                 }
-                let (wait, waiter) =
-                    (is_plain.then_some(INBOX_TICK), Waiter::Clear { dest: clear.dest, batch });
+                let wait = is_plain.then_some(INBOX_TICK);
+                let waiter = Waiter::Clear { dest: clear.dest, batch };
                 self.push_within(shard, wait, waiter, |entry| entry.outbox_clear(&clear));
             }
             Load { lane, misses } if self.loads.has_room_for_many() => {
@@ -179,7 +179,8 @@ impl<S: StateRead> Router<S> {
         match output {
             Notice(notice) => self.output(Output::Push { notice }),
             Close(pushed) => {
-                let (key, shard) = (pushed.key, ShardId::of_user(&pushed.key.user, shards));
+                let key = pushed.key;
+                let shard = ShardId::of_user(&pushed.key.user, shards);
                 match self.has_room(shard) {
                     true => self.push(shard, Waiter::Pushed { key }, |entry| entry.pushed(&pushed)),
                     false => self.notifications.handle_not_closed(key),

@@ -57,7 +57,8 @@ impl<S: StateRead> Router<S> {
     }
 
     fn propose(&mut self, group: ShardId) -> bool {
-        let (now, wall) = (self.now, self.wall);
+        let now = self.now;
+        let wall = self.wall;
         let mut worked = false;
         while let Some(parts) = self.proposals[group.0 as usize].next_entry(&mut self.queues, now, wall) {
             let payload = write_parts(parts.iter().map(|(shard, part)| (*shard, &part.payload)));
@@ -129,7 +130,8 @@ impl<S: StateRead> Router<S> {
         if self.is_meta(shard) {
             return; // no gateway asks for the metadata group
         }
-        let (cx, is_unchanged) = (&context!(self), before.is_serving && serving && before.term == term);
+        let cx = &context!(self);
+        let is_unchanged = before.is_serving && serving && before.term == term;
         if before.is_serving && !is_unchanged {
             self.outputs.forget_shard(shard);
             self.presence.handle_shard_lost(shard);

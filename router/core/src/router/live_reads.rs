@@ -22,7 +22,8 @@ impl<S: StateRead> Router<S> {
         if rounds < LOAD_ROUNDS {
             self.machines.begin_attempt();
         }
-        let (id, viewer) = (request.id, (request.tenant, request.user));
+        let id = request.id;
+        let viewer = (request.tenant, request.user);
         let begun = self.presence.handle_survey(&mut context!(self), (link, id), viewer, channel, users);
         match self.machines.end_attempt(begun)? {
             Ok(Ok(())) => {}

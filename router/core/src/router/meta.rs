@@ -334,7 +334,8 @@ impl<S: StateRead> Router<S> {
 
     /// Moves some of the shards that this node leads one step towards the map, in turn.
     fn reconcile_some(&mut self) {
-        let (unsettled, from) = (&self.meta.unsettled, self.meta.next);
+        let unsettled = &self.meta.unsettled;
+        let from = self.meta.next;
         let turn: Vec<ShardId> =
             unsettled.range(from..).chain(unsettled.range(..from)).take(RECONCILE_SHARDS).copied().collect();
         for shard in turn {

@@ -241,7 +241,8 @@ impl<S: StateRead> Router<S> {
         state: S,
         replicas: &[u32],
     ) -> Result<Self, Fatal> {
-        let (stored, count) = (copies(&state)?, replicas.len() as u32);
+        let stored = copies(&state)?;
+        let count = replicas.len() as u32;
         // With a gap, so that no new copy can be taken for the next one of an old group.
         let skipped = (config.own_loop.0 as u32 + 1) * Layout::founding(config.shards).width - 1;
         let next_replica = next_replica(&stored, count)?.saturating_add(skipped);
@@ -575,7 +576,8 @@ impl<S: StateRead> Router<S> {
     pub fn stats(&self) -> RouterStats {
         let (sessions, registry_bytes) = self.presence.session_stats();
         let subscriptions = self.outputs.subscriptions();
-        let (commands, memory) = (self.in_flight.len(), self.machines.memory());
+        let commands = self.in_flight.len();
+        let memory = self.machines.memory();
         let served = (0..self.config.shards).map(ShardId).filter(|shard| self.serves(*shard));
         RouterStats {
             sessions,

@@ -60,7 +60,9 @@ impl Proposals {
         ts: ServerTs,
     ) -> Option<Vec<(ShardId, Sealed)>> {
         self.due(queues).filter(|due| *due <= now)?;
-        let (mut parts, mut bytes, mut commands) = (Vec::with_capacity(self.listed.len()), 0, 0);
+        let mut parts = Vec::with_capacity(self.listed.len());
+        let mut bytes = 0;
+        let mut commands = 0;
         for _ in 0..self.listed.len() {
             if bytes >= limits::ENTRY_BYTES_SOFT || commands >= limits::ENTRY_COMMANDS_MAX {
                 break;
@@ -149,8 +151,8 @@ mod tests {
         /// Proposes the next entry if allowed; returns its number and how many commands it has.
         fn propose(&mut self) -> Option<(ProposalId, usize)> {
             let parts = self.group.next_entry(&mut self.queues, self.now, ServerTs(1))?;
-            let (id, commands) =
-                (ProposalId(self.next), parts.iter().map(|(_, part)| part.waiters.len()).sum());
+            let id = ProposalId(self.next);
+            let commands = parts.iter().map(|(_, part)| part.waiters.len()).sum();
             self.next += 1;
             self.group.proposed(self.now, id, parts);
             Some((id, commands))

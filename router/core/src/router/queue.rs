@@ -193,7 +193,8 @@ impl ShardQueue {
         let mut waiters: Vec<Waiter> = self.sealed.drain(..).flat_map(|sealed| sealed.waiters).collect();
         waiters.append(&mut core::mem::take(&mut self.open).waiters);
         assert_eq!(waiters.len(), self.queued_commands, "every queued command is counted");
-        (self.queued_commands, self.queued_bytes) = (0, 0);
+        self.queued_commands = 0;
+        self.queued_bytes = 0;
         waiters
     }
 

@@ -101,7 +101,8 @@ impl<S: StateRead> Router<S> {
         let Some(batch) = self.reactions.waiting.get_mut(&channel) else { return 0 };
         let due: Vec<_> = batch.extract_if(.., |(_, request)| is_due(request)).collect();
         batch.shrink_to(2 * batch.len());
-        let (shard, count) = (ShardId::of_channel(&channel, self.config.shards), due.len());
+        let shard = ShardId::of_channel(&channel, self.config.shards);
+        let count = due.len();
         self.reactions.len -= count;
         due.into_iter().for_each(|(link, request)| self.propose_request(shard, link, request));
         count

@@ -73,7 +73,8 @@ impl<S: StateRead> Router<S> {
         if let Some((Register { session, is_invisible, issued_s }, is_passive)) = registration(&request.op) {
             // Register before answering, so that no row that moves and no logout in between is missed. A token that is
             // known to be revoked must not count towards the sessions of its user, not even until the answer.
-            let (who, session) = ((request.tenant, request.user), ((link.gateway, session), request.device));
+            let who = (request.tenant, request.user);
+            let session = ((link.gateway, session), request.device);
             let added = match self.is_revoked(request, issued_s)? {
                 true => Err(Code::TOKEN_INVALID),
                 false => {
@@ -235,7 +236,8 @@ impl<S: StateRead> Router<S> {
     }
 
     fn serve_request(&mut self, shard: ShardId, link: &Link, request: &Request) -> Served {
-        let (tenant, user) = (request.tenant, &request.user);
+        let tenant = request.tenant;
+        let user = &request.user;
         match &request.op {
             Op::Members(members) => self.serve_members(request, *members),
             Op::Describe(describe) => self.serve_settings(request, describe.channel),
@@ -295,7 +297,8 @@ impl<S: StateRead> Router<S> {
 
     /// Answers the reads that only the HTTP service makes.
     fn serve_service(&mut self, shard: ShardId, request: &Request) -> Served {
-        let (tenant, user) = (request.tenant, request.user);
+        let tenant = request.tenant;
+        let user = request.user;
         Ok(match &request.op {
             Op::CheckBlob(check) => {
                 let blob = Blob { tenant, channel: check.channel, id: check.blob };
@@ -339,7 +342,8 @@ impl<S: StateRead> Router<S> {
     }
 
     fn serve_register(&mut self, link: &Link, request: &Request, register: Register) -> Served {
-        let (tenant, user) = (request.tenant, request.user);
+        let tenant = request.tenant;
+        let user = request.user;
         if self.is_revoked(request, register.issued_s)? {
             self.presence.handle_unregister(
                 &context!(self),
@@ -365,7 +369,8 @@ impl<S: StateRead> Router<S> {
         Members { channel, after, limit, list }: Members,
     ) -> Served {
         let limit = usize::from(limit).clamp(1, MEMBERS_PAGE_MAX);
-        let (tenant, user) = (request.tenant, &request.user);
+        let tenant = request.tenant;
+        let user = &request.user;
         let page = self.machines.read_members(&channel, tenant, user, (after, list), limit, self.wall)?;
         Ok(page.map(|(more, members)| MembersPage { channel, more, members }.into()))
     }
@@ -395,7 +400,8 @@ impl<S: StateRead> Router<S> {
             return Ok(Err(Code::UNAVAILABLE));
         }
         if after >= view.head {
-            let (head, messages) = (view.head, view.messages);
+            let head = view.head;
+            let messages = view.messages;
             return Ok(Ok(Page { channel, head, messages, events: Vec::new(), changes: Vec::new() }.into()));
         }
         let body_max = self.config.body_max;
@@ -419,7 +425,8 @@ impl<S: StateRead> Router<S> {
     fn serve_list(&mut self, request: &Request, List { channel, limit, selection }: List) -> Served {
         let view = self.view(&channel, request)?.filter(|view| view.is_present);
         let Some(view) = view else { return Ok(Err(Code::NOT_FOUND)) };
-        let (limit, body_max) = (limit.min(LIST_EVENTS_MAX as u16), self.config.body_max);
+        let limit = limit.min(LIST_EVENTS_MAX as u16);
+        let body_max = self.config.body_max;
         let (page, more) = self.machines.read_list(&channel, view.member, selection, limit, body_max)?;
         let PageView { head, events, changes, .. } = page;
         Ok(Ok(Listed { channel, more, head, events, changes }.into()))
@@ -458,7 +465,8 @@ impl<S: StateRead> Router<S> {
         }
         let last = view.entries.last().map_or(view.user_seq, |entry| entry.user_seq);
         let cursor = if view.more { last } else { view.user_seq };
-        let (more, mut entries) = (view.more, view.entries);
+        let more = view.more;
+        let mut entries = view.entries;
         if !more {
             // SPEC W-SYNC-5
             let mut news = self.large_with_news(request.tenant, &request.user)?;

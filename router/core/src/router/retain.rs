@@ -78,11 +78,13 @@ impl<S: StateRead> Router<S> {
         if self.retainer.pending + RETENTION_COMMANDS > RETENTION_PENDING_MAX {
             return Ok(());
         }
-        let (first, shards) = (self.retainer.shard, self.config.shards);
+        let first = self.retainer.shard;
+        let shards = self.config.shards;
         let mut round = (0..shards).map(|step| ShardId((first + step) % shards));
         let Some(shard) = round.find(|shard| self.serves(*shard)) else { return Ok(()) };
         self.retainer.shard = (shard.0 + 1) % shards;
-        let (policy, wall) = (self.config.retention, self.wall);
+        let policy = self.config.retention;
+        let wall = self.wall;
         for command in self.machines.retention_due(shard, &policy, wall, RetentionBudget::default())? {
             if !self.queue(shard).has_room() {
                 break;

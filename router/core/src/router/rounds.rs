@@ -112,7 +112,8 @@ mod tests {
 
     #[test]
     fn loops_that_began_at_different_times_have_their_next_round_together() {
-        let (now, early) = (Instant::from_millis(13), after_round(&[1, 2]));
+        let now = Instant::from_millis(13);
+        let early = after_round(&[1, 2]);
         let late = Rounds { shared_at: Some(now), ..after_round(&[1, 2]) };
         assert_eq!([early, late].map(|rounds| rounds.next_round(now)), [Some(Instant::from_millis(15)); 2]);
     }

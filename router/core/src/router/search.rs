@@ -26,7 +26,8 @@ pub struct SearchRequest {
 
 impl<S: StateRead> Router<S> {
     pub(super) fn pass_search(&mut self, shard: ShardId, link: Link, request: &Request, search: Search) {
-        let (token, &Request { tenant, user, .. }) = (SearchToken(link, request.id), request);
+        let token = SearchToken(link, request.id);
+        let &Request { tenant, user, .. } = request;
         let request = Box::new(SearchRequest { source: self.machines.source(shard), tenant, user, search });
         self.output(Output::Search { token, request });
     }

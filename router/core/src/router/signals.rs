@@ -91,7 +91,9 @@ impl<S: StateRead> Router<S> {
         }
         let signaled = Signaled { channel, user, device, call, kind, body };
         for user in recipients {
-            let (device, is_ring, signal) = (signal.device, signal.is_ring(), signaled.clone());
+            let device = signal.device;
+            let is_ring = signal.is_ring();
+            let signal = signaled.clone();
             let message = RouterMessage::Signal { tenant, user, device, is_ring, signal };
             for node in self.possible_leaders(ShardId::of_user(&user, self.config.shards)) {
                 self.signals.outgoing.push_back((node, message.clone()));
@@ -119,8 +121,8 @@ impl<S: StateRead> Router<S> {
         is_ring: bool,
         signal: &Signaled,
     ) -> Result<(), Fatal> {
-        let (shard, key) =
-            (ShardId::of_user(&user, self.config.shards), PushKey { tenant, user, channel: signal.channel });
+        let shard = ShardId::of_user(&user, self.config.shards);
+        let key = PushKey { tenant, user, channel: signal.channel };
         // The blocks of a user who is away may have to be read from disk.
         let has_effect = self.presence.sessions_of(shard, &(tenant, user)).next().is_some()
             || (is_ring && self.serves(shard) && self.machines.open_notification(&key).is_some());

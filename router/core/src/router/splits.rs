@@ -131,7 +131,8 @@ impl<S: StateRead> Router<S> {
             self.list(shard);
         }
         for shard in shards.skip(1).map(ShardId) {
-            let (group, groups) = (self.group_of(shard), &self.groups);
+            let group = self.group_of(shard);
+            let groups = &self.groups;
             self.role(shard, groups.leader(group), groups.term(group), groups.is_serving(group));
         }
     }

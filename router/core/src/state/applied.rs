@@ -79,7 +79,8 @@ impl AppliedRow {
         if version > entry::VERSION {
             return Err(Corrupt("shard.machine"));
         }
-        let (index, term) = (reader.var("shard.index")?, reader.var("shard.term")?);
+        let index = reader.var("shard.index")?;
+        let term = reader.var("shard.term")?;
         let group = reader.u32("shard.group")?..reader.u32("shard.group")?;
         let splits = (0..reader.count(2, "shard.splits")?)
             .map(|_| Ok(Applied { index: reader.var("shard.splits")?, term: reader.var("shard.splits")? }))
@@ -162,7 +163,8 @@ mod tests {
 
     #[test]
     fn a_copy_that_needs_a_newer_program_is_refused() {
-        let (mut state, version) = (MemState::default(), entry::VERSION + 1);
+        let mut state = MemState::default();
+        let version = entry::VERSION + 1;
         let row = AppliedRow { version, ..AppliedRow::default() };
         let mut bytes = Vec::new();
         row.encode(&mut bytes);

@@ -67,7 +67,8 @@ impl Batch {
 
     /// Removes the rows with `from <= key < to`.
     pub(crate) fn delete_range(&mut self, table: Table, from: &[u8], to: &[u8]) {
-        let (from, to) = (self.key(from), self.key(to));
+        let from = self.key(from);
+        let to = self.key(to);
         self.changes.push(Change::DeleteRange(table, from, to));
     }
 

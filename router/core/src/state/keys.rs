@@ -473,7 +473,8 @@ mod tests {
 
     #[test]
     fn ranges_contain_exactly_their_rows() {
-        let (replica, id) = (Replica(3), ChannelId([0xff; 16]));
+        let replica = Replica(3);
+        let id = ChannelId([0xff; 16]);
         let begin = Key::of_channel(replica, &id, tag::MEMBER);
         let end = begin.range_end();
         for number in [1, 255, u32::MAX] {
@@ -482,14 +483,16 @@ mod tests {
         }
         assert!(*channel(replica, &id) < *begin);
         assert!(*device(replica, &id, MemberNo(0), DeviceId(0)) >= *end);
-        let (begin, end) = (reactions(replica, &id, Seq(7)), reactions(replica, &id, Seq(8)));
+        let begin = reactions(replica, &id, Seq(7));
+        let end = reactions(replica, &id, Seq(8));
         assert!(*begin < *reaction(replica, &id, Seq(7), MemberNo(0)));
         assert!(*reaction(replica, &id, Seq(7), MemberNo(u32::MAX)) < *end);
         assert_eq!(seq_of_changed(&changed(replica, &id, Seq(300))), Some(Seq(300)));
         assert!(*listed(replica, &id, Seq(0), Seq(9)) < *listed(replica, &id, Seq(0), Seq(8)));
         assert!(*listed(replica, &id, Seq(0), Seq(0)) < *listed(replica, &id, Seq(1), Seq(u64::MAX)));
         assert_eq!(seq_of_listed(&listed(replica, &id, Seq(7), Seq(300))), Some(Seq(300)));
-        let (begin, last) = (devices(replica, &id, MemberNo(7)), DeviceId(u64::MAX));
+        let begin = devices(replica, &id, MemberNo(7));
+        let last = DeviceId(u64::MAX);
         assert!(*device(replica, &id, MemberNo(7), last) < *begin.range_end());
         assert!(*device(replica, &id, MemberNo(8), DeviceId(0)) >= *begin.range_end());
         assert_eq!(device_of(&device(replica, &id, MemberNo(7), last)), Some(last));

@@ -33,7 +33,8 @@ pub(crate) fn scan_all(
     prefix: &keys::Key,
     mut each: impl FnMut(&[u8], &[u8]) -> Result<(), Fatal>,
 ) -> Result<(), Fatal> {
-    let (mut from, end) = (prefix.to_vec(), prefix.range_end());
+    let mut from = prefix.to_vec();
+    let end = prefix.range_end();
     loop {
         let rows = state.scan(Table::Objects, &from, &end, SCAN_ROWS)?;
         rows.iter().try_for_each(|(key, value)| each(key, value))?;

@@ -91,7 +91,8 @@ pub fn next_chunk(
 ) -> Result<Chunk, Fatal> {
     let mut chunk = Filling { rows: Vec::new(), bytes: 0, max_bytes };
     let Cursor { done, mut part, mut from, digest } = cursor.clone();
-    let (shard, replica) = (ShardId(shard.0 + done.unwrap_or(0)), replica + done.unwrap_or(0));
+    let shard = ShardId(shard.0 + done.unwrap_or(0));
+    let replica = replica + done.unwrap_or(0);
     while part != Section::Meta {
         match chunk.fill(view, part, replica, &from)? {
             Some(next) => {
@@ -319,7 +320,9 @@ impl Import {
                 return Err(BadSnapshot("its shards are not those of one group"));
             }
             if self.shard.0 + 1 < row.group.end {
-                (self.shard, self.replica, self.last) = (ShardId(self.shard.0 + 1), self.replica + 1, None);
+                self.shard = ShardId(self.shard.0 + 1);
+                self.replica += 1;
+                self.last = None;
                 return Ok(());
             }
         }

@@ -31,7 +31,8 @@ impl User {
             self.blockers.has_overflowed |= stranger.is_none();
             users.remove(stranger.unwrap_or(0));
         }
-        (self.blockers.users, self.blockers.is_dirty) = (users, true);
+        self.blockers.users = users;
+        self.blockers.is_dirty = true;
     }
 }
 

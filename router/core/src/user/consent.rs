@@ -140,7 +140,9 @@ impl User {
     pub(crate) fn reply(&self, channel: ChannelId) -> Option<Decision> {
         let row = self.rows.get(&channel).filter(|row| !row.has_left && row.state != State::Request)?;
         let is_accepted = row.state.is_chat();
-        let (subject, other, head) = (Subject::Invitation, UserId::NIL, row.reported);
+        let subject = Subject::Invitation;
+        let other = UserId::NIL;
+        let head = row.reported;
         let reply =
             Decision { tenant: self.tenant, user: self.id, subject, channel, other, head, is_accepted };
         (is_accepted || row.class != ChannelClass::Direct).then_some(reply)

@@ -34,7 +34,8 @@ impl Decisions {
 
     /// Removes a decision that its shard has applied, unless a newer one has replaced it.
     pub(crate) fn clear(&mut self, shards: u32, decision: &Decision) {
-        let (dest, key) = (decision.dest(shards), key_of(decision));
+        let dest = decision.dest(shards);
+        let key = key_of(decision);
         let Some(unsent) = self.by_dest.get_mut(&dest) else { return };
         if unsent.get(&key) == Some(decision) {
             unsent.remove(&key);
@@ -71,7 +72,8 @@ impl Decisions {
         scan_all(state, &begin, |key, value| {
             let mut key = Reader::at(key, begin.len());
             let channel = ChannelId(key.array("decision.key")?);
-            let (tenant, user) = (Tenant(key.u32("decision.key")?), UserId(key.array("decision.key")?));
+            let tenant = Tenant(key.u32("decision.key")?);
+            let user = UserId(key.array("decision.key")?);
             let subject = Subject::from_number(key.u8("decision.key")?).ok_or(Corrupt("decision.key"))?;
             let (other, head, is_accepted) = decode_row(value)?;
             decisions.add(shards, Decision { tenant, user, subject, channel, other, head, is_accepted });

@@ -71,10 +71,12 @@ pub(crate) fn possible_mark(head: Seq, seq: Seq) -> Seq {
 impl Entry {
     /// An entry that `row` is about to move for the first time.
     pub(super) fn before(row: &InboxRow) -> Self {
-        let (mut head, mut messages) = (Seq(0), 0);
+        let mut head = Seq(0);
+        let mut messages = 0;
         if row.joined.is_none() {
             // The inbox was full and had evicted the row, with its mark. Count one message as unread, not all.
-            (head, messages) = (Seq(row.head.0.saturating_sub(1)), row.messages.saturating_sub(1));
+            head = Seq(row.head.0.saturating_sub(1));
+            messages = row.messages.saturating_sub(1);
         }
         Self {
             class: ChannelClass::Open, // the class that promises least (SPEC W-CH-8)
@@ -103,7 +105,9 @@ impl Entry {
         // An update repeats what is not confirmed yet.
         let known = self.reported;
         if let Some(joined) = row.joined {
-            (self.class, self.peer, self.has_left) = (joined.class, joined.peer, false);
+            self.class = joined.class;
+            self.peer = joined.peer;
+            self.has_left = false;
             self.added_by = joined.by;
             self.raise(joined.mark);
         }
@@ -122,7 +126,8 @@ impl Entry {
     pub(super) fn move_ahead(&mut self, to: Mark) -> bool {
         let is_news = self.is_large && self.state.is_chat() && !self.has_left && self.head < to.seq;
         if is_news {
-            (self.head, self.messages) = (to.seq, self.messages.max(to.messages));
+            self.head = to.seq;
+            self.messages = self.messages.max(to.messages);
         }
         is_news
     }
@@ -298,8 +303,10 @@ impl Entry {
 
     pub(super) fn decode(row: &[u8]) -> Result<Self, Corrupt> {
         let mut reader = Reader::new(row);
-        let (head, messages) = (Seq(reader.var("inbox.head")?), reader.var("inbox.messages")?);
-        let (user_seq, arrived) = (UserSeq(reader.var("inbox.seq")?), UserSeq(reader.var("inbox.arrived")?));
+        let head = Seq(reader.var("inbox.head")?);
+        let messages = reader.var("inbox.messages")?;
+        let user_seq = UserSeq(reader.var("inbox.seq")?);
+        let arrived = UserSeq(reader.var("inbox.arrived")?);
         let bits = reader.u8("inbox.flags")?;
         if bits & !(LEFT | LARGE | AHEAD | InboxFlags::BITS) != 0 {
             return Err(Corrupt("inbox.flags"));
@@ -314,11 +321,14 @@ impl Entry {
         let state = State::from_number(consent & !(ADDER | THREADS)).ok_or(Corrupt("inbox.state"))?;
         let added_by = if consent & ADDER == 0 { peer } else { UserId(reader.array("inbox.adder")?) };
         let read = Mark { seq: Seq(reader.var("inbox.read")?), messages: reader.var("inbox.read_messages")? };
-        let (own, mentions) = (Runs::decode(&mut reader)?, Runs::decode(&mut reader)?);
+        let own = Runs::decode(&mut reader)?;
+        let mentions = Runs::decode(&mut reader)?;
         let flags = InboxFlags::from_bits(bits, ServerTs(reader.var("inbox.muted")?));
         let received = Seq(reader.var("inbox.received")?);
         reader.end("inbox")?;
-        let (has_left, is_large, is_dirty) = (bits & LEFT != 0, bits & LARGE != 0, false);
+        let has_left = bits & LEFT != 0;
+        let is_large = bits & LARGE != 0;
+        let is_dirty = false;
         Ok(Self {
             class,
             peer,

@@ -100,7 +100,8 @@ fn decode_key(key: &[u8]) -> Result<Follower, Corrupt> {
     let mut reader = Reader::new(key);
     reader.take(PREFIX_LEN + 1, "follower.key")?;
     let channel = ChannelId(reader.array("follower.key")?);
-    let (tenant, user) = (Tenant(reader.u32("follower.key")?), UserId(reader.array("follower.key")?));
+    let tenant = Tenant(reader.u32("follower.key")?);
+    let user = UserId(reader.array("follower.key")?);
     reader.end("follower.key")?;
     Ok((channel, tenant, user))
 }

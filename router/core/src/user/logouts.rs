@@ -133,7 +133,8 @@ mod tests {
 
     #[test]
     fn a_full_list_makes_no_revoked_token_valid_again() {
-        let (mut logouts, count) = (Logouts::default(), 2 * LOGGED_OUT_MAX as u64);
+        let mut logouts = Logouts::default();
+        let count = 2 * LOGGED_OUT_MAX as u64;
         for second in 0..count {
             let revocation = of_devices(second..second + 1, second as u32 + 1);
             logouts.add(ServerTs(second * 1_000), &revocation, ServerTs((second + 900) * 1_000));

@@ -283,7 +283,9 @@ impl User {
         channels.iter().for_each(|channel| self.forget(*channel));
         (self.people, self.blockers) = Default::default();
         (self.people.is_dirty, self.blockers.is_dirty) = (true, true);
-        (self.is_erased, self.hides_reads, self.quiet_until) = (true, false, ServerTs(0));
+        self.is_erased = true;
+        self.hides_reads = false;
+        self.quiet_until = ServerTs(0);
         channels
     }
 
@@ -350,8 +352,14 @@ mod tests {
     use super::*;
 
     fn moved(channel: u8, head: u64) -> InboxRow {
-        let (tenant, user, channel) = (Tenant(0), UserId::NIL, ChannelId([channel; 16]));
-        let (joined, has_left, is_large, own, mentions) = (None, false, false, Vec::new(), Vec::new());
+        let tenant = Tenant(0);
+        let user = UserId::NIL;
+        let channel = ChannelId([channel; 16]);
+        let joined = None;
+        let has_left = false;
+        let is_large = false;
+        let own = Vec::new();
+        let mentions = Vec::new();
         let (head, messages) = (Seq(head), head / 2);
         InboxRow {
             tenant,

@@ -151,7 +151,8 @@ fn decode_key(key: &[u8]) -> Result<PushKey, Corrupt> {
     let mut reader = Reader::new(key);
     reader.take(PREFIX_LEN + 1, "push.key")?;
     let tenant = Tenant(reader.u32("push.key")?);
-    let (user, channel) = (UserId(reader.array("push.key")?), ChannelId(reader.array("push.key")?));
+    let user = UserId(reader.array("push.key")?);
+    let channel = ChannelId(reader.array("push.key")?);
     reader.end("push.key")?;
     Ok(PushKey { tenant, user, channel })
 }

@@ -62,7 +62,8 @@ impl People {
     }
 
     pub(crate) fn decode(row: &[u8]) -> Result<Self, Corrupt> {
-        let (mut reader, mut people) = (Reader::new(row), Self::default());
+        let mut reader = Reader::new(row);
+        let mut people = Self::default();
         for users in &mut people.lists {
             let count = reader.count(UserId::LEN, "people.count")?;
             *users = (0..count).map(|_| reader.array("people.user").map(UserId)).collect::<Result<_, _>>()?;

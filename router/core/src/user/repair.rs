@@ -74,8 +74,10 @@ impl Entry {
         let read = self.read.seq;
         self.reported = self.reported.min(head.seq);
         self.received = Some(self.received.min(head.seq)).filter(|seq| *seq > read).unwrap_or_default();
-        (self.has_left, self.is_large) = (recount.has_left, recount.is_large);
-        (self.own, self.mentions) = (above(&recount.own, read), above(&recount.mentions, read));
+        self.has_left = recount.has_left;
+        self.is_large = recount.is_large;
+        self.own = above(&recount.own, read);
+        self.mentions = above(&recount.mentions, read);
     }
 }
 

@@ -71,7 +71,8 @@ impl User {
         let Some(head) = head else { return Ok(user) };
         let Head { user_seq, rows, logouts, flags, mentions, quiet_until, photo } = decode_head(&head)?;
         user = Self { user_seq, logouts, mentions, quiet_until, photo, ..user };
-        (user.hides_reads, user.is_erased) = (flags & HIDES_READS != 0, flags & ERASED != 0);
+        user.hides_reads = flags & HIDES_READS != 0;
+        user.is_erased = flags & ERASED != 0;
         if flags & HAS_PUSH != 0 {
             let row = state.get(Table::Objects, &keys::push_devices(replica, tenant, &id))?;
             user.push = PushDevices::decode(&row.ok_or(Corrupt("push"))?)?;
@@ -89,8 +90,8 @@ impl User {
             let row = state.get(Table::Objects, &keys::inbox_index(replica, tenant, &id))?;
             index = Index::decode(&row.ok_or(Corrupt("index"))?)?;
         }
-        (user.rows, user.threads) =
-            (Rows::stored(rows, user_seq, index), Threads::stored(flags & HAS_THREADS != 0));
+        user.rows = Rows::stored(rows, user_seq, index);
+        user.threads = Threads::stored(flags & HAS_THREADS != 0);
         Ok(user)
     }
 
@@ -118,7 +119,8 @@ impl User {
 
     /// Adds everything that changed since the last batch to this batch.
     pub(crate) fn cut(&mut self, replica: Replica, batch: &mut Batch) {
-        let (tenant, id) = (self.tenant, self.id);
+        let tenant = self.tenant;
+        let id = self.id;
         batch.put(Table::Objects, &keys::user(replica, tenant, &id), |out| self.encode_head(out));
         if core::mem::take(&mut self.push.is_dirty) {
             let key = keys::push_devices(replica, tenant, &id);

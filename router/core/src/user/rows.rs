@@ -189,7 +189,8 @@ impl Index {
     }
 
     pub(super) fn decode(row: &[u8]) -> Result<Self, Corrupt> {
-        let (mut reader, mut index) = (Reader::new(row), Self::default());
+        let mut reader = Reader::new(row);
+        let mut index = Self::default();
         for set in [&mut index.large, &mut index.requests] {
             let count = reader.count(size_of::<ChannelId>(), "index.count")?;
             *set =

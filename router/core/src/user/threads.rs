@@ -82,7 +82,8 @@ impl User {
         }
         let known = row.joined.map_or(known, |joined| known.max(joined.mark.seq));
         for one in replies.iter().filter(|one| known < one.reply.seq && one.reply.seq <= row.head) {
-            let (id, Mark { seq, messages: number }) = ((row.channel, one.first), one.reply);
+            let id = (row.channel, one.first);
+            let Mark { seq, messages: number } = one.reply;
             if !self.threads.rows.contains_key(&id) {
                 // Otherwise a blocked person who replies first would keep an author from following.
                 let is_author = one.author == self.id && number == 1;
@@ -96,7 +97,8 @@ impl User {
             let is_mention =
                 !is_skipped && !one.is_in_chat && (one.mentions_all || one.mentioned.contains(&self.id));
             let thread = self.threads.rows.get_mut(&id).expect("it is followed");
-            (thread.head, thread.arrived) = (one.reply, self.user_seq.0);
+            thread.head = one.reply;
+            thread.arrived = self.user_seq.0;
             if one.sender == self.id {
                 thread.by = self.id;
             }
@@ -219,7 +221,8 @@ impl Threads {
         let mut rows: Vec<_> = self.rows.iter().collect();
         rows.sort_by_key(|(_, thread)| Reverse((thread.arrived, thread.head.seq)));
         let view = |(&(channel, first), thread): (&ThreadId, &Thread)| {
-            let (unread, mentions) = (thread.unread(), thread.mentions.count());
+            let unread = thread.unread();
+            let mentions = thread.mentions.count();
             FollowedThread { channel, first, head: thread.head, read: thread.read.seq, unread, mentions }
         };
         rows.into_iter().map(view).collect()

@@ -103,7 +103,8 @@ fn deletion_and_retention_release_each_blob_once_whenever_the_replica_flushes_or
         assert_eq!(stored_as_released(&mut replica), [3]);
         let used = replica.machines.read_usage(SHARD, Tenant(0), user(1)).expect("readable");
         assert_eq!(used, Used { user_kb: 2, tenant_kb: 2 }, "only the fourth is left");
-        let (view, mut check) = (replica.disk.0.borrow().clone(), Check::new(SHARD, 1, 0));
+        let view = replica.disk.0.borrow().clone();
+        let mut check = Check::new(SHARD, 1, 0);
         while !check.step(&view, 100).expect("readable") {}
         assert_eq!(check.report().findings, []);
     }
@@ -129,7 +130,8 @@ fn unsent_blobs_are_limited_and_expire_after_a_day() {
 #[test]
 fn an_erasure_deletes_only_the_messages_of_its_user_once_whatever_is_flushed() {
     for flushes in [false, true] {
-        let (mut replica, tenant) = (replica(), Tenant(0));
+        let mut replica = replica();
+        let tenant = Tenant(0);
         replica.apply(&[upload(2, 1), send_files(2, 1, &[1]), upload(1, 2), send_files(1, 1, &[2])]);
         let messages = [0, 2, 3, 3, 4, 99].map(Seq).to_vec();
         let erase =

@@ -44,7 +44,8 @@ fn stored_bytes_are_counted_across_channels_and_return_with_time() {
     assert_eq!(world.publish(channel(1), user(2), 1, &long), Ok(4), "each user has a budget");
     assert_eq!(world.node(1).router.stats().budget_refusals, [1, 0, 0, 0, 0, 0]);
 
-    let (Content { kind, attributes, body }, client_msg_id) = (Content::deletion(Seq(2)), ClientMsgId(2));
+    let Content { kind, attributes, body } = Content::deletion(Seq(2));
+    let client_msg_id = ClientMsgId(2);
     let delete =
         Op::Publish { channel: channel(2), client_msg_id, attempt: all_open(2), kind, attributes, body };
     assert_eq!(code(world.call(user(1), delete)), None);

@@ -298,7 +298,8 @@ fn a_member_cannot_lie_in_wait_for_the_next_caller() {
 #[test]
 fn a_call_neither_hides_a_text_nor_escapes_a_mute() {
     let mut scene = Scene::group(World::new(1, 4), &[1, 2]);
-    let (channel, call) = (scene.channel, scene.start(20));
+    let channel = scene.channel;
+    let call = scene.start(20);
     assert_eq!(
         scene.ask(20, publish_content(channel, 1, Content::edit(Seq(call), "spam"))),
         Err(Code::FORBIDDEN)
@@ -316,7 +317,8 @@ fn a_call_neither_hides_a_text_nor_escapes_a_mute() {
 fn floods_of_calls_and_rings_are_refused_and_messages_go_on() {
     let mut scene = Scene::direct(World::with_config(1, 4, |config| {
         let rate = |burst| Some(Rate { every: Duration::from_secs(60), burst });
-        (config.budgets.new_calls, config.budgets.signals) = (rate(2), rate(16));
+        config.budgets.new_calls = rate(2);
+        config.budgets.signals = rate(16);
     }));
     let first = scene.start(10);
     scene.call(10, Leave, first).expect("that is free");

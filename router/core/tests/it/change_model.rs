@@ -36,7 +36,8 @@ enum Op {
 }
 
 fn op() -> impl Strategy<Value = Op> {
-    let (user, back) = (1..4u8, 0..12u64);
+    let user = 1..4u8;
+    let back = 0..12u64;
     prop_oneof![
         6 => user.clone().prop_map(Op::Send),
         5 => (user.clone(), back.clone()).prop_map(|(user, back)| Op::Edit(user, back)),

@@ -107,7 +107,8 @@ fn other_shards_channels_do_not_exist_here() {
 #[test]
 fn pages_are_continuous_limited_and_the_same_from_memory_and_disk() {
     let tiny = MemoryLimits { event_bytes: 0, object_bytes: 0 };
-    let (mut hot, mut cold) = (Replica::new(), Replica::with_memory(tiny));
+    let mut hot = Replica::new();
+    let mut cold = Replica::with_memory(tiny);
     for replica in [&mut hot, &mut cold] {
         replica.one(group(1, &[1, 2]));
         for id in 1..=100 {
@@ -119,7 +120,8 @@ fn pages_are_continuous_limited_and_the_same_from_memory_and_disk() {
         }
     }
     assert!(cold.machines.memory().event_bytes < hot.machines.memory().event_bytes);
-    let (history, from_disk) = (hot.history(channel(1), user(1)), cold.history(channel(1), user(1)));
+    let history = hot.history(channel(1), user(1));
+    let from_disk = cold.history(channel(1), user(1));
     assert_eq!(history, from_disk);
     assert_eq!(history.len(), 102);
     for after in [0, 10, 50, 51, 91, 99] {
@@ -137,7 +139,8 @@ fn pages_are_continuous_limited_and_the_same_from_memory_and_disk() {
 fn only_the_sender_sees_the_origin() {
     let mut replica = Replica::new();
     replica.apply(&[group(1, &[1, 2]), send(channel(1), user(1), 7, "a")]);
-    let (own, other) = (replica.history(channel(1), user(1)), replica.history(channel(1), user(2)));
+    let own = replica.history(channel(1), user(1));
+    let other = replica.history(channel(1), user(2));
     assert_eq!(own[2].origin.map(|origin| origin.client_msg_id), Some(ClientMsgId(7)));
     assert_eq!(other[2].origin, None);
     assert_eq!(own[2].body, other[2].body);

@@ -179,7 +179,9 @@ fn records_of_inactive_devices_are_evicted() {
 fn a_device_whose_record_was_evicted_stores_no_send_twice() {
     let mut replica = one_member();
     // The ACKs of all these are lost. 10 was refused with BUSY.
-    let (in_order, newest_first, after_a_new_one) = (0, 1, 2);
+    let in_order = 0;
+    let newest_first = 1;
+    let after_a_new_one = 2;
     for device in [in_order, newest_first, after_a_new_one] {
         assert!((11..=13).all(|id| is_new(&replica.one(first_try(device, id)))));
     }
@@ -204,7 +206,8 @@ fn a_device_whose_record_was_evicted_stores_no_send_twice() {
 
 #[test]
 fn evictions_depend_on_the_log_alone() {
-    let (mut one, mut other) = (one_member(), one_member());
+    let mut one = one_member();
+    let mut other = one_member();
     let mut rng = throng_base::Rng::new(7);
     for n in 0..2 * MANY {
         let device = rng.below(MANY);
@@ -235,8 +238,8 @@ fn numbers_above_the_limit_of_the_wire_are_refused() {
 #[test]
 fn the_next_eviction_waits_until_the_limit_is_reached_again() {
     let mut replica = one_member();
-    let (most, room) =
-        (u64::from(DEVICES_PER_MEMBER_MAX), u64::from(DEVICES_PER_MEMBER_MAX - DEVICES_PER_MEMBER_KEPT));
+    let most = u64::from(DEVICES_PER_MEMBER_MAX);
+    let room = u64::from(DEVICES_PER_MEMBER_MAX - DEVICES_PER_MEMBER_KEPT);
     assert!((0..most + room).all(|device| is_new(&replica.one(first_try(device, 1)))));
     assert_eq!(replica.one(retry(room, 1)), duplicate(room + 2, 1_000), "the oldest that was kept");
     replica.one(first_try(most + room, 1));

@@ -12,7 +12,9 @@ use crate::world::World;
 /// Runs one round of a consumer. Returns the first byte of each channel with its first new event.
 fn consume(replica: &mut Replica, epoch: u64) -> Vec<(u8, u64)> {
     replica.flush();
-    let (consumer, mut after, mut changes) = (Consumer::Directory, None, Vec::new());
+    let consumer = Consumer::Directory;
+    let mut after = None;
+    let mut changes = Vec::new();
     loop {
         let request = ReadFeed { slot: Slot(0), consumer, kinds: ChangeKinds::EVENTS, after };
         let page =
@@ -72,9 +74,12 @@ fn a_consumer_that_was_up_to_date_needs_no_scan_after_an_idle_weekend() {
 
 #[test]
 fn only_the_service_reads_the_feed_released_blobs_and_summaries() {
-    let (mut world, channel) = (World::new(1, 4), channel(1));
+    let mut world = World::new(1, 4);
+    let channel = channel(1);
     world.group(channel, &[1, 2]);
-    let (slot, consumer, kinds) = (channel.slot(), Consumer::Collector, ChangeKinds::EVENTS);
+    let slot = channel.slot();
+    let consumer = Consumer::Collector;
+    let kinds = ChangeKinds::EVENTS;
     let requests: [Op; 3] = [
         ReadFeed { slot, consumer, kinds, after: None }.into(),
         ListReleased { channel, after: BlobId::NIL, bucket: 0 }.into(),

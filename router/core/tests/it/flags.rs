@@ -34,7 +34,8 @@ fn a_flag_moves_the_row_and_changes_no_other_flag() {
     flag(&mut replica, FlagChange::Notify(NotifyLevel::Mentions));
     let muted = flag(&mut replica, MUTED);
     assert!(muted.user_seq > before);
-    let (notify, muted_until) = (NotifyLevel::Mentions, ServerTs(9_000));
+    let notify = NotifyLevel::Mentions;
+    let muted_until = ServerTs(9_000);
     assert_eq!(muted.flags, InboxFlags { notify, muted_until, ..InboxFlags::default() });
     assert_eq!(replica.recorder.read.len(), 2, "all devices get both changes");
     assert_eq!(flag(&mut replica, MUTED), muted, "nothing is different");

@@ -35,7 +35,9 @@ fn register(world: &mut World, n: u8, session: u64, is_invisible: bool) {
 
 /// Ends a session, either by its user or by a lost connection.
 fn end(world: &mut World, n: u8, session: u64, is_final: bool) {
-    let (tenant, user, session) = (world.tenant, user(n), SessionRef(session));
+    let tenant = world.tenant;
+    let user = user(n);
+    let session = SessionRef(session);
     tell(world, 1, GATEWAY, ToRouter::Unregister { tenant, user, session, is_final });
 }
 
@@ -114,7 +116,8 @@ fn typing_adds_nothing_to_the_log() {
         let shards = (0..world.shards).map(ShardId);
         shards.map(|shard| world.node(1).router.machines().applied(shard).index).collect::<Vec<_>>()
     };
-    let (before, mut shown) = (applied(&mut world), 0);
+    let before = applied(&mut world);
+    let mut shown = 0;
     for _ in 0..30 {
         (1..=3).for_each(|n| typing(&mut world, n, channel(1), false));
         world.pass_ms(1_000);
@@ -213,11 +216,13 @@ fn an_outdated_leader_does_not_keep_a_member_unknown() {
     let members: Vec<u8> = (1..=20).collect();
     world.group(channel(1), &members);
     world.pass_ms(20_000);
-    let (shards, asker) = (world.shards, world.leader(world.shard_of(&channel(1))));
+    let shards = world.shards;
+    let asker = world.leader(world.shard_of(&channel(1)));
     let shard_of = |n| ShardId::of_user(&user(n), shards);
     let remote = members.into_iter().find(|n| world.leader(shard_of(*n)) != asker);
     let remote = remote.expect("several nodes lead shards");
-    let (shard, now) = (shard_of(remote), world.now);
+    let shard = shard_of(remote);
+    let now = world.now;
     let leader = NodeId(1 + 2 + 3 - asker - world.leader(shard));
     let outdated = throng_router_core::PeerMessage::Router(RouterMessage::LeaderIs { shard, leader });
     world.node(asker).router.handle_peer(now, leader, outdated);
@@ -256,7 +261,8 @@ fn who_has_blocked_someone_is_not_seen_by_that_user() {
 fn neither_side_of_a_block_is_seen_typing() {
     let mut world = World::new(1, 4);
     let chat = ChannelId::direct(user(1), user(2));
-    let (class, members) = (ChannelClass::Direct, vec![user(2)]);
+    let class = ChannelClass::Direct;
+    let members = vec![user(2)];
     world.call(user(1), Op::Create(Create { channel: chat, class, members })).expect("a new channel");
     world.block(user(1), user(2), true);
     world.call(user(1), subscribe(chat, 0)).expect("a member");
@@ -475,7 +481,8 @@ fn presence_can_be_switched_off() {
 #[test]
 fn a_blocked_user_cannot_watch_the_one_who_has_blocked() {
     let mut world = settled(1);
-    let (channel, class) = (ChannelId::direct(user(1), user(2)), ChannelClass::Direct);
+    let channel = ChannelId::direct(user(1), user(2));
+    let class = ChannelClass::Direct;
     world
         .call(user(1), Op::Create(Create { channel, class, members: vec![user(2)] }))
         .expect("a new channel");
@@ -508,7 +515,8 @@ fn further_blocks_do_not_make_a_shard_forget_one() {
     for has_chats in [false, true] {
         let mut world = settled(1);
         let open = |world: &mut World, other| {
-            let (channel, class) = (ChannelId::direct(user(1), other), ChannelClass::Direct);
+            let channel = ChannelId::direct(user(1), other);
+            let class = ChannelClass::Direct;
             world
                 .call(user(1), Op::Create(Create { channel, class, members: vec![other] }))
                 .expect("a new channel");

@@ -234,7 +234,8 @@ fn a_checkpoint_makes_replicas_comparable_under_load() {
     world.group(channel(1), &[1, 2]);
     publish_all(&mut world, channel(1), 1..=5);
     let applied = world.node(1).router.machines().applied(ShardId(0)).index;
-    let (wanted, now) = (applied + 3, world.now);
+    let wanted = applied + 3;
+    let now = world.now;
     for node in 1..=3 {
         world.node(node).router.handle_checkpoint(now, 7, ShardId(0), wanted);
         world.node(node).router.handle_checkpoint(now, 8, ShardId(0), wanted);
@@ -267,7 +268,8 @@ fn a_checkpoint_of_an_idle_shard_costs_no_batch_whatever_the_others_do() {
     world.group(busy, &[1]);
     world.pass_ms(5_000);
     publish_all(&mut world, busy, 1..=3);
-    let (now, shard) = (world.now, ShardId::of_channel(&idle, 2));
+    let now = world.now;
+    let shard = ShardId::of_channel(&idle, 2);
     let index = world.node(1).router.machines().applied(shard).index;
     assert!(world.node(1).router.machines().is_dirty());
     world.node(1).router.handle_checkpoint(now, 7, shard, index);
@@ -282,7 +284,8 @@ fn a_checkpoint_that_is_passed_or_not_reached_reports_the_applied_index() {
     world.group(channel(1), &[1, 2]);
     publish_all(&mut world, channel(1), 1..=5);
     world.pass_ms(500);
-    let (applied, now) = (world.node(1).router.machines().applied(ShardId(0)).index, world.now);
+    let applied = world.node(1).router.machines().applied(ShardId(0)).index;
+    let now = world.now;
     world.node(1).router.handle_checkpoint(now, 1, ShardId(0), applied - 1);
     world.run();
     assert_eq!(world.node(1).checkpoints.pop(), Some((1, Checkpoint::Elsewhere { applied })));

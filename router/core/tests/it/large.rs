@@ -189,14 +189,16 @@ fn notifications_cover_mentions_and_everything_for_those_who_ask() {
 #[test]
 fn a_follower_whose_device_has_the_message_is_not_notified() {
     let mut world = cluster(1);
-    let (open, members) = (channel(3), [2, 3, 4].map(user).to_vec());
+    let open = channel(3);
+    let members = [2, 3, 4].map(user).to_vec();
     world
         .call(user(1), Op::Create(Create { channel: open, class: ChannelClass::Open, members }))
         .expect("new");
     world.pass_ms(NEWS_MS);
     subscribe_to_push(&mut world, &[2, 3]);
     for n in [2, 3] {
-        let (change, session) = (FlagChange::Notify(NotifyLevel::Every), SessionRef(n.into()));
+        let change = FlagChange::Notify(NotifyLevel::Every);
+        let session = SessionRef(n.into());
         world.call(user(n), Op::Flag(Flag { channel: open, change })).expect("a member");
         world
             .call(user(n), Op::Register(Register { session, is_invisible: false, issued_s: 0 }))
@@ -441,7 +443,8 @@ fn gateways_learn_the_numbers_of_reactions_only_in_large_channels() {
 /// SPEC W-DIG-1, W-SET-8.
 #[test]
 fn gateways_do_not_learn_the_numbers_of_reactions_in_hidden_history() {
-    let (mut world, id) = (cluster(1), channel(1));
+    let mut world = cluster(1);
+    let id = channel(1);
     let hidden = world.publish(id, user(1), 1, "x").expect("a member");
     let hide = crate::settings::configure(id, 1, &[throng_wire::Setting::HideHistory(true)]);
     let throng_router_core::entry::Command::Configure(hide) = hide else { panic!("{hide:?}") };

@@ -197,7 +197,8 @@ fn a_new_leader_does_not_wait_for_the_disk_to_tell_when_users_were_last_online()
     let is_answered = |world: &mut World| {
         world.node(1).heard.drain(..).any(|(_, message)| matches!(message, ToGateway::Presence { .. }))
     };
-    let (now, question) = (world.now, ToRouter::Presence { tenant: Tenant(0), users: vec![user(2)] });
+    let now = world.now;
+    let question = ToRouter::Presence { tenant: Tenant(0), users: vec![user(2)] };
     world.node(1).router.handle_gateway(now, GATEWAY, question);
     world.run();
     assert!(!is_answered(&mut world));
@@ -212,7 +213,8 @@ fn users_whose_times_are_not_read_yet_are_left_for_the_next_question() {
     world.pass_ms(20_000);
     let users: Vec<_> = (1..=SEEN_READS as u128 + 1).map(|n| UserId(n.to_be_bytes())).collect();
     for expected in [SEEN_READS, SEEN_READS + 1] {
-        let (now, question) = (world.now, ToRouter::Presence { tenant: Tenant(0), users: users.clone() });
+        let now = world.now;
+        let question = ToRouter::Presence { tenant: Tenant(0), users: users.clone() };
         world.node(1).router.handle_gateway(now, GATEWAY, question);
         world.run();
         let Some((_, ToGateway::Presence { users, .. })) = world.node(1).heard.pop() else {

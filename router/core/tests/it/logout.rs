@@ -116,7 +116,8 @@ fn a_revocation_refuses_the_older_tokens_of_its_devices_in_every_operation_that_
 fn revoked_tokens_do_not_count_towards_the_sessions_of_their_user() {
     let mut world = World::new(3, 1);
     log_out(&mut world, &[1], 900).expect("the shard has a leader");
-    let (leader, most) = (world.leader(ShardId(0)), throng_router_core::limits::SESSIONS_PER_USER_MAX as u64);
+    let leader = world.leader(ShardId(0));
+    let most = throng_router_core::limits::SESSIONS_PER_USER_MAX as u64;
     world.device = DeviceId(1);
     for session in 0..most {
         let session = SessionRef(1_000 + session);

@@ -35,7 +35,8 @@ fn crowd(members: u32) -> Replica {
 }
 
 fn moderate(by: u32, whom: u32, measure: Measure) -> Command {
-    let (channel, tenant) = (channel(1), Tenant(0));
+    let channel = channel(1);
+    let tenant = Tenant(0);
     Command::Moderate(Moderate { channel, tenant, actor: nth(by), user: nth(whom), measure })
 }
 
@@ -43,7 +44,8 @@ fn moderate(by: u32, whom: u32, measure: Measure) -> Command {
 fn listed(replica: &mut Replica, reader: u32, list: MemberList) -> Vec<u32> {
     let mut numbers = Vec::new();
     loop {
-        let (from, now) = ((MemberNo(numbers.last().copied().unwrap_or(0)), list), ServerTs(replica.ts));
+        let from = (MemberNo(numbers.last().copied().unwrap_or(0)), list);
+        let now = ServerTs(replica.ts);
         let page = replica.machines.read_members(&channel(1), Tenant(0), &nth(reader), from, 200, now);
         let (more, members) = page.expect("a readable disk").expect("a member");
         assert!(members.iter().all(|member| member.user == nth(member.member.0)));
@@ -58,7 +60,8 @@ fn listed(replica: &mut Replica, reader: u32, list: MemberList) -> Vec<u32> {
 fn what_a_request_reads_does_not_depend_on_the_number_of_members() {
     let rows_read = |members: u32| {
         let mut replica = crowd(members);
-        let (new, old) = (nth(members + 1), nth(members / 2));
+        let new = nth(members + 1);
+        let old = nth(members / 2);
         let close = Command::Close(Close { channel: channel(1), tenant: Tenant(0), user: nth(1) });
         let steps =
             [join(channel(1), new, new), send(channel(1), old, 1, "x"), leave(channel(1), old, old), close];
@@ -70,7 +73,8 @@ fn what_a_request_reads_does_not_depend_on_the_number_of_members() {
             replica.disk.2.get()
         })
     };
-    let (few, many) = (rows_read(1_000), rows_read(45_000));
+    let few = rows_read(1_000);
+    let many = rows_read(45_000);
     assert_eq!(few, many);
     assert!(many[..3].iter().all(|rows| *rows < 10), "{many:?}");
 }
@@ -139,7 +143,8 @@ fn a_ban_removes_a_limited_number_of_made_up_ids_and_can_be_repeated() {
 
 /// A node with an open channel of this many members.
 pub(crate) fn crowded(shards: u32, members: u32) -> (World, ChannelId) {
-    let (mut world, id) = (World::new(1, shards), channel(1));
+    let mut world = World::new(1, shards);
+    let id = channel(1);
     let open = frame::Create { channel: id, class: ChannelClass::Open, members: Vec::new() };
     world.call(nth(1), Op::Create(open)).expect("a new channel");
     for n in 2..=members {
@@ -202,7 +207,8 @@ fn mentions_of_everyone_reach_more_members_than_one_update_takes() {
 /// SPEC W-CH-10.
 #[test]
 fn closing_a_large_channel_does_not_hold_up_a_smaller_one() {
-    let ((mut world, large), small) = (crowded(1, 1_000), channel(2));
+    let (mut world, large) = crowded(1, 1_000);
+    let small = channel(2);
     world.group(small, &Vec::from_iter(1..=150));
     for channel in [large, small] {
         world.call(nth(1), crate::world::subscribe(channel, 0)).expect("a member");

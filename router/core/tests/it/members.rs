@@ -98,7 +98,8 @@ fn a_log_over_its_budget_also_drops_metadata_entries() {
     let mut world = World::new(3, 4);
     world.until("it is founded", |world| (1..=3).all(|id| world.node(id).nodes == [1, 2, 3]));
     world.pass_ms(2_000);
-    let (now, metadata) = (world.now, ShardId(4));
+    let now = world.now;
+    let metadata = ShardId(4);
     for id in 1..=3 {
         world.node(id).router.handle_log_over_budget(now, &[metadata, ShardId(5)]);
         world.run();
@@ -294,7 +295,9 @@ fn a_split_does_not_wait_for_a_dead_voter_while_a_learner_waits_for_its_copy() {
     world.send_to_forty(1);
     world.join(4);
     world.cut_off.insert(NodeId(4));
-    let (shard, from, to) = (ShardId(16), NodeId(2), NodeId(4));
+    let shard = ShardId(16);
+    let from = NodeId(2);
+    let to = NodeId(4);
     assert!(matches!(world.meta(1, &MetaCommand::Move { shard, from, to }), Ok(MetaDone::Changed(_))));
     world.until("the group has a learner", |world| world.members(shard).is_empty());
     world.cut_off.insert(NodeId(3));

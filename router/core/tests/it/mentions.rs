@@ -87,7 +87,8 @@ fn a_deletion_takes_the_mention_with_it_and_an_edit_does_not() {
 fn a_blocked_member_cannot_mention_the_user() {
     for (small, is_restarted) in [(100, false), (100, true), (2, false), (2, true)] {
         let mut replica = Replica::new();
-        let (list_of, other) = (PeopleList::Blocked, user(3));
+        let list_of = PeopleList::Blocked;
+        let other = user(3);
         let block = SetListed { tenant: Tenant(0), user: user(2), list: list_of, other, is_listed: true };
         let limits = GroupLimits { small, ..GroupLimits::default() };
         replica.apply(&[Command::Limit(limits), Command::SetListed(block), group(1, &[1, 2, 3])]);
@@ -115,7 +116,8 @@ fn a_blocked_member_cannot_mention_the_user() {
 #[test]
 fn a_blocked_member_neither_gets_through_with_a_burst_nor_empties_the_list() {
     let mut replica = Replica::new();
-    let (list_of, other) = (PeopleList::Blocked, user(3));
+    let list_of = PeopleList::Blocked;
+    let other = user(3);
     let block = SetListed { tenant: Tenant(0), user: user(2), list: list_of, other, is_listed: true };
     replica.apply(&[Command::SetListed(block), group(1, &[1, 2, 3])]);
     replica.one(mentioning(send(channel(1), user(1), 1, "x"), &[2]));

@@ -689,7 +689,8 @@ fn lost_inbox_updates_and_lost_answers_are_repeated() {
     // Spread the leaders, so that most rows travel between nodes.
     for shard in 0..8 {
         let leader = world.leader(ShardId(shard));
-        let (to, now) = (NodeId(u64::from(shard) % 3 + 1), world.now);
+        let to = NodeId(u64::from(shard) % 3 + 1);
+        let now = world.now;
         world.node(leader).router.handle_operation(now, 1, Operation::Transfer { shard: ShardId(shard), to });
         world.pass_ms(300);
     }

@@ -63,7 +63,8 @@ fn sessions_hear_of_each_message_at_once_and_the_row_moves_once_a_second() {
     world.call(user(2), Op::Register(register)).expect("registered");
     world.pass_ms(3_000);
     let shard = ShardId::of_user(&user(2), 16);
-    let (before, head) = (entries(&mut world, shard), synced(&mut world, 2).head.0);
+    let before = entries(&mut world, shard);
+    let head = synced(&mut world, 2).head.0;
     hints(&mut world);
     for id in 1..=6 {
         world.publish(group, user(1), id, "x").expect("a member");

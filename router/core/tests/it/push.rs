@@ -106,7 +106,10 @@ fn acknowledge(world: &mut World, n: u8, channel: ChannelId, seq: u64) {
 
 fn disconnect(world: &mut World, n: u8) {
     let leader = world.leader(ShardId::of_user(&user(n), world.shards));
-    let (tenant, user, session, now) = (world.tenant, user(n), SessionRef(n.into()), world.now);
+    let tenant = world.tenant;
+    let user = user(n);
+    let session = SessionRef(n.into());
+    let now = world.now;
     let ended = ToRouter::Unregister { tenant, user, session, is_final: true };
     world.node(leader).router.handle_gateway(now, GATEWAY, ended);
     world.pass_ms(500);
@@ -350,7 +353,8 @@ fn a_subscription_ends_with_the_login_and_when_its_provider_forgets_it() {
     assert_eq!(refused, Err(Code::TOKEN_INVALID), "the login has ended");
 
     let now = world.now;
-    let (tenant, address) = (Tenant(0), web(3).address().to_owned());
+    let tenant = Tenant(0);
+    let address = web(3).address().to_owned();
     let gone = PushReport::Gone { tenant, user: user(3), device: DeviceId(3), address };
     world.node(1).router.handle_push(now, gone);
     world.pass_ms(500);

@@ -223,7 +223,8 @@ fn invitations_do_not_switch_marks_off() {
 #[test]
 fn a_blocked_user_sees_no_marks_in_the_direct_chat() {
     let mut world = World::new(1, 4);
-    let (direct, class) = (ChannelId::direct(user(1), user(2)), ChannelClass::Direct);
+    let direct = ChannelId::direct(user(1), user(2));
+    let class = ChannelClass::Direct;
     world.call(user(1), Op::Create(Create { channel: direct, class, members: vec![user(2)] })).expect("new");
     world.block(user(1), user(2), true);
     world.pass_ms(1_000);

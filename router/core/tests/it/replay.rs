@@ -24,7 +24,8 @@ enum Step {
 }
 
 pub(crate) fn command() -> impl Strategy<Value = Command> {
-    let (c, u) = (1..4u8, 1..5u8);
+    let c = 1..4u8;
+    let u = 1..5u8;
     prop_oneof![
         1 => (c.clone(), u.clone(), u.clone()).prop_map(|(c, a, b)| group(c, &[a, b])),
         1 => (c.clone(), u.clone(), u.clone()).prop_map(|(c, a, b)| join(channel(c), user(a), user(b))),
@@ -84,7 +85,8 @@ proptest! {
     #[test]
     fn crash_and_replay_equal_straight_application(steps in prop::collection::vec(step(), 1..40)) {
         let tiny = MemoryLimits { event_bytes: 300, object_bytes: 2_000 };
-        let (mut straight, mut crashing) = (Replica::new(), Replica::with_memory(tiny));
+        let mut straight = Replica::new();
+        let mut crashing = Replica::with_memory(tiny);
         for step in steps {
             match step {
                 Step::Apply(commands) => {

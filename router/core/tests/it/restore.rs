@@ -66,7 +66,8 @@ fn mentions(replica: &Replica, n: u8) -> Vec<u64> {
 #[test]
 fn a_barrier_is_passed_only_by_a_leader_with_a_majority() {
     let mut world = World::new(3, 1);
-    let (leader, barrier) = (world.leader(SHARD), Operation::Barrier { shard: SHARD });
+    let leader = world.leader(SHARD);
+    let barrier = Operation::Barrier { shard: SHARD };
     let mut pass = |node, cut_off: bool| {
         world.cut_off.extend(cut_off.then_some(NodeId(node)));
         operate(&mut world, node, 1, barrier);
@@ -80,7 +81,8 @@ fn a_barrier_is_passed_only_by_a_leader_with_a_majority() {
 
 #[test]
 fn an_inbox_that_is_ahead_forgets_what_its_channels_lack_and_counts_the_next_message() {
-    let (mut replica, chat) = (Replica::new(), channel(11));
+    let mut replica = Replica::new();
+    let chat = channel(11);
     replica.apply(&[group(11, &[1, 2]), send(chat, user(1), 1, "kept")]);
     let early = capture(&mut replica);
     replica.apply(&[
@@ -104,7 +106,8 @@ fn an_inbox_that_is_ahead_forgets_what_its_channels_lack_and_counts_the_next_mes
 
 #[test]
 fn a_block_reaches_a_channel_that_was_captured_before_it() {
-    let (mut replica, chat) = (Replica::new(), ChannelId::direct(user(1), user(2)));
+    let mut replica = Replica::new();
+    let chat = ChannelId::direct(user(1), user(2));
     replica.one(create(chat, user(1), ChannelClass::Direct, &[user(2)]));
     let early = capture(&mut replica);
     let list = PeopleList::Blocked;
@@ -123,7 +126,8 @@ fn a_block_reaches_a_channel_that_was_captured_before_it() {
 
 #[test]
 fn an_inbox_that_is_behind_learns_what_the_outbox_has_cleared() {
-    let (mut replica, chat) = (Replica::new(), ChannelId::direct(user(1), user(2)));
+    let mut replica = Replica::new();
+    let chat = ChannelId::direct(user(1), user(2));
     let early = capture(&mut replica);
     replica.one(create(chat, user(1), ChannelClass::Direct, &[user(2)]));
     replica.apply(&[mentioning(send(chat, user(1), 1, "a"), &[2]), send(chat, user(2), 1, "b")]);
@@ -138,8 +142,11 @@ fn an_inbox_that_is_behind_learns_what_the_outbox_has_cleared() {
 #[test]
 fn the_answer_to_a_request_holds_whichever_side_has_it() {
     for is_accepted in [true, false] {
-        let (mut replica, channel, tenant) = (Replica::new(), channel(11), Tenant(0));
-        let (class, members) = (ChannelClass::Group, vec![user(2)]);
+        let mut replica = Replica::new();
+        let channel = channel(11);
+        let tenant = Tenant(0);
+        let class = ChannelClass::Group;
+        let members = vec![user(2)];
         replica.one(Command::Create(Create {
             channel,
             tenant,
@@ -181,7 +188,8 @@ fn the_answer_to_a_request_holds_whichever_side_has_it() {
 
 #[test]
 fn a_mention_counts_and_is_listed_unless_the_channel_has_its_deletion() {
-    let (mut replica, chat) = (Replica::new(), channel(11));
+    let mut replica = Replica::new();
+    let chat = channel(11);
     replica.apply(&[group(11, &[1, 2]), mentioning(send(chat, user(1), 1, "x"), &[2])]);
     deliver(&mut replica);
     let sent = capture(&mut replica);
@@ -197,7 +205,8 @@ fn a_mention_counts_and_is_listed_unless_the_channel_has_its_deletion() {
 
 #[test]
 fn followed_threads_have_the_replies_that_their_channel_has() {
-    let (mut replica, chat) = (Replica::new(), channel(11));
+    let mut replica = Replica::new();
+    let chat = channel(11);
     replica.apply(&[group(11, &[1, 2]), send(chat, user(1), 1, "a"), send(chat, user(1), 2, "b")]);
     replica.one(reply(chat, 2, 1, 3, None));
     deliver(&mut replica);
@@ -221,7 +230,8 @@ fn followed_threads_have_the_replies_that_their_channel_has() {
 
 #[test]
 fn the_mention_of_an_edit_counts_and_is_listed_if_the_channel_has_the_edit() {
-    let (mut replica, chat) = (Replica::new(), channel(11));
+    let mut replica = Replica::new();
+    let chat = channel(11);
     replica.apply(&[group(11, &[1, 2]), send(chat, user(1), 1, "x")]);
     deliver(&mut replica);
     let sent = capture(&mut replica);
@@ -240,7 +250,8 @@ fn the_mention_of_an_edit_counts_and_is_listed_if_the_channel_has_the_edit() {
 
 #[test]
 fn own_messages_that_retention_has_deleted_stay_read() {
-    let (mut replica, chat) = (Replica::new(), channel(11));
+    let mut replica = Replica::new();
+    let chat = channel(11);
     replica.one(group(11, &[1, 2]));
     (1..=4).for_each(|id| assert!(is_new(&replica.one(send(chat, user(1), id, "x")))));
     deliver(&mut replica);
@@ -307,7 +318,8 @@ fn is_message(event: &&Event) -> bool {
 }
 
 fn take(replica: &mut Replica, id: u64, (step, n, number): (Step, u8, u8)) {
-    let (who, chat) = (user(n), channel(number));
+    let who = user(n);
+    let chat = channel(number);
     let history = replica.history(chat, who);
     let command = match step {
         Step::Create => create(chat, who, ChannelClass::Open, &[user(n % 4 + 1)]),

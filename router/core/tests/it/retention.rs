@@ -233,7 +233,8 @@ proptest! {
         steps in prop::collection::vec((0..10u8, 1..40u64), 1..60), tiny: bool,
     ) {
         let memory = if tiny { MemoryLimits { event_bytes: 300, object_bytes: 500 } } else { MemoryLimits::default() };
-        let (mut straight, mut crashing) = (Replica::new(), Replica::with_memory(memory));
+        let mut straight = Replica::new();
+        let mut crashing = Replica::with_memory(memory);
         for replica in [&mut straight, &mut crashing] {
             replica.apply(&[group(1, &[1, 2]), group(2, &[2, 1])]);
         }
@@ -255,7 +256,8 @@ proptest! {
         assert_whole(&mut straight);
         assert_whole(&mut crashing);
         let digest = |replica: &Replica| {
-            let (view, mut check) = (replica.disk.0.borrow().clone(), Check::new(SHARD, 1, 0));
+            let view = replica.disk.0.borrow().clone();
+            let mut check = Check::new(SHARD, 1, 0);
             while !check.step(&view, 100).expect("readable") {}
             check.report().clone()
         };

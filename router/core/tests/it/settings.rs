@@ -369,7 +369,8 @@ fn neither_a_stranger_nor_a_made_up_id_inherits_a_channel() {
 #[test]
 fn a_user_who_may_not_write_cannot_fill_a_channel_with_joins() {
     for measure in [Measure::Mute(ServerTs::MAX), Measure::Role(Role::Reader)] {
-        let (mut replica, id) = (Replica::new(), channel(1));
+        let mut replica = Replica::new();
+        let id = channel(1);
         let again = [leave(id, user(2), user(2)), join(id, user(2), user(2))];
         let returns = |replica: &mut Replica| replica.apply(&again)[1] != refused(Code::LIMIT);
         replica.one(create(id, user(1), ChannelClass::Open, &[user(2)]));

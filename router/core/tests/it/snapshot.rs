@@ -16,7 +16,8 @@ const COPY: u32 = 7;
 
 /// All chunks of copy 0.
 fn export(view: &MemState, max_bytes: usize) -> Vec<Chunk> {
-    let (mut chunks, mut cursor) = (Vec::new(), Some(Cursor::start()));
+    let mut chunks = Vec::new();
+    let mut cursor = Some(Cursor::start());
     while let Some(at) = cursor {
         let chunk = next_chunk(view, SHARD, 0, &at, max_bytes).expect("a complete copy");
         assert_eq!(
@@ -36,7 +37,8 @@ fn take(import: &mut Import, number: usize, chunk: &Chunk) -> Result<Imported, B
 
 /// Rows of a copy by table and key without the copy's number, including the shard's own row.
 fn rows(disk: &impl StateRead, copy: u32) -> Vec<(Table, Bytes, Bytes)> {
-    let (from, to) = (copy.to_be_bytes(), (copy + 1).to_be_bytes());
+    let from = copy.to_be_bytes();
+    let to = (copy + 1).to_be_bytes();
     let mut all = Vec::new();
     for table in [Table::Objects, Table::Events] {
         let rows = disk.scan(table, &from, &to, usize::MAX).expect("readable");
@@ -55,7 +57,8 @@ fn write(disk: &Disk, batch: &WriteBatch) {
 fn carry(source: &Replica, max_bytes: usize, twice: &[prop::sample::Index]) -> Disk {
     let view = source.disk.0.borrow().clone();
     let chunks = export(&view, max_bytes);
-    let (disk, mut import) = (Disk::default(), Import::new(SHARD, 1, COPY));
+    let disk = Disk::default();
+    let mut import = Import::new(SHARD, 1, COPY);
     let mut whole = None;
     for (number, chunk) in chunks.iter().enumerate() {
         match take(&mut import, number, chunk).expect("an honest sender") {

@@ -55,7 +55,8 @@ fn speed_of_apply_with_write_behind() {
     let mut entry = EntryBuilder::new();
     for n in 0..CHANNELS {
         let (a, b) = users(n);
-        let (channel, class) = (direct(n), frame::ChannelClass::Direct);
+        let channel = direct(n);
+        let class = frame::ChannelClass::Direct;
         entry.create(&Create {
             channel,
             tenant: Tenant(0),
@@ -67,8 +68,10 @@ fn speed_of_apply_with_write_behind() {
     }
     apply(&mut machines, entry);
     let channels: Vec<_> = (0..CHANNELS).map(|n| (direct(n), users(n))).collect();
-    let (mut applying, mut cutting, mut rows, mut cuts) =
-        (std::time::Duration::ZERO, std::time::Duration::ZERO, 0, 0);
+    let mut applying = std::time::Duration::ZERO;
+    let mut cutting = std::time::Duration::ZERO;
+    let mut rows = 0;
+    let mut cuts = 0;
     for n in 0..ENTRIES {
         let mut entry = EntryBuilder::new();
         for k in 0..PER_ENTRY {
@@ -85,7 +88,8 @@ fn speed_of_apply_with_write_behind() {
             let begin = Instant::now();
             let (token, batch) = machines.cut();
             cutting += begin.elapsed();
-            (rows, cuts) = (rows + batch.len(), cuts + 1);
+            rows += batch.len();
+            cuts += 1;
             // Drop the batch, because a disk thread would write it: only the router's thread is measured.
             drop(batch);
             disk.0.borrow_mut().flush().expect("memory does not fail");
@@ -125,7 +129,8 @@ fn speed_of_a_whole_node_on_one_core() {
         for k in 0..PER_ENTRY {
             let message = n * PER_ENTRY + k;
             let (channel, user) = channels[(message % CHANNELS) as usize];
-            let (kind, body) = (EventKind::MESSAGE, body.clone());
+            let kind = EventKind::MESSAGE;
+            let body = body.clone();
             let client_msg_id = ClientMsgId(message);
             let attempt = Attempt::first(client_msg_id);
             let op =

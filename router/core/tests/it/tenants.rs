@@ -67,7 +67,8 @@ fn the_same_two_users_have_a_direct_channel_and_an_inbox_in_each_tenant() {
         let id = ChannelId::direct_in(tenant, user(1), user(2));
         (id, create(id, user(1), ChannelClass::Direct, &[user(2)]))
     };
-    let ((here, create), (there, create_there)) = (open(Tenant(0)), open(OTHER));
+    let (here, create) = open(Tenant(0));
+    let (there, create_there) = open(OTHER);
     replica.apply(&[create, from_other(create_there), from_other(send(there, user(1), 1, "x"))]);
     for _ in 0..2 {
         crate::inbox::deliver(&mut replica);
@@ -99,7 +100,8 @@ fn a_session_learns_only_of_channels_of_its_tenant() {
     world.group(channel(1), &[1, 2]);
     world.take_heard(1, GATEWAY);
     world.pass_ms(100);
-    let (head, user_seq) = (Seq(2), UserSeq(1));
+    let head = Seq(2);
+    let user_seq = UserSeq(1);
     let hint = ToGateway::Hint { session: SessionRef(6), channel: channel(1), head, user_seq };
     assert_eq!(world.take_heard(1, GATEWAY), [hint]);
 

@@ -28,7 +28,9 @@ pub(crate) fn followed(replica: &mut Replica, n: u8) -> Vec<[u64; 4]> {
 
 #[test]
 fn a_full_list_drops_a_thread_of_the_person_who_has_caused_the_most() {
-    let (mut replica, chat, most) = (Replica::new(), channel(1), THREADS_MAX as u64);
+    let mut replica = Replica::new();
+    let chat = channel(1);
+    let most = THREADS_MAX as u64;
     replica.one(group(1, &[1, 2, 3]));
     let first = |n: u64| 4 + 2 * n;
     // User 2 replies to the oldest message of user 1, and user 3 to all others.
@@ -45,7 +47,8 @@ fn a_full_list_drops_a_thread_of_the_person_who_has_caused_the_most() {
     assert_eq!(dropped(&mut replica, most - 1), [0; 0]);
     replica.flush();
 
-    let (thread, mark) = ((chat, Seq(first(100))), Some(Mark { seq: Seq(first(100) + 1), messages: 1 }));
+    let thread = (chat, Seq(first(100)));
+    let mark = Some(Mark { seq: Seq(first(100) + 1), messages: 1 });
     replica.one(Command::MarkThread(MarkThread { tenant: Tenant(0), user: user(1), thread, mark }));
     begin(&mut replica, most);
     assert_eq!(dropped(&mut replica, most), [100], "one that is read goes first");
@@ -60,7 +63,9 @@ fn a_full_list_drops_a_thread_of_the_person_who_has_caused_the_most() {
 #[test]
 fn the_replies_of_a_blocked_member_are_not_unread_and_make_only_an_author_follow() {
     for is_one_update in [false, true] {
-        let (mut replica, chat, list) = (Replica::new(), channel(1), PeopleList::Blocked);
+        let mut replica = Replica::new();
+        let chat = channel(1);
+        let list = PeopleList::Blocked;
         let block = SetListed { tenant: Tenant(0), user: user(1), list, other: user(3), is_listed: true };
         replica.apply(&[Command::SetListed(block), group(1, &[1, 2, 3])]);
         replica.apply(&[send(chat, user(1), 1, "x"), send(chat, user(2), 1, "x")]);
@@ -84,7 +89,8 @@ fn the_replies_of_a_blocked_member_are_not_unread_and_make_only_an_author_follow
 
 #[test]
 fn a_sync_has_the_threads_of_a_row_whose_load_was_interrupted() {
-    let (mut replica, chat) = (Replica::new(), channel(1));
+    let mut replica = Replica::new();
+    let chat = channel(1);
     replica.apply(&[group(1, &[1, 2]), send(chat, user(1), 1, "x"), reply(chat, 2, 1, 3, None)]);
     deliver(&mut replica);
     let sync = |replica: &mut Replica| {

@@ -78,7 +78,9 @@ fn a_send_that_is_deferred_to_its_round_reports_the_whole_wait() {
     world.node(1).times.clear();
     world.pass_ms(20);
     let now = world.now;
-    let (tenant, device, op) = (world.tenant, world.device, publish(channel(1), 2, "deferred"));
+    let tenant = world.tenant;
+    let device = world.device;
+    let op = publish(channel(1), 2, "deferred");
     let send =
         ToRouter::Request(Request { id: 900, tenant, user: user(1), device, needs_consent: false, op });
     world.node(1).router.handle_deferred(now, Duration::from_millis(3), GATEWAY, send);

@@ -94,7 +94,8 @@ fn a_mark_reaches_the_other_device_within_a_second() {
     world.group(channel(1), &[1, 2]);
     world.publish(channel(1), user(1), 1, "x").expect("a member");
     world.pass_ms(2_000);
-    let (other, mark) = (SessionRef(5), Mark { seq: Seq(3), messages: 1 });
+    let other = SessionRef(5);
+    let mark = Mark { seq: Seq(3), messages: 1 };
     world
         .call(user(2), frame::Register { session: other, is_invisible: false, issued_s: 0 }.into())
         .expect("room");

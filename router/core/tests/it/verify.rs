@@ -59,7 +59,8 @@ fn an_intact_copy_passes_with_any_step_size() {
 
 #[test]
 fn replicas_with_the_same_entries_have_the_same_digest_and_others_do_not() {
-    let (mut one, mut other) = (replica(), replica());
+    let mut one = replica();
+    let mut other = replica();
     let of = |replica: &Replica| check(&replica.disk.0.borrow(), 50);
     assert_eq!(of(&one), of(&other));
     one.one(send(channel(1), user(2), 1, "a"));

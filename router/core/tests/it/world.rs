@@ -319,7 +319,8 @@ impl World {
     fn drain(&mut self, id: NodeId) -> bool {
         let node = self.nodes.get_mut(&id).expect("a node of the cluster");
         node.router.handle_wall_clock(self.wall_ms);
-        let (mut worked, mut reports) = (false, Reports::default());
+        let mut worked = false;
+        let mut reports = Reports::default();
         while let Some(output) = node.router.poll_output() {
             worked = true;
             if let Some((to, message)) = node.carry_out(output, &mut reports) {
@@ -374,7 +375,8 @@ impl World {
     /// Sends a request; returns its number.
     pub(crate) fn ask(&mut self, node: u64, user: UserId, op: Op) -> u64 {
         self.next_request += 1;
-        let (id, now) = (self.next_request, self.now);
+        let id = self.next_request;
+        let now = self.now;
         let request = Request {
             id,
             tenant: self.tenant,

@@ -133,8 +133,8 @@ mod tests {
 
     #[test]
     fn a_day_of_guesses_from_many_sites_is_bounded_and_never_locks_the_owner_out() {
-        let (mut guesses, name) =
-            (Guesses::new(7, GuessLimits::default()), Name::parse("bob").expect("a name"));
+        let mut guesses = Guesses::new(7, GuessLimits::default());
+        let name = Name::parse("bob").expect("a name");
         let mut wrong = 0;
         for second in 0..86_400_u32 {
             let now = Instant::from_millis(1_000 * u64::from(second));

@@ -81,7 +81,8 @@ mod tests {
             expires_ms: 100,
             stamp: 5,
         };
-        let (key, other) = (InvitationKey::new(b"secret"), InvitationKey::new(b"other"));
+        let key = InvitationKey::new(b"secret");
+        let other = InvitationKey::new(b"other");
         let code = key.sign(link);
         assert_eq!(
             [key.read(&code, 99), key.read(&code, 100), other.read(&code, 99)],

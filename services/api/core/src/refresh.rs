@@ -130,7 +130,8 @@ mod tests {
 
     #[test]
     fn a_token_is_read_only_with_its_own_key_and_unchanged() {
-        let (key, other) = (RefreshKey::new(b"secret"), RefreshKey::new(b"another"));
+        let key = RefreshKey::new(b"secret");
+        let other = RefreshKey::new(b"another");
         let token = key.sign(DeviceId(u64::MAX - 1), 7);
         assert_eq!(key.read(&token), Some((DeviceId(u64::MAX - 1), 7)));
         assert_eq!(other.read(&token), None);
@@ -152,7 +153,9 @@ mod tests {
     #[test]
     fn a_used_token_ends_the_login_unless_the_same_refresh_is_repeated() {
         let id = |text| RefreshId::of(text).expect("long enough");
-        let (same, other, none) = (id("0123456789abcdef"), id("0123456789abcdeF"), RefreshId::default());
+        let same = id("0123456789abcdef");
+        let other = id("0123456789abcdeF");
+        let none = RefreshId::default();
         let login = Login { generation: 5, refresh_id: same.clone(), created_ms: 0, expires_ms: 30 * DAY_MS };
         for (generation, id, now_ms, verdict) in [
             (5, &none, 0, RefreshOutcome::Next { expires_ms: 30 * DAY_MS }),

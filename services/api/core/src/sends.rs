@@ -95,7 +95,8 @@ mod tests {
         let [alice, bob] = [1, 2].map(|n| (Tenant(0), UserId([n; 16])));
         let ids = RequestIds::new(b"secret");
         let other_tenant = (Tenant(1), alice.1);
-        let (sender, channel) = (ids.sender(alice, DeviceId(1), "a"), ids.channel(alice, DeviceId(1), "a"));
+        let sender = ids.sender(alice, DeviceId(1), "a");
+        let channel = ids.channel(alice, DeviceId(1), "a");
         assert_eq!(RequestIds::new(b"secret").sender(alice, DeviceId(1), "a"), sender);
         assert_ne!(RequestIds::new(b"other").sender(alice, DeviceId(1), "a"), sender);
         for (user, device, key) in [(bob, 1, "a"), (other_tenant, 1, "a"), (alice, 2, "a"), (alice, 1, "b")] {

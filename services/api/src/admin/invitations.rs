@@ -70,7 +70,8 @@ pub(super) async fn invite(
     Json(new): Json<NewServerInvitation>,
 ) -> Result<(StatusCode, Json<SecretLink>), Problem> {
     let life = new.expires_in.map_or(SERVER_INVITATION_LIFE, |seconds| Duration::from_secs(seconds.into()));
-    let (uses, role) = (new.uses.unwrap_or(1), new.role);
+    let uses = new.uses.unwrap_or(1);
+    let role = new.role;
     if !(1..=INVITED_PEOPLE_MAX).contains(&uses) || life.is_zero() || life > SERVER_INVITATION_LIFE_MAX {
         let sentence = format!(
             "An invitation is for 1 to {INVITED_PEOPLE_MAX} people, and lasts from a second to a year."

@@ -168,7 +168,8 @@ pub(super) async fn change_person(
         return Err(Problem::new(Code::UNSUPPORTED, "A bot has no role."));
     }
     finish(async move {
-        let (store, user) = (staff.app.store().await?, other.person.user);
+        let store = staff.app.store().await?;
+        let user = other.person.user;
         if let Some(role) = change.role.filter(|role| *role != other.role) {
             staff.record("role", user, &word(role)).await?;
             store.set_role(user, role).await?;

@@ -111,8 +111,10 @@ pub(super) async fn report(
     Client(client): Client,
     Json(new): Json<NewReport>,
 ) -> Result<StatusCode, Problem> {
-    let (app, user): (_, UserId) = (&caller.app, id(&new.user)?);
-    let (reporter, store) = (app.person(caller.bearer).await?, app.store().await?);
+    let app = &caller.app;
+    let user: UserId = id(&new.user)?;
+    let reporter = app.person(caller.bearer).await?;
+    let store = app.store().await?;
     if reporter.is_bot || reporter.user == user {
         return Err(Problem::new(Code::FORBIDDEN, "Only people can report, and only others."));
     }

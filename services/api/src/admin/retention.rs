@@ -78,8 +78,8 @@ pub(super) async fn set_rule(
     Admin(admin): Admin,
     Json(change): Json<RetentionChange>,
 ) -> Result<StatusCode, Problem> {
-    let (tenant, channel) =
-        (Tenant(change.tenant), change.channel.as_deref().map(id::<ChannelId>).transpose()?);
+    let tenant = Tenant(change.tenant);
+    let channel = change.channel.as_deref().map(id::<ChannelId>).transpose()?;
     admin.require(tenant == ACCOUNTS_TENANT, "Only the operator sets rules for other tenants.")?;
     if change.max_age == Some(0) || channel == Some(ChannelId::NIL) {
         return Err(Problem::new(Code::LIMIT, "Neither the age nor the id of the channel can be zero."));
@@ -129,8 +129,8 @@ pub(crate) async fn take_turn(app: &App) -> Result<bool, Problem> {
 }
 
 async fn apply(app: &App, rule: &mut Rule) -> Result<(), Problem> {
-    let (service, cutoff) =
-        (Bearer::service(rule.tenant), ServerTs(unix_millis().saturating_sub(rule.max_age_s * 1_000)));
+    let service = Bearer::service(rule.tenant);
+    let cutoff = ServerTs(unix_millis().saturating_sub(rule.max_age_s * 1_000));
     let expire = |channel| async move {
         loop {
             let floor = match app.ask(service, FindExpired { channel, cutoff }).await {

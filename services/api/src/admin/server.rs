@@ -53,9 +53,10 @@ pub(super) struct Storage {
     (status = 200, description = "The size, and the limits of the configuration.", body = Storage),
 ), security(("access_token" = [])))]
 pub(super) async fn show_storage(Admin(admin): Admin) -> Result<Json<Storage>, Problem> {
-    let (options, used) =
-        (&admin.app.files()?.options, admin.app.usage(Bearer::service(ACCOUNTS_TENANT)).await?);
-    let (limit_kb, person_limit_kb) = (options.tenant_kb_max, options.user_kb_max);
+    let options = &admin.app.files()?.options;
+    let used = admin.app.usage(Bearer::service(ACCOUNTS_TENANT)).await?;
+    let limit_kb = options.tenant_kb_max;
+    let person_limit_kb = options.user_kb_max;
     Ok(Json(Storage {
         used_kb: used.tenant_kb,
         limit_kb,

@@ -64,7 +64,9 @@ pub(crate) struct Wanted {
     ("q" = Option<String>, Query, description = "A part of the name. Without it, you get the largest groups."),
 ), security(("access_token" = [])))]
 pub(crate) async fn find(caller: Caller, Query(wanted): Query<Wanted>) -> Result<Json<Groups>, Problem> {
-    let (app, tenant, query) = (&caller.app, caller.bearer.tenant, finding::Query::new(&wanted.q));
+    let app = &caller.app;
+    let tenant = caller.bearer.tenant;
+    let query = finding::Query::new(&wanted.q);
     app.by_user.take((tenant, caller.bearer.user))?;
     if query.is_none() && !wanted.q.trim().is_empty() {
         return Ok(Json(Groups { groups: Vec::new() }));

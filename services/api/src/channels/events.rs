@@ -204,7 +204,9 @@ impl Event {
             text.truncate(fitting(text, PREVIEW_BYTES_MAX));
             text.shrink_to_fit();
         }
-        (self.data, self.mentions, self.files) = (None, Vec::new(), Vec::new());
+        self.data = None;
+        self.mentions = Vec::new();
+        self.files = Vec::new();
         Self { attributes: BTreeMap::new(), reactions: Vec::new(), ..self }
     }
 }

@@ -66,8 +66,9 @@ pub(crate) async fn make(
     Path(channel): Path<String>,
     Json(new): Json<NewInvitation>,
 ) -> Result<(StatusCode, Json<InvitationCode>), Problem> {
-    let (channel, Bearer { tenant, user: inviter, .. }, days) =
-        (id(&channel)?, caller.bearer, new.days.unwrap_or(7));
+    let channel = id(&channel)?;
+    let Bearer { tenant, user: inviter, .. } = caller.bearer;
+    let days = new.days.unwrap_or(7);
     if !(1..=INVITATION_DAYS_MAX).contains(&days) {
         return Err(Problem::new(Code::LIMIT, format!("A link lasts 1 to {INVITATION_DAYS_MAX} days.")));
     }
@@ -76,8 +77,8 @@ pub(crate) async fn make(
     }
     let invitation = Some(frame::Invitation { inviter, head: Seq(varint::MAX) });
     let head = caller.app.ask(Bearer::service(tenant), Summarize { channel, invitation }).await?.head;
-    let (invitation, expires_ms) =
-        (frame::Invitation { inviter, head }, unix_millis() + u64::from(days) * DAY_MS);
+    let invitation = frame::Invitation { inviter, head };
+    let expires_ms = unix_millis() + u64::from(days) * DAY_MS;
     let stamp = caller.app.stamp_of(tenant, inviter).await?.ok_or_else(login_ended)?;
     let code = caller.app.invitations.sign(InvitationLink { tenant, channel, invitation, expires_ms, stamp });
     Ok((StatusCode::CREATED, Json(InvitationCode { code, expires: expires_ms })))

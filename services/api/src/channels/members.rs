@@ -72,7 +72,8 @@ pub(super) async fn listed(
     range: Range,
     list: MemberList,
 ) -> Result<Json<Members>, Problem> {
-    let (channel, after) = (id(channel)?, MemberNo(range.after));
+    let channel = id(channel)?;
+    let after = MemberNo(range.after);
     let limit = limit(range.limit, 100, MEMBERS_PAGE_MAX)?;
     let frame::MembersPage { more, members, .. } =
         caller.ask(frame::Members { channel, after, limit, list }).await?;

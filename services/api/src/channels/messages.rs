@@ -81,8 +81,10 @@ pub(crate) async fn read(
     Path(channel): Path<String>,
     Query(range): Query<Range>,
 ) -> Result<Json<Events>, Problem> {
-    let (channel, limit) = (id(&channel)?, limit(range.limit, 50, PAGE_EVENTS_MAX)?);
-    let (wait, epoch) = (crate::polls::wait(range.wait)?, caller.app.host.epoch().0);
+    let channel = id(&channel)?;
+    let limit = limit(range.limit, 50, PAGE_EVENTS_MAX)?;
+    let wait = crate::polls::wait(range.wait)?;
+    let epoch = caller.app.host.epoch().0;
     if range.epoch.is_some_and(|known| known != epoch) {
         return Err(Problem::new(
             Code::STALE_EPOCH,
@@ -228,7 +230,8 @@ pub(super) async fn read_back(
     last: u64,
     limit: u16,
 ) -> Result<Events, Problem> {
-    let (mut last, mut count) = (last, u64::from(limit));
+    let mut last = last;
+    let mut count = u64::from(limit);
     for _ in 0..READS_MAX {
         let after = last.saturating_sub(count);
         match caller.fetch(channel, Seq(after), count.max(1) as u16).await? {
@@ -278,7 +281,8 @@ pub(crate) async fn mark(
     Path(channel): Path<String>,
     Json(ReadMark { seq }): Json<ReadMark>,
 ) -> Result<StatusCode, Problem> {
-    let (channel, mut seq) = (id(&channel)?, seq.min(varint::MAX));
+    let channel = id(&channel)?;
+    let mut seq = seq.min(varint::MAX);
     for _ in 0..READS_MAX {
         // A mark includes the number of messages up to it, from which unread messages are counted.
         match caller.fetch(channel, Seq(seq), 1).await? {

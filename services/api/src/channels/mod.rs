@@ -124,7 +124,8 @@ pub(crate) async fn open(
 ) -> Result<Json<Channel>, Problem> {
     let (class, channel, members) = match new {
         NewChannel::Direct { peer } => {
-            let (user, peer) = (caller.bearer.user, caller.app.user_id(&peer)?);
+            let user = caller.bearer.user;
+            let peer = caller.app.user_id(&peer)?;
             let others = if peer == user { Vec::new() } else { vec![peer] };
             (ChannelClass::Direct, ChannelId::direct_in(caller.bearer.tenant, user, peer), others)
         }

@@ -35,7 +35,8 @@ pub(super) async fn users_of(
     channel: ChannelId,
     mut missing: BTreeSet<MemberNo>,
 ) -> Result<BTreeMap<MemberNo, UserId>, Problem> {
-    let (known, mut users) = (&caller.app.sender_ids, BTreeMap::new());
+    let known = &caller.app.sender_ids;
+    let mut users = BTreeMap::new();
     users.extend(missing.iter().filter_map(|member| Some((*member, known.get((channel, *member))?))));
     missing.retain(|member| member.0 > 0 && !users.contains_key(member));
     // One request covers all numbers that fit into a page.

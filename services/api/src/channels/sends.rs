@@ -78,7 +78,8 @@ async fn publish_as(
     sender: &Sender,
     Content { kind, attributes, body }: Content,
 ) -> Result<Published, Problem> {
-    let (client_msg_id, attempt) = (sender.id, Attempt::first(sender.id));
+    let client_msg_id = sender.id;
+    let attempt = Attempt::first(sender.id);
     let publish =
         Publish { channel, client_msg_id, attempt, kind, attributes: attributes.as_ref(), body: &body };
     caller.ask_as(sender.device, publish).await

@@ -47,7 +47,8 @@ pub(crate) struct Threads {
 pub(crate) async fn list(caller: Caller) -> Result<Json<Threads>, Problem> {
     let threads = caller.ask(frame::Threads).await?.threads.into_iter().map(|thread| {
         let FollowedThread { channel, first, head, read, unread, mentions } = thread;
-        let (channel, replies) = (channel.to_string(), head.messages);
+        let channel = channel.to_string();
+        let replies = head.messages;
         Thread { channel, first: first.0, head: head.seq.0, replies, read: read.0, unread, mentions }
     });
     Ok(Json(Threads { threads: threads.collect() }))
@@ -68,7 +69,8 @@ pub(crate) async fn mark(
     Path((channel, first)): Path<(String, u64)>,
     Json(read): Json<ReadMark>,
 ) -> Result<StatusCode, Problem> {
-    let (channel, first) = (id(&channel)?, event(first));
+    let channel = id(&channel)?;
+    let first = event(first);
     let mark = caller.ask(FindReply { channel, first, through: event(read.seq) }).await?;
     caller.ask(MarkThread { channel, first, mark: Some(mark) }).await.map(|_| StatusCode::NO_CONTENT)
 }

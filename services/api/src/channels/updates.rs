@@ -92,8 +92,8 @@ pub(crate) async fn updates(
     streaming: Streaming,
     Query(range): Query<Range>,
 ) -> Result<Response, Problem> {
-    let (wait, watched) =
-        (crate::polls::wait(range.wait)?, range.presence.as_deref().map(users).transpose()?);
+    let wait = crate::polls::wait(range.wait)?;
+    let watched = range.presence.as_deref().map(users).transpose()?;
     let visit = Box::pin(visitor.join(bearer, false)).await?;
     visit.begin_wait();
     visit.check_login().await?;

@@ -124,7 +124,8 @@ pub(crate) async fn all_channels(
     let open = |cursor: String| Scan::parse(str::from_utf8(&app.integrations.open(&cursor)?).ok()?);
     let malformed = || Problem::new(Code::PROTOCOL, "The cursor is not the `next` of a page.");
     let mut scan = Some(cursor.map_or(Some(Scan::default()), open).ok_or_else(malformed)?);
-    let (epoch, mut channels) = (app.host.epoch(), Vec::new());
+    let epoch = app.host.epoch();
+    let mut channels = Vec::new();
     for _ in 0..LISTING_STEPS_MAX {
         let Some(position) = scan.filter(|_| channels.len() < LISTED_CHANNELS) else { break };
         let (found, next) = position.step(&app, tenant).await?;

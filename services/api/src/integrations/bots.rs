@@ -130,7 +130,8 @@ pub(crate) async fn create_bot(
     let display_name = new.display_name.map_or(Ok(DisplayName::from(&name)), |it| DisplayName::parse(&it))?;
     app.admit_sign_up(client)?; // it takes a name
     app.new_bots.take((bearer.tenant, bearer.user))?;
-    let (user, most) = (bearer.user.bot(random_bytes()?), app.integrations.options.bots_per_account);
+    let user = bearer.user.bot(random_bytes()?);
+    let most = app.integrations.options.bots_per_account;
     let bot = Person::bot(user, name.as_str(), display_name.as_str());
     match app.store().await?.add_bot(bearer.user, &bot, most).await? {
         Added::Done => app.counters.count_change(Change::Bot, client, &bearer.user),
@@ -147,7 +148,8 @@ pub(crate) async fn create_bot(
     (status = 200, description = "Your bots, in the order of their names.", body = Bots),
 ), security(("access_token" = [])))]
 pub(crate) async fn list_bots(State(app): State<Arc<App>>, bearer: Bearer) -> Result<Json<Bots>, Problem> {
-    let (owner, store) = (app.owner(bearer).await?.user, app.store().await?);
+    let owner = app.owner(bearer).await?.user;
+    let store = app.store().await?;
     let keys = store.keys_of(owner).await?;
     let bots = store.bots_of(owner).await?.into_iter().map(|bot| {
         let keys = keys.iter().filter(|key| key.bot == bot.user).map(|key| BotKey::from(*key)).collect();

@@ -99,8 +99,8 @@ async fn run_for_service(
     let (mut parts, body) = buffered(request).await?.into_parts();
     app.check_service(service).await?;
     app.by_service.take((service.tenant, service.device))?;
-    let (action, acting) =
-        (format!("{} {}", parts.method, parts.uri.path()), acting_as(&app, service, &parts));
+    let action = format!("{} {}", parts.method, parts.uri.path());
+    let acting = acting_as(&app, service, &parts);
     let user = acting.as_ref().ok().map(|it| it.user).filter(|user| *user != UserId::SERVICE);
     let acting = match acting {
         Ok(bearer) if user.is_some() => app.check_not_erased(bearer).await.map(|()| bearer),
@@ -127,7 +127,8 @@ async fn run_for_service(
 
 /// The caller whose rights a request of a service has.
 fn acting_as(app: &App, service: Bearer, parts: &Parts) -> Result<Bearer, Problem> {
-    let (method, route) = (parts.method.as_str(), route(parts));
+    let method = parts.method.as_str();
+    let route = route(parts);
     let refuse = |sentence| Err(Problem::new(Code::FORBIDDEN, sentence));
     match (
         parts.headers.get(USER),

@@ -28,7 +28,8 @@ impl App {
         ChannelChange { tenant, channel, .. }: ChannelChange,
         bucket: u64,
     ) -> Result<(), Problem> {
-        let (service, mut after) = (Bearer::service(tenant), BlobId::NIL);
+        let service = Bearer::service(tenant);
+        let mut after = BlobId::NIL;
         for step in 1..=COLLECTION_STEPS_MAX {
             let released = self.ask(service, ListReleased { channel, after, bucket }).await?.blobs;
             let Some(last) = released.last().map(|blob| blob.id) else { break };

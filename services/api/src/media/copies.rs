@@ -48,10 +48,13 @@ pub(crate) async fn copy(
     Path(to): Path<String>,
     Json(original): Json<Original>,
 ) -> Result<(StatusCode, Json<Copies>), Problem> {
-    let (to, from, writing) = (id(&to)?, id(&original.channel)?, Writing::begin(&caller).await?);
+    let to = id(&to)?;
+    let from = id(&original.channel)?;
+    let writing = Writing::begin(&caller).await?;
     let originals = caller.files_of(from, original.seq).await?;
     finish(async move {
-        let (mut copies, _writing) = (Vec::new(), writing);
+        let mut copies = Vec::new();
+        let _writing = writing;
         if let Err(problem) = caller.copy_files(originals, (from, to), &mut copies).await {
             for copy in copies {
                 let _ = caller.release(to, copy.id).await; // otherwise it expires
@@ -71,7 +74,8 @@ impl Caller {
         (from, to): (ChannelId, ChannelId),
         copies: &mut Vec<attributes::File>,
     ) -> Result<(), Problem> {
-        let (media, failed) = (&self.app.files()?.media, |error| self.app.problem_of(error));
+        let media = &self.app.files()?.media;
+        let failed = |error| self.app.problem_of(error);
         for file in originals {
             let original = Blob { tenant: self.bearer.tenant, channel: from, id: file.id };
             let size = media.open(original, Variant::Original).await.map_err(failed)?.size;

@@ -146,7 +146,8 @@ pub(crate) async fn download(
         Some(stated) => stated,
         None => object.sniff().await.map_err(|error| app.problem_of(error))?,
     }));
-    let (size, tag) = (object.size, format!("\"{}\"", grant.blob.id));
+    let size = object.size;
+    let tag = format!("\"{}\"", grant.blob.id);
     let (status, range) = match wanted_range(&headers, &tag, size) {
         None => (StatusCode::OK, 0..size),
         Some(range) if !range.is_empty() => (StatusCode::PARTIAL_CONTENT, range),

@@ -53,7 +53,8 @@ impl From<attributes::File> for File {
     fn from(file: attributes::File) -> Self {
         let attributes::File { id, name, media_type, size, width, height, duration_ms, .. } = file;
         let [placeholder, waveform] = [file.placeholder, file.waveform].map(|it| Some(STANDARD.encode(it?)));
-        let (id, is_poster) = (id.to_string(), file.is_poster.then_some(true));
+        let id = id.to_string();
+        let is_poster = file.is_poster.then_some(true);
         Self { id, name, media_type, size, width, height, placeholder, duration_ms, waveform, is_poster }
     }
 }
@@ -68,8 +69,10 @@ impl TryFrom<File> for attributes::File {
             text.map(|text| STANDARD.decode(text).map_err(refusal)).transpose()
         };
         let File { name, media_type, size, width, height, duration_ms, .. } = file;
-        let (placeholder, waveform) = (decode(file.placeholder)?, decode(file.waveform)?);
-        let (id, is_poster) = (id(&file.id)?, file.is_poster == Some(true));
+        let placeholder = decode(file.placeholder)?;
+        let waveform = decode(file.waveform)?;
+        let id = id(&file.id)?;
+        let is_poster = file.is_poster == Some(true);
         Ok(Self {
             id,
             name,

@@ -25,7 +25,8 @@ pub(super) struct Writing {
 impl Writing {
     /// Waits for a place, in the order of arrival.
     pub(super) async fn begin(caller: &Caller) -> Result<Self, Problem> {
-        let (mut writing, files) = (Self::count(caller)?, caller.app.files()?);
+        let mut writing = Self::count(caller)?;
+        let files = caller.app.files()?;
         writing.place = Arc::clone(&files.places).try_acquire_owned().ok();
         if writing.place.is_none() {
             let _waiting = files.waiting.subscribe();

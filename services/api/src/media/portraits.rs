@@ -67,7 +67,8 @@ async fn replace_own(
 impl Caller {
     /// Stores a photo as a pending blob.
     pub(crate) async fn upload_portrait(&self, owner: ChannelId, body: Body) -> Result<BlobId, Problem> {
-        let (bytes, writing) = (read_body(body).await?, Writing::begin(self).await?);
+        let bytes = read_body(body).await?;
+        let writing = Writing::begin(self).await?;
         let upload = self.begin_upload(owner, bytes.len() as u64, Wishes::default()).await?;
         let stored = async {
             self.append(&upload, 0, bytes.into()).await?;
@@ -100,12 +101,11 @@ pub(crate) async fn download(
     Path((owner, photo)): Path<(String, String)>,
     Query(place): Query<Place>,
 ) -> Result<Response, Problem> {
-    let (blob, failed) =
-        (Blob { tenant: Tenant(place.tenant), channel: id(&owner)?, id: id(&photo)? }, |error| {
-            app.problem_of(error)
-        });
+    let blob = Blob { tenant: Tenant(place.tenant), channel: id(&owner)?, id: id(&photo)? };
+    let failed = |error| app.problem_of(error);
     let object = app.files()?.media.open(blob, Variant::Portrait).await.map_err(failed)?;
-    let (media_type, size) = (served_type(Some(object.sniff().await.map_err(failed)?)), object.size);
+    let media_type = served_type(Some(object.sniff().await.map_err(failed)?));
+    let size = object.size;
     let own = [(header::CONTENT_TYPE, media_type.to_owned()), (header::CONTENT_LENGTH, size.to_string())];
     Ok((HEADERS, own, Body::from_stream(object.read(0..size))).into_response())
 }

@@ -87,10 +87,12 @@ async fn append(
         let problem = Problem::new(Code::UNSUPPORTED, "Send Content-Type: application/offset+octet-stream.");
         return Err(problem.with_status(StatusCode::UNSUPPORTED_MEDIA_TYPE));
     }
-    let (offset, upload) = (number(&headers, OFFSET)?, caller.find_upload(&upload).await?);
+    let offset = number(&headers, OFFSET)?;
+    let upload = caller.find_upload(&upload).await?;
     let writing = Writing::begin(&caller).await?;
     finish(async move {
-        let (offset, _writing) = (caller.append(&upload, offset, body).await?, writing);
+        let offset = caller.append(&upload, offset, body).await?;
+        let _writing = writing;
         Ok((StatusCode::NO_CONTENT, progress(&upload, offset)).into_response())
     })
     .await
@@ -103,7 +105,8 @@ async fn terminate(caller: Caller, Path(upload): Path<String>) -> Result<StatusC
 
 /// Finishes an upload. tus has no place for an answer, so this is a separate request.
 async fn file(caller: Caller, Path(upload): Path<String>) -> Result<Json<File>, Problem> {
-    let (upload, writing) = (caller.find_upload(&upload).await?, Writing::begin(&caller).await?);
+    let upload = caller.find_upload(&upload).await?;
+    let writing = Writing::begin(&caller).await?;
     finish(async move { caller.finish_upload(&upload, &writing).await.map(Json) }).await
 }
 
@@ -116,7 +119,8 @@ impl Caller {
 
 fn progress(upload: &Upload, offset: u64) -> [(HeaderName, String); 4] {
     let expires = httpdate::fmt_http_date(UNIX_EPOCH + Duration::from_secs(upload.expires_s));
-    let (offset, length) = (offset.to_string(), upload.size.to_string());
+    let offset = offset.to_string();
+    let length = upload.size.to_string();
     [(OFFSET, offset), (LENGTH, length), (EXPIRES, expires), (header::CACHE_CONTROL, "no-store".into())]
 }
 

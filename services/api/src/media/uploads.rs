@@ -55,7 +55,8 @@ pub(crate) async fn upload(
 ) -> Result<(StatusCode, Json<File>), Problem> {
     let no_length =
         || Problem::new(Code::PROTOCOL, "Send Content-Length.").with_status(StatusCode::LENGTH_REQUIRED);
-    let (channel, size) = (id(&channel)?, body.size_hint().exact().ok_or_else(no_length)?);
+    let channel = id(&channel)?;
+    let size = body.size_hint().exact().ok_or_else(no_length)?;
     if size > SMALL_FILE_BYTES_MAX {
         return Err(Problem::new(Code::BODY_TOO_LARGE, "A file above 32 MiB needs a resumable upload."));
     }
@@ -111,7 +112,8 @@ impl Caller {
         }
         let upload = files.signer.begin(self.bearer.tenant, channel, size, now_s() + UPLOAD_LIFE.as_secs());
         let mut upload = upload.map_err(|error| Problem::internal(&error))?;
-        (upload.name, upload.as_file) = (wishes.name.as_deref().and_then(file_name), wishes.as_file);
+        upload.name = wishes.name.as_deref().and_then(file_name);
+        upload.as_file = wishes.as_file;
         self.check_quotas(upload.blob.id.kilobytes()).await?;
         match self.ask(AddBlob { channel, blob: upload.blob.id }).await {
             Err(problem) if problem.is(Code::LIMIT) => {
@@ -143,7 +145,8 @@ impl Caller {
     /// Returns a body up to where it is cut off, is too slow, or has had its turn. It fails if the login ends, because a thief could otherwise hold
     /// back a body until then.
     fn read(&self, body: Body) -> impl Stream<Item = Result<Bytes, Error>> {
-        let (began, body) = (Instant::now(), body.into_data_stream());
+        let began = Instant::now();
+        let body = body.into_data_stream();
         stream::try_unfold((body, 0, began), move |(mut body, bytes, mut checked)| async move {
             let earned = UPLOAD_SILENCE_MAX + Duration::from_secs(bytes / UPLOAD_BYTES_PER_S_MIN);
             let end = (began + earned.min(UPLOAD_BODY_TIME_MAX)).min(Instant::now() + UPLOAD_SILENCE_MAX);

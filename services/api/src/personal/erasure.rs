@@ -118,7 +118,8 @@ pub(crate) async fn show_erasure(
     Backend(service): Backend,
     Path(user): Path<String>,
 ) -> Result<Json<ErasureState>, Problem> {
-    let (of, store) = (app.user_of_backend(service, app.user_id(&user)?).await?, app.store().await?);
+    let of = app.user_of_backend(service, app.user_id(&user)?).await?;
+    let store = app.store().await?;
     let none = || Problem::new(Code::NOT_FOUND, "No erasure of this user has begun.");
     let state = if store.is_erased(of).await?.ok_or_else(none)? { "erased" } else { "erasing" };
     let held = store.erasure_channels(of, ChannelState::Held, ChannelId::NIL).await?;
@@ -126,7 +127,8 @@ pub(crate) async fn show_erasure(
 }
 
 pub(crate) async fn take_turn(app: &Arc<App>, job: Erasure) -> Result<(), Problem> {
-    let ((tenant, user), mut next_ms) = (job.of, 0);
+    let (tenant, user) = job.of;
+    let mut next_ms = 0;
     let person = Caller { app: Arc::clone(app), bearer: Bearer::of(tenant, user) };
     if let Ok(Err(problem)) = timeout(JOB_TURN, erase(&person, job)).await {
         app.counters.count_job_failure(&format_args!("erasure of {user}"), problem);
@@ -137,7 +139,9 @@ pub(crate) async fn take_turn(app: &Arc<App>, job: Erasure) -> Result<(), Proble
 
 async fn erase(person: &Caller, Erasure { of, is_listed, scan }: Erasure) -> Result<(), Problem> {
     let (tenant, user) = of;
-    let (app, store, mut scan) = (&person.app, person.app.store().await?, Scan::parse(&scan));
+    let app = &person.app;
+    let store = person.app.store().await?;
+    let mut scan = Scan::parse(&scan);
     let text = |scan: Option<Scan>| scan.map(|it| it.to_string()).unwrap_or_default();
     if !is_listed {
         match tenant {
@@ -174,21 +178,24 @@ async fn erase(person: &Caller, Erasure { of, is_listed, scan }: Erasure) -> Res
 
 /// A shard that is down must not hold up the others. So all channels are tried, and each turn begins at another.
 async fn erase_pending(person: &Caller) -> Result<(), Problem> {
-    let (store, mut result) = (person.app.store().await?, Ok(()));
+    let store = person.app.store().await?;
+    let mut result = Ok(());
     for mut after in [ChannelId(random_bytes()?), ChannelId::NIL] {
         while let pending = store.erasure_channels(person.id(), ChannelState::Pending, after).await?
             && let Some(&(last, _)) = pending.last()
         {
             let erased = stream::iter(pending).map(|(channel, seq)| erase_in(person, channel, seq));
             let results: Vec<_> = erased.buffer_unordered(JOB_CHANNELS_IN_FLIGHT).collect().await;
-            (after, result) = (last, result.and(results.into_iter().collect()));
+            after = last;
+            result = result.and(results.into_iter().collect());
         }
     }
     result
 }
 
 async fn erase_in(person: &Caller, channel: ChannelId, after: Seq) -> Result<(), Problem> {
-    let (store, mut state) = (person.app.store().await?, ChannelState::Done);
+    let store = person.app.store().await?;
+    let mut state = ChannelState::Done;
     if let Some(mut sent) = Sent::open(person, channel, after).await? {
         match delete_messages(person, &mut sent).await {
             Err(problem) if problem.is(Code::FORBIDDEN) => state = ChannelState::Held,
@@ -206,7 +213,9 @@ async fn erase_in(person: &Caller, channel: ChannelId, after: Seq) -> Result<(),
 }
 
 async fn delete_messages(person: &Caller, sent: &mut Sent) -> Result<(), Problem> {
-    let (store, channel, mut saved) = (person.app.store().await?, sent.channel, Instant::now());
+    let store = person.app.store().await?;
+    let channel = sent.channel;
+    let mut saved = Instant::now();
     while let Some(events) = sent.next().await? {
         let messages: Vec<_> =
             events.iter().filter(|it| it.0.kind == EventKind::MESSAGE).map(|it| it.0.seq).collect();

@@ -75,8 +75,8 @@ pub(crate) async fn download(
     app.record(creator, "download export", user, "").await?;
     let (chunks, mut received) = mpsc::channel(1);
     tokio::spawn(async move {
-        let (person, buffer) =
-            (Caller { app: Arc::clone(&app), bearer: Bearer::of(ACCOUNTS_TENANT, user) }, Buffer::default());
+        let person = Caller { app: Arc::clone(&app), bearer: Bearer::of(ACCOUNTS_TENANT, user) };
+        let buffer = Buffer::default();
         let archive = Archive {
             person,
             zip: ZipWriter::new_stream(buffer.clone()),
@@ -138,7 +138,8 @@ impl Archive {
                 }
                 let Some(position) = scan else { break };
                 let (all, next) = position.step(&self.person.app, ACCOUNTS_TENANT).await?;
-                (channels, scan) = (joined(&self.person, all).await?, next);
+                channels = joined(&self.person, all).await?;
+                scan = next;
             }
         }
         self.zip.finish().map_err(|error| Problem::internal(&error))?;
@@ -147,9 +148,11 @@ impl Archive {
     }
 
     async fn write_account(&mut self, has_private: bool) -> Result<(), Problem> {
-        let (store, user) = (self.person.app.store().await?, self.person.bearer.user);
+        let store = self.person.app.store().await?;
+        let user = self.person.bearer.user;
         let listed = store.listed(user).await?.ok_or_else(link_ended)?;
-        let (devices, bots) = (store.devices(user).await?, store.bots_of(user).await?);
+        let devices = store.devices(user).await?;
+        let bots = store.bots_of(user).await?;
         let mut account = json!({
             "profile": Profile::own(listed.person.clone()).0,
             "role": listed.role,

@@ -26,7 +26,8 @@ impl Visit {
         after: Seq,
         wait: Duration,
     ) -> Result<bool, Problem> {
-        let (ticket, deadline) = (self.ticket, self.now() + wait);
+        let ticket = self.ticket;
+        let deadline = self.now() + wait;
         while self.now() < deadline {
             let until = match self.with(|now, mirror| mirror.follow(now, ticket, channel, after))? {
                 Following::At(head) if head > after => break,

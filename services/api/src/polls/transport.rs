@@ -54,7 +54,8 @@ async fn answer_poll(
     body: Result<Bytes, Ended>,
     wait: Duration,
 ) -> Result<Vec<u8>, Ended> {
-    let (deadline, request) = (visit.now() + wait, (visit.ticket, visit.owner(), visit.expiry()));
+    let deadline = visit.now() + wait;
+    let request = (visit.ticket, visit.owner(), visit.expiry());
     let mut poll = {
         let begun = visit.with(|now, mirror| Poll::begin((now, unix_millis()), mirror, request, &body?))?;
         begun.inspect_err(|ended| visit.count_violation(ended))?

@@ -70,7 +70,8 @@ impl Visitor {
             TokenKey { user: (tenant, user), device, issued_s, expires_s: expiry_of(&token).unwrap_or(0) };
         pace(&app.operations, (key, is_call)).await?;
         let session = Sessions::enter(&app, key, &token, client)?;
-        let (changed, ticket) = (session.changed.subscribe(), session.with(Mirror::enter));
+        let changed = session.changed.subscribe();
+        let ticket = session.with(Mirror::enter);
         let mut visit = Visit { app, bearer, key, session, changed, ticket, peer, client };
         while visit.with(|_, mirror| mirror.is_open())? == Ok(false) {
             visit.wait(None).await;
@@ -150,7 +151,8 @@ impl Visit {
         &self,
         after: UserSeq,
     ) -> impl Future<Output = Result<Result<Synced, ResetInbox>, Problem>> + Send + use<> {
-        let (epoch, limit) = (self.app.host.epoch(), SYNC_ENTRIES_MAX as u16);
+        let epoch = self.app.host.epoch();
+        let limit = SYNC_ENTRIES_MAX as u16;
         self.app.ask(self.bearer, frame::Sync { after, epoch, limit, newest: false })
     }
 

@@ -28,7 +28,8 @@ pub(crate) struct KeyRow {
 
 impl Person {
     pub(crate) fn bot(user: UserId, name: &str, display_name: &str) -> Self {
-        let (name, display_name) = (name.to_owned(), display_name.to_owned());
+        let name = name.to_owned();
+        let display_name = display_name.to_owned();
         Self { user, name, display_name, photo: None, is_findable: true, is_bot: true }
     }
 
@@ -123,7 +124,8 @@ impl Store {
              ON accounts.user_id = logins.user_id WHERE owner = $1 AND expires_ms > 0 ORDER BY logins.created_ms",
         );
         let key = |row: &AnyRow| {
-            let (scopes, created_ms) = (Scopes(number(row, 2)? as u8), number(row, 3)?);
+            let scopes = Scopes(number(row, 2)? as u8);
+            let created_ms = number(row, 3)?;
             Ok(KeyRow { bot: parsed(row, 0)?, device: parsed(row, 1)?, scopes, created_ms })
         };
         rows.bind(owner.to_string()).fetch_all(&self.0).await?.iter().map(key).collect()

@@ -110,7 +110,8 @@ impl Claim {
 
     /// Prepares the tables, unless the database is the wrong one.
     pub(super) async fn open(&self, store: &Store) -> Result<(), Unfit> {
-        let (right, deadline) = (self.state().right, Instant::now() + CLAIM_WAIT_MAX);
+        let right = self.state().right;
+        let deadline = Instant::now() + CLAIM_WAIT_MAX;
         let mut found = match store.owner().await {
             Err(sqlx::Error::Io(error)) if error.kind() == ErrorKind::NotFound && self.expects_database() => {
                 let advice = "correct accounts.database, or create it and start once with --adopt-database";

@@ -136,8 +136,11 @@ impl Store {
             issued_s: number(row, 3)? as u32,
             is_service: number(row, 4)? != 0,
         };
-        let (url, secret, failures) = (row.try_get(5)?, row.try_get(6)?, number(row, 7)? as u32);
-        let (signer, expires_s) = (row.try_get(8)?, number(row, 9)? as u32);
+        let url = row.try_get(5)?;
+        let secret = row.try_get(6)?;
+        let failures = number(row, 7)? as u32;
+        let signer = row.try_get(8)?;
+        let expires_s = number(row, 9)? as u32;
         Ok(Some(Outgoing { id: id.to_owned(), owner, signer, expires_s, url, secret, failures }))
     }
 
@@ -148,7 +151,9 @@ impl Store {
              AND head_epoch = $2 ORDER BY queued_ms LIMIT $3",
         );
         let cursor = |row: &AnyRow| {
-            let (head, epoch, seq) = (Seq(number(row, 1)?), Epoch(number(row, 2)?), Seq(number(row, 3)?));
+            let head = Seq(number(row, 1)?);
+            let epoch = Epoch(number(row, 2)?);
+            let seq = Seq(number(row, 3)?);
             Ok(Cursor { channel: parsed(row, 0)?, head, epoch, seq, ts: ServerTs(number(row, 4)?) })
         };
         let rows = rows.bind(id).bind(epoch.0 as i64).bind(DELIVERY_CHANNELS_MAX as i64);

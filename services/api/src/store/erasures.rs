@@ -94,10 +94,12 @@ impl Store {
         let next = "SELECT user_id, stage, scan, epoch, due_ms, tenant FROM erasures \
                     WHERE (epoch = $1 AND due_ms <= $2) OR epoch < $1 ORDER BY due_ms LIMIT 1";
         let Some(row) = sql!(next, epoch, now()).fetch_optional(&self.0).await? else { return Ok(None) };
-        let (tenant, user): (_, UserId) = (Tenant(number(&row, 5)? as u32), parsed(&row, 0)?);
+        let tenant = Tenant(number(&row, 5)? as u32);
+        let user: UserId = parsed(&row, 0)?;
         let mut changes = self.0.begin().await?;
         let is_listed = row.try_get::<i64, _>(1)? == LISTED && number(&row, 3)? == epoch.0;
-        let (stage, until) = (if is_listed { LISTED } else { NEW }, now() + JOB_LEASE.as_millis() as i64);
+        let stage = if is_listed { LISTED } else { NEW };
+        let until = now() + JOB_LEASE.as_millis() as i64;
         let lease = "UPDATE erasures SET stage = $4, epoch = $5, due_ms = $6 WHERE tenant = $1 AND user_id = $2 AND due_ms = $3";
         if sql!(lease, tenant, user, number(&row, 4)?, stage, epoch, until)
             .execute(&mut *changes)

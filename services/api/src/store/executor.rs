@@ -21,7 +21,8 @@ macro_rules! executor {
             where
                 'c: 'e,
             {
-                let (arguments, sql) = (query.take_arguments().map_err(sqlx::Error::Encode), query.sql());
+                let arguments = query.take_arguments().map_err(sqlx::Error::Encode);
+                let sql = query.sql();
                 let output = async move { self.run(sql, arguments?).await };
                 output.map_ok(|steps| stream::iter(steps).map(Ok)).try_flatten_stream().boxed()
             }

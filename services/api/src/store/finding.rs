@@ -57,7 +57,8 @@ impl Store {
         (scope, most): (&str, usize),
         query: &Query,
     ) -> Result<Vec<AnyRow>, sqlx::Error> {
-        let (rows, (from, to)) = (sqlx::query(AssertSqlSafe(sql)), query.range()); // it consists of the literals above
+        let rows = sqlx::query(AssertSqlSafe(sql));
+        let (from, to) = query.range(); // it consists of the literals above
         rows.bind(scope).bind(query.exact()).bind(from).bind(to).bind(most as i64).fetch_all(&self.0).await
     }
 
@@ -68,11 +69,12 @@ impl Store {
         channel: ChannelId,
         entry: Option<(&str, u64)>,
     ) -> Result<(), sqlx::Error> {
-        let (id, scope) = (channel.to_string(), tenant.0.to_string());
+        let id = channel.to_string();
+        let scope = tenant.0.to_string();
         let known = sqlx::query("SELECT name FROM listed_groups WHERE channel = $1 AND scope = $2");
         let known = known.bind(id.as_str()).bind(scope.as_str()).fetch_optional(&self.0).await?;
-        let (known, name) =
-            (known.map(|row| row.try_get::<String, _>(0)).transpose()?, entry.map(|(name, _)| name));
+        let known = known.map(|row| row.try_get::<String, _>(0)).transpose()?;
+        let name = entry.map(|(name, _)| name);
         if known.is_none() && entry.is_none() {
             return Ok(());
         }

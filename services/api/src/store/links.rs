@@ -58,7 +58,8 @@ impl Store {
     /// Replaces the link that an account has for the same purpose. Returns `false` if there are too many for that purpose,
     /// or if the creator was disabled or has lost the role meanwhile.
     pub(crate) async fn add_link(&self, link: &Link) -> Result<bool, sqlx::Error> {
-        let (mut changes, purpose) = (self.0.begin().await?, link.purpose as i64);
+        let mut changes = self.0.begin().await?;
+        let purpose = link.purpose as i64;
         let lock = "UPDATE accounts SET role = role WHERE user_id = $1 AND disabled_ms = 0 AND (role = 2 OR user_id = $2)";
         if sql!(lock, link.creator, link.user).execute(&mut *changes).await?.rows_affected() == 0
             && link.creator != UserId::NIL

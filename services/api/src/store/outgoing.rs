@@ -42,7 +42,8 @@ impl Store {
         hook: &Outgoing,
         of: Option<(ChannelId, ShardId)>,
     ) -> Result<Added, sqlx::Error> {
-        let (owner, channel) = (hook.owner, of.map(|(channel, _)| channel.to_string()).unwrap_or_default());
+        let owner = hook.owner;
+        let channel = of.map(|(channel, _)| channel.to_string()).unwrap_or_default();
         let bound = |sql: &'static str| {
             sqlx::query(sql)
                 .bind(i64::from(owner.tenant.0))
@@ -95,8 +96,10 @@ impl Store {
              AND queued_ms > 0 AND head_epoch = $3) FROM outgoing_webhooks WHERE tenant = $1 AND owner = $2 ORDER BY name",
         );
         let status = |row: &AnyRow| {
-            let (name, url, channel, error) =
-                (row.try_get(0)?, row.try_get(1)?, row.try_get(2)?, row.try_get(4)?);
+            let name = row.try_get(0)?;
+            let url = row.try_get(1)?;
+            let channel = row.try_get(2)?;
+            let error = row.try_get(4)?;
             Ok(OutgoingStatus {
                 name,
                 url,

@@ -169,8 +169,9 @@ impl Pool {
                 return begin(within(DATABASE_WAIT_MAX, Driver::open_file(path, *is_read_only)).await?).await;
             }
         };
-        let (first, count, mut reasons) =
-            (self.0.host.load(Ordering::Relaxed), postgres.host_count(), Vec::new());
+        let first = self.0.host.load(Ordering::Relaxed);
+        let count = postgres.host_count();
+        let mut reasons = Vec::new();
         let mut is_missing = true;
         for host in (first..count).chain(0..first) {
             let begun = match within(DATABASE_WAIT_MAX, postgres.connect(host)).await {

@@ -105,7 +105,8 @@ impl std::fmt::Debug for Postgres {
 
 /// Returns the parameters that the driver understands, and whether they set the use of TLS.
 fn parameters(query: &str) -> Result<(String, bool), InvalidUrl> {
-    let (mut kept, mut has_mode) = (Vec::new(), false);
+    let mut kept = Vec::new();
+    let mut has_mode = false;
     for parameter in query.split('&').filter(|parameter| !parameter.is_empty()) {
         match parameter.split_once('=').unwrap_or((parameter, "")) {
             // The pool always chooses a host that accepts writes.

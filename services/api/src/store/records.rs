@@ -74,7 +74,8 @@ impl Store {
         let rows = "SELECT id, reporter, user_id, content, created_ms, comment FROM reports WHERE id >= $1 \
                     AND user_id NOT BETWEEN $2 AND $4 ORDER BY id LIMIT $3";
         let report = |row: &AnyRow| {
-            let (id, content) = (row.try_get(0)?, row.try_get(3)?);
+            let id = row.try_get(0)?;
+            let content = row.try_get(3)?;
             Ok(ReportRow {
                 id,
                 reporter: parsed(row, 1)?,
@@ -109,7 +110,9 @@ impl Store {
         let rows = "SELECT id, actor, action, user_id, detail, created_ms FROM admin_log WHERE id <= $1 \
                     ORDER BY id DESC LIMIT $2";
         let entry = |row: &AnyRow| {
-            let (id, action, detail) = (row.try_get(0)?, row.try_get(2)?, row.try_get(4)?);
+            let id = row.try_get(0)?;
+            let action = row.try_get(2)?;
+            let detail = row.try_get(4)?;
             Ok(LogRow {
                 id,
                 actor: parsed(row, 1)?,

@@ -64,7 +64,8 @@ impl Store {
                 .await
                 .map(|_| None);
         }
-        let (rule, due_ms) = (rule(&row)?, now() as u64 + JOB_LEASE.as_millis() as u64);
+        let rule = rule(&row)?;
+        let due_ms = now() as u64 + JOB_LEASE.as_millis() as u64;
         Ok(self.postpone_rule(&rule, due_ms).await?.then_some(Rule { due_ms, ..rule }))
     }
 
@@ -77,6 +78,7 @@ impl Store {
 }
 
 fn rule(row: &AnyRow) -> Result<Rule, sqlx::Error> {
-    let (tenant, channel) = (Tenant(number(row, 0)? as u32), parsed(row, 1)?);
+    let tenant = Tenant(number(row, 0)? as u32);
+    let channel = parsed(row, 1)?;
     Ok(Rule { tenant, channel, max_age_s: number(row, 2)?, scan: row.try_get(3)?, due_ms: number(row, 4)? })
 }

@@ -35,7 +35,8 @@ impl Batch {
         let limit = PAGE_EVENTS_MAX.div_ceil(queued.len().max(1)) as u16;
         let pages =
             Vec::from_iter(queued.iter().map(|it| timeout(DELIVERY_READ_TIME_MAX, page(reader, *it, limit))));
-        let (mut batch, mut bytes) = (Self::default(), 0);
+        let mut batch = Self::default();
+        let mut bytes = 0;
         for (page, queued) in join_all(pages).await.into_iter().zip(queued) {
             let (mut cursor, events) = match page {
                 Ok(Ok(page)) => page,
@@ -52,7 +53,8 @@ impl Batch {
                     return batch;
                 }
                 batch.events.push(json);
-                (cursor.seq, cursor.ts) = (Seq(event.seq), ServerTs(event.ts));
+                cursor.seq = Seq(event.seq);
+                cursor.ts = ServerTs(event.ts);
             }
             batch.cursors.push(cursor);
         }
@@ -62,7 +64,8 @@ impl Batch {
 
 /// Returns the next events of a channel, and the cursor in front of them.
 async fn page(reader: &Caller, mut cursor: Cursor, limit: u16) -> Result<(Cursor, Vec<Event>), Problem> {
-    let (channel, epoch) = (cursor.channel, reader.app.host.epoch());
+    let channel = cursor.channel;
+    let epoch = reader.app.host.epoch();
     if cursor.epoch != epoch {
         // The webhook is new to this channel, or a restore has given the numbers to other events. A bot that has
         // left could not search by time.
@@ -72,7 +75,8 @@ async fn page(reader: &Caller, mut cursor: Cursor, limit: u16) -> Result<(Cursor
             .ask(Bearer::service(reader.bearer.tenant), List { channel, selection, limit: 1 })
             .await?;
         let last = later.events.first().map_or(later.head, |event| Seq(event.seq.0 - 1));
-        (cursor.epoch, cursor.seq) = (epoch, cursor.seq.min(last));
+        cursor.epoch = epoch;
+        cursor.seq = cursor.seq.min(last);
     }
     let mut events = messages::read_on(reader, channel, cursor.seq.0, limit).await?.events;
     senders::name(reader, channel, &mut events).await?;

@@ -49,7 +49,10 @@ pub(super) async fn run(app: &Arc<App>) {
 
 /// Delivers for a while, and then leaves its place to others. After an error of the database, the lease runs out.
 async fn deliver(app: Arc<App>, id: String) -> Result<(), Problem> {
-    let (store, holder, began, mut kept) = (app.store().await?, random_hex::<8>()?, Instant::now(), None);
+    let store = app.store().await?;
+    let holder = random_hex::<8>()?;
+    let began = Instant::now();
+    let mut kept = None;
     while began.elapsed() < DELIVERY_SLOW {
         let ready_by = Instant::now() + DELIVERY_PREPARATION_MAX;
         let Some(hook) = store.lease(&id, &holder).await? else { return Ok(()) };
@@ -58,7 +61,8 @@ async fn deliver(app: Arc<App>, id: String) -> Result<(), Problem> {
             _ => Some(Batch::default()), // not the receiver's fault
         };
         let turn = take_turn(&app, &hook, batch, &mut kept).await;
-        let (has_posted, has_failed) = (turn.lane.is_some(), turn.error.is_some());
+        let has_posted = turn.lane.is_some();
+        let has_failed = turn.error.is_some();
         store.release(&id, &holder, turn).await?;
         if !has_posted {
             return Ok(());
@@ -100,7 +104,8 @@ async fn take_turn(
     batch: Option<Batch>,
     kept: &mut Option<(String, Endpoint)>,
 ) -> Turn {
-    let (began, posts) = (Instant::now(), batch.as_ref().is_some_and(|batch| !batch.events.is_empty()));
+    let began = Instant::now();
+    let posts = batch.as_ref().is_some_and(|batch| !batch.events.is_empty());
     let outcome = match batch {
         None => Err(REVOKED.to_owned()),
         Some(Batch { events, cursors }) if events.is_empty() => Ok(cursors),
@@ -134,7 +139,8 @@ async fn post(
     let body =
         format!(r#"{{"type":"events","tenant":{},"events":[{}]}}"#, hook.owner.tenant.0, events.join(","));
     let key = key_of(&hook.secret).ok_or_else(|| io::Error::other("the secret is damaged"))?;
-    let (id, now_s) = (hash_of(&format!("{}{body}", hook.id)), unix_millis() / 1_000);
+    let id = hash_of(&format!("{}{body}", hook.id));
+    let now_s = unix_millis() / 1_000;
     let mut endpoint = match kept.take() {
         Some((url, endpoint)) if url == hook.url => endpoint,
         _ => endpoint(app, &hook.url)?,

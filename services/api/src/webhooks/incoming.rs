@@ -81,8 +81,10 @@ pub(crate) async fn create_hook(
     Path(channel): Path<String>,
     Json(new): Json<NewHook>,
 ) -> Result<(StatusCode, Json<Hook>), Problem> {
-    let (app, group) = (Arc::clone(&caller.app), administered(&caller, &channel).await?);
-    let (Bearer { tenant, user: creator, is_service, .. }, role) = (caller.bearer, group.values().rules.post);
+    let app = Arc::clone(&caller.app);
+    let group = administered(&caller, &channel).await?;
+    let Bearer { tenant, user: creator, is_service, .. } = caller.bearer;
+    let role = group.values().rules.post;
     if role >= group.role {
         return Err(Problem::new(
             Code::FORBIDDEN,
@@ -92,20 +94,23 @@ pub(crate) async fn create_hook(
     if caller.is_bot().await? {
         return Err(Problem::new(Code::FORBIDDEN, "A bot cannot create incoming webhooks."));
     }
-    let (name, channel) = (DisplayName::parse(&new.name)?.as_str().to_owned(), group.channel);
+    let name = DisplayName::parse(&new.name)?.as_str().to_owned();
+    let channel = group.channel;
     if !is_service {
         app.new_bots.take((tenant, creator))?;
     }
     present(&caller, channel, (!is_service).then_some(creator)).await?;
     // A backend may create the webhooks of all its customers as one user, so each gets its own budgets.
     let owner = if is_service { UserId(random_bytes()?) } else { creator };
-    let (user, key) = (owner.webhook(random_bytes()?), random_hex::<16>()?);
+    let user = owner.webhook(random_bytes()?);
+    let key = random_hex::<16>()?;
     let account = Person::bot(user, &format!("hook-{}", random_hex::<6>()?), &name);
     let hook = Incoming { user, tenant, channel, name, creator, created_ms: unix_millis() };
     let most =
         if is_service { INCOMING_PER_SERVED_USER } else { app.integrations.options.bots_per_account.into() };
     finish(async move {
-        let (store, account) = (app.store().await?, (tenant == ACCOUNTS_TENANT).then_some(account));
+        let store = app.store().await?;
+        let account = (tenant == ACCOUNTS_TENANT).then_some(account);
         if !store.add_incoming((&hook, &hash_of(&key)), account, most).await? {
             let sentence = format!(
                 "A group can have {INCOMING_PER_CHANNEL} webhooks, and you can create {most} in all."
@@ -146,7 +151,8 @@ pub(crate) async fn delete_hook(
     Client(client): Client,
     Path((channel, user)): Path<(String, String)>,
 ) -> Result<StatusCode, Problem> {
-    let (channel, user): (_, UserId) = (administered(&caller, &channel).await?.channel, id(&user)?);
+    let channel = administered(&caller, &channel).await?.channel;
+    let user: UserId = id(&user)?;
     let hooks = caller.app.store().await?.incoming_of((caller.bearer.tenant, channel), None).await?;
     let hook = hooks.iter().find(|hook| hook.user == user).ok_or_else(unknown)?;
     // The group sees who has removed it, unless its role is too high for that.
@@ -163,7 +169,8 @@ pub(crate) async fn post(
     Key(request): Key,
     body: Body,
 ) -> Result<&'static str, Problem> {
-    let (store, hash) = (app.store().await?, hash_of(&key));
+    let store = app.store().await?;
+    let hash = hash_of(&key);
     let sender = store.incoming(&hash).await?.map(|hook| (member(&hook), hook.channel));
     let sent = async {
         let (bearer, channel) = sender.ok_or_else(unknown)?;
@@ -176,7 +183,8 @@ pub(crate) async fn post(
             .await
             .map_err(|it| if it.is(Code::NOT_FOUND) { unknown() } else { it })
     };
-    let (sent, bearer) = (sent.await, sender.map(|(bearer, _)| bearer));
+    let sent = sent.await;
+    let bearer = sender.map(|(bearer, _)| bearer);
     match &sent {
         Ok(_) => app.counters.count_webhook(WebhookEvent::Posted, bearer, ""),
         Err(problem) => {
@@ -235,7 +243,8 @@ async fn present(
     channel: ChannelId,
     creator: Option<UserId>,
 ) -> Result<Vec<Incoming>, Problem> {
-    let (store, mut present) = (caller.app.store().await?, Vec::new());
+    let store = caller.app.store().await?;
+    let mut present = Vec::new();
     let hooks = store.incoming_of((caller.bearer.tenant, channel), creator).await?;
     let asked =
         Vec::from_iter(hooks.iter().map(|it| caller.app.ask(member(it), Describe { channel: it.channel })));

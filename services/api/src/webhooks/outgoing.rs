@@ -72,7 +72,9 @@ pub(crate) async fn set_webhook(
     headers: HeaderMap,
     Json(NewWebhook { url, secret, channel }): Json<NewWebhook>,
 ) -> Result<StatusCode, Problem> {
-    let (app, owner, name) = (&caller.app, owner(&caller, backend).await?, checked(&name)?);
+    let app = &caller.app;
+    let owner = owner(&caller, backend).await?;
+    let name = checked(&name)?;
     let refuse = |sentence| Err(Problem::new(Code::LIMIT, sentence));
     let channel = match channel {
         Some(channel) => Some(caller.ask(Describe { channel: id(&channel)? }).await?.channel),
@@ -92,12 +94,11 @@ pub(crate) async fn set_webhook(
         );
     }
     let token = access_token(&headers).unwrap_or_default();
-    let (signer, expires_s) = (signer_of(token).unwrap_or_default(), expiry_of(token).unwrap_or(0));
+    let signer = signer_of(token).unwrap_or_default();
+    let expires_s = expiry_of(token).unwrap_or(0);
     let shards = app.feed.map_or(1, |feed| feed.shards);
-    let (hook, of) = (
-        Outgoing { id: random_hex::<8>()?, owner, signer, expires_s, url, secret, failures: 0 },
-        channel.map(|channel| (channel, ShardId::of_channel(&channel, shards))),
-    );
+    let hook = Outgoing { id: random_hex::<8>()?, owner, signer, expires_s, url, secret, failures: 0 };
+    let of = channel.map(|channel| (channel, ShardId::of_channel(&channel, shards)));
     match app.store().await?.set_outgoing(name, &hook, of).await? {
         Added::Done => app.counters.count_change(Change::Webhook, client, &owner.user),
         Added::Taken => return Err(Problem::new(Code::CONFLICT, "This name is in use for another channel.")),
@@ -123,7 +124,9 @@ pub(crate) async fn list_webhooks(
         if !owner.is_service
             && let Err(problem) = caller.ask(Describe { channel: id(&channel)? }).await
         {
-            (waiting, failures, error) = (0, 0, problem.into_detail());
+            waiting = 0;
+            failures = 0;
+            error = problem.into_detail();
         }
         let [channel, error] = [channel, error].map(|text| Some(text).filter(|text| !text.is_empty()));
         webhooks.push(Webhook { name, url, channel, waiting, failures, error });

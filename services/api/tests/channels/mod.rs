@@ -48,7 +48,8 @@ fn a_repeated_key_is_the_same_send_and_no_key_is_always_another() {
     let other = rig.post("/v1/login", &json!({"name": "bob", "password": PASSWORD})).json();
     assert_ne!(sent("a", &text(&other, "access_token")).0, first.0, "each device has its own keys");
     // The outcome of a send without a key is open, so its number must not be used again.
-    let (one, two) = (sent("", &token), sent("", &token));
+    let one = sent("", &token);
+    let two = sent("", &token);
     assert!(one.0 != two.0 && one.1 == ClientMsgId(1), "{one:?} {two:?}");
 }
 

@@ -45,7 +45,9 @@ fn answer(op: Op, length: usize) -> Answer {
     };
     let event = |seq| {
         let body = noise(seq, length).into();
-        let (kind, sender, attributes) = (EventKind::MESSAGE, MemberNo(1), Attributes::default());
+        let kind = EventKind::MESSAGE;
+        let sender = MemberNo(1);
+        let attributes = Attributes::default();
         Event { seq: Seq(seq), kind, sender, ts: ServerTs(1), origin: None, attributes, body }
     };
     match op {
@@ -70,7 +72,9 @@ fn answer(op: Op, length: usize) -> Answer {
             let [name, avatar] = [200, 201].map(|seed| noise(seed, length.min(128)).into());
             let settings =
                 Setting::write_all(&[Setting::Name(name), Setting::Avatar(avatar)]).expect("short");
-            let (class, role, until) = (ChannelClass::Group, Role::Member, ServerTs(0));
+            let class = ChannelClass::Group;
+            let role = Role::Member;
+            let until = ServerTs(0);
             Settings { channel, class, head: Seq(99), member: MemberNo(1), role, until, settings }.into()
         }
         Op::CheckToken(_) => Done.into(),
@@ -87,7 +91,8 @@ fn the_first_screen_takes_three_round_trips_even_with_long_messages() {
         let trips = Arc::new(AtomicU32::new(0));
         let seen = Arc::clone(&trips);
         rig.set_shards(move |op| {
-            let (trip, seen) = (seen.load(Ordering::Relaxed) + 1, Arc::clone(&seen));
+            let trip = seen.load(Ordering::Relaxed) + 1;
+            let seen = Arc::clone(&seen);
             let result = Ok(answer(op, length));
             let delay = tokio::time::sleep(Duration::from_millis(100));
             Box::pin(async move {

@@ -100,7 +100,8 @@ fn an_address_that_sends_many_forged_tokens_is_slowed_down_but_not_locked_out() 
     let rig = Rig::start_with(|options| {
         options.rates.requests_per_user = Rate { every: Duration::from_secs(3_600), burst: 2 };
     });
-    let (token, start) = (text(&bob(&rig), "access_token"), Instant::now());
+    let token = text(&bob(&rig), "access_token");
+    let start = Instant::now();
     assert_eq!([(); 3].map(|()| rig.get("/v1/me", "forged").status), [401; 3]);
     assert!(start.elapsed() >= REFUSED_TOKEN_DELAY);
     assert_eq!(rig.get("/v1/me", &token).status, 200);

@@ -52,7 +52,9 @@ fn await_logout(rig: &Rig, login: &Value) {
 #[test]
 fn the_end_of_a_login_is_reported_to_the_shard_of_its_user() {
     let rig = Rig::start();
-    let (first, second, third) = (bob(&rig), log_in(&rig).json(), log_in(&rig).json());
+    let first = bob(&rig);
+    let second = log_in(&rig).json();
+    let third = log_in(&rig).json();
     assert_eq!(logged_out(&rig), devices([]));
 
     assert_eq!(rig.send("POST", "/v1/logout", &text(&first, "access_token"), None).status, 204);
@@ -70,7 +72,8 @@ fn the_end_of_a_login_is_reported_to_the_shard_of_its_user() {
 #[test]
 fn a_logout_is_confirmed_only_when_the_shard_has_it_and_is_completed_after_a_restart() {
     let rig = Rig::start();
-    let (here, there) = (bob(&rig), log_in(&rig).json());
+    let here = bob(&rig);
+    let there = log_in(&rig).json();
     rig.set_shards_down(true);
     change_password(&rig, &here, "another password").is_problem(503, "unavailable", "retry");
     assert_eq!(log_in(&rig).status, 200, "the password has not changed");
@@ -98,7 +101,8 @@ fn a_login_that_expires_is_reported_to_its_shard_without_any_request() {
 fn a_thief_who_repeats_a_refresh_ends_the_login() {
     let rig = Rig::start();
     bob(&rig);
-    let (one, another) = (Some("the id of the first client"), Some("the id of the second client"));
+    let one = Some("the id of the first client");
+    let another = Some("the id of the second client");
     for (first, second) in [(one, another), (one, None), (None, one), (None, None)] {
         let copied = log_in(&rig).json();
         let next = refresh(&rig, &copied, first).json();

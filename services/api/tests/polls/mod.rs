@@ -9,7 +9,8 @@ use crate::rig::Rig;
 
 #[test]
 fn polls_that_hold_back_their_bodies_count_for_their_address() {
-    let (rig, mut held) = (Rig::start(), Vec::new());
+    let rig = Rig::start();
+    let mut held = Vec::new();
     while rig.get("/none", "").status != 429 {
         assert!(held.len() < 4 * REQUESTS_PER_CLIENT, "the address has no limit");
         let token = rig.guest(&format!("guest{}", held.len()), 1);

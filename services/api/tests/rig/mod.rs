@@ -230,7 +230,8 @@ impl Rig {
     fn run(options: Options, process: Arc<Process>, dir: TempDir) -> Self {
         let service = Service::start(options.clone(), Arc::clone(&process) as _).expect("started");
         let listener = TcpListener::bind((Ipv4Addr::LOCALHOST, 0)).expect("a port");
-        let (address, port) = (listener.local_addr().expect("bound"), service.port());
+        let address = listener.local_addr().expect("bound");
+        let port = service.port();
         // Ends with the process, like the listener.
         std::thread::spawn(move || {
             while let Ok((stream, peer)) = listener.accept() {
@@ -258,7 +259,8 @@ impl Rig {
 
     /// Does the same for one of several devices.
     pub(crate) fn guest_on(&self, subject: &str, device: u64, issued_s: u32) -> String {
-        let (token, user) = (format!("{subject}-{device}-{issued_s}"), self.process.user_of(subject));
+        let token = format!("{subject}-{device}-{issued_s}");
+        let user = self.process.user_of(subject);
         let bearer =
             Bearer { tenant: Tenant(0), user, device: DeviceId(device), issued_s, is_service: false };
         self.process.issued.lock().expect("no test panics while holding it").insert(token.clone(), bearer);

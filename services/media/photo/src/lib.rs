@@ -44,8 +44,10 @@ pub fn run() -> Result<(), Error> {
     let made = thumbnail::make(&input)?;
     let photo = metadata::remove(input, made.orientation)?;
     let length = |bytes: &[u8]| (bytes.len() as u32).to_be_bytes();
-    let (width, height) = (made.width.to_be_bytes(), made.height.to_be_bytes());
-    let (placeholder, thumbnail) = (&made.placeholder[..], &made.thumbnail[..]);
+    let width = made.width.to_be_bytes();
+    let height = made.height.to_be_bytes();
+    let placeholder = &made.placeholder[..];
+    let thumbnail = &made.thumbnail[..];
     let mut out = io::stdout().lock();
     for part in
         [&width[..], &height, &length(placeholder), placeholder, &length(thumbnail), thumbnail, &photo]

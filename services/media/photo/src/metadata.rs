@@ -51,7 +51,8 @@ fn of_jpeg(mut rest: &[u8], exif: Option<Bytes>) -> Vec<u8> {
             break;
         };
         out.extend(if is_needed(marker, &segment[4..]) { segment } else { &[] });
-        (rest, is_in_scan) = (after, marker == markers::SOS);
+        rest = after;
+        is_in_scan = marker == markers::SOS;
     }
     out.extend([markers::P, markers::EOI]);
     out
@@ -93,7 +94,8 @@ fn of_gif(photo: &[u8]) -> Option<Vec<u8>> {
 
 /// Returns EXIF data with one entry (CIPA DC-008 §4.6.2).
 fn exif(orientation: Orientation) -> Bytes {
-    let (header, count) = (b"MM\0\x2a\0\0\0\x08", [0, 1]);
+    let header = b"MM\0\x2a\0\0\0\x08";
+    let count = [0, 1];
     let entry = [0x01, 0x12, 0, 3, 0, 0, 0, 1, 0, orientation.to_exif(), 0, 0];
     [&header[..], &count, &entry, &[0; 4]].concat().into()
 }

@@ -26,8 +26,8 @@ pub(crate) struct Made {
 }
 
 pub(crate) fn make(photo: &[u8]) -> Result<Made, Error> {
-    let (mut reader, mut limits) =
-        (ImageReader::new(Cursor::new(photo)).with_guessed_format()?, Limits::default());
+    let mut reader = ImageReader::new(Cursor::new(photo)).with_guessed_format()?;
+    let mut limits = Limits::default();
     limits.max_alloc = Some(DECODER_BYTES);
     reader.limits(limits);
     let mut decoder = reader.into_decoder()?;
@@ -89,7 +89,8 @@ fn to_srgb(picture: DynamicImage, gamma: f64) -> DynamicImage {
 fn encode(picture: &DynamicImage, profile: Option<Vec<u8>>) -> ImageResult<Vec<u8>> {
     // The thumbnail is RGB, so the profile of a grey or CMYK photo does not apply (ICC.1:2022 §7.2.6).
     let profile = profile.filter(|it| it.len() <= PROFILE_BYTES_MAX && it.get(16..20) == Some(b"RGB "));
-    let (pixels, mut out) = (picture.to_rgba8(), Vec::new());
+    let pixels = picture.to_rgba8();
+    let mut out = Vec::new();
     match pixels.pixels().any(|pixel| pixel[3] < u8::MAX) {
         true => write(PngEncoder::new(&mut out), &pixels.into(), profile)?,
         false => {

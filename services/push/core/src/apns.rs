@@ -20,7 +20,8 @@ pub fn message(
     text: &str,
     now_s: u64,
 ) -> (Vec<(&'static str, String)>, Value) {
-    let (mut body, Request { key, badge, is_removal, .. }) = (payload(request), request);
+    let mut body = payload(request);
+    let Request { key, badge, is_removal, .. } = request;
     let mut fields = vec![
         ("apns-topic", bundle_id.to_owned()),
         ("apns-push-type", "alert".to_owned()), // the type `background` may not have a badge

@@ -191,13 +191,17 @@ impl Sender {
                 // It keeps its pause after a failure, but not the time at which it is given up.
                 Some(known) if known.subscription == subscription => {
                     if known.content != content {
-                        (known.content, known.since) = (content, self.now);
+                        known.content = content;
+                        known.since = self.now;
                     }
                 }
                 // The outcome of a request to the old subscription does not matter any more.
                 Some(_) | None => {
                     self.forget(&place);
-                    let (since, failures, request, waits_until) = (self.now, 0, None, None);
+                    let since = self.now;
+                    let failures = 0;
+                    let request = None;
+                    let waits_until = None;
                     let delivery =
                         Delivery { content, badge, subscription, since, failures, request, waits_until };
                     self.deliveries.insert(place, delivery);
@@ -302,11 +306,14 @@ impl Sender {
                 self.hosts.ended(&host);
                 continue;
             }
-            let (id, (seq, is_removal), (key, device)) = (self.next_request, delivery.content, place);
+            let id = self.next_request;
+            let (seq, is_removal) = delivery.content;
+            let (key, device) = place;
             self.next_request += 1;
             delivery.request = Some((id, delivery.content));
             self.requests.insert(id, (place, host));
-            let (badge, subscription) = (delivery.badge, delivery.subscription.clone());
+            let badge = delivery.badge;
+            let subscription = delivery.subscription.clone();
             return Some(Request { id, key, seq, is_removal, badge, device, subscription });
         }
         None

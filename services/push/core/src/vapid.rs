@@ -19,6 +19,7 @@ pub fn claims(origin: &str, contact: Option<&str>, now_s: u64) -> String {
 
 /// Returns the value of the field `Authorization` for a signed token.
 pub fn authorization(claims: &str, signature: &[u8], public_key: &[u8]) -> String {
-    let (signature, key) = (URL_SAFE_NO_PAD.encode(signature), URL_SAFE_NO_PAD.encode(public_key));
+    let signature = URL_SAFE_NO_PAD.encode(signature);
+    let key = URL_SAFE_NO_PAD.encode(public_key);
     format!("vapid t={claims}.{signature}, k={key}")
 }

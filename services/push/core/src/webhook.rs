@@ -39,7 +39,8 @@ pub fn sign(
         "device": device.to_string(),
         "token": token,
     });
-    let (id, body) = (format!("{}-{}-{device}", key.channel, seq.0), body.to_string());
+    let id = format!("{}-{}-{device}", key.channel, seq.0);
+    let body = body.to_string();
     Signed { signature: signature(secret, &id, now_s, &body), id, timestamp: now_s.to_string(), body }
 }
 

@@ -121,7 +121,8 @@ impl PushService {
     /// # Errors
     /// The system returns no random bytes.
     pub fn subscribe(&self) -> io::Result<Subscription> {
-        let (key, auth) = (draw_key()?, random::<16>()?);
+        let key = draw_key()?;
+        let auth = random::<16>()?;
         let public = URL_SAFE_NO_PAD.encode(key.public_key().to_encoded_point(false).as_bytes());
         let mut shared = self.lock();
         let number = shared.browsers.len() as u64 + 1;

@@ -29,7 +29,8 @@ fn main() -> io::Result<()> {
     for _ in 0..args.subscriptions {
         writeln!(out, "{}", service.subscribe()?.to_json())?;
     }
-    let (mut messages, mut faults) = (0, 0);
+    let mut messages = 0;
+    let mut faults = 0;
     loop {
         for message in service.messages().iter().skip(messages) {
             writeln!(out, "subscription {}: {}", message.subscription, message.payload)?;

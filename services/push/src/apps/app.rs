@@ -134,7 +134,9 @@ impl App {
 
     /// Returns the outcome and its reason for the operator. Drops the token if the provider has refused it.
     pub(super) async fn judge(&self, answer: &Response<Value>, token: &Arc<Token>) -> (Outcome, String) {
-        let (status, body, wish) = (answer.status().as_u16(), answer.body(), retry_after(answer));
+        let status = answer.status().as_u16();
+        let body = answer.body();
+        let wish = retry_after(answer);
         let ((outcome, reason), refusal, age_min) = match self.provider {
             Provider::Apns(..) => (apns::judge(status, body, wish), 403, APNS_TOKEN_AGE_MIN),
             Provider::Fcm(_) => (fcm::judge(status, body, wish), 401, FCM_TOKEN_AGE_MIN),

@@ -50,7 +50,8 @@ impl AppClient {
         if !matches!(outcome, Outcome::Accepted | Outcome::Gone)
             && self.logged[usize::from(outcome == Outcome::Refused)].is_due()
         {
-            let (to, name) = (self.app.origin(), &self.app.name);
+            let to = self.app.origin();
+            let name = &self.app.name;
             tracing::warn!(to, reason, "cannot send a push notification to the app {name}");
         }
         outcome

@@ -51,7 +51,8 @@ impl Query {
         if text.len() > QUERY_BYTES_MAX {
             return Err(QueryError::TooLong);
         }
-        let (mut query, mut is_quoted) = (Self::default(), false);
+        let mut query = Self::default();
+        let mut is_quoted = false;
         let ends_item = |letter: char| {
             is_quoted ^= QUOTES.contains(&letter);
             letter.is_whitespace() && !is_quoted

@@ -28,9 +28,11 @@ pub fn texts_of(event: &Event) -> Vec<String> {
 impl Query {
     /// The surroundings of the first match; `None` unless each phrase is in one of the texts.
     pub fn snippet(&self, texts: &[String]) -> Option<Vec<Piece>> {
-        let (mut found, mut snippet) = (vec![false; self.phrases.len()], None);
+        let mut found = vec![false; self.phrases.len()];
+        let mut snippet = None;
         for text in texts {
-            let (line, mut spans) = (Line::of(text), Vec::new());
+            let line = Line::of(text);
+            let mut spans = Vec::new();
             for (phrase, is_found) in self.phrases.iter().zip(&mut found) {
                 let before = spans.len();
                 spans.extend(line.matches(phrase).take(SNIPPET_BYTES_MAX));
@@ -61,8 +63,8 @@ impl Line {
 
     /// The bytes of each match in the original text.
     fn matches(&self, phrase: &Phrase) -> impl Iterator<Item = Range<usize>> {
-        let (wanted, mut from) =
-            (format!(" {}{}", phrase.words.join(" "), if phrase.is_prefix { "" } else { " " }), 0);
+        let wanted = format!(" {}{}", phrase.words.join(" "), if phrase.is_prefix { "" } else { " " });
+        let mut from = 0;
         core::iter::from_fn(move || {
             let at = from + self.text[from..].find(&wanted)?;
             let first = self.words.partition_point(|(space, _)| *space < at);
@@ -79,7 +81,8 @@ fn cut(text: &str, mut spans: Vec<Range<usize>>) -> Option<Vec<Piece>> {
     if at > 0 {
         at += text[at..first].find(' ').map_or(0, |space| space + 1);
     }
-    let (end, mut pieces) = (text.floor_char_boundary(at + SNIPPET_BYTES_MAX), Vec::<Piece>::new());
+    let end = text.floor_char_boundary(at + SNIPPET_BYTES_MAX);
+    let mut pieces = Vec::<Piece>::new();
     let mut push = |text: &str, is_match| match pieces.last_mut() {
         _ if text.is_empty() => {}
         Some(last) if last.is_match == is_match => last.text += text,

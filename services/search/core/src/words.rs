@@ -135,7 +135,8 @@ impl Words {
     }
 
     fn push(&mut self, letter: char, span: &Range<usize>) {
-        let (class, is_separated) = (class_of(letter), self.is_separated);
+        let class = class_of(letter);
+        let is_separated = self.is_separated;
         match (class, self.entries.last_mut()) {
             (Class::Separator, _) => self.is_separated = true,
             (Class::Ignored, Some(last)) if !is_separated => last.span.end = span.end,

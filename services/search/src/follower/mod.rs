@@ -77,7 +77,8 @@ pub(crate) struct Step<'a, S> {
 
 impl Follower {
     pub(crate) fn new(epoch: Epoch, position: Position, now: Instant) -> Self {
-        let (heads, forgotten) = (HashMap::new(), position.open);
+        let heads = HashMap::new();
+        let forgotten = position.open;
         Self { epoch, position, heads, forgotten, sweep: None, indexed: None, fresh_at: now }
     }
 
@@ -130,7 +131,8 @@ impl Follower {
             // In a busy shard, the end of the feed may stay out of reach.
             let has_passed = sweep.resume.is_some_and(|it| !it.is_scan && it.bucket > sweep.start.bucket);
             if has_passed || sweep.next.is_none() {
-                (self.indexed, self.fresh_at) = (Some(sweep.start.applied), sweep.start.at);
+                self.indexed = Some(sweep.start.applied);
+                self.fresh_at = sweep.start.at;
                 sweep.start = start;
             }
             if sweep.next.is_none() {
@@ -163,7 +165,8 @@ impl Follower {
         start: Start,
     ) -> Result<Sweep, Fatal> {
         if self.heads.len() > HEADS_MAX {
-            (self.heads, self.forgotten) = (HashMap::new(), self.position.open);
+            self.heads = HashMap::new();
+            self.forgotten = self.position.open;
         }
         let kinds = ChangeKinds::EVENTS.with(ChangeKinds::FLOOR);
         let page = feed::follow(step.state, step.source, self.epoch, from, kinds)?;

@@ -43,8 +43,8 @@ impl Shard {
             let mut entry = EntryBuilder::new();
             entry.push(&command);
             self.applied += 1;
-            let (at, payload) =
-                (Applied { index: self.applied, term: 1 }, entry.seal(ServerTs(bucket * FEED_BUCKET_MS)));
+            let at = Applied { index: self.applied, term: 1 };
+            let payload = entry.seal(ServerTs(bucket * FEED_BUCKET_MS));
             machines.apply(SOURCE.shard, at, &payload, &mut Vec::new(), &mut NoEffects).expect("valid");
         }
         self.state.write(&machines.cut().1).expect("written");
@@ -76,7 +76,8 @@ fn channels(count: usize) -> Vec<ChannelId> {
 }
 
 fn create(channel: ChannelId) -> Command {
-    let (tenant, class) = (Tenant(0), ChannelClass::Group);
+    let tenant = Tenant(0);
+    let class = ChannelClass::Group;
     Command::Create(Create {
         channel,
         tenant,
@@ -104,7 +105,8 @@ fn send(channel: ChannelId, id: u64, bytes: usize) -> Command {
 
 #[test]
 fn no_message_is_missed_if_a_bucket_closes_between_two_of_its_pages() {
-    let (mut shard, channels) = (Shard::new(), channels(FEED_ROWS_MAX + 10));
+    let mut shard = Shard::new();
+    let channels = channels(FEED_ROWS_MAX + 10);
     let (&first, others) = channels.split_first().expect("there are many");
     shard.apply(2, others.iter().flat_map(|&id| [create(id), send(id, 1, STEP_BYTES / FEED_ROWS_MAX)]));
     shard.step();
@@ -117,7 +119,8 @@ fn no_message_is_missed_if_a_bucket_closes_between_two_of_its_pages() {
 
 #[test]
 fn no_message_is_doubled_if_its_channel_is_forgotten_within_a_step() {
-    let (mut shard, mut channels) = (Shard::new(), channels(FEED_ROWS_MAX + HEADS_MAX));
+    let mut shard = Shard::new();
+    let mut channels = channels(FEED_ROWS_MAX + HEADS_MAX);
     shard.follower.heads.extend(channels.drain(FEED_ROWS_MAX..).map(|id| (id, (Seq(1), u64::MAX))));
     shard.apply(2, channels.iter().copied().map(create));
     // The step reads all of these for the first page, and some of them again for the second.
@@ -128,7 +131,8 @@ fn no_message_is_doubled_if_its_channel_is_forgotten_within_a_step() {
 
 #[test]
 fn a_follower_that_never_reaches_the_end_of_the_feed_reports_its_progress() {
-    let (mut shard, channels) = (Shard::new(), channels(FEED_ROWS_MAX + 10));
+    let mut shard = Shard::new();
+    let channels = channels(FEED_ROWS_MAX + 10);
     let before = shard.follower.indexed;
     shard.apply(2, channels.iter().copied().map(create));
     for bucket in 2..16 {

@@ -35,7 +35,8 @@ impl Query for Removals {
 
 impl Weight for Removals {
     fn scorer(&self, segment: &SegmentReader, boost: Score) -> tantivy::Result<Box<dyn Scorer>> {
-        let (columns, mut found) = (Columns::open(segment)?, BitSet::with_max_value(segment.max_doc()));
+        let columns = Columns::open(segment)?;
+        let mut found = BitSet::with_max_value(segment.max_doc());
         for (keys, Removal { kept, changed }) in &self.0 {
             for document in columns.documents(keys.clone()) {
                 let seq = Seq(columns.seq.get_val(document));

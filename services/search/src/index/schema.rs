@@ -128,7 +128,8 @@ impl Tokenizer for WordTokenizer {
 
     fn token_stream<'a>(&'a mut self, text: &'a str) -> &'a mut Self {
         let mut letters = text.chars();
-        (self.tag, self.next) = (letters.next().unwrap_or_default(), 0);
+        self.tag = letters.next().unwrap_or_default();
+        self.next = 0;
         self.words.split(letters.as_str());
         self
     }

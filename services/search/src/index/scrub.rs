@@ -24,8 +24,10 @@ impl Scrub {
         if self.passed_at.is_some_and(|at| at.elapsed() < SCRUB_EVERY) {
             return Ok(());
         }
-        let (segments, now) = (index.searchable_segment_metas()?, Instant::now());
-        let (known, mut may_repeat) = (std::mem::take(&mut self.files), true);
+        let segments = index.searchable_segment_metas()?;
+        let now = Instant::now();
+        let known = std::mem::take(&mut self.files);
+        let mut may_repeat = true;
         // Other files may still be written. Those with deletions are named `SEGMENT.OPSTAMP.del`.
         let deletions = segments
             .iter()

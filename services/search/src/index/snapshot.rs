@@ -97,11 +97,14 @@ impl Newest<'_> {
         if first == shard.end || Instant::now() > self.wanted.deadline {
             return Ok(first == shard.end);
         }
-        let (mut matches, mut count, mut misses) = (weight.scorer(segment, 1.0)?, 0_u32, 0);
+        let mut matches = weight.scorer(segment, 1.0)?;
+        let mut count = 0_u32;
+        let mut misses = 0;
         let mut at = matches.seek(first.max(matches.doc()));
         while at < shard.end {
             let ts = ServerTs(columns.ts.get_val(at));
-            (count, misses) = (count + 1, misses + 1);
+            count += 1;
+            misses += 1;
             if ts >= self.since
                 && !segment.is_deleted(at)
                 && let Some(&(channel, floor)) = self.channels.get(&columns.key.get_val(at))
@@ -114,7 +117,8 @@ impl Newest<'_> {
             }
             at = matches.advance();
             if misses >= MISSES_PER_JUMP && at < shard.end {
-                (at, misses) = (matches.seek(self.next_wanted(columns, at..shard.end)), 0);
+                at = matches.seek(self.next_wanted(columns, at..shard.end));
+                misses = 0;
             }
         }
         Ok(true)

@@ -25,13 +25,15 @@ fn create(folder: &Path) -> Index {
 fn fill(index: &mut Index, rng: &mut Rng) -> BTreeMap<(ChannelId, Seq), Message> {
     let mut all = BTreeMap::new();
     for (round, shard) in (0..15).flat_map(|round| [(round, 0), (round, 1)]) {
-        let (mut batch, mut other) = (Batch::default(), BTreeMap::new());
+        let mut batch = Batch::default();
+        let mut other = BTreeMap::new();
         let model = if shard == 1 { &mut all } else { &mut other };
         for _ in 0..200 {
             let at = (ChannelId([rng.below(20) as u8; 16]), Seq(rng.between(1, 200)));
             batch.removals.entry(at.0).or_default().changed.insert(at.1);
             model.remove(&at);
-            let (ts, sender) = (ServerTs(round * 10 + rng.below(30)), UserId([rng.below(2) as u8; 16]));
+            let ts = ServerTs(round * 10 + rng.below(30));
+            let sender = UserId([rng.below(2) as u8; 16]);
             let texts: Vec<_> = (0..rng.below(3)).map(|_| text(rng, 9)).collect();
             batch.messages.insert(at, Message { ts, sender, has_file: texts.len() > 1, texts });
         }
@@ -47,9 +49,11 @@ fn fill(index: &mut Index, rng: &mut Rng) -> BTreeMap<(ChannelId, Seq), Message>
 
 #[test]
 fn the_index_finds_what_a_scan_finds() {
-    let (dir, mut rng) = (tempfile::tempdir().expect("a directory"), Rng::new(1));
+    let dir = tempfile::tempdir().expect("a directory");
+    let mut rng = Rng::new(1);
     let mut index = create(dir.path());
-    let (all, mut with_hits) = (fill(&mut index, &mut rng), 0);
+    let all = fill(&mut index, &mut rng);
+    let mut with_hits = 0;
     for _ in 0..1_000 {
         let typed = ["", "\"", "has:file "][rng.below(3) as usize].to_owned() + text(&mut rng, 4).trim_end();
         let Ok(query) = Query::parse(&typed) else { continue };
@@ -94,7 +98,8 @@ fn the_index_finds_what_a_scan_finds() {
 #[test]
 fn hits_do_not_depend_on_the_words_of_other_channels() {
     let [alone, crowded] = [0, 10_000].map(|words| {
-        let (dir, mut batch) = (tempfile::tempdir().expect("a directory"), Batch::default());
+        let dir = tempfile::tempdir().expect("a directory");
+        let mut batch = Batch::default();
         for (channel, text) in
             [(1, "mark pinz".to_owned()), (2, (0..words).map(|n| format!("pin{n} ")).collect())]
         {
@@ -105,10 +110,8 @@ fn hits_do_not_depend_on_the_words_of_other_channels() {
         let mut index = create(dir.path());
         index.write(ShardId(0), batch).and_then(|()| index.commit(&())).expect("committed");
         ["pin", "mark pin", "mark-pin", "\"mark pin", "mark-pinz"].map(|typed| {
-            let (query, before) = (
-                Query::parse(typed).expect("valid"),
-                MessageId { ts: ServerTs(2), seq: Seq(0), channel: ChannelId::NIL },
-            );
+            let query = Query::parse(typed).expect("valid");
+            let before = MessageId { ts: ServerTs(2), seq: Seq(0), channel: ChannelId::NIL };
             let search = Search {
                 slot: Slot(0),
                 query: typed.into(),

@@ -132,7 +132,9 @@ impl Beats {
             Side::Commit => COMMITS,
         };
         std::mem::take(&mut self.open).into_iter().map(move |(node, context)| {
-            let (from, to, context) = (from.0, node.0, context.freeze());
+            let from = from.0;
+            let to = node.0;
+            let context = context.freeze();
             (node, RaftMessage { kind, from, to, context, ..RaftMessage::default() })
         })
     }
@@ -150,7 +152,8 @@ pub(super) fn read(
         Side::Leader | Side::Commit => (from, to),
         Side::Follower => (to, from),
     };
-    let (context, mut at) = (context.clone(), 0);
+    let context = context.clone();
+    let mut at = 0;
     std::iter::from_fn(move || {
         let mut rest = context.get(at..).filter(|rest| !rest.is_empty())?;
         let beat = one(&mut rest, leader, follower, shards);
@@ -162,8 +165,10 @@ pub(super) fn read(
 fn one(rest: &mut &[u8], leader: NodeId, follower: NodeId, shards: u32) -> Option<Beat> {
     let mut next = || varint::decode(rest).ok();
     let shard = u32::try_from(next()?).ok().filter(|shard| *shard < shards)?;
-    let (term, commit) = (next()?, next()?);
-    let (leader, follower) = (PeerId::new(leader, next()?)?, PeerId::new(follower, next()?)?);
+    let term = next()?;
+    let commit = next()?;
+    let leader = PeerId::new(leader, next()?)?;
+    let follower = PeerId::new(follower, next()?)?;
     let is_sound = (1..=limits::TERM_MAX).contains(&term) && commit <= limits::INDEX_MAX;
     is_sound.then_some(Beat { shard: ShardId(shard), term, commit, leader, follower })
 }

@@ -260,9 +260,12 @@ impl Group {
         let failed = core::mem::replace(&mut self.was_candidate, is_candidate) && !is_candidate;
         self.failed = self.failed.saturating_add(u32::from(failed));
         if self.raw.raft.leader_id != 0 {
-            (self.campaigns, self.failed) = (0, 0);
+            self.campaigns = 0;
+            self.failed = 0;
         }
-        let (term, campaigns, failed) = (self.raw.raft.term, self.campaigns, self.failed);
+        let term = self.raw.raft.term;
+        let campaigns = self.campaigns;
+        let failed = self.failed;
         let mut ticks = self.timeouts.ticks(Occasion { term, campaigns, failed, leader: self.leader() });
         if self.is_suspect() {
             ticks += self.kit.config.election_ticks; // Let healthy voters try first: they need only a majority.
@@ -368,7 +371,9 @@ impl Group {
     pub(super) fn step(&mut self, mut message: RaftMessage, persists: &mut Persists) -> Result<(), Refusal> {
         self.address(&message, persists)?;
         let waits = self.standing == Standing::Fresh;
-        let (settled, resetting, suspect) = (self.is_all_durable(), self.is_resetting(), self.is_suspect());
+        let settled = self.is_all_durable();
+        let resetting = self.is_resetting();
+        let suspect = self.is_suspect();
         let condition = guard::Condition { settled, resetting, waits, suspect };
         if let Err(refusal) = guard::check(&self.raw.raft, &mut message, condition) {
             if refusal == Refusal::BeyondLog {
@@ -661,7 +666,8 @@ impl Group {
 
     fn report_lost(&mut self, outputs: &mut VecDeque<GroupsOutput>) {
         let term = self.leading_term();
-        let (proposals, reads) = (self.proposals.lost(term), self.reads.lost(term));
+        let proposals = self.proposals.lost(term);
+        let reads = self.reads.lost(term);
         if !proposals.is_empty() || !reads.is_empty() {
             outputs.push_back(GroupsOutput::Lost { shard: self.shard, proposals, reads });
         }

@@ -93,7 +93,8 @@ impl ElectionTimeouts {
     /// The time-outs of one replica. Until [`Self::set_voters`] is called, it counts as the only voter.
     pub(super) fn new(seed: u64, shard: ShardId, config: &GroupsConfig) -> Self {
         let mut rng = Rng::new(seed).fork(u64::from(shard.0)).fork(config.node.0);
-        let (seed, min) = (rng.next_u64(), config.election_ticks as u64);
+        let seed = rng.next_u64();
+        let min = config.election_ticks as u64;
         Self { seed, min, node: config.node, voters: vec![config.node], drawn: None }
     }
 

@@ -20,7 +20,8 @@ impl RaftGroups {
             if (stalled || self.retired) && !self.group(shard).is_leader() {
                 continue;
             }
-            let (now, beats) = (self.now, is_beat.then_some(&mut self.beats));
+            let now = self.now;
+            let beats = is_beat.then_some(&mut self.beats);
             let (campaigned, busy) = self.groups[shard.0 as usize].tick(now, beats);
             self.stats.campaigns += u64::from(campaigned);
             let group = &mut self.groups[shard.0 as usize];

@@ -465,7 +465,9 @@ impl RaftGroups {
 
     fn collect_group(&mut self, shard: ShardId, outputs: &mut VecDeque<GroupsOutput>) {
         let group = &mut self.groups[shard.0 as usize];
-        let (persists, batches, commits) = (&mut self.persists, &mut self.batches, &mut self.commits);
+        let persists = &mut self.persists;
+        let batches = &mut self.batches;
+        let commits = &mut self.commits;
         let mut turn = Turn { now: self.now, persists, batches, commits, outputs };
         let before = group.log().bytes();
         let more = group.collect(&mut turn);

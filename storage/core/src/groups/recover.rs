@@ -20,7 +20,8 @@ use crate::entry::{Conf, Entry, EntryKind, HardState, Mark, PeerId};
 /// Builds a group.
 pub(super) fn group(kit: &Arc<Kit>, found: RecoveredGroup) -> Result<Group, RecoverError> {
     // If a founding node finds nothing, it is either new or has a new disk and has lost everything.
-    let (shard, is_suspect) = (found.shard, found.is_suspect || found == RecoveredGroup::empty(found.shard));
+    let shard = found.shard;
+    let is_suspect = found.is_suspect || found == RecoveredGroup::empty(found.shard);
     let mark = found.mark.clone().unwrap_or_else(|| formatted(&kit.config, shard));
     let standing = standing(&mark);
     if standing != Standing::Member {
@@ -51,7 +52,8 @@ fn outsider(
     let state = if standing == Standing::Fresh { found } else { HardState::default() };
     let initial = RaftState::new(convert::hard_state_to_raft(state), ConfState::default());
     let raw = kit.raw_node(shard, PeerId(mark.peer), initial, Terms::new(0, 0), Vec::new(), 0)?;
-    let (index, term) = (mark.index, mark.term);
+    let index = mark.index;
+    let term = mark.term;
     let mark = Mark { index: 0, term: 0, conf: Conf::default(), ..mark.clone() };
     Ok(Group::new(shard, kit.clone(), raw, standing, Members::new(&mark, 0, None), found).left(index, term))
 }
@@ -118,7 +120,9 @@ fn check(found: &RecoveredGroup, mark: &Mark, mut terms: Terms) -> Result<HardSt
             return Err(bad("an entry has an unreadable change of members"));
         }
     }
-    let (state, last, applied) = (found.hard_state, terms.last_index(), found.applied);
+    let state = found.hard_state;
+    let last = terms.last_index();
+    let applied = found.applied;
     if terms.last_term() > state.term {
         return Err(bad("an entry is newer than the hard state"));
     }
@@ -199,7 +203,8 @@ mod tests {
         assert!(recover(|found| found.hard_state.commit = 2).is_ok());
         let whole = |found: &mut RecoveredGroup| {
             found.hard_state.commit = 0;
-            (found.applied, found.applied_term) = (6, 3);
+            found.applied = 6;
+            found.applied_term = 3;
         };
         assert!(recover(whole).is_ok());
     }
@@ -255,7 +260,8 @@ mod tests {
         assert!(recover(bare).is_ok());
         let behind = refused(|found| {
             bare(found);
-            (found.applied, found.applied_term) = (3, 2);
+            found.applied = 3;
+            found.applied_term = 2;
         });
         assert!(matches!(behind, RecoverError::AppliedBehindLog { applied: 3, base: 4, .. }), "{behind}");
         let other = refused(|found| {

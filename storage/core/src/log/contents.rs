@@ -75,7 +75,8 @@ impl Contents {
         let tail_first = applied.saturating_add(1).min(next.saturating_sub(tail)).max(first_index);
         let runs = self.places(shard).map(|places| places.term_runs(tail_first)).unwrap_or_default();
         let terms = runs.into_iter().map(|(first_index, term)| TermRun { first_index, term }).collect();
-        let (hard_state, mark) = (self.hard_state(shard), self.mark(shard).cloned());
+        let hard_state = self.hard_state(shard);
+        let mark = self.mark(shard).cloned();
         let group =
             RecoveredGroup { hard_state, mark, first_index, terms, applied, ..RecoveredGroup::empty(shard) };
         (group, tail_first..next)

@@ -72,7 +72,8 @@ impl GroupContents {
         let may_fall = may_fall(self.mark.as_ref(), mark);
         if let Some(state) = hard_state {
             refuse_fall(&self.hard_state, &state, may_fall)?;
-            (self.hard_state, self.hard_state_in) = (state, Some(at));
+            self.hard_state = state;
+            self.hard_state_in = Some(at);
         }
         match mark {
             None => Ok(()),
@@ -92,14 +93,18 @@ impl GroupContents {
                 // A later truncation already moved the log's start. Keep that start, but take the replica's details
                 // from this mark.
                 let ours = self.mark.as_mut().expect("a log that begins later has a mark");
-                (ours.peer, ours.replica, ours.is_suspect) = (mark.peer, mark.replica, mark.is_suspect);
+                ours.peer = mark.peer;
+                ours.replica = mark.replica;
+                ours.is_suspect = mark.is_suspect;
                 self.mark_in = None;
                 return Ok(());
             }
             check_mark(mark, self.places.next(), self.term(mark.index))?;
             self.places.drop_through(mark.index);
         } else if let Some(ours) = self.mark.as_mut().filter(|ours| ours.index > mark.index) {
-            (ours.peer, ours.replica, ours.is_suspect) = (mark.peer, mark.replica, mark.is_suspect);
+            ours.peer = mark.peer;
+            ours.replica = mark.replica;
+            ours.is_suspect = mark.is_suspect;
             self.mark_in = None;
             return Ok(());
         } else if self.places.is_empty() {
@@ -137,7 +142,8 @@ impl GroupContents {
         if self.places.is_empty() {
             self.places = Places::after(begin);
         }
-        let (first, next) = (self.places.first(), self.places.next());
+        let first = self.places.first();
+        let next = self.places.next();
         if begin + 1 < first || begin >= next {
             return Err(Conflict::MarkApart { first, next, begin });
         }
@@ -178,7 +184,8 @@ impl GroupContents {
     /// The starting point for checking new records.
     pub(super) fn head(&self) -> Head<'_> {
         let mark = self.mark.clone();
-        let (first, kept) = (self.places.first(), self.places.next());
+        let first = self.places.first();
+        let kept = self.places.next();
         Head { group: Some(self), hard_state: self.hard_state, mark, first, kept, terms: Vec::new() }
     }
 }
@@ -199,7 +206,8 @@ pub(super) struct Head<'a> {
 impl Head<'_> {
     /// A group without records.
     pub(super) fn empty() -> Self {
-        let (hard_state, mark) = (HardState::default(), None);
+        let hard_state = HardState::default();
+        let mark = None;
         Self { group: None, hard_state, mark, first: 1, kept: 1, terms: Vec::new() }
     }
 
@@ -228,11 +236,14 @@ impl Head<'_> {
 
     fn accept_mark(&mut self, mark: &Mark) -> Result<(), Conflict> {
         if mark.reset {
-            (self.first, self.kept) = (mark.index + 1, mark.index + 1);
+            self.first = mark.index + 1;
+            self.kept = mark.index + 1;
             self.terms.clear();
         } else if is_stale(self.first, mark) {
             let ours = self.mark.as_mut().ok_or(Conflict::MarkBeforeLog)?;
-            (ours.peer, ours.replica, ours.is_suspect) = (mark.peer, mark.replica, mark.is_suspect);
+            ours.peer = mark.peer;
+            ours.replica = mark.replica;
+            ours.is_suspect = mark.is_suspect;
             return Ok(());
         } else {
             check_mark(mark, self.next(), self.term(mark.index))?;

@@ -152,7 +152,9 @@ pub fn decode<'a>(
     log: LogId,
 ) -> Result<RecordView<'a>, RecordError> {
     let header = take(payload, offset, RECORD_HEADER)?;
-    let (shard, flags, count) = (ShardId(u32_at(header, 0)), u32_at(header, 4), u32_at(header, 8) as usize);
+    let shard = ShardId(u32_at(header, 0));
+    let flags = u32_at(header, 4);
+    let count = u32_at(header, 8) as usize;
     let mark_bytes = u32_at(header, 12) as usize;
     if flags & !(HAS_HARD_STATE | HAS_MARK) != 0 || (flags & HAS_MARK == 0 && mark_bytes != 0) {
         return Err(RecordError("a record has flags that this version does not know"));
@@ -189,7 +191,8 @@ pub fn decode_entry<'a>(
     shard: ShardId,
     log: LogId,
 ) -> Result<EntryView<'a>, RecordError> {
-    let (all, start) = (*bytes, *offset);
+    let all = *bytes;
+    let start = *offset;
     let header = take(bytes, offset, ENTRY_HEADER)?;
     let kind = kind_of(u32_at(header, 4))?;
     let data = take(bytes, offset, u32_at(header, 24) as usize)?;

@@ -164,7 +164,8 @@ impl Recovery {
     /// Starts to recover a log whose oldest segment on disk is `first`.
     pub fn new(log: LogId, first: Generation) -> Self {
         let stand = (first == Generation::FIRST).then(|| (CommitNo::FIRST, log.salt()));
-        let (tail, known) = (Tail::Clean, Generation::FIRST);
+        let tail = Tail::Clean;
+        let known = Generation::FIRST;
         Self {
             log,
             next: first,

@@ -62,7 +62,8 @@ impl Disk {
         let mut bytes = Vec::new();
         let staged = appender.stage(records, &mut bytes).expect("test records are small");
         assert!(bytes.len() == len && bytes.len().is_multiple_of(BLOCK), "whole blocks");
-        let (segment, from) = (staged.generation.0 as usize - 1, staged.offset as usize);
+        let segment = staged.generation.0 as usize - 1;
+        let from = staged.offset as usize;
         self.segments[segment][from..from + len].copy_from_slice(&bytes);
         self.commits.push((segment, from..from + len));
         self.appender = Some(appender);
@@ -187,7 +188,8 @@ proptest! {
             }
         }
         let (records, _, tail) = disk.records().expect("a torn tail is legal");
-        let (all, without) = (commits.concat(), commits[..commits.len() - 1].concat());
+        let all = commits.concat();
+        let without = commits[..commits.len() - 1].concat();
         prop_assert!(records == all || records == without);
         // The log continues at its end and overwrites whatever is there.
         disk.go_on();
@@ -245,7 +247,8 @@ proptest! {
 /// Flips a bit and returns whether the byte is unused. Bytes after the last commit of a sealed segment are unused: they
 /// may be a torn tail, and are never read.
 fn flip(disk: &mut Disk, mut at: usize, bit: u8) -> bool {
-    let (last, commits) = (disk.segments.len() - 1, &disk.commits);
+    let last = disk.segments.len() - 1;
+    let commits = &disk.commits;
     for (number, segment) in disk.segments.iter_mut().enumerate() {
         if at < segment.len() {
             segment[at] ^= 1 << bit;
@@ -367,7 +370,8 @@ fn a_commit_beyond_the_limit_is_refused() {
 fn contents_tell(records: &[Record]) -> Result<Contents, ContentsError> {
     let mut contents = Contents::new(4);
     for record in records {
-        let (mut bytes, position) = (Vec::new(), commit_position());
+        let mut bytes = Vec::new();
+        let position = commit_position();
         commit::encode(&position, &Begin::of_new(LOG), [record], &mut bytes);
         let commit = commit::decode(&bytes, 0, &position).expect("just encoded");
         contents.replay(position.generation, &commit.records[0])?;
@@ -419,7 +423,8 @@ fn commit_position() -> commit::Position {
 
 #[test]
 fn an_entry_is_checked_when_it_is_read_alone() {
-    let (mut bytes, position) = (Vec::new(), commit_position());
+    let mut bytes = Vec::new();
+    let position = commit_position();
     commit::encode(&position, &Begin::of_new(LOG), [&record(5, vec![entry(1, 50)])], &mut bytes);
     let commit = commit::decode(&bytes, 0, &position).expect("just encoded");
     let view = commit.records[0].entries[0];
@@ -441,7 +446,8 @@ fn an_entry_is_checked_when_it_is_read_alone() {
 fn the_writer_knows_the_places_of_its_entries() {
     let commits = small_log();
     let disk = Disk::with(LOG, &commits);
-    let (mut written, mut read) = (Contents::new(4), Contents::new(4));
+    let mut written = Contents::new(4);
+    let mut read = Contents::new(4);
     for (records, (segment, range)) in commits.iter().zip(&disk.commits) {
         let staged = Staged { generation: Generation(*segment as u64 + 1), offset: range.start as u64 };
         written.append(staged, records).expect("contiguous");

@@ -143,10 +143,13 @@ impl Writer {
     pub fn handle_jobs(&mut self, jobs: impl IntoIterator<Item = Job>) {
         assert!(self.is_idle(), "one batch at a time");
         self.records.clear();
-        let (mut bytes, mut token, mut purge) = (0, None, None);
+        let mut bytes = 0;
+        let mut token = None;
+        let mut purge = None;
         for job in jobs {
             assert!(job.token.is_none() || job.token >= token, "tokens rise");
-            (token, purge) = (job.token.or(token), job.purge.max(purge));
+            token = job.token.or(token);
+            purge = job.purge.max(purge);
             bytes += commit::encoded_len(&job.records);
             self.records.extend(job.records);
             self.truncations.extend(job.truncations);

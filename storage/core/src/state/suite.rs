@@ -181,7 +181,8 @@ pub fn unflushed_batches_vanish_whole(bench: &mut impl Bench) {
         value(&state, Table::Events, b"x"),
         value(&state, Table::Objects, b"y"),
     );
-    let (old, new) = (Some(Bytes::from_static(b"old")), Some(Bytes::from_static(b"new")));
+    let old = Some(Bytes::from_static(b"old"));
+    let new = Some(Bytes::from_static(b"new"));
     assert!(seen == (old.clone(), old, None) || seen == (new.clone(), None, new), "half a batch: {seen:?}");
 }
 

@@ -115,13 +115,15 @@ impl Inode {
             }
         }
         self.now.clone_from(&left);
-        (self.durable, self.cut) = (left, None);
+        self.durable = left;
+        self.cut = None;
     }
 }
 
 impl SimFs {
     pub(super) fn new(seed: u64) -> Self {
-        let (files, names) = (BTreeMap::new(), BTreeMap::new());
+        let files = BTreeMap::new();
+        let names = BTreeMap::new();
         Self(Arc::new(Mutex::new(State {
             rng: Rng::new(seed),
             left: u64::MAX,

@@ -52,9 +52,12 @@ impl Group {
             self.hard_state = state;
         }
         if let Some(mark) = &record.mark {
-            (self.peer, self.replica, self.is_marked) = (mark.peer, mark.replica, true);
+            self.peer = mark.peer;
+            self.replica = mark.replica;
+            self.is_marked = true;
             if mark.reset {
-                (self.base, self.truncated) = ((mark.index, mark.term), mark.index);
+                self.base = (mark.index, mark.term);
+                self.truncated = mark.index;
                 self.entries.clear();
             } else {
                 self.truncated = self.truncated.max(mark.index);

@@ -38,7 +38,8 @@ impl Size {
 
 /// Publishes `mib` MiB of bodies and waits until the nodes are idle. Returns the size of each node's data on disk.
 pub(super) fn fill(loadgen: &Path, cluster: &Cluster, mib: u64) -> Result<Vec<Size>> {
-    let (begin, report) = (Instant::now(), cluster.folder.join("fill.json"));
+    let begin = Instant::now();
+    let report = cluster.folder.join("fill.json");
     let messages = mib * (1 << 20) / BODY;
     let mut command = Command::new(loadgen);
     command.args(["run", "publish", "--quiet", "--warmup", "0s", "--duration", "2h", "--window", "1"]);

@@ -57,7 +57,8 @@ pub(super) fn targets(command: &mut Command, cluster: &Cluster) {
 impl Load {
     /// Starts the generator without waiting for it.
     pub(super) fn start(loadgen: &Path, cluster: &Cluster, rate: u64) -> Result<Self> {
-        let (report, hlog) = (cluster.folder.join("load.json"), cluster.folder.join("load.hlog"));
+        let report = cluster.folder.join("load.json");
+        let hlog = cluster.folder.join("load.hlog");
         let mut command = Command::new(loadgen);
         command.args(["run", "publish", "--quiet", "--duration", DURATION]);
         command.args(["--rate", &rate.to_string(), "--body", &BODY.to_string()]);

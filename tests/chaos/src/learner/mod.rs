@@ -111,7 +111,8 @@ fn measure(cluster: &mut Cluster, load: &Load, plan: &Plan) -> Result<(Window, V
     let new = cluster.join()?;
     cluster.wait_active(0, new)?;
     let joining = Window { from, until: Moment::now(cluster, load)? };
-    let (mut rounds, mut length) = (Vec::new(), plan.control);
+    let mut rounds = Vec::new();
+    let mut length = plan.control;
     for number in 1..=plan.rounds {
         thread::sleep(REST);
         let before = rest(cluster, load, length)?;
@@ -138,7 +139,8 @@ fn rest(cluster: &Cluster, load: &Load, length: Duration) -> Result<Window> {
 
 /// Moves a follower of every shard to the node that has no replica of it, one after the other.
 fn catch_up(cluster: &Cluster, load: &Load) -> Result<(Window, Vec<Move>)> {
-    let (from, mut moves) = (Moment::now(cluster, load)?, Vec::new());
+    let from = Moment::now(cluster, load)?;
+    let mut moves = Vec::new();
     for (shard, (leader, _)) in cluster.leaders().into_iter().enumerate() {
         let leader =
             (leader as usize).checked_sub(1).with_context(|| format!("shard {shard} has no leader"))?;

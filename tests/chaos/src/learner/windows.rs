@@ -88,7 +88,8 @@ pub(super) struct Interval {
 impl Interval {
     /// Parses a log.
     pub(super) fn read(log: &[u8]) -> Result<Vec<Self>> {
-        let (mut base, mut intervals) = (Duration::ZERO, Vec::new());
+        let mut base = Duration::ZERO;
+        let mut intervals = Vec::new();
         for entry in IntervalLogIterator::new(log) {
             match entry.map_err(|error| anyhow!("{error:?}"))? {
                 LogEntry::BaseTime(time) => base = time,
@@ -118,7 +119,8 @@ mod tests {
 
     /// Creates a log with one value per second, in milliseconds. It starts 100 s after 1970.
     fn log(values_ms: &[u64]) -> Vec<u8> {
-        let (mut file, mut serializer) = (Vec::new(), V2DeflateSerializer::new());
+        let mut file = Vec::new();
+        let mut serializer = V2DeflateSerializer::new();
         let mut writer = IntervalLogWriterBuilder::new()
             .with_base_time(UNIX_EPOCH + Duration::from_secs(100))
             .begin_log_with(&mut file, &mut serializer)

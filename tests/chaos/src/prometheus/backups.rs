@@ -24,7 +24,8 @@ pub(super) struct Backups {
 impl Backups {
     pub(super) fn start(throng: &Path, node: &Server) -> Result<Self> {
         let folder = Folder::new()?.keep();
-        let (metrics, mut backup) = (folder.join("backup.prom"), node.command(throng, &["backup"]));
+        let metrics = folder.join("backup.prom");
+        let mut backup = node.command(throng, &["backup"]);
         backup.arg(folder.join("series")).args(["--without-token-key", "--keep=1d", "--metrics-file"]);
         backup.arg(&metrics);
         eventually(|| output_of(&mut backup))?;

@@ -18,7 +18,8 @@ const VARIABLES: [(&str, &str); 4] =
 
 /// Checks that queries and rules name only metrics that exist, and that the queries return data.
 pub(super) fn check(throng: &Path, servers: &[Prometheus]) -> Result<Tally> {
-    let (queries, table) = (queries()?, output_of(Command::new(throng).arg("metrics"))?);
+    let queries = queries()?;
+    let table = output_of(Command::new(throng).arg("metrics"))?;
     let all = format!("{}\n{}", queries.join("\n"), files::read("alerts.yml")?);
     let mut tally = report("dashboard and rules name only existing metrics", names_exist(&all, &table));
     for server in servers {

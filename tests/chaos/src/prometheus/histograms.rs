@@ -26,7 +26,8 @@ const PLACE: &str = "{cluster=\"slow\"}";
 
 /// Checks the histogram of messages on each server, and the text of `/metrics` with `promtool`.
 pub(super) fn check(nodes: &Nodes<'_>, servers: &[Prometheus]) -> Result<Tally> {
-    let (ops, mut load) = (nodes.slow.ops(), nodes.send(&nodes.slow, MESSAGES)?);
+    let ops = nodes.slow.ops();
+    let mut load = nodes.send(&nodes.slow, MESSAGES)?;
     eventually(|| load.try_wait()?.context("the load did not end"))?;
     let mut tally = Tally::default();
     for server in servers {
@@ -90,7 +91,8 @@ fn compare(server: &Prometheus, exact: &Histogram<u64>) -> Result<()> {
 }
 
 fn lint(ops: &str) -> Result<()> {
-    let (page, path) = (http::get(ops, "/metrics")?.body, Folder::new()?.keep().join("metrics"));
+    let page = http::get(ops, "/metrics")?.body;
+    let path = Folder::new()?.keep().join("metrics");
     ensure!(page.contains("# TYPE throng_"), "the page has no metrics: {page}");
     let file = file::at(path, |path| fs::write(path, page).and_then(|()| File::open(path)))?;
     run(Command::new("promtool").args(["check", "metrics"]).stdin(file))

@@ -73,7 +73,8 @@ fn report(what: &str, outcome: Result<()>) -> Tally {
 
 /// Repeats an attempt until it succeeds. After [`PATIENCE`], returns its last error. Prints the error now and then.
 fn eventually<T>(mut attempt: impl FnMut() -> Result<T>) -> Result<T> {
-    let (begin, mut next_note) = (Instant::now(), NOTE_EVERY);
+    let begin = Instant::now();
+    let mut next_note = NOTE_EVERY;
     loop {
         let reason = match attempt() {
             Err(reason) if begin.elapsed() < PATIENCE => reason,

@@ -59,7 +59,9 @@ impl<'a> Nodes<'a> {
         three.config = Some(write_settings("")?);
         three.launch()?;
         let mark = format!("[discovery]\nsessions_high = {MARK}\n");
-        let (slow, full, paused) = (single(throng, "")?, single(throng, "")?, single(throng, &mark)?);
+        let slow = single(throng, "")?;
+        let full = single(throng, "")?;
+        let paused = single(throng, &mark)?;
         let gateway = small_gateway(throng, &full)?;
         let backups = Backups::start(throng, &slow)?;
         Ok(Self { programs, three, slow, full, paused, gateway, backups })
@@ -109,7 +111,8 @@ fn single(throng: &Path, settings: &str) -> Result<Server> {
 /// Starts a gateway that uses about half of its memory limit, so that a few thousand sessions reach the alert. Its size
 /// depends on the build and on the page cache, so it is started again with a higher limit if necessary.
 fn small_gateway(throng: &Path, node: &Server) -> Result<Server> {
-    let (peer, keys) = (node.peer(), node.keys().display().to_string());
+    let peer = node.peer();
+    let keys = node.keys().display().to_string();
     let mut limit_mb = LIMIT_MIN_MB;
     eventually(|| {
         let config = write_settings(&format!("[limits]\nmemory_max_mb = {limit_mb}\n"))?;

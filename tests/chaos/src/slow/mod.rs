@@ -145,7 +145,8 @@ impl Judge {
         thread::sleep(HOLD);
         let asked = slow.map_or(0, |node| (node + 1) % NODES);
         let seen = photograph(&cluster.nodes[asked].ops, &self.pictures.join(format!("ops-{name}.png")))?;
-        let (is_right, Seen { headline, reason }) = (is_right(&seen), seen);
+        let is_right = is_right(&seen);
+        let Seen { headline, reason } = seen;
         let place = slow.map(|node| format!(" on node {}", node + 1)).unwrap_or_default();
         println!(
             "chaos: {name}{place}: {}: \"{headline}\". {reason}",

@@ -38,7 +38,8 @@ const PROTOCOLS: &[&str] = &["ssl_2_0", "ssl_3_0", "tls_1_0", "tls_1_1", "tls_1_
 
 /// Scans `localhost:PORT`.
 pub(super) fn scan(port: &str, authority: &Authority) -> Result<Vec<Check>> {
-    let (python, report) = (python::environment(&[PACKAGE])?, authority.file("sslyze.json"));
+    let python = python::environment(&[PACKAGE])?;
+    let report = authority.file("sslyze.json");
     let mut command = Command::new(python);
     command.args(["-W", "ignore", "-m", "sslyze", "--quiet", "--json_out", &report]).args(SCANS);
     command.args(["--mozilla_config", "modern", "--certinfo_ca_file", &authority.certificate()]);

@@ -72,7 +72,8 @@ fn checks(findings: &Value) -> Result<Vec<Check>> {
         checks.push(Check::new(id, found.clone(), found.starts_with(begin)));
     }
     for finding in findings {
-        let (id, severity) = (word(finding, "id"), word(finding, "severity"));
+        let id = word(finding, "id");
+        let severity = word(finding, "severity");
         if severity != "INFO" && !PROTOCOLS.iter().any(|(protocol, _)| *protocol == id) {
             let found = format!("{severity}, {}", word(finding, "finding"));
             checks.push(Check::new(&id, found, severity == "OK"));

@@ -31,7 +31,8 @@ const PLANTED_POINTS: usize = 100;
 
 /// `./x power [--points N] [--seed S] [--planted]`.
 pub fn run(args: &[String]) -> Result<Tally> {
-    let (mut points, mut seed) = (POINTS, 1);
+    let mut points = POINTS;
+    let mut seed = 1;
     let is_planted = args.iter().any(|word| word == "--planted");
     let mut words = args.iter().filter(|word| *word != "--planted");
     while let Some(word) = words.next() {
@@ -57,7 +58,8 @@ fn is_found_out(planted: &Value) -> bool {
 
 /// `./x night power`: checks 1,000 points and the planted bug, and writes `benches/results/power.json`.
 pub fn night(_: &[String]) -> Result<Tally> {
-    let (mut runs, mut sum) = (Vec::new(), Tally::default());
+    let mut runs = Vec::new();
+    let mut sum = Tally::default();
     for seed in 1..=NIGHT_RECORDINGS {
         let found = record_and_replay("night", &NIGHT_LOAD, seed, NIGHT_POINTS)?;
         sum += tally(&found);

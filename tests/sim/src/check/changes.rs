@@ -157,7 +157,8 @@ impl Model {
 
     /// Whether a digest has the results of exactly the reactions in its range (SPEC W-DIG-2).
     fn is_right_digest(&self, client: usize, channel: usize, digest: &Digest) -> bool {
-        let (changes, range) = (self.changes_of(channel), digest.after.0 + 1..=digest.last.0);
+        let changes = self.changes_of(channel);
+        let range = digest.after.0 + 1..=digest.last.0;
         let mut members: BTreeMap<(u64, &str), BTreeSet<usize>> = BTreeMap::new();
         let mut due = BTreeMap::new();
         for (&seq, &(sender, change)) in changes.range(..=digest.last.0) {
@@ -269,7 +270,8 @@ impl Model {
     }
 
     fn is_right(&self, sight: &Sight, changes: &BTreeMap<u64, (usize, &Change)>) -> bool {
-        let (seq, head) = (sight.seq, sight.head.unwrap_or(u64::MAX));
+        let seq = sight.seq;
+        let head = sight.head.unwrap_or(u64::MAX);
         let erased_at = eraser(changes, seq);
         let is_erased = erased_at.is_some_and(|at| at <= head);
         let edits = changes.range(..=head).filter(|(_, (_, change))| change.target == seq);

@@ -210,8 +210,8 @@ impl Model {
             && let known = log.entry(seq).or_insert_with(|| body.to_vec())
             && known != body
         {
-            let (a, b) =
-                (String::from_utf8_lossy(known).into_owned(), String::from_utf8_lossy(body).into_owned());
+            let a = String::from_utf8_lossy(known).into_owned();
+            let b = String::from_utf8_lossy(body).into_owned();
             self.broken(format!("C1: channel {channel} #{seq} is {a} and {b}"));
         }
         let stamps = self.stamps.entry(channel).or_default();
@@ -359,7 +359,8 @@ impl Model {
         let newest = self.newest_acked();
         followers.iter().find_map(|(client, channel)| {
             let known = |map: &BTreeMap<(usize, usize), u64>| map.get(&(*client, *channel)).copied().unwrap_or(0);
-            let (fed, inbox) = (known(&self.feeds), known(&self.inboxes));
+            let fed = known(&self.feeds);
+            let inbox = known(&self.inboxes);
             let head = newest.get(channel).copied().unwrap_or(0);
             let behind = (fed < head || inbox < head).then(|| {
                 format!("C4: client {client} has channel {channel} through #{fed}, its inbox #{inbox}, acknowledged is #{head}")
@@ -439,7 +440,9 @@ impl Model {
         for (channel, log) in &self.logs {
             for (seq, body) in log {
                 let Some(sent) = self.sends.get(body).filter(|sent| *seq <= sent.floor) else { continue };
-                let (text, client, floor) = (String::from_utf8_lossy(body), sent.client, sent.floor);
+                let text = String::from_utf8_lossy(body);
+                let client = sent.client;
+                let floor = sent.floor;
                 problems.push(format!(
                     "order: {text} of client {client} is at channel {channel} #{seq}, but #{floor} was known before it was sent"
                 ));
@@ -457,7 +460,8 @@ impl Model {
                 let Some(sent) = self.sends.get(body).filter(|sent| !sent.was_refused) else { continue };
                 let newest = newest.entry(sent.client).or_default();
                 if sent.earlier < *newest {
-                    let (text, client) = (String::from_utf8_lossy(body), sent.client);
+                    let text = String::from_utf8_lossy(body);
+                    let client = sent.client;
                     problems.push(format!(
                         "order: {text} at channel {channel} #{seq} was sent before one that client {client} has above it"
                     ));

@@ -55,7 +55,8 @@ impl Model {
         let Some(query) = self.queries.remove(&(client, request)) else {
             return self.broken(format!("client {client} got a page that it did not ask for"));
         };
-        let (channel, after) = (query.channel, query.after);
+        let channel = query.channel;
+        let after = query.after;
         if query.foreign {
             self.broken(format!(
                 "C5: client {client}: a cursor of another history of channel {channel} was taken"

@@ -97,7 +97,9 @@ impl Model {
     fn recount_replies(&self, client: usize, channel: usize, shown: &Shown) -> Option<RangeInclusive<u64>> {
         let log = self.logs.get(&channel)?;
         let is_own = |body| self.sends.get(body).is_some_and(|sent| sent.client == client);
-        let (mut replied, mut least, mut most) = (BTreeSet::new(), 0, 0);
+        let mut replied = BTreeSet::new();
+        let mut least = 0;
+        let mut most = 0;
         for seq in 1..=shown.head {
             let body = log.get(&seq)?;
             let Some(first) = self.thread_of(body) else { continue };
@@ -105,7 +107,8 @@ impl Model {
             if is_own(body) {
                 replied.insert(first);
             } else if is_own(start) || replied.contains(&first) {
-                (least, most) = (least + 1, most + 1);
+                least += 1;
+                most += 1;
             } else if self.references.mentioned.get(start).is_some_and(|clients| clients.contains(&client)) {
                 most += 1;
             }
@@ -117,7 +120,8 @@ impl Model {
     /// large channel, so they may count there. `None` if no client has seen all of these events.
     fn recount(&self, client: usize, channel: usize, shown: &Shown) -> Option<RangeInclusive<u64>> {
         let log = self.logs.get(&channel)?;
-        let (mut others, mut own) = (0, 0);
+        let mut others = 0;
+        let mut own = 0;
         for seq in shown.read + 1..=shown.head {
             let body = log.get(&seq)?;
             let Some(sent) = self.sends.get(body).filter(|_| !self.is_change(body)) else { continue };

@@ -81,7 +81,8 @@ fn replay(platter: &Platter, shards: u32) -> Result<(Recovered, Contents), LogEr
 
 impl LogDisk {
     pub(crate) fn new(log: LogId, shards: u32, capacity: usize) -> Self {
-        let (platter, contents) = (Platter::new(log, capacity), Contents::new(shards));
+        let platter = Platter::new(log, capacity);
+        let contents = Contents::new(shards);
         let shared = Shared { platter, contents, is_unreadable: false };
         Self {
             shards,
@@ -111,7 +112,8 @@ impl LogDisk {
         let mut shared = self.shared.lock();
         let log = shared.platter.log;
         let (recovered, contents) = replay(&shared.platter, self.shards)?;
-        let (end, tail) = (recovered.end, recovered.tail);
+        let end = recovered.end;
+        let tail = recovered.tail;
         if let Some((spot, bytes)) = self.placed.take() {
             let is_intact =
                 shared.platter.segments.get(&spot.0).is_some_and(|all| all[spot.1..].starts_with(&bytes));
@@ -160,7 +162,8 @@ impl LogDisk {
     fn run(&mut self) -> Progress {
         let writer = self.writer.as_mut().expect("the log was recovered");
         let Shared { platter, contents, .. } = &mut *self.shared.lock();
-        let (mut durable, mut bytes) = (None, Vec::new());
+        let mut durable = None;
+        let mut bytes = Vec::new();
         loop {
             match writer.poll_output(contents, &mut bytes).expect(ACCEPTED) {
                 None if self.queue.is_empty() => return Progress { durable, is_writing: false },

@@ -31,7 +31,9 @@ pub(crate) type Spot = (Generation, usize);
 
 impl Platter {
     pub(crate) fn new(log: LogId, capacity: usize) -> Self {
-        let (begin, segments, free) = (Generation::FIRST, BTreeMap::new(), VecDeque::new());
+        let begin = Generation::FIRST;
+        let segments = BTreeMap::new();
+        let free = VecDeque::new();
         let mut platter = Self { log, capacity, segments, begin, free, purge_end: begin, recycled: 0 };
         platter.prepare(Generation::FIRST);
         platter
@@ -49,7 +51,9 @@ impl Platter {
         if !is_planted(Bug::StaleBytesParsed) {
             bytes.fill(0);
         }
-        let (log, capacity, begin) = (self.log, self.capacity as u64, self.begin);
+        let log = self.log;
+        let capacity = self.capacity as u64;
+        let begin = self.begin;
         let header = SegmentHeader { log, generation, capacity, begin };
         bytes[..BLOCK].copy_from_slice(&header.encode());
         self.segments.insert(generation, bytes);
@@ -76,7 +80,8 @@ impl Platter {
 
     /// Sets the start of the log after recovery. Earlier segments are released.
     pub(crate) fn recovered(&mut self, begin: Generation) {
-        (self.begin, self.purge_end) = (begin, Generation::FIRST);
+        self.begin = begin;
+        self.purge_end = Generation::FIRST;
         self.free = self.segments.keys().copied().take_while(|found| *found < begin).collect();
     }
 

@@ -81,7 +81,8 @@ fn read(
     let (_, end) = shared.contents.bounds(shard);
     let places = shared.contents.places(shard).and_then(|places| places.range(low, high.min(end)));
     let places = places.ok_or_else(missing)?;
-    let (mut bytes, mut found) = (0, Vec::new());
+    let mut bytes = 0;
+    let mut found = Vec::new();
     for (place, at) in places.zip(low..) {
         bytes += place.len as usize;
         if !found.is_empty() && bytes > max_bytes {

@@ -35,7 +35,8 @@ impl World {
     /// Asks a random node to send a random command to the metadata group.
     fn command_some_node(&mut self) {
         let node = self.rng.below(self.nodes.len() as u64) as usize;
-        let (now, life) = (self.nodes[node].local(self.now), self.nodes[node].life);
+        let now = self.nodes[node].local(self.now);
+        let life = self.nodes[node].life;
         let Some(command) = self.draw_command() else { return };
         let ticket = self.rng.next_u64() >> 1;
         let Some(process) = self.process(node, life) else { return };
@@ -76,7 +77,8 @@ impl World {
     fn change_some_group(&mut self) {
         let shard = ShardId(self.rng.below(u64::from(self.scenario.shards)) as u32);
         let Some(node) = self.server_of(shard) else { return };
-        let (now, life) = (self.nodes[node].local(self.now), self.nodes[node].life);
+        let now = self.nodes[node].local(self.now);
+        let life = self.nodes[node].life;
         let Some(process) = self.process(node, life) else { return };
         let conf = process.routers.conf(shard);
         // A node outside the cluster does not know the others. As leader of a shard, it could not even hand the shard
@@ -122,7 +124,8 @@ impl World {
         free.retain(|node| conf.members().all(|peer| place(peer) != *node));
         let newcomer = self.pick(&free).map(|node| ConfStep::AddLearner(self.ids[node]));
         let newcomer = newcomer.filter(|_| conf.members().count() < MEMBERS_MAX);
-        let (learner, voter) = (self.pick(&conf.learners), self.pick(&conf.voters)?);
+        let learner = self.pick(&conf.learners);
+        let voter = self.pick(&conf.voters)?;
         let promoted = learner.map(|peer| ConfStep::Promote(PeerId(peer)));
         let gone = match self.rng.chance(500_000) {
             true => ConfStep::Demote(PeerId(voter)),

@@ -117,7 +117,8 @@ impl World {
     }
 
     pub(crate) fn accept(&mut self, actor: usize, id: u64) {
-        let (now, websocket) = (self.now, actor.is_multiple_of(2));
+        let now = self.now;
+        let websocket = actor.is_multiple_of(2);
         let Some(node) = self.connection(actor, id).map(|connection| connection.node) else { return };
         let node_now = self.nodes[node].local(now);
         let transport = if websocket { Transport::WebSocket } else { Transport::Stream };
@@ -176,7 +177,8 @@ impl World {
     pub(crate) fn server_reads(&mut self, actor: usize, id: u64, mut bytes: Vec<u8>) {
         let Some(connection) = self.connection(actor, id) else { return };
         let (node, Some(session)) = (connection.node, connection.session) else { return };
-        let (now, life) = (self.nodes[node].local(self.now), self.nodes[node].life);
+        let now = self.nodes[node].local(self.now);
+        let life = self.nodes[node].life;
         if !self.sessions[node].contains_key(&session) {
             return;
         }
@@ -223,7 +225,8 @@ impl World {
     fn client_leaves(&mut self, actor: usize) {
         let Some(connection) = self.actors[actor].connection.take() else { return };
         if let Some(session) = connection.session {
-            let (node, life) = (connection.node, self.nodes[connection.node].life);
+            let node = connection.node;
+            let life = self.nodes[connection.node].life;
             self.after(STREAM_DELAY_MAX, Event::Left { node, life, session });
         }
     }
@@ -241,7 +244,9 @@ impl World {
     /// Injects a fault: the connection breaks. The client notices at once, the gateway up to two seconds later.
     pub(crate) fn cut_actor(&mut self, actor: usize) {
         let Some(connection) = &self.actors[actor].connection else { return };
-        let (id, node, session) = (connection.id, connection.node, connection.session);
+        let id = connection.id;
+        let node = connection.node;
+        let session = connection.session;
         self.faults.cuts += 1;
         if let Some(session) = session {
             let life = self.nodes[node].life;
@@ -389,7 +394,8 @@ impl World {
     ) {
         let number = self.number_of(channel);
         self.note_membership(number, event);
-        let (seq, ts) = (event.seq.0, event.ts.0);
+        let seq = event.seq.0;
+        let ts = event.ts.0;
         let has_lost_name = event.kind == EventKind::SETTINGS && state == ContentState::Edited;
         match has_lost_name {
             true => self.model.named(number, seq, event.sender.0, ts),

@@ -72,7 +72,8 @@ pub(crate) struct Pair {
 
 impl Pair {
     pub(crate) fn draw(number: usize, rng: &mut Rng) -> Self {
-        let (asks, is_direct) = (rng.chance(750_000), rng.chance(400_000));
+        let asks = rng.chance(750_000);
+        let is_direct = rng.chance(400_000);
         let had_left = !is_direct && rng.chance(400_000);
         let relations = [Relation::Stranger, Relation::Stranger, Relation::Contact, Relation::Blocked];
         let reactions =
@@ -159,7 +160,8 @@ impl Pair {
             matches!(answer, Answer::Synced(Synced { entries, .. }) if !entries.iter().any(is_there));
         if step == self.done && !is_early {
             self.is_void |= self.steps[step] == Step::Leave && self.attempts > 1;
-            (self.done, self.attempts) = (step + 1, 0);
+            self.done = step + 1;
+            self.attempts = 0;
         }
     }
 
@@ -185,7 +187,9 @@ fn listing(entry: &SyncEntry) -> Listing {
 fn message(channel: ChannelId) -> Op {
     let client_msg_id = ClientMsgId(1);
     let attempt = Attempt { oldest: client_msg_id, after: None, is_retry: false };
-    let (kind, attributes, body) = (EventKind::MESSAGE, Attributes::NONE, "hello".into());
+    let kind = EventKind::MESSAGE;
+    let attributes = Attributes::NONE;
+    let body = "hello".into();
     Op::Publish { channel, client_msg_id, attempt, kind, attributes, body }
 }
 
@@ -196,7 +200,8 @@ impl World {
         if pair.is_void {
             return;
         }
-        let (is_added, done) = (pair.steps[..pair.done].contains(&Step::Add), pair.done);
+        let is_added = pair.steps[..pair.done].contains(&Step::Add);
+        let done = pair.done;
         if let Some(&step) = pair.steps.get(done) {
             pair.attempts += 1;
             let step = pair.step(step);
@@ -212,7 +217,8 @@ impl World {
 
     fn pair_asks(&mut self, number: usize, asked: Asked, (user, op): (UserId, Op)) {
         let node = self.rng.below(self.nodes.len() as u64) as usize;
-        let (now, life) = (self.nodes[node].local(self.now), self.nodes[node].life);
+        let now = self.nodes[node].local(self.now);
+        let life = self.nodes[node].life;
         let from = Requester { tenant: self.pairs[number].tenant, user, device: DeviceId(1) };
         let ticket = FIRST_TICKET + self.pair_tickets.len() as u64;
         self.pair_tickets.push((number, asked));

@@ -19,9 +19,11 @@ impl World {
             for shard in (0..=self.scenario.shards).map(ShardId) {
                 let router = process.routers.of_mut(shard);
                 let suspect = if router.groups().is_suspect(shard) { ", suspect" } else { "" };
-                let (term, leader) = (router.groups().term(shard), router.groups().leader(shard));
+                let term = router.groups().term(shard);
+                let leader = router.groups().leader(shard);
                 let applied = router.machines().applied(shard);
-                let (peer, conf) = (router.groups().peer(shard), router.groups().conf(shard));
+                let peer = router.groups().peer(shard);
+                let conf = router.groups().conf(shard);
                 println!(
                     "  shard {shard}: {peer:?}{suspect}, term {term}, leader {leader:?}, applied {applied:?}, {conf:?}"
                 );

@@ -223,7 +223,8 @@ impl World {
     /// One load in a hundred is slow enough for a change of leader to overtake it.
     pub(crate) fn load(&mut self, node: usize, token: LoadToken, misses: Vec<Miss>) {
         let most = if self.rng.between(0, 99) == 0 { 300_000 } else { 500 };
-        let (life, delay) = (self.nodes[node].life, Duration::from_micros(self.rng.between(1, most)));
+        let life = self.nodes[node].life;
+        let delay = Duration::from_micros(self.rng.between(1, most));
         self.after(delay, Event::Loaded { node, life, token, misses });
     }
 
@@ -295,7 +296,8 @@ impl World {
 
     /// Counts a snapshot when the answer arrives. Node `from` has received the snapshot of `to`.
     pub(crate) fn note_answer(&mut self, from: usize, to: usize, message: &SnapshotMessage) {
-        let (taker, giver) = (self.nodes[from].speaks, self.nodes[to].speaks);
+        let taker = self.nodes[from].speaks;
+        let giver = self.nodes[to].speaks;
         if let SnapshotMessage::Done { stream, ok: true } = message
             && let Some(is_done) = self.nodes[to].offers.get_mut(stream)
             && !core::mem::replace(is_done, true)

@@ -44,7 +44,8 @@ impl World {
                 (Content { attributes, ..Content::from(text.clone()) }, What::Reply)
             }
             _ => {
-                let (emoji, is_added) = (EMOJI[self.rng.below(3) as usize], self.rng.chance(700_000));
+                let emoji = EMOJI[self.rng.below(3) as usize];
+                let is_added = self.rng.chance(700_000);
                 let spelled = [emoji, SELECTORS[self.rng.below(3) as usize]].concat();
                 let content = Content::reaction(Seq(target), Reaction { is_added, emoji: &spelled });
                 (content, What::React(emoji.to_owned(), is_added))

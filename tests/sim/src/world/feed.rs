@@ -66,7 +66,8 @@ impl World {
         if machines.replica(shard) == NO_REPLICA {
             return;
         }
-        let (consumer, slot) = (&mut self.consumers[number], shard.first_slot(self.scenario.shards));
+        let consumer = &mut self.consumers[number];
+        let slot = shard.first_slot(self.scenario.shards);
         let mut after = consumer.cursors.get(&shard).copied();
         loop {
             let request = ReadFeed { slot, consumer: Consumer::Collector, kinds: ChangeKinds::EVENTS, after };

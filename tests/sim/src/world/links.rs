@@ -64,7 +64,9 @@ impl World {
         if let PeerMessage::Snapshot(message) = &message {
             self.note_answer(from, to, message);
         }
-        let (now, life, sender) = (self.nodes[to].local(self.now), self.nodes[to].life, self.ids[from]);
+        let now = self.nodes[to].local(self.now);
+        let life = self.nodes[to].life;
+        let sender = self.ids[from];
         if let Some(process) = self.process(to, life) {
             process.routers.handle_peer(now, sender, message);
             self.pump_node(to);
@@ -95,7 +97,8 @@ impl World {
         link.up = true;
         link.epoch += 1;
         let router_id = self.ids[router];
-        let (gateway_now, now) = (self.nodes[gateway].local(self.now), self.nodes[router].local(self.now));
+        let gateway_now = self.nodes[gateway].local(self.now);
+        let now = self.nodes[router].local(self.now);
         let Some(process) = &mut self.nodes[gateway].process else { return };
         let gateway_id = process.gateway_id;
         process.gateway.handle_router_up(gateway_now, router_id);
@@ -117,7 +120,8 @@ impl World {
         link.up = false;
         link.epoch += 1;
         let router_id = self.ids[router];
-        let (gateway_now, now) = (self.nodes[gateway].local(self.now), self.nodes[router].local(self.now));
+        let gateway_now = self.nodes[gateway].local(self.now);
+        let now = self.nodes[router].local(self.now);
         let gateway_id =
             self.nodes[gateway].process.as_ref().map(|process| process.gateway_id).or(gateway_id);
         if let Some(process) = &mut self.nodes[gateway].process {
@@ -167,7 +171,8 @@ impl World {
         if self.links[gateway][router].epoch != epoch {
             return;
         }
-        let (now, life) = (self.nodes[router].local(self.now), self.nodes[router].life);
+        let now = self.nodes[router].local(self.now);
+        let life = self.nodes[router].life;
         let Some(gateway_id) = self.nodes[gateway].process.as_ref().map(|process| process.gateway_id) else {
             return;
         };
@@ -182,7 +187,8 @@ impl World {
             return;
         }
         let now = self.nodes[gateway].local(self.now);
-        let (life, router_id) = (self.nodes[gateway].life, self.ids[router]);
+        let life = self.nodes[gateway].life;
+        let router_id = self.ids[router];
         if let Some(process) = self.process(gateway, life) {
             process.gateway.handle_router(now, router_id, message);
             self.pump_node(gateway);

@@ -61,7 +61,8 @@ impl World {
     }
 
     fn draw_request(&mut self, actor: usize, number: usize) -> Op {
-        let (channel, member) = (self.channels[number].0, self.some_member(number));
+        let channel = self.channels[number].0;
+        let member = self.some_member(number);
         // The recount of unread messages allows for a channel that becomes large only once, when its guest joins.
         let is_outsider = !self.scenario.plan.has_large_channels() && self.rng.chance(400_000);
         let user = if is_outsider { UserId::of("throng", "outsider") } else { self.actors[member].user };
@@ -102,7 +103,8 @@ impl World {
     /// Draws a request that lifts a restriction of a client who still has open sends after the last fault. In slow
     /// mode, or with one refusal per round trip, its outbox might not drain before the time limit.
     fn draw_relief(&mut self, actor: usize, number: usize) -> Op {
-        let (channel, user) = (self.channels[number].0, self.actors[actor].user);
+        let channel = self.channels[number].0;
+        let user = self.actors[actor].user;
         match self.rng.below(3) {
             0 => configure(channel, &[Setting::Post(Role::Member), Setting::SlowMode(0)]),
             1 => Op::Moderate(Moderate { channel, user, measure: Measure::Mute(ServerTs(0)) }),

@@ -21,7 +21,8 @@ impl World {
             return;
         }
         self.down.remove(&node);
-        let (now, shards) = (self.now, self.scenario.shards);
+        let now = self.now;
+        let shards = self.scenario.shards;
         let founders = self.ids[..self.scenario.nodes].to_vec();
         match self.nodes[node].start(now, &founders, shards, &self.scenario.plan, &mut self.rng) {
             Ok(half_copies) => self.faults.half_copies += half_copies,
@@ -57,7 +58,8 @@ impl World {
         if node.life != life {
             return None;
         }
-        let (wall, now) = (node.wall_ms(now), node.local(now));
+        let wall = node.wall_ms(now);
+        let now = node.local(now);
         let process = node.process.as_mut()?;
         process.routers.each(|router| router.handle_wall_clock(wall));
         process.gateway.handle_wall_clock(now, wall);
@@ -143,8 +145,8 @@ impl World {
     /// One message in 500 finds its loop busy for long enough that leaders may change.
     fn pass_to_sibling(&mut self, node: usize, to: LoopId, message: LoopMessage) {
         let most = if !self.calm && self.rng.chance(2_000) { 500_000 } else { 200 };
-        let (life, soonest) =
-            (self.nodes[node].life, self.now + Duration::from_micros(self.rng.between(1, most)));
+        let life = self.nodes[node].life;
+        let soonest = self.now + Duration::from_micros(self.rng.between(1, most));
         let Some(process) = &mut self.nodes[node].process else { return };
         process.passed_until = soonest.max(process.passed_until + Duration::from_nanos(1));
         let at = process.passed_until;

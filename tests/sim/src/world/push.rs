@@ -102,7 +102,8 @@ impl World {
 
     fn sleeper_asks(&mut self, ticket: u64, op: Op) {
         let node = self.rng.below(self.nodes.len() as u64) as usize;
-        let (now, life) = (self.nodes[node].local(self.now), self.nodes[node].life);
+        let now = self.nodes[node].local(self.now);
+        let life = self.nodes[node].life;
         let from = Requester { tenant: Tenant(0), user: self.sleeper.user, device: DeviceId(1) };
         if let Some(process) = self.process(node, life) {
             process.gateway.handle_request(now, ticket, from, op);
@@ -116,7 +117,8 @@ impl World {
         if key.user != self.sleeper.user {
             self.model.violations.push(format!("push: {} has no subscription", key.user));
         }
-        let (life, delay) = (self.nodes[node].life, Duration::from_millis(self.rng.between(1, 300)));
+        let life = self.nodes[node].life;
+        let delay = Duration::from_millis(self.rng.between(1, 300));
         self.after(delay, Event::Pushed { node, life, key, seq });
     }
 

@@ -122,7 +122,8 @@ impl World {
     }
 
     fn follow(&mut self, actor: usize, number: usize) {
-        let (now, channel) = (self.now, self.channels[number].0);
+        let now = self.now;
+        let channel = self.channels[number].0;
         let subscribed = self.actors[actor].machine.subscribe(now, channel, Start::After(Cursor::default()));
         subscribed.expect("a handful of channels");
         self.pump_actor(actor);
@@ -154,7 +155,8 @@ impl World {
             return self.model.read(actor, id.0, head, &[]);
         };
         self.model.told_count(actor, query.channel, query.after.min(head), messages);
-        let (mut seen, mut changes) = (Vec::new(), changes.iter().peekable());
+        let mut seen = Vec::new();
+        let mut changes = changes.iter().peekable();
         for event in events {
             let is_message = event.counts_as_message();
             messages += u64::from(is_message);
@@ -176,7 +178,8 @@ impl World {
 
     pub(crate) fn visit(&mut self, number: usize) {
         let Some(guest) = &mut self.guests[number] else { return };
-        let (channel, owner) = (self.channels[number].0, self.channels[number].1[0]);
+        let channel = self.channels[number].0;
+        let owner = self.channels[number].1[0];
         let user = self.actors[guest.actor].user;
         match guest.state {
             GuestState::Outside | GuestState::Joining => {
@@ -251,12 +254,16 @@ impl World {
     /// Handles an entry of a client's inbox.
     pub(crate) fn inbox_entry(&mut self, actor: usize, entry: &SyncEntry) {
         let number = self.number_of(entry.channel);
-        let (position, head, read) = (entry.user_seq.0, entry.head.0, entry.read.seq.0);
+        let position = entry.user_seq.0;
+        let head = entry.head.0;
+        let read = entry.read.seq.0;
         self.inbox_head(actor, number, head);
         self.model.told_count(actor, number, head, entry.messages);
         self.model.told_count(actor, number, read, entry.read.messages);
         self.mark_shown(number, actor, read);
-        let (unread, mentions, is_large) = (entry.unread(), entry.mentions, entry.is_large);
+        let unread = entry.unread();
+        let mentions = entry.mentions;
+        let is_large = entry.is_large;
         let replies = u64::from(entry.replies.count);
         self.model.chat.replies += u64::from(replies > 0);
         self.model.shown(actor, number, Shown { position, head, read, unread, mentions, replies, is_large });
@@ -290,7 +297,8 @@ impl World {
 
     /// Marks a channel as read up to an event that has just arrived.
     pub(crate) fn mark_read(&mut self, actor: usize, channel: ChannelId, mark: Mark) {
-        let (now, number) = (self.now, self.number_of(channel));
+        let now = self.now;
+        let number = self.number_of(channel);
         self.model.marked(actor, number, mark.seq.0);
         self.actors[actor].machine.mark_read(now, channel, mark).expect("a handful of channels");
     }

@@ -81,7 +81,8 @@ impl World {
                 }
                 let first = digests.entry((shard, report.applied.index)).or_insert((node, report.digest));
                 if first.1 != report.digest {
-                    let (other, index) = (first.0, report.applied.index);
+                    let other = first.0;
+                    let index = report.applied.index;
                     let text = format!("nodes {other} and {node} differ in shard {shard} at entry {index}");
                     self.model.violations.push(text);
                 }
@@ -92,7 +93,8 @@ impl World {
 
 /// Returns one of these texts if a row of the copy has it. All texts of the workload look like `<3/17>`.
 fn stored_text(state: &impl StateRead, replica: u32, texts: &BTreeSet<Vec<u8>>) -> Option<String> {
-    let (from, to) = (replica.to_be_bytes(), (replica + 1).to_be_bytes());
+    let from = replica.to_be_bytes();
+    let to = (replica + 1).to_be_bytes();
     [Table::Objects, Table::Events].into_iter().find_map(|table| {
         let rows = state.scan(table, &from, &to, usize::MAX).expect("memory can be read");
         rows.iter().find_map(|(_, row)| {

@@ -50,13 +50,15 @@ impl World {
     }
 
     fn read_replica(&mut self, node: usize, number: usize) -> Option<((u64, u64), ChannelState)> {
-        let (id, owner) = (self.channels[number].0, self.actors[self.channels[number].1[0]].user);
+        let id = self.channels[number].0;
+        let owner = self.actors[self.channels[number].1[0]].user;
         let machines = self.nodes[node].process.as_mut()?.routers.of_channel(&id).machines();
         if machines.replica(ShardId::of_channel(&id, self.scenario.shards)) == NO_REPLICA {
             return None;
         }
         // At time 0, no mute or ban has expired.
-        let (tenant, time) = (Tenant(0), ServerTs(0));
+        let tenant = Tenant(0);
+        let time = ServerTs(0);
         let channel = machines.read_channel(&id, tenant, &owner).expect("memory can be read")?;
         let view = machines.read_settings(&id, tenant, &owner, time).expect("memory can be read")?;
         let mut state =

@@ -16,7 +16,8 @@ impl World {
     pub(super) fn read_since(&mut self, actor: usize, number: usize) {
         let seq = self.rng.between(0, self.model.fed(actor, number));
         let since = (self.model.stamp_through(number, seq) + self.rng.below(3)).saturating_sub(1);
-        let (channel, limit) = (self.channels[number].0, self.rng.between(1, LIMIT_MAX) as u16);
+        let channel = self.channels[number].0;
+        let limit = self.rng.between(1, LIMIT_MAX) as u16;
         let request = Op::List(List { channel, selection: Selection::Since(ServerTs(since)), limit });
         let query = self.model.time_query(number, since);
         self.ask(actor, request, Asked::Since(query));
@@ -36,9 +37,11 @@ impl World {
             }
         };
         // The events are shown as in a current page.
-        let (channel, freshness) = (query.channel, Freshness::Linearizable);
+        let channel = query.channel;
+        let freshness = Freshness::Linearizable;
         let page = Query { channel, after: 0, freshness, foreign: false, member: true, is_current: true };
-        let (mut seen, mut changes) = (Vec::new(), changes.iter().peekable());
+        let mut seen = Vec::new();
+        let mut changes = changes.iter().peekable();
         for event in &events {
             let change = changes.next_if(|change| change.seq == event.seq);
             seen.push((event.seq.0, event.ts.0, self.page_shows(actor, &page, head, event, change)));

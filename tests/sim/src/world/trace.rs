@@ -197,7 +197,9 @@ mod tests {
     #[test]
     fn the_first_difference_between_traces_is_found() {
         let lines = |text: &str| text.split(' ').map(str::to_owned).collect::<Vec<_>>();
-        let (a, b, c) = (lines("x y z"), lines("x q z"), lines("x y"));
+        let a = lines("x y z");
+        let b = lines("x q z");
+        let c = lines("x y");
         assert_eq!(first_difference(&a, &a), None);
         assert_eq!(first_difference(&a, &b).map(|found| found.0), Some(1));
         assert_eq!(first_difference(&a, &c), Some((2, Some(&a[2]), None)));

@@ -82,8 +82,8 @@ impl World {
         self.down.insert(node);
         self.collect_counters(node);
         let gateway_id = self.nodes[node].process.take().map(|process| process.gateway_id);
-        let (unsynced, unflushed) =
-            (self.nodes[node].disk.log.is_writing(), self.nodes[node].disk.unflushed());
+        let unsynced = self.nodes[node].disk.log.is_writing();
+        let unflushed = self.nodes[node].disk.unflushed();
         let batches = self.rng.below(unflushed as u64 + 1) as usize;
         self.faults.unsynced_commits += u64::from(unsynced);
         self.faults.unflushed_batches += (unflushed - batches) as u64;

@@ -72,7 +72,8 @@ impl World {
 
     /// Checks that no node gets an entry that its program cannot apply, because it would have to stop.
     pub(crate) fn check_versions(&mut self, node: usize, records: &[Record]) {
-        let (speaks, shards) = (self.nodes[node].speaks, self.scenario.shards);
+        let speaks = self.nodes[node].speaks;
+        let shards = self.scenario.shards;
         let of_shards = records.iter().filter(|record| record.shard.0 < shards);
         let entries = of_shards.flat_map(|record| &record.entries);
         let versions =
@@ -100,11 +101,13 @@ impl World {
     /// Sets or releases the hold on a random channel.
     pub(crate) fn hold_something(&mut self) {
         let number = self.rng.below(self.channels.len() as u64) as usize;
-        let (channel, is_held) = (self.channels[number].0, self.rng.chance(400_000));
+        let channel = self.channels[number].0;
+        let is_held = self.rng.chance(400_000);
         let shard = ShardId::of_channel(&channel, self.scenario.shards);
         if let Some(node) = self.server_of(shard) {
-            let (now, life, ask) =
-                (self.nodes[node].local(self.now), self.nodes[node].life, self.rng.next_u64());
+            let now = self.nodes[node].local(self.now);
+            let life = self.nodes[node].life;
+            let ask = self.rng.next_u64();
             self.model.held(number, None);
             self.asked_hold = is_held.then_some((ask, number));
             if let Some(process) = self.process(node, life) {
@@ -126,7 +129,8 @@ impl World {
         else {
             return;
         };
-        let (channel, user) = (self.channels[number].0, self.actors[self.channels[number].1[0]].user);
+        let channel = self.channels[number].0;
+        let user = self.actors[self.channels[number].1[0]].user;
         let Some(process) = &mut self.nodes[node].process else { return };
         let read = process
             .routers

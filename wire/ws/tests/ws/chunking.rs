@@ -51,7 +51,9 @@ impl Sent {
 
 /// Passes the bytes in pieces whose lengths repeat `lengths`.
 fn in_chunks(role: Role, bytes: &[u8], lengths: &[usize]) -> Vec<Event> {
-    let (mut peer, mut events, mut rest) = (Peer::new(role), vec![], bytes);
+    let mut peer = Peer::new(role);
+    let mut events = vec![];
+    let mut rest = bytes;
     for &length in lengths.iter().cycle() {
         let (chunk, after) = rest.split_at(length.clamp(1, rest.len().max(1)).min(rest.len()));
         peer.feed(chunk, &mut events);
@@ -71,7 +73,8 @@ proptest! {
         lengths in proptest::collection::vec(1..40usize, 1..8),
     ) {
         let role = if mask.is_some() { Role::Server } else { Role::Client };
-        let (mut bytes, mut expected) = (vec![], vec![]);
+        let mut bytes = vec![];
+        let mut expected = vec![];
         messages.iter().for_each(|message| message.frames(mask, &mut bytes, &mut expected));
         prop_assert_eq!(&in_chunks(role, &bytes, &[usize::MAX]), &expected);
         prop_assert_eq!(&in_chunks(role, &bytes, &[1]), &expected);

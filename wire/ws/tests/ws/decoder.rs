@@ -20,7 +20,8 @@ fn the_masked_hello_of_section_5_7() {
 
 #[test]
 fn a_client_accepts_only_unmasked_frames_and_a_server_only_masked_ones() {
-    let (plain, hidden) = (frame(true, Opcode::Text, b"hi", None), masked(true, Opcode::Text, b"hi"));
+    let plain = frame(true, Opcode::Text, b"hi", None);
+    let hidden = masked(true, Opcode::Text, b"hi");
     assert_eq!(Peer::client().feed_all(&plain), [Event::Text("hi".into())]);
     assert_eq!(Peer::client().feed_all(&hidden), [Event::Failed(ProtocolError::Masked)]);
     fails(&plain, ProtocolError::Unmasked);
@@ -116,7 +117,8 @@ fn control_frames_may_arrive_between_fragments() {
 
 #[test]
 fn text_is_checked_across_fragments_and_fails_at_the_first_bad_byte() {
-    let (euro, split) = ("€".as_bytes(), 2);
+    let euro = "€".as_bytes();
+    let split = 2;
     let good =
         [masked(false, Opcode::Text, &euro[..split]), masked(true, Opcode::Continuation, &euro[split..])]
             .concat();

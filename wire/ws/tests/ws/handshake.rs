@@ -11,7 +11,8 @@ const EXAMPLE: &str = "GET /chat HTTP/1.1\r\nHost: server.example.com\r\nUpgrade
 /// Returns the example with one line replaced, or removed if `replacement` is empty. If no line starts like this, the
 /// replacement is added.
 fn with(line_start: &str, replacement: &str) -> String {
-    let (mut lines, mut replaced) = (vec![], false);
+    let mut lines = vec![];
+    let mut replaced = false;
     for line in EXAMPLE.trim_end().split("\r\n") {
         if line.starts_with(line_start) {
             replaced = true;

@@ -78,7 +78,8 @@ impl Traffic {
         partial: &mut Vec<u8>,
         mut on: impl FnMut(Content<'_>),
     ) -> Opened {
-        let (mut used, mut next) = (0, whole(input));
+        let mut used = 0;
+        let mut next = whole(input);
         // Derive the keys only if there is a complete record.
         let mut ready = matches!(next, Ok(Some(_))).then(|| self.incoming.ready(self.suite));
         while let (Ok(Some(len)), Some(ready), false) = (&next, &mut ready, self.reader.has_ended) {

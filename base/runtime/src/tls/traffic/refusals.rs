@@ -16,7 +16,9 @@ fn direction() -> Direction {
 
 /// Passes records with these contents to a session; returns the data and the final state.
 fn say(side: Side, contents: &[(ContentType, &[u8])]) -> (Vec<u8>, Result<bool, TlsError>) {
-    let (mut peer, mut input, mut data) = (direction(), Vec::new(), Vec::new());
+    let mut peer = direction();
+    let mut input = Vec::new();
+    let mut data = Vec::new();
     let mut ready = peer.ready(SUITE);
     for (kind, content) in contents {
         ready.seal(*kind, content, &mut input);
@@ -72,7 +74,8 @@ fn each_violation_has_its_alert() {
 #[test]
 fn messages_may_be_cut_but_not_interrupted() {
     use ContentType::{ApplicationData, Handshake};
-    let (first, rest) = ([4, 0, 0, 2], [0, 0, 4, 0, 0, 0]);
+    let first = [4, 0, 0, 2];
+    let rest = [0, 0, 4, 0, 0, 0];
     let (data, end) =
         say(Side::Client, &[(Handshake, &first), (Handshake, &rest), (ApplicationData, b"data")]);
     assert!(matches!(end, Ok(true)), "{end:?}");

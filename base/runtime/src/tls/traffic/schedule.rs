@@ -87,7 +87,8 @@ impl Secret {
 
     /// Replaces the secret after a key update (RFC 8446 §7.2).
     pub(super) fn advance(&mut self, suite: Suite) {
-        let (prk, len) = (self.prk(suite), suite.secret_len());
+        let prk = self.prk(suite);
+        let len = suite.secret_len();
         expand(&prk, b"traffic upd", Length(len), |okm| okm.fill(&mut self.0[..len]))
             .expect("of the asked length");
     }

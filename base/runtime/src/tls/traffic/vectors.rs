@@ -39,7 +39,9 @@ fn both() -> [Traffic; 2] {
 
 /// Checks that `near` produces the published record and that `far` can read it.
 fn say(near: &mut Traffic, far: &mut Traffic, record: &str, end: &str) {
-    let (data, mut sealed, mut arrived): (Vec<u8>, _, _) = ((0..50).collect(), Vec::new(), Vec::new());
+    let data: Vec<u8> = (0..50).collect();
+    let mut sealed = Vec::new();
+    let mut arrived = Vec::new();
     near.seal(ContentType::ApplicationData, &data, &mut sealed);
     near.seal(ContentType::Alert, &[1, 0], &mut sealed);
     assert_eq!(sealed, [hex(record), hex(end)].concat());
@@ -73,7 +75,8 @@ fn a_key_at_its_limit_is_updated_before_the_next_record() {
     let last = TLS_RECORDS_PER_KEY - 1;
     let mut near = Traffic::new(SUITE, Side::Server, direction(CLIENT, 0), direction(SERVER, last));
     let mut far = Traffic::new(SUITE, Side::Client, direction(SERVER, last), direction(CLIENT, 0));
-    let (mut sealed, mut arrived) = (Vec::new(), Vec::new());
+    let mut sealed = Vec::new();
+    let mut arrived = Vec::new();
     for number in 0..3 {
         near.seal(ContentType::ApplicationData, &[number], &mut sealed);
     }

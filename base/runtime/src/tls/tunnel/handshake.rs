@@ -41,7 +41,8 @@ impl Handshake {
     // session.
 
     pub(super) fn accept(config: &ServerConfig) -> Result<Self, Error> {
-        let (mut config, secrets) = (config.clone(), Arc::new(Secrets::default()));
+        let mut config = config.clone();
+        let secrets = Arc::new(Secrets::default());
         config.key_log = Arc::clone(&secrets) as _;
         config.enable_secret_extraction = true;
         Ok(Self {
@@ -52,7 +53,8 @@ impl Handshake {
     }
 
     pub(super) fn dial(config: &ClientConfig, name: ServerName<'static>) -> Result<Self, Error> {
-        let (mut config, secrets) = (config.clone(), Arc::new(Secrets::default()));
+        let mut config = config.clone();
+        let secrets = Arc::new(Secrets::default());
         config.key_log = Arc::clone(&secrets) as _;
         config.enable_secret_extraction = true;
         // A server may send a long certificate chain, for which rustls has its own limit.

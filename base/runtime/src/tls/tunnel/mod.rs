@@ -140,7 +140,8 @@ impl Tunnel {
         }
         if let State::Handshake(handshake) = &mut self.state {
             let (used, outcome) = handshake.receive(input);
-            let (sealed, is_done) = (handshake.take_sealed(), handshake.is_done());
+            let sealed = handshake.take_sealed();
+            let is_done = handshake.is_done();
             if !sealed.is_empty() {
                 self.buffers().sealed.extend_from_slice(&sealed);
             }
@@ -165,7 +166,8 @@ impl Tunnel {
             });
         if !partial.is_empty() || resumption.is_some() {
             let buffers = self.buffers();
-            (buffers.partial, buffers.resumption) = (partial, resumption);
+            buffers.partial = partial;
+            buffers.resumption = resumption;
         }
         Opened { used: shaken + used, is_open }
     }
@@ -231,7 +233,8 @@ impl Tunnel {
         buffers.sent += written;
         assert!(buffers.sent <= buffers.sealed.len(), "the count never exceeds the length");
         if buffers.sent == buffers.sealed.len() {
-            (buffers.sealed, buffers.sent) = (Vec::new(), 0);
+            buffers.sealed = Vec::new();
+            buffers.sent = 0;
             self.rest();
         }
     }

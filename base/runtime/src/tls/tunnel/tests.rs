@@ -34,7 +34,8 @@ fn configs(suites: &[SupportedCipherSuite]) -> (Arc<ServerConfig>, Arc<ClientCon
     let key = PrivatePkcs8KeyDer::from(made.signing_key.serialize_der());
     let mut provider = ring::default_provider();
     provider.cipher_suites = suites.to_vec();
-    let (provider, mut roots) = (Arc::new(provider), RootCertStore::empty());
+    let provider = Arc::new(provider);
+    let mut roots = RootCertStore::empty();
     roots.add(made.cert.der().clone()).expect("a certificate");
     let server = ServerConfig::builder_with_provider(Arc::clone(&provider))
         .with_protocol_versions(&[&version::TLS13])
@@ -122,10 +123,12 @@ impl Ends {
 #[test]
 fn data_crosses_with_rustls_at_the_other_end() {
     for (seed, suite) in (1..).zip(suites()) {
-        let (configs, mut rng) = (configs(&[suite]), Rng::new(seed));
+        let configs = configs(&[suite]);
+        let mut rng = Rng::new(seed);
         for side in SIDES {
             let mut ends = Ends::established(side, &configs);
-            let (mut we_sent, mut they_sent) = (Vec::new(), Vec::new());
+            let mut we_sent = Vec::new();
+            let mut they_sent = Vec::new();
             for _ in 0..300 {
                 let longest = 1 << rng.between(0, 14);
                 let mut data = vec![0; rng.between(0, longest) as usize];

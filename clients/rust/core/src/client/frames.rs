@@ -224,7 +224,8 @@ impl Client {
         }
         let held_max = self.held_max();
         let Some(feed) = self.channels.feed(channel) else { return };
-        let (attributes, body) = (attributes.into(), Bytes::copy_from_slice(body));
+        let attributes = attributes.into();
+        let body = Bytes::copy_from_slice(body);
         let event = Event { seq, kind, sender, ts, origin, attributes, body };
         if let Some(next) = feed.offer(event, held_max) {
             self.emit(next.delivered(channel));
@@ -271,7 +272,8 @@ impl Client {
 
     fn gap_page(&mut self, now: Instant, request: RequestId, channel: ChannelId, page: Page) {
         self.requests.finish(request);
-        let (held_max, delay) = (self.held_max(), self.retry_delay(0));
+        let held_max = self.held_max();
+        let delay = self.retry_delay(0);
         let Some(feed) = self.channels.feed(channel) else { return };
         if feed.fetching != Some(request) {
             return; // the feed was restarted in the meantime

@@ -56,7 +56,8 @@ impl Client {
         if self.hints.due.is_some_and(|due| due <= now) && self.may_request() {
             self.hints.due = None;
             let request = self.requests.add_own(self.question(now), Owner::Watch);
-            let (is_invisible, users) = (self.hints.is_invisible, self.hints.watched().to_vec());
+            let is_invisible = self.hints.is_invisible;
+            let users = self.hints.watched().to_vec();
             self.transmit(&Frame::Presence(Presence { request, is_invisible, users }));
         }
     }

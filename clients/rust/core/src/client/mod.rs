@@ -353,7 +353,8 @@ impl Client {
     pub fn set_token(&mut self, now: Instant, token: Bytes) {
         if token != self.login.token {
             self.login.token = token;
-            (self.shows_token, self.spare_shows_token) = (false, false);
+            self.shows_token = false;
+            self.spare_shows_token = false;
             self.token_changed(now);
         }
         self.refused = None;

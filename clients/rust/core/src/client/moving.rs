@@ -177,7 +177,8 @@ impl Client {
     pub(super) fn end_spare(&mut self) -> Option<MoveState> {
         let mut spare = self.spare.take()?;
         if let MoveState::Leaving(codec) = &mut spare.stage {
-            let (code, rule) = (Code::NORMAL, ClientRule::GiveUp);
+            let code = Code::NORMAL;
+            let rule = ClientRule::GiveUp;
             let close = Close { code, rule, retry_after_ms: 0, reason: "" };
             codec.encode(&Frame::Close(close), &mut spare.outgoing);
             codec.seal(&mut spare.outgoing);
@@ -218,7 +219,8 @@ impl Client {
         input: &mut [u8],
     ) {
         let was_ready = codec.is_ready();
-        let (mut control, mut has_moved) = (BytesMut::new(), false);
+        let mut control = BytesMut::new();
+        let mut has_moved = false;
         let result = codec.feed(input, &mut control, |payload| {
             if has_moved {
                 return self.handle_payload(now, payload);
@@ -281,7 +283,8 @@ impl Client {
         (deadline, mut outgoing): (Instant, BytesMut),
         input: &mut [u8],
     ) {
-        let (mut control, uplink) = (BytesMut::new(), self.terms.uplink);
+        let mut control = BytesMut::new();
+        let uplink = self.terms.uplink;
         let result = codec.feed(input, &mut control, |payload| match Frame::decode(payload)? {
             // The old session's heartbeat, GOAWAY and token no longer matter.
             None | Some(Frame::Ping(_) | Frame::Pong(_) | Frame::Goaway(_) | Frame::Expiring(_)) => Ok(()),

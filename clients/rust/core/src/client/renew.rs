@@ -59,14 +59,17 @@ impl Client {
         if self.renewal_deadline().is_none_or(|due| due > now) {
             return;
         }
-        let (token, question) = (self.login.token.clone(), self.question(now));
+        let token = self.login.token.clone();
+        let question = self.question(now);
         let renewal = self.renewal.make();
         if self.shows_token || token.is_empty() || (renewal.is_refused && renewal.sent == token) {
             let expires_in = renewal.expires_at.max(now).since(now);
             self.retry_renewal(now, ASK_PAUSE_MS);
             return self.emit(ClientEvent::TokenExpiring { expires_in });
         }
-        (renewal.due, renewal.sent, renewal.is_refused) = (None, token.clone(), false);
+        renewal.due = None;
+        renewal.sent = token.clone();
+        renewal.is_refused = false;
         let request = self.requests.add_own(question, Owner::Renew);
         self.transmit(&Frame::Renew(Renew { request, token: &token }));
     }

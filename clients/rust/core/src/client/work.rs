@@ -62,7 +62,9 @@ impl Client {
         attempt: Attempt,
         content: &Content,
     ) {
-        let (kind, attributes, body) = (content.kind, content.attributes.as_ref(), &content.body[..]);
+        let kind = content.kind;
+        let attributes = content.attributes.as_ref();
+        let body = &content.body[..];
         self.transmit(&Frame::Publish(Publish {
             channel,
             client_msg_id: id,
@@ -118,7 +120,8 @@ impl Client {
 
     /// Requests what a feed is missing: its subscription or a range of events.
     fn work_feed(&mut self, now: Instant, channel: ChannelId) {
-        let (epoch, question) = (self.terms.epoch, self.question(now));
+        let epoch = self.terms.epoch;
+        let question = self.question(now);
         let Some(feed) = self.channels.feed(channel) else { return self.channels.tidy(channel) };
         feed.pause = feed.pause.filter(|&until| until > now);
         if !feed.has_work(now) {
@@ -137,7 +140,8 @@ impl Client {
         } else if let Some(missing) = feed.missing(now) {
             let request = self.requests.add_own(question, Owner::Gap(channel));
             feed.fetching = Some(request);
-            let (limit, freshness) = (missing.limit, Freshness::AtLeast(missing.through));
+            let limit = missing.limit;
+            let freshness = Freshness::AtLeast(missing.through);
             let is_current = false; // the user gets every change as an event
             self.transmit(&Frame::Request(
                 request,
@@ -155,7 +159,8 @@ impl Client {
 
     /// Transmits the sends in a channel's window while the transport has room.
     fn work_channel_sends(&mut self, now: Instant, id: ChannelId) {
-        let (window, question) = (usize::from(self.terms.inflight_max), self.question(now));
+        let window = usize::from(self.terms.inflight_max);
+        let question = self.question(now);
         let in_order = self.config.in_order;
         while self.has_room() && self.has_place() {
             // The content is shared, not copied. The outbox keeps it until the answer arrives.
@@ -170,7 +175,8 @@ impl Client {
             self.transmit_publish(id, send, attempt, &content);
         }
         let Some(channel) = self.channels.get(id) else { return };
-        let (more, deadline) = (channel.outbox().has_work(window, now), channel.outbox().deadline());
+        let more = channel.outbox().has_work(window, now);
+        let deadline = channel.outbox().deadline();
         if more {
             self.channels.mark_sends(id);
         }
@@ -201,7 +207,8 @@ impl Client {
 
     /// Returns how long to wait before the next attempt, at least `retry_after_ms`.
     pub(super) fn retry_delay(&mut self, retry_after_ms: u32) -> impl FnOnce(u32) -> Duration + use<> {
-        let (retry, mut rng) = (self.config.retry, self.rng.fork(u64::from(retry_after_ms)));
+        let retry = self.config.retry;
+        let mut rng = self.rng.fork(u64::from(retry_after_ms));
         move |tries| retry.delay(tries, Duration::from_millis(u64::from(retry_after_ms)), &mut rng)
     }
 

@@ -79,7 +79,8 @@ fn a_list_of_typing_members_is_reported_when_it_changes_and_forgotten_when_it_is
 #[test]
 fn the_watch_list_survives_reconnects_and_unknown_states_are_not_reported() {
     let mut world = subscribed();
-    let (bob, carol) = (UserId([2; 16]), UserId([3; 16]));
+    let bob = UserId([2; 16]);
+    let carol = UserId([3; 16]);
     received(&mut world, "PRESENCE");
     world.client.watch(world.now, vec![bob, carol]).expect("two");
     world.run_for(SECOND);

@@ -39,7 +39,9 @@ fn a_client_that_moves_always_has_a_session_and_gets_every_event_in_time() {
         world.run_for(SECOND);
         go_away(&mut world, 1_000, vec!["quic://other"]);
         // One event per millisecond, and occasionally a send from this client.
-        let (mut longest, mut seen_at, mut sent) = (Duration::ZERO, world.now, 0);
+        let mut longest = Duration::ZERO;
+        let mut seen_at = world.now;
+        let mut sent = 0;
         for ms in 0..1_500 {
             world.server.append(channel(1), "x");
             if ms % 10 == 0 {

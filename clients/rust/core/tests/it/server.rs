@@ -220,7 +220,8 @@ impl Server {
                 self.error(ErrorScope::Request(request), Code::BUSY)
             }
             Frame::Request(request, Op::Open(open)) => {
-                let (channel, class) = (ChannelId::direct(open.peer, UserId::NIL), ChannelClass::Direct);
+                let channel = ChannelId::direct(open.peer, UserId::NIL);
+                let class = ChannelClass::Direct;
                 let head = self.head(channel);
                 self.send(&Frame::Answer(
                     request,
@@ -282,7 +283,8 @@ impl Server {
     }
 
     fn publish(&mut self, publish: &Publish<'_>) {
-        let (channel, id) = (publish.channel, publish.client_msg_id);
+        let channel = publish.channel;
+        let id = publish.client_msg_id;
         if self.refuses() {
             return self.error(ErrorScope::Publish(channel, id), Code::UNAVAILABLE);
         }
@@ -307,7 +309,8 @@ impl Server {
                 (
                     {
                         let body = Bytes::copy_from_slice(publish.body);
-                        let (kind, attributes) = (publish.kind, publish.attributes.into());
+                        let kind = publish.kind;
+                        let attributes = publish.attributes.into();
                         let content = Content { kind, attributes, body };
                         self.store(channel, Some(id), content)
                     },
@@ -411,7 +414,8 @@ impl Server {
         let mut changes = Vec::new();
         for event in events.iter_mut().filter(|event| history.erased.contains(&event.seq)) {
             event.body = Bytes::new();
-            let (seq, state) = (event.seq, ContentState::Erased);
+            let seq = event.seq;
+            let state = ContentState::Erased;
             changes.push(EventChange { seq, state, ..EventChange::default() });
         }
         let messages = fetch.after.0; // all events here are messages
@@ -468,7 +472,8 @@ impl Server {
         if epoch == self.epoch && after.0 + 1 >= floor && after <= head {
             return false;
         }
-        let (epoch, floor) = (self.epoch, Seq(floor));
+        let epoch = self.epoch;
+        let floor = Seq(floor);
         self.send(&Frame::Reset(Reset::Channel(request, ResetChannel { channel, epoch, floor, head })));
         true
     }

@@ -26,7 +26,8 @@ type Rule = (&'static str, &'static str, bool);
 
 /// Returns the alerts of the cluster, then those of each node.
 pub(super) fn alerts(cluster: &Cluster) -> Vec<Alert> {
-    let (shards, counts) = (cluster.shards(), cluster.counts());
+    let shards = cluster.shards();
+    let counts = cluster.counts();
     let down = shards.iter().filter(|shard| shard.is_down).count();
     let is_refusing = counts.refused >= BAD_MIN && counts.refused as f64 > REFUSED_MAX * counts.all() as f64;
     // The rule counts only late messages, because refusals have their own alert.

@@ -62,7 +62,8 @@ pub(super) fn blame(cluster: &Cluster, incident: &Incident) -> Blame {
 
 /// Returns shares of all votes. `part` returns the stage for which a time counts, and how much of it.
 fn count(incident: &Incident, part: impl Fn(&Sample, Stage, f64) -> (Stage, f64)) -> Votes {
-    let (mut votes, all) = (Votes::default(), waited_ms(&incident.late));
+    let mut votes = Votes::default();
+    let all = waited_ms(&incident.late);
     for sample in &incident.late {
         let per_ms = f64::from(sample.weight) / all;
         for (stage, ms) in stages(sample) {

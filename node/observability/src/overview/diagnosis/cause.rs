@@ -55,7 +55,8 @@ pub(super) fn shared(cluster: &Cluster, beats: &RangeInclusive<u64>) -> Option<S
 }
 
 fn measured(cluster: &Cluster, member: &Member, beats: &RangeInclusive<u64>) -> Option<Finding> {
-    let (id, own) = (member.id, member.report.during(beats));
+    let id = member.id;
+    let own = member.report.during(beats);
     let others =
         cluster.members.iter().filter(|other| other.id != id).map(|other| other.report.during(beats));
     let others: Vec<_> = others.filter(|beat| beat.usage.seconds > 0.0).collect();

@@ -92,7 +92,8 @@ pub(super) fn failure<'a>(cluster: &'a Cluster, member: &Member) -> Option<&'a s
 fn lateness(cluster: &Cluster, member: &Member) -> Option<String> {
     let probes = probes(cluster, member);
     let sum = |of: fn(&Summary) -> u64| probes.iter().map(|probes| of(probes)).fold(0, u64::saturating_add);
-    let (late, sent) = (sum(|probes| probes.late), sum(|probes| probes.sent));
+    let late = sum(|probes| probes.late);
+    let sent = sum(|probes| probes.sent);
     let is_late =
         |probes: &&Summary| probes.is_present && probes.late as f64 >= LATE_SHARE_MIN * probes.sent as f64;
     let longest = duration(probes.iter().map(|probes| probes.longest_ms).fold(0.0, f64::max));

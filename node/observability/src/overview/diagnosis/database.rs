@@ -12,7 +12,8 @@ pub(super) fn outage(cluster: &Cluster) -> Option<Diagnosis> {
     let mut outages =
         answering().filter_map(|member| Some((member.id, member.report.database_outage.as_ref()?)));
     let (node, reason) = outages.next()?;
-    let (affected, nodes) = (1 + outages.count(), answering().count());
+    let affected = 1 + outages.count();
+    let nodes = answering().count();
     let sentences = [
         Some(format!("Logins and other requests for accounts fail on {affected} of {nodes} nodes.")),
         Some(format!("Node {node}: {reason}.")),

@@ -35,7 +35,8 @@ impl<'a> Failover<'a> {
 
     fn of(LostLead { node, unix_ms }: LostLead, samples: &[&'a Sample], cluster: &Cluster) -> Option<Self> {
         let member = cluster.members.iter().find(|member| member.id == node)?;
-        let (from, to) = (unix_ms.saturating_sub(NEAR_MS), unix_ms.saturating_add(NEAR_MS));
+        let from = unix_ms.saturating_sub(NEAR_MS);
+        let to = unix_ms.saturating_add(NEAR_MS);
         // A node notices a pause when it is over. Without one, it has handed over its shards to balance them.
         let pause = member.report.beats.iter().find(|beat| {
             let longest = f64::from(beat.timers.longest_ms);

@@ -20,7 +20,8 @@ pub(super) fn stranded(cluster: &Cluster) -> Option<Diagnosis> {
 pub(super) fn closed(cluster: &Cluster) -> Option<Diagnosis> {
     GatewayView::free_share(&cluster.gateways).filter(|share| *share == 0.0)?;
     let found = GatewayView::for_clients(&cluster.gateways);
-    let (full, all) = (found.clone().filter(|gateway| gateway.state == "full").count(), found.count());
+    let full = found.clone().filter(|gateway| gateway.state == "full").count();
+    let all = found.count();
     let sentences = [
         Some(format!("{full} of {all} gateways that clients can find are full.")),
         (full < all).then(|| "The others drain, are not ready, or are lost.".to_owned()),

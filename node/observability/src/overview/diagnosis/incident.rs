@@ -48,8 +48,10 @@ impl<'a> Incident<'a> {
     }
 
     fn of_window(samples: &[&'a Sample], cluster: &Cluster) -> Option<Self> {
-        let (objective, late) = (cluster.objective, late(samples, cluster.objective));
-        let (all, bad) = (weight(samples), weight(&late));
+        let objective = cluster.objective;
+        let late = late(samples, cluster.objective);
+        let all = weight(samples);
+        let bad = weight(&late);
         let is_slow = bad >= BAD_MIN as f64 && bad / all >= BURN * (1.0 - objective.share);
         let is_severe = is_slow && waited_ms(&late) / all >= SEVERE * objective.ms;
         let seconds: BTreeSet<_> = late.iter().map(|sample| sample.unix_ms / 1_000).collect();

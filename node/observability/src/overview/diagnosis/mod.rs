@@ -78,7 +78,8 @@ fn missing(cluster: &Cluster) -> Option<String> {
 
 fn down(cluster: &Cluster) -> Option<Diagnosis> {
     let shards = cluster.shards();
-    let (down, all) = (shards.iter().filter(|shard| shard.is_down).count(), shards.len());
+    let down = shards.iter().filter(|shard| shard.is_down).count();
+    let all = shards.len();
     let unseen = shards.iter().filter(|shard| shard.is_unseen).count();
     let headline = match down {
         0 => return None,
@@ -116,7 +117,8 @@ fn investigate<'a>(samples: &[&'a Sample], cluster: &Cluster) -> Option<(Inciden
 
 /// Also returns whether the trouble is over.
 fn slow(cluster: &Cluster) -> Option<(Diagnosis, bool)> {
-    let (samples, counts) = (cluster.samples_since(cluster.now.saturating_sub(RECENT_MS)), cluster.counts());
+    let samples = cluster.samples_since(cluster.now.saturating_sub(RECENT_MS));
+    let counts = cluster.counts();
     let refused =
         cluster.answering().map(|member| member.report.last(PRESENT_MS, cluster.now).counts.refused);
     let is_refusing = refused.fold(0, u64::saturating_add) >= BAD_MIN && is_burning(cluster);
@@ -138,7 +140,8 @@ fn slow(cluster: &Cluster) -> Option<(Diagnosis, bool)> {
         return is_burning(cluster).then(|| (verdict(Level::Slow, headline, sentences), is_over));
     };
     let age = incident.age(cluster.now);
-    let (cause, is_over) = (finding.as_ref().map(|finding| finding.cause), age > PRESENT_MS);
+    let cause = finding.as_ref().map(|finding| finding.cause);
+    let is_over = age > PRESENT_MS;
     let missing = missing(cluster).filter(|_| cause != Some(Cause::Silent));
     if is_over && missing.is_some() {
         return None; // the missing node is the newer problem
@@ -212,8 +215,11 @@ fn ok(cluster: &Cluster) -> Diagnosis {
 
 /// Says how many messages have missed the objective, if any.
 fn missed(cluster: &Cluster) -> Option<String> {
-    let (counts, ms) = (cluster.counts(), cluster.objective.ms);
-    let (late, refused, all) = (counts.late, counts.refused, counts.all());
+    let counts = cluster.counts();
+    let ms = cluster.objective.ms;
+    let late = counts.late;
+    let refused = counts.refused;
+    let all = counts.all();
     let percent = 100.0 * counts.bad() as f64 / all.max(1) as f64;
     let were = if refused == 1 { "was" } else { "were" };
     match (late, refused) {

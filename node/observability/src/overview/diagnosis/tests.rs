@@ -39,7 +39,9 @@ impl Scene {
                     |leader| Sample { unix_ms, gateway, leader, weight: 10.0, ms: [0.2; 10], refusal: None };
                 report.samples.extend([1, 2, 3].map(sample));
                 let mut beat = Beat { unix_ms, ..Beat::default() };
-                (beat.counts.messages, beat.usage.seconds, beat.usage.cpu_wait) = (30, 1.0, 0.05);
+                beat.counts.messages = 30;
+                beat.usage.seconds = 1.0;
+                beat.usage.cpu_wait = 0.05;
                 report.beats.push(beat);
             }
             report
@@ -308,7 +310,8 @@ fn an_old_incident_does_not_hide_present_refusals() {
 fn an_outage_includes_the_shards_of_which_no_replica_answers() {
     let mut scene = Scene::new(60).silence(2).silence(3);
     let shards = &mut scene.reports[0].router.as_mut().expect("a router").shards;
-    (shards[0].is_available, shards[1].voters) = (false, Vec::new());
+    shards[0].is_available = false;
+    shards[1].voters = Vec::new();
     let found = scene.says(Level::Down, "Some messages cannot be stored", None);
     assert!(found.reason.starts_with("1 of 3 shards have no leader. Of 1 more, no replica"), "{found:?}");
 }
@@ -336,7 +339,8 @@ fn a_gateway_without_the_database_of_the_others_is_named() {
 fn there_is_no_room_on_a_disk_that_is_almost_full() {
     let mut scene = Scene::new(0);
     let resources = &mut scene.reports[1].resources;
-    (resources.disk_free_bytes, resources.disk_size_bytes) = (Some(12), Some(100));
+    resources.disk_free_bytes = Some(12);
+    resources.disk_size_bytes = Some(100);
     assert_eq!(room(&scene.cluster()).answer, "No: the disk of node 2 is 88 % full");
     scene.says(Level::Degraded, "The disk of node 2 is 88 % full", None);
 }
@@ -346,7 +350,8 @@ fn room_needs_a_majority_and_memory_without_each_zone() {
     let answer = |zones: [&str; 3], memory_bytes| {
         let mut scene = Scene::new(0);
         for (report, zone) in scene.reports.iter_mut().zip(zones) {
-            (report.zone, report.memory_bytes) = (zone.to_owned(), memory_bytes);
+            report.zone = zone.to_owned();
+            report.memory_bytes = memory_bytes;
             report.connection_bytes.insert("sessions".into(), 400);
         }
         room(&scene.cluster()).answer
@@ -388,7 +393,8 @@ fn only_gateways_that_clients_can_find_are_room() {
 fn gateways_without_any_node_are_down() {
     let mut scene = Scene::new(0).silence(1);
     for report in &mut scene.reports[1..] {
-        (report.router, report.unreached_leader) = (None, Some(1));
+        report.router = None;
+        report.unreached_leader = Some(1);
     }
     scene.says(Level::Down, "No gateway reaches all shards", None);
     scene.reports[2].unreached_leader = None;

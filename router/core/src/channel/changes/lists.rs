@@ -39,9 +39,11 @@ impl Changes {
         let recent: Vec<_> = recent.map(|(&(_, seq), slot)| (seq, slot.value)).collect();
         let mut found: Vec<_> =
             recent.iter().filter_map(|&(seq, number)| Some(Mark { seq, messages: number? })).collect();
-        let (mut next, mut stored) = (end, 0);
+        let mut next = end;
+        let mut stored = 0;
         while next > floor && stored < limit {
-            let (from, to) = (Seq(next.0 - 1), Seq(floor.0 - 1));
+            let from = Seq(next.0 - 1);
+            let to = Seq(floor.0 - 1);
             let key = |seq| keys::listed(replica, channel, list, seq);
             let rows = state.scan(Table::Objects, &key(from), &key(to), SCAN_ROWS)?;
             next = if rows.len() < SCAN_ROWS { floor } else { next };

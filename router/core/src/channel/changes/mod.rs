@@ -112,10 +112,8 @@ impl Changes {
         let newer = self.0.iter().flat_map(|rows| rows.reactions.range(of_message));
         // Rows that are no longer true must not fill the page.
         let limit = most + 1 + newer.clone().filter(|(_, slot)| slot.value.is_empty()).count();
-        let (from, to) = (
-            keys::reaction(replica, channel, seq, after).with(&[0]),
-            keys::reactions(replica, channel, seq.next()),
-        );
+        let from = keys::reaction(replica, channel, seq, after).with(&[0]);
+        let to = keys::reactions(replica, channel, seq.next());
         let mut found = BTreeMap::new();
         for (key, row) in state.scan(Table::Objects, &from, &to, limit)? {
             let member = key.last_chunk().ok_or(Fatal::CorruptRow("reaction.key"))?;
@@ -146,7 +144,8 @@ impl Changes {
 
     /// Records that the content or the body of a message was erased. A deletion also removes the reactions to it.
     pub(super) fn erase(&mut self, event: StoredEvent, removes_reactions: bool) {
-        let (rows, seq) = (self.0.get_or_insert_default(), event.event.seq);
+        let rows = self.0.get_or_insert_default();
+        let seq = event.event.seq;
         if removes_reactions {
             rows.reactions.retain(|&(other, _), _| other != seq);
             rows.unreacted.push(seq);
@@ -163,7 +162,8 @@ impl Changes {
         channel: &ChannelId,
         (from, to): (Seq, Seq),
     ) -> Result<(), Fatal> {
-        let (low, high) = (keys::changed(replica, channel, from), keys::changed(replica, channel, to));
+        let low = keys::changed(replica, channel, from);
+        let high = keys::changed(replica, channel, to);
         // Most channels have no such rows, and reads have to pass every deleted range until it is compacted.
         if self.0.is_none() && state.scan(Table::Objects, &low, &high, 1)?.is_empty() {
             return Ok(());
@@ -194,8 +194,8 @@ impl Changes {
             lists::cut_range(replica, channel, (from, to), batch);
         }
         for seq in core::mem::take(&mut rows.unreacted) {
-            let (from, to) =
-                (keys::reactions(replica, channel, seq), keys::reactions(replica, channel, seq.next()));
+            let from = keys::reactions(replica, channel, seq);
+            let to = keys::reactions(replica, channel, seq.next());
             batch.delete_range(Table::Objects, &from, &to);
         }
         take_changed(&mut rows.messages, number, flushed, |&seq, changed| {

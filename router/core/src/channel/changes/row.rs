@@ -145,7 +145,8 @@ impl Changed {
             return Err(Corrupt("changed.version"));
         }
         let flags = reader.u8("changed.state")?;
-        let (state, is_pinned) = (flags & !(REPLIES | PINNED | MENTIONS), flags & PINNED != 0);
+        let state = flags & !(REPLIES | PINNED | MENTIONS);
+        let is_pinned = flags & PINNED != 0;
         let (replies, followers) =
             if flags & REPLIES == 0 { (0, Vec::new()) } else { Field::read(&mut reader, "changed.replies")? };
         let mentions =
@@ -202,7 +203,8 @@ pub(super) fn encode_own(own: &OwnEmoji, out: &mut impl BufMut) {
 
 /// Reads the row of a member's reactions.
 pub(crate) fn decode_own(row: &[u8]) -> Result<OwnEmoji, Corrupt> {
-    let (mut reader, mut own) = (Reader::new(row), Vec::new());
+    let mut reader = Reader::new(row);
+    let mut own = Vec::new();
     while reader.left() > 0 {
         if own.len() == MEMBER_EMOJI_MAX {
             return Err(Corrupt("reaction.count"));

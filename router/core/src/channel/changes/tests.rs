@@ -50,7 +50,9 @@ fn react(changed: &mut Changed, own: &mut OwnEmoji, is_added: bool, emoji: &str)
 #[test]
 fn a_reaction_counts_once_per_member() {
     // SPEC W-CHG-6
-    let (mut changed, mut own, mut other) = (Changed::default(), vec![], vec![]);
+    let mut changed = Changed::default();
+    let mut own = vec![];
+    let mut other = vec![];
     assert_eq!(react(&mut changed, &mut own, false, "👍"), Err(Code::UNCHANGED));
     assert_eq!(react(&mut changed, &mut own, true, "👍"), Ok(()));
     assert_eq!(react(&mut changed, &mut own, true, "👍"), Err(Code::UNCHANGED));
@@ -64,7 +66,9 @@ fn a_reaction_counts_once_per_member() {
 #[test]
 fn the_spellings_of_an_emoji_are_counted_as_one() {
     // SPEC W-CHG-6
-    let (mut changed, mut own, mut other) = (Changed::default(), vec![], vec![]);
+    let mut changed = Changed::default();
+    let mut own = vec![];
+    let mut other = vec![];
     assert_eq!(react(&mut changed, &mut own, true, "❤\u{fe0f}"), Ok(()));
     assert_eq!(react(&mut changed, &mut own, true, "❤"), Err(Code::UNCHANGED));
     assert_eq!(react(&mut changed, &mut other, true, "❤"), Ok(()));

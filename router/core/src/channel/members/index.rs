@@ -60,7 +60,8 @@ impl Entry {
     pub(super) fn all_of(record: &MemberRecord) -> [Option<Self>; 7] {
         let &MemberRecord { number: member, user, role, added, floor, .. } = record;
         let entry = |list, group, order| Self { list, group, order, member };
-        let (is_present, block) = (record.is_present(), member.0 / MEMBER_BLOCK);
+        let is_present = record.is_present();
+        let block = member.0 / MEMBER_BLOCK;
         let has_accepted = is_present && !record.is_invited();
         let below = [Role::Owner, Role::Admin].into_iter().filter(|higher| role < *higher).count() as u32;
         let claim = 2 * below + u32::from(!record.has_sent());
@@ -89,7 +90,9 @@ impl Entry {
         const WHAT: &str = "member list.key";
         let mut reader = Reader::new(key);
         reader.take(PREFIX_LEN + 1, WHAT)?;
-        let (list, group, order) = (reader.u8(WHAT)?, reader.u32(WHAT)?, reader.u64(WHAT)?);
+        let list = reader.u8(WHAT)?;
+        let group = reader.u32(WHAT)?;
+        let order = reader.u64(WHAT)?;
         Ok(Self { list, group, order, member: MemberNo(reader.u32(WHAT)?) })
     }
 }
@@ -119,7 +122,8 @@ impl Index {
         let mut found = Vec::new();
         while from < to && found.len() < limit {
             let wanted = limit - found.len();
-            let (low, high) = (from.key(replica, channel), to.key(replica, channel));
+            let low = from.key(replica, channel);
+            let high = to.key(replica, channel);
             let asked = wanted.max(SCAN_ROWS_MIN);
             let rows = state.scan(Table::Objects, &low, &high, asked)?;
             let stored = rows.iter().map(|(key, _)| Entry::from_key(key)).collect::<Result<Vec<_>, _>>()?;

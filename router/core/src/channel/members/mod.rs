@@ -99,7 +99,8 @@ impl Cache {
 
 impl Members {
     pub(crate) fn new(channel: ChannelId, class: ChannelClass, keyed: Keyed, shards: u32) -> Self {
-        let (records, numbers) = (hash::Table::with_hasher(keyed), hash::Table::with_hasher(keyed));
+        let records = hash::Table::with_hasher(keyed);
+        let numbers = hash::Table::with_hasher(keyed);
         Self {
             channel,
             is_indexed: class != ChannelClass::Direct,
@@ -277,7 +278,8 @@ impl Members {
             return Ok(());
         }
         self.index.replace(before, &after);
-        let (old, new) = (before.and_then(MemberRecord::charge), after.charge());
+        let old = before.and_then(MemberRecord::charge);
+        let new = after.charge();
         for (charge, sign) in [(old, -1), (new, 1)].into_iter().filter(|_| old != new) {
             let Some((by, is_invited, is_silent)) = charge else { continue };
             let mut adder = self.given(disk, by)?;
@@ -323,7 +325,8 @@ impl Members {
 
     /// Adds all rows that changed to batch `number`. All batches up to `flushed` are flushed.
     pub(crate) fn cut(&mut self, (number, flushed): (u64, u64), replica: Replica, batch: &mut Batch) {
-        let (cache, id) = (self.cache.get_mut(), &self.channel);
+        let cache = self.cache.get_mut();
+        let id = &self.channel;
         cache.flushed = flushed;
         for member in core::mem::take(&mut self.dirty) {
             let (record, written) = cache.records.get_mut(&member).expect("changed records stay in memory");
@@ -355,7 +358,8 @@ impl Members {
             (read_count(reader)?, read_count(reader)?, read_count(reader)?);
         (self.written, self.highest_floor) = (self.ever, Seq::read(reader, WHAT)?);
         for _ in 0..reader.count(2, WHAT)? {
-            let (shard, count) = (ShardId(read_count(reader)?), read_count(reader)?);
+            let shard = ShardId(read_count(reader)?);
+            let count = read_count(reader)?;
             self.present = self.present.saturating_add(count);
             self.dests.push((shard, count));
         }

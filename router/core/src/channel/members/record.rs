@@ -154,7 +154,8 @@ impl MemberRecord {
         let user = UserId(reader.array("member.user")?);
         let role = Role::from_number(reader.u8("member.role")?).ok_or(Corrupt("member.role"))?;
         let devices = reader.u16("member.devices")?;
-        let (seq, messages) = (Seq(reader.var("member.left")?), reader.var("member.messages")?);
+        let seq = Seq(reader.var("member.left")?);
+        let messages = reader.var("member.messages")?;
         let evicted = Seq(reader.var("member.evicted")?);
         let kind = reader.u8("member.restriction")?;
         let restriction = Restriction::from_number(kind, ServerTs(reader.var("member.until")?));
@@ -174,7 +175,8 @@ impl MemberRecord {
         let floor = Seq(reader.var("member.floor")?);
         let first_sent = Seq(reader.var("member.sent")?);
         let number = MemberNo(read_count(&mut reader)?);
-        let (invitees, silent_guests) = (read_count(&mut reader)?, read_count(&mut reader)?);
+        let invitees = read_count(&mut reader)?;
+        let silent_guests = read_count(&mut reader)?;
         reader.end("member")?;
         // No event has number 0, so it encodes "has not left".
         let left = (seq != Seq(0)).then_some(Left { seq, messages, is_voluntary });
@@ -203,13 +205,18 @@ mod tests {
     #[test]
     fn rows_round_trip() {
         let mut record = MemberRecord::new(MemberNo(70_000), UserId([7; 16]), Role::Owner);
-        (record.invitees, record.silent_guests) = (200, 900);
+        record.invitees = 200;
+        record.silent_guests = 900;
         for (left, floor) in
             [(None, 0), (Some(Left { seq: Seq(300), messages: 12, is_voluntary: true }), 200)]
         {
-            (record.left, record.floor) = (left, Seq(floor));
-            (record.devices, record.first_sent, record.evicted) = (3, Seq(9), Seq(77));
-            (record.restriction, record.posted) = (Restriction::Banned(ServerTs(900)), ServerTs(5));
+            record.left = left;
+            record.floor = Seq(floor);
+            record.devices = 3;
+            record.first_sent = Seq(9);
+            record.evicted = Seq(77);
+            record.restriction = Restriction::Banned(ServerTs(900));
+            record.posted = ServerTs(5);
             let mark = Mark { seq: Seq(200), messages: 7 };
             record.added = Added {
                 by: MemberNo(3),

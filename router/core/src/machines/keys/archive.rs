@@ -47,7 +47,8 @@ impl<S: StateRead> Machines<S> {
     /// Answers READ_ARCHIVE with as many segments as fit the size of a long one.
     pub(crate) fn read_archive(&self, who: (Tenant, UserId), from: u64) -> Result<ArchivePage, Fatal> {
         let (oldest, end, _) = self.extent(who)?;
-        let (mut page, mut bytes) = (ArchivePage { next: from.max(oldest), segments: Vec::new() }, 0);
+        let mut page = ArchivePage { next: from.max(oldest), segments: Vec::new() };
+        let mut bytes = 0;
         for number in (page.next..end).take(ARCHIVE_PAGE_MAX) {
             let data = self.segment(who, number)?;
             bytes += data.len();

@@ -33,13 +33,15 @@ impl<S: StateRead> Machines<S> {
             return Ok(Outcome::Refused(Code::NOT_FOUND));
         };
         let channel = self.channels.get_mut(key).expect("it was found");
-        let (before, disk) = (channel.head, (&self.state as _, self.shards[shard.0 as usize].replica));
+        let before = channel.head;
+        let disk = (&self.state as _, self.shards[shard.0 as usize].replica);
         let (replaced, is_last) = match channel.commit(disk, ts, (user, commit))? {
             Err(code) => return Ok(Outcome::Refused(code)),
             Ok(Piece::Repeated) => return Ok(Outcome::Stored),
             Ok(Piece::New { replaced, is_last }) => (replaced, is_last),
         };
-        let (seq, ts) = (channel.head, channel.last_ts());
+        let seq = channel.head;
+        let ts = channel.last_ts();
         self.channels.changed(key);
         self.record_appended(shard, key, before, effects)?;
         (1..replaced).for_each(|other| self.delete_row(&self.piece_key(&id, key_epoch, other)));
@@ -82,7 +84,9 @@ impl<S: StateRead> Machines<S> {
         let Some(key) = self.find_own(shard, id)? else { return Ok(()) };
         let channel = self.channels.get(key).expect("it was found");
         let Some(keys) = &channel.keys else { return Ok(()) };
-        let (floor, mut oldest, newest) = (channel.floor, keys.oldest, keys.number);
+        let floor = channel.floor;
+        let mut oldest = keys.oldest;
+        let newest = keys.number;
         if channel.is_closed() {
             for tag in [tag::COMMIT, tag::COMMIT_PIECE, tag::FIRST_COMMIT] {
                 self.delete_rows(&self.channel_key(id, tag));
@@ -118,7 +122,9 @@ impl<S: StateRead> Machines<S> {
         };
         let first = self.get_row::<First>(&self.first_key(&id, key))?.filter(|(_, seq)| *seq <= view.head);
         let (first_epoch, first_seq) = first.unwrap_or_default();
-        let (head, oldest, members) = (view.head, keys.oldest, Vec::new());
+        let head = view.head;
+        let oldest = keys.oldest;
+        let members = Vec::new();
         let former = KeyState {
             is_stale: true,
             key_epoch: 0,
@@ -132,7 +138,8 @@ impl<S: StateRead> Machines<S> {
         if !view.is_present {
             return Ok(Ok(former)); // it learns nothing of later changes (contract C7)
         }
-        let (is_stale, members) = (keys.is_stale(), channel.key_holders(disk, keys)?);
+        let is_stale = keys.is_stale();
+        let members = channel.key_holders(disk, keys)?;
         Ok(Ok(KeyState { is_stale, key_epoch: keys.number, changes: keys.changes, members, ..former }))
     }
 

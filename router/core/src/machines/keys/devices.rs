@@ -56,7 +56,8 @@ impl<S: StateRead> Machines<S> {
         ts: ServerTs,
         (tenant, user, device, enroll): (Tenant, UserId, DeviceId, Enroll),
     ) -> Result<Outcome, Fatal> {
-        let (who, Enroll { replaces, batch, last_resort, packages }) = ((tenant, user), enroll);
+        let who = (tenant, user);
+        let Enroll { replaces, batch, last_resort, packages } = enroll;
         let owner = Owner::of(&last_resort.data).filter(|owner| owner.user == user);
         let owner = owner.filter(|owner| packages.iter().all(|other| Owner::of(&other.data) == Some(*owner)));
         let Some(owner) = owner else { return Ok(Outcome::Refused(Code::UNSUPPORTED)) };
@@ -183,7 +184,8 @@ impl<S: StateRead> Machines<S> {
         who: Who,
         enrolled: &mut Enrolled,
     ) -> Result<(), Fatal> {
-        (enrolled.changes, enrolled.changed) = (enrolled.changes + 1, ts);
+        enrolled.changes += 1;
+        enrolled.changed = ts;
         let key = self.find_inbox(who.0, &who.1, Need::All)?;
         let channels = self.users.get(key).expect("it was found").channels().filter(ChannelId::is_encrypted);
         let decisions: Vec<_> = channels.map(|channel| report(who, channel, enrolled)).collect();
@@ -198,7 +200,8 @@ impl<S: StateRead> Machines<S> {
         ts: ServerTs,
         row: &InboxRow,
     ) -> Result<(), Fatal> {
-        let (who, enrolled) = ((row.tenant, row.user), self.enrolled((row.tenant, row.user))?);
+        let who = (row.tenant, row.user);
+        let enrolled = self.enrolled((row.tenant, row.user))?;
         if enrolled.changes > 0 && enrolled.changed.0 + DEVICES_CHANGED_MS > ts.0 {
             self.queue_decisions(shard, [report(who, row.channel, &enrolled)]);
         }
@@ -214,7 +217,8 @@ impl<S: StateRead> Machines<S> {
         if ShardId::of_user(&user, self.shard_count()) != shard {
             return Ok(Outcome::Refused(Code::NOT_FOUND));
         }
-        let (who, mut devices) = ((tenant, user), Vec::new());
+        let who = (tenant, user);
+        let mut devices = Vec::new();
         let Enrolled { user_key, devices: enrolled, .. } = self.enrolled(who)?;
         let is_blocked = self.has_blocked(tenant, &user, &claimer)?;
         for (device, signature_key) in enrolled {
@@ -272,6 +276,8 @@ fn permit(device: DeviceId, from: ServerTs) -> (DeviceId, ServerTs) {
 
 /// The number of the change keeps the confirmation of an earlier report from clearing this one.
 fn report((tenant, user): Who, channel: ChannelId, enrolled: &Enrolled) -> Decision {
-    let (subject, other, head) = (Subject::Devices, UserId::NIL, Seq(enrolled.changes));
+    let subject = Subject::Devices;
+    let other = UserId::NIL;
+    let head = Seq(enrolled.changes);
     Decision { tenant, user, subject, channel, other, head, is_accepted: true }
 }

@@ -122,7 +122,8 @@ impl<S: StateRead> Router<S> {
         let Some(Outgoing { shard, peer, stage }) = self.transfers.outgoing.get_mut(&view.0) else {
             return self.output(Output::CloseView { view });
         };
-        let (shard, peer) = (*shard, *peer);
+        let shard = *shard;
+        let peer = *peer;
         let SendState::Ready { meta, .. } = stage else { return };
         match row {
             Some(AppliedRow { index, term, conf: Some(conf), .. }) if index > 0 => {
@@ -178,7 +179,8 @@ impl<S: StateRead> Router<S> {
             // The view is of another snapshot, or this one is already being sent.
             SendState::Ready { .. } | SendState::Sending(_) => return self.end_outgoing(stream, false),
         }
-        let (message, conf) = (Box::new(message), Box::new(conf_to_wire(meta.conf)));
+        let message = Box::new(message);
+        let conf = Box::new(conf_to_wire(meta.conf));
         let offer = SnapshotMessage::Offer { stream, message, index: meta.index, log_term: meta.term, conf };
         outgoing.stage = SendState::Sending(Box::new(Sending::new(self.now, peer.node(), offer)));
         self.step_outgoing(stream);

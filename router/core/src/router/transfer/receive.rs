@@ -86,7 +86,8 @@ impl Receiving {
     /// Handles a repeated offer: the link broke, or an answer was lost.
     pub(super) fn offered_again(&mut self) {
         // Do not request chunks that are already being written.
-        let (stream, next) = (self.stream, self.import.next());
+        let stream = self.stream;
+        let next = self.import.next();
         self.steps.push_back(Step::Send(SnapshotMessage::Accept { stream, next }));
     }
 
@@ -102,7 +103,8 @@ impl Receiving {
         if number < self.import.next() {
             return self.acknowledge();
         }
-        let (stream, next) = (self.stream, self.import.next());
+        let stream = self.stream;
+        let next = self.import.next();
         if next - self.written >= SNAPSHOT_WINDOW as u64 {
             return;
         }

@@ -143,7 +143,8 @@ impl Sending {
             && let Some(chunk) = self.window.get((self.unsent - self.first) as usize)
         {
             let Chunk { rows, digest } = chunk.clone();
-            let (stream, number) = (self.stream(), self.unsent);
+            let stream = self.stream();
+            let number = self.unsent;
             self.steps.push_back(Step::Send(SnapshotMessage::Chunk { stream, number, rows, digest }));
             self.unsent += 1;
         }

@@ -19,7 +19,8 @@ const SHARD: ShardId = ShardId(0);
 const REPLICA: u32 = 70;
 
 fn offer() -> SnapshotMessage {
-    let (message, conf) = (Box::<RaftMessage>::default(), Box::<RaftConf>::default());
+    let message = Box::<RaftMessage>::default();
+    let conf = Box::<RaftConf>::default();
     SnapshotMessage::Offer { stream: STREAM, message, index: 0, log_term: 0, conf }
 }
 
@@ -43,7 +44,8 @@ fn store(rows: u64) -> MemState {
 }
 
 fn events(state: &MemState, replica: u32) -> Vec<(Bytes, Bytes)> {
-    let (from, to) = (replica.to_be_bytes(), (replica + 1).to_be_bytes());
+    let from = replica.to_be_bytes();
+    let to = (replica + 1).to_be_bytes();
     let rows = state.scan(Table::Events, &from, &to, 1_000).expect("memory can be read");
     rows.into_iter().map(|(key, value)| (key.slice(4..), value)).collect()
 }
@@ -151,7 +153,8 @@ impl Pair {
 #[test]
 fn every_row_arrives_once_and_in_order_over_a_bad_link() {
     for seed in 0..200 {
-        let (mut rng, mut pair) = (Rng::new(seed), Pair::new(1 + seed % 60));
+        let mut rng = Rng::new(seed);
+        let mut pair = Pair::new(1 + seed % 60);
         pair.pump();
         for _ in 0..20_000 {
             if pair.is_complete || pair.has_failed || pair.ended.is_some() {

@@ -45,7 +45,8 @@ impl Scene {
 
     /// The answer to a cursor that cannot be continued (SPEC W-RST-1, W-SET-8).
     fn reset(&self, who: u8, after: u64) -> Option<Answer> {
-        let (floor, head) = (self.model.people[&who].floor, self.model.head(who));
+        let floor = self.model.people[&who].floor;
+        let head = self.model.head(who);
         let is_ahead = after > head && self.model.present(who).is_some();
         (after + 1 < floor || is_ahead).then_some(Answer::ResetChannel(ResetChannel {
             channel: channel(1),
@@ -57,7 +58,8 @@ impl Scene {
 
     /// SPEC W-FETCH-4, W-FETCH-5.
     fn compare_page(&mut self, who: u8, after: u64, is_current: bool) {
-        let (channel, freshness) = (channel(1), Freshness::Linearizable);
+        let channel = channel(1);
+        let freshness = Freshness::Linearizable;
         let found = self.ask(
             who,
             Op::Fetch(Fetch {
@@ -78,7 +80,8 @@ impl Scene {
         let Ok(Answer::Page(Page { head, messages, events, changes, .. })) = found else {
             panic!("{found:?}")
         };
-        let (model, last) = (&self.model, self.model.head(who));
+        let model = &self.model;
+        let last = self.model.head(who);
         assert_eq!(
             (head.0, messages),
             (last, model.mark(after.min(last)).messages),
@@ -176,8 +179,8 @@ impl Scene {
 
     /// SPEC W-READ-5, W-READ-6, W-MEN-1, W-MEN-2.
     fn compare_inbox(&mut self, who: u8) {
-        let (synced, listed) =
-            (self.ask(who, sync(0)), self.ask(who, Op::Mentions(Mentions { before: 0, limit: 200 })));
+        let synced = self.ask(who, sync(0));
+        let listed = self.ask(who, Op::Mentions(Mentions { before: 0, limit: 200 }));
         let Ok(Answer::Synced(Synced { entries, .. })) = synced else { panic!("{synced:?}") };
         let Ok(Answer::MentionsPage(MentionsPage { mentions, .. })) = listed else { panic!("{listed:?}") };
         let model = &self.model;
@@ -213,7 +216,8 @@ impl Scene {
             _ => Vec::new(),
         });
         let found: BTreeMap<_, _> = found.map(|(_, mark)| mark).collect();
-        let (mut wanted, is_group) = (BTreeMap::new(), self.model.class == ChannelClass::Group);
+        let mut wanted = BTreeMap::new();
+        let is_group = self.model.class == ChannelClass::Group;
         for who in USERS {
             let person = self.model.present(who).filter(|_| is_group);
             let read = Seq(person.map_or(0, |person| person.read));

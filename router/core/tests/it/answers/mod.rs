@@ -84,7 +84,8 @@ impl Scene {
     }
 
     fn take(&mut self, step: &Step) {
-        let (model, channel) = (&self.model, channel(1));
+        let model = &self.model;
+        let channel = channel(1);
         let message = |back| Seq(model.messages(0, model.len()).nth_back(back).unwrap_or(1));
         let text = format!("text {}", model.len());
         match *step {

@@ -102,7 +102,8 @@ impl Model {
 
     /// Whether a message counts as a mention of a user (SPEC W-READ-6, W-MEN-2).
     pub(super) fn mentions(&self, message: u64, who: u8) -> bool {
-        let (person, (sender, content)) = (&self.people[&who], self.event(message));
+        let person = &self.people[&who];
+        let (sender, content) = self.event(message);
         let is_named = content
             .attributes
             .as_ref()
@@ -118,11 +119,13 @@ impl Model {
     }
 
     pub(super) fn join(&mut self, actor: u8, who: u8) {
-        let (seq, number) = (self.len() + 1, MemberNo(self.people.len() as u32 + 1));
+        let seq = self.len() + 1;
+        let number = MemberNo(self.people.len() as u32 + 1);
         let person =
             self.people.entry(who).or_insert(Person { number, stays: Vec::new(), floor: 1, read: 0 });
         person.stays.push((seq, None));
-        (person.floor, person.read) = (if self.hides_history { seq } else { 1 }, seq);
+        person.floor = if self.hides_history { seq } else { 1 };
+        person.read = seq;
         let body = Membership { user: user(who), member: person.number }.encode();
         self.append(actor, EventKind::JOINED, body);
     }
@@ -178,10 +181,13 @@ impl Model {
         if let Some(Seq(target)) = attributes.as_ref().target().filter(|_| kind == EventKind::EDIT) {
             let is_hidden = target < self.people[&who].floor;
             if is_hidden || newest_edit(target) != Some(seq) || self.deletion(target).is_some() {
-                (change.state, body) = (ContentState::Erased, Bytes::new());
+                change.state = ContentState::Erased;
+                body = Bytes::new();
             }
         } else if let Some(by) = self.deletion(seq) {
-            (change.state, attributes, body) = (ContentState::Erased, Attributes::NONE, Bytes::new());
+            change.state = ContentState::Erased;
+            attributes = Attributes::NONE;
+            body = Bytes::new();
             change.by = Seq(if is_current { by } else { 0 });
         } else {
             if let Some(by) = newest_edit(seq) {
@@ -194,7 +200,8 @@ impl Model {
             }
             let reactors = self.reactors(seq);
             if is_current && !reactors.is_empty() {
-                let (count, is_own) = (reactors.len() as u32, reactors.contains(&who));
+                let count = reactors.len() as u32;
+                let is_own = reactors.contains(&who);
                 change.reactions.push(ReactionCount { emoji: "👍".into(), count, is_own });
             }
         }

@@ -65,7 +65,8 @@ fn sorted(mut ids: Vec<u64>) -> Vec<u64> {
 /// Sends 30,000 clients, 60 % from "eu", 30 % from "us" and 10 % from "ap", to the first gateway of their answers. The
 /// processes get a new list after every `burst` clients. Returns how many clients left a region that had room.
 fn arrive(gateways: &mut [GatewayReport], processes: usize, burst: u64, seed: u64) -> usize {
-    let (mut rng, mut strayed) = (Rng::new(seed), 0);
+    let mut rng = Rng::new(seed);
+    let mut strayed = 0;
     let mut registries: Vec<_> = (0..processes).map(|_| Registry::default()).collect();
     for client in 0..30_000u64 {
         if client % burst == 0 {
@@ -121,7 +122,8 @@ fn a_list_has_two_zones_and_another_region_but_no_full_or_draining_gateway() {
     gateways.extend([gateway(9, "eu", "b", 10), gateway(10, "us", "a", 10)]);
     (gateways[0].sessions, gateways[1].state, gateways[2].state) =
         (1_000, GatewayState::Draining, GatewayState::Full);
-    let (registry, mut rng) = (registry(&gateways), Rng::new(5));
+    let registry = registry(&gateways);
+    let mut rng = Rng::new(5);
     for _ in 0..1_000 {
         let list = registry.choose(NOW, wish(&["eu"]), &mut rng);
         let zones: BTreeSet<_> = list[..3].iter().map(|it| (it.region.as_str(), it.zone.as_str())).collect();
@@ -134,7 +136,8 @@ fn a_list_has_two_zones_and_another_region_but_no_full_or_draining_gateway() {
 fn an_absurd_mark_attracts_only_a_bounded_share() {
     let mut gateways: Vec<_> = (0..9).map(|id| gateway(id, "", "", 1_000)).collect();
     gateways[0].mark = GATEWAY_MARK_MAX;
-    let (registry, mut rng) = (registry(&gateways), Rng::new(6));
+    let registry = registry(&gateways);
+    let mut rng = Rng::new(6);
     let attracted = (0..1_000).filter(|_| registry.choose(NOW, wish(&[]), &mut rng)[0].id.0 == 0).count();
     assert!((400..600).contains(&attracted), "{attracted}");
 }
@@ -242,7 +245,8 @@ fn a_gateway_knows_whether_its_region_has_room_and_whether_its_zone_is_drained()
         registry.handle_own(gateway(1, "eu", "a", 9));
         (registry.has_room_nearby(NOW), registry.is_open_in_drained_zone())
     };
-    let (other, state) = (gateway(2, "eu", "a", 9), GatewayState::Draining);
+    let other = gateway(2, "eu", "a", 9);
+    let state = GatewayState::Draining;
     assert_eq!(with(other.clone()), (true, false));
     assert_eq!(with(GatewayReport { sessions: 9, ..other.clone() }), (false, false));
     assert_eq!(with(GatewayReport { url: String::new(), ..other.clone() }), (false, false));

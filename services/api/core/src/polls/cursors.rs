@@ -143,7 +143,9 @@ impl State {
     }
 
     pub(super) fn read(owner: Owner, lists: &[u8], cursors: &[u8]) -> Result<Self, BadCursor> {
-        let (mut lists, mut cursors, mut state) = (Input(lists), Input(cursors), Self::default());
+        let mut lists = Input(lists);
+        let mut cursors = Input(cursors);
+        let mut state = Self::default();
         owner.check(&mut lists)?;
         for _ in 0..lists.count(POLL_CHANNELS_MAX)? {
             state.channels.push(Followed {
@@ -156,7 +158,8 @@ impl State {
         }
         state.watch.client = u32::from_be_bytes(lists.array()?);
         let [generation, is_invisible] = lists.array()?;
-        (state.watch.generation, state.watch.is_invisible) = (generation, is_invisible != 0);
+        state.watch.generation = generation;
+        state.watch.is_invisible = is_invisible != 0;
         for _ in 0..lists.count(WATCHED_USERS_MAX)? {
             state.watch.users.push(UserId(lists.array()?));
             state.statuses.extend(cursors.array::<1>()?);
@@ -187,7 +190,8 @@ mod tests {
             Followed { channel: ChannelId([2; 16]), position: Seq(70), typing: !0, marks: 9, row: 3 };
         let watch = WatchList { client: 5, generation: 4, is_invisible: true, users: vec![UserId([3; 16])] };
         let state = State { channels: vec![followed], watch, statuses: vec![2], ..State::default() };
-        let (lists, cursors) = (state.lists(owner), state.cursors());
+        let lists = state.lists(owner);
+        let cursors = state.cursors();
         let read = |owner| State::read(owner, &lists, &cursors);
         assert_eq!(read(Owner { tenant: Tenant(1), ..owner }), Err(BadCursor::OtherUser));
         assert_eq!(read(Owner { epoch: Epoch(2), ..owner }), Err(BadCursor::OtherEpoch));

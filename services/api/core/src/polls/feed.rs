@@ -178,12 +178,13 @@ mod tests {
     #[test]
     fn events_that_are_no_longer_kept_are_announced() {
         // SPEC W-POLL-3.
-        let (mut feed, mut room) = (Feed::new(Instant::ZERO), 3 * (1 + POLL_EVENT_OVERHEAD));
+        let mut feed = Feed::new(Instant::ZERO);
+        let mut room = 3 * (1 + POLL_EVENT_OVERHEAD);
         (1..=5).for_each(|seq| feed.keep(Instant::ZERO, Seq(seq), &[seq as u8], &mut room));
         feed.head = Seq(5);
         let answer = |position| {
-            let (mut client, mut out) =
-                (Followed { position: Seq(position), ..Followed::default() }, Vec::new());
+            let mut client = Followed { position: Seq(position), ..Followed::default() };
+            let mut out = Vec::new();
             feed.write_events(&mut client, &mut out);
             assert_eq!(client.position, Seq(5));
             out

@@ -54,7 +54,8 @@ impl InboxCursor {
     }
 
     pub(super) fn read(input: &mut Input<'_>) -> Result<Self, BadCursor> {
-        let (user_seq, has_large) = (UserSeq(input.number()?), input.array()? != [0]);
+        let user_seq = UserSeq(input.number()?);
+        let has_large = input.array()? != [0];
         let large = (0..input.count(SYNC_ENTRIES_MAX)?).map(|_| input.array().map(u32::from_be_bytes));
         Ok(Self { user_seq, has_large, large: large.collect::<Result<_, _>>()? })
     }
@@ -111,8 +112,10 @@ impl InboxWatch {
 
     /// Notes the start of a sync. Until its answer is passed to [`InboxWatch::finish`], it counts as failed.
     pub fn begin(&mut self, now: Instant, mirror: &Mirror) {
-        (self.seen, self.asked) = (None, (mirror.hints, mirror.inbox));
-        (self.synced_at, self.not_before) = (now, now + POLL_RETRY);
+        self.seen = None;
+        self.asked = (mirror.hints, mirror.inbox);
+        self.synced_at = now;
+        self.not_before = now + POLL_RETRY;
     }
 
     /// Moves the cursor past the answer. Returns the rows that are new to the client.

@@ -142,7 +142,8 @@ impl Mirror {
 
     /// Subscribes to a channel unless that is done or in progress. `after` is an event that probably exists.
     pub fn follow(&mut self, now: Instant, ticket: Ticket, channel: ChannelId, after: Seq) -> Following {
-        let (may_ask, epoch) = (self.asked.len() < POLL_ASKS_MAX, self.epoch);
+        let may_ask = self.asked.len() < POLL_ASKS_MAX;
+        let epoch = self.epoch;
         let Some(feed) = self.feed(now, channel) else { return Following::Pending };
         match feed.standing {
             Standing::Live => return Following::At(feed.head),
@@ -210,8 +211,9 @@ impl Mirror {
     fn handle_frame(&mut self, now: Instant, frame: Frame<'_>, bytes: &[u8]) {
         match frame {
             Frame::Welcome(welcome) => {
-                (self.user, self.epoch, self.frame_max) =
-                    (welcome.user, welcome.epoch, welcome.frame_max as usize);
+                self.user = welcome.user;
+                self.epoch = welcome.epoch;
+                self.frame_max = welcome.frame_max as usize;
                 self.welcome = Some(bytes.into());
             }
             // One client has said goodbye, but others may use the same token.
@@ -268,7 +270,8 @@ impl Mirror {
         let left = Membership::decode(deliver.body).filter(|_| deliver.kind == EventKind::LEFT);
         if left.is_some_and(|left| left.user == self.user) {
             // The gateway has ended the subscription (contract C7).
-            (feed.standing, feed.left_at) = (Standing::Idle(Instant::ZERO), deliver.seq);
+            feed.standing = Standing::Idle(Instant::ZERO);
+            feed.left_at = deliver.seq;
         }
     }
 
@@ -288,7 +291,9 @@ impl Mirror {
                 self.presences.sort_unstable_by_key(|presence| presence.user);
             }
             (Topic::Presence, _) => {
-                (self.watch, self.watch_not_before, self.presences) = (None, now + POLL_RETRY, Vec::new());
+                self.watch = None;
+                self.watch_not_before = now + POLL_RETRY;
+                self.presences = Vec::new();
             }
             (Topic::Other, _) => {}
         }
@@ -306,10 +311,12 @@ impl Mirror {
 
     fn subscribed(&mut self, now: Instant, channel: ChannelId, answer: &Frame<'_>) {
         let Some(feed) = self.feeds.get_mut(&channel) else { return };
-        let (head, is_typing) = (feed.head, feed.deferred_typing.is_some());
+        let head = feed.head;
+        let is_typing = feed.deferred_typing.is_some();
         feed.standing = match answer {
             Frame::Answer(_, Answer::Subscribed(subscribed)) => {
-                (feed.head, feed.left_at) = (feed.head.max(subscribed.head), Seq(0));
+                feed.head = feed.head.max(subscribed.head);
+                feed.left_at = Seq(0);
                 Standing::Live
             }
             // The next attempt begins at the head. A client learns of its void cursor when it fetches.
@@ -409,9 +416,11 @@ impl Mirror {
         client: Option<(Ticket, RequestId)>,
         list: WatchList,
     ) {
-        let (request, users) = (self.ask(client, Topic::Presence), list.users.clone());
+        let request = self.ask(client, Topic::Presence);
+        let users = list.users.clone();
         self.send(&Frame::Presence(Presence { request, is_invisible: list.is_invisible, users }));
-        (self.watch, self.watch_asked_at) = (Some(list), now);
+        self.watch = Some(list);
+        self.watch_asked_at = now;
     }
 
     pub(super) fn forward_subscribe(
@@ -427,7 +436,8 @@ impl Mirror {
             self.unsubscribe(unused);
         }
         if let Some(feed) = self.feed(now, channel) {
-            (feed.standing, feed.keeps_events) = (Standing::Asking, true);
+            feed.standing = Standing::Asking;
+            feed.keeps_events = true;
         }
         let request = self.ask(Some(client), Topic::Subscription(channel));
         self.send(&Frame::Request(request, subscribe.into()));
@@ -439,7 +449,8 @@ impl Mirror {
     }
 
     pub(super) fn expect_ack(&mut self, ticket: Ticket, channel: ChannelId, id: ClientMsgId) {
-        let (scope, client) = (ErrorScope::Publish(channel, id), Some((ticket, RequestId(0))));
+        let scope = ErrorScope::Publish(channel, id);
+        let client = Some((ticket, RequestId(0)));
         self.asked.push(Asked { scope, client, topic: Topic::Other });
         self.change(channel, |feed| feed.deferred_typing = None); // the message ends the typing
     }

@@ -74,8 +74,10 @@ impl Poll {
         (ticket, owner, expiry): (Ticket, Owner, Expiry),
         body: &[u8],
     ) -> Result<Self, Ended> {
-        let (mut body, mut out) = (Input(body), Vec::new());
-        let (lists, cursors) = (body.field()?, body.field()?);
+        let mut body = Input(body);
+        let mut out = Vec::new();
+        let lists = body.field()?;
+        let cursors = body.field()?;
         let mut frames = frames(body.0, mirror.frame_max(), &mut out)?;
         let state = match (lists, &frames[..]) {
             ([], [Frame::Hello(hello), Frame::Auth(auth), ..]) => {
@@ -84,7 +86,8 @@ impl Poll {
                 }
                 let mut state = State::default();
                 // A client syncs after WELCOME in any case.
-                (state.watch.is_invisible, state.inbox.user_seq) = (auth.is_invisible, mirror.inbox);
+                state.watch.is_invisible = auth.is_invisible;
+                state.inbox.user_seq = mirror.inbox;
                 state.watch.client =
                     digest(unix_ms.to_be_bytes().into_iter().chain(ticket.0.to_be_bytes())).max(1);
                 let refusals = core::mem::take(&mut out);
@@ -180,7 +183,8 @@ impl Poll {
         self.write_rows();
         mirror.signals.write(now, &mut self.state.signal, &mut self.out);
         let notice_at = self.write_expiring(now);
-        let (hints_at, is_due) = (self.began + POLL_HINT_DELAY, is_late || self.has_frames);
+        let hints_at = self.began + POLL_HINT_DELAY;
+        let is_due = is_late || self.has_frames;
         if is_due || !self.out.is_empty() || now >= hints_at {
             self.write_hints(now, mirror);
         }
@@ -239,7 +243,8 @@ impl Poll {
 
     /// Appends DELIVER and LAGGED for the client's channels. Returns whether the session is subscribed to all of them.
     fn write_events(&mut self, now: Instant, mirror: &mut Mirror) -> bool {
-        let (mut is_settled, before) = (true, self.state.channels.len());
+        let mut is_settled = true;
+        let before = self.state.channels.len();
         self.state.channels.retain_mut(|client| {
             let following = mirror.follow(now, self.ticket, client.channel, client.position);
             is_settled &= following != Following::Pending;

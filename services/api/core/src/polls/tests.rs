@@ -18,7 +18,10 @@ fn receive(mirror: &mut Mirror, frame: &Frame<'_>) {
 }
 
 fn event(seq: u64, kind: EventKind, body: &[u8]) -> Frame<'_> {
-    let (seq, sender, ts, attributes) = (Seq(seq), MemberNo(1), ServerTs(1), AttributesRef::NONE);
+    let seq = Seq(seq);
+    let sender = MemberNo(1);
+    let ts = ServerTs(1);
+    let attributes = AttributesRef::NONE;
     Frame::Deliver(Deliver { channel: CHANNEL, seq, kind, sender, ts, origin: None, attributes, body })
 }
 
@@ -31,7 +34,8 @@ fn a_kept_message_is_not_handed_out_once_it_may_have_been_erased() {
         mirror.follow(NOW, ticket, CHANNEL, Seq(0));
         mirror.confirm(NOW, CHANNEL, Seq(0));
         [event(1, EventKind::MESSAGE, b"secret"), next].iter().for_each(|frame| receive(&mut mirror, frame));
-        let (mut client, mut out) = (Followed::default(), Vec::new());
+        let mut client = Followed::default();
+        let mut out = Vec::new();
         mirror.confirm(now, CHANNEL, Seq(0)).expect("followed").write_events(&mut client, &mut out);
         assert_eq!(client.position, Seq(2));
         out.windows(6).any(|bytes| bytes == b"secret")
@@ -47,7 +51,8 @@ fn a_kept_message_is_not_handed_out_once_it_may_have_been_erased() {
 /// SPEC W-PRES-2.
 #[test]
 fn the_rights_of_an_old_watch_list_are_checked_again() {
-    let (mut mirror, user) = (Mirror::new(), UserId([2; 16]));
+    let mut mirror = Mirror::new();
+    let user = UserId([2; 16]);
     let mut show = |now, status| {
         mirror.show(now, &[user]);
         if let Some(Frame::Presence(presence)) = decode(&mirror.take_upstream()) {
@@ -85,11 +90,14 @@ fn a_session_is_invisible_while_any_of_its_clients_is() {
 #[test]
 fn a_poll_gets_the_recent_signals_after_its_last_one_from_any_gateway() {
     let signal = |n: u8| {
-        let (user, device, body) = (UserId([n / 10; 16]), DeviceId(1), vec![n; 10_000].into());
+        let user = UserId([n / 10; 16]);
+        let device = DeviceId(1);
+        let body = vec![n; 10_000].into();
         Frame::Signaled(Signaled { channel: CHANNEL, user, device, call: Seq(0), kind: "k".into(), body })
     };
     let poll = |received: &[u8], now, last: &mut u32| {
-        let (mut mirror, mut out) = (Mirror::new(), Vec::new());
+        let mut mirror = Mirror::new();
+        let mut out = Vec::new();
         received.iter().for_each(|n| receive(&mut mirror, &signal(*n)));
         mirror.signals.write(now, last, &mut out);
         let frames = out.chunks(signal(0).encoded().len());

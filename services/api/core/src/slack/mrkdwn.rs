@@ -39,7 +39,8 @@ pub(super) fn link(label: &str, url: &str) -> String {
 
 /// Converts the text outside pairs of a mark, and the code within them.
 fn outside(text: &str, mark: &str, convert: impl Fn(&str) -> String, code: fn(&str) -> String) -> String {
-    let (mut rest, mut out) = (text, String::new());
+    let mut rest = text;
+    let mut out = String::new();
     while let Some((before, (within, after))) =
         rest.split_once(mark).and_then(|(before, rest)| Some((before, rest.split_once(mark)?)))
     {
@@ -82,7 +83,8 @@ fn heading(line: &str) -> String {
 fn doubled(text: &str, mark: char) -> String {
     let is_edge =
         |letter: Option<char>| letter.is_none_or(|it| it != mark && it != '/' && !it.is_alphanumeric());
-    let (mut rest, mut out) = (text, String::new());
+    let mut rest = text;
+    let mut out = String::new();
     while let Some((before, after)) = rest.split_once(mark) {
         out += before;
         let span = after.split_once(mark).filter(|(words, after)| {

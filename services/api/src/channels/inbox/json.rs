@@ -156,11 +156,13 @@ async fn load(caller: &Caller, entry: &SyncEntry, events: Option<u16>) -> Chat {
     let (last, (name, avatar), history) =
         tokio::join!(newest(caller, entry, 0), settings_of(caller, entry), history);
     let sender = last.as_ref().and_then(|(page, members)| {
-        let (event, member) = (page.events.first()?, members.as_ref()?.members.first()?);
+        let event = page.events.first()?;
+        let member = members.as_ref()?.members.first()?;
         (member.member == event.sender).then_some(member.user)
     });
     let newest = last.and_then(|(page, _)| events_of(&page).pop()).map(Event::shortened);
-    let (row, events) = (Row::from(entry), Vec::new());
+    let row = Row::from(entry);
+    let events = Vec::new();
     Chat {
         item: Item { row, name, avatar, newest, sender: sender.map(|user| user.to_string()), events },
         recent: history.as_ref().map(events_of).unwrap_or_default(),
@@ -209,7 +211,8 @@ impl Screen {
     /// Writes a page without the last events.
     async fn new(caller: &Caller, list: &Synced, chats: &[Chat]) -> Self {
         let people = people(caller, chats).await.into_iter().map(Profile::from);
-        let (epoch, Synced { cursor, more, .. }) = (caller.app.host.epoch(), list);
+        let epoch = caller.app.host.epoch();
+        let Synced { cursor, more, .. } = list;
         let mut texts =
             vec![format!(r#"{{"cursor":"{epoch}-{cursor}","more":{more},"channels":["#).into_bytes()];
         texts.extend(chats.iter().enumerate().map(|(place, chat)| element(place, &chat.item)));

@@ -18,7 +18,8 @@ use crate::caller::Caller;
 async fn newest(caller: &Caller, entry: &SyncEntry, around: u16) -> Option<(Page, Option<MembersPage>)> {
     let page = read(caller, entry, 1).await?.ok()?;
     let Some(before) = page.events.first()?.sender.0.checked_sub(1) else { return Some((page, None)) };
-    let (after, limit) = (MemberNo(before.saturating_sub(around.into())), 2 * around + 1);
+    let after = MemberNo(before.saturating_sub(around.into()));
+    let limit = 2 * around + 1;
     let members = caller.ask(Members { channel: entry.channel, after, limit, list: MemberList::All });
     Some((page, members.await.ok()))
 }

@@ -122,7 +122,8 @@ pub(crate) async fn find(caller: Caller, Query(wanted): Query<Wanted>) -> Result
 /// Sends each shard its part of the channels, and merges the answers.
 async fn gather(caller: &Caller, mut search: Search) -> Result<Hits, Problem> {
     let off = || Problem::new(Code::UNSUPPORTED, "Search is turned off on this server.");
-    let (shards, mut by_shard) = (caller.app.feed.ok_or_else(off)?.shards, BTreeMap::<_, Vec<_>>::new());
+    let shards = caller.app.feed.ok_or_else(off)?.shards;
+    let mut by_shard = BTreeMap::<_, Vec<_>>::new();
     let count = search.channels.len();
     for channel in std::mem::take(&mut search.channels) {
         by_shard.entry(ShardId::of_channel(&channel, shards)).or_default().push(channel);

@@ -69,7 +69,8 @@ async fn groups(caller: &Caller, name: &str) -> Result<Vec<ChannelId>, Problem> 
     recent.retain(|entry| entry.class != ChannelClass::Direct);
     caller.charge((recent.len() / SEARCH_NAMES_PER_OPERATION) as u32)?;
     let asked: Vec<_> = recent.iter().map(|entry| caller.ask(Describe { channel: entry.channel })).collect();
-    let (wanted, mut found) = (Words::of(name), Vec::new());
+    let wanted = Words::of(name);
+    let mut found = Vec::new();
     for group in join_all(asked).await {
         let group = match group {
             Err(problem) if problem.is(Code::NOT_FOUND) => continue,

@@ -22,7 +22,8 @@ fn due(user: u8, seq: u64, devices: &[u64]) -> PushNotice {
 /// Runs the machine at a time; returns the requests (id, device, event) and the reports.
 fn run(sender: &mut Sender, ms: u64) -> (Vec<(u64, u64, u64)>, Vec<PushReport>) {
     sender.handle_timeout(Instant::from_millis(ms));
-    let (mut requests, mut reports) = (Vec::new(), Vec::new());
+    let mut requests = Vec::new();
+    let mut reports = Vec::new();
     while let Some(output) = sender.poll_output() {
         match output {
             Output::Send(request) => requests.push((request.id, request.device.0, request.seq.0)),
@@ -81,7 +82,9 @@ fn what_is_cancelled_or_logged_out_is_not_repeated() {
     run(&mut sender, 0);
     (1..=2).for_each(|request| ends(&mut sender, 0, request, Outcome::Failed(None)));
     notice(&mut sender, 1, PushNotice::Cancelled { key: key(1) });
-    let (tenant, user, devices) = (Tenant(0), key(2).user, vec![DeviceId(1)]);
+    let tenant = Tenant(0);
+    let user = key(2).user;
+    let devices = vec![DeviceId(1)];
     notice(&mut sender, 1, PushNotice::Ended { tenant, user, devices });
     assert_eq!(run(&mut sender, 60_000), (vec![], vec![PushReport::Finished { key: key(2), seq: Seq(5) }]));
     assert!(sender.deliveries.is_empty() && sender.waiting.is_empty() && sender.open.is_empty());
@@ -185,8 +188,8 @@ fn notifications_that_keep_failing_give_their_room_to_others() {
     fail(&mut sender, 2);
     notice(&mut sender, 0, due(99, 5, &[1]));
     for user in 2..DELIVERIES_MAX as u128 {
-        let (key, devices) =
-            (PushKey { user: UserId(user.to_be_bytes()), ..key(0) }, vec![(DeviceId(1), web("slow"))]);
+        let key = PushKey { user: UserId(user.to_be_bytes()), ..key(0) };
+        let devices = vec![(DeviceId(1), web("slow"))];
         notice(&mut sender, 0, PushNotice::Due { key, seq: Seq(5), is_removal: false, badge: 0, devices });
     }
     loop {
@@ -200,7 +203,8 @@ fn notifications_that_keep_failing_give_their_room_to_others() {
     notice(&mut sender, 1, due(100, 7, &[1, 2]));
     let (requests, reports) = run(&mut sender, 1);
     assert_eq!(requests.iter().map(|(_, device, seq)| (*device, *seq)).collect::<Vec<_>>(), [(1, 7), (2, 7)]);
-    let (sent, waits) = ((key(98), Seq(5)), (key(99), Seq(5)));
+    let sent = (key(98), Seq(5));
+    let waits = (key(99), Seq(5));
     let postponed = PushReport::Postponed { key: waits.0, seq: waits.1 };
     let finished = PushReport::Finished { key: sent.0, seq: sent.1 };
     assert_eq!(reports, [postponed, finished], "one device of user 98 has got it");

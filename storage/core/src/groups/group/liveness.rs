@@ -76,8 +76,10 @@ impl Group {
         }
         let raft = &self.raw.raft;
         for (&id, _) in raft.prs().iter().filter(|(id, _)| **id != raft.id) {
-            let (leader, follower) = (PeerId(raft.id), PeerId(id));
-            let (term, commit) = (raft.term, raft.raft_log.committed);
+            let leader = PeerId(raft.id);
+            let follower = PeerId(id);
+            let term = raft.term;
+            let commit = raft.raft_log.committed;
             beats.add(follower.node(), Beat { shard: self.shard, term, commit, leader, follower });
         }
         false
@@ -127,7 +129,8 @@ impl Group {
         self.told = commit;
         let Ok(term) = raft.raft_log.term(commit) else { return };
         for (&id, _) in raft.prs().iter().filter(|(id, _)| **id != raft.id && !carried.contains(id)) {
-            let (leader, follower) = (PeerId(raft.id), PeerId(id));
+            let leader = PeerId(raft.id);
+            let follower = PeerId(id);
             commits.add(follower.node(), Beat { shard: self.shard, term, commit, leader, follower });
         }
     }

@@ -195,8 +195,10 @@ impl Group {
     /// here, and would then keep offering snapshots. If it also needs this replica in order to commit, it could never
     /// offer a newer one.
     pub(in crate::groups) fn decline_snapshot(&mut self, message: &RaftMessage) {
-        let (me, raft) = (self.members.peer(), &self.raw.raft);
-        let (committed, term) = (raft.raft_log.committed, raft.term);
+        let me = self.members.peer();
+        let raft = &self.raw.raft;
+        let committed = raft.raft_log.committed;
+        let term = raft.term;
         let concerns = PeerId(message.to) == me && self.standing == Standing::Member && !self.is_resetting();
         let leads = message.term == term && raft.leader_id == message.from;
         if !concerns || !leads || self.is_suspect() || message.index == 0 || message.index > committed {

@@ -114,7 +114,8 @@ impl Group {
         persists: &mut Persists,
     ) {
         let &SnapshotMeta { index, term, ref conf } = at;
-        let (peer, is_suspect) = (parent.peer.0, self.lineage.begins_as_suspect);
+        let peer = parent.peer.0;
+        let is_suspect = self.lineage.begins_as_suspect;
         let state = HardState { term, vote: 0, commit: index };
         let initial = RaftState::new(convert::hard_state_to_raft(state), convert::conf_to_raft(conf));
         let raw =
@@ -122,9 +123,14 @@ impl Group {
         self.raw = raw.expect("raft took this configuration at the start");
         self.origin = Mark { index, term, peer, replica, conf: conf.clone(), reset: false, is_suspect };
         self.members.reset(&self.origin);
-        (self.standing, self.saved, self.life, self.outstanding) =
-            (Standing::Member, state, self.life + 1, 0);
-        (self.handed, self.applied, self.flushed, self.last_number) = (index, index, index, 0);
+        self.standing = Standing::Member;
+        self.saved = state;
+        self.life += 1;
+        self.outstanding = 0;
+        self.handed = index;
+        self.applied = index;
+        self.flushed = index;
+        self.last_number = 0;
         self.save_apart(Some(state), Some(Mark { reset: true, ..self.origin.clone() }), persists);
         self.members_changed();
         if is_suspect {
@@ -169,7 +175,8 @@ impl Group {
     /// Records whether this group will begin as a suspect, if it is unborn.
     pub(in crate::groups) fn note_unborn_suspicion(&mut self, is_suspect: bool, persists: &mut Persists) {
         if self.is_unborn() && self.origin.is_suspect != is_suspect {
-            (self.lineage.begins_as_suspect, self.origin.is_suspect) = (is_suspect, is_suspect);
+            self.lineage.begins_as_suspect = is_suspect;
+            self.origin.is_suspect = is_suspect;
             self.save_apart(None, Some(self.origin.clone()), persists);
         }
     }

@@ -117,7 +117,8 @@ impl Group {
         let (index, term) = self.left;
         // Index 1 is a placeholder for replicas that knew of no committed entry ([`Self::become_passive`]).
         if asks && to == self.members.peer() && self.standing == Standing::Passive && index > 1 {
-            let (leader, follower) = (to, PeerId(message.from));
+            let leader = to;
+            let follower = PeerId(message.from);
             self.removed_answer = Some(Beat { shard: self.shard, term, commit: index, leader, follower });
         }
     }
@@ -224,8 +225,13 @@ impl Group {
         self.raw = raw.expect("raft took this configuration at the start");
         self.life += 1;
         self.members.reset(&Mark { index: 0, conf: Conf::default(), ..mark.clone() });
-        (self.handed, self.applied, self.flushed) = (0, 0, 0);
-        (self.last_number, self.barrier, self.campaigns, self.failed) = (0, 0, 0, 0);
+        self.handed = 0;
+        self.applied = 0;
+        self.flushed = 0;
+        self.last_number = 0;
+        self.barrier = 0;
+        self.campaigns = 0;
+        self.failed = 0;
         self.term_number = None;
         self.transfers.clear();
         self.hand_over = None;

@@ -109,7 +109,8 @@ impl Group {
             self.suspect(is_noted);
         }
         if self.is_unborn() {
-            (self.lineage.begins_as_suspect, self.origin.is_suspect) = (is_suspect || is_noted, is_noted);
+            self.lineage.begins_as_suspect = is_suspect || is_noted;
+            self.origin.is_suspect = is_noted;
         }
         self
     }
@@ -235,13 +236,15 @@ impl Group {
                 suspicion.life
             }
         };
-        let (me, raft) = (self.members.peer().0, &self.raw.raft);
+        let me = self.members.peer().0;
+        let raft = &self.raw.raft;
         let to: Vec<u64> = match raft.leader_id {
             INVALID_ID => self.members.conf().all_voters().filter(|peer| *peer != me).collect(),
             leader if leader == me => Vec::new(), // elected in this turn, which also clears it
             leader => vec![leader],
         };
-        let (shard, term) = (self.shard, raft.term);
+        let shard = self.shard;
+        let term = raft.term;
         let request = |to: u64| RaftMessage {
             shard,
             kind: CLEAR_REQUEST,
@@ -256,7 +259,9 @@ impl Group {
 
     /// Returns the requests with life 0 by which a replica asks unknown members whether it was removed.
     pub(in crate::groups) fn removal_questions(&mut self) -> Vec<(NodeId, RaftMessage)> {
-        let (shard, from, term) = (self.shard, self.members.peer().0, self.raw.raft.term);
+        let shard = self.shard;
+        let from = self.members.peer().0;
+        let term = self.raw.raft.term;
         let request = |to: PeerId| RaftMessage {
             shard,
             kind: CLEAR_REQUEST,
@@ -270,7 +275,8 @@ impl Group {
 
     /// Whether this learner should look for its leader. This happens once per election time-out, after the first few.
     fn is_forsaken(&self) -> bool {
-        let (raft, every) = (&self.raw.raft, self.kit.config.election_ticks);
+        let raft = &self.raw.raft;
+        let every = self.kit.config.election_ticks;
         // This runs for every group in every tick, so the rarest condition comes first.
         raft.election_elapsed >= limits::LEARNER_PATIENCE * every
             && raft.election_elapsed.is_multiple_of(every)
@@ -319,7 +325,8 @@ impl Group {
         &mut self,
         message: &RaftMessage,
     ) -> Result<Option<RaftMessage>, Refusal> {
-        let (from, life) = (message.from, message.suspect);
+        let from = message.from;
+        let life = message.suspect;
         let is_ours = PeerId(message.to) == self.members.peer();
         if (is_ours || self.was_mine(PeerId(message.to))) && self.is_stranger(PeerId(from)) {
             self.say_gone_to(from);
@@ -346,7 +353,8 @@ impl Group {
             return Ok(None);
         }
         if self.clearances.term != term {
-            (self.clearances.term, self.clearances.cases) = (term, BTreeMap::new());
+            self.clearances.term = term;
+            self.clearances.cases = BTreeMap::new();
         }
         let known = self.clearances.cases.get(&from).filter(|case| case.life == life);
         let Some(case) = known else {
@@ -379,7 +387,8 @@ impl Group {
         let at = raft.raft_log.last_index();
         if let Some(progress) = raft.mut_prs().get_mut(from) {
             progress.become_probe();
-            (progress.matched, progress.next_idx) = (0, at);
+            progress.matched = 0;
+            progress.next_idx = at;
         }
         raft.bcast_append();
         self.clearances.cases.retain(|peer, _| self.raw.raft.prs().get(*peer).is_some());
@@ -456,7 +465,8 @@ impl Group {
             true => (MessageType::MsgRequestPreVoteResponse, 1),
             false => (MessageType::MsgRequestVoteResponse, 0),
         };
-        let (term, to) = (self.raw.raft.term, self.raw.raft.id);
+        let term = self.raw.raft.term;
+        let to = self.raw.raft.id;
         let state = self.raw.raft.state;
         for &from in self.ballot.grants.keys() {
             if self.raw.raft.state != state {
@@ -468,7 +478,8 @@ impl Group {
         if self.is_leader() {
             let suspects = self.ballot.grants.iter().filter(|(_, life)| **life != 0);
             let cases = suspects.map(|(peer, life)| (*peer, Case { life: *life, at: 0 }));
-            (self.clearances.term, self.clearances.cases) = (self.raw.raft.term, cases.collect());
+            self.clearances.term = self.raw.raft.term;
+            self.clearances.cases = cases.collect();
         }
     }
 }

@@ -30,7 +30,8 @@ impl Group {
         let term = self.log().terms().term(index)?;
         self.raw.mut_store().forget(index);
         self.members.forget(index);
-        let (peer, replica) = (self.members.peer().0, self.members.replica());
+        let peer = self.members.peer().0;
+        let replica = self.members.replica();
         let is_suspect = self.is_suspect();
         let mark = Mark { index, term, peer, replica, conf, reset: false, is_suspect };
         Some(GroupsOutput::Truncate { shard: self.shard, mark })

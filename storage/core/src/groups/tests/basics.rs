@@ -248,7 +248,8 @@ fn too_many_open_bytes_are_busy() {
 #[test]
 fn a_leader_serves_only_after_it_has_applied_an_entry_of_its_term() {
     let config = GroupsConfig::new(NodeId(1), vec![NodeId(1)], 1);
-    let (now, shard) = (Instant::ZERO, ShardId(0));
+    let now = Instant::ZERO;
+    let shard = ShardId(0);
     let mut groups = RaftGroups::new(config, 1, now, vec![], Box::new(NoLog)).expect("empty");
     let role = |serving| GroupsOutput::Role { shard, leader: Some(NodeId(1)), term: 1, serving };
     assert!(matches!(groups.poll_output(), Some(GroupsOutput::Persist { token: PersistToken(1), .. })));
@@ -316,8 +317,8 @@ fn a_returning_node_does_not_disturb_the_others() {
     let mut world = World::tuned(3, 3, 11, Weather::calm(), |config| config.balance = false);
     world.until("leadership", SECOND, |world| all_serving(world, 3));
     let shard = ShardId(0);
-    let (leader, term) =
-        (world.serving(shard), world.nodes[0].groups.as_ref().map(|groups| groups.term(shard)));
+    let leader = world.serving(shard);
+    let term = world.nodes[0].groups.as_ref().map(|groups| groups.term(shard));
     world.isolate(2);
     world.run(10 * SECOND);
     world.heal();

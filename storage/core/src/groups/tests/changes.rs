@@ -23,7 +23,9 @@ fn storm(seed: u64) -> World {
     let voters = 1 + rng.below(3) as usize;
     // The log is so short that a node that was briefly away needs a snapshot.
     let mut world = World::with_spares(voters, NODES, 1, seed, weather, |config| {
-        (config.tail_bytes_max, config.log_keep_entries, config.log_keep_bytes) = (4000, 8, 4000);
+        config.tail_bytes_max = 4000;
+        config.log_keep_entries = 8;
+        config.log_keep_bytes = 4000;
     });
     for _ in 0..250 {
         disturb(&mut world, &mut rng);

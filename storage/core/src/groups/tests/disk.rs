@@ -23,7 +23,8 @@ impl DiskGroup {
             self.mark(mark);
         }
         if let Some(state) = record.hard_state {
-            let (held, is_new) = (self.hard_state, self.peer() != old.peer && self.mark.is_some());
+            let held = self.hard_state;
+            let is_new = self.peer() != old.peer && self.mark.is_some();
             assert!(
                 is_new || state.term >= held.term && state.commit >= held.commit,
                 "{state:?} after {held:?}"

@@ -150,7 +150,8 @@ fn an_entry_that_cannot_be_read_back_ends_the_node() {
 #[test]
 fn the_same_seed_gives_the_same_trace() {
     for seed in 500..510 {
-        let (a, b) = (storm(seed), storm(seed));
+        let a = storm(seed);
+        let b = storm(seed);
         assert_eq!((a.trace, a.tally), (b.trace, b.tally), "seed {seed}");
     }
 }

@@ -124,7 +124,8 @@ fn a_leader_hands_over_before_it_loses_its_vote() {
     let mut world = world(3, 4, 2);
     let leader = world.serving(SHARD).expect("a leader");
     add(&mut world, 3);
-    let (old, new) = (peer(&world, leader), peer(&world, 3));
+    let old = peer(&world, leader);
+    let new = peer(&world, 3);
     change(&mut world, vec![ConfStep::Demote(new), ConfStep::Remove(old)]);
     settles(&mut world);
     assert!(world.serving(SHARD).is_some_and(|now| now != leader));
@@ -138,7 +139,8 @@ fn a_dead_node_is_replaced_under_traffic() {
     let dead = (leader + 1) % 3;
     world.crash(dead);
     change(&mut world, vec![ConfStep::AddLearner(NodeId(4))]);
-    let (old, new) = (peer(&world, dead), peer(&world, 3));
+    let old = peer(&world, dead);
+    let new = peer(&world, 3);
     change(&mut world, vec![ConfStep::Promote(new), ConfStep::Remove(old)]);
     settles(&mut world);
     // The dead node returns and does not disturb the others.
@@ -184,7 +186,8 @@ fn a_node_that_rejoins_has_a_new_id_and_old_messages_have_no_effect() {
     settles(&mut world);
     let bring = |world: &mut World, messages: &[RaftMessage]| {
         for message in messages {
-            let (from, to) = (PeerId(message.from).node(), PeerId(message.to).node().0 as usize - 1);
+            let from = PeerId(message.from).node();
+            let to = PeerId(message.to).node().0 as usize - 1;
             let batch = RaftBatch { messages: vec![message.clone()] };
             world.input(to, |groups, now| groups.handle_peer(now, from, batch));
         }

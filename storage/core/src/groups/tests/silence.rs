@@ -14,7 +14,8 @@ const SHARD: ShardId = ShardId(0);
 
 /// Allows one write at a time, so that everything waiting is merged into the next one, as in the real log.
 fn merging(config: &mut GroupsConfig) {
-    (config.balance, config.persists_in_flight_max) = (false, 1);
+    config.balance = false;
+    config.persists_in_flight_max = 1;
 }
 
 fn world(shards: u32) -> (World, usize) {
@@ -61,7 +62,8 @@ fn a_leader_that_cannot_reach_a_majority_steps_down() {
 #[test]
 fn a_follower_that_is_cut_off_does_not_depose_the_leader() {
     let (mut world, leader) = world(1);
-    let (follower, before) = ((leader + 1) % 3, term(&world, leader));
+    let follower = (leader + 1) % 3;
+    let before = term(&world, leader);
     world.cut(leader, follower);
     world.cut(follower, leader);
     silent(&mut world, follower, leader, Duration::from_millis(250));
@@ -118,7 +120,8 @@ fn idle_groups_share_one_heartbeat_and_hold_no_elections() {
 #[test]
 fn a_follower_gets_missing_entries_after_the_next_heartbeats() {
     let (mut world, leader) = world(1);
-    let (follower, before) = ((leader + 1) % 3, term(&world, leader));
+    let follower = (leader + 1) % 3;
+    let before = term(&world, leader);
     for turn in 0..40 {
         world.propose(leader, SHARD);
         // Sometimes the entry is lost in transit, and sometimes only the news of its commit.

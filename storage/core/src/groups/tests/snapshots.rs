@@ -14,7 +14,8 @@ const SHARD: ShardId = ShardId(0);
 /// Three nodes whose logs keep no entries for slow followers.
 fn world(seed: u64) -> World {
     let mut world = World::tuned(3, 1, seed, Weather::calm(), |config| {
-        (config.log_keep_bytes, config.log_keep_entries) = (0, 0);
+        config.log_keep_bytes = 0;
+        config.log_keep_entries = 0;
         config.balance = false;
     });
     world.until("leadership", SECOND, |world| world.serving(SHARD).is_some());

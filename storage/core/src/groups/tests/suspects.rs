@@ -210,7 +210,8 @@ fn outdated_messages_have_no_effect() {
     world.isolate(suspect);
     restart_torn(&mut world, suspect);
     for message in words {
-        let (from, to) = (PeerId(message.from).node(), PeerId(message.to).node().0 as usize - 1);
+        let from = PeerId(message.from).node();
+        let to = PeerId(message.to).node().0 as usize - 1;
         let batch = RaftBatch { messages: vec![message] };
         world.input(to, |groups, now| groups.handle_peer(now, from, batch));
     }

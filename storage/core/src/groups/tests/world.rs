@@ -279,7 +279,8 @@ impl World {
         shard: ShardId,
         steps: Vec<ConfStep>,
     ) -> Option<Result<ProposalId, ProposeConfError>> {
-        let (leader, now) = (self.serving(shard)?, self.now);
+        let leader = self.serving(shard)?;
+        let now = self.now;
         let result = self.nodes[leader].groups.as_mut()?.propose_conf(now, shard, steps);
         if let Ok(id) = result {
             self.tally.proposed += 1;
@@ -414,7 +415,8 @@ impl World {
     }
 
     fn begin_write(&mut self, node: usize) {
-        let (delay, life) = (self.jitter(self.weather.disk_delay), self.nodes[node].life);
+        let delay = self.jitter(self.weather.disk_delay);
+        let life = self.nodes[node].life;
         self.schedule(delay, Event::Written { node, life });
     }
 
@@ -482,7 +484,8 @@ impl World {
                 self.nodes[node].disk.groups().entry(shard).or_default().mark(&mark);
             }
             GroupsOutput::SnapshotWanted { shard, to } => {
-                let (delay, life) = (self.jitter(Duration::from_millis(30)), self.nodes[node].life);
+                let delay = self.jitter(Duration::from_millis(30));
+                let life = self.nodes[node].life;
                 self.schedule(delay, Event::Prepare { node, life, shard, to });
             }
             GroupsOutput::SendSnapshot { to, message, meta, .. } => {
@@ -535,15 +538,18 @@ impl World {
         self.offers.push_back(offer.clone());
         self.offers.drain(..self.offers.len().saturating_sub(50));
         let to = to.node().0 as usize - 1;
-        let (delay, life) = (self.jitter(self.weather.net_delay * 4), self.nodes[to].life);
+        let delay = self.jitter(self.weather.net_delay * 4);
+        let life = self.nodes[to].life;
         self.schedule(delay, Event::Snapshot { from, to, life, offer });
     }
 
     fn snapshot(&mut self, from: usize, to: usize, life: u64, offer: Offer) {
-        let (shard, peer) = (offer.message.shard, PeerId(offer.message.to));
+        let shard = offer.message.shard;
+        let peer = PeerId(offer.message.to);
         let lost = self.cut.contains(&(from, to)) || self.rng.chance(self.weather.lost_per_million);
         let ok = self.nodes[to].life == life && !lost && self.bring(from, to, offer);
-        let (delay, life) = (self.jitter(self.weather.net_delay), self.nodes[from].life);
+        let delay = self.jitter(self.weather.net_delay);
+        let life = self.nodes[from].life;
         self.schedule(delay, Event::Outcome { node: from, life, shard, to: peer, ok });
     }
 
@@ -657,7 +663,8 @@ impl World {
         }
         // Changes are applied when the entry is reached, so a report of older entries must not follow them.
         if !changes && self.rng.chance(self.weather.late_apply_per_million) {
-            let (delay, life) = (self.jitter(Duration::from_millis(30)), self.nodes[node].life);
+            let delay = self.jitter(Duration::from_millis(30));
+            let life = self.nodes[node].life;
             self.schedule(delay, Event::Applied { node, life, shard, index: last });
         } else {
             let now = self.now;

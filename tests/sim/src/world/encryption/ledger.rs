@@ -55,9 +55,11 @@ impl Ledger {
 
     /// Checks a device against the events that the server still has. `own` is its certificate.
     pub(super) fn check(&mut self, device: &Device, own: &Certificate, events: &[Event]) {
-        let (mut present_epoch, mut former) = (None, Vec::new());
+        let mut present_epoch = None;
+        let mut former = Vec::new();
         for event in events {
-            let (seq, member) = (event.seq, Membership::decode(&event.body).map(|it| it.user));
+            let seq = event.seq;
+            let member = Membership::decode(&event.body).map(|it| it.user);
             match event.kind {
                 EventKind::LEFT => former.extend(member),
                 EventKind::JOINED => former.retain(|user| Some(*user) != member),

@@ -50,9 +50,15 @@ impl Circle {
         devices.extend((0..rng.between(1, 3)).map(|_| (rng.below(4) as usize, Role::Second)));
         let ledger = Shared::new(Ledger::new(messages, devices.len(), rng));
         let holders = devices.into_iter().map(|(user, role)| {
-            let (number, port) = (actors.len(), Port::new(rng.fork(1)));
-            let actor =
-                Actor::new(format!("holder-{user}/{number}"), nodes, number % 2 == 0, rng, Instant::ZERO);
+            let number = actors.len();
+            let port = Port::new(rng.fork(1));
+            let actor = Actor::new(
+                format!("holder-{user}/{number}"),
+                nodes,
+                number.is_multiple_of(2),
+                rng,
+                Instant::ZERO,
+            );
             actors.push(actor);
             let script = Script::new(user, role, port.clone(), ledger.clone(), rng.fork(2));
             Holder {
@@ -77,12 +83,14 @@ impl Circle {
 impl World {
     /// Runs the script of a device until it waits, and passes its calls to the client machine.
     pub(crate) fn wake_holder(&mut self, actor: usize) {
-        let (now, holder) = (self.now, &mut self.circle.holders[actor - self.scenario.clients]);
+        let now = self.now;
+        let holder = &mut self.circle.holders[actor - self.scenario.clients];
         holder.port.set_time(now);
         holder
             .script
             .take_if(|script| script.as_mut().poll(&mut Context::from_waker(Waker::noop())).is_ready());
-        let (machine, mut wakes) = (&mut self.actors[actor].machine, Vec::new());
+        let machine = &mut self.actors[actor].machine;
+        let mut wakes = Vec::new();
         for (number, call) in holder.port.take_calls() {
             match call {
                 Call::Ask(op) => {

@@ -53,7 +53,9 @@ fn open(user: UserId, port: &Port, vault: &Shared<MemoryVault>) -> Device {
 
 impl Script {
     pub(super) fn new(number: usize, role: Role, port: Port, ledger: Shared<Ledger>, rng: Rng) -> Self {
-        let (user, vault, channel) = (user(number), Shared::default(), ledger.lock().channel);
+        let user = user(number);
+        let vault = Shared::default();
+        let channel = ledger.lock().channel;
         Self {
             user,
             role,
@@ -127,7 +129,8 @@ impl Script {
 
     async fn step(&mut self) {
         let target = self.own.get(self.rng.below(self.own.len() as u64 + 1) as usize).copied();
-        let (channel, guest) = (self.channel, user(GUEST));
+        let channel = self.channel;
+        let guest = user(GUEST);
         match (self.rng.below(100), target) {
             (0..2, _) if self.role == Role::Founder => {
                 _ = self.port.ask(Leave { channel, user: guest }.into()).await
@@ -216,9 +219,11 @@ impl Script {
     }
 
     async fn check(&mut self) {
-        let (mut events, mut after) = (Vec::<Event>::new(), Seq(0));
+        let mut events = Vec::<Event>::new();
+        let mut after = Seq(0);
         loop {
-            let (epoch, freshness) = (CURRENT_EPOCH, Freshness::Linearizable);
+            let epoch = CURRENT_EPOCH;
+            let freshness = Freshness::Linearizable;
             match self
                 .ask(Fetch { channel: self.channel, after, epoch, limit: 200, freshness, is_current: false })
                 .await
