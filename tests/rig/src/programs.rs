@@ -32,6 +32,9 @@ pub const SIM: Program = Program { name: "throng-sim" };
 pub const PACKAGES: [&str; 5] =
     ["throng-node", "throng-loadgen", "throng-power", "throng-reads", "throng-sim"];
 
+/// The package that every quick build selects in addition, so that dependencies always have the same features.
+pub const FEATURES: &str = "throng-features";
+
 impl Program {
     /// Builds the release program if necessary, and returns its path. `THRONG_BIN` can name an existing `throng` to
     /// use instead, such as that of a package, and `THRONG_PROGRAMS` a folder with all programs.

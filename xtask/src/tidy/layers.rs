@@ -2,6 +2,8 @@
 
 use std::collections::{BTreeMap, BTreeSet};
 
+use throng_rig::programs::FEATURES;
+
 use super::Breaches;
 use super::metadata::{Metadata, Package};
 
@@ -233,7 +235,7 @@ fn names_used(package: &Package) -> BTreeSet<String> {
 
 fn breaches_of(workspace: &BTreeMap<String, BTreeSet<String>>) -> Breaches {
     let mut breaches = Breaches::new();
-    for (name, used) in workspace {
+    for (name, used) in workspace.iter().filter(|(name, _)| *name != FEATURES) {
         let Some((_, allowed)) = LAYERS.iter().find(|(member, _)| member == name) else {
             breaches.push(format!("{name} has no row in xtask/src/tidy/layers.rs; add one"));
             continue;
