@@ -153,10 +153,26 @@ pub(crate) struct Memory {
 pub(crate) struct Connections {
     /// Number of established sessions, including reconnects.
     pub(crate) established: u64,
+    /// How many of these sessions were with a quick build of the server.
+    pub(crate) to_quick_builds: u64,
     /// Number of sessions and attempts that ended unexpectedly.
     pub(crate) lost: u64,
     /// Time from the first connect to the last session, in seconds.
     pub(crate) connect_s: f64,
+}
+
+/// Warns, once per process, if the server or the generator is a quick build.
+pub(crate) fn warn_of_quick_builds(is_server_quick: bool) {
+    static WARNING: std::sync::Once = std::sync::Once::new();
+    let subject = match (is_server_quick, throng_runtime::build::IS_QUICK) {
+        (true, true) => "the server and the generator are quick builds",
+        (true, false) => "the server is a quick build",
+        (false, true) => "the generator is a quick build",
+        (false, false) => return,
+    };
+    WARNING.call_once(|| {
+        throng_runtime::outln!("warning: {subject}, so do not plan with these figures; build with --release");
+    });
 }
 
 /// Whether the generator itself kept to its schedule.

@@ -16,6 +16,7 @@
 //! in `option`, for socket options, in `stream`, for reads into spare capacity, in `mappings`, and in `sockets::ring`.
 
 mod address;
+pub mod build;
 mod clock;
 mod dial;
 mod folder;

@@ -171,6 +171,7 @@ impl Reports<'_> {
         report.connections = Connections {
             established: self.sum("/connections/established"),
             lost: self.sum("/connections/lost"),
+            to_quick_builds: self.sum("/connections/to_quick_builds"),
             connect_s: self.max("/connections/connect_s"),
         };
         let placed =

@@ -104,7 +104,11 @@ impl<'a> Runner<'a> {
         let mut child = Child::start(job, self.credentials, self.ops)?;
         while !self.stop.is_requested() {
             if let Some(report) = child.poll() {
-                return Ok((report?, child.take_intervals(u64::MAX)));
+                let report = report?;
+                crate::report::warn_of_quick_builds(
+                    report["connections"]["to_quick_builds"].as_u64() > Some(0),
+                );
+                return Ok((report, child.take_intervals(u64::MAX)));
             }
             std::thread::sleep(POLL);
         }

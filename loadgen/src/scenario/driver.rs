@@ -287,7 +287,11 @@ impl Driver {
 
     fn count(&mut self, event: &ClientEvent) {
         match event {
-            ClientEvent::Connected(_) => self.connections.established += 1,
+            ClientEvent::Connected(session) => {
+                self.connections.established += 1;
+                let is_quick = session.server.ends_with(throng_runtime::build::QUICK_SUFFIX);
+                self.connections.to_quick_builds += u64::from(is_quick);
+            }
             ClientEvent::Irregular { irregularity, .. } => self.pushes.count(*irregularity),
             ClientEvent::Disconnected { .. }
             | ClientEvent::Closed { .. }

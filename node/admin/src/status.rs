@@ -20,6 +20,9 @@ pub struct Status {
     pub ready: Ready,
     /// Id of the cluster, hexadecimal.
     pub cluster: String,
+    /// Whether the program is the quick build, which is only partly optimised.
+    #[serde(default)]
+    pub is_quick_build: bool,
     /// Resident memory of the process, bytes.
     pub resident_bytes: u64,
     /// Number of client sessions.

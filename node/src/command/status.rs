@@ -56,6 +56,9 @@ fn describe(status: &Status) -> String {
             (false, None) => "ready".to_owned(),
         }
     );
+    if status.is_quick_build {
+        text += &format!("  build     {}\n", throng_runtime::build::QUICK_NOTICE);
+    }
     text += &format!("  memory    {:.1} MiB resident\n", mib(status.resident_bytes));
     text += &format!("  gateway   {} sessions\n", status.gateway_sessions);
     for (component, bytes) in status.connection_bytes.iter().filter(|_| status.gateway_sessions > 0) {

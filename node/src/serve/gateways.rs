@@ -15,6 +15,7 @@ use throng_gateway::{
 };
 use throng_gateway_core::{Claims, Denial, GatewayConfig};
 use throng_router::RouterInput;
+use throng_runtime::build;
 use throng_runtime::quic::QuicSocket;
 use throng_runtime::tls::Look;
 use throng_runtime::{Backend, ListenOptions, listen, unix_millis};
@@ -97,7 +98,7 @@ impl GatewayRole {
         http: Option<Arc<dyn HttpService>>,
     ) -> Result<Self, Failure> {
         let machine = GatewayConfig {
-            server: format!("node {}", config.node),
+            server: format!("node {}{}", config.node, if build::IS_QUICK { build::QUICK_SUFFIX } else { "" }),
             shards: cluster.shards,
             epoch: cluster.epoch,
             home: router.map(|_| config.node),

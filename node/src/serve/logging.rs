@@ -57,6 +57,7 @@ pub(super) fn is_json() -> bool {
 pub(super) fn announce(ready: &Ready, config: &Config) {
     tracing::info!(
         version = env!("CARGO_PKG_VERSION"),
+        is_quick_build = throng_runtime::build::IS_QUICK,
         node = ready.node,
         pid = ready.pid,
         websocket = ready.websocket.map(tracing::field::display),

@@ -409,6 +409,9 @@ impl Node {
             noteln!("  echo        ws://{echo}");
         }
         noteln!("  data        {}", config.data_dir.display());
+        if throng_runtime::build::IS_QUICK {
+            noteln!("  build       {}", throng_runtime::build::QUICK_NOTICE);
+        }
         if let Some(place) =
             quic.filter(|_| config.acme.is_none()).and_then(|address| place(address, &config.keys))
         {
