@@ -10,7 +10,10 @@
 # headers once. Most of the remaining time is optimisation, which the script skips for code that a node does not run
 # under load (docs/decisions/0063). Defines follow the crate's build script for Linux; the bindings come from the crate.
 set -euo pipefail
+source "$(dirname "$0")/progress.sh"
 crate=$1 zstd=$2 out=$3 hot_units=3 cold_units=3
+# The times that an optimised and an unoptimised unit take, relative to each other.
+hot_work=3 cold_work=2
 
 # Sources that only unused functions of the C interface need. The linker drops those functions; a program that calls
 # one fails to link.
@@ -75,13 +78,33 @@ write_units() {
         }'
 }
 
-# compile UNIT FLAG…
+# compile UNIT FLAG…: an object file gets its name when it is complete, so an interrupted build can keep those that exist.
 compile() {
-    local from=$SECONDS unit=$1 level=-O2
+    local unit=$1 level=-O2
     shift
     [[ $unit == cold-* ]] && level=-O0
-    c++ "$@" "$level" -c "$unit"
-    printf '    %s compiled in %d s\n' "$unit" "$((SECONDS - from))" >&2
+    [ -e "${unit%.cc}.o" ] || { c++ "$@" "$level" -c "$unit" -o "$unit.part" && mv "$unit.part" "${unit%.cc}.o"; }
+}
+
+# work_done: prints the work in the finished units, in the unit of `hot_work` and `cold_work`.
+work_done() {
+    echo $(($(find . -name 'hot-*.o' | wc -l) * hot_work + $(find . -name 'cold-*.o' | wc -l) * cold_work))
+}
+
+# report PID: prints the progress until that process ends. The time that is left follows from the units that are finished.
+report() {
+    local total=$((hot_units * hot_work + cold_units * cold_work)) kept finished end='' next=$report_every
+    kept=$(work_done)
+    finished=$kept
+    while sleep 1 && [ -d "/proc/$1" ]; do
+        if (($(work_done) > finished)); then
+            finished=$(work_done)
+            end=$((SECONDS * (total - kept) / (finished - kept)))
+        fi
+        ((SECONDS >= next)) || continue
+        next=$((SECONDS + report_every))
+        progress "compiling RocksDB, usually for 2 to 9 min; $((100 * finished / total)) % is done" "$end"
+    done
 }
 export -f compile
 export GLIBC_TUNABLES=glibc.malloc.hugetlb=1 # the compiler's heap uses huge pages
@@ -97,8 +120,9 @@ grep -E "$(any_of "${cold[@]}")" <<<"$sources" | write_units cold "$cold_units"
 # A compiler needs up to 3 GiB for a unit.
 jobs=$(awk -v cores="$(nproc)" '/^MemAvailable/ { n = int($2 / 3 / 2^20); print (n < 1 ? 1 : n < cores ? n : cores) }' /proc/meminfo)
 cd "$out/units"
-printf '    compiling %d units, %d at a time\n' "$((hot_units + cold_units))" "$jobs" >&2
-printf '%s\n' hot-*.cc cold-*.cc | nice -n 5 xargs -P "$jobs" -I{} bash -euc 'compile "$@"' compile {} "${flags[@]}"
+printf '%s\n' hot-*.cc cold-*.cc | nice -n 5 xargs -P "$jobs" -I{} bash -euc 'compile "$@"' compile {} "${flags[@]}" &
+report $!
+wait $!
 # Many units contain the same inline functions and templates. The linker keeps the first copy, so the optimised units
 # come first. In an archive of several objects, the order would depend on the program.
 "$linker" -r hot-*.o cold-*.o -o rocksdb.o

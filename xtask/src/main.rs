@@ -1,10 +1,10 @@
 //! The commands behind `./x`. The suites in `tests/` and the measurements in `benches/` are libraries that they call.
 //!
-//! `./x` (bash) prepares a new machine for building and then runs this crate. CI uses the same commands as
+//! `./x` (bash) prepares a new machine, and runs this crate for all commands that do more than start a program.
+//! CI uses the same commands as
 //! developers. Every command that checks something ends with a [`Tally`], printed as the last line.
 
 mod advisories;
-mod background;
 mod checks;
 mod ci;
 mod fuzz;
@@ -12,7 +12,9 @@ mod load;
 mod night;
 mod package;
 mod readme;
+mod runner;
 mod simulator;
+mod stress;
 mod tidy;
 mod web;
 
@@ -22,12 +24,14 @@ use std::process::ExitCode;
 
 use anyhow::{Result, anyhow};
 use throng_conformance::{autobahn, media, openapi, peers, phones, tls};
-use throng_rig::process::{cargo, run};
+use throng_rig::seed;
 use throng_rig::tally::Tally;
-use throng_rig::{programs, seed};
 
 const HELP: &str = "\
-usage: ./x COMMAND [ARGS]
+usage: ./x COMMAND [--release] [ARGS]
+
+Commands use the quick build, which is only partly optimised. With --release they use the optimised one, as `bench`,
+`package` and `night` always do.
 
 Use it:
   run [ARGS]      build and serve one node in the foreground; ARGS go to `throng serve`
@@ -38,14 +42,14 @@ Use it:
   package         archive, .deb, image, Helm chart and npm package, into target/package; --fast compresses less
 
 Check it:
-  test [ARGS]     cargo tests of the whole workspace; ARGS go to cargo test
-  ci              everything that CI checks, the tests among it; a table of seconds per step (needs micromamba)
-  ci-sim          only the simulator's part of it
-  ci-package      only its part for packages
+  test [ARGS]     the Rust tests, side by side; select some with -p PACKAGE, --lib, --test PROGRAM or a part of a name
+  stress          new and changed tests, many times on idle and on saturated cores; --since COMMIT (default: the
+                  upstream branch), --times N; --match TEXT selects Rust tests by name instead
+  ci [STEP…]      everything that CI checks, or some of its steps, with the time of each (needs micromamba)
   package-check [NAME…]  installs and runs what `package` has built: contents, image, release, deb, chart (needs root and
                   micromamba)
   advisories      our dependencies against a clone of RustSec's database in RUSTSEC_DB or ~/.cargo/advisory-db
-  tidy            layers, purity, unsafe, supply chain, left-overs; sizes as a report
+  tidy            the rules that the compiler does not check: layers, purity, sizes, links, licences and more
   spec            every requirement of wire/SPEC.md is cited by a test
   peers [ARGS]    clients on libraries that none of us wrote (websockets, aioquic, LSQUIC), against a real server
   web             the TypeScript packages: types, tests in Node.js and Chromium, sizes, committed builds
@@ -96,10 +100,6 @@ fn main() -> ExitCode {
             print!("{HELP}");
             return ExitCode::SUCCESS;
         }
-        "run" => serve(&rest),
-        "throng" => programs::THRONG.become_it(&rest),
-        "loadgen" => programs::LOADGEN.become_it(&rest),
-        "push-service" => push_service(&rest),
         "spec" => checks::specification(),
         "fuzz" => fuzz::run(&rest),
         "night" => night::run(&rest),
@@ -108,7 +108,6 @@ fn main() -> ExitCode {
         "chaos" => throng_chaos::run(&rest),
         "prometheus" => throng_chaos::prometheus::run(),
         "power" => throng_power_guest::run(&rest),
-        "sim" => programs::SIM.become_it(&rest),
         "autobahn" => autobahn::run(&rest),
         "peers" => peers::run(&rest),
         "http" => openapi::run(&rest),
@@ -117,10 +116,9 @@ fn main() -> ExitCode {
         "tls" => tls::run(),
         "web" => web::run(),
         "readme" => readme::run(&rest),
-        "test" => checks::tests(&rest),
-        "ci" => ci::run(),
-        "ci-sim" => ci::run_simulator(),
-        "ci-package" => package::ci(),
+        "test" => runner::run(&rest),
+        "stress" => stress::run(&rest),
+        "ci" => ci::run(&rest),
         "package" => package::run(&rest),
         "package-check" => throng_conformance::packages::run(&rest),
         "advisories" => advisories::run(),
@@ -129,21 +127,6 @@ fn main() -> ExitCode {
         unknown => Err(anyhow!("no command '{unknown}'; ./x help lists them")),
     };
     close(outcome)
-}
-
-/// `./x run`: runs a single node with default settings in the foreground, or the demo.
-fn serve(args: &[String]) -> Result<Tally> {
-    let mut words: Vec<String> = args.iter().filter(|arg| *arg != "--demo").cloned().collect();
-    let command = if words.len() < args.len() { "demo" } else { "serve" };
-    words.insert(0, command.to_owned());
-    eprintln!("./x: building the release program (the first time takes some minutes)");
-    programs::THRONG.become_it(&words)
-}
-
-/// `./x push-service`: runs the local push service until it is stopped.
-fn push_service(args: &[String]) -> Result<Tally> {
-    run(cargo().args(["run", "--quiet", "--locked", "-p", "throng-push-service", "--"]).args(args))?;
-    Ok(Tally::PASS)
 }
 
 /// Prints the closing line, or passes the counts to the runner that called us (`.ci/run` prints one sum).

@@ -2,25 +2,27 @@
 //! measurement and writes its result file. `./x night --only STEP…` repeats some steps of the whole run.
 
 use std::process::Command;
+use std::time::Instant;
 
 use anyhow::{Context, Result};
 use serde_json::{Value, json};
 use throng_conformance::{autobahn, media, peers, phones, tls};
 use throng_rig::process::{cargo, output_of};
+use throng_rig::programs::FEATURES;
 use throng_rig::tally::Tally;
-use throng_rig::{results, seed};
+use throng_rig::{failures, results, seed};
 
-use crate::ci::{Step, run_all};
-use crate::{checks, fuzz, load, simulator, web};
+use crate::{fuzz, load, runner, simulator, stress, web};
 
-/// Number of seeds per night. CI runs a few hundred.
-const SEEDS: u64 = 20_000;
 /// Seconds for each fuzz target.
 const FUZZ_SECONDS: u64 = 1_800;
 
+/// A check and its name.
+type Step = (&'static str, fn() -> Result<Tally>);
+
 const STEPS: &[Step] = &[
-    ("tests", || checks::tests(&[])),
-    ("large tests", || checks::tests(&["--test", "serve", "--", "--ignored", "at_night"].map(String::from))),
+    ("stress", stress::everything),
+    ("large tests", || runner::run(&["--ignored", "at_night"].map(String::from))),
     ("autobahn", || autobahn::run(&[])),
     ("peers", || peers::run(&[])),
     ("slow line", peers::slow_line),
@@ -31,12 +33,14 @@ const STEPS: &[Step] = &[
     ("phones", phones::night),
     ("tls", tls::run),
     ("load", load::run),
+    ("power", || throng_power_guest::run(&[])),
     ("chaos", || throng_chaos::run(&[])),
     ("slow node", || throng_chaos::run(&["slow".to_owned()])),
     ("upgrade", || throng_chaos::run(&["upgrade".to_owned()])),
     ("packages", crate::package::night),
-    ("same seed", simulator::same_trace),
-    ("sim", || simulator::seeds(SEEDS)),
+    ("same builds", simulator::builds_agree),
+    ("planted", simulator::five_planted),
+    ("sim", simulator::for_night),
     ("fuzz", fuzz_all),
 ];
 
@@ -78,6 +82,27 @@ pub(crate) fn run(args: &[String]) -> Result<Tally> {
     find(LONG, name)?.1(rest)
 }
 
+/// Runs steps one after the other, even after a failure. Ends with the failures, and the result and time of each step.
+fn run_all(steps: &[Step]) -> Result<Tally> {
+    let mut sum = Tally::default();
+    let mut table = String::new();
+    for (name, step) in steps {
+        println!("\n=== {name}");
+        let begin = Instant::now();
+        let tally = step().unwrap_or_else(|reason| {
+            println!("{name}: {reason:#}");
+            Tally::FAIL
+        });
+        table += &format!("{name:<16} {tally} in {} s\n", begin.elapsed().as_secs());
+        sum += tally;
+    }
+    for failure in failures::take() {
+        println!("\n=== failed\n{failure}");
+    }
+    println!("\n=== steps\n{table}");
+    Ok(sum)
+}
+
 fn find<T: Copy>(runs: &[(&'static str, T)], name: &str) -> Result<(&'static str, T)> {
     let known = || runs.iter().map(|(name, _)| *name).collect::<Vec<_>>().join(", ");
     let found = runs.iter().find(|(known, _)| *known == name);
@@ -100,7 +125,8 @@ fn log_kill(args: &[String]) -> Result<Tally> {
     let kills = args.first().map_or("10000", String::as_str);
     let seed = args.get(1).map_or("3", String::as_str);
     let mut command = cargo();
-    command.args(["test", "-q", "-p", "throng-storage", "--lib", "log::kill_tests", "--", "--nocapture"]);
+    command.args(["test", "-q", "-p", "throng-storage", "-p", FEATURES]);
+    command.args(["--lib", "log::kill_tests", "--", "--nocapture"]);
     command.env("THRONG_LOG_KILLS", kills).env("THRONG_LOG_SEED", seed);
     results::write("log-kill", figures_of(&mut command, "LOG-KILL ")?)?;
     Ok(Tally::PASS)

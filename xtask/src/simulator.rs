@@ -1,17 +1,20 @@
 //! Runs the simulator for CI and at night: many seeds, equal traces from all builds, and planted bugs.
 
-use std::path::PathBuf;
+use std::path::{Path, PathBuf};
 use std::process::{Command, Stdio};
 use std::thread;
 
 use anyhow::{Context, Result};
 use serde_json::{Map, Value, json};
 use throng_rig::file::{self, Folder};
-use throng_rig::process::{Process, cargo, counted, output_of, patient, read_plain_line, run, succeeds};
+use throng_rig::process::{Process, counted, output_of, patient, read_plain_line, succeeds};
 use throng_rig::programs::SIM;
 use throng_rig::tally::Tally;
 use throng_rig::{results, seed};
 
+/// Number of seeds in CI, which runs the quick build.
+const SEEDS_IN_CI: u64 = 100;
+const SEEDS_AT_NIGHT: u64 = 20_000;
 /// Number of processes that share the seeds: one per core of the reference machine.
 const PROCESSES: u64 = 2;
 /// Number of seeds that a night run repeats to compare traces, over all processes.
@@ -20,20 +23,36 @@ const TWICE: u64 = 1_000;
 const SECONDS: u64 = 600;
 /// Minimum results of a night run.
 const BAR: [(&str, u64); 3] = [("seeds", 2_000), ("faults_total", 100_000), ("acked", 1_000_000)];
-/// Number of seeds for comparing debug and release builds.
+/// Number of seeds for comparing the quick and the optimised build.
 const COMPARED: &str = "12";
-/// Limit in CPU seconds for finding each planted bug, in CI and at night.
+/// Limit in CPU seconds for finding each planted bug.
 const HUNT: &str = "600";
 
+/// Checks that a seed repeats its trace, and runs a few seeds on the quick build.
+pub(crate) fn for_ci() -> Result<Tally> {
+    let program = SIM.build()?;
+    let mut sum = same_trace(&program)?;
+    sum += seeds(&program, SEEDS_IN_CI)?;
+    Ok(sum)
+}
+
+/// Like [`for_ci`], with many seeds on the optimised build.
+pub(crate) fn for_night() -> Result<Tally> {
+    let program = with_planted_bugs()?;
+    let mut sum = same_trace(&program)?;
+    sum += seeds(&program, SEEDS_AT_NIGHT)?;
+    Ok(sum)
+}
+
 /// Runs `count` simulated clusters. The simulator prints seeds that fail, and ends with a tally.
-pub(crate) fn seeds(count: u64) -> Result<Tally> {
+fn seeds(program: &Path, count: u64) -> Result<Tally> {
     let first = seed::get()?;
     let each = count.div_ceil(PROCESSES);
     println!("{count} seeds from {first}");
     let run_part = |part: u64| {
         let from = (first + part * each).to_string();
         let each = each.to_string();
-        counted(simulator()?.args(["--seeds", &each, "--from", &from]), read_plain_line)
+        counted(patient(program).args(["--seeds", &each, "--from", &from]), read_plain_line)
     };
     thread::scope(|scope| {
         let parts = Vec::from_iter((0..PROCESSES).map(|part| scope.spawn(move || run_part(part))));
@@ -45,22 +64,20 @@ pub(crate) fn seeds(count: u64) -> Result<Tally> {
     })
 }
 
-/// Checks seeds that once revealed a bug, and that a seed always produces the same trace. The simulator runs each
-/// twice.
-pub(crate) fn same_trace() -> Result<Tally> {
-    Ok(Tally::one(succeeds(simulator()?.args(["--seed", "7"]))?))
+/// Checks that a seed always produces the same trace. The simulator runs a single seed twice.
+fn same_trace(program: &Path) -> Result<Tally> {
+    Ok(Tally::one(succeeds(patient(program).args(["--seed", "7"]))?))
 }
 
-/// Checks that debug and release builds produce the same traces. The debug build comes from `cargo test` and does not
-/// contain the planted bugs, so this also shows that inactive bugs have no effect.
+/// Checks that the quick and the optimised build produce the same traces. The quick build does not contain the planted
+/// bugs, so this also shows that inactive bugs have no effect.
 pub(crate) fn builds_agree() -> Result<Tally> {
     let hashes = ["--hashes", "--seeds", COMPARED];
-    let optimised = output_of(simulator()?.args(hashes))?;
-    run(cargo().args(["test", "--workspace", "--locked", "--no-run", "--quiet"]))?;
-    let plain = output_of(patient("target/debug/throng-sim").args(hashes))?;
+    let optimised = output_of(patient(with_planted_bugs()?).args(hashes))?;
+    let plain = output_of(patient("./x").arg("sim").args(hashes).env_remove("THRONG_RELEASE"))?;
     let same = optimised == plain && !plain.is_empty();
     println!(
-        "{COMPARED} seeds, debug and release: {}",
+        "{COMPARED} seeds, quick and optimised: {}",
         if same { "the same traces" } else { "DIFFERENT TRACES" }
     );
     Ok(Tally::one(same))
@@ -69,13 +86,15 @@ pub(crate) fn builds_agree() -> Result<Tally> {
 /// Checks that five of the planted bugs are found quickly. The seed chooses them.
 pub(crate) fn five_planted() -> Result<Tally> {
     let hunt = format!("five:{}", seed::get()?);
-    counted(simulator()?.args(["--hunt", &hunt, "--seconds", HUNT]), read_plain_line)
+    counted(patient(with_planted_bugs()?).args(["--hunt", &hunt, "--seconds", HUNT]), read_plain_line)
 }
 
 /// Hunts all planted bugs and saves the time that each took.
 pub(crate) fn night_planted(_: &[String]) -> Result<Tally> {
-    let printed =
-        simulator()?.args(["--hunt", "all", "--seconds", HUNT]).stderr(Stdio::inherit()).output()?;
+    let printed = patient(with_planted_bugs()?)
+        .args(["--hunt", "all", "--seconds", HUNT])
+        .stderr(Stdio::inherit())
+        .output()?;
     let printed = String::from_utf8_lossy(&printed.stdout).into_owned();
     print!("{printed}");
     let rows: Vec<Value> = printed.lines().filter_map(|line| serde_json::from_str(line).ok()).collect();
@@ -164,7 +183,7 @@ fn judge(parts: &[Value], seconds: f64) -> Result<Tally> {
     Ok(tally)
 }
 
-/// The release build with the planted bugs. They are only active if selected by an argument.
-fn simulator() -> Result<Command> {
-    SIM.build_with(&["--features", "throng-sim/planted"]).map(patient)
+/// The simulator with the planted bugs. They are only active if selected by an argument.
+fn with_planted_bugs() -> Result<PathBuf> {
+    SIM.build_with(&["--features", "throng-sim/planted"])
 }

@@ -33,6 +33,32 @@ pub(crate) fn run() -> Result<Tally> {
     Ok(sum.or_failed(true))
 }
 
+/// Runs files of tests, such as `clients/chat/test/e2e/calls.test.ts`, several times each.
+pub(crate) fn repeat(files: &[PathBuf], times: usize) -> Result<Tally> {
+    let mut sum = Tally::default();
+    for package in PACKAGES.map(Path::new) {
+        let names = files.iter().filter_map(|path| path.strip_prefix(package.join("test")).ok()?.to_str());
+        let names = Vec::from_iter(names.map(|name| name.trim_end_matches(".test.ts")));
+        if names.is_empty() {
+            continue;
+        }
+        npm::build_sdk()?;
+        npm::install(package)?;
+        let programs = [("THRONG_BIN", THRONG.build()?), ("THRONG_LOADGEN_BIN", LOADGEN.build()?)];
+        for name in names.iter().cycle().take(times * names.len()) {
+            let mut command = npm::command(package);
+            match package.to_str() {
+                Some(APP) => command.args(["exec", "--call", &format!("node test/run.mjs {name}")]),
+                Some(npm::SDK) => command.args(["test", name]),
+                _ => command.arg("test"), // the operations page has only one file
+            };
+            command.envs(programs.clone());
+            sum += counted(&mut command, read_node_line)?.or_failed(true);
+        }
+    }
+    Ok(sum)
+}
+
 /// Runs the browser tests of the chat app behind a proxy that refuses WebSockets.
 pub(crate) fn over_polls() -> Result<Tally> {
     let program = THRONG.build()?;

@@ -1,8 +1,7 @@
-//! Runs other programs: processes that end with their owner, cargo with a clean environment, and test runners whose
-//! output is passed through while their results are counted.
+//! Runs other programs: processes that end with their owner, cargo, and test runners whose output is passed through
+//! while their results are counted.
 
-use std::env;
-use std::ffi::{OsStr, OsString};
+use std::ffi::OsStr;
 use std::fs::File;
 use std::io::{self, BufRead, BufReader, Write};
 use std::ops::{Deref, DerefMut};
@@ -92,39 +91,22 @@ pub fn signal(pid: i64, name: &str) -> Result<()> {
     run(Command::new("/bin/sh").args(["-c", &format!("kill -s {name} -- {pid}")]).stderr(Stdio::null()))
 }
 
-/// Cargo, without the variables that `cargo run` set for xtask itself.
-///
-/// Some build scripts, such as that of ring, run again when `CARGO_PKG_*` or `CARGO_MANIFEST_*` change. Without this,
-/// builds from xtask and builds from the command line would always invalidate each other.
+/// Cargo, with its own output.
 pub fn cargo() -> Command {
-    without_package(Command::new(cargo_path()))
+    Command::new("cargo")
 }
 
-/// Cargo with a low priority, so that a build does not delay tests that run at the same time.
-pub fn patient_cargo() -> Command {
-    without_package(patient(cargo_path()))
+/// Cargo for a long build. It prints its progress and the time that is left instead of a line for each crate.
+pub fn cargo_with_progress() -> Command {
+    let mut command = Command::new("bash");
+    command.arg("xtask/cargo.sh");
+    command
 }
 
 /// A program with a low priority.
 pub fn patient(program: impl AsRef<OsStr>) -> Command {
     let mut command = Command::new("nice");
     command.args(["-n", "10"]).arg(program);
-    command
-}
-
-fn cargo_path() -> OsString {
-    env::var_os("CARGO").unwrap_or_else(|| "cargo".into())
-}
-
-/// Removes the variables that `cargo run` set for xtask itself.
-pub fn without_package(mut command: Command) -> Command {
-    for (name, _) in env::vars_os() {
-        let Some(text) = name.to_str() else { continue };
-        let ours = ["CARGO_PKG_", "CARGO_MANIFEST_", "CARGO_BIN_", "CARGO_CRATE_", "CARGO_PRIMARY_"];
-        if ours.iter().any(|prefix| text.starts_with(prefix)) {
-            command.env_remove(&name);
-        }
-    }
     command
 }
 

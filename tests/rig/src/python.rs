@@ -13,7 +13,7 @@ use crate::process::run;
 /// The cache directory, which all clones can share. `x` uses the same rule.
 pub fn cache_dir() -> Result<PathBuf> {
     if let Some(path) = env::var_os("THRONG_CACHE") {
-        return Ok(PathBuf::from(path).join("throng"));
+        return Ok(PathBuf::from(path));
     }
     if let Some(path) = env::var_os("XDG_CACHE_HOME") {
         return Ok(PathBuf::from(path).join("throng"));

@@ -1,6 +1,7 @@
 //! What `/proc` says about the machine and its processes, the size of directories, and the speed of the disk.
 
 use std::fs;
+use std::ops::Range;
 use std::os::unix::fs::{FileExt, MetadataExt};
 use std::path::{Path, PathBuf};
 use std::process::Command;
@@ -24,13 +25,21 @@ const FLOOR_SAMPLES: usize = 50;
 /// # Errors
 /// Returns an error if the process is not running.
 pub fn cpu_seconds(pid: u32) -> Result<f64> {
+    seconds_in_stat(pid, 11..13)
+}
+
+/// CPU time of this process and of all descendants that have ended and were waited for.
+pub fn cpu_seconds_with_children() -> Result<f64> {
+    seconds_in_stat(std::process::id(), 11..15)
+}
+
+/// Adds up fields of proc_pid_stat(5), counted after the name: `utime`, `stime`, `cutime` and `cstime` are 11 to 14.
+fn seconds_in_stat(pid: u32, range: Range<usize>) -> Result<f64> {
     let stat = file::read(format!("/proc/{pid}/stat"))?;
     // The name in parentheses may contain anything, so count the fields after it.
     let fields: Vec<&str> = stat.rsplit(')').next().unwrap_or_default().split_whitespace().collect();
-    let ticks = |at: usize| fields.get(at).and_then(|field| field.parse::<f64>().ok());
-    let user = ticks(11);
-    let system = ticks(12);
-    Ok((user.context("no utime")? + system.context("no stime")?) / TICKS_PER_S)
+    let fields = fields.get(range).context("/proc has no CPU times")?;
+    Ok(fields.iter().map(|field| field.parse::<f64>()).sum::<Result<f64, _>>()? / TICKS_PER_S)
 }
 
 /// The machine of this run: processor, cores, memory in MiB and kernel.

@@ -1,123 +1,108 @@
-//! `./x ci`: runs all checks of CI, cheapest first.
-//!
-//! ```text
-//!   fmt … build ─┬─► BUILDS: tests, clippy ────┬─┬─► TESTS: ./x test, README, … ─┬─► ALONE: web, chaos
-//!                └─► SUITES: peers, tls, … ────┘ └─► SIMULATOR ──────────────────┘
-//! ```
-//!
-//! In each pair, one side needs the processor and has a low priority, and the other side mostly waits.
-//!
-//! The suites start the programs that `cargo test` builds, because a release build would take ten more minutes on two
-//! cores: `x` sets `THRONG_PROGRAMS`. Only the simulator is built for release (docs/decisions/0061).
+//! `./x ci`: runs all checks of CI in one pool. The suites start the quick build (docs/decisions/0061).
 
-use std::time::Instant;
+mod pool;
+mod summary;
 
-use anyhow::Result;
-use throng_conformance::openapi;
-use throng_rig::failures;
+use std::env;
+
+use anyhow::{Context, Result};
+use throng_conformance::{media, openapi, peers, phones};
 use throng_rig::tally::Tally;
+use throng_rig::{failures, file, usage};
 
-use crate::background::Background;
-use crate::{checks, readme, simulator, tidy, web};
+use self::pool::Need::{self, Compute, Quiet, Wait, WaitWide};
+use self::summary::Summary;
+use crate::{advisories, checks, load, package, readme, simulator, tidy, web};
 
-/// A check and its name.
-pub(crate) type Step = (&'static str, fn() -> Result<Tally>);
+/// A check, what it needs of the machine, and the steps that must have ended before it starts.
+pub(crate) struct Step {
+    name: &'static str,
+    need: Need,
+    after: &'static [&'static str],
+    run: fn() -> Result<Tally>,
+}
 
-/// In the order of their cost, so that simple mistakes show up early.
-const FIRST: &[Step] = &[
-    ("fmt", checks::formatting),
-    ("tidy", tidy::run),
-    ("advisories", crate::advisories::run),
-    ("vectors", checks::vectors),
-    ("build", checks::build_programs),
+const fn step(
+    name: &'static str,
+    need: Need,
+    after: &'static [&'static str],
+    run: fn() -> Result<Tally>,
+) -> Step {
+    Step { name, need, after, run }
+}
+
+/// Earlier steps start first. Cheap ones lead, so that simple mistakes show early; the others are sorted longest first.
+///
+/// Only one cargo runs at a time, so the steps that call it wait for `clippy`. The quiet steps come before `tests` and `sim`,
+/// which keep the cores busy together until the end.
+const STEPS: &[Step] = &[
+    step("fmt", Wait, &[], checks::formatting),
+    step("tidy", Wait, &[], tidy::run),
+    step("advisories", Wait, &[], advisories::run),
+    step("vectors", Wait, &[], checks::vectors),
+    step("build", Compute, &[], checks::build_programs),
+    step("build-tests", Compute, &["build"], checks::build_tests),
+    step("clippy", Compute, &["build"], checks::clippy),
+    step("prometheus", Wait, &["build"], throng_chaos::prometheus::run),
+    step("readme", Wait, &["build"], || readme::run(&[])),
+    step("peers", Wait, &["build"], || peers::run(&[])),
+    step("media", Wait, &["build"], || media::run(&[])),
+    step("package", Wait, &["build"], package::ci),
+    step("phones", Wait, &["build"], || phones::run(&[])),
+    step("load", Wait, &["build"], load::run),
+    step("http", Wait, &["build-tests", "clippy"], || openapi::run(&[])),
+    step("ignored", Wait, &["build-tests", "clippy"], checks::ignored_tests),
+    step("web", Quiet, &["build"], web::run),
+    step("chaos", Quiet, &["build"], throng_chaos::some),
+    step("tests", WaitWide, &["build-tests", "clippy", "web", "chaos"], checks::all_tests),
+    step("sim", Compute, &["build", "web", "chaos"], simulator::for_ci),
 ];
 
-/// Steps that keep all cores busy.
-const BUILDS: &[Step] = &[("build tests", checks::build_tests), ("clippy", checks::clippy)];
-
-/// Commands of `./x` that run next to [`BUILDS`], in two queues. They mostly wait for packages and for clients that
-/// pause. None of them builds with cargo, which would wait until the builds have ended.
-const SUITES: [&[&str]; 2] =
-    [&["peers", "phones", "load", "prometheus", "ci-package"], &["tls", "autobahn", "power", "media"]];
-
-/// Steps that mostly wait for real nodes.
-const TESTS: &[Step] =
-    &[("tests", checks::all_tests), ("readme", || readme::run(&[])), ("http", || openapi::run(&[]))];
-
-/// The steps of `./x ci-sim`, which runs next to [`TESTS`].
-const SIMULATOR: &[Step] = &[
-    ("same seed", simulator::same_trace),
-    ("same builds", simulator::builds_agree),
-    ("sim", || simulator::seeds(300)),
-    ("planted", simulator::five_planted),
-];
-
-/// Steps that need an otherwise idle machine. Browsers with several tabs are slow next to a compiler, and fault injection
-/// measures how fast a cluster recovers.
-const ALONE: &[Step] = &[("web", web::run), ("chaos", throng_chaos::some)];
-
-/// `./x ci`. Runs every step, even after a failure, so that one run shows all problems.
-pub(crate) fn run() -> Result<Tally> {
-    let mut table = Table::default();
-    table.run(FIRST);
-    table.run_with(BUILDS, SUITES.map(Background::start));
-    table.run_with(TESTS, [Background::start(&["ci-sim"])]);
-    table.run(ALONE);
-    Ok(table.close())
-}
-
-/// `./x ci-sim`.
-pub(crate) fn run_simulator() -> Result<Tally> {
-    run_all(SIMULATOR)
-}
-
-/// Runs steps one after the other.
-pub(crate) fn run_all(steps: &[Step]) -> Result<Tally> {
-    let mut table = Table::default();
-    table.run(steps);
-    Ok(table.close())
-}
-
-/// Results and seconds of each step.
-#[derive(Default)]
-struct Table {
-    sum: Tally,
-    lines: Vec<String>,
-}
-
-impl Table {
-    fn run(&mut self, steps: &[Step]) {
-        for (name, step) in steps {
-            println!("\n=== {name}");
-            let started = Instant::now();
-            let tally = step().unwrap_or_else(|reason| {
-                println!("{name}: {reason:#}");
-                Tally::FAIL
-            });
-            self.add(name, tally, started.elapsed().as_secs_f64());
-        }
+/// `./x ci [STEP…]`. Runs every step once, even after a failure, so that one run shows all problems.
+pub(crate) fn run(names: &[String]) -> Result<Tally> {
+    if let [flag, name] = names
+        && flag == pool::STEP_FLAG
+    {
+        return run_here(find(name)?);
     }
-
-    /// Runs steps, and then waits for the commands that run in their background.
-    fn run_with(&mut self, steps: &[Step], background: impl IntoIterator<Item = Background>) {
-        self.run(steps);
-        for (name, tally, seconds) in background.into_iter().flat_map(Background::finish) {
-            self.add(&format!("({name})"), tally, seconds);
-        }
+    for name in names {
+        find(name)?;
     }
+    // The programs are built for every selection, because most steps start them.
+    let is_selected =
+        |step: &&Step| names.is_empty() || step.name == "build" || names.iter().any(|name| name == step.name);
+    let mut summary = Summary::default();
+    pool::run(STEPS.iter().filter(is_selected).collect(), |outcome| summary.add(outcome))?;
+    Ok(summary.close())
+}
 
-    fn add(&mut self, name: &str, tally: Tally, seconds: f64) {
-        self.lines
-            .push(format!("{name:<12} {:>6} ok {:>4} bad {seconds:>8.1} s", tally.passed, tally.failed));
-        self.sum += tally;
+fn find(name: &str) -> Result<&'static Step> {
+    let known = || STEPS.iter().map(|step| step.name).collect::<Vec<_>>().join(", ");
+    let found = STEPS.iter().find(|step| step.name == name);
+    found.with_context(|| format!("no step '{name}'; there are: {}", known()))
+}
+
+/// Runs a step in the process that the pool has started for it.
+fn run_here(step: &Step) -> Result<Tally> {
+    let result = (step.run)();
+    // The summary repeats the end of the output.
+    failures::take().iter().for_each(|failure| println!("\n{failure}"));
+    if let Some(path) = env::var_os(pool::CPU_FILE) {
+        file::write(path, usage::cpu_seconds_with_children()?.to_string())?;
     }
+    result
+}
 
-    /// Prints the failures and the table, in which background steps are in brackets. Returns the sum.
-    fn close(self) -> Tally {
-        for failure in failures::take() {
-            println!("\n=== failed\n{failure}");
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    #[test]
+    fn a_step_waits_only_for_earlier_ones() {
+        for (index, step) in STEPS.iter().enumerate() {
+            for name in step.after {
+                assert!(STEPS[..index].iter().any(|earlier| earlier.name == *name), "{}: {name}", step.name);
+            }
         }
-        println!("\n=== steps\n{}\n", self.lines.join("\n"));
-        self.sum
     }
 }

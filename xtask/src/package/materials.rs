@@ -8,7 +8,6 @@ use anyhow::{Context, Result};
 use serde_json::{Value, json};
 use throng_rig::file;
 use throng_rig::process::{cargo, output_of};
-use throng_rig::programs::PACKAGES;
 
 use super::{VERSION, line_of, name_of};
 
@@ -134,7 +133,7 @@ fn graph() -> Result<BTreeMap<Id, BTreeSet<Id>>> {
         "--prefix=depth",
         "--format= {p}",
     ]);
-    let tree = output_of(tree.args(PACKAGES.iter().flat_map(|package| ["-p", package])))?;
+    let tree = output_of(tree.args(["--package=throng-node", "--package=throng-loadgen"]))?;
     let mut graph = BTreeMap::<Id, BTreeSet<Id>>::new();
     let mut path = Vec::<Id>::new();
     for line in tree.lines() {

@@ -2,6 +2,7 @@
 
 mod circles;
 mod claims;
+mod features;
 mod layers;
 mod metadata;
 mod planted;
@@ -15,6 +16,8 @@ use std::path::Path;
 
 use anyhow::Result;
 use throng_rig::tally::Tally;
+
+pub(crate) use self::sizes::functions;
 
 /// A sentence for each violation: `path:line: problem, and what to do instead`.
 type Breaches = Vec<String>;
@@ -39,6 +42,7 @@ pub(crate) fn run() -> Result<Tally> {
         ("node sides", rules::node_sides(&sources)),
         ("protobuf", rules::protobuf_parser(&sources)),
         ("supply", supply::check(root, &metadata)?),
+        ("features", features::check(&metadata)?),
         ("rocksdb", rocksdb::check(root)?),
         ("claims", claims::check(root)?),
     ];

@@ -24,7 +24,7 @@ pub(crate) fn check(sources: &[Source]) -> Breaches {
 }
 
 /// Name, first line and length of every function. With rustfmt, a function ends at the indentation of its first line.
-fn functions(text: &str) -> Vec<(&str, usize, usize)> {
+pub(crate) fn functions(text: &str) -> Vec<(&str, usize, usize)> {
     let mut open: Vec<(&str, usize, usize)> = Vec::new();
     let mut found = Vec::new();
     for (index, line) in text.lines().enumerate() {

@@ -17,7 +17,7 @@ use machine::{Guest, Load};
 /// Directory for images and recordings, for investigating failures.
 const FOLDER: &str = "target/power";
 
-/// Number of points in CI: one recording of about 20 s of load.
+/// Default number of points: one recording of about 20 s of load.
 const POINTS: usize = 80;
 const LOAD: Load = Load { millis: 2_500, syncs: true };
 

@@ -1,0 +1,57 @@
+#!/usr/bin/env bash
+# Runs cargo, and replaces its list of crates with a line of progress every 15 s. A short run prints nothing but the
+# compiler's messages. Standard output and the exit code are cargo's.
+#
+# usage: cargo.sh ARGUMENTS OF CARGO
+set -euo pipefail
+shopt -s extglob
+source "$(dirname "$0")/progress.sh"
+
+# Cargo counts units. The last few are the largest, and add about a sixth to the time that their number suggests.
+last_units=10
+
+# The second at which the run is expected to end, or empty if that is not known.
+end=''
+
+# estimate DONE TOTAL FRESH: sets `end`. FRESH units were up to date when this run began.
+estimate() {
+    local compiled=$(($1 - $3)) left=$(($2 - $1))
+    ((compiled < last_units || left < last_units)) || end=$((SECONDS * (compiled + left) * 7 / 6 / compiled))
+}
+
+report() {
+    local line plain status done=0 total=0 fresh=0 fresh_until=0 names='' activity="starting cargo" next=$report_every
+    while true; do
+        status=0
+        IFS= read -r -t 1 line || status=$?
+        ((status == 0 || status > 128)) || return 0
+        plain=${line//$'\e['*([0-9;])[mK]/}
+        if ((status > 128)); then
+            : # no line within a second
+        elif [[ $plain =~ ^\ *Building\ \[.*\]\ ([0-9]+)/([0-9]+):?\ *(.*[^ ])? ]]; then
+            ((total > 0)) || fresh_until=$((SECONDS + 2))
+            done=${BASH_REMATCH[1]} total=${BASH_REMATCH[2]} names=${BASH_REMATCH[3]}
+        elif [[ $plain =~ ^\ +Download(ing|ed) ]]; then
+            activity="downloading crates"
+        elif [[ $plain =~ ^\ +Blocking ]]; then
+            activity="waiting for another cargo"
+        elif [[ ! $plain =~ ^\ +(Compiling|Checking|Finished|Executable|Updating|Fetch)\ |^\ +$ && ($plain || ! $line) ]]; then
+            printf '%s\n' "$line" >&2
+        fi
+        # Cargo counts the units that are up to date within its first seconds.
+        ((SECONDS > fresh_until)) || fresh=$done
+        ((SECONDS >= next)) || continue
+        next=$((SECONDS + report_every))
+        if ((total == 0)); then
+            progress "$activity"
+        else
+            estimate "$done" "$total" "$fresh"
+            progress "compiling $names; $done of $total units are done" "$end"
+        fi
+    done
+}
+
+export CARGO_TERM_PROGRESS_WHEN=always CARGO_TERM_PROGRESS_WIDTH=110
+[ ! -t 2 ] || export CARGO_TERM_COLOR=always
+# Cargo ends each state of its progress bar with a carriage return.
+{ cargo "$@" 2>&1 >&3 3>&- | stdbuf -oL tr '\r' '\n' 3>&- | report 3>&-; } 3>&1
