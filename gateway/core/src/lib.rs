@@ -9,6 +9,9 @@
 //! One [`Gateway`] is one loop. It holds only soft state: if the loop dies, its clients resume on another gateway from
 //! their cursors (contract C5).
 //!
+//! The folder `gateway/` has the machine, with one file for each of its parts. The files next to it are the data
+//! structures that the machine uses: `session/`, `session_queue.rs`, `hub.rs`, `routes.rs`, `watch.rs` and others.
+//!
 //! | File | Question it answers |
 //! |---|---|
 //! | `session/phase.rs` | what a session does with an input in each phase |
@@ -36,70 +39,34 @@
 //! knows nothing about channel members: the shards decide who may read, and the gateway follows their ordered stream
 //! (C7).
 
-mod admission;
-mod attached;
-mod audience;
-mod auth;
-mod batch;
 mod blockers;
 mod buckets;
 mod config;
-mod connect;
-mod counters;
-mod denial;
-mod digests;
-mod drain;
-mod encode;
-mod fanout;
 mod gateway;
-mod holdings;
 mod hub;
-mod inbound;
-mod json;
 pub mod limits;
-mod max_age;
-mod memory;
-mod observe;
-mod outgoing;
-mod output;
-mod pages;
-mod pending;
-mod placement;
-mod presence;
-mod proxied;
 mod proxies;
-mod rate;
-mod renewal;
-mod reply;
-mod request;
 mod routes;
-mod service;
 mod session;
 mod session_queue;
 mod stamp;
-mod subscription;
-mod timers;
-mod tokens;
-mod typing;
-mod upgrade;
 mod watch;
-mod webtransport;
 
-pub use attached::Applicant;
-pub use auth::{Claims, VERSION};
 pub use config::{ConsentScope, GatewayConfig, Origins, Rate};
-pub use counters::Counters;
-pub use denial::{ByDenial, Denial};
-pub use drain::DrainPlan;
 pub use gateway::Gateway;
-pub use holdings::Holdings;
-pub use memory::MemoryUse;
-pub use observe::{Backlog, Closed, SendReport};
-pub use output::Output;
-pub use placement::{PROBE_TENANT, Placement};
+pub use gateway::attached::Applicant;
+pub use gateway::auth::{Claims, VERSION};
+pub use gateway::counters::Counters;
+pub use gateway::denial::{ByDenial, Denial};
+pub use gateway::drain::DrainPlan;
+pub use gateway::holdings::Holdings;
+pub use gateway::memory::MemoryUse;
+pub use gateway::observe::{Backlog, Closed, SendReport};
+pub use gateway::output::Output;
+pub use gateway::placement::{PROBE_TENANT, Placement};
+pub use gateway::service::Requester;
+pub use gateway::upgrade::{PATH, SUBPROTOCOL};
 pub use proxies::{Proxies, ProxyHeader, ProxyHeaderError, parse_proxy_header};
-pub use service::Requester;
 pub use session::Transport;
 pub use session::phase::{Input, Phase, Step, react};
 pub use throng_base::Key as SessionKey;
-pub use upgrade::{PATH, SUBPROTOCOL};

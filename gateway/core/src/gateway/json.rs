@@ -9,8 +9,8 @@ use throng_wire::limits::message_max;
 use throng_ws::{Header, Opcode, encode_header};
 
 use crate::Denial;
-use crate::connect::CloseReason;
 use crate::gateway::Gateway;
+use crate::gateway::connect::CloseReason;
 
 /// Returns the longest text message under a frame limit, in bytes (SPEC W-JSON-6). Base64 adds a third to a body.
 pub(crate) fn text_max(frame_max: usize) -> usize {

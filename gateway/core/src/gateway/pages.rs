@@ -22,13 +22,13 @@ use throng_wire::link::Answer;
 use throng_wire::{ChannelId, Event, EventKind, MemberNo, RequestId, Seq, UserId};
 
 use crate::gateway::Gateway;
+use crate::gateway::pending::{Purpose, answer_size};
+use crate::gateway::reply::fit_page;
 use crate::hub::State;
 use crate::limits::{
     CROWD_MIN, NEWEST_PAGE_SLACK, PAGE_WAITERS_MAX, SHARED_PAGE_EVENTS_MAX, SHARED_PAGE_LIFE,
     SHARED_PAGES_BYTES_MAX, SHARED_PAGES_MAX,
 };
-use crate::pending::{Purpose, answer_size};
-use crate::reply::fit_page;
 
 /// The pages that sessions have asked for recently.
 #[derive(Debug, Default)]

@@ -7,8 +7,8 @@ use throng_wire::{ChannelId, Seq};
 
 use crate::Output;
 use crate::gateway::Gateway;
+use crate::gateway::pending::{Pending, Purpose};
 use crate::hub::State;
-use crate::pending::{Pending, Purpose};
 
 /// The outcome of a Subscribe request.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]

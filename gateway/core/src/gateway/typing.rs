@@ -9,8 +9,8 @@ use throng_wire::link::ToRouter;
 use throng_wire::{ChannelId, Frame, MemberNo, NodeId, Seq, UserId};
 
 use crate::Output;
-use crate::encode::Encoded;
 use crate::gateway::Gateway;
+use crate::gateway::encode::Encoded;
 use crate::hub::State;
 use crate::limits::PENDING_PER_LOOP;
 use crate::session::Session;

@@ -1,6 +1,43 @@
 //! The gateway state machine: its parts, timers and outputs. The files listed in the crate documentation handle the
 //! inputs.
 
+mod admission;
+pub(crate) mod attached;
+mod audience;
+pub(crate) mod auth;
+mod batch;
+mod connect;
+pub(crate) mod counters;
+pub(crate) mod denial;
+mod digests;
+pub(crate) mod drain;
+mod encode;
+mod fanout;
+pub(crate) mod holdings;
+mod inbound;
+mod json;
+mod max_age;
+pub(crate) mod memory;
+pub(crate) mod observe;
+mod outgoing;
+pub(crate) mod output;
+mod pages;
+mod pending;
+pub(crate) mod placement;
+mod presence;
+mod proxied;
+mod rate;
+mod renewal;
+mod reply;
+mod request;
+pub(crate) mod service;
+mod subscription;
+mod timers;
+mod tokens;
+mod typing;
+pub(crate) mod upgrade;
+mod webtransport;
+
 use core::time::Duration;
 use std::collections::{BTreeMap, BTreeSet, VecDeque};
 use std::sync::Arc;
@@ -9,30 +46,30 @@ use throng_base::{Instant, Key, Slab, TimerWheel};
 use throng_wire::Tenant;
 use throng_wire::limits::FRAME_MAX_BEFORE_WELCOME;
 
-use crate::admission::{Admission, ConnectRates};
-use crate::attached::Attached;
-use crate::auth::Verified;
 use crate::blockers::Blockers;
 use crate::buckets::SharedBuckets;
-use crate::denial::Reports;
-use crate::digests::Digests;
-use crate::drain::Drain;
+use crate::gateway::admission::{Admission, ConnectRates};
+use crate::gateway::attached::Attached;
+use crate::gateway::auth::Verified;
+use crate::gateway::denial::Reports;
+use crate::gateway::digests::Digests;
+use crate::gateway::drain::Drain;
+use crate::gateway::max_age::AgeCycle;
+use crate::gateway::memory::Budget;
+use crate::gateway::observe::Observations;
+use crate::gateway::pages::Pages;
+use crate::gateway::pending::PendingTable;
+use crate::gateway::placement::Placement;
+use crate::gateway::renewal::Renewal;
+use crate::gateway::timers::Overdue;
+use crate::gateway::tokens::Renews;
+use crate::gateway::webtransport::WebSessions;
 use crate::hub::Hub;
 use crate::limits::{GIVEN_WAY_MAX, SESSIONS_PER_USER_BUCKET, SHARED_BUCKETS_MAX, SHARED_BUCKETS_MIN};
-use crate::max_age::AgeCycle;
-use crate::memory::Budget;
-use crate::observe::Observations;
-use crate::pages::Pages;
-use crate::pending::PendingTable;
-use crate::placement::Placement;
-use crate::renewal::Renewal;
 use crate::routes::Routes;
 use crate::session::Session;
 use crate::stamp::{Clock, Stamp, TICK};
-use crate::timers::Overdue;
-use crate::tokens::Renews;
 use crate::watch::WatchLists;
-use crate::webtransport::WebSessions;
 use crate::{Counters, GatewayConfig, Output, Phase};
 
 /// Capacity of the output queues that a loop keeps between batches.
@@ -96,7 +133,7 @@ pub struct Gateway {
     pub(crate) reports: Reports,
     pub(crate) observations: Observations,
     #[cfg(feature = "faults")]
-    pub(crate) tamper: Option<crate::outgoing::Tamper>,
+    pub(crate) tamper: Option<outgoing::Tamper>,
 }
 
 impl Gateway {

@@ -7,8 +7,8 @@ use throng_wire::link::ToRouter;
 use throng_wire::{ChannelId, Event, Frame, NodeId, Origin, Seq, UserId, UserSeq};
 
 use crate::Output;
-use crate::encode::Encoded;
 use crate::gateway::Gateway;
+use crate::gateway::encode::Encoded;
 use crate::hub::{State, Subscription, Summaries};
 
 impl Gateway {

@@ -4,7 +4,7 @@ use throng_base::Key;
 use throng_wire::Tenant;
 
 use crate::gateway::Gateway;
-use crate::pending::Pending;
+use crate::gateway::pending::Pending;
 
 /// Bytes held by the sessions of a loop. Arrays count with their capacity, lists and maps with their contents.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]

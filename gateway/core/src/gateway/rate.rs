@@ -17,8 +17,8 @@ use throng_base::{Instant, Key};
 use throng_wire::Code;
 use throng_wire::frame::{ErrorScope, Frame, Op, request_of};
 
-use crate::denial::Denial;
 use crate::gateway::Gateway;
+use crate::gateway::denial::Denial;
 use crate::session::{Charge, Session};
 use crate::stamp::TICK;
 

@@ -6,8 +6,8 @@ use throng_wire::link::ToRouter;
 use throng_wire::{Frame, NodeId};
 
 use crate::Output;
-use crate::encode::Encoded;
 use crate::gateway::Gateway;
+use crate::gateway::encode::Encoded;
 use crate::hub::{State, Summaries};
 use crate::session::FLAG_INVISIBLE;
 

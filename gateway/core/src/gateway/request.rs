@@ -14,11 +14,11 @@ use throng_wire::{
 };
 
 use crate::gateway::Gateway;
+use crate::gateway::pending::{Pending, Purpose, answer_size};
 use crate::limits::{
     BUSY_RETRY_MS, QUEUE_SLACK, REQUEST_TIMEOUT, REROUTES_MAX, SMALL_ANSWER, SUBSCRIPTIONS_PER_SESSION,
     UNAVAILABLE_RETRY_MS,
 };
-use crate::pending::{Pending, Purpose, answer_size};
 use crate::session::Session;
 use crate::{Output, Requester};
 

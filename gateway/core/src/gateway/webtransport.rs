@@ -13,12 +13,12 @@ use throng_wire::http3::{Fault, PATH, Request};
 use throng_wire::limits::DATAGRAM_MAX;
 use throng_wire::{Code, Frame, UserId, varint};
 
-use crate::connect::CloseReason;
-use crate::encode::Encoded;
-use crate::gateway::Gateway;
+use crate::Denial;
+use crate::gateway::connect::CloseReason;
+use crate::gateway::encode::Encoded;
+use crate::gateway::{Gateway, upgrade};
 use crate::limits::DATAGRAMS_QUEUED_MAX;
 use crate::session::Transport;
-use crate::{Denial, upgrade};
 
 /// The sessions over WebTransport. Other sessions take no space here.
 #[derive(Debug, Default)]

@@ -11,8 +11,8 @@ use throng_base::{Instant, Key};
 use throng_wire::frame::Lagged;
 use throng_wire::{ChannelId, Code, Frame, Seq};
 
-use crate::encode::Encoded;
 use crate::gateway::Gateway;
+use crate::gateway::encode::Encoded;
 use crate::limits::QUEUE_SLACK;
 use crate::session::FLAG_DIRTY;
 use crate::session_queue::{Lane, Owed};

@@ -9,8 +9,8 @@ use throng_wire::{ChannelId, Code, DeviceId, EventKind, NodeId, Seq, Timing, Use
 
 use crate::Output;
 use crate::gateway::Gateway;
+use crate::gateway::pending::Pending;
 use crate::limits::{BACKLOGS_MAX, CLOSES_PER_CODE_MAX};
-use crate::pending::Pending;
 
 /// A message that a router has answered, or that got no answer.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]

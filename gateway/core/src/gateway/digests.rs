@@ -1,5 +1,5 @@
 //! Summaries of the reactions in large channels (SPEC W-DIG-2,
-//! [decision 0101](../../../docs/decisions/0101-gateways-summarise-reactions.md)).
+//! [decision 0101](../../../../docs/decisions/0101-gateways-summarise-reactions.md)).
 //!
 //! ```text
 //!   COUNTED, DELIVER ─► open digest ─ 100 ms have passed, it is full, or another event comes ─► DIGEST
@@ -18,9 +18,9 @@ use throng_wire::frame::{Digest, OwnReaction, Tally};
 use throng_wire::limits::{DIGEST_TALLIES_MAX, INFLIGHT_PER_CHANNEL_MAX};
 use throng_wire::{ChannelId, Event, EventKind, Frame, Reaction, Seq, UserId};
 
-use crate::encode::Encoded;
-use crate::fanout::encode;
 use crate::gateway::Gateway;
+use crate::gateway::encode::Encoded;
+use crate::gateway::fanout::encode;
 use crate::hub::{State, Subscription, Summaries};
 use crate::limits::{DIGEST_EVENTS_MAX, DIGEST_LINGER, DIGESTS_MAX};
 

@@ -11,8 +11,8 @@ use std::time::Duration;
 use throng_base::{Instant, Key};
 use throng_wire::Code;
 
-use crate::drain::Goaways;
 use crate::gateway::Gateway;
+use crate::gateway::drain::Goaways;
 use crate::limits::{AGE_NOTICE_MAX, AGE_STEPS};
 use crate::session_queue::Lane;
 

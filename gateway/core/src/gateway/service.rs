@@ -7,8 +7,8 @@ use throng_wire::{Code, DeviceId, Tenant, UserId};
 
 use crate::Output;
 use crate::gateway::Gateway;
+use crate::gateway::pending::Purpose;
 use crate::limits::BUSY_RETRY_MS;
-use crate::pending::Purpose;
 
 /// The session of a request that has none. No session has this key, because the slab never uses the last index.
 const NO_SESSION: Key = Key { index: u32::MAX, generation: 0 };

@@ -18,11 +18,11 @@ use throng_wire::link::{Op, ToRouter};
 use throng_wire::{Code, Frame, NodeId, RequestId, Tenant, UserId};
 
 use crate::Output;
-use crate::attached::Attached;
-use crate::encode::Encoded;
 use crate::gateway::Gateway;
+use crate::gateway::attached::Attached;
+use crate::gateway::encode::Encoded;
+use crate::gateway::pending::Purpose;
 use crate::limits::BUSY_RETRY_MS;
-use crate::pending::Purpose;
 use crate::session::FLAG_INVISIBLE;
 use crate::watch::{TenantUser, unknown};
 

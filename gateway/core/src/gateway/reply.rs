@@ -9,11 +9,11 @@ use throng_wire::link::{Answer, Op, Refusal, Reply, ToGateway, ToRouter};
 use throng_wire::{Code, Event, EventChange, Frame, NodeId, RequestId, UserSeq};
 
 use crate::gateway::Gateway;
+use crate::gateway::pending::{Pending, Purpose, answer_size};
+use crate::gateway::request::scope_of;
+use crate::gateway::subscription::SubscribeOutcome;
 use crate::limits::UNAVAILABLE_RETRY_MS;
-use crate::pending::{Pending, Purpose, answer_size};
-use crate::request::scope_of;
 use crate::session::session_ref;
-use crate::subscription::SubscribeOutcome;
 use crate::{Denial, Output, Requester};
 
 impl Gateway {

@@ -13,9 +13,9 @@ use throng_wire::link::Op;
 use throng_wire::{NodeId, ShardId};
 
 use crate::gateway::Gateway;
+use crate::gateway::pending::Purpose;
 use crate::hub::{State, Summaries};
 use crate::limits::{RENEWAL_PACE, RENEWAL_RETRY, RENEWAL_SCAN};
-use crate::pending::Purpose;
 use crate::session::{FLAG_INVISIBLE, session_ref};
 use crate::watch::TenantUser;
 
@@ -77,7 +77,7 @@ impl Gateway {
         self.routes.link_down(node);
         for pending in self.pending.take_all_of(node) {
             let key = pending.session;
-            self.fail(now, pending, crate::request::unavailable());
+            self.fail(now, pending, crate::gateway::request::unavailable());
             self.unpark(now, key);
         }
     }

@@ -12,14 +12,14 @@ use throng_wire::Code;
 use throng_wire::frame::{Frame, Ping};
 use throng_wire::link::Refusal;
 
-use crate::encode::websocket_ping;
 use crate::gateway::Gateway;
+use crate::gateway::encode::websocket_ping;
+use crate::gateway::tokens::expiring_at;
 use crate::limits::{OVERDUE_MIN, OVERDUE_PACE, TURN_TIMEOUT, UNAVAILABLE_RETRY_MS};
 use crate::session::phase::{Input, Step, react};
 use crate::session::{FLAG_AGING, FLAG_ASKED, Session, Transport};
 use crate::session_queue::Lane;
 use crate::stamp::{Stamp, TICK};
-use crate::tokens::expiring_at;
 use crate::{Output, Phase};
 
 /// Sessions whose deadline has passed. Handling each takes some system calls, and deadlines coincide on ticks. The work

@@ -16,11 +16,11 @@ use throng_ws::handshake::may_end_after;
 use throng_ws::{Item, Kind, ProtocolError};
 
 use crate::Phase;
-use crate::connect::CloseReason;
-use crate::encode::websocket_pong;
 use crate::gateway::Gateway;
-use crate::json::text_max;
-use crate::rate::Price;
+use crate::gateway::connect::CloseReason;
+use crate::gateway::encode::websocket_pong;
+use crate::gateway::json::text_max;
+use crate::gateway::rate::Price;
 use crate::session::phase::{Input, Step, react};
 use crate::session::{FLAG_ASKED, FLAG_FOR_HTTP, Tail, Transport};
 use crate::session_queue::Lane;

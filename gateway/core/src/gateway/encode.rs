@@ -3,11 +3,10 @@
 use core::cell::OnceCell;
 
 use bytes::{Bytes, BytesMut};
-use throng_wire::Frame;
-use throng_wire::varint;
+use throng_wire::{Frame, varint};
 use throng_ws::{Header, Opcode, encode_close, encode_header, header_len};
 
-use crate::json::text_messages;
+use crate::gateway::json::text_messages;
 use crate::session::Transport;
 
 /// Frames encoded once for both transports: a WebSocket header for one binary message, followed by the frames. All

@@ -16,8 +16,8 @@ use throng_wire::frame::Goaway;
 use throng_wire::limits::{ENDPOINTS_MAX, TEXT_MAX};
 use throng_wire::{Code, Frame};
 
-use crate::encode::Encoded;
 use crate::gateway::Gateway;
+use crate::gateway::encode::Encoded;
 use crate::limits::{DRAIN_AFTER_MAX, DRAIN_PACE, DRAIN_SCAN};
 use crate::session::Transport;
 use crate::session::phase::{Input, Step, react};

@@ -17,11 +17,11 @@ use throng_wire::link::Refusal;
 use throng_wire::{Code, RequestId};
 
 use crate::gateway::Gateway;
+use crate::gateway::pending::Purpose;
 use crate::limits::{
     EXPIRING_AFTER_MIN, EXPIRY_TOLERANCE, RENEW_BURST, RENEW_RETRY_MS, RENEW_WINDOW, RENEWS_COUNTED_MAX,
     RENEWS_VERIFYING_MAX,
 };
-use crate::pending::Purpose;
 use crate::session::{FLAG_ASKED, Session};
 use crate::stamp::{Stamp, TICK};
 use crate::{Claims, Denial, Output};

@@ -8,8 +8,8 @@ use throng_wire::frame::Close;
 use throng_wire::link::ToRouter;
 use throng_wire::{Code, Frame};
 
-use crate::encode::{Encoded, websocket_close};
 use crate::gateway::Gateway;
+use crate::gateway::encode::{Encoded, websocket_close};
 use crate::limits::CLOSE_LINGER;
 use crate::session::{FLAG_GAVE_WAY, FLAG_LEFT, Session, Transport, session_ref};
 use crate::{Denial, Output, Phase};
@@ -241,7 +241,7 @@ impl Gateway {
             return;
         }
         let final_bytes: Vec<Bytes> = match phase {
-            Phase::Upgrade => vec![self.refer(crate::upgrade::refusal_of(why.code, why.reason))],
+            Phase::Upgrade => vec![self.refer(crate::gateway::upgrade::refusal_of(why.code, why.reason))],
             _ => last_frames(why, details, transport),
         };
         self.note_close(now, key, Some(why.code), why.reason);
