@@ -12,8 +12,8 @@ use throng_wire::Code;
 use throng_wire::code::CODES;
 use throng_wire::link::ToGateway;
 
-use crate::attached::Pipes;
 use crate::config::{LoopConfig, TokenVerifier};
+use crate::handle::attached::Pipes;
 use crate::handle::{Inbox, LoopInput, LoopStats, Reply, ServiceRequest};
 use crate::http::HttpConnection;
 use crate::journal::Notes;

@@ -17,7 +17,6 @@
 //! [`echo`] is a WebSocket echo listener on the same codec, for conformance suites. [`tls`] builds the TLS
 //! configurations of both transports.
 
-mod attached;
 mod config;
 pub mod echo;
 mod engine;
@@ -34,8 +33,8 @@ mod routers;
 mod tcp;
 pub mod tls;
 
-pub use attached::{Attachment, Pipe, PipeInput};
 pub use config::{LoopConfig, RemoteRouters, RouterSink, Routers, TokenVerifier};
+pub use handle::attached::{Attachment, Pipe, PipeInput};
 pub use handle::{
     CodeCounts, GatewayHandle, GatewayThread, HOLDERS, ListReply, LoopInput, LoopStats, Reply, Report,
     ServiceRequest,

@@ -10,7 +10,7 @@
 //!
 //! Each turn feeds a bounded batch of inputs to the machine and then drains its outputs. Commands of one turn therefore
 //! share an entry, entries of all shards share a group commit, and messages to one node share a write. A message for the
-//! shard of another loop goes there through that loop's queue (`siblings.rs`).
+//! shard of another loop goes there through that loop's queue (`handle/siblings.rs`).
 
 mod asks;
 mod deferral;
@@ -26,7 +26,6 @@ mod meter;
 mod page_meter;
 mod peers;
 mod refusals;
-mod siblings;
 mod status;
 mod views;
 
@@ -34,7 +33,7 @@ pub use asks::Operated;
 pub use driver::{Driver, DriverConfig, StorageDrivers};
 pub use error::RouterError;
 pub use gateways::GatewaySink;
+pub use handle::siblings::FromSibling;
 pub use handle::{LoopHandle, LoopInputs, MetaReply, RouterHandle, RouterInput};
-pub use siblings::FromSibling;
 pub use status::{RouterStatus, ShardStatus};
 pub use views::Views;

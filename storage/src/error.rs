@@ -6,7 +6,7 @@ use std::path::{Path, PathBuf};
 use throng_storage_core::log::LogError;
 use throng_wire::ids::ClusterId;
 
-use crate::format::FORMAT_VERSION;
+use crate::version::FORMAT_VERSION;
 
 /// Why a data directory was not opened. Each error displays as one sentence without a full stop. Nothing was changed.
 #[derive(Debug, thiserror::Error)]

@@ -15,17 +15,14 @@
 //! The first line is parsed before everything else, so that an older program can report the newer version. The last
 //! line is the checksum of all bytes before it.
 
-use std::fs;
-use std::io;
 use std::path::Path;
+use std::{fs, io};
 
 use throng_storage_core::log::LogId;
 use throng_wire::ids::{ClusterId, Epoch, NodeId};
 
 use crate::error::{Doing, OpenError};
-
-/// The version of the data directory's layout.
-pub const FORMAT_VERSION: u32 = 19;
+use crate::version::FORMAT_VERSION;
 
 /// The name of the format file.
 pub(crate) const FORMAT: &str = "FORMAT";

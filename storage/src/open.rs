@@ -23,8 +23,8 @@ use crate::limits::OPEN_ROOM;
 use crate::lock::{DataLock, LOCK};
 use crate::log::fs::OsFs;
 use crate::log::{Log, LogConfig, files};
-use crate::reserve::Reserve;
 use crate::space::Space;
+use crate::space::reserve::Reserve;
 use crate::state::{RocksState, StateConfig};
 
 const LOG_DIR: &str = "log";

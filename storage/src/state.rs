@@ -37,7 +37,7 @@ pub use view::View;
 use crate::background::with_low_priority;
 use crate::limits::FLUSH_ROOM;
 use crate::lock::DataLock;
-use crate::reserve::Reserve;
+use crate::space::reserve::Reserve;
 
 type Db = DBWithThreadMode<MultiThreaded>;
 

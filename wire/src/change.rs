@@ -5,7 +5,7 @@ use bytes::{BufMut, Bytes, BytesMut};
 use crate::attributes::AttributesRef;
 use crate::code::Code;
 use crate::emoji::is_emoji;
-use crate::event::EventKind;
+use crate::event::{Content, EventKind, target_alone};
 use crate::ids::{ChannelId, Seq};
 use crate::limits::EMOJI_MAX;
 use crate::mls;
@@ -129,6 +129,13 @@ impl<'a> Reaction<'a> {
             return Err(Code::LIMIT);
         }
         Ok(Self { is_added, emoji })
+    }
+}
+
+impl Content {
+    /// A reaction to the message `target`.
+    pub fn reaction(target: Seq, reaction: Reaction<'_>) -> Self {
+        Self { kind: EventKind::REACTION, attributes: target_alone(target), body: reaction.encode() }
     }
 }
 

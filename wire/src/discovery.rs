@@ -5,9 +5,8 @@ use core::net::{IpAddr, Ipv4Addr, Ipv6Addr, SocketAddr};
 use crate::error::DecodeError;
 use crate::frame::fields::{Reader, Writer};
 use crate::frame::layout::{Form, layout, simple};
-use crate::ids::NodeId;
+use crate::ids::{GatewayId, NodeId};
 use crate::limits::{PLACE_NAME_MAX, PUBLIC_URL_MAX, TEXT_MAX};
-use crate::link::GatewayId;
 
 /// Whether a gateway accepts clients.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]

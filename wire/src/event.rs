@@ -3,7 +3,6 @@
 use bytes::Bytes;
 
 use crate::attributes::{Attributes, AttributesError};
-use crate::change::Reaction;
 use crate::ids::{ClientMsgId, DeviceId, MemberNo, Seq, ServerTs, UserId};
 use crate::role::Role;
 
@@ -104,11 +103,6 @@ impl Content {
         Self { kind: EventKind::DELETE, attributes: target_alone(target), body: Bytes::new() }
     }
 
-    /// A reaction to the message `target`.
-    pub fn reaction(target: Seq, reaction: Reaction<'_>) -> Self {
-        Self { kind: EventKind::REACTION, attributes: target_alone(target), body: reaction.encode() }
-    }
-
     /// Pins the message `target`, or unpins it.
     pub fn pin(target: Seq, is_pinned: bool) -> Self {
         let body = Bytes::from_static(if is_pinned { &[1] } else { &[0] });
@@ -132,7 +126,7 @@ impl<T: Into<Bytes>> From<T> for Content {
     }
 }
 
-fn target_alone(target: Seq) -> Attributes {
+pub(crate) fn target_alone(target: Seq) -> Attributes {
     Attributes::NONE.with_target(target).expect("a number is short")
 }
 

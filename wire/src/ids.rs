@@ -431,6 +431,11 @@ fn slot_of(id: &[u8; 16]) -> Slot {
     Slot((hash ^ (hash >> 16) ^ (hash >> 32) ^ (hash >> 48)) as u16)
 }
 
+/// Identifies one gateway loop in the cluster. The number is drawn at random when the loop starts, so a restarted
+/// gateway has a new one. Each gateway loop has its own links.
+#[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Hash)]
+pub struct GatewayId(pub u64);
+
 #[cfg(test)]
 mod tests {
     use proptest::prelude::*;

@@ -13,15 +13,11 @@ use crate::discovery::GatewayReport;
 use crate::event::Event;
 pub use crate::frame::{Answer, Op, PeopleList, SessionRef};
 use crate::frame::{Audience, Progress, Signaled, SyncEntry, UserPresence};
+pub use crate::ids::GatewayId;
 use crate::ids::*;
 use crate::push::{PushNotice, PushReport};
 use crate::revocation::Revocation;
 use crate::timing::Timing;
-
-/// Identifies one gateway loop in the cluster. The number is drawn at random when the loop starts, so a restarted
-/// gateway has a new one. Each gateway loop has its own links.
-#[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Hash)]
-pub struct GatewayId(pub u64);
 
 /// Gateway to router.
 #[derive(Clone, Debug, PartialEq, Eq)]

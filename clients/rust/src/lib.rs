@@ -46,33 +46,28 @@
 //! when it reads on.
 
 pub mod api;
-mod driver;
+mod client;
 #[cfg(feature = "encryption")]
 pub mod encryption;
 mod error;
 #[cfg(feature = "files")]
 pub mod files;
-mod handle;
-mod keeper;
 mod limits;
 pub mod mint;
 mod options;
 mod route;
 pub mod search;
-mod start;
 mod store;
-mod subscription;
 mod tls;
-mod tokens;
 mod transport;
 mod wire;
 
+pub use client::subscription::{Notices, Subscription, SubscriptionEvent};
+pub use client::{Ack, Client, Pending};
 pub use error::{ConnectError, Error};
-pub use handle::{Ack, Client, Pending};
 pub use options::ClientOptions;
 pub use route::{Discovered, Discovery, GatewayList, Refusal, Route};
 pub use store::{CacheLimits, Cached, CachedEvent, Store, StoreError};
-pub use subscription::{Notices, Subscription, SubscriptionEvent};
 pub use throng_client_core::{
     CURRENT_EPOCH, ClientEvent, Config, Cursor, Endpoint, Gateway, Reason, SavedSend, SavedState, Scheme,
     Session, Start,

@@ -5,7 +5,7 @@ use std::num::ParseIntError;
 use std::path::{Path, PathBuf};
 
 use crate::jwk::KeySetError;
-use crate::operator::{TOKEN_MAX, TOKEN_MIN};
+use crate::limits::{TOKEN_MAX, TOKEN_MIN};
 
 /// A file with a key or a secret cannot be read, written or used.
 #[derive(Debug, thiserror::Error)]

@@ -17,6 +17,7 @@ mod issuer;
 mod jwk;
 mod jwt;
 pub mod keyring;
+mod limits;
 pub mod not_before;
 pub mod operator;
 mod settings;

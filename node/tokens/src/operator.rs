@@ -8,16 +8,11 @@ use std::path::Path;
 
 use ring::rand::{self, SystemRandom};
 
+use crate::limits::{TOKEN_MAX, TOKEN_MIN};
 use crate::{Error, write_private};
 
 /// File of the token in the keys directory.
 pub const TOKEN_FILE: &str = "ops.token";
-
-/// Minimum length. It keeps tokens that an operator chose by hand hard to guess.
-pub(crate) const TOKEN_MIN: usize = 32;
-
-/// Maximum length. The token has to fit into one header line.
-pub(crate) const TOKEN_MAX: usize = 256;
 
 /// Reads the token from a keys directory and creates it on first use. Only the owner can read the file.
 ///

@@ -12,8 +12,8 @@ use throng_wire::push::{PushNotice, PushReport};
 use super::{Driver, inbound_token};
 use crate::error::RouterError;
 use crate::gateways::{Disposition, GatewayOut, Reach};
+use crate::handle::siblings::Passed;
 use crate::limits::RETRY_FULL;
-use crate::siblings::Passed;
 
 impl<S: StateRead> Driver<S> {
     /// Handles a message that concerns this loop.

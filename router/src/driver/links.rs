@@ -15,10 +15,10 @@ use throng_wire::link::ToGateway;
 
 use super::{Caller, Driver, TOKEN_INBOUND, TOKEN_LISTENER, TOKEN_WAKER, inbound_token};
 use crate::gateways::{GatewayOut, Reach};
+use crate::handle::siblings::Passed;
 use crate::inbound::Arrived;
 use crate::membership::Membership;
 use crate::peers::PeerEvent;
-use crate::siblings::Passed;
 
 impl<S: StateRead> Driver<S> {
     pub(super) fn handle_event(&mut self, now: Instant, event: &Event) {

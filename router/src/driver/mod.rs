@@ -30,6 +30,7 @@ use crate::asks::Asks;
 use crate::deferral::Deferral;
 use crate::error::RouterError;
 use crate::gateways::{GatewayOut, Gateways, Reach};
+use crate::handle::siblings::{FromSibling, Passed, Siblings};
 use crate::handle::{LoopInputs, MetaReply, RouterHandle, RouterInput, cause};
 use crate::inbound::{Arrived, Inbound};
 use crate::leases::Leases;
@@ -38,7 +39,6 @@ use crate::membership::Membership;
 use crate::meter::Meter;
 use crate::page_meter::PageMeter;
 use crate::peers::Peers;
-use crate::siblings::{FromSibling, Passed, Siblings};
 use crate::views::Views;
 
 /// Configuration of the loop.

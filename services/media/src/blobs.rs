@@ -8,20 +8,7 @@ use object_store::path::Path;
 use throng_wire::frame::Blob;
 
 use crate::names::{UNKNOWN_TYPE, disposition, served_type};
-use crate::{Error, Grant, Media, Object};
-
-/// The forms in which a blob can be downloaded.
-#[derive(Clone, Copy, Debug, PartialEq, Eq, serde::Serialize, serde::Deserialize)]
-pub enum Variant {
-    Original,
-    Thumbnail,
-    /// The thumbnail of the photo of a person or a group. Everyone who knows its id may see it.
-    Portrait,
-}
-
-impl Variant {
-    pub(crate) const ALL: [Self; 3] = [Self::Original, Self::Thumbnail, Self::Portrait];
-}
+use crate::{Error, Grant, Media, Object, Variant};
 
 impl Media {
     /// Finds a blob for a download.

@@ -26,17 +26,18 @@ mod photo;
 mod signed;
 mod store;
 mod upload;
+mod variant;
 
 use std::path::PathBuf;
 
 use tokio::sync::Semaphore;
 
-pub use blobs::Variant;
 pub use error::Error;
 pub use location::{BadLocation, BucketUrl, Location};
 pub use names::{disposition, file_name, served_type};
 pub use signed::{Grant, Signer, Upload};
 pub use store::Object;
+pub use variant::Variant;
 
 use crate::store::Store;
 

@@ -18,7 +18,8 @@ use super::cluster::{Cluster, NODES};
 use super::disks::Disks;
 use super::end::end;
 use super::load::{END_MAX, Findings, Load, Plan, write_history};
-use super::{Extent, Programs, Rng, space};
+use super::{Extent, Programs, Rng};
+use crate::cluster::space;
 
 /// The duration and the load of a cycle.
 #[derive(Clone, Copy)]

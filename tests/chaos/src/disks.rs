@@ -1,5 +1,5 @@
 //! A small ext4 file system for each node, on a loop device, so that it can be filled and frozen. Only use this
-//! inside [`super::space::enter`]: the mounts are private to this run and disappear with it.
+//! inside [`crate::cluster::space::enter`]: the mounts are private to this run and disappear with it.
 
 use std::path::{Path, PathBuf};
 use std::process::Command;

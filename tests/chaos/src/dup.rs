@@ -18,8 +18,8 @@ use throng_rig::wait::wait;
 use super::cluster::{Cluster, NODES, SHARDS};
 use super::end::end;
 use super::load::{Load, Plan};
-use super::space::{self, LINKS, Spaces};
 use super::{Extent, Programs, Rng};
+use crate::cluster::space::{self, LINKS, Spaces};
 
 /// Number of messages per leader change: 100,000 for 500 changes.
 const MESSAGES_PER_CHANGE: u64 = 200;

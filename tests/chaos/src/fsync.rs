@@ -19,7 +19,8 @@ use super::disks::Disks;
 use super::end::end;
 use super::load::{Load, Plan};
 use super::recovery::Recovery;
-use super::{Extent, Programs, Rng, space};
+use super::{Extent, Programs, Rng};
+use crate::cluster::space;
 
 /// Time limit for every shard to accept writes again.
 const MOVED_MAX_MS: u64 = 5_000;

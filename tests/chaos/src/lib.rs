@@ -26,7 +26,6 @@ mod proxy;
 mod recovery;
 mod roll;
 mod slow;
-mod space;
 mod split;
 mod timeline;
 pub mod tls;

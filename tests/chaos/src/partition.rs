@@ -20,8 +20,8 @@ use throng_rig::wait::{unix_ms, wait};
 use super::cluster::{Cluster, GROUPS, NODES, SHARDS};
 use super::load::{Load, Plan};
 use super::recovery::Recovery;
-use super::space::{self, LINKS, Spaces};
 use super::{Extent, Programs, Rng};
+use crate::cluster::space::{self, LINKS, Spaces};
 
 /// Minimum duration of a pattern.
 const HOLD: Duration = Duration::from_secs(4);

@@ -26,8 +26,8 @@ use throng_rig::tally::Tally;
 use throng_rig::wait::wait;
 
 use super::end::end;
-use super::space::{self, Spaces, sh};
 use super::{Extent, Programs};
+use crate::cluster::space::{self, Spaces, sh};
 
 /// The recommended configuration.
 const CONFIGURATION: &str = "deploy/nginx/throng.conf";

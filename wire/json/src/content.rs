@@ -9,8 +9,8 @@ use serde_json::Value;
 use throng_wire::{Attributes, AttributesRef, Code, EventKind};
 
 use crate::Error;
+use crate::field::object::{Reader, Writer};
 use crate::field::simple;
-use crate::object::{Reader, Writer};
 
 simple! {
     // Discovery writes its tickets in the alphabet for URLs, so both alphabets are read.

@@ -7,7 +7,7 @@ use throng_wire::*;
 
 use crate::Error;
 use crate::content::{read_content, write_content};
-use crate::object::{Fields, Reader, Writer, fields};
+use crate::field::object::{Fields, Reader, Writer, fields};
 
 /// The default of every `limit`: the most that all requests allow.
 const LIMIT: u16 = 50;

@@ -8,16 +8,14 @@ mod content;
 mod field;
 mod frames;
 mod limits;
-mod object;
 mod variants;
 
 use bytes::Bytes;
+use field::object::{Reader, Writer};
+use limits::{DEPTH_MAX, VALUES_MAX};
 use serde_json::Value;
 use throng_wire::limits::TEXT_MAX;
 use throng_wire::{Code, Epoch, Frame, RequestId, varint};
-
-use limits::{DEPTH_MAX, VALUES_MAX};
-use object::{Reader, Writer};
 
 /// Why a text is not a frame.
 #[derive(Clone, Debug, PartialEq, Eq)]

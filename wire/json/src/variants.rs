@@ -5,7 +5,7 @@ use throng_wire::*;
 
 use crate::Error;
 use crate::content::{read_content, write_content};
-use crate::object::{Fields, Reader, Writer};
+use crate::field::object::{Fields, Reader, Writer};
 
 /// Derives [`Fields`] from how to write a value and how to read one.
 macro_rules! by_hand {

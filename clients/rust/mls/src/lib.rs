@@ -9,20 +9,12 @@
 //! A message decrypts only once, so the [`Vault`] is the history. The crate has no sockets, files or timers: a [`Host`] supplies
 //! them. `throng_client::encryption` has one for a real client, and the simulator has another.
 
-mod archive;
-mod chat;
-mod commit;
 mod device;
-mod history;
 mod host;
 mod identity;
 mod limits;
-mod receive;
-mod send;
-mod suite;
-mod trust;
 
+pub use device::history::{Decrypted, Unreadable};
 pub use device::{Device, Standing};
-pub use history::{Decrypted, Unreadable};
 pub use host::{Changes, Error, Host, MemoryVault, Vault};
 pub use identity::{Certificate, RecoveryKey};

@@ -43,8 +43,8 @@ pub use error::FileError;
 pub use throng_wire::attributes::File;
 pub use upload::{Treatment, Upload};
 
+use crate::client::{Ack, Client};
 use crate::error::{ConnectError, Error};
-use crate::handle::{Ack, Client};
 use crate::options::ClientOptions;
 use crate::transport::Dialer;
 

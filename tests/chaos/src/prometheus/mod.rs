@@ -5,7 +5,7 @@
 //! ```
 //!
 //! One server scrapes native histograms and the other classic ones, and every check must pass on both. Everything after
-//! the files runs in separate namespaces ([`super::space`]), with root rights for mounts and for `strace`.
+//! the files runs in separate namespaces ([`crate::cluster::space`]), with root rights for mounts and for `strace`.
 
 mod alerts;
 mod backups;
@@ -24,7 +24,8 @@ use throng_rig::tally::Tally;
 
 use self::nodes::Nodes;
 use self::server::{Histograms, Prometheus};
-use super::{Programs, space};
+use super::Programs;
+use crate::cluster::space;
 
 /// Time limit for every wait. The longest takes half a minute on a quiet machine.
 const PATIENCE: Duration = Duration::from_secs(300);

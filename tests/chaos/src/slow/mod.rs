@@ -21,7 +21,8 @@ use super::cluster::{Cluster, NODES};
 use super::disks::Disks;
 use super::end::end;
 use super::load::{Load, Plan};
-use super::{Extent, Programs, space};
+use super::{Extent, Programs};
+use crate::cluster::space;
 
 const PACKAGE: &str = "node/page";
 

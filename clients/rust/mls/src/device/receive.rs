@@ -8,9 +8,9 @@ use throng_wire::frame::{CommitSummary, Fetch, Freshness, Keys, ReadCommit, Rese
 use throng_wire::limits::{COMMIT_PIECE_MAX, COMMIT_PIECES_MAX, PAGE_EVENTS_MAX};
 use throng_wire::{ChannelId, Code, Epoch, Event, EventKind, Seq, UserId, mls, varint};
 
-use crate::chat::{Absence, Chat, UNKNOWN_HISTORY};
 use crate::device::Device;
-use crate::history::{HISTORY, Plaintext, Record, Unreadable, prefix};
+use crate::device::chat::{Absence, Chat, UNKNOWN_HISTORY};
+use crate::device::history::{HISTORY, Plaintext, Record, Unreadable, prefix};
 use crate::host::{Changes, Error};
 use crate::identity::Certificate;
 use crate::limits::{REARCHIVED, SPREAD, SPREAD_MAX, TREE_WIDTH_MAX};

@@ -10,12 +10,12 @@ use throng_wire::frame::{Archive, ReadArchive, Segment};
 use throng_wire::limits::ARCHIVE_SEGMENT_MAX;
 use throng_wire::{ChannelId, UserId};
 
+use crate::device::history::{EXPIRED, Record, UNARCHIVED};
 use crate::device::{Device, encoded};
-use crate::history::{EXPIRED, Record, UNARCHIVED};
 use crate::host::{Changes, Error};
 use crate::identity::RecoveryKey;
+use crate::identity::suite::{failed, suite};
 use crate::limits::{BATCH_BYTES, DAY, OPEN_BATCHES_MAX, ROWS_AT_ONCE, SHARE_BYTES, SHARES_MAX};
-use crate::suite::{failed, suite};
 
 /// A segment begins with the encapsulated key of its batch, its index, and the number of segments.
 const HEADER: usize = 32 + 2;

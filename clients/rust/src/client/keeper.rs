@@ -15,7 +15,7 @@ use throng_wire::{ClientMsgId, Code, DeviceId, Epoch, Seq, UserId};
 use tokio::sync::{OwnedMutexGuard, watch};
 use tokio::task::JoinSet;
 
-use crate::driver::PublishCommand;
+use crate::client::driver::PublishCommand;
 use crate::error::Error;
 use crate::limits::{STORING_BYTES_MAX, STORING_SENDS_MAX};
 use crate::route::{GatewayList, Route};

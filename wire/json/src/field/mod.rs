@@ -1,13 +1,15 @@
 //! The values of fields: numbers, ids, texts, words and lists.
 
+pub(crate) mod object;
+
 use serde_json::Value;
 use throng_wire::code::ClientRule;
 use throng_wire::frame::*;
 use throng_wire::*;
 
 use crate::Error;
+use crate::field::object::{Fields, Reader, Writer};
 use crate::limits::EXACT_MAX;
-use crate::object::{Fields, Reader, Writer};
 
 /// The value of one field.
 pub(crate) trait Field<'a>: Sized {
@@ -49,7 +51,7 @@ fn number_to(max: u64, value: &Value, name: &str) -> Result<u64, Error> {
 macro_rules! simple {
     ($($type:ty: |$this:ident, $out:ident| $write:expr, |$value:ident, $name:ident| $read:expr;)*) => {$(
         impl<'a> $crate::field::Field<'a> for $type {
-            fn write(&self, $out: &mut $crate::object::Writer) {
+            fn write(&self, $out: &mut $crate::field::object::Writer) {
                 let $this = self;
                 $write
             }

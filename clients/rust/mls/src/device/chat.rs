@@ -5,13 +5,13 @@ use throng_wire::frame::Keys;
 use throng_wire::mls::key_id;
 use throng_wire::{ChannelId, Event, varint};
 
-use crate::archive::restored_key;
+use crate::device::archive::restored_key;
+use crate::device::history::Plaintext;
 use crate::device::{Device, encoded};
-use crate::history::Plaintext;
 use crate::host::{Changes, Error};
 use crate::identity::Certificate;
+use crate::identity::suite::{Group, Snapshot};
 use crate::limits::CHATS_CACHED;
-use crate::suite::{Group, Snapshot};
 
 /// Why a device is not in the group of the present key epoch.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq, MlsSize, MlsEncode, MlsDecode)]

@@ -14,12 +14,12 @@ use throng_wire::{ChannelId, ClientMsgId, Content, RequestId, UserId};
 use tokio::sync::{broadcast, mpsc, oneshot};
 use tokio::task::JoinHandle;
 
+use crate::client::Ack;
+use crate::client::keeper::Keeper;
+use crate::client::start::Parts;
+use crate::client::subscription::{Subscription, SubscriptionEvent};
 use crate::error::{ConnectError, Error};
-use crate::handle::Ack;
-use crate::keeper::Keeper;
 use crate::route::{Finder, Found, Side, Step};
-use crate::start::Parts;
-use crate::subscription::{Subscription, SubscriptionEvent};
 use crate::transport::Dialer;
 use crate::wire::{Io, Wire};
 

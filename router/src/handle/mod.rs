@@ -1,5 +1,7 @@
 //! The interface of the router loops to other threads.
 
+pub(crate) mod siblings;
+
 use std::collections::BTreeMap;
 use std::sync::Arc;
 use std::time::{Duration, Instant};
@@ -28,8 +30,8 @@ use crate::asks::Operated;
 use crate::deferral::Deferral;
 use crate::error::RouterError;
 use crate::gateways::GatewaySink;
+use crate::handle::siblings::{FromSibling, Passed};
 use crate::limits::{CAUSE_WAIT, INPUTS_MAX, REPORTS_MAX};
-use crate::siblings::{FromSibling, Passed};
 use crate::status::RouterStatus;
 
 /// One input of a loop.

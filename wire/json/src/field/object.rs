@@ -106,20 +106,20 @@ pub(crate) trait Fields<'a>: Sized {
 macro_rules! fields {
     (@key $field:ident) => { stringify!($field) };
     (@key $field:ident $key:literal) => { $key };
-    (@write $out:ident $value:expr, $key:expr, flat) => { $crate::object::Fields::write(&$value, $out) };
+    (@write $out:ident $value:expr, $key:expr, flat) => { $crate::field::object::Fields::write(&$value, $out) };
     (@write $out:ident $value:expr, $key:expr,) => { $out.put($key, &$value) };
-    (@read $from:ident $key:expr, flat;) => { $crate::object::Fields::read($from)? };
+    (@read $from:ident $key:expr, flat;) => { $crate::field::object::Fields::read($from)? };
     (@read $from:ident $key:expr, ; current_epoch) => { $from.or($key, $from.epoch)? };
     (@read $from:ident $key:expr, ; $default:tt) => {{ let default = $default; $from.or($key, default)? }};
     (@read $from:ident $key:expr, ;) => { $from.get($key)? };
     ($($type:ty { $($field:ident $(as $key:literal)? $(: $flat:ident)? $(= $default:tt)?),* })*) => {$(
         #[allow(unused_variables, unused_parens)] // in structs without fields, and around defaults
-        impl<'a> $crate::object::Fields<'a> for $type {
-            fn write(&self, out: &mut $crate::object::Writer) {
+        impl<'a> $crate::field::object::Fields<'a> for $type {
+            fn write(&self, out: &mut $crate::field::object::Writer) {
                 $(fields!(@write out self.$field, fields!(@key $field $($key)?), $($flat)?);)*
             }
 
-            fn read(from: &mut $crate::object::Reader<'a>) -> Result<Self, $crate::Error> {
+            fn read(from: &mut $crate::field::object::Reader<'a>) -> Result<Self, $crate::Error> {
                 Ok(Self { $($field: fields!(@read from fields!(@key $field $($key)?), $($flat)?; $($default)?),)* })
             }
         }

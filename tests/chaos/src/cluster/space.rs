@@ -21,17 +21,17 @@ use throng_rig::file::Folder;
 use throng_rig::process::{Process, counted, read_plain_line, run, succeeds};
 use throng_rig::tally::Tally;
 
-use super::Extent;
-use super::cluster::{NODES, Node};
+use super::{NODES, Node};
+use crate::Extent;
 
 /// Environment variable that is set for the process inside the namespaces.
 const INSIDE: &str = "THRONG_CHAOS_INSIDE";
 
 /// The six directed links. Bit n of a pattern cuts link n.
-pub(super) const LINKS: [(usize, usize); 6] = [(0, 1), (0, 2), (1, 0), (1, 2), (2, 0), (2, 1)];
+pub(crate) const LINKS: [(usize, usize); 6] = [(0, 1), (0, 2), (1, 0), (1, 2), (2, 0), (2, 1)];
 
 /// Runs the same campaign again in separate namespaces. Returns `None` if this process is already inside them.
-pub(super) fn enter(name: &str, options: &Extent) -> Option<Result<Tally>> {
+pub(crate) fn enter(name: &str, options: &Extent) -> Option<Result<Tally>> {
     let count = options.count.to_string();
     let seed = options.seed.to_string();
     let args = [if options.keeps { "night" } else { "chaos" }, name, "--count", &count, "--seed", &seed];
@@ -39,12 +39,12 @@ pub(super) fn enter(name: &str, options: &Extent) -> Option<Result<Tally>> {
 }
 
 /// Whether this process was started by [`run_inside`].
-pub(super) fn is_inside() -> bool {
+pub(crate) fn is_inside() -> bool {
     env::var_os(INSIDE).is_some()
 }
 
 /// Runs a command of `./x` as root in separate namespaces.
-pub(super) fn run_inside(args: &[&str]) -> Result<Tally> {
+pub(crate) fn run_inside(args: &[&str]) -> Result<Tally> {
     let program = env::current_exe().context("cannot find this program")?;
     let words = ["unshare", "--net", "--mount", "--pid", "--fork", "--kill-child", "--mount-proc"];
     let is_root = succeeds(Command::new("sh").args(["-c", "test \"$(id -u)\" = 0"]))?;
@@ -61,11 +61,11 @@ pub(super) fn run_inside(args: &[&str]) -> Result<Tally> {
 }
 
 /// The namespaces of the nodes.
-pub(super) struct Spaces;
+pub(crate) struct Spaces;
 
 impl Spaces {
     /// Creates the namespaces. Only use this inside [`enter`].
-    pub(super) fn make() -> Result<Self> {
+    pub(crate) fn make() -> Result<Self> {
         // Names of network namespaces are mounts. On a separate file system, they disappear with this run.
         sh("mkdir -p /run/netns && mount -t tmpfs tmpfs /run/netns")?;
         sh("ip link set lo up && ip link add br0 type bridge && ip addr add 10.77.0.254/24 dev br0")?;
@@ -91,13 +91,13 @@ impl Spaces {
     }
 
     /// Creates a node that runs in a namespace.
-    pub(super) fn node(&self, number: usize, data: PathBuf) -> Node {
+    pub(crate) fn node(&self, number: usize, data: PathBuf) -> Node {
         let wrap = ["ip", "netns", "exec"].map(str::to_owned).into_iter().chain([format!("n{}", number + 1)]);
         Node::at(&host(number), data, wrap.collect())
     }
 
     /// Cuts the links whose bits are set and restores all others, in all namespaces at about the same time.
-    pub(super) fn cut(&self, pattern: u8) -> Result<()> {
+    pub(crate) fn cut(&self, pattern: u8) -> Result<()> {
         let script = |to: usize| {
             let mut script = "flush chain ip cut in\n".to_owned();
             for (bit, (from, _)) in LINKS.iter().enumerate().filter(|(_, link)| link.1 == to) {
@@ -116,7 +116,7 @@ fn host(number: usize) -> String {
     format!("10.77.0.{}", number + 1)
 }
 
-pub(super) fn sh(script: &str) -> Result<()> {
+pub(crate) fn sh(script: &str) -> Result<()> {
     run(Command::new("sh").args(["-ec", script]))
 }
 

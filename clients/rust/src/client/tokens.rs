@@ -6,7 +6,7 @@ use throng_client_core::ClientEvent;
 use tokio::sync::broadcast::error::RecvError;
 use tokio::sync::{broadcast, mpsc, oneshot};
 
-use crate::driver::Command;
+use crate::client::driver::Command;
 
 /// The first and the longest pause before a refused token is replaced. A source of bad tokens must not flood the server.
 const PAUSE: (Duration, Duration) = (Duration::from_millis(250), Duration::from_secs(60));

@@ -1,13 +1,15 @@
 //! Watches the free space, so that clients stop writing before the log or RocksDB runs into a full disk. A write that
 //! fails on a full disk is fatal for the node, while a client that gets BUSY simply retries.
 
+pub(crate) mod reserve;
+
 use std::io;
 use std::path::{Path, PathBuf};
 use std::sync::mpsc::{RecvTimeoutError, Sender, channel};
 use std::thread::JoinHandle;
 
 use crate::limits::{SPACE_POLL, SPACE_RESERVE_MAX, SPACE_RESERVE_MIN};
-use crate::reserve::Reserve;
+use crate::space::reserve::Reserve;
 
 /// The capacity of a file system.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]

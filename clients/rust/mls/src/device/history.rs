@@ -11,7 +11,7 @@ use throng_wire::{
     UserId,
 };
 
-use crate::chat::UNKNOWN_HISTORY;
+use crate::device::chat::UNKNOWN_HISTORY;
 use crate::device::{Device, encoded};
 use crate::host::{Changes, Error};
 use crate::limits::{EXPIRE_EVERY, ROWS_AT_ONCE};

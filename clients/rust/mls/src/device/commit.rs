@@ -10,15 +10,15 @@ use throng_wire::limits::{ENROLLED_DEVICES_MAX, LEAVES_MAX};
 use throng_wire::mls::{group_id, key_id};
 use throng_wire::{Code, UserId};
 
-use crate::chat::{Absence, Chat, Pending};
 use crate::device::Device;
+use crate::device::chat::{Absence, Chat, Pending};
 use crate::host::Error;
 use crate::identity::Certificate;
+use crate::identity::suite::Group;
 use crate::limits::{
     ATTEMPTS_MAX, CLAIMS_AT_ONCE, KEY_LIFE, PACKAGE_LEAD, RESET_EVERY, RETURN_EVERY, SENDS_PER_KEY_EPOCH,
     WAIT, WAITS_MAX,
 };
-use crate::suite::Group;
 
 type Leaves = [(u32, Certificate)];
 

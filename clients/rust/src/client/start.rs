@@ -8,8 +8,8 @@ use throng_client_core::{Client as Machine, Config, Directory, Endpoint, Login, 
 use throng_wire::ClientMsgId;
 use tokio::sync::watch;
 
+use crate::client::keeper::Keeper;
 use crate::error::ConnectError;
-use crate::keeper::Keeper;
 use crate::options::ClientOptions;
 use crate::route::{Finder, GatewayList, Route};
 use crate::transport::Dialer;

@@ -1,11 +1,12 @@
 //! Communication between a gateway loop and other threads.
 
-use std::fmt;
-use std::io;
+pub(crate) mod attached;
+
 use std::sync::Arc;
 use std::sync::atomic::{AtomicU64, Ordering};
 use std::thread::JoinHandle;
 use std::time::{Duration, Instant};
+use std::{fmt, io};
 
 use crossbeam_channel::{Receiver, Sender, TrySendError, bounded};
 use throng_base::Full;
@@ -17,7 +18,7 @@ use throng_wire::code::CODES;
 use throng_wire::discovery::GatewayReport;
 use throng_wire::link::{Answer, GatewayId, Op, Refusal, ToGateway};
 
-use crate::attached::PipeInput;
+use crate::handle::attached::PipeInput;
 use crate::http::HttpConnection;
 use crate::journal::Journal;
 use crate::limits::INPUTS_MAX;

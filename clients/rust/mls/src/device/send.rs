@@ -3,9 +3,9 @@
 use throng_wire::attributes::{FILES, MENTIONS, SILENT, TARGET, THREAD};
 use throng_wire::{Action, Attributes, ChannelId, Code, Content, EventKind, Seq, ServerTs};
 
-use crate::chat::Chat;
+use crate::device::chat::Chat;
+use crate::device::history::{Plaintext, Record};
 use crate::device::{Device, encoded};
-use crate::history::{Plaintext, Record};
 use crate::host::Error;
 use crate::limits::{ATTEMPTS_MAX, UNCONFIRMED_MAX};
 

@@ -1,6 +1,8 @@
 //! A cluster of `throng serve` processes that a campaign starts, breaks and restarts. It stops when the value is
 //! dropped.
 
+pub(crate) mod space;
+
 use std::fs::{self, File};
 use std::net::{TcpListener, UdpSocket};
 use std::path::{Path, PathBuf};
@@ -16,7 +18,7 @@ use throng_rig::process::{self, Process};
 use throng_rig::usage::cpu_seconds;
 use throng_rig::wait::{unix_ms, wait};
 
-use super::space::Spaces;
+use self::space::Spaces;
 
 pub(super) const NODES: usize = 3;
 pub(super) const SHARDS: usize = 64;

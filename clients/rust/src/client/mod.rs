@@ -1,5 +1,11 @@
 //! [`Client`], the handle to a connection.
 
+mod driver;
+mod keeper;
+mod start;
+pub(crate) mod subscription;
+mod tokens;
+
 use std::sync::{Arc, OnceLock};
 
 use bytes::Bytes;
@@ -18,12 +24,11 @@ use throng_wire::{
 use tokio::sync::{broadcast, mpsc, oneshot, watch};
 use tokio::task::JoinHandle;
 
-use crate::driver::{Command, Driver, Inputs, PublishCommand, Ready, now_since};
+use crate::client::driver::{Command, Driver, Inputs, PublishCommand, Ready, now_since};
+use crate::client::subscription::{Notices, Subscription};
 use crate::error::{ConnectError, Error};
 use crate::options::ClientOptions;
 use crate::route::Route;
-use crate::start;
-use crate::subscription::{Notices, Subscription};
 use crate::transport::Dialer;
 
 /// Maximum number of sends waiting for room in the outbox.
@@ -542,7 +547,7 @@ impl Client {
     where
         F: Future<Output = Option<String>> + Send + 'static,
     {
-        tokio::spawn(crate::tokens::supply(self.notices.subscribe(), self.commands.downgrade(), source));
+        tokio::spawn(tokens::supply(self.notices.subscribe(), self.commands.downgrade(), source));
     }
 
     /// Sets the token for future connections, and for the session when its own is about to expire. See also

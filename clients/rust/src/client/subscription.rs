@@ -4,7 +4,7 @@ use throng_client_core::ClientEvent;
 use throng_wire::{ChannelId, Code, Epoch, Event, Seq};
 use tokio::sync::{broadcast, mpsc};
 
-use crate::driver::Signal;
+use crate::client::driver::Signal;
 
 /// An item of a [`Subscription`].
 #[derive(Clone, Debug, PartialEq)]

@@ -7,6 +7,14 @@
 //!   r │ channel              the newest event that the archive has had
 //! ```
 
+mod archive;
+mod chat;
+mod commit;
+pub(crate) mod history;
+mod receive;
+mod send;
+mod trust;
+
 use core::sync::atomic::{AtomicU32, Ordering};
 use core::time::Duration;
 use std::collections::BTreeMap;
@@ -19,13 +27,13 @@ use throng_wire::frame::{Ask, DeviceList, Devices, Enroll, Expected, KeyPackage}
 use throng_wire::mls::Owner;
 use throng_wire::{ChannelId, Code, UserId};
 
-use crate::archive::{ArchiveKey, Shares};
-use crate::chat::Chat;
-use crate::history::HISTORY;
+use crate::device::archive::{ArchiveKey, Shares};
+use crate::device::chat::Chat;
+use crate::device::history::HISTORY;
 use crate::host::{Changes, Error, Host, Vault};
+use crate::identity::suite::{Mls, failed};
 use crate::identity::{Certificate, RecoveryKey};
 use crate::limits::{PACKAGE_LEAD, PACKAGES_KEPT, RESTOCK_EVERY, STOCK, STOCK_MIN};
-use crate::suite::{Mls, failed};
 
 const OWN: &[u8] = b"d";
 

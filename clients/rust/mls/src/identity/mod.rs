@@ -1,5 +1,7 @@
 //! The recovery key, the keys that follow from it, and the certificates of devices (SPEC W-KEY-9).
 
+pub(crate) mod suite;
+
 use core::fmt;
 use core::str::FromStr;
 
@@ -9,8 +11,8 @@ use mls_rs::identity::SigningIdentity;
 use throng_wire::UserId;
 
 use crate::host::Error;
+use crate::identity::suite::{failed, suite};
 use crate::limits::NAME_MAX;
-use crate::suite::{failed, suite};
 
 /// The secret with which a user enrolls devices and opens the archive. No device keeps it.
 #[derive(Clone, Copy, PartialEq, Eq)]
