@@ -6,7 +6,7 @@ use std::time::{Duration, Instant};
 
 use anyhow::ensure;
 use throng_observability::Refusals;
-use throng_push::Endpoint;
+use throng_outbound::Endpoint;
 use throng_tokens::{IssuerSettings, KEYS_REFRESH, Tokens};
 use tokio::time::{sleep, timeout};
 

@@ -10,7 +10,7 @@ use throng_api::limits::{
     OUTAGE_GRACE_MAX,
 };
 use throng_api::{OidcOptions, Postgres};
-use throng_push::Endpoint;
+use throng_outbound::Endpoint;
 
 use super::oidc::OidcSection;
 use crate::duration::milliseconds;

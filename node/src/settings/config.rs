@@ -370,8 +370,11 @@ impl Config {
     }
 
     fn checked(self) -> Result<Self, Failure> {
-        if let Some(at) =
-            self.integrations.private_urls.iter().position(|url| throng_push::Endpoint::check(url).is_err())
+        if let Some(at) = self
+            .integrations
+            .private_urls
+            .iter()
+            .position(|url| throng_outbound::Endpoint::check(url).is_err())
         {
             return Err(Failure::Config(format!("integrations.private_urls.{at} is not an http URL")));
         }

@@ -6,7 +6,7 @@ use anyhow::{Context, ensure};
 use serde::Deserialize;
 use throng_api::OidcOptions;
 use throng_api::limits::PROVIDER_LOGIN_LIFE;
-use throng_push::Endpoint;
+use throng_outbound::Endpoint;
 
 use crate::duration::milliseconds;
 

@@ -5,7 +5,7 @@ use std::path::{Path, PathBuf};
 use std::time::Duration;
 
 use serde::Deserialize;
-use throng_push::Endpoint;
+use throng_outbound::Endpoint;
 use throng_tokens::{ISSUER, IssuerSettings, TokenSettings};
 use throng_wire::{Tenant, UserId};
 

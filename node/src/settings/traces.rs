@@ -7,7 +7,7 @@ use std::sync::Arc;
 use axum::http::{HeaderName, HeaderValue};
 use serde::Deserialize;
 use throng_observability::settings::{LatencySettings, TraceSettings};
-use throng_push::Endpoint;
+use throng_outbound::Endpoint;
 use throng_runtime::follow::Followed;
 
 use crate::error::Failure;

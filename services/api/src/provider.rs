@@ -15,7 +15,7 @@ use bytes::Bytes;
 use ring::hmac;
 use serde::Deserialize;
 use serde_json::Value;
-use throng_push::Endpoint;
+use throng_outbound::Endpoint;
 use throng_runtime::unix_millis;
 use tokio::time::timeout;
 

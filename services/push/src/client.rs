@@ -9,13 +9,13 @@ use http_body_util::{BodyExt, Full, Limited};
 use hyper::body::Incoming;
 use hyper::{Request, Response, StatusCode};
 use rustls::ClientConfig;
+use throng_outbound::connection::{Idle, Target, Unreachable, connect};
 use throng_push_core::Outcome;
 use throng_wire::push::PushSubscription;
 use tokio::time::timeout;
 
 use crate::answer::{ANSWER_BYTES_MAX, LastLogged, REQUEST_TIME_MAX, retry_after};
 use crate::apps::AppClient;
-use crate::connection::{Idle, Target, Unreachable, connect};
 use crate::options::Options;
 use crate::request::build;
 

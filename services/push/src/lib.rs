@@ -7,22 +7,16 @@
 //!
 //! [`Service::start`] starts the thread, and [`Port::give`] passes a notice to it. The service has no state that
 //! must survive: the notifications are in the shards of their users.
-//!
-//! [`Endpoint`] offers the same HTTP client to other parts of a node.
 
 mod answer;
 mod apps;
 mod client;
-mod connection;
-mod endpoint;
 mod keys;
 mod options;
-mod proxy;
 mod request;
 mod service;
 
 pub use apps::{ApnsSettings, App, AppSettings};
-pub use endpoint::Endpoint;
 pub use keys::VapidKey;
 pub use options::{Options, Webhook};
 pub use service::{Figures, Port, Service};

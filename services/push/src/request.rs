@@ -7,12 +7,12 @@ use http_body_util::Full;
 use hyper::Request;
 use hyper::header::{AUTHORIZATION, CONTENT_ENCODING, CONTENT_TYPE};
 use ring::hmac;
+use throng_outbound::connection::{Target, Unreachable, post};
 use throng_push_core::limits::TIME_TO_LIVE;
 use throng_push_core::{payload, topic, webhook};
 use throng_runtime::unix_millis;
 use throng_wire::push::PushSubscription;
 
-use crate::connection::{Target, Unreachable, post};
 use crate::keys::seal;
 use crate::options::Options;
 

@@ -8,6 +8,7 @@ use std::sync::atomic::{AtomicU64, Ordering};
 use std::thread::JoinHandle;
 use std::time::{Instant, SystemTime};
 
+use throng_outbound::connection::{Idle, tls_config};
 use throng_push_core::limits::REQUESTS_MAX;
 use throng_push_core::{Counters, Outcome, Output, Request, Sender};
 use throng_runtime::Clock;
@@ -18,7 +19,6 @@ use tokio::time::sleep;
 
 use crate::apps::AppClient;
 use crate::client::Client;
-use crate::connection::{Idle, tls_config};
 use crate::options::Options;
 
 /// Notices that wait for the thread. A router checks 500 users at a time, each with at most 32 open notifications.

@@ -46,6 +46,7 @@ const LAYERS: &[(&str, &[&str])] = &[
     ),
     ("throng-media", &["throng-wire"]),
     ("throng-photo", &[]),
+    ("throng-outbound", &[]),
     (
         "throng-api",
         &[
@@ -54,11 +55,12 @@ const LAYERS: &[(&str, &[&str])] = &[
             "throng-runtime",
             "throng-api-core",
             "throng-media",
+            "throng-outbound",
             "throng-push",
             "throng-search-core",
         ],
     ),
-    ("throng-push", &["throng-base", "throng-wire", "throng-runtime", "throng-push-core"]),
+    ("throng-push", &["throng-base", "throng-wire", "throng-runtime", "throng-push-core", "throng-outbound"]),
     // The parts of a node that are not on the path of a message.
     ("throng-admin", &[]),
     ("throng-acme", &["throng-runtime", "throng-gateway", "throng-api"]),
@@ -89,6 +91,7 @@ const LAYERS: &[(&str, &[&str])] = &[
             "throng-gateway",
             "throng-client",
             "throng-api",
+            "throng-outbound",
             "throng-push",
             "throng-admin",
             "throng-acme",
@@ -117,6 +120,7 @@ const LAYERS: &[(&str, &[&str])] = &[
             "throng-media",
             "throng-photo",
             "throng-push-core",
+            "throng-outbound",
             "throng-push",
             "throng-search",
             "throng-admin",

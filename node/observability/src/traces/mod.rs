@@ -18,7 +18,7 @@ use std::time::{Duration, Instant};
 use axum::http::{HeaderValue, StatusCode, header};
 use throng_admin::status::TracesView;
 use throng_gateway::Sample;
-use throng_push::Endpoint;
+use throng_outbound::Endpoint;
 use throng_runtime::follow::Followed;
 use tokio::sync::broadcast::error::RecvError;
 use tokio::sync::{broadcast, mpsc};

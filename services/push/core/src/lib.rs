@@ -6,11 +6,10 @@
 //!                             └── Outcome ────┘
 //! ```
 //!
-//! [`Sender`] retries and paces deliveries, [`webpush`] encrypts payloads (RFC 8291), [`vapid`] and [`webhook`]
-//! authenticate requests, and [`is_public`] decides which addresses a subscription may lead to. [`apns`] and [`fcm`] have
-//! the formats of Apple and Google. This crate uses no sockets, clocks or randomness.
+//! [`Sender`] retries and paces deliveries, [`webpush`] encrypts payloads (RFC 8291), and [`vapid`] and [`webhook`]
+//! authenticate requests. [`apns`] and [`fcm`] have the formats of Apple and Google. This crate uses no sockets, clocks or
+//! randomness.
 
-mod address;
 pub mod apns;
 pub mod fcm;
 mod hosts;
@@ -22,6 +21,5 @@ pub mod vapid;
 pub mod webhook;
 pub mod webpush;
 
-pub use address::is_public;
 pub use payload::{payload, topic};
 pub use sender::{Counters, Outcome, Output, Request, Sender};

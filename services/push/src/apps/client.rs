@@ -11,13 +11,13 @@ use hyper::{Request, Response};
 use hyper_util::rt::{TokioExecutor, TokioIo, TokioTimer};
 use rustls::ClientConfig;
 use serde_json::Value;
+use throng_outbound::connection::{Target, dial};
 use throng_push_core::Outcome;
 use tokio::time::timeout;
 
 use super::app::App;
 use super::shared::Shared;
 use crate::answer::{ANSWER_BYTES_MAX, LastLogged, REQUEST_TIME_MAX};
-use crate::connection::{Target, dial};
 
 /// While requests wait, a connection gets a PING after this much silence, and is closed after as much again.
 const SILENCE_MAX: Duration = Duration::from_secs(5);

@@ -12,8 +12,7 @@ use ring::signature::{ECDSA_P256_SHA256_FIXED_SIGNING, EcdsaKeyPair, RSA_PKCS1_S
 use rustls::pki_types::PrivatePkcs8KeyDer;
 use rustls::pki_types::pem::PemObject;
 use serde_json::{Value, json};
-
-use crate::endpoint::Endpoint;
+use throng_outbound::Endpoint;
 
 /// Apple refuses a token that is an hour old, and a new one within 20 minutes.
 const APNS_TOKEN_S: u64 = 40 * 60;

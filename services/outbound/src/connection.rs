@@ -1,4 +1,4 @@
-//! Connections to push services. Users choose the addresses, so every address is checked after the name is resolved and
+//! Connections to other servers. Users choose some addresses, so every address is checked after the name is resolved and
 //! right before the connection: a name that changes its address later gains nothing.
 
 use std::io;
@@ -14,12 +14,12 @@ use hyper::{Request, Uri};
 use hyper_util::rt::TokioIo;
 use rustls::pki_types::ServerName;
 use rustls::{ClientConfig, RootCertStore};
-use throng_push_core::is_public;
 use tokio::io::{AsyncRead, AsyncWrite};
 use tokio::net::TcpStream;
 use tokio::time::timeout;
 use tokio_rustls::TlsConnector;
 
+use crate::address::is_public;
 use crate::proxy;
 
 /// How long an unused connection is kept. Push services close theirs after a minute or more.
@@ -30,7 +30,7 @@ const RESOLVE_TIME_MAX: Duration = Duration::from_secs(6);
 
 /// Why a target cannot be reached.
 #[derive(Debug)]
-pub(crate) enum Unreachable {
+pub enum Unreachable {
     /// The target is not allowed, and never will be.
     Forbidden(&'static str),
     /// The network or the host failed.
@@ -47,14 +47,14 @@ impl From<Unreachable> for io::Error {
 }
 
 /// A connection with or without TLS and a proxy.
-pub(crate) trait Stream: AsyncRead + AsyncWrite + Unpin + Send + 'static {}
+pub trait Stream: AsyncRead + AsyncWrite + Unpin + Send + 'static {}
 
 impl<S: AsyncRead + AsyncWrite + Unpin + Send + 'static> Stream for S {}
 
 /// Where a request goes.
 #[derive(Clone, Debug)]
-pub(crate) struct Target {
-    pub(crate) uri: Uri,
+pub struct Target {
+    pub uri: Uri,
     is_tls: bool,
     host: String,
     port: u16,
@@ -62,7 +62,7 @@ pub(crate) struct Target {
 
 impl Target {
     /// Reads a URL. Without `allow_plain`, it must be `https:`.
-    pub(crate) fn new(url: &str, allow_plain: bool) -> Result<Self, Unreachable> {
+    pub fn new(url: &str, allow_plain: bool) -> Result<Self, Unreachable> {
         let uri: Uri = url.parse().map_err(|_| Unreachable::Forbidden("the endpoint is not a URL"))?;
         let is_tls = match uri.scheme_str() {
             Some("https") => true,
@@ -83,14 +83,14 @@ impl Target {
     }
 
     /// Scheme, host and port, as in the audience of a VAPID token (RFC 8292 §2).
-    pub(crate) fn origin(&self) -> String {
+    pub fn origin(&self) -> String {
         let scheme = if self.is_tls { "https" } else { "http" };
         format!("{scheme}://{}", self.uri.authority().map_or("", |authority| authority.as_str()))
     }
 }
 
 /// Starts a POST request to a target.
-pub(crate) fn post(target: &Target) -> hyper::http::request::Builder {
+pub fn post(target: &Target) -> hyper::http::request::Builder {
     let path = target.uri.path_and_query().map_or("/", |path| path.as_str());
     let host = target.uri.authority().map_or("", |authority| authority.as_str());
     Request::post(path).header(HOST, host)
@@ -98,14 +98,14 @@ pub(crate) fn post(target: &Target) -> hyper::http::request::Builder {
 
 /// An open connection that has no request.
 #[derive(Debug)]
-pub(crate) struct Idle {
-    pub(crate) requests: SendRequest<Full<Bytes>>,
-    pub(crate) since: Instant,
+pub struct Idle {
+    pub requests: SendRequest<Full<Bytes>>,
+    pub since: Instant,
 }
 
 impl Idle {
     /// Whether it can probably take another request.
-    pub(crate) fn is_usable(&self) -> bool {
+    pub fn is_usable(&self) -> bool {
         self.requests.is_ready() && self.since.elapsed() < IDLE_MAX
     }
 }
@@ -114,7 +114,7 @@ impl Idle {
 ///
 /// # Errors
 /// The crypto provider does not support TLS 1.3, which is impossible with ring.
-pub(crate) fn tls_config() -> io::Result<Arc<ClientConfig>> {
+pub fn tls_config() -> io::Result<Arc<ClientConfig>> {
     static CONFIG: OnceLock<Arc<ClientConfig>> = OnceLock::new();
     if let Some(known) = CONFIG.get() {
         return Ok(Arc::clone(known));
@@ -135,7 +135,7 @@ pub(crate) fn tls_config() -> io::Result<Arc<ClientConfig>> {
 }
 
 /// Connects to a target. Without `allow_private`, its address must be public.
-pub(crate) async fn connect(
+pub async fn connect(
     target: &Target,
     tls: &Arc<ClientConfig>,
     allow_private: bool,
@@ -149,7 +149,7 @@ pub(crate) async fn connect(
 }
 
 /// Does the same as [`connect`], but leaves the version of HTTP to the caller.
-pub(crate) async fn dial(
+pub async fn dial(
     target: &Target,
     tls: &Arc<ClientConfig>,
     allow_private: bool,

@@ -1,10 +1,10 @@
-//! Which addresses the endpoints of subscriptions may lead to. Users choose them, so a node must not send requests into
-//! its own network (server-side request forgery).
+//! Which addresses the URLs of push subscriptions and webhooks may lead to. Users choose them, so a node must not send
+//! requests into its own network (server-side request forgery).
 
-use core::net::{IpAddr, Ipv4Addr, Ipv6Addr};
+use std::net::{IpAddr, Ipv4Addr, Ipv6Addr};
 
 /// Whether an address belongs to the public internet.
-pub fn is_public(address: IpAddr) -> bool {
+pub(crate) fn is_public(address: IpAddr) -> bool {
     match address {
         IpAddr::V4(address) => is_public_v4(address),
         IpAddr::V6(address) => is_public_v6(address),
