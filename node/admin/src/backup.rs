@@ -17,7 +17,7 @@ pub enum Order {
     },
     /// A pack with those of these blobs that the store has. Each is named by its tenant, its channel and its id.
     Blobs(Vec<(u32, String, String)>),
-    /// The database of accounts, as `throng_api::transfer` writes it.
+    /// The database of accounts, as `throng_database::transfer` writes it.
     Accounts,
     /// The keys that all processes of the cluster share.
     Keys,

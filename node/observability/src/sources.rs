@@ -69,7 +69,7 @@ pub struct Sources {
     /// Accounts and their database, if this process has the HTTP service.
     pub accounts: Option<throng_api::Operator>,
     /// Which database of accounts is the right one.
-    pub claim: Arc<throng_api::Claim>,
+    pub claim: Arc<throng_database::Claim>,
     /// The log, if this process has the storage role.
     pub log: Option<LogReader>,
     /// Whether the last reload of the settings was refused.

@@ -5,8 +5,8 @@ use std::io::{self, ErrorKind};
 use std::path::Path;
 
 use rustix::fs::{FlockOperation, fcntl_lock};
-use throng_api::transfer::{Export, Import};
-use throng_api::{Database, Postgres};
+use throng_database::transfer::{Export, Import};
+use throng_database::{Database, Postgres};
 use throng_runtime::outln;
 
 use crate::cli::MoveAccountsArgs;

@@ -7,7 +7,7 @@ use std::collections::BTreeMap;
 use std::io;
 use std::path::Path;
 
-use throng_api::{Database, Directory, Postgres};
+use throng_database::{AccountLookup, Database, Postgres};
 use throng_wire::UserId;
 
 use crate::cli::AccountsArgs;
@@ -17,7 +17,7 @@ use crate::settings::accounts::DATABASE_FILE;
 
 /// Converts between names and users.
 pub(crate) struct Names {
-    directory: Directory,
+    directory: AccountLookup,
     /// The names that were typed, and those of the members of one channel.
     known: BTreeMap<UserId, String>,
 }
@@ -29,7 +29,10 @@ impl Names {
         let postgres = postgres.map_err(|why| Failure::Config(format!("--accounts {why}")))?;
         let database =
             postgres.map_or_else(|| Database::File(data_dir.join(DATABASE_FILE)), Database::Postgres);
-        Ok(Self { directory: Directory::open(&database).await.map_err(unreadable)?, known: BTreeMap::new() })
+        Ok(Self {
+            directory: AccountLookup::open(&database).await.map_err(unreadable)?,
+            known: BTreeMap::new(),
+        })
     }
 
     /// Returns the subject in the tokens of the user with this name.

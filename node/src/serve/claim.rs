@@ -3,7 +3,7 @@
 use std::sync::Arc;
 use std::time::Duration;
 
-use throng_api::{Claim, Database, Right, Unfit};
+use throng_database::{Claim, Database, Right, Unfit};
 use throng_wire::ClusterId;
 
 use super::join::JOIN_FILE;

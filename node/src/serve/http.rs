@@ -5,9 +5,10 @@ use std::sync::Arc;
 use std::time::Duration;
 
 use throng_api::{
-    Answered, Bearer, Claim, Connection, Database, FeedOptions, Hashing, Host, MediaOptions, Operator,
-    Options, Port, Push, Received, Service, Uplink, limits,
+    Answered, Bearer, Connection, FeedOptions, Hashing, Host, MediaOptions, Operator, Options, Port, Push,
+    Received, Service, Uplink, limits,
 };
+use throng_database::{Claim, Database};
 use throng_gateway::{GatewayHandle, HttpConnection, HttpService};
 use throng_gateway_core::{Applicant, Claims, Denial, Proxies};
 use throng_observability::Refusals;

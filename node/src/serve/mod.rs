@@ -14,16 +14,15 @@ use std::time::{Duration, Instant};
 
 use serde_json::json;
 use throng_admin::ready::Ready;
-use throng_api::Claim;
+use throng_database::Claim;
 use throng_observability::audit::Audit;
 use throng_observability::interval_log::IntervalLog;
 use throng_observability::resources::Gauges;
 use throng_observability::status::router_status;
 use throng_observability::{Probes, Refusals, Sources, notes, probes, traces};
 use throng_router::{RouterStatus, ShardStatus};
-use throng_runtime::noteln;
 use throng_runtime::tls::PeerTls;
-use throng_runtime::{Backend, ListenOptions, listen, raise_nofile_limit};
+use throng_runtime::{Backend, ListenOptions, listen, noteln, raise_nofile_limit};
 use throng_tokens::{KEY_FILE, Tokens};
 use tokio::signal::unix::{Signal, SignalKind, signal};
 

@@ -37,7 +37,7 @@ pub(super) struct Admin {
     /// `None` without the HTTP service.
     pub(super) accounts: Option<throng_api::Operator>,
     /// Which database of accounts is the right one.
-    pub(super) claim: Arc<throng_api::Claim>,
+    pub(super) claim: Arc<throng_database::Claim>,
     /// The other issuers whose tokens are accepted.
     pub(super) issuers: Vec<IssuerSettings>,
     pub(super) discovery: Arc<throng_api::Discovery>,

@@ -338,9 +338,9 @@ fn open_options(
     } else if !config.peers.is_empty() {
         options.founders = config.peers.keys().copied().collect();
     }
-    options
-        .foreign
-        .extend([JOIN_FILE, search::FOLDER, throng_acme::FOLDER, throng_api::Claim::FILE].map(String::from));
+    options.foreign.extend(
+        [JOIN_FILE, search::FOLDER, throng_acme::FOLDER, throng_database::Claim::FILE].map(String::from),
+    );
     options.foreign.extend(throng_observability::audit::file_names()); // a gateway may have used the directory before
     if config.keys.parent() == Some(config.data_dir.as_path()) {
         options.foreign.extend(config.keys.file_name().map(|name| name.to_string_lossy().into_owned()));

@@ -2,8 +2,8 @@
 
 use std::path::Path;
 
-use throng_api::Database;
-use throng_api::transfer::Export;
+use throng_database::Database;
+use throng_database::transfer::Export;
 
 use crate::error::Failure;
 use crate::settings::accounts::DATABASE_FILE;

@@ -5,11 +5,12 @@ use std::time::Duration;
 
 use anyhow::{anyhow, bail};
 use serde::Deserialize;
+use throng_api::OidcOptions;
 use throng_api::limits::{
-    DATABASE_CONNECTIONS_MAX, LOGIN_LIFE, LOGINS_PER_ACCOUNT, LOGINS_PER_ACCOUNT_MAX, OUTAGE_GRACE,
-    OUTAGE_GRACE_MAX,
+    LOGIN_LIFE, LOGINS_PER_ACCOUNT, LOGINS_PER_ACCOUNT_MAX, OUTAGE_GRACE, OUTAGE_GRACE_MAX,
 };
-use throng_api::{OidcOptions, Postgres};
+use throng_database::Postgres;
+use throng_database::limits::DATABASE_CONNECTIONS_MAX;
 use throng_outbound::Endpoint;
 
 use super::oidc::OidcSection;

@@ -1,7 +1,7 @@
 //! How many members channels may have, which of them are large, and whether people are asked before they are added.
 
 use serde::Deserialize;
-use throng_api::ACCOUNTS_TENANT;
+use throng_database::ACCOUNTS_TENANT;
 use throng_gateway_core::ConsentScope;
 use throng_router_core::GroupLimits;
 

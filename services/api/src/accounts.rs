@@ -7,7 +7,8 @@ use axum::extract::State;
 use axum::http::StatusCode;
 use serde::{Deserialize, Serialize};
 use throng_api_core::limits::ACCESS_TOKEN_TIME;
-use throng_api_core::{DisplayName, Name, Password, RefreshId, RefreshOutcome, Target};
+use throng_api_core::{Bearer, DisplayName, Name, Password, RefreshId, RefreshOutcome, Target};
+use throng_database::{Account, Added, NewLogin, Origin, PROVIDER_PREFIX, Purpose};
 use throng_runtime::unix_millis;
 use throng_wire::{Code, DeviceId, frame};
 use utoipa::ToSchema;
@@ -15,14 +16,12 @@ use utoipa::ToSchema;
 use crate::app::{App, finish, login_ended};
 use crate::counters::Change;
 use crate::discovery::{Discovered, Locality};
-use crate::extract::{Client, Json};
-use crate::host::Bearer;
+use crate::extract::{Client, Json, Verified};
 use crate::limits::FRESH_LOGIN;
 use crate::links::link_ended;
 use crate::people::Profile;
 use crate::problem::Problem;
 use crate::random::{random, random_hex};
-use crate::store::{Account, Added, NewLogin, Origin, PROVIDER_PREFIX, Purpose};
 
 /// A new account.
 #[derive(Deserialize, ToSchema)]
@@ -207,7 +206,7 @@ pub(crate) struct PasswordChange {
 pub(crate) async fn change_password(
     State(app): State<Arc<App>>,
     Client(client): Client,
-    bearer: Bearer,
+    Verified(bearer): Verified,
     locality: Locality,
     Json(change): Json<PasswordChange>,
 ) -> Result<Json<Login>, Problem> {
@@ -425,7 +424,7 @@ pub(crate) async fn refresh(
 pub(crate) async fn log_out(
     State(app): State<Arc<App>>,
     Client(client): Client,
-    bearer: Bearer,
+    Verified(bearer): Verified,
 ) -> Result<StatusCode, Problem> {
     app.admit_device((bearer.tenant, bearer.user, bearer.device))?;
     let has_ended_now = match app.has_login(bearer).await? {

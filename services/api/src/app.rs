@@ -5,8 +5,10 @@ use std::sync::atomic::AtomicBool;
 use std::sync::{Arc, Mutex, PoisonError};
 use std::time::{Duration, Instant};
 
-use throng_api_core::{InvitationKey, Rate, Rates, RefreshKey, RequestIds, Senders};
+use throng_api_core::{Bearer, InvitationKey, Rate, Rates, RefreshKey, RequestIds, Senders};
 use throng_base::site_of;
+use throng_database::fair_semaphore::{current_client, for_client};
+use throng_database::{ACCOUNTS_TENANT, Database, Monitor, PROVIDER_PREFIX, Person, SignUp, Store};
 use throng_runtime::Clock;
 use throng_wire::{Code, Tenant, UserId, frame};
 use tokio::sync::Notify;
@@ -14,8 +16,7 @@ use tokio::sync::Notify;
 use crate::attempts::Attempts;
 use crate::counters::Counters;
 use crate::discovery::Discovery;
-use crate::fair_semaphore::{current_client, for_client};
-use crate::host::{Bearer, Host};
+use crate::host::Host;
 use crate::integration_state::Integrations;
 use crate::limits::{
     DATABASE_LOG_EVERY, EXPORTS, NEW_BOTS, POLLING_DEVICES, PROVIDER_LOGIN_LIFE, SERVICE_REQUESTS,
@@ -29,8 +30,6 @@ use crate::problem::Problem;
 use crate::provider::Provider;
 use crate::random::random;
 use crate::sender_ids::SenderIds;
-pub use crate::store::ACCOUNTS_TENANT;
-use crate::store::{Database, Monitor, PROVIDER_PREFIX, Person, SignUp, Store};
 
 /// State of the service.
 pub(crate) struct App {
@@ -172,7 +171,10 @@ impl App {
     /// UNAVAILABLE if it is down, or if the configuration has no suitable database.
     pub(crate) async fn store(&self) -> Result<&Store, Problem> {
         match (&self.monitor, &self.database) {
-            (Some(monitor), _) => monitor.store().await,
+            (Some(monitor), _) => monitor.store().await.ok_or_else(|| {
+                Problem::new(Code::UNAVAILABLE, "The database of accounts is not available.")
+                    .with_retry_after(Duration::from_secs(5))
+            }),
             (None, Database::None(reason)) => {
                 let mut logged = self.lack_logged.lock().unwrap_or_else(PoisonError::into_inner);
                 if logged.is_none_or(|at| at.elapsed() >= DATABASE_LOG_EVERY) {

@@ -5,13 +5,14 @@ use std::time::Duration;
 
 use axum::extract::FromRequestParts;
 use axum::http::request::Parts;
+use throng_api_core::Bearer;
 use throng_wire::frame::{Ask, Expected, Fetch, Freshness, Inbox, Page, ResetChannel, Synced};
 use throng_wire::link::Refusal;
 use throng_wire::{ChannelId, Code, DeviceId, Seq, Tenant, UserId};
 use tokio::time::timeout;
 
 use crate::app::App;
-use crate::host::Bearer;
+use crate::extract::Verified;
 use crate::limits::OPERATION_TIME_MAX;
 use crate::problem::Problem;
 
@@ -48,7 +49,7 @@ impl FromRequestParts<Arc<App>> for Unchecked {
     type Rejection = Problem;
 
     async fn from_request_parts(parts: &mut Parts, app: &Arc<App>) -> Result<Self, Problem> {
-        let bearer = Bearer::from_request_parts(parts, app).await?;
+        let Verified(bearer) = Verified::from_request_parts(parts, app).await?;
         // A device that was logged out must not use up the rate of its user.
         if !bearer.is_service {
             app.operations.take((bearer.tenant, bearer.user, bearer.device))?;

@@ -4,6 +4,8 @@
 use axum::http::StatusCode;
 use axum::response::{IntoResponse, Response};
 use serde::Serialize;
+use throng_api_core::Bearer;
+use throng_database::ACCOUNTS_TENANT;
 use throng_wire::frame::{self, ChannelClass};
 use throng_wire::limits::PEOPLE_LIST_MAX;
 use throng_wire::link::PeopleList;
@@ -11,10 +13,8 @@ use throng_wire::{ChannelId, Code, UserId};
 use tokio::time::{sleep, timeout};
 use utoipa::ToSchema;
 
-use crate::app::ACCOUNTS_TENANT;
 use crate::caller::Caller;
 use crate::extract::{Json, Path, id};
-use crate::host::Bearer;
 use crate::limits::{BLOCK_CHECK_EVERY, BLOCK_WAIT_MAX};
 use crate::people::Profile;
 use crate::problem::Problem;

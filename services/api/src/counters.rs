@@ -6,12 +6,12 @@ use std::sync::atomic::{AtomicU64, Ordering};
 use std::sync::{Mutex, PoisonError};
 
 use axum::http::{Method, StatusCode, Uri};
+use throng_api_core::Bearer;
 use throng_api_core::polls::Ended;
 use throng_base::Rates;
 use throng_runtime::Clock;
 use throng_wire::Code;
 
-use crate::host::Bearer;
 use crate::limits::LOG_LINES;
 use crate::poll_counters::PollCounters;
 use crate::problem::Problem;

@@ -15,8 +15,7 @@ use crate::accounts::check_password;
 use crate::app::App;
 use crate::caller::Caller;
 use crate::counters::Change;
-use crate::extract::{Client, Json, Path, access_token, auth_time_of, id};
-use crate::host::Bearer;
+use crate::extract::{Client, Json, Path, Verified, access_token, auth_time_of, id};
 use crate::limits::{AUTH_TIME_LEAD, FRESH_LOGIN};
 use crate::problem::Problem;
 
@@ -47,7 +46,10 @@ pub(crate) struct Devices {
 #[utoipa::path(get, path = "/v1/me/devices", tag = "accounts", responses(
     (status = 200, description = "Your devices, the most recently used first.", body = Devices),
 ), security(("access_token" = [])))]
-pub(crate) async fn list(State(app): State<Arc<App>>, bearer: Bearer) -> Result<Json<Devices>, Problem> {
+pub(crate) async fn list(
+    State(app): State<Arc<App>>,
+    Verified(bearer): Verified,
+) -> Result<Json<Devices>, Problem> {
     let user = app.owner(bearer).await?.user;
     let devices = app.store().await?.devices(user).await?.into_iter().map(|device| Device {
         id: device.id.to_string(),
@@ -81,7 +83,7 @@ pub(crate) struct Confirmation {
 pub(crate) async fn log_out(
     State(app): State<Arc<App>>,
     Client(client): Client,
-    bearer: Bearer,
+    Verified(bearer): Verified,
     Path(device): Path<String>,
     Json(Confirmation { password }): Json<Confirmation>,
 ) -> Result<StatusCode, Problem> {

@@ -10,6 +10,7 @@ use axum::http::{HeaderMap, HeaderName, Version, header};
 use base64::Engine;
 use base64::engine::general_purpose::URL_SAFE_NO_PAD;
 use serde::{Deserialize, Serialize};
+use throng_api_core::Bearer;
 use throng_api_core::discovery::{Reach, Regions, Registry, Wish};
 use throng_base::{Instant, Rng};
 use throng_runtime::Clock;
@@ -19,7 +20,6 @@ use utoipa::ToSchema;
 
 use crate::app::App;
 use crate::extract::{Client, Json, Peer, Query, access_token};
-use crate::host::Bearer;
 use crate::problem::Problem;
 
 /// Headers that show that a request has passed a proxy.

@@ -15,11 +15,11 @@ use base64::Engine;
 use base64::engine::general_purpose::URL_SAFE_NO_PAD;
 use serde::de::DeserializeOwned;
 use serde::{Deserialize, Serialize};
+use throng_api_core::Bearer;
 use throng_wire::ids::ParseIdError;
 use throng_wire::{Code, UserId};
 
 use crate::app::App;
-use crate::host::Bearer;
 use crate::limits::{KEY_BYTES_MAX, MESSAGE_BYTES_MAX};
 use crate::pool::Slot;
 use crate::problem::Problem;
@@ -189,15 +189,18 @@ impl App {
     }
 }
 
-impl FromRequestParts<Arc<App>> for Bearer {
+/// The sender of a request whose access token is valid. Its login may have ended.
+pub(crate) struct Verified(pub(crate) Bearer);
+
+impl FromRequestParts<Arc<App>> for Verified {
     type Rejection = Problem;
 
     async fn from_request_parts(parts: &mut Parts, app: &Arc<App>) -> Result<Self, Problem> {
         if let Some(acting) = parts.extensions.get() {
-            return Ok(*acting); // a service
+            return Ok(Self(*acting)); // a service
         }
         match access_token(&parts.headers) {
-            Some(token) => app.verify_token(token),
+            Some(token) => app.verify_token(token).map(Self),
             None => Err(Problem::new(Code::AUTH_REQUIRED, "Send an access token: Authorization: Bearer …")),
         }
     }
@@ -211,7 +214,7 @@ impl FromRequestParts<Arc<App>> for Backend {
     type Rejection = Problem;
 
     async fn from_request_parts(parts: &mut Parts, app: &Arc<App>) -> Result<Self, Problem> {
-        Bearer::from_request_parts(parts, app).await?;
+        Verified::from_request_parts(parts, app).await?;
         let refusal =
             || Problem::new(Code::FORBIDDEN, "This needs a service token: throng token --service NAME");
         parts.extensions.get().copied().ok_or_else(refusal)

@@ -3,12 +3,12 @@
 
 use std::time::Duration;
 
+use throng_api_core::Bearer;
 use throng_wire::frame::{ChangeKinds, ChannelChange, Consumed, Consumer, FeedPage, ReadFeed};
 use throng_wire::{ShardId, Slot, Tenant};
 use tokio::time::sleep;
 
 use crate::app::App;
-use crate::host::Bearer;
 use crate::limits::FEED_PAGES_MAX;
 use crate::problem::Problem;
 use crate::random::rng;

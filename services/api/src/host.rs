@@ -4,35 +4,12 @@ use std::net::IpAddr;
 use std::pin::Pin;
 use std::time::Duration;
 
+use throng_api_core::Bearer;
 use throng_wire::link::{Answer, Op, Refusal};
 use throng_wire::{Code, DeviceId, Epoch, Tenant, UserId, UserSeq};
 use tokio::sync::mpsc;
 
 use crate::connection::Connection;
-
-/// The user and the device that an access token belongs to.
-#[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub struct Bearer {
-    pub tenant: Tenant,
-    pub user: UserId,
-    pub device: DeviceId,
-    /// When the token was issued, Unix seconds.
-    pub issued_s: u32,
-    /// Whether the request has a service token. Its rate and revocation are checked instead of the user's.
-    pub is_service: bool,
-}
-
-impl Bearer {
-    /// Returns the server itself as a caller in one tenant.
-    pub(crate) fn service(tenant: Tenant) -> Self {
-        Self::of(tenant, UserId::SERVICE)
-    }
-
-    /// Returns a user for whom the server acts, without a token.
-    pub(crate) fn of(tenant: Tenant, user: UserId) -> Self {
-        Self { tenant, user, device: DeviceId(0), issued_s: 0, is_service: false }
-    }
-}
 
 /// The result of an operation, as soon as the shard has answered.
 pub type Answered = Pin<Box<dyn Future<Output = Result<Answer, Refusal>> + Send>>;

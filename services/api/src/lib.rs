@@ -55,12 +55,10 @@ mod contacts;
 mod cors;
 mod counters;
 mod devices;
-mod directory;
 mod discovery;
 mod docs;
 mod exchange;
 mod extract;
-mod fair_semaphore;
 mod feed;
 mod files;
 mod host;
@@ -95,16 +93,13 @@ mod routes;
 mod scan;
 mod sender_ids;
 mod service;
-mod store;
 mod unread;
 mod webhooks;
 
-pub use app::ACCOUNTS_TENANT;
 pub use connection::Connection;
 pub use counters::Counters;
-pub use directory::Directory;
 pub use discovery::{Discovery, DiscoveryOptions};
-pub use host::{Answered, Bearer, Host, Received, Uplink};
+pub use host::{Answered, Host, Received, Uplink};
 pub use operator::{Operator, OperatorError};
 pub use options::{
     CallOptions, FeedOptions, Hashing, IntegrationOptions, MediaOptions, OidcOptions, Options, Push,
@@ -112,7 +107,6 @@ pub use options::{
 };
 pub use poll_counters::PollCounters;
 pub use service::{Port, Service};
-pub use store::{Claim, Database, Health, InvalidUrl, Owner, Postgres, Right, Unfit, transfer};
 pub use throng_api_core::discovery::{Known, Reach, Region, Regions};
 pub use throng_api_core::limits::REGION_NETWORKS_MAX;
-pub use throng_api_core::{GuessLimits, Rate};
+pub use throng_api_core::{Bearer, GuessLimits, Rate};

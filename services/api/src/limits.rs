@@ -4,6 +4,8 @@ use core::ops::RangeInclusive;
 use core::time::Duration;
 
 use throng_base::{Backoff, Rate};
+// Handlers check and report the limits that the database enforces, too.
+pub use throng_database::limits::*;
 
 /// Longest body of a request, in bytes: a password of 256 characters, each escaped in JSON, with room to spare.
 pub const BODY_BYTES_MAX: usize = 16 * 1024;
@@ -47,15 +49,6 @@ pub const UPLOAD_LIFE: Duration = Duration::from_secs(12 * 3600);
 /// How long the URL of a download works.
 pub const DOWNLOAD_URL_LIFE: Duration = Duration::from_secs(300);
 
-/// People or groups that a search returns.
-pub const FOUND_MAX: usize = 20;
-
-/// Entries of the index that a search for people reads, for whole names and again for parts.
-pub const FOUND_PEOPLE_MAX: usize = 100;
-
-/// The same for groups, of which one account can list many.
-pub const FOUND_GROUPS_MAX: usize = 1_000;
-
 /// Longest life of an invitation link, in days.
 pub const INVITATION_DAYS_MAX: u16 = 365;
 
@@ -64,9 +57,6 @@ pub const FEED_PAGES_MAX: usize = 256;
 
 /// Bots and incoming webhooks that one user creates. Each leaves an account, also after it is deleted.
 pub const NEW_BOTS: Rate = Rate { every: Duration::from_secs(600), burst: 50 };
-
-/// Keys of one bot.
-pub const KEYS_PER_BOT: i64 = 10;
 
 /// How long one access token stands for a key: a third of its life.
 pub const KEY_TOKEN_REUSE: Duration = Duration::from_secs(300);
@@ -89,23 +79,8 @@ pub const LISTED_CHANNELS: usize = 1_000;
 /// Requests to shards for such a page. Each passes up to 128 channels and users of any tenant.
 pub const LISTING_STEPS_MAX: usize = 64;
 
-/// Incoming webhooks of one channel.
-pub const INCOMING_PER_CHANNEL: i64 = throng_wire::limits::CHANNEL_WEBHOOKS_MAX as i64;
-
 /// Incoming webhooks that a backend creates in the name of one user.
 pub const INCOMING_PER_SERVED_USER: u32 = 10_000;
-
-/// Outgoing webhooks of one bot. A bot in more chats uses a session.
-pub const OUTGOING_PER_BOT: u64 = 20;
-
-/// Outgoing webhooks of one service.
-pub const OUTGOING_PER_SERVICE: u64 = 100;
-
-/// Outgoing webhooks for all channels of one tenant. Each has a row for every channel with news.
-pub const OUTGOING_PER_TENANT: u64 = 10;
-
-/// A new webhook also gets the events of this time before, because the clock of a shard may be behind.
-pub const OUTGOING_CLOCK_LEAD: Duration = Duration::from_secs(1);
 
 /// Length of the name of an outgoing webhook.
 pub const WEBHOOK_NAME_BYTES_MAX: usize = 64;
@@ -125,23 +100,14 @@ pub const QUEUE_SHARDS_IN_FLIGHT: usize = DATABASE_CONNECTIONS / 2;
 /// Channels of one shard whose heads are read at the same time.
 pub const QUEUE_CHANNELS_IN_FLIGHT: usize = 64;
 
-/// Requests to receivers in one lane. All four take half of [`DESCRIPTORS_RESERVED`].
-pub const DELIVERIES_PER_LANE: usize = 128;
-
-/// Requests in one lane for the bots of one account, or the services of one tenant, in the whole cluster.
-pub const DELIVERIES_PER_ACCOUNT: i64 = 8;
-
 /// Blocking threads next to the first thread of the service. A lookup whose name server is silent keeps one for 30 s, five
-/// times as long as its place in a lane, and must leave some to the hashes of passwords.
+/// times as long as its place in a lane of deliveries, and must leave some to the hashes of passwords.
 pub const BLOCKING_THREADS_MAX: usize = 5 * 4 * DELIVERIES_PER_LANE + 512;
 
-/// Channels in one request to a receiver.
-pub const DELIVERY_CHANNELS_MAX: usize = 50;
-
-/// Size of its events, unless a single one is larger. Express accepts 100 kB by default.
+/// Size of the events in one request to a receiver, unless a single one is larger. Express accepts 100 kB by default.
 pub const DELIVERY_BYTES: usize = 64 * 1024;
 
-/// How long it waits for the events of one channel.
+/// How long such a request waits for the events of one channel.
 pub const DELIVERY_READ_TIME_MAX: Duration = Duration::from_secs(2);
 
 /// Time from asking for a lease to the beginning of the request.
@@ -149,9 +115,6 @@ pub const DELIVERY_PREPARATION_MAX: Duration = Duration::from_secs(5);
 
 /// Time for a receiver to answer.
 pub const DELIVERY_TIME_MAX: Duration = Duration::from_secs(10);
-
-/// The two times above, and 5 s for the difference between clocks.
-pub const DELIVERY_LEASE: Duration = Duration::from_secs(20);
 
 /// A receiver that takes longer moves to a slow lane. A task also leaves its place after this time.
 pub const DELIVERY_SLOW: Duration = Duration::from_secs(2);
@@ -319,9 +282,6 @@ pub const EXPIRY_NOTICE_MAX: Duration = Duration::from_secs(120);
 /// Maximum number of users in one lookup.
 pub const LOOKUP_MAX: usize = 100;
 
-/// Maximum number of a user's settings.
-pub const PREFERENCES_MAX: usize = 100;
-
 /// Longest name of a setting, in bytes.
 pub const PREFERENCE_NAME_MAX: usize = 64;
 
@@ -391,57 +351,11 @@ pub const WRITE_PROGRESS_BYTES: usize = 256 * 1024;
 /// How long a stopping service waits for requests in progress.
 pub const STOP_TIME_MAX: Duration = Duration::from_secs(2);
 
-/// How long a request waits for each of: a database that is being opened, a free connection, a host, and a BEGIN.
-pub const DATABASE_WAIT_MAX: Duration = Duration::from_secs(5);
-
-/// How long a statement may take. None reads more than a few thousand rows.
-pub const STATEMENT_TIME_MAX: Duration = Duration::from_secs(10);
-
-/// How long the steps that change the tables may take, including the wait for another process that applies them.
-pub const MIGRATION_TIME_MAX: Duration = Duration::from_secs(300);
-
-/// A database whose tables are not ready this long after the start counts as down.
-pub const OPENING_TIME_MAX: Duration = Duration::from_secs(20);
-
-/// How long a process waits for the first node of its cluster to set up an empty database, before it reports that.
-pub const CLAIM_WAIT_MAX: Duration = Duration::from_secs(2);
-
-/// Pause between two looks at the database during that time.
-pub const CLAIM_PAUSE: Duration = Duration::from_millis(50);
-
-/// How long SQLite waits for another process that writes. A write takes milliseconds.
-pub const SQLITE_LOCK_WAIT_MAX: Duration = Duration::from_secs(4);
-
-/// Pause before the next attempt to open a file that another process is creating.
-pub const SQLITE_LOCK_PAUSE: Duration = Duration::from_millis(20);
-
-/// Pause between two tests of the database, and between two attempts to open it.
-pub const PROBE_PAUSE: Duration = Duration::from_secs(1);
-
-/// How long the three round trips of such a test may take. With a slower database, logins would miss their time limit.
-pub const PROBE_TIME_MAX: Duration = Duration::from_secs(3);
-
 /// Default time for which sessions outlast their tokens while the database is down: enough for a repair at night.
 pub const OUTAGE_GRACE: Duration = Duration::from_secs(6 * 3600);
 
 /// Maximum that an operator can set. Shards keep every logout for this much longer.
 pub const OUTAGE_GRACE_MAX: Duration = Duration::from_secs(24 * 3600);
-
-/// Minimum time between two log lines about failures of the database.
-pub const DATABASE_LOG_EVERY: Duration = Duration::from_secs(30);
-
-/// Default number of connections to PostgreSQL per process.
-pub const DATABASE_CONNECTIONS: usize = 8;
-
-/// Maximum that an operator can set.
-pub const DATABASE_CONNECTIONS_MAX: usize = 1_024;
-
-/// Maximum number of hosts in the URL of a database. Each one that is silent delays a new connection by 5 seconds.
-pub const DATABASE_HOSTS_MAX: usize = 8;
-
-/// Statements that may wait for a database connection. At 2 ms each on one connection, the last one waits for
-/// 4 seconds.
-pub const DATABASE_WAITERS_MAX: usize = 2_048;
 
 /// Passwords that may wait to be hashed. At about 30 ms each on one core, the last one waits for 8 seconds. With
 /// one more, the request of the busiest client is answered BUSY.
@@ -460,15 +374,6 @@ pub const LOGINS_PER_ACCOUNT: u32 = 50;
 /// Maximum that an operator can set, so that one operation can log out all devices and a new one.
 pub const LOGINS_PER_ACCOUNT_MAX: u32 = 60;
 
-/// Accounts, reports or entries of the audit log on one page.
-pub const ADMIN_PAGE: u32 = 100;
-
-/// How long the database keeps what administrators have done: more than the time between two yearly audits.
-pub const ADMIN_LOG_LIFE: Duration = Duration::from_hours(400 * 24);
-
-/// Open links for each purpose. Statements about them need no index.
-pub const LINKS_MAX: u32 = 1_000;
-
 /// People who can use one invitation to the server.
 pub const INVITED_PEOPLE_MAX: u32 = 10_000;
 
@@ -484,10 +389,6 @@ pub const RESET_LINK_LIFE: Duration = Duration::from_hours(24);
 /// How long the download of an export can begin.
 pub const EXPORT_LINK_LIFE: Duration = Duration::from_mins(5);
 
-/// How long an erasure remembers its channels: longer than any backup takes. A backup may have a channel from before the
-/// erasure, and the empty inbox from after it.
-pub const ERASED_CHANNELS_LIFE: Duration = Duration::from_hours(7 * 24);
-
 /// Actions of one admin or moderator. At this rate, it takes a week to push an entry out of `audit.log`.
 pub const STAFF_ACTIONS: Rate = Rate { every: Duration::from_secs(5), burst: 200 };
 
@@ -496,9 +397,6 @@ pub const EXPORTS: Rate = Rate { every: Duration::from_mins(20), burst: 5 };
 
 /// Chats and files in an export. Its directory stays in memory, at about 400 bytes for each: 80 MB.
 pub const EXPORT_ENTRIES_MAX: usize = 200_000;
-
-/// Open reports of one person. With 20 KB each, an account can store 400 KB.
-pub const OPEN_REPORTS_PER_PERSON: u64 = 20;
 
 /// Messages in one report.
 pub const REPORTED_MESSAGES_MAX: usize = 10;
@@ -509,39 +407,20 @@ pub const REPORTED_TEXT_BYTES: usize = 16 * 1024;
 /// The comment of a report.
 pub const REPORT_COMMENT_CHARS: usize = 500;
 
-/// How long a report waits for a moderator. Its copies must not outlast the messages forever.
-pub const REPORT_LIFE: Duration = Duration::from_hours(90 * 24);
-
-/// Rules of retention for channels and tenants. Each process looks at all of them every [`JOB_POLL`].
-pub const RETENTION_RULES_MAX: u32 = 10_000;
-
 /// How often a process looks for jobs, and the pause after a failure.
 pub const JOB_POLL: Duration = Duration::from_secs(2);
 
 /// How long a job runs before others get a turn. A shard that does not answer fails within it.
 pub const JOB_TURN: Duration = Duration::from_secs(15);
 
-/// After this time, another process continues the job of one that has died.
-pub const JOB_LEASE: Duration = Duration::from_secs(20);
-
 /// How often an erasure stores its place in a long channel.
 pub const JOB_SAVE_EVERY: Duration = Duration::from_secs(1);
-
-/// The pause between rounds of retention, and before an erasure tries its held channels again.
-pub const JOB_REPEAT: Duration = Duration::from_hours(1);
 
 /// Channels that one job works on at a time.
 pub const JOB_CHANNELS_IN_FLIGHT: usize = 8;
 
 /// Erasures that one process works on at a time.
 pub const ERASURES_IN_FLIGHT: usize = 4;
-
-/// Unfinished erasures that the backends of one tenant may have. A process finishes about one a second, and those of others
-/// wait behind them.
-pub const TENANT_ERASURES_MAX: u64 = 100;
-
-/// Channels of an erasure that are read from the database at a time.
-pub const ERASURE_CHANNELS: u32 = 256;
 
 /// How long an erasure waits for inbox updates after all shards have answered. They usually take some milliseconds.
 pub const INBOX_SETTLES: Duration = Duration::from_secs(3);

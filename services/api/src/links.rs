@@ -4,12 +4,11 @@
 use std::net::IpAddr;
 use std::sync::Arc;
 use std::sync::atomic::Ordering;
-use std::time::Duration;
 
 use axum::extract::State;
 use axum::http::StatusCode;
 use serde::{Deserialize, Serialize};
-use throng_runtime::unix_millis;
+use throng_database::{Link, Purpose, ServerRole, SignUp};
 use throng_wire::{Code, UserId};
 use utoipa::ToSchema;
 
@@ -20,7 +19,6 @@ use crate::integration_state::hash_of;
 use crate::limits::LINKS_MAX;
 use crate::problem::Problem;
 use crate::random::random_hex;
-use crate::store::{Link, Purpose, ServerRole, SignUp};
 
 pub(crate) const EXPORT_PATH: &str = "/v1/exports/{code}";
 
@@ -34,15 +32,6 @@ pub(crate) struct SecretLink {
     pub(crate) url: Option<String>,
     /// Unix milliseconds.
     expires: u64,
-}
-
-impl Link {
-    /// A link for one use. It gets its code when it is stored.
-    pub(crate) fn new(purpose: Purpose, creator: UserId, user: UserId, life: Duration) -> Self {
-        let (hash, note, role) = Default::default();
-        let expires_ms = unix_millis() + life.as_millis() as u64;
-        Self { hash, purpose, creator, user, role, note, uses: 0, uses_max: 1, expires_ms }
-    }
 }
 
 impl App {

@@ -14,17 +14,17 @@ use std::sync::Arc;
 use std::time::Duration;
 
 use futures_util::future::try_join_all;
+use throng_api_core::Bearer;
 use throng_api_core::limits::LOGGED_OUT_TIME;
+use throng_database::{ACCOUNTS_TENANT, Store};
 use throng_runtime::unix_millis;
 use throng_wire::limits::LOG_OUT_DEVICES_MAX;
 use throng_wire::{Code, DeviceId, Revocation, Tenant, UserId, frame};
 use tokio::time::{sleep, timeout};
 
-use crate::app::{ACCOUNTS_TENANT, App, finish};
-use crate::host::Bearer;
+use crate::app::{App, finish};
 use crate::limits::{LOGOUT_CLOCK_LEAD, LOGOUT_PAUSE, LOGOUT_WAIT_MAX, SWEEP_LOGINS_MAX, SWEEP_PAUSE};
 use crate::problem::Problem;
-use crate::store::Store;
 
 impl App {
     /// Ends all logins of a user, who need not have an account, and revokes all tokens that were issued until now.

@@ -7,6 +7,7 @@ use axum::extract::State;
 use axum::http::StatusCode;
 use serde::{Deserialize, Serialize};
 use throng_api_core::{DisplayName, Name};
+use throng_database::{Account, Added, Origin, PROVIDER_PREFIX, SignUp};
 use throng_wire::Code;
 use utoipa::ToSchema;
 
@@ -14,14 +15,12 @@ use crate::accounts::{Login, begin, name_is_taken, name_of_device};
 use crate::app::App;
 use crate::counters::Change;
 use crate::discovery::Locality;
-use crate::extract::{Client, Json, Query};
-use crate::host::Bearer;
+use crate::extract::{Client, Json, Query, Verified};
 use crate::limits::NAME_ATTEMPTS;
 use crate::links::link_ended;
 use crate::problem::Problem;
 use crate::provider::{Authenticated, Failure, Provider};
 use crate::random::random_hex;
-use crate::store::{Account, Added, Origin, PROVIDER_PREFIX, SignUp};
 
 /// How people get in.
 #[derive(Serialize, ToSchema)]
@@ -138,7 +137,7 @@ pub(crate) async fn complete_oidc(
 pub(crate) async fn confirm_oidc(
     State(app): State<Arc<App>>,
     Client(client): Client,
-    bearer: Bearer,
+    Verified(bearer): Verified,
     Json(back): Json<OidcReturn>,
 ) -> Result<StatusCode, Problem> {
     app.admit_login(client)?;

@@ -11,15 +11,15 @@ use hyper_util::service::TowerToHyperService;
 use serde_json::Value;
 use throng_api_core::polls::Ended;
 use throng_api_core::{DisplayName, Name, Password};
+use throng_database::{ACCOUNTS_TENANT, Added, Health, Link, Monitor, Origin, Purpose, ServerRole};
 use throng_wire::{Code, DeviceId, Tenant, UserId};
 use tokio::runtime::Handle;
 
 use crate::accounts::{name_is_taken, new_account};
 use crate::admin::{self, FromOperator};
-use crate::app::{ACCOUNTS_TENANT, App};
+use crate::app::App;
 use crate::limits::RESET_LINK_LIFE;
 use crate::problem::Problem;
-use crate::store::{Added, Health, Link, Monitor, Origin, Purpose, ServerRole};
 
 /// The operator's place in the queue for hashes. No client has this address.
 const OPERATOR: IpAddr = IpAddr::V4(Ipv4Addr::UNSPECIFIED);

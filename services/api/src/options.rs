@@ -4,9 +4,9 @@ use std::sync::Arc;
 use std::time::Duration;
 
 use throng_api_core::{GuessLimits, Rate};
+use throng_database::{Claim, Database};
 
 use crate::discovery::Discovery;
-use crate::store::{Claim, Database};
 
 /// Push notifications.
 #[derive(Clone, Debug, PartialEq, Eq)]

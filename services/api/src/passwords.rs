@@ -9,10 +9,10 @@ use argon2::password_hash::Error;
 use argon2::{Algorithm, Argon2, Params, PasswordHasher, PasswordVerifier, Version};
 use ring::rand::{SecureRandom, SystemRandom};
 use throng_api_core::Password;
+use throng_database::fair_semaphore::FairSemaphore;
 use throng_wire::Code;
 use tokio::time::timeout;
 
-use crate::fair_semaphore::FairSemaphore;
 use crate::limits::{HASH_WAIT_MAX, HASHES_WAITING_MAX};
 use crate::options::Hashing;
 use crate::problem::Problem;

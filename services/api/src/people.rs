@@ -5,15 +5,14 @@ use std::sync::Arc;
 use axum::extract::State;
 use serde::{Deserialize, Serialize};
 use throng_api_core::{DisplayName, Name, finding};
+use throng_database::{Listed, Person, ServerRole, Store};
 use throng_wire::{BlobId, Code, UserId};
 use utoipa::ToSchema;
 
 use crate::app::{App, login_ended};
-use crate::extract::{Json, Query};
-use crate::host::Bearer;
+use crate::extract::{Json, Query, Verified};
 use crate::limits::{FOUND_MAX, LOOKUP_MAX};
 use crate::problem::Problem;
-use crate::store::{Listed, Person, ServerRole, Store};
 
 /// The public profile of a user.
 #[derive(Serialize, ToSchema)]
@@ -106,7 +105,10 @@ pub(crate) struct Wanted {
 #[utoipa::path(get, path = "/v1/me", tag = "people", responses(
     (status = 200, description = "Your profile.", body = Profile),
 ), security(("access_token" = [])))]
-pub(crate) async fn me(State(app): State<Arc<App>>, bearer: Bearer) -> Result<Json<Profile>, Problem> {
+pub(crate) async fn me(
+    State(app): State<Arc<App>>,
+    Verified(bearer): Verified,
+) -> Result<Json<Profile>, Problem> {
     let user = app.person(bearer).await?.user;
     Ok(Json(app.store().await?.listed(user).await?.ok_or_else(login_ended)?.into()))
 }
@@ -118,7 +120,7 @@ pub(crate) async fn me(State(app): State<Arc<App>>, bearer: Bearer) -> Result<Js
 ), request_body = ProfileChange, security(("access_token" = [])))]
 pub(crate) async fn change_me(
     State(app): State<Arc<App>>,
-    bearer: Bearer,
+    Verified(bearer): Verified,
     Json(change): Json<ProfileChange>,
 ) -> Result<Json<Profile>, Problem> {
     let mut person = app.person(bearer).await?;
@@ -144,7 +146,7 @@ pub(crate) async fn change_me(
 ), security(("access_token" = [])))]
 pub(crate) async fn find(
     State(app): State<Arc<App>>,
-    bearer: Bearer,
+    Verified(bearer): Verified,
     Query(wanted): Query<Wanted>,
 ) -> Result<Json<Profiles>, Problem> {
     if !bearer.is_service {

@@ -6,12 +6,12 @@ use std::sync::Arc;
 use axum::extract::State;
 use serde::{Deserialize, Serialize};
 use serde_json::value::RawValue;
+use throng_api_core::Bearer;
 use throng_wire::{Code, ServerTs, UserId, frame};
 use utoipa::ToSchema;
 
 use crate::app::{App, finish};
-use crate::extract::Json;
-use crate::host::Bearer;
+use crate::extract::{Json, Verified};
 use crate::limits::{PREFERENCE_BYTES_MAX, PREFERENCE_NAME_MAX, PREFERENCES_MAX};
 use crate::problem::Problem;
 
@@ -87,7 +87,10 @@ impl UserSettingsChange {
 #[utoipa::path(get, path = "/v1/me/settings", tag = "people", responses(
     (status = 200, description = "Your settings.", body = UserSettings),
 ), security(("access_token" = [])))]
-pub(crate) async fn get(State(app): State<Arc<App>>, bearer: Bearer) -> Result<Json<UserSettings>, Problem> {
+pub(crate) async fn get(
+    State(app): State<Arc<App>>,
+    Verified(bearer): Verified,
+) -> Result<Json<UserSettings>, Problem> {
     let user = app.person(bearer).await?.user;
     Ok(Json(stored(&app, user).await?))
 }
@@ -102,7 +105,7 @@ pub(crate) async fn get(State(app): State<Arc<App>>, bearer: Bearer) -> Result<J
 ), request_body = UserSettingsChange, security(("access_token" = [])))]
 pub(crate) async fn change(
     State(app): State<Arc<App>>,
-    bearer: Bearer,
+    Verified(bearer): Verified,
     Json(change): Json<UserSettingsChange>,
 ) -> Result<Json<UserSettings>, Problem> {
     let user = app.person(bearer).await?.user;

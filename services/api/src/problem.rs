@@ -6,6 +6,7 @@ use axum::http::{HeaderValue, StatusCode, header};
 use axum::response::{IntoResponse, Response};
 use serde::Serialize;
 use throng_api_core::Invalid;
+use throng_database::Error as DatabaseError;
 use throng_wire::Code;
 use throng_wire::code::ClientRule;
 use utoipa::ToSchema;
@@ -99,16 +100,16 @@ impl From<Invalid> for Problem {
     }
 }
 
-impl From<sqlx::Error> for Problem {
-    fn from(error: sqlx::Error) -> Self {
+impl From<DatabaseError> for Problem {
+    fn from(error: DatabaseError) -> Self {
         match error {
             // A database error is a full disk, a locked file or a server that is shutting down. The pool has logged it.
-            sqlx::Error::PoolTimedOut
-            | sqlx::Error::PoolClosed
-            | sqlx::Error::WorkerCrashed
-            | sqlx::Error::Database(_)
-            | sqlx::Error::Io(_)
-            | sqlx::Error::Tls(_) => {
+            DatabaseError::PoolTimedOut
+            | DatabaseError::PoolClosed
+            | DatabaseError::WorkerCrashed
+            | DatabaseError::Database(_)
+            | DatabaseError::Io(_)
+            | DatabaseError::Tls(_) => {
                 Self::new(Code::UNAVAILABLE, "The database of accounts is not available.")
                     .with_retry_after(Duration::from_secs(1))
             }

@@ -15,6 +15,7 @@ use axum::routing::{any, get, post};
 use axum::{Extension, Router};
 use futures_util::FutureExt;
 use throng_base::network_of;
+use throng_database::fair_semaphore::for_client;
 use throng_wire::Code;
 use tokio::time::{sleep, timeout};
 use utoipa::OpenApi;
@@ -26,9 +27,7 @@ use crate::channels::{
     directory, flags, inbox, invitations, list, lists, members, mentions, messages, moderation, photo,
     reactors, readers, sends, settings, threads,
 };
-use crate::extract::{Client, Peer, read_body};
-use crate::fair_semaphore::for_client;
-use crate::host::Bearer;
+use crate::extract::{Client, Peer, Verified, read_body};
 use crate::integrations::{self, backend, bots};
 use crate::limits::{
     BODY_BYTES_MAX, MESSAGE_BYTES_MAX, REFUSED_TOKEN_DELAY, REQUEST_TIME_MAX, UPLOAD_TIME_MAX, WAIT_MAX,
@@ -257,7 +256,7 @@ async fn with_body(app: &Arc<App>, request: Request) -> Result<Request, Problem>
     if parts.headers.contains_key(header::AUTHORIZATION)
         && ![POLL_PATH, CALL_PATH].contains(&parts.uri.path())
         && !is_upload(&parts.method, parts.uri.path())
-        && (is_short || Bearer::from_request_parts(&mut parts, app).await.is_ok())
+        && (is_short || Verified::from_request_parts(&mut parts, app).await.is_ok())
     {
         body = read_body(body).await?.into();
     }

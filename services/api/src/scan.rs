@@ -2,11 +2,11 @@
 
 use std::fmt;
 
+use throng_api_core::Bearer;
 use throng_wire::frame::{ChangeKinds, Consumer, FeedCursor, ReadFeed};
 use throng_wire::{ChannelId, ShardId, Tenant, varint};
 
 use crate::app::App;
-use crate::host::Bearer;
 use crate::problem::Problem;
 
 /// A shard, and the last id of it that was passed. That may be the id of another tenant's channel.

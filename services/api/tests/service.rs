@@ -10,7 +10,7 @@ mod rig;
 
 use rig::{Reply, Rig};
 use serde_json::{Value, json};
-use throng_api::Database;
+use throng_database::Database;
 use throng_wire::ServerTs;
 use throng_wire::frame::{HideReads, Quiet};
 use throng_wire::link::Op;
@@ -648,7 +648,7 @@ fn without_a_shared_database_requests_say_so() {
 #[ignore = "needs an empty PostgreSQL database in THRONG_TEST_POSTGRES"]
 fn every_statement_works_on_postgresql() {
     let url = std::env::var("THRONG_TEST_POSTGRES").expect("THRONG_TEST_POSTGRES names an empty database");
-    let postgres = throng_api::Postgres::parse(&url).expect("a URL");
+    let postgres = throng_database::Postgres::parse(&url).expect("a URL");
     every_statement_works(&Rig::start_with(|options| options.database = Database::Postgres(postgres)));
 }
 

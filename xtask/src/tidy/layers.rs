@@ -47,6 +47,7 @@ const LAYERS: &[(&str, &[&str])] = &[
     ("throng-media", &["throng-wire"]),
     ("throng-photo", &[]),
     ("throng-outbound", &[]),
+    ("throng-database", &["throng-wire", "throng-runtime", "throng-api-core"]),
     (
         "throng-api",
         &[
@@ -54,6 +55,7 @@ const LAYERS: &[(&str, &[&str])] = &[
             "throng-wire",
             "throng-runtime",
             "throng-api-core",
+            "throng-database",
             "throng-media",
             "throng-outbound",
             "throng-push",
@@ -91,6 +93,7 @@ const LAYERS: &[(&str, &[&str])] = &[
             "throng-gateway",
             "throng-client",
             "throng-api",
+            "throng-database",
             "throng-outbound",
             "throng-push",
             "throng-admin",
@@ -117,6 +120,7 @@ const LAYERS: &[(&str, &[&str])] = &[
             "throng-client",
             "throng-api-core",
             "throng-api",
+            "throng-database",
             "throng-media",
             "throng-photo",
             "throng-push-core",

@@ -32,7 +32,7 @@ use std::time::{Duration, Instant};
 use anyhow::anyhow;
 use throng_admin::backup::{Order, Summary};
 use throng_admin::members::POLL_EVERY;
-use throng_api::transfer::Page;
+use throng_database::transfer::Page;
 use throng_media::Location;
 use throng_runtime::{outln, unix_millis};
 use throng_wire::frame::Blob;

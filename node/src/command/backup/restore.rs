@@ -13,8 +13,8 @@ use std::path::{Path, PathBuf};
 use std::sync::mpsc;
 use std::time::Duration;
 
-use throng_api::transfer::{Import, Page};
-use throng_api::{Claim, Database, Owner};
+use throng_database::transfer::{Import, Page};
+use throng_database::{Claim, Database, Owner};
 use throng_router_core::limits::META_REPLICAS_MAX;
 use throng_router_core::machines::{Logins, repair};
 use throng_router_core::{Applied, AppliedRow, Layout, applied_row};

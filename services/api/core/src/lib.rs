@@ -3,6 +3,7 @@
 //! | File | Question it answers |
 //! |---|---|
 //! | `names.rs` | which names, display names and passwords are accepted, and in which form they are stored |
+//! | `bearer.rs` | whose access token a request has |
 //! | `refresh.rs` | what happens when a client presents a refresh token |
 //! | `reserved.rs`, `weak.rs` | which names and passwords people cannot choose |
 //! | `guesses.rs` | how often a password may be guessed |
@@ -16,8 +17,9 @@
 //! | `polls/` | what a poll returns, given its cursors and the state of its session |
 //! | `limits.rs` | the numbers, with their reasons |
 //!
-//! The driver is the crate `throng-api`. It owns the database, the clock and the connections.
+//! The driver is the crate `throng-api`. It owns the clock and the connections, and uses `throng-database`.
 
+mod bearer;
 pub mod discovery;
 mod fair_queue;
 pub mod finding;
@@ -33,6 +35,7 @@ mod sends;
 pub mod slack;
 mod weak;
 
+pub use bearer::Bearer;
 pub use fair_queue::FairQueue;
 pub use guesses::{Guess, GuessLimits, Guesses, Target};
 pub use invitations::{InvitationKey, InvitationLink};

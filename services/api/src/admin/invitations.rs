@@ -5,6 +5,7 @@ use std::time::Duration;
 use axum::http::StatusCode;
 use serde::{Deserialize, Serialize};
 use throng_api_core::DisplayName;
+use throng_database::{Link, Purpose, ServerRole, SignUp};
 use throng_wire::{Code, UserId};
 use utoipa::ToSchema;
 
@@ -13,7 +14,6 @@ use crate::extract::{Json, Path};
 use crate::limits::{INVITED_PEOPLE_MAX, SERVER_INVITATION_LIFE, SERVER_INVITATION_LIFE_MAX};
 use crate::links::SecretLink;
 use crate::problem::Problem;
-use crate::store::{Link, Purpose, ServerRole, SignUp};
 
 /// An invitation to make.
 #[derive(Deserialize, ToSchema)]

@@ -15,7 +15,8 @@ use std::sync::Arc;
 use axum::extract::FromRequestParts;
 use axum::http::request::Parts;
 use serde::{Deserialize, Serialize};
-use throng_api_core::Name;
+use throng_api_core::{Bearer, Name};
+use throng_database::{Listed, ServerRole};
 use throng_wire::{Code, UserId};
 use utoipa_axum::router::OpenApiRouter;
 use utoipa_axum::routes;
@@ -23,12 +24,10 @@ use utoipa_axum::routes;
 use crate::accounts::check_password;
 use crate::app::App;
 use crate::counters::Change;
-use crate::extract::Client;
-use crate::host::Bearer;
+use crate::extract::{Client, Verified};
 use crate::limits::ADMIN_PAGE;
 use crate::people::Profile;
 use crate::problem::Problem;
-use crate::store::{Listed, ServerRole};
 
 pub(crate) fn routes() -> OpenApiRouter<Arc<App>> {
     OpenApiRouter::new()
@@ -71,7 +70,7 @@ impl FromRequestParts<Arc<App>> for Staff {
         if parts.extensions.get::<FromOperator>().is_some() {
             return Ok(Self { app: Arc::clone(app), role: ServerRole::Admin, login: None });
         }
-        let bearer = Bearer::from_request_parts(parts, app).await?;
+        let Verified(bearer) = Verified::from_request_parts(parts, app).await?;
         let Client(client) = Client::from_request_parts(parts, app).await?;
         let user = app.owner(bearer).await?.user;
         let role = app.store().await?.listed(user).await?.map(|it| it.role).unwrap_or_default();

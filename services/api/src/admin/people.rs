@@ -4,20 +4,20 @@ use std::sync::Arc;
 
 use axum::http::StatusCode;
 use serde::{Deserialize, Serialize};
+use throng_api_core::Bearer;
+use throng_database::{ACCOUNTS_TENANT, ChannelState, Link, Listed, Purpose, ServerRole};
 use throng_wire::{ChannelId, Code};
 use utoipa::ToSchema;
 
 use super::{Admin, Staff, cursor, surplus, word};
-use crate::app::{ACCOUNTS_TENANT, finish};
+use crate::app::finish;
 use crate::devices::Confirmation;
 use crate::extract::{Json, Path, Query};
-use crate::host::Bearer;
 use crate::limits::{ADMIN_PAGE, EXPORT_LINK_LIFE, RESET_LINK_LIFE};
 use crate::links::SecretLink;
 use crate::people::{Profile, search};
 use crate::personal::erasure;
 use crate::problem::Problem;
-use crate::store::{ChannelState, Link, Listed, Purpose, ServerRole};
 
 /// An account as admins and moderators see it. Times are Unix milliseconds.
 #[derive(Serialize, ToSchema)]

@@ -6,24 +6,23 @@ use std::sync::Arc;
 
 use axum::http::StatusCode;
 use serde::{Deserialize, Serialize};
+use throng_api_core::Bearer;
+use throng_database::{ACCOUNTS_TENANT, ReportRow};
 use throng_wire::frame::{EraseMessages, FindSent};
 use throng_wire::{ChannelId, Code, ContentState, EventKind, Seq, UserId};
 use utoipa::ToSchema;
 
 use super::{Position, Staff, cursor, surplus, word};
-use crate::app::ACCOUNTS_TENANT;
 use crate::caller::Caller;
 use crate::channels::events::fitting;
 use crate::counters::Change;
 use crate::extract::{Client, Json, Path, Query, id};
-use crate::host::Bearer;
 use crate::limits::{
     ADMIN_PAGE, OPEN_REPORTS_PER_PERSON, REPORT_COMMENT_CHARS, REPORTED_MESSAGES_MAX, REPORTED_TEXT_BYTES,
 };
 use crate::media::downloads::{FileLinks, Via, links_via};
 use crate::people::Profile;
 use crate::problem::Problem;
-use crate::store::ReportRow;
 
 /// Why something is reported.
 #[derive(Clone, Copy, Serialize, Deserialize, ToSchema)]

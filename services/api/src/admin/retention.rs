@@ -5,6 +5,8 @@ use std::time::Duration;
 use axum::http::StatusCode;
 use futures_util::{StreamExt, TryStreamExt, stream};
 use serde::{Deserialize, Serialize};
+use throng_api_core::Bearer;
+use throng_database::{ACCOUNTS_TENANT, Rule};
 use throng_runtime::unix_millis;
 use throng_wire::frame::{FindExpired, RaiseFloor};
 use throng_wire::{ChannelId, Code, ServerTs, Tenant, UserId};
@@ -12,13 +14,11 @@ use tokio::time::timeout;
 use utoipa::ToSchema;
 
 use super::Admin;
-use crate::app::{ACCOUNTS_TENANT, App};
+use crate::app::App;
 use crate::extract::{Json, id};
-use crate::host::Bearer;
 use crate::limits::{JOB_CHANNELS_IN_FLIGHT, JOB_POLL, JOB_REPEAT, JOB_TURN, RETENTION_RULES_MAX};
 use crate::problem::Problem;
 use crate::scan::Scan;
-use crate::store::Rule;
 
 /// How long events are kept.
 #[derive(Serialize, ToSchema)]

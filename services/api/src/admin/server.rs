@@ -2,16 +2,15 @@
 
 use axum::http::StatusCode;
 use serde::{Deserialize, Serialize};
+use throng_api_core::Bearer;
+use throng_database::{ACCOUNTS_TENANT, LogRow, SignUp};
 use throng_wire::UserId;
 use utoipa::ToSchema;
 
 use super::{Admin, Position, cursor, surplus, word};
-use crate::app::ACCOUNTS_TENANT;
 use crate::extract::{Json, Query};
-use crate::host::Bearer;
 use crate::people::Profile;
 use crate::problem::Problem;
-use crate::store::{LogRow, SignUp};
 
 /// The new rule for sign-up.
 #[derive(Deserialize, ToSchema)]

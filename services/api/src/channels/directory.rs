@@ -4,7 +4,7 @@ use std::cmp::Reverse;
 
 use futures_util::future::join_all;
 use serde::{Deserialize, Serialize};
-use throng_api_core::finding;
+use throng_api_core::{Bearer, finding};
 use throng_wire::frame::{ChangeKinds, Consumer, Summarize, Summary};
 use throng_wire::{ChannelId, ChannelSettings, Code, Tenant};
 use utoipa::ToSchema;
@@ -12,7 +12,6 @@ use utoipa::ToSchema;
 use crate::app::App;
 use crate::caller::Caller;
 use crate::extract::{Json, Query};
-use crate::host::Bearer;
 use crate::limits::FOUND_MAX;
 use crate::problem::Problem;
 

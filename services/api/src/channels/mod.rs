@@ -23,16 +23,15 @@ pub(crate) mod settings;
 pub(crate) mod threads;
 pub(crate) mod updates;
 
+use moderation::RoleName;
 use serde::{Deserialize, Serialize};
+use throng_api_core::Bearer;
 use throng_wire::frame::{self, ChannelClass};
 use throng_wire::{ChannelId, Code, UserId};
 use utoipa::ToSchema;
 
-use moderation::RoleName;
-
 use crate::caller::Caller;
 use crate::extract::{Json, Key};
-use crate::host::Bearer;
 use crate::problem::Problem;
 use crate::random::random;
 

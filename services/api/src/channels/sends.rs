@@ -4,7 +4,7 @@ use std::sync::PoisonError;
 
 use axum::http::StatusCode;
 use serde::Serialize;
-use throng_api_core::Sender;
+use throng_api_core::{Bearer, Sender};
 use throng_wire::emoji::is_emoji;
 use throng_wire::frame::{Publish, Published};
 use throng_wire::{Attempt, ChannelId, Code, Content, DeviceId, Reaction};
@@ -13,7 +13,6 @@ use utoipa::ToSchema;
 use super::new_message::{NewBody, NewMessage, event};
 use crate::caller::{Author, Caller};
 use crate::extract::{Json, Key, Path, id};
-use crate::host::Bearer;
 use crate::problem::Problem;
 use crate::random::random;
 

@@ -17,8 +17,7 @@ use throng_wire::{Code, ServerTs, UserId};
 use utoipa::ToSchema;
 
 use super::list::Row;
-use crate::extract::{Json, Query, id};
-use crate::host::Bearer;
+use crate::extract::{Json, Query, Verified, id};
 use crate::limits::{POLL_RIGHTS_TIME_MAX, STREAM_SILENCE_MAX};
 use crate::poll_counters::Kind;
 use crate::polls::visit::{Visit, Visitor};
@@ -87,7 +86,7 @@ impl<S: Send + Sync> FromRequestParts<S> for Streaming {
      description = "Makes you appear online. The answer has the presence of these users: up to 200 ids, with commas."),
 ), security(("access_token" = [])))]
 pub(crate) async fn updates(
-    bearer: Bearer,
+    Verified(bearer): Verified,
     visitor: Visitor,
     streaming: Streaming,
     Query(range): Query<Range>,

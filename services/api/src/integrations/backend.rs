@@ -5,13 +5,13 @@ use std::sync::Arc;
 use axum::Extension;
 use axum::extract::State;
 use serde::{Deserialize, Serialize};
+use throng_api_core::Bearer;
 use throng_api_core::limits::ACCESS_TOKEN_TIME;
 use throng_wire::{Code, Tenant, UserId};
 use utoipa::ToSchema;
 
 use crate::app::App;
 use crate::extract::{Backend, Json, Query, id};
-use crate::host::Bearer;
 use crate::limits::{LISTED_CHANNELS, LISTING_STEPS_MAX, SUBJECT_BYTES_MAX};
 use crate::problem::Problem;
 use crate::scan::Scan;

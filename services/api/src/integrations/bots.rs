@@ -8,7 +8,8 @@ use axum::http::StatusCode;
 use serde::{Deserialize, Serialize};
 use throng_api_core::limits::ACCESS_TOKEN_TIME;
 use throng_api_core::scopes::Scopes;
-use throng_api_core::{DisplayName, Name};
+use throng_api_core::{Bearer, DisplayName, Name};
+use throng_database::{Added, KeyRow, Person};
 use throng_wire::{Code, UserId};
 use utoipa::ToSchema;
 
@@ -17,14 +18,12 @@ use super::backend::AccessToken;
 use crate::accounts::{check_password, name_is_taken};
 use crate::app::{App, finish};
 use crate::counters::Change;
-use crate::extract::{Client, Json, KEY_PREFIX, Path, id};
-use crate::host::Bearer;
+use crate::extract::{Client, Json, KEY_PREFIX, Path, Verified, id};
 use crate::integration_state::hash_of;
 use crate::limits::KEYS_PER_BOT;
 use crate::people::Profile;
 use crate::problem::Problem;
 use crate::random::{random_bytes, random_hex};
-use crate::store::{Added, KeyRow, Person};
 
 /// A permission of a key. The bot also needs the right in the channel.
 #[derive(Clone, Copy, Serialize, Deserialize, ToSchema)]
@@ -119,7 +118,7 @@ pub(crate) struct Bots {
 pub(crate) async fn create_bot(
     State(app): State<Arc<App>>,
     Client(client): Client,
-    bearer: Bearer,
+    Verified(bearer): Verified,
     Json(new): Json<NewBot>,
 ) -> Result<(StatusCode, Json<Profile>), Problem> {
     if app.person(bearer).await?.is_bot {
@@ -147,7 +146,10 @@ pub(crate) async fn create_bot(
 #[utoipa::path(get, path = "/v1/bots", tag = "bots", responses(
     (status = 200, description = "Your bots, in the order of their names.", body = Bots),
 ), security(("access_token" = [])))]
-pub(crate) async fn list_bots(State(app): State<Arc<App>>, bearer: Bearer) -> Result<Json<Bots>, Problem> {
+pub(crate) async fn list_bots(
+    State(app): State<Arc<App>>,
+    Verified(bearer): Verified,
+) -> Result<Json<Bots>, Problem> {
     let owner = app.owner(bearer).await?.user;
     let store = app.store().await?;
     let keys = store.keys_of(owner).await?;
@@ -168,7 +170,7 @@ pub(crate) async fn list_bots(State(app): State<Arc<App>>, bearer: Bearer) -> Re
 pub(crate) async fn delete_bot(
     State(app): State<Arc<App>>,
     Client(client): Client,
-    bearer: Bearer,
+    Verified(bearer): Verified,
     Path(bot): Path<String>,
 ) -> Result<StatusCode, Problem> {
     let bot = own_bot(&app, bearer, &bot).await?;
@@ -194,7 +196,7 @@ security(("access_token" = [])))]
 pub(crate) async fn create_key(
     State(app): State<Arc<App>>,
     Client(client): Client,
-    bearer: Bearer,
+    Verified(bearer): Verified,
     Path(bot): Path<String>,
     Json(new): Json<NewKey>,
 ) -> Result<(StatusCode, Json<BotKey>), Problem> {
@@ -230,7 +232,7 @@ pub(crate) async fn create_key(
 pub(crate) async fn revoke_key(
     State(app): State<Arc<App>>,
     Client(client): Client,
-    bearer: Bearer,
+    Verified(bearer): Verified,
     Path((bot, key)): Path<(String, String)>,
 ) -> Result<StatusCode, Problem> {
     let bot = own_bot(&app, bearer, &bot).await?;
@@ -250,7 +252,7 @@ pub(crate) async fn revoke_key(
 ), security(("access_token" = [])))]
 pub(crate) async fn bot_token(
     State(app): State<Arc<App>>,
-    bearer: Bearer,
+    Verified(bearer): Verified,
     key: Option<Extension<UsedKey>>,
 ) -> Result<Json<AccessToken>, Problem> {
     app.person(bearer).await?;

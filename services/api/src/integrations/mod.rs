@@ -18,13 +18,13 @@ use axum::http::{HeaderMap, HeaderValue, header};
 use axum::middleware::Next;
 use axum::response::{IntoResponse, Response};
 use serde_json::json;
+use throng_api_core::Bearer;
 use throng_api_core::limits::ACCESS_TOKEN_TIME;
 use throng_api_core::scopes::{self, Scopes};
 use throng_wire::{Code, DeviceId, UserId};
 
 use crate::app::{App, finish};
 use crate::extract::{Backend, KEY_PREFIX, SERVICE_PREFIX, access_token, read_body};
-use crate::host::Bearer;
 use crate::integration_state::hash_of;
 use crate::media::is_upload;
 use crate::problem::Problem;

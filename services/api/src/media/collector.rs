@@ -1,12 +1,12 @@
 //! Deletes the blobs that the shards have released, as a consumer of the feed.
 
+use throng_api_core::Bearer;
 use throng_wire::BlobId;
 use throng_wire::frame::{ChangeKinds, ChannelChange, Collected, Consumer, ListReleased};
 use throng_wire::limits::BLOBS_COLLECTED_MAX;
 
 use crate::app::App;
 use crate::counters::FileEvent;
-use crate::host::Bearer;
 use crate::limits::COLLECTION_STEPS_MAX;
 use crate::media_state::Files;
 use crate::problem::Problem;

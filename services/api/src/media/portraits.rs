@@ -7,6 +7,7 @@ use axum::extract::State;
 use axum::http::{HeaderName, header};
 use axum::response::{IntoResponse, Response};
 use serde::Deserialize;
+use throng_database::Person;
 use throng_media::{Variant, served_type};
 use throng_wire::frame::{Blob, SetPhoto};
 use throng_wire::{BlobId, ChannelId, Code, Tenant};
@@ -18,7 +19,6 @@ use crate::caller::Caller;
 use crate::extract::{Json, Path, Query, id, read_body};
 use crate::people::Profile;
 use crate::problem::Problem;
-use crate::store::Person;
 
 pub(crate) const PATH: &str = "/v1/photos/{owner}/{photo}";
 

@@ -2,13 +2,13 @@
 
 use axum::http::StatusCode;
 use futures_util::{StreamExt, TryStreamExt, stream};
+use throng_api_core::Bearer;
 use throng_wire::frame::{Usage, Used};
 use throng_wire::{Code, ShardId};
 
 use crate::app::App;
 use crate::caller::Caller;
 use crate::counters::FileEvent;
-use crate::host::Bearer;
 use crate::limits::USAGE_SHARDS_IN_FLIGHT;
 use crate::problem::Problem;
 

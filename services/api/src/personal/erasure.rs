@@ -12,6 +12,8 @@ use axum::extract::State;
 use axum::http::StatusCode;
 use futures_util::{StreamExt, stream};
 use serde::Serialize;
+use throng_api_core::Bearer;
+use throng_database::{ACCOUNTS_TENANT, ChannelState, Erasure, ServerRole};
 use throng_runtime::unix_millis;
 use throng_wire::frame::{Depart, EraseInbox, EraseMessages, Flag, FlagChange, Memberships};
 use throng_wire::limits::ERASED_MESSAGES_MAX;
@@ -21,18 +23,16 @@ use utoipa::ToSchema;
 
 use super::{Sent, joined};
 use crate::accounts::check_password;
-use crate::app::{ACCOUNTS_TENANT, App, finish};
+use crate::app::{App, finish};
 use crate::caller::Caller;
 use crate::devices::Confirmation;
-use crate::extract::{Backend, Client, Json, Path};
-use crate::host::Bearer;
+use crate::extract::{Backend, Client, Json, Path, Verified};
 use crate::limits::{
     INBOX_SETTLES, JOB_CHANNELS_IN_FLIGHT, JOB_POLL, JOB_SAVE_EVERY, JOB_TURN, TENANT_ERASURES_MAX,
 };
 use crate::problem::Problem;
 use crate::random::random_bytes;
 use crate::scan::Scan;
-use crate::store::{ChannelState, Erasure, ServerRole};
 use crate::webhooks::incoming;
 
 /// Erase your account
@@ -46,7 +46,7 @@ use crate::webhooks::incoming;
 pub(crate) async fn erase_me(
     State(app): State<Arc<App>>,
     Client(client): Client,
-    bearer: Bearer,
+    Verified(bearer): Verified,
     Json(Confirmation { password }): Json<Confirmation>,
 ) -> Result<StatusCode, Problem> {
     check_password(&app, client, bearer, &password).await?;

@@ -9,6 +9,8 @@ use axum::http::{Method, header};
 use axum::response::IntoResponse;
 use futures_util::{StreamExt, stream};
 use serde_json::{Map, Value, json};
+use throng_api_core::Bearer;
+use throng_database::{ACCOUNTS_TENANT, Link, Purpose};
 use throng_media::{Variant, file_name};
 use throng_wire::frame::{Blob, Describe, Memberships, People, PeopleList};
 use throng_wire::{BlobId, ChannelId, Code, EventKind, Seq};
@@ -18,18 +20,16 @@ use zip::write::{SimpleFileOptions, StreamWriter};
 
 use super::{Sent, joined};
 use crate::accounts::check_password;
-use crate::app::{ACCOUNTS_TENANT, App};
+use crate::app::App;
 use crate::caller::Caller;
 use crate::channels::events::Event;
 use crate::devices::Confirmation;
-use crate::extract::{Client, Json, Path};
-use crate::host::Bearer;
+use crate::extract::{Client, Json, Path, Verified};
 use crate::limits::{EXPORT_ENTRIES_MAX, EXPORT_LINK_LIFE};
 use crate::links::{SecretLink, link_ended};
 use crate::people::Profile;
 use crate::problem::Problem;
 use crate::scan::Scan;
-use crate::store::{Link, Purpose};
 
 /// Export your data
 ///
@@ -42,7 +42,7 @@ use crate::store::{Link, Purpose};
 pub(crate) async fn export_me(
     State(app): State<Arc<App>>,
     Client(client): Client,
-    bearer: Bearer,
+    Verified(bearer): Verified,
     Json(Confirmation { password }): Json<Confirmation>,
 ) -> Result<Json<SecretLink>, Problem> {
     let user = check_password(&app, client, bearer, &password).await?.user;

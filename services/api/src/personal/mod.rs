@@ -5,12 +5,12 @@ pub(crate) mod erasure;
 pub(crate) mod export;
 
 use futures_util::{StreamExt, TryStreamExt, stream};
+use throng_api_core::Bearer;
 use throng_wire::frame::{FindSent, SentRange};
 use throng_wire::limits::PAGE_EVENTS_MAX;
 use throng_wire::{ChannelId, Code, ContentState, Event, EventChange, Seq};
 
 use crate::caller::Caller;
-use crate::host::Bearer;
 use crate::limits::JOB_CHANNELS_IN_FLIGHT;
 use crate::problem::Problem;
 

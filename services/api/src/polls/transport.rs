@@ -13,8 +13,7 @@ use throng_wire::limits::message_max;
 use tokio::time::timeout;
 
 use super::visit::{Visit, Visitor};
-use crate::extract::Query;
-use crate::host::Bearer;
+use crate::extract::{Query, Verified};
 use crate::limits::{POLL_BYTES_MAX, POLL_SYNC_TIME_MAX, WAIT_MAX};
 use crate::poll_counters::Kind;
 use crate::problem::Problem;
@@ -29,7 +28,7 @@ pub(crate) struct Wait {
 
 /// Answers a poll.
 pub(crate) async fn poll(
-    bearer: Bearer,
+    Verified(bearer): Verified,
     visitor: Visitor,
     Query(Wait { wait }): Query<Wait>,
     body: Body,
@@ -42,7 +41,11 @@ pub(crate) async fn poll(
 }
 
 /// Answers a call.
-pub(crate) async fn call(bearer: Bearer, visitor: Visitor, body: Body) -> Result<Response, Problem> {
+pub(crate) async fn call(
+    Verified(bearer): Verified,
+    visitor: Visitor,
+    body: Body,
+) -> Result<Response, Problem> {
     let mut visit = visitor.join(bearer, true).await?;
     let frame_max = visit.with(|_, mirror| mirror.frame_max())?;
     let body = admit(&visit, body, message_max(frame_max)).await?;

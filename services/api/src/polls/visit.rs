@@ -7,6 +7,7 @@ use std::time::Duration;
 
 use axum::extract::FromRequestParts;
 use axum::http::request::Parts;
+use throng_api_core::Bearer;
 use throng_api_core::polls::{Ended, Expiry, Mirror, Owner, Ticket};
 use throng_base::Instant;
 use throng_wire::UserSeq;
@@ -17,7 +18,6 @@ use tokio::time::{sleep, timeout_at};
 
 use crate::app::{App, Limiter};
 use crate::extract::{Client, Peer, access_token, expiry_of};
-use crate::host::Bearer;
 use crate::limits::{EXPIRY_NOTICE_MAX, POLL_RATE_PAUSE, POLL_RATE_PAUSES};
 use crate::poll_counters::Kind;
 use crate::poll_sessions::{Session, Sessions, TokenKey};

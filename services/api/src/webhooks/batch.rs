@@ -2,6 +2,8 @@
 
 use futures_util::future::join_all;
 use serde::Serialize;
+use throng_api_core::Bearer;
+use throng_database::Cursor;
 use throng_wire::frame::{List, Selection};
 use throng_wire::limits::PAGE_EVENTS_MAX;
 use throng_wire::{Code, Seq, ServerTs};
@@ -10,10 +12,8 @@ use tokio::time::timeout;
 use crate::caller::Caller;
 use crate::channels::events::Event;
 use crate::channels::{messages, senders};
-use crate::host::Bearer;
 use crate::limits::{DELIVERY_BYTES, DELIVERY_READ_TIME_MAX};
 use crate::problem::Problem;
-use crate::store::Cursor;
 
 #[derive(Default)]
 pub(super) struct Batch {

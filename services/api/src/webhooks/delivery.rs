@@ -8,6 +8,8 @@ use axum::http::{HeaderMap, HeaderValue, header};
 use base64::Engine;
 use base64::engine::general_purpose::STANDARD;
 use ring::hmac;
+use throng_api_core::Bearer;
+use throng_database::{Lane, Outgoing, Turn};
 use throng_outbound::Endpoint;
 use throng_push::signature;
 use throng_runtime::unix_millis;
@@ -19,7 +21,6 @@ use super::batch::Batch;
 use crate::app::App;
 use crate::caller::Caller;
 use crate::counters::WebhookEvent;
-use crate::host::Bearer;
 use crate::integration_state::hash_of;
 use crate::limits::{
     DELIVERIES_PER_LANE, DELIVERY_PAUSES, DELIVERY_PREPARATION_MAX, DELIVERY_SLOW, DELIVERY_TIME_MAX,
@@ -27,7 +28,6 @@ use crate::limits::{
 };
 use crate::problem::Problem;
 use crate::random::{random_hex, rng};
-use crate::store::{Lane, Outgoing, Turn};
 
 const REVOKED: &str =
     "The key or token that has set this webhook has expired or is revoked. Set it again with a valid one.";

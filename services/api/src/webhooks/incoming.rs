@@ -8,23 +8,22 @@ use axum::http::StatusCode;
 use futures_util::future::join_all;
 use serde::{Deserialize, Serialize};
 use serde_json::Value;
-use throng_api_core::{DisplayName, slack};
+use throng_api_core::{Bearer, DisplayName, slack};
+use throng_database::{ACCOUNTS_TENANT, Incoming, Person};
 use throng_runtime::unix_millis;
 use throng_wire::frame::{self, Describe, Join, Leave, Measure, Moderate, Role};
 use throng_wire::{Attributes, ChannelId, Code, Content, EventKind, UserId};
 use utoipa::ToSchema;
 
-use crate::app::{ACCOUNTS_TENANT, App, finish};
+use crate::app::{App, finish};
 use crate::caller::Caller;
 use crate::channels::sends::publish;
 use crate::counters::{Change, WebhookEvent};
 use crate::extract::{Client, Json, Key, Path, id, read_body};
-use crate::host::Bearer;
 use crate::integration_state::hash_of;
 use crate::limits::{INCOMING_PER_CHANNEL, INCOMING_PER_SERVED_USER, REQUEST_TIME_MAX};
 use crate::problem::Problem;
 use crate::random::{random_bytes, random_hex};
-use crate::store::{Incoming, Person};
 
 /// The path is that of Mattermost, which some programs do not let their users change.
 pub(crate) const PATH: &str = "/hooks/{key}";

@@ -3,6 +3,8 @@
 use axum::Extension;
 use axum::http::{HeaderMap, StatusCode};
 use serde::{Deserialize, Serialize};
+use throng_api_core::Bearer;
+use throng_database::{Added, Outgoing, OutgoingStatus};
 use throng_wire::frame::Describe;
 use throng_wire::{Code, ShardId};
 use utoipa::ToSchema;
@@ -11,11 +13,9 @@ use super::delivery::{endpoint, key_of};
 use crate::caller::Caller;
 use crate::counters::{Change, WebhookEvent};
 use crate::extract::{Backend, Client, Json, Path, access_token, expiry_of, id, signer_of};
-use crate::host::Bearer;
 use crate::limits::{WEBHOOK_NAME_BYTES_MAX, WEBHOOK_URL_BYTES_MAX};
 use crate::problem::Problem;
 use crate::random::random_hex;
-use crate::store::{Added, Outgoing, OutgoingStatus};
 
 /// Where events are posted.
 #[derive(Deserialize, ToSchema)]

@@ -4,12 +4,12 @@ use std::collections::BTreeMap;
 
 use futures_util::future::try_join_all;
 use futures_util::{StreamExt, stream};
+use throng_api_core::Bearer;
 use throng_wire::frame::{ChangeKinds, ChannelChange, Consumer, Describe};
 use throng_wire::{ChannelId, Code, Seq, ShardId, Tenant};
 use tokio::time::Instant;
 
 use crate::app::App;
-use crate::host::Bearer;
 use crate::limits::{QUEUE_CHANNELS_IN_FLIGHT, QUEUE_EVERY, QUEUE_SHARDS_IN_FLIGHT};
 use crate::options::FeedOptions;
 use crate::problem::Problem;

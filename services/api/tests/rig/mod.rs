@@ -10,10 +10,11 @@ use std::time::Duration;
 use serde_json::Value;
 use tempfile::TempDir;
 use throng_api::{
-    Answered, Bearer, Claim, Connection, Database, Discovery, DiscoveryOptions, Hashing, Host, Options,
-    RateLimits, Received, Right, Service, Uplink,
+    Answered, Bearer, Connection, Discovery, DiscoveryOptions, Hashing, Host, Options, RateLimits, Received,
+    Service, Uplink,
 };
 use throng_api_core::{GuessLimits, Rate};
+use throng_database::{Claim, Database, Right};
 use throng_wire::frame::{Done, Welcome};
 use throng_wire::link::{Answer, Op, Refusal};
 use throng_wire::{ClusterId, Code, DeviceId, Epoch, Frame, Revocation, Tenant, UserId, UserSeq};

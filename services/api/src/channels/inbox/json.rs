@@ -8,12 +8,13 @@ use axum::http::HeaderMap;
 use axum::response::Response;
 use futures_util::future::join_all;
 use serde::{Deserialize, Serialize};
+use throng_database::{ACCOUNTS_TENANT, Person};
 use throng_wire::frame::{self, ChannelClass, Page, SyncEntry, Synced};
 use throng_wire::{ChannelSettings, Code, UserId, UserSeq, varint};
 use utoipa::ToSchema;
 
 use super::{newest, recent};
-use crate::app::{ACCOUNTS_TENANT, App};
+use crate::app::App;
 use crate::caller::{Caller, Unchecked};
 use crate::channels::events::Event;
 use crate::channels::limit;
@@ -26,7 +27,6 @@ use crate::limits::{
 use crate::packed::{GZIP_BYTES, Packer, Part, respond};
 use crate::people::Profile;
 use crate::problem::Problem;
-use crate::store::Person;
 
 /// A channel in the list that an app shows first.
 #[derive(Serialize, ToSchema)]

@@ -3,12 +3,12 @@
 use sqlx::Row;
 use throng_wire::UserId;
 
-use super::Store;
+use crate::Store;
 use crate::limits::PREFERENCES_MAX;
 
 impl Store {
     /// Returns all names and values of a user, by name.
-    pub(crate) async fn preferences(&self, user: UserId) -> Result<Vec<(String, String)>, sqlx::Error> {
+    pub async fn preferences(&self, user: UserId) -> Result<Vec<(String, String)>, sqlx::Error> {
         let rows = sqlx::query("SELECT name, value FROM preferences WHERE user_id = $1 ORDER BY name");
         let rows = rows.bind(user.to_string()).fetch_all(&self.0).await?;
         rows.iter().map(|row| Ok((row.try_get(0)?, row.try_get(1)?))).collect()
@@ -16,7 +16,7 @@ impl Store {
 
     /// Sets values, or removes those that are `None`. Returns `false` and changes nothing if the user would have more
     /// than [`PREFERENCES_MAX`].
-    pub(crate) async fn set_preferences(
+    pub async fn set_preferences(
         &self,
         user: UserId,
         changes: &[(String, Option<String>)],

@@ -15,11 +15,11 @@ use tokio::time::{sleep, timeout};
 use crate::limits::{SQLITE_LOCK_PAUSE, SQLITE_LOCK_WAIT_MAX};
 
 /// The rows of a statement, and the number of rows that it has changed.
-pub(super) type Output = Vec<Either<AnyQueryResult, AnyRow>>;
+pub(crate) type Output = Vec<Either<AnyQueryResult, AnyRow>>;
 
 /// The purpose of a transaction.
 #[derive(Clone, Copy, Debug)]
-pub(super) enum Purpose {
+pub(crate) enum Purpose {
     /// A single statement.
     Statement,
     /// Several statements, some of which write.
@@ -29,14 +29,14 @@ pub(super) enum Purpose {
 }
 
 #[derive(Debug)]
-pub(super) enum Driver {
+pub(crate) enum Driver {
     Sqlite(SqliteConnection),
     Postgres(PgConnection),
 }
 
 impl Driver {
     /// Opens an SQLite database. If it is opened for writing, it is created if necessary.
-    pub(super) async fn open_file(path: &Path, is_read_only: bool) -> Result<Self, sqlx::Error> {
+    pub(crate) async fn open_file(path: &Path, is_read_only: bool) -> Result<Self, sqlx::Error> {
         let options = SqliteConnectOptions::new().filename(path).busy_timeout(SQLITE_LOCK_WAIT_MAX);
         let options = match is_read_only {
             true => options.read_only(true),
@@ -61,7 +61,7 @@ impl Driver {
     ///
     /// # Errors
     /// The connection is broken, or leads to a server that does not accept writes, as after a switchover.
-    pub(super) async fn begin(&mut self, purpose: Purpose) -> Result<(), sqlx::Error> {
+    pub(crate) async fn begin(&mut self, purpose: Purpose) -> Result<(), sqlx::Error> {
         let begin = match (&self, purpose) {
             // A transaction that has read cannot wait for the lock of another process when it wants to write.
             (Self::Sqlite(_), Purpose::Changes) => "BEGIN IMMEDIATE",
@@ -82,7 +82,7 @@ impl Driver {
     }
 
     /// Ends a transaction without its changes. It is not an error if it has already ended.
-    pub(super) async fn rollback(&mut self) -> Result<(), sqlx::Error> {
+    pub(crate) async fn rollback(&mut self) -> Result<(), sqlx::Error> {
         match self.run(SqlStr::from_static("ROLLBACK"), None).await {
             // SQLite ends a transaction by itself if the disk is full.
             Err(sqlx::Error::Database(_)) if matches!(self, Self::Sqlite(_)) => Ok(()),
@@ -91,7 +91,7 @@ impl Driver {
     }
 
     /// Runs a statement. Without `arguments`, the text may have several.
-    pub(super) async fn run(
+    pub(crate) async fn run(
         &mut self,
         sql: SqlStr,
         arguments: Option<AnyArguments>,
@@ -111,7 +111,7 @@ impl Driver {
     }
 
     /// Applies the missing steps in one transaction, which keeps other processes from doing so at the same time.
-    pub(super) async fn migrate(&mut self, mut steps: Migrator) -> Result<(), sqlx::Error> {
+    pub(crate) async fn migrate(&mut self, mut steps: Migrator) -> Result<(), sqlx::Error> {
         // Steps of a newer program are harmless (docs/operate/accounts.md). The migrator's own lock would outlast the transaction,
         // which PgBouncer does not allow.
         steps.set_ignore_missing(true).set_locking(false);
@@ -130,7 +130,7 @@ impl Driver {
         }
     }
 
-    pub(super) async fn close(self) {
+    pub(crate) async fn close(self) {
         // The connection ends in any case.
         let _ = match self {
             Self::Sqlite(connection) => connection.close().await,
@@ -149,7 +149,7 @@ where
 }
 
 /// Limits the time of a step. A server that has vanished would otherwise hold it until TCP gives up, after 15 minutes.
-pub(super) async fn within<T>(
+pub(crate) async fn within<T>(
     limit: Duration,
     step: impl Future<Output = Result<T, sqlx::Error>>,
 ) -> Result<T, sqlx::Error> {

@@ -15,10 +15,10 @@ use std::sync::{Mutex, MutexGuard, PoisonError};
 use throng_wire::ClusterId;
 use tokio::time::{Instant, sleep};
 
-use super::owner::Owner;
-use super::pool::reason;
-use super::{Database, Store};
 use crate::limits::{CLAIM_PAUSE, CLAIM_WAIT_MAX};
+use crate::owner::Owner;
+use crate::pool::reason;
+use crate::{Database, Store};
 
 /// The right of a process to take a database that its cluster does not own.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
@@ -109,7 +109,7 @@ impl Claim {
     }
 
     /// Prepares the tables, unless the database is the wrong one.
-    pub(super) async fn open(&self, store: &Store) -> Result<(), Unfit> {
+    pub(crate) async fn open(&self, store: &Store) -> Result<(), Unfit> {
         let right = self.state().right;
         let deadline = Instant::now() + CLAIM_WAIT_MAX;
         let mut found = match store.owner().await {
@@ -140,7 +140,7 @@ impl Claim {
     }
 
     /// Returns the owner if it is the right one.
-    pub(super) fn check(&self, found: Option<Owner>) -> Result<Owner, Unfit> {
+    pub(crate) fn check(&self, found: Option<Owner>) -> Result<Owner, Unfit> {
         let advice = |problem: &str| {
             format!(
                 "the database of accounts {problem}: correct accounts.database or accounts.file, or start once with \
@@ -179,7 +179,7 @@ impl Claim {
 }
 
 impl Unfit {
-    pub(super) fn into_sentence(self) -> String {
+    pub(crate) fn into_sentence(self) -> String {
         let (Self::Down(sentence) | Self::Unclaimed(sentence) | Self::Wrong(sentence)) = self;
         sentence
     }

@@ -6,7 +6,7 @@ use futures_util::{FutureExt, StreamExt, TryFutureExt};
 use sqlx::any::{Any, AnyQueryResult, AnyRow, AnyStatement, AnyTypeInfo};
 use sqlx::{Either, Execute, Executor, SqlStr};
 
-use super::pool::{Connection, Pool};
+use super::{Connection, Pool};
 
 /// Implements [`Executor`] for a reference to a type with the method `run`.
 macro_rules! executor {

@@ -1,17 +1,21 @@
 //! Secret links. Only the hash of a code is stored.
 
+use std::time::Duration;
+
 use sqlx::Row;
 use sqlx::any::{Any, AnyArguments, AnyRow};
 use sqlx::query::Query;
 use throng_wire::UserId;
 
+use super::ServerRole;
 use super::parameters::sql;
-use super::pool::Transaction;
-use super::{ServerRole, Store, now, number, parsed};
 use crate::limits::LINKS_MAX;
+use crate::pool::Transaction;
+use crate::{Store, now, number, parsed};
 
+/// What a secret link allows.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub(crate) enum Purpose {
+pub enum Purpose {
     Invitation,
     /// An invitation that ends as soon as the server has an admin.
     FirstAdmin,
@@ -21,19 +25,29 @@ pub(crate) enum Purpose {
     AccountExport,
 }
 
+/// A secret link, with the hash of its code.
 #[derive(Clone, Debug)]
-pub(crate) struct Link {
-    pub(crate) hash: String,
-    pub(crate) purpose: Purpose,
+pub struct Link {
+    pub hash: String,
+    pub purpose: Purpose,
     /// Nil for the operator.
-    pub(crate) creator: UserId,
+    pub creator: UserId,
     /// Nil in an invitation.
-    pub(crate) user: UserId,
-    pub(crate) role: ServerRole,
-    pub(crate) note: String,
-    pub(crate) uses: u64,
-    pub(crate) uses_max: u64,
-    pub(crate) expires_ms: u64,
+    pub user: UserId,
+    pub role: ServerRole,
+    pub note: String,
+    pub uses: u64,
+    pub uses_max: u64,
+    pub expires_ms: u64,
+}
+
+impl Link {
+    /// A link for one use. It gets its code when it is stored.
+    pub fn new(purpose: Purpose, creator: UserId, user: UserId, life: Duration) -> Self {
+        let (hash, note, role) = Default::default();
+        let expires_ms = now() as u64 + life.as_millis() as u64;
+        Self { hash, purpose, creator, user, role, note, uses: 0, uses_max: 1, expires_ms }
+    }
 }
 
 /// A statement about the links that are valid at the time `$1`.
@@ -57,7 +71,7 @@ macro_rules! of_valid {
 impl Store {
     /// Replaces the link that an account has for the same purpose. Returns `false` if there are too many for that purpose,
     /// or if the creator was disabled or has lost the role meanwhile.
-    pub(crate) async fn add_link(&self, link: &Link) -> Result<bool, sqlx::Error> {
+    pub async fn add_link(&self, link: &Link) -> Result<bool, sqlx::Error> {
         let mut changes = self.0.begin().await?;
         let purpose = link.purpose as i64;
         let lock = "UPDATE accounts SET role = role WHERE user_id = $1 AND disabled_ms = 0 AND (role = 2 OR user_id = $2)";
@@ -79,24 +93,26 @@ impl Store {
     }
 
     /// Returns a link, unless it is used up or has expired.
-    pub(crate) async fn link(&self, hash: &str) -> Result<Option<Link>, sqlx::Error> {
+    pub async fn link(&self, hash: &str) -> Result<Option<Link>, sqlx::Error> {
         let row = sql!(of_valid!(SELECT, "code_hash = $2"), now(), hash).fetch_optional(&self.0).await?;
         row.as_ref().map(link).transpose()
     }
 
     /// Counts a use. Returns `false` if the link has ended since it was read.
-    pub(crate) async fn redeem_link(&self, link: &Link) -> Result<bool, sqlx::Error> {
+    pub async fn redeem_link(&self, link: &Link) -> Result<bool, sqlx::Error> {
         let mut changes = self.0.begin().await?;
         let is_valid = redeem(&mut changes, link).await?;
         changes.commit().await.map(|()| is_valid)
     }
 
-    pub(crate) async fn invitations(&self) -> Result<Vec<Link>, sqlx::Error> {
+    /// Returns the valid invitations, in the order in which they expire.
+    pub async fn invitations(&self) -> Result<Vec<Link>, sqlx::Error> {
         let rows = sql!(of_valid!(SELECT, "purpose <= 1 ORDER BY expires_ms"), now());
         rows.fetch_all(&self.0).await?.iter().map(link).collect()
     }
 
-    pub(crate) async fn delete_link(&self, hash: &str) -> Result<(), sqlx::Error> {
+    /// Deletes the link whose code has this hash.
+    pub async fn delete_link(&self, hash: &str) -> Result<(), sqlx::Error> {
         sql!("DELETE FROM links WHERE code_hash = $1", hash).execute(&self.0).await.map(drop)
     }
 }

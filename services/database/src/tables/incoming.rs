@@ -4,24 +4,26 @@ use sqlx::Row;
 use sqlx::any::AnyRow;
 use throng_wire::{ChannelId, Tenant, UserId};
 
+use super::Person;
 use super::bots::lock;
-use super::{Person, Store, number, parsed};
 use crate::limits::INCOMING_PER_CHANNEL;
+use crate::{Store, number, parsed};
 
+/// An incoming webhook.
 #[derive(Clone)]
-pub(crate) struct Incoming {
+pub struct Incoming {
     /// The member who sends its messages.
-    pub(crate) user: UserId,
-    pub(crate) tenant: Tenant,
-    pub(crate) channel: ChannelId,
-    pub(crate) name: String,
-    pub(crate) creator: UserId,
-    pub(crate) created_ms: u64,
+    pub user: UserId,
+    pub tenant: Tenant,
+    pub channel: ChannelId,
+    pub name: String,
+    pub creator: UserId,
+    pub created_ms: u64,
 }
 
 impl Store {
     /// Adds a webhook, and its account if it has one. Returns `false` if its channel is full, or its creator has `most`.
-    pub(crate) async fn add_incoming(
+    pub async fn add_incoming(
         &self,
         (hook, hash): (&Incoming, &str),
         account: Option<Person>,
@@ -47,7 +49,7 @@ impl Store {
     }
 
     /// Returns the webhook with this key, unless its account or that of its creator is disabled.
-    pub(crate) async fn incoming(&self, hash: &str) -> Result<Option<Incoming>, sqlx::Error> {
+    pub async fn incoming(&self, hash: &str) -> Result<Option<Incoming>, sqlx::Error> {
         let row = sqlx::query(
             "SELECT user_id, tenant, channel, name, creator, created_ms FROM incoming_webhooks AS hook \
              WHERE key_hash = $1 AND NOT EXISTS (SELECT 1 FROM accounts \
@@ -57,7 +59,7 @@ impl Store {
     }
 
     /// Returns the webhooks of a channel, and the oldest of a creator.
-    pub(crate) async fn incoming_of(
+    pub async fn incoming_of(
         &self,
         (tenant, channel): (Tenant, ChannelId),
         creator: Option<UserId>,
@@ -77,7 +79,7 @@ impl Store {
     }
 
     /// The account stays, for the name above its messages.
-    pub(crate) async fn delete_incoming(&self, user: UserId) -> Result<(), sqlx::Error> {
+    pub async fn delete_incoming(&self, user: UserId) -> Result<(), sqlx::Error> {
         let deleted = sqlx::query("DELETE FROM incoming_webhooks WHERE user_id = $1");
         deleted.bind(user.to_string()).execute(&self.0).await.map(drop)
     }

@@ -5,13 +5,13 @@ use std::io;
 use throng_api_core::Name;
 use throng_wire::UserId;
 
-use crate::store::{Database, Store};
+use crate::{Database, Store};
 
 /// A view of the accounts that changes nothing. A node may use the database at the same time.
 #[derive(Debug)]
-pub struct Directory(Option<Store>);
+pub struct AccountLookup(Option<Store>);
 
-impl Directory {
+impl AccountLookup {
     /// Opens a database. An embedded one that no node has set up yet has no accounts.
     ///
     /// # Errors

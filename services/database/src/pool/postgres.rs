@@ -75,12 +75,12 @@ impl Postgres {
         Ok(Some(text.trim_end_matches(['\r', '\n']).to_owned()))
     }
 
-    pub(super) fn host_count(&self) -> usize {
+    pub(crate) fn host_count(&self) -> usize {
         self.hosts.len()
     }
 
     /// Returns the name and the port of a host, for messages.
-    pub(super) fn host_name(&self, host: usize) -> String {
+    pub(crate) fn host_name(&self, host: usize) -> String {
         let options = &self.hosts[host];
         match options.get_socket() {
             Some(folder) => folder.display().to_string(),
@@ -88,7 +88,7 @@ impl Postgres {
         }
     }
 
-    pub(super) async fn connect(&self, host: usize) -> Result<PgConnection, sqlx::Error> {
+    pub(crate) async fn connect(&self, host: usize) -> Result<PgConnection, sqlx::Error> {
         match self.password()? {
             Some(password) => self.hosts[host].clone().password(&password).connect().await,
             None => self.hosts[host].connect().await,

@@ -14,8 +14,8 @@ use sqlx::any::{AnyArguments, AnyRow};
 use sqlx::query::Query;
 use sqlx::{Any, AssertSqlSafe, Column, Row};
 
-use super::pool::{Transaction, reason};
-use super::{Claim, Database, Owner, Store};
+use crate::pool::{Transaction, reason};
+use crate::{Claim, Database, Owner, Store};
 
 /// All tables with their primary keys. A table comes after those that it refers to.
 const TABLES: &[(&str, &[&str])] = &[

@@ -7,27 +7,28 @@ use throng_wire::{Epoch, UserId};
 
 use super::bots::{ids_around, lock};
 use super::parameters::sql;
-use super::{Store, now, number, parsed};
 use crate::limits::{ADMIN_LOG_LIFE, ADMIN_PAGE, ERASED_CHANNELS_LIFE, OPEN_REPORTS_PER_PERSON, REPORT_LIFE};
-use crate::random::random;
+use crate::{Store, now, number, parsed, random};
 
-pub(crate) struct ReportRow {
-    pub(crate) id: String,
-    pub(crate) reporter: UserId,
-    pub(crate) user: UserId,
-    pub(crate) comment: String,
+/// A report about a user, which waits for a moderator.
+pub struct ReportRow {
+    pub id: String,
+    pub reporter: UserId,
+    pub user: UserId,
+    pub comment: String,
     /// JSON.
-    pub(crate) content: String,
-    pub(crate) created_ms: u64,
+    pub content: String,
+    pub created_ms: u64,
 }
 
-pub(crate) struct LogRow {
-    pub(crate) id: String,
-    pub(crate) actor: UserId,
-    pub(crate) action: String,
-    pub(crate) user: UserId,
-    pub(crate) detail: String,
-    pub(crate) created_ms: u64,
+/// An entry in the log of administration.
+pub struct LogRow {
+    pub id: String,
+    pub actor: UserId,
+    pub action: String,
+    pub user: UserId,
+    pub detail: String,
+    pub created_ms: u64,
 }
 
 /// The beginning of the ids of that time.
@@ -36,13 +37,13 @@ fn id_at(time_ms: u64) -> String {
 }
 
 fn new_id() -> Result<String, sqlx::Error> {
-    Ok(format!("{}{:08x}", id_at(unix_millis()), u32::from_be_bytes(random()?)))
+    Ok(format!("{}{:08x}", id_at(unix_millis()), random()? as u32))
 }
 
 impl Store {
     /// Returns `false` if the reporter has too many open reports. A copy of an open one is dropped, and so is one about a
     /// person who is being erased.
-    pub(crate) async fn add_report(
+    pub async fn add_report(
         &self,
         reporter: UserId,
         user: UserId,
@@ -65,7 +66,7 @@ impl Store {
     }
 
     /// Returns reports from an id on, oldest first, except those about one user and its programs.
-    pub(crate) async fn reports(
+    pub async fn reports(
         &self,
         from: &str,
         except: UserId,
@@ -89,12 +90,14 @@ impl Store {
         sql!(rows, from, first, limit, last).fetch_all(&self.0).await?.iter().map(report).collect()
     }
 
-    pub(crate) async fn delete_report(&self, id: &str) -> Result<(), sqlx::Error> {
+    /// Deletes a report, and its copy in the database's journal.
+    pub async fn delete_report(&self, id: &str) -> Result<(), sqlx::Error> {
         sql!("DELETE FROM reports WHERE id = $1", id).execute(&self.0).await?;
         self.0.empty_journal().await
     }
 
-    pub(crate) async fn log(
+    /// Adds an entry to the log of administration.
+    pub async fn log(
         &self,
         actor: UserId,
         action: &str,
@@ -106,7 +109,7 @@ impl Store {
     }
 
     /// Returns a page and the row after it, newest first.
-    pub(crate) async fn logged(&self, from: Option<&str>) -> Result<Vec<LogRow>, sqlx::Error> {
+    pub async fn logged(&self, from: Option<&str>) -> Result<Vec<LogRow>, sqlx::Error> {
         let rows = "SELECT id, actor, action, user_id, detail, created_ms FROM admin_log WHERE id <= $1 \
                     ORDER BY id DESC LIMIT $2";
         let entry = |row: &AnyRow| {
@@ -125,7 +128,8 @@ impl Store {
         sql!(rows, from.unwrap_or("g"), ADMIN_PAGE + 1).fetch_all(&self.0).await?.iter().map(entry).collect()
     }
 
-    pub(crate) async fn delete_old_records(&self, epoch: Epoch) -> Result<(), sqlx::Error> {
+    /// Deletes the reports, log entries and records of erasures that have expired.
+    pub async fn delete_old_records(&self, epoch: Epoch) -> Result<(), sqlx::Error> {
         let tables = [
             ("DELETE FROM reports WHERE id < $1", REPORT_LIFE),
             ("DELETE FROM admin_log WHERE id < $1", ADMIN_LOG_LIFE),

@@ -14,17 +14,18 @@ tokio::task_local! {
 }
 
 /// Returns the client of the current task, or `None` for the server's own work.
-pub(crate) fn current_client() -> Option<IpAddr> {
+pub fn current_client() -> Option<IpAddr> {
     CLIENT.try_with(|client| *client).ok().flatten()
 }
 
 /// Runs work on behalf of a client.
-pub(crate) fn for_client<F: Future>(client: Option<IpAddr>, work: F) -> impl Future<Output = F::Output> {
+pub fn for_client<F: Future>(client: Option<IpAddr>, work: F) -> impl Future<Output = F::Output> {
     CLIENT.scope(client, work)
 }
 
+/// A semaphore that serves quiet clients before busy ones.
 #[derive(Debug)]
-pub(crate) struct FairSemaphore {
+pub struct FairSemaphore {
     clock: Clock,
     state: Mutex<State>,
 }
@@ -38,16 +39,17 @@ struct State {
 
 /// A permit, which goes to the next waiter when it is dropped.
 #[derive(Debug)]
-pub(crate) struct Permit(Option<Arc<FairSemaphore>>);
+pub struct Permit(Option<Arc<FairSemaphore>>);
 
 impl FairSemaphore {
-    pub(crate) fn new(permits: usize, waiters_max: usize) -> Arc<Self> {
+    /// Creates a semaphore for which up to `waiters_max` requests may wait.
+    pub fn new(permits: usize, waiters_max: usize) -> Arc<Self> {
         let state = State { free: permits, waiters: FairQueue::new(waiters_max), is_closed: false };
         Arc::new(Self { clock: Clock::new(), state: Mutex::new(state) })
     }
 
     /// Waits for a permit. Returns `None` if the request is evicted from a full queue, or the semaphore is closed.
-    pub(crate) async fn acquire(self: &Arc<Self>, client: Option<IpAddr>) -> Option<Permit> {
+    pub async fn acquire(self: &Arc<Self>, client: Option<IpAddr>) -> Option<Permit> {
         let (sender, permit) = oneshot::channel();
         {
             let mut state = self.lock();
@@ -62,12 +64,12 @@ impl FairSemaphore {
     }
 
     /// Moves a client back, because its request has failed.
-    pub(crate) fn note_failure(&self, client: IpAddr) {
+    pub fn note_failure(&self, client: IpAddr) {
         self.lock().waiters.note_failure(self.clock.now(), client);
     }
 
     /// Refuses all who wait, and all who come later.
-    pub(crate) fn close(&self) {
+    pub fn close(&self) {
         let mut state = self.lock();
         state.waiters = FairQueue::new(0);
         state.is_closed = true;

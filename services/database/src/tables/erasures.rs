@@ -5,11 +5,11 @@ use sqlx::{AssertSqlSafe, Row};
 use throng_wire::{ChannelId, Epoch, Seq, Tenant, UserId};
 
 use super::bots::ids_around;
+use super::links;
 use super::parameters::sql;
-use super::pool::Transaction;
-use super::{ACCOUNTS_TENANT, Store, links, now, number, parsed};
 use crate::limits::{ERASURE_CHANNELS, JOB_LEASE, JOB_REPEAT, TENANT_ERASURES_MAX};
-use crate::random::random;
+use crate::pool::Transaction;
+use crate::{ACCOUNTS_TENANT, Store, now, number, parsed, random};
 
 /// The stages of an erasure. At the first, the sessions may still be open.
 const NEW: i64 = 0;
@@ -20,16 +20,17 @@ pub(super) const FINISHED: i64 = 2;
 const INSERTED_MAX: usize = 500;
 
 /// An erasure whose lease this task has.
-pub(crate) struct Erasure {
-    pub(crate) of: (Tenant, UserId),
+pub struct Erasure {
+    pub of: (Tenant, UserId),
     /// Whether the logins have ended, and the channels of the inbox are stored.
-    pub(crate) is_listed: bool,
+    pub is_listed: bool,
     /// Where the search through all channels continues; empty if there is none.
-    pub(crate) scan: String,
+    pub scan: String,
 }
 
+/// How far an erasure is in one channel. A legal hold postpones it.
 #[derive(Clone, Copy, PartialEq, Eq)]
-pub(crate) enum ChannelState {
+pub enum ChannelState {
     Pending,
     Done,
     Held,
@@ -38,12 +39,7 @@ pub(crate) enum ChannelState {
 impl Store {
     /// Locks out an account and its programs, removes what the database has about the account, and leaves the rest to jobs.
     /// No one gets rid of a report by erasing their own account.
-    pub(crate) async fn begin_erasure(
-        &self,
-        actor: UserId,
-        user: UserId,
-        epoch: Epoch,
-    ) -> Result<(), sqlx::Error> {
+    pub async fn begin_erasure(&self, actor: UserId, user: UserId, epoch: Epoch) -> Result<(), sqlx::Error> {
         let mut changes = self.0.begin().await?;
         anonymize(&mut changes, user).await?;
         let jobs = "INSERT INTO erasures (tenant, user_id, stage, scan, epoch, due_ms) SELECT 0, user_id, 0, '', $2, 0 FROM accounts \
@@ -61,7 +57,7 @@ impl Store {
 
     /// Begins the erasure of a user who has no account, or begins it again if it has finished. Returns `false` if the tenant
     /// has too many unfinished ones.
-    pub(crate) async fn begin_bare_erasure(
+    pub async fn begin_bare_erasure(
         &self,
         (tenant, user): (Tenant, UserId),
         epoch: Epoch,
@@ -81,16 +77,13 @@ impl Store {
     }
 
     /// Returns whether an erasure has finished; `None` if none has begun.
-    pub(crate) async fn is_erased(
-        &self,
-        (tenant, user): (Tenant, UserId),
-    ) -> Result<Option<bool>, sqlx::Error> {
+    pub async fn is_erased(&self, (tenant, user): (Tenant, UserId)) -> Result<Option<bool>, sqlx::Error> {
         let stage = sql!("SELECT stage FROM erasures WHERE tenant = $1 AND user_id = $2", tenant, user);
         stage.fetch_optional(&self.0).await?.map(|row| Ok(row.try_get::<i64, _>(0)? == FINISHED)).transpose()
     }
 
     /// Takes the erasure that has waited longest. One that has finished or is from before a restore begins again.
-    pub(crate) async fn lease_erasure(&self, epoch: Epoch) -> Result<Option<Erasure>, sqlx::Error> {
+    pub async fn lease_erasure(&self, epoch: Epoch) -> Result<Option<Erasure>, sqlx::Error> {
         let next = "SELECT user_id, stage, scan, epoch, due_ms, tenant FROM erasures \
                     WHERE (epoch = $1 AND due_ms <= $2) OR epoch < $1 ORDER BY due_ms LIMIT 1";
         let Some(row) = sql!(next, epoch, now()).fetch_optional(&self.0).await? else { return Ok(None) };
@@ -123,7 +116,7 @@ impl Store {
     }
 
     /// Gives up the lease of an erasure that has not finished.
-    pub(crate) async fn pause_erasure(
+    pub async fn pause_erasure(
         &self,
         (tenant, user): (Tenant, UserId),
         until_ms: u64,
@@ -133,7 +126,7 @@ impl Store {
     }
 
     /// Adds the channels that the erasure does not know yet, and then stores where its search continues.
-    pub(crate) async fn list_for_erasure(
+    pub async fn list_for_erasure(
         &self,
         (tenant, user): (Tenant, UserId),
         channels: &[ChannelId],
@@ -152,7 +145,7 @@ impl Store {
     }
 
     /// Returns the next channels in a state, each with the last event that was handled.
-    pub(crate) async fn erasure_channels(
+    pub async fn erasure_channels(
         &self,
         (tenant, user): (Tenant, UserId),
         state: ChannelState,
@@ -164,7 +157,8 @@ impl Store {
         rows.iter().map(|row: &AnyRow| Ok((parsed(row, 0)?, Seq(number(row, 1)?)))).collect()
     }
 
-    pub(crate) async fn advance_erasure(
+    /// Stores the progress of an erasure in one channel.
+    pub async fn advance_erasure(
         &self,
         (tenant, user): (Tenant, UserId),
         channel: ChannelId,
@@ -177,7 +171,7 @@ impl Store {
     }
 
     /// Held channels are tried again later.
-    pub(crate) async fn finish_erasure(&self, (tenant, user): (Tenant, UserId)) -> Result<(), sqlx::Error> {
+    pub async fn finish_erasure(&self, (tenant, user): (Tenant, UserId)) -> Result<(), sqlx::Error> {
         let mut changes = self.0.begin().await?;
         if tenant == ACCOUNTS_TENANT {
             anonymize(&mut changes, user).await?; // a request may have been in flight at the beginning
@@ -197,7 +191,7 @@ impl Store {
 async fn anonymize(changes: &mut Transaction, user: UserId) -> Result<(), sqlx::Error> {
     let account = "UPDATE accounts SET name = $2, display_name = 'Deleted account', password = '', identity = '', \
                    photo = '', role = 0, findable = 0, created_ms = 0, disabled_ms = $3 WHERE user_id = $1";
-    let name = format!("deleted-{:016x}", u64::from_be_bytes(random()?));
+    let name = format!("deleted-{:016x}", random()?);
     sql!(account, user, name, now()).execute(&mut **changes).await?;
     links::end_all(user).execute(&mut **changes).await?;
     for statement in [

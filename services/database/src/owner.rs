@@ -3,8 +3,8 @@
 use sqlx::Row;
 use throng_wire::ClusterId;
 
-use super::pool::Connection;
-use super::{Store, decoding};
+use crate::pool::Connection;
+use crate::{Store, decoding};
 
 /// The identity of a database.
 #[derive(Clone, Debug, PartialEq, Eq)]
@@ -21,11 +21,11 @@ impl Owner {
     /// # Errors
     /// The system returns no random bytes.
     pub fn new(cluster: ClusterId) -> std::io::Result<Self> {
-        Ok(Self { cluster, id: format!("{:016x}", u64::from_be_bytes(crate::random::random()?)) })
+        Ok(Self { cluster, id: format!("{:016x}", crate::random()?) })
     }
 
     /// Returns `None` if the database has no owner, or no tables.
-    pub(super) async fn read(connection: &mut Connection) -> Result<Option<Self>, sqlx::Error> {
+    pub(crate) async fn read(connection: &mut Connection) -> Result<Option<Self>, sqlx::Error> {
         let table = sqlx::query(match connection.is_postgres() {
             true => "SELECT 1 WHERE to_regclass('ownership') IS NOT NULL",
             false => "SELECT 1 FROM sqlite_schema WHERE name = 'ownership'",
@@ -43,7 +43,7 @@ impl Owner {
 
     /// Gives a database without an owner this identity. If it has one, `takes_over` changes its cluster and keeps its
     /// id, so processes that do this at the same time agree on the id.
-    pub(super) async fn write(
+    pub(crate) async fn write(
         &self,
         connection: &mut Connection,
         takes_over: bool,
@@ -63,7 +63,7 @@ impl Owner {
 
 impl Store {
     /// Returns the owner without creating a file or a table.
-    pub(super) async fn owner(&self) -> Result<Option<Owner>, sqlx::Error> {
+    pub(crate) async fn owner(&self) -> Result<Option<Owner>, sqlx::Error> {
         if self.0.lacks_file() {
             return Ok(None);
         }

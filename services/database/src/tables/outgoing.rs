@@ -2,41 +2,44 @@
 
 use sqlx::Row;
 use sqlx::any::AnyRow;
+use throng_api_core::Bearer;
 use throng_wire::{ChannelId, Epoch, ShardId};
 
+use super::Added;
 use super::bots::lock;
 use super::deliveries::Lane;
-use super::{Added, Store, now, number};
-use crate::host::Bearer;
 use crate::limits::{OUTGOING_CLOCK_LEAD, OUTGOING_PER_BOT, OUTGOING_PER_SERVICE, OUTGOING_PER_TENANT};
+use crate::{Store, now, number};
 
-pub(crate) struct Outgoing {
-    pub(crate) id: String,
+/// An outgoing webhook, with all that a delivery needs.
+pub struct Outgoing {
+    pub id: String,
     /// A bot with the key, or a service with the token, that has last set it.
-    pub(crate) owner: Bearer,
+    pub owner: Bearer,
     /// The `kid` and the `exp` of a service's token.
-    pub(crate) signer: String,
-    pub(crate) expires_s: u32,
-    pub(crate) url: String,
-    pub(crate) secret: String,
+    pub signer: String,
+    pub expires_s: u32,
+    pub url: String,
+    pub secret: String,
     /// Failed requests in a row.
-    pub(crate) failures: u32,
+    pub failures: u32,
 }
 
-pub(crate) struct OutgoingStatus {
-    pub(crate) name: String,
-    pub(crate) url: String,
+/// An outgoing webhook as its owner sees it.
+pub struct OutgoingStatus {
+    pub name: String,
+    pub url: String,
     /// Empty for a whole tenant.
-    pub(crate) channel: String,
-    pub(crate) failures: u64,
-    pub(crate) error: String,
+    pub channel: String,
+    pub failures: u64,
+    pub error: String,
     /// Number of channels with events to deliver.
-    pub(crate) waiting: u64,
+    pub waiting: u64,
 }
 
 impl Store {
     /// Adds a webhook, or changes it and ends its pause. [`Added::Taken`] means that it exists for another channel.
-    pub(crate) async fn set_outgoing(
+    pub async fn set_outgoing(
         &self,
         name: &str,
         hook: &Outgoing,
@@ -86,11 +89,8 @@ impl Store {
         changes.commit().await.map(|()| added)
     }
 
-    pub(crate) async fn outgoing_of(
-        &self,
-        owner: Bearer,
-        epoch: Epoch,
-    ) -> Result<Vec<OutgoingStatus>, sqlx::Error> {
+    /// Returns the outgoing webhooks of a bot or a service.
+    pub async fn outgoing_of(&self, owner: Bearer, epoch: Epoch) -> Result<Vec<OutgoingStatus>, sqlx::Error> {
         let rows = sqlx::query(
             "SELECT name, url, channel, failures, error, (SELECT COUNT(*) FROM webhook_cursors WHERE webhook = id \
              AND queued_ms > 0 AND head_epoch = $3) FROM outgoing_webhooks WHERE tenant = $1 AND owner = $2 ORDER BY name",
@@ -114,11 +114,7 @@ impl Store {
     }
 
     /// Deletes one webhook of an owner, or all. Returns whether there was any.
-    pub(crate) async fn delete_outgoing(
-        &self,
-        owner: Bearer,
-        name: Option<&str>,
-    ) -> Result<bool, sqlx::Error> {
+    pub async fn delete_outgoing(&self, owner: Bearer, name: Option<&str>) -> Result<bool, sqlx::Error> {
         let deleted = sqlx::query(
             "DELETE FROM outgoing_webhooks WHERE tenant = $1 AND owner = $2 AND $3 IN ('', name)",
         );

@@ -5,23 +5,24 @@ use sqlx::any::AnyRow;
 use throng_wire::{ChannelId, Epoch, Tenant};
 
 use super::parameters::sql;
-use super::{Store, now, number, parsed};
 use crate::limits::{JOB_LEASE, JOB_REPEAT, RETENTION_RULES_MAX};
+use crate::{Store, now, number, parsed};
 
+/// A rule of retention, and the progress of its current round.
 #[derive(Clone)]
-pub(crate) struct Rule {
-    pub(crate) tenant: Tenant,
+pub struct Rule {
+    pub tenant: Tenant,
     /// Nil for all of the tenant.
-    pub(crate) channel: ChannelId,
-    pub(crate) max_age_s: u64,
+    pub channel: ChannelId,
+    pub max_age_s: u64,
     /// Where the round continues; empty at its beginning.
-    pub(crate) scan: String,
-    pub(crate) due_ms: u64,
+    pub scan: String,
+    pub due_ms: u64,
 }
 
 impl Store {
     /// Replaces or removes a rule. Returns `false` if there are too many.
-    pub(crate) async fn set_rule(
+    pub async fn set_rule(
         &self,
         (tenant, channel): (Tenant, ChannelId),
         max_age_s: Option<u32>,
@@ -45,7 +46,8 @@ impl Store {
         changes.commit().await.map(|()| true)
     }
 
-    pub(crate) async fn rules(&self) -> Result<Vec<Rule>, sqlx::Error> {
+    /// Returns all rules of retention.
+    pub async fn rules(&self) -> Result<Vec<Rule>, sqlx::Error> {
         let rows = sql!(
             "SELECT tenant, channel, max_age_s, scan, due_ms FROM retention_rules ORDER BY tenant, channel"
         );
@@ -53,7 +55,7 @@ impl Store {
     }
 
     /// Takes the rule that has waited longest. After a restore, all wait once more: it may have revived a rule, or lost a hold.
-    pub(crate) async fn lease_rule(&self, epoch: Epoch) -> Result<Option<Rule>, sqlx::Error> {
+    pub async fn lease_rule(&self, epoch: Epoch) -> Result<Option<Rule>, sqlx::Error> {
         let next = "SELECT tenant, channel, max_age_s, scan, due_ms, epoch FROM retention_rules WHERE due_ms <= $1 \
                     ORDER BY due_ms LIMIT 1";
         let Some(row) = sql!(next, now()).fetch_optional(&self.0).await? else { return Ok(None) };
@@ -70,7 +72,7 @@ impl Store {
     }
 
     /// Stores the position of a rule and its next turn, unless it has changed since it was read.
-    pub(crate) async fn postpone_rule(&self, rule: &Rule, until_ms: u64) -> Result<bool, sqlx::Error> {
+    pub async fn postpone_rule(&self, rule: &Rule, until_ms: u64) -> Result<bool, sqlx::Error> {
         let change = "UPDATE retention_rules SET scan = $4, due_ms = $5 WHERE tenant = $1 AND channel = $2 AND due_ms = $3";
         let change = sql!(change, rule.tenant, rule.channel, rule.due_ms, rule.scan, until_ms);
         Ok(change.execute(&self.0).await?.rows_affected() == 1)

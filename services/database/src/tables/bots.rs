@@ -6,28 +6,32 @@ use sqlx::{Any, Row};
 use throng_api_core::scopes::Scopes;
 use throng_wire::{DeviceId, UserId};
 
+use super::accounts::person;
 use super::logins::replace_password;
-use super::{Account, Person, Store, finding, now, number, parsed, person};
+use super::{Account, Person, finding};
 use crate::limits::KEYS_PER_BOT;
+use crate::{Store, now, number, parsed};
 
 /// The outcome of adding something with a unique name.
-pub(crate) enum Added {
+pub enum Added {
     Done,
     Taken,
     /// Its owner has too many.
     Full,
 }
 
+/// A key of a bot, without its secret.
 #[derive(Clone, Copy)]
-pub(crate) struct KeyRow {
-    pub(crate) bot: UserId,
-    pub(crate) device: DeviceId,
-    pub(crate) scopes: Scopes,
-    pub(crate) created_ms: u64,
+pub struct KeyRow {
+    pub bot: UserId,
+    pub device: DeviceId,
+    pub scopes: Scopes,
+    pub created_ms: u64,
 }
 
 impl Person {
-    pub(crate) fn bot(user: UserId, name: &str, display_name: &str) -> Self {
+    /// Returns the profile of a new bot.
+    pub fn bot(user: UserId, name: &str, display_name: &str) -> Self {
         let name = name.to_owned();
         let display_name = display_name.to_owned();
         Self { user, name, display_name, photo: None, is_findable: true, is_bot: true }
@@ -51,7 +55,8 @@ pub(super) fn lock(user: UserId) -> Query<'static, Any, AnyArguments> {
 }
 
 impl Store {
-    pub(crate) async fn add_bot(&self, owner: UserId, bot: &Person, most: u8) -> Result<Added, sqlx::Error> {
+    /// Adds a bot, unless its name is taken or its owner already has `most` bots.
+    pub async fn add_bot(&self, owner: UserId, bot: &Person, most: u8) -> Result<Added, sqlx::Error> {
         let mut changes = self.0.begin().await?;
         lock(owner).execute(&mut *changes).await?;
         let count = sqlx::query("SELECT COUNT(*) FROM accounts WHERE owner = $1 AND disabled_ms = 0");
@@ -67,11 +72,13 @@ impl Store {
         changes.commit().await.map(|()| added)
     }
 
-    pub(crate) async fn is_bot(&self, user: UserId) -> Result<bool, sqlx::Error> {
+    /// Whether the user is a bot with an account.
+    pub async fn is_bot(&self, user: UserId) -> Result<bool, sqlx::Error> {
         Ok(self.people(&[user]).await?.iter().any(|person| person.is_bot))
     }
 
-    pub(crate) async fn bots_of(&self, owner: UserId) -> Result<Vec<Person>, sqlx::Error> {
+    /// Returns the bots of an owner that are not disabled, in the order of their names.
+    pub async fn bots_of(&self, owner: UserId) -> Result<Vec<Person>, sqlx::Error> {
         let rows = sqlx::query(
             "SELECT user_id, name, display_name, photo, findable, owner FROM accounts WHERE owner = $1 \
              AND disabled_ms = 0 ORDER BY name",
@@ -80,12 +87,7 @@ impl Store {
     }
 
     /// Returns `false` if the bot has too many keys, or if it or its owner was locked out since `owner` was read.
-    pub(crate) async fn add_key(
-        &self,
-        owner: &Account,
-        key: KeyRow,
-        hash: &str,
-    ) -> Result<bool, sqlx::Error> {
+    pub async fn add_key(&self, owner: &Account, key: KeyRow, hash: &str) -> Result<bool, sqlx::Error> {
         let added = sqlx::query(
             "INSERT INTO logins (device, user_id, generation, refresh_id, created_ms, refreshed_ms, expires_ms, \
              key_hash, scopes) SELECT $1, $2, 0, '', $3, $3, $4, $5, $6 \
@@ -104,11 +106,7 @@ impl Store {
     }
 
     /// Returns the subject of the bot and the scopes of a key, unless it is wrong or revoked.
-    pub(crate) async fn key(
-        &self,
-        device: DeviceId,
-        hash: &str,
-    ) -> Result<Option<(String, Scopes)>, sqlx::Error> {
+    pub async fn key(&self, device: DeviceId, hash: &str) -> Result<Option<(String, Scopes)>, sqlx::Error> {
         let row = sqlx::query(
             "SELECT subject, scopes FROM logins JOIN accounts ON accounts.user_id = logins.user_id \
              WHERE device = $1 AND key_hash = $2 AND expires_ms > 0",
@@ -118,7 +116,7 @@ impl Store {
     }
 
     /// Returns the keys of all bots of an account.
-    pub(crate) async fn keys_of(&self, owner: UserId) -> Result<Vec<KeyRow>, sqlx::Error> {
+    pub async fn keys_of(&self, owner: UserId) -> Result<Vec<KeyRow>, sqlx::Error> {
         let rows = sqlx::query(
             "SELECT logins.user_id, device, scopes, logins.created_ms FROM logins JOIN accounts \
              ON accounts.user_id = logins.user_id WHERE owner = $1 AND expires_ms > 0 ORDER BY logins.created_ms",

@@ -5,22 +5,24 @@ use sqlx::any::{Any, AnyArguments, AnyRow};
 use sqlx::query::Query;
 use throng_wire::UserId;
 
+use super::accounts::person;
 use super::parameters::sql;
-use super::{Link, Person, ServerRole, Store, links, now, number, person};
+use super::{Link, Person, ServerRole, links};
+use crate::{Store, now, number};
 
 /// An account as administrators see it. Times are Unix milliseconds.
 #[derive(Clone, Debug)]
-pub(crate) struct Listed {
-    pub(crate) person: Person,
-    pub(crate) role: ServerRole,
-    pub(crate) created_ms: u64,
-    pub(crate) is_disabled: bool,
-    pub(crate) is_from_provider: bool,
+pub struct Listed {
+    pub person: Person,
+    pub role: ServerRole,
+    pub created_ms: u64,
+    pub is_disabled: bool,
+    pub is_from_provider: bool,
     /// Number of devices on which it is logged in, and when one of them last got tokens.
-    pub(crate) devices: u64,
-    pub(crate) active_ms: u64,
+    pub devices: u64,
+    pub active_ms: u64,
     /// If it is being erased, whether that has finished.
-    pub(crate) erasure: Option<bool>,
+    pub erasure: Option<bool>,
 }
 
 /// A statement for [`listed`] at the time `$1`.
@@ -38,7 +40,7 @@ macro_rules! listing {
 
 impl Store {
     /// Returns the accounts from a name on, without those of which nothing is left to erase.
-    pub(crate) async fn list(&self, from: &str, limit: u32) -> Result<Vec<Listed>, sqlx::Error> {
+    pub async fn list(&self, from: &str, limit: u32) -> Result<Vec<Listed>, sqlx::Error> {
         let rows = sql!(
             listing!("name >= $2 AND COALESCE(due_ms, 0) < $3 ORDER BY name LIMIT $4"),
             now(),
@@ -49,7 +51,8 @@ impl Store {
         rows.fetch_all(&self.0).await?.iter().map(listed).collect()
     }
 
-    pub(crate) async fn listed(&self, user: UserId) -> Result<Option<Listed>, sqlx::Error> {
+    /// Returns one account as administrators see it.
+    pub async fn listed(&self, user: UserId) -> Result<Option<Listed>, sqlx::Error> {
         sql!(listing!("it.user_id = $2"), now(), user)
             .fetch_optional(&self.0)
             .await?
@@ -59,7 +62,7 @@ impl Store {
     }
 
     /// Refuses new logins of an account, and ends the present ones.
-    pub(crate) async fn disable(&self, user: UserId, now_ms: u64) -> Result<(), sqlx::Error> {
+    pub async fn disable(&self, user: UserId, now_ms: u64) -> Result<(), sqlx::Error> {
         self.lock_out(
             user,
             sql!("UPDATE accounts SET disabled_ms = $2 WHERE user_id = $1", user, now_ms),
@@ -69,14 +72,15 @@ impl Store {
         .map(drop)
     }
 
-    pub(crate) async fn enable(&self, user: UserId) -> Result<(), sqlx::Error> {
+    /// Enables an account again, unless it was erased.
+    pub async fn enable(&self, user: UserId) -> Result<(), sqlx::Error> {
         let change = "UPDATE accounts SET disabled_ms = 0 WHERE user_id = $1 \
                       AND NOT EXISTS (SELECT 1 FROM erasures WHERE tenant = 0 AND user_id = $1)";
         sql!(change, user).execute(&self.0).await.map(drop)
     }
 
     /// Replaces the hash of an account, and ends its logins. Returns `false` if the link has ended.
-    pub(crate) async fn reset_password(
+    pub async fn reset_password(
         &self,
         user: UserId,
         hash: &str,

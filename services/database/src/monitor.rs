@@ -3,16 +3,14 @@
 
 use std::io;
 use std::sync::Arc;
-use std::time::{Duration, Instant};
+use std::time::Instant;
 
-use throng_wire::Code;
 use tokio::sync::watch;
 use tokio::time::{sleep, timeout};
 
-use super::driver::within;
-use super::{Claim, Owner, Store, Unfit};
 use crate::limits::{DATABASE_WAIT_MAX, OPENING_TIME_MAX, PROBE_PAUSE, PROBE_TIME_MAX};
-use crate::problem::Problem;
+use crate::pool::driver::within;
+use crate::{Claim, Owner, Store, Unfit};
 
 /// Finds a commit of any node that has waited long for a standby. A probe must not write to find that out: nothing cancels
 /// such a commit, so every probe would leave a backend behind.
@@ -39,33 +37,28 @@ enum State {
 
 /// A store and its state.
 #[derive(Debug)]
-pub(crate) struct Monitor {
+pub struct Monitor {
     store: Store,
     claim: Arc<Claim>,
     state: watch::Sender<State>,
 }
 
 impl Monitor {
-    pub(crate) fn new(store: Store, claim: Arc<Claim>) -> Self {
+    /// Creates a monitor. The database is opened by [`Monitor::run`].
+    pub fn new(store: Store, claim: Arc<Claim>) -> Self {
         Self { store, claim, state: watch::Sender::new(State::Opening { since: Instant::now() }) }
     }
 
-    /// Returns the store. Waits a short time if it has not been opened yet.
-    ///
-    /// # Errors
-    /// UNAVAILABLE while the database is down.
-    pub(crate) async fn store(&self) -> Result<&Store, Problem> {
+    /// Returns the store, or `None` while the database is down. Waits a short time if it has not been opened yet.
+    pub async fn store(&self) -> Option<&Store> {
         let mut state = self.state.subscribe();
         let opened =
             timeout(DATABASE_WAIT_MAX, state.wait_for(|state| !matches!(state, State::Opening { .. })));
-        match matches!(opened.await, Ok(Ok(state)) if matches!(*state, State::Up { .. })) {
-            true => Ok(&self.store),
-            false => Err(Problem::new(Code::UNAVAILABLE, "The database of accounts is not available.")
-                .with_retry_after(Duration::from_secs(5))),
-        }
+        matches!(opened.await, Ok(Ok(state)) if matches!(*state, State::Up { .. })).then_some(&self.store)
     }
 
-    pub(crate) fn health(&self) -> Health {
+    /// Returns the state of the database without waiting.
+    pub fn health(&self) -> Health {
         let (outage, is_answering) = match &*self.state.borrow() {
             State::Opening { since } => {
                 let is_late = since.elapsed() > OPENING_TIME_MAX;
@@ -78,7 +71,7 @@ impl Monitor {
     }
 
     /// Runs until the service stops.
-    pub(crate) async fn run(&self) {
+    pub async fn run(&self) {
         while let Err(error) = self.claim.open(&self.store).await {
             self.set(Err(error));
             sleep(PROBE_PAUSE).await;
@@ -94,7 +87,8 @@ impl Monitor {
         }
     }
 
-    pub(crate) async fn close(&self) {
+    /// Closes all connections.
+    pub async fn close(&self) {
         self.store.close().await;
     }
 

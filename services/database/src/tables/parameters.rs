@@ -5,7 +5,7 @@ use throng_wire::{ChannelId, DeviceId, Epoch, Seq, Tenant, UserId};
 /// A statement with the values of `$1`, `$2` and so on.
 macro_rules! sql {
     ($text:expr $(, $value:expr)* $(,)?) => {
-        sqlx::query::<sqlx::Any>($text)$(.bind($crate::store::parameters::Parameter::stored(&$value)))*
+        sqlx::query::<sqlx::Any>($text)$(.bind($crate::tables::parameters::Parameter::stored(&$value)))*
     };
 }
 pub(super) use sql;

@@ -5,9 +5,11 @@ use sqlx::{AssertSqlSafe, Row};
 use throng_api_core::finding::{Query, keys};
 use throng_wire::{ChannelId, Tenant, UserId};
 
-use super::pool::Transaction;
-use super::{Person, Store, decoding, person};
+use super::Person;
+use super::accounts::person;
 use crate::limits::{FOUND_GROUPS_MAX, FOUND_MAX, FOUND_PEOPLE_MAX};
+use crate::pool::Transaction;
+use crate::{Store, decoding};
 
 const PEOPLE: &str = "people";
 
@@ -17,7 +19,7 @@ const CANDIDATES: &str = "SELECT id FROM (SELECT id FROM name_parts WHERE scope 
 
 impl Store {
     /// Returns people whose names may contain a text, and whose accounts are not disabled.
-    pub(crate) async fn people_like(&self, query: &Query) -> Result<Vec<Person>, sqlx::Error> {
+    pub async fn people_like(&self, query: &Query) -> Result<Vec<Person>, sqlx::Error> {
         let select = "SELECT user_id, name, display_name, photo, findable, owner FROM accounts \
                       WHERE disabled_ms = 0 AND user_id";
         let sql = format!("{select} IN ({CANDIDATES}) ORDER BY name");
@@ -25,7 +27,7 @@ impl Store {
     }
 
     /// Returns listed groups with their names, the largest first: those whose names may contain a text, or else any.
-    pub(crate) async fn groups_like(
+    pub async fn groups_like(
         &self,
         tenant: Tenant,
         query: Option<&Query>,
@@ -63,7 +65,7 @@ impl Store {
     }
 
     /// Puts a group into the directory with its name and its number of members, or takes it out.
-    pub(crate) async fn list_group(
+    pub async fn list_group(
         &self,
         tenant: Tenant,
         channel: ChannelId,

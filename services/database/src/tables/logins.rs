@@ -7,26 +7,28 @@ use sqlx::{Any, Row};
 use throng_api_core::{Login, RefreshId};
 use throng_wire::{DeviceId, UserId};
 
-use super::{Account, Person, Store, decoding, now, number, parsed, person};
+use super::accounts::person;
+use super::{Account, Person};
+use crate::{Store, decoding, now, number, parsed};
 
 /// A login that is about to be stored. Times are Unix milliseconds.
 #[derive(Clone, Debug)]
-pub(crate) struct NewLogin {
-    pub(crate) device: DeviceId,
+pub struct NewLogin {
+    pub device: DeviceId,
     /// Empty if the client gave none.
-    pub(crate) device_name: String,
-    pub(crate) now_ms: u64,
-    pub(crate) expires_ms: u64,
+    pub device_name: String,
+    pub now_ms: u64,
+    pub expires_ms: u64,
 }
 
 /// A device on which someone is logged in.
 #[derive(Clone, Debug, PartialEq, Eq)]
-pub(crate) struct Device {
-    pub(crate) id: DeviceId,
+pub struct Device {
+    pub id: DeviceId,
     /// Empty if the login gave none.
-    pub(crate) name: String,
+    pub name: String,
     /// When its tokens were last refreshed, Unix milliseconds.
-    pub(crate) refreshed_ms: u64,
+    pub refreshed_ms: u64,
 }
 
 impl NewLogin {
@@ -43,7 +45,7 @@ impl NewLogin {
 impl Store {
     /// Starts a login, and ends those that were refreshed the longest time ago if the account has more than
     /// `logins_max`. Returns `false`, and changes nothing, if the password has changed since `account` was read.
-    pub(crate) async fn begin_login(
+    pub async fn begin_login(
         &self,
         account: &Account,
         login: &NewLogin,
@@ -67,7 +69,7 @@ impl Store {
 
     /// Changes the password of an account, and replaces all its logins with a new one. Returns `false`, and changes
     /// nothing, if the password has changed since `account` was read or the login of `caller` has ended.
-    pub(crate) async fn change_password(
+    pub async fn change_password(
         &self,
         account: &Account,
         caller: DeviceId,
@@ -91,7 +93,7 @@ impl Store {
     }
 
     /// Returns a login, which may have ended, and the subject of its account.
-    pub(crate) async fn login(&self, device: DeviceId) -> Result<Option<(Login, String)>, sqlx::Error> {
+    pub async fn login(&self, device: DeviceId) -> Result<Option<(Login, String)>, sqlx::Error> {
         let row = sqlx::query(
             "SELECT generation, refresh_id, logins.created_ms, expires_ms, subject FROM logins \
              JOIN accounts ON accounts.user_id = logins.user_id WHERE device = $1",
@@ -110,7 +112,7 @@ impl Store {
     }
 
     /// Moves a login to its next generation. Returns `false` if another request has already done so, or has ended it.
-    pub(crate) async fn refresh(
+    pub async fn refresh(
         &self,
         device: DeviceId,
         generation: u32,
@@ -128,18 +130,14 @@ impl Store {
 
     /// Ends one or all logins of a user. Returns whether any login matched. This includes ended logins that their shard
     /// has not confirmed yet.
-    pub(crate) async fn end_logins(
-        &self,
-        user: UserId,
-        device: Option<DeviceId>,
-    ) -> Result<bool, sqlx::Error> {
+    pub async fn end_logins(&self, user: UserId, device: Option<DeviceId>) -> Result<bool, sqlx::Error> {
         let ended = sqlx::query("UPDATE logins SET expires_ms = 0 WHERE user_id = $1 AND $2 IN ('', device)");
         let ended = ended.bind(user.to_string()).bind(device.map(|one| one.to_string()).unwrap_or_default());
         Ok(ended.execute(&self.0).await?.rows_affected() > 0)
     }
 
     /// Returns logins that have ended or expired, of one user or of all.
-    pub(crate) async fn ended_logins(
+    pub async fn ended_logins(
         &self,
         user: Option<UserId>,
         limit: usize,
@@ -155,7 +153,7 @@ impl Store {
     }
 
     /// Deletes logins whose tokens have been revoked.
-    pub(crate) async fn delete_logins(&self, devices: &[DeviceId]) -> Result<(), sqlx::Error> {
+    pub async fn delete_logins(&self, devices: &[DeviceId]) -> Result<(), sqlx::Error> {
         let mut changes = self.0.begin().await?;
         for device in devices {
             let deleted = sqlx::query("DELETE FROM logins WHERE device = $1");
@@ -165,11 +163,7 @@ impl Store {
     }
 
     /// Returns the person who uses this device, unless the login has ended.
-    pub(crate) async fn person_on(
-        &self,
-        user: UserId,
-        device: DeviceId,
-    ) -> Result<Option<Person>, sqlx::Error> {
+    pub async fn person_on(&self, user: UserId, device: DeviceId) -> Result<Option<Person>, sqlx::Error> {
         let row = sqlx::query(
             "SELECT accounts.user_id, name, display_name, photo, findable, owner FROM accounts JOIN logins \
              ON logins.user_id = accounts.user_id WHERE accounts.user_id = $1 AND device = $2 AND expires_ms > $3",
@@ -179,11 +173,7 @@ impl Store {
     }
 
     /// Returns whether a device of an account has a login; `None` if the user has no account.
-    pub(crate) async fn has_login(
-        &self,
-        user: UserId,
-        device: DeviceId,
-    ) -> Result<Option<bool>, sqlx::Error> {
+    pub async fn has_login(&self, user: UserId, device: DeviceId) -> Result<Option<bool>, sqlx::Error> {
         let row = sqlx::query(
             "SELECT COUNT(device) FROM accounts LEFT JOIN logins ON logins.user_id = accounts.user_id \
              AND device = $2 AND expires_ms > $3 WHERE accounts.user_id = $1 GROUP BY accounts.user_id",
@@ -193,7 +183,7 @@ impl Store {
     }
 
     /// Returns the devices on which a user is logged in, the most recently refreshed first.
-    pub(crate) async fn devices(&self, user: UserId) -> Result<Vec<Device>, sqlx::Error> {
+    pub async fn devices(&self, user: UserId) -> Result<Vec<Device>, sqlx::Error> {
         let rows = sqlx::query(
             "SELECT device, device_name, refreshed_ms FROM logins WHERE user_id = $1 AND expires_ms > $2 \
              ORDER BY refreshed_ms DESC, device",

@@ -5,15 +5,16 @@ use std::time::Duration;
 
 use sqlx::any::AnyRow;
 use sqlx::{AssertSqlSafe, Row};
+use throng_api_core::Bearer;
 use throng_wire::{ChannelId, Epoch, Seq, ServerTs, ShardId, Tenant, varint};
 
-use super::{Outgoing, Store, now, number, parsed};
-use crate::host::Bearer;
+use super::Outgoing;
 use crate::limits::{DELIVERIES_PER_ACCOUNT, DELIVERIES_PER_LANE, DELIVERY_CHANNELS_MAX, DELIVERY_LEASE};
+use crate::{Store, now, number, parsed};
 
 /// Each lane has its own places for requests, so that slow receivers and the bots of strangers delay no backend.
 #[derive(Clone, Copy, PartialEq, Eq)]
-pub(crate) enum Lane {
+pub enum Lane {
     Bots,
     SlowBots,
     Services,
@@ -21,50 +22,50 @@ pub(crate) enum Lane {
 }
 
 impl Lane {
-    pub(crate) const ALL: [Self; 4] = [Self::Bots, Self::SlowBots, Self::Services, Self::SlowServices];
+    /// All lanes, in the order of their numbers.
+    pub const ALL: [Self; 4] = [Self::Bots, Self::SlowBots, Self::Services, Self::SlowServices];
 
-    pub(crate) fn of(owner: Bearer) -> Self {
+    /// Returns the lane of this owner's webhooks whose receivers answer quickly.
+    pub fn of(owner: Bearer) -> Self {
         if owner.is_service { Self::Services } else { Self::Bots }
     }
 
-    pub(crate) fn slow(owner: Bearer) -> Self {
+    /// Returns the lane of this owner's webhooks whose receivers are slow.
+    pub fn slow(owner: Bearer) -> Self {
         if owner.is_service { Self::SlowServices } else { Self::SlowBots }
     }
 }
 
 /// How far a webhook has got in a channel.
 #[derive(Clone, Copy)]
-pub(crate) struct Cursor {
-    pub(crate) channel: ChannelId,
+pub struct Cursor {
+    pub channel: ChannelId,
     /// The newest event that is known.
-    pub(crate) head: Seq,
+    pub head: Seq,
     /// The epoch of `seq`. It is 0 before the first delivery.
-    pub(crate) epoch: Epoch,
-    pub(crate) seq: Seq,
-    pub(crate) ts: ServerTs,
+    pub epoch: Epoch,
+    pub seq: Seq,
+    pub ts: ServerTs,
 }
 
 /// The result of a task's turn.
-pub(crate) struct Turn {
-    pub(crate) cursors: Vec<Cursor>,
-    pub(crate) error: Option<String>,
-    pub(crate) pause: Duration,
+pub struct Turn {
+    pub cursors: Vec<Cursor>,
+    pub error: Option<String>,
+    pub pause: Duration,
     /// `None` if no request was made.
-    pub(crate) lane: Option<Lane>,
+    pub lane: Option<Lane>,
 }
 
 impl Store {
     /// Returns the shards for which there are webhooks. `None` among them stands for all.
-    pub(crate) async fn watched_shards(&self) -> Result<BTreeSet<Option<u32>>, sqlx::Error> {
+    pub async fn watched_shards(&self) -> Result<BTreeSet<Option<u32>>, sqlx::Error> {
         let rows = sqlx::query("SELECT DISTINCT shard FROM outgoing_webhooks").fetch_all(&self.0).await?;
         rows.iter().map(|row| Ok(row.try_get::<i64, _>(0)?.try_into().ok())).collect()
     }
 
     /// Returns the channels of a shard, and the whole tenants, for which there are webhooks.
-    pub(crate) async fn watched(
-        &self,
-        shard: ShardId,
-    ) -> Result<BTreeSet<(u32, Option<ChannelId>)>, sqlx::Error> {
+    pub async fn watched(&self, shard: ShardId) -> Result<BTreeSet<(u32, Option<ChannelId>)>, sqlx::Error> {
         let rows =
             sqlx::query("SELECT DISTINCT tenant, channel FROM outgoing_webhooks WHERE shard IN (-1, $1)");
         let rows = rows.bind(i64::from(shard.0)).fetch_all(&self.0).await?;
@@ -72,11 +73,7 @@ impl Store {
     }
 
     /// Queues different channels for their webhooks, unless these know the heads already. Returns whether any did not.
-    pub(crate) async fn queue(
-        &self,
-        epoch: Epoch,
-        heads: &[(Tenant, ChannelId, Seq)],
-    ) -> Result<bool, sqlx::Error> {
+    pub async fn queue(&self, epoch: Epoch, heads: &[(Tenant, ChannelId, Seq)]) -> Result<bool, sqlx::Error> {
         let sql = format!(
             "INSERT INTO webhook_cursors AS known (webhook, channel, head_epoch, head, seq, ts, queued_ms) \
              SELECT id, column2, $1, column3, $2, since_ms, $3 FROM (VALUES {}) AS news, outgoing_webhooks \
@@ -101,7 +98,7 @@ impl Store {
     }
 
     /// Returns webhooks with events, the fast lanes first. Accounts take turns, and their requests in flight count.
-    pub(crate) async fn due(&self, epoch: Epoch) -> Result<Vec<(String, Lane)>, sqlx::Error> {
+    pub async fn due(&self, epoch: Epoch) -> Result<Vec<(String, Lane)>, sqlx::Error> {
         let rows = sqlx::query(
             "SELECT id, lane FROM (SELECT id, lane, due_ms, ROW_NUMBER() OVER (PARTITION BY lane, tenant, accounts.owner \
              ORDER BY due_ms <= $1, due_ms) AS place FROM outgoing_webhooks AS hook \
@@ -122,7 +119,7 @@ impl Store {
     }
 
     /// Takes the lease of a webhook, unless another task has it.
-    pub(crate) async fn lease(&self, id: &str, holder: &str) -> Result<Option<Outgoing>, sqlx::Error> {
+    pub async fn lease(&self, id: &str, holder: &str) -> Result<Option<Outgoing>, sqlx::Error> {
         let row = sqlx::query(
             "UPDATE outgoing_webhooks SET holder = $2, due_ms = $3 + $4 WHERE id = $1 AND due_ms <= $3 \
              RETURNING tenant, owner, device, issued_s, is_service, url, secret, failures, signer, expires_s",
@@ -145,7 +142,7 @@ impl Store {
     }
 
     /// Returns the channels that have waited longest.
-    pub(crate) async fn queued(&self, id: &str, epoch: Epoch) -> Result<Vec<Cursor>, sqlx::Error> {
+    pub async fn queued(&self, id: &str, epoch: Epoch) -> Result<Vec<Cursor>, sqlx::Error> {
         let rows = sqlx::query(
             "SELECT channel, head, epoch, seq, ts FROM webhook_cursors WHERE webhook = $1 AND queued_ms > 0 \
              AND head_epoch = $2 ORDER BY queued_ms LIMIT $3",
@@ -161,7 +158,7 @@ impl Store {
     }
 
     /// Stores the result of a turn and ends the lease, unless another task has taken it.
-    pub(crate) async fn release(&self, id: &str, holder: &str, mut turn: Turn) -> Result<(), sqlx::Error> {
+    pub async fn release(&self, id: &str, holder: &str, mut turn: Turn) -> Result<(), sqlx::Error> {
         let released = sqlx::query(
             "UPDATE outgoing_webhooks SET holder = '', due_ms = $3, lane = COALESCE(NULLIF($4, -1), lane), error = $5, \
              failures = CASE WHEN $5 = '' THEN 0 ELSE failures + 1 END WHERE id = $1 AND holder = $2",

@@ -3,6 +3,10 @@
 //! Every statement runs in a transaction, so it works behind PgBouncer in any mode. The BEGIN also tests the connection:
 //! one that is broken, or leads to a former primary, is replaced before the statement is sent.
 
+pub(crate) mod driver;
+mod executor;
+pub(crate) mod postgres;
+
 use std::io;
 use std::ops::{Deref, DerefMut};
 use std::path::PathBuf;
@@ -16,8 +20,8 @@ use sqlx::migrate::Migrator;
 use tokio::runtime::Handle;
 use tokio::time::timeout;
 
-use super::Postgres;
-use super::driver::{Driver, Output, Purpose, within};
+use self::driver::{Driver, Output, Purpose, within};
+use self::postgres::Postgres;
 use crate::fair_semaphore::{FairSemaphore, Permit, current_client};
 use crate::limits::{
     DATABASE_LOG_EVERY, DATABASE_WAIT_MAX, DATABASE_WAITERS_MAX, MIGRATION_TIME_MAX, STATEMENT_TIME_MAX,
@@ -28,7 +32,7 @@ const NO_SUCH_DATABASE: &str = "3D000";
 
 /// Where connections lead.
 #[derive(Debug)]
-pub(super) enum Target {
+pub(crate) enum Target {
     File { path: PathBuf, is_read_only: bool },
     Postgres(Postgres),
 }
@@ -62,7 +66,7 @@ pub(crate) struct Connection {
 }
 
 impl Pool {
-    pub(super) fn new(target: Target) -> Self {
+    pub(crate) fn new(target: Target) -> Self {
         let connections = match &target {
             // SQLite has one writer at a time, and a statement takes less time than handing it to another thread.
             Target::File { .. } => 1,
@@ -88,7 +92,7 @@ impl Pool {
         self.start(Purpose::Snapshot).await
     }
 
-    pub(super) async fn run(
+    pub(crate) async fn run(
         &self,
         sql: SqlStr,
         arguments: Option<AnyArguments>,
@@ -98,7 +102,7 @@ impl Pool {
         transaction.commit().await.map(|()| output)
     }
 
-    pub(super) async fn migrate(&self, steps: Migrator) -> Result<(), sqlx::Error> {
+    pub(crate) async fn migrate(&self, steps: Migrator) -> Result<(), sqlx::Error> {
         // The transaction only finds a server that accepts writes. After a failure, the connection is closed.
         let mut connection = self.start(Purpose::Statement).await?.take();
         let migrated = within(MIGRATION_TIME_MAX, async {
@@ -109,7 +113,7 @@ impl Pool {
     }
 
     /// Removes the earlier versions of rows from the write-ahead log of SQLite, unless a backup is reading them.
-    pub(super) async fn empty_journal(&self) -> Result<(), sqlx::Error> {
+    pub(crate) async fn empty_journal(&self) -> Result<(), sqlx::Error> {
         if !matches!(self.0.target, Target::File { .. }) {
             return Ok(());
         }
@@ -118,17 +122,17 @@ impl Pool {
     }
 
     /// Whether the database is a file that does not exist. A statement would create it.
-    pub(super) fn lacks_file(&self) -> bool {
+    pub(crate) fn lacks_file(&self) -> bool {
         matches!(&self.0.target, Target::File { path, .. } if matches!(path.try_exists(), Ok(false)))
     }
 
     /// Returns the number of statements and connection attempts that have failed.
-    pub(super) fn errors(&self) -> u64 {
+    pub(crate) fn errors(&self) -> u64 {
         self.0.errors.load(Ordering::Relaxed)
     }
 
     /// Closes the idle connections, and refuses further statements.
-    pub(super) async fn close(&self) {
+    pub(crate) async fn close(&self) {
         self.0.permits.close();
         let idle = std::mem::take(&mut *self.idle());
         for driver in idle {
@@ -262,11 +266,11 @@ impl DerefMut for Transaction {
 }
 
 impl Connection {
-    pub(super) fn is_postgres(&self) -> bool {
+    pub(crate) fn is_postgres(&self) -> bool {
         matches!(self.driver, Driver::Postgres(_))
     }
 
-    pub(super) async fn run(
+    pub(crate) async fn run(
         &mut self,
         sql: SqlStr,
         arguments: Option<AnyArguments>,

@@ -1,0 +1,126 @@
+//! Limits of the database and its tables, and how they were derived.
+
+use core::time::Duration;
+
+/// People or groups that a search returns.
+pub const FOUND_MAX: usize = 20;
+
+/// Entries of the index that a search for people reads, for whole names and again for parts.
+pub const FOUND_PEOPLE_MAX: usize = 100;
+
+/// The same for groups, of which one account can list many.
+pub const FOUND_GROUPS_MAX: usize = 1_000;
+
+/// Keys of one bot.
+pub const KEYS_PER_BOT: i64 = 10;
+
+/// Incoming webhooks of one channel.
+pub const INCOMING_PER_CHANNEL: i64 = throng_wire::limits::CHANNEL_WEBHOOKS_MAX as i64;
+
+/// Outgoing webhooks of one bot. A bot in more chats uses a session.
+pub const OUTGOING_PER_BOT: u64 = 20;
+
+/// Outgoing webhooks of one service.
+pub const OUTGOING_PER_SERVICE: u64 = 100;
+
+/// Outgoing webhooks for all channels of one tenant. Each has a row for every channel with news.
+pub const OUTGOING_PER_TENANT: u64 = 10;
+
+/// A new webhook also gets the events of this time before, because the clock of a shard may be behind.
+pub const OUTGOING_CLOCK_LEAD: Duration = Duration::from_secs(1);
+
+/// Requests to receivers in one lane. All four take half of the descriptors that the HTTP service reserves.
+pub const DELIVERIES_PER_LANE: usize = 128;
+
+/// Requests in one lane for the bots of one account, or the services of one tenant, in the whole cluster.
+pub const DELIVERIES_PER_ACCOUNT: i64 = 8;
+
+/// Channels in one request to a receiver.
+pub const DELIVERY_CHANNELS_MAX: usize = 50;
+
+/// The lease of a delivery: 5 s to prepare it, 10 s for the receiver, and 5 s for the difference between clocks.
+pub const DELIVERY_LEASE: Duration = Duration::from_secs(20);
+
+/// Maximum number of a user's settings.
+pub const PREFERENCES_MAX: usize = 100;
+
+/// How long a request waits for each of: a database that is being opened, a free connection, a host, and a BEGIN.
+pub const DATABASE_WAIT_MAX: Duration = Duration::from_secs(5);
+
+/// How long a statement may take. None reads more than a few thousand rows.
+pub const STATEMENT_TIME_MAX: Duration = Duration::from_secs(10);
+
+/// How long the steps that change the tables may take, including the wait for another process that applies them.
+pub const MIGRATION_TIME_MAX: Duration = Duration::from_secs(300);
+
+/// A database whose tables are not ready this long after the start counts as down.
+pub const OPENING_TIME_MAX: Duration = Duration::from_secs(20);
+
+/// How long a process waits for the first node of its cluster to set up an empty database, before it reports that.
+pub const CLAIM_WAIT_MAX: Duration = Duration::from_secs(2);
+
+/// Pause between two looks at the database during that time.
+pub const CLAIM_PAUSE: Duration = Duration::from_millis(50);
+
+/// How long SQLite waits for another process that writes. A write takes milliseconds.
+pub const SQLITE_LOCK_WAIT_MAX: Duration = Duration::from_secs(4);
+
+/// Pause before the next attempt to open a file that another process is creating.
+pub const SQLITE_LOCK_PAUSE: Duration = Duration::from_millis(20);
+
+/// Pause between two tests of the database, and between two attempts to open it.
+pub const PROBE_PAUSE: Duration = Duration::from_secs(1);
+
+/// How long the three round trips of such a test may take. With a slower database, logins would miss their time limit.
+pub const PROBE_TIME_MAX: Duration = Duration::from_secs(3);
+
+/// Minimum time between two log lines about failures of the database.
+pub const DATABASE_LOG_EVERY: Duration = Duration::from_secs(30);
+
+/// Default number of connections to PostgreSQL per process.
+pub const DATABASE_CONNECTIONS: usize = 8;
+
+/// Maximum that an operator can set.
+pub const DATABASE_CONNECTIONS_MAX: usize = 1_024;
+
+/// Maximum number of hosts in the URL of a database. Each one that is silent delays a new connection by 5 seconds.
+pub const DATABASE_HOSTS_MAX: usize = 8;
+
+/// Statements that may wait for a database connection. At 2 ms each on one connection, the last one waits for
+/// 4 seconds.
+pub const DATABASE_WAITERS_MAX: usize = 2_048;
+
+/// Accounts, reports or entries of the audit log on one page.
+pub const ADMIN_PAGE: u32 = 100;
+
+/// How long the database keeps what administrators have done: more than the time between two yearly audits.
+pub const ADMIN_LOG_LIFE: Duration = Duration::from_hours(400 * 24);
+
+/// Open links for each purpose. Statements about them need no index.
+pub const LINKS_MAX: u32 = 1_000;
+
+/// How long an erasure remembers its channels: longer than any backup takes. A backup may have a channel from before the
+/// erasure, and the empty inbox from after it.
+pub const ERASED_CHANNELS_LIFE: Duration = Duration::from_hours(7 * 24);
+
+/// Open reports of one person. With 20 KB each, an account can store 400 KB.
+pub const OPEN_REPORTS_PER_PERSON: u64 = 20;
+
+/// How long a report waits for a moderator. Its copies must not outlast the messages forever.
+pub const REPORT_LIFE: Duration = Duration::from_hours(90 * 24);
+
+/// Rules of retention for channels and tenants. Each process looks at all of them whenever it looks for jobs.
+pub const RETENTION_RULES_MAX: u32 = 10_000;
+
+/// After this time, another process continues the job of one that has died.
+pub const JOB_LEASE: Duration = Duration::from_secs(20);
+
+/// The pause between rounds of retention, and before an erasure tries its held channels again.
+pub const JOB_REPEAT: Duration = Duration::from_hours(1);
+
+/// Unfinished erasures that the backends of one tenant may have. A process finishes about one a second, and those of others
+/// wait behind them.
+pub const TENANT_ERASURES_MAX: u64 = 100;
+
+/// Channels of an erasure that are read from the database at a time.
+pub const ERASURE_CHANNELS: u32 = 256;

@@ -1,0 +1,178 @@
+//! Accounts, and what other users see of them.
+
+use std::fmt::Write;
+
+use sqlx::any::AnyRow;
+use sqlx::{AssertSqlSafe, Row};
+use throng_api_core::Name;
+use throng_runtime::unix_millis;
+use throng_wire::{BlobId, UserId};
+
+use super::{Added, Link, NewLogin, finding, links};
+use crate::{Store, parsed};
+
+/// An account with what a login needs.
+#[derive(Clone, Debug)]
+pub struct Account {
+    pub user: UserId,
+    pub subject: String,
+    pub name: String,
+    pub display_name: String,
+    /// Hash of the password, a PHC string.
+    pub password: String,
+    pub is_disabled: bool,
+    pub photo: Option<BlobId>,
+}
+
+/// How the subject of an account begins that logs in through the OpenID provider.
+pub const PROVIDER_PREFIX: &str = "oidc-";
+
+/// Where a new account comes from.
+#[derive(Clone, Copy, Default)]
+pub struct Origin<'a> {
+    pub invitation: Option<&'a Link>,
+    /// Its identity at the OpenID provider, or empty.
+    pub identity: &'a str,
+}
+
+/// What other users see of an account.
+#[derive(Clone, Debug, PartialEq, Eq)]
+pub struct Person {
+    pub user: UserId,
+    pub name: String,
+    pub display_name: String,
+    pub photo: Option<BlobId>,
+    /// Whether a part of a name finds the person.
+    pub is_findable: bool,
+    pub is_bot: bool,
+}
+
+impl Store {
+    /// Adds an account and its first login in one transaction, so that a failed sign-up leaves the name free and the
+    /// invitation unused. [`Added::Full`] means that the invitation has ended.
+    pub async fn add(
+        &self,
+        account: &Account,
+        login: Option<&NewLogin>,
+        origin: Origin<'_>,
+    ) -> Result<Added, sqlx::Error> {
+        let mut changes = self.0.begin().await?;
+        if let Some(link) = origin.invitation
+            && !links::redeem(&mut changes, link).await?
+        {
+            return Ok(Added::Full);
+        }
+        let added = sqlx::query(
+            "INSERT INTO accounts (user_id, subject, name, display_name, password, created_ms, role, identity) \
+             VALUES ($1, $2, $3, $4, $5, $6, $7, $8) ON CONFLICT DO NOTHING",
+        );
+        let added = added
+            .bind(account.user.to_string())
+            .bind(account.subject.as_str())
+            .bind(account.name.as_str())
+            .bind(account.display_name.as_str())
+            .bind(account.password.as_str())
+            .bind(unix_millis() as i64)
+            .bind(origin.invitation.map_or(0, |link| link.role as i64))
+            .bind(origin.identity)
+            .execute(&mut *changes)
+            .await?;
+        if added.rows_affected() != 1 {
+            changes.rollback().await?;
+            return Ok(Added::Taken);
+        }
+        finding::index_person(&mut changes, account.user, &[&account.name, &account.display_name]).await?;
+        if let Some(login) = login {
+            login.insert(account.user).execute(&mut *changes).await?;
+        }
+        changes.commit().await?;
+        Ok(Added::Done)
+    }
+
+    /// Returns the account with this name.
+    pub async fn account(&self, name: &Name) -> Result<Option<Account>, sqlx::Error> {
+        let row = sqlx::query(
+            "SELECT user_id, name, display_name, subject, password, disabled_ms, photo, findable, owner FROM accounts \
+             WHERE name = $1",
+        );
+        let row = row.bind(name.as_str()).fetch_optional(&self.0).await?;
+        row.map(|row| {
+            let Person { user, name, display_name, photo, .. } = person(&row)?;
+            let subject = row.try_get(3)?;
+            let password = row.try_get(4)?;
+            Ok(Account {
+                user,
+                name,
+                display_name,
+                photo,
+                subject,
+                password,
+                is_disabled: row.try_get::<i64, _>(5)? != 0,
+            })
+        })
+        .transpose()
+    }
+
+    /// Returns the hash of an account's password, and whether the account is disabled.
+    pub async fn password_of(&self, user: UserId) -> Result<Option<(String, bool)>, sqlx::Error> {
+        let row = sqlx::query("SELECT password, disabled_ms FROM accounts WHERE user_id = $1");
+        let row = row.bind(user.to_string()).fetch_optional(&self.0).await?;
+        row.map(|row| Ok((row.try_get(0)?, row.try_get::<i64, _>(1)? != 0))).transpose()
+    }
+
+    /// Returns the person with this name.
+    pub async fn person_named(&self, name: &Name) -> Result<Option<Person>, sqlx::Error> {
+        let row = sqlx::query(
+            "SELECT user_id, name, display_name, photo, findable, owner FROM accounts WHERE name = $1",
+        );
+        let row = row.bind(name.as_str()).fetch_optional(&self.0).await?;
+        row.as_ref().map(person).transpose()
+    }
+
+    /// Returns the people with these ids. Unknown ids are left out.
+    pub async fn people(&self, users: &[UserId]) -> Result<Vec<Person>, sqlx::Error> {
+        if users.is_empty() {
+            return Ok(Vec::new());
+        }
+        let mut sql = String::from(
+            "SELECT user_id, name, display_name, photo, findable, owner FROM accounts WHERE user_id IN (",
+        );
+        for number in 1..=users.len() {
+            write!(sql, "{}${number}", if number == 1 { "" } else { ", " }).expect("a string has room");
+        }
+        sql.push_str(") ORDER BY name");
+        let mut rows = sqlx::query(AssertSqlSafe(sql)); // it consists of the literals above and numbers
+        for user in users {
+            rows = rows.bind(user.to_string());
+        }
+        rows.fetch_all(&self.0).await?.iter().map(person).collect()
+    }
+
+    /// Stores the display name of a person, and whether a part of a name finds them.
+    pub async fn describe(&self, person: &Person) -> Result<(), sqlx::Error> {
+        let mut changes = self.0.begin().await?;
+        let change = sqlx::query("UPDATE accounts SET display_name = $1, findable = $2 WHERE user_id = $3");
+        let change = change.bind(person.display_name.as_str()).bind(i64::from(person.is_findable));
+        change.bind(person.user.to_string()).execute(&mut *changes).await?;
+        let names = [person.name.as_str(), &person.display_name];
+        finding::index_person(&mut changes, person.user, if person.is_findable { &names } else { &[] })
+            .await?;
+        changes.commit().await
+    }
+
+    /// Stores the id of a person's photo.
+    pub async fn set_photo(&self, user: UserId, photo: Option<BlobId>) -> Result<(), sqlx::Error> {
+        let change = sqlx::query("UPDATE accounts SET photo = $1 WHERE user_id = $2");
+        let change = change.bind(photo.map(|id| id.to_string()).unwrap_or_default()).bind(user.to_string());
+        change.execute(&self.0).await.map(drop)
+    }
+}
+
+/// Reads the first three columns, and those named `photo`, `findable` and `owner`.
+pub(super) fn person(row: &AnyRow) -> Result<Person, sqlx::Error> {
+    let user = parsed(row, 0)?;
+    let photo = row.try_get::<String, _>("photo")?.parse().ok();
+    let is_findable = row.try_get::<i64, _>("findable")? != 0;
+    let is_bot = !row.try_get::<String, _>("owner")?.is_empty();
+    Ok(Person { user, name: row.try_get(1)?, display_name: row.try_get(2)?, photo, is_findable, is_bot })
+}

@@ -1,0 +1,31 @@
+//! The statements for each table. All are methods of [`Store`](crate::Store).
+
+mod accounts;
+mod bots;
+mod certificates;
+mod deliveries;
+mod erasures;
+mod finding;
+mod incoming;
+mod links;
+mod logins;
+mod manage;
+mod outgoing;
+mod parameters;
+mod preferences;
+mod records;
+mod retention;
+mod roles;
+
+pub use self::accounts::{Account, Origin, PROVIDER_PREFIX, Person};
+pub use self::bots::{Added, KeyRow};
+pub use self::deliveries::{Cursor, Lane, Turn};
+pub use self::erasures::{ChannelState, Erasure};
+pub use self::incoming::Incoming;
+pub use self::links::{Link, Purpose};
+pub use self::logins::{Device, NewLogin};
+pub use self::manage::Listed;
+pub use self::outgoing::{Outgoing, OutgoingStatus};
+pub use self::records::{LogRow, ReportRow};
+pub use self::retention::Rule;
+pub use self::roles::{ServerRole, SignUp};
