@@ -10,9 +10,9 @@ use throng_wire::{Code, UserId};
 use utoipa::ToSchema;
 
 use super::{Admin, word};
-use crate::extract::{Json, Path};
+use crate::accounts::links::SecretLink;
+use crate::app::extract::{Json, Path};
 use crate::limits::{INVITED_PEOPLE_MAX, SERVER_INVITATION_LIFE, SERVER_INVITATION_LIFE_MAX};
-use crate::links::SecretLink;
 use crate::problem::Problem;
 
 /// An invitation to make.

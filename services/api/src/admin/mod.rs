@@ -4,6 +4,7 @@
 //! Nothing here reads a chat. A report has copies of the messages that the reporter has chosen.
 
 mod invitations;
+pub(crate) mod operator;
 mod people;
 mod reports;
 pub(crate) mod retention;
@@ -23,8 +24,8 @@ use utoipa_axum::routes;
 
 use crate::accounts::check_password;
 use crate::app::App;
-use crate::counters::Change;
-use crate::extract::{Client, Verified};
+use crate::app::counters::Change;
+use crate::app::extract::{Client, Verified};
 use crate::limits::ADMIN_PAGE;
 use crate::people::Profile;
 use crate::problem::Problem;

@@ -10,11 +10,11 @@ use throng_wire::{ChannelId, Code};
 use utoipa::ToSchema;
 
 use super::{Admin, Staff, cursor, surplus, word};
+use crate::accounts::devices::Confirmation;
+use crate::accounts::links::SecretLink;
+use crate::app::extract::{Json, Path, Query};
 use crate::app::finish;
-use crate::devices::Confirmation;
-use crate::extract::{Json, Path, Query};
 use crate::limits::{ADMIN_PAGE, EXPORT_LINK_LIFE, RESET_LINK_LIFE};
-use crate::links::SecretLink;
 use crate::people::{Profile, search};
 use crate::personal::erasure;
 use crate::problem::Problem;

@@ -13,10 +13,10 @@ use throng_wire::{ChannelId, Code, ContentState, EventKind, Seq, UserId};
 use utoipa::ToSchema;
 
 use super::{Position, Staff, cursor, surplus, word};
-use crate::caller::Caller;
+use crate::app::caller::Caller;
+use crate::app::counters::Change;
+use crate::app::extract::{Client, Json, Path, Query, id};
 use crate::channels::events::fitting;
-use crate::counters::Change;
-use crate::extract::{Client, Json, Path, Query, id};
 use crate::limits::{
     ADMIN_PAGE, OPEN_REPORTS_PER_PERSON, REPORT_COMMENT_CHARS, REPORTED_MESSAGES_MAX, REPORTED_TEXT_BYTES,
 };

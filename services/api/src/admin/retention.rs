@@ -15,10 +15,10 @@ use utoipa::ToSchema;
 
 use super::Admin;
 use crate::app::App;
-use crate::extract::{Json, id};
+use crate::app::extract::{Json, id};
+use crate::app::scan::Scan;
 use crate::limits::{JOB_CHANNELS_IN_FLIGHT, JOB_POLL, JOB_REPEAT, JOB_TURN, RETENTION_RULES_MAX};
 use crate::problem::Problem;
-use crate::scan::Scan;
 
 /// How long events are kept.
 #[derive(Serialize, ToSchema)]

@@ -8,7 +8,7 @@ use throng_wire::UserId;
 use utoipa::ToSchema;
 
 use super::{Admin, Position, cursor, surplus, word};
-use crate::extract::{Json, Query};
+use crate::app::extract::{Json, Query};
 use crate::people::Profile;
 use crate::problem::Problem;
 

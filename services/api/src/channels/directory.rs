@@ -10,8 +10,8 @@ use throng_wire::{ChannelId, ChannelSettings, Code, Tenant};
 use utoipa::ToSchema;
 
 use crate::app::App;
-use crate::caller::Caller;
-use crate::extract::{Json, Query};
+use crate::app::caller::Caller;
+use crate::app::extract::{Json, Query};
 use crate::limits::FOUND_MAX;
 use crate::problem::Problem;
 

@@ -6,8 +6,8 @@ use throng_wire::frame::{self, FlagChange, InboxFlags, NotifyLevel};
 use throng_wire::{Code, ServerTs};
 use utoipa::ToSchema;
 
-use crate::caller::Caller;
-use crate::extract::{Json, Path, id};
+use crate::app::caller::Caller;
+use crate::app::extract::{Json, Path, id};
 use crate::problem::Problem;
 
 /// Which messages notify you.

@@ -14,9 +14,9 @@ use utoipa::ToSchema;
 
 use super::Channel;
 use super::directory::Group;
+use crate::app::caller::Caller;
+use crate::app::extract::{Client, Json, Path, id};
 use crate::app::{App, login_ended};
-use crate::caller::Caller;
-use crate::extract::{Client, Json, Path, id};
 use crate::limits::INVITATION_DAYS_MAX;
 use crate::people::Profile;
 use crate::problem::Problem;

@@ -8,8 +8,8 @@ use utoipa::ToSchema;
 
 use super::flags::Flags;
 use super::{Class, limit};
-use crate::caller::Caller;
-use crate::extract::{Json, Query};
+use crate::app::caller::Caller;
+use crate::app::extract::{Json, Query};
 use crate::problem::Problem;
 
 /// A channel in the list of a user.

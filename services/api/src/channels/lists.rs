@@ -8,8 +8,8 @@ use utoipa::ToSchema;
 
 use super::events::Event;
 use super::{limit, messages, senders};
-use crate::caller::Caller;
-use crate::extract::{Json, Path, Query, id};
+use crate::app::caller::Caller;
+use crate::app::extract::{Json, Path, Query, id};
 use crate::problem::Problem;
 
 /// Messages of a channel, newest first.

@@ -7,8 +7,8 @@ use throng_wire::{ChannelId, MemberNo, UserId};
 use utoipa::ToSchema;
 
 use super::{Channel, RoleName, limit};
-use crate::caller::Caller;
-use crate::extract::{Json, Path, Query, id};
+use crate::app::caller::Caller;
+use crate::app::extract::{Json, Path, Query, id};
 use crate::problem::Problem;
 
 /// A member of a channel.

@@ -1,14 +1,13 @@
 //! Messages that mention the user.
 
 use serde::{Deserialize, Serialize};
-use throng_wire::frame;
 use throng_wire::limits::MENTIONS_PAGE_MAX;
-use throng_wire::varint;
+use throng_wire::{frame, varint};
 use utoipa::ToSchema;
 
 use super::limit;
-use crate::caller::Caller;
-use crate::extract::{Json, Query};
+use crate::app::caller::Caller;
+use crate::app::extract::{Json, Query};
 use crate::problem::Problem;
 
 /// A message that mentions you.

@@ -11,9 +11,9 @@ use utoipa::ToSchema;
 
 use super::events::Event;
 use super::{limit, senders};
-use crate::caller::Caller;
-use crate::extract::{Json, Path, Query, id};
-use crate::poll_counters::Kind;
+use crate::app::caller::Caller;
+use crate::app::extract::{Json, Path, Query, id};
+use crate::app::poll_counters::Kind;
 use crate::polls::visit::Visitor;
 use crate::problem::Problem;
 

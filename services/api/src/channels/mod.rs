@@ -30,8 +30,8 @@ use throng_wire::frame::{self, ChannelClass};
 use throng_wire::{ChannelId, Code, UserId};
 use utoipa::ToSchema;
 
-use crate::caller::Caller;
-use crate::extract::{Json, Key};
+use crate::app::caller::Caller;
+use crate::app::extract::{Json, Key};
 use crate::problem::Problem;
 use crate::random::random;
 

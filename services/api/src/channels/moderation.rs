@@ -7,8 +7,8 @@ use utoipa::ToSchema;
 
 use super::Channel;
 use super::members::{Members, Range, listed, named};
-use crate::caller::Caller;
-use crate::extract::{Json, Path, Query};
+use crate::app::caller::Caller;
+use crate::app::extract::{Json, Path, Query};
 use crate::problem::Problem;
 
 /// The name of a role. Each role has the rights of those before it.

@@ -5,9 +5,9 @@ use throng_wire::frame::Configure;
 use throng_wire::{ChannelId, Setting};
 
 use super::Channel;
+use crate::app::caller::Caller;
+use crate::app::extract::{Json, Path, id};
 use crate::app::finish;
-use crate::caller::Caller;
-use crate::extract::{Json, Path, id};
 use crate::problem::Problem;
 
 /// Set the photo of a group

@@ -5,8 +5,8 @@ use throng_wire::{MemberNo, frame};
 use utoipa::ToSchema;
 
 use super::new_message::event;
-use crate::caller::Caller;
-use crate::extract::{Json, Path, Query, id};
+use crate::app::caller::Caller;
+use crate::app::extract::{Json, Path, Query, id};
 use crate::problem::Problem;
 
 /// A present or former member who has reacted.

@@ -4,8 +4,8 @@ use serde::Serialize;
 use throng_wire::frame;
 use utoipa::ToSchema;
 
-use crate::caller::Caller;
-use crate::extract::{Json, Path, id};
+use crate::app::caller::Caller;
+use crate::app::extract::{Json, Path, id};
 use crate::limits::{INBOX_CHARGE, READERS_IN_FLIGHT};
 use crate::problem::Problem;
 

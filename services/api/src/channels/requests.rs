@@ -6,8 +6,8 @@ use throng_wire::frame::{self, FlagChange};
 use utoipa::ToSchema;
 
 use super::list::Row;
-use crate::caller::Caller;
-use crate::extract::{Json, Path, id};
+use crate::app::caller::Caller;
+use crate::app::extract::{Json, Path, id};
 use crate::problem::Problem;
 
 /// The open requests of a user.

@@ -8,7 +8,7 @@ use throng_wire::limits::MEMBERS_PAGE_MAX;
 use throng_wire::{ChannelId, Code, MemberNo, UserId};
 
 use super::events::Event;
-use crate::caller::Caller;
+use crate::app::caller::Caller;
 use crate::limits::SENDER_PAGES_IN_FLIGHT;
 use crate::problem::Problem;
 

@@ -11,8 +11,8 @@ use throng_wire::{Attempt, ChannelId, Code, Content, DeviceId, Reaction};
 use utoipa::ToSchema;
 
 use super::new_message::{NewBody, NewMessage, event};
-use crate::caller::{Author, Caller};
-use crate::extract::{Json, Key, Path, id};
+use crate::app::caller::{Author, Caller};
+use crate::app::extract::{Json, Key, Path, id};
 use crate::problem::Problem;
 use crate::random::random;
 

@@ -6,8 +6,8 @@ use throng_wire::{ChannelSettings, Rules, Setting, frame};
 use utoipa::ToSchema;
 
 use super::{Channel, Class, RoleName};
-use crate::caller::Caller;
-use crate::extract::{Json, Path, id};
+use crate::app::caller::Caller;
+use crate::app::extract::{Json, Path, id};
 use crate::problem::Problem;
 
 /// Settings of a channel. In a change, missing settings stay as they are.

@@ -7,8 +7,8 @@ use utoipa::ToSchema;
 
 use super::messages::ReadMark;
 use super::new_message::event;
-use crate::caller::Caller;
-use crate::extract::{Json, Path, id};
+use crate::app::caller::Caller;
+use crate::app::extract::{Json, Path, id};
 use crate::problem::Problem;
 
 /// A thread that you follow.

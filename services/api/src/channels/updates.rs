@@ -17,11 +17,11 @@ use throng_wire::{Code, ServerTs, UserId};
 use utoipa::ToSchema;
 
 use super::list::Row;
-use crate::extract::{Json, Query, Verified, id};
+use crate::app::extract::{Json, Query, Verified, id};
+use crate::app::poll_counters::Kind;
 use crate::limits::{POLL_RIGHTS_TIME_MAX, STREAM_SILENCE_MAX};
-use crate::poll_counters::Kind;
+use crate::people::presence::Presence;
 use crate::polls::visit::{Visit, Visitor};
-use crate::presence::Presence;
 use crate::problem::Problem;
 
 const EVENT_STREAM: &str = "text/event-stream";

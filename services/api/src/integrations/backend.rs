@@ -11,10 +11,10 @@ use throng_wire::{Code, Tenant, UserId};
 use utoipa::ToSchema;
 
 use crate::app::App;
-use crate::extract::{Backend, Json, Query, id};
+use crate::app::extract::{Backend, Json, Query, id};
+use crate::app::scan::Scan;
 use crate::limits::{LISTED_CHANNELS, LISTING_STEPS_MAX, SUBJECT_BYTES_MAX};
 use crate::problem::Problem;
-use crate::scan::Scan;
 
 /// A device of one of your users.
 #[derive(Deserialize, ToSchema)]

@@ -8,6 +8,7 @@
 
 pub(crate) mod backend;
 pub(crate) mod bots;
+pub(crate) mod webhooks;
 
 use std::net::IpAddr;
 use std::sync::Arc;
@@ -23,9 +24,9 @@ use throng_api_core::limits::ACCESS_TOKEN_TIME;
 use throng_api_core::scopes::{self, Scopes};
 use throng_wire::{Code, DeviceId, UserId};
 
+use crate::app::extract::{Backend, KEY_PREFIX, SERVICE_PREFIX, access_token, read_body};
+use crate::app::integrations::hash_of;
 use crate::app::{App, finish};
-use crate::extract::{Backend, KEY_PREFIX, SERVICE_PREFIX, access_token, read_body};
-use crate::integration_state::hash_of;
 use crate::media::is_upload;
 use crate::problem::Problem;
 

@@ -6,9 +6,9 @@ use throng_wire::frame::{ChangeKinds, ChannelChange, Collected, Consumer, ListRe
 use throng_wire::limits::BLOBS_COLLECTED_MAX;
 
 use crate::app::App;
-use crate::counters::FileEvent;
+use crate::app::counters::FileEvent;
+use crate::app::media::Files;
 use crate::limits::COLLECTION_STEPS_MAX;
-use crate::media_state::Files;
 use crate::problem::Problem;
 
 impl App {

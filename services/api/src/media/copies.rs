@@ -10,10 +10,10 @@ use utoipa::ToSchema;
 use super::File;
 use super::places::Writing;
 use super::uploads::Wishes;
+use crate::app::caller::Caller;
+use crate::app::counters::FileEvent;
+use crate::app::extract::{Json, Path, id};
 use crate::app::finish;
-use crate::caller::Caller;
-use crate::counters::FileEvent;
-use crate::extract::{Json, Path, id};
 use crate::problem::Problem;
 
 /// A message whose files you want to forward.

@@ -17,8 +17,8 @@ use utoipa::ToSchema;
 
 use super::now_s;
 use crate::app::App;
-use crate::caller::Caller;
-use crate::extract::{Json, Path, id};
+use crate::app::caller::Caller;
+use crate::app::extract::{Json, Path, id};
 use crate::limits::DOWNLOAD_URL_LIFE;
 use crate::problem::Problem;
 

@@ -6,7 +6,7 @@ use serde::{Deserialize, Serialize};
 use throng_wire::{Code, attributes};
 use utoipa::ToSchema;
 
-use crate::extract::id;
+use crate::app::extract::id;
 use crate::problem::Problem;
 
 /// A file. In a message, all but the id is what its sender says.

@@ -21,8 +21,8 @@ use throng_wire::Code;
 
 pub(crate) use self::file::File;
 use crate::app::App;
-use crate::counters::FileEvent;
-use crate::media_state::Files;
+use crate::app::counters::FileEvent;
+use crate::app::media::Files;
 use crate::problem::Problem;
 
 /// The answer of a process that has no store.

@@ -8,10 +8,10 @@ use tokio::sync::OwnedSemaphorePermit;
 use tokio::time::timeout;
 
 use crate::app::App;
-use crate::caller::Caller;
-use crate::counters::FileEvent;
+use crate::app::caller::Caller;
+use crate::app::counters::FileEvent;
+use crate::app::media::Turn;
 use crate::limits::{UPLOAD_WAIT_MAX, UPLOADS_PER_USER};
-use crate::media_state::Turn;
 use crate::problem::Problem;
 
 /// A request that writes to the store. It counts towards the limits until this is dropped.

@@ -14,9 +14,9 @@ use throng_wire::{BlobId, ChannelId, Code, Tenant};
 
 use super::places::Writing;
 use super::uploads::Wishes;
+use crate::app::caller::Caller;
+use crate::app::extract::{Json, Path, Query, id, read_body};
 use crate::app::{App, finish};
-use crate::caller::Caller;
-use crate::extract::{Json, Path, Query, id, read_body};
 use crate::people::Profile;
 use crate::problem::Problem;
 

@@ -7,8 +7,8 @@ use throng_wire::frame::{Usage, Used};
 use throng_wire::{Code, ShardId};
 
 use crate::app::App;
-use crate::caller::Caller;
-use crate::counters::FileEvent;
+use crate::app::caller::Caller;
+use crate::app::counters::FileEvent;
 use crate::limits::USAGE_SHARDS_IN_FLIGHT;
 use crate::problem::Problem;
 

@@ -18,9 +18,9 @@ use throng_wire::Code;
 use super::places::Writing;
 use super::uploads::{Wishes, no_upload};
 use super::{File, now_s};
+use crate::app::caller::Caller;
+use crate::app::extract::{Json, Path, id};
 use crate::app::{App, finish};
-use crate::caller::Caller;
-use crate::extract::{Json, Path, id};
 use crate::problem::Problem;
 
 const RESUMABLE: HeaderName = HeaderName::from_static("tus-resumable");

@@ -14,10 +14,10 @@ use tracing::Instrument;
 
 use super::places::{Writing, busy};
 use super::{File, now_s};
+use crate::app::caller::Caller;
+use crate::app::counters::FileEvent;
+use crate::app::extract::{Json, Path, Query, id};
 use crate::app::finish;
-use crate::caller::Caller;
-use crate::counters::FileEvent;
-use crate::extract::{Json, Path, Query, id};
 use crate::limits::{
     SMALL_FILE_BYTES_MAX, UPLOAD_BODY_TIME_MAX, UPLOAD_BYTES_PER_S_MIN, UPLOAD_LIFE, UPLOAD_LOGIN_EVERY,
     UPLOAD_SILENCE_MAX, UPLOAD_TURN,

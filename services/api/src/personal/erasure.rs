@@ -23,17 +23,17 @@ use utoipa::ToSchema;
 
 use super::{Sent, joined};
 use crate::accounts::check_password;
+use crate::accounts::devices::Confirmation;
+use crate::app::caller::Caller;
+use crate::app::extract::{Backend, Client, Json, Path, Verified};
+use crate::app::scan::Scan;
 use crate::app::{App, finish};
-use crate::caller::Caller;
-use crate::devices::Confirmation;
-use crate::extract::{Backend, Client, Json, Path, Verified};
+use crate::integrations::webhooks::incoming;
 use crate::limits::{
     INBOX_SETTLES, JOB_CHANNELS_IN_FLIGHT, JOB_POLL, JOB_SAVE_EVERY, JOB_TURN, TENANT_ERASURES_MAX,
 };
 use crate::problem::Problem;
 use crate::random::random_bytes;
-use crate::scan::Scan;
-use crate::webhooks::incoming;
 
 /// Erase your account
 ///

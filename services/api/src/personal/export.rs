@@ -20,16 +20,16 @@ use zip::write::{SimpleFileOptions, StreamWriter};
 
 use super::{Sent, joined};
 use crate::accounts::check_password;
+use crate::accounts::devices::Confirmation;
+use crate::accounts::links::{SecretLink, link_ended};
 use crate::app::App;
-use crate::caller::Caller;
+use crate::app::caller::Caller;
+use crate::app::extract::{Client, Json, Path, Verified};
+use crate::app::scan::Scan;
 use crate::channels::events::Event;
-use crate::devices::Confirmation;
-use crate::extract::{Client, Json, Path, Verified};
 use crate::limits::{EXPORT_ENTRIES_MAX, EXPORT_LINK_LIFE};
-use crate::links::{SecretLink, link_ended};
 use crate::people::Profile;
 use crate::problem::Problem;
-use crate::scan::Scan;
 
 /// Export your data
 ///

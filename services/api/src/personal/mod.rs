@@ -10,7 +10,7 @@ use throng_wire::frame::{FindSent, SentRange};
 use throng_wire::limits::PAGE_EVENTS_MAX;
 use throng_wire::{ChannelId, Code, ContentState, Event, EventChange, Seq};
 
-use crate::caller::Caller;
+use crate::app::caller::Caller;
 use crate::limits::JOB_CHANNELS_IN_FLIGHT;
 use crate::problem::Problem;
 

@@ -13,9 +13,9 @@ use throng_wire::limits::message_max;
 use tokio::time::timeout;
 
 use super::visit::{Visit, Visitor};
-use crate::extract::{Query, Verified};
+use crate::app::extract::{Query, Verified};
+use crate::app::poll_counters::Kind;
 use crate::limits::{POLL_BYTES_MAX, POLL_SYNC_TIME_MAX, WAIT_MAX};
-use crate::poll_counters::Kind;
 use crate::problem::Problem;
 
 pub(crate) const POLL_PATH: &str = "/v1/poll";

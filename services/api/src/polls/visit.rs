@@ -16,11 +16,11 @@ use throng_wire::limits::SYNC_ENTRIES_MAX;
 use tokio::sync::watch;
 use tokio::time::{sleep, timeout_at};
 
+use crate::app::extract::{Client, Peer, access_token, expiry_of};
+use crate::app::poll_counters::Kind;
+use crate::app::poll_sessions::{Session, Sessions, TokenKey};
 use crate::app::{App, Limiter};
-use crate::extract::{Client, Peer, access_token, expiry_of};
 use crate::limits::{EXPIRY_NOTICE_MAX, POLL_RATE_PAUSE, POLL_RATE_PAUSES};
-use crate::poll_counters::Kind;
-use crate::poll_sessions::{Session, Sessions, TokenKey};
 use crate::problem::Problem;
 
 /// The parts of a request that it needs to wait, in addition to its [`Bearer`].

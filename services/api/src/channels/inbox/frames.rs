@@ -8,12 +8,12 @@ use throng_wire::frame::{self, Answer, SyncEntry};
 use throng_wire::{Frame, RequestId, UserSeq, varint};
 
 use super::{newest, recent};
-use crate::caller::{Caller, Unchecked};
+use crate::app::caller::{Caller, Unchecked};
+use crate::app::compression::{Packer, respond};
 use crate::limits::{
     INBOX_CHANNELS_MAX, INBOX_CHARGE, INBOX_FRAME_EVENTS, INBOX_PACKED_MAX, INBOX_PAGE_BYTES_MAX,
     INBOX_RECENT, INBOX_SENDERS_AROUND,
 };
-use crate::packed::{Packer, respond};
 use crate::problem::Problem;
 
 /// Get the first screen as frames

@@ -15,16 +15,16 @@ use utoipa::ToSchema;
 
 use super::{newest, recent};
 use crate::app::App;
-use crate::caller::{Caller, Unchecked};
+use crate::app::caller::{Caller, Unchecked};
+use crate::app::compression::{GZIP_BYTES, Packer, Part, respond};
+use crate::app::extract::Query;
 use crate::channels::events::Event;
 use crate::channels::limit;
 use crate::channels::list::{self, Row};
-use crate::extract::Query;
 use crate::limits::{
     INBOX_BYTES_MAX, INBOX_CHANNELS_FIT, INBOX_CHANNELS_MAX, INBOX_CHARGE, INBOX_EVENTS, INBOX_EVENTS_MAX,
     INBOX_PACKED_MAX, INBOX_RECENT, INBOX_RECENT_MAX,
 };
-use crate::packed::{GZIP_BYTES, Packer, Part, respond};
 use crate::people::Profile;
 use crate::problem::Problem;
 

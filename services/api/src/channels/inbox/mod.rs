@@ -12,7 +12,7 @@ pub(crate) mod json;
 use throng_wire::frame::{MemberList, Members, MembersPage, Page, SyncEntry};
 use throng_wire::{MemberNo, Seq};
 
-use crate::caller::Caller;
+use crate::app::caller::Caller;
 
 /// Reads the newest event of a chat, then its sender and up to `around` members on each side of the sender.
 async fn newest(caller: &Caller, entry: &SyncEntry, around: u16) -> Option<(Page, Option<MembersPage>)> {

@@ -19,8 +19,8 @@ use utoipa::ToSchema;
 
 use super::events::Event;
 use super::{limit, senders};
-use crate::caller::Caller;
-use crate::extract::{Json, Query, id};
+use crate::app::caller::Caller;
+use crate::app::extract::{Json, Query, id};
 use crate::limits::{
     SEARCH_LONG_HIT_BYTES, SEARCH_OPERATIONS, SEARCH_SAMPLE_FROM, SEARCH_SAMPLE_WAIT_MAX, SEARCH_TIME_MAX,
 };

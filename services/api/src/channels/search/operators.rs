@@ -7,7 +7,7 @@ use throng_wire::frame::{ChannelClass, Chats, Describe, Inbox};
 use throng_wire::limits::SYNC_ENTRIES_MAX;
 use throng_wire::{ChannelId, Code, ServerTs, UserId, UserSeq};
 
-use crate::caller::Caller;
+use crate::app::caller::Caller;
 use crate::limits::SEARCH_NAMES_PER_OPERATION;
 use crate::problem::Problem;
 

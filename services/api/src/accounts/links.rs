@@ -1,0 +1,149 @@
+//! Secret links, with which people sign up, reset a password or download an export. The code of the first two follows a
+//! `#`, so no proxy logs it, and opening the link changes nothing.
+
+use std::net::IpAddr;
+use std::sync::Arc;
+use std::sync::atomic::Ordering;
+
+use axum::extract::State;
+use axum::http::StatusCode;
+use serde::{Deserialize, Serialize};
+use throng_database::{Link, Purpose, ServerRole, SignUp};
+use throng_wire::{Code, UserId};
+use utoipa::ToSchema;
+
+use crate::app::App;
+use crate::app::counters::Change;
+use crate::app::extract::{Client, Json};
+use crate::app::integrations::hash_of;
+use crate::limits::LINKS_MAX;
+use crate::problem::Problem;
+use crate::random::random_hex;
+
+pub(crate) const EXPORT_PATH: &str = "/v1/exports/{code}";
+
+/// A new link. It cannot be shown again.
+#[derive(Serialize, ToSchema)]
+pub(crate) struct SecretLink {
+    /// Append it to the base URL of the server. Its last part is the code.
+    path: String,
+    /// The whole link, if the server knows its address.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    pub(crate) url: Option<String>,
+    /// Unix milliseconds.
+    expires: u64,
+}
+
+impl App {
+    pub(crate) async fn make_link(&self, link: Link) -> Result<SecretLink, Problem> {
+        let code = random_hex::<16>()?;
+        let link = Link { hash: hash_of(&code), ..link };
+        if !self.store().await?.add_link(&link).await? {
+            return Err(Problem::new(Code::LIMIT, format!("At most {LINKS_MAX} such links can be open.")));
+        }
+        let path = match link.purpose {
+            Purpose::Invitation | Purpose::FirstAdmin => format!("/#/welcome/{code}"),
+            Purpose::Reset => format!("/#/reset/{code}"),
+            Purpose::Export | Purpose::AccountExport => EXPORT_PATH.replace("{code}", &code),
+        };
+        Ok(SecretLink {
+            url: self.url.as_ref().map(|url| format!("{url}{path}")),
+            path,
+            expires: link.expires_ms,
+        })
+    }
+
+    /// Returns a valid link for one of these purposes, without using it up.
+    pub(crate) async fn link(
+        &self,
+        client: IpAddr,
+        code: &str,
+        purposes: &[Purpose],
+    ) -> Result<Link, Problem> {
+        let code = code.trim().rsplit('/').next().unwrap_or_default(); // people paste the whole link
+        let link =
+            self.store().await?.link(&hash_of(code)).await?.filter(|link| purposes.contains(&link.purpose));
+        link.ok_or_else(link_ended).inspect_err(|_| self.counters.count_change(Change::BadLink, client, &""))
+    }
+
+    /// Records whose invitation a new account has used. The account exists, so a failure is only logged.
+    pub(crate) async fn record_admission(&self, invitation: Option<&Link>, user: UserId) {
+        if let Some(Link { creator, role, .. }) = invitation {
+            let _ = self.record(*creator, "admit", user, &format!("as {role:?}").to_lowercase()).await;
+        }
+    }
+
+    /// Returns who may create an account, and notes it for the app's page.
+    pub(crate) async fn sign_up(&self) -> Result<SignUp, Problem> {
+        let sign_up = self.store().await?.sign_up().await?.unwrap_or(self.default_sign_up);
+        self.is_open.store(sign_up == SignUp::Open, Ordering::Relaxed);
+        Ok(sign_up)
+    }
+
+    /// Checks that a client may create an account. Returns its invitation, if it has named one.
+    pub(crate) async fn admit_newcomer(
+        &self,
+        client: IpAddr,
+        code: Option<&str>,
+    ) -> Result<Option<Link>, Problem> {
+        match (self.sign_up().await?, code) {
+            (SignUp::Closed, _) => {
+                Err(Problem::new(Code::FORBIDDEN, "This server does not let people create accounts."))
+            }
+            (_, Some(code)) => {
+                self.link(client, code, &[Purpose::Invitation, Purpose::FirstAdmin]).await.map(Some)
+            }
+            (SignUp::Invitation, None) => {
+                Err(Problem::new(Code::FORBIDDEN, "You need an invitation to create an account here."))
+            }
+            (SignUp::Open, None) => Ok(None),
+        }
+    }
+}
+
+pub(crate) fn link_ended() -> Problem {
+    Problem::new(Code::NOT_FOUND, "This link was used or withdrawn, or has expired. Ask for a new one.")
+        .with_status(StatusCode::GONE)
+}
+
+/// The last part of a link.
+#[derive(Deserialize, ToSchema)]
+#[serde(deny_unknown_fields)]
+pub(crate) struct LinkCode {
+    code: String,
+}
+
+/// The purpose of a link.
+#[derive(Serialize, ToSchema)]
+pub(crate) struct LinkOffer {
+    /// The display name of the admin who has made it.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    from: Option<String>,
+    /// The name of the account whose password it resets.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    account: Option<String>,
+    /// The role that an invitation gives.
+    role: ServerRole,
+}
+
+/// Look at an invitation to the server, or at a link that resets a password
+#[utoipa::path(post, path = "/v1/links/inspect", tag = "accounts", responses(
+    (status = 200, description = "The link is valid, and stays so.", body = LinkOffer),
+    (status = 410, description = "It was used or withdrawn, or has expired.", body = Problem),
+), request_body = LinkCode)]
+pub(crate) async fn inspect_link(
+    State(app): State<Arc<App>>,
+    Client(client): Client,
+    Json(LinkCode { code }): Json<LinkCode>,
+) -> Result<Json<LinkOffer>, Problem> {
+    app.admit_login(client)?;
+    let link = app.link(client, &code, &[Purpose::Invitation, Purpose::FirstAdmin, Purpose::Reset]).await?;
+    let people = app.store().await?.people(&[link.creator, link.user]).await?;
+    let [from, account] =
+        [link.creator, link.user].map(|user| people.iter().find(|it| it.user == user).cloned());
+    Ok(Json(LinkOffer {
+        from: from.map(|it| it.display_name),
+        account: account.map(|it| it.name),
+        role: link.role,
+    }))
+}

@@ -1,0 +1,448 @@
+//! Accounts and logins.
+
+pub(crate) mod devices;
+pub(crate) mod links;
+pub(crate) mod oidc;
+pub(crate) mod token_keys;
+
+use std::net::IpAddr;
+use std::sync::Arc;
+
+use axum::extract::State;
+use axum::http::StatusCode;
+use serde::{Deserialize, Serialize};
+use throng_api_core::limits::ACCESS_TOKEN_TIME;
+use throng_api_core::{Bearer, DisplayName, Name, Password, RefreshId, RefreshOutcome, Target};
+use throng_database::{Account, Added, NewLogin, Origin, PROVIDER_PREFIX, Purpose};
+use throng_runtime::unix_millis;
+use throng_wire::{Code, DeviceId, frame};
+use utoipa::ToSchema;
+
+use crate::accounts::links::link_ended;
+use crate::app::counters::Change;
+use crate::app::discovery::{Discovered, Locality};
+use crate::app::extract::{Client, Json, Verified};
+use crate::app::{App, finish, login_ended};
+use crate::limits::FRESH_LOGIN;
+use crate::people::Profile;
+use crate::problem::Problem;
+use crate::random::{random, random_hex};
+
+/// A new account.
+#[derive(Deserialize, ToSchema)]
+pub(crate) struct NewAccount {
+    /// 3 to 32 letters, digits, hyphens, underscores and single dots, which do not end it. Upper and lower case are the same.
+    #[schema(example = "bob")]
+    name: String,
+    /// 8 to 256 characters. Common passwords are refused.
+    #[schema(example = "correct horse battery staple")]
+    password: String,
+    /// 1 to 64 visible characters. The name by default.
+    #[schema(example = "Bob Smith")]
+    display_name: Option<String>,
+    /// What you call this device, 1 to 64 visible characters.
+    #[schema(example = "Bob's laptop")]
+    device_name: Option<String>,
+    /// The code of an invitation to the server: the last part of its link.
+    invitation: Option<String>,
+}
+
+/// The credentials of an account.
+#[derive(Deserialize, ToSchema)]
+pub(crate) struct Credentials {
+    #[schema(example = "bob")]
+    name: String,
+    #[schema(example = "correct horse battery staple")]
+    password: String,
+    /// What you call this device, 1 to 64 visible characters.
+    #[schema(example = "Bob's laptop")]
+    device_name: Option<String>,
+}
+
+/// A refresh token.
+#[derive(Deserialize, ToSchema)]
+pub(crate) struct Refresh {
+    refresh_token: String,
+    /// 16 to 64 random characters. Store them before you send the request, and send the same ones until you get an
+    /// answer. Without them, a lost answer ends the login.
+    #[schema(example = "5f0c1b7e9a3d4c2e8b6a0d1f7e3c9b4a")]
+    request_id: Option<String>,
+}
+
+/// Tokens of a device.
+#[derive(Serialize, ToSchema)]
+pub(crate) struct Tokens {
+    /// Token for the WebSocket and for requests, a JWT.
+    access_token: String,
+    /// Lifetime of the access token, seconds.
+    #[schema(example = 900)]
+    expires_in: u64,
+    /// Can be used once, to get new tokens.
+    refresh_token: String,
+    discovery: Discovered,
+}
+
+/// A login on a device.
+#[derive(Serialize, ToSchema)]
+pub(crate) struct Login {
+    #[serde(flatten)]
+    tokens: Tokens,
+    /// Id of the device, 16 hexadecimal digits.
+    #[schema(example = "0123456789abcdef")]
+    pub(crate) device: String,
+    profile: Profile,
+}
+
+/// Create an account and log in
+#[utoipa::path(post, path = "/v1/accounts", tag = "accounts", responses(
+    (status = 201, description = "The account exists, and this device is logged in.", body = Login),
+    (status = 403, description = "Sign-up is closed, or needs an invitation.", body = Problem),
+    (status = 410, description = "The invitation was used up or withdrawn, or has expired.", body = Problem),
+    (status = 409, description = "The name is taken.", body = Problem),
+    (status = 422, description = "The name, password or display name is not allowed.", body = Problem),
+    (status = 429, description = "Too many attempts from this address.", body = Problem),
+), request_body = NewAccount)]
+pub(crate) async fn sign_up(
+    State(app): State<Arc<App>>,
+    Client(client): Client,
+    locality: Locality,
+    Json(new): Json<NewAccount>,
+) -> Result<(StatusCode, Json<Login>), Problem> {
+    app.admit_sign_up(client)?;
+    let invitation = app.admit_newcomer(client, new.invitation.as_deref()).await?;
+    let name = Name::parse(&new.name)?;
+    name.check_unreserved()?;
+    let password = Password::parse(&new.password)?;
+    password.check_strength(&name)?;
+    let display_name =
+        new.display_name.map_or(Ok(DisplayName::from(&name)), |text| DisplayName::parse(&text))?;
+    let device_name = name_of_device(new.device_name)?;
+    let account = new_account(&app, client, &name, &display_name, password).await?;
+    let login = new_login(&app, &account, device_name)?;
+    match app
+        .store()
+        .await?
+        .add(&account, Some(&login), Origin { invitation: invitation.as_ref(), identity: "" })
+        .await?
+    {
+        Added::Done => {
+            app.counters.count_change(Change::SignUp, client, &account.name);
+            app.record_admission(invitation.as_ref(), account.user).await;
+            Ok((StatusCode::CREATED, Json(logged_in(&app, &locality, account, login.device))))
+        }
+        Added::Taken => Err(name_is_taken()),
+        Added::Full => Err(link_ended()),
+    }
+}
+
+/// Returns an account that is ready to be stored.
+pub(crate) async fn new_account(
+    app: &App,
+    client: IpAddr,
+    name: &Name,
+    display_name: &DisplayName,
+    password: Password,
+) -> Result<Account, Problem> {
+    if app.store().await?.person_named(name).await?.is_some() {
+        return Err(name_is_taken()); // before the hash, which is expensive
+    }
+    let subject = random_hex::<16>()?;
+    Ok(Account {
+        user: app.host.user_of(&subject),
+        subject,
+        name: name.as_str().to_owned(),
+        display_name: display_name.as_str().to_owned(),
+        password: app.passwords.hash(client, password).await?,
+        is_disabled: false,
+        photo: None,
+    })
+}
+
+pub(crate) fn name_is_taken() -> Problem {
+    Problem::new(Code::CONFLICT, "This name is taken.")
+}
+
+/// Log in on a new device
+#[utoipa::path(post, path = "/v1/login", tag = "accounts", responses(
+    (status = 200, description = "This device is logged in.", body = Login),
+    (status = 401, description = "The name or the password is wrong.", body = Problem),
+    (status = 429, description = "Too many attempts from this address or for this name.", body = Problem),
+), request_body = Credentials)]
+pub(crate) async fn log_in(
+    State(app): State<Arc<App>>,
+    Client(client): Client,
+    locality: Locality,
+    Json(credentials): Json<Credentials>,
+) -> Result<Json<Login>, Problem> {
+    app.admit_login(client)?;
+    let (Ok(name), Ok(password)) = (Name::parse(&credentials.name), Password::parse(&credentials.password))
+    else {
+        return Err(app.impossible_login(client));
+    };
+    let device_name = name_of_device(credentials.device_name)?;
+    // The right password of a disabled account counts as a wrong one, or the limits would tell them apart.
+    let account = app.store().await?.account(&name).await?.filter(|account| !account.is_disabled);
+    let hash = account.as_ref().map(|account| account.password.clone());
+    match (app.verify(client, Target::Name(&name), password, hash).await?, account) {
+        (true, Some(account)) => Ok(Json(begin(&app, &locality, account, device_name).await?)),
+        _ => Err(Problem::wrong_login()),
+    }
+}
+
+/// A change of the password.
+#[derive(Deserialize, ToSchema)]
+pub(crate) struct PasswordChange {
+    /// The present password.
+    password: String,
+    /// 8 to 256 characters. Common passwords are refused.
+    new_password: String,
+}
+
+/// Change your password
+///
+/// All logins of the account end, in case someone else knew the old password or has copied tokens. This device gets a
+/// new login with a new id.
+#[utoipa::path(post, path = "/v1/me/password", tag = "accounts", responses(
+    (status = 200, description = "The password has changed, and this is the only login.", body = Login),
+    (status = 401, description = "The access token is invalid, or the present password is wrong.", body = Problem),
+    (status = 422, description = "The new password is not allowed.", body = Problem),
+    (status = 429, description = "Too many attempts from this device.", body = Problem),
+), request_body = PasswordChange, security(("access_token" = [])))]
+pub(crate) async fn change_password(
+    State(app): State<Arc<App>>,
+    Client(client): Client,
+    Verified(bearer): Verified,
+    locality: Locality,
+    Json(change): Json<PasswordChange>,
+) -> Result<Json<Login>, Problem> {
+    let new = Password::parse(&change.new_password)?;
+    let account = check_password(&app, client, bearer, &change.password).await?;
+    if account.subject.starts_with(PROVIDER_PREFIX) {
+        return Err(Problem::new(
+            Code::UNSUPPORTED,
+            "This account logs in through the provider, and has no password here.",
+        ));
+    }
+    new.check_strength(&Name::parse(&account.name)?)?;
+    let hash = app.passwords.hash(client, new).await?;
+    // If the shard cannot end the sessions now, the password stays as it is.
+    app.ask(bearer, frame::CheckToken { issued_s: bearer.issued_s }).await?;
+    finish(async move {
+        let store = app.store().await?;
+        let this = store.devices(bearer.user).await?.into_iter().find(|device| device.id == bearer.device);
+        let login = new_login(&app, &account, this.ok_or_else(login_ended)?.name)?;
+        if !store.change_password(&account, bearer.device, &hash, &login).await? {
+            return Err(login_ended()); // a new password ends all logins, so this is true in both cases
+        }
+        app.counters.count_change(Change::Password, client, &account.name);
+        app.confirm_ended(bearer.user).await.map_err(|_| sessions_remain())?;
+        Ok(Json(logged_in(&app, &locality, account, login.device)))
+    })
+    .await
+}
+
+/// A new password, with the code of an admin's link.
+#[derive(Deserialize, ToSchema)]
+#[serde(deny_unknown_fields)]
+pub(crate) struct PasswordReset {
+    /// The last part of the link.
+    code: String,
+    /// 8 to 256 characters. Common passwords are refused.
+    password: String,
+    device_name: Option<String>,
+}
+
+/// Reset a password by an admin's link
+#[utoipa::path(post, path = "/v1/password/reset", tag = "accounts", responses(
+    (status = 200, description = "The password has changed, and this is the only login.", body = Login),
+    (status = 410, description = "The link was used or replaced, or has expired.", body = Problem),
+    (status = 422, description = "The password is not allowed. The link stays valid.", body = Problem),
+), request_body = PasswordReset)]
+pub(crate) async fn reset_password(
+    State(app): State<Arc<App>>,
+    Client(client): Client,
+    locality: Locality,
+    Json(reset): Json<PasswordReset>,
+) -> Result<Json<Login>, Problem> {
+    app.admit_login(client)?;
+    let link = app.link(client, &reset.code, &[Purpose::Reset]).await?;
+    let password = Password::parse(&reset.password)?;
+    let device_name = name_of_device(reset.device_name)?;
+    finish(async move {
+        let store = app.store().await?;
+        let name = Name::parse(&store.listed(link.user).await?.ok_or_else(link_ended)?.person.name)?;
+        password.check_strength(&name)?;
+        let account = store.account(&name).await?.filter(|it| it.user == link.user).ok_or_else(link_ended)?;
+        let account = Account { password: app.passwords.hash(client, password).await?, ..account };
+        app.record(link.user, "use reset link", link.user, "").await?;
+        if !store.reset_password(link.user, &account.password, Some(&link)).await? {
+            return Err(link_ended());
+        }
+        app.counters.count_change(Change::Password, client, &account.name);
+        app.confirm_ended(link.user).await.map_err(|_| sessions_remain())?;
+        begin(&app, &locality, account, device_name).await.map(Json)
+    })
+    .await
+}
+
+fn sessions_remain() -> Problem {
+    Problem::new(
+        Code::UNAVAILABLE,
+        "The password has changed, but sessions may still be open. Log in with the new password.",
+    )
+}
+
+/// Checks the password of a user who is logged in, before a change that a stolen token must not be able to make. An
+/// account of the OpenID provider has none, and needs a fresh login instead.
+pub(crate) async fn check_password(
+    app: &App,
+    client: IpAddr,
+    bearer: Bearer,
+    password: &str,
+) -> Result<Account, Problem> {
+    let name = Name::parse(&app.owner(bearer).await?.name)?;
+    let store = app.store().await?;
+    let account = store.account(&name).await?.filter(|it| it.user == bearer.user).ok_or_else(login_ended)?;
+    if account.subject.starts_with(PROVIDER_PREFIX) {
+        let is_fresh = store.is_newer(bearer.device, unix_millis() - FRESH_LOGIN.as_millis() as u64).await?;
+        let stale = || {
+            Problem::new(
+                Code::FORBIDDEN,
+                "Confirm who you are at the login provider, and repeat this within ten minutes.",
+            )
+        };
+        return is_fresh.then_some(account).ok_or_else(stale);
+    }
+    if password.is_empty() {
+        let missing = Problem::new(Code::FORBIDDEN, "Confirm this with your own password.");
+        return Err(missing.with_status(StatusCode::UNAUTHORIZED));
+    }
+    let Ok(password) = Password::parse(password) else { return Err(Problem::wrong_login()) };
+    match app
+        .verify(client, Target::Device(bearer.user, bearer.device), password, Some(account.password.clone()))
+        .await?
+    {
+        true => Ok(account),
+        false => Err(Problem::wrong_login()),
+    }
+}
+
+/// Checks the name of a device. It is empty if the client gives none.
+pub(crate) fn name_of_device(name: Option<String>) -> Result<String, Problem> {
+    let name = name.map(|name| DisplayName::parse(&name)).transpose()?;
+    Ok(name.map_or_else(String::new, |name| name.as_str().to_owned()))
+}
+
+/// Starts a login on a new device, unless the password has changed while it was being checked.
+pub(crate) async fn begin(
+    app: &App,
+    locality: &Locality,
+    account: Account,
+    device_name: String,
+) -> Result<Login, Problem> {
+    let login = new_login(app, &account, device_name)?;
+    if !app.store().await?.begin_login(&account, &login, app.logins_per_account).await? {
+        return Err(Problem::wrong_login());
+    }
+    // The oldest login may have ended to make room. The caller has not asked for that, so a sweep may complete it.
+    let _ = app.report_ended(app.store().await?, Some(account.user)).await;
+    Ok(logged_in(app, locality, account, login.device))
+}
+
+fn new_login(app: &App, account: &Account, device_name: String) -> Result<NewLogin, Problem> {
+    let device = DeviceId(u64::from_be_bytes(random().map_err(|error| Problem::internal(&error))?));
+    let now_ms = unix_millis();
+    let expires_ms = throng_api_core::Login::expiry(now_ms, app.login_life(&account.subject), now_ms);
+    Ok(NewLogin { device, device_name, now_ms, expires_ms })
+}
+
+/// Returns the response for a login that has just been stored.
+fn logged_in(app: &App, locality: &Locality, account: Account, device: DeviceId) -> Login {
+    let profile = Profile::new(account.user, account.name, account.display_name, account.photo);
+    Login { tokens: tokens(app, locality, &account.subject, device, 0), device: device.to_string(), profile }
+}
+
+fn tokens(app: &App, locality: &Locality, subject: &str, device: DeviceId, generation: u32) -> Tokens {
+    let access_token = app.host.issue(subject, device, ACCESS_TOKEN_TIME);
+    // A device that refreshes its tokens usually has a session already.
+    let newcomer = (generation == 0).then(|| app.host.user_of(subject));
+    Tokens {
+        discovery: app.discover(locality, Some(&access_token), newcomer),
+        access_token,
+        expires_in: ACCESS_TOKEN_TIME.as_secs(),
+        refresh_token: app.refresh.sign(device, generation),
+    }
+}
+
+/// Replace the tokens of a device
+///
+/// Each refresh token can be used once. If a used one comes again, someone has copied it, and the login ends. If the
+/// answer was lost, repeat the request with the same `request_id`, however much later.
+#[utoipa::path(post, path = "/v1/token", tag = "accounts", responses(
+    (status = 200, description = "New tokens.", body = Tokens),
+    (status = 401, description = "The login has ended. Log in again.", body = Problem),
+    (status = 422, description = "The request id is too short or too long.", body = Problem),
+), request_body = Refresh)]
+pub(crate) async fn refresh(
+    State(app): State<Arc<App>>,
+    locality: Locality,
+    Json(Refresh { refresh_token, request_id }): Json<Refresh>,
+) -> Result<Json<Tokens>, Problem> {
+    let id = request_id.as_deref().map_or(Some(RefreshId::default()), RefreshId::of);
+    let id = id.ok_or_else(|| Problem::new(Code::LIMIT, "A request_id has 16 to 64 bytes."))?;
+    let (device, presented) = app.refresh.read(&refresh_token).ok_or_else(login_ended)?;
+    app.admit_device(device)?;
+    let store = app.store().await?;
+    // If another request refreshes the login at the same time, the second look finds its result.
+    for _ in 0..2 {
+        let (login, subject) = store.login(device).await?.ok_or_else(login_ended)?;
+        match login.judge(presented, &id, app.login_life(&subject), unix_millis()) {
+            RefreshOutcome::Next { expires_ms } => {
+                if store.refresh(device, presented, &id, expires_ms).await? {
+                    return Ok(Json(tokens(&app, &locality, &subject, device, presented + 1)));
+                }
+            }
+            RefreshOutcome::Repeat => {
+                return Ok(Json(tokens(&app, &locality, &subject, device, login.generation)));
+            }
+            outcome @ (RefreshOutcome::Expired | RefreshOutcome::Reused) => {
+                if outcome == RefreshOutcome::Reused {
+                    let account = app.host.user_of(&subject).to_string();
+                    tracing::warn!(account, %device, "a used refresh token was presented again, so its login has ended");
+                }
+                app.end_login(app.host.user_of(&subject), device).await?;
+                return Err(login_ended());
+            }
+        }
+    }
+    Err(Problem::new(Code::BUSY, "The login is being refreshed by another request."))
+}
+
+/// End the login of this device
+///
+/// Its tokens stop working, and its sessions and notifications on all servers end. For a user without an account, this
+/// revokes the tokens that were issued for the device until now.
+#[utoipa::path(post, path = "/v1/logout", tag = "accounts", responses(
+    (status = 204, description = "The login has ended, now or earlier."),
+    (status = 503, description = "The logout is not confirmed yet. Repeat the request.", body = Problem),
+), security(("access_token" = [])))]
+pub(crate) async fn log_out(
+    State(app): State<Arc<App>>,
+    Client(client): Client,
+    Verified(bearer): Verified,
+) -> Result<StatusCode, Problem> {
+    app.admit_device((bearer.tenant, bearer.user, bearer.device))?;
+    let has_ended_now = match app.has_login(bearer).await? {
+        Some(_) => app.end_login(bearer.user, bearer.device).await?,
+        None => match app.check_login(bearer).await {
+            Ok(()) => app.revoke_device(bearer.tenant, bearer.user, bearer.device).await.map(|()| true)?,
+            // A revoked token must not end the sessions of the device's newer tokens.
+            Err(problem) if problem.is(Code::TOKEN_INVALID) => false,
+            Err(problem) => return Err(problem),
+        },
+    };
+    if has_ended_now {
+        app.counters.count_change(Change::Logout, client, &bearer.user);
+    }
+    Ok(StatusCode::NO_CONTENT)
+}

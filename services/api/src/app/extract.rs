@@ -1,0 +1,222 @@
+//! Parts of requests, with our errors instead of the framework's.
+
+use std::net::IpAddr;
+use std::str::FromStr;
+use std::sync::Arc;
+use std::time::Duration;
+
+use axum::body::{Body, Bytes};
+use axum::extract::rejection::{JsonRejection, PathRejection, QueryRejection};
+use axum::extract::{DefaultBodyLimit, FromRequest, FromRequestParts, Request};
+use axum::http::request::Parts;
+use axum::http::{HeaderMap, StatusCode, header};
+use axum::response::{IntoResponse, Response};
+use base64::Engine;
+use base64::engine::general_purpose::URL_SAFE_NO_PAD;
+use serde::de::DeserializeOwned;
+use serde::{Deserialize, Serialize};
+use throng_api_core::Bearer;
+use throng_wire::ids::ParseIdError;
+use throng_wire::{Code, UserId};
+
+use crate::app::App;
+use crate::app::connections::Slot;
+use crate::limits::{KEY_BYTES_MAX, MESSAGE_BYTES_MAX};
+use crate::problem::Problem;
+
+/// How the key of a bot begins.
+pub(crate) const KEY_PREFIX: &str = "thb_";
+
+/// How a service token begins.
+pub(crate) const SERVICE_PREFIX: &str = "ths_";
+
+/// A JSON body.
+pub(crate) struct Json<T>(pub(crate) T);
+
+impl<T: DeserializeOwned, S: Send + Sync> FromRequest<S> for Json<T> {
+    type Rejection = Problem;
+
+    async fn from_request(request: Request, state: &S) -> Result<Self, Problem> {
+        match axum::Json::<T>::from_request(request, state).await {
+            Ok(axum::Json(body)) => Ok(Self(body)),
+            Err(rejection) => Err(refuse_body(&rejection)),
+        }
+    }
+}
+
+impl<T: Serialize> IntoResponse for Json<T> {
+    fn into_response(self) -> Response {
+        // Responses hold tokens and personal data.
+        ([(header::CACHE_CONTROL, "no-store")], axum::Json(self.0)).into_response()
+    }
+}
+
+/// Reads a body of at most the length that any endpoint accepts.
+pub(crate) async fn read_body(body: Body) -> Result<Bytes, Problem> {
+    let mut request = Request::new(body);
+    DefaultBodyLimit::max(MESSAGE_BYTES_MAX).apply(&mut request);
+    Bytes::from_request(request, &()).await.map_err(|rejection| refuse_body(&rejection.into()))
+}
+
+fn refuse_body(rejection: &JsonRejection) -> Problem {
+    match rejection.status() {
+        StatusCode::PAYLOAD_TOO_LARGE => Problem::new(Code::BODY_TOO_LARGE, "The body is too long."),
+        StatusCode::UNSUPPORTED_MEDIA_TYPE => {
+            let problem =
+                Problem::new(Code::UNSUPPORTED, "Send the body with Content-Type: application/json.");
+            problem.with_status(StatusCode::UNSUPPORTED_MEDIA_TYPE)
+        }
+        _ => Problem::new(Code::PROTOCOL, rejection.body_text()),
+    }
+}
+
+/// The query of a URL.
+pub(crate) struct Query<T>(pub(crate) T);
+
+impl<T: DeserializeOwned, S: Send + Sync> FromRequestParts<S> for Query<T> {
+    type Rejection = Problem;
+
+    async fn from_request_parts(parts: &mut Parts, state: &S) -> Result<Self, Problem> {
+        let query = axum::extract::Query::<T>::from_request_parts(parts, state).await;
+        let refused = |rejection: QueryRejection| Problem::new(Code::PROTOCOL, rejection.body_text());
+        query.map(|axum::extract::Query(query)| Self(query)).map_err(refused)
+    }
+}
+
+/// The variable parts of the path.
+pub(crate) struct Path<T>(pub(crate) T);
+
+impl<T: DeserializeOwned + Send, S: Send + Sync> FromRequestParts<S> for Path<T> {
+    type Rejection = Problem;
+
+    async fn from_request_parts(parts: &mut Parts, state: &S) -> Result<Self, Problem> {
+        let path = axum::extract::Path::<T>::from_request_parts(parts, state).await;
+        let refused = |rejection: PathRejection| Problem::new(Code::PROTOCOL, rejection.body_text());
+        path.map(|axum::extract::Path(path)| Self(path)).map_err(refused)
+    }
+}
+
+/// Parses an id.
+///
+/// # Errors
+/// PROTOCOL with the form that it should have.
+pub(crate) fn id<T: FromStr<Err = ParseIdError>>(text: &str) -> Result<T, Problem> {
+    text.parse().map_err(|error: ParseIdError| Problem::new(Code::PROTOCOL, format!("{text:?}: {error}.")))
+}
+
+/// The `Idempotency-Key` of a request, if it has one.
+pub(crate) struct Key(pub(crate) Option<String>);
+
+impl<S: Send + Sync> FromRequestParts<S> for Key {
+    type Rejection = Problem;
+
+    async fn from_request_parts(parts: &mut Parts, _: &S) -> Result<Self, Problem> {
+        let Some(key) = parts.headers.get("idempotency-key") else { return Ok(Self(None)) };
+        match key.to_str() {
+            Ok(key) if (1..=KEY_BYTES_MAX).contains(&key.len()) => Ok(Self(Some(key.to_owned()))),
+            _ => Err(Problem::new(Code::LIMIT, "An Idempotency-Key has 1 to 255 ASCII characters.")),
+        }
+    }
+}
+
+/// The connection on which a request has arrived.
+pub(crate) struct Peer {
+    /// The address of a client or a proxy.
+    pub(crate) address: IpAddr,
+    pub(crate) has_tls: bool,
+    pub(crate) slot: Slot,
+}
+
+/// The address of the client, also behind a trusted proxy.
+pub(crate) struct Client(pub(crate) IpAddr);
+
+impl FromRequestParts<Arc<App>> for Client {
+    type Rejection = Problem;
+
+    async fn from_request_parts(parts: &mut Parts, app: &Arc<App>) -> Result<Self, Problem> {
+        let peer = parts.extensions.get::<Arc<Peer>>().expect("the service adds it to every request").address;
+        let fields = parts.headers.get_all("x-forwarded-for").iter();
+        // A proxy appends its client's address to whatever the client sent, which may be no text at all.
+        let addresses = fields.flat_map(|value| value.as_bytes().split(|byte| *byte == b','));
+        let mut addresses = addresses.map(|address| std::str::from_utf8(address).unwrap_or_default().trim());
+        Ok(Self(app.host.client(peer, &mut addresses)))
+    }
+}
+
+/// Returns the access token of a request, unverified.
+pub(crate) fn access_token(headers: &HeaderMap) -> Option<&str> {
+    let (scheme, token) = headers.get(header::AUTHORIZATION)?.to_str().ok()?.split_once(' ')?;
+    scheme.eq_ignore_ascii_case("bearer").then(|| token.trim())
+}
+
+/// Reads `exp` from a token that has been verified.
+pub(crate) fn expiry_of(token: &str) -> Option<u32> {
+    #[derive(Deserialize)]
+    struct Claims {
+        exp: f64,
+    }
+    part_of::<Claims>(token, 1).map(|claims| claims.exp as u32)
+}
+
+/// Reads `auth_time` from a token that has been verified.
+pub(crate) fn auth_time_of(token: &str) -> Option<Duration> {
+    Duration::try_from_secs_f64(part_of::<serde_json::Value>(token, 1)?["auth_time"].as_f64()?).ok()
+}
+
+/// Reads `kid` from a service token that has been verified.
+pub(crate) fn signer_of(token: &str) -> Option<String> {
+    part_of::<serde_json::Value>(token.strip_prefix(SERVICE_PREFIX)?, 0)?["kid"].as_str().map(str::to_owned)
+}
+
+fn part_of<T: DeserializeOwned>(token: &str, index: usize) -> Option<T> {
+    serde_json::from_slice(&URL_SAFE_NO_PAD.decode(token.split('.').nth(index)?).ok()?).ok()
+}
+
+impl App {
+    /// Reads the id of a user, or `sub:` and the subject in the user's tokens.
+    pub(crate) fn user_id(&self, text: &str) -> Result<UserId, Problem> {
+        let subject = text.strip_prefix("sub:").filter(|subject| !subject.is_empty());
+        subject.map(|subject| self.host.user_of(subject)).or_else(|| text.parse().ok()).ok_or_else(|| {
+            Problem::new(
+                Code::PROTOCOL,
+                format!("{text:?}: a user is 32 hexadecimal digits in lower case, or sub:SUBJECT."),
+            )
+        })
+    }
+
+    pub(crate) fn verify_token(&self, token: &str) -> Result<Bearer, Problem> {
+        self.host.verify(token).map_err(|(code, sentence)| Problem::new(code, sentence))
+    }
+}
+
+/// The sender of a request whose access token is valid. Its login may have ended.
+pub(crate) struct Verified(pub(crate) Bearer);
+
+impl FromRequestParts<Arc<App>> for Verified {
+    type Rejection = Problem;
+
+    async fn from_request_parts(parts: &mut Parts, app: &Arc<App>) -> Result<Self, Problem> {
+        if let Some(acting) = parts.extensions.get() {
+            return Ok(Self(*acting)); // a service
+        }
+        match access_token(&parts.headers) {
+            Some(token) => app.verify_token(token).map(Self),
+            None => Err(Problem::new(Code::AUTH_REQUIRED, "Send an access token: Authorization: Bearer …")),
+        }
+    }
+}
+
+/// The service whose token a request has.
+#[derive(Clone, Copy)]
+pub(crate) struct Backend(pub(crate) Bearer);
+
+impl FromRequestParts<Arc<App>> for Backend {
+    type Rejection = Problem;
+
+    async fn from_request_parts(parts: &mut Parts, app: &Arc<App>) -> Result<Self, Problem> {
+        Verified::from_request_parts(parts, app).await?;
+        let refusal =
+            || Problem::new(Code::FORBIDDEN, "This needs a service token: throng token --service NAME");
+        parts.extensions.get().copied().ok_or_else(refusal)
+    }
+}

@@ -1,0 +1,237 @@
+//! Options of the service.
+
+use std::sync::Arc;
+use std::time::Duration;
+
+use throng_api_core::{GuessLimits, Rate};
+use throng_database::{Claim, Database};
+
+use crate::app::discovery::Discovery;
+
+/// Push notifications.
+#[derive(Clone, Debug, PartialEq, Eq)]
+pub struct Push {
+    /// Public key of the server, base64url, which browsers need to subscribe.
+    pub public_key: String,
+    /// Whether endpoints without TLS are accepted, for tests.
+    pub allow_private: bool,
+    /// Whether a webhook reaches other providers.
+    pub has_webhook: bool,
+    /// The apps that APNs and FCM reach, with their names.
+    pub apps: Vec<(String, throng_push::AppSettings)>,
+    /// Hosts of the push services that devices may choose. An asterisk at the beginning stands for any text.
+    pub services: Vec<String>,
+}
+
+/// How files are stored.
+#[derive(Clone, Debug)]
+pub struct MediaOptions {
+    pub store: throng_media::Options,
+    /// Size of the largest file, in bytes.
+    pub file_bytes_max: u64,
+    /// The most that a user and a tenant may store, in kilobytes.
+    pub user_kb_max: Option<u64>,
+    pub tenant_kb_max: Option<u64>,
+}
+
+/// What bots and webhooks may do.
+#[derive(Clone, Debug, serde::Deserialize)]
+#[serde(deny_unknown_fields, default)]
+pub struct IntegrationOptions {
+    /// Number of bots, and of incoming webhooks, that one user may have.
+    pub bots_per_account: u8,
+    /// The URLs of outgoing webhooks that need neither TLS nor a public address.
+    pub private_urls: Vec<String>,
+}
+
+impl Default for IntegrationOptions {
+    fn default() -> Self {
+        Self { bots_per_account: 20, private_urls: Vec::new() }
+    }
+}
+
+/// The servers that help the devices of a call to reach each other.
+#[derive(Clone, Default, serde::Deserialize)]
+#[serde(deny_unknown_fields, default)]
+pub struct CallOptions {
+    /// URLs of STUN and TURN servers (RFC 7064, RFC 7065).
+    pub ice_urls: Vec<String>,
+    /// The secret with which the TURN servers check credentials.
+    pub turn_secret: Option<String>,
+    /// Whether clients must use only TURN.
+    pub relay_only: bool,
+}
+
+impl CallOptions {
+    /// Returns what is wrong with the options, if anything.
+    pub fn fault(&self) -> Option<&'static str> {
+        let has_turn = self.ice_urls.iter().any(|url| url.starts_with("turn"));
+        if !self.ice_urls.iter().all(|url| is_ice_url(url)) {
+            Some(
+                "ice_urls must have the form stun:HOST:PORT, turn:HOST:PORT or turns:HOST:PORT; \
+                 the last two may end in ?transport=udp or ?transport=tcp",
+            )
+        } else if has_turn && self.turn_secret.as_ref().is_none_or(|secret| secret.len() < 24) {
+            Some("turn_secret must have at least 24 characters if there is a TURN server")
+        } else {
+            (self.relay_only && !has_turn).then_some("relay_only needs a TURN server in ice_urls")
+        }
+    }
+}
+
+/// RFC 7064 §3.1 and RFC 7065 §3.1. Browsers refuse the whole list if one URL is wrong.
+fn is_ice_url(url: &str) -> bool {
+    let address = match url.split_once(':') {
+        Some(("stun" | "stuns", rest)) => rest,
+        Some(("turn" | "turns", rest)) => {
+            rest.strip_suffix("?transport=udp").or(rest.strip_suffix("?transport=tcp")).unwrap_or(rest)
+        }
+        _ => return false,
+    };
+    let (host, port) =
+        address.rsplit_once(':').filter(|_| !address.ends_with(']')).unwrap_or((address, "3478"));
+    let is_host = match host.strip_prefix('[').and_then(|host| host.strip_suffix(']')) {
+        Some(address) => address.parse::<std::net::Ipv6Addr>().is_ok(),
+        None => {
+            !host.is_empty()
+                && host.bytes().all(|byte| byte.is_ascii_alphanumeric() || b".-_".contains(&byte))
+        }
+    };
+    is_host && port.parse::<std::num::NonZeroU16>().is_ok()
+}
+
+impl std::fmt::Debug for CallOptions {
+    fn fmt(&self, f: &mut std::fmt::Formatter<'_>) -> std::fmt::Result {
+        f.debug_struct("CallOptions").field("ice_urls", &self.ice_urls).finish_non_exhaustive()
+    }
+}
+
+/// The OpenID provider through which people can log in.
+#[derive(Clone, Default)]
+pub struct OidcOptions {
+    /// Its name on the button.
+    pub name: String,
+    pub issuer: String,
+    pub client_id: String,
+    /// `None` for a public client.
+    pub client_secret: Option<String>,
+    /// Where the provider may send people back. The first is the chat app.
+    pub redirect_uris: Vec<String>,
+    /// Whether the people whom it knows need no invitation.
+    pub sign_up: bool,
+    /// How long a login lasts before the provider is asked again.
+    pub login_life: Duration,
+}
+
+impl std::fmt::Debug for OidcOptions {
+    fn fmt(&self, f: &mut std::fmt::Formatter<'_>) -> std::fmt::Result {
+        f.debug_struct("OidcOptions").field("issuer", &self.issuer).finish_non_exhaustive()
+    }
+}
+
+/// How the service reads the feeds of the shards.
+#[derive(Clone, Copy, Debug)]
+pub struct FeedOptions {
+    /// Mean time between two rounds of a consumer in the cluster.
+    pub read_every: Duration,
+    /// Number of shards of the cluster.
+    pub shards: u32,
+}
+
+/// The cost of hashing a password with Argon2id.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub struct Hashing {
+    /// Memory for one hash, in KiB, at least 8.
+    pub memory_kib: u32,
+    /// Passes over that memory, at least 1.
+    pub passes: u32,
+}
+
+impl Default for Hashing {
+    /// The parameters that OWASP recommends: 19 MiB and 2 passes.
+    fn default() -> Self {
+        Self { memory_kib: 19 * 1024, passes: 2 }
+    }
+}
+
+/// Limits on attempts.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub struct RateLimits {
+    /// Logins and new accounts from one address.
+    pub attempts_per_address: Rate,
+    /// New accounts from one site.
+    pub sign_ups_per_site: Rate,
+    /// Wrong passwords.
+    pub guesses: GuessLimits,
+    /// Requests of one user with an access token, and refreshes of one device.
+    pub requests_per_user: Rate,
+    /// Operations of one user on channels.
+    pub operations_per_user: Rate,
+}
+
+impl Default for RateLimits {
+    /// Rates for a port on a public network.
+    fn default() -> Self {
+        Self {
+            attempts_per_address: Rate { every: Duration::from_secs(2), burst: 30 },
+            sign_ups_per_site: Rate { every: Duration::from_secs(1), burst: 300 },
+            guesses: GuessLimits::default(),
+            requests_per_user: Rate { every: Duration::from_millis(100), burst: 100 },
+            // The same as for the frames of a user.
+            operations_per_user: Rate { every: Duration::from_millis(100), burst: 300 },
+        }
+    }
+}
+
+/// Options of the service.
+#[derive(Clone, Debug)]
+pub struct Options {
+    /// Where accounts are stored.
+    pub database: Database,
+    /// Decides whether that is the right database.
+    pub claim: Arc<Claim>,
+    /// The gateways of the cluster.
+    pub discovery: Arc<Discovery>,
+    /// Whether anyone may create an account, or only invited people, until an admin chooses.
+    pub sign_up: bool,
+    /// The address of the chat app for links, without a slash at its end.
+    pub url: Option<String>,
+    /// Whether admins can make links that reset a password. The operator always can.
+    pub admins_reset_passwords: bool,
+    pub oidc: Option<OidcOptions>,
+    /// Number of devices on which one account can be logged in, at most
+    /// [`crate::limits::LOGINS_PER_ACCOUNT_MAX`].
+    pub logins_per_account: u32,
+    /// How long a login lasts at most, however often it is refreshed.
+    pub login_life: Duration,
+    /// How long the process accepts a token of any issuer at most. Revocations are kept for this time.
+    pub token_life: Duration,
+    /// How long the process lets sessions of accounts outlast their tokens while the database is down. Revocations are
+    /// kept longer by this time.
+    pub outage_grace: Duration,
+    /// Secret for signing refresh tokens. Processes that share a database need the same one.
+    pub secret: Vec<u8>,
+    /// The cost of hashing a password.
+    pub hashing: Hashing,
+    /// Limits on attempts.
+    pub rates: RateLimits,
+    /// How devices subscribe to notifications; `None` if this server sends none.
+    pub push: Option<Push>,
+    /// How files are stored; `None` if this server has no place for them.
+    pub media: Option<MediaOptions>,
+    pub integrations: IntegrationOptions,
+    pub calls: CallOptions,
+    /// `None` if the host has no shards.
+    pub feed: Option<FeedOptions>,
+    /// How long a connection may be idle, and how long a client may take to send the head of a request; at most
+    /// [`crate::limits::IDLE_MAX`].
+    pub idle: Duration,
+    /// The age from which a response is the last of its connection.
+    pub connection_time_max: Duration,
+    /// Maximum number of connections; see [`crate::limits::connections_max`].
+    pub connections_max: usize,
+    /// Number of threads.
+    pub threads: usize,
+    /// Other origins whose pages may use the service, such as `https://app.example`.
+    pub origins: Vec<String>,
+}

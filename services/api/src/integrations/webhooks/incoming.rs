@@ -1,0 +1,267 @@
+//! Incoming webhooks. Each is a member of its channel, so roles, mutes and budgets apply, and removing the member ends it.
+
+use std::sync::Arc;
+
+use axum::body::Body;
+use axum::extract::State;
+use axum::http::StatusCode;
+use futures_util::future::join_all;
+use serde::{Deserialize, Serialize};
+use serde_json::Value;
+use throng_api_core::{Bearer, DisplayName, slack};
+use throng_database::{ACCOUNTS_TENANT, Incoming, Person};
+use throng_runtime::unix_millis;
+use throng_wire::frame::{self, Describe, Join, Leave, Measure, Moderate, Role};
+use throng_wire::{Attributes, ChannelId, Code, Content, EventKind, UserId};
+use utoipa::ToSchema;
+
+use crate::app::caller::Caller;
+use crate::app::counters::{Change, WebhookEvent};
+use crate::app::extract::{Client, Json, Key, Path, id, read_body};
+use crate::app::integrations::hash_of;
+use crate::app::{App, finish};
+use crate::channels::sends::publish;
+use crate::limits::{INCOMING_PER_CHANNEL, INCOMING_PER_SERVED_USER, REQUEST_TIME_MAX};
+use crate::problem::Problem;
+use crate::random::{random_bytes, random_hex};
+
+/// The path is that of Mattermost, which some programs do not let their users change.
+pub(crate) const PATH: &str = "/hooks/{key}";
+
+/// An incoming webhook to create.
+#[derive(Deserialize, ToSchema)]
+#[serde(deny_unknown_fields)]
+pub(crate) struct NewHook {
+    /// The name above its messages, 1 to 64 characters.
+    #[schema(example = "Alertmanager")]
+    name: String,
+}
+
+/// An incoming webhook.
+#[derive(Serialize, ToSchema)]
+pub(crate) struct Hook {
+    /// Id of the user who sends its messages.
+    id: String,
+    name: String,
+    /// Id of the user who has created it.
+    creator: String,
+    /// Unix milliseconds.
+    created: u64,
+    /// The secret path to post to. You get it only when the webhook is created.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    path: Option<String>,
+}
+
+impl From<Incoming> for Hook {
+    fn from(Incoming { user, name, creator, created_ms, .. }: Incoming) -> Self {
+        Self { id: user.to_string(), name, creator: creator.to_string(), created: created_ms, path: None }
+    }
+}
+
+/// The incoming webhooks of a channel.
+#[derive(Serialize, ToSchema)]
+pub(crate) struct Hooks {
+    hooks: Vec<Hook>,
+}
+
+/// Create an incoming webhook
+///
+/// Programs can post to its path what they would post to Slack or Mattermost. It joins the group as a bot.
+#[utoipa::path(post, path = "/v1/channels/{channel}/hooks", tag = "webhooks", responses(
+    (status = 201, description = "The webhook. Its path cannot be shown again.", body = Hook),
+    (status = 403, description = "You are not an admin, or cannot give it the right to post.", body = Problem),
+    (status = 404, description = "There is no such channel, or you are not a member.", body = Problem),
+    (status = 422, description = "The channel is direct, the name is not allowed, or there are too many.", body = Problem),
+), params(("channel" = String, Path, description = "Id of the channel.")), request_body = NewHook,
+security(("access_token" = [])))]
+pub(crate) async fn create_hook(
+    caller: Caller,
+    Client(client): Client,
+    Path(channel): Path<String>,
+    Json(new): Json<NewHook>,
+) -> Result<(StatusCode, Json<Hook>), Problem> {
+    let app = Arc::clone(&caller.app);
+    let group = administered(&caller, &channel).await?;
+    let Bearer { tenant, user: creator, is_service, .. } = caller.bearer;
+    let role = group.values().rules.post;
+    if role >= group.role {
+        return Err(Problem::new(
+            Code::FORBIDDEN,
+            "Only roles below your own can be given, and those may not write here.",
+        ));
+    }
+    if caller.is_bot().await? {
+        return Err(Problem::new(Code::FORBIDDEN, "A bot cannot create incoming webhooks."));
+    }
+    let name = DisplayName::parse(&new.name)?.as_str().to_owned();
+    let channel = group.channel;
+    if !is_service {
+        app.new_bots.take((tenant, creator))?;
+    }
+    present(&caller, channel, (!is_service).then_some(creator)).await?;
+    // A backend may create the webhooks of all its customers as one user, so each gets its own budgets.
+    let owner = if is_service { UserId(random_bytes()?) } else { creator };
+    let user = owner.webhook(random_bytes()?);
+    let key = random_hex::<16>()?;
+    let account = Person::bot(user, &format!("hook-{}", random_hex::<6>()?), &name);
+    let hook = Incoming { user, tenant, channel, name, creator, created_ms: unix_millis() };
+    let most =
+        if is_service { INCOMING_PER_SERVED_USER } else { app.integrations.options.bots_per_account.into() };
+    finish(async move {
+        let store = app.store().await?;
+        let account = (tenant == ACCOUNTS_TENANT).then_some(account);
+        if !store.add_incoming((&hook, &hash_of(&key)), account, most).await? {
+            let sentence = format!(
+                "A group can have {INCOMING_PER_CHANNEL} webhooks, and you can create {most} in all."
+            );
+            return Err(Problem::new(Code::LIMIT, sentence));
+        }
+        if let Err(problem) = join(&caller, &hook, role).await {
+            return remove(&app, &hook).await.and(Err(problem));
+        }
+        app.counters.count_change(Change::Webhook, client, &creator);
+        Ok((StatusCode::CREATED, Json(Hook { path: Some(PATH.replace("{key}", &key)), ..hook.into() })))
+    })
+    .await
+}
+
+/// List the incoming webhooks of a group
+#[utoipa::path(get, path = "/v1/channels/{channel}/hooks", tag = "webhooks", responses(
+    (status = 200, description = "The webhooks, oldest first.", body = Hooks),
+    (status = 403, description = "You are not an admin.", body = Problem),
+    (status = 404, description = "There is no such channel, or you are not a member.", body = Problem),
+), params(("channel" = String, Path, description = "Id of the channel.")), security(("access_token" = [])))]
+pub(crate) async fn list_hooks(caller: Caller, Path(channel): Path<String>) -> Result<Json<Hooks>, Problem> {
+    let channel = administered(&caller, &channel).await?.channel;
+    Ok(Json(Hooks { hooks: present(&caller, channel, None).await?.into_iter().map(Hook::from).collect() }))
+}
+
+/// Delete an incoming webhook
+#[utoipa::path(delete, path = "/v1/channels/{channel}/hooks/{hook}", tag = "webhooks", responses(
+    (status = 204, description = "It has left the group. Its messages stay."),
+    (status = 403, description = "You are not an admin.", body = Problem),
+    (status = 404, description = "There is no such channel or webhook, or you are not a member.", body = Problem),
+), params(
+    ("channel" = String, Path, description = "Id of the channel."),
+    ("hook" = String, Path, description = "The `id` of the webhook."),
+), security(("access_token" = [])))]
+pub(crate) async fn delete_hook(
+    caller: Caller,
+    Client(client): Client,
+    Path((channel, user)): Path<(String, String)>,
+) -> Result<StatusCode, Problem> {
+    let channel = administered(&caller, &channel).await?.channel;
+    let user: UserId = id(&user)?;
+    let hooks = caller.app.store().await?.incoming_of((caller.bearer.tenant, channel), None).await?;
+    let hook = hooks.iter().find(|hook| hook.user == user).ok_or_else(unknown)?;
+    // The group sees who has removed it, unless its role is too high for that.
+    let _ = caller.ask(Leave { channel, user }).await;
+    remove(&caller.app, hook).await?;
+    caller.app.counters.count_change(Change::Webhook, client, &caller.bearer.user);
+    Ok(StatusCode::NO_CONTENT)
+}
+
+/// Sends the message of a program. Some programs take any answer other than `ok` for a failure.
+pub(crate) async fn post(
+    State(app): State<Arc<App>>,
+    Path(key): Path<String>,
+    Key(request): Key,
+    body: Body,
+) -> Result<&'static str, Problem> {
+    let store = app.store().await?;
+    let hash = hash_of(&key);
+    let sender = store.incoming(&hash).await?.map(|hook| (member(&hook), hook.channel));
+    let sent = async {
+        let (bearer, channel) = sender.ok_or_else(unknown)?;
+        let caller = Caller { app: Arc::clone(&app), bearer };
+        caller.charge(1)?;
+        let body = text_of(&read_body(body).await?)?.into();
+        store.incoming(&hash).await?.ok_or_else(unknown)?; // the body may have been held back
+        let content = Content { kind: EventKind::MESSAGE, attributes: Attributes::default(), body };
+        publish(&caller, channel, request, content)
+            .await
+            .map_err(|it| if it.is(Code::NOT_FOUND) { unknown() } else { it })
+    };
+    let sent = sent.await;
+    let bearer = sender.map(|(bearer, _)| bearer);
+    match &sent {
+        Ok(_) => app.counters.count_webhook(WebhookEvent::Posted, bearer, ""),
+        Err(problem) => {
+            app.counters.count_webhook(WebhookEvent::Refused, bearer, &problem.clone().into_detail())
+        }
+    }
+    sent.map(|_| "ok")
+}
+
+/// Programs often state a wrong content type, so the body alone decides.
+fn text_of(body: &[u8]) -> Result<String, Problem> {
+    let json = String::from_utf8_lossy(body);
+    let payload = serde_json::from_str::<Value>(json.trim_start_matches('\u{feff}')).or_else(|error| {
+        let field = form_urlencoded::parse(body).find(|(name, _)| name == "payload");
+        serde_json::from_str(&field.ok_or(error)?.1)
+    });
+    let malformed =
+        |error| format!("Send JSON, or a URL-encoded form with JSON in the field payload: {error}.");
+    let text = slack::render(&payload.map_err(|error| Problem::new(Code::PROTOCOL, malformed(error)))?);
+    text.ok_or_else(|| Problem::new(Code::PROTOCOL, "The payload needs text, blocks or attachments."))
+}
+
+async fn administered(caller: &Caller, channel: &str) -> Result<frame::Settings, Problem> {
+    match caller.ask(Describe { channel: id(channel)? }).await? {
+        group if group.channel.is_direct() => {
+            Err(Problem::new(Code::UNSUPPORTED, "Only groups have webhooks."))
+        }
+        group if group.role >= Role::Admin && group.until.0 == 0 => Ok(group),
+        _ => Err(Problem::new(Code::FORBIDDEN, "Only admins and owners manage the webhooks of a group.")),
+    }
+}
+
+async fn join(
+    admin: &Caller,
+    hook @ &Incoming { channel, user, .. }: &Incoming,
+    role: Role,
+) -> Result<(), Problem> {
+    admin.ask(Join { channel, user }).await?;
+    admin.app.ask(member(hook), Join { channel, user }).await?; // it may have been only invited
+    admin.ask(Moderate { channel, user, measure: Measure::Role(role) }).await.map(drop)
+}
+
+pub(crate) async fn remove(
+    app: &App,
+    hook @ &Incoming { channel, user, .. }: &Incoming,
+) -> Result<(), Problem> {
+    match app.ask(member(hook), Leave { channel, user }).await {
+        Err(problem) if !problem.is(Code::NOT_FOUND) => Err(problem),
+        _ => Ok(app.store().await?.delete_incoming(user).await?),
+    }
+}
+
+/// Returns the webhooks of a channel and of a creator that are still members, and deletes the others.
+async fn present(
+    caller: &Caller,
+    channel: ChannelId,
+    creator: Option<UserId>,
+) -> Result<Vec<Incoming>, Problem> {
+    let store = caller.app.store().await?;
+    let mut present = Vec::new();
+    let hooks = store.incoming_of((caller.bearer.tenant, channel), creator).await?;
+    let asked =
+        Vec::from_iter(hooks.iter().map(|it| caller.app.ask(member(it), Describe { channel: it.channel })));
+    for (answer, hook) in join_all(asked).await.into_iter().zip(hooks) {
+        let may_be_joining = unix_millis() < hook.created_ms + REQUEST_TIME_MAX.as_millis() as u64;
+        match answer.is_err_and(|problem| problem.is(Code::NOT_FOUND)) {
+            true if may_be_joining => {}
+            true => store.delete_incoming(hook.user).await?,
+            false => present.push(hook),
+        }
+    }
+    Ok(present)
+}
+
+fn member(hook: &Incoming) -> Bearer {
+    Bearer::of(hook.tenant, hook.user)
+}
+
+fn unknown() -> Problem {
+    Problem::new(Code::NOT_FOUND, "This webhook does not exist, or has ended.")
+}

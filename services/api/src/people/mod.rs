@@ -1,0 +1,198 @@
+//! Profiles.
+
+pub(crate) mod contacts;
+pub(crate) mod ice;
+pub(crate) mod preferences;
+pub(crate) mod presence;
+pub(crate) mod push;
+
+use std::sync::Arc;
+
+use axum::extract::State;
+use serde::{Deserialize, Serialize};
+use throng_api_core::{DisplayName, Name, finding};
+use throng_database::{Listed, Person, ServerRole, Store};
+use throng_wire::{BlobId, Code, UserId};
+use utoipa::ToSchema;
+
+use crate::app::extract::{Json, Query, Verified};
+use crate::app::{App, login_ended};
+use crate::limits::{FOUND_MAX, LOOKUP_MAX};
+use crate::problem::Problem;
+
+/// The public profile of a user.
+#[derive(Serialize, ToSchema)]
+pub(crate) struct Profile {
+    /// Id of the user in the wire protocol, 32 hexadecimal digits.
+    #[schema(example = "00112233445566778899aabbccddeeff")]
+    id: String,
+    #[schema(example = "bob")]
+    name: String,
+    #[schema(example = "Bob Smith")]
+    display_name: String,
+    /// The path of the user's photo, which needs no token.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    photo: Option<String>,
+    /// False if others cannot find you by a part of a name. Otherwise it is missing, and always outside `/v1/me` and `/v1/admin`.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    findable: Option<bool>,
+    /// True for a bot or an incoming webhook. Otherwise it is missing.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    bot: Option<bool>,
+    /// Only for moderators and admins, and only in `GET /v1/me` and below `/v1/admin`.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    role: Option<ServerRole>,
+    /// True in the same places if the account logs in through the OpenID provider. Otherwise it is missing.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    oidc: Option<bool>,
+}
+
+impl Profile {
+    pub(crate) fn new(user: UserId, name: String, display_name: String, photo: Option<BlobId>) -> Self {
+        let photo = photo.map(|id| format!("/v1/photos/{user}/{id}"));
+        Self {
+            id: user.to_string(),
+            name,
+            display_name,
+            photo,
+            findable: None,
+            bot: None,
+            role: None,
+            oidc: None,
+        }
+    }
+
+    /// Returns the profile as its owner sees it.
+    pub(crate) fn own(person: Person) -> Json<Self> {
+        Json(Self { findable: (!person.is_findable).then_some(false), ..person.into() })
+    }
+}
+
+impl From<Person> for Profile {
+    fn from(person: Person) -> Self {
+        let bot = person.is_bot.then_some(true);
+        Self { bot, ..Self::new(person.user, person.name, person.display_name, person.photo) }
+    }
+}
+
+impl From<Listed> for Profile {
+    fn from(Listed { person, role, is_from_provider, .. }: Listed) -> Self {
+        let role = (role > ServerRole::Member).then_some(role);
+        Self { role, oidc: is_from_provider.then_some(true), ..Self::own(person).0 }
+    }
+}
+
+/// Changes to a profile. Missing fields stay as they are.
+#[derive(Deserialize, ToSchema)]
+#[serde(deny_unknown_fields)]
+pub(crate) struct ProfileChange {
+    /// 1 to 64 visible characters.
+    #[schema(example = "Bob Smith")]
+    display_name: Option<String>,
+    /// Whether others find you by a part of a name. Otherwise they need your exact name.
+    findable: Option<bool>,
+}
+
+/// The profiles that were found.
+#[derive(Serialize, ToSchema)]
+pub(crate) struct Profiles {
+    pub(crate) users: Vec<Profile>,
+}
+
+/// The users to look up, by name or by id.
+#[derive(Deserialize)]
+pub(crate) struct Wanted {
+    name: Option<String>,
+    ids: Option<String>,
+    q: Option<String>,
+}
+
+/// Get your own profile
+#[utoipa::path(get, path = "/v1/me", tag = "people", responses(
+    (status = 200, description = "Your profile.", body = Profile),
+), security(("access_token" = [])))]
+pub(crate) async fn me(
+    State(app): State<Arc<App>>,
+    Verified(bearer): Verified,
+) -> Result<Json<Profile>, Problem> {
+    let user = app.person(bearer).await?.user;
+    Ok(Json(app.store().await?.listed(user).await?.ok_or_else(login_ended)?.into()))
+}
+
+/// Change your own profile
+#[utoipa::path(patch, path = "/v1/me", tag = "people", responses(
+    (status = 200, description = "The changed profile.", body = Profile),
+    (status = 422, description = "The display name is not allowed.", body = Problem),
+), request_body = ProfileChange, security(("access_token" = [])))]
+pub(crate) async fn change_me(
+    State(app): State<Arc<App>>,
+    Verified(bearer): Verified,
+    Json(change): Json<ProfileChange>,
+) -> Result<Json<Profile>, Problem> {
+    let mut person = app.person(bearer).await?;
+    if let Some(text) = change.display_name {
+        DisplayName::parse(&text)?.as_str().clone_into(&mut person.display_name);
+    }
+    person.is_findable = change.findable.unwrap_or(person.is_findable);
+    app.store().await?.describe(&person).await?;
+    Ok(Profile::own(person))
+}
+
+/// Look up other users
+///
+/// Pass one of `name`, `ids` and `q`. Names and ids that do not exist are left out of the result.
+#[utoipa::path(get, path = "/v1/users", tag = "people", responses(
+    (status = 200, description = "The profiles that were found.", body = Profiles),
+    (status = 400, description = "Not exactly one parameter is given, or an id is malformed.", body = Problem),
+    (status = 422, description = "More than 100 ids.", body = Problem),
+), params(
+    ("name" = Option<String>, Query, description = "The exact name of one user."),
+    ("ids" = Option<String>, Query, description = "Up to 100 ids, separated by commas."),
+    ("q" = Option<String>, Query, description = "A part of a name or display name. You get the best 20."),
+), security(("access_token" = [])))]
+pub(crate) async fn find(
+    State(app): State<Arc<App>>,
+    Verified(bearer): Verified,
+    Query(wanted): Query<Wanted>,
+) -> Result<Json<Profiles>, Problem> {
+    if !bearer.is_service {
+        app.person(bearer).await?;
+    }
+    let Some(store) = app.accounts_of(bearer.tenant).await? else {
+        return Ok(Json(Profiles { users: Vec::new() }));
+    };
+    let found = match (wanted.name, wanted.ids, wanted.q) {
+        (Some(name), None, None) => named(store, &name).await?.into_iter().collect(),
+        (None, Some(ids), None) => store.people(&ids_of(&ids)?).await?,
+        (None, None, Some(text)) => search(store, &text).await?,
+        _ => return Err(Problem::new(Code::PROTOCOL, "Pass one of `name`, `ids` and `q`.")),
+    };
+    Ok(Json(Profiles { users: found.into_iter().map(Profile::from).collect() }))
+}
+
+async fn named(store: &Store, name: &str) -> Result<Option<Person>, Problem> {
+    let Ok(name) = Name::parse(name) else { return Ok(None) }; // no account can have an invalid name
+    Ok(store.person_named(&name).await?)
+}
+
+/// The owner of exactly this name comes first, so that no one can push them out with similar ones.
+pub(crate) async fn search(store: &Store, text: &str) -> Result<Vec<Person>, Problem> {
+    let Some(query) = finding::Query::new(text) else { return Ok(Vec::new()) };
+    let exact = named(store, text.trim().trim_start_matches('@')).await?;
+    let rank = |person: &Person| {
+        [&person.name, &person.display_name].into_iter().filter_map(|name| query.rank(name)).min()
+    };
+    let mut others = store.people_like(&query).await?;
+    others.retain(|person| rank(person).is_some() && Some(person) != exact.as_ref());
+    others.sort_by_cached_key(rank);
+    Ok(exact.into_iter().chain(others).take(FOUND_MAX).collect())
+}
+
+fn ids_of(list: &str) -> Result<Vec<UserId>, Problem> {
+    let ids = list.split(',').filter(|id| !id.is_empty());
+    if ids.clone().count() > LOOKUP_MAX {
+        return Err(Problem::new(Code::LIMIT, format!("At most {LOOKUP_MAX} ids are allowed.")));
+    }
+    let malformed = |_| Problem::new(Code::PROTOCOL, "An id must have 32 hexadecimal digits in lower case.");
+    ids.map(|id| id.parse().map_err(malformed)).collect()
+}

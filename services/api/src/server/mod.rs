@@ -1,0 +1,181 @@
+//! The service's threads, and how connections are spread over them.
+
+mod chat_app;
+mod cors;
+mod docs;
+mod exchange;
+mod jobs;
+mod routes;
+
+use std::io;
+use std::sync::Arc;
+use std::thread::JoinHandle;
+
+use hyper_util::service::TowerToHyperService;
+use tokio::runtime::{Builder, Handle};
+use tokio::sync::{mpsc, oneshot, watch};
+use tokio::time::timeout;
+
+use crate::admin::operator::Operator;
+use crate::app::App;
+use crate::app::connections::ConnectionPool;
+use crate::app::counters::Counters;
+use crate::app::extract::Peer;
+use crate::app::options::Options;
+use crate::connection::Connection;
+use crate::host::Host;
+use crate::limits::{BLOCKING_THREADS_MAX, CONNECTIONS_WAITING, STOP_TIME_MAX};
+use crate::server::exchange::{Server, end_of};
+
+/// The running service. Stop it with [`Service::stop`].
+#[derive(Debug)]
+pub struct Service {
+    port: Port,
+    operator: Operator,
+    counters: Arc<Counters>,
+    stop: watch::Sender<bool>,
+    thread: JoinHandle<()>,
+}
+
+/// Passes connections to the service. Cheap to clone; never blocks.
+#[derive(Clone, Debug)]
+pub struct Port(mpsc::Sender<Connection>);
+
+impl Port {
+    /// Passes on a connection. It is closed immediately if the service has stopped or its queue is full.
+    pub fn serve(&self, connection: Connection) {
+        let _ = self.0.try_send(connection);
+    }
+}
+
+impl Service {
+    /// Starts the service on its own threads.
+    ///
+    /// If the database cannot be opened, the service logs the reason and keeps trying. Until it succeeds, requests that
+    /// need the database are answered UNAVAILABLE.
+    ///
+    /// # Errors
+    /// The options are out of range, or the system cannot provide a thread, a file descriptor or random bytes.
+    pub fn start(options: Options, host: Arc<dyn Host>) -> io::Result<Self> {
+        let runtime =
+            Builder::new_current_thread().enable_all().max_blocking_threads(BLOCKING_THREADS_MAX).build()?;
+        let others = (1..options.threads).map(Worker::start).collect::<io::Result<Vec<_>>>()?;
+        let Options { connections_max, connection_time_max, .. } = options;
+        let app = Arc::new(App::new(options, host)?);
+        let counters = Arc::clone(&app.counters);
+        let pool = ConnectionPool::new(connections_max, Arc::clone(&counters));
+        let (port, connections) = mpsc::channel(CONNECTIONS_WAITING);
+        let (stop, stopped) = watch::channel(false);
+        let operator = Operator::new(Arc::clone(&app), runtime.handle().clone());
+        let thread = std::thread::Builder::new().name("http-0".into()).spawn(move || {
+            let router = TowerToHyperService::new(crate::server::routes::router(&app));
+            let server = Arc::new(Server { app, router, connection_time_max, stopped });
+            let threads: Vec<_> =
+                others.iter().map(|other| &other.runtime).chain([runtime.handle()]).collect();
+            runtime.block_on(run(server, &pool, connections, &threads));
+            runtime.shutdown_background(); // a password hash may still be running
+        })?;
+        Ok(Self { port: Port(port), operator, counters, stop, thread })
+    }
+
+    /// Returns a handle for passing connections.
+    pub fn port(&self) -> Port {
+        self.port.clone()
+    }
+
+    /// Returns a handle for the operations port.
+    pub fn operator(&self) -> Operator {
+        self.operator.clone()
+    }
+
+    /// Returns the figures of the service, which it keeps up to date.
+    pub fn counters(&self) -> Arc<Counters> {
+        Arc::clone(&self.counters)
+    }
+
+    /// Returns whether the thread has ended without being stopped, which is a bug.
+    pub fn is_finished(&self) -> bool {
+        self.thread.is_finished()
+    }
+
+    /// Stops the service. Requests in progress may finish within [`STOP_TIME_MAX`].
+    pub fn stop(self) {
+        self.stop.send_replace(true);
+        if self.thread.join().is_err() {
+            tracing::error!("the HTTP service panicked");
+        }
+    }
+}
+
+/// A further thread for connections. It ends when this is dropped.
+struct Worker {
+    runtime: Handle,
+    _keep_running: oneshot::Sender<()>,
+}
+
+impl Worker {
+    fn start(number: usize) -> io::Result<Self> {
+        let runtime = Builder::new_current_thread().enable_all().build()?;
+        let (keep_running, dropped) = oneshot::channel();
+        let worker = Self { runtime: runtime.handle().clone(), _keep_running: keep_running };
+        std::thread::Builder::new().name(format!("http-{number}")).spawn(move || {
+            let _ = runtime.block_on(dropped);
+            runtime.shutdown_background();
+        })?;
+        Ok(worker)
+    }
+}
+
+async fn run(
+    server: Arc<Server>,
+    pool: &Arc<ConnectionPool>,
+    mut connections: mpsc::Receiver<Connection>,
+    threads: &[&Handle],
+) {
+    let app = &server.app;
+    let mut stopped = server.stopped.clone();
+    let watched = Arc::clone(app);
+    let monitoring = tokio::spawn(async move {
+        if let Some(monitor) = &watched.monitor {
+            monitor.run().await;
+        }
+    });
+    let swept = Arc::clone(app);
+    let sweeping = tokio::spawn(async move { swept.sweep_logins().await });
+    let collector = Arc::clone(app);
+    let collecting = tokio::spawn(async move {
+        tokio::join!(
+            collector.collect_blobs(),
+            collector.keep_directory(),
+            crate::integrations::webhooks::run(&collector),
+            crate::server::jobs::run(&collector)
+        )
+    });
+    // Each connection holds a copy of the sender, so the channel closes when the last one has ended.
+    let (open, mut all_closed) = mpsc::channel::<()>(1);
+    for thread in threads.iter().cycle() {
+        let connection = tokio::select! {
+            connection = connections.recv() => connection,
+            () = end_of(&mut stopped) => None,
+        };
+        let Some(connection) = connection else { break };
+        let (slot, evicted) = pool.admit(connection.peer);
+        let peer = Arc::new(Peer { address: connection.peer, has_tls: connection.tls.is_some(), slot });
+        let server = Arc::clone(&server);
+        let open = open.clone();
+        thread.spawn(async move {
+            tokio::select! {
+                _ = server.serve(connection, peer) => {}
+                _ = evicted => {}
+            }
+            drop(open);
+        });
+    }
+    drop(open);
+    let _ = timeout(STOP_TIME_MAX, all_closed.recv()).await;
+    monitoring.abort();
+    sweeping.abort();
+    collecting.abort();
+    // A database that does not answer must not keep the node from stopping.
+    let _ = timeout(STOP_TIME_MAX, app.close()).await;
+}

@@ -1,0 +1,298 @@
+//! The list of routes, and the steps that every request and response goes through.
+
+use std::net::IpAddr;
+use std::pin::pin;
+use std::sync::Arc;
+use std::time::Duration;
+
+use axum::body::HttpBody;
+use axum::extract::{DefaultBodyLimit, FromRequestParts, Request, State};
+use axum::handler::Handler;
+use axum::http::{HeaderName, HeaderValue, StatusCode, Uri, header};
+use axum::middleware::{self, Next};
+use axum::response::{IntoResponse, Response};
+use axum::routing::{any, get, post};
+use axum::{Extension, Router};
+use futures_util::FutureExt;
+use throng_base::network_of;
+use throng_database::fair_semaphore::for_client;
+use throng_wire::Code;
+use tokio::time::{sleep, timeout};
+use utoipa::OpenApi;
+use utoipa_axum::router::{OpenApiRouter, UtoipaMethodRouterExt};
+use utoipa_axum::routes;
+
+use crate::accounts::{devices, links, oidc, token_keys};
+use crate::app::extract::{Client, Peer, Verified, read_body};
+use crate::app::{App, discovery};
+use crate::channels::{
+    directory, flags, inbox, invitations, list, lists, members, mentions, messages, moderation, photo,
+    reactors, readers, sends, settings, threads,
+};
+use crate::integrations::webhooks::{incoming, outgoing};
+use crate::integrations::{self, backend, bots};
+use crate::limits::{
+    BODY_BYTES_MAX, MESSAGE_BYTES_MAX, REFUSED_TOKEN_DELAY, REQUEST_TIME_MAX, UPLOAD_TIME_MAX, WAIT_MAX,
+};
+use crate::media::{copies, downloads, is_upload, portraits, tus, uploads};
+use crate::people::{contacts, ice, preferences, presence, push};
+use crate::personal::{erasure, export};
+use crate::polls::transport::{self, CALL_PATH, POLL_PATH};
+use crate::problem::Problem;
+use crate::server::{chat_app, cors, docs};
+use crate::{accounts, admin, channels, people};
+
+/// Headers of every response that lacks them. Pages load nothing from other hosts, run no inline scripts and cannot be framed.
+/// They may show pictures and play sound that they have made themselves.
+const HEADERS: [(HeaderName, &str); 4] = [
+    (
+        header::CONTENT_SECURITY_POLICY,
+        "default-src 'self'; base-uri 'none'; form-action 'self'; frame-ancestors 'none'; object-src 'none'; \
+         img-src 'self' blob: data:; media-src 'self' blob:",
+    ),
+    (header::X_CONTENT_TYPE_OPTIONS, "nosniff"),
+    (header::REFERRER_POLICY, "no-referrer"),
+    (HeaderName::from_static("cross-origin-resource-policy"), "same-origin"),
+];
+
+/// Makes browsers use TLS for this host for a year. It may only be sent over TLS (RFC 6797 §7.2).
+const HSTS: HeaderValue = HeaderValue::from_static("max-age=31536000");
+
+/// Returns the routes that the OpenAPI document describes.
+fn documented() -> OpenApiRouter<Arc<App>> {
+    OpenApiRouter::with_openapi(docs::Document::openapi())
+        .merge(for_logins())
+        .routes(routes!(discovery::discover))
+        .routes(routes!(people::me, people::change_me))
+        .routes(routes!(portraits::set_own, portraits::remove_own))
+        .routes(routes!(accounts::change_password))
+        .routes(routes!(preferences::get, preferences::change))
+        .routes(routes!(devices::list))
+        .routes(routes!(devices::log_out))
+        .routes(routes!(devices::permit_key))
+        .routes(routes!(contacts::list))
+        .routes(routes!(contacts::add, contacts::remove))
+        .routes(routes!(contacts::blocked))
+        .routes(routes!(contacts::block, contacts::unblock))
+        .routes(routes!(people::find))
+        .routes(routes!(inbox::json::first_screen))
+        .routes(routes!(inbox::frames::first_frames))
+        .routes(routes!(channels::requests::list))
+        .routes(routes!(channels::requests::accept, channels::requests::decline))
+        .routes(routes!(list::channels, channels::open))
+        .routes(routes!(settings::get, settings::change, settings::delete))
+        .routes(routes!(photo::set, photo::remove))
+        .routes(routes!(directory::find))
+        .routes(routes!(invitations::make, invitations::revoke))
+        .routes(routes!(invitations::show, invitations::redeem))
+        .routes(routes!(members::list))
+        .routes(routes!(members::join, members::leave, moderation::change))
+        .routes(routes!(moderation::bans))
+        .routes(routes!(moderation::ban, moderation::unban))
+        .routes(routes!(sends::send).layer(DefaultBodyLimit::max(MESSAGE_BYTES_MAX)))
+        .routes(routes!(sends::edit, sends::delete).layer(DefaultBodyLimit::max(MESSAGE_BYTES_MAX)))
+        .routes(routes!(sends::react, sends::unreact))
+        .routes(routes!(sends::pin, sends::unpin))
+        .routes(routes!(uploads::upload))
+        .routes(routes!(uploads::give_up))
+        .routes(routes!(copies::copy))
+        .routes(routes!(reactors::list))
+        .routes(routes!(threads::list))
+        .routes(routes!(threads::mark))
+        .routes(routes!(threads::unfollow))
+        .routes(routes!(downloads::links))
+        .routes(routes!(lists::pins))
+        .routes(routes!(lists::thread))
+        .routes(routes!(lists::find))
+        .routes(routes!(messages::read))
+        .routes(routes!(channels::updates::updates))
+        .routes(routes!(messages::mark))
+        .routes(routes!(ice::configuration))
+        .routes(routes!(push::key))
+        .routes(routes!(push::subscribe, push::unsubscribe))
+        .routes(routes!(token_keys::list))
+        .routes(routes!(flags::change))
+        .routes(routes!(mentions::list))
+        .routes(routes!(channels::search::find))
+        .routes(routes!(presence::of_user))
+        .routes(routes!(presence::of_members))
+        .routes(routes!(readers::list))
+        .routes(routes!(export::export_me))
+        .routes(routes!(erasure::erase_me))
+        .routes(routes!(erasure::erase_user, erasure::show_erasure))
+        .merge(admin::routes())
+        .merge(for_programs())
+        .routes(routes!(docs::document))
+}
+
+fn for_logins() -> OpenApiRouter<Arc<App>> {
+    OpenApiRouter::new()
+        .routes(routes!(accounts::sign_up))
+        .routes(routes!(oidc::entrance, accounts::log_in))
+        .routes(routes!(oidc::start_oidc))
+        .routes(routes!(oidc::complete_oidc))
+        .routes(routes!(oidc::confirm_oidc))
+        .routes(routes!(links::inspect_link))
+        .routes(routes!(accounts::reset_password))
+        .routes(routes!(accounts::refresh))
+        .routes(routes!(accounts::log_out))
+}
+
+fn for_programs() -> OpenApiRouter<Arc<App>> {
+    OpenApiRouter::new()
+        .routes(routes!(bots::list_bots, bots::create_bot))
+        .routes(routes!(bots::delete_bot))
+        .routes(routes!(bots::create_key))
+        .routes(routes!(bots::revoke_key))
+        .routes(routes!(bots::bot_token))
+        .routes(routes!(incoming::list_hooks, incoming::create_hook))
+        .routes(routes!(incoming::delete_hook))
+        .routes(routes!(outgoing::list_webhooks))
+        .routes(routes!(outgoing::set_webhook, outgoing::delete_webhook))
+        .routes(routes!(backend::issue_token))
+        .routes(routes!(backend::all_channels))
+}
+
+/// Returns all routes. The document that describes them is made from the same list.
+pub(crate) fn router(app: &Arc<App>) -> Router {
+    let (endpoints, document) = documented().split_for_parts();
+    let routes = endpoints
+        .route(POLL_PATH, post(transport::poll))
+        .route(CALL_PATH, post(transport::call))
+        .route(downloads::PATH, get(downloads::download))
+        .route(links::EXPORT_PATH, get(export::download))
+        .route(portraits::PATH, get(portraits::download))
+        .route(incoming::PATH, post(incoming::post))
+        .route(&format!("{}/", incoming::PATH), post(incoming::post))
+        .merge(tus::routes())
+        .with_state(Arc::clone(app))
+        .merge(docs::pages())
+        .route("/v1/ws", any(no_websocket))
+        .fallback_service(chat_app::serve.with_state(Arc::clone(&app.is_open)))
+        .method_not_allowed_fallback(no_method)
+        .layer(Extension(docs::Text::new(document)))
+        .layer(DefaultBodyLimit::max(BODY_BYTES_MAX))
+        .layer(middleware::from_fn_with_state(Arc::clone(app), guard));
+    cors::allow(app.origins.clone(), Arc::clone(&app.discovery), routes)
+}
+
+/// Limits the time of a request and the number of a client's requests, and adds the headers that every response has.
+async fn guard(
+    State(app): State<Arc<App>>,
+    Client(client): Client,
+    Extension(peer): Extension<Arc<Peer>>,
+    request: Request,
+    next: Next,
+) -> Response {
+    // A clone of the URI would keep the connection's read buffer alive while a poll waits.
+    let method = request.method().clone();
+    let uri = Uri::try_from(request.uri().path()).unwrap_or_default();
+    let has_token = request.headers().contains_key(header::AUTHORIZATION);
+    let needs_hsts = peer.has_tls && !is_for_localhost(&request);
+    let mut response = match peer.slot.begin_request(client) {
+        Some(_in_progress) => {
+            let mut running = pin!(for_client(Some(client), run(&app, client, request, next)));
+            let time_max = if is_upload(&method, uri.path()) { UPLOAD_TIME_MAX } else { REQUEST_TIME_MAX };
+            let mut response = timeout(time_max, &mut running).await;
+            if response.is_err() && peer.slot.is_waiting() {
+                response = timeout(WAIT_MAX, running).await;
+            }
+            let late = |_| Problem::new(Code::UNAVAILABLE, "The request took too long. Its outcome is open.");
+            let response = response.map_err(late).into_response();
+            // A refusal would also hit the valid tokens of that address, which look the same until they are checked.
+            let is_wrong = match response.status() {
+                StatusCode::UNAUTHORIZED => has_token,
+                status => status == StatusCode::NOT_FOUND && uri.path().starts_with("/hooks/"),
+            };
+            if is_wrong && app.by_user.take(network_of(client)).is_err() {
+                sleep(REFUSED_TOKEN_DELAY).await;
+            }
+            response
+        }
+        None => {
+            let problem =
+                Problem::new(Code::RATE_LIMITED, "Too many requests from this address at the same time.");
+            problem.with_retry_after(Duration::from_secs(1)).into_response()
+        }
+    };
+    for (name, value) in HEADERS {
+        response.headers_mut().entry(name).or_insert(HeaderValue::from_static(value));
+    }
+    if !uri.path().starts_with("/v1/") {
+        allow_other_hosts(&app, &mut response);
+    }
+    if needs_hsts {
+        response.headers_mut().insert(header::STRICT_TRANSPORT_SECURITY, HSTS);
+    }
+    app.counters.count_response(client, &method, &uri, response.status());
+    response
+}
+
+/// Runs the handler of a request. If it has a token, the whole body is read first: a handler checks the login before it
+/// reads the body, so a thief could otherwise hold back a body until the login has ended.
+///
+/// Each step is boxed, so that a waiting poll keeps only the memory of the last one.
+fn run(app: &Arc<App>, client: IpAddr, request: Request, next: Next) -> impl Future<Output = Response> {
+    if integrations::is_from_program(request.headers()) {
+        let running = Box::pin(integrations::run(Arc::clone(app), client, request, next));
+        return running.map(IntoResponse::into_response).left_future();
+    }
+    let reading =
+        Box::pin(with_body(app, request)).map(|request| request.map(|request| Box::pin(next.run(request))));
+    async move {
+        match reading.await {
+            Ok(running) => running.await,
+            Err(problem) => problem.into_response(),
+        }
+    }
+    .right_future()
+}
+
+async fn with_body(app: &Arc<App>, request: Request) -> Result<Request, Problem> {
+    let (mut parts, mut body) = request.into_parts();
+    // Only users may make the service buffer a long body. The handler refuses the others without reading it.
+    let is_short = body.size_hint().upper().is_some_and(|bytes| bytes <= BODY_BYTES_MAX as u64);
+    // Uploads and the poll transport have their own limits, and check the login after they have read the body.
+    if parts.headers.contains_key(header::AUTHORIZATION)
+        && ![POLL_PATH, CALL_PATH].contains(&parts.uri.path())
+        && !is_upload(&parts.method, parts.uri.path())
+        && (is_short || Verified::from_request_parts(&mut parts, app).await.is_ok())
+    {
+        body = read_body(body).await?.into();
+    }
+    Ok(Request::from_parts(parts, body))
+}
+
+/// Lets the chat app connect to the gateways that discovery lists, and show or decrypt the files that S3 serves.
+fn allow_other_hosts(app: &App, response: &mut Response) {
+    let (name, policy) = HEADERS[0].clone();
+    let bucket = app.files.as_ref().and_then(|files| files.media.public_url());
+    let bucket = bucket.map(|bucket| format!(" {bucket}")).unwrap_or_default();
+    let mut policy = policy.replace("blob:", &format!("blob:{bucket}"));
+    let gateways = app.discovery.connect_sources();
+    if !(gateways.is_empty() && bucket.is_empty()) {
+        policy = format!("{policy}; connect-src 'self'{gateways}{bucket}");
+    }
+    if let Ok(policy) = HeaderValue::try_from(policy) {
+        response.headers_mut().insert(name, policy);
+    }
+}
+
+/// HSTS applies to all ports of a host, so for `localhost` it would break the other servers of a developer.
+fn is_for_localhost(request: &Request) -> bool {
+    let host = request.headers().get(header::HOST).and_then(|host| host.to_str().ok());
+    host.is_some_and(|host| host.split(':').next() == Some("localhost"))
+}
+
+async fn no_method() -> Problem {
+    let problem = Problem::new(Code::UNSUPPORTED, "This path does not support this method.");
+    problem.with_status(StatusCode::METHOD_NOT_ALLOWED)
+}
+
+/// Answers a request for the WebSocket that no gateway gets.
+async fn no_websocket() -> Response {
+    let detail = "A request for the WebSocket has no body, and goes to a process with the gateway role.";
+    let problem = Problem::new(Code::UNSUPPORTED, detail);
+    let headers = [(header::CONNECTION, "close"), (header::UPGRADE, "websocket")];
+    (headers, problem.with_status(StatusCode::UPGRADE_REQUIRED)).into_response()
+}
