@@ -3,6 +3,7 @@
 mod channels;
 mod connections;
 mod first_screen;
+mod jobs;
 mod limits;
 mod logins;
 mod polls;

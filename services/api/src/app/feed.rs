@@ -9,6 +9,7 @@ use throng_wire::{ShardId, Slot, Tenant};
 use tokio::time::sleep;
 
 use crate::app::App;
+use crate::app::options::FeedOptions;
 use crate::limits::FEED_PAGES_MAX;
 use crate::problem::Problem;
 use crate::random::rng;
@@ -18,10 +19,11 @@ impl App {
     /// error, the next round begins at the stored cursor.
     pub(crate) async fn consume<F: Future<Output = Result<(), Problem>>>(
         &self,
+        feed: FeedOptions,
         of: (Consumer, ChangeKinds),
         handle: impl Fn(ChannelChange, u64) -> F,
     ) {
-        let (Some(feed), handle) = (self.feed, &handle) else { return };
+        let handle = &handle;
         let handle_page = |changes: Vec<ChannelChange>, open| async move {
             for change in changes {
                 handle(change, open).await?;

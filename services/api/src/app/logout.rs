@@ -117,9 +117,8 @@ impl App {
     /// Completes the logins that have expired or whose end was interrupted, until the service stops.
     pub(crate) async fn sweep_logins(&self) {
         loop {
-            let has_more = match self.accounts_of(ACCOUNTS_TENANT).await {
-                Ok(None) => return,
-                Ok(Some(store)) => self.report_ended(store, None).await.unwrap_or(false),
+            let has_more = match self.store().await {
+                Ok(store) => self.report_ended(store, None).await.unwrap_or(false),
                 Err(_) => false,
             };
             if !has_more {

@@ -12,6 +12,7 @@ use utoipa::ToSchema;
 use crate::app::App;
 use crate::app::caller::Caller;
 use crate::app::extract::{Json, Query};
+use crate::app::options::FeedOptions;
 use crate::limits::FOUND_MAX;
 use crate::problem::Problem;
 
@@ -87,11 +88,9 @@ pub(crate) async fn find(caller: Caller, Query(wanted): Query<Wanted>) -> Result
 
 impl App {
     /// Keeps the index until the task is aborted.
-    pub(crate) async fn keep_directory(&self) {
-        if self.has_database() {
-            let of = (Consumer::Directory, ChangeKinds::SUMMARY);
-            self.consume(of, |change, _| self.index_group(change.tenant, change.channel)).await;
-        }
+    pub(crate) async fn keep_directory(&self, feed: FeedOptions) {
+        let of = (Consumer::Directory, ChangeKinds::SUMMARY);
+        self.consume(feed, of, |change, _| self.index_group(change.tenant, change.channel)).await;
     }
 
     /// Makes the index agree with the shard of a channel.

@@ -8,14 +8,15 @@ use throng_wire::limits::BLOBS_COLLECTED_MAX;
 use crate::app::App;
 use crate::app::counters::FileEvent;
 use crate::app::media::Files;
+use crate::app::options::FeedOptions;
 use crate::limits::COLLECTION_STEPS_MAX;
 use crate::problem::Problem;
 
 impl App {
     /// Collects until the task is aborted.
-    pub(crate) async fn collect_blobs(&self) {
-        let Some(files) = &self.files else { return };
-        self.consume((Consumer::Collector, ChangeKinds::BLOBS), |change, open| {
+    pub(crate) async fn collect_blobs(&self, feed: FeedOptions) {
+        let files = self.files.as_ref().expect("only a server with files collects them");
+        self.consume(feed, (Consumer::Collector, ChangeKinds::BLOBS), |change, open| {
             self.collect(files, change, open)
         })
         .await;

@@ -26,6 +26,7 @@ use crate::connection::Connection;
 use crate::host::Host;
 use crate::limits::{BLOCKING_THREADS_MAX, CONNECTIONS_WAITING, STOP_TIME_MAX};
 use crate::server::exchange::{Server, end_of};
+use crate::server::jobs::Jobs;
 
 /// The running service. Stop it with [`Service::stop`].
 #[derive(Debug)]
@@ -93,7 +94,8 @@ impl Service {
         Arc::clone(&self.counters)
     }
 
-    /// Returns whether the thread has ended without being stopped, which is a bug.
+    /// Returns whether the service has ended without being stopped, which is a bug: its thread or a background task has
+    /// failed.
     pub fn is_finished(&self) -> bool {
         self.thread.is_finished()
     }
@@ -134,29 +136,17 @@ async fn run(
 ) {
     let app = &server.app;
     let mut stopped = server.stopped.clone();
-    let watched = Arc::clone(app);
-    let monitoring = tokio::spawn(async move {
-        if let Some(monitor) = &watched.monitor {
-            monitor.run().await;
-        }
-    });
-    let swept = Arc::clone(app);
-    let sweeping = tokio::spawn(async move { swept.sweep_logins().await });
-    let collector = Arc::clone(app);
-    let collecting = tokio::spawn(async move {
-        tokio::join!(
-            collector.collect_blobs(),
-            collector.keep_directory(),
-            crate::integrations::webhooks::run(&collector),
-            crate::server::jobs::run(&collector)
-        )
-    });
+    let mut jobs = Jobs::start(app);
     // Each connection holds a copy of the sender, so the channel closes when the last one has ended.
     let (open, mut all_closed) = mpsc::channel::<()>(1);
     for thread in threads.iter().cycle() {
         let connection = tokio::select! {
             connection = connections.recv() => connection,
             () = end_of(&mut stopped) => None,
+            task = jobs.failure() => {
+                tracing::error!(task, "a background task has ended, so the HTTP service stops");
+                None
+            }
         };
         let Some(connection) = connection else { break };
         let (slot, evicted) = pool.admit(connection.peer);
@@ -173,9 +163,7 @@ async fn run(
     }
     drop(open);
     let _ = timeout(STOP_TIME_MAX, all_closed.recv()).await;
-    monitoring.abort();
-    sweeping.abort();
-    collecting.abort();
+    drop(jobs);
     // A database that does not answer must not keep the node from stopping.
     let _ = timeout(STOP_TIME_MAX, app.close()).await;
 }

@@ -37,6 +37,8 @@ struct Process {
     shards: OnceLock<Shards>,
     /// Whether all operations are refused.
     is_down: AtomicBool,
+    /// Whether asking for the epoch panics.
+    is_broken: AtomicBool,
 }
 
 impl Host for Process {
@@ -142,6 +144,7 @@ impl Host for Process {
     }
 
     fn epoch(&self) -> Epoch {
+        assert!(!self.is_broken.load(Ordering::Relaxed), "the test has broken the host");
         Epoch(1)
     }
 
@@ -271,6 +274,16 @@ impl Rig {
     /// Makes the shards refuse all operations, or ends that.
     pub(crate) fn set_shards_down(&self, is_down: bool) {
         self.process.is_down.store(is_down, Ordering::Relaxed);
+    }
+
+    /// Makes every task panic that asks the host for the epoch, as the search for erasures does every few seconds.
+    pub(crate) fn break_host(&self) {
+        self.process.is_broken.store(true, Ordering::Relaxed);
+    }
+
+    /// Whether the service has ended by itself. A node checks this, and then stops.
+    pub(crate) fn is_finished(&self) -> bool {
+        self.service.is_finished()
     }
 
     /// Lets a function answer all further operations.

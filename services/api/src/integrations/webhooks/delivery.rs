@@ -33,7 +33,7 @@ const REVOKED: &str =
     "The key or token that has set this webhook has expired or is revoked. Set it again with a valid one.";
 
 /// Starts a task for each webhook that is due, while its lane has room.
-pub(super) async fn run(app: &Arc<App>) {
+pub(crate) async fn run(app: &Arc<App>) {
     let mut lanes = Lane::ALL.map(|_| JoinSet::new());
     loop {
         let _ = timeout(QUEUE_EVERY, app.integrations.news.notified()).await;

@@ -7,18 +7,7 @@
 //! ```
 
 mod batch;
-mod delivery;
+pub(crate) mod delivery;
 pub(crate) mod incoming;
 pub(crate) mod outgoing;
-mod queue;
-
-use std::sync::Arc;
-
-use crate::app::App;
-
-/// Serves the outgoing webhooks until the task is aborted.
-pub(crate) async fn run(app: &Arc<App>) {
-    if let Some(feed) = app.feed.filter(|_| app.has_database()) {
-        tokio::join!(queue::run(app, feed), delivery::run(app));
-    }
-}
+pub(crate) mod queue;

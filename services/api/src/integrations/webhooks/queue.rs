@@ -14,7 +14,7 @@ use crate::app::options::FeedOptions;
 use crate::limits::{QUEUE_CHANNELS_IN_FLIGHT, QUEUE_EVERY, QUEUE_SHARDS_IN_FLIGHT};
 use crate::problem::Problem;
 
-pub(super) async fn run(app: &App, feed: FeedOptions) {
+pub(crate) async fn run(app: &App, feed: FeedOptions) {
     let mut swept = Instant::now();
     loop {
         app.await_round(QUEUE_EVERY).await;
