@@ -7,12 +7,14 @@
 )]
 
 mod address;
-mod certificate;
+mod backup;
+mod chat;
 mod cli;
-mod command;
 mod duration;
 mod error;
-mod peer_certificates;
+mod keys;
+mod local;
+mod operate;
 mod random;
 mod serve;
 mod settings;
@@ -21,12 +23,12 @@ use std::process::ExitCode;
 
 use throng_runtime::out;
 
-use crate::cli::{ClusterCommand, Command};
-use crate::command::{
-    backup, cluster, demo, doctor, drain, export, hold, members, move_accounts, status, talk, token, top,
-    user, verify,
-};
+use crate::backup::move_accounts;
+use crate::chat::{export, talk, token};
+use crate::cli::{ClusterCommand, Command, SearchArgs, SearchCommand, manuals};
 use crate::error::Failure;
+use crate::local::{cluster, demo};
+use crate::operate::{config, db, doctor, drain, hold, members, search_index, status, top, user, verify};
 
 /// mimalloc limits fragmentation when sessions connect and disconnect in bursts (docs/decisions/0010).
 #[global_allocator]
@@ -45,7 +47,7 @@ fn main() -> ExitCode {
     match run(cli::parse()) {
         Ok(()) => ExitCode::SUCCESS,
         Err(failure) => {
-            serve::logging::report_failure(&failure);
+            serve::start::logging::report_failure(&failure);
             ExitCode::from(failure.exit_code())
         }
     }
@@ -72,6 +74,9 @@ fn run(command: Command) -> Result<(), Failure> {
         Command::Tail(args) => talk::tail(&args),
         Command::History(args) => talk::history(&args),
         Command::Keys(args) => talk::keys(&args),
+        Command::Search(SearchArgs { command: Some(SearchCommand::Rebuild(nodes)), .. }) => {
+            search_index::rebuild(&nodes)
+        }
         Command::Search(args) => talk::search(&args),
         Command::Status(args) => status::run(&args),
         Command::Top(args) => top::run(&args),
@@ -81,14 +86,14 @@ fn run(command: Command) -> Result<(), Failure> {
         Command::Restore(args) => backup::restore::run(&args),
         Command::MoveAccounts(args) => move_accounts::run(&args),
         Command::Verify(args) => verify::run(&args),
-        Command::Db { command } => command::db::run(command),
+        Command::Db { command } => db::run(command),
         Command::Hold(args) => hold::hold(&args),
         Command::Acquit(args) => hold::acquit(&args),
         Command::Doctor(args) => doctor::run(&args),
-        Command::Manuals { dir } => command::manuals::run(&dir),
+        Command::Manuals { dir } => manuals::run(&dir),
         Command::ConvertPhoto => throng_photo::run().map_err(|error| Failure::Runtime(error.to_string())),
         Command::Demo => demo::run(),
-        Command::Config { command } => command::config::run(command),
+        Command::Config { command } => config::run(command),
         Command::Metrics => {
             out!("{}", throng_observability::metrics::reference());
             Ok(())

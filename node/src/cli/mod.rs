@@ -1,23 +1,26 @@
 //! The command line. The doc comments here are what `--help` prints.
 
 mod address;
+mod backup;
 pub(crate) mod config;
 pub(crate) mod db;
 mod help;
+pub(crate) mod manuals;
 mod series;
+mod serve;
 mod talk;
 pub(crate) mod user;
 
 use std::net::SocketAddr;
-use std::num::NonZeroU64;
 use std::path::PathBuf;
 
 use clap::builder::NonEmptyStringValueParser;
 use clap::{Args, FromArgMatches, Parser, Subcommand, ValueEnum};
-use serde::Deserialize;
 use throng_wire::DeviceId;
 
 use self::address::ops_address;
+pub(crate) use self::backup::*;
+pub(crate) use self::serve::*;
 pub(crate) use self::talk::*;
 use self::user::UserCommand;
 
@@ -115,143 +118,6 @@ pub(crate) enum Command {
     /// Write man pages and shell completions to a directory, for packages.
     #[command(hide = true)]
     Manuals { dir: PathBuf },
-}
-
-/// The roles of a process.
-#[derive(Clone, Copy, Debug, PartialEq, Eq, ValueEnum)]
-pub(crate) enum Role {
-    /// Holds client sessions, and does all that api does.
-    Gateway,
-    /// Serves HTTP and the chat app, but neither WebSocket nor QUIC.
-    Api,
-    /// Numbers messages, tracks members and fans messages out. Runs together with storage.
-    Router,
-    /// Holds the Raft log and the state. Runs together with router.
-    Storage,
-    /// Sends push notifications, also for routers without this role.
-    Push,
-}
-
-/// The form of log lines.
-#[derive(Clone, Copy, Debug, Default, PartialEq, Eq, Deserialize, ValueEnum)]
-#[serde(rename_all = "lowercase")]
-pub(crate) enum LogFormat {
-    /// Lines for people.
-    #[default]
-    Text,
-    /// One JSON object per line.
-    Json,
-}
-
-/// Arguments of `throng serve`.
-#[derive(Clone, Debug, Args)]
-pub(crate) struct ServeArgs {
-    /// Configuration file (TOML). Variables (`throng config env`) and flags override it.
-    #[arg(long, value_name = "FILE")]
-    pub(crate) config: Option<PathBuf>,
-    /// Directory for all data of the node.
-    #[arg(long, value_name = "DIR")]
-    pub(crate) data_dir: Option<PathBuf>,
-    /// Address for clients: HTTP and WebSocket on TCP, and QUIC on UDP with the same port number.
-    #[arg(long, value_name = "ADDR", value_parser = crate::address::resolve)]
-    pub(crate) listen: Option<SocketAddr>,
-    /// Address for other nodes and gateways. Outside loopback it requires `--peer-cert`, `--peer-key` and `--peer-ca`.
-    #[arg(long, value_name = "ADDR", value_parser = crate::address::resolve)]
-    pub(crate) peer_listen: Option<SocketAddr>,
-    /// Address for health checks, status, metrics and administration. Changes require the token in `keys/ops.token`.
-    #[arg(long, value_name = "ADDR", value_parser = crate::address::resolve)]
-    pub(crate) ops_listen: Option<SocketAddr>,
-    /// Roles of this process; all of them by default.
-    #[arg(long, value_enum, value_delimiter = ',', value_name = "ROLE,…")]
-    pub(crate) role: Option<Vec<Role>>,
-    /// Peer addresses (IP address or host name, with port) of the running cluster to join. With `--role gateway`, list
-    /// all routers. Host names are resolved on every connection attempt.
-    #[arg(long, value_delimiter = ',', value_name = "ADDR,…")]
-    pub(crate) join: Option<Vec<String>>,
-    /// Failure domain, such as a rack or a zone. Replicas of a shard are spread across zones.
-    #[arg(long, value_name = "NAME")]
-    pub(crate) zone: Option<String>,
-    /// Region of this process. Clients get the gateways of the nearest region first.
-    #[arg(long, value_name = "NAME")]
-    pub(crate) region: Option<String>,
-    /// Where clients reach this gateway: `https://HOST[:PORT][/PREFIX]`, and optionally `quic://HOST[:PORT]`.
-    #[arg(long, value_delimiter = ',', value_name = "URL,…")]
-    pub(crate) public_url: Option<Vec<String>>,
-    /// Number of this node. A node that joins a cluster is assigned one, and a process without a router derives one.
-    #[arg(long, value_name = "N")]
-    pub(crate) node_id: Option<u64>,
-    /// The founding nodes of a new cluster with their peer addresses, for example
-    /// `1=10.0.0.1:4401,2=node-2.example:4401`.
-    #[arg(long, value_delimiter = ',', value_name = "N=ADDR,…")]
-    pub(crate) peers: Option<Vec<String>>,
-    /// Cluster id (32 hexadecimal digits). A new single node generates one.
-    #[arg(long, value_name = "HEX")]
-    pub(crate) cluster_id: Option<String>,
-    /// Number of shards. It cannot change once the data directory exists.
-    #[arg(long, value_name = "N")]
-    pub(crate) shards: Option<u32>,
-    /// Directory for the token key and the development certificate. Defaults to `keys` in the data directory.
-    #[arg(long, value_name = "DIR")]
-    pub(crate) keys: Option<PathBuf>,
-    /// SQLite file with the accounts, which the nodes on this machine share. It is not used if `accounts.database` is a
-    /// PostgreSQL URL.
-    #[arg(long, value_name = "FILE")]
-    pub(crate) accounts_file: Option<PathBuf>,
-    /// Use the database of accounts from now on, even if it is empty, belongs to another cluster, or is not the one that
-    /// this node had before. Give this flag for one start only.
-    #[arg(long)]
-    pub(crate) adopt_database: bool,
-    /// Public name of this server. It gets a certificate from Let's Encrypt, whose terms you thereby accept, and listens
-    /// on port 443 with strict limits.
-    #[arg(long, value_delimiter = ',', value_name = "NAME,…")]
-    pub(crate) domain: Option<Vec<String>>,
-    /// TLS certificate chain (PEM) for wss and QUIC. Without one, the node creates a development certificate.
-    #[arg(long, value_name = "FILE", requires = "tls_key")]
-    pub(crate) tls_cert: Option<PathBuf>,
-    /// Private key of `--tls-cert` (PEM).
-    #[arg(long, value_name = "FILE", requires = "tls_cert")]
-    pub(crate) tls_key: Option<PathBuf>,
-    /// Certificate (PEM) for mutual TLS with other nodes, issued to `node-N.CLUSTER.throng`, or to
-    /// `gateway.CLUSTER.throng` for a process with only the gateway role. The file is checked for changes every few
-    /// seconds.
-    #[arg(long, value_name = "FILE", requires_all = ["peer_key", "peer_ca"])]
-    pub(crate) peer_cert: Option<PathBuf>,
-    /// Private key of `--peer-cert` (PEM).
-    #[arg(long, value_name = "FILE", requires_all = ["peer_cert", "peer_ca"])]
-    pub(crate) peer_key: Option<PathBuf>,
-    /// Certificates (PEM) of the private authorities that sign peer certificates.
-    #[arg(long, value_name = "FILE", requires_all = ["peer_cert", "peer_key"])]
-    pub(crate) peer_ca: Option<PathBuf>,
-    /// File to which the node writes its addresses as JSON once it accepts traffic.
-    #[arg(long, value_name = "FILE")]
-    pub(crate) ready_file: Option<PathBuf>,
-    /// Additional address that echoes WebSocket messages, for conformance tests.
-    #[arg(long, value_name = "ADDR", value_parser = crate::address::resolve)]
-    pub(crate) ws_echo: Option<SocketAddr>,
-    /// Number of gateway event loops for WebSocket. Defaults to one per core.
-    #[arg(long, value_name = "N")]
-    pub(crate) loops: Option<usize>,
-    /// Number of gateway event loops for QUIC. Defaults to `--loops`.
-    #[arg(long, value_name = "N")]
-    pub(crate) quic_loops: Option<usize>,
-    /// Number of router loops, 1 to 16. Defaults to `--loops`, or to 1 if that is 2.
-    #[arg(long, value_name = "N", overrides_with = "router_loops")]
-    pub(crate) router_loops: Option<usize>,
-    /// Number of nodes that share the memory of this machine. It divides the default size of the caches.
-    #[arg(long, value_name = "N")]
-    pub(crate) local_nodes: Option<NonZeroU64>,
-    /// I/O back end for WebSocket sessions: `auto`, `epoll` or `io_uring`.
-    #[arg(long, value_name = "NAME")]
-    pub(crate) backend: Option<String>,
-    /// Whether to probe the client ports of other nodes with messages, for the operations page. Default: true.
-    #[arg(long, value_name = "BOOL", env = "THRONG_PROBES")]
-    pub(crate) probes: Option<bool>,
-    /// Form of the log on standard error.
-    #[arg(long, value_enum, value_name = "FORMAT", env = "THRONG_LOG_FORMAT")]
-    pub(crate) log_format: Option<LogFormat>,
-    /// Stop when the parent process exits, for use under a supervisor.
-    #[arg(long)]
-    pub(crate) exit_with_parent: bool,
 }
 
 /// `throng cluster …`.
@@ -599,47 +465,6 @@ pub(crate) struct DrainArgs {
     pub(crate) operator: OperatorArgs,
 }
 
-/// Arguments of `throng backup`.
-#[derive(Clone, Debug, Args)]
-pub(crate) struct BackupArgs {
-    /// The nodes. The first one names the others, and sends the files, the accounts and the keys.
-    #[command(flatten)]
-    pub(crate) nodes: NodesArgs,
-    /// Directory for the backup, or `s3://BUCKET/PREFIX`. Without --keep, it must be empty or not exist yet.
-    #[arg(value_name = "DIR")]
-    pub(crate) out: throng_media::Location,
-    #[command(flatten)]
-    pub(crate) series: series::SeriesArgs,
-    /// What to do with the token key.
-    #[command(flatten)]
-    pub(crate) token_key: TokenKeyArgs,
-    /// Leave the accounts out, for example because the database has its own backups.
-    #[arg(long)]
-    pub(crate) without_accounts: bool,
-    /// Leave the files of messages and the photos out, for example because their store has its own backups.
-    #[arg(long)]
-    pub(crate) without_files: bool,
-    /// Take each shard from its newest replica that answers, even if the majority is lost. Acknowledged messages may
-    /// then be missing.
-    #[arg(long)]
-    pub(crate) without_quorum: bool,
-    /// Give up if a shard or the database is not available for this many seconds.
-    #[arg(long, value_name = "SECONDS", default_value_t = 60)]
-    pub(crate) timeout: u64,
-}
-
-/// Whether a backup includes the key that signs tokens. There is no default: without the key, every client needs a new
-/// token after a restore; with it, the operator must supply a secret that protects it.
-#[derive(Clone, Debug, Args)]
-pub(crate) struct TokenKeyArgs {
-    /// File with the secret that encrypts the keys in the backup: a passphrase or random bytes.
-    #[arg(long, value_name = "FILE", conflicts_with = "without_token_key")]
-    pub(crate) secret: Option<PathBuf>,
-    /// Back up or restore without the token key and the other keys.
-    #[arg(long)]
-    pub(crate) without_token_key: bool,
-}
-
 /// The nodes that a command sends requests to.
 #[derive(Clone, Debug, Args)]
 pub(crate) struct NodesArgs {
@@ -705,61 +530,6 @@ pub(crate) enum Switch {
     On,
     /// Lift the hold.
     Off,
-}
-
-/// Arguments of `throng restore`.
-#[derive(Clone, Debug, Args)]
-pub(crate) struct RestoreArgs {
-    /// Directory of the backup, or `s3://BUCKET/PREFIX`. That of a series stands for its newest backup.
-    #[arg(value_name = "DIR")]
-    pub(crate) from: throng_media::Location,
-    /// Data directory to create. It must be empty or not exist yet.
-    #[arg(long, value_name = "DIR", default_value = "throng-data")]
-    pub(crate) data_dir: PathBuf,
-    /// Number of the node that will use the data directory.
-    #[arg(long, default_value_t = 1)]
-    pub(crate) node_id: u64,
-    /// All nodes of the new cluster, as for `throng serve`. Restore the same backup for each of them.
-    #[arg(long, value_name = "N=ADDR,…", value_delimiter = ',')]
-    pub(crate) peers: Option<Vec<String>>,
-    /// Id of the new cluster (32 hexadecimal digits). Required if it has several nodes.
-    #[arg(long, value_name = "HEX")]
-    pub(crate) cluster_id: Option<String>,
-    /// What to do with the token key.
-    #[command(flatten)]
-    pub(crate) token_key: TokenKeyArgs,
-    /// Empty PostgreSQL database for the accounts. Without it, they go to the embedded database in the data directory.
-    #[arg(long, value_name = "URL")]
-    pub(crate) accounts: Option<String>,
-    /// New SQLite file for the accounts, which the nodes on this machine will share.
-    #[arg(long, value_name = "FILE", conflicts_with = "accounts")]
-    pub(crate) accounts_file: Option<PathBuf>,
-    /// Do not restore the accounts, because the database has them already.
-    #[arg(long)]
-    pub(crate) without_accounts: bool,
-    /// Store for the files, as in `media.store`. Without it, they go to the data directory, or next to --accounts-file.
-    #[arg(long, value_name = "STORE")]
-    pub(crate) files: Option<throng_media::Location>,
-    /// Do not restore the files, because the store has them already.
-    #[arg(long, conflicts_with = "files")]
-    pub(crate) without_files: bool,
-    /// Keep logins, tokens and push subscriptions. Those that ended after the backup become valid again. Use it for
-    /// all nodes or for none.
-    #[arg(long)]
-    pub(crate) keep_logins: bool,
-    /// Keep incoming webhooks, also those that were deleted after the backup. `--keep-logins` includes this.
-    #[arg(long)]
-    pub(crate) keep_webhooks: bool,
-}
-
-/// Arguments of `throng move-accounts`.
-#[derive(Clone, Debug, Args)]
-pub(crate) struct MoveAccountsArgs {
-    /// The SQLite file, usually `accounts.sqlite` in the data directory.
-    pub(crate) file: PathBuf,
-    /// The PostgreSQL database, which must have no accounts.
-    #[arg(long, value_name = "URL")]
-    pub(crate) to: String,
 }
 
 /// Arguments of `throng doctor`.

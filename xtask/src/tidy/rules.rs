@@ -188,11 +188,13 @@ fn names_path(line: &str, top: &str) -> bool {
 /// Checks the imports of the program `throng`. Its client commands and its server only communicate through the
 /// operations port, so files may only import each other in one direction.
 pub(crate) fn node_sides(sources: &[Source]) -> Breaches {
-    /// A directory, and the modules that its files must not import.
-    const FORBIDDEN: &[(&str, &[&str])] =
-        &[("settings", &["command", "serve"]), ("command", &["serve"]), ("serve", &["command"])];
+    const COMMANDS: &[&str] = &["backup", "chat", "local", "operate"];
+    const SERVER: &[&str] = &["serve"];
+    // A directory, and the modules that its files must not import.
+    let shared = ["keys", "settings"].into_iter().flat_map(|folder| [(folder, COMMANDS), (folder, SERVER)]);
+    let commands = COMMANDS.iter().map(|folder| (*folder, SERVER));
     let mut breaches = Breaches::new();
-    for (folder, modules) in FORBIDDEN {
+    for (folder, modules) in shared.chain(commands).chain([("serve", COMMANDS)]) {
         let prefix = format!("node/src/{folder}/");
         for source in sources.iter().filter(|source| source.path.starts_with(&prefix)) {
             for (number, line) in source.code_lines() {

@@ -47,9 +47,9 @@ pub(crate) struct Maintenance {
 }
 
 /// An answer of the operations port, or an HTTP status with the reason for refusing the request.
-type Said = Result<String, (StatusCode, String)>;
+type Reply = Result<String, (StatusCode, String)>;
 
-/// Returns the routes for maintenance, which `serve/ops.rs` merges with its own.
+/// Returns the routes for maintenance, which `serve/ops` merges with its own.
 pub(crate) fn routes(maintenance: Option<Maintenance>) -> Router {
     Router::new()
         .route("/verify", post(|maintenance, body| on_thread(maintenance, body, replica::answer)))
@@ -68,7 +68,7 @@ pub(crate) fn routes(maintenance: Option<Maintenance>) -> Router {
 async fn on_thread(
     State(maintenance): State<Option<Maintenance>>,
     body: String,
-    answer: fn(&Maintenance, &str) -> Said,
+    answer: fn(&Maintenance, &str) -> Reply,
 ) -> impl IntoResponse {
     let said = tokio::task::spawn_blocking(move || match &maintenance {
         Some(maintenance) => answer(maintenance, body.trim()),

@@ -10,7 +10,7 @@ use throng_router_core::Operation;
 use throng_wire::code::Code;
 use throng_wire::{ChannelId, NodeId, ShardId};
 
-use super::{Maintenance, Said, bad_request, no_answer};
+use super::{Maintenance, Reply, bad_request, no_answer};
 
 /// How long a hold waits in a new cluster for the nodes to register their versions.
 const VERSION_WAIT: Duration = Duration::from_secs(2);
@@ -19,7 +19,7 @@ const VERSION_WAIT: Duration = Duration::from_secs(2);
 const VERSION_LOOK_EVERY: Duration = Duration::from_millis(50);
 
 /// Handles `POST /hold`. The body is `CHANNEL on` or `CHANNEL off`.
-pub(super) fn answer_hold(maintenance: &Maintenance, body: &str) -> Said {
+pub(super) fn answer_hold(maintenance: &Maintenance, body: &str) -> Reply {
     let usage = || bad_request("expected CHANNEL on or CHANNEL off");
     let (id, state) = body.split_once(' ').ok_or_else(usage)?;
     let channel: ChannelId = id.parse().map_err(|_| usage())?;
@@ -46,7 +46,7 @@ pub(super) fn answer_hold(maintenance: &Maintenance, body: &str) -> Said {
 
 /// Handles `POST /transfer`. Each line of the body is `SHARD NODE`. Starts to transfer the leadership of each shard and
 /// answers with the number of transfers started. Skips shards that this node does not lead or is already transferring.
-pub(super) fn answer_transfer(maintenance: &Maintenance, body: &str) -> Said {
+pub(super) fn answer_transfer(maintenance: &Maintenance, body: &str) -> Reply {
     let mut moves = Vec::new();
     for line in body.lines().take(maintenance.shards as usize) {
         let numbers = line
@@ -63,7 +63,7 @@ pub(super) fn answer_transfer(maintenance: &Maintenance, body: &str) -> Said {
 }
 
 /// Handles `POST /acquit`. Each line of the body is a shard whose suspect replica here is to be trusted again.
-pub(super) fn answer_acquit(maintenance: &Maintenance, body: &str) -> Said {
+pub(super) fn answer_acquit(maintenance: &Maintenance, body: &str) -> Reply {
     let shards: Vec<u32> = body
         .lines()
         .take(maintenance.shards as usize + 1)

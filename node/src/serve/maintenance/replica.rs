@@ -12,7 +12,7 @@ use throng_router_core::{Checkpoint, applied};
 use throng_storage::View;
 use throng_wire::ShardId;
 
-use super::{Maintenance, Said, bad_request, no_answer};
+use super::{Maintenance, Reply, bad_request, no_answer};
 
 /// How long to wait for the router loop in addition to its own time limit.
 const PATIENCE: Duration = Duration::from_secs(2);
@@ -21,7 +21,7 @@ const PATIENCE: Duration = Duration::from_secs(2);
 const LOOK_EVERY: Duration = Duration::from_millis(2);
 
 /// Handles `POST /verify`. The body is `SHARD INDEX`.
-pub(super) fn answer(maintenance: &Maintenance, body: &str) -> Said {
+pub(super) fn answer(maintenance: &Maintenance, body: &str) -> Reply {
     let numbers = body
         .split_once(' ')
         .and_then(|(shard, index)| Some((shard.parse::<u32>().ok()?, index.parse::<u64>().ok()?)));

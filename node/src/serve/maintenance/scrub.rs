@@ -14,7 +14,7 @@ use axum::http::StatusCode;
 use throng_admin::scrub::{ScrubReport, ScrubView};
 
 use super::stamp::Stamp;
-use super::{Maintenance, Said, bad_request};
+use super::{Maintenance, Reply, bad_request};
 use crate::error::Failure;
 use crate::settings::keep::ScrubPlan;
 
@@ -228,7 +228,7 @@ fn run(maintenance: &Maintenance, stopped: &Receiver<()>) {
 }
 
 /// Handles `POST /scrub`. The body is a rate in megabytes per second, or empty for the configured rate.
-pub(super) fn answer(maintenance: &Maintenance, body: &str) -> Said {
+pub(super) fn answer(maintenance: &Maintenance, body: &str) -> Reply {
     let bytes_per_second = match body {
         "" => maintenance.scrubber.plan.bytes_per_second,
         number => number

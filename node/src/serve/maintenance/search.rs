@@ -4,7 +4,7 @@ use axum::http::StatusCode;
 use throng_search::{Options, Service};
 use throng_storage::Opened;
 
-use super::{Maintenance, Said};
+use super::{Maintenance, Reply};
 use crate::error::Failure;
 use crate::random::random_id;
 use crate::settings::config::Config;
@@ -40,7 +40,7 @@ pub(crate) fn start(
 }
 
 /// Handles `POST /search/rebuild`.
-pub(super) fn answer_rebuild(maintenance: &Maintenance, _body: &str) -> Said {
+pub(super) fn answer_rebuild(maintenance: &Maintenance, _body: &str) -> Reply {
     let search = maintenance.search.as_ref();
     search.ok_or((StatusCode::CONFLICT, "search is turned off on this node".to_owned()))?.rebuild();
     Ok("the search index is being rebuilt\n".to_owned())

@@ -1,0 +1,84 @@
+//! A directory, or a prefix in S3, with one backup or with a folder for each.
+
+use std::fs::{self, File};
+use std::io::{self, ErrorKind};
+use std::path::PathBuf;
+
+use throng_media::Location;
+
+use super::bucket::Bucket;
+use super::manifest::MANIFEST;
+use super::name::Name;
+use crate::error::Failure;
+
+pub(super) enum Repository {
+    Folder(PathBuf),
+    Bucket(Bucket),
+}
+
+impl Repository {
+    pub(super) fn new(location: &Location) -> Result<Self, Failure> {
+        Ok(match location {
+            Location::Folder(dir) => Self::Folder(dir.clone()),
+            Location::Bucket(_) => Self::Bucket(Bucket::new(location)?),
+        })
+    }
+
+    pub(super) fn open(&self, name: &str, bytes_max: u64) -> io::Result<File> {
+        match self {
+            Self::Folder(dir) => File::open(dir.join(name)),
+            Self::Bucket(bucket) => bucket.download(name, bytes_max),
+        }
+    }
+
+    pub(super) fn size(&self, name: &str) -> io::Result<u64> {
+        match self {
+            Self::Folder(dir) => Ok(fs::metadata(dir.join(name))?.len()),
+            Self::Bucket(bucket) => bucket.size(name),
+        }
+    }
+
+    /// Returns the backups of a series, complete or not, the oldest first.
+    pub(super) fn backups(&self) -> io::Result<Vec<Name>> {
+        let names = match self {
+            Self::Folder(dir) => fs::read_dir(dir)?
+                .map(|entry| Ok(entry?.file_name().to_string_lossy().into_owned()))
+                .collect(),
+            Self::Bucket(bucket) => bucket.folders(),
+        };
+        let mut names: Vec<_> = names?.iter().filter_map(|name| Name::parse(name)).collect();
+        names.sort_unstable();
+        Ok(names)
+    }
+
+    /// Returns the last of these backups that has its manifest.
+    pub(super) fn last_complete<'a>(
+        &self,
+        names: impl DoubleEndedIterator<Item = &'a Name>,
+    ) -> io::Result<Option<&'a Name>> {
+        for name in names.rev() {
+            match self.size(&format!("{name}/{MANIFEST}")) {
+                Err(error) if error.kind() == ErrorKind::NotFound => {}
+                found => return found.map(|_| Some(name)),
+            }
+        }
+        Ok(None)
+    }
+
+    /// The manifest goes first, so that what an interruption leaves is not taken for a backup.
+    pub(super) fn delete(&self, name: &Name) -> io::Result<()> {
+        let folder = name.to_string();
+        let manifest = format!("{name}/{MANIFEST}");
+        let if_found = |deleted: io::Result<()>| match deleted {
+            Err(error) if error.kind() == ErrorKind::NotFound => Ok(()),
+            other => other,
+        };
+        match self {
+            Self::Folder(dir) => if_found(fs::remove_file(dir.join(manifest)))
+                .and_then(|()| fs::remove_dir_all(dir.join(folder))),
+            Self::Bucket(bucket) => {
+                if_found(bucket.delete(&manifest)).and_then(|()| bucket.delete_folder(&folder))
+            }
+        }
+    }
+}

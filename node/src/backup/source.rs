@@ -1,0 +1,192 @@
+//! A finished backup with the earlier ones that it needs, for a restore or for the next incremental backup.
+
+use std::collections::BTreeSet;
+use std::fs::File;
+use std::rc::Rc;
+
+use throng_media::Location;
+use throng_runtime::outln;
+use throng_wire::frame::Blob;
+
+use super::blobs;
+use super::manifest::{self, Base, Checksum, MANIFEST, Manifest, list_name, part_name};
+use super::name::Name;
+use super::repository::Repository;
+use crate::error::Failure;
+
+/// Backups in one chain: a week of hourly ones fits. Each takes a descriptor while a shard is read.
+pub(super) const CHAIN_MAX: usize = 200;
+
+pub(super) struct Source {
+    /// A full backup, and the incremental ones after it. Invariant: all have the same number of shards.
+    chain: Vec<Stored>,
+}
+
+/// The files of one backup.
+struct Stored {
+    location: Location,
+    repository: Rc<Repository>,
+    /// What precedes the names of its files in `repository`.
+    prefix: String,
+    manifest: Manifest,
+}
+
+impl Source {
+    /// Opens a backup, or the newest one of a series.
+    ///
+    /// # Errors
+    /// [`Failure::Runtime`] if a manifest is missing, damaged or of another version.
+    pub(super) fn open(location: &Location) -> Result<(Self, Manifest), Failure> {
+        let repository = Repository::new(location)?;
+        let names = if repository.size(MANIFEST).is_ok() {
+            Vec::new()
+        } else {
+            repository.backups().unwrap_or_default()
+        };
+        let newest =
+            repository.last_complete(names.iter()).map_err(|error| Failure::runtime(location, error))?;
+        let newest = newest
+            .map(|name| location.join(&name.to_string()))
+            .inspect(|it| outln!("the newest backup is {it}"));
+        let source = Self::at(newest.as_ref().unwrap_or(location))?;
+        let manifest = source.manifest().clone();
+        Ok((source, manifest))
+    }
+
+    /// Opens exactly this backup.
+    pub(super) fn at(location: &Location) -> Result<Self, Failure> {
+        let mut chain =
+            vec![Stored::open(location.clone(), Repository::new(location)?.into(), String::new())?];
+        if chain[0].manifest.base.is_none() {
+            return Ok(Self { chain });
+        }
+        let series = location.parent();
+        let repository = Rc::new(Repository::new(&series)?);
+        while let Some(Base { folder, sha256 }) = chain[0].manifest.base.clone() {
+            if chain.len() == CHAIN_MAX || Name::parse(&folder).is_none() {
+                return Err(chain[0].failure(MANIFEST, "it names no valid backup before it"));
+            }
+            let base = Stored::open(series.join(&folder), Rc::clone(&repository), format!("{folder}/"));
+            let base =
+                base.map_err(|why| Failure::runtime(format!("{location} needs an earlier backup"), why))?;
+            if base.manifest.checksum() != sha256 || base.manifest.shards != chain[0].manifest.shards {
+                return Err(base.failure(MANIFEST, format!("it is not the backup that {location} needs")));
+            }
+            chain.insert(0, base);
+        }
+        Ok(Self { chain })
+    }
+
+    pub(super) fn manifest(&self) -> &Manifest {
+        &self.newest().manifest
+    }
+
+    pub(super) fn len(&self) -> usize {
+        self.chain.len()
+    }
+
+    /// Compares the files of a directory with the manifests. Those of a bucket are compared when they are read.
+    pub(super) fn check(&self) -> Result<(), Failure> {
+        for stored in self.chain.iter().filter(|stored| matches!(*stored.repository, Repository::Folder(_))) {
+            stored
+                .manifest
+                .files()
+                .try_for_each(|(name, checksum)| stored.checked(&name, checksum).map(drop))?;
+        }
+        Ok(())
+    }
+
+    /// Checks that all files are there, without reading them.
+    pub(super) fn check_sizes(&self) -> Result<(), Failure> {
+        for stored in &self.chain {
+            for (name, checksum) in stored.manifest.files() {
+                let size = stored.repository.size(&format!("{}{name}", stored.prefix));
+                if size.map_err(|error| stored.failure(&name, error))? != checksum.bytes {
+                    return Err(stored.failure(&name, "it is damaged: its size does not match"));
+                }
+            }
+        }
+        Ok(())
+    }
+
+    /// Opens a file of the newest backup, after [`Source::check`].
+    pub(super) fn file(&self, name: &str, checksum: &Checksum) -> Result<File, Failure> {
+        self.newest().file(name, checksum)
+    }
+
+    /// Opens and checks the files with the rows of a shard.
+    pub(super) fn rows(&self, shard: u32) -> Result<Vec<File>, Failure> {
+        self.chain
+            .iter()
+            .map(|stored| stored.checked(&part_name(shard), &stored.manifest.parts[shard as usize]))
+            .collect()
+    }
+
+    /// Whether the files were included, and there are any.
+    pub(super) fn has_blobs(&self) -> bool {
+        self.manifest().packs.is_some() && self.chain.iter().any(|stored| !stored.manifest.lists.is_empty())
+    }
+
+    /// Opens the packs of a shard one after another, after [`Source::check`].
+    pub(super) fn packs(&self, shard: u32) -> impl Iterator<Item = (Result<File, Failure>, String)> {
+        self.chain.iter().flat_map(move |stored| {
+            stored.manifest.packs_of(shard).map(move |(name, pack)| (stored.file(&name, pack), name))
+        })
+    }
+
+    /// Returns the blobs in the packs of a shard.
+    pub(super) fn blobs(&self, shard: u32) -> Result<BTreeSet<Blob>, Failure> {
+        let mut packed = BTreeSet::new();
+        let name = list_name(shard);
+        for stored in &self.chain {
+            let Some(list) = stored.manifest.lists.get(&shard) else { continue };
+            blobs::read_names(stored.checked(&name, list)?, &mut packed)
+                .map_err(|error| stored.failure(&name, error))?;
+        }
+        Ok(packed)
+    }
+
+    pub(super) fn failure(&self, name: &str, why: impl std::fmt::Display) -> Failure {
+        self.newest().failure(name, why)
+    }
+
+    fn newest(&self) -> &Stored {
+        self.chain.last().expect("a chain is never empty")
+    }
+}
+
+impl Stored {
+    fn open(location: Location, repository: Rc<Repository>, prefix: String) -> Result<Self, Failure> {
+        let missing =
+            |error| Failure::runtime(format!("{location} is not a complete backup: {MANIFEST}"), error);
+        let file = repository.open(&format!("{prefix}{MANIFEST}"), manifest::BYTES_MAX).map_err(missing)?;
+        let manifest =
+            Manifest::read(file).map_err(|why| Failure::runtime(format!("{location}/{MANIFEST}"), why))?;
+        Ok(Self { location, repository, prefix, manifest })
+    }
+
+    fn file(&self, name: &str, checksum: &Checksum) -> Result<File, Failure> {
+        match *self.repository {
+            Repository::Folder(_) => self.fetch(name, checksum),
+            Repository::Bucket(_) => self.checked(name, checksum),
+        }
+    }
+
+    fn checked(&self, name: &str, checksum: &Checksum) -> Result<File, Failure> {
+        let file = self.fetch(name, checksum)?;
+        match Checksum::of(&file).map_err(|error| self.failure(name, error))? == *checksum {
+            true => Ok(file),
+            false => Err(self.failure(name, "it is damaged: its checksum does not match")),
+        }
+    }
+
+    fn fetch(&self, name: &str, checksum: &Checksum) -> Result<File, Failure> {
+        self.repository
+            .open(&format!("{}{name}", self.prefix), checksum.bytes)
+            .map_err(|error| self.failure(name, error))
+    }
+
+    fn failure(&self, name: &str, why: impl std::fmt::Display) -> Failure {
+        Failure::runtime(format!("{}/{name}", self.location), why)
+    }
+}

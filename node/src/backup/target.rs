@@ -1,0 +1,155 @@
+//! The place of a backup while it is written.
+
+use std::collections::BTreeSet;
+use std::fs::{self, File};
+use std::io::{self, Read, Seek, Write};
+use std::os::unix::fs::OpenOptionsExt;
+use std::path::Path;
+
+use anyhow::anyhow;
+use throng_media::Location;
+
+use super::manifest::{Checksum, MANIFEST, Manifest};
+use super::repository::Repository;
+use crate::error::Failure;
+
+/// Name of the manifest until it is complete. It is created first, so that two backups cannot share a place.
+const UNFINISHED: &str = "MANIFEST.unfinished";
+
+/// Why a part was not copied.
+pub(super) enum CopyError {
+    /// A node has failed. Another attempt may succeed.
+    Source(anyhow::Error),
+    /// The file cannot be written, or a node refuses the operator token.
+    Final(Failure),
+}
+
+impl From<Failure> for CopyError {
+    fn from(failure: Failure) -> Self {
+        match failure {
+            Failure::Runtime(reason) => Self::Source(anyhow!(reason)),
+            refused => Self::Final(refused),
+        }
+    }
+}
+
+/// A backup without a manifest. Its files are removed if it is dropped before [`Target::finish`].
+pub(super) struct Target {
+    location: Location,
+    repository: Repository,
+    names: BTreeSet<String>,
+}
+
+impl Target {
+    /// Creates the directory, or takes an empty place.
+    pub(super) fn create(location: &Location) -> Result<Self, Failure> {
+        let repository = Repository::new(location)?;
+        let is_claimed = match &repository {
+            Repository::Folder(dir) => claim(dir),
+            Repository::Bucket(bucket) => bucket.claim(UNFINISHED),
+        };
+        if !is_claimed.map_err(|error| Failure::runtime(format!("cannot create {location}"), error))? {
+            return Err(Failure::Runtime(format!(
+                "{location} is not empty; a backup needs an empty directory"
+            )));
+        }
+        Ok(Self { location: location.clone(), repository, names: [UNFINISHED.to_owned()].into() })
+    }
+
+    /// Writes a file, in place of an earlier attempt, and lets `check` read it.
+    pub(super) fn copy<T>(
+        &mut self,
+        name: &str,
+        mut source: impl Read,
+        check: impl FnOnce(&File) -> Result<T, CopyError>,
+    ) -> Result<(Checksum, T), CopyError> {
+        self.names.insert(name.to_owned());
+        let failed = |error| CopyError::Final(self.cannot_write(name, error));
+        let file = match &self.repository {
+            Repository::Folder(dir) => open(&dir.join(name)),
+            Repository::Bucket(_) => tempfile::tempfile(),
+        };
+        let mut file = file.map_err(failed)?;
+        let mut buffer = vec![0; 256 << 10];
+        loop {
+            match source.read(&mut buffer) {
+                Ok(0) => break,
+                Ok(read) => file.write_all(&buffer[..read]).map_err(failed)?,
+                Err(error) => return Err(CopyError::Source(anyhow!("the transfer failed: {error}"))),
+            }
+        }
+        file.rewind().map_err(failed)?;
+        let checked = check(&file)?;
+        let checksum = Checksum::of(&file).map_err(failed)?;
+        match &self.repository {
+            Repository::Folder(_) => file.sync_all().map_err(failed)?,
+            Repository::Bucket(bucket) => bucket.upload(name, &file).map_err(failed)?,
+        }
+        Ok((checksum, checked))
+    }
+
+    pub(super) fn write(&mut self, name: &str, bytes: &[u8]) -> Result<Checksum, Failure> {
+        match self.copy(name, bytes, |_| Ok(())) {
+            Ok((checksum, ())) => Ok(checksum),
+            Err(CopyError::Source(reason)) => Err(Failure::runtime(name, reason)),
+            Err(CopyError::Final(failure)) => Err(failure),
+        }
+    }
+
+    /// Writes the manifest once all other files are durable. It gets its name when it is durable itself.
+    pub(super) fn finish(mut self, manifest: &Manifest) -> Result<(), Failure> {
+        self.names.insert(MANIFEST.to_owned());
+        let text = manifest.text();
+        let repository = &self.repository;
+        let write = || match repository {
+            Repository::Folder(dir) => {
+                let mut file = open(&dir.join(UNFINISHED))?;
+                file.write_all(text.as_bytes())?;
+                file.sync_all()?;
+                File::open(dir)?.sync_all()?;
+                fs::rename(dir.join(UNFINISHED), dir.join(MANIFEST))?;
+                // Older backups may be deleted next. The directory above may be unreadable, but not that of a series.
+                File::open(dir.join("..")).map_or(Ok(()), |parent| parent.sync_all())?;
+                File::open(dir)?.sync_all()
+            }
+            Repository::Bucket(bucket) => {
+                bucket.upload(MANIFEST, text.as_bytes())?;
+                let _ = bucket.delete(UNFINISHED); // the credentials of backups may lack this right
+                Ok(())
+            }
+        };
+        write().map_err(|error| self.cannot_write(MANIFEST, error))?;
+        self.names.clear();
+        Ok(())
+    }
+
+    fn cannot_write(&self, name: &str, error: io::Error) -> Failure {
+        Failure::runtime(format!("cannot write {}/{name}", self.location), error)
+    }
+}
+
+impl Drop for Target {
+    /// The manifest is the first name. Without it, a file that stays only takes space.
+    fn drop(&mut self) {
+        match &self.repository {
+            Repository::Folder(dir) => {
+                self.names.iter().for_each(|name| drop(fs::remove_file(dir.join(name))))
+            }
+            Repository::Bucket(bucket) => drop(self.names.iter().try_for_each(|name| bucket.delete(name))),
+        }
+    }
+}
+
+/// Returns false if the directory has files.
+fn claim(dir: &Path) -> io::Result<bool> {
+    throng_runtime::create_private_dir(dir)?;
+    if fs::read_dir(dir)?.next().is_some() {
+        return Ok(false);
+    }
+    File::options().write(true).create_new(true).mode(0o600).open(dir.join(UNFINISHED)).map(|_| true)
+}
+
+/// Creates or empties a file that only the owner can read.
+fn open(path: &Path) -> io::Result<File> {
+    File::options().read(true).write(true).create(true).truncate(true).mode(0o600).open(path)
+}

@@ -1,0 +1,133 @@
+//! Connects commands to a cluster as a client.
+
+use std::path::Path;
+use std::time::Duration;
+
+use throng_client::{Client, ClientOptions, Roots};
+use throng_tokens::ISSUER;
+use throng_wire::UserId;
+
+use crate::chat::device::{Device, Use};
+use crate::chat::{gateways, token};
+use crate::cli::{ConnectArgs, Transport};
+use crate::error::Failure;
+use crate::keys::certificate::DEV_CERT_FILE;
+
+/// Lifetime of the tokens that commands issue for themselves, seconds.
+const TOKEN_TTL_S: i64 = 86_400;
+
+/// How long a command tries to connect. A person is waiting, so a server that is down is reported soon.
+const CONNECT_TIMEOUT: Duration = Duration::from_secs(15);
+
+/// Returns the id of the user with this subject in Throng's own tokens.
+pub(crate) fn user(subject: &str) -> UserId {
+    UserId::of(ISSUER, subject)
+}
+
+/// Runs a command that uses the SDK.
+pub(crate) fn block_on<T>(future: impl Future<Output = Result<T, Failure>>) -> Result<T, Failure> {
+    tokio::runtime::Builder::new_current_thread()
+        .enable_all()
+        .build()
+        .map_err(|e| Failure::runtime("cannot start the async runtime", e))?
+        .block_on(future)
+}
+
+/// A session of a command.
+pub(crate) struct Connection {
+    pub(crate) client: Client,
+    /// It stays locked until it is dropped. There is none with `--token`, which names its own device.
+    pub(crate) device: Option<Device>,
+    /// The server, the token and the certificates, for requests over HTTP.
+    pub(crate) options: ClientOptions,
+}
+
+/// Connects as the user with this subject.
+///
+/// # Errors
+/// [`Failure::Runtime`] if there is no token key, no server answers, or another command is using the device.
+pub(crate) async fn connect(args: &ConnectArgs, subject: &str, purpose: Use) -> Result<Connection, Failure> {
+    let keys = args.data_dir.join("keys");
+    let (token, mut device) = match &args.token {
+        Some(token) if token.starts_with("thb_") => {
+            return Err(Failure::Config(
+                "--token is the key of a bot; POST /v1/bots/token gives a token for it".into(),
+            ));
+        }
+        Some(token) => (token.clone(), None),
+        None => {
+            let minter = token::minter(&keys)?;
+            let device = Device::of(&args.data_dir, user(subject), args.device, purpose)?;
+            (token::mint_with(&minter, subject, device.id, TOKEN_TTL_S), Some(device))
+        }
+    };
+    let endpoint = endpoint(args.transport, &args.server);
+    let mut options = options(&endpoint, &token, &keys);
+    options.saved = device.as_ref().and_then(Device::saved);
+    options.gateways = gateways::load(&args.data_dir);
+    let stored = options.gateways.clone();
+    let client = Client::connect(options.clone())
+        .await
+        .map_err(|e| Failure::runtime(format!("cannot connect to {endpoint}"), chain(&e)))?;
+    gateways::keep(&args.data_dir, stored, client.route());
+    if let Some(device) = &mut device {
+        // The keys are read again each time, because they may have been rotated.
+        let subject = subject.to_owned();
+        let id = device.id;
+        client.renew_tokens_with(move || {
+            std::future::ready(token::mint(&keys, &subject, id, TOKEN_TTL_S).ok())
+        });
+        let state = client.saved_state().await;
+        let state = state.map_err(|e| Failure::runtime("the connection is closed", chain(&e)))?;
+        device.reserve(state.next_client_msg_id)?;
+    }
+    Ok(Connection { client, device, options })
+}
+
+/// Returns client options that trust the development certificate if there is one, and the system's roots otherwise.
+pub(crate) fn options(endpoint: &str, token: &str, keys: &Path) -> ClientOptions {
+    let mut options = ClientOptions::new([endpoint], token);
+    options.connect_timeout = CONNECT_TIMEOUT;
+    let certificate = keys.join(DEV_CERT_FILE);
+    if certificate.exists() {
+        options.roots = Roots::Files(vec![certificate]);
+    }
+    options
+}
+
+/// Returns the URL of a server given as host and port or as a URL.
+pub(crate) fn endpoint(transport: Transport, server: &str) -> String {
+    match transport {
+        _ if server.contains("://") => server.to_owned(),
+        Transport::Ws => format!("ws://{server}"),
+        Transport::Wss => format!("wss://{server}"),
+        Transport::Quic => format!("quic://{server}"),
+    }
+}
+
+/// Formats an error and its causes on one line.
+pub(crate) fn chain(error: &dyn std::error::Error) -> String {
+    let mut text = error.to_string();
+    let mut source = error.source();
+    while let Some(cause) = source {
+        text += &format!(": {cause}");
+        source = cause.source();
+    }
+    text
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    #[test]
+    fn a_server_may_be_given_with_its_transport() {
+        for (server, url) in [
+            ("a.example:443", "ws://a.example:443"),
+            ("wss://a.example", "wss://a.example"),
+            ("quic://a.example:4400", "quic://a.example:4400"),
+        ] {
+            assert_eq!(endpoint(Transport::Ws, server), url);
+        }
+    }
+}

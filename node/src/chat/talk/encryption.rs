@@ -1,0 +1,208 @@
+//! `throng keys`, and encrypted conversations. The vault of a device lies next to its counter.
+
+use std::collections::BTreeSet;
+use std::io::stdin;
+
+use throng_client::Client;
+use throng_client::api::Api;
+use throng_client::encryption::{Decrypted, Encryption, Error, FileVault, RecoveryKey, Standing, Unreadable};
+use throng_runtime::{errln, outln, unix_millis};
+use throng_wire::{Code, Content, Event, EventChange, EventKind, Seq, Tenant, UserId};
+
+use super::conversation::{Conversation, sign_in};
+use super::{close, failed};
+use crate::chat::connect::{Connection, block_on};
+use crate::chat::device::{Use, vault_path};
+use crate::chat::token;
+use crate::cli::{ConnectArgs, KeysArgs};
+use crate::error::Failure;
+
+/// The name of this device for other members.
+const DEVICE_NAME: &str = "Terminal";
+
+/// Enrolls this device. If that gives the user a key, it prints the recovery key.
+///
+/// # Errors
+/// [`Failure::Config`] if the recovery key is missing or wrong, [`Failure::Runtime`] if a server does not answer.
+pub(crate) fn keys(args: &KeysArgs) -> Result<(), Failure> {
+    let mut line = String::new();
+    if args.recover {
+        errln!("throng: enter the recovery key");
+        stdin().read_line(&mut line).map_err(|e| failed("cannot read the input", &e))?;
+    }
+    block_on(async {
+        let (connection, mut names) = sign_in(&args.connect, Use::Send).await?;
+        if args.replace {
+            permit(&args.connect, &connection, &names.subject(&args.connect.user).await?).await?;
+        }
+        let encryption = start(&args.connect, &connection.client)?;
+        let mut device = encryption.device().await;
+        let failure = |error| not_enrolled(&args.connect, &error);
+        match device.standing().await.map_err(failure)? {
+            _ if args.recover => {
+                let key: RecoveryKey = line.parse().map_err(failure)?;
+                match args.replace {
+                    true => device.take_back(&key, DEVICE_NAME).await.map_err(failure)?,
+                    false => device.recover(&key, DEVICE_NAME).await.map_err(failure)?,
+                }
+                errln!("throng: this device is enrolled, and has the archived history");
+            }
+            Standing::Ready if !args.replace => errln!("throng: this device is enrolled"),
+            Standing::Locked if !args.replace => return Err(failure(Error::Locked)),
+            _ => {
+                outln!("{}", device.set_up(DEVICE_NAME, args.replace).await.map_err(failure)?);
+                errln!("throng: keep this recovery key: other devices need it, and it cannot be shown again");
+            }
+        }
+        close(&connection.client).await
+    })
+}
+
+/// Lets the device replace the user's key. With `--token`, the user must have done that.
+async fn permit(args: &ConnectArgs, connection: &Connection, subject: &str) -> Result<(), Failure> {
+    let Some(device) = &connection.device else { return Ok(()) };
+    let minter = token::minter(&args.data_dir.join("keys"))?;
+    let now_s = unix_millis() / 1_000;
+    let mut api = Api::new(&connection.options).map_err(|e| failed("--replace needs HTTP", &e))?;
+    api.set_token(minter.mint_in(Tenant(0), subject, device.id, now_s, 60, Some(now_s)));
+    let answer = api.post("/v1/me/key-permit", &serde_json::json!({})).await;
+    answer.map(drop).map_err(|e| failed("cannot replace the key", &e))
+}
+
+fn start(args: &ConnectArgs, client: &Client) -> Result<Encryption, Failure> {
+    let session = client.session().expect("it has connected");
+    let path = vault_path(&args.data_dir, session.user, session.device);
+    let path = path.map_err(|e| failed("cannot make a folder for the keys of this device", &e))?;
+    let vault = FileVault::open(path).map_err(|e| failed("cannot open the keys of this device", &e))?;
+    Encryption::start(client, vault).map_err(|error| not_enrolled(args, &error))
+}
+
+/// Opens the vault for a conversation.
+pub(super) async fn unlock(args: &ConnectArgs, client: &Client) -> Result<Encryption, Failure> {
+    let encryption = start(args, client)?;
+    let failure = |error| not_enrolled(args, &error);
+    let standing = encryption.device().await.standing().await.map_err(failure)?;
+    match standing {
+        Standing::New => {
+            Err(Failure::Config(format!("this user has no key; `throng keys --as {}` makes one", args.user)))
+        }
+        Standing::Locked => Err(failure(Error::Locked)),
+        Standing::Ready => Ok(encryption),
+    }
+}
+
+fn not_enrolled(args: &ConnectArgs, error: &Error) -> Failure {
+    match error {
+        Error::Locked => Failure::Config(format!(
+            "this device is not enrolled, or another command is using the one that is; \
+             `throng keys --as {} --recover` enrolls one with the recovery key",
+            args.user
+        )),
+        Error::WrongKey => Failure::Config(format!(
+            "{error}; `throng keys --as {} --replace` makes a new one, and `--recover --replace` takes an earlier one back",
+            args.user
+        )),
+        Error::Refused(Code::FORBIDDEN) => Failure::Config(
+            "this device may not replace the user's key; that takes --replace or, with --token, a permit from POST /v1/me/key-permit".into(),
+        ),
+        _ => failed("cannot enroll this device", error),
+    }
+}
+
+impl Conversation {
+    /// Sends a message or a change of one, and returns its number.
+    pub(super) async fn publish(&self, content: Content) -> Result<Seq, Error> {
+        let Some(encryption) = &self.encryption else {
+            return Ok(self.client.publish(self.channel, content).await?.seq);
+        };
+        let sent = encryption.device().await.send(self.channel, content).await;
+        self.warn().await;
+        Ok(sent?.0)
+    }
+
+    /// Says why something was not sent, with names instead of ids.
+    pub(super) fn explain(&self, error: &Error) -> String {
+        match error {
+            Error::KeyChanged(user) => {
+                format!(
+                    "the key of {0} has changed; compare `/verify {0}` in `throng chat`, then `/trust {0}`",
+                    self.name_of(user)
+                )
+            }
+            Error::NoDevice(user) => {
+                format!("{} has no device that is set up for encryption", self.name_of(user))
+            }
+            _ => error.to_string(),
+        }
+    }
+
+    async fn warn(&self) {
+        let Some(encryption) = &self.encryption else { return };
+        for user in encryption.device().await.take_refused() {
+            let name = self.name_of(&user);
+            errln!("throng: the server lists a device that {name} has not signed; it was left out");
+        }
+    }
+
+    /// The event as its sender has written it. If it cannot be read, its text is the reason.
+    pub(super) async fn decrypted(&self, event: &Event) -> Result<Option<Event>, Failure> {
+        let Some(encryption) = &self.encryption else { return Ok(Some(event.clone())) };
+        let read = encryption.read(self.channel, event).await.map_err(|e| failed("cannot decrypt", &e))?;
+        self.warn().await;
+        let (attributes, body) = match read.map(|read| read.and_then(|it| self.checked(event, it))) {
+            None if event.kind == EventKind::MESSAGE => (Default::default(), "(a call)".into()),
+            None => return Ok(Some(event.clone()).filter(|event| event.kind != EventKind::COMMIT)),
+            Some(Ok(Content { attributes, body, .. })) => (attributes, body),
+            Some(Err(_)) if event.kind != EventKind::MESSAGE => return Ok(None),
+            Some(Err(Unreadable::Erased)) => Default::default(),
+            Some(Err(reason)) => (Default::default(), format!("(cannot be read: {reason})").into()),
+        };
+        Ok(Some(Event { attributes, body, ..event.clone() }))
+    }
+
+    fn checked(
+        &self,
+        event: &Event,
+        Decrypted { sender, content }: Decrypted,
+    ) -> Result<Content, Unreadable> {
+        (self.user_of(event.sender) == Some(sender)).then_some(content).ok_or(Unreadable::Untrusted)
+    }
+
+    /// Adds the reactions to a message of an encrypted channel, which the server cannot count.
+    pub(super) async fn count_reactions(&self, change: &mut EventChange) -> Result<(), Failure> {
+        let Some(encryption) = &self.encryption else { return Ok(()) };
+        let reactions = encryption.device().await.reactions(self.channel, change.seq);
+        change.reactions = reactions.map_err(|e| failed("cannot decrypt", &e))?;
+        Ok(())
+    }
+
+    /// Prints the safety code for a member, and the member's devices.
+    pub(super) async fn verify(&self, encryption: &Encryption, user: UserId) -> Result<(), Error> {
+        let mut device = encryption.device().await;
+        outln!("{}", device.code(user).await?);
+        let devices = device.devices(self.channel)?.into_iter().filter(|it| it.user == user);
+        let names = Vec::from_iter(devices.map(|it| super::format::escaped(&it.name))).join(", ");
+        let changed = if device.has_changed(user)? { "the key has changed; " } else { "" };
+        outln!("({changed}{} must see the same code; devices: {names})", self.name_of(&user));
+        Ok(())
+    }
+
+    /// Prints whose devices have the keys. Unlike the list of members, this does not come from the server.
+    pub(super) async fn list_readers(&self) -> Result<(), Error> {
+        let Some(encryption) = &self.encryption else { return Ok(()) };
+        let users =
+            BTreeSet::from_iter(encryption.device().await.devices(self.channel)?.iter().map(|it| it.user));
+        outln!("(with keys: {})", Vec::from_iter(users.iter().map(|user| self.name_of(user))).join(", "));
+        Ok(())
+    }
+
+    /// Archives what this device has read, and ends the session.
+    pub(super) async fn close(&self) -> Result<(), Failure> {
+        if let Some(encryption) = &self.encryption
+            && let Err(error) = encryption.device().await.archive().await
+        {
+            errln!("throng: the newest messages are not archived yet: {error}");
+        }
+        close(&self.client).await
+    }
+}

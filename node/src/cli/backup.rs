@@ -1,0 +1,103 @@
+//! The arguments of the commands for backups.
+
+use std::path::PathBuf;
+
+use clap::Args;
+
+use super::{NodesArgs, series};
+
+/// Arguments of `throng backup`.
+#[derive(Clone, Debug, Args)]
+pub(crate) struct BackupArgs {
+    /// The nodes. The first one names the others, and sends the files, the accounts and the keys.
+    #[command(flatten)]
+    pub(crate) nodes: NodesArgs,
+    /// Directory for the backup, or `s3://BUCKET/PREFIX`. Without --keep, it must be empty or not exist yet.
+    #[arg(value_name = "DIR")]
+    pub(crate) out: throng_media::Location,
+    #[command(flatten)]
+    pub(crate) series: series::SeriesArgs,
+    /// What to do with the token key.
+    #[command(flatten)]
+    pub(crate) token_key: TokenKeyArgs,
+    /// Leave the accounts out, for example because the database has its own backups.
+    #[arg(long)]
+    pub(crate) without_accounts: bool,
+    /// Leave the files of messages and the photos out, for example because their store has its own backups.
+    #[arg(long)]
+    pub(crate) without_files: bool,
+    /// Take each shard from its newest replica that answers, even if the majority is lost. Acknowledged messages may
+    /// then be missing.
+    #[arg(long)]
+    pub(crate) without_quorum: bool,
+    /// Give up if a shard or the database is not available for this many seconds.
+    #[arg(long, value_name = "SECONDS", default_value_t = 60)]
+    pub(crate) timeout: u64,
+}
+
+/// Whether a backup includes the key that signs tokens. There is no default: without the key, every client needs a new
+/// token after a restore; with it, the operator must supply a secret that protects it.
+#[derive(Clone, Debug, Args)]
+pub(crate) struct TokenKeyArgs {
+    /// File with the secret that encrypts the keys in the backup: a passphrase or random bytes.
+    #[arg(long, value_name = "FILE", conflicts_with = "without_token_key")]
+    pub(crate) secret: Option<PathBuf>,
+    /// Back up or restore without the token key and the other keys.
+    #[arg(long)]
+    pub(crate) without_token_key: bool,
+}
+
+/// Arguments of `throng restore`.
+#[derive(Clone, Debug, Args)]
+pub(crate) struct RestoreArgs {
+    /// Directory of the backup, or `s3://BUCKET/PREFIX`. That of a series stands for its newest backup.
+    #[arg(value_name = "DIR")]
+    pub(crate) from: throng_media::Location,
+    /// Data directory to create. It must be empty or not exist yet.
+    #[arg(long, value_name = "DIR", default_value = "throng-data")]
+    pub(crate) data_dir: PathBuf,
+    /// Number of the node that will use the data directory.
+    #[arg(long, default_value_t = 1)]
+    pub(crate) node_id: u64,
+    /// All nodes of the new cluster, as for `throng serve`. Restore the same backup for each of them.
+    #[arg(long, value_name = "N=ADDR,…", value_delimiter = ',')]
+    pub(crate) peers: Option<Vec<String>>,
+    /// Id of the new cluster (32 hexadecimal digits). Required if it has several nodes.
+    #[arg(long, value_name = "HEX")]
+    pub(crate) cluster_id: Option<String>,
+    /// What to do with the token key.
+    #[command(flatten)]
+    pub(crate) token_key: TokenKeyArgs,
+    /// Empty PostgreSQL database for the accounts. Without it, they go to the embedded database in the data directory.
+    #[arg(long, value_name = "URL")]
+    pub(crate) accounts: Option<String>,
+    /// New SQLite file for the accounts, which the nodes on this machine will share.
+    #[arg(long, value_name = "FILE", conflicts_with = "accounts")]
+    pub(crate) accounts_file: Option<PathBuf>,
+    /// Do not restore the accounts, because the database has them already.
+    #[arg(long)]
+    pub(crate) without_accounts: bool,
+    /// Store for the files, as in `media.store`. Without it, they go to the data directory, or next to --accounts-file.
+    #[arg(long, value_name = "STORE")]
+    pub(crate) files: Option<throng_media::Location>,
+    /// Do not restore the files, because the store has them already.
+    #[arg(long, conflicts_with = "files")]
+    pub(crate) without_files: bool,
+    /// Keep logins, tokens and push subscriptions. Those that ended after the backup become valid again. Use it for
+    /// all nodes or for none.
+    #[arg(long)]
+    pub(crate) keep_logins: bool,
+    /// Keep incoming webhooks, also those that were deleted after the backup. `--keep-logins` includes this.
+    #[arg(long)]
+    pub(crate) keep_webhooks: bool,
+}
+
+/// Arguments of `throng move-accounts`.
+#[derive(Clone, Debug, Args)]
+pub(crate) struct MoveAccountsArgs {
+    /// The SQLite file, usually `accounts.sqlite` in the data directory.
+    pub(crate) file: PathBuf,
+    /// The PostgreSQL database, which must have no accounts.
+    #[arg(long, value_name = "URL")]
+    pub(crate) to: String,
+}

@@ -1,0 +1,5 @@
+//! The certificates and keys in the keys directory of a cluster.
+
+pub(crate) mod certificate;
+pub(crate) mod peer_certificates;
+pub(crate) mod shared_keys;

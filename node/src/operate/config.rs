@@ -1,0 +1,60 @@
+//! `throng config`: prints, checks and reloads settings.
+
+use std::time::Duration;
+
+use throng_gateway::tls::Certificate;
+use throng_runtime::tls::PeerTls;
+use throng_runtime::{errln, out};
+
+use super::operator::Operator;
+use crate::chat::connect::chain;
+use crate::cli::config::ConfigCommand;
+use crate::cli::{ClusterOpsArgs, ServeArgs};
+use crate::error::Failure;
+use crate::settings::effective;
+use crate::settings::given::{DEFAULT_FILE, environment};
+
+const ANSWER_TIME_MAX: Duration = Duration::from_secs(30);
+
+/// Runs one of the commands.
+///
+/// # Errors
+/// [`Failure::Config`] for a wrong setting, and [`Failure::Runtime`] if a process does not answer or refuses.
+pub(crate) fn run(command: Option<ConfigCommand>) -> Result<(), Failure> {
+    let post = |args: ClusterOpsArgs, path| {
+        Operator::find(&args.operator, args.ops)?.post(args.ops, path, "", ANSWER_TIME_MAX)
+    };
+    let text = match command {
+        None => DEFAULT_FILE.to_owned(),
+        Some(ConfigCommand::Check(args)) => check(&args).map(|()| "the settings are valid\n".into())?,
+        Some(ConfigCommand::Show(args)) => {
+            effective::load(&args).map(|(given, config)| effective::show(&given, &config))?
+        }
+        Some(ConfigCommand::Running(args)) => post(args, "/settings")?,
+        Some(ConfigCommand::Reload(args)) => post(args, "/settings/reload")?,
+        Some(ConfigCommand::Env) => environment::names().join("\n") + "\n",
+    };
+    out!("{text}");
+    Ok(())
+}
+
+fn check(args: &ServeArgs) -> Result<(), Failure> {
+    let (_, config) = effective::load(args)?;
+    if let Some((certificate, key)) = &config.tls {
+        let loaded = Certificate::from_pem_files(certificate, key).and_then(|it| it.tcp_config());
+        loaded.map_err(|error| Failure::Config(format!("tls_cert and tls_key: {}", chain(&error))))?;
+    }
+    if let Some(files) = &config.peer_tls {
+        PeerTls::load(files).map_err(|error| Failure::Config(format!("peer TLS: {error}")))?;
+    }
+    for (name, app) in config.push.apps.iter().filter(|_| config.roles.router || config.roles.push) {
+        throng_push::App::load(name, app).map_err(|error| Failure::Config(error.to_string()))?;
+    }
+    if args.config.is_none() {
+        errln!("warning: no file was checked; name it with --config");
+    }
+    for sentence in environment::near_misses() {
+        errln!("warning: {sentence}");
+    }
+    Ok(())
+}

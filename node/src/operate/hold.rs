@@ -1,0 +1,79 @@
+//! `throng hold` and `throng acquit`.
+
+use throng_admin::client;
+use throng_admin::client::OPERATE_TIMEOUT;
+use throng_runtime::{out, outln};
+use throng_wire::ChannelId;
+
+use super::nodes::nodes;
+use crate::chat::connect;
+use crate::chat::names::Names;
+use crate::cli::{AcquitArgs, HoldArgs, Switch};
+use crate::error::Failure;
+use crate::operate::operator::{NODE_DIR, Operator};
+
+/// `throng hold`: sends the request to one node after the other until the leader of the shard accepts it.
+///
+/// # Errors
+/// [`Failure::Runtime`] if no node accepts it.
+pub(crate) fn hold(args: &HoldArgs) -> Result<(), Failure> {
+    let channel = connect::block_on(channel(args))?;
+    let state = if args.state == Switch::On { "on" } else { "off" };
+    let (addresses, operator) = nodes(&args.nodes)?;
+    let mut refusals = Vec::new();
+    for ops in addresses {
+        match operator.post(ops, "/hold", &format!("{channel} {state}"), OPERATE_TIMEOUT + OPERATE_TIMEOUT) {
+            Ok(text) => {
+                out!("{text}");
+                return Ok(());
+            }
+            Err(failure) => refusals.push(failure.to_string()),
+        }
+    }
+    Err(Failure::Runtime(refusals.join("; ")))
+}
+
+/// Parses the id of a channel, or the two users of a direct conversation.
+async fn channel(args: &HoldArgs) -> Result<ChannelId, Failure> {
+    let text = &args.channel;
+    if let Ok(id) = text.parse() {
+        return Ok(id);
+    }
+    match text.split_once(',') {
+        Some((a, b)) if !a.is_empty() && !b.is_empty() => {
+            let dir = args.nodes.cluster.as_deref().or(args.nodes.operator.data_dir.as_deref());
+            let mut names = Names::open(&args.accounts, dir.unwrap_or(NODE_DIR.as_ref())).await?;
+            Ok(ChannelId::direct(names.user(a).await?, names.user(b).await?))
+        }
+        _ => Err(Failure::Config(format!(
+            "{text:?} is not a channel; use its id (32 lower-case hexadecimal digits) or two user names separated by a comma"
+        ))),
+    }
+}
+
+/// `throng acquit`: lists the suspect replicas of a node and, with `--yes`, trusts them again.
+///
+/// # Errors
+/// [`Failure::Config`] without `--yes`, [`Failure::Runtime`] if the node does not answer.
+pub(crate) fn acquit(args: &AcquitArgs) -> Result<(), Failure> {
+    let ops = args.ops.ops;
+    let status = client::status(ops)?;
+    let suspects = status.router.map(|router| router.store.suspects).unwrap_or_default();
+    if suspects.is_empty() {
+        outln!("node {} has no suspect replicas", status.ready.node);
+        return Ok(());
+    }
+    let lines: Vec<_> = suspects.iter().map(ToString::to_string).collect();
+    if !args.yes {
+        return Err(Failure::Config(format!(
+            "the replicas of shards {} on node {} may have lost entries that they acknowledged. They recover by themselves as \
+             soon as the other replicas form a majority. Trusting them before that can lose messages: use --yes only if the \
+             missing nodes are gone for good",
+            lines.join(", "),
+            status.ready.node
+        )));
+    }
+    let operator = Operator::find(&args.ops.operator, ops)?;
+    out!("{}", operator.post(ops, "/acquit", &lines.join("\n"), OPERATE_TIMEOUT + OPERATE_TIMEOUT)?);
+    Ok(())
+}

@@ -1,0 +1,16 @@
+//! The commands of an operator. Most of them send requests to the operations port of a node.
+
+pub(crate) mod config;
+pub(crate) mod db;
+pub(crate) mod doctor;
+pub(crate) mod drain;
+pub(crate) mod hold;
+pub(crate) mod local_cluster;
+pub(crate) mod members;
+pub(crate) mod nodes;
+pub(crate) mod operator;
+pub(crate) mod search_index;
+pub(crate) mod status;
+pub(crate) mod top;
+pub(crate) mod user;
+pub(crate) mod verify;

@@ -1,0 +1,93 @@
+//! `throng user`: manages accounts through the operations port of a node. Passwords are never arguments, which other users
+//! of the machine could read.
+
+mod admin;
+
+use std::io::{self, BufRead, IsTerminal, Read};
+use std::time::Duration;
+
+use throng_admin::users::{UserOrder, Who};
+use throng_runtime::{out, outln};
+
+use crate::cli::ClusterOpsArgs;
+use crate::cli::user::{LogoutArgs, PasswordArgs, UserCommand};
+use crate::error::Failure;
+use crate::operate::operator::Operator;
+use crate::random::random_id;
+
+/// Time limit for a request. It covers a hash, the database, and a shard that elects a leader.
+const TIMEOUT: Duration = Duration::from_secs(90);
+
+/// Bytes that are read for a password: more than the longest one has.
+const LINE_MAX: u64 = 2_048;
+
+/// Sends the request and prints the answer.
+///
+/// # Errors
+/// [`Failure`] if the node does not answer or refuses.
+pub(crate) fn run(command: UserCommand) -> Result<(), Failure> {
+    let (node, order) = match command {
+        UserCommand::Admin(command) => return admin::run(command),
+        UserCommand::Add { account, display_name } => {
+            return with_password(account, |name, password| UserOrder::Add { name, display_name, password });
+        }
+        UserCommand::Password(account) => {
+            return with_password(account, |name, password| UserOrder::Password { name, password });
+        }
+        UserCommand::Revoke { service, tenant, node } => (node, UserOrder::Revoke { service, tenant }),
+        UserCommand::Logout(args) => {
+            let user = who(&args)?;
+            let device = args.device.map(|device| device.to_string());
+            (args.node, UserOrder::Logout { user, device })
+        }
+    };
+    out!("{}", send(&node, &order)?);
+    Ok(())
+}
+
+fn send(node: &ClusterOpsArgs, order: &UserOrder) -> Result<String, Failure> {
+    let body = serde_json::to_string(order).expect("plain fields always serialize");
+    Operator::find(&node.operator, node.ops)?.post(node.ops, "/users", &body, TIMEOUT)
+}
+
+fn who(args: &LogoutArgs) -> Result<Who, Failure> {
+    match (&args.issuer, args.name.strip_prefix("sub:"), args.tenant) {
+        (Some(issuer), ..) => Ok(Who::Foreign { issuer: issuer.clone(), subject: args.name.clone() }),
+        (None, Some(subject), tenant) => {
+            Ok(Who::Own { subject: subject.to_owned(), tenant: tenant.unwrap_or(0) })
+        }
+        (None, None, None) => Ok(Who::Account(args.name.clone())),
+        (None, None, Some(_)) => {
+            Err(Failure::Config(format!("accounts have no --tenant; write sub:{}", args.name)))
+        }
+    }
+}
+
+fn with_password(args: PasswordArgs, order: impl FnOnce(String, String) -> UserOrder) -> Result<(), Failure> {
+    let password = if args.password_stdin { read_password()? } else { random_password()? };
+    out!("{}", send(&args.account.node, &order(args.account.name, password.clone()))?);
+    if !args.password_stdin {
+        outln!("password: {password}");
+    }
+    Ok(())
+}
+
+fn read_password() -> Result<String, Failure> {
+    if io::stdin().is_terminal() {
+        return Err(Failure::Config(
+            "--password-stdin needs a pipe or a file: a terminal would show it".into(),
+        ));
+    }
+    let mut line = String::new();
+    let read = io::stdin().lock().take(LINE_MAX).read_line(&mut line);
+    read.map_err(|error| Failure::runtime("cannot read the password", error))?;
+    Ok(line.trim_end_matches(['\r', '\n']).to_owned())
+}
+
+/// Returns 80 random bits, in four groups of characters that cannot be confused.
+fn random_password() -> Result<String, Failure> {
+    const ALPHABET: &[u8; 32] = b"abcdefghijkmnpqrstuvwxyz23456789";
+    let group =
+        |bytes: &[u8]| bytes.iter().map(|byte| char::from(ALPHABET[usize::from(byte % 32)])).collect();
+    Ok(random_id()?.chunks(4).map(group).collect::<Vec<String>>().join("-"))
+}

@@ -1,0 +1,340 @@
+//! `throng verify`: compares the replicas of every shard and verifies the checksums on disk.
+//!
+//! Replicas are compared at the same log entry: the newest one, or one slightly ahead of it while the shard is busy
+//! ([`Aim`]). If a replica has already passed that entry, it reports its position, and the comparison is repeated.
+
+use std::collections::{BTreeMap, BTreeSet};
+use std::net::SocketAddr;
+use std::time::{Duration, Instant};
+
+use throng_admin::client;
+use throng_admin::replica::ReplicaView;
+use throng_admin::scrub::ScrubReport;
+use throng_admin::status::{RouterView, Status};
+use throng_runtime::outln;
+
+use super::nodes::nodes;
+use crate::cli::VerifyArgs;
+use crate::error::Failure;
+use crate::operate::operator::Operator;
+
+/// How long to repeat the comparison of a shard whose replicas never reach the same entry.
+const COMPARE_MAX: Duration = Duration::from_secs(60);
+
+/// Pause before a busy node is asked again. Each checkpoint costs a batch, and the number of unflushed batches is
+/// limited.
+const BUSY_PAUSE: Duration = Duration::from_millis(250);
+
+/// Maximum number of entries that [`Aim`] goes ahead of the newest one: about a second's worth on a busy shard.
+const LEAD_MAX: u64 = 4_096;
+
+/// Time limit for hashing a shard.
+const CHECK_TIMEOUT: Duration = Duration::from_secs(900);
+
+/// A node that answered, and its status.
+struct Asked {
+    ops: SocketAddr,
+    node: u64,
+    status: Status,
+}
+
+/// Result of comparing the replicas of one shard. The views are listed by node.
+enum Compared {
+    /// All replicas are identical and intact.
+    Same(BTreeMap<u64, ReplicaView>),
+    /// Replicas differ, or one of them is damaged.
+    Different(BTreeMap<u64, ReplicaView>),
+    /// The replicas never reached the same entry.
+    Apart(BTreeMap<u64, ReplicaView>),
+    /// A node did not answer.
+    Silent(String),
+}
+
+/// Compares all replicas, verifies the checksums on disk and prints the results.
+///
+/// # Errors
+/// [`Failure::Runtime`] if replicas differ, data on disk is damaged or a node does not answer; [`Failure::Config`] if a
+/// node refuses the operator token.
+pub(crate) fn run(args: &VerifyArgs) -> Result<(), Failure> {
+    let (addresses, operator) = nodes(&args.nodes)?;
+    let nodes = ask_all(&addresses)?;
+    let operator = &operator;
+    let shards =
+        nodes.iter().filter_map(|node| node.status.router.as_ref()).map(|router| router.shards).max();
+    let shards = shards.ok_or_else(|| Failure::Runtime("none of these nodes has the storage role".into()))?;
+    outln!(
+        "{:>7} {:>12}  {:<32}  {:<12} {:>9} {:>11}",
+        "shard",
+        "applied",
+        "hash",
+        "nodes",
+        "channels",
+        "events"
+    );
+    let mut wrong = 0;
+    for shard in 0..shards {
+        let compared = compare(operator, &nodes, shard, applied(shard))?;
+        wrong += usize::from(!show(&shard.to_string(), &compared));
+    }
+    // The metadata group has the number after the last shard.
+    let seen = |router: &RouterView| Some(router.metadata_applied);
+    let is_intact = show("meta", &compare(operator, &nodes, shards, seen)?);
+    let mut failures = Vec::new();
+    if !is_intact {
+        failures.push("the replicas of the metadata differ or are damaged".to_owned());
+    }
+    if wrong > 0 {
+        failures.push(format!(
+            "{wrong} of {shards} shards have replicas that differ, are damaged or were not compared"
+        ));
+    }
+    let missing = not_asked(&nodes);
+    if !missing.is_empty() {
+        let missing: Vec<_> = missing.iter().map(ToString::to_string).collect();
+        failures.push(format!(
+            "the replicas on node {} were not compared; list the operations addresses of all nodes with --ops",
+            missing.join(" and ")
+        ));
+    }
+    let damaged = if args.no_scrub { 0 } else { scrub(operator, &nodes, args) };
+    if damaged > 0 {
+        failures.push(format!(
+            "{damaged} of {} nodes have damaged data on disk or were not scrubbed",
+            nodes.len()
+        ));
+    }
+    if !failures.is_empty() {
+        return Err(Failure::Runtime(failures.join("; ")));
+    }
+    match nodes.as_slice() {
+        [one] => outln!(
+            "node {} has the only replicas of {shards} shards and of the metadata: nothing to compare, no damage found",
+            one.node
+        ),
+        all => {
+            outln!("all replicas of {shards} shards and of the metadata on {} nodes are identical", all.len())
+        }
+    }
+    Ok(())
+}
+
+/// Returns nodes that have replicas, according to the queried nodes, but were not queried themselves.
+fn not_asked(nodes: &[Asked]) -> BTreeSet<u64> {
+    let routers = nodes.iter().filter_map(|node| node.status.router.as_ref());
+    let mut holders: BTreeSet<u64> =
+        routers.flat_map(|router| router.shard_members.iter().flatten().copied()).collect();
+    holders.retain(|holder| nodes.iter().all(|node| node.node != *holder));
+    holders
+}
+
+/// Chooses the log entry at which the replicas of a shard are compared. A replica waits up to two seconds for an entry
+/// that it has not applied yet. On an idle shard, that wait would be in vain, so the first choice is the newest entry.
+/// Only if the shard moves past it is the next choice ahead of the newest one.
+struct Aim {
+    index: u64,
+    /// How far ahead of the newest entry to aim the next time that a replica has passed `index`.
+    lead: u64,
+}
+
+impl Aim {
+    /// Chooses another entry after a replica missed the last one. `highest` is the newest entry applied by any of them.
+    fn correct(&mut self, highest: u64) {
+        if highest > self.index {
+            self.index = highest + self.lead;
+            self.lead = (self.lead * 2).clamp(1, LEAD_MAX);
+        } else {
+            self.index = highest;
+            self.lead = 0;
+        }
+    }
+}
+
+/// Fetches the status of all nodes. All must answer and belong to the same cluster.
+fn ask_all(addresses: &[SocketAddr]) -> Result<Vec<Asked>, Failure> {
+    let mut nodes: Vec<Asked> = Vec::new();
+    for ops in addresses {
+        let status = client::status(*ops)?;
+        if let Some(first) = nodes.first().filter(|first| first.status.cluster != status.cluster) {
+            return Err(Failure::Runtime(format!("{} and {ops} belong to different clusters", first.ops)));
+        }
+        nodes.push(Asked { ops: *ops, node: status.ready.node, status });
+    }
+    Ok(nodes)
+}
+
+/// Compares the replicas of a group, starting at the newest entry that any of them has applied.
+fn compare(
+    operator: &Operator,
+    nodes: &[Asked],
+    shard: usize,
+    applied: impl Fn(&RouterView) -> Option<u64>,
+) -> Result<Compared, Failure> {
+    let seen = |node: &Asked| node.status.router.as_ref().and_then(&applied);
+    let mut aim = Aim { index: nodes.iter().filter_map(seen).max().unwrap_or(0), lead: 0 };
+    let begin = Instant::now();
+    let mut last = BTreeMap::new();
+    while begin.elapsed() < COMPARE_MAX {
+        let views = match ask_replicas(operator, nodes, shard, aim.index) {
+            Ok(views) => views,
+            Err(refused @ Failure::Config(_)) => return Err(refused),
+            Err(failure) => return Ok(Compared::Silent(failure.to_string())),
+        };
+        let there = || views.values().filter(|view| view.is_there);
+        if there().all(|view| view.hash.is_some() || view.bad > 0) {
+            let mut hashes = there().map(|view| (&view.hash, view.applied));
+            let first = hashes.next();
+            let is_same = first.is_some() && hashes.all(|hash| Some(hash) == first);
+            let is_intact = there().all(|view| view.bad == 0);
+            return Ok(match is_same && is_intact {
+                true => Compared::Same(views),
+                false => Compared::Different(views),
+            });
+        }
+        let highest = there().map(|view| view.applied).max().unwrap_or(0);
+        let is_busy = there().any(|view| view.is_busy);
+        if is_busy {
+            std::thread::sleep(BUSY_PAUSE);
+        }
+        if highest > aim.index || !is_busy {
+            aim.correct(highest);
+        }
+        last = views;
+    }
+    Ok(Compared::Apart(last))
+}
+
+/// Returns the newest entry of a shard that a node has applied.
+fn applied(shard: usize) -> impl Fn(&RouterView) -> Option<u64> {
+    move |router| router.shard_leader_term_applied.get(shard).map(|(_, _, applied)| *applied)
+}
+
+/// Requests the hash of a replica from all nodes in parallel.
+fn ask_replicas(
+    operator: &Operator,
+    nodes: &[Asked],
+    shard: usize,
+    index: u64,
+) -> Result<BTreeMap<u64, ReplicaView>, Failure> {
+    let ask = |node: &Asked| -> Result<(u64, ReplicaView), Failure> {
+        let body = operator.post(node.ops, "/verify", &format!("{shard} {index}"), CHECK_TIMEOUT)?;
+        let view = serde_json::from_str(&body).map_err(|error| Failure::runtime(node.ops, error))?;
+        Ok((node.node, view))
+    };
+    let broke_off = |_| Err(Failure::Runtime("the request failed unexpectedly".into()));
+    std::thread::scope(|scope| {
+        let asked: Vec<_> = nodes.iter().map(|node| scope.spawn(move || ask(node))).collect();
+        asked.into_iter().map(|thread| thread.join().unwrap_or_else(broke_off)).collect()
+    })
+}
+
+/// Prints one line for each group of identical replicas. Returns whether all replicas are identical and intact.
+fn show(shard: &str, compared: &Compared) -> bool {
+    let (views, word) = match compared {
+        Compared::Same(views) => (views, ""),
+        Compared::Different(views) => (views, "  DIFFERENT"),
+        Compared::Apart(views) => (views, "  NOT COMPARED: replicas never reached the same entry"),
+        Compared::Silent(reason) => {
+            outln!("{shard:>7}  NOT COMPARED: {reason}");
+            return false;
+        }
+    };
+    let mut groups: BTreeMap<(u64, &str), Vec<(u64, &ReplicaView)>> = BTreeMap::new();
+    for (node, view) in views.iter().filter(|(_, view)| view.is_there) {
+        let hash = view.hash.as_deref().unwrap_or(if view.bad > 0 { "UNREADABLE" } else { "-" });
+        groups.entry((view.applied, hash)).or_default().push((*node, view));
+    }
+    let is_split = groups.len() > 1;
+    for ((applied, hash), members) in groups {
+        let names: Vec<_> = members.iter().map(|(node, _)| node.to_string()).collect();
+        let names = names.join(" ");
+        let view = members[0].1;
+        let word = if is_split || matches!(compared, Compared::Apart(_)) { word } else { "" };
+        outln!(
+            "{shard:>7} {applied:>12}  {hash:<32}  {names:<12} {:>9} {:>11}{word}",
+            view.channels,
+            view.events
+        );
+        for (node, view) in members.iter().filter(|(_, view)| view.bad > 0) {
+            for finding in &view.findings {
+                outln!("        node {node}: {finding}");
+            }
+            if view.bad > view.findings.len() as u64 {
+                outln!("        node {node}: {} more", view.bad - view.findings.len() as u64);
+            }
+        }
+    }
+    matches!(compared, Compared::Same(_))
+}
+
+/// Scrubs all nodes in parallel. Returns the number of nodes with damage or without a result.
+fn scrub(operator: &Operator, nodes: &[Asked], args: &VerifyArgs) -> usize {
+    let pace = args.scrub_rate.to_string();
+    let most = Duration::from_secs(args.timeout);
+    let ask = |node: &Asked| -> anyhow::Result<ScrubReport> {
+        Ok(serde_json::from_str(&operator.post(node.ops, "/scrub", &pace, most)?)?)
+    };
+    let reports: Vec<_> = std::thread::scope(|scope| {
+        let asked: Vec<_> = nodes.iter().map(|node| scope.spawn(move || ask(node))).collect();
+        asked
+            .into_iter()
+            .map(|thread| {
+                thread.join().unwrap_or_else(|_| Err(anyhow::anyhow!("the request failed unexpectedly")))
+            })
+            .collect()
+    });
+    let mut wrong = 0;
+    for (node, report) in nodes.iter().zip(reports) {
+        let is_intact = report.as_ref().is_ok_and(|report| report.bad == 0);
+        wrong += usize::from(!is_intact);
+        match report {
+            Ok(report) if is_intact => {
+                outln!("node {}: {} bytes on disk verified", node.node, report.bytes)
+            }
+            Ok(report) => {
+                outln!(
+                    "node {}: DAMAGED: {} errors found, {} bytes read",
+                    node.node,
+                    report.bad,
+                    report.bytes
+                );
+                report.errors.iter().for_each(|error| outln!("        {error}"));
+            }
+            Err(reason) => outln!("node {}: NOT SCRUBBED: {reason}", node.node),
+        }
+    }
+    wrong
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    /// Simulates a comparison while `entries` are applied between two rounds. Returns the number of rounds until the
+    /// replicas meet at one entry, and how many rounds waited in vain.
+    fn rounds(entries: u64) -> (u32, u32) {
+        let mut newest = 1_000;
+        let mut waits = 0;
+        let mut aim = Aim { index: 10, lead: 0 }; // from a status that was fetched some time ago
+        for round in 1..100 {
+            if aim.index == newest || (aim.index > newest && entries > 0) {
+                return (round, waits);
+            }
+            waits += u32::from(aim.index > newest);
+            aim.correct(newest);
+            newest += entries;
+        }
+        panic!("{entries} entries a round: never at the same one");
+    }
+
+    #[test]
+    fn an_idle_shard_is_not_asked_for_a_future_entry() {
+        assert_eq!(rounds(0), (2, 0));
+    }
+
+    #[test]
+    fn a_busy_shard_is_compared_within_a_few_rounds() {
+        for entries in [10, 1_000] {
+            assert!(rounds(entries).0 < 20, "{entries}");
+        }
+    }
+}

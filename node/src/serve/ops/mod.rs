@@ -1,0 +1,144 @@
+//! The operations port: the requests that change the node, next to those of `throng-observability`, which only read.
+
+pub(crate) mod access;
+pub(crate) mod backup;
+mod members;
+pub(crate) mod reload;
+pub(crate) mod users;
+
+use std::collections::BTreeMap;
+use std::sync::Arc;
+
+use anyhow::{Context, anyhow};
+use axum::Router;
+use axum::extract::State;
+use axum::http::StatusCode;
+use axum::http::header::CONNECTION;
+use axum::middleware::from_fn_with_state;
+use axum::routing::{get, post};
+use throng_admin::scrub::ScrubView;
+use throng_admin::search::SearchView;
+use throng_admin::status::GatewayView;
+use throng_gateway_core::MemoryUse;
+use throng_observability::audit::{self, Audit};
+use throng_observability::{DrainState, Events, Program};
+use throng_tokens::IssuerSettings;
+
+use self::access::Access;
+use super::maintenance::{self, Maintenance};
+use super::roles::discovery;
+use super::roles::drain::{self, Drainer};
+use super::roles::push::Unlinked;
+use crate::settings::memory::MemoryLimit;
+
+/// The parts of a node that an operator acts on.
+pub(super) struct Admin {
+    pub(super) access: Arc<Access>,
+    /// `None` without the gateway role.
+    pub(super) drainer: Option<Arc<Drainer>>,
+    /// `None` unless the process has the push role and no router.
+    pub(super) push: Option<Arc<Unlinked>>,
+    /// `None` without the roles router and storage.
+    pub(super) maintenance: Option<Maintenance>,
+    /// `None` without the HTTP service.
+    pub(super) accounts: Option<throng_api::Operator>,
+    /// Which database of accounts is the right one.
+    pub(super) claim: Arc<throng_database::Claim>,
+    /// The other issuers whose tokens are accepted.
+    pub(super) issuers: Vec<IssuerSettings>,
+    pub(super) discovery: Arc<throng_api::Discovery>,
+    pub(super) backup: backup::Source,
+    pub(super) memory: Option<MemoryLimit>,
+    /// Recent changes, for the operations page.
+    pub(super) events: Arc<Events>,
+}
+
+impl Program for Admin {
+    fn drain(&self) -> DrainState {
+        let of_push = || DrainState {
+            is_cut_off: self.push.as_deref().is_some_and(Unlinked::is_cut_off),
+            ..DrainState::default()
+        };
+        self.drainer.as_deref().map_or_else(of_push, Drainer::state)
+    }
+
+    fn gateways(&self) -> Vec<GatewayView> {
+        discovery::views(&self.discovery)
+    }
+
+    fn discoveries(&self) -> [(&'static str, u64); 2] {
+        self.discovery.answers()
+    }
+
+    fn memory(&self, sockets: u64) -> Option<MemoryUse> {
+        self.memory.as_ref().map(|limit| limit.measure(sockets, 1))
+    }
+
+    fn refused_requests(&self) -> BTreeMap<String, u64> {
+        self.access.refused()
+    }
+
+    fn search(&self) -> Option<SearchView> {
+        Some(self.maintenance.as_ref()?.search.as_ref()?.view())
+    }
+
+    fn scrub(&self) -> Option<ScrubView> {
+        self.maintenance.as_ref().map(|maintenance| maintenance.scrubber.view())
+    }
+}
+
+/// Returns all routes of the operations port, behind access control and the audit log.
+pub(super) fn routes(admin: &Arc<Admin>, others: Router, audit: &Arc<Audit>) -> Router {
+    Router::new()
+        .route("/users", post(users::serve))
+        .route("/backup", post(backup::answer))
+        .route("/drain", post(drain))
+        .route("/drain/undo", post(undrain))
+        .route("/cluster", post(change))
+        .with_state(Arc::clone(admin))
+        .merge(maintenance::routes(admin.maintenance.clone()))
+        .merge(others)
+        .layer(from_fn_with_state(Arc::clone(audit), audit::requests::accepted))
+        .layer(from_fn_with_state(Arc::clone(&admin.access), access::control))
+        .layer(from_fn_with_state(Arc::clone(audit), audit::requests::refused))
+}
+
+/// The routes of a gateway until it has started. Connections are closed, so that none outlasts that time.
+pub(super) fn while_starting() -> Router {
+    let close = || [(CONNECTION, "close")];
+    let waiting = "not ready: starting, or waiting for a router; the log says why\n";
+    Router::new()
+        .route("/livez", get(move || async move { (close(), "ok\n") }))
+        .fallback(move || async move { (StatusCode::SERVICE_UNAVAILABLE, close(), waiting) })
+}
+
+/// Answers with the text of an action, or with status 409 and the reason why it failed.
+pub(super) fn answer(result: anyhow::Result<String>) -> (StatusCode, String) {
+    match result {
+        Ok(text) => (StatusCode::OK, text),
+        Err(reason) => (StatusCode::CONFLICT, format!("{reason}\n")),
+    }
+}
+
+async fn drain(State(admin): State<Arc<Admin>>, body: String) -> (StatusCode, String) {
+    answer(drain::order(admin.drainer.clone(), &body).await)
+}
+
+async fn undrain(State(admin): State<Arc<Admin>>) -> (StatusCode, String) {
+    answer(drain::undo(admin.drainer.clone()).await)
+}
+
+/// Changes the nodes of the cluster or the shard map.
+async fn change(State(admin): State<Arc<Admin>>, body: String) -> (StatusCode, String) {
+    let done = tokio::task::spawn_blocking(move || {
+        let router = admin.maintenance.as_ref().map(|maintenance| &maintenance.router);
+        let router =
+            router.context("this node does not have the router role; send the request to one that does")?;
+        let change = serde_json::from_str(&body).map_err(|error| anyhow!("invalid change: {error}"))?;
+        members::carry_out(&change, router)
+    });
+    match done.await {
+        Ok(result) => answer(result),
+        Err(_) => (StatusCode::INTERNAL_SERVER_ERROR, "the change failed unexpectedly\n".into()),
+    }
+}

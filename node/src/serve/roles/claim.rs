@@ -1,0 +1,54 @@
+//! Keeps a process from starting with the wrong database of accounts.
+
+use std::sync::Arc;
+use std::time::Duration;
+
+use throng_database::{Claim, Database, Right, Unfit};
+use throng_wire::ClusterId;
+
+use crate::error::Failure;
+use crate::serve::start::join::JOIN_FILE;
+use crate::settings::config::Config;
+
+/// How long the database may delay the start. It includes the wait for the first node of a new cluster.
+const CHECK_TIME_MAX: Duration = Duration::from_secs(4);
+
+/// Checks the database. If it does not answer, the process starts, and the HTTP service checks it before the first use.
+///
+/// # Errors
+/// [`Failure::Config`] if it is the wrong one, [`Failure::Runtime`] if the data directory cannot be read.
+pub(crate) async fn settle(config: &Config, cluster: ClusterId) -> Result<Arc<Claim>, Failure> {
+    let accounts = &config.accounts;
+    let file = config.data_dir.join(Claim::FILE);
+    let has_joined = !config.join.is_empty() || config.data_dir.join(JOIN_FILE).exists();
+    // If every process could take an empty database, a mistyped URL would give the cluster a second one.
+    let is_first = !has_joined && config.peers.keys().all(|node| *node >= config.node);
+    let right = match (config.adopts_database, is_first) {
+        (true, _) => Right::Adopt,
+        (false, true) => Right::Found,
+        (false, false) => Right::None,
+    };
+    let claim = Claim::load(cluster, &config.data_dir, right);
+    let claim =
+        Arc::new(claim.map_err(|error| Failure::runtime(format!("cannot read {}", file.display()), error))?);
+    let is_used = config.gateway || accounts.postgres.is_some() || accounts.file.is_some();
+    if !accounts.enabled || !is_used {
+        return Ok(claim);
+    }
+    if right == Right::Adopt {
+        tracing::warn!("--adopt-database accepts any database of accounts; leave it out at the next start");
+    }
+    match super::http::database(config) {
+        Database::None(_) if claim.expects_database() => Err(Failure::Config(format!(
+            "this node had a database of accounts, but its settings name none: set accounts.database or accounts.file, \
+             or remove {} to run without accounts",
+            file.display()
+        ))),
+        database => match tokio::time::timeout(CHECK_TIME_MAX, claim.settle(&database)).await {
+            Ok(Err(Unfit::Wrong(sentence))) => Err(Failure::Config(sentence)),
+            // A founding node may start long before the first one.
+            Ok(Err(Unfit::Unclaimed(sentence))) if has_joined => Err(Failure::Config(sentence)),
+            _ => Ok(claim),
+        },
+    }
+}

@@ -1,0 +1,302 @@
+//! The HTTP service on the client port: accounts, operations on channels, and the chat app.
+
+use std::net::IpAddr;
+use std::sync::Arc;
+use std::time::Duration;
+
+use throng_api::{
+    Answered, Bearer, Connection, FeedOptions, Hashing, Host, MediaOptions, Operator, Options, Port, Push,
+    Received, Service, Uplink, limits,
+};
+use throng_database::{Claim, Database};
+use throng_gateway::{GatewayHandle, HttpConnection, HttpService};
+use throng_gateway_core::{Applicant, Claims, Denial, Proxies};
+use throng_observability::Refusals;
+use throng_observability::audit::Audit;
+use throng_runtime::{Backend, nofile_limit, unix_millis};
+use throng_tokens::{ISSUER, Tokens};
+use throng_wire::link::Op;
+use throng_wire::{Code, DeviceId, Epoch, Tenant, UserId};
+use tokio::sync::mpsc;
+
+use super::forwarder::Forwarder;
+use super::push::read_key;
+use crate::error::Failure;
+use crate::serve::start::facts::ClusterFacts;
+use crate::serve::start::join::JOIN_FILE;
+use crate::settings::accounts::DATABASE_FILE;
+use crate::settings::config::Config;
+use crate::settings::media::{MEDIA_FOLDER, MediaSettings, store_options};
+use crate::settings::memory;
+
+/// The answer of a node that has no database for accounts.
+const NO_DATABASE: &str = "This node lacks the setting accounts.database. All nodes and gateways of a cluster need the \
+     same PostgreSQL URL there, or the same accounts.file if they are on one machine.";
+
+/// The answer to a token with white space in it. White space around it is ignored.
+const SPACE_IN_TOKEN: &str = "The token contains white space. Is \"Bearer\" in the header twice?";
+
+/// The running service.
+pub(crate) struct HttpRole {
+    service: Service,
+    forwarder: Arc<Forwarder>,
+    /// Whether there is a database for accounts.
+    pub(crate) has_accounts: bool,
+    outage_grace: Duration,
+}
+
+impl HttpRole {
+    /// Starts the service, unless it is turned off or there is no gateway. It counts refused tokens in `refusals`.
+    ///
+    /// # Errors
+    /// [`Failure::Runtime`] if the key cannot be read or there are no threads left. A database that does not answer is
+    /// not an error: the service keeps trying.
+    pub(crate) fn start(
+        config: &Config,
+        claim: &Arc<Claim>,
+        tokens: &Arc<Tokens>,
+        (refusals, audit): (&Arc<Refusals>, &Arc<Audit>),
+        &ClusterFacts { epoch, shards, .. }: &ClusterFacts,
+    ) -> Result<Option<Self>, Failure> {
+        if !config.gateway || !config.accounts.enabled {
+            return Ok(None);
+        }
+        let database = database(config);
+        let has_accounts = !matches!(database, Database::None(_));
+        let options = Options {
+            database,
+            claim: Arc::clone(claim),
+            discovery: Arc::clone(&config.discovery.view),
+            sign_up: config.accounts.sign_up,
+            url: config.accounts.url.clone(),
+            admins_reset_passwords: config.accounts.admins_reset_passwords,
+            oidc: config.accounts.oidc.clone(),
+            logins_per_account: config.accounts.devices_max,
+            login_life: config.accounts.login_life,
+            token_life: tokens.accepted_max(),
+            outage_grace: config.accounts.outage_grace,
+            secret: throng_tokens::shared_secret(&config.keys)?,
+            hashing: Hashing::default(),
+            rates: config.clients.of_accounts(),
+            push: push(config)?,
+            media: media(config),
+            calls: config.calls.clone(),
+            integrations: config.integrations.clone(),
+            feed: Some(FeedOptions { read_every: config.media.collect_every, shards }),
+            idle: config.http_idle,
+            connection_time_max: limits::CONNECTION_TIME_MAX,
+            connections_max: connections_max(config),
+            threads: config.loops,
+            origins: config.clients.origins.clone().unwrap_or_default(),
+        };
+        let forwarder = Arc::new(Forwarder::default());
+        let host = Process {
+            tokens: Arc::clone(tokens),
+            refusals: Arc::clone(refusals),
+            audit: Arc::clone(audit),
+            proxies: config.clients.proxies.clone(),
+            forwarder: Arc::clone(&forwarder),
+            has_websocket: config.roles.gateway,
+            epoch,
+        };
+        let service = Service::start(options, Arc::new(host));
+        let service = service.map_err(|e| Failure::runtime("cannot start the HTTP service", e))?;
+        Ok(Some(Self { service, forwarder, has_accounts, outage_grace: config.accounts.outage_grace }))
+    }
+
+    /// Returns where gateway loops pass on their connections.
+    pub(crate) fn port(&self) -> Arc<dyn HttpService> {
+        Arc::new(ToService(self.service.port()))
+    }
+
+    /// Sets the gateway loops that pass on the service's operations. Until then, they are answered UNAVAILABLE.
+    pub(crate) fn connect(&self, loops: Vec<GatewayHandle>) {
+        self.forwarder.connect(loops);
+    }
+
+    /// Returns what the operations port needs for accounts.
+    pub(crate) fn operator(&self) -> Operator {
+        self.service.operator()
+    }
+
+    pub(crate) fn counters(&self) -> Arc<throng_api::Counters> {
+        self.service.counters()
+    }
+
+    /// Returns how long sessions of accounts may outlast their tokens at present. The grace begins with the first doubt,
+    /// because a client whose session is closed cannot return before the database does.
+    pub(crate) fn grace(&self) -> Duration {
+        let is_in_doubt = self.operator().health().is_some_and(|health| !health.is_answering);
+        if is_in_doubt { self.outage_grace } else { Duration::ZERO }
+    }
+
+    pub(crate) fn is_finished(&self) -> bool {
+        self.service.is_finished()
+    }
+
+    pub(crate) fn stop(self) {
+        self.service.stop();
+    }
+}
+
+/// Returns how many connections the service may hold. With io_uring, sessions need no descriptors.
+fn connections_max(config: &Config) -> usize {
+    let has_rings = config.backend != Some(Backend::Epoll) && Backend::IoUring.probe().is_ok();
+    let memory = memory::available(config.memory.as_ref());
+    limits::connections_max(nofile_limit(), memory, config.roles.gateway && !has_rings)
+}
+
+/// Returns what clients need to subscribe to notifications. A process with only the gateway role needs a copy of the
+/// key of its cluster.
+fn push(config: &Config) -> Result<Option<Push>, Failure> {
+    let key = if config.push.enabled { read_key(&config.keys)? } else { None };
+    let allow_private = config.push.allow_private;
+    let has_webhook = config.push.webhook.is_some();
+    let services = config.push.services.clone();
+    let apps = config.push.apps.clone();
+    Ok(key.map(|key| Push { public_key: key.public(), allow_private, has_webhook, services, apps }))
+}
+
+/// Returns the database of accounts. A file in the data directory is right only for a node that is alone: with several,
+/// each would have different accounts.
+pub(crate) fn database(config: &Config) -> Database {
+    match (&config.accounts.postgres, &config.accounts.file) {
+        (Some(postgres), _) => Database::Postgres(postgres.clone()),
+        (None, Some(shared)) => Database::File(shared.clone()),
+        (None, None) if !is_alone(config) => Database::None(NO_DATABASE),
+        (None, None) => Database::File(config.data_dir.join(DATABASE_FILE)),
+    }
+}
+
+/// Returns how files are stored. As for accounts, the data directory is right only for a node that is alone.
+pub(crate) fn media(config: &Config) -> Option<MediaOptions> {
+    let MediaSettings { store, public_endpoint, file_bytes_max, user_kb_max, tenant_kb_max, .. } =
+        config.media.clone();
+    let shared = config.accounts.file.as_ref().map(|file| file.with_file_name(MEDIA_FOLDER));
+    let folder = || shared.or_else(|| is_alone(config).then(|| config.data_dir.join(MEDIA_FOLDER)));
+    let location = store.or_else(|| folder().map(throng_media::Location::Folder))?;
+    let store = store_options(location, public_endpoint, config.loops.div_ceil(2));
+    Some(MediaOptions { store, file_bytes_max, user_kb_max, tenant_kb_max })
+}
+
+fn is_alone(config: &Config) -> bool {
+    let has_others =
+        config.peers.len() > 1 || !config.join.is_empty() || config.data_dir.join(JOIN_FILE).exists();
+    config.router && !has_others
+}
+
+struct ToService(Port);
+
+impl HttpService for ToService {
+    fn serve(&self, connection: HttpConnection) {
+        let HttpConnection { stream, tls, received, peer } = connection;
+        self.0.serve(Connection { stream, tls, received, peer });
+    }
+}
+
+/// The token keys of this process, and its connection to the shards.
+struct Process {
+    tokens: Arc<Tokens>,
+    refusals: Arc<Refusals>,
+    audit: Arc<Audit>,
+    proxies: Proxies,
+    forwarder: Arc<Forwarder>,
+    has_websocket: bool,
+    epoch: Epoch,
+}
+
+impl Process {
+    fn refuse(&self, token: &str, denial: Denial) -> (Code, &'static str) {
+        self.refusals.note(denial);
+        (denial.code(), if token.contains(char::is_whitespace) { SPACE_IN_TOKEN } else { denial.sentence() })
+    }
+}
+
+fn bearer(Claims { tenant, user, device, issued_s, .. }: Claims) -> Bearer {
+    Bearer { tenant, user, device, issued_s, is_service: false }
+}
+
+impl Host for Process {
+    fn user_of(&self, subject: &str) -> UserId {
+        UserId::of(ISSUER, subject)
+    }
+
+    fn issue(&self, subject: &str, device: DeviceId, valid: Duration) -> String {
+        self.tokens.issue(subject, device, valid)
+    }
+
+    fn verify(&self, token: &str) -> Result<Bearer, (Code, &'static str)> {
+        let claims = self.tokens.verify(token.as_bytes(), false, unix_millis());
+        claims.map(bearer).map_err(|denial| self.refuse(token, denial))
+    }
+
+    fn issue_in(
+        &self,
+        tenant: Tenant,
+        subject: &str,
+        device: DeviceId,
+        valid: Duration,
+        auth_time_s: Option<u64>,
+    ) -> String {
+        self.tokens.issue_in(tenant, subject, device, valid, auth_time_s)
+    }
+
+    fn verify_service(&self, token: &str) -> Result<(String, Bearer), (Code, &'static str)> {
+        let verified = self.tokens.verify_service(token, unix_millis());
+        let (name, claims) = verified.map_err(|denial| self.refuse(token, denial))?;
+        Ok((name, Bearer { is_service: true, ..bearer(claims) }))
+    }
+
+    fn audit(&self, action: &str, parameters: serde_json::Value, status: u16) {
+        self.audit.service(action, parameters, status);
+    }
+
+    fn audit_admin(&self, action: &str, parameters: serde_json::Value) {
+        self.audit.admin(action, parameters);
+    }
+
+    fn open_signed(&self, token: &str, keys: &[u8]) -> Option<serde_json::Value> {
+        throng_tokens::open_signed(token, keys)
+    }
+
+    fn ticket(&self, token: &str) -> Vec<u8> {
+        self.tokens.ticket(token.as_bytes()).as_ref().to_vec()
+    }
+
+    fn attach(
+        &self,
+        token: &str,
+        client: IpAddr,
+        is_successor: bool,
+        frames: mpsc::Sender<Received>,
+    ) -> Result<Uplink, Code> {
+        let claims =
+            self.tokens.verify(token.as_bytes(), false, unix_millis()).map_err(|denial| denial.code())?;
+        let handle = self.forwarder.loop_of(claims.user).ok_or(Code::UNAVAILABLE)?;
+        super::pipes::attach(handle, Applicant { claims, client, is_successor }, frames)
+    }
+
+    fn public_keys(&self) -> serde_json::Value {
+        self.tokens.public_keys()
+    }
+
+    fn carry_out(&self, from: Bearer, op: Op) -> Answered {
+        self.forwarder.carry_out(from, op)
+    }
+
+    fn has_websocket(&self) -> bool {
+        self.has_websocket
+    }
+
+    fn upgrade(&self, Connection { stream, tls, received, peer }: Connection) {
+        self.forwarder.give_back(HttpConnection { stream, tls, received, peer });
+    }
+
+    fn epoch(&self) -> Epoch {
+        self.epoch
+    }
+
+    fn client(&self, peer: IpAddr, forwarded_for: &mut dyn Iterator<Item = &str>) -> IpAddr {
+        self.proxies.client(peer, forwarded_for)
+    }
+}

@@ -1,0 +1,491 @@
+//! The roles router and storage: opens the data directory, recovers the state and starts the router loops.
+
+use std::collections::BTreeMap;
+use std::net::{Ipv4Addr, SocketAddr, TcpListener};
+use std::sync::Arc;
+use std::thread::JoinHandle;
+use std::time::{Duration, Instant};
+
+use throng_push::{Figures, Port};
+use throng_router::{Driver, DriverConfig, LoopInputs, RouterError, RouterHandle, RouterInput, ShardStatus};
+use throng_router_core::entry::{FIRST_VERSION, VERSION};
+use throng_router_core::loops::{LoopId, Loops};
+use throng_router_core::meta::{JoinId, Registration, Versions};
+use throng_router_core::{Applied, Pressure, Recovered, Router, RouterConfig, recover};
+use throng_runtime::tls::PeerTls;
+use throng_runtime::{Clock, PeerAddress, unix_millis};
+use throng_storage::{
+    Format, LogReader, OpenError, OpenOptions, Opened, RocksState, SpaceWatch, read_format,
+};
+use throng_storage_core::groups::{GroupsConfig, RaftGroups};
+use throng_wire::NodeId;
+
+use super::push::PushRole;
+use super::workers::Workers;
+use crate::error::Failure;
+use crate::random::{random_id, random_u64};
+use crate::serve::maintenance::{Maintenance, Purger, Schedule, Scrubber, search};
+use crate::serve::start::facts::ClusterFacts;
+use crate::serve::start::join::{self, Enrolled, JOIN_FILE, join_id};
+use crate::serve::start::links;
+use crate::settings::config::Config;
+
+/// Default number of shards of a new cluster.
+const SHARDS_DEFAULT: u32 = 64;
+
+/// How often the size of the log is checked.
+const WATCH_LOG_EVERY: Duration = Duration::from_secs(1);
+
+/// How long a stopping node waits for other nodes to take over its leaderships.
+const RETIRE_MAX: Duration = Duration::from_secs(2);
+
+type LoopThread = JoinHandle<Result<(), RouterError>>;
+
+/// The running roles.
+pub(crate) struct RouterRole {
+    facts: ClusterFacts,
+    handle: RouterHandle,
+    peer_address: SocketAddr,
+    maintenance: Maintenance,
+    /// Runs scheduled scrubs.
+    _scrubs: Schedule,
+    _search: Option<throng_search::Service>,
+    push: Option<PushRole>,
+    threads: Vec<LoopThread>,
+    /// Reports the size of the log.
+    log: LogReader,
+    /// When the size of the log was last checked.
+    log_seen: Instant,
+    purger: Purger,
+    _space: SpaceWatch,
+}
+
+impl RouterRole {
+    /// Opens the data directory and starts the threads.
+    ///
+    /// # Errors
+    /// [`Failure::Runtime`] if the directory is locked, damaged, or has another cluster, version or number of shards,
+    /// or if the peer port is in use.
+    pub(crate) fn start(
+        config: &mut Config,
+        tls: Option<PeerTls>,
+        client: Option<SocketAddr>,
+        ops: SocketAddr,
+    ) -> Result<Self, Failure> {
+        // Before the data directory is touched. No one would answer on it while the node joins.
+        drop(bind(config.peer_listen)?);
+        let found = read_format(&config.data_dir).map_err(refused)?;
+        let drawn = drawn_id(config)?;
+        let introduce = |config: &Config, join| introduction(config, tls.as_ref(), [client, Some(ops)], join);
+        let enrolled = match drawn {
+            Some(join) => enroll(config, found.as_ref(), tls.as_ref(), |config| introduce(config, join))?,
+            None => None,
+        };
+        let options = open_options(config, found.as_ref(), enrolled.as_ref(), tls.as_ref())?;
+        let opened = throng_storage::open(&config.data_dir, &options).map_err(refused)?;
+        let facts = ClusterFacts {
+            id: opened.format.cluster,
+            shards: opened.format.shards,
+            epoch: opened.format.epoch,
+        };
+        let me = introduce(config, drawn.unwrap_or_else(|| founder_id(&opened.format, config.node)));
+        let log = opened.log.reader();
+        let found = read_groups(&opened)?;
+        let (handle, inputs) = RouterHandle::new(Loops::new(config.router_loops, found.layout))
+            .map_err(|e| Failure::runtime("cannot create the queue of the router", e))?;
+        if !config.latency.is_recorded {
+            handle.latencies().switch_off();
+        }
+        let index = search::start(config, &opened)?;
+        let search = index.as_ref().map(throng_search::Service::port);
+        let maintenance = Maintenance {
+            search: search.clone(),
+            router: handle.clone(),
+            state: opened.state.clone(),
+            log: log.clone(),
+            shards: opened.format.shards,
+            scrubber: Arc::new(Scrubber::new(&config.data_dir, config.scrub)),
+        };
+        let scrubs = Schedule::start(maintenance.clone())?;
+        let space = watch_space(config, handle.clone(), search.clone())?;
+        let peers = enrolled.map(|enrolled| enrolled.peers).unwrap_or_else(|| links::other_nodes(config));
+        let peers = peers.into_iter().collect();
+        let own = config.clone();
+        let known = facts.clone();
+        let push = PushRole::start(config, handle.clone())?;
+        let port = push.as_ref().map(PushRole::port);
+        let plan =
+            Plan { config: own, facts: known, handle: handle.clone(), push: port, search, tls, me, peers };
+        let (threads, peer_address) = plan.start(opened, &found, inputs)?;
+        Ok(Self {
+            facts,
+            handle,
+            peer_address,
+            maintenance,
+            _scrubs: scrubs,
+            _search: index,
+            push,
+            threads,
+            log,
+            log_seen: Instant::now(),
+            purger: Purger::new(&config.data_dir, config.purge_every),
+            _space: space,
+        })
+    }
+
+    pub(crate) fn facts(&self) -> &ClusterFacts {
+        &self.facts
+    }
+
+    /// Returns what the maintenance requests work with.
+    pub(crate) fn maintenance(&self) -> Maintenance {
+        self.maintenance.clone()
+    }
+
+    pub(crate) fn handle(&self) -> &RouterHandle {
+        &self.handle
+    }
+
+    /// Returns the numbers of the push service, if there is one.
+    pub(crate) fn push_figures(&self) -> Option<Arc<Figures>> {
+        self.push.as_ref().map(PushRole::figures)
+    }
+
+    pub(crate) fn peer_address(&self) -> SocketAddr {
+        self.peer_address
+    }
+
+    /// Returns an error with the reason if a loop has stopped.
+    pub(crate) fn check(&mut self) -> Result<(), Failure> {
+        self.watch_log();
+        // Workers report their failures to the first loop.
+        let Some(place) = self.threads.iter().position(JoinHandle::is_finished) else { return Ok(()) };
+        match self.threads.remove(place).join() {
+            Ok(Err(reason)) => Err(Failure::Runtime(reason.to_string())),
+            Ok(Ok(())) => Err(Failure::Runtime("the router thread stopped unexpectedly".into())),
+            Err(_) => Err(Failure::Runtime("the router thread panicked".into())),
+        }
+    }
+
+    /// If the log is near its budget or due for a purge, tells the router which shards need its old entries.
+    fn watch_log(&mut self) {
+        if self.log_seen.elapsed() < WATCH_LOG_EVERY {
+            return;
+        }
+        self.log_seen = Instant::now();
+        self.purger.step(&self.log, &self.handle);
+        if self.log.is_near_budget() {
+            let shards: Vec<_> = self.log.oldest_pins().into_iter().map(|(shard, _)| shard).collect();
+            self.handle.report_log_pins(&shards);
+        }
+    }
+
+    /// Transfers leaderships to other nodes if possible, then stops the loops.
+    pub(crate) fn stop(self) {
+        if self.leads_for_others() {
+            self.handle.all().iter().for_each(|router| router.send(RouterInput::Retire));
+            let deadline = Instant::now() + RETIRE_MAX;
+            while Instant::now() < deadline && self.leads_for_others() {
+                std::thread::sleep(Duration::from_millis(10));
+            }
+        }
+        self.handle.all().iter().for_each(|router| router.send(RouterInput::Stop));
+        for thread in self.threads {
+            if let Ok(Err(reason)) = thread.join() {
+                tracing::warn!(%reason, "the router stopped with an error");
+            }
+        }
+        if let Some(push) = self.push {
+            push.stop();
+        }
+    }
+}
+
+/// Reports a full disk to the loops and to the search index.
+fn watch_space(
+    config: &Config,
+    router: RouterHandle,
+    search: Option<throng_search::Port>,
+) -> Result<SpaceWatch, Failure> {
+    SpaceWatch::start(config.data_dir.clone(), move |is_high| {
+        search.iter().for_each(|search| search.set_paused(is_high));
+        router.all().iter().for_each(|router| router.send(RouterInput::Pressure(Pressure::Disk, is_high)));
+    })
+    .map_err(|e| Failure::runtime("cannot monitor the free disk space", e))
+}
+
+fn bind(address: SocketAddr) -> Result<TcpListener, Failure> {
+    throng_runtime::listen(address, throng_runtime::ListenOptions::default())
+        .map_err(|e| not_listening(address, e))
+}
+
+fn not_listening(address: SocketAddr, error: std::io::Error) -> Failure {
+    Failure::runtime(format!("cannot listen on {address} for other nodes"), error)
+}
+
+impl RouterRole {
+    /// Whether this node leads a shard that another node could lead.
+    fn leads_for_others(&self) -> bool {
+        let status = throng_observability::status::router_status(&self.handle);
+        let leads = |shard: &ShardStatus| shard.serving && shard.members.len() > 1;
+        status.is_some_and(|status| status.shards.iter().any(leads))
+    }
+}
+
+/// Returns the registration that this node sends to the cluster.
+fn introduction(
+    config: &Config,
+    tls: Option<&PeerTls>,
+    [client, ops]: [Option<SocketAddr>; 2],
+    join: JoinId,
+) -> Registration {
+    Registration {
+        join,
+        peer: match config.peers.get(&config.node) {
+            Some(PeerAddress::Ip(address)) => *address,
+            Some(PeerAddress::Name(..)) | None => config.peer_listen,
+        },
+        client,
+        ops,
+        zone: config.zone.clone(),
+        certificate: tls.map(|tls| tls.name().to_string()).unwrap_or_default(),
+        speaks: Versions { oldest: FIRST_VERSION, newest: VERSION },
+    }
+}
+
+/// Returns the random id of a node that joins or has joined. A founding node has none.
+fn drawn_id(config: &Config) -> Result<Option<JoinId>, Failure> {
+    let joins = !config.join.is_empty() || config.data_dir.join(JOIN_FILE).exists();
+    joins.then(|| join_id(&config.data_dir)).transpose()
+}
+
+/// Registers this node with the cluster given by `join` and stores the assigned number in the configuration. A node
+/// that joined earlier registers again to learn the current members. If no node answers, it continues with the members
+/// that it knows.
+fn enroll(
+    config: &mut Config,
+    found: Option<&Format>,
+    tls: Option<&PeerTls>,
+    introduce: impl Fn(&Config) -> Registration,
+) -> Result<Option<Enrolled>, Failure> {
+    if let Some(found) = found.filter(|_| !config.is_numbered) {
+        config.node = found.node;
+    }
+    if config.join.is_empty() {
+        return Ok(None);
+    }
+    let number = found.map(|found| found.node).or(config.is_numbered.then_some(config.node));
+    // A returning node tries only once, because the cluster may need it for a majority.
+    let patience = if found.is_some() { Duration::ZERO } else { join::UNAVAILABLE_MAX };
+    match join::enroll(&config.join, tls, number, &introduce(config), patience) {
+        Ok(enrolled) => {
+            config.node = enrolled.node;
+            Ok(Some(enrolled))
+        }
+        Err(failure @ Failure::Runtime(_)) if found.is_some() => {
+            tracing::warn!(%failure, "no node answers at the addresses in join; continuing with the known members");
+            Ok(None)
+        }
+        Err(failure) => Err(failure),
+    }
+}
+
+/// Returns the id of a founding node. It is derived, so that all founding nodes know it, instead of random.
+fn founder_id(format: &Format, node: NodeId) -> JoinId {
+    let mut id = format.cluster;
+    for (byte, number) in id.iter_mut().rev().zip(node.0.to_le_bytes()) {
+        *byte ^= number;
+    }
+    JoinId(id)
+}
+
+fn open_options(
+    config: &Config,
+    found: Option<&Format>,
+    enrolled: Option<&Enrolled>,
+    tls: Option<&PeerTls>,
+) -> Result<OpenOptions, Failure> {
+    let certified = tls.map(|tls| tls.name());
+    let cluster = match (config.cluster, found, enrolled) {
+        (Some(given), _, _) => given,
+        (None, Some(format), _) => format.cluster,
+        (None, None, Some(enrolled)) => enrolled.facts.id,
+        (None, None, None) if certified.is_some() => certified.expect("just seen").cluster,
+        (None, None, None) if config.peers.len() > 1 => {
+            return Err(Failure::Config(
+                "a new cluster of several nodes needs --cluster-id, with the same value on all nodes".into(),
+            ));
+        }
+        (None, None, None) => random_id()?,
+    };
+    if let Some(name) = certified.filter(|name| name.cluster != cluster) {
+        let cluster = throng_wire::ClusterId(cluster);
+        return Err(Failure::Config(format!(
+            "peer_cert belongs to {name}, but this node belongs to cluster {cluster}"
+        )));
+    }
+    let shards = config.shards.or(found.map(|format| format.shards));
+    let shards = shards.or(enrolled.map(|enrolled| enrolled.facts.shards)).unwrap_or(SHARDS_DEFAULT);
+    let mut options = OpenOptions::new(cluster, config.node, shards);
+    options.state.background_bytes_per_second = config.background_bytes_per_second;
+    options.state.block_cache_bytes = config.caches.blocks;
+    options.state.compact_after = config.purge_every;
+    options.log.driver = config.log_driver;
+    if let Some(enrolled) = enrolled {
+        // A joining node receives snapshots that contain the members, so the founding nodes do not matter.
+        options.founders = enrolled.peers.iter().map(|(node, _)| *node).take(1).collect();
+        options.epoch = enrolled.facts.epoch;
+    } else if !config.peers.is_empty() {
+        options.founders = config.peers.keys().copied().collect();
+    }
+    options.foreign.extend(
+        [JOIN_FILE, search::FOLDER, throng_acme::FOLDER, throng_database::Claim::FILE].map(String::from),
+    );
+    options.foreign.extend(throng_observability::audit::file_names()); // a gateway may have used the directory before
+    if config.keys.parent() == Some(config.data_dir.as_path()) {
+        options.foreign.extend(config.keys.file_name().map(|name| name.to_string_lossy().into_owned()));
+    }
+    Ok(options)
+}
+
+fn read_groups(Opened { format, state, log, .. }: &Opened) -> Result<Recovered, Failure> {
+    let reader = log.reader();
+    let is_founder = format.founders.contains(&format.node);
+    let log = |shard, at: Applied| reader.recovered_group(shard, at.index, at.term);
+    recover(state, format.shards, is_founder, |shard| reader.mark(shard), log)
+        .map_err(|e| Failure::runtime("cannot recover the state", e))
+}
+
+fn refused(error: OpenError) -> Failure {
+    Failure::Runtime(error.to_string())
+}
+
+struct Plan {
+    config: Config,
+    tls: Option<PeerTls>,
+    facts: ClusterFacts,
+    handle: RouterHandle,
+    push: Option<Port>,
+    search: Option<throng_search::Port>,
+    me: Registration,
+    /// The other nodes, used until the metadata is available.
+    peers: BTreeMap<NodeId, PeerAddress>,
+}
+
+impl Plan {
+    /// Starts a thread for each loop. Returns the address for other nodes.
+    fn start(
+        self,
+        opened: Opened,
+        found: &Recovered,
+        inputs: Vec<LoopInputs>,
+    ) -> Result<(Vec<LoopThread>, SocketAddr), Failure> {
+        let listen = self.config.peer_listen;
+        let clock = Clock::aligned(); // for the rounds of decision 0104
+        let listener = bind(listen)?;
+        let address = listener.local_addr().map_err(|e| not_listening(listen, e))?;
+        let routers = self.recover(&opened, found, clock)?;
+        let suspicions = routers.iter().flat_map(|router| router.groups().suspicions()).cloned().collect();
+        let workers = Workers::start(opened, &self.handle, suspicions)?;
+        let mut listener = Some(listener);
+        let mut threads = Vec::new();
+        for (id, (router, inputs)) in self.handle.loops().ids().zip(routers.into_iter().zip(inputs)) {
+            let config = DriverConfig {
+                node: self.config.node,
+                cluster: self.facts.id,
+                shards: self.facts.shards,
+                epoch: self.facts.epoch,
+                address,
+                listener: listener.take(),
+                peers: self.peers.clone(),
+                seeds: self.config.join.clone(),
+                takes_push_offers: self.push.is_some() && !self.config.roles.push,
+                tls: self.tls.clone(),
+                seed: random_u64()?,
+            };
+            let drivers = workers.drivers(id, self.push.clone(), self.search.clone());
+            let handle = self.handle.clone();
+            let run = move || {
+                Driver::new(config, router, drivers, clock, inputs, &handle)
+                    .map_err(RouterError::Poller)?
+                    .run()
+            };
+            let name = if id == LoopId::FIRST { "router".into() } else { format!("router-{}", id.0) };
+            let thread = std::thread::Builder::new().name(name).spawn(run);
+            threads.push(thread.map_err(|e| Failure::runtime("cannot start a router thread", e))?);
+        }
+        Ok((threads, address))
+    }
+
+    /// Recovers the Raft groups and the state machines of all loops.
+    fn recover(
+        &self,
+        opened: &Opened,
+        found: &Recovered,
+        clock: Clock,
+    ) -> Result<Vec<Router<RocksState>>, Failure> {
+        let founders = &opened.format.founders;
+        let state = &opened.state;
+        let reader = opened.log.reader();
+        let loops = self.handle.loops();
+        let mut store_config = GroupsConfig::new(self.config.node, founders.clone(), opened.format.groups());
+        store_config.tail_bytes_max /= loops.count();
+        let recover = |id| {
+            let seed = random_u64()?;
+            let own = loops.share(id, &found.groups);
+            let log = Box::new(reader.clone());
+            let store = RaftGroups::new(store_config.clone(), seed, clock.now(), own, log)
+                .map_err(|e| Failure::runtime("cannot recover the state", e))?;
+            let config = RouterConfig { layout: found.layout, ..self.router_config(&opened.format, id)? };
+            Router::new(config, seed, clock.now(), unix_millis(), store, state.clone(), &found.replicas)
+                .map_err(|e| Failure::runtime("cannot recover the state", e))
+        };
+        loops.ids().map(recover).collect()
+    }
+
+    fn router_config(&self, format: &Format, own_loop: LoopId) -> Result<RouterConfig, Failure> {
+        Ok(RouterConfig {
+            loop_count: self.config.router_loops,
+            own_loop,
+            memory: self.config.caches.machines,
+            commit_delay: self.config.commit_delay,
+            body_max: self.config.body_max,
+            founders: self.founders(format),
+            me: Some(self.me.clone()),
+            groups: self.config.groups,
+            budgets: self.config.budgets,
+            tokens_not_before_s: throng_tokens::not_before::read(&self.config.keys)?,
+            retention: self.config.retention,
+            presence_grace: self.config.presence_grace,
+            has_push: self.push.is_some(),
+            ..RouterConfig::new(self.config.node, self.facts.shards, format.epoch, random_id()?)
+        })
+    }
+
+    /// Returns preliminary registrations of the founding nodes for the first leader of the metadata group. Each node
+    /// later sends its complete registration, for example with the versions it supports. Empty on a node that joined,
+    /// and on one that does not know the addresses of the others, since any other founding node can provide the list.
+    fn founders(&self, format: &Format) -> Vec<(NodeId, Registration)> {
+        let address = |node: NodeId| match node == self.config.node {
+            true => Some(self.me.peer),
+            false => self.peers.get(&node).map(|address| match address {
+                PeerAddress::Ip(address) => *address,
+                // The node registers its IP address itself.
+                PeerAddress::Name(_, port) => (Ipv4Addr::UNSPECIFIED, *port).into(),
+            }),
+        };
+        let founder = |node: &NodeId| {
+            let client = None;
+            let ops = None;
+            let zone = String::new();
+            let certificate = String::new();
+            let join = founder_id(format, *node);
+            let peer = address(*node)?;
+            let speaks = Versions { oldest: FIRST_VERSION, newest: FIRST_VERSION };
+            Some((*node, Registration { join, peer, client, ops, zone, certificate, speaks }))
+        };
+        let is_one = format.founders.contains(&self.config.node);
+        let all: Option<Vec<_>> = format.founders.iter().filter(|_| is_one).map(founder).collect();
+        all.unwrap_or_default()
+    }
+}

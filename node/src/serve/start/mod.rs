@@ -1,0 +1,8 @@
+//! What a process needs before its roles start: its log, its credentials, and its place in the cluster.
+
+pub(crate) mod facts;
+pub(crate) mod issuers;
+pub(crate) mod join;
+pub(crate) mod links;
+pub(crate) mod logging;
+pub(crate) mod peer_tls;
