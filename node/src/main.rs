@@ -88,7 +88,7 @@ fn run(command: Command) -> Result<(), Failure> {
         Command::Verify(args) => verify::run(&args),
         Command::Db { command } => db::run(command),
         Command::Hold(args) => hold::hold(&args),
-        Command::Acquit(args) => hold::acquit(&args),
+        Command::ClearSuspects(args) => hold::clear_suspects(&args),
         Command::Doctor(args) => doctor::run(&args),
         Command::Manuals { dir } => manuals::run(&dir),
         Command::ConvertPhoto => throng_photo::run().map_err(|error| Failure::Runtime(error.to_string())),

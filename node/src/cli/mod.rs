@@ -93,7 +93,7 @@ pub(crate) enum Command {
     /// messages.
     Hold(HoldArgs),
     /// Trust suspect replicas again when the nodes that could verify them are gone for good.
-    Acquit(AcquitArgs),
+    ClearSuspects(ClearSuspectsArgs),
     /// Show the status of a node. Exits with code 3 if the node is not ready for clients.
     Status(StatusArgs),
     /// Show whether messages are slow, at which stage, on which node and for whom. Refreshes until Ctrl-C.
@@ -512,9 +512,9 @@ pub(crate) struct HoldArgs {
     pub(crate) nodes: NodesArgs,
 }
 
-/// Arguments of `throng acquit`.
+/// Arguments of `throng clear-suspects`.
 #[derive(Clone, Debug, Args)]
-pub(crate) struct AcquitArgs {
+pub(crate) struct ClearSuspectsArgs {
     /// The node that holds the suspect replicas.
     #[command(flatten)]
     pub(crate) ops: ClusterOpsArgs,

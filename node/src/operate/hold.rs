@@ -1,4 +1,4 @@
-//! `throng hold` and `throng acquit`.
+//! `throng hold` and `throng clear-suspects`.
 
 use throng_admin::client;
 use throng_admin::client::OPERATE_TIMEOUT;
@@ -8,7 +8,7 @@ use throng_wire::ChannelId;
 use super::nodes::nodes;
 use crate::chat::connect;
 use crate::chat::names::Names;
-use crate::cli::{AcquitArgs, HoldArgs, Switch};
+use crate::cli::{ClearSuspectsArgs, HoldArgs, Switch};
 use crate::error::Failure;
 use crate::operate::operator::{NODE_DIR, Operator};
 
@@ -51,11 +51,11 @@ async fn channel(args: &HoldArgs) -> Result<ChannelId, Failure> {
     }
 }
 
-/// `throng acquit`: lists the suspect replicas of a node and, with `--yes`, trusts them again.
+/// `throng clear-suspects`: lists the suspect replicas of a node and, with `--yes`, trusts them again.
 ///
 /// # Errors
 /// [`Failure::Config`] without `--yes`, [`Failure::Runtime`] if the node does not answer.
-pub(crate) fn acquit(args: &AcquitArgs) -> Result<(), Failure> {
+pub(crate) fn clear_suspects(args: &ClearSuspectsArgs) -> Result<(), Failure> {
     let ops = args.ops.ops;
     let status = client::status(ops)?;
     let suspects = status.router.map(|router| router.store.suspects).unwrap_or_default();
@@ -74,6 +74,6 @@ pub(crate) fn acquit(args: &AcquitArgs) -> Result<(), Failure> {
         )));
     }
     let operator = Operator::find(&args.ops.operator, ops)?;
-    out!("{}", operator.post(ops, "/acquit", &lines.join("\n"), OPERATE_TIMEOUT + OPERATE_TIMEOUT)?);
+    out!("{}", operator.post(ops, "/clear-suspects", &lines.join("\n"), OPERATE_TIMEOUT + OPERATE_TIMEOUT)?);
     Ok(())
 }

@@ -151,5 +151,5 @@ fn verify_compares_replicas_and_names_the_node_and_the_file_that_is_damaged() {
     assert_refused(&throng(&["verify", "--ops", "127.0.0.1:1"]), 1, &["no node answers"]);
     assert_refused(&throng(&["verify", "--cluster", path(dir.path())]), 2, &["cluster.json does not exist"]);
     assert_refused(&throng(&["hold", "nobody", "on"]), 2, &["is not a channel"]);
-    assert_refused(&throng(&["acquit", "--ops", "127.0.0.1:1"]), 1, &["no node answers"]);
+    assert_refused(&throng(&["clear-suspects", "--ops", "127.0.0.1:1"]), 1, &["no node answers"]);
 }

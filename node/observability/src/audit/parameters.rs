@@ -57,7 +57,7 @@ mod tests {
     #[test]
     fn long_parameters_are_shortened() {
         assert_eq!(of("/transfer", b"3 1\n4 2\n"), Some(json!("3 1\n4 2")));
-        let long = of("/acquit", "1 ".repeat(TEXT_MAX).as_bytes()).expect("numbers");
+        let long = of("/clear-suspects", "1 ".repeat(TEXT_MAX).as_bytes()).expect("numbers");
         assert_eq!(long.as_str().map(str::len), Some(TEXT_MAX + "…".len()));
         assert_eq!(shorten("aä", 2), "a…");
     }

@@ -3,7 +3,7 @@
 //! ```text
 //!   throng verify ──► POST /verify SHARD INDEX   hashes a replica at one log entry                (replica.rs)
 //!                 └─► POST /scrub MB/S           verifies all checksums of log and state          (scrub.rs)
-//!   throng acquit ──► POST /acquit SHARD …       trusts suspect replicas again                    (operate.rs)
+//!   throng clear-suspects ─► POST /clear-suspects SHARD …   trusts suspect replicas again         (operate.rs)
 //!   throng hold ────► POST /hold CHANNEL on|off  sent to the leader of the shard                  (operate.rs)
 //!   throng search ──► POST /search/rebuild       builds a new search index                        (search.rs)
 //!   the schedule ───► a scrub once a week                                                         (scrub.rs)
@@ -55,7 +55,10 @@ pub(crate) fn routes(maintenance: Option<Maintenance>) -> Router {
         .route("/verify", post(|maintenance, body| on_thread(maintenance, body, replica::answer)))
         .route("/scrub", post(|maintenance, body| on_thread(maintenance, body, scrub::answer)))
         .route("/hold", post(|maintenance, body| on_thread(maintenance, body, operate::answer_hold)))
-        .route("/acquit", post(|maintenance, body| on_thread(maintenance, body, operate::answer_acquit)))
+        .route(
+            "/clear-suspects",
+            post(|maintenance, body| on_thread(maintenance, body, operate::answer_clear_suspects)),
+        )
         .route("/transfer", post(|maintenance, body| on_thread(maintenance, body, operate::answer_transfer)))
         .route(
             "/search/rebuild",

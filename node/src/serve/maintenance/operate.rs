@@ -62,15 +62,15 @@ pub(super) fn answer_transfer(maintenance: &Maintenance, body: &str) -> Reply {
     Ok(format!("{} of {asked} transfers started\n", begun.count()))
 }
 
-/// Handles `POST /acquit`. Each line of the body is a shard whose suspect replica here is to be trusted again.
-pub(super) fn answer_acquit(maintenance: &Maintenance, body: &str) -> Reply {
+/// Handles `POST /clear-suspects`. Each line of the body is a shard whose suspect replica here is to be trusted again.
+pub(super) fn answer_clear_suspects(maintenance: &Maintenance, body: &str) -> Reply {
     let shards: Vec<u32> = body
         .lines()
         .take(maintenance.shards as usize + 1)
         .map(|line| line.parse().map_err(|_| bad_request("expected SHARD on each line")))
         .collect::<Result<_, _>>()?;
-    let acquit = |shard| operate(maintenance, Operation::ClearSuspect { shard: ShardId(shard) });
-    let done: Vec<_> = shards.into_iter().filter(|shard| acquit(*shard).is_ok()).collect();
+    let clear = |shard| operate(maintenance, Operation::ClearSuspect { shard: ShardId(shard) });
+    let done: Vec<_> = shards.into_iter().filter(|shard| clear(*shard).is_ok()).collect();
     tracing::warn!(shards = ?done, "operator cleared suspect replicas");
     Ok(format!("{} replicas are trusted again\n", done.len()))
 }
