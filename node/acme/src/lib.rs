@@ -16,7 +16,7 @@ use std::path::Path;
 use std::sync::Arc;
 use std::sync::atomic::AtomicU64;
 
-use throng_api::Operator;
+use futures_util::future::BoxFuture;
 use throng_gateway::tls::Domain;
 
 pub use self::authority::{Authority, InvalidAuthority};
@@ -31,10 +31,19 @@ pub struct Orders {
     pub failed: AtomicU64,
 }
 
+/// The database that all gateways of the cluster share. It has one text for each name.
+pub trait Database: Send + Sync {
+    /// Returns the text with this name, if there is one.
+    fn read(&self, name: String) -> BoxFuture<'_, anyhow::Result<Option<String>>>;
+
+    /// Replaces the text. Returns `false` and changes nothing if there is one, and it is not `old`.
+    fn replace(&self, name: String, old: String, new: String) -> BoxFuture<'_, anyhow::Result<bool>>;
+}
+
 /// The parts of the process that the tasks use.
 pub struct Host<'a> {
     pub node: u64,
-    pub database: Operator,
+    pub database: Arc<dyn Database>,
     /// The secret that all processes of the cluster share.
     pub secret: &'a [u8],
     pub data_dir: &'a Path,
@@ -44,7 +53,8 @@ pub struct Host<'a> {
 pub fn start(authority: &Authority, domains: &[Arc<Domain>], host: &Host<'_>) -> Arc<Orders> {
     let orders = Arc::<Orders>::default();
     for domain in domains {
-        let row = record::Row::new(host.database.clone(), host.secret, &authority.directory, domain.name());
+        let row =
+            record::Row::new(Arc::clone(&host.database), host.secret, &authority.directory, domain.name());
         let file = host.data_dir.join(FOLDER).join(format!("{}.pem", domain.name()));
         let renewal = renewal::Renewal::new(authority.clone(), Arc::clone(domain), row, file, host.node);
         tokio::spawn(renewal.run(Arc::clone(&orders)));

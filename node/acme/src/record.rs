@@ -1,13 +1,15 @@
 //! The shared state of one name. It is encrypted, so access to the database gives no access to keys.
 
+use std::sync::Arc;
+
 use anyhow::{Context, Result};
 use base64::prelude::{BASE64_URL_SAFE_NO_PAD as BASE64, Engine};
 use ring::aead::{Aad, CHACHA20_POLY1305, LessSafeKey, NONCE_LEN, Nonce, UnboundKey};
 use ring::hmac;
 use ring::rand::{SystemRandom, generate};
 use serde::{Deserialize, Serialize};
-use throng_api::Operator;
 
+use crate::Database;
 use crate::limits::PAUSE_MAX_S;
 
 /// The contents of a row.
@@ -40,7 +42,7 @@ impl Record {
 
 /// The row of one name.
 pub(crate) struct Row {
-    database: Operator,
+    database: Arc<dyn Database>,
     name: String,
     key: LessSafeKey,
     /// The value that was last read or written.
@@ -49,7 +51,7 @@ pub(crate) struct Row {
 
 impl Row {
     /// Another authority or another secret leads to another row, so such processes never replace each other's values.
-    pub(crate) fn new(database: Operator, secret: &[u8], directory: &str, domain: &str) -> Self {
+    pub(crate) fn new(database: Arc<dyn Database>, secret: &[u8], directory: &str, domain: &str) -> Self {
         let secret = hmac::Key::new(hmac::HMAC_SHA256, secret);
         let derive =
             |purpose| hmac::sign(&secret, format!("throng acme {purpose} {domain} {directory}").as_bytes());
@@ -60,7 +62,7 @@ impl Row {
 
     /// A row that is missing or damaged counts as empty.
     pub(crate) async fn read(&mut self) -> Result<Record> {
-        self.sealed = self.database.certificate(self.name.clone()).await?.unwrap_or_default();
+        self.sealed = self.database.read(self.name.clone()).await?.unwrap_or_default();
         Ok(self.open().unwrap_or_default())
     }
 
@@ -83,7 +85,7 @@ impl Row {
         encrypted.ok().context("the record is too long")?;
         let sealed = BASE64.encode([&nonce[..], &bytes].concat());
         let is_written =
-            self.database.replace_certificate(self.name.clone(), self.sealed.clone(), sealed.clone()).await?;
+            self.database.replace(self.name.clone(), self.sealed.clone(), sealed.clone()).await?;
         if is_written {
             self.sealed = sealed;
         }

@@ -14,6 +14,7 @@ mod append;
 pub mod audit;
 pub mod calendar;
 mod events;
+mod http;
 pub mod interval_log;
 pub mod metrics;
 pub mod notes;
@@ -33,6 +34,7 @@ use axum::Router;
 use axum::routing::get;
 
 pub use self::events::Events;
+pub use self::http::{HttpFigures, HttpSource};
 pub use self::probe_results::Probes;
 pub use self::refusals::Refusals;
 pub use self::sources::{DrainState, Program, Sources};

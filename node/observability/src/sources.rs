@@ -21,6 +21,7 @@ use throng_wire::code::CODES;
 use tokio::sync::broadcast;
 
 use crate::events::Events;
+use crate::http::HttpSource;
 use crate::notes::Collected;
 use crate::probe_results::Probes;
 use crate::refusals::Refusals;
@@ -62,12 +63,10 @@ pub struct Sources {
     pub orders: Option<Arc<throng_acme::Orders>>,
     /// Numbers of traces, if this process sends them.
     pub traces: Option<Arc<TraceCounts>>,
-    /// Figures of the HTTP service, if this process has one.
-    pub http: Option<Arc<throng_api::Counters>>,
+    /// The HTTP service, if this process has one.
+    pub http: Option<Box<dyn HttpSource>>,
     /// Tokens that the HTTP service has refused.
     pub refusals: Arc<Refusals>,
-    /// Accounts and their database, if this process has the HTTP service.
-    pub accounts: Option<throng_api::Operator>,
     /// Which database of accounts is the right one.
     pub claim: Arc<throng_database::Claim>,
     /// The log, if this process has the storage role.
@@ -166,7 +165,7 @@ impl Sources {
     pub(crate) fn refused_sends(&self) -> BTreeMap<String, u64> {
         let mut refused = self.by_code(|stats| &stats.refused_sends);
         for (code, count) in
-            self.http.iter().flat_map(|http| http.refused_sends()).filter(|(_, count)| *count > 0)
+            self.http.iter().flat_map(|http| http.figures().refused_sends).filter(|(_, count)| *count > 0)
         {
             *refused.entry(code.label().to_owned()).or_default() += count;
         }
@@ -197,8 +196,7 @@ impl Sources {
 
     /// Returns the state of the database of accounts, if this process uses one.
     pub(crate) fn database(&self) -> Option<DatabaseView> {
-        let health = self.accounts.as_ref()?.health()?;
-        Some(DatabaseView { outage: health.outage, errors: health.errors })
+        self.http.as_ref()?.database()
     }
 
     /// Returns the histograms of all loops.

@@ -65,7 +65,7 @@ const LAYERS: &[(&str, &[&str])] = &[
     ("throng-push", &["throng-base", "throng-wire", "throng-runtime", "throng-push-core", "throng-outbound"]),
     // The parts of a node that are not on the path of a message.
     ("throng-admin", &[]),
-    ("throng-acme", &["throng-runtime", "throng-gateway", "throng-api"]),
+    ("throng-acme", &["throng-runtime", "throng-gateway"]),
     (
         "throng-search",
         &[
@@ -92,7 +92,6 @@ const LAYERS: &[(&str, &[&str])] = &[
             "throng-gateway-core",
             "throng-gateway",
             "throng-client",
-            "throng-api",
             "throng-database",
             "throng-outbound",
             "throng-push",

@@ -1,7 +1,6 @@
 //! The figures that a node collects for one scrape.
 
 use std::collections::BTreeMap;
-use std::sync::Arc;
 use std::sync::atomic::Ordering;
 
 use throng_admin::status::{RouterView, Status};
@@ -13,6 +12,7 @@ use throng_wire::code::CODES;
 use super::StageTimes;
 use super::buckets::{Buckets, count_above};
 use super::metric::{Series, Value};
+use crate::http::HttpFigures;
 use crate::settings::LatencySettings;
 use crate::sources::Sources;
 use crate::status::router_status;
@@ -30,7 +30,7 @@ pub(super) struct Scrape {
     pub(super) memory_limit: Option<u64>,
     pub(super) latency: LatencySettings,
     /// `None` without the HTTP service.
-    pub(super) http: Option<Arc<throng_api::Counters>>,
+    pub(super) http: Option<HttpFigures>,
     /// Answers of discovery by their outcome.
     pub(super) discoveries: [(&'static str, u64); 2],
     /// Sessions that were asked to move because of their age.
@@ -82,7 +82,7 @@ impl Scrape {
             failed_key_downloads: sources.refusals.failed_downloads(),
             pages_shared: sources.sum(|stats| &stats.pages_shared),
             latency: sources.latency.clone(),
-            http: sources.http.clone(),
+            http: sources.http.as_ref().map(|http| http.figures()),
             discoveries: sources.program.discoveries(),
             aged: sources.sum(|stats| &stats.aged),
             transports: transports(sources),

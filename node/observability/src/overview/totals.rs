@@ -45,7 +45,7 @@ impl Totals {
         let refusals = sources.refused_sends();
         totals.counts.refused = FAULTS.iter().filter_map(|code| refusals.get(code.label())).sum();
         if let Some(http) = &sources.http {
-            (totals.logins.accepted, totals.logins.failed) = http.accepted_and_failed_logins();
+            (totals.logins.accepted, totals.logins.failed) = http.figures().accepted_and_failed_logins;
         }
 
         let mut histograms = BTreeMap::new();

@@ -4,15 +4,16 @@ use std::net::IpAddr;
 use std::sync::Arc;
 use std::time::Duration;
 
+use throng_admin::status::DatabaseView;
 use throng_api::{
-    Answered, Bearer, Connection, FeedOptions, Hashing, Host, MediaOptions, Operator, Options, Port, Push,
-    Received, Service, Uplink, limits,
+    Answered, Bearer, Connection, Counters, FeedOptions, Hashing, Host, MediaOptions, Operator, Options,
+    Port, Push, Received, Service, Uplink, limits,
 };
 use throng_database::{Claim, Database};
 use throng_gateway::{GatewayHandle, HttpConnection, HttpService};
 use throng_gateway_core::{Applicant, Claims, Denial, Proxies};
-use throng_observability::Refusals;
 use throng_observability::audit::Audit;
+use throng_observability::{HttpFigures, HttpSource, Refusals};
 use throng_runtime::{Backend, nofile_limit, unix_millis};
 use throng_tokens::{ISSUER, Tokens};
 use throng_wire::link::Op;
@@ -119,8 +120,9 @@ impl HttpRole {
         self.service.operator()
     }
 
-    pub(crate) fn counters(&self) -> Arc<throng_api::Counters> {
-        self.service.counters()
+    /// Returns the service as status and metrics read it.
+    pub(crate) fn source(&self) -> Box<dyn HttpSource> {
+        Box::new(Observed { counters: self.service.counters(), operator: self.operator() })
     }
 
     /// Returns how long sessions of accounts may outlast their tokens at present. The grace begins with the first doubt,
@@ -183,6 +185,39 @@ fn is_alone(config: &Config) -> bool {
     let has_others =
         config.peers.len() > 1 || !config.join.is_empty() || config.data_dir.join(JOIN_FILE).exists();
     config.router && !has_others
+}
+
+struct Observed {
+    counters: Arc<Counters>,
+    operator: Operator,
+}
+
+impl HttpSource for Observed {
+    fn figures(&self) -> HttpFigures {
+        let counters = &self.counters;
+        HttpFigures {
+            responses: counters.responses().collect(),
+            logins: counters.logins().collect(),
+            accepted_and_failed_logins: counters.accepted_and_failed_logins(),
+            oidc_logins: counters.oidc().collect(),
+            account_changes: counters.changes().collect(),
+            files: counters.files().collect(),
+            webhooks: counters.webhooks().collect(),
+            job_failures: counters.job_failures(),
+            connections: counters.connections(),
+            evictions: counters.evictions(),
+            refused_sends: counters.refused_sends().collect(),
+            polls: counters.polls.requests(),
+            poll_sessions: counters.polls.sessions(),
+            poll_wakeups: counters.polls.wakeups().collect(),
+            bad_polls: counters.bad_polls(),
+        }
+    }
+
+    fn database(&self) -> Option<DatabaseView> {
+        let health = self.operator.health()?;
+        Some(DatabaseView { outage: health.outage, errors: health.errors })
+    }
 }
 
 struct ToService(Port);
