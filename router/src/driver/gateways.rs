@@ -4,7 +4,6 @@ use std::time::Duration;
 
 use throng_base::{Instant, Key};
 use throng_router_core::loops::LoopId;
-use throng_storage_core::state::StateRead;
 use throng_wire::discovery::GatewayReport;
 use throng_wire::link::{GatewayId, ToGateway, ToRouter};
 use throng_wire::push::{PushNotice, PushReport};
@@ -15,7 +14,7 @@ use crate::gateways::{Disposition, GatewayOut, Reach};
 use crate::handle::siblings::Passed;
 use crate::limits::RETRY_FULL;
 
-impl<S: StateRead> Driver<S> {
+impl Driver {
     /// Handles a message that concerns this loop.
     pub(super) fn handle_gateway(
         &mut self,

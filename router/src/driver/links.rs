@@ -9,7 +9,6 @@ use throng_router_core::PeerMessage;
 use throng_router_core::loops::LoopId;
 use throng_runtime::Event;
 use throng_storage_core::groups::answers_heartbeats;
-use throng_storage_core::state::StateRead;
 use throng_wire::NodeId;
 use throng_wire::link::ToGateway;
 
@@ -20,7 +19,7 @@ use crate::inbound::Arrived;
 use crate::membership::Membership;
 use crate::peers::PeerEvent;
 
-impl<S: StateRead> Driver<S> {
+impl Driver {
     pub(super) fn handle_event(&mut self, now: Instant, event: &Event) {
         match event.token {
             TOKEN_WAKER => {}

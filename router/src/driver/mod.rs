@@ -16,11 +16,11 @@ use throng_router_core::{
 };
 use throng_runtime::tls::PeerTls;
 use throng_runtime::{Clock, DialConfig, Event, Interest, PeerAddress, Poller, Waker, unix_millis};
-use throng_storage::SubmitError;
+use throng_storage::{RocksState, SubmitError};
 use throng_storage_core::entry::{Mark, Record};
 use throng_storage_core::groups::PersistToken;
 use throng_storage_core::log::Generation;
-use throng_storage_core::state::{Miss, StateRead, WriteBatch};
+use throng_storage_core::state::{Miss, WriteBatch};
 use throng_wire::link::{GatewayId, ToGateway};
 use throng_wire::peer::{PeerFrame, PeerHello, PeerRole, PeerVersions};
 use throng_wire::push::PushNotice;
@@ -39,6 +39,7 @@ use crate::membership::Membership;
 use crate::meter::Meter;
 use crate::page_meter::PageMeter;
 use crate::peers::Peers;
+use crate::recovery::RecoveredRouter;
 use crate::views::Views;
 
 /// Configuration of the loop.
@@ -90,8 +91,8 @@ pub struct StorageDrivers {
 }
 
 /// The state of the loop.
-pub struct Driver<S: StateRead> {
-    router: Router<S>,
+pub struct Driver {
+    router: Router<RocksState>,
     /// Dropped before the drivers, whose threads would wait for room in a full queue while they are joined.
     inputs: Receiver<RouterInput>,
     drivers: StorageDrivers,
@@ -138,14 +139,14 @@ const TOKEN_LISTENER: u64 = 1;
 /// collision would only cause an unnecessary check.
 const TOKEN_INBOUND: u64 = 1 << 63;
 
-impl<S: StateRead> Driver<S> {
+impl Driver {
     /// Creates a loop. The caller supplies the recovered machine.
     ///
     /// # Errors
     /// The process is out of file descriptors.
     pub fn new(
         config: DriverConfig,
-        mut router: Router<S>,
+        RecoveredRouter(mut router): RecoveredRouter,
         drivers: StorageDrivers,
         clock: Clock,
         LoopInputs { id, queue: inputs, waker, deferral }: LoopInputs,

@@ -3,14 +3,13 @@
 use throng_router_core::entry::VERSION;
 use throng_router_core::loops::LoopId;
 use throng_storage_core::entry::PeerId;
-use throng_storage_core::state::StateRead;
 use throng_wire::ShardId;
 
 use super::Driver;
 use crate::page_meter::PageMeter;
 use crate::status::{RouterStatus, ShardStatus};
 
-impl<S: StateRead> Driver<S> {
+impl Driver {
     pub(super) fn status(&mut self) -> RouterStatus {
         let shards = self
             .siblings

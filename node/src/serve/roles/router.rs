@@ -7,16 +7,17 @@ use std::thread::JoinHandle;
 use std::time::{Duration, Instant};
 
 use throng_push::{Figures, Port};
-use throng_router::{Driver, DriverConfig, LoopInputs, RouterError, RouterHandle, RouterInput, ShardStatus};
+use throng_router::{
+    Driver, DriverConfig, LoopInputs, RecoveredRouter, RouterError, RouterHandle, RouterInput, ShardStatus,
+    read_groups,
+};
 use throng_router_core::entry::{FIRST_VERSION, VERSION};
 use throng_router_core::loops::{LoopId, Loops};
 use throng_router_core::meta::{JoinId, Registration, Versions};
-use throng_router_core::{Applied, Pressure, Recovered, Router, RouterConfig, recover};
+use throng_router_core::{Pressure, Recovered, RouterConfig};
 use throng_runtime::tls::PeerTls;
-use throng_runtime::{Clock, PeerAddress, unix_millis};
-use throng_storage::{
-    Format, LogReader, OpenError, OpenOptions, Opened, RocksState, SpaceWatch, read_format,
-};
+use throng_runtime::{Clock, PeerAddress};
+use throng_storage::{Format, LogReader, OpenError, OpenOptions, Opened, SpaceWatch, read_format};
 use throng_storage_core::groups::{GroupsConfig, RaftGroups};
 use throng_wire::NodeId;
 
@@ -90,7 +91,7 @@ impl RouterRole {
         };
         let me = introduce(config, drawn.unwrap_or_else(|| founder_id(&opened.format, config.node)));
         let log = opened.log.reader();
-        let found = read_groups(&opened)?;
+        let found = read_groups(&opened).map_err(|e| Failure::runtime("cannot recover the state", e))?;
         let (handle, inputs) = RouterHandle::new(Loops::new(config.router_loops, found.layout))
             .map_err(|e| Failure::runtime("cannot create the queue of the router", e))?;
         if !config.latency.is_recorded {
@@ -348,14 +349,6 @@ fn open_options(
     Ok(options)
 }
 
-fn read_groups(Opened { format, state, log, .. }: &Opened) -> Result<Recovered, Failure> {
-    let reader = log.reader();
-    let is_founder = format.founders.contains(&format.node);
-    let log = |shard, at: Applied| reader.recovered_group(shard, at.index, at.term);
-    recover(state, format.shards, is_founder, |shard| reader.mark(shard), log)
-        .map_err(|e| Failure::runtime("cannot recover the state", e))
-}
-
 fn refused(error: OpenError) -> Failure {
     Failure::Runtime(error.to_string())
 }
@@ -385,7 +378,7 @@ impl Plan {
         let listener = bind(listen)?;
         let address = listener.local_addr().map_err(|e| not_listening(listen, e))?;
         let routers = self.recover(&opened, found, clock)?;
-        let suspicions = routers.iter().flat_map(|router| router.groups().suspicions()).cloned().collect();
+        let suspicions = routers.iter().flat_map(RecoveredRouter::suspicions).cloned().collect();
         let workers = Workers::start(opened, &self.handle, suspicions)?;
         let mut listener = Some(listener);
         let mut threads = Vec::new();
@@ -423,7 +416,7 @@ impl Plan {
         opened: &Opened,
         found: &Recovered,
         clock: Clock,
-    ) -> Result<Vec<Router<RocksState>>, Failure> {
+    ) -> Result<Vec<RecoveredRouter>, Failure> {
         let founders = &opened.format.founders;
         let state = &opened.state;
         let reader = opened.log.reader();
@@ -437,7 +430,7 @@ impl Plan {
             let store = RaftGroups::new(store_config.clone(), seed, clock.now(), own, log)
                 .map_err(|e| Failure::runtime("cannot recover the state", e))?;
             let config = RouterConfig { layout: found.layout, ..self.router_config(&opened.format, id)? };
-            Router::new(config, seed, clock.now(), unix_millis(), store, state.clone(), &found.replicas)
+            RecoveredRouter::new(config, seed, clock.now(), store, state.clone(), found)
                 .map_err(|e| Failure::runtime("cannot recover the state", e))
         };
         loops.ids().map(recover).collect()
