@@ -14,6 +14,7 @@ use std::time::{Duration, Instant};
 
 use serde_json::json;
 use throng_admin::ready::Ready;
+use throng_api::StaticFiles;
 use throng_database::Claim;
 use throng_observability::audit::Audit;
 use throng_observability::interval_log::IntervalLog;
@@ -81,7 +82,7 @@ pub(crate) struct Node {
 ///
 /// # Errors
 /// [`Failure`] with the reason why the node cannot start or continue.
-pub(crate) fn run(args: &ServeArgs) -> Result<(), Failure> {
+pub(crate) fn run(args: &ServeArgs, chat_app: StaticFiles) -> Result<(), Failure> {
     let loaded = Given::load::<File>(args);
     let of_file = loaded.as_ref().ok().and_then(|(_, file)| file.log_format());
     logging::init(args.log_format.or(of_file).unwrap_or_default());
@@ -98,10 +99,15 @@ pub(crate) fn run(args: &ServeArgs) -> Result<(), Failure> {
         .enable_all()
         .build()
         .map_err(|e| Failure::runtime("cannot start the async runtime", e))?;
-    runtime.block_on(serve(args, given, &mut config))
+    runtime.block_on(serve(args, given, &mut config, chat_app))
 }
 
-async fn serve(args: &ServeArgs, given: Given, config: &mut Config) -> Result<(), Failure> {
+async fn serve(
+    args: &ServeArgs,
+    given: Given,
+    config: &mut Config,
+    chat_app: StaticFiles,
+) -> Result<(), Failure> {
     let on = |kind| signal(kind).map_err(|e| Failure::runtime("cannot watch for signals", e));
     let mut signals = [on(SignalKind::interrupt())?, on(SignalKind::terminate())?, on(SignalKind::hangup())?];
     unused_accounts::check(config).await?;
@@ -117,7 +123,7 @@ async fn serve(args: &ServeArgs, given: Given, config: &mut Config) -> Result<()
     let [interrupt, terminate, _] = &mut signals;
     let starting = axum::serve(early, ops::while_starting()).into_future();
     let mut node = tokio::select! {
-        node = Node::start(config, certificates.tls(), ops_address) => node?,
+        node = Node::start(config, certificates.tls(), ops_address, chat_app) => node?,
         _ = interrupt.recv(), if is_gateway_only => return Ok(()),
         _ = terminate.recv(), if is_gateway_only => return Ok(()),
         Err(error) = starting, if is_gateway_only => return Err(failed(error)),
@@ -199,6 +205,7 @@ impl Node {
         config: &mut Config,
         tls: Option<PeerTls>,
         ops: SocketAddr,
+        chat_app: StaticFiles,
     ) -> Result<Self, Failure> {
         let is_key_lost = config.data_dir.join("FORMAT").exists() && !config.keys.join(KEY_FILE).exists();
         // A gateway that waits for a router must refuse connections, so it binds its ports afterwards.
@@ -220,7 +227,7 @@ impl Node {
         let access = Arc::new(access(config, ops)?);
         let audit = Audit::start(config.data_dir.clone(), config.node.0).map(Arc::new);
         let audit = audit.map_err(|e| Failure::runtime("cannot start the thread of the audit log", e))?;
-        let http = HttpRole::start(config, &claim, &tokens, (&refusals, &audit), &cluster)?;
+        let http = HttpRole::start(config, &claim, &tokens, (&refusals, &audit), &cluster, chat_app)?;
         let remote = Remote { nodes: remote, tls: tls.clone() };
         let port = http.as_ref().map(HttpRole::port);
         let orders = acme::start(config, http.as_ref())?;

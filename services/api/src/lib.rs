@@ -48,7 +48,7 @@ pub use app::counters::Counters;
 pub use app::discovery::{Discovery, DiscoveryOptions};
 pub use app::options::{
     CallOptions, FeedOptions, Hashing, IntegrationOptions, MediaOptions, OidcOptions, Options, Push,
-    RateLimits,
+    RateLimits, StaticFiles,
 };
 pub use app::poll_counters::PollCounters;
 pub use connection::Connection;

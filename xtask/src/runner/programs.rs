@@ -117,6 +117,7 @@ impl Program {
         let package = id.split_once('@').map(|(name, _)| name).or_else(|| folder.file_name()?.to_str())?;
         let target = match message["target"]["kind"][0].as_str()? {
             "lib" => "--lib".to_owned(),
+            "proc-macro" => return None, // it has no tests, and its program starts only with the libraries of rustc
             kind => format!("--{kind} {}", message["target"]["name"].as_str()?),
         };
         let path = message["executable"].as_str()?.into();

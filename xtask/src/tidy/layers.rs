@@ -65,6 +65,7 @@ const LAYERS: &[(&str, &[&str])] = &[
     ("throng-push", &["throng-base", "throng-wire", "throng-runtime", "throng-push-core", "throng-outbound"]),
     // The parts of a node that are not on the path of a message.
     ("throng-admin", &[]),
+    ("throng-embed", &[]),
     ("throng-acme", &["throng-runtime", "throng-gateway"]),
     (
         "throng-search",
@@ -127,6 +128,7 @@ const LAYERS: &[(&str, &[&str])] = &[
             "throng-push",
             "throng-search",
             "throng-admin",
+            "throng-embed",
             "throng-acme",
             "throng-tokens",
             "throng-observability",

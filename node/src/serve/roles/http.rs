@@ -7,7 +7,7 @@ use std::time::Duration;
 use throng_admin::status::DatabaseView;
 use throng_api::{
     Answered, Bearer, Connection, Counters, FeedOptions, Hashing, Host, MediaOptions, Operator, Options,
-    Port, Push, Received, Service, Uplink, limits,
+    Port, Push, Received, Service, StaticFiles, Uplink, limits,
 };
 use throng_database::{Claim, Database};
 use throng_gateway::{GatewayHandle, HttpConnection, HttpService};
@@ -58,6 +58,7 @@ impl HttpRole {
         tokens: &Arc<Tokens>,
         (refusals, audit): (&Arc<Refusals>, &Arc<Audit>),
         &ClusterFacts { epoch, shards, .. }: &ClusterFacts,
+        chat_app: StaticFiles,
     ) -> Result<Option<Self>, Failure> {
         if !config.gateway || !config.accounts.enabled {
             return Ok(None);
@@ -89,6 +90,7 @@ impl HttpRole {
             connections_max: connections_max(config),
             threads: config.loops,
             origins: config.clients.origins.clone().unwrap_or_default(),
+            chat_app,
         };
         let forwarder = Arc::new(Forwarder::default());
         let host = Process {

@@ -8,6 +8,9 @@ use throng_database::{Claim, Database};
 
 use crate::app::discovery::Discovery;
 
+/// Files that are part of the program: the path of each, without a slash at its beginning, and its contents.
+pub type StaticFiles = &'static [(&'static str, &'static [u8])];
+
 /// Push notifications.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Push {
@@ -234,4 +237,6 @@ pub struct Options {
     pub threads: usize,
     /// Other origins whose pages may use the service, such as `https://app.example`.
     pub origins: Vec<String>,
+    /// The files of the chat app. `index.html` is served at `/`.
+    pub chat_app: StaticFiles,
 }

@@ -1,42 +1,45 @@
-//! The files of the chat app, which are part of the binary.
+//! Serves the files of the chat app.
 
+use std::sync::Arc;
 use std::sync::atomic::{AtomicBool, Ordering};
-use std::sync::{Arc, LazyLock};
 
 use axum::extract::State;
 use axum::http::{HeaderMap, Method, StatusCode, Uri, header};
-use axum::response::{Html, IntoResponse, Response};
+use axum::response::{IntoResponse, Response};
+use bytes::Bytes;
 use throng_wire::Code;
 
 use crate::app::compression::{is_known, tag};
+use crate::app::options::StaticFiles;
 use crate::problem::Problem;
 
-/// Paths and contents. The build script lists them.
-static FILES: &[(&str, &[u8])] = include!(concat!(env!("OUT_DIR"), "/chat.rs"));
+/// The files, and the validators by which browsers check their copies.
+pub(super) struct ChatApp {
+    files: StaticFiles,
+    /// One for each file.
+    tags: Vec<String>,
+    /// The app's page and its validator on a server where people cannot sign up. The app then opens on "Log in".
+    closed_page: Option<(Bytes, String)>,
+    /// Whether anyone may create an account.
+    is_open: Arc<AtomicBool>,
+}
 
-/// A validator for each file, by which browsers check their copies.
-static TAGS: LazyLock<Vec<String>> =
-    LazyLock::new(|| FILES.iter().map(|(_, content)| tag(content)).collect());
+impl ChatApp {
+    pub(super) fn new(files: StaticFiles, is_open: Arc<AtomicBool>) -> Arc<Self> {
+        let tags = files.iter().map(|(_, content)| tag(content)).collect();
+        let closed_page = files.iter().find(|(name, _)| *name == "index.html").map(|(_, page)| {
+            let page = String::from_utf8_lossy(page)
+                .replace(r#"sign-up" content="open"#, r#"sign-up" content="closed"#);
+            let tag = tag(page.as_bytes());
+            (page.into(), tag)
+        });
+        Arc::new(Self { files, tags, closed_page, is_open })
+    }
+}
 
-/// The app's page and its validator on a server where people cannot sign up. The app then opens on "Log in".
-static CLOSED_PAGE: LazyLock<Option<(String, String)>> = LazyLock::new(|| {
-    let (_, page) = FILES.iter().find(|(name, _)| *name == "index.html")?;
-    let page =
-        String::from_utf8_lossy(page).replace(r#"sign-up" content="open"#, r#"sign-up" content="closed"#);
-    let tag = tag(page.as_bytes());
-    Some((page, tag))
-});
-
-/// The page at `/` if the binary was built without the chat app.
-const NO_APP: &str = "<!doctype html><html lang=\"en\"><meta charset=\"utf-8\"><title>Throng</title>\
-    <h1>Throng is running</h1><p>This binary was built without the chat app. To add it, build the app in \
-    <code>clients/chat</code> with <code>npm ci &amp;&amp; npm run build</code>, then build Throng again.</p>\
-    <p>The HTTP interface is described at <a href=\"/v1/docs\">/v1/docs</a>.</p></html>\n";
-
-/// Serves a file of the chat app. This is the fallback for paths without a route. `sign_up` is whether anyone may create
-/// an account.
-pub(crate) async fn serve(
-    State(sign_up): State<Arc<AtomicBool>>,
+/// Serves a file of the chat app. This is the fallback for paths without a route.
+pub(super) async fn serve(
+    State(app): State<Arc<ChatApp>>,
     method: Method,
     uri: Uri,
     headers: HeaderMap,
@@ -46,19 +49,19 @@ pub(crate) async fn serve(
         path => path.trim_start_matches('/'),
     };
     let is_read = method == Method::GET || method == Method::HEAD;
-    let place = FILES.iter().position(|(name, _)| is_read && *name == path);
-    match place {
-        Some(place) => respond(place, sign_up.load(Ordering::Relaxed), &headers),
-        None if is_read && path == "index.html" => Html(NO_APP).into_response(),
+    let index = app.files.iter().position(|(name, _)| is_read && *name == path);
+    match index {
+        Some(index) => respond(&app, index, &headers),
         None => Problem::new(Code::NOT_FOUND, "There is nothing at this path.").into_response(),
     }
 }
 
-fn respond(place: usize, sign_up: bool, headers: &HeaderMap) -> Response {
-    let (name, content) = FILES[place];
-    let (content, tag) = match CLOSED_PAGE.as_ref().filter(|_| name == "index.html" && !sign_up) {
-        Some((page, tag)) => (page.as_bytes(), tag.as_str()),
-        None => (content, TAGS[place].as_str()),
+fn respond(app: &ChatApp, index: usize, headers: &HeaderMap) -> Response {
+    let (name, content) = app.files[index];
+    let is_open = app.is_open.load(Ordering::Relaxed);
+    let (content, tag) = match app.closed_page.as_ref().filter(|_| name == "index.html" && !is_open) {
+        Some((page, tag)) => (page.clone(), tag.as_str()),
+        None => (Bytes::from_static(content), app.tags[index].as_str()),
     };
     // The names of assets contain a hash of their content, so they never change.
     let caching =

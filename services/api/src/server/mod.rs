@@ -61,7 +61,7 @@ impl Service {
         let runtime =
             Builder::new_current_thread().enable_all().max_blocking_threads(BLOCKING_THREADS_MAX).build()?;
         let others = (1..options.threads).map(Worker::start).collect::<io::Result<Vec<_>>>()?;
-        let Options { connections_max, connection_time_max, .. } = options;
+        let Options { connections_max, connection_time_max, chat_app, .. } = options;
         let app = Arc::new(App::new(options, host)?);
         let counters = Arc::clone(&app.counters);
         let pool = ConnectionPool::new(connections_max, Arc::clone(&counters));
@@ -69,7 +69,7 @@ impl Service {
         let (stop, stopped) = watch::channel(false);
         let operator = Operator::new(Arc::clone(&app), runtime.handle().clone());
         let thread = std::thread::Builder::new().name("http-0".into()).spawn(move || {
-            let router = TowerToHyperService::new(crate::server::routes::router(&app));
+            let router = TowerToHyperService::new(routes::router(&app, chat_app));
             let server = Arc::new(Server { app, router, connection_time_max, stopped });
             let threads: Vec<_> =
                 others.iter().map(|other| &other.runtime).chain([runtime.handle()]).collect();

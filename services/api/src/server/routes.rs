@@ -24,6 +24,7 @@ use utoipa_axum::routes;
 
 use crate::accounts::{devices, links, oidc, token_keys};
 use crate::app::extract::{Client, Peer, Verified, read_body};
+use crate::app::options::StaticFiles;
 use crate::app::{App, discovery};
 use crate::channels::{
     directory, flags, inbox, invitations, list, lists, members, mentions, messages, moderation, photo,
@@ -39,6 +40,7 @@ use crate::people::{contacts, ice, preferences, presence, push};
 use crate::personal::{erasure, export};
 use crate::polls::transport::{self, CALL_PATH, POLL_PATH};
 use crate::problem::Problem;
+use crate::server::chat_app::ChatApp;
 use crate::server::{chat_app, cors, docs};
 use crate::{accounts, admin, channels, people};
 
@@ -154,7 +156,7 @@ fn for_programs() -> OpenApiRouter<Arc<App>> {
 }
 
 /// Returns all routes. The document that describes them is made from the same list.
-pub(crate) fn router(app: &Arc<App>) -> Router {
+pub(crate) fn router(app: &Arc<App>, chat_app: StaticFiles) -> Router {
     let (endpoints, document) = documented().split_for_parts();
     let routes = endpoints
         .route(POLL_PATH, post(transport::poll))
@@ -168,7 +170,7 @@ pub(crate) fn router(app: &Arc<App>) -> Router {
         .with_state(Arc::clone(app))
         .merge(docs::pages())
         .route("/v1/ws", any(no_websocket))
-        .fallback_service(chat_app::serve.with_state(Arc::clone(&app.is_open)))
+        .fallback_service(chat_app::serve.with_state(ChatApp::new(chat_app, Arc::clone(&app.is_open))))
         .method_not_allowed_fallback(no_method)
         .layer(Extension(docs::Text::new(document)))
         .layer(DefaultBodyLimit::max(BODY_BYTES_MAX))

@@ -226,6 +226,7 @@ impl Rig {
             connections_max: 1_024,
             threads: 2,
             origins: Vec::new(),
+            chat_app: &[("index.html", br#"<!doctype html><meta name="sign-up" content="open">"#)],
         };
         change(&mut options);
         Self::run(options, Arc::default(), dir)
