@@ -1,8 +1,8 @@
-//! Finds import circles that a folder is part of.
+//! Finds import circles that a folder is part of, and those among the files at the root of a crate.
 //!
 //! In each directory of a crate, the files and folders are the nodes of a graph, and `crate::` and `super::` paths are its
-//! edges. Files next to each other may use each other, as the parts of one type do. A folder is a subject, and must be
-//! readable without those that use it.
+//! edges. The files of one folder may use each other, as the parts of one type do. A folder is a subject, and so is a file at
+//! the root; a subject must be readable without those that use it.
 
 use std::collections::{BTreeMap, BTreeSet};
 
@@ -15,7 +15,7 @@ type Module = Vec<String>;
 /// For each module, the siblings that it uses, with one file that does so.
 type Graph<'a> = BTreeMap<Module, BTreeMap<Module, &'a str>>;
 
-/// Reports one shortest circle for each folder that is part of any.
+/// Reports one shortest circle for each subject that is part of any.
 pub(crate) fn check(sources: &[Source]) -> Breaches {
     let files: Vec<_> = sources.iter().filter_map(|source| Some((module_of(source)?, source))).collect();
     let graph = graph(&files);
@@ -24,11 +24,13 @@ pub(crate) fn check(sources: &[Source]) -> Breaches {
             files.iter().filter(|(other, _)| other.len() > module.len() && other.starts_with(module));
         below.any(|(_, source)| source.production_lines().next().is_some())
     };
-    let circles = graph.keys().filter(is_folder).filter_map(|folder| Some((folder, circle(&graph, folder)?)));
-    let breach = |(folder, steps): (&Module, Vec<String>)| {
+    let is_at_root = |module: &Module| module.len() == 2;
+    let subjects = graph.keys().filter(|module| is_at_root(module) || is_folder(module));
+    let circles = subjects.filter_map(|subject| Some((subject, circle(&graph, subject)?)));
+    let breach = |(subject, steps): (&Module, Vec<String>)| {
         format!(
-            "{}: import circle ({}); move what both sides need below them",
-            folder.join("/"),
+            "{}: import circle ({}); move what both sides need below them, or give the parts of one subject a folder",
+            subject.join("/"),
             steps.join(", ")
         )
     };
@@ -158,7 +160,7 @@ mod tests {
         for text in
             ["use crate::app::App;", "use crate::{x::{A, B}, App};", "fn f() { super::super::app::g() }"]
         {
-            assert_eq!(with(text), 1, "{text}");
+            assert_eq!(with(text), 2, "{text}");
         }
         for text in [
             "use super::Store;",
@@ -170,7 +172,14 @@ mod tests {
     }
 
     #[test]
-    fn files_next_to_each_other_may_use_each_other() {
-        assert_eq!(circles(&[("one.rs", "use crate::two::B;"), ("two.rs", "use crate::one::A;")]), 0);
+    fn the_files_of_a_folder_may_use_each_other() {
+        assert_eq!(circles(&[("b/one.rs", "use crate::b::two::B;"), ("b/two.rs", "use super::one::A;")]), 0);
+    }
+
+    #[test]
+    fn the_files_at_the_root_may_not_use_each_other() {
+        let with = |text| circles(&[("one.rs", "use crate::two::B;"), ("two.rs", text)]);
+        assert_eq!(with("use crate::one::A;"), 2);
+        assert_eq!(with(""), 0);
     }
 }
