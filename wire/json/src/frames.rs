@@ -188,7 +188,7 @@ macro_rules! welcome {
         }
 
         fn read_welcome(from: &mut Reader<'_>) -> Result<Bytes, Error> {
-            let ServerTs(time_ms): _ = from.get("time_ms")?;
+            let ServerTs(time_ms) = from.get("time_ms")?;
             let ticket: Bytes = from.get("ticket")?;
             Ok(Frame::Welcome(Welcome { $($field: from.get(stringify!($field))?,)* time_ms, ticket: &ticket }).encoded())
         }
