@@ -12,7 +12,7 @@ pub(crate) enum Failure {
     /// cluster or a server that does not answer (exit 1).
     #[error("{0}")]
     Runtime(String),
-    /// The node answers but is not ready for clients (exit 3).
+    /// The node answers but is not ready for clients, or the cluster has not settled (exit 3).
     #[error("{0}")]
     NotReady(String),
 }

@@ -29,7 +29,9 @@ use crate::chat::{export, talk, token};
 use crate::cli::{ClusterCommand, Command, SearchArgs, SearchCommand, manuals};
 use crate::error::Failure;
 use crate::local::{cluster, demo};
-use crate::operate::{config, db, doctor, drain, hold, members, search_index, status, top, user, verify};
+use crate::operate::{
+    config, db, doctor, drain, hold, members, search_index, settle, status, top, user, verify,
+};
 
 /// A production build never contains the bugs that the simulator plants.
 const _: () = assert!(!throng_base::planted::CAN_PLANT);
@@ -58,6 +60,7 @@ fn run(command: Command, chat_app: StaticFiles) -> Result<(), Failure> {
         Command::Cluster { command: ClusterCommand::Certs(args) } => cluster::certs(&args),
         Command::Cluster { command: ClusterCommand::Join(args) } => cluster::join(&args),
         Command::Cluster { command: ClusterCommand::Nodes(args) } => members::nodes(&args),
+        Command::Cluster { command: ClusterCommand::Wait(args) } => settle::wait(&args),
         Command::Cluster { command: ClusterCommand::Leave(args) } => members::leave(&args),
         Command::Cluster { command: ClusterCommand::Stay(args) } => members::stay(&args),
         Command::Cluster { command: ClusterCommand::Move(args) } => members::move_replica(&args),

@@ -12,6 +12,7 @@ use ureq::{Agent, Body};
 
 use crate::Error;
 use crate::members::ClusterView;
+use crate::settled::{NodeSettled, Settled, WAIT_MAX};
 use crate::status::Status;
 
 /// Time limit for a node to apply a command.
@@ -45,6 +46,30 @@ pub fn status(ops: SocketAddr) -> Result<Status, Error> {
 /// Fetches `/cluster`.
 pub fn cluster(ops: SocketAddr) -> Result<ClusterView, Error> {
     parse(ops, &get(ops, "/cluster")?, "valid cluster metadata")
+}
+
+/// Asks whether the cluster has settled. The node waits for that for up to `wait`, and at most for [`WAIT_MAX`].
+pub fn settled(ops: SocketAddr, wait: Duration) -> Result<Settled, Error> {
+    // The node itself may have to wait for one that hangs.
+    match get_waiting(ops, "/settled", wait, 3 * OPERATE_TIMEOUT) {
+        Ok(body) | Err(Error::Refused { status: StatusCode::SERVICE_UNAVAILABLE, body, .. }) => {
+            parse(ops, &body, "whether the cluster has settled")
+        }
+        Err(error) => Err(error),
+    }
+}
+
+/// Like [`settled`], for the part of one node.
+pub fn node_settled(ops: SocketAddr, wait: Duration) -> Result<NodeSettled, Error> {
+    parse(ops, &get_waiting(ops, "/settled/node", wait, OPERATE_TIMEOUT)?, "whether it has settled")
+}
+
+/// Sends a GET request whose answer is due after `wait`, and may be `late` by so much.
+fn get_waiting(ops: SocketAddr, path: &str, wait: Duration, late: Duration) -> Result<String, Error> {
+    let wait = wait.min(WAIT_MAX);
+    let timeout = wait + late;
+    let answer = agent(timeout).get(format!("http://{ops}{path}?wait={}", wait.as_secs_f64())).call();
+    text(ops, accept(ops, path, answer, timeout)?, timeout)
 }
 
 /// Parses an answer. `expected` names it in the error: "a valid status".

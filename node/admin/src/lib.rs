@@ -14,6 +14,7 @@ pub mod ready;
 pub mod replica;
 pub mod scrub;
 pub mod search;
+pub mod settled;
 pub mod status;
 pub mod store_view;
 pub mod users;

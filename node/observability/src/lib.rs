@@ -4,6 +4,7 @@
 //! |---|---|
 //! | `sources`, [`resources`], [`notes`] | where the figures come from |
 //! | [`status`] | whether the node is ready, and in which state its parts are |
+//! | `settled` | whether the cluster has finished its moves and its background work |
 //! | [`metrics`], [`interval_log`] | what Prometheus and the HdrHistogram tools get |
 //! | `overview` | whether messages are slow, at which stage and on which node: the data of `node/page` |
 //! | [`probes`] | what clients see of the other nodes |
@@ -24,6 +25,7 @@ pub mod probes;
 mod refusals;
 pub mod resources;
 pub mod settings;
+mod settled;
 mod sources;
 pub mod status;
 pub mod traces;
@@ -49,5 +51,6 @@ pub fn start(sources: &Arc<Sources>) -> Router {
         .route("/metrics", get(metrics::serve))
         .route("/latency.hlog", get(metrics::latency_log))
         .with_state(Arc::clone(sources))
+        .merge(settled::routes(sources))
         .merge(overview::start(sources))
 }

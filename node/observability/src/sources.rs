@@ -17,6 +17,7 @@ use throng_router::RouterHandle;
 use throng_runtime::latency::Latencies;
 use throng_runtime::tls::PeerTls;
 use throng_storage::LogReader;
+use throng_wire::ShardId;
 use throng_wire::code::CODES;
 use tokio::sync::broadcast;
 
@@ -99,6 +100,9 @@ pub trait Program: Send + Sync {
 
     /// Returns the numbers of the search index, if this process has one.
     fn search(&self) -> Option<SearchView>;
+
+    /// Returns the log entry of each shard that the search index has reached, if this process has an index.
+    fn indexed(&self) -> Option<BTreeMap<ShardId, u64>>;
 }
 
 /// The part of `/status` that is about drains.

@@ -24,7 +24,7 @@ use crate::sources::Sources;
 use crate::traces::TraceCounts;
 
 /// Time limit for the status of the router loops.
-const STATUS_TIMEOUT: Duration = Duration::from_secs(2);
+pub(crate) const STATUS_TIMEOUT: Duration = Duration::from_secs(2);
 
 pub(crate) async fn readyz(State(sources): State<Arc<Sources>>) -> impl IntoResponse {
     let not_ready = |reason: &str| (StatusCode::SERVICE_UNAVAILABLE, format!("not ready: {reason}\n"));

@@ -10,6 +10,7 @@ mod series;
 mod serve;
 mod talk;
 pub(crate) mod user;
+mod wait;
 
 use std::net::SocketAddr;
 use std::path::PathBuf;
@@ -23,6 +24,7 @@ pub(crate) use self::backup::*;
 pub(crate) use self::serve::*;
 pub(crate) use self::talk::*;
 use self::user::UserCommand;
+pub(crate) use self::wait::{ClusterWaitArgs, WaitArgs};
 
 /// The arguments of `throng`. `--help` begins with the description in Cargo.toml.
 #[derive(Debug, Parser)]
@@ -129,6 +131,8 @@ pub(crate) enum ClusterCommand {
     Join(ClusterJoinArgs),
     /// Show the nodes of a cluster and how many shards each one holds.
     Nodes(ClusterOpsArgs),
+    /// Wait until the cluster has settled: all replicas and leaders are in place, and background work has caught up.
+    Wait(WaitArgs),
     /// Move all shards of a node to other nodes, then remove it from the cluster. The node need not be running.
     Leave(ClusterLeaveArgs),
     /// Cancel the removal of a node. It receives shards again.
@@ -181,14 +185,6 @@ pub(crate) struct OperatorArgs {
     /// The operator token itself, if its file is on another machine.
     #[arg(long, value_name = "TOKEN", env = "THRONG_OPS_TOKEN", hide_env_values = true)]
     pub(crate) ops_token: Option<String>,
-}
-
-/// How long a command waits for a change to complete.
-#[derive(Clone, Debug, Args)]
-pub(crate) struct ClusterWaitArgs {
-    /// Seconds to wait until all shards have moved. Moves that take longer continue in the background.
-    #[arg(long, default_value_t = 600)]
-    pub(crate) timeout: u64,
 }
 
 /// Arguments of `throng cluster leave`.

@@ -8,9 +8,9 @@ use std::ops::Range;
 use std::os::linux::net::SocketAddrExt;
 use std::os::unix::net as unix;
 use std::path::{Path, PathBuf};
-use std::time::{Duration, Instant};
+use std::time::Duration;
 
-use throng_admin::client;
+use throng_admin::members::UNAVAILABLE_MAX;
 use throng_admin::ready::Ready;
 use throng_runtime::tls::PeerKind;
 use throng_runtime::{errln, noteln, outln, unix_millis};
@@ -23,14 +23,15 @@ use crate::cli::{ClusterCertsArgs, ClusterJoinArgs, ClusterStartArgs};
 use crate::error::Failure;
 use crate::keys::peer_certificates;
 use crate::operate::local_cluster::{CLUSTER_FILE, LocalCluster, LocalNode, gone, load};
+use crate::operate::settle::{Unsettled, await_settled};
 use crate::settings::accounts::DATABASE_FILE;
 use crate::settings::config::cores;
 
 /// Time limit for a node to become ready.
 const READY_TIMEOUT: Duration = Duration::from_secs(60);
 
-/// Time limit for the first elections. They fail if too few nodes still have their data.
-const ELECTIONS_TIMEOUT: Duration = Duration::from_secs(30);
+/// Time limit for the cluster to settle. It never does if too few nodes still have their data.
+const SETTLE_TIMEOUT: Duration = Duration::from_secs(60);
 
 /// Pause before a node that exited is restarted.
 const RESTART_PAUSE: Duration = Duration::from_millis(500);
@@ -309,9 +310,9 @@ async fn supervise(args: &ClusterStartArgs, cluster: &LocalCluster) -> Result<()
     if !cluster.is_founded {
         note_founded(&args.data_dir.join(CLUSTER_FILE))?;
     }
-    let state = match wait_leaders(&running).await {
-        true => "is ready",
-        false => "is running, but some shards have no leader",
+    let state = match wait_settled(&running).await? {
+        Ok(()) => "is ready".to_owned(),
+        Err(Unsettled { reason, .. }) => format!("is running, but has not settled: {reason}"),
     };
     noteln!("throng cluster of {} nodes {state}; data in {}", running.len(), args.data_dir.display());
     for Running { node, child } in &running {
@@ -418,22 +419,15 @@ async fn wait_ready(args: &ClusterStartArgs, running: &mut [Running]) -> Result<
     Ok(())
 }
 
-/// Waits until all members report that they are ready for clients. Returns false after [`ELECTIONS_TIMEOUT`].
-async fn wait_leaders(running: &[Running]) -> bool {
+/// Waits until the cluster has settled, according to its first node that has not left.
+async fn wait_settled(running: &[Running]) -> Result<Result<(), Unsettled>, Failure> {
     let nodes: Vec<_> = running.iter().map(|running| running.node.clone()).collect();
-    let poll = move || {
-        let deadline = Instant::now() + ELECTIONS_TIMEOUT;
-        while Instant::now() < deadline {
-            let gone = gone(&nodes).unwrap_or_default();
-            let mut members = nodes.iter().filter(|node| !gone.contains(&node.id));
-            if members.all(|node| client::status(node.ops).is_ok_and(|status| status.is_ready())) {
-                return true;
-            }
-            std::thread::sleep(Duration::from_millis(20));
-        }
-        false
+    let member = move || {
+        let gone = gone(&nodes).unwrap_or_default();
+        nodes.iter().find(|node| !gone.contains(&node.id)).unwrap_or(&nodes[0]).ops
     };
-    tokio::task::spawn_blocking(poll).await.unwrap_or(false)
+    let waiting = tokio::task::spawn_blocking(|| await_settled(member, SETTLE_TIMEOUT, UNAVAILABLE_MAX));
+    waiting.await.map_err(|e| Failure::runtime("cannot wait for the cluster", e))
 }
 
 /// Reports nodes that exited and, with `--restart`, restarts them.

@@ -3,7 +3,7 @@
 //!
 //! A change is a command to the metadata group, which updates the shard map. The Raft groups of the shards then follow
 //! the map, one membership change at a time. The commands here wait until the actual members of all groups match the
-//! map.
+//! map, and then until the cluster has settled.
 
 use std::collections::{BTreeMap, BTreeSet};
 use std::io::{IsTerminal, Write};
@@ -21,6 +21,7 @@ use crate::cli::{
 };
 use crate::error::Failure;
 use crate::operate::operator::Operator;
+use crate::operate::settle;
 
 /// With fewer replicas, the failure of one node stops a shard or loses it.
 const REPLICAS_SAFE: usize = 3;
@@ -167,6 +168,7 @@ pub(crate) fn leave(args: &ClusterLeaveArgs) -> Result<(), Failure> {
     await_members(ops, args.wait.timeout)?;
     say(&operator, ops, &Change::Gone { node: args.node })?;
     await_removal(ops, args.node)?;
+    settle::after_change(ops, &args.wait)?;
     outln!("every shard has {after} replicas");
     outln!("node {} is no longer a member; its process can be stopped and its data removed", args.node);
     Ok(())
@@ -250,7 +252,8 @@ pub(crate) fn stay(args: &ClusterStayArgs) -> Result<(), Failure> {
     say(&operator, ops, &Change::Stay { node: args.node })?;
     say(&operator, ops, &Change::Balance { replicas: 0 })?;
     outln!("node {} stays and receives shards again", args.node);
-    await_members(ops, args.wait.timeout)
+    await_members(ops, args.wait.timeout)?;
+    settle::after_change(ops, &args.wait)
 }
 
 /// Moves one replica to another node.
@@ -261,7 +264,8 @@ pub(crate) fn move_replica(args: &ClusterMoveArgs) -> Result<(), Failure> {
     let ClusterMoveArgs { shard, from, to, .. } = *args;
     let operator = Operator::find(&args.ops.operator, args.ops.ops)?;
     say(&operator, args.ops.ops, &Change::Move { shard, from, to })?;
-    await_members(args.ops.ops, args.wait.timeout)
+    await_members(args.ops.ops, args.wait.timeout)?;
+    settle::after_change(args.ops.ops, &args.wait)
 }
 
 /// Spreads the shards over the active nodes.
@@ -276,7 +280,8 @@ pub(crate) fn balance(args: &ClusterBalanceArgs) -> Result<(), Failure> {
     if args.replicas.is_some_and(|replicas| replicas as usize > active) {
         outln!("the cluster has only {active} active nodes, and no shard can have more replicas than that");
     }
-    await_members(args.ops.ops, args.wait.timeout)
+    await_members(args.ops.ops, args.wait.timeout)?;
+    settle::after_change(args.ops.ops, &args.wait)
 }
 
 /// Splits the Raft groups.
@@ -296,6 +301,7 @@ pub(crate) fn split(args: &ClusterSplitArgs) -> Result<(), Failure> {
     }
     say(&Operator::find(&args.ops.operator, ops)?, ops, &Change::Split { groups })?;
     await_members(ops, args.wait.timeout)?;
+    settle::after_change(ops, &args.wait)?;
     outln!(
         "{} Raft groups; a node starts more router loops for them at its next restart",
         client::cluster(ops)?.groups.len()

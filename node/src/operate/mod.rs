@@ -10,6 +10,7 @@ pub(crate) mod members;
 pub(crate) mod nodes;
 pub(crate) mod operator;
 pub(crate) mod search_index;
+pub(crate) mod settle;
 pub(crate) mod status;
 pub(crate) mod top;
 pub(crate) mod user;

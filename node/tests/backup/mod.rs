@@ -8,7 +8,7 @@ use std::fs;
 use std::path::{Path, PathBuf};
 use std::process::Command;
 
-use crate::rig::{self, Node, Said, command, own_address, serve, serve_with, throng, wait};
+use crate::rig::{self, Node, Said, command, own_address, serve, serve_with, throng};
 use crate::{assert_refused, path};
 
 /// Writes a secret for backups, and returns its file.

@@ -96,6 +96,11 @@ impl Feed {
         Ok(feed)
     }
 
+    /// Whether a bucket was ever opened, which the shard's first command does.
+    pub(crate) fn has_begun(&self) -> bool {
+        self.head.open > 0
+    }
+
     /// Moves the clock to the time of an entry, if that is later.
     pub(crate) fn advance(&mut self, ts: ServerTs, batch: &mut Batch) {
         let bucket = ts.0 / FEED_BUCKET_MS;

@@ -55,7 +55,7 @@ pub use machines::{Applied, AppliedRow, FlushToken, applied, applied_row};
 pub use outcome::Outcome;
 pub use recovery::{Recovered, recover};
 pub use router::{
-    Budgets, Checkpoint, ImportToken, LoadToken, Operation, Output, PageObserver, Pressure, Router,
-    RouterConfig, SearchRequest, SearchToken, SendTimes, ViewId,
+    Budgets, Checkpoint, ImportToken, LoadToken, Operation, Output, PageObserver, Pending, Pressure, Router,
+    RouterConfig, SearchRequest, SearchToken, SendTimes, Settling, ViewId,
 };
 pub use state::{PREFIX_LEN, snapshot};

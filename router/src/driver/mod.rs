@@ -380,6 +380,10 @@ impl Driver {
                 RouterInput::Retire => self.router.retire(now),
                 // If the receiver was dropped, the answer is discarded.
                 RouterInput::Status(reply) => drop(reply.try_send(self.status())),
+                RouterInput::Settling(mut settling, reply) => {
+                    self.router.check_settling(&mut settling);
+                    let _ = reply.try_send(*settling);
+                }
                 RouterInput::Stop => self.stop = self.stop.take().or(Some(Ok(()))),
             }
         }

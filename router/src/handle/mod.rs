@@ -12,7 +12,7 @@ use throng_router_core::loops::{LoopId, Loops};
 use throng_router_core::meta::{Meta, MetaCommand, MetaDone, MetaError};
 use throng_router_core::{
     AppliedRow, Budgets, Checkpoint, FlushToken, GroupLimits, ImportToken, LoadToken, Operation, Pressure,
-    SearchToken, ViewId,
+    SearchToken, Settling, ViewId,
 };
 use throng_runtime::Waker;
 use throng_runtime::latency::Latencies;
@@ -91,6 +91,8 @@ pub enum RouterInput {
     Push(PushReport),
     /// Requests the status of the loop.
     Status(Sender<RouterStatus>),
+    /// Checks what is still pending in the loop, and returns the marks with the result.
+    Settling(Box<Settling>, Sender<Settling>),
     /// The node is about to stop: transfer all leaderships to other nodes.
     Retire,
     /// Stop after this turn.

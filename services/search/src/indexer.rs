@@ -209,7 +209,8 @@ impl<'a> Indexer<'a> {
             caught_up.map(|(shard, follower)| (*shard, follower.fresh_at)).collect();
         self.behind_since.take_if(|_| self.committed_at.is_some() && fresh_at.len() == self.followers.len());
         let behind_since = self.followers.values().map(|it| it.fresh_at).chain(self.behind_since).min();
-        let published = Published { snapshot: Some(self.index.snapshot()), fresh_at, behind_since };
+        let indexed = self.followers.iter().filter_map(|(shard, it)| Some((*shard, it.indexed()?))).collect();
+        let published = Published { snapshot: Some(self.index.snapshot()), fresh_at, indexed, behind_since };
         // Unmapping the old files takes time, so it happens after the lock is released.
         let _old = std::mem::replace(&mut *self.shared.published(), published);
     }

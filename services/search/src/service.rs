@@ -1,5 +1,6 @@
 //! Starts and stops the threads.
 
+use std::collections::BTreeMap;
 use std::path::{Path, PathBuf};
 use std::sync::Arc;
 use std::sync::atomic::Ordering::Relaxed;
@@ -9,6 +10,7 @@ use std::{fs, io};
 
 use throng_admin::search::SearchView;
 use throng_storage::{RocksState, yield_to_loops};
+use throng_wire::ShardId;
 
 use crate::index::Files;
 use crate::limits::{QUERY_TIME_MAX, STOP_MAX};
@@ -110,6 +112,14 @@ impl Port {
     /// Stops or resumes indexing, so that the last space on a disk is left to the log.
     pub fn set_paused(&self, is_paused: bool) {
         self.shared.is_paused.store(is_paused, Relaxed);
+    }
+
+    /// Returns the log entry of each shard through which queries see all changes. Shards that have not caught up are
+    /// missing, and so are all while the index is about to be built again.
+    pub fn indexed(&self) -> BTreeMap<ShardId, u64> {
+        let published = self.shared.published();
+        let is_usable = published.snapshot.is_some() && !self.shared.wants_rebuild.load(Relaxed);
+        if is_usable { published.indexed.clone() } else { BTreeMap::new() }
     }
 
     /// Returns the numbers for status and metrics.

@@ -34,6 +34,8 @@ pub(crate) struct Published {
     pub(crate) snapshot: Option<Arc<Snapshot>>,
     /// When the snapshot last had everything of a shard. Shards that have not caught up yet are missing.
     pub(crate) fresh_at: BTreeMap<ShardId, Instant>,
+    /// The log entry of these shards through which the snapshot has all changes.
+    pub(crate) indexed: BTreeMap<ShardId, u64>,
     /// Since when the slowest shard has been behind.
     pub(crate) behind_since: Option<Instant>,
 }

@@ -56,7 +56,7 @@ fn round(programs: &Programs, rng: &mut Rng, kills: bool) -> Result<(bool, Value
         wait("every shard takes writes", HEALTHY_MAX, || load.timeline.back_ms().is_some())?;
         pause_ms = pause_ms.max(load.timeline.back_ms().map_or(0, |back| back.saturating_sub(begin_ms)));
         cluster.wait_healthy()?;
-        cluster.operate(0, &["split", &groups.to_string()])?;
+        cluster.operate(0, &["split", "--no-settle", &groups.to_string()])?;
         thread::sleep(Duration::from_secs(2));
     }
     let findings = load.finish()?;

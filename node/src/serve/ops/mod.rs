@@ -82,6 +82,10 @@ impl Program for Admin {
         Some(self.maintenance.as_ref()?.search.as_ref()?.view())
     }
 
+    fn indexed(&self) -> Option<BTreeMap<throng_wire::ShardId, u64>> {
+        Some(self.maintenance.as_ref()?.search.as_ref()?.indexed())
+    }
+
     fn scrub(&self) -> Option<ScrubView> {
         self.maintenance.as_ref().map(|maintenance| maintenance.scrubber.view())
     }

@@ -259,6 +259,14 @@ impl Outbox {
 }
 
 impl Personal {
+    /// The oldest unsent event.
+    fn oldest(&self) -> Option<Seq> {
+        let first = |runs: &Runs| runs.runs().first().map(|run| run.first);
+        let joined = self.joined.map(|joined| joined.seq);
+        let all = [joined, self.left, self.accepted, self.concerned, first(&self.own), first(&self.mentions)];
+        all.into_iter().flatten().min()
+    }
+
     /// The destination has stored everything up to `stored`.
     fn clear(&mut self, stored: Seq) {
         self.joined = self.joined.filter(|joined| joined.seq > stored);
@@ -296,6 +304,14 @@ impl Personal {
 }
 
 impl Row {
+    /// The oldest unsent event.
+    pub(crate) fn oldest(&self) -> Option<Seq> {
+        let mentions = self.mentions.iter().map(|(seq, _)| *seq);
+        let retractions = self.retractions.iter().map(|retraction| retraction.by);
+        let personal = self.members.values().filter_map(Personal::oldest);
+        personal.chain(self.all_from).chain(mentions).chain(retractions).min()
+    }
+
     fn encode(&self, out: &mut impl BufMut) {
         put_var(out, self.all_from.map_or(0, |seq| seq.0)); // no event has number 0
         put_var(out, self.members.len() as u64);

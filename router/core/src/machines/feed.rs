@@ -15,6 +15,11 @@ impl<S: StateRead> Machines<S> {
         Source { shard, shards: self.shard_count(), replica: self.shard(shard).replica.0 }
     }
 
+    /// Whether the shard's feed may have rows.
+    pub(crate) fn has_feed(&self, shard: ShardId) -> bool {
+        self.shard(shard).feed.has_begun()
+    }
+
     pub(super) fn note_change(
         &mut self,
         shard: ShardId,

@@ -6,6 +6,7 @@
 //! only a leader uses them.
 
 mod apply;
+mod backlog;
 mod blobs;
 mod blocks;
 mod calls;
@@ -55,6 +56,7 @@ use crate::state::store::Store;
 use crate::user::{Need, User};
 
 pub use crate::state::applied::{Applied, AppliedRow, applied, applied_row};
+pub(crate) use backlog::Backlog;
 pub use copies::{StoredCopy, copies, next_replica};
 pub use flush::FlushToken;
 pub use named_blobs::NamedBlobs;

@@ -71,6 +71,7 @@ mod reads;
 mod retain;
 mod rounds;
 mod search;
+mod settling;
 mod siblings;
 mod signals;
 mod splits;
@@ -112,6 +113,7 @@ pub use operate::Operation;
 pub use output::{ImportToken, LoadToken, Output, ViewId};
 pub use pages::PageObserver;
 pub use search::{SearchRequest, SearchToken};
+pub use settling::{Pending, Settling};
 pub use timing::SendTimes;
 
 use budgets::Balances;

@@ -37,6 +37,7 @@ mod replay;
 mod restore;
 mod retention;
 mod settings;
+mod settling;
 mod snapshot;
 mod speed;
 mod tenants;

@@ -11,7 +11,7 @@ use crate::world::*;
 
 impl World {
     /// Sends a command to the metadata group from a node and waits for the answer.
-    fn meta(&mut self, node: u64, command: &MetaCommand) -> Result<MetaDone, MetaError> {
+    pub(crate) fn meta(&mut self, node: u64, command: &MetaCommand) -> Result<MetaDone, MetaError> {
         for ticket in 1_000 * self.now.as_millis().. {
             let now = self.now;
             self.node(node).router.handle_meta(now, ticket, command);

@@ -184,6 +184,7 @@ pub(crate) struct World {
     pub(crate) needs_consent: bool,
     starts: u64,
     pub(crate) config: fn(&mut RouterConfig),
+    balances_leaders: bool,
 }
 
 impl World {
@@ -192,6 +193,15 @@ impl World {
     }
 
     pub(crate) fn with_config(nodes: u64, shards: u32, config: fn(&mut RouterConfig)) -> Self {
+        Self::found(nodes, shards, config, false)
+    }
+
+    /// A world in which leaderships move to their preferred nodes, as in a real cluster.
+    pub(crate) fn with_balanced_leaders(nodes: u64, shards: u32) -> Self {
+        Self::found(nodes, shards, |_| {}, true)
+    }
+
+    fn found(nodes: u64, shards: u32, config: fn(&mut RouterConfig), balances_leaders: bool) -> Self {
         let mut world = Self {
             nodes: BTreeMap::new(),
             founders: (1..=nodes).map(NodeId).collect(),
@@ -208,6 +218,7 @@ impl World {
             needs_consent: false,
             starts: 0,
             config,
+            balances_leaders,
         };
         for id in world.founders.clone() {
             world.start(id, Disk::default(), BTreeMap::new());
@@ -225,7 +236,7 @@ impl World {
     fn start(&mut self, id: NodeId, disk: Disk, log: BTreeMap<ShardId, (HardState, Vec<Entry>)>) {
         self.starts += 1;
         let mut config = GroupsConfig::new(id, self.founders.clone(), self.shards + 1);
-        config.balance = false;
+        config.balance = self.balances_leaders;
         config.tail_age = Duration::MAX; // The groups cannot read the log.
         let is_founder = self.founders.contains(&id);
         let found = throng_router_core::recover(

@@ -87,6 +87,11 @@ impl Follower {
         self.indexed.is_some()
     }
 
+    /// The log entry through which it has all changes, once it has caught up.
+    pub(crate) fn indexed(&self) -> Option<u64> {
+        self.indexed
+    }
+
     /// Whether it has stopped within a sweep.
     pub(crate) fn has_more(&self) -> bool {
         self.sweep.is_some()

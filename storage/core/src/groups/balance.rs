@@ -133,6 +133,6 @@ impl Balance {
 }
 
 /// The node that should lead a group. Consecutive groups prefer consecutive voters.
-fn preferred(place: usize, voters: &[NodeId]) -> Option<NodeId> {
+pub(super) fn preferred(place: usize, voters: &[NodeId]) -> Option<NodeId> {
     voters.get(place % voters.len().max(1)).copied()
 }

@@ -317,6 +317,16 @@ impl Group {
         slowest.map_or(0, |matched| self.raw.raft.raft_log.last_index().saturating_sub(matched))
     }
 
+    pub(super) fn last_index(&self) -> u64 {
+        self.raw.raft.raft_log.last_index()
+    }
+
+    /// The nodes whose member has not confirmed this entry. Only a leader knows.
+    pub(super) fn unconfirmed(&self, index: u64) -> impl Iterator<Item = NodeId> {
+        let members = self.raw.raft.prs().iter().filter(|_| self.is_leader());
+        members.filter(move |(_, progress)| progress.matched < index).map(|(peer, _)| PeerId(*peer).node())
+    }
+
     /// How many entries a member is known to lack. Raft only switches a follower from probing to replicating with the
     /// next entry, which may never come in an idle group. So a probed follower that has everything counts as up to
     /// date.

@@ -54,6 +54,7 @@ mod members;
 mod output;
 mod peer_batches;
 mod persists;
+mod progress;
 mod proposals;
 mod raft_log;
 mod reads;

@@ -155,7 +155,7 @@ fn catch_up(cluster: &Cluster, load: &Load) -> Result<(Window, Vec<Move>)> {
         };
         let begin = Instant::now();
         let words = [shard.to_string(), (from + 1).to_string(), (to + 1).to_string()];
-        cluster.operate(leader, &["move", &words[0], &words[1], &words[2]])?;
+        cluster.operate(leader, &["move", "--no-settle", &words[0], &words[1], &words[2]])?;
         moves.push(Move { shard, from, to, seconds: begin.elapsed().as_secs_f64() });
     }
     Ok((Window { from, until: Moment::now(cluster, load)? }, moves))

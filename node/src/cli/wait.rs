@@ -1,0 +1,30 @@
+//! Arguments of the commands that wait for a cluster.
+
+use std::net::SocketAddr;
+
+use clap::Args;
+
+use super::address::ops_address;
+
+/// Arguments of `throng cluster wait`.
+#[derive(Debug, Args)]
+pub(crate) struct WaitArgs {
+    /// Operations address of any node with the router role. It need not be running yet.
+    #[arg(long, value_name = "ADDR", default_value = "127.0.0.1:4402", value_parser = ops_address)]
+    pub(crate) ops: SocketAddr,
+    /// Seconds after which the command fails with exit code 3, and names what is still pending.
+    #[arg(long, default_value_t = 600)]
+    pub(crate) timeout: u64,
+}
+
+/// How long a command waits for a change to complete.
+#[derive(Clone, Debug, Args)]
+pub(crate) struct ClusterWaitArgs {
+    /// Seconds to wait until all shards have moved, and then again until the cluster has settled. Moves that take longer
+    /// continue in the background.
+    #[arg(long, default_value_t = 600)]
+    pub(crate) timeout: u64,
+    /// End as soon as all shards have moved, without waiting until the cluster has settled.
+    #[arg(long)]
+    pub(crate) no_settle: bool,
+}

@@ -1,0 +1,29 @@
+//! How far the replicas of a group have got, for callers that wait until it has settled.
+
+use throng_wire::ids::{NodeId, ShardId};
+
+use super::RaftGroups;
+use super::balance::preferred;
+
+impl RaftGroups {
+    /// The index of the newest entry in this node's log of the shard.
+    pub fn last_index(&self, shard: ShardId) -> u64 {
+        self.group(shard).last_index()
+    }
+
+    /// The nodes whose replica has not confirmed the entry with this index. Empty unless this node leads the shard.
+    pub fn unconfirmed(&self, shard: ShardId, index: u64) -> Vec<NodeId> {
+        self.group(shard).unconfirmed(index).collect()
+    }
+
+    /// The node to which the leadership of the shard moves by itself, or `None` if leaderships are not balanced.
+    pub fn preferred_leader(&self, shard: ShardId) -> Option<NodeId> {
+        let group = self.group(shard);
+        preferred(group.place(), &group.members().voter_nodes()).filter(|_| self.config.balance)
+    }
+
+    /// Whether this node is handing the leadership of the shard to another one.
+    pub fn is_handing_over(&self, shard: ShardId) -> bool {
+        self.group(shard).is_handing_over()
+    }
+}
