@@ -34,6 +34,7 @@ mod scripts;
 mod search;
 mod sessions;
 mod settings;
+mod settled;
 mod terminal;
 
 use std::fs;
@@ -337,13 +338,11 @@ fn the_demo_delivers_and_exits_with_0() {
 }
 
 #[test]
-fn a_local_cluster_is_announced_when_all_its_nodes_are_ready() {
+fn a_local_cluster_is_announced_when_it_has_settled() {
     let dir = tempfile::tempdir().expect("a directory");
-    let cluster = Cluster::announced(dir.path(), &[]);
-    for node in 0..3 {
-        let status = cluster.status(node).expect("it answers");
-        assert_eq!(status["router"]["unavailable"], 0, "node {node}");
-    }
+    let cluster = Cluster::start(dir.path(), &[]);
+    let serving = [0, 1, 2].map(|node| cluster.status(node)?["router"]["serving"].as_u64());
+    assert_eq!(serving, [32, 16, 16].map(Some), "the four Raft groups prefer the nodes in turn");
 }
 
 #[test]
@@ -366,9 +365,7 @@ fn a_local_cluster_starts_again_after_a_node_has_left_and_its_data_was_removed()
     let dir = tempfile::tempdir().expect("a directory");
     let cluster = Cluster::start(dir.path(), &["--shards", "8"]);
     cluster.send(0, "alice", "bob", "before");
-    let refusal = || Some(cluster.operate(0, &["cluster", "leave", "3"]));
-    let said =
-        rig::wait("the metadata lists it", || refusal().filter(|said| !said.stderr.contains("no such node")));
+    let said = cluster.operate(0, &["cluster", "leave", "3"]);
     assert_refused(&said, 2, &["2 of 3 replicas", "--yes"]);
     let said = cluster.operate(0, &["cluster", "leave", "3", "--yes"]);
     assert!(said.stdout.contains("its process can be stopped and its data removed"), "{}", said.stderr);

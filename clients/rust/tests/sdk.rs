@@ -10,13 +10,13 @@ use std::time::Duration;
 
 use server::Server;
 use throng_client::{Client, ClientOptions, Cursor, Dialer, Error, Roots, Start, SubscriptionEvent};
+use throng_rig::wait::PATIENCE;
 use throng_wire::frame::Freshness;
 use throng_wire::{ChannelId, Code, EventKind, Reaction, Seq, UserId};
 use tokio::io::{AsyncRead, AsyncReadExt, AsyncWrite, AsyncWriteExt};
 use tokio::net::{TcpListener, TcpSocket, TcpStream, UdpSocket};
 
 const CHANNEL: ChannelId = ChannelId([7; 16]);
-const LIMIT: Duration = Duration::from_secs(20);
 
 type Shared = Arc<Mutex<Server>>;
 
@@ -117,7 +117,7 @@ async fn connect((url, roots): (String, Roots)) -> Client {
 async fn events(subscription: &mut throng_client::Subscription, count: u64) -> Vec<u64> {
     let mut seqs = Vec::new();
     while (seqs.len() as u64) < count {
-        match tokio::time::timeout(LIMIT, subscription.next()).await.expect("in time") {
+        match tokio::time::timeout(PATIENCE, subscription.next()).await.expect("in time") {
             Some(SubscriptionEvent::Event { event, .. }) => seqs.push(event.seq.0),
             other => panic!("{other:?}"),
         }
@@ -146,7 +146,7 @@ async fn converse(at: (String, Roots), server: Shared) {
     let deletion = client.delete(CHANNEL, Seq(7)).await.expect("stored");
     assert_eq!((edit.seq, deletion.seq), (Seq(41), Seq(43)));
     for kind in [EventKind::EDIT, EventKind::REACTION, EventKind::DELETE] {
-        let next = tokio::time::timeout(LIMIT, subscription.next()).await.expect("in time");
+        let next = tokio::time::timeout(PATIENCE, subscription.next()).await.expect("in time");
         let Some(SubscriptionEvent::Event { event, .. }) = next else { panic!("{next:?}") };
         assert_eq!((event.kind, event.attributes.as_ref().target()), (kind, Some(Seq(7))));
     }
@@ -195,7 +195,7 @@ async fn a_broken_connection_is_replaced_without_the_callers_help() {
     let mut subscription = client.subscribe(CHANNEL, Start::Head).await.expect("a member");
     for n in 1..=5 {
         server.lock().expect("no panic").conn = None; // the connection breaks here
-        let ack = tokio::time::timeout(LIMIT, client.publish(CHANNEL, "again")).await.expect("in time");
+        let ack = tokio::time::timeout(PATIENCE, client.publish(CHANNEL, "again")).await.expect("in time");
         assert_eq!(ack.expect("stored").seq, Seq(n));
     }
     assert_eq!(events(&mut subscription, 5).await, [1, 2, 3, 4, 5]);
@@ -234,7 +234,7 @@ async fn a_large_send_on_a_slow_uplink_goes_out_once() {
     options.config.probe_timeout = Duration::from_secs(1);
     options.config.answer_timeout = Duration::from_secs(2);
     let client = Client::connect(options).await.expect("connected");
-    let sent = tokio::time::timeout(LIMIT, client.publish(CHANNEL, "x".repeat(64 * 1024))).await;
+    let sent = tokio::time::timeout(PATIENCE, client.publish(CHANNEL, "x".repeat(64 * 1024))).await;
     assert!(!sent.expect("in time").expect("stored").duplicate);
     let log = server.lock().expect("no panic").log.clone();
     let count = |name: &str| log.iter().filter(|logged| *logged == name).count();
@@ -273,13 +273,13 @@ async fn endpoints_that_drop_packets_are_skipped() {
     let (url, roots) = ws(Arc::clone(&server)).await;
     let dialer = Dialer::new(&roots).expect("no roots").with_reach_timeout(Duration::from_millis(200));
     let options = ClientOptions::new([format!("ws://{full_at}"), format!("quic://{deaf_at}"), url], "token");
-    let (client, _) = tokio::time::timeout(LIMIT, Client::connect_through(dialer, options))
+    let (client, _) = tokio::time::timeout(PATIENCE, Client::connect_through(dialer, options))
         .await
         .expect("in time")
         .expect("the third answers");
     // The client may have started with this endpoint. To get back to it, it must try the others first.
     server.lock().expect("no panic").conn = None;
-    let ack = tokio::time::timeout(LIMIT, client.publish(CHANNEL, "again")).await.expect("in time");
+    let ack = tokio::time::timeout(PATIENCE, client.publish(CHANNEL, "again")).await.expect("in time");
     assert_eq!(ack.expect("stored").seq, Seq(1));
 }
 

@@ -14,15 +14,13 @@ use throng_gateway::{
     TokenVerifier, spawn_quic, spawn_tcp,
 };
 use throng_gateway_core::{Claims, Denial, DrainPlan, GatewayConfig};
+pub(crate) use throng_rig::wait::PATIENCE;
 use throng_runtime::quic::QuicSocket;
 use throng_runtime::{Backend, ListenOptions, listen, raise_nofile_limit};
 use throng_wire::link::GatewayId;
 use throng_wire::{DeviceId, Tenant, UserId};
 
 use crate::router::{InProcess, SHARDS};
-
-/// Time limit for everything that a test waits for.
-pub(crate) const PATIENCE: Duration = Duration::from_secs(20);
 
 /// Tokens are `user:device`, or `expired`. A token of user `unsigned` is valid only with its ticket, which has the same
 /// text.
@@ -184,11 +182,12 @@ pub(crate) fn tcp_over(config: LoopConfig, identity: Option<&Identity>, plaintex
     Running::new(address, spawn_tcp(config, options).expect("started"))
 }
 
-/// Returns the back end of this test program, or epoll if the kernel does not allow it.
+/// Returns the back end of this test program, or epoll if the kernel does not allow it. In CI, that is a failure.
 pub(crate) fn backend() -> Backend {
     let probed = crate::BACKEND.probe();
     probed.map_or_else(
         |error| {
+            assert!(std::env::var_os("THRONG_CI").is_none(), "CI must test {}: {error}", crate::BACKEND);
             eprintln!("{} is not available here ({error}): epoll", crate::BACKEND);
             Backend::Epoll
         },

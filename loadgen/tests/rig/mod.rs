@@ -9,13 +9,10 @@ use std::time::Duration;
 use serde_json::Value;
 use throng_rig::file::Folder;
 use throng_rig::server::{Server, own_address, serve};
-use throng_rig::wait::wait_for;
+use throng_rig::wait::{PATIENCE, wait_for};
 use throng_rig::{process, usage};
 
 const LOADGEN: &str = env!("CARGO_BIN_EXE_throng-loadgen");
-
-/// Time limit for every wait. Even a loaded machine needs only a fraction of it.
-const PATIENCE: Duration = Duration::from_secs(120);
 
 #[track_caller]
 pub(super) fn wait<T>(what: &str, ask: impl FnMut() -> Option<T>) -> T {

@@ -17,8 +17,8 @@ use throng_rig::process::Process;
 use throng_wire::frame::{Frame, Ping};
 use throng_wire::{Code, DeviceId};
 
-use crate::logins::probe::{Heard, PATIENCE, Probe};
-use crate::rig::{self, Cluster, Node};
+use crate::logins::probe::{Heard, Probe};
+use crate::rig::{self, Cluster, Node, PATIENCE};
 
 const PASSWORD: &str = "correct horse battery staple";
 

@@ -52,7 +52,7 @@ fn a_restore_ends_all_logins_and_tokens_unless_the_operator_keeps_them() {
             crate::http::ask(&node, "POST", hook.as_str().expect("a path"), "", Some(&json!({"text": "up"})))
                 .0
         };
-        assert_eq!(rig::wait("a leader", || Some(post()).filter(|status| *status != 503)), posted, "{name}");
+        assert_eq!(post(), posted, "{name}");
         for token in [ann.token(), of_backend.trim()] {
             assert_eq!(request(&node, "GET", "/v1/channels", token, None).0, status, "{name}");
             let session = rig::run(node.command("send", "ann", "ben").args(["--token", token, "hello"]));

@@ -10,7 +10,7 @@ use serde_json::{Value, json};
 
 use super::people::Person;
 use super::{assert_done, secret};
-use crate::rig::{Node, own_address, serve_with, status, throng, wait};
+use crate::rig::{Node, own_address, serve_with, settled, throng, wait};
 use crate::{assert_refused, path};
 
 const NAMES: [&str; 6] = ["ann", "ben", "cleo", "dev", "eva", "finn"];
@@ -55,7 +55,7 @@ impl<'a> Layout<'a> {
                 .arg(first.join("keys"));
             Node::spawn(command, &first, &self.dir.join(format!("scratch-{node}")))
         };
-        self.peers.iter().zip(1..).map(start).collect()
+        settled(self.peers.iter().zip(1..).map(start).collect())
     }
 
     fn restore(&self, backup: &Path, secret: &Path) {
@@ -73,14 +73,7 @@ impl<'a> Layout<'a> {
 /// Starts five nodes, and waits until each shard is on three of them. That splits their Raft groups.
 fn five_nodes(dir: &Path) -> Vec<Node> {
     let nodes = Layout::new(dir, 5).start();
-    wait("the shards have three replicas", || {
-        (nodes[0].operate(&["cluster", "balance", "--replicas", "3"]).code == Some(0)).then_some(())
-    });
-    // A replica learns of its removal when it next asks for votes. Until then, a backup without a quorum can use it.
-    wait("the other replicas are gone", || {
-        let replicas = nodes.iter().map(|node| status(&node.ops())?["router"]["replicas"].as_u64());
-        (replicas.sum::<Option<u64>>()? == 3 * 32).then_some(())
-    });
+    assert_done(&nodes[0].operate(&["cluster", "balance", "--replicas", "3"]), &["has settled"]);
     nodes
 }
 

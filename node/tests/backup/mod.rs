@@ -118,11 +118,7 @@ fn a_backup_of_one_node_becomes_a_cluster_of_three() {
         command.arg("--exit-with-parent").args(cluster);
         Node::spawn(command, &data, &dir.path().join(format!("scratch-{number}")))
     });
-    for node in &nodes {
-        wait("every shard has a leader", || {
-            (rig::status(&node.ops())?["router"]["leaderless"] == 0).then_some(())
-        });
-    }
+    nodes[0].settle();
     // Use the token key of the old node.
     let server = nodes[2].websocket();
     let said = rig::run(command("send", "bob", "alice", &server, &data).arg("after"));

@@ -1,14 +1,12 @@
 //! Events of every kind with every attribute and extreme values: what a node stores of them, and what the Rust SDK
 //! and the command line make of it.
 
-use std::time::Duration;
-
 use bytes::{Bytes, BytesMut};
 use throng_client::mint::Minter;
 use throng_client::{Client, ClientOptions, Cursor, Error, Start, Subscription, SubscriptionEvent};
 use throng_wire::*;
 
-use crate::rig::{self, Node};
+use crate::rig::{self, Node, PATIENCE};
 
 const IDS: [u16; 12] = [0, 1, 2, 3, 4, 5, 6, 7, 8, 63, 64, u16::MAX];
 
@@ -64,7 +62,7 @@ async fn send_all(client: &Client, channel: ChannelId) -> Vec<Content> {
 /// Reads up to an event, and returns its body.
 async fn read_through(events: &mut Subscription, last: Seq) -> Bytes {
     loop {
-        match tokio::time::timeout(Duration::from_secs(60), events.next()).await {
+        match tokio::time::timeout(PATIENCE, events.next()).await {
             Ok(Some(SubscriptionEvent::Event { event, .. })) if event.seq == last => return event.body,
             Ok(Some(SubscriptionEvent::Event { .. })) => {}
             other => panic!("{other:?}"),

@@ -7,8 +7,6 @@ mod links;
 mod lists;
 mod threads;
 
-use std::time::Duration;
-
 use base64::Engine;
 use base64::engine::general_purpose::STANDARD;
 use serde_json::{Value, json};
@@ -18,7 +16,7 @@ use throng_client::{
 use throng_rig::http;
 use throng_wire::{ChannelId, Code};
 
-use crate::rig::{self, Node};
+use crate::rig::{self, Node, PATIENCE};
 
 /// A person who keeps using the same HTTP connection, unless it was idle for so long that the server may close it.
 pub(crate) struct Person {
@@ -199,7 +197,7 @@ fn a_message_over_http_reaches_sessions_byte_for_byte() {
         assert_eq!(status, 201, "{stored}");
         for (scheme, subscription, _client) in &mut subscriptions {
             let event = loop {
-                let next = tokio::time::timeout(Duration::from_secs(60), subscription.next()).await;
+                let next = tokio::time::timeout(PATIENCE, subscription.next()).await;
                 match next.expect(scheme) {
                     Some(SubscriptionEvent::Event { event, .. }) if event.seq.0 == stored["seq"] => {
                         break event;
@@ -466,7 +464,7 @@ async fn ends(notices: &mut throng_client::Notices) -> bool {
         }
         false
     };
-    tokio::time::timeout(Duration::from_secs(60), refused).await.unwrap_or(false)
+    tokio::time::timeout(PATIENCE, refused).await.unwrap_or(false)
 }
 
 /// SPEC W-AUTH-4.

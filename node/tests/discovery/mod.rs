@@ -16,10 +16,10 @@ use throng_client::mint::Minter;
 use throng_rig::http::Client;
 use throng_wire::{Code, DeviceId};
 
-use crate::logins::probe::{Heard, PATIENCE, Probe};
+use crate::logins::probe::{Heard, Probe};
 use crate::path;
 use crate::polls::client::Pending;
-use crate::rig::{self, Cluster, Node};
+use crate::rig::{self, Cluster, Node, PATIENCE};
 
 /// A node without the gateway role, to which gateways can be added.
 struct Site {

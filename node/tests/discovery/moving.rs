@@ -4,8 +4,8 @@ use throng_wire::Code;
 
 use super::{Site, await_zones, upgrade};
 use crate::assert_refused;
-use crate::logins::probe::{Heard, PATIENCE, Probe};
-use crate::rig::{self, Node};
+use crate::logins::probe::{Heard, Probe};
+use crate::rig::{self, Node, PATIENCE};
 
 /// Waits until a gateway turns clients away to the gateway of zone `b`.
 fn await_referral(gateway: &Node) {

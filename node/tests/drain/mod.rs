@@ -6,7 +6,7 @@ use throng_client::mint::Minter;
 use throng_client::{Client, ClientEvent, ClientOptions, Cursor, Notices, Start, SubscriptionEvent};
 use throng_wire::{ChannelId, DeviceId, EventKind, UserId};
 
-use crate::rig::{self, Node, throng};
+use crate::rig::{self, Node, PATIENCE, throng};
 use crate::{assert_refused, path};
 
 /// Number of clients, each with a device and a session.
@@ -28,7 +28,7 @@ async fn read(client: &Client, channel: ChannelId) {
     let mut next = 1;
     let mut seen = 0;
     while seen < MESSAGES {
-        let event = tokio::time::timeout(Duration::from_secs(30), events.next()).await.expect("in time");
+        let event = tokio::time::timeout(PATIENCE, events.next()).await.expect("in time");
         let Some(SubscriptionEvent::Event { event, .. }) = event else { panic!("not an event: {event:?}") };
         assert_eq!(event.seq.0, next, "no gap, nothing twice");
         next += 1;
@@ -137,9 +137,7 @@ fn clients_move_to_another_gateway_at_the_rate_given_and_miss_nothing() {
         });
     }
     assert!(throng(&undo).stdout.contains("is not draining"));
-    let begin = Instant::now();
     assert_eq!(old.terminate(), Some(0));
-    assert!(begin.elapsed() < Duration::from_secs(3), "a node without clients ends at once");
 }
 
 /// A node with clients whose runtime is frozen after they connect, so that they never react.
@@ -147,7 +145,7 @@ struct Deaf {
     node: Node,
     _clients: Vec<Client>,
     _runtime: tokio::runtime::Runtime,
-    _dir: tempfile::TempDir,
+    dir: tempfile::TempDir,
 }
 
 impl Deaf {
@@ -157,7 +155,9 @@ impl Deaf {
         // Long enough that no client is closed for being silent.
         std::fs::write(&file, format!("[limits]\nheartbeat_ms = 600000\n{settings}")).expect("written");
         let data = dir.path().join("data");
-        let node = Node::start(&data, &["--config", path(&file)]);
+        let mut command = rig::serve(&data);
+        command.args(["--config", path(&file)]);
+        let node = Node::spawn(command, &data, dir.path());
         let minter = Minter::from_file(&data.join("keys/token.pk8")).expect("the node created it");
         let url = format!("ws://{}", node.websocket());
         let now = throng_runtime::unix_millis() / 1_000;
@@ -167,7 +167,7 @@ impl Deaf {
             runtime.block_on(Client::connect(options)).expect("connected")
         };
         let clients = (1..=clients).map(connect).collect();
-        Self { node, _clients: clients, _runtime: runtime, _dir: dir }
+        Self { node, _clients: clients, _runtime: runtime, dir }
     }
 
     fn is_draining(&self) -> bool {
@@ -180,12 +180,20 @@ impl Deaf {
         });
     }
 
-    /// Sends SIGTERM and checks that the node exits cleanly within a time limit.
-    fn ends_within(self, limit: Duration) {
-        let begin = Instant::now();
+    /// Sends SIGTERM and checks that the node exits cleanly. Returns its log.
+    fn end(self) -> String {
         assert_eq!(self.node.terminate(), Some(0));
-        assert!(begin.elapsed() < limit, "it took {:?}", begin.elapsed());
+        std::fs::read_to_string(self.dir.path().join("log")).expect("the node has a log")
     }
+}
+
+/// What a node logs if it stops before its drain is complete.
+const CUT_SHORT: &str = "second signal, closing all sessions at once";
+
+#[test]
+fn a_node_without_clients_ends_without_a_drain() {
+    let log = Deaf::start("[drain]\nnotice_ms = 60000", 0).end();
+    assert!(!log.contains("draining sessions"), "{log}");
 }
 
 #[test]
@@ -193,18 +201,20 @@ fn a_second_signal_cuts_clients_off() {
     let deaf = Deaf::start("[drain]\nper_second = 3\nafter_ms = 60000", 30);
     deaf.node.ask_to_end();
     deaf.wait_for_drain();
-    deaf.ends_within(Duration::from_secs(8)); // 30 clients at 3 a second would take 10 s and their time
+    let log = deaf.end();
+    assert!(log.contains(CUT_SHORT), "{log}");
 }
 
 #[test]
 fn the_drain_of_a_stopping_node_cannot_be_undone() {
-    let deaf = Deaf::start("[drain]\nnotice_ms = 10000", 1);
+    let deaf = Deaf::start("[drain]\nnotice_ms = 60000", 1);
     deaf.node.ask_to_end();
     deaf.wait_for_drain();
     let answer = deaf.node.post("/drain/undo", &deaf.node.token(), "");
     assert!(answer.status == 409 && answer.body.contains("the node is stopping"), "{answer:?}");
     assert!(deaf.is_draining());
-    deaf.ends_within(Duration::from_secs(8));
+    let log = deaf.end();
+    assert!(log.contains(CUT_SHORT), "{log}");
 }
 
 #[test]
@@ -213,7 +223,7 @@ fn a_refused_drain_request_changes_nothing() {
     let answer = deaf.node.post("/drain", &deaf.node.token(), r#"{"after_ms":600001,"endpoints":[]}"#);
     assert!(answer.status == 409 && answer.body.contains("10 minutes"), "{answer:?}");
     assert!(!deaf.is_draining());
-    deaf.ends_within(Duration::from_secs(10));
+    deaf.end();
 }
 
 #[test]
@@ -223,5 +233,5 @@ fn a_drain_continues_when_its_sender_disconnects() {
         rig::post_raw(&deaf.node.ops(), "/drain", &[&deaf.node.authorization()], r#"{"endpoints":[]}"#);
     deaf.wait_for_drain();
     drop(stream);
-    deaf.ends_within(Duration::from_secs(10));
+    deaf.end();
 }

@@ -17,9 +17,8 @@ use serde_json::{Value, json};
 use throng_api::limits::{UPLOADS_MAX, UPLOADS_PER_USER};
 
 use crate::channels::Person;
-use crate::logins::probe::PATIENCE;
 use crate::path;
-use crate::rig::{self, Node};
+use crate::rig::{self, Node, PATIENCE};
 
 /// A response with any bytes in its body.
 struct Reply {

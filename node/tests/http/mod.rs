@@ -10,7 +10,6 @@ use std::io::{Read, Write};
 use std::net::TcpStream;
 use std::path::Path;
 use std::sync::Arc;
-use std::time::Duration;
 
 use base64::Engine;
 use base64::engine::general_purpose::URL_SAFE_NO_PAD;
@@ -20,7 +19,7 @@ use rustls::{ClientConfig, ClientConnection, RootCertStore, StreamOwned};
 use serde_json::{Value, json};
 use throng_rig::http;
 
-use crate::rig::{self, Node, serve};
+use crate::rig::{self, Node, PATIENCE, serve};
 
 /// Sends a request and returns the status and the body.
 pub(crate) fn ask(node: &Node, method: &str, path: &str, token: &str, body: Option<&Value>) -> (u16, String) {
@@ -39,7 +38,7 @@ fn get_over(mut stream: impl Read + Write, host: &str, path: &str, token: &str) 
 
 fn connect(node: &Node) -> TcpStream {
     let stream = TcpStream::connect(node.websocket()).expect("it listens");
-    stream.set_read_timeout(Some(Duration::from_secs(60))).expect("a socket");
+    stream.set_read_timeout(Some(PATIENCE)).expect("a socket");
     stream
 }
 

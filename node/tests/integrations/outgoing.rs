@@ -38,7 +38,7 @@ fn every_event_arrives_in_order_while_requests_fail_and_a_leader_is_killed() {
     let cluster = Cluster::start(dir.path(), &["--shards", "4", "--config", path(&config)]);
     let leads =
         |node: &usize| cluster.status(*node).is_some_and(|it| it["router"]["serving"].as_u64() > Some(0));
-    let leader = wait("a node leads", || (0..3).find(leads));
+    let leader = (0..3).find(leads).expect("a node leads");
     let [mut shop, mut ann, mut stranger] =
         [["--service=shop", "--tenant=7"], ["--user=ann", "--tenant=7"], ["--user=ann", "--tenant=8"]]
             .map(|flags| minted(cluster.client((leader + 1) % 3), cluster.dir(), &flags));

@@ -1,7 +1,5 @@
 //! A node shows how long messages spend in it.
 
-use std::time::Duration;
-
 use hdrhistogram::Histogram;
 use hdrhistogram::serialization::Deserializer;
 use hdrhistogram::serialization::interval_log::{IntervalLogIterator, LogEntry};
@@ -9,7 +7,7 @@ use throng_client::mint::Minter;
 use throng_client::{Client, ClientOptions, Cursor, Start, SubscriptionEvent};
 use throng_wire::{DeviceId, EventKind, UserId};
 
-use crate::rig::{self, Node};
+use crate::rig::{self, Node, PATIENCE};
 
 const MESSAGES: u64 = 20;
 
@@ -35,7 +33,7 @@ async fn talk(url: &str, token: String) {
     for number in 0..MESSAGES {
         client.publish(channel, format!("{number}")).await.expect("stored");
         loop {
-            let event = tokio::time::timeout(Duration::from_secs(30), events.next()).await.expect("in time");
+            let event = tokio::time::timeout(PATIENCE, events.next()).await.expect("in time");
             match event {
                 Some(SubscriptionEvent::Event { event, .. }) if event.kind == EventKind::MESSAGE => break,
                 Some(_) => {}

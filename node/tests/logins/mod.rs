@@ -16,10 +16,10 @@ use throng_push_service::PushService;
 use throng_runtime::unix_millis;
 use throng_wire::{ChannelId, Code, DeviceId, UserId};
 
-use self::probe::{Heard, PATIENCE, Probe};
+use self::probe::{Heard, Probe};
 use self::victim::{Victim, Way};
 use crate::channels::Person;
-use crate::rig::{self, Node};
+use crate::rig::{self, Node, PATIENCE};
 
 /// How long logins last according to one of the gateway processes.
 const SHORT_LIFE: Duration = Duration::from_secs(1);
@@ -126,7 +126,7 @@ fn no_path_is_open_after_any_end_of_a_login() {
     let settings = format!("{}heartbeat_ms = 600000\n[accounts]\nfile = {file:?}\n", crate::push::SETTINGS);
     let start = rig::cluster_of_three(dir.path(), &settings);
     let first = start(0);
-    let mut others = vec![start(1), start(2)];
+    let mut others = rig::settled(vec![start(1), start(2)]);
     let [home, gateway] = [("home", 86_400), ("short", SHORT_LIFE.as_secs())].map(|(name, life_s)| {
         let config = dir.path().join(format!("{name}.toml"));
         fs::write(&config, format!("{settings}login_life = \"{life_s}s\"\n")).expect("written");

@@ -7,11 +7,11 @@ use std::time::Duration;
 use throng_wire::Code;
 use throng_wire::frame::{Auth, Frame, Hello, Split, split};
 
+use crate::rig::PATIENCE;
+
 pub(crate) const UPGRADE: &str = "GET /v1/ws HTTP/1.1\r\nHost: x\r\nConnection: Upgrade\r\nUpgrade: websocket\r\n\
     Sec-WebSocket-Version: 13\r\nSec-WebSocket-Key: dGhlIHNhbXBsZSBub25jZQ==\r\n\
     Sec-WebSocket-Protocol: throng.v1.bin\r\n\r\n";
-
-pub(crate) const PATIENCE: Duration = Duration::from_secs(60);
 
 /// A frame from the server.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]

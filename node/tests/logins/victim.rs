@@ -7,10 +7,10 @@ use serde_json::{Value, json};
 use throng_wire::frame::{Auth, Fetch, Frame, Freshness, Hello, Op, Publish, Renew};
 use throng_wire::{Attempt, AttributesRef, ChannelId, ClientMsgId, Code, Epoch, EventKind, RequestId, Seq};
 
-use super::probe::{Heard, PATIENCE, Probe};
+use super::probe::{Heard, Probe};
 use super::{SHORT_LIFE, Scene, ask};
 use crate::polls::client::Pending;
-use crate::rig;
+use crate::rig::{self, PATIENCE};
 
 const PASSWORD: &str = "correct horse battery staple";
 const THIEF: &str = "written by the thief";

@@ -2,7 +2,7 @@
 
 use std::path::Path;
 
-use crate::rig::{Node, own_address, run, serve_with, status, wait};
+use crate::rig::{Node, own_address, run, serve_with, settled, status, wait};
 
 const SHARDS: u64 = 24;
 
@@ -19,14 +19,7 @@ fn start_all(dir: &Path, peers: &[String; 3], loops: [&str; 3]) -> [Node; 3] {
         command.arg("--keys").arg(dir.join("keys"));
         Node::spawn(command, dir, &dir.join(format!("scratch-{id}")))
     });
-    for node in &nodes {
-        wait("all loops have their links, and all shards a leader", || {
-            let router = &status(&node.ops())?["router"];
-            let has_all = router["replicas"] == SHARDS && router["links_up"].as_array()?.len() == 2;
-            (has_all && router["leaderless"] == 0).then_some(())
-        });
-    }
-    nodes
+    settled(nodes)
 }
 
 fn send_in_all_chats(nodes: &[Node], text: &str) {
@@ -45,9 +38,9 @@ fn nodes_with_different_numbers_of_loops_work_together_and_change_them_at_a_rest
     let nodes = start_all(dir.path(), &peers, ["1", "2", "4"]);
     send_in_all_chats(&nodes, "before the change");
     assert_eq!(nodes[0].operate(&["cluster", "split", "12"]).code, Some(0));
-    wait("all nodes have split", || {
-        nodes.iter().try_for_each(|node| (status(&node.ops())?["router"]["raft_groups"] == 12).then_some(()))
-    });
+    for node in &nodes {
+        assert_eq!(status(&node.ops()).expect("it answers")["router"]["raft_groups"], 12);
+    }
     nodes.into_iter().for_each(Node::kill);
 
     let [one, two, three] = start_all(dir.path(), &peers, ["3", "16", "1"]);

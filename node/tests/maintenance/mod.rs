@@ -129,7 +129,10 @@ fn verify_compares_replicas_and_names_the_node_and_the_file_that_is_damaged() {
     fs::write(&table, bytes).expect("written");
     let name = table.file_name().expect("a name").to_str().expect("plain").to_owned();
 
-    let cluster = Cluster::start(dir.path(), &["--shards", "8"]);
+    // A search index that cannot read the damaged message would keep the cluster from settling.
+    let settings = dir.path().join("throng.toml");
+    fs::write(&settings, "search = false").expect("written");
+    let cluster = Cluster::start(dir.path(), &["--shards", "8", "--config", path(&settings)]);
     let said = verify(&cluster, &[]);
     assert_refused(&said, 1, &["shards have replicas that differ", "1 of 3 nodes have damaged data on disk"]);
     assert!(said.stdout.contains("UNREADABLE"), "{}", said.stdout);

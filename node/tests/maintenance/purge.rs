@@ -20,7 +20,7 @@ fn no_file_of_an_idle_cluster_keeps_a_deleted_message() {
     let dir = tempfile::tempdir().expect("a directory");
     let start = cluster_of_three(dir.path(), "");
     let data = [1, 2, 3].map(|node| dir.path().join(format!("node-{node}")));
-    let nodes = [0, 1, 2].map(&start);
+    let nodes = rig::settled([0, 1, 2].map(&start));
     let alice =
         |node: &rig::Node, action| rig::command(action, "alice", "bob", &node.websocket(), dir.path());
     let type_in = |line: &str| {
@@ -36,13 +36,13 @@ fn no_file_of_an_idle_cluster_keeps_a_deleted_message() {
     drop(nodes);
 
     fs::write(dir.path().join("throng.toml"), "[retention]\npurge_within = \"10s\"").expect("written");
-    let nodes = [0, 1, 2].map(&start);
+    let nodes = rig::settled([0, 1, 2].map(&start));
     for data in &data {
         wait("the texts are gone", || contains(data, "classified").filter(|found| !found));
     }
     drop(nodes);
 
-    let nodes = [0, 1, 2].map(&start);
+    let nodes = rig::settled([0, 1, 2].map(&start));
     let history = rig::run(&mut alice(&nodes[1], "history")).stdout;
     assert!(history.ends_with("#3 alice: (deleted)\n#4 alice: this one stays\n"), "{history}");
 }

@@ -27,7 +27,9 @@ impl Member {
     }
 
     fn join(dir: &Path, name: &str, member: &Self) -> Self {
-        Self::start(dir, name, &own_address(), &["--join", &member.peer])
+        let joined = Self::start(dir, name, &own_address(), &["--join", &member.peer]);
+        joined.node.settle();
+        joined
     }
 
     /// Runs `throng cluster …` against this node.
@@ -57,13 +59,6 @@ impl Member {
     }
 }
 
-/// Waits until a node reports this many active nodes.
-fn wait_active(member: &Member, count: usize) {
-    wait("the nodes are active", || {
-        (member.cluster(&["nodes"]).stdout.matches(" active ").count() == count).then_some(())
-    });
-}
-
 /// One node grows to three, the first one dies and is replaced, and clients only notice a pause.
 #[test]
 fn a_cluster_grows_and_survives_the_loss_of_its_first_node() {
@@ -72,7 +67,6 @@ fn a_cluster_grows_and_survives_the_loss_of_its_first_node() {
     one.send("text 1");
     let two = Member::join(dir.path(), "two", &one);
     let three = Member::join(dir.path(), "three", &two);
-    wait_active(&one, 3);
     one.send("text 2");
     let said = two.change(&["balance", "--replicas", "3"]);
     assert!(said.contains("all 8 shards are in place"), "{said}");
@@ -86,15 +80,13 @@ fn a_cluster_grows_and_survives_the_loss_of_its_first_node() {
 
     // `stay` cancels a removal. This one cannot finish, because node 4 does not take over the shards.
     let four = Member::join(dir.path(), "four", &three);
-    wait_active(&one, 4);
     four.node.pause();
     let said = one.cluster(&["leave", "3", "--timeout", "0"]);
     assert_refused(&said, 1, &["did not finish moving within 0 s"]);
     four.node.resume();
     let said = one.change(&["stay", "3"]);
     assert!(said.contains("node 3 stays"), "{said}");
-    wait_active(&one, 4);
-    wait("it has shards again", || (three.status()["router"]["replicas"].as_u64()? > 0).then_some(()));
+    assert!(three.status()["router"]["replicas"].as_u64() > Some(0), "it has shards again");
 
     // The cluster survives the loss of its founding node.
     one.node.kill();
@@ -114,14 +106,9 @@ fn a_cluster_grows_and_survives_the_loss_of_its_first_node() {
     let peer = four.peer.clone();
     four.node.kill();
     let four = Member::start(dir.path(), "four", &peer, &[]);
-    wait("it leads or follows every shard again", || {
-        let router = &four.status()["router"];
-        (router["leaderless"] == 0 && router["replicas"] == 8).then_some(())
-    });
+    assert_eq!(four.status()["router"]["replicas"], 8);
     assert_eq!(four.status()["ready"]["node"], 4);
-    wait("the others know its new operations port", || {
-        three.change(&["nodes"]).contains(&four.node.ops()).then_some(())
-    });
+    assert!(three.change(&["nodes"]).contains(&four.node.ops()), "the others know its new operations port");
     four.send("text 6");
     assert_eq!(three.texts().len(), 6);
 }
@@ -130,7 +117,6 @@ fn a_cluster_grows_and_survives_the_loss_of_its_first_node() {
 fn refused_membership_changes_are_explained() {
     let dir = tempfile::tempdir().expect("a directory");
     let one = Member::founder(dir.path());
-    wait_active(&one, 1);
     let refused = |args: &[&str], words: &[&str]| assert_refused(&one.cluster(args), 1, words);
     refused(&["leave", "9"], &["no such node"]);
     refused(&["stay", "9"], &["no such node"]);

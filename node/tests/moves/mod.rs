@@ -3,7 +3,7 @@
 use std::net::{Ipv4Addr, TcpListener};
 use std::path::Path;
 
-use crate::rig::{Node, own_address, run, serve_with, status, throng, wait};
+use crate::rig::{Node, own_address, run, serve_with, settled, throng, wait};
 
 const CLUSTER: &str = "00112233445566778899aabbccddeeff";
 
@@ -33,13 +33,7 @@ fn start(dir: &Path, id: u64, listen: &str, peers: &[String; 3]) -> Node {
 }
 
 fn start_all(dir: &Path, listen: &[String; 3], peers: &[String; 3]) -> [Node; 3] {
-    [0, 1, 2].map(|place| start(dir, place as u64 + 1, &listen[place], peers))
-}
-
-fn wait_leaders(node: &Node) {
-    wait("every shard has a leader", || {
-        (status(&node.ops())?["router"]["leaderless"].as_u64() == Some(0)).then_some(())
-    });
+    settled([0, 1, 2].map(|place| start(dir, place as u64 + 1, &listen[place], peers)))
 }
 
 fn send(node: &Node, text: &str) {
@@ -61,7 +55,7 @@ fn nodes_that_restart_at_new_addresses_find_each_other_and_update_the_registry()
     let [one, two, three] = nodes;
     three.kill();
     let three = start(dir.path(), 3, &new[2], &[old[0].clone(), old[1].clone(), new[2].clone()]);
-    wait_leaders(&three);
+    three.settle();
     wait("the registry has the new address", || {
         throng(&["cluster", "nodes", "--ops", &one.ops()]).stdout.contains(&new[2]).then_some(())
     });
@@ -70,7 +64,6 @@ fn nodes_that_restart_at_new_addresses_find_each_other_and_update_the_registry()
     // All nodes move at once, so the addresses in the metadata are useless.
     [one, two, three].into_iter().for_each(Node::kill);
     let nodes = start_all(dir.path(), &newer, &newer);
-    nodes.iter().for_each(wait_leaders);
     send(&nodes[1], "all have moved");
     let history = nodes[2].history("bob", "alice");
     assert!(
@@ -86,7 +79,6 @@ fn peers_may_be_host_names_and_the_registry_gets_ip_addresses() {
     let [_, two, three] = addresses();
     let listen = [format!("127.0.0.1:{port}"), two.clone(), three.clone()];
     let nodes = start_all(dir.path(), &listen, &[format!("localhost:{port}"), two, three]);
-    nodes.iter().for_each(wait_leaders);
     send(&nodes[2], "by name");
     wait("the registry has the IP address", || {
         throng(&["cluster", "nodes", "--ops", &nodes[1].ops()]).stdout.contains(&listen[0]).then_some(())

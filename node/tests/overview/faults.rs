@@ -7,7 +7,7 @@ use std::sync::atomic::{AtomicBool, Ordering};
 use std::thread;
 use std::time::Duration;
 
-use super::{wait_for, wait_until_complete};
+use super::wait_for;
 use crate::path;
 use crate::rig::{self, Cluster, Node};
 
@@ -103,9 +103,7 @@ fn a_token_from_before_a_restore_is_refused_even_if_the_gateway_lacks_its_time()
 fn a_gateway_starts_while_a_router_is_down_and_drains_while_it_is_cut_off() {
     let dir = tempfile::tempdir().expect("a directory");
     let start = rig::cluster_of_three(dir.path(), "");
-    let nodes = [0, 1, 2].map(&start);
-    wait_until_complete(&nodes); // a new cluster needs all its nodes
-    let [first, second, third] = nodes;
+    let [first, second, third] = rig::settled([0, 1, 2].map(&start));
     let routers = [&first, &second, &third].map(|node| node.peer()).join(",");
     first.kill();
     let gateway = gateway(dir.path(), &dir.path().join("keys"), &routers, "127.0.0.1:0");

@@ -51,10 +51,11 @@ fn top(node: &Node) -> String {
     said.stdout
 }
 
-/// Starts three nodes, and waits until each of them reaches the others and every shard has a leader.
+/// Starts three nodes, and waits until they have settled and the overview of each shows that.
 fn three_nodes(dir: &Path, objective_ms: u32) -> [Node; 3] {
     let nodes =
         [0, 1, 2].map(rig::cluster_of_three(dir, &format!("[latency]\nobjective_ms = {objective_ms}\n")));
+    nodes[0].settle();
     wait_until_complete(&nodes);
     nodes
 }

@@ -10,7 +10,7 @@ use throng_client::{Client, ClientOptions};
 use throng_wire::{ChannelId, DeviceId, ShardId, UserId};
 use tokio::sync::oneshot;
 
-use crate::rig::Node;
+use crate::rig::{Node, PATIENCE};
 
 /// As in [`crate::rig::cluster_of_three`].
 const SHARDS: u32 = 4;
@@ -43,7 +43,7 @@ impl Traffic {
         });
         let traffic = Self { stop: Some(stop), thread: Some(thread) };
         for _ in 0..SHARDS as usize * SENDERS {
-            ready.recv_timeout(Duration::from_secs(60)).expect("a first message is stored");
+            ready.recv_timeout(PATIENCE).expect("a first message is stored");
         }
         traffic
     }

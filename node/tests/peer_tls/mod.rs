@@ -110,11 +110,8 @@ fn nodes_of_one_authority_link_and_others_are_refused_with_a_reason() {
 
     // The real node 2 can connect. The first node has been running all the time.
     let (two, _) = pair.start(2, 1, [1, 2], &certified(&keys, "node-2"));
-    wait("both links are up", || (links_up(&one) == [2] && links_up(&two) == [1]).then_some(()));
-    wait("a shard has a leader", || {
-        let status = status(&one.ops()).expect("it answers");
-        (status["router"]["leaderless"] == 0).then_some(())
-    });
+    one.settle();
+    assert_eq!((links_up(&one), links_up(&two)), (vec![2], vec![1]));
 
     // A gateway-only process needs the certificate of a gateway.
     let join = |flags: &[String]| {
@@ -154,10 +151,9 @@ fn a_removed_node_is_refused_in_every_role_and_rejoins_with_a_new_certificate() 
     let (two, _) = pair.start(2, 1, [1, 2], &certified(&keys, "node-2"));
     wait("the gateways of both nodes are linked", || (gateways() > local).then_some(()));
 
-    wait("the node has left", || {
-        let said = one.operate(&["cluster", "leave", "2", "--yes"]);
-        said.stdout.contains("node 2 is no longer a member").then_some(())
-    });
+    one.settle();
+    let said = one.operate(&["cluster", "leave", "2", "--yes"]);
+    assert!(said.stdout.contains("node 2 is no longer a member"), "{}{}", said.stdout, said.stderr);
     wait("links that were up are closed", || (gateways() == local).then_some(()));
     two.kill();
     let (two, other_log) = pair.start(2, 1, [1, 2], &certified(&keys, "node-2"));
@@ -236,14 +232,11 @@ fn a_cluster_uses_renewed_certificates_without_a_restart() {
     cluster.send(1, "alice", "bob", "renewed");
 
     // A restarted node forces new handshakes in both directions.
-    let links = |node: usize| cluster.status(node)?["router"]["links_up"].as_array().map(Vec::len);
     let pid = |node: usize| cluster.status(node)?["ready"]["pid"].as_u64();
     let before = pid(2).expect("it answers");
     cluster.kill_node(2);
-    wait("the node is back and linked", || {
-        let is_back = pid(2).is_some_and(|pid| pid != before);
-        (is_back && (0..3).all(|node| links(node) == Some(2))).then_some(())
-    });
+    wait("the node is back", || pid(2).filter(|pid| *pid != before));
+    cluster.settle();
     cluster.send(2, "alice", "bob", "after");
     let history = cluster.history(2, "bob", "alice");
     for text in ["before", "renewed", "after"] {

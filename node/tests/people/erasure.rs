@@ -286,7 +286,7 @@ fn erase_in_a_cluster(groups: usize, messages: usize) {
             "[accounts]\nfile = {file:?}\n[media]\ncollect_every = '1s'\n[retention]\npurge_within = '10s'"
         ),
     );
-    let [first, second, third] = [0, 1, 2].map(&start);
+    let [first, second, third] = rig::settled([0, 1, 2].map(&start));
     let mut bob = Person::log_in(&first, "bob");
     let mut alice = Person::log_in(&second, "alice");
     let channels = fill(&first, &mut bob, &mut alice, (groups, messages));

@@ -1,11 +1,10 @@
 //! Many people are away, and the push service fails one in five requests. `./x night push` runs it with 1,000 people.
 
 use std::collections::BTreeMap;
-use std::time::{Duration, Instant};
+use std::time::Instant;
 
 use serde_json::{Value, json};
 use throng_client::mint::Minter;
-use throng_rig::wait::wait_for;
 use throng_wire::{DeviceId, UserId};
 
 use super::{push_service, send, start, subscribe};
@@ -20,9 +19,6 @@ const READERS: usize = 10;
 
 /// People in a group. Each gets the message of one group.
 const GROUP: usize = 100;
-
-/// Time limit for all notifications. Even a loaded machine needs a fraction of it.
-const PATIENCE: Duration = Duration::from_secs(300);
 
 /// Creates a group of these people and sends a message to it. Returns the path of the channel and the message's number.
 fn write_to(author: &mut Person, members: &[(String, String)]) -> (String, u64) {
@@ -77,7 +73,11 @@ fn everyone_is_notified_except_those_who_have_read() {
 
     service.set_down(false);
     let begin = Instant::now();
-    wait_for("the queue is empty", PATIENCE, || (queued()? == 0).then_some(())).expect("in time");
+    // The limit applies to each step, so a slow machine may take as long as it needs.
+    let mut left = usize::MAX;
+    while left > 0 {
+        left = rig::wait("the queue shrinks", || queued().filter(|now| *now < left));
+    }
     let mut notified: BTreeMap<u64, usize> = BTreeMap::new();
     for message in service.messages() {
         *notified.entry(message.subscription).or_default() += 1;

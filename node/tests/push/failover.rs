@@ -12,7 +12,7 @@ use crate::rig::{self, Node};
 fn another_node_sends_what_a_failed_one_has_not_sent() {
     let dir = tempfile::tempdir().expect("a directory");
     let start = rig::cluster_of_three(dir.path(), SETTINGS);
-    let mut nodes = (0..3).map(start).collect::<Vec<_>>();
+    let mut nodes = rig::settled((0..3).map(start).collect::<Vec<_>>());
     let service = push_service(0);
     service.set_down(true);
     let minter = Minter::from_file(&dir.path().join("keys/token.pk8")).expect("a node created it");
@@ -21,21 +21,11 @@ fn another_node_sends_what_a_failed_one_has_not_sent() {
         let token = minter.mint(name, DeviceId(device), now_s, 3_600);
         Person::with_token(&nodes[0], token, UserId::of("throng", name).to_string())
     });
-    // The shards have no leaders at first.
     let body: Value =
         serde_json::from_str(&service.subscribe().expect("random bytes").to_json()).expect("JSON");
-    rig::wait("bob subscribes", || {
-        (bob.ask("PUT", "/v1/devices/self/push", Some(&body)).0 == 204).then_some(())
-    });
-    let channel = rig::wait("the channel exists", || {
-        let (status, channel) =
-            alice.ask("POST", "/v1/channels", Some(&json!({"class": "direct", "peer": bob.id})));
-        (status == 200).then(|| format!("/v1/channels/{}", channel["id"].as_str().expect("an id")))
-    });
-    rig::wait("the message is stored", || {
-        let text = json!({"text": "hello"});
-        (alice.ask("POST", &format!("{channel}/messages"), Some(&text)).0 == 201).then_some(())
-    });
+    assert_eq!(bob.ask("PUT", "/v1/devices/self/push", Some(&body)).0, 204);
+    let channel = alice.open(&bob);
+    alice.write(&channel, "hello");
 
     let has_tried = |node: &Node| node.metric("throng_push_failed_total").is_ok_and(|count| count != 0);
     let sender = rig::wait("a node tries to notify bob", || nodes.iter().position(has_tried));

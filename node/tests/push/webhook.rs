@@ -3,7 +3,6 @@
 use std::io::{BufRead, BufReader, Read, Write};
 use std::net::{Ipv4Addr, TcpListener, TcpStream};
 use std::sync::mpsc;
-use std::time::Duration;
 
 use base64::Engine;
 use base64::engine::general_purpose::STANDARD;
@@ -12,7 +11,7 @@ use serde_json::{Value, json};
 
 use super::{SETTINGS, send, start_with};
 use crate::channels::Person;
-use crate::rig::{Node, serve, wait};
+use crate::rig::{Node, PATIENCE, serve, wait};
 
 const SECRET: &str = "a secret of enough bytes";
 
@@ -69,8 +68,7 @@ fn a_webhook_reaches_other_providers() {
     let channel = alice.open(&bob);
     let seq = send(&mut alice, &channel, "hello");
     // The first attempts fail: a proxy has no webhook behind it, then the provider asks to wait. All have the same id.
-    let [first, second, third] =
-        [(); 3].map(|()| received.recv_timeout(Duration::from_secs(60)).expect("a request"));
+    let [first, second, third] = [(); 3].map(|()| received.recv_timeout(PATIENCE).expect("a request"));
     let id = |request: &Received| field(&request.0, "webhook-id").to_owned();
     assert_eq!([id(&first), id(&second)], [id(&third), id(&third)]);
     let (head, body) = third;
@@ -107,7 +105,7 @@ fn requests_go_through_the_proxy_and_failures_are_logged() {
     assert_eq!(bob.ask("PUT", "/v1/devices/self/push", Some(&json!({"token": "phone"}))).0, 204);
     let channel = alice.open(&bob);
     send(&mut alice, &channel, "hello");
-    let (head, record_type) = received.recv_timeout(Duration::from_secs(60)).expect("a request");
+    let (head, record_type) = received.recv_timeout(PATIENCE).expect("a request");
     assert_eq!(head[0], "CONNECT 127.0.0.9:1 HTTP/1.1");
     assert_eq!(field(&head, "proxy-authorization"), format!("Basic {}", STANDARD.encode("ann:secret")));
     assert_eq!(record_type, [22], "a TLS handshake");

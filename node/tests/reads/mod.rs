@@ -1,7 +1,6 @@
 //! A node counts each page of history once, under the source that it came from.
 
 use std::path::Path;
-use std::time::Duration;
 
 use serde_json::Value;
 use throng_client::mint::Minter;
@@ -10,9 +9,7 @@ use throng_wire::frame::{Freshness, Selection};
 use throng_wire::{ChannelId, DeviceId, ServerTs, UserId};
 
 use crate::latency::histogram;
-use crate::rig::{self, Node};
-
-const PATIENCE: Duration = Duration::from_secs(30);
+use crate::rig::{self, Node, PATIENCE};
 
 /// Runs `work` in a new session of Alice, with her chat with Bob.
 fn as_alice(node: &Node, data: &Path, device: u64, work: impl AsyncFnOnce(Client, ChannelId)) {

@@ -7,21 +7,18 @@ use std::net::TcpStream;
 use std::ops::Deref;
 use std::path::{Path, PathBuf};
 use std::process::{Command, Stdio};
-use std::time::Duration;
 
 use ring::digest::{SHA256, digest};
 use serde_json::Value;
 use throng_rig::http::{self, Response};
-use throng_rig::local_cluster::LocalCluster;
+use throng_rig::local_cluster::{LocalCluster, SUPERVISOR_LOG};
 use throng_rig::process::{self, Process, run_within};
 use throng_rig::server::{self, Server};
 use throng_rig::wait::wait_for;
 use throng_rig::{file, usage};
 
 pub(crate) use throng_rig::server::{LOOPBACK, own_address, own_listener};
-
-/// Time limit for every wait. Even a loaded machine needs only a fraction of it.
-pub(crate) const PATIENCE: Duration = Duration::from_secs(60);
+pub(crate) use throng_rig::wait::PATIENCE;
 
 /// Exit code and output of a process.
 pub(crate) struct Said {
@@ -110,11 +107,9 @@ pub(crate) fn command(action: &str, user: &str, with: &str, server: &str, data: 
     command
 }
 
-/// Fetches the status of a node.
+/// Fetches the status of a node, if it answers.
 pub(crate) fn status(ops: &str) -> Option<Value> {
-    let said = throng(&["status", "--json", "--ops", ops]);
-    // Exit code 3 means that the node is not ready for clients.
-    matches!(said.code, Some(0 | 3)).then(|| serde_json::from_str(&said.stdout).expect("JSON"))
+    http::get(ops, "/status").ok().filter(|answer| answer.status == 200)?.json().ok()
 }
 
 /// Writes a POST request with additional header lines to an operations port, for tests that repeat a header or leave
@@ -144,7 +139,7 @@ impl Deref for Node {
 }
 
 impl Node {
-    /// Starts a node and waits until it is ready.
+    /// Starts a node and waits as [`Node::spawn`] does.
     pub(crate) fn start(data: &Path, flags: &[&str]) -> Self {
         let scratch = tempfile::tempdir().expect("a directory");
         let mut command = serve(data);
@@ -152,9 +147,22 @@ impl Node {
         Self::spawn(command, data, scratch.path())
     }
 
-    /// Starts `throng serve …` with its log and ready file in `scratch` and waits until it is ready.
+    /// Starts `throng serve …` with its log and ready file in `scratch`, and waits until it has settled. If it is one of
+    /// several processes, it waits only until it is ready: call [`settled`] once all nodes run.
     pub(crate) fn spawn(mut command: Command, data: &Path, scratch: &Path) -> Self {
-        Self(Server::spawn_logged(&mut command, data, scratch).expect("the node starts"))
+        let node = Self(Server::spawn_logged(&mut command, data, scratch).expect("the node starts"));
+        let names_others = |word: &str| word.starts_with("--peers") || word.starts_with("--join");
+        if node.ready.peer.is_some() && !command.get_args().filter_map(|word| word.to_str()).any(names_others)
+        {
+            node.settle();
+        }
+        node
+    }
+
+    /// Waits until the cluster of this node has settled.
+    #[track_caller]
+    pub(crate) fn settle(&self) {
+        http::settle(self.ready.ops).expect("the cluster settles");
     }
 
     pub(crate) fn metrics(&self) -> String {
@@ -231,6 +239,13 @@ impl Node {
     }
 }
 
+/// Waits until the cluster of these nodes has settled. All its members must run.
+#[track_caller]
+pub(crate) fn settled<T: AsRef<[Node]>>(nodes: T) -> T {
+    nodes.as_ref()[0].settle();
+    nodes
+}
+
 /// Prepares a cluster of three nodes with these settings, which share their keys. Returns a function that starts one of
 /// them, for the first time or again.
 pub(crate) fn cluster_of_three(dir: &Path, settings: &str) -> impl Fn(usize) -> Node + use<> {
@@ -254,18 +269,22 @@ pub(crate) fn cluster_of_three(dir: &Path, settings: &str) -> impl Fn(usize) -> 
 pub(crate) struct Cluster(LocalCluster);
 
 impl Cluster {
-    /// Starts the cluster and waits until every shard has a leader.
+    /// Starts the cluster and waits until the command has printed its nodes, which it does when the cluster has settled.
     pub(crate) fn start(dir: &Path, flags: &[&str]) -> Self {
-        let cluster = Self::announced(dir, flags);
-        let has_data = |node: &usize| cluster.data(*node).exists();
-        wait("every shard has a leader", || {
-            let leaderless = |node| Some(http::status(cluster.ops(node))?.router?.leaderless);
-            (0..3).filter(has_data).all(|node| leaderless(node) == Some(0)).then_some(())
-        });
-        cluster
+        let cluster = LocalCluster::announced(program(), dir, 3, flags).expect("the cluster starts");
+        let printed = file::read(dir.join(SUPERVISOR_LOG)).expect("the command has printed");
+        assert!(printed.contains(" is ready; "), "{printed}");
+        Self(cluster)
     }
 
-    /// Runs `throng cluster join`, and waits until the node with this index serves. Returns it with its operations port.
+    /// Waits until the cluster has settled, according to its first node.
+    #[track_caller]
+    pub(crate) fn settle(&self) {
+        http::settle(self.ops(0).parse().expect("an address")).expect("the cluster settles");
+    }
+
+    /// Runs `throng cluster join`, and waits until the cluster has settled with the node of this index. Returns it with
+    /// its operations port.
     pub(crate) fn join(&self, node: usize) -> (Process, String) {
         let mut join = program();
         join.args(["cluster", "join", "--data-dir"]).arg(self.dir()).stderr(Stdio::null());
@@ -275,12 +294,8 @@ impl Cluster {
                 serde_json::from_slice(&fs::read(self.dir().join("cluster.json")).ok()?).ok()?;
             nodes["nodes"][node]["ops"].as_str().filter(|ops| status(ops).is_some()).map(str::to_owned)
         });
+        http::settle(ops.parse().expect("an address")).expect("the cluster settles");
         (process, ops)
-    }
-
-    /// Starts the cluster and waits until the command has printed its nodes.
-    pub(crate) fn announced(dir: &Path, flags: &[&str]) -> Self {
-        Self(LocalCluster::announced(program(), dir, 3, flags).expect("the cluster starts"))
     }
 
     /// Returns the data directory of the cluster.

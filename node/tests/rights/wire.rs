@@ -2,16 +2,16 @@
 
 use std::io::{BufRead, BufReader, Read, Write};
 use std::net::TcpStream;
-use std::time::Duration;
 
 use throng_wire::frame::{Answer, Auth, ErrorScope, Frame, Hello, Op, Reset, Split, SyncEntry, split};
 use throng_wire::{ChannelId, Code, Epoch, MemberNo, RequestId, UserId, UserSeq, frame};
 
 use super::model::Decision;
+use crate::rig::PATIENCE;
 
 fn connect(address: &str) -> BufReader<TcpStream> {
     let stream = TcpStream::connect(address).expect("it listens");
-    stream.set_read_timeout(Some(Duration::from_secs(60))).expect("a socket");
+    stream.set_read_timeout(Some(PATIENCE)).expect("a socket");
     stream.set_nodelay(true).expect("a socket");
     BufReader::new(stream)
 }

@@ -3,7 +3,6 @@
 use std::io::{BufRead, BufReader, Read, Write};
 use std::net::TcpStream;
 use std::path::Path;
-use std::time::Duration;
 
 use serde_json::{Value, json};
 use throng_client::mint::Minter;
@@ -11,9 +10,7 @@ use throng_client::{Client, ClientEvent, ClientOptions, Cursor, Start};
 use throng_wire::frame::{ChannelClass, Freshness};
 use throng_wire::{ChannelId, Code, DeviceId, Reaction, Seq, Setting, UserId};
 
-use crate::rig::{self, Node};
-
-const PATIENCE: Duration = Duration::from_secs(60);
+use crate::rig::{self, Node, PATIENCE};
 
 fn token(data: &Path, name: &str, life_s: u64) -> String {
     let minter = Minter::from_file(&data.join("keys/token.pk8")).expect("the node created it");

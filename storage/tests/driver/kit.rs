@@ -2,11 +2,11 @@
 
 use std::collections::BTreeMap;
 use std::path::{Path, PathBuf};
-use std::time::Duration;
 
 use bytes::Bytes;
 use crossbeam_channel::{Receiver, unbounded};
 use throng_base::Rng;
+pub(crate) use throng_rig::wait::PATIENCE;
 use throng_storage::{Log, LogConfig, LogDriver, LogWriter, OpenError, OpenOptions, Opened, Report};
 use throng_storage_core::entry::{Conf, Entry, EntryKind, HardState, Mark, Record};
 use throng_storage_core::groups::PersistToken;
@@ -15,8 +15,6 @@ use throng_wire::ids::{NodeId, ShardId};
 
 pub(crate) const CLUSTER: [u8; 16] = [7; 16];
 pub(crate) const SHARDS: u32 = 4;
-/// The limit for every wait, far longer than any operation takes.
-pub(crate) const PATIENCE: Duration = Duration::from_secs(30);
 
 pub(crate) type Reports = Receiver<Report<PersistToken>>;
 

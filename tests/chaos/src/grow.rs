@@ -54,16 +54,17 @@ fn cycle(
     cluster.wait_active(asked, new)?;
     let joined = begin.elapsed();
     // A node that leaves cleanly hands over its shards while it still runs. A dead node cannot.
-    cluster.operate(asked, &["leave", &(leaver + 1).to_string()])?;
+    cluster.operate(asked, &["leave", "--no-settle", &(leaver + 1).to_string()])?;
     let moved = begin.elapsed();
     if !is_killed {
         cluster.stop(leaver)?;
     }
     cluster.nodes[leaver].is_gone = true;
-    cluster.operate(asked, &["balance"])?;
+    cluster.operate(asked, &["balance", "--no-settle"])?;
     thread::sleep(Duration::from_millis(500));
     let findings = load.finish()?;
     cluster.wait_healthy()?;
+    throng_rig::http::settle(cluster.nodes[asked].ops.parse()?)?; // removed replicas count until they are dropped
     let replicas: usize = cluster.running().filter_map(|node| Some(cluster.router(node)?.replicas)).sum();
     let is_complete = replicas == 3 * SHARDS;
     println!(

@@ -2,17 +2,17 @@
 
 use std::fmt::Display;
 use std::io::Read;
-use std::time::Duration;
+use std::net::SocketAddr;
+use std::time::{Duration, Instant};
 
-use anyhow::{Context, Result};
+use anyhow::{Context, Result, ensure};
 use serde::de::DeserializeOwned;
 use serde_json::Value;
 use throng_admin::status::Status;
 use ureq::Agent;
 use ureq::http::{HeaderMap, Request};
 
-/// Time limit for a connection, and for the next bytes of an answer. Even a loaded machine needs only a fraction of it.
-const ANSWER_MAX: Duration = Duration::from_secs(60);
+use crate::wait::PATIENCE;
 
 /// Time limit for a server that may be stopped or cut off.
 const POLL_MAX: Duration = Duration::from_secs(2);
@@ -49,7 +49,7 @@ pub struct Client {
 impl Client {
     /// Creates a client, which connects at its first request.
     pub fn new(address: impl Display) -> Self {
-        Self::with_timeout(address, ANSWER_MAX)
+        Self::with_timeout(address, PATIENCE)
     }
 
     /// Like [`Client::new`], with another time limit.
@@ -119,4 +119,16 @@ pub fn poll<T: DeserializeOwned>(address: impl Display, path: &str) -> Option<T>
 /// Polls the status of a node.
 pub fn status(ops: impl Display) -> Option<Status> {
     poll(ops, "/status")
+}
+
+/// Waits until the cluster of a node has settled (docs/operate/settling.md). The error says what is still pending.
+pub fn settle(ops: SocketAddr) -> Result<()> {
+    let begin = Instant::now();
+    loop {
+        let answer = throng_admin::client::settled(ops, PATIENCE.saturating_sub(begin.elapsed()))?;
+        if answer.is_settled {
+            return Ok(());
+        }
+        ensure!(begin.elapsed() < PATIENCE, "not settled within {PATIENCE:?}: {}", answer.pending.join("; "));
+    }
 }

@@ -13,11 +13,10 @@ use throng_admin::status::Status;
 use crate::file::{self, Folder};
 use crate::http;
 use crate::process::Process;
-use crate::wait::wait;
+use crate::wait::{PATIENCE, wait};
 
-/// Formatting, elections and balancing take a few seconds.
-const HEALTHY_MAX: Duration = Duration::from_secs(60);
-const SUPERVISOR_LOG: &str = "supervisor.log";
+/// The file with the output of the command, in the folder of the cluster.
+pub const SUPERVISOR_LOG: &str = "supervisor.log";
 
 /// A running cluster.
 pub struct LocalCluster {
@@ -65,12 +64,13 @@ impl LocalCluster {
         let count = shards.to_string();
         throng.env("THRONG_PROBES", "false"); // nodes count only the load
         let cluster = Self::announced(throng, folder, nodes, &[&["--shards", &count], args].concat())?;
-        wait("the shards are spread evenly", HEALTHY_MAX, || cluster.is_balanced(shards as usize))
+        wait("the shards are spread evenly", PATIENCE, || cluster.is_balanced(shards as usize))
             .with_context(|| file::read(folder.join(SUPERVISOR_LOG)).unwrap_or_default())?;
         Ok(cluster)
     }
 
-    /// Starts a cluster with its files in `folder`, and waits until the command has printed its nodes.
+    /// Starts a cluster with its files in `folder`, and waits until the command has printed its nodes. It does that
+    /// once the cluster has settled, or has failed to.
     pub fn announced(mut throng: Command, folder: &Path, nodes: usize, args: &[&str]) -> Result<Self> {
         let data = folder.join("cluster");
         let log = folder.join(SUPERVISOR_LOG);
@@ -78,7 +78,7 @@ impl LocalCluster {
         throng.arg(&data).args(args).stdin(Stdio::null());
         let mut supervisor = Process::start_logged(&mut throng, file::create(&log)?)?;
         let read = |log: &Path| file::read(log).unwrap_or_default();
-        wait("the cluster serves", HEALTHY_MAX, || !supervisor.is_running() || read(&log).contains("try: "))
+        wait("the cluster serves", PATIENCE, || !supervisor.is_running() || read(&log).contains("try: "))
             .with_context(|| read(&log))?;
         let log_of = |node| format!("\nnode {node}:\n{}", read(&data.join(format!("node-{node}.log"))));
         ensure!(

@@ -13,15 +13,13 @@ use anyhow::{Context, Result, anyhow, ensure};
 
 use crate::file::{self, Folder};
 use crate::process::{Process, describe, output_of, run_within};
+use crate::wait::PATIENCE;
 
 /// Where Debian installs each version. Elsewhere, the programs are in the path.
 const DEBIAN: &str = "/usr/lib/postgresql";
 
 /// The user that Debian creates for the server. PostgreSQL refuses to run as root.
 const ACCOUNT: &str = "postgres";
-
-/// Time limit for a start and for a stop, which take a second each.
-const CHANGE_MAX: Duration = Duration::from_secs(60);
 
 /// A running server.
 pub struct Postgres {
@@ -75,12 +73,12 @@ impl Postgres {
     }
 
     fn run(&self, command: &mut Command) -> Result<()> {
-        ensure!(run_within(command, CHANGE_MAX)?.success(), "failed: {}", describe(command));
+        ensure!(run_within(command, PATIENCE)?.success(), "failed: {}", describe(command));
         Ok(())
     }
 
     fn wait(&mut self) -> Result<()> {
-        let deadline = Instant::now() + CHANGE_MAX;
+        let deadline = Instant::now() + PATIENCE;
         while Instant::now() < deadline {
             if self.run(self.command("pg_isready").arg("-h").arg(&*self.folder)).is_ok() {
                 return Ok(());
@@ -102,7 +100,7 @@ impl Drop for Postgres {
             let _ = self.run(
                 self.command("pg_ctl").args(["stop", "-m", "immediate", "-D"]).arg(self.folder.join("data")),
             );
-            let _ = server.wait_within(CHANGE_MAX);
+            let _ = server.wait_within(PATIENCE);
         }
     }
 }

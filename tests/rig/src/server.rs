@@ -5,7 +5,6 @@ use std::net::{Ipv4Addr, SocketAddr, TcpListener};
 use std::path::{Path, PathBuf};
 use std::process::Command;
 use std::sync::atomic::{AtomicU32, Ordering};
-use std::time::Duration;
 
 use anyhow::{Context, Result, anyhow};
 use throng_admin::ready::Ready;
@@ -13,12 +12,10 @@ use throng_admin::ready::Ready;
 use crate::file::{self, Folder};
 use crate::http;
 use crate::process::Process;
+use crate::wait::PATIENCE;
 
 /// Address with any free port.
 pub const LOOPBACK: &str = "127.0.0.1:0";
-
-/// Time limit for a start. On a busy machine, formatting the store and the first elections take a while.
-const READY_MAX: Duration = Duration::from_secs(120);
 
 /// A running node.
 pub struct Server {
@@ -56,7 +53,7 @@ impl Server {
         let ready_file = scratch.join("ready.json");
         let _ = fs::remove_file(&ready_file); // an earlier node may have left it
         let mut process = Process::start_quiet(command.arg("--ready-file").arg(&ready_file))?;
-        let ready = Ready::wait(&ready_file, READY_MAX, || process.is_running())?;
+        let ready = Ready::wait(&ready_file, PATIENCE, || process.is_running())?;
         Ok(Self { process, ready, data: data.to_owned(), _temporary: None })
     }
 

@@ -5,6 +5,10 @@ use std::time::{Duration, Instant, SystemTime, UNIX_EPOCH};
 
 use anyhow::{Result, ensure};
 
+/// The time limit of every wait in a test. It only detects hangs: no test may depend on how fast the machine is, and
+/// tests that run side by side on two slow cores need a fraction of it.
+pub const PATIENCE: Duration = Duration::from_secs(120);
+
 /// Polls until `ask` returns a value.
 pub fn wait_for<T>(what: &str, max: Duration, mut ask: impl FnMut() -> Option<T>) -> Result<T> {
     let begin = Instant::now();

@@ -7,7 +7,7 @@ use throng_rig::server::{Server, own_listener};
 use throng_rig::{http, wait::wait};
 
 use crate::proxy::{Proxy, Upgrades};
-use crate::{LIMIT, Node, Notes, disconnects, list, reaches, soon};
+use crate::{Node, Notes, PATIENCE, disconnects, list, reaches, soon};
 
 fn websocket(server: &Server) -> [String; 1] {
     [format!("ws://{}", server.websocket())]
@@ -21,7 +21,7 @@ async fn one_url_leads_to_a_gateway_of_the_region_with_a_ticket_and_to_the_next_
         let answer = http::poll::<serde_json::Value>(gateway.websocket(), "/v1/discover");
         answer.is_some_and(|answer| answer["gateways"][1].is_object())
     };
-    wait("both gateways are listed", LIMIT, are_listed).expect("in time");
+    wait("both gateways are listed", PATIENCE, are_listed).expect("in time");
     // The gateway that will be killed is also the only URL. Without its certificate, QUIC fails.
     let mut options = node.options(&format!("http://{}", gateway.websocket()), "alice");
     options.region = Some("far-away".into());

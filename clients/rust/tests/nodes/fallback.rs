@@ -54,6 +54,8 @@ async fn without_upgrades_a_client_polls_and_returns_to_websocket_without_a_gap(
 async fn a_client_polls_if_upgrades_hang_and_resumes_when_its_polls_break() {
     let node = Node::start("");
     let proxy = Proxy::start(&node.server, Upgrades::Hang).await;
+    let (client, notices) = connect(&node, &proxy).await;
+    assert_eq!(disconnects(client, notices).await, 0, "it does not wait until the upgrade has failed");
     let (client, _) = connect(&node, &proxy).await;
     let mut notes = Notes::open(&client).await;
     for round in ["first", "second"] {

@@ -9,7 +9,6 @@ mod store;
 use std::path::PathBuf;
 use std::process::Command;
 use std::sync::Arc;
-use std::time::Duration;
 
 use throng_client::mint::Minter;
 use throng_client::{
@@ -18,13 +17,11 @@ use throng_client::{
 };
 use throng_rig::file::Folder;
 use throng_rig::server::{Server, serve};
+use throng_rig::wait::PATIENCE;
 use throng_wire::{ChannelId, DeviceId, EventKind, UserId};
 
-/// Time limit of every wait. It is below the 30 s after which a client gives up an attempt that hangs.
-const LIMIT: Duration = Duration::from_secs(25);
-
 async fn soon<T>(future: impl Future<Output = T>) -> T {
-    tokio::time::timeout(LIMIT, future).await.expect("in time")
+    tokio::time::timeout(PATIENCE, future).await.expect("in time")
 }
 
 fn throng() -> Command {
@@ -44,7 +41,9 @@ impl Node {
     fn start(settings: &str) -> Self {
         let dir = Folder::new().expect("a directory");
         dir.write("throng.toml", settings).expect("written");
-        Self { server: Self::spawn(&dir, "node", &[]), dir }
+        let server = Self::spawn(&dir, "node", &[]);
+        throng_rig::http::settle(server.ready.ops).expect("the node settles");
+        Self { server, dir }
     }
 
     /// Starts a gateway process of this node.
@@ -75,7 +74,7 @@ impl Node {
     fn options(&self, url: &str, user: &str) -> ClientOptions {
         let mut options = ClientOptions::new([url], self.token(user));
         options.roots = Roots::Files(vec![self.server.keys().join("dev-cert.pem")]);
-        options.connect_timeout = LIMIT;
+        options.connect_timeout = PATIENCE;
         options
     }
 }
@@ -96,7 +95,7 @@ async fn reaches(client: &Client, url: &str) {
     let mut route = client.route();
     let there =
         route.wait_for(|route| route.endpoint.as_ref().is_some_and(|at| at.to_string().starts_with(url)));
-    let is_there = tokio::time::timeout(LIMIT, there).await.is_ok_and(|route| route.is_ok());
+    let is_there = tokio::time::timeout(PATIENCE, there).await.is_ok_and(|route| route.is_ok());
     assert!(is_there, "not at {url}: {:?}", *route.borrow());
 }
 

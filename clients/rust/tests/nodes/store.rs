@@ -61,7 +61,7 @@ async fn send_until_killed(words: &str) {
         client.enqueue(channel, format!("{round} {number}")).await.expect("accepted");
         println!("accepted {round} {number}");
     }
-    tokio::time::sleep(crate::LIMIT).await;
+    tokio::time::sleep(crate::PATIENCE).await;
 }
 
 #[tokio::test]

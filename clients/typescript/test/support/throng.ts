@@ -48,7 +48,10 @@ export class Throng {
     words.push("--exit-with-parent");
     // Another program may have the port of the last start for a moment.
     await untilIs(() => this.launch(words, ready), Boolean);
-    this.listen = JSON.parse(readFileSync(ready, "utf8")).websocket;
+    const { websocket, ops } = JSON.parse(readFileSync(ready, "utf8"));
+    this.listen = websocket;
+    const settled = async () => (await (await fetch(`http://${ops}/settled`)).json()) as { is_settled: boolean };
+    await untilIs(settled, (answer) => answer.is_settled);
   }
 
   /** Returns whether the node is ready: otherwise it has ended. */
