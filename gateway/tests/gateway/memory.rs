@@ -1,8 +1,9 @@
-//! Memory use of an idle session. Run these tests alone, because they measure the whole process:
-//! `cargo test -p throng-gateway --test gateway -- --ignored --nocapture --test-threads 1 idle`.
+//! Memory use of an idle session:
+//! `cargo test -p throng-gateway --test gateway -- --ignored --nocapture memory::`.
 
 use std::io::{Read, Write};
 use std::net::{SocketAddr, TcpStream};
+use std::process::Command;
 use std::sync::Arc;
 use std::time::Duration;
 
@@ -76,9 +77,29 @@ fn measure(gateway: &Running, open_one: impl Fn(usize) -> TcpStream) -> usize {
     grown / SESSIONS
 }
 
+/// Runs the calling test again in a new process, because other tests would change the resident memory. Returns false
+/// in that process.
+fn has_run_alone(test: &str) -> bool {
+    const ALONE: &str = "THRONG_TEST_ALONE";
+    if std::env::var_os(ALONE).is_some() {
+        return false;
+    }
+    let mut command = Command::new(std::env::current_exe().expect("a path"));
+    command.args(["--ignored", "--nocapture", "--exact", &format!("memory::{test}")]).env(ALONE, "1");
+    let output = command.output().expect("the test starts");
+    let printed = String::from_utf8_lossy(&output.stdout);
+    let figure = printed.lines().find(|line| line.contains("bytes per idle"));
+    println!("{}", figure.unwrap_or_default());
+    assert!(output.status.success() && figure.is_some(), "{}", String::from_utf8_lossy(&output.stderr));
+    true
+}
+
 #[test]
-#[ignore = "measures the whole process: cargo test -p throng-gateway --test gateway -- --ignored idle"]
-fn idle_plaintext_sessions_cost_little() {
+#[ignore = "needs 10,100 file descriptors; `./x ci` runs it"]
+fn idle_plaintext_sessions_cost_little_in_ci() {
+    if has_run_alone("idle_plaintext_sessions_cost_little_in_ci") {
+        return;
+    }
     let gateway = tcp_with(patient(), None, true);
     let bytes = measure(&gateway, |device| {
         let mut stream = connect(gateway.address);
@@ -90,8 +111,11 @@ fn idle_plaintext_sessions_cost_little() {
 }
 
 #[test]
-#[ignore = "measures the whole process: cargo test -p throng-gateway --test gateway -- --ignored idle"]
-fn idle_tls_sessions_are_measured() {
+#[ignore = "needs 10,100 file descriptors; `./x ci` runs it"]
+fn idle_tls_sessions_cost_little_more_in_ci() {
+    if has_run_alone("idle_tls_sessions_cost_little_more_in_ci") {
+        return;
+    }
     let identity = identity();
     let gateway = tcp_with(patient(), Some(&identity), false);
     let config = Arc::new(client_tls(&identity, ALPN_TCP));

@@ -208,8 +208,8 @@ fn polls_on_random_gateways_with_random_disconnects_lose_and_repeat_nothing() {
 }
 
 #[test]
-#[ignore = "needs nginx"]
-fn polls_lose_and_repeat_nothing_behind_nginx_with_default_settings() {
+#[ignore = "needs nginx; `./x ci` runs it"]
+fn polls_lose_and_repeat_nothing_behind_nginx_with_default_settings_in_ci() {
     every_event_arrives_once(|dir, nodes| {
         let address = own_address();
         let own = dir.display();
