@@ -1,6 +1,7 @@
 //! Runs the tests of the TCP loop again, with io_uring's direct descriptors instead of epoll.
 //!
-//! If the kernel does not allow io_uring (containers, hardened kernels), they use epoll and print a note.
+//! If the kernel does not allow io_uring (containers, hardened kernels), they use epoll and print a note. With the
+//! variable `THRONG_CI`, they fail instead.
 
 #[path = "gateway/client.rs"]
 #[allow(dead_code, reason = "what QUIC needs is used by the other program")]

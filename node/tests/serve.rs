@@ -182,6 +182,7 @@ fn each_log_driver_reads_what_the_other_has_written() {
     let dir = tempfile::tempdir().expect("a directory");
     // Containers often forbid io_uring. The node then uses the plain thread.
     let is_io_uring_allowed = io_uring::IoUring::new(1).is_ok();
+    assert!(is_io_uring_allowed || std::env::var_os("THRONG_CI").is_none(), "CI must test io_uring");
     let mut sent = Vec::new();
     for driver in ["io_uring", "thread", "io_uring"] {
         let settings = dir.path().join("throng.toml");

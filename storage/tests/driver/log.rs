@@ -311,6 +311,7 @@ fn a_write_that_outlives_its_process_keeps_the_directory_locked() {
     let locked = paths.filter_map(|path| File::open(path).ok()).find(|file| file.try_lock().is_err());
     // Containers often forbid io_uring. The log then uses the plain thread.
     assert_eq!(locked.is_some(), tokio_uring::Runtime::new(&tokio_uring::builder()).is_ok());
+    assert!(locked.is_some() || std::env::var_os("THRONG_CI").is_none(), "CI must test io_uring");
     let Some(segment) = locked else { return };
     drop(writer);
     segment.lock().expect("this takes the place of a write in flight");

@@ -9,12 +9,19 @@ use crate::{Accepted, ListenOptions, accept, listen};
 
 const TOKEN: u64 = 7;
 
+/// Whether this machine supports a back end. Containers often forbid io_uring, but CI must test it.
+fn is_available(backend: Backend) -> bool {
+    let Err(error) = backend.probe() else { return true };
+    assert!(std::env::var_os("THRONG_CI").is_none(), "CI must test {backend}: {error}");
+    eprintln!("{backend} is not available here: {error}");
+    false
+}
+
 /// Runs a test on every back end that this machine supports.
 fn on_each(test: impl Fn(&mut Rig)) {
     for backend in [Backend::Epoll, Backend::IoUring] {
-        match backend.probe() {
-            Ok(()) => test(&mut Rig::new(backend)),
-            Err(error) => eprintln!("{backend} is not available here: {error}"),
+        if is_available(backend) {
+            test(&mut Rig::new(backend));
         }
     }
 }
@@ -160,8 +167,8 @@ fn a_released_socket_is_closed_although_it_was_watched() {
 
 #[test]
 fn slots_are_used_again_and_rings_are_added() {
-    if let Err(error) = Backend::IoUring.probe() {
-        return eprintln!("io_uring is not available here: {error}");
+    if !is_available(Backend::IoUring) {
+        return;
     }
     let mut rig = Rig::new(Backend::IoUring);
     rig.sockets.rings = Some(Rings::with_slots(2));
@@ -245,8 +252,8 @@ fn equal_and_different_writes_of_one_turn_reach_their_sockets() {
 
 #[test]
 fn a_queued_write_to_a_full_socket_blocks_and_a_long_one_is_refused() {
-    if let Err(error) = Backend::IoUring.probe() {
-        return eprintln!("io_uring is not available here: {error}");
+    if !is_available(Backend::IoUring) {
+        return;
     }
     let mut rig = Rig::new(Backend::IoUring);
     let (_far, mut socket) = rig.connect(TOKEN);
