@@ -5,12 +5,10 @@ mod capacity;
 mod chat;
 mod commits;
 mod cost_curve;
-pub mod drivers;
 mod faults;
 mod gateway;
 mod peer;
 mod reads;
-mod recording;
 
 use std::os::unix::process::CommandExt;
 
@@ -27,7 +25,6 @@ pub fn run(args: &[String]) -> Result<Tally> {
         Some((name, rest)) if name == "commits" => commits::run(rest),
         Some((name, rest)) if name == "cost-curve" => cost_curve::run(rest),
         Some((name, rest)) if name == "faults" => faults::run(rest),
-        Some((name, rest)) if name == "recording" => recording::run(rest),
         Some((name, rest)) if name == "gateway" => gateway::run(rest),
         Some((name, rest)) if name == "million" => gateway::million::run(rest),
         Some((name, rest)) if name == "reads" => reads::run(rest),

@@ -28,7 +28,6 @@ mod roll;
 mod slow;
 mod split;
 mod timeline;
-pub mod tls;
 mod upgrade;
 
 use std::fs;

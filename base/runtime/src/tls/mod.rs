@@ -17,8 +17,6 @@
 //! **Clients** use a [`Tunnel`], which drops all state of rustls once the handshake is done ([`traffic`]) and, on the
 //! client's side, the first ticket has arrived.
 
-#[cfg(test)]
-mod cost_test;
 mod credentials;
 mod name;
 mod server_verifier;

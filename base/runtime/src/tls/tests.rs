@@ -37,12 +37,12 @@ fn sockets() -> (Stream, Stream) {
     (near, far)
 }
 
-pub(super) fn links(dialled: Option<Session>, accepted: Option<Session>) -> (FrameLink, FrameLink) {
+fn links(dialled: Option<Session>, accepted: Option<Session>) -> (FrameLink, FrameLink) {
     let (near, far) = sockets();
     (FrameLink::new(near, dialled, LIMITS), FrameLink::new(far, accepted, LIMITS))
 }
 
-pub(super) fn frame(payload: &[u8]) -> impl FnOnce(&mut BytesMut) {
+fn frame(payload: &[u8]) -> impl FnOnce(&mut BytesMut) {
     move |out| {
         throng_wire::varint::encode(payload.len() as u64, out);
         out.put_slice(payload);
@@ -50,7 +50,7 @@ pub(super) fn frame(payload: &[u8]) -> impl FnOnce(&mut BytesMut) {
 }
 
 /// Issues a certificate and loads it.
-pub(super) fn member(dir: &Path, authority: &Authority, member: &str, odd: Odd) -> PeerTls {
+fn member(dir: &Path, authority: &Authority, member: &str, odd: Odd) -> PeerTls {
     let issued = authority.issue_odd(&[&name(member)], odd);
     PeerTls::load(&authority.write(&dir.join(member), &issued)).expect("sound")
 }
@@ -89,7 +89,7 @@ fn said(result: &Result<(), LinkError>) -> String {
     result.as_ref().err().map(LinkError::to_string).unwrap_or_default()
 }
 
-pub(super) const NODE_2: Expected = Expected::Node(NodeId(2));
+const NODE_2: Expected = Expected::Node(NodeId(2));
 
 #[test]
 fn members_of_a_cluster_authenticate_each_other() {

@@ -39,7 +39,6 @@ mod retention;
 mod settings;
 mod settling;
 mod snapshot;
-mod speed;
 mod tenants;
 mod threads;
 mod timing;

@@ -71,15 +71,13 @@ pub(super) struct Cluster {
 #[derive(Clone, Copy, Debug)]
 pub(super) struct Shape {
     pub(super) shards: usize,
-    /// Whether links between nodes use mutual TLS.
-    pub(super) has_tls: bool,
     /// Whether the nodes probe each other. Their logs then never stop growing, so replicas cannot be compared.
     pub(super) has_probes: bool,
 }
 
 impl Default for Shape {
     fn default() -> Self {
-        Self { shards: SHARDS, has_tls: true, has_probes: false }
+        Self { shards: SHARDS, has_probes: false }
     }
 }
 
@@ -246,7 +244,7 @@ impl Cluster {
             ("--peer-key", format!("node-{}-key.pem", number + 1)),
             ("--peer-ca", "peer-ca.pem".to_owned()),
         ];
-        for (flag, file) in files.iter().filter(|_| self.shape.has_tls) {
+        for (flag, file) in files {
             command.arg(flag).arg(self.keys().join(file));
         }
         command.arg("--data-dir").arg(&node.data).arg("--keys").arg(self.keys()).arg("--exit-with-parent");

@@ -55,7 +55,7 @@ impl<'a> Nodes<'a> {
     pub(super) fn start(programs: &'a Programs) -> Result<Self> {
         let throng = &programs.throng;
         let mut three = Cluster::lay_out(throng, None)?;
-        three.shape = Shape { shards: SHARDS, has_tls: true, has_probes: true };
+        three.shape = Shape { shards: SHARDS, has_probes: true };
         three.config = Some(write_settings("")?);
         three.launch()?;
         let mark = format!("[discovery]\nsessions_high = {MARK}\n");
