@@ -17,7 +17,8 @@ use throng_rig::wait::{unix_ms, wait};
 use super::cluster::{Cluster, NODES};
 use super::disks::Disks;
 use super::end::end;
-use super::load::{END_MAX, Findings, Load, Plan, write_history};
+use super::load::{END_MAX, Findings, Load, Plan, Totals, write_history};
+use super::recovery::Recovery;
 use super::{Extent, Programs, Rng};
 use crate::cluster::space;
 
@@ -62,7 +63,13 @@ struct Run {
     form: Form,
     loadgen: std::path::PathBuf,
     rng: Rng,
-    cycles: Vec<serde_json::Value>,
+    cycles: usize,
+    refused: Recovery,
+    takeover: Recovery,
+    back: Recovery,
+    /// The criteria that were not met, each with its cycle.
+    failures: Vec<String>,
+    load: Totals,
     tally: Tally,
 }
 
@@ -102,14 +109,25 @@ pub(super) fn run(options: &Extent) -> Result<Tally> {
         form: if options.keeps { LONG } else { SHORT },
         loadgen: programs.loadgen.clone(),
         rng: Rng(options.seed),
-        cycles: Vec::new(),
+        cycles: 0,
+        refused: Recovery::new("writes refused after a disk was full"),
+        takeover: Recovery::new("writes at every shard while one disk was full"),
+        back: Recovery::new("writes at every shard after space was freed"),
+        failures: Vec::new(),
+        load: Totals::default(),
         tally: Tally::default(),
     };
     let mut outcome = Ok(());
-    while run.cycles.len() < options.count && outcome.is_ok() {
+    while run.cycles < options.count && outcome.is_ok() {
         outcome = run.round(&programs, options.count);
     }
-    let figures = json!({ "cycles": run.cycles });
+    for times in [&run.refused, &run.takeover, &run.back] {
+        times.print();
+    }
+    let figures = json!({
+        "cycles": run.cycles, "refused": run.refused.json(), "writes_while_one_is_full": run.takeover.json(),
+        "back": run.back.json(), "failures": run.failures, "load": run.load.json(),
+    });
     end("disk", options, &programs, begin, outcome, run.tally, figures)
 }
 
@@ -120,7 +138,7 @@ impl Run {
         let disks = Disks::make(&mut cluster)?;
         cluster.launch()?;
         self.write_history(&cluster)?;
-        for _ in 0..ROUND.min(count - self.cycles.len()) {
+        for _ in 0..ROUND.min(count - self.cycles) {
             self.cycle(&mut cluster, &disks)?;
         }
         Ok(())
@@ -132,7 +150,7 @@ impl Run {
 
     /// Fills disks under load, frees them, and checks what clients saw.
     fn cycle(&mut self, cluster: &mut Cluster, disks: &Disks) -> Result<()> {
-        let kind = (self.cycles.len() + self.seed as usize) % KINDS.len();
+        let kind = (self.cycles + self.seed as usize) % KINDS.len();
         let Form { seconds, rate, body, .. } = self.form;
         let plan = Plan { pairs: 1_000, messages: rate * seconds, rate, copies: (1, 2) };
         // On a busy machine, debug builds need more than a minute for the messages that have piled up.
@@ -193,7 +211,7 @@ impl Run {
         Ok(WhileFull { refused, writes_ms, writes_ok, acks, reads_ms, reads_ok, ended })
     }
 
-    /// Checks the measurements of a cycle, prints them and keeps them for the report.
+    /// Checks the measurements of a cycle, prints them and adds them to the totals.
     fn record(&mut self, kind: usize, full: &WhileFull, freed: &Freed, findings: &Findings) {
         let checks = [
             ("refused", full.refused.as_ref().is_ok_and(|took| *took <= REFUSED_MAX)),
@@ -212,22 +230,21 @@ impl Run {
         println!(
             "chaos: cycle {:>3}, disk of {} full: refused after {refused:?}, writes at every shard after {writes_ms:?} ms ({acks} acks), \
              history read in {reads_ms} ms, {ended:?} ended, {late:?} later, back {back_ms:?} ms after space, failed: {failed:?}",
-            self.cycles.len() + 1,
+            self.cycles + 1,
             KINDS[kind],
         );
-        self.cycles.push(json!({
-            "full": KINDS[kind],
-            "refused_ms": refused.ok().map(|took| took.as_millis() as u64),
-            "writes_while_full_ms": writes_ms,
-            "acks_while_full": acks,
-            "reads_ms": reads_ms,
-            "failed": failed,
-            "ended": ended,
-            "ended_later": late,
-            "back_ms": back_ms,
-            "outcome": findings.report["outcome"],
-            "checks": findings.report["checks"],
-        }));
+        self.cycles += 1;
+        self.failures.extend(failed.iter().map(|name| format!("cycle {}: {name}", self.cycles)));
+        self.load.add(findings);
+        if let Ok(took) = refused {
+            self.refused.record(took.as_millis() as u64);
+        }
+        if let Some(ms) = writes_ms.filter(|_| KINDS[kind] != "all") {
+            self.takeover.record(ms);
+        }
+        if let Some(ms) = *back_ms {
+            self.back.record(ms);
+        }
     }
 
     /// Whether the history can be read through a running node.

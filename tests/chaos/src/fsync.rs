@@ -17,7 +17,7 @@ use super::cluster::{Cluster, NODES};
 use super::disk::supervise;
 use super::disks::Disks;
 use super::end::end;
-use super::load::{Load, Plan};
+use super::load::{Load, Plan, Totals};
 use super::recovery::Recovery;
 use super::{Extent, Programs, Rng};
 use crate::cluster::space;
@@ -42,8 +42,8 @@ struct Counts {
     hung: Recovery,
     late: usize,
     stayed: usize,
-    runs: Vec<serde_json::Value>,
-    rounds: Vec<serde_json::Value>,
+    runs: usize,
+    load: Totals,
     tally: Tally,
 }
 
@@ -67,12 +67,12 @@ pub(super) fn run(options: &Extent) -> Result<Tally> {
         hung: Recovery::new("writes at every shard after the disk hung"),
         late: 0,
         stayed: 0,
-        runs: Vec::new(),
-        rounds: Vec::new(),
+        runs: 0,
+        load: Totals::default(),
         tally: Tally::default(),
     };
     let mut outcome = Ok(());
-    while counts.runs.len() < options.count && outcome.is_ok() {
+    while counts.runs < options.count && outcome.is_ok() {
         outcome = round(&mut cluster, &disks, &programs.loadgen, options, &mut rng, &mut counts);
     }
     counts.failing.print();
@@ -82,7 +82,7 @@ pub(super) fn run(options: &Extent) -> Result<Tally> {
     counts.tally += Tally::one(counts.stayed == 0);
     let figures = json!({
         "failing": counts.failing.json(), "hung": counts.hung.json(), "late": counts.late, "stayed": counts.stayed,
-        "runs": counts.runs, "rounds": counts.rounds,
+        "runs": counts.runs, "load": counts.load.json(),
     });
     end("fsync", options, &programs, begin, outcome, counts.tally, figures)
 }
@@ -115,7 +115,7 @@ fn round(
     rng: &mut Rng,
     counts: &mut Counts,
 ) -> Result<()> {
-    let runs = (options.count - counts.runs.len()).min(ROUND);
+    let runs = (options.count - counts.runs).min(ROUND);
     let plan = Plan { pairs: 1_000, messages: 640 * (7 * runs as u64 + 6), rate: 640, copies: (1, 2) };
     let mut load = Load::start(loadgen, cluster, &plan)?;
     for _ in 0..runs {
@@ -131,7 +131,7 @@ fn round(
     }
     let findings = load.finish()?;
     counts.tally += Tally::one(findings.is_good);
-    counts.rounds.push(findings.with(json!({ "runs": runs })));
+    counts.load.add(&findings);
     Ok(())
 }
 
@@ -156,13 +156,10 @@ fn fail(cluster: &mut Cluster, load: &Load, per_cent: u64, counts: &mut Counts) 
     let words = cluster.last_log_line(leader);
     println!(
         "chaos: run {:>3}: {per_cent:>2} % of node {}'s syncs fail: left {status:?} ({words}), writes after {took:?} ms",
-        counts.runs.len() + 1,
+        counts.runs + 1,
         leader + 1
     );
-    counts.runs.push(json!({
-        "fault": "failing", "per_cent": per_cent, "left": status.map(|status| status.to_string()), "words": words,
-        "writes_ms": took,
-    }));
+    counts.runs += 1;
     if left.is_err() {
         cluster.kill(&[leader])?;
     }
@@ -186,11 +183,7 @@ fn hang(cluster: &mut Cluster, disks: &Disks, load: &Load, counts: &mut Counts) 
     if let Some(took) = took {
         counts.hung.record(took);
     }
-    println!(
-        "chaos: run {:>3}: node {}'s disk hung: writes after {took:?} ms",
-        counts.runs.len() + 1,
-        leader + 1
-    );
-    counts.runs.push(json!({ "fault": "hung", "writes_ms": took }));
+    println!("chaos: run {:>3}: node {}'s disk hung: writes after {took:?} ms", counts.runs + 1, leader + 1);
+    counts.runs += 1;
     wait("writes", Duration::from_secs(60), || load.timeline.back_ms().is_some()).map(drop)
 }

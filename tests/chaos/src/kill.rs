@@ -16,7 +16,7 @@ use throng_rig::wait::{unix_ms, wait};
 
 use super::cluster::{Cluster, NODES};
 use super::end::end;
-use super::load::{Load, Plan};
+use super::load::{Load, Plan, Totals};
 use super::recovery::Recovery;
 use super::{Extent, Programs, Rng};
 
@@ -33,7 +33,7 @@ const PLAN: Plan = Plan { pairs: 1_000, messages: 76_800, rate: 640, copies: (1,
 /// The number of faults of each kind and the recovery times, over all rounds.
 struct Counts {
     kills: [usize; 3],
-    rounds: Vec<serde_json::Value>,
+    load: Totals,
     tally: Tally,
     service: [Recovery; 3],
     all: Recovery,
@@ -47,7 +47,7 @@ pub(super) fn run(options: &Extent) -> Result<Tally> {
     let mut rng = Rng(options.seed);
     let mut counts = Counts {
         kills: [0; 3],
-        rounds: Vec::new(),
+        load: Totals::default(),
         tally: Tally::default(),
         service: [Recovery::new("leader"), Recovery::new("all at once"), Recovery::new("another")],
         all: Recovery::new("service back"),
@@ -61,9 +61,11 @@ pub(super) fn run(options: &Extent) -> Result<Tally> {
     counts.all.print();
     counts.tally += counts.all.check(options);
     let [leader, all, other] = counts.kills;
+    let [after_leader, after_all, after_other] = counts.service.each_ref().map(Recovery::json);
     let figures = json!({
         "kills": { "leader": leader, "all": all, "other": other }, "service_back": counts.all.json(),
-        "by_victim": counts.service.iter().map(Recovery::json).collect::<Vec<_>>(), "rounds": counts.rounds,
+        "by_victim": { "leader": after_leader, "all": after_all, "other": after_other },
+        "load": counts.load.json(),
     });
     end("kill", options, &programs, begin, outcome, counts.tally, figures)
 }
@@ -99,9 +101,7 @@ fn round(
     counts.tally += Tally::one(findings.is_good);
     let kills = counts.done() - first;
     println!("chaos: {kills} kills under {} messages: {}", findings.acked(), findings.summary());
-    counts.rounds.push(
-        findings.with(json!({ "kills": kills, "ack": findings.report["phases"][0]["ack"]["corrected"] })),
-    );
+    counts.load.add(&findings);
     Ok(())
 }
 

@@ -1,5 +1,6 @@
 //! Runs the load generator during a campaign. It checks whether anything was lost, duplicated or skipped.
 
+use std::collections::BTreeMap;
 use std::fs;
 use std::path::{Path, PathBuf};
 use std::process::Command;
@@ -7,7 +8,7 @@ use std::thread;
 use std::time::{Duration, Instant};
 
 use anyhow::{Context, Result, bail, ensure};
-use serde_json::Value;
+use serde_json::{Value, json};
 use throng_rig::file;
 use throng_rig::generator::is_correct;
 use throng_rig::process::{Process, describe, status_of};
@@ -60,6 +61,28 @@ impl Findings {
         figures["checks"] = self.report["checks"].clone();
         figures["acked"] = self.acked().clone();
         figures
+    }
+}
+
+/// The sums over all runs of the load generator in a campaign, for its result file.
+#[derive(Default)]
+pub(super) struct Totals {
+    runs: u64,
+    acked: u64,
+    checks: BTreeMap<String, u64>,
+}
+
+impl Totals {
+    pub(super) fn add(&mut self, findings: &Findings) {
+        self.runs += 1;
+        self.acked += findings.acked().as_u64().unwrap_or(0);
+        for (name, count) in findings.report["checks"].as_object().into_iter().flatten() {
+            *self.checks.entry(name.clone()).or_default() += count.as_u64().unwrap_or(0);
+        }
+    }
+
+    pub(super) fn json(&self) -> Value {
+        json!({ "runs": self.runs, "acked": self.acked, "checks": self.checks })
     }
 }
 
@@ -148,4 +171,19 @@ pub(super) fn write_history(
     let status = status_of(command.args(words).args(cluster.target(0)))?;
     ensure!(is_correct(status), "the history was not written ({status}): {}", describe(&command));
     Ok(())
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    #[test]
+    fn totals_keep_a_loss_in_any_run() {
+        let mut totals = Totals::default();
+        for (acked, lost) in [(10, 1), (20, 0)] {
+            let report = json!({ "phases": [{ "acked": acked }], "checks": { "lost": lost, "gaps": 0 } });
+            totals.add(&Findings { is_good: lost == 0, report });
+        }
+        assert_eq!(totals.json(), json!({ "runs": 2, "acked": 30, "checks": { "lost": 1, "gaps": 0 } }));
+    }
 }

@@ -18,7 +18,7 @@ use throng_rig::tally::Tally;
 use throng_rig::wait::{unix_ms, wait};
 
 use super::cluster::{Cluster, GROUPS, NODES, SHARDS};
-use super::load::{Load, Plan};
+use super::load::{Load, Plan, Totals};
 use super::recovery::Recovery;
 use super::{Extent, Programs, Rng};
 use crate::cluster::space::{self, LINKS, Spaces};
@@ -47,8 +47,8 @@ struct Counts {
     healed: Recovery,
     never_back: Vec<u8>,
     rejoin_elections: usize,
-    patterns: Vec<serde_json::Value>,
-    rounds: Vec<serde_json::Value>,
+    patterns: usize,
+    load: Totals,
     tally: Tally,
 }
 
@@ -67,8 +67,8 @@ pub(super) fn run(options: &Extent) -> Result<Tally> {
         healed: Recovery::new("writes again after healing (no bar)"),
         never_back: Vec::new(),
         rejoin_elections: 0,
-        patterns: Vec::new(),
-        rounds: Vec::new(),
+        patterns: 0,
+        load: Totals::default(),
         tally: Tally::default(),
     };
     let begin = Instant::now();
@@ -98,7 +98,7 @@ pub(super) fn run(options: &Extent) -> Result<Tally> {
                 "seed": options.seed, "built_from": programs.commit, "patterns": counts.patterns, "seconds": begin.elapsed().as_secs(),
                 "writes_again": counts.service.json(), "after_healing": counts.healed.json(),
                 "never_back": counts.never_back, "elections_after_rejoining": counts.rejoin_elections,
-                "rounds": counts.rounds, "ended_early": outcome.err().map(|reason| format!("{reason:#}")),
+                "load": counts.load.json(), "ended_early": outcome.err().map(|reason| format!("{reason:#}")),
             }),
         )?;
     }
@@ -153,7 +153,7 @@ fn round(
     }
     let findings = load.finish()?;
     counts.tally += Tally::one(findings.is_good);
-    counts.rounds.push(findings.with(json!({ "patterns": patterns.len() })));
+    counts.load.add(&findings);
     Ok(())
 }
 
@@ -161,7 +161,6 @@ fn one(cluster: &mut Cluster, spaces: &Spaces, load: &Load, pattern: u8, counts:
     let intact = cluster.leaders();
     let begin_ms = unix_ms();
     spaces.cut(pattern)?;
-    let cut_ms = unix_ms() - begin_ms;
     load.timeline.watch(unix_ms() + 1);
     let must = has_majority(pattern);
     let begin = Instant::now();
@@ -208,11 +207,7 @@ fn one(cluster: &mut Cluster, spaces: &Spaces, load: &Load, pattern: u8, counts:
         at(5),
         at(8),
     );
-    counts.patterns.push(json!({
-        "pattern": pattern, "cut": name(pattern), "majority": must, "writes_again_ms": took,
-        "cut_took_ms": cut_ms, "elections_under_it": moved, "by_shard_ms": by_shard,
-        "healed_ms": healed_ms, "elections": elections,
-    }));
+    counts.patterns += 1;
     cluster.wait_healthy().map(drop)
 }
 

@@ -52,14 +52,12 @@ impl Recovery {
         Tally::one(!self.times.is_empty() && p50 <= P50_MAX_MS && p99 <= P99_MAX_MS)
     }
 
-    /// Percentiles, and every recorded value with its count.
+    /// The number of values and their percentiles.
     pub(super) fn json(&self) -> Value {
         let at = |q| self.times.value_at_quantile(q);
-        let values: Vec<_> =
-            self.times.iter_recorded().map(|v| (v.value_iterated_to(), v.count_at_value())).collect();
         json!({
             "count": self.times.len(), "p50_ms": at(0.5), "p90_ms": at(0.9), "p99_ms": at(0.99),
-            "max_ms": self.times.max(), "ms_and_count": values,
+            "max_ms": self.times.max(),
         })
     }
 }
