@@ -1,4 +1,4 @@
-//! Row 6: compares fan-out with Bun's publish/subscribe and the package `ws`, in turns and with the same generator.
+//! Compares fan-out with Bun's publish/subscribe and the package `ws`, in turns and with the same generator.
 //!
 //! All get the same load: waves of one or 16 messages, and the next wave when every subscriber has received the last
 //! one. The CPU time of all Throng processes counts, so its figure includes the durable commit of every message.

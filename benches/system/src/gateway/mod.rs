@@ -1,7 +1,7 @@
 //! `./x bench gateway`: measures the capacity of a separate gateway and its behaviour under load, and compares the
 //! results with targets.
 //!
-//! Every row starts its own servers: a node with `--role router,storage` and one or two `--role gateway` processes.
+//! Every measurement starts its own servers: a node with `--role router,storage` and one or two `--role gateway` processes.
 //! `throng-loadgen` creates the load. Servers and generator share the machine.
 
 mod cgroup;
@@ -40,8 +40,10 @@ struct Shown {
     details: Value,
 }
 
+/// A measurement, which is one row of the printed table.
 struct Row {
-    number: u32,
+    /// The name that `--only` takes.
+    name: &'static str,
     what: &'static str,
     bar: &'static str,
     run: fn(&Bench) -> Result<Shown>,
@@ -49,66 +51,69 @@ struct Row {
 
 const ROWS: &[Row] = &[
     Row {
-        number: 2,
+        name: "idle",
         what: "resident memory of the gateway per idle session, plaintext WebSocket",
         bar: "≤ 450 B",
         run: sessions::plaintext,
     },
-    Row { number: 3, what: "the same, TLS 1.3", bar: "≤ 1,000 B", run: sessions::tls },
-    Row { number: 4, what: "the same, QUIC", bar: "≤ 20,000 B", run: sessions::quic },
+    Row { name: "idle-tls", what: "the same, TLS 1.3", bar: "≤ 1,000 B", run: sessions::tls },
+    Row { name: "idle-quic", what: "the same, QUIC", bar: "≤ 20,000 B", run: sessions::quic },
     Row {
-        number: 6,
+        name: "fan-out",
         what: "fan-out of 128 B to 2,000, deliveries per CPU second, one at a time / bursts of 16",
         bar: "≥ Bun / ≥ 0.8 × Bun, ahead of ws",
         run: fanout::run,
     },
     Row {
-        number: 7,
+        name: "storm",
         what: "time for 19,000 sessions to reconnect and catch up after a simultaneous disconnect",
         bar: "≤ 15 s, memory ≤ 1.3 ×",
         run: sessions::storm,
     },
     Row {
-        number: 7, what: "the same, 100,000", bar: "≤ 30 s, memory ≤ 1.3 ×", run: sessions::great_storm
+        name: "large-storm",
+        what: "the same, 100,000",
+        bar: "≤ 30 s, memory ≤ 1.3 ×",
+        run: sessions::great_storm,
     },
     Row {
-        number: 7,
+        name: "large-storm-tls",
         what: "the same, 100,000 with TLS 1.3",
         bar: "≤ 60 s, memory ≤ 1.3 ×",
         run: sessions::great_storm_tls,
     },
     Row {
-        number: 8,
+        name: "slow-readers",
         what: "a tenth of the sessions stop reading: p99 of the others, memory for each slow one",
         bar: "≤ 1.10 ×, ≤ 64 KiB",
         run: pressure::slow,
     },
     Row {
-        number: 9,
+        name: "handshakes",
         what: "10,000 slow or half-open handshakes: connect p99 of honest clients",
         bar: "≤ 1.5 ×",
         run: pressure::handshakes,
     },
     Row {
-        number: 10,
+        name: "drain",
         what: "drain to a second gateway: most sessions moved in one second, sessions interrupted",
         bar: "never above the cap, 0 interrupted",
         run: pressure::drain,
     },
     Row {
-        number: 11,
+        name: "changed-ports",
         what: "10,000 QUIC clients change their port three times during traffic",
         bar: "0 reconnects, 0 gaps",
         run: pressure::rebind,
     },
     Row {
-        number: 13,
+        name: "memory-limit",
         what: "ten times as many clients as fit into the memory limit of a cgroup",
         bar: "no OOM kill, 0 disturbed",
         run: pressure::crowd,
     },
     Row {
-        number: 14,
+        name: "presence",
         what: "10,000 sessions reconnect at once: CPU time with presence / without, changes that others see",
         bar: "≤ 1.1 ×, 0",
         run: sessions::unseen_storm,
@@ -118,37 +123,36 @@ const ROWS: &[Row] = &[
 /// Runs one or all rows, prints the table and writes `benches/results/gateway.json`. Passes if every target is met.
 pub(super) fn run(args: &[String]) -> Result<Tally> {
     let (flags, pairs): (Vec<_>, Vec<_>) = args.iter().cloned().partition(|arg| arg == "--quick");
-    let wanted: u32 = Options::read(&pairs, &["--row"])?.get("--row", 0)?;
-    let rows: Vec<&Row> = ROWS.iter().filter(|row| wanted == 0 || row.number == wanted).collect();
+    let options = Options::read(&pairs, &["--only"])?;
+    let wanted = options.given("--only");
+    let rows: Vec<&Row> = ROWS.iter().filter(|row| wanted.is_none_or(|name| row.name == name)).collect();
     if rows.is_empty() {
-        let known: Vec<String> = ROWS.iter().map(|row| row.number.to_string()).collect();
-        bail!("there is no row {wanted}; choose one of {}", known.join(", "));
+        let known: Vec<&str> = ROWS.iter().map(|row| row.name).collect();
+        bail!("--only takes one of these measurements: {}", known.join(", "));
     }
     let bench = Bench { throng: THRONG.build()?, loadgen: LOADGEN.build()?, is_quick: !flags.is_empty() };
     let mut tally = Tally::default();
     let mut lines = Vec::new();
     let mut results = Vec::new();
     for row in rows {
-        println!("row {}: {}", row.number, row.what);
+        println!("{}: {}", row.name, row.what);
         // If a row fails, show the error in the table and continue with the next row.
         let shown = (row.run)(&bench).unwrap_or_else(|error| Shown::failed(&format!("{error:#}")));
-        println!("row {}: {}", row.number, shown.figure);
+        println!("{}: {}", row.name, shown.figure);
         let verdict = match shown.is_met {
             Some(true) => "met",
             Some(false) => "missed",
             None => "not measured",
         };
         tally += Tally::one(shown.is_met == Some(true));
-        let number = row.number.to_string();
-        let words = [row.what, row.bar, &shown.figure, verdict];
-        lines.push(std::iter::once(number).chain(words.map(str::to_owned)).collect());
+        lines.push([row.name, row.what, row.bar, &shown.figure, verdict].map(str::to_owned).to_vec());
         results.push(json!({
-            "row": row.number, "what": row.what, "bar": row.bar, "figure": shown.figure, "verdict": verdict,
+            "name": row.name, "what": row.what, "bar": row.bar, "figure": shown.figure, "verdict": verdict,
             "details": shown.details,
         }));
     }
-    println!("\n{}", markdown(&["#", "Measurement", "Target", "Result", "Verdict"], &lines));
-    if wanted == 0 && !bench.is_quick {
+    println!("\n{}", markdown(&["Name", "Measurement", "Target", "Result", "Verdict"], &lines));
+    if wanted.is_none() && !bench.is_quick {
         results::write("gateway", json!({ "rows": results }))?;
     } else {
         println!("{}", serde_json::to_string_pretty(&results)?);

@@ -1,4 +1,4 @@
-//! Rows about badly behaved clients, and about draining a gateway.
+//! Measurements of badly behaved clients, and of draining a gateway.
 
 use std::fs;
 use std::os::unix::fs::PermissionsExt;
@@ -15,7 +15,7 @@ use super::cgroup::MemoryLimit;
 use super::servers::Servers;
 use super::{Bench, Shown};
 
-/// Row 8. Uses medians of three rounds, because a single slow disk sync affects the p99.
+/// A tenth of the sessions stop reading. Uses medians of three rounds, because a single slow disk sync affects the p99.
 pub(super) fn slow(bench: &Bench) -> Result<Shown> {
     const RATIO_MAX: f64 = 1.10;
     const BYTES_MAX: f64 = 65_536.0;
@@ -43,7 +43,7 @@ pub(super) fn slow(bench: &Bench) -> Result<Shown> {
     Ok(Shown { figure, is_met: Some(is_met), details: details.into() })
 }
 
-/// Row 9: measures with the generator's own slow connections, and then with slowhttptest if it is installed. The p99
+/// Attacks with slow handshakes: those of the generator, and then those of slowhttptest if it is installed. The p99
 /// of so few connects varies, so it uses medians of three rounds.
 ///
 /// slowhttptest needs half a minute to open all its connections. It also uses most of a core, which nearly doubles
@@ -109,7 +109,7 @@ impl Honest {
     }
 }
 
-/// Row 10.
+/// All sessions move to a second gateway, at a limited rate.
 pub(super) fn drain(bench: &Bench) -> Result<Shown> {
     let mut help = Command::new(&bench.throng);
     help.args(["drain", "--help"]).stdout(Stdio::null()).stderr(Stdio::null());
@@ -134,7 +134,7 @@ pub(super) fn drain(bench: &Bench) -> Result<Shown> {
     Ok(Shown { figure, is_met: Some(missed == 0.0 && most <= cap), details: figures.clone() })
 }
 
-/// Row 11.
+/// QUIC clients change their port during traffic.
 pub(super) fn rebind(bench: &Bench) -> Result<Shown> {
     let servers = Servers::start(&bench.throng, 1)?;
     let sessions = bench.size(10_000, 1_000);
@@ -148,7 +148,7 @@ pub(super) fn rebind(bench: &Bench) -> Result<Shown> {
     Ok(Shown { figure, is_met: Some(lost == 0.0 && moves > 0.0), details: figures.clone() })
 }
 
-/// Row 13: a gateway with little memory, and ten times as many clients as it can hold.
+/// A gateway with little memory, and ten times as many clients as it can hold.
 pub(super) fn crowd(bench: &Bench) -> Result<Shown> {
     const MEMORY: u64 = 68_000_000;
     const TIMES_MIN: f64 = 10.0;

@@ -1,4 +1,4 @@
-//! Rows about large numbers of sessions: their cost while idle, and how long they take to reconnect.
+//! Measurements with large numbers of sessions: their cost while idle, and how long they take to reconnect.
 
 use anyhow::Result;
 use serde_json::{Value, json};
@@ -12,19 +12,19 @@ use super::{Bench, Shown};
 /// A process can have 20,000 file descriptors on the reference machine.
 const SESSIONS: usize = 19_000;
 
-/// Row 2.
+/// The memory of an idle WebSocket session without TLS.
 pub(super) fn plaintext(bench: &Bench) -> Result<Shown> {
-    idle(bench, 2, "ws", 50_000, 450.0)
+    idle(bench, "idle", "ws", 50_000, 450.0)
 }
 
-/// Row 3.
+/// The memory of an idle WebSocket session with TLS.
 pub(super) fn tls(bench: &Bench) -> Result<Shown> {
-    idle(bench, 3, "wss", 50_000, 1_000.0)
+    idle(bench, "idle-tls", "wss", 50_000, 1_000.0)
 }
 
-/// Row 4.
+/// The memory of an idle QUIC session.
 pub(super) fn quic(bench: &Bench) -> Result<Shown> {
-    idle(bench, 4, "quic", 10_000, 20_000.0)
+    idle(bench, "idle-quic", "quic", 10_000, 20_000.0)
 }
 
 /// Maximum growth of a session compared with the committed result. To accept a larger one, commit a new result.
@@ -32,7 +32,7 @@ const GROWTH_MAX: f64 = 1.05;
 
 /// Measures idle sessions and takes the median round, because the allocator's pages make single rounds differ by a
 /// megabyte. There are enough sessions to make small changes visible.
-fn idle(bench: &Bench, row: u32, scheme: &str, sessions: usize, most: f64) -> Result<Shown> {
+fn idle(bench: &Bench, name: &str, scheme: &str, sessions: usize, most: f64) -> Result<Shown> {
     let sessions = bench.size(sessions, 1_000);
     let hold = bench.seconds(15, 3);
     let mut rounds = Vec::new();
@@ -47,7 +47,7 @@ fn idle(bench: &Bench, row: u32, scheme: &str, sessions: usize, most: f64) -> Re
     let (bytes, memory) = rounds.swap_remove(rounds.len() / 2);
     let mut figure = format!("{} B, {sessions} sessions", grouped(bytes));
     let mut is_met = bytes <= most;
-    if let Some(before) = committed(&results::committed("gateway"), row, &sessions)
+    if let Some(before) = committed(&results::committed("gateway"), name, &sessions)
         && bytes > before * GROWTH_MAX
     {
         figure += &format!("; {} B in the committed result", grouped(before));
@@ -57,24 +57,24 @@ fn idle(bench: &Bench, row: u32, scheme: &str, sessions: usize, most: f64) -> Re
 }
 
 /// Bytes per idle session in a result of [`super::run`], if it was measured with the same number of sessions.
-fn committed(result: &Value, row: u32, sessions: &str) -> Option<f64> {
+fn committed(result: &Value, name: &str, sessions: &str) -> Option<f64> {
     let rows = result.pointer("/results/rows")?.as_array()?;
-    let memory = &rows.iter().find(|other| other["row"] == row)?["details"][0];
+    let memory = &rows.iter().find(|row| row["name"] == name)?["details"][0];
     let is_same = memory["sessions"].as_u64() == sessions.parse().ok();
     is_same.then(|| memory["bytes_per_session"].as_f64())?
 }
 
-/// Row 7.
+/// All sessions lose their connection at once, reconnect and catch up.
 pub(super) fn storm(bench: &Bench) -> Result<Shown> {
     cut(bench, "ws", SESSIONS, 15.0)
 }
 
-/// Row 7 with five times as many sessions.
+/// A storm with five times as many sessions.
 pub(super) fn great_storm(bench: &Bench) -> Result<Shown> {
     cut(bench, "ws", 100_000, 30.0)
 }
 
-/// Row 7 with five times as many sessions, over TLS.
+/// A storm with five times as many sessions, over TLS.
 pub(super) fn great_storm_tls(bench: &Bench) -> Result<Shown> {
     cut(bench, "wss", 100_000, 60.0)
 }
@@ -99,8 +99,8 @@ fn cut(bench: &Bench, scheme: &str, sessions: usize, seconds_max: f64) -> Result
     Ok(Shown { figure, is_met: Some(is_met), details: Value::clone(figures) })
 }
 
-/// Row 14. One more user watches 200 of those who lose their connection, and must see none of them leave. The CPU time is
-/// that of router and gateway, from the cut until 20 s later.
+/// A storm with presence. One more user watches 200 of those who lose their connection, and must see none of them leave.
+/// The CPU time is that of router and gateway, from the cut until 20 s later.
 pub(super) fn unseen_storm(bench: &Bench) -> Result<Shown> {
     const RATIO_MAX: f64 = 1.1;
     let sessions = bench.size(10_000, 1_000);
@@ -135,9 +135,12 @@ mod tests {
     #[test]
     fn a_session_is_compared_with_the_committed_result() {
         let memory = json!([{ "sessions": 10_000, "bytes_per_session": 331.0 }]);
-        let result = json!({ "results": { "rows": [{ "row": 2, "details": memory }] } });
-        assert_eq!(committed(&result, 2, "10000"), Some(331.0));
-        assert_eq!((committed(&result, 2, "1000"), committed(&result, 3, "10000")), (None, None));
-        assert_eq!(committed(&Value::Null, 2, "10000"), None);
+        let result = json!({ "results": { "rows": [{ "name": "idle", "details": memory }] } });
+        assert_eq!(committed(&result, "idle", "10000"), Some(331.0));
+        assert_eq!(
+            (committed(&result, "idle", "1000"), committed(&result, "idle-tls", "10000")),
+            (None, None)
+        );
+        assert_eq!(committed(&Value::Null, "idle", "10000"), None);
     }
 }
