@@ -77,6 +77,7 @@ struct Cli {
 #[allow(clippy::large_enum_variant, reason = "there is one value per process")]
 enum Command {
     /// Run a scenario against a cluster.
+    #[command(after_help = scenario::gateway_help())]
     Run {
         #[command(subcommand)]
         scenario: scenario::Scenario,
@@ -147,5 +148,14 @@ mod tests {
     #[test]
     fn the_command_line_is_consistent() {
         Cli::command().debug_assert();
+    }
+
+    #[test]
+    fn the_scenarios_of_the_benchmarks_are_listed_separately() {
+        let mut command = Cli::command();
+        let help = command.find_subcommand_mut("run").expect("it is declared").render_help().to_string();
+        let (first, second) = help.split_once("own benchmarks:").expect("the help has both sections");
+        assert!(first.contains("\n  messenger ") && !first.contains("\n  rebind "), "{help}");
+        assert!(second.contains("\n  rebind "), "{help}");
     }
 }

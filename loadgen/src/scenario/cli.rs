@@ -5,7 +5,7 @@ use std::path::PathBuf;
 use std::time::Duration;
 
 use anyhow::Context;
-use clap::{Args, Subcommand};
+use clap::{Args, Command, Subcommand};
 
 use crate::options::{Credentials, Route, duration, rate};
 use crate::profile;
@@ -27,33 +27,59 @@ pub(crate) enum Scenario {
     Publish(PublishArgs),
     /// Read the histories of an earlier messenger run (--run-id) and print a digest of all of them.
     Readback(ReadbackArgs),
-    /// Send to one channel with many subscribers. Measure deliveries per second and per CPU second of the server.
-    Fanout(FanoutArgs),
     /// Disconnect all sessions at once and measure how long they take to reconnect and catch up.
     Storm(StormArgs),
-    /// Stop reading on a tenth of the sessions. Measure the latency of the others and the server's memory, and check
-    /// that all sessions catch up.
-    Slow(SlowArgs),
-    /// Open thousands of slow and incomplete handshakes, and measure how long normal clients take to connect
-    /// meanwhile.
-    Handshakes(HandshakesArgs),
-    /// Connect many more clients than the gateway has room for, and check that established sessions are not affected.
-    Crowd(CrowdArgs),
-    /// Drain a gateway, and measure how fast its sessions move to another one and whether clients notice.
-    Drain(DrainArgs),
-    /// Change the port of all QUIC clients during traffic, and check that no session is interrupted.
-    Rebind(RebindArgs),
     /// Send the same traffic over each --transport in turn (default: poll,long-poll,sse,ws,quic), and compare the
     /// server's CPU time, the bytes and the latency per delivered message.
     Transports(TransportsArgs),
     /// Cause a fault during traffic, such as the death of a gateway, and measure how long its sessions take to resume
     /// and catch up.
     Failover(FailoverArgs),
+    #[command(flatten)]
+    Gateway(GatewayScenario),
+}
+
+// The scenarios behind `./x bench`. clap has only one heading for subcommands, so these are hidden there, and
+// `gateway_help` lists them.
+#[derive(Debug, Subcommand)]
+pub(crate) enum GatewayScenario {
+    /// Send to one channel with many subscribers. Measure deliveries per second and per CPU second of the server.
+    #[command(hide = true)]
+    Fanout(FanoutArgs),
+    /// Stop reading on a tenth of the sessions. Measure the latency of the others and the server's memory, and check
+    /// that all sessions catch up.
+    #[command(hide = true)]
+    Slow(SlowArgs),
+    /// Open thousands of slow and incomplete handshakes, and measure how long normal clients take to connect
+    /// meanwhile.
+    #[command(hide = true)]
+    Handshakes(HandshakesArgs),
+    /// Connect many more clients than the gateway has room for, and check that established sessions are not affected.
+    #[command(hide = true)]
+    Crowd(CrowdArgs),
+    /// Drain a gateway, and measure how fast its sessions move to another one and whether clients notice.
+    #[command(hide = true)]
+    Drain(DrainArgs),
+    /// Change the port of all QUIC clients during traffic, and check that no session is interrupted.
+    #[command(hide = true)]
+    Rebind(RebindArgs),
     /// Run `fanout` against a plain WebSocket server that broadcasts every message, for comparison.
+    #[command(hide = true)]
     Plain(PlainArgs),
     /// Run `publish` against NATS JetStream, for comparison (feature `nats`).
     #[cfg(feature = "nats")]
+    #[command(hide = true)]
     Nats(NatsArgs),
+}
+
+/// The section of `run --help` that lists these scenarios.
+pub(crate) fn gateway_help() -> String {
+    let mut lines = vec!["Scenarios of Throng's own benchmarks:".to_owned()];
+    for scenario in GatewayScenario::augment_subcommands(Command::new("run")).get_subcommands() {
+        let about = scenario.get_about().map(ToString::to_string).unwrap_or_default();
+        lines.push(format!("  {:<10}  {about}", scenario.get_name()));
+    }
+    lines.join("\n")
 }
 
 /// Options of all scenarios.

@@ -2,33 +2,23 @@
 
 mod cli;
 mod conclusion;
-mod crowd;
-mod drain;
 mod driver;
-mod fanout;
 mod fill;
-mod handshakes;
+mod gateway;
 mod idle;
 mod messenger;
-#[cfg(feature = "nats")]
-mod nats;
 mod observer;
-mod plain;
 mod profile;
 mod publish;
 mod reach;
 mod readback;
-mod rebind;
 mod room_scenario;
 mod rooms;
 mod sender;
-mod slow;
-mod slowloris;
 mod steady;
 mod storm;
 mod traffic;
 mod watcher;
-mod waves;
 
 use std::io::Write;
 use std::path::PathBuf;
@@ -37,7 +27,7 @@ use crate::exit::{Exit, Failure};
 use crate::output;
 use crate::report::Report;
 
-pub(crate) use cli::Scenario;
+pub(crate) use cli::{Scenario, gateway_help};
 use conclusion::conclude;
 use throng_runtime::outln;
 
@@ -50,18 +40,10 @@ pub(crate) fn run(scenario: Scenario) -> Result<Exit, Failure> {
         Scenario::Messenger(args) => messenger::run(&args),
         Scenario::Publish(args) => publish::run(&args),
         Scenario::Readback(args) => readback::run(&args),
-        Scenario::Fanout(args) => fanout::run(&args),
         Scenario::Storm(args) => storm::run(&args),
-        Scenario::Slow(args) => slow::run(&args),
-        Scenario::Handshakes(args) => handshakes::run(&args),
-        Scenario::Crowd(args) => crowd::run(&args),
-        Scenario::Drain(args) => drain::run(&args),
-        Scenario::Rebind(args) => rebind::run(&args),
         Scenario::Transports(args) => steady::transports(&args),
         Scenario::Failover(args) => steady::failover(&args),
-        Scenario::Plain(args) => plain::run(&args),
-        #[cfg(feature = "nats")]
-        Scenario::Nats(args) => nats::run(&args),
+        Scenario::Gateway(scenario) => gateway::run(scenario),
     }
 }
 

@@ -6,11 +6,6 @@ use std::time::Duration;
 use throng_base::Instant;
 use throng_client_core::{ClientEvent, Config};
 
-use super::cli::SlowArgs;
-use super::driver::{Driver, Task};
-use super::room_scenario::{self, RoomScenario, SET_UP};
-use super::rooms::{Plan, Rooms};
-use super::traffic::Traffic;
 use crate::exit::{Exit, Failure};
 use crate::figures::{Figures, Slow as Measured};
 use crate::fleet::SessionNo;
@@ -18,6 +13,11 @@ use crate::latency::Latency;
 use crate::memory::{Peak, Process};
 use crate::print::{out, outln};
 use crate::report::Report;
+use crate::scenario::cli::SlowArgs;
+use crate::scenario::driver::{Driver, Task};
+use crate::scenario::room_scenario::{self, RoomScenario, SET_UP};
+use crate::scenario::rooms::{Plan, Rooms};
+use crate::scenario::traffic::Traffic;
 
 /// Every tenth session is slow, but never the first of a room, which writes.
 const ONE_IN: usize = 10;

@@ -16,7 +16,6 @@ use throng_base::{Instant, Rng};
 use throng_runtime::Clock;
 use throng_runtime::{out, outln};
 
-use super::cli::NatsArgs;
 use crate::check::Checks;
 use crate::exit::{Exit, Failure};
 use crate::figures::Figures;
@@ -25,6 +24,7 @@ use crate::limits::SENDS_PER_TURN;
 use crate::pace::Pace;
 use crate::procfs;
 use crate::report::{Phase, Report};
+use crate::scenario::cli::NatsArgs;
 
 use acks::Acks;
 use timer::Timer;
@@ -78,7 +78,7 @@ pub(super) fn run(args: &NatsArgs) -> Result<Exit, Failure> {
         nats.finish(&mut report);
         outcome
     })?;
-    super::conclude_comparison(report, &args.json)
+    crate::scenario::conclude_comparison(report, &args.json)
 }
 
 impl<'a> Nats<'a> {

@@ -12,7 +12,6 @@ use throng_runtime::{Clock, Event, Interest, Poller};
 use throng_ws::handshake::{Key, RequestOptions, parse_response, request};
 use throng_ws::{Decoder, Header, Item, Limits, Opcode, Role, apply_mask, encode_header};
 
-use super::cli::PlainArgs;
 use super::waves::Waves;
 use crate::check::Checks;
 use crate::exit::{Exit, Failure};
@@ -21,6 +20,7 @@ use crate::lane::Stamp;
 use crate::limits::{DESCRIPTORS_SPARE, READ_BYTES};
 use crate::procfs;
 use crate::report::Report;
+use crate::scenario::cli::PlainArgs;
 
 /// A server that sends nothing for this long has failed.
 const SILENCE_MAX: Duration = Duration::from_secs(10);
@@ -74,7 +74,7 @@ pub(super) fn run(args: &PlainArgs) -> Result<Exit, Failure> {
         figures.print();
         report.figures = Some(Figures::Fanout(figures));
     }
-    super::conclude_comparison(report, &args.json)
+    crate::scenario::conclude_comparison(report, &args.json)
 }
 
 impl Plain {

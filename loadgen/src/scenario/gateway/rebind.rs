@@ -3,17 +3,17 @@
 use throng_base::Instant;
 use throng_client_core::{ClientEvent, Config, Reason};
 
-use super::cli::RebindArgs;
-use super::driver::{Driver, Task};
-use super::room_scenario::{self, RoomScenario, SET_UP};
-use super::rooms::{Plan, Rooms};
-use super::traffic::Traffic;
 use crate::exit::{Exit, Failure};
 use crate::figures::{Figures, Rebind as Measured};
 use crate::fleet::SessionNo;
 use crate::latency::Latency;
 use crate::print::outln;
 use crate::report::Report;
+use crate::scenario::cli::RebindArgs;
+use crate::scenario::driver::{Driver, Task};
+use crate::scenario::room_scenario::{self, RoomScenario, SET_UP};
+use crate::scenario::rooms::{Plan, Rooms};
+use crate::scenario::traffic::Traffic;
 
 struct Rebind<'a> {
     args: &'a RebindArgs,

@@ -7,8 +7,6 @@ use std::time::Duration;
 use throng_base::Instant;
 use throng_client_core::{ClientEvent, Config};
 
-use super::cli::HandshakesArgs;
-use super::driver::{Driver, End, Task};
 use super::slowloris::Slowloris;
 use crate::exit::{Exit, Failure};
 use crate::figures::{Figures, Handshakes as Measured};
@@ -18,6 +16,8 @@ use crate::latency::Latency;
 use crate::pace::Pace;
 use crate::print::{out, outln};
 use crate::report::Report;
+use crate::scenario::cli::HandshakesArgs;
+use crate::scenario::driver::{Driver, End, Task};
 
 /// How long to wait for the last normal session after it was due.
 const PATIENCE: Duration = Duration::from_secs(30);
@@ -53,7 +53,7 @@ pub(super) fn run(args: &HandshakesArgs) -> Result<Exit, Failure> {
     driver.observer.begin(driver.fleet.now(), None);
     let result = measure(&mut run, &mut driver, args, target, &mut report);
     driver.keep(result)?;
-    super::conclude(driver, report, &args.common)
+    crate::scenario::conclude(driver, report, &args.common)
 }
 
 fn measure(
@@ -68,7 +68,7 @@ fn measure(
         let before = run.connect.corrected();
         let slow = Slowloris::start(target, args.slow).map_err(Failure::preflight)?;
         (run.slow, run.wanted) = (Some(slow), args.slow);
-        let helper = args.trigger.as_deref().map(super::storm::start).transpose()?;
+        let helper = args.trigger.as_deref().map(crate::scenario::storm::start).transpose()?;
         let gather = if helper.is_some() { args.gather } else { GATHER };
         if driver.drive(run, gather)? == End::TimeUp && args.slow > 0 {
             outln!("the server keeps only {} slow connections open", run.standing());

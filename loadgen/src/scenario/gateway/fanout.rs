@@ -5,9 +5,6 @@ use std::time::Duration;
 use throng_base::Instant;
 use throng_client_core::{ClientEvent, Config};
 
-use super::cli::FanoutArgs;
-use super::driver::{Driver, Task};
-use super::rooms::{Plan, Rooms, SetUp};
 use super::waves::Waves;
 use crate::exit::{Exit, Failure};
 use crate::figures::Figures;
@@ -15,6 +12,9 @@ use crate::fleet::SessionNo;
 use crate::latency::Latency;
 use crate::print::outln;
 use crate::report::Report;
+use crate::scenario::cli::FanoutArgs;
+use crate::scenario::driver::{Driver, Task};
+use crate::scenario::rooms::{Plan, Rooms, SetUp};
 
 /// Time limit for the subscribers to join and subscribe.
 const SET_UP: Duration = Duration::from_secs(60);
@@ -59,7 +59,7 @@ pub(super) fn run(args: &FanoutArgs) -> Result<Exit, Failure> {
         figures.print();
         report.figures = Some(Figures::Fanout(figures));
     }
-    super::conclude(driver, report, &args.common)
+    crate::scenario::conclude(driver, report, &args.common)
 }
 
 impl Fanout<'_> {

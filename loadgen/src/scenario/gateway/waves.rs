@@ -5,13 +5,13 @@ use std::time::Duration;
 
 use throng_base::Instant;
 
-use super::cli::WavesArgs;
 use crate::exit::Failure;
 use crate::figures::Fanout;
 use crate::lane::Stamp;
 use crate::latency::Latency;
 use crate::print::outln;
 use crate::procfs;
+use crate::scenario::cli::WavesArgs;
 
 /// How often to check that the server processes still exist. Without them, the rest of the run is useless.
 const CHECK_EVERY: Duration = Duration::from_secs(1);

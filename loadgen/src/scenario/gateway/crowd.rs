@@ -5,17 +5,17 @@ use std::time::Duration;
 use throng_base::Instant;
 use throng_client_core::{ClientEvent, Config};
 
-use super::cli::CrowdArgs;
-use super::driver::{Driver, Task};
-use super::room_scenario::{self, RoomScenario, SET_UP};
-use super::rooms::{Plan, Rooms};
-use super::traffic::Traffic;
 use crate::exit::{Exit, Failure};
 use crate::figures::{Crowd as Measured, Figures};
 use crate::fleet::SessionNo;
 use crate::latency::Latency;
 use crate::print::{out, outln};
 use crate::report::Report;
+use crate::scenario::cli::CrowdArgs;
+use crate::scenario::driver::{Driver, Task};
+use crate::scenario::room_scenario::{self, RoomScenario, SET_UP};
+use crate::scenario::rooms::{Plan, Rooms};
+use crate::scenario::traffic::Traffic;
 
 /// Number of new clients per turn. Established sessions are handled in between.
 const CLIENTS_PER_TURN: usize = 64;

@@ -6,11 +6,6 @@ use std::time::Duration;
 use throng_base::Instant;
 use throng_client_core::{ClientEvent, Config};
 
-use super::cli::DrainArgs;
-use super::driver::{Driver, Task};
-use super::room_scenario::{self, RoomScenario, SET_UP};
-use super::rooms::{Plan, Rooms};
-use super::traffic::Traffic;
 use crate::exit::{Exit, Failure};
 use crate::figures::{Drain as Measured, Figures};
 use crate::fleet::SessionNo;
@@ -18,6 +13,11 @@ use crate::latency::Latency;
 use crate::limits::SET_UP_MAX;
 use crate::print::outln;
 use crate::report::Report;
+use crate::scenario::cli::DrainArgs;
+use crate::scenario::driver::{Driver, Task};
+use crate::scenario::room_scenario::{self, RoomScenario, SET_UP};
+use crate::scenario::rooms::{Plan, Rooms};
+use crate::scenario::traffic::Traffic;
 
 /// Length of the traffic before the drain.
 const WARM_UP: Duration = Duration::from_secs(2);
@@ -85,7 +85,7 @@ impl RoomScenario for Drain<'_> {
         let now = driver.fleet.now();
         self.traffic = Some(Traffic::new(&args.rooms, report, now, args.within));
         self.since = Some(now);
-        let mut helper = super::storm::start(&args.trigger)?;
+        let mut helper = crate::scenario::storm::start(&args.trigger)?;
         let end = driver.drive(self, args.within)?;
         let _ = helper.wait(); // the command prints its own errors
         end.note(report, "moving");
