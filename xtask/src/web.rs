@@ -1,4 +1,4 @@
-//! `./x web`: tests the TypeScript packages, and checks that their committed builds match the sources.
+//! `./x web`: tests the TypeScript packages, and checks that the committed build of the app matches its sources.
 
 use std::collections::{BTreeMap, BTreeSet};
 use std::fs;
@@ -10,11 +10,13 @@ use throng_rig::programs::{LOADGEN, THRONG};
 use throng_rig::tally::Tally;
 use throng_rig::{file, npm};
 
-const PACKAGES: [&str; 3] = ["clients/chat", "node/page", "clients/typescript"];
+const APP: &str = "clients/chat";
+const PACKAGES: [&str; 3] = [APP, "node/page", npm::SDK];
 
 /// Checks every package.
 pub(crate) fn run() -> Result<Tally> {
     let programs = [("THRONG_BIN", THRONG.build()?), ("THRONG_LOADGEN_BIN", LOADGEN.build()?)];
+    npm::build_sdk()?;
     let mut sum = Tally::default();
     for package in PACKAGES.map(PathBuf::from) {
         println!("--- {}", package.display());
@@ -26,10 +28,8 @@ pub(crate) fn run() -> Result<Tally> {
                 counted(npm::command(&package).args(["run", script]).envs(programs.clone()), read_node_line)?;
         }
         run_to_end(npm::command(&package).args(["run", "--if-present", "size"]))?;
-        if has_script(&package, "build")? {
-            sum += same_build(&package)?;
-        }
     }
+    sum += same_build(Path::new(APP))?;
     Ok(sum.or_failed(true))
 }
 
@@ -62,7 +62,8 @@ pub(crate) fn repeat(files: &[PathBuf], times: usize) -> Result<Tally> {
 /// Runs the browser tests of the chat app behind a proxy that refuses WebSockets.
 pub(crate) fn over_polls() -> Result<Tally> {
     let program = THRONG.build()?;
-    let package = Path::new("clients/chat");
+    npm::build_sdk()?;
+    let package = Path::new(APP);
     npm::install(package)?;
     let mut command = npm::command(package);
     command.args(["run", "e2e"]).env("THRONG_BIN", program).env("THRONG_TRANSPORT", "poll");
@@ -72,7 +73,7 @@ pub(crate) fn over_polls() -> Result<Tally> {
 /// Runs the test of WebTransport in Firefox: `firefox-esr`, or the program in `FIREFOX_BIN`.
 pub(crate) fn firefox() -> Result<Tally> {
     let program = THRONG.build()?;
-    let package = Path::new("clients/typescript");
+    let package = Path::new(npm::SDK);
     npm::install(package)?;
     let mut command = npm::command(package);
     command.args(["test", "webtransport"]).env("THRONG_BIN", program).env("THRONG_BROWSER", "firefox");

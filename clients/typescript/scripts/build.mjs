@@ -1,8 +1,10 @@
 // Builds dist/: the entry points, their common code and their types. The result depends only on sources and lock file.
+// If dist/ was built from the same files, nothing is written, so other programs may be reading it.
 
 import { build } from "esbuild";
 import { execFileSync } from "node:child_process";
-import { copyFileSync, mkdirSync, readFileSync, readdirSync, rmSync, writeFileSync } from "node:fs";
+import { createHash } from "node:crypto";
+import { copyFileSync, existsSync, mkdirSync, readFileSync, readdirSync, rmSync, statSync, writeFileSync } from "node:fs";
 import { join } from "node:path";
 import { tsMls } from "./ts-mls.mjs";
 
@@ -17,7 +19,23 @@ const TYPES = [
   "calls/api", "calls/records", "encryption/api", "encryption/files",
 ];
 
+/** Has the digest of the inputs of dist/. It is written last, so an interrupted build is repeated. */
+const STAMP = "build/dist.sha256";
+
+function digestOfInputs() {
+  const below = (folder) => readdirSync(folder, { recursive: true }).map((name) => join(folder, name));
+  const settings = ["package.json", "package-lock.json", "tsconfig.json", "tsconfig.build.json"];
+  const hash = createHash("sha256");
+  for (const path of [...settings, ...below("scripts"), ...below("src")].sort()) {
+    if (statSync(path).isFile()) hash.update(`${path}\0`).update(readFileSync(path));
+  }
+  return hash.digest("hex");
+}
+
 process.chdir(new URL("..", import.meta.url).pathname);
+const digest = digestOfInputs();
+if (existsSync("dist") && existsSync(STAMP) && readFileSync(STAMP, "utf8") === digest) process.exit(0);
+rmSync(STAMP, { force: true });
 rmSync("dist", { recursive: true, force: true });
 mkdirSync("dist");
 const { metafile } = await build({
@@ -48,11 +66,11 @@ for (const path of readdirSync("dist/chunks").map((name) => `dist/chunks/${name}
 }
 
 rmSync("build/types", { recursive: true, force: true });
-const words = ["-p", ".", "--noEmit", "false", "--emitDeclarationOnly", "--declaration", "--outDir", "build/types"];
-execFileSync("node_modules/.bin/tsc", words, { stdio: "inherit" });
+execFileSync("node_modules/.bin/tsc", ["-p", "tsconfig.build.json"], { stdio: "inherit" });
 for (const name of TYPES) copyFileSync(`build/types/src/${name}.d.ts`, `dist/${name}.d.ts`);
 for (const name of TYPES) {
   for (const [, other] of readFileSync(`dist/${name}.d.ts`, "utf8").matchAll(/from "(\.[\w./-]+)\.js"/g)) {
     if (!TYPES.includes(join(name, "..", other))) throw new Error(`dist/${name}.d.ts needs the types of ${other}`);
   }
 }
+writeFileSync(STAMP, digest);

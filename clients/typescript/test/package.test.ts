@@ -1,4 +1,4 @@
-/** The packed package in an empty folder, used as its README says. It has the committed `dist/`. */
+/** The packed package in an empty folder, used as its README says. */
 
 import assert from "node:assert/strict";
 import { execFile, spawn, type ChildProcess } from "node:child_process";

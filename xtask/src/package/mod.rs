@@ -71,7 +71,8 @@ fn build(level: u8) -> Result<()> {
     deb::build(&build, &glibc)?;
     image::build(&build, &materials)?;
     chart(&build)?;
-    let mut pack = npm::command(Path::new("clients/typescript"));
+    npm::build_sdk()?;
+    let mut pack = npm::command(Path::new(npm::SDK));
     output_of(pack.args(["pack", "--silent", "--pack-destination"]).arg(&build.out))?;
     let mut sums = String::new();
     for path in file::entries(FOLDER)? {

@@ -1,6 +1,0 @@
-import {
-  filesOf
-} from "./chunks/XWQ5TU6W.js";
-export {
-  filesOf
-};

@@ -1,6 +1,0 @@
-import {
-  createStore
-} from "./chunks/WHQYYNPI.js";
-export {
-  createStore
-};

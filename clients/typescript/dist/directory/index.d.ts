@@ -1,7 +1,0 @@
-/** Finding people and groups, their photos, invitations, and deleting groups. */
-import type { ConnectOptions } from "../api.js";
-import type { Directory } from "./api.js";
-export { groupPhoto, isDeletion, wasDeleted } from "../groups.js";
-export type * from "./api.js";
-/** Takes `token` and `url` as `connect` does. */
-export declare const directory: (server: Pick<ConnectOptions, "token" | "url">) => Directory;

@@ -1,6 +1,0 @@
-import {
-  signalsOf
-} from "./chunks/E7EPCTFP.js";
-export {
-  signalsOf
-};

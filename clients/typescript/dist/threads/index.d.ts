@@ -1,8 +1,0 @@
-/** Threads: a part of one on a screen, and those that the user follows. */
-import type { AccountsApi, ChannelId, Client } from "../api.js";
-import type { FollowedThreads, ThreadWindow } from "./api.js";
-export type * from "./api.js";
-/** A new window into the thread that begins with message `first`. It is empty until `moveTo` is called. */
-export declare const threadWindow: (client: Client, id: ChannelId, first: number) => ThreadWindow;
-/** Keep the result: it has the marks that the server has not confirmed yet. */
-export declare const followedThreads: (client: Client, accounts: Pick<AccountsApi, "request">) => FollowedThreads;

@@ -1,8 +1,0 @@
-import {
-  timelineWindow,
-  withChanges
-} from "./chunks/L55367S5.js";
-export {
-  timelineWindow,
-  withChanges
-};
