@@ -4,7 +4,6 @@ import {
   browserStore, connect, type Account, type Accounts, type ChannelId, type ChannelInfo, type Client, type UserId,
 } from "@throng/client";
 import { encryption } from "@throng/client/encryption";
-import { summaries } from "@throng/client/summaries";
 import { Connection } from "./connection.ts";
 import { Drafts } from "./drafts.ts";
 import type { Uploads } from "./files/uploads.ts";
@@ -65,7 +64,7 @@ export class Session {
     this.me = account.profile.id;
     const invisible = !!read(INVISIBLE + this.me);
     const store = browserStore(account);
-    this.client = connect({ url: SERVER, token: accounts.token, store, app: "throng-chat/0.1", invisible, summaries: summaries(), encryption });
+    this.client = connect({ url: SERVER, token: accounts.token, store, app: "throng-chat/0.1", invisible, summaries: true, encryption });
     this.connection = new Connection(this.client);
     this.people = new People(this.client, accounts, account.profile);
     this.groups = new Groups(this.client, this.me);

@@ -44,8 +44,11 @@ export interface ConnectOptions {
    * `true` in one tab applies to all, and `setInvisible` changes it.
    */
   invisible?: boolean;
-  /** From `@throng/client/summaries`, for apps that show large channels. Leave it out if you need each reaction. */
-  summaries?: Summaries;
+  /**
+   * For apps that show large channels. There, one event of the kind `change` takes the place of many reactions, so `seq`
+   * skips numbers. Above 100 members, timelines have an `audience`. Leave it out if you need each reaction.
+   */
+  summaries?: boolean;
   /** From `@throng/client/encryption`. Without it, encrypted channels show ciphertext, and sends to them are rejected. */
   encryption?: Encryption;
   /** Name and version of the app, for the server's logs. */
@@ -114,7 +117,7 @@ export interface Mention {
   /** Position in the list. Newer mentions have higher numbers. */
   readonly number: number;
   readonly channel: ChannelId;
-  /** The message, or the edit that has added the user. `messageAt` from `@throng/client/messages` loads the message. */
+  /** The message, or the edit that has added the user. `messageAt` loads the message. */
   readonly seq: number;
 }
 
@@ -302,9 +305,6 @@ export interface Encryption {
  * option `encryption`.
  */
 export type Unreadable = "locked" | "loading" | "earlier" | "lost" | "damaged" | "untrusted" | "unsupported";
-
-/** Only the client calls it. */
-export type Summaries = (engine: unknown, frame: unknown) => void;
 
 /** Estimates for a channel with more than 100 members. They are up to ten seconds old. */
 export interface Audience {

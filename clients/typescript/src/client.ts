@@ -35,7 +35,7 @@ const tell = <N extends keyof Calls>(call: Call, name: N, ...args: Parameters<Ca
 
 /** A view whose value comes from outside. `watched` learns when the first listener comes and the last one goes. */
 export class Source<T> implements View<T> {
-  declare snapshot: T;
+  snapshot: T;
   readonly #listeners = new Set<() => void>();
   readonly #watched: ((change: number) => void) | undefined;
 
@@ -100,9 +100,9 @@ const isBytes = (value: Uint8Array | undefined): boolean => value?.BYTES_PER_ELE
 
 export class ChannelView implements Channel {
   /** The row while the channel is not in the list. */
-  declare readonly unlisted: ChannelInfo;
-  declare readonly info: Source<ChannelInfo>;
-  declare readonly events: Source<Timeline>;
+  readonly unlisted: ChannelInfo;
+  readonly info: Source<ChannelInfo>;
+  readonly events: Source<Timeline>;
 
   constructor(readonly id: string, private readonly call: Call) {
     const empty = newChannel(id);
@@ -283,13 +283,13 @@ export class ClientView implements Client {
   );
   /** The same states, for listeners that do not want the most recent people watched. */
   readonly states = new Source<ReadonlyMap<string, Presence>>(new Map());
-  declare readonly invisible: Source<boolean>;
+  readonly invisible: Source<boolean>;
   /** For `keysOf`. */
   readonly keys = new Source<unknown>(undefined);
-  declare user: string | undefined;
-  declare onSignal: ((signal: Fields<"SIGNALED">) => void) | undefined;
+  user: string | undefined;
+  onSignal: ((signal: Fields<"SIGNALED">) => void) | undefined;
   readonly #known = new Map<string, ChannelView>();
-  declare readonly backend: Backend;
+  readonly backend: Backend;
   readonly call = ((name, ...args) => this.backend.call(name, args)) as Call;
 
   constructor(options: ConnectOptions) {

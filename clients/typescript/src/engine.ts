@@ -19,6 +19,7 @@ import { Rounds } from "./rounds.js";
 import { Sender } from "./sender.js";
 import { diagnose } from "./setup.js";
 import type { Backend, Emit, Records, Row } from "./store.js";
+import { takeSummary } from "./summaries.js";
 import { eventOf, Timeline, type Event } from "./timeline.js";
 import { RuleNo } from "./wire/codes.js";
 import type { Answer, Attributes, Fields, Frame, Request, RequestName } from "./wire/frames.js";
@@ -54,12 +55,12 @@ export type Calls = Pick<
 >;
 
 export class Engine implements Session, Backend {
-  declare readonly loaded: Promise<void>;
+  readonly loaded: Promise<void>;
   /** Since when the server owes an answer and has not given any; 0 if it owes none. */
   owedSince = 0;
-  declare readonly store: Records | undefined;
-  declare readonly emit: Emit;
-  declare readonly connection: Connection;
+  readonly store: Records | undefined;
+  readonly emit: Emit;
+  readonly connection: Connection;
   readonly #requests = new Requests();
   readonly #loader = new Loader(this);
   readonly #marks = new Marks();
@@ -72,8 +73,8 @@ export class Engine implements Session, Backend {
   /** Channels that the inbox has changed since it was last read to its end. */
   readonly #synced = new Set<Chan>();
   /** Lets a bot check only the channels that have changed. It must not call the engine at once. */
-  declare onChange: ((chan: Chan) => void) | undefined;
-  declare readonly summaries: ConnectOptions["summaries"];
+  onChange: ((chan: Chan) => void) | undefined;
+  readonly summaries: boolean;
   readonly meta: Meta = { next: 0, outcomes: [] };
   readonly inbox: Inbox = { cursor: 0, epoch: 0, isSynced: false };
   /** The records of a bot, by their keys without the prefix. */
@@ -96,7 +97,7 @@ export class Engine implements Session, Backend {
   constructor(options: ConnectOptions, store: Records | undefined, emit: Emit) {
     this.store = store;
     this.emit = emit;
-    this.summaries = options.summaries;
+    this.summaries = !!options.summaries;
     this.#firstScreen = new FirstScreen(this, options.url);
     this.#diagnose = () => diagnose(options.url);
     const token: ConnectOptions["token"] = async (asked) => (this.#firstScreen.token = await options.token(asked));
@@ -300,7 +301,7 @@ export class Engine implements Session, Backend {
   frame(frame: Frame): void {
     if (this.#activity.take(frame)) return;
     if (frame.name === "SIGNALED") return this.emit("signal", frame);
-    this.summaries?.(this, frame);
+    if (this.summaries) takeSummary(this, frame);
     switch (frame.name) {
       case "ACK": {
         const chan = this.channel(frame.channel);

@@ -76,7 +76,7 @@ async function unanswered({ origin }: URL, isProven: boolean, error: Error, sign
       // Browsers report a refused origin like a network error. A request without CORS tells the two apart, but only on a
       // new connection: the HTTP service hides its answers from other origins. Credentials select another pool.
       const probe = fetch(`${origin}/healthz`, { mode: "no-cors", credentials: "include", signal });
-      const advice = `add "${page}" to limits.origins there`;
+      const advice = `add "${page}" to limits.origins in its configuration`;
       if (await probe.catch(() => {})) return mistake(`${origin} does not allow this page (CORS); ${advice}`);
       what += `; if it is running, ${advice}`;
     }

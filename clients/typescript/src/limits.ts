@@ -1,7 +1,4 @@
-/**
- * Limits and durations. This file imports nothing, because only then does esbuild put the numbers in the place of their
- * names, which makes a page about 300 compressed bytes smaller.
- */
+/** Limits and durations. */
 
 // Sessions
 

@@ -56,7 +56,7 @@ export class Loader {
     const { id: channel, line } = chan;
     const isShown = chan.watchers > 0;
     if (isShown && !chan.isLive) {
-      const answer = await host.ask("SUBSCRIBE", { digests: !!host.summaries, channel, after: line.cursor, epoch: host.epoch }, false);
+      const answer = await host.ask("SUBSCRIBE", { digests: host.summaries, channel, after: line.cursor, epoch: host.epoch }, false);
       if (answer.name === "RESET") return this.#reset(chan, answer);
       chan.isLive = true;
       if (!chan.watchers) host.unsubscribe(chan); // no screen shows it any more

@@ -25,7 +25,7 @@ export class Race<T extends Candidate> {
   readonly startedAt = Date.now();
   readonly running = new Set<T>();
   /** The failure to report if no attempt succeeds. */
-  declare ending: Ending | undefined;
+  ending: Ending | undefined;
   #waiting: Candidate[];
   #timer: ReturnType<typeof setTimeout> | undefined;
   readonly #start: (candidate: Candidate) => T;

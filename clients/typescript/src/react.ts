@@ -61,7 +61,7 @@ export function ThrongProvider({ name, connect, children }: ThrongProviderProps)
 /** The client of the nearest {@link ThrongProvider}. */
 export function useClient(): Client {
   const client = useContext(ClientContext);
-  if (!client) throw mistake("useClient needs a ThrongProvider");
+  if (!client) throw mistake("useClient needs a ThrongProvider around the component");
   return client;
 }
 

@@ -17,7 +17,7 @@ export interface Disk {
 
 export class SavedRecords implements Records {
   readonly kind = "throng-store";
-  declare readonly share: Records["share"];
+  readonly share: Records["share"];
   readonly #disk: Disk;
   readonly #changed = new Map<string, unknown>();
   #timer: ReturnType<typeof setTimeout> | undefined;

@@ -4,7 +4,6 @@ import type { ChannelId, Client, UserId } from "./api.js";
 import { checkId, checkNumber, checkType, demand } from "./arguments.js";
 import type { ClientView } from "./client.js";
 import { decodeText, encodeText } from "./wire/bytes.js";
-import { addSignals } from "./wire/signals.js";
 
 const ALL_MEMBERS = "0".repeat(32);
 const ALL_DEVICES = "0".repeat(16);
@@ -48,7 +47,7 @@ export interface Signals {
 
 const known = new WeakMap<Client, Signals>();
 
-/** The signals of a client. Call it at the start of every tab, because any of them may hold the connection. */
+/** The signals of a client. */
 export function signalsOf(client: Client): Signals {
   const signals = known.get(checkType(client, "client", "object")) ?? open(client as ClientView);
   known.set(client, signals);
@@ -56,7 +55,6 @@ export function signalsOf(client: Client): Signals {
 }
 
 function open(client: ClientView): Signals {
-  addSignals();
   const listeners = new Set<(signal: Signal) => void>();
   client.onSignal = ({ channel, user, device, call, kind, body }) => {
     const signal = { channel, user, device, call, kind, body, text: decodeText(body) };

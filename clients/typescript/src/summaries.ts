@@ -1,25 +1,16 @@
 /** Summaries of large channels: DIGEST and AUDIENCE. */
 
-import type { Summaries } from "./api.js";
 import type { Engine } from "./engine.js";
 import { withTallies } from "./tallies.js";
 import { eventOf } from "./timeline.js";
-import { addSummaries, type Fields, type Frame } from "./wire/frames.js";
+import type { Fields, Frame } from "./wire/frames.js";
 import { Kind } from "./wire/values.js";
 
 /** No member has this number. */
 const NO_SENDER = 0;
 
-/**
- * For `connect({ summaries: summaries() })`. In a large channel, one event of the kind `change` then takes the place of many reactions,
- * so `seq` skips numbers. Above 100 members, timelines have an `audience`.
- */
-export function summaries(): Summaries {
-  addSummaries();
-  return take as Summaries;
-}
-
-function take(engine: Engine, frame: Frame): void {
+/** Applies a DIGEST or an AUDIENCE, and ignores other frames. */
+export function takeSummary(engine: Engine, frame: Frame): void {
   if (frame.name === "DIGEST") takeDigest(engine, frame);
   if (frame.name !== "AUDIENCE") return;
   const { channel, members, online, reads } = frame;

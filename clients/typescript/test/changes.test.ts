@@ -4,7 +4,6 @@ import assert from "node:assert/strict";
 import { afterEach, test } from "node:test";
 import type { Channel, ChannelEvent, Client } from "../src/api.js";
 import { connect } from "../src/index.js";
-import { summaries } from "../src/summaries.js";
 import { withChanges } from "../src/window.js";
 import { Disk } from "./support/memory.js";
 import { FakeServer, userOf } from "./support/server.js";
@@ -169,7 +168,7 @@ test("people with a direct channel are online or not, while someone looks (W-PRE
 test("a digest takes the place of reactions, and one after a gap leads to a fetch (W-DIG-3, W-AUD-1)", async () => {
   const server = new FakeServer();
   const direct = server.direct("alice", "bob");
-  const client = connect({ url: "http://throng.test", webSocket: server.WebSocket, token: async () => "alice:1", summaries: summaries() });
+  const client = connect({ url: "http://throng.test", webSocket: server.WebSocket, token: async () => "alice:1", summaries: true });
   clients.push(client);
   const alice = await openAt(client, direct.id);
   const { session } = server;

@@ -11,7 +11,6 @@ import { PIECE_BYTES, TREE_WIDTH_MAX } from "../src/encryption/limits.js";
 import { loadSuite, publicKeyOf, randomBytes } from "../src/encryption/suite.js";
 import { Engine } from "../src/engine.js";
 import { encodeText, toHex } from "../src/wire/bytes.js";
-import { addEncryption } from "../src/wire/encryption.js";
 import type { Answer, RequestName } from "../src/wire/frames.js";
 import { Kind } from "../src/wire/values.js";
 import { Scene, idOf, textsIn } from "./support/devices.js";
@@ -19,7 +18,6 @@ import { scenario } from "./support/scenario.js";
 import { skip } from "./support/throng.js";
 import { until, untilIs } from "./support/until.js";
 
-addEncryption();
 const mls = new Mls(await loadSuite());
 const packageIn = (bytes: Uint8Array) => read(bytes, "mls_key_package")!.keyPackage;
 

@@ -5,14 +5,9 @@ import { test } from "node:test";
 import { directChannelId, messageId, parseMessageId, shardOf, userId } from "../src/ids.js";
 import { Reader, WireError, Writer, fromHex, toHex } from "../src/wire/bytes.js";
 import { Code, RULES as PUBLIC, codeOfWebSocket, isOutcomeOpen, labelOf, ruleOf } from "../src/wire/codes.js";
-import { addEncryption } from "../src/wire/encryption.js";
-import { addSummaries, decode, encode, requestOf, split, type Frame } from "../src/wire/frames.js";
-import { addSignals } from "../src/wire/signals.js";
+import { decode, encode, requestOf, split, type Frame } from "../src/wire/frames.js";
 import { FRAME_MAX, RULES, codes, json, unhex, vectors } from "./support/vectors.js";
 
-addSummaries();
-addSignals();
-addEncryption();
 
 const MEMBER_LISTS = ["present", "banned", "all"];
 const MEASURES = ["role", "mute", "ban"];

@@ -8,7 +8,6 @@ import type { Browser, Page } from "playwright-core";
 import WebSocket from "ws";
 import type { ClientView } from "../../../typescript/src/client.ts";
 import { Accounts, connect } from "../../../typescript/src/index.ts";
-import { addEncryption } from "../../../typescript/src/wire/encryption.ts";
 import type { Answer } from "../../../typescript/src/wire/frames.ts";
 import { scenario } from "../../../typescript/test/support/scenario.ts";
 import { THRONG_BIN, Throng, skip as noNode } from "../../../typescript/test/support/throng.ts";
@@ -201,7 +200,6 @@ async function forgeDevice(name: string): Promise<void> {
   const accounts = new Accounts({ url: server.url });
   const { profile } = await accounts.login(name, PASSWORD);
   const client = connect({ url: server.url, token: accounts.token, webSocket: WebSocket as never }) as ClientView;
-  addEncryption();
   const { devices } = (await client.call("ask", "DEVICES", { user: profile.id })) as Answer<"DEVICES">;
   const SIGNATURE_KEY = 8 + 2 * 33 + 1;
   const lastResort = devices[0]!.package.fill(7, SIGNATURE_KEY, SIGNATURE_KEY + 32);

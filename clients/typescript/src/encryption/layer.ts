@@ -12,7 +12,6 @@ import { Rounds } from "../rounds.js";
 import type { Emit, Row, Update } from "../store.js";
 import type { Event } from "../timeline.js";
 import { decodeText } from "../wire/bytes.js";
-import { addEncryption } from "../wire/encryption.js";
 import type { Attributes, Frame } from "../wire/frames.js";
 import { Kind, isEncrypted } from "../wire/values.js";
 import type { KeyState, Safety } from "./api.js";
@@ -77,7 +76,6 @@ export class Layer implements Owner {
   #timer: ReturnType<typeof setTimeout> | undefined;
 
   constructor(readonly engine: Engine, private readonly emit: Emit) {
-    addEncryption();
     queueMicrotask(() => {
       for (const chan of engine.channels.values()) if (isEncrypted(chan.id)) engine.touch(chan);
     });

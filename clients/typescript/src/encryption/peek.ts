@@ -4,7 +4,6 @@ import type { ChannelId, ConnectOptions, UserId } from "../api.js";
 import { Connection } from "../connection.js";
 import { Requests } from "../requests.js";
 import { decodeText } from "../wire/bytes.js";
-import { addEncryption } from "../wire/encryption.js";
 import { Chat } from "./chat.js";
 import { Device, type Ask } from "./device.js";
 import { contentOf } from "./history.js";
@@ -26,7 +25,6 @@ export interface Peeked {
 export async function peek(
   server: Pick<ConnectOptions, "token" | "url">, user: UserId, channel: ChannelId, seq: number,
 ): Promise<Peeked | undefined> {
-  addEncryption();
   const [suite, vault, requests] = [await loadSuite(), await browserVault(user, true), new Requests()];
   const pump = () => {
     requests.expire(Date.now(), "");

@@ -12,7 +12,7 @@ export type Wide = number | bigint;
 
 /** Bytes that violate the protocol. `code` is the code for CLOSE. */
 export class WireError extends Error {
-  declare readonly code: number;
+  readonly code: number;
 
   constructor(code: number) {
     super("the server sent a broken frame");

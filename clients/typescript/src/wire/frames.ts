@@ -2,12 +2,12 @@
 
 import { Reader, WireError, Writer, check, varints } from "./bytes.js";
 import { Code, RuleNo } from "./codes.js";
-import type { ENCRYPTION_ANSWERS, encryptionLayouts } from "./encryption.js";
+import { ENCRYPTION_LAYOUTS } from "./encryption.js";
 import {
   bits, byte, bytes, device, emoji, flag, flagged, id, layout, list, oneOf, optional, rest, struct, text,
   time, variant, varint, varint16, varint32, when, wide, type Field, type Layout, type ValueOf,
 } from "./fields.js";
-import type { SIGNAL_ANSWERS, signalLayouts } from "./signals.js";
+import { SIGNAL_LAYOUTS } from "./signals.js";
 import { About, Bits, Freshness, Measure, MemberList, ROLES, Scope, Selection } from "./values.js";
 
 export type Attributes = ReadonlyMap<number, Uint8Array>;
@@ -217,28 +217,28 @@ const LAYOUTS = {
   }),
   RENEWED: layout(0x61, { request: varint }),
   ONLINE_LIST: layout(0x64, { request: varint, states: list(1000, struct(presence)) }),
-} as const;
-
-/** Frames that come only to a client that asks for them. Bundles without {@link addSummaries} leave them out. */
-const summaryLayouts = () => ({
   DIGEST: layout(0x4a, {
     channel: id, after: varint, last: varint,
     tallies: list(200, struct({ seq: varint, target: varint, emoji, count: varint32, own: oneOf(["none", "added", "removed"]) })),
   }),
   AUDIENCE: layout(0x4b, { channel: id, members: varint32, online: varint32, reads: list(32, struct({ seq: varint, count: varint32 })) }),
-});
+  ...SIGNAL_LAYOUTS,
+  ...ENCRYPTION_LAYOUTS,
+} as const;
 
-type Layouts = typeof LAYOUTS & ReturnType<typeof summaryLayouts> & ReturnType<typeof signalLayouts> & ReturnType<typeof encryptionLayouts>;
+type Layouts = typeof LAYOUTS;
 
 /** The frame that answers each request. */
-type Answers = typeof SIGNAL_ANSWERS & typeof ENCRYPTION_ANSWERS & {
-  FETCH: "PAGE"; SYNC: "SYNCED"; SUBSCRIBE: "SUBSCRIBED"; CREATE: "CHANNEL"; OPEN: "CHANNEL"; JOIN: "CHANNEL";
-  LEAVE: "CHANNEL"; MEMBERS: "MEMBERS_PAGE"; PRESENCE: "PRESENCE_UPDATE"; DESCRIBE: "SETTINGS"; CONFIGURE: "CHANNEL";
-  MODERATE: "CHANNEL"; FLAG: "FLAGGED"; MENTIONS: "MENTIONS_PAGE"; LIST: "LISTED"; ONLINE: "ONLINE_LIST";
-};
+const ANSWERS = {
+  FETCH: "PAGE", SYNC: "SYNCED", SUBSCRIBE: "SUBSCRIBED", CREATE: "CHANNEL", OPEN: "CHANNEL", JOIN: "CHANNEL",
+  LEAVE: "CHANNEL", MEMBERS: "MEMBERS_PAGE", PRESENCE: "PRESENCE_UPDATE", DESCRIBE: "SETTINGS", CONFIGURE: "CHANNEL",
+  MODERATE: "CHANNEL", FLAG: "FLAGGED", MENTIONS: "MENTIONS_PAGE", LIST: "LISTED", ONLINE: "ONLINE_LIST",
+  SIGNAL: "FLAGGED", CALL: "CALL_STATE",
+  ENROLL: "FLAGGED", DEVICES: "DEVICE_LIST", CLAIM: "DEVICE_LIST", KEYS: "KEY_STATE", COMMIT: "FLAGGED", READ_COMMIT: "COMMIT_PIECE",
+  ARCHIVE: "FLAGGED", READ_ARCHIVE: "ARCHIVE_PAGE",
+} as const;
 
-/** Those of the requests that were added. The others get the frame whose type is 0x40 higher, or else CHANNEL. */
-const ANSWERS: Partial<Answers> = {};
+type Answers = typeof ANSWERS;
 
 export type FrameName = keyof Layouts;
 /** The fields of each frame. */
@@ -255,24 +255,15 @@ export type Answer<N extends RequestName> = Frame<
 
 const BY_TYPE = new Map(Object.entries(LAYOUTS).map(([name, { type }]) => [type, name as FrameName]));
 
-/** Lets the codec read and write more frames. They have their own modules, which a page loads only when it needs them. */
-export function add(layouts: Partial<Layouts>, answers?: Partial<Answers>): void {
-  Object.assign(ANSWERS, answers);
-  for (const [name, { type }] of Object.entries(Object.assign(LAYOUTS, layouts))) BY_TYPE.set(type, name as FrameName);
-}
-
-/** Lets the codec read and write DIGEST and AUDIENCE. */
-export const addSummaries = (): void => add(summaryLayouts());
-
 /** Whether a frame may answer a request of this name. */
 export function isAnswer(frame: Frame, request: RequestName): boolean {
   if (frame.name === "RESET") return frame.about === (request === "SYNC" ? About.Inbox : About.Channel);
-  return frame.name === "ERROR" || frame.name === (ANSWERS[request] ?? BY_TYPE.get((LAYOUTS as Layouts)[request].type + 0x40) ?? "CHANNEL");
+  return frame.name === "ERROR" || frame.name === ANSWERS[request];
 }
 
 /** Encodes a frame, length included. */
 export function encode<N extends FrameName>(name: N, fields: Fields<N>): Uint8Array<ArrayBuffer> {
-  const shape: Layout<unknown> = (LAYOUTS as Layouts)[name];
+  const shape: Layout<unknown> = LAYOUTS[name];
   const content = new Writer();
   shape.write(content, fields);
   const payload = content.done();
@@ -308,7 +299,7 @@ function begin(reader: Reader): [type: number, flags: number] {
 export function decode(payload: Uint8Array, reader = new Reader(payload)): Frame | undefined {
   const [type, flags] = begin(reader);
   const name = BY_TYPE.get(type);
-  return name && ({ name, ...(LAYOUTS as Layouts)[name].read(reader, flags) } as Frame);
+  return name && ({ name, ...LAYOUTS[name].read(reader, flags) } as Frame);
 }
 
 /** The request id in a payload whose other fields may be unreadable. Undefined if it is not a request. */
