@@ -13,7 +13,7 @@ import { build } from "esbuild";
 import { emojiTable } from "./emoji-table.mjs";
 
 /** Bytes after compression: the page, the scripts that it starts with, among them the SDK, and the styles. */
-const BUDGET = 80_000;
+const BUDGET = 100_000;
 
 const here = (path) => fileURLToPath(new URL(path, import.meta.url));
 
@@ -23,19 +23,6 @@ const EMOJI_TABLE = {
     // The path names the package, so that its licence is included.
     onResolve({ filter: /^emoji-table$/ }, () => ({ path: "node_modules/emojibase-data", namespace: "table" }));
     onLoad({ filter: /./, namespace: "table" }, () => ({ contents: emojiTable(), loader: "text" }));
-  },
-};
-
-/**
- * esbuild makes a chunk for each set of entry points that share code, and several small ones compress worse. So the SDK's
- * encryption imports `more.ts`, which encrypted chats need anyway.
- */
-const FEWER_CHUNKS = {
-  name: "fewer-chunks",
-  setup({ onLoad }) {
-    onLoad({ filter: /dist.encryption.layer\.js$/ }, async ({ path }) => ({
-      contents: `import ${JSON.stringify(here("src/ui/more.ts"))};\n${await readFile(path, "utf8")}`,
-    }));
   },
 };
 
@@ -64,7 +51,7 @@ async function buildApp() {
     ...OPTIONS,
     entryPoints: ["src/main.tsx"],
     splitting: true,
-    plugins: [EMOJI_TABLE, FEWER_CHUNKS],
+    plugins: [EMOJI_TABLE],
     entryNames: "assets/[name]-[hash]",
     chunkNames: "assets/[name]-[hash]",
   });

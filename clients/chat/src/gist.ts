@@ -1,5 +1,4 @@
-import type { ChannelEvent } from "@throng/client";
-import { filesOf } from "@throng/client/attachments";
+import { filesOf, type ChannelEvent } from "@throng/client";
 import { labelOf } from "./model/files.ts";
 import { oneLine } from "./model/text.ts";
 

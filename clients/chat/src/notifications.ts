@@ -1,7 +1,6 @@
 /** The notifications of one account that are on the screen. They follow their messages while a page is open. */
 
-import type { ChannelEvent, ChannelId, ChannelInfo } from "@throng/client";
-import { eventAt } from "@throng/client/messages";
+import { eventAt, type ChannelEvent, type ChannelId, type ChannelInfo } from "@throng/client";
 import { gist } from "./gist.ts";
 import { tagOf, type Push } from "./push-messages.ts";
 import type { Session } from "./session.ts";

@@ -29,7 +29,6 @@ await build({
   packages: "external",
   alias: {
     "@throng/client": `${here}../../typescript/src/index.ts`,
-    "@throng/client/attachments": `${here}../../typescript/src/attachments.ts`,
     "@throng/client/encryption": `${here}../../typescript/dist/encryption/index.js`,
     "@throng/client/peek": `${here}../../typescript/dist/encryption/peek.js`,
     "@throng/client/worker": `${here}../../typescript/src/worker.ts`,

@@ -4,21 +4,13 @@
 import { build } from "esbuild";
 import { execFileSync } from "node:child_process";
 import { createHash } from "node:crypto";
-import { copyFileSync, existsSync, mkdirSync, readFileSync, readdirSync, rmSync, statSync, writeFileSync } from "node:fs";
-import { join } from "node:path";
+import { existsSync, mkdirSync, readFileSync, readdirSync, rmSync, statSync, writeFileSync } from "node:fs";
+import { dirname, join } from "node:path";
+import { ENTRIES } from "./entries.mjs";
 import { tsMls } from "./ts-mls.mjs";
 
-const ENTRIES = [
-  "index", "push", "react", "follow", "window", "custom-store", "attachments", "files/index", "bot/index", "node/index",
-  "messages", "threads/index", "uploads/index", "worker", "groups", "directory/index", "summaries", "search",
-  "signals", "calls/index", "encryption/index", "encryption/keys", "encryption/peek",
-];
-/** Declarations that the entry points refer to. */
-const TYPES = [
-  ...ENTRIES, "accounts", "api", "bot/api", "bot/token", "directory/api", "files/api", "threads/api", "uploads/api", "ids", "signed-out",
-  "calls/api", "calls/records", "encryption/api", "encryption/files",
-];
-
+/** Modules whose types are not for apps. */
+const INTERNAL = /^(wire|connection|engine)\b/;
 /** Has the digest of the inputs of dist/. It is written last, so an interrupted build is repeated. */
 const STAMP = "build/dist.sha256";
 
@@ -39,13 +31,14 @@ rmSync(STAMP, { force: true });
 rmSync("dist", { recursive: true, force: true });
 mkdirSync("dist");
 const { metafile } = await build({
-  entryPoints: [...ENTRIES, "webtransport", "encryption/layer"].map((name) => `src/${name}.ts`),
+  absWorkingDir: process.cwd(),
+  entryPoints: [...ENTRIES.values()].map((name) => `src/${name}.ts`),
   bundle: true,
   splitting: true,
   chunkNames: "chunks/[hash]",
   format: "esm",
   target: "es2022",
-  external: ["react", "node:*", "./webtransport.js"],
+  external: ["react", "node:*"],
   outdir: "dist",
   plugins: [tsMls],
   legalComments: "none",
@@ -60,17 +53,16 @@ writeFileSync("dist/licences.txt", [...libraries].sort().map(licenceOf).join("\n
 for (const path of Object.keys(metafile.outputs)) {
   writeFileSync(path, readFileSync(path, "utf8").replace(/^import "\.[^"]+";\n/gm, ""));
 }
-// esbuild leaves the path of an external import as it is, also in a chunk, which is one folder further down.
-for (const path of readdirSync("dist/chunks").map((name) => `dist/chunks/${name}`)) {
-  writeFileSync(path, readFileSync(path, "utf8").replace('import("./webtransport.js")', 'import("../webtransport.js")'));
-}
 
 rmSync("build/types", { recursive: true, force: true });
 execFileSync("node_modules/.bin/tsc", ["-p", "tsconfig.build.json"], { stdio: "inherit" });
-for (const name of TYPES) copyFileSync(`build/types/src/${name}.d.ts`, `dist/${name}.d.ts`);
-for (const name of TYPES) {
-  for (const [, other] of readFileSync(`dist/${name}.d.ts`, "utf8").matchAll(/from "(\.[\w./-]+)\.js"/g)) {
-    if (!TYPES.includes(join(name, "..", other))) throw new Error(`dist/${name}.d.ts needs the types of ${other}`);
-  }
+// The package has the declarations of the entry points, and those that they refer to.
+const declarations = new Set(ENTRIES.values());
+for (const name of declarations) {
+  const text = readFileSync(`build/types/src/${name}.d.ts`, "utf8");
+  if (INTERNAL.test(name)) throw new Error(`the types of an entry point refer to ${name}, which is internal`);
+  mkdirSync(dirname(`dist/${name}`), { recursive: true });
+  writeFileSync(`dist/${name}.d.ts`, text);
+  for (const [, other] of text.matchAll(/(?:from |import\()"(\.[\w./-]+)\.js"/g)) declarations.add(join(name, "..", other));
 }
 writeFileSync(STAMP, digest);

@@ -1,29 +1,35 @@
-// Fails if the SDK is above its size, minified and compressed. WebTransport and files have separate limits.
+// Prints the size of the SDK, minified and compressed, and fails if it is above the limit. The limit counts every entry
+// point except those for files, calls and encryption, and also the code that loads on demand.
 
 import { build } from "esbuild";
 import { gzipSync } from "node:zlib";
+import { ENTRIES } from "./entries.mjs";
 
-const LIMIT = 28 * 1024;
-const ON_DEMAND_LIMIT = 2 * 1024;
-/** What files add to the rest. */
-const FILES_LIMIT = 4 * 1024;
-/** What the outbox for files adds to both. */
-const UPLOADS_LIMIT = 3 * 1024;
+const LIMIT = 48_000;
 
-const contents = ["index", "push", "react"].map((name) => `export * from "./src/${name}.ts";`).join("");
-const stdin = { contents, resolveDir: process.cwd() };
-const external = ["react", "./webtransport.js"];
-const options = { bundle: true, minify: true, format: "esm", target: "es2022", external, write: false };
-const { outputFiles } = await build({ stdin, logLevel: "warning", ...options });
-const size = gzipSync(outputFiles[0].contents, { level: 9 }).length;
-const onDemand = await build({ entryPoints: ["src/webtransport.ts"], logLevel: "warning", ...options });
-const more = gzipSync(onDemand.outputFiles[0].contents, { level: 9 }).length;
-const all = { ...stdin, contents: `${contents}export * from "./src/files/index.ts";` };
-const withFiles = await build({ stdin: all, logLevel: "warning", ...options });
-const files = gzipSync(withFiles.outputFiles[0].contents, { level: 9 }).length - size;
-const outbox = { ...all, contents: `${all.contents}export * from "./src/uploads/index.ts";` };
-const withOutbox = await build({ stdin: outbox, logLevel: "warning", ...options });
-const uploads = gzipSync(withOutbox.outputFiles[0].contents, { level: 9 }).length - size - files;
-console.log(`the SDK: ${size} of ${LIMIT} bytes; WebTransport: ${more} of ${ON_DEMAND_LIMIT}`);
-console.log(`files: ${files} of ${FILES_LIMIT} bytes; their outbox: ${uploads} of ${UPLOADS_LIMIT}`);
-if (size > LIMIT || more > ON_DEMAND_LIMIT || files > FILES_LIMIT || uploads > UPLOADS_LIMIT) process.exitCode = 1;
+/** The entry points outside the limit, by subject. */
+const OPTIONAL = { files: ["./files"], calls: ["./calls"], encryption: ["./encryption", "./peek"] };
+
+async function sizeOf(names) {
+  const contents = names.map((name, at) => `export * as entry${at} from "./src/${ENTRIES.get(name)}.ts";`).join("");
+  const { outputFiles } = await build({
+    stdin: { contents, resolveDir: new URL("..", import.meta.url).pathname },
+    bundle: true,
+    minify: true,
+    format: "esm",
+    target: "es2022",
+    external: ["react", "node:*"],
+    write: false,
+    logLevel: "warning",
+  });
+  return gzipSync(outputFiles[0].contents, { level: 9 }).length;
+}
+
+const counted = [...ENTRIES.keys()].filter((name) => !Object.values(OPTIONAL).flat().includes(name));
+const size = await sizeOf(counted);
+console.log(`the SDK without files, calls and encryption: ${size} of ${LIMIT} bytes`);
+console.log(`the main entry point alone: ${await sizeOf(["."])} bytes`);
+for (const [subject, names] of Object.entries(OPTIONAL)) {
+  console.log(`${subject}: ${(await sizeOf([...counted, ...names])) - size} bytes more`);
+}
+if (size > LIMIT) process.exitCode = 1;

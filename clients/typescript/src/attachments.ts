@@ -1,4 +1,4 @@
-/** The files that a message names. This entry point only reads them; `@throng/client/files` transfers them. */
+/** The files that a message names. This module only reads them; `@throng/client/files` transfers them. */
 
 import { Field, FILES, FILES_MAX, ID_BYTES, WAVEFORM_MAX } from "./files/format.js";
 import { Reader, decodeText, toHex } from "./wire/bytes.js";

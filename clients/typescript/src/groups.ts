@@ -1,4 +1,4 @@
-/** What a list of chats needs to know about the photos and the deletion of groups, without the rest of the directory. */
+/** The photos and the deletion of groups, as a list of chats shows them. */
 
 import type { Channel, ChannelEvent, ChannelId, ThrongError } from "./api.js";
 import { Kind } from "./wire/values.js";

@@ -1,14 +1,20 @@
-// The bundle follows the order of this file, and compresses best with these at its beginning.
-export { SignedOut } from "./signed-out.js";
-export { directChannelId, messageId, parseMessageId, userId, type MessageId } from "./ids.js";
-import { noticeOf as read } from "./settings.js";
-export { Accounts, blocks, contacts, devices, type AccountsOptions } from "./accounts.js";
+/** The main entry point: the client, accounts, and the functions that read and follow the events of channels. */
 
 import type { Account, ChannelEvent, Client, ConnectOptions, DeviceId, Notice, Store, UserId } from "./api.js";
 import { browserStore as openBrowserStore } from "./browser-store.js";
 import { connect as start, presenceOf as watch } from "./client.js";
+import { noticeOf as read } from "./settings.js";
 
+export { Accounts, blocks, contacts, devices, type AccountsOptions } from "./accounts.js";
 export type * from "./api.js";
+export { filesOf, type Attachment } from "./attachments.js";
+export { callOf, type CallRecord } from "./call-records.js";
+export { follow, type FollowOptions } from "./follow.js";
+export { groupPhoto, isDeletion, wasDeleted } from "./groups.js";
+export { directChannelId, messageId, parseMessageId, userId, type MessageId } from "./ids.js";
+export { copyFiles, eventAt, messageAt, reactors, type Reactor } from "./messages.js";
+export { SignedOut } from "./signed-out.js";
+export { timelineWindow, withChanges, type TimelineWindow, type WindowSnapshot } from "./window.js";
 
 // The types are repeated here, so that the published declarations do not refer to internal modules.
 

@@ -5,9 +5,10 @@ import { File as NodeFile } from "node:buffer";
 import { afterEach, test } from "node:test";
 import type { Client } from "../src/api.js";
 import { failure, thrown } from "../src/errors.js";
-import { filesOf, type Attachment, type Transfers, type UploadOptions } from "../src/files/index.js";
+import { filesOf, type Attachment } from "../src/attachments.js";
+import { type Transfers, type UploadOptions } from "../src/files/index.js";
 import { connect } from "../src/index.js";
-import { fileOutbox } from "../src/uploads/index.js";
+import { fileOutbox } from "../src/files/index.js";
 import { FakeServer, userOf } from "./support/server.js";
 import { until } from "./support/until.js";
 

@@ -1,7 +1,6 @@
 /** The message of a call, with what has become of it. */
 
-import type { ChannelEvent } from "@throng/client";
-import { callOf, type CallRecord } from "@throng/client/calls";
+import { callOf, type CallRecord, type ChannelEvent } from "@throng/client";
 import { useEffect, useState } from "preact/hooks";
 import { useChat } from "../ui/chat-context.ts";
 import { useSession, useView } from "../ui/hooks.ts";

@@ -1,7 +1,7 @@
 /** The recovery key, and the safety codes of other people. */
 
 import type { ChannelId, ChannelInfo, UserId } from "@throng/client";
-import type { Safety } from "@throng/client/keys";
+import type { Safety } from "@throng/client/encryption";
 import { useEffect, useState } from "preact/hooks";
 import { Form, OwnPassword, type Values } from "../account/form.tsx";
 import { copy } from "../clipboard.ts";

@@ -1,7 +1,7 @@
 /** The keys of a session, and the dialog about them that is open. */
 
 import type { ChannelId, ChannelInfo, UserId } from "@throng/client";
-import { deleteKeys, keysOf, type Keys } from "@throng/client/keys";
+import { deleteKeys, keysOf, type Keys } from "@throng/client/encryption";
 import type { Session } from "../session.ts";
 import { useSession, useView } from "../ui/hooks.ts";
 import { Value } from "../value.ts";

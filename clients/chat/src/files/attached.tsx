@@ -1,6 +1,6 @@
 /** What is inside the frame of a file in a message. */
 
-import type { Attachment } from "@throng/client/files";
+import type { Attachment } from "@throng/client";
 import type { RefObject } from "preact";
 import { useContext, useEffect, useMemo, useRef, useState } from "preact/hooks";
 import { thumbHashToApproximateAspectRatio, thumbHashToDataURL } from "thumbhash";

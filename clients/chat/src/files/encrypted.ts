@@ -1,8 +1,8 @@
 /** For the files of encrypted chats, the browser does what the server does for others. */
 
-import { isEncrypted } from "@throng/client/encryption";
-import type { Attachment, Link, Transfers } from "@throng/client/files";
-import { decryptFile, encryptedTransfers } from "@throng/client/keys";
+import { decryptFile, encryptedTransfers, isEncrypted } from "@throng/client/encryption";
+import type { Attachment } from "@throng/client";
+import type { Link, Transfers } from "@throng/client/files";
 import { describePhoto, isPhoto } from "./prepare.ts";
 
 /** Photos load without a click, so a larger one does not load at all. */

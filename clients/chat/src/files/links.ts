@@ -1,7 +1,8 @@
 /** The addresses of files in messages. They expire, so each use asks for them again. */
 
 import { isEncrypted } from "@throng/client/encryption";
-import type { Attachment, Link } from "@throng/client/files";
+import type { Attachment } from "@throng/client";
+import type { Link } from "@throng/client/files";
 import { useContext, useEffect, useRef, useState } from "preact/hooks";
 import { LiveLinks, useChat } from "../ui/chat-context.ts";
 import { useSession } from "../ui/hooks.ts";

@@ -1,6 +1,6 @@
 /** What the browser does with a file before the upload: it compresses photos, and describes videos and voice notes. */
 
-import type { OutboxFile, Prepared } from "@throng/client/uploads";
+import type { OutboxFile, Prepared } from "@throng/client/files";
 import { rgbaToThumbHash } from "thumbhash";
 
 /** Photos are scaled down to this. A limit on the area keeps long screenshots readable. */

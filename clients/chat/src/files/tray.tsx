@@ -1,6 +1,6 @@
 /** The files above the text of a message that is being written, and the area onto which more can be dropped. */
 
-import type { OutboxFile } from "@throng/client/uploads";
+import type { OutboxFile } from "@throng/client/files";
 import { useEffect, useRef, useState } from "preact/hooks";
 import { useSession, useView } from "../ui/hooks.ts";
 import { Icon } from "../ui/icons.tsx";

@@ -1,8 +1,7 @@
 /** The files in the trays of all composers. The SDK's outbox uploads, keeps and sends them; this adds their pictures. */
 
-import type { SendOptions } from "@throng/client";
-import { transfers, type Attachment, type Transfers } from "@throng/client/files";
-import { fileOutbox, type Destination, type FileOutbox, type OutboxFile, type Prepared } from "@throng/client/uploads";
+import type { Attachment, SendOptions } from "@throng/client";
+import { fileOutbox, transfers, type Destination, type FileOutbox, type OutboxFile, type Prepared, type Transfers } from "@throng/client/files";
 import { SERVER } from "../server.ts";
 import type { Session } from "../session.ts";
 import { Value } from "../value.ts";

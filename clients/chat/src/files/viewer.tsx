@@ -1,6 +1,6 @@
 /** The photos and videos of a message at their full size. */
 
-import type { Attachment } from "@throng/client/files";
+import type { Attachment } from "@throng/client";
 import { useEffect, useRef, useState } from "preact/hooks";
 import { kindOf } from "../model/files.ts";
 import { isViewing } from "../ui/hooks.ts";

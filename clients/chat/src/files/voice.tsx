@@ -1,6 +1,6 @@
 /** The player for a voice note. It loads nothing before it is started. */
 
-import type { Attachment } from "@throng/client/files";
+import type { Attachment } from "@throng/client";
 import { useEffect, useRef, useState } from "preact/hooks";
 import { useLink, type Locate } from "./links.ts";
 import { FileIcon } from "./parts.tsx";

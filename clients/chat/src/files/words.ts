@@ -1,7 +1,7 @@
 /** Sizes, durations and errors of files, as people read them. */
 
 import type { ThrongError } from "@throng/client";
-import type { OutboxFile } from "@throng/client/uploads";
+import type { OutboxFile } from "@throng/client/files";
 import { sentence } from "../model/errors.ts";
 import { plural } from "../model/names.ts";
 

@@ -1,7 +1,6 @@
 /** Keeps the names on an idle screen up to date, and removes what the app has stored about groups that are gone. */
 
-import type { Channel, ChannelId } from "@throng/client";
-import { groupPhoto, wasDeleted } from "@throng/client/groups";
+import { groupPhoto, wasDeleted, type Channel, type ChannelId } from "@throng/client";
 import { addressOf } from "../server.ts";
 import type { Session } from "../session.ts";
 import { loadNames } from "./load-names.ts";

@@ -1,6 +1,6 @@
 /** How the files of a message are shown. Their descriptions come from the sender, so nothing here relies on them. */
 
-import type { Attachment } from "@throng/client/attachments";
+import type { Attachment } from "@throng/client";
 
 export type FileKind = "photo" | "video" | "voice" | "file";
 

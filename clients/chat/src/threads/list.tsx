@@ -1,7 +1,6 @@
 /** The threads that the reader follows: those with unread replies first, and the most recently active among each. */
 
-import type { ChannelEvent } from "@throng/client";
-import { eventAt } from "@throng/client/messages";
+import { eventAt, type ChannelEvent } from "@throng/client";
 import type { FollowedThread } from "@throng/client/threads";
 import { useEffect, useRef, useState } from "preact/hooks";
 import { plural } from "../model/names.ts";

@@ -1,7 +1,6 @@
 /** The frames for the files of a message. They have their final size before their content, or the code for it, is loaded. */
 
-import type { ChannelEvent } from "@throng/client";
-import { filesOf } from "@throng/client/attachments";
+import { filesOf, type ChannelEvent } from "@throng/client";
 import { frameOf, kindOf } from "../model/files.ts";
 import { later } from "./later.tsx";
 

@@ -1,8 +1,7 @@
 /** A row of the list of chats: its name, the last line, and what is unread. */
 
-import type { ChannelEvent, ChannelInfo } from "@throng/client";
+import { isDeletion, type ChannelEvent, type ChannelInfo } from "@throng/client";
 import { isEncrypted } from "@throng/client/encryption";
-import { isDeletion } from "@throng/client/groups";
 import { useEffect, useState } from "preact/hooks";
 import { gist } from "../gist.ts";
 import { isMuted, isUnread } from "../model/attention.ts";

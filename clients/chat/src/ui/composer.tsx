@@ -1,7 +1,6 @@
 /** The message input. Each chat keeps its own draft, which survives a reload. */
 
-import type { ChannelEvent, ChannelId } from "@throng/client";
-import { filesOf, type Attachment } from "@throng/client/attachments";
+import { filesOf, type Attachment, type ChannelEvent, type ChannelId } from "@throng/client";
 import type { ComponentChildren, Ref } from "preact";
 import { useImperativeHandle, useLayoutEffect, useRef, useState } from "preact/hooks";
 import { mentioned, type Mentionable } from "../model/mentions.ts";

@@ -1,8 +1,7 @@
 /** One chat: its header, its messages and the field to write in. */
 
-import { noticeOf, type ChannelId } from "@throng/client";
+import { isDeletion, noticeOf, type ChannelId } from "@throng/client";
 import { isEncrypted } from "@throng/client/encryption";
-import { isDeletion } from "@throng/client/groups";
 import { useMemo, useRef } from "preact/hooks";
 import { isEditable } from "../model/changes.ts";
 import { mentioned } from "../model/mentions.ts";

@@ -1,7 +1,6 @@
 /** The faces of people and groups. Decoration: the name is always next to them. */
 
-import type { ChannelId, ChannelInfo, UserId } from "@throng/client";
-import { groupPhoto } from "@throng/client/groups";
+import { groupPhoto, type ChannelId, type ChannelInfo, type UserId } from "@throng/client";
 import { useContext, useState } from "preact/hooks";
 import { crowd, face, sign } from "../model/face.ts";
 import { initial } from "../model/text.ts";

@@ -1,9 +1,8 @@
 /** Sends the text and the files of a message to other chats. */
 
-import type { ChannelEvent, ChannelId, SendOutcome } from "@throng/client";
+import { copyFiles, filesOf, type ChannelEvent, type ChannelId, type SendOutcome } from "@throng/client";
 import { isEncrypted } from "@throng/client/encryption";
-import { filesOf, sendFiles } from "@throng/client/files";
-import { copyFiles } from "@throng/client/messages";
+import { sendFiles } from "@throng/client/files";
 import { useEffect, useRef, useState } from "preact/hooks";
 import { sentence } from "../model/errors.ts";
 import { FORWARDED } from "../model/forwarded.ts";

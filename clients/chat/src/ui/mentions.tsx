@@ -1,7 +1,6 @@
 /** The messages that mention the reader, newest first. Each leads to its place in the chat or in its thread. */
 
-import type { ChannelEvent, Mention } from "@throng/client";
-import { messageAt } from "@throng/client/messages";
+import { messageAt, type ChannelEvent, type Mention } from "@throng/client";
 import { useEffect, useState } from "preact/hooks";
 import { sentence } from "../model/errors.ts";
 import { brief } from "../model/time.ts";

@@ -2,7 +2,7 @@
 
 import styles from "./more.css" with { type: "text" };
 
-export { eventAt, messageAt } from "@throng/client/messages";
+export { eventAt, messageAt } from "@throng/client";
 export { Entrance, ProviderButton, Report } from "../account/index.ts";
 export { AdminItem, AdminPage } from "../admin/index.tsx";
 export { watchBuilds } from "../builds.ts";

@@ -1,5 +1,4 @@
-import type { Channel } from "@throng/client";
-import { wasDeleted } from "@throng/client/groups";
+import { wasDeleted, type Channel } from "@throng/client";
 import { useEffect, useState } from "preact/hooks";
 import { hrefOf } from "../route.ts";
 

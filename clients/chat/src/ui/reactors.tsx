@@ -1,8 +1,7 @@
 /** Who has reacted to a message, and with what. */
 
-import type { ChannelEvent } from "@throng/client";
+import { reactors, type ChannelEvent, type Reactor } from "@throng/client";
 import { isEncrypted } from "@throng/client/encryption";
-import { reactors, type Reactor } from "@throng/client/messages";
 import { useEffect, useRef, useState } from "preact/hooks";
 import { keysIn } from "../encryption/state.ts";
 import { useChat } from "./chat-context.ts";

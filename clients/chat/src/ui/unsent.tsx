@@ -3,8 +3,7 @@
  * lies below a dashed line, with the reason.
  */
 
-import type { Channel, PendingMessage, Timeline } from "@throng/client";
-import { filesOf } from "@throng/client/attachments";
+import { filesOf, type Channel, type PendingMessage, type Timeline } from "@throng/client";
 import type { ComponentChildren, RefObject } from "preact";
 import { continues } from "../model/transcript.ts";
 import type { ComposerHandle } from "./composer.tsx";

@@ -1,7 +1,6 @@
 /** The parts of the composer for files. Only the buttons and the paste handler belong to the first screen. */
 
-import type { SendOptions } from "@throng/client";
-import type { Attachment } from "@throng/client/attachments";
+import type { Attachment, SendOptions } from "@throng/client";
 import { useRef, useState } from "preact/hooks";
 import { useSession } from "./hooks.ts";
 import { Icon } from "./icons.tsx";

@@ -1,7 +1,6 @@
 /** Answers, changes and finds the messages of an open chat. */
 
-import type { Channel, ChannelEvent } from "@throng/client";
-import type { TimelineWindow } from "@throng/client/window";
+import type { Channel, ChannelEvent, TimelineWindow } from "@throng/client";
 import type { RefObject } from "preact";
 import { useMemo, useRef, useState } from "preact/hooks";
 import type { Group } from "../groups.ts";

@@ -1,7 +1,6 @@
 /** Where the reader is in a chat: where it opens, jumps, and what is loaded around the screen. */
 
-import type { Channel } from "@throng/client";
-import { timelineWindow, type TimelineWindow, type WindowSnapshot } from "@throng/client/window";
+import { timelineWindow, type Channel, type TimelineWindow, type WindowSnapshot } from "@throng/client";
 import { useLayoutEffect, useMemo, useRef, useState } from "preact/hooks";
 import { sentence } from "../model/errors.ts";
 import { isNews } from "../model/transcript.ts";

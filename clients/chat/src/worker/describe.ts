@@ -1,7 +1,6 @@
 /** Fetches what a notification says. A push message has only the number of an event. */
 
-import type { UserId } from "@throng/client";
-import type { Attachment } from "@throng/client/attachments";
+import type { Attachment, UserId } from "@throng/client";
 import { isEncrypted } from "@throng/client/encryption";
 import { peek } from "@throng/client/peek";
 import { sharedToken } from "@throng/client/worker";

@@ -68,13 +68,3 @@ export interface Calls extends View<CallsState> {
   /** Hangs up, and stops listening for rings. Wait for it before you close the client, or the others hear silence for 30 s. */
   close(): Promise<void>;
 }
-
-/** What a channel's events say about a call. */
-export interface CallRecord {
-  readonly isVideo: boolean;
-  /** `unanswered`: no later event is among the given ones. `lost`: all participants have vanished. */
-  readonly status: "unanswered" | "ongoing" | "ended" | "missed" | "declined" | "lost";
-  readonly participants: number;
-  /** How long it had lasted at its last change. */
-  readonly seconds: number;
-}

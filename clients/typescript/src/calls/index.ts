@@ -15,8 +15,7 @@ import { DISMISSED_MAX, LEAVING_MS, RING_LIFE_MS } from "./limits.js";
 import { noteOf, sendNote } from "./notes.js";
 import { CallSession, ask } from "./session.js";
 
-export type { Call, CallRecord, Calls, CallsState, Ending, Peer, Ring, Sending } from "./api.js";
-export { callOf } from "./records.js";
+export type { Call, Calls, CallsState, Ending, Peer, Ring, Sending } from "./api.js";
 
 /** Listens for rings. Call it once at the start of every tab, with `token` and `url` as for `connect`. */
 export function calls(client: Client, options: Pick<ConnectOptions, "token" | "url">): Calls {

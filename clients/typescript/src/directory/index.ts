@@ -4,7 +4,6 @@ import type { ConnectOptions } from "../api.js";
 import type { Directory } from "./api.js";
 import { httpDirectory } from "./requests.js";
 
-export { groupPhoto, isDeletion, wasDeleted } from "../groups.js";
 export type * from "./api.js";
 
 /** Takes `token` and `url` as `connect` does. */

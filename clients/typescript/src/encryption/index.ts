@@ -7,6 +7,10 @@ import type { Frame } from "../wire/frames.js";
 import { isEncrypted as hasMark } from "../wire/values.js";
 import type { Layer } from "./layer.js";
 
+export type * from "./api.js";
+export { decryptFile, encryptedTransfers } from "./files.js";
+export { deleteKeys, keysOf } from "./keys.js";
+
 /** Whether a channel is encrypted. Its id says so, and no server can change that. */
 export const isEncrypted: (channel: string) => boolean = hasMark;
 
@@ -62,6 +66,6 @@ class Gate extends Engine {
 
 /**
  * For `connect({ encryption })`, in all tabs that share a store. Encrypted channels then work like the others, once
- * `@throng/client/keys` has enrolled the device. The store has its keys and the plaintext.
+ * `keysOf` has enrolled the device. The store has its keys and the plaintext.
  */
 export const encryption = Gate as unknown as Encryption;

@@ -1,4 +1,4 @@
-/** The keys of a device, encrypted channels and their files: `@throng/client/keys`. */
+/** The keys of a device, and its encrypted channels. */
 
 import type { Client, UserId } from "../api.js";
 import { checkId, checkIds, checkNumber, checkType } from "../arguments.js";
@@ -8,9 +8,6 @@ import { randomHex } from "../wire/bytes.js";
 import type { KeyState, Keys } from "./api.js";
 import type { Methods } from "./layer.js";
 import { vaultName } from "./vault.js";
-
-export type * from "./api.js";
-export { decryptFile, encryptedTransfers } from "./files.js";
 
 /** The keys of a client that was made with the option `encryption`. */
 export function keysOf(client: Client): Keys {

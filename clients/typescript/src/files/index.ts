@@ -1,13 +1,16 @@
 /** Pictures and files: uploads, messages that name them, and links to load them. */
 
-import type { Channel, ConnectOptions, SendOptions, SendOutcome } from "../api.js";
+import type { Channel, Client, ConnectOptions, SendOptions, SendOutcome } from "../api.js";
 import type { Attachment } from "../attachments.js";
+import type { ClientView } from "../client.js";
 import type { Transfers } from "./api.js";
+import type { FileOutbox, FileOutboxOptions } from "./outbox-api.js";
+import { Files } from "./outbox.js";
 import { sendFiles as send } from "./send.js";
 import { HttpTransfers } from "./transfers.js";
 
-export { filesOf, type Attachment } from "../attachments.js";
 export type * from "./api.js";
+export type * from "./outbox-api.js";
 
 // The types are repeated here, so that the published declarations do not refer to internal modules.
 
@@ -22,3 +25,9 @@ export const transfers = (server: Pick<ConnectOptions, "token" | "url">): Transf
 export const sendFiles: (
   channel: Pick<Channel, "send">, caption: string, files: readonly Attachment[], options?: SendOptions,
 ) => Promise<readonly SendOutcome[]> = send;
+
+/**
+ * An outbox for files: uploads with progress that survive a reload, and messages that wait for them. Make one for each
+ * client, at the start of the page: it continues the uploads of the last one.
+ */
+export const fileOutbox = (client: Client, options: FileOutboxOptions): FileOutbox => new Files(client as ClientView, options);

@@ -11,8 +11,8 @@ import { checkId, checkIds, checkNumber, checkType, demand } from "../arguments.
 import type { Attachment } from "../attachments.js";
 import { ChannelView, Source, type Call, type ClientView } from "../client.js";
 import { closed, failure, thrown } from "../errors.js";
-import { sendFiles } from "../files/send.js";
-import type { AddOptions, Destination, FileOutbox, FileOutboxOptions, OutboxFile } from "./api.js";
+import { sendFiles } from "./send.js";
+import type { AddOptions, Destination, FileOutbox, FileOutboxOptions, OutboxFile } from "./outbox-api.js";
 import { Saved, type Kept } from "./saved.js";
 
 /** Every change of progress copies the list. */

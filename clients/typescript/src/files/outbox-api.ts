@@ -2,7 +2,7 @@
 
 import type { ChannelId, SendOptions, ThrongError, UserId, View } from "../api.js";
 import type { Attachment } from "../attachments.js";
-import type { Transfers } from "../files/api.js";
+import type { Transfers } from "./api.js";
 
 export interface FileOutboxOptions {
   /** Whose files these are. They wait for the same user's next login if the server ends this one. */

@@ -1,10 +1,19 @@
 /** The calls in a timeline (SPEC §21). */
 
-import type { ChannelEvent } from "../api.js";
-import type { Event } from "../timeline.js";
-import { Reader } from "../wire/bytes.js";
-import { CALL_ATTRIBUTE, Kind } from "../wire/values.js";
-import type { CallRecord } from "./api.js";
+import type { ChannelEvent } from "./api.js";
+import type { Event } from "./timeline.js";
+import { Reader } from "./wire/bytes.js";
+import { CALL_ATTRIBUTE, Kind } from "./wire/values.js";
+
+/** What a channel's events say about a call. */
+export interface CallRecord {
+  readonly isVideo: boolean;
+  /** `unanswered`: no later event is among the given ones. `lost`: all participants have vanished. */
+  readonly status: "unanswered" | "ongoing" | "ended" | "missed" | "declined" | "lost";
+  readonly participants: number;
+  /** How long it had lasted at its last change. */
+  readonly seconds: number;
+}
 
 const STATUSES = ["ongoing", "ended", "missed", "declined", "lost"] as const;
 

@@ -6,7 +6,7 @@
  */
 
 import { TABLE, settled } from "../database.js";
-import type { OutboxFile } from "./api.js";
+import type { OutboxFile } from "./outbox-api.js";
 
 /** Browsers may copy a file that is stored. */
 const SAVED_BYTES_MAX = 512_000_000;
