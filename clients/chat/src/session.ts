@@ -39,7 +39,7 @@ export class Session {
   readonly search = new Value<{ query: string; channel?: string | undefined; isKept?: boolean }>({ query: "" });
   /** Ends notifications; set by `notifier.ts`, which loads later. */
   onLeaving: ((reason: Leaving) => Promise<void>) | undefined;
-  /** Ends a call while the client is still open; set by `calls/phone.ts`, which loads later too. */
+  /** Ends a call while the client is still open; set by `calls/screen/phone.ts`, which loads with the first call. */
   hangUp: (() => Promise<void>) | undefined;
   readonly me: UserId;
   /** Whether this login began with a new password, and the settings have not confirmed that yet. */

@@ -5,6 +5,9 @@ import { checkId, checkNumber, checkType, demand } from "./arguments.js";
 import type { ClientView } from "./client.js";
 import { decodeText, encodeText } from "./wire/bytes.js";
 
+/** The kind of the signals of `@throng/client/calls`. A page can load that code when the first one arrives. */
+export const CALL_SIGNAL = "throng.call";
+
 const ALL_MEMBERS = "0".repeat(32);
 const ALL_DEVICES = "0".repeat(16);
 const BODY_MAX = 16_384;

@@ -1,7 +1,7 @@
 /** The page of admins and moderators. The server checks their roles; this only leaves out what it would refuse. */
 
 import { useMe } from "../account/requests.ts";
-import { go, hrefOf } from "../route.ts";
+import { hrefOf } from "../route.ts";
 import { Icon } from "../ui/icons.tsx";
 import { Self } from "../ui/self.tsx";
 import { useNarrow } from "../ui/hooks.ts";
@@ -60,9 +60,4 @@ export function AdminPage({ part: wanted }: { part: string }) {
       </main>
     </div>
   );
-}
-
-/** The entry in the menu of the account. */
-export function AdminItem() {
-  return useMe()?.role ? <button type="button" onClick={() => go("#/admin")}>Administration</button> : null;
 }

@@ -5,8 +5,8 @@ import { listsOf } from "../lists.ts";
 import { isErased } from "../model/names.ts";
 import { silence } from "../model/roles.ts";
 import { useSession, useView } from "../ui/hooks.ts";
+import { callLoaderOf } from "./loader.tsx";
 import { CallIcon } from "./parts.tsx";
-import { phoneOf } from "./phone.ts";
 
 /** Whether the user can call in a chat, as far as the app knows. */
 export function useMayCall(info: ChannelInfo): boolean {
@@ -20,14 +20,14 @@ export function useMayCall(info: ChannelInfo): boolean {
 }
 
 export function CallButtons({ info }: { info: ChannelInfo }) {
-  const phone = phoneOf(useSession());
+  const loader = callLoaderOf(useSession());
   if (!useMayCall(info)) return null;
   return (
     <>
-      <button type="button" class="ico" aria-label="Voice call" onClick={() => phone.start(info.id, false)}>
+      <button type="button" class="ico" aria-label="Voice call" onClick={() => void loader.start(info.id, false)}>
         <CallIcon name="phone" />
       </button>
-      <button type="button" class="ico call-video" aria-label="Video call" onClick={() => phone.start(info.id, true)}>
+      <button type="button" class="ico call-video" aria-label="Video call" onClick={() => void loader.start(info.id, true)}>
         <CallIcon name="camera" />
       </button>
     </>

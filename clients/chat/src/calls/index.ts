@@ -1,10 +1,10 @@
-/** Everything about calls, with its styles. None of it is part of the first screen. */
+/** What a chat shows of calls, with its styles. The rest is in `screen/`, which `loader.tsx` loads with the first call. */
 
 import styles from "./calls.css" with { type: "text" };
 
 export { CallButtons } from "./buttons.tsx";
-export { CallLayer } from "./layer.tsx";
 export { CallLine } from "./line.tsx";
+export { CallLayer } from "./loader.tsx";
 
 const sheet = new CSSStyleSheet();
 sheet.replaceSync(styles);

@@ -1,13 +1,14 @@
 /** The message of a call, with what has become of it. */
 
 import { callOf, type CallRecord, type ChannelEvent } from "@throng/client";
+import type { Calls } from "@throng/client/calls";
 import { useEffect, useState } from "preact/hooks";
 import { useChat } from "../ui/chat-context.ts";
 import { useSession, useView } from "../ui/hooks.ts";
 import { pure } from "../ui/pure.tsx";
 import { useMayCall } from "./buttons.tsx";
+import { callLoaderOf } from "./loader.tsx";
 import { CallIcon, elapsed } from "./parts.tsx";
-import { phoneOf } from "./phone.ts";
 
 /** The server records the end of a call whose participants have vanished only with the next one. These are the limits until then. */
 const RINGING_MS = 60_000;
@@ -31,22 +32,28 @@ export function CallLine({ event }: { event: ChannelEvent }) {
 /** Every event of the chat reaches all of its calls, and changes at most one. */
 const Line = pure(({ text, look, isVideo, mayCall }: { text: string; look: string; isVideo: boolean; mayCall: boolean }) => {
   const { channel } = useChat();
-  const phone = phoneOf(useSession());
+  const loader = callLoaderOf(useSession());
   return (
     <p class={`call-line ${look}`}>
       <CallIcon name={isVideo ? "camera" : "phone"} /> <b>{text}</b>{" "}
       {mayCall && (
-        <button type="button" class="txt" onClick={() => phone.start(channel.id, isVideo)}>
-          {look === "live" ? <JoinOrReturn /> : look === "missed" ? "Call back" : "Call again"}
+        <button type="button" class="txt" onClick={() => void loader.start(channel.id, isVideo)}>
+          {look === "live" ? <JoinLabel /> : look === "missed" ? "Call back" : "Call again"}
         </button>
       )}
     </p>
   );
 });
 
-function JoinOrReturn() {
+/** The user is in no call as long as the code of calls is not loaded. */
+function JoinLabel() {
+  const loaded = useView(callLoaderOf(useSession()));
+  return loaded ? <JoinOrReturn calls={loaded.phone.calls} /> : <>Join</>;
+}
+
+function JoinOrReturn({ calls }: { calls: Calls }) {
   const { channel } = useChat();
-  return <>{useView(phoneOf(useSession()).calls).call?.channel === channel.id ? "Return" : "Join"}</>;
+  return <>{useView(calls).call?.channel === channel.id ? "Return" : "Join"}</>;
 }
 
 function words({ isVideo, status, participants, seconds }: CallRecord, isOwn: boolean, isLive: boolean): string {

@@ -13,10 +13,12 @@ import { Conversation } from "./conversation.tsx";
 import { SignIn } from "./sign-in.tsx";
 import { SessionContext, useNarrow, useSession, useView } from "./hooks.ts";
 import { later, useLater, useMore } from "./later.tsx";
+import { onDemand } from "./on-demand.ts";
 import { useShortcuts } from "./shortcuts.ts";
 import { Start } from "./welcome.tsx";
 
-const AdminPage = later("AdminPage");
+const useAdmin = onDemand(() => import("../admin/index.tsx"));
+
 const DirectoryPage = later("DirectoryPage");
 const Entrance = later("Entrance");
 const Invited = later("Invited");
@@ -96,7 +98,8 @@ function Chats() {
   useShortcuts(session, current);
   useTitle();
   useLater(session);
-  if (place.page === "admin") return <AdminPage part={place.part} />;
+  const admin = useAdmin(place.page === "admin");
+  if (place.page === "admin") return admin ? <admin.AdminPage part={place.part} /> : null;
   const list = <ChatList current={current} />;
   if (isNarrow && place.page === "chats") return <div class="app">{list}</div>;
   return (

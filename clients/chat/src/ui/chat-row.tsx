@@ -1,6 +1,6 @@
 /** A row of the list of chats: its name, the last line, and what is unread. */
 
-import { isDeletion, type ChannelEvent, type ChannelInfo } from "@throng/client";
+import { eventAt, isDeletion, type ChannelEvent, type ChannelInfo } from "@throng/client";
 import { isEncrypted } from "@throng/client/encryption";
 import { useEffect, useState } from "preact/hooks";
 import { gist } from "../gist.ts";
@@ -92,7 +92,7 @@ function useLastEvent(info: ChannelInfo, isWanted: boolean): ChannelInfo {
   const isMissing = isWanted && !info.last;
   useEffect(() => {
     if (!isMissing) return undefined;
-    const load = () => withMore(({ eventAt }) => eventAt(client, info.id, info.head).then(setLast, () => {}));
+    const load = () => eventAt(client, info.id, info.head).then(setLast, () => {});
     const timer = setTimeout(load, PASSING_MS);
     return () => clearTimeout(timer);
   }, [isMissing, info.head]);

@@ -2,15 +2,12 @@
 
 import styles from "./more.css" with { type: "text" };
 
-export { eventAt, messageAt } from "@throng/client";
-export { Entrance, ProviderButton, Report } from "../account/index.ts";
-export { AdminItem, AdminPage } from "../admin/index.tsx";
+export { AdminItem, Entrance, ProviderButton, Report } from "../account/index.ts";
 export { watchBuilds } from "../builds.ts";
 export { CallButtons, CallLayer, CallLine } from "../calls/index.ts";
 export { KeyDialogs, KeyNotice, Unreadable, VerifyButton, endKeys } from "../encryption/index.ts";
 export { Attached, Recorder, UploadTray, uploadsOf } from "../files/index.ts";
 export { Card, DirectoryPage, Found, Invited, InvitedBy, keepFresh } from "../finding/index.ts";
-export { listsOf } from "../lists.ts";
 export { keepNames } from "../name-keeper.ts";
 export { notifierOf } from "../notifier.ts";
 export { NewReplies, RepliesNotice, Thread, Threads } from "../threads/index.ts";

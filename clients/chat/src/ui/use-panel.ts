@@ -1,10 +1,9 @@
 /** What is next to a chat, and the way to a message, which may lead into a thread. */
 
-import type { Channel } from "@throng/client";
+import { messageAt, type Channel } from "@throng/client";
 import { useEffect, useRef, useState } from "preact/hooks";
 import { closeThread, openThread } from "../route.ts";
 import { useNarrow, useSession } from "./hooks.ts";
-import { withMore } from "./later.tsx";
 import type { Position } from "./use-place.ts";
 
 /** `thread`: the one that the address names. A list covers it until that is closed. */
@@ -38,12 +37,10 @@ export function usePanel(channel: Channel, thread: number | undefined, { part, g
     if (wanted.current !== seq) return;
     if (isPlace || part.snapshot.events.some((event) => event.seq === seq)) return void uncover();
     // The chat has no row for it, so it may be a reply or an edit.
-    await withMore(async ({ messageAt }) => {
-      const message = await messageAt(client, channel.id, seq).catch(() => {});
-      if (!message || wanted.current !== seq) return;
-      if (message.threadOnly) showReply(message.thread!, message.seq);
-      else if (message.seq !== seq) void show(message.seq);
-    });
+    const message = await messageAt(client, channel.id, seq).catch(() => {});
+    if (!message || wanted.current !== seq) return;
+    if (message.threadOnly) showReply(message.thread!, message.seq);
+    else if (message.seq !== seq) void show(message.seq);
   };
   return { panel, setPanel, closePanel, show, openThread: showThread };
 }

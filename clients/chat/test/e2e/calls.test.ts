@@ -37,9 +37,14 @@ scenario("two people have one call at a time, whoever answers and whichever node
   await laptop.locator("a.row").click();
   await field(laptop).focus();
 
+  // A page loads neither calls nor administration until they are used.
+  await laptop.getByRole("button", { name: "Voice call" }).waitFor();
+  assert.deepEqual(await loadedOf(laptop, "RTCPeerConnection", "Audit log"), []);
+
   // All devices ring, and typing does not answer.
   await click(alice, "Video call");
   for (const page of [laptop, phone]) await ringing(page).getByRole("heading", { name: "alice" }).waitFor();
+  assert.deepEqual(await loadedOf(laptop, "RTCPeerConnection", "Audit log"), ["RTCPeerConnection"]);
   await laptop.keyboard.type("a b");
   await inspect(laptop, "ringing");
   await inspect(phone, "ringing-phone");
@@ -247,4 +252,13 @@ async function flows(page: Page, count: number, counter = "framesDecoded", patie
   const before = await untilIs(read, (paths) => paths.length === count);
   const later = () => page.waitForTimeout(200).then(read);
   return untilIs(later, (paths) => paths.length === count && paths.every(({ decoded }, at) => decoded > before[at]!.decoded + 1), patienceMs);
+}
+
+/** Which of these texts are in the scripts that a page has loaded. */
+function loadedOf(page: Page, ...texts: string[]): Promise<string[]> {
+  return page.evaluate(async (texts) => {
+    const addresses = performance.getEntriesByType("resource").map(({ name }) => name).filter((name) => name.endsWith(".js"));
+    const scripts = await Promise.all(addresses.map(async (address) => (await fetch(address)).text()));
+    return texts.filter((text) => scripts.some((script) => script.includes(text)));
+  }, texts);
 }

@@ -17,11 +17,17 @@ import { CallSession, ask } from "./session.js";
 
 export type { Call, Calls, CallsState, Ending, Peer, Ring, Sending } from "./api.js";
 
-/** Listens for rings. Call it once at the start of every tab, with `token` and `url` as for `connect`. */
-export function calls(client: Client, options: Pick<ConnectOptions, "token" | "url">): Calls {
-  const { token, url } = checkType(options, "options", "object");
+export interface CallsOptions extends Pick<ConnectOptions, "token" | "url"> {
+  /** For a page that loads this code with the first signal of the kind `CALL_SIGNAL`: the signals up to now. */
+  readonly earlier?: readonly Signal[];
+}
+
+/** Listens for rings. Call it once in every tab, with `token` and `url` as for `connect`. */
+export function calls(client: Client, options: CallsOptions): Calls {
+  const { token, url, earlier = [] } = checkType(options, "options", "object");
   httpAddressOf("/", url);
-  return new Phone(client as ClientView, iceOf({ token: checkType(token, "token", "function"), url }));
+  demand(earlier, "earlier", Array.isArray(earlier), "an array of signals");
+  return new Phone(client as ClientView, iceOf({ token: checkType(token, "token", "function"), url }), earlier);
 }
 
 function checkRing(ring: Ring): Ring {
@@ -38,12 +44,13 @@ class Phone extends Source<CallsState> implements Calls {
   #last: CallSession | undefined;
   readonly #end = new AbortController();
 
-  constructor(private readonly client: ClientView, private readonly ice: () => Promise<RTCConfiguration>) {
+  constructor(private readonly client: ClientView, private readonly ice: () => Promise<RTCConfiguration>, earlier: readonly Signal[]) {
     super({ rings: [], call: undefined });
     const { signal } = this.#end;
     signal.addEventListener("abort", signalsOf(client).listen((received) => this.#receive(received)));
     globalThis.addEventListener?.("online", () => this.#session?.restart(), { signal });
     globalThis.addEventListener?.("pagehide", () => this.hangUp(), { signal });
+    for (const received of earlier) this.#receive(received);
   }
 
   async start(channel: ChannelId, { video = false } = {}): Promise<Ending> {

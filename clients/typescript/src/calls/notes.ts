@@ -1,10 +1,8 @@
 /** The signals of calls: JSON under one kind (docs/use/calls.md). Any member can send them, so nothing in them is trusted. */
 
 import type { ChannelId } from "../api.js";
-import type { Signal, SignalOptions, Signals } from "../signals.js";
+import { CALL_SIGNAL, type Signal, type SignalOptions, type Signals } from "../signals.js";
 import type { Sending } from "./api.js";
-
-const KIND = "throng.call";
 
 /** What two participants tell each other, in order. */
 export interface Item {
@@ -34,10 +32,10 @@ export type Note =
 let count = 0;
 
 export const sendNote = (signals: Signals, channel: ChannelId, note: Note, options?: SignalOptions): Promise<void> =>
-  signals.send(channel, KIND, JSON.stringify({ ...note, count: ++count }), options);
+  signals.send(channel, CALL_SIGNAL, JSON.stringify({ ...note, count: ++count }), options);
 
 export function noteOf({ kind, text }: Signal): Note | undefined {
-  if (kind !== KIND) return undefined;
+  if (kind !== CALL_SIGNAL) return undefined;
   try {
     const note = JSON.parse(text) as Note;
     if (note.type !== "link") return note;

@@ -2,19 +2,19 @@
 
 import type { Ring } from "@throng/client/calls";
 import { useEffect, useRef, useState } from "preact/hooks";
-import { notifierOf } from "../notifier.ts";
-import { announce } from "../ui/announcer.tsx";
-import { Face } from "../ui/face.tsx";
-import { useSession, useView } from "../ui/hooks.ts";
-import { Key } from "./parts.tsx";
-import { phoneOf } from "./phone.ts";
+import { notifierOf } from "../../notifier.ts";
+import { announce } from "../../ui/announcer.tsx";
+import { Face } from "../../ui/face.tsx";
+import { useSession, useView } from "../../ui/hooks.ts";
+import { Key } from "../parts.tsx";
+import { usePhone } from "./phone.ts";
 import { useTone } from "./tones.ts";
 
 const MOVE_MS = 250;
 
 export function Ringing({ ring, isBusy }: { ring: Ring; isBusy: boolean }) {
   const session = useSession();
-  const phone = phoneOf(session);
+  const phone = usePhone();
   const info = useView(session.client.channel(ring.channel).info);
   useView(session.people);
   const name = session.people.nameOf(ring.caller);

@@ -2,13 +2,13 @@
 
 import type { Call, Peer } from "@throng/client/calls";
 import { useEffect, useLayoutEffect, useMemo, useRef, useState } from "preact/hooks";
-import { listsOf } from "../lists.ts";
-import { isMuted } from "../model/attention.ts";
-import { go, hrefOf, route } from "../route.ts";
-import { ChatFace } from "../ui/face.tsx";
-import { isViewing, useSession, useView } from "../ui/hooks.ts";
-import { CallIcon, Key, elapsed, useStream } from "./parts.tsx";
-import { phoneOf } from "./phone.ts";
+import { listsOf } from "../../lists.ts";
+import { isMuted } from "../../model/attention.ts";
+import { go, hrefOf, route } from "../../route.ts";
+import { ChatFace } from "../../ui/face.tsx";
+import { isViewing, useSession, useView } from "../../ui/hooks.ts";
+import { CallIcon, Key, elapsed, useStream } from "../parts.tsx";
+import { PhoneContext, usePhone, type Phone } from "./phone.ts";
 import { Ringing } from "./ringing.tsx";
 import { Tiles } from "./tiles.tsx";
 import { useTone } from "./tones.ts";
@@ -16,9 +16,8 @@ import { useTone } from "./tones.ts";
 /** A path is usually found within a second or two. */
 const SLOW_MS = 10_000;
 
-export function CallLayer() {
+export function CallScreen({ phone }: { phone: Phone }) {
   const session = useSession();
-  const phone = phoneOf(session);
   const { call, rings } = useView(phone.calls);
   const isSmall = useView(phone.isSmall);
   useTone(call?.status === "ringing" ? "outgoing" : undefined);
@@ -26,11 +25,11 @@ export function CallLayer() {
   const blocked = useView(listsOf(session).blocks);
   const ring = rings.find(({ channel, caller }) => !blocked?.includes(caller) && !isMuted(session.client.channel(channel).info.snapshot, Date.now()));
   return (
-    <>
+    <PhoneContext.Provider value={phone}>
       {call?.peers.map((peer) => <Sound key={peer.user} peer={peer} />)}
       {call && (isSmall ? <Bar call={call} /> : <Screen call={call} />)}
       {ring && <Ringing key={ring.channel} ring={ring} isBusy={!!call} />}
-    </>
+    </PhoneContext.Provider>
   );
 }
 
@@ -40,7 +39,7 @@ function Sound({ peer }: { peer: Peer }) {
 
 function Screen({ call }: { call: Call }) {
   const session = useSession();
-  const phone = phoneOf(session);
+  const phone = usePhone();
   const info = useView(session.client.channel(call.channel).info);
   useView(session.people);
   const [title, { isMuted, shows }] = [session.title(info), call];
@@ -105,7 +104,7 @@ function useBodyClass(name: string): void {
 
 function Bar({ call }: { call: Call }) {
   const session = useSession();
-  const phone = phoneOf(session);
+  const phone = usePhone();
   const title = session.title(useView(session.client.channel(call.channel).info));
   useBodyClass("barred");
   return (

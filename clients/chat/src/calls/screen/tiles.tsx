@@ -3,10 +3,10 @@
 import type { UserId } from "@throng/client";
 import type { Call, Peer } from "@throng/client/calls";
 import { useEffect, useState } from "preact/hooks";
-import { face } from "../model/face.ts";
-import { Face } from "../ui/face.tsx";
-import { useSession } from "../ui/hooks.ts";
-import { CallIcon, useStream } from "./parts.tsx";
+import { face } from "../../model/face.ts";
+import { Face } from "../../ui/face.tsx";
+import { useSession } from "../../ui/hooks.ts";
+import { CallIcon, useStream } from "../parts.tsx";
 
 const SPEAKER_MS = 2_000;
 

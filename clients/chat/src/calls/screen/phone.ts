@@ -2,12 +2,15 @@
 
 import type { ChannelId } from "@throng/client";
 import { calls, type Calls, type Ending, type Ring } from "@throng/client/calls";
-import { sentence } from "../model/errors.ts";
-import { SERVER } from "../server.ts";
-import type { Session } from "../session.ts";
-import { announce } from "../ui/announcer.tsx";
-import { complaint } from "../ui/complaint.tsx";
-import { Value } from "../value.ts";
+import type { Signal } from "@throng/client/signals";
+import { createContext } from "preact";
+import { useContext } from "preact/hooks";
+import { sentence } from "../../model/errors.ts";
+import { SERVER } from "../../server.ts";
+import type { Session } from "../../session.ts";
+import { announce } from "../../ui/announcer.tsx";
+import { complaint } from "../../ui/complaint.tsx";
+import { Value } from "../../value.ts";
 
 /** By the name of the browser's error, or the code of the server's. */
 const PROBLEMS: Partial<Record<string, string>> = {
@@ -33,8 +36,9 @@ export class Phone {
   /** Whether the call has made room for the chats. */
   readonly isSmall = new Value(false);
 
-  constructor(private readonly session: Session) {
-    this.calls = calls(session.client, { url: SERVER, token: session.accounts.token });
+  /** `earlier`: the signals that arrived while this code was loading. */
+  constructor(private readonly session: Session, earlier: readonly Signal[]) {
+    this.calls = calls(session.client, { url: SERVER, token: session.accounts.token, earlier });
     session.hangUp = () => this.calls.close();
   }
 
@@ -87,10 +91,10 @@ function complain(error: Error & { code?: unknown }): void {
   complaint.set(PROBLEMS[error.name] ?? PROBLEMS[String(error.code)] ?? sentence(error, "request"));
 }
 
-const phones = new WeakMap<Session, Phone>();
+export const PhoneContext = createContext<Phone | undefined>(undefined);
 
-export function phoneOf(session: Session): Phone {
-  const phone = phones.get(session) ?? new Phone(session);
-  phones.set(session, phone);
+export function usePhone(): Phone {
+  const phone = useContext(PhoneContext);
+  if (!phone) throw new Error("rendered outside of the screen of calls");
   return phone;
 }
