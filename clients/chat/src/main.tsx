@@ -5,10 +5,12 @@ import { workerLogins } from "@throng/client/worker";
 import { render } from "preact";
 import { deviceName } from "./model/device.ts";
 import { isLongClock } from "./model/time.ts";
-import { applyTheme } from "./theme.ts";
-import { SERVER } from "./server.ts";
-import { App } from "./ui/app.tsx";
+import { applyTheme } from "./base/theme.ts";
+import { SERVER } from "./base/server.ts";
+import { App } from "./app/app.tsx";
+import { provideMore } from "./ui/later.tsx";
 
+provideMore(() => import("./app/more.ts"));
 applyTheme();
 document.documentElement.classList.toggle("long-clock", isLongClock);
 const accounts = new Accounts({ url: SERVER, deviceName: deviceName(navigator.userAgent), store: workerLogins() });

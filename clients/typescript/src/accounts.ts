@@ -8,17 +8,17 @@
 import type {
   Account, AccountsApi, Device, Devices, PeopleList, Profile, Rule, Store, ThrongError, UserSettings,
 } from "./api.js";
-import { checkIds, checkType, demand } from "./arguments.js";
-import { MISCONFIGURED } from "./errors.js";
-import { FRESH_MS, IDS_MAX, PROFILES_MAX } from "./limits.js";
-import type { Logins, Reusable } from "./store.js";
-import { RETIRED, nameOf, open } from "./database.js";
-import { inRegion, learn, requestAnywhere } from "./gateways.js";
+import { checkIds, checkType, demand } from "./base/arguments.js";
+import { MISCONFIGURED } from "./base/errors.js";
+import { FRESH_MS, IDS_MAX, PROFILES_MAX } from "./base/limits.js";
+import type { Logins, Reusable } from "./engine/store.js";
+import { RETIRED, nameOf, open } from "./base/database.js";
+import { inRegion, learn, requestAnywhere } from "./connection/gateways.js";
 import type * as Http from "./openapi.js";
-import { profileOf } from "./profile.js";
-import { checkStore } from "./setup.js";
-import { SignedOut } from "./signed-out.js";
-import { SafeStorage } from "./storage.js";
+import { profileOf } from "./base/profile.js";
+import { checkStore } from "./connection/setup.js";
+import { SignedOut } from "./base/signed-out.js";
+import { SafeStorage } from "./base/storage.js";
 import { randomHex } from "./wire/bytes.js";
 
 /** Keys in `localStorage` begin with one of these; the device follows. */

@@ -1,20 +1,20 @@
 /** The main entry point: the client, accounts, and the functions that read and follow the events of channels. */
 
 import type { Account, ChannelEvent, Client, ConnectOptions, DeviceId, Notice, Store, UserId } from "./api.js";
-import { browserStore as openBrowserStore } from "./browser-store.js";
-import { connect as start, presenceOf as watch } from "./client.js";
-import { noticeOf as read } from "./settings.js";
+import { browserStore as openBrowserStore } from "./stores/browser-store.js";
+import { connect as start, presenceOf as watch } from "./client/client.js";
+import { noticeOf as read } from "./client/settings.js";
 
 export { Accounts, blocks, contacts, devices, type AccountsOptions } from "./accounts.js";
 export type * from "./api.js";
-export { filesOf, type Attachment } from "./attachments.js";
-export { callOf, type CallRecord } from "./call-records.js";
-export { follow, type FollowOptions } from "./follow.js";
-export { groupPhoto, isDeletion, wasDeleted } from "./groups.js";
-export { directChannelId, messageId, parseMessageId, userId, type MessageId } from "./ids.js";
-export { copyFiles, eventAt, messageAt, reactors, type Reactor } from "./messages.js";
-export { SignedOut } from "./signed-out.js";
-export { timelineWindow, withChanges, type TimelineWindow, type WindowSnapshot } from "./window.js";
+export { filesOf, type Attachment } from "./client/attachments.js";
+export { callOf, type CallRecord } from "./client/call-records.js";
+export { follow, type FollowOptions } from "./client/follow.js";
+export { groupPhoto, isDeletion, wasDeleted } from "./client/groups.js";
+export { directChannelId, messageId, parseMessageId, userId, type MessageId } from "./base/ids.js";
+export { copyFiles, eventAt, messageAt, reactors, type Reactor } from "./client/messages.js";
+export { SignedOut } from "./base/signed-out.js";
+export { timelineWindow, withChanges, type TimelineWindow, type WindowSnapshot } from "./client/window.js";
 
 // The types are repeated here, so that the published declarations do not refer to internal modules.
 

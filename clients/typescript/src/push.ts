@@ -1,7 +1,7 @@
 /** Notifications through the browser's push service while the user is away on all devices (docs/use/push.md). */
 
 import type { ConnectOptions } from "./api.js";
-import { request } from "./http.js";
+import { request } from "./base/http.js";
 import type { PushKey } from "./openapi.js";
 
 const SUBSCRIPTION = "/v1/devices/self/push";

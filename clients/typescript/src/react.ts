@@ -4,8 +4,8 @@ import {
   createContext, createElement, useContext, useEffect, useState, useSyncExternalStore, type ReactElement, type ReactNode,
 } from "react";
 import type { Channel, ChannelId, ChannelInfo, Client, ConnectionState, Presence, Timeline, UserId, View } from "./api.js";
-import { mistake } from "./errors.js";
-import { UNUSED_MS } from "./limits.js";
+import { mistake } from "./base/errors.js";
+import { UNUSED_MS } from "./base/limits.js";
 
 interface Shared {
   readonly client: Client;

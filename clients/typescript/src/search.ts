@@ -1,7 +1,7 @@
 /** Searches the messages of the user's chats. */
 
 import type { ChannelId, ConnectOptions, UserId } from "./api.js";
-import { checkId, checkNumber, checkType } from "./arguments.js";
+import { checkId, checkNumber, checkType } from "./base/arguments.js";
 import { call } from "./directory/requests.js";
 
 export interface SearchOptions {

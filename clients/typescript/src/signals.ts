@@ -1,8 +1,8 @@
 /** Signals: messages between members that are never stored (SPEC §20). */
 
 import type { ChannelId, Client, UserId } from "./api.js";
-import { checkId, checkNumber, checkType, demand } from "./arguments.js";
-import type { ClientView } from "./client.js";
+import { checkId, checkNumber, checkType, demand } from "./base/arguments.js";
+import type { ClientView } from "./client/client.js";
 import { decodeText, encodeText } from "./wire/bytes.js";
 
 /** The kind of the signals of `@throng/client/calls`. A page can load that code when the first one arrives. */

@@ -9,10 +9,10 @@
  */
 
 import type { AccountsApi, Store, ThrongError, UserId } from "./api.js";
-import { request } from "./http.js";
+import { request } from "./base/http.js";
 import type * as Http from "./openapi.js";
-import { SignedOut } from "./signed-out.js";
-import type { Refreshing, Reusable } from "./store.js";
+import { SignedOut } from "./base/signed-out.js";
+import type { Refreshing, Reusable } from "./engine/store.js";
 
 /** The name of a user's cache, and the address of its only entry. The cache exists while the login is shared. */
 const nameOf = (user: UserId): string => `/throng-login/${user}`;

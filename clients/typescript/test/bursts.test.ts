@@ -4,7 +4,7 @@ import assert from "node:assert/strict";
 import { afterEach, test } from "node:test";
 import type { Client } from "../src/api.js";
 import { connect } from "../src/index.js";
-import { EVENTS_MAX, GAP_MAX, SENDS_MAX } from "../src/limits.js";
+import { EVENTS_MAX, GAP_MAX, SENDS_MAX } from "../src/base/limits.js";
 import { Attribute, Kind } from "../src/wire/values.js";
 import { FakeServer } from "./support/server.js";
 import { until } from "./support/until.js";

@@ -4,7 +4,7 @@ import assert from "node:assert/strict";
 import { afterEach, test } from "node:test";
 import type { Channel, ChannelEvent, Client } from "../src/api.js";
 import { connect } from "../src/index.js";
-import { withChanges } from "../src/window.js";
+import { withChanges } from "../src/client/window.js";
 import { Disk } from "./support/memory.js";
 import { FakeServer, userOf } from "./support/server.js";
 import { until } from "./support/until.js";

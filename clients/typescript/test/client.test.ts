@@ -3,7 +3,7 @@
 import assert from "node:assert/strict";
 import { afterEach, test } from "node:test";
 import type { Channel, Client, ConnectOptions, View } from "../src/api.js";
-import { follow } from "../src/follow.js";
+import { follow } from "../src/client/follow.js";
 import { SignedOut, connect, presenceOf } from "../src/index.js";
 import type { Frame } from "../src/wire/frames.js";
 import { Disk } from "./support/memory.js";

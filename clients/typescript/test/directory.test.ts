@@ -4,7 +4,7 @@ import assert from "node:assert/strict";
 import { readFileSync } from "node:fs";
 import { after, before, test } from "node:test";
 import type { Client } from "../src/api.js";
-import { groupPhoto, wasDeleted } from "../src/groups.js";
+import { groupPhoto, wasDeleted } from "../src/client/groups.js";
 import { directory } from "../src/directory/index.js";
 import { Accounts, connect } from "../src/index.js";
 import { scenario } from "./support/scenario.js";

@@ -6,7 +6,7 @@ import { once } from "node:events";
 import { connect as dial, createServer, type AddressInfo } from "node:net";
 import { after, before, test } from "node:test";
 import type { Channel, Client, SendOptions } from "../src/api.js";
-import { filesOf, type Attachment } from "../src/attachments.js";
+import { filesOf, type Attachment } from "../src/client/attachments.js";
 import { sendFiles, transfers } from "../src/files/index.js";
 import { connect, userId } from "../src/index.js";
 import { scenario } from "./support/scenario.js";

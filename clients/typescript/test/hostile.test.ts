@@ -2,14 +2,14 @@
 
 import assert from "node:assert/strict";
 import { afterEach, mock } from "node:test";
-import type { ClientView } from "../src/client.js";
+import type { ClientView } from "../src/client/client.js";
 import type { Ask } from "../src/encryption/device.js";
 import { Mls, keyEpochOf, read, type Group } from "../src/encryption/group.js";
 import { writePlaintext } from "../src/encryption/history.js";
 import { certificateOf, certify, keyIdOf } from "../src/encryption/identity.js";
 import { PIECE_BYTES, TREE_WIDTH_MAX } from "../src/encryption/limits.js";
 import { loadSuite, publicKeyOf, randomBytes } from "../src/encryption/suite.js";
-import { Engine } from "../src/engine.js";
+import { Engine } from "../src/engine/engine.js";
 import { encodeText, toHex } from "../src/wire/bytes.js";
 import type { Answer, RequestName } from "../src/wire/frames.js";
 import { Kind } from "../src/wire/values.js";

@@ -5,7 +5,7 @@ import { afterEach, test } from "node:test";
 import { varints } from "../src/wire/bytes.js";
 import type { Channel, Client } from "../src/api.js";
 import { connect, noticeOf } from "../src/index.js";
-import { userId } from "../src/ids.js";
+import { userId } from "../src/base/ids.js";
 import { Writer, encodeText, type Wide } from "../src/wire/bytes.js";
 import { decode, encode, split, type Attributes, type Frame } from "../src/wire/frames.js";
 import { Disk } from "./support/memory.js";

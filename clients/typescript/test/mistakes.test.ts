@@ -8,13 +8,13 @@ import { test, type TestContext } from "node:test";
 import { inspect } from "node:util";
 import WsWebSocket from "ws";
 import { onMessage } from "../src/bot/index.js";
-import { follow } from "../src/follow.js";
+import { follow } from "../src/client/follow.js";
 import {
   Accounts, SignedOut, browserStore, connect, directChannelId, messageId, presenceOf, userId,
   type Client,
 } from "../src/index.js";
-import { timelineWindow } from "../src/window.js";
-import { Tabs } from "../src/tabs.js";
+import { timelineWindow } from "../src/client/window.js";
+import { Tabs } from "../src/stores/tabs.js";
 import type { Fields } from "../src/wire/frames.js";
 import { Texts } from "./support/backend.js";
 import { hosts } from "./support/hosts.js";

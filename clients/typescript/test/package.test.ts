@@ -118,6 +118,6 @@ test("the package has each source file once", () => {
   const files = readdirSync(join(installed, "dist"), { recursive: true, encoding: "utf8" });
   const sourcesIn = (name: string) => new Set(readFileSync(join(installed, "dist", name), "utf8").match(/^\/\/ src\/.*/gm));
   const sources = files.filter((name) => name.endsWith(".js")).flatMap((name) => [...sourcesIn(name)]);
-  assert.ok(sources.includes("// src/records.ts"));
+  assert.ok(sources.includes("// src/stores/records.ts"));
   assert.deepEqual(sources.filter((source, at) => sources.indexOf(source) !== at), []);
 });

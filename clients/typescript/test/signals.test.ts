@@ -6,7 +6,7 @@ import { RESEND_MS, UNHEARD_MS } from "../src/calls/limits.js";
 import { Link, type Owner } from "../src/calls/link.js";
 import { Mailbox } from "../src/calls/mailbox.js";
 import type { Batch, Item } from "../src/calls/notes.js";
-import { userId } from "../src/ids.js";
+import { userId } from "../src/base/ids.js";
 import { connect } from "../src/index.js";
 import { signalsOf, type Signal } from "../src/signals.js";
 import { scenario } from "./support/scenario.js";

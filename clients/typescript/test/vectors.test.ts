@@ -2,7 +2,7 @@
 
 import assert from "node:assert/strict";
 import { test } from "node:test";
-import { directChannelId, messageId, parseMessageId, shardOf, userId } from "../src/ids.js";
+import { directChannelId, messageId, parseMessageId, shardOf, userId } from "../src/base/ids.js";
 import { Reader, WireError, Writer, fromHex, toHex } from "../src/wire/bytes.js";
 import { Code, RULES as PUBLIC, codeOfWebSocket, isOutcomeOpen, labelOf, ruleOf } from "../src/wire/codes.js";
 import { decode, encode, requestOf, split, type Frame } from "../src/wire/frames.js";

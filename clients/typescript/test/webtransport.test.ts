@@ -10,7 +10,7 @@ import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { test } from "node:test";
 import { build } from "esbuild";
-import { open } from "../src/webtransport.js";
+import { open } from "../src/connection/webtransport.js";
 import { CHROMIUM_ARGS } from "./support/chromium.js";
 import { scenario } from "./support/scenario.js";
 import { Throng, skip } from "./support/throng.js";

@@ -4,7 +4,7 @@ import assert from "node:assert/strict";
 import { afterEach, test } from "node:test";
 import type { Client } from "../src/api.js";
 import { connect } from "../src/index.js";
-import { timelineWindow, type TimelineWindow } from "../src/window.js";
+import { timelineWindow, type TimelineWindow } from "../src/client/window.js";
 import { FakeServer } from "./support/server.js";
 import { until } from "./support/until.js";
 

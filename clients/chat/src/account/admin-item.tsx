@@ -1,4 +1,4 @@
-import { go } from "../route.ts";
+import { go } from "../base/route.ts";
 import { useMe } from "./requests.ts";
 
 /** The entry in the menu of the account that leads admins and moderators to their page. */

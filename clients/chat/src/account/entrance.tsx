@@ -1,10 +1,9 @@
 /** The ways in other than a password: an invitation, a link that resets a password, and the OpenID provider. */
 
-import type { Account, Accounts } from "@throng/client";
 import { useEffect, useState } from "preact/hooks";
 import { PASSWORD } from "../model/rules.ts";
-import { hrefOf, replace, type Route } from "../route.ts";
-import { write } from "../storage.ts";
+import { hrefOf, replace, } from "../base/route.ts";
+import { write } from "../base/storage.ts";
 import { Art } from "../ui/art.tsx";
 import { Field, Problem } from "../ui/field.tsx";
 import { Title } from "../ui/title.tsx";
@@ -12,12 +11,7 @@ import { useAttempt } from "../ui/use-attempt.ts";
 import { Form } from "./form.tsx";
 import { FLOW, ProviderButton, WAS_USED } from "./provider.tsx";
 import { askPublicly } from "./requests.ts";
-
-interface EntranceProps {
-  readonly accounts: Accounts;
-  readonly place: Extract<Route, { page: "entrance" }>;
-  readonly onEnter: (account: Account) => void;
-}
+import type { EntranceProps } from "../ui/more-api.ts";
 
 interface Offer {
   readonly from?: string;

@@ -1,7 +1,7 @@
 /** The export and the erasure of the user's own account. */
 
 import { useState } from "preact/hooks";
-import { addressOf } from "../server.ts";
+import { addressOf } from "../base/server.ts";
 import { useSession } from "../ui/hooks.ts";
 import { Form, OwnPassword, type Values } from "./form.tsx";
 

@@ -1,8 +1,8 @@
 /** The button that leads to the OpenID provider. */
 
 import { useEffect, useState } from "preact/hooks";
-import { hrefOf } from "../route.ts";
-import { read } from "../storage.ts";
+import { hrefOf } from "../base/route.ts";
+import { read } from "../base/storage.ts";
 import { Problem } from "../ui/field.tsx";
 import { useAttempt } from "../ui/use-attempt.ts";
 import { askPublicly } from "./requests.ts";

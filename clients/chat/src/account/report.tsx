@@ -1,21 +1,15 @@
 /** Reports a person, or one of their messages, to the moderators of the server. */
 
-import type { ChannelId, UserId } from "@throng/client";
 import { isEncrypted } from "@throng/client/encryption";
 import { useState } from "preact/hooks";
-import { listsOf } from "../lists.ts";
+import { listsOf } from "../session/lists.ts";
 import { Dialog } from "../ui/dialog.tsx";
 import { Field } from "../ui/field.tsx";
 import { useSession } from "../ui/hooks.ts";
 import { Choice, Form, type Values } from "./form.tsx";
+import type { ReportProps } from "../ui/more-api.ts";
 
 export const REASONS = { spam: "Spam", abuse: "Abuse or threat", illegal: "Illegal content", other: "Something else" };
-
-interface ReportProps {
-  readonly user: UserId;
-  readonly of?: { readonly channel: ChannelId; readonly messages: readonly number[] } | undefined;
-  readonly onClose: () => void;
-}
 
 export function Report({ user, of, onClose }: ReportProps) {
   const session = useSession();

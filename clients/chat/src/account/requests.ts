@@ -3,7 +3,7 @@
 import type { Profile } from "@throng/client";
 import { useEffect, useState } from "preact/hooks";
 import { sentence } from "../model/errors.ts";
-import { addressOf } from "../server.ts";
+import { addressOf } from "../base/server.ts";
 import { useSession, useView } from "../ui/hooks.ts";
 
 /** The profile of this window's account. Only this answer has its role, and says whether it has a password. */

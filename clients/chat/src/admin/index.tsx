@@ -1,7 +1,7 @@
 /** The page of admins and moderators. The server checks their roles; this only leaves out what it would refuse. */
 
 import { useMe } from "../account/requests.ts";
-import { hrefOf } from "../route.ts";
+import { hrefOf } from "../base/route.ts";
 import { Icon } from "../ui/icons.tsx";
 import { Self } from "../ui/self.tsx";
 import { useNarrow } from "../ui/hooks.ts";

@@ -4,12 +4,12 @@ import type { ComponentChildren } from "preact";
 import { useEffect, useState } from "preact/hooks";
 import { Form, OwnPassword, type Values } from "../account/form.tsx";
 import { useAnswer } from "../account/requests.ts";
-import { copy } from "../clipboard.ts";
-import { addressOf } from "../server.ts";
+import { copy } from "../base/clipboard.ts";
+import { addressOf } from "../base/server.ts";
 import { Dialog } from "../ui/dialog.tsx";
 import { Problem } from "../ui/field.tsx";
 import { useSession } from "../ui/hooks.ts";
-import { Value } from "../value.ts";
+import { Value } from "../base/value.ts";
 
 export const DAY_S = 86_400;
 export const ROLES = { member: "Member", moderator: "Moderator", admin: "Admin" };

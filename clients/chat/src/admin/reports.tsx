@@ -4,7 +4,7 @@ import { useEffect, useState } from "preact/hooks";
 import { OwnPassword } from "../account/form.tsx";
 import { REASONS } from "../account/report.tsx";
 import { full } from "../model/time.ts";
-import { addressOf } from "../server.ts";
+import { addressOf } from "../base/server.ts";
 import { Face } from "../ui/face.tsx";
 import { disabling, erasing, named, Pages, Section, useList, useQuestion, type Named, type Question } from "./parts.tsx";
 

@@ -1,7 +1,7 @@
 /** The buttons in the header of a chat. */
 
 import type { ChannelInfo } from "@throng/client";
-import { listsOf } from "../lists.ts";
+import { listsOf } from "../session/lists.ts";
 import { isErased } from "../model/names.ts";
 import { silence } from "../model/roles.ts";
 import { useSession, useView } from "../ui/hooks.ts";

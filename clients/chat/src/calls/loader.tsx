@@ -3,10 +3,10 @@
 import type { ChannelId } from "@throng/client";
 import { CALL_SIGNAL, signalsOf, type Signal } from "@throng/client/signals";
 import { useEffect } from "preact/hooks";
-import type { Session } from "../session.ts";
+import type { Session } from "../session/session.ts";
 import { complaint } from "../ui/complaint.tsx";
 import { useSession, useView } from "../ui/hooks.ts";
-import { Value } from "../value.ts";
+import { Value } from "../base/value.ts";
 import type { CallScreen, Phone } from "./screen/index.ts";
 
 /** Signals that are kept while the code loads. Older ones are dropped: a caller repeats the ring every 3 s. */

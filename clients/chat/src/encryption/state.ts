@@ -2,9 +2,9 @@
 
 import type { ChannelId, ChannelInfo, UserId } from "@throng/client";
 import { deleteKeys, keysOf, type Keys } from "@throng/client/encryption";
-import type { Session } from "../session.ts";
+import type { Session } from "../session/session.ts";
 import { useSession, useView } from "../ui/hooks.ts";
-import { Value } from "../value.ts";
+import { Value } from "../base/value.ts";
 
 /** How long a logout waits for the archive. */
 const ARCHIVE_MS = 5_000;

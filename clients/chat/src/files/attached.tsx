@@ -13,15 +13,9 @@ import { uploadsOf } from "./uploads.ts";
 import { Viewer } from "./viewer.tsx";
 import { Voice } from "./voice.tsx";
 import { lengthOf, sizeOf } from "./words.ts";
+import type { AttachedProps } from "../ui/more-api.ts";
 
 const SEALED = "Opens once you accept";
-
-interface AttachedProps {
-  readonly file: Attachment;
-  /** All photos and videos of the message. */
-  readonly pictures: readonly Attachment[];
-  readonly seq: number | undefined;
-}
 
 export function Attached({ file, pictures, seq }: AttachedProps) {
   const locate = useLocate(seq);

@@ -1,12 +1,12 @@
 /** Records a voice note, in place of the field to write in. */
 
-import type { SendOptions } from "@throng/client";
 import { useEffect, useRef, useState } from "preact/hooks";
 import { useSession } from "../ui/hooks.ts";
 import { FileIcon } from "./parts.tsx";
 import { describeVoice } from "./prepare.ts";
 import { uploadsOf } from "./uploads.ts";
 import { lengthOf } from "./words.ts";
+import type { RecorderProps } from "../ui/more-api.ts";
 
 /** The recording stops by itself after this, and waits to be sent. */
 const RECORDING_MS_MAX = 600_000;
@@ -20,12 +20,6 @@ interface Recording {
   /** Resolves when the recorder has stopped. */
   readonly content: Promise<File>;
   readonly startedAt: number;
-}
-
-interface RecorderProps {
-  readonly place: string;
-  readonly options: SendOptions;
-  readonly onEnd: (isSent: boolean) => void;
 }
 
 export function Recorder({ place, options, onEnd }: RecorderProps) {

@@ -8,13 +8,7 @@ import { Badge } from "./parts.tsx";
 import { isPicture, keepsLocation } from "./prepare.ts";
 import { TRAY_MAX, uploadsOf } from "./uploads.ts";
 import { sizeOf, uploadProblem } from "./words.ts";
-
-interface TrayProps {
-  readonly place: string;
-  readonly onDrop: (files: readonly File[]) => void;
-  readonly restore: (text: string) => void;
-  readonly focus: () => void;
-}
+import type { TrayProps } from "../ui/more-api.ts";
 
 export function UploadTray({ place, onDrop, restore, focus }: TrayProps) {
   const uploads = uploadsOf(useSession());

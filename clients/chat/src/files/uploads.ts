@@ -2,9 +2,9 @@
 
 import type { Attachment, SendOptions } from "@throng/client";
 import { fileOutbox, transfers, type Destination, type FileOutbox, type OutboxFile, type Prepared, type Transfers } from "@throng/client/files";
-import { SERVER } from "../server.ts";
-import type { Session } from "../session.ts";
-import { Value } from "../value.ts";
+import { SERVER } from "../base/server.ts";
+import type { Session } from "../session/session.ts";
+import { Value } from "../base/value.ts";
 import { Decrypted, withEncryption } from "./encrypted.ts";
 import { isPhoto, prepare } from "./prepare.ts";
 import { trayState } from "./words.ts";
@@ -124,4 +124,11 @@ export class Uploads {
   }
 }
 
-export const uploadsOf = (session: Session): Uploads => (session.uploads ??= new Uploads(session));
+const known = new WeakMap<Session, Uploads>();
+
+export function uploadsOf(session: Session): Uploads {
+  const uploads = known.get(session) ?? new Uploads(session);
+  known.set(session, uploads);
+  session.fileOutbox = uploads.outbox;
+  return uploads;
+}

@@ -3,10 +3,10 @@
 import { presenceOf, type Presence, type UserId } from "@throng/client";
 import { useEffect, useMemo, useState } from "preact/hooks";
 import { Report } from "../account/report.tsx";
-import { listsOf } from "../lists.ts";
+import { listsOf } from "../session/lists.ts";
 import { handleOf, isErased, isWebhook } from "../model/names.ts";
 import { activity } from "../model/time.ts";
-import { go, hrefOf, route } from "../route.ts";
+import { go, hrefOf, route } from "../base/route.ts";
 import { Dialog } from "../ui/dialog.tsx";
 import { Face } from "../ui/face.tsx";
 import { Problem } from "../ui/field.tsx";

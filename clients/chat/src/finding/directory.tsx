@@ -4,7 +4,7 @@ import type { ChannelId } from "@throng/client";
 import type { GroupCard } from "@throng/client/directory";
 import { useEffect, useState } from "preact/hooks";
 import { distinctTitles, plural } from "../model/names.ts";
-import { hrefOf } from "../route.ts";
+import { hrefOf } from "../base/route.ts";
 import { GroupFace } from "../ui/face.tsx";
 import { Problem } from "../ui/field.tsx";
 import { useSession, useView } from "../ui/hooks.ts";

@@ -1,7 +1,7 @@
 /** What a search finds below the user's own chats: people, groups of the directory, and messages. */
 
 import { handleOf, matches } from "../model/names.ts";
-import { hrefOf } from "../route.ts";
+import { hrefOf } from "../base/route.ts";
 import { Face } from "../ui/face.tsx";
 import { useSession, useView } from "../ui/hooks.ts";
 import { card } from "../ui/name.tsx";

@@ -2,10 +2,10 @@
 
 import type { ChannelId } from "@throng/client";
 import { useState } from "preact/hooks";
-import { copy } from "../clipboard.ts";
+import { copy } from "../base/clipboard.ts";
 import { full } from "../model/time.ts";
-import { hrefOf } from "../route.ts";
-import { SERVER } from "../server.ts";
+import { hrefOf } from "../base/route.ts";
+import { SERVER } from "../base/server.ts";
 import { Dialog } from "../ui/dialog.tsx";
 import { Problem } from "../ui/field.tsx";
 import { useSession } from "../ui/hooks.ts";

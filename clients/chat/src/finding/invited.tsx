@@ -3,11 +3,11 @@
 import type { Accounts, ChannelId, Profile } from "@throng/client";
 import type { Invitation } from "@throng/client/directory";
 import { useEffect, useState } from "preact/hooks";
-import { hrefOf, route } from "../route.ts";
+import { hrefOf, route } from "../base/route.ts";
 import { GroupFace } from "../ui/face.tsx";
 import { Problem } from "../ui/field.tsx";
 import { useSession, useView } from "../ui/hooks.ts";
-import { JoinPage } from "../ui/join.tsx";
+import { JoinPage } from "./join.tsx";
 import { useAttempt } from "../ui/use-attempt.ts";
 import { directoryOf } from "./server.ts";
 

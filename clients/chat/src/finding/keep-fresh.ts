@@ -1,8 +1,9 @@
 /** Keeps the names on an idle screen up to date, and removes what the app has stored about groups that are gone. */
 
 import { groupPhoto, wasDeleted, type Channel, type ChannelId } from "@throng/client";
-import { addressOf } from "../server.ts";
-import type { Session } from "../session.ts";
+import { uploadsOf } from "../files/uploads.ts";
+import { addressOf } from "../base/server.ts";
+import type { Session } from "../session/session.ts";
 import { loadNames } from "./load-names.ts";
 
 /** Components ask for old profiles when they are drawn, so a visible page is drawn at least this often. */
@@ -48,11 +49,12 @@ function goneGroup({ client, groups }: Session): ChannelId | undefined {
 }
 
 /** What the user wrote stays unless the group was deleted: someone who was removed may be added again. */
-async function forget({ client, drafts, groups, uploads }: Session, id: ChannelId): Promise<void> {
+async function forget(session: Session, id: ChannelId): Promise<void> {
+  const { client, drafts, groups, fileOutbox } = session;
   const channel = client.channel(id);
   if (await wasDeleted(channel)) {
     for (const place of drafts.snapshot.keys()) if (place.startsWith(id)) drafts.put(place, "");
-    for (const upload of uploads?.outbox.snapshot ?? []) if (upload.channel === id) uploads?.remove(upload);
+    for (const upload of fileOutbox?.snapshot ?? []) if (upload.channel === id) uploadsOf(session).remove(upload);
     discardUnsent(channel);
     const photo = groupPhoto(id, groups.snapshot.get(id)?.avatar ?? "");
     // The refusal replaces the picture in the browser's cache.

@@ -1,7 +1,7 @@
 /** Loads the names of the chats that are not on the screen: the search needs them, and so does telling equal ones apart. */
 
 import type { ChannelId } from "@throng/client";
-import type { Session } from "../session.ts";
+import type { Session } from "../session/session.ts";
 
 /** Few at a time, so that rows which appear on the screen do not wait behind all others. */
 const BATCH_MAX = 20;

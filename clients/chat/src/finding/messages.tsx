@@ -3,7 +3,7 @@
 import type { SearchHit } from "@throng/client/search";
 import { shortened } from "../model/names.ts";
 import { brief } from "../model/time.ts";
-import { hrefOf } from "../route.ts";
+import { hrefOf } from "../base/route.ts";
 import { ChatFace } from "../ui/face.tsx";
 import { useSession, useToday, useView } from "../ui/hooks.ts";
 import type { useMessageSearch } from "./use-message-search.ts";

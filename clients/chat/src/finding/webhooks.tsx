@@ -3,7 +3,7 @@
 import type { ChannelId, UserId } from "@throng/client";
 import type { Webhook } from "@throng/client/directory";
 import { useEffect, useState } from "preact/hooks";
-import { copy } from "../clipboard.ts";
+import { copy } from "../base/clipboard.ts";
 import { full } from "../model/time.ts";
 import { Dialog } from "../ui/dialog.tsx";
 import { Field, Problem } from "../ui/field.tsx";

@@ -2,7 +2,7 @@
 
 import type { ChannelId } from "@throng/client";
 import { followedThreads, type FollowedThread, type FollowedThreads } from "@throng/client/threads";
-import type { Session } from "../session.ts";
+import type { Session } from "../session/session.ts";
 import { useSession, useView } from "../ui/hooks.ts";
 
 const known = new WeakMap<Session, FollowedThreads>();

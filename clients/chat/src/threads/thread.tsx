@@ -1,48 +1,32 @@
 /** The replies to one message, next to the chat, or over it in a narrow window. */
 
-import type { ChannelEvent, Timeline } from "@throng/client";
+import type { Timeline } from "@throng/client";
 import { isEncrypted } from "@throng/client/encryption";
-import type { ComponentChildren } from "preact";
 import { useEffect, useMemo, useRef, useState } from "preact/hooks";
 import { KeyNotice } from "../encryption/notices.tsx";
-import { gist } from "../gist.ts";
-import { mentioned, type Mentionable } from "../model/mentions.ts";
+import { gist } from "../base/gist.ts";
+import { mentioned, } from "../model/mentions.ts";
 import { plural } from "../model/names.ts";
 import { day } from "../model/time.ts";
 import { isNews, transcript, type Row } from "../model/transcript.ts";
 import { announce } from "../ui/announcer.tsx";
 import { ChatContext, LiveLinks, useChat, type Chat } from "../ui/chat-context.ts";
 import { complain } from "../ui/complaint.tsx";
-import { Composer, type ComposerHandle } from "../ui/composer.tsx";
+import { Composer, type ComposerHandle } from "../conversation/composer.tsx";
 import { Problem } from "../ui/field.tsx";
-import { History } from "../ui/history.tsx";
+import { History } from "../conversation/history.tsx";
 import { useNarrow, useSession, useView } from "../ui/hooks.ts";
 import { Icon } from "../ui/icons.tsx";
-import { onMessageKey } from "../ui/message-keys.ts";
+import { onMessageKey } from "../conversation/message-keys.ts";
 import { Panel } from "../ui/panel.tsx";
-import { Scroller } from "../ui/scroller.tsx";
-import { Unsent } from "../ui/unsent.tsx";
+import { Scroller } from "../conversation/scroller.tsx";
+import { Unsent } from "../conversation/unsent.tsx";
 import { threadsOf } from "./followed.ts";
 import { useThread } from "./use-thread.ts";
+import type { ThreadProps } from "../ui/more-api.ts";
 
 /** Rows on the page. */
 const ROWS = 70;
-
-interface ThreadProps {
-  /** The message that the thread begins with. */
-  readonly first: number;
-  /** A reply to scroll to. */
-  readonly seq: number | undefined;
-  readonly people: readonly Mentionable[];
-  /** Why the user cannot write here; empty if that is not so. */
-  readonly silence: string;
-  /** Why a change was refused, while the chat is hidden. */
-  readonly problem: string;
-  readonly onEdit: (message: ChannelEvent, text: string) => void;
-  readonly onClose: () => void;
-  /** The menus of messages, while the chat is hidden. */
-  readonly children: ComponentChildren;
-}
 
 type Place = ReturnType<typeof useThread>;
 

@@ -5,9 +5,9 @@ import { threadWindow } from "@throng/client/threads";
 import { useEffect, useMemo, useRef, useState } from "preact/hooks";
 import { sentence } from "../model/errors.ts";
 import { isNews, type Fresh } from "../model/transcript.ts";
-import { hrefOf, replace } from "../route.ts";
+import { hrefOf, replace } from "../base/route.ts";
 import { useAttention, useSession, useView } from "../ui/hooks.ts";
-import type { Goal, Sight } from "../ui/scroller.tsx";
+import type { Goal, Sight } from "../conversation/scroller.tsx";
 import { rowOf, useFollowed } from "./followed.ts";
 
 interface Move extends Goal {

@@ -1,7 +1,7 @@
 /** The chat whose menu is open. The menu itself loads later. */
 
 import type { ChannelId } from "@throng/client";
-import { Value } from "../value.ts";
+import { Value } from "../base/value.ts";
 
 /** What else the menu offers for a chat that is open. */
 export interface Extra {

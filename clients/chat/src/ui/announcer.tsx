@@ -1,7 +1,7 @@
 /** Sentences for screen readers: new messages, and changes that others see. */
 
 import { useEffect } from "preact/hooks";
-import { Value } from "../value.ts";
+import { Value } from "../base/value.ts";
 import { useView } from "./hooks.ts";
 
 const said = new Value("");

@@ -2,7 +2,7 @@
 
 import { useEffect } from "preact/hooks";
 import { sentence, type Action } from "../model/errors.ts";
-import { Value } from "../value.ts";
+import { Value } from "../base/value.ts";
 import { Problem } from "./field.tsx";
 import { useView } from "./hooks.ts";
 

@@ -3,7 +3,7 @@
 import table from "emoji-table";
 import { useState } from "preact/hooks";
 import { Emojis, GROUPS, TONES, withTone } from "../model/emoji.ts";
-import { read, write } from "../storage.ts";
+import { read, write } from "../base/storage.ts";
 
 const emojis = new Emojis(table);
 const TABS = [{ name: "Common", list: emojis.common }, ...emojis.groups.map((list, at) => ({ name: GROUPS[at], list }))];

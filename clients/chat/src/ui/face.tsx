@@ -4,7 +4,7 @@ import { groupPhoto, type ChannelId, type ChannelInfo, type UserId } from "@thro
 import { useContext, useState } from "preact/hooks";
 import { crowd, face, sign } from "../model/face.ts";
 import { initial } from "../model/text.ts";
-import { addressOf } from "../server.ts";
+import { addressOf } from "../base/server.ts";
 import { SessionContext, useOnline, useSession } from "./hooks.ts";
 import { card } from "./name.tsx";
 

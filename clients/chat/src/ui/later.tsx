@@ -2,20 +2,26 @@
 
 import type { FunctionComponent } from "preact";
 import { useEffect } from "preact/hooks";
-import type { Session } from "../session.ts";
-import { Value } from "../value.ts";
+import type { Session } from "../session/session.ts";
+import { Value } from "../base/value.ts";
 import { useView } from "./hooks.ts";
-
-type More = typeof import("./more.ts");
+import type { More } from "./more-api.ts";
 
 /** Pause before the first and after a failed attempt. */
 const PAUSE_MS = 1_000;
 
 const more = new Value<More | undefined>(undefined);
+let source: (() => Promise<More>) | undefined;
 let loading: Promise<void> | undefined;
 
+/** Says where the parts come from. `main.tsx` calls this before it draws anything. */
+export function provideMore(importMore: () => Promise<More>): void {
+  source = importMore;
+}
+
 async function load(): Promise<void> {
-  loading ??= import("./more.ts").then(more.set.bind(more));
+  if (!source) throw new Error("provideMore was not called");
+  loading ??= source().then((loaded) => more.set(loaded));
   await loading.catch(() => (loading = undefined));
 }
 
@@ -45,7 +51,7 @@ export function useLater(session: Session): void {
   }, [session]);
 }
 
-/** A component of `more.ts`. It appears as soon as it is loaded. */
+/** A component of {@link More}. It appears as soon as it is loaded. */
 export function later<K extends keyof More>(name: K): More[K] {
   const Later: FunctionComponent = (props) => {
     const Loaded = useView(more)?.[name] as FunctionComponent | undefined;

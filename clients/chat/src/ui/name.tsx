@@ -2,7 +2,7 @@
 
 import type { UserId } from "@throng/client";
 import type { ComponentChildren } from "preact";
-import { Value } from "../value.ts";
+import { Value } from "../base/value.ts";
 
 /** The person whose card is open. */
 export const card = new Value<UserId | undefined>(undefined);

@@ -2,7 +2,7 @@
 
 import { isEncrypted } from "@throng/client/encryption";
 import { useRef, useState } from "preact/hooks";
-import { toggleTheme } from "../theme.ts";
+import { toggleTheme } from "../base/theme.ts";
 import { ConnectionLine } from "./connection-line.tsx";
 import { Face } from "./face.tsx";
 import { useSession, useView } from "./hooks.ts";

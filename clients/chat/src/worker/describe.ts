@@ -4,12 +4,12 @@ import type { Attachment, UserId } from "@throng/client";
 import { isEncrypted } from "@throng/client/encryption";
 import { peek } from "@throng/client/peek";
 import { sharedToken } from "@throng/client/worker";
-import { gist } from "../gist.ts";
+import { gist } from "../base/gist.ts";
 import { labelOf } from "../model/files.ts";
 import { distinctNames } from "../model/names.ts";
 import { oneLine } from "../model/text.ts";
-import type { Names } from "../names.ts";
-import type { Push } from "../push-messages.ts";
+import type { Names } from "../base/names.ts";
+import type { Push } from "../base/push-messages.ts";
 
 declare const self: ServiceWorkerGlobalScope;
 

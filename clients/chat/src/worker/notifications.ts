@@ -2,8 +2,8 @@
 
 import type { UserId } from "@throng/client";
 import { isLoginShared } from "@throng/client/worker";
-import { deleteNames, readNames } from "../names.ts";
-import { tagOf, type Asked, type Opened, type Push } from "../push-messages.ts";
+import { deleteNames, readNames } from "../base/names.ts";
+import { tagOf, type Asked, type Opened, type Push } from "../base/push-messages.ts";
 import { describe, type Words } from "./describe.ts";
 
 declare const self: ServiceWorkerGlobalScope;

@@ -6,7 +6,7 @@ import { readFileSync } from "node:fs";
 import { after, afterEach, before } from "node:test";
 import type { Browser, Page } from "playwright-core";
 import WebSocket from "ws";
-import type { ClientView } from "../../../typescript/src/client.ts";
+import type { ClientView } from "../../../typescript/src/client/client.ts";
 import { Accounts, connect } from "../../../typescript/src/index.ts";
 import type { Answer } from "../../../typescript/src/wire/frames.ts";
 import { scenario } from "../../../typescript/test/support/scenario.ts";

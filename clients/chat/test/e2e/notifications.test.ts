@@ -11,7 +11,7 @@ import { Accounts, blocks, connect, type SendOptions } from "../../../typescript
 import { serializeNotifications } from "../../../typescript/test/support/chromium.ts";
 import { scenario } from "../../../typescript/test/support/scenario.ts";
 import { until, untilIs } from "../../../typescript/test/support/until.ts";
-import { tagOf, type Push } from "../../src/push-messages.ts";
+import { tagOf, type Push } from "../../src/base/push-messages.ts";
 import { closeWindows, inspect, launch, openWindow } from "../support/browser.ts";
 import { PASSWORD, click, field, fresh, logIn, message, row, say, signUp, startChat } from "../support/people.ts";
 import { PushService } from "../support/push-service.ts";

@@ -5,7 +5,7 @@ import { after, afterEach, before } from "node:test";
 import type { Browser, BrowserContextOptions, Locator } from "playwright-core";
 import { WebSocket } from "ws";
 import { Accounts, connect, type SendOptions } from "../../../typescript/src/index.ts";
-import { filesOf } from "../../../typescript/src/attachments.ts";
+import { filesOf } from "../../../typescript/src/client/attachments.ts";
 import { scenario } from "../../../typescript/test/support/scenario.ts";
 import { userOf } from "../../../typescript/test/support/server.ts";
 import { until, untilIs } from "../../../typescript/test/support/until.ts";

@@ -5,7 +5,7 @@ import { mkdtempSync, rmSync, writeFileSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
 import type { Page } from "playwright-core";
-import { userId } from "../../../typescript/src/ids.ts";
+import { userId } from "../../../typescript/src/base/ids.ts";
 import { note } from "../../../typescript/test/support/scenario.ts";
 import { until, untilIs } from "../../../typescript/test/support/until.ts";
 import { Balancer } from "./balancer.ts";

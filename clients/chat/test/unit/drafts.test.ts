@@ -1,6 +1,6 @@
 import assert from "node:assert/strict";
 import { test } from "node:test";
-import { Drafts } from "../../src/drafts.ts";
+import { Drafts } from "../../src/session/drafts.ts";
 
 test("two tabs keep each other's drafts", () => {
   const stored = new Map<string, string>();

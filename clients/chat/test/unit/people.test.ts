@@ -1,10 +1,10 @@
 import assert from "node:assert/strict";
 import { test } from "node:test";
 import type { Accounts, ChannelInfo, Client, ConnectionState, Profile } from "@throng/client";
-import { Groups } from "../../src/groups.ts";
+import { Groups } from "../../src/session/groups.ts";
 import { distinctNames, distinctTitles } from "../../src/model/names.ts";
-import { People } from "../../src/people.ts";
-import { Value } from "../../src/value.ts";
+import { People } from "../../src/session/people.ts";
+import { Value } from "../../src/base/value.ts";
 
 const profile = (id: string): Profile => ({ id, name: id, displayName: "" });
 const settle = () => new Promise((resolve) => setImmediate(resolve));

@@ -6,12 +6,12 @@
  */
 
 import type { SendOutcome } from "../api.js";
-import { ChannelView, type Call, type ClientView } from "../client.js";
-import { numbersIn } from "../changes.js";
-import type { Engine } from "../engine.js";
-import { closed, failure, thrown } from "../errors.js";
-import { isOpen, type Send } from "../outbox.js";
-import type { Event } from "../timeline.js";
+import { ChannelView, type Call, type ClientView } from "../client/client.js";
+import { numbersIn } from "../engine/changes.js";
+import type { Engine } from "../engine/engine.js";
+import { closed, failure, thrown } from "../base/errors.js";
+import { isOpen, type Send } from "../engine/outbox.js";
+import type { Event } from "../engine/timeline.js";
 import { Attribute, EVERYONE } from "../wire/values.js";
 import type { BotOptions, Handler, Message } from "./api.js";
 import { OUTCOMES_MAX, PARK_MS } from "./limits.js";

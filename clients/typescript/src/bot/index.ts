@@ -1,10 +1,10 @@
 /** One resumable stream of the messages of all chats: `@throng/client/bot`. */
 
 import type { Client } from "../api.js";
-import { checkType } from "../arguments.js";
-import type { ClientView } from "../client.js";
-import type { Engine } from "../engine.js";
-import { mistake } from "../errors.js";
+import { checkType } from "../base/arguments.js";
+import type { ClientView } from "../client/client.js";
+import type { Engine } from "../engine/engine.js";
+import { mistake } from "../base/errors.js";
 import type { BotOptions, Handler, Message } from "./api.js";
 import { Life } from "./life.js";
 import { DEFAULTS, TICK_MS, TIMER_MS_MAX } from "./limits.js";

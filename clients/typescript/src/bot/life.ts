@@ -1,9 +1,9 @@
 /** Follows the client's state from the start of a bot to its end. */
 
 import type { Client } from "../api.js";
-import type { ClientView } from "../client.js";
-import type { Engine } from "../engine.js";
-import { failure, mistake, thrown } from "../errors.js";
+import type { ClientView } from "../client/client.js";
+import type { Engine } from "../engine/engine.js";
+import { failure, mistake, thrown } from "../base/errors.js";
 import type { BotOptions } from "./api.js";
 import { OUTAGE_MS } from "./limits.js";
 

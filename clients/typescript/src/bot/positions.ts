@@ -6,9 +6,9 @@
  */
 
 import type { SendOutcome } from "../api.js";
-import type { Chan } from "../channel.js";
-import type { Engine } from "../engine.js";
-import type { Entry, Records } from "../store.js";
+import type { Chan } from "../engine/channel.js";
+import type { Engine } from "../engine/engine.js";
+import type { Entry, Records } from "../engine/store.js";
 import { RowState, Selection } from "../wire/values.js";
 import { FORMER_GROUPS, RECENT_CHATS } from "./limits.js";
 

@@ -3,7 +3,7 @@
  * most one entry for each chat. Only its start takes time for every chat.
  */
 
-import type { Chan } from "../channel.js";
+import type { Chan } from "../engine/channel.js";
 import type { Context } from "./attempt.js";
 import { EVENTS_KEPT, POLLS_PER_TICK, SUBSCRIPTIONS_MAX, SWEEP_PER_TICK, TURN_MS, pauseAfter } from "./limits.js";
 import { StoreFailed, isLarge } from "./positions.js";

@@ -1,7 +1,7 @@
 import type { ConnectOptions, ThrongError } from "../api.js";
-import { mistake } from "../errors.js";
-import { request } from "../http.js";
-import { SignedOut } from "../signed-out.js";
+import { mistake } from "../base/errors.js";
+import { request } from "../base/http.js";
+import { SignedOut } from "../base/signed-out.js";
 
 /** Returns the `token` for `connect` of a bot. Its key needs the scopes `read`, `send` and `manage`. */
 export function botToken({ url, key }: Pick<ConnectOptions, "url"> & { key: string }): () => Promise<string> {

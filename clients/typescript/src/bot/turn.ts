@@ -1,7 +1,7 @@
 /** The turn of one chat: a page of its events, in order. */
 
-import type { Chan } from "../channel.js";
-import type { Event } from "../timeline.js";
+import type { Chan } from "../engine/channel.js";
+import type { Event } from "../engine/timeline.js";
 import { Attribute, Flag, RowState, isEncrypted } from "../wire/values.js";
 import { Attempt, type Context } from "./attempt.js";
 import { pauseAfter } from "./limits.js";

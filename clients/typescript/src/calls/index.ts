@@ -5,9 +5,9 @@
  */
 
 import type { ChannelId, Client, ConnectOptions } from "../api.js";
-import { checkId, checkType, demand } from "../arguments.js";
-import { Source, type ClientView } from "../client.js";
-import { httpAddressOf } from "../http.js";
+import { checkId, checkType, demand } from "../base/arguments.js";
+import { Source, type ClientView } from "../client/client.js";
+import { httpAddressOf } from "../base/http.js";
 import { signalsOf, type Signal } from "../signals.js";
 import type { Calls, CallsState, Ending, Ring, Sending } from "./api.js";
 import { iceOf } from "./ice.js";

@@ -1,8 +1,8 @@
 /** This page's part in one call: its place at the server, ringing, and a link to each other participant. */
 
 import type { ChannelId } from "../api.js";
-import type { ClientView } from "../client.js";
-import { failure, thrown } from "../errors.js";
+import type { ClientView } from "../client/client.js";
+import { failure, thrown } from "../base/errors.js";
 import { signalsOf, type Signal, type SignalOptions } from "../signals.js";
 import type { Answer } from "../wire/frames.js";
 import type { Call, Ending } from "./api.js";

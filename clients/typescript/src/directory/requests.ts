@@ -1,11 +1,11 @@
 import type { ConnectOptions, ThrongError } from "../api.js";
-import { checkId, checkNumber, checkType, demand } from "../arguments.js";
-import { failure, thrown } from "../errors.js";
+import { checkId, checkNumber, checkType, demand } from "../base/arguments.js";
+import { failure, thrown } from "../base/errors.js";
 import { exchange } from "../files/exchange.js";
-import { httpAddressOf, request } from "../http.js";
-import { HTTP_MS_MAX } from "../limits.js";
+import { httpAddressOf, request } from "../base/http.js";
+import { HTTP_MS_MAX } from "../base/limits.js";
 import type * as Http from "../openapi.js";
-import { profileOf } from "../profile.js";
+import { profileOf } from "../base/profile.js";
 import type { Directory, GroupCard, Webhook } from "./api.js";
 
 type Server = Pick<ConnectOptions, "token" | "url">;

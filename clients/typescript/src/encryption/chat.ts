@@ -1,9 +1,9 @@
 /** What a device knows of one encrypted channel. It follows the events: applies their commits, and decrypts their messages. */
 
 import type { SendOutcome, ThrongError, Unreadable } from "../api.js";
-import { numberIn } from "../changes.js";
-import { failure, thrown, type Failure } from "../errors.js";
-import type { Wired } from "../timeline.js";
+import { numberIn } from "../engine/changes.js";
+import { failure, thrown, type Failure } from "../base/errors.js";
+import type { Wired } from "../engine/timeline.js";
 import { Reader } from "../wire/bytes.js";
 import type { Attributes, Fields } from "../wire/frames.js";
 import { Attribute, Freshness, Kind } from "../wire/values.js";

@@ -2,7 +2,7 @@
 
 import type { KeyPackage } from "ts-mls";
 import type { ThrongError } from "../api.js";
-import { failure, thrown } from "../errors.js";
+import { failure, thrown } from "../base/errors.js";
 import type { Fields } from "../wire/frames.js";
 import type { Chat, Pending, Progress } from "./chat.js";
 import { held, isDirect, type Device } from "./device.js";

@@ -1,7 +1,7 @@
 /** A device: its keys, its entry at the server, and the keys of other users. The first one seen is trusted. */
 
 import type { CiphersuiteImpl as Suite } from "ts-mls";
-import { failure, thrown } from "../errors.js";
+import { failure, thrown } from "../base/errors.js";
 import { toHex } from "../wire/bytes.js";
 import type { Answer, Request, RequestName } from "../wire/frames.js";
 import { archiveKeyOf, type ArchiveKey } from "./archive.js";

@@ -1,7 +1,7 @@
 /** Files of encrypted channels (SPEC W-KEY-15). */
 
-import type { Attachment } from "../attachments.js";
-import { failure, mistake, thrown } from "../errors.js";
+import type { Attachment } from "../client/attachments.js";
+import { failure, mistake, thrown } from "../base/errors.js";
 import type { Transfers, UploadOptions } from "../files/api.js";
 import { isEncrypted } from "../wire/values.js";
 

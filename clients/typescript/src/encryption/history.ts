@@ -1,7 +1,7 @@
 /** What a device has decrypted. A message decrypts only once, so this is its history. */
 
 import type { Reaction, Unreadable } from "../api.js";
-import { isOn, numberIn, plain } from "../changes.js";
+import { isOn, numberIn, plain } from "../engine/changes.js";
 import { Reader, Writer, decodeText, varints } from "../wire/bytes.js";
 import { numbered, type Attributes } from "../wire/frames.js";
 import { Attribute, Kind } from "../wire/values.js";

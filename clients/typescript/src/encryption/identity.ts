@@ -1,7 +1,7 @@
 /** The recovery key, the keys that follow from it, and the certificates of devices (SPEC W-KEY-9). */
 
 import type { CiphersuiteImpl as Suite, Credential } from "ts-mls";
-import { failure, thrown } from "../errors.js";
+import { failure, thrown } from "../base/errors.js";
 import { Reader, decodeText, encodeText, fromHex, toHex } from "../wire/bytes.js";
 import { NAME_MAX } from "./limits.js";
 import { joined, publicKeyOf } from "./suite.js";

@@ -1,8 +1,8 @@
 /** End-to-end encryption (SPEC §22). This entry point is small: it loads the rest with the first encrypted channel. */
 
 import type { ConnectOptions, Encryption } from "../api.js";
-import { Engine, type Calls } from "../engine.js";
-import type { Emit, Records } from "../store.js";
+import { Engine, type Calls } from "../engine/engine.js";
+import type { Emit, Records } from "../engine/store.js";
 import type { Frame } from "../wire/frames.js";
 import { isEncrypted as hasMark } from "../wire/values.js";
 import type { Layer } from "./layer.js";

@@ -1,9 +1,9 @@
 /** The keys of a device, and its encrypted channels. */
 
 import type { Client, UserId } from "../api.js";
-import { checkId, checkIds, checkNumber, checkType } from "../arguments.js";
-import type { ClientView } from "../client.js";
-import { mistake } from "../errors.js";
+import { checkId, checkIds, checkNumber, checkType } from "../base/arguments.js";
+import type { ClientView } from "../client/client.js";
+import { mistake } from "../base/errors.js";
 import { randomHex } from "../wire/bytes.js";
 import type { KeyState, Keys } from "./api.js";
 import type { Methods } from "./layer.js";

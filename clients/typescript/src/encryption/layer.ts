@@ -6,11 +6,11 @@
  */
 
 import type { ChannelInfo, Timeline, Unreadable } from "../api.js";
-import type { Engine } from "../engine.js";
-import { failure, thrown } from "../errors.js";
-import { Rounds } from "../rounds.js";
-import type { Emit, Row, Update } from "../store.js";
-import type { Event } from "../timeline.js";
+import type { Engine } from "../engine/engine.js";
+import { failure, thrown } from "../base/errors.js";
+import { Rounds } from "../base/rounds.js";
+import type { Emit, Row, Update } from "../engine/store.js";
+import type { Event } from "../engine/timeline.js";
 import { decodeText } from "../wire/bytes.js";
 import type { Attributes, Frame } from "../wire/frames.js";
 import { Kind, isEncrypted } from "../wire/values.js";

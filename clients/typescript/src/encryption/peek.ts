@@ -1,8 +1,8 @@
 /** Decrypts the message of a notification in a service worker: `@throng/client/peek`. */
 
 import type { ChannelId, ConnectOptions, UserId } from "../api.js";
-import { Connection } from "../connection.js";
-import { Requests } from "../requests.js";
+import { Connection } from "../connection/connection.js";
+import { Requests } from "../connection/requests.js";
 import { decodeText } from "../wire/bytes.js";
 import { Chat } from "./chat.js";
 import { Device, type Ask } from "./device.js";

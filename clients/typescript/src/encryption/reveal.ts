@@ -1,9 +1,9 @@
 /** Turns the engine's events, which have ciphertext, into those that apps see. */
 
 import type { PendingMessage, Unreadable } from "../api.js";
-import { numberIn } from "../changes.js";
-import { shown } from "../outbox.js";
-import { eventOf, type Event } from "../timeline.js";
+import { numberIn } from "../engine/changes.js";
+import { shown } from "../engine/outbox.js";
+import { eventOf, type Event } from "../engine/timeline.js";
 import { encodeText } from "../wire/bytes.js";
 import { Attribute, CALL_ATTRIBUTE, Kind } from "../wire/values.js";
 import type { Chat, Unsent } from "./chat.js";

@@ -8,13 +8,13 @@
  */
 
 import type { SendOutcome, ThrongError } from "../api.js";
-import { filesOf } from "../attachments.js";
-import { numberIn } from "../changes.js";
-import type { Engine } from "../engine.js";
-import { failure } from "../errors.js";
-import { FILES, ID_BYTES } from "../files/format.js";
-import { Rounds } from "../rounds.js";
-import type { Wired } from "../timeline.js";
+import { filesOf } from "../client/attachments.js";
+import { numberIn } from "../engine/changes.js";
+import type { Engine } from "../engine/engine.js";
+import { failure } from "../base/errors.js";
+import { FILES, ID_BYTES } from "../client/attachment-format.js";
+import { Rounds } from "../base/rounds.js";
+import type { Wired } from "../engine/timeline.js";
 import { Reader, toHex } from "../wire/bytes.js";
 import type { Attributes } from "../wire/frames.js";
 import { Attribute, Kind } from "../wire/values.js";

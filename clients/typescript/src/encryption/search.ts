@@ -1,7 +1,7 @@
 /** Searches the plaintext on this device. It has no index: a year of one person's chats takes about a second. */
 
-import { filesOf } from "../attachments.js";
-import { isThreadOnly, numberIn } from "../changes.js";
+import { filesOf } from "../client/attachments.js";
+import { isThreadOnly, numberIn } from "../engine/changes.js";
 import type { SearchHit } from "../search.js";
 import { decodeText } from "../wire/bytes.js";
 import { Attribute } from "../wire/values.js";

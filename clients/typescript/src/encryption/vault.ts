@@ -7,9 +7,9 @@
  *     l          how to read what is archived just after the enrollment
  */
 
-import { settled } from "../database.js";
-import type { Engine } from "../engine.js";
-import { closed } from "../errors.js";
+import { settled } from "../base/database.js";
+import type { Engine } from "../engine/engine.js";
+import { closed } from "../base/errors.js";
 
 /** Rows to write. Undefined deletes one. */
 export type Changes = Map<string, unknown>;

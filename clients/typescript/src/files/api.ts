@@ -1,7 +1,7 @@
 /** The public types for transferring files. */
 
 import type { ChannelId } from "../api.js";
-import type { Attachment } from "../attachments.js";
+import type { Attachment } from "../client/attachments.js";
 
 export interface UploadOptions {
   /** Default: the name of the `File`. The middle of a name above 160 bytes is cut out. */

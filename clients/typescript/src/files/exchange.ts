@@ -1,7 +1,7 @@
 /** One HTTP request with a large body. Only XMLHttpRequest reports the progress of an upload in all browsers. */
 
 import type { Rule } from "../api.js";
-import { failure, thrown } from "../errors.js";
+import { failure, thrown } from "../base/errors.js";
 import type { Problem } from "../openapi.js";
 
 /** A request ends after this long without progress. */

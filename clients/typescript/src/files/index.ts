@@ -1,8 +1,8 @@
 /** Pictures and files: uploads, messages that name them, and links to load them. */
 
 import type { Channel, Client, ConnectOptions, SendOptions, SendOutcome } from "../api.js";
-import type { Attachment } from "../attachments.js";
-import type { ClientView } from "../client.js";
+import type { Attachment } from "../client/attachments.js";
+import type { ClientView } from "../client/client.js";
 import type { Transfers } from "./api.js";
 import type { FileOutbox, FileOutboxOptions } from "./outbox-api.js";
 import { Files } from "./outbox.js";

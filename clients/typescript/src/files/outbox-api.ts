@@ -1,7 +1,7 @@
 /** The public types of the outbox for files. */
 
 import type { ChannelId, SendOptions, ThrongError, UserId, View } from "../api.js";
-import type { Attachment } from "../attachments.js";
+import type { Attachment } from "../client/attachments.js";
 import type { Transfers } from "./api.js";
 
 export interface FileOutboxOptions {

@@ -7,10 +7,10 @@
  */
 
 import type { SendOptions, SendOutcome, ThrongError } from "../api.js";
-import { checkId, checkIds, checkNumber, checkType, demand } from "../arguments.js";
-import type { Attachment } from "../attachments.js";
-import { ChannelView, Source, type Call, type ClientView } from "../client.js";
-import { closed, failure, thrown } from "../errors.js";
+import { checkId, checkIds, checkNumber, checkType, demand } from "../base/arguments.js";
+import type { Attachment } from "../client/attachments.js";
+import { ChannelView, Source, type Call, type ClientView } from "../client/client.js";
+import { closed, failure, thrown } from "../base/errors.js";
 import { sendFiles } from "./send.js";
 import type { AddOptions, Destination, FileOutbox, FileOutboxOptions, OutboxFile } from "./outbox-api.js";
 import { Saved, type Kept } from "./saved.js";

@@ -5,7 +5,7 @@
  * (pages without https), or if the disk is full, the files last as long as the page.
  */
 
-import { TABLE, settled } from "../database.js";
+import { TABLE, settled } from "../base/database.js";
 import type { OutboxFile } from "./outbox-api.js";
 
 /** Browsers may copy a file that is stored. */

@@ -1,11 +1,11 @@
 /** Writes files into messages. */
 
 import type { Channel, SendOptions, SendOutcome } from "../api.js";
-import { checkNumber, checkType, demand } from "../arguments.js";
-import type { Attachment } from "../attachments.js";
+import { checkNumber, checkType, demand } from "../base/arguments.js";
+import type { Attachment } from "../client/attachments.js";
 import { Writer, encodeText, fromHex, varints } from "../wire/bytes.js";
 import { numbered } from "../wire/frames.js";
-import { Field, FILES, FILES_MAX, ID_BYTES, WAVEFORM_MAX } from "./format.js";
+import { Field, FILES, FILES_MAX, ID_BYTES, WAVEFORM_MAX } from "../client/attachment-format.js";
 
 /** The 1,024 bytes of all attributes, less those of `reply_to`, `thread` and the headers of `mentions` and `files`. */
 const ROOM = 992;

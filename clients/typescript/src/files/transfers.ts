@@ -1,7 +1,7 @@
 import type { ConnectOptions, ThrongError } from "../api.js";
-import { checkId, checkNumber, checkType, demand } from "../arguments.js";
-import type { Attachment } from "../attachments.js";
-import { httpAddressOf, request } from "../http.js";
+import { checkId, checkNumber, checkType, demand } from "../base/arguments.js";
+import type { Attachment } from "../client/attachments.js";
+import { httpAddressOf, request } from "../base/http.js";
 import { isEncrypted } from "../wire/values.js";
 import type { Link, Transfers, UploadOptions } from "./api.js";
 import { Upload } from "./upload.js";

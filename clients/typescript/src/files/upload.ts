@@ -7,9 +7,9 @@
  */
 
 import type { ConnectOptions, ThrongError } from "../api.js";
-import type { Attachment } from "../attachments.js";
-import { failure, thrown } from "../errors.js";
-import { httpAddressOf } from "../http.js";
+import type { Attachment } from "../client/attachments.js";
+import { failure, thrown } from "../base/errors.js";
+import { httpAddressOf } from "../base/http.js";
 import { encodeText, fromBase64 } from "../wire/bytes.js";
 import type { UploadOptions } from "./api.js";
 import { exchange, type Answer, type Exchange } from "./exchange.js";

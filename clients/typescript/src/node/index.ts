@@ -2,7 +2,7 @@
 
 import { mkdir } from "node:fs/promises";
 import { resolve } from "node:path";
-import { createStore, type OpenStore } from "../custom-store.js";
+import { createStore, type OpenStore } from "../stores/custom-store.js";
 import { Journal } from "./journal.js";
 import { lock } from "./lock.js";
 

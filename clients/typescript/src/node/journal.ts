@@ -9,7 +9,7 @@
 import { createHash } from "node:crypto";
 import { open, readFile, rename, rm, type FileHandle } from "node:fs/promises";
 import { join } from "node:path";
-import type { StoreChange } from "../custom-store.js";
+import type { StoreChange } from "../stores/custom-store.js";
 
 /** The file may grow to twice its size after the last replacement, plus this. Replacing then at most triples the writes. */
 const SLACK_BYTES = 1024 * 1024;

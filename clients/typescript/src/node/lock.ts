@@ -11,7 +11,7 @@ import { readdir, realpath, rm, symlink } from "node:fs/promises";
 import { connect, createServer, type Server } from "node:net";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
-import { mistake } from "../errors.js";
+import { mistake } from "../base/errors.js";
 
 const PREFIX = "lock-";
 

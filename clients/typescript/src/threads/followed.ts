@@ -1,7 +1,7 @@
 /** The threads that the user follows. The inbox reports that one has changed, and HTTP has the list. */
 
 import type { AccountsApi, Client, ThrongError } from "../api.js";
-import { checkId, checkNumber } from "../arguments.js";
+import { checkId, checkNumber } from "../base/arguments.js";
 import type { FollowedThread, FollowedThreads } from "./api.js";
 import { FOLLOWED_MAX, LOAD_MS, MARK_MS, OWN_REPLY_MS, RETRY_MS } from "./limits.js";
 

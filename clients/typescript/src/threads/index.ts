@@ -1,7 +1,7 @@
 /** Threads: a part of one on a screen, and those that the user follows. */
 
 import type { AccountsApi, ChannelId, Client } from "../api.js";
-import type { ClientView } from "../client.js";
+import type { ClientView } from "../client/client.js";
 import type { FollowedThreads, ThreadWindow } from "./api.js";
 import { Followed } from "./followed.js";
 import { Replies } from "./replies.js";

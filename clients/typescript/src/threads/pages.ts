@@ -1,7 +1,7 @@
 /** Pages of a thread in both directions. The server only lists the replies before a number (W-LIST-1). */
 
-import type { ClientView } from "../client.js";
-import type { Event } from "../timeline.js";
+import type { ClientView } from "../client/client.js";
+import type { Event } from "../engine/timeline.js";
 import { Selection } from "../wire/values.js";
 import { GUESSES_MAX, SPAN_MIN } from "./limits.js";
 

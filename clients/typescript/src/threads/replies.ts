@@ -1,11 +1,11 @@
 /** A window into a thread. It takes live changes from `channel.events`, and new replies too if it has the end. */
 
 import type { Channel } from "../api.js";
-import { checkNumber } from "../arguments.js";
-import type { ClientView } from "../client.js";
-import { eventAt } from "../messages.js";
-import type { Event } from "../timeline.js";
-import { withChanges } from "../window.js";
+import { checkNumber } from "../base/arguments.js";
+import type { ClientView } from "../client/client.js";
+import { eventAt } from "../client/messages.js";
+import type { Event } from "../engine/timeline.js";
+import { withChanges } from "../client/window.js";
 import type { ThreadSnapshot, ThreadWindow } from "./api.js";
 import { REPLIES_MAX } from "./limits.js";
 import { Pages, type Page } from "./pages.js";

@@ -1,4 +1,4 @@
-import { createStore, type OpenStore, type StoreChange } from "../../src/custom-store.js";
+import { createStore, type OpenStore, type StoreChange } from "../../src/stores/custom-store.js";
 
 /** Texts that outlive their process, as an app's own store would keep them. */
 export class Texts {

@@ -1,7 +1,7 @@
 /** Edits, deletions and reactions in the server for tests, by the rules of SPEC §8. */
 
-import { isChange, numberIn } from "../../src/changes.js";
-import type { Wired } from "../../src/timeline.js";
+import { isChange, numberIn } from "../../src/engine/changes.js";
+import type { Wired } from "../../src/engine/timeline.js";
 import { decodeText } from "../../src/wire/bytes.js";
 import type { Fields } from "../../src/wire/frames.js";
 import { Attribute, Kind } from "../../src/wire/values.js";

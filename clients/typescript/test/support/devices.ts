@@ -1,10 +1,10 @@
 /** Devices with encryption, and a real server for them. */
 
-import type { ClientView } from "../../src/client.js";
-import { createStore, type StoreBackend } from "../../src/custom-store.js";
+import type { ClientView } from "../../src/client/client.js";
+import { createStore, type StoreBackend } from "../../src/stores/custom-store.js";
 import { encryption } from "../../src/encryption/index.js";
 import { keysOf } from "../../src/encryption/keys.js";
-import { userId } from "../../src/ids.js";
+import { userId } from "../../src/base/ids.js";
 import { connect, type Channel, type ChannelEvent, type Client } from "../../src/index.js";
 import { Throng } from "./throng.js";
 

@@ -2,7 +2,7 @@
 
 import type { ConnectOptions } from "../../src/api.js";
 import { connect } from "../../src/index.js";
-import { userId } from "../../src/ids.js";
+import { userId } from "../../src/base/ids.js";
 import { encodeText } from "../../src/wire/bytes.js";
 import { decode, encode, split, type Fields, type Frame, type FrameName } from "../../src/wire/frames.js";
 import type { Throng } from "./throng.js";

@@ -5,12 +5,12 @@
 
 import { createHash } from "node:crypto";
 import type { ChannelInfo } from "../../src/api.js";
-import { isThreadOnly, numberIn } from "../../src/changes.js";
+import { isThreadOnly, numberIn } from "../../src/engine/changes.js";
 import { Reader, Writer, decodeText, varints } from "../../src/wire/bytes.js";
 import { RuleNo } from "../../src/wire/codes.js";
 import { decode, encode, numbered, split, type Fields, type Frame, type FrameName } from "../../src/wire/frames.js";
 import { About, Attribute, Flag, Kind, Scope } from "../../src/wire/values.js";
-import type { Wired } from "../../src/timeline.js";
+import type { Wired } from "../../src/engine/timeline.js";
 import { Changes } from "./changes.js";
 import { serveHosts } from "./hosts.js";
 

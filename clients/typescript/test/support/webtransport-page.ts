@@ -1,7 +1,7 @@
 /** Runs in a browser without a driver. It tries WebTransport, and posts what it has seen to the server of its page. */
 
 import { connect } from "../../src/index.js";
-import { userId } from "../../src/ids.js";
+import { userId } from "../../src/base/ids.js";
 import type { Discovered } from "../../src/openapi.js";
 import { fromHex } from "../../src/wire/bytes.js";
 import { until } from "./until.js";

@@ -2,9 +2,9 @@
 
 import type { Call, Peer } from "@throng/client/calls";
 import { useEffect, useLayoutEffect, useMemo, useRef, useState } from "preact/hooks";
-import { listsOf } from "../../lists.ts";
+import { listsOf } from "../../session/lists.ts";
 import { isMuted } from "../../model/attention.ts";
-import { go, hrefOf, route } from "../../route.ts";
+import { go, hrefOf, route } from "../../base/route.ts";
 import { ChatFace } from "../../ui/face.tsx";
 import { isViewing, useSession, useView } from "../../ui/hooks.ts";
 import { CallIcon, Key, elapsed, useStream } from "../parts.tsx";

@@ -6,11 +6,11 @@ import type { Signal } from "@throng/client/signals";
 import { createContext } from "preact";
 import { useContext } from "preact/hooks";
 import { sentence } from "../../model/errors.ts";
-import { SERVER } from "../../server.ts";
-import type { Session } from "../../session.ts";
+import { SERVER } from "../../base/server.ts";
+import type { Session } from "../../session/session.ts";
 import { announce } from "../../ui/announcer.tsx";
 import { complaint } from "../../ui/complaint.tsx";
-import { Value } from "../../value.ts";
+import { Value } from "../../base/value.ts";
 
 /** By the name of the browser's error, or the code of the server's. */
 const PROBLEMS: Partial<Record<string, string>> = {

@@ -2,7 +2,7 @@
 
 import type { Ring } from "@throng/client/calls";
 import { useEffect, useRef, useState } from "preact/hooks";
-import { notifierOf } from "../../notifier.ts";
+import { notifierOf } from "../../session/notifier.ts";
 import { announce } from "../../ui/announcer.tsx";
 import { Face } from "../../ui/face.tsx";
 import { useSession, useView } from "../../ui/hooks.ts";

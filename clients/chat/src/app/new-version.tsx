@@ -1,0 +1,31 @@
+/** Offers the server's new build. The page does not reload by itself, which would end a recording or an edit. */
+
+import { useState } from "preact/hooks";
+import { isOutdated } from "../session/builds.ts";
+import { useView } from "../ui/hooks.ts";
+import { Icon } from "../ui/icons.tsx";
+
+/** How long "Later" lasts. */
+const LATER_MS = 3_600_000;
+
+export function NewVersion() {
+  const [isPutOff, setPutOff] = useState(false);
+  const putOff = () => {
+    setPutOff(true);
+    setTimeout(() => setPutOff(false), LATER_MS);
+  };
+  const isShown = useView(isOutdated) && !isPutOff;
+  return (
+    <div role="status">
+      {isShown && (
+        <p class="new-version">
+          There is a new version.
+          <button type="button" class="btn sm" onClick={() => location.reload()}>Reload</button>
+          <button type="button" class="ico" aria-label="Later" onClick={putOff}>
+            <Icon name="x" />
+          </button>
+        </p>
+      )}
+    </div>
+  );
+}

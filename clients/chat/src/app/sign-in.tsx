@@ -1,0 +1,179 @@
+/** Signing up, logging in, and choosing one of the accounts that this browser knows. */
+
+import type { Account, Accounts } from "@throng/client";
+import { useEffect, useLayoutEffect, useRef, useState } from "preact/hooks";
+import { sentence } from "../model/errors.ts";
+import { nameProblem, PASSWORD, passwordProblem } from "../model/rules.ts";
+import { maySignUp } from "../base/server.ts";
+import type { Leaving } from "../session/session.ts";
+import { Face } from "../ui/face.tsx";
+import { Field, Problem } from "../ui/field.tsx";
+import { later } from "../ui/later.tsx";
+import { Title } from "../ui/title.tsx";
+
+const Art = later("Art");
+const InvitedBy = later("InvitedBy");
+const ProviderButton = later("ProviderButton");
+
+interface SignInProps {
+  readonly accounts: Accounts;
+  readonly reason: Leaving | undefined;
+  readonly onEnter: (account: Account) => void;
+}
+
+type Page = "choose" | "log in" | "sign up";
+
+export function SignIn({ accounts, reason, onEnter }: SignInProps) {
+  const [page, setPage] = useState<Page>(() => {
+    if (location.hash === "#/sign-up" && maySignUp()) return "sign up";
+    if (accounts.all.length && reason !== "refused") return "choose";
+    // People create an account once, often after an invitation, and log in on every new device.
+    return !reason && maySignUp() && /^#\/(join|invite)\//.test(location.hash) ? "sign up" : "log in";
+  });
+  useEffect(() => {
+    document.title = "Throng";
+  }, []);
+  return (
+    <div class="sign-in">
+      <main>
+        <InvitedBy accounts={accounts} />
+        {page === "choose" ? (
+          <Chooser accounts={accounts} onEnter={onEnter} onPage={setPage} />
+        ) : (
+          <Form key={page} page={page} accounts={accounts} reason={reason} onEnter={onEnter} onPage={setPage} />
+        )}
+      </main>
+      <Art />
+    </div>
+  );
+}
+
+interface PageProps extends Omit<SignInProps, "reason"> {
+  readonly onPage: (page: Page) => void;
+}
+
+/** Two windows of one browser can be two people, so each window has its own account. */
+function Chooser({ accounts, onEnter, onPage }: PageProps) {
+  return (
+    <div class="fields">
+      <Title text="Who are you in this window?" />
+      <ul class="accounts">
+        {accounts.all.map(({ device, profile }) => (
+          <li key={device}>
+            <button type="button" onClick={() => onEnter(accounts.use(device))}>
+              <Face user={profile.id} name={profile.displayName} photo={profile.photo} size="big" />
+              <b class="cut">{profile.displayName}</b>
+              <small class="soft cut">@{profile.name}</small>
+            </button>
+          </li>
+        ))}
+      </ul>
+      {maySignUp() && (
+        <button type="button" class="btn" onClick={() => onPage("sign up")}>
+          Create another account
+        </button>
+      )}
+      <p class="soft">
+        Someone else?{" "}
+        <button type="button" class="txt" onClick={() => onPage("log in")}>
+          Log in
+        </button>
+      </p>
+    </div>
+  );
+}
+
+interface Trouble {
+  readonly text: string;
+  /** The field it is about, if it is about one. */
+  readonly field?: "name" | "password";
+}
+
+interface FormProps extends PageProps {
+  readonly page: "log in" | "sign up";
+  readonly reason: Leaving | undefined;
+}
+
+function Form({ page, accounts, reason, onEnter, onPage }: FormProps) {
+  const isNew = page === "sign up";
+  const [trouble, setTrouble] = useState<Trouble>();
+  const [isBusy, setBusy] = useState(false);
+
+  const submit = async (event: SubmitEvent) => {
+    event.preventDefault();
+    if (isBusy) return;
+    const data = new FormData(event.currentTarget as HTMLFormElement);
+    const name = String(data.get("name")).trim();
+    const password = String(data.get("password"));
+    const mistake = isNew ? check(name, password) : missing(name, password);
+    setTrouble(mistake);
+    if (mistake) return focus(mistake.field);
+    setBusy(true);
+    try {
+      onEnter(await (isNew ? accounts.signUp(name, password, name) : accounts.login(name, password)));
+    } catch (error) {
+      setTrouble({ text: sentence(error, page), ...(isTaken(error) && { field: "name" }) });
+      setBusy(false);
+    }
+  };
+  const form = useRef<HTMLFormElement>(null);
+  const focus = (field = "name") => form.current?.querySelector<HTMLElement>(`[name=${field}]`)?.focus();
+  // On a touch screen the keyboard would cover half of the form.
+  useLayoutEffect(() => {
+    if (matchMedia("(pointer: fine)").matches) focus();
+  }, []);
+  const problemIn = (field: string) => (trouble?.field === field ? "problem" : undefined);
+
+  return (
+    <form ref={form} class="fields" onSubmit={submit} noValidate>
+      <Title text={isNew ? "Create an account" : "Log in"} />
+      {reason === "refused" && <p>You were logged out. Log in again to go on.</p>}
+      <Field
+        label="Username"
+        name="name"
+        autocomplete="username"
+        hint={isNew ? "Others find you by it. Add your full name later, in Settings." : ""}
+        problem={problemIn("name")}
+      />
+      <Field
+        label="Password"
+        name="password"
+        type="password"
+        autocomplete={isNew ? "new-password" : "current-password"}
+        hint={isNew ? `At least ${PASSWORD.min} characters. A short sentence works well.` : ""}
+        problem={problemIn("password")}
+      />
+      <Problem id="problem">{trouble?.text ?? ""}</Problem>
+      <button class="go" aria-busy={isBusy}>
+        {isNew ? "Create account" : "Log in"}
+      </button>
+      <ProviderButton />
+      {maySignUp() ? (
+        <p class="soft">
+          {isNew ? "Have an account? " : "New here? "}
+          <button type="button" class="txt" onClick={() => onPage(isNew ? "log in" : "sign up")}>
+            {isNew ? "Log in" : "Create an account"}
+          </button>
+        </p>
+      ) : (
+        <p class="soft">New here? Ask the people who run this server for an invitation. They also reset passwords.</p>
+      )}
+    </form>
+  );
+}
+
+function check(name: string, password: string): Trouble | undefined {
+  const inName = nameProblem(name);
+  if (inName) return { text: inName, field: "name" };
+  const inPassword = passwordProblem(password);
+  return inPassword ? { text: inPassword, field: "password" } : undefined;
+}
+
+function missing(name: string, password: string): Trouble | undefined {
+  if (!name) return { text: "Enter your username.", field: "name" };
+  return password ? undefined : { text: "Enter your password.", field: "password" };
+}
+
+function isTaken(error: unknown): boolean {
+  return (error as { code?: unknown } | undefined)?.code === "conflict";
+}

@@ -1,0 +1,189 @@
+/** The message input. Each chat keeps its own draft, which survives a reload. */
+
+import { filesOf, type Attachment, type ChannelEvent, type ChannelId } from "@throng/client";
+import type { ComponentChildren, Ref } from "preact";
+import { useImperativeHandle, useLayoutEffect, useRef, useState } from "preact/hooks";
+import { mentioned, type Mentionable } from "../model/mentions.ts";
+import { EmojiButton } from "../ui/emoji.tsx";
+import { useMedia, useSession, useView } from "../ui/hooks.ts";
+import { Topic, type About } from "./topic.tsx";
+import { useFiles } from "./use-files.tsx";
+import { useMention } from "./use-mention.tsx";
+
+export interface ComposerHandle {
+  focus(): void;
+  /** Appends text on a new line, and files to the tray, so that the user can edit a message that was not sent. */
+  insert(text: string, attached: readonly Attachment[]): void;
+  reply(message: ChannelEvent): void;
+  edit(message: ChannelEvent): void;
+}
+
+interface ComposerProps {
+  readonly channel: ChannelId;
+  readonly title: string;
+  /** Whom a message can mention. */
+  readonly people: readonly Mentionable[];
+  /** Why the user cannot write here; empty if that is not so. */
+  readonly silence: string;
+  /** In a thread: whether files and voice notes go to the chat too. */
+  readonly alsoInChat?: boolean;
+  readonly onSend: (text: string, replyTo: ChannelEvent | undefined) => void;
+  /** Called instead of `onSend` for a message with files, which is sent when they are uploaded. */
+  readonly onSendFiles?: () => void;
+  readonly onEdit: (message: ChannelEvent, text: string) => void;
+  /** The reader wants to change the last message. */
+  readonly onEditLast: () => void;
+  readonly onTyping: (isTyping: boolean) => void;
+  readonly handle: Ref<ComposerHandle>;
+  /** Shown above the field, on top of the messages. */
+  readonly children: ComponentChildren;
+}
+
+export function Composer(props: ComposerProps) {
+  const { channel, title, people, silence, onSend, onEdit, onEditLast, onTyping, handle, children } = props;
+  const { connection, drafts } = useSession();
+  const isOffline = useView(connection).type === "offline";
+  const isTouch = useMedia("(pointer: coarse)");
+  const field = useRef<HTMLTextAreaElement>(null);
+  const [about, setAbout] = useState<About>();
+  const isEditing = about?.type === "edit";
+  const mention = useMention(field, people);
+
+  const show = (text: string) => {
+    if (!field.current) return;
+    field.current.value = text;
+    grow(field.current);
+  };
+  const write = (text: string) => {
+    drafts.put(channel, text);
+    show(text);
+  };
+  /** Ends a reply or an edit. The draft from before an edit returns. */
+  const leave = () => {
+    setAbout(undefined);
+    if (isEditing) show(drafts.of(channel));
+    field.current?.focus();
+  };
+  const files = useFiles({
+    place: channel,
+    isOn: !isEditing,
+    options: { replyTo: about?.message.seq, alsoInChat: props.alsoInChat },
+    focus: () => field.current?.focus(),
+    restore: (text) => write([text, field.current?.value].filter(Boolean).join("\n")),
+    onSent: () => (setAbout(undefined), props.onSendFiles?.()),
+  });
+  useImperativeHandle(handle, () => ({
+    focus: () => field.current?.focus(),
+    insert: (text, attached) => {
+      if (isEditing) leave();
+      if (attached.length) files.add(attached);
+      write([field.current?.value.trimEnd(), text].filter(Boolean).join("\n"));
+      field.current?.focus();
+    },
+    reply: (message) => {
+      if (isEditing) leave();
+      setAbout({ type: "reply", message });
+      field.current?.focus();
+    },
+    edit: (message) => {
+      setAbout({ type: "edit", message });
+      show(message.text);
+      field.current?.focus();
+    },
+  }));
+  useLayoutEffect(() => {
+    write(drafts.of(channel));
+    // On a touch screen the keyboard would cover the messages.
+    if (!isTouch) field.current?.focus();
+  }, [channel]);
+
+  const pick = (char: string) => {
+    field.current?.focus();
+    // Unlike setting `value`, this fires an input event and can be undone with Ctrl+Z.
+    document.execCommand("insertText", false, char);
+  };
+  const submit = (event: Event) => {
+    event.preventDefault();
+    const text = field.current?.value.trim() ?? "";
+    field.current?.focus();
+    if (files.send(text, mentioned(text, people, about?.message.sender))) return write("");
+    if (!text && !(isEditing && filesOf(about.message).length)) return; // files need no caption
+    if (isEditing) {
+      if (text !== about.message.text) onEdit(about.message, text);
+    } else {
+      write("");
+      onSend(text, about?.message);
+    }
+    leave();
+  };
+  const onInput = ({ currentTarget }: { currentTarget: HTMLTextAreaElement }) => {
+    grow(currentTarget);
+    mention.look();
+    if (isEditing) return;
+    drafts.put(channel, currentTarget.value);
+    onTyping(currentTarget.value !== "");
+  };
+  const onKeyDown = (event: KeyboardEvent) => {
+    const { key, shiftKey } = event;
+    if (!isComposing(event) && mention.onKey(event)) return event.preventDefault();
+    // Touch keyboards have no Shift+Enter, so Enter starts a new line there.
+    if (key === "Enter" && !shiftKey && !isComposing(event) && !isTouch) submit(event);
+    else if (key === "ArrowUp" && !field.current?.value && !about) {
+      event.preventDefault();
+      onEditLast();
+    }
+  };
+  const onEscape = (event: KeyboardEvent) => {
+    if (event.key !== "Escape" || !about) return;
+    event.preventDefault();
+    leave();
+  };
+
+  const hint = isOffline ? "Write now, send when you’re online" : `Write to ${title}`;
+  if (silence) {
+    return (
+      <div class="composer">
+        {children}
+        <p class="soft">{silence}</p>
+      </div>
+    );
+  }
+  return (
+    <form class="composer" onSubmit={submit} onKeyDown={onEscape} onPaste={files.onPaste}>
+      {children}
+      {mention.menu}
+      <div class="field">
+        {about && <Topic about={about} onClose={leave} />}
+        {files.tray}
+        <EmojiButton onPick={pick} />
+        <textarea
+          ref={field}
+          rows={1}
+          aria-label={isEditing ? "Edit your message" : hint}
+          placeholder={hint}
+          data-area
+          onKeyDown={onKeyDown}
+          onInput={onInput}
+          {...mention.attributes}
+        />
+        {files.buttons}
+        <button class="go">{isEditing ? "Save" : isOffline ? "Send later" : "Send"}</button>
+      </div>
+    </form>
+  );
+}
+
+/**
+ * Returns whether this key belongs to an input method, where Enter accepts the composed word. Safari ends the
+ * composition before it reports the key, and identifies it only by the legacy key code 229.
+ */
+function isComposing({ isComposing, keyCode }: KeyboardEvent): boolean {
+  return isComposing || keyCode === 229;
+}
+
+/** Fits the field to its text in browsers without `field-sizing: content`. */
+function grow(field: HTMLTextAreaElement): void {
+  if (CSS.supports("field-sizing", "content")) return;
+  field.style.blockSize = "auto";
+  field.style.blockSize = `${field.scrollHeight}px`;
+}

@@ -1,0 +1,74 @@
+/** Takes the place of the field to write in until the user has accepted a request. */
+
+import type { Channel, ChannelInfo, Timeline, UserId } from "@throng/client";
+import { isEncrypted } from "@throng/client/encryption";
+import { useEffect, useState } from "preact/hooks";
+import { Report } from "../account/report.tsx";
+import { KeyNotice } from "../encryption/notices.tsx";
+import { listsOf } from "../session/lists.ts";
+import { go, hrefOf } from "../base/route.ts";
+import { Problem } from "../ui/field.tsx";
+import { useSession } from "../ui/hooks.ts";
+import { Icon } from "../ui/icons.tsx";
+import { useAttempt } from "../ui/use-attempt.ts";
+
+/** Events that are loaded at most to find out who has added the user to a group. */
+const SEARCHED_MAX = 2_000;
+/** Messages in one report. */
+const REPORTED_MAX = 10;
+
+export function Decide({ channel, info, timeline }: { channel: Channel; info: ChannelInfo; timeline: Timeline }) {
+  const session = useSession();
+  const [problem, attempt] = useAttempt("request");
+  const inviter = useInviter(channel, info, timeline);
+  const name = (inviter && session.people.nameOf(inviter)) ?? "Someone";
+  const dismiss = (done: Promise<void>) => attempt(done.then(() => go(hrefOf.chats)));
+  const [isReporting, setReporting] = useState(false);
+  const sent = timeline.events.filter(({ kind, sender, deleted }) => kind === "message" && sender === inviter && !deleted);
+  const of = sent.length ? { channel: channel.id, messages: sent.slice(-REPORTED_MAX).map(({ seq }) => seq) } : undefined;
+  return (
+    <div class="composer">
+      {isEncrypted(info.id) && <KeyNotice info={info} />}
+      <section class="decide" aria-label="Request">
+        <div>
+          <b>{info.peer ? `Let ${name} write to you?` : `${name} added you to this group. Do you want to stay?`}</b>
+          <p class="soft">
+            Until you accept, {info.peer ? name : "its members"} can’t see that you are online or have read this, and links
+            don’t open.
+          </p>
+          <Problem>{problem}</Problem>
+        </div>
+        <button type="button" class="go" onClick={() => attempt(channel.accept())}>
+          Accept
+        </button>
+        <button type="button" class="btn" onClick={() => dismiss(channel.decline())}>
+          Decline
+        </button>
+        {inviter && (
+          <button
+            type="button"
+            class="btn bare"
+            aria-label={`Block ${name}`}
+            onClick={() => dismiss(listsOf(session).blocks.change(inviter, true))}
+          >
+            <Icon name="block" />
+            Block
+          </button>
+        )}
+        {inviter && <button type="button" class="btn bare" onClick={() => setReporting(true)}>Report</button>}
+      </section>
+      {isReporting && inviter && <Report user={inviter} of={of} onClose={() => setReporting(false)} />}
+    </div>
+  );
+}
+
+/** The person who has added the user, as soon as that event is loaded. */
+function useInviter(channel: Channel, { peer }: ChannelInfo, { events, hasOlder, loading }: Timeline): UserId | undefined {
+  const { me } = useSession();
+  const joined = events.findLast(({ kind, user }) => kind === "joined" && user === me);
+  const isMissing = !peer && !joined && hasOlder && !loading && events.length < SEARCHED_MAX;
+  useEffect(() => {
+    if (isMissing) channel.older().catch(() => {}); // without the name, the request can still be declined
+  }, [isMissing, events.length]);
+  return peer ?? joined?.sender;
+}

@@ -1,0 +1,21 @@
+
+import { Dialog } from "../ui/dialog.tsx";
+import { summary } from "./message-parts.tsx";
+import type { DeleteMessageProps } from "../ui/more-api.ts";
+
+/** Asks before a message is deleted, because nobody can restore it. */
+export function DeleteMessage({ message, onDelete, onClose }: DeleteMessageProps) {
+  return (
+    <Dialog title="Delete this message for everyone?" onClose={onClose}>
+      <p class="soft cut">{summary(message)}</p>
+      <p class="acts">
+        <button type="button" class="go" onClick={onDelete}>
+          Delete
+        </button>
+        <button type="button" class="btn" onClick={onClose}>
+          Keep
+        </button>
+      </p>
+    </Dialog>
+  );
+}

@@ -1,0 +1,157 @@
+/** Sends the text and the files of a message to other chats. */
+
+import { copyFiles, filesOf, type ChannelEvent, type ChannelId, type SendOutcome } from "@throng/client";
+import { isEncrypted } from "@throng/client/encryption";
+import { sendFiles } from "@throng/client/files";
+import { useEffect, useRef, useState } from "preact/hooks";
+import { sentence } from "../model/errors.ts";
+import { FORWARDED } from "../model/forwarded.ts";
+import { list } from "../model/names.ts";
+import type { Session } from "../session/session.ts";
+import { useChat } from "../ui/chat-context.ts";
+import { findChats } from "../ui/chat-filter.tsx";
+import { complain } from "../ui/complaint.tsx";
+import { Dialog } from "../ui/dialog.tsx";
+import { ChatFace } from "../ui/face.tsx";
+import { Problem } from "../ui/field.tsx";
+import { useSession, useView } from "../ui/hooks.ts";
+import { Icon } from "../ui/icons.tsx";
+import { summary } from "./message-parts.tsx";
+import { Distinct } from "../ui/name.tsx";
+
+/** Chats for one message. Each gets its own copy of the files. */
+const CHOSEN_MAX = 10;
+/** Chats in the list. The field finds the others. */
+const SHOWN = 30;
+
+export function Forward({ message, onClose }: { message: ChannelEvent; onClose: () => void }) {
+  const session = useSession();
+  const from = useChat().channel.id;
+  const [chosen, setChosen] = useState<readonly ChannelId[]>([]);
+  const [done, setDone] = useState<readonly ChannelId[]>([]);
+  const [isBusy, setBusy] = useState(false);
+  const [problem, setProblem] = useState("");
+  const titleOf = (id: ChannelId) => session.title(session.client.channel(id).info.snapshot);
+  const submit = async (event: Event) => {
+    event.preventDefault();
+    if (isBusy) return;
+    setProblem(chosen.length ? "" : "Choose a chat first.");
+    setBusy(true);
+    for (const to of chosen) {
+      if (filesOf(message).length && isEncrypted(from) !== isEncrypted(to)) {
+        setProblem(`Not forwarded to ${titleOf(to)}. Only one of the two chats is encrypted, so save the files and send them there.`);
+        continue;
+      }
+      try {
+        await forward(session, from, message, to);
+        setDone((ids) => [...ids, to]);
+        setChosen((ids) => ids.filter((id) => id !== to));
+      } catch (error) {
+        setProblem(`Not forwarded to ${titleOf(to)}. ${sentence(error, "forward")}`);
+      }
+    }
+    setBusy(false);
+  };
+  const isDone = done.length > 0 && !chosen.length && !problem;
+  const close = useRef<HTMLButtonElement>(null);
+  useEffect(() => close.current?.focus(), [isDone]);
+  return (
+    <Dialog title="Forward" onClose={onClose}>
+      <form class="forward" onSubmit={submit}>
+        <p class="soft cut">{summary(message)}</p>
+        {!isDone && <Picker chosen={chosen} done={done} onChange={(ids) => isBusy || setChosen(ids)} />}
+        <p role="status">{done.length > 0 && `Forwarded to ${list(done.map(titleOf), CHOSEN_MAX)}.`}</p>
+        <Problem>{problem}</Problem>
+        {isDone ? (
+          <button key="done" ref={close} type="button" class="go" onClick={() => close.current?.closest("dialog")?.close()}>
+            Done
+          </button>
+        ) : (
+          <button class="go" aria-busy={isBusy}>
+            {chosen.length > 1 ? `Send to ${chosen.length} chats` : "Send"}
+          </button>
+        )}
+      </form>
+    </Dialog>
+  );
+}
+
+/** Returns when the message is in the outbox, which keeps it without a connection. It mentions no one. */
+async function forward({ accounts, client }: Session, from: ChannelId, message: ChannelEvent, to: ChannelId): Promise<void> {
+  const files = await copyFiles(accounts, from, message, to);
+  const channel = client.channel(to);
+  const marked = {
+    send: (text: string | Uint8Array, options?: Parameters<typeof channel.send>[1]) =>
+      channel.send(text, { attributes: new Map(options?.attributes).set(FORWARDED, Uint8Array.of(1)) }),
+  };
+  const report = (result: SendOutcome) => result.outcome === "rejected" && complain(result.error, "forward");
+  if (files.length) void sendFiles(marked, message.text, files).then((results) => results.forEach(report));
+  else void marked.send(message.text).then(report);
+}
+
+interface PickerProps {
+  readonly chosen: readonly ChannelId[];
+  /** Chats that have the message already. */
+  readonly done: readonly ChannelId[];
+  readonly onChange: (chosen: readonly ChannelId[]) => void;
+}
+
+function Picker({ chosen, done, onChange }: PickerProps) {
+  const session = useSession();
+  const chats = useView(session.client.channels).filter(({ id, isRequest }) => !isRequest && !done.includes(id));
+  useView(session.people);
+  useView(session.groups);
+  const [query, setQuery] = useState("");
+  // New messages must not reorder the list under the pointer.
+  const [order] = useState(() => new Map(chats.map(({ id }, at) => [id, at])));
+  const sorted = chats.toSorted((one, other) => (order.get(one.id) ?? order.size) - (order.get(other.id) ?? order.size));
+  const found = (query.trim() ? findChats(session, sorted, query) : sorted).slice(0, SHOWN);
+  // Chosen chats stay in view, so that nothing is sent to one that the list hides.
+  const shown = [...found, ...sorted.filter((info) => chosen.includes(info.id) && !found.includes(info))];
+  const toggle = (id: ChannelId) =>
+    onChange(chosen.includes(id) ? chosen.filter((other) => other !== id) : [...chosen, id].slice(0, CHOSEN_MAX));
+  const onKeyDown = (event: KeyboardEvent) => {
+    if (event.key !== "Enter" || event.isComposing || !query.trim()) return;
+    event.preventDefault();
+    if (found[0] && !chosen.includes(found[0].id)) toggle(found[0].id);
+    if (found[0]) setQuery("");
+  };
+  return (
+    <>
+      <label class="find">
+        <Icon name="search" />
+        <input
+          type="search"
+          aria-label="Find a chat"
+          placeholder="Find a chat"
+          maxLength={100}
+          autofocus
+          value={query}
+          onInput={({ currentTarget }) => setQuery(currentTarget.value)}
+          onKeyDown={onKeyDown}
+        />
+      </label>
+      <ul aria-label="Chats">
+        {!found.length && <li class="note">No chat has this name.</li>}
+        {shown.map((info) => (
+          <li key={info.id}>
+            <label class="set">
+              <ChatFace info={info} name={session.title(info)} />
+              <div>
+                <b class="cut"><Distinct name={session.title(info) || "…"} isGroup={!info.peer} /></b>
+                {isEncrypted(info.id) && <small class="soft">Encrypted</small>}
+              </div>
+              <input
+                type="checkbox"
+                checked={chosen.includes(info.id)}
+                disabled={chosen.length >= CHOSEN_MAX && !chosen.includes(info.id)}
+                onChange={() => toggle(info.id)}
+              />
+            </label>
+          </li>
+        ))}
+      </ul>
+      {chosen.length >= CHOSEN_MAX && <p class="soft">You can forward to {CHOSEN_MAX} chats at a time.</p>}
+    </>
+  );
+}

@@ -1,0 +1,92 @@
+/** The messages that are in the chat. */
+
+import type { ChannelEvent, Timeline, UserId } from "@throng/client";
+import { plural } from "../model/names.ts";
+import { arrivedAt, readersAt } from "../model/seen.ts";
+import { dayName } from "../model/time.ts";
+import type { Row } from "../model/transcript.ts";
+import { useChat } from "../ui/chat-context.ts";
+import { useSession, useToday } from "../ui/hooks.ts";
+import { Message, type MessageProps } from "./message.tsx";
+import { pure } from "../ui/pure.tsx";
+
+interface HistoryProps {
+  readonly timeline: Timeline;
+  /** The rows that are on the page. */
+  readonly rows: readonly Row[];
+  /** People who have read beyond this event belong to a row further down. */
+  readonly through: number;
+}
+
+export function History({ timeline: { readers, receivers }, rows, through }: HistoryProps) {
+  const now = useToday();
+  const seen = readersAt(rows, new Map([...readers].filter(([, mark]) => mark <= through)));
+  const arrived = arrivedAt(receivers);
+  return (
+    <>
+      {rows.map((row) => (
+        <HistoryRow key={row.key} row={row} now={now} seen={seen.get(row.key)} arrived={arrived} />
+      ))}
+    </>
+  );
+}
+
+interface HistoryRowProps {
+  readonly row: Row;
+  readonly now: number;
+  readonly seen: readonly UserId[] | undefined;
+  /** The newest event that all others have. */
+  readonly arrived: number;
+}
+
+function HistoryRow({ row, now, seen, arrived }: HistoryRowProps) {
+  const { people } = useSession();
+  const { find, thread } = useChat();
+  const about = ({ replyTo }: ChannelEvent) => [people.snapshot.profiles, replyTo && find(replyTo)];
+  switch (row.type) {
+    case "day":
+      return (
+        <li class="sep">
+          <span>{dayName(row.time, now)}</span>
+        </li>
+      );
+    case "fresh":
+      return (
+        <li class="sep fresh">
+          <span>
+            <mark>{thread ? plural(row.count, "new reply", "new replies") : plural(row.count, "new message")}</mark>
+          </span>
+        </li>
+      );
+    case "members":
+      return (
+        <li class="m first event" data-seq={row.seq}>
+          <div>{row.text}</div>
+        </li>
+      );
+    case "message":
+      return (
+        <Stored
+          event={row.event}
+          first={row.first}
+          seen={seen}
+          state={row.event.seq > arrived ? "stored" : "delivered"}
+          about={about(row.event)}
+        />
+      );
+  }
+}
+
+interface StoredProps extends Pick<MessageProps, "first" | "seen" | "state"> {
+  readonly event: ChannelEvent;
+  /** What the message shows of others, so that it is drawn again if one of them changes. */
+  readonly about: readonly unknown[];
+}
+
+/** A new message would otherwise draw all others again. */
+const Stored = pure(({ event, about: _, state, ...props }: StoredProps) => {
+  const { me, people } = useSession();
+  const message = { message: event, event, ...props };
+  if (event.own) return <Message {...message} sender={me} name="you" state={state} />;
+  return <Message {...message} sender={event.sender} name={(event.sender && people.nameOf(event.sender)) ?? ""} />;
+});

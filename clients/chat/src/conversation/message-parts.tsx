@@ -1,0 +1,85 @@
+/** What can be above and below the text of a message: the message that it answers, and reactions. */
+
+import type { ChannelEvent } from "@throng/client";
+import { gist } from "../base/gist.ts";
+import { plural } from "../model/names.ts";
+import { useChat } from "../ui/chat-context.ts";
+import { useSession, useView } from "../ui/hooks.ts";
+import { Icon } from "../ui/icons.tsx";
+import { useMore } from "../ui/later.tsx";
+
+/** The message that another one answers. It may not be loaded yet. */
+export function Quote({ seq }: { seq: number }) {
+  const { find, show } = useChat();
+  const more = useMore();
+  const message = find(seq);
+  return (
+    <button type="button" class="quote" title="Show the message" onClick={() => show(seq)}>
+      <Icon name="reply" />
+      <span class="hush">Reply to </span>
+      {message || !more ? <Quoted message={message} /> : <more.FarQuote key={seq} seq={seq} />}
+    </button>
+  );
+}
+
+export function Quoted({ message }: { message: ChannelEvent | undefined }) {
+  const { me, people } = useSession();
+  useView(people);
+  const name = message && (message.own || message.sender === me ? "you" : message.sender && people.nameOf(message.sender));
+  return (
+    <>
+      <b>{name}</b>
+      <span class="cut">{message ? summary(message) : "An earlier message"}</span>
+    </>
+  );
+}
+
+/** Leads from a reply that is also in the chat to its place in the thread. */
+export function ThreadLink({ first, seq }: { first: number; seq: number | undefined }) {
+  const { find, openThread } = useChat();
+  const root = find(first);
+  return (
+    <button type="button" class="quote" onClick={() => openThread(first, seq)}>
+      <Icon name="thread" />
+      <b>Thread</b>
+      <span class="cut">{root ? summary(root) : "An earlier message"}</span>
+    </button>
+  );
+}
+
+/** Leads from the first message of a thread to its replies. */
+export function RepliesLink({ message: { seq, replies } }: { message: ChannelEvent }) {
+  const { openThread } = useChat();
+  const more = useMore();
+  return (
+    <button type="button" class="quote replies" onClick={() => openThread(seq)}>
+      <Icon name="thread" />
+      <b>{plural(replies, "reply", "replies")}</b> {more && <more.NewReplies first={seq} />}
+    </button>
+  );
+}
+
+/** A message on one line. */
+export function summary(message: Pick<ChannelEvent, "deleted" | "text" | "attributes">): string {
+  return message.deleted ? "Message deleted" : gist(message);
+}
+
+export function Reactions({ message }: { message: ChannelEvent }) {
+  const { react } = useChat();
+  if (!message.reactions.length) return null;
+  return (
+    <div class="re">
+      {message.reactions.map(({ emoji, count, own }) => (
+        <button
+          key={emoji}
+          type="button"
+          aria-pressed={own}
+          aria-label={`${emoji}, ${count}${own ? ", including you" : ""}`}
+          onClick={() => react(message, emoji)}
+        >
+          {emoji} {count}
+        </button>
+      ))}
+    </div>
+  );
+}

@@ -1,0 +1,115 @@
+/** The buttons of a message, the menus that they open, and the keys that do the same. */
+
+import type { ChannelEvent } from "@throng/client";
+import { useRef, useState } from "preact/hooks";
+import { copy } from "../base/clipboard.ts";
+import { isEditable } from "../model/changes.ts";
+import { list } from "../model/names.ts";
+import { readBy } from "../model/seen.ts";
+import { hrefOf } from "../base/route.ts";
+import { SERVER } from "../base/server.ts";
+import { useChat, type Chat } from "../ui/chat-context.ts";
+import { EmojiMenu } from "../ui/emoji.tsx";
+import { useSession } from "../ui/hooks.ts";
+import { Icon } from "../ui/icons.tsx";
+import { later } from "../ui/later.tsx";
+import { card } from "../ui/name.tsx";
+import { placeMenu } from "../ui/place-menu.ts";
+
+const Forward = later("Forward");
+const Reactors = later("Reactors");
+const Report = later("Report");
+
+const REACT_MENU = "react";
+const MORE_MENU = "message-menu";
+
+/** Shown while the pointer or the focus is in the message. */
+export function MessageTools({ message }: { message: ChannelEvent }) {
+  const { aim, reply } = useChat();
+  const onAim = ({ currentTarget }: { currentTarget: Element }) => aim(message, currentTarget);
+  return (
+    <span class="do">
+      <button type="button" class="ico" aria-label="React" title="React (+)" popovertarget={REACT_MENU} onClick={onAim}>
+        <Icon name="smile" />
+      </button>
+      <button type="button" class="ico" aria-label="Reply" title="Reply (R)" onClick={() => reply(message)}>
+        <Icon name="reply" />
+      </button>
+      <button type="button" class="ico" aria-label="More actions" popovertarget={MORE_MENU} onClick={onAim}>
+        <Icon name="more" />
+      </button>
+    </span>
+  );
+}
+
+/** One menu of each kind for all messages. */
+export function MessageMenus({ message, chat }: { message?: ChannelEvent | undefined; chat: Chat }) {
+  const [forwarded, setForwarded] = useState<ChannelEvent>();
+  const [reacted, setReacted] = useState<ChannelEvent>();
+  const [reported, setReported] = useState<ChannelEvent>();
+  const menu = useRef<HTMLDivElement>(null);
+  const [pins, setPins] = useState<readonly ChannelEvent[]>([]);
+  const isPinned = pins.some(({ seq }) => seq === message?.seq);
+  // Messages do not say whether they are pinned.
+  const onBeforeToggle = ({ newState }: ToggleEvent) => {
+    if (newState === "open" && chat.mayPin()) chat.channel.pins().then(setPins, () => {});
+  };
+  const item = (label: string, action: (message: ChannelEvent) => void) => (
+    <button
+      type="button"
+      onClick={() => {
+        menu.current?.hidePopover();
+        if (message) action(message);
+      }}
+    >
+      {label}
+    </button>
+  );
+  return (
+    <>
+      <EmojiMenu id={REACT_MENU} onPick={(emoji) => message && chat.react(message, emoji)} />
+      <div id={MORE_MENU} class="menu" popover="auto" ref={menu} onBeforeToggle={onBeforeToggle}>
+        {message?.own && !message.threadOnly && <ReadBy message={message} />}
+        {!chat.thread && item("Reply in a thread", ({ seq, thread }) => chat.openThread(thread ?? seq))}
+        {item("Forward", setForwarded)}
+        {!!message?.reactions.length && item("Who reacted", setReacted)}
+        {chat.mayPin() && item(isPinned ? "Unpin" : "Pin", (chosen) => chat.pin(chosen, !isPinned))}
+        {item("Copy text", ({ text }) => copy(text))}
+        {item("Copy link", ({ seq }) => copy(`${SERVER}${hrefOf.message(chat.channel.id, seq)}`))}
+        {message?.own ? isEditable(message) && item("Edit", chat.edit) : item("Report", setReported)}
+        {message && chat.mayRemove(message) && item("Delete", chat.remove)}
+      </div>
+      {forwarded && <Forward message={forwarded} onClose={() => setForwarded(undefined)} />}
+      {reported?.sender && <Report user={reported.sender} of={{ channel: chat.channel.id, messages: [reported.seq] }} onClose={() => setReported(undefined)} />}
+      {reacted && <Reactors message={reacted} onClose={() => setReacted(undefined)} />}
+    </>
+  );
+}
+
+/** Who has read a message. Servers tell in direct chats and groups of up to 100 people. */
+function ReadBy({ message: { seq } }: { message: ChannelEvent }) {
+  const { people } = useSession();
+  const { readers } = useChat().channel.events.snapshot;
+  if (!readers.size) return null;
+  const names = readBy(readers, seq).map((user) => people.nameOf(user) ?? "…");
+  return <p class="note">{names.length ? `Read by ${list(names, 100)}` : "Nobody has read this yet"}</p>;
+}
+
+/** Puts the menus next to an element. */
+export function placeMenus(anchor: Element): void {
+  for (const id of [REACT_MENU, MORE_MENU]) placeMenu(id, anchor);
+}
+
+/** Keys on a focused message. Returns whether the key did something. */
+export function pressOn(message: ChannelEvent, key: string, row: Element, chat: Chat): boolean {
+  if (key === "r") chat.reply(message);
+  else if (key === "t") chat.openThread(message.thread ?? message.seq);
+  else if (key === "e" && isEditable(message)) chat.edit(message);
+  else if (key === "p") card.set(message.sender);
+  else if (key === "Delete" && chat.mayRemove(message)) chat.remove(message);
+  else if (key === "+") {
+    chat.aim(message, row.querySelector(".do") ?? row);
+    document.getElementById(REACT_MENU)?.showPopover();
+  } else return false;
+  return true;
+}

@@ -1,0 +1,82 @@
+/** One message: time, name, face, text, and for one's own its state. */
+
+import type { ChannelEvent, PendingMessage, ThrongError, UserId } from "@throng/client";
+import { isCall } from "../model/changes.ts";
+import { isForwarded } from "../model/forwarded.ts";
+import { clock, full } from "../model/time.ts";
+import { Attachments } from "./attachments.tsx";
+import { useChat } from "../ui/chat-context.ts";
+import { Face } from "../ui/face.tsx";
+import { useSession } from "../ui/hooks.ts";
+import { later, useMore } from "../ui/later.tsx";
+import { Quote, Reactions, RepliesLink, ThreadLink } from "./message-parts.tsx";
+import { State, Why, type Actions, type MessageState } from "./message-state.tsx";
+import { MessageTools } from "./message-tools.tsx";
+import { PinMark } from "./pinned.tsx";
+import { Seen } from "./seen.tsx";
+import { Sender } from "./sender.tsx";
+import { Text } from "./text.tsx";
+
+const Unreadable = later("Unreadable");
+
+export interface MessageProps {
+  readonly message: Pick<ChannelEvent | PendingMessage, "text" | "time" | "replyTo" | "thread" | "attributes">;
+  /** The same message if it is in the chat, where it can be changed and answered. */
+  readonly event?: ChannelEvent;
+  readonly sender: UserId | undefined;
+  readonly name: string;
+  /** The first message of a group shows time, name and face. */
+  readonly first: boolean;
+  /** Only one's own messages have a state. */
+  readonly state?: MessageState | undefined;
+  readonly error?: ThrongError | undefined;
+  readonly actions?: Actions | undefined;
+  /** Those who have read up to here. */
+  readonly seen?: readonly UserId[] | undefined;
+}
+
+export function Message(props: MessageProps) {
+  const { message, event, sender, name, first, state, error, actions, seen } = props;
+  const isInThread = useChat().thread !== undefined;
+  const { text, time, replyTo } = message;
+  const { people } = useSession();
+  return (
+    <li class={`m ${first ? "first" : ""} ${state ? "me" : ""}`} data-seq={event?.seq ?? ""} tabIndex={event && -1}>
+      <time dateTime={new Date(time).toISOString()} title={full(time)}>
+        {clock(time)}
+      </time>
+      <Sender user={sender} name={name} isShown={first} />
+      {first && sender && <Face user={sender} name={state ? people.nameOf(sender) : name} size="big" />}
+      <div>
+        <div class="say">
+          {!first && <span class="hush">{name}: </span>}
+          {isForwarded(message) && <small class="forwarded">Forwarded</small>}
+          {replyTo && <Quote seq={replyTo} />}
+          {message.thread && !isInThread && <ThreadLink first={message.thread} seq={event?.seq} />}
+          {event?.deleted ? (
+            <p class="gone">This message was deleted</p>
+          ) : event?.unreadable ? (
+            <Unreadable reason={event.unreadable} />
+          ) : event && isCall(event) ? (
+            <Call event={event} />
+          ) : (
+            <Text text={text} edited={event?.edited} />
+          )}
+          <Attachments message={message} seq={event?.seq} />
+        </div>
+        {state && !event?.deleted && <State state={state} />}
+        {event && <Reactions message={event} />}
+        {event && event.replies > 0 && !isInThread && <RepliesLink message={event} />}
+        {actions && <Why error={error} unknown={state === "unknown"} actions={actions} />}
+      </div>
+      {event && <PinMark seq={event.seq} />}
+      {seen && <Seen users={seen} />}
+      {event && !event.deleted && <MessageTools message={event} />}
+    </li>
+  );
+}
+
+function Call(props: { event: ChannelEvent }) {
+  const more = useMore();
+  return more ? <more.CallLine {...props} /> : <Text text={props.event.text} />;
+}

@@ -1,0 +1,30 @@
+import { wasDeleted, type Channel } from "@throng/client";
+import { useEffect, useState } from "preact/hooks";
+import { hrefOf } from "../base/route.ts";
+
+/** For old links, and groups that the user has left. Appears late, because new chats are unknown for a moment. */
+export function NotAvailable({ channel, isDeleted }: { channel: Channel; isDeleted: boolean }) {
+  const [isGone, setGone] = useState(isDeleted);
+  useEffect(() => {
+    // The event disappears with the chat, a moment later.
+    if (isDeleted) setGone(true);
+    else if (!isGone) wasDeleted(channel).then((found) => found && setGone(true), () => {});
+  }, [isDeleted]);
+  return (
+    <main class="solo">
+      <div class="calm late">
+        <div>
+          <h1>{isGone ? "This group was deleted" : "This chat is not available"}</h1>
+          <p class="soft">
+            {isGone ? "An owner has deleted it for everyone." : "You have left it, you were removed from it, or the link is wrong."}
+          </p>
+          <p>
+            <a class="btn" href={hrefOf.chats}>
+              All chats
+            </a>
+          </p>
+        </div>
+      </div>
+    </main>
+  );
+}

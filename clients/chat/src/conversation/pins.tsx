@@ -1,0 +1,54 @@
+/** The pinned messages of a chat. Each leads to its place. */
+
+import type { ChannelEvent } from "@throng/client";
+import { useEffect, useState } from "preact/hooks";
+import { sentence } from "../model/errors.ts";
+import { brief } from "../model/time.ts";
+import { useChat } from "../ui/chat-context.ts";
+import { Face } from "../ui/face.tsx";
+import { Problem } from "../ui/field.tsx";
+import { useSession, useToday } from "../ui/hooks.ts";
+import { summary } from "./message-parts.tsx";
+import { Panel } from "../ui/panel.tsx";
+import { useBack } from "../ui/use-back.ts";
+import type { PinsProps } from "../ui/more-api.ts";
+
+export function Pins({ channel, notice, shown, onClose }: PinsProps) {
+  const { me, people } = useSession();
+  const { mayPin, show } = useChat();
+  const now = useToday();
+  useBack(onClose);
+  const [pins, setPins] = useState<readonly ChannelEvent[]>();
+  const [problem, setProblem] = useState("");
+  useEffect(() => {
+    channel.pins().then(setPins, (error) => setProblem(sentence(error, "find")));
+  }, [channel, notice, shown]);
+  const unpin = ({ seq }: ChannelEvent) =>
+    channel.pin(seq, false).catch((error) => setProblem(sentence(error, "pin")));
+  return (
+    <Panel label="Pinned messages" title="Pinned messages" onClose={onClose}>
+      <ul>
+        {pins?.map((message) => {
+          const user = message.own ? me : message.sender;
+          return (
+            <li key={message.key} class="pin">
+              <button type="button" class="row" onClick={() => show(message.seq)}>
+                {user && <Face user={user} name={people.nameOf(user)} size="big" />}
+                <b class="cut">{user && people.nameOf(user)}</b>
+                <time>{brief(message.time, now)}</time>
+                <span class="last cut">{summary(message)}</span>
+              </button>
+              {mayPin() && (
+                <button type="button" class="btn sm" onClick={() => unpin(message)}>
+                  Unpin
+                </button>
+              )}
+            </li>
+          );
+        })}
+      </ul>
+      {pins && !pins.length && <p class="soft">Pin a message from its menu, and everyone here finds it again.</p>}
+      <Problem>{problem}</Problem>
+    </Panel>
+  );
+}

@@ -1,0 +1,59 @@
+/** Who has reacted to a message, and with what. */
+
+import { reactors, type ChannelEvent, type Reactor } from "@throng/client";
+import { isEncrypted } from "@throng/client/encryption";
+import { useEffect, useRef, useState } from "preact/hooks";
+import { keysIn } from "../encryption/state.ts";
+import { useChat } from "../ui/chat-context.ts";
+import { Dialog } from "../ui/dialog.tsx";
+import { Face } from "../ui/face.tsx";
+import { Problem } from "../ui/field.tsx";
+import { useSession, useView } from "../ui/hooks.ts";
+import { summary } from "./message-parts.tsx";
+import { Distinct } from "../ui/name.tsx";
+import { useAttempt } from "../ui/use-attempt.ts";
+
+/** People on the page, with five elements each. Later pages replace the first ones. */
+const SHOWN_MAX = 300;
+
+export function Reactors({ message, onClose }: { message: ChannelEvent; onClose: () => void }) {
+  const session = useSession();
+  const { accounts, me, people } = session;
+  const { channel } = useChat();
+  useView(people);
+  const [list, setList] = useState<{ reactors: readonly Reactor[]; more: boolean }>();
+  const [problem, attempt] = useAttempt("find");
+  const box = useRef<HTMLUListElement>(null);
+  const load = async () => {
+    const known = list?.reactors ?? [];
+    const page = isEncrypted(channel.id)
+      ? { reactors: (await keysIn(session).reactors(channel.id, message.seq)).map((one, member) => ({ ...one, member })), more: false }
+      : await reactors(accounts, channel.id, message.seq, known.at(-1)?.member);
+    setList({ reactors: [...known, ...page.reactors].slice(-SHOWN_MAX), more: page.more });
+    if (known.length && !page.more) box.current?.focus(); // the button is about to disappear
+  };
+  useEffect(() => attempt(load()), []);
+  return (
+    <Dialog title="Reactions" onClose={onClose}>
+      <p class="soft cut">{summary(message)}</p>
+      <ul ref={box} class="reactors" tabIndex={0} aria-label="People who reacted">
+        {list?.reactors.map(({ member, user, emoji }) => (
+          <li key={member} class="set">
+            <Face user={user} name={people.nameOf(user)} size="big" />
+            <div>
+              <b class="cut"><Distinct name={user === me ? "You" : (people.nameOf(user) ?? "…")} /></b>
+            </div>
+            <span>{emoji.join(" ")}</span>
+          </li>
+        ))}
+        {list && !list.reactors.length && <li class="note">This message has no reactions any more.</li>}
+      </ul>
+      <Problem>{problem}</Problem>
+      {(list?.more || problem) && (
+        <button type="button" class="btn" onClick={() => attempt(load())}>
+          {problem ? "Try again" : "Show more"}
+        </button>
+      )}
+    </Dialog>
+  );
+}

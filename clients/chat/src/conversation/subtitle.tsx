@@ -1,0 +1,31 @@
+/** The line under the title of a chat: who is in it, and whether they are here. */
+
+import type { ChannelInfo, UserId } from "@throng/client";
+import { useEffect } from "preact/hooks";
+import { handleOf, isErased, plural } from "../model/names.ts";
+import { activity } from "../model/time.ts";
+import { useOnline, useSession, useView } from "../ui/hooks.ts";
+
+export function Subtitle({ info }: { info: ChannelInfo }) {
+  const { groups, me, people } = useSession();
+  if (info.class === "direct") {
+    if (info.peer === me) return <>Only you can read this</>;
+    return <>{info.peer && <Person user={info.peer} info={info} />}</>;
+  }
+  const members = people.members(info);
+  const size = members && plural(members.length, "person", "people");
+  const kind = members && info.class === "open" && "Open group";
+  return <>{[info.isRequest && "Request", kind, size, groups.of(info)?.topic].filter(Boolean).join(" · ")}</>;
+}
+
+function Person({ user, info: { isRequest, isAwaited } }: { user: UserId; info: ChannelInfo }) {
+  const { client, people } = useSession();
+  const isOnline = useOnline();
+  useEffect(() => people.refresh(user), [user]);
+  const { lastActiveAt = 0 } = useView(client.presence).get(user) ?? {};
+  const profile = people.profile(user);
+  if (isErased(profile?.name)) return null;
+  const activityNow = isOnline(user) ? "Online" : lastActiveAt && activity(lastActiveAt, Date.now());
+  const status = isAwaited ? "Has not accepted yet" : activityNow;
+  return <>{[isRequest && "Request", profile && handleOf(profile), status].filter(Boolean).join(" · ")}</>;
+}

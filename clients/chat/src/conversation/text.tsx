@@ -1,0 +1,89 @@
+/** The text of a message, with its formatting, links and names. */
+
+import type { ComponentChild } from "preact";
+import { useContext, useMemo, useState } from "preact/hooks";
+import { copy } from "../base/clipboard.ts";
+import { EVERYONE } from "../model/mentions.ts";
+import { plural } from "../model/names.ts";
+import { mayHaveMarkup, partsOf, type Part } from "../model/parts.ts";
+import { hiddenLines, isEmojiOnly } from "../model/text.ts";
+import { SERVER } from "../base/server.ts";
+import { LiveLinks } from "../ui/chat-context.ts";
+import { useSession, useView } from "../ui/hooks.ts";
+import { Name } from "../ui/name.tsx";
+import { onDemand } from "../ui/on-demand.ts";
+
+const useMarkdown = onDemand(() => import("../model/markdown.ts"));
+
+export function Text({ text, edited = false }: { text: string; edited?: boolean | undefined }) {
+  const [open, setOpen] = useState(false);
+  // Every event in the chat draws all messages again, and a long text takes a while.
+  const [hidden, isMarked] = useMemo(() => [hiddenLines(text), mayHaveMarkup(text)] as const, [text]);
+  const format = useMarkdown(isMarked)?.format;
+  const hasLinks = useContext(LiveLinks);
+  const body = useMemo(
+    () => (isEmojiOnly(text) ? <p class="emoji">{text.trim()}</p> : draw(partsOf(text, open, format), hasLinks)),
+    [text, open, format, hasLinks],
+  );
+  const note = edited && <small class="soft edited">edited</small>;
+  if (!hidden) return <>{body}{note}</>;
+  return (
+    <>
+      <div class={open ? "" : "long"}>{body}{note}</div>
+      <button type="button" class="txt sm" aria-expanded={open} onClick={() => setOpen(!open)}>
+        {open ? "Show less" : hidden === "some" ? "Show more" : `Show ${plural(hidden, "more line", "more lines")}`}
+      </button>
+    </>
+  );
+}
+
+function draw(parts: readonly Part[], hasLinks: boolean): ComponentChild[] {
+  return parts.map((part) => {
+    if (typeof part === "string") return part;
+    switch (part.type) {
+      case "name":
+        return <At name={part.name} text={part.text} />;
+      case "fence":
+        return <Code {...part} />;
+      case "link":
+        if (!hasLinks) return part.text;
+        if (part.href.startsWith(`${SERVER}#/`)) return <a href={part.href.slice(SERVER.length)}>{part.text}</a>;
+        return <a href={part.href} target="_blank" rel="noopener noreferrer">{part.text}</a>;
+      case "li":
+        return <li value={part.value}>{draw(part.parts, hasLinks)}</li>;
+      case "ul":
+      case "ol":
+      case "blockquote":
+        return <part.type dir="auto">{draw(part.parts, hasLinks)}</part.type>;
+      default:
+        return <part.type>{draw(part.parts, hasLinks)}</part.type>;
+    }
+  });
+}
+
+/** `whole`: all of the code, if the message is folded within it. */
+function Code({ text, language, whole = text }: { text: string; language: string; whole?: string }) {
+  const [isCopied, setCopied] = useState(false);
+  const onClick = () => {
+    copy(whole);
+    setCopied(true);
+  };
+  return (
+    <div class="code">
+      <small class="soft cut">{language || "Code"}</small>
+      <button type="button" class="sm soft" aria-live="polite" onClick={onClick} onBlur={() => setCopied(false)}>
+        {isCopied ? "Copied" : "Copy"}
+      </button>
+      <pre tabIndex={0}>{text}</pre>
+    </div>
+  );
+}
+
+/** A name after an @. Yours is highlighted, and names that no one has are text. */
+function At({ name, text }: { name: string; text: string }) {
+  const { me, people } = useSession();
+  useView(people);
+  const user = people.named(name)?.id;
+  if (user === me || name === EVERYONE) return <mark class="at">{text}</mark>;
+  return user ? <b><Name user={user}>{text}</Name></b> : <>{text}</>;
+}

@@ -1,0 +1,81 @@
+/** Answers, changes and finds the messages of an open chat. */
+
+import type { Channel, ChannelEvent, TimelineWindow } from "@throng/client";
+import type { RefObject } from "preact";
+import { useMemo, useRef, useState } from "preact/hooks";
+import type { Group } from "../session/groups.ts";
+import { sentence, type Action } from "../model/errors.ts";
+import { newlyMentioned, type Mentionable } from "../model/mentions.ts";
+import { has } from "../model/roles.ts";
+import type { Chat } from "../ui/chat-context.ts";
+import type { ComposerHandle } from "./composer.tsx";
+import { placeMenus } from "./message-tools.tsx";
+
+interface Messages {
+  readonly chat: Chat;
+  /** The message whose menu is open, and the chat or thread in which it is. */
+  readonly aimed: { readonly message?: ChannelEvent; readonly chat: Chat };
+  /** The message to delete, if the reader agrees. */
+  readonly doomed: ChannelEvent | undefined;
+  /** Replaces the text of a message. */
+  readonly change: (message: ChannelEvent, text: string) => void;
+  /** Deletes the message, or keeps it. */
+  readonly decide: (isAgreed: boolean) => void;
+  /** Why the last change was refused. */
+  readonly problem: string;
+}
+
+export function useMessages(
+  channel: Channel,
+  group: Group | undefined,
+  composer: RefObject<ComposerHandle | null>,
+  part: TimelineWindow,
+  people: readonly Mentionable[],
+  { show, openThread }: Pick<Chat, "show" | "openThread">,
+): Messages {
+  const [aimed, setAimed] = useState<Messages["aimed"]>();
+  const [doomed, setDoomed] = useState<ChannelEvent>();
+  const [problem, setProblem] = useState("");
+  const isAdmin = useRef(false);
+  const mayPin = useRef(false);
+  mayPin.current = !group || has(group.role, group.rename);
+  isAdmin.current = group !== undefined && has(group.role, "admin");
+
+  const attempt = (change: Promise<void>, action: Action = "change") => {
+    setProblem("");
+    change.catch((error) => setProblem(sentence(error, action)));
+  };
+  const find = (seq: number) => {
+    const { events } = channel.events.snapshot;
+    return events.findLast((event) => event.seq === seq) ?? part.snapshot.events.find((event) => event.seq === seq);
+  };
+  // The same object until the chat changes, because every message uses it.
+  const makeChat = (): Chat => ({
+    channel,
+    find,
+    show,
+    reply: (message) => composer.current?.reply(message),
+    edit: (message) => composer.current?.edit(message),
+    react: ({ seq, reactions }, emoji) => {
+      const isOwn = (find(seq)?.reactions ?? reactions).some((reaction) => reaction.emoji === emoji && reaction.own);
+      attempt(channel.react(seq, emoji, !isOwn));
+    },
+    remove: setDoomed,
+    mayRemove: ({ own }) => own || isAdmin.current,
+    pin: ({ seq }, isPinned) => attempt(channel.pin(seq, isPinned), "pin"),
+    mayPin: () => mayPin.current,
+    openThread,
+    aim: (message, anchor, from = chat) => {
+      setAimed({ message, chat: from });
+      placeMenus(anchor);
+    },
+  });
+  const chat: Chat = useMemo(makeChat, [channel]);
+  const decide = (isAgreed: boolean) => {
+    setDoomed(undefined);
+    if (isAgreed && doomed) attempt(channel.delete(doomed.seq));
+  };
+  const change = ({ seq, text: old }: ChannelEvent, text: string) =>
+    attempt(channel.edit(seq, text, { mentions: newlyMentioned(old, text, people) }), "edit");
+  return { chat, aimed: aimed ?? { chat }, doomed, change, decide, problem };
+}

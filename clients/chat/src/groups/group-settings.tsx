@@ -1,0 +1,105 @@
+/** The name of a group, what it is about, and who may do what. */
+
+import type { Channel, ChannelSettings, Role } from "@throng/client";
+import { useState } from "preact/hooks";
+import { Photo } from "../finding/photo.tsx";
+import { directoryOf } from "../finding/server.ts";
+import type { Group } from "../session/groups.ts";
+import { sentence } from "../model/errors.ts";
+import { has } from "../model/roles.ts";
+import { Dialog } from "../ui/dialog.tsx";
+import { GroupFace } from "../ui/face.tsx";
+import { Field, Problem } from "../ui/field.tsx";
+import { useSession } from "../ui/hooks.ts";
+import { Listed } from "./open-group.tsx";
+
+const RIGHTS = [
+  ["post", "Who can write"],
+  ["add", "Who can add people"],
+  ["mentionAll", "Who can mention everyone"],
+  ["rename", "Who can change name, topic and pins"],
+] as const;
+const ROLES: readonly [Role, string][] = [["member", "Everyone"], ["admin", "Admins and owners"]];
+const PAUSES: readonly [number, string][] = [
+  [0, "No limit"],
+  [10, "One message in 10 seconds"],
+  [60, "One message a minute"],
+  [3_600, "One message an hour"],
+];
+const HISTORY: readonly [string, string][] = [["", "All messages"], ["hidden", "Only messages after they join"]];
+
+interface GroupSettingsProps {
+  readonly channel: Channel;
+  readonly group: Group;
+  readonly onClose: () => void;
+}
+
+export function GroupSettings({ channel, group, onClose }: GroupSettingsProps) {
+  const session = useSession();
+  const [problem, setProblem] = useState("");
+  const isAdmin = has(group.role, "admin");
+  const history = group.hideHistory ? "hidden" : "";
+  const submit = async (event: SubmitEvent) => {
+    event.preventDefault();
+    const data = new FormData(event.currentTarget as HTMLFormElement);
+    const text = (name: string) => String(data.get(name) ?? "").trim();
+    const rights = Object.fromEntries(RIGHTS.map(([name]) => [name, text(name)]));
+    const rules = isAdmin ? { ...rights, slowMode: Number(text("slowMode")), hideHistory: !!text("history") } : {};
+    const wanted: Partial<ChannelSettings> = { name: text("name"), topic: text("topic"), ...rules };
+    const changes = Object.entries(wanted).filter(([key, value]) => value !== group[key as keyof ChannelSettings]);
+    try {
+      if (changes.length) await channel.configure(Object.fromEntries(changes));
+      onClose();
+    } catch (error) {
+      setProblem(sentence(error, "configure"));
+    }
+  };
+  return (
+    <Dialog title="Change this group" onClose={onClose}>
+      <Photo hasPhoto={!!group.avatar} save={(photo) => directoryOf(session.accounts).setGroupPhoto(channel.id, photo)}>
+        <GroupFace id={channel.id} name={group.name || session.title(channel.info.snapshot)} avatar={group.avatar} />
+      </Photo>
+      {isAdmin && channel.info.snapshot.class === "open" && <Listed id={channel.id} />}
+      <form class="fields" onSubmit={submit}>
+        <Field label="Name" name="name" value={group.name} isOptional />
+        <Field label="Topic" name="topic" value={group.topic} isOptional hint="What people talk about here" />
+        {isAdmin && (
+          <>
+            {RIGHTS.map(([name, label]) => (
+              <Choice key={name} label={label} name={name} value={group[name]} options={ROLES} />
+            ))}
+            <Choice label="How often a member can write" name="slowMode" value={group.slowMode} options={PAUSES} />
+            <Choice label="What new members can read" name="history" value={history} options={HISTORY} />
+          </>
+        )}
+        <Problem>{problem}</Problem>
+        <button class="go">Save</button>
+      </form>
+    </Dialog>
+  );
+}
+
+interface ChoiceProps<T> {
+  readonly label: string;
+  readonly name: string;
+  readonly value: T;
+  readonly options: readonly (readonly [T, string])[];
+}
+
+/** A value that another app has set stays in the list. */
+function Choice<T extends string | number>({ label, name, value, options }: ChoiceProps<T>) {
+  const isKnown = options.some(([option]) => option === value);
+  return (
+    <label>
+      {label}
+      <select name={name}>
+        {!isKnown && <option value={value}>As it is now</option>}
+        {options.map(([option, text]) => (
+          <option key={option} value={option} selected={option === value}>
+            {text}
+          </option>
+        ))}
+      </select>
+    </label>
+  );
+}

@@ -1,0 +1,151 @@
+/** Next to a group: its name, what it is about, and who is in it. */
+
+import type { Channel, Member, Profile } from "@throng/client";
+import { useState } from "preact/hooks";
+import { DeleteGroup } from "../finding/delete-group.tsx";
+import { Invite } from "../finding/invite.tsx";
+import { Webhooks } from "../finding/webhooks.tsx";
+import { sentence } from "../model/errors.ts";
+import { plural } from "../model/names.ts";
+import { has } from "../model/roles.ts";
+import { go, hrefOf } from "../base/route.ts";
+import { Bans } from "./bans.tsx";
+import { Dialog } from "../ui/dialog.tsx";
+import { Problem } from "../ui/field.tsx";
+import { GroupSettings } from "./group-settings.tsx";
+import { useSession, useView } from "../ui/hooks.ts";
+import { MemberRow } from "./member-row.tsx";
+import { Invitation } from "./open-group.tsx";
+import { Panel } from "../ui/panel.tsx";
+import { PeopleField } from "./people-field.tsx";
+import { useBack } from "../ui/use-back.ts";
+import { useOnlineMembers } from "./use-online-members.ts";
+import type { MembersProps } from "../ui/more-api.ts";
+
+const NOBODY: readonly Member[] = [];
+
+export function Members({ channel, info, group, onClose }: MembersProps) {
+  const { people } = useSession();
+  useView(people);
+  useBack(onClose);
+  const own = group?.role ?? "member";
+  const [problem, setProblem] = useState("");
+  const act = (action: Promise<void>) => {
+    setProblem("");
+    action.catch((error) => setProblem(sentence(error, "moderate")));
+  };
+  const members = people.members(info) ?? NOBODY;
+  const online = useOnlineMembers(channel, members);
+  const [open, setOpen] = useState<"add" | "invite" | "change" | "webhooks" | "leave" | "delete">();
+  const close = () => setOpen(undefined);
+  const button = (label: string, opens: typeof open) => (
+    <button type="button" class={opens === "delete" ? "btn danger" : "btn"} onClick={() => setOpen(opens)}>
+      {label}
+    </button>
+  );
+  return (
+    <Panel label="Members" title={heading(members.length, online.size)} onClose={onClose}>
+      {group?.topic && <p class="topic">{group.topic}</p>}
+      {info.class === "open" && <Invitation id={info.id} />}
+      <ul>
+        {members.map((member) => (
+          <MemberRow
+            key={member.user}
+            channel={channel}
+            member={member}
+            own={own}
+            isHere={online.has(member.user)}
+            onAct={act}
+          />
+        ))}
+      </ul>
+      <Problem>{problem}</Problem>
+      {group && has(own, "admin") && <Bans channel={channel} group={group} />}
+      {open === "add" ? (
+        <AddPeople channel={channel} members={members} onDone={close} />
+      ) : (
+        <p class="acts">
+          {group && has(own, group.add) && button("Add people", "add")}
+          {group && has(own, group.add) && button("Invite with a link", "invite")}
+          {group && has(own, group.rename) && button("Change group", "change")}
+          {has(own, "admin") && button("Webhooks", "webhooks")}
+          {button("Leave group", "leave")}
+          {own === "owner" && button("Delete group", "delete")}
+        </p>
+      )}
+      {open === "invite" && <Invite id={info.id} isAdmin={has(own, "admin")} onClose={close} />}
+      {open === "change" && group && <GroupSettings channel={channel} group={group} onClose={close} />}
+      {open === "webhooks" && <Webhooks id={info.id} onClose={close} />}
+      {open === "leave" && <Leave channel={channel} onClose={close} />}
+      {open === "delete" && <DeleteGroup info={info} onClose={close} />}
+    </Panel>
+  );
+}
+
+const heading = (members: number, online: number) =>
+  `${plural(members, "person", "people")}${online ? `, ${online} online` : ""}`;
+
+interface AddPeopleProps {
+  readonly channel: Channel;
+  readonly members: readonly Member[];
+  readonly onDone: () => void;
+}
+
+function AddPeople({ channel, members, onDone }: AddPeopleProps) {
+  const [chosen, setChosen] = useState<readonly Profile[]>([]);
+  const [problem, setProblem] = useState("");
+  const add = async (event: Event) => {
+    event.preventDefault();
+    try {
+      for (const { id } of chosen) await channel.add(id);
+      onDone();
+    } catch (error) {
+      setProblem(sentence(error, "add"));
+    }
+  };
+  return (
+    <form class="people" onSubmit={add}>
+      <PeopleField
+        label="Who do you want to add?"
+        chosen={chosen}
+        without={members.map(({ user }) => user)}
+        onChange={setChosen}
+        onCancel={onDone}
+      />
+      <Problem>{problem}</Problem>
+      <p class="acts">
+        {chosen.length > 0 && <button class="go">Add</button>}
+        <button type="button" class="btn" onClick={onDone}>
+          Cancel
+        </button>
+      </p>
+    </form>
+  );
+}
+
+function Leave({ channel, onClose }: { channel: Channel; onClose: () => void }) {
+  const [problem, setProblem] = useState("");
+  const isOpen = channel.info.snapshot.class === "open";
+  const leave = async () => {
+    try {
+      await channel.leave();
+      go(hrefOf.chats);
+    } catch (error) {
+      setProblem(sentence(error, "leave"));
+    }
+  };
+  return (
+    <Dialog title="Leave this group?" onClose={onClose}>
+      <p>You can’t read it any more, {isOpen ? "until you join again" : "and only its members can add you again"}.</p>
+      <Problem>{problem}</Problem>
+      <p class="acts">
+        <button type="button" class="go" onClick={leave}>
+          Leave
+        </button>
+        <button type="button" class="btn" onClick={onClose}>
+          Stay
+        </button>
+      </p>
+    </Dialog>
+  );
+}

@@ -1,0 +1,103 @@
+/** Opens a chat with one person, or a new group with several. */
+
+import type { Profile } from "@throng/client";
+import { useEffect, useState } from "preact/hooks";
+import { keysIn } from "../encryption/state.ts";
+import { listsOf } from "../session/lists.ts";
+import { sentence } from "../model/errors.ts";
+import { list } from "../model/names.ts";
+import { go, hrefOf } from "../base/route.ts";
+import { Field, Problem } from "../ui/field.tsx";
+import { useSession } from "../ui/hooks.ts";
+import { Icon } from "../ui/icons.tsx";
+import { NewOpenGroup } from "./open-group.tsx";
+import { PeopleField } from "./people-field.tsx";
+import { useNewGroup } from "./use-new-group.ts";
+
+export function NewChat() {
+  const session = useSession();
+  const { client, me, people } = session;
+  const [isEncrypted, setEncrypted] = useState(false);
+  const contacts = useContacts();
+  const create = useNewGroup(isEncrypted ? "encrypted" : "group");
+  const [chosen, setChosen] = useState<readonly Profile[]>([]);
+  const [problem, setProblem] = useState("");
+  const [isBusy, setBusy] = useState(false);
+  const [isOpenGroup, setOpenGroup] = useState(false);
+
+  const start = async (event: Event) => {
+    event.preventDefault();
+    const [first] = chosen;
+    if (isBusy || !first) return;
+    const name = String(new FormData(event.currentTarget as HTMLFormElement).get("group")).trim();
+    setBusy(true);
+    const outcome = await (chosen.length > 1
+      ? create(chosen.map(({ id }) => id), name)
+      : (isEncrypted ? keysIn(session) : client).open(first.id).catch((error) => ({ problem: sentence(error, "open") })));
+    if ("id" in outcome) return go(hrefOf.chat(outcome.id));
+    setProblem(outcome.problem);
+    setBusy(false);
+  };
+
+  return (
+    <main>
+      <header class="bar">
+        <a class="ico back" href={hrefOf.chats} aria-label="All chats">
+          <Icon name="back" />
+        </a>
+        <div>
+          <h1>New chat</h1>
+        </div>
+      </header>
+      <div class="calm top">
+        <form onSubmit={start}>
+          <PeopleField
+            label="Who do you want to write to?"
+            chosen={chosen}
+            contacts={contacts}
+            // With one's own account alone, the chat is for notes. A group has it anyway.
+            without={chosen.length ? [me] : []}
+            onChange={(next) => {
+              setChosen(next);
+              setProblem("");
+            }}
+            onCancel={() => history.back()}
+          />
+          {chosen.length > 1 && <div class="fields"><Field label="Group name (optional)" name="group" isOptional /></div>}
+          {chosen.length > 0 && (
+            <label class="choice">
+              <input type="checkbox" checked={isEncrypted} onChange={() => setEncrypted(!isEncrypted)} />
+              <span>
+                Encrypt from end to end
+                <small>The server can’t read the messages. Each device needs your recovery key, and bots can’t take part.</small>
+              </span>
+            </label>
+          )}
+          <Problem>{problem}</Problem>
+          {chosen.length > 0 && (
+            <button class="go" aria-busy={isBusy}>
+              {chosen.length === 1 ? "Write to " : "Create a group with "}
+              {list(chosen.map(({ id, name }) => people.nameOf(id) ?? name))}
+            </button>
+          )}
+          <p>
+            <button type="button" class="txt" onClick={() => setOpenGroup(true)}>
+              Create an open group
+            </button>
+            {" · "}
+            <a class="txt" href={hrefOf.groups}>Browse open groups</a>
+          </p>
+        </form>
+      </div>
+      {isOpenGroup && <NewOpenGroup members={chosen} onClose={() => setOpenGroup(false)} />}
+    </main>
+  );
+}
+
+/** Empty until they are loaded. People can be found by name without them. */
+function useContacts(): readonly string[] {
+  const session = useSession();
+  const [contacts, setContacts] = useState<readonly string[]>([]);
+  useEffect(() => void listsOf(session).contacts.load().then(setContacts, () => {}), []);
+  return contacts;
+}

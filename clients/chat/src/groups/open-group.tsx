@@ -1,0 +1,72 @@
+/** Groups that anyone with their link can join. */
+
+import type { ChannelId, Profile } from "@throng/client";
+import { useEffect, useState } from "preact/hooks";
+import { copy } from "../base/clipboard.ts";
+import { directoryOf } from "../finding/server.ts";
+import { go, hrefOf } from "../base/route.ts";
+import { SERVER } from "../base/server.ts";
+import { Dialog } from "../ui/dialog.tsx";
+import { Field, Problem } from "../ui/field.tsx";
+import { useSession } from "../ui/hooks.ts";
+import { Switch } from "../settings/settings.tsx";
+import { useNewGroup } from "./use-new-group.ts";
+
+const LISTED = {
+  label: "List in the directory",
+  hint: "Everyone on this server can find the group by its name, and sees its topic and photo.",
+};
+
+export function NewOpenGroup({ members, onClose }: { members: readonly Profile[]; onClose: () => void }) {
+  const create = useNewGroup("open");
+  const [problem, setProblem] = useState("");
+  const [isBusy, setBusy] = useState(false);
+  const [isListed, setListed] = useState(false);
+  const submit = async (event: SubmitEvent) => {
+    event.preventDefault();
+    if (isBusy) return;
+    const name = String(new FormData(event.currentTarget as HTMLFormElement).get("name")).trim();
+    setBusy(true);
+    const outcome = await create(members.map(({ id }) => id), name, isListed);
+    if ("id" in outcome) return go(hrefOf.chat(outcome.id));
+    setProblem(outcome.problem);
+    setBusy(false);
+  };
+  return (
+    <Dialog title="New open group" onClose={onClose}>
+      <form class="stack" onSubmit={submit}>
+        <p>Anyone with its link can join and read it. You can’t make it private later.</p>
+        <div class="fields"><Field label="Name" name="name" /></div>
+        <Switch {...LISTED} isOn={isListed} isPossible onChange={async () => setListed(!isListed)} />
+        <Problem>{problem}</Problem>
+        <button class="go" aria-busy={isBusy}>
+          Create
+        </button>
+      </form>
+    </Dialog>
+  );
+}
+
+export function Listed({ id }: { id: ChannelId }) {
+  const server = directoryOf(useSession().accounts);
+  const [isOn, setOn] = useState<boolean>();
+  useEffect(() => void server.isListed(id).then(setOn, () => {}), [id]);
+  const toggle = () => server.setListed(id, !isOn).then(() => setOn(!isOn));
+  return <Switch {...LISTED} isOn={isOn ?? false} isPossible={isOn !== undefined} onChange={toggle} />;
+}
+
+export function Invitation({ id }: { id: ChannelId }) {
+  const [isCopied, setCopied] = useState(false);
+  const copyLink = () => {
+    copy(`${SERVER}${hrefOf.join(id)}`);
+    setCopied(true);
+  };
+  return (
+    <p class="topic">
+      Anyone with the link can join.{" "}
+      <button type="button" class="txt" aria-live="polite" onClick={copyLink}>
+        {isCopied ? "Copied" : "Copy link"}
+      </button>
+    </p>
+  );
+}

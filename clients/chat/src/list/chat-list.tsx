@@ -1,0 +1,165 @@
+/** The list of chats, and one's own name below it. */
+
+import type { ChannelId, ChannelInfo } from "@throng/client";
+import type { ComponentChildren } from "preact";
+import { useEffect, useRef, useState } from "preact/hooks";
+import { calls, isUnread } from "../model/attention.ts";
+import { steady } from "../model/order.ts";
+import { hrefOf } from "../base/route.ts";
+import { ChatFilter, findChats, isFieldWanted, onListKey } from "../ui/chat-filter.tsx";
+import { ChatRow } from "./chat-row.tsx";
+import { useNarrow, useSession, useView } from "../ui/hooks.ts";
+import { Icon, Logo } from "../ui/icons.tsx";
+import { later } from "../ui/later.tsx";
+import { RequestsRow } from "./requests.tsx";
+import { Self } from "../ui/self.tsx";
+import { ROW_REM, useRows } from "./use-rows.ts";
+import { EmptyList } from "./welcome.tsx";
+
+const Found = later("Found");
+const Mentions = later("Mentions");
+const RequestList = later("RequestList");
+const Threads = later("Threads");
+
+/** What the list shows. Chats in the archive are only there. */
+const SECTIONS = ["All", "Unread", "Mentions", "Threads", "Archive"] as const;
+type Section = (typeof SECTIONS)[number];
+/** On a phone, a chat replaces the list, and "Back" should return to the same section. */
+const lastSections = new WeakMap<object, Section>();
+
+export function ChatList({ current }: { current: ChannelId | undefined }) {
+  const { client, people, groups, drafts } = useSession();
+  const [listed, release] = useSteady(useView(client.channels));
+  const channels = listed.filter(({ isRequest }) => !isRequest);
+  const requests = listed.filter(({ isRequest }) => isRequest);
+  const isCurrentRequest = requests.some(({ id }) => id === current);
+  const [showsRequests, showRequests] = useState(isCurrentRequest);
+  useEffect(() => {
+    if (current) showRequests(isCurrentRequest);
+  }, [current, isCurrentRequest]);
+  useEffect(() => {
+    if (!requests.length) showRequests(false);
+  }, [requests.length]);
+  useEffect(() => isFieldWanted.subscribe(() => showRequests(false)), []);
+  useView(people);
+  useView(groups);
+  useView(drafts);
+  const isNarrow = useNarrow();
+  // In a narrow window the list is all there is, and therefore the page's main part.
+  const Pane = isNarrow ? "main" : "nav";
+  if (showsRequests && requests.length) {
+    return (
+      <Pane class="list requests" aria-label="Requests">
+        <RequestList requests={requests} current={current} onBack={() => showRequests(false)} />
+        <Self />
+      </Pane>
+    );
+  }
+  return (
+    <Pane class="list" aria-label="Chats" onKeyDown={onListKey}>
+      <header>
+        <Logo />
+        {isNarrow ? <h1 class="word">throng</h1> : <span class="word">throng</span>}
+        <a class="ico" href={hrefOf.new} aria-label="New chat" title="New chat">
+          <Icon name="write" />
+        </a>
+      </header>
+      <Sections channels={channels} current={current} onRelease={release}>
+        {requests.length > 0 && <RequestsRow requests={requests} onOpen={() => showRequests(true)} />}
+        {isNarrow && <EmptyList />}
+      </Sections>
+      <Self />
+    </Pane>
+  );
+}
+
+interface SectionsProps {
+  readonly channels: readonly ChannelInfo[];
+  readonly current: ChannelId | undefined;
+  /** The pointer or the focus has left the rows. */
+  readonly onRelease: () => void;
+  /** Rows above those of "All". */
+  readonly children: ComponentChildren;
+}
+
+function Sections({ channels, current, onRelease, children }: SectionsProps) {
+  const session = useSession();
+  const [chosen, choose] = useState<Section>(lastSections.get(session) ?? "All");
+  const { query, channel } = useView(session.search);
+  const active = channels.filter(({ isArchived }) => !isArchived);
+  const mentions = channels.reduce((sum, channel) => sum + channel.mentions + channel.replyMentions, 0);
+  const replies = channels.reduce((sum, channel) => sum + channel.unreadReplies, 0);
+  const archived = channels.filter(({ isArchived }) => isArchived);
+  // The title of the page counts these too.
+  const calling = archived.filter((channel) => calls(channel, Date.now())).length;
+  const counts = { All: 0, Unread: active.filter(isUnread).length, Mentions: mentions, Threads: replies, Archive: calling };
+  const section = query.trim() || channel ? "Found" : chosen === "Archive" && !archived.length ? "All" : chosen;
+  const shown = {
+    All: () => active,
+    Unread: () => active.filter((channel) => isUnread(channel) || channel.id === current),
+    Mentions: () => [],
+    Threads: () => [],
+    Archive: () => archived,
+    Found: () => findChats(session, channel ? [] : channels, query),
+  }[section]();
+  const { box, onScroll, start, end } = useRows(shown.length, section + query);
+  const show = (name: Section) => {
+    choose(name);
+    lastSections.set(session, name);
+    session.search.set({ query: "" });
+  };
+  return (
+    <>
+      <div>
+        <ChatFilter />
+        <div class="tabs">
+          {channels.length > 0 &&
+            SECTIONS.filter((name) => name !== "Archive" || archived.length).map((name) => (
+              <button key={name} type="button" aria-pressed={name === section} onClick={() => show(name)}>
+                {name} {counts[name] || ""}
+              </button>
+            ))}
+        </div>
+      </div>
+      <ul ref={box} class="rows" onScroll={onScroll} onPointerLeave={onRelease} onFocusOut={onRelease}>
+        {section === "All" && children}
+        <Rows chats={shown.slice(start, end)} before={start} after={shown.length - end} current={current} />
+        {section === "Unread" && !shown.length && <li class="note">You have read everything.</li>}
+        {section === "Found" && <Found query={query} hasChats={shown.length > 0} />}
+        {section === "Mentions" && <Mentions unread={mentions} />}
+        {section === "Threads" && <Threads />}
+      </ul>
+    </>
+  );
+}
+
+interface RowsProps {
+  readonly chats: readonly ChannelInfo[];
+  /** How many rows above and below these are not drawn. */
+  readonly before: number;
+  readonly after: number;
+  readonly current: ChannelId | undefined;
+}
+
+function Rows({ chats, before, after, current }: RowsProps) {
+  const entry = chats.find(({ id }) => id === current) ?? chats[0];
+  const gap = (rows: number) => rows > 0 && <li aria-hidden="true" style={{ blockSize: `${rows * ROW_REM}rem` }} />;
+  return (
+    <>
+      {gap(before)}
+      {chats.map((info) => (
+        <ChatRow key={info.id} info={info} isCurrent={info.id === current} isEntry={info === entry} isFar={before > 0} />
+      ))}
+      {gap(after)}
+    </>
+  );
+}
+
+/** Keeps the order while the pointer or the focus is in the list, so that no one hits the wrong row. */
+function useSteady(channels: readonly ChannelInfo[]): [channels: readonly ChannelInfo[], release: () => void] {
+  const [, redraw] = useState({});
+  const shown = useRef<readonly ChannelInfo[]>([]);
+  const isHeld = document.querySelector(".rows:hover, .rows:focus-within") !== null;
+  shown.current = isHeld ? steady(shown.current, channels) : channels;
+  return [shown.current, () => redraw({})];
+}

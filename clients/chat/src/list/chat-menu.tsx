@@ -1,0 +1,96 @@
+/** The menu of a chat: read, mute, archive, block. It opens from the list and from the chat. */
+
+import type { ChannelId, ChannelInfo } from "@throng/client";
+import { isEncrypted } from "@throng/client/encryption";
+import { useLayoutEffect, useRef } from "preact/hooks";
+import { showKeysOf } from "../encryption/state.ts";
+import { actionsOn, type ChatAction } from "../model/chat-actions.ts";
+import { go, hrefOf, route } from "../base/route.ts";
+import type { Session } from "../session/session.ts";
+import { threadsOf } from "../threads/followed.ts";
+import { aim } from "../ui/aim.ts";
+import { isFieldWanted } from "../ui/chat-filter.tsx";
+import { complain } from "../ui/complaint.tsx";
+import { useSession, useView } from "../ui/hooks.ts";
+import { PeerActions } from "../conversation/peer.tsx";
+import { placeMenu } from "../ui/place-menu.ts";
+
+const MENU = "chat-menu";
+
+/** One menu for all chats. */
+export function ChatMenu() {
+  const session = useSession();
+  const aimed = useView(aim);
+  const info = useView(session.client.channels).find(({ id }) => id === aimed?.id);
+  const menu = useRef<HTMLDivElement>(null);
+  useLayoutEffect(() => {
+    if (!aimed) return;
+    placeMenu(MENU, aimed.anchor);
+    menu.current?.showPopover();
+    menu.current?.querySelector("button")?.focus();
+  }, [aimed]);
+  const extras = [...(aimed?.extras ?? [])];
+  if (info && extras.length) extras.push({ label: "Search this chat", run: () => searchIn(session, info.id) });
+  if (info && extras.length && isEncrypted(info.id)) extras.push({ label: "Who can read this", run: () => showKeysOf(session, info) });
+  if (info?.unreadReplies) extras.push({ label: "Mark threads as read", run: () => readThreads(session, info.id) });
+  return (
+    <div id={MENU} class="menu" popover="auto" ref={menu}>
+      {extras.map(({ label, run }) => (
+        <button
+          key={label}
+          type="button"
+          onClick={() => {
+            menu.current?.hidePopover();
+            run();
+          }}
+        >
+          {label}
+        </button>
+      ))}
+      {info &&
+        actionsOn(info, Date.now()).map((action) => (
+          <button
+            key={action.label}
+            type="button"
+            onClick={() => {
+              menu.current?.hidePopover();
+              act(session, info, action);
+            }}
+          >
+            {action.label}
+            {action.key && <kbd aria-hidden="true">{action.key.toUpperCase()}</kbd>}
+          </button>
+        ))}
+      {info?.peer && info.peer !== session.me && (
+        <PeerActions user={info.peer} onChosen={() => menu.current?.hidePopover()} />
+      )}
+    </div>
+  );
+}
+
+function searchIn({ search }: Session, channel: ChannelId): void {
+  if (!document.querySelector(".list")) go(hrefOf.chats); // a narrow window shows one pane
+  search.set({ query: "", channel });
+  isFieldWanted.set(true);
+}
+
+function readThreads(session: Session, id: ChannelId): void {
+  const threads = threadsOf(session);
+  const read = () => threads.snapshot?.forEach((row) => row.channel === id && threads.markRead(id, row.first, row.head));
+  threads.refresh().then(read, (error) => complain(error, "flag"));
+}
+
+/** Keys on a row of the list. */
+export function pressOnChat(session: Session, info: ChannelInfo, event: KeyboardEvent): void {
+  const { key, altKey, ctrlKey, metaKey } = event;
+  if (altKey || ctrlKey || metaKey) return;
+  const action = actionsOn(info, Date.now()).find((action) => action.key === key.toLowerCase());
+  if (action) act(session, info, action);
+}
+
+function act({ client }: Session, { id }: ChannelInfo, action: ChatAction): void {
+  const place = route.snapshot;
+  // An open chat would be read again at once.
+  if (action.label === "Mark as unread" && place.page === "chat" && place.id === id) go(hrefOf.chats);
+  action.run(client.channel(id)).catch((error) => complain(error, "flag"));
+}

@@ -1,0 +1,33 @@
+/** The chats that strangers have begun. */
+
+import { useEffect, useRef } from "preact/hooks";
+import { ChatRow } from "./chat-row.tsx";
+import { useNarrow } from "../ui/hooks.ts";
+import { Icon } from "../ui/icons.tsx";
+import type { RequestListProps } from "../ui/more-api.ts";
+
+export function RequestList({ requests, current, onBack }: RequestListProps) {
+  const Title = useNarrow() ? "h1" : "h2";
+  const back = useRef<HTMLButtonElement>(null);
+  // The button that opened this list is gone, and the focus with it.
+  useEffect(() => {
+    if (document.activeElement === document.body) back.current?.focus();
+  }, []);
+  const entry = requests.find(({ id }) => id === current) ?? requests[0];
+  return (
+    <>
+      <header>
+        <button ref={back} type="button" class="ico back" aria-label="Back to all chats" onClick={onBack}>
+          <Icon name="back" />
+        </button>
+        <Title>Requests</Title>
+      </header>
+      <ul class="rows">
+        {requests.map((info) => (
+          <ChatRow key={info.id} info={info} isCurrent={info.id === current} isEntry={info === entry} />
+        ))}
+        <li class="note">People you have not talked to wait here, and so do their groups. Requests make no sound.</li>
+      </ul>
+    </>
+  );
+}

@@ -1,0 +1,147 @@
+/**
+ * Shows new messages as notifications of the system, if the reader has turned them on in this browser. While a page is
+ * open, it does so itself; without one, the server tells the service worker.
+ */
+
+import { subscribe, unsubscribe } from "@throng/client/push";
+import { shareLogin, unshareLogin } from "@throng/client/worker";
+import type { ChannelId } from "@throng/client";
+import { registerWorker } from "./builds.ts";
+import { calls } from "../model/attention.ts";
+import { Notifications } from "./notifications.ts";
+import type { Asked, Opened } from "../base/push-messages.ts";
+import { SERVER } from "../base/server.ts";
+import { Quiet } from "./quiet.ts";
+import { go, hrefOf, route } from "../base/route.ts";
+import type { Leaving, Session } from "./session.ts";
+import { read, write } from "../base/storage.ts";
+import { Value } from "../base/value.ts";
+
+/** In this time, the reader may see a message in this or another window, or on another device. */
+const UNSEEN_MS = 700;
+
+/** `blocked`: the reader must allow them in the browser's settings first. `open`: only while a page is open. */
+export type Notifying = "off" | "on" | "open" | "blocked" | "missing";
+
+export class Notifier extends Value<Notifying> {
+  readonly quiet: Quiet;
+  readonly #session: Session;
+  readonly #shown: Notifications;
+  readonly #server: Parameters<typeof unsubscribe>[0];
+  readonly #key: string;
+  readonly #end = new AbortController();
+  readonly #before = new Map<ChannelId, number>();
+  #isComplete = false;
+
+  constructor(session: Session) {
+    super("off");
+    session.onLeaving = (reason) => this.#close(reason);
+    this.#session = session;
+    this.#shown = new Notifications(session);
+    this.#server = { url: SERVER, token: session.accounts.token };
+    this.quiet = new Quiet(session.accounts);
+    this.#key = `throng.notify.${session.me}`;
+    if (!globalThis.Notification || !navigator.serviceWorker) this.set("missing");
+    else {
+      const { signal } = this.#end;
+      navigator.serviceWorker.addEventListener("message", (event) => this.#answer(event), { signal });
+      signal.addEventListener("abort", session.client.channels.subscribe(() => this.#watch()));
+      signal.addEventListener("abort", session.client.state.subscribe(() => this.#shown.checkSoon()));
+      this.#watch(); // notes what is unread already, so that the next message counts as new
+      if (Notification.permission === "denied") this.set("blocked");
+      else if (read(this.#key) && Notification.permission === "granted") void this.#start();
+    }
+  }
+
+  /** Asks the reader for permission, so it must be called for a click. */
+  async turnOn(): Promise<void> {
+    const permission = await Notification.requestPermission();
+    if (permission === "denied") this.set("blocked");
+    if (permission !== "granted") return;
+    write(this.#key, "on");
+    await this.#start();
+  }
+
+  async turnOff(): Promise<void> {
+    write(this.#key, undefined);
+    this.set("off");
+    await this.#shown.withdraw();
+    await unshareLogin(this.#session.me);
+    await unsubscribe(this.#server).catch(() => {}); // until this succeeds, the worker shows no texts
+  }
+
+  /** The page no longer belongs to this account. When its login ends, no names or texts stay in the browser. */
+  async #close(reason: Leaving): Promise<void> {
+    this.#end.abort();
+    if (reason === "switch") return;
+    if (reason === "logout") write(this.#key, undefined);
+    await this.#shown.withdraw();
+  }
+
+  async #start(): Promise<void> {
+    this.set("open");
+    // This part loads late, so the open chat may have been read before it could notice.
+    const place = route.snapshot;
+    if (place.page === "chat" && isSeen(place.id)) void this.#shown.withdraw(place.id);
+    void this.#shown.adopt();
+    try {
+      await registerWorker();
+      await subscribe(await navigator.serviceWorker.ready, this.#server);
+      if (!read(this.#key) || this.#end.signal.aborted) return;
+      await shareLogin(this.#session.accounts).catch(() => {}); // the worker can notify without the text
+      if (read(this.#key)) this.set("on");
+    } catch {
+      // The server or the browser sends no push messages, or there is no connection. The next start tries again.
+    }
+  }
+
+  get #isOn(): boolean {
+    return this.snapshot === "on" || this.snapshot === "open";
+  }
+
+  /** Notifies of what is new since the last change of the list, and withdraws what was read. */
+  #watch(): void {
+    const { channels, state } = this.#session.client;
+    for (const info of channels.snapshot) {
+      const now = calls(info, Date.now());
+      const before = this.#before.get(info.id) ?? (this.#isComplete ? 0 : now);
+      this.#before.set(info.id, now);
+      if (!this.#isOn || now === before) continue;
+      if (!now) void this.#shown.withdraw(info.id);
+      else if (now > before) setTimeout(() => this.#notify(info.id), UNSEEN_MS);
+    }
+    this.#isComplete ||= state.snapshot.status === "online";
+    this.#shown.checkSoon();
+  }
+
+  async #notify(id: ChannelId): Promise<void> {
+    const view = this.#session.client.channel(id).info;
+    const isDue = () => !this.#end.signal.aborted && this.#isOn && calls(view.snapshot, Date.now()) && !isSeen(id);
+    // The message may be read while the setting loads.
+    if (!isDue() || (await this.quiet.isOn()) || !isDue()) return;
+    await this.#shown.show(view.snapshot);
+  }
+
+  #answer({ data, ports }: MessageEvent<Asked | Opened>): void {
+    const isMine = data.user === this.#session.me;
+    if (data.type === "opened" && isMine) go(hrefOf.message(data.channel, data.seq));
+    if (data.type === "asked" && isMine) this.#shown.follow(data.channel);
+    const answer = data.type === "opened" ? isMine && "mine" : isMine && isSeen(data.channel) && "seen";
+    ports[0]?.postMessage(answer);
+  }
+}
+
+const notifiers = new WeakMap<Session, Notifier>();
+
+/** The notifier of a session, which starts with the first call. */
+export function notifierOf(session: Session): Notifier {
+  const notifier = notifiers.get(session) ?? new Notifier(session);
+  notifiers.set(session, notifier);
+  return notifier;
+}
+
+/** Whether the reader looks at a chat. */
+function isSeen(channel: ChannelId): boolean {
+  const place = route.snapshot;
+  return document.visibilityState === "visible" && document.hasFocus() && place.page === "chat" && place.id === channel;
+}

@@ -1,0 +1,167 @@
+/** Everything that belongs to one signed-in account in this window. */
+
+import {
+  browserStore, connect, type Account, type Accounts, type ChannelId, type ChannelInfo, type Client, type UserId,
+} from "@throng/client";
+import { encryption } from "@throng/client/encryption";
+import type { FileOutbox } from "@throng/client/files";
+import { Connection } from "./connection.ts";
+import { Drafts } from "./drafts.ts";
+import { Groups } from "./groups.ts";
+import { EVERYONE, type Mentionable } from "../model/mentions.ts";
+import { list } from "../model/names.ts";
+import { has } from "../model/roles.ts";
+import { NO_NAMES, deleteNames, readNames } from "../base/names.ts";
+import { People } from "./people.ts";
+import { SERVER } from "../base/server.ts";
+import { read, write } from "../base/storage.ts";
+import { Value } from "../base/value.ts";
+
+/** Prefix of a key in the storage. It outlasts a logout, so that the next login does not reveal the user. */
+const INVISIBLE = "throng.invisible.";
+
+/**
+ * Why a session ends. After `refused` the server no longer accepts the account's login, and after `password` it has
+ * replaced it.
+ */
+export type Leaving = "switch" | "logout" | "refused" | "password";
+
+export class Session {
+  readonly client: Client;
+  readonly connection: Connection;
+  readonly people: People;
+  readonly groups: Groups;
+  /** Counts the times that the recovery key was entered. What was loaded before may be readable now. */
+  readonly unlocks = new Value(0);
+  readonly drafts: Drafts;
+  /** The text in the field above the chats, the only chat to search, and whether both stay when the page changes. */
+  readonly search = new Value<{ query: string; channel?: string | undefined; isKept?: boolean }>({ query: "" });
+  /** Ends notifications; set by `notifier.ts`, which loads later. */
+  onLeaving: ((reason: Leaving) => Promise<void>) | undefined;
+  /** Ends a call while the client is still open; set by `calls/screen/phone.ts`, which loads with the first call. */
+  hangUp: (() => Promise<void>) | undefined;
+  readonly me: UserId;
+  /** Whether this login began with a new password, and the settings have not confirmed that yet. */
+  hasNewPassword = false;
+  /** Set by `files/uploads.ts`, which loads later. */
+  fileOutbox: FileOutbox | undefined;
+  /** What the list says about the chats that have files in a tray. */
+  readonly trays = new Value<Readonly<Record<ChannelId, string>>>({});
+  /** The names from the last visit, once {@link restored} has resolved. */
+  stored = NO_NAMES;
+  readonly restored: Promise<void>;
+  readonly #end = new AbortController();
+  readonly ended = this.#end.signal;
+  #isEndingLogin = false;
+
+  constructor(
+    readonly accounts: Accounts,
+    readonly account: Account,
+    /** `next`: the login that has replaced this one, in this or another tab. */
+    private readonly onLeave: (reason: Leaving, next: Account | undefined) => void,
+    /** Deletes the keys of a session whose login has ended. */
+    private readonly endKeys: (session: Session) => Promise<void>,
+  ) {
+    this.me = account.profile.id;
+    const invisible = !!read(INVISIBLE + this.me);
+    const store = browserStore(account);
+    this.client = connect({ url: SERVER, token: accounts.token, store, app: "throng-chat/0.1", invisible, summaries: true, encryption });
+    this.connection = new Connection(this.client);
+    this.people = new People(this.client, accounts, account.profile);
+    this.groups = new Groups(this.client, this.me);
+    this.drafts = new Drafts(this.me);
+    this.restored = readNames(this.me).then((names) => {
+      this.stored = names;
+      this.people.remember(names.people.filter(({ id }) => !this.people.snapshot.profiles.has(id)), 0);
+    });
+    this.client.state.subscribe(() => this.#leaveIfRefused());
+    const onStorage = ({ key }: StorageEvent) => {
+      // Another tab may have logged out while the server could not be reached.
+      if (accounts.current?.device !== account.device) void this.leave("refused");
+      else this.drafts.changed(key);
+    };
+    addEventListener("storage", onStorage, { signal: this.#end.signal });
+  }
+
+  /** Whether logging out would delete something that the user wrote: a draft, or a message that is not in its chat. */
+  get hasUnsent(): boolean {
+    if (this.fileOutbox?.snapshot.length) return true;
+    return this.drafts.snapshot.size > 0 || this.client.channels.snapshot.some(({ unsent }) => unsent > 0);
+  }
+
+  setInvisible(isInvisible: boolean): void {
+    write(INVISIBLE + this.me, isInvisible ? "on" : undefined);
+    this.client.setInvisible(isInvisible);
+  }
+
+  changePassword(password: string, newPassword: string): Promise<void> {
+    return this.#endLogin(this.accounts.changePassword(password, newPassword), "password");
+  }
+
+  erase(proof: object): Promise<void> {
+    return this.#endLogin(this.accounts.request("POST", "/v1/me/erase", proof), "logout");
+  }
+
+  /** The server closes the session before it answers such a request. */
+  async #endLogin(request: Promise<unknown>, reason: Leaving): Promise<void> {
+    this.#isEndingLogin = true;
+    try {
+      await request;
+      await this.leave(reason);
+    } finally {
+      this.#isEndingLogin = false;
+      this.#leaveIfRefused();
+    }
+  }
+
+  #leaveIfRefused(): void {
+    if (!this.#isEndingLogin && this.client.state.snapshot.status === "signed-out") void this.leave("refused");
+  }
+
+  /** Ends the session. If the login has ended, only what the user wrote and did not send stays in the browser. */
+  async leave(reason: Leaving): Promise<void> {
+    if (this.#end.signal.aborted) return;
+    this.#end.abort();
+    const next = this.accounts.all.find(({ before }) => before.includes(this.account.device));
+    if (this.hangUp) await this.hangUp();
+    const isOver = reason !== "switch" && !next;
+    if (isOver) await this.endKeys(this);
+    await Promise.all([this.onLeaving?.(next ? "switch" : reason), this.client.close()]);
+    if (isOver) {
+      this.groups.clear();
+      await deleteNames(this.me);
+    }
+    if (reason === "logout") {
+      this.drafts.clear();
+      await this.fileOutbox?.clear();
+      await this.accounts.logout();
+    }
+    this.onLeave(reason, next);
+  }
+
+  /** Whom a message in a group can mention. */
+  mentionable(info: ChannelInfo): readonly Mentionable[] {
+    if (info.class === "direct") return [];
+    const found = (this.people.members(info) ?? []).flatMap(({ user }) => {
+      const profile = user === this.me ? undefined : this.people.profile(user);
+      return profile ? { name: profile.name, label: profile.displayName || profile.name, user } : [];
+    });
+    const group = this.groups.of(info);
+    const all = { name: EVERYONE, label: "Everyone here", user: undefined };
+    return group && has(group.role, group.mentionAll) ? [...found, all] : found;
+  }
+
+  /** The name of a chat: of the other person, of the group, or of its members. Empty until it is loaded. */
+  title(info: ChannelInfo): string {
+    if (info.class === "direct") {
+      if (info.peer === this.me) return "Notes to self";
+      return (info.peer && this.people.nameOf(info.peer)) ?? "";
+    }
+    const name = this.groups.title(info);
+    if (name) return name;
+    const members = this.people.members(info);
+    if (!members) return this.stored.titles[info.id] ?? "";
+    const others = members.filter(({ user }) => user !== this.me).map(({ user }) => this.people.nameOf(user) ?? "…");
+    return others.length ? list(others) : "Only you";
+  }
+}

@@ -1,0 +1,39 @@
+/** The form that changes the password. */
+
+import { useEffect, useState } from "preact/hooks";
+import { useMe } from "../account/requests.ts";
+import { PASSWORD } from "../model/rules.ts";
+import { Field, Problem } from "../ui/field.tsx";
+import { useSession } from "../ui/hooks.ts";
+import { useAttempt } from "../ui/use-attempt.ts";
+
+const HINT = `At least ${PASSWORD.min} characters. Your other devices will be logged out.`;
+
+export function Password() {
+  const session = useSession();
+  const [problem, attempt] = useAttempt("password");
+  const [state, setState] = useState<"busy" | "changed" | undefined>(session.hasNewPassword ? "changed" : undefined);
+  useEffect(() => void (session.hasNewPassword = false), []);
+  // After a change, a new session draws the page again.
+  const change = async (form: HTMLFormElement) => {
+    const data = new FormData(form);
+    setState("busy");
+    await session.changePassword(String(data.get("old")), String(data.get("new"))).finally(() => setState(undefined));
+  };
+  const submit = (event: SubmitEvent) => {
+    event.preventDefault();
+    if (state !== "busy") attempt(change(event.currentTarget as HTMLFormElement));
+  };
+  if (useMe()?.oidc) return <p>You log in through single sign-on. Change your password there.</p>;
+  return (
+    <form class="fields" onSubmit={submit}>
+      <Field label="Current password" name="old" type="password" autocomplete="current-password" />
+      <Field label="New password" name="new" type="password" autocomplete="new-password" hint={HINT} />
+      <Problem>{problem}</Problem>
+      <button class="go" aria-busy={state === "busy"}>
+        Change password
+      </button>
+      <p role="status">{state === "changed" && "Your password was changed."}</p>
+    </form>
+  );
+}

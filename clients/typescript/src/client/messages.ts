@@ -1,0 +1,58 @@
+/** Single messages: loading one by its number, who has reacted to it, and copies of its files for another channel. */
+
+import type { AccountsApi, ChannelEvent, ChannelId, Client, UserId } from "../api.js";
+import { checkId, checkNumber } from "../base/arguments.js";
+import { filesOf, type Attachment } from "./attachments.js";
+import { numberIn } from "../engine/changes.js";
+import type { ClientView } from "./client.js";
+import { Attribute } from "../wire/values.js";
+
+type Requester = Pick<AccountsApi, "request">;
+
+/** A person who has reacted to a message. */
+export interface Reactor {
+  /** The person's number in the channel, by which the list is sorted. */
+  readonly member: number;
+  readonly user: UserId;
+  readonly emoji: readonly string[];
+}
+
+/** One event as it is now. Undefined if the channel does not have it, or no longer. */
+export async function eventAt(client: Client, id: ChannelId, seq: number): Promise<ChannelEvent | undefined> {
+  const after = Math.max(checkNumber(seq, "seq") - 1, 0);
+  const [event] = await (client as ClientView).call("history", checkId(id, "channel"), after, 1);
+  if (event?.seq !== seq) return undefined;
+  return event.sender === client.user ? { ...event, own: true } : event;
+}
+
+/** Like {@link eventAt}, but follows a change to its message. A `Mention` names an edit if that has added the user. */
+export async function messageAt(client: Client, id: ChannelId, seq: number): Promise<ChannelEvent | undefined> {
+  const event = await eventAt(client, id, seq);
+  const target = event?.kind === "change" && numberIn(event.attributes, Attribute.Target);
+  return target ? eventAt(client, id, target) : event;
+}
+
+/** Up to 100 people who have reacted to a message. `after`: the `member` of the last one of the previous page. */
+export async function reactors(
+  accounts: Requester, id: ChannelId, seq: number, after = 0,
+): Promise<{ readonly reactors: readonly Reactor[]; readonly more: boolean }> {
+  const message = `/v1/channels/${checkId(id, "channel")}/messages/${checkNumber(seq, "seq")}`;
+  return accounts.request("GET", `${message}/reactions?after=${checkNumber(after, "after")}`);
+}
+
+/**
+ * Copies the files of a message to another channel, for `sendFiles` there within a day. The copies stay if the original
+ * is deleted. A message without files needs no request.
+ */
+export async function copyFiles(
+  accounts: Requester, from: ChannelId, message: ChannelEvent, to: ChannelId,
+): Promise<readonly Attachment[]> {
+  const originals = filesOf(message);
+  if (!originals.length) return [];
+  const [path, body] = [`/v1/channels/${checkId(to, "channel")}/files/copies`, { channel: from, seq: message.seq }];
+  const { files } = await accounts.request<{ files: { id: string }[] }>("POST", path, body);
+  // The copies are in the order of the message, where a poster follows its video.
+  const copyOf = (file: Attachment): Attachment[] =>
+    files.splice(0, 1).map(({ id }) => ({ ...file, id, poster: file.poster && copyOf(file.poster)[0] }));
+  return originals.flatMap(copyOf);
+}

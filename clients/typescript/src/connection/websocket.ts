@@ -1,0 +1,35 @@
+/** Frames over a WebSocket (SPEC §3). */
+
+import { lost, type Adapter } from "./transport.js";
+import { Code, WebSocketCode, codeOfWebSocket } from "../wire/codes.js";
+
+/** `WebSocket.OPEN`, which not every runtime has as a global. */
+const SOCKET_OPEN = 1;
+
+export const webSocket: Adapter = {
+  name: "websocket",
+  scheme: /^wss?:/,
+  open(url, events, options) {
+    const socket = new ((options.webSocket ?? WebSocket) as typeof WebSocket)(url, "throng.v1.bin");
+    socket.binaryType = "arraybuffer";
+    socket.onopen = () => events.open(true);
+    socket.onmessage = ({ data }) => events.message(data);
+    socket.onclose = ({ code }) => events.closed(lost("the connection was lost", codeOfWebSocket(code)));
+    // Node.js 20 reports a failed attempt only here.
+    socket.onerror = () => socket.readyState || events.closed(lost("the connection was lost"));
+    return {
+      get buffered() {
+        return socket.bufferedAmount;
+      },
+      send(frame) {
+        if (socket.readyState === SOCKET_OPEN) socket.send(frame);
+      },
+      close(code) {
+        socket.onopen = socket.onmessage = socket.onclose = null;
+        socket.onerror = () => {}; // the package `ws` throws if an attempt is given up without a listener
+        // Browsers may send only 1000 and codes from 3000 (W-WS-6).
+        socket.close(code === Code.NORMAL ? WebSocketCode.Normal : WebSocketCode.Private + code);
+      },
+    };
+  },
+};

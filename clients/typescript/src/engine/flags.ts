@@ -1,0 +1,30 @@
+/** What the user has chosen for a channel in the list of chats (SPEC §11, FLAG). */
+
+import type { ChannelFlags } from "../api.js";
+import { checkChoice, checkNumber, checkType } from "../base/arguments.js";
+import type { Mark } from "./marks.js";
+import { Flag, RowState, bitsOf } from "../wire/values.js";
+
+/** The values of {@link Flag.Notify}, by their numbers. */
+const NOTIFY = ["all", "mentions", "none", "every"] as const;
+/** In the order of {@link Flag}. */
+const FLAGS = ["notify", "mutedUntil", "isArchived", "isMarkedUnread"];
+
+/** The choices and the other bits in a row of the inbox. */
+export const flagsOf = ({ state, mutedUntil }: Mark) => ({
+  notify: NOTIFY[bitsOf(state, RowState.Notify)]!,
+  mutedUntil,
+  isArchived: !!(state & RowState.Archived),
+  isMarkedUnread: !!(state & RowState.Unread),
+  isLarge: !!(state & RowState.Large),
+  isRequest: !!(state & RowState.Request),
+  isAwaited: !!(state & RowState.Awaited),
+});
+
+/** The fields of one FLAG for each change. */
+export const flagChanges = (changes: Partial<ChannelFlags>): { flag: Flag; value: number }[] =>
+  Object.entries(checkType(changes, "flags", "object")).map(([name, value]) => {
+    const flag: Flag = FLAGS.indexOf(checkChoice(name, "flag", FLAGS)) + Flag.Notify;
+    if (flag === Flag.Notify) value = NOTIFY.indexOf(checkChoice(value as ChannelFlags["notify"], name, NOTIFY));
+    return { flag, value: flag > Flag.MutedUntil ? +checkType(value, name, "boolean") : checkNumber(value as number, name) };
+  });

@@ -1,0 +1,186 @@
+/**
+ * Loads what is missing in a channel, one request after the other:
+ *
+ *     subscription ─► gap between cursor and head ─► a screenful of history ─► names of senders
+ */
+
+import type { Member } from "../api.js";
+import type { Chan } from "./channel.js";
+import type { Engine } from "./engine.js";
+import { GAP_MAX, HISTORY_PAGE, PAGE } from "../base/limits.js";
+import type { Expiry } from "../connection/requests.js";
+import { currentOf, eventsOf, messagesIn, type Event } from "./timeline.js";
+import type { Answer, Fields, Request } from "../wire/frames.js";
+import { Freshness, MemberList } from "../wire/values.js";
+
+/** What the loader needs from the engine. */
+type Host = Pick<Engine, "epoch" | "summaries" | "enter" | "ask" | "unsubscribe" | "add" | "touch" | "remove">;
+
+export type ListQuery = Omit<Request<"LIST">, "channel" | "limit">;
+type MembersPage = Fields<"MEMBERS_PAGE">;
+
+/** Loads all pages of a list of members. */
+export async function allMembers(load: (after: number) => Promise<MembersPage>): Promise<MembersPage["members"]> {
+  const found: MembersPage["members"] = [];
+  for (let more = true; more; ) {
+    const page = await load(found.at(-1)?.member ?? 0);
+    found.push(...page.members);
+    more = page.more && page.members.length > 0;
+  }
+  return found;
+}
+
+export class Loader {
+  readonly #host: Host;
+
+  constructor(host: Host) {
+    this.#host = host;
+  }
+
+  /** Loads until nothing is missing. Calls during a run make it check again. */
+  async run(chan: Chan): Promise<void> {
+    if (!this.#host.epoch) return; // the first session loads everything
+    await chan.loading.run(async () => {
+      try {
+        while (await this.#step(chan));
+      } catch (error) {
+        if ((error as { code?: string }).code === "not_found") this.#host.remove(chan);
+      }
+      this.#host.touch(chan);
+    });
+  }
+
+  /** Makes the next request. Returns false if nothing is missing. */
+  async #step(chan: Chan): Promise<boolean> {
+    const host = this.#host;
+    const { id: channel, line } = chan;
+    const isShown = chan.watchers > 0;
+    if (isShown && !chan.isLive) {
+      const answer = await host.ask("SUBSCRIBE", { digests: host.summaries, channel, after: line.cursor, epoch: host.epoch }, false);
+      if (answer.name === "RESET") return this.#reset(chan, answer);
+      chan.isLive = true;
+      if (!chan.watchers) host.unsubscribe(chan); // no screen shows it any more
+      line.raise(answer.head, answer.messages);
+      if (line.cursor === answer.head) line.messages = answer.messages;
+      return true;
+    }
+    // Whatever the list has loaded, clients that open a channel ask for the same page, so that a gateway can share it.
+    const isBare = isShown && line.events.length < PAGE / 2 && line.hasOlder;
+    if (isBare && line.events.length && line.before >= line.head - PAGE && (await this.older(chan, line.head))) return true;
+    const after = line.cursor;
+    if (after < line.head) {
+      if (line.head - after > (isShown && !isBare ? GAP_MAX : PAGE) || !line.events.length) {
+        line.jump(Math.max(line.head - (isShown ? PAGE : 1), line.floor - 1));
+      }
+      return this.#gap(chan);
+    }
+    if ((isShown ? line.events.length < PAGE / 2 : !line.last) && line.hasOlder) return this.older(chan, line.before, chan);
+    return this.#name(chan, line.events, chan);
+  }
+
+  async #gap(chan: Chan): Promise<boolean> {
+    const { line } = chan;
+    const after = line.cursor;
+    const page = await this.#fetch(chan, after, Math.min(line.head - after, 200), chan);
+    if (page.name === "RESET") return this.#reset(chan, page);
+    if (page.first === line.cursor + 1) line.messages ??= page.messages;
+    this.#host.add(chan, eventsOf(page));
+    if (line.cursor > after) return true;
+    line.head = Math.max(page.head, after); // the history of a former member ends before the head
+    return line.head === after;
+  }
+
+  #fetch({ id: channel, line }: Chan, after: number, limit: number, expires: Expiry): Promise<Answer<"FETCH">> {
+    const { epoch } = this.#host;
+    const fields = { channel, after, epoch, limit, freshness: Freshness.AtLeast, atLeast: line.head, current: true };
+    return this.#host.ask("FETCH", fields, expires);
+  }
+
+  /** Starts over in a new epoch, or where the history begins (W-RST-2). */
+  #reset(chan: Chan, { epoch, floor, head }: Fields<"RESET">): boolean {
+    this.#host.enter(epoch!);
+    const { line } = chan;
+    chan.isLive = false;
+    line.floor = floor!;
+    if (line.cursor < floor! - 1) {
+      line.head = head!;
+      line.jump(Math.max(head! - PAGE, floor! - 1));
+    }
+    return true;
+  }
+
+  /**
+   * Loads a page of older events, which may reach into the loaded ones up to `end`. Returns whether there are more. Calls
+   * during a call get the same answer.
+   */
+  older(chan: Chan, end = chan.line.before, expires: Expiry = true): Promise<boolean> {
+    chan.older ??= this.#older(chan, end, expires).finally(() => (chan.older = undefined));
+    return chan.older;
+  }
+
+  async #older(chan: Chan, end: number, expires: Expiry): Promise<boolean> {
+    const { line } = chan;
+    const { before } = line;
+    if (!line.hasOlder) return false;
+    const events: Event[] = [];
+    const first = Math.max(end - PAGE, line.floor - 1);
+    for (let after = first; after < before || !events.length; after = events.at(-1)!.seq) {
+      const page = await this.#fetch(chan, after, end - after, expires);
+      if (page.name === "RESET") return this.#reset(chan, page);
+      if (!page.first) return false;
+      events.push(...eventsOf(page)); // a page may end early (W-FETCH-1)
+    }
+    if (chan.line === line && line.before === before) {
+      line.events = [...events.filter(({ seq }) => seq <= before), ...line.events];
+      this.#host.add(chan, events);
+    }
+    this.#host.touch(chan);
+    void this.run(chan);
+    return line.hasOlder;
+  }
+
+  /** Pinned messages, a thread or the events since a time, as they are now, and whether there are more. */
+  async list(chan: Chan, selection: ListQuery): Promise<{ events: readonly Event[]; more: boolean }> {
+    const page = await this.#host.ask("LIST", { channel: chan.id, limit: PAGE, ...selection });
+    return { more: page.more, events: await this.#withSenders(chan, currentOf(page.events, page)) };
+  }
+
+  /** Events after this one. The timeline does not change. */
+  async history(chan: Chan, after: number, limit = HISTORY_PAGE): Promise<readonly Event[]> {
+    const fields = { channel: chan.id, after, epoch: this.#host.epoch, limit, current: true };
+    const page = await this.#host.ask("FETCH", { ...fields, freshness: Freshness.Linearizable });
+    if (page.name !== "RESET") {
+      let count = page.messages;
+      return this.#withSenders(chan, eventsOf(page).map((event) => ({ ...event, count: (count += messagesIn([event])) })));
+    }
+    // Retention has deleted the events before the floor, or there are none yet.
+    return after < page.floor! - 1 ? this.history(chan, page.floor! - 1, limit) : [];
+  }
+
+  async #withSenders(chan: Chan, events: Event[]): Promise<readonly Event[]> {
+    while (await this.#name(chan, events).catch(() => {}));
+    return events.map((event) => ({ ...event, sender: chan.names.get(event.from) }));
+  }
+
+  /** Looks up a page of senders who are not known, even if they have left. Returns false if all are known. */
+  async #name(chan: Chan, events: readonly Event[], expires: Expiry = false): Promise<boolean> {
+    const { names } = chan;
+    const missing = [...events.map(({ from }) => from), ...chan.typing].filter((from) => !names.has(from));
+    if (!missing.length) return false;
+    const before = Math.min(...missing) - 1;
+    await this.#page(chan, before, MemberList.All, expires, Math.min(Math.max(...missing) - before, 200));
+    names.set(before + 1, names.get(before + 1)); // do not ask again, even if an older server has not listed this one
+    return true;
+  }
+
+  members(chan: Chan): Promise<readonly Member[]> {
+    return allMembers((after) => this.#page(chan, after, MemberList.Present, true));
+  }
+
+  /** Asks for members with higher numbers, and remembers them. */
+  async #page({ id: channel, names }: Chan, after: number, list: MemberList, expires: Expiry, limit = 200): Promise<MembersPage> {
+    const page = await this.#host.ask("MEMBERS", { list, channel, after, limit }, expires);
+    for (const { member, user } of page.members) names.set(member, user);
+    return page;
+  }
+}

@@ -1,0 +1,36 @@
+/** Summaries of large channels: DIGEST and AUDIENCE. */
+
+import type { Engine } from "./engine.js";
+import { withTallies } from "./tallies.js";
+import { eventOf } from "./timeline.js";
+import type { Fields, Frame } from "../wire/frames.js";
+import { Kind } from "../wire/values.js";
+
+/** No member has this number. */
+const NO_SENDER = 0;
+
+/** Applies a DIGEST or an AUDIENCE, and ignores other frames. */
+export function takeSummary(engine: Engine, frame: Frame): void {
+  if (frame.name === "DIGEST") takeDigest(engine, frame);
+  if (frame.name !== "AUDIENCE") return;
+  const { channel, members, online, reads } = frame;
+  const chan = engine.channel(channel);
+  chan.audience = { members, online, reads };
+  engine.touch(chan);
+}
+
+/** W-DIG-3. */
+function takeDigest(engine: Engine, { channel, after, last: seq, tallies }: Fields<"DIGEST">): void {
+  const chan = engine.channel(channel);
+  const { line } = chan;
+  line.raise(seq);
+  if (after <= line.cursor && line.cursor < seq && line.messages !== undefined) {
+    const empty = { sender: NO_SENDER, origin: undefined, attributes: new Map(), body: new Uint8Array() };
+    const event = { ...eventOf({ ...empty, seq, kind: Kind.Reaction, ts: chan.moved }), tallies };
+    chan.names.set(NO_SENDER, undefined); // the loader must not ask for it
+    line.events = withTallies(line.events, event);
+    line.cursor = seq - 1;
+    engine.add(chan, [event]);
+  }
+  if (line.cursor < line.head) void engine.load(chan);
+}

@@ -1,0 +1,77 @@
+/** State in IndexedDB. */
+
+import type { Account, DeviceId, Store } from "../api.js";
+import { checkType } from "../base/arguments.js";
+import { RETIRED, TABLE, nameOf, open, settled } from "../base/database.js";
+import type { Engine } from "../engine/engine.js";
+import { SavedRecords, inherit, type Disk } from "./records.js";
+import type { Backend, Emit, Entry } from "../engine/store.js";
+import { Tabs } from "./tabs.js";
+
+async function read(database: IDBDatabase): Promise<Map<string, unknown>> {
+  const table = database.transaction(TABLE).objectStore(TABLE);
+  const [keys, values] = await Promise.all([settled(table.getAllKeys()), settled(table.getAll())]);
+  return new Map(keys.map((key, at) => [key as string, values[at]]));
+}
+
+class IndexedRecords implements Disk {
+  #database: IDBDatabase | undefined;
+  readonly #device: DeviceId;
+  readonly #before: readonly DeviceId[];
+
+  constructor(device: DeviceId, before: readonly DeviceId[]) {
+    this.#device = device;
+    this.#before = before;
+  }
+
+  async read(): Promise<Map<string, unknown>> {
+    this.#database = await open(this.#device);
+    this.#database.onversionchange = () => this.close(); // the login has ended
+    const records = await read(this.#database);
+    for (const device of this.#before) {
+      const note = `from/${device}`;
+      const isTaken = records.has(note) || (await this.#adopt(device, note).catch(() => false));
+      if (isTaken) indexedDB.deleteDatabase(nameOf(device)); // otherwise again at the next start
+    }
+    return read(this.#database);
+  }
+
+  /**
+   * Takes over the unsent messages of an earlier device. The note prevents that a crash before their deletion there
+   * sends them twice.
+   */
+  async #adopt(device: DeviceId, note: string): Promise<boolean> {
+    const database = await open(device, RETIRED);
+    const entries = inherit(await read(database));
+    database.close();
+    if (!this.#database) return false;
+    await this.write([...entries, [note, true]], true);
+    return true;
+  }
+
+  write(entries: readonly Entry[], isStrict: boolean): Promise<void> {
+    return new Promise((resolve, reject) => {
+      if (!this.#database) return resolve();
+      const change = this.#database.transaction(TABLE, "readwrite", { durability: isStrict ? "strict" : "relaxed" });
+      change.oncomplete = () => resolve();
+      change.onabort = () => reject(change.error);
+      const table = change.objectStore(TABLE);
+      for (const [key, value] of entries) void (value === undefined ? table.delete(key) : table.put(value, key));
+      change.commit(); // otherwise a tab that freezes now keeps the store from the one that takes over
+    });
+  }
+
+  close(): void {
+    this.#database?.close();
+    this.#database = undefined;
+  }
+}
+
+/** See {@link import("../index.js").browserStore}. */
+export function browserStore(owner: DeviceId | Pick<Account, "device" | "before">): Store | undefined {
+  const { device, before } = typeof owner === "string" ? { device: owner, before: [] } : checkType(owner, "account", "object");
+  if (!globalThis.indexedDB) return undefined;
+  const share = (start: (emit: Emit) => Engine, emit: Emit): Backend => new Tabs(nameOf(device), start, emit);
+  // Without locks, which need https, tabs cannot agree on who uses the store.
+  return new SavedRecords(new IndexedRecords(device, before), globalThis.navigator?.locks && share);
+}
