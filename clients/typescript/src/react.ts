@@ -47,6 +47,7 @@ export interface ThrongProviderProps {
 export function ThrongProvider({ name, connect, children }: ThrongProviderProps): ReactElement {
   const [, redraw] = useState({});
   const { client } = share(name, connect);
+  // biome-ignore lint/correctness/useExhaustiveDependencies: Only the name identifies the client.
   useEffect(() => {
     const shared = share(name, connect);
     if (shared.client !== client) redraw({}); // React kept this component hidden for a while

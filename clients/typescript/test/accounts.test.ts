@@ -143,7 +143,7 @@ test("a profile belongs to the account that asked for it", async ({ mock }) => {
   const profileOf = (name: string) => ({ id: name.padStart(32, "0"), name, display_name: name });
   type Request = { body?: string; headers: Record<string, string> };
   mock.method(globalThis, "fetch", async (path: URL, { body, headers }: Request) => {
-    const { name = headers["authorization"]?.slice(7), display_name } = JSON.parse(body ?? "{}");
+    const { name = headers.authorization?.slice(7), display_name } = JSON.parse(body ?? "{}");
     if (path.pathname === "/v1/me") return Response.json({ ...profileOf(name), display_name });
     return Response.json({ access_token: name, expires_in: 3600, device: name, profile: profileOf(name) });
   });

@@ -201,7 +201,7 @@ scenario("handlers that fail or hang, and answers that wait or are refused, dela
 scenario("a bot gets the messages of more large channels than it has subscriptions", skip, async () => {
   const [owner, ...others] = ["eva", "fay", "gus"].map((name) => person(name));
   const mentioned: string[] = [];
-  const handler: Handler = (message) => (message.isMention && mentioned.push(message.text), echo(message));
+  const handler: Handler = (message) => { if (message.isMention) mentioned.push(message.text); return echo(message); };
   const { client } = await bot("bot4", new Texts(), handler, { subscriptions: 1 });
   const channels = await Promise.all([1, 2, 3].map(() => owner!.create([], { class: "open" })));
   for (const channel of channels) {
@@ -240,7 +240,7 @@ scenario("a new bot with 2,000 old chats reads only those that move", skip, asyn
     let reads = 0;
     const count = (of: object, key: string | number) => {
       const value = Reflect.get(of, key);
-      Object.defineProperty(of, key, { get: () => (reads++, value) });
+      Object.defineProperty(of, key, { get: () => { reads++; return value; } });
     };
     for (const chan of (backend as Engine).channels.values()) {
       if (chan.line.head > 3 || chan.line.events.length) continue;

@@ -74,7 +74,7 @@ before(async () => {
     const { outputFiles } = await build({ stdin, bundle: true, format: "esm", target: "es2022", write: false });
     scripts[path] = outputFiles[0]!.text;
   }
-  const executablePath = process.env["CHROMIUM_BIN"] ?? "/usr/bin/chromium";
+  const executablePath = process.env.CHROMIUM_BIN ?? "/usr/bin/chromium";
   browser = await chromium.launch({ executablePath, args: CHROMIUM_ARGS });
 });
 after(async () => {
@@ -345,6 +345,7 @@ scenario("a visible tab takes over from one that hangs, which follows when it is
         opening.result.close();
       }
     }
+    // biome-ignore lint/suspicious/noDebugger: The test pauses the page here.
     debugger;
   });
   await paused;

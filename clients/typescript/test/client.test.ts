@@ -20,7 +20,7 @@ function start(server: FakeServer, name = "alice", options: Partial<ConnectOptio
   return client;
 }
 
-const show = <T>(view: View<T>): View<T> => (view.subscribe(() => {}), view);
+const show = <T>(view: View<T>): View<T> => { view.subscribe(() => {}); return view; };
 const texts = (channel: Channel) => channel.events.snapshot.events.filter((e) => e.kind === "message").map((e) => e.text);
 const sent = <N extends Frame["name"]>(server: FakeServer, name: N) => {
   const frames = server.sessions.flatMap((session) => session.frames);
@@ -73,7 +73,7 @@ test("a lost answer leads to the same message again, not to a second one (W-PUB-
 test("the window begins at the oldest open send, and order survives refusals (W-PUB-7, W-PUB-12)", async () => {
   const server = new FakeServer();
   const channel = await start(server).open(userOf("bob"));
-  let held: Frame[] = [];
+  const held: Frame[] = [];
   let isHeld = true;
   server.intercept = (frame) => isHeld && frame.name === "PUBLISH" && !!held.push(frame);
   const outcomes = Promise.all(Array.from({ length: 20 }, (_, at) => channel.send(`${at}`)));
@@ -95,8 +95,7 @@ test("rejected messages keep their text and can be sent again", async () => {
   const channel = await start(server).open(userOf("bob"));
   show(channel.events);
   let isRefused = true;
-  server.intercept = (frame, session) =>
-    isRefused && frame.name === "PUBLISH" && (server.refuseSend(session, frame, 60, 3), true);
+  server.intercept = (frame, session) => { if (!isRefused || frame.name !== "PUBLISH") return false; server.refuseSend(session, frame, 60, 3); return true; };
   const outcome = await channel.send("too long");
   assert.ok(outcome.outcome === "rejected" && outcome.error.code === "body_too_large" && outcome.error.rule === "give up");
   await until(() => channel.events.snapshot.pending[0]?.state === "rejected");
@@ -233,7 +232,7 @@ test("refused tokens are never sent again, and end in signed-out", async () => {
     if (frame.name === "AUTH") session.send("CLOSE", { code: 22, rule: 2, retryAfterMs: 0, reason: "expired" });
     return frame.name === "AUTH";
   };
-  const client = start(server, "alice", { token: async ({ refused }) => (asked.push(refused), "alice:1") });
+  const client = start(server, "alice", { token: async ({ refused }) => { asked.push(refused); return "alice:1"; } });
   await until(() => client.state.snapshot.status === "signed-out");
   assert.deepEqual(asked, [false, true, true]);
   assert.equal(server.sessions.length, 3);
@@ -248,7 +247,7 @@ test("a device that was logged out does not connect again and again (W-AUTH-4)",
     session.send("CLOSE", { code: 21, rule: 2, retryAfterMs: 0, reason: "logged out" });
     return true;
   };
-  const client = start(server, "alice", { token: async () => (tokens++, "alice:1") });
+  const client = start(server, "alice", { token: async () => { tokens++; return "alice:1"; } });
   await until(() => client.state.snapshot.status === "signed-out");
   assert.deepEqual([tokens, server.sessions.length], [3, 3]);
 });
@@ -264,7 +263,7 @@ test("failures after a refused token wait as usual, and do not ask for yet anoth
     session.send("CLOSE", { code, rule, retryAfterMs, reason: "" });
     return true;
   };
-  start(server, "alice", { token: async ({ refused }) => (asked.push(refused), "alice:1") });
+  start(server, "alice", { token: async ({ refused }) => { asked.push(refused); return "alice:1"; } });
   await until(() => times.length >= 3);
   assert.deepEqual(asked.slice(0, 3), [false, true, false]);
   assert.ok(times[2]! - times[1]! >= 99, `${times}`);
@@ -569,7 +568,7 @@ test("a page checks its connection at once when it is shown or the network retur
   const window = new EventTarget();
   const document = Object.assign(new EventTarget(), { hidden: true });
   Object.assign(globalThis, { addEventListener: window.addEventListener.bind(window), document });
-  context.after(() => ["addEventListener", "document"].forEach((name) => Reflect.deleteProperty(globalThis, name)));
+  context.after(() => { for (const name of ["addEventListener", "document"]) Reflect.deleteProperty(globalThis, name); });
   const reconnect = context.mock.method(start(new FakeServer()), "reconnect");
   document.dispatchEvent(new Event("visibilitychange"));
   assert.equal(reconnect.mock.callCount(), 0, "the page was hidden");

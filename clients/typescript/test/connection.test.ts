@@ -228,7 +228,7 @@ test("a client gets the gateways of its region, also if the last list was for an
 
 test("after a restart without the given URL, a refresh and a login use the list in the store", async (context) => {
   const [cluster, texts, stored] = [new Cluster(), new Texts(), localStorageIn(context)];
-  const restart = async (url = cluster.url) => (stored.clear(), new Accounts({ url, store: await texts.open() }));
+  const restart = async (url = cluster.url) => { stored.clear(); return new Accounts({ url, store: await texts.open() }); };
   const plain = context.mock.fn(() => new Response());
   hosts.set("plain.test", plain);
   await (await restart()).login("alice", "correct horse");
@@ -376,7 +376,7 @@ test("a proxy that answers polls itself does not end the login", async () => {
     const cluster = new Cluster();
     cluster.override = () => new Response("<html>Please log in to the hotel's network</html>", { status });
     const refusals: boolean[] = [];
-    const token = async ({ refused = false }) => (refusals.push(refused), "alice:1");
+    const token = async ({ refused = false }) => { refusals.push(refused); return "alice:1"; };
     const client = cluster.start({ transports: ["poll"], token });
     await until(() => client.state.snapshot.status === "offline");
     cluster.override = () => false;
@@ -431,7 +431,7 @@ test("polls continue with a renewed token, but not with the same one or that of 
   const used = new Set<string | null>();
   const host = new URL(cluster.url).hostname.replace("given", "a");
   const answer = hosts.get(host)!;
-  hosts.set(host, (request) => (used.add(request.headers.get("authorization")), answer(request)));
+  hosts.set(host, (request) => { used.add(request.headers.get("authorization")); return answer(request); });
   const client = cluster.start({ transports: ["poll"], token: async () => tokens.shift()! });
   await until(() => transportOf(client));
   cluster.session.send("EXPIRING", { expiresInMs: 2000 });

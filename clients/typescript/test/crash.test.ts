@@ -17,7 +17,7 @@ const POINTS: Record<string, (server: FakeServer, disk: Disk, crash: () => void)
     };
   },
   "sent, lost on the way": (server, _, crash) => {
-    server.intercept = ({ name }) => name === "PUBLISH" && (crash(), true);
+    server.intercept = ({ name }) => { if (name !== "PUBLISH") return false; crash(); return true; };
   },
   "stored, answer lost": (server, _, crash) => {
     server.intercept = (frame, session) => {
@@ -37,7 +37,7 @@ const POINTS: Record<string, (server: FakeServer, disk: Disk, crash: () => void)
     };
   },
   "answered, not noted": (server, disk) => {
-    server.intercept = ({ name }) => (name === "PUBLISH" && disk.crash(), false);
+    server.intercept = ({ name }) => { if (name === "PUBLISH") disk.crash(); return false; };
   },
   "answered and noted": () => {},
 };
@@ -141,8 +141,7 @@ test("a message whose outcome is unknown is found in the history", async () => {
   channel.events.subscribe(() => {});
   await until(() => !channel.events.snapshot.loading);
   // The outcome of the first attempt stays open, and the channel has forgotten it at the second one.
-  server.intercept = (frame, session) =>
-    frame.name === "PUBLISH" && (server.refuseSend(session, frame, frame.try ? 64 : 40, frame.try ? 3 : 0), true);
+  server.intercept = (frame, session) => { if (frame.name !== "PUBLISH") return false; server.refuseSend(session, frame, frame.try ? 64 : 40, frame.try ? 3 : 0); return true; };
   const outcome = await channel.send("stored or not?");
   assert.ok(outcome.outcome === "unknown" && outcome.error.code === "unknown_outcome");
   await until(() => channel.events.snapshot.pending[0]?.state === "unknown");

@@ -20,7 +20,7 @@ import { until, untilIs } from "./support/until.js";
 
 const diskOf = (rows = new Map<string, string>()): StoreBackend => ({
   read: async () => rows,
-  write: async (changes) => [...changes].forEach(([key, value]) => (value === undefined ? rows.delete(key) : rows.set(key, value))),
+  write: async (changes) => { for (const [key, value] of changes) { if (value === undefined) rows.delete(key); else rows.set(key, value); } },
 });
 
 scenario("messages wait for a first device, and then changes, threads, files and search work", skip, () => Scene.play(async (scene) => {
@@ -163,7 +163,7 @@ scenario("everyone reads on while members come, go and send at once", skip, () =
   // Removals fill the tree, and the additions after them leave unmerged leaves in it.
   for (const [round, at] of [6, 1, 7, 8, 3, 9, 10, 5, 11, 1, 3].entries()) {
     const person = people[at]!;
-    await (members.delete(person) ? group.remove(person.id) : (members.add(person), group.add(person.id)));
+    if (members.delete(person)) { await group.remove(person.id); } else { members.add(person); await group.add(person.id); }
     const chats = [...members].map(({ watch }) => watch(id));
     await Promise.all([chats[0]!, chats[1 + (round % 3)]!].map((chat) => chat.send(`round ${round}`)));
     await until(() => chats.every((chat) => textsIn(chat).filter((text) => text === `round ${round}`).length === 2));

@@ -74,7 +74,7 @@ async function rawSession(server: Throng, token: string): Promise<(frame: Uint8A
     const frames = split(new Uint8Array(data), Infinity).map((payload) => decode(payload)!);
     frames.filter(({ name }) => ["WELCOME", "ACK", "ERROR"].includes(name)).forEach(answer);
   };
-  const ask = (frame: Uint8Array<ArrayBuffer>) => new Promise<Frame>((resolve) => ((answer = resolve), socket.send(frame)));
+  const ask = (frame: Uint8Array<ArrayBuffer>) => new Promise<Frame>((resolve) => { answer = resolve; return socket.send(frame); });
   await until(() => socket.readyState === socket.OPEN);
   socket.send(encode("HELLO", { versionMin: 1, versionMax: 1, client: "kinds" }));
   await ask(encode("AUTH", { invisible: false, token: encodeText(token), ticket: Uint8Array.of() }));
@@ -126,7 +126,7 @@ test("an event that cannot be read has the kind other, even if a server has stor
   for (const event of generate([1, 2, 3, 4])) {
     server.store(direct, { ...event, sender: 2 });
     const thread = event.attributes.get(2);
-    const isOnlyInThread = thread?.length === 2 ** (thread?.[0]! >> 6);
+    const isOnlyInThread = thread?.length === 2 ** ((thread?.[0] ?? 0) >> 6);
     if (!event.kind && !isOnlyInThread) messages++;
   }
   const { seq } = server.store(direct, { kind: 0, sender: 2, body: Uint8Array.of(), attributes: new Map([[3, numbers(2n ** 53n)]]) });

@@ -149,7 +149,7 @@ test("another kind of server is a mistake, and a proxy without its server is not
 
 test("neither a password nor a token follows a redirect", async (context) => {
   const paths: string[] = [];
-  const server = createServer(({ url }, answer) => (paths.push(url!), answer.writeHead(307, { location: "/other" }).end()));
+  const server = createServer(({ url }, answer) => { paths.push(url!); return answer.writeHead(307, { location: "/other" }).end(); });
   await once(server.listen(0, "127.0.0.1"), "listening");
   context.after(() => server.close().closeAllConnections());
   context.mock.method(console, "error", () => {});
@@ -256,7 +256,7 @@ test("without a token, calls fail with the reason: at once if the client is sign
 
 test("a send whose id is always too low is rejected, and says why", async () => {
   const server = new FakeServer();
-  server.intercept = (frame, session) => frame.name === "PUBLISH" && (server.refuseSend(session, frame, 64, 3), true);
+  server.intercept = (frame, session) => { if (frame.name !== "PUBLISH") return false; server.refuseSend(session, frame, 64, 3); return true; };
   const client = connect({ url: "http://throng.test", webSocket: server.WebSocket, token });
   const outcome = await client.channel(server.direct("alice", "bob").id).send("hello");
   await client.close();

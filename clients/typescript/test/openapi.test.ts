@@ -27,6 +27,6 @@ scenario("the HTTP types are those of the node's OpenAPI document", skip, async 
   for (const [name, schema] of Object.entries(components.schemas)) schema.title = name;
   const anyOf = USED.map((name) => ({ $ref: `#/components/schemas/${name}` }));
   const types = await compile({ anyOf, components }, "Schema", { bannerComment: BANNER, additionalProperties: false });
-  if (process.env["THRONG_WRITE_TYPES"]) writeFileSync(FILE, types);
+  if (process.env.THRONG_WRITE_TYPES) writeFileSync(FILE, types);
   assert.equal(readFileSync(FILE, "utf8"), types, `${FILE} is out of date: run \`npm run openapi\``);
 });

@@ -17,14 +17,14 @@ function example(start: string): string {
 }
 
 scenario("a repeated notification replaces the first one on the device", skip, async () => {
-  const worker = `(${serializeNotifications})();\n` + example('self.addEventListener("push"');
+  const worker = `(${serializeNotifications})();\n${example('self.addEventListener("push"')}`;
   const web = createServer(({ url }, answer) => {
     answer.setHeader("content-type", url === "/push-worker.js" ? "text/javascript" : "text/html");
     answer.end(url === "/push-worker.js" ? worker : "<!doctype html><title>Throng</title>");
   });
   await new Promise<void>((resolve) => web.listen(0, "127.0.0.1", resolve));
   const origin = `http://127.0.0.1:${(web.address() as AddressInfo).port}`;
-  const executablePath = process.env["CHROMIUM_BIN"] ?? "/usr/bin/chromium";
+  const executablePath = process.env.CHROMIUM_BIN ?? "/usr/bin/chromium";
   const browser = await chromium.launch({ executablePath, args: CHROMIUM_ARGS });
   try {
     const context = await browser.newContext({ permissions: ["notifications"] });

@@ -61,7 +61,7 @@ scenario("two people chat, and the server is killed in between", skip, async () 
 for (const [device, transport] of [[41, "websocket"], [42, "poll"]] as const) {
   scenario(`a session outlives three tokens (${transport})`, skip, async () => {
     let tokens = 0;
-    const token = async () => (tokens++, server.token(`renewing over ${transport}`, device, 3));
+    const token = async () => { tokens++; return server.token(`renewing over ${transport}`, device, 3); };
     const client = connect({ url: server.url, token, transports: [transport] });
     clients.push(client);
     const notes = await client.open(await userId("throng", `renewing over ${transport}`));

@@ -41,7 +41,7 @@ for (const transport of ["websocket", "poll"] as const) {
       await assert.rejects(eve.send(chat.id, "cursor", "", { user }), { code: "not_found" });
       await assert.rejects(alice.send(chat.id, "cursor", "", { user, call: 9 }), { code: "no_target" });
       await assert.rejects(alice.send(chat.id, "cursor", new Uint8Array(1_025)), /1024 for all members/);
-      for (const wrong of [user, { to: user }]) await assert.rejects(alice.send(chat.id, "cursor", "", wrong as {}), /option/);
+      for (const wrong of [user, { to: user }]) await assert.rejects(alice.send(chat.id, "cursor", "", wrong as object), /option/);
       await assert.rejects(alice.send(chat.id, "cursor", new Uint8Array(16_385), { user }), /at most 16384 bytes/);
       const counts = ['signals_total{outcome="queued"} 6', 'requests_refused_total{reason="no_target"} 1'];
       await untilIs(() => server.metrics(), (page) => counts.every((line) => page.includes(`\nthrong_${line}\n`)));

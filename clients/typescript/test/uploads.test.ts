@@ -6,7 +6,7 @@ import { afterEach, test } from "node:test";
 import type { Client } from "../src/api.js";
 import { failure, thrown } from "../src/base/errors.js";
 import { filesOf, type Attachment } from "../src/client/attachments.js";
-import { type Transfers, type UploadOptions } from "../src/files/index.js";
+import type { Transfers, UploadOptions } from "../src/files/index.js";
 import { connect } from "../src/index.js";
 import { fileOutbox } from "../src/files/index.js";
 import { FakeServer, userOf } from "./support/server.js";

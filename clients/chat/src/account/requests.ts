@@ -19,7 +19,7 @@ export function useAnswer<T>(path: string): [answer: T | undefined, problem: str
   useEffect(() => {
     let isCurrent = true;
     accounts.request<T>("GET", path).then(
-      (answer) => isCurrent && (setAnswer(answer), setProblem("")),
+      (answer) => { if (!isCurrent) return; setAnswer(answer); setProblem(""); },
       (error) => isCurrent && setProblem(sentence(error, "manage")),
     );
     return () => void (isCurrent = false);

@@ -36,7 +36,7 @@ export function useList<T>(path: string): [answer: T | undefined, problem: strin
   useEffect(() => {
     const end = changed.subscribe(reload);
     addEventListener("focus", reload);
-    return () => (end(), removeEventListener("focus", reload));
+    return () => { end(); removeEventListener("focus", reload); };
   }, []);
   return [answer, problem];
 }
@@ -55,7 +55,7 @@ export function useQuestion(): [dialog: ComponentChildren, ask: (question: Quest
   const { accounts } = useSession();
   const [question, ask] = useState<Question>();
   const [link, setLink] = useState<string>();
-  const close = () => (ask(undefined), setLink(undefined));
+  const close = () => { ask(undefined); setLink(undefined); };
   if (!question) return [null, ask];
   const act = async (values: Values) => {
     const [method, path, body] = question.request(values);
@@ -78,7 +78,7 @@ function Link({ url }: { url: string }) {
         <input readOnly value={url} ref={setField} onFocus={({ currentTarget }) => currentTarget.select()} />
         <small>It is shown only now, and works for anyone who has it.</small>
       </label>
-      <button type="button" class="go" onClick={() => (copy(url), setCopied(true))}>{isCopied ? "Copied" : "Copy link"}</button>
+      <button type="button" class="go" onClick={() => { copy(url); setCopied(true); }}>{isCopied ? "Copied" : "Copy link"}</button>
     </div>
   );
 }

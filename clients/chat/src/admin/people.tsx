@@ -76,7 +76,7 @@ function Details({ person, isAdmin, ask, onClose }: { person: Person; isAdmin: b
   const { profile, role, state, created, devices, stored_kb: stored, owner, held } = useList<Person>(`people/${person.profile.id}`)[0] ?? person;
   const exists = state === "enabled" || state === "disabled";
   const mayChange = profile.id !== useSession().me && exists && (isAdmin || role === "member");
-  const button = (label: string, question: Question) => <button type="button" class="btn" onClick={() => (onClose(), ask(question))}>{label}</button>;
+  const button = (label: string, question: Question) => <button type="button" class="btn" onClick={() => { onClose(); ask(question); }}>{label}</button>;
   return (
     <Dialog title={profile.display_name} onClose={onClose}>
       <div class="fields">

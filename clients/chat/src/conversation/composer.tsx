@@ -70,7 +70,7 @@ export function Composer(props: ComposerProps) {
     options: { replyTo: about?.message.seq, alsoInChat: props.alsoInChat },
     focus: () => field.current?.focus(),
     restore: (text) => write([text, field.current?.value].filter(Boolean).join("\n")),
-    onSent: () => (setAbout(undefined), props.onSendFiles?.()),
+    onSent: () => { setAbout(undefined); props.onSendFiles?.(); },
   });
   useImperativeHandle(handle, () => ({
     focus: () => field.current?.focus(),

@@ -85,5 +85,5 @@ function At({ name, text }: { name: string; text: string }) {
   useView(people);
   const user = people.named(name)?.id;
   if (user === me || name === EVERYONE) return <mark class="at">{text}</mark>;
-  return user ? <b><Name user={user}>{text}</Name></b> : <>{text}</>;
+  return user ? <b><Name user={user}>{text}</Name></b> : text;
 }

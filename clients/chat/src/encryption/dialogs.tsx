@@ -55,9 +55,9 @@ export function KeySettings({ onChosen }: { onChosen: () => void }) {
     <>
       <p>{text}</p>
       <p class="acts">
-        <button type="button" class="btn" onClick={() => (onChosen(), shown.set({ dialog }))}>{label}</button>
+        <button type="button" class="btn" onClick={() => { onChosen(); shown.set({ dialog }); }}>{label}</button>
         {standing === "ready" && (
-          <button type="button" class="btn" onClick={() => (onChosen(), shown.set({ dialog: "recover" }))}>Load the history again</button>
+          <button type="button" class="btn" onClick={() => { onChosen(); shown.set({ dialog: "recover" }); }}>Load the history again</button>
         )}
       </p>
     </>
@@ -93,7 +93,7 @@ function SetUp({ replaces }: { replaces: boolean }) {
         <code class="recovery">{key}</code>
         <Problem>{dismissals ? "Save the key first, and then choose “I have saved it”." : ""}</Problem>
         <p class="acts">
-          <button type="button" class="btn" onClick={() => (copy(key), setCopied(true))}>{isCopied ? "Copied" : "Copy"}</button>
+          <button type="button" class="btn" onClick={() => { copy(key); setCopied(true); }}>{isCopied ? "Copied" : "Copy"}</button>
           <button type="button" class="go" onClick={close}>I have saved it</button>
         </p>
       </Dialog>
@@ -119,7 +119,7 @@ function Recover() {
   const [replaces, setReplaces] = useState(false);
   const recover = async (values: Values) => {
     if (replaces) await permit(session, values);
-    await keys.recover(values["key"] ?? "", thisDevice(), { replaces });
+    await keys.recover(values.key ?? "", thisDevice(), { replaces });
     close();
     unlocks.set(unlocks.snapshot + 1);
   };

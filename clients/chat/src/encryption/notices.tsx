@@ -44,7 +44,7 @@ export function KeyNotice({ info }: { info: ChannelInfo }) {
   const awaited = state.waiting.get(info.id);
   const nameOf = (user: string) => <bdi>{people.nameOf(user) ?? "Someone"}</bdi>;
   const channel = client.channel(info.id);
-  const discard = () => channel.events.snapshot.pending.forEach(({ key }) => channel.discard(key));
+  const discard = () => { for (const { key } of channel.events.snapshot.pending) channel.discard(key); };
   return (
     <>
       {changed.map((user) => (

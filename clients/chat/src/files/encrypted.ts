@@ -37,7 +37,7 @@ export class Decrypted {
     this.#kept.delete(id);
     this.#trim(KEPT_MAX - 1, KEPT_BYTES_MAX - size);
     this.#kept.set(id, kept);
-    const url = await kept.url.catch((error) => (this.#kept.delete(id), Promise.reject(error)));
+    const url = await kept.url.catch((error) => { this.#kept.delete(id); throw error; });
     return { url, thumbnailUrl: url };
   }
 

@@ -51,7 +51,7 @@ export function useLink(file: Attachment | undefined, locate: Locate | undefined
     // The browser reports only its own network, and the client only a new session.
     addEventListener("online", retry);
     const end = state.subscribe(() => state.snapshot.status === "online" && retry());
-    return () => (end(), removeEventListener("online", retry));
+    return () => { end(); removeEventListener("online", retry); };
   }, [problem]);
   const onError = () => (Date.now() - loadedAt.current > YOUNG_MS ? retry() : setProblem(loadProblem(undefined)));
   return { link, problem, retry, onError };

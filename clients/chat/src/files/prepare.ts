@@ -43,7 +43,7 @@ let queue: Promise<unknown> = Promise.resolve();
 export function prepare(file: File, signal: AbortSignal): Promise<Prepared> {
   const work = isPicture(file) ? compress : file.type.startsWith("video/") ? describeVideo : undefined;
   if (!work) return Promise.resolve({ content: file });
-  const prepared = queue.then(() => (signal.throwIfAborted(), work(file))).catch(() => ({ content: file }));
+  const prepared = queue.then(() => { signal.throwIfAborted(); return work(file); }).catch(() => ({ content: file }));
   queue = prepared;
   return prepared;
 }

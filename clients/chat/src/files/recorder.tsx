@@ -79,7 +79,7 @@ function useRecording(onLeft: (recording: Recording) => void) {
     const started = record();
     started.then(setRecording, (error) => setProblem(problemWith(error)));
     const warn = (event: Event) => event.preventDefault();
-    const hold = started.then((begun) => (addEventListener("beforeunload", warn), begun), () => {});
+    const hold = started.then((begun) => { addEventListener("beforeunload", warn); return begun; }, () => {});
     return () =>
       void hold.then((begun) => {
         removeEventListener("beforeunload", warn);
@@ -102,7 +102,7 @@ function useRecording(onLeft: (recording: Recording) => void) {
 
 async function record(): Promise<Recording> {
   const stream = await navigator.mediaDevices.getUserMedia({ audio: true });
-  const release = () => stream.getTracks().forEach((track) => track.stop());
+  const release = () => { for (const track of stream.getTracks()) track.stop(); };
   try {
     const mimeType = TYPES.find((type) => MediaRecorder.isTypeSupported(type)) ?? "";
     const recorder = new MediaRecorder(stream, { mimeType, audioBitsPerSecond: 32_000 });

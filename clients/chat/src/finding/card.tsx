@@ -20,7 +20,7 @@ export function Card() {
   const user = useView(card);
   useEffect(() => {
     const end = route.subscribe(close);
-    return () => (end(), close());
+    return () => { end(); close(); };
   }, []);
   return user ? <Person key={user} user={user} /> : null;
 }

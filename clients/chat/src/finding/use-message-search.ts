@@ -73,8 +73,8 @@ export function useMessageSearch() {
 /** A page of the server's hits. The first one also has those of encrypted chats, which are searched on this device. */
 async function pageOf(session: Session, query: string, chosen: string | undefined, cursor: string | undefined): Promise<SearchPage> {
   const keys = keysIn(session);
-  const valueOf = (operator: string) => query.match(new RegExp(`(?:^|\\s)${operator}:@?(\\S+)`))?.[1]?.toLowerCase();
-  const [place, from] = [valueOf("in"), valueOf("from")];
+  const operandOf = (operator: string) => query.match(new RegExp(`(?:^|\\s)${operator}:@?(\\S+)`))?.[1]?.toLowerCase();
+  const [place, from] = [operandOf("in"), operandOf("from")];
   const channel = chosen ?? session.client.channels.snapshot.find(({ id }) => id === place)?.id;
   const sender = from === "me" ? session.me : from && (session.people.named(from)?.id ?? (/^[0-9a-f]{32}$/.test(from) ? from : undefined));
   const words = query.replace(/(?<=^|\s)(from|in):\S+/g, (whole, operator) => ((operator === "in" ? channel : sender) ? "" : whole));

@@ -76,7 +76,7 @@ function searchIn({ search }: Session, channel: ChannelId): void {
 
 function readThreads(session: Session, id: ChannelId): void {
   const threads = threadsOf(session);
-  const read = () => threads.snapshot?.forEach((row) => row.channel === id && threads.markRead(id, row.first, row.head));
+  const read = () => { for (const row of threads.snapshot ?? []) if (row.channel === id) threads.markRead(id, row.first, row.head); };
   threads.refresh().then(read, (error) => complain(error, "flag"));
 }
 

@@ -33,7 +33,7 @@ export class Notifications {
 
   /** Closes that of a chat, or all. */
   withdraw(channel?: ChannelId): Promise<void> {
-    return this.#inTurn(async () => (await this.#list(channel)).forEach((notification) => notification.close()));
+    return this.#inTurn(async () => { for (const notification of await this.#list(channel)) notification.close(); });
   }
 
   /** Follows those that were shown before this page was open. */

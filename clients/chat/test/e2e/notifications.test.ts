@@ -159,7 +159,7 @@ scenario("a message reaches a browser without a page, and its service worker fet
 
   // A click leads to the message. With the chat on the screen, the same message shows nothing.
   const { user, channel, seq } = push;
-  await rest.evaluate(async () => (await (await navigator.serviceWorker.ready).getNotifications()).forEach((one) => one.close()));
+  await rest.evaluate(async () => { for (const one of await (await navigator.serviceWorker.ready).getNotifications()) one.close(); });
   // Notifications expire after 25 s. This one stays until the app closes it.
   const lasting = { tag: tagOf(push), data: push, requireInteraction: true };
   await rest.evaluate(async (options) => (await navigator.serviceWorker.ready).showNotification("", options), lasting);

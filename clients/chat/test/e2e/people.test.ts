@@ -112,7 +112,7 @@ scenario("the first admin invites people, erases a reported spammer and resets a
   await click(bob, "Save and log in", "Account", "Settings", "My data", "Export my data");
   await confirm(bob, "Prepare the download");
   const [download] = await Promise.all([bob.waitForEvent("download"), bob.getByRole("link", { name: "Download" }).click()]);
-  assert.match(readFileSync(await download.path(), "latin1"), /^PK[^]*"name": "bob"/);
+  assert.match(readFileSync(await download.path(), "latin1"), /^PK[\s\S]*"name": "bob"/);
   await click(bob, "Erase my account");
   await bob.getByLabel("Type “erase”").fill("erase");
   await confirm(bob, "Erase my account for good");
@@ -169,7 +169,7 @@ scenario("people log in through a provider that replaces its keys, and forged lo
   await mixed.goto(node.url);
   await click(mixed, "Continue with Example");
   await says(mixed, "The login provider does not answer");
-  assert.match(await node.metrics(), /oidc_logins_total\{outcome="unavailable"\} 1[^]*issuer_key_failures_total [1-9]/);
+  assert.match(await node.metrics(), /oidc_logins_total\{outcome="unavailable"\} 1[\s\S]*issuer_key_failures_total [1-9]/);
   assert.equal(await status(provider.token()), 200);
   await say(twin, "still here");
   await row(first, "Dr Ann").getByText("still here").waitFor();

@@ -59,7 +59,7 @@ scenario("reading goes on where it ended, and counts down what is left", false, 
   await line.waitFor();
   await untilIs(async () => (await line.boundingBox())?.y ?? 0, (top) => top > 60 && top < 450);
   const rest = page.getByRole("button", { name: "new messages" });
-  await untilIs(async () => Number.parseInt((await rest.textContent()) ?? ""), (left) => left > 10 && left < 60);
+  await untilIs(async () => Number.parseInt((await rest.textContent()) ?? "", 10), (left) => left > 10 && left < 60);
   await inspect(page, "catching-up");
   await rest.click();
   await log(page).getByText("news 60").waitFor();

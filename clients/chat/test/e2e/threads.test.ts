@@ -115,7 +115,7 @@ scenario("on a phone, a long thread opens at its first unread reply, pages, and 
   await replies.locator(`[data-seq="${first + 150}"]:focus`).waitFor();
   await page.getByRole("button", { name: `${300 - seen} new replies`, exact: true }).waitFor();
   for (const [top, text] of [[0, "the plan"], [1e6, "answer 300."]] as const) {
-    const scroll = (box: HTMLElement, top: number) => ((box.scrollTop = top), box.textContent ?? "");
+    const scroll = (box: HTMLElement, top: number) => { box.scrollTop = top; return box.textContent ?? ""; };
     await untilIs(() => replies.evaluate(scroll, top), (all) => all.includes(text));
     assert.ok((await replies.locator("[data-seq]").count()) <= 80);
   }
@@ -143,7 +143,7 @@ scenario("a chat that ends with thousands of replies opens at its messages in a 
   await page.getByRole("group", { name: "Replies" }).getByText("answer 5000.").waitFor();
   const requests = standIn.session.frames.slice(sent).filter((frame) => "request" in frame && "channel" in frame);
   assert.ok(requests.length <= 20, requests.map(({ name }) => name).join());
-  const scrollUp = (box: HTMLElement) => ((box.scrollTop = 0), box.textContent ?? "");
+  const scrollUp = (box: HTMLElement) => { box.scrollTop = 0; return box.textContent ?? ""; };
   await untilIs(() => page.getByRole("log").evaluate(scrollUp), (text) => text.includes("message 1."));
   assert.equal(await message(page, "answer").count(), 0);
 });

@@ -103,7 +103,7 @@ export class Balancer {
       if (!(await once(node, "connect").catch(() => false))) continue;
       this.sockets.add(browser);
       node.on("error", () => node.destroy()).on("close", () => browser.destroy());
-      browser.on("close", () => (node.destroy(), this.sockets.delete(browser)));
+      browser.on("close", () => { node.destroy(); this.sockets.delete(browser); });
       const fields = Object.entries(headers).map(([name, value]) => `${name}: ${value}\r\n`);
       node.write(`GET ${this.#inner(url)} HTTP/1.1\r\n${fields.join("")}\r\n`);
       return void node.pipe(browser).pipe(node);

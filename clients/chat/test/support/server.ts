@@ -17,7 +17,7 @@ export async function startServer(settings = ""): Promise<Server> {
     const node = await Throng.startWith(settings);
     if (!OVER_POLLS) return node;
     const proxy = await Balancer.open([Number(new URL(node.url).port)]);
-    return { url: proxy.url, stop: () => (proxy.close(), node.stop()) };
+    return { url: proxy.url, stop: () => { proxy.close(); return node.stop(); } };
   }
   const standIn = new StandIn();
   return { url: await standIn.listen(), stop: () => standIn.close() };

@@ -105,7 +105,7 @@ test("no text of 64 KB takes long or makes many elements", () => {
 });
 
 test("a folded message has only its beginning, but its code is copied whole", () => {
-  const code = "line\n".repeat(999) + "end";
+  const code = `${"line\n".repeat(999)}end`;
   const [block, ...rest] = partsOf(`\`\`\`sh\n${code}\n\`\`\`\nafter`, false);
   assert.deepEqual(block, { type: "fence", language: "sh", text: "line\n".repeat(16).trim(), whole: code });
   assert.deepEqual(rest, []);

@@ -36,7 +36,7 @@ test("names load after a request for them failed", async ({ mock }) => {
 test("a new display name arrives without a reload", async ({ mock }) => {
   mock.timers.enable({ apis: ["setTimeout", "Date"] });
   let [requests, name] = [0, "Bob"];
-  const request = async () => ((requests += 1), { users: [{ id: "bob", name: "bob", display_name: name }] });
+  const request = async () => { requests += 1; return { users: [{ id: "bob", name: "bob", display_name: name }] }; };
   const client = { state: new Value({ status: "online" }) } as unknown as Client;
   const people = new People(client, { request } as unknown as Accounts, profile("me"));
   people.remember([profile("bob")]);
@@ -58,7 +58,7 @@ test("a new display name arrives without a reload", async ({ mock }) => {
 test("a group gets its new name also if a message follows at once", async ({ mock }) => {
   mock.timers.enable({ apis: ["setTimeout"] });
   let [requests, name] = [0, "old"];
-  const client = { channel: () => ({ settings: async () => ((requests += 1), { name }) }) } as unknown as Client;
+  const client = { channel: () => ({ settings: async () => { requests += 1; return { name }; } }) } as unknown as Client;
   const groups = new Groups(client, "me");
   const nameAt = async (head: number, messages: number) => {
     const info = { id: "group", head, messages } as ChannelInfo;

@@ -31,7 +31,7 @@ export async function request<T = void>(
   const base = httpAddressOf("/", url).href;
   const headers: Record<string, string> = {};
   if (body) headers["content-type"] = "application/json";
-  if (token) headers["authorization"] = `Bearer ${token}`;
+  if (token) headers.authorization = `Bearer ${token}`;
   const signal = AbortSignal.timeout(HTTP_MS_MAX);
   let answer, text, json;
   try {

@@ -133,7 +133,7 @@ class Part implements TimelineWindow {
       const last = this.#last;
       if (!this.snapshot.hasNewer) return;
       this.#held = last;
-      if (this.#newest[0]?.seq! <= last + 1 && last < endOf(this.#newest)) return; // the update after this task takes them
+      if ((this.#newest[0]?.seq ?? Infinity) <= last + 1 && last < endOf(this.#newest)) return; // the update after this task takes them
       let page = await this.#fetch(last);
       if (!page.some(isListed)) page = [...page, ...(await this.#ahead(page))];
       if (isWanted() && last === this.#last && page.length) this.#put(page);

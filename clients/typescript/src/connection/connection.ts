@@ -220,7 +220,7 @@ export class Connection {
 
   #open(candidate: Candidate, token: string): Transport {
     const now = Date.now();
-    const ask = () => this.#token(true).then((fresh) => (this.#gateways.update(fresh), fresh));
+    const ask = () => this.#token(true).then((fresh) => { this.#gateways.update(fresh); return fresh; });
     const renewal = new Renewal(token, ask, (fields) => this.#transmit(transport, "RENEW", fields));
     const transport: Transport = {
       ...candidate, renewal, startedAt: now, receivedAt: now, sentAt: now, probedAt: 0, unconfirmed: 0, pingAfter: 0,

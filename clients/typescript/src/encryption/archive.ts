@@ -101,7 +101,7 @@ export async function* restore({ suite, vault, history, ask }: Device, reading: 
       const batch = new Reader(await suite.hpke.open(secret, enc, joined(...present), info).catch(() => new Uint8Array()));
       const [records, changes] = [[...recordsIn(batch)], new Map()];
       await Promise.all(records.map(([channel, entry]) => history.add(changes, channel, entry, true)));
-      for (const [channel, { seq }] of records) if (seq > (newest.get(channel) ?? 0)) changes.set(`r/${channel}`, (newest.set(channel, seq), seq));
+      for (const [channel, { seq }] of records) { if (seq > (newest.get(channel) ?? 0)) { newest.set(channel, seq); changes.set(`r/${channel}`, seq); } }
       await vault.write(changes);
     }
     if (segments.length && next > from) from = next;

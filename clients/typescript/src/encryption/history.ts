@@ -47,6 +47,7 @@ export const emojiOf = ({ body }: Plaintext): string => decodeText(body.subarray
 
 /** Whether a reaction has the form of SPEC W-CHG-6, roughly: it must not be a text. */
 export const isReaction = (plaintext: Plaintext): boolean =>
+  // biome-ignore lint/suspicious/noMisleadingCharacterClass: The variation selector is meant to match by itself.
   plaintext.body[0]! <= 1 && plaintext.body.length <= 65 && /^(?=.*[^\0-\x7f])[\p{Emoji}\p{Emoji_Component}\p{ExtPict}\ufe0e]+$/u.test(emojiOf(plaintext));
 
 /** Reads a plaintext. Undefined unless it agrees with what the server has acted on, and has the form of its kind. */

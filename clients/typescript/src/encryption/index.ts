@@ -39,7 +39,7 @@ class Gate extends Engine {
   #load(): Promise<Layer> {
     return (this.#loading ??= import("./layer.js").then(
       ({ Layer }) => (this.#layer = new Layer(this, this.#emit)),
-      (error) => ((this.#loading = undefined), Promise.reject(error)),
+      (error) => { this.#loading = undefined; throw error; },
     ));
   }
 

@@ -104,7 +104,7 @@ export class Layer implements Owner {
 
   #opened(): Promise<Device> {
     this.#loading ??= this.#open();
-    return this.#loading.catch((error) => ((this.#loading = undefined), Promise.reject(error)));
+    return this.#loading.catch((error) => { this.#loading = undefined; throw error; });
   }
 
   async #open(): Promise<Device> {
@@ -132,7 +132,7 @@ export class Layer implements Owner {
 
   #room(id: string): Room {
     const room = this.#rooms.get(id) ?? new Room(this, this.#device!, id);
-    if (this.#rooms.delete(id)) return this.#rooms.set(id, room), room;
+    if (this.#rooms.delete(id)) { this.#rooms.set(id, room); return room; }
     this.#rooms.set(id, room);
     room.resume();
     return room;

@@ -34,7 +34,7 @@ export async function peek(
     meta: {},
     owedSince: 0,
     state() {},
-    welcome: () => (requests.repeat(), pump()),
+    welcome: () => { requests.repeat(); pump(); },
     frame: (frame) => void ("request" in frame && requests.take(frame)),
   });
   const timer = setInterval(pump, TURN_MS);

@@ -129,7 +129,7 @@ export class Room {
     this.head = Math.max(this.head, head);
     if (!isBehind()) return;
     await this.#rounds.following.run(async () => {
-      const fail = (error: ThrongError) => ((this.#hasFailed = true), this.#failed(error));
+      const fail = (error: ThrongError) => { this.#hasFailed = true; return this.#failed(error); };
       if (isBehind()) await this.#with(() => this.#take().catch(fail)).catch(fail);
     });
     void this.#commit();

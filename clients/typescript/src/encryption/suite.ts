@@ -17,7 +17,7 @@ export const randomBytes = (length: number): Uint8Array => crypto.getRandomValue
 
 export function joined(...parts: readonly (Uint8Array | readonly number[])[]): Uint8Array<ArrayBuffer> {
   const all = new Uint8Array(parts.reduce((sum, { length }) => sum + length, 0));
-  parts.reduce((at, part) => (all.set(part, at), at + part.length), 0);
+  let at = 0; for (const part of parts) { all.set(part, at); at += part.length; }
   return all;
 }
 

@@ -78,7 +78,7 @@ export class Saved {
   remove(keys: readonly string[]): void {
     for (const key of keys) this.#unsaved.delete(key);
     const erase = (table: IDBObjectStore) => keys.flatMap((key) => [table.delete(key), table.delete(key + CONTENT)])[0]!;
-    void this.#inTurn(() => this.#use(erase).finally(() => keys.forEach((key) => this.#release(key))));
+    void this.#inTurn(() => this.#use(erase).finally(() => { for (const key of keys) this.#release(key); }));
   }
 
   /** Resolves when the changes so far have succeeded or failed. */

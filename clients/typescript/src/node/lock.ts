@@ -26,7 +26,7 @@ const listen = (path: string): Promise<Server> =>
 
 const isAlive = (path: string): Promise<boolean> =>
   new Promise((resolve) => {
-    const socket = connect(path, () => (socket.destroy(), resolve(true)));
+    const socket = connect(path, () => { socket.destroy(); resolve(true); });
     socket.on("error", ({ code }: NodeJS.ErrnoException) => resolve(code !== "ECONNREFUSED" && code !== "ENOENT"));
   });
 

@@ -134,7 +134,7 @@ export class Replies implements ThreadWindow {
     if (!this.#anchor) return;
     const newest = this.#newest;
     const end = newest.at(-1)?.seq ?? 0;
-    if (newest[0]?.seq! > this.#asOf + 1) {
+    if ((newest[0]?.seq ?? 0) > this.#asOf + 1) {
       // The newest events have skipped a gap, which may have had replies and deletions. A failure waits for the next change.
       const isDue = !this.#isLoading && !this.#channel.events.snapshot.loading;
       if (isDue) this.#load(this.#held).then(() => this.#update(), () => {});

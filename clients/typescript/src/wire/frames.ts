@@ -102,7 +102,7 @@ const row = {
   class: channelClass,
   /** The other user of a direct channel. */
   peer: {
-    read: (r, _, before) => (before?.["class"] === "direct" ? id.read(r, 0) : undefined),
+    read: (r, _, before) => (before?.class === "direct" ? id.read(r, 0) : undefined),
     write: (w, v) => v && id.write(w, v),
   } as Field<string | undefined>,
   head: varint,

@@ -25,7 +25,7 @@ export class Scene {
     const options = { url: this.server.url, token: async () => token };
     const client = connect({ ...options, encryption, store: backend && (await createStore(backend)) });
     this.#clients.push(client);
-    const watch = (id: string) => (client.channel(id).events.subscribe(() => {}), client.channel(id));
+    const watch = (id: string) => { client.channel(id).events.subscribe(() => {}); return client.channel(id); };
     const permit = (ago = 0) => this.server.permit(name, device, ago);
     return { client, keys: keysOf(client), id: await idOf(name), device, options, watch, permit };
   }

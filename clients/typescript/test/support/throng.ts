@@ -7,7 +7,7 @@ import { join } from "node:path";
 import { note } from "./scenario.js";
 import { until, untilIs } from "./until.js";
 
-export const THRONG_BIN = process.env["THRONG_BIN"];
+export const THRONG_BIN = process.env.THRONG_BIN;
 /** Why tests with a real server do not run. */
 export const skip = THRONG_BIN ? false : "THRONG_BIN is not set";
 

@@ -52,26 +52,26 @@ async function talk(): Promise<void> {
     await Promise.all(Array.from({ length: 50 }, (_, at) => toBen.send(`${first + at}`)));
     await until(() => texts.size >= first + 50);
   }
-  seen["messages"] = texts.size;
-  seen["hasResumed"] = sessions.length >= 4;
-  await until(() => (toBen.typing(), toAnn.events.snapshot.typing.includes(annId)));
+  seen.messages = texts.size;
+  seen.hasResumed = sessions.length >= 4;
+  await until(() => { toBen.typing(); return toAnn.events.snapshot.typing.includes(annId); });
   ben.presence.subscribe(() => {});
   await until(() => ben.presence.snapshot.get(annId)?.isOnline);
-  seen["state"] = ann.state.snapshot;
+  seen.state = ann.state.snapshot;
   await ann.close();
   await until(() => !ben.presence.snapshot.get(annId)?.isOnline);
-  seen["hasDatagrams"] = datagramTypes.has(0x48) && datagramTypes.has(0x58);
+  seen.hasDatagrams = datagramTypes.has(0x48) && datagramTypes.has(0x58);
 }
 
 try {
   if (location.hostname === "localhost") {
-    seen["otherOrigin"] = await raw("/v1/wt", [0]);
+    seen.otherOrigin = await raw("/v1/wt", [0]);
   } else {
     await talk();
-    [seen["otherPath"], seen["garbage"]] = await Promise.all([raw("/v2/wt", [0]), raw("/v1/wt", [2, 0, 0])]);
+    [seen.otherPath, seen.garbage] = await Promise.all([raw("/v2/wt", [0]), raw("/v1/wt", [2, 0, 0])]);
   }
 } catch (error) {
-  seen["error"] = String(error);
+  seen.error = String(error);
 }
 await fetch("/seen", { method: "POST", body: JSON.stringify(seen) });
 if (location.hostname !== "localhost") location.hostname = "localhost";
