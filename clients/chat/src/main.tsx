@@ -3,11 +3,11 @@
 import { Accounts } from "@throng/client";
 import { workerLogins } from "@throng/client/worker";
 import { render } from "preact";
+import { App } from "./app/app.tsx";
+import { SERVER } from "./base/server.ts";
+import { applyTheme } from "./base/theme.ts";
 import { deviceName } from "./model/device.ts";
 import { isLongClock } from "./model/time.ts";
-import { applyTheme } from "./base/theme.ts";
-import { SERVER } from "./base/server.ts";
-import { App } from "./app/app.tsx";
 import { provideMore } from "./ui/later.tsx";
 
 provideMore(() => import("./app/more.ts"));

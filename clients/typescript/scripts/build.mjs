@@ -1,11 +1,11 @@
 // Builds dist/: the entry points, their common code and their types. The result depends only on sources and lock file.
 // If dist/ was built from the same files, nothing is written, so other programs may be reading it.
 
-import { build } from "esbuild";
 import { execFileSync } from "node:child_process";
 import { createHash } from "node:crypto";
-import { existsSync, mkdirSync, readFileSync, readdirSync, rmSync, statSync, writeFileSync } from "node:fs";
+import { existsSync, mkdirSync, readdirSync, readFileSync, rmSync, statSync, writeFileSync } from "node:fs";
 import { dirname, join } from "node:path";
+import { build } from "esbuild";
 import { ENTRIES } from "./entries.mjs";
 import { tsMls } from "./ts-mls.mjs";
 
@@ -46,8 +46,11 @@ const { metafile } = await build({
   logLevel: "warning",
 });
 // The libraries of encryption are in the chunks, and every copy must include their licences.
-const libraries = new Set(Object.keys(metafile.inputs).flatMap((path) => /^node_modules\/(@[^/]+\/)?[^/]+/.exec(path)?.[0] ?? []));
-const licenceOf = (folder) => `# ${folder.replace("node_modules/", "")}\n\n${readFileSync(`${folder}/LICENSE`, "utf8").trim()}\n`;
+const libraries = new Set(
+  Object.keys(metafile.inputs).flatMap((path) => /^node_modules\/(@[^/]+\/)?[^/]+/.exec(path)?.[0] ?? []),
+);
+const licenceOf = (folder) =>
+  `# ${folder.replace("node_modules/", "")}\n\n${readFileSync(`${folder}/LICENSE`, "utf8").trim()}\n`;
 writeFileSync("dist/licences.txt", [...libraries].sort().map(licenceOf).join("\n"));
 // No chunk has side effects, and the bundlers of apps warn about imports without names.
 for (const path of Object.keys(metafile.outputs)) {
@@ -63,6 +66,7 @@ for (const name of declarations) {
   if (INTERNAL.test(name)) throw new Error(`the types of an entry point refer to ${name}, which is internal`);
   mkdirSync(dirname(`dist/${name}`), { recursive: true });
   writeFileSync(`dist/${name}.d.ts`, text);
-  for (const [, other] of text.matchAll(/(?:from |import\()"(\.[\w./-]+)\.js"/g)) declarations.add(join(name, "..", other));
+  for (const [, other] of text.matchAll(/(?:from |import\()"(\.[\w./-]+)\.js"/g))
+    declarations.add(join(name, "..", other));
 }
 writeFileSync(STAMP, digest);

@@ -1,9 +1,9 @@
-// `npm run first-screen`: time and bytes until a new device shows its 50 newest channels, with a million events in 2,000
-// channels: through the SDK, and in one HTTP request. THRONG_BIN is the server. Options: the number of events for each
-// channel, and of measurements.
+// `npm run first-screen`: time and bytes until a new device shows its 50 newest channels, with a million events in
+// 2,000 channels: through the SDK, and in one HTTP request. THRONG_BIN is the server. Options: the number of events for
+// each channel, and of measurements.
 
-import { build } from "esbuild";
 import { spawnSync } from "node:child_process";
+import { build } from "esbuild";
 
 process.chdir(new URL("..", import.meta.url).pathname);
 const outfile = "build/first-screen.js";

@@ -1,8 +1,8 @@
 // Prints the size of the SDK, minified and compressed, and fails if it is above the limit. The limit counts every entry
 // point except those for files, calls and encryption, and also the code that loads on demand.
 
-import { build } from "esbuild";
 import { gzipSync } from "node:zlib";
+import { build } from "esbuild";
 import { ENTRIES } from "./entries.mjs";
 
 const LIMIT = 48_000;

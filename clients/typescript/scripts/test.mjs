@@ -2,9 +2,9 @@
 // server, in Node.js and in Chromium (CHROMIUM_BIN, default /usr/bin/chromium).
 // Arguments that begin with `-` go to `node --test`. Others select test files by name, and skip types and sizes.
 
-import { build } from "esbuild";
 import { spawnSync } from "node:child_process";
-import { mkdirSync, readFileSync, readdirSync, rmSync, writeFileSync } from "node:fs";
+import { mkdirSync, readdirSync, readFileSync, rmSync, writeFileSync } from "node:fs";
+import { build } from "esbuild";
 import { tsMls } from "./ts-mls.mjs";
 
 process.chdir(new URL("..", import.meta.url).pathname);
@@ -22,7 +22,10 @@ for (const [, type, name, text] of readFileSync("README.md", "utf8").matchAll(/`
 }
 
 const flags = process.argv.slice(2).filter((word) => word.startsWith("-"));
-const chosen = process.argv.slice(2).filter((word) => !flags.includes(word)).map((name) => `${name}.test.ts`);
+const chosen = process.argv
+  .slice(2)
+  .filter((word) => !flags.includes(word))
+  .map((name) => `${name}.test.ts`);
 if (!chosen.length) run("node_modules/.bin/tsc", ["-p", "."]);
 
 const tests = chosen.length ? chosen : readdirSync("test").filter((name) => name.endsWith(".test.ts"));

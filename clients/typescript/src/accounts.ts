@@ -1,24 +1,33 @@
 /**
  * Accounts that Throng keeps itself, over HTTP.
  *
- * Logins are in `localStorage`, each under its device, and `sessionStorage` names the one of this window. Two windows of
- * a browser can therefore be two people.
+ * Logins are in `localStorage`, each under its device, and `sessionStorage` names the one of this window. Two windows
+ * of a browser can therefore be two people.
  */
 
 import type {
-  Account, AccountsApi, Device, Devices, PeopleList, Profile, Rule, Store, ThrongError, UserSettings,
+  Account,
+  AccountsApi,
+  Device,
+  Devices,
+  PeopleList,
+  Profile,
+  Rule,
+  Store,
+  ThrongError,
+  UserSettings,
 } from "./api.js";
 import { checkIds, checkType, demand } from "./base/arguments.js";
+import { nameOf, open, RETIRED } from "./base/database.js";
 import { MISCONFIGURED } from "./base/errors.js";
 import { FRESH_MS, IDS_MAX, PROFILES_MAX } from "./base/limits.js";
-import type { Logins, Reusable } from "./engine/store.js";
-import { RETIRED, nameOf, open } from "./base/database.js";
-import { inRegion, learn, requestAnywhere } from "./connection/gateways.js";
-import type * as Http from "./openapi.js";
 import { profileOf } from "./base/profile.js";
-import { checkStore } from "./connection/setup.js";
 import { SignedOut } from "./base/signed-out.js";
 import { SafeStorage } from "./base/storage.js";
+import { inRegion, learn, requestAnywhere } from "./connection/gateways.js";
+import { checkStore } from "./connection/setup.js";
+import type { Logins, Reusable } from "./engine/store.js";
+import type * as Http from "./openapi.js";
 import { randomHex } from "./wire/bytes.js";
 
 /** Keys in `localStorage` begin with one of these; the device follows. */
@@ -172,7 +181,10 @@ export class Accounts implements AccountsApi {
     const missing = [...new Set(checkIds(ids, "ids"))].filter((id) => !this.#known.has(id));
     if (this.#known.size + missing.length > PROFILES_MAX) this.#known.clear();
     for (let at = 0; at < missing.length; at += IDS_MAX) {
-      const { users } = await this.request<Http.Profiles>("GET", `/v1/users?ids=${missing.slice(at, at + IDS_MAX).join()}`);
+      const { users } = await this.request<Http.Profiles>(
+        "GET",
+        `/v1/users?ids=${missing.slice(at, at + IDS_MAX).join()}`,
+      );
       for (const user of users) this.#known.set(user.id, profileOf(user));
     }
     return ids.flatMap((id) => this.#known.get(id) ?? []);
@@ -201,7 +213,10 @@ export class Accounts implements AccountsApi {
 
   /** Devices with a key that begins with this. */
   #devices(prefix: string): string[] {
-    return this.#logins.keys().flatMap((key) => (key.startsWith(prefix) ? key.slice(prefix.length) : [])).sort();
+    return this.#logins
+      .keys()
+      .flatMap((key) => (key.startsWith(prefix) ? key.slice(prefix.length) : []))
+      .sort();
   }
 
   #save(login: Login): void {
@@ -245,7 +260,10 @@ export class Accounts implements AccountsApi {
   #retire({ device, before, profile }: Login): void {
     for (const ended of [device, ...before]) this.#logins.set(ENDED + ended, profile.id);
     this.#store?.ended(profile.id);
-    open(device, RETIRED).then((database) => database.close(), () => {}); // there may be no IndexedDB
+    open(device, RETIRED).then(
+      (database) => database.close(),
+      () => {},
+    ); // there may be no IndexedDB
   }
 
   /** Exchanges a device's refresh token. Only one tab does so at a time; the others take its result. */
@@ -320,12 +338,17 @@ export const contacts = (accounts: AccountsApi): PeopleList => peopleAt(accounts
 export const blocks = (accounts: AccountsApi): PeopleList => peopleAt(accounts, "/v1/me/blocks");
 
 const deviceOf = ({ id, name, refreshed, is_current }: Http.Device): Device => ({
-  id, name: name ?? undefined, refreshedAt: refreshed, isCurrent: is_current,
+  id,
+  name: name ?? undefined,
+  refreshedAt: refreshed,
+  isCurrent: is_current,
 });
 
 /** The devices on which the user is logged in. */
 export const devices = (accounts: AccountsApi): Devices => ({
   list: async () => (await accounts.request<Http.Devices>("GET", "/v1/me/devices")).devices.map(deviceOf),
   logout: (device, password) =>
-    accounts.request("POST", `/v1/me/devices/${encodeURIComponent(device)}/logout`, { password } satisfies Http.Confirmation),
+    accounts.request("POST", `/v1/me/devices/${encodeURIComponent(device)}/logout`, {
+      password,
+    } satisfies Http.Confirmation),
 });

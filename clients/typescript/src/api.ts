@@ -24,9 +24,14 @@ export interface View<T> {
 }
 
 export interface ConnectOptions {
-  /** Where the server is, such as `https://chat.example.com` or `https://example.com/chat`. Default: the origin of the page. */
+  /**
+   * Where the server is, such as `https://chat.example.com` or `https://example.com/chat`. Default: the origin of the
+   * page.
+   */
   url?: string;
-  /** The region whose gateways the client prefers, such as `eu`. Default: the server chooses by the client's address. */
+  /**
+   * The region whose gateways the client prefers, such as `eu`. Default: the server chooses by the client's address.
+   */
   region?: string;
   /**
    * Returns an access token. Called before every connection and before the session's token expires, one call at a time.
@@ -45,16 +50,21 @@ export interface ConnectOptions {
    */
   invisible?: boolean;
   /**
-   * For apps that show large channels. There, one event of the kind `change` takes the place of many reactions, so `seq`
-   * skips numbers. Above 100 members, timelines have an `audience`. Leave it out if you need each reaction.
+   * For apps that show large channels. There, one event of the kind `change` takes the place of many reactions, so
+   * `seq` skips numbers. Above 100 members, timelines have an `audience`. Leave it out if you need each reaction.
    */
   summaries?: boolean;
-  /** From `@throng/client/encryption`. Without it, encrypted channels show ciphertext, and sends to them are rejected. */
+  /**
+   * From `@throng/client/encryption`. Without it, encrypted channels show ciphertext, and sends to them are rejected.
+   */
   encryption?: Encryption;
   /** Name and version of the app, for the server's logs. */
   app?: string;
   /** The WebSocket class, for runtimes without a global one, such as Node.js before 22. */
-  webSocket?: new (url: string, protocol: string) => object;
+  webSocket?: new (
+    url: string,
+    protocol: string,
+  ) => object;
   /** The transports that the client may use. Default: all. */
   transports?: readonly TransportName[];
 }
@@ -71,7 +81,9 @@ export type ConnectionState =
   | { readonly status: "offline"; readonly reason: string; readonly retryAt: number; readonly isMisconfigured?: true }
   /** The token callback threw `SignedOut`, or the server refused several tokens in a row. */
   | { readonly status: "signed-out"; readonly reason: string }
-  /** `close()` was called, the server told the client not to return, or the token is for another user than the store. */
+  /**
+   * `close()` was called, the server told the client not to return, or the token is for another user than the store.
+   */
   | { readonly status: "closed"; readonly reason: string };
 
 /** One device's connection to Throng, across any number of reconnects. */
@@ -106,8 +118,8 @@ export interface Client {
   /** Connects at once if the client waits for its next attempt. The client does so itself when the network returns. */
   reconnect(): void;
   /**
-   * Ends the connection. Unsent messages stay in the store. Open and later calls reject with the code `closed`, sends have
-   * the outcome `unknown`, and calls that return nothing are ignored.
+   * Ends the connection. Unsent messages stay in the store. Open and later calls reject with the code `closed`, sends
+   * have the outcome `unknown`, and calls that return nothing are ignored.
    */
   close(): Promise<void>;
 }
@@ -136,7 +148,9 @@ export interface Presence {
 export interface ChannelFlags {
   /** Which messages notify the user. In a large channel, `all` means only mentions; `every` has no exception. */
   readonly notify: "all" | "mentions" | "none" | "every";
-  /** Nothing notifies the user before this time, in Unix milliseconds. 0: not muted. 2 ** 48 - 1: until further notice. */
+  /**
+   * Nothing notifies the user before this time, in Unix milliseconds. 0: not muted. 2 ** 48 - 1: until further notice.
+   */
   readonly mutedUntil: number;
   readonly isArchived: boolean;
   /** The user has marked the channel as unread, which ends when the user reads new messages. */
@@ -225,13 +239,14 @@ export interface Channel {
   /** The pinned messages as they are now, in the order of their numbers. */
   pins(): Promise<readonly ChannelEvent[]>;
   /**
-   * A thread as it is now: the newest messages (up to 50), or those before the one with the number `before`, in the order
-   * of their numbers. Empty if there are none. `seq` is the message that the thread begins with, which is not included.
+   * A thread as it is now: the newest messages (up to 50), or those before the one with the number `before`, in the
+   * order of their numbers. Empty if there are none. `seq` is the message that the thread begins with, which is not
+   * included.
    */
   thread(seq: number, before?: number): Promise<readonly ChannelEvent[]>;
   /**
-   * Events in a row as they are now, for a screen that jumps into the history: up to 100 after an event, or up to 50 from a
-   * Unix time in milliseconds on. Does not change the snapshot of {@link events}.
+   * Events in a row as they are now, for a screen that jumps into the history: up to 100 after an event, or up to 50
+   * from a Unix time in milliseconds on. Does not change the snapshot of {@link events}.
    */
   history(from: { after: number } | { since: number }): Promise<readonly ChannelEvent[]>;
   /** Tells others that the user is typing. Call it at every key; with false if the text is discarded. */
@@ -299,10 +314,10 @@ export interface Encryption {
 }
 
 /**
- * `locked`: this device is not enrolled. `loading`: it has just enrolled, and waits up to a minute for another device to archive the
- * message. `earlier`: it was sent before this device joined, and is not in the archive. `lost`: this device had lost the keys of the
- * chat. `damaged`: it is no valid message. `untrusted`: its sender's key has not signed the device. `unsupported`: the client lacks the
- * option `encryption`.
+ * `locked`: this device is not enrolled. `loading`: it has just enrolled, and waits up to a minute for another device
+ * to archive the message. `earlier`: it was sent before this device joined, and is not in the archive. `lost`: this
+ * device had lost the keys of the chat. `damaged`: it is no valid message. `untrusted`: its sender's key has not signed
+ * the device. `unsupported`: the client lacks the option `encryption`.
  */
 export type Unreadable = "locked" | "loading" | "earlier" | "lost" | "damaged" | "untrusted" | "unsupported";
 
@@ -343,8 +358,8 @@ export interface ChannelEvent {
   /** Number in the channel: 1, 2, 3 … without gaps. */
   readonly seq: number;
   /**
-   * `change`: an edit, deletion or reaction, which the changed message includes already. Ignore it. `other`: a kind of a
-   * later version, or an event that cannot be read. Ignore it or show a placeholder.
+   * `change`: an edit, deletion or reaction, which the changed message includes already. Ignore it. `other`: a kind of
+   * a later version, or an event that cannot be read. Ignore it or show a placeholder.
    */
   readonly kind: "message" | "joined" | "left" | "change" | "other";
   /** The sender; for `joined` and `left` the member who acted. Undefined until it is known. */
@@ -458,8 +473,8 @@ export type Rule = "retry" | "reauthenticate" | "give up";
 export interface ThrongError extends Error {
   readonly name: "ThrongError";
   /**
-   * Label from the table in SPEC §14, such as `not_found`. `timeout`, `closed` and `offline` come from the client, and so
-   * does `misconfigured`, for a mistake in the program or in the server's settings. Its message says what to change.
+   * Label from the table in SPEC §14, such as `not_found`. `timeout`, `closed` and `offline` come from the client, and
+   * so does `misconfigured`, for a mistake in the program or in the server's settings. Its message says what to change.
    */
   readonly code: string;
   readonly rule: Rule;
@@ -555,8 +570,8 @@ export interface AccountsApi {
   /** Signs this window out, also if the server cannot be reached, and deletes the account's `browserStore`. */
   logout(): Promise<void>;
   /**
-   * Changes the password and ends all logins, also this one. Returns a new one, which is now `current`: close the client
-   * and connect again with it. Rejects with `forbidden` if `password` is wrong.
+   * Changes the password and ends all logins, also this one. Returns a new one, which is now `current`: close the
+   * client and connect again with it. Rejects with `forbidden` if `password` is wrong.
    */
   changePassword(password: string, newPassword: string): Promise<Account>;
   me(): Promise<Profile>;

@@ -1,20 +1,20 @@
 /** The main entry point: the client, accounts, and the functions that read and follow the events of channels. */
 
 import type { Account, ChannelEvent, Client, ConnectOptions, DeviceId, Notice, Store, UserId } from "./api.js";
-import { browserStore as openBrowserStore } from "./stores/browser-store.js";
 import { connect as start, presenceOf as watch } from "./client/client.js";
 import { noticeOf as read } from "./client/settings.js";
+import { browserStore as openBrowserStore } from "./stores/browser-store.js";
 
-export { Accounts, blocks, contacts, devices, type AccountsOptions } from "./accounts.js";
+export { Accounts, type AccountsOptions, blocks, contacts, devices } from "./accounts.js";
 export type * from "./api.js";
-export { filesOf, type Attachment } from "./client/attachments.js";
-export { callOf, type CallRecord } from "./client/call-records.js";
-export { follow, type FollowOptions } from "./client/follow.js";
-export { groupPhoto, isDeletion, wasDeleted } from "./client/groups.js";
-export { directChannelId, messageId, parseMessageId, userId, type MessageId } from "./base/ids.js";
-export { copyFiles, eventAt, messageAt, reactors, type Reactor } from "./client/messages.js";
+export { directChannelId, type MessageId, messageId, parseMessageId, userId } from "./base/ids.js";
 export { SignedOut } from "./base/signed-out.js";
-export { timelineWindow, withChanges, type TimelineWindow, type WindowSnapshot } from "./client/window.js";
+export { type Attachment, filesOf } from "./client/attachments.js";
+export { type CallRecord, callOf } from "./client/call-records.js";
+export { type FollowOptions, follow } from "./client/follow.js";
+export { groupPhoto, isDeletion, wasDeleted } from "./client/groups.js";
+export { copyFiles, eventAt, messageAt, type Reactor, reactors } from "./client/messages.js";
+export { type TimelineWindow, timelineWindow, type WindowSnapshot, withChanges } from "./client/window.js";
 
 // The types are repeated here, so that the published declarations do not refer to internal modules.
 

@@ -11,10 +11,12 @@ const SUBSCRIPTION = "/v1/devices/self/push";
  * `{ user, channel, seq }`. Call it at every start of the page: push services end subscriptions now and then.
  *
  * Takes `token` and `url` as `connect` does. Rejects with a ThrongError, `unavailable` if the server sends no
- * notifications, or with the browser's error: `NotAllowedError` without permission, `AbortError` without a push service.
+ * notifications, or with the browser's error: `NotAllowedError` without permission, `AbortError` without a push
+ * service.
  */
 export async function subscribe(
-  worker: ServiceWorkerRegistration, { token, url }: Pick<ConnectOptions, "token" | "url">,
+  worker: ServiceWorkerRegistration,
+  { token, url }: Pick<ConnectOptions, "token" | "url">,
 ): Promise<void> {
   const { public_key: applicationServerKey } = await request<PushKey>(url, "GET", "/v1/push");
   const ask = () => worker.pushManager.subscribe({ userVisibleOnly: true, applicationServerKey });

@@ -1,9 +1,26 @@
 /** React hooks. They only connect components to the client's views, and never throw because of the network. */
 
 import {
-  createContext, createElement, useContext, useEffect, useState, useSyncExternalStore, type ReactElement, type ReactNode,
+  createContext,
+  createElement,
+  type ReactElement,
+  type ReactNode,
+  useContext,
+  useEffect,
+  useState,
+  useSyncExternalStore,
 } from "react";
-import type { Channel, ChannelId, ChannelInfo, Client, ConnectionState, Presence, Timeline, UserId, View } from "./api.js";
+import type {
+  Channel,
+  ChannelId,
+  ChannelInfo,
+  Client,
+  ConnectionState,
+  Presence,
+  Timeline,
+  UserId,
+  View,
+} from "./api.js";
 import { mistake } from "./base/errors.js";
 import { UNUSED_MS } from "./base/limits.js";
 

@@ -38,21 +38,41 @@ export interface SearchPage {
 type Event = { seq: number; ts: number; sender_id?: UserId; text?: string; thread?: number; also_in_chat?: boolean };
 type Hit = Pick<SearchHit, "channel" | "snippet"> & { event: Event };
 
-const hitOf = ({ channel, snippet, event: { seq, ts, sender_id, text = "", thread, also_in_chat } }: Hit): SearchHit =>
-  ({ channel, seq, time: ts, sender: sender_id, text, thread: also_in_chat ? undefined : thread, snippet });
+const hitOf = ({
+  channel,
+  snippet,
+  event: { seq, ts, sender_id, text = "", thread, also_in_chat },
+}: Hit): SearchHit => ({
+  channel,
+  seq,
+  time: ts,
+  sender: sender_id,
+  text,
+  thread: also_in_chat ? undefined : thread,
+  snippet,
+});
 
 /**
- * Takes `token` and `url` as `connect` does. Dates in the query are in the local time zone. Rejects with `limit` if the query
- * has no word or is too long, and with `unsupported` if the server has turned search off.
+ * Takes `token` and `url` as `connect` does. Dates in the query are in the local time zone. Rejects with `limit` if the
+ * query has no word or is too long, and with `unsupported` if the server has turned search off.
  */
 export async function search(
-  { token, url }: Pick<ConnectOptions, "token" | "url">, query: string, { channel, cursor, limit }: SearchOptions = {},
+  { token, url }: Pick<ConnectOptions, "token" | "url">,
+  query: string,
+  { channel, cursor, limit }: SearchOptions = {},
 ): Promise<SearchPage> {
-  const wanted = new URLSearchParams({ q: checkType(query, "query", "string"), utc_offset: `${-new Date().getTimezoneOffset()}` });
+  const wanted = new URLSearchParams({
+    q: checkType(query, "query", "string"),
+    utc_offset: `${-new Date().getTimezoneOffset()}`,
+  });
   if (channel !== undefined) wanted.set("channel", checkId(channel, "channel"));
   if (cursor !== undefined) wanted.set("cursor", checkType(cursor, "cursor", "string"));
   if (limit !== undefined) wanted.set("limit", `${checkNumber(limit, "limit")}`);
   const server = { token: checkType(token, "token", "function"), url };
-  const { hits, next, complete } = await call<{ hits: Hit[]; next?: string; complete: boolean }>(server, "GET", `/v1/search?${wanted}`);
+  const { hits, next, complete } = await call<{ hits: Hit[]; next?: string; complete: boolean }>(
+    server,
+    "GET",
+    `/v1/search?${wanted}`,
+  );
   return { hits: hits.map(hitOf), next, isComplete: complete };
 }

@@ -28,7 +28,10 @@ export interface Signal {
 }
 
 export interface SignalOptions {
-  /** The recipient. Default: all members including the sender, if there are at most 32 and the body has at most 1,024 bytes. */
+  /**
+   * The recipient. Default: all members including the sender, if there are at most 32 and the body has at most 1,024
+   * bytes.
+   */
   readonly user?: UserId | undefined;
   /** The only device to reach. */
   readonly device?: string | undefined;
@@ -38,10 +41,11 @@ export interface SignalOptions {
 
 export interface Signals {
   /**
-   * Passes up to 16,384 bytes to the sessions that the recipients have now. Resolves when the server has allowed it, which does not
-   * mean that it arrives; it may also arrive twice. Without a connection, it waits for up to 30 s.
+   * Passes up to 16,384 bytes to the sessions that the recipients have now. Resolves when the server has allowed it,
+   * which does not mean that it arrives; it may also arrive twice. Without a connection, it waits for up to 30 s.
    *
-   * Rejects with `not_found` unless both are members, `forbidden` in a request, after a block or without the right to post, and `limit`.
+   * Rejects with `not_found` unless both are members, `forbidden` in a request, after a block or without the right to
+   * post, and `limit`.
    */
   send(channel: ChannelId, kind: string, content: string | Uint8Array, options?: SignalOptions): Promise<void>;
   /** Calls the listener for each signal, in every tab. Returns a function that ends this. */
@@ -73,7 +77,12 @@ function open(client: ClientView): Signals {
       demand(body, "content", body instanceof Uint8Array, "a string or a Uint8Array");
       const isAllowed = body.length <= (user === ALL_MEMBERS ? BODY_TO_ALL_MAX : BODY_MAX);
       demand(body.length, "content", isAllowed, `at most ${BODY_MAX} bytes, or ${BODY_TO_ALL_MAX} for all members`);
-      demand(kind, "kind", encodeText(checkType(kind, "kind", "string")).length <= KIND_MAX, `at most ${KIND_MAX} bytes long`);
+      demand(
+        kind,
+        "kind",
+        encodeText(checkType(kind, "kind", "string")).length <= KIND_MAX,
+        `at most ${KIND_MAX} bytes long`,
+      );
       demand(device, "device", /^[0-9a-f]{16}$/.test(device), "16 hexadecimal digits");
       const to = { channel: checkId(channel, "channel"), user: checkId(user), device, call: checkNumber(call, "call") };
       await client.call("ask", "SIGNAL", { ...to, kind, body: body.slice() });

@@ -1,8 +1,8 @@
 /**
  * Lets a service worker make requests as a user of `Accounts`, for example to fetch the text of a notification.
  *
- * A worker cannot read `localStorage`, and must not rotate the refresh token: the pages would present a used one, which ends
- * the login. So it only repeats the last refresh of the pages, which the server answers with a new access token.
+ * A worker cannot read `localStorage`, and must not rotate the refresh token: the pages would present a used one, which
+ * ends the login. So it only repeats the last refresh of the pages, which the server answers with a new access token.
  *
  *     page     lock ─► copy (token 7, id) ─► refresh ─► has token 8 ─► unlock
  *     worker   lock ─► read the copy ─► the same refresh ─► drops token 8 ─► unlock
@@ -10,9 +10,9 @@
 
 import type { AccountsApi, Store, ThrongError, UserId } from "./api.js";
 import { request } from "./base/http.js";
-import type * as Http from "./openapi.js";
 import { SignedOut } from "./base/signed-out.js";
 import type { Refreshing, Reusable } from "./engine/store.js";
+import type * as Http from "./openapi.js";
 
 /** The name of a user's cache, and the address of its only entry. The cache exists while the login is shared. */
 const nameOf = (user: UserId): string => `/throng-login/${user}`;
@@ -32,8 +32,8 @@ export async function unshareLogin(user: UserId): Promise<void> {
 }
 
 /**
- * The option `store` of `Accounts` for pages that call {@link shareLogin}. Logins stay in web storage. Every page of the
- * origin must pass it: after a refresh that it has not seen, the worker's next request would end the login.
+ * The option `store` of `Accounts` for pages that call {@link shareLogin}. Logins stay in web storage. Every page of
+ * the origin must pass it: after a refresh that it has not seen, the worker's next request would end the login.
  */
 export function workerLogins(): Store {
   const store: Reusable = {
@@ -50,7 +50,9 @@ export function workerLogins(): Store {
   return store;
 }
 
-/** Lets service workers of this origin act as the current account. Call it at every start: it makes one request at most. */
+/**
+ * Lets service workers of this origin act as the current account. Call it at every start: it makes one request at most.
+ */
 export async function shareLogin(accounts: AccountsApi): Promise<void> {
   const user = accounts.current?.profile.id;
   if (user && (await isLoginShared(user))) return;

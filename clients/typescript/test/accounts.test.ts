@@ -28,7 +28,11 @@ beforeEach(async () => {
     const body = text ? JSON.parse(text) : {};
     const send = (status: number, json?: object) => answer.writeHead(status).end(json && JSON.stringify(json));
     const refuse = (status: number, code: string, rule: string) => send(status, { status, code, rule, detail: "no" });
-    const tokens = () => ({ access_token: `access-${valid}`, expires_in: expiresIn, refresh_token: `refresh-${valid}` });
+    const tokens = () => ({
+      access_token: `access-${valid}`,
+      expires_in: expiresIn,
+      refresh_token: `refresh-${valid}`,
+    });
     if (path === "/v1/accounts" && body.name === "taken") return refuse(409, "conflict", "give up");
     const device = () => `${++devices}`.padStart(16, "0");
     if (path === "/v1/accounts") return send(201, { ...tokens(), device: device(), profile: PROFILE });
@@ -123,8 +127,14 @@ test("a refresh whose answer was lost is repeated with its id, and the next one 
   await assert.rejects(accounts.refresh(), { code: "offline" });
   await accounts.refresh();
   await accounts.refresh();
-  assert.deepEqual(ids.map((id) => id === ids[0]), [true, true, false]);
-  assert.ok(ids.every(({ length }) => length >= 16 && length <= 64), ids.join());
+  assert.deepEqual(
+    ids.map((id) => id === ids[0]),
+    [true, true, false],
+  );
+  assert.ok(
+    ids.every(({ length }) => length >= 16 && length <= 64),
+    ids.join(),
+  );
 });
 
 test("a logout is final, also for a refresh that ends after it", async ({ mock }) => {
@@ -153,7 +163,10 @@ test("a profile belongs to the account that asked for it", async ({ mock }) => {
   const renamed = accounts.rename("Al");
   accounts.use("bob");
   assert.equal((await renamed).displayName, "Al");
-  assert.deepEqual(accounts.all.map(({ profile }) => profile.displayName), ["Al", "bob"]);
+  assert.deepEqual(
+    accounts.all.map(({ profile }) => profile.displayName),
+    ["Al", "bob"],
+  );
 });
 
 test("a full storage does not bring old tokens back", async (context) => {
@@ -190,7 +203,10 @@ test("only a logout deletes unsent messages", async (context) => {
   assert.notEqual(second.device, first.device);
   assert.deepEqual(second.before, [first.device]);
   await accounts.logout();
-  assert.deepEqual(deleted, [second, first].map(({ device }) => `throng-${device}`));
+  assert.deepEqual(
+    deleted,
+    [second, first].map(({ device }) => `throng-${device}`),
+  );
   assert.deepEqual((await accounts.signUp("alice", "correct horse")).before, []);
 });
 

@@ -5,7 +5,7 @@ import { spawn } from "node:child_process";
 import { readFileSync } from "node:fs";
 import { after, afterEach, before } from "node:test";
 import type { Channel, Client } from "../src/api.js";
-import { onMessage, type BotOptions, type Handler, type Message } from "../src/bot/index.js";
+import { type BotOptions, type Handler, type Message, onMessage } from "../src/bot/index.js";
 import { FORMER_GROUPS, SWEEP_PER_TICK, TICK_MS } from "../src/bot/limits.js";
 import type { ClientView } from "../src/client/client.js";
 import type { Engine } from "../src/engine/engine.js";
@@ -13,7 +13,7 @@ import { Accounts, connect, userId } from "../src/index.js";
 import { Texts } from "./support/backend.js";
 import { Crowd } from "./support/inbox.js";
 import { scenario } from "./support/scenario.js";
-import { Throng, skip } from "./support/throng.js";
+import { skip, Throng } from "./support/throng.js";
 import { until, untilIs } from "./support/until.js";
 
 /** Every chat of a stranger is a request, and four members make a channel large. */
@@ -49,13 +49,20 @@ async function bot(name: string, texts: Texts, handler: Handler, options: BotOpt
 /** The texts of others in a chat. */
 async function answersIn(chat: Channel): Promise<string[]> {
   const found = [];
-  for (let after = 0, page; (page = await chat.history({ after })).length; after = page.at(-1)!.seq) found.push(...page);
+  for (let after = 0, page; (page = await chat.history({ after })).length; after = page.at(-1)!.seq)
+    found.push(...page);
   return found.filter(({ kind, own }) => kind === "message" && !own).map(({ text }) => text);
 }
 
 /** Waits for the last of these answers, and checks all of them. */
 async function answered(chat: Channel, ...expected: string[]): Promise<void> {
-  assert.deepEqual(await untilIs(() => answersIn(chat), (texts) => texts.includes(expected.at(-1)!)), expected);
+  assert.deepEqual(
+    await untilIs(
+      () => answersIn(chat),
+      (texts) => texts.includes(expected.at(-1)!),
+    ),
+    expected,
+  );
 }
 
 scenario("a bot answers the first messages of a request, but neither the past nor itself", skip, async () => {
@@ -104,7 +111,10 @@ scenario("a bot answers the first messages of a request, but neither the past no
   await answered(chat, "re first", "re second", "re third", "re fourth", "re restored");
   await old.send("again");
   await answered(old, "re now", "re again");
-  assert.deepEqual([first, second, third, fourth].flatMap(({ errors }) => errors), []);
+  assert.deepEqual(
+    [first, second, third, fourth].flatMap(({ errors }) => errors),
+    [],
+  );
 });
 
 scenario("a crash after any write of the store leads to neither a lost nor a second answer", skip, async () => {
@@ -140,7 +150,10 @@ scenario("a crash after any write of the store leads to neither a lost nor a sec
     assert.deepEqual(running.errors, []);
   }
   assert.ok(expected.length >= 2 * 5, `only ${expected.length / 2} writes`);
-  assert.deepEqual((await answersIn(chat)).map((text) => text.replace(/ \(.*/, "")), expected);
+  assert.deepEqual(
+    (await answersIn(chat)).map((text) => text.replace(/ \(.*/, "")),
+    expected,
+  );
   await until(() => ![...texts.all.keys()].some((key) => key.startsWith("s/")));
 });
 
@@ -164,12 +177,16 @@ scenario("a bot keeps its positions in a limited number of groups that it has le
   const keyOf = (number: number) => `b/${number.toString(16).padStart(32, "0")}`;
   const direct = `b/${"f".repeat(32)}`;
   texts.all.set(direct, JSON.stringify({ epoch: 1, seq: 5, time: 0 }));
-  for (let time = 1; time <= FORMER_GROUPS.kept + 2; time++) texts.all.set(keyOf(time), JSON.stringify({ epoch: 1, time }));
+  for (let time = 1; time <= FORMER_GROUPS.kept + 2; time++)
+    texts.all.set(keyOf(time), JSON.stringify({ epoch: 1, time }));
   await bot("bot8", texts, echo);
   const group = await person("jon").create([await idOf("bot8")]);
   await group.send("new");
   await answered(group, "re new");
-  assert.deepEqual([keyOf(1), keyOf(2), keyOf(3), direct].map((key) => texts.all.has(key)), [false, false, true, true]);
+  assert.deepEqual(
+    [keyOf(1), keyOf(2), keyOf(3), direct].map((key) => texts.all.has(key)),
+    [false, false, true, true],
+  );
 });
 
 scenario("handlers that fail or hang, and answers that wait or are refused, delay no other chat", skip, async () => {
@@ -195,13 +212,20 @@ scenario("handlers that fail or hang, and answers that wait or are refused, dela
   await other!.send("fine");
   await answered(other!, "re fine");
   const count = (pattern: RegExp) => errors.filter((error) => pattern.test(error)).length;
-  assert.deepEqual([/no luck/, /timeoutMs/, /skipped/, /forbidden/, /./].map(count), [3, 2, 2, 1, 8], errors.join("\n"));
+  assert.deepEqual(
+    [/no luck/, /timeoutMs/, /skipped/, /forbidden/, /./].map(count),
+    [3, 2, 2, 1, 8],
+    errors.join("\n"),
+  );
 });
 
 scenario("a bot gets the messages of more large channels than it has subscriptions", skip, async () => {
   const [owner, ...others] = ["eva", "fay", "gus"].map((name) => person(name));
   const mentioned: string[] = [];
-  const handler: Handler = (message) => { if (message.isMention) mentioned.push(message.text); return echo(message); };
+  const handler: Handler = (message) => {
+    if (message.isMention) mentioned.push(message.text);
+    return echo(message);
+  };
   const { client } = await bot("bot4", new Texts(), handler, { subscriptions: 1 });
   const channels = await Promise.all([1, 2, 3].map(() => owner!.create([], { class: "open" })));
   for (const channel of channels) {
@@ -212,7 +236,11 @@ scenario("a bot gets the messages of more large channels than it has subscriptio
   // The first message may be announced by the one hint in 30 s (W-SYNC-5).
   for (const text of ["one", "two"]) {
     for (const channel of channels) await channel.send(text);
-    for (const channel of channels) await untilIs(() => answersIn(channel), (texts) => texts.includes(`re ${text}`));
+    for (const channel of channels)
+      await untilIs(
+        () => answersIn(channel),
+        (texts) => texts.includes(`re ${text}`),
+      );
   }
   await channels[0]!.send("you", { mentions: [client.user!] });
   await answered(channels[0]!, "re one", "re two", "re you");
@@ -240,7 +268,12 @@ scenario("a new bot with 2,000 old chats reads only those that move", skip, asyn
     let reads = 0;
     const count = (of: object, key: string | number) => {
       const value = Reflect.get(of, key);
-      Object.defineProperty(of, key, { get: () => { reads++; return value; } });
+      Object.defineProperty(of, key, {
+        get: () => {
+          reads++;
+          return value;
+        },
+      });
     };
     for (const chan of (backend as Engine).channels.values()) {
       if (chan.line.head > 3 || chan.line.events.length) continue;
@@ -300,7 +333,10 @@ scenario("the guide's bot skips deleted messages, outlasts its server, and fails
   const answers = async () => (await chat.history({ after: 0 })).filter(({ text }) => text === "Noted.");
   try {
     await untilIs(answers, ({ length }) => length);
-    await untilIs(() => accounts.request("GET", "/v1/updates"), (list) => /"read":[6-9]/.test(JSON.stringify(list)));
+    await untilIs(
+      () => accounts.request("GET", "/v1/updates"),
+      (list) => /"read":[6-9]/.test(JSON.stringify(list)),
+    );
     await server.kill();
     await server.start();
     const { seq } = (await chat.send("two")) as { seq: number };

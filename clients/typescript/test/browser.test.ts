@@ -3,17 +3,17 @@
 import assert from "node:assert/strict";
 import { readFileSync } from "node:fs";
 import { createServer, type IncomingMessage, type Server } from "node:http";
-import { connect as connectSocket, type AddressInfo, type Socket } from "node:net";
+import { type AddressInfo, connect as connectSocket, type Socket } from "node:net";
 import { after, afterEach, before } from "node:test";
 import { build } from "esbuild";
-import { chromium, type Browser, type BrowserContext, type Page } from "playwright-core";
+import { type Browser, type BrowserContext, chromium, type Page } from "playwright-core";
 import type { Channel, Client } from "../src/api.js";
-import type { Event } from "../src/engine/timeline.js";
 import { userId } from "../src/base/ids.js";
+import type { Event } from "../src/engine/timeline.js";
 import { Accounts, connect } from "../src/index.js";
 import { CHROMIUM_ARGS } from "./support/chromium.js";
 import { noteConsole, scenario } from "./support/scenario.js";
-import { Throng, skip } from "./support/throng.js";
+import { skip, Throng } from "./support/throng.js";
 import { PATIENCE_MS, until, untilIs } from "./support/until.js";
 
 const SCRIPT = `
@@ -168,7 +168,10 @@ const saved = (page: Page, device: number): Promise<Record<string, unknown>> =>
 
 /** Waits until so many unsent messages are on disk: the page shows them earlier. */
 const keeps = (page: Page, device: number, count: number): Promise<unknown> =>
-  untilIs(() => saved(page, device), (records) => Object.keys(records).filter((key) => key.startsWith("s/")).length === count);
+  untilIs(
+    () => saved(page, device),
+    (records) => Object.keys(records).filter((key) => key.startsWith("s/")).length === count,
+  );
 
 const say = (page: Page, text: string): Promise<void> =>
   page.evaluate((text) => void (globalThis as unknown as { channel: Channel }).channel.send(text), text);
@@ -264,7 +267,10 @@ scenario("a new format keeps unsent messages and loads the channels again", skip
       table.put({ cursor: 1000, epoch: 1, isSynced: true }, "inbox");
       table.put({ facts: { class: 0, moved: 1 }, line: { events: ["?"], cursor: 2, head: 2 } }, `c/${channel}`);
       const body = new TextEncoder().encode("from before");
-      table.put({ key: "p1", channel, id: 1, time: 1, body, attributes: new Map(), state: "new", tried: false }, "s/p1");
+      table.put(
+        { key: "p1", channel, id: 1, time: 1, body, attributes: new Map(), state: "new", tried: false },
+        "s/p1",
+      );
     };
     return new Promise((resolve) => (opening.onsuccess = () => resolve(opening.result.close())));
   }, bob.id);
@@ -280,7 +286,10 @@ scenario("a reload transfers only what is new", skip, async () => {
   const carol = await open("carol", 6, "bob");
   await shows(carol, ({ texts }) => texts.length >= 48);
   const { seq } = (await bob.send("last")) as { seq: number };
-  await untilIs(() => saved(carol, 6), (records) => records[`c/${bob.id}`] === seq); // written after half a second
+  await untilIs(
+    () => saved(carol, 6),
+    (records) => records[`c/${bob.id}`] === seq,
+  ); // written after half a second
   const first = carol.received;
   assert.ok(first > 48_000);
   await carol.reload();

@@ -3,8 +3,8 @@
 import assert from "node:assert/strict";
 import { afterEach, test } from "node:test";
 import type { Client } from "../src/api.js";
-import { connect } from "../src/index.js";
 import { EVENTS_MAX, GAP_MAX, SENDS_MAX } from "../src/base/limits.js";
+import { connect } from "../src/index.js";
 import { Attribute, Kind } from "../src/wire/values.js";
 import { FakeServer } from "./support/server.js";
 import { until } from "./support/until.js";
@@ -27,7 +27,11 @@ test("stored messages do not fill the outbox of a channel that no screen shows",
   server.intercept = ({ name }) => name === "SYNC";
   for (let sent = 0; sent <= SENDS_MAX; sent += 100) {
     const outcomes = await Promise.all(Array.from({ length: 100 }, () => channel.send("a")));
-    assert.deepEqual(outcomes.find(({ outcome }) => outcome !== "stored"), undefined, `after ${sent}`);
+    assert.deepEqual(
+      outcomes.find(({ outcome }) => outcome !== "stored"),
+      undefined,
+      `after ${sent}`,
+    );
   }
   assert.equal(server.messages(direct), SENDS_MAX + 100);
 });

@@ -3,8 +3,8 @@
 import assert from "node:assert/strict";
 import { afterEach, test } from "node:test";
 import type { Channel, ChannelEvent, Client } from "../src/api.js";
-import { connect } from "../src/index.js";
 import { withChanges } from "../src/client/window.js";
+import { connect } from "../src/index.js";
 import { Disk } from "./support/memory.js";
 import { FakeServer, userOf } from "./support/server.js";
 import { until } from "./support/until.js";
@@ -168,7 +168,12 @@ test("people with a direct channel are online or not, while someone looks (W-PRE
 test("a digest takes the place of reactions, and one after a gap leads to a fetch (W-DIG-3, W-AUD-1)", async () => {
   const server = new FakeServer();
   const direct = server.direct("alice", "bob");
-  const client = connect({ url: "http://throng.test", webSocket: server.WebSocket, token: async () => "alice:1", summaries: true });
+  const client = connect({
+    url: "http://throng.test",
+    webSocket: server.WebSocket,
+    token: async () => "alice:1",
+    summaries: true,
+  });
   clients.push(client);
   const alice = await openAt(client, direct.id);
   const { session } = server;
@@ -186,7 +191,10 @@ test("a digest takes the place of reactions, and one after a gap leads to a fetc
   await bob.react(3, "👍");
   digest(3, 5, 2, "added");
   await until(() => seqs().includes(5));
-  assert.deepEqual([seqs(), messages(alice).map(line), alice.events.snapshot.hasOlder], [[1, 2, 3, 5], ["six? 👍2*"], false]);
+  assert.deepEqual(
+    [seqs(), messages(alice).map(line), alice.events.snapshot.hasOlder],
+    [[1, 2, 3, 5], ["six? 👍2*"], false],
+  );
   assert.deepEqual(withChanges(before, alice.events.snapshot).map(line), ["six? 👍2*"]);
 
   await bob.react(3, "🎉");

@@ -4,7 +4,7 @@ import assert from "node:assert/strict";
 import { afterEach, test } from "node:test";
 import type { Channel, Client, ConnectOptions, View } from "../src/api.js";
 import { follow } from "../src/client/follow.js";
-import { SignedOut, connect, presenceOf } from "../src/index.js";
+import { connect, presenceOf, SignedOut } from "../src/index.js";
 import type { Frame } from "../src/wire/frames.js";
 import { Disk } from "./support/memory.js";
 import { FakeServer, userOf } from "./support/server.js";
@@ -20,8 +20,12 @@ function start(server: FakeServer, name = "alice", options: Partial<ConnectOptio
   return client;
 }
 
-const show = <T>(view: View<T>): View<T> => { view.subscribe(() => {}); return view; };
-const texts = (channel: Channel) => channel.events.snapshot.events.filter((e) => e.kind === "message").map((e) => e.text);
+const show = <T>(view: View<T>): View<T> => {
+  view.subscribe(() => {});
+  return view;
+};
+const texts = (channel: Channel) =>
+  channel.events.snapshot.events.filter((e) => e.kind === "message").map((e) => e.text);
 const sent = <N extends Frame["name"]>(server: FakeServer, name: N) => {
   const frames = server.sessions.flatMap((session) => session.frames);
   return frames.filter((frame): frame is Extract<Frame, { name: N }> => frame.name === name);
@@ -79,7 +83,11 @@ test("the window begins at the oldest open send, and order survives refusals (W-
   const outcomes = Promise.all(Array.from({ length: 20 }, (_, at) => channel.send(`${at}`)));
   await until(() => held.length === 16);
   const distances = (held as Extract<Frame, { name: "PUBLISH" }>[]).map(({ oldest, after }) => [oldest, after]);
-  assert.deepEqual(distances.slice(0, 3), [[0, undefined], [1, 1], [2, 1]]);
+  assert.deepEqual(distances.slice(0, 3), [
+    [0, undefined],
+    [1, 1],
+    [2, 1],
+  ]);
   server.take(held[1]!, server.session); // the second is answered, but the window still begins at the first
   for (let turn = 0; turn < 100; turn++) await new Promise(setImmediate);
   assert.equal(held.length, 16);
@@ -95,9 +103,15 @@ test("rejected messages keep their text and can be sent again", async () => {
   const channel = await start(server).open(userOf("bob"));
   show(channel.events);
   let isRefused = true;
-  server.intercept = (frame, session) => { if (!isRefused || frame.name !== "PUBLISH") return false; server.refuseSend(session, frame, 60, 3); return true; };
+  server.intercept = (frame, session) => {
+    if (!isRefused || frame.name !== "PUBLISH") return false;
+    server.refuseSend(session, frame, 60, 3);
+    return true;
+  };
   const outcome = await channel.send("too long");
-  assert.ok(outcome.outcome === "rejected" && outcome.error.code === "body_too_large" && outcome.error.rule === "give up");
+  assert.ok(
+    outcome.outcome === "rejected" && outcome.error.code === "body_too_large" && outcome.error.rule === "give up",
+  );
   await until(() => channel.events.snapshot.pending[0]?.state === "rejected");
   isRefused = false;
   const again = await channel.retry(channel.events.snapshot.pending[0]!.key);
@@ -113,7 +127,10 @@ test("a gap is fetched, and the events come in order (W-DEL-2, W-LAG-2)", async 
   await until(() => !channel.events.snapshot.loading);
   for (let at = 0; at < 30; at++) server.say(direct, "bob", `${at}`, at % 5 !== 4);
   await until(() => texts(channel).length === 30);
-  assert.deepEqual(texts(channel), Array.from({ length: 30 }, (_, at) => `${at}`));
+  assert.deepEqual(
+    texts(channel),
+    Array.from({ length: 30 }, (_, at) => `${at}`),
+  );
   assert.equal(channel.info.snapshot.messages, 30);
 });
 
@@ -134,7 +151,10 @@ test("a lost session resumes from the cursor and fetches only what is new (C5)",
   client.reconnect();
   await until(() => texts(channel).length === 13);
   const fetches = sent(server, "FETCH").slice(before);
-  assert.deepEqual(fetches.map(({ after, limit }) => [after, limit]), [[12, 3]]);
+  assert.deepEqual(
+    fetches.map(({ after, limit }) => [after, limit]),
+    [[12, 3]],
+  );
 });
 
 test("older pages join without a gap", async () => {
@@ -146,7 +166,10 @@ test("older pages join without a gap", async () => {
   await until(() => !channel.events.snapshot.loading && texts(channel).length >= 50);
   assert.equal(texts(channel).at(-1), "199");
   while (await channel.older());
-  assert.deepEqual(texts(channel), Array.from({ length: 200 }, (_, at) => `${at}`));
+  assert.deepEqual(
+    texts(channel),
+    Array.from({ length: 200 }, (_, at) => `${at}`),
+  );
   assert.equal(channel.events.snapshot.hasOlder, false);
 });
 
@@ -166,7 +189,10 @@ test("older pages join without a gap while new messages arrive", async () => {
   server.intercept = () => {};
   assert.ok(said > 203, `${said} messages`);
   await until(() => texts(channel).length === said);
-  assert.deepEqual(texts(channel), Array.from({ length: said }, (_, at) => `${at}`));
+  assert.deepEqual(
+    texts(channel),
+    Array.from({ length: said }, (_, at) => `${at}`),
+  );
 });
 
 test("sent messages are shown once, also if the timeline skipped their events", async () => {
@@ -220,7 +246,10 @@ test("after GOAWAY the new session begins before the old one ends (W-GO-1, W-GO-
   assert.equal(old.closedWith, 1000);
   assert.equal(server.session.socket.url, "ws://b.test/v1/ws");
   assert.ok(server.session.subscriptions.has(direct.id));
-  assert.deepEqual(states.filter((status) => status !== "online"), []);
+  assert.deepEqual(
+    states.filter((status) => status !== "online"),
+    [],
+  );
   server.say(direct, "bob", "still here?");
   await until(() => texts(channel).length === 1);
 });
@@ -232,7 +261,12 @@ test("refused tokens are never sent again, and end in signed-out", async () => {
     if (frame.name === "AUTH") session.send("CLOSE", { code: 22, rule: 2, retryAfterMs: 0, reason: "expired" });
     return frame.name === "AUTH";
   };
-  const client = start(server, "alice", { token: async ({ refused }) => { asked.push(refused); return "alice:1"; } });
+  const client = start(server, "alice", {
+    token: async ({ refused }) => {
+      asked.push(refused);
+      return "alice:1";
+    },
+  });
   await until(() => client.state.snapshot.status === "signed-out");
   assert.deepEqual(asked, [false, true, true]);
   assert.equal(server.sessions.length, 3);
@@ -247,7 +281,12 @@ test("a device that was logged out does not connect again and again (W-AUTH-4)",
     session.send("CLOSE", { code: 21, rule: 2, retryAfterMs: 0, reason: "logged out" });
     return true;
   };
-  const client = start(server, "alice", { token: async () => { tokens++; return "alice:1"; } });
+  const client = start(server, "alice", {
+    token: async () => {
+      tokens++;
+      return "alice:1";
+    },
+  });
   await until(() => client.state.snapshot.status === "signed-out");
   assert.deepEqual([tokens, server.sessions.length], [3, 3]);
 });
@@ -263,7 +302,12 @@ test("failures after a refused token wait as usual, and do not ask for yet anoth
     session.send("CLOSE", { code, rule, retryAfterMs, reason: "" });
     return true;
   };
-  start(server, "alice", { token: async ({ refused }) => { asked.push(refused); return "alice:1"; } });
+  start(server, "alice", {
+    token: async ({ refused }) => {
+      asked.push(refused);
+      return "alice:1";
+    },
+  });
   await until(() => times.length >= 3);
   assert.deepEqual(asked.slice(0, 3), [false, true, false]);
   assert.ok(times[2]! - times[1]! >= 99, `${times}`);
@@ -287,7 +331,11 @@ test("a token for another user does not send the messages of the first one", asy
 
 test("SignedOut from the token callback stops the client", async () => {
   const server = new FakeServer();
-  const client = start(server, "alice", { token: async () => { throw new SignedOut("bye"); } });
+  const client = start(server, "alice", {
+    token: async () => {
+      throw new SignedOut("bye");
+    },
+  });
   await until(() => client.state.snapshot.status === "signed-out");
   assert.equal(server.sessions.length, 0);
 });
@@ -299,7 +347,11 @@ test("groups: create, add, leave, and no row for a channel that was left", async
   assert.equal(group.info.snapshot.class, "group");
   await group.add(userOf("carol"));
   const users = (await group.members()).map(({ user, role }) => [user, role]);
-  assert.deepEqual(users, [[userOf("alice"), "owner"], [userOf("bob"), "member"], [userOf("carol"), "member"]]);
+  assert.deepEqual(users, [
+    [userOf("alice"), "owner"],
+    [userOf("bob"), "member"],
+    [userOf("carol"), "member"],
+  ]);
   await until(() => bob.channels.snapshot.length === 1);
   await bob.channel(group.id).leave();
   await until(() => bob.channels.snapshot.length === 0);
@@ -352,7 +404,11 @@ test("a long inbox begins with the newest channels, also after a long absence (W
     return [client, seen] as const;
   };
   const texts = (client: Client) => client.channels.snapshot.flatMap(({ last }) => last?.text ?? []);
-  const newest = (names: string[], count: number) => names.slice(-count).reverse().map((name) => `from ${name}`);
+  const newest = (names: string[], count: number) =>
+    names
+      .slice(-count)
+      .reverse()
+      .map((name) => `from ${name}`);
 
   const [first, seen] = open();
   await until(() => texts(first).length >= 50);
@@ -371,7 +427,10 @@ test("a long inbox begins with the newest channels, also after a long absence (W
   await until(() => texts(second).slice(0, 100).join() === newest(others, 100).join());
   await until(() => second.channels.snapshot.every(({ unread }) => unread > 0));
   assert.deepEqual([...new Set(second.channels.snapshot.map(({ id }) => id))].length, 450);
-  assert.equal(second.channels.snapshot.reduce((sum, { unread }) => sum + unread, 0), 450 + others.length);
+  assert.equal(
+    second.channels.snapshot.reduce((sum, { unread }) => sum + unread, 0),
+    450 + others.length,
+  );
 });
 
 test("a message that is too large is rejected, and the session continues (W-FRAME-4)", async () => {
@@ -488,7 +547,14 @@ test("READ is sent once a second at most, and again until the server shows it (W
   for (const { seq } of channel.events.snapshot.events.slice(-5)) channel.markRead(seq);
   await until(() => direct.read.get(userOf("alice")) === 12);
   const [first, second, third] = times as [number, number, number];
-  assert.deepEqual(sent(server, "READ").map(({ seq, messages }) => [seq, messages]), [[8, 6], [12, 10], [12, 10]]);
+  assert.deepEqual(
+    sent(server, "READ").map(({ seq, messages }) => [seq, messages]),
+    [
+      [8, 6],
+      [12, 10],
+      [12, 10],
+    ],
+  );
   // Pauses of 1 s and 5 s, less what passes between the client's clock and this one on a busy machine.
   assert.ok(second - first > 500 && third - second > 3000, `${times}`);
 });
@@ -568,7 +634,9 @@ test("a page checks its connection at once when it is shown or the network retur
   const window = new EventTarget();
   const document = Object.assign(new EventTarget(), { hidden: true });
   Object.assign(globalThis, { addEventListener: window.addEventListener.bind(window), document });
-  context.after(() => { for (const name of ["addEventListener", "document"]) Reflect.deleteProperty(globalThis, name); });
+  context.after(() => {
+    for (const name of ["addEventListener", "document"]) Reflect.deleteProperty(globalThis, name);
+  });
   const reconnect = context.mock.method(start(new FakeServer()), "reconnect");
   document.dispatchEvent(new Event("visibilitychange"));
   assert.equal(reconnect.mock.callCount(), 0, "the page was hidden");
@@ -595,7 +663,10 @@ test("a stream yields each event once and in order, across a reconnect with a lo
     if (seq === 500) write(1);
     if (seq === 501) break;
   }
-  assert.deepEqual(numbers, Array.from({ length: 491 }, (_, at) => at + 11));
+  assert.deepEqual(
+    numbers,
+    Array.from({ length: 491 }, (_, at) => at + 11),
+  );
   await until(() => !server.session.subscriptions.size);
 });
 
@@ -618,5 +689,8 @@ test("typing during the handshake sends nothing before WELCOME (W-ORD-3)", async
   await until(() => sent(server, "AUTH").length);
   channel.typing();
   await channel.older(); // calls are handled in order
-  assert.deepEqual(server.session.frames.map(({ name }) => name), ["HELLO", "AUTH"]);
+  assert.deepEqual(
+    server.session.frames.map(({ name }) => name),
+    ["HELLO", "AUTH"],
+  );
 });

@@ -1,7 +1,7 @@
 /** Discovery, fallback and renewal, against gateways in memory that fail in chosen ways. */
 
 import assert from "node:assert/strict";
-import { afterEach, test, type TestContext } from "node:test";
+import { afterEach, type TestContext, test } from "node:test";
 import type { Client, ConnectOptions } from "../src/api.js";
 import { Accounts, connect } from "../src/index.js";
 import { decodeText } from "../src/wire/bytes.js";
@@ -48,7 +48,9 @@ class Cluster extends FakeServer {
 
   start(options: Partial<ConnectOptions> = {}): Client {
     const open = (url: string) => this.#upgrade(url);
-    const webSocket = function (url: string) { return open(url); } as unknown as typeof WebSocket;
+    const webSocket = function (url: string) {
+      return open(url);
+    } as unknown as typeof WebSocket;
     const client = connect({ url: this.url, token: async () => "alice:1", webSocket, ...options });
     clients.push(client);
     return client;
@@ -80,12 +82,19 @@ class Cluster extends FakeServer {
       return new Response(body, { status });
     }
     const listed = searchParams.get("region") === "b & c" ? ["b"] : this.listed;
-    const gateways = listed.map((name) => name + this.#domain).map((host) => ({
-      endpoints: [
-        `quic://${host}`, "ws://plain.test/v1/ws", "http://plain.test", "wss://[", "wss://127.0.0.1/v1/ws",
-        `wss://${host}/v1/ws`, `https://${host}`,
-      ],
-    }));
+    const gateways = listed
+      .map((name) => name + this.#domain)
+      .map((host) => ({
+        endpoints: [
+          `quic://${host}`,
+          "ws://plain.test/v1/ws",
+          "http://plain.test",
+          "wss://[",
+          "wss://127.0.0.1/v1/ws",
+          `wss://${host}/v1/ws`,
+          `https://${host}`,
+        ],
+      }));
     const discovery = { gateways, ttl_s: 300, ticket: Buffer.from(this.ticket).toString("base64url") };
     if (pathname === "/v1/discover") return Response.json(discovery);
     if (pathname !== "/v1/login" && pathname !== "/v1/token") return new Response(null, { status: 404 });
@@ -113,7 +122,15 @@ function localStorageIn(context: TestContext): Map<string, string> {
 }
 
 /** Lets lists and tokens expire. */
-const skipAnHour = ({ mock }: TestContext) => mock.method(Date, "now", ((now) => () => now() + 3_600_000)(Date.now));
+const skipAnHour = ({ mock }: TestContext) =>
+  mock.method(
+    Date,
+    "now",
+    (
+      (now) => () =>
+        now() + 3_600_000
+    )(Date.now),
+  );
 
 /** Connects a new client, and returns its gateway. */
 async function gatewayOf(cluster: Cluster, options?: Partial<ConnectOptions>): Promise<string> {
@@ -213,7 +230,10 @@ test("after an empty answer, an expired list is the last resort, until the given
   cluster.asked.length = 0;
   const client = cluster.start();
   await until(() => client.state.snapshot.status === "offline");
-  assert.deepEqual(cluster.asked.filter((line) => !line.startsWith("given ")), []);
+  assert.deepEqual(
+    cluster.asked.filter((line) => !line.startsWith("given ")),
+    [],
+  );
 });
 
 test("a client gets the gateways of its region, also if the last list was for another one", async () => {
@@ -228,7 +248,10 @@ test("a client gets the gateways of its region, also if the last list was for an
 
 test("after a restart without the given URL, a refresh and a login use the list in the store", async (context) => {
   const [cluster, texts, stored] = [new Cluster(), new Texts(), localStorageIn(context)];
-  const restart = async (url = cluster.url) => { stored.clear(); return new Accounts({ url, store: await texts.open() }); };
+  const restart = async (url = cluster.url) => {
+    stored.clear();
+    return new Accounts({ url, store: await texts.open() });
+  };
   const plain = context.mock.fn(() => new Response());
   hosts.set("plain.test", plain);
   await (await restart()).login("alice", "correct horse");
@@ -254,7 +277,9 @@ test("after a restart without the given URL, a refresh and a login use the list 
   assert.deepEqual(cluster.asked, ["given /v1/login"], "no password goes to a list that expired long ago");
 });
 
-/** A session of some age whose gateway receives a send, and then answers nothing. The clock stops 3 s after the send. */
+/**
+ * A session of some age whose gateway receives a send, and then answers nothing. The clock stops 3 s after the send.
+ */
 async function silenced(context: TestContext, cluster: Cluster) {
   let now = Date.now();
   context.mock.method(Date, "now", () => now);
@@ -309,7 +334,10 @@ test("a gateway that requires a ticket makes the client discover again", async (
   };
   const client = cluster.start();
   await until(() => transportOf(client));
-  assert.deepEqual(cluster.sent("AUTH").map(({ ticket }) => decodeText(ticket)), ["first", "second"]);
+  assert.deepEqual(
+    cluster.sent("AUTH").map(({ ticket }) => decodeText(ticket)),
+    ["first", "second"],
+  );
 });
 
 test("a gateway that names a time is left alone until then, and the others are not", async () => {
@@ -323,7 +351,10 @@ test("a gateway that names a time is left alone until then, and the others are n
   cluster.dead.add("b");
   cluster.session.lose();
   await until(() => cluster.sessions.length === 2 && transportOf(client));
-  assert.deepEqual(cluster.asked.filter((line) => line.startsWith("a ")), []);
+  assert.deepEqual(
+    cluster.asked.filter((line) => line.startsWith("a ")),
+    [],
+  );
 });
 
 for (const upgrades of ["refuse", "hang"] as const) {
@@ -348,11 +379,18 @@ for (const upgrades of ["refuse", "hang"] as const) {
       cluster.say(direct, "bob", text);
       await new Promise(setImmediate);
     }
-    await until(() => transportOf(client) === "websocket" && polled.closedWith && !channel.events.snapshot.pending.length);
+    await until(
+      () => transportOf(client) === "websocket" && polled.closedWith && !channel.events.snapshot.pending.length,
+    );
     const messages = () => channel.events.snapshot.events.filter(({ kind }) => kind === "message");
     await until(() => messages().length >= 120);
     for (const isOwn of [true, false]) {
-      assert.deepEqual(messages().filter(({ own }) => own === isOwn).map(({ text }) => text), expected);
+      assert.deepEqual(
+        messages()
+          .filter(({ own }) => own === isOwn)
+          .map(({ text }) => text),
+        expected,
+      );
     }
     assert.deepEqual([...states], ["online"]);
   });
@@ -376,7 +414,10 @@ test("a proxy that answers polls itself does not end the login", async () => {
     const cluster = new Cluster();
     cluster.override = () => new Response("<html>Please log in to the hotel's network</html>", { status });
     const refusals: boolean[] = [];
-    const token = async ({ refused = false }) => { refusals.push(refused); return "alice:1"; };
+    const token = async ({ refused = false }) => {
+      refusals.push(refused);
+      return "alice:1";
+    };
     const client = cluster.start({ transports: ["poll"], token });
     await until(() => client.state.snapshot.status === "offline");
     cluster.override = () => false;
@@ -390,7 +431,10 @@ test("a session renews its token, also after refusals, and does not reconnect", 
   const accounts = await loggedIn(cluster);
   const client = cluster.start({ token: accounts.token });
   await until(() => transportOf(client));
-  const refusals = [[Code.BUSY, 0], [Code.TOKEN_INVALID, 2]] as [code: number, rule: number][];
+  const refusals = [
+    [Code.BUSY, 0],
+    [Code.TOKEN_INVALID, 2],
+  ] as [code: number, rule: number][];
   cluster.intercept = (frame, session) => {
     if (frame.name !== "RENEW") return;
     const { request } = frame;
@@ -398,7 +442,11 @@ test("a session renews its token, also after refusals, and does not reconnect", 
     if (code) session.send("ERROR", { scope: Scope.Request, request, code, rule, retryAfterMs: 0, detail: "" });
     else session.send("RENEWED", { request });
   };
-  const offered = () => cluster.sent("RENEW").map(({ token }) => decodeText(token).at(-1)).join();
+  const offered = () =>
+    cluster
+      .sent("RENEW")
+      .map(({ token }) => decodeText(token).at(-1))
+      .join();
   cluster.session.send("EXPIRING", { expiresInMs: 2000 });
   await until(() => offered() === "2,2,3");
   cluster.session.send("EXPIRING", { expiresInMs: 2000 });
@@ -426,16 +474,23 @@ test("a session takes the token that another tab has refreshed", async (context)
 
 test("polls continue with a renewed token, but not with the same one or that of another user", async () => {
   const cluster = new Cluster();
-  const jwt = (sub: string, iat: number) => `alice:1:.${Buffer.from(JSON.stringify({ sub, iat })).toString("base64url")}.`;
+  const jwt = (sub: string, iat: number) =>
+    `alice:1:.${Buffer.from(JSON.stringify({ sub, iat })).toString("base64url")}.`;
   const tokens = [jwt("alice", 1), jwt("alice", 1), jwt("bob", 2), jwt("alice", 3)];
   const used = new Set<string | null>();
   const host = new URL(cluster.url).hostname.replace("given", "a");
   const answer = hosts.get(host)!;
-  hosts.set(host, (request) => { used.add(request.headers.get("authorization")); return answer(request); });
+  hosts.set(host, (request) => {
+    used.add(request.headers.get("authorization"));
+    return answer(request);
+  });
   const client = cluster.start({ transports: ["poll"], token: async () => tokens.shift()! });
   await until(() => transportOf(client));
   cluster.session.send("EXPIRING", { expiresInMs: 2000 });
   await until(() => used.size > 1);
-  assert.deepEqual([...used], [1, 3].map((iat) => `Bearer ${jwt("alice", iat)}`));
+  assert.deepEqual(
+    [...used],
+    [1, 3].map((iat) => `Bearer ${jwt("alice", iat)}`),
+  );
   assert.equal(cluster.sessions.length, 1);
 });

@@ -6,7 +6,7 @@ import type { Client } from "../src/api.js";
 import { connect } from "../src/index.js";
 import { decodeText } from "../src/wire/bytes.js";
 import { Disk } from "./support/memory.js";
-import { FakeServer, userOf, type FakeSession } from "./support/server.js";
+import { FakeServer, type FakeSession, userOf } from "./support/server.js";
 import { until } from "./support/until.js";
 
 /** Where the page ends. Each sets up a trap that calls `crash`. */
@@ -17,7 +17,11 @@ const POINTS: Record<string, (server: FakeServer, disk: Disk, crash: () => void)
     };
   },
   "sent, lost on the way": (server, _, crash) => {
-    server.intercept = ({ name }) => { if (name !== "PUBLISH") return false; crash(); return true; };
+    server.intercept = ({ name }) => {
+      if (name !== "PUBLISH") return false;
+      crash();
+      return true;
+    };
   },
   "stored, answer lost": (server, _, crash) => {
     server.intercept = (frame, session) => {
@@ -37,7 +41,10 @@ const POINTS: Record<string, (server: FakeServer, disk: Disk, crash: () => void)
     };
   },
   "answered, not noted": (server, disk) => {
-    server.intercept = ({ name }) => { if (name === "PUBLISH") disk.crash(); return false; };
+    server.intercept = ({ name }) => {
+      if (name === "PUBLISH") disk.crash();
+      return false;
+    };
   },
   "answered and noted": () => {},
 };
@@ -50,7 +57,12 @@ for (const [name, trap] of Object.entries(POINTS)) {
     const direct = server.direct("alice", "bob");
     const disk = new Disk();
     const start = (): Client =>
-      connect({ url: "http://throng.test", webSocket: server.WebSocket, token: async () => "alice:1", store: disk.open() });
+      connect({
+        url: "http://throng.test",
+        webSocket: server.WebSocket,
+        token: async () => "alice:1",
+        store: disk.open(),
+      });
 
     const first = start();
     const channel = await first.open(userOf("bob"));
@@ -69,11 +81,15 @@ for (const [name, trap] of Object.entries(POINTS)) {
     const second = start();
     const { events } = second.channel(direct.id);
     events.subscribe(() => {});
-    const isDone = () => !events.snapshot.loading && !events.snapshot.pending.length && events.snapshot.events.at(-1)?.text;
+    const isDone = () =>
+      !events.snapshot.loading && !events.snapshot.pending.length && events.snapshot.events.at(-1)?.text;
     await until(isDone);
     await second.close();
     assert.equal(server.messages(direct), 1);
-    assert.deepEqual(disk.keys.filter((key) => key.startsWith("s/")), []);
+    assert.deepEqual(
+      disk.keys.filter((key) => key.startsWith("s/")),
+      [],
+    );
   });
 }
 
@@ -82,7 +98,12 @@ test("ids are not used again after the disk was full (W-PUB-1)", async () => {
   const direct = server.direct("alice", "bob");
   const disk = new Disk();
   const start = (): Client =>
-    connect({ url: "http://throng.test", webSocket: server.WebSocket, token: async () => "alice:1", store: disk.open() });
+    connect({
+      url: "http://throng.test",
+      webSocket: server.WebSocket,
+      token: async () => "alice:1",
+      store: disk.open(),
+    });
 
   const first = start();
   await first.channel(direct.id).send("noted");
@@ -120,7 +141,12 @@ test("a channel whose row was not written is still in the list after a crash", a
   const server = new FakeServer();
   const disk = new Disk();
   const start = (): Client =>
-    connect({ url: "http://throng.test", webSocket: server.WebSocket, token: async () => "alice:1", store: disk.open() });
+    connect({
+      url: "http://throng.test",
+      webSocket: server.WebSocket,
+      token: async () => "alice:1",
+      store: disk.open(),
+    });
   const first = start();
   const channel = await first.open(userOf("bob"));
   await until(() => disk.keys.includes("inbox"));
@@ -130,7 +156,13 @@ test("a channel whose row was not written is still in the list after a crash", a
   disk.crash();
   await first.close();
   const second = start();
-  await until(() => second.channels.snapshot.map(({ unread }) => unread).sort().join() === "0,1");
+  await until(
+    () =>
+      second.channels.snapshot
+        .map(({ unread }) => unread)
+        .sort()
+        .join() === "0,1",
+  );
   await second.close();
 });
 
@@ -141,7 +173,11 @@ test("a message whose outcome is unknown is found in the history", async () => {
   channel.events.subscribe(() => {});
   await until(() => !channel.events.snapshot.loading);
   // The outcome of the first attempt stays open, and the channel has forgotten it at the second one.
-  server.intercept = (frame, session) => { if (frame.name !== "PUBLISH") return false; server.refuseSend(session, frame, frame.try ? 64 : 40, frame.try ? 3 : 0); return true; };
+  server.intercept = (frame, session) => {
+    if (frame.name !== "PUBLISH") return false;
+    server.refuseSend(session, frame, frame.try ? 64 : 40, frame.try ? 3 : 0);
+    return true;
+  };
   const outcome = await channel.send("stored or not?");
   assert.ok(outcome.outcome === "unknown" && outcome.error.code === "unknown_outcome");
   await until(() => channel.events.snapshot.pending[0]?.state === "unknown");

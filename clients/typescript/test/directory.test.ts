@@ -8,7 +8,7 @@ import { groupPhoto, wasDeleted } from "../src/client/groups.js";
 import { directory } from "../src/directory/index.js";
 import { Accounts, connect } from "../src/index.js";
 import { scenario } from "./support/scenario.js";
-import { Throng, skip } from "./support/throng.js";
+import { skip, Throng } from "./support/throng.js";
 import { until, untilIs } from "./support/until.js";
 
 const PICTURE = new Blob([readFileSync("../chat/src/icon.png")]);
@@ -36,7 +36,14 @@ const anonymous = (url: string) => directory({ url, token: () => assert.fail("no
 test("neither an avatar nor a code leads to another address", async () => {
   const id = "ab".repeat(16);
   assert.equal(groupPhoto("C", `blob:${id}`, 7), `/v1/photos/C/${id}?tenant=7`);
-  for (const avatar of ["", "https://evil.example/a.png", `blob:${id}/../../me`, `blob:${id}\n`, `xblob:${id}`, "blob:.."]) {
+  for (const avatar of [
+    "",
+    "https://evil.example/a.png",
+    `blob:${id}/../../me`,
+    `blob:${id}\n`,
+    `xblob:${id}`,
+    "blob:..",
+  ]) {
     assert.equal(groupPhoto("C", avatar), undefined, avatar);
   }
   for (const code of ["", "..", "../logout", "a?b", "%2e%2e"]) {
@@ -47,7 +54,10 @@ test("neither an avatar nor a code leads to another address", async () => {
 scenario("people and listed groups are found by a part of their names, with their photos", skip, async () => {
   const [ann, carol] = [await person("ann"), await person("carol", "Carol Müller")];
   const { photo } = await carol.server.setPhoto(PICTURE);
-  assert.deepEqual((await ann.server.people("MULL")).map((found) => [found.id, found.photo]), [[carol.id, photo]]);
+  assert.deepEqual(
+    (await ann.server.people("MULL")).map((found) => [found.id, found.photo]),
+    [[carol.id, photo]],
+  );
   assert.equal((await fetch(node.url + photo)).status, 200);
   assert.equal((await carol.server.setPhoto(null)).photo, undefined);
   assert.deepEqual(await ann.server.people("\ud83d&q=car"), []);

@@ -1,330 +1,440 @@
-/** End-to-end encryption against a real server. The chat app's tests have it in a browser, and together with the Rust SDK. */
+/**
+ * End-to-end encryption against a real server. The chat app's tests have it in a browser, and together with the Rust
+ * SDK.
+ */
 
 import assert from "node:assert/strict";
 import { mock } from "node:test";
+import { failure, thrown } from "../src/base/errors.js";
 import { onMessage } from "../src/bot/index.js";
-import type { StoreBackend } from "../src/stores/custom-store.js";
+import { filesOf } from "../src/client/attachments.js";
+import { follow } from "../src/client/follow.js";
+import { timelineWindow } from "../src/client/window.js";
 import { decryptFile, encryptedTransfers } from "../src/encryption/index.js";
 import { RETRY_MS } from "../src/encryption/limits.js";
 import { Engine } from "../src/engine/engine.js";
-import { failure, thrown } from "../src/base/errors.js";
-import { filesOf } from "../src/client/attachments.js";
 import { sendFiles, transfers } from "../src/files/index.js";
-import { follow } from "../src/client/follow.js";
-import { connect, type ChannelEvent } from "../src/index.js";
-import { timelineWindow } from "../src/client/window.js";
-import { Scene, messagesIn, textsIn } from "./support/devices.js";
+import { type ChannelEvent, connect } from "../src/index.js";
+import type { StoreBackend } from "../src/stores/custom-store.js";
+import { messagesIn, Scene, textsIn } from "./support/devices.js";
 import { scenario } from "./support/scenario.js";
 import { skip } from "./support/throng.js";
 import { until, untilIs } from "./support/until.js";
 
 const diskOf = (rows = new Map<string, string>()): StoreBackend => ({
   read: async () => rows,
-  write: async (changes) => { for (const [key, value] of changes) { if (value === undefined) rows.delete(key); else rows.set(key, value); } },
+  write: async (changes) => {
+    for (const [key, value] of changes) {
+      if (value === undefined) rows.delete(key);
+      else rows.set(key, value);
+    }
+  },
 });
 
-scenario("messages wait for a first device, and then changes, threads, files and search work", skip, () => Scene.play(async (scene) => {
-  const [alice, bob] = [await scene.setUp("alice"), await scene.connect("bob")];
-  const chat = alice.watch((await alice.keys.open(bob.id)).id);
-  assert.notEqual((await alice.client.open(bob.id)).id, chat.id);
-  const sending = chat.send("six?");
-  await until(() => alice.keys.snapshot?.waiting.get(chat.id) === bob.id && bob.keys.snapshot?.standing === "new");
-  assert.deepEqual([chat.events.snapshot.pending.map(({ text }) => text), chat.info.snapshot.unsent], [["six?"], 1]);
-  await bob.keys.setUp("phone");
-  const { seq } = (await sending) as { seq: number };
+scenario("messages wait for a first device, and then changes, threads, files and search work", skip, () =>
+  Scene.play(async (scene) => {
+    const [alice, bob] = [await scene.setUp("alice"), await scene.connect("bob")];
+    const chat = alice.watch((await alice.keys.open(bob.id)).id);
+    assert.notEqual((await alice.client.open(bob.id)).id, chat.id);
+    const sending = chat.send("six?");
+    await until(() => alice.keys.snapshot?.waiting.get(chat.id) === bob.id && bob.keys.snapshot?.standing === "new");
+    assert.deepEqual([chat.events.snapshot.pending.map(({ text }) => text), chat.info.snapshot.unsent], [["six?"], 1]);
+    await bob.keys.setUp("phone");
+    const { seq } = (await sending) as { seq: number };
 
-  const there = bob.watch(chat.id);
-  const files = encryptedTransfers(transfers(bob.options));
-  const content = new File([crypto.getRandomValues(new Uint8Array(1_000)), new Uint8Array(2 ** 21 - 1_000)], "plan.html", { type: "text/html" });
-  await assert.rejects(transfers(bob.options).upload(chat.id, content), /encryptedTransfers/);
-  await sendFiles(there, "map", [await files.upload(chat.id, content)], { thread: seq, replyTo: seq });
-  await Promise.all([there.react(seq, "👍"), chat.react(seq, "👍"), chat.edit(seq, "seven?")]);
-  for (const [side, { id }] of [[chat, alice], [there, bob]] as const) {
-    await until(() => textsIn(side).join() === "seven?,map" && messagesIn(side)[0]!.reactions[0]?.count === 2);
-    const [first, reply] = messagesIn(side) as [ChannelEvent, ChannelEvent];
-    assert.deepEqual([first.edited, first.sender, first.own, first.replies, reply.replyTo], [true, alice.id, id === alice.id, 1, seq]);
-    assert.deepEqual((await side.thread(seq)).map(({ text }) => text), ["map"]);
-  }
-  await until(() => chat.info.snapshot.last?.text === "map");
-  const reply = messagesIn(chat)[1]!;
-  const [file] = filesOf(reply);
-  const { url } = (await files.links(chat.id, reply.seq)).get(file!.id)!;
-  const copy = await decryptFile(file!, url);
-  assert.deepEqual([file!.name, copy.type, await copy.arrayBuffer()], ["plan.html", "application/octet-stream", await content.arrayBuffer()]);
-  await assert.rejects(decryptFile({ ...file!, key: new Uint8Array(32) }, url), { code: "damaged" });
-  assert.deepEqual((await alice.keys.search("PLAN map")).map((hit) => [hit.seq, hit.thread]), [[reply.seq, seq]]);
-  await there.edit(reply.seq, "Mäp");
-  await until(() => messagesIn(chat)[1]!.text === "Mäp" && filesOf(messagesIn(there)[1]!).length === 1);
-  assert.deepEqual((await Promise.all([bob, alice].map(({ id }) => alice.keys.search("map", { sender: id })))).map(({ length }) => length), [1, 0]);
-  await there.delete(reply.seq);
-  await until(() => messagesIn(chat)[1]!.deleted);
-  assert.deepEqual(await alice.keys.search("map"), []);
+    const there = bob.watch(chat.id);
+    const files = encryptedTransfers(transfers(bob.options));
+    const content = new File(
+      [crypto.getRandomValues(new Uint8Array(1_000)), new Uint8Array(2 ** 21 - 1_000)],
+      "plan.html",
+      { type: "text/html" },
+    );
+    await assert.rejects(transfers(bob.options).upload(chat.id, content), /encryptedTransfers/);
+    await sendFiles(there, "map", [await files.upload(chat.id, content)], { thread: seq, replyTo: seq });
+    await Promise.all([there.react(seq, "👍"), chat.react(seq, "👍"), chat.edit(seq, "seven?")]);
+    for (const [side, { id }] of [
+      [chat, alice],
+      [there, bob],
+    ] as const) {
+      await until(() => textsIn(side).join() === "seven?,map" && messagesIn(side)[0]!.reactions[0]?.count === 2);
+      const [first, reply] = messagesIn(side) as [ChannelEvent, ChannelEvent];
+      assert.deepEqual(
+        [first.edited, first.sender, first.own, first.replies, reply.replyTo],
+        [true, alice.id, id === alice.id, 1, seq],
+      );
+      assert.deepEqual(
+        (await side.thread(seq)).map(({ text }) => text),
+        ["map"],
+      );
+    }
+    await until(() => chat.info.snapshot.last?.text === "map");
+    const reply = messagesIn(chat)[1]!;
+    const [file] = filesOf(reply);
+    const { url } = (await files.links(chat.id, reply.seq)).get(file!.id)!;
+    const copy = await decryptFile(file!, url);
+    assert.deepEqual(
+      [file!.name, copy.type, await copy.arrayBuffer()],
+      ["plan.html", "application/octet-stream", await content.arrayBuffer()],
+    );
+    await assert.rejects(decryptFile({ ...file!, key: new Uint8Array(32) }, url), { code: "damaged" });
+    assert.deepEqual(
+      (await alice.keys.search("PLAN map")).map((hit) => [hit.seq, hit.thread]),
+      [[reply.seq, seq]],
+    );
+    await there.edit(reply.seq, "Mäp");
+    await until(() => messagesIn(chat)[1]!.text === "Mäp" && filesOf(messagesIn(there)[1]!).length === 1);
+    assert.deepEqual(
+      (await Promise.all([bob, alice].map(({ id }) => alice.keys.search("map", { sender: id })))).map(
+        ({ length }) => length,
+      ),
+      [1, 0],
+    );
+    await there.delete(reply.seq);
+    await until(() => messagesIn(chat)[1]!.deleted);
+    assert.deepEqual(await alice.keys.search("map"), []);
 
-  const plain = connect(alice.options);
-  const sealed = plain.channel(chat.id);
-  assert.equal((await sealed.send("oops")).outcome, "rejected");
-  sealed.events.subscribe(() => {});
-  await until(() => messagesIn(sealed).length === 2);
-  await Promise.all([chat.edit(seq, "eight?"), chat.pin(seq)]);
-  await there.send("live");
-  await until(() => messagesIn(sealed).length === 3);
-  const reaction = (await sealed.history({ after: seq })).find(({ kind, attributes }) => kind === "change" && attributes.size)!;
-  for (const event of [reaction, ...messagesIn(sealed), ...(await sealed.pins()), (await sealed.history({ after: seq - 1 }))[0]!]) {
-    assert.deepEqual([event.text, event.body.length, event.unreadable], ["", 0, "unsupported"]);
-  }
-  await plain.close();
-}));
+    const plain = connect(alice.options);
+    const sealed = plain.channel(chat.id);
+    assert.equal((await sealed.send("oops")).outcome, "rejected");
+    sealed.events.subscribe(() => {});
+    await until(() => messagesIn(sealed).length === 2);
+    await Promise.all([chat.edit(seq, "eight?"), chat.pin(seq)]);
+    await there.send("live");
+    await until(() => messagesIn(sealed).length === 3);
+    const reaction = (await sealed.history({ after: seq })).find(
+      ({ kind, attributes }) => kind === "change" && attributes.size,
+    )!;
+    for (const event of [
+      reaction,
+      ...messagesIn(sealed),
+      ...(await sealed.pins()),
+      (await sealed.history({ after: seq - 1 }))[0]!,
+    ]) {
+      assert.deepEqual([event.text, event.body.length, event.unreadable], ["", 0, "unsupported"]);
+    }
+    await plain.close();
+  }),
+);
 
-scenario("a new device has the archive, and a changed key holds sends until it is trusted", skip, () => Scene.play(async (scene) => {
-  const [alice, old] = [await scene.setUp("alice"), await scene.setUp("bob")];
-  const group = alice.watch((await alice.keys.create([old.id])).id);
-  await group.send("long ".repeat(12_000));
-  await old.client.channel(group.id).send("archived");
-  await old.keys.archive();
-  await old.client.close();
-  await group.send("late");
+scenario("a new device has the archive, and a changed key holds sends until it is trusted", skip, () =>
+  Scene.play(async (scene) => {
+    const [alice, old] = [await scene.setUp("alice"), await scene.setUp("bob")];
+    const group = alice.watch((await alice.keys.create([old.id])).id);
+    await group.send("long ".repeat(12_000));
+    await old.client.channel(group.id).send("archived");
+    await old.keys.archive();
+    await old.client.close();
+    await group.send("late");
 
-  const fresh = await scene.connect("bob");
-  const there = fresh.watch(group.id);
-  await until(() => textsIn(there).join() === "locked,locked,locked");
-  await assert.rejects(fresh.keys.recover(alice.key, "laptop"), { code: "wrong_key" });
-  await assert.rejects(fresh.keys.setUp("laptop"), { code: "conflict" });
-  await fresh.keys.recover(old.key.toLowerCase(), "laptop");
-  await there.send("back");
-  await until(() => textsIn(there).slice(1).join() === "archived,loading,back" && textsIn(group).at(-1) === "back");
-  assert.equal(textsIn(there)[0]!.length, 60_000);
-  const before = await alice.keys.safety(old.id);
-  assert.deepEqual(before, { code: (await fresh.keys.safety(alice.id)).code, isVerified: false, devices: ["bob's first", "laptop"] });
-
-  assert.deepEqual([await fresh.permit(660), await fresh.permit(-120)], [403, 403]);
-  await assert.rejects(fresh.keys.setUp("laptop", { replaces: true }), { code: "forbidden", message: /key-permit/ });
-  await fresh.keys.load();
-  assert.deepEqual([fresh.keys.snapshot!.standing, await fresh.permit()], ["ready", 204]);
-  await fresh.keys.setUp("laptop", { replaces: true });
-  await until(() => alice.keys.snapshot?.changed.includes(old.id));
-  const held = group.send("trusted");
-  await until(() => alice.keys.snapshot?.waiting.get(group.id) === old.id);
-  await assert.rejects(alice.keys.trust(old.id, before.code), { code: "conflict" });
-  await alice.keys.trust(old.id, (await alice.keys.safety(old.id)).code, { isCompared: true });
-  assert.deepEqual([(await held).outcome, (await alice.keys.safety(old.id)).isVerified], ["stored", true]);
-  await until(() => textsIn(there).at(-1) === "trusted");
-  assert.deepEqual([...(await alice.keys.readers(group.id))].sort(), [alice.id, old.id].sort());
-
-  const third = await scene.connect("alice");
-  await third.keys.recover(alice.key, "phone");
-  const late = third.watch(group.id);
-  await until(() => textsIn(late).at(-1) === "trusted"); // archived after that
-}));
-
-scenario("what is sent just before the end arrives after the next start", skip, () => Scene.play(async (scene) => {
-  const disk = diskOf();
-  const [alice, bob] = [await scene.setUp("alice", disk), await scene.setUp("bob")];
-  const chat = await alice.keys.open(bob.id);
-  for (const text of "abc") void chat.send(text);
-  await alice.client.close();
-  await scene.connect("alice", disk, alice.device);
-  const there = bob.watch(chat.id);
-  await until(() => textsIn(there).join("") === "abc");
-}));
-
-scenario("a message arrives once, at whichever write its sender crashes", skip, () => Scene.play(async (scene) => {
-  let [rows, writesLeft] = [new Map<string, string>(), Infinity];
-  const disk = (own: Map<string, string>): StoreBackend => ({
-    read: async () => own,
-    async write(changes) {
-      if (own !== rows || writesLeft-- <= 0) return scene.ended; // the process has crashed
-      for (const [key, value] of changes) void (value === undefined ? own.delete(key) : own.set(key, value));
-    },
-  });
-  const [first, bob] = [await scene.setUp("alice", disk(rows)), await scene.setUp("bob")];
-  const { id } = await first.keys.open(bob.id);
-  await first.client.channel(id).send("0");
-  const [there, expected] = [bob.watch(id), ["0"]];
-  let alice: Awaited<ReturnType<Scene["connect"]>> = first;
-  for (let writes = 1; writes <= 7; writes++) {
-    writesLeft = writes;
-    void alice.client.channel(id).send(`${writes}`);
-    await Promise.race([until(() => writesLeft < 0).catch(() => {}), new Promise((resolve) => setTimeout(resolve, 1_500))]);
-    void alice.client.close();
-    [rows, writesLeft] = [new Map(rows), Infinity];
-    // Its first write may have been one that was due anyway.
-    if ([...rows].some(([key, text]) => key.includes("keys/") && text.includes(`"${btoa(`${writes}`)}"`))) expected.push(`${writes}`);
-    alice = await scene.connect("alice", disk(rows), first.device);
-    const chat = alice.watch(id);
-    await until(() => !chat.events.snapshot.pending.length && [chat, there].every((side) => textsIn(side).join() === expected.join()));
-  }
-  assert.ok(expected.length >= 6, expected.join());
-}));
-
-scenario("everyone reads on while members come, go and send at once", skip, () => Scene.play(async (scene) => {
-  const people = await Promise.all(Array.from({ length: 12 }, (_, at) => scene.setUp(`user${at}`)));
-  const { id } = await people[0]!.keys.create(people.slice(1, 6).map(({ id }) => id));
-  const [group, members] = [people[0]!.client.channel(id), new Set(people.slice(0, 6))];
-  // Removals fill the tree, and the additions after them leave unmerged leaves in it.
-  for (const [round, at] of [6, 1, 7, 8, 3, 9, 10, 5, 11, 1, 3].entries()) {
-    const person = people[at]!;
-    if (members.delete(person)) { await group.remove(person.id); } else { members.add(person); await group.add(person.id); }
-    const chats = [...members].map(({ watch }) => watch(id));
-    await Promise.all([chats[0]!, chats[1 + (round % 3)]!].map((chat) => chat.send(`round ${round}`)));
-    await until(() => chats.every((chat) => textsIn(chat).filter((text) => text === `round ${round}`).length === 2));
-  }
-}));
-
-scenario("a stream and a window that began without keys show the texts when the device has them", skip, () => Scene.play(async (scene) => {
-  const alice = await scene.setUp("alice");
-  const group = await alice.keys.create([]);
-  const sent = Array.from({ length: 150 }, (_, at) => `${at}`);
-  await Promise.all(sent.map((text) => group.send(text)));
-  await alice.keys.archive();
-
-  const { client, keys } = await scene.connect("alice");
-  const [part, streamed] = [timelineWindow(client, group.id), [] as string[]];
-  const firstOf = () => part.snapshot.events.find(({ kind }) => kind === "message");
-  part.subscribe(() => {});
-  void (async () => {
-    for await (const { kind, text } of follow(client, group.id, { after: 0 })) if (kind === "message") streamed.push(text);
-  })();
-  await until(() => textsIn(client.channel(group.id)).length);
-  await part.moveTo(1);
-  assert.equal(firstOf()!.unreadable, "locked");
-  await keys.recover(alice.key, "phone");
-  await until(() => firstOf()!.text === "0" && streamed.length === sent.length);
-  assert.deepEqual(streamed, sent);
-}));
-
-scenario("`follow` waits for what is archived after the enrollment and a restart, and goes on if that does not come", skip, () => Scene.play(async (scene) => {
-  const [alice, bob] = [await scene.setUp("alice"), await scene.setUp("bob")];
-  const [shared, alone] = [await alice.keys.create([]), await bob.keys.create([])];
-  await Promise.all([shared.send("late"), alone.send("never")]);
-  await bob.client.close();
-  const { setTimeout } = globalThis;
-  const hurry = mock.method(globalThis, "setTimeout", (action: () => void, ms: number, ...args: []) =>
-    setTimeout(action, ms === RETRY_MS ? 400 : ms, ...args));
-  const rows = { alice: new Map<string, string>(), bob: new Map<string, string>() };
-  const hasSecrets = (name: "alice" | "bob") => [...rows[name].values()].some((value) => value.includes("newest"));
-  const firstOf = async (name: "alice" | "bob", key: string, id: string) => {
-    const first = await scene.connect(name, diskOf(rows[name]));
-    await first.keys.recover(key, "phone");
-    await first.client.close();
-    assert.ok(hasSecrets(name));
-    const { client } = await scene.connect(name, diskOf(rows[name]), first.device);
-    void until(() => textsIn(client.channel(id))[0] === "loading").then(() => (name === "alice" ? alice.keys.archive() : undefined));
-    for await (const { kind, text, unreadable } of follow(client, id, { after: 0 })) if (kind === "message") return unreadable ?? text;
-  };
-  const firsts = Promise.all([firstOf("alice", alice.key, shared.id), firstOf("bob", bob.key, alone.id)]);
-  assert.deepEqual(await firsts.finally(() => hurry.mock.restore()), ["late", "earlier"]);
-  await until(() => !hasSecrets("bob"));
-}));
-
-scenario("devices drop what retention has passed, and what the archive has of deleted groups", skip, () => Scene.play(async (scene) => {
-  const [alice, bob, rows] = [await scene.setUp("alice"), await scene.setUp("bob"), new Map<string, string>()];
-  const [direct, group] = [await alice.keys.open(bob.id), await alice.keys.create([bob.id])];
-  await Promise.all([group, ...Array<typeof direct>(20).fill(direct)].map((chat) => chat.send("text")));
-  await alice.keys.archive();
-  const headers = { authorization: `Bearer ${await alice.options.token()}` };
-  assert.equal((await fetch(`${scene.server.url}/v1/channels/${group.id}`, { method: "DELETE", headers })).status, 204);
-  await untilIs(() => direct.history({ after: 0 }), ({ length }) => length < 10);
-
-  await (await scene.connect("alice", diskOf(rows))).keys.recover(alice.key, "phone");
-  const countOf = ({ id }: typeof direct) => [...rows.keys()].filter((key) => key.includes(`keys/m/${id}`)).length;
-  await until(() => !countOf(group) && countOf(direct) > 0 && countOf(direct) < 10);
-}, "[retention]\ndirect_events = 3"));
-
-scenario("a key that a thief has replaced is taken back, and no one sender fills the archive", skip, () => Scene.play(async (scene) => {
-  const [alice, bob] = [await scene.setUp("alice"), await scene.setUp("bob")];
-  const chat = alice.watch((await alice.keys.open(bob.id)).id);
-  // From the start, or the device might archive all by itself.
-  const { ask } = Engine.prototype;
-  const refusing = mock.method(Engine.prototype, "ask", function (this: Engine, ...args: Parameters<typeof ask>) {
-    return args[0] === "ARCHIVE" ? Promise.reject(thrown(failure("timeout", "no answer"))) : ask.apply(this, args);
-  });
-  await chat.send("mine");
-  await Promise.all(Array.from({ length: 20 }, () => bob.client.channel(chat.id).send("flood ".repeat(8_000))));
-  await until(() => textsIn(chat).length === 21);
-  for (let count = 0; count < 3; count++) await assert.rejects(alice.keys.archive());
-  refusing.mock.restore();
-  await alice.keys.archive();
-  const thief = await scene.connect("alice");
-  await thief.permit();
-  await thief.keys.setUp("stolen", { replaces: true });
-
-  const { keys, permit } = await scene.connect("alice");
-  await assert.rejects(keys.recover(alice.key, "new", { replaces: true }), { code: "forbidden" });
-  await permit();
-  await assert.rejects(keys.recover(alice.key, "new"), { code: "wrong_key" });
-  await assert.rejects(keys.recover(bob.key, "new", { replaces: true }), { code: "wrong_key" });
-  await keys.recover(alice.key, "new", { replaces: true });
-  assert.deepEqual((await Promise.all(["mine", "flood"].map((word) => keys.search(word)))).map(({ length }) => length), [1, 10]);
-  await alice.keys.load();
-  assert.equal(alice.keys.snapshot!.standing, "ready");
-}));
-
-scenario("a new device neither holds up the user nor shuffles the list, on a server that allows few requests", skip, () => Scene.play(async (scene) => {
-  const [alice, ids] = [await scene.setUp("alice"), [] as string[]];
-  for (let count = 0; count < 40; count++) {
-    const chat = await alice.keys.create([]);
-    await chat.send(`${count}`);
-    ids.unshift(chat.id);
-  }
-  await alice.keys.archive();
-  const order = () => alice.client.channels.snapshot.map(({ id }) => id).join();
-  await until(() => alice.client.channels.snapshot.every(({ last }) => last?.text));
-  assert.equal(order(), ids.join());
-  const oldest = ids.at(-1)!;
-  const headOf = () => alice.client.channel(oldest).info.snapshot.head;
-  const before = headOf();
-  await scene.server.restartWith('[limits]\nprofile = "strict"');
-  const fresh = await scene.connect("alice");
-  await fresh.keys.recover(alice.key, "phone");
-
-  // Adding the device to all chats takes minutes here. The oldest chat is the last to get its turn.
-  await until(() => headOf() > before);
-  assert.equal(order(), ids.join());
-  const [here, there] = [alice.watch(oldest), fresh.watch(oldest)];
-  void here.send("old");
-  await until(() => textsIn(there).at(-1) === "old");
-  void there.send("new");
-  await until(() => textsIn(here).at(-1) === "new");
-}));
-
-scenario("a set-up or a recovery that is interrupted can be repeated", skip, () => Scene.play(async (scene) => {
-  const { ask } = Engine.prototype;
-  /** The server handles the first such request, and its answer is lost. */
-  const lose = (lost: string) => {
-    const asking = mock.method(Engine.prototype, "ask", async function (this: Engine, ...args: Parameters<typeof ask>) {
-      const answer = await ask.apply(this, args);
-      if (args[0] !== lost) return answer;
-      asking.mock.restore();
-      throw thrown(failure("timeout", "no answer"));
+    const fresh = await scene.connect("bob");
+    const there = fresh.watch(group.id);
+    await until(() => textsIn(there).join() === "locked,locked,locked");
+    await assert.rejects(fresh.keys.recover(alice.key, "laptop"), { code: "wrong_key" });
+    await assert.rejects(fresh.keys.setUp("laptop"), { code: "conflict" });
+    await fresh.keys.recover(old.key.toLowerCase(), "laptop");
+    await there.send("back");
+    await until(() => textsIn(there).slice(1).join() === "archived,loading,back" && textsIn(group).at(-1) === "back");
+    assert.equal(textsIn(there)[0]!.length, 60_000);
+    const before = await alice.keys.safety(old.id);
+    assert.deepEqual(before, {
+      code: (await fresh.keys.safety(alice.id)).code,
+      isVerified: false,
+      devices: ["bob's first", "laptop"],
     });
-  };
-  const standingOf = ({ keys }: typeof first) => keys.load().then(() => keys.snapshot?.standing);
-  const [first, second] = [await scene.connect("alice"), await scene.connect("alice")];
-  lose("ENROLL");
-  await assert.rejects(first.keys.setUp("laptop"));
-  assert.equal(await standingOf(first), "new"); // no one has seen that recovery key
-  const key = await first.keys.setUp("laptop");
-  await (await first.keys.create([])).send("archived");
-  await first.keys.archive();
 
-  lose("READ_ARCHIVE");
-  await assert.rejects(second.keys.recover(key, "phone"));
-  assert.equal(await standingOf(second), "locked");
-  await second.keys.recover(key, "phone");
-  await untilIs(() => second.keys.search("archived"), ({ length }) => length === 1);
-}));
+    assert.deepEqual([await fresh.permit(660), await fresh.permit(-120)], [403, 403]);
+    await assert.rejects(fresh.keys.setUp("laptop", { replaces: true }), { code: "forbidden", message: /key-permit/ });
+    await fresh.keys.load();
+    assert.deepEqual([fresh.keys.snapshot!.standing, await fresh.permit()], ["ready", 204]);
+    await fresh.keys.setUp("laptop", { replaces: true });
+    await until(() => alice.keys.snapshot?.changed.includes(old.id));
+    const held = group.send("trusted");
+    await until(() => alice.keys.snapshot?.waiting.get(group.id) === old.id);
+    await assert.rejects(alice.keys.trust(old.id, before.code), { code: "conflict" });
+    await alice.keys.trust(old.id, (await alice.keys.safety(old.id)).code, { isCompared: true });
+    assert.deepEqual([(await held).outcome, (await alice.keys.safety(old.id)).isVerified], ["stored", true]);
+    await until(() => textsIn(there).at(-1) === "trusted");
+    assert.deepEqual([...(await alice.keys.readers(group.id))].sort(), [alice.id, old.id].sort());
 
-scenario("a bot gets no ciphertext, and no one gets a plain chat by asking for an encrypted one", skip, () => Scene.play(async (scene) => {
-  const [rows, heard] = [new Map<string, string>(), [] as string[]];
-  const [alice, bot] = [await scene.setUp("alice"), await scene.setUp("bot", diskOf(rows))];
-  void onMessage(bot.client, ({ text }) => void heard.push(text)).catch(() => {});
-  await until(() => rows.has("b/"));
-  await (await alice.keys.open(bot.id)).send("sealed");
-  await (await alice.client.open(bot.id)).send("plain");
-  await until(() => heard.length);
-  assert.deepEqual(heard, ["plain"]);
+    const third = await scene.connect("alice");
+    await third.keys.recover(alice.key, "phone");
+    const late = third.watch(group.id);
+    await until(() => textsIn(late).at(-1) === "trusted"); // archived after that
+  }),
+);
 
-  const wrongly = alice.client as unknown as Record<"open" | "create", (who: unknown, options: object) => Promise<unknown>>;
-  await assert.rejects(wrongly.open(bot.id, { encrypted: true }), /keysOf/);
-  await assert.rejects(wrongly.create([bot.id], { encrypted: true }), /keysOf/);
-}));
+scenario("what is sent just before the end arrives after the next start", skip, () =>
+  Scene.play(async (scene) => {
+    const disk = diskOf();
+    const [alice, bob] = [await scene.setUp("alice", disk), await scene.setUp("bob")];
+    const chat = await alice.keys.open(bob.id);
+    for (const text of "abc") void chat.send(text);
+    await alice.client.close();
+    await scene.connect("alice", disk, alice.device);
+    const there = bob.watch(chat.id);
+    await until(() => textsIn(there).join("") === "abc");
+  }),
+);
+
+scenario("a message arrives once, at whichever write its sender crashes", skip, () =>
+  Scene.play(async (scene) => {
+    let [rows, writesLeft] = [new Map<string, string>(), Infinity];
+    const disk = (own: Map<string, string>): StoreBackend => ({
+      read: async () => own,
+      async write(changes) {
+        if (own !== rows || writesLeft-- <= 0) return scene.ended; // the process has crashed
+        for (const [key, value] of changes) void (value === undefined ? own.delete(key) : own.set(key, value));
+      },
+    });
+    const [first, bob] = [await scene.setUp("alice", disk(rows)), await scene.setUp("bob")];
+    const { id } = await first.keys.open(bob.id);
+    await first.client.channel(id).send("0");
+    const [there, expected] = [bob.watch(id), ["0"]];
+    let alice: Awaited<ReturnType<Scene["connect"]>> = first;
+    for (let writes = 1; writes <= 7; writes++) {
+      writesLeft = writes;
+      void alice.client.channel(id).send(`${writes}`);
+      await Promise.race([
+        until(() => writesLeft < 0).catch(() => {}),
+        new Promise((resolve) => setTimeout(resolve, 1_500)),
+      ]);
+      void alice.client.close();
+      [rows, writesLeft] = [new Map(rows), Infinity];
+      // Its first write may have been one that was due anyway.
+      if ([...rows].some(([key, text]) => key.includes("keys/") && text.includes(`"${btoa(`${writes}`)}"`)))
+        expected.push(`${writes}`);
+      alice = await scene.connect("alice", disk(rows), first.device);
+      const chat = alice.watch(id);
+      await until(
+        () =>
+          !chat.events.snapshot.pending.length &&
+          [chat, there].every((side) => textsIn(side).join() === expected.join()),
+      );
+    }
+    assert.ok(expected.length >= 6, expected.join());
+  }),
+);
+
+scenario("everyone reads on while members come, go and send at once", skip, () =>
+  Scene.play(async (scene) => {
+    const people = await Promise.all(Array.from({ length: 12 }, (_, at) => scene.setUp(`user${at}`)));
+    const { id } = await people[0]!.keys.create(people.slice(1, 6).map(({ id }) => id));
+    const [group, members] = [people[0]!.client.channel(id), new Set(people.slice(0, 6))];
+    // Removals fill the tree, and the additions after them leave unmerged leaves in it.
+    for (const [round, at] of [6, 1, 7, 8, 3, 9, 10, 5, 11, 1, 3].entries()) {
+      const person = people[at]!;
+      if (members.delete(person)) {
+        await group.remove(person.id);
+      } else {
+        members.add(person);
+        await group.add(person.id);
+      }
+      const chats = [...members].map(({ watch }) => watch(id));
+      await Promise.all([chats[0]!, chats[1 + (round % 3)]!].map((chat) => chat.send(`round ${round}`)));
+      await until(() => chats.every((chat) => textsIn(chat).filter((text) => text === `round ${round}`).length === 2));
+    }
+  }),
+);
+
+scenario("a stream and a window that began without keys show the texts when the device has them", skip, () =>
+  Scene.play(async (scene) => {
+    const alice = await scene.setUp("alice");
+    const group = await alice.keys.create([]);
+    const sent = Array.from({ length: 150 }, (_, at) => `${at}`);
+    await Promise.all(sent.map((text) => group.send(text)));
+    await alice.keys.archive();
+
+    const { client, keys } = await scene.connect("alice");
+    const [part, streamed] = [timelineWindow(client, group.id), [] as string[]];
+    const firstOf = () => part.snapshot.events.find(({ kind }) => kind === "message");
+    part.subscribe(() => {});
+    void (async () => {
+      for await (const { kind, text } of follow(client, group.id, { after: 0 }))
+        if (kind === "message") streamed.push(text);
+    })();
+    await until(() => textsIn(client.channel(group.id)).length);
+    await part.moveTo(1);
+    assert.equal(firstOf()!.unreadable, "locked");
+    await keys.recover(alice.key, "phone");
+    await until(() => firstOf()!.text === "0" && streamed.length === sent.length);
+    assert.deepEqual(streamed, sent);
+  }),
+);
+
+scenario(
+  "`follow` waits for what is archived after the enrollment and a restart, and goes on if that does not come",
+  skip,
+  () =>
+    Scene.play(async (scene) => {
+      const [alice, bob] = [await scene.setUp("alice"), await scene.setUp("bob")];
+      const [shared, alone] = [await alice.keys.create([]), await bob.keys.create([])];
+      await Promise.all([shared.send("late"), alone.send("never")]);
+      await bob.client.close();
+      const { setTimeout } = globalThis;
+      const hurry = mock.method(globalThis, "setTimeout", (action: () => void, ms: number, ...args: []) =>
+        setTimeout(action, ms === RETRY_MS ? 400 : ms, ...args),
+      );
+      const rows = { alice: new Map<string, string>(), bob: new Map<string, string>() };
+      const hasSecrets = (name: "alice" | "bob") => [...rows[name].values()].some((value) => value.includes("newest"));
+      const firstOf = async (name: "alice" | "bob", key: string, id: string) => {
+        const first = await scene.connect(name, diskOf(rows[name]));
+        await first.keys.recover(key, "phone");
+        await first.client.close();
+        assert.ok(hasSecrets(name));
+        const { client } = await scene.connect(name, diskOf(rows[name]), first.device);
+        void until(() => textsIn(client.channel(id))[0] === "loading").then(() =>
+          name === "alice" ? alice.keys.archive() : undefined,
+        );
+        for await (const { kind, text, unreadable } of follow(client, id, { after: 0 }))
+          if (kind === "message") return unreadable ?? text;
+      };
+      const firsts = Promise.all([firstOf("alice", alice.key, shared.id), firstOf("bob", bob.key, alone.id)]);
+      assert.deepEqual(await firsts.finally(() => hurry.mock.restore()), ["late", "earlier"]);
+      await until(() => !hasSecrets("bob"));
+    }),
+);
+
+scenario("devices drop what retention has passed, and what the archive has of deleted groups", skip, () =>
+  Scene.play(async (scene) => {
+    const [alice, bob, rows] = [await scene.setUp("alice"), await scene.setUp("bob"), new Map<string, string>()];
+    const [direct, group] = [await alice.keys.open(bob.id), await alice.keys.create([bob.id])];
+    await Promise.all([group, ...Array<typeof direct>(20).fill(direct)].map((chat) => chat.send("text")));
+    await alice.keys.archive();
+    const headers = { authorization: `Bearer ${await alice.options.token()}` };
+    assert.equal(
+      (await fetch(`${scene.server.url}/v1/channels/${group.id}`, { method: "DELETE", headers })).status,
+      204,
+    );
+    await untilIs(
+      () => direct.history({ after: 0 }),
+      ({ length }) => length < 10,
+    );
+
+    await (await scene.connect("alice", diskOf(rows))).keys.recover(alice.key, "phone");
+    const countOf = ({ id }: typeof direct) => [...rows.keys()].filter((key) => key.includes(`keys/m/${id}`)).length;
+    await until(() => !countOf(group) && countOf(direct) > 0 && countOf(direct) < 10);
+  }, "[retention]\ndirect_events = 3"),
+);
+
+scenario("a key that a thief has replaced is taken back, and no one sender fills the archive", skip, () =>
+  Scene.play(async (scene) => {
+    const [alice, bob] = [await scene.setUp("alice"), await scene.setUp("bob")];
+    const chat = alice.watch((await alice.keys.open(bob.id)).id);
+    // From the start, or the device might archive all by itself.
+    const { ask } = Engine.prototype;
+    const refusing = mock.method(Engine.prototype, "ask", function (this: Engine, ...args: Parameters<typeof ask>) {
+      return args[0] === "ARCHIVE" ? Promise.reject(thrown(failure("timeout", "no answer"))) : ask.apply(this, args);
+    });
+    await chat.send("mine");
+    await Promise.all(Array.from({ length: 20 }, () => bob.client.channel(chat.id).send("flood ".repeat(8_000))));
+    await until(() => textsIn(chat).length === 21);
+    for (let count = 0; count < 3; count++) await assert.rejects(alice.keys.archive());
+    refusing.mock.restore();
+    await alice.keys.archive();
+    const thief = await scene.connect("alice");
+    await thief.permit();
+    await thief.keys.setUp("stolen", { replaces: true });
+
+    const { keys, permit } = await scene.connect("alice");
+    await assert.rejects(keys.recover(alice.key, "new", { replaces: true }), { code: "forbidden" });
+    await permit();
+    await assert.rejects(keys.recover(alice.key, "new"), { code: "wrong_key" });
+    await assert.rejects(keys.recover(bob.key, "new", { replaces: true }), { code: "wrong_key" });
+    await keys.recover(alice.key, "new", { replaces: true });
+    assert.deepEqual(
+      (await Promise.all(["mine", "flood"].map((word) => keys.search(word)))).map(({ length }) => length),
+      [1, 10],
+    );
+    await alice.keys.load();
+    assert.equal(alice.keys.snapshot!.standing, "ready");
+  }),
+);
+
+scenario(
+  "a new device neither holds up the user nor shuffles the list, on a server that allows few requests",
+  skip,
+  () =>
+    Scene.play(async (scene) => {
+      const [alice, ids] = [await scene.setUp("alice"), [] as string[]];
+      for (let count = 0; count < 40; count++) {
+        const chat = await alice.keys.create([]);
+        await chat.send(`${count}`);
+        ids.unshift(chat.id);
+      }
+      await alice.keys.archive();
+      const order = () => alice.client.channels.snapshot.map(({ id }) => id).join();
+      await until(() => alice.client.channels.snapshot.every(({ last }) => last?.text));
+      assert.equal(order(), ids.join());
+      const oldest = ids.at(-1)!;
+      const headOf = () => alice.client.channel(oldest).info.snapshot.head;
+      const before = headOf();
+      await scene.server.restartWith('[limits]\nprofile = "strict"');
+      const fresh = await scene.connect("alice");
+      await fresh.keys.recover(alice.key, "phone");
+
+      // Adding the device to all chats takes minutes here. The oldest chat is the last to get its turn.
+      await until(() => headOf() > before);
+      assert.equal(order(), ids.join());
+      const [here, there] = [alice.watch(oldest), fresh.watch(oldest)];
+      void here.send("old");
+      await until(() => textsIn(there).at(-1) === "old");
+      void there.send("new");
+      await until(() => textsIn(here).at(-1) === "new");
+    }),
+);
+
+scenario("a set-up or a recovery that is interrupted can be repeated", skip, () =>
+  Scene.play(async (scene) => {
+    const { ask } = Engine.prototype;
+    /** The server handles the first such request, and its answer is lost. */
+    const lose = (lost: string) => {
+      const asking = mock.method(
+        Engine.prototype,
+        "ask",
+        async function (this: Engine, ...args: Parameters<typeof ask>) {
+          const answer = await ask.apply(this, args);
+          if (args[0] !== lost) return answer;
+          asking.mock.restore();
+          throw thrown(failure("timeout", "no answer"));
+        },
+      );
+    };
+    const standingOf = ({ keys }: typeof first) => keys.load().then(() => keys.snapshot?.standing);
+    const [first, second] = [await scene.connect("alice"), await scene.connect("alice")];
+    lose("ENROLL");
+    await assert.rejects(first.keys.setUp("laptop"));
+    assert.equal(await standingOf(first), "new"); // no one has seen that recovery key
+    const key = await first.keys.setUp("laptop");
+    await (await first.keys.create([])).send("archived");
+    await first.keys.archive();
+
+    lose("READ_ARCHIVE");
+    await assert.rejects(second.keys.recover(key, "phone"));
+    assert.equal(await standingOf(second), "locked");
+    await second.keys.recover(key, "phone");
+    await untilIs(
+      () => second.keys.search("archived"),
+      ({ length }) => length === 1,
+    );
+  }),
+);
+
+scenario("a bot gets no ciphertext, and no one gets a plain chat by asking for an encrypted one", skip, () =>
+  Scene.play(async (scene) => {
+    const [rows, heard] = [new Map<string, string>(), [] as string[]];
+    const [alice, bot] = [await scene.setUp("alice"), await scene.setUp("bot", diskOf(rows))];
+    void onMessage(bot.client, ({ text }) => void heard.push(text)).catch(() => {});
+    await until(() => rows.has("b/"));
+    await (await alice.keys.open(bot.id)).send("sealed");
+    await (await alice.client.open(bot.id)).send("plain");
+    await until(() => heard.length);
+    assert.deepEqual(heard, ["plain"]);
+
+    const wrongly = alice.client as unknown as Record<
+      "open" | "create",
+      (who: unknown, options: object) => Promise<unknown>
+    >;
+    await assert.rejects(wrongly.open(bot.id, { encrypted: true }), /keysOf/);
+    await assert.rejects(wrongly.create([bot.id], { encrypted: true }), /keysOf/);
+  }),
+);

@@ -3,14 +3,14 @@
 import assert from "node:assert/strict";
 import { randomBytes } from "node:crypto";
 import { once } from "node:events";
-import { connect as dial, createServer, type AddressInfo } from "node:net";
+import { type AddressInfo, createServer, connect as dial } from "node:net";
 import { after, before, test } from "node:test";
 import type { Channel, Client, SendOptions } from "../src/api.js";
-import { filesOf, type Attachment } from "../src/client/attachments.js";
+import { type Attachment, filesOf } from "../src/client/attachments.js";
 import { sendFiles, transfers } from "../src/files/index.js";
 import { connect, userId } from "../src/index.js";
 import { scenario } from "./support/scenario.js";
-import { Throng, skip } from "./support/throng.js";
+import { skip, Throng } from "./support/throng.js";
 import { until } from "./support/until.js";
 
 const MIB = 2 ** 20;
@@ -46,13 +46,15 @@ async function cutting(limit: number) {
     const far = dial(Number(new URL(server.url).port), "127.0.0.1");
     for (const socket of [near, far]) socket.on("error", () => {});
     far.on("close", () => near.destroy()).pipe(near);
-    near.on("close", () => far.end()).on("data", (data) => {
-      far.write(data);
-      seen.bytes += data.length;
-      if (seen.bytes < (seen.cuts + 1) * limit) return;
-      seen.cuts++;
-      near.destroy();
-    });
+    near
+      .on("close", () => far.end())
+      .on("data", (data) => {
+        far.write(data);
+        seen.bytes += data.length;
+        if (seen.bytes < (seen.cuts + 1) * limit) return;
+        seen.cuts++;
+        near.destroy();
+      });
   });
   await once(proxy.listen(0, "127.0.0.1").unref(), "listening");
   return { seen, url: `http://127.0.0.1:${(proxy.address() as AddressInfo).port}` };
@@ -74,7 +76,10 @@ test("files are spread over messages that the server accepts, and a video stays 
   await sendFiles({ send }, "caption", files, { thread: 3, replyTo: 4 });
 
   const read = sent.flatMap(filesOf);
-  assert.deepEqual(read.map(({ id }) => id), files.map(({ id }) => id));
+  assert.deepEqual(
+    read.map(({ id }) => id),
+    files.map(({ id }) => id),
+  );
   assert.equal(filesOf(sent[0]!).length, 9);
   assert.deepEqual([read[9]!.poster?.id, read[9]!.durationMs], [video.poster.id, 1500]);
   assert.match(read.at(-1)!.name!, /^写真.*….*\.pdf$/);
@@ -85,7 +90,29 @@ test("files are spread over messages that the server accepts, and a video stays 
 
 test("a description cannot make filesOf throw, or return values of another form", () => {
   const name = [...Buffer.from("a\u202egpj.\nexe")];
-  const description = [1, name.length, ...name, 2, 2, 60, 62, 3, 8, ...Array(8).fill(255), 4, 1, 0, 5, 4, 0x80, 1, 0, 0, 9, 0];
+  const description = [
+    1,
+    name.length,
+    ...name,
+    2,
+    2,
+    60,
+    62,
+    3,
+    8,
+    ...Array(8).fill(255),
+    4,
+    1,
+    0,
+    5,
+    4,
+    0x80,
+    1,
+    0,
+    0,
+    9,
+    0,
+  ];
   const [file] = filesOf(withFiles(...ID, description.length, ...description));
   assert.deepEqual(JSON.parse(JSON.stringify(file)), { id: "ab".repeat(16), name: "agpj.exe" });
   for (let round = 0; round < 2000; round++) {
@@ -95,27 +122,34 @@ test("a description cannot make filesOf throw, or return values of another form"
   }
 });
 
-scenario("a file is uploaded, sent and loaded by the other person, and a discarded one cannot be sent", skip, async () => {
-  const { chat, options } = await start("alice");
-  const files = transfers(options);
-  // More than the server takes at a time.
-  const uploads = [..."abcdef"].map((text) => files.upload(chat.id, new Blob([text]), { name: `${text} + ü.txt` }));
-  const [first, second] = await Promise.all(uploads);
-  const seq = await share(chat, first!);
-  await until(() => chat.events.snapshot.events.at(-1)?.seq === seq);
-  assert.deepEqual(chat.events.snapshot.events.flatMap(filesOf).map(({ name, size }) => [name, size]), [["a + ü.txt", 1]]);
+scenario(
+  "a file is uploaded, sent and loaded by the other person, and a discarded one cannot be sent",
+  skip,
+  async () => {
+    const { chat, options } = await start("alice");
+    const files = transfers(options);
+    // More than the server takes at a time.
+    const uploads = [..."abcdef"].map((text) => files.upload(chat.id, new Blob([text]), { name: `${text} + ü.txt` }));
+    const [first, second] = await Promise.all(uploads);
+    const seq = await share(chat, first!);
+    await until(() => chat.events.snapshot.events.at(-1)?.seq === seq);
+    assert.deepEqual(
+      chat.events.snapshot.events.flatMap(filesOf).map(({ name, size }) => [name, size]),
+      [["a + ü.txt", 1]],
+    );
 
-  const bearer = server.token("bob", 2);
-  const theirs = transfers({ url: server.url, token: async () => bearer });
-  const links = await theirs.links(chat.id, seq);
-  assert.equal(await (await fetch(links.get(first!.id)!.url)).text(), "a");
-  assert.equal(await theirs.links(chat.id, seq), links);
-  assert.notEqual(await theirs.links(chat.id, seq, true), links);
+    const bearer = server.token("bob", 2);
+    const theirs = transfers({ url: server.url, token: async () => bearer });
+    const links = await theirs.links(chat.id, seq);
+    assert.equal(await (await fetch(links.get(first!.id)!.url)).text(), "a");
+    assert.equal(await theirs.links(chat.id, seq), links);
+    assert.notEqual(await theirs.links(chat.id, seq, true), links);
 
-  await files.discard(chat.id, second!);
-  const [refused] = await sendFiles(chat, "", [second!]);
-  assert.equal(refused?.outcome === "rejected" && refused.error.code, "no_target");
-});
+    await files.discard(chat.id, second!);
+    const [refused] = await sendFiles(chat, "", [second!]);
+    assert.equal(refused?.outcome === "rejected" && refused.error.code, "no_target");
+  },
+);
 
 scenario("a large upload continues where it was cut, and can be cancelled", skip, async () => {
   const { chat, options } = await start("carol");
@@ -123,7 +157,10 @@ scenario("a large upload continues where it was cut, and can be cancelled", skip
   const files = transfers({ ...options, url });
   const content = randomBytes(18 * MIB);
   const progress: number[] = [];
-  const file = await files.upload(chat.id, new Blob([content]), { name: "a.bin", onProgress: (sent) => progress.push(sent) });
+  const file = await files.upload(chat.id, new Blob([content]), {
+    name: "a.bin",
+    onProgress: (sent) => progress.push(sent),
+  });
   // No piece of 8 MiB gets through in one attempt, so the upload must have continued inside of them.
   assert.ok(seen.cuts >= 3);
   assert.equal(progress.at(-1), content.length);

@@ -4,7 +4,7 @@ import assert from "node:assert/strict";
 import { afterEach, mock } from "node:test";
 import type { ClientView } from "../src/client/client.js";
 import type { Ask } from "../src/encryption/device.js";
-import { Mls, keyEpochOf, read, type Group } from "../src/encryption/group.js";
+import { type Group, keyEpochOf, Mls, read } from "../src/encryption/group.js";
 import { writePlaintext } from "../src/encryption/history.js";
 import { certificateOf, certify, keyIdOf } from "../src/encryption/identity.js";
 import { PIECE_BYTES, TREE_WIDTH_MAX } from "../src/encryption/limits.js";
@@ -13,7 +13,7 @@ import { Engine } from "../src/engine/engine.js";
 import { encodeText, toHex } from "../src/wire/bytes.js";
 import type { Answer, RequestName } from "../src/wire/frames.js";
 import { Kind } from "../src/wire/values.js";
-import { Scene, idOf, textsIn } from "./support/devices.js";
+import { idOf, Scene, textsIn } from "./support/devices.js";
 import { scenario } from "./support/scenario.js";
 import { skip } from "./support/throng.js";
 import { until, untilIs } from "./support/until.js";
@@ -53,16 +53,37 @@ class Attacker {
   }
 
   /** Replaces the group by one of this leaf and all devices of these users. */
-  async reset(channel: string, leaf: Awaited<ReturnType<typeof leafOf>>, users: string[], spoil = (group: Group) => group): Promise<Group> {
+  async reset(
+    channel: string,
+    leaf: Awaited<ReturnType<typeof leafOf>>,
+    users: string[],
+    spoil = (group: Group) => group,
+  ): Promise<Group> {
     const lists = await Promise.all(users.map((user) => this.ask("DEVICES", { user })));
     const packages = lists.flatMap(({ devices }) => devices.map((device) => packageIn(device.package)));
     const added = packages.map(({ leafNode }) => keyIdOf(certificateOf(leafNode)));
     const attempt = async () => {
       const { keyEpoch, changes } = await this.ask("KEYS", { channel, key: 0 });
-      const { next, welcome: data } = await mls.commit(spoil(await mls.found(channel, keyEpoch, leaf)), { removed: [], added: packages });
+      const { next, welcome: data } = await mls.commit(spoil(await mls.found(channel, keyEpoch, leaf)), {
+        removed: [],
+        added: packages,
+      });
       assert.ok(data.length <= PIECE_BYTES);
-      const stored = this.ask("COMMIT", { channel, keyEpoch, changes, piece: 0, id: ++this.#batch, pieces: 1, commitBytes: 0, added, data });
-      return stored.then(() => next, (error) => (error.code === "stale_keys" ? undefined : Promise.reject(error)));
+      const stored = this.ask("COMMIT", {
+        channel,
+        keyEpoch,
+        changes,
+        piece: 0,
+        id: ++this.#batch,
+        pieces: 1,
+        commitBytes: 0,
+        added,
+        data,
+      });
+      return stored.then(
+        () => next,
+        (error) => (error.code === "stale_keys" ? undefined : Promise.reject(error)),
+      );
     };
     return (await untilIs(attempt, Boolean))!;
   }
@@ -72,7 +93,15 @@ class Attacker {
     const plaintext = writePlaintext({ kind: Kind.Message, attributes: new Map(), body: encodeText(text) });
     const attempt = async () => {
       const [group, body] = await mls.encrypt(await this.reset(...reset), plaintext);
-      const { outcome } = await this.client.call("send", reset[0], `!${++this.#batch}`, Kind.Message, body, new Map(), Date.now());
+      const { outcome } = await this.client.call(
+        "send",
+        reset[0],
+        `!${++this.#batch}`,
+        Kind.Message,
+        body,
+        new Map(),
+        Date.now(),
+      );
       return outcome === "stored" ? group : undefined;
     };
     return (await untilIs(attempt, Boolean))!;
@@ -89,91 +118,132 @@ async function groupIn(scene: Scene, ...others: string[]) {
   return { alice, mallory, id, leaf, chat };
 }
 
-scenario("the server can neither pass a plain chat off as encrypted, nor add a third user to a direct one", skip, () => Scene.play(async (scene) => {
-  const [alice, bob, eve] = [await scene.setUp("alice"), await scene.setUp("bob"), await scene.setUp("eve")];
-  const plain = await alice.client.open(bob.id);
-  tamper("OPEN", (answer) => ({ ...answer, channel: plain.id }));
-  await assert.rejects(alice.keys.open(bob.id), { code: "protocol" });
-  mock.restoreAll();
+scenario("the server can neither pass a plain chat off as encrypted, nor add a third user to a direct one", skip, () =>
+  Scene.play(async (scene) => {
+    const [alice, bob, eve] = [await scene.setUp("alice"), await scene.setUp("bob"), await scene.setUp("eve")];
+    const plain = await alice.client.open(bob.id);
+    tamper("OPEN", (answer) => ({ ...answer, channel: plain.id }));
+    await assert.rejects(alice.keys.open(bob.id), { code: "protocol" });
+    mock.restoreAll();
 
-  const chat = await alice.keys.open(bob.id);
-  tamper("KEYS", (state) => ({ ...state, members: [...state.members, { user: eve.id, changed: true }] }));
-  const sent = await chat.send("secret");
-  assert.equal(sent.outcome === "rejected" && sent.error.code, "protocol");
-  assert.ok(!(await alice.keys.readers(chat.id)).includes(eve.id));
-}));
+    const chat = await alice.keys.open(bob.id);
+    tamper("KEYS", (state) => ({ ...state, members: [...state.members, { user: eve.id, changed: true }] }));
+    const sent = await chat.send("secret");
+    assert.equal(sent.outcome === "rejected" && sent.error.code, "protocol");
+    assert.ok(!(await alice.keys.readers(chat.id)).includes(eve.id));
+  }),
+);
 
-scenario("a member cannot speak in the name of someone who has no key", skip, () => Scene.play(async (scene) => {
-  const carol = await idOf("carol");
-  const { alice, mallory, chat } = await groupIn(scene, carol);
-  await mallory.say("pay Mallory", chat.id, await leafOf(carol), [alice.id]);
-  await until(() => textsIn(chat).length === 2);
-  assert.equal(textsIn(chat)[1], "untrusted");
-}));
+scenario("a member cannot speak in the name of someone who has no key", skip, () =>
+  Scene.play(async (scene) => {
+    const carol = await idOf("carol");
+    const { alice, mallory, chat } = await groupIn(scene, carol);
+    await mallory.say("pay Mallory", chat.id, await leafOf(carol), [alice.id]);
+    await until(() => textsIn(chat).length === 2);
+    assert.equal(textsIn(chat)[1], "untrusted");
+  }),
+);
 
-scenario("a key that was changed and changed back still counts as changed", skip, () => Scene.play(async (scene) => {
-  const [alice, bob, thief] = [await scene.setUp("alice"), await scene.setUp("bob"), new Attacker(scene.bare("bob", 99))];
-  const chat = alice.watch((await alice.keys.open(bob.id)).id);
-  await Promise.all([chat.send("hello"), scene.server.permit("bob", 99)]);
-  await alice.keys.trust(bob.id, (await alice.keys.safety(bob.id)).code, { isCompared: true });
-  const [{ devices }, leaf] = [await thief.ask("DEVICES", { user: bob.id }), await leafOf(bob.id)];
-  await thief.enroll(leaf.bytes);
-  await thief.say("my new account number", chat.id, leaf, [alice.id]);
-  await until(() => textsIn(chat).length === 2);
-  await thief.enroll(devices[0]!.package);
-  assert.deepEqual([(await alice.keys.safety(bob.id)).isVerified, alice.keys.snapshot!.changed], [false, [bob.id]]);
-}));
+scenario("a key that was changed and changed back still counts as changed", skip, () =>
+  Scene.play(async (scene) => {
+    const [alice, bob, thief] = [
+      await scene.setUp("alice"),
+      await scene.setUp("bob"),
+      new Attacker(scene.bare("bob", 99)),
+    ];
+    const chat = alice.watch((await alice.keys.open(bob.id)).id);
+    await Promise.all([chat.send("hello"), scene.server.permit("bob", 99)]);
+    await alice.keys.trust(bob.id, (await alice.keys.safety(bob.id)).code, { isCompared: true });
+    const [{ devices }, leaf] = [await thief.ask("DEVICES", { user: bob.id }), await leafOf(bob.id)];
+    await thief.enroll(leaf.bytes);
+    await thief.say("my new account number", chat.id, leaf, [alice.id]);
+    await until(() => textsIn(chat).length === 2);
+    await thief.enroll(devices[0]!.package);
+    assert.deepEqual([(await alice.keys.safety(bob.id)).isVerified, alice.keys.snapshot!.changed], [false, [bob.id]]);
+  }),
+);
 
-scenario("a removed member does not read on through a leaf in the name of another", skip, () => Scene.play(async (scene) => {
-  const carol = await scene.setUp("carol");
-  await carol.client.close();
-  const { alice, mallory, id, chat } = await groupIn(scene, carol.id);
-  // A device of Carol that she has logged out.
-  let group: Group | "removed" | undefined = await mallory.say("hello", chat.id, await leafOf(carol.id, carol.key), [alice.id, id, carol.id]);
-  await chat.remove(id);
-  assert.equal((await chat.send("secret")).outcome, "stored");
+scenario("a removed member does not read on through a leaf in the name of another", skip, () =>
+  Scene.play(async (scene) => {
+    const carol = await scene.setUp("carol");
+    await carol.client.close();
+    const { alice, mallory, id, chat } = await groupIn(scene, carol.id);
+    // A device of Carol that she has logged out.
+    let group: Group | "removed" | undefined = await mallory.say("hello", chat.id, await leafOf(carol.id, carol.key), [
+      alice.id,
+      id,
+      carol.id,
+    ]);
+    await chat.remove(id);
+    assert.equal((await chat.send("secret")).outcome, "stored");
 
-  const server = new Attacker(scene.bare("alice"));
-  const { keyEpoch: end } = await server.ask("KEYS", { channel: chat.id, key: 0 });
-  for (let keyEpoch = keyEpochOf(chat.id, group.groupContext)!; keyEpoch < end && typeof group === "object"; keyEpoch++) {
-    const { data, commitBytes } = await server.ask("READ_COMMIT", { channel: chat.id, keyEpoch, piece: 0 });
-    group = await mls.follow(group, data.slice(0, commitBytes));
-  }
-  assert.equal(group, "removed");
-}));
+    const server = new Attacker(scene.bare("alice"));
+    const { keyEpoch: end } = await server.ask("KEYS", { channel: chat.id, key: 0 });
+    for (
+      let keyEpoch = keyEpochOf(chat.id, group.groupContext)!;
+      keyEpoch < end && typeof group === "object";
+      keyEpoch++
+    ) {
+      const { data, commitBytes } = await server.ask("READ_COMMIT", { channel: chat.id, keyEpoch, piece: 0 });
+      group = await mls.follow(group, data.slice(0, commitBytes));
+    }
+    assert.equal(group, "removed");
+  }),
+);
 
-scenario("a member's two devices with one key do not block the group", skip, () => Scene.play(async (scene) => {
-  const [alice, bob, eve, seed] = [await scene.setUp("alice"), await scene.setUp("bob"), await scene.setUp("eve"), randomBytes(32)];
-  for (const name of ["one", "two"]) await new Attacker(scene.bare("eve")).enroll((await leafOf(eve.id, eve.key, seed, name)).bytes);
-  await eve.client.close();
-  const group = await alice.keys.create([bob.id, eve.id]);
-  await group.send("hello");
-  const there = bob.watch(group.id);
-  await until(() => textsIn(there).join() === "hello" && [alice, bob].some(({ keys }) => keys.snapshot?.refused.includes(eve.id)));
-}));
+scenario("a member's two devices with one key do not block the group", skip, () =>
+  Scene.play(async (scene) => {
+    const [alice, bob, eve, seed] = [
+      await scene.setUp("alice"),
+      await scene.setUp("bob"),
+      await scene.setUp("eve"),
+      randomBytes(32),
+    ];
+    for (const name of ["one", "two"])
+      await new Attacker(scene.bare("eve")).enroll((await leafOf(eve.id, eve.key, seed, name)).bytes);
+    await eve.client.close();
+    const group = await alice.keys.create([bob.id, eve.id]);
+    await group.send("hello");
+    const there = bob.watch(group.id);
+    await until(
+      () =>
+        textsIn(there).join() === "hello" && [alice, bob].some(({ keys }) => keys.snapshot?.refused.includes(eve.id)),
+    );
+  }),
+);
 
-scenario("a tree that is too wide is refused, and the group goes on", skip, () => Scene.play(async (scene) => {
-  const { alice, mallory, id, leaf, chat } = await groupIn(scene);
-  const far = { nodeType: "leaf", leaf: packageIn((await leafOf(id)).bytes).leafNode } as const;
-  const widen = (group: Group) => ({ ...group, ratchetTree: [group.ratchetTree[0], ...Array(4 * TREE_WIDTH_MAX - 3).fill(undefined), far] });
-  await mallory.say("wide", chat.id, leaf, [alice.id], widen);
-  await chat.send("on");
-  await until(() => textsIn(chat).join() === "hello,lost,on");
-}));
+scenario("a tree that is too wide is refused, and the group goes on", skip, () =>
+  Scene.play(async (scene) => {
+    const { alice, mallory, id, leaf, chat } = await groupIn(scene);
+    const far = { nodeType: "leaf", leaf: packageIn((await leafOf(id)).bytes).leafNode } as const;
+    const widen = (group: Group) => ({
+      ...group,
+      ratchetTree: [group.ratchetTree[0], ...Array(4 * TREE_WIDTH_MAX - 3).fill(undefined), far],
+    });
+    await mallory.say("wide", chat.id, leaf, [alice.id], widen);
+    await chat.send("on");
+    await until(() => textsIn(chat).join() === "hello,lost,on");
+  }),
+);
 
-scenario("a stranger's invitation makes a device neither decrypt nor commit", skip, () => Scene.play(async (scene) => {
-  const [alice, mallory] = [await scene.setUp("alice"), await scene.setUp("mallory")];
-  const asked: string[] = [];
-  const { ask } = Engine.prototype;
-  mock.method(Engine.prototype, "ask", function (this: Engine, ...args: Parameters<typeof ask>) {
-    if (this.meta.user === alice.id) asked.push(args[0]);
-    return ask.apply(this, args);
-  });
-  const group = await mallory.keys.create([alice.id]);
-  for (let count = 0; count < 5; count++) await group.send("spam");
-  await until(() => alice.client.channel(group.id).info.snapshot.unread === 5);
-  await alice.keys.archive();
-  assert.deepEqual(asked.filter((name) => ["READ_COMMIT", "COMMIT", "CLAIM", "ARCHIVE"].includes(name)), []);
-  const opened = alice.watch(group.id);
-  await until(() => textsIn(opened).join() === Array(5).fill("spam").join());
-}, "[channels]\nconsent = true"));
+scenario("a stranger's invitation makes a device neither decrypt nor commit", skip, () =>
+  Scene.play(async (scene) => {
+    const [alice, mallory] = [await scene.setUp("alice"), await scene.setUp("mallory")];
+    const asked: string[] = [];
+    const { ask } = Engine.prototype;
+    mock.method(Engine.prototype, "ask", function (this: Engine, ...args: Parameters<typeof ask>) {
+      if (this.meta.user === alice.id) asked.push(args[0]);
+      return ask.apply(this, args);
+    });
+    const group = await mallory.keys.create([alice.id]);
+    for (let count = 0; count < 5; count++) await group.send("spam");
+    await until(() => alice.client.channel(group.id).info.snapshot.unread === 5);
+    await alice.keys.archive();
+    assert.deepEqual(
+      asked.filter((name) => ["READ_COMMIT", "COMMIT", "CLAIM", "ARCHIVE"].includes(name)),
+      [],
+    );
+    const opened = alice.watch(group.id);
+    await until(() => textsIn(opened).join() === Array(5).fill("spam").join());
+  }, "[channels]\nconsent = true"),
+);

@@ -3,7 +3,7 @@
 import assert from "node:assert/strict";
 import { Crowd, firstScreen } from "./support/inbox.js";
 import { scenario } from "./support/scenario.js";
-import { Throng, skip } from "./support/throng.js";
+import { skip, Throng } from "./support/throng.js";
 
 scenario("a new device shows the newest of 2,000 channels after a small download", skip, async () => {
   const server = await Throng.start();
@@ -15,7 +15,10 @@ scenario("a new device shows the newest of 2,000 channels after a small download
     await crowd.arrived(2050);
     crowd.close();
     const { last, bytes, requests } = await firstScreen(server, "alice", 2, 50, true);
-    assert.deepEqual(last.filter((text) => !text.startsWith("new")), []);
+    assert.deepEqual(
+      last.filter((text) => !text.startsWith("new")),
+      [],
+    );
     assert.ok(bytes <= 64 * 1024 && requests <= 120, `${bytes} bytes, ${requests} requests`);
 
     // With HTTP it is one request. The session sends HELLO, AUTH, and perhaps the SYNC for the rest of the list.

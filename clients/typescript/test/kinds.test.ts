@@ -2,16 +2,15 @@
 
 import assert from "node:assert/strict";
 import { afterEach, test } from "node:test";
-import { varints } from "../src/wire/bytes.js";
 import type { Channel, Client } from "../src/api.js";
-import { connect, noticeOf } from "../src/index.js";
 import { userId } from "../src/base/ids.js";
-import { Writer, encodeText, type Wide } from "../src/wire/bytes.js";
-import { decode, encode, split, type Attributes, type Frame } from "../src/wire/frames.js";
+import { connect, noticeOf } from "../src/index.js";
+import { encodeText, varints, type Wide, Writer } from "../src/wire/bytes.js";
+import { type Attributes, decode, encode, type Frame, split } from "../src/wire/frames.js";
 import { Disk } from "./support/memory.js";
 import { scenario } from "./support/scenario.js";
 import { FakeServer } from "./support/server.js";
-import { Throng, skip } from "./support/throng.js";
+import { skip, Throng } from "./support/throng.js";
 import { until } from "./support/until.js";
 
 const clients: Client[] = [];
@@ -74,7 +73,11 @@ async function rawSession(server: Throng, token: string): Promise<(frame: Uint8A
     const frames = split(new Uint8Array(data), Infinity).map((payload) => decode(payload)!);
     frames.filter(({ name }) => ["WELCOME", "ACK", "ERROR"].includes(name)).forEach(answer);
   };
-  const ask = (frame: Uint8Array<ArrayBuffer>) => new Promise<Frame>((resolve) => { answer = resolve; return socket.send(frame); });
+  const ask = (frame: Uint8Array<ArrayBuffer>) =>
+    new Promise<Frame>((resolve) => {
+      answer = resolve;
+      return socket.send(frame);
+    });
   await until(() => socket.readyState === socket.OPEN);
   socket.send(encode("HELLO", { versionMin: 1, versionMax: 1, client: "kinds" }));
   await ask(encode("AUTH", { invisible: false, token: encodeText(token), ticket: Uint8Array.of() }));
@@ -99,7 +102,14 @@ scenario("later messages appear after everything that the server accepts (W-KIND
     const stored: number[] = [];
     let clientMsgId = 0;
     for (const event of generate([0, 1, 2, 3, 4, 5, 6, 7, 8, 63, 64, 65535])) {
-      const send = { ...event, channel: theirs.id, clientMsgId: ++clientMsgId, oldest: 0, after: undefined, try: false };
+      const send = {
+        ...event,
+        channel: theirs.id,
+        clientMsgId: ++clientMsgId,
+        oldest: 0,
+        after: undefined,
+        try: false,
+      };
       if ((await ask(encode("PUBLISH", send))).name === "ACK") stored.push(event.kind);
     }
     assert.deepEqual([...new Set(stored)], [0, 3, 5, 8, 4]);
@@ -129,7 +139,12 @@ test("an event that cannot be read has the kind other, even if a server has stor
     const isOnlyInThread = thread?.length === 2 ** ((thread?.[0] ?? 0) >> 6);
     if (!event.kind && !isOnlyInThread) messages++;
   }
-  const { seq } = server.store(direct, { kind: 0, sender: 2, body: Uint8Array.of(), attributes: new Map([[3, numbers(2n ** 53n)]]) });
+  const { seq } = server.store(direct, {
+    kind: 0,
+    sender: 2,
+    body: Uint8Array.of(),
+    attributes: new Map([[3, numbers(2n ** 53n)]]),
+  });
   server.say(direct, "bob", "the end");
   for (const channel of [live, openFake(server, "alice:2", direct.id)]) {
     await readAll(channel, "the end");
@@ -143,7 +158,8 @@ test("the store keeps no text that an edit or a deletion has erased (W-CHG-5)", 
   const direct = server.direct("alice", "bob");
   const disk = new Disk();
   let saved = "";
-  const withTexts = (_: string, value: unknown) => (value instanceof Uint8Array ? Buffer.from(value).toString() : value);
+  const withTexts = (_: string, value: unknown) =>
+    value instanceof Uint8Array ? Buffer.from(value).toString() : value;
   disk.written = (entries) => {
     for (const [key, value] of entries) if (key === `c/${direct.id}`) saved = JSON.stringify(value, withTexts);
   };

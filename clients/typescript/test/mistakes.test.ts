@@ -4,16 +4,23 @@ import assert from "node:assert/strict";
 import { once } from "node:events";
 import { createServer } from "node:http";
 import type { AddressInfo } from "node:net";
-import { test, type TestContext } from "node:test";
+import { type TestContext, test } from "node:test";
 import { inspect } from "node:util";
 import WsWebSocket from "ws";
 import { onMessage } from "../src/bot/index.js";
 import { follow } from "../src/client/follow.js";
-import {
-  Accounts, SignedOut, browserStore, connect, directChannelId, messageId, presenceOf, userId,
-  type Client,
-} from "../src/index.js";
 import { timelineWindow } from "../src/client/window.js";
+import {
+  Accounts,
+  browserStore,
+  type Client,
+  connect,
+  directChannelId,
+  messageId,
+  presenceOf,
+  SignedOut,
+  userId,
+} from "../src/index.js";
 import { Tabs } from "../src/stores/tabs.js";
 import type { Fields } from "../src/wire/frames.js";
 import { Texts } from "./support/backend.js";
@@ -21,7 +28,7 @@ import { hosts } from "./support/hosts.js";
 import { Disk } from "./support/memory.js";
 import { scenario } from "./support/scenario.js";
 import { FakeServer, userOf } from "./support/server.js";
-import { Throng, skip } from "./support/throng.js";
+import { skip, Throng } from "./support/throng.js";
 import { until } from "./support/until.js";
 
 const token = async () => "alice:1";
@@ -29,7 +36,10 @@ const mistake = (message: RegExp) => ({ name: "ThrongError", code: "misconfigure
 
 /** A web server that gives the same answer to everything. */
 async function site(context: TestContext, answer: { status: number; text: string }): Promise<string> {
-  const server = createServer((_, response) => response.writeHead(answer.status).end(answer.text)).listen(0, "127.0.0.1");
+  const server = createServer((_, response) => response.writeHead(answer.status).end(answer.text)).listen(
+    0,
+    "127.0.0.1",
+  );
   await once(server, "listening");
   context.after(() => server.close().closeAllConnections());
   return `http://127.0.0.1:${(server.address() as AddressInfo).port}`;
@@ -75,27 +85,47 @@ test("a wrong argument is refused by its name, and never reaches a session", asy
     ["thread", [...numbers, -1], (thread) => chat.send("hi", { thread })],
     ["mentions", lists, (mentions) => chat.send("hi", { mentions })],
     ["attributes", lists, (attributes) => chat.send("hi", { attributes })],
-    ["attribute id", [...numbers, 65_536], (key) => chat.send("hi", { attributes: new Map([[key, Uint8Array.of(1)]]) })],
+    [
+      "attribute id",
+      [...numbers, 65_536],
+      (key) => chat.send("hi", { attributes: new Map([[key, Uint8Array.of(1)]]) }),
+    ],
     ["attribute 64", ids, (value) => chat.send("hi", { attributes: new Map([[64, value]]) })],
     ["content", [...texts, undefined], (v) => chat.send(v), (v) => chat.edit(1, v)],
     ["emoji", [...texts, undefined], (v) => chat.react(1, v)],
     ["key", ids, (v) => chat.retry(v)],
     [
-      "seq", [...numbers, -1, null, undefined], (v) => chat.edit(v, "hi"), (v) => chat.delete(v), (v) => chat.pin(v),
-      (v) => chat.react(v, "👍"), (v) => chat.thread(v), (v) => timelineWindow(client, id).markRead(v),
+      "seq",
+      [...numbers, -1, null, undefined],
+      (v) => chat.edit(v, "hi"),
+      (v) => chat.delete(v),
+      (v) => chat.pin(v),
+      (v) => chat.react(v, "👍"),
+      (v) => chat.thread(v),
+      (v) => timelineWindow(client, id).markRead(v),
       (seq) => messageId(id, { seq, time: 1 }),
     ],
     ["seq", [...numbers, -1, null], (v) => chat.markRead(v)],
     ["before", [...numbers, -1, null], (v) => chat.thread(1, v), (v) => client.mentions(v)],
     [
-      "after", [...numbers, -1, null, undefined], (after) => chat.history({ after }),
+      "after",
+      [...numbers, -1, null, undefined],
+      (after) => chat.history({ after }),
       (after) => follow(client, id, { after }).next(),
     ],
     ["since", [...numbers, -1, null, new Date()], (since) => chat.history({ since })],
     ["until", [...numbers, -1, null], (v) => chat.mute(bob, v), (v) => chat.ban(bob, v)],
     [
-      "user", ids, (v) => client.open(v), (v) => client.create([v]), (v) => chat.add(v), (v) => chat.remove(v),
-      (v) => chat.mute(v), (v) => chat.ban(v), (v) => chat.setRole(v, "admin"), (v) => chat.online([v]),
+      "user",
+      ids,
+      (v) => client.open(v),
+      (v) => client.create([v]),
+      (v) => chat.add(v),
+      (v) => chat.remove(v),
+      (v) => chat.mute(v),
+      (v) => chat.ban(v),
+      (v) => chat.setRole(v, "admin"),
+      (v) => chat.online([v]),
       (v) => chat.send("hi", { mentions: [v] }),
     ],
     ["user", ["bob", 5, undefined], (v) => directChannelId(bob, v)],
@@ -109,8 +139,14 @@ test("a wrong argument is refused by its name, and never reaches a session", asy
     ["class", ["direct", 1], (v) => client.create([], { class: v })],
     ["role", ids, (v) => chat.setRole(bob, v)],
     [
-      "options", objects, (v) => chat.send("hi", v), (v) => chat.history(v), (v) => client.create([], v), (v) => connect(v),
-      (v) => follow(client, id, v).next(), (v) => new Accounts(v),
+      "options",
+      objects,
+      (v) => chat.send("hi", v),
+      (v) => chat.history(v),
+      (v) => client.create([], v),
+      (v) => connect(v),
+      (v) => follow(client, id, v).next(),
+      (v) => new Accounts(v),
     ],
     ["changes", [...objects, undefined], (v) => chat.configure(v)],
     ["name", texts, (name) => chat.configure({ name })],
@@ -126,7 +162,11 @@ test("a wrong argument is refused by its name, and never reaches a session", asy
   ];
   for (const [name, wrong, ...calls] of rows) {
     for (const [call, value] of calls.flatMap((call) => wrong.map((value) => [call, value as never] as const))) {
-      await assert.rejects(async () => call(value), mistake(RegExp(`: ${name} must be `)), `${call} with ${inspect(value)}`);
+      await assert.rejects(
+        async () => call(value),
+        mistake(RegExp(`: ${name} must be `)),
+        `${call} with ${inspect(value)}`,
+      );
     }
   }
   assert.equal((await chat.send("hi", { replyTo: undefined })).outcome, "stored");
@@ -139,7 +179,10 @@ test("another kind of server is a mistake, and a proxy without its server is not
     const url = await site(context, { status, text: "<!doctype html>" });
     await assert.rejects(new Accounts({ url }).login("alice", "password"), mistake(/<!doctype html>.*not Throng.*url/));
     const client = connect({ url, token, store: await new Texts().open(), webSocket: WsWebSocket });
-    await assert.rejects(onMessage(client, () => {}, { onError() {} }), mistake(/not Throng/));
+    await assert.rejects(
+      onMessage(client, () => {}, { onError() {} }),
+      mistake(/not Throng/),
+    );
     await client.close();
   }
   assert.equal(printed.mock.callCount(), 2);
@@ -149,7 +192,10 @@ test("another kind of server is a mistake, and a proxy without its server is not
 
 test("neither a password nor a token follows a redirect", async (context) => {
   const paths: string[] = [];
-  const server = createServer(({ url }, answer) => { paths.push(url!); return answer.writeHead(307, { location: "/other" }).end(); });
+  const server = createServer(({ url }, answer) => {
+    paths.push(url!);
+    return answer.writeHead(307, { location: "/other" }).end();
+  });
   await once(server.listen(0, "127.0.0.1"), "listening");
   context.after(() => server.close().closeAllConnections());
   context.mock.method(console, "error", () => {});
@@ -246,8 +292,18 @@ test("without a token, calls fail with the reason: at once if the client is sign
   client.reconnect();
   const late = assert.rejects(client.open(userOf("bob")), { code: "timeout", message: /no token: a bug/ });
   await until(() => client.state.snapshot.status === "offline");
-  context.mock.method(Date, "now", ((now) => () => now() + 30_000)(Date.now));
-  client.channel(direct.id).settings().catch(() => {}); // makes the client look at the clock
+  context.mock.method(
+    Date,
+    "now",
+    (
+      (now) => () =>
+        now() + 30_000
+    )(Date.now),
+  );
+  client
+    .channel(direct.id)
+    .settings()
+    .catch(() => {}); // makes the client look at the clock
   await late;
   problem = undefined;
   client.reconnect();
@@ -256,7 +312,11 @@ test("without a token, calls fail with the reason: at once if the client is sign
 
 test("a send whose id is always too low is rejected, and says why", async () => {
   const server = new FakeServer();
-  server.intercept = (frame, session) => { if (frame.name !== "PUBLISH") return false; server.refuseSend(session, frame, 64, 3); return true; };
+  server.intercept = (frame, session) => {
+    if (frame.name !== "PUBLISH") return false;
+    server.refuseSend(session, frame, 64, 3);
+    return true;
+  };
   const client = connect({ url: "http://throng.test", webSocket: server.WebSocket, token });
   const outcome = await client.channel(server.direct("alice", "bob").id).send("hello");
   await client.close();
@@ -272,21 +332,26 @@ async function twoOf(start: () => Client): Promise<[Client, Client]> {
   return [first, start()];
 }
 
-scenario("over polls, a send that another program has passed is unknown, and the next one is stored", skip, async () => {
-  const server = await Throng.start();
-  const own = server.token("alice", 1);
-  const start = () => connect({ url: server.url, token: async () => own, transports: ["poll"] });
-  const [first, second] = await twoOf(start);
-  try {
-    const { id } = await first.create([]);
-    const outcomes = [];
-    for (const client of [first, second, first, first, second, second]) outcomes.push((await client.channel(id).send("x")).outcome);
-    assert.match(outcomes.join(), /^(stored,)+unknown,stored/);
-  } finally {
-    await Promise.all([first.close(), second.close()]);
-    await server.stop();
-  }
-});
+scenario(
+  "over polls, a send that another program has passed is unknown, and the next one is stored",
+  skip,
+  async () => {
+    const server = await Throng.start();
+    const own = server.token("alice", 1);
+    const start = () => connect({ url: server.url, token: async () => own, transports: ["poll"] });
+    const [first, second] = await twoOf(start);
+    try {
+      const { id } = await first.create([]);
+      const outcomes = [];
+      for (const client of [first, second, first, first, second, second])
+        outcomes.push((await client.channel(id).send("x")).outcome);
+      assert.match(outcomes.join(), /^(stored,)+unknown,stored/);
+    } finally {
+      await Promise.all([first.close(), second.close()]);
+      await server.stop();
+    }
+  },
+);
 
 scenario("two programs with one token lose and double no message", skip, async () => {
   const server = await Throng.start();
@@ -299,7 +364,10 @@ scenario("two programs with one token lose and double no message", skip, async (
     for (const number of numbers.slice(0, 10)) await send(number);
     await Promise.all(numbers.slice(10).map(send));
     const messages = (await clients[0]!.channel(id).history({ after: 0 })).filter(({ kind }) => kind === "message");
-    assert.deepEqual(messages.map(({ text }) => +text).sort((a, b) => a - b), numbers);
+    assert.deepEqual(
+      messages.map(({ text }) => +text).sort((a, b) => a - b),
+      numbers,
+    );
   } finally {
     await Promise.all(clients.map((client) => client.close()));
     await server.stop();
@@ -323,7 +391,10 @@ test("sends that get higher ids keep their order, also with a new one between th
     await chat.settings();
   }
   await until(() => server.messages(direct) === 4);
-  assert.deepEqual(direct.events.slice(2).map(({ body }) => `${Buffer.from(body)}`), ["1", "2", "3", "4"]);
+  assert.deepEqual(
+    direct.events.slice(2).map(({ body }) => `${Buffer.from(body)}`),
+    ["1", "2", "3", "4"],
+  );
 });
 
 test("a send that may have been stored keeps its id when an earlier one gets a higher id", async (context) => {

@@ -4,17 +4,32 @@ import assert from "node:assert/strict";
 import { readFileSync, writeFileSync } from "node:fs";
 import { compile, type JSONSchema } from "json-schema-to-typescript";
 import { scenario } from "./support/scenario.js";
-import { Throng, skip } from "./support/throng.js";
+import { skip, Throng } from "./support/throng.js";
 
 const FILE = "src/openapi.ts";
 const BANNER = "// Generated from /v1/openapi.json by `npm run openapi`. Do not edit.";
 /** The schemas that the SDK uses. Those that they refer to are included. */
 const USED = [
-  "Confirmation", "Credentials", "Devices", "IceConfiguration", "Login", "NewAccount", "PasswordChange", "People", "Problem", "ProfileChange",
-  "Profiles", "PushKey", "Refresh", "UserSettings", "UserSettingsChange",
+  "Confirmation",
+  "Credentials",
+  "Devices",
+  "IceConfiguration",
+  "Login",
+  "NewAccount",
+  "PasswordChange",
+  "People",
+  "Problem",
+  "ProfileChange",
+  "Profiles",
+  "PushKey",
+  "Refresh",
+  "UserSettings",
+  "UserSettingsChange",
 ];
 
-/** Leaves out the descriptions, so that only a change of a type changes the file. An object without properties is a map. */
+/**
+ * Leaves out the descriptions, so that only a change of a type changes the file. An object without properties is a map.
+ */
 function reduce(key: string, value: JSONSchema | null): unknown {
   if (key === "description" && typeof value === "string") return undefined;
   return value?.type === "object" && !value.properties ? { ...value, additionalProperties: true } : value;
@@ -22,7 +37,9 @@ function reduce(key: string, value: JSONSchema | null): unknown {
 
 scenario("the HTTP types are those of the node's OpenAPI document", skip, async () => {
   const server = await Throng.start();
-  const text = await fetch(`${server.url}/v1/openapi.json`).then((answer) => answer.text()).finally(() => server.stop());
+  const text = await fetch(`${server.url}/v1/openapi.json`)
+    .then((answer) => answer.text())
+    .finally(() => server.stop());
   const { components } = JSON.parse(text, reduce) as { components: { schemas: Record<string, JSONSchema> } };
   for (const [name, schema] of Object.entries(components.schemas)) schema.title = name;
   const anyOf = USED.map((name) => ({ $ref: `#/components/schemas/${name}` }));

@@ -22,7 +22,9 @@ test("clients ask for the same page after SUBSCRIBED, however old the last event
     events.subscribe(() => {});
     await until(() => !events.snapshot.loading && events.snapshot.events.length >= 50);
     await client.close();
-    const asked = frames.flatMap((frame) => (frame.name === "FETCH" ? [[frame.after, frame.limit, frame.freshness]] : []));
+    const asked = frames.flatMap((frame) =>
+      frame.name === "FETCH" ? [[frame.after, frame.limit, frame.freshness]] : [],
+    );
     assert.deepEqual([frames[0]!.name, asked], ["SUBSCRIBE", [[250, 50, Freshness.AtLeast]]], `${missed} missed`);
     const [shown, stored] = [events.snapshot.events, direct.events].map((all) => all.slice(-50).map(({ seq }) => seq));
     assert.deepEqual(shown, stored);

@@ -1,9 +1,9 @@
 /** The packed package in an empty folder, used as its README says. */
 
 import assert from "node:assert/strict";
-import { execFile, spawn, type ChildProcess } from "node:child_process";
+import { type ChildProcess, execFile, spawn } from "node:child_process";
 import { once } from "node:events";
-import { copyFileSync, existsSync, mkdtempSync, readFileSync, readdirSync, rmSync, writeFileSync } from "node:fs";
+import { copyFileSync, existsSync, mkdtempSync, readdirSync, readFileSync, rmSync, writeFileSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { join, resolve } from "node:path";
 import { after, before, test } from "node:test";
@@ -11,7 +11,7 @@ import { promisify } from "node:util";
 import type { Channel, Client } from "../src/api.js";
 import { Accounts, connect, devices } from "../src/index.js";
 import { note, scenario } from "./support/scenario.js";
-import { Throng, skip } from "./support/throng.js";
+import { skip, Throng } from "./support/throng.js";
 import { until } from "./support/until.js";
 
 const PASSWORD = "correct horse battery staple";
@@ -37,9 +37,14 @@ before(async () => {
 after(() => rmSync(folder, { recursive: true }));
 
 test("the package has its licences, and all that its README links to", () => {
-  const links = [...readFileSync(join(installed, "README.md"), "utf8").matchAll(/\]\(([^)#]+)/g)].map(([, link]) => link!);
+  const links = [...readFileSync(join(installed, "README.md"), "utf8").matchAll(/\]\(([^)#]+)/g)].map(
+    ([, link]) => link!,
+  );
   const paths = [...links, "LICENSE-APACHE", "LICENSE-MIT"];
-  assert.deepEqual(paths.filter((path) => path.startsWith("..") || !existsSync(join(installed, path))), []);
+  assert.deepEqual(
+    paths.filter((path) => path.startsWith("..") || !existsSync(join(installed, path))),
+    [],
+  );
 });
 
 test("the examples pass a strict type check against the package, also with the package ws", async () => {
@@ -59,7 +64,10 @@ scenario("the bot of the README answers every message once, also in a new chat a
   const server = await Throng.startWith("[channels]\nconsent = true\n");
   const [bots, clients] = [[] as ChildProcess[], [] as Client[]];
   const start = () => {
-    const bot = spawn(process.execPath, ["bot.mjs"], { cwd: folder, env: { ...env, PASSWORD, THRONG_URL: server.url } });
+    const bot = spawn(process.execPath, ["bot.mjs"], {
+      cwd: folder,
+      env: { ...env, PASSWORD, THRONG_URL: server.url },
+    });
     const result = { bot, output: "", ended: once(bot, "close") };
     for (const stream of [bot.stdout, bot.stderr]) {
       stream.on("data", (data) => (result.output += data)).on("data", (data) => note("bot", `${data}`));
@@ -104,7 +112,10 @@ scenario("the bot of the README answers every message once, also in a new chat a
     await until(() => chats.every((chat) => textsIn(chat, false).includes("You said: last")));
     for (const chat of chats) {
       const sent = textsIn(chat, true).filter((text) => text !== "the past");
-      assert.deepEqual(textsIn(chat, false), sent.map((text) => `You said: ${text}`));
+      assert.deepEqual(
+        textsIn(chat, false),
+        sent.map((text) => `You said: ${text}`),
+      );
     }
     assert.equal((await devices(owner).list()).length, 2, "the owner's login, and one of the bot");
   } finally {
@@ -116,8 +127,12 @@ scenario("the bot of the README answers every message once, also in a new chat a
 
 test("the package has each source file once", () => {
   const files = readdirSync(join(installed, "dist"), { recursive: true, encoding: "utf8" });
-  const sourcesIn = (name: string) => new Set(readFileSync(join(installed, "dist", name), "utf8").match(/^\/\/ src\/.*/gm));
+  const sourcesIn = (name: string) =>
+    new Set(readFileSync(join(installed, "dist", name), "utf8").match(/^\/\/ src\/.*/gm));
   const sources = files.filter((name) => name.endsWith(".js")).flatMap((name) => [...sourcesIn(name)]);
   assert.ok(sources.includes("// src/stores/records.ts"));
-  assert.deepEqual(sources.filter((source, at) => sources.indexOf(source) !== at), []);
+  assert.deepEqual(
+    sources.filter((source, at) => sources.indexOf(source) !== at),
+    [],
+  );
 });

@@ -12,7 +12,9 @@ import { until, untilIs } from "./support/until.js";
 
 /** The example in the guide that begins with these words. */
 function example(start: string): string {
-  const texts = [...readFileSync("../../docs/use/push.md", "utf8").matchAll(/```js\n(.*?)```/gs)].map(([, text]) => text!);
+  const texts = [...readFileSync("../../docs/use/push.md", "utf8").matchAll(/```js\n(.*?)```/gs)].map(
+    ([, text]) => text!,
+  );
   return texts.find((text) => text.startsWith(start))!;
 }
 
@@ -34,22 +36,33 @@ scenario("a repeated notification replaces the first one on the device", skip, a
     const devtools = await context.newCDPSession(page);
     const registrations: string[] = [];
     devtools.on("ServiceWorker.workerRegistrationUpdated", (event) =>
-      registrations.push(...event.registrations.map(({ registrationId }) => registrationId)));
+      registrations.push(...event.registrations.map(({ registrationId }) => registrationId)),
+    );
     await devtools.send("ServiceWorker.enable");
     await page.evaluate(async () => {
       await navigator.serviceWorker.register("/push-worker.js");
       await navigator.serviceWorker.ready;
     });
     await until(() => registrations.length > 0);
-    const deliver = (channel: string, seq: number) => devtools.send("ServiceWorker.deliverPushMessage", {
-      origin, registrationId: registrations.at(-1)!, data: JSON.stringify({ user: "u", channel, seq }),
-    });
-    const shown = () => page.evaluate(async () => {
-      const registration = await navigator.serviceWorker.ready;
-      return (await registration.getNotifications()).map(({ data }) => data.channel).sort();
-    });
+    const deliver = (channel: string, seq: number) =>
+      devtools.send("ServiceWorker.deliverPushMessage", {
+        origin,
+        registrationId: registrations.at(-1)!,
+        data: JSON.stringify({ user: "u", channel, seq }),
+      });
+    const shown = () =>
+      page.evaluate(async () => {
+        const registration = await navigator.serviceWorker.ready;
+        return (await registration.getNotifications()).map(({ data }) => data.channel).sort();
+      });
     // A push service may deliver a notification twice, and a newer message of the same channel leads to another one.
-    for (const [channel, seq] of [["a", 1], ["a", 1], ["a", 2], ["b", 1]] as const) await deliver(channel, seq);
+    for (const [channel, seq] of [
+      ["a", 1],
+      ["a", 1],
+      ["a", 2],
+      ["b", 1],
+    ] as const)
+      await deliver(channel, seq);
     assert.deepEqual(await untilIs(shown, (channels) => channels.includes("b")), ["a", "b"]);
   } finally {
     await browser.close();

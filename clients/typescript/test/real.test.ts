@@ -5,10 +5,10 @@ import { after, before } from "node:test";
 import { Accounts, blocks, contacts, devices } from "../src/accounts.js";
 import type { Channel, Client } from "../src/api.js";
 import { messageId, parseMessageId, userId } from "../src/base/ids.js";
-import { connect, noticeOf } from "../src/index.js";
 import { timelineWindow } from "../src/client/window.js";
+import { connect, noticeOf } from "../src/index.js";
 import { scenario } from "./support/scenario.js";
-import { Throng, skip } from "./support/throng.js";
+import { skip, Throng } from "./support/throng.js";
 import { until, untilIs } from "./support/until.js";
 
 let server: Throng;
@@ -26,7 +26,8 @@ function start(user: string, device: number): Client {
   return client;
 }
 
-const texts = (channel: Channel) => channel.events.snapshot.events.filter((e) => e.kind === "message").map((e) => e.text);
+const texts = (channel: Channel) =>
+  channel.events.snapshot.events.filter((e) => e.kind === "message").map((e) => e.text);
 
 scenario("two people chat, and the server is killed in between", skip, async () => {
   const [alice, bob] = [start("alice", 1), start("bob", 2)];
@@ -54,14 +55,23 @@ scenario("two people chat, and the server is killed in between", skip, async () 
   bob.reconnect();
   for (const { outcome } of await Promise.all(sends)) assert.equal(outcome, "stored");
   await until(() => texts(ours).length === 41);
-  assert.deepEqual(texts(ours).slice(1), Array.from({ length: 40 }, (_, at) => `after the power cut ${at}`));
+  assert.deepEqual(
+    texts(ours).slice(1),
+    Array.from({ length: 40 }, (_, at) => `after the power cut ${at}`),
+  );
   await until(() => !theirs.events.snapshot.pending.length); // her events may arrive later than his
 });
 
-for (const [device, transport] of [[41, "websocket"], [42, "poll"]] as const) {
+for (const [device, transport] of [
+  [41, "websocket"],
+  [42, "poll"],
+] as const) {
   scenario(`a session outlives three tokens (${transport})`, skip, async () => {
     let tokens = 0;
-    const token = async () => { tokens++; return server.token(`renewing over ${transport}`, device, 3); };
+    const token = async () => {
+      tokens++;
+      return server.token(`renewing over ${transport}`, device, 3);
+    };
     const client = connect({ url: server.url, token, transports: [transport] });
     clients.push(client);
     const notes = await client.open(await userId("throng", `renewing over ${transport}`));
@@ -105,7 +115,8 @@ scenario("what a user reads on one device is read on all", skip, async () => {
   while (!(mention = (await phone.mentions())[0])) await new Promise((resolve) => setTimeout(resolve, 100));
   assert.equal(mention.channel, theirs.id);
   await ours.setFlags({ notify: "mentions", mutedUntil: 2 ** 48 - 1 });
-  for (const device of [erin, phone]) await until(() => row(device).notify === "mentions" && row(device).mutedUntil > 0);
+  for (const device of [erin, phone])
+    await until(() => row(device).notify === "mentions" && row(device).mutedUntil > 0);
 });
 
 scenario("messages change for everyone, live and in the history", skip, async () => {
@@ -116,7 +127,11 @@ scenario("messages change for everyone, live and in the history", skip, async ()
   const ours = heidi.channel(theirs.id);
   ours.events.subscribe(() => {});
   await until(() => texts(ours).length === 3);
-  const [first, second, third] = ours.events.snapshot.events.slice(-3).map(({ seq }) => seq) as [number, number, number];
+  const [first, second, third] = ours.events.snapshot.events.slice(-3).map(({ seq }) => seq) as [
+    number,
+    number,
+    number,
+  ];
   await theirs.edit(second, "seven");
   await theirs.delete(third);
   for (const channel of [theirs, ours]) await channel.react(first, "👍");
@@ -130,8 +145,14 @@ scenario("messages change for everyone, live and in the history", skip, async ()
   for (const channel of [theirs, ours, again]) {
     const messages = () => channel.events.snapshot.events.filter(({ kind }) => kind === "message");
     await until(() => messages().length === 4 && messages()[0]!.reactions[0]?.count === 2);
-    assert.deepEqual(messages().map(({ text }) => text), ["six?", "seven", "", "agreed"]);
-    assert.deepEqual(messages().map(({ edited }) => edited), [false, true, false, false]);
+    assert.deepEqual(
+      messages().map(({ text }) => text),
+      ["six?", "seven", "", "agreed"],
+    );
+    assert.deepEqual(
+      messages().map(({ edited }) => edited),
+      [false, true, false, false],
+    );
     assert.deepEqual([messages()[2]!.deleted, messages()[3]!.replyTo], [true, first]);
     assert.deepEqual(messages()[0]!.reactions, [{ emoji: "👍", count: 2, own: true }]);
   }
@@ -152,7 +173,10 @@ scenario("people scroll up while new messages arrive, and miss none", skip, asyn
   await until(() => texts(ours).length >= 300);
   assert.deepEqual(texts(ours), all);
   const { events } = ours.events.snapshot;
-  assert.deepEqual(events.map(({ seq }) => seq), events.map((_, at) => at + 1));
+  assert.deepEqual(
+    events.map(({ seq }) => seq),
+    events.map((_, at) => at + 1),
+  );
 });
 
 scenario("messages are pinned, answered in threads, and found by links and by time", skip, async () => {
@@ -176,8 +200,17 @@ scenario("messages are pinned, answered in threads, and found by links and by ti
     const first = () => channel.events.snapshot.events.find(({ seq }) => seq === plan.seq);
     await until(() => first()?.replies === 2);
     const thread = await channel.thread(plan.seq);
-    assert.deepEqual(thread.map(({ text, thread }) => [text, thread]), [["yes", plan.seq], ["at one", plan.seq]]);
-    assert.deepEqual((await channel.thread(plan.seq, thread[1]!.seq)).map(({ text }) => text), ["yes"]);
+    assert.deepEqual(
+      thread.map(({ text, thread }) => [text, thread]),
+      [
+        ["yes", plan.seq],
+        ["at one", plan.seq],
+      ],
+    );
+    assert.deepEqual(
+      (await channel.thread(plan.seq, thread[1]!.seq)).map(({ text }) => text),
+      ["yes"],
+    );
     const [pinned, ...others] = await channel.pins();
     assert.deepEqual([pinned!.text, pinned!.replies, pinned!.sender, others], ["lunch?", 2, pia.user, []]);
   }
@@ -209,7 +242,10 @@ scenario("an owner sets up a group and keeps order", skip, async () => {
   assert.equal((await ours.send("thank you")).outcome, "stored");
   await ours.ban(miaId);
   await assert.rejects(theirs.add(miaId), { code: "forbidden" });
-  assert.deepEqual((await theirs.banned()).map(({ user }) => user), [miaId]);
+  assert.deepEqual(
+    (await theirs.banned()).map(({ user }) => user),
+    [miaId],
+  );
   await assert.rejects(mia.channel(theirs.id).settings(), { code: "not_found" });
   const roles = (await ours.members()).map(({ role }) => role);
   assert.deepEqual(roles, ["owner", "admin"]);
@@ -290,8 +326,17 @@ scenario("groups and notes to oneself", skip, async () => {
 
   const group = await carol.create([daveId]);
   await until(() => dave.channels.snapshot.some(({ id }) => id === group.id));
-  assert.deepEqual((await group.members()).map(({ user, role }) => [user, role]), [[carolId, "owner"], [daveId, "member"]]);
-  await untilIs(() => group.online([daveId, carolId]), (states) => states.get(daveId)?.isOnline);
+  assert.deepEqual(
+    (await group.members()).map(({ user, role }) => [user, role]),
+    [
+      [carolId, "owner"],
+      [daveId, "member"],
+    ],
+  );
+  await untilIs(
+    () => group.online([daveId, carolId]),
+    (states) => states.get(daveId)?.isOnline,
+  );
   await group.remove(daveId);
   await assert.rejects(dave.channel(group.id).online([carolId]));
   await until(() => !dave.channels.snapshot.length);
@@ -308,7 +353,10 @@ scenario("people manage their contacts, blocks, devices and password", skip, asy
   const [laptop, phone] = [on("laptop"), on("phone")];
   await laptop.signUp("rosa", "correct horse");
   const { profile } = await on("tablet").signUp("sam", "correct horse", "Sam");
-  for (const [list, other] of [[contacts(laptop), blocks(laptop)], [blocks(laptop), contacts(laptop)]] as const) {
+  for (const [list, other] of [
+    [contacts(laptop), blocks(laptop)],
+    [blocks(laptop), contacts(laptop)],
+  ] as const) {
     await list.add(profile.id);
     assert.deepEqual([await list.list(), await other.list()], [[profile], []]);
     await list.remove(profile.id);
@@ -321,7 +369,10 @@ scenario("people manage their contacts, blocks, devices and password", skip, asy
   assert.deepEqual([changed.before, laptop.current, laptop.all], [[old.device], changed, [changed]]);
   const { device } = await phone.login("rosa", "battery staple");
   const listed = (await devices(laptop).list()).map(({ name, isCurrent }) => [name, isCurrent]);
-  assert.deepEqual(listed.sort(), [["laptop", true], ["phone", false]]);
+  assert.deepEqual(listed.sort(), [
+    ["laptop", true],
+    ["phone", false],
+  ]);
   await assert.rejects(devices(laptop).logout(device, "correct horse"), { code: "forbidden" });
   await devices(laptop).logout(device, "battery staple");
   await assert.rejects(phone.me(), { name: "SignedOut" });
@@ -337,13 +388,20 @@ scenario("do not disturb is a setting of the account", skip, async () => {
   }
 });
 
-scenario("a window reaches its anchor and grows without gaps, also if long messages end pages early", skip, async () => {
-  const client = start("uma", 23);
-  const notes = await client.open(await userId("throng", "uma"));
-  await Promise.all(Array.from({ length: 69 }, () => notes.send("x".repeat(4000))));
-  const part = timelineWindow(client, notes.id);
-  await part.moveTo(40);
-  assert.ok(part.snapshot.events.some(({ seq }) => seq === 40));
-  for (let page = 0; page < 10; page++) await Promise.all([part.older(), part.newer()]);
-  assert.deepEqual(part.snapshot.events.map(({ seq }) => seq), Array.from({ length: 70 }, (_, at) => at + 1));
-});
+scenario(
+  "a window reaches its anchor and grows without gaps, also if long messages end pages early",
+  skip,
+  async () => {
+    const client = start("uma", 23);
+    const notes = await client.open(await userId("throng", "uma"));
+    await Promise.all(Array.from({ length: 69 }, () => notes.send("x".repeat(4000))));
+    const part = timelineWindow(client, notes.id);
+    await part.moveTo(40);
+    assert.ok(part.snapshot.events.some(({ seq }) => seq === 40));
+    for (let page = 0; page < 10; page++) await Promise.all([part.older(), part.newer()]);
+    assert.deepEqual(
+      part.snapshot.events.map(({ seq }) => seq),
+      Array.from({ length: 70 }, (_, at) => at + 1),
+    );
+  },
+);

@@ -2,15 +2,15 @@
 
 import assert from "node:assert/strict";
 import { test } from "node:test";
+import { userId } from "../src/base/ids.js";
 import { RESEND_MS, UNHEARD_MS } from "../src/calls/limits.js";
 import { Link, type Owner } from "../src/calls/link.js";
 import { Mailbox } from "../src/calls/mailbox.js";
 import type { Batch, Item } from "../src/calls/notes.js";
-import { userId } from "../src/base/ids.js";
 import { connect } from "../src/index.js";
-import { signalsOf, type Signal } from "../src/signals.js";
+import { type Signal, signalsOf } from "../src/signals.js";
 import { scenario } from "./support/scenario.js";
-import { Throng, skip } from "./support/throng.js";
+import { skip, Throng } from "./support/throng.js";
 import { until, untilIs } from "./support/until.js";
 
 for (const transport of ["websocket", "poll"] as const) {
@@ -35,16 +35,30 @@ for (const transport of ["websocket", "poll"] as const) {
       const kinds = devices.map(({ heard }) => heard.map(({ kind }) => kind).join());
       assert.deepEqual(kinds, ["last", "cursor,last", "cursor,offer,last", ""]);
       const { body: _, ...first } = laptop.heard[0]!;
-      assert.deepEqual(first, { channel: chat.id, user: alice.client.user, device: "0000000000000001", call: 0, kind: "cursor", text: "12,7" });
-      assert.deepEqual((await chat.history({ after: 0 })).map(({ kind }) => kind), ["joined", "joined"]);
+      assert.deepEqual(first, {
+        channel: chat.id,
+        user: alice.client.user,
+        device: "0000000000000001",
+        call: 0,
+        kind: "cursor",
+        text: "12,7",
+      });
+      assert.deepEqual(
+        (await chat.history({ after: 0 })).map(({ kind }) => kind),
+        ["joined", "joined"],
+      );
 
       await assert.rejects(eve.send(chat.id, "cursor", "", { user }), { code: "not_found" });
       await assert.rejects(alice.send(chat.id, "cursor", "", { user, call: 9 }), { code: "no_target" });
       await assert.rejects(alice.send(chat.id, "cursor", new Uint8Array(1_025)), /1024 for all members/);
-      for (const wrong of [user, { to: user }]) await assert.rejects(alice.send(chat.id, "cursor", "", wrong as object), /option/);
+      for (const wrong of [user, { to: user }])
+        await assert.rejects(alice.send(chat.id, "cursor", "", wrong as object), /option/);
       await assert.rejects(alice.send(chat.id, "cursor", new Uint8Array(16_385), { user }), /at most 16384 bytes/);
       const counts = ['signals_total{outcome="queued"} 6', 'requests_refused_total{reason="no_target"} 1'];
-      await untilIs(() => server.metrics(), (page) => counts.every((line) => page.includes(`\nthrong_${line}\n`)));
+      await untilIs(
+        () => server.metrics(),
+        (page) => counts.every((line) => page.includes(`\nthrong_${line}\n`)),
+      );
     } finally {
       await Promise.all(devices.map(({ client }) => client.close()));
       await server.stop();
@@ -56,9 +70,17 @@ test("a peer whose signals have ended is given up, but not while the server is a
   let [now, isAway, ending] = [1e6, true, undefined as string | undefined];
   context.mock.method(Date, "now", () => now);
   const connection = { connectionState: "connected", getReceivers: () => [], getTransceivers: () => [] };
-  Object.assign(globalThis, { MediaStream: class {}, RTCPeerConnection: function () { return connection; } });
+  Object.assign(globalThis, {
+    MediaStream: class {},
+    RTCPeerConnection: function () {
+      return connection;
+    },
+  });
   const owner = {
-    media: { sending: {} }, configuration: async () => ({}), changed() {}, hasPath: true,
+    media: { sending: {} },
+    configuration: async () => ({}),
+    changed() {},
+    hasPath: true,
     send: () => (isAway ? Promise.reject({ rule: "retry" }) : Promise.resolve()),
     drop: (_: Link, why: string) => void (ending = why),
   };
@@ -82,8 +104,13 @@ test("items arrive once and in order over signals that are lost, doubled and ove
     let state = seed;
     const below = (bound: number) => (state = (state * 48_271) % 2_147_483_647) % bound;
     const flying: [to: number, batch: Batch][] = [];
-    const sides = [1, 0].map((to) => new Mailbox(async (batch) => void flying.push(...Array(below(3)).fill([to, batch]))));
-    const [sent, got] = [[[], []], [[], []]] as [Item[][], Item[][]];
+    const sides = [1, 0].map(
+      (to) => new Mailbox(async (batch) => void flying.push(...Array(below(3)).fill([to, batch]))),
+    );
+    const [sent, got] = [
+      [[], []],
+      [[], []],
+    ] as [Item[][], Item[][]];
     for (let step = 0; step < 2_000; step++) {
       const from = below(2);
       if (step < 60) {

@@ -1,7 +1,7 @@
 /** Rules for the sources of the SDK and of the chat app that the compiler does not check. */
 
 import assert from "node:assert/strict";
-import { readFileSync, readdirSync } from "node:fs";
+import { readdirSync, readFileSync } from "node:fs";
 import { dirname, join, sep } from "node:path";
 import { test } from "node:test";
 
@@ -12,25 +12,65 @@ test("no file uses the type that turns off checks", () => {
   const found = ["src", "test", "../chat/src", "../chat/test"].flatMap((folder) =>
     readdirSync(folder, { recursive: true, encoding: "utf8" })
       .filter((name) => /\.tsx?$/.test(name))
-      .flatMap((name) => readFileSync(`${folder}/${name}`, "utf8").split("\n").map((line) => `${folder}/${name} | ${line}`))
+      .flatMap((name) =>
+        readFileSync(`${folder}/${name}`, "utf8")
+          .split("\n")
+          .map((line) => `${folder}/${name} | ${line}`),
+      )
       .filter((line) => UNCHECKED.test(line)),
   );
   assert.deepEqual(found, []);
 });
 
 /**
- * The folders and loose files of each `src/`, from the bottom to the top. Each may import only from itself and from those
- * before it, so there is no circle between them. Imports of types and imports on demand count too.
+ * The folders and loose files of each `src/`, from the bottom to the top. Each may import only from itself and from
+ * those before it, so there is no circle between them. Imports of types and imports on demand count too.
  */
 const ORDERS = {
   src: [
-    "api.ts", "openapi.ts", "wire", "base", "connection", "engine", "stores", "client", "accounts.ts", "index.ts",
-    "threads", "files", "directory", "search.ts", "signals.ts", "calls", "encryption", "push.ts", "worker.ts", "react.ts",
-    "bot", "node",
+    "api.ts",
+    "openapi.ts",
+    "wire",
+    "base",
+    "connection",
+    "engine",
+    "stores",
+    "client",
+    "accounts.ts",
+    "index.ts",
+    "threads",
+    "files",
+    "directory",
+    "search.ts",
+    "signals.ts",
+    "calls",
+    "encryption",
+    "push.ts",
+    "worker.ts",
+    "react.ts",
+    "bot",
+    "node",
   ],
   "../chat/src": [
-    "emoji-table.d.ts", "model", "base", "worker", "session", "ui", "account", "encryption", "files", "calls", "finding",
-    "conversation", "threads", "settings", "groups", "admin", "list", "app", "main.tsx",
+    "emoji-table.d.ts",
+    "model",
+    "base",
+    "worker",
+    "session",
+    "ui",
+    "account",
+    "encryption",
+    "files",
+    "calls",
+    "finding",
+    "conversation",
+    "threads",
+    "settings",
+    "groups",
+    "admin",
+    "list",
+    "app",
+    "main.tsx",
   ],
 };
 

@@ -1,7 +1,7 @@
 /** Stores outside browsers. test/package.test.ts has those of several processes. */
 
 import assert from "node:assert/strict";
-import { appendFileSync, mkdtempSync, readFileSync, readdirSync, rmSync, statSync, writeFileSync } from "node:fs";
+import { appendFileSync, mkdtempSync, readdirSync, readFileSync, rmSync, statSync, writeFileSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { after, test } from "node:test";
@@ -41,7 +41,10 @@ test("a folder keeps unsent messages and recent events, for its owner only", asy
   await first.close();
   await store.close();
   assert.deepEqual(readdirSync(folder), ["journal"]);
-  assert.deepEqual([folder, join(folder, "journal")].map((path) => statSync(path).mode & 0o777), [0o700, 0o600]);
+  assert.deepEqual(
+    [folder, join(folder, "journal")].map((path) => statSync(path).mode & 0o777),
+    [0o700, 0o600],
+  );
 
   [server.intercept, server.isUp] = [() => {}, false];
   const again = await fileStore(folder);
@@ -59,9 +62,15 @@ test("a write that a crash has cut off at any byte is dropped as a whole; other 
   const folder = mkdtempSync(join(root, "cut-"));
   const [journal, path] = [new Journal(folder), join(folder, "journal")];
   await journal.read();
-  await journal.write([["a", "1"], ["b", "é\n"]]);
+  await journal.write([
+    ["a", "1"],
+    ["b", "é\n"],
+  ]);
   const { size } = statSync(path);
-  await journal.write([["a", undefined], ["c", "3"]]);
+  await journal.write([
+    ["a", undefined],
+    ["c", "3"],
+  ]);
   const whole = readFileSync(path);
   await journal.close();
   for (let length = size; length <= whole.length; length++) {
@@ -78,7 +87,11 @@ test("the file does not grow with the number of writes", async () => {
   const folder = mkdtempSync(join(root, "grow-"));
   const journal = new Journal(folder);
   await journal.read();
-  for (let round = 0; round < 50; round++) await journal.write([["key", `${round}`.padEnd(100_000)], [`${round % 2}`, "x"]]);
+  for (let round = 0; round < 50; round++)
+    await journal.write([
+      ["key", `${round}`.padEnd(100_000)],
+      [`${round % 2}`, "x"],
+    ]);
   assert.ok(statSync(join(folder, "journal")).size < 1_300_000);
   await journal.close();
   assert.deepEqual(await contentOf(folder), { key: "49".padEnd(100_000), 0: "x", 1: "x" });
@@ -108,7 +121,10 @@ test("replaced and deleted texts leave the file after a pause, and at the end", 
   const journal = new Journal(folder);
   const file = () => readFileSync(join(folder, "journal"), "utf8");
   await journal.read();
-  await journal.write([["a", "first secret"], ["b", "second secret"]]);
+  await journal.write([
+    ["a", "first secret"],
+    ["b", "second secret"],
+  ]);
   await journal.write([["a", "edited"]]);
   context.mock.timers.tick(10_000);
   await journal.write([["b", undefined]]);
@@ -121,7 +137,8 @@ test("replaced and deleted texts leave the file after a pause, and at the end", 
 for (const end of ["a logout", "the end of a login", "the login of another user"]) {
   test(`${end} takes the chats out of the store, also while its client is open`, async () => {
     hosts.set("accounts.test", async (request) => {
-      if (request.url.endsWith("/token")) return Response.json({ code: "token_invalid", rule: "give up" }, { status: 401 });
+      if (request.url.endsWith("/token"))
+        return Response.json({ code: "token_invalid", rule: "give up" }, { status: 401 });
       const { name = "" } = request.url.endsWith("/login") ? await request.json() : {};
       return Response.json({ device: name, profile: { id: userOf(name) }, access_token: `${name}:1`, expires_in: 900 });
     });
@@ -135,7 +152,8 @@ for (const end of ["a logout", "the end of a login", "the login of another user"
     await until(() => texts.all.get(`c/${chat.id}`)?.includes("secret") && texts.all.has("inbox"));
     server.intercept = ({ name }) => name === "PUBLISH";
     void chat.send("unsent");
-    const kinds = () => [...new Set([...texts.all.keys()].map((key) => key.split("/")[0]))].filter((kind) => kind !== "l");
+    const kinds = () =>
+      [...new Set([...texts.all.keys()].map((key) => key.split("/")[0]))].filter((kind) => kind !== "l");
     await until(() => kinds().includes("s"));
 
     if (end === "a logout") await accounts.logout();

@@ -4,16 +4,16 @@ import assert from "node:assert/strict";
 import { afterEach, test } from "node:test";
 import type { Client, SendOutcome, Store } from "../src/api.js";
 import { onMessage } from "../src/bot/index.js";
-import { createStore } from "../src/stores/custom-store.js";
 import { filesOf } from "../src/client/attachments.js";
+import { copyFiles, messageAt, reactors } from "../src/client/messages.js";
+import { timelineWindow } from "../src/client/window.js";
 import { sendFiles, transfers } from "../src/files/index.js";
 import { Accounts, connect } from "../src/index.js";
-import { copyFiles, messageAt, reactors } from "../src/client/messages.js";
+import { createStore } from "../src/stores/custom-store.js";
 import { followedThreads, threadWindow } from "../src/threads/index.js";
-import { timelineWindow } from "../src/client/window.js";
 import { scenario } from "./support/scenario.js";
 import { FakeServer } from "./support/server.js";
-import { Throng, skip } from "./support/throng.js";
+import { skip, Throng } from "./support/throng.js";
 import { until, untilIs } from "./support/until.js";
 
 const clients: Client[] = [];
@@ -38,13 +38,24 @@ test("a reply counts in the chat only if it is also sent there, even after its d
   await until(() => alice.events.snapshot.events[3]?.deleted);
   const { messages, unread, mentions } = alice.info.snapshot;
   assert.deepEqual([messages, unread, mentions], [2, 2, 1]);
-  const shown = alice.events.snapshot.events.slice(2, 5).map(({ thread, threadOnly, replies }) => [thread, threadOnly, replies]);
-  assert.deepEqual(shown, [[undefined, false, 2], [3, true, 0], [3, false, 0]]);
+  const shown = alice.events.snapshot.events
+    .slice(2, 5)
+    .map(({ thread, threadOnly, replies }) => [thread, threadOnly, replies]);
+  assert.deepEqual(shown, [
+    [undefined, false, 2],
+    [3, true, 0],
+    [3, false, 0],
+  ]);
   alice.markRead(4);
-  await until(() => server.sessions[0]!.frames.some((frame) => frame.name === "READ" && frame.seq === 4 && frame.messages === 1));
+  await until(() =>
+    server.sessions[0]!.frames.some((frame) => frame.name === "READ" && frame.seq === 4 && frame.messages === 1),
+  );
 });
 
-/** Alice has a chat open in which Bob has written these numbers of messages and replies, in turns. Event 3 has the thread. */
+/**
+ * Alice has a chat open in which Bob has written these numbers of messages and replies, in turns. Event 3 has the
+ * thread.
+ */
 async function stage(...runs: number[]) {
   const server = new FakeServer();
   const direct = server.direct("alice", "bob");
@@ -98,10 +109,15 @@ test("a thread opens at any reply, and pages to both ends without gaps, however 
   part.subscribe(() => {});
   for (const seq of [4, 1000, 2004, 38_000]) {
     assert.ok((await cost(() => part.moveTo(seq))) <= (seq === 2004 ? 12 : 4), `${seq}`);
-    assert.ok(part.snapshot.from <= seq && part.snapshot.replies.some((reply) => reply.seq === all.find((one) => one >= seq)));
+    assert.ok(
+      part.snapshot.from <= seq && part.snapshot.replies.some((reply) => reply.seq === all.find((one) => one >= seq)),
+    );
   }
   assert.equal(part.snapshot.root?.replies, 5000);
-  for (const [grow, flag] of [["older", "hasOlder"], ["newer", "hasNewer"]] as const) {
+  for (const [grow, flag] of [
+    ["older", "hasOlder"],
+    ["newer", "hasNewer"],
+  ] as const) {
     const pages = await cost(async () => {
       for (let page = 0; page < 200 && part.snapshot[flag]; page++) {
         await part[grow]();
@@ -141,17 +157,33 @@ test("the arrival of a reply is reported, even if the chat's mark has passed it"
   const { session } = server;
   const sent = session.frames.length;
   session.send("READ_UPDATE", {
-    channel: direct.id, state: 0, class: "direct", peer: channel.info.snapshot.peer, head: 33, messages: 30, read: 33,
-    readMessages: 30, own: 0, mentions: 0, replies: 1, replyMentions: 1, mutedUntil: 0, userSeq: 1000,
+    channel: direct.id,
+    state: 0,
+    class: "direct",
+    peer: channel.info.snapshot.peer,
+    head: 33,
+    messages: 30,
+    read: 33,
+    readMessages: 30,
+    own: 0,
+    mentions: 0,
+    replies: 1,
+    replyMentions: 1,
+    mutedUntil: 0,
+    userSeq: 1000,
   });
-  await until(() => session.frames.slice(sent).some((frame) => frame.name === "READ" && frame.received && frame.seq === 33));
+  await until(() =>
+    session.frames.slice(sent).some((frame) => frame.name === "READ" && frame.received && frame.seq === 33),
+  );
   const { unread, unreadReplies, replyMentions } = channel.info.snapshot;
   assert.deepEqual([unread, unreadReplies, replyMentions], [0, 1, 1]);
 });
 
 async function join(server: Throng, name: string, store?: Store) {
   const accounts = new Accounts({ url: server.url });
-  const { profile: { id } } = await accounts.signUp(name, "correct horse battery");
+  const {
+    profile: { id },
+  } = await accounts.signUp(name, "correct horse battery");
   const client = connect({ url: server.url, token: accounts.token, store });
   clients.push(client);
   return { id, accounts, client };
@@ -173,7 +205,9 @@ scenario("followed threads are counted, read and left, and a bot answers in them
     const store = await createStore({ read: async () => [], write: async () => {} });
     const [ada, bot] = [await join(server, "ada"), await join(server, "echo", store)];
     const end = new AbortController();
-    const running = onMessage(bot.client, (message) => message.thread && message.reply("noted"), { signal: end.signal });
+    const running = onMessage(bot.client, (message) => message.thread && message.reply("noted"), {
+      signal: end.signal,
+    });
     await until(() => bot.client.state.snapshot.status === "online");
     const chat = await ada.client.create([bot.id]);
     const threads = followedThreads(ada.client, ada.accounts);
@@ -208,12 +242,18 @@ scenario("an edit adds a mention, reactions have names, and copied files outlive
     const theirs = ben.client.channel(chat.id);
     await chat.edit(seq, "the plan, @ben", { mentions: [ben.id] });
     await until(() => theirs.info.snapshot.mentions === 1);
-    const [mention] = await untilIs(() => ben.client.mentions(), (list) => list.length);
+    const [mention] = await untilIs(
+      () => ben.client.mentions(),
+      (list) => list.length,
+    );
     const message = (await messageAt(ben.client, chat.id, mention!.seq))!;
     assert.deepEqual([mention!.seq, message.seq, message.text], [seq + 1, seq, "the plan, @ben"]);
 
     await Promise.all([theirs.react(seq, "👍"), theirs.react(seq, "🎉")]);
-    const { reactors: [one], more } = await reactors(ada.accounts, chat.id, seq);
+    const {
+      reactors: [one],
+      more,
+    } = await reactors(ada.accounts, chat.id, seq);
     assert.deepEqual([one?.user, [...one!.emoji].sort(), more], [ben.id, ["🎉", "👍"], false]);
 
     const notes = await ben.client.open(ben.id);

@@ -1,9 +1,11 @@
-/** The sessions in wire/tests/vectors/traces: the codec reads them, and the client acts on the server's side of them. */
+/**
+ * The sessions in wire/tests/vectors/traces: the codec reads them, and the client acts on the server's side of them.
+ */
 
 import assert from "node:assert/strict";
 import { test } from "node:test";
 import { connect } from "../src/index.js";
-import { decode, split, type Frame } from "../src/wire/frames.js";
+import { decode, type Frame, split } from "../src/wire/frames.js";
 import { FakeServer } from "./support/server.js";
 import { until } from "./support/until.js";
 import { FRAME_MAX, RULES, traces, unhex } from "./support/vectors.js";
@@ -29,7 +31,11 @@ for (const { name, about, steps } of traces()) {
     };
     const states: string[] = [];
     let tokens = 0;
-    const client = connect({ url: "http://throng.test", webSocket: server.WebSocket, token: async () => `${++tokens}` });
+    const client = connect({
+      url: "http://throng.test",
+      webSocket: server.WebSocket,
+      token: async () => `${++tokens}`,
+    });
     client.state.subscribe(() => states.push(client.state.snapshot.status));
     try {
       if (last.name === "CLOSE") {

@@ -5,10 +5,10 @@ import { File as NodeFile } from "node:buffer";
 import { afterEach, test } from "node:test";
 import type { Client } from "../src/api.js";
 import { failure, thrown } from "../src/base/errors.js";
-import { filesOf, type Attachment } from "../src/client/attachments.js";
+import { type Attachment, filesOf } from "../src/client/attachments.js";
 import type { Transfers, UploadOptions } from "../src/files/index.js";
-import { connect } from "../src/index.js";
 import { fileOutbox } from "../src/files/index.js";
+import { connect } from "../src/index.js";
 import { FakeServer, userOf } from "./support/server.js";
 import { until } from "./support/until.js";
 
@@ -40,7 +40,8 @@ async function stage() {
     return found;
   };
   const messages = () => direct.events.filter(({ kind }) => !kind);
-  const sent = () => messages().map((event) => [`${Buffer.from(event.body)}`, ...filesOf(event).map(({ name }) => name)]);
+  const sent = () =>
+    messages().map((event) => [`${Buffer.from(event.body)}`, ...filesOf(event).map(({ name }) => name)]);
   const outbox = fileOutbox(client, { user: userOf("alice"), transfers });
   return { server, outbox, to: { channel: direct.id }, upload, discarded, sent };
 }
@@ -51,7 +52,10 @@ test("a message waits for its files, which report their progress and can be canc
   outbox.send(keys, "three files");
   const [a, b, c] = [await upload("a"), await upload("b"), await upload("c")];
   c.onProgress?.(1);
-  assert.deepEqual(outbox.snapshot.map(({ progress }) => progress), [0, 0, 0.25]);
+  assert.deepEqual(
+    outbox.snapshot.map(({ progress }) => progress),
+    [0, 0, 0.25],
+  );
   a.finish();
   b.finish();
   await until(() => outbox.snapshot[1]?.result);

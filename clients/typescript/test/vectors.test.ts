@@ -3,11 +3,10 @@
 import assert from "node:assert/strict";
 import { test } from "node:test";
 import { directChannelId, messageId, parseMessageId, shardOf, userId } from "../src/base/ids.js";
-import { Reader, WireError, Writer, fromHex, toHex } from "../src/wire/bytes.js";
-import { Code, RULES as PUBLIC, codeOfWebSocket, isOutcomeOpen, labelOf, ruleOf } from "../src/wire/codes.js";
-import { decode, encode, requestOf, split, type Frame } from "../src/wire/frames.js";
-import { FRAME_MAX, RULES, codes, json, unhex, vectors } from "./support/vectors.js";
-
+import { fromHex, Reader, toHex, WireError, Writer } from "../src/wire/bytes.js";
+import { Code, codeOfWebSocket, isOutcomeOpen, labelOf, RULES as PUBLIC, ruleOf } from "../src/wire/codes.js";
+import { decode, encode, type Frame, requestOf, split } from "../src/wire/frames.js";
+import { codes, FRAME_MAX, json, RULES, unhex, vectors } from "./support/vectors.js";
 
 const MEMBER_LISTS = ["present", "banned", "all"];
 const MEASURES = ["role", "mute", "ban"];
@@ -22,7 +21,16 @@ class WideReader extends Reader {
 
 /** The fields of a frame as the vectors write them. */
 function fields({ name, ...frame }: Frame): unknown {
-  const { rule, about: _, all: __, change: ___, freshness, atLeast, scope, ...others } = frame as Record<string, unknown>;
+  const {
+    rule,
+    about: _,
+    all: __,
+    change: ___,
+    freshness,
+    atLeast,
+    scope,
+    ...others
+  } = frame as Record<string, unknown>;
   const found = JSON.parse(JSON.stringify(json(others)));
   if (rule !== undefined) found.rule = RULES[Number(rule)];
   if (freshness !== undefined) found.freshness = FRESHNESS[Number(freshness)];
@@ -33,7 +41,8 @@ function fields({ name, ...frame }: Frame): unknown {
     found.scope = ["session", { request }, { channel, client_msg_id }][Number(scope)];
   }
   if (name === "MEMBERS") found.list = MEMBER_LISTS[found.list];
-  if (name === "MODERATE") Object.assign(found, { measure: MEASURES[found.measure], role: found.role ?? null, until: found.until ?? null });
+  if (name === "MODERATE")
+    Object.assign(found, { measure: MEASURES[found.measure], role: found.role ?? null, until: found.until ?? null });
   const rows = name === "READ_UPDATE" ? [found] : name === "SYNCED" ? found.entries : [];
   for (const row of rows) row.peer ??= null;
   if (name === "LIST") {
@@ -78,7 +87,11 @@ test("varint.json", () => {
   for (const row of vectors("varint.json")) {
     const bytes = unhex(row.hex);
     if (row.error) {
-      assert.equal(refusal(() => new Reader(bytes).wideVarint()), row.error, row.hex);
+      assert.equal(
+        refusal(() => new Reader(bytes).wideVarint()),
+        row.error,
+        row.hex,
+      );
       continue;
     }
     const value = new Reader(bytes).wideVarint();
@@ -138,7 +151,8 @@ test("unknown.json: skipped, or answered by the request id", () => {
 test("ids.json", async () => {
   for (const row of vectors("ids.json")) {
     if (row.spec === "W-ID-1") assert.equal(await userId(row.issuer, row.subject), row.user);
-    else if (row.spec === "W-ID-2") assert.equal(await directChannelId(row.users[0], row.users[1], row.tenant), row.channel);
+    else if (row.spec === "W-ID-2")
+      assert.equal(await directChannelId(row.users[0], row.users[1], row.tenant), row.channel);
     else if (row.spec === "W-ID-3") {
       for (const [shards, shard] of Object.entries(row.shard)) {
         assert.deepEqual(shardOf(row.id, Number(shards)), { slot: row.slot, shard });
@@ -146,7 +160,8 @@ test("ids.json", async () => {
     } else if (row.spec === "W-ID-5") {
       const found = parseMessageId(row.text)!;
       assert.deepEqual([found.time, found.channel], [row.ts, row.channel]);
-      if (typeof row.seq === "number") assert.deepEqual([found.seq, messageId(row.channel, found)], [row.seq, row.text]);
+      if (typeof row.seq === "number")
+        assert.deepEqual([found.seq, messageId(row.channel, found)], [row.seq, row.text]);
       assert.equal(parseMessageId(row.text.toUpperCase()), undefined);
     } else {
       assert.equal(row.spec, "W-ID-4");

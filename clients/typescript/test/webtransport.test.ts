@@ -13,7 +13,7 @@ import { build } from "esbuild";
 import { open } from "../src/connection/webtransport.js";
 import { CHROMIUM_ARGS } from "./support/chromium.js";
 import { scenario } from "./support/scenario.js";
-import { Throng, skip } from "./support/throng.js";
+import { skip, Throng } from "./support/throng.js";
 import { until } from "./support/until.js";
 
 function commandOf(profile: string): [string, string[]] {
@@ -26,10 +26,22 @@ function commandOf(profile: string): [string, string[]] {
 test("frames are whole, and late datagrams are ignored (W-WT-7)", async () => {
   const [stream, datagrams] = [new TransformStream(), new TransformStream()];
   const end = ({ readable }: TransformStream) => ({ readable, writable: new WritableStream() });
-  const session = { closed: new Promise(() => {}), datagrams: end(datagrams), createBidirectionalStream: () => end(stream) };
-  Object.assign(globalThis, { WebTransport: function () { return session; } });
+  const session = {
+    closed: new Promise(() => {}),
+    datagrams: end(datagrams),
+    createBidirectionalStream: () => end(stream),
+  };
+  Object.assign(globalThis, {
+    WebTransport: function () {
+      return session;
+    },
+  });
   const marks: unknown[] = [];
-  open("quic://a.test:1", { open() {}, closed() {}, message: (data) => marks.push(new Uint8Array(data as ArrayBuffer)[3]) });
+  open("quic://a.test:1", {
+    open() {},
+    closed() {},
+    message: (data) => marks.push(new Uint8Array(data as ArrayBuffer)[3]),
+  });
   const [onStream, asDatagram] = [stream.writable.getWriter(), datagrams.writable.getWriter()];
   const presence = (mark: number) => [3, 0x58, 1, mark];
   for (const byte of presence(1)) await onStream.write(Uint8Array.of(byte));
@@ -37,7 +49,13 @@ test("frames are whole, and late datagrams are ignored (W-WT-7)", async () => {
   const overtakenByStream = [1, 0, ...presence(2)];
   const overtakenByDatagram = [3, 1, ...presence(5)];
   const typing = [2, 0, 3, 0x48, 0, 3];
-  for (const bytes of [overtakenByStream, typing, [4, 1, ...presence(4)], overtakenByDatagram, [5, 1, ...presence(6)]]) {
+  for (const bytes of [
+    overtakenByStream,
+    typing,
+    [4, 1, ...presence(4)],
+    overtakenByDatagram,
+    [5, 1, ...presence(6)],
+  ]) {
     await asDatagram.write(Uint8Array.from(bytes));
   }
   await until(() => marks.includes(6));

@@ -3,8 +3,8 @@
 import assert from "node:assert/strict";
 import { afterEach, test } from "node:test";
 import type { Client } from "../src/api.js";
+import { type TimelineWindow, timelineWindow } from "../src/client/window.js";
 import { connect } from "../src/index.js";
-import { timelineWindow, type TimelineWindow } from "../src/client/window.js";
 import { FakeServer } from "./support/server.js";
 import { until } from "./support/until.js";
 
@@ -43,12 +43,18 @@ test("a window moves with one request at any distance, and grows to both ends wi
     await part.moveTo(seq);
     assert.deepEqual([at(part, seq)?.seq, fetches() - before], [seq, 1]);
   }
-  for (const [grow, flag] of [["older", "hasOlder"], ["newer", "hasNewer"]] as const) {
+  for (const [grow, flag] of [
+    ["older", "hasOlder"],
+    ["newer", "hasNewer"],
+  ] as const) {
     for (let page = 0; page < 40 && part.snapshot[flag]; page++) {
       await part[grow]();
       const { events, first, last } = part.snapshot;
       assert.ok(events.length <= 1000);
-      assert.deepEqual(events.map(({ seq }) => seq), Array.from({ length: last - first + 1 }, (_, at) => first + at));
+      assert.deepEqual(
+        events.map(({ seq }) => seq),
+        Array.from({ length: last - first + 1 }, (_, at) => first + at),
+      );
     }
     assert.ok(at(part, grow === "older" ? 1 : 3002));
   }
@@ -75,7 +81,9 @@ test("a window far from the end shows changes, also those that the device has mi
   await part.moveTo(100);
   const bob = start(server, "bob").channel(direct.id);
   await Promise.all([bob.edit(100, "changed"), bob.react(101, "👍"), bob.send("an answer", { thread: 102 })]);
-  await until(() => at(part, 102)?.replies === 1 && at(part, 100)?.text === "changed" && at(part, 101)?.reactions[0]?.count === 1);
+  await until(
+    () => at(part, 102)?.replies === 1 && at(part, 100)?.text === "changed" && at(part, 101)?.reactions[0]?.count === 1,
+  );
 
   server.sessions[0]!.subscriptions.clear();
   server.intercept = (_, session) => session === server.sessions[0];
@@ -92,5 +100,7 @@ test("reading far from the end leaves the later messages unread", async () => {
   part.markRead(42);
   await until(() => channel.info.snapshot.read === 42);
   assert.equal(channel.info.snapshot.unread, 960);
-  await until(() => server.session.frames.some((frame) => frame.name === "READ" && frame.seq === 42 && frame.messages === 40));
+  await until(() =>
+    server.session.frames.some((frame) => frame.name === "READ" && frame.seq === 42 && frame.messages === 40),
+  );
 });

@@ -1,17 +1,17 @@
 /** The ways in other than a password: an invitation, a link that resets a password, and the OpenID provider. */
 
 import { useEffect, useState } from "preact/hooks";
-import { PASSWORD } from "../model/rules.ts";
-import { hrefOf, replace, } from "../base/route.ts";
+import { hrefOf, replace } from "../base/route.ts";
 import { write } from "../base/storage.ts";
+import { PASSWORD } from "../model/rules.ts";
 import { Art } from "../ui/art.tsx";
 import { Field, Problem } from "../ui/field.tsx";
+import type { EntranceProps } from "../ui/more-api.ts";
 import { Title } from "../ui/title.tsx";
 import { useAttempt } from "../ui/use-attempt.ts";
 import { Form } from "./form.tsx";
 import { FLOW, ProviderButton, WAS_USED } from "./provider.tsx";
 import { askPublicly } from "./requests.ts";
-import type { EntranceProps } from "../ui/more-api.ts";
 
 interface Offer {
   readonly from?: string;
@@ -27,15 +27,20 @@ export function Entrance({ accounts, place: { code }, onEnter }: EntranceProps) 
   const [problem, attempt] = useAttempt("manage");
   const enter = async (path: string, body: object, href = hrefOf.chats) => {
     const { device, profile } = await accounts.enter(path, body);
-    // A reset has ended the account's other logins. A refresh finds that out, and deletes their chats from this browser.
-    for (const old of accounts.all.filter((old) => offer?.account && old.device !== device && old.profile.id === profile.id)) {
+    // A reset has ended the account's other logins. A refresh finds that out, and deletes their chats from this
+    // browser.
+    for (const old of accounts.all.filter(
+      (old) => offer?.account && old.device !== device && old.profile.id === profile.id,
+    )) {
       accounts.use(old.device);
       await accounts.refresh().catch(() => {});
     }
     onEnter(accounts.use(device));
     leaveFor(href);
   };
-  const [{ flow = "", invitation, href, renews }] = useState(() => (code ? {} : JSON.parse(sessionStorage.getItem(FLOW) ?? "{}")));
+  const [{ flow = "", invitation, href, renews }] = useState(() =>
+    code ? {} : JSON.parse(sessionStorage.getItem(FLOW) ?? "{}"),
+  );
   const complete = async () => {
     sessionStorage.removeItem(FLOW);
     write(WAS_USED, "yes");
@@ -45,7 +50,10 @@ export function Entrance({ accounts, place: { code }, onEnter }: EntranceProps) 
     onEnter(account);
     leaveFor(href);
   };
-  useEffect(() => attempt(code ? askPublicly<Offer>("POST", "/v1/links/inspect", { code }).then(setOffer) : complete()), []);
+  useEffect(
+    () => attempt(code ? askPublicly<Offer>("POST", "/v1/links/inspect", { code }).then(setOffer) : complete()),
+    [],
+  );
   const hint = `At least ${PASSWORD.min} characters. A short sentence works well.`;
   return (
     <div class="sign-in">
@@ -55,18 +63,34 @@ export function Entrance({ accounts, place: { code }, onEnter }: EntranceProps) 
         ) : offer.account ? (
           <Form verb="Save and log in" act={({ password }) => enter("/v1/password/reset", { code, password })}>
             <Title text="Choose a new password" />
-            <p>This is for <b>@{offer.account}</b>. All devices of that account will be logged out.</p>
+            <p>
+              This is for <b>@{offer.account}</b>. All devices of that account will be logged out.
+            </p>
             <Field label="New password" name="password" type="password" autocomplete="new-password" hint={hint} />
           </Form>
         ) : (
           <>
-            <Form verb="Create account" act={({ name, password }) => enter("/v1/accounts", { name: name?.trim(), password, invitation: code })}>
+            <Form
+              verb="Create account"
+              act={({ name, password }) => enter("/v1/accounts", { name: name?.trim(), password, invitation: code })}
+            >
               <Title text="Create an account" />
               <p>
-                {offer.from ? <><bdi>{offer.from}</bdi> invites you</> : "You are invited"}
+                {offer.from ? (
+                  <>
+                    <bdi>{offer.from}</bdi> invites you
+                  </>
+                ) : (
+                  "You are invited"
+                )}
                 {offer.role !== "member" && ` as ${offer.role}`}.
               </p>
-              <Field label="Username" name="name" autocomplete="username" hint="Others find you by it. Add your full name later, in Settings." />
+              <Field
+                label="Username"
+                name="name"
+                autocomplete="username"
+                hint="Others find you by it. Add your full name later, in Settings."
+              />
               <Field label="Password" name="password" type="password" autocomplete="new-password" hint={hint} />
             </Form>
             <ProviderButton invitation={code} />
@@ -74,7 +98,11 @@ export function Entrance({ accounts, place: { code }, onEnter }: EntranceProps) 
         )}
         <Problem>{problem}</Problem>
         {problem && invitation && <ProviderButton invitation={invitation} />}
-        <p><button type="button" class="txt" onClick={() => leaveFor(hrefOf.chats)}>Go to Throng</button></p>
+        <p>
+          <button type="button" class="txt" onClick={() => leaveFor(hrefOf.chats)}>
+            Go to Throng
+          </button>
+        </p>
       </main>
       <Art />
     </div>

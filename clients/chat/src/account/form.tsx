@@ -31,7 +31,9 @@ export function Form({ verb, act, children }: FormProps) {
     <form class="fields" onSubmit={submit}>
       {children}
       <Problem>{problem}</Problem>
-      <button class="go" aria-busy={isBusy}>{verb}</button>
+      <button class="go" aria-busy={isBusy}>
+        {verb}
+      </button>
     </form>
   );
 }
@@ -39,18 +41,38 @@ export function Form({ verb, act, children }: FormProps) {
 /** Proof that the owner of the account is there. */
 export function OwnPassword({ hint = "" }: { hint?: string }) {
   const { device } = useSession().account;
-  if (useMe()?.oidc) return <><p class="soft">This works in the first ten minutes after you log in or confirm who you are.</p><ProviderButton renews={device} /></>;
+  if (useMe()?.oidc)
+    return (
+      <>
+        <p class="soft">This works in the first ten minutes after you log in or confirm who you are.</p>
+        <ProviderButton renews={device} />
+      </>
+    );
   return <Field label="Your password" name="password" type="password" autocomplete="current-password" hint={hint} />;
 }
 
 /** `options`: labels by their values. */
-export function Choice({ label, name, options, value }: { label: string; name: string; options: Values; value?: string }) {
+export function Choice({
+  label,
+  name,
+  options,
+  value,
+}: {
+  label: string;
+  name: string;
+  options: Values;
+  value?: string;
+}) {
   const [chosen, choose] = useState(value ?? Object.keys(options)[0]);
   return (
     <label>
       {label}
       <select name={name} value={chosen} onChange={({ currentTarget }) => choose(currentTarget.value)}>
-        {Object.entries(options).map(([key, text]) => <option key={key} value={key}>{text}</option>)}
+        {Object.entries(options).map(([key, text]) => (
+          <option key={key} value={key}>
+            {text}
+          </option>
+        ))}
       </select>
     </label>
   );

@@ -13,13 +13,24 @@ export function OwnData() {
     setArchive(await session.accounts.request<{ path: string }>("POST", "/v1/me/export", proof));
     setStep(undefined);
   };
-  if (step === "export") return <Form verb="Prepare the download" act={download}><OwnPassword /></Form>;
+  if (step === "export")
+    return (
+      <Form verb="Prepare the download" act={download}>
+        <OwnPassword />
+      </Form>
+    );
   if (step === "erase") {
     return (
       <Form verb="Erase my account for good" act={(proof) => session.erase(proof)}>
-        <p>Your messages and files are deleted for everyone, with your profile, contacts and bots. <b>This cannot be undone.</b></p>
+        <p>
+          Your messages and files are deleted for everyone, with your profile, contacts and bots.{" "}
+          <b>This cannot be undone.</b>
+        </p>
         <p class="soft">Groups show that a deleted account was there. Copies that others have made stay.</p>
-        <label>Type “erase” to confirm<input required pattern="[Ee]rase ?" autocapitalize="none" /></label>
+        <label>
+          Type “erase” to confirm
+          <input required pattern="[Ee]rase ?" autocapitalize="none" />
+        </label>
         <OwnPassword />
       </Form>
     );
@@ -27,10 +38,18 @@ export function OwnData() {
   return (
     <div class="fields">
       <p>Get your profile, and all messages and files that you have sent, as a ZIP archive.</p>
-      <button type="button" class="btn" onClick={() => setStep("export")}>Export my data</button>
-      {archive && <a class="go" download href={addressOf(archive.path)}>Download (once, within five minutes)</a>}
+      <button type="button" class="btn" onClick={() => setStep("export")}>
+        Export my data
+      </button>
+      {archive && (
+        <a class="go" download href={addressOf(archive.path)}>
+          Download (once, within five minutes)
+        </a>
+      )}
       <p>Leave this server, and delete what you have sent.</p>
-      <button type="button" class="btn danger" onClick={() => setStep("erase")}>Erase my account</button>
+      <button type="button" class="btn danger" onClick={() => setStep("erase")}>
+        Erase my account
+      </button>
     </div>
   );
 }

@@ -11,8 +11,8 @@ import { askPublicly } from "./requests.ts";
 export const FLOW = "throng.oidc";
 
 /**
- * Set once the provider has sent someone back to this browser. Its session may outlast ours, and then must not let the next
- * person in.
+ * Set once the provider has sent someone back to this browser. Its session may outlast ours, and then must not let the
+ * next person in.
  */
 export const WAS_USED = "throng.oidc.used";
 
@@ -20,9 +20,19 @@ export const WAS_USED = "throng.oidc.used";
 export function ProviderButton({ invitation, renews }: { invitation?: string; renews?: string }) {
   const [name, setName] = useState<string>();
   const [problem, attempt] = useAttempt("manage");
-  useEffect(() => void askPublicly<{ provider?: string }>("GET", "/v1/login").then(({ provider }) => setName(provider), () => {}), []);
+  useEffect(
+    () =>
+      void askPublicly<{ provider?: string }>("GET", "/v1/login").then(
+        ({ provider }) => setName(provider),
+        () => {},
+      ),
+    [],
+  );
   const begin = async () => {
-    const { url, flow } = await askPublicly<{ url: string; flow: string }>("POST", `/v1/oidc/start?fresh=${!!(renews ?? read(WAS_USED))}`);
+    const { url, flow } = await askPublicly<{ url: string; flow: string }>(
+      "POST",
+      `/v1/oidc/start?fresh=${!!(renews ?? read(WAS_USED))}`,
+    );
     const href = invitation || location.hash === hrefOf.signUp ? hrefOf.chats : location.hash;
     sessionStorage.setItem(FLOW, JSON.stringify({ flow, invitation, href, renews }));
     location.assign(url);
@@ -30,7 +40,9 @@ export function ProviderButton({ invitation, renews }: { invitation?: string; re
   if (!name) return null;
   return (
     <>
-      <button type="button" class="btn" onClick={() => attempt(begin())}>{renews ? "Confirm" : "Continue"} with {name}</button>
+      <button type="button" class="btn" onClick={() => attempt(begin())}>
+        {renews ? "Confirm" : "Continue"} with {name}
+      </button>
       <Problem>{problem}</Problem>
     </>
   );

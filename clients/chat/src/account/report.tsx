@@ -6,8 +6,8 @@ import { listsOf } from "../session/lists.ts";
 import { Dialog } from "../ui/dialog.tsx";
 import { Field } from "../ui/field.tsx";
 import { useSession } from "../ui/hooks.ts";
-import { Choice, Form, type Values } from "./form.tsx";
 import type { ReportProps } from "../ui/more-api.ts";
+import { Choice, Form, type Values } from "./form.tsx";
 
 export const REASONS = { spam: "Spam", abuse: "Abuse or threat", illegal: "Illegal content", other: "Something else" };
 

@@ -2,8 +2,8 @@
 
 import type { Profile } from "@throng/client";
 import { useEffect, useState } from "preact/hooks";
-import { sentence } from "../model/errors.ts";
 import { addressOf } from "../base/server.ts";
+import { sentence } from "../model/errors.ts";
 import { useSession, useView } from "../ui/hooks.ts";
 
 /** The profile of this window's account. Only this answer has its role, and says whether it has a password. */
@@ -19,7 +19,11 @@ export function useAnswer<T>(path: string): [answer: T | undefined, problem: str
   useEffect(() => {
     let isCurrent = true;
     accounts.request<T>("GET", path).then(
-      (answer) => { if (!isCurrent) return; setAnswer(answer); setProblem(""); },
+      (answer) => {
+        if (!isCurrent) return;
+        setAnswer(answer);
+        setProblem("");
+      },
       (error) => isCurrent && setProblem(sentence(error, "manage")),
     );
     return () => void (isCurrent = false);

@@ -2,9 +2,9 @@
 
 import { useMe } from "../account/requests.ts";
 import { hrefOf } from "../base/route.ts";
+import { useNarrow } from "../ui/hooks.ts";
 import { Icon } from "../ui/icons.tsx";
 import { Self } from "../ui/self.tsx";
-import { useNarrow } from "../ui/hooks.ts";
 import styles from "./admin.css" with { type: "text" };
 import { Invitations } from "./invitations.tsx";
 import { Log } from "./log.tsx";
@@ -17,7 +17,14 @@ sheet.replaceSync(styles);
 document.adoptedStyleSheets.push(sheet);
 
 /** Moderators have the first three. */
-const PARTS = [["", "Overview"], ["reports", "Reports"], ["people", "People"], ["storage", "Storage"], ["invitations", "Invitations"], ["log", "Audit log"]];
+const PARTS = [
+  ["", "Overview"],
+  ["reports", "Reports"],
+  ["people", "People"],
+  ["storage", "Storage"],
+  ["invitations", "Invitations"],
+  ["log", "Audit log"],
+];
 
 export function AdminPage({ part: wanted }: { part: string }) {
   const me = useMe();
@@ -26,36 +33,61 @@ export function AdminPage({ part: wanted }: { part: string }) {
   const parts = PARTS.slice(0, isAdmin ? undefined : 3);
   const part = parts.some(([name]) => name === wanted) ? wanted : "";
   const shows = (name: string) => parts.some(([allowed]) => allowed === name) && [name, ""].includes(part);
-  const back = <a class="ico" href={hrefOf.chats} aria-label="Back to chats"><Icon name="back" /></a>;
+  const back = (
+    <a class="ico" href={hrefOf.chats} aria-label="Back to chats">
+      <Icon name="back" />
+    </a>
+  );
   const links = (
     <nav class="nav" aria-label="Parts">
-      {parts.map(([name, label]) => <a key={name} href={`#/admin/${name}`} aria-current={name === part ? "page" : undefined}>{label}</a>)}
+      {parts.map(([name, label]) => (
+        <a key={name} href={`#/admin/${name}`} aria-current={name === part ? "page" : undefined}>
+          {label}
+        </a>
+      ))}
     </nav>
   );
   return (
     <div class="app">
       {!isNarrow && (
         <section class="list staff" aria-label="Administration">
-          <header>{back}<h2>Administration</h2></header>
+          <header>
+            {back}
+            <h2>Administration</h2>
+          </header>
           {links}
           <Self />
         </section>
       )}
       <main class="admin">
         <div>
-          <header>{isNarrow && back}<h1 class="cut">{location.host}</h1></header>
+          <header>
+            {isNarrow && back}
+            <h1 class="cut">{location.host}</h1>
+          </header>
           {isNarrow && links}
         </div>
         {me?.role ? (
           <div key={part} class="board" tabIndex={0}>
             {shows("reports") && <Reports isBrief={!part} />}
             {shows("people") && <People isBrief={!part} isAdmin={isAdmin} />}
-            {shows("storage") && <div class="half"><Storage /><Retention /></div>}
-            {shows("invitations") && <div class="half"><Invitations /></div>}
+            {shows("storage") && (
+              <div class="half">
+                <Storage />
+                <Retention />
+              </div>
+            )}
+            {shows("invitations") && (
+              <div class="half">
+                <Invitations />
+              </div>
+            )}
             {part === "log" && <Log />}
           </div>
         ) : (
-          <p class="board">{me ? "Only the admins and moderators of this server have this page." : "Waiting for the server…"}</p>
+          <p class="board">
+            {me ? "Only the admins and moderators of this server have this page." : "Waiting for the server…"}
+          </p>
         )}
       </main>
     </div>

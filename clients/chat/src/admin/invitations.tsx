@@ -4,7 +4,7 @@ import { Choice, OwnPassword } from "../account/form.tsx";
 import { full } from "../model/time.ts";
 import { Field } from "../ui/field.tsx";
 import { Icon } from "../ui/icons.tsx";
-import { DAY_S, ROLES, Section, useList, useQuestion, type Question } from "./parts.tsx";
+import { DAY_S, type Question, ROLES, Section, useList, useQuestion } from "./parts.tsx";
 
 const SIGN_UP = { closed: "No one", invitation: "Invited people", open: "Anyone" };
 
@@ -23,11 +23,23 @@ const inviting = (): Question => ({
   content: (
     <>
       <Field label="Note" name="note" hint="Optional. Only admins see it." isOptional />
-      <label>How many people<input name="uses" type="number" min={1} max={10_000} defaultValue="1" required /></label>
-      <Choice label="Ends after" name="days" options={{ 1: "1 day", 7: "7 days", 30: "30 days", 365: "1 year" }} value="7" />
+      <label>
+        How many people
+        <input name="uses" type="number" min={1} max={10_000} defaultValue="1" required />
+      </label>
+      <Choice
+        label="Ends after"
+        name="days"
+        options={{ 1: "1 day", 7: "7 days", 30: "30 days", 365: "1 year" }}
+        value="7"
+      />
     </>
   ),
-  request: ({ note, uses, days }) => ["POST", "invitations", { note: note?.trim() || undefined, uses: Number(uses), expires_in: Number(days) * DAY_S }],
+  request: ({ note, uses, days }) => [
+    "POST",
+    "invitations",
+    { note: note?.trim() || undefined, uses: Number(uses), expires_in: Number(days) * DAY_S },
+  ],
 });
 
 const withdrawing = (id: string): Question => ({
@@ -40,7 +52,12 @@ const withdrawing = (id: string): Question => ({
 const admitting = (value: string): Question => ({
   title: "Sign-up",
   verb: "Save",
-  content: <><Choice label="Who can sign up" name="sign_up" options={SIGN_UP} value={value} /><OwnPassword /></>,
+  content: (
+    <>
+      <Choice label="Who can sign up" name="sign_up" options={SIGN_UP} value={value} />
+      <OwnPassword />
+    </>
+  ),
   request: (values) => ["PUT", "sign-up", values],
 });
 
@@ -48,22 +65,42 @@ export function Invitations() {
   const [list, problem] = useList<{ sign_up: keyof typeof SIGN_UP; invitations: Invitation[] }>("invitations");
   const [dialog, ask] = useQuestion();
   return (
-    <Section title="Invitations" problem={problem} tool={<button type="button" class="go" onClick={() => ask(inviting())}>Invite people</button>}>
+    <Section
+      title="Invitations"
+      problem={problem}
+      tool={
+        <button type="button" class="go" onClick={() => ask(inviting())}>
+          Invite people
+        </button>
+      }
+    >
       <ul>
         {list?.invitations.map(({ id, note, role, used, uses, expires }) => (
           <li key={id} class="set line">
             <div>
               <b class="cut">{note || "Invitation"}</b>
-              <small class="soft">{role !== "member" && `${ROLES[role]} · `}{used} of {uses} used · ends {full(expires)}</small>
+              <small class="soft">
+                {role !== "member" && `${ROLES[role]} · `}
+                {used} of {uses} used · ends {full(expires)}
+              </small>
             </div>
-            <button type="button" class="ico" aria-label={`Withdraw: ${note || "Invitation"}`} onClick={() => ask(withdrawing(id))}><Icon name="x" /></button>
+            <button
+              type="button"
+              class="ico"
+              aria-label={`Withdraw: ${note || "Invitation"}`}
+              onClick={() => ask(withdrawing(id))}
+            >
+              <Icon name="x" />
+            </button>
           </li>
         ))}
       </ul>
       {list && (
         <p class="line">
           <span class="soft">Who can sign up</span>
-          <button type="button" class="txt" onClick={() => ask(admitting(list.sign_up))}>{SIGN_UP[list.sign_up]}</button>
+          <button type="button" class="txt" onClick={() => ask(admitting(list.sign_up))}>
+            {SIGN_UP[list.sign_up]}
+          </button>
         </p>
       )}
       {dialog}

@@ -2,7 +2,7 @@
 
 import { useState } from "preact/hooks";
 import { full } from "../model/time.ts";
-import { named, Pages, Section, useList, type Named } from "./parts.tsx";
+import { type Named, named, Pages, Section, useList } from "./parts.tsx";
 
 interface Entry {
   readonly time: number;
@@ -14,7 +14,9 @@ interface Entry {
 
 export function Log() {
   const [from, turn] = useState("");
-  const [page, problem] = useList<{ entries: Entry[]; users: Named[]; next?: string }>(from ? `log?from=${from}` : "log");
+  const [page, problem] = useList<{ entries: Entry[]; users: Named[]; next?: string }>(
+    from ? `log?from=${from}` : "log",
+  );
   const nameOf = (id: string | null) => id && `@${named(id, page?.users).name}`;
   return (
     <Section title="Audit log" problem={problem}>
@@ -24,7 +26,9 @@ export function Log() {
           <li class="set line">
             <div>
               <b>{[action, nameOf(user), detail].filter(Boolean).join(" · ")}</b>
-              <small class="soft">{nameOf(actor) ?? "The operator"} · {full(time)}</small>
+              <small class="soft">
+                {nameOf(actor) ?? "The operator"} · {full(time)}
+              </small>
             </div>
           </li>
         ))}

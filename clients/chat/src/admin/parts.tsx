@@ -6,10 +6,10 @@ import { Form, OwnPassword, type Values } from "../account/form.tsx";
 import { useAnswer } from "../account/requests.ts";
 import { copy } from "../base/clipboard.ts";
 import { addressOf } from "../base/server.ts";
+import { Value } from "../base/value.ts";
 import { Dialog } from "../ui/dialog.tsx";
 import { Problem } from "../ui/field.tsx";
 import { useSession } from "../ui/hooks.ts";
-import { Value } from "../base/value.ts";
 
 export const DAY_S = 86_400;
 export const ROLES = { member: "Member", moderator: "Moderator", admin: "Admin" };
@@ -36,7 +36,10 @@ export function useList<T>(path: string): [answer: T | undefined, problem: strin
   useEffect(() => {
     const end = changed.subscribe(reload);
     addEventListener("focus", reload);
-    return () => { end(); removeEventListener("focus", reload); };
+    return () => {
+      end();
+      removeEventListener("focus", reload);
+    };
   }, []);
   return [answer, problem];
 }
@@ -55,16 +58,30 @@ export function useQuestion(): [dialog: ComponentChildren, ask: (question: Quest
   const { accounts } = useSession();
   const [question, ask] = useState<Question>();
   const [link, setLink] = useState<string>();
-  const close = () => { ask(undefined); setLink(undefined); };
+  const close = () => {
+    ask(undefined);
+    setLink(undefined);
+  };
   if (!question) return [null, ask];
   const act = async (values: Values) => {
     const [method, path, body] = question.request(values);
-    const answer = await accounts.request<{ path?: string } | undefined>(method, `/v1/admin/${path}`, body).finally(() => changed.set({}));
+    const answer = await accounts
+      .request<{ path?: string } | undefined>(method, `/v1/admin/${path}`, body)
+      .finally(() => changed.set({}));
     if (answer?.path) setLink(addressOf(answer.path));
     else close();
   };
-  const form = <Form verb={question.verb} act={act}>{question.content}</Form>;
-  return [<Dialog title={question.title} onClose={close}>{link ? <Link url={link} /> : form}</Dialog>, ask];
+  const form = (
+    <Form verb={question.verb} act={act}>
+      {question.content}
+    </Form>
+  );
+  return [
+    <Dialog title={question.title} onClose={close}>
+      {link ? <Link url={link} /> : form}
+    </Dialog>,
+    ask,
+  ];
 }
 
 function Link({ url }: { url: string }) {
@@ -78,7 +95,16 @@ function Link({ url }: { url: string }) {
         <input readOnly value={url} ref={setField} onFocus={({ currentTarget }) => currentTarget.select()} />
         <small>It is shown only now, and works for anyone who has it.</small>
       </label>
-      <button type="button" class="go" onClick={() => { copy(url); setCopied(true); }}>{isCopied ? "Copied" : "Copy link"}</button>
+      <button
+        type="button"
+        class="go"
+        onClick={() => {
+          copy(url);
+          setCopied(true);
+        }}
+      >
+        {isCopied ? "Copied" : "Copy link"}
+      </button>
     </div>
   );
 }
@@ -86,7 +112,14 @@ function Link({ url }: { url: string }) {
 export const erasing = ({ id, name }: Named): Question => ({
   title: `Erase @${name}?`,
   verb: "Erase for good",
-  content: <><p>This deletes the account with all its messages, files and bots, in every chat. <b>It cannot be undone.</b></p><OwnPassword /></>,
+  content: (
+    <>
+      <p>
+        This deletes the account with all its messages, files and bots, in every chat. <b>It cannot be undone.</b>
+      </p>
+      <OwnPassword />
+    </>
+  ),
   request: (proof) => ["POST", `people/${id}/erase`, proof],
 });
 
@@ -95,17 +128,34 @@ export const disabling = ({ id, name }: Named, disabled: boolean, hasRole: boole
   verb: disabled ? "Disable" : "Enable",
   content: (
     <>
-      <p>{disabled ? "The account is logged out, loses its photo and cannot log in. Its messages stay." : "The account can log in again."}</p>
+      <p>
+        {disabled
+          ? "The account is logged out, loses its photo and cannot log in. Its messages stay."
+          : "The account can log in again."}
+      </p>
       {(disabled || hasRole) && <OwnPassword />}
     </>
   ),
   request: (proof) => ["PATCH", `people/${id}`, { disabled, ...proof }],
 });
 
-export function Section({ title, problem, tool, children }: { title: string; problem: string; tool?: ComponentChildren; children: ComponentChildren }) {
+export function Section({
+  title,
+  problem,
+  tool,
+  children,
+}: {
+  title: string;
+  problem: string;
+  tool?: ComponentChildren;
+  children: ComponentChildren;
+}) {
   return (
     <section aria-label={title}>
-      <header><h2>{title}</h2>{tool}</header>
+      <header>
+        <h2>{title}</h2>
+        {tool}
+      </header>
       <Problem>{problem}</Problem>
       {children}
     </section>
@@ -114,15 +164,25 @@ export function Section({ title, problem, tool, children }: { title: string; pro
 
 /** `from` and `next` are empty or missing on the first and the last page. */
 export function Pages({ from, next, turn }: { from: string; next: string | undefined; turn: (from: string) => void }) {
-  const to = (place: string) => ({ currentTarget }: { currentTarget: Element }) => {
-    currentTarget.closest("section")?.scrollIntoView();
-    turn(place);
-  };
+  const to =
+    (place: string) =>
+    ({ currentTarget }: { currentTarget: Element }) => {
+      currentTarget.closest("section")?.scrollIntoView();
+      turn(place);
+    };
   if (!from && !next) return null;
   return (
     <p class="line">
-      {from && <button type="button" class="txt" onClick={to("")}>First page</button>}
-      {next && <button type="button" class="txt" onClick={to(next)}>Next page</button>}
+      {from && (
+        <button type="button" class="txt" onClick={to("")}>
+          First page
+        </button>
+      )}
+      {next && (
+        <button type="button" class="txt" onClick={to(next)}>
+          Next page
+        </button>
+      )}
     </p>
   );
 }

@@ -8,7 +8,17 @@ import { Dialog } from "../ui/dialog.tsx";
 import { Face } from "../ui/face.tsx";
 import { useSession } from "../ui/hooks.ts";
 import { Icon } from "../ui/icons.tsx";
-import { disabling, erasing, Pages, ROLES, Section, useList, useQuestion, type Named, type Question } from "./parts.tsx";
+import {
+  disabling,
+  erasing,
+  type Named,
+  Pages,
+  type Question,
+  ROLES,
+  Section,
+  useList,
+  useQuestion,
+} from "./parts.tsx";
 
 const BRIEF = 7;
 /** The pause in typing after which the server is asked. */
@@ -34,22 +44,50 @@ export function People({ isBrief, isAdmin }: { isBrief: boolean; isAdmin: boolea
     const timer = setTimeout(setQuery, TYPING_MS, typed.trim());
     return () => clearTimeout(timer);
   }, [typed]);
-  const [page, problem] = useList<{ people: Person[]; next?: string }>(query ? `people?q=${encodeURIComponent(query)}` : `people?from=${from}`);
+  const [page, problem] = useList<{ people: Person[]; next?: string }>(
+    query ? `people?q=${encodeURIComponent(query)}` : `people?from=${from}`,
+  );
   const [chosen, choose] = useState<Person>();
   const [dialog, ask] = useQuestion();
   const { people = [], next } = page ?? {};
   const isCut = isBrief && !query && people.length > BRIEF;
-  const field = <input type="search" aria-label="Find a person" placeholder="Find a person" onInput={({ currentTarget }) => type(currentTarget.value)} />;
+  const field = (
+    <input
+      type="search"
+      aria-label="Find a person"
+      placeholder="Find a person"
+      onInput={({ currentTarget }) => type(currentTarget.value)}
+    />
+  );
   return (
     <Section title="People" problem={problem} tool={field}>
       <table>
-        <thead><tr><th>Name</th><th>Role</th><th class="roomy">Last active</th><th><span class="hush">Actions</span></th></tr></thead>
+        <thead>
+          <tr>
+            <th>Name</th>
+            <th>Role</th>
+            <th class="roomy">Last active</th>
+            <th>
+              <span class="hush">Actions</span>
+            </th>
+          </tr>
+        </thead>
         <tbody>
-          {people.slice(0, isCut ? BRIEF : undefined).map((person) => <Row key={person.profile.id} person={person} onChoose={() => choose(person)} />)}
+          {people.slice(0, isCut ? BRIEF : undefined).map((person) => (
+            <Row key={person.profile.id} person={person} onChoose={() => choose(person)} />
+          ))}
         </tbody>
       </table>
       {page && !people.length && <p class="line soft">No one has such a name.</p>}
-      {isCut ? <p class="line"><a class="txt" href="#/admin/people">Show all</a></p> : <Pages from={from} next={next} turn={turn} />}
+      {isCut ? (
+        <p class="line">
+          <a class="txt" href="#/admin/people">
+            Show all
+          </a>
+        </p>
+      ) : (
+        <Pages from={from} next={next} turn={turn} />
+      )}
       {chosen && <Details person={chosen} isAdmin={isAdmin} ask={ask} onClose={() => choose(undefined)} />}
       {dialog}
     </Section>
@@ -62,33 +100,84 @@ function Row({ person: { profile, role, state, active }, onChoose }: { person: P
       <td>
         <div class="set">
           <Face user={profile.id} name={profile.display_name} photo={profile.photo} />
-          <div><b class="cut">{profile.display_name}</b><small class="soft cut">@{profile.name}</small></div>
+          <div>
+            <b class="cut">{profile.display_name}</b>
+            <small class="soft cut">@{profile.name}</small>
+          </div>
         </div>
       </td>
       <td>{STATES[state] ? <span class="tag">{STATES[state]}</span> : profile.bot ? "Bot" : ROLES[role]}</td>
       <td class="roomy soft">{active && !profile.bot ? brief(active, Date.now()) : ""}</td>
-      <td><button type="button" class="ico" aria-label={`Manage ${profile.name}`} onClick={onChoose}><Icon name="more" /></button></td>
+      <td>
+        <button type="button" class="ico" aria-label={`Manage ${profile.name}`} onClick={onChoose}>
+          <Icon name="more" />
+        </button>
+      </td>
     </tr>
   );
 }
 
-function Details({ person, isAdmin, ask, onClose }: { person: Person; isAdmin: boolean; ask: (question: Question) => void; onClose: () => void }) {
-  const { profile, role, state, created, devices, stored_kb: stored, owner, held } = useList<Person>(`people/${person.profile.id}`)[0] ?? person;
+function Details({
+  person,
+  isAdmin,
+  ask,
+  onClose,
+}: {
+  person: Person;
+  isAdmin: boolean;
+  ask: (question: Question) => void;
+  onClose: () => void;
+}) {
+  const {
+    profile,
+    role,
+    state,
+    created,
+    devices,
+    stored_kb: stored,
+    owner,
+    held,
+  } = useList<Person>(`people/${person.profile.id}`)[0] ?? person;
   const exists = state === "enabled" || state === "disabled";
   const mayChange = profile.id !== useSession().me && exists && (isAdmin || role === "member");
-  const button = (label: string, question: Question) => <button type="button" class="btn" onClick={() => { onClose(); ask(question); }}>{label}</button>;
+  const button = (label: string, question: Question) => (
+    <button
+      type="button"
+      class="btn"
+      onClick={() => {
+        onClose();
+        ask(question);
+      }}
+    >
+      {label}
+    </button>
+  );
   return (
     <Dialog title={profile.display_name} onClose={onClose}>
       <div class="fields">
         <p class="soft">
-          @{profile.name}{owner && ` · made by @${owner}`}{exists && ` · since ${full(created)}`}<br />
-          Devices: {devices}{stored !== undefined && ` · Files: ${sizeOf(stored * 1_000)}`}{profile.oidc && " · Single sign-on"}
+          @{profile.name}
+          {owner && ` · made by @${owner}`}
+          {exists && ` · since ${full(created)}`}
+          <br />
+          Devices: {devices}
+          {stored !== undefined && ` · Files: ${sizeOf(stored * 1_000)}`}
+          {profile.oidc && " · Single sign-on"}
         </p>
         {held && <p>A legal hold keeps its messages in {held.length} of its chats. They are erased when it ends.</p>}
         {mayChange && isAdmin && !profile.bot && button("Change role", promoting(profile, role))}
-        {mayChange && isAdmin && !profile.bot && !profile.oidc && state === "enabled" && button("Reset password", resetting(profile))}
+        {mayChange &&
+          isAdmin &&
+          !profile.bot &&
+          !profile.oidc &&
+          state === "enabled" &&
+          button("Reset password", resetting(profile))}
         {exists && isAdmin && button("Export account", exporting(profile))}
-        {mayChange && button(state === "enabled" ? "Disable" : "Enable", disabling(profile, state === "enabled", role !== "member"))}
+        {mayChange &&
+          button(
+            state === "enabled" ? "Disable" : "Enable",
+            disabling(profile, state === "enabled", role !== "member"),
+          )}
         {mayChange && button("Erase with all messages", erasing(profile))}
       </div>
     </Dialog>
@@ -100,7 +189,10 @@ const promoting = ({ id, name }: Named, role: string): Question => ({
   verb: "Save role",
   content: (
     <>
-      <p>Moderators see reports, and can disable and erase members. Admins manage the whole server, and also your account.</p>
+      <p>
+        Moderators see reports, and can disable and erase members. Admins manage the whole server, and also your
+        account.
+      </p>
       <Choice label="Role" name="role" options={ROLES} value={role} />
       <OwnPassword />
     </>
@@ -111,13 +203,24 @@ const promoting = ({ id, name }: Named, role: string): Question => ({
 const resetting = ({ id, name }: Named): Question => ({
   title: `Reset the password of @${name}`,
   verb: "Make link",
-  content: <><p>You get a link that works once, within a day. Whoever opens it takes over the account, so be sure who is asking.</p><OwnPassword /></>,
+  content: (
+    <>
+      <p>
+        You get a link that works once, within a day. Whoever opens it takes over the account, so be sure who is asking.
+      </p>
+      <OwnPassword />
+    </>
+  ),
   request: (proof) => ["POST", `people/${id}/reset`, proof],
 });
 
 const exporting = ({ id, name }: Named): Question => ({
   title: `Export @${name}`,
   verb: "Make link",
-  content: <p>You get the profile, devices and bots. The link works once. People export their messages themselves, in Settings.</p>,
+  content: (
+    <p>
+      You get the profile, devices and bots. The link works once. People export their messages themselves, in Settings.
+    </p>
+  ),
   request: () => ["POST", `people/${id}/export`],
 });

@@ -3,10 +3,20 @@
 import { useEffect, useState } from "preact/hooks";
 import { OwnPassword } from "../account/form.tsx";
 import { REASONS } from "../account/report.tsx";
-import { full } from "../model/time.ts";
 import { addressOf } from "../base/server.ts";
+import { full } from "../model/time.ts";
 import { Face } from "../ui/face.tsx";
-import { disabling, erasing, named, Pages, Section, useList, useQuestion, type Named, type Question } from "./parts.tsx";
+import {
+  disabling,
+  erasing,
+  type Named,
+  named,
+  Pages,
+  type Question,
+  Section,
+  useList,
+  useQuestion,
+} from "./parts.tsx";
 
 const BRIEF = 3;
 
@@ -23,9 +33,14 @@ interface Report {
 const closing = (id: string, isDeleting: boolean): Question => ({
   title: isDeleting ? "Delete what was reported?" : "Close this report?",
   verb: isDeleting ? "Delete for everyone" : "Close report",
-  content: isDeleting
-    ? <><p>The messages and their files are deleted, and the report is closed.</p><OwnPassword /></>
-    : <p>The report is deleted. Nothing changes in the chat.</p>,
+  content: isDeleting ? (
+    <>
+      <p>The messages and their files are deleted, and the report is closed.</p>
+      <OwnPassword />
+    </>
+  ) : (
+    <p>The report is deleted. Nothing changes in the chat.</p>
+  ),
   request: (proof) => ["POST", `reports/${id}/close`, { delete: isDeleting, ...proof }],
 });
 
@@ -35,32 +50,62 @@ export function Reports({ isBrief }: { isBrief: boolean }) {
   const [dialog, ask] = useQuestion();
   const { reports = [], users } = page ?? {};
   useEffect(() => void (page && !reports.length && turn("")), [page]);
-  const button = (label: string, question: Question) => <button type="button" class="btn sm" onClick={() => ask(question)}>{label}</button>;
+  const button = (label: string, question: Question) => (
+    <button type="button" class="btn sm" onClick={() => ask(question)}>
+      {label}
+    </button>
+  );
   return (
-    <Section title="Reports" problem={problem} tool={isBrief && reports.length > BRIEF && <a class="txt" href="#/admin/reports">Show all</a>}>
+    <Section
+      title="Reports"
+      problem={problem}
+      tool={
+        isBrief &&
+        reports.length > BRIEF && (
+          <a class="txt" href="#/admin/reports">
+            Show all
+          </a>
+        )
+      }
+    >
       {page && !reports.length && <p class="soft">No report is open.</p>}
       <ul class="cases">
-        {reports.slice(0, isBrief ? BRIEF : undefined).map(({ id, user, reporter, created, reason, comment, messages }) => {
-          const person = named(user, users);
-          return (
-            <li key={id}>
-              <Face user={user} name={person.display_name} photo={person.photo} />
-              <div>
-                <p><b><bdi>{person.display_name}</bdi></b> <small class="soft">@{person.name} · {full(created)}</small></p>
-                {messages.map(({ seq, text, files }) => (
-                  <blockquote key={seq} dir="auto" tabIndex={0}>{text} {files > 0 && <Files path={`reports/${id}/files/${seq}`} />}</blockquote>
-                ))}
-                <small class="soft"><span class="tag">{REASONS[reason]}</span>Reported by @{named(reporter, users).name}. <bdi>{comment}</bdi></small>
-                <p class="acts">
-                  {messages.length > 0 && button(messages.length > 1 ? "Delete messages" : "Delete message", closing(id, true))}
-                  {button("Disable", disabling(person, true, false))}
-                  {button("Erase with all messages", erasing(person))}
-                  {button("Dismiss", closing(id, false))}
-                </p>
-              </div>
-            </li>
-          );
-        })}
+        {reports
+          .slice(0, isBrief ? BRIEF : undefined)
+          .map(({ id, user, reporter, created, reason, comment, messages }) => {
+            const person = named(user, users);
+            return (
+              <li key={id}>
+                <Face user={user} name={person.display_name} photo={person.photo} />
+                <div>
+                  <p>
+                    <b>
+                      <bdi>{person.display_name}</bdi>
+                    </b>{" "}
+                    <small class="soft">
+                      @{person.name} · {full(created)}
+                    </small>
+                  </p>
+                  {messages.map(({ seq, text, files }) => (
+                    <blockquote key={seq} dir="auto" tabIndex={0}>
+                      {text} {files > 0 && <Files path={`reports/${id}/files/${seq}`} />}
+                    </blockquote>
+                  ))}
+                  <small class="soft">
+                    <span class="tag">{REASONS[reason]}</span>Reported by @{named(reporter, users).name}.{" "}
+                    <bdi>{comment}</bdi>
+                  </small>
+                  <p class="acts">
+                    {messages.length > 0 &&
+                      button(messages.length > 1 ? "Delete messages" : "Delete message", closing(id, true))}
+                    {button("Disable", disabling(person, true, false))}
+                    {button("Erase with all messages", erasing(person))}
+                    {button("Dismiss", closing(id, false))}
+                  </p>
+                </div>
+              </li>
+            );
+          })}
       </ul>
       {!isBrief && <Pages from={from} next={page?.next} turn={turn} />}
       {dialog}
@@ -71,13 +116,21 @@ export function Reports({ isBrief }: { isBrief: boolean }) {
 /** No moderator should have to see a reported picture without asking for it. */
 function Files({ path }: { path: string }) {
   const [isWanted, want] = useState(false);
-  return isWanted ? <FileLinks path={path} /> : <button type="button" class="txt" onClick={() => want(true)}>List files</button>;
+  return isWanted ? (
+    <FileLinks path={path} />
+  ) : (
+    <button type="button" class="txt" onClick={() => want(true)}>
+      List files
+    </button>
+  );
 }
 
 function FileLinks({ path }: { path: string }) {
   const [answer, problem] = useList<{ files: { id: string; url: string }[] }>(path);
   const links = answer?.files.map(({ id, url }, at) => (
-    <a key={id} class="txt" target="_blank" rel="noreferrer" href={url.startsWith("/") ? addressOf(url) : url}>File {at + 1}</a>
+    <a key={id} class="txt" target="_blank" rel="noreferrer" href={url.startsWith("/") ? addressOf(url) : url}>
+      File {at + 1}
+    </a>
   ));
   return <span class="acts">{problem || links}</span>;
 }

@@ -3,7 +3,7 @@
 import { Choice, OwnPassword } from "../account/form.tsx";
 import { sizeOf } from "../files/words.ts";
 import { useSession, useView } from "../ui/hooks.ts";
-import { DAY_S, Section, useList, useQuestion, type Question } from "./parts.tsx";
+import { DAY_S, type Question, Section, useList, useQuestion } from "./parts.tsx";
 
 /** The share of the limit from which the meter is red. */
 const NEARLY_FULL = 0.9;
@@ -11,16 +11,31 @@ const NEARLY_FULL = 0.9;
 const size = (kilobytes: number | null) => (kilobytes === null ? "None" : sizeOf(kilobytes * 1_000));
 
 export function Storage() {
-  const [files, problem] = useList<{ used_kb: number; limit_kb: number | null; person_limit_kb: number | null; file_limit_kb: number }>("storage");
+  const [files, problem] = useList<{
+    used_kb: number;
+    limit_kb: number | null;
+    person_limit_kb: number | null;
+    file_limit_kb: number;
+  }>("storage");
   const share = files?.limit_kb ? files.used_kb / files.limit_kb : undefined;
   return (
     <Section title="Storage" problem={problem}>
       {files && (
         <>
-          <p class="total"><b>{size(files.used_kb)}</b> {share === undefined ? "in files" : `of ${size(files.limit_kb)}`}</p>
-          {share !== undefined && <progress aria-label="Used" class={share >= NEARLY_FULL ? "danger" : ""} value={share} />}
-          <p class="line"><span class="soft">Limit for one file</span>{size(files.file_limit_kb)}</p>
-          <p class="line"><span class="soft">Limit for one person</span>{size(files.person_limit_kb)}</p>
+          <p class="total">
+            <b>{size(files.used_kb)}</b> {share === undefined ? "in files" : `of ${size(files.limit_kb)}`}
+          </p>
+          {share !== undefined && (
+            <progress aria-label="Used" class={share >= NEARLY_FULL ? "danger" : ""} value={share} />
+          )}
+          <p class="line">
+            <span class="soft">Limit for one file</span>
+            {size(files.file_limit_kb)}
+          </p>
+          <p class="line">
+            <span class="soft">Limit for one person</span>
+            {size(files.person_limit_kb)}
+          </p>
         </>
       )}
     </Section>
@@ -33,7 +48,10 @@ const keeping = (chats: Record<string, string>, ageS?: number): Question => ({
   verb: "Save rule",
   content: (
     <>
-      <p>Older messages and their files are <b>deleted for good</b>, beginning in an hour. Of several rules, the shortest applies.</p>
+      <p>
+        Older messages and their files are <b>deleted for good</b>, beginning in an hour. Of several rules, the shortest
+        applies.
+      </p>
       <Choice label="In" name="channel" options={chats} />
       <label>
         Keep for this many days
@@ -43,10 +61,15 @@ const keeping = (chats: Record<string, string>, ageS?: number): Question => ({
       <OwnPassword />
     </>
   ),
-  request: ({ channel, days, password }) => ["PUT", "retention", { channel: channel || undefined, max_age: Number(days) * DAY_S || undefined, password }],
+  request: ({ channel, days, password }) => [
+    "PUT",
+    "retention",
+    { channel: channel || undefined, max_age: Number(days) * DAY_S || undefined, password },
+  ],
 });
 
-const timeOf = (ageS?: number) => (!ageS ? "No rule" : ageS % DAY_S ? `${ageS} s` : ageS === DAY_S ? "1 day" : `${ageS / DAY_S} days`);
+const timeOf = (ageS?: number) =>
+  !ageS ? "No rule" : ageS % DAY_S ? `${ageS} s` : ageS === DAY_S ? "1 day" : `${ageS / DAY_S} days`;
 
 export function Retention() {
   const session = useSession();
@@ -58,16 +81,32 @@ export function Retention() {
     const info = groups.find((info) => info.id === id);
     return id ? (info && session.title(info)) || `Chat ${id.slice(0, 8)}` : "All chats";
   };
-  const ages = new Map<string, number | undefined>([["", undefined], ...(list?.rules ?? []).map(({ channel = "", max_age }) => [channel, max_age] as const)]);
+  const ages = new Map<string, number | undefined>([
+    ["", undefined],
+    ...(list?.rules ?? []).map(({ channel = "", max_age }) => [channel, max_age] as const),
+  ]);
   const add = () => ask(keeping(Object.fromEntries(groups.map(({ id }) => [id, nameOf(id)]))));
   return (
-    <Section title="Keep messages" problem={problem} tool={groups.length > 0 && <button type="button" class="txt" onClick={add}>Rule for a group</button>}>
-      {list && [...ages].map(([id, ageS]) => (
-        <p key={id} class="line">
-          <span class="soft cut">{nameOf(id)}</span>
-          <button type="button" class="txt" onClick={() => ask(keeping({ [id]: nameOf(id) }, ageS))}>{timeOf(ageS)}</button>
-        </p>
-      ))}
+    <Section
+      title="Keep messages"
+      problem={problem}
+      tool={
+        groups.length > 0 && (
+          <button type="button" class="txt" onClick={add}>
+            Rule for a group
+          </button>
+        )
+      }
+    >
+      {list &&
+        [...ages].map(([id, ageS]) => (
+          <p key={id} class="line">
+            <span class="soft cut">{nameOf(id)}</span>
+            <button type="button" class="txt" onClick={() => ask(keeping({ [id]: nameOf(id) }, ageS))}>
+              {timeOf(ageS)}
+            </button>
+          </p>
+        ))}
       {dialog}
     </Section>
   );

@@ -3,19 +3,19 @@
 import type { Account, Accounts } from "@throng/client";
 import { useEffect, useState } from "preact/hooks";
 import { markIcon } from "../base/icon.ts";
-import { calls } from "../model/attention.ts";
-import { go, hrefOf, route, type Route } from "../base/route.ts";
-import { Session, type Leaving } from "../session/session.ts";
-import { Announcer } from "../ui/announcer.tsx";
-import { ChatList } from "../list/chat-list.tsx";
-import { Complaint } from "../ui/complaint.tsx";
+import { go, hrefOf, type Route, route } from "../base/route.ts";
 import { Conversation } from "../conversation/conversation.tsx";
-import { SignIn } from "./sign-in.tsx";
+import { ChatList } from "../list/chat-list.tsx";
+import { Start } from "../list/welcome.tsx";
+import { calls } from "../model/attention.ts";
+import { type Leaving, Session } from "../session/session.ts";
+import { Announcer } from "../ui/announcer.tsx";
+import { Complaint } from "../ui/complaint.tsx";
 import { SessionContext, useNarrow, useSession, useView } from "../ui/hooks.ts";
 import { later, useLater, useMore, withMore } from "../ui/later.tsx";
 import { onDemand } from "../ui/on-demand.ts";
 import { useShortcuts } from "./shortcuts.ts";
-import { Start } from "../list/welcome.tsx";
+import { SignIn } from "./sign-in.tsx";
 
 const useAdmin = onDemand(() => import("../admin/index.tsx"));
 
@@ -77,10 +77,21 @@ function onlyAccount(accounts: Accounts): Account | undefined {
   return only && !others.length && location.hash !== hrefOf.signUp ? accounts.use(only.device) : undefined;
 }
 
-/** The menu of chats, the offer of a new version, the card of a person, calls and keys, which load after the first screen. */
+/**
+ * The menu of chats, the offer of a new version, the card of a person, calls and keys, which load after the first
+ * screen.
+ */
 function Menu() {
   const more = useMore();
-  return more ? <><more.ChatMenu /><more.NewVersion /><more.Card /><more.CallLayer /><more.KeyDialogs /></> : null;
+  return more ? (
+    <>
+      <more.ChatMenu />
+      <more.NewVersion />
+      <more.Card />
+      <more.CallLayer />
+      <more.KeyDialogs />
+    </>
+  ) : null;
 }
 
 /** The account of a notification, which opens a new window or, on a phone, the one of another account. */

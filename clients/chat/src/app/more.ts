@@ -1,38 +1,41 @@
-/** Parts of the app that the first screen does not need. `ui/later.tsx` loads them, and `ui/more-api.ts` has their types. */
+/**
+ * Parts of the app that the first screen does not need. `ui/later.tsx` loads them, and `ui/more-api.ts` has their
+ * types.
+ */
 
 import styles from "./more.css" with { type: "text" };
 
 export { AdminItem, Entrance, ProviderButton, Report } from "../account/index.ts";
-export { watchBuilds } from "../session/builds.ts";
 export { CallButtons, CallLayer, CallLine } from "../calls/index.ts";
-export { KeyDialogs, KeyNotice, Unreadable, VerifyButton, endKeys } from "../encryption/index.ts";
-export { Attached, Recorder, UploadTray, uploadsOf } from "../files/index.ts";
-export { Card, DirectoryPage, Found, Invited, InvitedBy, keepFresh } from "../finding/index.ts";
-export { keepNames } from "../session/name-keeper.ts";
-export { notifierOf } from "../session/notifier.ts";
-export { NewReplies, RepliesNotice, Thread, Threads } from "../threads/index.ts";
-export { Art } from "../ui/art.tsx";
-export { ChatMenu, pressOnChat } from "../list/chat-menu.tsx";
 export { Decide } from "../conversation/decide.tsx";
 export { DeleteMessage } from "../conversation/delete-message.tsx";
 export { Empty } from "../conversation/empty.tsx";
 export { FarQuote } from "../conversation/far-quote.tsx";
-export { Welcome, WelcomeRow } from "../list/first-steps.tsx";
 export { Forward } from "../conversation/forward.tsx";
 export { GoToDate } from "../conversation/go-to-date.tsx";
-export { Join } from "../finding/join.tsx";
-export { KeyList } from "../settings/key-list.tsx";
-export { LogOut } from "../settings/log-out.tsx";
-export { Members } from "../groups/members.tsx";
-export { Mentions } from "../list/mentions.tsx";
-export { NewChat } from "../groups/new-chat.tsx";
-export { NewVersion } from "./new-version.tsx";
 export { NotAvailable } from "../conversation/not-available.tsx";
 export { BlockNotice } from "../conversation/peer.tsx";
 export { Pins } from "../conversation/pins.tsx";
 export { Reactors } from "../conversation/reactors.tsx";
+export { endKeys, KeyDialogs, KeyNotice, Unreadable, VerifyButton } from "../encryption/index.ts";
+export { Attached, Recorder, UploadTray, uploadsOf } from "../files/index.ts";
+export { Card, DirectoryPage, Found, Invited, InvitedBy, keepFresh } from "../finding/index.ts";
+export { Join } from "../finding/join.tsx";
+export { Members } from "../groups/members.tsx";
+export { NewChat } from "../groups/new-chat.tsx";
+export { ChatMenu, pressOnChat } from "../list/chat-menu.tsx";
+export { Welcome, WelcomeRow } from "../list/first-steps.tsx";
+export { Mentions } from "../list/mentions.tsx";
 export { RequestList } from "../list/request-list.tsx";
+export { watchBuilds } from "../session/builds.ts";
+export { keepNames } from "../session/name-keeper.ts";
+export { notifierOf } from "../session/notifier.ts";
+export { KeyList } from "../settings/key-list.tsx";
+export { LogOut } from "../settings/log-out.tsx";
 export { Settings } from "../settings/settings.tsx";
+export { NewReplies, RepliesNotice, Thread, Threads } from "../threads/index.ts";
+export { Art } from "../ui/art.tsx";
+export { NewVersion } from "./new-version.tsx";
 
 const sheet = new CSSStyleSheet();
 sheet.replaceSync(styles);

@@ -20,7 +20,9 @@ export function NewVersion() {
       {isShown && (
         <p class="new-version">
           There is a new version.
-          <button type="button" class="btn sm" onClick={() => location.reload()}>Reload</button>
+          <button type="button" class="btn sm" onClick={() => location.reload()}>
+            Reload
+          </button>
           <button type="button" class="ico" aria-label="Later" onClick={putOff}>
             <Icon name="x" />
           </button>

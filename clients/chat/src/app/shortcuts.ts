@@ -2,8 +2,8 @@
 
 import type { ChannelId } from "@throng/client";
 import { useEffect } from "preact/hooks";
-import { neighbour } from "../model/order.ts";
 import { go, hrefOf } from "../base/route.ts";
+import { neighbour } from "../model/order.ts";
 import type { Session } from "../session/session.ts";
 import { isFieldWanted } from "../ui/chat-filter.tsx";
 

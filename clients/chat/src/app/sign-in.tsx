@@ -2,9 +2,9 @@
 
 import type { Account, Accounts } from "@throng/client";
 import { useEffect, useLayoutEffect, useRef, useState } from "preact/hooks";
+import { maySignUp } from "../base/server.ts";
 import { sentence } from "../model/errors.ts";
 import { nameProblem, PASSWORD, passwordProblem } from "../model/rules.ts";
-import { maySignUp } from "../base/server.ts";
 import type { Leaving } from "../session/session.ts";
 import { Face } from "../ui/face.tsx";
 import { Field, Problem } from "../ui/field.tsx";

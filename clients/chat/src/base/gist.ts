@@ -1,4 +1,4 @@
-import { filesOf, type ChannelEvent } from "@throng/client";
+import { type ChannelEvent, filesOf } from "@throng/client";
 import { labelOf } from "../model/files.ts";
 import { oneLine } from "../model/text.ts";
 

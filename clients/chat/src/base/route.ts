@@ -13,7 +13,9 @@ export type Route =
   | { readonly page: "entrance"; readonly code: string }
   /** The link of an open group. */
   | { readonly page: "join"; readonly id: ChannelId }
-  /** `thread`: the first message of the thread that is open. `seq`: a message to scroll to, in that thread or the chat. */
+  /**
+   * `thread`: the first message of the thread that is open. `seq`: a message to scroll to, in that thread or the chat.
+   */
   | { readonly page: "chat"; readonly id: ChannelId; readonly thread?: number; readonly seq?: number };
 
 export const hrefOf = {

@@ -1,9 +1,9 @@
 /** The buttons in the header of a chat. */
 
 import type { ChannelInfo } from "@throng/client";
-import { listsOf } from "../session/lists.ts";
 import { isErased } from "../model/names.ts";
 import { silence } from "../model/roles.ts";
+import { listsOf } from "../session/lists.ts";
 import { useSession, useView } from "../ui/hooks.ts";
 import { callLoaderOf } from "./loader.tsx";
 import { CallIcon } from "./parts.tsx";
@@ -27,7 +27,12 @@ export function CallButtons({ info }: { info: ChannelInfo }) {
       <button type="button" class="ico" aria-label="Voice call" onClick={() => void loader.start(info.id, false)}>
         <CallIcon name="phone" />
       </button>
-      <button type="button" class="ico call-video" aria-label="Video call" onClick={() => void loader.start(info.id, true)}>
+      <button
+        type="button"
+        class="ico call-video"
+        aria-label="Video call"
+        onClick={() => void loader.start(info.id, true)}
+      >
         <CallIcon name="camera" />
       </button>
     </>

@@ -1,4 +1,6 @@
-/** What a chat shows of calls, with its styles. The rest is in `screen/`, which `loader.tsx` loads with the first call. */
+/**
+ * What a chat shows of calls, with its styles. The rest is in `screen/`, which `loader.tsx` loads with the first call.
+ */
 
 import styles from "./calls.css" with { type: "text" };
 

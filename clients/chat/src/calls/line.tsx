@@ -1,6 +1,6 @@
 /** The message of a call, with what has become of it. */
 
-import { callOf, type CallRecord, type ChannelEvent } from "@throng/client";
+import { type CallRecord, type ChannelEvent, callOf } from "@throng/client";
 import type { Calls } from "@throng/client/calls";
 import { useEffect, useState } from "preact/hooks";
 import { useChat } from "../ui/chat-context.ts";
@@ -10,7 +10,10 @@ import { useMayCall } from "./buttons.tsx";
 import { callLoaderOf } from "./loader.tsx";
 import { CallIcon, elapsed } from "./parts.tsx";
 
-/** The server records the end of a call whose participants have vanished only with the next one. These are the limits until then. */
+/**
+ * The server records the end of a call whose participants have vanished only with the next one. These are the limits
+ * until then.
+ */
 const RINGING_MS = 60_000;
 const ONGOING_MS = 12 * 3_600_000;
 
@@ -26,24 +29,33 @@ export function CallLine({ event }: { event: ChannelEvent }) {
   const isKnown = (events[0]?.seq ?? Infinity) <= event.seq;
   const status = record.status === "unanswered" && !isLive && isKnown ? "missed" : record.status;
   const look = status === "missed" && !event.own ? "missed" : isLive ? "live" : "";
-  return <Line text={words({ ...record, status }, event.own, isLive)} look={look} isVideo={record.isVideo} mayCall={mayCall} />;
+  return (
+    <Line
+      text={words({ ...record, status }, event.own, isLive)}
+      look={look}
+      isVideo={record.isVideo}
+      mayCall={mayCall}
+    />
+  );
 }
 
 /** Every event of the chat reaches all of its calls, and changes at most one. */
-const Line = pure(({ text, look, isVideo, mayCall }: { text: string; look: string; isVideo: boolean; mayCall: boolean }) => {
-  const { channel } = useChat();
-  const loader = callLoaderOf(useSession());
-  return (
-    <p class={`call-line ${look}`}>
-      <CallIcon name={isVideo ? "camera" : "phone"} /> <b>{text}</b>{" "}
-      {mayCall && (
-        <button type="button" class="txt" onClick={() => void loader.start(channel.id, isVideo)}>
-          {look === "live" ? <JoinLabel /> : look === "missed" ? "Call back" : "Call again"}
-        </button>
-      )}
-    </p>
-  );
-});
+const Line = pure(
+  ({ text, look, isVideo, mayCall }: { text: string; look: string; isVideo: boolean; mayCall: boolean }) => {
+    const { channel } = useChat();
+    const loader = callLoaderOf(useSession());
+    return (
+      <p class={`call-line ${look}`}>
+        <CallIcon name={isVideo ? "camera" : "phone"} /> <b>{text}</b>{" "}
+        {mayCall && (
+          <button type="button" class="txt" onClick={() => void loader.start(channel.id, isVideo)}>
+            {look === "live" ? <JoinLabel /> : look === "missed" ? "Call back" : "Call again"}
+          </button>
+        )}
+      </p>
+    );
+  },
+);
 
 /** The user is in no call as long as the code of calls is not loaded. */
 function JoinLabel() {

@@ -1,12 +1,12 @@
 /** Loads the code of calls when the user begins one, or when the first signal of one arrives. */
 
 import type { ChannelId } from "@throng/client";
-import { CALL_SIGNAL, signalsOf, type Signal } from "@throng/client/signals";
+import { CALL_SIGNAL, type Signal, signalsOf } from "@throng/client/signals";
 import { useEffect } from "preact/hooks";
+import { Value } from "../base/value.ts";
 import type { Session } from "../session/session.ts";
 import { complaint } from "../ui/complaint.tsx";
 import { useSession, useView } from "../ui/hooks.ts";
-import { Value } from "../base/value.ts";
 import type { CallScreen, Phone } from "./screen/index.ts";
 
 /** Signals that are kept while the code loads. Older ones are dropped: a caller repeats the ring every 3 s. */

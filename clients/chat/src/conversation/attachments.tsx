@@ -1,6 +1,9 @@
-/** The frames for the files of a message. They have their final size before their content, or the code for it, is loaded. */
+/**
+ * The frames for the files of a message. They have their final size before their content, or the code for it, is
+ * loaded.
+ */
 
-import { filesOf, type ChannelEvent } from "@throng/client";
+import { type ChannelEvent, filesOf } from "@throng/client";
 import { frameOf, kindOf } from "../model/files.ts";
 import { later } from "../ui/later.tsx";
 

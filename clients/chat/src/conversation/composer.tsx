@@ -1,12 +1,12 @@
 /** The message input. Each chat keeps its own draft, which survives a reload. */
 
-import { filesOf, type Attachment, type ChannelEvent, type ChannelId } from "@throng/client";
+import { type Attachment, type ChannelEvent, type ChannelId, filesOf } from "@throng/client";
 import type { ComponentChildren, Ref } from "preact";
 import { useImperativeHandle, useLayoutEffect, useRef, useState } from "preact/hooks";
-import { mentioned, type Mentionable } from "../model/mentions.ts";
+import { type Mentionable, mentioned } from "../model/mentions.ts";
 import { EmojiButton } from "../ui/emoji.tsx";
 import { useMedia, useSession, useView } from "../ui/hooks.ts";
-import { Topic, type About } from "./topic.tsx";
+import { type About, Topic } from "./topic.tsx";
 import { useFiles } from "./use-files.tsx";
 import { useMention } from "./use-mention.tsx";
 
@@ -70,7 +70,10 @@ export function Composer(props: ComposerProps) {
     options: { replyTo: about?.message.seq, alsoInChat: props.alsoInChat },
     focus: () => field.current?.focus(),
     restore: (text) => write([text, field.current?.value].filter(Boolean).join("\n")),
-    onSent: () => { setAbout(undefined); props.onSendFiles?.(); },
+    onSent: () => {
+      setAbout(undefined);
+      props.onSendFiles?.();
+    },
   });
   useImperativeHandle(handle, () => ({
     focus: () => field.current?.focus(),

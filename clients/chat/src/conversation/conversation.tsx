@@ -1,28 +1,28 @@
 /** One chat: its header, its messages and the field to write in. */
 
-import { isDeletion, noticeOf, type ChannelId } from "@throng/client";
+import { type ChannelId, isDeletion, noticeOf } from "@throng/client";
 import { isEncrypted } from "@throng/client/encryption";
 import { useMemo, useRef } from "preact/hooks";
+import { closeThread } from "../base/route.ts";
 import { isEditable } from "../model/changes.ts";
 import { mentioned } from "../model/mentions.ts";
 import { isErased, plural } from "../model/names.ts";
 import { silence } from "../model/roles.ts";
-import { transcript, type Row } from "../model/transcript.ts";
-import { closeThread } from "../base/route.ts";
+import { type Row, transcript } from "../model/transcript.ts";
 import { ChatContext, LiveLinks } from "../ui/chat-context.ts";
-import { Composer, type ComposerHandle } from "./composer.tsx";
 import { Problem } from "../ui/field.tsx";
-import { Header } from "./header.tsx";
-import { History } from "./history.tsx";
 import { useEscape, useNarrow, useSession, useView } from "../ui/hooks.ts";
 import { Icon } from "../ui/icons.tsx";
 import { later, useMore } from "../ui/later.tsx";
+import { Typing } from "../ui/typing.tsx";
+import { Composer, type ComposerHandle } from "./composer.tsx";
+import { Header } from "./header.tsx";
+import { History } from "./history.tsx";
 import { onMessageKey } from "./message-keys.ts";
 import { MessageMenus } from "./message-tools.tsx";
 import { Pinned, usePins } from "./pinned.tsx";
 import { useReading } from "./reading.ts";
 import { Scroller } from "./scroller.tsx";
-import { Typing } from "../ui/typing.tsx";
 import { Unsent } from "./unsent.tsx";
 import { useArrival } from "./use-arrival.ts";
 import { useMessages } from "./use-messages.ts";
@@ -71,11 +71,19 @@ export function Conversation({ id, thread, seq }: ConversationProps) {
   const notice = timeline.events.findLast(noticeOf)?.seq;
   const group = info.class === "direct" ? undefined : groups.of(info, notice);
   const pins = usePins(channel, notice, position.isOpen && !!position.goal);
-  const silent = info.peer && isErased(people.profile(info.peer)?.name) ? "This account was deleted." : silence(group, Date.now());
+  const silent =
+    info.peer && isErased(people.profile(info.peer)?.name) ? "This account was deleted." : silence(group, Date.now());
   const mentionable = session.mentionable(info);
 
   const { panel, setPanel, closePanel, ...actions } = usePanel(channel, thread, position);
-  const { chat, aimed, doomed, change, decide, problem } = useMessages(channel, group, composer, part, mentionable, actions);
+  const { chat, aimed, doomed, change, decide, problem } = useMessages(
+    channel,
+    group,
+    composer,
+    part,
+    mentionable,
+    actions,
+  );
   const isCovered = useNarrow() && !!thread && !panel;
   const menus = <MessageMenus {...aimed} />;
   const toEnd = () => void go({ seq: Infinity, isChosen: true });
@@ -85,7 +93,8 @@ export function Conversation({ id, thread, seq }: ConversationProps) {
   const isOnline = useView(client.state).status === "online";
   useArrival(chat, thread ? undefined : seq, isListed);
   const isDeleted = timeline.events.some(isDeletion);
-  if (isDeleted || (isOnline && timeline.loading && !isListed)) return <NotAvailable channel={channel} isDeleted={isDeleted} />;
+  if (isDeleted || (isOnline && timeline.loading && !isListed))
+    return <NotAvailable channel={channel} isDeleted={isDeleted} />;
 
   // A reply that has failed shows here too, since its thread may be closed.
   const pending = timeline.pending.filter(({ threadOnly, error }) => !threadOnly || error);
@@ -144,13 +153,18 @@ export function Conversation({ id, thread, seq }: ConversationProps) {
             people={mentionable}
             silence={silent}
             onSend={(text, replyTo) => {
-              void channel.send(text, { replyTo: replyTo?.seq, mentions: mentioned(text, mentionable, replyTo?.sender) });
+              void channel.send(text, {
+                replyTo: replyTo?.seq,
+                mentions: mentioned(text, mentionable, replyTo?.sender),
+              });
               toEnd();
             }}
             onSendFiles={toEnd}
             onEdit={change}
             onEditLast={() => {
-              const last = timeline.events.findLast((one) => one.kind === "message" && isEditable(one) && !one.deleted && !one.threadOnly);
+              const last = timeline.events.findLast(
+                (one) => one.kind === "message" && isEditable(one) && !one.deleted && !one.threadOnly,
+              );
               if (last) chat.edit(last);
             }}
             onTyping={(isTyping) => channel.typing(isTyping)}

@@ -4,9 +4,9 @@ import type { Channel, ChannelInfo, Timeline, UserId } from "@throng/client";
 import { isEncrypted } from "@throng/client/encryption";
 import { useEffect, useState } from "preact/hooks";
 import { Report } from "../account/report.tsx";
+import { go, hrefOf } from "../base/route.ts";
 import { KeyNotice } from "../encryption/notices.tsx";
 import { listsOf } from "../session/lists.ts";
-import { go, hrefOf } from "../base/route.ts";
 import { Problem } from "../ui/field.tsx";
 import { useSession } from "../ui/hooks.ts";
 import { Icon } from "../ui/icons.tsx";
@@ -24,8 +24,12 @@ export function Decide({ channel, info, timeline }: { channel: Channel; info: Ch
   const name = (inviter && session.people.nameOf(inviter)) ?? "Someone";
   const dismiss = (done: Promise<void>) => attempt(done.then(() => go(hrefOf.chats)));
   const [isReporting, setReporting] = useState(false);
-  const sent = timeline.events.filter(({ kind, sender, deleted }) => kind === "message" && sender === inviter && !deleted);
-  const of = sent.length ? { channel: channel.id, messages: sent.slice(-REPORTED_MAX).map(({ seq }) => seq) } : undefined;
+  const sent = timeline.events.filter(
+    ({ kind, sender, deleted }) => kind === "message" && sender === inviter && !deleted,
+  );
+  const of = sent.length
+    ? { channel: channel.id, messages: sent.slice(-REPORTED_MAX).map(({ seq }) => seq) }
+    : undefined;
   return (
     <div class="composer">
       {isEncrypted(info.id) && <KeyNotice info={info} />}
@@ -33,8 +37,8 @@ export function Decide({ channel, info, timeline }: { channel: Channel; info: Ch
         <div>
           <b>{info.peer ? `Let ${name} write to you?` : `${name} added you to this group. Do you want to stay?`}</b>
           <p class="soft">
-            Until you accept, {info.peer ? name : "its members"} can’t see that you are online or have read this, and links
-            don’t open.
+            Until you accept, {info.peer ? name : "its members"} can’t see that you are online or have read this, and
+            links don’t open.
           </p>
           <Problem>{problem}</Problem>
         </div>
@@ -55,7 +59,11 @@ export function Decide({ channel, info, timeline }: { channel: Channel; info: Ch
             Block
           </button>
         )}
-        {inviter && <button type="button" class="btn bare" onClick={() => setReporting(true)}>Report</button>}
+        {inviter && (
+          <button type="button" class="btn bare" onClick={() => setReporting(true)}>
+            Report
+          </button>
+        )}
       </section>
       {isReporting && inviter && <Report user={inviter} of={of} onClose={() => setReporting(false)} />}
     </div>
@@ -63,7 +71,11 @@ export function Decide({ channel, info, timeline }: { channel: Channel; info: Ch
 }
 
 /** The person who has added the user, as soon as that event is loaded. */
-function useInviter(channel: Channel, { peer }: ChannelInfo, { events, hasOlder, loading }: Timeline): UserId | undefined {
+function useInviter(
+  channel: Channel,
+  { peer }: ChannelInfo,
+  { events, hasOlder, loading }: Timeline,
+): UserId | undefined {
   const { me } = useSession();
   const joined = events.findLast(({ kind, user }) => kind === "joined" && user === me);
   const isMissing = !peer && !joined && hasOlder && !loading && events.length < SEARCHED_MAX;

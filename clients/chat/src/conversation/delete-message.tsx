@@ -1,7 +1,6 @@
-
 import { Dialog } from "../ui/dialog.tsx";
-import { summary } from "./message-parts.tsx";
 import type { DeleteMessageProps } from "../ui/more-api.ts";
+import { summary } from "./message-parts.tsx";
 
 /** Asks before a message is deleted, because nobody can restore it. */
 export function DeleteMessage({ message, onDelete, onClose }: DeleteMessageProps) {

@@ -1,6 +1,6 @@
 /** Sends the text and the files of a message to other chats. */
 
-import { copyFiles, filesOf, type ChannelEvent, type ChannelId, type SendOutcome } from "@throng/client";
+import { type ChannelEvent, type ChannelId, copyFiles, filesOf, type SendOutcome } from "@throng/client";
 import { isEncrypted } from "@throng/client/encryption";
 import { sendFiles } from "@throng/client/files";
 import { useEffect, useRef, useState } from "preact/hooks";
@@ -16,8 +16,8 @@ import { ChatFace } from "../ui/face.tsx";
 import { Problem } from "../ui/field.tsx";
 import { useSession, useView } from "../ui/hooks.ts";
 import { Icon } from "../ui/icons.tsx";
-import { summary } from "./message-parts.tsx";
 import { Distinct } from "../ui/name.tsx";
+import { summary } from "./message-parts.tsx";
 
 /** Chats for one message. Each gets its own copy of the files. */
 const CHOSEN_MAX = 10;
@@ -39,7 +39,9 @@ export function Forward({ message, onClose }: { message: ChannelEvent; onClose: 
     setBusy(true);
     for (const to of chosen) {
       if (filesOf(message).length && isEncrypted(from) !== isEncrypted(to)) {
-        setProblem(`Not forwarded to ${titleOf(to)}. Only one of the two chats is encrypted, so save the files and send them there.`);
+        setProblem(
+          `Not forwarded to ${titleOf(to)}. Only one of the two chats is encrypted, so save the files and send them there.`,
+        );
         continue;
       }
       try {
@@ -63,7 +65,13 @@ export function Forward({ message, onClose }: { message: ChannelEvent; onClose: 
         <p role="status">{done.length > 0 && `Forwarded to ${list(done.map(titleOf), CHOSEN_MAX)}.`}</p>
         <Problem>{problem}</Problem>
         {isDone ? (
-          <button key="done" ref={close} type="button" class="go" onClick={() => close.current?.closest("dialog")?.close()}>
+          <button
+            key="done"
+            ref={close}
+            type="button"
+            class="go"
+            onClick={() => close.current?.closest("dialog")?.close()}
+          >
             Done
           </button>
         ) : (
@@ -77,7 +85,12 @@ export function Forward({ message, onClose }: { message: ChannelEvent; onClose: 
 }
 
 /** Returns when the message is in the outbox, which keeps it without a connection. It mentions no one. */
-async function forward({ accounts, client }: Session, from: ChannelId, message: ChannelEvent, to: ChannelId): Promise<void> {
+async function forward(
+  { accounts, client }: Session,
+  from: ChannelId,
+  message: ChannelEvent,
+  to: ChannelId,
+): Promise<void> {
   const files = await copyFiles(accounts, from, message, to);
   const channel = client.channel(to);
   const marked = {
@@ -104,7 +117,9 @@ function Picker({ chosen, done, onChange }: PickerProps) {
   const [query, setQuery] = useState("");
   // New messages must not reorder the list under the pointer.
   const [order] = useState(() => new Map(chats.map(({ id }, at) => [id, at])));
-  const sorted = chats.toSorted((one, other) => (order.get(one.id) ?? order.size) - (order.get(other.id) ?? order.size));
+  const sorted = chats.toSorted(
+    (one, other) => (order.get(one.id) ?? order.size) - (order.get(other.id) ?? order.size),
+  );
   const found = (query.trim() ? findChats(session, sorted, query) : sorted).slice(0, SHOWN);
   // Chosen chats stay in view, so that nothing is sent to one that the list hides.
   const shown = [...found, ...sorted.filter((info) => chosen.includes(info.id) && !found.includes(info))];
@@ -138,7 +153,9 @@ function Picker({ chosen, done, onChange }: PickerProps) {
             <label class="set">
               <ChatFace info={info} name={session.title(info)} />
               <div>
-                <b class="cut"><Distinct name={session.title(info) || "…"} isGroup={!info.peer} /></b>
+                <b class="cut">
+                  <Distinct name={session.title(info) || "…"} isGroup={!info.peer} />
+                </b>
                 {isEncrypted(info.id) && <small class="soft">Encrypted</small>}
               </div>
               <input

@@ -4,7 +4,7 @@ import type { ChannelEvent, ChannelInfo } from "@throng/client";
 import { isEncrypted } from "@throng/client/encryption";
 import { useEffect, useRef } from "preact/hooks";
 import { hrefOf } from "../base/route.ts";
-import { openChatMenu, type Extra } from "../ui/aim.ts";
+import { type Extra, openChatMenu } from "../ui/aim.ts";
 import { ConnectionLine } from "../ui/connection-line.tsx";
 import { ChatFace } from "../ui/face.tsx";
 import { Icon } from "../ui/icons.tsx";
@@ -40,7 +40,9 @@ export function Header({ info, title, isPanelOpen, onPanel, pins, onPins, extras
       </a>
       <ChatFace info={info} name={title} />
       <div>
-        <h1 class="cut"><Name user={info.peer}>{title || "…"}</Name></h1>
+        <h1 class="cut">
+          <Name user={info.peer}>{title || "…"}</Name>
+        </h1>
         <ConnectionLine>
           <Subtitle info={info} />
         </ConnectionLine>

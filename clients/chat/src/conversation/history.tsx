@@ -7,8 +7,8 @@ import { dayName } from "../model/time.ts";
 import type { Row } from "../model/transcript.ts";
 import { useChat } from "../ui/chat-context.ts";
 import { useSession, useToday } from "../ui/hooks.ts";
-import { Message, type MessageProps } from "./message.tsx";
 import { pure } from "../ui/pure.tsx";
+import { Message, type MessageProps } from "./message.tsx";
 
 interface HistoryProps {
   readonly timeline: Timeline;

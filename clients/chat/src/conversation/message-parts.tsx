@@ -25,7 +25,8 @@ export function Quote({ seq }: { seq: number }) {
 export function Quoted({ message }: { message: ChannelEvent | undefined }) {
   const { me, people } = useSession();
   useView(people);
-  const name = message && (message.own || message.sender === me ? "you" : message.sender && people.nameOf(message.sender));
+  const name =
+    message && (message.own || message.sender === me ? "you" : message.sender && people.nameOf(message.sender));
   return (
     <>
       <b>{name}</b>

@@ -3,12 +3,12 @@
 import type { ChannelEvent } from "@throng/client";
 import { useRef, useState } from "preact/hooks";
 import { copy } from "../base/clipboard.ts";
+import { hrefOf } from "../base/route.ts";
+import { SERVER } from "../base/server.ts";
 import { isEditable } from "../model/changes.ts";
 import { list } from "../model/names.ts";
 import { readBy } from "../model/seen.ts";
-import { hrefOf } from "../base/route.ts";
-import { SERVER } from "../base/server.ts";
-import { useChat, type Chat } from "../ui/chat-context.ts";
+import { type Chat, useChat } from "../ui/chat-context.ts";
 import { EmojiMenu } from "../ui/emoji.tsx";
 import { useSession } from "../ui/hooks.ts";
 import { Icon } from "../ui/icons.tsx";
@@ -80,7 +80,13 @@ export function MessageMenus({ message, chat }: { message?: ChannelEvent | undef
         {message && chat.mayRemove(message) && item("Delete", chat.remove)}
       </div>
       {forwarded && <Forward message={forwarded} onClose={() => setForwarded(undefined)} />}
-      {reported?.sender && <Report user={reported.sender} of={{ channel: chat.channel.id, messages: [reported.seq] }} onClose={() => setReported(undefined)} />}
+      {reported?.sender && (
+        <Report
+          user={reported.sender}
+          of={{ channel: chat.channel.id, messages: [reported.seq] }}
+          onClose={() => setReported(undefined)}
+        />
+      )}
       {reacted && <Reactors message={reacted} onClose={() => setReacted(undefined)} />}
     </>
   );

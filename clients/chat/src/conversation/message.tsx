@@ -4,13 +4,13 @@ import type { ChannelEvent, PendingMessage, ThrongError, UserId } from "@throng/
 import { isCall } from "../model/changes.ts";
 import { isForwarded } from "../model/forwarded.ts";
 import { clock, full } from "../model/time.ts";
-import { Attachments } from "./attachments.tsx";
 import { useChat } from "../ui/chat-context.ts";
 import { Face } from "../ui/face.tsx";
 import { useSession } from "../ui/hooks.ts";
 import { later, useMore } from "../ui/later.tsx";
+import { Attachments } from "./attachments.tsx";
 import { Quote, Reactions, RepliesLink, ThreadLink } from "./message-parts.tsx";
-import { State, Why, type Actions, type MessageState } from "./message-state.tsx";
+import { type Actions, type MessageState, State, Why } from "./message-state.tsx";
 import { MessageTools } from "./message-tools.tsx";
 import { PinMark } from "./pinned.tsx";
 import { Seen } from "./seen.tsx";

@@ -1,4 +1,4 @@
-import { wasDeleted, type Channel } from "@throng/client";
+import { type Channel, wasDeleted } from "@throng/client";
 import { useEffect, useState } from "preact/hooks";
 import { hrefOf } from "../base/route.ts";
 
@@ -8,7 +8,11 @@ export function NotAvailable({ channel, isDeleted }: { channel: Channel; isDelet
   useEffect(() => {
     // The event disappears with the chat, a moment later.
     if (isDeleted) setGone(true);
-    else if (!isGone) wasDeleted(channel).then((found) => found && setGone(true), () => {});
+    else if (!isGone)
+      wasDeleted(channel).then(
+        (found) => found && setGone(true),
+        () => {},
+      );
   }, [isDeleted]);
   return (
     <main class="solo">
@@ -16,7 +20,9 @@ export function NotAvailable({ channel, isDeleted }: { channel: Channel; isDelet
         <div>
           <h1>{isGone ? "This group was deleted" : "This chat is not available"}</h1>
           <p class="soft">
-            {isGone ? "An owner has deleted it for everyone." : "You have left it, you were removed from it, or the link is wrong."}
+            {isGone
+              ? "An owner has deleted it for everyone."
+              : "You have left it, you were removed from it, or the link is wrong."}
           </p>
           <p>
             <a class="btn" href={hrefOf.chats}>

@@ -2,7 +2,7 @@
 
 import type { UserId } from "@throng/client";
 import { useEffect } from "preact/hooks";
-import { listsOf, type List } from "../session/lists.ts";
+import { type List, listsOf } from "../session/lists.ts";
 import { complain } from "../ui/complaint.tsx";
 import { useSession, useView } from "../ui/hooks.ts";
 

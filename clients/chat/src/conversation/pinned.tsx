@@ -14,11 +14,16 @@ const NONE: readonly ChannelEvent[] = [];
 
 export const Pinned = createContext(NONE);
 
-/** `notice`: the number of the last event about settings and pins. `isShown`: whether the messages are on the screen. */
+/**
+ * `notice`: the number of the last event about settings and pins. `isShown`: whether the messages are on the screen.
+ */
 export function usePins(channel: Channel, notice: number | undefined, isShown: boolean): readonly ChannelEvent[] {
   const [pins, setPins] = useState(NONE);
   const { events } = channel.events.snapshot;
-  const change = lastChangeOf(events, pins.map(({ seq }) => seq));
+  const change = lastChangeOf(
+    events,
+    pins.map(({ seq }) => seq),
+  );
   const isOnline = useView(useSession().client.state).status === "online";
   useEffect(() => {
     if (!isOnline || !isShown) return;

@@ -8,10 +8,10 @@ import { useChat } from "../ui/chat-context.ts";
 import { Face } from "../ui/face.tsx";
 import { Problem } from "../ui/field.tsx";
 import { useSession, useToday } from "../ui/hooks.ts";
-import { summary } from "./message-parts.tsx";
+import type { PinsProps } from "../ui/more-api.ts";
 import { Panel } from "../ui/panel.tsx";
 import { useBack } from "../ui/use-back.ts";
-import type { PinsProps } from "../ui/more-api.ts";
+import { summary } from "./message-parts.tsx";
 
 export function Pins({ channel, notice, shown, onClose }: PinsProps) {
   const { me, people } = useSession();
@@ -23,8 +23,7 @@ export function Pins({ channel, notice, shown, onClose }: PinsProps) {
   useEffect(() => {
     channel.pins().then(setPins, (error) => setProblem(sentence(error, "find")));
   }, [channel, notice, shown]);
-  const unpin = ({ seq }: ChannelEvent) =>
-    channel.pin(seq, false).catch((error) => setProblem(sentence(error, "pin")));
+  const unpin = ({ seq }: ChannelEvent) => channel.pin(seq, false).catch((error) => setProblem(sentence(error, "pin")));
   return (
     <Panel label="Pinned messages" title="Pinned messages" onClose={onClose}>
       <ul>

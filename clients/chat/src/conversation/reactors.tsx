@@ -1,6 +1,6 @@
 /** Who has reacted to a message, and with what. */
 
-import { reactors, type ChannelEvent, type Reactor } from "@throng/client";
+import { type ChannelEvent, type Reactor, reactors } from "@throng/client";
 import { isEncrypted } from "@throng/client/encryption";
 import { useEffect, useRef, useState } from "preact/hooks";
 import { keysIn } from "../encryption/state.ts";
@@ -9,9 +9,9 @@ import { Dialog } from "../ui/dialog.tsx";
 import { Face } from "../ui/face.tsx";
 import { Problem } from "../ui/field.tsx";
 import { useSession, useView } from "../ui/hooks.ts";
-import { summary } from "./message-parts.tsx";
 import { Distinct } from "../ui/name.tsx";
 import { useAttempt } from "../ui/use-attempt.ts";
+import { summary } from "./message-parts.tsx";
 
 /** People on the page, with five elements each. Later pages replace the first ones. */
 const SHOWN_MAX = 300;
@@ -27,7 +27,13 @@ export function Reactors({ message, onClose }: { message: ChannelEvent; onClose:
   const load = async () => {
     const known = list?.reactors ?? [];
     const page = isEncrypted(channel.id)
-      ? { reactors: (await keysIn(session).reactors(channel.id, message.seq)).map((one, member) => ({ ...one, member })), more: false }
+      ? {
+          reactors: (await keysIn(session).reactors(channel.id, message.seq)).map((one, member) => ({
+            ...one,
+            member,
+          })),
+          more: false,
+        }
       : await reactors(accounts, channel.id, message.seq, known.at(-1)?.member);
     setList({ reactors: [...known, ...page.reactors].slice(-SHOWN_MAX), more: page.more });
     if (known.length && !page.more) box.current?.focus(); // the button is about to disappear
@@ -41,7 +47,9 @@ export function Reactors({ message, onClose }: { message: ChannelEvent; onClose:
           <li key={member} class="set">
             <Face user={user} name={people.nameOf(user)} size="big" />
             <div>
-              <b class="cut"><Distinct name={user === me ? "You" : (people.nameOf(user) ?? "…")} /></b>
+              <b class="cut">
+                <Distinct name={user === me ? "You" : (people.nameOf(user) ?? "…")} />
+              </b>
             </div>
             <span>{emoji.join(" ")}</span>
           </li>

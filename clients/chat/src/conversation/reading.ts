@@ -4,7 +4,7 @@ import type { Channel } from "@throng/client";
 import { useEffect, useMemo, useRef, useState } from "preact/hooks";
 import { gist } from "../base/gist.ts";
 import { freshAfter, type Line } from "../model/reading.ts";
-import { isNews, type Fresh } from "../model/transcript.ts";
+import { type Fresh, isNews } from "../model/transcript.ts";
 import { announce } from "../ui/announcer.tsx";
 import { useAttention, useSession } from "../ui/hooks.ts";
 import type { Sight } from "./scroller.tsx";
@@ -29,7 +29,9 @@ export function useReading(channel: Channel, { part, loaded, goal, isOpen, isAtE
   const isLoaded = (seq: number) => loaded.first <= seq || !loaded.hasOlder;
   const { from = 0, count = 0 } = line.current && isLoaded(line.current.from) ? line.current : {};
   const fresh = useMemo(() => (count ? { from, count } : undefined), [from, count]);
-  const firstUnread = info.unread ? loaded.events.find((event) => isNews(event) && event.seq > info.read)?.seq : undefined;
+  const firstUnread = info.unread
+    ? loaded.events.find((event) => isNews(event) && event.seq > info.read)?.seq
+    : undefined;
 
   const [hasSkipped, setSkipped] = useState(false);
   /** The move since which the reader has come past the first unread message, or has gone to the end. */

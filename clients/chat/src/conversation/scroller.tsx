@@ -1,12 +1,12 @@
 /**
- * Draws the rows near the screen, and keeps the reader's place. At the end, new messages stay in view. Elsewhere, the row
- * that is being read stays where it is, whatever is added, dropped or resized above or below it.
+ * Draws the rows near the screen, and keeps the reader's place. At the end, new messages stay in view. Elsewhere, the
+ * row that is being read stays where it is, whatever is added, dropped or resized above or below it.
  *
  * Browsers have scroll anchoring too, but Safari lacks it, and others turn it off at the top, where old messages load.
  */
 
-import { Component, createRef, type ComponentChildren } from "preact";
-import { drawnOf, type Drawable } from "../model/drawn.ts";
+import { Component, type ComponentChildren, createRef } from "preact";
+import { type Drawable, drawnOf } from "../model/drawn.ts";
 import { rowAt, rowOf, seqOf, topOf } from "./row-places.ts";
 
 /** Closer to the end than this, in pixels, counts as being there. */

@@ -10,7 +10,10 @@ const FACES = 4;
 
 export function Seen({ users }: { users: readonly UserId[] }) {
   const { people } = useSession();
-  const text = `Read by ${list(users.map((user) => people.nameOf(user) ?? "…"), 12)}`;
+  const text = `Read by ${list(
+    users.map((user) => people.nameOf(user) ?? "…"),
+    12,
+  )}`;
   const shown = users.slice(0, users.length > FACES ? FACES - 1 : FACES);
   return (
     <span class="seen" role="img" aria-label={text} title={text}>

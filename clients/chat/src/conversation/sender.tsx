@@ -23,13 +23,24 @@ export function Sender({ user, name, isShown }: SenderProps) {
   }, [user]);
   if (!isShown) return null;
   const profile = user && user !== me ? people.profile(user) : undefined;
-  if (!profile) return <span class="who"><b>{name}</b></span>;
+  if (!profile)
+    return (
+      <span class="who">
+        <b>{name}</b>
+      </span>
+    );
   const shown = profile.displayName || profile.name;
   return (
     <span class="who">
-      <b><Name user={user} isSkipped>{shown}</Name></b>{" "}
+      <b>
+        <Name user={user} isSkipped>
+          {shown}
+        </Name>
+      </b>{" "}
       {profile.bot && <span class="tag">Bot</span>}
-      {shown.toLowerCase() !== profile.name && !isWebhook(profile.id) && !isErased(profile.name) && <small class="soft">@{profile.name}</small>}
+      {shown.toLowerCase() !== profile.name && !isWebhook(profile.id) && !isErased(profile.name) && (
+        <small class="soft">@{profile.name}</small>
+      )}
     </span>
   );
 }

@@ -3,11 +3,11 @@
 import type { ComponentChild } from "preact";
 import { useContext, useMemo, useState } from "preact/hooks";
 import { copy } from "../base/clipboard.ts";
+import { SERVER } from "../base/server.ts";
 import { EVERYONE } from "../model/mentions.ts";
 import { plural } from "../model/names.ts";
-import { mayHaveMarkup, partsOf, type Part } from "../model/parts.ts";
+import { mayHaveMarkup, type Part, partsOf } from "../model/parts.ts";
 import { hiddenLines, isEmojiOnly } from "../model/text.ts";
-import { SERVER } from "../base/server.ts";
 import { LiveLinks } from "../ui/chat-context.ts";
 import { useSession, useView } from "../ui/hooks.ts";
 import { Name } from "../ui/name.tsx";
@@ -26,10 +26,19 @@ export function Text({ text, edited = false }: { text: string; edited?: boolean 
     [text, open, format, hasLinks],
   );
   const note = edited && <small class="soft edited">edited</small>;
-  if (!hidden) return <>{body}{note}</>;
+  if (!hidden)
+    return (
+      <>
+        {body}
+        {note}
+      </>
+    );
   return (
     <>
-      <div class={open ? "" : "long"}>{body}{note}</div>
+      <div class={open ? "" : "long"}>
+        {body}
+        {note}
+      </div>
       <button type="button" class="txt sm" aria-expanded={open} onClick={() => setOpen(!open)}>
         {open ? "Show less" : hidden === "some" ? "Show more" : `Show ${plural(hidden, "more line", "more lines")}`}
       </button>
@@ -48,7 +57,11 @@ function draw(parts: readonly Part[], hasLinks: boolean): ComponentChild[] {
       case "link":
         if (!hasLinks) return part.text;
         if (part.href.startsWith(`${SERVER}#/`)) return <a href={part.href.slice(SERVER.length)}>{part.text}</a>;
-        return <a href={part.href} target="_blank" rel="noopener noreferrer">{part.text}</a>;
+        return (
+          <a href={part.href} target="_blank" rel="noopener noreferrer">
+            {part.text}
+          </a>
+        );
       case "li":
         return <li value={part.value}>{draw(part.parts, hasLinks)}</li>;
       case "ul":
@@ -85,5 +98,11 @@ function At({ name, text }: { name: string; text: string }) {
   useView(people);
   const user = people.named(name)?.id;
   if (user === me || name === EVERYONE) return <mark class="at">{text}</mark>;
-  return user ? <b><Name user={user}>{text}</Name></b> : text;
+  return user ? (
+    <b>
+      <Name user={user}>{text}</Name>
+    </b>
+  ) : (
+    text
+  );
 }

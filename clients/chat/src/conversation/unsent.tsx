@@ -3,11 +3,11 @@
  * lies below a dashed line, with the reason.
  */
 
-import { filesOf, type Channel, type PendingMessage, type Timeline } from "@throng/client";
+import { type Channel, filesOf, type PendingMessage, type Timeline } from "@throng/client";
 import type { ComponentChildren, RefObject } from "preact";
 import { continues } from "../model/transcript.ts";
-import type { ComposerHandle } from "./composer.tsx";
 import { useSession, useView } from "../ui/hooks.ts";
+import type { ComposerHandle } from "./composer.tsx";
 import { Message } from "./message.tsx";
 import type { Actions } from "./message-state.tsx";
 

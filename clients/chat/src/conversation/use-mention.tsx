@@ -2,7 +2,7 @@
 
 import type { RefObject } from "preact";
 import { useState } from "preact/hooks";
-import { suggest, typedName, type Mentionable } from "../model/mentions.ts";
+import { type Mentionable, suggest, typedName } from "../model/mentions.ts";
 import { Face } from "../ui/face.tsx";
 import { Icon } from "../ui/icons.tsx";
 

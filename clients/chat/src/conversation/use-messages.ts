@@ -3,10 +3,10 @@
 import type { Channel, ChannelEvent, TimelineWindow } from "@throng/client";
 import type { RefObject } from "preact";
 import { useMemo, useRef, useState } from "preact/hooks";
-import type { Group } from "../session/groups.ts";
-import { sentence, type Action } from "../model/errors.ts";
-import { newlyMentioned, type Mentionable } from "../model/mentions.ts";
+import { type Action, sentence } from "../model/errors.ts";
+import { type Mentionable, newlyMentioned } from "../model/mentions.ts";
 import { has } from "../model/roles.ts";
+import type { Group } from "../session/groups.ts";
 import type { Chat } from "../ui/chat-context.ts";
 import type { ComposerHandle } from "./composer.tsx";
 import { placeMenus } from "./message-tools.tsx";

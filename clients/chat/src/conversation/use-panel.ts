@@ -1,6 +1,6 @@
 /** What is next to a chat, and the way to a message, which may lead into a thread. */
 
-import { messageAt, type Channel } from "@throng/client";
+import { type Channel, messageAt } from "@throng/client";
 import { useEffect, useRef, useState } from "preact/hooks";
 import { closeThread, openThread } from "../base/route.ts";
 import { useNarrow, useSession } from "../ui/hooks.ts";

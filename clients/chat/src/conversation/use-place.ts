@@ -1,6 +1,6 @@
 /** Where the reader is in a chat: where it opens, jumps, and what is loaded around the screen. */
 
-import { timelineWindow, type Channel, type TimelineWindow, type WindowSnapshot } from "@throng/client";
+import { type Channel, type TimelineWindow, timelineWindow, type WindowSnapshot } from "@throng/client";
 import { useLayoutEffect, useMemo, useRef, useState } from "preact/hooks";
 import { sentence } from "../model/errors.ts";
 import { isNews } from "../model/transcript.ts";

@@ -31,10 +31,21 @@ export function KeyDialogs() {
 export function VerifyButton({ info }: { info: ChannelInfo }) {
   const session = useSession();
   const { standing } = useKeyState() ?? {};
-  if (useNarrow()) return <span class="lock"><Icon name="lock" label="Encrypted" /></span>;
+  if (useNarrow())
+    return (
+      <span class="lock">
+        <Icon name="lock" label="Encrypted" />
+      </span>
+    );
   const open = () => showKeysOf(session, info);
   return (
-    <button type="button" class="ico" aria-label="Encryption" disabled={!standing || standing === "unsupported"} onClick={open}>
+    <button
+      type="button"
+      class="ico"
+      aria-label="Encryption"
+      disabled={!standing || standing === "unsupported"}
+      onClick={open}
+    >
       <Icon name="lock" />
     </button>
   );
@@ -45,19 +56,44 @@ export function KeySettings({ onChosen }: { onChosen: () => void }) {
   const { standing } = useKeyState() ?? {};
   const keys = keysIn(useSession());
   useEffect(() => void keys.load().catch(() => {}), []);
-  if (!standing || standing === "unsupported") return <p role="status">{standing ? "This browser can’t use encrypted chats." : "Loading…"}</p>;
-  const [text, label, dialog] = ({
-    new: ["Set this up so that others can write to you in encrypted chats.", "Set up encryption", "set up"],
-    locked: ["This device can’t read your encrypted chats yet.", "Enter your recovery key", "recover"],
-    ready: ["This device can read your encrypted chats. Other devices need your recovery key.", "Replace the recovery key", "replace"],
-  } as const)[standing];
+  if (!standing || standing === "unsupported")
+    return <p role="status">{standing ? "This browser can’t use encrypted chats." : "Loading…"}</p>;
+  const [text, label, dialog] = (
+    {
+      new: ["Set this up so that others can write to you in encrypted chats.", "Set up encryption", "set up"],
+      locked: ["This device can’t read your encrypted chats yet.", "Enter your recovery key", "recover"],
+      ready: [
+        "This device can read your encrypted chats. Other devices need your recovery key.",
+        "Replace the recovery key",
+        "replace",
+      ],
+    } as const
+  )[standing];
   return (
     <>
       <p>{text}</p>
       <p class="acts">
-        <button type="button" class="btn" onClick={() => { onChosen(); shown.set({ dialog }); }}>{label}</button>
+        <button
+          type="button"
+          class="btn"
+          onClick={() => {
+            onChosen();
+            shown.set({ dialog });
+          }}
+        >
+          {label}
+        </button>
         {standing === "ready" && (
-          <button type="button" class="btn" onClick={() => { onChosen(); shown.set({ dialog: "recover" }); }}>Load the history again</button>
+          <button
+            type="button"
+            class="btn"
+            onClick={() => {
+              onChosen();
+              shown.set({ dialog: "recover" });
+            }}
+          >
+            Load the history again
+          </button>
         )}
       </p>
     </>
@@ -65,7 +101,8 @@ export function KeySettings({ onChosen }: { onChosen: () => void }) {
 }
 
 /** A stolen token must not be enough to replace the key. */
-const permit = ({ accounts }: Session, { password }: Values) => accounts.request("POST", "/v1/me/key-permit", { password });
+const permit = ({ accounts }: Session, { password }: Values) =>
+  accounts.request("POST", "/v1/me/key-permit", { password });
 
 function SetUp({ replaces }: { replaces: boolean }) {
   const session = useSession();
@@ -73,10 +110,12 @@ function SetUp({ replaces }: { replaces: boolean }) {
   const setUp = async (values: Values) => {
     if (needsPermit) await permit(session, values);
     // An interrupted attempt may have left a key that no one has seen.
-    await keysIn(session).setUp(thisDevice(), { replaces }).then(setKey, (error) => {
-      if (needsPermit || error.code !== "forbidden") throw error;
-      setNeedsPermit(true);
-    });
+    await keysIn(session)
+      .setUp(thisDevice(), { replaces })
+      .then(setKey, (error) => {
+        if (needsPermit || error.code !== "forbidden") throw error;
+        setNeedsPermit(true);
+      });
   };
   const [key, setKey] = useState("");
   const [isCopied, setCopied] = useState(false);
@@ -89,12 +128,26 @@ function SetUp({ replaces }: { replaces: boolean }) {
   if (key) {
     return (
       <Dialog key={dismissals} title="Your recovery key" onClose={() => setDismissals(dismissals + 1)}>
-        <p>Keep it in a password manager or on paper. You need it on every new device, and after logging out. No one can show it to you again.</p>
+        <p>
+          Keep it in a password manager or on paper. You need it on every new device, and after logging out. No one can
+          show it to you again.
+        </p>
         <code class="recovery">{key}</code>
         <Problem>{dismissals ? "Save the key first, and then choose “I have saved it”." : ""}</Problem>
         <p class="acts">
-          <button type="button" class="btn" onClick={() => { copy(key); setCopied(true); }}>{isCopied ? "Copied" : "Copy"}</button>
-          <button type="button" class="go" onClick={close}>I have saved it</button>
+          <button
+            type="button"
+            class="btn"
+            onClick={() => {
+              copy(key);
+              setCopied(true);
+            }}
+          >
+            {isCopied ? "Copied" : "Copy"}
+          </button>
+          <button type="button" class="go" onClick={close}>
+            I have saved it
+          </button>
         </p>
       </Dialog>
     );
@@ -126,13 +179,32 @@ function Recover() {
   return (
     <Dialog title="Enter your recovery key" onClose={close}>
       <Form key={`${replaces}`} verb={replaces ? "Take my key back" : "Unlock this device"} act={recover}>
-        {replaces && <p>First change your password in the settings, which logs out all other devices. Then enter the key that you had.</p>}
-        <Field label="Recovery key" name="key" hint="Eight groups of four characters. Loading a long history can take a minute." />
+        {replaces && (
+          <p>
+            First change your password in the settings, which logs out all other devices. Then enter the key that you
+            had.
+          </p>
+        )}
+        <Field
+          label="Recovery key"
+          name="key"
+          hint="Eight groups of four characters. Loading a long history can take a minute."
+        />
         {replaces && <OwnPassword />}
       </Form>
       <p class="apart">
-        <button type="button" class="txt" onClick={() => shown.set({ dialog: "replace" })}>I have lost it</button>
-        {!replaces && <> · <button type="button" class="txt" onClick={() => setReplaces(true)}>Someone else has replaced it</button></>}
+        <button type="button" class="txt" onClick={() => shown.set({ dialog: "replace" })}>
+          I have lost it
+        </button>
+        {!replaces && (
+          <>
+            {" "}
+            ·{" "}
+            <button type="button" class="txt" onClick={() => setReplaces(true)}>
+              Someone else has replaced it
+            </button>
+          </>
+        )}
       </p>
     </Dialog>
   );
@@ -144,14 +216,26 @@ function Members({ channel }: { channel: ChannelId }) {
   useView(people);
   const info = useView(client.channel(channel).info);
   const [readers, setReaders] = useState<readonly UserId[]>();
-  useEffect(() => void keysIn(session).readers(channel).then(setReaders, () => {}), [info.head]);
+  useEffect(
+    () =>
+      void keysIn(session)
+        .readers(channel)
+        .then(setReaders, () => {}),
+    [info.head],
+  );
   const members = (people.members(info) ?? []).map(({ user }) => user);
   const others = [...new Set([...(readers ?? []), ...members])].filter((user) => user !== me);
   const remarkOn = (user: UserId) =>
-    members.length && !members.includes(user) ? "Has the keys, but is not listed as a member" : readers?.length && !readers.includes(user) ? "Has no keys yet" : "";
+    members.length && !members.includes(user)
+      ? "Has the keys, but is not listed as a member"
+      : readers?.length && !readers.includes(user)
+        ? "Has no keys yet"
+        : "";
   return (
     <Dialog title="This chat is end-to-end encrypted" onClose={close}>
-      <p class="soft">The server sees who is in it, its name, and who writes when. It can add people, so check that you know these.</p>
+      <p class="soft">
+        The server sees who is in it, its name, and who writes when. It can add people, so check that you know these.
+      </p>
       <ul>
         {others.map((user) => (
           <li key={user} class="set">
@@ -160,7 +244,12 @@ function Members({ channel }: { channel: ChannelId }) {
               <b class="cut">{people.nameOf(user) ?? "…"}</b>
               <small class="soft">{remarkOn(user)}</small>
             </div>
-            <button type="button" class="btn sm" aria-label={`Verify ${people.nameOf(user)}`} onClick={() => shown.set({ dialog: "verify", user })}>
+            <button
+              type="button"
+              class="btn sm"
+              aria-label={`Verify ${people.nameOf(user)}`}
+              onClick={() => shown.set({ dialog: "verify", user })}
+            >
               Verify
             </button>
           </li>
@@ -176,21 +265,55 @@ function Verify({ user }: { user: UserId }) {
   const hasChanged = !!useKeyState()?.changed.includes(user);
   const [safety, setSafety] = useState<Safety>();
   const [problem, setProblem] = useState("");
-  const sentences: Values = { not_found: `${name} has not set up encryption.`, conflict: "The code has changed again. Open this window once more." };
+  const sentences: Values = {
+    not_found: `${name} has not set up encryption.`,
+    conflict: "The code has changed again. Open this window once more.",
+  };
   const fail = (error: { code: string }) => setProblem(sentences[error.code] ?? sentence(error, "manage"));
   useEffect(() => void keys.safety(user).then(setSafety, fail), []);
   const accept = (isCompared: boolean) => void keys.trust(user, safety!.code, { isCompared }).then(close, fail);
   return (
     <Dialog title={`Verify ${name}`} onClose={close}>
-      {hasChanged && <p><b>The code has changed.</b> Either <bdi>{name}</bdi> has replaced the recovery key, or someone else is trying to read this chat.</p>}
+      {hasChanged && (
+        <p>
+          <b>The code has changed.</b> Either <bdi>{name}</bdi> has replaced the recovery key, or someone else is trying
+          to read this chat.
+        </p>
+      )}
       {safety && (
         <>
-          <p class="soft">Compare these numbers in person or by phone. If <bdi>{name}</bdi> sees the same, no one stands between you. If not, write nothing private.</p>
-          <p class="digits">{safety.code.split(" ").map((group) => <span>{group} </span>)}</p>
-          <p class="apart">Devices: {safety.devices.map((device, at) => <>{at > 0 && ", "}<bdi>{device}</bdi></>)}{!safety.devices.length && "none"}</p>
+          <p class="soft">
+            Compare these numbers in person or by phone. If <bdi>{name}</bdi> sees the same, no one stands between you.
+            If not, write nothing private.
+          </p>
+          <p class="digits">
+            {safety.code.split(" ").map((group) => (
+              <span>{group} </span>
+            ))}
+          </p>
+          <p class="apart">
+            Devices:{" "}
+            {safety.devices.map((device, at) => (
+              <>
+                {at > 0 && ", "}
+                <bdi>{device}</bdi>
+              </>
+            ))}
+            {!safety.devices.length && "none"}
+          </p>
           <p class="acts">
-            {safety.isVerified ? <b>You have verified this code.</b> : <button type="button" class="go" onClick={() => accept(true)}>They match</button>}
-            {hasChanged && <button type="button" class="btn" onClick={() => accept(false)}>Accept without comparing</button>}
+            {safety.isVerified ? (
+              <b>You have verified this code.</b>
+            ) : (
+              <button type="button" class="go" onClick={() => accept(true)}>
+                They match
+              </button>
+            )}
+            {hasChanged && (
+              <button type="button" class="btn" onClick={() => accept(false)}>
+                Accept without comparing
+              </button>
+            )}
           </p>
         </>
       )}

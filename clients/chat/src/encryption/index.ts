@@ -2,8 +2,8 @@
 
 import styles from "./encryption.css" with { type: "text" };
 
-export { KeyNotice, Unreadable } from "./notices.tsx";
 export { KeyDialogs, VerifyButton } from "./dialogs.tsx";
+export { KeyNotice, Unreadable } from "./notices.tsx";
 export { endKeys } from "./state.ts";
 
 const sheet = new CSSStyleSheet();

@@ -4,7 +4,7 @@ import type { ChannelInfo, Unreadable as Reason } from "@throng/client";
 import type { ComponentChildren } from "preact";
 import { useSession, useView } from "../ui/hooks.ts";
 import { Icon } from "../ui/icons.tsx";
-import { shown, useKeyState, type Shown } from "./state.ts";
+import { type Shown, shown, useKeyState } from "./state.ts";
 
 const REASONS: Record<Reason, string> = {
   locked: "This device does not have your keys yet.",
@@ -34,17 +34,29 @@ export function KeyNotice({ info }: { info: ChannelInfo }) {
   useView(people);
   const state = useKeyState();
   if (!state) return null;
-  if (state.standing === "unsupported") return <Notice>This browser can’t use encrypted chats. They need a newer one, and https.</Notice>;
-  if (state.standing === "new") return <Notice label="Set up encryption" opens={{ dialog: "set up" }}>Messages wait until you have a key.</Notice>;
+  if (state.standing === "unsupported")
+    return <Notice>This browser can’t use encrypted chats. They need a newer one, and https.</Notice>;
+  if (state.standing === "new")
+    return (
+      <Notice label="Set up encryption" opens={{ dialog: "set up" }}>
+        Messages wait until you have a key.
+      </Notice>
+    );
   if (state.standing === "locked") {
-    return <Notice label="Enter your recovery key" opens={{ dialog: "recover" }}>This device can’t read or send encrypted messages yet.</Notice>;
+    return (
+      <Notice label="Enter your recovery key" opens={{ dialog: "recover" }}>
+        This device can’t read or send encrypted messages yet.
+      </Notice>
+    );
   }
   const members = info.peer ? [me, info.peer] : (people.members(info) ?? []).map(({ user }) => user);
   const changed = state.changed.filter((user) => members.includes(user));
   const awaited = state.waiting.get(info.id);
   const nameOf = (user: string) => <bdi>{people.nameOf(user) ?? "Someone"}</bdi>;
   const channel = client.channel(info.id);
-  const discard = () => { for (const { key } of channel.events.snapshot.pending) channel.discard(key); };
+  const discard = () => {
+    for (const { key } of channel.events.snapshot.pending) channel.discard(key);
+  };
   return (
     <>
       {changed.map((user) => (
@@ -54,15 +66,24 @@ export function KeyNotice({ info }: { info: ChannelInfo }) {
       ))}
       {awaited && awaited !== me && (
         <Notice>
-          {!changed.includes(awaited) && <>{nameOf(awaited)} has no device that can read this. Your messages wait for one, and need this app open. </>}
-          <button type="button" class="txt" onClick={discard}>Discard the waiting messages</button>
+          {!changed.includes(awaited) && (
+            <>
+              {nameOf(awaited)} has no device that can read this. Your messages wait for one, and need this app open.{" "}
+            </>
+          )}
+          <button type="button" class="txt" onClick={discard}>
+            Discard the waiting messages
+          </button>
         </Notice>
       )}
-      {state.refused.filter((user) => members.includes(user)).map((user) => (
-        <Notice key={user}>
-          The server lists a device that {user === me ? "you have" : <>{nameOf(user)} has</>} not signed. It was refused, and can’t read this chat.
-        </Notice>
-      ))}
+      {state.refused
+        .filter((user) => members.includes(user))
+        .map((user) => (
+          <Notice key={user}>
+            The server lists a device that {user === me ? "you have" : <>{nameOf(user)} has</>} not signed. It was
+            refused, and can’t read this chat.
+          </Notice>
+        ))}
     </>
   );
 }
@@ -70,7 +91,12 @@ export function KeyNotice({ info }: { info: ChannelInfo }) {
 function Notice({ label, opens, children }: { label?: string; opens?: Shown; children: ComponentChildren }) {
   return (
     <p class="blocked" role="status">
-      {children} {label && <button type="button" class="txt" onClick={() => shown.set(opens)}>{label}</button>}
+      {children}{" "}
+      {label && (
+        <button type="button" class="txt" onClick={() => shown.set(opens)}>
+          {label}
+        </button>
+      )}
     </p>
   );
 }

@@ -1,10 +1,10 @@
 /** The keys of a session, and the dialog about them that is open. */
 
 import type { ChannelId, ChannelInfo, UserId } from "@throng/client";
-import { deleteKeys, keysOf, type Keys } from "@throng/client/encryption";
+import { deleteKeys, type Keys, keysOf } from "@throng/client/encryption";
+import { Value } from "../base/value.ts";
 import type { Session } from "../session/session.ts";
 import { useSession, useView } from "../ui/hooks.ts";
-import { Value } from "../base/value.ts";
 
 /** How long a logout waits for the archive. */
 const ARCHIVE_MS = 5_000;
@@ -29,10 +29,14 @@ export const useKeyState = () => useView(keysIn(useSession()));
 export function showKeysOf(session: Session, { id, peer }: ChannelInfo): void {
   const { standing } = keysIn(session).snapshot ?? {};
   if (standing === "new" || standing === "locked") shown.set({ dialog: standing === "new" ? "set up" : "recover" });
-  if (standing === "ready") shown.set(peer && peer !== session.me ? { dialog: "verify", user: peer } : { dialog: "members", channel: id });
+  if (standing === "ready")
+    shown.set(peer && peer !== session.me ? { dialog: "verify", user: peer } : { dialog: "members", channel: id });
 }
 
-/** Deletes the keys and the plaintext when a login ends. Before that, unsent texts become drafts, and the rest is archived. */
+/**
+ * Deletes the keys and the plaintext when a login ends. Before that, unsent texts become drafts, and the rest is
+ * archived.
+ */
 export async function endKeys(session: Session): Promise<void> {
   const keys = keysIn(session);
   shown.set(undefined);
@@ -41,6 +45,7 @@ export async function endKeys(session: Session): Promise<void> {
     for (const { channel, text } of await keys.unsent()) drafts.put(channel, `${drafts.of(channel)}\n${text}`.trim());
     await keys.archive();
   };
-  if (keys.snapshot) await Promise.race([keep().catch(() => {}), new Promise((resolve) => setTimeout(resolve, ARCHIVE_MS))]);
+  if (keys.snapshot)
+    await Promise.race([keep().catch(() => {}), new Promise((resolve) => setTimeout(resolve, ARCHIVE_MS))]);
   deleteKeys(session.me);
 }

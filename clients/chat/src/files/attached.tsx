@@ -7,13 +7,13 @@ import { thumbHashToApproximateAspectRatio, thumbHashToDataURL } from "thumbhash
 import { kindOf } from "../model/files.ts";
 import { LiveLinks } from "../ui/chat-context.ts";
 import { useSession } from "../ui/hooks.ts";
-import { download, useLink, useLocate, type Locate } from "./links.ts";
+import type { AttachedProps } from "../ui/more-api.ts";
+import { download, type Locate, useLink, useLocate } from "./links.ts";
 import { Badge, FileIcon } from "./parts.tsx";
 import { uploadsOf } from "./uploads.ts";
 import { Viewer } from "./viewer.tsx";
 import { Voice } from "./voice.tsx";
 import { lengthOf, sizeOf } from "./words.ts";
-import type { AttachedProps } from "../ui/more-api.ts";
 
 const SEALED = "Opens once you accept";
 
@@ -21,7 +21,11 @@ export function Attached({ file, pictures, seq }: AttachedProps) {
   const locate = useLocate(seq);
   const kind = kindOf(file);
   if (kind === "voice") return <Voice file={file} locate={locate} />;
-  return kind === "file" ? <Card file={file} locate={locate} /> : <Picture file={file} pictures={pictures} locate={locate} />;
+  return kind === "file" ? (
+    <Card file={file} locate={locate} />
+  ) : (
+    <Picture file={file} pictures={pictures} locate={locate} />
+  );
 }
 
 function Card({ file, locate }: { file: Attachment; locate: Locate | undefined }) {
@@ -35,7 +39,9 @@ function Card({ file, locate }: { file: Attachment; locate: Locate | undefined }
       <span>
         <span class="hush">Download </span>
         <b class="cut">{name}</b>{" "}
-        <small class="cut soft" aria-live="polite">{[size && sizeOf(size), note].filter(Boolean).join(" · ")}</small>
+        <small class="cut soft" aria-live="polite">
+          {[size && sizeOf(size), note].filter(Boolean).join(" · ")}
+        </small>
       </span>
       <FileIcon name="save" />
     </button>
@@ -75,7 +81,11 @@ function Picture({ file, pictures, locate }: Omit<AttachedProps, "seq"> & { loca
             onError={own ? () => setOwn(undefined) : onError}
           />
         )}
-        {isVideo && <span class="file-play"><FileIcon name="play" /></span>}
+        {isVideo && (
+          <span class="file-play">
+            <FileIcon name="play" />
+          </span>
+        )}
         {note && <small>{note}</small>}
       </button>
       {isOpen && locate && <Viewer files={pictures} first={file} locate={locate} onClose={() => setOpen(false)} />}
@@ -95,7 +105,10 @@ function useNear(element: RefObject<Element | null>): boolean {
   useEffect(() => {
     if (isNear || !element.current) return undefined;
     const options = { root: element.current.closest(".scroll, .thread"), rootMargin: "600px" };
-    const observer = new IntersectionObserver((entries) => setNear(entries.some((entry) => entry.isIntersecting)), options);
+    const observer = new IntersectionObserver(
+      (entries) => setNear(entries.some((entry) => entry.isIntersecting)),
+      options,
+    );
     observer.observe(element.current);
     return () => observer.disconnect();
   }, [isNear]);

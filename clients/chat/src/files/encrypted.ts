@@ -1,7 +1,7 @@
 /** For the files of encrypted chats, the browser does what the server does for others. */
 
-import { decryptFile, encryptedTransfers, isEncrypted } from "@throng/client/encryption";
 import type { Attachment } from "@throng/client";
+import { decryptFile, encryptedTransfers, isEncrypted } from "@throng/client/encryption";
 import type { Link, Transfers } from "@throng/client/files";
 import { describePhoto, isPhoto } from "./prepare.ts";
 
@@ -17,8 +17,11 @@ export function withEncryption(plain: Transfers): Transfers {
   return {
     ...transfers,
     async upload(channel, content, options) {
-      if (!isEncrypted(channel) || options?.asFile || !isPhoto(content as File)) return transfers.upload(channel, content, options);
-      const photo = await describePhoto(content as File).catch(() => Promise.reject({ code: "unsupported", rule: "give up", status: 422 }));
+      if (!isEncrypted(channel) || options?.asFile || !isPhoto(content as File))
+        return transfers.upload(channel, content, options);
+      const photo = await describePhoto(content as File).catch(() =>
+        Promise.reject({ code: "unsupported", rule: "give up", status: 422 }),
+      );
       const onProgress = (bytes: number) => options?.onProgress?.((bytes * content.size) / photo.content.size);
       return { ...(await transfers.upload(channel, photo.content, { ...options, onProgress })), ...photo.described };
     },
@@ -37,7 +40,10 @@ export class Decrypted {
     this.#kept.delete(id);
     this.#trim(KEPT_MAX - 1, KEPT_BYTES_MAX - size);
     this.#kept.set(id, kept);
-    const url = await kept.url.catch((error) => { this.#kept.delete(id); throw error; });
+    const url = await kept.url.catch((error) => {
+      this.#kept.delete(id);
+      throw error;
+    });
     return { url, thumbnailUrl: url };
   }
 
@@ -47,7 +53,8 @@ export class Decrypted {
 
   #trim(count: number, bytes: number): void {
     for (const [id, { url }] of this.#kept) {
-      if (this.#kept.size <= count && [...this.#kept.values()].reduce((sum, { size }) => sum + size, 0) <= bytes) return;
+      if (this.#kept.size <= count && [...this.#kept.values()].reduce((sum, { size }) => sum + size, 0) <= bytes)
+        return;
       this.#kept.delete(id);
       url.then(URL.revokeObjectURL, () => {});
     }

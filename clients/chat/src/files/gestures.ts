@@ -28,7 +28,8 @@ export function useSwipe(onSwipe: (step: number) => void) {
   return {
     onTouchStart({ touches, target }: TouchEvent) {
       // A finger moves a zoomed page, and the slider of a video.
-      const isFree = touches.length === 1 && (visualViewport?.scale ?? 1) < 1.01 && !(target instanceof HTMLVideoElement);
+      const isFree =
+        touches.length === 1 && (visualViewport?.scale ?? 1) < 1.01 && !(target instanceof HTMLVideoElement);
       start.current = isFree ? touches[0] : undefined;
     },
     onTouchEnd({ changedTouches }: TouchEvent) {

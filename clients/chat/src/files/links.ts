@@ -1,7 +1,7 @@
 /** The addresses of files in messages. They expire, so each use asks for them again. */
 
-import { isEncrypted } from "@throng/client/encryption";
 import type { Attachment } from "@throng/client";
+import { isEncrypted } from "@throng/client/encryption";
 import type { Link } from "@throng/client/files";
 import { useContext, useEffect, useRef, useState } from "preact/hooks";
 import { LiveLinks, useChat } from "../ui/chat-context.ts";
@@ -51,7 +51,10 @@ export function useLink(file: Attachment | undefined, locate: Locate | undefined
     // The browser reports only its own network, and the client only a new session.
     addEventListener("online", retry);
     const end = state.subscribe(() => state.snapshot.status === "online" && retry());
-    return () => { end(); removeEventListener("online", retry); };
+    return () => {
+      end();
+      removeEventListener("online", retry);
+    };
   }, [problem]);
   const onError = () => (Date.now() - loadedAt.current > YOUNG_MS ? retry() : setProblem(loadProblem(undefined)));
   return { link, problem, retry, onError };
@@ -62,7 +65,12 @@ export async function download(file: Attachment, locate: Locate): Promise<string
   try {
     const { url: href } = await locate(file);
     // Browsers ignore `download` for other origins, such as that of S3. The file must not replace the app then.
-    Object.assign(document.createElement("a"), { href, download: file.name ?? "", target: "_blank", rel: "noopener" }).click();
+    Object.assign(document.createElement("a"), {
+      href,
+      download: file.name ?? "",
+      target: "_blank",
+      rel: "noopener",
+    }).click();
     return "";
   } catch (error) {
     return loadProblem(error);

@@ -43,7 +43,12 @@ let queue: Promise<unknown> = Promise.resolve();
 export function prepare(file: File, signal: AbortSignal): Promise<Prepared> {
   const work = isPicture(file) ? compress : file.type.startsWith("video/") ? describeVideo : undefined;
   if (!work) return Promise.resolve({ content: file });
-  const prepared = queue.then(() => { signal.throwIfAborted(); return work(file); }).catch(() => ({ content: file }));
+  const prepared = queue
+    .then(() => {
+      signal.throwIfAborted();
+      return work(file);
+    })
+    .catch(() => ({ content: file }));
   queue = prepared;
   return prepared;
 }
@@ -66,26 +71,38 @@ async function compress(file: File): Promise<Prepared> {
 export async function describePhoto(file: File): Promise<Prepared> {
   const bitmap = await createImageBitmap(file);
   try {
-    const content = file.type === "image/gif" ? file : await encode(bitmap, bitmap.width, bitmap.height, PHOTO_PIXELS, file);
-    const scaled = (scale: number) => [bitmap.width, bitmap.height].map((side) => Math.ceil(side * Math.min(scale, 1))) as [number, number];
+    const content =
+      file.type === "image/gif" ? file : await encode(bitmap, bitmap.width, bitmap.height, PHOTO_PIXELS, file);
+    const scaled = (scale: number) =>
+      [bitmap.width, bitmap.height].map((side) => Math.ceil(side * Math.min(scale, 1))) as [number, number];
     const [width, height] = scaled(content === file ? 1 : Math.sqrt(PHOTO_PIXELS / (bitmap.width * bitmap.height)));
     const small = scaled(HASHED_SIDE / Math.max(bitmap.width, bitmap.height));
     const context = new OffscreenCanvas(...small).getContext("2d")!;
     context.drawImage(bitmap, 0, 0, ...small);
-    return { content, described: { width, height, placeholder: rgbaToThumbHash(...small, context.getImageData(0, 0, ...small).data) } };
+    return {
+      content,
+      described: { width, height, placeholder: rgbaToThumbHash(...small, context.getImageData(0, 0, ...small).data) },
+    };
   } finally {
     bitmap.close();
   }
 }
 
 /** A JPEG, or a PNG if it has transparency. */
-async function encode(source: CanvasImageSource, width: number, height: number, pixels: number, from: File): Promise<File> {
+async function encode(
+  source: CanvasImageSource,
+  width: number,
+  height: number,
+  pixels: number,
+  from: File,
+): Promise<File> {
   const scale = Math.min(1, Math.sqrt(pixels / (width * height)));
   const canvas = new OffscreenCanvas(Math.ceil(width * scale), Math.ceil(height * scale));
   const context = canvas.getContext("2d")!;
   context.imageSmoothingQuality = "high";
   context.drawImage(source, 0, 0, canvas.width, canvas.height);
-  const isOpaque = from.type === "image/jpeg" || !hasTransparency(context.getImageData(0, 0, canvas.width, canvas.height));
+  const isOpaque =
+    from.type === "image/jpeg" || !hasTransparency(context.getImageData(0, 0, canvas.width, canvas.height));
   const type = isOpaque ? "image/jpeg" : "image/png";
   const name = type === from.type ? from.name : from.name.replace(/(\.\w+)?$/, isOpaque ? ".jpg" : ".png");
   return new File([await canvas.convertToBlob({ type, quality: QUALITY })], name, { type });
@@ -133,5 +150,8 @@ export async function describeVoice(content: File, recordedMs: number): Promise<
   });
   const loudest = Math.max(...levels, 0.01);
   const waveform = Uint8Array.from(levels, (level) => (255 * level) / loudest);
-  return { content, described: { type: content.type, durationMs: sound ? sound.duration * 1000 : recordedMs, waveform } };
+  return {
+    content,
+    described: { type: content.type, durationMs: sound ? sound.duration * 1000 : recordedMs, waveform },
+  };
 }

@@ -2,11 +2,11 @@
 
 import { useEffect, useRef, useState } from "preact/hooks";
 import { useSession } from "../ui/hooks.ts";
+import type { RecorderProps } from "../ui/more-api.ts";
 import { FileIcon } from "./parts.tsx";
 import { describeVoice } from "./prepare.ts";
 import { uploadsOf } from "./uploads.ts";
 import { lengthOf } from "./words.ts";
-import type { RecorderProps } from "../ui/more-api.ts";
 
 /** The recording stops by itself after this, and waits to be sent. */
 const RECORDING_MS_MAX = 600_000;
@@ -53,7 +53,9 @@ export function Recorder({ place, options, onEnd }: RecorderProps) {
     return (
       <div class="recorder" onKeyDown={onKeyDown}>
         <span role="alert">{problem}</span>
-        <button ref={button} type="button" class="go" onClick={() => onEnd(false)}>Close</button>
+        <button ref={button} type="button" class="go" onClick={() => onEnd(false)}>
+          Close
+        </button>
       </div>
     );
   }
@@ -63,9 +65,15 @@ export function Recorder({ place, options, onEnd }: RecorderProps) {
       <button type="button" class="ico" aria-label="Discard the recording" onClick={() => end(false)}>
         <FileIcon name="bin" />
       </button>
-      <b role="timer" class={isOn ? "live" : ""}>{lengthOf(ms)}</b>
-      <span class="cut soft" role="status">{isOn ? "Recording" : recording ? "Stopped" : "Waiting for the microphone"}</span>
-      <button ref={button} type="button" class="go" aria-disabled={!recording} onClick={send}>Send</button>
+      <b role="timer" class={isOn ? "live" : ""}>
+        {lengthOf(ms)}
+      </b>
+      <span class="cut soft" role="status">
+        {isOn ? "Recording" : recording ? "Stopped" : "Waiting for the microphone"}
+      </span>
+      <button ref={button} type="button" class="go" aria-disabled={!recording} onClick={send}>
+        Send
+      </button>
     </div>
   );
 }
@@ -79,7 +87,13 @@ function useRecording(onLeft: (recording: Recording) => void) {
     const started = record();
     started.then(setRecording, (error) => setProblem(problemWith(error)));
     const warn = (event: Event) => event.preventDefault();
-    const hold = started.then((begun) => { addEventListener("beforeunload", warn); return begun; }, () => {});
+    const hold = started.then(
+      (begun) => {
+        addEventListener("beforeunload", warn);
+        return begun;
+      },
+      () => {},
+    );
     return () =>
       void hold.then((begun) => {
         removeEventListener("beforeunload", warn);
@@ -102,7 +116,9 @@ function useRecording(onLeft: (recording: Recording) => void) {
 
 async function record(): Promise<Recording> {
   const stream = await navigator.mediaDevices.getUserMedia({ audio: true });
-  const release = () => { for (const track of stream.getTracks()) track.stop(); };
+  const release = () => {
+    for (const track of stream.getTracks()) track.stop();
+  };
   try {
     const mimeType = TYPES.find((type) => MediaRecorder.isTypeSupported(type)) ?? "";
     const recorder = new MediaRecorder(stream, { mimeType, audioBitsPerSecond: 32_000 });

@@ -4,11 +4,11 @@ import type { OutboxFile } from "@throng/client/files";
 import { useEffect, useRef, useState } from "preact/hooks";
 import { useSession, useView } from "../ui/hooks.ts";
 import { Icon } from "../ui/icons.tsx";
+import type { TrayProps } from "../ui/more-api.ts";
 import { Badge } from "./parts.tsx";
 import { isPicture, keepsLocation } from "./prepare.ts";
 import { TRAY_MAX, uploadsOf } from "./uploads.ts";
 import { sizeOf, uploadProblem } from "./words.ts";
-import type { TrayProps } from "../ui/more-api.ts";
 
 export function UploadTray({ place, onDrop, restore, focus }: TrayProps) {
   const uploads = uploadsOf(useSession());
@@ -34,7 +34,14 @@ export function UploadTray({ place, onDrop, restore, focus }: TrayProps) {
           <Item key={upload.key} upload={upload} onRemove={() => remove(upload)} focus={focus} />
         ))}
       </ul>
-      <p class="cut soft" role="status">{status}{!isFull && caption && <>: <bdi>{caption}</bdi></>}</p>
+      <p class="cut soft" role="status">
+        {status}
+        {!isFull && caption && (
+          <>
+            : <bdi>{caption}</bdi>
+          </>
+        )}
+      </p>
     </div>
   );
 }
@@ -63,7 +70,11 @@ function Item({ upload, onRemove, focus }: { upload: OutboxFile; onRemove: () =>
         {problem && <small role="alert">{problem}</small>}
         {!problem && keepsLocation(upload) && <small class="upload-note">May reveal where it was taken</small>}
         <small class="upload-state">
-          {problem && !!file?.size && <button type="button" class="txt" onClick={retry}>Try again</button>}
+          {problem && !!file?.size && (
+            <button type="button" class="txt" onClick={retry}>
+              Try again
+            </button>
+          )}
           {result && sizeOf(result.size ?? 0)}
           {!result && !problem && <progress value={progress} aria-label={`Uploading ${name}`} />}
           {mayBePhoto && (
@@ -79,7 +90,12 @@ function Item({ upload, onRemove, focus }: { upload: OutboxFile; onRemove: () =>
           )}
         </small>
       </div>
-      <button type="button" class="ico" aria-label={`${result || problem ? "Remove" : "Cancel"} ${name}`} onClick={onRemove}>
+      <button
+        type="button"
+        class="ico"
+        aria-label={`${result || problem ? "Remove" : "Cancel"} ${name}`}
+        onClick={onRemove}
+      >
         <Icon name="x" />
       </button>
     </li>
@@ -102,7 +118,8 @@ function useDrop(area: () => Element | null | undefined, onDrop: (files: readonl
       if (isInside && type === "drop") latest.current([...dataTransfer.files]);
     };
     const end = new AbortController();
-    for (const type of ["dragover", "dragleave", "drop"] as const) addEventListener(type, onDrag, { signal: end.signal });
+    for (const type of ["dragover", "dragleave", "drop"] as const)
+      addEventListener(type, onDrag, { signal: end.signal });
     return () => end.abort();
   }, []);
   return isOver;

@@ -1,10 +1,20 @@
-/** The files in the trays of all composers. The SDK's outbox uploads, keeps and sends them; this adds their pictures. */
+/**
+ * The files in the trays of all composers. The SDK's outbox uploads, keeps and sends them; this adds their pictures.
+ */
 
 import type { Attachment, SendOptions } from "@throng/client";
-import { fileOutbox, transfers, type Destination, type FileOutbox, type OutboxFile, type Prepared, type Transfers } from "@throng/client/files";
+import {
+  type Destination,
+  type FileOutbox,
+  fileOutbox,
+  type OutboxFile,
+  type Prepared,
+  type Transfers,
+  transfers,
+} from "@throng/client/files";
 import { SERVER } from "../base/server.ts";
-import type { Session } from "../session/session.ts";
 import { Value } from "../base/value.ts";
+import type { Session } from "../session/session.ts";
 import { Decrypted, withEncryption } from "./encrypted.ts";
 import { isPhoto, prepare } from "./prepare.ts";
 import { trayState } from "./words.ts";

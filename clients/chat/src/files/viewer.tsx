@@ -7,7 +7,7 @@ import { isViewing } from "../ui/hooks.ts";
 import { Icon } from "../ui/icons.tsx";
 import { useBack } from "../ui/use-back.ts";
 import { useSwipe, useZoom } from "./gestures.ts";
-import { download, useLink, type Locate } from "./links.ts";
+import { download, type Locate, useLink } from "./links.ts";
 import { FileIcon } from "./parts.tsx";
 import { sizeOf } from "./words.ts";
 
@@ -56,8 +56,12 @@ export function Viewer({ files, first, locate, onClose }: ViewerProps) {
         </div>
         {files.length > 1 && (
           <>
-            <button type="button" class="ico back" aria-label="Previous" onClick={() => move(-1)}><Icon name="back" /></button>
-            <button type="button" class="ico back" aria-label="Next" onClick={() => move(1)}><FileIcon name="next" /></button>
+            <button type="button" class="ico back" aria-label="Previous" onClick={() => move(-1)}>
+              <Icon name="back" />
+            </button>
+            <button type="button" class="ico back" aria-label="Next" onClick={() => move(1)}>
+              <FileIcon name="next" />
+            </button>
           </>
         )}
         {kindOf(file) === "photo" && (
@@ -68,9 +72,17 @@ export function Viewer({ files, first, locate, onClose }: ViewerProps) {
         <button type="button" class="ico" aria-label="Download" onClick={() => download(file, locate).then(setProblem)}>
           <FileIcon name="save" />
         </button>
-        <button type="button" class="ico" aria-label="Close" autofocus onClick={close}><Icon name="x" /></button>
+        <button type="button" class="ico" aria-label="Close" autofocus onClick={close}>
+          <Icon name="x" />
+        </button>
       </div>
-      <div ref={stage} class={`viewer-stage ${isZoomed ? "zoomed" : ""}`} tabIndex={isZoomed ? 0 : -1} onClick={onClick} {...swiping}>
+      <div
+        ref={stage}
+        class={`viewer-stage ${isZoomed ? "zoomed" : ""}`}
+        tabIndex={isZoomed ? 0 : -1}
+        onClick={onClick}
+        {...swiping}
+      >
         <Full key={file.id} file={file} name={name} locate={locate} />
       </div>
     </dialog>
@@ -85,7 +97,9 @@ function Full({ file, name, locate }: { file: Attachment; name: string; locate: 
     return (
       <div role="alert">
         <p>This can’t be shown. The connection may be lost, or the browser may not know its format.</p>
-        <button type="button" class="btn" onClick={retry}>Try again</button>
+        <button type="button" class="btn" onClick={retry}>
+          Try again
+        </button>
       </div>
     );
   }

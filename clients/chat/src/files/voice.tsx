@@ -2,7 +2,7 @@
 
 import type { Attachment } from "@throng/client";
 import { useEffect, useRef, useState } from "preact/hooks";
-import { useLink, type Locate } from "./links.ts";
+import { type Locate, useLink } from "./links.ts";
 import { FileIcon } from "./parts.tsx";
 import { lengthOf } from "./words.ts";
 
@@ -56,7 +56,11 @@ export function Voice({ file, locate }: { file: Attachment; locate: Locate | und
           onInput={({ currentTarget }) => seek((currentTarget.valueAsNumber / STEPS) * durationMs)}
         />
       </span>
-      {problem ? <small role="alert">{problem}</small> : <small class="soft">{lengthOf(isOn || ms ? ms : durationMs)}</small>}
+      {problem ? (
+        <small role="alert">{problem}</small>
+      ) : (
+        <small class="soft">{lengthOf(isOn || ms ? ms : durationMs)}</small>
+      )}
       {link && !problem && (
         <audio
           ref={audio}

@@ -50,5 +50,7 @@ export function uploadProblem(error: unknown, isPhoto: boolean): string {
 }
 
 export function loadProblem(error: unknown): string {
-  return (error as Partial<ThrongError> | undefined)?.rule === "give up" ? "No longer available" : "Not loaded. Try again";
+  return (error as Partial<ThrongError> | undefined)?.rule === "give up"
+    ? "No longer available"
+    : "Not loaded. Try again";
 }

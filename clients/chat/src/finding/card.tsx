@@ -1,12 +1,12 @@
 /** The card of a person: whole name, username and presence, and what the user can do about them. */
 
-import { presenceOf, type Presence, type UserId } from "@throng/client";
+import { type Presence, presenceOf, type UserId } from "@throng/client";
 import { useEffect, useMemo, useState } from "preact/hooks";
 import { Report } from "../account/report.tsx";
-import { listsOf } from "../session/lists.ts";
+import { go, hrefOf, route } from "../base/route.ts";
 import { handleOf, isErased, isWebhook } from "../model/names.ts";
 import { activity } from "../model/time.ts";
-import { go, hrefOf, route } from "../base/route.ts";
+import { listsOf } from "../session/lists.ts";
 import { Dialog } from "../ui/dialog.tsx";
 import { Face } from "../ui/face.tsx";
 import { Problem } from "../ui/field.tsx";
@@ -20,7 +20,10 @@ export function Card() {
   const user = useView(card);
   useEffect(() => {
     const end = route.subscribe(close);
-    return () => { end(); close(); };
+    return () => {
+      end();
+      close();
+    };
   }, []);
   return user ? <Person key={user} user={user} /> : null;
 }
@@ -67,10 +70,16 @@ function Person({ user }: { user: UserId }) {
               <button type="button" class="btn" onClick={() => attemptChange(lists.contacts.change(user, !isContact))}>
                 {isContact ? "Remove contact" : "Add contact"}
               </button>
-              <button type="button" class="btn danger" onClick={() => attemptChange(lists.blocks.change(user, !isBlocked))}>
+              <button
+                type="button"
+                class="btn danger"
+                onClick={() => attemptChange(lists.blocks.change(user, !isBlocked))}
+              >
                 {isBlocked ? "Unblock" : "Block"}
               </button>
-              <button type="button" class="btn danger" onClick={() => setReporting(true)}>Report</button>
+              <button type="button" class="btn danger" onClick={() => setReporting(true)}>
+                Report
+              </button>
             </>
           )}
         </p>
@@ -87,7 +96,14 @@ function usePresence(user: UserId): string {
   const [inGroup, setInGroup] = useState<Presence>();
   useEffect(() => {
     const place = route.snapshot;
-    if (place.page === "chat") client.channel(place.id).online([user]).then((states) => setInGroup(states.get(user)), () => {});
+    if (place.page === "chat")
+      client
+        .channel(place.id)
+        .online([user])
+        .then(
+          (states) => setInGroup(states.get(user)),
+          () => {},
+        );
   }, []);
   const { isOnline, lastActiveAt } = direct ?? inGroup ?? {};
   if (useView(connection).type !== "online") return "";

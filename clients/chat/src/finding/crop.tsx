@@ -8,7 +8,10 @@ import { useAttempt } from "../ui/use-attempt.ts";
 const SIDE = 256;
 /** How far an arrow key moves the picture, as a part of the square. */
 const STEPS: Readonly<Record<string, readonly [number, number]>> = {
-  ArrowLeft: [-0.05, 0], ArrowRight: [0.05, 0], ArrowUp: [0, -0.05], ArrowDown: [0, 0.05],
+  ArrowLeft: [-0.05, 0],
+  ArrowRight: [0.05, 0],
+  ArrowUp: [0, -0.05],
+  ArrowDown: [0, 0.05],
 };
 
 interface CropProps {
@@ -47,7 +50,11 @@ export function Crop({ picture, save, onClose }: CropProps) {
   const upload = (photo: Blob | null) => {
     if (!photo || isBusy) return;
     setBusy(true);
-    attempt(save(photo).then(() => canvas.current?.closest("dialog")?.close()).finally(() => setBusy(false)));
+    attempt(
+      save(photo)
+        .then(() => canvas.current?.closest("dialog")?.close())
+        .finally(() => setBusy(false)),
+    );
   };
   return (
     <Dialog title="Crop the photo" onClose={onClose}>
@@ -67,10 +74,22 @@ export function Crop({ picture, save, onClose }: CropProps) {
         />
         <label class="zoom">
           Zoom
-          <input type="range" min={1} max={4} step={0.1} value={zoom} onInput={(event) => setZoom(+event.currentTarget.value)} />
+          <input
+            type="range"
+            min={1}
+            max={4}
+            step={0.1}
+            value={zoom}
+            onInput={(event) => setZoom(+event.currentTarget.value)}
+          />
         </label>
         <Problem>{problem}</Problem>
-        <button type="button" class="go" aria-busy={isBusy} onClick={() => canvas.current?.toBlob(upload, "image/jpeg", 0.9)}>
+        <button
+          type="button"
+          class="go"
+          aria-busy={isBusy}
+          onClick={() => canvas.current?.toBlob(upload, "image/jpeg", 0.9)}
+        >
           Use photo
         </button>
       </div>

@@ -3,8 +3,8 @@
 import type { ChannelId } from "@throng/client";
 import type { GroupCard } from "@throng/client/directory";
 import { useEffect, useState } from "preact/hooks";
-import { distinctTitles, plural } from "../model/names.ts";
 import { hrefOf } from "../base/route.ts";
+import { distinctTitles, plural } from "../model/names.ts";
 import { GroupFace } from "../ui/face.tsx";
 import { Problem } from "../ui/field.tsx";
 import { useSession, useView } from "../ui/hooks.ts";

@@ -1,7 +1,7 @@
 /** What a search finds below the user's own chats: people, groups of the directory, and messages. */
 
-import { handleOf, matches } from "../model/names.ts";
 import { hrefOf } from "../base/route.ts";
+import { handleOf, matches } from "../model/names.ts";
 import { Face } from "../ui/face.tsx";
 import { useSession, useView } from "../ui/hooks.ts";
 import { card } from "../ui/name.tsx";
@@ -27,7 +27,9 @@ function InChat({ id, query }: { id: string; query: string }) {
   const status = messages.isSearching ? "Looking…" : "Nothing was found.";
   return (
     <>
-      <li class="heading cut">Only in <bdi>{session.title(info)}</bdi></li>
+      <li class="heading cut">
+        Only in <bdi>{session.title(info)}</bdi>
+      </li>
       <MessageRows {...messages} />
       <li class="note">
         <p role="status">{messages.problem || (query.trim() && !messages.hits.length && status)}</p>
@@ -76,7 +78,9 @@ function Everywhere({ query, hasChats }: { query: string; hasChats: boolean }) {
       <MessageRows {...messages} />
       <li class="note">
         <p role="status">{persons.problem || listed.problem || messages.problem || (isEmpty && status)}</p>
-        <p><small>{HINT}</small></p>
+        <p>
+          <small>{HINT}</small>
+        </p>
         <a class="txt" href={hrefOf.groups}>
           Browse open groups
         </a>

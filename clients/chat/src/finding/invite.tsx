@@ -3,16 +3,21 @@
 import type { ChannelId } from "@throng/client";
 import { useState } from "preact/hooks";
 import { copy } from "../base/clipboard.ts";
-import { full } from "../model/time.ts";
 import { hrefOf } from "../base/route.ts";
 import { SERVER } from "../base/server.ts";
+import { full } from "../model/time.ts";
 import { Dialog } from "../ui/dialog.tsx";
 import { Problem } from "../ui/field.tsx";
 import { useSession } from "../ui/hooks.ts";
 import { useAttempt } from "../ui/use-attempt.ts";
 import { directoryOf } from "./server.ts";
 
-const DAYS = [[1, "One day"], [7, "One week"], [30, "30 days"], [365, "One year"]] as const;
+const DAYS = [
+  [1, "One day"],
+  [7, "One week"],
+  [30, "30 days"],
+  [365, "One year"],
+] as const;
 
 export function Invite({ id, isAdmin, onClose }: { id: ChannelId; isAdmin: boolean; onClose: () => void }) {
   const server = directoryOf(useSession().accounts);
@@ -48,7 +53,11 @@ export function Invite({ id, isAdmin, onClose }: { id: ChannelId; isAdmin: boole
           <label>
             How long it works
             <select value={days} onChange={({ currentTarget }) => setDays(Number(currentTarget.value))}>
-              {DAYS.map(([value, text]) => <option key={value} value={value}>{text}</option>)}
+              {DAYS.map(([value, text]) => (
+                <option key={value} value={value}>
+                  {text}
+                </option>
+              ))}
             </select>
           </label>
         )}
@@ -64,7 +73,9 @@ export function Invite({ id, isAdmin, onClose }: { id: ChannelId; isAdmin: boole
           )}
         </p>
       </div>
-      <p class="soft" role="status">{status && <small>{status}</small>}</p>
+      <p class="soft" role="status">
+        {status && <small>{status}</small>}
+      </p>
     </Dialog>
   );
 }

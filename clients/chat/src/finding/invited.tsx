@@ -7,8 +7,8 @@ import { hrefOf, route } from "../base/route.ts";
 import { GroupFace } from "../ui/face.tsx";
 import { Problem } from "../ui/field.tsx";
 import { useSession, useView } from "../ui/hooks.ts";
-import { JoinPage } from "./join.tsx";
 import { useAttempt } from "../ui/use-attempt.ts";
+import { JoinPage } from "./join.tsx";
 import { directoryOf } from "./server.ts";
 
 export function Invited({ code }: { code: string }) {
@@ -17,7 +17,12 @@ export function Invited({ code }: { code: string }) {
   if (invitation) {
     const { group, inviter } = invitation;
     return (
-      <JoinPage id={group.id} group={group} join={(): Promise<ChannelId> => directoryOf(accounts).accept(code)} action="accept">
+      <JoinPage
+        id={group.id}
+        group={group}
+        join={(): Promise<ChannelId> => directoryOf(accounts).accept(code)}
+        action="accept"
+      >
         <Inviter profile={inviter} /> invites you. The members will see your name.
       </JoinPage>
     );
@@ -43,7 +48,12 @@ export function Invited({ code }: { code: string }) {
 export function InvitedBy({ accounts }: { accounts: Accounts }) {
   const place = useView(route);
   const [invitation, problem] = useInvitation(accounts, place.page === "invite" ? place.code : undefined);
-  if (!invitation) return problem ? <div class="card"><Problem>{problem}</Problem></div> : null;
+  if (!invitation)
+    return problem ? (
+      <div class="card">
+        <Problem>{problem}</Problem>
+      </div>
+    ) : null;
   const { group, inviter } = invitation;
   return (
     <div class="card">
@@ -59,14 +69,30 @@ export function InvitedBy({ accounts }: { accounts: Accounts }) {
 function Inviter({ profile }: { profile: Profile | undefined }) {
   if (!profile) return <>Someone</>;
   const { name, displayName } = profile;
-  return <>{displayName && displayName !== name ? <><bdi>{displayName}</bdi> (@{name})</> : `@${name}`}</>;
+  return (
+    <>
+      {displayName && displayName !== name ? (
+        <>
+          <bdi>{displayName}</bdi> (@{name})
+        </>
+      ) : (
+        `@${name}`
+      )}
+    </>
+  );
 }
 
 function useInvitation(accounts: Accounts, code: string | undefined): [Invitation | undefined, problem: string] {
   const [answer, setAnswer] = useState<readonly [code: string, Invitation]>();
   const [problem, attempt] = useAttempt("accept");
   useEffect(() => {
-    attempt(code ? directoryOf(accounts).invitation(code).then((found) => setAnswer([code, found])) : Promise.resolve());
+    attempt(
+      code
+        ? directoryOf(accounts)
+            .invitation(code)
+            .then((found) => setAnswer([code, found]))
+        : Promise.resolve(),
+    );
   }, [code]);
   return [answer?.[0] === code ? answer?.[1] : undefined, problem];
 }

@@ -2,12 +2,12 @@ import type { ChannelId } from "@throng/client";
 import type { GroupCard } from "@throng/client/directory";
 import type { ComponentChildren } from "preact";
 import { useEffect } from "preact/hooks";
-import { chosenGroup, GroupSummary } from "./directory.tsx";
-import type { Action } from "../model/errors.ts";
 import { hrefOf, replace } from "../base/route.ts";
+import type { Action } from "../model/errors.ts";
 import { Problem } from "../ui/field.tsx";
 import { useSession, useView } from "../ui/hooks.ts";
 import { useAttempt } from "../ui/use-attempt.ts";
+import { chosenGroup, GroupSummary } from "./directory.tsx";
 
 /** The page of an open group. Its id alone does not name it, because only members learn anything about it that way. */
 export function Join({ id }: { id: ChannelId }) {

@@ -1,8 +1,8 @@
 /** Keeps the names on an idle screen up to date, and removes what the app has stored about groups that are gone. */
 
-import { groupPhoto, wasDeleted, type Channel, type ChannelId } from "@throng/client";
-import { uploadsOf } from "../files/uploads.ts";
+import { type Channel, type ChannelId, groupPhoto, wasDeleted } from "@throng/client";
 import { addressOf } from "../base/server.ts";
+import { uploadsOf } from "../files/uploads.ts";
 import type { Session } from "../session/session.ts";
 import { loadNames } from "./load-names.ts";
 
@@ -18,7 +18,10 @@ export function keepFresh(session: Session): void {
   const timer = setInterval(redraw, REDRAW_MS);
   document.addEventListener("visibilitychange", redraw, { signal: end.signal });
   // The login has the profile of its first day, which another device may have changed.
-  accounts.me().then((profile) => people.remember([profile]), () => {});
+  accounts.me().then(
+    (profile) => people.remember([profile]),
+    () => {},
+  );
   loadNames(session);
 
   let isSweeping = false;

@@ -1,4 +1,6 @@
-/** Loads the names of the chats that are not on the screen: the search needs them, and so does telling equal ones apart. */
+/**
+ * Loads the names of the chats that are not on the screen: the search needs them, and so does telling equal ones apart.
+ */
 
 import type { ChannelId } from "@throng/client";
 import type { Session } from "../session/session.ts";
@@ -6,7 +8,9 @@ import type { Session } from "../session/session.ts";
 /** Few at a time, so that rows which appear on the screen do not wait behind all others. */
 const BATCH_MAX = 20;
 const PAUSE_MS = 500;
-/** The pause if earlier requests are still open. A public server allows a session two a second, and the user needs them. */
+/**
+ * The pause if earlier requests are still open. A public server allows a session two a second, and the user needs them.
+ */
 const BUSY_MS = 5_000;
 
 export function loadNames({ client, ended, groups, people }: Session): void {

@@ -1,9 +1,9 @@
 /** The messages that a search finds. Each leads to its place in the chat or in its thread. */
 
 import type { SearchHit } from "@throng/client/search";
+import { hrefOf } from "../base/route.ts";
 import { shortened } from "../model/names.ts";
 import { brief } from "../model/time.ts";
-import { hrefOf } from "../base/route.ts";
 import { ChatFace } from "../ui/face.tsx";
 import { useSession, useToday, useView } from "../ui/hooks.ts";
 import type { useMessageSearch } from "./use-message-search.ts";
@@ -15,7 +15,9 @@ export function MessageRows({ hits, more, isSearching }: ReturnType<typeof useMe
   return (
     <>
       {hits.length > 0 && <li class="heading">Messages</li>}
-      {hits.map((hit) => <HitRow key={`${hit.channel} ${hit.seq}`} {...hit} isOld={isSearching} />)}
+      {hits.map((hit) => (
+        <HitRow key={`${hit.channel} ${hit.seq}`} {...hit} isOld={isSearching} />
+      ))}
       {more && (
         <li class="note">
           <button type="button" class="txt" onClick={more}>
@@ -39,7 +41,10 @@ function HitRow({ channel, seq, time, sender, thread, snippet, isOld }: SearchHi
     <li>
       <a class="row hit" href={href} aria-busy={isOld} onClick={keep}>
         <ChatFace info={info} name={title} />
-        <b class="cut">{thread && "Thread in "}{title || "…"}</b>
+        <b class="cut">
+          {thread && "Thread in "}
+          {title || "…"}
+        </b>
         <time dateTime={new Date(time).toISOString()}>{brief(time, now)}</time>
         <span class="last">
           {sender && session.people.profile(sender)?.bot && <span class="tag">Bot</span>}

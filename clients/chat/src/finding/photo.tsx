@@ -49,7 +49,9 @@ export function Photo({ hasPhoto, save, children }: PhotoProps) {
             </button>
           )}
         </p>
-        <Problem>{isUnreadable ? "This file is too large, or not a picture that this browser can read." : problem}</Problem>
+        <Problem>
+          {isUnreadable ? "This file is too large, or not a picture that this browser can read." : problem}
+        </Problem>
       </div>
       <input ref={input} type="file" accept="image/*" hidden onChange={open} />
       {picture && <Crop picture={picture} save={save} onClose={() => setPicture(undefined)} />}

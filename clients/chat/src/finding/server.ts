@@ -1,5 +1,5 @@
 import type { Accounts } from "@throng/client";
-import { directory, type Directory } from "@throng/client/directory";
+import { type Directory, directory } from "@throng/client/directory";
 import { SERVER } from "../base/server.ts";
 
 export const directoryOf = ({ token }: Accounts): Directory => directory({ url: SERVER, token });

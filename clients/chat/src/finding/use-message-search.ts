@@ -2,12 +2,12 @@
 
 import type { ThrongError } from "@throng/client";
 import { isEncrypted } from "@throng/client/encryption";
-import { search, type SearchPage } from "@throng/client/search";
+import { type SearchPage, search } from "@throng/client/search";
 import { useEffect, useState } from "preact/hooks";
+import { SERVER } from "../base/server.ts";
 import { keysIn } from "../encryption/state.ts";
 import { sentence } from "../model/errors.ts";
 import { matches } from "../model/names.ts";
-import { SERVER } from "../base/server.ts";
 import type { Session } from "../session/session.ts";
 import { findChats } from "../ui/chat-filter.tsx";
 import { useSession, useView } from "../ui/hooks.ts";
@@ -54,7 +54,8 @@ export function useMessageSearch() {
       while (isCurrent && fresh.length < old.length && fresh.at(-1)?.next) fresh.push(await ask(fresh.at(-1)?.next));
       return fresh;
     };
-    const take = (pages: readonly SearchPage[], error?: ThrongError) => isCurrent && setAnswer({ key, pages, heads, error });
+    const take = (pages: readonly SearchPage[], error?: ThrongError) =>
+      isCurrent && setAnswer({ key, pages, heads, error });
     const pause = isSearching ? PAUSE_MS : REFRESH_MS * (old.length || 1);
     const timer = setTimeout(() => load().then(take, (error) => take(old, error)), pause);
     return () => {
@@ -65,25 +66,40 @@ export function useMessageSearch() {
 
   const next = isSearching ? undefined : pages.at(-1)?.next;
   const change = (fields: Partial<Answer>) => setAnswer((now) => (now === answer ? { ...now, ...fields } : now));
-  const more = () => ask(next).then((page) => change({ pages: [...pages, page] }), (error) => change({ error }));
+  const more = () =>
+    ask(next).then(
+      (page) => change({ pages: [...pages, page] }),
+      (error) => change({ error }),
+    );
   const problem = error && error.code !== "unsupported" ? sentence(error, "find") : isComplete ? "" : INCOMPLETE;
   return { hits, problem: isSearching ? "" : problem, isSearching, more: next ? more : undefined };
 }
 
 /** A page of the server's hits. The first one also has those of encrypted chats, which are searched on this device. */
-async function pageOf(session: Session, query: string, chosen: string | undefined, cursor: string | undefined): Promise<SearchPage> {
+async function pageOf(
+  session: Session,
+  query: string,
+  chosen: string | undefined,
+  cursor: string | undefined,
+): Promise<SearchPage> {
   const keys = keysIn(session);
   const operandOf = (operator: string) => query.match(new RegExp(`(?:^|\\s)${operator}:@?(\\S+)`))?.[1]?.toLowerCase();
   const [place, from] = [operandOf("in"), operandOf("from")];
   const channel = chosen ?? session.client.channels.snapshot.find(({ id }) => id === place)?.id;
-  const sender = from === "me" ? session.me : from && (session.people.named(from)?.id ?? (/^[0-9a-f]{32}$/.test(from) ? from : undefined));
-  const words = query.replace(/(?<=^|\s)(from|in):\S+/g, (whole, operator) => ((operator === "in" ? channel : sender) ? "" : whole));
+  const sender =
+    from === "me"
+      ? session.me
+      : from && (session.people.named(from)?.id ?? (/^[0-9a-f]{32}$/.test(from) ? from : undefined));
+  const words = query.replace(/(?<=^|\s)(from|in):\S+/g, (whole, operator) =>
+    (operator === "in" ? channel : sender) ? "" : whole,
+  );
   const hasOwn = !cursor && keys.snapshot?.standing === "ready" && (!channel || isEncrypted(channel));
   const own = hasOwn ? await keys.search(words, { channel, sender }) : [];
   // The server must not learn what someone looks for in an encrypted chat.
   if (channel && isEncrypted(channel)) return { hits: own, next: undefined, isComplete: true };
-  const page = await search({ url: SERVER, token: session.accounts.token }, query, { cursor, channel: chosen }).catch((error) =>
-    own.length ? { hits: [], next: undefined, isComplete: error.rule === "give up" } : Promise.reject(error),
+  const page = await search({ url: SERVER, token: session.accounts.token }, query, { cursor, channel: chosen }).catch(
+    (error) =>
+      own.length ? { hits: [], next: undefined, isComplete: error.rule === "give up" } : Promise.reject(error),
   );
   const plain = page.hits.filter((hit) => !isEncrypted(hit.channel)); // the server could only have invented the others
   return { ...page, hits: own.length ? [...own, ...plain].sort((a, b) => b.time - a.time) : plain };

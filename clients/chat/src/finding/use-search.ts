@@ -31,7 +31,11 @@ export function useSearch<T>(query: string, search: (query: string) => Promise<r
     };
   }, [query, isOnline]);
   const isAnswered = answer.query === query;
-  return { found: query ? answer.found : [], problem: isAnswered ? answer.problem : "", isSearching: !!query && !isAnswered };
+  return {
+    found: query ? answer.found : [],
+    problem: isAnswered ? answer.problem : "",
+    isSearching: !!query && !isAnswered,
+  };
 }
 
 /** People whom the app knows already, and then strangers. The one with exactly this username is first. */

@@ -24,7 +24,13 @@ export function Webhooks({ id, onClose }: { id: ChannelId; onClose: () => void }
     if (isBusy) return;
     const name = String(new FormData(event.currentTarget as HTMLFormElement).get("name"));
     setBusy(true);
-    attempt(server.addWebhook(id, name).then(setCreated).then(load).finally(() => setBusy(false)));
+    attempt(
+      server
+        .addWebhook(id, name)
+        .then(setCreated)
+        .then(load)
+        .finally(() => setBusy(false)),
+    );
   };
   const remove = async (hook: UserId) => {
     await server.removeWebhook(id, hook);
@@ -34,8 +40,17 @@ export function Webhooks({ id, onClose }: { id: ChannelId; onClose: () => void }
   return (
     <Dialog title="Webhooks" onClose={onClose}>
       <div class="fields">
-        <p>A webhook lets a program post to this group. Enter its URL where the program asks for one of Slack or Mattermost.</p>
-        {hooks.length > 0 && <ul class="hooks">{hooks.map((hook) => <Row key={hook.id} hook={hook} onDelete={() => attempt(remove(hook.id))} />)}</ul>}
+        <p>
+          A webhook lets a program post to this group. Enter its URL where the program asks for one of Slack or
+          Mattermost.
+        </p>
+        {hooks.length > 0 && (
+          <ul class="hooks">
+            {hooks.map((hook) => (
+              <Row key={hook.id} hook={hook} onDelete={() => attempt(remove(hook.id))} />
+            ))}
+          </ul>
+        )}
         {created ? (
           <Secret url={created.url} onDone={() => setCreated(undefined)} />
         ) : (
@@ -60,10 +75,13 @@ function Row({ hook: { name, creator, created }, onDelete }: { hook: Webhook; on
     <li class="set">
       <div>
         <b class="cut">{name}</b>
-        <small class="soft cut"><bdi>{people.nameOf(creator) ?? "…"}</bdi> · {full(created)}</small>
+        <small class="soft cut">
+          <bdi>{people.nameOf(creator) ?? "…"}</bdi> · {full(created)}
+        </small>
       </div>
       <button type="button" class="btn sm danger" onClick={onClick} onBlur={() => setAsking(false)}>
-        {isAsking ? "Really delete" : "Delete"}<span class="hush"> {name}</span>
+        {isAsking ? "Really delete" : "Delete"}
+        <span class="hush"> {name}</span>
       </button>
     </li>
   );
@@ -85,8 +103,12 @@ function Secret({ url, onDone }: { url: string; onDone: () => void }) {
         <small>It is shown only now. Anyone who has it can post here.</small>
       </label>
       <p class="acts">
-        <button type="button" class="go" onClick={copyUrl}>{isCopied ? "Copied" : "Copy URL"}</button>
-        <button type="button" class="btn" onClick={onDone}>Add another</button>
+        <button type="button" class="go" onClick={copyUrl}>
+          {isCopied ? "Copied" : "Copy URL"}
+        </button>
+        <button type="button" class="btn" onClick={onDone}>
+          Add another
+        </button>
       </p>
     </>
   );

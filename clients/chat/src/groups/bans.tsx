@@ -2,10 +2,10 @@
 
 import type { Channel, UserId } from "@throng/client";
 import { useEffect, useState } from "preact/hooks";
-import type { Group } from "../session/groups.ts";
 import { FOR_GOOD } from "../model/attention.ts";
 import { sentence } from "../model/errors.ts";
 import { full } from "../model/time.ts";
+import type { Group } from "../session/groups.ts";
 import { Face } from "../ui/face.tsx";
 import { Problem } from "../ui/field.tsx";
 import { useSession, useView } from "../ui/hooks.ts";
@@ -46,7 +46,9 @@ export function Bans({ channel, group }: BansProps) {
           <li key={user} class="set">
             <Face user={user} name={people.nameOf(user)} size="big" />
             <div>
-              <b class="cut"><Name user={user}>{people.nameOf(user) ?? "…"}</Name></b>
+              <b class="cut">
+                <Name user={user}>{people.nameOf(user) ?? "…"}</Name>
+              </b>
               {until < FOR_GOOD && <small class="soft cut">Until {full(until)}</small>}
             </div>
             <button type="button" class="btn sm" onClick={() => attempt(unban(user))}>

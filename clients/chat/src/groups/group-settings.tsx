@@ -4,9 +4,9 @@ import type { Channel, ChannelSettings, Role } from "@throng/client";
 import { useState } from "preact/hooks";
 import { Photo } from "../finding/photo.tsx";
 import { directoryOf } from "../finding/server.ts";
-import type { Group } from "../session/groups.ts";
 import { sentence } from "../model/errors.ts";
 import { has } from "../model/roles.ts";
+import type { Group } from "../session/groups.ts";
 import { Dialog } from "../ui/dialog.tsx";
 import { GroupFace } from "../ui/face.tsx";
 import { Field, Problem } from "../ui/field.tsx";
@@ -19,14 +19,20 @@ const RIGHTS = [
   ["mentionAll", "Who can mention everyone"],
   ["rename", "Who can change name, topic and pins"],
 ] as const;
-const ROLES: readonly [Role, string][] = [["member", "Everyone"], ["admin", "Admins and owners"]];
+const ROLES: readonly [Role, string][] = [
+  ["member", "Everyone"],
+  ["admin", "Admins and owners"],
+];
 const PAUSES: readonly [number, string][] = [
   [0, "No limit"],
   [10, "One message in 10 seconds"],
   [60, "One message a minute"],
   [3_600, "One message an hour"],
 ];
-const HISTORY: readonly [string, string][] = [["", "All messages"], ["hidden", "Only messages after they join"]];
+const HISTORY: readonly [string, string][] = [
+  ["", "All messages"],
+  ["hidden", "Only messages after they join"],
+];
 
 interface GroupSettingsProps {
   readonly channel: Channel;

@@ -39,7 +39,9 @@ export function MemberRow({ channel, member, own, isHere, onAct }: MemberRowProp
     <li class="set">
       <Face user={user} name={name} size="big" isOnline={isHere || isOnline(user)} />
       <div>
-        <b class="cut"><Name user={user}>{name}</Name></b>
+        <b class="cut">
+          <Name user={user}>{name}</Name>
+        </b>
         <small class="soft cut">{user === me ? "You" : profile && handleOf(profile)}</small>
       </div>
       <span class="soft">{isMuted ? "Muted" : ROLE_NAMES[role]}</span>

@@ -2,25 +2,25 @@
 
 import type { Channel, Member, Profile } from "@throng/client";
 import { useState } from "preact/hooks";
+import { go, hrefOf } from "../base/route.ts";
 import { DeleteGroup } from "../finding/delete-group.tsx";
 import { Invite } from "../finding/invite.tsx";
 import { Webhooks } from "../finding/webhooks.tsx";
 import { sentence } from "../model/errors.ts";
 import { plural } from "../model/names.ts";
 import { has } from "../model/roles.ts";
-import { go, hrefOf } from "../base/route.ts";
-import { Bans } from "./bans.tsx";
 import { Dialog } from "../ui/dialog.tsx";
 import { Problem } from "../ui/field.tsx";
-import { GroupSettings } from "./group-settings.tsx";
 import { useSession, useView } from "../ui/hooks.ts";
+import type { MembersProps } from "../ui/more-api.ts";
+import { Panel } from "../ui/panel.tsx";
+import { useBack } from "../ui/use-back.ts";
+import { Bans } from "./bans.tsx";
+import { GroupSettings } from "./group-settings.tsx";
 import { MemberRow } from "./member-row.tsx";
 import { Invitation } from "./open-group.tsx";
-import { Panel } from "../ui/panel.tsx";
 import { PeopleField } from "./people-field.tsx";
-import { useBack } from "../ui/use-back.ts";
 import { useOnlineMembers } from "./use-online-members.ts";
-import type { MembersProps } from "../ui/more-api.ts";
 
 const NOBODY: readonly Member[] = [];
 

@@ -2,11 +2,11 @@
 
 import type { Profile } from "@throng/client";
 import { useEffect, useState } from "preact/hooks";
+import { go, hrefOf } from "../base/route.ts";
 import { keysIn } from "../encryption/state.ts";
-import { listsOf } from "../session/lists.ts";
 import { sentence } from "../model/errors.ts";
 import { list } from "../model/names.ts";
-import { go, hrefOf } from "../base/route.ts";
+import { listsOf } from "../session/lists.ts";
 import { Field, Problem } from "../ui/field.tsx";
 import { useSession } from "../ui/hooks.ts";
 import { Icon } from "../ui/icons.tsx";
@@ -32,8 +32,13 @@ export function NewChat() {
     const name = String(new FormData(event.currentTarget as HTMLFormElement).get("group")).trim();
     setBusy(true);
     const outcome = await (chosen.length > 1
-      ? create(chosen.map(({ id }) => id), name)
-      : (isEncrypted ? keysIn(session) : client).open(first.id).catch((error) => ({ problem: sentence(error, "open") })));
+      ? create(
+          chosen.map(({ id }) => id),
+          name,
+        )
+      : (isEncrypted ? keysIn(session) : client)
+          .open(first.id)
+          .catch((error) => ({ problem: sentence(error, "open") })));
     if ("id" in outcome) return go(hrefOf.chat(outcome.id));
     setProblem(outcome.problem);
     setBusy(false);
@@ -63,13 +68,19 @@ export function NewChat() {
             }}
             onCancel={() => history.back()}
           />
-          {chosen.length > 1 && <div class="fields"><Field label="Group name (optional)" name="group" isOptional /></div>}
+          {chosen.length > 1 && (
+            <div class="fields">
+              <Field label="Group name (optional)" name="group" isOptional />
+            </div>
+          )}
           {chosen.length > 0 && (
             <label class="choice">
               <input type="checkbox" checked={isEncrypted} onChange={() => setEncrypted(!isEncrypted)} />
               <span>
                 Encrypt from end to end
-                <small>The server can’t read the messages. Each device needs your recovery key, and bots can’t take part.</small>
+                <small>
+                  The server can’t read the messages. Each device needs your recovery key, and bots can’t take part.
+                </small>
               </span>
             </label>
           )}
@@ -85,7 +96,9 @@ export function NewChat() {
               Create an open group
             </button>
             {" · "}
-            <a class="txt" href={hrefOf.groups}>Browse open groups</a>
+            <a class="txt" href={hrefOf.groups}>
+              Browse open groups
+            </a>
           </p>
         </form>
       </div>
@@ -98,6 +111,12 @@ export function NewChat() {
 function useContacts(): readonly string[] {
   const session = useSession();
   const [contacts, setContacts] = useState<readonly string[]>([]);
-  useEffect(() => void listsOf(session).contacts.load().then(setContacts, () => {}), []);
+  useEffect(
+    () =>
+      void listsOf(session)
+        .contacts.load()
+        .then(setContacts, () => {}),
+    [],
+  );
   return contacts;
 }

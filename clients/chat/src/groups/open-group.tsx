@@ -3,13 +3,13 @@
 import type { ChannelId, Profile } from "@throng/client";
 import { useEffect, useState } from "preact/hooks";
 import { copy } from "../base/clipboard.ts";
-import { directoryOf } from "../finding/server.ts";
 import { go, hrefOf } from "../base/route.ts";
 import { SERVER } from "../base/server.ts";
+import { directoryOf } from "../finding/server.ts";
+import { Switch } from "../settings/settings.tsx";
 import { Dialog } from "../ui/dialog.tsx";
 import { Field, Problem } from "../ui/field.tsx";
 import { useSession } from "../ui/hooks.ts";
-import { Switch } from "../settings/settings.tsx";
 import { useNewGroup } from "./use-new-group.ts";
 
 const LISTED = {
@@ -27,7 +27,11 @@ export function NewOpenGroup({ members, onClose }: { members: readonly Profile[]
     if (isBusy) return;
     const name = String(new FormData(event.currentTarget as HTMLFormElement).get("name")).trim();
     setBusy(true);
-    const outcome = await create(members.map(({ id }) => id), name, isListed);
+    const outcome = await create(
+      members.map(({ id }) => id),
+      name,
+      isListed,
+    );
     if ("id" in outcome) return go(hrefOf.chat(outcome.id));
     setProblem(outcome.problem);
     setBusy(false);
@@ -36,7 +40,9 @@ export function NewOpenGroup({ members, onClose }: { members: readonly Profile[]
     <Dialog title="New open group" onClose={onClose}>
       <form class="stack" onSubmit={submit}>
         <p>Anyone with its link can join and read it. You can’t make it private later.</p>
-        <div class="fields"><Field label="Name" name="name" /></div>
+        <div class="fields">
+          <Field label="Name" name="name" />
+        </div>
         <Switch {...LISTED} isOn={isListed} isPossible onChange={async () => setListed(!isListed)} />
         <Problem>{problem}</Problem>
         <button class="go" aria-busy={isBusy}>

@@ -17,7 +17,9 @@ export function useNewGroup(kind: "group" | "open" | "encrypted"): Create {
     let channel = created.current.get(kind + members.join());
     const others = members.filter((id) => id !== me);
     try {
-      channel ??= await (kind === "encrypted" ? keysIn(session).create(others) : client.create(others, { class: kind }));
+      channel ??= await (kind === "encrypted"
+        ? keysIn(session).create(others)
+        : client.create(others, { class: kind }));
       created.current.set(kind + members.join(), channel);
       if (name) await channel.configure({ name });
       if (isListed) await directoryOf(accounts).setListed(channel.id, true);

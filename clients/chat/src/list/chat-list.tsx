@@ -3,16 +3,16 @@
 import type { ChannelId, ChannelInfo } from "@throng/client";
 import type { ComponentChildren } from "preact";
 import { useEffect, useRef, useState } from "preact/hooks";
+import { hrefOf } from "../base/route.ts";
 import { calls, isUnread } from "../model/attention.ts";
 import { steady } from "../model/order.ts";
-import { hrefOf } from "../base/route.ts";
 import { ChatFilter, findChats, isFieldWanted, onListKey } from "../ui/chat-filter.tsx";
-import { ChatRow } from "./chat-row.tsx";
 import { useNarrow, useSession, useView } from "../ui/hooks.ts";
 import { Icon, Logo } from "../ui/icons.tsx";
 import { later } from "../ui/later.tsx";
-import { RequestsRow } from "./requests.tsx";
 import { Self } from "../ui/self.tsx";
+import { ChatRow } from "./chat-row.tsx";
+import { RequestsRow } from "./requests.tsx";
 import { ROW_REM, useRows } from "./use-rows.ts";
 import { EmptyList } from "./welcome.tsx";
 
@@ -92,7 +92,13 @@ function Sections({ channels, current, onRelease, children }: SectionsProps) {
   const archived = channels.filter(({ isArchived }) => isArchived);
   // The title of the page counts these too.
   const calling = archived.filter((channel) => calls(channel, Date.now())).length;
-  const counts = { All: 0, Unread: active.filter(isUnread).length, Mentions: mentions, Threads: replies, Archive: calling };
+  const counts = {
+    All: 0,
+    Unread: active.filter(isUnread).length,
+    Mentions: mentions,
+    Threads: replies,
+    Archive: calling,
+  };
   const section = query.trim() || channel ? "Found" : chosen === "Archive" && !archived.length ? "All" : chosen;
   const shown = {
     All: () => active,
@@ -148,7 +154,13 @@ function Rows({ chats, before, after, current }: RowsProps) {
     <>
       {gap(before)}
       {chats.map((info) => (
-        <ChatRow key={info.id} info={info} isCurrent={info.id === current} isEntry={info === entry} isFar={before > 0} />
+        <ChatRow
+          key={info.id}
+          info={info}
+          isCurrent={info.id === current}
+          isEntry={info === entry}
+          isFar={before > 0}
+        />
       ))}
       {gap(after)}
     </>

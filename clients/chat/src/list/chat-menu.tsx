@@ -3,16 +3,16 @@
 import type { ChannelId, ChannelInfo } from "@throng/client";
 import { isEncrypted } from "@throng/client/encryption";
 import { useLayoutEffect, useRef } from "preact/hooks";
+import { go, hrefOf, route } from "../base/route.ts";
+import { PeerActions } from "../conversation/peer.tsx";
 import { showKeysOf } from "../encryption/state.ts";
 import { actionsOn, type ChatAction } from "../model/chat-actions.ts";
-import { go, hrefOf, route } from "../base/route.ts";
 import type { Session } from "../session/session.ts";
 import { threadsOf } from "../threads/followed.ts";
 import { aim } from "../ui/aim.ts";
 import { isFieldWanted } from "../ui/chat-filter.tsx";
 import { complain } from "../ui/complaint.tsx";
 import { useSession, useView } from "../ui/hooks.ts";
-import { PeerActions } from "../conversation/peer.tsx";
 import { placeMenu } from "../ui/place-menu.ts";
 
 const MENU = "chat-menu";
@@ -31,7 +31,8 @@ export function ChatMenu() {
   }, [aimed]);
   const extras = [...(aimed?.extras ?? [])];
   if (info && extras.length) extras.push({ label: "Search this chat", run: () => searchIn(session, info.id) });
-  if (info && extras.length && isEncrypted(info.id)) extras.push({ label: "Who can read this", run: () => showKeysOf(session, info) });
+  if (info && extras.length && isEncrypted(info.id))
+    extras.push({ label: "Who can read this", run: () => showKeysOf(session, info) });
   if (info?.unreadReplies) extras.push({ label: "Mark threads as read", run: () => readThreads(session, info.id) });
   return (
     <div id={MENU} class="menu" popover="auto" ref={menu}>
@@ -76,7 +77,9 @@ function searchIn({ search }: Session, channel: ChannelId): void {
 
 function readThreads(session: Session, id: ChannelId): void {
   const threads = threadsOf(session);
-  const read = () => { for (const row of threads.snapshot ?? []) if (row.channel === id) threads.markRead(id, row.first, row.head); };
+  const read = () => {
+    for (const row of threads.snapshot ?? []) if (row.channel === id) threads.markRead(id, row.first, row.head);
+  };
   threads.refresh().then(read, (error) => complain(error, "flag"));
 }
 

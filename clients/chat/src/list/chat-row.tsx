@@ -1,15 +1,15 @@
 /** A row of the list of chats: its name, the last line, and what is unread. */
 
-import { eventAt, isDeletion, type ChannelEvent, type ChannelInfo } from "@throng/client";
+import { type ChannelEvent, type ChannelInfo, eventAt, isDeletion } from "@throng/client";
 import { isEncrypted } from "@throng/client/encryption";
 import { useEffect, useState } from "preact/hooks";
 import { gist } from "../base/gist.ts";
+import { hrefOf } from "../base/route.ts";
 import { isMuted, isUnread } from "../model/attention.ts";
 import { plural, shortened } from "../model/names.ts";
 import { oneLine } from "../model/text.ts";
 import { brief } from "../model/time.ts";
 import { happening } from "../model/transcript.ts";
-import { hrefOf } from "../base/route.ts";
 import { openChatMenu } from "../ui/aim.ts";
 import { ChatFace } from "../ui/face.tsx";
 import { useSession, useToday, useView } from "../ui/hooks.ts";
@@ -171,7 +171,9 @@ function Badge({ info, isQuiet }: { info: ChannelInfo; isQuiet: boolean }) {
       )}
       {unread > 0 && (info.class === "direct" && !isQuiet ? <i>{short(unread)}</i> : short(unread))}
       {unread > 0 && <span class="hush"> new</span>}
-      {mentions > 0 && (info.class !== "direct" || !unread) && <i title={`${plural(mentions, "message")} for you`}>@</i>}
+      {mentions > 0 && (info.class !== "direct" || !unread) && (
+        <i title={`${plural(mentions, "message")} for you`}>@</i>
+      )}
     </span>
   );
 }

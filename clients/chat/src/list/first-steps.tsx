@@ -20,7 +20,10 @@ export function Welcome() {
           <i class="p d out" aria-hidden="true" />
         </p>
         <h1>No chats yet</h1>
-        <p>Write to someone who has an account here.{maySignUp() && " Or try it alone: a second window can be a second person."}</p>
+        <p>
+          Write to someone who has an account here.
+          {maySignUp() && " Or try it alone: a second window can be a second person."}
+        </p>
         {maySignUp() && <Steps />}
         <Invite />
         <p>
@@ -70,5 +73,11 @@ function Steps() {
 }
 
 function Invite() {
-  return useMe()?.role === "admin" ? <p><a class="btn" href="#/admin/invitations">Invite people</a></p> : null;
+  return useMe()?.role === "admin" ? (
+    <p>
+      <a class="btn" href="#/admin/invitations">
+        Invite people
+      </a>
+    </p>
+  ) : null;
 }

@@ -1,14 +1,14 @@
 /** The messages that mention the reader, newest first. Each leads to its place in the chat or in its thread. */
 
-import { messageAt, type ChannelEvent, type Mention } from "@throng/client";
+import { type ChannelEvent, type Mention, messageAt } from "@throng/client";
 import { useEffect, useState } from "preact/hooks";
+import { hrefOf } from "../base/route.ts";
+import { summary } from "../conversation/message-parts.tsx";
 import { sentence } from "../model/errors.ts";
 import { brief } from "../model/time.ts";
-import { hrefOf } from "../base/route.ts";
 import { ChatFace } from "../ui/face.tsx";
 import { Problem } from "../ui/field.tsx";
 import { useSession, useToday, useView } from "../ui/hooks.ts";
-import { summary } from "../conversation/message-parts.tsx";
 
 /** Mentions in one answer. */
 const PAGE = 50;
@@ -42,7 +42,9 @@ export function Mentions({ unread }: { unread: number }) {
   };
   return (
     <>
-      {list?.map((mention) => <MentionRow key={mention.number} mention={mention} />)}
+      {list?.map((mention) => (
+        <MentionRow key={mention.number} mention={mention} />
+      ))}
       {list && list.length >= PAGE && list.length % PAGE === 0 && (
         <li class="note">
           <button type="button" class="txt" onClick={more}>
@@ -50,7 +52,9 @@ export function Mentions({ unread }: { unread: number }) {
           </button>
         </li>
       )}
-      {list && !list.length && <li class="note">When someone writes @ and your name in a group, or answers you there, you find it here.</li>}
+      {list && !list.length && (
+        <li class="note">When someone writes @ and your name in a group, or answers you there, you find it here.</li>
+      )}
       {problem && (
         <li class="note">
           <Problem>{problem}</Problem>
@@ -73,7 +77,10 @@ function MentionRow({ mention: { channel: id, seq } }: { mention: Mention }) {
   const title = session.title(info);
   return (
     <li>
-      <a class="row" href={event?.threadOnly ? hrefOf.thread(id, event.thread!, event.seq) : hrefOf.message(id, event?.seq ?? seq)}>
+      <a
+        class="row"
+        href={event?.threadOnly ? hrefOf.thread(id, event.thread!, event.seq) : hrefOf.message(id, event?.seq ?? seq)}
+      >
         <ChatFace info={info} name={title} />
         <b class="cut">{title || "…"}</b>
         {event ? <time dateTime={new Date(event.time).toISOString()}>{brief(event.time, now)}</time> : <time />}

@@ -1,10 +1,10 @@
 /** The chats that strangers have begun. */
 
 import { useEffect, useRef } from "preact/hooks";
-import { ChatRow } from "./chat-row.tsx";
 import { useNarrow } from "../ui/hooks.ts";
 import { Icon } from "../ui/icons.tsx";
 import type { RequestListProps } from "../ui/more-api.ts";
+import { ChatRow } from "./chat-row.tsx";
 
 export function RequestList({ requests, current, onBack }: RequestListProps) {
   const Title = useNarrow() ? "h1" : "h2";

@@ -1,4 +1,7 @@
-/** Which rows of the list of chats are drawn. Someone with hundreds of chats would otherwise wait for all of their names. */
+/**
+ * Which rows of the list of chats are drawn. Someone with hundreds of chats would otherwise wait for all of their
+ * names.
+ */
 
 import { useLayoutEffect, useRef, useState } from "preact/hooks";
 import { useSession } from "../ui/hooks.ts";

@@ -13,5 +13,7 @@ export const isEditable = (message: ChannelEvent): boolean => message.own && !is
 export function lastChangeOf(events: readonly ChannelEvent[], seqs: readonly number[]): number | undefined {
   const target = ({ attributes }: ChannelEvent) =>
     attributes.get(TARGET)?.reduce((sum, byte, at) => sum * 256 + (at ? byte : byte & 0x3f), 0);
-  return seqs.length ? events.findLast((event) => event.kind === "change" && seqs.includes(target(event) ?? 0))?.seq : undefined;
+  return seqs.length
+    ? events.findLast((event) => event.kind === "change" && seqs.includes(target(event) ?? 0))?.seq
+    : undefined;
 }

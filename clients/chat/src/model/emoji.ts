@@ -20,7 +20,11 @@ const COMMON = `👍 ❤️ 😂 🎉 🙏 👀 ✅ 🔥 👎 👏 👋 💪 �
 /** One letter matches more than a thousand. */
 const FOUND_MAX = 200;
 
-const spaced = (text: string) => ` ${text.toLowerCase().replace(/[\s:,_-]+/g, " ").trim()}`;
+const spaced = (text: string) =>
+  ` ${text
+    .toLowerCase()
+    .replace(/[\s:,_-]+/g, " ")
+    .trim()}`;
 
 export class Emojis {
   readonly groups: readonly (readonly Emoji[])[];
@@ -40,12 +44,16 @@ export class Emojis {
     this.#all = [...new Set([...this.common, ...all])];
   }
 
-  /** Emoji that have a word beginning with each word of the text. Those with this name, or this beginning, are first. */
+  /**
+   * Emoji that have a word beginning with each word of the text. Those with this name, or this beginning, are first.
+   */
   find(text: string): readonly Emoji[] {
     const query = spaced(text);
     const words = query.split(/(?= )/);
     const rank = ({ name }: Emoji) => Number(spaced(name) === query) + Number(spaced(name).startsWith(query));
-    const found = this.#all.filter((one) => one.char === text.trim() || words.every((word) => one.words.includes(word)));
+    const found = this.#all.filter(
+      (one) => one.char === text.trim() || words.every((word) => one.words.includes(word)),
+    );
     return found.sort((a, b) => rank(b) - rank(a)).slice(0, FOUND_MAX);
   }
 }

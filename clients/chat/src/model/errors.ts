@@ -4,9 +4,34 @@ import type { ThrongError } from "@throng/client";
 import { duration } from "./time.ts";
 
 export type Action =
-  | "sign up" | "log in" | "rename" | "notify" | "find" | "open" | "create" | "join" | "add" | "leave"
-  | "send" | "change" | "pin" | "configure" | "moderate" | "flag" | "list" | "device" | "password"
-  | "request" | "edit" | "forward" | "photo" | "invite" | "accept" | "delete" | "webhook" | "manage";
+  | "sign up"
+  | "log in"
+  | "rename"
+  | "notify"
+  | "find"
+  | "open"
+  | "create"
+  | "join"
+  | "add"
+  | "leave"
+  | "send"
+  | "change"
+  | "pin"
+  | "configure"
+  | "moderate"
+  | "flag"
+  | "list"
+  | "device"
+  | "password"
+  | "request"
+  | "edit"
+  | "forward"
+  | "photo"
+  | "invite"
+  | "accept"
+  | "delete"
+  | "webhook"
+  | "manage";
 
 const SENTENCES: Partial<Record<string, string | Partial<Record<Action, string>>>> = {
   offline: "The server can’t be reached. Check your connection and try again.",

@@ -26,6 +26,7 @@ export function frameOf({ width = 1, height = 1 }: Attachment): { inlineSize: st
 export function labelOf(files: readonly Attachment[]): string {
   const [first] = files;
   if (!first) return "";
-  if (files.length > 1) return `${files.length} ${files.every((file) => kindOf(file) === "photo") ? "photos" : "files"}`;
+  if (files.length > 1)
+    return `${files.length} ${files.every((file) => kindOf(file) === "photo") ? "photos" : "files"}`;
   return { photo: "Photo", video: "Video", voice: "Voice note", file: first.name ?? "File" }[kindOf(first)];
 }

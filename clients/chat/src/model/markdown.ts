@@ -3,7 +3,7 @@
 import type { Token } from "markdown-it";
 import { linkTo } from "./links.ts";
 import { parser } from "./markdown-rules.ts";
-import { pieces, type Branch, type Budget, type Format, type Part } from "./parts.ts";
+import { type Branch, type Budget, type Format, type Part, pieces } from "./parts.ts";
 
 /** Four lists in each other, with bold italics in the last. The parser drops what is deeper than 20. */
 const DEPTH_MAX = 12;

@@ -39,7 +39,11 @@ export function namesIn(text: string): readonly At[] {
 const MENTIONS_MAX = 50;
 
 /** Whom a message mentions, as the SDK wants it. `quoted`: the sender of the message that it answers. */
-export function mentioned(text: string, people: readonly Mentionable[], quoted?: UserId): readonly UserId[] | "everyone" {
+export function mentioned(
+  text: string,
+  people: readonly Mentionable[],
+  quoted?: UserId,
+): readonly UserId[] | "everyone" {
   const names = new Set(namesIn(text).map(({ name }) => name));
   const found = people.filter(({ name }) => names.has(name));
   const author = people.find(({ user }) => quoted && user === quoted);
@@ -62,6 +66,9 @@ export function typedName(text: string): { readonly start: number; readonly quer
 /** People with a word that begins like the typed text. */
 export function suggest(query: string, people: readonly Mentionable[], most: number): readonly Mentionable[] {
   const fits = ({ name, label }: Mentionable) =>
-    `${name} ${label}`.toLowerCase().split(/\s+/).some((word) => word.startsWith(query));
+    `${name} ${label}`
+      .toLowerCase()
+      .split(/\s+/)
+      .some((word) => word.startsWith(query));
   return people.filter(fits).slice(0, most);
 }

@@ -24,7 +24,10 @@ export const shortened = (name: string): string => name.replace(/^(.{14}).{3,}$/
 
 /** A name for comparing and searching: without case, accents, spaces and invisible characters. */
 export function folded(name: string): string {
-  return name.normalize("NFKD").replace(/[\p{M}\p{C}\s]/gu, "").toLowerCase();
+  return name
+    .normalize("NFKD")
+    .replace(/[\p{M}\p{C}\s]/gu, "")
+    .toLowerCase();
 }
 
 /** Returns a test of whether a name contains every word of the query. */
@@ -37,7 +40,9 @@ export function matches(query: string): (name: string) => boolean {
 }
 
 /** The name to show for each group that has one. If another one has it too, the end of the id follows. */
-export function distinctTitles(groups: Iterable<readonly [ChannelId, { name: string }]>): ReadonlyMap<ChannelId, string> {
+export function distinctTitles(
+  groups: Iterable<readonly [ChannelId, { name: string }]>,
+): ReadonlyMap<ChannelId, string> {
   // Twice, because a name could also imitate the form with the id.
   return new Map(withIds(withIds([...groups].flatMap(([id, { name }]) => (name ? [[id, name] as const] : [])))));
 }
@@ -56,7 +61,10 @@ function withIds(titles: readonly (readonly [ChannelId, string])[]): (readonly [
 /** The name to show for each person. If another one has it too, in either of their names, the username follows. */
 export function distinctNames(profiles: readonly Profile[]): ReadonlyMap<UserId, string> {
   // The app calls the reader "you".
-  const holders = new Map([["you", 1], ["deletedaccount", 1]]);
+  const holders = new Map([
+    ["you", 1],
+    ["deletedaccount", 1],
+  ]);
   const keys = profiles.map(({ name, displayName }) => folded(displayName || name));
   for (const [at, { name }] of profiles.entries()) {
     for (const key of new Set([name, keys[at] ?? ""])) holders.set(key, (holders.get(key) ?? 0) + 1);
@@ -77,4 +85,5 @@ export const isWebhook = (user: UserId): boolean => user.endsWith("bbbbbbbbbbbb"
 export const isErased = (name = ""): boolean => name.startsWith("deleted-");
 
 /** The line below a display name. */
-export const handleOf = ({ id, name, bot }: Profile): string => (isErased(name) ? "" : isWebhook(id) ? "Webhook" : `${bot ? "Bot · " : ""}@${name}`);
+export const handleOf = ({ id, name, bot }: Profile): string =>
+  isErased(name) ? "" : isWebhook(id) ? "Webhook" : `${bot ? "Bot · " : ""}@${name}`;

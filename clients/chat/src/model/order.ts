@@ -3,8 +3,8 @@
 import type { ChannelId, ChannelInfo } from "@throng/client";
 
 /**
- * Keeps rows in their places while someone points at one of them. A chat that was not in the list follows the next newer one,
- * since a long list loads in parts.
+ * Keeps rows in their places while someone points at one of them. A chat that was not in the list follows the next
+ * newer one, since a long list loads in parts.
  */
 export function steady<T extends { readonly id: string }>(held: readonly T[], channels: readonly T[]): readonly T[] {
   const place = new Map(held.map(({ id }, index) => [id, index]));

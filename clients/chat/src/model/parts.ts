@@ -1,8 +1,8 @@
 /** The text of a message as a tree, of which the screen makes elements. No part of it is ever read as HTML. */
 
-import { addressesIn, linkTo, type Link } from "./links.ts";
+import { addressesIn, type Link, linkTo } from "./links.ts";
 import { namesIn } from "./mentions.ts";
-import { beginning, blocks, type Block } from "./text.ts";
+import { type Block, beginning, blocks } from "./text.ts";
 
 export type Part =
   | string
@@ -49,7 +49,19 @@ export function partsOf(text: string, isUnfolded: boolean, format?: Format): rea
   const all = isUnfolded ? blocks(text) : beginning(blocks(text));
   const parts: Part[] = [];
   for (const [at, block] of all.entries()) {
-    if (budget.left <= 0) return [...parts, { type: "p", parts: [all.slice(at).map(({ text }) => text).join("\n")] }];
+    if (budget.left <= 0)
+      return [
+        ...parts,
+        {
+          type: "p",
+          parts: [
+            all
+              .slice(at)
+              .map(({ text }) => text)
+              .join("\n"),
+          ],
+        },
+      ];
     budget.left -= 1;
     if (block.type === "fence") {
       parts.push(block);

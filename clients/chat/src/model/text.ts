@@ -67,12 +67,21 @@ const LINE_MARKS = /^ *(?:(?:>+|[-+*]) +)+(?=\S)/gm;
 const LABELLED = /\[([^[\]]+)\]\((?:https?|mailto):\S+\)/g;
 const SPANS = /(`{1,2})([^`].*?)\1|(?<![\w\\/@*~-])(\*{1,3}|_{1,3}|~~)(?![\s*~])(.*?[^\s\\])\3(?![a-z\d*])/gi;
 
-/** A message on one line and without markup, for the list of chats and notifications. They do not wait for a library. */
+/**
+ * A message on one line and without markup, for the list of chats and notifications. They do not wait for a library.
+ */
 export function oneLine(text: string): string {
   const bare = (marked: string): string => marked.replace(SPANS, (_, __, code, ___, inner) => code ?? bare(inner));
-  const pieces = text.slice(0, PREVIEW_CHARS).replace(LINE_MARKS, "").split(/```(?:[\w+#-]*$)?/m);
+  const pieces = text
+    .slice(0, PREVIEW_CHARS)
+    .replace(LINE_MARKS, "")
+    .split(/```(?:[\w+#-]*$)?/m);
   const words = pieces.map((piece, at) => (at % 2 ? piece : bare(piece.replace(LABELLED, "$1"))));
-  return words.join("").replace(/[\s\u202a-\u202e]+/g, " ").trim().slice(0, 200);
+  return words
+    .join("")
+    .replace(/[\s\u202a-\u202e]+/g, " ")
+    .trim()
+    .slice(0, 200);
 }
 
 const LONG_LINES = 16;

@@ -5,7 +5,7 @@
  * Edits, deletions and reactions have no rows: the SDK applies them to their messages.
  */
 
-import { noticeOf, type ChannelEvent, type ChannelInfo, type UserId } from "@throng/client";
+import { type ChannelEvent, type ChannelInfo, noticeOf, type UserId } from "@throng/client";
 import { list, type NameOf } from "./names.ts";
 import { noticeText } from "./notices.ts";
 import { day } from "./time.ts";
@@ -13,7 +13,13 @@ import { day } from "./time.ts";
 export type Row =
   | { readonly type: "day"; readonly key: string; readonly seq: number; readonly time: number }
   | { readonly type: "fresh"; readonly key: string; readonly seq: number; readonly count: number }
-  | { readonly type: "message"; readonly key: string; readonly seq: number; readonly event: ChannelEvent; readonly first: boolean }
+  | {
+      readonly type: "message";
+      readonly key: string;
+      readonly seq: number;
+      readonly event: ChannelEvent;
+      readonly first: boolean;
+    }
   | { readonly type: "members"; readonly key: string; readonly seq: number; readonly text: string };
 
 /** The new messages since the reader last looked: `count` of them, from this event on. */
@@ -56,7 +62,12 @@ export function transcript(
     if (isMessage && group.length === 1) {
       rows.push({ type: "message", key: event.key, seq, event, first: !continues(before, event) });
     } else {
-      rows.push({ type: "members", key: event.key, seq, text: isMessage ? `${group.length} more messages were deleted` : happening(group, reader) });
+      rows.push({
+        type: "members",
+        key: event.key,
+        seq,
+        text: isMessage ? `${group.length} more messages were deleted` : happening(group, reader),
+      });
     }
     before = group.length > 1 ? { ...event, kind: "other" } : event;
   }

@@ -1,9 +1,9 @@
 /** Installs the service worker, and notices when the server has another build of the app than this page. */
 
-import { assetsIn } from "../model/assets.ts";
 import { SERVER } from "../base/server.ts";
-import type { Session } from "./session.ts";
 import { Value } from "../base/value.ts";
+import { assetsIn } from "../model/assets.ts";
+import type { Session } from "./session.ts";
 
 /** A page that becomes visible checks at most this often. */
 const CHECK_MS = 5 * 60_000;
@@ -14,7 +14,9 @@ export const isOutdated = new Value(false);
 export const registerWorker = async (): Promise<ServiceWorkerRegistration | undefined> =>
   navigator.serviceWorker?.register("service-worker.js");
 
-/** A new build ends all sessions, so every connection is a reason to check. An installed app may stay open for weeks. */
+/**
+ * A new build ends all sessions, so every connection is a reason to check. An installed app may stay open for weeks.
+ */
 export function watchBuilds({ client: { state }, ended }: Session): void {
   let checkedAt = 0;
   const checkIfOnline = () => {
@@ -23,7 +25,9 @@ export function watchBuilds({ client: { state }, ended }: Session): void {
     check().catch(() => {}); // again at the next connection
   };
   ended.addEventListener("abort", state.subscribe(checkIfOnline));
-  document.addEventListener("visibilitychange", () => Date.now() - checkedAt > CHECK_MS && checkIfOnline(), { signal: ended });
+  document.addEventListener("visibilitychange", () => Date.now() - checkedAt > CHECK_MS && checkIfOnline(), {
+    signal: ended,
+  });
   checkIfOnline();
 }
 

@@ -1,8 +1,8 @@
 /** Runs `model/connection.ts` on the clock of the page. */
 
 import type { Client } from "@throng/client";
-import { phase, type Phase } from "../model/connection.ts";
 import { Value } from "../base/value.ts";
+import { type Phase, phase } from "../model/connection.ts";
 
 export class Connection extends Value<Phase> {
   readonly #client: Client;

@@ -4,11 +4,17 @@
  */
 
 import {
-  noticeOf, type ChannelId, type ChannelInfo, type ChannelSettings, type Client, type OwnRole, type UserId,
+  type ChannelId,
+  type ChannelInfo,
+  type ChannelSettings,
+  type Client,
+  noticeOf,
+  type OwnRole,
+  type UserId,
 } from "@throng/client";
-import { distinctTitles } from "../model/names.ts";
 import { read, write } from "../base/storage.ts";
 import { Value } from "../base/value.ts";
+import { distinctTitles } from "../model/names.ts";
 
 export type Group = ChannelSettings & OwnRole;
 

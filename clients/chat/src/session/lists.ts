@@ -1,9 +1,9 @@
 /** Contacts and blocked people. The server reports no changes, so a screen loads a list when it opens. */
 
 import { blocks, contacts, type PeopleList, type UserId } from "@throng/client";
+import { Value } from "../base/value.ts";
 import type { People } from "./people.ts";
 import type { Session } from "./session.ts";
-import { Value } from "../base/value.ts";
 
 /** The value is undefined until the list is loaded. */
 export class List extends Value<readonly UserId[] | undefined> {

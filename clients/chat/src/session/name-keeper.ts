@@ -1,6 +1,6 @@
 /** Stores the names that a session has loaded. It loads none itself. */
 
-import { writeNames, type Names } from "../base/names.ts";
+import { type Names, writeNames } from "../base/names.ts";
 import type { Session } from "./session.ts";
 
 const TITLES_MAX = 500;

@@ -1,8 +1,8 @@
 /** The notifications of one account that are on the screen. They follow their messages while a page is open. */
 
-import { eventAt, type ChannelEvent, type ChannelId, type ChannelInfo } from "@throng/client";
+import { type ChannelEvent, type ChannelId, type ChannelInfo, eventAt } from "@throng/client";
 import { gist } from "../base/gist.ts";
-import { tagOf, type Push } from "../base/push-messages.ts";
+import { type Push, tagOf } from "../base/push-messages.ts";
 import type { Session } from "./session.ts";
 
 /** Reactions look like edits and deletions in the list of chats, so a message is checked at most this often. */
@@ -33,7 +33,9 @@ export class Notifications {
 
   /** Closes that of a chat, or all. */
   withdraw(channel?: ChannelId): Promise<void> {
-    return this.#inTurn(async () => { for (const notification of await this.#list(channel)) notification.close(); });
+    return this.#inTurn(async () => {
+      for (const notification of await this.#list(channel)) notification.close();
+    });
   }
 
   /** Follows those that were shown before this page was open. */

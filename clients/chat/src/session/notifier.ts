@@ -3,19 +3,19 @@
  * open, it does so itself; without one, the server tells the service worker.
  */
 
+import type { ChannelId } from "@throng/client";
 import { subscribe, unsubscribe } from "@throng/client/push";
 import { shareLogin, unshareLogin } from "@throng/client/worker";
-import type { ChannelId } from "@throng/client";
-import { registerWorker } from "./builds.ts";
-import { calls } from "../model/attention.ts";
-import { Notifications } from "./notifications.ts";
 import type { Asked, Opened } from "../base/push-messages.ts";
-import { SERVER } from "../base/server.ts";
-import { Quiet } from "./quiet.ts";
 import { go, hrefOf, route } from "../base/route.ts";
-import type { Leaving, Session } from "./session.ts";
+import { SERVER } from "../base/server.ts";
 import { read, write } from "../base/storage.ts";
 import { Value } from "../base/value.ts";
+import { calls } from "../model/attention.ts";
+import { registerWorker } from "./builds.ts";
+import { Notifications } from "./notifications.ts";
+import { Quiet } from "./quiet.ts";
+import type { Leaving, Session } from "./session.ts";
 
 /** In this time, the reader may see a message in this or another window, or on another device. */
 const UNSEEN_MS = 700;
@@ -45,8 +45,14 @@ export class Notifier extends Value<Notifying> {
     else {
       const { signal } = this.#end;
       navigator.serviceWorker.addEventListener("message", (event) => this.#answer(event), { signal });
-      signal.addEventListener("abort", session.client.channels.subscribe(() => this.#watch()));
-      signal.addEventListener("abort", session.client.state.subscribe(() => this.#shown.checkSoon()));
+      signal.addEventListener(
+        "abort",
+        session.client.channels.subscribe(() => this.#watch()),
+      );
+      signal.addEventListener(
+        "abort",
+        session.client.state.subscribe(() => this.#shown.checkSoon()),
+      );
       this.#watch(); // notes what is unread already, so that the next message counts as new
       if (Notification.permission === "denied") this.set("blocked");
       else if (read(this.#key) && Notification.permission === "granted") void this.#start();

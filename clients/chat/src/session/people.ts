@@ -4,8 +4,8 @@
  */
 
 import type { Accounts, ChannelId, ChannelInfo, Client, Member, Profile, ThrongError, UserId } from "@throng/client";
-import { distinctNames } from "../model/names.ts";
 import { Value } from "../base/value.ts";
+import { distinctNames } from "../model/names.ts";
 
 /** Profiles in one request (the server's limit). */
 const BATCH = 100;
@@ -131,7 +131,9 @@ export class People extends Value<Known> {
     }
   }
 
-  /** Asks the server directly, because `profiles` of the SDK answers from memory. After a failure, the old names stay. */
+  /**
+   * Asks the server directly, because `profiles` of the SDK answers from memory. After a failure, the old names stay.
+   */
   async #loadStale(): Promise<void> {
     while (this.#staleUsers.size) {
       const ids = [...this.#staleUsers].slice(0, BATCH);

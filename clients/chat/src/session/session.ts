@@ -1,21 +1,28 @@
 /** Everything that belongs to one signed-in account in this window. */
 
 import {
-  browserStore, connect, type Account, type Accounts, type ChannelId, type ChannelInfo, type Client, type UserId,
+  type Account,
+  type Accounts,
+  browserStore,
+  type ChannelId,
+  type ChannelInfo,
+  type Client,
+  connect,
+  type UserId,
 } from "@throng/client";
 import { encryption } from "@throng/client/encryption";
 import type { FileOutbox } from "@throng/client/files";
-import { Connection } from "./connection.ts";
-import { Drafts } from "./drafts.ts";
-import { Groups } from "./groups.ts";
-import { EVERYONE, type Mentionable } from "../model/mentions.ts";
-import { list } from "../model/names.ts";
-import { has } from "../model/roles.ts";
-import { NO_NAMES, deleteNames, readNames } from "../base/names.ts";
-import { People } from "./people.ts";
+import { deleteNames, NO_NAMES, readNames } from "../base/names.ts";
 import { SERVER } from "../base/server.ts";
 import { read, write } from "../base/storage.ts";
 import { Value } from "../base/value.ts";
+import { EVERYONE, type Mentionable } from "../model/mentions.ts";
+import { list } from "../model/names.ts";
+import { has } from "../model/roles.ts";
+import { Connection } from "./connection.ts";
+import { Drafts } from "./drafts.ts";
+import { Groups } from "./groups.ts";
+import { People } from "./people.ts";
 
 /** Prefix of a key in the storage. It outlasts a logout, so that the next login does not reveal the user. */
 const INVISIBLE = "throng.invisible.";
@@ -65,14 +72,25 @@ export class Session {
     this.me = account.profile.id;
     const invisible = !!read(INVISIBLE + this.me);
     const store = browserStore(account);
-    this.client = connect({ url: SERVER, token: accounts.token, store, app: "throng-chat/0.1", invisible, summaries: true, encryption });
+    this.client = connect({
+      url: SERVER,
+      token: accounts.token,
+      store,
+      app: "throng-chat/0.1",
+      invisible,
+      summaries: true,
+      encryption,
+    });
     this.connection = new Connection(this.client);
     this.people = new People(this.client, accounts, account.profile);
     this.groups = new Groups(this.client, this.me);
     this.drafts = new Drafts(this.me);
     this.restored = readNames(this.me).then((names) => {
       this.stored = names;
-      this.people.remember(names.people.filter(({ id }) => !this.people.snapshot.profiles.has(id)), 0);
+      this.people.remember(
+        names.people.filter(({ id }) => !this.people.snapshot.profiles.has(id)),
+        0,
+      );
     });
     this.client.state.subscribe(() => this.#leaveIfRefused());
     const onStorage = ({ key }: StorageEvent) => {

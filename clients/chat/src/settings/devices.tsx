@@ -1,6 +1,6 @@
 /** The devices on which the user is logged in. */
 
-import { devices, type Device } from "@throng/client";
+import { type Device, devices } from "@throng/client";
 import { useEffect, useRef, useState } from "preact/hooks";
 import { OwnPassword } from "../account/form.tsx";
 import { activity } from "../model/time.ts";

@@ -1,7 +1,7 @@
 /** The user's contacts, and the people whom the user has blocked. */
 
 import { useEffect } from "preact/hooks";
-import { listsOf, type List } from "../session/lists.ts";
+import { type List, listsOf } from "../session/lists.ts";
 import { Face } from "../ui/face.tsx";
 import { Problem } from "../ui/field.tsx";
 import { useSession, useView } from "../ui/hooks.ts";
@@ -41,7 +41,9 @@ function Listed({ list, title, remove, empty }: ListedProps) {
           <li key={user} class="set">
             <Face user={user} name={people.nameOf(user)} size="big" />
             <div>
-              <b class="cut"><Name user={user}>{people.nameOf(user) ?? "…"}</Name></b>
+              <b class="cut">
+                <Name user={user}>{people.nameOf(user) ?? "…"}</Name>
+              </b>
               <small class="soft cut">@{people.profile(user)?.name}</small>
             </div>
             <button type="button" class="btn sm" onClick={() => attempt(list.change(user, false))}>

@@ -6,13 +6,13 @@ import { KeySettings } from "../encryption/dialogs.tsx";
 import { Photo } from "../finding/photo.tsx";
 import { directoryOf } from "../finding/server.ts";
 import { sentence } from "../model/errors.ts";
-import { notifierOf, type Notifying } from "../session/notifier.ts";
-import { Devices } from "./devices.tsx";
+import { type Notifying, notifierOf } from "../session/notifier.ts";
 import { Dialog } from "../ui/dialog.tsx";
-import { DoNotDisturb } from "./do-not-disturb.tsx";
 import { Face } from "../ui/face.tsx";
 import { Field, Problem } from "../ui/field.tsx";
 import { useSession, useView } from "../ui/hooks.ts";
+import { Devices } from "./devices.tsx";
+import { DoNotDisturb } from "./do-not-disturb.tsx";
 import { Password } from "./password.tsx";
 import { PeopleSettings } from "./people-settings.tsx";
 
@@ -82,7 +82,12 @@ function Name({ onSaved }: { onSaved: () => void }) {
   const name = profile?.displayName || profile?.name || "";
   return (
     <form class="fields" onSubmit={submit}>
-      <Field label="Display name" name="name" value={name} hint="Others see this name. You still log in with your username." />
+      <Field
+        label="Display name"
+        name="name"
+        value={name}
+        hint="Others see this name. You still log in with your username."
+      />
       <Problem>{problem}</Problem>
       <button class="btn">Save name</button>
     </form>
@@ -117,7 +122,10 @@ function Receipts() {
   const { accounts } = useSession();
   const [isOn, setOn] = useState<boolean>();
   useEffect(() => {
-    accounts.settings().then(({ readReceipts }) => setOn(readReceipts), () => {});
+    accounts.settings().then(
+      ({ readReceipts }) => setOn(readReceipts),
+      () => {},
+    );
   }, [accounts]);
   return (
     <Switch
@@ -148,7 +156,10 @@ function Findable() {
   const { accounts } = useSession();
   const [isOn, setOn] = useState<boolean>();
   useEffect(() => {
-    accounts.me().then(({ findable }) => setOn(findable !== false), () => {});
+    accounts.me().then(
+      ({ findable }) => setOn(findable !== false),
+      () => {},
+    );
   }, [accounts]);
   return (
     <Switch
@@ -176,7 +187,9 @@ export function Switch({ label, hint, isOn, isPossible, onChange }: SwitchProps)
   const toggle = () => {
     setProblem("");
     // The browser has moved the switch already, which may have to move back.
-    void onChange().catch((error) => setProblem(sentence(error, "notify"))).finally(() => redraw({}));
+    void onChange()
+      .catch((error) => setProblem(sentence(error, "notify")))
+      .finally(() => redraw({}));
   };
   return (
     <section class="switch">

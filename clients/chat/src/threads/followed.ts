@@ -1,7 +1,7 @@
 /** The threads that the reader follows, once for each session. */
 
 import type { ChannelId } from "@throng/client";
-import { followedThreads, type FollowedThread, type FollowedThreads } from "@throng/client/threads";
+import { type FollowedThread, type FollowedThreads, followedThreads } from "@throng/client/threads";
 import type { Session } from "../session/session.ts";
 import { useSession, useView } from "../ui/hooks.ts";
 

@@ -1,16 +1,16 @@
 /** The threads that the reader follows: those with unread replies first, and the most recently active among each. */
 
-import { eventAt, type ChannelEvent } from "@throng/client";
+import { type ChannelEvent, eventAt } from "@throng/client";
 import type { FollowedThread } from "@throng/client/threads";
 import { useEffect, useRef, useState } from "preact/hooks";
+import { hrefOf, route } from "../base/route.ts";
+import { summary } from "../conversation/message-parts.tsx";
 import { plural } from "../model/names.ts";
 import { steady } from "../model/order.ts";
 import { brief } from "../model/time.ts";
-import { hrefOf, route } from "../base/route.ts";
 import { ChatFace } from "../ui/face.tsx";
 import { Problem } from "../ui/field.tsx";
 import { useSession, useToday, useView } from "../ui/hooks.ts";
-import { summary } from "../conversation/message-parts.tsx";
 import { useAttempt } from "../ui/use-attempt.ts";
 import { useFollowed } from "./followed.ts";
 import { Count } from "./news.tsx";
@@ -35,7 +35,9 @@ export function Threads() {
   const rows = (shown.current = isHeld ? steady(shown.current, sorted) : sorted);
   return (
     <>
-      {rows.slice(0, count).map((row) => <ThreadRow key={row.id} row={row} />)}
+      {rows.slice(0, count).map((row) => (
+        <ThreadRow key={row.id} row={row} />
+      ))}
       {rows.length > count && (
         <li class="note">
           <button type="button" class="txt" onClick={() => setCount(count + PAGE)}>
@@ -89,7 +91,10 @@ function useEvent(channel: string, seq: number): ChannelEvent | undefined {
   const [event, setEvent] = useState<ChannelEvent>();
   useEffect(() => {
     let isCurrent = true;
-    eventAt(client, channel, seq).then((found) => isCurrent && setEvent(found), () => {});
+    eventAt(client, channel, seq).then(
+      (found) => isCurrent && setEvent(found),
+      () => {},
+    );
     return () => void (isCurrent = false);
   }, [channel, seq]);
   return event;

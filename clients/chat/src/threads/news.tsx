@@ -26,10 +26,15 @@ export function NewReplies({ first }: { first: number }) {
 /** Leads to unread replies, since their first message may be far from the screen. `open`: the thread that is shown. */
 export function RepliesNotice({ open }: { open: number | undefined }) {
   const { channel, openThread } = useChat();
-  const rows = useFollowed().snapshot?.filter((row) => row.channel === channel.id && row.unread && row.first !== open) ?? [];
+  const rows =
+    useFollowed().snapshot?.filter((row) => row.channel === channel.id && row.unread && row.first !== open) ?? [];
   const [newest] = rows;
   if (!newest) return null;
-  const replies = plural(rows.reduce((sum, { unread }) => sum + unread, 0), "new reply", "new replies");
+  const replies = plural(
+    rows.reduce((sum, { unread }) => sum + unread, 0),
+    "new reply",
+    "new replies",
+  );
   return (
     <button type="button" class="btn sm replies-notice" onClick={() => openThread(newest.first)}>
       <Icon name="thread" />

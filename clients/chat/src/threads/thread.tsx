@@ -3,27 +3,27 @@
 import type { Timeline } from "@throng/client";
 import { isEncrypted } from "@throng/client/encryption";
 import { useEffect, useMemo, useRef, useState } from "preact/hooks";
-import { KeyNotice } from "../encryption/notices.tsx";
 import { gist } from "../base/gist.ts";
-import { mentioned, } from "../model/mentions.ts";
-import { plural } from "../model/names.ts";
-import { day } from "../model/time.ts";
-import { isNews, transcript, type Row } from "../model/transcript.ts";
-import { announce } from "../ui/announcer.tsx";
-import { ChatContext, LiveLinks, useChat, type Chat } from "../ui/chat-context.ts";
-import { complain } from "../ui/complaint.tsx";
 import { Composer, type ComposerHandle } from "../conversation/composer.tsx";
-import { Problem } from "../ui/field.tsx";
 import { History } from "../conversation/history.tsx";
-import { useNarrow, useSession, useView } from "../ui/hooks.ts";
-import { Icon } from "../ui/icons.tsx";
 import { onMessageKey } from "../conversation/message-keys.ts";
-import { Panel } from "../ui/panel.tsx";
 import { Scroller } from "../conversation/scroller.tsx";
 import { Unsent } from "../conversation/unsent.tsx";
+import { KeyNotice } from "../encryption/notices.tsx";
+import { mentioned } from "../model/mentions.ts";
+import { plural } from "../model/names.ts";
+import { day } from "../model/time.ts";
+import { isNews, type Row, transcript } from "../model/transcript.ts";
+import { announce } from "../ui/announcer.tsx";
+import { type Chat, ChatContext, LiveLinks, useChat } from "../ui/chat-context.ts";
+import { complain } from "../ui/complaint.tsx";
+import { Problem } from "../ui/field.tsx";
+import { useNarrow, useSession, useView } from "../ui/hooks.ts";
+import { Icon } from "../ui/icons.tsx";
+import type { ThreadProps } from "../ui/more-api.ts";
+import { Panel } from "../ui/panel.tsx";
 import { threadsOf } from "./followed.ts";
 import { useThread } from "./use-thread.ts";
-import type { ThreadProps } from "../ui/more-api.ts";
 
 /** Rows on the page. */
 const ROWS = 70;
@@ -35,7 +35,12 @@ export function Thread({ first, seq, people, silence, problem, onEdit, onClose, 
   const { channel } = useChat();
   const info = useView(channel.info);
   const place = useThread(channel, first, seq);
-  const { loaded: { root, replies, anchor }, row, isAtEnd, toEnd } = place;
+  const {
+    loaded: { root, replies, anchor },
+    row,
+    isAtEnd,
+    toEnd,
+  } = place;
   const composer = useRef<ComposerHandle>(null);
   const chat = useThreadChat(first, place, composer);
   const [alsoInChat, setAlsoInChat] = useState(false);
@@ -49,7 +54,9 @@ export function Thread({ first, seq, people, silence, problem, onEdit, onClose, 
   const unfollow = () => {
     composer.current?.focus();
     const done = () => announce("You no longer follow this thread");
-    threadsOf(session).unfollow(channel.id, first).then(done, (error) => complain(error, "flag"));
+    threadsOf(session)
+      .unfollow(channel.id, first)
+      .then(done, (error) => complain(error, "flag"));
   };
   const tools = row && (
     <button type="button" class="btn sm" title="Until you reply or are mentioned again" onClick={unfollow}>
@@ -57,7 +64,11 @@ export function Thread({ first, seq, people, silence, problem, onEdit, onClose, 
     </button>
   );
   const isGone = anchor && (root ? root.deleted : !replies.length);
-  const refusal = info.isRequest ? "Accept this request to reply." : isGone ? "This thread’s first message is gone." : silence;
+  const refusal = info.isRequest
+    ? "Accept this request to reply."
+    : isGone
+      ? "This thread’s first message is gone."
+      : silence;
   return (
     <ChatContext.Provider value={chat}>
       <Panel label="Thread" title="Thread" subtitle={session.title(info)} tools={tools} onClose={onClose}>
@@ -88,7 +99,11 @@ export function Thread({ first, seq, people, silence, problem, onEdit, onClose, 
           {anchor && (!isAtEnd || place.hasSkipped) && (
             <button type="button" class="btn jump" onClick={toEnd}>
               <Icon name={isAtEnd ? "tick" : "down"} />
-              {isAtEnd ? "Mark all as read" : row?.unread ? plural(row.unread, "new reply", "new replies") : "Jump to latest"}
+              {isAtEnd
+                ? "Mark all as read"
+                : row?.unread
+                  ? plural(row.unread, "new reply", "new replies")
+                  : "Jump to latest"}
             </button>
           )}
           {isNarrow && isEncrypted(channel.id) && <KeyNotice info={channel.info.snapshot} />}
@@ -112,7 +127,8 @@ type ComposerRef = { current: ComposerHandle | null };
 function useThreadChat(first: number, { part, go }: Place, composer: ComposerRef): Chat {
   const outer = useChat();
   return useMemo(() => {
-    const own = (seq: number) => (seq === first ? part.snapshot.root : part.snapshot.replies.find((one) => one.seq === seq));
+    const own = (seq: number) =>
+      seq === first ? part.snapshot.root : part.snapshot.replies.find((one) => one.seq === seq);
     const chat: Chat = {
       ...outer,
       thread: first,
@@ -143,7 +159,10 @@ function Replies({ place, composer }: { place: Place; composer: ComposerRef }) {
   const { me, people } = useSession();
   const chat = useChat();
   const timeline = useView(chat.channel.events);
-  const { loaded: { root, replies, hasOlder, hasNewer, anchor }, fresh } = place;
+  const {
+    loaded: { root, replies, hasOlder, hasNewer, anchor },
+    fresh,
+  } = place;
   const rows = useMemo((): readonly Row[] => {
     const below = transcript(replies, "group", fresh, { me, nameOf: people.nameOf });
     if (!root || hasOlder) return below;
@@ -197,7 +216,14 @@ function useAnnouncement({ events }: Timeline, first: number | undefined): void 
   const last = events.at(-1);
   const spoken = useRef(last?.seq);
   useEffect(() => {
-    if (last && spoken.current && last.seq > spoken.current && last.threadOnly && last.thread === first && isNews(last)) {
+    if (
+      last &&
+      spoken.current &&
+      last.seq > spoken.current &&
+      last.threadOnly &&
+      last.thread === first &&
+      isNews(last)
+    ) {
       announce(`${(last.sender && people.nameOf(last.sender)) ?? "New reply"}: ${last.text || gist(last)}`);
     }
     spoken.current = last?.seq;

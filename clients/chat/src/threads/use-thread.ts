@@ -3,11 +3,11 @@
 import type { Channel } from "@throng/client";
 import { threadWindow } from "@throng/client/threads";
 import { useEffect, useMemo, useRef, useState } from "preact/hooks";
-import { sentence } from "../model/errors.ts";
-import { isNews, type Fresh } from "../model/transcript.ts";
 import { hrefOf, replace } from "../base/route.ts";
-import { useAttention, useSession, useView } from "../ui/hooks.ts";
 import type { Goal, Sight } from "../conversation/scroller.tsx";
+import { sentence } from "../model/errors.ts";
+import { type Fresh, isNews } from "../model/transcript.ts";
+import { useAttention, useSession, useView } from "../ui/hooks.ts";
 import { rowOf, useFollowed } from "./followed.ts";
 
 interface Move extends Goal {
@@ -35,7 +35,14 @@ export function useThread(channel: Channel, first: number, link: number | undefi
 
   const { loading } = useView(channel.events);
   const isOnline = useView(client.state).status === "online";
-  useEffect(() => void threads.refresh().catch(() => {}).then(() => setReady(true)), []);
+  useEffect(
+    () =>
+      void threads
+        .refresh()
+        .catch(() => {})
+        .then(() => setReady(true)),
+    [],
+  );
   // It tries again when the connection returns.
   useEffect(() => {
     if (!isReady || (loading && isOnline) || (move.current && !problem && !link)) return;
@@ -46,7 +53,9 @@ export function useThread(channel: Channel, first: number, link: number | undefi
 
   const isWatched = useAttention();
   const [isAtEnd, setAtEnd] = useState(true);
-  const firstUnread = row?.unread ? loaded.replies.find((event) => isNews(event) && event.seq > row.read)?.seq : undefined;
+  const firstUnread = row?.unread
+    ? loaded.replies.find((event) => isNews(event) && event.seq > row.read)?.seq
+    : undefined;
   /** The move since which the reader has come past the first unread reply, or has gone to the end. */
   const [joined, setJoined] = useState<Move>();
   const onSight = (sight: Sight) => {
@@ -56,7 +65,8 @@ export function useThread(channel: Channel, first: number, link: number | undefi
     // A request that fails is made again at the next scroll.
     if (sight.wantsOlder) part.older().catch(() => {});
     if (sight.wantsNewer) part.newer().catch(() => {});
-    const isInOrder = !row?.unread || (loaded.from <= Math.max(row.read, first) + 1 && sight.first <= (firstUnread ?? Infinity));
+    const isInOrder =
+      !row?.unread || (loaded.from <= Math.max(row.read, first) + 1 && sight.first <= (firstUnread ?? Infinity));
     const isJoined = joined === goal || isInOrder || (!place && (heading === "down" || goal?.isChosen));
     if (isJoined) setJoined(goal);
     if (isJoined && isWatched && sight.last > first) threads.markRead(channel.id, first, sight.last);

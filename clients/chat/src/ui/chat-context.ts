@@ -10,7 +10,9 @@ export interface Chat {
   readonly thread?: number;
   /** Returns an event if it is loaded. */
   readonly find: (seq: number) => ChannelEvent | undefined;
-  /** Scrolls to a message, and loads it before if necessary. A reply opens its thread, unless only its place is wanted. */
+  /**
+   * Scrolls to a message, and loads it before if necessary. A reply opens its thread, unless only its place is wanted.
+   */
   readonly show: (seq: number, isPlace?: boolean) => void;
   readonly reply: (message: ChannelEvent) => void;
   readonly edit: (message: ChannelEvent) => void;

@@ -2,10 +2,10 @@
 
 import type { ChannelInfo } from "@throng/client";
 import { useLayoutEffect, useRef } from "preact/hooks";
-import { matches } from "../model/names.ts";
 import { route } from "../base/route.ts";
-import type { Session } from "../session/session.ts";
 import { Value } from "../base/value.ts";
+import { matches } from "../model/names.ts";
+import type { Session } from "../session/session.ts";
 import { useSession, useView } from "./hooks.ts";
 import { Icon } from "./icons.tsx";
 

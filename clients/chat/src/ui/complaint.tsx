@@ -1,8 +1,8 @@
 /** Says for a while why something outside of a form or a conversation was refused. */
 
 import { useEffect } from "preact/hooks";
-import { sentence, type Action } from "../model/errors.ts";
 import { Value } from "../base/value.ts";
+import { type Action, sentence } from "../model/errors.ts";
 import { Problem } from "./field.tsx";
 import { useView } from "./hooks.ts";
 

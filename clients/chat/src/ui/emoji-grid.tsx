@@ -2,11 +2,14 @@
 
 import table from "emoji-table";
 import { useState } from "preact/hooks";
-import { Emojis, GROUPS, TONES, withTone } from "../model/emoji.ts";
 import { read, write } from "../base/storage.ts";
+import { Emojis, GROUPS, TONES, withTone } from "../model/emoji.ts";
 
 const emojis = new Emojis(table);
-const TABS = [{ name: "Common", list: emojis.common }, ...emojis.groups.map((list, at) => ({ name: GROUPS[at], list }))];
+const TABS = [
+  { name: "Common", list: emojis.common },
+  ...emojis.groups.map((list, at) => ({ name: GROUPS[at], list })),
+];
 const TONE_KEY = "throng.skin-tone";
 const TONE_NAMES = ["none", "light", "medium-light", "medium", "medium-dark", "dark"];
 /** The same as in the style sheet. */
@@ -36,7 +39,13 @@ export function EmojiGrid({ query, onPick }: { query: string; onPick: (char: str
         {shown.map((emoji, at) => {
           const char = withTone(emoji, tone);
           return (
-            <button type="button" tabIndex={at ? -1 : 0} aria-label={emoji.name} title={emoji.name} onClick={() => onPick(char)}>
+            <button
+              type="button"
+              tabIndex={at ? -1 : 0}
+              aria-label={emoji.name}
+              title={emoji.name}
+              onClick={() => onPick(char)}
+            >
               {char}
             </button>
           );
@@ -45,14 +54,22 @@ export function EmojiGrid({ query, onPick }: { query: string; onPick: (char: str
       </div>
       <div class="emoji-tabs" hidden={isSearch}>
         {TABS.map((one) => (
-          <button type="button" aria-label={one.name} title={one.name} aria-pressed={one === tab} onClick={() => setTab(one)}>
+          <button
+            type="button"
+            aria-label={one.name}
+            title={one.name}
+            aria-pressed={one === tab}
+            onClick={() => setTab(one)}
+          >
             {one.list[0]?.char}
           </button>
         ))}
       </div>
       <select aria-label="Skin tone" value={tone} onChange={({ currentTarget }) => chooseTone(currentTarget.value)}>
         {TONES.map((one, at) => (
-          <option value={one} aria-label={TONE_NAMES[at]}>✋{one}</option>
+          <option value={one} aria-label={TONE_NAMES[at]}>
+            ✋{one}
+          </option>
         ))}
       </select>
     </>

@@ -57,7 +57,11 @@ export function EmojiMenu({ id, onPick }: { id: string; onPick: (char: string) =
           if (event.key !== "Enter" || event.isComposing) return;
           event.preventDefault();
           if (grid) pick(grid.bestEmoji(query));
-          else loadGrid().then(({ bestEmoji }) => pick(bestEmoji(query)), () => {});
+          else
+            loadGrid().then(
+              ({ bestEmoji }) => pick(bestEmoji(query)),
+              () => {},
+            );
         }}
       />
       {grid && <grid.EmojiGrid query={query} onPick={pick} />}

@@ -1,10 +1,10 @@
 /** The faces of people and groups. Decoration: the name is always next to them. */
 
-import { groupPhoto, type ChannelId, type ChannelInfo, type UserId } from "@throng/client";
+import { type ChannelId, type ChannelInfo, groupPhoto, type UserId } from "@throng/client";
 import { useContext, useState } from "preact/hooks";
+import { addressOf } from "../base/server.ts";
 import { crowd, face, sign } from "../model/face.ts";
 import { initial } from "../model/text.ts";
-import { addressOf } from "../base/server.ts";
 import { SessionContext, useOnline, useSession } from "./hooks.ts";
 import { card } from "./name.tsx";
 

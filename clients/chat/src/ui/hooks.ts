@@ -1,9 +1,9 @@
 import type { UserId, View } from "@throng/client";
 import { createContext } from "preact";
 import { useContext, useEffect, useLayoutEffect, useReducer, useState } from "preact/hooks";
+import { Value } from "../base/value.ts";
 import { untilTomorrow } from "../model/time.ts";
 import type { Session } from "../session/session.ts";
-import { Value } from "../base/value.ts";
 
 export const SessionContext = createContext<Session | undefined>(undefined);
 

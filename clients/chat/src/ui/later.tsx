@@ -2,8 +2,8 @@
 
 import type { FunctionComponent } from "preact";
 import { useEffect } from "preact/hooks";
-import type { Session } from "../session/session.ts";
 import { Value } from "../base/value.ts";
+import type { Session } from "../session/session.ts";
 import { useView } from "./hooks.ts";
 import type { More } from "./more-api.ts";
 

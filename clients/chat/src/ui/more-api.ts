@@ -4,7 +4,17 @@
  */
 
 import type {
-  Account, Accounts, Attachment, Channel, ChannelEvent, ChannelId, ChannelInfo, SendOptions, Timeline, Unreadable, UserId,
+  Account,
+  Accounts,
+  Attachment,
+  Channel,
+  ChannelEvent,
+  ChannelId,
+  ChannelInfo,
+  SendOptions,
+  Timeline,
+  Unreadable,
+  UserId,
 } from "@throng/client";
 import type { ComponentChildren } from "preact";
 import type { Route } from "../base/route.ts";

@@ -18,13 +18,26 @@ interface NameProps {
 export function Distinct({ name, isGroup }: { name: string; isGroup?: boolean }) {
   // A group that ends with a username must not look like a chat with that person.
   const at = name.search(isGroup ? / #[\da-f]{4,32}$/ : / \(@[\w.-]+\)$/);
-  return at < 0 ? name : <><span class="cut">{name.slice(0, at)}</span><span class="tail cut">{name.slice(at)}</span></>;
+  return at < 0 ? (
+    name
+  ) : (
+    <>
+      <span class="cut">{name.slice(0, at)}</span>
+      <span class="tail cut">{name.slice(at)}</span>
+    </>
+  );
 }
 
 export function Name({ user, isSkipped, children }: NameProps) {
   if (!user) return <>{children}</>;
   return (
-    <button type="button" class="name" aria-haspopup="dialog" tabIndex={isSkipped ? -1 : 0} onClick={() => card.set(user)}>
+    <button
+      type="button"
+      class="name"
+      aria-haspopup="dialog"
+      tabIndex={isSkipped ? -1 : 0}
+      onClick={() => card.set(user)}
+    >
       {children}
     </button>
   );

@@ -1,5 +1,5 @@
 import { useState } from "preact/hooks";
-import { sentence, type Action } from "../model/errors.ts";
+import { type Action, sentence } from "../model/errors.ts";
 
 /** Returns why the last attempt failed, and a function that waits for the outcome of the next one. */
 export function useAttempt(action: Action): [problem: string, attempt: (outcome: Promise<unknown>) => void] {

@@ -5,11 +5,11 @@ import { isEncrypted } from "@throng/client/encryption";
 import { peek } from "@throng/client/peek";
 import { sharedToken } from "@throng/client/worker";
 import { gist } from "../base/gist.ts";
+import type { Names } from "../base/names.ts";
+import type { Push } from "../base/push-messages.ts";
 import { labelOf } from "../model/files.ts";
 import { distinctNames } from "../model/names.ts";
 import { oneLine } from "../model/text.ts";
-import type { Names } from "../base/names.ts";
-import type { Push } from "../base/push-messages.ts";
 
 declare const self: ServiceWorkerGlobalScope;
 
@@ -39,7 +39,11 @@ interface Message {
   readonly files?: readonly File[];
 }
 
-type File = Omit<Attachment, "placeholder" | "waveform"> & { placeholder?: string; waveform?: string; is_poster?: boolean };
+type File = Omit<Attachment, "placeholder" | "waveform"> & {
+  placeholder?: string;
+  waveform?: string;
+  is_poster?: boolean;
+};
 type Get = <T>(path: string) => Promise<T>;
 
 const tokens = new Map<UserId, Promise<string>>();
@@ -48,7 +52,10 @@ function tokenOf(user: UserId): Promise<string> {
   if (!tokens.has(user)) {
     const token = sharedToken(user, self.registration.scope);
     tokens.set(user, token);
-    token.then(() => setTimeout(() => tokens.delete(user), TOKEN_MS), () => tokens.delete(user));
+    token.then(
+      () => setTimeout(() => tokens.delete(user), TOKEN_MS),
+      () => tokens.delete(user),
+    );
   }
   return tokens.get(user)!;
 }
@@ -66,7 +73,9 @@ export async function describe(push: Push, { titles, people }: Names): Promise<W
     get<{ class: string; settings: { name?: string } }>(`channels/${push.channel}`),
   ]);
   const { seq } = message;
-  const { sender, text } = isEncrypted(push.channel) ? await decrypted(push, message) : { sender: message.sender_id, text: textOf(message) };
+  const { sender, text } = isEncrypted(push.channel)
+    ? await decrypted(push, message)
+    : { sender: message.sender_id, text: textOf(message) };
   type Users = { users: { id: UserId; name: string; display_name: string }[] };
   const { users } = await get<Users>(`users?ids=${sender}`).catch(() => ({ users: [] }));
   const fresh = users.map(({ id, name, display_name: displayName }) => ({ id, name, displayName }));
@@ -78,8 +87,8 @@ export async function describe(push: Push, { titles, people }: Names): Promise<W
 }
 
 /**
- * The newest message up to the event of the push message that may have caused it, or that such an edit has changed. It is nearly
- * always that event.
+ * The newest message up to the event of the push message that may have caused it, or that such an edit has changed. It
+ * is nearly always that event.
  */
 async function find({ user, channel, seq }: Push, get: Get): Promise<Message> {
   const page = (last: number, limit: number) =>
@@ -96,18 +105,22 @@ async function find({ user, channel, seq }: Push, get: Get): Promise<Message> {
 
 async function decrypted({ user, channel }: Push, { seq, state, sender_id: sender, call }: Message) {
   if (state === "erased" || call) return { sender, text: call ? "Call" : "Message deleted" };
-  const found = await peek({ url: self.registration.scope, token: () => tokenOf(user) }, user, channel, seq).catch(() => {});
+  const found = await peek({ url: self.registration.scope, token: () => tokenOf(user) }, user, channel, seq).catch(
+    () => {},
+  );
   return found ? { sender: found.sender, text: gist(found) || "New message" } : { sender, text: "Encrypted message" };
 }
 
 function textOf({ text = "", files = [], state }: Message): string {
   if (state === "erased") return "Message deleted";
   const bytes = (value: string | undefined) => (value === undefined ? undefined : new Uint8Array());
-  const attached = files.filter((file) => !file.is_poster).map((file) => ({
-    ...file,
-    name: file.name?.replace(/[\p{Cc}\p{Bidi_C}\u2028\u2029]/gu, "").trim() || undefined,
-    placeholder: bytes(file.placeholder),
-    waveform: bytes(file.waveform),
-  }));
+  const attached = files
+    .filter((file) => !file.is_poster)
+    .map((file) => ({
+      ...file,
+      name: file.name?.replace(/[\p{Cc}\p{Bidi_C}\u2028\u2029]/gu, "").trim() || undefined,
+      placeholder: bytes(file.placeholder),
+      waveform: bytes(file.waveform),
+    }));
   return oneLine(text) || labelOf(attached) || "New message";
 }

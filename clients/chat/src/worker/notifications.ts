@@ -3,7 +3,7 @@
 import type { UserId } from "@throng/client";
 import { isLoginShared } from "@throng/client/worker";
 import { deleteNames, readNames } from "../base/names.ts";
-import { tagOf, type Asked, type Opened, type Push } from "../base/push-messages.ts";
+import { type Asked, type Opened, type Push, tagOf } from "../base/push-messages.ts";
 import { describe, type Words } from "./describe.ts";
 
 declare const self: ServiceWorkerGlobalScope;
@@ -13,7 +13,9 @@ const ANSWER_MS = 1_000;
 /** How long a notification waits for its text. */
 const TEXT_MS = 3_000;
 
-/** The push messages in progress, by tag. A late text must not replace a newer one, or bring back one that was closed. */
+/**
+ * The push messages in progress, by tag. A late text must not replace a newer one, or bring back one that was closed.
+ */
 const due = new Map<string, Push>();
 
 self.addEventListener("push", (event) => {

@@ -22,7 +22,10 @@ const CACHE = PREFIX + BUILD.id;
 
 const isOwn = (assets: readonly string[]) => assets.length > 0 && assets.every((path) => BUILD.assets.includes(path));
 
-/** Fails during an upgrade if a server with another build answers. The browser then keeps the old worker and tries again. */
+/**
+ * Fails during an upgrade if a server with another build answers. The browser then keeps the old worker and tries
+ * again.
+ */
 export async function install(): Promise<void> {
   const page = await fetch(scope, { cache: "no-cache" });
   if (!isOwn(assetsIn(await page.clone().text()))) throw new Error("the server has another build");

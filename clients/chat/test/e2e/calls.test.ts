@@ -20,7 +20,8 @@ let browser: Browser;
 let cluster: Cluster;
 
 before(async () => {
-  // All pages share the few buffers of one camera. If each dropped other frames, they could hold all buffers and stop it.
+  // All pages share the few buffers of one camera. If each dropped other frames, they could hold all buffers and stop
+  // it.
   browser = await launch("--use-fake-device-for-media-stream=fps=5", "--allow-loopback-in-peer-connection");
 });
 after(() => browser?.close());
@@ -61,7 +62,9 @@ scenario("two people have one call at a time, whoever answers and whichever node
   await message(alice, "Voice call, no answer").waitFor();
 
   // Both call at once.
-  await Promise.all([alice, laptop].map((page) => page.getByRole("button", { name: "Voice call" }).dispatchEvent("click")));
+  await Promise.all(
+    [alice, laptop].map((page) => page.getByRole("button", { name: "Voice call" }).dispatchEvent("click")),
+  );
   for (const page of [alice, laptop]) await flows(page, 1, "totalSamplesReceived");
   await click(laptop, "Start video");
   await flows(alice, 1);
@@ -87,7 +90,10 @@ scenario("two people have one call at a time, whoever answers and whichever node
 
   await click(bob, "Mute", "Stop video");
   await call(alice).getByRole("img", { name: "Muted" }).waitFor();
-  await untilIs(() => call(alice).locator("video:visible").count(), (count) => count === 1);
+  await untilIs(
+    () => call(alice).locator("video:visible").count(),
+    (count) => count === 1,
+  );
   await click(alice, "Share");
   await call(bob).locator("video.screen").waitFor();
   await flows(bob, 1);
@@ -99,51 +105,58 @@ scenario("two people have one call at a time, whoever answers and whichever node
   await flows(bob, 1, "totalSamplesReceived");
   await click(alice, "Leave");
   await call(bob).waitFor({ state: "detached" });
-  await untilIs(() => alice.evaluate(() => (globalThis as Watched).tracks!.every(({ readyState }) => readyState === "ended")), Boolean);
+  await untilIs(
+    () => alice.evaluate(() => (globalThis as Watched).tracks!.every(({ readyState }) => readyState === "ended")),
+    Boolean,
+  );
   await message(alice, /^Video call, \d+:\d\d$/).waitFor();
   assert.equal(await alice.locator(".call-line").count(), 4);
 });
 
-scenario("a call of vanished people is replaced, and an answered one is read and not ended by mistake", skip, async () => {
-  cluster = await Cluster.start("");
-  const [alice, carol] = [await device("alice", 0), await device("carol", 2, { width: 844, height: 390 })];
-  let bob = await device("bob", 1, PHONE);
-  await startChat(alice, ["bob"]);
-  const answering = bob.waitForFunction(answerIfRinging); // before the list has the call's message
-  await click(alice, "Voice call");
-  await answering;
-  await bob.locator("a.row", { hasText: "Voice call" }).waitFor({ state: "attached" });
-  await bob.getByText("1 new").waitFor({ state: "detached" });
-  await flows(alice, 1, "totalSamplesReceived");
+scenario(
+  "a call of vanished people is replaced, and an answered one is read and not ended by mistake",
+  skip,
+  async () => {
+    cluster = await Cluster.start("");
+    const [alice, carol] = [await device("alice", 0), await device("carol", 2, { width: 844, height: 390 })];
+    let bob = await device("bob", 1, PHONE);
+    await startChat(alice, ["bob"]);
+    const answering = bob.waitForFunction(answerIfRinging); // before the list has the call's message
+    await click(alice, "Voice call");
+    await answering;
+    await bob.locator("a.row", { hasText: "Voice call" }).waitFor({ state: "attached" });
+    await bob.getByText("1 new").waitFor({ state: "detached" });
+    await flows(alice, 1, "totalSamplesReceived");
 
-  await startChat(carol, ["alice"]);
-  await click(alice, "Chat");
-  await startChat(alice, ["carol"]);
-  await click(alice, "Voice call");
-  await alice.getByText("Leave your call before you begin another.").waitFor();
-  await click(carol, "Voice call");
-  await ringing(alice).getByRole("button", { name: "End and answer" }).waitFor();
-  await click(alice, "Decline");
+    await startChat(carol, ["alice"]);
+    await click(alice, "Chat");
+    await startChat(alice, ["carol"]);
+    await click(alice, "Voice call");
+    await alice.getByText("Leave your call before you begin another.").waitFor();
+    await click(carol, "Voice call");
+    await ringing(alice).getByRole("button", { name: "End and answer" }).waitFor();
+    await click(alice, "Decline");
 
-  // Bob's place outlives his page.
-  await bob.evaluate(() => void (WebSocket.prototype.send = () => {}));
-  await bob.context().close();
-  const again = await device("alice", 0, PHONE);
-  await alice.evaluate(() => void (WebSocket.prototype.send = () => {}));
-  await alice.context().close();
-  bob = await device("bob", 1, { width: 844, height: 390 });
-  await again.locator("a.row", { hasText: "bob" }).click();
-  await inspect(again, "call-buttons-phone");
-  const join = again.getByRole("button", { name: "Join", exact: true });
-  await join.focus(); // shows the actions of its message, which must not cover it
-  await join.click({ trial: true });
-  await click(again, "Video call");
-  await again.getByText("Ringing…").waitFor();
-  await ringing(bob).waitFor();
-  await inspect(bob, "ringing-landscape");
-  await click(bob, "Answer");
-  await flows(bob, 1);
-});
+    // Bob's place outlives his page.
+    await bob.evaluate(() => void (WebSocket.prototype.send = () => {}));
+    await bob.context().close();
+    const again = await device("alice", 0, PHONE);
+    await alice.evaluate(() => void (WebSocket.prototype.send = () => {}));
+    await alice.context().close();
+    bob = await device("bob", 1, { width: 844, height: 390 });
+    await again.locator("a.row", { hasText: "bob" }).click();
+    await inspect(again, "call-buttons-phone");
+    const join = again.getByRole("button", { name: "Join", exact: true });
+    await join.focus(); // shows the actions of its message, which must not cover it
+    await join.click({ trial: true });
+    await click(again, "Video call");
+    await again.getByText("Ringing…").waitFor();
+    await ringing(bob).waitFor();
+    await inspect(bob, "ringing-landscape");
+    await click(bob, "Answer");
+    await flows(bob, 1);
+  },
+);
 
 for (const path of ["host", "relay"]) {
   scenario(`four people see each other, and find a new path (${path})`, skip, async () => {
@@ -170,7 +183,10 @@ async function callOfFour(turn: Turn | undefined): Promise<void> {
   await Promise.all([carol, dave].map((page) => click(page, "Answer")));
   for (const page of [alice, bob, carol, dave]) {
     const paths = await flows(page, 3);
-    assert.deepEqual(paths.map(({ isRelayed }) => isRelayed), Array(3).fill(isRelayed));
+    assert.deepEqual(
+      paths.map(({ isRelayed }) => isRelayed),
+      Array(3).fill(isRelayed),
+    );
   }
   await erin.evaluate(answerIfRinging);
   await erin.locator("a.row").click();
@@ -181,9 +197,12 @@ async function callOfFour(turn: Turn | undefined): Promise<void> {
   // The browser reports another network. Bob has made one offer and answered two.
   const before = (await flows(bob, 3)).map(({ fragment }) => fragment);
   await bob.evaluate(() => dispatchEvent(new Event("online")));
-  await untilIs(() => flows(bob, 3), (paths) => paths.every(({ fragment }) => !before.includes(fragment)));
-  // A relay that has lost its allocations breaks all paths without any report. Timers alone then take up to 10 s, and as much
-  // again for a second attempt, so the limit is the time after which a call gives up.
+  await untilIs(
+    () => flows(bob, 3),
+    (paths) => paths.every(({ fragment }) => !before.includes(fragment)),
+  );
+  // A relay that has lost its allocations breaks all paths without any report. Timers alone then take up to 10 s, and
+  // as much again for a second attempt, so the limit is the time after which a call gives up.
   await turn?.restart();
   await Promise.all([bob, dave].map((page) => flows(page, 3, "framesDecoded", PATIENCE_MS)));
 
@@ -198,7 +217,10 @@ async function callOfFour(turn: Turn | undefined): Promise<void> {
 
 type Watched = typeof globalThis & { connections?: RTCPeerConnection[]; tracks?: MediaStreamTrack[] };
 
-/** Runs in each page. It notes connections and tracks, and makes sound and pictures cheap enough for 24 encoders on two cores. */
+/**
+ * Runs in each page. It notes connections and tracks, and makes sound and pictures cheap enough for 24 encoders on two
+ * cores.
+ */
 function watch(): void {
   const [connections, tracks] = [[] as RTCPeerConnection[], [] as MediaStreamTrack[]];
   Object.assign(globalThis, { connections, tracks });
@@ -227,7 +249,11 @@ function answerIfRinging(): boolean {
 }
 
 async function device(name: string, node: number, viewport = LAPTOP, isPolling = false): Promise<Page> {
-  const page = await openWindow(browser, "about:blank", { permissions: ["microphone", "camera"], viewport, reducedMotion: "reduce" });
+  const page = await openWindow(browser, "about:blank", {
+    permissions: ["microphone", "camera"],
+    viewport,
+    reducedMotion: "reduce",
+  });
   await page.addInitScript(watch);
   await cluster.logIn(page, name, node, NAMES, isPolling);
   return page;
@@ -238,26 +264,36 @@ const call = (page: Page) => page.getByRole("main", { name: "Call" });
 
 /** Waits until a page has this many connections, and each has decoded more. Returns their paths. */
 async function flows(page: Page, count: number, counter = "framesDecoded", patienceMs?: number) {
-  const read = () => page.evaluate((counter) => {
-    const open = (globalThis as Watched).connections!.filter(({ signalingState }) => signalingState !== "closed");
-    return Promise.all(open.map(async (connection) => {
-      const report = await connection.getStats() as unknown as Map<string, Record<string, string>>;
-      const all = [...report.values()];
-      const transport = all.find(({ type }) => type === "transport");
-      const local = report.get(report.get(transport?.selectedCandidatePairId ?? "")?.localCandidateId ?? "");
-      const decoded = Number(all.find((it) => it.type === "inbound-rtp" && counter in it)?.[counter] ?? 0);
-      return { decoded, isRelayed: !!local?.relayProtocol, fragment: transport?.iceLocalUsernameFragment };
-    }));
-  }, counter);
+  const read = () =>
+    page.evaluate((counter) => {
+      const open = (globalThis as Watched).connections!.filter(({ signalingState }) => signalingState !== "closed");
+      return Promise.all(
+        open.map(async (connection) => {
+          const report = (await connection.getStats()) as unknown as Map<string, Record<string, string>>;
+          const all = [...report.values()];
+          const transport = all.find(({ type }) => type === "transport");
+          const local = report.get(report.get(transport?.selectedCandidatePairId ?? "")?.localCandidateId ?? "");
+          const decoded = Number(all.find((it) => it.type === "inbound-rtp" && counter in it)?.[counter] ?? 0);
+          return { decoded, isRelayed: !!local?.relayProtocol, fragment: transport?.iceLocalUsernameFragment };
+        }),
+      );
+    }, counter);
   const before = await untilIs(read, (paths) => paths.length === count);
   const later = () => page.waitForTimeout(200).then(read);
-  return untilIs(later, (paths) => paths.length === count && paths.every(({ decoded }, at) => decoded > before[at]!.decoded + 1), patienceMs);
+  return untilIs(
+    later,
+    (paths) => paths.length === count && paths.every(({ decoded }, at) => decoded > before[at]!.decoded + 1),
+    patienceMs,
+  );
 }
 
 /** Which of these texts are in the scripts that a page has loaded. */
 function loadedOf(page: Page, ...texts: string[]): Promise<string[]> {
   return page.evaluate(async (texts) => {
-    const addresses = performance.getEntriesByType("resource").map(({ name }) => name).filter((name) => name.endsWith(".js"));
+    const addresses = performance
+      .getEntriesByType("resource")
+      .map(({ name }) => name)
+      .filter((name) => name.endsWith(".js"));
     const scripts = await Promise.all(addresses.map(async (address) => (await fetch(address)).text()));
     return texts.filter((text) => scripts.some((script) => script.includes(text)));
   }, texts);

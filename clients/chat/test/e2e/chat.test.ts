@@ -7,7 +7,7 @@ import { scenario } from "../../../typescript/test/support/scenario.ts";
 import { Balancer } from "../support/balancer.ts";
 import { closeWindows, hasValue, inspect, launch, openWindow } from "../support/browser.ts";
 import { field, fresh, message, PASSWORD, press, row, say, signUp, startChat } from "../support/people.ts";
-import { startServer, type Server } from "../support/server.ts";
+import { type Server, startServer } from "../support/server.ts";
 
 /** The stand-in has no roles. */
 const NO_NODE = (process.env.THRONG_URL ?? process.env.THRONG_BIN) ? false : "there is no node";

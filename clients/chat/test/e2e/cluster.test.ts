@@ -5,9 +5,9 @@ import { after, before } from "node:test";
 import type { Browser, Page } from "playwright-core";
 import { scenario } from "../../../typescript/test/support/scenario.ts";
 import { untilIs } from "../../../typescript/test/support/until.ts";
+import type { Balancer } from "../support/balancer.ts";
 import { launch, openWindow } from "../support/browser.ts";
 import { Cluster, THRONG } from "../support/cluster.ts";
-import type { Balancer } from "../support/balancer.ts";
 
 const NAMES = ["alice", "bob"];
 
@@ -55,7 +55,10 @@ scenario("three devices show the same chat after failures", THRONG ? false : "TH
   for (const page of [laptop, phone]) await badge(page, "");
   laptopBalancer.shut();
   for (let number = 1; number <= 3; number += 1) await write(laptop, `answer ${number}`);
-  await untilIs(() => unsentOnDisk(laptop), (count) => count === 3);
+  await untilIs(
+    () => unsentOnDisk(laptop),
+    (count) => count === 3,
+  );
   await laptop.reload();
   await log(laptop).getByText("answer 3").waitFor();
   await reconnect(laptop, laptopBalancer);
@@ -67,8 +70,14 @@ scenario("three devices show the same chat after failures", THRONG ? false : "TH
     ...Array.from({ length: 3 }, (_, at) => `answer ${at + 1}`),
   ].join();
   for (const page of [laptop, phone, bob]) {
-    await untilIs(() => texts(page), (texts) => texts === expected);
-    await log(page).getByText(/^(Waiting|Sending)$/).first().waitFor({ state: "detached" });
+    await untilIs(
+      () => texts(page),
+      (texts) => texts === expected,
+    );
+    await log(page)
+      .getByText(/^(Waiting|Sending)$/)
+      .first()
+      .waitFor({ state: "detached" });
     await badge(page, "");
   }
 });

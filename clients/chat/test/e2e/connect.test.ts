@@ -2,8 +2,8 @@
 
 import assert from "node:assert/strict";
 import { after, afterEach, before } from "node:test";
-import type { Browser, Page } from "playwright-core";
 import { Accounts, connect, devices } from "@throng/client";
+import type { Browser, Page } from "playwright-core";
 import { WebSocket } from "ws";
 import { scenario } from "../../../typescript/test/support/scenario.ts";
 import { until, untilIs } from "../../../typescript/test/support/until.ts";
@@ -80,7 +80,8 @@ scenario("the app works over polls on any gateway, and returns to its WebSocket"
 scenario("the app uses WebTransport within its content security policy", NO_PROGRAM, async () => {
   const page = await openWindow(browser, `http://localhost:${cluster.nodes[0]?.port}`);
   await signUp(page, fresh("eve"));
-  const metrics = () => Promise.all(cluster.nodes.map(async ({ ops }) => (await fetch(`http://${ops}/metrics`)).text()));
+  const metrics = () =>
+    Promise.all(cluster.nodes.map(async ({ ops }) => (await fetch(`http://${ops}/metrics`)).text()));
   await untilIs(async () => /transport="webtransport"} 1/.test((await metrics()).join()), Boolean);
 });
 
@@ -123,7 +124,10 @@ scenario("a client with one URL, and the app, outlive the gateway at that URL", 
 
 /** Signs up behind a proxy that sends each request to another node. */
 async function behindProxy(name: string, upgrades: Balancer["upgrades"]): Promise<[Page, Balancer]> {
-  const balancer = await Balancer.open(cluster.nodes.map(({ port }) => port), { isSpread: true });
+  const balancer = await Balancer.open(
+    cluster.nodes.map(({ port }) => port),
+    { isSpread: true },
+  );
   balancers.push(balancer);
   balancer.upgrades = upgrades;
   const page = await openWindow(browser, balancer.url);

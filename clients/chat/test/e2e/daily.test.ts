@@ -7,9 +7,19 @@ import { scenario } from "../../../typescript/test/support/scenario.ts";
 import { untilIs } from "../../../typescript/test/support/until.ts";
 import { closeWindows, hasValue, inspect, launch, openWindow } from "../support/browser.ts";
 import {
-  click, field, fresh, logIn, message, PASSWORD, row, say, sayLines, signUp, startChat,
+  click,
+  field,
+  fresh,
+  logIn,
+  message,
+  PASSWORD,
+  row,
+  say,
+  sayLines,
+  signUp,
+  startChat,
 } from "../support/people.ts";
-import { startServer, type Server } from "../support/server.ts";
+import { type Server, startServer } from "../support/server.ts";
 
 /** The stand-in knows neither roles nor who has read a message. */
 const NO_NODE = (process.env.THRONG_URL ?? process.env.THRONG_BIN) ? false : "there is no node";
@@ -51,7 +61,10 @@ scenario("names are completed, highlighted, counted, and lead to their messages"
   await inspect(two, "mentions");
   await two.getByRole("link", { name: "can you bring the key?" }).click();
   await two.locator("[data-seq]:focus").getByText("can you bring the key?").waitFor();
-  await two.getByRole("log").locator("mark.at", { hasText: `@${ben}` }).waitFor();
+  await two
+    .getByRole("log")
+    .locator("mark.at", { hasText: `@${ben}` })
+    .waitFor();
   await inspect(two, "mentioned");
 
   // The list of mentions is open while the next one arrives.
@@ -80,7 +93,10 @@ scenario("chats are muted, archived and marked as unread on all devices", NO_NOD
   await from(eva).focus();
   await one.keyboard.press("m");
   await from(eva).getByRole("img", { name: "Muted" }).waitFor();
-  await untilIs(() => one.title(), (title) => title.startsWith("(1)"));
+  await untilIs(
+    () => one.title(),
+    (title) => title.startsWith("(1)"),
+  );
   await from(fay).click({ button: "right" });
   await inspect(one, "chat-menu");
   await one.getByRole("button", { name: "Mark as read" }).click();
@@ -147,7 +163,10 @@ scenario("owners ban people and let them back in", NO_NODE, async () => {
   // The list asks once who is online, when it opens.
   const areHere = one.getByRole("heading", { name: "3 people, 3 online" });
   const look = async () => {
-    const isShown = await areHere.waitFor({ timeout: 5_000 }).then(() => true, () => false);
+    const isShown = await areHere.waitFor({ timeout: 5_000 }).then(
+      () => true,
+      () => false,
+    );
     if (!isShown) for (let click = 0; click < 2; click += 1) await members.click();
     return isShown;
   };
@@ -260,7 +279,10 @@ scenario("people change their password and log out another device", NO_NODE, asy
   // Both tabs go on with the new login.
   const device = await deviceOf(laptop);
   assert.notEqual(device, old);
-  await untilIs(() => deviceOf(tab), (found) => found === device);
+  await untilIs(
+    () => deviceOf(tab),
+    (found) => found === device,
+  );
   await tab.locator(".self").getByText(fresh("pat")).waitFor();
   await tab.close();
 

@@ -10,11 +10,11 @@ import type { ClientView } from "../../../typescript/src/client/client.ts";
 import { Accounts, connect } from "../../../typescript/src/index.ts";
 import type { Answer } from "../../../typescript/src/wire/frames.ts";
 import { scenario } from "../../../typescript/test/support/scenario.ts";
-import { THRONG_BIN, Throng, skip as noNode } from "../../../typescript/test/support/throng.ts";
+import { skip as noNode, THRONG_BIN, Throng } from "../../../typescript/test/support/throng.ts";
 import { until, untilIs } from "../../../typescript/test/support/until.ts";
 import { OVER_POLLS } from "../support/balancer.ts";
 import { closeWindows, inspect, launch, openWindow } from "../support/browser.ts";
-import { PASSWORD, choose, click, field, logIn, message, row, say, signUp } from "../support/people.ts";
+import { choose, click, field, logIn, message, PASSWORD, row, say, signUp } from "../support/people.ts";
 import { PushService } from "../support/push-service.ts";
 
 const skip = noNode || (OVER_POLLS && "they have their own node");
@@ -70,10 +70,22 @@ async function startEncrypted(page: Page, names: readonly string[], title?: stri
   await field(page).waitFor();
 }
 
-const commandOf = (user: string, ...words: string[]) => [...words, "--as", user, "--server", server.url, "--data-dir", server.data];
+const commandOf = (user: string, ...words: string[]) => [
+  ...words,
+  "--as",
+  user,
+  "--server",
+  server.url,
+  "--data-dir",
+  server.data,
+];
 
 function run(user: string, words: string[], input = ""): string {
-  const { status, stdout, stderr } = spawnSync(THRONG_BIN!, commandOf(user, ...words), { input, encoding: "utf8", timeout: 60_000 });
+  const { status, stdout, stderr } = spawnSync(THRONG_BIN!, commandOf(user, ...words), {
+    input,
+    encoding: "utf8",
+    timeout: 60_000,
+  });
   assert.equal(status, 0, stderr);
   return stdout;
 }
@@ -87,7 +99,11 @@ scenario("a browser and a terminal add and remove each other's devices, and all 
   const terminal = spawn(THRONG_BIN!, commandOf("tom", "chat", "--in", "Mixed"));
   let printed = "";
   for (const output of [terminal.stdout, terminal.stderr]) output.on("data", (data) => (printed += data));
-  const prints = (text: string) => untilIs(async () => printed, (all) => all.includes(text));
+  const prints = (text: string) =>
+    untilIs(
+      async () => printed,
+      (all) => all.includes(text),
+    );
   try {
     await prints("ada: from the browser");
     // With Ada away, only the terminal can add Ben's browser and remove it again.
@@ -108,7 +124,10 @@ scenario("a browser and a terminal add and remove each other's devices, and all 
     await ada.goto("about:blank");
     terminal.stdin.end("/verify ada\n/verify una\n");
     await until(() => terminal.exitCode === 0);
-    assert.match(printed, /ada must see the same code; devices: Chrome on Linux\).*una must see the same code; devices: \)/s);
+    assert.match(
+      printed,
+      /ada must see the same code; devices: Chrome on Linux\).*una must see the same code; devices: \)/s,
+    );
   } finally {
     terminal.kill();
   }
@@ -124,14 +143,22 @@ scenario("a browser and a terminal add and remove each other's devices, and all 
   await click(ada, "They match", "Account", "Log out", "Delete and log out");
   await ada.getByLabel("Password").waitFor();
   run("ada", ["keys", "--recover"], adaKey);
-  const history = run("ada", ["chat", "--in", "Mixed"], "/after 0\n/verify ben\n/remove ben\nwithout Ben\n/verify ben\n");
-  for (const text of ["ada: from the browser", "tom: welcome, Ben", "ben: thanks", code, "devices: )"]) assert.ok(history.includes(text), history);
+  const history = run(
+    "ada",
+    ["chat", "--in", "Mixed"],
+    "/after 0\n/verify ben\n/remove ben\nwithout Ben\n/verify ben\n",
+  );
+  for (const text of ["ada: from the browser", "tom: welcome, Ben", "ben: thanks", code, "devices: )"])
+    assert.ok(history.includes(text), history);
   await logIn(ada, "tom");
   await row(ada, "Mixed").click();
   await recover(ada, tomKey!);
   await message(ada, "thanks").waitFor();
   await say(ada, "Tom in a browser");
-  await untilIs(async () => run("ada", ["history", "--in", "Mixed"]), (text) => text.includes("tom: Tom in a browser"));
+  await untilIs(
+    async () => run("ada", ["history", "--in", "Mixed"]),
+    (text) => text.includes("tom: Tom in a browser"),
+  );
 });
 
 scenario("two people set up, share files, and are told of a forged device and a new key", skip, async () => {
@@ -151,12 +178,17 @@ scenario("two people set up, share files, and are told of a forged device and a 
   await row(fay, "eva").getByText("zqxj one and two").waitFor();
 
   const photo = { name: "zqxj.png", mimeType: "image/png", buffer: readFileSync("src/icon.png") };
-  await eva.locator("input[type=file]").setInputFiles([photo, { name: "zqxj.txt", mimeType: "text/plain", buffer: Buffer.from("zqxj") }]);
+  await eva
+    .locator("input[type=file]")
+    .setInputFiles([photo, { name: "zqxj.txt", mimeType: "text/plain", buffer: Buffer.from("zqxj") }]);
   await eva.getByRole("button", { name: "Remove zqxj.txt" }).waitFor();
   await field(eva).press("Enter");
   const picture = fay.getByRole("button", { name: "Photo zqxj" }).locator("img[src^='blob:']");
   await untilIs(() => picture.evaluate((image: HTMLImageElement) => image.naturalWidth), Boolean);
-  const [saved] = await Promise.all([fay.waitForEvent("download"), fay.getByRole("button", { name: "Download zqxj.txt" }).click()]);
+  const [saved] = await Promise.all([
+    fay.waitForEvent("download"),
+    fay.getByRole("button", { name: "Download zqxj.txt" }).click(),
+  ]);
   assert.equal(readFileSync(await saved.path(), "utf8"), "zqxj");
   await click(eva, "Record a voice note");
   await eva.getByRole("timer").filter({ hasNotText: "0:00" }).waitFor();
@@ -207,67 +239,88 @@ async function forgeDevice(name: string): Promise<void> {
   await client.close();
 }
 
-scenario("each message shows once with two tabs, after a reload before its ACK, and on a new device", skip, async () => {
-  const [[gus, key], [hal]] = [await enrolled("gus"), await enrolled("hal")];
-  let [isDeaf, isMute] = [false, false];
-  await gus.context().addInitScript(() => Reflect.deleteProperty(globalThis, "WebTransport"));
-  await gus.context().routeWebSocket(/./, (page) => {
-    const node = page.connectToServer();
-    node.onMessage((frame) => isDeaf || page.send(frame));
-    page.onMessage((frame) => isMute || node.send(frame));
-  });
-  await gus.reload();
-  await startEncrypted(gus, ["hal"]);
-  await say(gus, "line 1");
-  await row(hal, "gus").click();
-  await message(hal, "line 1").waitFor();
-  await gus.getByRole("img", { name: "Sending" }).waitFor({ state: "detached" });
+scenario(
+  "each message shows once with two tabs, after a reload before its ACK, and on a new device",
+  skip,
+  async () => {
+    const [[gus, key], [hal]] = [await enrolled("gus"), await enrolled("hal")];
+    let [isDeaf, isMute] = [false, false];
+    await gus.context().addInitScript(() => Reflect.deleteProperty(globalThis, "WebTransport"));
+    await gus.context().routeWebSocket(/./, (page) => {
+      const node = page.connectToServer();
+      node.onMessage((frame) => isDeaf || page.send(frame));
+      page.onMessage((frame) => isMute || node.send(frame));
+    });
+    await gus.reload();
+    await startEncrypted(gus, ["hal"]);
+    await say(gus, "line 1");
+    await row(hal, "gus").click();
+    await message(hal, "line 1").waitFor();
+    await gus.getByRole("img", { name: "Sending" }).waitFor({ state: "detached" });
 
-  isDeaf = true;
-  await say(gus, "line 2");
-  await message(hal, "line 2").waitFor();
-  await gus.goto("about:blank");
-  [isDeaf, isMute] = [false, false];
-  await gus.goBack();
-  await gus.getByRole("img", { name: /Stored|Delivered/ }).nth(1).waitFor();
-  isMute = true;
-  await say(gus, "line 3");
-  await gus.waitForTimeout(300);
-  await gus.goto("about:blank");
-  isMute = false;
-  await gus.goBack();
-  await message(hal, "line 3").waitFor();
+    isDeaf = true;
+    await say(gus, "line 2");
+    await message(hal, "line 2").waitFor();
+    await gus.goto("about:blank");
+    [isDeaf, isMute] = [false, false];
+    await gus.goBack();
+    await gus
+      .getByRole("img", { name: /Stored|Delivered/ })
+      .nth(1)
+      .waitFor();
+    isMute = true;
+    await say(gus, "line 3");
+    await gus.waitForTimeout(300);
+    await gus.goto("about:blank");
+    isMute = false;
+    await gus.goBack();
+    await message(hal, "line 3").waitFor();
 
-  const tab = await gus.context().newPage();
-  await tab.goto(gus.url());
-  await say(tab, "line 4");
-  await message(hal, "line 4").waitFor();
-  await say(hal, "line 5");
-  await message(tab, "line 5").waitFor();
-  await gus.close();
-  await say(tab, "line 6");
-  const hasAll = (page: Page) => untilIs(() => page.locator(".m .say").allInnerTexts(), (all) => all.join().replace(/\D/g, "") === "123456");
-  await Promise.all([hasAll(tab), hasAll(hal)]);
+    const tab = await gus.context().newPage();
+    await tab.goto(gus.url());
+    await say(tab, "line 4");
+    await message(hal, "line 4").waitFor();
+    await say(hal, "line 5");
+    await message(tab, "line 5").waitFor();
+    await gus.close();
+    await say(tab, "line 6");
+    const hasAll = (page: Page) =>
+      untilIs(
+        () => page.locator(".m .say").allInnerTexts(),
+        (all) => all.join().replace(/\D/g, "") === "123456",
+      );
+    await Promise.all([hasAll(tab), hasAll(hal)]);
 
-  await hal.close();
-  await click(tab, "Account", "Log out", "Delete and log out");
-  await tab.getByLabel("Password").waitFor();
-  await untilIs(() => tab.evaluate(() => indexedDB.databases()), (all) => !all.some(({ name }) => name?.includes("keys")));
-  await logIn(tab, "gus");
-  await row(tab, "hal").click();
-  await recover(tab, key);
-  await hasAll(tab);
-});
+    await hal.close();
+    await click(tab, "Account", "Log out", "Delete and log out");
+    await tab.getByLabel("Password").waitFor();
+    await untilIs(
+      () => tab.evaluate(() => indexedDB.databases()),
+      (all) => !all.some(({ name }) => name?.includes("keys")),
+    );
+    await logIn(tab, "gus");
+    await row(tab, "hal").click();
+    await recover(tab, key);
+    await hasAll(tab);
+  },
+);
 
 scenario("the service worker decrypts a notification, and the page reads the message later", skip, async () => {
-  const [service, [ida], [jon]] = [await PushService.start(), await enrolled("ida", { permissions: ["notifications"] }), await enrolled("jon")];
+  const [service, [ida], [jon]] = [
+    await PushService.start(),
+    await enrolled("ida", { permissions: ["notifications"] }),
+    await enrolled("jon"),
+  ];
   await service.serve(ida);
   await ida.reload();
   const subscribed = ida.waitForResponse((answer) => answer.url().endsWith("/self/push") && answer.ok());
   await click(ida, "Account", "Settings");
   await ida.getByRole("switch", { name: "Notifications" }).check();
   await subscribed;
-  await untilIs(() => ida.evaluate(async () => (await caches.keys()).join()), (names) => names.includes("throng-login"));
+  await untilIs(
+    () => ida.evaluate(async () => (await caches.keys()).join()),
+    (names) => names.includes("throng-login"),
+  );
   await ida.goto(`${server.url}/licences.txt`);
   await startEncrypted(jon, ["ida"]);
   await say(jon, "only for Ida");
@@ -275,12 +328,25 @@ scenario("the service worker decrypts a notification, and the page reads the mes
 
   const tools = await ida.context().newCDPSession(ida);
   const registrationId = new Promise<string>((resolve) =>
-    tools.on("ServiceWorker.workerRegistrationUpdated", ({ registrations: [first] }) => first && resolve(first.registrationId)),
+    tools.on(
+      "ServiceWorker.workerRegistrationUpdated",
+      ({ registrations: [first] }) => first && resolve(first.registrationId),
+    ),
   );
   await tools.send("ServiceWorker.enable");
-  await tools.send("ServiceWorker.deliverPushMessage", { origin: server.url, registrationId: await registrationId, data: service.messages[0]! });
-  const shown = async () => (await (await navigator.serviceWorker.ready).getNotifications()).map(({ title, body }) => `${title}: ${body}`).join();
-  await untilIs(() => ida.evaluate(shown), (text) => text === "jon: only for Ida");
+  await tools.send("ServiceWorker.deliverPushMessage", {
+    origin: server.url,
+    registrationId: await registrationId,
+    data: service.messages[0]!,
+  });
+  const shown = async () =>
+    (await (await navigator.serviceWorker.ready).getNotifications())
+      .map(({ title, body }) => `${title}: ${body}`)
+      .join();
+  await untilIs(
+    () => ida.evaluate(shown),
+    (text) => text === "jon: only for Ida",
+  );
   await ida.goto(server.url);
   await row(ida, "jon").getByText("only for Ida").waitFor();
   service.stop();

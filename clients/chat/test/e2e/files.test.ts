@@ -11,8 +11,20 @@ import { scenario } from "../../../typescript/test/support/scenario.ts";
 import { until, untilIs } from "../../../typescript/test/support/until.ts";
 import { OVER_POLLS } from "../support/balancer.ts";
 import { closeWindows, inspect, launch, openWindow } from "../support/browser.ts";
-import { PASSWORD, choose, click, field, fresh, logIn, message, row, say, signUp, startChat } from "../support/people.ts";
-import { startServer, type Server } from "../support/server.ts";
+import {
+  choose,
+  click,
+  field,
+  fresh,
+  logIn,
+  message,
+  PASSWORD,
+  row,
+  say,
+  signUp,
+  startChat,
+} from "../support/people.ts";
+import { type Server, startServer } from "../support/server.ts";
 
 const NO_NODE = (process.env.THRONG_URL ?? process.env.THRONG_BIN) ? false : "there is no node";
 const LOCATION = "May reveal where it was taken";
@@ -32,24 +44,28 @@ after(async () => {
   await server?.stop();
 });
 
-scenario("a pasted photo, a file, a voice note and a video arrive, and an upload survives a reload", NO_NODE, async () => {
-  const [pia, rex] = ["pia", "rex"].map(fresh) as [string, string];
-  const [one, two] = [await openWindow(browser, server.url), await openWindow(browser, server.url)];
-  await signUp(one, pia);
-  await signUp(two, rex);
-  await startChat(one, [rex]);
-  await sharePhoto(one, two, pia);
-  await shareFile(one, two, pia);
-  await shareVoiceNote(one, two, pia);
-  await shareVideo(one, two);
-  await loadFromStore(rex, pia);
-  await editRejected(one, two);
-  await shareAcrossReload(one, two);
-  await sendOnceAcrossReload(one, two);
-  await two.setViewportSize({ width: 390, height: 844 });
-  await inspect(two, "files-phone");
-  await logOutWithFile(one);
-});
+scenario(
+  "a pasted photo, a file, a voice note and a video arrive, and an upload survives a reload",
+  NO_NODE,
+  async () => {
+    const [pia, rex] = ["pia", "rex"].map(fresh) as [string, string];
+    const [one, two] = [await openWindow(browser, server.url), await openWindow(browser, server.url)];
+    await signUp(one, pia);
+    await signUp(two, rex);
+    await startChat(one, [rex]);
+    await sharePhoto(one, two, pia);
+    await shareFile(one, two, pia);
+    await shareVoiceNote(one, two, pia);
+    await shareVideo(one, two);
+    await loadFromStore(rex, pia);
+    await editRejected(one, two);
+    await shareAcrossReload(one, two);
+    await sendOnceAcrossReload(one, two);
+    await two.setViewportSize({ width: 390, height: 844 });
+    await inspect(two, "files-phone");
+    await logOutWithFile(one);
+  },
+);
 
 async function sharePhoto(one: Page, two: Page, sender: string): Promise<void> {
   // Thumbnails are held back until the frame is measured.
@@ -75,20 +91,33 @@ async function sharePhoto(one: Page, two: Page, sender: string): Promise<void> {
   assert.ok((await (await fetch((await full.getAttribute("src"))!)).blob()).size < original);
   await inspect(two, "files-viewer");
   await full.click();
-  await untilIs(() => full.boundingBox(), (box) => box?.width === 2739 && box.x < 0);
+  await untilIs(
+    () => full.boundingBox(),
+    (box) => box?.width === 2739 && box.x < 0,
+  );
   await inspect(two, "files-zoomed");
   // A message behind the viewer is not read.
   await say(one, "do you like it?");
   await message(two, "do you like it?").waitFor();
-  await untilIs(() => two.title(), (title) => title.startsWith("(1)"));
+  await untilIs(
+    () => two.title(),
+    (title) => title.startsWith("(1)"),
+  );
   await two.keyboard.press("Escape");
   await photo.and(two.locator(":focus")).waitFor();
-  await untilIs(() => two.title(), (title) => !title.startsWith("("));
+  await untilIs(
+    () => two.title(),
+    (title) => !title.startsWith("("),
+  );
 }
 
 async function shareFile(one: Page, two: Page, sender: string): Promise<void> {
   const plan = { name: "Site plan.pdf", mimeType: "application/pdf", buffer: Buffer.from("%PDF-1.7 the north pier") };
-  const damaged = { name: "damaged.png", mimeType: "image/png", buffer: Buffer.from("\x89PNG\r\n\x1a\n0000", "latin1") };
+  const damaged = {
+    name: "damaged.png",
+    mimeType: "image/png",
+    buffer: Buffer.from("\x89PNG\r\n\x1a\n0000", "latin1"),
+  };
   const foreign = { name: "IMG_0042.HEIC", mimeType: "image/heic", buffer: Buffer.from("\0\0\0\x18ftypheic and more") };
   await one.locator("input[type=file]").setInputFiles([plan, damaged, foreign]);
   await one.getByText("The server can’t read this picture").waitFor();
@@ -109,7 +138,10 @@ async function shareFile(one: Page, two: Page, sender: string): Promise<void> {
 
 async function shareVoiceNote(one: Page, two: Page, sender: string): Promise<void> {
   await click(one, "Record a voice note");
-  await one.getByRole("timer").filter({ hasNotText: /0:0[01]/ }).waitFor();
+  await one
+    .getByRole("timer")
+    .filter({ hasNotText: /0:0[01]/ })
+    .waitFor();
   await inspect(one, "files-recorder");
   assert.equal(await one.evaluate(() => dispatchEvent(new Event("beforeunload", { cancelable: true }))), false);
   // The recording waits in the tray when its chat is left.
@@ -120,7 +152,11 @@ async function shareVoiceNote(one: Page, two: Page, sender: string): Promise<voi
   await row(two, sender).getByText("Voice note").waitFor();
   const note = two.getByRole("group", { name: "Voice note" });
   assert.doesNotMatch(await note.locator("small").innerText(), /^0:00$/);
-  assert.match((await note.locator(".file-wave path").last().getAttribute("d"))!, /v25/, "the loudest bar has the full height");
+  assert.match(
+    (await note.locator(".file-wave path").last().getAttribute("d"))!,
+    /v25/,
+    "the loudest bar has the full height",
+  );
   await click(two, "Play");
   await untilIs(() => note.locator("audio").evaluate((audio: HTMLAudioElement) => audio.played.length), Boolean);
 }
@@ -150,7 +186,10 @@ async function loadFromStore(reader: string, sender: string): Promise<void> {
   let [isDown, isExpired] = [true, false];
   await page.route("**/messages/*/files", async (route) => {
     if (isDown) return route.abort();
-    const body = (await (await route.fetch()).text()).replaceAll('"/v1/blobs/', `"${store}/v1/blobs/${isExpired ? "x" : ""}`);
+    const body = (await (await route.fetch()).text()).replaceAll(
+      '"/v1/blobs/',
+      `"${store}/v1/blobs/${isExpired ? "x" : ""}`,
+    );
     return route.fulfill({ contentType: "application/json", body });
   });
   // The session begins after the links have failed, as after a restart of the server.
@@ -177,7 +216,10 @@ async function loadFromStore(reader: string, sender: string): Promise<void> {
   await page.context().close();
 }
 
-/** Runs in the page. With `routeWebSocket`, Playwright would send to a socket that it is closing, which is an error on the console. */
+/**
+ * Runs in the page. With `routeWebSocket`, Playwright would send to a socket that it is closing, which is an error on
+ * the console.
+ */
 function useClosableWebSockets(): void {
   Reflect.deleteProperty(globalThis, "WebTransport");
   globalThis.WebSocket = class extends globalThis.WebSocket {
@@ -189,14 +231,20 @@ function useClosableWebSockets(): void {
 }
 
 async function editRejected(one: Page, two: Page): Promise<void> {
-  await one.locator("input[type=file]").setInputFiles({ name: "menu.txt", mimeType: "text/plain", buffer: Buffer.from("1") });
+  await one
+    .locator("input[type=file]")
+    .setInputFiles({ name: "menu.txt", mimeType: "text/plain", buffer: Buffer.from("1") });
   await one.getByRole("button", { name: "Remove menu.txt" }).waitFor();
   await field(one).fill("長".repeat(22_000));
   await field(one).press("Enter");
   await one.locator(".why", { hasText: "This message is too long" }).getByRole("button", { name: "Edit" }).click();
   await one.getByRole("button", { name: "Remove menu.txt" }).waitFor();
   await say(one, "in short");
-  await two.getByRole("listitem").filter({ hasText: "in short" }).getByRole("button", { name: "Download menu.txt" }).waitFor();
+  await two
+    .getByRole("listitem")
+    .filter({ hasText: "in short" })
+    .getByRole("button", { name: "Download menu.txt" })
+    .waitFor();
 }
 
 async function shareAcrossReload(one: Page, two: Page): Promise<void> {
@@ -227,7 +275,9 @@ async function shareAcrossReload(one: Page, two: Page): Promise<void> {
 
 /** At the reload, both the file's record and the message in the channel's outbox are on disk. */
 async function sendOnceAcrossReload(one: Page, two: Page): Promise<void> {
-  await one.locator("input[type=file]").setInputFiles({ name: "notes.txt", mimeType: "text/plain", buffer: Buffer.from("1") });
+  await one
+    .locator("input[type=file]")
+    .setInputFiles({ name: "notes.txt", mimeType: "text/plain", buffer: Buffer.from("1") });
   await one.getByRole("button", { name: "Remove notes.txt" }).waitFor();
   await one.evaluate(() => {
     IDBObjectStore.prototype.delete = function (key) {
@@ -238,17 +288,28 @@ async function sendOnceAcrossReload(one: Page, two: Page): Promise<void> {
   await two.getByRole("button", { name: "Download notes.txt" }).waitFor();
   assert.ok(await one.evaluate(storedFiles));
   await one.reload();
-  await untilIs(() => one.evaluate(storedFiles), (count) => count === 0);
+  await untilIs(
+    () => one.evaluate(storedFiles),
+    (count) => count === 0,
+  );
   await say(one, "that was all");
   await message(two, "that was all").waitFor();
   assert.equal(await one.getByRole("log").getByText("notes.txt").count(), 1);
 }
 
 async function logOutWithFile(page: Page): Promise<void> {
-  await page.locator("input[type=file]").setInputFiles({ name: "pay.csv", mimeType: "text/csv", buffer: Buffer.from("1") });
-  await untilIs(() => page.evaluate(storedFiles), (count) => count > 0);
+  await page
+    .locator("input[type=file]")
+    .setInputFiles({ name: "pay.csv", mimeType: "text/csv", buffer: Buffer.from("1") });
+  await untilIs(
+    () => page.evaluate(storedFiles),
+    (count) => count > 0,
+  );
   await click(page, "Account", "Log out", "Delete and log out");
-  await untilIs(() => page.evaluate(storedFiles), (count) => count === 0);
+  await untilIs(
+    () => page.evaluate(storedFiles),
+    (count) => count === 0,
+  );
 }
 
 scenario("false descriptions do no harm, and uploaded pages run no script", NO_NODE, async () => {
@@ -262,7 +323,8 @@ scenario("false descriptions do no harm, and uploaded pages run no script", NO_N
   try {
     const chat = await client.open((await accounts.find(sam))!.id);
     const files = transfers(options);
-    const upload = (name: string, text: string) => files.upload(chat.id, new Blob([text], { type: "text/html" }), { name });
+    const upload = (name: string, text: string) =>
+      files.upload(chat.id, new Blob([text], { type: "text/html" }), { name });
     const script = "<script>localStorage.ran = 'yes'</script>";
     const pages = [
       await upload("page.html", `<!doctype html>${script}`),
@@ -276,7 +338,10 @@ scenario("false descriptions do no harm, and uploaded pages run no script", NO_N
       { type: "video/webm", width: 1, height: 1 },
     ];
     const described = await Promise.all(lies.map(async (lie) => ({ id: (await upload("x", "x")).id, ...lie })));
-    const [first] = await sendFiles(chat, "", [{ ...pages[0]!, type: "text/html" }, { ...pages[1]!, type: "image/svg+xml" }]);
+    const [first] = await sendFiles(chat, "", [
+      { ...pages[0]!, type: "text/html" },
+      { ...pages[1]!, type: "image/svg+xml" },
+    ]);
     await sendFiles(chat, "", described);
     const broken = [...Buffer.from((await upload("x", "x")).id, "hex"), 3, 1, 60, 255];
     await chat.send("the last one", { attributes: new Map([[6, Uint8Array.from(broken)]]) });
@@ -311,7 +376,10 @@ scenario("false descriptions do no harm, and uploaded pages run no script", NO_N
 async function swipeAndGoBack(page: Page): Promise<void> {
   const address = page.url();
   const viewer = page.getByRole("dialog");
-  await page.getByRole("log").getByRole("button", { name: /^Video/ }).click();
+  await page
+    .getByRole("log")
+    .getByRole("button", { name: /^Video/ })
+    .click();
   await viewer.getByText("3 of 3").waitFor();
   const stage = page.locator(".viewer-stage");
   await stage.dispatchEvent("touchstart", { touches: [{ identifier: 0, clientX: 300, clientY: 400 }] });
@@ -325,7 +393,10 @@ async function swipeAndGoBack(page: Page): Promise<void> {
 
 /** Waits for a picture, and returns its width in pixels. */
 function loaded(picture: Locator): Promise<number> {
-  return untilIs(() => picture.evaluate((image: HTMLImageElement) => (image.complete ? image.naturalWidth : 0)), Boolean);
+  return untilIs(
+    () => picture.evaluate((image: HTMLImageElement) => (image.complete ? image.naturalWidth : 0)),
+    Boolean,
+  );
 }
 
 /** Runs in the page. Pastes a photo of 3,000 × 2,000 pixels, and returns its size. */
@@ -340,7 +411,9 @@ async function pastePhoto(): Promise<number> {
   const clipboardData = new DataTransfer();
   clipboardData.items.add(new File([blob], "harbour.jpg", { type: blob.type }));
   // A new chat may draw its field again in the meantime.
-  document.querySelector(".composer textarea")!.dispatchEvent(new ClipboardEvent("paste", { clipboardData, bubbles: true, cancelable: true }));
+  document
+    .querySelector(".composer textarea")!
+    .dispatchEvent(new ClipboardEvent("paste", { clipboardData, bubbles: true, cancelable: true }));
   return blob.size;
 }
 

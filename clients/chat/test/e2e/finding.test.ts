@@ -7,13 +7,13 @@ import type { Browser, Locator, Page } from "playwright-core";
 import WebSocket from "ws";
 import { botToken } from "../../../typescript/src/bot/index.ts";
 import { directory } from "../../../typescript/src/directory/index.ts";
-import { Accounts, connect, type Client } from "../../../typescript/src/index.ts";
+import { Accounts, type Client, connect } from "../../../typescript/src/index.ts";
 import { search } from "../../../typescript/src/search.ts";
 import { scenario } from "../../../typescript/test/support/scenario.ts";
 import { untilIs } from "../../../typescript/test/support/until.ts";
 import { closeWindows, inspect, launch, openWindow } from "../support/browser.ts";
-import { PASSWORD, click, field, fresh, logIn, message, row, say, signUp } from "../support/people.ts";
-import { startServer, type Server } from "../support/server.ts";
+import { click, field, fresh, logIn, message, PASSWORD, row, say, signUp } from "../support/people.ts";
+import { type Server, startServer } from "../support/server.ts";
 
 const NO_NODE = (process.env.THRONG_URL ?? process.env.THRONG_BIN) ? false : "there is no node";
 const PHONE = { width: 390, height: 844 };
@@ -59,11 +59,15 @@ scenario("the field finds messages in pages, and a hit opens its chat there", NO
   const club = await ida.client.create([], { class: "open" });
   await club.configure({ name: "Bakers" });
   await club.send("Frau Müller has the <b>recipe</b>");
-  await Promise.all(Array.from({ length: 80 }, (_, n) => club.send(n < 22 ? `Another recipe, number ${n}` : `Crumb ${n}`)));
+  await Promise.all(
+    Array.from({ length: 80 }, (_, n) => club.send(n < 22 ? `Another recipe, number ${n}` : `Crumb ${n}`)),
+  );
   const reader = await person("ned");
   await reader.client.join(club.id);
-  const isIndexed = async () => (await search({ url: server.url, token: reader.accounts.token }, "crumb 79")).hits.length > 0;
-  for (let attempt = 0; !(await isIndexed()); await setTimeout(500)) assert.ok(++attempt < 120, "the index has the last message");
+  const isIndexed = async () =>
+    (await search({ url: server.url, token: reader.accounts.token }, "crumb 79")).hits.length > 0;
+  for (let attempt = 0; !(await isIndexed()); await setTimeout(500))
+    assert.ok(++attempt < 120, "the index has the last message");
   const page = await openWindow(browser, server.url);
   await logIn(page, reader.name);
 
@@ -95,7 +99,10 @@ scenario("the field finds messages in pages, and a hit opens its chat there", NO
 scenario("an admin creates a webhook, and programs post with the mark of a bot", NO_NODE, async () => {
   const una = await person("una");
   const post = async (path: string, body: object) => {
-    const headers = { authorization: `Bearer ${await una.accounts.token({ refused: false })}`, "content-type": "application/json" };
+    const headers = {
+      authorization: `Bearer ${await una.accounts.token({ refused: false })}`,
+      "content-type": "application/json",
+    };
     return (await fetch(new URL(path, server.url), { method: "POST", headers, body: JSON.stringify(body) })).json();
   };
   const { id } = await post("/v1/bots", { name: fresh("tides") });
@@ -113,7 +120,8 @@ scenario("an admin creates a webhook, and programs post with the mark of a bot",
   await page.getByLabel("Name").fill(LONG_NAME);
   await click(page, "Create webhook");
   const url = await page.getByRole("textbox", { name: /^URL/ }).inputValue();
-  const alert = async () => (await fetch(url, { method: "POST", body: '{"attachments": [{"title": "Disk full"}]}' })).status;
+  const alert = async () =>
+    (await fetch(url, { method: "POST", body: '{"attachments": [{"title": "Disk full"}]}' })).status;
   assert.equal(await alert(), 200);
   for (const text of ["High water", "Disk full"]) await page.locator(".m", { hasText: text }).locator(".tag").waitFor();
   const listed = page.getByRole("dialog").getByRole("listitem");
@@ -128,7 +136,11 @@ scenario("an admin creates a webhook, and programs post with the mark of a bot",
 scenario("one field finds people and listed groups, and names lead to cards", NO_NODE, async () => {
   const mia = await person("mia", LONG_NAME);
   const club = await mia.client.create([], { class: "open" });
-  await club.configure({ name: "Wisteria growers", topic: "Cuttings, soil and patience", avatar: "//evil.example/a.png" });
+  await club.configure({
+    name: "Wisteria growers",
+    topic: "Cuttings, soil and patience",
+    avatar: "//evil.example/a.png",
+  });
   await mia.directory.setListed(club.id, true);
   await club.send("Welcome to the garden");
   const page = await openWindow(browser, server.url);
@@ -160,7 +172,10 @@ scenario("one field finds people and listed groups, and names lead to cards", NO
   await row(page, `Gardeners #${club.id.slice(-4)}`).click();
 
   await mia.accounts.rename("ماريا Wiśniewska");
-  await page.getByRole("log").getByRole("button", { name: `@${fresh("mia")}` }).click();
+  await page
+    .getByRole("log")
+    .getByRole("button", { name: `@${fresh("mia")}` })
+    .click();
   const card = page.getByRole("dialog", { name: "Profile" });
   await card.getByText("ماريا Wiśniewska").waitFor();
   await click(page, "Add contact");
@@ -176,14 +191,19 @@ scenario("one field finds people and listed groups, and names lead to cards", NO
   await page.getByRole("link", { name: `Gardeners #${twin.id.slice(-4)}` }).waitFor();
   await click(page, "Account", "Settings");
   await page.getByRole("switch", { name: "Let people find me", checked: true }).click();
-  await untilIs(() => mia.directory.people("abe"), (found) => !found.length);
+  await untilIs(
+    () => mia.directory.people("abe"),
+    (found) => !found.length,
+  );
 });
 
 scenario("a group gets a photo, invites a newcomer by a link, and is deleted", NO_NODE, async () => {
   const owner = await openWindow(browser, server.url);
   await signUp(owner, fresh("oda"));
   await click(owner, "Account", "Settings");
-  await owner.locator("dialog [type=file]").setInputFiles({ name: "a.png", mimeType: "image/png", buffer: Buffer.from("no") });
+  await owner
+    .locator("dialog [type=file]")
+    .setInputFiles({ name: "a.png", mimeType: "image/png", buffer: Buffer.from("no") });
   await owner.getByText("not a picture").waitFor();
   await choosePhoto(owner, "crop");
   assert.deepEqual(await photoIn(owner.locator(".self > .p")).evaluate(measure), [256, 256, "blue"]);
@@ -219,10 +239,19 @@ scenario("a group gets a photo, invites a newcomer by a link, and is deleted", N
   await owner.keyboard.press("Escape");
   await owner.getByRole("button", { name: "Delete group" }).click();
   await inspect(owner, "delete-group");
-  assert.match(await untilIs(() => guest.evaluate(stored), (text) => text.includes("two more tenors")), /a draft/);
+  assert.match(
+    await untilIs(
+      () => guest.evaluate(stored),
+      (text) => text.includes("two more tenors"),
+    ),
+    /a draft/,
+  );
   await owner.getByRole("dialog").getByRole("button", { name: "Delete" }).click();
   await guest.getByRole("heading", { name: "This group was deleted" }).waitFor();
-  await untilIs(() => guest.evaluate(stored), (text) => !/tenors|choir/.test(text));
+  await untilIs(
+    () => guest.evaluate(stored),
+    (text) => !/tenors|choir/.test(text),
+  );
   await guest.reload();
   await guest.getByRole("heading", { name: "This group was deleted" }).waitFor();
   await inspect(guest, "deleted");
@@ -245,7 +274,9 @@ async function choosePhoto(page: Page, shot?: string): Promise<void> {
     context.fillRect(300, 0, 200, 300);
     return canvas.toDataURL().split(",")[1] ?? "";
   });
-  await page.locator("dialog [type=file]").setInputFiles({ name: "a.png", mimeType: "image/png", buffer: Buffer.from(png, "base64") });
+  await page
+    .locator("dialog [type=file]")
+    .setInputFiles({ name: "a.png", mimeType: "image/png", buffer: Buffer.from(png, "base64") });
   const square = page.getByRole("application");
   await square.hover();
   await page.mouse.down();
@@ -268,11 +299,13 @@ function measure(image: HTMLImageElement) {
 
 /** Everything in web storage and IndexedDB, as text. */
 async function stored(): Promise<string> {
-  const result = <T>(request: IDBRequest<T>) => new Promise<T>((resolve) => (request.onsuccess = () => resolve(request.result)));
+  const result = <T>(request: IDBRequest<T>) =>
+    new Promise<T>((resolve) => (request.onsuccess = () => resolve(request.result)));
   const all: unknown[] = [{ ...localStorage }, { ...sessionStorage }];
   for (const { name = "" } of await indexedDB.databases()) {
     const database = await result(indexedDB.open(name));
-    for (const store of database.objectStoreNames) all.push(await result(database.transaction(store).objectStore(store).getAll()));
+    for (const store of database.objectStoreNames)
+      all.push(await result(database.transaction(store).objectStore(store).getAll()));
     database.close();
   }
   return JSON.stringify(all, (_, value) => (value instanceof Uint8Array ? new TextDecoder().decode(value) : value));

@@ -11,12 +11,12 @@ import { Accounts, blocks, connect, type SendOptions } from "../../../typescript
 import { serializeNotifications } from "../../../typescript/test/support/chromium.ts";
 import { scenario } from "../../../typescript/test/support/scenario.ts";
 import { until, untilIs } from "../../../typescript/test/support/until.ts";
-import { tagOf, type Push } from "../../src/base/push-messages.ts";
+import { type Push, tagOf } from "../../src/base/push-messages.ts";
 import { closeWindows, inspect, launch, openWindow } from "../support/browser.ts";
-import { PASSWORD, click, field, fresh, logIn, message, row, say, signUp, startChat } from "../support/people.ts";
+import { click, field, fresh, logIn, message, PASSWORD, row, say, signUp, startChat } from "../support/people.ts";
 import { PushService } from "../support/push-service.ts";
 import { stage } from "../support/scene.ts";
-import { startServer, type Server } from "../support/server.ts";
+import { type Server, startServer } from "../support/server.ts";
 
 const NO_NODE = (process.env.THRONG_URL ?? process.env.THRONG_BIN) ? false : "there is no node";
 /** Chromium answers requests for permission only if the context decides. */
@@ -60,22 +60,36 @@ scenario("new messages notify, unless their chat is open or they are read", fals
   assert.deepEqual(await shown(page), [], "old messages do not notify");
 
   await say(first, "lunch at one?");
-  await untilIs(() => shown(page), (list) => list.join() === `${vic}: lunch at one?`);
+  await untilIs(
+    () => shown(page),
+    (list) => list.join() === `${vic}: lunch at one?`,
+  );
   assert.match(await page.title(), /^\(1\) /);
   assert.match((await page.locator("link[rel=icon]").getAttribute("href")) ?? "", /unread/);
   await say(second, "are you there?");
   await message(page, "are you there?").waitFor();
   await say(first, "or at two?");
-  await untilIs(() => shown(page), (list) => list.join() === `${vic}: or at two?`);
+  await untilIs(
+    () => shown(page),
+    (list) => list.join() === `${vic}: or at two?`,
+  );
 
   await row(page, vic).click();
-  await untilIs(() => shown(page), (list) => list.length === 0);
-  await untilIs(() => page.title(), (title) => !title.startsWith("("));
+  await untilIs(
+    () => shown(page),
+    (list) => list.length === 0,
+  );
+  await untilIs(
+    () => page.title(),
+    (title) => !title.startsWith("("),
+  );
 });
 
 scenario("a notification follows an edit, and ends with its message, reply or group", NO_NODE, async () => {
   const page = await openWindow(browser, server.url, ALLOWED);
-  await page.addInitScript(() => void (PushManager.prototype.subscribe = () => Promise.reject(new Error("no push service"))));
+  await page.addInitScript(
+    () => void (PushManager.prototype.subscribe = () => Promise.reject(new Error("no push service"))),
+  );
   await page.reload();
   const accounts = new Accounts({ url: server.url });
   await Promise.all([signUp(page, fresh("ada")), accounts.signUp(fresh("bo"), PASSWORD, "Bo")]);
@@ -90,7 +104,11 @@ scenario("a notification follows an edit, and ends with its message, reply or gr
       assert.ok(sent.outcome === "stored");
       return sent.seq;
     };
-    const expect = (text: string) => untilIs(() => shown(page), (list) => list.join() === (text && `Plans: Bo: ${text}`));
+    const expect = (text: string) =>
+      untilIs(
+        () => shown(page),
+        (list) => list.join() === (text && `Plans: Bo: ${text}`),
+      );
     const first = await send("this stays unread", { mentions: [ada] });
     await row(page, "Plans").getByText("this stays unread").waitFor();
     await turnOn(page, false);
@@ -128,7 +146,10 @@ scenario("a message reaches a browser without a page, and its service worker fet
   await page.getByRole("button", { name: "Account" }).click();
   await page.getByRole("button", { name: "Settings" }).click();
   await page.getByText("Also while Throng is closed").waitFor();
-  await untilIs(() => page.evaluate(kept), (names) => names.includes(yan));
+  await untilIs(
+    () => page.evaluate(kept),
+    (names) => names.includes(yan),
+  );
 
   // The page that stays has no session. It only controls the service worker.
   const rest = await page.context().newPage();
@@ -144,7 +165,10 @@ scenario("a message reaches a browser without a page, and its service worker fet
   const push: Push = JSON.parse(data);
   const expect = async (push: Push, text: string) => {
     await deliver(rest, server.url, JSON.stringify(push));
-    await untilIs(() => shown(rest), (list) => list.some((line) => line.replace(/[\u2068\u2069]/g, "") === text));
+    await untilIs(
+      () => shown(rest),
+      (list) => list.some((line) => line.replace(/[\u2068\u2069]/g, "") === text),
+    );
   };
   await expect(push, `${yan}: the secret word is swordfish`);
 
@@ -153,20 +177,28 @@ scenario("a message reaches a browser without a page, and its service worker fet
   await expect(push, `${yan}: New message`);
   assert.deepEqual(await rest.evaluate(areAlerting), [true]);
   await release.evaluate((release) => release());
-  await untilIs(() => shown(rest), (list) => list.join() === `${yan}: the secret word is swordfish`);
+  await untilIs(
+    () => shown(rest),
+    (list) => list.join() === `${yan}: the secret word is swordfish`,
+  );
   assert.deepEqual(await rest.evaluate(areAlerting), [false]);
   await describesGroups([yan, xia], push, expect);
 
   // A click leads to the message. With the chat on the screen, the same message shows nothing.
   const { user, channel, seq } = push;
-  await rest.evaluate(async () => { for (const one of await (await navigator.serviceWorker.ready).getNotifications()) one.close(); });
+  await rest.evaluate(async () => {
+    for (const one of await (await navigator.serviceWorker.ready).getNotifications()) one.close();
+  });
   // Notifications expire after 25 s. This one stays until the app closes it.
   const lasting = { tag: tagOf(push), data: push, requireInteraction: true };
   await rest.evaluate(async (options) => (await navigator.serviceWorker.ready).showNotification("", options), lasting);
   await rest.goto(`${server.url}/?user=${user}#/chat/${channel}/${seq}`);
   await field(rest).waitFor();
   await message(rest, "swordfish").waitFor();
-  await untilIs(() => shown(rest), (list) => list.length === 0);
+  await untilIs(
+    () => shown(rest),
+    (list) => list.length === 0,
+  );
   await deliver(rest, server.url, data);
   await say(rest, "found it");
   assert.deepEqual(await shown(rest), []);
@@ -222,22 +254,27 @@ scenario("a service worker and the pages share a login without ending it", NO_NO
   const stdin = { contents: 'export * from "@throng/client"; export * from "@throng/client/worker"', resolveDir: "." };
   const { outputFiles } = await build({ stdin, bundle: true, globalName: "throng", write: false });
   await page.evaluate(`${outputFiles[0]!.text}; globalThis.throng = throng`);
-  const found = await page.evaluate(async ([name, password]) => {
-    type Sdk = typeof import("@throng/client") & typeof import("@throng/client/worker");
-    const { Accounts, isLoginShared, shareLogin, sharedToken, workerLogins } = (globalThis as unknown as { throng: Sdk }).throng;
-    const accounts = new Accounts({ store: workerLogins() });
-    const { id } = (await accounts.signUp(name, password)).profile;
-    await shareLogin(accounts);
-    const tokens = [await sharedToken(id), await sharedToken(id)];
-    await accounts.refresh();
-    await accounts.refresh();
-    tokens.push(...(await Promise.all([sharedToken(id), accounts.refresh(), sharedToken(id)])));
-    const headersOf = (token: string) => ({ headers: { authorization: `Bearer ${token}` } });
-    const statuses = await Promise.all(tokens.map(async (token) => (await fetch("/v1/me", headersOf(token))).status));
-    // The server ends the login while no page is open.
-    await fetch("/v1/logout", { method: "POST", ...headersOf(await accounts.refresh()) });
-    return [statuses, await sharedToken(id).catch(({ message }) => message), await isLoginShared(id)];
-  }, [fresh("zoe"), PASSWORD] as const);
+  const found = await page.evaluate(
+    async ([name, password]) => {
+      type Sdk = typeof import("@throng/client") & typeof import("@throng/client/worker");
+      const { Accounts, isLoginShared, shareLogin, sharedToken, workerLogins } = (
+        globalThis as unknown as { throng: Sdk }
+      ).throng;
+      const accounts = new Accounts({ store: workerLogins() });
+      const { id } = (await accounts.signUp(name, password)).profile;
+      await shareLogin(accounts);
+      const tokens = [await sharedToken(id), await sharedToken(id)];
+      await accounts.refresh();
+      await accounts.refresh();
+      tokens.push(...(await Promise.all([sharedToken(id), accounts.refresh(), sharedToken(id)])));
+      const headersOf = (token: string) => ({ headers: { authorization: `Bearer ${token}` } });
+      const statuses = await Promise.all(tokens.map(async (token) => (await fetch("/v1/me", headersOf(token))).status));
+      // The server ends the login while no page is open.
+      await fetch("/v1/logout", { method: "POST", ...headersOf(await accounts.refresh()) });
+      return [statuses, await sharedToken(id).catch(({ message }) => message), await isLoginShared(id)];
+    },
+    [fresh("zoe"), PASSWORD] as const,
+  );
   assert.deepEqual(found, [[200, 200, 200, 200, 200], "the login has ended", false]);
 });
 
@@ -263,7 +300,10 @@ scenario("do not disturb silences the page, also if another device has switched 
     await click(page, "Switch off");
     await page.getByText("Pauses notifications").waitFor();
     scene.say(scene.server.direct("alice", "dave"), "dave", "good morning");
-    await untilIs(() => shown(page), (list) => list.join() === "dave: good morning");
+    await untilIs(
+      () => shown(page),
+      (list) => list.join() === "dave: good morning",
+    );
 
     await page.clock.setFixedTime("2031-01-31T22:30Z");
     for (const [label, end] of [
@@ -298,7 +338,9 @@ function shown(page: Page): Promise<string[]> {
 
 /** Runs in a page. Whether each notification makes a sound even if it replaces another one. */
 async function areAlerting(): Promise<unknown[]> {
-  return (await (await navigator.serviceWorker.ready).getNotifications()).map((one) => "renotify" in one && one.renotify);
+  return (await (await navigator.serviceWorker.ready).getNotifications()).map(
+    (one) => "renotify" in one && one.renotify,
+  );
 }
 
 /** Does what the browser does when its push service has a message. */

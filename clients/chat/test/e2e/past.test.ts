@@ -5,7 +5,7 @@ import type { Browser, Page } from "playwright-core";
 import { scenario } from "../../../typescript/test/support/scenario.ts";
 import { closeWindows, inspect, launch, openWindow } from "../support/browser.ts";
 import { choose, field, fresh, message, row, say, sayLines, signUp, startChat } from "../support/people.ts";
-import { startServer, type Server } from "../support/server.ts";
+import { type Server, startServer } from "../support/server.ts";
 
 const NO_NODE = (process.env.THRONG_URL ?? process.env.THRONG_BIN) ? false : "there is no node";
 

@@ -111,7 +111,10 @@ scenario("the first admin invites people, erases a reported spammer and resets a
   await bob.getByLabel("New password").fill(PASSWORD);
   await click(bob, "Save and log in", "Account", "Settings", "My data", "Export my data");
   await confirm(bob, "Prepare the download");
-  const [download] = await Promise.all([bob.waitForEvent("download"), bob.getByRole("link", { name: "Download" }).click()]);
+  const [download] = await Promise.all([
+    bob.waitForEvent("download"),
+    bob.getByRole("link", { name: "Download" }).click(),
+  ]);
   assert.match(readFileSync(await download.path(), "latin1"), /^PK[\s\S]*"name": "bob"/);
   await click(bob, "Erase my account");
   await bob.getByLabel("Type “erase”").fill("erase");
@@ -123,9 +126,13 @@ scenario("the first admin invites people, erases a reported spammer and resets a
 
 scenario("people log in through a provider that replaces its keys, and forged logins are refused", skip, async () => {
   await configure(true);
-  const status = async (token: string) => (await fetch(`${node.url}/v1/channels`, { headers: { authorization: `Bearer ${token}` } })).status;
+  const status = async (token: string) =>
+    (await fetch(`${node.url}/v1/channels`, { headers: { authorization: `Bearer ${token}` } })).status;
   const old = provider.token(900);
-  await untilIs(() => status(old), (status) => status === 200);
+  await untilIs(
+    () => status(old),
+    (status) => status === 200,
+  );
   const first = await throughProvider(await openWindow(browser, node.url), "ann");
   await isIn(first, "Dr ann");
   assert.equal(new URL(first.url()).search, "");
@@ -147,7 +154,11 @@ scenario("people log in through a provider that replaces its keys, and forged lo
   await say(twin, "hello, namesake");
   await row(await throughProvider(await openWindow(browser, node.url), "ann"), "Dr Ann").waitFor();
 
-  for (const [field, reason] of [["state", "its state"], ["nonce", "another nonce"], ["code_challenge", "its code"]] as const) {
+  for (const [field, reason] of [
+    ["state", "its state"],
+    ["nonce", "another nonce"],
+    ["code_challenge", "its code"],
+  ] as const) {
     const page = await openWindow(browser, node.url);
     await page.route("**/v1/oidc/start*", async (route) => {
       const json = await (await route.fetch()).json();
@@ -155,21 +166,30 @@ scenario("people log in through a provider that replaces its keys, and forged lo
     });
     await says(await throughProvider(page, "ann"), reason);
   }
-  const start = async (uri: string) => (await fetch(`${node.url}/v1/oidc/start?redirect_uri=${uri}`, { method: "POST" })).json();
+  const start = async (uri: string) =>
+    (await fetch(`${node.url}/v1/oidc/start?redirect_uri=${uri}`, { method: "POST" })).json();
   assert.equal(new URL((await start("my.app:/")).url).searchParams.get("redirect_uri"), "my.app:/");
   assert.equal((await start("my.app:/evil")).status, 403);
   const mixed = await openWindow(browser, node.url);
-  await mixed.route("**/v1/oidc/login*", (route) => route.continue({ postData: route.request().postData()!.replace("iss=http", "iss=https") }));
+  await mixed.route("**/v1/oidc/login*", (route) =>
+    route.continue({ postData: route.request().postData()!.replace("iss=http", "iss=https") }),
+  );
   await says(await throughProvider(mixed, "ann"), "another issuer");
 
-  await untilIs(() => status(provider.token()), (status) => status === 200);
+  await untilIs(
+    () => status(provider.token()),
+    (status) => status === 200,
+  );
   assert.equal(await status(old), 401);
   provider.isDown = true;
   await configure(true);
   await mixed.goto(node.url);
   await click(mixed, "Continue with Example");
   await says(mixed, "The login provider does not answer");
-  assert.match(await node.metrics(), /oidc_logins_total\{outcome="unavailable"\} 1[\s\S]*issuer_key_failures_total [1-9]/);
+  assert.match(
+    await node.metrics(),
+    /oidc_logins_total\{outcome="unavailable"\} 1[\s\S]*issuer_key_failures_total [1-9]/,
+  );
   assert.equal(await status(provider.token()), 200);
   await say(twin, "still here");
   await row(first, "Dr Ann").getByText("still here").waitFor();

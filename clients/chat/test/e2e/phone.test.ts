@@ -7,7 +7,7 @@ import { scenario } from "../../../typescript/test/support/scenario.ts";
 import { until, untilIs } from "../../../typescript/test/support/until.ts";
 import { closeWindows, inspect, launch, openWindow } from "../support/browser.ts";
 import { click, logIn, message } from "../support/people.ts";
-import { stage, type Scene } from "../support/scene.ts";
+import { type Scene, stage } from "../support/scene.ts";
 import { Site } from "../support/site.ts";
 
 const PHONE = { viewport: { width: 390, height: 844 }, serviceWorkers: "allow" } as const;
@@ -51,42 +51,64 @@ async function upgrade(page: Page): Promise<void> {
   await untilIs(() => old.evaluate((worker) => worker !== navigator.serviceWorker.controller), Boolean);
 }
 
-scenario("the app can be installed, starts without a network, and sends later what was written then", false, async () => {
-  const page = await install();
-  const debug = await page.context().newCDPSession(page);
-  const { installabilityErrors } = await debug.send("Page.getInstallabilityErrors");
-  // Every window of a test is private.
-  assert.deepEqual(installabilityErrors.filter(({ errorId }) => errorId !== "in-incognito"), []);
-  assert.deepEqual((await debug.send("Page.getAppManifest")).errors, []);
+scenario(
+  "the app can be installed, starts without a network, and sends later what was written then",
+  false,
+  async () => {
+    const page = await install();
+    const debug = await page.context().newCDPSession(page);
+    const { installabilityErrors } = await debug.send("Page.getInstallabilityErrors");
+    // Every window of a test is private.
+    assert.deepEqual(
+      installabilityErrors.filter(({ errorId }) => errorId !== "in-incognito"),
+      [],
+    );
+    assert.deepEqual((await debug.send("Page.getAppManifest")).errors, []);
 
-  scene.say(scene.demo, "bob", "Bring the **long** cable");
-  await row(page, "Bring the long cable").click();
-  await message(page, "People can type that along").waitFor();
-  await untilIs(() => cached(page), (all) => all.some(([, names]) => names.includes("carol, bob and dave")));
-  await untilIs(() => page.evaluate(storedEvents), (json) => json.includes("**long**") && json.includes("type that along"));
-  const kept = (await cached(page)).map(([path]) => path);
-  assert.deepEqual(kept.filter((path) => !/^\/chat\/(assets\/.*)?$|^\/throng-names\//.test(path)), []);
+    scene.say(scene.demo, "bob", "Bring the **long** cable");
+    await row(page, "Bring the long cable").click();
+    await message(page, "People can type that along").waitFor();
+    await untilIs(
+      () => cached(page),
+      (all) => all.some(([, names]) => names.includes("carol, bob and dave")),
+    );
+    await untilIs(
+      () => page.evaluate(storedEvents),
+      (json) => json.includes("**long**") && json.includes("type that along"),
+    );
+    const kept = (await cached(page)).map(([path]) => path);
+    assert.deepEqual(
+      kept.filter((path) => !/^\/chat\/(assets\/.*)?$|^\/throng-names\//.test(path)),
+      [],
+    );
 
-  await switchTo(page, "down");
-  await page.reload();
-  await page.getByRole("heading", { name: "carol, bob and dave" }).waitFor();
-  await page.getByRole("log").locator("strong", { hasText: "long" }).waitFor(); // Markdown loads on demand
-  await page.getByRole("log").getByText("carol", { exact: true }).first().waitFor();
-  await page.getByRole("textbox", { name: /^Write/ }).fill("On my way");
-  await page.getByRole("button", { name: /^Send/ }).click();
-  await untilIs(() => page.evaluate(storedEvents), (json) => json.includes('"s/'));
+    await switchTo(page, "down");
+    await page.reload();
+    await page.getByRole("heading", { name: "carol, bob and dave" }).waitFor();
+    await page.getByRole("log").locator("strong", { hasText: "long" }).waitFor(); // Markdown loads on demand
+    await page.getByRole("log").getByText("carol", { exact: true }).first().waitFor();
+    await page.getByRole("textbox", { name: /^Write/ }).fill("On my way");
+    await page.getByRole("button", { name: /^Send/ }).click();
+    await untilIs(
+      () => page.evaluate(storedEvents),
+      (json) => json.includes('"s/'),
+    );
 
-  site.network = "silent";
-  await page.goto(page.url().replace(/#.*/, "?again"));
-  await row(page, "Thursday or Friday?").getByText("bob", { exact: true }).waitFor();
-  await inspect(page, "offline-list");
-  await switchTo(page, "up");
-  await until(() => Buffer.from(scene.demo.events.at(-1)!.body).toString() === "On my way");
+    site.network = "silent";
+    await page.goto(page.url().replace(/#.*/, "?again"));
+    await row(page, "Thursday or Friday?").getByText("bob", { exact: true }).waitFor();
+    await inspect(page, "offline-list");
+    await switchTo(page, "up");
+    await until(() => Buffer.from(scene.demo.events.at(-1)!.body).toString() === "On my way");
 
-  scene.server.endLogins();
-  await page.getByText("You were logged out.").waitFor();
-  assert.deepEqual((await cached(page)).filter(([path]) => !path.startsWith("/chat/")), []);
-});
+    scene.server.endLogins();
+    await page.getByText("You were logged out.").waitFor();
+    assert.deepEqual(
+      (await cached(page)).filter(([path]) => !path.startsWith("/chat/")),
+      [],
+    );
+  },
+);
 
 scenario("a new build replaces the old one as a whole, and open pages keep their parts", false, async () => {
   const page = await install();
@@ -114,7 +136,10 @@ scenario("a new build replaces the old one as a whole, and open pages keep their
     site.build = build;
     await upgrade(page);
   }
-  await untilIs(() => cached(page), (all) => !all.some(([path]) => path.includes("-b1.")));
+  await untilIs(
+    () => cached(page),
+    (all) => !all.some(([path]) => path.includes("-b1.")),
+  );
 });
 
 /** The paths in all caches, with the text of pages and names. */
@@ -133,7 +158,8 @@ function cached(page: Page): Promise<[string, string][]> {
 
 /** Runs in the page. The keys and records of the SDK. */
 async function storedEvents(): Promise<string> {
-  const settled = <T>(request: IDBRequest<T>) => new Promise<T>((resolve) => (request.onsuccess = () => resolve(request.result)));
+  const settled = <T>(request: IDBRequest<T>) =>
+    new Promise<T>((resolve) => (request.onsuccess = () => resolve(request.result)));
   const { name = "" } = (await indexedDB.databases()).find(({ name }) => !name?.includes("uploads")) ?? {};
   const database = await settled(indexedDB.open(name));
   const table = database.transaction("records").objectStore("records");

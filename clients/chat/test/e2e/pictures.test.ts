@@ -13,7 +13,7 @@ import { varints } from "../../../typescript/src/wire/bytes.ts";
 import { scenario } from "../../../typescript/test/support/scenario.ts";
 import { userOf } from "../../../typescript/test/support/server.ts";
 import { launch, openWindow } from "../support/browser.ts";
-import { readAll, stage, type Scene } from "../support/scene.ts";
+import { readAll, type Scene, stage } from "../support/scene.ts";
 
 const temporary = process.env.THRONG_PICTURES ? undefined : mkdtempSync(join(tmpdir(), "throng-pictures-"));
 const folder = process.env.THRONG_PICTURES ?? temporary ?? "";
@@ -70,7 +70,10 @@ function evening({ server, demo, say }: Scene): void {
     server.store(demo, { kind: 0, sender: member(name), body: Buffer.from(text), attributes, ts: Date.now() - ago });
   const photo = fileWith({ 2: Buffer.from("image/png"), 4: varints(360), 5: varints(180), 6: new Uint8Array(25) });
   attach("bob", "The projector works, I tried it. Who opens the door?", 12 * MINUTE, photo);
-  const waveform = Uint8Array.from({ length: 48 }, (_, at) => 30 + 220 * Math.abs(Math.sin(at / 3) * Math.cos(at * 1.3)));
+  const waveform = Uint8Array.from(
+    { length: 48 },
+    (_, at) => 30 + 220 * Math.abs(Math.sin(at / 3) * Math.cos(at * 1.3)),
+  );
   attach("dave", "", 8 * MINUTE, fileWith({ 2: Buffer.from("audio/webm"), 7: varints(14_000), 8: waveform }));
   const call = "@alice can you let people in at half past five? My train gets in at six.";
   attach("carol", call, 4 * MINUTE, new Map([[4, Uint8Array.of(member("alice"))]]));
@@ -79,7 +82,9 @@ function evening({ server, demo, say }: Scene): void {
 
 /** The attributes of a message with one file, from the fields of its description (SPEC W-FILE-1). */
 function fileWith(fields: Record<number, Uint8Array>): Map<number, Uint8Array> {
-  const description = Buffer.concat(Object.entries(fields).flatMap(([id, value]) => [varints(+id, value.length), value]));
+  const description = Buffer.concat(
+    Object.entries(fields).flatMap(([id, value]) => [varints(+id, value.length), value]),
+  );
   return new Map([[6, Buffer.concat([Buffer.from(FILE_ID, "hex"), varints(description.length), description])]]);
 }
 
@@ -97,7 +102,10 @@ async function open(options: BrowserContextOptions): Promise<Page> {
   if ((await log.getByText("quarter past").count()) === 0) {
     await page.getByRole("textbox", { name: "Write to Demo night" }).fill("Yes, I’ll be there at quarter past.");
     await page.keyboard.press("Enter");
-    await log.getByRole("img", { name: /Stored|Delivered/ }).last().waitFor();
+    await log
+      .getByRole("img", { name: /Stored|Delivered/ })
+      .last()
+      .waitFor();
   }
   await page.waitForFunction(() => document.querySelector<HTMLImageElement>("img[src$='/stage']")?.naturalWidth);
   await page.mouse.move(200, 780); // shows nothing there

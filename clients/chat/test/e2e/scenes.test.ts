@@ -8,7 +8,7 @@ import { userOf } from "../../../typescript/test/support/server.ts";
 import { until, untilIs } from "../../../typescript/test/support/until.ts";
 import { closeWindows, hasValue, inspect, launch, openWindow } from "../support/browser.ts";
 import { click, press } from "../support/people.ts";
-import { readAll, stage, type Scene } from "../support/scene.ts";
+import { readAll, type Scene, stage } from "../support/scene.ts";
 
 let browser: Browser;
 let scene: Scene;
@@ -57,9 +57,15 @@ scenario("reading goes on where it ended, and counts down what is left", false, 
   await open(page, "dave");
   const line = log(page).getByText("60 new messages");
   await line.waitFor();
-  await untilIs(async () => (await line.boundingBox())?.y ?? 0, (top) => top > 60 && top < 450);
+  await untilIs(
+    async () => (await line.boundingBox())?.y ?? 0,
+    (top) => top > 60 && top < 450,
+  );
   const rest = page.getByRole("button", { name: "new messages" });
-  await untilIs(async () => Number.parseInt((await rest.textContent()) ?? "", 10), (left) => left > 10 && left < 60);
+  await untilIs(
+    async () => Number.parseInt((await rest.textContent()) ?? "", 10),
+    (left) => left > 10 && left < 60,
+  );
   await inspect(page, "catching-up");
   await rest.click();
   await log(page).getByText("news 60").waitFor();
@@ -193,7 +199,10 @@ scenario("if the server ends a login, its chats leave the browser", false, async
   const page = await logIn();
   await open(page, "dave");
   scene.say(scene.server.direct("alice", "dave"), "dave", "The key is under the mat");
-  await untilIs(() => stored(page), (text) => text.includes("under the mat"));
+  await untilIs(
+    () => stored(page),
+    (text) => text.includes("under the mat"),
+  );
   await loseNetwork(page);
   await page.getByRole("button", { name: "Try now" }).first().waitFor();
   scene.server.endLogins();
@@ -377,7 +386,10 @@ scenario("a login may end while older messages are loading", false, async () => 
   await log(page).getByText("note 200").waitFor();
   let isAsked = false;
   server.intercept = (frame) => frame.name === "FETCH" && frame.channel === bob.id && (isAsked = true);
-  await untilIs(() => log(page).evaluate((box) => void (box.scrollTop = 0)), () => isAsked);
+  await untilIs(
+    () => log(page).evaluate((box) => void (box.scrollTop = 0)),
+    () => isAsked,
+  );
   server.endLogins();
   await page.getByRole("heading", { name: "Log in" }).waitFor();
   server.intercept = () => false;

@@ -7,7 +7,7 @@ import { scenario } from "../../../typescript/test/support/scenario.ts";
 import { untilIs } from "../../../typescript/test/support/until.ts";
 import { closeWindows, hasValue, inspect, launch, openWindow } from "../support/browser.ts";
 import { click, field, logIn, row, signUp } from "../support/people.ts";
-import { stage, type Scene } from "../support/scene.ts";
+import { type Scene, stage } from "../support/scene.ts";
 
 const PHONE = { width: 390, height: 844 };
 const LONG_NAME = "Maria-Magdalena Wiśniewska-Okonkwo de la Fuente";
@@ -33,17 +33,33 @@ scenario("messages are formatted, their senders can be told apart, and any emoji
   await logIn(page, "alice", "correct horse");
   await page.locator(`a[href$="${scene.demo.id}"]`).click();
   const log = page.getByRole("log");
-  const loaded = () => page.evaluate(() => performance.getEntriesByType("resource").map(({ name }) => name).join());
+  const loaded = () =>
+    page.evaluate(() =>
+      performance
+        .getEntriesByType("resource")
+        .map(({ name }) => name)
+        .join(),
+    );
   assert.doesNotMatch(await loaded(), /emoji/);
   await log.getByRole("button", { name: "Copy" }).click();
-  await untilIs(() => page.evaluate(() => navigator.clipboard.readText()), (text) => text.startsWith("const chat"));
+  await untilIs(
+    () => page.evaluate(() => navigator.clipboard.readText()),
+    (text) => text.startsWith("const chat"),
+  );
   await page.keyboard.press("Control+v");
-  await untilIs(() => field(page).inputValue(), (text) => text.startsWith("const chat"));
+  await untilIs(
+    () => field(page).inputValue(),
+    (text) => text.startsWith("const chat"),
+  );
   await field(page).fill("");
 
   scene.say(scene.demo, "dave", "www.a ".repeat(10_900));
   scene.say(scene.demo, "carol", "- مرحبا **بالجميع**\n- شكرا\n\n1. 日本語の*文*です。https://example.jp/東京。次の文");
-  scene.say(scene.demo, "bob", "**Friday**, ~~six~~ `18:00`, @alice:\n- keys\n- [the plan](https://throng.dev/b)\n> <img src=x>\nOK?");
+  scene.say(
+    scene.demo,
+    "bob",
+    "**Friday**, ~~six~~ `18:00`, @alice:\n- keys\n- [the plan](https://throng.dev/b)\n> <img src=x>\nOK?",
+  );
   await log.locator("strong", { hasText: "Friday" }).waitFor();
   await log.locator("ul").getByRole("link", { name: "https://throng.dev/b" }).waitFor();
   await log.locator("blockquote", { hasText: "<img src=x>" }).waitFor();
@@ -69,7 +85,10 @@ scenario("messages are formatted, their senders can be told apart, and any emoji
   await filter.fill("no such chat");
   await page.getByText("Nothing was found.").waitFor();
   await filter.fill("WISNIEW ave");
-  await untilIs(() => page.locator(".rows .row").count(), (count) => count === 3);
+  await untilIs(
+    () => page.locator(".rows .row").count(),
+    (count) => count === 3,
+  );
   await page.locator(".rows .row", { hasText: "See you at the station" }).waitFor();
   await filter.fill("carol dave");
   await page.keyboard.press("Enter");
@@ -98,7 +117,10 @@ scenario("on a phone, names are whole, Back closes a panel, and a new account is
   await click(page, "Members");
   await untilIs(() => page.evaluate(() => history.state), Boolean);
   await click(page, "Close");
-  await untilIs(() => page.evaluate(() => history.state), (state) => !state);
+  await untilIs(
+    () => page.evaluate(() => history.state),
+    (state) => !state,
+  );
   await page.goBack();
   await page.getByRole("searchbox").waitFor();
 });

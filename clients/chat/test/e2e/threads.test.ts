@@ -4,14 +4,14 @@ import assert from "node:assert/strict";
 import { after, afterEach, before } from "node:test";
 import type { Browser, BrowserContextOptions, Locator } from "playwright-core";
 import { WebSocket } from "ws";
-import { Accounts, connect, type SendOptions } from "../../../typescript/src/index.ts";
 import { filesOf } from "../../../typescript/src/client/attachments.ts";
+import { Accounts, connect, type SendOptions } from "../../../typescript/src/index.ts";
 import { scenario } from "../../../typescript/test/support/scenario.ts";
 import { userOf } from "../../../typescript/test/support/server.ts";
 import { until, untilIs } from "../../../typescript/test/support/until.ts";
 import { closeWindows, inspect, launch, openWindow } from "../support/browser.ts";
-import { PASSWORD, choose, click, field, fresh, logIn, message, press, row, say, signUp } from "../support/people.ts";
-import { startServer, type Server } from "../support/server.ts";
+import { choose, click, field, fresh, logIn, message, PASSWORD, press, row, say, signUp } from "../support/people.ts";
+import { type Server, startServer } from "../support/server.ts";
 import { StandIn } from "../support/stand-in.ts";
 
 const NO_NODE = (process.env.THRONG_URL ?? process.env.THRONG_BIN) ? false : "there is no node";
@@ -48,7 +48,10 @@ scenario("replies stay in their thread, which has its own count, address and lis
   await page.getByRole("button", { name: "2 replies @ 2 new" }).waitFor();
   await page.getByRole("button", { name: "2 new replies in a thread" }).waitFor();
   await row(page, "2 new in threads").getByTitle("1 message for you").waitFor();
-  await untilIs(() => page.title(), (title) => title.startsWith("(1) "));
+  await untilIs(
+    () => page.title(),
+    (title) => title.startsWith("(1) "),
+  );
   assert.equal(await message(page, "I have the bread").count(), 0);
   await click(page, "Threads 2");
   await row(page, "and you,").waitFor();
@@ -57,7 +60,10 @@ scenario("replies stay in their thread, which has its own count, address and lis
   await row(page, "who brings what?").click();
   const thread = page.getByRole("complementary", { name: "Thread" });
   await thread.getByText("2 new replies").waitFor();
-  await untilIs(() => page.title(), (title) => !title.startsWith("("));
+  await untilIs(
+    () => page.title(),
+    (title) => !title.startsWith("("),
+  );
   await act(thread, "I have the bread", "Reply");
   await thread.locator("input[type=file]").setInputFiles(FILE);
   await thread.getByRole("button", { name: "Remove menu.txt" }).waitFor();
@@ -66,9 +72,15 @@ scenario("replies stay in their thread, which has its own count, address and lis
   await thread.getByLabel("Also send to the chat").check();
   await write(thread, "we meet at noon");
   await message(page, "we meet at noon").waitFor();
-  const stored = await untilIs(() => chat.thread(first), (replies) => replies.length === 4);
+  const stored = await untilIs(
+    () => chat.thread(first),
+    (replies) => replies.length === 4,
+  );
   const facts = stored.slice(2).map((reply) => [reply.threadOnly, reply.replyTo, filesOf(reply).length]);
-  assert.deepEqual(facts, [[true, first + 1, 1], [false, undefined, 0]]);
+  assert.deepEqual(facts, [
+    [true, first + 1, 1],
+    [false, undefined, 0],
+  ]);
   assert.equal(await thread.getByLabel("Also send to the chat").isChecked(), false);
   await inspect(page, "thread");
 
@@ -90,40 +102,56 @@ scenario("replies stay in their thread, which has its own count, address and lis
   await row(page, "Draft: and cheese").waitFor();
 });
 
-scenario("on a phone, a long thread opens at its first unread reply, pages, and closes with Back", NO_NODE, async () => {
-  const { page, chat, me, send } = await stage("rae", "sol", { viewport: { width: 390, height: 800 } });
-  const first = await send("the plan", { mentions: [me] });
-  await Promise.all(Array.from({ length: 300 }, (_, at) => send(`answer ${at + 1}.`, { thread: first })));
-  await page.getByRole("link", { name: "300 new in threads" }).click();
-  await page.getByRole("button", { name: "300 replies 300 new" }).click();
-  const replies = page.getByRole("group", { name: "Replies" });
-  await replies.getByText("300 new replies").waitFor();
-  const seen = await replies.evaluate((box) => {
-    const isAbove = (row: Element) => row.getBoundingClientRect().top < box.getBoundingClientRect().bottom;
-    return [...box.querySelectorAll("[data-seq]")].filter(isAbove).length - 1;
-  });
-  await page.getByRole("button", { name: `${300 - seen} new replies`, exact: true }).waitFor();
-  await inspect(page, "thread-phone");
-  await act(replies, "answer 2.", "More actions");
-  await click(page, "Forward");
-  await page.getByRole("dialog").getByRole("button", { name: "Close" }).click();
-  await page.goBack();
-  await field(page).waitFor();
+scenario(
+  "on a phone, a long thread opens at its first unread reply, pages, and closes with Back",
+  NO_NODE,
+  async () => {
+    const { page, chat, me, send } = await stage("rae", "sol", { viewport: { width: 390, height: 800 } });
+    const first = await send("the plan", { mentions: [me] });
+    await Promise.all(Array.from({ length: 300 }, (_, at) => send(`answer ${at + 1}.`, { thread: first })));
+    await page.getByRole("link", { name: "300 new in threads" }).click();
+    await page.getByRole("button", { name: "300 replies 300 new" }).click();
+    const replies = page.getByRole("group", { name: "Replies" });
+    await replies.getByText("300 new replies").waitFor();
+    const seen = await replies.evaluate((box) => {
+      const isAbove = (row: Element) => row.getBoundingClientRect().top < box.getBoundingClientRect().bottom;
+      return [...box.querySelectorAll("[data-seq]")].filter(isAbove).length - 1;
+    });
+    await page.getByRole("button", { name: `${300 - seen} new replies`, exact: true }).waitFor();
+    await inspect(page, "thread-phone");
+    await act(replies, "answer 2.", "More actions");
+    await click(page, "Forward");
+    await page.getByRole("dialog").getByRole("button", { name: "Close" }).click();
+    await page.goBack();
+    await field(page).waitFor();
 
-  // A link leads past unread replies, which stay unread.
-  await page.evaluate((hash) => void (location.hash = hash), `#/chat/${chat.id}/${first + 150}`);
-  await replies.locator(`[data-seq="${first + 150}"]:focus`).waitFor();
-  await page.getByRole("button", { name: `${300 - seen} new replies`, exact: true }).waitFor();
-  for (const [top, text] of [[0, "the plan"], [1e6, "answer 300."]] as const) {
-    const scroll = (box: HTMLElement, top: number) => { box.scrollTop = top; return box.textContent ?? ""; };
-    await untilIs(() => replies.evaluate(scroll, top), (all) => all.includes(text));
-    assert.ok((await replies.locator("[data-seq]").count()) <= 80);
-  }
-  await replies.evaluate((box) => (box.scrollTop = 1e6));
-  await untilIs(() => page.title(), (title) => !title.startsWith("("));
-  await click(page, "Close");
-  await page.locator(`[data-seq="${first}"]:focus`).waitFor();
-});
+    // A link leads past unread replies, which stay unread.
+    await page.evaluate((hash) => void (location.hash = hash), `#/chat/${chat.id}/${first + 150}`);
+    await replies.locator(`[data-seq="${first + 150}"]:focus`).waitFor();
+    await page.getByRole("button", { name: `${300 - seen} new replies`, exact: true }).waitFor();
+    for (const [top, text] of [
+      [0, "the plan"],
+      [1e6, "answer 300."],
+    ] as const) {
+      const scroll = (box: HTMLElement, top: number) => {
+        box.scrollTop = top;
+        return box.textContent ?? "";
+      };
+      await untilIs(
+        () => replies.evaluate(scroll, top),
+        (all) => all.includes(text),
+      );
+      assert.ok((await replies.locator("[data-seq]").count()) <= 80);
+    }
+    await replies.evaluate((box) => (box.scrollTop = 1e6));
+    await untilIs(
+      () => page.title(),
+      (title) => !title.startsWith("("),
+    );
+    await click(page, "Close");
+    await page.locator(`[data-seq="${first}"]:focus`).waitFor();
+  },
+);
 
 scenario("a chat that ends with thousands of replies opens at its messages in a few requests", false, async () => {
   const standIn = new StandIn();
@@ -143,8 +171,14 @@ scenario("a chat that ends with thousands of replies opens at its messages in a 
   await page.getByRole("group", { name: "Replies" }).getByText("answer 5000.").waitFor();
   const requests = standIn.session.frames.slice(sent).filter((frame) => "request" in frame && "channel" in frame);
   assert.ok(requests.length <= 20, requests.map(({ name }) => name).join());
-  const scrollUp = (box: HTMLElement) => { box.scrollTop = 0; return box.textContent ?? ""; };
-  await untilIs(() => page.getByRole("log").evaluate(scrollUp), (text) => text.includes("message 1."));
+  const scrollUp = (box: HTMLElement) => {
+    box.scrollTop = 0;
+    return box.textContent ?? "";
+  };
+  await untilIs(
+    () => page.getByRole("log").evaluate(scrollUp),
+    (text) => text.includes("message 1."),
+  );
   assert.equal(await message(page, "answer").count(), 0);
 });
 
@@ -163,7 +197,12 @@ scenario("a message is forwarded with its file, shows who reacted, and mentions 
   await chat.react(old + 1, "👍");
   await page.getByRole("button", { name: "👍, 1" }).waitFor();
   await choose(page, "for Friday", "Who reacted");
-  await page.getByRole("dialog").getByRole("listitem").filter({ hasText: fresh("udo") }).getByText("👍").waitFor();
+  await page
+    .getByRole("dialog")
+    .getByRole("listitem")
+    .filter({ hasText: fresh("udo") })
+    .getByText("👍")
+    .waitFor();
   await inspect(page, "reactors");
   await click(page, "Close");
 
@@ -174,7 +213,11 @@ scenario("a message is forwarded with its file, shows who reacted, and mentions 
   await page.keyboard.press("Enter");
   await inspect(page, "forward");
   await click(page, "Send to 2 chats", "Done");
-  const isThere = ({ info: { snapshot: { last } } }: typeof chat) => last?.text === "for Friday" && filesOf(last)[0]?.name === FILE.name;
+  const isThere = ({
+    info: {
+      snapshot: { last },
+    },
+  }: typeof chat) => last?.text === "for Friday" && filesOf(last)[0]?.name === FILE.name;
   await until(() => isThere(direct) && isThere(other));
 
   await choose(page, "for Friday", "Edit");

@@ -9,7 +9,7 @@ import { scenario } from "../../../typescript/test/support/scenario.ts";
 import { userOf } from "../../../typescript/test/support/server.ts";
 import { until, untilIs } from "../../../typescript/test/support/until.ts";
 import { closeWindows, inspect, launch, openWindow } from "../support/browser.ts";
-import { PASSWORD, click, field, fresh, logIn, row, say, signUp } from "../support/people.ts";
+import { click, field, fresh, logIn, PASSWORD, row, say, signUp } from "../support/people.ts";
 import { startServer } from "../support/server.ts";
 import { StandIn } from "../support/stand-in.ts";
 
@@ -30,44 +30,48 @@ afterEach(async () => {
 
 after(() => browser?.close());
 
-scenario("a chat with thousands of unread messages opens at the first, and only the screen is read", false, async () => {
-  const { page, server, chat, read } = await stage(6_000, 1_000);
-  const sent = server.session.frames.length;
-  await row(page, "bob").click();
-  await page.getByRole("log").getByText("5,000 new messages").waitFor();
-  await isOnScreen(page, 1_001);
-  const last = (await onScreen(page)).at(-1) ?? 0;
-  await until(() => read() === last);
-  // The read mark is the server's sign that the message is on the screen. Every request before it counts.
-  const frames = server.session.frames.slice(sent);
-  const shown = frames.findIndex((frame) => frame.name === "READ" && !frame.received);
-  assert.ok(shown > 0);
-  const requests = frames.slice(0, shown).filter((frame) => "request" in frame && "channel" in frame);
-  assert.ok(requests.length <= 3, requests.map(({ name }) => name).join());
-  await page.getByRole("button", { name: `${(6_000 - last).toLocaleString("en")} new messages` }).waitFor();
-  await inspect(page, "many-unread");
+scenario(
+  "a chat with thousands of unread messages opens at the first, and only the screen is read",
+  false,
+  async () => {
+    const { page, server, chat, read } = await stage(6_000, 1_000);
+    const sent = server.session.frames.length;
+    await row(page, "bob").click();
+    await page.getByRole("log").getByText("5,000 new messages").waitFor();
+    await isOnScreen(page, 1_001);
+    const last = (await onScreen(page)).at(-1) ?? 0;
+    await until(() => read() === last);
+    // The read mark is the server's sign that the message is on the screen. Every request before it counts.
+    const frames = server.session.frames.slice(sent);
+    const shown = frames.findIndex((frame) => frame.name === "READ" && !frame.received);
+    assert.ok(shown > 0);
+    const requests = frames.slice(0, shown).filter((frame) => "request" in frame && "channel" in frame);
+    assert.ok(requests.length <= 3, requests.map(({ name }) => name).join());
+    await page.getByRole("button", { name: `${(6_000 - last).toLocaleString("en")} new messages` }).waitFor();
+    await inspect(page, "many-unread");
 
-  // Links lead past unread messages, and the chat keeps that place while another one is open.
-  await page.evaluate((hash) => void (location.hash = hash), `#/chat/${chat.id}/6000`);
-  await page.getByRole("button", { name: "Mark all as read" }).waitFor();
-  await page.evaluate((hash) => void (location.hash = hash), `#/chat/${chat.id}/4000`);
-  await page.locator('[data-seq="4000"]:focus').waitFor();
-  const top = await topOf(page, 4_000);
-  await row(page, "carol").click();
-  await page.getByRole("heading", { name: "carol", exact: true }).waitFor();
-  await row(page, "bob").click();
-  assert.ok(Math.abs((await topOf(page, 4_000)) - top) <= 1);
-  await row(page, "carol").click();
-  await say(page, "this is sent after any mark");
-  await page.getByRole("img", { name: /Stored|Delivered/ }).waitFor();
-  assert.equal(read(), last);
+    // Links lead past unread messages, and the chat keeps that place while another one is open.
+    await page.evaluate((hash) => void (location.hash = hash), `#/chat/${chat.id}/6000`);
+    await page.getByRole("button", { name: "Mark all as read" }).waitFor();
+    await page.evaluate((hash) => void (location.hash = hash), `#/chat/${chat.id}/4000`);
+    await page.locator('[data-seq="4000"]:focus').waitFor();
+    const top = await topOf(page, 4_000);
+    await row(page, "carol").click();
+    await page.getByRole("heading", { name: "carol", exact: true }).waitFor();
+    await row(page, "bob").click();
+    assert.ok(Math.abs((await topOf(page, 4_000)) - top) <= 1);
+    await row(page, "carol").click();
+    await say(page, "this is sent after any mark");
+    await page.getByRole("img", { name: /Stored|Delivered/ }).waitFor();
+    assert.equal(read(), last);
 
-  await row(page, "bob").click();
-  await isOnScreen(page, 4_000);
-  await say(page, "from far back");
-  await isOnScreen(page, 6_001);
-  await until(() => read() >= 6_000);
-});
+    await row(page, "bob").click();
+    await isOnScreen(page, 4_000);
+    await say(page, "from far back");
+    await isOnScreen(page, 6_001);
+    await until(() => read() >= 6_000);
+  },
+);
 
 scenario("the line being read stays while rows come, go and grow, and the page stays small", false, async () => {
   const { page, chat, add } = await stage(3_000, 3_000, { viewport: { width: 390, height: 800 } });
@@ -220,7 +224,10 @@ function onScreen(page: Page): Promise<number[]> {
 }
 
 async function isOnScreen(page: Page, seq: number): Promise<void> {
-  await untilIs(() => onScreen(page), (shown) => shown.includes(seq));
+  await untilIs(
+    () => onScreen(page),
+    (shown) => shown.includes(seq),
+  );
 }
 
 async function topOf(page: Page, seq: number): Promise<number> {

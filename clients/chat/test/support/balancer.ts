@@ -1,8 +1,8 @@
 /** A reverse proxy in front of some nodes. They have no public URL, so discovery shows browsers no way around it. */
 
 import { once } from "node:events";
-import { Agent, createServer, request, type IncomingMessage, type ServerResponse } from "node:http";
-import { connect, type AddressInfo } from "node:net";
+import { Agent, createServer, type IncomingMessage, request, type ServerResponse } from "node:http";
+import { type AddressInfo, connect } from "node:net";
 import type { Duplex } from "node:stream";
 import { pipeline } from "node:stream/promises";
 
@@ -84,7 +84,15 @@ export class Balancer {
     const body = Buffer.concat(await incoming.toArray());
     if (this.#options.isSpread) this.#ports.push(this.#ports.shift() ?? 0);
     for (const port of [...this.#ports]) {
-      const passed = request({ host: "127.0.0.1", port, path, method, headers, agent: this.#agent, signal: gone.signal });
+      const passed = request({
+        host: "127.0.0.1",
+        port,
+        path,
+        method,
+        headers,
+        agent: this.#agent,
+        signal: gone.signal,
+      });
       passed.on("error", () => {}).end(body);
       const [answer] = await once(passed, "response").catch(() => []);
       if (!answer) continue; // the node is gone; the next one may be there
@@ -103,7 +111,10 @@ export class Balancer {
       if (!(await once(node, "connect").catch(() => false))) continue;
       this.sockets.add(browser);
       node.on("error", () => node.destroy()).on("close", () => browser.destroy());
-      browser.on("close", () => { node.destroy(); this.sockets.delete(browser); });
+      browser.on("close", () => {
+        node.destroy();
+        this.sockets.delete(browser);
+      });
       const fields = Object.entries(headers).map(([name, value]) => `${name}: ${value}\r\n`);
       node.write(`GET ${this.#inner(url)} HTTP/1.1\r\n${fields.join("")}\r\n`);
       return void node.pipe(browser).pipe(node);

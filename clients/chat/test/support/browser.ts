@@ -3,7 +3,7 @@
 import assert from "node:assert/strict";
 import { readFileSync } from "node:fs";
 import { createRequire } from "node:module";
-import { chromium, type Browser, type BrowserContextOptions, type Locator, type Page } from "playwright-core";
+import { type Browser, type BrowserContextOptions, chromium, type Locator, type Page } from "playwright-core";
 import { CHROMIUM_ARGS, serializeNotifications } from "../../../typescript/test/support/chromium.ts";
 import { noteConsole } from "../../../typescript/test/support/scenario.ts";
 import { PATIENCE_MS, untilIs } from "../../../typescript/test/support/until.ts";
@@ -49,7 +49,10 @@ export async function closeWindows(browser: Browser): Promise<void> {
 
 /** Waits until a text field contains this. */
 export async function hasValue(field: Locator, expected: string): Promise<void> {
-  await untilIs(() => field.inputValue(), (value) => value === expected);
+  await untilIs(
+    () => field.inputValue(),
+    (value) => value === expected,
+  );
 }
 
 /** Looks at a page in light and dark: no accessibility problem, and a screenshot of each if they are wanted. */

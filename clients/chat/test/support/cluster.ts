@@ -1,6 +1,6 @@
 /** Three real nodes on this machine. */
 
-import { execFileSync, spawn, type ChildProcess } from "node:child_process";
+import { type ChildProcess, execFileSync, spawn } from "node:child_process";
 import { mkdtempSync, rmSync, writeFileSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
@@ -67,13 +67,18 @@ export class Cluster {
     return execFileSync(THRONG, words, { encoding: "utf8" }).trim();
   }
 
-  /** Opens the app on a new device, through a load balancer that prefers one of the nodes. `names`: the people that it can find. */
+  /**
+   * Opens the app on a new device, through a load balancer that prefers one of the nodes. `names`: the people that it
+   * can find.
+   */
   async logIn(page: Page, name: string, node: number, names: readonly string[], isPolling = false): Promise<Balancer> {
     const ports = this.nodes.map(({ port }) => port);
     const balancer = await Balancer.open([...ports.slice(node), ...ports.slice(0, node)]);
     if (isPolling) balancer.upgrades = "refuse";
     const id = this.#balancers.push(balancer).toString(16).padStart(16, "0");
-    const people = await Promise.all(names.map(async (name) => ({ id: await userId("throng", name), name, display_name: name })));
+    const people = await Promise.all(
+      names.map(async (name) => ({ id: await userId("throng", name), name, display_name: name })),
+    );
     // Accounts in a cluster need PostgreSQL. The nodes accept tokens without it, so only names come from here.
     await page.route("**/v1/users?*", (route) => {
       const query = new URL(route.request().url()).searchParams;
@@ -103,7 +108,11 @@ export class Cluster {
         if (!(await fetch(`http://${ops}/readyz`)).ok) return undefined;
         return (await (await fetch(`http://${ops}/status`)).json()).ready.pid;
       };
-      const ready = (not?: number) => untilIs(() => pidIfReady().catch(() => {}), (pid) => pid && pid !== not);
+      const ready = (not?: number) =>
+        untilIs(
+          () => pidIfReady().catch(() => {}),
+          (pid) => pid && pid !== not,
+        );
       const pid = (await ready())!;
       process.kill(pid, "SIGKILL");
       await Promise.all([meanwhile?.(), ready(pid)]);

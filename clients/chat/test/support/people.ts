@@ -69,13 +69,19 @@ export function message(page: Page, text: string | RegExp) {
   return page.getByRole("log").getByText(text);
 }
 
-/** Presses a button that appears when the pointer is over a message. If the list moves meanwhile, the pointer follows. */
+/**
+ * Presses a button that appears when the pointer is over a message. If the list moves meanwhile, the pointer follows.
+ */
 export async function press(shown: Locator, name: string): Promise<void> {
   const button = shown.getByRole("button", { name, exact: true });
   // A click that has run out of time may still have arrived, and a second one would close a menu.
   const clicks = await shown.page().evaluateHandle(() => {
     const clicks = { count: 0 };
-    document.addEventListener("click", ({ target }) => (target as Element).closest("button") && (clicks.count += 1), true);
+    document.addEventListener(
+      "click",
+      ({ target }) => (target as Element).closest("button") && (clicks.count += 1),
+      true,
+    );
     return clicks;
   });
   const attempt = async () => {

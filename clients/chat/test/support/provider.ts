@@ -1,6 +1,6 @@
 /** A real OpenID provider: oidc-provider, with a page of ours on which people only say who they are. */
 
-import { generateKeyPairSync, randomUUID, sign, type KeyObject } from "node:crypto";
+import { generateKeyPairSync, type KeyObject, randomUUID, sign } from "node:crypto";
 import { once } from "node:events";
 import { createServer, type IncomingMessage, type ServerResponse } from "node:http";
 import type { AddressInfo } from "node:net";
@@ -35,7 +35,10 @@ export class OpenIdProvider {
       pkce: { required: () => true },
       features: { devInteractions: { enabled: false } },
       ttl: { AccessToken: 600, Grant: 600, IdToken: 600, Interaction: 600, Session: 600 },
-      findAccount: (_: unknown, sub: string) => ({ accountId: sub, claims: () => ({ sub, name: `Dr ${sub}`, preferred_username: `${sub}@example.org` }) }),
+      findAccount: (_: unknown, sub: string) => ({
+        accountId: sub,
+        claims: () => ({ sub, name: `Dr ${sub}`, preferred_username: `${sub}@example.org` }),
+      }),
     });
   }
 
@@ -43,7 +46,9 @@ export class OpenIdProvider {
   token(ageS = 0): string {
     const iat = Date.now() / 1_000 - ageS;
     const claims = { iss: this.issuer, aud: "backend", sub: "ann", dev: "phone", iat, exp: iat + 3_600 };
-    const signed = [{ alg: "RS256", kid: this.#key!.id }, claims].map((part) => Buffer.from(JSON.stringify(part)).toString("base64url")).join(".");
+    const signed = [{ alg: "RS256", kid: this.#key!.id }, claims]
+      .map((part) => Buffer.from(JSON.stringify(part)).toString("base64url"))
+      .join(".");
     return `${signed}.${sign("sha256", Buffer.from(signed), this.#key!.secret).toString("base64url")}`;
   }
 
@@ -56,9 +61,13 @@ export class OpenIdProvider {
     if (this.isDown) return request.socket.destroy();
     if (!pathname.startsWith("/interaction/")) return this.#provider.callback()(request, response);
     const accountId = searchParams.get("who");
-    if (!accountId) return response.setHeader("content-type", "text/html").end('<form><input name="who" aria-label="Who"></form>');
+    if (!accountId)
+      return response.setHeader("content-type", "text/html").end('<form><input name="who" aria-label="Who"></form>');
     const grant = new this.#provider.Grant({ accountId, clientId: "chat" });
     grant.addOIDCScope("openid profile");
-    return this.#provider.interactionFinished(request, response, { login: { accountId }, consent: { grantId: await grant.save() } });
+    return this.#provider.interactionFinished(request, response, {
+      login: { accountId },
+      consent: { grantId: await grant.save() },
+    });
   }
 }

@@ -1,4 +1,6 @@
-/** The server for tests that pass with any: the one at THRONG_URL, a node of the program in THRONG_BIN, or the stand-in. */
+/**
+ * The server for tests that pass with any: the one at THRONG_URL, a node of the program in THRONG_BIN, or the stand-in.
+ */
 
 import { Throng } from "../../../typescript/test/support/throng.ts";
 import { Balancer, OVER_POLLS } from "./balancer.ts";
@@ -17,7 +19,13 @@ export async function startServer(settings = ""): Promise<Server> {
     const node = await Throng.startWith(settings);
     if (!OVER_POLLS) return node;
     const proxy = await Balancer.open([Number(new URL(node.url).port)]);
-    return { url: proxy.url, stop: () => { proxy.close(); return node.stop(); } };
+    return {
+      url: proxy.url,
+      stop: () => {
+        proxy.close();
+        return node.stop();
+      },
+    };
   }
   const standIn = new StandIn();
   return { url: await standIn.listen(), stop: () => standIn.close() };

@@ -2,7 +2,7 @@
 
 import { once } from "node:events";
 import { createServer } from "node:http";
-import { connect, type AddressInfo } from "node:net";
+import { type AddressInfo, connect } from "node:net";
 
 export class Site {
   network: "up" | "down" | "silent" = "up";
@@ -22,14 +22,24 @@ export class Site {
     if (!answer) return void response.destroy();
     const type = answer.headers.get("content-type") ?? "";
     const policy = answer.headers.get("content-security-policy") ?? "";
-    const content = /html|javascript/.test(type) ? this.#rename(await answer.text()) : Buffer.from(await answer.arrayBuffer());
-    response.writeHead(answer.status, { "content-type": type, "content-security-policy": policy, "cache-control": "no-store" });
+    const content = /html|javascript/.test(type)
+      ? this.#rename(await answer.text())
+      : Buffer.from(await answer.arrayBuffer());
+    response.writeHead(answer.status, {
+      "content-type": type,
+      "content-security-policy": policy,
+      "cache-control": "no-store",
+    });
     response.end(content);
   }).on("upgrade", ({ headers }, browser) => {
     browser.on("error", () => {});
     if (this.network !== "up") return void browser.destroy();
     const node = connect(Number(new URL(this.#inner).port), "127.0.0.1").on("error", () => browser.destroy());
-    node.write(`GET /v1/ws HTTP/1.1\r\n${Object.entries(headers).map(([name, value]) => `${name}: ${value}\r\n`).join("")}\r\n`);
+    node.write(
+      `GET /v1/ws HTTP/1.1\r\n${Object.entries(headers)
+        .map(([name, value]) => `${name}: ${value}\r\n`)
+        .join("")}\r\n`,
+    );
     node.pipe(browser).pipe(node);
   });
 

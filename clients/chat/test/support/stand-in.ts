@@ -1,6 +1,7 @@
 /**
  * A Throng node in memory: the HTTP API, the files of the app, and the frames of the SDK's test server over real
- * WebSockets or polls. Tests use it for states that a real node does not get into on demand; set THRONG_URL for a real one.
+ * WebSockets or polls. Tests use it for states that a real node does not get into on demand; set THRONG_URL for a real
+ * one.
  */
 
 import { randomBytes } from "node:crypto";
@@ -9,11 +10,11 @@ import { readFile } from "node:fs/promises";
 import { createServer, type IncomingMessage, type Server } from "node:http";
 import type { AddressInfo } from "node:net";
 import { extname } from "node:path";
-import { WebSocketServer, type WebSocket } from "ws";
+import { type WebSocket, WebSocketServer } from "ws";
 import type * as Http from "../../../typescript/src/openapi.ts";
 import type { Frame } from "../../../typescript/src/wire/frames.ts";
 import { FakePolls } from "../../../typescript/test/support/polls.ts";
-import { FakeServer, userOf, type FakeSession } from "../../../typescript/test/support/server.ts";
+import { FakeServer, type FakeSession, userOf } from "../../../typescript/test/support/server.ts";
 import { OVER_POLLS } from "./balancer.ts";
 
 interface Account extends Http.Profile {
@@ -213,7 +214,12 @@ export class StandIn extends FakeServer {
 function tokens({ name }: Account, device: string): Http.Tokens {
   const refresh = randomBytes(8).toString("hex");
   const discovery = { gateways: [], ttl_s: 300 };
-  return { access_token: `${name}:${device}`, expires_in: 600, refresh_token: `${name}:${device}:${refresh}`, discovery };
+  return {
+    access_token: `${name}:${device}`,
+    expires_in: 600,
+    refresh_token: `${name}:${device}:${refresh}`,
+    discovery,
+  };
 }
 
 function profile({ id, name, display_name }: Account): Http.Profile {

@@ -3,7 +3,7 @@
 import { spawn } from "node:child_process";
 import { once } from "node:events";
 import { mkdtempSync, rmSync } from "node:fs";
-import { connect, createServer, type AddressInfo } from "node:net";
+import { type AddressInfo, connect, createServer } from "node:net";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { note } from "../../../typescript/test/support/scenario.ts";
@@ -26,9 +26,18 @@ export async function startTurn(): Promise<Turn> {
   await once(probe.close(), "close");
   const folder = mkdtempSync(join(tmpdir(), "throng-turn-"));
   const words = [
-    "-c", "../../deploy/turnserver.conf", `--static-auth-secret=${SECRET}`, "--no-tls", `--listening-port=${port}`,
-    "--listening-ip=127.0.0.1", "--relay-ip=127.0.0.1", "--allow-loopback-peers", "--allowed-peer-ip=127.0.0.1",
-    "--log-file=stdout", `--pidfile=${folder}/pid`, `--userdb=${folder}/users`,
+    "-c",
+    "../../deploy/turnserver.conf",
+    `--static-auth-secret=${SECRET}`,
+    "--no-tls",
+    `--listening-port=${port}`,
+    "--listening-ip=127.0.0.1",
+    "--relay-ip=127.0.0.1",
+    "--allow-loopback-peers",
+    "--allowed-peer-ip=127.0.0.1",
+    "--log-file=stdout",
+    `--pidfile=${folder}/pid`,
+    `--userdb=${folder}/users`,
   ];
   const run = () => {
     const child = spawn("turnserver", words, { stdio: ["ignore", "pipe", "ignore"] });
@@ -38,7 +47,10 @@ export async function startTurn(): Promise<Turn> {
   let server = run();
   const accepts = () => {
     const socket = connect(port, "127.0.0.1");
-    return once(socket, "connect").then(() => !!socket.destroy(), () => false);
+    return once(socket, "connect").then(
+      () => !!socket.destroy(),
+      () => false,
+    );
   };
   await untilIs(accepts, Boolean);
   return {

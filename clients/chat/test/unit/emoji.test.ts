@@ -8,7 +8,16 @@ const { emojiTable } = await import(pathToFileURL("emoji-table.mjs").href);
 const emojis = new Emojis(emojiTable());
 
 test("emoji are found by any of their words", () => {
-  const best = { Thumbs: "👍", "+1": "👍", ":tada:": "🎉", "red heart": "❤️", otter: "🦦", "flag ukr": "🇺🇦", "🦦": "🦦", cat: "🐈" };
+  const best = {
+    Thumbs: "👍",
+    "+1": "👍",
+    ":tada:": "🎉",
+    "red heart": "❤️",
+    otter: "🦦",
+    "flag ukr": "🇺🇦",
+    "🦦": "🦦",
+    cat: "🐈",
+  };
   for (const [query, char] of Object.entries(best)) assert.equal(emojis.find(query)[0]?.char, char, query);
   assert.deepEqual(emojis.find("no such thing"), []);
   assert.equal(emojis.find("s").length, 200);
@@ -30,5 +39,8 @@ test("the server accepts every emoji of the menu as a reaction (W-CHG-8)", () =>
   const accepted = new RegExp(`^(?:${forms.join("|")})$`, "u");
   const all = new Set(emojis.groups.flat().flatMap((emoji) => TONES.map((tone) => withTone(emoji, tone))));
   assert.ok(all.size > 3_500, `${all.size}`);
-  assert.deepEqual([...all].filter((char) => !accepted.test(char)), []);
+  assert.deepEqual(
+    [...all].filter((char) => !accepted.test(char)),
+    [],
+  );
 });

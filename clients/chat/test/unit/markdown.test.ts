@@ -1,7 +1,7 @@
 import assert from "node:assert/strict";
 import { test } from "node:test";
 import { format } from "../../src/model/markdown.ts";
-import { PARTS_MAX, partsOf, UNFOLDED_PARTS_MAX, type Part } from "../../src/model/parts.ts";
+import { PARTS_MAX, type Part, partsOf, UNFOLDED_PARTS_MAX } from "../../src/model/parts.ts";
 import { oneLine } from "../../src/model/text.ts";
 
 /** Parts in a notation such as `p(a strong(b))`. */
@@ -42,7 +42,15 @@ test("previews show no markup", () => {
 
 test("text without formatting is the same before and after the library has loaded", () => {
   const faces = ["¯\\_(ツ)_/¯", ">:( *", ">_<", "-_-", "*", "-", "+1 *", "42. ", "~~~ hi ~~~ a", "# 1 *"];
-  const others = ["2*3*4", "a * b * c", "snake_case_name", "C:\\*.txt", "  a_\n\n\n    b  \nc", "2026. What a year", "[a](b)"];
+  const others = [
+    "2*3*4",
+    "a * b * c",
+    "snake_case_name",
+    "C:\\*.txt",
+    "  a_\n\n\n    b  \nc",
+    "2026. What a year",
+    "[a](b)",
+  ];
   for (const text of [...faces, ...others]) {
     assert.equal(shown(text), `p(${text.trimEnd()})`);
     assert.deepEqual(partsOf(text, true, format), partsOf(text, true));
@@ -53,20 +61,33 @@ test("text without formatting is the same before and after the library has loade
 test("addresses become links, and the punctuation after them does not belong to them", () => {
   assert.deepEqual(hrefs("See https://throng.dev/a?b=1#c."), ["https://throng.dev/a?b=1#c"]);
   assert.deepEqual(hrefs("(https://a.org/Raft_(algorithm))"), ["https://a.org/Raft_(algorithm)"]);
-  assert.deepEqual(hrefs("www.throng.dev, http://localhost:4400/!"), ["https://www.throng.dev", "http://localhost:4400/"]);
+  assert.deepEqual(hrefs("www.throng.dev, http://localhost:4400/!"), [
+    "https://www.throng.dev",
+    "http://localhost:4400/",
+  ]);
   assert.deepEqual(hrefs("[write](mailto:a@b.c)"), ["mailto:a@b.c"]);
   assert.deepEqual(hrefs("https://a.jp/東京。次の文 https://a.jpです"), ["https://a.jp/東京", "https://a.jp"]);
   assert.equal(shown("http://[ https://ok.example."), "p(http://[ link(https://ok.example).)");
 });
 
 test("no text becomes a link that runs a script", () => {
-  for (const address of ["javascript:alert(1)", "JaVaScRiPt&#58;a", "data:text/html,x", "file:///a", "//a.b", "https://"]) {
+  for (const address of [
+    "javascript:alert(1)",
+    "JaVaScRiPt&#58;a",
+    "data:text/html,x",
+    "file:///a",
+    "//a.b",
+    "https://",
+  ]) {
     assert.deepEqual(hrefs(`${address} [a](${address}) <${address}> ![a](${address})\n\n[a]: ${address}`), [], address);
   }
 });
 
 test("a link cannot hide its target, and no picture is loaded", () => {
-  assert.equal(shown("[https://bank.example](https://evil.example)"), "p(link(https://bank.example) (link(https://evil.example)))");
+  assert.equal(
+    shown("[https://bank.example](https://evil.example)"),
+    "p(link(https://bank.example) (link(https://evil.example)))",
+  );
   assert.equal(shown("[https://a.b](https://a.b)"), "p(link(https://a.b))");
   assert.equal(shown("![cat](https://a.b/c.png)"), "p(!cat (link(https://a.b/c.png)))");
   assert.equal(shown("https://\u0430pple.com/"), "p(link(https://xn--pple-43d.com/))");
@@ -88,9 +109,31 @@ test("text that is nested too deeply is shown as it was typed", () => {
 
 test("no text of 64 KB takes long or makes many elements", () => {
   const fill = (pattern: string, length = 65_000) => pattern.repeat(length / pattern.length);
-  const patterns = ["*", "*a* ", "*a _", "[", "[a](", "![", "`a``", "~~a", "> ", ">\n", "- ", "- a\n", "> a\nb\n", "\\", "@a "];
+  const patterns = [
+    "*",
+    "*a* ",
+    "*a _",
+    "[",
+    "[a](",
+    "![",
+    "`a``",
+    "~~a",
+    "> ",
+    ">\n",
+    "- ",
+    "- a\n",
+    "> a\nb\n",
+    "\\",
+    "@a ",
+  ];
   const plain = ["```\n\n", "```a\n", "https://", "www.a ", "www.[ ", "\u0301", "1"];
-  const others = [`https://a${fill(")")}`, `https://a${fill(".)")}x`, `www.${fill("a.")}`, `${fill(" ")}*`, `*${fill("\n")}x`];
+  const others = [
+    `https://a${fill(")")}`,
+    `https://a${fill(".)")}x`,
+    `www.${fill("a.")}`,
+    `${fill(" ")}*`,
+    `*${fill("\n")}x`,
+  ];
   const nested = `${fill("*", 32_000)}a${fill("*", 32_000)}`;
   for (const text of [...[...patterns, ...plain].map((pattern) => fill(pattern)), ...others, nested]) {
     const name = JSON.stringify(text.slice(0, 20));

@@ -44,7 +44,18 @@ test("a name is completed from its first letters", () => {
 test("faces are at the last message that each person has read", () => {
   const row = (seq: number, sender: string) => ({ type: "message", key: `e${seq}`, event: { seq, sender } }) as Row;
   const rows = [row(2, "a"), row(5, "b"), row(6, "a")];
-  const readers = new Map([["b", 5], ["c", 9], ["d", 4], ["e", 1]]);
-  assert.deepEqual([...readersAt(rows, readers)], [["e6", ["c"]], ["e2", ["d"]]]);
+  const readers = new Map([
+    ["b", 5],
+    ["c", 9],
+    ["d", 4],
+    ["e", 1],
+  ]);
+  assert.deepEqual(
+    [...readersAt(rows, readers)],
+    [
+      ["e6", ["c"]],
+      ["e2", ["d"]],
+    ],
+  );
   assert.deepEqual(readBy(readers, 5), ["b", "c"]);
 });

@@ -2,7 +2,7 @@ import assert from "node:assert/strict";
 import { createHash } from "node:crypto";
 import { test } from "node:test";
 import type { ChannelInfo, ConnectionState } from "@throng/client";
-import { phase, type Phase } from "../../src/model/connection.ts";
+import { type Phase, phase } from "../../src/model/connection.ts";
 import { mayHelpAgain, sentence } from "../../src/model/errors.ts";
 import { crowd, face, sign } from "../../src/model/face.ts";
 import { list } from "../../src/model/names.ts";
@@ -68,7 +68,11 @@ test("the list of chats keeps its order while someone points at it", () => {
   const channels = ["c", "a", "b"].map((id) => ({ id, unread: id === "b" ? 1 : 0 }) as ChannelInfo);
   const ids = (found: readonly ChannelInfo[]) => found.map(({ id }) => id).join("");
   assert.equal(ids(steady([...channels].sort((x, y) => x.id.localeCompare(y.id)).slice(0, 2), channels)), "cab");
-  assert.equal(ids(steady([channels[2]!, channels[0]!], channels)), "bca", "a chat that loads late does not come first");
+  assert.equal(
+    ids(steady([channels[2]!, channels[0]!], channels)),
+    "bca",
+    "a chat that loads late does not come first",
+  );
   assert.equal(neighbour(channels, "c", 1, false)?.id, "a");
   assert.equal(neighbour(channels, "c", 1, true)?.id, "b");
   assert.equal(neighbour(channels, "c", -1, false), undefined);
@@ -100,14 +104,25 @@ test("people moderate those below them, and give no role above their own", () =>
   const roles = ["reader", "member", "admin", "owner"] as const;
   const below = roles.map((own) => roles.filter((other) => mayModerate(own, other)));
   assert.deepEqual(below, [[], [], ["reader", "member"], ["reader", "member", "admin"]]);
-  assert.deepEqual(roles.map((own) => rolesToGive(own).length), [0, 0, 2, 4]);
+  assert.deepEqual(
+    roles.map((own) => rolesToGive(own).length),
+    [0, 0, 2, 4],
+  );
 });
 
 test("whoever cannot write in a group learns why", () => {
   const group = {
-    name: "", topic: "", avatar: "", post: "member", add: "member", mentionAll: "member", rename: "admin", slowMode: 0,
+    name: "",
+    topic: "",
+    avatar: "",
+    post: "member",
+    add: "member",
+    mentionAll: "member",
+    rename: "admin",
+    slowMode: 0,
     hideHistory: false,
-    role: "member", mutedUntil: 0,
+    role: "member",
+    mutedUntil: 0,
   } as const;
   assert.equal(silence(undefined, 5), "");
   assert.equal(silence(group, 5), "");
@@ -124,9 +139,8 @@ test("changes of settings and roles are sentences", () => {
   assert.equal(settings({ post: "admin" }), "You allowed only admins to write");
   const role = (changes: object) =>
     noticeText({ kind: "role", user: "b", role: "admin", mutedUntil: 0, bannedUntil: 0, ...changes }, "bob", "you");
-  assert.deepEqual([role({}), role({ mutedUntil: 9 }), role({ bannedUntil: 9 })], [
-    "bob made you an admin",
-    "bob muted you",
-    "bob banned you",
-  ]);
+  assert.deepEqual(
+    [role({}), role({ mutedUntil: 9 }), role({ bannedUntil: 9 })],
+    ["bob made you an admin", "bob muted you", "bob banned you"],
+  );
 });

@@ -1,10 +1,10 @@
 import assert from "node:assert/strict";
 import { test } from "node:test";
 import type { Accounts, ChannelInfo, Client, ConnectionState, Profile } from "@throng/client";
-import { Groups } from "../../src/session/groups.ts";
-import { distinctNames, distinctTitles } from "../../src/model/names.ts";
-import { People } from "../../src/session/people.ts";
 import { Value } from "../../src/base/value.ts";
+import { distinctNames, distinctTitles } from "../../src/model/names.ts";
+import { Groups } from "../../src/session/groups.ts";
+import { People } from "../../src/session/people.ts";
 
 const profile = (id: string): Profile => ({ id, name: id, displayName: "" });
 const settle = () => new Promise((resolve) => setImmediate(resolve));
@@ -36,7 +36,10 @@ test("names load after a request for them failed", async ({ mock }) => {
 test("a new display name arrives without a reload", async ({ mock }) => {
   mock.timers.enable({ apis: ["setTimeout", "Date"] });
   let [requests, name] = [0, "Bob"];
-  const request = async () => { requests += 1; return { users: [{ id: "bob", name: "bob", display_name: name }] }; };
+  const request = async () => {
+    requests += 1;
+    return { users: [{ id: "bob", name: "bob", display_name: name }] };
+  };
   const client = { state: new Value({ status: "online" }) } as unknown as Client;
   const people = new People(client, { request } as unknown as Accounts, profile("me"));
   people.remember([profile("bob")]);
@@ -58,7 +61,14 @@ test("a new display name arrives without a reload", async ({ mock }) => {
 test("a group gets its new name also if a message follows at once", async ({ mock }) => {
   mock.timers.enable({ apis: ["setTimeout"] });
   let [requests, name] = [0, "old"];
-  const client = { channel: () => ({ settings: async () => { requests += 1; return { name }; } }) } as unknown as Client;
+  const client = {
+    channel: () => ({
+      settings: async () => {
+        requests += 1;
+        return { name };
+      },
+    }),
+  } as unknown as Client;
   const groups = new Groups(client, "me");
   const nameAt = async (head: number, messages: number) => {
     const info = { id: "group", head, messages } as ChannelInfo;
@@ -75,9 +85,25 @@ test("a group gets its new name also if a message follows at once", async ({ moc
 });
 
 test("people with the same name are told apart by their usernames", () => {
-  const chosen = { bob: "Bob Smith", eve: "bob  Smíth", ann: "Ann", dan: "Dan Ito", mal: "dan", joe: "You", sly: "Ann (@ann)" };
+  const chosen = {
+    bob: "Bob Smith",
+    eve: "bob  Smíth",
+    ann: "Ann",
+    dan: "Dan Ito",
+    mal: "dan",
+    joe: "You",
+    sly: "Ann (@ann)",
+  };
   const names = distinctNames(Object.entries(chosen).map(([name, displayName]) => ({ id: name, name, displayName })));
-  const expected = ["Bob Smith (@bob)", "bob  Smíth (@eve)", "Ann", "Dan Ito", "dan (@mal)", "You (@joe)", "Ann (@ann) (@sly)"];
+  const expected = [
+    "Bob Smith (@bob)",
+    "bob  Smíth (@eve)",
+    "Ann",
+    "Dan Ito",
+    "dan (@mal)",
+    "You (@joe)",
+    "Ann (@ann) (@sly)",
+  ];
   assert.deepEqual([...names.values()], expected);
 });
 
@@ -86,7 +112,12 @@ test("groups with the same name are told apart by their ids, also if these were 
     const found = distinctTitles(Object.entries(groups).map(([id, name]) => [id, { name }]));
     return Object.keys(groups).map((id) => found.get(id));
   };
-  assert.deepEqual(titles({ a1111: "Club", b2222: "clúb", c3333: "", d4444: "" }), ["Club #1111", "clúb #2222", undefined, undefined]);
+  assert.deepEqual(titles({ a1111: "Club", b2222: "clúb", c3333: "", d4444: "" }), [
+    "Club #1111",
+    "clúb #2222",
+    undefined,
+    undefined,
+  ]);
   assert.deepEqual(titles({ aaaa1111: "Club", bbbb1111: "Club" }), ["Club #aaaa1111", "Club #bbbb1111"]);
   assert.equal(new Set(titles({ a1111: "Club", b2222: "Club", c3333: "Club #1111" })).size, 3);
   assert.deepEqual(titles({ a1111: "Ticket #1234", b2222: "Ticket #1235" }), ["Ticket #1234", "Ticket #1235"]);

@@ -2,7 +2,7 @@ import assert from "node:assert/strict";
 import { test } from "node:test";
 import type { ChannelEvent } from "@throng/client";
 import { freshAfter } from "../../src/model/reading.ts";
-import { transcript, type Fresh, type Row } from "../../src/model/transcript.ts";
+import { type Fresh, type Row, transcript } from "../../src/model/transcript.ts";
 
 const START = Date.UTC(2026, 11, 5, 22, 0);
 const MINUTE = 60_000;
@@ -30,7 +30,14 @@ test("the middle of a run of deleted messages is one sentence", () => {
 
 test("the line above new messages goes before the first one of someone else and breaks the group", () => {
   const events = [say("bob", 0), say("alice", 1), say("bob", 2), say("bob", 3)];
-  assert.deepEqual(show(events, { from: 2, count: 2 }), ["day", "bob first", "alice first", "2 new", "bob first", "bob"]);
+  assert.deepEqual(show(events, { from: 2, count: 2 }), [
+    "day",
+    "bob first",
+    "alice first",
+    "2 new",
+    "bob first",
+    "bob",
+  ]);
 });
 
 test("changes of members are sentences, and several by one person become one", () => {
@@ -103,7 +110,10 @@ function event(kind: ChannelEvent["kind"], sender: string, time: number, user?: 
     replyTo: undefined,
     edited: false,
     deleted: false,
-    thread: undefined, threadOnly: false, replies: 0, reactions: [],
+    thread: undefined,
+    threadOnly: false,
+    replies: 0,
+    reactions: [],
   };
 }
 

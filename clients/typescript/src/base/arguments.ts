@@ -8,13 +8,19 @@ import { mistake } from "./errors.js";
 /** Returns the value if it is right. Otherwise throws an error that says what the argument `name` must be. */
 export function demand<T>(value: T, name: string, isRight: unknown, wanted: string): T {
   if (isRight) return value;
-  const given = typeof value === "string" ? `"${value}"` : Object(value) === value ? `this ${typeof value}` : String(value);
+  const given =
+    typeof value === "string" ? `"${value}"` : Object(value) === value ? `this ${typeof value}` : String(value);
   throw mistake(`${name} must be ${wanted}, not ${given}`);
 }
 
 export const checkType = <T>(value: T, name: string, type: "string" | "boolean" | "function" | "object"): T =>
   // Errors end up in logs, so they must not quote a token.
-  demand(name === "token" && typeof value === "string" ? ("…" as T) : value, name, typeof value === type && value !== null, `of type ${type}`);
+  demand(
+    name === "token" && typeof value === "string" ? ("…" as T) : value,
+    name,
+    typeof value === type && value !== null,
+    `of type ${type}`,
+  );
 
 export const checkNumber = (value: number, name: string): number =>
   demand(value, name, Number.isSafeInteger(value) && value >= 0, "an integer >= 0");
@@ -24,13 +30,18 @@ export const checkChoice = <T>(value: T, name: string, choices: readonly T[]): T
 
 /** Someone who asks for encryption in the wrong place must not get a plain chat. */
 export function checkPlain<T>(options: T): T {
-  if ((checkType(options, "options", "object") as { encrypted?: unknown }).encrypted) throw mistake("use keysOf(client)");
+  if ((checkType(options, "options", "object") as { encrypted?: unknown }).encrypted)
+    throw mistake("use keysOf(client)");
   return options;
 }
 
 export const checkId = (id: string, name = "user"): string =>
-  demand(id, name, typeof id === "string" && /^[0-9a-f]{32}$/.test(id),
-    "an id of 32 hexadecimal digits (see accounts.find)");
+  demand(
+    id,
+    name,
+    typeof id === "string" && /^[0-9a-f]{32}$/.test(id),
+    "an id of 32 hexadecimal digits (see accounts.find)",
+  );
 
 export const checkIds = (ids: readonly string[], name: string): string[] =>
   [...demand(ids, name, Array.isArray(ids), "an array")].map((id) => checkId(id));

@@ -1,5 +1,5 @@
 import type { Rule, ThrongError } from "../api.js";
-import { RULES, labelOf } from "../wire/codes.js";
+import { labelOf, RULES } from "../wire/codes.js";
 
 /** The data of an error. Unlike its class, it survives the way to another tab. */
 export type Failure = Omit<ThrongError, "stack" | "cause">;
@@ -22,7 +22,8 @@ export const thrown = (from: Failure): ThrongError => Object.assign(new Error(fr
 export const closed = (reason = "the client was closed"): ThrongError => thrown(failure("closed", reason, "give up"));
 
 /** The error of a send that an earlier login may have stored. */
-export const disowned = (): Failure => failure("unknown_outcome", "the login ended before the server answered", "give up");
+export const disowned = (): Failure =>
+  failure("unknown_outcome", "the login ended before the server answered", "give up");
 
 /** The code of errors that only the app's developer or the server's operator can end. */
 export const MISCONFIGURED = "misconfigured";

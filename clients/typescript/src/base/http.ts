@@ -1,9 +1,9 @@
 /** Requests to the HTTP service of a node. */
 
 import type { Rule } from "../api.js";
+import type { Problem } from "../openapi.js";
 import { failure, mistake, thrown } from "./errors.js";
 import { HTTP_MS_MAX, QUOTE_MAX } from "./limits.js";
-import type { Problem } from "../openapi.js";
 
 /** Servers that have answered like Throng. Other answers from them come from a proxy or a captive portal, and pass. */
 const proven = new Set<string>();
@@ -25,7 +25,11 @@ export function httpAddressOf(path: string, url = globalThis.location?.origin): 
  * `url`: where the server is. Default: the origin of the page.
  */
 export async function request<T = void>(
-  url: string | undefined, method: string, path: string, body?: object, token?: string,
+  url: string | undefined,
+  method: string,
+  path: string,
+  body?: object,
+  token?: string,
 ): Promise<T> {
   const address = httpAddressOf(path, url);
   const base = httpAddressOf("/", url).href;
@@ -73,8 +77,8 @@ async function unanswered({ origin }: URL, isProven: boolean, error: Error, sign
       return mistake(`${what}; check the scheme in url, or set NODE_EXTRA_CA_CERTS`);
     }
     if (page && page !== origin) {
-      // Browsers report a refused origin like a network error. A request without CORS tells the two apart, but only on a
-      // new connection: the HTTP service hides its answers from other origins. Credentials select another pool.
+      // Browsers report a refused origin like a network error. A request without CORS tells the two apart, but only on
+      // a new connection: the HTTP service hides its answers from other origins. Credentials select another pool.
       const probe = fetch(`${origin}/healthz`, { mode: "no-cors", credentials: "include", signal });
       const advice = `add "${page}" to limits.origins in its configuration`;
       if (await probe.catch(() => {})) return mistake(`${origin} does not allow this page (CORS); ${advice}`);

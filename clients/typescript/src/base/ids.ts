@@ -1,8 +1,8 @@
 /** Ids that are calculated instead of looked up (SPEC §2). Needs `crypto.subtle`: https, localhost or Node.js. */
 
 import type { ChannelId, UserId } from "../api.js";
-import { checkId, checkIds, checkNumber, checkType } from "./arguments.js";
 import { encodeText, fromHex, toHex } from "../wire/bytes.js";
+import { checkId, checkIds, checkNumber, checkType } from "./arguments.js";
 
 const hex = (value: number, name: string, digits: number): string =>
   checkNumber(value, name).toString(16).padStart(digits, "0");
@@ -27,7 +27,9 @@ export async function directChannelId(one: UserId, other: UserId, tenant = 0): P
   return toHex(id);
 }
 
-/** Identifies an event among those of all channels. Sorted ids are in the order of time. 60 hexadecimal digits (W-ID-5). */
+/**
+ * Identifies an event among those of all channels. Sorted ids are in the order of time. 60 hexadecimal digits (W-ID-5).
+ */
 export type MessageId = string;
 
 /** The id of an event, for links: `#${messageId(channel.id, event)}`. */

@@ -35,13 +35,17 @@ export const FRAME_MAX_BEFORE_WELCOME = 4096;
 
 // Races between attempts
 
-/** The head start of a gateway over the next one. Above the 250 ms of RFC 8305, because it includes TLS and the upgrade. */
+/**
+ * The head start of a gateway over the next one. Above the 250 ms of RFC 8305, because it includes TLS and the upgrade.
+ */
 export const GATEWAY_MS = 400;
 /** The head start of a transport over the next one. */
 export const TRANSPORT_MS = 1000;
 /** The head start of WebTransport. It is short, because a network that drops UDP gives no answer. */
 export const UDP_MS = 300;
-/** A gateway that has accepted a transport gets this long for WELCOME. More attempts would slow a busy cluster further. */
+/**
+ * A gateway that has accepted a transport gets this long for WELCOME. More attempts would slow a busy cluster further.
+ */
 export const WELCOME_MS = 2000;
 
 // Lists of gateways
@@ -117,7 +121,9 @@ export const SAVE_AGAIN_MS = 1000;
 // The first screen
 
 export const FIRST_CHANNELS = 50;
-/** Bytes of history. With the list and the last messages, which take about 28 KB, a first screen has less than 64 KB. */
+/**
+ * Bytes of history. With the list and the last messages, which take about 28 KB, a first screen has less than 64 KB.
+ */
 export const HISTORY_BYTES = 32_000;
 /** An event without its body, at most. */
 export const EVENT_BYTES = 48;
@@ -130,7 +136,9 @@ export const DOWNLOAD_MS = 3000;
 
 /** Events in a page of history. */
 export const PAGE = 50;
-/** Longer gaps are skipped, and those above a page unless a screen shows the events before. `older()` loads them again. */
+/**
+ * Longer gaps are skipped, and those above a page unless a screen shows the events before. `older()` loads them again.
+ */
 export const GAP_MAX = 200;
 /** Events in a page of `history`, and how many of them precede the one that a window moves to. */
 export const HISTORY_PAGE = 100;

@@ -1,15 +1,15 @@
 /**
  * One call of the handler.
  *
- * A send enters the outbox in the same write that counts it in the chat's position. After a crash, the store therefore has
- * both or neither: either the outbox delivers the send and the next attempt skips it, or the next attempt makes it.
+ * A send enters the outbox in the same write that counts it in the chat's position. After a crash, the store therefore
+ * has both or neither: either the outbox delivers the send and the next attempt skips it, or the next attempt makes it.
  */
 
 import type { SendOutcome } from "../api.js";
-import { ChannelView, type Call, type ClientView } from "../client/client.js";
+import { closed, failure, thrown } from "../base/errors.js";
+import { type Call, ChannelView, type ClientView } from "../client/client.js";
 import { numbersIn } from "../engine/changes.js";
 import type { Engine } from "../engine/engine.js";
-import { closed, failure, thrown } from "../base/errors.js";
 import { isOpen, type Send } from "../engine/outbox.js";
 import type { Event } from "../engine/timeline.js";
 import { Attribute, EVERYONE } from "../wire/values.js";
@@ -31,7 +31,10 @@ export interface Context {
 
 type SendArguments = Parameters<Engine["send"]>;
 
-const unknown = (why: string): SendOutcome => ({ outcome: "unknown", error: failure("unknown_outcome", why, "give up") });
+const unknown = (why: string): SendOutcome => ({
+  outcome: "unknown",
+  error: failure("unknown_outcome", why, "give up"),
+});
 
 export class Attempt {
   readonly message: Message;
@@ -61,7 +64,10 @@ export class Attempt {
     const channel = to(id);
     const mentions = numbersIn(event.attributes, Attribute.Mentions);
     this.message = {
-      ...event, channel, to, attempt: this.#progress.attempts,
+      ...event,
+      channel,
+      to,
+      attempt: this.#progress.attempts,
       isMention: mentions.some((member) => member === EVERYONE || names.get(member) === client.user),
       reply: (content, options) => channel.send(content, { thread: event.thread, ...options }),
     };
@@ -69,7 +75,10 @@ export class Attempt {
 
   /** Calls the handler and waits for its sends, also those that it does not await. Rejects if the handler fails. */
   async run(): Promise<void> {
-    const { handler, options: { timeoutMs } } = this.#context;
+    const {
+      handler,
+      options: { timeoutMs },
+    } = this.#context;
     let timer: ReturnType<typeof setInterval> | undefined;
     const late = new Promise((_, reject) => {
       const error = () => thrown(failure("timeout", `the handler took longer than timeoutMs (${timeoutMs})`));
@@ -96,10 +105,12 @@ export class Attempt {
     if (this.#state !== "running") return client.call(name, ...args);
     const call = name === "send" ? this.#send(args as SendArguments) : client.call(name, ...args);
     const timer = setTimeout(this.#park, PARK_MS);
-    const settled: Promise<unknown> = call.catch(() => {}).then(() => {
-      clearTimeout(timer);
-      this.#open.delete(settled);
-    });
+    const settled: Promise<unknown> = call
+      .catch(() => {})
+      .then(() => {
+        clearTimeout(timer);
+        this.#open.delete(settled);
+      });
     this.#open.add(settled);
     return call;
   }) as Call;
@@ -121,7 +132,17 @@ export class Attempt {
     } else {
       const id = engine.meta.next++;
       const send: Send = {
-        key, channel, id, time, type, body, attributes, state: "new", tried: false, hidden: false, isKept: true,
+        key,
+        channel,
+        id,
+        time,
+        type,
+        body,
+        attributes,
+        state: "new",
+        tried: false,
+        hidden: false,
+        isKept: true,
       };
       progress.sends++;
       try {

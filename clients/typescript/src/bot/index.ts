@@ -2,9 +2,9 @@
 
 import type { Client } from "../api.js";
 import { checkType } from "../base/arguments.js";
+import { mistake } from "../base/errors.js";
 import type { ClientView } from "../client/client.js";
 import type { Engine } from "../engine/engine.js";
-import { mistake } from "../base/errors.js";
 import type { BotOptions, Handler, Message } from "./api.js";
 import { Life } from "./life.js";
 import { DEFAULTS, TICK_MS, TIMER_MS_MAX } from "./limits.js";
@@ -22,9 +22,9 @@ function print(error: unknown, message: Message | undefined): void {
 }
 
 /**
- * Calls `handler` with every message of other users, in all chats: in order within a chat, and for many chats at the same
- * time. It begins with the first call for the client's store, and in a group when the user joins it. After a restart it
- * continues where it was. It marks handled messages as read.
+ * Calls `handler` with every message of other users, in all chats: in order within a chat, and for many chats at the
+ * same time. It begins with the first call for the client's store, and in a group when the user joins it. After a
+ * restart it continues where it was. It marks handled messages as read.
  *
  * Resolves when the client is closed or the signal is aborted. Rejects if the bot cannot continue: its login has ended,
  * its store cannot be written, or its options are wrong. A lost connection is not such a reason.
@@ -32,9 +32,11 @@ function print(error: unknown, message: Message | undefined): void {
 export async function onMessage(client: Client, handler: Handler, options: BotOptions = {}): Promise<void> {
   const startedAt = Date.now();
   const engine = (client as ClientView | undefined)?.backend as Engine;
-  if (!engine?.store) throw mistake("a bot needs a store to miss nothing; pass fileStore() or createStore() to connect");
+  if (!engine?.store)
+    throw mistake("a bot needs a store to miss nothing; pass fileStore() or createStore() to connect");
   if (typeof handler !== "function") throw mistake("the second argument of onMessage must be a function");
-  if (running.has(client)) throw mistake("onMessage is running for this client already; use one handler for everything");
+  if (running.has(client))
+    throw mistake("onMessage is running for this client already; use one handler for everything");
   const given = Object.entries(checkType(options, "options", "object")).filter(([, value]) => value !== undefined);
   const settings = { ...DEFAULTS, onError: print, ...(Object.fromEntries(given) as object) };
   if (![settings.attempts, settings.timeoutMs, settings.concurrency].every((value) => value >= 1)) {

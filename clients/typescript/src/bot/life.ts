@@ -1,9 +1,9 @@
 /** Follows the client's state from the start of a bot to its end. */
 
 import type { Client } from "../api.js";
+import { failure, mistake, thrown } from "../base/errors.js";
 import type { ClientView } from "../client/client.js";
 import type { Engine } from "../engine/engine.js";
-import { failure, mistake, thrown } from "../base/errors.js";
 import type { BotOptions } from "./api.js";
 import { OUTAGE_MS } from "./limits.js";
 
@@ -42,7 +42,9 @@ export class Life {
           return this.fail(engine.ending);
         case "offline":
           // A server that has worked with this store before is more likely to be down than wrong.
-          return state.isMisconfigured && !client.user ? this.fail(mistake(state.reason)) : this.#noteOutage(state.reason);
+          return state.isMisconfigured && !client.user
+            ? this.fail(mistake(state.reason))
+            : this.#noteOutage(state.reason);
       }
     };
     const unsubscribe = client.state.subscribe(check);

@@ -101,15 +101,18 @@ export class Positions {
     const joined = chan.class === "direct" ? 0 : (chan.mark?.seq ?? 0);
     const time = known?.time ?? this.#origin.time;
     const query = { channel: chan.id, selection: Selection.Since, since: time, limit: 1 };
-    const { events: [first], head } = await this.#engine.ask("LIST", query, false);
+    const {
+      events: [first],
+      head,
+    } = await this.#engine.ask("LIST", query, false);
     const position = { epoch, seq: Math.max(first ? first.seq - 1 : head, joined), time };
     await this.#write(chan.id, position, this.#prune());
     return position;
   }
 
   /**
-   * Forgets the oldest groups that are not in the list. If one returns, its read mark gives the position. A direct chat has
-   * no such mark, and each user can begin only one; its id has the first bit set (W-ID-2).
+   * Forgets the oldest groups that are not in the list. If one returns, its read mark gives the position. A direct chat
+   * has no such mark, and each user can begin only one; its id has the first bit set (W-ID-2).
    */
   #prune(): Entry[] {
     if (this.#records.size < this.#pruneAt) return [];

@@ -5,8 +5,8 @@
 
 import type { Chan } from "../engine/channel.js";
 import type { Context } from "./attempt.js";
-import { EVENTS_KEPT, POLLS_PER_TICK, SUBSCRIPTIONS_MAX, SWEEP_PER_TICK, TURN_MS, pauseAfter } from "./limits.js";
-import { StoreFailed, isLarge } from "./positions.js";
+import { EVENTS_KEPT, POLLS_PER_TICK, pauseAfter, SUBSCRIPTIONS_MAX, SWEEP_PER_TICK, TURN_MS } from "./limits.js";
+import { isLarge, StoreFailed } from "./positions.js";
 import { takeTurn } from "./turn.js";
 
 export class Scheduler {
@@ -131,7 +131,10 @@ export class Scheduler {
     this.#busy++;
     let [pause, failures] = [0, 0];
     try {
-      pause = await takeTurn(this.#context, chan, { release, isOver: () => this.#queue.size > 0 && Date.now() > endsAt });
+      pause = await takeTurn(this.#context, chan, {
+        release,
+        isOver: () => this.#queue.size > 0 && Date.now() > endsAt,
+      });
     } catch (error) {
       failures = (this.#paused.get(chan)?.failures ?? 0) + 1;
       pause = pauseAfter(failures);
@@ -146,7 +149,8 @@ export class Scheduler {
     this.#trim(chan);
     // Answers leave the outbox, and deleted messages the store, when the newest events are loaded.
     const { outbox, line } = chan;
-    if ((outbox.sends.length || (line.events.length && line.cursor < line.head)) && !isStopped()) void engine.load(chan);
+    if ((outbox.sends.length || (line.events.length && line.cursor < line.head)) && !isStopped())
+      void engine.load(chan);
     if (positions.isBehind(chan)) this.#add(chan);
     release();
   }

@@ -2,7 +2,7 @@
 
 import type { Chan } from "../engine/channel.js";
 import type { Event } from "../engine/timeline.js";
-import { Attribute, Flag, RowState, isEncrypted } from "../wire/values.js";
+import { Attribute, Flag, isEncrypted, RowState } from "../wire/values.js";
 import { Attempt, type Context } from "./attempt.js";
 import { pauseAfter } from "./limits.js";
 import { isLarge, type Position } from "./positions.js";
@@ -17,7 +17,10 @@ export interface Slot {
 /** Returns how long the chat has to pause afterwards. */
 export async function takeTurn(context: Context, chan: Chan, slot: Slot): Promise<number> {
   const { engine, positions, options } = context;
-  const { id, line: { head } } = chan;
+  const {
+    id,
+    line: { head },
+  } = chan;
   if (options.acceptRequests && chan.mark!.state & RowState.Request) {
     // The server declines the oldest requests above 100 (W-CON-7). A request that has ended needs no answer.
     await engine.ask("FLAG", { channel: id, flag: Flag.Accepted, value: 1 }).catch(() => {});
@@ -53,9 +56,17 @@ export async function takeTurn(context: Context, chan: Chan, slot: Slot): Promis
 
 /** Returns undefined if the message is done, or the pause before its next attempt. */
 async function handle(
-  context: Context, id: string, position: Position, event: Event, park: () => void,
+  context: Context,
+  id: string,
+  position: Position,
+  event: Event,
+  park: () => void,
 ): Promise<number | undefined> {
-  const { engine, positions, options: { attempts, onError } } = context;
+  const {
+    engine,
+    positions,
+    options: { attempts, onError },
+  } = context;
   const { names } = engine.channel(id);
   if (event.attributes.has(Attribute.Mentions) && ![...names.values()].includes(engine.meta.user)) {
     await positions.set(id, position); // the request may fail, and the messages before this one are done

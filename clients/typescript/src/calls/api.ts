@@ -39,8 +39,8 @@ export interface Call extends Sending {
 }
 
 /**
- * Why this page is no longer in a call. `left`: it hung up. `ended`: the others did. `elsewhere`: another device or tab of the user has the call.
- * `lost`: there was no path to the others for 30 s.
+ * Why this page is no longer in a call. `left`: it hung up. `ended`: the others did. `elsewhere`: another device or tab
+ * of the user has the call. `lost`: there was no path to the others for 30 s.
  */
 export type Ending = "left" | "ended" | "missed" | "declined" | "elsewhere" | "lost";
 
@@ -51,10 +51,12 @@ export interface CallsState {
 
 export interface Calls extends View<CallsState> {
   /**
-   * Begins a call of up to four people, or joins the one that the channel has. It hangs up any other. Resolves when the call is over.
+   * Begins a call of up to four people, or joins the one that the channel has. It hangs up any other. Resolves when the
+   * call is over.
    *
-   * Rejects with the browser's error if there is no microphone, such as `NotAllowedError`. Without a camera, the call has only sound.
-   * Rejects with the ThrongError `forbidden` in a request or after a block, `limit` if the call is full, and `offline`.
+   * Rejects with the browser's error if there is no microphone, such as `NotAllowedError`. Without a camera, the call
+   * has only sound. Rejects with the ThrongError `forbidden` in a request or after a block, `limit` if the call is
+   * full, and `offline`.
    */
   start(channel: ChannelId, options?: { readonly video?: boolean }): Promise<Ending>;
   /** Does the same for a ring. The first device of the user that answers wins. */
@@ -65,6 +67,9 @@ export interface Calls extends View<CallsState> {
   setMuted(isMuted: boolean): void;
   /** Sends the camera, the screen or no picture. Rejects with the browser's error. */
   show(source: Sending["shows"]): Promise<void>;
-  /** Hangs up, and stops listening for rings. Wait for it before you close the client, or the others hear silence for 30 s. */
+  /**
+   * Hangs up, and stops listening for rings. Wait for it before you close the client, or the others hear silence for
+   * 30 s.
+   */
   close(): Promise<void>;
 }

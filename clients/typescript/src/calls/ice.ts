@@ -4,7 +4,10 @@ import type { ConnectOptions } from "../api.js";
 import { call } from "../directory/requests.js";
 import type { IceConfiguration } from "../openapi.js";
 
-/** Returns a function that gets the configuration. It renews credentials after half their life, and waits only if they have expired. */
+/**
+ * Returns a function that gets the configuration. It renews credentials after half their life, and waits only if they
+ * have expired.
+ */
 export function iceOf(server: Pick<ConnectOptions, "token" | "url">): () => Promise<RTCConfiguration> {
   let last: RTCConfiguration | undefined;
   let loading: Promise<RTCConfiguration> | undefined;

@@ -6,14 +6,14 @@
 
 import type { ChannelId, Client, ConnectOptions } from "../api.js";
 import { checkId, checkType, demand } from "../base/arguments.js";
-import { Source, type ClientView } from "../client/client.js";
 import { httpAddressOf } from "../base/http.js";
-import { signalsOf, type Signal } from "../signals.js";
+import { type ClientView, Source } from "../client/client.js";
+import { type Signal, signalsOf } from "../signals.js";
 import type { Calls, CallsState, Ending, Ring, Sending } from "./api.js";
 import { iceOf } from "./ice.js";
 import { DISMISSED_MAX, LEAVING_MS, RING_LIFE_MS } from "./limits.js";
 import { noteOf, sendNote } from "./notes.js";
-import { CallSession, ask } from "./session.js";
+import { ask, CallSession } from "./session.js";
 
 export type { Call, Calls, CallsState, Ending, Peer, Ring, Sending } from "./api.js";
 
@@ -31,7 +31,10 @@ export function calls(client: Client, options: CallsOptions): Calls {
 }
 
 function checkRing(ring: Ring): Ring {
-  checkId(demand(ring, "ring", Number.isSafeInteger(ring?.call) && ring.call > 0, "one of snapshot.rings").channel, "channel");
+  checkId(
+    demand(ring, "ring", Number.isSafeInteger(ring?.call) && ring.call > 0, "one of snapshot.rings").channel,
+    "channel",
+  );
   return ring;
 }
 
@@ -44,10 +47,17 @@ class Phone extends Source<CallsState> implements Calls {
   #last: CallSession | undefined;
   readonly #end = new AbortController();
 
-  constructor(private readonly client: ClientView, private readonly ice: () => Promise<RTCConfiguration>, earlier: readonly Signal[]) {
+  constructor(
+    private readonly client: ClientView,
+    private readonly ice: () => Promise<RTCConfiguration>,
+    earlier: readonly Signal[],
+  ) {
     super({ rings: [], call: undefined });
     const { signal } = this.#end;
-    signal.addEventListener("abort", signalsOf(client).listen((received) => this.#receive(received)));
+    signal.addEventListener(
+      "abort",
+      signalsOf(client).listen((received) => this.#receive(received)),
+    );
     globalThis.addEventListener?.("online", () => this.#session?.restart(), { signal });
     globalThis.addEventListener?.("pagehide", () => this.hangUp(), { signal });
     for (const received of earlier) this.#receive(received);
@@ -67,7 +77,9 @@ class Phone extends Source<CallsState> implements Calls {
     this.#dismiss(channel, call);
     sendNote(signals, channel, { type: "stop", call }, { user: this.client.user }).catch(() => {});
     const tellCaller = () => sendNote(signals, channel, { type: "bye", call, from: 0 }, { user: caller });
-    ask(this.client, channel, "leave", call).then(tellCaller).catch(() => {}); // otherwise the call counts as missed
+    ask(this.client, channel, "leave", call)
+      .then(tellCaller)
+      .catch(() => {}); // otherwise the call counts as missed
   }
 
   hangUp(): void {
@@ -104,11 +116,13 @@ class Phone extends Source<CallsState> implements Calls {
     const [{ channel, user, call }, note] = [signal, noteOf(signal)];
     if (!note) return;
     const known = this.#rings.get(channel);
-    const mayStop = (stopped: number) => user === this.client.user || (user === known?.ring.caller && stopped === known.ring.call);
+    const mayStop = (stopped: number) =>
+      user === this.client.user || (user === known?.ring.caller && stopped === known.ring.call);
     if (note.type === "stop" && mayStop(note.call)) this.#dismiss(channel, note.call);
     if (this.#session?.channel === channel) return this.#session.receive(signal, note);
     // Only participants can send a signal with a call.
-    if (note.type !== "ring" || !call || user === this.client.user || this.#dismissed.includes(`${channel} ${call}`)) return;
+    if (note.type !== "ring" || !call || user === this.client.user || this.#dismissed.includes(`${channel} ${call}`))
+      return;
     clearTimeout(known?.timer);
     const ring = known?.ring.call === call ? known.ring : { channel, call, caller: user, isVideo: note.video === true };
     this.#rings.set(channel, { ring, timer: setTimeout(() => this.#silence(channel), RING_LIFE_MS) });

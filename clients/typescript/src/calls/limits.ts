@@ -1,6 +1,9 @@
 /** How long a call rings. */
 export const RINGING_MS = 45_000;
-/** The pause between rings. The second follows sooner, because it is the one that sends the push notifications (W-CALL-6). */
+/**
+ * The pause between rings. The second follows sooner, because it is the one that sends the push notifications
+ * (W-CALL-6).
+ */
 export const RING_MS = 3_000;
 export const FIRST_RING_MS = 1_000;
 /** A ring that is not repeated in this time has ended. */

@@ -1,6 +1,6 @@
 /**
- * The connection to one other participant. The one who joined later makes all offers, so two never cross. Each side has one track of
- * each kind from the start, so only a new path needs another offer.
+ * The connection to one other participant. The one who joined later makes all offers, so two never cross. Each side has
+ * one track of each kind from the start, so only a new path needs another offer.
  */
 
 import type { UserId } from "../api.js";
@@ -8,7 +8,7 @@ import type { Ending, Peer, Sending } from "./api.js";
 import { PATIENCE_MS, RESEND_MS, RESTART_MS, SPEECH_LEVEL, SPEECH_MS, UNHEARD_MS } from "./limits.js";
 import { Mailbox } from "./mailbox.js";
 import type { Media } from "./media.js";
-import { isFinal, type Batch, type Item } from "./notes.js";
+import { type Batch, type Item, isFinal } from "./notes.js";
 
 export interface Participant {
   readonly user: UserId;
@@ -43,12 +43,26 @@ export class Link {
   #offeredAt = 0;
   #spokeAt = 0;
 
-  constructor(readonly other: Participant, private readonly makesOffers: boolean, private readonly owner: Owner) {
+  constructor(
+    readonly other: Participant,
+    private readonly makesOffers: boolean,
+    private readonly owner: Owner,
+  ) {
     const [audio, video] = [new MediaStream(), new MediaStream()];
-    this.peer = { user: other.user, status: "connecting", isMuted: false, shows: undefined, isSpeaking: false, audio, video };
+    this.peer = {
+      user: other.user,
+      status: "connecting",
+      isMuted: false,
+      shows: undefined,
+      isSpeaking: false,
+      audio,
+      video,
+    };
     this.#connection.ontrack = ({ track }) => this.#update({ [track.kind]: new MediaStream([track]) });
-    this.#connection.onicecandidate = ({ candidate }) => candidate && this.#mailbox.post({ candidate: candidate.toJSON() });
-    this.#connection.onicecandidateerror = ({ url, errorCode, errorText }) => console.warn(`throng: ${url}: ${errorCode} ${errorText}`);
+    this.#connection.onicecandidate = ({ candidate }) =>
+      candidate && this.#mailbox.post({ candidate: candidate.toJSON() });
+    this.#connection.onicecandidateerror = ({ url, errorCode, errorText }) =>
+      console.warn(`throng: ${url}: ${errorCode} ${errorText}`);
     this.#connection.onconnectionstatechange = () => this.tick();
     if (makesOffers) for (const kind of ["audio", "video"]) this.#connection.addTransceiver(kind);
     this.#step(() => (makesOffers ? this.#offer() : this.#configure()));
@@ -77,7 +91,11 @@ export class Link {
     if (isConnected) [this.#connectedAt, this.#restartAt] = [now, now + RESTART_MS / 2];
     else if (now - aliveAt > PATIENCE_MS) return this.owner.drop(this, "lost");
     else if (now >= this.#restartAt) this.restart();
-    const [source] = this.#connection.getReceivers().find(({ track }) => track.kind === "audio")?.getSynchronizationSources() ?? [];
+    const [source] =
+      this.#connection
+        .getReceivers()
+        .find(({ track }) => track.kind === "audio")
+        ?.getSynchronizationSources() ?? [];
     if (isConnected && !this.peer.isMuted && (source?.audioLevel ?? 0) > SPEECH_LEVEL) this.#spokeAt = now;
     const status = isConnected ? "connected" : this.peer.status === "connecting" ? "connecting" : "reconnecting";
     const isSpeaking = now - this.#spokeAt < SPEECH_MS;
@@ -164,5 +182,7 @@ export class Link {
   }
 }
 
-const checked = ({ isMuted, shows }: Sending): Sending =>
-  ({ isMuted: isMuted === true, shows: shows === "camera" || shows === "screen" ? shows : undefined });
+const checked = ({ isMuted, shows }: Sending): Sending => ({
+  isMuted: isMuted === true,
+  shows: shows === "camera" || shows === "screen" ? shows : undefined,
+});

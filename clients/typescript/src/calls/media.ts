@@ -19,13 +19,16 @@ export class Media {
   /** Whether opening needs no answer from the user. */
   static async isAllowed(wantsVideo: boolean): Promise<boolean> {
     const names = (wantsVideo ? ["microphone", "camera"] : ["microphone"]) as PermissionName[];
-    const asked = await Promise.all(names.map((name) => globalThis.navigator?.permissions?.query({ name }).catch(() => {})));
+    const asked = await Promise.all(
+      names.map((name) => globalThis.navigator?.permissions?.query({ name }).catch(() => {})),
+    );
     return asked.every((permission) => permission?.state === "granted");
   }
 
   /** Asks for both at once, so that the browser shows one question. */
   async open(wantsVideo: boolean): Promise<void> {
-    if (!globalThis.navigator?.mediaDevices) throw new DOMException("calls need a browser on https or localhost", "NotSupportedError");
+    if (!globalThis.navigator?.mediaDevices)
+      throw new DOMException("calls need a browser on https or localhost", "NotSupportedError");
     const get = (video: MediaTrackConstraints | false) => navigator.mediaDevices.getUserMedia({ audio: true, video });
     const stream = await (wantsVideo ? get(CAMERA).catch(() => get(false)) : get(false));
     this.#listen(stream);
@@ -43,12 +46,14 @@ export class Media {
 
   async show(source: Sending["shows"]): Promise<void> {
     const [choice, before, devices] = [++this.#choices, this.sending.shows, navigator.mediaDevices];
-    const stream = source && (await (source === "camera" ? devices.getUserMedia({ video: CAMERA }) : devices.getDisplayMedia()));
+    const stream =
+      source && (await (source === "camera" ? devices.getUserMedia({ video: CAMERA }) : devices.getDisplayMedia()));
     const track = stream?.getVideoTracks()[0];
     if (choice !== this.#choices) return track?.stop();
     this.#take(track, source);
     // The browser has its own button that ends sharing.
-    if (track && source === "screen" && before === "camera") track.onended = () => void this.show(before).catch(() => this.#take());
+    if (track && source === "screen" && before === "camera")
+      track.onended = () => void this.show(before).catch(() => this.#take());
   }
 
   close(): void {
@@ -67,7 +72,10 @@ export class Media {
 
   /** A headset was unplugged. Without another microphone, the user is shown as muted. */
   #reopen(): void {
-    navigator.mediaDevices.getUserMedia({ audio: true }).then((stream) => this.#listen(stream), () => this.setMuted(true));
+    navigator.mediaDevices.getUserMedia({ audio: true }).then(
+      (stream) => this.#listen(stream),
+      () => this.setMuted(true),
+    );
   }
 
   /** Stopping the old track turns the light of the camera off. */

@@ -1,4 +1,7 @@
-/** The signals of calls: JSON under one kind (docs/use/calls.md). Any member can send them, so nothing in them is trusted. */
+/**
+ * The signals of calls: JSON under one kind (docs/use/calls.md). Any member can send them, so nothing in them is
+ * trusted.
+ */
 
 import type { ChannelId } from "../api.js";
 import { CALL_SIGNAL, type Signal, type SignalOptions, type Signals } from "../signals.js";
@@ -40,11 +43,16 @@ export function noteOf({ kind, text }: Signal): Note | undefined {
     const note = JSON.parse(text) as Note;
     if (note.type !== "link") return note;
     const { from, first, received, items } = note;
-    return [from, first, received].every((it) => Number.isSafeInteger(it) && it >= 0) && Array.isArray(items) ? note : undefined;
+    return [from, first, received].every((it) => Number.isSafeInteger(it) && it >= 0) && Array.isArray(items)
+      ? note
+      : undefined;
   } catch {
     return undefined;
   }
 }
 
-/** Whether repeating a signal cannot help: one of the two is no longer in the call or in the chat, or the client was closed. */
+/**
+ * Whether repeating a signal cannot help: one of the two is no longer in the call or in the chat, or the client was
+ * closed.
+ */
 export const isFinal = (error: unknown): boolean => (error as { rule?: string }).rule !== "retry";

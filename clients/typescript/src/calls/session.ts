@@ -1,19 +1,35 @@
 /** This page's part in one call: its place at the server, ringing, and a link to each other participant. */
 
 import type { ChannelId } from "../api.js";
-import type { ClientView } from "../client/client.js";
 import { failure, thrown } from "../base/errors.js";
-import { signalsOf, type Signal, type SignalOptions } from "../signals.js";
+import type { ClientView } from "../client/client.js";
+import { type Signal, type SignalOptions, signalsOf } from "../signals.js";
 import type { Answer } from "../wire/frames.js";
 import type { Call, Ending } from "./api.js";
-import { ABANDONED_MS, CONNECTING_MS, CONSENT_MS, EARLY_MAX, FIRST_RING_MS, LINKS_PER_USER_MAX, RINGING_MS, RING_MS, TICK_MS } from "./limits.js";
+import {
+  ABANDONED_MS,
+  CONNECTING_MS,
+  CONSENT_MS,
+  EARLY_MAX,
+  FIRST_RING_MS,
+  LINKS_PER_USER_MAX,
+  RING_MS,
+  RINGING_MS,
+  TICK_MS,
+} from "./limits.js";
 import { Link, type Owner, type Participant } from "./link.js";
 import { Media } from "./media.js";
-import { isFinal, sendNote, type Batch, type Note } from "./notes.js";
+import { type Batch, isFinal, type Note, sendNote } from "./notes.js";
 
 /** Sends a CALL. */
-export const ask = (client: ClientView, channel: ChannelId, action: "start" | "join" | "leave", call: number, party = 0, video = false) =>
-  client.call("ask", "CALL", { channel, action, call, party, video }) as Promise<Answer<"CALL">>;
+export const ask = (
+  client: ClientView,
+  channel: ChannelId,
+  action: "start" | "join" | "leave",
+  call: number,
+  party = 0,
+  video = false,
+) => client.call("ask", "CALL", { channel, action, call, party, video }) as Promise<Answer<"CALL">>;
 
 const pause = (ms: number) => new Promise((resolve) => setTimeout(resolve, ms));
 
@@ -54,21 +70,33 @@ export class CallSession implements Owner {
     const peers = [...this.#links.values()].map(({ peer }) => peer);
     if (peers.some(({ status }) => status === "connected")) this.#since ??= Date.now();
     const status = this.#since ? "connected" : peers.length ? "connecting" : this.#call ? "ringing" : "starting";
-    return { channel: this.channel, status, since: this.#since, video: this.media.preview, peers, ...this.media.sending };
+    return {
+      channel: this.channel,
+      status,
+      since: this.#since,
+      video: this.media.preview,
+      peers,
+      ...this.media.sending,
+    };
   }
 
   get hasPath(): boolean {
     return [...this.#links.values()].some(({ peer }) => peer.status === "connected");
   }
 
-  /** Answers a call or, with 0, starts one. `previous`: a CALL of an earlier session, which must not overtake this one's. */
+  /**
+   * Answers a call or, with 0, starts one. `previous`: a CALL of an earlier session, which must not overtake this
+   * one's.
+   */
   begin(call: number, isVideo: boolean, previous?: Promise<unknown>): void {
     const fail = (error: unknown) => this.isOver || this.end(Promise.reject(error));
     this.configuration().catch(() => {}); // links ask again
     const opened = this.media.open(isVideo).catch(fail);
     // No one's phone should ring while the browser asks for permission.
     const allowed = Media.isAllowed(isVideo).then((isAllowed) => isAllowed || Promise.race([opened, this.over]));
-    this.quiet = Promise.all([allowed, previous]).then(() => this.#enter(call, isVideo)).catch(fail);
+    this.quiet = Promise.all([allowed, previous])
+      .then(() => this.#enter(call, isVideo))
+      .catch(fail);
     if (!call) this.quiet.then(() => this.#replaceAbandoned(isVideo)).catch(fail);
   }
 
@@ -88,7 +116,11 @@ export class CallSession implements Owner {
 
   async #enter(call: number, isVideo: boolean): Promise<void> {
     // A request cannot be withdrawn, and would ring long after the user has given up.
-    for (const end = Date.now() + CONNECTING_MS; !call && !this.isOver && this.client.state.snapshot.status !== "online"; await pause(TICK_MS)) {
+    for (
+      const end = Date.now() + CONNECTING_MS;
+      !call && !this.isOver && this.client.state.snapshot.status !== "online";
+      await pause(TICK_MS)
+    ) {
       if (Date.now() > end) throw thrown(failure("offline", "there is no connection"));
     }
     if (this.isOver) return;
@@ -98,12 +130,14 @@ export class CallSession implements Owner {
       return error.code === "forbidden" && !this.isOver ? enter() : Promise.reject(error);
     });
     const state = await asked.catch((error) => (error.code === "no_target" ? undefined : Promise.reject(error)));
-    const own = state?.participants.findIndex(({ user, party }) => user === this.client.user && party === this.#party) ?? -1;
+    const own =
+      state?.participants.findIndex(({ user, party }) => user === this.client.user && party === this.#party) ?? -1;
     if (!state || own < 0) return this.end(state?.call ? "elsewhere" : "ended");
     this.#call = state.call;
     if (this.isOver) return this.#leave();
     for (const other of state.participants.slice(0, own)) this.#links.set(other.user, new Link(other, true, this));
-    if (own) this.#tell({ type: "stop", call: state.call, from: this.#party }, { user: this.client.user, call: state.call });
+    if (own)
+      this.#tell({ type: "stop", call: state.call, from: this.#party }, { user: this.client.user, call: state.call });
     else this.#ringing = { isVideo, until: Date.now() + RINGING_MS, at: 0 };
     for (const early of this.#early.splice(0)) this.receive(...early);
     this.#tick();
@@ -111,7 +145,8 @@ export class CallSession implements Owner {
   }
 
   receive(signal: Signal, note: Note): void {
-    if (!this.#call) return void (note.type !== "stop" && this.#early.length < EARLY_MAX && this.#early.push([signal, note]));
+    if (!this.#call)
+      return void (note.type !== "stop" && this.#early.length < EARLY_MAX && this.#early.push([signal, note]));
     const { user, device } = signal;
     const known = this.#links.get(user);
     if (note.type === "stop" && user === this.client.user && signal.call === this.#call && note.from !== this.#party) {
@@ -126,7 +161,8 @@ export class CallSession implements Owner {
       if (this.#ringing && this.#ringing.at < Infinity && !this.#declined.has(user)) this.#ringing.at = 0;
       if (this.#ringing) this.#declined.add(user);
     }
-    const isMine = note.type === "link" && signal.call === this.#call && note.to === this.#party && user !== this.client.user;
+    const isMine =
+      note.type === "link" && signal.call === this.#call && note.to === this.#party && user !== this.client.user;
     if (!isMine) return;
     if (known?.other.party === note.from) return known.receive(note);
     const gone = this.#gone.get(user) ?? [];
@@ -169,7 +205,10 @@ export class CallSession implements Owner {
 
   async #leave(): Promise<void> {
     const call = this.#call;
-    for (const { other: { user, device } } of this.#links.values()) this.#tell({ type: "bye", call, from: this.#party }, { user, device });
+    for (const {
+      other: { user, device },
+    } of this.#links.values())
+      this.#tell({ type: "bye", call, from: this.#party }, { user, device });
     if (this.#ringing) this.#tell({ type: "stop", call });
     await ask(this.client, this.channel, "leave", call, this.#party).catch(() => {}); // otherwise the place expires (W-CALL-7)
   }

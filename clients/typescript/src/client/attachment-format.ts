@@ -7,4 +7,15 @@ export const FILES_MAX = 10;
 export const WAVEFORM_MAX = 64;
 
 /** The fields of a description, which has the same form as attributes. */
-export const enum Field { Name = 1, Type, Size, Width, Height, Placeholder, Duration, Waveform, IsPoster, Key }
+export const enum Field {
+  Name = 1,
+  Type,
+  Size,
+  Width,
+  Height,
+  Placeholder,
+  Duration,
+  Waveform,
+  IsPoster,
+  Key,
+}

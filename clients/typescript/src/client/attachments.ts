@@ -1,11 +1,11 @@
 /** The files that a message names. This module only reads them; `@throng/client/files` transfers them. */
 
-import { Field, FILES, FILES_MAX, ID_BYTES, WAVEFORM_MAX } from "./attachment-format.js";
-import { Reader, decodeText, toHex } from "../wire/bytes.js";
+import { decodeText, Reader, toHex } from "../wire/bytes.js";
+import { FILES, FILES_MAX, Field, ID_BYTES, WAVEFORM_MAX } from "./attachment-format.js";
 
 /**
- * A file in a message. Its sender has written everything but the id, and may have lied: the values have a valid form, but
- * need not match the content.
+ * A file in a message. Its sender has written everything but the id, and may have lied: the values have a valid form,
+ * but need not match the content.
  */
 export interface Attachment {
   /** 32 lower-case hexadecimal digits. */
@@ -69,7 +69,11 @@ function describe(id: string, fields: Map<Field, Uint8Array>): Attachment {
     (fields.has(field) && attempt(() => new Reader(fields.get(field)!).varint(max))) || undefined;
   return {
     id,
-    name: text(Field.Name).replace(/[\p{Cc}\p{Bidi_C}\u2028\u2029]/gu, "").replace(/\s+/g, " ").trim() || undefined,
+    name:
+      text(Field.Name)
+        .replace(/[\p{Cc}\p{Bidi_C}\u2028\u2029]/gu, "")
+        .replace(/\s+/g, " ")
+        .trim() || undefined,
     type: /^[\w.+-]+\/[\w.+-]+/.exec(text(Field.Type))?.[0].toLowerCase(),
     size: number(Field.Size, 2 ** 50),
     width: number(Field.Width, 0xffff),

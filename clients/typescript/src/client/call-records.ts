@@ -21,7 +21,9 @@ const STATUSES = ["ongoing", "ended", "missed", "declined", "lost"] as const;
 export function callOf(message: ChannelEvent, events: readonly ChannelEvent[]): CallRecord | undefined {
   const value = message.attributes.get(CALL_ATTRIBUTE);
   if (!value) return undefined;
-  const last = (events as readonly Event[]).findLast((event) => event.type === Kind.Call && known(event)?.call === message.seq);
+  const last = (events as readonly Event[]).findLast(
+    (event) => event.type === Kind.Call && known(event)?.call === message.seq,
+  );
   const { status = "unanswered", participants = 1, seconds = 0 } = (last && known(last)) ?? {};
   return { isVideo: value[0] === 1, status, participants, seconds };
 }

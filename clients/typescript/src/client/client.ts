@@ -1,29 +1,57 @@
 /** The objects that apps use. They hold the newest snapshots and pass calls on to the engine. */
 
-import { PRESENCE, withStates } from "../engine/activity.js";
 import type {
-  Channel, ChannelEvent, ChannelFlags, ChannelInfo, ChannelSettings, Client, ConnectOptions, ConnectionState, EditOptions,
-  Mention, OwnRole, Presence, Role, SendOptions, SendOutcome, Timeline, View,
+  Channel,
+  ChannelEvent,
+  ChannelFlags,
+  ChannelInfo,
+  ChannelSettings,
+  Client,
+  ConnectionState,
+  ConnectOptions,
+  EditOptions,
+  Mention,
+  OwnRole,
+  Presence,
+  Role,
+  SendOptions,
+  SendOutcome,
+  Timeline,
+  View,
 } from "../api.js";
 import { checkChoice, checkId, checkIds, checkNumber, checkPlain, checkType, demand } from "../base/arguments.js";
+import { thrown } from "../base/errors.js";
+import { checkOptions } from "../connection/setup.js";
+import { PRESENCE, withStates } from "../engine/activity.js";
 import { switchOf } from "../engine/changes.js";
 import { infoOf, newChannel, snapshotOf } from "../engine/channel.js";
-import { Engine, type Calls } from "../engine/engine.js";
-import { thrown } from "../base/errors.js";
+import { type Calls, Engine } from "../engine/engine.js";
 import { flagChanges } from "../engine/flags.js";
 import { allMembers } from "../engine/loader.js";
-import { settingsOf, writeSettings } from "./settings.js";
-import { checkOptions } from "../connection/setup.js";
 import type { Backend, Emit, Records, Reusable, Row } from "../engine/store.js";
 import { encodeText, randomHex, varints } from "../wire/bytes.js";
 import type { Answer, Fields, Request, RequestName } from "../wire/frames.js";
-import { ALSO_IN_CHAT, Attribute, EVERYONE, Flag, Kind, Measure, MemberList, ROLES, Selection } from "../wire/values.js";
+import {
+  ALSO_IN_CHAT,
+  Attribute,
+  EVERYONE,
+  Flag,
+  Kind,
+  Measure,
+  MemberList,
+  ROLES,
+  Selection,
+} from "../wire/values.js";
+import { settingsOf, writeSettings } from "./settings.js";
 
 /** The end of a mute or a ban that does not end. */
 const FOREVER = 2 ** 48 - 1;
 
 type Content = string | Uint8Array;
-export type Call = <N extends keyof Calls>(name: N, ...args: Parameters<Calls[N]>) => Promise<Awaited<ReturnType<Calls[N]>>>;
+export type Call = <N extends keyof Calls>(
+  name: N,
+  ...args: Parameters<Calls[N]>
+) => Promise<Awaited<ReturnType<Calls[N]>>>;
 
 /** Makes a request through the engine. */
 const ask = <N extends RequestName>(call: Call, name: N, fields: Request<N>) =>
@@ -104,7 +132,10 @@ export class ChannelView implements Channel {
   readonly info: Source<ChannelInfo>;
   readonly events: Source<Timeline>;
 
-  constructor(readonly id: string, private readonly call: Call) {
+  constructor(
+    readonly id: string,
+    private readonly call: Call,
+  ) {
     const empty = newChannel(id);
     this.unlisted = infoOf(empty);
     this.info = new Source(this.unlisted);
@@ -120,10 +151,21 @@ export class ChannelView implements Channel {
   }
 
   async send(content: Content, options: SendOptions = {}): Promise<SendOutcome> {
-    const { replyTo, thread, alsoInChat, mentions, attributes: given = new Map() } = checkType(options, "options", "object");
+    const {
+      replyTo,
+      thread,
+      alsoInChat,
+      mentions,
+      attributes: given = new Map(),
+    } = checkType(options, "options", "object");
     const attributes = new Map(demand(given, "attributes", given instanceof Map, "a Map"));
     for (const [key, value] of attributes) {
-      demand(value, `attribute ${demand(key, "attribute id", checkNumber(key, "attribute id") < 65_536, "< 65536")}`, isBytes(value), "a Uint8Array");
+      demand(
+        value,
+        `attribute ${demand(key, "attribute id", checkNumber(key, "attribute id") < 65_536, "< 65536")}`,
+        isBytes(value),
+        "a Uint8Array",
+      );
     }
     if (checkNumber(replyTo ?? 0, "replyTo")) attributes.set(Attribute.ReplyTo, varints(replyTo!));
     if (checkNumber(thread ?? 0, "thread")) {
@@ -133,11 +175,15 @@ export class ChannelView implements Channel {
   }
 
   async #publish(
-    kind: Kind, content: Content, attributes: Map<number, Uint8Array>, mentions: SendOptions["mentions"] = [],
+    kind: Kind,
+    content: Content,
+    attributes: Map<number, Uint8Array>,
+    mentions: SendOptions["mentions"] = [],
   ): Promise<SendOutcome> {
     if (mentions === "everyone" || checkIds(mentions, "mentions").length) {
       // The call fails only if the client is closed, which the outcome reports.
-      const members = mentions === "everyone" ? [EVERYONE] : await this.call("numbersOf", this.id, mentions).catch(() => []);
+      const members =
+        mentions === "everyone" ? [EVERYONE] : await this.call("numbersOf", this.id, mentions).catch(() => []);
       if (members.length) attributes.set(Attribute.Mentions, varints(...members));
     }
     const body = typeof content === "string" ? encodeText(content) : content;
@@ -186,7 +232,11 @@ export class ChannelView implements Channel {
   }
 
   async thread(first: number, before = 0): Promise<readonly ChannelEvent[]> {
-    const query = { selection: Selection.Thread, first: checkNumber(first, "seq"), before: checkNumber(before, "before") };
+    const query = {
+      selection: Selection.Thread,
+      first: checkNumber(first, "seq"),
+      before: checkNumber(before, "before"),
+    };
     const { events } = await this.call("listed", this.id, query);
     return [...events].reverse();
   }
@@ -194,7 +244,8 @@ export class ChannelView implements Channel {
   async history(from: { after: number } | { since: number }): Promise<readonly ChannelEvent[]> {
     const { after, since } = checkType(from, "options", "object") as { after: number; since?: number };
     if (since === undefined) return this.call("history", this.id, checkNumber(after, "after"));
-    return (await this.call("listed", this.id, { selection: Selection.Since, since: checkNumber(since, "since") })).events;
+    return (await this.call("listed", this.id, { selection: Selection.Since, since: checkNumber(since, "since") }))
+      .events;
   }
 
   async #change(kind: Kind, seq: number, content: Content, mentions?: readonly string[]): Promise<void> {
@@ -235,7 +286,10 @@ export class ChannelView implements Channel {
 
   async online(users: readonly string[]): Promise<ReadonlyMap<string, Presence>> {
     const { states } = await this.#ask("ONLINE", { users: checkIds(users, "users") });
-    return withStates([], states.map((state, at) => ({ ...state, user: users[at]! })));
+    return withStates(
+      [],
+      states.map((state, at) => ({ ...state, user: users[at]! })),
+    );
   }
 
   typing(isTyping = true): void {
@@ -297,7 +351,12 @@ export class ClientView implements Client {
     this.invisible = new Source(!!options.invisible);
     const store = (options.store as Reusable | undefined)?.open?.() ?? (options.store as Records | undefined);
     // If this tab takes over the connection, its engine starts with the latest choice of any tab.
-    const start = (emit: Emit) => new ((options.encryption as unknown as typeof Engine) ?? Engine)({ ...options, invisible: this.invisible.snapshot }, store, emit);
+    const start = (emit: Emit) =>
+      new ((options.encryption as unknown as typeof Engine) ?? Engine)(
+        { ...options, invisible: this.invisible.snapshot },
+        store,
+        emit,
+      );
     this.backend = store?.share?.(start, this.#take) ?? start(this.#take);
     if (options.invisible) this.setInvisible(true); // another tab may be connected already
     globalThis.addEventListener?.("online", this.#wake);

@@ -19,7 +19,11 @@ export interface FollowOptions {
  * the server was restored from a backup. Waits if the user is not a member yet, and in an encrypted channel while a
  * message is `locked` or `loading`.
  */
-export async function* follow(client: Client, id: ChannelId, options: FollowOptions): AsyncGenerator<ChannelEvent, void> {
+export async function* follow(
+  client: Client,
+  id: ChannelId,
+  options: FollowOptions,
+): AsyncGenerator<ChannelEvent, void> {
   let { after, signal } = checkType(options, "options", "object");
   checkNumber(after, "after");
   const channel = client.channel(id);

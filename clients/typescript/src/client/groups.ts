@@ -12,7 +12,9 @@ export function groupPhoto(channel: ChannelId, avatar: string, tenant = 0): stri
   return id && `/v1/photos/${channel}/${id}${tenant ? `?tenant=${tenant}` : ""}`;
 }
 
-/** Whether an owner deleted the group with this event. The user's `left` follows, and the client forgets the channel. */
+/**
+ * Whether an owner deleted the group with this event. The user's `left` follows, and the client forgets the channel.
+ */
 export const isDeletion = (event: ChannelEvent): boolean => (event as { type?: number }).type === Kind.Closed;
 
 /** Asks the server whether a group that is gone from the list was deleted. False if the user had left before that. */

@@ -2,10 +2,10 @@
 
 import type { AccountsApi, ChannelEvent, ChannelId, Client, UserId } from "../api.js";
 import { checkId, checkNumber } from "../base/arguments.js";
-import { filesOf, type Attachment } from "./attachments.js";
 import { numberIn } from "../engine/changes.js";
-import type { ClientView } from "./client.js";
 import { Attribute } from "../wire/values.js";
+import { type Attachment, filesOf } from "./attachments.js";
+import type { ClientView } from "./client.js";
 
 type Requester = Pick<AccountsApi, "request">;
 
@@ -34,7 +34,10 @@ export async function messageAt(client: Client, id: ChannelId, seq: number): Pro
 
 /** Up to 100 people who have reacted to a message. `after`: the `member` of the last one of the previous page. */
 export async function reactors(
-  accounts: Requester, id: ChannelId, seq: number, after = 0,
+  accounts: Requester,
+  id: ChannelId,
+  seq: number,
+  after = 0,
 ): Promise<{ readonly reactors: readonly Reactor[]; readonly more: boolean }> {
   const message = `/v1/channels/${checkId(id, "channel")}/messages/${checkNumber(seq, "seq")}`;
   return accounts.request("GET", `${message}/reactions?after=${checkNumber(after, "after")}`);
@@ -45,7 +48,10 @@ export async function reactors(
  * is deleted. A message without files needs no request.
  */
 export async function copyFiles(
-  accounts: Requester, from: ChannelId, message: ChannelEvent, to: ChannelId,
+  accounts: Requester,
+  from: ChannelId,
+  message: ChannelEvent,
+  to: ChannelId,
 ): Promise<readonly Attachment[]> {
   const originals = filesOf(message);
   if (!originals.length) return [];

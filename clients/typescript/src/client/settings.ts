@@ -4,9 +4,9 @@ import type { ChannelEvent, ChannelSettings, Notice, Role } from "../api.js";
 import { checkChoice, checkNumber, checkType } from "../base/arguments.js";
 import { isOn, numberIn } from "../engine/changes.js";
 import type { Event } from "../engine/timeline.js";
-import { Reader, decodeText, encodeText, toHex, varints } from "../wire/bytes.js";
-import { numbered, type Attributes } from "../wire/frames.js";
-import { Attribute, Kind, MEMBERSHIP_BYTES, ROLES, Restriction, USER_BYTES } from "../wire/values.js";
+import { decodeText, encodeText, Reader, toHex, varints } from "../wire/bytes.js";
+import { type Attributes, numbered } from "../wire/frames.js";
+import { Attribute, Kind, MEMBERSHIP_BYTES, Restriction, ROLES, USER_BYTES } from "../wire/values.js";
 
 /** The form of a setting's value. `read` gets at least one byte, and `write` throws if the value has another form. */
 interface Form<T> {
@@ -23,13 +23,23 @@ const seconds: Form<number> = {
   read: (value) => new Reader(value).varint(),
   write: (v, name) => varints(checkNumber(v, name)),
 };
-const onOrOff: Form<boolean> = { read: ([byte]) => !!byte, write: (v, name) => varints(+checkType(v, name, "boolean")) };
+const onOrOff: Form<boolean> = {
+  read: ([byte]) => !!byte,
+  write: (v, name) => varints(+checkType(v, name, "boolean")),
+};
 
 type Setting<T> = [id: number, form: Form<T>, fallback: T];
 
 const SETTINGS: { [K in keyof ChannelSettings]: Setting<ChannelSettings[K]> } = {
-  name: [1, text, ""], topic: [2, text, ""], avatar: [3, text, ""], post: [4, role, "member"], add: [5, role, "member"],
-  mentionAll: [6, role, "member"], rename: [7, role, "admin"], slowMode: [8, seconds, 0], hideHistory: [9, onOrOff, false],
+  name: [1, text, ""],
+  topic: [2, text, ""],
+  avatar: [3, text, ""],
+  post: [4, role, "member"],
+  add: [5, role, "member"],
+  mentionAll: [6, role, "member"],
+  rename: [7, role, "admin"],
+  slowMode: [8, seconds, 0],
+  hideHistory: [9, onOrOff, false],
 };
 const ENTRIES = Object.entries(SETTINGS) as [keyof ChannelSettings, Setting<unknown>][];
 

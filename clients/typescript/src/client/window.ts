@@ -7,24 +7,29 @@
  * The window takes live changes from `channel.events`, and its events too where both meet.
  *
  * It leaves out changes and the replies of threads. After two pages with nothing else, it finds the next message by
- * bisection, since each page has the number of messages before it. It then misses notices, such as `joined`, in between.
+ * bisection, since each page has the number of messages before it. It then misses notices, such as `joined`, in
+ * between.
  */
 
 import type { Channel, ChannelEvent, ChannelId, Client, Timeline as Newest, View } from "../api.js";
 import { checkNumber } from "../base/arguments.js";
-import type { ClientView } from "./client.js";
 import { BEFORE_ANCHOR, HISTORY_PAGE, WINDOW_EVENTS } from "../base/limits.js";
 import { withTallies } from "../engine/tallies.js";
-import { Timeline, messagesIn, type Event } from "../engine/timeline.js";
+import { type Event, messagesIn, Timeline } from "../engine/timeline.js";
+import type { ClientView } from "./client.js";
 
 export interface WindowSnapshot {
-  /** The events from `first` to `last`, except those of the kind `change` and those with `threadOnly`. At most 1,000. */
+  /**
+   * The events from `first` to `last`, except those of the kind `change` and those with `threadOnly`. At most 1,000.
+   */
   readonly events: readonly ChannelEvent[];
   readonly first: number;
   readonly last: number;
   readonly hasOlder: boolean;
   readonly hasNewer: boolean;
-  /** What `moveTo` was called with; `Infinity` for the end. A new object for each move, and undefined before the first. */
+  /**
+   * What `moveTo` was called with; `Infinity` for the end. A new object for each move, and undefined before the first.
+   */
   readonly anchor: { readonly seq: number } | undefined;
 }
 
@@ -160,9 +165,14 @@ class Part implements TimelineWindow {
     if (!running) {
       const isWanted = (): boolean => this.#running.get(name) === running;
       // The listeners are notified after the entry is gone, so that they can ask for the next page.
-      running = Promise.resolve(isWanted).then(task).finally(() => isWanted() && this.#running.delete(name));
+      running = Promise.resolve(isWanted)
+        .then(task)
+        .finally(() => isWanted() && this.#running.delete(name));
       this.#running.set(name, running);
-      running.then(() => this.#update(false), () => {});
+      running.then(
+        () => this.#update(false),
+        () => {},
+      );
     }
     return running;
   }
@@ -210,7 +220,9 @@ class Part implements TimelineWindow {
     return this.#range(low + 1, high);
   }
 
-  /** The events from `first` to `last`, or as many of them as exist. Of those that are not listed, only a page's ends. */
+  /**
+   * The events from `first` to `last`, or as many of them as exist. Of those that are not listed, only a page's ends.
+   */
   async #range(first: number, last: number): Promise<readonly Event[]> {
     const events: Event[] = [];
     for (let after = first - 1; after < last; after = endOf(events)) {
@@ -237,13 +249,18 @@ class Part implements TimelineWindow {
   /** Takes events that overlap or touch the window. */
   #merge(events: readonly Event[]): void {
     const [first, last] = [events[0]!.seq, endOf(events)];
-    const [before, after] = [this.#events.filter(({ seq }) => seq < first), this.#events.filter(({ seq }) => seq > last)];
+    const [before, after] = [
+      this.#events.filter(({ seq }) => seq < first),
+      this.#events.filter(({ seq }) => seq > last),
+    ];
     this.#events = [...before, ...events.filter(isListed), ...after];
     this.#first = this.#last ? Math.min(this.#first, first) : first;
     this.#last = Math.max(this.#last, last);
   }
 
-  /** Follows the newest events. `mayRefresh` is false after a task, so that one without success is not repeated at once. */
+  /**
+   * Follows the newest events. `mayRefresh` is false after a task, so that one without success is not repeated at once.
+   */
   #update(mayRefresh = true): void {
     if (!this.#anchor) return;
     const newest = this.#newest;
@@ -298,10 +315,18 @@ class Part implements TimelineWindow {
 
   #emit(): void {
     const before = this.snapshot;
-    const isSame = before.events.length === this.#events.length && before.events.every((one, at) => one === this.#events[at]);
+    const isSame =
+      before.events.length === this.#events.length && before.events.every((one, at) => one === this.#events[at]);
     const [first, last] = [this.#first, this.#last];
     const events = isSame ? before.events : this.#events;
-    const next = { events, first, last, hasOlder: first > this.#floor, hasNewer: last < this.#asOf, anchor: this.#anchor };
+    const next = {
+      events,
+      first,
+      last,
+      hasOlder: first > this.#floor,
+      hasNewer: last < this.#asOf,
+      anchor: this.#anchor,
+    };
     if (Object.entries(next).every(([key, value]) => value === before[key as keyof WindowSnapshot])) return;
     this.snapshot = next;
     for (const listener of [...this.#listeners]) listener();

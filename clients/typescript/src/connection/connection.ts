@@ -9,22 +9,36 @@
  * from time to time on a transport that is not the best one.
  */
 
-import type { ConnectOptions, ConnectionState } from "../api.js";
-import { Gateways, type Route } from "./gateways.js";
+import type { ConnectionState, ConnectOptions } from "../api.js";
 import {
-  ANSWER_MS, BACKOFF_MS, BACKOFF_MS_MAX, CONNECT_MS_MAX, FRAME_MAX_BEFORE_WELCOME, HANGING_MS, LEAVE_MS, PROBE_AFTER_MS,
-  PROBE_MS, REFUSALS_MAX, STABLE_MS, SUSPECT_MS, UPGRADE_MS, UPGRADE_MS_MAX, UPLINK_BYTES_PER_MS, UPLINK_MS_MAX,
+  ANSWER_MS,
+  BACKOFF_MS,
+  BACKOFF_MS_MAX,
+  CONNECT_MS_MAX,
+  FRAME_MAX_BEFORE_WELCOME,
+  HANGING_MS,
+  LEAVE_MS,
+  PROBE_AFTER_MS,
+  PROBE_MS,
+  REFUSALS_MAX,
+  STABLE_MS,
+  SUSPECT_MS,
+  UPGRADE_MS,
+  UPGRADE_MS_MAX,
+  UPLINK_BYTES_PER_MS,
+  UPLINK_MS_MAX,
 } from "../base/limits.js";
-import { poll } from "./poll.js";
-import { Race, type Candidate } from "./race.js";
-import { Renewal } from "./renewal.js";
 import { SignedOut } from "../base/signed-out.js";
-import { lost, type Adapter, type Ending, type Link, type LinkEvents } from "./transport.js";
+import { encodeText, WireError } from "../wire/bytes.js";
+import { Code, labelOf, RuleNo } from "../wire/codes.js";
+import { decode, encode, type Fields, type Frame, type FrameName, split } from "../wire/frames.js";
+import { Gateways, type Route } from "./gateways.js";
+import { poll } from "./poll.js";
+import { type Candidate, Race } from "./race.js";
+import { Renewal } from "./renewal.js";
+import { type Adapter, type Ending, type Link, type LinkEvents, lost } from "./transport.js";
 import { webSocket } from "./websocket.js";
 import { hasWebTransport, webTransport } from "./webtransport-loader.js";
-import { WireError, encodeText } from "../wire/bytes.js";
-import { Code, RuleNo, labelOf } from "../wire/codes.js";
-import { decode, encode, split, type Fields, type Frame, type FrameName } from "../wire/frames.js";
 
 /** The transports, the best first. */
 export const ADAPTERS = [webTransport, webSocket, poll];
@@ -220,10 +234,21 @@ export class Connection {
 
   #open(candidate: Candidate, token: string): Transport {
     const now = Date.now();
-    const ask = () => this.#token(true).then((fresh) => { this.#gateways.update(fresh); return fresh; });
+    const ask = () =>
+      this.#token(true).then((fresh) => {
+        this.#gateways.update(fresh);
+        return fresh;
+      });
     const renewal = new Renewal(token, ask, (fields) => this.#transmit(transport, "RENEW", fields));
     const transport: Transport = {
-      ...candidate, renewal, startedAt: now, receivedAt: now, sentAt: now, probedAt: 0, unconfirmed: 0, pingAfter: 0,
+      ...candidate,
+      renewal,
+      startedAt: now,
+      receivedAt: now,
+      sentAt: now,
+      probedAt: 0,
+      unconfirmed: 0,
+      pingAfter: 0,
       allowance: 0,
     };
     const events: LinkEvents = {
@@ -366,14 +391,16 @@ export class Connection {
       // A server may end every session soon after WELCOME, so WELCOME alone resets nothing.
       if (Date.now() - transport.startedAt > STABLE_MS) this.#failures = this.#refusals = 0;
       if (!isFinal) this.#gateways.failed(transport.gateway);
-      if (race && transport.isLeaving && !isFinal) this.#setState({ status: "connecting" }); // on the way already
+      if (race && transport.isLeaving && !isFinal)
+        this.#setState({ status: "connecting" }); // on the way already
       else this.#follow(ending, ending.retryAfterMs);
     }
   }
 
   /** The race has ended without a session. */
   #lose(ending: Ending): void {
-    for (const { gateway } of ending.rule < RuleNo.Reauthenticate ? this.#race!.running : []) this.#gateways.failed(gateway);
+    for (const { gateway } of ending.rule < RuleNo.Reauthenticate ? this.#race!.running : [])
+      this.#gateways.failed(gateway);
     const transport = this.#transport;
     const isUpgrade = transport && !transport.isLeaving;
     if (ending.code === Code.TICKET_REQUIRED || (!isUpgrade && ending.rule < RuleNo.Reauthenticate)) {
@@ -391,7 +418,8 @@ export class Connection {
     if (this.#isRefused) this.#refusals++;
     if (rule === RuleNo.GiveUp) this.#stop({ status: "closed", reason: text });
     else if (this.#refusals >= REFUSALS_MAX) this.#stop({ status: "signed-out", reason: text });
-    else if (this.#isRefused && this.#refusals === 1) void this.#connect(); // a new token is likely to work
+    else if (this.#isRefused && this.#refusals === 1)
+      void this.#connect(); // a new token is likely to work
     else this.#retry(text, retryAfterMs);
   }
 
@@ -458,7 +486,8 @@ export class Connection {
     }
     const silence = owedSince ? PROBE_AFTER_MS : 2 * transport.welcome!.heartbeatMs;
     if (now - receivedAt >= silence) this.#probe(transport);
-    if (now - transport.sentAt >= transport.pingAfter) this.#transmit(transport, "PING", { wantsAnswer: false, nonce: 0 });
+    if (now - transport.sentAt >= transport.pingAfter)
+      this.#transmit(transport, "PING", { wantsAnswer: false, nonce: 0 });
     const checkAt = transport.probedAt ? now : receivedAt + silence;
     this.#beatIn(Math.max(Math.min(transport.sentAt + transport.pingAfter, checkAt) - now, 100));
   }

@@ -8,12 +8,19 @@ import type { ConnectOptions, ThrongError } from "../api.js";
 import { MISCONFIGURED } from "../base/errors.js";
 import { httpAddressOf, request } from "../base/http.js";
 import {
-  DISCOVERY_MS, FAILED_MAX, LISTED_MAX, LOGIN_GRACE_MS, TICKETS_MAX, TICKET_BYTES_MAX, TRIED_MAX, TTL_S_MAX,
+  DISCOVERY_MS,
+  FAILED_MAX,
+  LISTED_MAX,
+  LOGIN_GRACE_MS,
+  TICKET_BYTES_MAX,
+  TICKETS_MAX,
+  TRIED_MAX,
+  TTL_S_MAX,
 } from "../base/limits.js";
-import type { Discovered } from "../openapi.js";
 import { SafeStorage } from "../base/storage.js";
-import { hasWebTransport } from "./webtransport-loader.js";
+import type { Discovered } from "../openapi.js";
 import { fromBase64 } from "../wire/bytes.js";
+import { hasWebTransport } from "./webtransport-loader.js";
 
 /** The endpoints of one gateway. There is at least one. */
 export type Gateway = readonly string[];
@@ -33,7 +40,10 @@ type Place = Pick<ConnectOptions, "url" | "region">;
 
 /** What a device's store keeps for the next start. */
 export interface Route {
-  /** The server whose list this is. A client with another URL drops the list, so that its token reaches no other cluster. */
+  /**
+   * The server whose list this is. A client with another URL drops the list, so that its token reaches no other
+   * cluster.
+   */
   base?: string;
   listing?: Listing | undefined;
   ticket?: Uint8Array;
@@ -73,19 +83,23 @@ const isLoopback = (url: string): boolean =>
   /^(localhost|127[.\d]+|\[::1])$/.test(new URL(url.replace(/^quic/, "ws")).hostname);
 
 /**
- * Leaves out endpoints that are malformed or of other clients, those without TLS if the given URL has it (W-GO-3), and those
- * on loopback if the given URL is elsewhere.
+ * Leaves out endpoints that are malformed or of other clients, those without TLS if the given URL has it (W-GO-3), and
+ * those on loopback if the given URL is elsewhere.
  */
 function usable(url: string | undefined, gateways: readonly Gateway[]): Gateway[] {
   const scheme = baseOf(url).startsWith("https:") ? /^(http|ws)s:/ : /^(http|ws)s?:/;
   const isUsable = (endpoint: string) =>
     (scheme.test(endpoint) || (/^quic:/.test(endpoint) && hasWebTransport())) &&
-    URL.canParse(endpoint) && (!isLoopback(endpoint) || isLoopback(baseOf(url)));
+    URL.canParse(endpoint) &&
+    (!isLoopback(endpoint) || isLoopback(baseOf(url)));
   const found = gateways.map((endpoints) => endpoints.filter(isUsable).slice(0, LISTED_MAX));
   return found.filter(({ length }) => length).slice(0, LISTED_MAX);
 }
 
-/** Puts the endpoint for QUIC last, because the first one names the gateway. Its fragment has the hashes of certificates. */
+/**
+ * Puts the endpoint for QUIC last, because the first one names the gateway. Its fragment has the hashes of
+ * certificates.
+ */
 const endpointsOf = ({ endpoints, webtransport }: Discovered["gateways"][number]): Gateway => [
   ...endpoints.filter((url) => !/^quic:/.test(url)),
   ...(webtransport ? [[`quic://${webtransport.url.split("/")[2]}`, ...webtransport.certificate_hashes].join("#")] : []),
@@ -108,11 +122,16 @@ export function learn({ url, region }: Place, answer: { access_token: string; di
 }
 
 /**
- * Like `request`. If the server does not answer, a request that is safe to repeat goes to the gateways that its discovery
- * has listed. A password never goes to those of a list that is obsolete or long expired, whose names may have new owners.
+ * Like `request`. If the server does not answer, a request that is safe to repeat goes to the gateways that its
+ * discovery has listed. A password never goes to those of a list that is obsolete or long expired, whose names may have
+ * new owners.
  */
 export async function requestAnywhere<T>(
-  url: string | undefined, method: string, path: string, body?: object, token?: string,
+  url: string | undefined,
+  method: string,
+  path: string,
+  body?: object,
+  token?: string,
 ): Promise<T> {
   try {
     return await request(url, method, path, body, token);
@@ -172,7 +191,10 @@ export class Gateways {
 
   /** The time until some gateway may be tried again. */
   get restMs(): number {
-    return Math.max(Math.min(...[...this.#listed(), this.#given].map((gateway) => this.#restOf(gateway))) - Date.now(), 0);
+    return Math.max(
+      Math.min(...[...this.#listed(), this.#given].map((gateway) => this.#restOf(gateway))) - Date.now(),
+      0,
+    );
   }
 
   /** Takes the newest list, and the ticket that came with this token. */
@@ -196,7 +218,9 @@ export class Gateways {
     if (mustWait || listing!.expires < Date.now()) this.#discovery ??= this.#discover(token);
     if (mustWait) await Promise.race([this.#discovery, new Promise((resolve) => setTimeout(resolve, DISCOVERY_MS))]);
     const isRested = (gateway: Gateway) => this.#restOf(gateway) <= Date.now();
-    const listed = this.#listed().filter(isRested).sort((a, b) => this.#restOf(a) - this.#restOf(b));
+    const listed = this.#listed()
+      .filter(isRested)
+      .sort((a, b) => this.#restOf(a) - this.#restOf(b));
     const chosen = listed.slice(0, TRIED_MAX);
     const place = isObsolete(this.#route.listing) ? this.#redirects.length : TRIED_MAX;
     if (isRested(this.#given)) chosen.splice(place, 0, this.#given);
@@ -205,8 +229,14 @@ export class Gateways {
 
   /** Puts the endpoints of a GOAWAY in front, until the next session. */
   redirect(endpoints: readonly string[]): void {
-    const withHashes = (url: string) => this.#listed().flat().find((known) => known.startsWith(`${url}#`)) ?? url;
-    this.#redirects = usable(this.#place.url, endpoints.map((endpoint) => [withHashes(endpoint)]));
+    const withHashes = (url: string) =>
+      this.#listed()
+        .flat()
+        .find((known) => known.startsWith(`${url}#`)) ?? url;
+    this.#redirects = usable(
+      this.#place.url,
+      endpoints.map((endpoint) => [withHashes(endpoint)]),
+    );
     for (const gateway of this.#redirects) this.#failed.delete(hostOf(gateway));
   }
 

@@ -9,11 +9,11 @@
  */
 
 import { BATCH_BYTES, CALLS_MAX, FRAMES_MAX, POLL_MS_MAX, RETRY_AFTER_S_MAX } from "../base/limits.js";
-import { lost, type Adapter, type Ending, type Link, type LinkEvents } from "./transport.js";
-import { Reader, Writer, decodeText } from "../wire/bytes.js";
+import { decodeText, Reader, Writer } from "../wire/bytes.js";
 import { Code } from "../wire/codes.js";
 import { bytes } from "../wire/fields.js";
-import { decode, encode, split, type FrameName } from "../wire/frames.js";
+import { decode, encode, type FrameName, split } from "../wire/frames.js";
+import { type Adapter, type Ending, type Link, type LinkEvents, lost } from "./transport.js";
 
 /** The frames that change the state of the session. */
 const FOR_POLL: readonly FrameName[] = ["HELLO", "AUTH", "SUBSCRIBE", "UNSUBSCRIBE", "PRESENCE"];
@@ -31,7 +31,10 @@ function batchOf(queue: Bytes[]): Bytes[] {
 function endingOf({ status, headers }: Response): Ending {
   const isRefused = status === 401 && headers.get("content-type")?.includes("json");
   const retryAfterMs = Math.min(Math.abs(Number(headers.get("retry-after"))) || 0, RETRY_AFTER_S_MAX) * 1000;
-  return { ...lost(`the server answered a poll with ${status}`, isRefused ? Code.TOKEN_EXPIRED : undefined), retryAfterMs };
+  return {
+    ...lost(`the server answered a poll with ${status}`, isRefused ? Code.TOKEN_EXPIRED : undefined),
+    retryAfterMs,
+  };
 }
 
 /** The engine limits the frames without an answer (W-LIM-3), and the connection ends a link that is silent. */

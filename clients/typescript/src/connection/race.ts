@@ -9,8 +9,8 @@
  * The first WELCOME wins. When all attempts that have begun have failed, the next one begins at once.
  */
 
-import type { Gateway } from "./gateways.js";
 import { GATEWAY_MS, TRANSPORT_MS, UDP_MS, WELCOME_MS } from "../base/limits.js";
+import type { Gateway } from "./gateways.js";
 import type { Adapter, Ending } from "./transport.js";
 
 export interface Candidate {
@@ -36,7 +36,12 @@ export class Race<T extends Candidate> {
       adapters[rank]!.name === "webtransport" ? TRANSPORT_MS - UDP_MS : rank * TRANSPORT_MS;
     const all = adapters.flatMap((adapter, rank) =>
       gateways
-        .flatMap((gateway) => gateway.filter((url) => adapter.scheme.test(url)).slice(0, 1).map((url) => ({ gateway, url })))
+        .flatMap((gateway) =>
+          gateway
+            .filter((url) => adapter.scheme.test(url))
+            .slice(0, 1)
+            .map((url) => ({ gateway, url })),
+        )
         .filter(({ url }, at, found) => found.findIndex((other) => other.url === url) === at)
         .map((found, place) => ({ ...found, adapter, at: startOf(rank) + place * GATEWAY_MS })),
     );

@@ -1,15 +1,18 @@
 /** Numbered requests: repeated after refusals that pass and on new sessions, until there is an answer. */
 
-import type { Connection } from "./connection.js";
 import { failure, refusal, thrown } from "../base/errors.js";
 import { REQUEST_MS_MAX } from "../base/limits.js";
 import { RuleNo } from "../wire/codes.js";
-import { isAnswer, type Answer, type Frame, type Request, type RequestName } from "../wire/frames.js";
+import { type Answer, type Frame, isAnswer, type Request, type RequestName } from "../wire/frames.js";
+import type { Connection } from "./connection.js";
 
 /** A frame that may answer a request. */
 export type Reply = Frame & { request?: number | undefined };
 
-/** Whether a request fails in time. One for a chat does not, and lets others go first for as long as no one watches that. */
+/**
+ * Whether a request fails in time. One for a chat does not, and lets others go first for as long as no one watches
+ * that.
+ */
 export type Expiry = boolean | Watched;
 
 interface Watched {
@@ -63,7 +66,10 @@ export class Requests {
     return next;
   }
 
-  /** Sends up to `slots` requests that are due; the last `reserve` only for those that someone waits for. Returns when to call this again. */
+  /**
+   * Sends up to `slots` requests that are due; the last `reserve` only for those that someone waits for. Returns when
+   * to call this again.
+   */
   transmit(now: number, connection: Connection, reserve: number, slots: number): number {
     let next = Infinity;
     for (const [request, entry] of this.#pending) {

@@ -2,9 +2,9 @@
 
 import type { ConnectOptions, Store, ThrongError } from "../api.js";
 import { checkType, demand } from "../base/arguments.js";
-import { ADAPTERS } from "./connection.js";
 import { MISCONFIGURED, mistake } from "../base/errors.js";
 import { httpAddressOf, request } from "../base/http.js";
+import { ADAPTERS } from "./connection.js";
 
 /** Throws for mistakes that show without a request. */
 export function checkOptions(options: ConnectOptions): void {
@@ -13,7 +13,12 @@ export function checkOptions(options: ConnectOptions): void {
   if (typeof token !== "function") throw mistake("token must be a function, such as accounts.token");
   checkStore(store);
   const names = ADAPTERS.map(({ name }) => name);
-  demand(transports, "transports", !transports || names.some((name) => transports.includes?.(name)), `an array of ${names}`);
+  demand(
+    transports,
+    "transports",
+    !transports || names.some((name) => transports.includes?.(name)),
+    `an array of ${names}`,
+  );
   if (!webSocket && !("transports" in options)) {
     throw mistake('there is no WebSocket; use Node.js 22, or pass the class of "ws" as webSocket');
   }

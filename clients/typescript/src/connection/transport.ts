@@ -13,7 +13,10 @@ export interface Ending {
 
 /** A connection that ended without a reason from the server. */
 export const lost = (reason: string, code: number = Code.GOING_AWAY): Ending => ({
-  code, rule: ruleOf(code), retryAfterMs: 0, reason,
+  code,
+  rule: ruleOf(code),
+  retryAfterMs: 0,
+  reason,
 });
 
 /** Carries the frames of one session. */

@@ -1,7 +1,7 @@
 /** Frames over a WebSocket (SPEC §3). */
 
-import { lost, type Adapter } from "./transport.js";
-import { Code, WebSocketCode, codeOfWebSocket } from "../wire/codes.js";
+import { Code, codeOfWebSocket, WebSocketCode } from "../wire/codes.js";
+import { type Adapter, lost } from "./transport.js";
 
 /** `WebSocket.OPEN`, which not every runtime has as a global. */
 const SOCKET_OPEN = 1;

@@ -1,6 +1,6 @@
 /** The adapter for WebTransport. Its code is loaded with the first attempt, so other runtimes never get it. */
 
-import { lost, type Adapter, type Link } from "./transport.js";
+import { type Adapter, type Link, lost } from "./transport.js";
 
 export const hasWebTransport = (): boolean => "WebTransport" in globalThis;
 

@@ -1,8 +1,8 @@
 /** Frames over WebTransport (SPEC §3). This file is loaded on demand, so it imports no code that has an identity. */
 
-import { lost, type Link, type LinkEvents } from "./transport.js";
-import { Reader, fromHex } from "../wire/bytes.js";
+import { fromHex, Reader } from "../wire/bytes.js";
 import { Code } from "../wire/codes.js";
+import { type Link, type LinkEvents, lost } from "./transport.js";
 
 const TYPING = 0x06;
 const PRESENCE_UPDATE = 0x58;
@@ -18,10 +18,15 @@ function bounds(bytes: Uint8Array, at: number): [start: number, end: number] | u
   return [start, bytes.subarray(at + 1, start).reduce((length, byte) => length * 256 + byte, bytes[at]! & 63) + start];
 }
 
-/** `endpoint` is a `quic://` URL. Its fragment has the hashes of the gateway's certificates, if it has made them itself. */
+/**
+ * `endpoint` is a `quic://` URL. Its fragment has the hashes of the gateway's certificates, if it has made them itself.
+ */
 export function open(endpoint: string, events: LinkEvents): Link {
   const [base, ...hashes] = endpoint.replace("quic", "https").split("#");
-  const serverCertificateHashes = hashes.map((hash) => ({ algorithm: "sha-256", value: new Uint8Array(fromHex(hash, 32)) }));
+  const serverCertificateHashes = hashes.map((hash) => ({
+    algorithm: "sha-256",
+    value: new Uint8Array(fromHex(hash, 32)),
+  }));
   const session = new WebTransport(`${base}/v1/wt`, hashes.length ? { serverCertificateHashes } : {});
   let writer: WritableStreamDefaultWriter | undefined;
   let datagrams: WritableStreamDefaultWriter | undefined;
@@ -29,7 +34,10 @@ export function open(endpoint: string, events: LinkEvents): Link {
   let buffered = 0;
   /** PRESENCE_UPDATEs that have arrived on the stream. */
   let updates = 0;
-  const ending = session.closed.then(({ closeCode }) => closeCode, () => Code.GOING_AWAY);
+  const ending = session.closed.then(
+    ({ closeCode }) => closeCode,
+    () => Code.GOING_AWAY,
+  );
 
   async function readStream(): Promise<void> {
     await session.ready;
@@ -105,7 +113,10 @@ export function open(endpoint: string, events: LinkEvents): Link {
       if (!writer) return;
       const { length } = frame;
       buffered += length;
-      writer.write(frame).then(() => (buffered -= length), () => {});
+      writer.write(frame).then(
+        () => (buffered -= length),
+        () => {},
+      );
     },
     close(code) {
       isClosed = true;

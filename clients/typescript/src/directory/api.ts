@@ -33,7 +33,8 @@ export interface Webhook {
 export interface Directory {
   /**
    * Up to 20 people whose name or display name contains the text, the best match first. Case and accents do not matter,
-   * and a single Latin letter finds no one. The server allows about ten searches a second, so wait for a pause in typing.
+   * and a single Latin letter finds no one. The server allows about ten searches a second, so wait for a pause in
+   * typing.
    */
   people(text: string): Promise<readonly Profile[]>;
   /** Up to 20 listed groups whose name contains the text; without a text, the largest. Join them with `client.join`. */
@@ -49,7 +50,9 @@ export interface Directory {
   setGroupPhoto(channel: ChannelId, photo: Blob | null): Promise<void>;
   /** Makes a code with which anyone can join, for 1 to 365 days (default: 7). For those who may add people. */
   invite(channel: ChannelId, days?: number): Promise<{ readonly code: string; readonly expires: number }>;
-  /** What a code leads to. Needs no login. Rejects with `not_found` if the code is wrong, has expired or was revoked. */
+  /**
+   * What a code leads to. Needs no login. Rejects with `not_found` if the code is wrong, has expired or was revoked.
+   */
   invitation(code: string): Promise<Invitation>;
   /** Joins the group of a code, which then appears in `client.channels`. Banned users get `not_found`, too. */
   accept(code: string): Promise<ChannelId>;

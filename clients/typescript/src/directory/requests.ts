@@ -1,18 +1,23 @@
 import type { ConnectOptions, ThrongError } from "../api.js";
 import { checkId, checkNumber, checkType, demand } from "../base/arguments.js";
 import { failure, thrown } from "../base/errors.js";
-import { exchange } from "../files/exchange.js";
 import { httpAddressOf, request } from "../base/http.js";
 import { HTTP_MS_MAX } from "../base/limits.js";
-import type * as Http from "../openapi.js";
 import { profileOf } from "../base/profile.js";
+import { exchange } from "../files/exchange.js";
+import type * as Http from "../openapi.js";
 import type { Directory, GroupCard, Webhook } from "./api.js";
 
 type Server = Pick<ConnectOptions, "token" | "url">;
 type Card = Pick<GroupCard, "id" | "members"> & Partial<GroupCard>;
 
-const cardOf = ({ id, name, topic, avatar, members }: Card): GroupCard =>
-  ({ id, name: name ?? "", topic: topic ?? "", avatar: avatar ?? "", members });
+const cardOf = ({ id, name, topic, avatar, members }: Card): GroupCard => ({
+  id,
+  name: name ?? "",
+  topic: topic ?? "",
+  avatar: avatar ?? "",
+  members,
+});
 
 const channelPath = (id: string) => `/v1/channels/${checkId(id, "channel")}`;
 /** URLSearchParams replaces half of a surrogate pair, at which encodeURIComponent throws. */
@@ -60,15 +65,19 @@ export function httpDirectory({ token, url }: Server): Directory {
       return (await call<{ groups: Card[] }>(server, "GET", path)).groups.map(cardOf);
     },
     async setFindable(isFindable) {
-      return profileOf(await call(server, "PATCH", "/v1/me", { findable: checkType(isFindable, "isFindable", "boolean") }));
+      return profileOf(
+        await call(server, "PATCH", "/v1/me", { findable: checkType(isFindable, "isFindable", "boolean") }),
+      );
     },
-    isListed: async (id) => !!(await call<{ settings: { listed?: boolean } }>(server, "GET", channelPath(id))).settings.listed,
+    isListed: async (id) =>
+      !!(await call<{ settings: { listed?: boolean } }>(server, "GET", channelPath(id))).settings.listed,
     async setListed(id, isListed) {
       await call(server, "PATCH", channelPath(id), { listed: checkType(isListed, "isListed", "boolean") });
     },
     setPhoto: async (photo) => profileOf(await putPhoto(server, "/v1/me", photo)),
     setGroupPhoto: async (id, photo) => void (await putPhoto(server, channelPath(id), photo)),
-    invite: async (id, days = 7) => call(server, "POST", `${channelPath(id)}/invitations`, { days: checkNumber(days, "days") }),
+    invite: async (id, days = 7) =>
+      call(server, "POST", `${channelPath(id)}/invitations`, { days: checkNumber(days, "days") }),
     async invitation(code) {
       type Answer = { group: Card; inviter?: Http.Profile; expires: number };
       const { group, inviter, expires } = await raw<Answer>(server, "GET", invitationPath(code));
@@ -78,7 +87,9 @@ export function httpDirectory({ token, url }: Server): Directory {
     revoke: async (id) => call(server, "DELETE", `${channelPath(id)}/invitations`),
     webhooks: async (id) => (await call<{ hooks: Webhook[] }>(server, "GET", `${channelPath(id)}/hooks`)).hooks,
     async addWebhook(id, name) {
-      const { path, ...hook } = await call<Webhook & { path: string }>(server, "POST", `${channelPath(id)}/hooks`, { name });
+      const { path, ...hook } = await call<Webhook & { path: string }>(server, "POST", `${channelPath(id)}/hooks`, {
+        name,
+      });
       return { ...hook, url: String(httpAddressOf(path, url)) };
     },
     removeWebhook: async (id, hook) => call(server, "DELETE", `${channelPath(id)}/hooks/${checkId(hook, "webhook")}`),

@@ -5,15 +5,20 @@ import type { SearchHit } from "../search.js";
 
 export interface KeyState {
   /**
-   * `new`: the user has no key yet, so call `setUp`. `locked`: the user has one and this device is not enrolled under it, so call
-   * `recover`. `unsupported`: the runtime lacks Ed25519 or X25519, or the page is not served over https.
+   * `new`: the user has no key yet, so call `setUp`. `locked`: the user has one and this device is not enrolled under
+   * it, so call `recover`. `unsupported`: the runtime lacks Ed25519 or X25519, or the page is not served over https.
    */
   readonly standing: "new" | "locked" | "ready" | "unsupported";
-  /** The channels whose sends wait for a user: for a first device, for this one, or for the `trust` in a changed key. */
+  /**
+   * The channels whose sends wait for a user: for a first device, for this one, or for the `trust` in a changed key.
+   */
   readonly waiting: ReadonlyMap<ChannelId, UserId>;
   /** Users for whom the server lists another key than the one that this device trusts. */
   readonly changed: readonly UserId[];
-  /** Users for whom the server has listed a device that their key has not signed, since this client began. It was left out. */
+  /**
+   * Users for whom the server has listed a device that their key has not signed, since this client began. It was left
+   * out.
+   */
   readonly refused: readonly UserId[];
 }
 
@@ -31,15 +36,17 @@ export interface Keys extends View<KeyState | undefined> {
   /** Loads the keys. The client does so by itself if the user has an encrypted channel. */
   load(): Promise<void>;
   /**
-   * Gives the user a key, enrolls this device under a name that others see, and returns the recovery key, which is stored nowhere.
-   * Rejects with `conflict` if the user has a key. With `replaces` it does not: the other devices are then locked, the archive
-   * has only what this device adds, and other users are warned. That rejects with `forbidden` unless this device has a permit:
-   * `accounts.request("POST", "/v1/me/key-permit", { password })`. So may a call that repeats an interrupted one.
+   * Gives the user a key, enrolls this device under a name that others see, and returns the recovery key, which is
+   * stored nowhere. Rejects with `conflict` if the user has a key. With `replaces` it does not: the other devices are
+   * then locked, the archive has only what this device adds, and other users are warned. That rejects with `forbidden`
+   * unless this device has a permit: `accounts.request("POST", "/v1/me/key-permit", { password })`. So may a call that
+   * repeats an interrupted one.
    */
   setUp(deviceName: string, options?: { replaces?: boolean }): Promise<string>;
   /**
-   * Enrolls this device, and loads the archived history. Rejects with `wrong_key`. Repeat it to load what was archived later. With
-   * `replaces` it takes back a key that someone else has replaced, if that opens a part of the archive. That needs a permit too.
+   * Enrolls this device, and loads the archived history. Rejects with `wrong_key`. Repeat it to load what was archived
+   * later. With `replaces` it takes back a key that someone else has replaced, if that opens a part of the archive.
+   * That needs a permit too.
    */
   recover(recoveryKey: string, deviceName: string, options?: { replaces?: boolean }): Promise<void>;
   /** Like `client.open`, for the encrypted chat that two users have next to their plain one. */
@@ -50,14 +57,23 @@ export interface Keys extends View<KeyState | undefined> {
   safety(user: UserId): Promise<Safety>;
   /** Accepts the key with this code, which lets waiting sends go. Rejects with `conflict` if it has changed again. */
   trust(user: UserId, code: string, options?: { isCompared?: boolean }): Promise<void>;
-  /** The newest 50 messages on this device whose text or file names have all of these words, in any case and with any accents. */
-  search(words: string, only?: { channel?: ChannelId | undefined; sender?: UserId | undefined }): Promise<readonly SearchHit[]>;
+  /**
+   * The newest 50 messages on this device whose text or file names have all of these words, in any case and with any
+   * accents.
+   */
+  search(
+    words: string,
+    only?: { channel?: ChannelId | undefined; sender?: UserId | undefined },
+  ): Promise<readonly SearchHit[]>;
   /** Whose devices have the keys of a channel. Unlike its members, this does not come from the server. */
   readers(channel: ChannelId): Promise<readonly UserId[]>;
   /** The texts that are not sent, which `deleteKeys` would delete. It also works when the login has ended. */
   unsent(): Promise<readonly { readonly channel: ChannelId; readonly text: string }[]>;
   /** Who has reacted to a message, and with what. */
-  reactors(channel: ChannelId, seq: number): Promise<readonly { readonly user: UserId; readonly emoji: readonly string[] }[]>;
+  reactors(
+    channel: ChannelId,
+    seq: number,
+  ): Promise<readonly { readonly user: UserId; readonly emoji: readonly string[] }[]>;
   /** Adds the newest messages to the archive, as the client does after 20 s. Call it before a device ends for good. */
   archive(): Promise<void>;
 }

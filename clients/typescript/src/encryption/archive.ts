@@ -1,11 +1,11 @@
 /** The history of a user at the server, for new devices (SPEC W-KEY-14). Devices have only the public key. */
 
 import type { CiphersuiteImpl as Suite } from "ts-mls";
-import { Reader, Writer, fromHex, toHex } from "../wire/bytes.js";
+import { fromHex, Reader, toHex, Writer } from "../wire/bytes.js";
 import type { Device } from "./device.js";
-import { NOBODY, readPlaintext, writePlaintext, type Entry } from "./history.js";
+import { type Entry, NOBODY, readPlaintext, writePlaintext } from "./history.js";
 import { derive } from "./identity.js";
-import { BATCH_BYTES, DAY_MS, OPEN_BATCHES_MAX, PIECE_BYTES, ROWS_AT_ONCE, SHARES_MAX, SHARE_BYTES } from "./limits.js";
+import { BATCH_BYTES, DAY_MS, OPEN_BATCHES_MAX, PIECE_BYTES, ROWS_AT_ONCE, SHARE_BYTES, SHARES_MAX } from "./limits.js";
 import { joined } from "./suite.js";
 import type { Changes } from "./vault.js";
 
@@ -30,7 +30,12 @@ export interface Reading {
 
 export async function beginningOf(suite: Suite, recoveryKey: string, user: string): Promise<Reading> {
   const secret = (label: string) => derive(suite, recoveryKey, user, label);
-  return { seed: await secret("throng archive key"), info: await secret("throng archive info"), from: 0, newest: new Map() };
+  return {
+    seed: await secret("throng archive key"),
+    info: await secret("throng archive info"),
+    from: 0,
+    newest: new Map(),
+  };
 }
 
 export async function archiveKeyOf(suite: Suite, recoveryKey: string, user: string): Promise<ArchiveKey> {
@@ -56,7 +61,13 @@ function isWithinShare(shares: Device["shares"], user: string, { sender, ts }: E
 
 /** Adds what this device has decrypted since the last call. */
 export async function archive(device: Device): Promise<void> {
-  const { own, suite: { hpke }, vault, history, ask } = device;
+  const {
+    own,
+    suite: { hpke },
+    vault,
+    history,
+    ask,
+  } = device;
   history.hasNews = false;
   for (;;) {
     const [records, done] = [[] as Uint8Array[], new Map() as Changes];
@@ -71,7 +82,11 @@ export async function archive(device: Device): Promise<void> {
       bytes += record.length;
     }
     if (!own || !done.size) return;
-    const { enc, ct } = await hpke.seal(await hpke.importPublicKey(own.archive.publicKey), joined(...records), own.archive.info);
+    const { enc, ct } = await hpke.seal(
+      await hpke.importPublicKey(own.archive.publicKey),
+      joined(...records),
+      own.archive.info,
+    );
     const count = bytes && Math.ceil(ct.length / PART);
     for (let index = 0; index < count; index++) {
       await ask("ARCHIVE", { segment: joined(enc, [index, count], ct.subarray(index * PART, (index + 1) * PART)) });
@@ -81,8 +96,14 @@ export async function archive(device: Device): Promise<void> {
   }
 }
 
-/** Reads the archive. At its end it pauses, and yields that place. Incomplete batches, and those for another key, are skipped. */
-export async function* restore({ suite, vault, history, ask }: Device, reading: Reading): AsyncGenerator<Reading, never> {
+/**
+ * Reads the archive. At its end it pauses, and yields that place. Incomplete batches, and those for another key, are
+ * skipped.
+ */
+export async function* restore(
+  { suite, vault, history, ask }: Device,
+  reading: Reading,
+): AsyncGenerator<Reading, never> {
   const { seed, info } = reading;
   const { privateKey: secret } = await suite.hpke.deriveKeyPair(seed);
   const open = new Map<string, Uint8Array[]>();
@@ -98,10 +119,17 @@ export async function* restore({ suite, vault, history, ask }: Device, reading: 
       const present = parts.filter(Boolean);
       if (present.length < segment[ENC + 1]!) continue;
       open.delete(toHex(enc));
-      const batch = new Reader(await suite.hpke.open(secret, enc, joined(...present), info).catch(() => new Uint8Array()));
+      const batch = new Reader(
+        await suite.hpke.open(secret, enc, joined(...present), info).catch(() => new Uint8Array()),
+      );
       const [records, changes] = [[...recordsIn(batch)], new Map()];
       await Promise.all(records.map(([channel, entry]) => history.add(changes, channel, entry, true)));
-      for (const [channel, { seq }] of records) { if (seq > (newest.get(channel) ?? 0)) { newest.set(channel, seq); changes.set(`r/${channel}`, seq); } }
+      for (const [channel, { seq }] of records) {
+        if (seq > (newest.get(channel) ?? 0)) {
+          newest.set(channel, seq);
+          changes.set(`r/${channel}`, seq);
+        }
+      }
       await vault.write(changes);
     }
     if (segments.length && next > from) from = next;
@@ -112,7 +140,11 @@ export async function* restore({ suite, vault, history, ask }: Device, reading: 
 function* recordsIn(batch: Reader): Generator<[channel: string, entry: Entry]> {
   const id = () => toHex(batch.take(16));
   try {
-    while (batch.left) yield [id(), { target: batch.uint(8), seq: batch.uint(8), ts: batch.uint(8), sender: id(), ...readPlaintext(batch) }];
+    while (batch.left)
+      yield [
+        id(),
+        { target: batch.uint(8), seq: batch.uint(8), ts: batch.uint(8), sender: id(), ...readPlaintext(batch) },
+      ];
   } catch {
     // The rest of the batch has another form.
   }

@@ -1,17 +1,20 @@
-/** What a device knows of one encrypted channel. It follows the events: applies their commits, and decrypts their messages. */
+/**
+ * What a device knows of one encrypted channel. It follows the events: applies their commits, and decrypts their
+ * messages.
+ */
 
 import type { SendOutcome, ThrongError, Unreadable } from "../api.js";
+import { type Failure, failure, thrown } from "../base/errors.js";
 import { numberIn } from "../engine/changes.js";
-import { failure, thrown, type Failure } from "../base/errors.js";
 import type { Wired } from "../engine/timeline.js";
 import { Reader } from "../wire/bytes.js";
 import type { Attributes, Fields } from "../wire/frames.js";
 import { Attribute, Freshness, Kind } from "../wire/values.js";
 import type { Device } from "./device.js";
-import { keyEpochOf, ratchetsOf, read, restOf, type Group } from "./group.js";
-import { EMPTY, NOBODY, plaintextOf, type Entry, type Plaintext } from "./history.js";
+import { type Group, keyEpochOf, ratchetsOf, read, restOf } from "./group.js";
+import { EMPTY, type Entry, NOBODY, type Plaintext, plaintextOf } from "./history.js";
 import { keyIdOf } from "./identity.js";
-import { OUTCOMES_MAX, PIECES_MAX, PIECE_BYTES, REARCHIVED } from "./limits.js";
+import { OUTCOMES_MAX, PIECE_BYTES, PIECES_MAX, REARCHIVED } from "./limits.js";
 import { isSame, joined } from "./suite.js";
 import type { Changes } from "./vault.js";
 
@@ -56,7 +59,10 @@ export interface Progress {
 export interface Unsent extends Plaintext {
   readonly key: string;
   readonly time: number;
-  /** Its ciphertext, the attributes in that, and the key under which the engine sends it. A sender cannot decrypt its own messages. */
+  /**
+   * Its ciphertext, the attributes in that, and the key under which the engine sends it. A sender cannot decrypt its
+   * own messages.
+   */
   attempt?: { readonly key: string; readonly body: Uint8Array; readonly attributes: Attributes } | undefined;
   outcome?: { readonly outcome: "rejected" | "unknown"; readonly error: Failure } | undefined;
 }
@@ -81,14 +87,24 @@ export class Chat {
   /** Learns that a send has ended. */
   onOutcome = (_key: string, _outcome: SendOutcome): void => {};
 
-  constructor(readonly device: Device, readonly id: string) {}
+  constructor(
+    readonly device: Device,
+    readonly id: string,
+  ) {}
 
   /** Reads the state from the vault, or begins at the server. All other methods need it. */
   async load(): Promise<Progress> {
     const { device, id } = this;
     if (!this.#isLoaded) {
-      const [[progress, ratchets] = [], rest] = await device.vault.get<[[Progress, Uint8Array?], Uint8Array]>(`c/${id}`, `g/${id}`);
-      [this.progress, this.group, this.#isLoaded] = [progress, rest && ratchets && device.mls.load(rest, ratchets), true];
+      const [[progress, ratchets] = [], rest] = await device.vault.get<[[Progress, Uint8Array?], Uint8Array]>(
+        `c/${id}`,
+        `g/${id}`,
+      );
+      [this.progress, this.group, this.#isLoaded] = [
+        progress,
+        rest && ratchets && device.mls.load(rest, ratchets),
+        true,
+      ];
       this.#saved = this.group?.groupContext;
       if (ratchets && !this.group) this.leave("lost");
     }
@@ -105,16 +121,30 @@ export class Chat {
     if (this.progress) this.progress.cursor = -1;
   }
 
-  /** Begins before the first commit that has added this device, or else at the head. Where the archive ends earlier, it begins there. */
+  /**
+   * Begins before the first commit that has added this device, or else at the head. Where the archive ends earlier, it
+   * begins there.
+   */
   async #begin(): Promise<Progress> {
     const { certificate } = this.device;
-    const { firstSeq, firstEpoch, head, keyEpoch } = await this.device.ask("KEYS", { channel: this.id, key: keyIdOf(certificate) });
+    const { firstSeq, firstEpoch, head, keyEpoch } = await this.device.ask("KEYS", {
+      channel: this.id,
+      key: keyIdOf(certificate),
+    });
     const history = this.device.epoch();
     const place = firstSeq ? { cursor: firstSeq - 1, keyEpoch: firstEpoch } : { cursor: head, keyEpoch };
     const [restored = Infinity] = await this.device.vault.get<[number]>(`r/${this.id}`);
     [this.group, place.cursor] = [undefined, Math.min(place.cursor, restored)];
     this.changes.set(`r/${this.id}`, undefined);
-    return (this.progress = { signatureKey: certificate.signatureKey, ...place, history, absence: "new", sends: 0, keyed: 0, returned: 0 });
+    return (this.progress = {
+      signatureKey: certificate.signatureKey,
+      ...place,
+      history,
+      absence: "new",
+      sends: 0,
+      keyed: 0,
+      returned: 0,
+    });
   }
 
   /** Writes the state, and what was decrypted with it, in one transaction. */
@@ -161,7 +191,8 @@ export class Chat {
     const progress = this.progress!;
     progress.isDue ||= floor - 1 > progress.cursor;
     Object.assign(progress, { cursor: Math.max(progress.cursor, floor - 1), history });
-    if (progress.cursor === before.cursor && history === before.history) throw thrown(failure("protocol", "RESET leads nowhere"));
+    if (progress.cursor === before.cursor && history === before.history)
+      throw thrown(failure("protocol", "RESET leads nowhere"));
   }
 
   /** Takes the event after the cursor. */
@@ -169,19 +200,29 @@ export class Chat {
     const { kind, seq, ts, body } = event;
     const progress = this.progress!;
     const record = (found: Omit<Entry, "target" | "seq" | "ts">) =>
-      this.device.history.add(this.changes, this.id, { ...found, target: numberIn(event.attributes, Attribute.Target) ?? seq, seq, ts });
+      this.device.history.add(this.changes, this.id, {
+        ...found,
+        target: numberIn(event.attributes, Attribute.Target) ?? seq,
+        seq,
+        ts,
+      });
     const { privateMessage } = read(body, "mls_private_message") ?? {};
     const keyEpoch = privateMessage && keyEpochOf(this.id, privateMessage);
     if (kind === Kind.Left) progress.hasLostMember = true;
     if (kind === Kind.Closed) this.group = void (await this.device.history.erase(this.id));
     else if (kind === Kind.Commit) await this.advance(new Reader(body).varint());
-    else if (kind === Kind.Joined || kind === Kind.Left || kind === Kind.Devices) Object.assign(progress, { isDue: true, isReviewed: false });
+    else if (kind === Kind.Joined || kind === Kind.Left || kind === Kind.Devices)
+      Object.assign(progress, { isDue: true, isReviewed: false });
     else if (kind === Kind.Delete) await record({ kind, sender: NOBODY, ...EMPTY });
     else if (keyEpoch !== undefined && [Kind.Message, Kind.Edit, Kind.Reaction].includes(kind)) {
       await this.advance(keyEpoch);
       const own = this.outbox.unsent.find(({ attempt }) => attempt && isSame(attempt.body, body));
-      const isRecorded = this.outbox.outcomes.some(([, it]) => it.outcome === "stored" && it.seq === seq && it.time === ts);
-      const found = own ? await this.finish(own, { outcome: "stored", seq, time: ts }) : !isRecorded && (await this.#decrypt(event));
+      const isRecorded = this.outbox.outcomes.some(
+        ([, it]) => it.outcome === "stored" && it.seq === seq && it.time === ts,
+      );
+      const found = own
+        ? await this.finish(own, { outcome: "stored", seq, time: ts })
+        : !isRecorded && (await this.#decrypt(event));
       if (typeof found === "object") {
         await record(found.content);
         this.group = found.next;
@@ -190,8 +231,13 @@ export class Chat {
     progress.cursor = seq;
   }
 
-  /** Undefined if the message was sent before this device joined. For an edit that needs a record, which replaces the earlier text. */
-  async #decrypt(event: Wired): Promise<{ next: Group; content: Plaintext & { sender: string } } | Unreadable | undefined> {
+  /**
+   * Undefined if the message was sent before this device joined. For an edit that needs a record, which replaces the
+   * earlier text.
+   */
+  async #decrypt(
+    event: Wired,
+  ): Promise<{ next: Group; content: Plaintext & { sender: string } } | Unreadable | undefined> {
     const { device, group } = this;
     if (!group) return this.progress!.absence === "lost" ? "lost" : event.kind === Kind.Edit ? "earlier" : undefined;
     const opened = await device.mls.decrypt(group, event.body);
@@ -210,7 +256,8 @@ export class Chat {
       const target = numberIn(attributes, Attribute.Target) ?? seq;
       await device.history.add(changes, id, { kind, attributes, body, key, sender: device.user, target, seq, ts });
     } else unsent.outcome = outcome;
-    if (outcome.outcome === "stored" || kind !== Kind.Message) outbox.unsent = outbox.unsent.filter((other) => other !== unsent);
+    if (outcome.outcome === "stored" || kind !== Kind.Message)
+      outbox.unsent = outbox.unsent.filter((other) => other !== unsent);
     outbox.outcomes = [...outbox.outcomes.filter(([other]) => other !== key).slice(1 - OUTCOMES_MAX), [key, outcome]];
     changes.set(`o/${id}`, outbox);
     this.onOutcome(key, outcome);
@@ -218,7 +265,13 @@ export class Chat {
 
   /** Applies the commits up to a key epoch. All earlier messages must have been handled. */
   async advance(to: number): Promise<void> {
-    const [{ device: { ask }, id: channel }, progress] = [this, this.progress!];
+    const [
+      {
+        device: { ask },
+        id: channel,
+      },
+      progress,
+    ] = [this, this.progress!];
     while (progress.keyEpoch < to) {
       const { keyEpoch } = progress;
       try {

@@ -5,11 +5,20 @@ import type { ThrongError } from "../api.js";
 import { failure, thrown } from "../base/errors.js";
 import type { Fields } from "../wire/frames.js";
 import type { Chat, Pending, Progress } from "./chat.js";
-import { held, isDirect, type Device } from "./device.js";
-import { distinct, leavesOf, ratchetsOf, read, restOf, type Plan } from "./group.js";
-import { certificateOf, isCertified, isSameDevice, keyIdOf, type Certificate } from "./identity.js";
+import { type Device, held, isDirect } from "./device.js";
+import { distinct, leavesOf, type Plan, ratchetsOf, read, restOf } from "./group.js";
+import { type Certificate, certificateOf, isCertified, isSameDevice, keyIdOf } from "./identity.js";
 import {
-  ATTEMPTS_MAX, DEVICES_MAX, KEY_LIFE_MS, LEAVES_MAX, PIECE_BYTES, RESET_MS, RETURN_MS, SENDS_PER_KEY_EPOCH, WAITS_MAX, WAIT_MS,
+  ATTEMPTS_MAX,
+  DEVICES_MAX,
+  KEY_LIFE_MS,
+  LEAVES_MAX,
+  PIECE_BYTES,
+  RESET_MS,
+  RETURN_MS,
+  SENDS_PER_KEY_EPOCH,
+  WAIT_MS,
+  WAITS_MAX,
 } from "./limits.js";
 import { joined } from "./suite.js";
 
@@ -18,9 +27,12 @@ type State = Fields<"KEY_STATE">;
 export const sleep = (ms: number): Promise<void> => new Promise((resolve) => setTimeout(resolve, ms));
 
 /** Whether this device should replace its keys before it sends. */
-export const isWorn = ({ sends, keyed }: Progress): boolean => sends >= SENDS_PER_KEY_EPOCH || Date.now() >= keyed + KEY_LIFE_MS;
+export const isWorn = ({ sends, keyed }: Progress): boolean =>
+  sends >= SENDS_PER_KEY_EPOCH || Date.now() >= keyed + KEY_LIFE_MS;
 
-/** Commits until the group is up to date. Unless `isSending`, a device that the others are going to add does nothing. */
+/**
+ * Commits until the group is up to date. Unless `isSending`, a device that the others are going to add does nothing.
+ */
 export async function prepare(chat: Chat, isSending: boolean): Promise<void> {
   const { device, id: channel } = chat;
   for (let [attempt, waits, plans] = [1, 0, 0]; attempt <= ATTEMPTS_MAX; attempt++) {
@@ -42,7 +54,8 @@ export async function prepare(chat: Chat, isSending: boolean): Promise<void> {
       if (!isSending) progress.returned = Date.now();
     }
     if (!chat.group && progress.absence === "lost" && !isSending) {
-      if (Date.now() < progress.returned + RESET_MS) throw thrown(failure("busy", "this device has just made new keys"));
+      if (Date.now() < progress.returned + RESET_MS)
+        throw thrown(failure("busy", "this device has just made new keys"));
       progress.returned = Date.now();
     }
     // Both users of a direct channel should learn of a refused device, whoever has committed.
@@ -52,7 +65,9 @@ export async function prepare(chat: Chat, isSending: boolean): Promise<void> {
       return review(chat, state);
     }
     // A member may have made a group that takes no one else.
-    progress.pending = await build(chat, state.changes, plan).catch((error) => (chat.group ? void chat.leave("lost") : Promise.reject(error)));
+    progress.pending = await build(chat, state.changes, plan).catch((error) =>
+      chat.group ? void chat.leave("lost") : Promise.reject(error),
+    );
     await chat.save(true);
   }
   throw thrown(failure("busy", "other devices keep changing the keys"));
@@ -75,7 +90,17 @@ async function push(chat: Chat): Promise<boolean> {
   try {
     for (let piece = 0; piece < pieces; piece++) {
       const data = all.subarray(piece * PIECE_BYTES, (piece + 1) * PIECE_BYTES);
-      await chat.device.ask("COMMIT", { channel: chat.id, keyEpoch, changes, piece, id, pieces, commitBytes: commit.length, added, data });
+      await chat.device.ask("COMMIT", {
+        channel: chat.id,
+        keyEpoch,
+        changes,
+        piece,
+        id,
+        pieces,
+        commitBytes: commit.length,
+        added,
+        data,
+      });
     }
     return false;
   } catch (error) {
@@ -102,11 +127,21 @@ async function planOf({ device, group, id }: Chat, { members }: State, isDoubted
   );
   const former = leaves.filter((leaf) => members.every(({ user }) => user !== leaf.user));
   const removed = [...former.map(({ index }) => index), ...plans.flatMap(({ removed }) => removed)];
-  return { removed, added: plans.flatMap(({ added }) => added).slice(0, Math.max(LEAVES_MAX + removed.length - (leaves.length || 1), 0)) };
+  return {
+    removed,
+    added: plans
+      .flatMap(({ added }) => added)
+      .slice(0, Math.max(LEAVES_MAX + removed.length - (leaves.length || 1), 0)),
+  };
 }
 
 /** The differences between a user's leaves and the devices that the server lists. */
-async function compare(device: Device, channel: string, user: string, leaves: ReturnType<typeof leavesOf>): Promise<Plan> {
+async function compare(
+  device: Device,
+  channel: string,
+  user: string,
+  leaves: ReturnType<typeof leavesOf>,
+): Promise<Plan> {
   const own = device.certificate;
   const list = await device.ask("CLAIM", { user, known: [...leaves, own].slice(0, DEVICES_MAX).map(keyIdOf) }, channel);
   const trust = await device.noteKey(user, list.userKey);
@@ -114,7 +149,8 @@ async function compare(device: Device, channel: string, user: string, leaves: Re
   const [listed, added] = [[] as Certificate[], [] as KeyPackage[]];
   for (const { package: bytes } of list.devices) {
     const { keyPackage } = read(bytes, "mls_key_package") ?? {};
-    const found = keyPackage && (await isCertified(device.suite, keyPackage.leafNode)) && certificateOf(keyPackage.leafNode);
+    const found =
+      keyPackage && (await isCertified(device.suite, keyPackage.leafNode)) && certificateOf(keyPackage.leafNode);
     if (!found || found.user !== user || found.userKey !== trust?.key) device.refused.add(user);
     else {
       if (![own, ...listed, ...leaves].some((other) => isSameDevice(other, found))) added.push(keyPackage);
@@ -127,20 +163,42 @@ async function compare(device: Device, channel: string, user: string, leaves: Re
 }
 
 /** Makes a commit, or a new group if this device has none. The present group stays as it is. */
-async function build({ device, group, id, progress }: Chat, changes: number, { removed, added }: Plan): Promise<Pending> {
+async function build(
+  { device, group, id, progress }: Chat,
+  changes: number,
+  { removed, added }: Plan,
+): Promise<Pending> {
   const { mls, own } = device;
   const fresh = async () => mls.found(id, progress!.keyEpoch, await mls.newPackage(own!, own!.seed));
   const base = group ?? (await fresh());
   const isDistinct = distinct(base, { removed, added }).length === added.length;
-  const { next, commit, welcome } = await (isDistinct ? mls.commit(base, { removed, added }) : Promise.reject()).catch(async () => {
-    // A key package that is bad, or has the keys of another leaf, must not block the group.
-    const [alone, listed] = [await fresh(), added];
-    const areValid = await Promise.all(added.map((one) => mls.commit(alone, { removed: [], added: [one] }).then(() => true, () => false)));
-    added = distinct(base, { removed, added: added.filter((_, at) => areValid[at]) });
-    for (const one of listed) if (!added.includes(one)) device.refused.add(certificateOf(one.leafNode).user);
-    return mls.commit(base, { removed, added });
-  });
-  const ids = [...added.map(({ leafNode }) => leafNode), ...(group ? [] : [own!])].map((leaf) => keyIdOf(certificateOf(leaf)));
+  const { next, commit, welcome } = await (isDistinct ? mls.commit(base, { removed, added }) : Promise.reject()).catch(
+    async () => {
+      // A key package that is bad, or has the keys of another leaf, must not block the group.
+      const [alone, listed] = [await fresh(), added];
+      const areValid = await Promise.all(
+        added.map((one) =>
+          mls.commit(alone, { removed: [], added: [one] }).then(
+            () => true,
+            () => false,
+          ),
+        ),
+      );
+      added = distinct(base, { removed, added: added.filter((_, at) => areValid[at]) });
+      for (const one of listed) if (!added.includes(one)) device.refused.add(certificateOf(one.leafNode).user);
+      return mls.commit(base, { removed, added });
+    },
+  );
+  const ids = [...added.map(({ leafNode }) => leafNode), ...(group ? [] : [own!])].map((leaf) =>
+    keyIdOf(certificateOf(leaf)),
+  );
   const state = [restOf(next), ratchetsOf(next)] as const;
-  return { id: Math.floor(Math.random() * 2 ** 53), changes, added: ids, commit: group ? commit : new Uint8Array(), welcome, next: state };
+  return {
+    id: Math.floor(Math.random() * 2 ** 53),
+    changes,
+    added: ids,
+    commit: group ? commit : new Uint8Array(),
+    welcome,
+    next: state,
+  };
 }

@@ -4,10 +4,10 @@ import type { CiphersuiteImpl as Suite } from "ts-mls";
 import { failure, thrown } from "../base/errors.js";
 import { toHex } from "../wire/bytes.js";
 import type { Answer, Request, RequestName } from "../wire/frames.js";
-import { archiveKeyOf, type ArchiveKey } from "./archive.js";
-import { Mls, read, type Package } from "./group.js";
+import { type ArchiveKey, archiveKeyOf } from "./archive.js";
+import { Mls, type Package, read } from "./group.js";
 import { History } from "./history.js";
-import { certificateOf, certify, isSameDevice, wrongKey, type Certificate, type Leaf } from "./identity.js";
+import { type Certificate, certificateOf, certify, isSameDevice, type Leaf, wrongKey } from "./identity.js";
 import { PACKAGES_KEPT, RESTOCK_MS, STOCK, STOCK_MIN } from "./limits.js";
 import { publicKeyOf, randomBytes } from "./suite.js";
 import type { Changes, Vault } from "./vault.js";
@@ -41,7 +41,10 @@ export const isDirect = (channel: string): boolean => channel >= "8";
 
 /** An error that sends wait out. `user` is who they wait for. */
 export const held = (code: "locked" | "key_changed" | "no_device", user?: string) =>
-  Object.assign(thrown(failure(code, code === "locked" ? "call keys.setUp() or keys.recover() first" : "nothing can be sent yet")), { isHeld: true, user });
+  Object.assign(
+    thrown(failure(code, code === "locked" ? "call keys.setUp() or keys.recover() first" : "nothing can be sent yet")),
+    { isHeld: true, user },
+  );
 
 export class Device {
   own: Own | undefined;
@@ -59,7 +62,13 @@ export class Device {
   #enrolling: Promise<void> | undefined;
 
   /** `epoch`: that of the server's history in the present session, or 0. */
-  constructor(readonly user: string, readonly suite: Suite, readonly vault: Vault, readonly ask: Ask, readonly epoch = () => 0) {
+  constructor(
+    readonly user: string,
+    readonly suite: Suite,
+    readonly vault: Vault,
+    readonly ask: Ask,
+    readonly epoch = () => 0,
+  ) {
     this.mls = new Mls(suite);
     this.history = new History(vault);
   }
@@ -79,7 +88,8 @@ export class Device {
   async standing(): Promise<"new" | "locked" | "ready"> {
     const { userKey, devices } = await this.ask("DEVICES", { user: this.user });
     if (this.unseen && (!userKey.length || toHex(userKey) === this.unseen)) return "new";
-    if (!this.own || this.own.isRestoring || (userKey.length && toHex(userKey) !== this.certificate.userKey)) return userKey.length ? "locked" : "new";
+    if (!this.own || this.own.isRestoring || (userKey.length && toHex(userKey) !== this.certificate.userKey))
+      return userKey.length ? "locked" : "new";
     const listed = devices.findLast((device) => {
       const leaf = read(device.package, "mls_key_package")?.keyPackage.leafNode;
       return leaf && isSameDevice(certificateOf(leaf), this.certificate);
@@ -93,17 +103,30 @@ export class Device {
     const { suite, user } = this;
     const seed = randomBytes(32);
     const signaturePublicKey = await publicKeyOf(seed);
-    const credential = { credentialType: "basic", identity: await certify(suite, recoveryKey, user, signaturePublicKey, name) } as const;
+    const credential = {
+      credentialType: "basic",
+      identity: await certify(suite, recoveryKey, user, signaturePublicKey, name),
+    } as const;
     const { userKey } = certificateOf({ credential, signaturePublicKey });
     const listed = toHex((await this.ask("DEVICES", { user })).userKey);
     if (listed !== userKey && !isNew && !replaces) throw wrongKey();
     replaces ||= isNew && listed === this.unseen;
-    if (listed !== userKey && listed && !replaces) throw thrown(failure("conflict", "the user has a key: recover it, or pass `replaces`", "give up"));
+    if (listed !== userKey && listed && !replaces)
+      throw thrown(failure("conflict", "the user has a key: recover it, or pass `replaces`", "give up"));
     const { own: before, unseen } = this;
     await this.#setUnseen(isNew ? userKey : undefined);
     if (!before || this.certificate.userKey !== userKey) {
       const archive = await archiveKeyOf(suite, recoveryKey, user);
-      this.own = { seed, credential, signaturePublicKey, archive, stocked: 0, batch: 0, isRestoring: !isNew, packages: [] };
+      this.own = {
+        seed,
+        credential,
+        signaturePublicKey,
+        archive,
+        stocked: 0,
+        batch: 0,
+        isRestoring: !isNew,
+        packages: [],
+      };
     }
     await this.enroll(replaces).catch(async (error) => {
       const isRefused = error.code === "forbidden";
@@ -111,7 +134,9 @@ export class Device {
       if (isNew || isRefused) await this.vault.write(new Map([["d", (this.own = before)]]), true);
       if (!isRefused) throw error;
       await this.#setUnseen(unseen);
-      throw thrown(failure("forbidden", "to replace the key, first POST /v1/me/key-permit from this device", "give up"));
+      throw thrown(
+        failure("forbidden", "to replace the key, first POST /v1/me/key-permit from this device", "give up"),
+      );
     });
     if (isNew) await this.history.archiveAgain();
     await this.#setUnseen(undefined);
@@ -121,7 +146,9 @@ export class Device {
     await this.vault.write(new Map([["n", (this.unseen = userKey)]]), true);
   }
 
-  /** The restored stock has packages whose private keys are gone. Every chat notices that, and one enrollment is enough. */
+  /**
+   * The restored stock has packages whose private keys are gone. Every chat notices that, and one enrollment is enough.
+   */
   async enrollAfterRestore(history: number): Promise<void> {
     const own = this.own!;
     if (own.history === history) return;
@@ -157,7 +184,8 @@ export class Device {
       if (!this.#peers.has(channel)) this.#peers.set(channel, stored ?? peer);
       if (!stored) await this.vault.write(new Map([[`p/${channel}`, this.#peers.get(channel)]]));
     }
-    if (this.#peers.get(channel) !== peer) throw thrown(failure("protocol", "the server names a third user in a direct chat", "give up"));
+    if (this.#peers.get(channel) !== peer)
+      throw thrown(failure("protocol", "the server names a third user in a direct chat", "give up"));
   }
 
   trustIn(user: string): Trust | undefined {
@@ -169,7 +197,9 @@ export class Device {
     await this.vault.write(new Map([[`u/${user}`, trust]]), true);
   }
 
-  /** Takes the key that the server lists for a user. A change back is a change too: others may have written in between. */
+  /**
+   * Takes the key that the server lists for a user. A change back is a change too: others may have written in between.
+   */
   async noteKey(user: string, bytes: Uint8Array): Promise<Trust | undefined> {
     const [before, listed] = [this.trustIn(user), bytes.length === 32 ? toHex(bytes) : undefined];
     const key = before?.key ?? listed;
@@ -181,7 +211,10 @@ export class Device {
 
   /** Whether a device's messages count as its user's. Those under a changed key do, because the change is shown. */
   async isTrusted({ user, userKey }: Certificate): Promise<boolean> {
-    const covers = (trust: Trust | undefined) => trust?.key === userKey || (trust?.offered === userKey && user !== this.user);
-    return covers(this.trustIn(user)) || covers(await this.noteKey(user, (await this.ask("DEVICES", { user })).userKey));
+    const covers = (trust: Trust | undefined) =>
+      trust?.key === userKey || (trust?.offered === userKey && user !== this.user);
+    return (
+      covers(this.trustIn(user)) || covers(await this.noteKey(user, (await this.ask("DEVICES", { user })).userKey))
+    );
   }
 }

@@ -1,4 +1,7 @@
-/** Deletes the messages that the server no longer has: those past retention, and those of deleted groups, which the archive brings back. */
+/**
+ * Deletes the messages that the server no longer has: those past retention, and those of deleted groups, which the
+ * archive brings back.
+ */
 
 import type { ThrongError } from "../api.js";
 import { Freshness } from "../wire/values.js";
@@ -13,7 +16,9 @@ export async function expire({ vault, history, ask }: Device): Promise<void> {
   for (let channel = "", rows; (rows = await vault.scan("m/", channel ? `m/${channel}/~` : undefined, 1)).length; ) {
     channel = rows[0]![0].split("/")[1]!;
     const fields = { channel, after: 0, epoch: UNKNOWN, limit: 1, current: false, freshness: Freshness.Linearizable };
-    const answer = await ask("FETCH", fields).catch((error: ThrongError) => (error.code === "not_found" ? undefined : Promise.reject(error)));
+    const answer = await ask("FETCH", fields).catch((error: ThrongError) =>
+      error.code === "not_found" ? undefined : Promise.reject(error),
+    );
     await history.erase(channel, answer && (answer.name === "RESET" ? (answer.floor ?? 0) : 0));
   }
   await vault.write(new Map([["x", Date.now()]]));

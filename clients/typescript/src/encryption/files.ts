@@ -1,7 +1,7 @@
 /** Files of encrypted channels (SPEC W-KEY-15). */
 
-import type { Attachment } from "../client/attachments.js";
 import { failure, mistake, thrown } from "../base/errors.js";
+import type { Attachment } from "../client/attachments.js";
 import type { Transfers, UploadOptions } from "../files/api.js";
 import { isEncrypted } from "../wire/values.js";
 
@@ -17,14 +17,18 @@ async function convert(way: "encrypt" | "decrypt", bytes: Uint8Array, from: Blob
     new DataView(iv.buffer).setUint32(7, parts.length);
     iv[11] = +(end >= from.size);
     // A browser may keep a blob on disk.
-    parts.push(new Blob([await crypto.subtle[way]({ name: "AES-GCM", iv }, key, await from.slice(end - step, end).arrayBuffer())]));
+    parts.push(
+      new Blob([
+        await crypto.subtle[way]({ name: "AES-GCM", iv }, key, await from.slice(end - step, end).arrayBuffer()),
+      ]),
+    );
   } while (step * parts.length < from.size);
   return new Blob(parts, { type });
 }
 
 /**
- * Transfers that encrypt the uploads to encrypted channels. The server cannot look into those: a photo keeps its metadata and gets
- * no thumbnail, and an upload begins again after a reload.
+ * Transfers that encrypt the uploads to encrypted channels. The server cannot look into those: a photo keeps its
+ * metadata and gets no thumbnail, and an upload begins again after a reload.
  */
 export function encryptedTransfers(plain: Transfers): Transfers {
   if (!plain?.upload) throw mistake("encryptedTransfers() takes the result of transfers()");
@@ -37,18 +41,28 @@ export function encryptedTransfers(plain: Transfers): Transfers {
       const key = crypto.getRandomValues(new Uint8Array(32));
       const blob = await convert("encrypt", key, content);
       const progress = (bytes: number) => onProgress?.((bytes * content.size) / blob.size);
-      const { id } = await plain.upload(channel, blob, { asFile: true, signal, onProgress: progress, isEncrypted: true } as UploadOptions);
+      const { id } = await plain.upload(channel, blob, {
+        asFile: true,
+        signal,
+        onProgress: progress,
+        isEncrypted: true,
+      } as UploadOptions);
       return { id, name, type: content.type || undefined, size: content.size, key };
     },
   };
 }
 
 /**
- * Loads a file that has a `key` from its link. Only pictures, sound and video that cannot run scripts keep their type. Rejects with
- * `damaged` if the bytes were changed.
+ * Loads a file that has a `key` from its link. Only pictures, sound and video that cannot run scripts keep their type.
+ * Rejects with `damaged` if the bytes were changed.
  */
-export async function decryptFile({ key, type = "", size = 0 }: Attachment, url: string, signal?: AbortSignal): Promise<Blob> {
-  if (!key || typeof url !== "string") throw mistake("decryptFile() takes a file of filesOf() that has a key, and the `url` of its link");
+export async function decryptFile(
+  { key, type = "", size = 0 }: Attachment,
+  url: string,
+  signal?: AbortSignal,
+): Promise<Blob> {
+  if (!key || typeof url !== "string")
+    throw mistake("decryptFile() takes a file of filesOf() that has a key, and the `url` of its link");
   const lost = (error: unknown) => Promise.reject(signal?.aborted ? error : thrown(failure("offline", `${error}`)));
   const answer = await fetch(url, { signal }).catch(lost);
   if (!answer.ok) throw thrown(failure("not_found", `the server answered ${answer.status}`));
@@ -59,5 +73,7 @@ export async function decryptFile({ key, type = "", size = 0 }: Attachment, url:
     throw damaged;
   }
   const isSafe = /^(image\/(jpeg|png|gif|webp)|(audio|video)\/\w+)$/.test(type);
-  return convert("decrypt", key, await answer.blob().catch(lost), isSafe ? type : "application/octet-stream").catch(() => Promise.reject(damaged));
+  return convert("decrypt", key, await answer.blob().catch(lost), isSafe ? type : "application/octet-stream").catch(
+    () => Promise.reject(damaged),
+  );
 }

@@ -1,6 +1,13 @@
 /** An MLS group of `ts-mls`, in the form of SPEC §22. Its states are values: an operation returns the next one. */
 
-import type { CiphersuiteImpl as Suite, ClientConfig, ClientState, KeyPackage, PrivateKeyPackage, Proposal } from "ts-mls";
+import type {
+  ClientConfig,
+  ClientState,
+  KeyPackage,
+  PrivateKeyPackage,
+  Proposal,
+  CiphersuiteImpl as Suite,
+} from "ts-mls";
 import { createGroup, decodeGroupState, encodeGroupState, joinGroup } from "ts-mls/clientState.js";
 import { encode } from "ts-mls/codec/tlsEncoder.js";
 import { createCommit } from "ts-mls/createCommit.js";
@@ -13,8 +20,8 @@ import { unprotectPrivateMessage } from "ts-mls/messageProtection.js";
 import { processPublicMessage } from "ts-mls/processMessages.js";
 import { emptyPskIndex } from "ts-mls/pskIndex.js";
 import { decodeSecretTree, secretTreeNodeEncoder } from "ts-mls/secretTree.js";
-import { Reader, Writer, fromHex, toHex, varints } from "../wire/bytes.js";
-import { certificateOf, isCertified, isSameDevice, type Certificate, type Leaf } from "./identity.js";
+import { fromHex, Reader, toHex, varints, Writer } from "../wire/bytes.js";
+import { type Certificate, certificateOf, isCertified, isSameDevice, type Leaf } from "./identity.js";
 import { PACKAGE_LEAD_MS, PACKAGE_LIFE_MS, SKIPPED_MAX, TREE_WIDTH_MAX } from "./limits.js";
 import { isSame, joined } from "./suite.js";
 
@@ -47,8 +54,13 @@ export function read<F extends MLSMessage["wireformat"]>(bytes: Uint8Array, form
   }
 }
 
-/** The key epoch that an epoch of a group stands for; undefined if the group is not one of this channel (SPEC W-KEY-2). */
-export function keyEpochOf(channel: string, { groupId, epoch }: { groupId: Uint8Array; epoch: bigint }): number | undefined {
+/**
+ * The key epoch that an epoch of a group stands for; undefined if the group is not one of this channel (SPEC W-KEY-2).
+ */
+export function keyEpochOf(
+  channel: string,
+  { groupId, epoch }: { groupId: Uint8Array; epoch: bigint },
+): number | undefined {
   if (groupId.length !== 24 || toHex(groupId.subarray(0, 16)) !== channel) return undefined;
   return new Reader(groupId.subarray(16)).uint(8) + Number(epoch);
 }
@@ -71,13 +83,19 @@ export function leavesOf(group: Group | undefined): (Certificate & { index: numb
   });
 }
 
-/** The packages that repeat no key of the group or of an earlier one. `ts-mls` would add the others too, and no one could join. */
+/**
+ * The packages that repeat no key of the group or of an earlier one. `ts-mls` would add the others too, and no one
+ * could join.
+ */
 export function distinct({ ratchetTree }: Group, { removed, added }: Plan): KeyPackage[] {
-  const keysOf = (leaf: Leaf & { hpkePublicKey: Uint8Array }) => [leaf.hpkePublicKey, leaf.signaturePublicKey].map(toHex);
-  const used = new Set(ratchetTree.flatMap((node, at) => {
-    if (!node || removed.includes(at / 2)) return [];
-    return node.nodeType === "leaf" ? keysOf(node.leaf) : toHex(node.parent.hpkePublicKey);
-  }));
+  const keysOf = (leaf: Leaf & { hpkePublicKey: Uint8Array }) =>
+    [leaf.hpkePublicKey, leaf.signaturePublicKey].map(toHex);
+  const used = new Set(
+    ratchetTree.flatMap((node, at) => {
+      if (!node || removed.includes(at / 2)) return [];
+      return node.nodeType === "leaf" ? keysOf(node.leaf) : toHex(node.parent.hpkePublicKey);
+    }),
+  );
   return added.filter(({ leafNode }) => keysOf(leafNode).every((key) => !used.has(key) && used.add(key)));
 }
 
@@ -85,30 +103,43 @@ const encoded = new WeakMap<object, Uint8Array>();
 
 /** The part of a group that changes with every message, in one node. */
 export function ratchetsOf({ secretTree }: Group): Uint8Array {
-  const nodes = secretTree.map((node) => encoded.get(node) ?? encoded.set(node, encode(secretTreeNodeEncoder)(node)).get(node)!);
+  const nodes = secretTree.map(
+    (node) => encoded.get(node) ?? encoded.set(node, encode(secretTreeNodeEncoder)(node)).get(node)!,
+  );
   return joined(varints(nodes.reduce((sum, { length }) => sum + length, 0)), ...nodes);
 }
 
 /** The part that changes with a commit. Earlier epochs need no keys: a channel has no message after its epoch's end. */
-export const restOf = (group: Group): Uint8Array => encodeGroupState({ ...group, secretTree: [], historicalReceiverData: new Map() });
+export const restOf = (group: Group): Uint8Array =>
+  encodeGroupState({ ...group, secretTree: [], historicalReceiverData: new Map() });
 
 export class Mls {
   readonly #config: ClientConfig;
 
   constructor(readonly suite: Suite) {
     this.#config = {
-      keyRetentionConfig: { retainKeysForGenerations: 0, retainKeysForEpochs: 1, maximumForwardRatchetSteps: SKIPPED_MAX },
+      keyRetentionConfig: {
+        retainKeysForGenerations: 0,
+        retainKeysForEpochs: 1,
+        maximumForwardRatchetSteps: SKIPPED_MAX,
+      },
       lifetimeConfig: defaultLifetimeConfig,
       keyPackageEqualityConfig: defaultKeyPackageEqualityConfig,
       paddingConfig: { kind: "padUntilLength", padUntilLength: 160 },
-      authService: { validateCredential: (credential, signaturePublicKey) => isCertified(suite, { credential, signaturePublicKey }) },
+      authService: {
+        validateCredential: (credential, signaturePublicKey) => isCertified(suite, { credential, signaturePublicKey }),
+      },
     };
   }
 
   /** Undefined if the bytes are damaged. */
   load(rest: Uint8Array, ratchets: Uint8Array): Group | undefined {
     try {
-      return { ...decodeGroupState(rest, 0)![0], secretTree: decodeSecretTree(ratchets, 0)![0], clientConfig: this.#config };
+      return {
+        ...decodeGroupState(rest, 0)![0],
+        secretTree: decodeSecretTree(ratchets, 0)![0],
+        clientConfig: this.#config,
+      };
     } catch {
       return undefined;
     }
@@ -119,8 +150,12 @@ export class Mls {
     const lifetime = { notBefore: seconds(-PACKAGE_LEAD_MS), notAfter: seconds(PACKAGE_LIFE_MS - PACKAGE_LEAD_MS) };
     const { suite } = this;
     const { publicPackage: keyPackage, privatePackage: keys } = await generateKeyPackageWithKey(
-      credential, { versions: ["mls10"], ciphersuites: [suite.name], extensions: [], proposals: [], credentials: ["basic"] },
-      lifetime, [], { signKey, publicKey }, suite,
+      credential,
+      { versions: ["mls10"], ciphersuites: [suite.name], extensions: [], proposals: [], credentials: ["basic"] },
+      lifetime,
+      [],
+      { signKey, publicKey },
+      suite,
     );
     const reference = await makeKeyPackageRef(keyPackage, suite.hash);
     return { bytes: written({ wireformat: "mls_key_package", keyPackage }), reference, keys };
@@ -137,14 +172,31 @@ export class Mls {
   /** Undefined if the Welcome is for none of these packages, or not valid. */
   async join<P extends Package>(bytes: Uint8Array, packages: readonly P[]): Promise<[Group, P] | undefined> {
     const { welcome } = read(bytes, "mls_welcome") ?? {};
-    const own = packages.find(({ reference }) => welcome?.secrets.some(({ newMember }) => isSame(newMember, reference)));
+    const own = packages.find(({ reference }) =>
+      welcome?.secrets.some(({ newMember }) => isSame(newMember, reference)),
+    );
     if (!own) return undefined;
     const { keyPackage } = read(own.bytes, "mls_key_package")!;
-    const joining = joinGroup(welcome!, keyPackage, own.keys, emptyPskIndex, this.suite, undefined, undefined, this.#config);
-    return joining.then((group) => [group, own], () => undefined);
+    const joining = joinGroup(
+      welcome!,
+      keyPackage,
+      own.keys,
+      emptyPskIndex,
+      this.suite,
+      undefined,
+      undefined,
+      this.#config,
+    );
+    return joining.then(
+      (group) => [group, own],
+      () => undefined,
+    );
   }
 
-  async commit(state: Group, { removed, added }: Plan): Promise<{ next: Group; commit: Uint8Array; welcome: Uint8Array }> {
+  async commit(
+    state: Group,
+    { removed, added }: Plan,
+  ): Promise<{ next: Group; commit: Uint8Array; welcome: Uint8Array }> {
     const extraProposals = [
       ...removed.map((removed): Proposal => ({ proposalType: "remove", remove: { removed } })),
       ...added.map((keyPackage): Proposal => ({ proposalType: "add", add: { keyPackage } })),
@@ -154,7 +206,10 @@ export class Mls {
     return { next, commit: written(commit), welcome: welcome ? written({ wireformat: "mls_welcome", welcome }) : NONE };
   }
 
-  /** The group after the commit of another device. `removed` if it leaves this one out, and undefined if it is not valid. */
+  /**
+   * The group after the commit of another device. `removed` if it leaves this one out, and undefined if it is not
+   * valid.
+   */
   async follow(group: Group, bytes: Uint8Array): Promise<Group | "removed" | undefined> {
     const { publicMessage } = read(bytes, "mls_public_message") ?? {};
     const { content } = publicMessage ?? {};
@@ -163,10 +218,18 @@ export class Mls {
     const removes = ({ proposal }: { proposal?: Proposal }) =>
       proposal?.proposalType === "remove" && proposal.remove.removed === group.privatePath.leafIndex;
     if (content.commit.proposals.some(removes as never)) return "removed";
-    const { newState: next } = await processPublicMessage(group, publicMessage!, emptyPskIndex, this.suite).catch(() => ({ newState: undefined }));
-    const [before, after] = [group, next].map((state) => state && deviceAt(state, (content.sender as { leafIndex: number }).leafIndex));
+    const { newState: next } = await processPublicMessage(group, publicMessage!, emptyPskIndex, this.suite).catch(
+      () => ({ newState: undefined }),
+    );
+    const [before, after] = [group, next].map(
+      (state) => state && deviceAt(state, (content.sender as { leafIndex: number }).leafIndex),
+    );
     const isValid =
-      next?.groupActiveState.kind === "active" && before && after && isSameDevice(before, after) && next.ratchetTree.length < 2 * TREE_WIDTH_MAX;
+      next?.groupActiveState.kind === "active" &&
+      before &&
+      after &&
+      isSameDevice(before, after) &&
+      next.ratchetTree.length < 2 * TREE_WIDTH_MAX;
     return isValid ? { ...next, historicalReceiverData: new Map() } : undefined;
   }
 
@@ -176,12 +239,24 @@ export class Mls {
   }
 
   /** Undefined if it is not a valid message of this epoch. */
-  async decrypt(group: Group, bytes: Uint8Array): Promise<{ next: Group; sender: Certificate; plaintext: Uint8Array } | undefined> {
+  async decrypt(
+    group: Group,
+    bytes: Uint8Array,
+  ): Promise<{ next: Group; sender: Certificate; plaintext: Uint8Array } | undefined> {
     const { privateMessage } = read(bytes, "mls_private_message") ?? {};
     const { keySchedule, secretTree, ratchetTree, groupContext } = group;
     try {
-      const { tree, content: { content } } = await unprotectPrivateMessage(
-        keySchedule.senderDataSecret, privateMessage!, secretTree, ratchetTree, groupContext, this.#config.keyRetentionConfig, this.suite,
+      const {
+        tree,
+        content: { content },
+      } = await unprotectPrivateMessage(
+        keySchedule.senderDataSecret,
+        privateMessage!,
+        secretTree,
+        ratchetTree,
+        groupContext,
+        this.#config.keyRetentionConfig,
+        this.suite,
       );
       if (content.contentType !== "application" || content.sender.senderType !== "member") return undefined;
       const sender = deviceAt(group, content.sender.leafIndex)!;

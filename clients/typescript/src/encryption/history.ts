@@ -2,10 +2,10 @@
 
 import type { Reaction, Unreadable } from "../api.js";
 import { isOn, numberIn, plain } from "../engine/changes.js";
-import { Reader, Writer, decodeText, varints } from "../wire/bytes.js";
-import { numbered, type Attributes } from "../wire/frames.js";
+import { decodeText, Reader, varints, Writer } from "../wire/bytes.js";
+import { type Attributes, numbered } from "../wire/frames.js";
 import { Attribute, Kind } from "../wire/values.js";
-import { MEMBER_EMOJI_MAX, MESSAGES_CACHED, MESSAGE_EMOJI_MAX, ROWS_AT_ONCE } from "./limits.js";
+import { MEMBER_EMOJI_MAX, MESSAGE_EMOJI_MAX, MESSAGES_CACHED, ROWS_AT_ONCE } from "./limits.js";
 import { joined } from "./suite.js";
 import type { Changes, Vault } from "./vault.js";
 
@@ -40,22 +40,28 @@ export function writePlaintext({ kind, attributes, body }: Plaintext): Uint8Arra
 }
 
 /** Throws if the bytes have another form. */
-export const readPlaintext = (from: Reader): Plaintext =>
-  ({ kind: from.uint(1), attributes: numbered.read(from, 0), body: from.take(from.varint()).slice() });
+export const readPlaintext = (from: Reader): Plaintext => ({
+  kind: from.uint(1),
+  attributes: numbered.read(from, 0),
+  body: from.take(from.varint()).slice(),
+});
 
 export const emojiOf = ({ body }: Plaintext): string => decodeText(body.subarray(1));
 
 /** Whether a reaction has the form of SPEC W-CHG-6, roughly: it must not be a text. */
 export const isReaction = (plaintext: Plaintext): boolean =>
+  plaintext.body[0]! <= 1 &&
+  plaintext.body.length <= 65 &&
   // biome-ignore lint/suspicious/noMisleadingCharacterClass: The variation selector is meant to match by itself.
-  plaintext.body[0]! <= 1 && plaintext.body.length <= 65 && /^(?=.*[^\0-\x7f])[\p{Emoji}\p{Emoji_Component}\p{ExtPict}\ufe0e]+$/u.test(emojiOf(plaintext));
+  /^(?=.*[^\0-\x7f])[\p{Emoji}\p{Emoji_Component}\p{ExtPict}\ufe0e]+$/u.test(emojiOf(plaintext));
 
 /** Reads a plaintext. Undefined unless it agrees with what the server has acted on, and has the form of its kind. */
 export function plaintextOf(bytes: Uint8Array, event: Plaintext): Plaintext | undefined {
   try {
     const found = readPlaintext(new Reader(bytes));
     const agrees = (id: Attribute) => numberIn(found.attributes, id) === numberIn(event.attributes, id);
-    const isValid = found.kind === Kind.Reaction ? isReaction(found) : found.kind !== Kind.Message || agrees(Attribute.Thread);
+    const isValid =
+      found.kind === Kind.Reaction ? isReaction(found) : found.kind !== Kind.Message || agrees(Attribute.Thread);
     return isValid && found.kind === event.kind && agrees(Attribute.Target) ? found : undefined;
   } catch {
     return undefined;
@@ -72,7 +78,12 @@ function replaces(one: Entry, other: Entry): boolean {
   if (one.kind !== Kind.Reaction && other.kind !== Kind.Reaction) {
     return order > 0 || (!order && (!one.failure || !!other.failure));
   }
-  return one.kind === other.kind && order >= 0 && one.sender === other.sender && plain(emojiOf(one)) === plain(emojiOf(other));
+  return (
+    one.kind === other.kind &&
+    order >= 0 &&
+    one.sender === other.sender &&
+    plain(emojiOf(one)) === plain(emojiOf(other))
+  );
 }
 
 /** The records of a message with another one. The order in which they arrive does not matter. */
@@ -80,13 +91,17 @@ export function withEntry(known: readonly Entry[], entry: Entry): readonly Entry
   const kept = known.filter((other) => !replaces(entry, other));
   const reactions = kept.filter(({ kind, sender }) => kind === Kind.Reaction && sender === entry.sender);
   const isExcess = entry.kind === Kind.Reaction && reactions.length >= 4 * MEMBER_EMOJI_MAX; // removed ones have records too
-  return isExcess || known.some((other) => replaces(other, entry)) ? known : [...kept, entry].sort((a, b) => a.seq - b.seq);
+  return isExcess || known.some((other) => replaces(other, entry))
+    ? known
+    : [...kept, entry].sort((a, b) => a.seq - b.seq);
 }
 
 /** The newest content of a message, or its deletion. */
-export const contentOf = (entries: readonly Entry[]): Entry | undefined => entries.find(({ kind }) => kind !== Kind.Reaction);
+export const contentOf = (entries: readonly Entry[]): Entry | undefined =>
+  entries.find(({ kind }) => kind !== Kind.Reaction);
 
-export const addedIn = (entries: readonly Entry[]): Entry[] => entries.filter(({ kind, body }) => kind === Kind.Reaction && isOn(body));
+export const addedIn = (entries: readonly Entry[]): Entry[] =>
+  entries.filter(({ kind, body }) => kind === Kind.Reaction && isOn(body));
 
 export function reactionsOf(entries: readonly Entry[], user: string): Reaction[] {
   const counts = new Map<string, Reaction>();
@@ -132,7 +147,8 @@ export class History {
     const entries = withEntry(known, entry);
     if (entries === known) return;
     changes.set(`m/${place}`, this.#keep(place, entries));
-    for (const { seq } of known.filter((other) => !entries.includes(other))) changes.set(`a/${place}/${seq}`, undefined);
+    for (const { seq } of known.filter((other) => !entries.includes(other)))
+      changes.set(`a/${place}/${seq}`, undefined);
     if (isArchived || entry.failure) return;
     changes.set(`a/${place}/${entry.seq}`, entry);
     this.hasNews = true;
@@ -141,8 +157,14 @@ export class History {
   /** Marks records as not archived: all, or those of a channel after a message. */
   async archiveAgain(channel = "", seq = 0): Promise<void> {
     this.hasNews = true;
-    for (let rows, after = `m/${channel && placeOf(channel, seq)}`; (rows = await this.vault.scan<Entry[]>(`m/${channel}`, after, ROWS_AT_ONCE)).length; after = rows.at(-1)![0]) {
-      const readable = rows.flatMap(([key, entries]) => entries.flatMap((entry) => (entry.failure ? [] : [[`a${key.slice(1)}/${entry.seq}`, entry] as const])));
+    for (
+      let rows, after = `m/${channel && placeOf(channel, seq)}`;
+      (rows = await this.vault.scan<Entry[]>(`m/${channel}`, after, ROWS_AT_ONCE)).length;
+      after = rows.at(-1)![0]
+    ) {
+      const readable = rows.flatMap(([key, entries]) =>
+        entries.flatMap((entry) => (entry.failure ? [] : [[`a${key.slice(1)}/${entry.seq}`, entry] as const])),
+      );
       await this.vault.write(new Map(readable));
     }
   }
@@ -151,8 +173,12 @@ export class History {
   async erase(channel: string, floor = Number.MAX_SAFE_INTEGER): Promise<void> {
     const isGone = (place: string) => place.startsWith(channel) && place < placeOf(channel, floor);
     for (const table of floor > 1 ? ["m", "a"] : []) {
-      const next = async () => (await this.vault.scan(`${table}/${channel}/`, undefined, ROWS_AT_ONCE)).filter(([key]) => isGone(key.slice(2)));
-      for (let rows; (rows = await next()).length; ) await this.vault.write(new Map(rows.map(([key]) => [key, undefined])));
+      const next = async () =>
+        (await this.vault.scan(`${table}/${channel}/`, undefined, ROWS_AT_ONCE)).filter(([key]) =>
+          isGone(key.slice(2)),
+        );
+      for (let rows; (rows = await next()).length; )
+        await this.vault.write(new Map(rows.map(([key]) => [key, undefined])));
     }
     for (const place of this.#cache.keys()) if (isGone(place)) this.#cache.delete(place);
   }

@@ -1,8 +1,8 @@
 /** The recovery key, the keys that follow from it, and the certificates of devices (SPEC W-KEY-9). */
 
-import type { CiphersuiteImpl as Suite, Credential } from "ts-mls";
+import type { Credential, CiphersuiteImpl as Suite } from "ts-mls";
 import { failure, thrown } from "../base/errors.js";
-import { Reader, decodeText, encodeText, fromHex, toHex } from "../wire/bytes.js";
+import { decodeText, encodeText, fromHex, Reader, toHex } from "../wire/bytes.js";
 import { NAME_MAX } from "./limits.js";
 import { joined, publicKeyOf } from "./suite.js";
 
@@ -31,16 +31,28 @@ export async function derive({ kdf }: Suite, recoveryKey: string, user: string, 
   return kdf.expand(await kdf.extract(fromHex(user, 16), fromHex(digits, 16)), encodeText(label), 32);
 }
 
-const signed = (user: Uint8Array, key: Uint8Array, name: Uint8Array) => joined(encodeText("throng device\0"), user, key, name);
+const signed = (user: Uint8Array, key: Uint8Array, name: Uint8Array) =>
+  joined(encodeText("throng device\0"), user, key, name);
 
 /** Makes the certificate of a device. */
-export async function certify(suite: Suite, recoveryKey: string, user: string, key: Uint8Array, name: string): Promise<Uint8Array> {
-  const [seed, id, room] = [await derive(suite, recoveryKey, user, "throng user key"), fromHex(user, 16), new Uint8Array(NAME_MAX)];
+export async function certify(
+  suite: Suite,
+  recoveryKey: string,
+  user: string,
+  key: Uint8Array,
+  name: string,
+): Promise<Uint8Array> {
+  const [seed, id, room] = [
+    await derive(suite, recoveryKey, user, "throng user key"),
+    fromHex(user, 16),
+    new Uint8Array(NAME_MAX),
+  ];
   const short = room.subarray(0, new TextEncoder().encodeInto(name, room).written);
   return joined(id, await publicKeyOf(seed), await suite.signature.sign(seed, signed(id, key, short)), short);
 }
 
-const bytesOf = ({ credential }: Leaf): Uint8Array => (credential.credentialType === "basic" ? credential.identity : new Uint8Array());
+const bytesOf = ({ credential }: Leaf): Uint8Array =>
+  credential.credentialType === "basic" ? credential.identity : new Uint8Array();
 
 /** Reads that of a leaf, without checking it. */
 export function certificateOf(leaf: Leaf): Certificate {
@@ -58,7 +70,10 @@ export async function isCertified({ signature }: Suite, leaf: Leaf): Promise<boo
 }
 
 export const isSameDevice = (one: Certificate, other: Certificate): boolean =>
-  one.signatureKey === other.signatureKey && one.user === other.user && one.userKey === other.userKey && one.name === other.name;
+  one.signatureKey === other.signatureKey &&
+  one.user === other.user &&
+  one.userKey === other.userKey &&
+  one.name === other.name;
 
 /** The first 30 bits of a device's signature key. */
 export const keyIdOf = ({ signatureKey }: Certificate): number => parseInt(signatureKey.slice(0, 8), 16) >>> 2;

@@ -1,7 +1,7 @@
 /** End-to-end encryption (SPEC §22). This entry point is small: it loads the rest with the first encrypted channel. */
 
 import type { ConnectOptions, Encryption } from "../api.js";
-import { Engine, type Calls } from "../engine/engine.js";
+import { type Calls, Engine } from "../engine/engine.js";
 import type { Emit, Records } from "../engine/store.js";
 import type { Frame } from "../wire/frames.js";
 import { isEncrypted as hasMark } from "../wire/values.js";
@@ -39,17 +39,26 @@ class Gate extends Engine {
   #load(): Promise<Layer> {
     return (this.#loading ??= import("./layer.js").then(
       ({ Layer }) => (this.#layer = new Layer(this, this.#emit)),
-      (error) => { this.#loading = undefined; throw error; },
+      (error) => {
+        this.#loading = undefined;
+        throw error;
+      },
     ));
   }
 
   override async call(name: keyof Calls | "keys", args: unknown[]): Promise<unknown> {
     const plain = () => super.call(name as keyof Calls, args);
-    return name === "keys" || (name !== "watch" && hasMark(`${args[0]}`)) ? (await this.#load()).call(name, args, plain) : plain();
+    return name === "keys" || (name !== "watch" && hasMark(`${args[0]}`))
+      ? (await this.#load()).call(name, args, plain)
+      : plain();
   }
 
   override async close(ownsStore = true): Promise<void> {
-    if (ownsStore && this.#loading) await this.#loading.then((layer) => layer.settle(), () => {});
+    if (ownsStore && this.#loading)
+      await this.#loading.then(
+        (layer) => layer.settle(),
+        () => {},
+      );
     return super.close(ownsStore);
   }
 

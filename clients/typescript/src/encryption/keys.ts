@@ -2,8 +2,8 @@
 
 import type { Client, UserId } from "../api.js";
 import { checkId, checkIds, checkNumber, checkType } from "../base/arguments.js";
-import type { ClientView } from "../client/client.js";
 import { mistake } from "../base/errors.js";
+import type { ClientView } from "../client/client.js";
 import { randomHex } from "../wire/bytes.js";
 import type { KeyState, Keys } from "./api.js";
 import type { Methods } from "./layer.js";
@@ -13,7 +13,10 @@ import { vaultName } from "./vault.js";
 export function keysOf(client: Client): Keys {
   const { backend, keys } = checkType(client, "client", "object") as ClientView;
   if (!keys) throw mistake("keysOf() takes the result of connect()");
-  const call = async <N extends keyof Methods>(name: N, ...args: Parameters<Methods[N]>): Promise<Awaited<ReturnType<Methods[N]>>> => {
+  const call = async <N extends keyof Methods>(
+    name: N,
+    ...args: Parameters<Methods[N]>
+  ): Promise<Awaited<ReturnType<Methods[N]>>> => {
     const answer = await backend.call("keys" as never, [name, ...args]).catch((error) => {
       throw /is not a function/.test(error.message) ? mistake("pass `encryption` to connect(), in every tab") : error;
     });
@@ -28,10 +31,13 @@ export function keysOf(client: Client): Keys {
     load: () => call("load"),
     async setUp(name, { replaces = false } = {}) {
       // Drawn here, because a call is repeated if another tab takes over.
-      const key = randomHex(16).toUpperCase().replace(/(.{4})(?!$)/g, "$1-");
+      const key = randomHex(16)
+        .toUpperCase()
+        .replace(/(.{4})(?!$)/g, "$1-");
       return call("setUp", key, text(name, "deviceName"), replaces).then(() => key);
     },
-    recover: async (key, name, { replaces = false } = {}) => call("recover", text(key, "recoveryKey"), text(name, "deviceName"), replaces),
+    recover: async (key, name, { replaces = false } = {}) =>
+      call("recover", text(key, "recoveryKey"), text(name, "deviceName"), replaces),
     open: async (user) => client.channel(await call("open", checkId(user))),
     async create(members) {
       await call("load");
@@ -39,7 +45,8 @@ export function keysOf(client: Client): Keys {
       return client.channel(await (client as ClientView).call("create", id, checkIds(members, "members"), "group"));
     },
     safety: async (user) => call("safety", checkId(user)),
-    trust: async (user, code, { isCompared = false } = {}) => call("trust", checkId(user), text(code, "code"), isCompared),
+    trust: async (user, code, { isCompared = false } = {}) =>
+      call("trust", checkId(user), text(code, "code"), isCompared),
     search: async (words, { channel, sender } = {}) =>
       call("search", text(words, "words"), channel && checkId(channel, "channel"), sender && checkId(sender)),
     readers: async (channel) => call("readers", checkId(channel, "channel")),
@@ -49,7 +56,10 @@ export function keysOf(client: Client): Keys {
   };
 }
 
-/** Deletes a user's keys and plaintext from this browser. Call it after a logout: `browserStore` keeps them for the next login. */
+/**
+ * Deletes a user's keys and plaintext from this browser. Call it after a logout: `browserStore` keeps them for the next
+ * login.
+ */
 export function deleteKeys(user: UserId): void {
   globalThis.indexedDB?.deleteDatabase(vaultName(checkId(user)));
 }

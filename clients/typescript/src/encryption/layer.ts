@@ -6,34 +6,46 @@
  */
 
 import type { ChannelInfo, Timeline, Unreadable } from "../api.js";
-import type { Engine } from "../engine/engine.js";
 import { failure, thrown } from "../base/errors.js";
 import { Rounds } from "../base/rounds.js";
+import type { Engine } from "../engine/engine.js";
 import type { Emit, Row, Update } from "../engine/store.js";
 import type { Event } from "../engine/timeline.js";
 import { decodeText } from "../wire/bytes.js";
 import type { Attributes, Frame } from "../wire/frames.js";
-import { Kind, isEncrypted } from "../wire/values.js";
+import { isEncrypted, Kind } from "../wire/values.js";
 import type { KeyState, Safety } from "./api.js";
-import { archive, beginningOf, restore, type Reading } from "./archive.js";
+import { archive, beginningOf, type Reading, restore } from "./archive.js";
 import type { Outbox } from "./chat.js";
 import { sleep } from "./commit.js";
-import { Device, isDirect, type Ask } from "./device.js";
+import { type Ask, Device, isDirect } from "./device.js";
 import { expire } from "./expiry.js";
 import { leavesOf, read } from "./group.js";
 import { addedIn, emojiOf } from "./history.js";
 import { certificateOf, isCertified, safetyCode } from "./identity.js";
-import { ARCHIVE_MS, GROUPS_CACHED, LATE_READS, RETRY_MS, ROWS_MS, SETTLE_MS, UNDRAWN_MS, UPKEEP_MS, WAIT_MS } from "./limits.js";
+import {
+  ARCHIVE_MS,
+  GROUPS_CACHED,
+  LATE_READS,
+  RETRY_MS,
+  ROWS_MS,
+  SETTLE_MS,
+  UNDRAWN_MS,
+  UPKEEP_MS,
+  WAIT_MS,
+} from "./limits.js";
 import { pendingOf, reveal } from "./reveal.js";
-import { Room, type Owner } from "./room.js";
+import { type Owner, Room } from "./room.js";
 import { search } from "./search.js";
 import { loadSuite } from "./suite.js";
 import { Turns } from "./turns.js";
 import { browserVault, storeVault } from "./vault.js";
 
 /** What `keysOf` calls. */
-export type Methods =
-  Pick<Layer, "load" | "setUp" | "recover" | "open" | "safety" | "trust" | "search" | "readers" | "reactors" | "unsent" | "archive">;
+export type Methods = Pick<
+  Layer,
+  "load" | "setUp" | "recover" | "open" | "safety" | "trust" | "search" | "readers" | "reactors" | "unsent" | "archive"
+>;
 
 /** What the engine has last said of a channel, and what the tabs have got. */
 interface View {
@@ -53,7 +65,10 @@ function isAlike(one: unknown, other: unknown, depth: number): boolean {
   if (one === other || !depth || !one || !other || typeof one !== "object") return one === other;
   const partsOf = (it: object) => (it instanceof Map ? [...it] : Object.entries(it));
   const [left, right] = [partsOf(one), partsOf(other)];
-  return left.length === right.length && left.every(([key, value], at) => key === right[at]![0] && isAlike(value, right[at]![1], depth - 1));
+  return (
+    left.length === right.length &&
+    left.every(([key, value], at) => key === right[at]![0] && isAlike(value, right[at]![1], depth - 1))
+  );
 }
 
 export class Layer implements Owner {
@@ -75,7 +90,10 @@ export class Layer implements Owner {
   #upkeepAt = Infinity;
   #timer: ReturnType<typeof setTimeout> | undefined;
 
-  constructor(readonly engine: Engine, private readonly emit: Emit) {
+  constructor(
+    readonly engine: Engine,
+    private readonly emit: Emit,
+  ) {
     queueMicrotask(() => {
       for (const chan of engine.channels.values()) if (isEncrypted(chan.id)) engine.touch(chan);
     });
@@ -97,14 +115,19 @@ export class Layer implements Owner {
   /** Resolves when the sends so far are in the vault, or that takes too long. */
   async settle(): Promise<void> {
     let timer;
-    const written = this.#opened().then(() => sleep(0)).then(() => Promise.all([...this.#rooms.values()].map((room) => room.settle())));
+    const written = this.#opened()
+      .then(() => sleep(0))
+      .then(() => Promise.all([...this.#rooms.values()].map((room) => room.settle())));
     await Promise.race([written.catch(() => {}), new Promise((resolve) => (timer = setTimeout(resolve, SETTLE_MS)))]);
     clearTimeout(timer);
   }
 
   #opened(): Promise<Device> {
     this.#loading ??= this.#open();
-    return this.#loading.catch((error) => { this.#loading = undefined; throw error; });
+    return this.#loading.catch((error) => {
+      this.#loading = undefined;
+      throw error;
+    });
   }
 
   async #open(): Promise<Device> {
@@ -132,7 +155,10 @@ export class Layer implements Owner {
 
   #room(id: string): Room {
     const room = this.#rooms.get(id) ?? new Room(this, this.#device!, id);
-    if (this.#rooms.delete(id)) { this.#rooms.set(id, room); return room; }
+    if (this.#rooms.delete(id)) {
+      this.#rooms.set(id, room);
+      return room;
+    }
     this.#rooms.set(id, room);
     room.resume();
     return room;
@@ -147,7 +173,9 @@ export class Layer implements Owner {
 
   #announce(): void {
     const { trusted = [], refused = [] } = this.#device ?? {};
-    const waiting = [...this.#rooms].flatMap(([id, { waitsFor }]) => (waitsFor ? [[id, waitsFor] as const] : [])).sort();
+    const waiting = [...this.#rooms]
+      .flatMap(([id, { waitsFor }]) => (waitsFor ? [[id, waitsFor] as const] : []))
+      .sort();
     const changed = [...trusted].flatMap(([user, { offered }]) => (offered ? user : []));
     const state = { standing: this.#standing, waiting, changed, refused: [...refused] };
     if (!state.standing || this.#announced === (this.#announced = JSON.stringify(state))) return;
@@ -171,7 +199,12 @@ export class Layer implements Owner {
     this.#upkeepAt = Date.now() + ms;
     this.#timer = setTimeout(async () => {
       this.#upkeepAt = Infinity;
-      const isDone = await this.load().then(() => this.archive()).then(() => true, () => false);
+      const isDone = await this.load()
+        .then(() => this.archive())
+        .then(
+          () => true,
+          () => false,
+        );
       this.#expire();
       this.#keepUpIn(isDone || this.#standing === "unsupported" ? UPKEEP_MS : RETRY_MS);
     }, ms);
@@ -185,7 +218,8 @@ export class Layer implements Owner {
   // Between the engine and the tabs
 
   frame(frame: Frame): void {
-    if (frame.name !== "DELIVER" || !this.#device || !isEncrypted(frame.channel) || !this.#isFollowed(frame.channel)) return;
+    if (frame.name !== "DELIVER" || !this.#device || !isEncrypted(frame.channel) || !this.#isFollowed(frame.channel))
+      return;
     this.#room(frame.channel).deliver(frame);
     // It may be a new one of this user, which needs the message just before this event too.
     if (frame.kind === Kind.Devices) void sleep(WAIT_MS).then(() => this.#device!.history.hasNews && this.#keepUpIn(0));
@@ -265,13 +299,23 @@ export class Layer implements Owner {
     if (timeline && this.engine.channel(id).watchers) {
       const events = await this.#reveal(room, (timeline.events as Event[]).filter(isKnown), true);
       const last = events.at(-1)?.seq ?? 0;
-      const stored = await Promise.all(chat.outbox.outcomes.map(async ([key, outcome]) => {
-        if (outcome.outcome !== "stored" || outcome.seq <= last || !last) return [];
-        const entries = (await chat.device.history.of(id, outcome.seq)).filter((entry) => entry.key === key && entry.kind === Kind.Message);
-        return entries.map((entry) => ({ ...pendingOf(id, { ...entry, key, time: entry.ts }), state: "stored" as const }));
-      }));
-      const isShown = (key: string) => [...events.slice(-unsent.length - 50), ...stored.flat()].some((other) => other.key === key);
-      const open = unsent.filter(({ kind, key }) => kind === Kind.Message && !isShown(key)).map((one) => pendingOf(id, one));
+      const stored = await Promise.all(
+        chat.outbox.outcomes.map(async ([key, outcome]) => {
+          if (outcome.outcome !== "stored" || outcome.seq <= last || !last) return [];
+          const entries = (await chat.device.history.of(id, outcome.seq)).filter(
+            (entry) => entry.key === key && entry.kind === Kind.Message,
+          );
+          return entries.map((entry) => ({
+            ...pendingOf(id, { ...entry, key, time: entry.ts }),
+            state: "stored" as const,
+          }));
+        }),
+      );
+      const isShown = (key: string) =>
+        [...events.slice(-unsent.length - 50), ...stored.flat()].some((other) => other.key === key);
+      const open = unsent
+        .filter(({ kind, key }) => kind === Kind.Message && !isShown(key))
+        .map((one) => pendingOf(id, one));
       const loading = timeline.loading || (!events.length && timeline.events.length > 0);
       const drawn = { ...timeline, events, pending: [...stored.flat(), ...open], loading };
       // Every step of a message gets here, and each snapshot costs the page a frame.
@@ -302,7 +346,8 @@ export class Layer implements Owner {
 
   #reveal({ chat }: Room, events: readonly Event[], isLive: boolean): Promise<Event[]> {
     const restored = this.#restored ? (this.#restored.newest.get(chat.id) ?? 0) : Infinity;
-    const otherwise = ({ seq }: Event): Unreadable => (!this.isReady ? "locked" : seq > restored ? "loading" : "earlier");
+    const otherwise = ({ seq }: Event): Unreadable =>
+      !this.isReady ? "locked" : seq > restored ? "loading" : "earlier";
     return Promise.all(events.map((event) => reveal(chat, event, otherwise(event), isLive)));
   }
 
@@ -316,7 +361,8 @@ export class Layer implements Owner {
     if (name === "discard") return room.discard(args[0] as string);
     if (name === "send") {
       const [key, kind, body, attributes, time] = args as [string, Kind, Uint8Array, Attributes, number];
-      if (kind === Kind.Delete || kind === Kind.Pin) return this.engine.send(room.id, `!${key}`, kind, body, attributes, time);
+      if (kind === Kind.Delete || kind === Kind.Pin)
+        return this.engine.send(room.id, `!${key}`, kind, body, attributes, time);
       return room.send({ key, kind, body, attributes, time });
     }
     const answer = (await plain()) as Event[] | { events: Event[] };
@@ -343,24 +389,42 @@ export class Layer implements Owner {
     return this.#alone(async (device) => {
       const reads = restore(device, await beginningOf(device.suite, recoveryKey, device.user));
       if (replaces && !(await reads.next()).value.newest.size) {
-        throw thrown(failure("wrong_key", "this key opens nothing in the archive, so nothing shows that it was the user's", "give up"));
+        throw thrown(
+          failure(
+            "wrong_key",
+            "this key opens nothing in the archive, so nothing shows that it was the user's",
+            "give up",
+          ),
+        );
       }
       await device.begin(recoveryKey, name, false, replaces);
       const { value: restored } = await reads.next();
       device.own!.isRestoring = false;
-      await device.vault.write(new Map<string, unknown>([["d", device.own], ["x", undefined], ["l", restored]]));
+      await device.vault.write(
+        new Map<string, unknown>([
+          ["d", device.own],
+          ["x", undefined],
+          ["l", restored],
+        ]),
+      );
       void this.#readOn(reads, restored);
       this.#restart();
       this.#expire();
     });
   }
 
-  /** The other devices archive their newest messages when they learn of this one. Until this ends, the vault has the secrets for it. */
+  /**
+   * The other devices archive their newest messages when they learn of this one. Until this ends, the vault has the
+   * secrets for it.
+   */
   async #readOn(reads: AsyncGenerator<Reading>, restored: Reading): Promise<void> {
     this.#restored = restored;
     for (let left = LATE_READS; this.#restored; ) {
       await sleep(RETRY_MS);
-      const hasFailed = await reads.next().then(() => false, () => true); // the user can recover again
+      const hasFailed = await reads.next().then(
+        () => false,
+        () => true,
+      ); // the user can recover again
       if (this.#restored !== restored || this.engine.ending) return;
       if (hasFailed || !--left) {
         this.#restored = undefined;
@@ -382,7 +446,8 @@ export class Layer implements Owner {
 
   async open(peer: string): Promise<string> {
     const [device, answer] = await Promise.all([this.#opened(), this.engine.ask("OPEN", { encrypted: true, peer })]);
-    if (!isEncrypted(answer.channel) || !isDirect(answer.channel)) throw thrown(failure("protocol", "the server has opened another chat", "give up"));
+    if (!isEncrypted(answer.channel) || !isDirect(answer.channel))
+      throw thrown(failure("protocol", "the server has opened another chat", "give up"));
     await device.pinPeer(answer.channel, peer);
     return this.engine.entered(answer, peer);
   }
@@ -396,7 +461,8 @@ export class Layer implements Owner {
     const [key, names] = [trust.offered ?? trust.key, []] as [string, string[]];
     for (const leaf of devices.flatMap((one) => read(one.package, "mls_key_package")?.keyPackage.leafNode ?? [])) {
       const found = certificateOf(leaf);
-      if (found.user === user && found.userKey === key && (await isCertified(device.suite, leaf))) names.push(found.name);
+      if (found.user === user && found.userKey === key && (await isCertified(device.suite, leaf)))
+        names.push(found.name);
     }
     const code = await safetyCode(device.suite, [device.user, device.certificate.userKey], [user, key]);
     return { code, isVerified: !trust.offered && !!trust.isCompared, devices: names };
@@ -405,15 +471,23 @@ export class Layer implements Owner {
   async trust(user: string, code: string, isCompared: boolean): Promise<void> {
     const device = await this.#opened();
     const { offered, key = "" } = device.trustIn(user) ?? {};
-    const present = key && (await safetyCode(device.suite, [device.user, device.certificate.userKey], [user, offered ?? key]));
+    const present =
+      key && (await safetyCode(device.suite, [device.user, device.certificate.userKey], [user, offered ?? key]));
     if (present !== code) throw thrown(failure("conflict", "this is not the code of the user's key", "give up"));
     if (user !== device.user) await device.setTrust(user, { key: offered ?? key, isCompared });
     this.#stand(this.#standing!);
   }
 
   async search(words: string, channel: string | undefined, sender: string | undefined) {
-    const listed = [...this.engine.channels.values()].filter(({ id, moved }) => moved && isEncrypted(id) && id === (channel ?? id));
-    return search((await this.#opened()).vault, words, listed.map(({ id }) => id), sender);
+    const listed = [...this.engine.channels.values()].filter(
+      ({ id, moved }) => moved && isEncrypted(id) && id === (channel ?? id),
+    );
+    return search(
+      (await this.#opened()).vault,
+      words,
+      listed.map(({ id }) => id),
+      sender,
+    );
   }
 
   async readers(channel: string) {
@@ -424,7 +498,9 @@ export class Layer implements Owner {
   async unsent() {
     const rows = await (await this.#opened()).vault.scan<Outbox>("o/");
     const messages = rows.flatMap(([key, { unsent }]) => unsent.map((one) => ({ ...one, channel: key.slice(2) })));
-    return messages.filter(({ kind }) => kind === Kind.Message).map(({ channel, body }) => ({ channel, text: decodeText(body) }));
+    return messages
+      .filter(({ kind }) => kind === Kind.Message)
+      .map(({ channel, body }) => ({ channel, text: decodeText(body) }));
   }
 
   async reactors(channel: string, seq: number) {

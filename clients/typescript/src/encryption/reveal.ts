@@ -3,11 +3,11 @@
 import type { PendingMessage, Unreadable } from "../api.js";
 import { numberIn } from "../engine/changes.js";
 import { shown } from "../engine/outbox.js";
-import { eventOf, type Event } from "../engine/timeline.js";
+import { type Event, eventOf } from "../engine/timeline.js";
 import { encodeText } from "../wire/bytes.js";
 import { Attribute, CALL_ATTRIBUTE, Kind } from "../wire/values.js";
 import type { Chat, Unsent } from "./chat.js";
-import { EMPTY, contentOf, reactionsOf, withEntry, type Entry } from "./history.js";
+import { contentOf, EMPTY, type Entry, reactionsOf, withEntry } from "./history.js";
 
 /** The last result for an event. Screens draw a message again only if it is another object. */
 const revealed = new WeakMap<Event, { entries: readonly Entry[]; otherwise: Unreadable; event: Event }>();
@@ -15,10 +15,15 @@ const revealed = new WeakMap<Event, { entries: readonly Entry[]; otherwise: Unre
 const targetOf = ({ attributes }: Pick<Event, "attributes">) => numberIn(attributes, Attribute.Target);
 
 /**
- * `otherwise`: why a message without a record cannot be read. `isLive`: the event follows all changes, including the unsent ones.
- * If not, it has those up to its `asOf`, and its holder applies the later ones.
+ * `otherwise`: why a message without a record cannot be read. `isLive`: the event follows all changes, including the
+ * unsent ones. If not, it has those up to its `asOf`, and its holder applies the later ones.
  */
-export async function reveal({ device, id, outbox }: Chat, event: Event, otherwise: Unreadable, isLive: boolean): Promise<Event> {
+export async function reveal(
+  { device, id, outbox }: Chat,
+  event: Event,
+  otherwise: Unreadable,
+  isLive: boolean,
+): Promise<Event> {
   if (event.kind !== "message" && event.type !== Kind.Edit && event.type !== Kind.Reaction) return event;
   let entries = await device.history.of(id, targetOf(event) ?? event.seq);
   const isFormer = ({ ts }: Entry) => event.kind === "message" && ts < event.time; // of a history that a restore has ended
@@ -27,20 +32,35 @@ export async function reveal({ device, id, outbox }: Chat, event: Event, otherwi
     const changes = outbox.unsent.filter((unsent) => targetOf(unsent) === event.seq);
     const entryOf = (unsent: Unsent, at: number): Entry => {
       const attributes = new Map([...(contentOf(entries)?.attributes ?? []), ...unsent.attributes]);
-      return { ...unsent, attributes, key: undefined, sender: device.user, target: event.seq, seq: 2 ** 52 + at, ts: 2 ** 52 };
+      return {
+        ...unsent,
+        attributes,
+        key: undefined,
+        sender: device.user,
+        target: event.seq,
+        seq: 2 ** 52 + at,
+        ts: 2 ** 52,
+      };
     };
     entries = changes.map(entryOf).reduce(withEntry, entries);
   } else entries = entries.filter(({ kind, seq }) => kind !== Kind.Reaction || seq <= event.asOf);
   const known = revealed.get(event);
   if (known?.entries === entries && known.otherwise === otherwise) return known.event;
-  const found = event.kind === "message" ? message(event, entries, otherwise, device.user) : change(event, entries, device.user);
+  const found =
+    event.kind === "message" ? message(event, entries, otherwise, device.user) : change(event, entries, device.user);
   revealed.set(event, { entries, otherwise, event: found });
   return found;
 }
 
 function message(event: Event, entries: readonly Entry[], otherwise: Unreadable, user: string): Event {
   const [content, call] = [contentOf(entries), event.attributes.get(CALL_ATTRIBUTE)];
-  const blank = { ...event, unreadable: undefined, attributes: EMPTY.attributes, replyTo: undefined, reactions: reactionsOf(entries, user) };
+  const blank = {
+    ...event,
+    unreadable: undefined,
+    attributes: EMPTY.attributes,
+    replyTo: undefined,
+    reactions: reactionsOf(entries, user),
+  };
   if (event.deleted || content?.kind === Kind.Delete) return { ...blank, reactions: [], deleted: true };
   if (call) {
     // The server writes the message of a call, and must not choose its words.
@@ -48,13 +68,25 @@ function message(event: Event, entries: readonly Entry[], otherwise: Unreadable,
     return { ...blank, text, body: encodeText(text), attributes: new Map([[CALL_ATTRIBUTE, call]]) };
   }
   if (!content || content.failure) return { ...blank, unreadable: content?.failure ?? otherwise };
-  const attributes = new Map([...content.attributes].filter(([id]) => id !== Attribute.Target && id !== CALL_ATTRIBUTE));
+  const attributes = new Map(
+    [...content.attributes].filter(([id]) => id !== Attribute.Target && id !== CALL_ATTRIBUTE),
+  );
   const { kind, text, body, replyTo } = eventOf({ ...content, kind: Kind.Message, sender: event.from, attributes });
   if (kind !== "message") return { ...blank, unreadable: "damaged" };
   const { sender, key = event.key } = content;
   if (sender !== (event.sender ?? sender)) return { ...blank, unreadable: "untrusted" };
   const edited = content.kind === Kind.Edit;
-  return { ...blank, key: edited ? event.key : key, text, body, attributes, replyTo, sender, own: sender === user, edited };
+  return {
+    ...blank,
+    key: edited ? event.key : key,
+    text,
+    body,
+    attributes,
+    replyTo,
+    sender,
+    own: sender === user,
+    edited,
+  };
 }
 
 /** An edit or a reaction. One that cannot be read, or was replaced, changes nothing. */
@@ -64,6 +96,21 @@ function change(event: Event, entries: readonly Entry[], user: string): Event {
   return { ...event, unreadable: undefined, body: entry.body, sender: entry.sender, own: entry.sender === user };
 }
 
-export function pendingOf(channel: string, { key, time, kind: type, body, attributes, outcome }: Unsent): PendingMessage {
-  return shown({ key, channel, id: 0, time, type, body, attributes, state: outcome?.outcome ?? "ready", error: outcome?.error, tried: false, hidden: false });
+export function pendingOf(
+  channel: string,
+  { key, time, kind: type, body, attributes, outcome }: Unsent,
+): PendingMessage {
+  return shown({
+    key,
+    channel,
+    id: 0,
+    time,
+    type,
+    body,
+    attributes,
+    state: outcome?.outcome ?? "ready",
+    error: outcome?.error,
+    tried: false,
+    hidden: false,
+  });
 }

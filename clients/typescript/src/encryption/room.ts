@@ -1,26 +1,28 @@
 /**
- * Keeps one {@link Chat} going: it follows the channel, commits when that is due, and sends one message after the other.
+ * Keeps one {@link Chat} going: it follows the channel, commits when that is due, and sends one message after the
+ * other.
  *
  *     send ─► outbox ─► group up to date? ─► encrypt, save ─► engine ─► stored: a record
  *                            ▲──────────────────────────────────┘ stale_keys
  *
- * The ciphertext is saved together with the ratchet that made it. After a reload, the engine gets it again under the same key.
+ * The ciphertext is saved together with the ratchet that made it. After a reload, the engine gets it again under the
+ * same key.
  */
 
 import type { SendOutcome, ThrongError } from "../api.js";
+import { failure } from "../base/errors.js";
+import { Rounds } from "../base/rounds.js";
+import { FILES, ID_BYTES } from "../client/attachment-format.js";
 import { filesOf } from "../client/attachments.js";
 import { numberIn } from "../engine/changes.js";
 import type { Engine } from "../engine/engine.js";
-import { failure } from "../base/errors.js";
-import { FILES, ID_BYTES } from "../client/attachment-format.js";
-import { Rounds } from "../base/rounds.js";
 import type { Wired } from "../engine/timeline.js";
 import { Reader, toHex } from "../wire/bytes.js";
 import type { Attributes } from "../wire/frames.js";
 import { Attribute, Kind } from "../wire/values.js";
 import { Chat, type Outbox, type Unsent } from "./chat.js";
 import { isWorn, prepare, sleep } from "./commit.js";
-import { isDirect, type Device } from "./device.js";
+import { type Device, isDirect } from "./device.js";
 import { leavesOf } from "./group.js";
 import { contentOf, isReaction, writePlaintext } from "./history.js";
 import { DELIVERED_MAX, RETRY_MS, SPREAD_MS, SPREAD_MS_MAX, UNDRAWN_MS, UNSAVED_MS, UNSENT_MAX } from "./limits.js";
@@ -44,11 +46,16 @@ export interface Owner {
   doubt(): void;
 }
 
-const rejected = (code: string, message: string): SendOutcome => ({ outcome: "rejected", error: failure(code, message, "give up") });
+const rejected = (code: string, message: string): SendOutcome => ({
+  outcome: "rejected",
+  error: failure(code, message, "give up"),
+});
 
 /** The attributes that servers act on (SPEC W-KEY-3). */
 function bare(attributes: Attributes): Attributes {
-  const kept = new Map([...attributes].filter(([id]) => [Attribute.Target, Attribute.Thread, Attribute.Mentions, SILENT].includes(id)));
+  const kept = new Map(
+    [...attributes].filter(([id]) => [Attribute.Target, Attribute.Thread, Attribute.Mentions, SILENT].includes(id)),
+  );
   const [files, blobs] = [new Reader(attributes.get(FILES) ?? new Uint8Array()), []] as [Reader, Uint8Array[]];
   for (; files.left; files.take(files.varint())) blobs.push(joined(files.take(ID_BYTES), [0]));
   return blobs.length ? kept.set(FILES, joined(...blobs)) : kept;
@@ -77,7 +84,11 @@ export class Room {
   #writing: Promise<unknown> | undefined;
   #timer: ReturnType<typeof setTimeout> | undefined;
 
-  constructor(private readonly owner: Owner, device: Device, readonly id: string) {
+  constructor(
+    private readonly owner: Owner,
+    device: Device,
+    readonly id: string,
+  ) {
     const chat = (this.chat = new Chat(device, id));
     chat.onOutcome = (key, outcome) => {
       this.#calls.get(key)?.(outcome);
@@ -89,7 +100,11 @@ export class Room {
 
   /** How many screens, calls and sends wait for the chat. */
   get watchers(): number {
-    return this.owner.engine.channel(this.id).watchers + this.#callers + this.chat.outbox.unsent.filter(({ outcome }) => !outcome).length;
+    return (
+      this.owner.engine.channel(this.id).watchers +
+      this.#callers +
+      this.chat.outbox.unsent.filter(({ outcome }) => !outcome).length
+    );
   }
 
   /** Runs a task when no other one has the chat. */
@@ -99,11 +114,14 @@ export class Room {
     if (isAwaited) this.#callers++;
     if (this.watchers) turns.admit(this.id);
     const run = () => this.chat.load().then(task);
-    const result = this.#last.then(() => this.opened).then(() => (this.watchers ? run() : turns.run(this.id, run))).finally(() => {
-      this.tasks--;
-      if (isAwaited) this.#callers--;
-      this.owner.changed(this);
-    });
+    const result = this.#last
+      .then(() => this.opened)
+      .then(() => (this.watchers ? run() : turns.run(this.id, run)))
+      .finally(() => {
+        this.tasks--;
+        if (isAwaited) this.#callers--;
+        this.owner.changed(this);
+      });
     this.#last = result.catch(() => {});
     return result;
   }
@@ -129,7 +147,10 @@ export class Room {
     this.head = Math.max(this.head, head);
     if (!isBehind()) return;
     await this.#rounds.following.run(async () => {
-      const fail = (error: ThrongError) => { this.#hasFailed = true; return this.#failed(error); };
+      const fail = (error: ThrongError) => {
+        this.#hasFailed = true;
+        return this.#failed(error);
+      };
       if (isBehind()) await this.#with(() => this.#take().catch(fail)).catch(fail);
     });
     void this.#commit();
@@ -179,13 +200,20 @@ export class Room {
       if (!chat.progress?.isDue) return;
       // Of many devices, few wait briefly, and their commit stops the others (Nonnenmacher and Biersack, 1999).
       const count = leavesOf(chat.group).length + 1;
-      await sleep(Math.min(count * SPREAD_MS, SPREAD_MS_MAX) * Math.log(1 + Math.random() * count) / Math.log(count + 1));
+      await sleep(
+        (Math.min(count * SPREAD_MS, SPREAD_MS_MAX) * Math.log(1 + Math.random() * count)) / Math.log(count + 1),
+      );
       const commit = async () => {
-        await prepare(chat, false).catch((error) => (error.isHeld || error.rule === "give up" ? this.#failed(error) : Promise.reject(error)));
+        await prepare(chat, false).catch((error) =>
+          error.isHeld || error.rule === "give up" ? this.#failed(error) : Promise.reject(error),
+        );
         chat.progress!.isDue = false;
         await chat.save();
       };
-      await this.#with(commit).then(() => void this.#send(), (error) => this.#failed(error));
+      await this.#with(commit).then(
+        () => void this.#send(),
+        (error) => this.#failed(error),
+      );
     });
   }
 
@@ -195,14 +223,22 @@ export class Room {
     [this.#timer, this.#hasFailed] = [undefined, false];
     void this.follow();
     void this.#commit();
-    void this.opened.then(() => this.#send(), () => {});
+    void this.opened.then(
+      () => this.#send(),
+      () => {},
+    );
   }
 
   #failed(error: ThrongError & { isHeld?: boolean; user?: string }): void {
     if (error.code === "locked") this.owner.doubt();
     if (this.owner.engine.ending) return this.end(this.owner.engine.ending);
     // An invited user's first device causes no event.
-    const pause = error.code === "no_device" && this.waitsFor ? 3 * RETRY_MS : error.isHeld || error.rule === "give up" ? 0 : RETRY_MS;
+    const pause =
+      error.code === "no_device" && this.waitsFor
+        ? 3 * RETRY_MS
+        : error.isHeld || error.rule === "give up"
+          ? 0
+          : RETRY_MS;
     if (pause) this.#timer ??= setTimeout(() => this.resume(), pause);
   }
 
@@ -219,8 +255,10 @@ export class Room {
     const [, known] = outbox.outcomes.find(([key]) => key === unsent.key) ?? [];
     if (known) return known;
     if (unsent.kind === Kind.Reaction && !isReaction(unsent)) return rejected("unsupported", "a reaction is one emoji");
-    if (filesOf(unsent).some(({ key, poster }) => !key || (poster && !poster.key))) return rejected("unsupported", "a file is not encrypted");
-    if (outbox.unsent.length >= UNSENT_MAX) return { outcome: "rejected", error: failure("busy", "too many unsent messages") };
+    if (filesOf(unsent).some(({ key, poster }) => !key || (poster && !poster.key)))
+      return rejected("unsupported", "a file is not encrypted");
+    if (outbox.unsent.length >= UNSENT_MAX)
+      return { outcome: "rejected", error: failure("busy", "too many unsent messages") };
     if (outbox.unsent.every(({ key }) => key !== unsent.key)) {
       outbox.unsent = [...outbox.unsent, unsent];
       this.#writing = sleep(UNSAVED_MS).then(() => (outbox.unsent.includes(unsent) ? this.#saveOutbox() : undefined));
@@ -248,7 +286,9 @@ export class Room {
     const { outbox, device, changes } = this.chat;
     // A send that has ended may leave the vault's outbox only together with its record.
     const key = `o/${this.id}`;
-    return (changes.has(key) ? this.#with(() => this.chat.save()) : device.vault.write(new Map([[key, outbox]]))).catch(() => {});
+    return (changes.has(key) ? this.#with(() => this.chat.save()) : device.vault.write(new Map([[key, outbox]]))).catch(
+      () => {},
+    );
   }
 
   #send(): Promise<void> {
@@ -266,14 +306,20 @@ export class Room {
   }
 
   async #attempt(unsent: Unsent): Promise<void> {
-    const { chat, id, owner: { engine } } = this;
+    const {
+      chat,
+      id,
+      owner: { engine },
+    } = this;
     const isOpen = () => chat.outbox.unsent.includes(unsent) && !unsent.outcome;
     const finish = (outcome: SendOutcome) => chat.finish(unsent, outcome).then(() => chat.save());
     // The engine may have forgotten an attempt of an earlier page, which the channel then shows.
-    const refusal = await this.#with(() => (unsent.attempt ? chat.catchUp() : this.#encrypt(unsent, isOpen))).catch((error) => {
-      if (error.rule !== "give up" || engine.ending) throw error;
-      return { outcome: "rejected", error: { ...error, message: error.message } } as SendOutcome;
-    });
+    const refusal = await this.#with(() => (unsent.attempt ? chat.catchUp() : this.#encrypt(unsent, isOpen))).catch(
+      (error) => {
+        if (error.rule !== "give up" || engine.ending) throw error;
+        return { outcome: "rejected", error: { ...error, message: error.message } } as SendOutcome;
+      },
+    );
     if (refusal) return chat.progress ? this.#with(() => finish(refusal)) : chat.finish(unsent, refusal);
     if (!unsent.attempt || !isOpen()) return;
     this.waitsFor = undefined;
@@ -295,15 +341,18 @@ export class Room {
     const { peer } = engine.channel(id); // the one whom the user sees
     if (isDirect(id) && peer) await chat.device.pinPeer(id, peer);
     let { attributes } = unsent;
-    if (!isReviewed || history !== engine.epoch || pending || !chat.group || isWorn(chat.progress!)) await prepare(chat, true);
+    if (!isReviewed || history !== engine.epoch || pending || !chat.group || isWorn(chat.progress!))
+      await prepare(chat, true);
     if (unsent.kind === Kind.Edit) {
       // An edit repeats the attributes of its message, because it erases the ciphertext that has them.
       const before = contentOf(await chat.device.history.of(id, numberIn(unsent.attributes, Attribute.Target)!));
-      if (!before || before.failure || before.kind === Kind.Delete) return rejected("no_target", "this device has no such message");
+      if (!before || before.failure || before.kind === Kind.Delete)
+        return rejected("no_target", "this device has no such message");
       attributes = new Map([...before.attributes, ...attributes]);
     }
     const plaintext = writePlaintext({ ...unsent, attributes });
-    if (new Reader(plaintext.subarray(1)).varint() > ATTRIBUTES_MAX) return rejected("limit", "the attributes are too long");
+    if (new Reader(plaintext.subarray(1)).varint() > ATTRIBUTES_MAX)
+      return rejected("limit", "the attributes are too long");
     const [next, body] = await chat.device.mls.encrypt(chat.group!, plaintext);
     if (!isOpen()) return;
     [chat.group, unsent.attempt] = [next, { key: `!${toHex(randomBytes(8))}`, body, attributes }];

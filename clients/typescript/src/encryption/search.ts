@@ -16,13 +16,26 @@ const SNIPPET = 160;
 /** Without the accents of Latin, Greek and Cyrillic letters, and as long as before. */
 const folded = (text: string) => text.replace(/[\xc0-\u052f\u1e00-\u1fff]/g, (letter) => letter.normalize("NFD")[0]!);
 
-export async function search(vault: Vault, query: string, channels: readonly string[], sender?: string): Promise<SearchHit[]> {
-  const words = (folded(query).match(/[^\s"]+/g) ?? []).map((word) => new RegExp(word.replace(/[\\^$.*+?()[\]{}|/]/g, "\\$&"), "iu"));
+export async function search(
+  vault: Vault,
+  query: string,
+  channels: readonly string[],
+  sender?: string,
+): Promise<SearchHit[]> {
+  const words = (folded(query).match(/[^\s"]+/g) ?? []).map(
+    (word) => new RegExp(word.replace(/[\\^$.*+?()[\]{}|/]/g, "\\$&"), "iu"),
+  );
   let hits: SearchHit[] = [];
   for (const channel of words.length ? channels : []) {
-    for (let rows, after; (rows = await vault.scan<Entry[]>(`m/${channel}/`, after, ROWS_AT_ONCE)).length; after = rows.at(-1)![0]) {
+    for (
+      let rows, after;
+      (rows = await vault.scan<Entry[]>(`m/${channel}/`, after, ROWS_AT_ONCE)).length;
+      after = rows.at(-1)![0]
+    ) {
       const found = rows.flatMap(([, entries]) => hitOf(channel, contentOf(entries), words) ?? []);
-      hits = [...hits, ...found.filter((hit) => hit.sender === (sender ?? hit.sender))].sort((a, b) => b.time - a.time).slice(0, HITS_MAX);
+      hits = [...hits, ...found.filter((hit) => hit.sender === (sender ?? hit.sender))]
+        .sort((a, b) => b.time - a.time)
+        .slice(0, HITS_MAX);
     }
   }
   return hits;
@@ -35,8 +48,19 @@ function hitOf(channel: string, content: Entry | undefined, words: readonly RegE
   const all = [text, ...filesOf(content).map(({ name }) => name ?? "")].join(" ");
   const plain = folded(all);
   if (!words.every((word) => word.test(plain))) return undefined;
-  const { index, 0: { length } } = words[0]!.exec(plain)!;
+  const {
+    index,
+    0: { length },
+  } = words[0]!.exec(plain)!;
   const ends = [Math.max(index - BEFORE, 0), index, index + length, index + SNIPPET];
   const snippet = [0, 1, 2].map((at) => ({ text: all.slice(ends[at], ends[at + 1]), marked: at === 1 }));
-  return { channel, seq, time, sender, text, thread: isThreadOnly(attributes) ? numberIn(attributes, Attribute.Thread) : undefined, snippet };
+  return {
+    channel,
+    seq,
+    time,
+    sender,
+    text,
+    thread: isThreadOnly(attributes) ? numberIn(attributes, Attribute.Thread) : undefined,
+    snippet,
+  };
 }

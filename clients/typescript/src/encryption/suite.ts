@@ -1,6 +1,6 @@
 /**
- * Cipher suite 1 for `ts-mls`. Curves and AES are those of the runtime. Hashes are computed in JavaScript, because a commit needs
- * thousands of short ones, and each call of Web Crypto takes a task.
+ * Cipher suite 1 for `ts-mls`. Curves and AES are those of the runtime. Hashes are computed in JavaScript, because a
+ * commit needs thousands of short ones, and each call of Web Crypto takes a task.
  */
 
 import { Aes128Gcm, CipherSuite, DhkemX25519HkdfSha256, HkdfSha256 } from "@hpke/core";
@@ -17,14 +17,19 @@ export const randomBytes = (length: number): Uint8Array => crypto.getRandomValue
 
 export function joined(...parts: readonly (Uint8Array | readonly number[])[]): Uint8Array<ArrayBuffer> {
   const all = new Uint8Array(parts.reduce((sum, { length }) => sum + length, 0));
-  let at = 0; for (const part of parts) { all.set(part, at); at += part.length; }
+  let at = 0;
+  for (const part of parts) {
+    all.set(part, at);
+    at += part.length;
+  }
   return all;
 }
 
 /** Precedes the seed of an Ed25519 key in PKCS #8 (RFC 8410 §7). */
 const PKCS8 = "302e020100300506032b657004220420";
 
-const signingKey = (seed: Uint8Array) => crypto.subtle.importKey("pkcs8", joined(fromHex(PKCS8, 16), seed), "Ed25519", true, ["sign"]);
+const signingKey = (seed: Uint8Array) =>
+  crypto.subtle.importKey("pkcs8", joined(fromHex(PKCS8, 16), seed), "Ed25519", true, ["sign"]);
 
 export async function publicKeyOf(seed: Uint8Array): Promise<Uint8Array> {
   const { x } = await crypto.subtle.exportKey("jwk", await signingKey(seed));
@@ -39,10 +44,13 @@ function cached(bytes: Uint8Array, load: () => Promise<CryptoKey>): Promise<Cryp
   return imported.get(bytes)!;
 }
 
-const aes = (way: "encrypt" | "decrypt") => async (bytes: Uint8Array, iv: Uint8Array, aad: Uint8Array, data: Uint8Array) => {
-  const key = await crypto.subtle.importKey("raw", joined(bytes), "AES-GCM", false, [way]);
-  return new Uint8Array(await crypto.subtle[way]({ name: "AES-GCM", iv: joined(iv), additionalData: joined(aad) }, key, joined(data)));
-};
+const aes =
+  (way: "encrypt" | "decrypt") => async (bytes: Uint8Array, iv: Uint8Array, aad: Uint8Array, data: Uint8Array) => {
+    const key = await crypto.subtle.importKey("raw", joined(bytes), "AES-GCM", false, [way]);
+    return new Uint8Array(
+      await crypto.subtle[way]({ name: "AES-GCM", iv: joined(iv), additionalData: joined(aad) }, key, joined(data)),
+    );
+  };
 
 /** Rejects if the runtime lacks an algorithm. */
 export async function loadSuite(): Promise<CiphersuiteImpl> {
@@ -53,7 +61,11 @@ export async function loadSuite(): Promise<CiphersuiteImpl> {
     name: "MLS_128_DHKEMX25519_AES128GCM_SHA256_Ed25519",
     rng: { randomBytes },
     hpke: await makeGenericHpke(algorithms, { encrypt: aes("encrypt"), decrypt: aes("decrypt") }, parts),
-    kdf: { size: 32, extract: async (salt, ikm) => extract(sha256, ikm, salt), expand: async (...args) => expand(sha256, ...args) },
+    kdf: {
+      size: 32,
+      extract: async (salt, ikm) => extract(sha256, ikm, salt),
+      expand: async (...args) => expand(sha256, ...args),
+    },
     hash: {
       digest: async (data) => sha256(data),
       mac: async (key, data) => hmac(sha256, key, data),
@@ -61,10 +73,13 @@ export async function loadSuite(): Promise<CiphersuiteImpl> {
     },
     signature: {
       keygen: () => Promise.reject(new Error("the keys of devices come from seeds")),
-      sign: async (seed, data) => new Uint8Array(await crypto.subtle.sign("Ed25519", await cached(seed, () => signingKey(seed)), joined(data))),
+      sign: async (seed, data) =>
+        new Uint8Array(await crypto.subtle.sign("Ed25519", await cached(seed, () => signingKey(seed)), joined(data))),
       async verify(bytes, data, signature) {
         const key = cached(bytes, () => crypto.subtle.importKey("raw", joined(bytes), "Ed25519", false, ["verify"]));
-        return key.then((key) => crypto.subtle.verify("Ed25519", key, joined(signature), joined(data))).catch(() => false);
+        return key
+          .then((key) => crypto.subtle.verify("Ed25519", key, joined(signature), joined(data)))
+          .catch(() => false);
       },
     },
   };

@@ -15,7 +15,9 @@ export class Turns {
     else await new Promise<void>((resolve) => this.#waiting.set(channel, resolve));
     return task().finally(() => {
       if (--this.#running >= BACKGROUND_MAX || !this.#waiting.size) return;
-      this.admit([...this.#waiting.keys()].reduce((best, other) => (this.rank(other) > this.rank(best) ? other : best)));
+      this.admit(
+        [...this.#waiting.keys()].reduce((best, other) => (this.rank(other) > this.rank(best) ? other : best)),
+      );
     });
   }
 

@@ -8,8 +8,8 @@
  */
 
 import { settled } from "../base/database.js";
-import type { Engine } from "../engine/engine.js";
 import { closed } from "../base/errors.js";
+import type { Engine } from "../engine/engine.js";
 
 /** Rows to write. Undefined deletes one. */
 export type Changes = Map<string, unknown>;
@@ -19,7 +19,9 @@ export interface Vault {
   get<T extends unknown[]>(...keys: string[]): Promise<Partial<T>>;
   /** Up to `limit` rows with this prefix and a key above `after`, in the order of their keys. */
   scan<T>(prefix: string, after?: string, limit?: number): Promise<[key: string, value: T][]>;
-  /** Makes all changes or none, after those of earlier calls. Without `isStrict`, a crash of the system may lose them. */
+  /**
+   * Makes all changes or none, after those of earlier calls. Without `isStrict`, a crash of the system may lose them.
+   */
   write(changes: Changes, isStrict?: boolean): Promise<void>;
   close(): void;
 }
@@ -28,7 +30,10 @@ const TABLE = "rows";
 
 export const vaultName = (user: string): string => `throng-keys-${user}`;
 
-/** A vault in IndexedDB. Opening it takes it from the tab that had it, which may be frozen. A reader's changes are dropped. */
+/**
+ * A vault in IndexedDB. Opening it takes it from the tab that had it, which may be frozen. A reader's changes are
+ * dropped.
+ */
 export async function browserVault(user: string, isReader = false): Promise<Vault> {
   const opening = indexedDB.open(vaultName(user));
   opening.onupgradeneeded = () => (isReader ? opening.transaction!.abort() : opening.result.createObjectStore(TABLE));
@@ -45,7 +50,10 @@ export async function browserVault(user: string, isReader = false): Promise<Vaul
     },
     async scan(prefix, after = prefix, limit) {
       const [rows, range] = [table(), IDBKeyRange.bound(after, `${prefix}~`, true)];
-      const [keys, values] = await Promise.all([settled(rows.getAllKeys(range, limit)), settled(rows.getAll(range, limit))]);
+      const [keys, values] = await Promise.all([
+        settled(rows.getAllKeys(range, limit)),
+        settled(rows.getAll(range, limit)),
+      ]);
       return keys.map((key, at) => [key as string, values[at]]);
     },
     write: (changes, isStrict) =>
@@ -69,10 +77,14 @@ export function storeVault({ store, botRecords: rows }: Engine): Vault {
     get: async (...keys) => keys.map((key) => structuredClone(rows.get(own(key)))) as never,
     async scan(prefix, after = prefix, limit) {
       const keys = [...rows.keys()].filter((key) => key.startsWith(own(prefix)) && key > own(after));
-      return keys.sort().slice(0, limit).map((key) => [key.slice(own("").length), rows.get(key) as never]);
+      return keys
+        .sort()
+        .slice(0, limit)
+        .map((key) => [key.slice(own("").length), rows.get(key) as never]);
     },
     async write(changes) {
-      for (const [key, value] of changes) void (value === undefined ? rows.delete(own(key)) : rows.set(own(key), structuredClone(value)));
+      for (const [key, value] of changes)
+        void (value === undefined ? rows.delete(own(key)) : rows.set(own(key), structuredClone(value)));
       await store?.write([...changes].map(([key, value]) => [`b/${own(key)}`, value]));
     },
     close() {},

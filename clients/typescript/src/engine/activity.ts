@@ -1,12 +1,12 @@
 /** Who is online (W-PRES-2), who is typing (W-TYP-2) and who has read what (W-SEEN-1). */
 
 import type { Presence } from "../api.js";
-import type { Chan } from "./channel.js";
-import type { Welcome } from "../connection/connection.js";
-import type { Engine } from "./engine.js";
 import { TYPING_MS, TYPING_MS_MAX, WATCHED_MAX } from "../base/limits.js";
+import type { Welcome } from "../connection/connection.js";
 import type { Fields, Frame, Request } from "../wire/frames.js";
 import { RowState } from "../wire/values.js";
+import type { Chan } from "./channel.js";
+import type { Engine } from "./engine.js";
 
 /** What screens watch to learn who is online. To watch chosen users, their ids follow it, each after a comma. */
 export const PRESENCE = "presence";
@@ -16,7 +16,8 @@ type Host = Pick<Engine, "connection" | "emit" | "ask" | "channel" | "load" | "m
 
 /** Adds reported states. What the server does not know stays as it was (W-PRES-5). */
 export function withStates(
-  before: Iterable<[string, Presence]>, users: Fields<"PRESENCE_UPDATE">["users"],
+  before: Iterable<[string, Presence]>,
+  users: Fields<"PRESENCE_UPDATE">["users"],
 ): ReadonlyMap<string, Presence> {
   const known = new Map(before);
   for (const { user, status, lastActiveAt } of users) {
@@ -85,7 +86,10 @@ export class Activity {
     this.#asked = asked;
     this.#session = session;
     const fields = Object.assign(this.#wanted, { invisible: isInvisible, users });
-    this.#host.ask("PRESENCE", fields, false).then((answer) => this.#learn(answer), () => {});
+    this.#host.ask("PRESENCE", fields, false).then(
+      (answer) => this.#learn(answer),
+      () => {},
+    );
   }
 
   /** Takes what the server reports without a request. Returns false for other frames. */
@@ -104,7 +108,11 @@ export class Activity {
   #type(chan: Chan, members: readonly number[]): void {
     chan.typing = members;
     clearTimeout(this.#timers.get(chan));
-    if (members.length) this.#timers.set(chan, setTimeout(() => this.#type(chan, []), TYPING_MS_MAX));
+    if (members.length)
+      this.#timers.set(
+        chan,
+        setTimeout(() => this.#type(chan, []), TYPING_MS_MAX),
+      );
     this.#host.load(chan);
   }
 

@@ -1,10 +1,10 @@
 /** Events that change an earlier message (SPEC §8). */
 
 import type { Reaction } from "../api.js";
-import type { Event } from "./timeline.js";
-import { Reader, decodeText } from "../wire/bytes.js";
+import { decodeText, Reader } from "../wire/bytes.js";
 import type { Attributes } from "../wire/frames.js";
 import { Attribute, Kind } from "../wire/values.js";
+import type { Event } from "./timeline.js";
 
 /** An event, or a send that is not stored yet. */
 export interface Change {
@@ -68,7 +68,11 @@ function changed(message: Event, { type, own = true, body }: Change): Event {
 export const plain = (emoji: string): string => emoji.replace(/[\ufe0e\ufe0f]/g, "");
 
 function react(reactions: readonly Reaction[], emoji: string, isAdded: boolean, own: boolean): readonly Reaction[] {
-  const before = reactions.find((reaction) => plain(reaction.emoji) === plain(emoji)) ?? { emoji, count: 0, own: false };
+  const before = reactions.find((reaction) => plain(reaction.emoji) === plain(emoji)) ?? {
+    emoji,
+    count: 0,
+    own: false,
+  };
   if (own && before.own === isAdded) return reactions;
   const after = { ...before, count: before.count + (isAdded ? 1 : -1), own: own ? isAdded : before.own };
   const all = before.count ? reactions : [...reactions, before];

@@ -1,13 +1,13 @@
 /** What the engine knows of one channel, and its snapshots. */
 
 import type { Audience, ChannelInfo, Member, Timeline as Snapshot } from "../api.js";
+import { Rounds } from "../base/rounds.js";
+import { Kind } from "../wire/values.js";
 import { apply } from "./changes.js";
 import { flagsOf } from "./flags.js";
-import { markOf, unreadIn, type Mark } from "./marks.js";
+import { type Mark, markOf, unreadIn } from "./marks.js";
 import { Outbox, shown } from "./outbox.js";
-import { Rounds } from "../base/rounds.js";
 import { Timeline } from "./timeline.js";
-import { Kind } from "../wire/values.js";
 
 /** The part that survives a reload, except for events and unsent messages. */
 export interface Facts {
@@ -43,8 +43,16 @@ export interface Chan extends Facts {
 }
 
 export const newChannel = (id: string): Chan => ({
-  id, class: "open", moved: 0, names: new Map(), line: new Timeline(), outbox: new Outbox(),
-  watchers: 0, isLive: false, loading: new Rounds(), typing: [],
+  id,
+  class: "open",
+  moved: 0,
+  names: new Map(),
+  line: new Timeline(),
+  outbox: new Outbox(),
+  watchers: 0,
+  isLive: false,
+  loading: new Rounds(),
+  typing: [],
 });
 
 /** Fills in senders that became known after their events. */
@@ -57,7 +65,13 @@ export function nameSenders({ line, names }: Chan, user: string | undefined): vo
 
 /** The row for the channel list. */
 export function infoOf(chan: Chan, user?: string): ChannelInfo {
-  const { id, class: kind, peer, line: { head, count: messages, last }, outbox: { unsent } } = chan;
+  const {
+    id,
+    class: kind,
+    peer,
+    line: { head, count: messages, last },
+    outbox: { unsent },
+  } = chan;
   return { id, class: kind, peer, head, messages, unsent, last, ...unreadIn(chan, user), ...flagsOf(markOf(chan)) };
 }
 

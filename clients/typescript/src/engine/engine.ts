@@ -4,26 +4,26 @@
  * It answers calls and emits snapshots by key. Both consist of plain data, so that they can cross to another tab.
  */
 
-import { Activity, PRESENCE } from "./activity.js";
-import type { ChannelInfo, ConnectOptions, ConnectionState, Member, SendOutcome, ThrongError } from "../api.js";
-import { infoOf, nameSenders, newChannel, snapshotOf, type Chan } from "./channel.js";
-import { Connection, type Session, type Welcome } from "../connection/connection.js";
+import type { ChannelInfo, ConnectionState, ConnectOptions, Member, SendOutcome, ThrongError } from "../api.js";
 import { closed, failure, thrown } from "../base/errors.js";
-import { FirstScreen } from "./first-screen.js";
-import type { Route } from "../connection/gateways.js";
 import { EVENTS_MAX, FOREGROUND, PAGE, PREVIEWS_MAX, RETRY_MS, SLOTS_FOR_SENDS, SYNC_MS } from "../base/limits.js";
-import { Loader, type ListQuery } from "./loader.js";
-import { Marks, countLoaded, countThrough, markOf, updateMark } from "./marks.js";
-import { Requests, type Expiry, type Reply } from "../connection/requests.js";
 import { Rounds } from "../base/rounds.js";
-import { Sender } from "./sender.js";
+import { Connection, type Session, type Welcome } from "../connection/connection.js";
+import type { Route } from "../connection/gateways.js";
+import { type Expiry, type Reply, Requests } from "../connection/requests.js";
 import { diagnose } from "../connection/setup.js";
-import type { Backend, Emit, Records, Row } from "./store.js";
-import { takeSummary } from "./summaries.js";
-import { eventOf, Timeline, type Event } from "./timeline.js";
 import { RuleNo } from "../wire/codes.js";
 import type { Answer, Attributes, Fields, Frame, Request, RequestName } from "../wire/frames.js";
-import { About, Kind, RowState, Scope, USER_BYTES, isEncrypted } from "../wire/values.js";
+import { About, isEncrypted, Kind, RowState, Scope, USER_BYTES } from "../wire/values.js";
+import { Activity, PRESENCE } from "./activity.js";
+import { type Chan, infoOf, nameSenders, newChannel, snapshotOf } from "./channel.js";
+import { FirstScreen } from "./first-screen.js";
+import { type ListQuery, Loader } from "./loader.js";
+import { countLoaded, countThrough, Marks, markOf, updateMark } from "./marks.js";
+import { Sender } from "./sender.js";
+import type { Backend, Emit, Records, Row } from "./store.js";
+import { takeSummary } from "./summaries.js";
+import { type Event, eventOf, Timeline } from "./timeline.js";
 
 /** In JOIN and LEAVE: the user of the session. */
 const NIL = "0".repeat(32);
@@ -50,8 +50,23 @@ export interface Inbox {
 /** The calls that an engine answers. */
 export type Calls = Pick<
   Engine,
-  | "open" | "create" | "join" | "leave" | "members" | "numbersOf" | "older" | "history" | "listed" | "send" | "discard"
-  | "markRead" | "typing" | "setInvisible" | "watch" | "reconnect" | "ask"
+  | "open"
+  | "create"
+  | "join"
+  | "leave"
+  | "members"
+  | "numbersOf"
+  | "older"
+  | "history"
+  | "listed"
+  | "send"
+  | "discard"
+  | "markRead"
+  | "typing"
+  | "setInvisible"
+  | "watch"
+  | "reconnect"
+  | "ask"
 >;
 
 export class Engine implements Session, Backend {
@@ -139,7 +154,8 @@ export class Engine implements Session, Backend {
   // Calls
 
   async open(peer: string): Promise<string> {
-    for (const chan of this.channels.values()) if (chan.moved && chan.peer === peer && !isEncrypted(chan.id)) return chan.id;
+    for (const chan of this.channels.values())
+      if (chan.moved && chan.peer === peer && !isEncrypted(chan.id)) return chan.id;
     return this.entered(await this.ask("OPEN", { encrypted: false, peer }), peer);
   }
 
@@ -188,7 +204,13 @@ export class Engine implements Session, Backend {
 
   /** `isKept`: the caller has put the send into the store. */
   send(
-    id: string, key: string, type: Kind, body: Uint8Array, attributes: Attributes, time: number, isKept = false,
+    id: string,
+    key: string,
+    type: Kind,
+    body: Uint8Array,
+    attributes: Attributes,
+    time: number,
+    isKept = false,
   ): Promise<SendOutcome> {
     if (type === Kind.Message) this.#activity.sent(this.channel(id));
     return this.sender.send(this.channel(id), key, type, body, attributes, time, isKept);
@@ -262,7 +284,8 @@ export class Engine implements Session, Backend {
     const found = await this.#diagnose?.();
     if (!found || this.connection.state !== state) return;
     this.#reason = found.reason;
-    if (found.isMisconfigured && found.reason !== this.#mistake) console.error(`Throng: ${(this.#mistake = found.reason)}`);
+    if (found.isMisconfigured && found.reason !== this.#mistake)
+      console.error(`Throng: ${(this.#mistake = found.reason)}`);
     this.emit("state", { ...state, ...found });
   }
 
@@ -285,8 +308,8 @@ export class Engine implements Session, Backend {
     this.clockOffset = timeMs - Date.now();
     this.#diagnose = undefined;
     this.#reason = "";
-    // The stored counter may be old, because the disk was full, or missing. The server's clock is above all ids that the
-    // device has used.
+    // The stored counter may be old, because the disk was full, or missing. The server's clock is above all ids that
+    // the device has used.
     meta.next = Math.max(meta.next, timeMs * 1000 + 1);
     this.store?.change("meta", meta);
     this.#requests.repeat();
@@ -319,7 +342,8 @@ export class Engine implements Session, Backend {
         if (frame.all) this.#catchUp();
         else {
           const chan = this.channel(frame.channel!);
-          // The timeline may skip a long gap, and only the inbox knows how much of it is unread. It follows a little later.
+          // The timeline may skip a long gap, and only the inbox knows how much of it is unread. It follows a little
+          // later.
           if (!chan.isLive || frame.head! > chan.line.cursor + PAGE) void this.#sync(chan.isLive);
           if (chan.isLive) this.#advance(chan, frame.head!);
         }
@@ -374,11 +398,17 @@ export class Engine implements Session, Backend {
     let next = this.#requests.expire(now, this.#reason);
     if (welcome) {
       const slots = welcome.requestsMax - this.#requests.open - this.sender.inFlight;
-      // Some slots and a quarter of a burst are only for sends, and the reserve also for requests that someone waits for.
+      // Some slots and a quarter of a burst are only for sends, and the reserve also for requests that someone waits
+      // for.
       const quarter = welcome.burst / 4;
       const reserve = Math.min(FOREGROUND, quarter);
       const markAt = this.#marks.transmit(now, connection, reserve + quarter);
-      const requestAt = this.#requests.transmit(now, connection, reserve, Math.min(slots - SLOTS_FOR_SENDS, connection.allowance - quarter));
+      const requestAt = this.#requests.transmit(
+        now,
+        connection,
+        reserve,
+        Math.min(slots - SLOTS_FOR_SENDS, connection.allowance - quarter),
+      );
       const sendAt = this.sender.transmit(now, slots);
       next = Math.min(next, Math.max(Math.min(markAt, requestAt, sendAt), now + RETRY_MS));
       this.owedSince = this.#requests.open + this.sender.inFlight ? this.owedSince || now : 0;
@@ -593,7 +623,10 @@ export class Engine implements Session, Backend {
     }
     const changed = [...(key === "rows" ? this.#dirty : this.channels.values())];
     this.#dirty.clear();
-    this.emit(key, changed.flatMap(({ info, moved }): Row[] => (info ? [[info, moved]] : [])));
+    this.emit(
+      key,
+      changed.flatMap(({ info, moved }): Row[] => (info ? [[info, moved]] : [])),
+    );
     this.#activity.update(() => [...this.channels.values()].filter(({ moved }) => moved).sort(byActivity));
   }
 }

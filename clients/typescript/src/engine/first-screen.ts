@@ -7,13 +7,13 @@
  * The answer's ETag is not used: a device that has kept the answer has an inbox cursor too, and asks only for changes.
  */
 
-import type { Chan } from "./channel.js";
-import type { Engine } from "./engine.js";
 import { httpAddressOf } from "../base/http.js";
 import { DOWNLOAD_MS, EVENT_BYTES, FIRST_CHANNELS, FIRST_SCREEN_MS, HISTORY_BYTES, PAGE } from "../base/limits.js";
-import { eventsOf } from "./timeline.js";
 import { Reader } from "../wire/bytes.js";
-import { decode, split, type Fields, type Frame } from "../wire/frames.js";
+import { decode, type Fields, type Frame, split } from "../wire/frames.js";
+import type { Chan } from "./channel.js";
+import type { Engine } from "./engine.js";
+import { eventsOf } from "./timeline.js";
 
 /** The answer over HTTP. */
 interface Screen {
@@ -55,7 +55,10 @@ export class FirstScreen {
   async #fetch(): Promise<boolean> {
     const end = new AbortController();
     // The server may have no HTTP service, or none for this origin.
-    const screen = await this.#within(DOWNLOAD_MS, this.#download(end.signal).catch(() => {}));
+    const screen = await this.#within(
+      DOWNLOAD_MS,
+      this.#download(end.signal).catch(() => {}),
+    );
     end.abort();
     return !!screen && this.#show(screen);
   }

@@ -2,8 +2,8 @@
 
 import type { ChannelFlags } from "../api.js";
 import { checkChoice, checkNumber, checkType } from "../base/arguments.js";
+import { bitsOf, Flag, RowState } from "../wire/values.js";
 import type { Mark } from "./marks.js";
-import { Flag, RowState, bitsOf } from "../wire/values.js";
 
 /** The values of {@link Flag.Notify}, by their numbers. */
 const NOTIFY = ["all", "mentions", "none", "every"] as const;
@@ -26,5 +26,8 @@ export const flagChanges = (changes: Partial<ChannelFlags>): { flag: Flag; value
   Object.entries(checkType(changes, "flags", "object")).map(([name, value]) => {
     const flag: Flag = FLAGS.indexOf(checkChoice(name, "flag", FLAGS)) + Flag.Notify;
     if (flag === Flag.Notify) value = NOTIFY.indexOf(checkChoice(value as ChannelFlags["notify"], name, NOTIFY));
-    return { flag, value: flag > Flag.MutedUntil ? +checkType(value, name, "boolean") : checkNumber(value as number, name) };
+    return {
+      flag,
+      value: flag > Flag.MutedUntil ? +checkType(value, name, "boolean") : checkNumber(value as number, name),
+    };
   });

@@ -5,13 +5,13 @@
  */
 
 import type { Member } from "../api.js";
-import type { Chan } from "./channel.js";
-import type { Engine } from "./engine.js";
 import { GAP_MAX, HISTORY_PAGE, PAGE } from "../base/limits.js";
 import type { Expiry } from "../connection/requests.js";
-import { currentOf, eventsOf, messagesIn, type Event } from "./timeline.js";
 import type { Answer, Fields, Request } from "../wire/frames.js";
 import { Freshness, MemberList } from "../wire/values.js";
+import type { Chan } from "./channel.js";
+import type { Engine } from "./engine.js";
+import { currentOf, type Event, eventsOf, messagesIn } from "./timeline.js";
 
 /** What the loader needs from the engine. */
 type Host = Pick<Engine, "epoch" | "summaries" | "enter" | "ask" | "unsubscribe" | "add" | "touch" | "remove">;
@@ -56,7 +56,11 @@ export class Loader {
     const { id: channel, line } = chan;
     const isShown = chan.watchers > 0;
     if (isShown && !chan.isLive) {
-      const answer = await host.ask("SUBSCRIBE", { digests: host.summaries, channel, after: line.cursor, epoch: host.epoch }, false);
+      const answer = await host.ask(
+        "SUBSCRIBE",
+        { digests: host.summaries, channel, after: line.cursor, epoch: host.epoch },
+        false,
+      );
       if (answer.name === "RESET") return this.#reset(chan, answer);
       chan.isLive = true;
       if (!chan.watchers) host.unsubscribe(chan); // no screen shows it any more
@@ -66,7 +70,8 @@ export class Loader {
     }
     // Whatever the list has loaded, clients that open a channel ask for the same page, so that a gateway can share it.
     const isBare = isShown && line.events.length < PAGE / 2 && line.hasOlder;
-    if (isBare && line.events.length && line.before >= line.head - PAGE && (await this.older(chan, line.head))) return true;
+    if (isBare && line.events.length && line.before >= line.head - PAGE && (await this.older(chan, line.head)))
+      return true;
     const after = line.cursor;
     if (after < line.head) {
       if (line.head - after > (isShown && !isBare ? GAP_MAX : PAGE) || !line.events.length) {
@@ -74,7 +79,8 @@ export class Loader {
       }
       return this.#gap(chan);
     }
-    if ((isShown ? line.events.length < PAGE / 2 : !line.last) && line.hasOlder) return this.older(chan, line.before, chan);
+    if ((isShown ? line.events.length < PAGE / 2 : !line.last) && line.hasOlder)
+      return this.older(chan, line.before, chan);
     return this.#name(chan, line.events, chan);
   }
 
@@ -110,8 +116,8 @@ export class Loader {
   }
 
   /**
-   * Loads a page of older events, which may reach into the loaded ones up to `end`. Returns whether there are more. Calls
-   * during a call get the same answer.
+   * Loads a page of older events, which may reach into the loaded ones up to `end`. Returns whether there are more.
+   * Calls during a call get the same answer.
    */
   older(chan: Chan, end = chan.line.before, expires: Expiry = true): Promise<boolean> {
     chan.older ??= this.#older(chan, end, expires).finally(() => (chan.older = undefined));
@@ -151,7 +157,10 @@ export class Loader {
     const page = await this.#host.ask("FETCH", { ...fields, freshness: Freshness.Linearizable });
     if (page.name !== "RESET") {
       let count = page.messages;
-      return this.#withSenders(chan, eventsOf(page).map((event) => ({ ...event, count: (count += messagesIn([event])) })));
+      return this.#withSenders(
+        chan,
+        eventsOf(page).map((event) => ({ ...event, count: (count += messagesIn([event])) })),
+      );
     }
     // Retention has deleted the events before the floor, or there are none yet.
     return after < page.floor! - 1 ? this.history(chan, page.floor! - 1, limit) : [];
@@ -178,7 +187,13 @@ export class Loader {
   }
 
   /** Asks for members with higher numbers, and remembers them. */
-  async #page({ id: channel, names }: Chan, after: number, list: MemberList, expires: Expiry, limit = 200): Promise<MembersPage> {
+  async #page(
+    { id: channel, names }: Chan,
+    after: number,
+    list: MemberList,
+    expires: Expiry,
+    limit = 200,
+  ): Promise<MembersPage> {
     const page = await this.#host.ask("MEMBERS", { list, channel, after, limit }, expires);
     for (const { member, user } of page.members) names.set(member, user);
     return page;

@@ -5,14 +5,14 @@
  * it.
  */
 
-import { numberIn, numbersIn } from "./changes.js";
 import type { ChannelInfo } from "../api.js";
-import type { Chan } from "./channel.js";
+import { ARRIVAL_MS, ARRIVALS_MS, MARK_NEXT_MS, MARK_REPEAT_MS } from "../base/limits.js";
 import type { Connection } from "../connection/connection.js";
-import { ARRIVALS_MS, ARRIVAL_MS, MARK_NEXT_MS, MARK_REPEAT_MS } from "../base/limits.js";
-import { messagesIn, type Timeline } from "./timeline.js";
 import type { Fields } from "../wire/frames.js";
 import { Attribute, EVERYONE } from "../wire/values.js";
+import { numberIn, numbersIn } from "./changes.js";
+import type { Chan } from "./channel.js";
+import { messagesIn, type Timeline } from "./timeline.js";
 
 export interface Mark {
   /** The last event that is read, and the number of messages through it. */
@@ -36,7 +36,17 @@ export interface Mark {
 
 /** The mark of a channel, which begins before all events. */
 export const markOf = (chan: Chan): Mark =>
-  (chan.mark ??= { seq: 0, messages: 0, shown: 0, unread: 0, mentions: 0, counted: 0, userSeq: 0, state: 0, mutedUntil: 0 });
+  (chan.mark ??= {
+    seq: 0,
+    messages: 0,
+    shown: 0,
+    unread: 0,
+    mentions: 0,
+    counted: 0,
+    userSeq: 0,
+    state: 0,
+    mutedUntil: 0,
+  });
 
 type Unread = Pick<ChannelInfo, "read" | "unread" | "mentions" | "unreadReplies" | "replyMentions">;
 
@@ -94,7 +104,10 @@ export class Marks {
     if (!this.#sent.has(chan)) this.#sent.set(chan, [0, 0, 0]);
   }
 
-  /** Sends the marks that are due, while the connection allows more than `reserve` frames. Returns when to call this again. */
+  /**
+   * Sends the marks that are due, while the connection allows more than `reserve` frames. Returns when to call this
+   * again.
+   */
   transmit(now: number, connection: Connection, reserve: number): number {
     let next = Infinity;
     for (const [chan, [at, before, pause]] of this.#sent) {
@@ -116,7 +129,8 @@ export class Marks {
       this.#arrivals.delete(chan);
       const seq = chan.line.cursor;
       // The chat's mark passes over replies, so it does not tell the server that they have arrived.
-      if (seq > markOf(chan).seq || markOf(chan).replies) connection.send("READ", { received: true, channel: chan.id, seq, messages: 0 });
+      if (seq > markOf(chan).seq || markOf(chan).replies)
+        connection.send("READ", { received: true, channel: chan.id, seq, messages: 0 });
     }
     return next;
   }

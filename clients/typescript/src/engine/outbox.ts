@@ -7,13 +7,13 @@
  */
 
 import type { PendingMessage } from "../api.js";
-import { isThreadOnly, numberIn } from "./changes.js";
 import type { Failure } from "../base/errors.js";
 import { backoff } from "../connection/requests.js";
 import { decodeText } from "../wire/bytes.js";
 import { isOutcomeOpen } from "../wire/codes.js";
 import type { Attributes, Fields } from "../wire/frames.js";
 import { Attribute } from "../wire/values.js";
+import { isThreadOnly, numberIn } from "./changes.js";
 
 export interface Send {
   readonly key: string;

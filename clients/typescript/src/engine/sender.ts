@@ -1,16 +1,16 @@
 /** Sends messages: from the call to its outcome, with a record in the store in between. */
 
 import type { SendOutcome, ThrongError } from "../api.js";
-import type { Chan } from "./channel.js";
-import type { Connection } from "../connection/connection.js";
-import type { Meta } from "./engine.js";
-import { MISCONFIGURED, disowned, failure, refusal } from "../base/errors.js";
+import { disowned, failure, MISCONFIGURED, refusal } from "../base/errors.js";
 import { OUTCOMES_MAX, RENUMBERED_MAX, SAVE_AGAIN_MS, SENDS_MAX, WINDOW_MAX } from "../base/limits.js";
-import { isOpen, type Send } from "./outbox.js";
-import type { Entry, Records } from "./store.js";
+import type { Connection } from "../connection/connection.js";
 import { Code, RuleNo } from "../wire/codes.js";
 import type { Attributes, Fields } from "../wire/frames.js";
-import { Kind, isEncrypted } from "../wire/values.js";
+import { isEncrypted, Kind } from "../wire/values.js";
+import type { Chan } from "./channel.js";
+import type { Meta } from "./engine.js";
+import { isOpen, type Send } from "./outbox.js";
+import type { Entry, Records } from "./store.js";
 
 /** What the sender needs from the engine. */
 export interface Host {
@@ -45,7 +45,13 @@ export class Sender {
 
   /** Puts a message into the outbox. The same key again returns the outcome of the same message. */
   async send(
-    chan: Chan, key: string, type: number, body: Uint8Array, attributes: Attributes, time: number, isKept: boolean,
+    chan: Chan,
+    key: string,
+    type: number,
+    body: Uint8Array,
+    attributes: Attributes,
+    time: number,
+    isKept: boolean,
   ): Promise<SendOutcome> {
     const { meta } = this.#host;
     const { sends } = chan.outbox;
@@ -53,11 +59,22 @@ export class Sender {
     if (known) return known[1];
     if (sends.length >= SENDS_MAX) return { outcome: "rejected", error: failure("busy", "too many unsent messages") };
     // Only the keys of encryption/room.ts begin like this.
-    if (isEncrypted(chan.id) && key[0] !== "!") return { outcome: "rejected", error: failure(MISCONFIGURED, "pass encryption to connect()", "give up") };
+    if (isEncrypted(chan.id) && key[0] !== "!")
+      return { outcome: "rejected", error: failure(MISCONFIGURED, "pass encryption to connect()", "give up") };
     if (!sends.some((send) => send.key === key)) {
       const { id: channel } = chan;
       const send: Send = {
-        key, channel, id: 0, time, type, body, attributes, state: "new", tried: false, hidden: false, isKept,
+        key,
+        channel,
+        id: 0,
+        time,
+        type,
+        body,
+        attributes,
+        state: "new",
+        tried: false,
+        hidden: false,
+        isKept,
       };
       this.enqueue(chan, send);
       void this.#persist([send]);
@@ -76,17 +93,22 @@ export class Sender {
   }
 
   /**
-   * Numbers new sends and puts them on disk before their first attempt (W-PUB-1). Without a session, they stay `new` and
-   * get other numbers later: the counter may be too low, and the store shows that there was no attempt.
+   * Numbers new sends and puts them on disk before their first attempt (W-PUB-1). Without a session, they stay `new`
+   * and get other numbers later: the counter may be too low, and the store shows that there was no attempt.
    */
   async #persist(sends: Send[]): Promise<void> {
     const { meta, connection, store } = this.#host;
     const state = connection.welcome ? "saving" : "new";
     for (const send of sends) Object.assign(send, { id: meta.next++, state, isKept: send.isKept || state === "new" });
     const records = sends.map((send): Entry => [keyOf(send), send]);
-    const isRefused = async (entries: Entry[]) => store?.write(entries).then(() => false, () => true);
+    const isRefused = async (entries: Entry[]) =>
+      store?.write(entries).then(
+        () => false,
+        () => true,
+      );
     while ((await isRefused([...records, ["meta", meta]])) && state !== "new") {
-      // A record with an earlier number would lead to a second message after a reload. Browsers need no space to delete it.
+      // A record with an earlier number would lead to a second message after a reload. Browsers need no space to delete
+      // it.
       if (!(await isRefused(records.map(([key]) => [key, undefined]))) || !sends.some(({ isKept }) => isKept)) break;
       await isRefused(records); // the store may still carry out the deletion later
       await new Promise((resolve) => setTimeout(resolve, SAVE_AGAIN_MS));
@@ -151,11 +173,14 @@ export class Sender {
     if (isPassed && this.#renumber(chan, send, isLost)) return;
     send.error = isPassed ? failure(MISCONFIGURED, "another program sends as this device", "give up") : refusal(frame);
     this.#finish(chan, send, { outcome: isForgotten && !isLost ? "unknown" : "rejected", error: send.error });
-    if (send.type !== Kind.Message) this.discard(chan, send.key); // the screen shows the message without this change
+    if (send.type !== Kind.Message)
+      this.discard(chan, send.key); // the screen shows the message without this change
     else this.#host.store?.change(keyOf(send), send);
   }
 
-  /** Takes further ids from the server's clock. Returns true if it sends the message again, which it does if it is lost. */
+  /**
+   * Takes further ids from the server's clock. Returns true if it sends the message again, which it does if it is lost.
+   */
   #renumber({ outbox }: Chan, send: Send, isLost: boolean): boolean {
     const { meta, clockOffset } = this.#host;
     const times = (send.renumbered = (send.renumbered ?? 0) + 1);
@@ -198,7 +223,10 @@ export class Sender {
     this.#host.store?.change(keyOf(send), undefined);
   }
 
-  /** Hides the stored messages whose events are in the timeline or before it. Without a screen, none waits for its event. */
+  /**
+   * Hides the stored messages whose events are in the timeline or before it. Without a screen, none waits for its
+   * event.
+   */
   #hideLoaded(chan: Chan): void {
     const through = chan.watchers ? chan.line.cursor : Infinity;
     for (const send of chan.outbox.sends) if (!send.hidden && send.seq! <= through) this.#hide(chan, send);

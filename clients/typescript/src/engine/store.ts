@@ -1,13 +1,13 @@
 /** What the client needs from a store: a few records by key, and perhaps a way to share a session between tabs. */
 
 import type { Account, ChannelInfo, ConnectionState, Presence, Store, Timeline } from "../api.js";
-import type { Calls, Engine } from "./engine.js";
 import type { SafeStorage } from "../base/storage.js";
 import type { Fields } from "../wire/frames.js";
+import type { Calls, Engine } from "./engine.js";
 
 /**
- * `meta`, `inbox`, `c/` and the id of a channel, `s/` and the key of a send, or `b/` for the positions of a bot. Undefined
- * deletes the record.
+ * `meta`, `inbox`, `c/` and the id of a channel, `s/` and the key of a send, or `b/` for the positions of a bot.
+ * Undefined deletes the record.
  */
 export type Entry = readonly [key: string, value: unknown];
 

@@ -1,10 +1,10 @@
 /** Summaries of large channels: DIGEST and AUDIENCE. */
 
+import type { Fields, Frame } from "../wire/frames.js";
+import { Kind } from "../wire/values.js";
 import type { Engine } from "./engine.js";
 import { withTallies } from "./tallies.js";
 import { eventOf } from "./timeline.js";
-import type { Fields, Frame } from "../wire/frames.js";
-import { Kind } from "../wire/values.js";
 
 /** No member has this number. */
 const NO_SENDER = 0;

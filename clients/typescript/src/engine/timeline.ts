@@ -6,11 +6,11 @@
  */
 
 import type { ChannelEvent } from "../api.js";
-import { EMPTY, apply, isChange, isThreadOnly, numberIn, numbersIn } from "./changes.js";
 import { EVENTS_MAX, HELD_MAX } from "../base/limits.js";
 import { decodeText, toHex } from "../wire/bytes.js";
 import type { Fields, PageEvent } from "../wire/frames.js";
-import { Attribute, Kind, MEMBERSHIP_BYTES, USER_BYTES, isEncrypted } from "../wire/values.js";
+import { Attribute, isEncrypted, Kind, MEMBERSHIP_BYTES, USER_BYTES } from "../wire/values.js";
+import { apply, EMPTY, isChange, isThreadOnly, numberIn, numbersIn } from "./changes.js";
 
 /** An event with what is not public. */
 export interface Event extends ChannelEvent {
@@ -45,7 +45,8 @@ export function eventOf(wired: Wired): Event {
 function publicKind(kind: Kind, user: string | undefined): ChannelEvent["kind"] {
   if (user) return kind === Kind.Joined ? "joined" : "left";
   // None of these needs its own line on a screen.
-  if ([Kind.Edit, Kind.Delete, Kind.Reaction, Kind.Call, Kind.Accepted, Kind.Commit, Kind.Devices].includes(kind)) return "change";
+  if ([Kind.Edit, Kind.Delete, Kind.Reaction, Kind.Call, Kind.Accepted, Kind.Commit, Kind.Devices].includes(kind))
+    return "change";
   return kind === Kind.Message ? "message" : "other";
 }
 
@@ -82,15 +83,28 @@ function read({ channel = "", seq, kind, sender, ts, origin, attributes, body }:
 }
 
 /** Events as they were at a head, with their changes (W-FETCH-7). */
-export const currentOf = (events: Wired[], { channel, head: asOf, changes }: Pick<Fields<"PAGE">, "channel" | "head" | "changes">): Event[] =>
+export const currentOf = (
+  events: Wired[],
+  { channel, head: asOf, changes }: Pick<Fields<"PAGE">, "channel" | "head" | "changes">,
+): Event[] =>
   events.map((event) => {
     const { state, replies = 0, reactions = [] } = changes.find(({ seq }) => seq === event.seq) ?? {};
-    return { ...eventOf({ ...event, channel }), asOf, replies, reactions, edited: state === "edited", deleted: state === "erased" };
+    return {
+      ...eventOf({ ...event, channel }),
+      asOf,
+      replies,
+      reactions,
+      edited: state === "edited",
+      deleted: state === "erased",
+    };
   });
 
 /** The events of a page. */
 export const eventsOf = (page: Fields<"PAGE">): Event[] =>
-  currentOf(page.events.map((event, at) => ({ ...event, seq: page.first + at })), page);
+  currentOf(
+    page.events.map((event, at) => ({ ...event, seq: page.first + at })),
+    page,
+  );
 
 /** How many of the events count as messages of the chat (W-FETCH-5). */
 export const messagesIn = (events: readonly Event[]): number =>
@@ -170,6 +184,7 @@ export class Timeline {
       );
     }
     // An erased edit has no text to apply.
-    if (event.type === Kind.Reaction || (isChange(event.type) && !event.deleted)) this.events = apply(this.events, event);
+    if (event.type === Kind.Reaction || (isChange(event.type) && !event.deleted))
+      this.events = apply(this.events, event);
   }
 }

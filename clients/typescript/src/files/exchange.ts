@@ -65,7 +65,8 @@ function withProgress(request: Exchange, signal: AbortSignal, wait: (ms: number)
       wait(loaded < total ? STALLED_MS : SILENT_MS);
       request.onProgress?.(loaded);
     };
-    xhr.onload = () => resolve({ status: xhr.status, text: xhr.responseText, header: (name) => xhr.getResponseHeader(name) });
+    xhr.onload = () =>
+      resolve({ status: xhr.status, text: xhr.responseText, header: (name) => xhr.getResponseHeader(name) });
     xhr.onerror = xhr.onabort = reject;
     signal.addEventListener("abort", () => xhr.abort());
     wait(STALLED_MS);

@@ -45,8 +45,8 @@ export interface OutboxFile extends Destination, AddOptions {
   /** Defined once it is uploaded. */
   readonly result?: Attachment | undefined;
   /**
-   * Why the upload has failed: an error of `Transfers.upload`, or `unreadable` for a file that is empty, a folder, or gone.
-   * With the rule `retry`, it starts again with the next connection.
+   * Why the upload has failed: an error of `Transfers.upload`, or `unreadable` for a file that is empty, a folder, or
+   * gone. With the rule `retry`, it starts again with the next connection.
    */
   readonly error?: ThrongError | undefined;
   /** The message that waits for it, after `send`. */
@@ -54,18 +54,19 @@ export interface OutboxFile extends Destination, AddOptions {
 }
 
 /**
- * The files of this tab that are not in a message yet, the oldest first. In browsers, they and the messages that wait for
- * them survive a reload: the next outbox of the user continues those of tabs that are gone. It ends with its client.
+ * The files of this tab that are not in a message yet, the oldest first. In browsers, they and the messages that wait
+ * for them survive a reload: the next outbox of the user continues those of tabs that are gone. It ends with its
+ * client.
  */
 export interface FileOutbox extends View<readonly OutboxFile[]> {
   /**
-   * Begins to upload a file, and returns its key. Also takes an uploaded one, such as that of a rejected message. Throws
-   * `limit` if 1,000 files are waiting.
+   * Begins to upload a file, and returns its key. Also takes an uploaded one, such as that of a rejected message.
+   * Throws `limit` if 1,000 files are waiting.
    */
   add(to: Destination, file: File | Attachment, options?: AddOptions): string;
   /**
-   * Sends files of one destination as `sendFiles` does, as soon as all of them are uploaded. They then leave the snapshot,
-   * and the message is pending in its channel. A reload at that moment neither loses nor repeats it.
+   * Sends files of one destination as `sendFiles` does, as soon as all of them are uploaded. They then leave the
+   * snapshot, and the message is pending in its channel. A reload at that moment neither loses nor repeats it.
    */
   send(keys: readonly string[], caption: string, options?: Omit<SendOptions, "thread">): void;
   /** Uploads a file again: after a failure, or with another `asFile`. */
@@ -73,8 +74,8 @@ export interface FileOutbox extends View<readonly OutboxFile[]> {
   /** Cancels an upload, or gives up its result. A message is sent with its other files, and not at all without any. */
   remove(key: string): void;
   /**
-   * Whether closing the page would lose a file: for a moment after each change, until a file above 512 MB is uploaded, and
-   * while the disk is full or there are no Web Locks (without https, and in Node.js).
+   * Whether closing the page would lose a file: for a moment after each change, until a file above 512 MB is uploaded,
+   * and while the disk is full or there are no Web Locks (without https, and in Node.js).
    */
   readonly hasUnsaved: boolean;
   /** Deletes the user's stored files, also those of other tabs. Call it at a logout, after the client is closed. */

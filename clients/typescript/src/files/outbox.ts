@@ -8,12 +8,12 @@
 
 import type { SendOptions, SendOutcome, ThrongError } from "../api.js";
 import { checkId, checkIds, checkNumber, checkType, demand } from "../base/arguments.js";
-import type { Attachment } from "../client/attachments.js";
-import { ChannelView, Source, type Call, type ClientView } from "../client/client.js";
 import { closed, failure, thrown } from "../base/errors.js";
-import { sendFiles } from "./send.js";
+import type { Attachment } from "../client/attachments.js";
+import { type Call, ChannelView, type ClientView, Source } from "../client/client.js";
 import type { AddOptions, Destination, FileOutbox, FileOutboxOptions, OutboxFile } from "./outbox-api.js";
-import { Saved, type Kept } from "./saved.js";
+import { type Kept, Saved } from "./saved.js";
+import { sendFiles } from "./send.js";
 
 /** Every change of progress copies the list. */
 const WAITING_MAX = 1000;
@@ -80,7 +80,12 @@ export class Files extends Source<readonly Entry[]> implements FileOutbox {
     const chosen = this.snapshot.filter(({ key, message }) => keys.includes(key) && !message);
     const [first] = chosen;
     const isTogether = chosen.every(({ channel, thread }) => channel === first?.channel && thread === first.thread);
-    demand(keys, "keys", first && isTogether && chosen.length === keys.length, "those of unsent files with one destination");
+    demand(
+      keys,
+      "keys",
+      first && isTogether && chosen.length === keys.length,
+      "those of unsent files with one destination",
+    );
     const { replyTo, mentions = [] } = checkType(options, "options", "object");
     checkNumber(replyTo ?? 0, "replyTo");
     if (mentions !== "everyone") checkIds(mentions, "mentions");
@@ -133,10 +138,16 @@ export class Files extends Source<readonly Entry[]> implements FileOutbox {
   }
 
   async #run(entry: Entry, file: File): Promise<void> {
-    const { channel, asFile, described, end: { signal } } = entry;
+    const {
+      channel,
+      asFile,
+      described,
+      end: { signal },
+    } = entry;
     const { transfers, prepare } = this.#options;
     try {
-      if (!(await isReadable(file))) throw thrown(failure("unreadable", "the file is empty, a folder, or gone", "give up"));
+      if (!(await isReadable(file)))
+        throw thrown(failure("unreadable", "the file is empty, a folder, or gone", "give up"));
       const prepared = prepare && !asFile && !described ? await prepare(file, signal) : { content: file, described };
       const { content, poster } = prepared;
       this.#update(entry, { prepared });
@@ -168,7 +179,9 @@ export class Files extends Source<readonly Entry[]> implements FileOutbox {
     }
   }
 
-  /** The records stay until the outcome. After a reload, the sends have the same keys, by which the client knows them. */
+  /**
+   * The records stay until the outcome. After a reload, the sends have the same keys, by which the client knows them.
+   */
   async #send(entries: readonly Entry[]): Promise<void> {
     const { channel, thread, message } = entries[0]!;
     const { key, caption, options } = message!;
@@ -181,10 +194,12 @@ export class Files extends Source<readonly Entry[]> implements FileOutbox {
     // Otherwise a reload could find these files without their message, and offer them again.
     await this.#saved.written;
     // A description that cannot be written would fail again at every start.
-    const outcomes = await sendFiles(new ChannelView(channel, call), caption, files, { ...options, thread }).catch((error) => {
-      console.error(error);
-      return [];
-    });
+    const outcomes = await sendFiles(new ChannelView(channel, call), caption, files, { ...options, thread }).catch(
+      (error) => {
+        console.error(error);
+        return [];
+      },
+    );
     if (!outcomes.some(isInterrupted)) this.#saved.remove(entries.map(({ key }) => key));
   }
 
@@ -209,4 +224,10 @@ const isInterrupted = (result: SendOutcome): boolean =>
 
 /** A dropped folder looks like a file until it is read. */
 const isReadable = (file: File): Promise<boolean> =>
-  file.slice(0, 1).arrayBuffer().then(({ byteLength }) => byteLength > 0, () => false);
+  file
+    .slice(0, 1)
+    .arrayBuffer()
+    .then(
+      ({ byteLength }) => byteLength > 0,
+      () => false,
+    );

@@ -5,7 +5,7 @@
  * (pages without https), or if the disk is full, the files last as long as the page.
  */
 
-import { TABLE, settled } from "../base/database.js";
+import { settled, TABLE } from "../base/database.js";
 import type { OutboxFile } from "./outbox-api.js";
 
 /** Browsers may copy a file that is stored. */
@@ -77,8 +77,13 @@ export class Saved {
 
   remove(keys: readonly string[]): void {
     for (const key of keys) this.#unsaved.delete(key);
-    const erase = (table: IDBObjectStore) => keys.flatMap((key) => [table.delete(key), table.delete(key + CONTENT)])[0]!;
-    void this.#inTurn(() => this.#use(erase).finally(() => { for (const key of keys) this.#release(key); }));
+    const erase = (table: IDBObjectStore) =>
+      keys.flatMap((key) => [table.delete(key), table.delete(key + CONTENT)])[0]!;
+    void this.#inTurn(() =>
+      this.#use(erase).finally(() => {
+        for (const key of keys) this.#release(key);
+      }),
+    );
   }
 
   /** Resolves when the changes so far have succeeded or failed. */
@@ -104,7 +109,10 @@ export class Saved {
   }
 
   #inTurn(task: () => Promise<unknown>): Promise<void> {
-    return (this.#writes = this.#writes.then(task).then(() => {}, () => {}));
+    return (this.#writes = this.#writes.then(task).then(
+      () => {},
+      () => {},
+    ));
   }
 
   /** Runs one transaction. The database is closed afterwards, so that no tab keeps another from deleting it. */

@@ -2,10 +2,10 @@
 
 import type { Channel, SendOptions, SendOutcome } from "../api.js";
 import { checkNumber, checkType, demand } from "../base/arguments.js";
+import { FILES, FILES_MAX, Field, ID_BYTES, WAVEFORM_MAX } from "../client/attachment-format.js";
 import type { Attachment } from "../client/attachments.js";
-import { Writer, encodeText, fromHex, varints } from "../wire/bytes.js";
+import { encodeText, fromHex, varints, Writer } from "../wire/bytes.js";
 import { numbered } from "../wire/frames.js";
-import { Field, FILES, FILES_MAX, ID_BYTES, WAVEFORM_MAX } from "../client/attachment-format.js";
 
 /** The 1,024 bytes of all attributes, less those of `reply_to`, `thread` and the headers of `mentions` and `files`. */
 const ROOM = 992;
@@ -14,11 +14,18 @@ const NAME_BYTES = 160;
 const NAME_END = 12;
 
 export async function sendFiles(
-  channel: Pick<Channel, "send">, caption: string, files: readonly Attachment[], options: SendOptions = {},
+  channel: Pick<Channel, "send">,
+  caption: string,
+  files: readonly Attachment[],
+  options: SendOptions = {},
 ): Promise<readonly SendOutcome[]> {
   demand(files, "files", Array.isArray(files) && files.length, "an array with at least one file");
-  const { thread, alsoInChat, mentions = [], attributes = new Map<number, Uint8Array>() } =
-    checkType(options, "options", "object");
+  const {
+    thread,
+    alsoInChat,
+    mentions = [],
+    attributes = new Map<number, Uint8Array>(),
+  } = checkType(options, "options", "object");
   const room = [...attributes.values()].reduce((left, { length }) => left - length - 6, ROOM - 4 * mentions.length);
   const messages: Uint8Array[][] = [];
   for (const file of files) {

@@ -1,7 +1,7 @@
 import type { ConnectOptions, ThrongError } from "../api.js";
 import { checkId, checkNumber, checkType, demand } from "../base/arguments.js";
-import type { Attachment } from "../client/attachments.js";
 import { httpAddressOf, request } from "../base/http.js";
+import type { Attachment } from "../client/attachments.js";
 import { isEncrypted } from "../wire/values.js";
 import type { Link, Transfers, UploadOptions } from "./api.js";
 import { Upload } from "./upload.js";
@@ -41,7 +41,12 @@ export class HttpTransfers implements Transfers {
 
   async upload(channel: string, content: Blob, options: UploadOptions = {}): Promise<Attachment> {
     demand(content, "content", content instanceof Blob && content.size, "a Blob or File that is not empty");
-    demand(channel, "channel", !isEncrypted(checkId(channel, "channel")) || "isEncrypted" in options, "plain; see `encryptedTransfers`");
+    demand(
+      channel,
+      "channel",
+      !isEncrypted(checkId(channel, "channel")) || "isEncrypted" in options,
+      "plain; see `encryptedTransfers`",
+    );
     const upload = new Upload(this.#server, channel, content, checkType(options, "options", "object"));
     await this.#slot(options.signal);
     try {
@@ -93,7 +98,10 @@ export class HttpTransfers implements Transfers {
     const take = ({ expires, files }: LinksAnswer) => {
       kept.renewAt = Math.min(expires, askedAt + LINK_MS) - MARGIN_MS;
       return new Map(
-        files.map(({ id, url, thumbnail_url: small }) => [id, { url: absolute(url), thumbnailUrl: small && absolute(small) }]),
+        files.map(({ id, url, thumbnail_url: small }) => [
+          id,
+          { url: absolute(url), thumbnailUrl: small && absolute(small) },
+        ]),
       );
     };
     const fail = (error: unknown) => {
@@ -108,6 +116,8 @@ export class HttpTransfers implements Transfers {
   async #request<T>(method: string, path: string): Promise<T> {
     const { url, token } = this.#server;
     const ask = async (refused: boolean) => request<T>(url, method, path, undefined, await token({ refused }));
-    return ask(false).catch((error: ThrongError) => (error.rule === "reauthenticate" ? ask(true) : Promise.reject(error)));
+    return ask(false).catch((error: ThrongError) =>
+      error.rule === "reauthenticate" ? ask(true) : Promise.reject(error),
+    );
   }
 }

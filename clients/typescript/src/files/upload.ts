@@ -7,12 +7,12 @@
  */
 
 import type { ConnectOptions, ThrongError } from "../api.js";
-import type { Attachment } from "../client/attachments.js";
 import { failure, thrown } from "../base/errors.js";
 import { httpAddressOf } from "../base/http.js";
+import type { Attachment } from "../client/attachments.js";
 import { encodeText, fromBase64 } from "../wire/bytes.js";
 import type { UploadOptions } from "./api.js";
-import { exchange, type Answer, type Exchange } from "./exchange.js";
+import { type Answer, type Exchange, exchange } from "./exchange.js";
 import { shorten } from "./send.js";
 
 /** The size of a piece, and of the largest file that is sent in one request. */
@@ -58,7 +58,10 @@ export class Upload {
     const { resume, onResumable } = this.options;
     if (resume) {
       try {
-        return await this.#complete(httpAddressOf(`/v1/uploads/${encodeURIComponent(resume)}`, this.server.url), undefined);
+        return await this.#complete(
+          httpAddressOf(`/v1/uploads/${encodeURIComponent(resume)}`, this.server.url),
+          undefined,
+        );
       } catch (error) {
         if ((error as { status?: number }).status !== 404) throw error;
       }
@@ -90,19 +93,26 @@ export class Upload {
 
   /** `offset` is undefined while it is not known how much has arrived. */
   async #fill(address: URL, offset: number | undefined): Promise<void> {
-    const { content, options: { onProgress } } = this;
+    const {
+      content,
+      options: { onProgress },
+    } = this;
     const piece = Math.max(PIECE_BYTES, Math.ceil(content.size / PIECES_MAX));
     let reached = 0;
     const step = async () => {
       const from = offset;
       offset = undefined;
-      const answer = await this.#ask(from === undefined ? { method: "HEAD", address, headers: TUS } : {
-        method: "PATCH",
-        address,
-        headers: { ...TUS, "content-type": "application/offset+octet-stream", "upload-offset": `${from}` },
-        body: content.slice(from, from + piece),
-        onProgress: (bytes) => onProgress?.(from + bytes),
-      });
+      const answer = await this.#ask(
+        from === undefined
+          ? { method: "HEAD", address, headers: TUS }
+          : {
+              method: "PATCH",
+              address,
+              headers: { ...TUS, "content-type": "application/offset+octet-stream", "upload-offset": `${from}` },
+              body: content.slice(from, from + piece),
+              onProgress: (bytes) => onProgress?.(from + bytes),
+            },
+      );
       const next = Number(required(answer, "upload-offset"));
       if (!(next > (from ?? -1) && next <= content.size)) throw thrown(failure("protocol", `the offset is ${next}`));
       if (next > reached) [reached, this.#failures] = [next, 0];
@@ -138,7 +148,8 @@ export class Upload {
 
 function required(answer: Answer, name: string): string {
   const value = answer.header(name);
-  if (value === null) throw thrown(failure("protocol", `the answer has no header ${name}; a proxy may remove it`, "give up"));
+  if (value === null)
+    throw thrown(failure("protocol", `the answer has no header ${name}; a proxy may remove it`, "give up"));
   return value;
 }
 

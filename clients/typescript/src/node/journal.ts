@@ -2,16 +2,18 @@
  * Texts by key in one file. Each line is one write: a checksum, a space, and its changes as JSON.
  *
  * Every line is synced before the next one begins, so a crash can damage only the last line, whose write was never
- * confirmed. A new file with the present texts replaces the old one at the start and the end, when it has grown too much,
- * and some time after a write, because earlier lines may have deleted messages and tokens.
+ * confirmed. A new file with the present texts replaces the old one at the start and the end, when it has grown too
+ * much, and some time after a write, because earlier lines may have deleted messages and tokens.
  */
 
 import { createHash } from "node:crypto";
-import { open, readFile, rename, rm, type FileHandle } from "node:fs/promises";
+import { type FileHandle, open, readFile, rename, rm } from "node:fs/promises";
 import { join } from "node:path";
 import type { StoreChange } from "../stores/custom-store.js";
 
-/** The file may grow to twice its size after the last replacement, plus this. Replacing then at most triples the writes. */
+/**
+ * The file may grow to twice its size after the last replacement, plus this. Replacing then at most triples the writes.
+ */
 const SLACK_BYTES = 1024 * 1024;
 /** Old lines stay for 10 s, or for a minute per megabyte of the file: replacing them writes at most 17 KB a second. */
 const PURGE_MS_MIN = 10_000;

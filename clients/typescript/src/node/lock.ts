@@ -26,7 +26,10 @@ const listen = (path: string): Promise<Server> =>
 
 const isAlive = (path: string): Promise<boolean> =>
   new Promise((resolve) => {
-    const socket = connect(path, () => { socket.destroy(); resolve(true); });
+    const socket = connect(path, () => {
+      socket.destroy();
+      resolve(true);
+    });
     socket.on("error", ({ code }: NodeJS.ErrnoException) => resolve(code !== "ECONNREFUSED" && code !== "ENOENT"));
   });
 
@@ -63,7 +66,9 @@ export async function lock(folder: string): Promise<() => Promise<void>> {
 
 /** On Windows, the name of a pipe is taken as long as its process lives. */
 async function lockByPipe(folder: string): Promise<() => Promise<void>> {
-  const name = createHash("sha256").update(await realpath(folder)).digest("hex");
+  const name = createHash("sha256")
+    .update(await realpath(folder))
+    .digest("hex");
   const server = await listen(`\\\\.\\pipe\\throng-${name}`).catch(() => Promise.reject(inUse(folder)));
   return async () => void server.close();
 }

@@ -2,10 +2,10 @@
 
 import type { Account, DeviceId, Store } from "../api.js";
 import { checkType } from "../base/arguments.js";
-import { RETIRED, TABLE, nameOf, open, settled } from "../base/database.js";
+import { nameOf, open, RETIRED, settled, TABLE } from "../base/database.js";
 import type { Engine } from "../engine/engine.js";
-import { SavedRecords, inherit, type Disk } from "./records.js";
 import type { Backend, Emit, Entry } from "../engine/store.js";
+import { type Disk, inherit, SavedRecords } from "./records.js";
 import { Tabs } from "./tabs.js";
 
 async function read(database: IDBDatabase): Promise<Map<string, unknown>> {
@@ -69,7 +69,8 @@ class IndexedRecords implements Disk {
 
 /** See {@link import("../index.js").browserStore}. */
 export function browserStore(owner: DeviceId | Pick<Account, "device" | "before">): Store | undefined {
-  const { device, before } = typeof owner === "string" ? { device: owner, before: [] } : checkType(owner, "account", "object");
+  const { device, before } =
+    typeof owner === "string" ? { device: owner, before: [] } : checkType(owner, "account", "object");
   if (!globalThis.indexedDB) return undefined;
   const share = (start: (emit: Emit) => Engine, emit: Emit): Backend => new Tabs(nameOf(device), start, emit);
   // Without locks, which need https, tabs cannot agree on who uses the store.

@@ -3,13 +3,15 @@
 import type { Store } from "../api.js";
 import { mistake } from "../base/errors.js";
 import { mirror } from "../connection/gateways.js";
-import { SavedRecords, type Disk } from "./records.js";
 import type { Entry, Logins, Records } from "../engine/store.js";
+import { type Disk, SavedRecords } from "./records.js";
 
 /** A key with its new text. `undefined` deletes the key. */
 export type StoreChange = readonly [key: string, value: string | undefined];
 
-/** Keeps texts by key, for one device. The texts include tokens and messages. Only one process may use them at a time. */
+/**
+ * Keeps texts by key, for one device. The texts include tokens and messages. Only one process may use them at a time.
+ */
 export interface StoreBackend {
   /** Returns all keys with their texts. Called once. */
   read(): Promise<Iterable<readonly [key: string, value: string]>>;
@@ -43,7 +45,8 @@ function replace(this: Record<string, unknown>, key: string): unknown {
 
 function revive(_: string, found: { $?: string; value: never } | null): unknown {
   if (found?.$ === "bytes") return Uint8Array.from(atob(found.value), (character) => character.charCodeAt(0));
-  if (found?.$ === "map") return new Map((found.value as [unknown, unknown][]).map(([key, to]) => [key, to ?? undefined]));
+  if (found?.$ === "map")
+    return new Map((found.value as [unknown, unknown][]).map(([key, to]) => [key, to ?? undefined]));
   return found?.$ === "bigint" ? BigInt(found.value) : found;
 }
 

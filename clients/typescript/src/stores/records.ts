@@ -1,9 +1,9 @@
 /** The records in a store, and when they are written. Pages without a store do not load this. */
 
+import { disowned } from "../base/errors.js";
+import { SAVE_MS, SAVED_EVENTS } from "../base/limits.js";
 import type { Chan, Facts } from "../engine/channel.js";
 import type { Engine, Meta } from "../engine/engine.js";
-import { disowned } from "../base/errors.js";
-import { SAVED_EVENTS, SAVE_MS } from "../base/limits.js";
 import type { Send } from "../engine/outbox.js";
 import type { Entry, Records } from "../engine/store.js";
 
@@ -100,7 +100,9 @@ const under = <T>(records: Map<string, unknown>, prefix: string) =>
 
 /** The unsent messages, in the order in which they were written. */
 const sendsIn = (records: Map<string, unknown>): Send[] =>
-  under<Send>(records, "s/").map(([, send]) => revive(send)).sort((a, b) => a.id - b.id || a.time - b.time);
+  under<Send>(records, "s/")
+    .map(([, send]) => revive(send))
+    .sort((a, b) => a.id - b.id || a.time - b.time);
 
 /**
  * The unsent messages in the records of another device. A channel recognises repeated messages of one device only.

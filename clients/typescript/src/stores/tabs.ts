@@ -8,10 +8,10 @@
  * repeat their open calls there; the engine answers a repeated call like the first one.
  */
 
+import { closed, type Failure, thrown } from "../base/errors.js";
+import { TAB_ANSWER_MS } from "../base/limits.js";
 import { tally } from "../engine/activity.js";
 import type { Calls, Engine } from "../engine/engine.js";
-import { closed, thrown, type Failure } from "../base/errors.js";
-import { TAB_ANSWER_MS } from "../base/limits.js";
 import type { Backend, Emit, Update } from "../engine/store.js";
 import { randomHex } from "../wire/bytes.js";
 

@@ -11,7 +11,9 @@ export interface ThreadSnapshot {
   readonly from: number;
   readonly hasOlder: boolean;
   readonly hasNewer: boolean;
-  /** What `moveTo` was called with; `Infinity` for the end. A new object for each move, and undefined before the first. */
+  /**
+   * What `moveTo` was called with; `Infinity` for the end. A new object for each move, and undefined before the first.
+   */
   readonly anchor: { readonly seq: number } | undefined;
 }
 

@@ -28,7 +28,10 @@ export class Followed implements FollowedThreads {
   #ownTimer: Timer;
   #markTimer: Timer;
 
-  constructor(private readonly client: Client, private readonly accounts: Pick<AccountsApi, "request">) {}
+  constructor(
+    private readonly client: Client,
+    private readonly accounts: Pick<AccountsApi, "request">,
+  ) {}
 
   readonly subscribe = (listener: () => void): (() => void) => {
     const own = () => listener();
@@ -49,10 +52,12 @@ export class Followed implements FollowedThreads {
     const asked = ++this.#asked;
     clearTimeout(this.#loadTimer);
     [this.#loadTimer, this.#loadedAt] = [undefined, Date.now()];
-    const { threads } = await this.accounts.request<{ threads: FollowedThread[] }>("GET", "/v1/threads").catch((error) => {
-      if ((error as ThrongError).rule === "retry") this.#loadSoon(RETRY_MS);
-      throw error;
-    });
+    const { threads } = await this.accounts
+      .request<{ threads: FollowedThread[] }>("GET", "/v1/threads")
+      .catch((error) => {
+        if ((error as ThrongError).rule === "retry") this.#loadSoon(RETRY_MS);
+        throw error;
+      });
     if (asked < this.#taken) return;
     [this.#taken, this.#rows] = [asked, threads];
     for (const { channel, first, read, unread } of threads) {
@@ -82,9 +87,17 @@ export class Followed implements FollowedThreads {
   }
 
   #watch(): void {
-    const { channels: { snapshot: channels }, state: { snapshot: { status } } } = this.client;
+    const {
+      channels: { snapshot: channels },
+      state: {
+        snapshot: { status },
+      },
+    } = this.client;
     const unread = channels.filter(({ unreadReplies }) => unreadReplies);
-    const counts = [status, ...unread.map((info) => `${info.id} ${info.unreadReplies} ${info.replyMentions}`).sort()].join();
+    const counts = [
+      status,
+      ...unread.map((info) => `${info.id} ${info.unreadReplies} ${info.replyMentions}`).sort(),
+    ].join();
     const own = channels.flatMap(({ id, last }) => (last?.own && last.thread ? `${id} ${last.seq}` : [])).sort();
     if (counts !== this.#counts) this.#loadSoon();
     if (this.#counts && own.some((reply) => !this.#own.includes(reply))) {
@@ -98,7 +111,10 @@ export class Followed implements FollowedThreads {
   #loadSoon(pause = LOAD_MS): void {
     // The next connection loads the list in any case.
     if (!this.#listeners.size || this.client.state.snapshot.status !== "online") return;
-    this.#loadTimer ??= setTimeout(() => this.refresh().catch(() => {}), Math.max(this.#loadedAt + pause - Date.now(), 0));
+    this.#loadTimer ??= setTimeout(
+      () => this.refresh().catch(() => {}),
+      Math.max(this.#loadedAt + pause - Date.now(), 0),
+    );
   }
 
   #sendSoon(path: string): void {

@@ -20,14 +20,20 @@ export class Pages {
   /** How many events of the channel the next page is expected to cover. */
   #span = SPAN_MIN;
 
-  constructor(private readonly client: ClientView, private readonly id: string, private readonly first: number) {}
+  constructor(
+    private readonly client: ClientView,
+    private readonly id: string,
+    private readonly first: number,
+  ) {}
 
   /** The replies before an event, or the newest ones. */
   async before(seq = 0): Promise<Page> {
     const { client, id, first } = this;
     const { head } = client.channel(id).info.snapshot;
     const page = await client.call("listed", id, { selection: Selection.Thread, first, before: seq });
-    const events = page.events.map((event) => (event.sender === client.user ? { ...event, own: true } : event)).reverse();
+    const events = page.events
+      .map((event) => (event.sender === client.user ? { ...event, own: true } : event))
+      .reverse();
     const asOf = events[0]?.asOf ?? head;
     return { events, from: (page.more && events[0]?.seq) || 0, asOf, isEnd: !seq || seq > asOf };
   }

@@ -4,14 +4,21 @@ import type { Channel } from "../api.js";
 import { checkNumber } from "../base/arguments.js";
 import type { ClientView } from "../client/client.js";
 import { eventAt } from "../client/messages.js";
-import type { Event } from "../engine/timeline.js";
 import { withChanges } from "../client/window.js";
+import type { Event } from "../engine/timeline.js";
 import type { ThreadSnapshot, ThreadWindow } from "./api.js";
 import { REPLIES_MAX } from "./limits.js";
-import { Pages, type Page } from "./pages.js";
+import { type Page, Pages } from "./pages.js";
 
 export class Replies implements ThreadWindow {
-  snapshot: ThreadSnapshot = { root: undefined, replies: [], from: 0, hasOlder: false, hasNewer: false, anchor: undefined };
+  snapshot: ThreadSnapshot = {
+    root: undefined,
+    replies: [],
+    from: 0,
+    hasOlder: false,
+    hasNewer: false,
+    anchor: undefined,
+  };
   readonly #channel: Channel;
   readonly #pages: Pages;
   readonly #listeners = new Set<() => void>();
@@ -29,7 +36,11 @@ export class Replies implements ThreadWindow {
   #isLoading = false;
   readonly #running = new Map<string, Promise<void>>();
 
-  constructor(private readonly client: ClientView, id: string, private readonly first: number) {
+  constructor(
+    private readonly client: ClientView,
+    id: string,
+    private readonly first: number,
+  ) {
     this.#channel = client.channel(id);
     this.#pages = new Pages(client, id, checkNumber(first, "first"));
   }
@@ -89,11 +100,15 @@ export class Replies implements ThreadWindow {
     if (!isPossible || this.#isLoading) return Promise.resolve();
     const loads = this.#loads;
     const key = `${name} ${loads}`;
-    const running = this.#running.get(key) ?? task().finally(() => this.#running.delete(key)).then((take) => {
-      if (loads !== this.#loads) return;
-      take();
-      this.#update();
-    });
+    const running =
+      this.#running.get(key) ??
+      task()
+        .finally(() => this.#running.delete(key))
+        .then((take) => {
+          if (loads !== this.#loads) return;
+          take();
+          this.#update();
+        });
     this.#running.set(key, running);
     return running;
   }
@@ -135,9 +150,14 @@ export class Replies implements ThreadWindow {
     const newest = this.#newest;
     const end = newest.at(-1)?.seq ?? 0;
     if ((newest[0]?.seq ?? 0) > this.#asOf + 1) {
-      // The newest events have skipped a gap, which may have had replies and deletions. A failure waits for the next change.
+      // The newest events have skipped a gap, which may have had replies and deletions. A failure waits for the next
+      // change.
       const isDue = !this.#isLoading && !this.#channel.events.snapshot.loading;
-      if (isDue) this.#load(this.#held).then(() => this.#update(), () => {});
+      if (isDue)
+        this.#load(this.#held).then(
+          () => this.#update(),
+          () => {},
+        );
     } else if (end >= this.#asOf) {
       const missed = newest.filter(({ seq }) => seq > this.#asOf);
       this.#events = withChanges(this.#events, { events: missed }) as readonly Event[];
@@ -156,7 +176,10 @@ export class Replies implements ThreadWindow {
     let replies: readonly Event[] = this.#events.filter((event) => event !== root);
     const excess = replies.length - REPLIES_MAX;
     if (excess > 0) {
-      const start = Math.min(Math.max(replies.findLastIndex(({ seq }) => seq <= this.#held) - REPLIES_MAX / 2, 0), excess);
+      const start = Math.min(
+        Math.max(replies.findLastIndex(({ seq }) => seq <= this.#held) - REPLIES_MAX / 2, 0),
+        excess,
+      );
       replies = replies.slice(start, start + REPLIES_MAX);
       this.#events = root ? [root, ...replies] : replies;
       if (start) this.#from = replies[0]!.seq;
@@ -165,7 +188,14 @@ export class Replies implements ThreadWindow {
     const before = this.snapshot;
     const isSame = before.replies.length === replies.length && before.replies.every((one, at) => one === replies[at]);
     const [from, anchor] = [this.#from, this.#anchor];
-    const next = { root, replies: isSame ? before.replies : replies, from, hasOlder: from > 0, hasNewer: !this.#isEnd, anchor };
+    const next = {
+      root,
+      replies: isSame ? before.replies : replies,
+      from,
+      hasOlder: from > 0,
+      hasNewer: !this.#isEnd,
+      anchor,
+    };
     if (Object.entries(next).every(([key, value]) => value === before[key as keyof ThreadSnapshot])) return;
     this.snapshot = next;
     for (const listener of [...this.#listeners]) listener();

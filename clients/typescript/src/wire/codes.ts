@@ -38,8 +38,18 @@ export const RULES: readonly Rule[] = ["retry", "retry", "reauthenticate", "give
 
 /** Labels of the codes from BODY_TOO_LARGE on. The client repeats requests after all others: callers never see them. */
 const LABELS = [
-  "body_too_large", "unsupported", "not_found", "conflict", "unknown_outcome", "too_many_inflight", "limit", "stale_epoch",
-  "forbidden", "no_target", "unchanged", "stale_keys",
+  "body_too_large",
+  "unsupported",
+  "not_found",
+  "conflict",
+  "unknown_outcome",
+  "too_many_inflight",
+  "limit",
+  "stale_epoch",
+  "forbidden",
+  "no_target",
+  "unchanged",
+  "stale_keys",
 ];
 export const labelOf = (code: number): string => LABELS[code - Code.BODY_TOO_LARGE] ?? `code_${code}`;
 
@@ -48,7 +58,13 @@ export const isOutcomeOpen = (code: number): boolean =>
   ![Code.BUSY, Code.RATE_LIMITED, Code.OUT_OF_ORDER, Code.TOO_MANY_INFLIGHT].includes(code);
 
 const GIVE_UP = [
-  Code.NORMAL, Code.PROTOCOL, Code.BAD_UTF8, Code.FRAME_TOO_LARGE, Code.VERSION, Code.REPLACED, Code.ALREADY_AUTHENTICATED,
+  Code.NORMAL,
+  Code.PROTOCOL,
+  Code.BAD_UTF8,
+  Code.FRAME_TOO_LARGE,
+  Code.VERSION,
+  Code.REPLACED,
+  Code.ALREADY_AUTHENTICATED,
 ];
 
 /** The rule for a transport that closed with only a code (W-ERR-3). All labelled codes but one are final. */
@@ -59,11 +75,19 @@ export function ruleOf(code: number): RuleNo {
 }
 
 /** Close codes of WebSockets. From `Private` on, they are `Private` plus a {@link Code} (W-WS-6). */
-export const enum WebSocketCode { Normal = 1000, Protocol = 1002, BadData = 1007, TooLarge = 1009, Private = 4000 }
+export const enum WebSocketCode {
+  Normal = 1000,
+  Protocol = 1002,
+  BadData = 1007,
+  TooLarge = 1009,
+  Private = 4000,
+}
 
 /** The code of a WebSocket that closed without CLOSE. Unknown ones mostly come from proxies on the way. */
 export function codeOfWebSocket(code: number): number {
   if (code >= WebSocketCode.Private) return code - WebSocketCode.Private;
   // With these, a server refuses what the client sent (W-WS-6).
-  return [WebSocketCode.Protocol, WebSocketCode.BadData, WebSocketCode.TooLarge].includes(code) ? Code.PROTOCOL : Code.GOING_AWAY;
+  return [WebSocketCode.Protocol, WebSocketCode.BadData, WebSocketCode.TooLarge].includes(code)
+    ? Code.PROTOCOL
+    : Code.GOING_AWAY;
 }

@@ -8,7 +8,13 @@ const keyPackage = bytes(768);
 const piece = { id: wide, pieces: varint32, commitBytes: varint32, added: list(800, varint32), data };
 
 export const ENCRYPTION_LAYOUTS = {
-  ENROLL: layout(0x25, { replaces: flag(1), request, batch: varint, lastResort: keyPackage, packages: list(16, keyPackage) }),
+  ENROLL: layout(0x25, {
+    replaces: flag(1),
+    request,
+    batch: varint,
+    lastResort: keyPackage,
+    packages: list(16, keyPackage),
+  }),
   DEVICES: layout(0x26, { request, user: id }),
   CLAIM: layout(0x27, { request, user: id, known: list(20, varint32) }),
   KEYS: layout(0x28, { request, channel: id, key: varint32 }),
@@ -16,9 +22,20 @@ export const ENCRYPTION_LAYOUTS = {
   READ_COMMIT: layout(0x2a, { request, channel: id, keyEpoch: varint, piece: varint32 }),
   ARCHIVE: layout(0x2b, { request, segment: data }),
   READ_ARCHIVE: layout(0x2c, { request, from: varint }),
-  DEVICE_LIST: layout(0x66, { request, userKey: bytes(32), devices: list(20, struct({ device, stock: varint32, package: keyPackage })) }),
+  DEVICE_LIST: layout(0x66, {
+    request,
+    userKey: bytes(32),
+    devices: list(20, struct({ device, stock: varint32, package: keyPackage })),
+  }),
   KEY_STATE: layout(0x68, {
-    stale: flag(1), request, keyEpoch: varint, oldest: varint, changes: varint, head: varint, firstEpoch: varint, firstSeq: varint,
+    stale: flag(1),
+    request,
+    keyEpoch: varint,
+    oldest: varint,
+    changes: varint,
+    head: varint,
+    firstEpoch: varint,
+    firstSeq: varint,
     members: list(250, struct({ user: id, changed: oneOf([false, true]) })),
   }),
   COMMIT_PIECE: layout(0x6a, { request, ...piece }),

@@ -5,7 +5,7 @@
  * so a field may set flags when it is written.
  */
 
-import { Writer, check, encodeText, fromHex, toHex, type Reader, type Wide } from "./bytes.js";
+import { check, encodeText, fromHex, type Reader, toHex, type Wide, Writer } from "./bytes.js";
 import { Bits, bitsOf } from "./values.js";
 
 export interface Field<T> {
@@ -47,7 +47,9 @@ export function struct<S extends Shape>(shape: S, valid?: (values: Values<S>) =>
 }
 
 export const layout = <S extends Shape>(
-  type: number, shape: S, valid?: (values: Values<S>) => boolean,
+  type: number,
+  shape: S,
+  valid?: (values: Values<S>) => boolean,
 ): Layout<Values<S>> => ({ type, ...struct(shape, valid) });
 
 const number = (max?: number): Field<number> => ({ read: (r) => r.varint(max), write: (w, v) => w.varint(v) });

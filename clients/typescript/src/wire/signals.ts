@@ -9,5 +9,9 @@ export const SIGNAL_LAYOUTS = {
   SIGNAL: layout(0x22, { request: varint, ...signal }),
   CALL: layout(0x23, { ...call, action: oneOf(["start", "join", "leave"]), call: varint, party: varint32 }),
   SIGNALED: layout(0x4c, signal),
-  CALL_STATE: layout(0x63, { ...call, call: varint, participants: list(4, struct({ user: id, device, party: varint32 })) }),
+  CALL_STATE: layout(0x63, {
+    ...call,
+    call: varint,
+    participants: list(4, struct({ user: id, device, party: varint32 })),
+  }),
 };

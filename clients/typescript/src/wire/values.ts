@@ -32,7 +32,12 @@ export const USER_BYTES = 16;
 export const MEMBERSHIP_BYTES = 20;
 
 /** Attributes whose value is the number of an event, or several numbers. */
-export const enum Attribute { Target = 1, Thread, ReplyTo, Mentions }
+export const enum Attribute {
+  Target = 1,
+  Thread,
+  ReplyTo,
+  Mentions,
+}
 /** The attribute of a message that began a call. */
 export const CALL_ATTRIBUTE = 8;
 /** Follows the number in {@link Attribute.Thread} if the reply is also in the chat. */
@@ -52,21 +57,55 @@ export const enum Bits {
 }
 
 /** What an ERROR is about. */
-export const enum Scope { Session, Request, Send }
+export const enum Scope {
+  Session,
+  Request,
+  Send,
+}
 /** What a RESET is about. */
-export const enum About { Channel, Inbox, Subscription }
+export const enum About {
+  Channel,
+  Inbox,
+  Subscription,
+}
 /** How recent the answer to a FETCH must be. */
-export const enum Freshness { Stale, AtLeast, Linearizable }
+export const enum Freshness {
+  Stale,
+  AtLeast,
+  Linearizable,
+}
 /** Who MEMBERS lists. `All` includes former members. */
-export const enum MemberList { Present, Banned, All }
+export const enum MemberList {
+  Present,
+  Banned,
+  All,
+}
 /** What MODERATE does. */
-export const enum Measure { Role, Mute, Ban }
+export const enum Measure {
+  Role,
+  Mute,
+  Ban,
+}
 /** What a role event reports about a member. */
-export const enum Restriction { None, Muted, Banned }
+export const enum Restriction {
+  None,
+  Muted,
+  Banned,
+}
 /** Which events LIST returns. */
-export const enum Selection { Pinned, Thread, Since }
+export const enum Selection {
+  Pinned,
+  Thread,
+  Since,
+}
 /** What FLAG sets. */
-export const enum Flag { Notify = 1, MutedUntil, Archived, Unread, Accepted }
+export const enum Flag {
+  Notify = 1,
+  MutedUntil,
+  Archived,
+  Unread,
+  Accepted,
+}
 
 /** The bits of `state` in a row of the inbox. */
 export const enum RowState {

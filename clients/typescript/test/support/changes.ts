@@ -74,7 +74,9 @@ export class Changes {
         return +target! === seq && count ? [{ emoji: emoji!, count, own: members.has(reader) }] : [];
       });
       const replies = this.replies.get(seq) ?? 0;
-      return by || replies || reactions.length ? [{ seq, state, by, replies, reactions: state === "erased" ? [] : reactions }] : [];
+      return by || replies || reactions.length
+        ? [{ seq, state, by, replies, reactions: state === "erased" ? [] : reactions }]
+        : [];
     });
   }
 }

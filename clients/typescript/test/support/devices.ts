@@ -1,15 +1,16 @@
 /** Devices with encryption, and a real server for them. */
 
+import { userId } from "../../src/base/ids.js";
 import type { ClientView } from "../../src/client/client.js";
-import { createStore, type StoreBackend } from "../../src/stores/custom-store.js";
 import { encryption } from "../../src/encryption/index.js";
 import { keysOf } from "../../src/encryption/keys.js";
-import { userId } from "../../src/base/ids.js";
-import { connect, type Channel, type ChannelEvent, type Client } from "../../src/index.js";
+import { type Channel, type ChannelEvent, type Client, connect } from "../../src/index.js";
+import { createStore, type StoreBackend } from "../../src/stores/custom-store.js";
 import { Throng } from "./throng.js";
 
 export const idOf = (name: string) => userId("throng", name);
-export const messagesIn = ({ events }: Channel): readonly ChannelEvent[] => events.snapshot.events.filter(({ kind }) => kind === "message");
+export const messagesIn = ({ events }: Channel): readonly ChannelEvent[] =>
+  events.snapshot.events.filter(({ kind }) => kind === "message");
 export const textsIn = (chat: Channel) => messagesIn(chat).map(({ text, unreadable }) => unreadable ?? text);
 
 export class Scene {
@@ -25,7 +26,10 @@ export class Scene {
     const options = { url: this.server.url, token: async () => token };
     const client = connect({ ...options, encryption, store: backend && (await createStore(backend)) });
     this.#clients.push(client);
-    const watch = (id: string) => { client.channel(id).events.subscribe(() => {}); return client.channel(id); };
+    const watch = (id: string) => {
+      client.channel(id).events.subscribe(() => {});
+      return client.channel(id);
+    };
     const permit = (ago = 0) => this.server.permit(name, device, ago);
     return { client, keys: keysOf(client), id: await idOf(name), device, options, watch, permit };
   }

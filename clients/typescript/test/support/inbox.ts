@@ -1,10 +1,10 @@
 /** An inbox with many channels, and how a new device shows it. */
 
 import type { ConnectOptions } from "../../src/api.js";
-import { connect } from "../../src/index.js";
 import { userId } from "../../src/base/ids.js";
+import { connect } from "../../src/index.js";
 import { encodeText } from "../../src/wire/bytes.js";
-import { decode, encode, split, type Fields, type Frame, type FrameName } from "../../src/wire/frames.js";
+import { decode, encode, type Fields, type Frame, type FrameName, split } from "../../src/wire/frames.js";
 import type { Throng } from "./throng.js";
 import { until, untilIs } from "./until.js";
 
@@ -106,7 +106,11 @@ export class Crowd {
     const first = this.#last + 1;
     this.#last += rounds * count;
     const send = (writer: Session, at: number) =>
-      writer.ask(`${first + at}`, "PUBLISH", { ...fields, clientMsgId: first + at, channel: this.#groups[at % count]! });
+      writer.ask(`${first + at}`, "PUBLISH", {
+        ...fields,
+        clientMsgId: first + at,
+        channel: this.#groups[at % count]!,
+      });
     await Promise.all(this.#writers.map((writer) => forEach(rounds * count, (at) => send(writer, at))));
   }
 
@@ -144,7 +148,11 @@ export interface FirstScreen {
 
 /** Connects a new device and waits until it shows `count` channels with their last messages. */
 export async function firstScreen(
-  server: Throng, user: string, device: number, count: number, isHttpBlocked = false,
+  server: Throng,
+  user: string,
+  device: number,
+  count: number,
+  isHttpBlocked = false,
 ): Promise<FirstScreen> {
   const token = server.token(user, device);
   let [requests, downloads, bytes] = [0, 0, 0];

@@ -1,5 +1,5 @@
-import { SavedRecords } from "../../src/stores/records.js";
 import type { Entry, Records } from "../../src/engine/store.js";
+import { SavedRecords } from "../../src/stores/records.js";
 
 /** A store that outlives its client. Writes of a client that has crashed are lost. */
 export class Disk {

@@ -4,7 +4,7 @@
  */
 
 import { EventEmitter, once } from "node:events";
-import { Reader, Writer, decodeText, encodeText } from "../../src/wire/bytes.js";
+import { decodeText, encodeText, Reader, Writer } from "../../src/wire/bytes.js";
 import { bytes } from "../../src/wire/fields.js";
 import { decode, split } from "../../src/wire/frames.js";
 import type { FakeServer } from "./server.js";
@@ -38,7 +38,8 @@ export class FakePolls {
     const frames = reader.take(reader.left).slice();
     const names = split(frames, 2 ** 20).map((payload) => decode(payload)!.name);
     if (!this.#server.isUp || names.length > 16) return [502, new Uint8Array()];
-    const session = isPoll && !lists ? await this.#open(token) : isPoll ? this.#sessions[+lists!] : this.#byToken.get(token);
+    const session =
+      isPoll && !lists ? await this.#open(token) : isPoll ? this.#sessions[+lists!] : this.#byToken.get(token);
     if (session?.socket.readyState !== 1) return [502, new Uint8Array()];
     this.#byToken.set(token, session);
     session.socket.send(frames);

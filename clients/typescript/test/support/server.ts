@@ -6,11 +6,11 @@
 import { createHash } from "node:crypto";
 import type { ChannelInfo } from "../../src/api.js";
 import { isThreadOnly, numberIn } from "../../src/engine/changes.js";
-import { Reader, Writer, decodeText, varints } from "../../src/wire/bytes.js";
-import { RuleNo } from "../../src/wire/codes.js";
-import { decode, encode, numbered, split, type Fields, type Frame, type FrameName } from "../../src/wire/frames.js";
-import { About, Attribute, Flag, Kind, Scope } from "../../src/wire/values.js";
 import type { Wired } from "../../src/engine/timeline.js";
+import { decodeText, Reader, varints, Writer } from "../../src/wire/bytes.js";
+import { RuleNo } from "../../src/wire/codes.js";
+import { decode, encode, type Fields, type Frame, type FrameName, numbered, split } from "../../src/wire/frames.js";
+import { About, Attribute, Flag, Kind, Scope } from "../../src/wire/values.js";
 import { Changes } from "./changes.js";
 import { serveHosts } from "./hosts.js";
 
@@ -83,7 +83,10 @@ class FakeSocket {
   onclose: ((event: { code: number; reason: string }) => void) | null = null;
   session: FakeSession;
 
-  constructor(server: FakeServer, readonly url: string) {
+  constructor(
+    server: FakeServer,
+    readonly url: string,
+  ) {
     this.session = new FakeSession(this);
     setImmediate(() => {
       if (!server.isUp) return this.session.lose();
@@ -145,7 +148,8 @@ export class FakeServer {
     const now = Date.now();
     session.debt = Math.max(session.debt - ((now - session.chargedAt) * this.rate) / 1000, 0) + 1;
     session.chargedAt = now;
-    if (session.debt > this.burst + 2) session.send("CLOSE", { code: 42, rule: 3, retryAfterMs: 0, reason: "too fast" });
+    if (session.debt > this.burst + 2)
+      session.send("CLOSE", { code: 42, rule: 3, retryAfterMs: 0, reason: "too fast" });
   }
 
   get session(): FakeSession {
@@ -160,8 +164,16 @@ export class FakeServer {
 
   make(id: string, class_: ChannelInfo["class"], users: string[]): Channel {
     const channel: Channel = {
-      id, class: class_, members: [], events: [], sends: new Map(), read: new Map(), flags: new Map(),
-      changes: new Changes(), typing: new Set(), settings: new Map(),
+      id,
+      class: class_,
+      members: [],
+      events: [],
+      sends: new Map(),
+      read: new Map(),
+      flags: new Map(),
+      changes: new Changes(),
+      typing: new Set(),
+      settings: new Map(),
     };
     this.channels.set(id, channel);
     for (const user of users) this.join(channel, user);
@@ -183,13 +195,20 @@ export class FakeServer {
 
   /** Stores a reply that is only in its thread. */
   reply(channel: Channel, name: string, first: number, text: string, isSilent = false): void {
-    const [sender, attributes] = [channel.members.indexOf(userOf(name)) + 1, new Map([[Attribute.Thread, varints(first)]])];
+    const [sender, attributes] = [
+      channel.members.indexOf(userOf(name)) + 1,
+      new Map([[Attribute.Thread, varints(first)]]),
+    ];
     this.store(channel, { kind: Kind.Message, sender, body: Buffer.from(text), attributes }, isSilent);
   }
 
   store(channel: Channel, event: Stored, isSilent = false): Wired {
     const wired: Wired = {
-      seq: channel.events.length + 1, ts: this.time++, origin: undefined, attributes: new Map(), ...event,
+      seq: channel.events.length + 1,
+      ts: this.time++,
+      origin: undefined,
+      attributes: new Map(),
+      ...event,
     };
     channel.events.push(wired);
     channel.changes.take(wired);
@@ -200,7 +219,8 @@ export class FakeServer {
       for (const session of isSilent ? [] : this.sessions) {
         if (session.user !== user || session.socket.readyState !== 1) continue;
         const { id } = channel;
-        if (session.subscriptions.has(id)) session.send("DELIVER", { channel: id, ...this.seenBy(user, channel, wired) });
+        if (session.subscriptions.has(id))
+          session.send("DELIVER", { channel: id, ...this.seenBy(user, channel, wired) });
         else session.send("LAGGED", { all: false, channel: id, head: wired.seq });
       }
     }
@@ -246,15 +266,26 @@ export class FakeServer {
       const { members, events, class: kind } = channel;
       const read = channel.read.get(user)!;
       const isOwn = (event: Wired) => isCounted(event) && event.seq > read && members[event.sender - 1] === user;
-      const isMention = (event: Wired) => event.seq > read && members[event.sender - 1] !== user &&
+      const isMention = (event: Wired) =>
+        event.seq > read &&
+        members[event.sender - 1] !== user &&
         !isThreadOnly(event.attributes) &&
         event.attributes.get(Attribute.Mentions)?.some((member) => !member || members[member - 1] === user);
       return {
-        channel: id, state: +!members.includes(user) | (channel.flags.get(user) ?? 0), class: kind,
+        channel: id,
+        state: +!members.includes(user) | (channel.flags.get(user) ?? 0),
+        class: kind,
         peer: kind === "direct" ? (members.find((other) => other !== user) ?? user) : undefined,
-        head: events.length, messages: this.messages(channel), read, readMessages: this.messages(channel, read),
-        own: events.filter(isOwn).length, mentions: events.filter(isMention).length, mutedUntil: 0, userSeq,
-        replies: 0, replyMentions: 0,
+        head: events.length,
+        messages: this.messages(channel),
+        read,
+        readMessages: this.messages(channel, read),
+        own: events.filter(isOwn).length,
+        mentions: events.filter(isMention).length,
+        mutedUntil: 0,
+        userSeq,
+        replies: 0,
+        replyMentions: 0,
       };
     });
   }
@@ -284,10 +315,22 @@ export class FakeServer {
         session.user = userOf(name!);
         session.device = device!.padStart(16, "0");
         return session.send("WELCOME", {
-          version: 1, versionMax: 1, server: "fake", user: session.user, device: session.device, heartbeatMs: 5000,
-          bodyMax: 65_536, frameMax: 69_632, inflightMax: 16, requestsMax: 64, subscriptionsMax: 1024,
-          rate: this.rate, burst: this.burst,
-          epoch: this.epoch, timeMs: this.time, ticket: new Uint8Array(),
+          version: 1,
+          versionMax: 1,
+          server: "fake",
+          user: session.user,
+          device: session.device,
+          heartbeatMs: 5000,
+          bodyMax: 65_536,
+          frameMax: 69_632,
+          inflightMax: 16,
+          requestsMax: 64,
+          subscriptionsMax: 1024,
+          rate: this.rate,
+          burst: this.burst,
+          epoch: this.epoch,
+          timeMs: this.time,
+          ticket: new Uint8Array(),
         });
       }
       case "PING":
@@ -359,7 +402,11 @@ export class FakeServer {
         }
         session.subscriptions.add(channel);
         return session.send("SUBSCRIBED", {
-          request, channel, head, messages: this.messages(mine), member: mine.members.indexOf(user) + 1,
+          request,
+          channel,
+          head,
+          messages: this.messages(mine),
+          member: mine.members.indexOf(user) + 1,
         });
       }
       case "UNSUBSCRIBE":
@@ -372,16 +419,28 @@ export class FakeServer {
         const { length: head } = mine.events;
         const first = events[0]?.seq ?? 0;
         const messages = this.messages(mine, first ? first - 1 : head);
-        return session.send("PAGE", { request: frame.request, channel: mine.id, head, first, messages, events, changes });
+        return session.send("PAGE", {
+          request: frame.request,
+          channel: mine.id,
+          head,
+          first,
+          messages,
+          events,
+          changes,
+        });
       }
       case "LIST": {
         if (!mine) return refuse(frame.request, 62);
         const { request, first, before, limit } = frame;
-        const isReply = ({ seq, attributes }: Wired) => seq < (before || Infinity) && numberIn(attributes, Attribute.Thread) === first;
+        const isReply = ({ seq, attributes }: Wired) =>
+          seq < (before || Infinity) && numberIn(attributes, Attribute.Thread) === first;
         const replies = first ? mine.events.filter(isReply).reverse() : [];
         const page = replies.slice(0, limit);
         return session.send("LISTED", {
-          request, channel: mine.id, head: mine.events.length, more: replies.length > limit,
+          request,
+          channel: mine.id,
+          head: mine.events.length,
+          more: replies.length > limit,
           events: page.map((event) => mine.changes.current(this.seenBy(user, mine, event))),
           changes: mine.changes.of(page, mine.members.indexOf(user) + 1),
         });
@@ -399,8 +458,14 @@ export class FakeServer {
         if (!mine) return refuse(frame.request, 62);
         const member = mine.members.indexOf(user) + 1;
         return session.send("SETTINGS", {
-          request: frame.request, channel: mine.id, class: mine.class, head: mine.events.length,
-          member, role: member === 1 ? "owner" : "member", until: 0, settings: mine.settings,
+          request: frame.request,
+          channel: mine.id,
+          class: mine.class,
+          head: mine.events.length,
+          member,
+          role: member === 1 ? "owner" : "member",
+          until: 0,
+          settings: mine.settings,
         });
       }
       case "CONFIGURE": {

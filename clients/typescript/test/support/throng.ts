@@ -1,6 +1,6 @@
 /** A real `throng serve` for tests, with free ports and its own data directory. */
 
-import { execFileSync, spawn, type ChildProcess } from "node:child_process";
+import { type ChildProcess, execFileSync, spawn } from "node:child_process";
 import { existsSync, mkdtempSync, readFileSync, rmSync, writeFileSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
@@ -80,18 +80,30 @@ export class Throng {
     return this.#issue("--user", user, "--device", device.toString(16).padStart(16, "0"), "--ttl", `${seconds}`);
   }
 
-  /** Asks for a permit to replace a user's key, as a backend that has checked the user so many seconds ago. Returns the status. */
+  /**
+   * Asks for a permit to replace a user's key, as a backend that has checked the user so many seconds ago. Returns the
+   * status.
+   */
   async permit(subject: string, device: number, ago = 0): Promise<number> {
-    const post = (path: string, token: string, body: object) => fetch(this.url + path, {
-      method: "POST", headers: { authorization: `Bearer ${token}`, "content-type": "application/json" }, body: JSON.stringify(body),
-    });
-    const claims = { subject, device: device.toString(16).padStart(16, "0"), auth_time: Math.floor(Date.now() / 1_000) - ago };
+    const post = (path: string, token: string, body: object) =>
+      fetch(this.url + path, {
+        method: "POST",
+        headers: { authorization: `Bearer ${token}`, "content-type": "application/json" },
+        body: JSON.stringify(body),
+      });
+    const claims = {
+      subject,
+      device: device.toString(16).padStart(16, "0"),
+      auth_time: Math.floor(Date.now() / 1_000) - ago,
+    };
     const { access_token } = await (await post("/v1/service/tokens", this.#issue("--service", "shop"), claims)).json();
     return (await post("/v1/me/key-permit", access_token, {})).status;
   }
 
   #issue(...words: string[]): string {
-    return execFileSync(THRONG_BIN!, ["token", ...words, "--data-dir", join(this.folder, "data")], { encoding: "utf8" }).trim();
+    return execFileSync(THRONG_BIN!, ["token", ...words, "--data-dir", join(this.folder, "data")], {
+      encoding: "utf8",
+    }).trim();
   }
 
   /** Ends the process at once, as after a power cut. */

@@ -2,7 +2,11 @@
 export const PATIENCE_MS = 15_000;
 
 /** Reads a state until it is as expected, and returns it. */
-export async function untilIs<T>(read: () => Promise<T>, isExpected: (state: T) => unknown, patienceMs = PATIENCE_MS): Promise<T> {
+export async function untilIs<T>(
+  read: () => Promise<T>,
+  isExpected: (state: T) => unknown,
+  patienceMs = PATIENCE_MS,
+): Promise<T> {
   for (const end = Date.now() + patienceMs; ; ) {
     const state = await read();
     if (isExpected(state)) return state;

@@ -1,6 +1,6 @@
 /** Reads wire/tests/vectors, and the codes in wire/SPEC.md. */
 
-import { readFileSync, readdirSync } from "node:fs";
+import { readdirSync, readFileSync } from "node:fs";
 import { pathToFileURL } from "node:url";
 import { toHex } from "../../src/wire/bytes.js";
 

@@ -1,7 +1,7 @@
 /** Runs in a browser without a driver. It tries WebTransport, and posts what it has seen to the server of its page. */
 
-import { connect } from "../../src/index.js";
 import { userId } from "../../src/base/ids.js";
+import { connect } from "../../src/index.js";
 import type { Discovered } from "../../src/openapi.js";
 import { fromHex } from "../../src/wire/bytes.js";
 import { until } from "./until.js";
@@ -29,7 +29,13 @@ async function raw(path: string, bytes: number[]): Promise<unknown> {
   const hashes = values.map((value) => ({ algorithm: "sha-256", value }));
   const session = new WebTransport(listed.url.replace("/v1/wt", path), { serverCertificateHashes: hashes });
   const closed = session.closed.then(({ closeCode }) => closeCode, String);
-  if (!(await session.ready.then(() => true, () => false))) return "refused";
+  if (
+    !(await session.ready.then(
+      () => true,
+      () => false,
+    ))
+  )
+    return "refused";
   const { writable, readable } = await session.createBidirectionalStream();
   readable.pipeTo(new WritableStream()).catch(() => {});
   await writable.getWriter().write(new Uint8Array(bytes));
@@ -54,7 +60,10 @@ async function talk(): Promise<void> {
   }
   seen.messages = texts.size;
   seen.hasResumed = sessions.length >= 4;
-  await until(() => { toBen.typing(); return toAnn.events.snapshot.typing.includes(annId); });
+  await until(() => {
+    toBen.typing();
+    return toAnn.events.snapshot.typing.includes(annId);
+  });
   ben.presence.subscribe(() => {});
   await until(() => ben.presence.snapshot.get(annId)?.isOnline);
   seen.state = ann.state.snapshot;

@@ -2,13 +2,13 @@
 
 import type { Call, Peer } from "@throng/client/calls";
 import { useEffect, useLayoutEffect, useMemo, useRef, useState } from "preact/hooks";
-import { listsOf } from "../../session/lists.ts";
-import { isMuted } from "../../model/attention.ts";
 import { go, hrefOf, route } from "../../base/route.ts";
+import { isMuted } from "../../model/attention.ts";
+import { listsOf } from "../../session/lists.ts";
 import { ChatFace } from "../../ui/face.tsx";
 import { isViewing, useSession, useView } from "../../ui/hooks.ts";
-import { CallIcon, Key, elapsed, useStream } from "../parts.tsx";
-import { PhoneContext, usePhone, type Phone } from "./phone.ts";
+import { CallIcon, elapsed, Key, useStream } from "../parts.tsx";
+import { type Phone, PhoneContext, usePhone } from "./phone.ts";
 import { Ringing } from "./ringing.tsx";
 import { Tiles } from "./tiles.tsx";
 import { useTone } from "./tones.ts";
@@ -23,10 +23,15 @@ export function CallScreen({ phone }: { phone: Phone }) {
   useTone(call?.status === "ringing" ? "outgoing" : undefined);
   useEffect(() => route.subscribe(() => phone.isSmall.set(true)), []);
   const blocked = useView(listsOf(session).blocks);
-  const ring = rings.find(({ channel, caller }) => !blocked?.includes(caller) && !isMuted(session.client.channel(channel).info.snapshot, Date.now()));
+  const ring = rings.find(
+    ({ channel, caller }) =>
+      !blocked?.includes(caller) && !isMuted(session.client.channel(channel).info.snapshot, Date.now()),
+  );
   return (
     <PhoneContext.Provider value={phone}>
-      {call?.peers.map((peer) => <Sound key={peer.user} peer={peer} />)}
+      {call?.peers.map((peer) => (
+        <Sound key={peer.user} peer={peer} />
+      ))}
       {call && (isSmall ? <Bar call={call} /> : <Screen call={call} />)}
       {ring && <Ringing key={ring.channel} ring={ring} isBusy={!!call} />}
     </PhoneContext.Provider>
@@ -55,24 +60,41 @@ function Screen({ call }: { call: Call }) {
         <ChatFace info={info} name={title} />
         <div>
           <h1 class="cut">{title}</h1>
-          <small class="soft"><Status call={call} /></small>
+          <small class="soft">
+            <Status call={call} />
+          </small>
         </div>
       </header>
       <Tiles call={call} />
       <div class="call-keys">
-        <Key icon={isMuted ? "mic-off" : "mic"} look={isMuted ? "off" : ""} onClick={() => phone.calls.setMuted(!isMuted)}>
+        <Key
+          icon={isMuted ? "mic-off" : "mic"}
+          look={isMuted ? "off" : ""}
+          onClick={() => phone.calls.setMuted(!isMuted)}
+        >
           {isMuted ? "Unmute" : "Mute"}
         </Key>
-        <Key icon={shows === "camera" ? "camera" : "camera-off"} onClick={() => phone.show(shows === "camera" ? undefined : "camera")}>
+        <Key
+          icon={shows === "camera" ? "camera" : "camera-off"}
+          onClick={() => phone.show(shows === "camera" ? undefined : "camera")}
+        >
           {shows === "camera" ? "Stop video" : "Start video"}
         </Key>
         {"getDisplayMedia" in (navigator.mediaDevices ?? {}) && (
-          <Key icon="screen" look={shows === "screen" ? "off" : ""} onClick={() => phone.show(shows === "screen" ? undefined : "screen")}>
+          <Key
+            icon="screen"
+            look={shows === "screen" ? "off" : ""}
+            onClick={() => phone.show(shows === "screen" ? undefined : "screen")}
+          >
             {shows === "screen" ? "Stop sharing" : "Share"}
           </Key>
         )}
-        <Key icon="chat" onClick={toChat}>Chat</Key>
-        <Key icon="phone" look="end" onClick={() => phone.calls.hangUp()}>Leave</Key>
+        <Key icon="chat" onClick={toChat}>
+          Chat
+        </Key>
+        <Key icon="phone" look="end" onClick={() => phone.calls.hangUp()}>
+          Leave
+        </Key>
       </div>
     </main>
   );
@@ -110,12 +132,16 @@ function Bar({ call }: { call: Call }) {
   return (
     <section class="call-bar" aria-label="Call">
       <button type="button" onClick={() => phone.isSmall.set(false)}>
-        <CallIcon name={call.isMuted ? "mic-off" : call.shows ?? "phone"} />
+        <CallIcon name={call.isMuted ? "mic-off" : (call.shows ?? "phone")} />
         <span class="hush">Back to the call: </span>
         <b class="cut">{title}</b>
-        <span><Status call={call} /></span>
+        <span>
+          <Status call={call} />
+        </span>
       </button>
-      <button type="button" class="txt" onClick={() => phone.calls.hangUp()}>Leave</button>
+      <button type="button" class="txt" onClick={() => phone.calls.hangUp()}>
+        Leave
+      </button>
     </section>
   );
 }
@@ -127,7 +153,13 @@ function Status({ call: { status, since, peers } }: { call: Call }) {
     return () => clearInterval(timer);
   }, []);
   const changed = useMemo(Date.now, [status]);
-  if (status === "connecting" && Date.now() > changed + SLOW_MS) return <>Still connecting. A firewall may block calls.</>;
+  if (status === "connecting" && Date.now() > changed + SLOW_MS)
+    return <>Still connecting. A firewall may block calls.</>;
   if (!since) return <>{status === "ringing" ? "Ringing…" : "Connecting…"}</>;
-  return <>{peers.length > 1 && `${peers.length + 1} people · `}{elapsed((Date.now() - since) / 1_000)}</>;
+  return (
+    <>
+      {peers.length > 1 && `${peers.length + 1} people · `}
+      {elapsed((Date.now() - since) / 1_000)}
+    </>
+  );
 }

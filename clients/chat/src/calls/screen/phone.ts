@@ -1,16 +1,16 @@
 /** The calls of a session, and what the app says when one fails or ends. */
 
 import type { ChannelId } from "@throng/client";
-import { calls, type Calls, type Ending, type Ring } from "@throng/client/calls";
+import { type Calls, calls, type Ending, type Ring } from "@throng/client/calls";
 import type { Signal } from "@throng/client/signals";
 import { createContext } from "preact";
 import { useContext } from "preact/hooks";
-import { sentence } from "../../model/errors.ts";
 import { SERVER } from "../../base/server.ts";
+import { Value } from "../../base/value.ts";
+import { sentence } from "../../model/errors.ts";
 import type { Session } from "../../session/session.ts";
 import { announce } from "../../ui/announcer.tsx";
 import { complaint } from "../../ui/complaint.tsx";
-import { Value } from "../../base/value.ts";
 
 /** By the name of the browser's error, or the code of the server's. */
 const PROBLEMS: Partial<Record<string, string>> = {
@@ -37,7 +37,10 @@ export class Phone {
   readonly isSmall = new Value(false);
 
   /** `earlier`: the signals that arrived while this code was loading. */
-  constructor(private readonly session: Session, earlier: readonly Signal[]) {
+  constructor(
+    private readonly session: Session,
+    earlier: readonly Signal[],
+  ) {
     this.calls = calls(session.client, { url: SERVER, token: session.accounts.token, earlier });
     session.hangUp = () => this.calls.close();
   }
@@ -74,7 +77,9 @@ export class Phone {
 
   show(source: "camera" | "screen" | undefined): void {
     // Browsers report a cancelled choice of a screen like a refusal.
-    this.calls.show(source).catch((error) => (source === "screen" && error.name === "NotAllowedError") || complain(error));
+    this.calls
+      .show(source)
+      .catch((error) => (source === "screen" && error.name === "NotAllowedError") || complain(error));
   }
 
   #follow(call: Promise<Ending>): void {

@@ -21,7 +21,13 @@ export function Ringing({ ring, isBusy }: { ring: Ring; isBusy: boolean }) {
   const login = session.people.profile(ring.caller)?.name;
   const kind = ring.isVideo ? "Video call" : "Voice call";
   const [mayDisturb, setMayDisturb] = useState(false);
-  useEffect(() => void notifierOf(session).quiet.isOn().then((isOn) => setMayDisturb(!isOn)), []);
+  useEffect(
+    () =>
+      void notifierOf(session)
+        .quiet.isOn()
+        .then((isOn) => setMayDisturb(!isOn)),
+    [],
+  );
   useEffect(() => void (name && announce(`${kind} from ${name}`)), [name]);
   useTone(mayDisturb && !isBusy ? "incoming" : undefined);
   const host = useReachable();
@@ -30,15 +36,30 @@ export function Ringing({ ring, isBusy }: { ring: Ring; isBusy: boolean }) {
       <section class="ringing" aria-label="Incoming call">
         <Face user={ring.caller} name={name} />
         <div>
-          <h2><bdi>{name ?? "…"}</bdi></h2>
+          <h2>
+            <bdi>{name ?? "…"}</bdi>
+          </h2>
           <p class="soft">
             {kind}
-            {info.class === "direct" ? login && ` · @${login}` : <> in <bdi>{session.title(info)}</bdi></>}
+            {info.class === "direct" ? (
+              login && ` · @${login}`
+            ) : (
+              <>
+                {" "}
+                in <bdi>{session.title(info)}</bdi>
+              </>
+            )}
           </p>
         </div>
         <div class="call-keys">
-          <Key icon="phone" look="end" onClick={() => phone.decline(ring)}>Decline</Key>
-          {ring.isVideo && !isBusy && <Key icon="mic" onClick={() => phone.answer(ring, false)}>Voice only</Key>}
+          <Key icon="phone" look="end" onClick={() => phone.decline(ring)}>
+            Decline
+          </Key>
+          {ring.isVideo && !isBusy && (
+            <Key icon="mic" onClick={() => phone.answer(ring, false)}>
+              Voice only
+            </Key>
+          )}
           <Key icon={ring.isVideo ? "camera" : "phone"} look="yes" onClick={() => phone.answer(ring, ring.isVideo)}>
             {isBusy ? "End and answer" : "Answer"}
           </Key>

@@ -1,4 +1,7 @@
-/** The participants of a call. The large tile shows a pinned person, else a shared screen, else whoever has spoken for a while. */
+/**
+ * The participants of a call. The large tile shows a pinned person, else a shared screen, else whoever has spoken for a
+ * while.
+ */
 
 import type { UserId } from "@throng/client";
 import type { Call, Peer } from "@throng/client/calls";
@@ -40,7 +43,17 @@ export function Tiles({ call }: { call: Call }) {
   );
 }
 
-function Tile({ shown, isLarge, isPinned, onPin }: { shown: Shown; isLarge: boolean; isPinned: boolean; onPin: () => void }) {
+function Tile({
+  shown,
+  isLarge,
+  isPinned,
+  onPin,
+}: {
+  shown: Shown;
+  isLarge: boolean;
+  isPinned: boolean;
+  onPin: () => void;
+}) {
   const { me, people } = useSession();
   const { user, shows, status, isMuted, isSpeaking } = shown;
   const video = useStream<HTMLVideoElement>(shows && shown.video);
@@ -48,9 +61,19 @@ function Tile({ shown, isLarge, isPinned, onPin }: { shown: Shown; isLarge: bool
   return (
     <li class={`tile ${isLarge ? "large" : ""} ${isSpeaking ? "speaks" : ""}`} style={{ "--h": face(user).hue }}>
       <Face user={user} name={people.nameOf(user)} />
-      <video ref={video} class={`${shows} ${user === me ? "own" : ""}`} hidden={!shows} autoPlay muted playsInline aria-hidden="true" />
+      <video
+        ref={video}
+        class={`${shows} ${user === me ? "own" : ""}`}
+        hidden={!shows}
+        autoPlay
+        muted
+        playsInline
+        aria-hidden="true"
+      />
       <button type="button" aria-label={`Keep large: ${name}`} aria-pressed={isPinned} onClick={onPin} />
-      {status !== "connected" && <span class="over top">{status === "connecting" ? "Connecting…" : "Reconnecting…"}</span>}
+      {status !== "connected" && (
+        <span class="over top">{status === "connecting" ? "Connecting…" : "Reconnecting…"}</span>
+      )}
       <span class="over">
         {isMuted ? <CallIcon name="mic-off" label="Muted" /> : isSpeaking && <CallIcon name="sound" />}
         <span class="cut">{name}</span>

@@ -4,7 +4,12 @@ import { useEffect } from "preact/hooks";
 
 /** Hertz, start and length in seconds. */
 const TONES = {
-  incoming: [[660, 0, 0.25], [880, 0.3, 0.25], [660, 0.6, 0.25], [880, 0.9, 0.45]],
+  incoming: [
+    [660, 0, 0.25],
+    [880, 0.3, 0.25],
+    [660, 0.6, 0.25],
+    [880, 0.9, 0.45],
+  ],
   outgoing: [[425, 0, 1]],
 } as const;
 
@@ -16,8 +21,15 @@ export function useTone(name: keyof typeof TONES | undefined): void {
     const context = new AudioContext();
     const play = () => {
       for (const [frequency, start, length] of context.state === "running" ? TONES[name] : []) {
-        const [tone, volume, at] = [new OscillatorNode(context, { frequency }), new GainNode(context), context.currentTime + start];
-        volume.gain.setValueAtTime(0, at).linearRampToValueAtTime(0.15, at + 0.02).linearRampToValueAtTime(0, at + length);
+        const [tone, volume, at] = [
+          new OscillatorNode(context, { frequency }),
+          new GainNode(context),
+          context.currentTime + start,
+        ];
+        volume.gain
+          .setValueAtTime(0, at)
+          .linearRampToValueAtTime(0.15, at + 0.02)
+          .linearRampToValueAtTime(0, at + length);
         tone.connect(volume).connect(context.destination);
         tone.start(at);
         tone.stop(at + length);
