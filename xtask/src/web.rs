@@ -5,7 +5,7 @@ use std::fs;
 use std::path::{Path, PathBuf};
 
 use anyhow::Result;
-use throng_rig::process::{Line, counted, run as run_to_end};
+use throng_rig::process::{Line, counted, run as run_to_end, succeeds};
 use throng_rig::programs::{LOADGEN, THRONG};
 use throng_rig::tally::Tally;
 use throng_rig::{file, npm};
@@ -17,7 +17,8 @@ const PACKAGES: [&str; 3] = [APP, "node/page", npm::SDK];
 pub(crate) fn run() -> Result<Tally> {
     let programs = [("THRONG_BIN", THRONG.build()?), ("THRONG_LOADGEN_BIN", LOADGEN.build()?)];
     npm::build_sdk()?;
-    let mut sum = Tally::default();
+    // The SDK has the formatter and the linter, which check the app too.
+    let mut sum = Tally::one(succeeds(npm::command(Path::new(npm::SDK)).args(["run", "--silent", "lint"]))?);
     for package in PACKAGES.map(PathBuf::from) {
         println!("--- {}", package.display());
         npm::install(&package)?;
