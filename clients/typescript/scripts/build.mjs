@@ -35,7 +35,7 @@ const { metafile } = await build({
   entryPoints: [...ENTRIES.values()].map((name) => `src/${name}.ts`),
   bundle: true,
   splitting: true,
-  chunkNames: "chunks/[hash]",
+  chunkNames: "chunks/[name]-[hash]",
   format: "esm",
   target: "es2022",
   external: ["react", "node:*"],
