@@ -1,4 +1,4 @@
-import{b as w,f as k,g as v,h as p,q as n}from"./chunk-FAGFHG2X.js";import"./chunk-AAZABAPM.js";var x=`😀|grinning face|cheerful cheery grin happy laugh nice smile smiling teeth|
+import{b as w,f as p,o as n,p as k,q as v}from"./chunk-TOHQRFJD.js";import"./chunk-AAZABAPM.js";var x=`😀|grinning face|cheerful cheery grin happy laugh nice smile smiling teeth|
 😃|grinning face with big eyes|awesome grin happy mouth open smile smiling teeth yay|
 😄|grinning face with smiling eyes|eye grin happy laugh lol mouth open smile|
 😁|beaming face with smiling eyes|eye grin grinning happy nice smile teeth|
