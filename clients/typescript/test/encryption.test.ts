@@ -16,6 +16,7 @@ import { Engine } from "../src/engine/engine.js";
 import { sendFiles, transfers } from "../src/files/index.js";
 import { type ChannelEvent, connect } from "../src/index.js";
 import type { StoreBackend } from "../src/stores/custom-store.js";
+import { Code } from "../src/wire/codes.js";
 import { messagesIn, Scene, textsIn } from "./support/devices.js";
 import { scenario } from "./support/scenario.js";
 import { skip } from "./support/throng.js";
@@ -369,6 +370,7 @@ scenario(
       const headOf = () => alice.client.channel(oldest).info.snapshot.head;
       const before = headOf();
       await scene.server.restartWith('[limits]\nprofile = "strict"');
+      const received = mock.method(Engine.prototype, "frame");
       const fresh = await scene.connect("alice");
       await fresh.keys.recover(alice.key, "phone");
 
@@ -380,6 +382,12 @@ scenario(
       await until(() => textsIn(there).at(-1) === "old");
       void there.send("new");
       await until(() => textsIn(here).at(-1) === "new");
+
+      // At this rate, every refusal of the work in the background would delay the user's messages too.
+      const frames = received.mock.calls.map(({ arguments: [frame] }) => frame);
+      received.mock.restore();
+      assert.ok(frames.some(({ name }) => name === "ACK"));
+      assert.equal(frames.filter((frame) => frame.name === "ERROR" && frame.code === Code.RATE_LIMITED).length, 0);
     }),
 );
 

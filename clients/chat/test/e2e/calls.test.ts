@@ -3,7 +3,6 @@
 import assert from "node:assert/strict";
 import { after, afterEach, before } from "node:test";
 import type { Browser, Page } from "playwright-core";
-import { PATIENCE_MS } from "../../../typescript/src/calls/limits.ts";
 import { scenario } from "../../../typescript/test/support/scenario.ts";
 import { skip } from "../../../typescript/test/support/throng.ts";
 import { untilIs } from "../../../typescript/test/support/until.ts";
@@ -201,10 +200,9 @@ async function callOfFour(turn: Turn | undefined): Promise<void> {
     () => flows(bob, 3),
     (paths) => paths.every(({ fragment }) => !before.includes(fragment)),
   );
-  // A relay that has lost its allocations breaks all paths without any report. Timers alone then take up to 10 s, and
-  // as much again for a second attempt, so the limit is the time after which a call gives up.
+  // A relay that has lost its allocations breaks all paths without any report. Only timers find that out.
   await turn?.restart();
-  await Promise.all([bob, dave].map((page) => flows(page, 3, "framesDecoded", PATIENCE_MS)));
+  await Promise.all([bob, dave].map((page) => flows(page, 3)));
 
   // The call goes on without its caller, and ends with the last but one.
   await click(alice, "Leave");
@@ -263,7 +261,7 @@ const ringing = (page: Page) => page.getByRole("region", { name: "Incoming call"
 const call = (page: Page) => page.getByRole("main", { name: "Call" });
 
 /** Waits until a page has this many connections, and each has decoded more. Returns their paths. */
-async function flows(page: Page, count: number, counter = "framesDecoded", patienceMs?: number) {
+async function flows(page: Page, count: number, counter = "framesDecoded") {
   const read = () =>
     page.evaluate((counter) => {
       const open = (globalThis as Watched).connections!.filter(({ signalingState }) => signalingState !== "closed");
@@ -283,7 +281,6 @@ async function flows(page: Page, count: number, counter = "framesDecoded", patie
   return untilIs(
     later,
     (paths) => paths.length === count && paths.every(({ decoded }, at) => decoded > before[at]!.decoded + 1),
-    patienceMs,
   );
 }
 

@@ -11,7 +11,7 @@ import { Accounts, connect } from "../../../typescript/src/index.ts";
 import type { Answer } from "../../../typescript/src/wire/frames.ts";
 import { scenario } from "../../../typescript/test/support/scenario.ts";
 import { skip as noNode, THRONG_BIN, Throng } from "../../../typescript/test/support/throng.ts";
-import { until, untilIs } from "../../../typescript/test/support/until.ts";
+import { PATIENCE_MS, until, untilIs } from "../../../typescript/test/support/until.ts";
 import { OVER_POLLS } from "../support/balancer.ts";
 import { closeWindows, inspect, launch, openWindow } from "../support/browser.ts";
 import { choose, click, field, logIn, message, PASSWORD, row, say, signUp } from "../support/people.ts";
@@ -84,7 +84,7 @@ function run(user: string, words: string[], input = ""): string {
   const { status, stdout, stderr } = spawnSync(THRONG_BIN!, commandOf(user, ...words), {
     input,
     encoding: "utf8",
-    timeout: 60_000,
+    timeout: PATIENCE_MS,
   });
   assert.equal(status, 0, stderr);
   return stdout;

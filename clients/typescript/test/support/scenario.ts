@@ -1,6 +1,7 @@
 /** Tests with pages and nodes. The error of one that fails contains what these have printed. */
 
 import { test } from "node:test";
+import { PATIENCE_MS } from "./until.js";
 
 /** Lines of output in an error. */
 const LINES_MAX = 60;
@@ -28,7 +29,7 @@ export function noteConsole(name: string, page: Printer): void {
 
 /** A test. Each wait in it has a bound, so the time limit only ends what hangs in other ways. */
 export function scenario(name: string, skip: string | false, run: () => Promise<void>): void {
-  void test(name, { skip, timeout: 300_000 }, async () => {
+  void test(name, { skip, timeout: 10 * PATIENCE_MS }, async () => {
     lines = [];
     try {
       await run();

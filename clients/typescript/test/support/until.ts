@@ -1,13 +1,12 @@
-/** No wait takes this long, not even on a busy machine with a slow disk. */
-export const PATIENCE_MS = 15_000;
+/**
+ * The time limit of every wait in the tests. It only detects hangs: no wait takes this long, not even on a busy machine
+ * with a slow disk. To show that something is quick, count its requests instead of lowering the limit.
+ */
+export const PATIENCE_MS = 60_000;
 
 /** Reads a state until it is as expected, and returns it. */
-export async function untilIs<T>(
-  read: () => Promise<T>,
-  isExpected: (state: T) => unknown,
-  patienceMs = PATIENCE_MS,
-): Promise<T> {
-  for (const end = Date.now() + patienceMs; ; ) {
+export async function untilIs<T>(read: () => Promise<T>, isExpected: (state: T) => unknown): Promise<T> {
+  for (const end = Date.now() + PATIENCE_MS; ; ) {
     const state = await read();
     if (isExpected(state)) return state;
     if (Date.now() > end) throw new Error(`not in time: ${isExpected}; the last state was ${JSON.stringify(state)}`);
