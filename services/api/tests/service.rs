@@ -441,7 +441,7 @@ fn fill_the_disk_and_restart(blocks: u32) {
 }
 
 #[test]
-#[ignore = "a_full_disk_refuses_new_accounts_and_loses_none runs it with a limit for files"]
+#[ignore = "started by a_full_disk_refuses_new_accounts_and_loses_none, with a limit for files"]
 fn accounts_until_the_disk_is_full() {
     let dir = std::path::PathBuf::from(std::env::var_os(FULL).expect("the other test sets it"));
     let rig = Rig::start_with(|options| options.database = Database::File(dir.join("full.sqlite")));

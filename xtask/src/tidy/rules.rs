@@ -142,7 +142,17 @@ fn has_string_error(line: &str) -> bool {
     })
 }
 
-/// Checks that there are no unfinished stubs, and that every ignored test has a reason.
+/// The parts of names by which `./x ci`, `./x http` and `./x night` select ignored tests.
+const SELECTED: [&str; 3] = ["in_ci", "on_postgresql", "at_night"];
+
+/// Whether a command runs an ignored test. Measurements and the child processes of other tests need none.
+fn is_selected(attribute: &str, signature: &str) -> bool {
+    let Some((_, reason)) = attribute.split_once("= \"") else { return false };
+    let needs_no_command = ["a measurement: ", "started by "].iter().any(|start| reason.starts_with(start));
+    needs_no_command || SELECTED.iter().any(|part| signature.contains(part))
+}
+
+/// Checks that there are no unfinished stubs, and no ignored tests that nothing runs.
 pub(crate) fn left_overs(sources: &[Source]) -> Breaches {
     let marks = ["todo!(", "unimplemented!(", "dbg!(", "FIXME", "XXX"];
     let mut breaches = Breaches::new();
@@ -152,9 +162,12 @@ pub(crate) fn left_overs(sources: &[Source]) -> Breaches {
             for mark in marks.iter().filter(|mark| line.contains(**mark)) {
                 breaches.push(format!("{}:{number}: unfinished: {mark}", source.path));
             }
-            if line.contains("#[ignore") && !line.contains('=') {
-                breaches
-                    .push(format!("{}:{number}: ignored without a reason; write #[ignore = …]", source.path));
+            let signature = || source.text.lines().nth(number).unwrap_or_default();
+            if line.contains("#[ignore") && !is_selected(line, signature()) {
+                breaches.push(format!(
+                    "{}:{number}: no command runs this ignored test; give it a reason, and one of {SELECTED:?} in its name",
+                    source.path
+                ));
             }
         }
     }
@@ -313,8 +326,11 @@ mod tests {
     }
 
     #[test]
-    fn an_ignored_test_needs_a_reason() {
-        assert_eq!(left_overs(&source("a/b.rs", "#[ignore]\n")).len(), 1);
-        assert!(left_overs(&source("a/b.rs", "#[ignore = \"./x night runs it\"]\n")).is_empty());
+    fn an_ignored_test_needs_a_reason_and_a_command() {
+        let breaches = |text: &str| left_overs(&source("a/b.rs", text)).len();
+        assert_eq!(breaches("#[ignore = \"slow\"]\nfn works_at_night() {}"), 0);
+        assert_eq!(breaches("#[ignore = \"started by another test\"]\nfn child() {}"), 0);
+        assert_eq!(breaches("#[ignore]\nfn works_at_night() {}"), 1);
+        assert_eq!(breaches("#[ignore = \"slow\"]\nfn works() {}"), 1);
     }
 }
