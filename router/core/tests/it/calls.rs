@@ -245,6 +245,16 @@ fn a_group_call_rings_for_those_outside_and_has_four_places() {
     assert_eq!([scene.signal(10, 0, 0), scene.signal(10, 0, call)], [Err(Code::LIMIT), Ok(vec![])]);
 }
 
+/// SPEC W-SIG-2.
+#[test]
+fn a_group_of_thirty_two_still_rings_and_gets_signals_to_all() {
+    let mut scene = Scene::group(World::new(1, 4), &(1..=32).rev().collect::<Vec<_>>());
+    let sessions = Vec::from_iter((1..=6).flat_map(|n| [10 * n, 10 * n + 1]));
+    assert_eq!(scene.signal(20, 0, 0), Ok(sessions.clone()), "user 1 is the last member");
+    let call = scene.start(60);
+    assert_eq!(scene.signal(60, 0, call), Ok(sessions[..10].to_vec()));
+}
+
 /// SPEC W-CALL-7.
 #[test]
 fn a_call_outlasts_its_leader_but_not_its_participants() {

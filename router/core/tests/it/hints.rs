@@ -554,3 +554,14 @@ fn muted_members_and_readers_are_not_seen_typing() {
     [2, 3, 1].into_iter().for_each(|n| typing(&mut world, n, channel(1), false));
     assert_eq!(lists(&mut world), [[1]]);
 }
+
+/// SPEC W-TYP-5.
+#[test]
+fn typing_is_shown_in_channels_of_up_to_five_hundred_members() {
+    for (members, expected) in [(500, vec![vec![1]]), (501, vec![])] {
+        let (mut world, id) = crate::member_rows::crowded(1, members);
+        world.call(user(1), subscribe(id, 0)).expect("a member");
+        typing(&mut world, 1, id, false);
+        assert_eq!(lists(&mut world), expected, "{members} members");
+    }
+}

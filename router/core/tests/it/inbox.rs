@@ -32,7 +32,7 @@ pub(crate) fn rows_of(replica: &mut Replica, user: UserId) -> Vec<(ChannelId, u6
 }
 
 /// A row of user 1 that only moves.
-fn row(head: u64, messages: u64) -> InboxRow {
+pub(crate) fn row(head: u64, messages: u64) -> InboxRow {
     InboxRow {
         tenant: Tenant(0),
         user: user(1),

@@ -11,7 +11,7 @@ use throng_wire::limits::{
     ARCHIVE_SEGMENT_MAX, COMMIT_PIECE_MAX, ENCRYPTED_MEMBERS_MAX, ENROLLED_DEVICES_MAX,
 };
 use throng_wire::link::{Op, PeopleList};
-use throng_wire::{Attributes, Content, Reaction, mls};
+use throng_wire::{Attributes, Content, Reaction, Revocation, mls};
 
 use crate::harness::{channel, user};
 use crate::logout::of_devices;
@@ -235,6 +235,53 @@ fn only_a_device_with_a_permit_replaces_the_user_key() {
     scene.ask(2, PermitKey).expect("stored");
     scene.ask(2, LogOut { revocation: of_devices(&[6]), tokens_s: 1 }).expect("stored");
     assert_eq!(replace(&mut scene, 6, 10), Err(Code::FORBIDDEN));
+}
+
+/// SPEC W-KEY-11.
+#[test]
+fn a_late_enrollment_does_not_bring_back_an_older_batch() {
+    let mut scene = Scene::new(World::new(1, 4));
+    let mut newer = enrollment(2, 9, 5, 2);
+    newer.packages.truncate(3);
+    for enroll in [newer, enrollment(2, 9, 5, 1)] {
+        scene.enroll(2, 5, enroll).expect("answered");
+        assert_eq!(scene.ask(2, Devices { user: user(2) }).expect("listed").devices[0].stock, 3);
+    }
+}
+
+/// SPEC W-KEY-11.
+#[test]
+fn an_enrollment_that_a_logout_has_overtaken_does_not_bring_the_device_back() {
+    let mut scene = Scene::new(World::new(1, 4));
+    scene.enroll(2, 5, enrollment(2, 9, 5, 1)).expect("enrolled");
+    let issued_before_s = (scene.world.wall_ms / 1_000 + 1) as u32;
+    let revocation = Revocation { issued_before_s, ..of_devices(&[5]) };
+    scene.ask(2, LogOut { revocation, tokens_s: 900 }).expect("stored");
+    scene.world.pass_ms(9_000);
+    assert_eq!(scene.enroll(2, 5, enrollment(2, 9, 5, 2)), Err(Code::RATE_LIMITED));
+    assert_eq!(scene.devices(2), [0; 0]);
+    scene.world.pass_ms(2_000);
+    assert_eq!(scene.enroll(2, 5, enrollment(2, 9, 5, 2)), Ok(()), "the device has logged in again");
+}
+
+/// SPEC W-KEY-4.
+#[test]
+fn a_device_that_enrolls_before_the_inbox_knows_the_group_needs_a_commit_too() {
+    let mut scene = Scene::new(World::new(1, 4));
+    scene.ask(1, Join { channel: room(), user: user(4) }).expect("added");
+    scene.commit(1).expect("stored");
+    assert_eq!(scene.send(2), Ok(()));
+    scene.ask(4, enrollment(4, 9, 1, 1)).expect("enrolled");
+    scene.world.pass_ms(2_000);
+    assert_eq!(scene.send(2), Err(Code::STALE_KEYS));
+
+    // The commit that adds a member covers a device that has been enrolled for long.
+    scene.ask(5, enrollment(5, 9, 1, 1)).expect("enrolled");
+    scene.world.wall_ms += 600_000;
+    scene.ask(1, Join { channel: room(), user: user(5) }).expect("added");
+    scene.commit(1).expect("stored");
+    scene.world.pass_ms(2_000);
+    assert_eq!(scene.send(3), Ok(()));
 }
 
 /// SPEC W-KEY-12.

@@ -1,10 +1,14 @@
-//! What inbox updates and their confirmations cost in log entries.
+//! Inbox updates between shards: what they cost in log entries, and late or large ones.
 
+use throng_router_core::PeerMessage;
+use throng_router_core::limits::OUTBOX_BATCH_ROWS;
 use throng_wire::frame::{Register, SyncEntry, Synced};
 use throng_wire::ids::*;
 use throng_wire::link::*;
+use throng_wire::peer::{InboxRow, RouterMessage};
 
 use crate::harness::{channel, user};
+use crate::inbox::row;
 use crate::world::*;
 
 /// One node with a group of users 1 and 2, and nothing left to do. The channel and both users have different shards.
@@ -94,4 +98,62 @@ fn rows_that_wait_keep_the_order_of_the_chats() {
     let Ok(Answer::Synced(synced)) = world.call(user(2), sync(0)) else { panic!("no inbox") };
     let order: Vec<_> = synced.entries.iter().map(|entry| (entry.channel, entry.unread())).collect();
     assert_eq!(order, [(others[1], 1), (others[0], 1), (group, 2)]);
+}
+
+/// An update of a former leader can arrive after those of its successor.
+#[test]
+fn a_late_update_does_not_replace_a_newer_row_that_waits() {
+    for is_online in [false, true] {
+        let (mut world, group) = scene();
+        if is_online {
+            let register = Register { session: SessionRef(1), is_invisible: false, issued_s: 0 };
+            world.call(user(2), Op::Register(register)).expect("registered");
+            world.pass_ms(3_000);
+        }
+        // The first message is stored at once, and the others wait for the tick.
+        let heads = [1, 2, 3].map(|id| {
+            let head = world.publish(group, user(1), id, "x").expect("a member");
+            world.pass_ms(120);
+            head
+        });
+        hints(&mut world);
+        let late = RouterMessage::InboxUpdate {
+            from_shard: world.shard_of(&group),
+            to_shard: ShardId::of_user(&user(2), 16),
+            batch: 0,
+            rows: vec![InboxRow { user: user(2), channel: group, ..row(heads[1], 2) }],
+            decisions: Vec::new(),
+        };
+        let now = world.now;
+        world.node(1).router.handle_peer(now, NodeId(1), PeerMessage::Router(late));
+        world.pass_ms(5_000);
+        assert_eq!(hints(&mut world), [0; 0]);
+        let entry = synced(&mut world, 2);
+        assert_eq!((entry.head.0, entry.unread()), (heads[2], 3), "online: {is_online}");
+    }
+}
+
+#[test]
+fn a_burst_in_more_chats_than_one_update_takes_reaches_every_row() {
+    let mut world = World::new(1, 1);
+    let chats: Vec<_> =
+        (1..=OUTBOX_BATCH_ROWS as u128 + 1).map(|n| ChannelId::group(n.to_be_bytes())).collect();
+    chats.iter().for_each(|chat| world.group(*chat, &[1, 2]));
+    world.pass_ms(3_000);
+    for id in [1, 2] {
+        for chat in &chats {
+            world.ask(1, user(1), publish(*chat, id, "x"));
+        }
+        world.run();
+        world.pass_ms(120);
+    }
+    world.pass_ms(3_000);
+    let mut unread = Vec::new();
+    let mut after = Some(0);
+    while let Some(from) = after {
+        let Ok(Answer::Synced(page)) = world.call(user(2), sync(from)) else { panic!("no inbox") };
+        unread.extend(page.entries.iter().map(SyncEntry::unread));
+        after = page.more.then_some(page.cursor.0);
+    }
+    assert_eq!(unread, vec![2; chats.len()]);
 }

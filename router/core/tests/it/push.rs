@@ -262,6 +262,20 @@ fn silent_messages_notify_no_one_and_hide_no_other_message() {
     assert_eq!(notices(&mut world), [], "the open notification is neither repeated nor cancelled");
 }
 
+/// SPEC W-ATT-6.
+#[test]
+fn a_silent_message_that_was_read_last_does_not_hide_the_next_one() {
+    let mut world = cluster(1);
+    // These travel in one update. User 2 reads the first one on screen before the inbox learns of it.
+    let silent = publish_with(channel(1), 1, Content::silent("x").expect("short").attributes, "x");
+    world.call(user(1), silent).expect("a member");
+    let seq = world.publish(channel(1), user(1), 2, "hello").expect("a member");
+    let mark = Mark { seq: Seq(seq - 1), messages: 1 };
+    world.call(user(2), Op::Read(Read { channel: channel(1), mark, is_arrival: false })).expect("a member");
+    world.pass_ms(500);
+    assert_eq!(due(&mut world), [(2, seq), (3, seq)]);
+}
+
 /// SPEC W-MEN-2.
 #[test]
 fn a_deleted_message_takes_its_pending_notification_with_it() {
@@ -363,6 +377,22 @@ fn a_subscription_ends_with_the_login_and_when_its_provider_forgets_it() {
     world.pass_ms(500);
     assert_eq!(due(&mut world), []);
     assert_eq!(world.node(1).router.stats().notifications, 0);
+}
+
+#[test]
+fn a_late_report_about_an_older_message_leaves_the_newer_notification_open() {
+    let mut world = cluster(1);
+    let [first, second] = [1, 2].map(|id| {
+        let seq = world.publish(channel(1), user(1), id, "hello").expect("a member");
+        world.pass_ms(2_000);
+        assert_eq!(due(&mut world), [(2, seq), (3, seq)]);
+        seq
+    });
+    report(&mut world, PushReport::Finished { key: key(2), seq: Seq(first) });
+    report(&mut world, PushReport::Finished { key: key(3), seq: Seq(second) });
+    world.restart(NodeId(1));
+    world.pass_ms(SETTLED_MS + 5_000);
+    assert_eq!(due(&mut world), [(2, second)]);
 }
 
 #[test]

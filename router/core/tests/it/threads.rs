@@ -1,6 +1,6 @@
 //! Which threads a user follows, and what counts as unread in them (SPEC W-THR-4, W-THR-5).
 
-use throng_router_core::entry::{Command, MarkThread, SetListed};
+use throng_router_core::entry::{Command, InboxUpdate, MarkThread, OutboxClear, SetListed};
 use throng_wire::frame::Mark;
 use throng_wire::ids::*;
 use throng_wire::limits::THREADS_MAX;
@@ -106,4 +106,38 @@ fn a_sync_has_the_threads_of_a_row_whose_load_was_interrupted() {
     assert!(replica.machines.read_entry(Tenant(0), &user(1), chat).is_err());
     replica.disk.3.set(false);
     assert_eq!(sync(&mut replica), before);
+}
+
+#[test]
+fn the_late_mark_of_another_device_does_not_lower_that_of_a_thread() {
+    let mut replica = Replica::new();
+    let chat = channel(1);
+    replica.apply(&[group(1, &[1, 2]), send(chat, user(1), 1, "x")]);
+    replica.apply(&[1, 2, 3].map(|id| reply(chat, 2, id, 3, None)));
+    deliver(&mut replica);
+    for (seq, messages) in [(5, 2), (4, 1)] {
+        let mark = Some(Mark { seq: Seq(seq), messages });
+        let thread = (chat, Seq(3));
+        replica.one(Command::MarkThread(MarkThread { tenant: Tenant(0), user: user(1), thread, mark }));
+        let threads = replica.machines.read_threads(Tenant(0), &user(1)).expect("a readable disk");
+        assert_eq!((threads[0].read, threads[0].unread), (Seq(5), 1));
+    }
+}
+
+#[test]
+fn replies_count_once_whether_a_confirmation_is_late_or_lost() {
+    for is_lost in [false, true] {
+        let mut replica = Replica::new();
+        let chat = channel(1);
+        replica.apply(&[group(1, &[1, 2]), send(chat, user(1), 1, "x"), reply(chat, 1, 2, 3, None)]);
+        let unsent = replica.machines.unsent(SHARD, SHARD).expect("a readable disk");
+        let (rows, channels) = unsent.expect("the rows have moved");
+        replica.one(Command::InboxUpdate(InboxUpdate { rows }));
+        replica.one(reply(chat, 2, 1, 3, Some(1)));
+        if !is_lost {
+            replica.one(Command::OutboxClear(OutboxClear { dest: SHARD, rows: channels, pages: Vec::new() }));
+        }
+        deliver(&mut replica);
+        assert_eq!(followed(&mut replica, 1), [[3, 2, 1, 1]], "lost: {is_lost}");
+    }
 }

@@ -131,6 +131,18 @@ fn a_mark_from_the_future_hides_nothing_that_is_still_to_come() {
 }
 
 #[test]
+fn a_mark_may_be_a_thousand_events_ahead_of_the_inbox() {
+    // SPEC W-READ-3
+    for (ahead, expected) in [(1_000, 1_003), (1_001, 3)] {
+        let mut replica = Replica::new();
+        replica.apply(&[group(1, &[1, 2]), send(channel(1), user(1), 1, "x")]);
+        deliver(&mut replica);
+        replica.one(read(user(2), channel(1), 3 + ahead, 1));
+        assert_eq!(entry(&mut replica, user(2), channel(1)).read.seq, Seq(expected));
+    }
+}
+
+#[test]
 fn rows_show_class_peer_and_membership() {
     let mut replica = Replica::new();
     let direct = ChannelId::direct(user(1), user(2));
