@@ -1,13 +1,17 @@
 //! The service as its clients see it: HTTP over loopback, with a database in a temporary directory.
 
+mod boundaries;
 mod channels;
 mod connections;
+mod expiries;
 mod first_screen;
 mod jobs;
 mod limits;
 mod logins;
 mod polls;
 mod rig;
+mod search;
+mod webhooks;
 
 use rig::{Reply, Rig};
 use serde_json::{Value, json};

@@ -7,7 +7,9 @@ use std::sync::atomic::{AtomicBool, Ordering};
 use std::sync::{Arc, Mutex, OnceLock};
 use std::time::Duration;
 
-use serde_json::Value;
+use base64::Engine;
+use base64::engine::general_purpose::URL_SAFE_NO_PAD;
+use serde_json::{Value, json};
 use tempfile::TempDir;
 use throng_api::{
     Answered, Bearer, Connection, Discovery, DiscoveryOptions, Hashing, Host, Options, RateLimits, Received,
@@ -17,8 +19,16 @@ use throng_api_core::{GuessLimits, Rate};
 use throng_database::{Claim, Database, Right};
 use throng_wire::frame::{Done, Welcome};
 use throng_wire::link::{Answer, Op, Refusal};
-use throng_wire::{ClusterId, Code, DeviceId, Epoch, Frame, Revocation, Tenant, UserId, UserSeq};
+use throng_wire::{
+    Attributes, ClusterId, Code, DeviceId, Epoch, Event, EventKind, Frame, MemberNo, Revocation, Seq,
+    ServerTs, Tenant, UserId, UserSeq,
+};
 use tokio::sync::mpsc;
+
+/// The `kid` of the only key that the process publishes.
+const KEY_ID: &str = "test";
+
+const NO_LEADER: Refusal = Refusal { code: Code::UNAVAILABLE, retry_after_ms: 200, leader: None };
 
 type Shards = Box<dyn Fn(Op) -> Answered + Send + Sync>;
 
@@ -72,6 +82,10 @@ impl Host for Process {
         issued.get(token).copied().ok_or((Code::TOKEN_INVALID, "unknown"))
     }
 
+    fn verify_service(&self, token: &str) -> Result<(String, Bearer), (Code, &'static str)> {
+        self.verify(token).map(|bearer| ("backend".to_owned(), bearer))
+    }
+
     fn ticket(&self, token: &str) -> Vec<u8> {
         token.bytes().rev().collect()
     }
@@ -108,7 +122,7 @@ impl Host for Process {
     }
 
     fn public_keys(&self) -> Value {
-        serde_json::json!({ "keys": [] })
+        json!({ "keys": [{ "kid": KEY_ID }] })
     }
 
     fn carry_out(&self, from: Bearer, op: Op) -> Answered {
@@ -119,9 +133,7 @@ impl Host for Process {
         let covers =
             |(user, it): &(UserId, Revocation)| *user == from.user && it.covers(from.device, from.issued_s);
         let result = match &op {
-            _ if self.is_down.load(Ordering::Relaxed) => {
-                Err(Refusal { code: Code::UNAVAILABLE, retry_after_ms: 200, leader: None })
-            }
+            _ if self.is_down.load(Ordering::Relaxed) => Err(NO_LEADER),
             Op::LogOut(log_out) => {
                 revoked.push((from.user, log_out.revocation.clone()));
                 Ok(Answer::Done(Done))
@@ -131,7 +143,7 @@ impl Host for Process {
             }
             Op::CheckToken(_) => Ok(Answer::Done(Done)),
             Op::HideReads(_) | Op::Quiet(_) => Ok(Answer::Done(Done)),
-            _ => Err(Refusal { code: Code::UNAVAILABLE, retry_after_ms: 200, leader: None }),
+            _ => Err(NO_LEADER),
         };
         if !matches!(op, Op::CheckToken(_)) {
             self.asked.lock().expect("no test panics while holding it").push((from.device, op));
@@ -151,6 +163,12 @@ impl Host for Process {
     fn client(&self, peer: IpAddr, forwarded_for: &mut dyn Iterator<Item = &str>) -> IpAddr {
         forwarded_for.last().map_or(peer, |address| address.parse().expect("an address"))
     }
+}
+
+/// Returns a message with the text "lunch", as a shard would.
+pub(crate) fn message(seq: Seq, ts: ServerTs, sender: MemberNo) -> Event {
+    let attributes = Attributes::NONE;
+    Event { seq, kind: EventKind::MESSAGE, sender, ts, origin: None, attributes, body: "lunch".into() }
 }
 
 /// A response.
@@ -270,6 +288,41 @@ impl Rig {
             Bearer { tenant: Tenant(0), user, device: DeviceId(device), issued_s, is_service: false };
         self.process.issued.lock().expect("no test panics while holding it").insert(token.clone(), bearer);
         token
+    }
+
+    /// Returns a token with these claims for a user without an account. The process accepts it whatever they say.
+    pub(crate) fn guest_with(&self, claims: &Value) -> String {
+        self.with_claims("", self.process.user_of("guest"), claims)
+    }
+
+    /// Does the same for a service.
+    pub(crate) fn backend_with(&self, claims: &Value) -> String {
+        self.with_claims("ths_", self.process.user_of("backend").backend(), claims)
+    }
+
+    fn with_claims(&self, prefix: &str, user: UserId, claims: &Value) -> String {
+        let parts = [&json!({ "kid": KEY_ID }), claims].map(|part| URL_SAFE_NO_PAD.encode(part.to_string()));
+        let token = format!("{prefix}{}.", parts.join("."));
+        let is_service = user.is_service();
+        let bearer = Bearer { tenant: Tenant(0), user, device: DeviceId(1), issued_s: 0, is_service };
+        self.process.issued.lock().expect("no test panics while holding it").insert(token.clone(), bearer);
+        token
+    }
+
+    /// Makes a request of the operator for a path below `/v1/admin/`. Returns the answer, or the reason of a refusal.
+    pub(crate) fn administer(&self, method: &str, path: &str, body: &Value) -> Result<Value, String> {
+        let runtime = tokio::runtime::Builder::new_current_thread().enable_all().build().expect("a runtime");
+        let answer = runtime.block_on(self.service.operator().administer(method, path, body));
+        answer.map(|text| serde_json::from_str(&text).unwrap_or_default()).map_err(|error| error.to_string())
+    }
+
+    /// Lets a function answer all further operations at once, except that every login is valid. `None` is a refusal by
+    /// a shard without a leader.
+    pub(crate) fn answer_with(&self, answer: impl Fn(Op) -> Option<Answer> + Send + Sync + 'static) {
+        self.set_shards(move |op| {
+            let answer = if matches!(op, Op::CheckToken(_)) { Some(Done.into()) } else { answer(op) };
+            Box::pin(std::future::ready(answer.ok_or(NO_LEADER)))
+        });
     }
 
     /// Makes the shards refuse all operations, or ends that.
