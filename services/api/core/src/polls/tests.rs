@@ -1,12 +1,18 @@
 //! A mirror whose gateway is played by the test.
 
+use core::time::Duration;
+
 use throng_base::Instant;
-use throng_wire::frame::{Deliver, Lagged, PresenceStatus, PresenceUpdate, Signaled, UserPresence};
+use throng_wire::frame::{
+    Deliver, Lagged, PresenceStatus, PresenceUpdate, Progress, SeenBy, Signaled, Synced, TypingUpdate,
+    Unsubscribe, UserPresence,
+};
 use throng_wire::{
     AttributesRef, ChannelId, DeviceId, EventKind, Frame, MemberNo, Seq, ServerTs, UserId, UserSeq,
 };
 
 use super::cursors::{Followed, WatchList};
+use super::inbox::{InboxCursor, InboxWatch};
 use super::mirror::{Mirror, decode};
 use crate::limits::{POLL_CHANNEL_LIFE, POLL_EVENT_LIFE, POLL_RIGHTS_LIFE, POLL_SIGNAL_LIFE};
 
@@ -110,4 +116,65 @@ fn a_poll_gets_the_recent_signals_after_its_last_one_from_any_gateway() {
     assert_eq!(poll(&[4], NOW + 2 * POLL_SIGNAL_LIFE, &mut last), [0; 0]);
     assert_eq!(poll(&[4, 5, 6, 7], NOW, &mut last), [5, 6, 7], "the room is limited");
     assert_eq!(poll(&[8, 10, 11, 12, 13], NOW, &mut last), [8, 12, 13], "a flood evicts its own signals");
+}
+
+/// Returns a mirror that has begun to follow the channel for a client that wants its events.
+fn following() -> Mirror {
+    let mut mirror = Mirror::new();
+    let ticket = mirror.enter();
+    mirror.follow(NOW, ticket, CHANNEL, Seq(0));
+    mirror.confirm(NOW, CHANNEL, Seq(0));
+    mirror.take_upstream();
+    mirror
+}
+
+/// SPEC W-TYP-5.
+#[test]
+fn a_list_of_typing_members_ends_after_twelve_seconds() {
+    let mut mirror = following();
+    receive(&mut mirror, &Frame::TypingUpdate(TypingUpdate { channel: CHANNEL, members: vec![MemberNo(2)] }));
+    let typists = |ms| mirror.typists(NOW + Duration::from_millis(ms), CHANNEL);
+    assert_eq!([11_999, 12_000].map(typists), [vec![MemberNo(2)], vec![]]);
+}
+
+#[test]
+fn a_subscription_ends_when_no_request_has_named_its_channel_for_a_while() {
+    let mut mirror = following();
+    let named = NOW + POLL_CHANNEL_LIFE / 2;
+    let ticket = mirror.enter();
+    mirror.follow(named, ticket, CHANNEL, Seq(0));
+    mirror.sweep(named + POLL_CHANNEL_LIFE);
+    assert_eq!(decode(&mirror.take_upstream()), None);
+    mirror.sweep(named + POLL_CHANNEL_LIFE + Duration::from_millis(1));
+    assert_eq!(decode(&mirror.take_upstream()), Some(Frame::Unsubscribe(Unsubscribe { channel: CHANNEL })));
+}
+
+#[test]
+fn late_frames_lower_neither_the_head_of_a_channel_nor_the_marks_of_a_member() {
+    let mut mirror = following();
+    let lagged = |head| Frame::Lagged(Lagged::Channel { channel: CHANNEL, head: Seq(head) });
+    let marks = |read, received| vec![(MemberNo(2), Progress { read: Seq(read), received: Seq(received) })];
+    let seen = |read, received| Frame::SeenBy(SeenBy { channel: CHANNEL, marks: marks(read, received) });
+    for frame in [lagged(9), lagged(7), event(5, EventKind::MESSAGE, b""), seen(3, 8), seen(4, 6), seen(1, 1)]
+    {
+        receive(&mut mirror, &frame);
+    }
+    let feed = mirror.known(CHANNEL).expect("followed");
+    assert_eq!((feed.head, &feed.marks), (Seq(9), &marks(4, 8)));
+}
+
+#[test]
+fn an_older_answer_to_a_sync_does_not_move_the_cursor_back() {
+    let mut mirror = Mirror::new();
+    let mut watch = InboxWatch::eager();
+    let mut cursor = InboxCursor::default();
+    for position in [9, 7] {
+        watch.begin(NOW, &mirror);
+        watch.finish(
+            &mut mirror,
+            &mut cursor,
+            Synced { cursor: UserSeq(position), more: false, entries: Vec::new() },
+        );
+        assert_eq!(cursor.user_seq(), UserSeq(9));
+    }
 }
