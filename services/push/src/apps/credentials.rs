@@ -115,3 +115,22 @@ fn signed_part(header: Value, claims: Value) -> String {
 fn cannot_sign(_: ring::error::Unspecified) -> io::Error {
     io::Error::other("cannot sign a token")
 }
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    /// Apple refuses a token that is an hour old, and a new one within 20 minutes.
+    #[test]
+    fn a_token_for_apple_is_used_for_twenty_minutes_but_not_for_an_hour() {
+        let algorithm = &ECDSA_P256_SHA256_FIXED_SIGNING;
+        let random = SystemRandom::new();
+        let document = EcdsaKeyPair::generate_pkcs8(algorithm, &random).expect("random bytes");
+        let key = ApnsKey(EcdsaKeyPair::from_pkcs8(algorithm, document.as_ref(), &random).expect("valid"));
+        let now_s = 1_790_000_000;
+        let token = key.token("key", "team", now_s).expect("signed");
+        let is_used = |time_s| token.valid_s.contains(&time_s);
+        assert!(is_used(now_s) && is_used(now_s + 20 * 60) && !is_used(now_s + 59 * 60));
+        assert!(!is_used(now_s - 10 * 60), "the clock was set back");
+    }
+}
