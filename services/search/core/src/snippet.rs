@@ -123,6 +123,7 @@ mod tests {
             ("\"frau muller", "Frau Müller", Some("[Frau Müller]")),
             ("\"frau mull", "Frau Müller", None),
             ("\"frau mull\"", "Frau Müller", None),
+            ("mul", "Müller", Some("[Müller]")),
             ("mu", "Müller", None),
             ("東京", "明日は東京都へ", Some("明日は[東京]都へ")),
             ("東京", "関東、京都", None),
