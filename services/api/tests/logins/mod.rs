@@ -6,6 +6,7 @@ use std::thread;
 use std::time::{Duration, Instant};
 
 use serde_json::{Value, json};
+use throng_rig::wait::PATIENCE;
 use throng_wire::frame::LogOut;
 use throng_wire::link::Op;
 
@@ -41,7 +42,7 @@ fn devices<const N: usize>(logins: [&Value; N]) -> BTreeSet<String> {
 
 /// Waits until the logout of exactly this device is sent.
 fn await_logout(rig: &Rig, login: &Value) {
-    let deadline = Instant::now() + Duration::from_secs(60);
+    let deadline = Instant::now() + PATIENCE;
     while logged_out(rig) != devices([login]) {
         assert!(Instant::now() < deadline, "the shard was not told");
         thread::sleep(Duration::from_millis(50));

@@ -17,6 +17,7 @@ use throng_api::{
 };
 use throng_api_core::{GuessLimits, Rate};
 use throng_database::{Claim, Database, Right};
+use throng_rig::wait::PATIENCE;
 use throng_wire::frame::{Done, Welcome};
 use throng_wire::link::{Answer, Op, Refusal};
 use throng_wire::{
@@ -387,7 +388,7 @@ impl Rig {
     /// Opens a connection and sends bytes.
     pub(crate) fn connect(&self, request: &(impl AsRef<[u8]> + ?Sized)) -> TcpStream {
         let mut stream = TcpStream::connect(self.address).expect("it listens");
-        stream.set_read_timeout(Some(Duration::from_secs(30))).expect("a socket");
+        stream.set_read_timeout(Some(PATIENCE)).expect("a socket");
         stream.write_all(request.as_ref()).expect("sent");
         stream
     }

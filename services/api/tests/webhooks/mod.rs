@@ -9,6 +9,7 @@ use std::time::{Duration, Instant};
 
 use serde_json::{Value, json};
 use throng_api::FeedOptions;
+use throng_rig::wait::PATIENCE;
 use throng_runtime::unix_millis;
 use throng_wire::frame::{
     Answer, ChangeKinds, ChannelChange, ChannelClass, Done, FeedCursor, FeedPage, Fetch, Listed, Op, Page,
@@ -138,7 +139,7 @@ impl Scene {
     /// Waits until a webhook has nothing more to deliver, or reports an expired token. Returns the events that it has
     /// delivered, and whether it reports that.
     fn outcome(&self, name: &str) -> (Vec<u64>, bool) {
-        let deadline = Instant::now() + Duration::from_secs(60);
+        let deadline = Instant::now() + PATIENCE;
         let token = self.rig.backend_with(&json!({}));
         loop {
             let has_all_heads = lock(&self.state).heads.is_empty();
@@ -168,7 +169,7 @@ fn a_webhook_stops_when_its_token_expires_and_catches_up_with_a_new_one() {
     assert_eq!(scene.outcome("expired"), (vec![], true));
 
     assert_eq!(scene.set("expired", 600).status, 204);
-    let deadline = Instant::now() + Duration::from_secs(60);
+    let deadline = Instant::now() + PATIENCE;
     // The error stays in the list until the next attempt.
     while scene.outcome("expired") != (vec![1, 2], false) {
         assert!(Instant::now() < deadline, "the new token has no effect");
