@@ -84,6 +84,8 @@ fn has_run_alone(test: &str) -> bool {
     if std::env::var_os(ALONE).is_some() {
         return false;
     }
+    // A node switches huge pages off, because they triple the memory of a session. The new process inherits this.
+    rustix::thread::disable_transparent_huge_pages(true).expect("Linux");
     let mut command = Command::new(std::env::current_exe().expect("a path"));
     command.args(["--ignored", "--nocapture", "--exact", &format!("memory::{test}")]).env(ALONE, "1");
     let output = command.output().expect("the test starts");
