@@ -4,11 +4,12 @@ import assert from "node:assert/strict";
 import { spawn, spawnSync } from "node:child_process";
 import { readFileSync } from "node:fs";
 import { after, afterEach, before } from "node:test";
-import type { Browser, Page } from "playwright-core";
+import type { Browser, Page, Worker } from "playwright-core";
 import WebSocket from "ws";
 import type { ClientView } from "../../../typescript/src/client/client.ts";
 import { Accounts, connect } from "../../../typescript/src/index.ts";
 import type { Answer } from "../../../typescript/src/wire/frames.ts";
+import { serializeNotifications } from "../../../typescript/test/support/chromium.ts";
 import { scenario } from "../../../typescript/test/support/scenario.ts";
 import { skip as noNode, THRONG_BIN, Throng } from "../../../typescript/test/support/throng.ts";
 import { PATIENCE_MS, until, untilIs } from "../../../typescript/test/support/until.ts";
@@ -326,6 +327,8 @@ scenario("the service worker decrypts a notification, and the page reads the mes
   await say(jon, "only for Ida");
   await until(() => service.messages.length);
 
+  const [worker] = ida.context().serviceWorkers() as [Worker];
+  await worker.evaluate(serializeNotifications);
   const tools = await ida.context().newCDPSession(ida);
   const registrationId = new Promise<string>((resolve) =>
     tools.on(
