@@ -80,7 +80,10 @@ pub(crate) fn near_misses() -> Vec<String> {
     let all = std::env::vars_os().filter_map(|(name, _)| name.into_string().ok());
     let ignored = all.filter(|name| path_of(name, &known).is_none() && name != "THRONG_LOG_FORMAT");
     let sentence = |name: String| {
-        let meant = names.iter().find(|other| strsim::osa_distance(&name, other) == 1)?;
+        // Comparing every variable with every setting would take longer than the rest of a node's start.
+        let length = name.chars().count();
+        let mut similar = names.iter().filter(|other| other.len().abs_diff(length) <= 1);
+        let meant = similar.find(|other| strsim::osa_distance(&name, other) == 1)?;
         Some(format!("{name} is not a setting and is ignored; did you mean {meant}?"))
     };
     ignored.filter_map(sentence).collect()
