@@ -19,18 +19,18 @@ use crate::problem::Problem;
 
 pub(crate) struct Passwords {
     argon2: Argon2<'static>,
-    /// Hash of a random password, verified for names without an account, so that a login takes the same time.
+    /// A hash of zeros with the same cost, verified for names without an account, so that a login takes the same time.
     decoy: Arc<str>,
     cores: Arc<FairSemaphore>,
 }
 
 impl Passwords {
     /// # Errors
-    /// The parameters are out of range, or the system returns no random bytes.
+    /// The parameters are out of range.
     pub(crate) fn new(cost: Hashing) -> Result<Self, Error> {
         let params = Params::new(cost.memory_kib, cost.passes, 1, None).map_err(|_| Error::ParamsInvalid)?;
         let argon2 = Argon2::new(Algorithm::Argon2id, Version::V0x13, params);
-        let decoy = hash(&argon2, &random()?)?.into();
+        let decoy = decoy(cost).into();
         // Half of the cores, so that logins never hold up messages.
         let cores = std::thread::available_parallelism().map_or(1, |cores| cores.get().div_ceil(2));
         Ok(Self { argon2, decoy, cores: FairSemaphore::new(cores, HASHES_WAITING_MAX) })
@@ -92,8 +92,26 @@ fn hash(argon2: &Argon2<'_>, password: &[u8]) -> Result<String, Error> {
     Ok(hashed.to_string())
 }
 
+/// Returns a PHC string whose salt (16 bytes) and hash (32 bytes) are zeros in Base64.
+fn decoy(Hashing { memory_kib, passes }: Hashing) -> String {
+    format!("$argon2id$v=19$m={memory_kib},t={passes},p=1${}${}", "A".repeat(22), "A".repeat(43))
+}
+
 fn random() -> Result<[u8; 16], Error> {
     let mut bytes = [0; 16];
     SystemRandom::new().fill(&mut bytes).map_err(|_| Error::RngFailure)?;
     Ok(bytes)
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    #[test]
+    fn the_decoy_has_the_cost_and_the_length_of_a_real_hash() {
+        let passwords = Passwords::new(Hashing { memory_kib: 16, passes: 3 }).expect("in range");
+        let real = hash(&passwords.argon2, b"password").expect("random bytes");
+        let cost = |hash: &str| hash.rsplitn(3, '$').last().map(str::to_owned);
+        assert_eq!((cost(&passwords.decoy), passwords.decoy.len()), (cost(&real), real.len()));
+    }
 }
