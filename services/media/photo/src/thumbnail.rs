@@ -5,7 +5,7 @@ use std::io::Cursor;
 use image::codecs::jpeg::JpegEncoder;
 use image::codecs::png::PngEncoder;
 use image::metadata::Orientation;
-use image::{DynamicImage, ImageDecoder, ImageEncoder, ImageReader, ImageResult, Limits};
+use image::{DynamicImage, ImageDecoder, ImageEncoder, ImageReader, ImageResult, Limits, imageops};
 
 use crate::Error;
 use crate::limits::{
@@ -55,11 +55,21 @@ pub(crate) fn make(photo: &[u8]) -> Result<Made, Error> {
     Ok(Made { width, height, orientation, placeholder, thumbnail })
 }
 
+/// Makes a picture fit into a size, and keeps its proportions.
 fn shrink(picture: DynamicImage, (width, height): (u32, u32)) -> DynamicImage {
-    if picture.width() <= width && picture.height() <= height {
-        picture
-    } else {
-        picture.thumbnail(width, height)
+    let share = |side: u32, of: u32| f64::from(side) / f64::from(of);
+    let scale = share(width, picture.width()).min(share(height, picture.height()));
+    if scale >= 1.0 {
+        return picture;
+    }
+    let [width, height] =
+        [picture.width(), picture.height()].map(|side| (f64::from(side) * scale).round().max(1.0) as u32);
+    // The generic function is compiled as a part of this crate, which every build optimises fully. The method is
+    // compiled with `image`, and takes ten times as long in the quick build.
+    match picture {
+        DynamicImage::ImageRgb8(pixels) => imageops::thumbnail(&pixels, width, height).into(),
+        DynamicImage::ImageRgba8(pixels) => imageops::thumbnail(&pixels, width, height).into(),
+        rare => rare.thumbnail_exact(width, height),
     }
 }
 
