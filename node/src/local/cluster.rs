@@ -101,7 +101,9 @@ pub(crate) fn start(args: &ClusterStartArgs) -> Result<(), Failure> {
         .enable_all()
         .build()
         .map_err(|e| Failure::runtime("cannot start the async runtime", e))?;
-    runtime.block_on(supervise(args, &cluster))
+    let result = runtime.block_on(supervise(args, &cluster));
+    runtime.shutdown_background(); // a thread may still wait for the cluster to settle
+    result
 }
 
 fn load_or_lay_out(args: &ClusterStartArgs) -> Result<LocalCluster, Failure> {
@@ -310,9 +312,18 @@ async fn supervise(args: &ClusterStartArgs, cluster: &LocalCluster) -> Result<()
     if !cluster.is_founded {
         note_founded(&args.data_dir.join(CLUSTER_FILE))?;
     }
-    let state = match wait_settled(&running).await? {
-        Ok(()) => "is ready".to_owned(),
-        Err(Unsettled { reason, .. }) => format!("is running, but has not settled: {reason}"),
+    let settled = tokio::select! {
+        settled = wait_settled(&running) => Some(settled?),
+        _ = interrupt.recv() => None,
+        _ = terminate.recv() => None,
+    };
+    let state = match settled {
+        Some(Ok(())) => "is ready".to_owned(),
+        Some(Err(Unsettled(reason))) => format!("is running, but has not settled: {reason}"),
+        None => {
+            stop(&mut running).await;
+            return Ok(());
+        }
     };
     noteln!("throng cluster of {} nodes {state}; data in {}", running.len(), args.data_dir.display());
     for Running { node, child } in &running {

@@ -13,12 +13,8 @@ use crate::error::Failure;
 /// How long the first request waits. Later ones wait longer, because each begins with the work that is pending then.
 const FIRST_WAIT: Duration = Duration::from_secs(5);
 
-/// Why a wait has ended before the cluster settled.
-pub(crate) struct Unsettled {
-    pub(crate) reason: String,
-    /// Whether a node did not answer.
-    is_outage: bool,
-}
+/// A wait has ended before the cluster settled. The text says what is still pending.
+pub(crate) struct Unsettled(pub(crate) String);
 
 /// Waits until the cluster has settled.
 ///
@@ -32,63 +28,63 @@ pub(crate) fn wait(args: &WaitArgs) -> Result<(), Failure> {
             outln!("the cluster has settled after {:.1?}", begun.elapsed());
             Ok(())
         }
-        Err(Unsettled { reason, .. }) => {
+        Err(Unsettled(reason)) => {
             Err(Failure::NotReady(format!("the cluster has not settled within {} s: {reason}", args.timeout)))
         }
     }
 }
 
-/// Waits for the effects of a change that is complete. A node that is down does not make the change fail, because an
-/// operator who has lost two nodes must be able to remove one after the other.
+/// Waits for the effects of a change that is complete.
 ///
 /// # Errors
-/// [`Failure::NotReady`] if all nodes answer, and the cluster does not settle in time.
+/// [`Failure::NotReady`] if the cluster does not settle in time, or a node is down. A script must not go on to restart
+/// another node then.
 pub(crate) fn after_change(ops: SocketAddr, args: &ClusterWaitArgs) -> Result<(), Failure> {
     if args.no_settle {
         return Ok(());
     }
-    match await_settled(|| ops, Duration::from_secs(args.timeout), UNAVAILABLE_MAX) {
-        Ok(()) => outln!("the cluster has settled"),
-        Err(Unsettled { reason, is_outage: true }) => {
-            outln!("the change is complete, but the cluster cannot settle: {reason}");
-        }
-        Err(Unsettled { reason, is_outage: false }) => {
-            return Err(Failure::NotReady(format!(
-                "the change is complete, but the cluster has not settled within {} s: {reason}",
-                args.timeout
-            )));
-        }
-    }
+    let timeout = Duration::from_secs(args.timeout);
+    await_settled(|| ops, timeout, UNAVAILABLE_MAX).map_err(|Unsettled(reason)| {
+        Failure::NotReady(format!(
+            "the change is complete, but the cluster has not settled: {reason}; go on with `throng cluster wait`"
+        ))
+    })?;
+    outln!("the cluster has settled");
     Ok(())
 }
 
-/// Asks the node that `ops` chooses until the cluster has settled, and prints what is pending meanwhile. It gives up
-/// after `timeout`, or after `outage_max` if a node does not answer.
+/// Asks the node that `ops` chooses until the cluster has settled, and prints what is pending meanwhile.
+///
+/// # Errors
+/// [`Unsettled`] after `timeout`, or when a node has not answered for `outage_max`.
 pub(crate) fn await_settled(
     ops: impl Fn() -> SocketAddr,
     timeout: Duration,
     outage_max: Duration,
 ) -> Result<(), Unsettled> {
     let begun = Instant::now();
+    let mut outage_begun = None;
     let mut printed = String::new();
     loop {
         let elapsed = begun.elapsed();
-        let wait = (FIRST_WAIT + elapsed).min(timeout.saturating_sub(elapsed));
-        let unsettled = match client::settled(ops(), wait) {
+        let wait = if outage_begun.is_some() { FIRST_WAIT } else { FIRST_WAIT + elapsed };
+        let (reason, is_outage) = match client::settled(ops(), wait.min(timeout.saturating_sub(elapsed))) {
             Ok(answer) if answer.is_settled => return Ok(()),
-            Ok(answer) => Unsettled { reason: answer.summary(), is_outage: !answer.silent.is_empty() },
+            Ok(answer) => (answer.summary(), !answer.silent.is_empty()),
             // A process without a router will never know.
             Err(error @ throng_admin::Error::Refused { status, .. }) if status == 409 => {
-                return Err(Unsettled { reason: error.to_string(), is_outage: false });
+                return Err(Unsettled(error.to_string()));
             }
-            Err(error) => Unsettled { reason: error.to_string(), is_outage: true },
+            Err(error @ throng_admin::Error::Refused { .. }) => (error.to_string(), false),
+            Err(error) => (error.to_string(), true),
         };
-        if begun.elapsed() >= if unsettled.is_outage { outage_max.min(timeout) } else { timeout } {
-            return Err(unsettled);
+        outage_begun = is_outage.then(|| outage_begun.unwrap_or_else(Instant::now));
+        if begun.elapsed() >= timeout || outage_begun.is_some_and(|since| since.elapsed() >= outage_max) {
+            return Err(Unsettled(reason));
         }
-        if unsettled.reason != printed {
-            noteln!("waiting for the cluster to settle: {}", unsettled.reason);
-            printed = unsettled.reason;
+        if reason != printed {
+            noteln!("waiting for the cluster to settle: {reason}");
+            printed = reason;
         }
         std::thread::sleep(POLL_EVERY);
     }

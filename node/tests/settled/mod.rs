@@ -38,8 +38,15 @@ fn a_cluster_says_why_it_has_not_settled() {
     assert_refused(&wait_now(), 3, &["has not settled within 0 s", "needs all its founding nodes"]);
     let [second, third] = rig::settled([1, 2].map(&start));
 
-    // Node 3 is to get the only replica of a shard. While it is down, the other two cannot drop theirs.
+    // A script must not take the next step while a node is down.
     third.kill();
+    let flags = ["--ops", &first.ops(), "--data-dir", path(dir.path())];
+    let balance = || throng(&[&["cluster", "balance"][..], &flags].concat());
+    let said =
+        wait("the others have elected leaders", || Some(balance()).filter(|said| said.code != Some(1)));
+    assert!(said.code == Some(3) && said.stderr.contains("the change is complete"), "{}", said.stderr);
+
+    // Node 3 is to get the only replica of a shard. While it is down, the other two cannot drop theirs.
     let token = std::fs::read_to_string(dir.path().join("keys/ops.token")).expect("a node created it");
     let change = r#"{"balance": {"replicas": 1}}"#;
     wait("the map has changed", || {
@@ -54,8 +61,7 @@ fn a_cluster_says_why_it_has_not_settled() {
     assert_refused(&wait_now(), 3, &["node 3 does not answer"]);
 
     let third = start(2);
-    let flags = ["--ops", &first.ops(), "--data-dir", path(dir.path())];
-    let said = throng(&[&["cluster", "balance"][..], &flags].concat());
+    let said = balance();
     assert!(said.code == Some(0) && said.stdout.contains("has settled"), "{}{}", said.stdout, said.stderr);
     let replicas =
         [&first, &second, &third].map(|node| rig::status(&node.ops())?["router"]["replicas"].as_u64());
