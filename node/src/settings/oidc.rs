@@ -43,3 +43,18 @@ impl OidcSection {
         })
     }
 }
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    #[test]
+    fn a_login_through_the_provider_lasts_a_week_or_the_chosen_time() {
+        for (setting, hours) in [("", 7 * 24), ("login_life = '2h'", 2)] {
+            let text = format!("issuer = 'https://id.example'\nclient_id = 'chat'\n{setting}");
+            let section: OidcSection = toml::from_str(&text).expect("a section");
+            let options = section.resolve(Some("https://chat.example")).expect("valid");
+            assert_eq!(options.login_life, Duration::from_hours(hours));
+        }
+    }
+}

@@ -33,13 +33,13 @@ impl Integrations {
         Self { options, news: Notify::new(), tokens: Mutex::default(), cursors }
     }
 
-    pub(crate) fn token_of(&self, key: DeviceId, issue: impl FnOnce() -> String) -> String {
+    pub(crate) fn token_of(&self, key: DeviceId, now: Instant, issue: impl FnOnce() -> String) -> String {
         let mut tokens = self.tokens.lock().unwrap_or_else(PoisonError::into_inner);
         if tokens.len() >= KEY_TOKENS_KEPT {
             tokens.clear();
         }
-        let known = tokens.remove(&key).filter(|(_, issued)| issued.elapsed() < KEY_TOKEN_REUSE);
-        tokens.entry(key).or_insert(known.unwrap_or_else(|| (issue(), Instant::now()))).0.clone()
+        let known = tokens.remove(&key).filter(|(_, issued)| now.duration_since(*issued) < KEY_TOKEN_REUSE);
+        tokens.entry(key).or_insert(known.unwrap_or_else(|| (issue(), now))).0.clone()
     }
 
     /// Encrypts a position in a shard, which may be the id of another tenant's channel.
@@ -66,4 +66,22 @@ impl Integrations {
 /// The stored form of a key. Keys are random, so a fast hash is enough.
 pub(crate) fn hash_of(key: &str) -> String {
     URL_SAFE_NO_PAD.encode(digest(&SHA256, key.as_bytes()))
+}
+
+#[cfg(test)]
+mod tests {
+    use std::time::Duration;
+
+    use super::*;
+
+    #[test]
+    fn the_access_token_of_a_key_is_replaced_after_five_minutes_however_often_it_is_used() {
+        let integrations = Integrations::new(IntegrationOptions::default(), b"secret");
+        let start = Instant::now();
+        for (time_s, issued_s) in [(0, 0), (299, 0), (300, 300), (599, 300), (600, 600)] {
+            let now = start + Duration::from_secs(time_s);
+            let token = integrations.token_of(DeviceId(1), now, || format!("issued at {time_s}"));
+            assert_eq!(token, format!("issued at {issued_s}"), "{time_s}");
+        }
+    }
 }

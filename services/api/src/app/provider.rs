@@ -171,9 +171,13 @@ impl Provider {
         require(info["sub"] == person.claims["sub"], "its profile is that of another subject").map(|()| info)
     }
 
+    fn recent_metadata(&self, now: Instant) -> Option<Arc<Metadata>> {
+        let (metadata, fetched) = self.metadata.lock().unwrap_or_else(PoisonError::into_inner).clone()?;
+        (now.duration_since(fetched) < PROVIDER_METADATA_LIFE).then_some(metadata)
+    }
+
     async fn metadata(&self) -> Result<Arc<Metadata>, Failure> {
-        let known = || self.metadata.lock().unwrap_or_else(PoisonError::into_inner);
-        if let Some((metadata, _)) = known().clone().filter(|(_, at)| at.elapsed() < PROVIDER_METADATA_LIFE) {
+        if let Some(metadata) = self.recent_metadata(Instant::now()) {
             return Ok(metadata);
         }
         let url = format!("{}/.well-known/openid-configuration", self.options.issuer.trim_end_matches('/'));
@@ -191,7 +195,8 @@ impl Provider {
         {
             return Err(unavailable(&url, format!("{plain:?} is not an https URL")));
         }
-        Ok(Arc::clone(&known().insert((Arc::new(found), Instant::now())).0))
+        let mut known = self.metadata.lock().unwrap_or_else(PoisonError::into_inner);
+        Ok(Arc::clone(&known.insert((Arc::new(found), Instant::now())).0))
     }
 
     async fn exchange(&self, url: &str, code: &str, flow: &str) -> Result<Value, Failure> {
@@ -263,9 +268,47 @@ fn unavailable(url: &str, why: impl std::fmt::Display) -> Failure {
 
 #[cfg(test)]
 mod tests {
+    use std::time::Duration;
+
     use serde_json::json;
 
     use super::*;
+
+    /// Returns a client that has fetched the metadata at this time.
+    fn with_metadata(fetched: Instant) -> Provider {
+        let metadata = Metadata {
+            issuer: "https://id/".into(),
+            authorization_endpoint: "https://id/login".into(),
+            token_endpoint: "https://id/token".into(),
+            jwks_uri: "https://id/keys".into(),
+            userinfo_endpoint: None,
+        };
+        let options = OidcOptions { redirect_uris: vec!["https://chat/".into()], ..OidcOptions::default() };
+        Provider {
+            metadata: Mutex::new(Some((Arc::new(metadata), fetched))),
+            ..Provider::new(options, b"secret")
+        }
+    }
+
+    #[test]
+    fn the_metadata_of_the_provider_is_kept_for_a_minute() {
+        let fetched = Instant::now();
+        let provider = with_metadata(fetched);
+        assert!(provider.recent_metadata(fetched + Duration::from_secs(59)).is_some());
+        assert!(provider.recent_metadata(fetched + Duration::from_secs(60)).is_none());
+    }
+
+    #[tokio::test]
+    async fn a_new_flow_ends_in_ten_minutes() {
+        // Metadata from the future stays recent, however slow the test is.
+        let provider = with_metadata(Instant::now() + Duration::from_hours(24));
+        let before_ms = unix_millis();
+        let (flow, _) = provider.begin("random", false, None).await.expect("the metadata is known");
+        let ends = before_ms + 600_000..=unix_millis() + 600_000;
+        let expires_ms: u64 =
+            flow.split('.').next().and_then(|time| time.parse().ok()).expect("it begins with a time");
+        assert!(ends.contains(&expires_ms), "{flow} {ends:?}");
+    }
 
     /// An honest provider issues none of these, so the test with a real one cannot.
     #[test]

@@ -12,6 +12,7 @@ pub(crate) mod webhooks;
 
 use std::net::IpAddr;
 use std::sync::Arc;
+use std::time::Instant;
 
 use axum::extract::{MatchedPath, Request};
 use axum::http::request::Parts;
@@ -66,8 +67,8 @@ pub(crate) async fn run(
     }
     let (mut parts, body) = request.into_parts();
     let key = check_key(&app, &token, &parts).await?;
-    let token =
-        app.integrations.token_of(key.device, || app.host.issue(&key.subject, key.device, ACCESS_TOKEN_TIME));
+    let issue = || app.host.issue(&key.subject, key.device, ACCESS_TOKEN_TIME);
+    let token = app.integrations.token_of(key.device, Instant::now(), issue);
     let value = HeaderValue::try_from(format!("Bearer {token}")).expect("a token is in base64");
     parts.headers.insert(header::AUTHORIZATION, value);
     parts.extensions.insert(key);

@@ -1,6 +1,8 @@
 //! How long links, proofs and credentials last. These tests let no time pass: they read the time at which something
 //! ends, or present something whose time is over.
 
+mod files;
+
 use std::time::Duration;
 
 use base64::Engine;
@@ -8,10 +10,11 @@ use base64::engine::general_purpose::URL_SAFE_NO_PAD;
 use ring::hmac;
 use serde_json::{Value, json};
 use throng_api::OidcOptions;
-use throng_api_core::{InvitationKey, InvitationLink};
+use throng_api_core::{InvitationKey, InvitationLink, RefreshKey};
+use throng_database::{Account, Added, NewLogin, Origin, PROVIDER_PREFIX, Store};
 use throng_runtime::unix_millis;
 use throng_wire::frame::{Channel, ChannelClass, Done, Invitation, LogOut, Op, Summary};
-use throng_wire::{Attributes, ChannelId, MemberNo, Seq, Tenant, UserId};
+use throng_wire::{Attributes, ChannelId, DeviceId, MemberNo, Seq, Tenant, UserId};
 
 use crate::rig::Rig;
 use crate::{bob, text};
@@ -117,6 +120,45 @@ fn a_login_that_returns_from_the_provider_too_late_is_refused() {
         let state = URL_SAFE_NO_PAD.encode(hmac::sign(&key, format!("throng oidc state {flow}").as_bytes()));
         let reply = rig.post("/v1/oidc/login", &json!({"flow": flow, "query": format!("?state={state}")}));
         assert!(text(&reply.json(), "detail").contains(reason), "{reply:?}");
+    }
+}
+
+#[test]
+fn only_a_login_through_the_provider_ends_with_the_life_that_is_set_for_it() {
+    let mut store = None;
+    let rig = Rig::start_with(|options| {
+        options.oidc =
+            Some(OidcOptions { login_life: Duration::from_millis(DAY_MS), ..OidcOptions::default() });
+        store = Store::new(&options.database);
+    });
+    let store = store.expect("a database");
+    bob(&rig); // which waits until the tables exist
+    let runtime = tokio::runtime::Builder::new_current_thread().enable_all().build().expect("a runtime");
+    for (number, prefix, age_ms, status) in [
+        (1, PROVIDER_PREFIX, DAY_MS - 10 * MINUTE_MS, 200),
+        (2, PROVIDER_PREFIX, DAY_MS, 401),
+        (3, "", DAY_MS, 200),
+    ] {
+        let subject = format!("{prefix}{number}");
+        let account = Account {
+            user: UserId::of("test", &subject),
+            subject,
+            name: format!("person{number}"),
+            display_name: "Person".into(),
+            password: String::new(),
+            is_disabled: false,
+            photo: None,
+        };
+        let login = NewLogin {
+            device: DeviceId(number),
+            device_name: String::new(),
+            now_ms: unix_millis() - age_ms,
+            expires_ms: unix_millis() + DAY_MS,
+        };
+        let added = runtime.block_on(store.add(&account, Some(&login), Origin::default()));
+        assert!(matches!(added.expect("writable"), Added::Done));
+        let token = RefreshKey::new(b"secret").sign(login.device, 0);
+        assert_eq!(rig.post("/v1/token", &json!({"refresh_token": token})).status, status, "{number}");
     }
 }
 

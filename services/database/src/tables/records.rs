@@ -143,3 +143,40 @@ impl Store {
         self.0.empty_journal().await // a backup may have kept an erasure from it
     }
 }
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+    use crate::Database;
+
+    const DAY_MS: u64 = 24 * 3_600_000;
+
+    #[tokio::test]
+    async fn reports_are_deleted_after_90_days_and_entries_of_the_log_after_400() {
+        let dir = tempfile::tempdir().expect("a directory");
+        let store = Store::new(&Database::File(dir.path().join("db"))).expect("a database");
+        store.migrate().await.expect("created");
+        let report = "INSERT INTO reports (id, reporter, user_id, comment, content, created_ms) \
+                      VALUES ($1, $2, $2, $3, '', $4)";
+        let entry = "INSERT INTO admin_log (id, actor, user_id, detail, action, created_ms) \
+                     VALUES ($1, $2, $2, $3, '', $4)";
+        let user = UserId([1; 16]);
+        for (new, life_ms) in [(report, 90 * DAY_MS), (entry, 400 * DAY_MS)] {
+            for (text, age_ms) in [("expired", life_ms + 1), ("nearly expired", life_ms - 600_000)] {
+                let created_ms = unix_millis() - age_ms;
+                sql!(new, id_at(created_ms), user, text, created_ms)
+                    .execute(&store.0)
+                    .await
+                    .expect("inserted");
+            }
+        }
+        store.add_report(user, user, "new", "").await.expect("inserted");
+        store.log(user, "", user, "new").await.expect("inserted");
+
+        store.delete_old_records(Epoch(1)).await.expect("deleted");
+        let reports = store.reports("", UserId::NIL, 10).await.expect("readable");
+        assert_eq!(Vec::from_iter(reports.into_iter().map(|it| it.comment)), ["nearly expired", "new"]);
+        let entries = store.logged(None).await.expect("readable");
+        assert_eq!(Vec::from_iter(entries.into_iter().map(|it| it.detail)), ["new", "nearly expired"]);
+    }
+}

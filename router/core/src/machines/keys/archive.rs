@@ -74,3 +74,38 @@ impl<S: StateRead> Machines<S> {
         self.user_key(who, tag::SEGMENT).with(&number.to_be_bytes())
     }
 }
+
+#[cfg(test)]
+mod tests {
+    use throng_storage_core::state::MemState;
+
+    use super::*;
+    use crate::machines::MemoryLimits;
+
+    const WHO: (Tenant, UserId) = (Tenant(0), UserId([1; 16]));
+
+    /// Appends a segment of this size, and returns the sizes of those on the first page.
+    fn append(machines: &mut Machines<MemState>, size: usize) -> Vec<usize> {
+        let outcome = machines.archive(ShardId(0), (WHO.0, WHO.1, vec![1; size].into()));
+        assert_eq!(outcome, Ok(Outcome::Stored));
+        let page = machines.read_archive(WHO, 0).expect("memory can be read");
+        page.segments.iter().map(|segment| segment.data.len()).collect()
+    }
+
+    /// SPEC W-KEY-14.
+    #[test]
+    fn an_archive_drops_its_oldest_segment_only_when_it_is_over_its_size() {
+        let mut machines =
+            Machines::load(MemState::new(), &[0], 1, MemoryLimits::default()).expect("memory can be read");
+        assert_eq!(append(&mut machines, 1_000), [1_000]);
+        // Filling it would take hundreds of megabytes, so the test only raises its weight.
+        let nearly_full: Extent = (0, 1, ARCHIVE_BYTES_MAX - 500);
+        let key = machines.user_key(WHO, tag::ARCHIVE);
+        machines.put_row(&key, &nearly_full);
+
+        assert_eq!(append(&mut machines, 500), [1_000, 500]);
+        assert_eq!(append(&mut machines, 1), [500, 1]);
+        assert!(machines.segment(WHO, 0).is_err(), "its row is deleted");
+        assert_eq!(append(&mut machines, 500), [500, 1, 500], "its room is free again");
+    }
+}
