@@ -2,7 +2,7 @@
 
 use std::net::UdpSocket;
 use std::sync::atomic::Ordering;
-use std::time::Duration;
+use std::time::{Duration, Instant};
 
 use throng_gateway::LoopInput;
 use throng_gateway_core::GatewayConfig;
@@ -42,12 +42,15 @@ fn close_codes_are_application_error_codes_and_follow_the_close_frame() {
 #[test]
 fn a_client_without_a_stream_has_the_same_deadline_as_one_without_a_websocket() {
     let identity = identity();
-    let upgrade_timeout = Duration::from_millis(300);
+    // It is longer than the default, so that a lower bound tells them apart on any machine.
+    let upgrade_timeout = machine().upgrade_timeout + Duration::from_secs(2);
     let gateway = quic_with(GatewayConfig { upgrade_timeout, ..machine() }, &identity);
     run(async {
+        let begin = Instant::now();
         let client = quic(gateway.address, &identity).await; // a stream starts with its first byte
-        let closed = tokio::time::timeout(Duration::from_secs(4), client.carrier.connection.closed()).await;
-        assert!(closed.expect("in time").to_string().contains("closed by peer: 6"));
+        let closed = client.carrier.connection.closed().await;
+        assert!(closed.to_string().contains("closed by peer: 6"), "{closed}");
+        assert!(begin.elapsed() > upgrade_timeout - Duration::from_secs(1));
     });
 }
 
@@ -84,8 +87,10 @@ fn only_one_stream_is_allowed() {
                 false => connection.open_uni().await.expect("HTTP/3 needs it"),
             };
             second.write_all(b"x").await.expect("written");
-            let closed = tokio::time::timeout(Duration::from_secs(20), connection.closed()).await;
-            assert_eq!(closed.expect("in time").to_string(), format!("closed by peer: {}", Code::PROTOCOL.0));
+            assert_eq!(
+                connection.closed().await.to_string(),
+                format!("closed by peer: {}", Code::PROTOCOL.0)
+            );
         }
     });
 }

@@ -7,6 +7,8 @@ mod links;
 mod lists;
 mod threads;
 
+use std::sync::atomic::{AtomicU64, Ordering};
+
 use base64::Engine;
 use base64::engine::general_purpose::STANDARD;
 use serde_json::{Value, json};
@@ -61,7 +63,26 @@ impl Person {
     }
 
     /// Sends a request with additional header fields. Returns the status and the JSON of the response.
+    ///
+    /// It repeats the request after a 503, as a client must, because a busy machine can cause an election at any time.
     pub(crate) fn ask_with(
+        &mut self,
+        method: &str,
+        path: &str,
+        headers: &[(&str, &str)],
+        body: Option<&Value>,
+    ) -> (u16, Value) {
+        static REQUESTS: AtomicU64 = AtomicU64::new(0);
+        let key = format!("request {}", REQUESTS.fetch_add(1, Ordering::Relaxed));
+        let mut headers = headers.to_vec();
+        if headers.iter().all(|(name, _)| *name != "Idempotency-Key") {
+            headers.push(("Idempotency-Key", &key));
+        }
+        rig::wait(path, || Some(self.ask_once(method, path, &headers, body)).filter(|answer| answer.0 != 503))
+    }
+
+    /// Like [`Person::ask_with`], but returns a 503 too, for tests of outages.
+    pub(crate) fn ask_once(
         &mut self,
         method: &str,
         path: &str,
@@ -78,12 +99,17 @@ impl Person {
         body
     }
 
+    /// Sends a request that must succeed. A body of `null` is left out.
+    pub(crate) fn must(&mut self, method: &str, path: &str, body: Value) -> Value {
+        let (status, answer) = self.ask(method, path, Some(&body).filter(|body| !body.is_null()));
+        assert!(status < 300, "{method} {path}: {answer}");
+        answer
+    }
+
     /// Opens the direct channel with another person and returns its path.
     pub(crate) fn open(&mut self, peer: &Self) -> String {
         let body = json!({"class": "direct", "peer": peer.id});
-        let (status, channel) = rig::wait("the shard has a leader", || {
-            Some(self.ask("POST", "/v1/channels", Some(&body))).filter(|(status, _)| *status != 503)
-        });
+        let (status, channel) = self.ask("POST", "/v1/channels", Some(&body));
         assert_eq!(status, 200, "{channel}");
         format!("/v1/channels/{}", channel["id"].as_str().expect("an id"))
     }

@@ -2,7 +2,6 @@
 
 use std::sync::atomic::{AtomicBool, AtomicUsize, Ordering};
 use std::sync::{Mutex, PoisonError};
-use std::time::Duration;
 
 use serde_json::{Value, json};
 use throng_rig::http;
@@ -24,7 +23,7 @@ fn ask(servers: &Servers, request: (&str, &str), token: &str, body: &Value) -> (
             let servers = servers.lock().unwrap_or_else(PoisonError::into_inner);
             servers[TURN.fetch_add(1, Ordering::Relaxed) % servers.len()].clone()
         };
-        let mut client = http::Client::with_timeout(server, Duration::from_secs(30));
+        let mut client = http::Client::new(server);
         let response = client.ask(method, path, token, Some(body)).ok()?;
         let status = response.status;
         let answer = response.json::<Value>().ok()?;

@@ -46,7 +46,7 @@ struct Scene {
 }
 
 fn ask(address: &str, token: &str, method: &str, path: &str, body: &Value) -> (u16, Value) {
-    Person::connect(address, token).ask(method, path, Some(body).filter(|body| !body.is_null()))
+    Person::connect(address, token).ask_once(method, path, &[], Some(body).filter(|body| !body.is_null()))
 }
 
 impl Scene {

@@ -4,7 +4,6 @@ pub(crate) mod keeping;
 
 use std::fs;
 use std::path::Path;
-use std::sync::atomic::{AtomicU64, Ordering};
 
 use serde_json::{Value, json};
 
@@ -36,18 +35,6 @@ fn snippets(page: &Value) -> Vec<String> {
 }
 
 impl Person {
-    /// Repeats the request while leaders change.
-    pub(crate) fn must(&mut self, method: &str, path: &str, body: Value) -> Value {
-        static REQUESTS: AtomicU64 = AtomicU64::new(0);
-        let key = format!("request {}", REQUESTS.fetch_add(1, Ordering::Relaxed));
-        let headers = [("Idempotency-Key", key.as_str())];
-        let body = Some(&body).filter(|body| !body.is_null());
-        let (status, answer) =
-            wait(path, || Some(self.ask_with(method, path, &headers, body)).filter(|it| it.0 != 503));
-        assert!(status < 300, "{method} {path}: {answer}");
-        answer
-    }
-
     /// Creates an open group, and returns its path.
     pub(crate) fn open_group(&mut self) -> String {
         let group = self.must("POST", "/v1/channels", json!({"class": "open"}));

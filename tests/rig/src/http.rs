@@ -20,6 +20,9 @@ const POLL_MAX: Duration = Duration::from_secs(2);
 /// A connection that was idle for this long is not used again, because the server may close it at any moment.
 const IDLE_MAX: Duration = Duration::from_secs(5);
 
+/// Size of each buffer of a connection. Tests open thousands, and the quick build clears the buffers byte by byte.
+const BUFFER_BYTES: usize = 20 << 10;
+
 /// A complete answer.
 #[derive(Debug)]
 pub struct Response {
@@ -55,6 +58,7 @@ impl Client {
     /// Like [`Client::new`], with another time limit.
     pub fn with_timeout(address: impl Display, max: Duration) -> Self {
         let config = throng_admin::client::config().timeout_connect(Some(max)).timeout_per_read(Some(max));
+        let config = config.input_buffer_size(BUFFER_BYTES).output_buffer_size(BUFFER_BYTES);
         let agent = config.max_idle_age(IDLE_MAX).build().new_agent();
         Self { agent, address: address.to_string(), was_refused: false }
     }
