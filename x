@@ -33,17 +33,19 @@ source xtask/packages.sh
 
 # Installs cargo and the toolchain that rust-toolchain.toml pins.
 install_rust() {
-    if ! has cargo && [ -x "$HOME/.cargo/bin/cargo" ]; then PATH=$HOME/.cargo/bin:$PATH; fi
-    if ! has cargo; then
-        apt-cache show rustup >/dev/null 2>&1 ||
-            give_up "Rust is missing; install rustup with this command, then run ./x again:" \
-                "curl --proto '=https' -sSf https://sh.rustup.rs | sh"
+    if ! has rustup && [ -x "$HOME/.cargo/bin/rustup" ]; then PATH=$HOME/.cargo/bin:$PATH; fi
+    local version rustup_command="curl --proto '=https' -sSf https://sh.rustup.rs | sh"
+    version=$(sed -n 's/^channel = "\(.*\)"/\1/p' rust-toolchain.toml)
+    if ! has cargo && apt-cache show rustup >/dev/null 2>&1; then
         want rustup "the Rust toolchain manager"
         install_wanted
     fi
-    local version
-    version=$(sed -n 's/^channel = "\(.*\)"/\1/p' rust-toolchain.toml)
-    if has rustup && ! rustup run "$version" rustc --version >/dev/null 2>&1; then
+    if ! has rustup; then
+        [[ $(rustc --version 2>/dev/null) != "rustc $version "* ]] || return 0
+        has curl || rustup_command="sudo apt-get install curl && $rustup_command"
+        give_up "Rust $version is missing; install rustup with this command, then run ./x again:" "$rustup_command"
+    fi
+    if ! rustup run "$version" rustc --version >/dev/null 2>&1; then
         local install=(rustup toolchain install "$version" --profile minimal -c rustfmt -c clippy)
         say "installing Rust $version (the version that rust-toolchain.toml pins)"
         "${install[@]}" || give_up "Rust $version could not be installed; run this, then run ./x again:" "${install[*]}"
@@ -66,7 +68,8 @@ build_rocksdb() {
         bash xtask/cargo.sh fetch --locked 9>&-
         say "building RocksDB $rocksdb_version once, into $dir"
         mkdir -p "$build" "$dir"
-        if ! bash xtask/rocksdb.sh "$(crate_sources librocksdb-sys)" "$(crate_sources zstd-sys)" "$build" 9>&-; then
+        # The compilers inherit the lock, so that no other build starts while one of them is left over.
+        if ! bash xtask/rocksdb.sh "$(crate_sources librocksdb-sys)" "$(crate_sources zstd-sys)" "$build"; then
             say "that failed; building RocksDB file by file, as its crate does (takes about six times as long)"
             rocksdb_by_crate "$build" 9>&-
         fi
@@ -135,11 +138,11 @@ unset CARGO_TARGET_DIR
 
 # RocksDB needs the compiler. All other packages are installed while it compiles.
 want_compiler
+(want_for "$command" && check_installable) # so that a user without root learns of all packages at once
 install_wanted
 install_rust
 writable target
 want_for "$command"
-check_installable
 install_wanted &
 installer=$!
 case $command in

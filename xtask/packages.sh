@@ -28,6 +28,11 @@ check_installable() {
     [ ${#wanted[@]} != 0 ] || return 0
     has apt-get ||
         give_up "install your system's equivalents of these Debian packages, then run ./x again:" "${wanted[*]}"
+    # On a terminal, sudo may ask for a password. It remembers the answer for the commands that follow.
+    if ! as_root true 2>/dev/null && has sudo && [ -t 0 ]; then
+        say "these packages are missing, and sudo will install them: ${wanted[*]}"
+        sudo -v || true
+    fi
     as_root true 2>/dev/null ||
         give_up "packages are missing, and installing them needs root; run this, then run ./x again:" \
             "sudo apt-get update && sudo apt-get install --no-install-recommends ${wanted[*]}"
@@ -38,7 +43,8 @@ install_wanted() {
     check_installable
     printf './x: installing %s\n' "${reasons[@]}" >&2
     local install="apt-get install -y -qq --no-install-recommends ${wanted[*]}" began=$SECONDS server
-    as_root sh -c "apt-get update -qq && DEBIAN_FRONTEND=noninteractive $install" >/dev/null &
+    # An installation of an interrupted ./x, or an automatic upgrade, may still hold the lock of dpkg.
+    as_root sh -c "apt-get update -qq && DEBIAN_FRONTEND=noninteractive $install -o DPkg::Lock::Timeout=600" >/dev/null &
     while sleep 1 && [ -d "/proc/$!" ]; do
         (((SECONDS - began) % 15)) || say "still installing packages after $((SECONDS - began)) s"
     done
@@ -168,7 +174,8 @@ want_for() {
         http) want_http ;;
         peers | phones | tls) want_python; want_npm ;;
         web | stress) want_browser ;;
-        autobahn) want_python ;;
+        autobahn | load) want_python ;;
+        media) want_npm ;;
         readme) want_guides ;;
         chaos) want_browser; want_chaos ;;
         prometheus) want_prometheus ;;

@@ -120,7 +120,9 @@ grep -E "$(any_of "${cold[@]}")" <<<"$sources" | write_units cold "$cold_units"
 # A compiler needs up to 3 GiB for a unit.
 jobs=$(awk -v cores="$(nproc)" '/^MemAvailable/ { n = int($2 / 3 / 2^20); print (n < 1 ? 1 : n < cores ? n : cores) }' /proc/meminfo)
 cd "$out/units"
-printf '%s\n' hot-*.cc cold-*.cc | nice -n 5 xargs -P "$jobs" -I{} bash -euc 'compile "$@"' compile {} "${flags[@]}" &
+# A background job would ignore Ctrl-C, and go on compiling next to the next build.
+printf '%s\n' hot-*.cc cold-*.cc |
+    env --default-signal=INT nice -n 5 xargs -P "$jobs" -I{} bash -euc 'compile "$@"' compile {} "${flags[@]}" &
 report $!
 wait $!
 # Many units contain the same inline functions and templates. The linker keeps the first copy, so the optimised units

@@ -2,10 +2,13 @@
 
 use std::fs::{self, Permissions};
 use std::os::unix::fs::{PermissionsExt, symlink};
+use std::os::unix::process::CommandExt;
 use std::path::Path;
 use std::process::{Command, Output};
 
 use throng_rig::file::{self, Folder};
+use throng_rig::process::{Process, signal};
+use throng_rig::wait::{PATIENCE, wait, wait_for};
 
 const ROOT: &str = concat!(env!("CARGO_MANIFEST_DIR"), "/..");
 
@@ -42,6 +45,26 @@ fn a_user_without_a_compiler_or_root_gets_one_sentence_and_a_command() {
 }
 
 #[test]
+fn a_user_with_another_rust_and_without_rustup_gets_one_sentence_and_a_command() {
+    let tools = Folder::new().expect("a folder");
+    for name in ["dirname", "sed"] {
+        symlink(Path::new("/usr/bin").join(name), tools.join(name)).expect("a link");
+    }
+    for name in ["flock", "c++", "cargo"] {
+        write_program(&tools, name, "exit 0");
+    }
+    write_program(&tools, "rustc", "echo rustc 1.63.0");
+    let mut x = script("x");
+    x.arg("run").env("PATH", &*tools).env("HOME", &*tools).env("LIBCLANG_PATH", "/");
+
+    let output = x.output().expect("bash starts");
+
+    let [sentence, command] = errors(&output, 2)[..] else { panic!("{output:?}") };
+    assert!(sentence.contains("install rustup"), "{sentence}");
+    assert!(command.contains("apt-get install curl && curl"), "{command}");
+}
+
+#[test]
 fn a_cache_that_cannot_be_written_gets_one_sentence_and_a_command() {
     let output = script("x").arg("rocksdb").env("THRONG_CACHE", "/proc/cache").output().expect("bash starts");
 
@@ -50,29 +73,57 @@ fn a_cache_that_cannot_be_written_gets_one_sentence_and_a_command() {
     assert!(command.contains("chown"), "{command}");
 }
 
-#[test]
-fn an_interrupted_build_of_rocksdb_keeps_its_finished_units() {
+/// One source for each unit of RocksDB.
+const SOURCES: [&str; 6] = ["db/a.cc", "db/b.cc", "db/c.cc", "logging/a.cc", "logging/b.cc", "logging/c.cc"];
+
+/// Creates a crate that is laid out as that of RocksDB.
+fn rocksdb_crate() -> Folder {
     let sources = Folder::new().expect("a folder");
-    let out = Folder::new().expect("a folder");
-    let names = ["db/a.cc", "db/b.cc", "db/c.cc", "logging/a.cc", "logging/b.cc", "logging/c.cc"];
     for folder in ["rocksdb/db", "rocksdb/logging"] {
         file::create_dir(sources.join(folder)).expect("a folder");
     }
+    for name in SOURCES {
+        sources.write(&format!("rocksdb/{name}"), "//good\n").expect("a file");
+    }
+    sources.write("rocksdb_lib_sources.txt", &(SOURCES.join("\n") + "\n")).expect("a file");
+    sources.write("build_version.cc", "").expect("a file");
+    sources
+}
+
+#[test]
+fn ctrl_c_stops_the_compilers_of_rocksdb() {
+    let sources = rocksdb_crate();
+    let tools = Folder::new().expect("a folder");
+    let pid_file = tools.join("pid");
+    write_program(&tools, "c++", &format!("echo $$ >{}; exec sleep 200", pid_file.display()));
+    let path = format!("{}:{}", tools.display(), std::env::var("PATH").expect("it is set"));
+    let mut command = script("xtask/rocksdb.sh");
+    command.args([&*sources, &*sources, &*tools]).env("PATH", path).process_group(0);
+    let build = Process::start_quiet(&mut command).expect("bash starts");
+    let read_pid = || fs::read_to_string(&pid_file).ok()?.trim().parse::<u32>().ok();
+    let compiler = wait_for("a compiler starts", PATIENCE, read_pid).expect("in time");
+
+    signal(-i64::from(build.id()), "INT").expect("the group exists");
+
+    // A process that has ended has no program, even before its parent has waited for it.
+    wait("it ends", PATIENCE, || fs::read_link(format!("/proc/{compiler}/exe")).is_err()).expect("in time");
+}
+
+#[test]
+fn an_interrupted_build_of_rocksdb_keeps_its_finished_units() {
+    let sources = rocksdb_crate();
+    let out = Folder::new().expect("a folder");
     // All texts have the same length, so that each file stays in its unit.
     let write = |name: &str, text: &str| sources.write(&format!("rocksdb/{name}"), text).expect("a file");
-    sources.write("rocksdb_lib_sources.txt", &(names.join("\n") + "\n")).expect("a file");
-    sources.write("build_version.cc", "").expect("a file");
     let build =
         || script("xtask/rocksdb.sh").args([&*sources, &*sources, &*out]).output().expect("bash starts");
 
-    for name in names {
-        write(name, if name == "logging/c.cc" { "#error\n" } else { "//good\n" });
-    }
+    write("logging/c.cc", "#error\n");
     assert!(!build().status.success());
     assert!(!out.join("librocksdb.a").exists());
 
     // The second build succeeds only if it compiles the missing unit, and no other.
-    for name in names {
+    for name in SOURCES {
         write(name, if name == "logging/c.cc" { "//good\n" } else { "#error\n" });
     }
     let output = build();
