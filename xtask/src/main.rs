@@ -44,7 +44,7 @@ Use it:
 Check it:
   test [ARGS]     the Rust tests, side by side; select some with -p PACKAGE, --lib, --test PROGRAM or a part of a name
   stress          new and changed tests, many times on idle and on saturated cores; --since COMMIT (default: the
-                  upstream branch), --times N; --match TEXT selects Rust tests by name instead
+                  upstream branch, or the last commit), --times N; --match TEXT selects Rust tests by name instead
   ci [STEP…]      everything that CI checks, or some of its steps, with the time of each (needs micromamba)
   package-check [NAME…]  installs and runs what `package` has built: contents, image, release, deb, chart (needs root and
                   micromamba)

@@ -6,10 +6,10 @@
 use std::collections::BTreeSet;
 use std::path::{Path, PathBuf};
 use std::process::Command;
-use std::sync::atomic::{AtomicBool, Ordering};
+use std::sync::Arc;
 use std::{hint, thread};
 
-use anyhow::Result;
+use anyhow::{Result, ensure};
 use throng_rig::file;
 use throng_rig::options::Options;
 use throng_rig::process::output_of;
@@ -24,8 +24,12 @@ pub(crate) fn run(args: &[String]) -> Result<Tally> {
     let times = options.get("--times", 15)?;
     let (tests, scripts) = match options.given("--match") {
         Some(text) => (runner::find(&Selection::parse(&[text])?)?, Vec::new()),
-        None => changed_since(options.given("--since").unwrap_or("@{upstream}"))?,
+        None => changed_since(&options.given("--since").map_or_else(last_shared_commit, str::to_owned))?,
     };
+    ensure!(
+        !tests.is_empty() || !scripts.is_empty(),
+        "no test is selected; choose some with --since COMMIT or --match TEXT"
+    );
     println!(
         "{} Rust tests and {} files of TypeScript tests, each {times} times",
         tests.len(),
@@ -57,20 +61,25 @@ fn idle_and_saturated(round: impl Fn() -> Result<Tally>) -> Result<Tally> {
     println!("=== on idle cores");
     let mut sum = round()?;
     println!("=== on saturated cores");
-    let has_ended = AtomicBool::new(false);
-    sum += thread::scope(|scope| {
-        for _ in 0..thread::available_parallelism().map_or(1, usize::from) {
-            scope.spawn(|| {
-                while !has_ended.load(Ordering::Relaxed) {
-                    hint::spin_loop();
-                }
-            });
-        }
-        let result = round();
-        has_ended.store(true, Ordering::Relaxed);
-        result
-    })?;
+    // Each thread spins until this function returns or panics.
+    let is_running = Arc::new(());
+    for _ in 0..thread::available_parallelism().map_or(1, usize::from) {
+        let is_running = Arc::downgrade(&is_running);
+        thread::spawn(move || {
+            while is_running.strong_count() > 0 {
+                hint::spin_loop();
+            }
+        });
+    }
+    sum += round()?;
     Ok(sum)
+}
+
+/// The commit at which this branch left its upstream, or the last commit if it has no upstream.
+fn last_shared_commit() -> String {
+    let answer = Command::new("git").args(["merge-base", "HEAD", "@{upstream}"]).output().ok();
+    let found = answer.filter(|answer| answer.status.success());
+    found.map_or_else(|| "HEAD".to_owned(), |found| String::from_utf8_lossy(&found.stdout).trim().to_owned())
 }
 
 /// The Rust tests and the files of TypeScript tests that differ from a commit, including files that git does not know yet.

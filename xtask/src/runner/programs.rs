@@ -34,6 +34,7 @@ pub(crate) struct Test {
     program: Program,
     /// The path of the test's function, such as `drain::sessions_move`.
     pub(crate) name: String,
+    is_ignored: bool,
 }
 
 /// Builds the selected test programs.
@@ -71,8 +72,10 @@ pub(super) fn list(programs: &[Program], selection: &Selection) -> Result<Vec<Te
             false => &program.names(&selection.filters, &[])? - &ignored,
         };
         let count = names.len();
-        let place = |(index, name)| (index as f64 / count as f64, Test { program: program.clone(), name });
-        placed.extend(names.into_iter().enumerate().map(place));
+        for (index, name) in names.into_iter().enumerate() {
+            let test = Test { program: program.clone(), name, is_ignored: selection.runs_ignored };
+            placed.push((index as f64 / count as f64, test));
+        }
     }
     placed.sort_by(|(a, _), (b, _)| a.total_cmp(b));
     Ok(placed.into_iter().map(|(_, test)| test).collect())
@@ -147,7 +150,8 @@ impl Test {
 
     /// The arguments of `./x test` that select this test.
     pub(super) fn arguments(&self) -> String {
-        format!("-p {} {} --exact {}", self.program.package, self.program.target, self.name)
+        let ignored = if self.is_ignored { " --ignored" } else { "" };
+        format!("-p {} {}{ignored} --exact {}", self.program.package, self.program.target, self.name)
     }
 
     /// The folder of the test's package.
@@ -159,7 +163,7 @@ impl Test {
     #[cfg(test)]
     pub(super) fn of_program(path: &str) -> Self {
         let program = Program { path: path.into(), folder: ".".into(), ..Program::default() };
-        Self { program, name: String::new() }
+        Self { program, name: String::new(), is_ignored: false }
     }
 }
 
