@@ -13,8 +13,15 @@ use throng_rig::{file, npm};
 const APP: &str = "clients/chat";
 const PACKAGES: [&str; 3] = [APP, "node/page", npm::SDK];
 
-/// Checks every package.
+/// `./x web`.
 pub(crate) fn run() -> Result<Tally> {
+    let mut sum = packages()?;
+    sum += calls()?;
+    Ok(sum)
+}
+
+/// Checks every package, apart from the calls of the app.
+pub(crate) fn packages() -> Result<Tally> {
     let programs = [("THRONG_BIN", THRONG.build()?), ("THRONG_LOADGEN_BIN", LOADGEN.build()?)];
     npm::build_sdk()?;
     // The SDK has the formatter and the linter, which check the app too.
@@ -34,7 +41,7 @@ pub(crate) fn run() -> Result<Tally> {
     Ok(sum.or_failed(true))
 }
 
-/// Runs files of tests, such as `clients/chat/test/e2e/calls.test.ts`, several times each.
+/// Runs files of tests, such as `clients/chat/test/e2e/chat.test.ts`, several times each.
 pub(crate) fn repeat(files: &[PathBuf], times: usize) -> Result<Tally> {
     let mut sum = Tally::default();
     for package in PACKAGES.map(Path::new) {
@@ -60,14 +67,27 @@ pub(crate) fn repeat(files: &[PathBuf], times: usize) -> Result<Tally> {
     Ok(sum)
 }
 
+/// Tests calls. A call of four people needs two cores.
+pub(crate) fn calls() -> Result<Tally> {
+    test_app("calls", &[])
+}
+
 /// Runs the browser tests of the chat app behind a proxy that refuses WebSockets.
 pub(crate) fn over_polls() -> Result<Tally> {
+    let polls = [("THRONG_TRANSPORT", "poll")];
+    let mut sum = test_app("e2e", &polls)?;
+    sum += test_app("calls", &polls)?;
+    Ok(sum)
+}
+
+/// Runs a script of the chat app against real nodes, with additional environment variables.
+fn test_app(script: &str, variables: &[(&str, &str)]) -> Result<Tally> {
     let program = THRONG.build()?;
     npm::build_sdk()?;
     let package = Path::new(APP);
     npm::install(package)?;
     let mut command = npm::command(package);
-    command.args(["run", "e2e"]).env("THRONG_BIN", program).env("THRONG_TRANSPORT", "poll");
+    command.args(["run", script]).env("THRONG_BIN", program).envs(variables.iter().copied());
     Ok(counted(&mut command, read_node_line)?.or_failed(true))
 }
 

@@ -1,7 +1,7 @@
 /**
  * Bundles the tests of a folder, because Node.js 20 runs no TypeScript, and runs them.
  *
- * usage: node test/run.mjs unit|e2e[/FILE] [options of node --test]
+ * usage: node test/run.mjs unit|e2e|calls[/FILE] [options of node --test]
  */
 
 import { spawnSync } from "node:child_process";
@@ -39,10 +39,7 @@ await build({
 const tests = entryPoints.map(({ out }) => `${outdir}/${out}.mjs`);
 // On two cores, Node.js would run one file at a time, which leaves half of the machine idle.
 const words = ["--enable-source-maps", "--test", "--test-reporter=spec", "--test-concurrency=2"];
-// A call of four needs both cores.
-const isAlone = (path) => path.endsWith("-calls.test.mjs");
-const rounds = [tests.filter((path) => !isAlone(path)), tests.filter(isAlone)].filter(({ length }) => length);
 const settings = { stdio: "inherit", cwd: `${here}..`, env: { TZ: "UTC", ...process.env } };
-const results = rounds.map((round) => spawnSync(process.execPath, [...words, ...options, ...round], settings));
+const result = tests.length ? spawnSync(process.execPath, [...words, ...options, ...tests], settings) : undefined;
 await rm(outdir, { recursive: true });
-process.exit(results.length && results.every(({ status }) => status === 0) ? 0 : 1);
+process.exit(result?.status === 0 ? 0 : 1);

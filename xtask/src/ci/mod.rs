@@ -33,8 +33,8 @@ const fn step(
 
 /// Earlier steps start first. Cheap ones lead, so that simple mistakes show early; the others are sorted longest first.
 ///
-/// Only one cargo runs at a time, so the steps that call it wait for `clippy`. The quiet steps come before `tests` and `sim`,
-/// which keep the cores busy together until the end.
+/// Only one cargo runs at a time, so the steps that call it wait for `clippy`. The compilers use the time that the suites and
+/// `web` leave, and `sim` uses the time that `http` leaves.
 const STEPS: &[Step] = &[
     step("fmt", Wait, &[], checks::formatting),
     step("tidy", Wait, &[], tidy::run),
@@ -50,12 +50,13 @@ const STEPS: &[Step] = &[
     step("package", Wait, &["build"], package::ci),
     step("phones", Wait, &["build"], || phones::run(&[])),
     step("load", Wait, &["build"], load::run),
+    step("web", WaitWide, &["build"], web::packages),
     step("http", Wait, &["build-tests", "clippy"], || openapi::run(&[])),
     step("ignored", Wait, &["build-tests", "clippy"], checks::ignored_tests),
-    step("web", Quiet, &["build"], web::run),
+    step("tests", WaitWide, &["build-tests", "clippy"], checks::all_tests),
+    step("sim", Compute, &["build", "clippy"], simulator::for_ci),
+    step("calls", Quiet, &["build"], web::calls),
     step("chaos", Quiet, &["build"], throng_chaos::some),
-    step("tests", WaitWide, &["build-tests", "clippy", "web", "chaos"], checks::all_tests),
-    step("sim", Compute, &["build", "web", "chaos"], simulator::for_ci),
 ];
 
 /// `./x ci [STEP…]`. Runs every step once, even after a failure, so that one run shows all problems.

@@ -9,6 +9,7 @@ use std::{env, fs, thread};
 use anyhow::Result;
 use throng_rig::file;
 use throng_rig::process::{Process, patient};
+use throng_rig::programs::is_release;
 use throng_rig::tally::Tally;
 
 use super::Step;
@@ -25,7 +26,7 @@ const STEP_MAX: Duration = Duration::from_secs(3_600);
 
 const REPORT_EVERY: Duration = Duration::from_secs(30);
 
-/// What a step needs of the machine.
+/// The share of the machine that a step needs.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub(super) enum Need {
     /// It keeps all cores busy. One such step runs at a time, at a low priority, in the time that others leave.
@@ -119,7 +120,8 @@ fn start(step: &Step) -> Result<Process> {
     command.args(["ci", STEP_FLAG, step.name]).stdin(Stdio::null());
     command.env("THRONG_TALLY_FILE", path(step, "tally")).env(CPU_FILE, path(step, "cpu"));
     // With these, no step has to wait for cargo to learn that the programs are up to date.
-    command.env("THRONG_XTASK", &xtask).env("THRONG_PROGRAMS", std::path::absolute("target/debug")?);
+    let programs = std::path::absolute(if is_release() { "target/release" } else { "target/debug" })?;
+    command.env("THRONG_XTASK", &xtask).env("THRONG_PROGRAMS", programs);
     // Tests that would skip what the machine lacks fail instead.
     command.env("THRONG_CI", "1");
     Process::start_logged(&mut command, file::create(path(step, "log"))?)

@@ -26,7 +26,7 @@ pub(crate) use self::selection::Selection;
 const TEST_MAX: Duration = Duration::from_secs(1_800);
 
 /// Tests that run at the same time, for each core.
-const TESTS_PER_CORE: usize = 2;
+const TESTS_PER_CORE: usize = 3;
 
 const REPORT_EVERY: Duration = Duration::from_secs(15);
 
