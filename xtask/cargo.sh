@@ -51,6 +51,8 @@ report() {
     done
 }
 
+# With huge pages for its heap, rustc is a few percent faster.
+export MALLOC_CONF=thp:always,metadata_thp:always
 export CARGO_TERM_PROGRESS_WHEN=always CARGO_TERM_PROGRESS_WIDTH=110
 [ ! -t 2 ] || export CARGO_TERM_COLOR=always
 # Cargo ends each state of its progress bar with a carriage return.
