@@ -17,7 +17,7 @@ const SUMMARY_REASONS: usize = 3;
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
 pub struct Settled {
     pub is_settled: bool,
-    /// What the cluster is waiting for, as clauses for people. Programs must not depend on their words.
+    /// The work that the cluster is waiting for, as clauses for people. Programs must not depend on their words.
     pub pending: Vec<String>,
     /// The members that did not answer. The cluster does not settle until they return or are removed.
     pub silent: Vec<u64>,

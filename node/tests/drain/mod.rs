@@ -187,7 +187,7 @@ impl Deaf {
     }
 }
 
-/// What a node logs if it stops before its drain is complete.
+/// The words that a node logs if it stops before its drain is complete.
 const CUT_SHORT: &str = "second signal, closing all sessions at once";
 
 #[test]

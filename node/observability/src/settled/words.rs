@@ -1,4 +1,4 @@
-//! What is pending, in words for an operator.
+//! Describes pending work in words for an operator.
 
 use std::collections::BTreeSet;
 

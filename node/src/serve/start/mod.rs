@@ -1,4 +1,4 @@
-//! What a process needs before its roles start: its log, its credentials, and its place in the cluster.
+//! Prepares a process for its roles: its log, its credentials, and its place in the cluster.
 
 pub(crate) mod facts;
 pub(crate) mod issuers;

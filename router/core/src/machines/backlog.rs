@@ -1,4 +1,4 @@
-//! What the outboxes held at one moment. An outbox under load is never empty, but it does get past that moment.
+//! The contents of the outboxes at one moment. An outbox under load is never empty, but it does get past that moment.
 
 use throng_storage_core::state::StateRead;
 use throng_wire::ids::{ChannelId, Seq, ShardId};

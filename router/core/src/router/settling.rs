@@ -124,7 +124,7 @@ impl<S: StateRead> Router<S> {
             .chain(unopened.map(|_| Pending::Version))
     }
 
-    /// What is pending in a group whose log has to be applied through the index `end`.
+    /// Returns the pending work of a group whose log has to be applied through the index `end`.
     fn pending_in_group(&self, meta: &Meta, group: ShardId, end: u64) -> Vec<Pending> {
         let (voters, learners) = match self.is_meta(group) {
             true => meta.own_replicas(),

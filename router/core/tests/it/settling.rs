@@ -1,4 +1,4 @@
-//! What a router reports as pending until it has settled.
+//! A router reports its pending work until it has settled.
 
 use std::collections::BTreeSet;
 

@@ -13,7 +13,7 @@ use crate::limits::LINKS_MAX;
 use crate::pool::Transaction;
 use crate::{Store, now, number, parsed};
 
-/// What a secret link allows.
+/// The action that a secret link allows.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum Purpose {
     Invitation,
