@@ -75,6 +75,7 @@ build_rocksdb() {
         fi
         mv "$build/librocksdb.a" "$dir/librocksdb.a"
         rm -rf "$build"
+        say "RocksDB is built"
     fi
     exec 9>&-
 }

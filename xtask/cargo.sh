@@ -7,6 +7,8 @@ set -euo pipefail
 shopt -s extglob
 source "$(dirname "$0")/progress.sh"
 
+command=$1
+
 # Cargo counts units. The last few are the largest, and add about a sixth to the time that their number suggests.
 last_units=10
 
@@ -17,6 +19,17 @@ end=''
 estimate() {
     local compiled=$(($1 - $3)) left=$(($2 - $1))
     ((compiled < last_units || left < last_units)) || end=$((SECONDS * (compiled + left) * 7 / 6 / compiled))
+}
+
+# The second and the count of units at which the first test program began to compile.
+tests_began='' tests_from=0
+
+# estimate_tests DONE TOTAL: sets `end` for `cargo test`. A test program takes many times as long as a dependency, so only
+# they predict the end. Cargo begins with the largest, and their times fall about evenly to zero.
+estimate_tests() {
+    local all=$(($2 - tests_from)) left=$(($2 - $1))
+    [ -n "$tests_began" ] && ((all - left >= 3)) || return 0
+    end=$((tests_began + (SECONDS - tests_began) * all * all / (all * all - left * left)))
 }
 
 report() {
@@ -31,6 +44,7 @@ report() {
         elif [[ $plain =~ ^\ *Building\ \[.*\]\ ([0-9]+)/([0-9]+):?\ *(.*[^ ])? ]]; then
             ((total > 0)) || fresh_until=$((SECONDS + 2))
             done=${BASH_REMATCH[1]} total=${BASH_REMATCH[2]} names=${BASH_REMATCH[3]}
+            [[ $tests_began || $names != *'(test)'* ]] || tests_began=$SECONDS tests_from=$done
         elif [[ $plain =~ ^\ +Download(ing|ed) ]]; then
             activity="downloading crates"
         elif [[ $plain =~ ^\ +Blocking ]]; then
@@ -45,7 +59,7 @@ report() {
         if ((total == 0)); then
             progress "$activity"
         else
-            estimate "$done" "$total" "$fresh"
+            if [ "$command" = test ]; then estimate_tests "$done" "$total"; else estimate "$done" "$total" "$fresh"; fi
             progress "compiling $names; $done of $total units are done" "$end"
         fi
     done

@@ -39,7 +39,9 @@ pub(crate) struct Test {
 
 /// Builds the selected test programs.
 pub(crate) fn build(selection: &Selection) -> Result<Vec<Program>> {
-    if selection.packages.iter().any(|package| SERVER_USERS.contains(&package.as_str())) {
+    // Building the server first gives both steps a true estimate of their time.
+    let is_everything = selection.packages.is_empty() && selection.targets.is_empty();
+    if is_everything || selection.packages.iter().any(|package| SERVER_USERS.contains(&package.as_str())) {
         THRONG.build()?;
     }
     let mut command = cargo_test(&selection.packages);
