@@ -70,6 +70,10 @@ fn everyone_is_notified_except_those_who_have_read() {
     });
     let read = read.count();
     rig::wait("the others are in the queue", || (queued()? == count - read).then_some(()));
+    // A request in flight cannot be called back, so the service stays down until later requests have reached it.
+    let failed = || node.metric("throng_push_failed_total").expect("a counter") as usize;
+    let before = failed();
+    rig::wait("another round fails", || (failed() >= before + count - read).then_some(()));
 
     service.set_down(false);
     let begin = Instant::now();
