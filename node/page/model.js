@@ -1,4 +1,4 @@
-/** An answer of `/overview` (node/admin/src/overview.rs), seen through the view that the reader has chosen. */
+/** An answer of `/overview` (node/ops/src/overview.rs), seen through the view that the reader has chosen. */
 
 import { exactClock, lasting } from "./figures.js";
 import { BUCKETS, bucketOf, clamp, merge } from "./histogram.js";

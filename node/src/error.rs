@@ -33,10 +33,10 @@ impl Failure {
     }
 }
 
-impl From<throng_admin::Error> for Failure {
-    fn from(error: throng_admin::Error) -> Self {
+impl From<throng_ops::Error> for Failure {
+    fn from(error: throng_ops::Error) -> Self {
         match error {
-            throng_admin::Error::Unauthorized(_) => Self::Config(error.to_string()),
+            throng_ops::Error::Unauthorized(_) => Self::Config(error.to_string()),
             _ => Self::Runtime(error.to_string()),
         }
     }

@@ -3,7 +3,7 @@
 use std::collections::VecDeque;
 use std::sync::{Mutex, PoisonError};
 
-use throng_admin::overview::Event;
+use throng_ops::overview::Event;
 use throng_runtime::unix_millis;
 
 /// Events that a node keeps, and that an answer contains.

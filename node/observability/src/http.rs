@@ -1,7 +1,7 @@
 //! The figures of the HTTP service. The program supplies them, so that an edit in that service does not compile this crate
 //! again.
 
-use throng_admin::status::DatabaseView;
+use throng_ops::status::DatabaseView;
 use throng_wire::Code;
 
 /// The HTTP service of this process. No method waits for it.

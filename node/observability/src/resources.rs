@@ -4,7 +4,7 @@ use std::fs;
 use std::path::{Path, PathBuf};
 
 use rustix::time::{ClockId, clock_gettime};
-use throng_admin::status::Resources;
+use throng_ops::status::Resources;
 use throng_storage::{RocksState, Space};
 
 /// Kernel memory for an idle TCP socket registered with epoll, bytes: 2,368 for `tcp_sock`, 832 for the inode, 440 for

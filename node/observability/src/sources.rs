@@ -5,14 +5,14 @@ use std::sync::Arc;
 use std::sync::atomic::{AtomicBool, AtomicU64, Ordering};
 use std::time::Instant;
 
-use throng_admin::members::NodeView;
-use throng_admin::ready::Ready;
-use throng_admin::scrub::ScrubView;
-use throng_admin::search::SearchView;
-use throng_admin::status::{DatabaseView, GatewayView, LOST};
 use throng_gateway::tls::CurrentCertificates;
 use throng_gateway::{CodeCounts, GatewayHandle, HOLDERS, LoopStats};
 use throng_gateway_core::{Denial, MemoryUse};
+use throng_ops::members::NodeView;
+use throng_ops::ready::Ready;
+use throng_ops::scrub::ScrubView;
+use throng_ops::search::SearchView;
+use throng_ops::status::{DatabaseView, GatewayView, LOST};
 use throng_router::RouterHandle;
 use throng_runtime::latency::Latencies;
 use throng_runtime::tls::PeerTls;
@@ -216,7 +216,7 @@ pub(crate) fn gateway_view(node: u8) -> GatewayView {
     GatewayView {
         node: node.into(),
         is_self: false,
-        role: throng_admin::status::ProcessRole::Gateway,
+        role: throng_ops::status::ProcessRole::Gateway,
         state: "open".into(),
         region: String::new(),
         zone: String::new(),

@@ -6,9 +6,9 @@ use std::io::{self, BufRead, BufReader, Read};
 use std::path::Path;
 
 use anyhow::ensure;
-use throng_admin::backup::Order;
 use throng_media::backup::Packed;
 use throng_media::{Location, Media, Variant};
+use throng_ops::backup::Order;
 use throng_wire::frame::Blob;
 use throng_wire::{BlobId, ChannelId, Tenant};
 use tokio::runtime::Runtime;

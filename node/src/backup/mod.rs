@@ -31,10 +31,10 @@ use std::net::SocketAddr;
 use std::time::{Duration, Instant};
 
 use anyhow::anyhow;
-use throng_admin::backup::{Order, Summary};
-use throng_admin::members::POLL_EVERY;
 use throng_database::transfer::Page;
 use throng_media::Location;
+use throng_ops::backup::{Order, Summary};
+use throng_ops::members::POLL_EVERY;
 use throng_runtime::{outln, unix_millis};
 use throng_wire::frame::Blob;
 

@@ -4,9 +4,9 @@ use std::collections::BTreeSet;
 use std::net::SocketAddr;
 
 use anyhow::anyhow;
-use throng_admin::client;
-use throng_admin::members::NodeView;
-use throng_admin::status::{RouterView, Status};
+use throng_ops::client;
+use throng_ops::members::NodeView;
+use throng_ops::status::{RouterView, Status};
 
 use crate::error::Failure;
 

@@ -10,8 +10,8 @@ use std::os::unix::net as unix;
 use std::path::{Path, PathBuf};
 use std::time::Duration;
 
-use throng_admin::members::UNAVAILABLE_MAX;
-use throng_admin::ready::Ready;
+use throng_ops::members::UNAVAILABLE_MAX;
+use throng_ops::ready::Ready;
 use throng_runtime::tls::PeerKind;
 use throng_runtime::{errln, noteln, outln, unix_millis};
 use throng_wire::NodeId;

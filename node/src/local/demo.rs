@@ -3,8 +3,8 @@
 use std::process::{Child, Command, Stdio};
 use std::time::{Duration, Instant};
 
-use throng_admin::ready::Ready;
 use throng_client::{Client, Cursor, Start, SubscriptionEvent};
+use throng_ops::ready::Ready;
 use throng_runtime::{errln, outln};
 use throng_wire::EventKind;
 

@@ -1,7 +1,7 @@
 //! `throng hold` and `throng clear-suspects`.
 
-use throng_admin::client;
-use throng_admin::client::OPERATE_TIMEOUT;
+use throng_ops::client;
+use throng_ops::client::OPERATE_TIMEOUT;
 use throng_runtime::{out, outln};
 use throng_wire::ChannelId;
 

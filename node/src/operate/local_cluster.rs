@@ -6,7 +6,7 @@ use std::net::SocketAddr;
 use std::path::{Path, PathBuf};
 
 use serde::{Deserialize, Serialize};
-use throng_admin::client;
+use throng_ops::client;
 use throng_wire::NodeId;
 
 use crate::error::Failure;

@@ -11,9 +11,9 @@ use std::net::SocketAddr;
 use std::time::{Duration, Instant};
 
 use anyhow::{Context, ensure};
-use throng_admin::client;
-use throng_admin::members::{COMMAND_TIMEOUT, Change, ClusterView, NodeView, POLL_EVERY, UNAVAILABLE_MAX};
-use throng_admin::status::Status;
+use throng_ops::client;
+use throng_ops::members::{COMMAND_TIMEOUT, Change, ClusterView, NodeView, POLL_EVERY, UNAVAILABLE_MAX};
+use throng_ops::status::Status;
 use throng_runtime::{out, outln};
 
 use crate::cli::{

@@ -8,7 +8,7 @@ use std::net::SocketAddr;
 use std::path::{Path, PathBuf};
 use std::time::Duration;
 
-use throng_admin::client;
+use throng_ops::client;
 use throng_tokens::operator::{TOKEN_FILE, read};
 
 use crate::cli::OperatorArgs;

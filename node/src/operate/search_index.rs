@@ -1,6 +1,6 @@
 //! `throng search rebuild`.
 
-use throng_admin::client::OPERATE_TIMEOUT;
+use throng_ops::client::OPERATE_TIMEOUT;
 use throng_runtime::out;
 
 use crate::cli::NodesArgs;

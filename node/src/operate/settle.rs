@@ -3,8 +3,8 @@
 use std::net::SocketAddr;
 use std::time::{Duration, Instant};
 
-use throng_admin::client;
-use throng_admin::members::{POLL_EVERY, UNAVAILABLE_MAX};
+use throng_ops::client;
+use throng_ops::members::{POLL_EVERY, UNAVAILABLE_MAX};
 use throng_runtime::{noteln, outln};
 
 use crate::cli::{ClusterWaitArgs, WaitArgs};
@@ -72,10 +72,10 @@ pub(crate) fn await_settled(
             Ok(answer) if answer.is_settled => return Ok(()),
             Ok(answer) => (answer.summary(), !answer.silent.is_empty()),
             // A process without a router will never know.
-            Err(error @ throng_admin::Error::Refused { status, .. }) if status == 409 => {
+            Err(error @ throng_ops::Error::Refused { status, .. }) if status == 409 => {
                 return Err(Unsettled(error.to_string()));
             }
-            Err(error @ throng_admin::Error::Refused { .. }) => (error.to_string(), false),
+            Err(error @ throng_ops::Error::Refused { .. }) => (error.to_string(), false),
             Err(error) => (error.to_string(), true),
         };
         outage_begun = is_outage.then(|| outage_begun.unwrap_or_else(Instant::now));

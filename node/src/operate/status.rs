@@ -1,7 +1,7 @@
 //! `throng status`.
 
-use throng_admin::client::{get, parse};
-use throng_admin::status::{CertificateView, GatewayView, ProcessRole, Status};
+use throng_ops::client::{get, parse};
+use throng_ops::status::{CertificateView, GatewayView, ProcessRole, Status};
 use throng_runtime::out;
 
 use crate::cli::StatusArgs;

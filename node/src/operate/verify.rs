@@ -7,10 +7,10 @@ use std::collections::{BTreeMap, BTreeSet};
 use std::net::SocketAddr;
 use std::time::{Duration, Instant};
 
-use throng_admin::client;
-use throng_admin::replica::ReplicaView;
-use throng_admin::scrub::ScrubReport;
-use throng_admin::status::{RouterView, Status};
+use throng_ops::client;
+use throng_ops::replica::ReplicaView;
+use throng_ops::scrub::ScrubReport;
+use throng_ops::status::{RouterView, Status};
 use throng_runtime::outln;
 
 use super::nodes::nodes;

@@ -13,7 +13,6 @@ use std::sync::Arc;
 use std::time::{Duration, Instant};
 
 use serde_json::json;
-use throng_admin::ready::Ready;
 use throng_api::StaticFiles;
 use throng_database::Claim;
 use throng_observability::audit::Audit;
@@ -21,6 +20,7 @@ use throng_observability::interval_log::IntervalLog;
 use throng_observability::resources::Gauges;
 use throng_observability::status::router_status;
 use throng_observability::{Probes, Refusals, Sources, notes, probes, traces};
+use throng_ops::ready::Ready;
 use throng_router::{RouterStatus, ShardStatus};
 use throng_runtime::tls::PeerTls;
 use throng_runtime::{Backend, ListenOptions, listen, noteln, raise_nofile_limit};

@@ -8,7 +8,7 @@ use std::thread::{self, JoinHandle, Thread};
 use std::time::{Duration, Instant};
 use std::{fs, io};
 
-use throng_admin::search::SearchView;
+use throng_ops::search::SearchView;
 use throng_storage::{RocksState, yield_to_loops};
 use throng_wire::ShardId;
 

@@ -8,7 +8,7 @@ use std::time::{Duration, Instant};
 use anyhow::{Context, Result, ensure};
 use serde::de::DeserializeOwned;
 use serde_json::Value;
-use throng_admin::status::Status;
+use throng_ops::status::Status;
 use ureq::Agent;
 use ureq::http::{HeaderMap, Request};
 
@@ -57,7 +57,7 @@ impl Client {
 
     /// Like [`Client::new`], with another time limit.
     pub fn with_timeout(address: impl Display, max: Duration) -> Self {
-        let config = throng_admin::client::config().timeout_connect(Some(max)).timeout_per_read(Some(max));
+        let config = throng_ops::client::config().timeout_connect(Some(max)).timeout_per_read(Some(max));
         let config = config.input_buffer_size(BUFFER_BYTES).output_buffer_size(BUFFER_BYTES);
         let agent = config.max_idle_age(IDLE_MAX).build().new_agent();
         Self { agent, address: address.to_string(), was_refused: false }
@@ -129,7 +129,7 @@ pub fn status(ops: impl Display) -> Option<Status> {
 pub fn settle(ops: SocketAddr) -> Result<()> {
     let begin = Instant::now();
     loop {
-        let answer = throng_admin::client::settled(ops, PATIENCE.saturating_sub(begin.elapsed()))?;
+        let answer = throng_ops::client::settled(ops, PATIENCE.saturating_sub(begin.elapsed()))?;
         if answer.is_settled {
             return Ok(());
         }

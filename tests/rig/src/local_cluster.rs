@@ -8,7 +8,7 @@ use std::time::Duration;
 use anyhow::{Context, Result, ensure};
 use serde::Deserialize;
 use serde_json::Value;
-use throng_admin::status::Status;
+use throng_ops::status::Status;
 
 use crate::file::{self, Folder};
 use crate::http;

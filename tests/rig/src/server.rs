@@ -7,7 +7,7 @@ use std::process::Command;
 use std::sync::atomic::{AtomicU32, Ordering};
 
 use anyhow::{Context, Result, anyhow};
-use throng_admin::ready::Ready;
+use throng_ops::ready::Ready;
 
 use crate::file::{self, Folder};
 use crate::http;

@@ -214,7 +214,7 @@ pub(crate) fn node_sides(sources: &[Source]) -> Breaches {
                 for module in modules.iter().filter(|module| line.contains(&format!("crate::{module}"))) {
                     let path = &source.path;
                     breaches.push(format!(
-                        "{path}:{number}: {folder} imports {module}; move what both need to node/admin/src"
+                        "{path}:{number}: {folder} imports {module}; move what both need to node/ops/src"
                     ));
                 }
             }

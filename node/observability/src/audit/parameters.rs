@@ -2,10 +2,10 @@
 //! taken from it, so a secret stays out even if it was sent to the wrong path.
 
 use serde_json::{Value, json};
-use throng_admin::backup::Order;
-use throng_admin::drain::DrainOrder;
-use throng_admin::members::Change;
-use throng_admin::users::UserOrder;
+use throng_ops::backup::Order;
+use throng_ops::drain::DrainOrder;
+use throng_ops::members::Change;
+use throng_ops::users::UserOrder;
 use throng_wire::ChannelId;
 
 use super::limits::TEXT_MAX;

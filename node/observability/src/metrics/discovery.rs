@@ -1,7 +1,7 @@
 //! The metrics of discovery, and of the transports that clients choose.
 
 use prometheus_client::metrics::MetricType::{Counter, Gauge};
-use throng_admin::status::GatewayView;
+use throng_ops::status::GatewayView;
 use throng_wire::discovery::GatewayState;
 
 use super::metric::{Metric, counter, gauge, labelled};

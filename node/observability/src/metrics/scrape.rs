@@ -3,8 +3,8 @@
 use std::collections::BTreeMap;
 use std::sync::atomic::Ordering;
 
-use throng_admin::status::{RouterView, Status};
-use throng_admin::store_view::StoreView;
+use throng_ops::status::{RouterView, Status};
+use throng_ops::store_view::StoreView;
 use throng_runtime::latency::{Stage, ThreadKind};
 use throng_runtime::tls::CertificateLife;
 use throng_wire::code::CODES;

@@ -1,7 +1,7 @@
 //! All metrics of a node. After a change, copy the output of `throng metrics` to `docs/operate/metrics.md`.
 
 use prometheus_client::metrics::MetricType::{Counter, Gauge, Histogram};
-use throng_admin::status::LOST;
+use throng_ops::status::LOST;
 use throng_runtime::latency::{MESSAGE_STAGES, Stage};
 
 use super::metric::{Metric, Value, by_label, counter, gauge, labelled};

@@ -3,7 +3,7 @@
 use std::cmp::Reverse;
 use std::collections::BTreeMap;
 
-use throng_admin::overview::{Axis, COLUMNS, Closed, Closes, Event, Figures, Overview, Shard};
+use throng_ops::overview::{Axis, COLUMNS, Closed, Closes, Event, Figures, Overview, Shard};
 use throng_wire::code::CODES;
 
 use super::clients::rank;

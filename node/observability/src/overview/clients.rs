@@ -2,9 +2,9 @@
 
 use std::collections::{BTreeMap, BTreeSet, VecDeque};
 
-use throng_admin::overview::{Client, Closed};
-use throng_admin::status::LOST;
 use throng_gateway::Notes;
+use throng_ops::overview::{Client, Closed};
+use throng_ops::status::LOST;
 use throng_wire::{Code, UserId};
 
 use super::limits::{CLIENTS_MAX, CLOSED_PER_CODE_MAX, LATE_USERS_MAX, PRESENT_MS, RECENT_MS};

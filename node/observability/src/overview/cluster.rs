@@ -2,8 +2,8 @@
 
 use std::collections::BTreeMap;
 
-use throng_admin::overview::{Objective, Sample};
-use throng_admin::status::GatewayView;
+use throng_ops::overview::{Objective, Sample};
+use throng_ops::status::GatewayView;
 
 use super::limits::RECENT_MS;
 use super::peers::Member;

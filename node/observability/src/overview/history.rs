@@ -2,7 +2,7 @@
 
 use std::collections::BTreeMap;
 
-use throng_admin::overview::{Axis, Buckets, Series};
+use throng_ops::overview::{Axis, Buckets, Series};
 use throng_runtime::latency::Stage;
 
 use super::limits::{BUDGET_MS, DAY_MS, HOUR_MS, RECENT_MS, TIERS};

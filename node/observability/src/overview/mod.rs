@@ -33,7 +33,7 @@ use axum::response::{IntoResponse, Response};
 use axum::routing::get;
 use bytes::Bytes;
 use serde::Serialize;
-use throng_admin::overview::{Objective, Overview};
+use throng_ops::overview::{Objective, Overview};
 use throng_runtime::unix_millis;
 use tokio::sync::Mutex;
 use tokio::task::spawn_blocking;

@@ -2,8 +2,8 @@
 
 use std::collections::BTreeMap;
 
-use throng_admin::buckets::{Buckets, bucket_of};
-use throng_admin::overview::{Axis, COLUMNS, Disk, Node, Sample, Series};
+use throng_ops::buckets::{Buckets, bucket_of};
+use throng_ops::overview::{Axis, COLUMNS, Disk, Node, Sample, Series};
 
 use super::history::append;
 use super::limits::{PRESENT_MS, RECENT_MS};

@@ -5,10 +5,10 @@ use std::io;
 use std::net::SocketAddr;
 use std::sync::{Arc, Mutex, PoisonError};
 
-use throng_admin::client;
-use throng_admin::members::NodeView;
-use throng_admin::overview::Silence;
-use throng_admin::status::GatewayView;
+use throng_ops::client;
+use throng_ops::members::NodeView;
+use throng_ops::overview::Silence;
+use throng_ops::status::GatewayView;
 use throng_runtime::unix_millis;
 use tokio::task::JoinSet;
 

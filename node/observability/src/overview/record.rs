@@ -4,8 +4,8 @@ use std::sync::atomic::Ordering;
 use std::sync::{Arc, Mutex, MutexGuard, PoisonError};
 use std::time::Duration;
 
-use throng_admin::overview::Drain;
-use throng_admin::status::Resources;
+use throng_ops::overview::Drain;
+use throng_ops::status::Resources;
 use throng_runtime::unix_millis;
 use tokio::sync::broadcast::error::RecvError;
 

@@ -5,8 +5,8 @@ use std::collections::BTreeMap;
 use std::ops::{AddAssign, RangeInclusive};
 
 use serde::{Deserialize, Serialize};
-use throng_admin::overview::{Buckets, Client, Closed, Drain, Event, Sample, Series};
-use throng_admin::status::Resources;
+use throng_ops::overview::{Buckets, Client, Closed, Drain, Event, Sample, Series};
+use throng_ops::status::Resources;
 
 use crate::probe_results::Summary;
 

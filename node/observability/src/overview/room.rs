@@ -2,8 +2,8 @@
 
 use std::collections::{BTreeMap, BTreeSet};
 
-use throng_admin::overview::{Room, ZoneLoss};
-use throng_admin::status::GatewayView;
+use throng_ops::overview::{Room, ZoneLoss};
+use throng_ops::status::GatewayView;
 
 use super::cluster::{Cluster, ShardView, sum_by_name};
 use super::limits::DISK_MAX;

@@ -2,7 +2,7 @@
 
 use std::collections::{BTreeMap, VecDeque};
 
-use throng_admin::overview::{Axis, Sample};
+use throng_ops::overview::{Axis, Sample};
 use throng_runtime::latency::{MESSAGE_STAGES, Stage};
 
 use super::limits::{BEAT_MS, HOUR_MS, LATE_SAMPLES_MAX, RECENT_MS, SAMPLES_MAX, TIMELY_SAMPLES_MAX};

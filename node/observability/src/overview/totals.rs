@@ -3,8 +3,8 @@
 use std::collections::BTreeMap;
 use std::time::Instant;
 
-use throng_admin::buckets::{BUCKETS, Buckets, bucket_of};
-use throng_admin::status::Resources;
+use throng_ops::buckets::{BUCKETS, Buckets, bucket_of};
+use throng_ops::status::Resources;
 use throng_runtime::latency::Stage;
 use throng_wire::Code;
 

@@ -5,7 +5,7 @@ use std::collections::BTreeSet;
 use std::sync::Arc;
 use std::time::Duration;
 
-use throng_admin::members::NodeView;
+use throng_ops::members::NodeView;
 use throng_router::{RouterHandle, ShardStatus};
 use throng_runtime::unix_millis;
 use tokio::sync::watch;

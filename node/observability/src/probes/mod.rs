@@ -15,8 +15,8 @@ use std::path::PathBuf;
 use std::sync::Arc;
 use std::time::Duration;
 
-use throng_admin::members::NodeView;
-use throng_admin::status::{GatewayView, ProcessRole};
+use throng_ops::members::NodeView;
+use throng_ops::status::{GatewayView, ProcessRole};
 use tokio::task::{AbortHandle, spawn_blocking};
 
 use self::session::Prober;

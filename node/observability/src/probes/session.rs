@@ -8,11 +8,11 @@ use std::path::PathBuf;
 use std::sync::Arc;
 use std::time::{Duration, Instant};
 
-use throng_admin::client;
-use throng_admin::status::Status;
 use throng_base::Rng;
 use throng_client::{Client, ClientOptions, ConnectError, Cursor};
 use throng_gateway_core::PROBE_TENANT;
+use throng_ops::client;
+use throng_ops::status::Status;
 use throng_runtime::unix_millis;
 use throng_tokens::ISSUER;
 use throng_tokens::keyring::Keyring;

@@ -20,8 +20,8 @@ use axum::http::{StatusCode, Uri, header};
 use axum::response::{IntoResponse, Response};
 use axum::routing::get;
 use serde::Serialize;
-use throng_admin::client;
-use throng_admin::settled::{NodeSettled, Settled, WAIT_DEFAULT, WAIT_MAX};
+use throng_ops::client;
+use throng_ops::settled::{NodeSettled, Settled, WAIT_DEFAULT, WAIT_MAX};
 use throng_router::RouterHandle;
 use tokio::sync::{Semaphore, oneshot};
 
@@ -201,7 +201,7 @@ enum NoAnswer {
     #[error("no thread is available to ask it")]
     NoThread,
     #[error(transparent)]
-    Request(#[from] throng_admin::Error),
+    Request(#[from] throng_ops::Error),
 }
 
 /// Returns what is pending on another member.

@@ -16,8 +16,8 @@ use std::sync::{Arc, Mutex, PoisonError};
 use std::time::{Duration, Instant};
 
 use axum::http::{HeaderValue, StatusCode, header};
-use throng_admin::status::TracesView;
 use throng_gateway::Sample;
+use throng_ops::status::TracesView;
 use throng_outbound::Endpoint;
 use throng_runtime::follow::Followed;
 use tokio::sync::broadcast::error::RecvError;

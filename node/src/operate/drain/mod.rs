@@ -5,8 +5,8 @@ mod zone;
 use std::net::SocketAddr;
 use std::time::{Duration, Instant};
 
-use throng_admin::client;
-use throng_admin::drain::{DrainBegun, DrainOrder};
+use throng_ops::client;
+use throng_ops::drain::{DrainBegun, DrainOrder};
 use throng_runtime::{out, outln};
 
 use crate::cli::DrainArgs;

@@ -3,8 +3,8 @@
 use std::thread;
 use std::time::Instant;
 
-use throng_admin::client;
-use throng_admin::status::GatewayView;
+use throng_ops::client;
+use throng_ops::status::GatewayView;
 use throng_runtime::{out, outln};
 
 use super::{BEGIN_TIMEOUT, begin, watch};

@@ -7,8 +7,8 @@ use std::io::{IsTerminal, Write, stdout};
 use std::net::SocketAddr;
 use std::time::{Duration, Instant};
 
-use throng_admin::client::{self, get};
-use throng_admin::overview::Overview;
+use throng_ops::client::{self, get};
+use throng_ops::overview::Overview;
 use throng_runtime::{out, outln};
 
 use self::screen::{Fit, screen};
@@ -36,7 +36,7 @@ pub(crate) fn run(args: &TopArgs) -> Result<(), Failure> {
     Ok(())
 }
 
-fn parse(ops: SocketAddr, body: &str) -> Result<Overview, throng_admin::Error> {
+fn parse(ops: SocketAddr, body: &str) -> Result<Overview, throng_ops::Error> {
     client::parse(ops, body, "a valid overview")
 }
 

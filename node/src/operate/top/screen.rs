@@ -1,6 +1,6 @@
 //! Lays out an overview as lines of text.
 
-use throng_admin::overview::{Level, Overview};
+use throng_ops::overview::{Level, Overview};
 
 use super::tables::{self, ms};
 use crate::chat::talk::format::escaped;
@@ -109,7 +109,7 @@ fn wrap(text: &str, label: &str, most: usize) -> Vec<String> {
 #[cfg(test)]
 mod tests {
     use super::*;
-    use throng_admin::overview::{Client, Node};
+    use throng_ops::overview::{Client, Node};
 
     #[test]
     fn a_large_cluster_with_hostile_texts_fits_a_terminal_and_keeps_the_slow_node() {

@@ -1,6 +1,6 @@
 //! The tables of `throng top`. Times are milliseconds, and `>` marks what the diagnosis names.
 
-use throng_admin::overview::{Client, Node, Overview};
+use throng_ops::overview::{Client, Node, Overview};
 use throng_runtime::latency::{MESSAGE_STAGES, Stage};
 
 /// Lines that remain for the clients if there are many nodes: a gap, a heading and two rows.

@@ -3,8 +3,8 @@
 use std::time::{Duration, Instant};
 
 use serde_json::{Value, json};
-use throng_admin::users::UserOrder;
 use throng_observability::calendar::timestamp;
+use throng_ops::users::UserOrder;
 use throng_runtime::{errln, outln};
 
 use super::send;

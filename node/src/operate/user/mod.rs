@@ -6,7 +6,7 @@ mod admin;
 use std::io::{self, BufRead, IsTerminal, Read};
 use std::time::Duration;
 
-use throng_admin::users::{UserOrder, Who};
+use throng_ops::users::{UserOrder, Who};
 use throng_runtime::{out, outln};
 
 use crate::cli::ClusterOpsArgs;

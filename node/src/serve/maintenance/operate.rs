@@ -4,7 +4,7 @@ use std::time::{Duration, Instant};
 
 use axum::http::StatusCode;
 use crossbeam_channel::bounded;
-use throng_admin::client::OPERATE_TIMEOUT;
+use throng_ops::client::OPERATE_TIMEOUT;
 use throng_router::RouterInput;
 use throng_router_core::Operation;
 use throng_wire::code::Code;

@@ -4,7 +4,7 @@ use std::time::{Duration, Instant};
 
 use axum::http::StatusCode;
 use crossbeam_channel::bounded;
-use throng_admin::replica::ReplicaView;
+use throng_ops::replica::ReplicaView;
 use throng_router::{LoopHandle, RouterInput};
 use throng_router_core::limits::{CHECKPOINT_HOLD_MAX, CHECKPOINT_WAIT_MAX, VERIFY_ROWS};
 use throng_router_core::machines::verify::Check;

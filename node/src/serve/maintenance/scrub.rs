@@ -11,7 +11,7 @@ use std::thread::JoinHandle;
 use std::time::{Duration, Instant};
 
 use axum::http::StatusCode;
-use throng_admin::scrub::{ScrubReport, ScrubView};
+use throng_ops::scrub::{ScrubReport, ScrubView};
 
 use super::stamp::Stamp;
 use super::{Maintenance, Reply, bad_request};

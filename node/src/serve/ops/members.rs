@@ -3,8 +3,8 @@
 use std::time::{Duration, Instant};
 
 use anyhow::Context;
-use throng_admin::members::{COMMAND_TIMEOUT, Change, POLL_EVERY, UNAVAILABLE_MAX};
 use throng_observability::status::cluster_view;
+use throng_ops::members::{COMMAND_TIMEOUT, Change, POLL_EVERY, UNAVAILABLE_MAX};
 use throng_router::{RouterHandle, RouterInput};
 use throng_router_core::meta::{MetaCommand, MetaDone, MetaError, NodeState};
 use throng_wire::{NodeId, ShardId};

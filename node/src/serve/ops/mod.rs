@@ -16,12 +16,12 @@ use axum::http::StatusCode;
 use axum::http::header::CONNECTION;
 use axum::middleware::from_fn_with_state;
 use axum::routing::{get, post};
-use throng_admin::scrub::ScrubView;
-use throng_admin::search::SearchView;
-use throng_admin::status::GatewayView;
 use throng_gateway_core::MemoryUse;
 use throng_observability::audit::{self, Audit};
 use throng_observability::{DrainState, Events, Program};
+use throng_ops::scrub::ScrubView;
+use throng_ops::search::SearchView;
+use throng_ops::status::GatewayView;
 use throng_tokens::IssuerSettings;
 
 use self::access::Access;

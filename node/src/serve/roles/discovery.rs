@@ -9,11 +9,11 @@ use std::net::Ipv4Addr;
 use std::sync::atomic::{AtomicU64, Ordering};
 use std::sync::{Arc, Mutex, PoisonError};
 
-use throng_admin::status::{GatewayView, ProcessRole};
 use throng_api::{Discovery, Known, Reach};
 use throng_gateway::{GatewayHandle, ListReply, LoopInput, LoopStats, Report};
 use throng_gateway_core::Placement;
 use throng_observability::{DrainState, Sources};
+use throng_ops::status::{GatewayView, ProcessRole};
 use throng_router::RouterInput;
 use throng_wire::discovery::{GatewayReport, GatewayState, Probed};
 use throng_wire::limits::{GATEWAY_MARK_MAX, GATEWAY_REPORT_EVERY};

@@ -12,11 +12,11 @@ use std::sync::{Arc, Mutex};
 use std::time::{Duration, Instant};
 
 use anyhow::{Context, anyhow, ensure};
-use throng_admin::drain::{DrainBegun, DrainOrder};
 use throng_base::Full;
 use throng_gateway::{GatewayHandle, LoopInput};
 use throng_gateway_core::DrainPlan;
 use throng_observability::DrainState;
+use throng_ops::drain::{DrainBegun, DrainOrder};
 
 use crate::settings::drain::{DrainSettings, complete};
 

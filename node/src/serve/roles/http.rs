@@ -4,7 +4,6 @@ use std::net::IpAddr;
 use std::sync::Arc;
 use std::time::Duration;
 
-use throng_admin::status::DatabaseView;
 use throng_api::{
     Answered, Bearer, Connection, Counters, FeedOptions, Hashing, Host, MediaOptions, Operator, Options,
     Port, Push, Received, Service, StaticFiles, Uplink, limits,
@@ -14,6 +13,7 @@ use throng_gateway::{GatewayHandle, HttpConnection, HttpService};
 use throng_gateway_core::{Applicant, Claims, Denial, Proxies};
 use throng_observability::audit::Audit;
 use throng_observability::{HttpFigures, HttpSource, Refusals};
+use throng_ops::status::DatabaseView;
 use throng_runtime::{Backend, nofile_limit, unix_millis};
 use throng_tokens::{ISSUER, Tokens};
 use throng_wire::link::Op;

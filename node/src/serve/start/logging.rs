@@ -5,8 +5,8 @@ use std::panic::PanicHookInfo;
 use std::sync::OnceLock;
 
 use serde_json::{Value, json};
-use throng_admin::ready::Ready;
 use throng_observability::calendar;
+use throng_ops::ready::Ready;
 use throng_runtime::errln;
 use tracing_subscriber::prelude::*;
 use tracing_subscriber::{EnvFilter, Registry, reload};

@@ -11,7 +11,7 @@ use std::thread;
 use std::time::{Duration, Instant};
 
 use anyhow::{Context, Result, anyhow, bail, ensure};
-use throng_admin::status::{RouterView, Status};
+use throng_ops::status::{RouterView, Status};
 use throng_rig::file::{self, Folder};
 use throng_rig::http;
 use throng_rig::process::{self, Process};
@@ -318,7 +318,7 @@ impl Cluster {
     /// Sends a command to a node's operations port.
     pub(super) fn post(&self, node: usize, path: &str, body: &str) -> Result<String> {
         let (ops, token) = (self.nodes[node].ops.parse()?, file::read(self.keys().join("ops.token"))?);
-        Ok(throng_admin::client::post(ops, path, token.trim(), body, Duration::from_secs(30))?)
+        Ok(throng_ops::client::post(ops, path, token.trim(), body, Duration::from_secs(30))?)
     }
 
     /// Number of shards that each node leads and serves.

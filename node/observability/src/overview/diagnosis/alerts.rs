@@ -1,7 +1,7 @@
 //! The conditions of `deploy/alerts.yml` over the last 5 minutes. They show at once, without the rules' waiting times.
 
-use throng_admin::overview::Alert;
-use throng_admin::status::GatewayView;
+use throng_ops::overview::Alert;
+use throng_ops::status::GatewayView;
 
 use super::{BAD_MIN, BURN, clients};
 use crate::overview::cluster::Cluster;

@@ -3,7 +3,7 @@
 //! Histograms cannot do this: if a leader is stopped, the other nodes record the long `link`. So every millisecond of a
 //! late message is a vote for its stage, and for each node that could have caused it.
 
-use throng_admin::overview::{Cause, Sample};
+use throng_ops::overview::{Cause, Sample};
 use throng_runtime::latency::{MESSAGE_STAGES, Stage};
 
 use super::cause::{Finding, examine};

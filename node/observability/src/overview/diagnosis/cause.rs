@@ -2,7 +2,7 @@
 
 use std::ops::RangeInclusive;
 
-use throng_admin::overview::Cause;
+use throng_ops::overview::Cause;
 
 use super::text::duration;
 use crate::overview::cluster::Cluster;

@@ -1,7 +1,7 @@
 //! What clients experience and the stages of messages cannot show: the time before a node reads a message, and messages
 //! that it never reads.
 
-use throng_admin::overview::{Diagnosis, Level};
+use throng_ops::overview::{Diagnosis, Level};
 
 use super::text::duration;
 use super::verdict;

@@ -1,6 +1,6 @@
 //! The database of accounts. Messages can be in time while no one can log in.
 
-use throng_admin::overview::{Diagnosis, Level};
+use throng_ops::overview::{Diagnosis, Level};
 
 use super::verdict;
 use crate::overview::cluster::Cluster;

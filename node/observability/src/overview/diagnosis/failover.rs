@@ -3,7 +3,7 @@
 //! That takes less than a second, so few messages are late, and their samples name the successor. The rules for other
 //! incidents would miss it or blame the wrong node.
 
-use throng_admin::overview::Sample;
+use throng_ops::overview::Sample;
 
 use super::cause::{Finding, examine};
 use super::incident::Incident;

@@ -1,7 +1,7 @@
 //! Gateways as a whole. Messages can be in time while no further client can connect.
 
-use throng_admin::overview::{Diagnosis, Level};
-use throng_admin::status::GatewayView;
+use throng_ops::overview::{Diagnosis, Level};
+use throng_ops::status::GatewayView;
 
 use super::{missing, verdict};
 use crate::overview::cluster::Cluster;

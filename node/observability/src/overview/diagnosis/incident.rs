@@ -3,7 +3,7 @@
 use std::collections::BTreeSet;
 use std::ops::RangeInclusive;
 
-use throng_admin::overview::{Objective, Sample};
+use throng_ops::overview::{Objective, Sample};
 
 use super::{BAD_MIN, BURN};
 use crate::overview::cluster::Cluster;

@@ -13,7 +13,7 @@ mod incident;
 mod tests;
 mod text;
 
-use throng_admin::overview::{Cause, Diagnosis, Level, Sample};
+use throng_ops::overview::{Cause, Diagnosis, Level, Sample};
 use throng_runtime::latency::Stage;
 
 use self::blame::{Blame, blame};

@@ -1,9 +1,9 @@
 use std::ops::Range;
 use std::sync::Arc;
 
-use throng_admin::buckets::bucket_of;
-use throng_admin::overview::{Objective, Sample, Silence};
-use throng_admin::status::GatewayView;
+use throng_ops::buckets::bucket_of;
+use throng_ops::overview::{Objective, Sample, Silence};
+use throng_ops::status::GatewayView;
 
 use super::*;
 use crate::overview::peers::Member;
