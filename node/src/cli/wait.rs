@@ -24,7 +24,8 @@ pub(crate) struct ClusterWaitArgs {
     /// continue in the background.
     #[arg(long, default_value_t = 600)]
     pub(crate) timeout: u64,
-    /// End as soon as all shards have moved, without waiting until the cluster has settled.
+    /// End as soon as all shards have moved, without waiting until the cluster has settled. A cluster does not settle
+    /// while a member is down, so use this to remove the first of two lost nodes.
     #[arg(long)]
     pub(crate) no_settle: bool,
 }
