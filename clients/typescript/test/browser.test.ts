@@ -11,7 +11,7 @@ import type { Channel, Client } from "../src/api.js";
 import { userId } from "../src/base/ids.js";
 import type { Event } from "../src/engine/timeline.js";
 import { Accounts, connect } from "../src/index.js";
-import { CHROMIUM_ARGS } from "./support/chromium.js";
+import { CHROMIUM, CHROMIUM_ARGS } from "./support/chromium.js";
 import { noteConsole, scenario } from "./support/scenario.js";
 import { skip, Throng } from "./support/throng.js";
 import { PATIENCE_MS, until, untilIs } from "./support/until.js";
@@ -74,8 +74,7 @@ before(async () => {
     const { outputFiles } = await build({ stdin, bundle: true, format: "esm", target: "es2022", write: false });
     scripts[path] = outputFiles[0]!.text;
   }
-  const executablePath = process.env.CHROMIUM_BIN ?? "/usr/bin/chromium";
-  browser = await chromium.launch({ executablePath, args: CHROMIUM_ARGS });
+  browser = await chromium.launch({ executablePath: CHROMIUM, args: CHROMIUM_ARGS });
 });
 after(async () => {
   await browser?.close();

@@ -5,7 +5,7 @@ import { readFileSync } from "node:fs";
 import { createServer } from "node:http";
 import type { AddressInfo } from "node:net";
 import { chromium } from "playwright-core";
-import { CHROMIUM_ARGS, serializeNotifications } from "./support/chromium.js";
+import { CHROMIUM, CHROMIUM_ARGS, serializeNotifications } from "./support/chromium.js";
 import { scenario } from "./support/scenario.js";
 import { skip } from "./support/throng.js";
 import { until, untilIs } from "./support/until.js";
@@ -26,8 +26,7 @@ scenario("a repeated notification replaces the first one on the device", skip, a
   });
   await new Promise<void>((resolve) => web.listen(0, "127.0.0.1", resolve));
   const origin = `http://127.0.0.1:${(web.address() as AddressInfo).port}`;
-  const executablePath = process.env.CHROMIUM_BIN ?? "/usr/bin/chromium";
-  const browser = await chromium.launch({ executablePath, args: CHROMIUM_ARGS });
+  const browser = await chromium.launch({ executablePath: CHROMIUM, args: CHROMIUM_ARGS });
   try {
     const context = await browser.newContext({ permissions: ["notifications"] });
     await context.addInitScript(serializeNotifications);

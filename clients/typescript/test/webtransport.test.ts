@@ -11,15 +11,15 @@ import { join } from "node:path";
 import { test } from "node:test";
 import { build } from "esbuild";
 import { open } from "../src/connection/webtransport.js";
-import { CHROMIUM_ARGS } from "./support/chromium.js";
+import { CHROMIUM, CHROMIUM_ARGS } from "./support/chromium.js";
 import { scenario } from "./support/scenario.js";
 import { skip, Throng } from "./support/throng.js";
 import { until } from "./support/until.js";
 
 function commandOf(profile: string): [string, string[]] {
-  const { THRONG_BROWSER, FIREFOX_BIN = "firefox-esr", CHROMIUM_BIN = "/usr/bin/chromium" } = process.env;
+  const { THRONG_BROWSER, FIREFOX_BIN = "firefox-esr" } = process.env;
   if (THRONG_BROWSER === "firefox") return [FIREFOX_BIN, ["--headless", "--no-remote", "--profile", profile]];
-  return [CHROMIUM_BIN, [...CHROMIUM_ARGS, "--headless", "--remote-debugging-port=0", `--user-data-dir=${profile}`]];
+  return [CHROMIUM, [...CHROMIUM_ARGS, "--headless", "--remote-debugging-port=0", `--user-data-dir=${profile}`]];
 }
 
 // Loopback does not reorder, so this test plays the browser.

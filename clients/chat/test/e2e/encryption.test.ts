@@ -14,7 +14,7 @@ import { scenario } from "../../../typescript/test/support/scenario.ts";
 import { skip as noNode, THRONG_BIN, Throng } from "../../../typescript/test/support/throng.ts";
 import { PATIENCE_MS, until, untilIs } from "../../../typescript/test/support/until.ts";
 import { OVER_POLLS } from "../support/balancer.ts";
-import { closeWindows, inspect, launch, openWindow } from "../support/browser.ts";
+import { closeWindows, inspect, launchComplete, openWindow } from "../support/browser.ts";
 import { choose, click, field, logIn, message, PASSWORD, row, say, signUp } from "../support/people.ts";
 import { PushService } from "../support/push-service.ts";
 
@@ -26,7 +26,7 @@ let server: Throng;
 before(async () => {
   if (skip) return;
   server = await Throng.startWith("[push]\nallow_private = true\n[limits]\npresence_grace_ms = 200\n");
-  browser = await launch("--use-fake-device-for-media-stream", "--use-fake-ui-for-media-stream");
+  browser = await launchComplete("--use-fake-device-for-media-stream", "--use-fake-ui-for-media-stream");
 });
 
 afterEach(() => browser && closeWindows(browser));

@@ -12,7 +12,7 @@ import { serializeNotifications } from "../../../typescript/test/support/chromiu
 import { scenario } from "../../../typescript/test/support/scenario.ts";
 import { until, untilIs } from "../../../typescript/test/support/until.ts";
 import { type Push, tagOf } from "../../src/base/push-messages.ts";
-import { closeWindows, inspect, launch, openWindow } from "../support/browser.ts";
+import { closeWindows, inspect, launchComplete, openWindow } from "../support/browser.ts";
 import { click, field, fresh, logIn, message, PASSWORD, row, say, signUp, startChat } from "../support/people.ts";
 import { PushService } from "../support/push-service.ts";
 import { stage } from "../support/scene.ts";
@@ -27,7 +27,7 @@ let server: Server;
 
 before(async () => {
   server = await startServer("[push]\nallow_private = true\n[limits]\npresence_grace_ms = 1000\n");
-  browser = await launch();
+  browser = await launchComplete();
 });
 
 afterEach(() => closeWindows(browser));

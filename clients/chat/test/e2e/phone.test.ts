@@ -5,7 +5,7 @@ import { after, afterEach, before } from "node:test";
 import type { Browser, Page } from "playwright-core";
 import { scenario } from "../../../typescript/test/support/scenario.ts";
 import { until, untilIs } from "../../../typescript/test/support/until.ts";
-import { closeWindows, inspect, launch, openWindow } from "../support/browser.ts";
+import { closeWindows, inspect, launchComplete, openWindow } from "../support/browser.ts";
 import { click, logIn, message } from "../support/people.ts";
 import { type Scene, stage } from "../support/scene.ts";
 import { Site } from "../support/site.ts";
@@ -16,7 +16,7 @@ let browser: Browser;
 let scene: Scene;
 let site: Site;
 
-before(async () => void (browser = await launch()));
+before(async () => void (browser = await launchComplete()));
 
 afterEach(async () => {
   await closeWindows(browser);

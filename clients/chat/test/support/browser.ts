@@ -4,7 +4,12 @@ import assert from "node:assert/strict";
 import { readFileSync } from "node:fs";
 import { createRequire } from "node:module";
 import { type Browser, type BrowserContextOptions, chromium, type Locator, type Page } from "playwright-core";
-import { CHROMIUM_ARGS, serializeNotifications } from "../../../typescript/test/support/chromium.ts";
+import {
+  CHROMIUM,
+  CHROMIUM_ARGS,
+  HEADLESS_SHELL,
+  serializeNotifications,
+} from "../../../typescript/test/support/chromium.ts";
 import { noteConsole } from "../../../typescript/test/support/scenario.ts";
 import { PATIENCE_MS, untilIs } from "../../../typescript/test/support/until.ts";
 
@@ -16,9 +21,14 @@ const FAILED = /Failed to load resource|WebSocket connection|Failed to establish
 
 let windows = 0;
 
+/** Starts the headless shell, which is enough for most tests. */
 export function launch(...more: string[]): Promise<Browser> {
-  const args = [...CHROMIUM_ARGS, ...more];
-  return chromium.launch({ executablePath: process.env.CHROMIUM ?? "/usr/bin/chromium", args });
+  return chromium.launch({ executablePath: HEADLESS_SHELL, args: [...CHROMIUM_ARGS, ...more] });
+}
+
+/** Starts the complete browser, for tests of notifications, of calls and of installing the app. */
+export function launchComplete(...more: string[]): Promise<Browser> {
+  return chromium.launch({ executablePath: CHROMIUM, args: [...CHROMIUM_ARGS, ...more] });
 }
 
 /** A new window. Errors on its console fail the test, among them refusals by the content security policy. */

@@ -1,5 +1,11 @@
 /** How tests start Chromium. */
 
+/** The complete browser. */
+export const CHROMIUM = process.env.CHROMIUM_BIN ?? "/usr/bin/chromium";
+
+/** Chromium without the browser around its pages. It takes less CPU time, but has no notifications and installs no apps. */
+export const HEADLESS_SHELL = process.env.CHROMIUM_BIN ?? "/usr/bin/chromium-headless-shell";
+
 const DISABLED = [
   // Each window would load two pages for its address bar and start a spare process: half of its CPU time.
   "WebUIOmniboxPopup",
