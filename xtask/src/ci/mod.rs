@@ -34,7 +34,7 @@ const fn step(
 /// Earlier steps start first. Cheap ones lead, so that simple mistakes show early; the others are sorted longest first.
 ///
 /// Only one cargo runs at a time, so the steps that call it wait for `clippy`. The compilers use the time that the suites and
-/// `web` leave, and `sim` uses the time that `http` leaves.
+/// `web` leave, and `sim` uses the time that `tests` leaves.
 const STEPS: &[Step] = &[
     step("fmt", Wait, &[], checks::formatting),
     step("tidy", Wait, &[], tidy::run),
@@ -51,9 +51,9 @@ const STEPS: &[Step] = &[
     step("phones", Wait, &["build"], || phones::run(&[])),
     step("load", Wait, &["build"], load::run),
     step("web", WaitWide, &["build"], web::packages),
+    step("tests", Wait, &["build-tests", "clippy"], checks::all_tests),
     step("http", Wait, &["build-tests", "clippy"], || openapi::run(&[])),
     step("ignored", Wait, &["build-tests", "clippy"], checks::ignored_tests),
-    step("tests", WaitWide, &["build-tests", "clippy"], checks::all_tests),
     step("sim", Compute, &["build", "clippy"], simulator::for_ci),
     step("calls", Quiet, &["build"], web::calls),
     step("chaos", Quiet, &["build"], throng_chaos::some),

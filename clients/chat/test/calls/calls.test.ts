@@ -6,7 +6,7 @@ import type { Browser, Page } from "playwright-core";
 import { scenario } from "../../../typescript/test/support/scenario.ts";
 import { skip } from "../../../typescript/test/support/throng.ts";
 import { untilIs } from "../../../typescript/test/support/until.ts";
-import { closeWindows, inspect, launch, openWindow } from "../support/browser.ts";
+import { closeWindows, inspect, launchComplete, openWindow } from "../support/browser.ts";
 import { Cluster } from "../support/cluster.ts";
 import { click, field, message, say, startChat } from "../support/people.ts";
 import { startTurn, type Turn } from "../support/turn.ts";
@@ -21,7 +21,7 @@ let cluster: Cluster;
 before(async () => {
   // All pages share the few buffers of one camera. If each dropped other frames, they could hold all buffers and stop
   // it.
-  browser = await launch("--use-fake-device-for-media-stream=fps=5", "--allow-loopback-in-peer-connection");
+  browser = await launchComplete("--use-fake-device-for-media-stream=fps=5", "--allow-loopback-in-peer-connection");
 });
 after(() => browser?.close());
 afterEach(async () => {
@@ -158,7 +158,9 @@ scenario(
 );
 
 for (const path of ["host", "relay"]) {
-  scenario(`four people see each other, and find a new path (${path})`, skip, async () => {
+  // CI has direct paths in the calls of two. `./x web` and the night run both.
+  const skipped = path === "host" && process.env.THRONG_CI ? "left to the night" : skip;
+  scenario(`four people see each other, and find a new path (${path})`, skipped, async () => {
     const turn = path === "relay" ? await startTurn() : undefined;
     try {
       cluster = await Cluster.start(turn?.settings);
