@@ -9,8 +9,12 @@ source "$(dirname "$0")/progress.sh"
 
 command=$1
 
-# Cargo counts units. The last few are the largest, and add about a sixth to the time that their number suggests.
-last_units=10
+# Cargo counts units, and the later ones are larger. So a build takes longer than the pace so far suggests: by this
+# percentage at its beginning and near its end, as measured on two cores.
+if [[ " $* " == *" --release "* ]]; then early=150 late=35; else early=70 late=15; fi
+
+# So few units predict nothing.
+few_units=10
 
 # The second at which the run is expected to end, or empty if that is not known.
 end=''
@@ -18,7 +22,8 @@ end=''
 # estimate DONE TOTAL FRESH: sets `end`. FRESH units were up to date when this run began.
 estimate() {
     local compiled=$(($1 - $3)) left=$(($2 - $1))
-    ((compiled < last_units || left < last_units)) || end=$((SECONDS * (compiled + left) * 7 / 6 / compiled))
+    local percent=$((100 + early - (early - late) * $1 ** 3 / $2 ** 3))
+    ((compiled < few_units || left < few_units)) || end=$((SECONDS * (compiled + left) * percent / 100 / compiled))
 }
 
 # The second and the count of units at which the first test program began to compile.
@@ -67,6 +72,7 @@ report() {
 
 # With huge pages for its heap, rustc is a few percent faster.
 export MALLOC_CONF=thp:always,metadata_thp:always
+[ "$command" != test ] || export RUSTC_WRAPPER=${RUSTC_WRAPPER:-$(realpath "$(dirname "$0")/rustc.sh")}
 export CARGO_TERM_PROGRESS_WHEN=always CARGO_TERM_PROGRESS_WIDTH=110
 [ ! -t 2 ] || export CARGO_TERM_COLOR=always
 # Cargo ends each state of its progress bar with a carriage return.

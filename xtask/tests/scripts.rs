@@ -145,3 +145,15 @@ exit 101";
     assert_eq!(messages, ["error: it is wrong", "", "  help"]);
     assert_eq!(output.stdout, b"{}\n");
 }
+
+#[test]
+fn only_the_test_programs_of_the_quick_build_lose_their_optimisation() {
+    let is_lowered = |arguments: &str| {
+        let output =
+            script("xtask/rustc.sh").arg("echo").args(arguments.split(' ')).output().expect("bash starts");
+        output.stdout.ends_with(b" -Copt-level=0\n")
+    };
+    assert!(is_lowered("lib.rs -C opt-level=1 -C embed-bitcode=no --test"));
+    assert!(!is_lowered("lib.rs -C opt-level=1 -C embed-bitcode=no"));
+    assert!(!is_lowered("lib.rs -C opt-level=3 -C embed-bitcode=no --test"));
+}
