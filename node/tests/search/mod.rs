@@ -66,6 +66,8 @@ impl Person {
         wait(path, || Some(self.ask("GET", path, None).1).filter(|page| page["complete"] == true))
     }
 
+    /// Waits for these hits only. Other chats may reach the index and the list of chats later, which [`Node::settle`]
+    /// waits for.
     fn await_hits(&mut self, query: &str, count: usize) {
         wait(query, || (self.search(query).len() == count).then_some(()));
     }
@@ -87,7 +89,7 @@ fn words_phrases_and_operators_find_messages_in_any_script() {
     let file = dir.path().join("Lunch menu.txt");
     fs::write(&file, "soup").expect("written");
     assert_eq!(crate::rig::run(node.command("send", "alice", "bob").arg("--file").arg(file)).code, Some(0));
-    alice.await_hits("lunch", 3);
+    node.settle();
 
     let [menu, of_ann, of_bob] =
         ["[Lunch] menu.txt", "ann@example.com has [lunch]", "[Lunch] with Frau Müller 👍🏽"];
@@ -138,7 +140,8 @@ fn pages_have_each_message_once_with_its_current_text() {
     let mut alice = Person::log_in(&node, "alice");
     let groups = ["a", "b", "c"].map(|name| alice.group_with(json!({"name": name})));
     let sent: Vec<_> = (0..30).map(|n| alice.write(&groups[n % 3], &format!("note n{n}x"))).collect();
-    alice.await_hits("n29x", 1);
+    node.settle();
+    assert_eq!(alice.search("n29x"), ["note [n29x]"]);
     alice.must("PATCH", &sent[29], json!({"text": "corrected"}));
     alice.must("DELETE", &sent[28], Value::Null);
     assert_eq!([alice.search("n29x"), alice.search("n28x")], [[""; 0]; 2]);
@@ -189,8 +192,8 @@ fn hidden_messages_leave_no_trace_in_an_answer() {
     }
     eve.set_membership("PUT", &late);
     owner.write(&late, "welcome");
-    eve.await_hits("welcome", 1);
-    owner.await_hits("secret", 7);
+    node.settle();
+    assert_eq!((eve.search("welcome").len(), owner.search("secret").len()), (1, 7));
 
     for channel in [&late, &left, &other].map(|path| path.trim_start_matches("/v1/channels/")) {
         let page = eve.complete_page(&format!("/v1/search?q=secret&limit=1&channel={channel}"));
