@@ -78,9 +78,11 @@ pub(crate) fn near_misses() -> Vec<String> {
     let known = documented();
     let names = names();
     let all = std::env::vars_os().filter_map(|(name, _)| name.into_string().ok());
-    let ignored = all.filter(|name| path_of(name, &known).is_none() && name != "THRONG_LOG_FORMAT");
+    // One wrong character leaves one end of the prefix intact. Comparing the other variables with every setting would
+    // take longer than the rest of a node's start.
+    let ours = all.filter(|name| name.contains("THR") || name.contains("NG_"));
+    let ignored = ours.filter(|name| path_of(name, &known).is_none() && name != "THRONG_LOG_FORMAT");
     let sentence = |name: String| {
-        // Comparing every variable with every setting would take longer than the rest of a node's start.
         let length = name.chars().count();
         let mut similar = names.iter().filter(|other| other.len().abs_diff(length) <= 1);
         let meant = similar.find(|other| strsim::osa_distance(&name, other) == 1)?;
