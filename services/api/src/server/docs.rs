@@ -1,14 +1,17 @@
 //! The OpenAPI document, and a page to read it and try the endpoints.
 
+use std::sync::LazyLock;
+
+use axum::Router;
 use axum::http::header::CONTENT_TYPE;
 use axum::response::{Html, IntoResponse};
 use axum::routing::get;
-use axum::{Extension, Router};
-use bytes::Bytes;
 use serde_json::{Value, json};
 use utoipa::openapi::security::{HttpAuthScheme, HttpBuilder, SecurityScheme};
 use utoipa::openapi::{Content, Ref, ResponseBuilder};
 use utoipa::{Modify, OpenApi};
+
+use super::routes::documented;
 
 #[derive(OpenApi)]
 #[openapi(info(
@@ -39,35 +42,32 @@ impl Modify for AccessTokens {
     }
 }
 
-/// The OpenAPI document as JSON.
-#[derive(Clone)]
-pub(crate) struct Text(Bytes);
+/// The OpenAPI document as JSON. It is written on the first request, because most nodes never get one.
+static TEXT: LazyLock<String> = LazyLock::new(|| to_json(documented().into_openapi()));
 
 /// This document
 #[utoipa::path(get, path = "/v1/openapi.json", tag = "documentation", responses(
     (status = 200, description = "The OpenAPI 3.1 document of these endpoints.", body = Value),
 ))]
-pub(crate) async fn document(Extension(Text(text)): Extension<Text>) -> impl IntoResponse {
-    ([(CONTENT_TYPE, "application/json")], text)
+pub(crate) async fn document() -> impl IntoResponse {
+    ([(CONTENT_TYPE, "application/json")], TEXT.as_str())
 }
 
-impl Text {
-    pub(crate) fn new(mut document: utoipa::openapi::OpenApi) -> Self {
-        AccessTokens.modify(&mut document); // `modifiers` would run before the routes are added
-        let mut json = serde_json::to_value(document).expect("plain fields always serialize");
-        let paths = json["paths"].as_object_mut().into_iter().flat_map(|paths| paths.values_mut());
-        let operations = paths.filter_map(Value::as_object_mut).flat_map(|methods| methods.values_mut());
-        for operation in operations {
-            let parameters = operation.get_mut("parameters").and_then(Value::as_array_mut);
-            parameters.into_iter().flatten().for_each(describe_id);
-            let Some(responses) = operation["responses"].as_object_mut() else { continue };
-            responses.insert("default".to_owned(), any_problem());
-            for (_, response) in responses.iter_mut().filter(|(status, _)| status.as_str() >= "400") {
-                name_kind_of_problem(response);
-            }
+fn to_json(mut document: utoipa::openapi::OpenApi) -> String {
+    AccessTokens.modify(&mut document); // `modifiers` would run before the routes are added
+    let mut json = serde_json::to_value(document).expect("plain fields always serialize");
+    let paths = json["paths"].as_object_mut().into_iter().flat_map(|paths| paths.values_mut());
+    let operations = paths.filter_map(Value::as_object_mut).flat_map(|methods| methods.values_mut());
+    for operation in operations {
+        let parameters = operation.get_mut("parameters").and_then(Value::as_array_mut);
+        parameters.into_iter().flatten().for_each(describe_id);
+        let Some(responses) = operation["responses"].as_object_mut() else { continue };
+        responses.insert("default".to_owned(), any_problem());
+        for (_, response) in responses.iter_mut().filter(|(status, _)| status.as_str() >= "400") {
+            name_kind_of_problem(response);
         }
-        Self(format!("{json:#}\n").into())
     }
+    format!("{json:#}\n")
 }
 
 /// Adds the form of ids to parameters for channels and users.

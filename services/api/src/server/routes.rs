@@ -61,7 +61,7 @@ const HEADERS: [(HeaderName, &str); 4] = [
 const HSTS: HeaderValue = HeaderValue::from_static("max-age=31536000");
 
 /// Returns the routes that the OpenAPI document describes.
-fn documented() -> OpenApiRouter<Arc<App>> {
+pub(super) fn documented() -> OpenApiRouter<Arc<App>> {
     OpenApiRouter::with_openapi(docs::Document::openapi())
         .merge(for_logins())
         .routes(routes!(discovery::discover))
@@ -157,8 +157,7 @@ fn for_programs() -> OpenApiRouter<Arc<App>> {
 
 /// Returns all routes. The document that describes them is made from the same list.
 pub(crate) fn router(app: &Arc<App>, chat_app: StaticFiles) -> Router {
-    let (endpoints, document) = documented().split_for_parts();
-    let routes = endpoints
+    let routes = Router::from(documented())
         .route(POLL_PATH, post(transport::poll))
         .route(CALL_PATH, post(transport::call))
         .route(downloads::PATH, get(downloads::download))
@@ -172,7 +171,6 @@ pub(crate) fn router(app: &Arc<App>, chat_app: StaticFiles) -> Router {
         .route("/v1/ws", any(no_websocket))
         .fallback_service(chat_app::serve.with_state(ChatApp::new(chat_app, Arc::clone(&app.is_open))))
         .method_not_allowed_fallback(no_method)
-        .layer(Extension(docs::Text::new(document)))
         .layer(DefaultBodyLimit::max(BODY_BYTES_MAX))
         .layer(middleware::from_fn_with_state(Arc::clone(app), guard));
     cors::allow(app.origins.clone(), Arc::clone(&app.discovery), routes)
