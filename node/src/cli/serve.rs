@@ -139,6 +139,9 @@ pub(crate) struct ServeArgs {
     /// Form of the log on standard error.
     #[arg(long, value_enum, value_name = "FORMAT", env = "THRONG_LOG_FORMAT")]
     pub(crate) log_format: Option<LogFormat>,
+    /// Write the log in small segments, for tests that start many nodes.
+    #[arg(long, hide = true, env = "THRONG_SMALL_SEGMENTS")]
+    pub(crate) small_segments: bool,
     /// Stop when the parent process exits, for use under a supervisor.
     #[arg(long)]
     pub(crate) exit_with_parent: bool,

@@ -219,6 +219,8 @@ pub(crate) struct Config {
     pub(crate) backend: Option<Backend>,
     /// How the log is written to disk.
     pub(crate) log_driver: LogDriver,
+    /// Whether new segments of the log have the size for tests.
+    pub(crate) has_small_segments: bool,
     /// Time between two rounds of proposals in a busy router loop.
     pub(crate) commit_delay: Duration,
     /// Write rate limit for flushes and compactions of the state store, bytes per second. `None` = no limit.
@@ -327,6 +329,7 @@ impl Config {
             router_loops: router_loops(args.router_loops.or(file.router_loops), loops)?,
             backend: backend(args.backend.as_deref().or(file.backend.as_deref()))?,
             log_driver: log_driver(file.log_driver.as_deref())?,
+            has_small_segments: args.small_segments,
             commit_delay: file.commit_delay_ms.map_or(COMMIT_DELAY, |ms| Duration::from_millis(ms.into())),
             node: NodeId(number.unwrap_or_else(|| if roles.router { 1 } else { number_of(&data_dir) })),
             is_numbered: number.is_some(),

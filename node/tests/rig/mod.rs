@@ -8,7 +8,7 @@ use std::ops::Deref;
 use std::path::{Path, PathBuf};
 use std::process::{Command, Stdio};
 
-use ring::digest::{SHA256, digest};
+use crc32c::crc32c;
 use serde_json::Value;
 use throng_rig::http::{self, Response};
 use throng_rig::local_cluster::{LocalCluster, SUPERVISOR_LOG};
@@ -77,6 +77,7 @@ pub(crate) fn program() -> Command {
         command.env_remove(name);
     }
     command.env("THRONG_PROBES", "false"); // tests count sessions and log entries
+    command.env("THRONG_SMALL_SEGMENTS", "true");
     command
 }
 
@@ -358,13 +359,10 @@ impl Cluster {
     }
 }
 
-/// Returns every file below a directory with a hash of its contents. No node may be running in it.
-pub(crate) fn contents(dir: &Path) -> BTreeMap<PathBuf, Vec<u8>> {
-    let hash = |path: &Path| match path.is_dir() {
-        true => Vec::new(),
-        false => digest(&SHA256, &fs::read(path).expect("readable")).as_ref().to_vec(),
-    };
-    file::tree(dir).expect("a directory").iter().map(|path| (path.clone(), hash(path))).collect()
+/// Returns every file below a directory with a checksum of its contents. No node may be running in it.
+pub(crate) fn contents(dir: &Path) -> BTreeMap<PathBuf, Option<u32>> {
+    let checksum = |path: &Path| (!path.is_dir()).then(|| crc32c(&fs::read(path).expect("readable")));
+    file::tree(dir).expect("a directory").iter().map(|path| (path.clone(), checksum(path))).collect()
 }
 
 /// Flips one bit in a synced commit in the middle of the log. Returns a function that restores it.

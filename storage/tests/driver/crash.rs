@@ -37,7 +37,7 @@ fn victim() {
     let flusher = flusher.expect("a thread can be started");
     for index in first.. {
         while log.submit(PersistToken(index), vec![record(0, 1, index, index..=index)]).is_err() {
-            print_all(&printed);
+            wait_for_room(&printed);
         }
         if index % 8 == 0 {
             log.truncate(vec![(ShardId(0), mark(index - 4, 1))]).expect("the log runs");
@@ -47,16 +47,17 @@ fn victim() {
             Change::Put(Table::Meta, Bytes::from_static(b"applied"), applied.clone()),
             Change::Put(Table::Events, applied, entry(1, index).data),
         ];
-        // If the queue is full, this batch is not flushed. The next one covers it, as in a node.
-        let mut batch = Some(batch);
-        while let Some(now) = batch.take() {
-            if flusher.submit(index, now.clone(), false).is_err() {
-                print_all(&printed);
-                batch = Some(now);
-            }
+        while flusher.submit(index, batch.clone(), false).is_err() {
+            wait_for_room(&printed);
         }
         print_all(&printed);
     }
+}
+
+/// Leaves the core to the threads that empty the queues, some of which have a lower priority.
+fn wait_for_room(printed: &crossbeam_channel::Receiver<String>) {
+    print_all(printed);
+    std::thread::sleep(std::time::Duration::from_micros(200));
 }
 
 fn print_all(printed: &crossbeam_channel::Receiver<String>) {

@@ -36,8 +36,10 @@ fn watch(world: &mut World, keys: &[SessionKey], ms: u64, rng: &mut Rng) -> Seen
                 let list = if frame == "CLOSE GOING_AWAY" { &mut seen.closed } else { &mut seen.told };
                 assert!(list.insert(*key, at).is_none(), "each session is notified once: {frame}");
             }
-            world.send(*key, Frame::Ping(Ping { wants_answer: false, nonce: 0 }));
         }
+        // Frames of clients must not change the pace.
+        let key = keys[rng.below(keys.len() as u64) as usize];
+        world.send(key, Frame::Ping(Ping { wants_answer: false, nonce: 0 }));
     }
     seen
 }

@@ -31,6 +31,10 @@ use crate::serve::start::join::{self, Enrolled, JOIN_FILE, join_id};
 use crate::serve::start::links;
 use crate::settings::config::Config;
 
+/// The size of the log's segments in tests, whose nodes would otherwise write 128 MiB of zeros at each first start. A
+/// segment must hold the 8 MiB of uncommitted entries that a Raft group can have.
+const SMALL_SEGMENT_BYTES: u64 = 12 << 20;
+
 /// Default number of shards of a new cluster.
 const SHARDS_DEFAULT: u32 = 64;
 
@@ -332,6 +336,9 @@ fn open_options(
     options.state.block_cache_bytes = config.caches.blocks;
     options.state.compact_after = config.purge_every;
     options.log.driver = config.log_driver;
+    if config.has_small_segments {
+        options.log.segment_bytes = SMALL_SEGMENT_BYTES;
+    }
     if let Some(enrolled) = enrolled {
         // A joining node receives snapshots that contain the members, so the founding nodes do not matter.
         options.founders = enrolled.peers.iter().map(|(node, _)| *node).take(1).collect();

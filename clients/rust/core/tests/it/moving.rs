@@ -49,10 +49,10 @@ fn a_client_that_moves_always_has_a_session_and_gets_every_event_in_time() {
                 world.drain();
                 sent += 1;
             }
-            let before = world.delivered(channel(1)).len();
+            let before = world.events.len();
             world.run_for(Duration::from_millis(1));
             assert!(world.client.is_open(), "seed {seed}: there is always a session");
-            if world.delivered(channel(1)).len() > before {
+            if world.events[before..].iter().any(|event| matches!(event, ClientEvent::Delivered { .. })) {
                 longest = longest.max(world.now - seen_at);
                 seen_at = world.now;
             }
