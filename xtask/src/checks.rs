@@ -49,7 +49,7 @@ pub(crate) fn formatting() -> Result<Tally> {
 /// Checks that clippy and the compiler report nothing for any target.
 pub(crate) fn clippy() -> Result<Tally> {
     let mut command = cargo_with_progress();
-    command.args(["clippy", "--workspace", "--all-targets", "--locked", "--features", "throng-node/faults"]);
-    command.args(["--", "-D", "warnings"]);
+    command.args(["build", "--workspace", "--all-targets", "--locked", "--features", "throng-node/faults"]);
+    command.env("RUSTC_WORKSPACE_WRAPPER", std::path::absolute("xtask/clippy.sh")?);
     Ok(Tally::one(succeeds(&mut command)?))
 }
