@@ -175,6 +175,8 @@ async function callOfFour(turn: Turn | undefined): Promise<void> {
   const isRelayed = !!turn;
   const [alice, bob, carol] = [await device("alice", 0), await device("bob", 1), await device("carol", 2, PHONE)];
   const [dave, erin] = [await device("dave", 0, LAPTOP, true), await device("erin", 1)];
+  // Only Alice speaks. On busy cores, twelve streams of sound would leave no time for the pages.
+  for (const page of [bob, carol, dave, erin]) await page.evaluate(() => ((globalThis as Watched).isSilent = true));
   await startChat(alice, NAMES.slice(1), "Crew");
   await click(bob, "Account", "Settings");
   await bob.getByRole("dialog").waitFor();
@@ -215,7 +217,7 @@ async function callOfFour(turn: Turn | undefined): Promise<void> {
   await message(alice, /^Video call, \d+:\d\d$/).waitFor();
 }
 
-type Watched = typeof globalThis & { connections?: RTCPeerConnection[]; tracks?: MediaStreamTrack[] };
+type Watched = typeof globalThis & { connections?: RTCPeerConnection[]; tracks?: MediaStreamTrack[]; isSilent?: true };
 
 /**
  * Runs in each page. It notes connections and tracks, and makes sound and pictures cheap enough for 24 encoders on two
@@ -236,6 +238,7 @@ function watch(): void {
     const plain = { echoCancellation: false, noiseSuppression: false, autoGainControl: false };
     const stream = await get({ audio: !!audio && plain, video: !!video && { width: 160, height: 120 } });
     tracks.push(...stream.getTracks());
+    if ((globalThis as Watched).isSilent) stream.getAudioTracks()[0]?.stop();
     return stream;
   };
   // Headless Chromium has no screen.
