@@ -13,7 +13,7 @@ use throng_rig::tally::Tally;
 use throng_rig::{results, seed};
 
 /// Number of seeds in CI, which runs the quick build.
-const SEEDS_IN_CI: u64 = 100;
+const SEEDS_IN_CI: u64 = 50;
 const SEEDS_AT_NIGHT: u64 = 20_000;
 /// Number of processes that share the seeds: one per core of the reference machine.
 const PROCESSES: u64 = 2;

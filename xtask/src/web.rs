@@ -16,12 +16,12 @@ const PACKAGES: [&str; 3] = [APP, "node/page", npm::SDK];
 /// `./x web`.
 pub(crate) fn run() -> Result<Tally> {
     let mut sum = packages()?;
-    sum += calls()?;
+    sum += test_app("calls", &[])?;
     Ok(sum)
 }
 
 /// Checks every package, apart from the calls of the app.
-pub(crate) fn packages() -> Result<Tally> {
+fn packages() -> Result<Tally> {
     let programs = [("THRONG_BIN", THRONG.build()?), ("THRONG_LOADGEN_BIN", LOADGEN.build()?)];
     npm::build_sdk()?;
     // The SDK has the formatter and the linter, which check the app too.
@@ -65,11 +65,6 @@ pub(crate) fn repeat(files: &[PathBuf], times: usize) -> Result<Tally> {
         }
     }
     Ok(sum)
-}
-
-/// Tests calls. A call of four people needs two cores.
-pub(crate) fn calls() -> Result<Tally> {
-    test_app("calls", &[])
 }
 
 /// Runs the browser tests of the chat app behind a proxy that refuses WebSockets.

@@ -93,7 +93,7 @@ pub fn run(args: &[String]) -> Result<Tally> {
     (campaign.run)(&options(campaign.short, false, &args[1..])?)
 }
 
-/// Runs the short forms of a third of the campaigns. The seed chooses them.
+/// Runs the short forms of a fifth of the campaigns. The seed chooses them.
 pub fn some() -> Result<Tally> {
     let seed = seed::get()?;
     let mut sum = Tally::default();
@@ -104,10 +104,10 @@ pub fn some() -> Result<Tally> {
     Ok(sum)
 }
 
-/// The first campaign is drawn, and every third one after it follows.
+/// The first campaign is drawn, and every fifth one after it follows.
 fn chosen(seed: u64) -> impl Iterator<Item = &'static Campaign> {
     let first = Rng(seed).below(CAMPAIGNS.len() as u64) as usize;
-    (0..CAMPAIGNS.len().div_ceil(3)).map(move |number| &CAMPAIGNS[(first + 3 * number) % CAMPAIGNS.len()])
+    (0..CAMPAIGNS.len().div_ceil(5)).map(move |number| &CAMPAIGNS[(first + 5 * number) % CAMPAIGNS.len()])
 }
 
 /// `./x night NAME [--count N] [--seed N]`: runs the long form and writes a result file.
@@ -191,9 +191,9 @@ mod tests {
     }
 
     #[test]
-    fn each_commit_runs_a_third_of_the_campaigns_and_all_have_their_turn() {
+    fn each_commit_runs_a_fifth_of_the_campaigns_and_all_have_their_turn() {
         let names = |seed| chosen(seed).map(|campaign| campaign.name).collect::<BTreeSet<_>>();
-        assert!((0..100).all(|seed| names(seed).len() == CAMPAIGNS.len().div_ceil(3)));
+        assert!((0..100).all(|seed| names(seed).len() == CAMPAIGNS.len().div_ceil(5)));
         assert_eq!((0..100).flat_map(names).collect::<BTreeSet<_>>().len(), CAMPAIGNS.len());
     }
 

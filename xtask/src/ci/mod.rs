@@ -50,12 +50,11 @@ const STEPS: &[Step] = &[
     step("package", Wait, &["build"], package::ci),
     step("phones", Wait, &["build"], || phones::run(&[])),
     step("load", Wait, &["build"], load::run),
-    step("web", WaitWide, &["build"], web::packages),
+    step("web", WaitWide, &["build"], web::run),
     step("tests", Wait, &["build-tests", "clippy"], checks::all_tests),
     step("http", Wait, &["build-tests", "clippy"], || openapi::run(&[])),
     step("ignored", Wait, &["build-tests", "clippy"], checks::ignored_tests),
     step("sim", Compute, &["build", "clippy"], simulator::for_ci),
-    step("calls", Quiet, &["build"], web::calls),
     step("chaos", Quiet, &["build"], throng_chaos::some),
 ];
 

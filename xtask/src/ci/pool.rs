@@ -35,7 +35,7 @@ pub(super) enum Need {
     Wait,
     /// It waits for so many processes at once that no other waiting step fits next to it.
     WaitWide,
-    /// It runs alone, because it plays video or judges how fast a cluster recovers.
+    /// It runs alone, because it judges how fast a cluster recovers.
     Quiet,
 }
 

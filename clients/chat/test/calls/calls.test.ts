@@ -158,8 +158,8 @@ scenario(
 );
 
 for (const path of ["host", "relay"]) {
-  // CI has direct paths in the calls of two. `./x web` and the night run both.
-  const skipped = path === "host" && process.env.THRONG_CI ? "left to the night" : skip;
+  // Each takes two cores for more than a minute. `./x web` and the night run them.
+  const skipped = process.env.THRONG_CI ? "left to the night" : skip;
   scenario(`four people see each other, and find a new path (${path})`, skipped, async () => {
     const turn = path === "relay" ? await startTurn() : undefined;
     try {

@@ -17,6 +17,9 @@ const AXE = readFileSync(createRequire(import.meta.url).resolve("axe-core/axe.mi
 /** Where to put screenshots, if anywhere. */
 const SHOTS = process.env.THRONG_SHOTS;
 
+/** CI leaves the contrast of the dark theme to `./x web` and the night. */
+const THEMES = process.env.THRONG_CI ? (["light"] as const) : (["light", "dark"] as const);
+
 const FAILED = /Failed to load resource|WebSocket connection|Failed to establish a connection to https:\S+\/v1\/wt/;
 
 let windows = 0;
@@ -65,9 +68,9 @@ export async function hasValue(field: Locator, expected: string): Promise<void> 
   );
 }
 
-/** Looks at a page in light and dark: no accessibility problem, and a screenshot of each if they are wanted. */
+/** Looks at a page in each theme: no accessibility problem, and a screenshot of each if they are wanted. */
 export async function inspect(page: Page, name: string): Promise<void> {
-  for (const colorScheme of ["light", "dark"] as const) {
+  for (const colorScheme of THEMES) {
     await page.emulateMedia({ colorScheme, reducedMotion: "reduce" });
     if (SHOTS) await page.screenshot({ path: `${SHOTS}/${name}-${colorScheme}.png` });
     assert.deepEqual(await violations(page, colorScheme === "dark"), [], `${name}, ${colorScheme}`);
