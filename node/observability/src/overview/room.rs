@@ -51,6 +51,8 @@ pub(super) fn room(cluster: &Cluster) -> Room {
         (format!("Not if {} fails: memory runs short", zone.name), true)
     } else if let Some(zone) = needed_zone(&cluster.gateways) {
         (format!("Not if {zone} fails: the other gateways lack room"), true)
+    } else if cluster.answering().any(|member| member.report.zone.is_empty()) {
+        ("Yes, also if a node fails; set zones to know more".to_owned(), false)
     } else {
         ("Yes, also if a zone fails".to_owned(), false)
     };

@@ -2,16 +2,17 @@
 //!
 //! Shards move as whole Raft groups, which are split first if there are too few for an even load.
 //!
-//! It takes three steps and moves no more replicas than each step needs:
+//! It takes four steps and moves no more replicas than each step needs:
 //!
 //! 1. Remove all replicas from nodes that are not active. Where a shard has too many replicas, remove those on the most
 //!    loaded nodes.
 //! 2. Where a shard has too few replicas, add the least loaded nodes, if possible in a zone that the shard does not
 //!    use.
-//! 3. While one node holds at least two more replicas than another, move one from the fullest to the emptiest. That is
+//! 3. Where two replicas of a shard share a zone, move one to a zone that the shard does not use, if there is one.
+//! 4. While one node holds at least two more replicas than another, move one from the fullest to the emptiest. That is
 //!    the least number of moves that evens the load out: every node ends with its fair share, rounded down or up.
 //!
-//! Step 3 never moves two replicas of a shard from different zones into the same one, so with few zones the load may
+//! Step 4 never moves two replicas of a shard from different zones into the same one, so with few zones the load may
 //! stay uneven. It always terminates, because every move reduces the sum of squares of the loads.
 
 use std::collections::{BTreeMap, BTreeSet};
@@ -55,6 +56,7 @@ impl Meta {
         let mut plan = Plan::new(self);
         plan.shrink(size);
         plan.fill(size);
+        plan.spread();
         while plan.even_out() {}
         let nodes_of = |shard: u32| plan.map[(shard / self.layout.width) as usize].iter().copied().collect();
         self.replace((0..self.shards()).map(|shard| (shard, nodes_of(shard))).collect());
@@ -119,6 +121,26 @@ impl<'a> Plan<'a> {
                 self.add(shard, node);
             }
         }
+    }
+
+    /// Zones may have been set or changed after the replicas were placed.
+    fn spread(&mut self) {
+        for shard in 0..self.map.len() {
+            while let Some((from, to)) = self.move_to_new_zone(shard) {
+                self.remove(shard, from);
+                self.add(shard, to);
+            }
+        }
+    }
+
+    /// Returns a move after which the shard is in one more zone.
+    fn move_to_new_zone(&self, shard: usize) -> Option<(NodeId, NodeId)> {
+        let held = &self.map[shard];
+        let load = |node: &NodeId| (self.load_by_node[node], *node);
+        let crowded = held.iter().copied().filter(|node| self.shares_zone(shard, *node, None));
+        let free = self.load_by_node.keys().copied().filter(|node| !held.contains(node));
+        let elsewhere = free.filter(|node| !self.shares_zone(shard, *node, None));
+        Some((crowded.max_by_key(load)?, elsewhere.min_by_key(load)?))
     }
 
     /// Moves one replica from a fuller node to an emptier one; returns `false` if no move helps.

@@ -407,3 +407,25 @@ fn an_unknown_version_or_command_stops_the_replica() {
     entry.push(99);
     assert_eq!(read_entry(&entry), Err(EntryError::UnknownCommand(99)));
 }
+
+#[test]
+fn balancing_mends_zones_that_were_set_later() {
+    let balance = MetaCommand::Balance { replicas: 3 };
+    // Every way to put six nodes into up to three zones.
+    for choice in 0..3u64.pow(6) {
+        let zone_of = |node: &NodeId| (choice / 3u64.pow(node.0 as u32 - 1) % 3).to_string();
+        let count_zones = |nodes: &[NodeId]| nodes.iter().map(zone_of).collect::<BTreeSet<_>>().len();
+        let all = [1, 2, 3, 4, 5, 6];
+        let mut meta = founded(&all);
+        meta.apply(&balance).expect("balanced");
+        for id in ids(&all) {
+            let node = in_zone(id.0 as u8, &zone_of(&id));
+            meta.apply(&MetaCommand::Register { number: Some(id), node }).expect("registered");
+        }
+        meta.apply(&balance).expect("balanced");
+        for shard in (0..SHARDS).map(ShardId) {
+            assert_eq!(count_zones(meta.replicas(shard)), count_zones(&ids(&all)), "{choice}: {shard}");
+        }
+        assert_eq!(meta.apply(&balance), Ok(MetaDone::Unchanged));
+    }
+}

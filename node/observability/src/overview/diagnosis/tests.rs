@@ -383,7 +383,7 @@ fn only_gateways_that_clients_can_find_are_room() {
         let alerts: Vec<_> = diagnose(&cluster).alerts.into_iter().map(|alert| alert.name).collect();
         format!("{} {alerts:?}", room(&cluster).answer)
     };
-    assert_eq!(with([50, 50]), "Yes, also if a zone fails []");
+    assert_eq!(with([50, 50]), "Yes, also if a node fails; set zones to know more []");
     assert_eq!(with([80, 80]), "Not if node 8 fails: the other gateways lack room []");
     assert!(with([80, 81]).ends_with(r#"lack room ["ThrongGatewaysAlmostFull"]"#));
     assert!(with([100, 100]).starts_with(r#"No: no gateway accepts new clients ["ThrongNoGatewayOpen""#));
