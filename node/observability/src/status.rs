@@ -38,10 +38,11 @@ pub(crate) async fn readyz(State(sources): State<Arc<Sources>>) -> impl IntoResp
     if sources.is_full() {
         return not_ready("low on memory, refusing new clients");
     }
-    match snapshot(sources).await.map(|status| status.obstacle()) {
-        Some(None) => (StatusCode::OK, "ready\n".to_owned()),
-        Some(Some(obstacle)) => not_ready(&obstacle),
-        None => not_ready("the router loop does not answer"),
+    let Some(status) = snapshot(sources).await else { return not_ready("the router loop does not answer") };
+    match status.obstacle() {
+        None => (StatusCode::OK, "ready\n".to_owned()),
+        Some(obstacle) if status.is_partly_ready() => (StatusCode::OK, format!("partly ready: {obstacle}\n")),
+        Some(obstacle) => not_ready(&obstacle),
     }
 }
 

@@ -335,6 +335,15 @@ impl Status {
         !self.is_draining && self.obstacle().is_none()
     }
 
+    /// Whether only some shards lack a leader, and no other node would do better. Load balancers must keep such a node,
+    /// or the other chats and the app would fail too.
+    pub fn is_partly_ready(&self) -> bool {
+        let Some(router) = self.router.as_ref().filter(|router| router.unavailable > 0) else { return false };
+        let reaches_other_shards = router.replicas < router.shards && !router.links_up.is_empty();
+        let is_own_fault = self.is_draining || self.is_cut_off || self.missed_leader.is_some();
+        !is_own_fault && (router.unavailable < router.replicas || reaches_other_shards)
+    }
+
     /// Returns why requests for some shards fail. A change of leader does not count, or load balancers would remove
     /// every node whenever one of them restarts.
     pub fn obstacle(&self) -> Option<String> {

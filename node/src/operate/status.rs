@@ -52,6 +52,7 @@ fn describe(status: &Status) -> String {
         status.cluster,
         match (status.is_draining, status.obstacle()) {
             (true, _) => "DRAINING: moving clients to other gateways".to_owned(),
+            (false, Some(obstacle)) if status.is_partly_ready() => format!("PARTLY READY: {obstacle}"),
             (false, Some(obstacle)) => format!("NOT READY: {obstacle}"),
             (false, None) => "ready".to_owned(),
         }
@@ -91,8 +92,12 @@ fn describe(status: &Status) -> String {
         }
         for reason in &router.busy {
             text += match reason.as_str() {
-                "disk" => "  BUSY      the disk is nearly full: clients cannot send\n",
-                _ => "  BUSY      the state store cannot keep up: clients cannot send\n",
+                "disk" => {
+                    "  BUSY      the disk is nearly full: sends fail in the shards that are still led here\n"
+                }
+                _ => {
+                    "  BUSY      the state store cannot keep up: sends fail in the shards that are still led here\n"
+                }
             };
         }
         text += &format!(

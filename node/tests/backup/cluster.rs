@@ -10,7 +10,7 @@ use serde_json::{Value, json};
 
 use super::people::Person;
 use super::{assert_done, secret};
-use crate::rig::{Node, own_address, serve_with, settled, throng, wait};
+use crate::rig::{Node, get, own_address, serve_with, settled, throng, wait};
 use crate::{assert_refused, path};
 
 const NAMES: [&str; 6] = ["ann", "ben", "cleo", "dev", "eva", "finn"];
@@ -234,7 +234,15 @@ fn a_backup_survives_the_loss_of_a_node_and_fails_if_a_shard_is_missing() {
     };
     nodes.truncate(4);
     assert_done(&back_up(&nodes[0], "four", &[]), &["32 shards"]);
+    let readiness = |node: &Node| get(&node.ops(), "/readyz");
+    nodes.truncate(3);
+    wait("a load balancer keeps all survivors, although some shards have no leader", || {
+        let answers: Vec<_> = nodes.iter().map(readiness).collect();
+        let is_partial = answers.iter().any(|answer| answer.body.starts_with("partly ready"));
+        (is_partial && answers.iter().all(|answer| answer.status == 200)).then_some(())
+    });
     nodes.truncate(1);
+    wait("the last node can serve no one", || (readiness(&nodes[0]).status == 503).then_some(()));
     let said = back_up(&nodes[0], "one", &["--timeout=1"]);
     assert_refused(&said, 1, &["no backup was made: shard 0"]);
     let said = back_up(&nodes[0], "one", &["--timeout=0", "--without-quorum"]);

@@ -86,6 +86,11 @@ fn people_sign_up_and_chat_on_one_port_on_every_back_end() {
         let (status, page) = ask(&node, "GET", "/", "", None);
         assert!(status == 200 && page.contains("<html"), "{page}");
         assert_eq!(ask(&node, "GET", "/healthz", "", None), (200, "ok\n".to_owned()));
+        // A load balancer may check on a connection from its pool.
+        let mut pooled = http::Client::new(node.websocket());
+        for path in ["/", "/healthz", "/", "/readyz"] {
+            assert_eq!(pooled.ask("GET", path, "", None).expect("an answer").status, 200, "{path}");
+        }
         assert_eq!(node.terminate(), Some(0));
     }
 }

@@ -90,12 +90,12 @@ pub trait Host: Send + Sync + 'static {
     /// is sent at once, even if the future is not polled, so several operations can be in flight.
     fn carry_out(&self, from: Bearer, op: Op) -> Answered;
 
-    /// Returns whether the process accepts WebSockets.
-    fn has_websocket(&self) -> bool {
+    /// Returns whether a gateway loop answers requests for this path, as it does for the WebSocket and for health checks.
+    fn is_gateway_path(&self, _path: &str) -> bool {
         false
     }
 
-    /// Takes over a connection whose next request is for the WebSocket, if the process accepts those. It must not block.
+    /// Takes over a connection whose next request has such a path. It must not block.
     fn upgrade(&self, _connection: Connection) {}
 
     /// Returns the history epoch of the cluster.

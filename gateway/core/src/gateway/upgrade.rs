@@ -174,9 +174,12 @@ pub(crate) fn is_allowed(
 
 /// Returns whether this is a complete request for anything but the WebSocket and health checks.
 fn is_for_http(config: &GatewayConfig, input: &[u8]) -> bool {
-    let is_other =
-        |path: &str| (path != PATH || !config.has_websocket) && !HEALTH_PATHS.contains(&path.as_bytes());
-    parse_path(input).is_ok_and(|path| path.is_some_and(is_other))
+    parse_path(input).is_ok_and(|path| path.is_some_and(|path| !is_gateway_path(path, config.has_websocket)))
+}
+
+/// Whether a gateway loop answers requests for this path. The HTTP service answers all others.
+pub fn is_gateway_path(path: &str, has_websocket: bool) -> bool {
+    (has_websocket && path == PATH) || HEALTH_PATHS.contains(&path.as_bytes())
 }
 
 impl<'a> Refused<'a> {

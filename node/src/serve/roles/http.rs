@@ -321,8 +321,8 @@ impl Host for Process {
         self.forwarder.carry_out(from, op)
     }
 
-    fn has_websocket(&self) -> bool {
-        self.has_websocket
+    fn is_gateway_path(&self, path: &str) -> bool {
+        throng_gateway_core::is_gateway_path(path, self.has_websocket)
     }
 
     fn upgrade(&self, Connection { stream, tls, received, peer }: Connection) {

@@ -6,7 +6,7 @@
 //! ```text
 //!   hyper ─ request ─┬─ the answer is ready soon ─► the same hyper writes it
 //!                    ├─ it is not ─► only the socket and the handler wait ─► a new hyper reads a short head, and writes it
-//!                    └─ it is for the WebSocket ─► the socket and the head return to a gateway loop
+//!                    └─ it is for the WebSocket, or a health check ─► the socket and the head return to a gateway loop
 //! ```
 
 use std::convert::Infallible;
@@ -92,7 +92,7 @@ impl Server {
             let (request, reply) = http.next_request(self.stopped.clone()).await?;
             let mut response = match answer.take() {
                 Some(response) => response,
-                None if self.is_upgrade(&request) => {
+                None if self.is_for_gateway(&request) => {
                     let target = request.uri().path_and_query().map_or("", |target| target.as_str());
                     let head = head_of(&request, target, |_| true);
                     http.run_until(|http, _| http.is_flushed().then_some(())).await?;
@@ -118,8 +118,8 @@ impl Server {
         }
     }
 
-    fn is_upgrade(&self, request: &Request<Incoming>) -> bool {
-        request.uri().path() == "/v1/ws" && request.body().is_end_stream() && self.app.host.has_websocket()
+    fn is_for_gateway(&self, request: &Request<Incoming>) -> bool {
+        request.body().is_end_stream() && self.app.host.is_gateway_path(request.uri().path())
     }
 }
 
