@@ -10,13 +10,14 @@ use std::time::Duration;
 
 use rustls::client::verify_server_cert_signed_by_trust_anchor;
 use rustls::crypto::{CryptoProvider, ring};
-use rustls::pki_types::pem::{self, PemObject};
+use rustls::pki_types::pem::PemObject;
 use rustls::pki_types::{CertificateDer, PrivateKeyDer, UnixTime};
 use rustls::server::{NoServerSessionStorage, ParsedCertificate, ResolvesServerCert};
 use rustls::sign::{CertifiedKey, SingleCertAndKey};
 use rustls::{CipherSuite, RootCertStore, ServerConfig, version};
 use throng_runtime::quic::{self, QuicServerConfig};
 use throng_runtime::tls::CertificateLife;
+use throng_runtime::tls::pem::{self, PemError};
 
 pub use domain::Domain;
 pub use served::{CurrentCertificates, ServedCertificate};
@@ -38,15 +39,26 @@ pub struct Certificate {
 /// Why a certificate cannot be used.
 #[derive(Debug, thiserror::Error)]
 pub enum CertificateError {
-    /// A file cannot be read or is not PEM.
-    #[error("cannot read the PEM file")]
-    Pem(#[source] pem::Error),
-    /// The chain is empty.
-    #[error("the certificate file contains no certificate")]
-    NoCertificate,
-    /// The chain does not match the key, or the key type is not supported.
-    #[error("cannot use this certificate with this key")]
-    Rustls(#[from] rustls::Error),
+    #[error("cannot read the certificate: {0}")]
+    Chain(PemError),
+    #[error("cannot read the key: {0}")]
+    Key(PemError),
+    #[error(
+        "the key does not belong to the first certificate; the server's own one must precede those of its issuers"
+    )]
+    Mismatch,
+    /// The certificate is malformed, or the type of the key is not supported.
+    #[error("cannot use this certificate with this key: {0}")]
+    Rustls(rustls::Error),
+}
+
+impl From<rustls::Error> for CertificateError {
+    fn from(error: rustls::Error) -> Self {
+        match error {
+            rustls::Error::InconsistentKeys(_) => Self::Mismatch,
+            error => Self::Rustls(error),
+        }
+    }
 }
 
 impl Certificate {
@@ -60,12 +72,8 @@ impl Certificate {
     /// # Errors
     /// [`CertificateError`]. Whether the chain matches the key is only checked when a configuration is built.
     pub fn from_pem_files(chain: &Path, key: &Path) -> Result<Self, CertificateError> {
-        let certificates = CertificateDer::pem_file_iter(chain).map_err(CertificateError::Pem)?;
-        let chain: Vec<_> = certificates.collect::<Result<_, _>>().map_err(CertificateError::Pem)?;
-        if chain.is_empty() {
-            return Err(CertificateError::NoCertificate);
-        }
-        Ok(Self { chain, key: PrivateKeyDer::from_pem_file(key).map_err(CertificateError::Pem)? })
+        let chain = pem::certificates(chain).map_err(CertificateError::Chain)?;
+        Ok(Self { chain, key: pem::private_key(key).map_err(CertificateError::Key)? })
     }
 
     /// Reads a key and its chain from one PEM text.
@@ -74,8 +82,9 @@ impl Certificate {
     /// The text is malformed or has no key.
     pub fn from_pem(pem: &str) -> Result<Self, CertificateError> {
         let chain = CertificateDer::pem_slice_iter(pem.as_bytes()).collect::<Result<_, _>>();
-        let key = PrivateKeyDer::from_pem_slice(pem.as_bytes()).map_err(CertificateError::Pem)?;
-        Ok(Self { chain: chain.map_err(CertificateError::Pem)?, key })
+        let key = PrivateKeyDer::from_pem_slice(pem.as_bytes())
+            .map_err(|_| CertificateError::Key(PemError::Damaged))?;
+        Ok(Self { chain: chain.map_err(|_| CertificateError::Chain(PemError::Damaged))?, key })
     }
 
     /// Returns the validity period.

@@ -81,10 +81,10 @@ fn a_renewed_certificate_is_served_without_a_restart() {
     let other = tempfile::tempdir().expect("a directory");
     issue(&paths(other.path()));
     fs::copy(&paths(other.path())[1], &files[1]).expect("copied");
-    assert!(matches!(certificate.look(), Look::Refused(CertificateError::Rustls(_))));
+    assert!(matches!(certificate.look(), Look::Refused(CertificateError::Mismatch)));
     assert!(matches!(certificate.look(), Look::Unchanged));
     fs::write(&files[1], "half a fi").expect("written");
-    assert!(matches!(certificate.look(), Look::Refused(CertificateError::Pem(_))));
+    assert!(matches!(certificate.look(), Look::Refused(CertificateError::Key(_))));
     visit(&gateway, &new).expect("still trusted");
 }
 

@@ -10,7 +10,6 @@ use http_body_util::{BodyExt, Limited};
 use hyper::{Request, Response, Uri};
 use instant_acme::{BodyWrapper, BytesResponse, HttpClient, LetsEncrypt};
 use rustls::pki_types::CertificateDer;
-use rustls::pki_types::pem::PemObject;
 use rustls::{ClientConfig, RootCertStore};
 
 use crate::limits::{ANSWER_BYTES_MAX, REQUEST_TIME_MAX};
@@ -55,10 +54,7 @@ impl Authority {
         if contact.is_some_and(|contact| !contact.starts_with("mailto:")) {
             return Err(InvalidAuthority::Contact);
         }
-        let read = |file| {
-            let found = CertificateDer::pem_file_iter(file).and_then(Iterator::collect::<Result<Vec<_>, _>>);
-            found.ok().filter(|roots| !roots.is_empty()).ok_or(InvalidAuthority::Roots)
-        };
+        let read = |file| throng_runtime::tls::pem::certificates(file).map_err(|_| InvalidAuthority::Roots);
         Ok(Self {
             directory: directory.into(),
             contact: contact.map(Into::into),

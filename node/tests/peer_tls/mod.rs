@@ -202,7 +202,7 @@ fn a_process_does_not_start_with_certificates_that_its_peers_would_refuse() {
     );
 
     fs::write(keys.join("node-1.pem"), "spoiled").expect("written");
-    refused(&certified(&keys, "node-1"), &["node-1.pem", "no certificate"]);
+    refused(&certified(&keys, "node-1"), &["node-1.pem", "-----BEGIN"]);
     let far = pair.path("far");
     let said = rig::run(&mut rig::serve_with(&far, &[("--peer-listen", "192.0.2.1:1")]));
     assert_refused(

@@ -96,7 +96,7 @@ fn a_check_names_wrong_variables_and_files_without_their_values() {
     let twice = [("THRONG_ZONE", "a"), ("THRONG_ZONE__FILE", "secret")];
     assert_refused(&config(&["check"], "", &twice), 2, &["exclude each other"]);
     for (file, words) in [
-        ("tls_cert = 'secret'\ntls_key = 'secret'", "contains no certificate"),
+        ("tls_cert = 'secret'\ntls_key = 'secret'", "no line that begins with -----BEGIN"),
         ("[limits]\nbody_max = 100", "body_max must be"),
         ("[log]\nlevel = 'degub'", "log.level"),
     ] {

@@ -6,7 +6,6 @@ use std::time::Duration;
 
 use rustls::client::{Resumption, verify_server_cert_signed_by_trust_anchor};
 use rustls::crypto::{CryptoProvider, ring};
-use rustls::pki_types::pem::PemObject;
 use rustls::pki_types::{CertificateDer, PrivateKeyDer, ServerName, UnixTime};
 use rustls::server::danger::ClientCertVerifier;
 use rustls::server::{NoServerSessionStorage, ParsedCertificate, WebPkiClientVerifier};
@@ -14,7 +13,7 @@ use rustls::{CertificateError, ClientConfig, Error, RootCertStore, ServerConfig,
 
 use super::session::reason;
 use super::verify::{CallerVerifier, answer_verifier};
-use super::{Expected, NameError, PeerName, Session};
+use super::{Expected, NameError, PeerName, Session, pem};
 
 /// Paths of a process's credentials (PEM).
 #[derive(Clone, Debug, PartialEq, Eq)]
@@ -143,7 +142,7 @@ impl Credentials {
         let at = &files.certificate;
         let unusable = |error| CredentialsError::Unusable(at.clone(), error);
         let chain = certificates(at)?;
-        let key = PrivateKeyDer::from_pem_file(&files.key)
+        let key = pem::private_key(&files.key)
             .map_err(|e| CredentialsError::Unreadable(files.key.clone(), e.to_string()))?;
         let mut roots = RootCertStore::empty();
         for authority in certificates(&files.authorities)? {
@@ -250,9 +249,5 @@ impl Parts {
 }
 
 fn certificates(path: &Path) -> Result<Vec<CertificateDer<'static>>, CredentialsError> {
-    let unreadable = |what: String| CredentialsError::Unreadable(path.to_owned(), what);
-    let found: Vec<_> = CertificateDer::pem_file_iter(path)
-        .and_then(Iterator::collect)
-        .map_err(|error| unreadable(error.to_string()))?;
-    if found.is_empty() { Err(unreadable("it contains no certificate".to_owned())) } else { Ok(found) }
+    pem::certificates(path).map_err(|error| CredentialsError::Unreadable(path.to_owned(), error.to_string()))
 }
