@@ -159,7 +159,23 @@ fn ask_all(addresses: &[SocketAddr]) -> Result<Vec<Asked>, Failure> {
         }
         nodes.push(Asked { ops: *ops, node: status.ready.node, status });
     }
+    add_members(&mut nodes);
     Ok(nodes)
+}
+
+/// Adds the other members that answer at their registered addresses. [`not_asked`] reports the rest.
+fn add_members(nodes: &mut Vec<Asked>) {
+    let Some(view) = nodes.iter().find_map(|node| client::cluster(node.ops).ok()) else { return };
+    for member in view.nodes.iter().filter(|member| member.state != "gone") {
+        if nodes.iter().all(|asked| asked.node != member.node)
+            && let Some(ops) = member.ops_address()
+            && let Ok(status) = client::status(ops)
+            && status.cluster == nodes[0].status.cluster
+            && status.ready.node == member.node
+        {
+            nodes.push(Asked { ops, node: member.node, status });
+        }
+    }
 }
 
 /// Compares the replicas of a group, starting at the newest entry that any of them has applied.

@@ -234,6 +234,7 @@ fn a_backup_survives_the_loss_of_a_node_and_fails_if_a_shard_is_missing() {
     };
     nodes.truncate(4);
     assert_done(&back_up(&nodes[0], "four", &[]), &["32 shards"]);
+    assert_refused(&nodes[0].operate(&["verify", "--no-scrub"]), 1, &["on node 5 were not compared"]);
     let readiness = |node: &Node| get(&node.ops(), "/readyz");
     nodes.truncate(3);
     wait("a load balancer keeps all survivors, although some shards have no leader", || {

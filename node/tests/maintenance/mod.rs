@@ -112,7 +112,7 @@ fn verify_compares_replicas_and_names_the_node_and_the_file_that_is_damaged() {
     assert_eq!(said.stdout.matches("  1 2 3  ").count(), 9, "{}", said.stdout);
     assert_eq!(said.stdout.matches("bytes on disk verified").count(), 3, "{}", said.stdout);
     let said = cluster.operate(0, &["verify", "--no-scrub"]);
-    assert_refused(&said, 1, &["the replicas on node 2 and 3 were not compared"]);
+    assert!(said.stdout.contains("on 3 nodes are identical"), "one node names the others: {}", said.stderr);
     // When a comparison closes its view, RocksDB compacts the oldest file once, and damage that it finds stops the
     // node. So wait for that before the damage. With one channel, no other file overlaps it.
     let data = cluster.data(1);
