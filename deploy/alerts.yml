@@ -252,6 +252,15 @@ groups:
           runbook: "runbook.md#throngreloadfailed"
 
       # The node exporter reads this from the file of `throng backup --metrics-file`. Two days suit daily backups.
+      - alert: ThrongComponentFails
+        expr: throng_component_healthy == 0
+        for: 1m
+        labels:
+          severity: warning
+        annotations:
+          summary: "The component {{ $labels.component }} fails or is slow on {{ $labels.instance }}."
+          runbook: "runbook.md#throngcomponentfails"
+
       - alert: ThrongBackupOld
         expr: time() - throng_backup_timestamp_seconds > 2 * 86400
         for: 5m

@@ -4,6 +4,7 @@
 //! [`Slab`] stores values under keys that become stale, and returns [`Full`] at its limit. [`TimerWheel`] holds the
 //! timers of all sessions of a loop. [`Network`] is a range of addresses, and [`network_of`] and [`site_of`] group
 //! addresses for limits. [`Rates`] has a rate limit for each of many owners, and [`Backoff`] spaces out retries.
+//! [`TrustedClock`] decides when to believe the system clock.
 
 mod backoff;
 mod chunks;
@@ -14,6 +15,7 @@ mod rates;
 mod rng;
 mod slab;
 mod time;
+mod trusted_clock;
 mod wheel;
 
 pub use backoff::Backoff;
@@ -24,4 +26,5 @@ pub use rates::{Rate, Rates};
 pub use rng::Rng;
 pub use slab::{Key, Slab};
 pub use time::Instant;
+pub use trusted_clock::{CLOCK_TOLERANCE_MS, ClockDoubt, ClockReading, TrustedClock};
 pub use wheel::TimerWheel;

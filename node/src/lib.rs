@@ -30,7 +30,7 @@ use crate::cli::{ClusterCommand, Command, SearchArgs, SearchCommand, manuals};
 use crate::error::Failure;
 use crate::local::{cluster, demo};
 use crate::operate::{
-    config, db, doctor, drain, hold, members, search_index, settle, status, top, user, verify,
+    clock, config, db, doctor, drain, hold, members, search_index, settle, status, top, user, verify,
 };
 
 /// A production build never contains the bugs that the simulator plants.
@@ -90,6 +90,7 @@ fn run(command: Command, chat_app: StaticFiles) -> Result<(), Failure> {
         Command::Db { command } => db::run(command),
         Command::Hold(args) => hold::hold(&args),
         Command::ClearSuspects(args) => hold::clear_suspects(&args),
+        Command::ConfirmClock(args) => clock::confirm(&args),
         Command::Doctor(args) => doctor::run(&args),
         Command::Manuals { dir } => manuals::run(&dir),
         Command::ConvertPhoto => throng_photo::run().map_err(|error| Failure::Runtime(error.to_string())),

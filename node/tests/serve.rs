@@ -6,6 +6,7 @@ mod acme;
 mod attacks;
 mod backup;
 mod channels;
+mod clocks;
 mod discovery;
 mod drain;
 mod encryption;

@@ -1,6 +1,6 @@
-//! Monotonic and wall-clock time.
+//! Monotonic time.
 
-use std::time::{Duration, SystemTime, UNIX_EPOCH};
+use std::time::{Duration, UNIX_EPOCH};
 
 use throng_base::Instant;
 
@@ -42,11 +42,6 @@ impl Clock {
     }
 }
 
-/// Returns the wall-clock time in milliseconds since 1970, or 0 if the clock is set to an earlier time.
-pub fn unix_millis() -> u64 {
-    SystemTime::now().duration_since(UNIX_EPOCH).map_or(0, |since| since.as_millis() as u64)
-}
-
 #[cfg(test)]
 mod tests {
     use super::*;
@@ -59,7 +54,6 @@ mod tests {
         assert!(first > Instant::ZERO);
         assert!(copy.now() >= first);
         assert_eq!(copy.from_std(clock.to_std(first)), first);
-        assert!(unix_millis() > 1_700_000_000_000, "the machine's clock is past 2023");
     }
 
     #[test]

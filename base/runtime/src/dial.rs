@@ -330,8 +330,12 @@ impl DialledLink {
             (false, PeerFrame::HelloAck(hello)) => return Err(DialError::Mismatch(Box::new(hello))),
             (false, _) => return Err(DialError::Unexpected),
             // If the queue is full, the node gets our other frames instead.
-            (true, PeerFrame::Ping(nonce)) => _ = self.send(&PeerFrame::Pong(nonce)),
-            (true, PeerFrame::Pong(_)) => {}
+            (true, PeerFrame::Ping(_)) => _ = self.send(&PeerFrame::Pong(crate::wall_clock::unix_millis())),
+            (true, PeerFrame::Pong(unix_ms)) => {
+                if let Expected::Node(node) = self.expected {
+                    crate::wall_clock::note_witness(node, unix_ms);
+                }
+            }
             (true, frame) => self.events.push_back(LinkEvent::Frame(frame)),
         }
         Ok(())

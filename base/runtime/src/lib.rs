@@ -36,9 +36,10 @@ mod stream;
 mod tcp;
 pub mod tls;
 mod waker;
+pub mod wall_clock;
 
 pub use address::{NotAnAddress, PeerAddress};
-pub use clock::{Clock, unix_millis};
+pub use clock::Clock;
 pub use dial::{DialConfig, DialError, DialLimits, DialledLink, LinkEvent, Redial};
 pub use folder::create_private_dir;
 pub use link::{FrameLink, LinkError, LinkLimits, link_bytes};
@@ -49,3 +50,4 @@ pub use sockets::{Backend, Socket, Sockets};
 pub use stream::{Read, Stream, Write};
 pub use tcp::{Accepted, ConnectOptions, ListenOptions, accept, connect, listen, listen_shared};
 pub use waker::Waker;
+pub use wall_clock::{confirmed_unix_millis, unix_millis};

@@ -8,6 +8,7 @@ use std::time::Instant;
 use throng_gateway::tls::CurrentCertificates;
 use throng_gateway::{CodeCounts, GatewayHandle, HOLDERS, LoopStats};
 use throng_gateway_core::{Denial, MemoryUse};
+use throng_ops::health::Health;
 use throng_ops::members::NodeView;
 use throng_ops::ready::Ready;
 use throng_ops::scrub::ScrubView;
@@ -82,6 +83,9 @@ pub struct Sources {
 pub trait Program: Send + Sync {
     /// Returns whether the node moves its clients, and why.
     fn drain(&self) -> DrainState;
+
+    /// Returns the state of the components that check themselves.
+    fn health(&self) -> Health;
 
     /// Returns all gateways that the process knows, by their numbers.
     fn gateways(&self) -> Vec<GatewayView>;

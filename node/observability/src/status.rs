@@ -166,6 +166,8 @@ impl Sources {
             block_cache,
             database: self.database(),
             database_id: self.claim.id(),
+            health: self.program.health(),
+            confirmed_unix_ms: throng_runtime::confirmed_unix_millis(),
         }
     }
 

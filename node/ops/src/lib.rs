@@ -8,6 +8,7 @@ pub mod buckets;
 pub mod client;
 pub mod drain;
 mod error;
+pub mod health;
 pub mod members;
 pub mod overview;
 pub mod ready;

@@ -5,6 +5,7 @@ use std::net::{IpAddr, SocketAddr};
 
 use serde::{Deserialize, Serialize};
 
+use crate::health::Health;
 use crate::ready::Ready;
 use crate::scrub::ScrubView;
 use crate::search::SearchView;
@@ -96,6 +97,12 @@ pub struct Status {
     /// Id of the database of accounts that this process has used.
     #[serde(default)]
     pub database_id: Option<String>,
+    /// The components of this process, and why they fail.
+    #[serde(default)]
+    pub health: Health,
+    /// The time by which this process deletes things for their age, Unix milliseconds.
+    #[serde(default)]
+    pub confirmed_unix_ms: u64,
 }
 
 /// The role for which a process reports. Api and push processes report only so that operators see them.

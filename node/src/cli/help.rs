@@ -9,7 +9,7 @@ const GROUPS: [(&str, &[&str]); 6] = [
     ("Chat", &["chat", "group", "send", "tail", "history", "keys", "search"]),
     ("Accounts and tokens", &["user", "token", "rotate-key", "move-accounts"]),
     ("Observe", &["status", "top", "metrics"]),
-    ("Operate a cluster", &["cluster", "drain", "hold", "clear-suspects"]),
+    ("Operate a cluster", &["cluster", "drain", "hold", "clear-suspects", "confirm-clock"]),
     ("Back up and verify", &["backup", "restore", "verify", "db", "export"]),
 ];
 

@@ -96,6 +96,8 @@ pub(crate) enum Command {
     Hold(HoldArgs),
     /// Trust suspect replicas again when the nodes that could verify them are gone for good.
     ClearSuspects(ClearSuspectsArgs),
+    /// Trust the system clock of a node after a jump or a long downtime. Retention then deletes by that time.
+    ConfirmClock(NodesArgs),
     /// Show the status of a node. Exits with code 3 if the node is not ready for clients.
     Status(StatusArgs),
     /// Show whether messages are slow, at which stage, on which node and for whom. Refreshes until Ctrl-C.

@@ -69,6 +69,9 @@ fn describe(status: &Status) -> String {
     if let Some(outage) = status.database.as_ref().and_then(|database| database.outage.as_ref()) {
         text += &format!("  DATABASE  down, so no one can log in here: {outage}\n");
     }
+    for (component, reason) in throng_ops::health::failures(&status.health) {
+        text += &format!("  {:<9} {reason}\n", component.name().to_uppercase());
+    }
     if let Some(router) = &status.router {
         text += &format!(
             "  shards    {} of {} led here, {} replicas here, {} without a leader, up to {} replicas each\n",

@@ -36,6 +36,7 @@ use self::roles::http::HttpRole;
 use self::roles::push::PushRelay;
 use self::roles::router::RouterRole;
 use self::roles::{acme, claim, discovery, gateways, unused_accounts};
+use self::start::clock::ClockWatch;
 use self::start::facts::ClusterFacts;
 use self::start::links::Remote;
 use self::start::{issuers, join, links, logging, peer_tls};
@@ -110,6 +111,7 @@ async fn serve(
 ) -> Result<(), Failure> {
     let on = |kind| signal(kind).map_err(|e| Failure::runtime("cannot watch for signals", e));
     let mut signals = [on(SignalKind::interrupt())?, on(SignalKind::terminate())?, on(SignalKind::hangup())?];
+    let clock = ClockWatch::load(config);
     unused_accounts::check(config).await?;
     let mut certificates = peer_tls::Certificates::load(config)?;
     let ops = listen(config.ops_listen, ListenOptions::default())
@@ -129,12 +131,13 @@ async fn serve(
         Err(error) = starting, if is_gateway_only => return Err(failed(error)),
     };
     let config = &*config;
+    Arc::clone(&clock).start()?;
     let audit = Arc::clone(&node.audit);
     audit.event("start", json!({ "version": env!("CARGO_PKG_VERSION") })).await;
     if let Some(drainer) = &node.drainer {
         drainer.resume().await; // before discovery lists this gateway
     }
-    let admin = Arc::new(node.admin(config));
+    let admin = Arc::new(node.admin(config, clock));
     let sources = Arc::new(node.sources(config, &admin)?);
     let push = node.push.as_ref().map(|relay| relay.links.clone());
     let reporter = discovery::Reporter::start(config, &sources, push);
@@ -273,8 +276,9 @@ impl Node {
         })
     }
 
-    fn admin(&self, config: &Config) -> Admin {
+    fn admin(&self, config: &Config, clock: Arc<ClockWatch>) -> Admin {
         Admin {
+            clock,
             access: Arc::clone(&self.access),
             drainer: self.drainer.clone(),
             push: self.push.as_ref().map(|relay| Arc::clone(&relay.unlinked)),

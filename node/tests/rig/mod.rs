@@ -170,6 +170,23 @@ impl Node {
         get(&self.ops(), "/metrics").body
     }
 
+    /// Waits until the operations page has a headline or a reason with these words.
+    #[track_caller]
+    pub(crate) fn await_headline(&self, words: &str) {
+        wait(words, || {
+            let page: Value = http::poll(self.ops(), "/overview")?;
+            let diagnosis = &page["diagnosis"];
+            format!("{} {}", diagnosis["headline"], diagnosis["reason"]).find(words)
+        });
+    }
+
+    /// Waits until a component of this node works.
+    #[track_caller]
+    pub(crate) fn await_healthy(&self, component: &str) {
+        let name = format!("throng_component_healthy{{component=\"{component}\"}}");
+        wait(&name, || self.metric(&name).ok().filter(|is_healthy| *is_healthy == 1));
+    }
+
     /// Fetches the histograms of the node as an interval log.
     pub(crate) fn latency_log(&self) -> String {
         get(&self.ops(), "/latency.hlog").body
@@ -250,6 +267,15 @@ pub(crate) fn settled<T: AsRef<[Node]>>(nodes: T) -> T {
 /// Prepares a cluster of three nodes with these settings, which share their keys. Returns a function that starts one of
 /// them, for the first time or again.
 pub(crate) fn cluster_of_three(dir: &Path, settings: &str) -> impl Fn(usize) -> Node + use<> {
+    cluster_of_three_with(dir, settings, |_, command| command)
+}
+
+/// Like [`cluster_of_three`], and lets `adapt` change the command of each node.
+pub(crate) fn cluster_of_three_with<F: Fn(usize, Command) -> Command>(
+    dir: &Path,
+    settings: &str,
+    adapt: F,
+) -> impl Fn(usize) -> Node + use<F> {
     let (dir, file) = (dir.to_owned(), dir.join("throng.toml"));
     fs::write(&file, settings).expect("written");
     let addresses = [(); 3].map(|()| own_address());
@@ -262,7 +288,7 @@ pub(crate) fn cluster_of_three(dir: &Path, settings: &str) -> impl Fn(usize) -> 
         command.args(["--peers", &peers, "--node-id", &id, "--shards", "4"]);
         command.args(["--cluster-id", "00112233445566778899aabbccddeeff", "--exit-with-parent"]);
         command.arg("--config").arg(&file).arg("--keys").arg(dir.join("keys"));
-        Node::spawn(command, &data, &dir.join(format!("scratch-{id}")))
+        Node::spawn(adapt(node, command), &data, &dir.join(format!("scratch-{id}")))
     }
 }
 

@@ -15,7 +15,9 @@ use throng_router_core::{
     FlushToken, ImportToken, LoadToken, Output, PeerMessage, Router, SearchRequest, SearchToken,
 };
 use throng_runtime::tls::PeerTls;
-use throng_runtime::{Clock, DialConfig, Event, Interest, PeerAddress, Poller, Waker, unix_millis};
+use throng_runtime::{
+    Clock, DialConfig, Event, Interest, PeerAddress, Poller, Waker, confirmed_unix_millis, unix_millis,
+};
 use throng_storage::{RocksState, SubmitError};
 use throng_storage_core::entry::{Mark, Record};
 use throng_storage_core::groups::PersistToken;
@@ -245,6 +247,7 @@ impl Driver {
     fn turn(&mut self, ready: &[Event]) {
         let now = self.clock.now();
         self.router.handle_wall_clock(unix_millis());
+        self.router.handle_confirmed_time(confirmed_unix_millis());
         self.watch_disk(now);
         self.exclude_own_pause(now);
         if let Some(due) = self.router.groups().poll_timeout().filter(|due| *due <= now) {

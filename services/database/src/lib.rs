@@ -112,6 +112,11 @@ fn migrator() -> Migrator {
     Migrator::with_migrations(steps.collect())
 }
 
+/// The time by which rows are deleted for their age.
+fn confirmed_now() -> i64 {
+    throng_runtime::confirmed_unix_millis() as i64
+}
+
 fn now() -> i64 {
     unix_millis() as i64
 }

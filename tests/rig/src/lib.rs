@@ -6,6 +6,7 @@
 
 // Processes, and what they need.
 pub mod cgroup;
+pub mod clock;
 pub mod file;
 pub mod http;
 pub mod process;

@@ -57,9 +57,9 @@ pub enum PeerFrame {
     HelloAck(PeerHello),
     /// The hello is not acceptable; the link is closed after this frame.
     Refused(PeerRefused),
-    /// Checks the link; answered by [`PeerFrame::Pong`] with the same number.
+    /// Checks the link; answered by [`PeerFrame::Pong`].
     Ping(u64),
-    /// Answer to [`PeerFrame::Ping`].
+    /// Answer to [`PeerFrame::Ping`], with the sender's trusted time in Unix milliseconds.
     Pong(u64),
     /// Raft messages of all groups for one node.
     Raft(RaftBatch),

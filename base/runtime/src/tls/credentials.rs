@@ -9,6 +9,7 @@ use rustls::crypto::{CryptoProvider, ring};
 use rustls::pki_types::{CertificateDer, PrivateKeyDer, ServerName, UnixTime};
 use rustls::server::danger::ClientCertVerifier;
 use rustls::server::{NoServerSessionStorage, ParsedCertificate, WebPkiClientVerifier};
+use rustls::time_provider::TimeProvider;
 use rustls::{CertificateError, ClientConfig, Error, RootCertStore, ServerConfig, version};
 
 use super::session::reason;
@@ -153,13 +154,10 @@ impl Credentials {
         let name = PeerName::of_certificate(own).map_err(|e| CredentialsError::Name(at.clone(), e))?;
         let parts = Parts { provider: Arc::new(ring::default_provider()), roots: Arc::new(roots), name };
         let life = parts.life(&chain).map_err(unusable)?;
-        if !(life.not_before..=life.not_after).contains(&UnixTime::now().as_secs()) {
+        if !(life.not_before..=life.not_after).contains(&now().as_secs()) {
             return Err(CredentialsError::OutOfDate(at.clone(), life));
         }
-        parts
-            .callers()
-            .and_then(|v| v.verify_client_cert(own, &chain[1..], UnixTime::now()))
-            .map_err(unusable)?;
+        parts.callers().and_then(|v| v.verify_client_cert(own, &chain[1..], now())).map_err(unusable)?;
         let dial = parts.dial(chain.clone(), key.clone_key()).map_err(unusable)?;
         let accept = parts.accept(chain, key).map_err(unusable)?;
         Ok(Self { name, life, dial: Arc::new(dial), accept: Arc::new(accept) })
@@ -190,7 +188,7 @@ impl Parts {
             Err(error) => return Err(error),
             Ok(()) => UnixTime::since_unix_epoch(Duration::ZERO),
         };
-        match at(UnixTime::now().as_secs()) {
+        match at(now().as_secs()) {
             Err(Error::InvalidCertificate(
                 CertificateError::ExpiredContext { .. } | CertificateError::NotValidYetContext { .. },
             ))
@@ -227,6 +225,7 @@ impl Parts {
             .dangerous() // required for a custom verifier; ours checks more than the default
             .with_custom_certificate_verifier(verifier)
             .with_client_auth_cert(chain, key)?;
+        config.time_provider = Arc::new(TrustedTime);
         config.resumption = Resumption::disabled();
         config.enable_sni = false; // the name is only for our own check, since the peer has a single certificate
         Ok(config)
@@ -241,11 +240,26 @@ impl Parts {
             .with_protocol_versions(&[&version::TLS13])?
             .with_client_cert_verifier(Arc::new(self.callers()?))
             .with_single_cert(chain, key)?;
+        config.time_provider = Arc::new(TrustedTime);
         config.session_storage = Arc::new(NoServerSessionStorage {});
         config.send_tls13_tickets = 0;
         assert_eq!(config.max_early_data_size, 0, "rustls accepts no early data by default");
         Ok(config)
     }
+}
+
+/// With the system clock, a node whose clock has jumped would refuse the certificates of all others.
+#[derive(Debug)]
+struct TrustedTime;
+
+impl TimeProvider for TrustedTime {
+    fn current_time(&self) -> Option<UnixTime> {
+        Some(now())
+    }
+}
+
+fn now() -> UnixTime {
+    UnixTime::since_unix_epoch(Duration::from_millis(crate::wall_clock::unix_millis()))
 }
 
 fn certificates(path: &Path) -> Result<Vec<CertificateDer<'static>>, CredentialsError> {

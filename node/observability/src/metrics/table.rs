@@ -22,7 +22,7 @@ pub(super) fn all() -> Vec<Metric> {
         raft(),
         storage(),
         caches(),
-        database(),
+        health(),
         push(),
         super::search::all(),
         traces(),
@@ -332,8 +332,19 @@ fn storage() -> Vec<Metric> {
     ]
 }
 
-fn database() -> Vec<Metric> {
+fn health() -> Vec<Metric> {
     vec![
+        labelled(
+            Gauge,
+            "throng_component_healthy",
+            &["component"],
+            "1 if a component works, and 0 if it fails or is slow.",
+            |s| {
+                let all = s.status.health.iter();
+                all.map(|(component, failure)| (vec![component.name().to_owned()], failure.is_none().into()))
+                    .collect()
+            },
+        ),
         gauge(
             "throng_database_up",
             "1 if the database of accounts answers in time and accepts writes.",

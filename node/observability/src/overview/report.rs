@@ -5,6 +5,7 @@ use std::collections::BTreeMap;
 use std::ops::{AddAssign, RangeInclusive};
 
 use serde::{Deserialize, Serialize};
+use throng_ops::health::Health;
 use throng_ops::overview::{Buckets, Client, Closed, Drain, Event, Sample, Series};
 use throng_ops::status::Resources;
 
@@ -35,6 +36,7 @@ pub(super) struct Report {
     pub(super) has_database: bool,
     /// Why the node cannot use the database of accounts; `None` if it can, or has none.
     pub(super) database_outage: Option<String>,
+    pub(super) health: Health,
     /// Whether the node reaches no other, and therefore moves its clients.
     pub(super) is_cut_off: bool,
     /// A node that leads a shard, but that the gateway of this one has not reached for some seconds.

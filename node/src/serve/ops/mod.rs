@@ -18,7 +18,8 @@ use axum::middleware::from_fn_with_state;
 use axum::routing::{get, post};
 use throng_gateway_core::MemoryUse;
 use throng_observability::audit::{self, Audit};
-use throng_observability::{DrainState, Events, Program};
+use throng_observability::{DrainState, Events, Program, calendar};
+use throng_ops::health::{Component, Health};
 use throng_ops::scrub::ScrubView;
 use throng_ops::search::SearchView;
 use throng_ops::status::GatewayView;
@@ -29,11 +30,13 @@ use super::maintenance::{self, Maintenance};
 use super::roles::discovery;
 use super::roles::drain::{self, Drainer};
 use super::roles::push::Unlinked;
+use super::start::clock::ClockWatch;
 use crate::settings::memory::MemoryLimit;
 
 /// The parts of a node that an operator acts on.
 pub(super) struct Admin {
     pub(super) access: Arc<Access>,
+    pub(super) clock: Arc<ClockWatch>,
     /// `None` without the gateway role.
     pub(super) drainer: Option<Arc<Drainer>>,
     /// `None` unless the process has the push role and no router.
@@ -60,6 +63,10 @@ impl Program for Admin {
             ..DrainState::default()
         };
         self.drainer.as_deref().map_or_else(of_push, Drainer::state)
+    }
+
+    fn health(&self) -> Health {
+        [(Component::Clock, self.clock.doubt())].into()
     }
 
     fn gateways(&self) -> Vec<GatewayView> {
@@ -98,6 +105,7 @@ pub(super) fn routes(admin: &Arc<Admin>, others: Router, audit: &Arc<Audit>) -> 
         .route("/backup", post(backup::answer))
         .route("/drain", post(drain))
         .route("/drain/undo", post(undrain))
+        .route("/clock/confirm", post(confirm_clock))
         .route("/cluster", post(change))
         .with_state(Arc::clone(admin))
         .merge(maintenance::routes(admin.maintenance.clone()))
@@ -130,6 +138,16 @@ async fn drain(State(admin): State<Arc<Admin>>, body: String) -> (StatusCode, St
 
 async fn undrain(State(admin): State<Arc<Admin>>) -> (StatusCode, String) {
     answer(drain::undo(admin.drainer.clone()).await)
+}
+
+async fn confirm_clock(State(admin): State<Arc<Admin>>) -> (StatusCode, String) {
+    let confirmed = tokio::task::spawn_blocking(move || admin.clock.confirm()).await;
+    answer(match confirmed.unwrap_or_else(|panic| Err(panic.into())) {
+        Ok(()) => Ok(format!("the time is {}\n", calendar::timestamp(throng_runtime::unix_millis()))),
+        Err(error) => Err(anyhow!(
+            "the clock is trusted only until the next start, because the time cannot be stored: {error}"
+        )),
+    })
 }
 
 /// Changes the nodes of the cluster or the shard map.

@@ -26,6 +26,7 @@ use super::workers::Workers;
 use crate::error::Failure;
 use crate::random::{random_id, random_u64};
 use crate::serve::maintenance::{Maintenance, Purger, Schedule, Scrubber, search};
+use crate::serve::start::clock::CLOCK_FILES;
 use crate::serve::start::facts::ClusterFacts;
 use crate::serve::start::join::{self, Enrolled, JOIN_FILE, join_id};
 use crate::serve::start::links;
@@ -349,6 +350,7 @@ fn open_options(
     options.foreign.extend(
         [JOIN_FILE, search::FOLDER, throng_acme::FOLDER, throng_database::Claim::FILE].map(String::from),
     );
+    options.foreign.extend(CLOCK_FILES.map(String::from));
     options.foreign.extend(throng_observability::audit::file_names()); // a gateway may have used the directory before
     if config.keys.parent() == Some(config.data_dir.as_path()) {
         options.foreign.extend(config.keys.file_name().map(|name| name.to_string_lossy().into_owned()));

@@ -1,5 +1,6 @@
 //! Prepares a process for its roles: its log, its credentials, and its place in the cluster.
 
+pub(crate) mod clock;
 pub(crate) mod facts;
 pub(crate) mod issuers;
 pub(crate) mod join;

@@ -10,7 +10,7 @@
 
 use throng_base::Instant;
 use throng_storage_core::state::StateRead;
-use throng_wire::ids::ShardId;
+use throng_wire::ids::{ServerTs, ShardId};
 
 use super::queue::Waiter;
 use super::{Router, RouterConfig};
@@ -30,12 +30,14 @@ pub(super) struct Retainer {
     pending: usize,
     /// Number of commands proposed so far.
     proposed: u64,
+    /// Ages are counted up to this time at most.
+    confirmed: ServerTs,
 }
 
 impl Retainer {
     pub(super) fn new(config: &RouterConfig, now: Instant) -> Self {
         let next_at = (!config.retention.is_off()).then(|| now + config.retention_pause);
-        Self { next_at, shard: 0, pending: 0, proposed: 0 }
+        Self { next_at, shard: 0, pending: 0, proposed: 0, confirmed: ServerTs(u64::MAX) }
     }
 
     pub(super) fn poll_timeout(&self) -> Option<Instant> {
@@ -54,6 +56,11 @@ impl Retainer {
 }
 
 impl<S: StateRead> Router<S> {
+    /// Sets the time that has certainly passed, in Unix milliseconds. Retention does not go by a later wall clock.
+    pub fn handle_confirmed_time(&mut self, unix_ms: u64) {
+        self.retainer.confirmed = ServerTs(unix_ms);
+    }
+
     /// Proposes the next step for a closed channel. There is one at a time, so other commands wait for no more than that.
     pub(super) fn continue_closing(&mut self, shard: ShardId) {
         let last = self.queue(shard).last_closing;
@@ -84,7 +91,7 @@ impl<S: StateRead> Router<S> {
         let Some(shard) = round.find(|shard| self.serves(*shard)) else { return Ok(()) };
         self.retainer.shard = (shard.0 + 1) % shards;
         let policy = self.config.retention;
-        let wall = self.wall;
+        let wall = self.wall.min(self.retainer.confirmed);
         for command in self.machines.retention_due(shard, &policy, wall, RetentionBudget::default())? {
             if !self.queue(shard).has_room() {
                 break;

@@ -7,7 +7,7 @@ use futures_util::{StreamExt, TryStreamExt, stream};
 use serde::{Deserialize, Serialize};
 use throng_api_core::Bearer;
 use throng_database::{ACCOUNTS_TENANT, Rule};
-use throng_runtime::unix_millis;
+use throng_runtime::{confirmed_unix_millis, unix_millis};
 use throng_wire::frame::{FindExpired, RaiseFloor};
 use throng_wire::{ChannelId, Code, ServerTs, Tenant, UserId};
 use tokio::time::timeout;
@@ -130,7 +130,7 @@ pub(crate) async fn take_turn(app: &App) -> Result<bool, Problem> {
 
 async fn apply(app: &App, rule: &mut Rule) -> Result<(), Problem> {
     let service = Bearer::service(rule.tenant);
-    let cutoff = ServerTs(unix_millis().saturating_sub(rule.max_age_s * 1_000));
+    let cutoff = ServerTs(confirmed_unix_millis().saturating_sub(rule.max_age_s * 1_000));
     let expire = |channel| async move {
         loop {
             let floor = match app.ask(service, FindExpired { channel, cutoff }).await {

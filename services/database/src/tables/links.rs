@@ -11,7 +11,7 @@ use super::ServerRole;
 use super::parameters::sql;
 use crate::limits::LINKS_MAX;
 use crate::pool::Transaction;
-use crate::{Store, now, number, parsed};
+use crate::{Store, confirmed_now, now, number, parsed};
 
 /// The action that a secret link allows.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
@@ -82,7 +82,7 @@ impl Store {
         }
         let old = "DELETE FROM links WHERE expires_ms <= $1 OR uses >= uses_max \
                    OR (purpose > 1 AND purpose = $2 AND user_id = $3)";
-        sql!(old, now(), purpose, link.user).execute(&mut *changes).await?;
+        sql!(old, confirmed_now(), purpose, link.user).execute(&mut *changes).await?;
         let new = "INSERT INTO links (code_hash, purpose, creator, user_id, role, note, uses, uses_max, expires_ms) \
                    SELECT $1, $2, $3, $4, $5, $6, 0, $7, $8 WHERE (SELECT COUNT(*) FROM links WHERE purpose = $2) < $9";
         let Link { hash, creator, user, role, note, uses_max, expires_ms, .. } = link.clone();

@@ -9,7 +9,7 @@ use throng_wire::{DeviceId, UserId};
 
 use super::accounts::person;
 use super::{Account, Person};
-use crate::{Store, decoding, now, number, parsed};
+use crate::{Store, confirmed_now, decoding, now, number, parsed};
 
 /// A login that is about to be stored. Times are Unix milliseconds.
 #[derive(Clone, Debug)]
@@ -146,7 +146,7 @@ impl Store {
             Some(_) => "SELECT device, user_id FROM logins WHERE expires_ms <= $1 AND user_id = $3 LIMIT $2",
             None => "SELECT device, user_id FROM logins WHERE expires_ms <= $1 ORDER BY expires_ms LIMIT $2",
         });
-        let rows = rows.bind(now()).bind(limit as i64);
+        let rows = rows.bind(confirmed_now()).bind(limit as i64);
         let rows = user.into_iter().fold(rows, |rows, user| rows.bind(user.to_string()));
         let ended = |row: &AnyRow| Ok((parsed(row, 1)?, parsed(row, 0)?));
         rows.fetch_all(&self.0).await?.iter().map(ended).collect()

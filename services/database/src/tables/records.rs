@@ -8,7 +8,7 @@ use throng_wire::{Epoch, UserId};
 use super::bots::{ids_around, lock};
 use super::parameters::sql;
 use crate::limits::{ADMIN_LOG_LIFE, ADMIN_PAGE, ERASED_CHANNELS_LIFE, OPEN_REPORTS_PER_PERSON, REPORT_LIFE};
-use crate::{Store, now, number, parsed, random};
+use crate::{Store, confirmed_now, now, number, parsed, random};
 
 /// A report about a user, which waits for a moderator.
 pub struct ReportRow {
@@ -135,11 +135,13 @@ impl Store {
             ("DELETE FROM admin_log WHERE id < $1", ADMIN_LOG_LIFE),
         ];
         for (old, life) in tables {
-            sql!(old, id_at(unix_millis().saturating_sub(life.as_millis() as u64))).execute(&self.0).await?;
+            sql!(old, id_at((confirmed_now() as u64).saturating_sub(life.as_millis() as u64)))
+                .execute(&self.0)
+                .await?;
         }
         let done = "DELETE FROM erasure_channels WHERE state = 1 AND changed_ms < $1 \
                     AND (tenant, user_id) IN (SELECT tenant, user_id FROM erasures WHERE epoch = $2)";
-        sql!(done, now() - ERASED_CHANNELS_LIFE.as_millis() as i64, epoch).execute(&self.0).await?;
+        sql!(done, confirmed_now() - ERASED_CHANNELS_LIFE.as_millis() as i64, epoch).execute(&self.0).await?;
         self.0.empty_journal().await // a backup may have kept an erasure from it
     }
 }

@@ -57,6 +57,7 @@ pub(super) fn cases(nodes: &Nodes<'_>) -> Vec<Case> {
         ("ThrongRequestsFail", cluster("slow"), "logins with a damaged database"),
         ("ThrongJobsFail", cluster("full"), "an erasure on a full disk"),
         ("ThrongReloadFailed", node(SURVIVOR), "an unknown setting"),
+        ("ThrongComponentFails", cluster("slow"), "a clock that jumps"),
         ("ThrongBackupOld", cluster("backups"), "a backup from three days ago"),
     ];
     cases.into_iter().map(|(alert, place, fault)| Case { alert, place, fault }).collect()

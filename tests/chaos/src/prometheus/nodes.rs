@@ -5,6 +5,7 @@ use std::path::Path;
 use std::process::Command;
 
 use anyhow::{Result, anyhow};
+use throng_rig::clock::FakeClock;
 use throng_rig::file::{self, Folder};
 use throng_rig::process::{Process, run};
 use throng_rig::server::{LOOPBACK, Server};
@@ -47,6 +48,8 @@ pub(super) struct Nodes<'a> {
     pub(super) paused: Server,
     /// A gateway of `full`, whose memory fills up with sessions.
     pub(super) gateway: Server,
+    /// The clock of `slow`, which jumps.
+    pub(super) clock: FakeClock,
     /// Its time is set back.
     pub(super) backups: Backups,
 }
@@ -59,12 +62,13 @@ impl<'a> Nodes<'a> {
         three.config = Some(write_settings("")?);
         three.launch()?;
         let mark = format!("[discovery]\nsessions_high = {MARK}\n");
-        let slow = single(throng, "")?;
-        let full = single(throng, "")?;
-        let paused = single(throng, &mark)?;
+        let clock = FakeClock::new()?;
+        let slow = single(clock.install(Command::new(throng)), "")?;
+        let full = single(Command::new(throng), "")?;
+        let paused = single(Command::new(throng), &mark)?;
         let gateway = small_gateway(throng, &full)?;
         let backups = Backups::start(throng, &slow)?;
-        Ok(Self { programs, three, slow, full, paused, gateway, backups })
+        Ok(Self { programs, three, slow, full, paused, gateway, clock, backups })
     }
 
     pub(super) fn targets(&self) -> Vec<Target> {
@@ -96,16 +100,11 @@ impl<'a> Nodes<'a> {
 }
 
 /// Starts a cluster of one node. Its disk is in memory, so other processes neither slow it down nor fill it.
-fn single(throng: &Path, settings: &str) -> Result<Server> {
+fn single(throng: Command, settings: &str) -> Result<Server> {
     let folder = Folder::new()?;
     run(Command::new("mount").args(["-t", "tmpfs", "-o", DISK_SIZE, "tmpfs"]).arg(&*folder))?;
     let config = write_settings(settings)?;
-    Server::start_in(
-        folder,
-        LOOPBACK,
-        Command::new(throng),
-        &["--config", &config, "--shards", &SHARDS.to_string()],
-    )
+    Server::start_in(folder, LOOPBACK, throng, &["--config", &config, "--shards", &SHARDS.to_string()])
 }
 
 /// Starts a gateway that uses about half of its memory limit, so that a few thousand sessions reach the alert. Its size

@@ -1,5 +1,6 @@
 //! The conditions of `deploy/alerts.yml` over the last 5 minutes. They show at once, without the rules' waiting times.
 
+use throng_ops::health::failures;
 use throng_ops::overview::Alert;
 use throng_ops::status::GatewayView;
 
@@ -83,7 +84,7 @@ fn of_node(member: &Member, objective_ms: f64) -> Vec<Rule> {
     let is_over = |used: u64, of: u64, share: f64| of > 0 && used as f64 > share * of as f64;
     let is_expiring = report.certificate_seconds.is_some_and(|left| left < CERTIFICATE_SECONDS_MIN);
     let logins = report.during(&(0..=u64::MAX)).logins;
-    vec![
+    let mut rules = vec![
         ("ThrongRouterStalled", "Router loop stalled", member.is_hanging()),
         ("ThrongNodeBusy", "Writes refused", report.router.as_ref().is_some_and(|router| router.is_busy)),
         ("ThrongDatabaseDown", "Database of accounts down", report.database_outage.is_some()),
@@ -93,7 +94,11 @@ fn of_node(member: &Member, objective_ms: f64) -> Vec<Rule> {
         ("ThrongMemoryHigh", "Memory high", is_over(report.memory_bytes, report.memory_limit(), MEMORY_MAX)),
         ("ThrongCertificateExpiring", "Certificate expires soon", is_expiring),
         ("ThrongLoginsFailing", "Many logins fail", logins.failed > FAILED_LOGINS_MAX.max(logins.accepted)),
-    ]
+    ];
+    rules.extend(
+        failures(&report.health).map(|(component, _)| ("ThrongComponentFails", component.headline(), true)),
+    );
+    rules
 }
 
 fn alert((name, title, holds): Rule, place: String, since_unix_ms: Option<u64>) -> Option<Alert> {

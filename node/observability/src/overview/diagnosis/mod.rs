@@ -5,6 +5,7 @@ mod alerts;
 mod blame;
 mod cause;
 mod clients;
+mod components;
 mod database;
 mod failover;
 mod gateways;
@@ -38,6 +39,7 @@ pub(super) fn diagnose(cluster: &Cluster) -> Diagnosis {
         database::unset,
         gateways::closed,
         gateways::uncertified,
+        components::failing,
         suffering,
         unknown,
         full_disk,

@@ -1,0 +1,80 @@
+//! The time of day of this process. It is that of the system clock, until a node calls [`follow`].
+
+use std::collections::BTreeMap;
+use std::sync::atomic::{AtomicI64, Ordering};
+use std::sync::{Mutex, PoisonError};
+use std::time::UNIX_EPOCH;
+
+use rustix::time::{ClockId, clock_gettime};
+use throng_base::{ClockReading, TrustedClock};
+use throng_wire::NodeId;
+
+/// Nodes whose times are kept: as many as a cluster can have.
+const WITNESSES_MAX: usize = 256;
+
+/// Later times of other nodes are ignored, so that no sum overflows. It is in the year 10889.
+const TIME_MAX_MS: u64 = 1 << 48;
+
+/// The value of [`BOOTED_MS`] in a process that takes the system clock as it is.
+const UNCHECKED: i64 = i64::MIN;
+
+static BOOTED_MS: AtomicI64 = AtomicI64::new(UNCHECKED);
+static UNCONFIRMED_MS: AtomicI64 = AtomicI64::new(0);
+
+/// When this machine has booted, according to the time of each other node.
+static WITNESSES: Mutex<BTreeMap<NodeId, i64>> = Mutex::new(BTreeMap::new());
+
+/// Returns the time in milliseconds since 1970. In a node, it does not follow a system clock that jumps.
+pub fn unix_millis() -> u64 {
+    let now_ms = match BOOTED_MS.load(Ordering::SeqCst) {
+        UNCHECKED => system_ms(),
+        booted_ms => read().trusted_ms(booted_ms),
+    };
+    now_ms.max(0) as u64
+}
+
+/// Like [`unix_millis`], without a long downtime that no one has confirmed. Use it to delete something for its age.
+pub fn confirmed_unix_millis() -> u64 {
+    // The two values change together, and the larger one of before and after is the safe one.
+    let before = UNCONFIRMED_MS.load(Ordering::SeqCst);
+    let now_ms = unix_millis();
+    now_ms.saturating_sub(before.max(UNCONFIRMED_MS.load(Ordering::SeqCst)) as u64)
+}
+
+/// Reads the clocks of the machine.
+pub fn read() -> ClockReading {
+    ClockReading { system_ms: system_ms(), uptime_ms: uptime_ms() }
+}
+
+/// Makes all threads use the time of this clock. Call it again whenever the clock has changed.
+pub fn follow(clock: &TrustedClock) {
+    UNCONFIRMED_MS.fetch_max(clock.unconfirmed_ms(), Ordering::SeqCst);
+    BOOTED_MS.store(clock.booted_ms, Ordering::SeqCst);
+    UNCONFIRMED_MS.store(clock.unconfirmed_ms(), Ordering::SeqCst);
+}
+
+/// Notes the time that another node has just sent. It never waits: the node sends its time again with every PONG.
+pub(crate) fn note_witness(node: NodeId, unix_ms: u64) {
+    if let Ok(mut witnesses) = WITNESSES.try_lock()
+        && witnesses.len() < WITNESSES_MAX
+        && unix_ms < TIME_MAX_MS
+    {
+        witnesses.insert(node, unix_ms as i64 - uptime_ms());
+    }
+}
+
+/// Returns the present times of the nodes that have answered since the last call.
+pub fn take_witnesses(now: ClockReading) -> Vec<i64> {
+    let witnesses = std::mem::take(&mut *WITNESSES.lock().unwrap_or_else(PoisonError::into_inner));
+    witnesses.into_values().map(|booted_ms| booted_ms + now.uptime_ms).collect()
+}
+
+fn system_ms() -> i64 {
+    UNIX_EPOCH.elapsed().map_or(0, |since| since.as_millis() as i64)
+}
+
+/// Unlike the clock of timers, this one also runs while the machine is suspended.
+fn uptime_ms() -> i64 {
+    let uptime = clock_gettime(ClockId::Boottime);
+    uptime.tv_sec * 1_000 + uptime.tv_nsec / 1_000_000
+}

@@ -1,0 +1,42 @@
+//! The parts of a node that can fail while messages still arrive in time.
+
+use std::collections::BTreeMap;
+
+use serde::{Deserialize, Serialize};
+
+/// The components that a process has. One that fails has the reason, as a clause for the operator.
+pub type Health = BTreeMap<Component, Option<String>>;
+
+/// A part whose health is reported. Causes come before their effects, because the headline names the first that fails.
+#[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Serialize, Deserialize)]
+#[serde(rename_all = "snake_case")]
+pub enum Component {
+    Clock,
+    /// One that only a newer program has.
+    #[serde(other)]
+    Other,
+}
+
+impl Component {
+    /// Returns its label in metrics.
+    pub fn name(self) -> &'static str {
+        self.words().0
+    }
+
+    /// Returns the headline for its failure.
+    pub fn headline(self) -> &'static str {
+        self.words().1
+    }
+
+    fn words(self) -> (&'static str, &'static str) {
+        match self {
+            Self::Clock => ("clock", "The clock is not trusted"),
+            Self::Other => ("other", "A component fails"),
+        }
+    }
+}
+
+/// Returns the components that fail, each with the reason.
+pub fn failures(health: &Health) -> impl Iterator<Item = (Component, &str)> {
+    health.iter().filter_map(|(component, failure)| Some((*component, failure.as_deref()?)))
+}

@@ -1,0 +1,179 @@
+//! Checks the system clock every second, and stores the trusted time for the next start (decision 0118).
+
+use std::fs::{self, File};
+use std::io::{self, Write};
+use std::path::{Path, PathBuf};
+use std::sync::{Arc, Mutex, MutexGuard, PoisonError};
+use std::time::{Duration, Instant};
+
+use serde::{Deserialize, Serialize};
+use throng_base::{CLOCK_TOLERANCE_MS, ClockDoubt, ClockReading, TrustedClock};
+use throng_runtime::{confirmed_unix_millis, wall_clock};
+
+use crate::error::Failure;
+use crate::settings::config::Config;
+
+/// The file in the data directory, and its name while it is written.
+pub(crate) const CLOCK_FILES: [&str; 2] = ["CLOCK", "CLOCK.tmp"];
+
+const CHECK_EVERY: Duration = Duration::from_secs(1);
+
+/// After a boot with a clock that is behind, the time can go back by this much.
+const STORE_EVERY: Duration = Duration::from_secs(60);
+
+/// The content of the file.
+#[derive(Serialize, Deserialize)]
+struct Stored {
+    confirmed_ms: i64,
+    /// The kernel's id of the boot for which the other fields are valid.
+    boot: String,
+    booted_ms: i64,
+    downtime_ms: i64,
+    is_lower_bound: bool,
+}
+
+/// The clock of this process.
+pub(crate) struct ClockWatch {
+    clock: Mutex<TrustedClock>,
+    /// The data directory, if the process has the storage role. It is locked while the file is written.
+    dir: Option<Mutex<PathBuf>>,
+    /// The number of nodes that the settings name.
+    nodes: usize,
+}
+
+impl ClockWatch {
+    /// Sets the time of this process. It changes no file.
+    pub(crate) fn load(config: &Config) -> Arc<Self> {
+        let now = wall_clock::read();
+        let dir = config.router.then(|| config.data_dir.clone());
+        let clock = dir.as_deref().and_then(Stored::read).map_or(TrustedClock::new(now), |it| it.resume(now));
+        wall_clock::follow(&clock);
+        Arc::new(Self { clock: Mutex::new(clock), dir: dir.map(Mutex::new), nodes: config.peers.len() })
+    }
+
+    /// Starts the checks. Call it once the data directory is locked.
+    pub(crate) fn start(self: Arc<Self>) -> Result<(), Failure> {
+        self.store_or_warn();
+        let thread = std::thread::Builder::new().name("clock".into()).spawn(move || self.run());
+        thread.map(drop).map_err(|error| Failure::runtime("cannot start the thread for the clock", error))
+    }
+
+    /// Trusts the system clock from now on.
+    pub(crate) fn confirm(&self) -> io::Result<()> {
+        self.change(|clock, now| *clock = TrustedClock::new(now));
+        self.store()
+    }
+
+    /// Returns why the system clock is not trusted, for the operator.
+    pub(crate) fn doubt(&self) -> Option<String> {
+        let finding = match self.lock().doubt(wall_clock::read())? {
+            ClockDoubt::Differs(ms) => {
+                let side = if ms > 0 { "ahead of" } else { "behind" };
+                format!(
+                    "the system clock is {} {side} the time from which the node continues",
+                    span(ms.abs())
+                )
+            }
+            ClockDoubt::Downtime(ms) => {
+                format!(
+                    "the system clock says that the node was off for {}, which retention does not count",
+                    span(ms)
+                )
+            }
+        };
+        Some(format!("{finding}; correct the clock, or run `throng confirm-clock` if it is right"))
+    }
+
+    fn run(&self) {
+        let mut stored = Instant::now();
+        let mut was_in_doubt = false;
+        loop {
+            self.change(|clock, now| self.check(clock, now));
+            let doubt = self.doubt();
+            let has_changed = doubt.is_some() != was_in_doubt;
+            was_in_doubt = doubt.is_some();
+            match doubt {
+                Some(doubt) if has_changed => tracing::error!("{doubt}"),
+                None if has_changed => tracing::info!("the system clock is trusted again"),
+                _ => {}
+            }
+            if has_changed || stored.elapsed() >= STORE_EVERY {
+                self.store_or_warn();
+                stored = Instant::now();
+            }
+            std::thread::sleep(CHECK_EVERY);
+        }
+    }
+
+    fn check(&self, clock: &mut TrustedClock, now: ClockReading) {
+        clock.handle_reading(now);
+        let mut times = wall_clock::take_witnesses(now);
+        if times.is_empty() {
+            return; // a node cannot confirm its own clock
+        }
+        // A separate gateway has no vote.
+        times.extend(self.dir.is_some().then(|| now.trusted_ms(clock.booted_ms)));
+        clock.handle_witnesses(now, &times, self.nodes.max(times.len()) / 2 + 1);
+    }
+
+    fn change(&self, change: impl FnOnce(&mut TrustedClock, ClockReading)) {
+        let mut clock = self.lock();
+        change(&mut clock, wall_clock::read());
+        wall_clock::follow(&clock);
+    }
+
+    fn store_or_warn(&self) {
+        if let Err(error) = self.store() {
+            tracing::warn!(%error, "cannot store the time in the data directory");
+        }
+    }
+
+    fn store(&self) -> io::Result<()> {
+        let Some(dir) = &self.dir else { return Ok(()) };
+        let dir = dir.lock().unwrap_or_else(PoisonError::into_inner);
+        let TrustedClock { booted_ms, downtime_ms, is_lower_bound } = *self.lock();
+        let confirmed_ms = confirmed_unix_millis() as i64;
+        let stored = Stored { confirmed_ms, boot: boot_id(), booted_ms, downtime_ms, is_lower_bound };
+        let [path, draft] = CLOCK_FILES.map(|name| dir.join(name));
+        let mut file = File::create(&draft)?;
+        file.write_all(&serde_json::to_vec(&stored)?)?;
+        file.sync_all()?;
+        fs::rename(draft, path)
+    }
+
+    fn lock(&self) -> MutexGuard<'_, TrustedClock> {
+        self.clock.lock().unwrap_or_else(PoisonError::into_inner)
+    }
+}
+
+impl Stored {
+    /// Returns `None` if the file is missing or damaged.
+    fn read(dir: &Path) -> Option<Self> {
+        let stored: Self = serde_json::from_slice(&fs::read(dir.join(CLOCK_FILES[0])).ok()?).ok()?;
+        let times = [stored.confirmed_ms, stored.booted_ms, stored.downtime_ms];
+        times.iter().all(|ms| (0..1 << 48).contains(ms)).then_some(stored)
+    }
+
+    fn resume(self, now: ClockReading) -> TrustedClock {
+        let Self { confirmed_ms, boot, booted_ms, downtime_ms, is_lower_bound } = self;
+        // A virtual machine that returns to a snapshot keeps the id of its boot, but not its uptime.
+        let has_gone_back = booted_ms + now.uptime_ms < confirmed_ms - CLOCK_TOLERANCE_MS;
+        match !boot.is_empty() && boot == boot_id() && !has_gone_back {
+            true => TrustedClock { booted_ms, downtime_ms, is_lower_bound },
+            false => TrustedClock::after_boot(now, confirmed_ms),
+        }
+    }
+}
+
+/// Returns an empty text if /proc is not mounted.
+fn boot_id() -> String {
+    fs::read_to_string("/proc/sys/kernel/random/boot_id").unwrap_or_default().trim().to_owned()
+}
+
+fn span(ms: i64) -> String {
+    match ms as f64 / 3_600_000.0 {
+        hours @ ..1.5 => format!("{:.0} minutes", hours * 60.0),
+        hours @ ..48.0 => format!("{hours:.0} hours"),
+        hours => format!("{:.0} days", hours / 24.0),
+    }
+}

@@ -1,0 +1,131 @@
+//! Nodes whose system clock is wrong.
+
+use std::fs;
+use std::path::Path;
+
+use serde_json::{Value, json};
+use throng_rig::clock::FakeClock;
+use throng_runtime::unix_millis;
+
+use crate::channels::Person;
+use crate::rig::{Node, cluster_of_three_with, serve, settled, status, wait};
+
+const HOUR: i64 = 3_600;
+const DAY: i64 = 24 * HOUR;
+
+const ERRORS: [(i64, &str); 4] = [
+    (2 * HOUR, "2 hours ahead"),
+    (-2 * HOUR, "2 hours behind"),
+    (400 * DAY, "400 days ahead"),
+    (-400 * DAY, "400 days behind"),
+];
+
+const RETENTION: &str = "[retention]\ndirect_age = \"1h\"\ngroup_events = 1\nopen_events = 1\n";
+
+fn start(dir: &Path, clock: &FakeClock) -> Node {
+    let [data, settings] = ["data", "throng.toml"].map(|name| dir.join(name));
+    fs::write(&settings, RETENTION).expect("written");
+    let mut command = clock.install(serve(&data));
+    command.args(["--shards=1", "--config"]).arg(settings);
+    Node::spawn(command, &data, dir)
+}
+
+/// Kills a node, and lets its next start look like the first after a boot.
+fn reboot(node: Node) {
+    let file = node.data.join("CLOCK");
+    node.kill();
+    let text = fs::read_to_string(&file).expect("the node has stored its time");
+    fs::write(file, text.replace(r#""boot":""#, r#""boot":"before "#)).expect("written");
+}
+
+/// Lets Alice write to Bob. Returns her with the path of their chat.
+fn write_keepsake(node: &Node) -> (Person, String) {
+    let [mut alice, bob] = ["alice", "bob"].map(|name| Person::log_in(node, name));
+    let chat = alice.open(&bob);
+    alice.write(&chat, "keepsake");
+    (alice, chat)
+}
+
+fn has(person: &mut Person, chat: &str, word: &str) -> bool {
+    person.ask("GET", &format!("{chat}/events"), None).1.to_string().contains(word)
+}
+
+/// Waits until retention has checked all channels, which it shows by cutting a new group to its length.
+fn await_retention(person: &mut Person) {
+    let group = person.open_group();
+    person.write(&group, "surplus");
+    person.write(&group, "newest");
+    wait("retention has run", || (!has(person, &group, "surplus")).then_some(()));
+}
+
+#[track_caller]
+fn assert_is_now(unix_ms: &Value) {
+    let error_ms = unix_ms.as_u64().expect("a time").abs_diff(unix_millis());
+    assert!(error_ms < HOUR as u64 * 1_000, "the time is wrong by {error_ms} ms");
+}
+
+#[test]
+fn a_clock_that_jumps_is_named_and_ends_nothing_also_across_a_restart() {
+    let dir = tempfile::tempdir().expect("a directory");
+    let clock = FakeClock::new().expect("compiled");
+    let mut node = start(dir.path(), &clock);
+    let (mut alice, chat) = write_keepsake(&node);
+    for (error, words) in ERRORS {
+        clock.set_error(error).expect("set");
+        for restarts in [false, true] {
+            if restarts {
+                node.kill();
+                node = start(dir.path(), &clock);
+                alice = Person::connect(&node.websocket(), &alice.token);
+            }
+            node.await_headline(words);
+            await_retention(&mut alice);
+            assert!(has(&mut alice, &chat, "keepsake"), "{words}");
+            assert_is_now(&alice.must("POST", &format!("{chat}/messages"), json!({"text": words}))["ts"]);
+        }
+    }
+    clock.set_error(0).expect("set");
+    node.await_healthy("clock");
+}
+
+#[test]
+fn a_long_downtime_deletes_nothing_until_the_operator_confirms_it() {
+    let dir = tempfile::tempdir().expect("a directory");
+    let clock = FakeClock::new().expect("compiled");
+    let mut node = start(dir.path(), &clock);
+    let (_, chat) = write_keepsake(&node);
+    clock.set_error(400 * DAY).expect("set");
+    // The second boot must not take the time of the first for a confirmed one.
+    for _ in 0..2 {
+        reboot(node);
+        node = start(dir.path(), &clock);
+        node.await_headline("was off for 400 days");
+    }
+    let mut alice = Person::log_in(&node, "alice");
+    alice.write(&chat, "newest");
+    await_retention(&mut alice);
+    assert!(has(&mut alice, &chat, "keepsake"));
+    let said = node.operate(&["confirm-clock"]);
+    assert_eq!(said.code, Some(0), "{}", said.stderr);
+    wait("retention counts the downtime", || (!has(&mut alice, &chat, "keepsake")).then_some(()));
+}
+
+#[test]
+fn a_node_that_boots_with_a_wrong_clock_takes_the_time_of_the_others() {
+    let dir = tempfile::tempdir().expect("a directory");
+    let clock = FakeClock::new().expect("compiled");
+    let start =
+        cluster_of_three_with(dir.path(), "", |node, it| if node == 2 { clock.install(it) } else { it });
+    let [first, second, mut third] = settled([0, 1, 2].map(&start));
+    for (error, words) in ERRORS {
+        reboot(third);
+        clock.set_error(error).expect("set");
+        third = start(2);
+        first.await_headline(&format!("Node 3: the system clock is {words}"));
+        for node in [&first, &second, &third] {
+            assert_is_now(&wait("it answers", || status(&node.ops()))["confirmed_unix_ms"]);
+        }
+    }
+    clock.set_error(0).expect("set");
+    third.await_healthy("clock");
+}
