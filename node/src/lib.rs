@@ -18,6 +18,7 @@ mod operate;
 mod random;
 mod serve;
 mod settings;
+mod staging;
 
 use std::process::ExitCode;
 
@@ -30,7 +31,7 @@ use crate::cli::{ClusterCommand, Command, SearchArgs, SearchCommand, manuals};
 use crate::error::Failure;
 use crate::local::{cluster, demo};
 use crate::operate::{
-    clock, config, db, doctor, drain, hold, members, search_index, settle, status, top, user, verify,
+    clock, config, db, doctor, drain, files, hold, members, search_index, settle, status, top, user, verify,
 };
 
 /// A production build never contains the bugs that the simulator plants.
@@ -85,6 +86,7 @@ fn run(command: Command, chat_app: StaticFiles) -> Result<(), Failure> {
         Command::Backup(args) => backup::run(&args),
         Command::Export(args) => export::run(&args),
         Command::Restore(args) => backup::restore::run(&args),
+        Command::AdoptFiles(args) => files::adopt(&args),
         Command::MoveAccounts(args) => move_accounts::run(&args),
         Command::Verify(args) => verify::run(&args),
         Command::Db { command } => db::run(command),

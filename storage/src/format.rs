@@ -43,7 +43,7 @@ pub struct Format {
     pub founders: Vec<NodeId>,
     /// The cluster's number of shards.
     pub shards: u32,
-    /// The history epoch. It starts at 1, and restoring a backup increases it by one.
+    /// The history epoch. It starts at 1, and each restore draws a new one.
     pub epoch: Epoch,
     /// The seed of the log's checksums, drawn when the directory was formatted.
     pub log: LogId,

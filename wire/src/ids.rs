@@ -221,7 +221,7 @@ impl ServerTs {
     pub const MAX: Self = Self((1 << 48) - 1);
 }
 number! {
-    /// History epoch. A restore from a backup raises it, and cursors of an older epoch are answered with RESET.
+    /// History epoch. Each restore from a backup draws a new one, and cursors of another epoch are answered with RESET.
     Epoch(u64)
 }
 number! {
@@ -435,6 +435,19 @@ fn slot_of(id: &[u8; 16]) -> Slot {
 /// gateway has a new one. Each gateway loop has its own links.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Hash)]
 pub struct GatewayId(pub u64);
+
+/// The data of one cluster since its founding or its last restore. Databases and stores of files name their owner by it.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub struct History {
+    pub cluster: ClusterId,
+    pub epoch: Epoch,
+}
+
+impl fmt::Display for History {
+    fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
+        write!(f, "cluster {} in history epoch {}", self.cluster, self.epoch)
+    }
+}
 
 #[cfg(test)]
 mod tests {

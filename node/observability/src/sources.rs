@@ -57,6 +57,8 @@ pub struct Sources {
     pub loops: Vec<GatewayHandle>,
     /// Id of the cluster, hexadecimal.
     pub cluster: String,
+    /// Its history epoch.
+    pub epoch: u64,
     /// Credentials for peer links.
     pub peer_tls: Option<PeerTls>,
     /// The certificates for clients, if there is a client port.

@@ -126,6 +126,7 @@ impl Sources {
         Status {
             ready: self.ready.clone(),
             cluster: self.cluster.clone(),
+            epoch: self.epoch,
             is_quick_build: throng_runtime::build::IS_QUICK,
             resident_bytes: throng_runtime::resident_bytes(),
             gateway_sessions: self.loops.iter().map(|handle| handle.stats().sessions()).sum(),

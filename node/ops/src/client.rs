@@ -1,4 +1,4 @@
-//! Requests to the operations port of a node. Each has its own connection.
+//! Requests to the operations port of a node. Each has its own connection, unless it uses a [`Connection`].
 
 use std::io::{self, Read};
 use std::net::SocketAddr;
@@ -8,7 +8,7 @@ use serde::de::DeserializeOwned;
 use ureq::config::ConfigBuilder;
 use ureq::http::{Response, StatusCode};
 use ureq::typestate::AgentScope;
-use ureq::{Agent, Body};
+use ureq::{Agent, Body, SendBody};
 
 use crate::Error;
 use crate::members::ClusterView;
@@ -104,6 +104,34 @@ pub fn download(
 ) -> Result<impl Read + use<>, Error> {
     let request = agent(timeout).post(format!("http://{ops}{path}"));
     accept(ops, path, request.header("Authorization", format!("Bearer {token}")).send(body), timeout)
+}
+
+/// A connection that stays open, for many requests with bodies of any size.
+pub struct Connection {
+    pub ops: SocketAddr,
+    agent: Agent,
+    authorization: String,
+    timeout: Duration,
+}
+
+impl Connection {
+    /// Connects with the first request. `timeout` applies to each body that is sent, and to each read.
+    pub fn new(ops: SocketAddr, token: &str, timeout: Duration) -> Self {
+        let agent =
+            config().timeout_send_body(Some(timeout)).timeout_per_read(Some(timeout)).build().new_agent();
+        Self { ops, agent, authorization: format!("Bearer {token}"), timeout }
+    }
+
+    /// Sends a POST request with the operator token, and returns the body of the answer.
+    pub fn post(&self, path: &str, body: &mut dyn Read) -> Result<Vec<u8>, Error> {
+        let Self { ops, timeout, .. } = *self;
+        let request =
+            self.agent.post(format!("http://{ops}{path}")).header("Authorization", &self.authorization);
+        let mut answer = accept(ops, path, request.send(SendBody::from_reader(body)), timeout)?;
+        let mut bytes = Vec::new();
+        answer.read_to_end(&mut bytes).map_err(|error| no_answer(ops, timeout, error.into()))?;
+        Ok(bytes)
+    }
 }
 
 fn agent(timeout: Duration) -> Agent {

@@ -12,6 +12,7 @@ pub type Health = BTreeMap<Component, Option<String>>;
 #[serde(rename_all = "snake_case")]
 pub enum Component {
     Clock,
+    Files,
     /// One that only a newer program has.
     #[serde(other)]
     Other,
@@ -31,6 +32,7 @@ impl Component {
     fn words(self) -> (&'static str, &'static str) {
         match self {
             Self::Clock => ("clock", "The clock is not trusted"),
+            Self::Files => ("files", "The store of files fails or is slow"),
             Self::Other => ("other", "A component fails"),
         }
     }

@@ -13,6 +13,7 @@ pub mod members;
 pub mod overview;
 pub mod ready;
 pub mod replica;
+pub mod restore;
 pub mod scrub;
 pub mod search;
 pub mod settled;

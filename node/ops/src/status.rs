@@ -21,6 +21,9 @@ pub struct Status {
     pub ready: Ready,
     /// Id of the cluster, hexadecimal.
     pub cluster: String,
+    /// Its history epoch. Each restore draws a new one.
+    #[serde(default)]
+    pub epoch: u64,
     /// Whether the program is the quick build, which is only partly optimised.
     #[serde(default)]
     pub is_quick_build: bool,

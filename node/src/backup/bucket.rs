@@ -61,7 +61,7 @@ impl Bucket {
 }
 
 /// Returns a runtime for a store. Its connections last only as long as the runtime.
-pub(super) fn runtime() -> Result<Runtime, Failure> {
+fn runtime() -> Result<Runtime, Failure> {
     let runtime = tokio::runtime::Builder::new_current_thread().enable_all().build();
     runtime.map_err(|error| Failure::runtime("cannot start the async runtime", error))
 }

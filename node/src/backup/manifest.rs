@@ -11,12 +11,14 @@
 //! An incremental backup has only the changes of the rows (`delta.rs`), and the blobs that no earlier backup of its chain has.
 
 use std::collections::BTreeMap;
+use std::fmt;
 use std::fs::File;
 use std::io::{self, Read, Seek};
 
 use anyhow::{anyhow, ensure};
 use ring::digest::{Context, SHA256, digest};
 use serde::{Deserialize, Serialize};
+use throng_observability::calendar::timestamp;
 use throng_storage::FORMAT_VERSION;
 
 use super::seal::SealedKeys;
@@ -140,6 +142,26 @@ impl Manifest {
     pub(crate) fn packs_of(&self, shard: u32) -> impl Iterator<Item = (String, &Checksum)> {
         let packs = self.packs.as_ref().and_then(|packs| packs.get(&shard));
         (0..).map(move |number| pack_name(shard, number)).zip(packs.into_iter().flatten())
+    }
+}
+
+/// Says which cluster and time the backup has, and what it lacks.
+impl fmt::Display for Manifest {
+    fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
+        write!(
+            f,
+            "cluster {} in history epoch {} as of {}",
+            self.cluster,
+            self.epoch,
+            timestamp(self.created_ms)
+        )?;
+        let parts = [
+            (self.is_current, "a quorum"),
+            (self.accounts.is_some(), "accounts"),
+            (self.packs.is_some(), "files"),
+            (self.keys.is_some(), "keys"),
+        ];
+        parts.iter().filter(|(has, _)| !has).try_for_each(|(_, part)| write!(f, ", without {part}"))
     }
 }
 

@@ -4,7 +4,7 @@
 //!   each shard, from its leader, and its blobs ─► accounts and keys, from the first node ─► manifest
 //! ```
 //!
-//! `serve/ops/backup.rs` sends the parts, [`manifest`] describes the files, and [`restore`] makes a data directory of them.
+//! `serve/ops/backup.rs` sends the parts, [`manifest`] describes the files, and [`restore`] makes a cluster of them.
 //! [`series`] repeats backups, makes them incremental and deletes old ones.
 //!
 //! The accounts come after the shards, so every user who appears in a channel has its account in the backup.

@@ -68,7 +68,7 @@ pub(crate) fn postgres(url: &str) -> Result<Database, Failure> {
 }
 
 /// Runs the part of a command that uses a database.
-pub(crate) fn block_on<T>(work: impl Future<Output = Result<T, Failure>>) -> Result<T, Failure> {
+fn block_on<T>(work: impl Future<Output = Result<T, Failure>>) -> Result<T, Failure> {
     let runtime = tokio::runtime::Builder::new_current_thread().enable_all().build();
     runtime.map_err(|error| Failure::runtime("cannot start the async runtime", error))?.block_on(work)
 }

@@ -8,23 +8,24 @@ use throng_observability::calendar::timestamp;
 #[derive(Clone, Debug, PartialEq, Eq, PartialOrd, Ord)]
 pub(super) struct Name {
     time: String,
-    pub(super) cluster: String,
+    /// The id of the cluster. That of a restored one is followed by a dot and its epoch.
+    pub(super) history: String,
     pub(super) is_full: bool,
 }
 
 impl Name {
-    pub(super) fn new(unix_ms: u64, cluster: &str, is_full: bool) -> Self {
-        Self { time: time(unix_ms), cluster: cluster.to_owned(), is_full }
+    pub(super) fn new(unix_ms: u64, history: &str, is_full: bool) -> Self {
+        Self { time: time(unix_ms), history: history.to_owned(), is_full }
     }
 
     pub(super) fn parse(text: &str) -> Option<Self> {
-        let [time, cluster, kind @ ("full" | "incremental")] = text.split('-').collect::<Vec<_>>()[..] else {
+        let [time, history, kind @ ("full" | "incremental")] = text.split('-').collect::<Vec<_>>()[..] else {
             return None;
         };
         let is_time = time.replace(|char: char| char.is_ascii_digit(), "0") == "00000000T000000.000Z";
-        (is_time && cluster.bytes().all(|byte| byte.is_ascii_hexdigit())).then(|| Self {
+        (is_time && history.bytes().all(|byte| byte.is_ascii_hexdigit() || byte == b'.')).then(|| Self {
             time: time.to_owned(),
-            cluster: cluster.to_owned(),
+            history: history.to_owned(),
             is_full: kind == "full",
         })
     }
@@ -36,7 +37,7 @@ impl Name {
 
 impl fmt::Display for Name {
     fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
-        write!(f, "{}-{}-{}", self.time, self.cluster, if self.is_full { "full" } else { "incremental" })
+        write!(f, "{}-{}-{}", self.time, self.history, if self.is_full { "full" } else { "incremental" })
     }
 }
 

@@ -15,6 +15,9 @@ pub(super) struct Nodes {
     /// The operations addresses from the command line. The first one has answered.
     given: Vec<SocketAddr>,
     cluster: String,
+    epoch: u64,
+    /// The time of the first node when it was found. It checks its clock, which a command cannot do.
+    pub(super) unix_ms: u64,
     answers: Vec<Answer>,
     /// Members of the cluster that did not answer, with their addresses.
     silent: Vec<String>,
@@ -32,14 +35,14 @@ impl Nodes {
     pub(super) fn find(mut given: Vec<SocketAddr>) -> Result<Self, Failure> {
         let mut found = Err(Failure::Config("--ops is empty".into()));
         for (place, ops) in given.iter().enumerate() {
-            found = client::status(*ops).map(|status| (place, status.cluster)).map_err(Failure::from);
+            found = client::status(*ops).map(|status| (place, status)).map_err(Failure::from);
             if found.is_ok() {
                 break;
             }
         }
-        let (place, cluster) = found?;
+        let (place, Status { cluster, epoch, confirmed_unix_ms: unix_ms, .. }) = found?;
         given.swap(0, place);
-        let mut nodes = Self { given, cluster, answers: Vec::new(), silent: Vec::new() };
+        let mut nodes = Self { given, cluster, epoch, unix_ms, answers: Vec::new(), silent: Vec::new() };
         nodes.refresh();
         Ok(nodes)
     }
@@ -53,6 +56,11 @@ impl Nodes {
         &self.cluster
     }
 
+    /// Returns the cluster as the names of its backups have it.
+    pub(super) fn history(&self) -> String {
+        if self.epoch == 1 { self.cluster.clone() } else { format!("{}.{}", self.cluster, self.epoch) }
+    }
+
     /// Asks all nodes again. Nodes of other clusters are ignored, because they must not receive the operator token.
     pub(super) fn refresh(&mut self) {
         let mut members = client::cluster(self.first()).map(|view| view.nodes).unwrap_or_default();
@@ -60,8 +68,8 @@ impl Nodes {
         let registered = members.iter().filter_map(NodeView::ops_address);
         let addresses: BTreeSet<_> = self.given.iter().copied().chain(registered).collect();
         let ask = |ops| match client::status(ops) {
-            Ok(Status { ready, cluster, router: Some(router), database_id, .. })
-                if cluster == self.cluster =>
+            Ok(Status { ready, cluster, epoch, router: Some(router), database_id, .. })
+                if cluster == self.cluster && epoch == self.epoch =>
             {
                 Some(Answer { ops, node: ready.node, router, database_id })
             }

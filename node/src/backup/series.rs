@@ -68,6 +68,7 @@ struct Series<'a> {
     repository: Repository,
     /// The backups that were there at first, the oldest first.
     names: Vec<Name>,
+    /// When the new backup began, by the clock of the cluster.
     began_ms: u64,
     _lock: Option<File>,
 }
@@ -100,8 +101,10 @@ impl<'a> Series<'a> {
     }
 
     fn add(mut self) -> Result<Self, Failure> {
-        let cluster = connect(self.args)?.0.cluster().to_owned();
-        let now = self.began_ms;
+        let (nodes, _) = connect(self.args)?;
+        let history = nodes.history();
+        let now = nodes.unix_ms;
+        self.began_ms = now;
         let all = self.names.len();
         if let Some(newest) = self.names.last().filter(|newest| !newest.is_before(now)) {
             return Err(Failure::runtime(
@@ -110,21 +113,21 @@ impl<'a> Series<'a> {
             ));
         }
         // A node that has lost its disk may begin a new, empty cluster. Its backups must not displace the others.
-        self.names.retain(|name| name.cluster == cluster);
+        self.names.retain(|name| name.history == history);
         let has_full = self
             .last_complete(|name| name.is_full && !name.is_before(self.ago(self.args.series.full_every)))?
             .is_some();
         let base = self.last_complete(|_| has_full)?;
-        match self.write(&Name::new(now, &cluster, base.is_none()), base) {
+        match self.write(&Name::new(now, &history, base.is_none()), base) {
             Err(Error::Base(why)) => {
                 outln!("making a full backup: {why}");
-                self.write(&Name::new(now, &cluster, true), None)?;
+                self.write(&Name::new(now, &history, true), None)?;
             }
             written => written?,
         }
         if all > self.names.len() {
             outln!(
-                "{} backups are of other clusters, and stay until you delete them",
+                "{} backups are of other clusters or from before a restore, and stay until you delete them",
                 all - self.names.len()
             );
         }
@@ -142,7 +145,7 @@ impl<'a> Series<'a> {
     fn write(&self, name: &Name, base: Option<&Name>) -> Result<(), Error> {
         let chain = base.map(|base| self.chain(base)).transpose().map_err(Error::Base)?;
         let (nodes, operator) = connect(self.args)?;
-        if nodes.cluster() != name.cluster {
+        if nodes.history() != name.history {
             return Err(Failure::runtime(nodes.first(), "another cluster has answered").into());
         }
         let written = write(self.args, (nodes, operator), &self.location(name), base.zip(chain.as_ref()));

@@ -35,22 +35,29 @@ impl Source {
     /// Opens a backup, or the newest one of a series.
     ///
     /// # Errors
-    /// [`Failure::Runtime`] if a manifest is missing, damaged or of another version.
-    pub(super) fn open(location: &Location) -> Result<(Self, Manifest), Failure> {
+    /// [`Failure::Runtime`] if a manifest is missing, damaged or of another version, or the series has several clusters.
+    pub(super) fn open(location: &Location) -> Result<Self, Failure> {
         let repository = Repository::new(location)?;
         let names = if repository.size(MANIFEST).is_ok() {
             Vec::new()
         } else {
             repository.backups().unwrap_or_default()
         };
-        let newest =
-            repository.last_complete(names.iter()).map_err(|error| Failure::runtime(location, error))?;
-        let newest = newest
-            .map(|name| location.join(&name.to_string()))
-            .inspect(|it| outln!("the newest backup is {it}"));
-        let source = Self::at(newest.as_ref().unwrap_or(location))?;
-        let manifest = source.manifest().clone();
-        Ok((source, manifest))
+        let failed = |error| Failure::runtime(location, error);
+        let Some(newest) = repository.last_complete(names.iter()).map_err(failed)? else {
+            return Self::at(location);
+        };
+        // The newest one may be that of a node which has started with an empty disk, or of a drill.
+        let others = names.iter().filter(|name| name.history != newest.history);
+        if let Some(other) = repository.last_complete(others).map_err(failed)? {
+            return Err(Failure::Runtime(format!(
+                "{location} has backups of several clusters or restores, such as {other} and {newest}; name the folder of \
+                 one, which `throng backup list` helps to choose"
+            )));
+        }
+        let newest = location.join(&newest.to_string());
+        outln!("the newest backup is {newest}");
+        Self::at(&newest)
     }
 
     /// Opens exactly this backup.
@@ -85,8 +92,10 @@ impl Source {
         self.chain.len()
     }
 
-    /// Compares the files of a directory with the manifests. Those of a bucket are compared when they are read.
+    /// Compares the files of a directory with the manifests. Of those in a bucket it compares the sizes, and the rest
+    /// when they are read.
     pub(super) fn check(&self) -> Result<(), Failure> {
+        self.check_sizes()?;
         for stored in self.chain.iter().filter(|stored| matches!(*stored.repository, Repository::Folder(_))) {
             stored
                 .manifest

@@ -1,9 +1,11 @@
 //! The arguments of the commands for backups.
 
+use std::net::SocketAddr;
 use std::path::PathBuf;
 
 use clap::Args;
 
+use super::address::ops_address;
 use super::{NodesArgs, series};
 
 /// Arguments of `throng backup`.
@@ -53,16 +55,24 @@ pub(crate) struct RestoreArgs {
     /// Directory of the backup, or `s3://BUCKET/PREFIX`. That of a series stands for its newest backup.
     #[arg(value_name = "DIR")]
     pub(crate) from: throng_media::Location,
-    /// Data directory to create. It must be empty or not exist yet.
+    /// Operations addresses of all nodes of the new cluster, which run with --await-restore. Their settings say where the
+    /// accounts and the files go.
+    #[arg(long, value_name = "ADDR,…", value_delimiter = ',', value_parser = ops_address)]
+    #[arg(conflicts_with_all = ["node_id", "cluster_id", "accounts", "accounts_file", "files"])]
+    pub(crate) ops: Vec<SocketAddr>,
+    /// Number of nodes that get each shard.
+    #[arg(long, default_value_t = 3, requires = "ops", value_parser = clap::value_parser!(u8).range(1..=7))]
+    pub(crate) replicas: u8,
+    /// Data directory to create for a single node. With --ops, the directory with the nodes' token in `keys/ops.token`.
     #[arg(long, value_name = "DIR", default_value = "throng-data")]
     pub(crate) data_dir: PathBuf,
-    /// Number of the node that will use the data directory.
-    #[arg(long, default_value_t = 1)]
+    /// The operator token itself, if its file is on another machine.
+    #[arg(long, value_name = "TOKEN", env = "THRONG_OPS_TOKEN", hide_env_values = true)]
+    pub(crate) ops_token: Option<String>,
+    /// Number of the single node.
+    #[arg(long, default_value_t = 1, value_parser = clap::value_parser!(u64).range(1..))]
     pub(crate) node_id: u64,
-    /// All nodes of the new cluster, as for `throng serve`. Restore the same backup for each of them.
-    #[arg(long, value_name = "N=ADDR,…", value_delimiter = ',')]
-    pub(crate) peers: Option<Vec<String>>,
-    /// Id of the new cluster (32 hexadecimal digits). Required if it has several nodes.
+    /// Id of the single node's cluster (32 hexadecimal digits), if its settings or its peer certificate name one.
     #[arg(long, value_name = "HEX")]
     pub(crate) cluster_id: Option<String>,
     /// What to do with the token key.
@@ -74,17 +84,19 @@ pub(crate) struct RestoreArgs {
     /// New SQLite file for the accounts, which the nodes on this machine will share.
     #[arg(long, value_name = "FILE", conflicts_with = "accounts")]
     pub(crate) accounts_file: Option<PathBuf>,
-    /// Do not restore the accounts, because the database has them already.
+    /// Take over the old cluster's database as it is, with its logins. If that cluster still runs, it loses its accounts.
+    #[arg(long, conflicts_with = "without_accounts")]
+    pub(crate) adopt_database: bool,
+    /// Leave the database alone. If the backup has accounts, the nodes start only with `serve --adopt-database`.
     #[arg(long)]
     pub(crate) without_accounts: bool,
     /// Store for the files, as in `media.store`. Without it, they go to the data directory, or next to --accounts-file.
     #[arg(long, value_name = "STORE")]
     pub(crate) files: Option<throng_media::Location>,
-    /// Do not restore the files, because the store has them already.
+    /// Do not restore the files, because the store has them. The new cluster only reads it until `throng adopt-files`.
     #[arg(long, conflicts_with = "files")]
     pub(crate) without_files: bool,
-    /// Keep logins, tokens and push subscriptions. Those that ended after the backup become valid again. Use it for
-    /// all nodes or for none.
+    /// Keep logins, tokens and push subscriptions. Those that ended after the backup become valid again.
     #[arg(long)]
     pub(crate) keep_logins: bool,
     /// Keep incoming webhooks, also those that were deleted after the backup. `--keep-logins` includes this.

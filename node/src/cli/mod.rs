@@ -79,8 +79,10 @@ pub(crate) enum Command {
     Backup(BackupArgs),
     /// Write a channel or a whole tenant to a directory, as JSON Lines with files. Repeat it after an interruption.
     Export(ExportArgs),
-    /// Create the data directory of a new node from a backup.
+    /// Restore a backup to a cluster that waits for it, or to the data directory of a single node.
     Restore(RestoreArgs),
+    /// Hand the store of files over to this cluster. Its previous owner can then only read it. Never do this in a drill.
+    AdoptFiles(ClusterOpsArgs),
     /// Move the accounts of a stopped node from its embedded database to PostgreSQL.
     MoveAccounts(MoveAccountsArgs),
     /// Compare all replicas of every shard and verify every checksum on disk.

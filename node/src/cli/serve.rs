@@ -91,6 +91,9 @@ pub(crate) struct ServeArgs {
     /// this node had before. Give this flag for one start only.
     #[arg(long)]
     pub(crate) adopt_database: bool,
+    /// If the data directory is empty, serve no one until `throng restore --ops` has filled it.
+    #[arg(long)]
+    pub(crate) await_restore: bool,
     /// Public name of this server. It gets a certificate from Let's Encrypt, whose terms you thereby accept, and listens
     /// on port 443 with strict limits.
     #[arg(long, value_delimiter = ',', value_name = "NAME,…")]

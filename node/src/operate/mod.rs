@@ -5,6 +5,7 @@ pub(crate) mod config;
 pub(crate) mod db;
 pub(crate) mod doctor;
 pub(crate) mod drain;
+pub(crate) mod files;
 pub(crate) mod hold;
 pub(crate) mod local_cluster;
 pub(crate) mod members;

@@ -72,6 +72,11 @@ impl Operator {
         Ok(client::post(address, path, &self.token, body, timeout)?)
     }
 
+    /// Returns a connection for many requests to a node.
+    pub(crate) fn connect(&self, address: SocketAddr, timeout: Duration) -> client::Connection {
+        client::Connection::new(address, &self.token, timeout)
+    }
+
     /// Like [`Self::post`], for an answer of any size.
     ///
     /// # Errors

@@ -117,6 +117,18 @@ async fn serve(
     let ops = listen(config.ops_listen, ListenOptions::default())
         .map_err(|e| Failure::runtime(format!("cannot listen on {} for operations", config.ops_listen), e))?;
     let failed = |e| Failure::runtime("operations port", e);
+    if args.await_restore && !config.data_dir.join("FORMAT").exists() {
+        throng_runtime::create_private_dir(&config.keys)
+            .map_err(|e| Failure::runtime(config.keys.display(), e))?;
+        let listener = ops.try_clone().and_then(tokio::net::TcpListener::from_std).map_err(failed)?;
+        let access = access(config, listener.local_addr().map_err(failed)?)?;
+        let [interrupt, terminate, _] = &mut signals;
+        tokio::select! {
+            restored = ops::restore::wait(config, certificates.tls(), listener, access) => restored?,
+            _ = interrupt.recv() => return Ok(()),
+            _ = terminate.recv() => return Ok(()),
+        }
+    }
     let early = ops.try_clone().and_then(tokio::net::TcpListener::from_std).map_err(failed)?;
     let ops = tokio::net::TcpListener::from_std(ops).map_err(failed)?;
     let ops_address = ops.local_addr().map_err(failed)?;
@@ -222,7 +234,7 @@ impl Node {
         let own = router.as_ref().map(|router| (router.facts().clone(), links::other_nodes(config)));
         let (cluster, remote) = own.or(discovered).expect("a node has a router or has found one");
         ensure_key(config, is_key_lost)?;
-        let claim = claim::settle(config, throng_wire::ClusterId(cluster.id)).await;
+        let claim = claim::settle(config, cluster.history()).await;
         let claim = claim.inspect_err(|_| router.take().into_iter().for_each(RouterRole::stop))?;
         let tokens = Arc::new(Tokens::load(&config.keys, config.tokens.clone())?);
         let refusals = Arc::<Refusals>::default();
@@ -287,7 +299,7 @@ impl Node {
             claim: Arc::clone(&self.claim),
             issuers: config.tokens.issuers.clone(),
             discovery: Arc::clone(&config.discovery.view),
-            backup: backup::Source::new(config, self.cluster.epoch),
+            backup: backup::Source::new(config, self.cluster.history()),
             memory: self.memory.clone(),
             events: Arc::default(),
         }
@@ -319,6 +331,7 @@ impl Node {
                 .map_or(self.push.as_ref().map(PushRelay::figures), RouterRole::push_figures),
             loops,
             cluster: cluster.to_string(),
+            epoch: self.cluster.epoch.0,
             peer_tls: self.tls.clone(),
             certificates: self.gateways.as_ref().map(GatewayRole::certificates),
             orders: self.orders.clone(),

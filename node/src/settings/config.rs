@@ -589,15 +589,6 @@ fn peers(
     Ok(peers)
 }
 
-/// Returns the nodes in a list of `N=ADDR`, or this node alone if there is no list.
-pub(crate) fn node_list(flags: Option<&[String]>, node: u64) -> Result<Vec<NodeId>, Failure> {
-    let named: Vec<NodeId> = peers(flags, None)?.into_keys().collect();
-    if node == 0 || !(named.is_empty() || named.contains(&NodeId(node))) {
-        return Err(Failure::Config(format!("peers does not list this node ({node})")));
-    }
-    Ok(if named.is_empty() { vec![NodeId(node)] } else { named })
-}
-
 pub(crate) fn cluster_id(hex: &str) -> Result<[u8; 16], Failure> {
     hex.parse()
         .map(|throng_wire::ClusterId(id)| id)

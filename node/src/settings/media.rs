@@ -79,8 +79,9 @@ pub(crate) fn store_options(
     location: Location,
     public_endpoint: Option<String>,
     photos_at_once: usize,
+    history: throng_wire::History,
 ) -> throng_media::Options {
     // This name still works after an upgrade has replaced the file.
     let photo_command = ("/proc/self/exe".into(), "convert-photo");
-    throng_media::Options { location, public_endpoint, photo_command, photos_at_once }
+    throng_media::Options { location, public_endpoint, photo_command, photos_at_once, history }
 }

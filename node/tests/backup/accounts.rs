@@ -63,8 +63,6 @@ fn a_restore_ends_all_logins_and_tokens_unless_the_operator_keeps_them() {
         assert_eq!(with_password(&node, "/v1/accounts", "ann").0, 409);
     }
 
-    let two = ["--peers=1=127.0.0.1:1,2=127.0.0.1:2", "--cluster-id=00112233445566778899aabbccddeeff"];
-    assert_refused(&restore(dir, "new", &two), 2, &["--accounts URL", "--without-accounts"]);
     let said = restore(dir, "new", &["--accounts-file", path(&data.join("accounts.sqlite"))]);
     assert_refused(&said, 1, &["has accounts already"]);
     assert!(!dir.join("new").exists());

@@ -8,67 +8,16 @@ use std::sync::atomic::{AtomicBool, Ordering};
 
 use serde_json::{Value, json};
 
+use super::layout::Layout;
 use super::people::Person;
 use super::{assert_done, secret};
-use crate::rig::{Node, get, own_address, serve_with, settled, throng, wait};
+use crate::rig::{Node, get, throng, wait};
 use crate::{assert_refused, path};
 
 const NAMES: [&str; 6] = ["ann", "ben", "cleo", "dev", "eva", "finn"];
 
 /// Messages that are acknowledged before the backup begins, at least.
 const MESSAGES: usize = 200;
-
-/// The nodes of a new cluster on loopback. They share their keys and their accounts.
-struct Layout<'a> {
-    dir: &'a Path,
-    peers: Vec<String>,
-}
-
-impl<'a> Layout<'a> {
-    fn new(dir: &'a Path, nodes: usize) -> Self {
-        fs::create_dir(dir).expect("a new directory");
-        Self { dir, peers: (0..nodes).map(|_| own_address()).collect() }
-    }
-
-    /// Returns the flags that `serve` and `restore` have in common, except for the data directory.
-    fn flags(&self, node: usize) -> Vec<String> {
-        let peers: Vec<_> = self.peers.iter().zip(1..).map(|(peer, id)| format!("{id}={peer}")).collect();
-        let peers = peers.join(",");
-        let cluster = format!("{:032x}", self.peers.len());
-        let file = self.dir.join("accounts.sqlite").display().to_string();
-        let flags = [
-            ("node-id", node.to_string()),
-            ("peers", peers),
-            ("cluster-id", cluster),
-            ("accounts-file", file),
-        ];
-        flags.map(|(flag, value)| format!("--{flag}={value}")).into()
-    }
-
-    fn start(&self) -> Vec<Node> {
-        let first = self.dir.join("1");
-        let start = |(peer, node): (&String, usize)| {
-            let mut command = serve_with(&self.dir.join(node.to_string()), &[("--peer-listen", peer)]);
-            command
-                .args(self.flags(node))
-                .args(["--shards=32", "--exit-with-parent", "--keys"])
-                .arg(first.join("keys"));
-            Node::spawn(command, &first, &self.dir.join(format!("scratch-{node}")))
-        };
-        settled(self.peers.iter().zip(1..).map(start).collect())
-    }
-
-    fn restore(&self, backup: &Path, secret: &Path) {
-        for node in 1..=self.peers.len() {
-            let mut command = crate::rig::program();
-            command.args(["restore", path(backup), "--secret", path(secret)]).args(self.flags(node));
-            command.arg("--data-dir").arg(self.dir.join(node.to_string()));
-            let said = crate::rig::run(command.args((node > 1).then_some("--without-accounts")));
-            assert_done(&said, &["restored 32 shards"]);
-            println!("{}", said.stdout);
-        }
-    }
-}
 
 /// Starts five nodes, and waits until each shard is on three of them. That splits their Raft groups.
 fn five_nodes(dir: &Path) -> Vec<Node> {
@@ -187,9 +136,9 @@ fn assert_damage_is_refused(backup: &Path, secret: &Path, data: &Path) {
 }
 
 #[test]
-fn a_backup_of_five_busy_nodes_is_complete_on_one_node_and_on_four() {
+fn a_backup_of_five_busy_nodes_is_complete_on_one_node_and_on_six() {
     let dir = tempfile::tempdir().expect("a directory");
-    let [old, backup, one, four] = ["old", "backup", "one", "four"].map(|name| dir.path().join(name));
+    let [old, backup, one, six] = ["old", "backup", "one", "six"].map(|name| dir.path().join(name));
     let secret = secret(dir.path());
     let nodes = five_nodes(&old);
     let people = NAMES.map(|name| Person::sign_up(&nodes[0], name));
@@ -214,14 +163,25 @@ fn a_backup_of_five_busy_nodes_is_complete_on_one_node_and_on_four() {
     fs::remove_dir_all(&old).expect("removed");
 
     assert_damage_is_refused(&backup, &secret, &dir.path().join("refused"));
-    for layout in [Layout::new(&one, 1), Layout::new(&four, 4)] {
-        layout.restore(&backup, &secret);
-        let nodes = layout.start();
+    for (layout, share) in [(Layout::new(&one, 1), 32), (Layout::new(&six, 6), 16)] {
+        let nodes = layout.await_restore(|| {
+            let said = layout.restore(&layout.ops, &[path(&backup), "--secret", path(&secret)]);
+            assert_done(&said, &["restored 32 shards", "6 accounts restored", "has settled"]);
+            for ops in &layout.ops {
+                let router = wait("it answers", || throng_rig::http::status(ops)?.router);
+                assert_eq!(
+                    (router.replicas, router.store.snapshots_taken),
+                    (share, 0),
+                    "it has got only its shards"
+                );
+            }
+        });
         assert_complete(&nodes, &before);
-        let all: Vec<_> = nodes.iter().map(|node| node.ops()).collect();
-        let first = layout.dir.join("1");
-        let said = throng(&["verify", "--no-scrub", "--ops", &all.join(","), "--data-dir", path(&first)]);
-        assert_done(&said, &["32 shards"]);
+        assert_done(&nodes[0].operate(&["verify", "--no-scrub"]), &["32 shards"]);
+        if nodes.len() > 1 {
+            assert_done(&nodes[0].operate(&["cluster", "leave", "2"]), &["no longer a member"]);
+            assert_complete(&nodes[2..], &before);
+        }
     }
 }
 

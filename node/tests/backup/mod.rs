@@ -2,13 +2,15 @@
 
 mod accounts;
 mod cluster;
+mod layout;
+mod mistakes;
 mod people;
 
 use std::fs;
 use std::path::{Path, PathBuf};
 use std::process::Command;
 
-use crate::rig::{self, Node, Said, command, own_address, serve, serve_with, throng};
+use crate::rig::{self, Node, Said, command, own_address, serve, throng};
 use crate::{assert_refused, path};
 
 /// Writes a secret for backups, and returns its file.
@@ -88,43 +90,6 @@ fn a_backup_without_the_token_key_explains_the_consequences_at_every_step() {
     assert!(log.contains("tokens issued earlier are refused (TOKEN_INVALID)"), "{log}");
     let said = rig::run(&mut command("history", "alice", "bob", &restored.websocket(), &data));
     assert_refused(&said, 1, &["TOKEN_INVALID"]);
-}
-
-/// Restores the same backup on each node. The old key still signs tokens.
-#[test]
-fn a_backup_of_one_node_becomes_a_cluster_of_three() {
-    let dir = tempfile::tempdir().expect("a directory");
-    let data = dir.path().join("data");
-    let backup = dir.path().join("backup");
-    let secret = secret(dir.path());
-    let node = Node::start(&data, &["--shards", "8"]);
-    node.send("alice", "bob", "before");
-    let history = node.history("alice", "bob");
-    let said = node.operate(&["backup", path(&backup), "--secret", path(&secret)]);
-    assert_eq!(said.code, Some(0), "{}", said.stderr);
-    node.kill();
-
-    let peers = [(); 3].map(|()| own_address());
-    let list = [1, 2, 3].map(|number| format!("{number}={}", peers[number - 1])).join(",");
-    let nodes = [1, 2, 3].map(|number: usize| {
-        let data = dir.path().join(format!("node-{number}"));
-        let number_text = number.to_string();
-        let cluster =
-            ["--cluster-id", "00112233445566778899aabbccddeeff", "--node-id", &number_text, "--peers", &list];
-        let restore = ["restore", path(&backup), "--secret", path(&secret), "--data-dir", path(&data)];
-        let said = throng(&[&restore[..], &cluster, &["--without-accounts"]].concat());
-        assert!(said.stdout.contains("keys restored to"), "{}", said.stderr);
-        let mut command = serve_with(&data, &[("--peer-listen", &peers[number - 1])]);
-        command.arg("--exit-with-parent").args(cluster);
-        Node::spawn(command, &data, &dir.path().join(format!("scratch-{number}")))
-    });
-    nodes[0].settle();
-    // Use the token key of the old node.
-    let server = nodes[2].websocket();
-    let said = rig::run(command("send", "bob", "alice", &server, &data).arg("after"));
-    assert_eq!(said.code, Some(0), "{}", said.stderr);
-    let seen = nodes[0].history("alice", "bob");
-    assert!(seen.starts_with(&history) && seen.contains("bob: after"), "{history}\nbecame\n{seen}");
 }
 
 #[test]

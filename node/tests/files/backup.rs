@@ -63,3 +63,42 @@ fn a_backup_has_exactly_the_files_that_are_named_and_says_what_the_store_lacks()
     assert_eq!(chat.alice.ask("DELETE", &message, None).0, 200);
     chat.await_blobs(&[]);
 }
+
+#[test]
+fn a_drill_reads_the_live_store_and_changes_nothing_until_it_is_handed_over() {
+    let mut live = Chat::start();
+    let file = live.upload("", b"the contract").json(201);
+    let message = live.send(&file);
+    let dir = tempfile::tempdir().expect("a directory");
+    let [backup, data, accounts] = ["backup", "node", "accounts.sqlite"].map(|name| dir.path().join(name));
+    let store = live.dir.path().join("media");
+    std::os::unix::fs::symlink(&store, dir.path().join("media")).expect("linked");
+    assert_eq!(live.operate(&["backup", path(&backup), "--without-token-key"]).code, Some(0));
+    let before = rig::contents(&store);
+
+    let cluster = rig::wait("it answers", || throng_rig::http::status(live.node.ops())).cluster;
+    let restore = ["restore", path(&backup), "--data-dir", path(&data), "--accounts-file", path(&accounts)];
+    assert_refused(&rig::throng(&restore), 1, &[&format!("belongs to cluster {cluster}"), "--without-files"]);
+    let said = rig::throng(&[&restore[..], &["--without-files", "--cluster-id", &cluster]].concat());
+    assert!(said.stdout.contains("only reads it"), "{}{}", said.stdout, said.stderr);
+    let node = start(dir.path(), "node", &[]);
+    let [alice, bob] = ["alice", "bob"].map(|name| Person::log_in(&node, name));
+    let mut drill = Chat { node, alice, bob, channel: live.channel.clone(), dir };
+    let link = drill.link(&message);
+    assert_eq!(get(&drill.node, &link["url"], &[]).body, b"the contract");
+    assert_eq!(drill.alice.ask("DELETE", &message, None).0, 200);
+    let count =
+        |outcome| drill.node.metric(&format!("throng_files_total{{outcome=\"{outcome}\"}}")).unwrap_or(0);
+    rig::wait("the collector has come to the file", || {
+        (count("failed") + count("deleted") > 0).then_some(())
+    });
+    assert_eq!(drill.upload("", b"new").status, 503);
+    assert_eq!(rig::contents(&store), before);
+    drill.node.await_headline("throng adopt-files");
+
+    assert_eq!(drill.operate(&["adopt-files"]).code, Some(0));
+    let new = drill.upload("", b"new").json(201);
+    drill.await_blobs(&[&new]);
+    live.node.await_headline("only reads it");
+    assert_eq!(live.upload("", b"late").status, 503);
+}

@@ -295,6 +295,8 @@ fn a_store_that_is_down_refuses_uploads_until_it_is_back() {
     fs::write(&folder, "not a folder").expect("written");
     assert_eq!(chat.upload("", b"x").json(503)["rule"], "retry");
     assert_eq!(chat.node.metric("throng_files_total{outcome=\"failed\"}").expect("exported"), 1);
+    chat.node.await_headline("The store of files fails");
     fs::remove_file(&folder).expect("removed");
+    chat.node.await_healthy("files");
     chat.await_blobs(&[&chat.upload("", b"x").json(201)]);
 }

@@ -187,11 +187,25 @@ pub fn pack(dir: &Path) -> Result<Vec<u8>, Error> {
 /// # Errors
 /// The keys are malformed or cannot be written.
 pub fn unpack(dir: &Path, packed: &[u8]) -> Result<(), Error> {
+    parse(packed)?.iter().try_for_each(|(name, content)| write_private(&dir.join(name), content))
+}
+
+/// Returns a key in a directory that is not that of a backup. [`unpack`] would leave it in use.
+///
+/// # Errors
+/// The keys are malformed.
+pub fn conflict(dir: &Path, packed: &[u8]) -> Result<Option<PathBuf>, Error> {
+    let keys = parse(packed)?.into_iter().filter(|(name, _)| time(name).is_some() || name == PUSH_KEY_FILE);
+    let mut keys = keys.map(|(name, content)| (dir.join(name), content));
+    Ok(keys.find(|(path, content)| fs::read(path).is_ok_and(|found| found != *content)).map(|(path, _)| path))
+}
+
+fn parse(packed: &[u8]) -> Result<Vec<(String, Vec<u8>)>, Error> {
     let keys: Vec<(String, Vec<u8>)> = serde_json::from_slice(packed).map_err(|e| Error::Backup(Some(e)))?;
     if keys.iter().any(|(name, _)| time(name).is_none() && !SHARED_FILES.contains(&name.as_str())) {
         return Err(Error::Backup(None));
     }
-    keys.iter().try_for_each(|(name, content)| write_private(&dir.join(name), content))
+    Ok(keys)
 }
 
 /// Returns the name of the key that signs from this time, Unix seconds.

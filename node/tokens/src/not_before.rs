@@ -21,6 +21,12 @@ pub const FILE: &str = "token.not-before";
 /// The file cannot be written.
 pub fn write(keys: &Path) -> Result<(), Error> {
     let now_ms = unix_millis();
+    match fs::remove_file(keys.join(FILE)) {
+        Err(error) if error.kind() != ErrorKind::NotFound => {
+            return Err(Error::file("replace", &keys.join(FILE), error));
+        }
+        _ => {}
+    }
     write_private(&keys.join(FILE), format!("{}\n", now_ms / 1_000 + 1).as_bytes())?;
     std::thread::sleep(Duration::from_millis(1_000 - now_ms % 1_000));
     Ok(())

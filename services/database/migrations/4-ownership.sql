@@ -2,5 +2,6 @@
 CREATE TABLE ownership (
     place   BIGINT NOT NULL PRIMARY KEY CHECK (place = 1),
     cluster TEXT   NOT NULL,
+    epoch   BIGINT NOT NULL, -- a restored cluster may have the id of the one that still runs
     id      TEXT   NOT NULL -- random; tells two databases of one cluster apart
 );

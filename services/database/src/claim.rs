@@ -12,7 +12,7 @@ use std::io::{self, ErrorKind, Write};
 use std::path::{Path, PathBuf};
 use std::sync::{Mutex, MutexGuard, PoisonError};
 
-use throng_wire::ClusterId;
+use throng_wire::History;
 use tokio::time::{Instant, sleep};
 
 use crate::limits::{CLAIM_PAUSE, CLAIM_WAIT_MAX};
@@ -45,7 +45,7 @@ pub enum Unfit {
 /// The cluster of a process, and the database that it has used.
 #[derive(Debug)]
 pub struct Claim {
-    cluster: ClusterId,
+    history: History,
     data_dir: PathBuf,
     state: Mutex<State>,
 }
@@ -65,13 +65,13 @@ impl Claim {
     ///
     /// # Errors
     /// The file cannot be read.
-    pub fn load(cluster: ClusterId, data_dir: &Path, right: Right) -> io::Result<Self> {
+    pub fn load(history: History, data_dir: &Path, right: Right) -> io::Result<Self> {
         let used = match fs::read_to_string(data_dir.join(Self::FILE)) {
-            Ok(text) => text.strip_prefix(&cluster.to_string()).map(|id| id.trim().to_owned()),
+            Ok(text) => text.strip_prefix(&format!("{history}:")).map(|id| id.trim().to_owned()),
             Err(error) if matches!(error.kind(), ErrorKind::NotFound | ErrorKind::NotADirectory) => None,
             Err(error) => return Err(error),
         };
-        Ok(Self { cluster, data_dir: data_dir.to_owned(), state: Mutex::new(State { right, used }) })
+        Ok(Self { history, data_dir: data_dir.to_owned(), state: Mutex::new(State { right, used }) })
     }
 
     /// Notes in a data directory which database it needs. With an empty id, any database of the cluster is accepted.
@@ -82,7 +82,7 @@ impl Claim {
         throng_runtime::create_private_dir(data_dir)?;
         let temporary = data_dir.join(Self::FILE).with_extension(format!("tmp{}", std::process::id()));
         let mut file = File::create(&temporary)?;
-        writeln!(file, "{} {}", owner.cluster, owner.id).and_then(|()| file.sync_all())?;
+        writeln!(file, "{}: {}", owner.history, owner.id).and_then(|()| file.sync_all())?;
         fs::rename(temporary, data_dir.join(Self::FILE))?;
         File::open(data_dir)?.sync_all()
     }
@@ -124,7 +124,7 @@ impl Claim {
         if takes {
             store.migrate().await?;
             let mut changes = store.0.begin().await?;
-            let owner = Owner::new(self.cluster).map_err(sqlx::Error::Io)?;
+            let owner = Owner::new(self.history).map_err(sqlx::Error::Io)?;
             owner.write(&mut changes, right == Right::Adopt).await?;
             changes.commit().await?;
             self.state().used = None;
@@ -153,8 +153,8 @@ impl Claim {
                 Err(Unfit::Unclaimed(advice("is not the one that the cluster's first node has set up")))
             }
             (None, Some(_)) => wrong("is new or empty, but this node had another one"),
-            (Some(Owner { cluster, .. }), _) if cluster != self.cluster => {
-                wrong(&format!("belongs to cluster {cluster}, not to {}", self.cluster))
+            (Some(Owner { history, .. }), _) if history != self.history => {
+                wrong(&format!("belongs to {history}, not to {}", self.history))
             }
             (Some(owner), Some(id)) if !id.is_empty() && id != owner.id => {
                 wrong("is not the one that this node had before")
@@ -179,7 +179,8 @@ impl Claim {
 }
 
 impl Unfit {
-    pub(crate) fn into_sentence(self) -> String {
+    /// Returns the sentence for the operator.
+    pub fn into_sentence(self) -> String {
         let (Self::Down(sentence) | Self::Unclaimed(sentence) | Self::Wrong(sentence)) = self;
         sentence
     }

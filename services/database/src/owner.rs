@@ -1,16 +1,16 @@
 //! The row that says which cluster a database belongs to.
 
 use sqlx::Row;
-use throng_wire::ClusterId;
+use throng_wire::{Epoch, History};
 
-use crate::pool::Connection;
-use crate::{Store, decoding};
+use crate::pool::{Connection, reason};
+use crate::{Database, Store, decoding, number};
 
 /// The identity of a database.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Owner {
     /// The cluster whose accounts it has.
-    pub cluster: ClusterId,
+    pub history: History,
     /// A random id, which tells two databases of one cluster apart.
     pub id: String,
 }
@@ -20,8 +20,19 @@ impl Owner {
     ///
     /// # Errors
     /// The system returns no random bytes.
-    pub fn new(cluster: ClusterId) -> std::io::Result<Self> {
-        Ok(Self { cluster, id: format!("{:016x}", crate::random()?) })
+    pub fn new(history: History) -> std::io::Result<Self> {
+        Ok(Self { history, id: format!("{:016x}", crate::random()?) })
+    }
+
+    /// Returns the owner of a database, if it has one, without changing anything.
+    ///
+    /// # Errors
+    /// The database cannot be read.
+    pub async fn of(database: &Database) -> std::io::Result<Option<Self>> {
+        let Some(store) = Store::new(database) else { return Ok(None) };
+        let owner = store.owner().await;
+        store.close().await;
+        owner.map_err(|error| std::io::Error::other(reason(&error)))
     }
 
     /// Returns `None` if the database has no owner, or no tables.
@@ -33,10 +44,10 @@ impl Owner {
         if table.fetch_optional(&mut *connection).await?.is_none() {
             return Ok(None);
         }
-        let row = sqlx::query("SELECT cluster, id FROM ownership").fetch_optional(connection).await?;
+        let row = sqlx::query("SELECT cluster, id, epoch FROM ownership").fetch_optional(connection).await?;
         row.map(|row| {
             let cluster = row.try_get::<String, _>(0)?.parse().map_err(|e| decoding(0, e))?;
-            Ok(Self { cluster, id: row.try_get(1)? })
+            Ok(Self { history: History { cluster, epoch: Epoch(number(&row, 2)?) }, id: row.try_get(1)? })
         })
         .transpose()
     }
@@ -50,14 +61,21 @@ impl Owner {
     ) -> Result<(), sqlx::Error> {
         let written = sqlx::query(match takes_over {
             true => {
-                "INSERT INTO ownership (place, cluster, id) VALUES (1, $1, $2) \
-                     ON CONFLICT (place) DO UPDATE SET cluster = $1"
+                "INSERT INTO ownership (place, cluster, id, epoch) VALUES (1, $1, $2, $3) \
+                     ON CONFLICT (place) DO UPDATE SET cluster = $1, epoch = $3"
             }
             false => {
-                "INSERT INTO ownership (place, cluster, id) VALUES (1, $1, $2) ON CONFLICT (place) DO NOTHING"
+                "INSERT INTO ownership (place, cluster, id, epoch) VALUES (1, $1, $2, $3) ON CONFLICT (place) DO NOTHING"
             }
         });
-        written.bind(self.cluster.to_string()).bind(self.id.as_str()).execute(connection).await.map(drop)
+        let History { cluster, epoch } = self.history;
+        written
+            .bind(cluster.to_string())
+            .bind(self.id.as_str())
+            .bind(epoch.0 as i64)
+            .execute(connection)
+            .await
+            .map(drop)
     }
 }
 

@@ -55,7 +55,8 @@ impl Packed {
         }
     }
 
-    fn encode(self) -> Bytes {
+    /// Returns the header as it is in a pack.
+    pub fn encode(self) -> Bytes {
         let mut header = Vec::with_capacity(HEADER_BYTES);
         header.put_u32(self.blob.tenant.0);
         header.put_slice(&self.blob.channel.0);
@@ -85,7 +86,7 @@ impl Media {
         packed.try_flatten().chain(stream::iter([Ok(Bytes::from_static(&END))])).boxed()
     }
 
-    /// Stores an object of a pack. It reads `bytes` on the thread of the caller.
+    /// Stores an object of a pack, after [`Media::begin_restore`]. It reads `bytes` on the thread of the caller.
     ///
     /// # Errors
     /// A failure of the store or of the reader.
@@ -94,7 +95,7 @@ impl Media {
         Packed { blob, variant, .. }: Packed,
         bytes: impl Read + Send,
     ) -> Result<(), Error> {
-        self.begin(blob).await?;
+        self.mark_begun(blob).await?;
         self.store.write(&self.path(blob, variant), &self.prefix(blob), blocks_of(bytes)).await.map(drop)
     }
 }

@@ -76,8 +76,13 @@ impl Media {
     /// Begins a blob that its shard has registered.
     ///
     /// # Errors
-    /// A failure of the store.
+    /// [`Error::Foreign`], or a failure of the store.
     pub async fn begin(&self, blob: Blob) -> Result<(), Error> {
+        self.check_writable().await?;
+        self.mark_begun(blob).await
+    }
+
+    pub(crate) async fn mark_begun(&self, blob: Blob) -> Result<(), Error> {
         self.store.objects.put(&self.marker(blob), Bytes::new().into()).await?;
         Ok(())
     }
@@ -85,8 +90,9 @@ impl Media {
     /// Deletes all objects of a blob, if it has any.
     ///
     /// # Errors
-    /// A failure of the store.
+    /// [`Error::Foreign`], or a failure of the store.
     pub async fn delete(&self, blob: Blob) -> Result<(), Error> {
+        self.claim().await?;
         // The marker goes first, so a writer that still finds it has written before the objects are listed.
         match self.store.objects.delete(&self.marker(blob)).await {
             Ok(()) | Err(object_store::Error::NotFound { .. }) => {

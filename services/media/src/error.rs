@@ -21,6 +21,12 @@ pub enum Error {
     Busy,
     #[error("the disk is almost full")]
     Full,
+    /// With the owner, for the operator.
+    #[error(
+        "the store of files belongs to {0}, so this cluster only reads it; if that owner is gone for good, run \
+         `throng adopt-files`"
+    )]
+    Foreign(String),
     #[error("{0}")]
     Store(Box<dyn std::error::Error + Send + Sync>),
 }

@@ -2,6 +2,7 @@
 //! ([decision 0090](../../../docs/decisions/0090-shards-know-the-blobs-without-a-message.md)).
 //!
 //! ```text
+//!   OWNER                              the only cluster that may change the store
 //!   TENANT/CHANNEL/ID/begun            written once, so a writer that misses it knows that the blob was collected
 //!                     parts/OFFSET-N   one for each request of an upload; removed when it is finished
 //!                     seal             the parts that count; only the first attempt to finish can write it
@@ -22,6 +23,7 @@ mod folder;
 pub mod limits;
 mod location;
 mod names;
+mod owner;
 mod photo;
 mod signed;
 mod store;
@@ -30,6 +32,7 @@ mod variant;
 
 use std::path::PathBuf;
 
+use throng_wire::History;
 use tokio::sync::Semaphore;
 
 pub use error::Error;
@@ -39,6 +42,7 @@ pub use signed::{Grant, Signer, Upload};
 pub use store::Object;
 pub use variant::Variant;
 
+use crate::owner::Ownership;
 use crate::store::Store;
 
 /// The settings of the store.
@@ -52,12 +56,15 @@ pub struct Options {
     pub photo_command: (PathBuf, &'static str),
     /// Number of photos that are converted at a time, and as many that take long.
     pub photos_at_once: usize,
+    /// The cluster of this process.
+    pub history: History,
 }
 
 /// The blobs of a cluster.
 #[derive(Debug)]
 pub struct Media {
     store: Store,
+    ownership: Ownership,
     photo_command: (PathBuf, &'static str),
     quick_photos: Semaphore,
     slow_photos: Semaphore,
@@ -69,10 +76,10 @@ impl Media {
     /// # Errors
     /// [`Error::Store`] if the location or the environment cannot be used.
     pub fn new(
-        Options { location, public_endpoint, photo_command, photos_at_once }: Options,
+        Options { location, public_endpoint, photo_command, photos_at_once, history }: Options,
     ) -> Result<Self, Error> {
         let store = Store::new(&location, public_endpoint.as_deref())?;
         let [quick_photos, slow_photos] = [photos_at_once; 2].map(Semaphore::new);
-        Ok(Self { store, photo_command, quick_photos, slow_photos })
+        Ok(Self { store, ownership: Ownership::new(history), photo_command, quick_photos, slow_photos })
     }
 }

@@ -67,3 +67,12 @@ pub const RESERVE_BYTES: u64 = 1 << 30;
 
 /// Length of the name of a file, in bytes. Five such names fit into one message.
 pub const NAME_BYTES_MAX: usize = 128;
+
+/// How often a process reads who owns the store, and the time limit for that.
+pub const OWNER_CHECK_EVERY: Duration = Duration::from_secs(5);
+
+/// How long uploads rely on the answer. Deletions always ask again.
+pub const OWNER_CHECK_LIFE: Duration = Duration::from_secs(15);
+
+/// Checks in a row that may fail before the store counts as down.
+pub const OWNER_CHECK_FAILURES_MAX: u64 = 2;

@@ -128,7 +128,7 @@ mod tests {
     use std::time::Duration;
 
     use futures_util::future::join_all;
-    use throng_wire::{BlobId, ChannelId, Tenant};
+    use throng_wire::{BlobId, ChannelId, ClusterId, Epoch, History, Tenant};
 
     use super::*;
     use crate::{Location, Options};
@@ -141,7 +141,14 @@ mod tests {
         std::fs::set_permissions(&script, PermissionsExt::from_mode(0o700)).expect("it is ours");
         let location = Location::Folder(dir.path().into());
         let photo_command = (script, "");
-        let media = Media::new(Options { location, public_endpoint: None, photo_command, photos_at_once: 1 });
+        let history = History { cluster: ClusterId([1; 16]), epoch: Epoch(1) };
+        let media = Media::new(Options {
+            location,
+            public_endpoint: None,
+            photo_command,
+            photos_at_once: 1,
+            history,
+        });
         let media = media.expect("a folder");
         let blob = Blob { tenant: Tenant(0), channel: ChannelId([1; 16]), id: BlobId([2; 16]) };
         let convert = async |seconds: &'static str| {

@@ -61,6 +61,7 @@ impl Media {
         offset: u64,
         bytes: impl Stream<Item = Result<Bytes, Error>> + Send,
     ) -> Result<u64, Error> {
+        self.check_writable().await?;
         let parts = self.parts(upload.blob).await?;
         let prefix = self.parts_prefix(upload.blob);
         let end = if self.description(upload.blob).await?.is_some() { upload.size } else { parts.end };
@@ -81,6 +82,7 @@ impl Media {
     /// # Errors
     /// [`Error::Offset`] if bytes are missing, [`Error::BadPhoto`], or one after which a later attempt may succeed.
     pub async fn finish(&self, upload: &Upload) -> Result<File, Error> {
+        self.check_writable().await?;
         let is_finished = self.description(upload.blob).await?.is_some();
         let made = if is_finished { Ok(()) } else { self.make_file(upload).await };
         // Another attempt may have succeeded, and made this one fail.

@@ -64,8 +64,9 @@ export async function backup(s3) {
   await again.node.kill();
   for (const prefix of ["old", "monday", "new"]) assert.deepEqual(await s3.openUploads(prefix), []);
 
+  assert.match(restore().stderr, /new belongs to cluster/);
   await s3.ask("PUT", `/${(await s3.keys("monday")).find((key) => key.endsWith(".blobs"))}`, "damaged");
-  assert.match(restore().stderr, /checksum does not match/);
+  assert.match(restore().stderr, /is damaged/);
 }
 
 export async function series(s3) {

@@ -62,7 +62,7 @@ pub struct PeerHello {
     pub cluster: [u8; 16],
     /// Number of shards, fixed when the cluster was formatted.
     pub shards: u32,
-    /// The history epoch, raised by a restore from a backup; 0 from a gateway that does not know it yet.
+    /// The history epoch, drawn again by a restore from a backup; 0 from a gateway that does not know it yet.
     pub epoch: Epoch,
     /// The node's name for logs.
     pub node_name: String,

@@ -34,7 +34,7 @@ use throng_storage_core::groups::limits::NO_REPLICA;
 use throng_tokens::keyring;
 use throng_wire::frame::Blob;
 use throng_wire::peer::{PeerFrame, SnapshotMessage};
-use throng_wire::{Epoch, ShardId, Tenant};
+use throng_wire::{Epoch, History, ShardId, Tenant};
 use tokio::sync::{Notify, mpsc};
 
 use super::Admin;
@@ -61,15 +61,15 @@ pub(crate) struct Source {
     epoch: Epoch,
     keys: PathBuf,
     database: Database,
-    store: Option<throng_media::Options>,
+    pub(super) store: Option<throng_media::Options>,
     is_gateway: bool,
 }
 
 impl Source {
-    pub(crate) fn new(config: &Config, epoch: Epoch) -> Self {
+    pub(crate) fn new(config: &Config, history: History) -> Self {
         let database = http::database(config);
-        let store = http::media(config).map(|media| media.store);
-        Self { epoch, keys: config.keys.clone(), database, store, is_gateway: config.gateway }
+        let store = http::media(config, history).map(|media| media.store);
+        Self { epoch: history.epoch, keys: config.keys.clone(), database, store, is_gateway: config.gateway }
     }
 
     fn has_accounts(&self, claim: &Claim) -> Option<bool> {

@@ -4,6 +4,7 @@ pub(crate) mod access;
 pub(crate) mod backup;
 mod members;
 pub(crate) mod reload;
+pub(crate) mod restore;
 pub(crate) mod users;
 
 use std::collections::BTreeMap;
@@ -66,7 +67,10 @@ impl Program for Admin {
     }
 
     fn health(&self) -> Health {
-        [(Component::Clock, self.clock.doubt())].into()
+        let mut health = Health::from([(Component::Clock, self.clock.doubt())]);
+        let media = self.accounts.as_ref().and_then(throng_api::Operator::media);
+        health.extend(media.map(|media| (Component::Files, media.outage())));
+        health
     }
 
     fn gateways(&self) -> Vec<GatewayView> {
@@ -106,6 +110,7 @@ pub(super) fn routes(admin: &Arc<Admin>, others: Router, audit: &Arc<Audit>) -> 
         .route("/drain", post(drain))
         .route("/drain/undo", post(undrain))
         .route("/clock/confirm", post(confirm_clock))
+        .route("/files/adopt", post(adopt_files))
         .route("/cluster", post(change))
         .with_state(Arc::clone(admin))
         .merge(maintenance::routes(admin.maintenance.clone()))
@@ -148,6 +153,17 @@ async fn confirm_clock(State(admin): State<Arc<Admin>>) -> (StatusCode, String) 
             "the clock is trusted only until the next start, because the time cannot be stored: {error}"
         )),
     })
+}
+
+/// Makes this cluster the owner of its store of files.
+async fn adopt_files(State(admin): State<Arc<Admin>>) -> (StatusCode, String) {
+    let adopted = async {
+        let store = admin.backup.store.clone().context("this node has no media.store")?;
+        let text = format!("{} belongs to {}", store.location, store.history);
+        let previous = throng_media::Media::new(store)?.adopt().await?;
+        Ok(format!("{text}; its previous owner was {}\n", previous.as_deref().unwrap_or("not recorded")))
+    };
+    answer(adopted.await)
 }
 
 /// Changes the nodes of the cluster or the shard map.

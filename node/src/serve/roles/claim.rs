@@ -4,7 +4,7 @@ use std::sync::Arc;
 use std::time::Duration;
 
 use throng_database::{Claim, Database, Right, Unfit};
-use throng_wire::ClusterId;
+use throng_wire::History;
 
 use crate::error::Failure;
 use crate::serve::start::join::JOIN_FILE;
@@ -17,7 +17,7 @@ const CHECK_TIME_MAX: Duration = Duration::from_secs(4);
 ///
 /// # Errors
 /// [`Failure::Config`] if it is the wrong one, [`Failure::Runtime`] if the data directory cannot be read.
-pub(crate) async fn settle(config: &Config, cluster: ClusterId) -> Result<Arc<Claim>, Failure> {
+pub(crate) async fn settle(config: &Config, history: History) -> Result<Arc<Claim>, Failure> {
     let accounts = &config.accounts;
     let file = config.data_dir.join(Claim::FILE);
     let has_joined = !config.join.is_empty() || config.data_dir.join(JOIN_FILE).exists();
@@ -28,7 +28,7 @@ pub(crate) async fn settle(config: &Config, cluster: ClusterId) -> Result<Arc<Cl
         (false, true) => Right::Found,
         (false, false) => Right::None,
     };
-    let claim = Claim::load(cluster, &config.data_dir, right);
+    let claim = Claim::load(history, &config.data_dir, right);
     let claim =
         Arc::new(claim.map_err(|error| Failure::runtime(format!("cannot read {}", file.display()), error))?);
     let is_used = config.gateway || accounts.postgres.is_some() || accounts.file.is_some();

@@ -11,13 +11,14 @@ use throng_api::{
 use throng_database::{Claim, Database};
 use throng_gateway::{GatewayHandle, HttpConnection, HttpService};
 use throng_gateway_core::{Applicant, Claims, Denial, Proxies};
+use throng_media::Location;
 use throng_observability::audit::Audit;
 use throng_observability::{HttpFigures, HttpSource, Refusals};
 use throng_ops::status::DatabaseView;
 use throng_runtime::{Backend, nofile_limit, unix_millis};
 use throng_tokens::{ISSUER, Tokens};
 use throng_wire::link::Op;
-use throng_wire::{Code, DeviceId, Epoch, Tenant, UserId};
+use throng_wire::{Code, DeviceId, Epoch, History, Tenant, UserId};
 use tokio::sync::mpsc;
 
 use super::forwarder::Forwarder;
@@ -57,7 +58,7 @@ impl HttpRole {
         claim: &Arc<Claim>,
         tokens: &Arc<Tokens>,
         (refusals, audit): (&Arc<Refusals>, &Arc<Audit>),
-        &ClusterFacts { epoch, shards, .. }: &ClusterFacts,
+        cluster @ &ClusterFacts { epoch, shards, .. }: &ClusterFacts,
         chat_app: StaticFiles,
     ) -> Result<Option<Self>, Failure> {
         if !config.gateway || !config.accounts.enabled {
@@ -81,7 +82,7 @@ impl HttpRole {
             hashing: Hashing::default(),
             rates: config.clients.of_accounts(),
             push: push(config)?,
-            media: media(config),
+            media: media(config, cluster.history()),
             calls: config.calls.clone(),
             integrations: config.integrations.clone(),
             feed: Some(FeedOptions { read_every: config.media.collect_every, shards }),
@@ -172,14 +173,18 @@ pub(crate) fn database(config: &Config) -> Database {
     }
 }
 
-/// Returns how files are stored. As for accounts, the data directory is right only for a node that is alone.
-pub(crate) fn media(config: &Config) -> Option<MediaOptions> {
-    let MediaSettings { store, public_endpoint, file_bytes_max, user_kb_max, tenant_kb_max, .. } =
-        config.media.clone();
+/// Returns where files are stored. As for accounts, the data directory is right only for a node that is alone.
+pub(crate) fn media_location(config: &Config) -> Option<Location> {
     let shared = config.accounts.file.as_ref().map(|file| file.with_file_name(MEDIA_FOLDER));
     let folder = || shared.or_else(|| is_alone(config).then(|| config.data_dir.join(MEDIA_FOLDER)));
-    let location = store.or_else(|| folder().map(throng_media::Location::Folder))?;
-    let store = store_options(location, public_endpoint, config.loops.div_ceil(2));
+    config.media.store.clone().or_else(|| folder().map(Location::Folder))
+}
+
+/// Returns how files are stored.
+pub(crate) fn media(config: &Config, history: History) -> Option<MediaOptions> {
+    let MediaSettings { public_endpoint, file_bytes_max, user_kb_max, tenant_kb_max, .. } =
+        config.media.clone();
+    let store = store_options(media_location(config)?, public_endpoint, config.loops.div_ceil(2), history);
     Some(MediaOptions { store, file_bytes_max, user_kb_max, tenant_kb_max })
 }
 

@@ -34,7 +34,7 @@ use crate::settings::config::Config;
 
 /// The size of the log's segments in tests, whose nodes would otherwise write 128 MiB of zeros at each first start. A
 /// segment must hold the 8 MiB of uncommitted entries that a Raft group can have.
-const SMALL_SEGMENT_BYTES: u64 = 12 << 20;
+pub(crate) const SMALL_SEGMENT_BYTES: u64 = 12 << 20;
 
 /// Default number of shards of a new cluster.
 const SHARDS_DEFAULT: u32 = 64;
@@ -94,7 +94,7 @@ impl RouterRole {
             shards: opened.format.shards,
             epoch: opened.format.epoch,
         };
-        let me = introduce(config, drawn.unwrap_or_else(|| founder_id(&opened.format, config.node)));
+        let me = introduce(config, drawn.unwrap_or_else(|| JoinId::of_founder(facts.id, config.node)));
         let log = opened.log.reader();
         let found = read_groups(&opened).map_err(|e| Failure::runtime("cannot recover the state", e))?;
         let (handle, inputs) = RouterHandle::new(Loops::new(config.router_loops, found.layout))
@@ -296,15 +296,6 @@ fn enroll(
     }
 }
 
-/// Returns the id of a founding node. It is derived, so that all founding nodes know it, instead of random.
-fn founder_id(format: &Format, node: NodeId) -> JoinId {
-    let mut id = format.cluster;
-    for (byte, number) in id.iter_mut().rev().zip(node.0.to_le_bytes()) {
-        *byte ^= number;
-    }
-    JoinId(id)
-}
-
 fn open_options(
     config: &Config,
     found: Option<&Format>,
@@ -481,7 +472,7 @@ impl Plan {
             let ops = None;
             let zone = String::new();
             let certificate = String::new();
-            let join = founder_id(format, *node);
+            let join = JoinId::of_founder(format.cluster, *node);
             let peer = address(*node)?;
             let speaks = Versions { oldest: FIRST_VERSION, newest: FIRST_VERSION };
             Some((*node, Registration { join, peer, client, ops, zone, certificate, speaks }))

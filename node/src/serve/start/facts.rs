@@ -1,6 +1,6 @@
 //! Facts about the cluster that a process belongs to.
 
-use throng_wire::Epoch;
+use throng_wire::{ClusterId, Epoch, History};
 
 /// Id, number of shards and history epoch of the cluster. They are the same on all nodes.
 #[derive(Clone, Debug)]
@@ -8,4 +8,10 @@ pub(crate) struct ClusterFacts {
     pub(crate) id: [u8; 16],
     pub(crate) shards: u32,
     pub(crate) epoch: Epoch,
+}
+
+impl ClusterFacts {
+    pub(crate) fn history(&self) -> History {
+        History { cluster: ClusterId(self.id), epoch: self.epoch }
+    }
 }

@@ -62,7 +62,7 @@ pub use flush::FlushToken;
 pub use named_blobs::NamedBlobs;
 pub use outgoing::Unsent;
 pub use read::{InboxView, PageView, ReadChannel, SettingsView};
-pub use repair::{Logins, repair};
+pub use repair::{Logins, keys_of_shard, repair, shard_of_key};
 pub use retention::{Retention, RetentionBudget, RetentionRule};
 
 pub(crate) use apply::Decoded;

@@ -7,8 +7,6 @@
 //!   1. rows of users ─► remove what refers to channels, members and messages that the backup lacks
 //!   2. channels ─► recount for each member ─► differs? ─► move the row as an inbox update does ─► lower what is ahead
 //! ```
-//!
-//! The result depends only on the rows, so all nodes that restore one backup have equal replicas.
 
 use bytes::Bytes;
 use throng_base::Key;
@@ -63,6 +61,17 @@ pub fn repair(
         repair.scan(Repair::unenroll)?; // last, because it tells the channels in the repaired inboxes
     }
     Ok(repair.inbox_rows)
+}
+
+/// Returns the shard that has a key, or in which a range with this key begins, in a store of first copies.
+pub fn shard_of_key(table: Table, key: &[u8]) -> Option<ShardId> {
+    let copy = if table == Table::Meta { key.last_chunk() } else { key.first_chunk() };
+    copy.map(|number| ShardId(u32::from_be_bytes(*number)))
+}
+
+/// Returns the range of the keys of a shard's first copy, in all tables but [`Table::Meta`].
+pub fn keys_of_shard(shard: ShardId) -> ([u8; 4], [u8; 4]) {
+    keys::copy_range(Replica(shard.0))
 }
 
 struct Repair<S, W> {

@@ -65,6 +65,16 @@ impl NodeState {
     }
 }
 
+impl JoinId {
+    /// Returns the id of a node that has not joined. It is derived, so that the other nodes know it too.
+    pub fn of_founder(mut cluster: [u8; 16], node: NodeId) -> Self {
+        for (byte, number) in cluster.iter_mut().rev().zip(node.0.to_le_bytes()) {
+            *byte ^= number;
+        }
+        Self(cluster)
+    }
+}
+
 impl NodeRow {
     fn new(id: NodeId, node: &Registration, state: NodeState) -> Self {
         let Registration { join, peer, client, ops, zone, certificate, speaks } = node.clone();
@@ -73,6 +83,29 @@ impl NodeRow {
 }
 
 impl Meta {
+    /// Returns the metadata of a restored cluster, whose shards are spread over these nodes from the beginning.
+    ///
+    /// # Errors
+    /// [`MetaRefused`] if there are too many nodes or replicas, or none, or a number is out of range.
+    pub fn restored(
+        shards: u32,
+        nodes: &[(NodeId, Registration)],
+        replicas: usize,
+    ) -> Result<Self, MetaRefused> {
+        if nodes.len() > META_NODES_MAX || nodes.iter().any(|(id, _)| !(1..=NODE_ID_MAX).contains(&id.0)) {
+            return Err(MetaRefused::Full);
+        }
+        if replicas == 0 {
+            return Err(MetaRefused::Replicas);
+        }
+        let mut meta = Self { epoch: 1, ..Self::empty(shards) };
+        for (id, node) in nodes {
+            meta.put(NodeRow::new(*id, node, NodeState::Active));
+        }
+        meta.balance(replicas)?;
+        Ok(meta)
+    }
+
     /// Registers the nodes that the cluster was formatted with, each holding every shard. This works only once.
     pub(super) fn found(&mut self, nodes: &[(NodeId, Registration)]) -> Result<MetaDone, MetaRefused> {
         if self.epoch > 0 {

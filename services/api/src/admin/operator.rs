@@ -63,6 +63,11 @@ impl Operator {
         self.app.monitor.as_ref().map(Monitor::health)
     }
 
+    /// Returns the store of files, if there is one.
+    pub fn media(&self) -> Option<&throng_media::Media> {
+        self.app.files.as_ref().map(|files| &files.media)
+    }
+
     /// Returns what the gateways share about a public certificate.
     pub async fn certificate(&self, name: String) -> Result<Option<String>, OperatorError> {
         self.run(async move |app| Ok(app.store().await?.certificate(&name).await?)).await

@@ -135,6 +135,8 @@ impl Limiter {
 
 impl App {
     pub(crate) fn new(options: Options, host: Arc<dyn Host>) -> io::Result<Self> {
+        // A restore ends the links to groups, because its backup does not know which ones were revoked later.
+        let invitations = InvitationKey::new(&[&options.secret[..], &host.epoch().0.to_be_bytes()].concat());
         let clock = Clock::new();
         let rates = options.rates;
         let Rate { every, burst } = rates.operations_per_user;
@@ -144,7 +146,7 @@ impl App {
             passwords: Passwords::new(options.hashing)
                 .map_err(|error| io::Error::other(error.to_string()))?,
             refresh: RefreshKey::new(&options.secret),
-            invitations: InvitationKey::new(&options.secret),
+            invitations,
             feed: options.feed,
             discovery: options.discovery,
             calls: options.calls,

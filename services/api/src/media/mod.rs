@@ -58,6 +58,10 @@ impl App {
                 let problem = Problem::new(Code::LIMIT, "The server has no room for this file.");
                 (FileEvent::Failed, problem.with_status(StatusCode::INSUFFICIENT_STORAGE))
             }
+            Error::Foreign(_) => (
+                FileEvent::Failed,
+                Problem::new(Code::UNAVAILABLE, "This server may only read its store of files."),
+            ),
             Error::Store(_) => {
                 (FileEvent::Failed, Problem::new(Code::UNAVAILABLE, "The store of files is not available."))
             }

@@ -39,6 +39,11 @@ impl Jobs {
             jobs.spawn("sign-up setting", async |app| repeat(&app, || read_sign_up(&app)).await);
             jobs.spawn("deletion of old records", delete_old_records);
         }
+        if app.files.is_some() {
+            jobs.spawn("watch of the store of files", async |app| {
+                app.files.as_ref().expect("checked above").media.watch().await;
+            });
+        }
         let Some(feed) = app.feed else { return jobs };
         if app.files.is_some() {
             jobs.spawn("collection of blobs", async move |app| app.collect_blobs(feed).await);

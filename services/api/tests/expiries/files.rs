@@ -21,6 +21,7 @@ fn with_files(folder: &Path) -> Rig {
         public_endpoint: None,
         photo_command: (PathBuf::new(), ""),
         photos_at_once: 1,
+        history: crate::rig::HISTORY,
     };
     let media = MediaOptions { store, file_bytes_max: 1_000, user_kb_max: None, tenant_kb_max: None };
     let rig = Rig::start_with(|options| options.media = Some(media));

@@ -64,7 +64,7 @@ fn a_link_to_a_group_lasts_a_week_or_the_chosen_days_up_to_a_year() {
 fn an_expired_link_neither_shows_its_group_nor_admits_anyone() {
     let rig = with_group();
     let token = rig.guest("guest", 1);
-    let key = InvitationKey::new(b"secret");
+    let key = InvitationKey::new(&[&b"secret"[..], &crate::rig::HISTORY.epoch.0.to_be_bytes()].concat());
     for (expires_ms, status) in [(unix_millis() + 10 * MINUTE_MS, 200), (unix_millis(), 404)] {
         let invitation = Invitation { inviter: UserId([1; 16]), head: Seq(1) };
         let link = InvitationLink {

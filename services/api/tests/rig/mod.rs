@@ -21,10 +21,12 @@ use throng_rig::wait::PATIENCE;
 use throng_wire::frame::{Done, Welcome};
 use throng_wire::link::{Answer, Op, Refusal};
 use throng_wire::{
-    Attributes, ClusterId, Code, DeviceId, Epoch, Event, EventKind, Frame, MemberNo, Revocation, Seq,
-    ServerTs, Tenant, UserId, UserSeq,
+    Attributes, ClusterId, Code, DeviceId, Epoch, Event, EventKind, Frame, History, MemberNo, Revocation,
+    Seq, ServerTs, Tenant, UserId, UserSeq,
 };
 use tokio::sync::mpsc;
+
+pub(crate) const HISTORY: History = History { cluster: ClusterId([1; 16]), epoch: Epoch(1) };
 
 /// The `kid` of the only key that the process publishes.
 const KEY_ID: &str = "test";
@@ -222,7 +224,7 @@ impl Rig {
         };
         let mut options = Options {
             database: Database::File(dir.path().join("accounts #1.sqlite")),
-            claim: Arc::new(Claim::load(ClusterId([1; 16]), dir.path(), Right::Found).expect("no file yet")),
+            claim: Arc::new(Claim::load(HISTORY, dir.path(), Right::Found).expect("no file yet")),
             discovery: Arc::new(Discovery::new(DiscoveryOptions::default(), 1)),
             sign_up: true,
             url: None,

@@ -80,7 +80,7 @@ impl Store {
              WHERE tenant = column1 AND channel IN ('', column2) ORDER BY id, column2 \
              ON CONFLICT (webhook, channel) DO UPDATE SET head_epoch = $1, head = excluded.head, \
              queued_ms = CASE WHEN known.queued_ms > 0 THEN known.queued_ms ELSE $3 END \
-             WHERE (known.head_epoch, known.head) < (excluded.head_epoch, excluded.head)",
+             WHERE known.head_epoch <> excluded.head_epoch OR known.head < excluded.head",
             Vec::from_iter((1..=heads.len()).map(|row| format!(
                 "(${}, ${}, ${})",
                 3 * row + 1,

@@ -85,7 +85,7 @@ impl Store {
     /// Takes the erasure that has waited longest. One that has finished or is from before a restore begins again.
     pub async fn lease_erasure(&self, epoch: Epoch) -> Result<Option<Erasure>, sqlx::Error> {
         let next = "SELECT user_id, stage, scan, epoch, due_ms, tenant FROM erasures \
-                    WHERE (epoch = $1 AND due_ms <= $2) OR epoch < $1 ORDER BY due_ms LIMIT 1";
+                    WHERE (epoch = $1 AND due_ms <= $2) OR epoch < $1 OR epoch > $1 ORDER BY due_ms LIMIT 1";
         let Some(row) = sql!(next, epoch, now()).fetch_optional(&self.0).await? else { return Ok(None) };
         let tenant = Tenant(number(&row, 5)? as u32);
         let user: UserId = parsed(&row, 0)?;

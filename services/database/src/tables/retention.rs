@@ -59,8 +59,8 @@ impl Store {
         let next = "SELECT tenant, channel, max_age_s, scan, due_ms, epoch FROM retention_rules WHERE due_ms <= $1 \
                     ORDER BY due_ms LIMIT 1";
         let Some(row) = sql!(next, now()).fetch_optional(&self.0).await? else { return Ok(None) };
-        if number(&row, 5)? < epoch.0 {
-            let pause = "UPDATE retention_rules SET epoch = $1, due_ms = $2, scan = '' WHERE epoch < $1";
+        if number(&row, 5)? != epoch.0 {
+            let pause = "UPDATE retention_rules SET epoch = $1, due_ms = $2, scan = '' WHERE epoch <> $1";
             return sql!(pause, epoch, now() + JOB_REPEAT.as_millis() as i64)
                 .execute(&self.0)
                 .await

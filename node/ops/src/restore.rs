@@ -1,0 +1,110 @@
+//! `/restore`, which only a node with `--await-restore` has. GET returns [`Waiting`]. The body of a POST is a [`Request`]
+//! on one line, and then the bytes that its order names.
+
+use std::net::SocketAddr;
+use std::ops::Range;
+
+use serde::{Deserialize, Serialize};
+
+/// A node that waits for a restore.
+#[derive(Clone, Debug, Serialize, Deserialize)]
+pub struct Waiting {
+    pub node: u64,
+    /// The id of the cluster in its settings or its certificate.
+    pub cluster: Option<[u8; 16]>,
+    /// All nodes in its settings, in ascending order.
+    pub nodes: Vec<u64>,
+    /// Its address for other nodes.
+    pub peer: SocketAddr,
+    pub zone: String,
+    /// The restore whose rows it has stored completely.
+    pub prepared: Option<Plan>,
+}
+
+/// One restore. All nodes get the same plan.
+#[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
+pub struct Plan {
+    pub cluster: [u8; 16],
+    /// The new history epoch, which is random and identifies the restore.
+    pub epoch: u64,
+    /// Version of the rows: `throng_storage::FORMAT_VERSION`.
+    pub format: u32,
+    pub shards: u32,
+    /// All nodes in ascending order. The first one stores the accounts and the files.
+    pub nodes: Vec<u64>,
+    /// The Raft groups in the order of their shards. With several nodes, the metadata group comes last.
+    pub groups: Vec<Group>,
+    pub choices: Choices,
+}
+
+/// The members with which a Raft group begins.
+#[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
+pub struct Group {
+    pub shards: Range<u32>,
+    pub voters: Vec<u64>,
+    pub learners: Vec<u64>,
+}
+
+impl Group {
+    /// Whether a node has a replica.
+    pub fn has(&self, node: u64) -> bool {
+        self.voters.contains(&node) || self.learners.contains(&node)
+    }
+}
+
+/// What the operator has asked for. Only a command with the same choices continues a restore.
+#[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
+pub struct Choices {
+    /// The checksum of the backup's manifest.
+    pub backup: String,
+    pub replicas: u8,
+    pub accounts: Accounts,
+    pub has_files: bool,
+    pub has_keys: bool,
+    pub keeps_logins: bool,
+    pub keeps_webhooks: bool,
+}
+
+/// Where the accounts of a restored cluster come from.
+#[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
+#[serde(rename_all = "snake_case")]
+pub enum Accounts {
+    /// It begins without any.
+    None,
+    /// The backup fills an empty database.
+    Fill,
+    /// It takes over the database of the cluster with this id.
+    Adopt(String),
+    /// The operator provides them later. The nodes must not begin with an empty database.
+    Later,
+}
+
+/// One step of a restore.
+#[derive(Clone, Debug, Serialize, Deserialize)]
+pub struct Request {
+    /// [`Plan::epoch`]. A node refuses the steps of any restore but the one that it has begun last.
+    pub epoch: u64,
+    pub order: Order,
+}
+
+/// The steps, in their order.
+#[derive(Clone, Debug, Serialize, Deserialize)]
+#[serde(rename_all = "snake_case")]
+pub enum Order {
+    /// Check the settings, and discard an unfinished restore. The packed keys follow.
+    Begin(Plan),
+    /// Apply the batch of changes that follows.
+    Write,
+    /// Store the object of a pack that follows.
+    Blob,
+    /// Answer with a batch that has this row, or is empty.
+    Get { table: u8, key: Vec<u8> },
+    /// Answer with a batch that has the first rows of this range.
+    Scan { table: u8, from: Vec<u8>, to: Vec<u8>, limit: usize },
+    /// Make the rows, the log and the keys durable.
+    Prepare,
+    /// Give the database and the store of files to the new cluster. The accounts follow. It can be repeated.
+    Commit,
+    /// Complete the data directory, and serve.
+    Start,
+}

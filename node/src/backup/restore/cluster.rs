@@ -1,0 +1,97 @@
+//! The nodes of a restore as one state store: a write goes to all replicas of its shard, and a read to one.
+
+use std::io;
+
+use bytes::Bytes;
+use throng_ops::restore::{Group, Order, Plan};
+use throng_router_core::machines::{keys_of_shard, shard_of_key};
+use throng_storage_core::state::{Change, Rows, StateError, StateRead, Table, WriteBatch};
+use throng_wire::ShardId;
+
+use super::node::Node;
+use crate::error::Failure;
+
+#[derive(Clone, Copy)]
+pub(super) struct Cluster<'a> {
+    pub(super) plan: &'a Plan,
+    /// Invariant: these are all nodes of the plan, in its order.
+    pub(super) nodes: &'a [Node],
+}
+
+impl Cluster<'_> {
+    /// Applies changes of any shards.
+    pub(super) fn write(&self, batch: &WriteBatch) -> Result<(), StateError> {
+        let mut parts = vec![WriteBatch::new(); self.nodes.len()];
+        for change in batch {
+            let (Change::Put(table, key, _)
+            | Change::Delete(table, key)
+            | Change::DeleteRange(table, key, _)) = change;
+            let group = self.group_of(shard_of(*table, key)?)?;
+            let replicas = parts.iter_mut().zip(&self.plan.nodes).filter(|(_, node)| group.has(**node));
+            replicas.for_each(|(part, _)| part.push(change.clone()));
+        }
+        let parts = self.nodes.iter().zip(&parts).filter(|(_, part)| !part.is_empty());
+        at_once(parts, |(node, part)| node.write(self.plan.epoch, part))
+            .map_err(|it| StateError(it.to_string()))
+    }
+
+    /// Makes the rows of all nodes durable.
+    pub(super) fn prepare(&self) -> Result<(), Failure> {
+        at_once(self.nodes.iter(), |node| node.order(self.plan.epoch, Order::Prepare, io::empty()).map(drop))
+    }
+
+    pub(super) fn group_of(&self, ShardId(shard): ShardId) -> Result<&Group, StateError> {
+        let groups = &self.plan.groups;
+        let group = groups.get(groups.partition_point(|group| group.shards.end <= shard));
+        group.ok_or_else(|| StateError(format!("there is no shard {shard}")))
+    }
+
+    fn read(&self, shard: ShardId, order: Order) -> Result<Rows, StateError> {
+        let group = self.group_of(shard)?;
+        let node = self.nodes.iter().find(|node| group.has(node.waiting.node)).expect("a group has a voter");
+        node.order(self.plan.epoch, order, io::empty()).map_err(|failure| StateError(failure.to_string()))
+    }
+}
+
+impl StateRead for Cluster<'_> {
+    fn get(&self, table: Table, key: &[u8]) -> Result<Option<Bytes>, StateError> {
+        let mut rows =
+            self.read(shard_of(table, key)?, Order::Get { table: table as u8, key: key.to_vec() })?;
+        Ok(rows.pop().map(|(_, value)| value))
+    }
+
+    fn scan(&self, table: Table, from: &[u8], to: &[u8], limit: usize) -> Result<Rows, StateError> {
+        assert_ne!(table, Table::Meta, "the repair reads single rows of that table");
+        let mut rows = Rows::new();
+        for shard in (shard_of(table, from)?.0..self.plan.shards).map(ShardId) {
+            let (begin, end) = keys_of_shard(shard);
+            let from = from.max(&begin[..]).to_vec();
+            let to = to.min(&end[..]).to_vec();
+            if from >= to || rows.len() >= limit {
+                break;
+            }
+            rows.extend(
+                self.read(shard, Order::Scan { table: table as u8, from, to, limit: limit - rows.len() })?,
+            );
+        }
+        Ok(rows)
+    }
+}
+
+fn shard_of(table: Table, key: &[u8]) -> Result<ShardId, StateError> {
+    shard_of_key(table, key).ok_or_else(|| StateError("a key belongs to no shard".into()))
+}
+
+/// Runs a step for all items at the same time. The first one needs no thread.
+fn at_once<T: Send>(
+    mut items: impl Iterator<Item = T>,
+    step: impl Fn(T) -> Result<(), Failure> + Sync,
+) -> Result<(), Failure> {
+    let Some(first) = items.next() else { return Ok(()) };
+    std::thread::scope(|scope| {
+        let step = &step;
+        let others: Vec<_> = items.map(|item| scope.spawn(move || step(item))).collect();
+        step(first)?;
+        others.into_iter().try_for_each(|thread| thread.join().expect("a step does not panic"))
+    })
+}

@@ -1,0 +1,201 @@
+//! `throng restore`: fills a cluster that waits for it, or the data directory of a single node (decision 0076).
+//!
+//! ```text
+//!   check the backup and the nodes ─► each shard to its replicas, blobs ─► repair the inboxes ─► all nodes are prepared
+//!   ─► the first node takes the database and the store of files ─► the nodes start
+//! ```
+//!
+//! A command that is interrupted on the first line begins again with a new epoch. One on the second line continues.
+
+mod cluster;
+mod node;
+mod plan;
+mod report;
+
+use std::collections::BTreeSet;
+use std::fs::{self, File};
+use std::io::{self, BufReader, Read, Seek};
+use std::time::{Duration, Instant};
+
+use throng_media::Variant;
+use throng_media::backup::Packed;
+use throng_ops::restore::{Accounts, Choices, Order, Plan};
+use throng_router_core::machines::{Logins, repair};
+use throng_runtime::{noteln, outln};
+use throng_storage_core::state::WriteBatch;
+use throng_wire::ShardId;
+use throng_wire::frame::Blob;
+
+use self::cluster::Cluster;
+use self::node::Node;
+use super::manifest::{ACCOUNTS, Manifest, part_name};
+use super::seal::read_secret;
+use super::source::Source;
+use super::{count_accounts, rows};
+use crate::cli::{RestoreArgs, TokenKeyArgs};
+use crate::error::Failure;
+use crate::operate::settle::{Unsettled, await_settled};
+use crate::staging::{UNFINISHED, first_row, prepared};
+
+const PROGRESS_EVERY: Duration = Duration::from_secs(10);
+
+/// How long the command waits for the restored cluster, and for a single one of its nodes.
+const SETTLE_MAX: Duration = Duration::from_secs(600);
+const START_MAX: Duration = Duration::from_secs(60);
+
+/// Restores a backup.
+///
+/// # Errors
+/// [`Failure`] if the backup is incomplete or damaged, or a node, the database or the store of files is in use.
+pub(crate) fn run(args: &RestoreArgs) -> Result<(), Failure> {
+    let source = Source::open(&args.from)?;
+    let manifest = source.manifest();
+    outln!("restoring {manifest}");
+    source.check()?;
+    let keys = keys(manifest, &args.token_key)?.unwrap_or_default();
+    let (accounts, count) = open_accounts(&source)?.unzip();
+    let choices = Choices {
+        backup: manifest.checksum(),
+        replicas: args.replicas,
+        accounts: match (count, args.without_accounts) {
+            _ if args.adopt_database => Accounts::Adopt(manifest.cluster.clone()),
+            (None, _) | (Some(0), true) => Accounts::None,
+            (Some(_), true) => Accounts::Later,
+            (Some(_), false) => Accounts::Fill,
+        },
+        has_files: !args.without_files && source.has_blobs(),
+        has_keys: !keys.is_empty(),
+        keeps_logins: args.keep_logins,
+        keeps_webhooks: args.keep_logins || args.keep_webhooks,
+    };
+    let is_local = args.ops.is_empty();
+    let unfinished =
+        if args.data_dir.exists() { args.data_dir.join(UNFINISHED) } else { args.data_dir.clone() };
+    let nodes = if is_local { vec![Node::local(args, &choices)?] } else { node::find(args, &choices)? };
+    let restored = restore(&nodes, &source, choices, &keys, accounts);
+    drop(nodes);
+    if restored.is_err() && is_local && prepared(&args.data_dir).is_none() {
+        let _ = fs::remove_dir_all(unfinished); // otherwise the next attempt removes it
+    }
+    report::print(args, &source, &restored?, count.unwrap_or(0));
+    let Some(&ops) = args.ops.first() else { return Ok(()) };
+    await_settled(|| ops, SETTLE_MAX, START_MAX).map_err(|Unsettled(reason)| {
+        Failure::NotReady(format!(
+            "the data is restored, but the cluster has not settled: {reason}; go on with `throng cluster wait`"
+        ))
+    })?;
+    outln!("the cluster serves, and has settled");
+    Ok(())
+}
+
+/// Decrypts the keys, unless the backup has none or the arguments leave them out.
+pub(super) fn keys(manifest: &Manifest, args: &TokenKeyArgs) -> Result<Option<Vec<u8>>, Failure> {
+    match (&manifest.keys, &args.secret) {
+        (_, None) if args.without_token_key => Ok(None),
+        (None, None) => Ok(None),
+        (None, Some(_)) => Err(Failure::Config("the backup has no token key; leave --secret out".into())),
+        (Some(_), None) => Err(Failure::Config(
+            "the backup has the token key: use --secret FILE with the secret of the backup to restore the key, or \
+             --without-token-key to leave it out, in which case every client needs a new token"
+                .into(),
+        )),
+        (Some(sealed), Some(path)) => match sealed.open(&read_secret(path)?, &manifest.cluster) {
+            Some(keys) => Ok(Some(keys)),
+            None => Err(Failure::Runtime(format!(
+                "{} is not the secret that the keys were encrypted with",
+                path.display()
+            ))),
+        },
+    }
+}
+
+/// Returns the file of the accounts, and their number.
+fn open_accounts(source: &Source) -> Result<Option<(File, u64)>, Failure> {
+    let Some(checksum) = &source.manifest().accounts else { return Ok(None) };
+    let mut file = source.file(ACCOUNTS, checksum)?;
+    let count = count_accounts(&file).map_err(|why| source.failure(ACCOUNTS, why))?;
+    file.rewind().map_err(|why| source.failure(ACCOUNTS, why))?;
+    Ok(Some((file, count)))
+}
+
+/// All steps begin with the first node, so of two commands at the same time only one can start any node.
+fn restore(
+    nodes: &[Node],
+    source: &Source,
+    choices: Choices,
+    keys: &[u8],
+    accounts: Option<File>,
+) -> Result<Plan, Failure> {
+    let plan = if let Some(plan) = plan::unfinished(nodes, &choices) {
+        outln!("continuing an interrupted restore, which has copied all shards");
+        plan.clone()
+    } else {
+        let (plan, metadata) = plan::new(nodes, source.manifest(), choices)?;
+        for node in nodes {
+            node.order(plan.epoch, Order::Begin(plan.clone()), keys)?;
+        }
+        fill(Cluster { plan: &plan, nodes }, source, &metadata)?;
+        plan
+    };
+    // A first node that serves has taken this step.
+    if let Some(first) = nodes.first().filter(|node| node.waiting.node == plan.nodes[0]) {
+        match accounts.filter(|_| plan.choices.accounts == Accounts::Fill) {
+            Some(file) => first.order(plan.epoch, Order::Commit, file)?,
+            None => first.order(plan.epoch, Order::Commit, io::empty())?,
+        };
+    }
+    for node in nodes {
+        node.order(plan.epoch, Order::Start, io::empty())?;
+    }
+    Ok(plan)
+}
+
+/// Sends the rows and the blobs, until all nodes are prepared.
+fn fill(cluster: Cluster<'_>, source: &Source, metadata: &WriteBatch) -> Result<(), Failure> {
+    let Plan { shards, ref choices, .. } = *cluster.plan;
+    let mut files = 0;
+    let mut reported = Instant::now();
+    cluster.write(metadata).map_err(|error| Failure::Runtime(error.0))?;
+    for shard in 0..shards {
+        let named = send_rows(cluster, shard, &source.rows(shard)?);
+        let named = named.map_err(|why| source.failure(&part_name(shard), why))?;
+        for (pack, name) in choices.has_files.then(|| source.packs(shard)).into_iter().flatten() {
+            files += send_blobs(cluster, pack?, &named).map_err(|why| source.failure(&name, why))?;
+        }
+        if reported.elapsed() >= PROGRESS_EVERY {
+            noteln!("{} of {shards} shards are copied", shard + 1);
+            reported = Instant::now();
+        }
+    }
+    if choices.has_files {
+        outln!("{files} files restored");
+    }
+    let logins = if choices.keeps_logins { Logins::Keep } else { Logins::End };
+    let repaired = repair(cluster, shards, logins, |batch| cluster.write(batch));
+    let repaired = repaired.map_err(|error| Failure::runtime("cannot repair the inboxes", error))?;
+    outln!("{repaired} inbox rows recomputed from their channels");
+    cluster.prepare()
+}
+
+/// Returns the blobs that the rows name.
+fn send_rows(cluster: Cluster<'_>, shard: u32, files: &[File]) -> anyhow::Result<BTreeSet<Blob>> {
+    let (own, named) = rows::read(files, (shard, cluster.plan.shards), |batch| Ok(cluster.write(batch)?))?;
+    cluster.write(&vec![first_row(shard, cluster.group_of(ShardId(shard))?, own.version)])?;
+    Ok(named)
+}
+
+/// Sends the named blobs of a pack, and returns their number. The others were deleted before the backup ended.
+fn send_blobs(cluster: Cluster<'_>, pack: File, named: &BTreeSet<Blob>) -> anyhow::Result<u64> {
+    let mut pack = BufReader::new(pack);
+    let mut count = 0;
+    while let Some(packed) = Packed::read(&mut pack)? {
+        if named.contains(&packed.blob) {
+            let object = io::Cursor::new(packed.encode()).chain(pack.by_ref().take(packed.size));
+            cluster.nodes[0].order(cluster.plan.epoch, Order::Blob, object)?;
+            count += u64::from(packed.variant == Variant::Original);
+        } else {
+            pack.seek_relative(packed.size.try_into()?)?;
+        }
+    }
+    Ok(count)
+}

@@ -1,0 +1,65 @@
+//! What a restore has done, and what it leaves to the operator.
+
+use throng_ops::restore::{Accounts, Plan};
+use throng_runtime::outln;
+use throng_tokens::{KEY_FILE, not_before};
+use throng_wire::ClusterId;
+
+use crate::backup::source::Source;
+use crate::cli::RestoreArgs;
+use crate::settings::accounts::DATABASE_FILE;
+
+pub(super) fn print(args: &RestoreArgs, source: &Source, plan: &Plan, accounts: u64) {
+    let Plan { shards, epoch, choices, .. } = plan;
+    let is_local = args.ops.is_empty();
+    let in_data_dir = |name| args.data_dir.join(name).display().to_string();
+    let place =
+        if is_local { args.data_dir.display().to_string() } else { format!("{} nodes", plan.nodes.len()) };
+    outln!(
+        "restored {shards} shards to {place}, as cluster {} in history epoch {epoch}",
+        ClusterId(plan.cluster)
+    );
+    let database = match (&args.accounts_file, &args.accounts) {
+        (Some(file), _) => format!("{}; set accounts.file", file.display()),
+        (None, Some(_)) => "PostgreSQL; set accounts.database".to_owned(),
+        (None, None) if is_local => in_data_dir(DATABASE_FILE),
+        (None, None) => "the database of the nodes".to_owned(),
+    };
+    match choices.accounts {
+        Accounts::None => outln!("the backup has no accounts"),
+        Accounts::Fill => outln!("{accounts} accounts restored to {database}"),
+        Accounts::Adopt(_) => outln!("the accounts stay as they are in {database}"),
+        Accounts::Later => outln!("accounts not restored; start the first node once with --adopt-database"),
+    }
+    if let Some(store) = &args.files {
+        outln!("set media.store to {store}");
+    }
+    if !choices.has_files && (source.has_blobs() || source.manifest().packs.is_none()) {
+        outln!(
+            "files not restored: set media.store to the store that has them. This cluster only reads it, until you run \
+             `throng adopt-files`"
+        );
+    }
+    let keys = if is_local { in_data_dir("keys") } else { "the keys directory of each node".to_owned() };
+    match choices.has_keys {
+        true => outln!("keys restored to {keys}"),
+        false => outln!(
+            "no keys restored: copy the old {KEY_FILE} to {keys}. Without it, a node creates a new key and refuses all \
+             tokens issued earlier"
+        ),
+    }
+    outln!(
+        "legal holds, erasures and `throng user retention` are as in the backup; those rules wait for an hour after the start"
+    );
+    match choices.keeps_webhooks {
+        true => outln!("incoming webhooks kept: those that were deleted after the backup work again"),
+        false => outln!("incoming webhooks have ended; create new ones, or restore with --keep-webhooks"),
+    }
+    match choices.keeps_logins {
+        true => outln!("logins kept: those that ended after the backup are valid again"),
+        false => outln!(
+            "all earlier tokens have ended; every gateway and every new node needs a copy of {} from {keys}",
+            not_before::FILE
+        ),
+    }
+}

@@ -1,0 +1,65 @@
+//! The database of a restored cluster.
+
+use std::io::{BufReader, Read};
+use std::path::Path;
+
+use anyhow::{Context, Result, anyhow, bail, ensure};
+use throng_database::transfer::{Import, Page};
+use throng_database::{Claim, Database, Owner, Right};
+use throng_ops::restore::{Accounts, Plan};
+use throng_wire::ClusterId;
+
+use super::history;
+
+/// Tries the database before the shards, which may take hours.
+pub(super) async fn check(database: &Database, plan: &Plan) -> Result<()> {
+    match (&plan.choices.accounts, database) {
+        (Accounts::None | Accounts::Later, _) => {}
+        (_, Database::None(_)) => {
+            bail!("it has no database for the accounts; give all nodes accounts.database")
+        }
+        (Accounts::Fill, _) => {
+            let advice =
+                "the accounts need an empty database, or --adopt-database for the one of the old cluster";
+            Import::begin(database).await.context(advice)?;
+        }
+        (Accounts::Adopt(old), _) => {
+            let owner =
+                Owner::of(database).await?.context("the database is empty; leave out --adopt-database")?;
+            let found = owner.history.cluster;
+            let is_related = found.to_string() == *old || found == ClusterId(plan.cluster);
+            ensure!(
+                is_related,
+                "the database belongs to cluster {found}, but the backup is of cluster {old}"
+            );
+        }
+    }
+    Ok(())
+}
+
+/// Gives the database to the new cluster, in one transaction. `dir` becomes the data directory.
+pub(super) async fn commit(database: &Database, plan: &Plan, dir: &Path, pages: impl Read) -> Result<()> {
+    match plan.choices.accounts {
+        Accounts::None | Accounts::Later => Ok(()),
+        Accounts::Adopt(_) => {
+            let claim = Claim::load(history(plan), dir, Right::Adopt)?;
+            claim.settle(database).await.map_err(|unfit| anyhow!(unfit.into_sentence()))
+        }
+        Accounts::Fill => fill(database, plan, BufReader::new(pages)).await,
+    }
+}
+
+async fn fill(database: &Database, plan: &Plan, mut pages: BufReader<impl Read>) -> Result<()> {
+    if Owner::of(database).await?.is_some_and(|owner| owner.history == history(plan)) {
+        return Ok(()); // the command was interrupted after this step
+    }
+    let mut import = Import::begin(database).await?;
+    while let Some(page) = Page::read(&mut pages)? {
+        let ends = page.has_logins() || (page.has_incoming_webhooks() && !plan.choices.keeps_webhooks);
+        if plan.choices.keeps_logins || !ends {
+            import.add(page).await?;
+        }
+    }
+    import.assign(&Owner::new(history(plan))?).await?;
+    Ok(import.commit().await?)
+}

@@ -1,0 +1,154 @@
+//! The object `OWNER`, which names the only cluster that may change a store. Any other cluster only reads.
+//!
+//! | The store has | A cluster | A restore |
+//! |---|---|---|
+//! | neither an owner nor files | takes it with the first write | takes it |
+//! | the mark of a restore that has not finished | only reads | takes it |
+//! | another owner, or files without one | only reads | is refused |
+
+use std::sync::{Mutex, MutexGuard, PoisonError};
+
+use object_store::ObjectStoreExt;
+use object_store::path::Path;
+use throng_wire::History;
+use tokio::time::{Instant, sleep, timeout};
+
+use crate::limits::{OWNER_CHECK_EVERY, OWNER_CHECK_FAILURES_MAX, OWNER_CHECK_LIFE};
+use crate::{Error, Media};
+
+/// Precedes the owner until its restore has finished.
+const RESTORING: &str = "an unfinished restore of ";
+
+/// Length of the owner in a message, in characters.
+const OWNER_CHARS_MAX: usize = 120;
+
+/// What this process knows about the owner.
+#[derive(Debug)]
+pub(crate) struct Ownership {
+    history: History,
+    seen: Mutex<Seen>,
+}
+
+#[derive(Debug, Default)]
+struct Seen {
+    /// When the store last named this cluster, unless it has named another one since.
+    own_at: Option<Instant>,
+    outage: Option<String>,
+}
+
+impl Ownership {
+    pub(crate) fn new(history: History) -> Self {
+        Self { history, seen: Mutex::default() }
+    }
+
+    fn seen(&self) -> MutexGuard<'_, Seen> {
+        self.seen.lock().unwrap_or_else(PoisonError::into_inner)
+    }
+}
+
+impl Media {
+    /// Reads the owner every few seconds, which also shows whether the store answers. It never returns.
+    pub async fn watch(&self) {
+        let mut failures = 0;
+        loop {
+            let checked = timeout(OWNER_CHECK_EVERY, self.is_own()).await;
+            let checked = checked.unwrap_or_else(|_| Err(Error::Store("the store does not answer".into())));
+            failures = if checked.is_ok() { 0 } else { failures + 1 };
+            let is_certain =
+                |error: &Error| matches!(error, Error::Foreign(_)) || failures > OWNER_CHECK_FAILURES_MAX;
+            let outage = checked.err().filter(is_certain).map(|error| error.to_string());
+            match (&outage, self.outage()) {
+                (Some(reason), None) => tracing::error!(reason, "no files can be stored"),
+                (None, Some(_)) => tracing::info!("files can be stored again"),
+                _ => {}
+            }
+            self.ownership.seen().outage = outage;
+            sleep(OWNER_CHECK_EVERY).await;
+        }
+    }
+
+    /// Returns why no files can be stored, according to [`Media::watch`].
+    pub fn outage(&self) -> Option<String> {
+        self.ownership.seen().outage.clone()
+    }
+
+    /// Makes this cluster the owner, and returns the previous one.
+    ///
+    /// # Errors
+    /// A failure of the store.
+    pub async fn adopt(&self) -> Result<Option<String>, Error> {
+        let previous = self.owner().await?;
+        self.store.objects.put(&self.owner_path(), self.own_name().into()).await?;
+        Ok(previous)
+    }
+
+    /// Reserves the store for [`Media::unpack`]. [`Media::adopt`] ends the restore.
+    ///
+    /// # Errors
+    /// [`Error::Foreign`] if it is in use, or a failure of the store.
+    pub async fn begin_restore(&self) -> Result<(), Error> {
+        match self.is_own().await {
+            Err(Error::Foreign(owner)) if owner.starts_with(RESTORING) => {}
+            checked => checked.map(drop)?,
+        }
+        let mark = format!("{RESTORING}{}", self.ownership.history);
+        self.store.objects.put(&self.owner_path(), mark.into()).await?;
+        Ok(())
+    }
+
+    /// Precedes every write. It usually needs no request, because [`Media::watch`] has just made one.
+    pub(crate) async fn check_writable(&self) -> Result<(), Error> {
+        let is_known = self.ownership.seen().own_at.is_some_and(|at| at.elapsed() < OWNER_CHECK_LIFE);
+        if is_known { Ok(()) } else { self.claim().await }
+    }
+
+    /// Asks the store whether this cluster owns it, and takes it if it is unused.
+    pub(crate) async fn claim(&self) -> Result<(), Error> {
+        if !self.is_own().await? {
+            self.store.create(&self.owner_path(), self.own_name().into()).await?;
+            self.is_own().await?; // another cluster may have been first
+        }
+        Ok(())
+    }
+
+    /// Returns false if the store is unused, and [`Error::Foreign`] if another cluster uses it.
+    async fn is_own(&self) -> Result<bool, Error> {
+        let asked = Instant::now();
+        let mut owner = self.owner().await?;
+        if owner.is_none() {
+            if !self.has_blobs().await? {
+                return Ok(false);
+            }
+            if self.ownership.seen().own_at.is_some() {
+                // Something else has deleted the object, such as a lifecycle rule.
+                self.store.create(&self.owner_path(), self.own_name().into()).await?;
+            }
+            owner = self.owner().await?; // the first upload may have come between the two requests
+        }
+        let owner = owner.unwrap_or_else(|| "an unknown cluster".to_owned());
+        let is_own = owner == self.own_name();
+        self.ownership.seen().own_at = is_own.then_some(asked);
+        if is_own { Ok(true) } else { Err(Error::Foreign(owner)) }
+    }
+
+    async fn owner(&self) -> Result<Option<String>, Error> {
+        let bytes = match self.store.objects.get(&self.owner_path()).await {
+            Err(object_store::Error::NotFound { .. }) => return Ok(None),
+            found => found?.bytes().await?,
+        };
+        Ok(Some(String::from_utf8_lossy(&bytes).trim().chars().take(OWNER_CHARS_MAX).collect()))
+    }
+
+    async fn has_blobs(&self) -> Result<bool, Error> {
+        let folders = self.store.objects.list_with_delimiter(Some(&self.store.root)).await?.common_prefixes;
+        Ok(folders.iter().filter_map(Path::filename).any(|tenant| tenant.parse::<u32>().is_ok()))
+    }
+
+    fn own_name(&self) -> String {
+        self.ownership.history.to_string()
+    }
+
+    fn owner_path(&self) -> Path {
+        self.store.root.clone().join("OWNER")
+    }
+}
