@@ -261,6 +261,15 @@ groups:
           summary: "The component {{ $labels.component }} fails or is slow on {{ $labels.instance }}."
           runbook: "runbook.md#throngcomponentfails"
 
+      - alert: ThrongBackupFailed
+        expr: throng_backup_failed == 1
+        for: 5m
+        labels:
+          severity: warning
+        annotations:
+          summary: "The last backup on {{ $labels.instance }} has failed or is incomplete."
+          runbook: "runbook.md#throngbackupfailed"
+
       - alert: ThrongBackupOld
         expr: time() - throng_backup_timestamp_seconds > 2 * 86400
         for: 5m

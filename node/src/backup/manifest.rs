@@ -26,6 +26,9 @@ use super::seal::SealedKeys;
 /// File name of the manifest.
 pub(crate) const MANIFEST: &str = "MANIFEST.json";
 
+/// An empty file in a backup that lacks files or a quorum. Pruning goes by it, because it may be unable to read an old manifest.
+pub(crate) const INCOMPLETE: &str = "INCOMPLETE";
+
 /// File name of the accounts.
 pub(crate) const ACCOUNTS: &str = "accounts.jsonl";
 
@@ -47,6 +50,10 @@ pub(crate) struct Manifest {
     pub(crate) created_ms: u64,
     /// Whether it has everything that was acknowledged before it began.
     pub(crate) is_current: bool,
+    /// The number of blobs that the rows name and the store had lost.
+    pub(crate) lost_files: usize,
+    /// Whether there are none, or the operator has accepted their loss.
+    pub(crate) is_complete: bool,
     /// The backup before this one, if this one is incremental.
     pub(crate) base: Option<Base>,
     /// The file of each shard. Invariant: there are `shards` of them.
@@ -138,6 +145,11 @@ impl Manifest {
         accounts.chain((0..).map(part_name).zip(&self.parts)).chain(packs).chain(lists)
     }
 
+    /// Returns the size of all files.
+    pub(crate) fn bytes(&self) -> u64 {
+        self.files().map(|(_, file)| file.bytes).sum()
+    }
+
     /// Returns the packs of a shard with their names.
     pub(crate) fn packs_of(&self, shard: u32) -> impl Iterator<Item = (String, &Checksum)> {
         let packs = self.packs.as_ref().and_then(|packs| packs.get(&shard));
@@ -155,6 +167,14 @@ impl fmt::Display for Manifest {
             self.epoch,
             timestamp(self.created_ms)
         )?;
+        if self.lost_files > 0 {
+            write!(
+                f,
+                ", {} files lost{}",
+                self.lost_files,
+                if self.is_complete { "" } else { " (INCOMPLETE)" }
+            )?;
+        }
         let parts = [
             (self.is_current, "a quorum"),
             (self.accounts.is_some(), "accounts"),
@@ -196,6 +216,8 @@ mod tests {
             epoch: 4,
             created_ms: 1_700_000_000_000,
             is_current: true,
+            lost_files: 0,
+            is_complete: true,
             parts: vec![Checksum { bytes: 77, sha256: "00".into() }],
             packs: Some([(0, vec![Checksum { bytes: 5, sha256: "01".into() }])].into()),
             base: None,

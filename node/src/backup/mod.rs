@@ -12,6 +12,7 @@
 mod blobs;
 mod bucket;
 mod delta;
+mod inspect;
 mod manifest;
 pub(crate) mod move_accounts;
 mod name;
@@ -38,13 +39,13 @@ use throng_ops::members::POLL_EVERY;
 use throng_runtime::{outln, unix_millis};
 use throng_wire::frame::Blob;
 
-use self::manifest::{ACCOUNTS, Base, Checksum, Manifest, list_name, pack_name, part_name};
+use self::manifest::{ACCOUNTS, Base, Checksum, INCOMPLETE, Manifest, list_name, pack_name, part_name};
 use self::name::Name;
 use self::nodes::Nodes;
 use self::seal::{SealedKeys, read_secret};
 use self::source::Source;
 use self::target::{CopyError, Target};
-use crate::cli::BackupArgs;
+use crate::cli::{BackupArgs, BackupCommand};
 use crate::error::Failure;
 use crate::operate::operator::Operator;
 
@@ -61,7 +62,16 @@ const SHARD_COPIES_MAX: usize = 4;
 ///
 /// # Errors
 /// [`Failure`] if any part cannot be fetched or written. The files that were written until then are removed.
+/// A backup that lacks only blobs fails too, but is kept.
 pub(crate) fn run(args: &BackupArgs) -> Result<(), Failure> {
+    match &args.command {
+        Some(BackupCommand::List { from }) => inspect::list(from),
+        Some(BackupCommand::Check { from, secret }) => inspect::check(from, secret.as_deref()),
+        None => back_up(args).inspect_err(|_| series::report_failure(args)),
+    }
+}
+
+fn back_up(args: &BackupArgs) -> Result<(), Failure> {
     if args.token_key.secret.is_none() && !args.token_key.without_token_key {
         return Err(Failure::Config(
             "use --secret FILE to include the keys, encrypted, or --without-token-key to leave them out; without \
@@ -75,7 +85,7 @@ pub(crate) fn run(args: &BackupArgs) -> Result<(), Failure> {
     }
     match args.series.keep {
         Some(keep) => series::run(args, keep),
-        None => Ok(write(args, connect(args)?, &args.out, None)?),
+        None => Ok(write(args, connect(args)?, args.out(), None)?),
     }
 }
 
@@ -84,10 +94,12 @@ fn connect(args: &BackupArgs) -> Result<(Nodes, Operator), Failure> {
     Ok((Nodes::find(addresses)?, operator))
 }
 
-/// Why a backup was not made.
+/// Why a backup has failed.
 enum Error {
     /// The backups before it cannot be used, but a full one may succeed.
     Base(Failure),
+    /// It was made and is kept, but lacks files.
+    Incomplete(Failure),
     Other(Failure),
 }
 
@@ -98,7 +110,7 @@ impl From<Failure> for Error {
 }
 
 impl From<Error> for Failure {
-    fn from((Error::Base(failure) | Error::Other(failure)): Error) -> Self {
+    fn from((Error::Base(failure) | Error::Incomplete(failure) | Error::Other(failure)): Error) -> Self {
         failure
     }
 }
@@ -124,13 +136,6 @@ fn write(
     let parts = (0..summary.shards).map(|shard| backup.shard(shard, &summary));
     let parts = parts.collect::<Result<Vec<_>, _>>()?;
     let Files { packs, lists, copied, missing } = std::mem::take(&mut backup.files);
-    if copied == 0 && missing > 0 {
-        return Err(Failure::Runtime(format!(
-            "no backup was made: the store of the node at {} has none of the {missing} files; check its media.store, or use \
-             --without-files",
-            backup.nodes.first()
-        )).into());
-    }
     let has_accounts = summary.has_accounts == Some(true) && !args.without_accounts;
     let (accounts, count) = has_accounts.then(|| backup.accounts()).transpose()?.unzip();
     let cluster = backup.nodes.cluster().to_owned();
@@ -148,6 +153,8 @@ fn write(
         epoch,
         created_ms,
         is_current,
+        lost_files: missing,
+        is_complete: missing <= args.accept_lost_files,
         base,
         parts,
         packs,
@@ -155,8 +162,19 @@ fn write(
         accounts,
         keys,
     };
+    if !manifest.is_complete || !is_current {
+        backup.target.write(INCOMPLETE, &[])?;
+    }
     backup.target.finish(&manifest)?;
     report(args, out, &manifest, count, (copied, missing));
+    if !manifest.is_complete {
+        return Err(Error::Incomplete(Failure::Runtime(format!(
+            "the backup is incomplete: the store of the node at {} lacks {missing} of {} files; check its media.store, and \
+             keep the earlier backups. If the files are lost for good, use --accept-lost-files {missing}",
+            backup.nodes.first(),
+            copied + missing
+        ))));
+    }
     Ok(())
 }
 
@@ -204,7 +222,7 @@ impl Backup<'_> {
         let mut asked = BTreeSet::new();
         let mut packed = BTreeSet::new();
         let mut copies = 0;
-        let (part, named) = loop {
+        let (part, named, last) = loop {
             let (part, named) = self.rows(number, summary.shards, &old)?;
             if self.args.without_files {
                 return Ok(part);
@@ -215,12 +233,13 @@ impl Backup<'_> {
             }
             copies += 1;
             if copies == SHARD_COPIES_MAX || new.iter().all(|blob| packed.contains(blob)) {
-                break (part, named);
+                break (part, named, new);
             }
         };
         let missing = named.difference(&known).filter(|blob| !packed.contains(blob)).count();
         self.files.copied += named.len() - missing;
-        self.files.missing += missing;
+        // Those that only the last copy names were sent and deleted within moments.
+        self.files.missing += missing - last.iter().filter(|blob| !packed.contains(blob)).count();
         if !packed.is_empty() {
             self.files
                 .lists
@@ -348,7 +367,7 @@ fn report(
     accounts: Option<u64>,
     (files, missing): (usize, usize),
 ) {
-    let bytes: u64 = manifest.files().map(|(_, file)| file.bytes).sum();
+    let bytes = manifest.bytes();
     let Manifest { shards, epoch, .. } = manifest;
     outln!("{shards} shards, {bytes} bytes, history epoch {epoch}: {out}");
     if !manifest.is_current {

@@ -7,7 +7,7 @@ use std::path::PathBuf;
 use throng_media::Location;
 
 use super::bucket::Bucket;
-use super::manifest::MANIFEST;
+use super::manifest::{INCOMPLETE, MANIFEST};
 use super::name::Name;
 use crate::error::Failure;
 
@@ -52,7 +52,7 @@ impl Repository {
     }
 
     /// Returns the last of these backups that has its manifest.
-    pub(super) fn last_complete<'a>(
+    pub(super) fn last_finished<'a>(
         &self,
         names: impl DoubleEndedIterator<Item = &'a Name>,
     ) -> io::Result<Option<&'a Name>> {
@@ -63,6 +63,11 @@ impl Repository {
             }
         }
         Ok(None)
+    }
+
+    /// Whether the store says for certain that a backup is not marked as incomplete.
+    pub(super) fn lacks_nothing(&self, name: &Name) -> bool {
+        self.size(&format!("{name}/{INCOMPLETE}")).is_err_and(|error| error.kind() == ErrorKind::NotFound)
     }
 
     /// The manifest goes first, so that what an interruption leaves is not taken for a backup.

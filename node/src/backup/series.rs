@@ -5,10 +5,11 @@
 //!   └──────────── deleted ───────────┘                ▲ now − keep
 //! ```
 //!
-//! A chain is deleted as a whole, when the full backup of the next one is older than `--keep`.
+//! A chain is deleted as a whole, when the full backup of a later one is complete and older than `--keep`.
 
 use std::fs::{self, File, TryLockError};
 use std::io;
+use std::os::unix::fs::PermissionsExt;
 use std::path::Path;
 use std::time::{Duration, Instant};
 
@@ -26,19 +27,16 @@ use crate::error::Failure;
 /// The longest pause after a backup has failed.
 const RETRY_MAX: Duration = Duration::from_secs(600);
 
+/// Lets the alert fire. The failure of the backup is printed, so one of this step is not.
+pub(super) fn report_failure(args: &BackupArgs) {
+    let Some(file) = &args.series.metrics_file else { return };
+    let before = fs::read_to_string(file).unwrap_or_default();
+    let success_s = before.split_whitespace().next_back().and_then(|seconds| seconds.parse().ok());
+    let _ = write_metrics(file, success_s.unwrap_or(0), true);
+}
+
 /// Adds one backup to the series, or with `--every` does so until the process is stopped.
 pub(super) fn run(args: &BackupArgs, keep: Duration) -> Result<(), Failure> {
-    repeat(args, keep).inspect_err(|_| report_no_backup(args))
-}
-
-/// Lets the alert fire if even the first backup fails. The failure itself is printed, so this one is not.
-fn report_no_backup(args: &BackupArgs) {
-    if let Some(file) = args.series.metrics_file.as_ref().filter(|file| !file.exists()) {
-        let _ = write_metrics(file, 0);
-    }
-}
-
-fn repeat(args: &BackupArgs, keep: Duration) -> Result<(), Failure> {
     let Some(every) = args.series.every else { return Series::open(args)?.add()?.finish(keep) };
     // A restart must not cause an additional backup.
     let mut pause = Series::open(args)?.age().map_or(Duration::ZERO, |age| every.saturating_sub(age));
@@ -46,20 +44,19 @@ fn repeat(args: &BackupArgs, keep: Duration) -> Result<(), Failure> {
         outln!("next backup in {} s", pause.as_secs());
         std::thread::sleep(pause);
         let began = Instant::now();
-        let added = Series::open(args).and_then(Series::add);
-        pause = match added {
-            Ok(series) => {
-                // The backup was made, so a store that refuses deletions must not get one at every retry.
-                series.finish(keep).unwrap_or_else(|failure| errln!("throng: {failure}"));
-                every.saturating_sub(began.elapsed())
-            }
-            Err(failure @ Failure::Config(_)) => return Err(failure),
-            Err(failure) => {
-                report_no_backup(args);
-                errln!("throng: {failure}");
-                every.min(RETRY_MAX)
-            }
+        let added = Series::open(args).map_err(Error::Other).and_then(Series::add);
+        // If a backup was made, neither lost files nor a store that refuses deletions must cause one at every retry.
+        let (outcome, is_made) = match added {
+            Ok(series) => (series.finish(keep), true),
+            Err(Error::Incomplete(failure)) => (Err(failure), true),
+            Err(Error::Other(failure @ Failure::Config(_))) => return Err(failure),
+            Err(Error::Base(failure) | Error::Other(failure)) => (Err(failure), false),
         };
+        if let Err(failure) = outcome {
+            report_failure(args);
+            errln!("throng: {failure}");
+        }
+        pause = if is_made { every.saturating_sub(began.elapsed()) } else { every.min(RETRY_MAX) };
     }
 }
 
@@ -75,14 +72,14 @@ struct Series<'a> {
 
 impl<'a> Series<'a> {
     fn open(args: &'a BackupArgs) -> Result<Self, Failure> {
-        let repository = Repository::new(&args.out)?;
-        let failed = |error| Failure::runtime(&args.out, error);
+        let repository = Repository::new(args.out())?;
+        let failed = |error| Failure::runtime(args.out(), error);
         let _lock =
             if let Repository::Folder(dir) = &repository { Some(lock(dir).map_err(failed)?) } else { None };
         if repository.size(MANIFEST).is_ok() {
             return Err(Failure::Config(format!(
                 "{} is a single backup; --keep needs another directory",
-                args.out
+                args.out()
             )));
         }
         Ok(Self {
@@ -96,11 +93,11 @@ impl<'a> Series<'a> {
 
     /// Returns the age of the newest backup, if it can be read.
     fn age(&self) -> Option<Duration> {
-        let newest = Source::at(&self.location(self.last_complete(|_| true).ok()??)).ok()?;
+        let newest = Source::at(&self.location(self.last_finished(|_| true).ok()??)).ok()?;
         unix_millis().checked_sub(newest.manifest().created_ms).map(Duration::from_millis)
     }
 
-    fn add(mut self) -> Result<Self, Failure> {
+    fn add(mut self) -> Result<Self, Error> {
         let (nodes, _) = connect(self.args)?;
         let history = nodes.history();
         let now = nodes.unix_ms;
@@ -110,14 +107,15 @@ impl<'a> Series<'a> {
             return Err(Failure::runtime(
                 self.location(newest),
                 "it is from the future; correct the clock, or delete it",
-            ));
+            )
+            .into());
         }
         // A node that has lost its disk may begin a new, empty cluster. Its backups must not displace the others.
         self.names.retain(|name| name.history == history);
         let has_full = self
-            .last_complete(|name| name.is_full && !name.is_before(self.ago(self.args.series.full_every)))?
+            .last_finished(|name| name.is_full && !name.is_before(self.ago(self.args.series.full_every)))?
             .is_some();
-        let base = self.last_complete(|_| has_full)?;
+        let base = self.last_finished(|_| has_full)?;
         match self.write(&Name::new(now, &history, base.is_none()), base) {
             Err(Error::Base(why)) => {
                 outln!("making a full backup: {why}");
@@ -136,9 +134,11 @@ impl<'a> Series<'a> {
 
     /// Deletes old backups, and reports the success.
     fn finish(self, keep: Duration) -> Result<(), Failure> {
-        self.prune(self.ago(keep))?;
+        if !self.args.without_quorum {
+            self.prune(self.ago(keep))?;
+        }
         let Some(file) = &self.args.series.metrics_file else { return Ok(()) };
-        write_metrics(file, self.began_ms)
+        write_metrics(file, self.began_ms / 1_000, false)
             .map_err(|error| Failure::runtime(format!("cannot write {}", file.display()), error))
     }
 
@@ -149,7 +149,10 @@ impl<'a> Series<'a> {
             return Err(Failure::runtime(nodes.first(), "another cluster has answered").into());
         }
         let written = write(self.args, (nodes, operator), &self.location(name), base.zip(chain.as_ref()));
-        written.inspect_err(|_| drop(self.repository.delete(name))) // what stays is deleted with its chain
+        if let Err(Error::Base(_) | Error::Other(_)) = written {
+            let _ = self.repository.delete(name); // what stays is deleted with its chain
+        }
+        written
     }
 
     /// Opens the chain that ends with a backup, if it can be continued.
@@ -163,7 +166,9 @@ impl<'a> Series<'a> {
 
     /// Deletes the chains that no restore to this time or a later one needs.
     fn prune(&self, oldest_ms: u64) -> Result<(), Failure> {
-        let Some(first) = self.last_complete(|name| name.is_full && name.is_before(oldest_ms))? else {
+        let suffices =
+            |name: &&Name| name.is_full && name.is_before(oldest_ms) && self.repository.lacks_nothing(name);
+        let Some(first) = self.last_finished(suffices)? else {
             return Ok(());
         };
         // From the newest, so that an interruption leaves no backup without its base.
@@ -177,9 +182,9 @@ impl<'a> Series<'a> {
         Ok(())
     }
 
-    fn last_complete(&self, is_wanted: impl Fn(&&Name) -> bool) -> Result<Option<&Name>, Failure> {
-        let found = self.repository.last_complete(self.names.iter().filter(is_wanted));
-        found.map_err(|error| Failure::runtime(&self.args.out, error))
+    fn last_finished(&self, is_wanted: impl Fn(&&Name) -> bool) -> Result<Option<&Name>, Failure> {
+        let found = self.repository.last_finished(self.names.iter().filter(is_wanted));
+        found.map_err(|error| Failure::runtime(self.args.out(), error))
     }
 
     fn ago(&self, time: Duration) -> u64 {
@@ -187,7 +192,7 @@ impl<'a> Series<'a> {
     }
 
     fn location(&self, name: &Name) -> Location {
-        self.args.out.join(&name.to_string())
+        self.args.out().join(&name.to_string())
     }
 }
 
@@ -202,10 +207,20 @@ fn lock(dir: &Path) -> io::Result<File> {
 }
 
 /// Replaces the file in one step, as the textfile collector of Prometheus's node exporter requires.
-fn write_metrics(file: &Path, began_ms: u64) -> io::Result<()> {
-    let name = "throng_backup_timestamp_seconds";
+fn write_metrics(file: &Path, success_s: u64, has_failed: bool) -> io::Result<()> {
+    let gauge =
+        |name, help, value: u64| format!("# HELP {name} {help}\n# TYPE {name} gauge\n{name} {value}\n");
+    let gauges = [
+        gauge("throng_backup_failed", "1 if the last backup has failed or is incomplete.", has_failed.into()),
+        gauge(
+            "throng_backup_timestamp_seconds",
+            "When the last successful backup began; 0 if there is none.",
+            success_s,
+        ),
+    ];
     let draft = file.with_added_extension("new");
-    let help = format!("# HELP {name} When the last successful backup began; 0 if there is none.");
-    fs::write(&draft, format!("{help}\n# TYPE {name} gauge\n{name} {}\n", began_ms / 1_000))?;
+    fs::write(&draft, gauges.concat())?;
+    // The node exporter runs as another user.
+    fs::set_permissions(&draft, PermissionsExt::from_mode(0o644))?;
     fs::rename(draft, file)
 }

@@ -44,12 +44,12 @@ impl Source {
             repository.backups().unwrap_or_default()
         };
         let failed = |error| Failure::runtime(location, error);
-        let Some(newest) = repository.last_complete(names.iter()).map_err(failed)? else {
+        let Some(newest) = repository.last_finished(names.iter()).map_err(failed)? else {
             return Self::at(location);
         };
         // The newest one may be that of a node which has started with an empty disk, or of a drill.
         let others = names.iter().filter(|name| name.history != newest.history);
-        if let Some(other) = repository.last_complete(others).map_err(failed)? {
+        if let Some(other) = repository.last_finished(others).map_err(failed)? {
             return Err(Failure::Runtime(format!(
                 "{location} has backups of several clusters or restores, such as {other} and {newest}; name the folder of \
                  one, which `throng backup list` helps to choose"
@@ -82,6 +82,23 @@ impl Source {
             chain.insert(0, base);
         }
         Ok(Self { chain })
+    }
+
+    /// Reads one manifest, without those that it needs.
+    pub(super) fn manifest_at(location: &Location) -> Result<Manifest, Failure> {
+        Ok(Stored::open(location.clone(), Repository::new(location)?.into(), String::new())?.manifest)
+    }
+
+    /// Checks that the backup lacks no more files than the operator accepts now, or has accepted when it was made.
+    pub(super) fn check_complete(&self, accepted: usize) -> Result<(), Failure> {
+        let Stored { location, manifest: Manifest { lost_files, is_complete, .. }, .. } = self.newest();
+        if *is_complete || *lost_files <= accepted {
+            return Ok(());
+        }
+        Err(Failure::Runtime(format!(
+            "{location} is incomplete: it lacks {lost_files} files; choose an earlier backup from `throng backup list`, or \
+             restore this one with --accept-lost-files {lost_files}"
+        )))
     }
 
     pub(super) fn manifest(&self) -> &Manifest {

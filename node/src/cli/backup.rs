@@ -3,20 +3,23 @@
 use std::net::SocketAddr;
 use std::path::PathBuf;
 
-use clap::Args;
+use clap::{Args, Subcommand};
 
 use super::address::ops_address;
 use super::{NodesArgs, series};
 
 /// Arguments of `throng backup`.
 #[derive(Clone, Debug, Args)]
+#[command(args_conflicts_with_subcommands = true, subcommand_negates_reqs = true)]
 pub(crate) struct BackupArgs {
+    #[command(subcommand)]
+    pub(crate) command: Option<BackupCommand>,
     /// The nodes. The first one names the others, and sends the files, the accounts and the keys.
     #[command(flatten)]
     pub(crate) nodes: NodesArgs,
     /// Directory for the backup, or `s3://BUCKET/PREFIX`. Without --keep, it must be empty or not exist yet.
-    #[arg(value_name = "DIR")]
-    pub(crate) out: throng_media::Location,
+    #[arg(value_name = "DIR", required = true)]
+    out: Option<throng_media::Location>,
     #[command(flatten)]
     pub(crate) series: series::SeriesArgs,
     /// What to do with the token key.
@@ -28,6 +31,9 @@ pub(crate) struct BackupArgs {
     /// Leave the files of messages and the photos out, for example because their store has its own backups.
     #[arg(long)]
     pub(crate) without_files: bool,
+    /// Count the backup as complete although the store has lost up to this many files for good.
+    #[arg(long, value_name = "N", default_value_t = 0)]
+    pub(crate) accept_lost_files: usize,
     /// Take each shard from its newest replica that answers, even if the majority is lost. Acknowledged messages may
     /// then be missing.
     #[arg(long)]
@@ -35,6 +41,32 @@ pub(crate) struct BackupArgs {
     /// Give up if a shard or the database is not available for this many seconds.
     #[arg(long, value_name = "SECONDS", default_value_t = 60)]
     pub(crate) timeout: u64,
+}
+
+impl BackupArgs {
+    pub(crate) fn out(&self) -> &throng_media::Location {
+        self.out.as_ref().expect("it is required without a subcommand")
+    }
+}
+
+/// The commands that read backups. They need no node.
+#[derive(Clone, Debug, Subcommand)]
+pub(crate) enum BackupCommand {
+    /// List the backups of a series, with their clusters, their times and what they lack.
+    List {
+        /// Directory of the series or of one backup, or `s3://BUCKET/PREFIX`.
+        #[arg(value_name = "DIR")]
+        from: throng_media::Location,
+    },
+    /// Read all that a restore would need. Fails if anything is damaged or missing.
+    Check {
+        /// Directory of the backup, or `s3://BUCKET/PREFIX`. That of a series stands for its newest backup.
+        #[arg(value_name = "DIR")]
+        from: throng_media::Location,
+        /// Also check that the secret in this file decrypts the keys.
+        #[arg(long, value_name = "FILE")]
+        secret: Option<PathBuf>,
+    },
 }
 
 /// Whether a backup includes the key that signs tokens. There is no default: without the key, every client needs a new
@@ -96,6 +128,9 @@ pub(crate) struct RestoreArgs {
     /// Do not restore the files, because the store has them. The new cluster only reads it until `throng adopt-files`.
     #[arg(long, conflicts_with = "files")]
     pub(crate) without_files: bool,
+    /// Restore an incomplete backup that lacks up to this many files.
+    #[arg(long, value_name = "N", default_value_t = 0)]
+    pub(crate) accept_lost_files: usize,
     /// Keep logins, tokens and push subscriptions. Those that ended after the backup become valid again.
     #[arg(long)]
     pub(crate) keep_logins: bool,

@@ -19,7 +19,7 @@ pub(crate) struct SeriesArgs {
     /// Keep running, and add a backup at this interval, such as 6h.
     #[arg(long, value_name = "TIME", value_parser = time, requires = "keep")]
     pub(crate) every: Option<Duration>,
-    /// Write the time of the last successful backup to this file, in the text format of Prometheus.
+    /// Write the time of the last successful backup, and whether the last one has failed, to this file, in the text format of Prometheus.
     #[arg(long, value_name = "FILE", requires = "keep")]
     pub(crate) metrics_file: Option<PathBuf>,
 }

@@ -33,21 +33,18 @@ fn a_backup_has_exactly_the_files_that_are_named_and_says_what_the_store_lacks()
     };
     let said = backup("whole", &[]);
     assert!(said.stdout.contains("3 files included; 1 others are missing"), "{}{}", said.stdout, said.stderr);
-    fs::remove_dir_all(old.join("media")).expect("removed");
-    assert_refused(&backup("refused", &[]), 1, &["has none of the 4 files", "--without-files"]);
+    assert_refused(&said, 1, &["is incomplete", "lacks 1 of 4 files", "--accept-lost-files 1"]);
+    assert_eq!(backup("accepted", &["--accept-lost-files=1"]).code, Some(0));
+    fs::rename(old.join("media"), old.join("unmounted")).expect("moved");
+    assert_refused(&backup("empty", &["--accept-lost-files=3"]), 1, &["lacks 4 of 4 files"]);
     assert!(backup("text", &["--without-files"]).stdout.contains("files not included"));
 
     let whole = old.join("whole");
     let data = new.path().join("node");
     let accounts = new.path().join("accounts.sqlite");
-    let said = rig::throng(&[
-        "restore",
-        path(&whole),
-        "--data-dir",
-        path(&data),
-        "--accounts-file",
-        path(&accounts),
-    ]);
+    let restore = ["restore", path(&whole), "--data-dir", path(&data), "--accounts-file", path(&accounts)];
+    assert_refused(&rig::throng(&restore), 1, &["is incomplete", "--accept-lost-files 1"]);
+    let said = rig::throng(&[&restore[..], &["--accept-lost-files=1"]].concat());
     assert!(said.stdout.contains("3 files restored"), "{}{}", said.stdout, said.stderr);
     let node = start(new.path(), "node", &[]);
     let [alice, bob] = ["alice", "bob"].map(|name| Person::log_in(&node, name));

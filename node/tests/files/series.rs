@@ -5,6 +5,7 @@ use std::path::{Path, PathBuf};
 use std::time::Duration;
 
 use serde_json::json;
+use throng_rig::clock::FakeClock;
 use throng_rig::process::Process;
 
 use super::{Chat, get, start};
@@ -124,6 +125,7 @@ fn a_damaged_chain_is_refused_and_the_next_backup_is_full() {
             1,
             &[&format!("{}", full.file_name().expect("named").display()), name],
         );
+        assert_refused(&rig::throng(&["backup", "check", path(&last)]), 1, &[name]);
         full = chat.back_up(&["--keep=1d"], "full");
     }
     // A backup that was killed has no manifest.
@@ -188,4 +190,39 @@ fn a_schedule_goes_on_after_a_failure_and_keeps_its_interval_after_a_restart() {
     drop(running);
     let _running = schedule("1d");
     rig::wait("it waits for most of a day", || content(&log).find("next backup in 8"));
+}
+
+#[test]
+fn neither_an_incomplete_backup_nor_a_wrong_clock_displaces_a_complete_one() {
+    let mut chat = Chat::with_shards("1");
+    let [blobs, aside, metrics] = ["media/0", "aside", "backup.prom"].map(|name| chat.dir.path().join(name));
+    let series = chat.series();
+    let inspect = |command| rig::throng(&["backup", command, path(&series)]);
+    let flags = ["--keep=1s", "--full-every=1s", "--metrics-file", path(&metrics)];
+    let age = || std::thread::sleep(Duration::from_millis(1_100));
+    chat.say("precious");
+    let complete = chat.back_up(&flags, "full");
+    let success = content(&metrics);
+    fs::rename(&blobs, &aside).expect("moved");
+    for _ in 0..2 {
+        age();
+        let said = chat.operate(&[&["backup", path(&series), "--without-token-key"], &flags[..]].concat());
+        assert_refused(&said, 1, &["lacks 1 of 1 files"]);
+    }
+    assert_eq!(content(&metrics), success.replace("\nthrong_backup_failed 0", "\nthrong_backup_failed 1"));
+    assert_eq!(inspect("list").stdout.matches("1 files lost (INCOMPLETE)").count(), 2);
+    assert_refused(&inspect("check"), 1, &["is incomplete"]);
+
+    fs::rename(&aside, &blobs).expect("moved back");
+    age();
+    chat.back_up(&flags, "full");
+    assert!(inspect("check").stdout.contains("1 shards, 2 accounts and 1 files are intact"));
+    assert!(complete.exists() && content(&metrics).contains("\nthrong_backup_failed 0"));
+
+    let clock = FakeClock::new().expect("compiled");
+    clock.set_error(400 * 86_400).expect("set");
+    let mut command = clock.install(rig::program());
+    command.args(["backup", path(&series), "--without-token-key", "--keep=30d", "--ops", &chat.node.ops()]);
+    assert_eq!(rig::run(command.arg("--data-dir").arg(chat.dir.path())).code, Some(0));
+    assert!(complete.exists());
 }

@@ -83,6 +83,8 @@ export async function series(s3) {
   }
   await node.kill();
   assert.equal(new Set((await s3.keys("series")).map((key) => key.split("/")[1])).size, 2);
+  assert.match(throng("backup", "list", `${s3.url}/series`).stdout, /-full\n +\d+ bytes.*\n.*-incremental\n +\d+ bytes/);
+  assert.match(throng("backup", "check", `${s3.url}/series`).stdout, /4 files are intact/);
   fs.mkdirSync(`${folder}/newest`);
   const restored = throng("restore", `${s3.url}/series`, "--data-dir", "newest/node", "--accounts-file", "newest/accounts.sqlite");
   assert.match(restored.stdout, /^4 files restored/m, restored.stderr);

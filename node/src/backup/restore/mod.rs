@@ -51,6 +51,9 @@ pub(crate) fn run(args: &RestoreArgs) -> Result<(), Failure> {
     let source = Source::open(&args.from)?;
     let manifest = source.manifest();
     outln!("restoring {manifest}");
+    if !args.without_files {
+        source.check_complete(args.accept_lost_files)?;
+    }
     source.check()?;
     let keys = keys(manifest, &args.token_key)?.unwrap_or_default();
     let (accounts, count) = open_accounts(&source)?.unzip();
@@ -110,7 +113,7 @@ pub(super) fn keys(manifest: &Manifest, args: &TokenKeyArgs) -> Result<Option<Ve
 }
 
 /// Returns the file of the accounts, and their number.
-fn open_accounts(source: &Source) -> Result<Option<(File, u64)>, Failure> {
+pub(super) fn open_accounts(source: &Source) -> Result<Option<(File, u64)>, Failure> {
     let Some(checksum) = &source.manifest().accounts else { return Ok(None) };
     let mut file = source.file(ACCOUNTS, checksum)?;
     let count = count_accounts(&file).map_err(|why| source.failure(ACCOUNTS, why))?;

@@ -3,7 +3,7 @@
 use std::path::{Path, PathBuf};
 use std::process::Command;
 
-use anyhow::{Context, Result};
+use anyhow::{Context, Result, ensure};
 use throng_rig::file::{self, Folder};
 use throng_rig::process::{Process, output_of};
 use throng_rig::server::Server;
@@ -13,8 +13,8 @@ use super::eventually;
 /// A fixed port is safe, because this run has a separate network namespace.
 pub(super) const ADDRESS: &str = "127.0.0.1:9100";
 
-/// The only metric that comes from a command instead of a node.
-pub(super) const METRIC: &str = "throng_backup_timestamp_seconds";
+/// The metrics that come from a command instead of a node.
+pub(super) const METRICS: [&str; 2] = ["throng_backup_timestamp_seconds", "throng_backup_failed"];
 
 pub(super) struct Backups {
     metrics: PathBuf,
@@ -33,6 +33,17 @@ impl Backups {
         exporter.args(["--log.level=warn", "--web.listen-address", ADDRESS, "--collector.disable-defaults"]);
         exporter.args(["--collector.textfile", "--collector.textfile.directory"]).arg(folder);
         Ok(Self { metrics, _exporter: Process::start_quiet(&mut exporter)? })
+    }
+
+    /// Runs a backup that finds no node.
+    pub(super) fn fail(&self, throng: &Path) -> Result<()> {
+        let mut backup = Command::new(throng);
+        backup.arg("backup").arg(self.metrics.with_file_name("series"));
+        backup
+            .args(["--ops=127.0.0.1:1", "--without-token-key", "--keep=1d", "--metrics-file"])
+            .arg(&self.metrics);
+        ensure!(output_of(&mut backup).is_err(), "a backup without a node has succeeded");
+        Ok(())
     }
 
     pub(super) fn backdate(&self, days: u64) -> Result<()> {

@@ -57,7 +57,7 @@ fn names_exist(text: &str, table: &str) -> Result<()> {
         base.is_some_and(|base| table.contains(&format!("| `{base}` | histogram |")))
     };
     let exists = |name: &str| {
-        name == super::backups::METRIC
+        super::backups::METRICS.contains(&name)
             || recorded.contains(name)
             || table.contains(&format!("| `{name}` |"))
             || is_series_of_histogram(name)

@@ -53,6 +53,7 @@ pub(super) fn cause_all(nodes: &mut Nodes<'_>) -> Result<Vec<Process>> {
     lasting.push(Process::start_quiet(&mut user(&["erase", "bob", "--yes"]))?);
     nodes.clock.set_error(7_200)?;
     nodes.backups.backdate(3)?;
+    nodes.backups.fail(&nodes.programs.throng)?;
     reload_unknown_setting(&nodes.three)?;
     damage_database(&nodes.slow)?;
     lasting.push(guess_passwords(&nodes.slow)?);

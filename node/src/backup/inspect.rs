@@ -1,0 +1,65 @@
+//! `throng backup list` and `throng backup check`.
+
+use std::path::Path;
+
+use throng_media::Location;
+use throng_runtime::outln;
+
+use super::manifest::{MANIFEST, part_name};
+use super::repository::Repository;
+use super::source::Source;
+use super::{blobs, restore, rows};
+use crate::cli::TokenKeyArgs;
+use crate::error::Failure;
+
+/// Prints what each backup has, according to its manifest.
+///
+/// # Errors
+/// [`Failure::Runtime`] if the place cannot be read or has no backup.
+pub(super) fn list(from: &Location) -> Result<(), Failure> {
+    let repository = Repository::new(from)?;
+    let names = repository.backups().map_err(|error| Failure::runtime(from, error))?;
+    let mut backups: Vec<_> = names.iter().map(|name| from.join(&name.to_string())).collect();
+    backups.extend(repository.size(MANIFEST).is_ok().then(|| from.clone()));
+    if backups.is_empty() {
+        return Err(Failure::Runtime(format!("{from} has no backups")));
+    }
+    for location in backups {
+        match Source::manifest_at(&location) {
+            Ok(manifest) => outln!("{location}\n    {} bytes, {manifest}", manifest.bytes()),
+            Err(reason) => outln!("{location}\n    UNUSABLE: {reason}"),
+        }
+    }
+    Ok(())
+}
+
+/// Reads a backup with the earlier ones that it needs, as a restore would.
+///
+/// # Errors
+/// [`Failure`] with the first part that is damaged or missing.
+pub(super) fn check(from: &Location, secret: Option<&Path>) -> Result<(), Failure> {
+    let source = Source::open(from)?;
+    let manifest = source.manifest();
+    outln!("checking {manifest}");
+    source.check()?;
+    let keys =
+        restore::keys(manifest, &TokenKeyArgs { secret: secret.map(Into::into), without_token_key: true })?;
+    let accounts = restore::open_accounts(&source)?.map_or(0, |(_, count)| count);
+    let mut files = 0;
+    for shard in 0..manifest.shards {
+        let read = rows::read(&source.rows(shard)?, (shard, manifest.shards), |_| Ok(()));
+        let (_, mut named) = read.map_err(|why| source.failure(&part_name(shard), why))?;
+        for (pack, name) in source.packs(shard) {
+            let packed = blobs::list(&pack?).map_err(|why| source.failure(&name, why))?;
+            files += packed.iter().filter(|blob| named.remove(blob)).count();
+        }
+    }
+    source.check_complete(0)?;
+    outln!("{} shards, {accounts} accounts and {files} files are intact", manifest.shards);
+    match keys {
+        Some(_) => outln!("the secret decrypts the keys"),
+        None if manifest.keys.is_some() => outln!("the keys were not checked: that needs --secret"),
+        None => {}
+    }
+    Ok(())
+}
