@@ -12,7 +12,7 @@
 //!                     description      the answer to the upload, which is finished once this exists
 //! ```
 //!
-//! The store is the only state, so any process that has it can continue any upload. No file is held in memory as a whole.
+//! The store is the only state, so any process that has it can continue any upload. Only small files are held in memory as a whole.
 
 pub mod backup;
 mod blobs;

@@ -76,3 +76,6 @@ pub const OWNER_CHECK_LIFE: Duration = Duration::from_secs(15);
 
 /// Checks in a row that may fail before the store counts as down.
 pub const OWNER_CHECK_FAILURES_MAX: u64 = 2;
+
+/// Size up to which an upload in one request is stored from memory, in bytes. One in parts holds as much.
+pub const WHOLE_BYTES_MAX: u64 = 2 * SYNC_BYTES as u64;

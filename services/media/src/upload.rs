@@ -89,18 +89,34 @@ impl Media {
         self.tidy(upload.blob).await?.ok_or_else(|| made.err().unwrap_or(Error::NotFound))
     }
 
+    /// Makes the blob of a small upload that arrives in one request and is never continued. It is held in memory, and so
+    /// needs no parts, no seal and no description.
+    ///
+    /// # Errors
+    /// Those of [`Media::append`] and [`Media::finish`].
+    pub async fn store_whole(&self, upload: &Upload, bytes: Bytes) -> Result<File, Error> {
+        let blob = upload.blob;
+        self.check_writable().await?;
+        let (mut file, is_photo) = describe(upload, &bytes[..bytes.len().min(SNIFFED_BYTES as usize)]);
+        let chunks = || stream::iter([Ok(bytes.clone())]).boxed();
+        let written = if is_photo {
+            self.convert(blob, chunks, &mut file).await
+        } else {
+            let original = self.path(blob, Variant::Original);
+            self.store.write(&original, &self.prefix(blob), Blocks::new(chunks())).await.map(drop)
+        };
+        self.check_begun(blob).await.and(written).map(|()| file)
+    }
+
     async fn make_file(&self, upload: &Upload) -> Result<(), Error> {
         let blob = upload.blob;
         let chain = self.seal(upload).await?;
         let first =
             Blocks::new(self.read_parts(blob, &chain, SNIFFED_BYTES)).next(SNIFFED_BYTES as usize).await?;
-        let media_type = sniff(&Bytes::from(first));
-        let name = upload.name.clone();
-        let mut file =
-            File { name, media_type: Some(media_type.into()), size: Some(upload.size), ..File::default() };
+        let (mut file, is_photo) = describe(upload, &Bytes::from(first));
         let bytes = || self.read_parts(blob, &chain, u64::MAX);
         let original = self.path(blob, Variant::Original);
-        if !upload.as_file && PHOTO_TYPES.contains(&media_type) && upload.size <= PHOTO_BYTES_MAX {
+        if is_photo {
             self.convert(blob, bytes, &mut file).await?;
         } else if let Some(whole) = chain.first().filter(|part| part.size == upload.size) {
             self.store.objects.copy(&self.parts_prefix(blob).join(whole.name.as_str()), &original).await?;
@@ -173,6 +189,16 @@ impl Media {
     pub(crate) fn parts_prefix(&self, blob: Blob) -> Path {
         self.prefix(blob).join("parts")
     }
+}
+
+/// Describes an upload by its first bytes, and returns whether it is converted as a photo.
+fn describe(upload: &Upload, first: &[u8]) -> (File, bool) {
+    let Upload { blob, size, as_file, .. } = *upload;
+    let media_type = sniff(first);
+    let name = upload.name.clone();
+    let file =
+        File { id: blob.id, name, media_type: Some(media_type.into()), size: Some(size), ..File::default() };
+    (file, !as_file && PHOTO_TYPES.contains(&media_type) && size <= PHOTO_BYTES_MAX)
 }
 
 /// Fails a stream that has more than `room` bytes.

@@ -93,6 +93,25 @@ export async function series(s3) {
   await again.node.kill();
 }
 
+export async function requests(s3) {
+  let sent = "";
+  const server = net.createServer((client) => {
+    client.on("data", (bytes) => (sent += bytes.toString("latin1")));
+    client.on("error", () => {}).pipe(net.connect(s3.port, "127.0.0.1")).on("error", () => {}).pipe(client);
+  });
+  const node = await Node.start("few", "node", `store = "http://127.0.0.1:${await listen(server)}/chat/few"`, "--shards", "1");
+  const user = await User.start(node);
+  const methodsFor = async (bytes) => {
+    sent = "";
+    await user.send(await user.ask("POST", `${user.chat}/files`, bytes));
+    return sent.match(/[A-Z]+(?= \S+ HTTP\/1.1\r\n)/g);
+  };
+  // The first upload also takes the store, and its owner is read every five seconds.
+  await eventually(async () => assert.deepEqual(await methodsFor(Buffer.alloc(1_000)), ["PUT", "PUT", "HEAD"]));
+  await eventually(async () => assert.deepEqual(await methodsFor(PHOTO), ["PUT", "PUT", "PUT", "HEAD"]));
+  await node.kill();
+}
+
 export async function outage(s3) {
   let isDown = true;
   const server = net.createServer((client) => {

@@ -71,8 +71,7 @@ impl Caller {
         let writing = Writing::begin(self).await?;
         let upload = self.begin_upload(owner, bytes.len() as u64, Wishes::default()).await?;
         let stored = async {
-            self.append(&upload, 0, bytes.into()).await?;
-            if !self.finish_upload(&upload, &writing).await?.is_photo() {
+            if !self.store_upload(&upload, bytes.into(), &writing).await?.is_photo() {
                 return Err(Problem::new(Code::UNSUPPORTED, "A photo is a JPEG, PNG, GIF or WebP."));
             }
             self.app

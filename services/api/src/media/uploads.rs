@@ -4,11 +4,12 @@ use std::time::Duration;
 
 use axum::body::{Body, Bytes, HttpBody};
 use axum::http::StatusCode;
-use futures_util::{Stream, StreamExt, stream};
+use futures_util::{Stream, StreamExt, TryStreamExt, stream};
 use serde::Deserialize;
+use throng_media::limits::WHOLE_BYTES_MAX;
 use throng_media::{Error, Upload, file_name};
 use throng_wire::frame::{AddBlob, CheckBlob, ReleaseBlob};
-use throng_wire::{BlobId, ChannelId, Code};
+use throng_wire::{BlobId, ChannelId, Code, attributes};
 use tokio::time::{Instant, timeout_at};
 use tracing::Instrument;
 
@@ -63,13 +64,7 @@ pub(crate) async fn upload(
     let writing = Writing::begin(&caller).await?;
     finish(async move {
         let upload = caller.begin_upload(channel, size, wishes).await?;
-        let stored = async {
-            if caller.append(&upload, 0, body).await? < size {
-                return Err(busy("The file came too slowly. Try again, or use a resumable upload."));
-            }
-            caller.finish_upload(&upload, &writing).await
-        };
-        let stored = stored.await;
+        let stored = caller.store_upload(&upload, body, &writing).await;
         if stored.is_err() {
             let _ = caller.release(channel, upload.blob.id).await; // otherwise it expires
         }
@@ -136,6 +131,27 @@ impl Caller {
         Ok(upload)
     }
 
+    /// Stores and finishes an upload whose bytes are all in one body.
+    pub(super) async fn store_upload(
+        &self,
+        upload: &Upload,
+        body: Body,
+        writing: &Writing,
+    ) -> Result<File, Problem> {
+        let too_slow = || Err(busy("The file came too slowly. Try again, or use a resumable upload."));
+        if upload.size > WHOLE_BYTES_MAX {
+            let is_whole = self.append(upload, 0, body).await? == upload.size;
+            return if is_whole { self.finish_upload(upload, writing).await } else { too_slow() };
+        }
+        // The size is the length of the body, so there are no more bytes than that.
+        let bytes = self.read(body).map_ok(Vec::from).try_concat().await;
+        let bytes = bytes.map_err(|error| self.app.problem_of(error))?;
+        if bytes.len() as u64 != upload.size {
+            return too_slow();
+        }
+        self.finish_with(upload, writing, self.app.files()?.media.store_whole(upload, bytes.into())).await
+    }
+
     /// Stores what arrives of a body, and returns the new offset.
     pub(super) async fn append(&self, upload: &Upload, offset: u64, body: Body) -> Result<u64, Problem> {
         let appended = self.app.files()?.media.append(upload, offset, self.read(body)).await;
@@ -180,9 +196,18 @@ impl Caller {
     }
 
     pub(super) async fn finish_upload(&self, upload: &Upload, writing: &Writing) -> Result<File, Problem> {
+        self.finish_with(upload, writing, self.app.files()?.media.finish(upload)).await
+    }
+
+    async fn finish_with(
+        &self,
+        upload: &Upload,
+        writing: &Writing,
+        make_blob: impl Future<Output = Result<attributes::File, Error>>,
+    ) -> Result<File, Problem> {
         let _turn = writing.turn.lock().await;
         let span = tracing::info_span!("upload", tenant = self.bearer.tenant.0, user = %self.bearer.user);
-        let finished = self.app.files()?.media.finish(upload).instrument(span).await;
+        let finished = make_blob.instrument(span).await;
         if matches!(finished, Err(Error::BadPhoto(_))) {
             // Otherwise, it could be decoded again and again without charge.
             let _ = self.release(upload.blob.channel, upload.blob.id).await;
