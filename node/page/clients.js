@@ -1,17 +1,28 @@
 /** For whom? The clients that waited longest, and the connections that were closed. */
 
 import { UNKNOWN, count, counted, exactClock, figure, inBytes, marked, msFigure, noRows } from "./figures.js";
+import { quantile, sum } from "./histogram.js";
 import { html, put } from "./markup.js";
 import { mainLeader } from "./samples.js";
 import { MESSAGE } from "./stages.js";
 
 const CLOSED_SHOWN = 5;
+const SERVICES = [
+  ["http", "HTTP"],
+  ["login", "Logins"],
+  ["search", "Search"],
+  ["sql", "Database"],
+  ["object_store", "Store of files"],
+  ["push", "Push"],
+];
 
 export function drawClients(model) {
   const { clients, closes, closed } = model.data;
   const { code } = model;
   put("who-answer", answer(model));
   put("clients", clients.length ? clients.map((client) => clientRow(model, client)) : noRows("None was sampled.", 5));
+  put("services-period", model.periodText);
+  put("services", SERVICES.map((service) => serviceRow(model, service)));
   put("closes", closes.length ? closes.map((close) => closeRow(close, code)) : noRows("None in the last hour.", 3));
   const last = closed.filter((close) => (code ? close.code === code : close.code !== "normal")).slice(0, CLOSED_SHOWN);
   put("closed-title", code ? `Last closed: ${code}` : "Last closed, other than normal");
@@ -39,6 +50,14 @@ function clientRow({ data }, { user, node, ours_ms: ours, unread_ms: unread, que
   const behind = msFigure(unread || null, "how long its network or device left data unread", "clients.unread_ms");
   return html`<tr><th>${user}</th><td>${node}</td><td>${marked(isLate, waited)}</td><td>${behind}</td>
     <td class="more">${figure(...inBytes(queued), "waiting for the client to read", "clients.queued_bytes")}</td></tr>`;
+}
+
+function serviceRow(model, [key, name]) {
+  const histogram = model.histogram(key);
+  const metric = `throng_${key}_seconds`;
+  const time = (q) => msFigure(quantile(histogram, q), `${100 * q} % of these requests were faster`, metric);
+  return html`<tr><th>${name}</th><td>${figure(count(sum(histogram)), "", "requests of all nodes", metric)}</td>
+    <td>${time(0.5)}</td><td>${time(0.99)}</td></tr>`;
 }
 
 function closeRow({ code, number, count: closes, yesterday }, chosen) {

@@ -10,6 +10,7 @@
 //! **Memory.** A histogram takes [`HISTOGRAM_BYTES`] and exists from its first value on. A thread records at most ten
 //! quantities, and each exists twice: in the recorder and in the total.
 
+pub mod services;
 mod stages;
 
 use std::collections::BTreeMap;

@@ -15,6 +15,7 @@ mod append;
 pub mod audit;
 pub mod calendar;
 mod events;
+mod health;
 mod http;
 pub mod interval_log;
 pub mod metrics;

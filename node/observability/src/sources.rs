@@ -15,7 +15,7 @@ use throng_ops::scrub::ScrubView;
 use throng_ops::search::SearchView;
 use throng_ops::status::{DatabaseView, GatewayView, LOST};
 use throng_router::RouterHandle;
-use throng_runtime::latency::Latencies;
+use throng_runtime::latency::{Latencies, services};
 use throng_runtime::tls::PeerTls;
 use throng_storage::LogReader;
 use throng_wire::ShardId;
@@ -209,10 +209,10 @@ impl Sources {
         self.http.as_ref()?.database()
     }
 
-    /// Returns the histograms of all loops.
+    /// Returns the histograms of all loops and of the services.
     pub(crate) fn latencies(&self) -> impl Iterator<Item = &Latencies> {
         let of_gateways = self.loops.iter().map(|handle| &handle.stats().latencies);
-        of_gateways.chain(self.router.iter().map(RouterHandle::latencies))
+        of_gateways.chain(self.router.iter().map(RouterHandle::latencies)).chain([services::latencies()])
     }
 }
 

@@ -167,7 +167,7 @@ impl Sources {
             block_cache,
             database: self.database(),
             database_id: self.claim.id(),
-            health: self.program.health(),
+            health: self.health(),
             confirmed_unix_ms: throng_runtime::confirmed_unix_millis(),
         }
     }

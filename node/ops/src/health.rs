@@ -12,7 +12,13 @@ pub type Health = BTreeMap<Component, Option<String>>;
 #[serde(rename_all = "snake_case")]
 pub enum Component {
     Clock,
+    Merges,
+    Database,
     Files,
+    Search,
+    Push,
+    Logins,
+    Http,
     /// One that only a newer program has.
     #[serde(other)]
     Other,
@@ -32,7 +38,13 @@ impl Component {
     fn words(self) -> (&'static str, &'static str) {
         match self {
             Self::Clock => ("clock", "The clock is not trusted"),
+            Self::Merges => ("merges", "RocksDB holds up writes"),
+            Self::Database => ("database", "The database of accounts is slow"),
             Self::Files => ("files", "The store of files fails or is slow"),
+            Self::Search => ("search", "Search fails, is slow or is behind"),
+            Self::Push => ("push", "Push notifications fail or are slow"),
+            Self::Logins => ("logins", "Logins fail or are slow"),
+            Self::Http => ("http", "HTTP requests fail or are slow"),
             Self::Other => ("other", "A component fails"),
         }
     }

@@ -22,6 +22,7 @@ use throng_observability::status::router_status;
 use throng_observability::{Probes, Refusals, Sources, notes, probes, traces};
 use throng_ops::ready::Ready;
 use throng_router::{RouterStatus, ShardStatus};
+use throng_runtime::latency::services;
 use throng_runtime::tls::PeerTls;
 use throng_runtime::{Backend, ListenOptions, listen, noteln, raise_nofile_limit};
 use throng_tokens::{KEY_FILE, Tokens};
@@ -95,6 +96,9 @@ pub(crate) fn run(args: &ServeArgs, chat_app: StaticFiles) -> Result<(), Failure
     let (given, file) = loaded?;
     let mut config = Config::resolve(args, file)?;
     logging::set_level(&config.log_level);
+    if !config.latency.is_recorded {
+        services::latencies().switch_off();
+    }
     environment::near_misses().iter().for_each(|sentence| tracing::warn!("{sentence}"));
     let runtime = tokio::runtime::Builder::new_current_thread()
         .enable_all()
@@ -536,7 +540,8 @@ fn start_interval_log(
 ) -> Result<Option<IntervalLog>, Failure> {
     let of_gateways =
         gateways.into_iter().flat_map(GatewayRole::handles).map(|it| it.stats().latencies.clone());
-    let latencies = of_gateways.chain(router.map(|it| it.handle().latencies().clone())).collect();
+    let of_router = router.map(|it| it.handle().latencies().clone());
+    let latencies = of_gateways.chain(of_router).chain([services::latencies().clone()]).collect();
     let log = config.latency.log.as_ref().map(|log| IntervalLog::start(log, latencies, started));
     log.transpose().map_err(|e| Failure::runtime("cannot start the thread for latency.log_dir", e))
 }

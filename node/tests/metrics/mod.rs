@@ -80,3 +80,22 @@ fn a_client_that_asks_for_protobuf_receives_it() {
     let answer = answer.body;
     assert!(answer.contains("\n\u{15}throng_messages_total"), "field 1 with 21 bytes: {answer}");
 }
+
+#[test]
+fn requests_are_timed_by_route_and_those_that_the_client_prolongs_are_not() {
+    let dir = tempfile::tempdir().expect("a directory");
+    let node = Node::start(dir.path(), &["--shards=1"]);
+    let [_signed_up, mut ann] = [(); 2].map(|()| crate::channels::Person::log_in(&node, "ann"));
+    let events = ann.open_group() + "/events";
+    let head = ann.get(&events)["head"].take();
+    ann.get("/v1/search?q=word");
+    let count = || node.metric(r#"throng_http_seconds_count{route="GET /v1/channels/{channel}/events"}"#);
+    let before = count().expect("the route has a histogram");
+    assert!(ann.ask("GET", &format!("{events}?after={head}&wait=1"), None).0 < 300);
+    assert_eq!(rig::get(&node.websocket(), &events).status, 401);
+    assert_eq!(count().expect("it stays"), before);
+    for name in ["http", "login", "search", "sql", "object_store"] {
+        rig::wait(name, || node.latency_log().find(&format!("Tag={name}.service,")));
+        assert!(node.metrics().contains(&format!("\nthrong_{name}_seconds_count")), "{name}");
+    }
+}

@@ -8,6 +8,7 @@ use object_store::path::Path;
 use throng_wire::frame::Blob;
 
 use crate::names::{UNKNOWN_TYPE, disposition, served_type};
+use crate::store::timed;
 use crate::{Error, Grant, Media, Object, Variant};
 
 impl Media {
@@ -83,7 +84,7 @@ impl Media {
     }
 
     pub(crate) async fn mark_begun(&self, blob: Blob) -> Result<(), Error> {
-        self.store.objects.put(&self.marker(blob), Bytes::new().into()).await?;
+        timed(self.store.objects.put(&self.marker(blob), Bytes::new().into())).await?;
         Ok(())
     }
 

@@ -11,9 +11,10 @@ use std::sync::{Mutex, MutexGuard, PoisonError};
 use object_store::ObjectStoreExt;
 use object_store::path::Path;
 use throng_wire::History;
-use tokio::time::{Instant, sleep, timeout};
+use tokio::time::{Instant, sleep_until, timeout_at};
 
 use crate::limits::{OWNER_CHECK_EVERY, OWNER_CHECK_FAILURES_MAX, OWNER_CHECK_LIFE};
+use crate::store::timed;
 use crate::{Error, Media};
 
 /// Precedes the owner until its restore has finished.
@@ -33,6 +34,7 @@ pub(crate) struct Ownership {
 struct Seen {
     /// When the store last named this cluster, unless it has named another one since.
     own_at: Option<Instant>,
+    has_write_failed: bool,
     outage: Option<String>,
 }
 
@@ -51,7 +53,8 @@ impl Media {
     pub async fn watch(&self) {
         let mut failures = 0;
         loop {
-            let checked = timeout(OWNER_CHECK_EVERY, self.is_own()).await;
+            let next = Instant::now() + OWNER_CHECK_EVERY;
+            let checked = timeout_at(next, self.probe()).await;
             let checked = checked.unwrap_or_else(|_| Err(Error::Store("the store does not answer".into())));
             failures = if checked.is_ok() { 0 } else { failures + 1 };
             let is_certain =
@@ -63,8 +66,26 @@ impl Media {
                 _ => {}
             }
             self.ownership.seen().outage = outage;
-            sleep(OWNER_CHECK_EVERY).await;
+            sleep_until(next).await;
         }
+    }
+
+    /// A store that is full, or whose credentials only read, still answers for its owner. After an upload has failed, the
+    /// probe therefore writes too, until that succeeds.
+    async fn probe(&self) -> Result<(), Error> {
+        self.is_own().await?;
+        if self.ownership.seen().has_write_failed {
+            let probe = self.store.root.clone().join("PROBE");
+            self.store.objects.put(&probe, "probe".into()).await?;
+            self.ownership.seen().has_write_failed = false;
+            let _ = self.store.objects.delete(&probe).await; // another process may have been first
+        }
+        Ok(())
+    }
+
+    /// Tells [`Media::watch`] that a request to the store has failed.
+    pub fn note_failure(&self) {
+        self.ownership.seen().has_write_failed = true;
     }
 
     /// Returns why no files can be stored, according to [`Media::watch`].
@@ -132,7 +153,7 @@ impl Media {
     }
 
     async fn owner(&self) -> Result<Option<String>, Error> {
-        let bytes = match self.store.objects.get(&self.owner_path()).await {
+        let bytes = match timed(self.store.objects.get(&self.owner_path())).await {
             Err(object_store::Error::NotFound { .. }) => return Ok(None),
             found => found?.bytes().await?,
         };

@@ -2,6 +2,7 @@
 
 use std::ops::Range;
 use std::sync::Arc;
+use std::time::Instant;
 
 use bytes::Bytes;
 use futures_util::stream::BoxStream;
@@ -9,6 +10,7 @@ use futures_util::{Stream, StreamExt, TryStreamExt, stream};
 use object_store::local::LocalFileSystem;
 use object_store::path::Path;
 use object_store::{GetOptions, ObjectStore, ObjectStoreExt, PutMode};
+use throng_runtime::latency::{Stage, services};
 
 use crate::blocks::Blocks;
 use crate::bucket::Bucket;
@@ -71,7 +73,7 @@ impl Store {
     }
 
     pub(crate) async fn open(&self, path: Path) -> Result<Object, Error> {
-        let size = self.objects.head(&path).await?.size;
+        let size = timed(self.objects.head(&path)).await?.size;
         Ok(self.object(path, size))
     }
 
@@ -126,6 +128,17 @@ impl Store {
             Kind::Bucket(bucket) => bucket.delete_all(prefix).await,
         }
     }
+}
+
+/// Records the time of a request that does not depend on the size of a file.
+pub(crate) async fn timed<T>(
+    request: impl Future<Output = object_store::Result<T>>,
+) -> object_store::Result<T> {
+    let began = Instant::now();
+    let answer = request.await;
+    let has_failed = !matches!(answer, Ok(_) | Err(object_store::Error::NotFound { .. }));
+    services::record(Stage::ObjectStore, began, has_failed);
+    answer
 }
 
 /// Returns a new name that begins with a label and a hyphen.

@@ -13,6 +13,7 @@ use throng_push_core::limits::REQUESTS_MAX;
 use throng_push_core::{Counters, Outcome, Output, Request, Sender};
 use throng_runtime::Clock;
 use throng_runtime::follow::Hop;
+use throng_runtime::latency::{Stage, services};
 use throng_wire::push::{PushNotice, PushReport};
 use tokio::sync::{mpsc, watch};
 use tokio::time::sleep;
@@ -175,6 +176,7 @@ fn begin(
         let began = Instant::now();
         let message = (request.key.channel, request.seq);
         let (outcome, connection) = client.send(&request, connection).await;
+        services::record(Stage::Push, began, matches!(outcome, Outcome::Failed(_)));
         if let Some(followed) =
             client.options.followed.as_ref().filter(|it| !request.is_removal && it.contains(message))
         {

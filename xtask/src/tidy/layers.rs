@@ -44,7 +44,7 @@ const LAYERS: &[(&str, &[&str])] = &[
         "throng-client",
         &["throng-base", "throng-wire", "throng-ws", "throng-runtime", "throng-client-core", "throng-mls"],
     ),
-    ("throng-media", &["throng-wire"]),
+    ("throng-media", &["throng-wire", "throng-runtime"]),
     ("throng-photo", &[]),
     ("throng-outbound", &[]),
     ("throng-database", &["throng-wire", "throng-runtime", "throng-api-core"]),

@@ -21,6 +21,12 @@ pub enum Stage {
     ReadMemory,
     ReadCache,
     ReadDisk,
+    Http,
+    Login,
+    Search,
+    Sql,
+    ObjectStore,
+    Push,
 }
 
 impl Stage {
@@ -56,6 +62,8 @@ pub enum ThreadKind {
     Router,
     /// The log thread.
     Log,
+    /// Any thread of the services next to the loops, such as HTTP and push.
+    Service,
 }
 
 impl ThreadKind {
@@ -66,6 +74,7 @@ impl ThreadKind {
             Self::Quic => "quic",
             Self::Router => "router",
             Self::Log => "log",
+            Self::Service => "service",
         }
     }
 }
@@ -96,7 +105,7 @@ const fn time(stage: Stage, name: &'static str, meaning: &'static str) -> StageI
 }
 
 /// All quantities: first the stages of a message in their order, then the ones that explain them.
-pub const STAGES: [StageInfo; 18] = [
+pub const STAGES: [StageInfo; 24] = [
     time(Stage::Decode, "decode", "From reading a client's message until it is passed to a router."),
     time(
         Stage::Link,
@@ -164,4 +173,22 @@ pub const STAGES: [StageInfo; 18] = [
         "read_disk",
         "Reading a page of history for which the state store had to read a file.",
     ),
+    time(
+        Stage::Http,
+        "http",
+        "Answering an HTTP request, until the head of the response. Refusals, uploads and waiting polls are left out.",
+    ),
+    time(Stage::Login, "login", "Answering a login with a password, including the wait for its hash."),
+    time(Stage::Search, "search", "Answering a search for messages, from all shards."),
+    time(
+        Stage::Sql,
+        "sql",
+        "One statement to the database of accounts, including the wait for a connection.",
+    ),
+    time(
+        Stage::ObjectStore,
+        "object_store",
+        "One request to the store of files that carries none of a file's bytes.",
+    ),
+    time(Stage::Push, "push", "One request to a push service."),
 ];

@@ -15,6 +15,7 @@ mod latency;
 mod metric;
 mod scrape;
 mod search;
+mod services;
 mod table;
 
 use std::sync::Arc;

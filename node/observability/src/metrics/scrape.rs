@@ -5,7 +5,7 @@ use std::sync::atomic::Ordering;
 
 use throng_ops::status::{RouterView, Status};
 use throng_ops::store_view::StoreView;
-use throng_runtime::latency::{Stage, ThreadKind};
+use throng_runtime::latency::{Stage, ThreadKind, services};
 use throng_runtime::tls::CertificateLife;
 use throng_wire::code::CODES;
 
@@ -51,6 +51,7 @@ pub(super) struct Scrape {
     /// Probes by the probed node and their outcome.
     pub(super) probes: Vec<(u64, &'static str, u64)>,
     pub(super) has_reload_failed: bool,
+    pub(super) merges: Option<throng_storage::Pressure>,
     times: StageTimes,
 }
 
@@ -97,6 +98,7 @@ impl Scrape {
             refused_requests: sources.by_code(|stats| &stats.refused_requests),
             probes: sources.probes.totals(),
             has_reload_failed: sources.has_reload_failed.load(Ordering::Relaxed),
+            merges: sources.merges(),
             times: StageTimes::of(sources.latencies()),
         }
     }
@@ -125,7 +127,8 @@ impl Scrape {
         let mut series = Series::new();
         for stage in stages {
             for (part, histogram) in self.times.by_loop(*stage) {
-                let buckets = Buckets::of(histogram, stage.info().unit, self.latency.objective);
+                let objective = services::objective(*stage).unwrap_or(self.latency.objective);
+                let buckets = Buckets::of(histogram, stage.info().unit, objective);
                 let labels = labels(*stage, part).into_iter().map(str::to_owned).collect();
                 series.push((labels, Value::Histogram(buckets)));
             }

@@ -22,6 +22,7 @@ pub(super) fn all() -> Vec<Metric> {
         raft(),
         storage(),
         caches(),
+        super::services::all(),
         health(),
         push(),
         super::search::all(),

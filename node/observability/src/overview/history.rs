@@ -10,7 +10,7 @@ use super::report::{Beat, Counts, Delays, Logins, Report, Usage};
 use super::tier::Tier;
 
 /// The quantities that the history keeps.
-pub(super) const QUANTITIES: [Stage; 13] = [
+pub(super) const QUANTITIES: [Stage; 19] = [
     Stage::Decode,
     Stage::Link,
     Stage::RouterQueue,
@@ -24,6 +24,12 @@ pub(super) const QUANTITIES: [Stage; 13] = [
     Stage::Message,
     Stage::LoopDelay,
     Stage::LogSync,
+    Stage::Http,
+    Stage::Login,
+    Stage::Search,
+    Stage::Sql,
+    Stage::ObjectStore,
+    Stage::Push,
 ];
 
 /// The measurements of one interval.

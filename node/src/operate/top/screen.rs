@@ -28,7 +28,7 @@ pub(super) fn screen(overview: &Overview, fit: Fit) -> Vec<String> {
     lines.extend(wrap(&figures(overview), "", most(1)));
     let left = tables::stages(overview);
     let right = tables::nodes_and_clients(overview, most(TABLE_LINES));
-    lines.push(String::new());
+    lines.extend(wrap(&tables::services(overview), "p99, ms ", most(1)));
     for row in 0..left.len().max(right.len()) {
         let [left, right] = [&left, &right].map(|lines| lines.get(row).map_or("", String::as_str));
         let line = escaped(&format!("{left:<30}{right}"));

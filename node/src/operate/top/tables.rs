@@ -1,6 +1,7 @@
 //! The tables of `throng top`. Times are milliseconds, and `>` marks what the diagnosis names.
 
 use throng_ops::overview::{Client, Node, Overview};
+use throng_runtime::latency::services::OBJECTIVES;
 use throng_runtime::latency::{MESSAGE_STAGES, Stage};
 
 /// Lines that remain for the clients if there are many nodes: a gap, a heading and two rows.
@@ -29,6 +30,12 @@ pub(super) fn stages(overview: &Overview) -> Vec<String> {
     };
     let heading = format!("  {:<13}{:>6}{:>6}", "5 min, ms", "p50", "p99");
     [heading].into_iter().chain(MESSAGE_STAGES.into_iter().chain([Stage::Message]).map(row)).collect()
+}
+
+/// Returns the p99 of what users wait for apart from messages.
+pub(super) fn services(overview: &Overview) -> String {
+    let tail = |name: &str| ms(overview.figures.latencies.get(name).and_then(|times| times.tail()));
+    OBJECTIVES.map(|(stage, _)| format!("{} {}", stage.info().name, tail(stage.info().name))).join(", ")
 }
 
 /// Returns at most `most` lines. If not all nodes fit, those that need attention come first.

@@ -72,6 +72,7 @@ pub(crate) struct Slot {
     /// Whether its request counts towards [`REQUESTS_PER_CLIENT`]. A connection has one request at a time.
     is_counted: AtomicBool,
     is_waiting: AtomicBool,
+    has_waited: AtomicBool,
 }
 
 /// A request in progress. Its connection is idle again when this is dropped.
@@ -98,7 +99,16 @@ impl ConnectionPool {
         let rank = Rank { activity: Activity::Busy, since: id, id };
         state.insert(Entry { site: site_of(peer), rank, keep_open });
         self.counters.set_connections(state.entries.len());
-        (Slot { pool: Arc::clone(self), id, is_counted: false.into(), is_waiting: false.into() }, evicted)
+        (
+            Slot {
+                pool: Arc::clone(self),
+                id,
+                is_counted: false.into(),
+                is_waiting: false.into(),
+                has_waited: false.into(),
+            },
+            evicted,
+        )
     }
 
     fn evict(&self, state: &mut State, id: u64, reason: &str) {
@@ -166,6 +176,7 @@ impl Slot {
     /// Records that the request has become a waiting poll, which has other limits. A stream outlasts its [`InProgress`].
     pub(crate) fn begin_wait(&self, client: IpAddr) {
         self.is_waiting.store(true, Ordering::Relaxed);
+        self.has_waited.store(true, Ordering::Relaxed);
         self.release(client);
     }
 
@@ -174,6 +185,11 @@ impl Slot {
         if self.is_waiting.swap(false, Ordering::Relaxed) {
             self.release(client);
         }
+    }
+
+    /// Returns whether a poll has waited since the last call.
+    pub(crate) fn take_has_waited(&self) -> bool {
+        self.has_waited.swap(false, Ordering::Relaxed)
     }
 
     pub(crate) fn is_waiting(&self) -> bool {

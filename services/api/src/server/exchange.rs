@@ -13,7 +13,7 @@ use std::convert::Infallible;
 use std::future::poll_fn;
 use std::pin::{Pin, pin};
 use std::sync::atomic::{AtomicBool, Ordering};
-use std::sync::{Arc, Mutex, PoisonError};
+use std::sync::{Arc, Mutex, OnceLock, PoisonError};
 use std::task::{Context, Poll, ready};
 use std::time::{Duration, Instant};
 
@@ -256,7 +256,13 @@ fn head_of(request: &Request<Incoming>, target: &str, keeps: fn(&HeaderName) -> 
 /// Copies what a request shares with hyper's buffer, which it would keep alive. The flag is set once the body has been read.
 fn detach(request: Request<Incoming>) -> (Request<Copied>, Arc<AtomicBool>) {
     let is_read = Arc::new(AtomicBool::new(request.body().is_end_stream()));
-    let mut request = request.map(|body| Copied { body, is_read: Arc::clone(&is_read) });
+    let arrival = Arrival::default();
+    if request.body().is_end_stream() {
+        arrival.0.get_or_init(Instant::now);
+    }
+    let mut request =
+        request.map(|body| Copied { body, is_read: Arc::clone(&is_read), arrival: arrival.clone() });
+    request.extensions_mut().insert(arrival);
     if let Ok(copy) = request.uri().to_string().parse() {
         *request.uri_mut() = copy;
     }
@@ -268,8 +274,13 @@ fn detach(request: Request<Incoming>) -> (Request<Copied>, Arc<AtomicBool>) {
     (request, is_read)
 }
 
+/// When the last byte of a request was read. The time until then depends on the client.
+#[derive(Clone, Default)]
+pub(super) struct Arrival(pub(super) Arc<OnceLock<Instant>>);
+
 /// The body of a request.
 struct Copied {
+    arrival: Arrival,
     body: Incoming,
     /// Without hyper, the rest of a body would pass for the next request.
     is_read: Arc<AtomicBool>,
@@ -286,6 +297,9 @@ impl Body for Copied {
         let frame = ready!(Pin::new(&mut self.body).poll_frame(cx));
         // This is never true for a body in chunks, whose connection therefore keeps its buffers.
         self.is_read.store(self.body.is_end_stream(), Ordering::Relaxed);
+        if frame.is_none() || self.body.is_end_stream() {
+            self.arrival.0.get_or_init(Instant::now);
+        }
         Poll::Ready(frame.map(|frame| Ok(frame?.map_data(|data| Bytes::copy_from_slice(&data)))))
     }
 

@@ -3,12 +3,12 @@
 use std::net::IpAddr;
 use std::pin::pin;
 use std::sync::Arc;
-use std::time::Duration;
+use std::time::{Duration, Instant};
 
 use axum::body::HttpBody;
-use axum::extract::{DefaultBodyLimit, FromRequestParts, Request, State};
+use axum::extract::{DefaultBodyLimit, FromRequestParts, MatchedPath, Request, State};
 use axum::handler::Handler;
-use axum::http::{HeaderName, HeaderValue, StatusCode, Uri, header};
+use axum::http::{HeaderName, HeaderValue, Method, StatusCode, Uri, header};
 use axum::middleware::{self, Next};
 use axum::response::{IntoResponse, Response};
 use axum::routing::{any, get, post};
@@ -16,6 +16,7 @@ use axum::{Extension, Router};
 use futures_util::FutureExt;
 use throng_base::network_of;
 use throng_database::fair_semaphore::for_client;
+use throng_runtime::latency::{Stage, services};
 use throng_wire::Code;
 use tokio::time::{sleep, timeout};
 use utoipa::OpenApi;
@@ -184,6 +185,8 @@ async fn guard(
     request: Request,
     next: Next,
 ) -> Response {
+    let arrival = request.extensions().get::<super::exchange::Arrival>().cloned().unwrap_or_default();
+    let route = request.extensions().get::<MatchedPath>().cloned();
     // A clone of the URI would keep the connection's read buffer alive while a poll waits.
     let method = request.method().clone();
     let uri = Uri::try_from(request.uri().path()).unwrap_or_default();
@@ -225,7 +228,24 @@ async fn guard(
         response.headers_mut().insert(header::STRICT_TRANSPORT_SECURITY, HSTS);
     }
     app.counters.count_response(client, &method, &uri, response.status());
+    // The client decides how long these take.
+    if !(peer.slot.take_has_waited() || is_upload(&method, uri.path()) || response.status().is_client_error())
+        && let Some(&began) = arrival.0.get()
+    {
+        record_time(&method, route.as_ref().map_or("/*", MatchedPath::as_str), began, response.status());
+    }
     response
+}
+
+fn record_time(method: &Method, route: &str, began: Instant, status: StatusCode) {
+    let route = format!("{method} {route}");
+    let has_failed = status.is_server_error() && status != StatusCode::INSUFFICIENT_STORAGE; // that is a quota
+    match route.as_str() {
+        "POST /v1/login" => services::record(Stage::Login, began, has_failed),
+        "GET /v1/search" => services::record(Stage::Search, began, has_failed),
+        _ => {}
+    }
+    services::record_route(route, began, has_failed);
 }
 
 /// Runs the handler of a request. If it has a token, the whole body is read first: a handler checks the login before it

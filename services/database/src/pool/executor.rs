@@ -1,10 +1,13 @@
 //! Lets the queries of `sqlx` run on the pool and in its transactions.
 
+use std::time::Instant;
+
 use futures_util::future::{BoxFuture, ready};
 use futures_util::stream::{self, BoxStream};
 use futures_util::{FutureExt, StreamExt, TryFutureExt};
 use sqlx::any::{Any, AnyQueryResult, AnyRow, AnyStatement, AnyTypeInfo};
 use sqlx::{Either, Execute, Executor, SqlStr};
+use throng_runtime::latency::{Stage, services};
 
 use super::{Connection, Pool};
 
@@ -23,7 +26,13 @@ macro_rules! executor {
             {
                 let arguments = query.take_arguments().map_err(sqlx::Error::Encode);
                 let sql = query.sql();
-                let output = async move { self.run(sql, arguments?).await };
+                let output = async move {
+                    let began = Instant::now();
+                    let output = self.run(sql, arguments?).await;
+                    // An error may be a name that is taken. The monitor reports outages.
+                    services::record(Stage::Sql, began, false);
+                    output
+                };
                 output.map_ok(|steps| stream::iter(steps).map(Ok)).try_flatten_stream().boxed()
             }
 

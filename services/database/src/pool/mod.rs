@@ -17,6 +17,7 @@ use std::time::Instant;
 use sqlx::SqlStr;
 use sqlx::any::AnyArguments;
 use sqlx::migrate::Migrator;
+use throng_runtime::latency::{Stage, services};
 use tokio::runtime::Handle;
 use tokio::time::timeout;
 
@@ -228,7 +229,9 @@ pub(crate) fn reason(error: &sqlx::Error) -> String {
 
 impl Transaction {
     pub(crate) async fn commit(mut self) -> Result<(), sqlx::Error> {
+        let began = Instant::now();
         self.run(SqlStr::from_static("COMMIT"), None).await?;
+        services::record(Stage::Sql, began, false);
         self.take().release();
         Ok(())
     }

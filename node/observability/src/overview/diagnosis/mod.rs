@@ -39,10 +39,11 @@ pub(super) fn diagnose(cluster: &Cluster) -> Diagnosis {
         database::unset,
         gateways::closed,
         gateways::uncertified,
-        components::failing,
+        components::independent,
         suffering,
         unknown,
         full_disk,
+        components::any,
     ];
     let mut verdict = rules.into_iter().find_map(|rule| rule(cluster)).unwrap_or_else(|| ok(cluster));
     verdict.reason.extend(gateways::twins(cluster));

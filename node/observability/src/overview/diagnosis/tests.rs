@@ -400,3 +400,14 @@ fn gateways_without_any_node_are_down() {
     scene.reports[2].unreached_leader = None;
     assert_eq!(diagnose(&scene.cluster()).level, Level::Unknown);
 }
+
+#[test]
+fn the_headline_names_the_cause_among_the_components_that_fail() {
+    use throng_ops::health::Component::{Clock, Database, Http, Merges, Push, Search};
+    let mut scene = Scene::new(10);
+    for (count, component) in (1..).zip([Http, Push, Search, Database, Merges, Clock]) {
+        scene.reports[1].health.insert(component, Some("a reason".into()));
+        let Diagnosis { headline, node, alerts, .. } = diagnose(&scene.cluster());
+        assert_eq!((&*headline, node, alerts.len()), (component.headline(), Some(2), count));
+    }
+}

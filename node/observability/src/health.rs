@@ -1,0 +1,55 @@
+//! Judges the components of a process by their own checks and by their recent requests.
+
+use throng_ops::health::{Component, Health};
+use throng_runtime::latency::Stage;
+use throng_runtime::latency::services::{self, Outcomes};
+use throng_storage::Pressure;
+
+use crate::sources::Sources;
+
+/// How far the search index may be behind. It usually has a message within a second or two.
+const SEARCH_LAG_MAX_MS: u64 = 30_000;
+
+impl Sources {
+    /// Returns the components that this process has, and why they fail. It waits for none of them.
+    pub(crate) fn health(&self) -> Health {
+        let mut health = self.program.health();
+        health.extend(self.merges().map(|merges| (Component::Merges, stall(merges))));
+        if let Some(index) = self.program.search() {
+            let lag = || format!("its index is {} s behind the messages", index.lag_ms / 1_000);
+            health.insert(Component::Search, (index.lag_ms > SEARCH_LAG_MAX_MS).then(lag));
+        }
+        let has_database = self.database().is_some();
+        let measured = [
+            (Component::Database, Stage::Sql, has_database),
+            (Component::Files, Stage::ObjectStore, health.contains_key(&Component::Files)),
+            (Component::Search, Stage::Search, self.http.is_some()),
+            (Component::Push, Stage::Push, self.push.is_some()),
+            (Component::Logins, Stage::Login, has_database),
+            (Component::Http, Stage::Http, self.http.is_some()),
+        ];
+        for (component, stage, _) in measured.into_iter().filter(|(.., is_here)| *is_here) {
+            let failure = health.entry(component).or_default();
+            *failure = failure.take().or_else(|| trouble(stage));
+        }
+        health
+    }
+
+    /// Returns how far RocksDB's merges are behind, if this process has the storage role.
+    pub(crate) fn merges(&self) -> Option<Pressure> {
+        self.gauges.storage.as_ref()?.1.pressure().ok()
+    }
+}
+
+fn stall(merges: Pressure) -> Option<String> {
+    let Pressure { level0_files, pending_compaction_bytes, .. } = merges;
+    let megabytes = pending_compaction_bytes / 1_000_000;
+    (merges.is_stopped || merges.delayed_rate > 0)
+        .then(|| format!("{level0_files} new files and {megabytes} MB wait to be merged"))
+}
+
+fn trouble(stage: Stage) -> Option<String> {
+    let Outcomes { all, late, failed } = services::trouble(stage)?;
+    let ms = services::objective(stage)?.as_millis();
+    Some(format!("of its last {all} requests, {failed} have failed and {late} took longer than {ms} ms"))
+}
