@@ -415,6 +415,9 @@ pub(crate) struct StatusArgs {
     /// Operations address of the node.
     #[arg(long, value_name = "ADDR", default_value = "127.0.0.1:4402", value_parser = ops_address)]
     pub(crate) ops: SocketAddr,
+    /// Print what a bug report needs, as JSON: the state of all nodes, with their addresses, but no secrets, messages or users.
+    #[arg(long, conflicts_with = "json")]
+    pub(crate) bundle: bool,
     /// Print the status as JSON.
     #[arg(long)]
     pub(crate) json: bool,

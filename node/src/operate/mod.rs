@@ -1,5 +1,6 @@
 //! The commands of an operator. Most of them send requests to the operations port of a node.
 
+mod bundle;
 pub(crate) mod clock;
 pub(crate) mod config;
 pub(crate) mod db;

@@ -12,6 +12,9 @@ use crate::error::Failure;
 /// # Errors
 /// [`Failure::Runtime`] if the node does not answer, [`Failure::NotReady`] if it is not ready for clients.
 pub(crate) fn run(args: &StatusArgs) -> Result<(), Failure> {
+    if args.bundle {
+        return super::bundle::print(args.ops);
+    }
     let body = get(args.ops, "/status")?;
     let status = parse(args.ops, &body, "a valid status")?;
     if args.json {
