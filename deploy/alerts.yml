@@ -251,7 +251,6 @@ groups:
           summary: "{{ $labels.instance }} has refused its new settings, and would not start with them."
           runbook: "runbook.md#throngreloadfailed"
 
-      # The node exporter reads this from the file of `throng backup --metrics-file`. Two days suit daily backups.
       - alert: ThrongComponentFails
         expr: throng_component_healthy == 0
         for: 1m
@@ -270,6 +269,7 @@ groups:
           summary: "The last backup on {{ $labels.instance }} has failed or is incomplete."
           runbook: "runbook.md#throngbackupfailed"
 
+      # The node exporter reads this from the file of `throng backup --metrics-file`. Two days suit daily backups.
       - alert: ThrongBackupOld
         expr: time() - throng_backup_timestamp_seconds > 2 * 86400
         for: 5m

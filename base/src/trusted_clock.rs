@@ -9,6 +9,9 @@ pub const CLOCK_TOLERANCE_MS: i64 = 3 * 60_000;
 /// A longer downtime counts for deletions only after the other nodes or the operator have confirmed it.
 const DOWNTIME_MAX_MS: i64 = 24 * 3_600_000;
 
+/// A shorter one counts as confirmed if no time daemon has corrected the clock this long after the boot.
+const CORRECTION_WITHIN_MS: i64 = 3_600_000;
+
 /// Both clocks of a machine at one moment.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub struct ClockReading {
@@ -61,6 +64,9 @@ impl TrustedClock {
 
     /// Follows small steps of the system clock, and the correction of one that was wrong at the boot.
     pub fn handle_reading(&mut self, now: ClockReading) {
+        if now.uptime_ms > CORRECTION_WITHIN_MS {
+            self.downtime_ms = self.unconfirmed_ms();
+        }
         let step = now.system_ms - now.uptime_ms - self.booted_ms;
         let is_too_early = step < -self.downtime_ms - CLOCK_TOLERANCE_MS;
         let is_too_late = step > CLOCK_TOLERANCE_MS && !self.is_lower_bound;
@@ -150,6 +156,14 @@ mod tests {
             assert_eq!(set(&mut clock, 0), (0, None));
             assert_eq!(set(&mut clock, error), (0, Some(ClockDoubt::Differs(error))));
         }
+    }
+
+    #[test]
+    fn an_old_downtime_does_not_excuse_a_jump() {
+        let mut clock = TrustedClock::after_boot(wrong_by(0), TRUE - 8 * HOUR);
+        let later = ClockReading { system_ms: TRUE - HOUR, uptime_ms: 5_000 + HOUR };
+        clock.handle_reading(later);
+        assert_eq!(clock.doubt(later), Some(ClockDoubt::Differs(-2 * HOUR)));
     }
 
     #[test]

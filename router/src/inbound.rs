@@ -10,7 +10,7 @@ use throng_router_core::PeerMessage;
 use throng_router_core::loops::{LoopId, Loops};
 use throng_router_core::meta::{MetaCommand, read_entry};
 use throng_runtime::tls::{PeerKind, PeerName, PeerTls};
-use throng_runtime::{Accepted, FrameLink, LinkError, Poller, Stream, accept, unix_millis};
+use throng_runtime::{Accepted, FrameLink, LinkError, Poller, Stream, accept, wall_clock};
 use throng_wire::link::{GatewayId, ToGateway, ToRouter};
 use throng_wire::peer::{PeerFrame, PeerHello, PeerRefused, PeerRole, RouterMessage};
 use throng_wire::{Code, NodeId};
@@ -326,7 +326,7 @@ impl Inbound {
         let Some(connection) = self.connections.get_mut(key) else { return false };
         match (&connection.identity, frame) {
             (Identity::Node(_) | Identity::Gateway(_), PeerFrame::Ping(_)) => {
-                connection.link.queue(|out| PeerFrame::Pong(unix_millis()).encode(out)).is_ok()
+                connection.link.queue(|out| PeerFrame::Pong(wall_clock::for_peers()).encode(out)).is_ok()
             }
             (Identity::Joining, PeerFrame::Router(RouterMessage::Meta { ticket, command })) => {
                 match join_of(&command, connection.link.peer_name(), connection.address) {

@@ -227,7 +227,9 @@ impl DialledLink {
     pub fn handle_round_trip(&mut self, now: Instant) {
         if let State::Up { heard, ping_due, is_silent: false } = &mut self.state {
             *heard = now;
-            *ping_due = now + self.config.limits.ping_every;
+            if !crate::wall_clock::needs_witnesses() {
+                *ping_due = now + self.config.limits.ping_every;
+            }
         }
     }
 
@@ -330,7 +332,7 @@ impl DialledLink {
             (false, PeerFrame::HelloAck(hello)) => return Err(DialError::Mismatch(Box::new(hello))),
             (false, _) => return Err(DialError::Unexpected),
             // If the queue is full, the node gets our other frames instead.
-            (true, PeerFrame::Ping(_)) => _ = self.send(&PeerFrame::Pong(crate::wall_clock::unix_millis())),
+            (true, PeerFrame::Ping(_)) => _ = self.send(&PeerFrame::Pong(crate::wall_clock::for_peers())),
             (true, PeerFrame::Pong(unix_ms)) => {
                 if let Expected::Node(node) = self.expected {
                     crate::wall_clock::note_witness(node, unix_ms);

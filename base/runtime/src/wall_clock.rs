@@ -1,7 +1,7 @@
 //! The time of day of this process. It is that of the system clock, until a node calls [`follow`].
 
 use std::collections::BTreeMap;
-use std::sync::atomic::{AtomicI64, Ordering};
+use std::sync::atomic::{AtomicBool, AtomicI64, Ordering};
 use std::sync::{Mutex, PoisonError};
 use std::time::UNIX_EPOCH;
 
@@ -20,6 +20,8 @@ const UNCHECKED: i64 = i64::MIN;
 
 static BOOTED_MS: AtomicI64 = AtomicI64::new(UNCHECKED);
 static UNCONFIRMED_MS: AtomicI64 = AtomicI64::new(0);
+static IS_LOWER_BOUND: AtomicBool = AtomicBool::new(false);
+static NEEDS_WITNESSES: AtomicBool = AtomicBool::new(false);
 
 /// When this machine has booted, according to the time of each other node.
 static WITNESSES: Mutex<BTreeMap<NodeId, i64>> = Mutex::new(BTreeMap::new());
@@ -48,16 +50,28 @@ pub fn read() -> ClockReading {
 
 /// Makes all threads use the time of this clock. Call it again whenever the clock has changed.
 pub fn follow(clock: &TrustedClock) {
+    IS_LOWER_BOUND.store(clock.is_lower_bound, Ordering::SeqCst);
+    NEEDS_WITNESSES.store(clock.downtime_ms > 0 || clock.doubt(read()).is_some(), Ordering::Relaxed);
     UNCONFIRMED_MS.fetch_max(clock.unconfirmed_ms(), Ordering::SeqCst);
     BOOTED_MS.store(clock.booted_ms, Ordering::SeqCst);
     UNCONFIRMED_MS.store(clock.unconfirmed_ms(), Ordering::SeqCst);
+}
+
+/// Returns the time for a PONG. It is 0 if the node knows only that the time is later than its own.
+pub fn for_peers() -> u64 {
+    if IS_LOWER_BOUND.load(Ordering::SeqCst) { 0 } else { unix_millis() }
+}
+
+/// Whether the clock is in doubt, so that links should not save their pings.
+pub(crate) fn needs_witnesses() -> bool {
+    NEEDS_WITNESSES.load(Ordering::Relaxed)
 }
 
 /// Notes the time that another node has just sent. It never waits: the node sends its time again with every PONG.
 pub(crate) fn note_witness(node: NodeId, unix_ms: u64) {
     if let Ok(mut witnesses) = WITNESSES.try_lock()
         && witnesses.len() < WITNESSES_MAX
-        && unix_ms < TIME_MAX_MS
+        && (1..TIME_MAX_MS).contains(&unix_ms)
     {
         witnesses.insert(node, unix_ms as i64 - uptime_ms());
     }

@@ -8,14 +8,14 @@ use axum::http::{StatusCode, header};
 use axum::response::{IntoResponse, Response};
 use serde::Serialize;
 use throng_ops::members::{COMMAND_TIMEOUT, ClusterView, NodeView};
-use throng_ops::status::{BlockCacheView, CertificateView, LogView, PushView, RouterView, Status};
+use throng_ops::status::{BlockCacheView, CertificateView, ClockView, LogView, PushView, RouterView, Status};
 use throng_ops::store_view::StoreView;
 use throng_push::{Counters, Figures};
 use throng_router::{RouterHandle, RouterInput, RouterStatus};
 use throng_router_core::meta::{NodeRow, NodeState};
 use throng_router_core::{Budgets, Pressure};
 use throng_runtime::tls::CertificateLife;
-use throng_runtime::unix_millis;
+use throng_runtime::{unix_millis, wall_clock};
 use throng_storage_core::groups::GroupsStats;
 use throng_wire::{NodeId, ShardId};
 use tokio::task::spawn_blocking;
@@ -168,7 +168,11 @@ impl Sources {
             database: self.database(),
             database_id: self.claim.id(),
             health: self.health(),
-            confirmed_unix_ms: throng_runtime::confirmed_unix_millis(),
+            clock: ClockView {
+                system_ms: wall_clock::read().system_ms as u64,
+                trusted_ms: unix_millis(),
+                confirmed_ms: wall_clock::confirmed_unix_millis(),
+            },
         }
     }
 

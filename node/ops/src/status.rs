@@ -103,9 +103,19 @@ pub struct Status {
     /// The components of this process, and why they fail.
     #[serde(default)]
     pub health: Health,
-    /// The time by which this process deletes things for their age, Unix milliseconds.
+    /// The present time.
     #[serde(default)]
-    pub confirmed_unix_ms: u64,
+    pub clock: ClockView,
+}
+
+/// The times of a process in `/status`, Unix milliseconds. They are equal unless its clock is in doubt.
+#[derive(Clone, Copy, Debug, Default, Serialize, Deserialize)]
+pub struct ClockView {
+    pub system_ms: u64,
+    /// The time that the process uses.
+    pub trusted_ms: u64,
+    /// The time by which it deletes things for their age.
+    pub confirmed_ms: u64,
 }
 
 /// The role for which a process reports. Api and push processes report only so that operators see them.

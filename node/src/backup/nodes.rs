@@ -6,7 +6,7 @@ use std::net::SocketAddr;
 use anyhow::anyhow;
 use throng_ops::client;
 use throng_ops::members::NodeView;
-use throng_ops::status::{RouterView, Status};
+use throng_ops::status::{ClockView, RouterView, Status};
 
 use crate::error::Failure;
 
@@ -17,7 +17,7 @@ pub(super) struct Nodes {
     cluster: String,
     epoch: u64,
     /// The time of the first node when it was found. It checks its clock, which a command cannot do.
-    pub(super) unix_ms: u64,
+    pub(super) clock: ClockView,
     answers: Vec<Answer>,
     /// Members of the cluster that did not answer, with their addresses.
     silent: Vec<String>,
@@ -40,9 +40,9 @@ impl Nodes {
                 break;
             }
         }
-        let (place, Status { cluster, epoch, confirmed_unix_ms: unix_ms, .. }) = found?;
+        let (place, Status { cluster, epoch, clock, .. }) = found?;
         given.swap(0, place);
-        let mut nodes = Self { given, cluster, epoch, unix_ms, answers: Vec::new(), silent: Vec::new() };
+        let mut nodes = Self { given, cluster, epoch, clock, answers: Vec::new(), silent: Vec::new() };
         nodes.refresh();
         Ok(nodes)
     }

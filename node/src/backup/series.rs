@@ -14,6 +14,7 @@ use std::path::Path;
 use std::time::{Duration, Instant};
 
 use throng_media::Location;
+use throng_ops::status::ClockView;
 use throng_runtime::{errln, outln, unix_millis};
 
 use super::manifest::MANIFEST;
@@ -66,7 +67,7 @@ struct Series<'a> {
     /// The backups that were there at first, the oldest first.
     names: Vec<Name>,
     /// When the new backup began, by the clock of the cluster.
-    began_ms: u64,
+    began: ClockView,
     _lock: Option<File>,
 }
 
@@ -86,7 +87,7 @@ impl<'a> Series<'a> {
             args,
             names: repository.backups().map_err(failed)?,
             repository,
-            began_ms: unix_millis(),
+            began: ClockView::default(),
             _lock,
         })
     }
@@ -100,8 +101,8 @@ impl<'a> Series<'a> {
     fn add(mut self) -> Result<Self, Error> {
         let (nodes, _) = connect(self.args)?;
         let history = nodes.history();
-        let now = nodes.unix_ms;
-        self.began_ms = now;
+        let now = nodes.clock.trusted_ms;
+        self.began = nodes.clock;
         let all = self.names.len();
         if let Some(newest) = self.names.last().filter(|newest| !newest.is_before(now)) {
             return Err(Failure::runtime(
@@ -135,10 +136,10 @@ impl<'a> Series<'a> {
     /// Deletes old backups, and reports the success.
     fn finish(self, keep: Duration) -> Result<(), Failure> {
         if !self.args.without_quorum {
-            self.prune(self.ago(keep))?;
+            self.prune(self.began.confirmed_ms.saturating_sub(keep.as_millis() as u64))?;
         }
         let Some(file) = &self.args.series.metrics_file else { return Ok(()) };
-        write_metrics(file, self.began_ms / 1_000, false)
+        write_metrics(file, self.began.trusted_ms / 1_000, false)
             .map_err(|error| Failure::runtime(format!("cannot write {}", file.display()), error))
     }
 
@@ -188,7 +189,7 @@ impl<'a> Series<'a> {
     }
 
     fn ago(&self, time: Duration) -> u64 {
-        self.began_ms.saturating_sub(time.as_millis() as u64)
+        self.began.trusted_ms.saturating_sub(time.as_millis() as u64)
     }
 
     fn location(&self, name: &Name) -> Location {

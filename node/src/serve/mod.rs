@@ -147,7 +147,7 @@ async fn serve(
         Err(error) = starting, if is_gateway_only => return Err(failed(error)),
     };
     let config = &*config;
-    Arc::clone(&clock).start()?;
+    Arc::clone(&clock).start(node.router.as_ref().map(|router| router.handle().clone()))?;
     let audit = Arc::clone(&node.audit);
     audit.event("start", json!({ "version": env!("CARGO_PKG_VERSION") })).await;
     if let Some(drainer) = &node.drainer {

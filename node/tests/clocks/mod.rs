@@ -2,13 +2,15 @@
 
 use std::fs;
 use std::path::Path;
+use std::time::Duration;
 
 use serde_json::{Value, json};
 use throng_rig::clock::FakeClock;
 use throng_runtime::unix_millis;
 
 use crate::channels::Person;
-use crate::rig::{Node, cluster_of_three_with, serve, settled, status, wait};
+use crate::rig::{Node, cluster_of_three_with, serve, settled, status, throng, wait};
+use crate::{assert_refused, path};
 
 const HOUR: i64 = 3_600;
 const DAY: i64 = 24 * HOUR;
@@ -123,9 +125,39 @@ fn a_node_that_boots_with_a_wrong_clock_takes_the_time_of_the_others() {
         third = start(2);
         first.await_headline(&format!("Node 3: the system clock is {words}"));
         for node in [&first, &second, &third] {
-            assert_is_now(&wait("it answers", || status(&node.ops()))["confirmed_unix_ms"]);
+            assert_is_now(&wait("it answers", || status(&node.ops()))["clock"]["trusted_ms"]);
         }
+    }
+    for ops in [third.ops(), format!("{},{}", third.ops(), first.ops())] {
+        let said = throng(&["confirm-clock", "--ops", &ops, "--data-dir", path(dir.path())]);
+        assert_refused(&said, 1, &["a majority of its 3 nodes"]);
     }
     clock.set_error(0).expect("set");
     third.await_healthy("clock");
+}
+
+#[test]
+fn nodes_that_all_boot_with_a_clock_that_is_behind_accept_its_correction() {
+    let dir = tempfile::tempdir().expect("a directory");
+    let clock = FakeClock::new().expect("compiled");
+    let start = cluster_of_three_with(dir.path(), "", |_, command| clock.install(command));
+    clock.set_error(-2 * HOUR).expect("set");
+    settled([0, 1, 2].map(&start)).into_iter().for_each(reboot);
+    clock.set_error(-400 * DAY).expect("set");
+    let nodes = settled([0, 1, 2].map(&start));
+    std::thread::sleep(Duration::from_secs(2)); // they compare their times every second
+    clock.set_error(0).expect("set");
+    nodes.iter().for_each(|node| node.await_healthy("clock"));
+}
+
+#[test]
+fn a_damaged_stored_time_is_ignored() {
+    let dir = tempfile::tempdir().expect("a directory");
+    let clock = FakeClock::new().expect("compiled");
+    start(dir.path(), &clock).kill();
+    let file = dir.path().join("data/CLOCK");
+    let text = fs::read_to_string(&file).expect("the node has stored its time");
+    fs::write(file, text.replace(r#""booted_ms":"#, r#""booted_ms":1"#)).expect("written");
+    let node = start(dir.path(), &clock);
+    assert_is_now(&wait("it answers", || status(&node.ops()))["clock"]["trusted_ms"]);
 }

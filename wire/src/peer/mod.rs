@@ -59,7 +59,7 @@ pub enum PeerFrame {
     Refused(PeerRefused),
     /// Checks the link; answered by [`PeerFrame::Pong`].
     Ping(u64),
-    /// Answer to [`PeerFrame::Ping`], with the sender's trusted time in Unix milliseconds.
+    /// Answer to [`PeerFrame::Ping`], with the sender's trusted time in Unix milliseconds, or 0 if it has none.
     Pong(u64),
     /// Raft messages of all groups for one node.
     Raft(RaftBatch),

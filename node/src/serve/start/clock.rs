@@ -8,6 +8,8 @@ use std::time::{Duration, Instant};
 
 use serde::{Deserialize, Serialize};
 use throng_base::{CLOCK_TOLERANCE_MS, ClockDoubt, ClockReading, TrustedClock};
+use throng_observability::status::cluster_view;
+use throng_router::RouterHandle;
 use throng_runtime::{confirmed_unix_millis, wall_clock};
 
 use crate::error::Failure;
@@ -21,6 +23,9 @@ const CHECK_EVERY: Duration = Duration::from_secs(1);
 /// After a boot with a clock that is behind, the time can go back by this much.
 const STORE_EVERY: Duration = Duration::from_secs(60);
 
+/// After a confirmation, the other nodes get this long to be confirmed too.
+const CONFIRMING_MAX: Duration = Duration::from_secs(10);
+
 /// The content of the file.
 #[derive(Serialize, Deserialize)]
 struct Stored {
@@ -30,6 +35,8 @@ struct Stored {
     booted_ms: i64,
     downtime_ms: i64,
     is_lower_bound: bool,
+    /// [`Stored::checksum`]. One wrong digit in a time could otherwise delete years of messages.
+    checksum: i64,
 }
 
 /// The clock of this process.
@@ -39,6 +46,7 @@ pub(crate) struct ClockWatch {
     dir: Option<Mutex<PathBuf>>,
     /// The number of nodes that the settings name.
     nodes: usize,
+    confirmed_at: Mutex<Option<Instant>>,
 }
 
 impl ClockWatch {
@@ -48,18 +56,25 @@ impl ClockWatch {
         let dir = config.router.then(|| config.data_dir.clone());
         let clock = dir.as_deref().and_then(Stored::read).map_or(TrustedClock::new(now), |it| it.resume(now));
         wall_clock::follow(&clock);
-        Arc::new(Self { clock: Mutex::new(clock), dir: dir.map(Mutex::new), nodes: config.peers.len() })
+        Arc::new(Self {
+            clock: Mutex::new(clock),
+            dir: dir.map(Mutex::new),
+            nodes: config.peers.len().max(config.join.len()),
+            confirmed_at: Mutex::new(None),
+        })
     }
 
     /// Starts the checks. Call it once the data directory is locked.
-    pub(crate) fn start(self: Arc<Self>) -> Result<(), Failure> {
+    pub(crate) fn start(self: Arc<Self>, router: Option<RouterHandle>) -> Result<(), Failure> {
         self.store_or_warn();
-        let thread = std::thread::Builder::new().name("clock".into()).spawn(move || self.run());
+        let thread =
+            std::thread::Builder::new().name("clock".into()).spawn(move || self.run(router.as_ref()));
         thread.map(drop).map_err(|error| Failure::runtime("cannot start the thread for the clock", error))
     }
 
     /// Trusts the system clock from now on.
     pub(crate) fn confirm(&self) -> io::Result<()> {
+        *self.confirmed_at.lock().unwrap_or_else(PoisonError::into_inner) = Some(Instant::now());
         self.change(|clock, now| *clock = TrustedClock::new(now));
         self.store()
     }
@@ -84,11 +99,12 @@ impl ClockWatch {
         Some(format!("{finding}; correct the clock, or run `throng confirm-clock` if it is right"))
     }
 
-    fn run(&self) {
+    fn run(&self, router: Option<&RouterHandle>) {
         let mut stored = Instant::now();
         let mut was_in_doubt = false;
         loop {
-            self.change(|clock, now| self.check(clock, now));
+            self.change(TrustedClock::handle_reading);
+            self.compare(router);
             let doubt = self.doubt();
             let has_changed = doubt.is_some() != was_in_doubt;
             was_in_doubt = doubt.is_some();
@@ -105,15 +121,25 @@ impl ClockWatch {
         }
     }
 
-    fn check(&self, clock: &mut TrustedClock, now: ClockReading) {
-        clock.handle_reading(now);
+    /// Takes the time of a majority of the nodes.
+    fn compare(&self, router: Option<&RouterHandle>) {
+        let now = wall_clock::read();
+        let clock = *self.lock();
+        let own_ms = now.trusted_ms(clock.booted_ms);
         let mut times = wall_clock::take_witnesses(now);
-        if times.is_empty() {
-            return; // a node cannot confirm its own clock
+        let is_certain = clock.downtime_ms == 0 && !clock.is_lower_bound;
+        if times.iter().all(|ms| is_certain && (ms - own_ms).abs() <= CLOCK_TOLERANCE_MS) {
+            return; // also without any witness, because a node cannot confirm its own clock
         }
         // A separate gateway has no vote.
-        times.extend(self.dir.is_some().then(|| now.trusted_ms(clock.booted_ms)));
-        clock.handle_witnesses(now, &times, self.nodes.max(times.len()) / 2 + 1);
+        times.extend((router.is_some() && !clock.is_lower_bound).then_some(own_ms));
+        let members =
+            router.and_then(cluster_view).map(|it| it.nodes.iter().filter(|it| it.state != "gone").count());
+        let nodes = members.filter(|count| *count > 0).unwrap_or(self.nodes).max(times.len());
+        let confirmed_at = self.confirmed_at.lock().unwrap_or_else(PoisonError::into_inner);
+        if confirmed_at.is_none_or(|at| at.elapsed() > CONFIRMING_MAX) {
+            self.change(|clock, _| clock.handle_witnesses(now, &times, nodes / 2 + 1));
+        }
     }
 
     fn change(&self, change: impl FnOnce(&mut TrustedClock, ClockReading)) {
@@ -133,7 +159,9 @@ impl ClockWatch {
         let dir = dir.lock().unwrap_or_else(PoisonError::into_inner);
         let TrustedClock { booted_ms, downtime_ms, is_lower_bound } = *self.lock();
         let confirmed_ms = confirmed_unix_millis() as i64;
-        let stored = Stored { confirmed_ms, boot: boot_id(), booted_ms, downtime_ms, is_lower_bound };
+        let mut stored =
+            Stored { confirmed_ms, boot: boot_id(), booted_ms, downtime_ms, is_lower_bound, checksum: 0 };
+        stored.checksum = stored.checksum();
         let [path, draft] = CLOCK_FILES.map(|name| dir.join(name));
         let mut file = File::create(&draft)?;
         file.write_all(&serde_json::to_vec(&stored)?)?;
@@ -151,11 +179,16 @@ impl Stored {
     fn read(dir: &Path) -> Option<Self> {
         let stored: Self = serde_json::from_slice(&fs::read(dir.join(CLOCK_FILES[0])).ok()?).ok()?;
         let times = [stored.confirmed_ms, stored.booted_ms, stored.downtime_ms];
-        times.iter().all(|ms| (0..1 << 48).contains(ms)).then_some(stored)
+        (times.iter().all(|ms| (0..1 << 48).contains(ms)) && stored.checksum == stored.checksum())
+            .then_some(stored)
+    }
+
+    fn checksum(&self) -> i64 {
+        self.confirmed_ms ^ self.booted_ms ^ self.downtime_ms
     }
 
     fn resume(self, now: ClockReading) -> TrustedClock {
-        let Self { confirmed_ms, boot, booted_ms, downtime_ms, is_lower_bound } = self;
+        let Self { confirmed_ms, boot, booted_ms, downtime_ms, is_lower_bound, .. } = self;
         // A virtual machine that returns to a snapshot keeps the id of its boot, but not its uptime.
         let has_gone_back = booted_ms + now.uptime_ms < confirmed_ms - CLOCK_TOLERANCE_MS;
         match !boot.is_empty() && boot == boot_id() && !has_gone_back {
