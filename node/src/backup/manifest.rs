@@ -145,6 +145,17 @@ impl Manifest {
         accounts.chain((0..).map(part_name).zip(&self.parts)).chain(packs).chain(lists)
     }
 
+    /// Names what the operator has left out.
+    pub(crate) fn left_out(&self) -> impl Iterator<Item = &'static str> + use<> {
+        let parts = [
+            (self.is_current, "quorum"),
+            (self.accounts.is_some(), "accounts"),
+            (self.packs.is_some(), "files"),
+            (self.keys.is_some(), "keys"),
+        ];
+        parts.into_iter().filter(|(has, _)| !has).map(|(_, part)| part)
+    }
+
     /// Returns the size of all files.
     pub(crate) fn bytes(&self) -> u64 {
         self.files().map(|(_, file)| file.bytes).sum()
@@ -175,13 +186,7 @@ impl fmt::Display for Manifest {
                 if self.is_complete { "" } else { " (INCOMPLETE)" }
             )?;
         }
-        let parts = [
-            (self.is_current, "a quorum"),
-            (self.accounts.is_some(), "accounts"),
-            (self.packs.is_some(), "files"),
-            (self.keys.is_some(), "keys"),
-        ];
-        parts.iter().filter(|(has, _)| !has).try_for_each(|(_, part)| write!(f, ", without {part}"))
+        self.left_out().try_for_each(|part| write!(f, ", without {part}"))
     }
 }
 

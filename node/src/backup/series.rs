@@ -135,9 +135,11 @@ impl<'a> Series<'a> {
 
     /// Deletes old backups, and reports the success.
     fn finish(self, keep: Duration) -> Result<(), Failure> {
-        if !self.args.without_quorum {
-            self.prune(self.began.confirmed_ms.saturating_sub(keep.as_millis() as u64))?;
+        if self.args.without_quorum {
+            report_failure(self.args);
+            return Ok(());
         }
+        self.prune(self.began.confirmed_ms.saturating_sub(keep.as_millis() as u64))?;
         let Some(file) = &self.args.series.metrics_file else { return Ok(()) };
         write_metrics(file, self.began.trusted_ms / 1_000, false)
             .map_err(|error| Failure::runtime(format!("cannot write {}", file.display()), error))
@@ -172,9 +174,18 @@ impl<'a> Series<'a> {
         let Some(first) = self.last_finished(suffices)? else {
             return Ok(());
         };
+        let kept = Source::manifest_at(&self.location(first)).ok();
         // From the newest, so that an interruption leaves no backup without its base.
         for name in self.names.iter().rev().filter(|name| *name < first) {
             let location = self.location(name);
+            if let (Some(kept), Ok(older)) = (&kept, Source::manifest_at(&location))
+                && let Some(part) = kept.left_out().find(|part| older.left_out().all(|other| other != *part))
+            {
+                outln!(
+                    "later backups have no {part}, so {location} and those before it stay until you delete them"
+                );
+                break;
+            }
             self.repository
                 .delete(name)
                 .map_err(|error| Failure::runtime(format!("cannot delete {location}"), error))?;

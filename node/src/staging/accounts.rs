@@ -21,7 +21,7 @@ pub(super) async fn check(database: &Database, plan: &Plan) -> Result<()> {
         (Accounts::Fill, _) => {
             let advice =
                 "the accounts need an empty database, or --adopt-database for the one of the old cluster";
-            Import::begin(database).await.context(advice)?;
+            begin_import(database).await.context(advice)?;
         }
         (Accounts::Adopt(old), _) => {
             let owner =
@@ -53,7 +53,7 @@ async fn fill(database: &Database, plan: &Plan, mut pages: BufReader<impl Read>)
     if Owner::of(database).await?.is_some_and(|owner| owner.history == history(plan)) {
         return Ok(()); // the command was interrupted after this step
     }
-    let mut import = Import::begin(database).await?;
+    let mut import = begin_import(database).await?;
     while let Some(page) = Page::read(&mut pages)? {
         let ends = page.has_logins() || (page.has_incoming_webhooks() && !plan.choices.keeps_webhooks);
         if plan.choices.keeps_logins || !ends {
@@ -62,4 +62,11 @@ async fn fill(database: &Database, plan: &Plan, mut pages: BufReader<impl Read>)
     }
     import.assign(&Owner::new(history(plan))?).await?;
     Ok(import.commit().await?)
+}
+
+/// A cluster whose users all have tokens of a backend needs its database without having any account in it.
+async fn begin_import(database: &Database) -> Result<Import> {
+    let owner = Owner::of(database).await?;
+    let import = Import::begin(database).await?;
+    owner.map_or(Ok(import), |owner| bail!("the database belongs to {}", owner.history))
 }

@@ -85,7 +85,7 @@ pub(crate) fn prepared(data_dir: &Path) -> Option<Plan> {
 impl Staging {
     /// Changes nothing yet. The methods block, so they cannot be called from an async runtime.
     pub(crate) fn new(to: Destination) -> io::Result<Self> {
-        let runtime = tokio::runtime::Builder::new_current_thread().enable_all().build()?;
+        let runtime = runtime()?;
         Ok(Self { dir: to.data_dir.join(UNFINISHED), to, open: None, runtime })
     }
 
@@ -148,9 +148,10 @@ impl Staging {
         ensure!(!lacks_key, "the keys are not restored, so give all nodes the same {KEY_FILE} first");
         let is_first = plan.nodes.first() == Some(&node.0);
         if is_first && !matches!(database, Database::File(file) if file.starts_with(&self.dir)) {
-            self.runtime.block_on(accounts::check(database, &plan))?;
+            runtime()?.block_on(accounts::check(database, &plan))?;
         }
-        let media = (is_first && plan.choices.has_files).then(|| self.reserve_store(&plan)).transpose()?;
+        let stores_files = is_first && plan.choices.has_files;
+        stores_files.then(|| self.reserve_store(&plan)).transpose()?;
         self.open = None;
         self.discard().with_context(|| format!("cannot remove {}", self.dir.display()))?;
         let mut options = OpenOptions::new(plan.cluster, node, plan.shards);
@@ -162,6 +163,8 @@ impl Staging {
         }
         let storage =
             throng_storage::open(&self.dir, &options).map_err(|error| anyhow::anyhow!("{error}"))?;
+        // The store may be in the folder that was just emptied.
+        let media = stores_files.then(|| self.reserve_store(&plan)).transpose()?;
         self.open = Some(Open { plan, storage, keys, media });
         Ok(())
     }
@@ -189,10 +192,14 @@ impl Staging {
         Ok(())
     }
 
-    fn reserve_store(&self, plan: &Plan) -> Result<Media> {
+    fn store(&self, plan: &Plan) -> Result<(Media, &Location)> {
         let missing = "the backup has files; give all nodes media.store, or use --without-files";
         let location = self.to.files.as_ref().context(missing)?;
-        let media = Media::new(store_options(location.clone(), None, 1, history(plan)))?;
+        Ok((Media::new(store_options(location.clone(), None, 1, history(plan)))?, location))
+    }
+
+    fn reserve_store(&self, plan: &Plan) -> Result<Media> {
+        let (media, location) = self.store(plan)?;
         match self.runtime.block_on(media.begin_restore()) {
             Ok(()) => Ok(media),
             Err(throng_media::Error::Foreign(owner)) => {
@@ -238,10 +245,18 @@ impl Staging {
         if self.dir.join(STARTING).exists() {
             return Ok(());
         }
-        let media = plan.choices.has_files.then(|| self.reserve_store(&plan)).transpose()?;
+        let store = plan.choices.has_files.then(|| self.store(&plan)).transpose()?;
+        if let Some((media, location)) = &store
+            && !self.runtime.block_on(media.is_restored())?
+        {
+            let dir = self.dir.display();
+            bail!(
+                "the files were not copied to {location}; name the same store again, or remove {dir} to begin again"
+            );
+        }
         let accounts = accounts::commit(&self.to.database, &plan, &self.dir, pages);
-        self.runtime.block_on(accounts).context("cannot restore the accounts")?;
-        media.map(|media| self.runtime.block_on(media.adopt())).transpose()?;
+        runtime()?.block_on(accounts).context("cannot restore the accounts")?;
+        store.map(|(media, _)| self.runtime.block_on(media.adopt())).transpose()?;
         Ok(())
     }
 
@@ -261,6 +276,11 @@ impl Staging {
         self.discard()?;
         Ok(File::open(data_dir.join(".."))?.sync_all()?)
     }
+}
+
+/// Each use of the database gets a new runtime, whose end closes the connections and so releases their locks.
+fn runtime() -> io::Result<Runtime> {
+    tokio::runtime::Builder::new_current_thread().enable_all().build()
 }
 
 fn read_all(payload: impl Read) -> Result<Vec<u8>> {

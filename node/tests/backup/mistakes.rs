@@ -87,6 +87,10 @@ fn a_restore_of_a_cluster_continues_after_any_step_and_never_mixes_backups() {
             409
         );
         interrupt(0, "commit");
+        let [store, aside] = ["media", "aside"].map(|name| new.join(name));
+        fs::rename(&store, &aside).expect("moved");
+        assert_refused(&layout.restore(all, &right), 1, &["the files were not copied to"]);
+        fs::rename(&aside, &store).expect("moved back");
         interrupt(0, "start");
         assert_refused(&layout.restore(all, &wrong), 1, &["has accounts already"]);
         interrupt(1, "start");
@@ -116,9 +120,34 @@ fn a_restore_does_not_choose_between_the_clusters_of_a_series() {
     let cluster = wait("it answers", || http::status(node.ops())).cluster;
     let restore = |to| throng(&["restore", path(&series), "--data-dir", path(to), "--cluster-id", &cluster]);
     assert_done(&restore(&drill), &[&format!("restoring cluster {cluster} in history epoch 1 as of 20")]);
-    back_up(&Node::start(&drill, &[]), &series, &flags);
+    let restored = Node::start(&drill, &[]);
+    back_up(&restored, &series, &flags);
     assert_refused(&restore(&new), 1, &["several clusters or restores", "name the folder"]);
     assert!(!new.exists());
+}
+
+#[test]
+fn a_restored_cluster_takes_neither_the_database_nor_a_node_of_the_old_one() {
+    let dir = tempfile::tempdir().expect("a directory");
+    let [old, joined, new, backup] = ["old", "joined", "new", "backup"].map(|name| dir.path().join(name));
+    let cluster = format!("--cluster-id={}", "c1".repeat(16));
+    let node = Node::start(&old, &["--shards=1", &cluster]);
+    back_up(&node, &backup, &["--without-token-key"]);
+    let address = rig::own_address();
+    let join = |other: &Node| {
+        let mut command = rig::serve_with(&joined, &[("--peer-listen", &address)]);
+        command.args(["--exit-with-parent", "--join", &other.peer()]);
+        command
+    };
+    Node::spawn(join(&node), &joined, dir.path()).kill();
+    let restore = ["restore", path(&backup), "--data-dir", path(&new), &cluster];
+    let without_accounts = old.join("accounts.sqlite");
+    let said = throng(&[&restore[..], &["--accounts-file", path(&without_accounts)]].concat());
+    assert_refused(&said, 1, &["the database belongs to cluster"]);
+    assert_done(&throng(&restore), &[]);
+    let restored = Node::start(&new, &[]);
+    let said = rig::run(&mut join(&restored));
+    assert_refused(&said, 2, &["was restored from a backup"]);
 }
 
 #[test]

@@ -226,3 +226,14 @@ fn neither_an_incomplete_backup_nor_a_wrong_clock_displaces_a_complete_one() {
     assert_eq!(rig::run(command.arg("--data-dir").arg(chat.dir.path())).code, Some(0));
     assert!(complete.exists());
 }
+
+#[test]
+fn backups_without_files_do_not_displace_one_that_has_them() {
+    let chat = Chat::with_shards("1");
+    let with_files = chat.back_up(&["--keep=1d"], "full");
+    let later = [(); 3].map(|()| {
+        std::thread::sleep(Duration::from_millis(1_100));
+        chat.back_up(&["--keep=1s", "--full-every=1s", "--without-files"], "full")
+    });
+    assert_eq!(entries(&chat.series()), [&[with_files], &later[1..]].concat());
+}

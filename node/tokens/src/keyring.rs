@@ -193,11 +193,15 @@ pub fn unpack(dir: &Path, packed: &[u8]) -> Result<(), Error> {
 /// Returns a key in a directory that is not that of a backup. [`unpack`] would leave it in use.
 ///
 /// # Errors
-/// The keys are malformed.
+/// The keys are malformed, or the directory cannot be read.
 pub fn conflict(dir: &Path, packed: &[u8]) -> Result<Option<PathBuf>, Error> {
-    let keys = parse(packed)?.into_iter().filter(|(name, _)| time(name).is_some() || name == PUSH_KEY_FILE);
-    let mut keys = keys.map(|(name, content)| (dir.join(name), content));
-    Ok(keys.find(|(path, content)| fs::read(path).is_ok_and(|found| found != *content)).map(|(path, _)| path))
+    let keys = parse(packed)?;
+    let entries = fs::read_dir(dir).map_err(|e| Error::file("list", dir, e))?;
+    let names = entries.filter_map(|entry| entry.ok()?.file_name().into_string().ok());
+    let mut names = names.filter(|name| time(name).is_some() || name == PUSH_KEY_FILE);
+    let is_packed =
+        |name: &String| fs::read(dir.join(name)).is_ok_and(|key| keys.contains(&(name.clone(), key)));
+    Ok(names.find(|name| !is_packed(name)).map(|name| dir.join(name)))
 }
 
 fn parse(packed: &[u8]) -> Result<Vec<(String, Vec<u8>)>, Error> {

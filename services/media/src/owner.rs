@@ -117,6 +117,14 @@ impl Media {
         Ok(())
     }
 
+    /// Returns whether this is the store that the restore of this cluster has filled.
+    ///
+    /// # Errors
+    /// A failure of the store.
+    pub async fn is_restored(&self) -> Result<bool, Error> {
+        Ok(self.owner().await?.is_some_and(|owner| owner.trim_start_matches(RESTORING) == self.own_name()))
+    }
+
     /// Precedes every write. It usually needs no request, because [`Media::watch`] has just made one.
     pub(crate) async fn check_writable(&self) -> Result<(), Error> {
         let is_known = self.ownership.seen().own_at.is_some_and(|at| at.elapsed() < OWNER_CHECK_LIFE);

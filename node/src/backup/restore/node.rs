@@ -8,7 +8,7 @@ use std::time::Duration;
 
 use throng_database::Database;
 use throng_media::Location;
-use throng_ops::client::{self, Connection};
+use throng_ops::client::{self, Connection, OPERATE_TIMEOUT};
 use throng_ops::restore::{Choices, Order, Request, Waiting};
 use throng_storage_core::state::{Change, Rows, WriteBatch};
 use throng_wire::NodeId;
@@ -75,6 +75,14 @@ pub(super) fn find(args: &RestoreArgs, choices: &Choices) -> Result<Vec<Node>, F
             )));
         }
     }
+    // A node that refuses the token does not read the body, so a real order could fail with a broken connection instead.
+    for &ops in &args.ops {
+        if let Err(refused @ Failure::Config(_)) =
+            Operator::find(&token, ops)?.post(ops, "/livez", "", OPERATE_TIMEOUT)
+        {
+            return Err(refused);
+        }
+    }
     Ok(nodes)
 }
 
@@ -99,10 +107,16 @@ impl Node {
             nodes: vec![args.node_id],
             peer: (Ipv4Addr::UNSPECIFIED, 0).into(),
             zone: String::new(),
-            prepared: prepared(data_dir).filter(|plan| plan.choices == *choices),
+            prepared: prepared(data_dir),
         };
         let failed = |error| Failure::runtime(data_dir.display(), error);
         let staging = Staging::new(destination).map_err(failed)?;
+        if waiting.prepared.as_ref().is_some_and(|plan| plan.choices != *choices) {
+            return Err(Failure::Runtime(format!(
+                "{} has an interrupted restore; repeat it with the same backup and flags, or remove that folder",
+                dir.display()
+            )));
+        }
         if waiting.prepared.is_none() {
             let is_other =
                 |entry: fs::DirEntry| entry.file_name() != UNFINISHED && entry.file_name() != "lost+found";

@@ -283,7 +283,14 @@ fn enroll(
     let number = found.map(|found| found.node).or(config.is_numbered.then_some(config.node));
     // A returning node tries only once, because the cluster may need it for a majority.
     let patience = if found.is_some() { Duration::ZERO } else { join::UNAVAILABLE_MAX };
-    match join::enroll(&config.join, tls, number, &introduce(config), patience) {
+    match join::enroll(
+        &config.join,
+        tls,
+        number,
+        found.map(|found| found.epoch),
+        &introduce(config),
+        patience,
+    ) {
         Ok(enrolled) => {
             config.node = enrolled.node;
             Ok(Some(enrolled))
