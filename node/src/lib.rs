@@ -20,8 +20,6 @@ mod serve;
 mod settings;
 mod staging;
 
-use std::process::ExitCode;
-
 pub use throng_api::StaticFiles;
 use throng_runtime::out;
 
@@ -38,20 +36,21 @@ use crate::operate::{
 const _: () = assert!(!throng_base::planted::CAN_PLANT);
 
 /// Runs the command that the arguments of the process name. A node serves `chat_app` at `/`.
-pub fn main(chat_app: StaticFiles) -> ExitCode {
+pub fn main(chat_app: StaticFiles) -> ! {
     // With huge pages, a page counts in full even if only a few sessions use it. Without them, a session takes 400
     // bytes instead of 1,580. If the kernel lacks this switch, we continue.
     let _ = rustix::thread::disable_transparent_huge_pages(true);
     // Files hold messages, password hashes and keys, and may be in a directory that others can read. The mask also
     // covers the files that RocksDB and SQLite create.
     rustix::process::umask(rustix::fs::Mode::RWXG | rustix::fs::Mode::RWXO);
-    match run(cli::parse(), chat_app) {
-        Ok(()) => ExitCode::SUCCESS,
+    let code = match run(cli::parse(), chat_app) {
+        Ok(()) => 0,
         Err(failure) => {
             serve::start::logging::report_failure(&failure);
-            ExitCode::from(failure.exit_code())
+            failure.exit_code()
         }
-    }
+    };
+    throng_runtime::exit_at_once(code)
 }
 
 fn run(command: Command, chat_app: StaticFiles) -> Result<(), Failure> {

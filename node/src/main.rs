@@ -1,7 +1,5 @@
 //! `throng`: the library with the files of the chat app. It is small, because every change of the app compiles it again.
 
-use std::process::ExitCode;
-
 /// mimalloc limits fragmentation when sessions connect and disconnect in bursts (docs/decisions/0010).
 #[global_allocator]
 static ALLOCATOR: mimalloc::MiMalloc = mimalloc::MiMalloc;
@@ -9,6 +7,6 @@ static ALLOCATOR: mimalloc::MiMalloc = mimalloc::MiMalloc;
 /// The build of the chat app. It is committed, so that cargo needs no Node.js.
 static CHAT_APP: throng::StaticFiles = throng_embed::folder!("../clients/chat/dist");
 
-fn main() -> ExitCode {
+fn main() {
     throng::main(CHAT_APP)
 }

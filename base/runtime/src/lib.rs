@@ -13,7 +13,8 @@
 //! UDP socket. The only call that blocks is [`Poller::wait`].
 //!
 //! This is the only crate that may contain `unsafe` code. It does so where rustix and io-uring lack a safe interface:
-//! in `option`, for socket options, in `stream`, for reads into spare capacity, in `mappings`, and in `sockets::ring`.
+//! in `option`, for socket options, in `stream`, for reads into spare capacity, in `mappings`, in `process`,
+//! and in `sockets::ring`.
 
 mod address;
 pub mod build;
@@ -44,7 +45,7 @@ pub use dial::{DialConfig, DialError, DialLimits, DialledLink, LinkEvent, Redial
 pub use folder::create_private_dir;
 pub use link::{FrameLink, LinkError, LinkLimits, link_bytes};
 pub use poller::{Event, Interest, Poller, Wishes};
-pub use process::{nofile_limit, raise_nofile_limit, resident_bytes};
+pub use process::{exit_at_once, nofile_limit, raise_nofile_limit, resident_bytes};
 pub use route::Route;
 pub use sockets::{Backend, Socket, Sockets};
 pub use stream::{Read, Stream, Write};

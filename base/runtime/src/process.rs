@@ -1,4 +1,6 @@
-//! Memory and descriptor limits of this process.
+//! Memory and descriptor limits of this process, and its end.
+
+use std::io::Write;
 
 use rustix::process::{Resource, Rlimit, getrlimit, setrlimit};
 
@@ -20,6 +22,15 @@ pub fn raise_nofile_limit() -> u64 {
     let limit = getrlimit(Resource::Nofile);
     let _ = setrlimit(Resource::Nofile, Rlimit { current: limit.maximum, maximum: limit.maximum });
     nofile_limit()
+}
+
+/// Ends the process without the destructors of C++. They destroy RocksDB's global locks, and a thread that is still
+/// running would abort the process when it uses one. A node does not wait for threads with a low priority or a dead disk.
+#[expect(unsafe_code, reason = "the standard library always runs those destructors")]
+pub fn exit_at_once(code: u8) -> ! {
+    let _ = std::io::stdout().flush(); // no one may be reading
+    // SAFETY: `_exit` has no preconditions, and ends all threads together.
+    unsafe { libc::_exit(code.into()) }
 }
 
 #[cfg(test)]

@@ -5,10 +5,11 @@ use std::io::{BufRead, BufReader, PipeWriter, pipe};
 use std::net::TcpListener;
 use std::process::{Command, Stdio};
 
-use throng_rig::process::Process;
+use throng_rig::process::{Process, output_of};
+use throng_rig::server::Server;
 
 use crate::path;
-use crate::rig::{LOOPBACK, Node, command, program, serve, wait};
+use crate::rig::{LOOPBACK, Node, PATIENCE, command, program, serve, wait};
 
 /// Returns a pipe whose reader is closed, as with `| head -1`.
 fn closed_pipe() -> PipeWriter {
@@ -68,4 +69,17 @@ fn a_command_reports_that_it_is_waiting_for_its_server() {
     let mut line = String::new();
     BufReader::new(send.stderr.take().expect("piped")).read_line(&mut line).expect("text");
     assert_eq!(line, format!("throng: not connected to {server} yet; still trying\n"));
+}
+
+/// The thread has a low priority, so this happens on a busy machine. It is then the one that closes RocksDB.
+#[test]
+fn a_node_exits_with_zero_if_its_search_index_ends_late() {
+    let dir = tempfile::tempdir().expect("a directory");
+    let [data, library] = ["data", "late_thread.so"].map(|name| dir.path().join(name));
+    let source = concat!(env!("CARGO_MANIFEST_DIR"), "/tests/scripts/late_thread.c");
+    output_of(Command::new("cc").args(["-shared", "-fPIC", source, "-o", path(&library)])).expect("compiled");
+    let mut command = serve(&data);
+    command.arg("--shards=1").env("LD_PRELOAD", library);
+    let mut node = Server::spawn_logged(&mut command, &data, dir.path()).expect("it starts");
+    assert_eq!(node.process.terminate(PATIENCE).expect("it ends").code(), Some(0));
 }
