@@ -12,8 +12,8 @@ pub(crate) const ADDRESS_SPACE_BYTES: u64 = 2 << 30;
 /// Processor time of the process.
 pub(crate) const CPU_SECONDS: u64 = 30;
 
-/// Next to a busy loop, the process gets a tenth of a core.
-pub(crate) const NICENESS: i32 = 10;
+/// The process has half the weight of other threads (sched(7)). Messages come first, but a user waits for the photo too.
+pub(crate) const NICENESS: i32 = 3;
 
 /// Width and height of a thumbnail, in pixels: twice the size at which the chat app shows it.
 pub(crate) const THUMBNAIL_MAX: (u32, u32) = (840, 560);
