@@ -152,6 +152,7 @@ want_installations() {
     want_postgres
     want_npm
     want_image
+    want_prometheus
     has debootstrap systemd-nspawn skopeo ||
         want "debootstrap systemd-container skopeo" "boot a fresh Debian, and read the image"
 }

@@ -1,34 +1,31 @@
 //! Reads pages from the operations port of a node.
 
-use std::io;
-use std::time::Duration;
+use std::net::{SocketAddr, ToSocketAddrs};
+use std::path::PathBuf;
+use std::{env, fs, io};
 
-use ureq::http::StatusCode;
+use throng_ops::tls::{self, CA_FILE, Credentials, KEYS_VARIABLE, Loaded, READING_TOKEN_FILE};
+use throng_runtime::tls::operations;
 
-/// Time limit for each part of a request: connecting, sending, the head of the response, and its body.
-const TIMEOUT: Option<Duration> = Some(Duration::from_secs(5));
-
-/// Size of a page.
-const PAGE_BYTES_MAX: u64 = 1 << 20;
-
-/// Returns the body of a page. It uses no proxy and follows no redirect.
+/// Returns the body of a page. Beyond loopback it uses TLS, with either scheme.
 pub(crate) fn get(url: &str) -> io::Result<String> {
-    if !url.starts_with("http://") {
-        return Err(io::Error::other(format!("{url}: only http://")));
-    }
-    let config = ureq::Agent::config_builder().proxy(None).max_redirects(0).http_status_as_error(false);
-    let config = config.timeout_connect(TIMEOUT).timeout_send_request(TIMEOUT);
-    let agent = config.timeout_recv_response(TIMEOUT).timeout_recv_body(TIMEOUT).build().new_agent();
-    let mut response = agent.get(url).header("Accept", "application/json").call().map_err(explain)?;
-    if response.status() != StatusCode::OK {
-        return Err(io::Error::other(format!("{url}: {:?} {}", response.version(), response.status())));
-    }
-    response.body_mut().with_config().limit(PAGE_BYTES_MAX).read_to_string().map_err(explain)
+    tls::provide(credentials);
+    let rest = url.strip_prefix("http://").or_else(|| url.strip_prefix("https://"));
+    let parts = rest.and_then(|rest| rest.split_once('/'));
+    let (host, path) =
+        parts.ok_or_else(|| io::Error::other(format!("{url}: expected http://HOST:PORT/PATH")))?;
+    let ops =
+        host.to_socket_addrs()?.min_by_key(SocketAddr::is_ipv6).ok_or(io::ErrorKind::AddrNotAvailable)?;
+    throng_ops::client::get(ops, &format!("/{path}")).map_err(|error| match error {
+        throng_ops::Error::Unreachable(_, cause) => cause, // the caller names the address
+        other => io::Error::other(other),
+    })
 }
 
-fn explain(error: ureq::Error) -> io::Error {
-    match error {
-        ureq::Error::Timeout(_) => io::Error::new(io::ErrorKind::TimedOut, "no answer in time"),
-        other => other.into_io(),
-    }
+fn credentials() -> Loaded {
+    let advice = format!("set {KEYS_VARIABLE} to a directory with {CA_FILE} and {READING_TOKEN_FILE}");
+    let keys = PathBuf::from(env::var_os(KEYS_VARIABLE).ok_or(advice.as_str())?);
+    let token =
+        fs::read_to_string(keys.join(READING_TOKEN_FILE)).map_err(|error| format!("{advice}: {error}"))?;
+    Ok(Credentials { tls: operations::client(&keys.join(CA_FILE), None)?, token: token.trim().to_owned() })
 }

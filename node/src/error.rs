@@ -36,7 +36,9 @@ impl Failure {
 impl From<throng_ops::Error> for Failure {
     fn from(error: throng_ops::Error) -> Self {
         match error {
-            throng_ops::Error::Unauthorized(_) => Self::Config(error.to_string()),
+            throng_ops::Error::Unauthorized(_) | throng_ops::Error::NoCredentials(..) => {
+                Self::Config(error.to_string())
+            }
             _ => Self::Runtime(error.to_string()),
         }
     }

@@ -43,7 +43,11 @@ pub fn main(chat_app: StaticFiles) -> ! {
     // Files hold messages, password hashes and keys, and may be in a directory that others can read. The mask also
     // covers the files that RocksDB and SQLite create.
     rustix::process::umask(rustix::fs::Mode::RWXG | rustix::fs::Mode::RWXO);
-    let code = match run(cli::parse(), chat_app) {
+    let (command, operator) = cli::parse();
+    if !matches!(command, Command::Serve(_)) {
+        keys::reader::provide_for_command(operator.data_dir, operator.ops_token);
+    }
+    let code = match run(command, chat_app) {
         Ok(()) => 0,
         Err(failure) => {
             serve::start::logging::report_failure(&failure);

@@ -116,7 +116,9 @@ class TheChart(unittest.TestCase):
         print(f"{what}: ready after {time.monotonic() - begin:.1f} s")
 
     def members(self, pod):
-        return {(it["node"], it["state"], it["peer"]) for it in json.loads(fetch(f"http://{pod.address}:4402/cluster"))["nodes"]}
+        headers = {"Authorization": "Bearer " + (SCRATCH / "keys/ops-read.token").read_text().strip()}
+        nodes = json.loads(fetch(f"https://{pod.address}:4402/cluster", None, headers))["nodes"]
+        return {(it["node"], it["state"], it["peer"]) for it in nodes}
 
     def kill(self, *nodes):
         for node in nodes:

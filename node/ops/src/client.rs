@@ -7,13 +7,14 @@ use std::time::Duration;
 use serde::de::DeserializeOwned;
 use ureq::config::ConfigBuilder;
 use ureq::http::{Response, StatusCode};
-use ureq::typestate::AgentScope;
-use ureq::{Agent, Body, SendBody};
+use ureq::typestate::{AgentScope, WithBody};
+use ureq::{Agent, Body, RequestBuilder, SendBody};
 
 use crate::Error;
 use crate::members::ClusterView;
 use crate::settled::{NodeSettled, Settled, WAIT_MAX};
 use crate::status::Status;
+use crate::tls::{self, Credentials};
 
 /// Time limit for a node to apply a command.
 pub const OPERATE_TIMEOUT: Duration = Duration::from_secs(10);
@@ -68,8 +69,8 @@ pub fn node_settled(ops: SocketAddr, wait: Duration) -> Result<NodeSettled, Erro
 fn get_waiting(ops: SocketAddr, path: &str, wait: Duration, late: Duration) -> Result<String, Error> {
     let wait = wait.min(WAIT_MAX);
     let timeout = wait + late;
-    let answer = agent(timeout).get(format!("http://{ops}{path}?wait={}", wait.as_secs_f64())).call();
-    text(ops, accept(ops, path, answer, timeout)?, timeout)
+    let path = format!("{path}?wait={}", wait.as_secs_f64());
+    text(ops, Connection::new(ops, None, timeout)?.get(&path)?, timeout)
 }
 
 /// Parses an answer. `expected` names it in the error: "a valid status".
@@ -79,8 +80,12 @@ pub fn parse<T: DeserializeOwned>(ops: SocketAddr, body: &str, expected: &'stati
 
 /// Sends a GET request and returns the body of the answer.
 pub fn get(ops: SocketAddr, path: &str) -> Result<String, Error> {
-    let answer = agent(TIMEOUT).get(format!("http://{ops}{path}")).call();
-    text(ops, accept(ops, path, answer, TIMEOUT)?, TIMEOUT)
+    text(ops, Connection::new(ops, None, TIMEOUT)?.get(path)?, TIMEOUT)
+}
+
+/// Like [`get`], with one time limit for the whole request.
+pub fn get_within(ops: SocketAddr, path: &str, timeout: Duration) -> Result<impl Read + use<>, Error> {
+    Connection::with(config().timeout_global(Some(timeout)), ops, tls::credentials(ops)?, timeout).get(path)
 }
 
 /// Sends a POST request with the operator token and returns the body of the answer. Waits up to `timeout`.
@@ -91,7 +96,7 @@ pub fn post(
     body: &str,
     timeout: Duration,
 ) -> Result<String, Error> {
-    text(ops, download(ops, path, token, body, timeout)?, timeout)
+    Connection::new(ops, Some(token), timeout)?.post_text(path, body)
 }
 
 /// Like [`post`], for an answer of any size. `timeout` applies to each read.
@@ -102,40 +107,76 @@ pub fn download(
     body: &str,
     timeout: Duration,
 ) -> Result<impl Read + use<>, Error> {
-    let request = agent(timeout).post(format!("http://{ops}{path}"));
-    accept(ops, path, request.header("Authorization", format!("Bearer {token}")).send(body), timeout)
+    accept(ops, path, Connection::new(ops, Some(token), timeout)?.request(path).send(body), timeout)
 }
 
 /// A connection that stays open, for many requests with bodies of any size.
 pub struct Connection {
     pub ops: SocketAddr,
     agent: Agent,
-    authorization: String,
+    origin: String,
+    token: String,
     timeout: Duration,
 }
 
 impl Connection {
-    /// Connects with the first request. `timeout` applies to each body that is sent, and to each read.
-    pub fn new(ops: SocketAddr, token: &str, timeout: Duration) -> Self {
-        let agent =
-            config().timeout_send_body(Some(timeout)).timeout_per_read(Some(timeout)).build().new_agent();
-        Self { ops, agent, authorization: format!("Bearer {token}"), timeout }
+    /// Connects with the first request. Without the operator token, it can only read. `timeout` applies to each body that is
+    /// sent, and to each read.
+    pub fn new(ops: SocketAddr, token: Option<&str>, timeout: Duration) -> Result<Self, Error> {
+        let reader = Self::with(config(), ops, tls::credentials(ops)?, timeout);
+        Ok(Self { token: token.map_or(reader.token, str::to_owned), ..reader })
     }
 
-    /// Sends a POST request with the operator token, and returns the body of the answer.
+    /// Uses these credentials instead of those of the process, and TLS even on loopback.
+    pub fn secure(ops: SocketAddr, credentials: Credentials, timeout: Duration) -> Self {
+        Self::with(config(), ops, Some(credentials), timeout)
+    }
+
+    fn with(
+        config: ConfigBuilder<AgentScope>,
+        ops: SocketAddr,
+        credentials: Option<Credentials>,
+        timeout: Duration,
+    ) -> Self {
+        let config = config.timeout_send_body(Some(timeout)).timeout_per_read(Some(timeout)).build();
+        let (agent, scheme, token) = match credentials {
+            Some(Credentials { tls, token }) => (tls::agent(config, ops, tls), "https", token),
+            None => (config.new_agent(), "http", String::new()),
+        };
+        Self { ops, agent, origin: format!("{scheme}://{ops}"), token, timeout }
+    }
+
+    /// Sends a GET request, and returns the body of the answer.
+    pub fn get(&self, path: &str) -> Result<impl Read + use<>, Error> {
+        let request = self.authorize(self.agent.get(format!("{}{path}", self.origin)));
+        accept(self.ops, path, request.call(), self.timeout)
+    }
+
+    /// Sends a POST request, and returns the body of the answer.
     pub fn post(&self, path: &str, body: &mut dyn Read) -> Result<Vec<u8>, Error> {
         let Self { ops, timeout, .. } = *self;
-        let request =
-            self.agent.post(format!("http://{ops}{path}")).header("Authorization", &self.authorization);
-        let mut answer = accept(ops, path, request.send(SendBody::from_reader(body)), timeout)?;
+        let mut answer = accept(ops, path, self.request(path).send(SendBody::from_reader(body)), timeout)?;
         let mut bytes = Vec::new();
         answer.read_to_end(&mut bytes).map_err(|error| no_answer(ops, timeout, error.into()))?;
         Ok(bytes)
     }
-}
 
-fn agent(timeout: Duration) -> Agent {
-    config().timeout_per_read(Some(timeout)).build().new_agent()
+    /// Like [`Connection::post`], for short texts.
+    pub fn post_text(&self, path: &str, body: &str) -> Result<String, Error> {
+        text(self.ops, accept(self.ops, path, self.request(path).send(body), self.timeout)?, self.timeout)
+    }
+
+    fn request(&self, path: &str) -> RequestBuilder<WithBody> {
+        self.authorize(self.agent.post(format!("{}{path}", self.origin)))
+    }
+
+    fn authorize<B>(&self, request: RequestBuilder<B>) -> RequestBuilder<B> {
+        if self.token.is_empty() {
+            request
+        } else {
+            request.header("Authorization", format!("Bearer {}", self.token))
+        }
+    }
 }
 
 /// Returns the body of an answer with status 200.
@@ -167,6 +208,9 @@ fn no_answer(ops: SocketAddr, timeout: Duration, error: ureq::Error) -> Error {
     match error {
         ureq::Error::Timeout(ureq::Timeout::Connect) => Error::TimedOut(ops, TIMEOUT),
         ureq::Error::Timeout(_) => Error::TimedOut(ops, timeout),
+        ureq::Error::Io(error) if error.get_ref().is_some_and(|cause| cause.is::<rustls::Error>()) => {
+            Error::Tls(ops, error)
+        }
         error => Error::Unreachable(ops, error.into_io()),
     }
 }

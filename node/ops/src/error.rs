@@ -18,6 +18,12 @@ pub enum Error {
         "{0} does not accept this operator token; it needs the one in keys/ops.token of the node's data directory"
     )]
     Unauthorized(SocketAddr),
+    #[error("{0} is not a loopback address, so it needs TLS and a token: {1}")]
+    NoCredentials(SocketAddr, Box<dyn std::error::Error + Send + Sync>),
+    #[error(
+        "TLS with {0} has failed: {1}; it needs a valid peer certificate from the authority in peer-ca.pem"
+    )]
+    Tls(SocketAddr, io::Error),
     /// The status is neither 200 nor 401.
     #[error("{ops}{path}: HTTP/1.1 {status}: {}", body.trim())]
     Refused { ops: SocketAddr, path: String, status: ureq::http::StatusCode, body: String },

@@ -19,6 +19,7 @@ pub mod search;
 pub mod settled;
 pub mod status;
 pub mod store_view;
+pub mod tls;
 pub mod users;
 
 pub use error::Error;

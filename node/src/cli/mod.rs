@@ -35,9 +35,18 @@ pub(crate) struct Cli {
     pub(crate) command: Command,
 }
 
-/// Parses the arguments of this process. Exits if they are wrong or ask for help.
-pub(crate) fn parse() -> Command {
-    Cli::from_arg_matches(&help::grouped().get_matches()).unwrap_or_else(|error| error.exit()).command
+/// Parses the arguments of this process. Exits if they are wrong or ask for help. Also returns `--data-dir` and
+/// `--ops-token`, whichever command has them.
+pub(crate) fn parse() -> (Command, OperatorArgs) {
+    let matches = help::grouped().get_matches();
+    let mut innermost = &matches;
+    while let Some((_, inner)) = innermost.subcommand() {
+        innermost = inner;
+    }
+    let data_dir = innermost.try_get_one("data_dir").ok().flatten().cloned();
+    let ops_token = innermost.try_get_one("ops_token").ok().flatten().cloned();
+    let cli = Cli::from_arg_matches(&matches).unwrap_or_else(|error| error.exit());
+    (cli.command, OperatorArgs { data_dir, ops_token })
 }
 
 /// The commands of `throng`. Each must be in a group of `help.rs`.
@@ -183,12 +192,20 @@ pub(crate) struct ClusterOpsArgs {
 #[derive(Clone, Debug, Args)]
 pub(crate) struct OperatorArgs {
     /// Data directory with the operator token in `keys/ops.token`. Defaults to `throng-data` or `throng-cluster`,
-    /// whichever belongs to the cluster of the node.
+    /// whichever belongs to the cluster of the node. Addresses other than loopback also need `keys/peer-ca.pem`.
     #[arg(long, value_name = "DIR")]
     pub(crate) data_dir: Option<PathBuf>,
     /// The operator token itself, if its file is on another machine.
     #[arg(long, value_name = "TOKEN", env = "THRONG_OPS_TOKEN", hide_env_values = true)]
     pub(crate) ops_token: Option<String>,
+}
+
+/// The credentials of a command that only reads. [`parse`] returns them.
+#[derive(Clone, Debug, Args)]
+struct ReaderArgs {
+    /// Directory with `keys/peer-ca.pem` and `keys/ops-read.token`, which addresses other than loopback need.
+    #[arg(id = "data_dir", long = "data-dir", value_name = "DIR")]
+    _data_dir: Option<PathBuf>,
 }
 
 /// Arguments of `throng cluster leave`.
@@ -415,6 +432,8 @@ pub(crate) struct StatusArgs {
     /// Operations address of the node.
     #[arg(long, value_name = "ADDR", default_value = "127.0.0.1:4402", value_parser = ops_address)]
     pub(crate) ops: SocketAddr,
+    #[command(flatten)]
+    _reader: ReaderArgs,
     /// Print what a bug report needs, as JSON: the state of all nodes, with their addresses, but no secrets, messages or users.
     #[arg(long, conflicts_with = "json")]
     pub(crate) bundle: bool,
@@ -429,6 +448,8 @@ pub(crate) struct TopArgs {
     /// Operations address of any node. It asks the others.
     #[arg(long, value_name = "ADDR", default_value = "127.0.0.1:4402", value_parser = ops_address)]
     pub(crate) ops: SocketAddr,
+    #[command(flatten)]
+    _reader: ReaderArgs,
     /// Print everything once and exit. This is the default if the output is not a terminal.
     #[arg(long)]
     pub(crate) once: bool,

@@ -4,6 +4,7 @@ use std::net::SocketAddr;
 
 use clap::Args;
 
+use super::ReaderArgs;
 use super::address::ops_address;
 
 /// Arguments of `throng cluster wait`.
@@ -12,6 +13,8 @@ pub(crate) struct WaitArgs {
     /// Operations address of any node with the router role. It need not be running yet.
     #[arg(long, value_name = "ADDR", default_value = "127.0.0.1:4402", value_parser = ops_address)]
     pub(crate) ops: SocketAddr,
+    #[command(flatten)]
+    _reader: ReaderArgs,
     /// Seconds after which the command fails with exit code 3, and names what is still pending.
     #[arg(long, default_value_t = 600)]
     pub(crate) timeout: u64,

@@ -2,4 +2,5 @@
 
 pub(crate) mod certificate;
 pub(crate) mod peer_certificates;
+pub(crate) mod reader;
 pub(crate) mod shared_keys;

@@ -7,21 +7,22 @@
 //! ```
 
 use std::fs;
-use std::path::{Path, PathBuf};
+use std::path::Path;
 use std::time::Duration;
 
 use rcgen::{
     BasicConstraints, CertificateParams, DistinguishedName, DnType, ExtendedKeyUsagePurpose, IsCa, Issuer,
     KeyPair, KeyUsagePurpose, date_time_ymd,
 };
+use throng_ops::tls::CA_FILE;
+use throng_runtime::tls::operations::SHARED_NAME;
 use throng_runtime::tls::{PeerKind, PeerName, PeerTlsFiles};
 use throng_runtime::unix_millis;
-use throng_tokens::write_private;
+use throng_tokens::replace_private;
 use throng_wire::{ClusterId, NodeId};
 
 use crate::error::Failure;
 
-const CA_FILE: &str = "peer-ca.pem";
 pub(crate) const CA_KEY_FILE: &str = "peer-ca-key.pem";
 
 /// Default lifetime of a certificate, days.
@@ -124,7 +125,8 @@ fn issue_one(
     days: u64,
 ) -> Result<(), Failure> {
     let failed = |e: rcgen::Error| Failure::runtime(format!("cannot create a certificate for {name}"), e);
-    let mut params = CertificateParams::new(vec![name.to_string()]).map_err(failed)?;
+    let mut params =
+        CertificateParams::new(vec![name.to_string(), SHARED_NAME.to_owned()]).map_err(failed)?;
     params.distinguished_name = DistinguishedName::new();
     params.distinguished_name.push(DnType::OrganizationName, "Throng");
     params.key_usages = vec![KeyUsagePurpose::DigitalSignature];
@@ -146,15 +148,8 @@ fn live(params: &mut CertificateParams, days: u64) {
     params.not_after = now + DAY * u32::try_from(days).expect("a few thousand at most");
 }
 
-/// Atomically replaces a file. Only the owner can read it.
-fn replace(path: &PathBuf, text: &str) -> Result<(), Failure> {
-    let temporary = path.with_extension("tmp");
-    if temporary.exists() {
-        fs::remove_file(&temporary)
-            .map_err(|e| Failure::runtime(format!("cannot remove {}", temporary.display()), e))?;
-    }
-    write_private(&temporary, text.as_bytes())?;
-    fs::rename(&temporary, path).map_err(|e| Failure::runtime(format!("cannot write {}", path.display()), e))
+fn replace(path: &Path, text: &str) -> Result<(), Failure> {
+    Ok(replace_private(path, text.as_bytes())?)
 }
 
 #[cfg(test)]

@@ -8,8 +8,8 @@ use throng_tokens::keyring::PUSH_KEY_FILE;
 use throng_tokens::write_private;
 
 use crate::error::Failure;
-use crate::keys::certificate;
 use crate::keys::peer_certificates::CA_KEY_FILE;
+use crate::keys::{certificate, reader};
 
 /// Adds to `keys` what a node would create at its first start, and copies all but the authority's key. Existing keys are
 /// kept, so renewing the certificates ends no login.
@@ -20,6 +20,7 @@ pub(crate) fn export(keys: &Path, to: &Path) -> Result<(), Failure> {
     }
     throng_tokens::load_or_make_key(keys)?;
     throng_tokens::operator::load_or_make_token(keys)?;
+    reader::store_token(keys, &reader::token(keys)?)?;
     let push = VapidKey::generate().map_err(|e| Failure::runtime("push key", e))?;
     write_private(&keys.join(PUSH_KEY_FILE), &push)?;
     certificate::paths(None, keys)?;

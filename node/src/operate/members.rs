@@ -57,7 +57,7 @@ impl Seen {
 /// Fetches the status of a member. An error is a clause for a longer message.
 fn status_of(member: &NodeView) -> anyhow::Result<Status> {
     let node = member.node;
-    let ops = member.ops.with_context(|| format!("node {node} has no operations port"))?;
+    let ops = member.ops_address().with_context(|| format!("node {node} has no operations port"))?;
     let status = client::status(ops).with_context(|| format!("node {node} does not answer at {ops}"))?;
     // This fails if `ops_listen` is on loopback: then all nodes have registered the same address.
     ensure!(status.ready.node == node, "node {} answers at {ops} instead of node {node}", status.ready.node);
@@ -67,7 +67,7 @@ fn status_of(member: &NodeView) -> anyhow::Result<Status> {
 /// Checks that a member has applied the removal of another node.
 fn check_removal(member: &NodeView, removed: u64) -> anyhow::Result<()> {
     status_of(member)?;
-    let view = client::cluster(member.ops.expect("its status came from there"))?;
+    let view = client::cluster(member.ops_address().expect("its status came from there"))?;
     let is_member = view.nodes.iter().any(|row| row.node == removed && row.state != "gone");
     ensure!(!is_member, "node {} has not applied it", member.node);
     Ok(())

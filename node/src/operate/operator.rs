@@ -1,7 +1,4 @@
 //! Sends requests that need the operator token.
-//!
-//! Health, status and metrics need no token. Requests that change the node or read its messages need the token in
-//! `keys/ops.token`. The node creates that file at its first start, and commands on the same machine read it.
 
 use std::io::Read;
 use std::net::SocketAddr;
@@ -13,6 +10,7 @@ use throng_tokens::operator::{TOKEN_FILE, read};
 
 use crate::cli::OperatorArgs;
 use crate::error::Failure;
+use crate::keys::reader::keys_from_environment;
 use crate::operate::local_cluster;
 
 /// Default data directories of `throng serve` and `throng cluster start`.
@@ -26,7 +24,7 @@ pub(crate) struct Operator {
 }
 
 impl Operator {
-    /// Finds the token for a node: the token from the arguments, the one in the given data directory, or the one in the
+    /// Finds the token for a node: the token from the arguments, the one in the given directory, or the one in the
     /// default directory that belongs to the cluster of the node.
     ///
     /// # Errors
@@ -35,11 +33,11 @@ impl Operator {
         if let Some(token) = &args.ops_token {
             return Ok(Self { token: token.trim().to_owned() });
         }
-        let dir = match &args.data_dir {
-            Some(dir) => dir.clone(),
-            None => default_dir(ops, &client::status(ops)?.cluster)?,
-        };
-        Self::of(&dir)
+        match (&args.data_dir, keys_from_environment()) {
+            (Some(dir), _) => Self::of(dir),
+            (None, Some(keys)) => Ok(Self { token: read(&keys.join(TOKEN_FILE))? }),
+            (None, None) => Self::of(&default_dir(ops, &client::status(ops)?.cluster)?),
+        }
     }
 
     /// Reads the token from a data directory.
@@ -73,8 +71,12 @@ impl Operator {
     }
 
     /// Returns a connection for many requests to a node.
-    pub(crate) fn connect(&self, address: SocketAddr, timeout: Duration) -> client::Connection {
-        client::Connection::new(address, &self.token, timeout)
+    pub(crate) fn connect(
+        &self,
+        address: SocketAddr,
+        timeout: Duration,
+    ) -> Result<client::Connection, Failure> {
+        Ok(client::Connection::new(address, Some(&self.token), timeout)?)
     }
 
     /// Like [`Self::post`], for an answer of any size.

@@ -75,6 +75,9 @@ pub(crate) fn await_settled(
             Err(error @ throng_ops::Error::Refused { status, .. }) if status == 409 => {
                 return Err(Unsettled(error.to_string()));
             }
+            Err(error @ (throng_ops::Error::NoCredentials(..) | throng_ops::Error::Unauthorized(_))) => {
+                return Err(Unsettled(error.to_string()));
+            }
             Err(error @ throng_ops::Error::Refused { .. }) => (error.to_string(), false),
             Err(error) => (error.to_string(), true),
         };

@@ -6,6 +6,7 @@
 //!  gateway threads: one WebSocket loop and one QUIC loop per core   (role gateway)
 //! ```
 
+use std::future::pending;
 use std::net::SocketAddr;
 use std::path::Path;
 use std::pin::pin;
@@ -125,7 +126,7 @@ async fn serve(
         throng_runtime::create_private_dir(&config.keys)
             .map_err(|e| Failure::runtime(config.keys.display(), e))?;
         let listener = ops.try_clone().and_then(tokio::net::TcpListener::from_std).map_err(failed)?;
-        let access = access(config, listener.local_addr().map_err(failed)?)?;
+        let access = Access::load(config)?;
         let [interrupt, terminate, _] = &mut signals;
         tokio::select! {
             restored = ops::restore::wait(config, certificates.tls(), listener, access) => restored?,
@@ -139,7 +140,7 @@ async fn serve(
     // A gateway may wait for a router indefinitely, and has nothing to shut down until then.
     let is_gateway_only = !config.router;
     let [interrupt, terminate, _] = &mut signals;
-    let starting = axum::serve(early, ops::while_starting()).into_future();
+    let starting = ops::listener::serve(early, certificates.tls(), ops::while_starting(), pending());
     let mut node = tokio::select! {
         node = Node::start(config, certificates.tls(), ops_address, chat_app) => node?,
         _ = interrupt.recv(), if is_gateway_only => return Ok(()),
@@ -163,8 +164,7 @@ async fn serve(
     }
     let reloader = Reloader::new(args, given, config, &sources, &reporter);
     let routes = ops::routes(&admin, throng_observability::start(&sources).merge(reloader.routes()), &audit);
-    let routes = routes.into_make_service_with_connect_info::<SocketAddr>();
-    tokio::spawn(async move { axum::serve(ops, routes).await });
+    tokio::spawn(ops::listener::serve(ops, certificates.tls(), routes, pending()));
     if let Some(drainer) = node.drainer.clone() {
         tokio::spawn(drainer.follow_links(admin.accounts.clone()));
     }
@@ -243,7 +243,7 @@ impl Node {
         let tokens = Arc::new(Tokens::load(&config.keys, config.tokens.clone())?);
         let refusals = Arc::<Refusals>::default();
         issuers::follow(&config.tokens.issuers, &tokens, &refusals);
-        let access = Arc::new(access(config, ops)?);
+        let access = Arc::new(Access::load(config)?);
         let audit = Audit::start(config.data_dir.clone(), config.node.0).map(Arc::new);
         let audit = audit.map_err(|e| Failure::runtime("cannot start the thread of the audit log", e))?;
         let http = HttpRole::start(config, &claim, &tokens, (&refusals, &audit), &cluster, chat_app)?;
@@ -410,7 +410,8 @@ impl Node {
             let tls = if self.tls.is_some() { "mutual TLS" } else { "no TLS" };
             noteln!("  nodes       {peer} ({tls}), {shards} shards");
         }
-        noteln!("  operations  http://{ops}/ (page), /status, /metrics");
+        let scheme = if ops.ip().is_loopback() || self.tls.is_none() { "http" } else { "https" };
+        noteln!("  operations  {scheme}://{ops}/ (page), /status, /metrics");
         if let Some(echo) = ws_echo {
             noteln!("  echo        ws://{echo}");
         }
@@ -544,19 +545,6 @@ fn start_interval_log(
     let latencies = of_gateways.chain(of_router).chain([services::latencies().clone()]).collect();
     let log = config.latency.log.as_ref().map(|log| IntervalLog::start(log, latencies, started));
     log.transpose().map_err(|e| Failure::runtime("cannot start the thread for latency.log_dir", e))
-}
-
-/// Returns the access rules of the operations port. If the operator token cannot be read or created, the node refuses
-/// changes.
-fn access(config: &Config, ops: SocketAddr) -> Result<Access, Failure> {
-    let token = throng_tokens::operator::load_or_make_token(&config.keys);
-    if let Err(failure) = &token {
-        tracing::warn!(%failure, "no operator token: the operations port refuses every change");
-    }
-    if !ops.ip().is_loopback() {
-        tracing::warn!(address = %ops, "the operations port has no TLS, and other machines can read status and metrics");
-    }
-    Access::new(config.ops_hosts.clone(), token.ok().as_deref())
 }
 
 #[cfg(test)]

@@ -1,9 +1,9 @@
-//! Secret files that a node creates once.
+//! Files that only their owner can read.
 
 use std::fs::{self, OpenOptions};
 use std::io::{self, ErrorKind, Write};
 use std::os::unix::fs::OpenOptionsExt;
-use std::path::Path;
+use std::path::{Path, PathBuf};
 
 use rustix::fs::{CWD, RenameFlags};
 use rustix::io::Errno;
@@ -13,19 +13,24 @@ use crate::Error;
 /// Creates a file that only the owner can read. If another process has created it in the meantime, keeps that file.
 pub fn write_private(path: &Path, content: &[u8]) -> Result<(), Error> {
     let failed = |e: io::Error| Error::file("write", path, e);
-    let temporary = path.with_extension(format!("tmp{}", std::process::id()));
-    let mut file = OpenOptions::new()
-        .write(true)
-        .create(true)
-        .truncate(true)
-        .mode(0o600)
-        .open(&temporary)
-        .map_err(failed)?;
-    file.write_all(content).and_then(|()| file.sync_all()).map_err(failed)?;
+    let temporary = write_draft(path, content).map_err(failed)?;
     match name_unless_taken(&temporary, path, |from, to| fs::hard_link(from, to)) {
         Err(error) if error.kind() != ErrorKind::AlreadyExists => Err(failed(error)),
         _ => Ok(()),
     }
+}
+
+/// Creates or atomically replaces a file that only the owner can read.
+pub fn replace_private(path: &Path, content: &[u8]) -> Result<(), Error> {
+    let renamed = write_draft(path, content).and_then(|draft| fs::rename(draft, path));
+    renamed.map_err(|error| Error::file("write", path, error))
+}
+
+fn write_draft(path: &Path, content: &[u8]) -> io::Result<PathBuf> {
+    let draft = path.with_extension(format!("tmp{}", std::process::id()));
+    let mut file = OpenOptions::new().write(true).create(true).truncate(true).mode(0o600).open(&draft)?;
+    file.write_all(content)?;
+    file.sync_all().map(|()| draft)
 }
 
 /// Moves a file to its final name unless that name is taken. `link` creates a hard link. Some file systems (FAT, many

@@ -27,7 +27,7 @@ use std::fs;
 use std::path::{Path, PathBuf};
 
 pub use self::error::Error;
-pub use self::files::write_private;
+pub use self::files::{replace_private, write_private};
 pub use self::issuer::KEYS_REFRESH;
 pub use self::jwk::KeySetError;
 pub use self::keyring::KEY_FILE;

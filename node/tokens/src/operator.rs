@@ -1,11 +1,12 @@
 //! The operator token, which authorizes requests to the operations port.
 //!
-//! Health, status and metrics need no token. Requests that change the node or read its messages need the token in
-//! `keys/ops.token`. The node creates that file at its first start, and commands on the same machine read it.
+//! Requests that change the node or read its messages need the token in `keys/ops.token`. The node creates that file at
+//! its first start, and commands on the same machine read it. Status and metrics need at most the [`reading_token`].
 
 use std::fs;
 use std::path::Path;
 
+use ring::hmac;
 use ring::rand::{self, SystemRandom};
 
 use crate::limits::{TOKEN_MAX, TOKEN_MIN};
@@ -23,10 +24,19 @@ pub fn load_or_make_token(keys: &Path) -> Result<String, Error> {
     if !path.exists() {
         let random = rand::generate::<[u8; 32]>(&SystemRandom::new());
         let bytes = random.map_err(|_| Error::NoRandomness("an operator token"))?.expose();
-        let digits: String = bytes.iter().map(|byte| format!("{byte:02x}")).collect();
-        write_private(&path, format!("{digits}\n").as_bytes())?;
+        write_private(&path, format!("{}\n", hex(&bytes)).as_bytes())?;
     }
     read(&path)
+}
+
+/// Returns the token that can only read. It is a one-way function of the operator token, so it is the same on all nodes,
+/// and a process that has only this one can still check the other.
+pub fn reading_token(operator_token: &[u8]) -> String {
+    hex(hmac::sign(&hmac::Key::new(hmac::HMAC_SHA256, b"throng reading token"), operator_token).as_ref())
+}
+
+fn hex(bytes: &[u8]) -> String {
+    bytes.iter().map(|byte| format!("{byte:02x}")).collect()
 }
 
 /// Reads the token in a file.

@@ -12,7 +12,7 @@ use throng_rig::{conda, python};
 /// Where the packages are.
 pub const FOLDER: &str = "target/package";
 
-const CHECKS: [&str; 5] = ["contents", "image", "release", "deb", "chart"];
+const CHECKS: [&str; 6] = ["contents", "image", "network", "release", "deb", "chart"];
 
 /// Exact versions, so that failures are caused by our changes.
 const KUBERNETES: [&str; 4] =
@@ -38,7 +38,7 @@ fn check(name: &str) -> Result<Tally> {
     command.env("PACKAGES", absolute(FOLDER)?).env("PYTHONDONTWRITEBYTECODE", "1");
     let postgres = (name == "chart").then(Postgres::start).transpose()?;
     match (name, &postgres) {
-        ("contents" | "image", _) => command.arg("python3"),
+        ("contents" | "image" | "network", _) => command.arg("python3"),
         ("release", _) => {
             command.arg(python::environment(&[CYCLONEDX])?).env("TOOLS", conda::programs(&[COMPOSE])?)
         }

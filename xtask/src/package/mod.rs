@@ -48,7 +48,7 @@ pub(crate) fn run(args: &[String]) -> Result<Tally> {
 /// Packs the development build, and runs the checks that take seconds.
 pub(crate) fn ci() -> Result<Tally> {
     build(1)?;
-    packages::run(&["contents", "image"].map(str::to_owned))
+    packages::run(&["contents", "image", "network"].map(str::to_owned))
 }
 
 /// Packs the release build, and runs all checks.

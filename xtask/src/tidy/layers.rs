@@ -136,7 +136,15 @@ const LAYERS: &[(&str, &[&str])] = &[
     ),
     (
         "throng-loadgen",
-        &["throng-base", "throng-wire", "throng-ws", "throng-runtime", "throng-client-core", "throng-client"],
+        &[
+            "throng-base",
+            "throng-wire",
+            "throng-ws",
+            "throng-runtime",
+            "throng-client-core",
+            "throng-client",
+            "throng-ops",
+        ],
     ),
     // The simulator combines cores and never uses a driver.
     (

@@ -72,6 +72,7 @@ pub(super) struct Credentials {
     life: CertificateLife,
     dial: Arc<ClientConfig>,
     accept: Arc<ServerConfig>,
+    operations: Arc<ServerConfig>,
 }
 
 impl PeerTls {
@@ -105,6 +106,11 @@ impl PeerTls {
     /// Returns the validity period of the current certificate.
     pub fn life(&self) -> CertificateLife {
         self.current().life
+    }
+
+    /// Returns the settings for a connection to the operations port.
+    pub fn operations(&self) -> Arc<ServerConfig> {
+        Arc::clone(&self.current().operations)
     }
 
     /// Creates the session of an outgoing link.
@@ -145,11 +151,7 @@ impl Credentials {
         let chain = certificates(at)?;
         let key = pem::private_key(&files.key)
             .map_err(|e| CredentialsError::Unreadable(files.key.clone(), e.to_string()))?;
-        let mut roots = RootCertStore::empty();
-        for authority in certificates(&files.authorities)? {
-            let bad = |error| CredentialsError::Unusable(files.authorities.clone(), error);
-            roots.add(authority).map_err(bad)?;
-        }
+        let roots = roots(&files.authorities)?;
         let own = chain.first().expect("a file without a certificate was refused");
         let name = PeerName::of_certificate(own).map_err(|e| CredentialsError::Name(at.clone(), e))?;
         let parts = Parts { provider: Arc::new(ring::default_provider()), roots: Arc::new(roots), name };
@@ -160,7 +162,18 @@ impl Credentials {
         parts.callers().and_then(|v| v.verify_client_cert(own, &chain[1..], now())).map_err(unusable)?;
         let dial = parts.dial(chain.clone(), key.clone_key()).map_err(unusable)?;
         let accept = parts.accept(chain, key).map_err(unusable)?;
-        Ok(Self { name, life, dial: Arc::new(dial), accept: Arc::new(accept) })
+        let operations = ServerConfig::builder_with_provider(parts.provider)
+            .with_protocol_versions(&[&version::TLS13])
+            .map_err(unusable)?
+            .with_no_client_auth()
+            .with_cert_resolver(Arc::clone(&accept.cert_resolver));
+        Ok(Self {
+            name,
+            life,
+            dial: Arc::new(dial),
+            accept: Arc::new(accept),
+            operations: Arc::new(operations),
+        })
     }
 }
 
@@ -250,7 +263,7 @@ impl Parts {
 
 /// With the system clock, a node whose clock has jumped would refuse the certificates of all others.
 #[derive(Debug)]
-struct TrustedTime;
+pub(super) struct TrustedTime;
 
 impl TimeProvider for TrustedTime {
     fn current_time(&self) -> Option<UnixTime> {
@@ -260,6 +273,14 @@ impl TimeProvider for TrustedTime {
 
 fn now() -> UnixTime {
     UnixTime::since_unix_epoch(Duration::from_millis(crate::wall_clock::unix_millis()))
+}
+
+pub(super) fn roots(authorities: &Path) -> Result<RootCertStore, CredentialsError> {
+    let mut roots = RootCertStore::empty();
+    for authority in certificates(authorities)? {
+        roots.add(authority).map_err(|error| CredentialsError::Unusable(authorities.to_owned(), error))?;
+    }
+    Ok(roots)
 }
 
 fn certificates(path: &Path) -> Result<Vec<CertificateDer<'static>>, CredentialsError> {

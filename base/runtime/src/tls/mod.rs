@@ -19,6 +19,7 @@
 
 mod credentials;
 mod name;
+pub mod operations;
 pub mod pem;
 mod server_verifier;
 mod session;

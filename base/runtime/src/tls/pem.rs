@@ -27,7 +27,7 @@ pub enum PemError {
 /// Returns all certificates in a file, in their order.
 ///
 /// # Errors
-/// [`PemError`], also if there is none.
+/// [`PemError`], also if the file has no certificate.
 pub fn certificates(file: &Path) -> Result<Vec<CertificateDer<'static>>, PemError> {
     let found: Result<Vec<_>, _> = CertificateDer::pem_slice_iter(read(file)?.as_bytes()).collect();
     let found = found.map_err(|_| PemError::Damaged)?;
@@ -37,7 +37,7 @@ pub fn certificates(file: &Path) -> Result<Vec<CertificateDer<'static>>, PemErro
 /// Returns the first private key in a file.
 ///
 /// # Errors
-/// [`PemError`], also if there is none.
+/// [`PemError`], also if the file has no key.
 pub fn private_key(file: &Path) -> Result<PrivateKeyDer<'static>, PemError> {
     let text = read(file)?;
     PrivateKeyDer::from_pem_slice(text.as_bytes()).map_err(|error| match error {

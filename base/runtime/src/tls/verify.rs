@@ -80,6 +80,6 @@ impl ClientCertVerifier for CallerVerifier {
     }
 }
 
-fn refused(error: NameError) -> Error {
+pub(super) fn refused(error: NameError) -> Error {
     Error::InvalidCertificate(CertificateError::Other(OtherError(Arc::new(error))))
 }

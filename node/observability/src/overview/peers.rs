@@ -1,14 +1,14 @@
 //! Asks the other nodes for their reports, and remembers the last answer of each.
 
 use std::collections::BTreeMap;
-use std::io;
+use std::io::{self, Read};
 use std::net::SocketAddr;
 use std::sync::{Arc, Mutex, PoisonError};
 
-use throng_ops::client;
 use throng_ops::members::NodeView;
 use throng_ops::overview::Silence;
 use throng_ops::status::GatewayView;
+use throng_ops::{Error, client};
 use throng_runtime::unix_millis;
 use tokio::task::JoinSet;
 
@@ -105,6 +105,10 @@ enum Problem {
     Unreachable(io::ErrorKind),
     #[error("does not return a report; it may run an older version")]
     Malformed,
+    #[error("refuses the token of this node; all processes need the same ops.token")]
+    Token,
+    #[error("cannot be reached with TLS ({0})")]
+    Tls(Box<dyn std::error::Error + Send + Sync>),
     #[error("belongs to another cluster")]
     OtherCluster,
     #[error("belongs to node {0}")]
@@ -125,19 +129,18 @@ fn ask(cluster: &str, id: u64, target: &Target, minutes: u64) -> Result<Report, 
 }
 
 fn fetch(ops: SocketAddr, minutes: u64) -> Result<Report, Problem> {
-    let agent =
-        client::config().http_status_as_error(true).timeout_global(Some(ASK_TIMEOUT)).build().new_agent();
-    let answer = agent.get(format!("http://{ops}/overview/node?minutes={minutes}")).call();
-    match answer
-        .and_then(|answer| answer.into_body().into_with_config().limit(REPORT_BYTES_MAX).read_to_vec())
-    {
-        Ok(body) => serde_json::from_slice(&body).map_err(|_| Problem::Malformed),
-        Err(ureq::Error::Timeout(_)) => Err(Problem::TimedOut),
-        Err(ureq::Error::Io(error)) if error.kind() != io::ErrorKind::UnexpectedEof => {
-            Err(Problem::Unreachable(error.kind()))
-        }
-        Err(_) => Err(Problem::Malformed),
-    }
+    let answer = client::get_within(ops, &format!("/overview/node?minutes={minutes}"), ASK_TIMEOUT);
+    let answer = answer.map_err(|error| match error {
+        Error::TimedOut(..) => Problem::TimedOut,
+        Error::Unreachable(_, error) => Problem::Unreachable(error.kind()),
+        Error::Unauthorized(_) => Problem::Token,
+        Error::Tls(_, error) => Problem::Tls(error.into()),
+        Error::NoCredentials(_, error) => Problem::Tls(error),
+        _ => Problem::Malformed,
+    })?;
+    let mut body = Vec::new();
+    answer.take(REPORT_BYTES_MAX).read_to_end(&mut body).map_err(|_| Problem::TimedOut)?;
+    serde_json::from_slice(&body).map_err(|_| Problem::Malformed)
 }
 
 #[cfg(test)]

@@ -46,7 +46,7 @@ pub(super) fn find(args: &RestoreArgs, choices: &Choices) -> Result<Vec<Node>, F
             Err(throng_ops::Error::Refused { .. }) => serving.push((ops, client::status(ops)?)),
             answer => nodes.push(Node {
                 waiting: client::parse(ops, &answer?, "that it waits for a restore")?,
-                link: Link::Remote(Operator::find(&token, ops)?.connect(ops, STEP_TIME_MAX)),
+                link: Link::Remote(Operator::find(&token, ops)?.connect(ops, STEP_TIME_MAX)?),
             }),
         }
     }

@@ -1,9 +1,10 @@
 //! Access control for the operations port.
 //!
-//! | Request | Allowed for |
-//! |---|---|
-//! | GET, HEAD: health, status, metrics | anyone who can reach the port, except web pages of other origins |
-//! | all others | clients with the operator token ([`throng_tokens::operator`]) |
+//! | Request | Without TLS, on loopback | Without TLS, elsewhere | With TLS |
+//! |---|---|---|---|
+//! | GET `/livez`, `/readyz` | anyone | anyone | anyone |
+//! | other GET and HEAD | anyone | no one | either token |
+//! | all others | the operator token | no one | the operator token |
 //!
 //! A web page can make a browser send requests to this port, even on loopback. We recognize such requests by their
 //! `Origin` header. If the page's own host name resolves to this machine (DNS rebinding), the `Host` header reveals it.
@@ -18,10 +19,18 @@ use axum::extract::{ConnectInfo, Request, State};
 use axum::http::{HeaderMap, Method, StatusCode, header};
 use axum::middleware::Next;
 use axum::response::{IntoResponse, Response};
+use base64::Engine;
+use base64::engine::general_purpose::STANDARD;
 use ring::hmac;
+use throng_ops::tls::{self, Credentials};
+use throng_runtime::tls::operations;
+use throng_tokens::operator::{load_or_make_token, reading_token};
 
+use super::listener::{Caller, Transport};
 use crate::error::Failure;
+use crate::keys::reader;
 use crate::random::random_id;
+use crate::settings::config::Config;
 
 /// Minimum time between two log lines about refused requests.
 const LOG_EVERY: Duration = Duration::from_secs(10);
@@ -32,10 +41,12 @@ enum Refusal {
     Origin,
     Host,
     Token,
+    ReadingToken,
+    Plain,
 }
 
 impl Refusal {
-    const ALL: [Self; 3] = [Self::Origin, Self::Host, Self::Token];
+    const ALL: [Self; 5] = [Self::Origin, Self::Host, Self::Token, Self::ReadingToken, Self::Plain];
 
     /// Returns the label for the metric.
     fn name(self) -> &'static str {
@@ -43,6 +54,8 @@ impl Refusal {
             Self::Origin => "origin",
             Self::Host => "host",
             Self::Token => "token",
+            Self::ReadingToken => "reading_token",
+            Self::Plain => "without_tls",
         }
     }
 
@@ -52,6 +65,14 @@ impl Refusal {
             Self::Host => (
                 StatusCode::MISDIRECTED_REQUEST,
                 "the Host header is neither an IP address nor localhost; use the IP address of the node, or list the name in ops_hosts\n",
+            ),
+            Self::Plain => (
+                StatusCode::FORBIDDEN,
+                "beyond loopback, only /livez and /readyz work without TLS; use https, for which the node needs peer_cert\n",
+            ),
+            Self::ReadingToken => (
+                StatusCode::UNAUTHORIZED,
+                "this request needs the token in keys/ops-read.token, after `Authorization: Bearer` or as a password\n",
             ),
             Self::Token => (
                 StatusCode::UNAUTHORIZED,
@@ -63,7 +84,7 @@ impl Refusal {
 
 /// Checks requests and counts the refused ones.
 pub(crate) struct Access {
-    /// MAC of the token with `key`, so that the time of a comparison does not depend on the token sent. `None` if the
+    /// MAC of the reading token with `key`, so that the time of a comparison does not depend on the token sent. `None` if the
     /// node has no token and refuses every change.
     expected: Option<hmac::Tag>,
     key: hmac::Key,
@@ -74,11 +95,35 @@ pub(crate) struct Access {
 }
 
 impl Access {
-    /// Creates the access rules from the accepted host names and the operator token.
+    /// Returns the access rules of a node, and lets it read the ports of the others. If its token cannot be read or created,
+    /// the node refuses all requests that need one.
     ///
     /// # Errors
     /// [`Failure::Runtime`] if the system returns no random bytes.
-    pub(crate) fn new(hosts: Vec<String>, token: Option<&str>) -> Result<Self, Failure> {
+    pub(crate) fn load(config: &Config) -> Result<Self, Failure> {
+        let token = load_or_make_token(&config.keys).map(|token| reading_token(token.as_bytes()));
+        match &token {
+            Ok(token) => drop(reader::store_token(&config.keys, token)), // the directory may be read-only
+            Err(failure) => {
+                tracing::warn!(%failure, "no operator token: the operations port refuses every change")
+            }
+        }
+        let token = token.ok();
+        if let Some((files, token)) = config.peer_tls.clone().zip(token.clone()) {
+            tls::provide(move || {
+                Ok(Credentials { tls: operations::client(&files.authorities, None)?, token: token.clone() })
+            });
+        }
+        if config.peer_tls.is_none() && !config.ops_listen.ip().is_loopback() {
+            tracing::warn!(
+                "without peer_cert, the operations port has no TLS, so other machines get only /livez and /readyz"
+            );
+        }
+        Self::new(config.ops_hosts.clone(), token.as_deref())
+    }
+
+    /// Takes the accepted host names and the reading token.
+    fn new(hosts: Vec<String>, token: Option<&str>) -> Result<Self, Failure> {
         let key = hmac::Key::new(hmac::HMAC_SHA256, &[random_id()?, random_id()?].concat());
         Ok(Self {
             expected: token.map(|token| hmac::sign(&key, token.as_bytes())),
@@ -95,7 +140,13 @@ impl Access {
         Refusal::ALL.iter().map(|why| (why.name().to_owned(), count(why))).collect()
     }
 
-    fn check(&self, method: &Method, headers: &HeaderMap) -> Result<(), Refusal> {
+    fn check(
+        &self,
+        transport: Transport,
+        method: &Method,
+        path: &str,
+        headers: &HeaderMap,
+    ) -> Result<(), Refusal> {
         let is_read = matches!(*method, Method::GET | Method::HEAD);
         // The operations page only reads. Browsers send its origin when they load its modules.
         if headers.contains_key(header::ORIGIN) && !(is_read && is_same_origin(headers)) {
@@ -106,9 +157,14 @@ impl Access {
         if !headers.get_all(header::HOST).iter().all(is_ours) {
             return Err(Refusal::Host);
         }
-        match is_read || self.has_token(headers) {
-            true => Ok(()),
-            false => Err(Refusal::Token),
+        let token = sent_token(headers).unwrap_or_default();
+        match transport {
+            _ if is_read && matches!(path, "/livez" | "/readyz") => Ok(()),
+            Transport::Plain => Err(Refusal::Plain),
+            Transport::Loopback if is_read => Ok(()),
+            _ if self.is_operator_token(&token) => Ok(()),
+            _ if is_read => self.is_reading_token(&token).then_some(()).ok_or(Refusal::ReadingToken),
+            _ => Err(Refusal::Token),
         }
     }
 
@@ -125,10 +181,12 @@ impl Access {
             || self.hosts.iter().any(|host| is_known(host))
     }
 
-    fn has_token(&self, headers: &HeaderMap) -> bool {
-        let sent = headers.get(header::AUTHORIZATION).and_then(|value| value.as_bytes().split_at_checked(7));
-        let (Some((scheme, token)), Some(expected)) = (sent, &self.expected) else { return false };
-        scheme.eq_ignore_ascii_case(b"bearer ") && hmac::verify(&self.key, token, expected.as_ref()).is_ok()
+    fn is_operator_token(&self, token: &[u8]) -> bool {
+        self.is_reading_token(reading_token(token).as_bytes())
+    }
+
+    fn is_reading_token(&self, token: &[u8]) -> bool {
+        self.expected.is_some_and(|expected| hmac::verify(&self.key, token, expected.as_ref()).is_ok())
     }
 
     fn refuse(&self, why: Refusal, request: &Request) -> Response {
@@ -141,7 +199,20 @@ impl Access {
             let path = request.uri().path();
             tracing::warn!(why = why.name(), ?from, %method, path, "operations port: request refused");
         }
-        why.answer().into_response()
+        let (status, text) = why.answer();
+        let challenge =
+            (why == Refusal::ReadingToken).then_some([(header::WWW_AUTHENTICATE, "Basic realm=\"Throng\"")]);
+        (status, challenge, text).into_response()
+    }
+}
+
+/// Returns a bearer token (RFC 6750 §2.1), or the password that a browser has asked its user for (RFC 7617).
+fn sent_token(headers: &HeaderMap) -> Option<Vec<u8>> {
+    let (scheme, value) = headers.get(header::AUTHORIZATION)?.to_str().ok()?.split_once(' ')?;
+    match scheme.to_ascii_lowercase().as_str() {
+        "bearer" => Some(value.into()),
+        "basic" => STANDARD.decode(value).ok()?.splitn(2, |byte| *byte == b':').nth(1).map(Vec::from),
+        _ => None,
     }
 }
 
@@ -154,8 +225,13 @@ fn is_same_origin(headers: &HeaderMap) -> bool {
 }
 
 /// Middleware that accepts or refuses a request before its body is read.
-pub(crate) async fn control(State(access): State<Arc<Access>>, request: Request, next: Next) -> Response {
-    match access.check(request.method(), request.headers()) {
+pub(super) async fn control(
+    State(access): State<Arc<Access>>,
+    ConnectInfo(caller): ConnectInfo<Caller>,
+    request: Request,
+    next: Next,
+) -> Response {
+    match access.check(caller.transport, request.method(), request.uri().path(), request.headers()) {
         Ok(()) => next.run(request).await,
         Err(why) => access.refuse(why, &request),
     }
@@ -170,17 +246,21 @@ mod tests {
     const TOKEN: &str = "0123456789abcdef0123456789abcdef";
 
     fn access(token: Option<&str>) -> Access {
-        Access::new(vec!["node-1.internal".to_owned()], token).expect("randomness")
+        Access::new(
+            vec!["node-1.internal".to_owned()],
+            token.map(|it| reading_token(it.as_bytes())).as_deref(),
+        )
+        .expect("randomness")
     }
 
     fn check(method: Method, headers: &[(HeaderName, &str)]) -> Result<(), Refusal> {
         let value = |text: &str| HeaderValue::from_str(text).expect("printable");
         let headers = headers.iter().map(|(name, text)| (name.clone(), value(text))).collect();
-        access(Some(TOKEN)).check(&method, &headers)
+        access(Some(TOKEN)).check(Transport::Loopback, &method, "/cluster", &headers)
     }
 
     #[test]
-    fn reading_needs_no_token_and_changing_does() {
+    fn on_loopback_reading_needs_no_token_and_changing_does() {
         let host = (header::HOST, "10.0.0.1:4402");
         fn with(text: &str) -> (HeaderName, &str) {
             (header::AUTHORIZATION, text)
@@ -198,7 +278,33 @@ mod tests {
         }
         let closed = access(None);
         let headers = HeaderMap::from_iter([(header::AUTHORIZATION, HeaderValue::from_static("Bearer "))]);
-        assert_eq!(closed.check(&Method::POST, &headers), Err(Refusal::Token));
+        assert_eq!(
+            closed.check(Transport::Loopback, &Method::POST, "/cluster", &headers),
+            Err(Refusal::Token)
+        );
+    }
+
+    #[test]
+    fn beyond_loopback_all_but_health_checks_need_tls_and_a_token() {
+        let reading = reading_token(TOKEN.as_bytes());
+        let password = format!("Basic {}", STANDARD.encode(format!("anyone:{reading}")));
+        let operator = format!("Bearer {TOKEN}");
+        for (transport, method, path, sent, expected) in [
+            (Transport::Plain, Method::GET, "/readyz", "", Ok(())),
+            (Transport::Plain, Method::GET, "/status", &operator, Err(Refusal::Plain)),
+            (Transport::Plain, Method::POST, "/readyz", &operator, Err(Refusal::Plain)),
+            (Transport::Tls, Method::GET, "/status", "", Err(Refusal::ReadingToken)),
+            (Transport::Tls, Method::GET, "/status", &password, Ok(())),
+            (Transport::Tls, Method::POST, "/drain", &password, Err(Refusal::Token)),
+            (Transport::Tls, Method::POST, "/drain", &operator, Ok(())),
+        ] {
+            let headers = HeaderMap::from_iter([(header::AUTHORIZATION, sent.parse().expect("printable"))]);
+            assert_eq!(
+                access(Some(TOKEN)).check(transport, &method, path, &headers),
+                expected,
+                "{method} {path}"
+            );
+        }
     }
 
     #[test]

@@ -2,6 +2,7 @@
 
 pub(crate) mod access;
 pub(crate) mod backup;
+pub(crate) mod listener;
 mod members;
 pub(crate) mod reload;
 pub(crate) mod restore;

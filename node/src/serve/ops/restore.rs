@@ -1,7 +1,7 @@
 //! The operations port of a node with `--await-restore`, until `throng restore` has filled its data directory.
 
 use std::io::{BufRead, BufReader, Seek, Write};
-use std::net::{Ipv4Addr, SocketAddr};
+use std::net::Ipv4Addr;
 use std::path::PathBuf;
 use std::sync::Arc;
 use std::time::Duration;
@@ -83,9 +83,8 @@ pub(crate) async fn wait(
         .layer(from_fn_with_state(Arc::new(access), access::control));
     let ops = listener.local_addr().map_err(failed)?;
     tracing::info!("node {} waits for `throng restore` at {ops}", config.node);
-    let server = axum::serve(listener, routes.into_make_service_with_connect_info::<SocketAddr>());
     let server =
-        tokio::spawn(server.with_graceful_shutdown(async move { jobs.closed().await }).into_future());
+        tokio::spawn(super::listener::serve(listener, tls, routes, async move { jobs.closed().await }));
     port.jobs.closed().await;
     let _ = tokio::time::timeout(CLOSING_MAX, server).await; // the answer to the last order is on its way
     thread.join().map_err(|_| Failure::Runtime("the restore has failed unexpectedly".into()))?.map_err(failed)

@@ -317,8 +317,10 @@ impl Cluster {
 
     /// Sends a command to a node's operations port.
     pub(super) fn post(&self, node: usize, path: &str, body: &str) -> Result<String> {
-        let (ops, token) = (self.nodes[node].ops.parse()?, file::read(self.keys().join("ops.token"))?);
-        Ok(throng_ops::client::post(ops, path, token.trim(), body, Duration::from_secs(30))?)
+        let token = file::read(self.keys().join("ops.token"))?;
+        let answer = http::Client::new(&self.nodes[node].ops).send("POST", path, token.trim(), &[], body)?;
+        ensure!(answer.status == 200, "{path}: status {}, {}", answer.status, answer.body);
+        Ok(answer.body)
     }
 
     /// Number of shards that each node leads and serves.

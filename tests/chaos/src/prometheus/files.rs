@@ -32,7 +32,7 @@ pub(super) fn rules(kind: &str) -> Result<BTreeSet<String>> {
 pub(super) fn check() -> Result<Tally> {
     let mut tally = Tally::default();
     for words in [
-        &["check", "config", "--lint-fatal", "deploy/prometheus.yml"][..],
+        &["check", "config", "--syntax-only", "--lint-fatal", "deploy/prometheus.yml"][..],
         &["check", "rules", "--lint-fatal", "deploy/alerts.yml"],
         &["test", "rules", "deploy/alerts.test.yml"],
     ] {
