@@ -70,7 +70,7 @@ fn get_waiting(ops: SocketAddr, path: &str, wait: Duration, late: Duration) -> R
     let wait = wait.min(WAIT_MAX);
     let timeout = wait + late;
     let path = format!("{path}?wait={}", wait.as_secs_f64());
-    text(ops, Connection::new(ops, None, timeout)?.get(&path)?, timeout)
+    Connection::new(ops, None, timeout)?.get_text(&path)
 }
 
 /// Parses an answer. `expected` names it in the error: "a valid status".
@@ -80,7 +80,7 @@ pub fn parse<T: DeserializeOwned>(ops: SocketAddr, body: &str, expected: &'stati
 
 /// Sends a GET request and returns the body of the answer.
 pub fn get(ops: SocketAddr, path: &str) -> Result<String, Error> {
-    text(ops, Connection::new(ops, None, TIMEOUT)?.get(path)?, TIMEOUT)
+    Connection::new(ops, None, TIMEOUT)?.get_text(path)
 }
 
 /// Like [`get`], with one time limit for the whole request.
@@ -150,6 +150,11 @@ impl Connection {
     pub fn get(&self, path: &str) -> Result<impl Read + use<>, Error> {
         let request = self.authorize(self.agent.get(format!("{}{path}", self.origin)));
         accept(self.ops, path, request.call(), self.timeout)
+    }
+
+    /// Like [`Connection::get`], for a short text.
+    pub fn get_text(&self, path: &str) -> Result<String, Error> {
+        text(self.ops, self.get(path)?, self.timeout)
     }
 
     /// Sends a POST request, and returns the body of the answer.

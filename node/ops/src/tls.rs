@@ -24,6 +24,10 @@ pub const CA_FILE: &str = "peer-ca.pem";
 /// The file in that directory with the token that can only read.
 pub const READING_TOKEN_FILE: &str = "ops-read.token";
 
+/// Where a process accepts a new peer certificate with its key, as PEM. The signature of the authority permits the change, so
+/// the request needs only the reading token, and a timer never shows the operator token to a gateway.
+pub const RENEWAL_PATH: &str = "/certificate";
+
 /// How a client verifies a port, and identifies itself.
 pub struct Credentials {
     pub tls: Arc<ClientConfig>,

@@ -6,6 +6,7 @@ pub(crate) mod config;
 pub(crate) mod db;
 mod help;
 pub(crate) mod manuals;
+pub(crate) mod renew;
 mod series;
 mod serve;
 mod talk;
@@ -158,6 +159,8 @@ pub(crate) enum ClusterCommand {
     Split(ClusterSplitArgs),
     /// Issue new certificates for the links between nodes. A running cluster picks them up within seconds.
     Certs(ClusterCertsArgs),
+    /// Send new certificates to all present nodes and gateways. Run it every day, where the key of the authority is.
+    Renew(renew::RenewArgs),
 }
 
 /// Arguments of `throng cluster join`.

@@ -30,7 +30,7 @@ pub(crate) const DAYS_DEFAULT: u64 = 30;
 
 /// Lifetime of the authority, days. It is long because its key never leaves the directory, and because a change of
 /// authority requires a period with two of them (docs/operate/security.md).
-const CA_DAYS: u64 = 3650;
+const CA_DAYS: u32 = 3650;
 
 /// Certificates are valid from slightly before their creation, to allow for clocks that are behind.
 const SKEW: Duration = Duration::from_secs(3600);
@@ -60,7 +60,13 @@ pub(crate) fn issue(keys: &Path, cluster: [u8; 16], nodes: &[NodeId], days: u64)
     let authority = authority(keys, cluster)?;
     let members = nodes.iter().map(|node| PeerKind::Node(*node)).chain([PeerKind::Gateway]);
     for kind in members {
-        issue_one(&authority, &files(keys, kind), PeerName { cluster, kind }, days)?;
+        let life = DAY * u32::try_from(days).expect("a few thousand at most");
+        let issued = sign(&authority, PeerName { cluster, kind }, life)?;
+        let files = files(keys, kind);
+        // A node that reads the files between the two writes sees a key that does not match. It keeps its old files and
+        // retries.
+        replace(&files.key, &issued.key)?;
+        replace(&files.certificate, &issued.certificate)?;
     }
     Ok(())
 }
@@ -89,7 +95,7 @@ fn authority_params(cluster: [u8; 16]) -> CertificateParams {
     params.distinguished_name.push(DnType::CommonName, format!("Throng peers of {}", ClusterId(cluster)));
     params.is_ca = IsCa::Ca(BasicConstraints::Constrained(0));
     params.key_usages = vec![KeyUsagePurpose::KeyCertSign, KeyUsagePurpose::CrlSign];
-    live(&mut params, CA_DAYS);
+    live(&mut params, DAY * CA_DAYS);
     params
 }
 
@@ -118,12 +124,27 @@ fn authority(keys: &Path, cluster: [u8; 16]) -> Result<Issuer<'static, KeyPair>,
     Ok(Issuer::new(params, key))
 }
 
-fn issue_one(
-    authority: &Issuer<'_, KeyPair>,
-    files: &PeerTlsFiles,
-    name: PeerName,
-    days: u64,
-) -> Result<(), Failure> {
+/// A certificate and its new key, as PEM.
+pub(crate) struct Issued {
+    pub(crate) certificate: String,
+    pub(crate) key: String,
+}
+
+/// Issues one certificate with an authority that exists. It writes no file.
+///
+/// # Errors
+/// [`Failure`] if the directory has no usable authority.
+pub(crate) fn issue_one(keys: &Path, name: PeerName, life: Duration) -> Result<Issued, Failure> {
+    if !keys.join(CA_FILE).exists() {
+        return Err(Failure::Config(format!(
+            "{} has no authority; set --data-dir as for `throng cluster certs`",
+            keys.display()
+        )));
+    }
+    sign(&authority(keys, name.cluster)?, name, life)
+}
+
+fn sign(authority: &Issuer<'_, KeyPair>, name: PeerName, life: Duration) -> Result<Issued, Failure> {
     let failed = |e: rcgen::Error| Failure::runtime(format!("cannot create a certificate for {name}"), e);
     let mut params =
         CertificateParams::new(vec![name.to_string(), SHARED_NAME.to_owned()]).map_err(failed)?;
@@ -133,19 +154,16 @@ fn issue_one(
     params.extended_key_usages =
         vec![ExtendedKeyUsagePurpose::ServerAuth, ExtendedKeyUsagePurpose::ClientAuth];
     params.use_authority_key_identifier_extension = true;
-    live(&mut params, days);
+    live(&mut params, life);
     let key = KeyPair::generate().map_err(failed)?;
     let certificate = params.signed_by(&key, authority).map_err(failed)?;
-    // A node that reads the files between the two writes sees a key that does not match. It keeps its old files and
-    // retries.
-    replace(&files.key, &key.serialize_pem())?;
-    replace(&files.certificate, &certificate.pem())
+    Ok(Issued { certificate: certificate.pem(), key: key.serialize_pem() })
 }
 
-fn live(params: &mut CertificateParams, days: u64) {
+fn live(params: &mut CertificateParams, life: Duration) {
     let now = date_time_ymd(1970, 1, 1) + Duration::from_millis(unix_millis());
     params.not_before = now - SKEW;
-    params.not_after = now + DAY * u32::try_from(days).expect("a few thousand at most");
+    params.not_after = now + life;
 }
 
 fn replace(path: &Path, text: &str) -> Result<(), Failure> {

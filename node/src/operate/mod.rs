@@ -12,6 +12,7 @@ pub(crate) mod local_cluster;
 pub(crate) mod members;
 pub(crate) mod nodes;
 pub(crate) mod operator;
+pub(crate) mod renew;
 pub(crate) mod search_index;
 pub(crate) mod settle;
 pub(crate) mod status;

@@ -163,7 +163,9 @@ async fn serve(
             .map_err(|e| Failure::runtime("cannot start the probes", e))?;
     }
     let reloader = Reloader::new(args, given, config, &sources, &reporter);
-    let routes = ops::routes(&admin, throng_observability::start(&sources).merge(reloader.routes()), &audit);
+    let renewal = ops::renewal::routes(certificates.tls().zip(config.peer_tls.clone()));
+    let others = throng_observability::start(&sources).merge(reloader.routes()).merge(renewal);
+    let routes = ops::routes(&admin, others, &audit);
     tokio::spawn(ops::listener::serve(ops, certificates.tls(), routes, pending()));
     if let Some(drainer) = node.drainer.clone() {
         tokio::spawn(drainer.follow_links(admin.accounts.clone()));

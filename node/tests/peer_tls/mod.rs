@@ -1,6 +1,7 @@
 //! Mutual TLS between real processes: accepted and refused links, and renewal of certificates without a restart.
 
 mod operations;
+mod renewal;
 
 use std::fs;
 use std::path::{Path, PathBuf};

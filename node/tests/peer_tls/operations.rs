@@ -1,7 +1,7 @@
 //! The operations port under TLS. `tests/packages/network.py` uses addresses other than loopback.
 
+use std::fs;
 use std::path::Path;
-use std::{fs, io};
 
 use throng_ops::Error;
 use throng_ops::client::Connection;
@@ -40,7 +40,7 @@ fn the_reading_token_changes_nothing_and_gets_no_secret() {
     let with = |token: &str| connect(&node.ops(), &keys, token);
     for path in READS.split(' ') {
         assert!(matches!(with("").get(path), Err(Error::Unauthorized(_))), "{path}");
-        let page = io::read_to_string(with(&reading).get(path).expect(path)).expect("text");
+        let page = with(&reading).get_text(path).expect(path);
         assert!([&node.token(), SECRET, "a private message"].iter().all(|it| !page.contains(it)), "{path}");
     }
     for path in CHANGES.split(' ') {

@@ -21,7 +21,7 @@ use super::{Expected, NameError, PeerName, Session, pem};
 pub struct PeerTlsFiles {
     /// The certificate of this process, followed by intermediate certificates.
     pub certificate: PathBuf,
-    /// The private key. It may be in the same file as the certificate.
+    /// The private key. A key in the file of the certificate takes precedence, so that one rename can replace both.
     pub key: PathBuf,
     /// The trusted authorities. There are two while one replaces the other.
     pub authorities: PathBuf,
@@ -149,7 +149,8 @@ impl Credentials {
         let at = &files.certificate;
         let unusable = |error| CredentialsError::Unusable(at.clone(), error);
         let chain = certificates(at)?;
-        let key = pem::private_key(&files.key)
+        let key = pem::private_key(at)
+            .or_else(|_| pem::private_key(&files.key))
             .map_err(|e| CredentialsError::Unreadable(files.key.clone(), e.to_string()))?;
         let roots = roots(&files.authorities)?;
         let own = chain.first().expect("a file without a certificate was refused");

@@ -4,6 +4,7 @@
 //! |---|---|---|---|
 //! | GET `/livez`, `/readyz` | anyone | anyone | anyone |
 //! | other GET and HEAD | anyone | no one | either token |
+//! | POST [`RENEWAL_PATH`] | either token | no one | either token |
 //! | all others | the operator token | no one | the operator token |
 //!
 //! A web page can make a browser send requests to this port, even on loopback. We recognize such requests by their
@@ -22,7 +23,7 @@ use axum::response::{IntoResponse, Response};
 use base64::Engine;
 use base64::engine::general_purpose::STANDARD;
 use ring::hmac;
-use throng_ops::tls::{self, Credentials};
+use throng_ops::tls::{self, Credentials, RENEWAL_PATH};
 use throng_runtime::tls::operations;
 use throng_tokens::operator::{load_or_make_token, reading_token};
 
@@ -163,7 +164,9 @@ impl Access {
             Transport::Plain => Err(Refusal::Plain),
             Transport::Loopback if is_read => Ok(()),
             _ if self.is_operator_token(&token) => Ok(()),
-            _ if is_read => self.is_reading_token(&token).then_some(()).ok_or(Refusal::ReadingToken),
+            _ if is_read || path == RENEWAL_PATH => {
+                self.is_reading_token(&token).then_some(()).ok_or(Refusal::ReadingToken)
+            }
             _ => Err(Refusal::Token),
         }
     }

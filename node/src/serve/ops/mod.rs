@@ -5,6 +5,7 @@ pub(crate) mod backup;
 pub(crate) mod listener;
 mod members;
 pub(crate) mod reload;
+pub(crate) mod renewal;
 pub(crate) mod restore;
 pub(crate) mod users;
 

@@ -87,7 +87,7 @@ impl Certificates {
             let seconds_left = life.left(now_unix);
             tracing::warn!(
                 seconds_left,
-                "the peer certificate expires soon; renew it with throng cluster certs"
+                "the peer certificate expires soon; renew it with throng cluster renew"
             );
         }
     }
