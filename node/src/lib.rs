@@ -63,6 +63,7 @@ fn run(command: Command, chat_app: StaticFiles) -> Result<(), Failure> {
         Command::Cluster { command: ClusterCommand::Start(args) } => cluster::start(&args),
         Command::Cluster { command: ClusterCommand::Certs(args) } => cluster::certs(&args),
         Command::Cluster { command: ClusterCommand::Renew(args) } => operate::renew::run(&args),
+        Command::Cluster { command: ClusterCommand::PublicKeys(args) } => keys::public::export(&args),
         Command::Cluster { command: ClusterCommand::Join(args) } => cluster::join(&args),
         Command::Cluster { command: ClusterCommand::Nodes(args) } => members::nodes(&args),
         Command::Cluster { command: ClusterCommand::Wait(args) } => settle::wait(&args),

@@ -85,6 +85,7 @@ pub(crate) fn rotate(args: &RotateKeyArgs) -> Result<(), Failure> {
             outln!("copy it to the keys directories of all other nodes: they sign with it in {}", args.after)
         }
     }
+    outln!("gateways that have only public keys need `throng cluster public-keys` again");
     outln!("service tokens of the old key end after tokens.overlap; issue new ones once this key signs");
     Ok(())
 }

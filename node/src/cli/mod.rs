@@ -161,6 +161,19 @@ pub(crate) enum ClusterCommand {
     Certs(ClusterCertsArgs),
     /// Send new certificates to all present nodes and gateways. Run it every day, where the key of the authority is.
     Renew(renew::RenewArgs),
+    /// Write the keys for a gateway without the HTTP service. They can check tokens, but not sign them.
+    PublicKeys(PublicKeysArgs),
+}
+
+/// Arguments of `throng cluster public-keys`.
+#[derive(Debug, Args)]
+pub(crate) struct PublicKeysArgs {
+    /// The keys directory of the gateway.
+    #[arg(value_name = "DIR")]
+    pub(crate) to: PathBuf,
+    /// Data directory of a node or cluster, with its keys in `keys`.
+    #[arg(long, value_name = "DIR", default_value = "throng-data")]
+    pub(crate) data_dir: PathBuf,
 }
 
 /// Arguments of `throng cluster join`.

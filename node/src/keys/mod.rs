@@ -2,5 +2,6 @@
 
 pub(crate) mod certificate;
 pub(crate) mod peer_certificates;
+pub(crate) mod public;
 pub(crate) mod reader;
 pub(crate) mod shared_keys;

@@ -26,6 +26,7 @@ use throng_router::{RouterStatus, ShardStatus};
 use throng_runtime::latency::services;
 use throng_runtime::tls::PeerTls;
 use throng_runtime::{Backend, ListenOptions, listen, noteln, raise_nofile_limit};
+use throng_tokens::keyring::Half;
 use throng_tokens::{KEY_FILE, Tokens};
 use tokio::signal::unix::{Signal, SignalKind, signal};
 
@@ -239,10 +240,10 @@ impl Node {
         let config = &*config;
         let own = router.as_ref().map(|router| (router.facts().clone(), links::other_nodes(config)));
         let (cluster, remote) = own.or(discovered).expect("a node has a router or has found one");
-        ensure_key(config, is_key_lost)?;
+        let half = ensure_key(config, is_key_lost)?;
         let claim = claim::settle(config, cluster.history()).await;
         let claim = claim.inspect_err(|_| router.take().into_iter().for_each(RouterRole::stop))?;
-        let tokens = Arc::new(Tokens::load(&config.keys, config.tokens.clone())?);
+        let tokens = Arc::new(Tokens::load_half(&config.keys, config.tokens.clone(), half)?);
         let refusals = Arc::<Refusals>::default();
         issuers::follow(&config.tokens.issuers, &tokens, &refusals);
         let access = Arc::new(Access::load(config)?);
@@ -519,8 +520,16 @@ fn place(websocket: SocketAddr, keys: &Path) -> Option<String> {
     Some(place)
 }
 
-/// Creates the token key on a node with the router role. Other processes must have a copy of it.
-fn ensure_key(config: &Config, is_key_lost: bool) -> Result<(), Failure> {
+/// Creates the token key on a node with the router role. Other processes must have a copy of it, or of its public half.
+fn ensure_key(config: &Config, is_key_lost: bool) -> Result<Half, Failure> {
+    if crate::keys::public::half(config) == Half::Public {
+        return match config.discovery.requires_ticket {
+            true => {
+                Err(Failure::Config(format!("discovery.require_ticket needs {KEY_FILE} to check tickets")))
+            }
+            false => Ok(Half::Public),
+        };
+    }
     let key = match config.router {
         true => throng_tokens::load_or_make_key(&config.keys)?,
         false => throng_tokens::existing_key(&config.keys)?,
@@ -532,7 +541,7 @@ fn ensure_key(config: &Config, is_key_lost: bool) -> Result<(), Failure> {
              them again, restore the old key file and restart"
         );
     }
-    Ok(())
+    Ok(Half::Private)
 }
 
 fn start_interval_log(

@@ -1,4 +1,4 @@
-//! A process with only the api role. `push/role.rs` has the push role.
+//! Processes with only HTTP, and with only sessions. `push/role.rs` has the push role.
 
 use std::io::{Read, Write};
 use std::net::TcpStream;
@@ -50,4 +50,36 @@ fn an_api_process_serves_accounts_messages_and_the_app_but_no_sessions() {
     assert_eq!(alice.ask_once("GET", &format!("{channel}/events"), &[], None).0, 503);
     assert_eq!(api.metric("throng_refusals_total{reason=\"unavailable\"}").ok(), Some(1), "only the message");
     assert_eq!(api.terminate(), Some(0));
+}
+
+#[test]
+fn a_gateway_without_the_http_service_needs_no_key_that_signs() {
+    let dir = tempfile::tempdir().expect("a directory");
+    let node = Node::start(&dir.path().join("node"), &["--shards=2"]);
+    let data = dir.path().join("gateway");
+    let on_node = |words: &[&str]| rig::throng(&[words, &["--data-dir", path(&node.data)]].concat()).code;
+    let export = || assert_eq!(on_node(&["cluster", "public-keys", path(&data.join("keys"))]), Some(0));
+    export();
+    assert_eq!(on_node(&["cluster", "public-keys", path(&node.keys())]), Some(2));
+    let serve = |has_http: &str| {
+        let mut command = rig::serve(&data);
+        command.args(["--role=gateway", "--join", &node.peer()]).env("THRONG_ACCOUNTS__ENABLED", has_http);
+        command
+    };
+    assert!(rig::run(&mut serve("true")).stderr.contains("token.pk8 does not exist"));
+    let with_tickets = rig::run(serve("false").env("THRONG_DISCOVERY__REQUIRE_TICKET", "true"));
+    assert!(with_tickets.stderr.contains("require_ticket needs"), "{}", with_tickets.stderr);
+
+    let gateway = Node::spawn(serve("false"), &node.data, dir.path());
+    gateway.send("alice", "bob", "with the first key");
+    assert_eq!(on_node(&["rotate-key", "--after=0"]), Some(0));
+    let is_accepted =
+        || rig::run(gateway.command("send", "alice", "bob").arg("with the next")).code == Some(0);
+    assert!(!is_accepted(), "it does not know that key");
+    export();
+    rig::wait("it has loaded the key", || is_accepted().then_some(()));
+    assert!(node.history("bob", "alice").contains("with the next"));
+
+    assert_eq!(gateway.operate(&["drain"]).code, Some(0), "it recognises the operator token");
+    assert!(["token.pk8", "push.pk8", "ops.token"].iter().all(|name| !data.join("keys").join(name).exists()));
 }

@@ -14,7 +14,9 @@ pub enum Error {
     File { action: &'static str, path: PathBuf, error: io::Error },
     #[error("{0} does not exist")]
     Missing(PathBuf),
-    #[error("{0} does not exist; set --keys to the directory with the token key of the cluster")]
+    #[error(
+        "{0} does not exist; set --keys to the directory with the token key of the cluster. token.pub is enough only with accounts.enabled = false"
+    )]
     NoClusterKey(PathBuf),
     #[error("{0}: {1}")]
     SigningKey(PathBuf, Box<dyn std::error::Error + Send + Sync>),

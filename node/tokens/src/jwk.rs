@@ -60,11 +60,6 @@ enum Material {
 }
 
 impl PublicKey {
-    /// Takes the 32 bytes of an Ed25519 key.
-    pub(crate) fn ed25519(id: Option<String>, bytes: Vec<u8>) -> Self {
-        Self { id, material: Material::Ed25519(UnparsedPublicKey::new(&ED25519, bytes)) }
-    }
-
     /// Returns the only algorithm of the key.
     pub(crate) fn algorithm(&self) -> Algorithm {
         match self.material {

@@ -14,7 +14,7 @@ use throng_wire::{DeviceId, Tenant, UserId};
 use super::issuer::Issuer;
 use super::jwk::{Algorithm, PublicKey, read_set};
 use super::jwt::{Header, Parts, Payload, SKEW_MS, decoded};
-use super::keyring::{self, Keyring};
+use super::keyring::{self, Half, Keyring};
 use super::{ISSUER, not_before};
 use crate::Error;
 use crate::settings::{IssuerSettings, TokenSettings};
@@ -45,6 +45,7 @@ pub fn open_signed(token: &str, set: &[u8]) -> Option<serde_json::Value> {
 /// gateway fails and all its clients reconnect to the others at once.
 pub struct Tokens {
     dir: PathBuf,
+    half: Half,
     settings: TokenSettings,
     trusted: Mutex<Arc<Trusted>>,
     /// Digest of the files when they were last read.
@@ -66,22 +67,27 @@ impl Tokens {
     /// # Errors
     /// A file cannot be read or has no suitable key.
     pub fn load(dir: &Path, settings: TokenSettings) -> Result<Self, Error> {
-        let read = Mutex::new(digest_of(dir, &settings));
-        let trusted = Mutex::new(Arc::new(Trusted::read(dir, &settings, &[])?));
-        Ok(Self { dir: dir.to_owned(), settings, trusted, read, unknown_keys: AtomicU64::new(0) })
+        Self::load_half(dir, settings, Half::Private)
+    }
+
+    /// Like [`Tokens::load`]. With only the public halves, a process accepts only its own tickets, and cannot issue tokens.
+    pub fn load_half(dir: &Path, settings: TokenSettings, half: Half) -> Result<Self, Error> {
+        let read = Mutex::new(digest_of(dir, half, &settings));
+        let trusted = Mutex::new(Arc::new(Trusted::read(dir, half, &settings, &[])?));
+        Ok(Self { dir: dir.to_owned(), half, settings, trusted, read, unknown_keys: AtomicU64::new(0) })
     }
 
     /// Reads the keys again if their files have changed. Keeps the old ones of the cluster or of an issuer if their files
     /// are damaged. Returns `None` if nothing has changed, and otherwise whether the new keys are usable.
     pub fn reload(&self) -> Option<Result<(), Error>> {
-        let digest = digest_of(&self.dir, &self.settings);
+        let digest = digest_of(&self.dir, self.half, &self.settings);
         let mut read = self.read.lock().unwrap_or_else(PoisonError::into_inner);
         if *read == digest {
             return None;
         }
         *read = digest;
         let before = self.trusted();
-        match Trusted::read(&self.dir, &self.settings, &before.others) {
+        match Trusted::read(&self.dir, self.half, &self.settings, &before.others) {
             Ok(trusted) => {
                 *self.trusted.lock().unwrap_or_else(PoisonError::into_inner) = Arc::new(trusted);
                 tracing::info!("the keys for tokens have changed");
@@ -214,7 +220,7 @@ impl Tokens {
 impl Trusted {
     /// Reads all keys. An issuer whose file is damaged keeps its `known` keys, so that a failed download does not keep
     /// the cluster from changing its own.
-    fn read(dir: &Path, settings: &TokenSettings, known: &[Issuer]) -> Result<Self, Error> {
+    fn read(dir: &Path, half: Half, settings: &TokenSettings, known: &[Issuer]) -> Result<Self, Error> {
         let read = |issuer: &IssuerSettings| {
             let known = known.iter().find(|known| known.name == issuer.issuer);
             match (Issuer::read(issuer), known) {
@@ -226,7 +232,11 @@ impl Trusted {
             }
         };
         let others = settings.issuers.iter().map(read).collect::<Result<_, _>>()?;
-        Ok(Self { own: Keyring::read(dir, settings.overlap)?, others, not_before_s: not_before::read(dir)? })
+        Ok(Self {
+            own: Keyring::read_half(dir, settings.overlap, half)?,
+            others,
+            not_before_s: not_before::read(dir)?,
+        })
     }
 
     /// Checks the signature of a token.
@@ -297,8 +307,8 @@ impl<'a> Source<'a> {
 }
 
 /// Returns a digest of all files with keys.
-fn digest_of(dir: &Path, settings: &TokenSettings) -> Vec<u8> {
-    let own = keyring::files(dir).into_iter().flatten().map(|(_, path)| path);
+fn digest_of(dir: &Path, half: Half, settings: &TokenSettings) -> Vec<u8> {
+    let own = keyring::files(dir, half).into_iter().flatten().map(|(_, path)| path);
     let others = settings.issuers.iter().map(|issuer| issuer.keys.clone());
     let mut digest = digest::Context::new(&digest::SHA256);
     for path in own.chain(others).chain([dir.join(not_before::FILE)]) {

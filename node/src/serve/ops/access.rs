@@ -25,11 +25,12 @@ use base64::engine::general_purpose::STANDARD;
 use ring::hmac;
 use throng_ops::tls::{self, Credentials, RENEWAL_PATH};
 use throng_runtime::tls::operations;
+use throng_tokens::keyring::Half;
 use throng_tokens::operator::{load_or_make_token, reading_token};
 
 use super::listener::{Caller, Transport};
 use crate::error::Failure;
-use crate::keys::reader;
+use crate::keys::{public, reader};
 use crate::random::random_id;
 use crate::settings::config::Config;
 
@@ -102,7 +103,10 @@ impl Access {
     /// # Errors
     /// [`Failure::Runtime`] if the system returns no random bytes.
     pub(crate) fn load(config: &Config) -> Result<Self, Failure> {
-        let token = load_or_make_token(&config.keys).map(|token| reading_token(token.as_bytes()));
+        let token = match public::half(config) {
+            Half::Private => load_or_make_token(&config.keys).map(|token| reading_token(token.as_bytes())),
+            Half::Public => reader::token(&config.keys),
+        };
         match &token {
             Ok(token) => drop(reader::store_token(&config.keys, token)), // the directory may be read-only
             Err(failure) => {

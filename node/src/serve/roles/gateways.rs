@@ -19,11 +19,14 @@ use throng_runtime::quic::QuicSocket;
 use throng_runtime::tls::Look;
 use throng_runtime::{Backend, ListenOptions, listen, unix_millis};
 use throng_tokens::Tokens;
+use throng_tokens::keyring::Half;
 use throng_wire::link::GatewayId;
 
 use super::router::RouterRole;
 use crate::error::Failure;
 use crate::keys::certificate::{self, BrowserCertificates};
+use crate::keys::public;
+use crate::random::random_id;
 use crate::random::random_u64;
 use crate::serve::start::facts::ClusterFacts;
 use crate::serve::start::links::{Remote, ToLocalGateway, ToLocalRouter};
@@ -115,7 +118,10 @@ impl GatewayRole {
         let (chain, key) = certificate::paths(config.tls.as_ref(), &config.keys)?;
         let files = format!("certificate {} with key {}", chain.display(), key.display());
         let bad = |e| Failure::runtime(&files, e);
-        let secret = throng_tokens::shared_secret(&config.keys)?;
+        let secret = match public::half(config) {
+            Half::Private => throng_tokens::shared_secret(&config.keys)?,
+            Half::Public => [random_id()?, random_id()?].concat(),
+        };
         let tickets = TicketSecret::shared(&secret);
         let domains = domains(config);
         let certificate = ServedCertificate::load(chain, key, domains, tickets).map_err(bad)?;
