@@ -30,6 +30,7 @@ use throng_tokens::keyring::Half;
 use throng_tokens::{KEY_FILE, Tokens};
 use tokio::signal::unix::{Signal, SignalKind, signal};
 
+use self::maintenance::replacement::Replacement;
 use self::ops::access::Access;
 use self::ops::reload::Reloader;
 use self::ops::{Admin, backup, users};
@@ -162,6 +163,10 @@ async fn serve(
     if config.latency.has_probes {
         probes::start(Arc::clone(&sources), config.keys.clone())
             .map_err(|e| Failure::runtime("cannot start the probes", e))?;
+    }
+    if let Some((router, after)) = sources.router.clone().zip(config.replace_after) {
+        let events = Arc::clone(&admin.events);
+        Replacement { node: config.node, cluster: sources.cluster.clone(), after, router, events }.start()?;
     }
     let reloader = Reloader::new(args, given, config, &sources, &reporter);
     let renewal = ops::renewal::routes(certificates.tls().zip(config.peer_tls.clone()));

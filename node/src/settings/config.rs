@@ -122,6 +122,7 @@ struct ClusterSection {
     cluster_id: Option<String>,
     shards: Option<u32>,
     peers: Option<BTreeMap<String, String>>,
+    replace_after: Option<String>,
 }
 
 #[derive(Debug, Default, Deserialize)]
@@ -235,6 +236,8 @@ pub(crate) struct Config {
     pub(crate) cluster: Option<[u8; 16]>,
     /// Number of shards, if set.
     pub(crate) shards: Option<u32>,
+    /// The time after which the replicas of a dead node are replaced, if they are.
+    pub(crate) replace_after: Option<Duration>,
     /// Maximum size of a message body, bytes.
     pub(crate) body_max: usize,
     /// Maximum number of sessions per gateway loop.
@@ -337,6 +340,7 @@ impl Config {
             peers: peers(args.peers.as_deref(), file.cluster.peers)?,
             cluster: cluster(args, file.cluster.cluster_id)?,
             shards: args.shards.or(file.cluster.shards),
+            replace_after: replace_after(file.cluster.replace_after.as_deref())?,
             body_max: file.limits.body_max.unwrap_or(limits::BODY_MAX_DEFAULT),
             sessions_max: file.limits.sessions_max.unwrap_or(1_000_000),
             heartbeat_ms: file.limits.heartbeat_ms.unwrap_or(5_000),
@@ -506,6 +510,14 @@ fn router_loops(wanted: Option<usize>, cores: usize) -> Result<usize, Failure> {
 
 fn cluster(args: &ServeArgs, in_file: Option<String>) -> Result<Option<[u8; 16]>, Failure> {
     args.cluster_id.clone().or(in_file).map(|id| cluster_id(&id)).transpose()
+}
+
+fn replace_after(text: Option<&str>) -> Result<Option<Duration>, Failure> {
+    match crate::duration::milliseconds(text.unwrap_or("30m")) {
+        Some(ms) => Ok(Some(Duration::from_millis(ms))),
+        None if text == Some("never") => Ok(None),
+        None => Err(Failure::Config("cluster.replace_after must be a time such as 30m, or never".into())),
+    }
 }
 
 fn log_driver(name: Option<&str>) -> Result<LogDriver, Failure> {

@@ -1,5 +1,7 @@
 //! Nodes that join, leave and die, with real processes.
 
+mod replacement;
+
 use std::path::Path;
 
 use serde_json::Value;

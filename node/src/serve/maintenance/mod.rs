@@ -23,8 +23,10 @@ pub(crate) use scrub::{Schedule, Scrubber};
 use throng_router::RouterHandle;
 use throng_storage::{LogReader, RocksState};
 
+pub(super) mod members;
 mod operate;
 mod purge;
+pub(super) mod replacement;
 mod replica;
 mod scrub;
 pub(crate) mod search;

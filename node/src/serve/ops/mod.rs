@@ -3,7 +3,6 @@
 pub(crate) mod access;
 pub(crate) mod backup;
 pub(crate) mod listener;
-mod members;
 pub(crate) mod reload;
 pub(crate) mod renewal;
 pub(crate) mod restore;
@@ -29,7 +28,7 @@ use throng_ops::status::GatewayView;
 use throng_tokens::IssuerSettings;
 
 use self::access::Access;
-use super::maintenance::{self, Maintenance};
+use super::maintenance::{self, Maintenance, members};
 use super::roles::discovery;
 use super::roles::drain::{self, Drainer};
 use super::roles::push::Unlinked;
