@@ -17,7 +17,8 @@ impl Sources {
         health.extend(self.merges().map(|merges| (Component::Merges, stall(merges))));
         if let Some(index) = self.program.search() {
             let lag = || format!("its index is {} s behind the messages", index.lag_ms / 1_000);
-            health.insert(Component::Search, (index.lag_ms > SEARCH_LAG_MAX_MS).then(lag));
+            let failure = health.entry(Component::Search).or_default();
+            *failure = (index.lag_ms > SEARCH_LAG_MAX_MS).then(lag).or(failure.take());
         }
         let has_database = self.database().is_some();
         let measured = [

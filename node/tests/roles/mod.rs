@@ -83,3 +83,26 @@ fn a_gateway_without_the_http_service_needs_no_key_that_signs() {
     assert_eq!(gateway.operate(&["drain"]).code, Some(0), "it recognises the operator token");
     assert!(["token.pk8", "push.pk8", "ops.token"].iter().all(|name| !data.join("keys").join(name).exists()));
 }
+
+#[test]
+fn probes_find_failing_uploads_and_searches_without_any_user() {
+    let dir = tempfile::tempdir().expect("a directory");
+    let router = Node::start(&dir.path().join("router"), &["--role=router,storage", "--shards=2"]);
+    let data = dir.path().join("api");
+    // The store can be read, but the object of the probe cannot be written.
+    let obstacle = dir.path().join("media/PROBE");
+    std::fs::create_dir_all(obstacle.join("folder")).expect("created");
+    let mut command = rig::serve(&data);
+    command.args(["--role=api", "--probes=true", "--join", &router.peer(), "--keys", path(&router.keys())]);
+    command.env("THRONG_MEDIA__STORE", dir.path().join("media"));
+    let api = Node::spawn(command, &data, dir.path());
+    rig::wait("the index is asked", || {
+        throng_rig::http::status(router.ops())?.search.filter(|it| it.complete > 0)
+    });
+    router.kill();
+    for component in ["files", "search"] {
+        rig::wait(component, || rig::status(&api.ops())?["health"][component].as_str().map(drop));
+    }
+    std::fs::remove_dir_all(obstacle).expect("removed");
+    api.await_healthy("files");
+}

@@ -34,7 +34,7 @@ pub(crate) struct Ownership {
 struct Seen {
     /// When the store last named this cluster, unless it has named another one since.
     own_at: Option<Instant>,
-    has_write_failed: bool,
+    is_write_due: bool,
     outage: Option<String>,
 }
 
@@ -70,22 +70,22 @@ impl Media {
         }
     }
 
-    /// A store that is full, or whose credentials only read, still answers for its owner. After an upload has failed, the
+    /// A store that is full, or whose credentials only read, still answers for its owner. On request, the
     /// probe therefore writes too, until that succeeds.
     async fn probe(&self) -> Result<(), Error> {
         self.is_own().await?;
-        if self.ownership.seen().has_write_failed {
+        if self.ownership.seen().is_write_due {
             let probe = self.store.root.clone().join("PROBE");
             self.store.objects.put(&probe, "probe".into()).await?;
-            self.ownership.seen().has_write_failed = false;
+            self.ownership.seen().is_write_due = false;
             let _ = self.store.objects.delete(&probe).await; // another process may have been first
         }
         Ok(())
     }
 
-    /// Tells [`Media::watch`] that a request to the store has failed.
-    pub fn note_failure(&self) {
-        self.ownership.seen().has_write_failed = true;
+    /// Lets [`Media::watch`] write an object, for example because a request to the store has failed.
+    pub fn probe_writing(&self) {
+        self.ownership.seen().is_write_due = true;
     }
 
     /// Returns why no files can be stored, according to [`Media::watch`].

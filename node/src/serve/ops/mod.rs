@@ -25,6 +25,7 @@ use throng_ops::health::{Component, Health};
 use throng_ops::scrub::ScrubView;
 use throng_ops::search::SearchView;
 use throng_ops::status::GatewayView;
+use throng_runtime::latency::Stage;
 use throng_tokens::IssuerSettings;
 
 use self::access::Access;
@@ -71,6 +72,10 @@ impl Program for Admin {
         let mut health = Health::from([(Component::Clock, self.clock.doubt())]);
         let media = self.accounts.as_ref().and_then(throng_api::Operator::media);
         health.extend(media.map(|media| (Component::Files, media.outage())));
+        for (component, stage) in [(Component::Logins, Stage::Login), (Component::Search, Stage::Search)] {
+            let failure = self.accounts.as_ref().and_then(|service| service.probe_failure(stage));
+            health.extend(failure.map(|failure| (component, Some(failure))));
+        }
         health
     }
 

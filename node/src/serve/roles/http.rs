@@ -10,7 +10,7 @@ use throng_api::{
 };
 use throng_database::{Claim, Database};
 use throng_gateway::{GatewayHandle, HttpConnection, HttpService};
-use throng_gateway_core::{Applicant, Claims, Denial, Proxies};
+use throng_gateway_core::{Applicant, Claims, Denial, PROBE_TENANT, Proxies};
 use throng_media::Location;
 use throng_observability::audit::Audit;
 use throng_observability::{HttpFigures, HttpSource, Refusals};
@@ -92,6 +92,7 @@ impl HttpRole {
             threads: config.loops,
             origins: config.clients.origins.clone().unwrap_or_default(),
             chat_app,
+            probe_tenant: config.latency.has_probes.then_some(PROBE_TENANT),
         };
         let forwarder = Arc::new(Forwarder::default());
         let host = Process {

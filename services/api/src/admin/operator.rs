@@ -68,6 +68,11 @@ impl Operator {
         self.app.files.as_ref().map(|files| &files.media)
     }
 
+    /// Returns why the probes of logins or of searches fail.
+    pub fn probe_failure(&self, stage: throng_runtime::latency::Stage) -> Option<String> {
+        self.app.probes.failure(stage)
+    }
+
     /// Returns what the gateways share about a public certificate.
     pub async fn certificate(&self, name: String) -> Result<Option<String>, OperatorError> {
         self.run(async move |app| Ok(app.store().await?.certificate(&name).await?)).await

@@ -15,6 +15,7 @@ pub(crate) mod options;
 mod passwords;
 pub(crate) mod poll_counters;
 pub(crate) mod poll_sessions;
+mod probes;
 pub(crate) mod provider;
 mod response_buffers;
 pub(crate) mod scan;
@@ -41,6 +42,7 @@ use crate::app::media::Files;
 use crate::app::options::{CallOptions, FeedOptions, Options, Push};
 use crate::app::passwords::Passwords;
 use crate::app::poll_sessions::Sessions;
+use crate::app::probes::Probes;
 use crate::app::provider::Provider;
 use crate::app::sender_ids::SenderIds;
 use crate::host::Host;
@@ -77,6 +79,8 @@ pub(crate) struct App {
     pub(crate) senders: Mutex<Senders>,
     pub(crate) sender_ids: SenderIds,
     pub(crate) polls: Sessions,
+    pub(crate) probes: Probes,
+    pub(crate) probe_tenant: Option<Tenant>,
     /// `None` if this server has no place for files.
     pub(crate) files: Option<Files>,
     /// How long a login lasts at most.
@@ -165,6 +169,8 @@ impl App {
             senders: Mutex::default(),
             sender_ids: SenderIds::default(),
             polls: Sessions::new(clock),
+            probes: Probes::default(),
+            probe_tenant: options.probe_tenant,
             files: options.media.map(|media| Files::new(media, &options.secret)).transpose()?,
             login_life: options.login_life,
             token_life: options.token_life,

@@ -239,4 +239,6 @@ pub struct Options {
     pub origins: Vec<String>,
     /// The files of the chat app. `index.html` is served at `/`.
     pub chat_app: StaticFiles,
+    /// A tenant without users, if the service should probe logins, uploads and searches.
+    pub probe_tenant: Option<throng_wire::Tenant>,
 }

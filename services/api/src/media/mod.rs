@@ -63,7 +63,7 @@ impl App {
                 Problem::new(Code::UNAVAILABLE, "This server may only read its store of files."),
             ),
             Error::Store(_) => {
-                self.files.iter().for_each(|files| files.media.note_failure());
+                self.files.iter().for_each(|files| files.media.probe_writing());
                 (FileEvent::Failed, Problem::new(Code::UNAVAILABLE, "The store of files is not available."))
             }
         };

@@ -44,6 +44,9 @@ impl Jobs {
                 app.files.as_ref().expect("checked above").media.watch().await;
             });
         }
+        if let Some(tenant) = app.probe_tenant {
+            jobs.spawn("probes", async move |app| app.probe(tenant).await);
+        }
         let Some(feed) = app.feed else { return jobs };
         if app.files.is_some() {
             jobs.spawn("collection of blobs", async move |app| app.collect_blobs(feed).await);

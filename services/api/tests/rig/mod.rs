@@ -247,6 +247,7 @@ impl Rig {
             connections_max: 1_024,
             threads: 2,
             origins: Vec::new(),
+            probe_tenant: None,
             chat_app: &[("index.html", br#"<!doctype html><meta name="sign-up" content="open">"#)],
         };
         change(&mut options);
