@@ -15,6 +15,7 @@ impl Sources {
     pub(crate) fn health(&self) -> Health {
         let mut health = self.program.health();
         health.extend(self.merges().map(|merges| (Component::Merges, stall(merges))));
+        health.extend(self.push.as_ref().map(|push| (Component::Push, push.outage())));
         if let Some(index) = self.program.search() {
             let lag = || format!("its index is {} s behind the messages", index.lag_ms / 1_000);
             let failure = health.entry(Component::Search).or_default();
@@ -25,7 +26,6 @@ impl Sources {
             (Component::Database, Stage::Sql, has_database),
             (Component::Files, Stage::ObjectStore, health.contains_key(&Component::Files)),
             (Component::Search, Stage::Search, self.http.is_some()),
-            (Component::Push, Stage::Push, self.push.is_some()),
             (Component::Logins, Stage::Login, has_database),
             (Component::Http, Stage::Http, self.http.is_some()),
         ];

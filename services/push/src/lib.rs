@@ -13,6 +13,7 @@ mod apps;
 mod client;
 mod keys;
 mod options;
+mod providers;
 mod request;
 mod service;
 

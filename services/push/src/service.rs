@@ -3,8 +3,8 @@
 use std::collections::HashMap;
 use std::future::pending;
 use std::io;
-use std::sync::Arc;
 use std::sync::atomic::{AtomicU64, Ordering};
+use std::sync::{Arc, Mutex, MutexGuard, PoisonError};
 use std::thread::JoinHandle;
 use std::time::{Instant, SystemTime};
 
@@ -14,13 +14,14 @@ use throng_push_core::{Counters, Outcome, Output, Request, Sender};
 use throng_runtime::Clock;
 use throng_runtime::follow::Hop;
 use throng_runtime::latency::{Stage, services};
-use throng_wire::push::{PushNotice, PushReport};
+use throng_wire::push::{PushNotice, PushReport, PushSubscription};
 use tokio::sync::{mpsc, watch};
 use tokio::time::sleep;
 
 use crate::apps::AppClient;
 use crate::client::Client;
 use crate::options::Options;
+use crate::providers::{Provider, Providers};
 
 /// Notices that wait for the thread. A router checks 500 users at a time, each with at most 32 open notifications.
 const NOTICES_MAX: usize = 16_384;
@@ -54,6 +55,7 @@ pub struct Figures {
     failed: AtomicU64,
     dropped: AtomicU64,
     gone: AtomicU64,
+    providers: Mutex<Providers>,
 }
 
 impl Figures {
@@ -66,6 +68,28 @@ impl Figures {
             dropped: read(&self.dropped),
             gone: read(&self.gone),
         }
+    }
+
+    /// Describes a provider that is down, if there is one.
+    pub fn outage(&self) -> Option<String> {
+        self.providers().outage(Instant::now())
+    }
+
+    /// Records a request that has just ended. `pool` is that of its connection.
+    fn record(&self, request: &Request, pool: &str, began: Instant, outcome: Outcome) {
+        let has_failed = matches!(outcome, Outcome::Failed(_)); // a refusal is about one device
+        services::record(Stage::Push, began, has_failed);
+        let provider = match &request.subscription {
+            PushSubscription::Webhook { .. } => Provider::Webhook,
+            PushSubscription::App { app, .. } => Provider::App(app.clone()),
+            PushSubscription::Web { .. } => Provider::Web(pool.to_owned()),
+        };
+        let is_late = Some(began.elapsed()) > services::objective(Stage::Push);
+        self.providers().record(Instant::now(), provider, request.key.user, has_failed || is_late);
+    }
+
+    fn providers(&self) -> MutexGuard<'_, Providers> {
+        self.providers.lock().unwrap_or_else(PoisonError::into_inner)
     }
 
     /// Adds what a service has counted in the meantime.
@@ -122,7 +146,7 @@ async fn run(
     client: Arc<Client>,
     mut notices: mpsc::Receiver<PushNotice>,
     mut stopped: watch::Receiver<bool>,
-    figures: &Figures,
+    figures: &Arc<Figures>,
     report: impl Fn(PushReport),
 ) {
     let clock = Clock::new();
@@ -134,7 +158,7 @@ async fn run(
         while let Some(output) = sender.poll_output() {
             match output {
                 Output::Report(said) => report(said),
-                Output::Send(request) => begin(&client, request, &mut idle, &ended),
+                Output::Send(request) => begin(&client, Arc::clone(figures), request, &mut idle, &ended),
             }
         }
         figures.add(std::mem::replace(&mut counted, sender.counters()), sender.counters());
@@ -161,6 +185,7 @@ async fn run(
 /// Sends a request in a separate task.
 fn begin(
     client: &Arc<Client>,
+    figures: Arc<Figures>,
     request: Request,
     idle: &mut HashMap<String, Vec<Idle>>,
     ended: &mpsc::Sender<Ended>,
@@ -176,7 +201,7 @@ fn begin(
         let began = Instant::now();
         let message = (request.key.channel, request.seq);
         let (outcome, connection) = client.send(&request, connection).await;
-        services::record(Stage::Push, began, matches!(outcome, Outcome::Failed(_)));
+        figures.record(&request, &pool, began, outcome);
         if let Some(followed) =
             client.options.followed.as_ref().filter(|it| !request.is_removal && it.contains(message))
         {
