@@ -7,6 +7,7 @@
 )]
 
 mod address;
+mod archive;
 mod backup;
 mod chat;
 mod cli;

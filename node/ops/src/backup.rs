@@ -21,6 +21,30 @@ pub enum Order {
     Accounts,
     /// The keys that all processes of the cluster share.
     Keys,
+    /// The node writes shards to a bucket itself. It answers with a line of JSON for each, and with empty lines while it works.
+    Share(Share),
+}
+
+/// The shards that one node writes.
+#[derive(Clone, Debug, Serialize, Deserialize)]
+pub struct Share {
+    /// The URL of the backup.
+    pub location: String,
+    /// The folder of the backup before it, if it is incremental.
+    pub base: Option<String>,
+    pub contents: Contents,
+    pub shards: Vec<u32>,
+}
+
+/// What is copied of each shard.
+#[derive(Clone, Copy, Debug, Serialize, Deserialize)]
+pub struct Contents {
+    /// Number of shards of the cluster.
+    pub shards: u32,
+    /// As in [`Order::Shard`].
+    pub is_current: bool,
+    /// Whether the blobs are copied too.
+    pub has_files: bool,
 }
 
 /// The contents of a backup of the node's cluster.

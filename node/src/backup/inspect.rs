@@ -5,10 +5,11 @@ use std::path::Path;
 use throng_media::Location;
 use throng_runtime::outln;
 
-use super::manifest::{MANIFEST, part_name};
-use super::repository::Repository;
-use super::source::Source;
-use super::{blobs, restore, rows};
+use super::restore;
+use crate::archive::manifest::{MANIFEST, part_name};
+use crate::archive::repository::Repository;
+use crate::archive::source::Source;
+use crate::archive::{blobs, rows};
 use crate::cli::TokenKeyArgs;
 use crate::error::Failure;
 

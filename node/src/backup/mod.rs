@@ -4,47 +4,39 @@
 //!   each shard, from its leader, and its blobs ─► accounts and keys, from the first node ─► manifest
 //! ```
 //!
-//! `serve/ops/backup.rs` sends the parts, [`manifest`] describes the files, and [`restore`] makes a cluster of them.
+//! `serve/ops/backup.rs` sends the parts, [`crate::archive`] has the files, and [`restore`] makes a cluster of them.
+//! [`shares`] lets the nodes write to a bucket themselves.
 //! [`series`] repeats backups, makes them incremental and deletes old ones.
 //!
 //! The accounts come after the shards, so every user who appears in a channel has its account in the backup.
 
-mod blobs;
-mod bucket;
-mod delta;
 mod inspect;
-mod manifest;
 pub(crate) mod move_accounts;
-mod name;
 mod nodes;
-mod repository;
 pub(crate) mod restore;
-mod rows;
-mod seal;
 mod series;
-mod source;
-mod target;
+mod shares;
 
-use std::collections::{BTreeMap, BTreeSet};
+use std::collections::BTreeMap;
 use std::fs::File;
-use std::io::{BufReader, Read, Seek};
+use std::io::{BufReader, Read};
 use std::net::SocketAddr;
 use std::time::{Duration, Instant};
 
 use anyhow::anyhow;
 use throng_database::transfer::Page;
 use throng_media::Location;
-use throng_ops::backup::{Order, Summary};
+use throng_ops::backup::{Contents, Order, Share, Summary};
 use throng_ops::members::POLL_EVERY;
 use throng_runtime::{outln, unix_millis};
-use throng_wire::frame::Blob;
 
-use self::manifest::{ACCOUNTS, Base, Checksum, INCOMPLETE, Manifest, list_name, pack_name, part_name};
-use self::name::Name;
 use self::nodes::Nodes;
-use self::seal::{SealedKeys, read_secret};
-use self::source::Source;
-use self::target::{CopyError, Target};
+use crate::archive::manifest::{ACCOUNTS, Base, INCOMPLETE, Manifest};
+use crate::archive::name::Name;
+use crate::archive::seal::{SealedKeys, read_secret};
+use crate::archive::shard::{Copied, Shard, Supplier};
+use crate::archive::source::Source;
+use crate::archive::target::{CopyError, Target};
 use crate::cli::{BackupArgs, BackupCommand};
 use crate::error::Failure;
 use crate::operate::operator::Operator;
@@ -54,9 +46,6 @@ const SILENCE_MAX: Duration = Duration::from_secs(90);
 
 /// Maximum size of the summary and of the packed keys. A key takes 200 bytes.
 const SMALL_MAX: u64 = 1 << 20;
-
-/// How often a shard is copied while blobs that it names are deleted before they are read.
-const SHARD_COPIES_MAX: usize = 4;
 
 /// Writes a backup to a directory on this machine, or to S3.
 ///
@@ -124,20 +113,24 @@ fn write(
 ) -> Result<(), Error> {
     let created_ms = unix_millis();
     let secret = args.token_key.secret.as_deref().map(read_secret).transpose()?;
-    let target = Target::create(out)?;
-    let files = Files::default();
+    let mut target = Target::create(out)?;
     let chain = base.map(|(_, chain)| chain);
-    let mut backup = Backup { args, operator, nodes, target, chain, files };
+    let mut backup = Backup { args, operator, nodes, has_store: false };
     let summary = backup.summary()?;
+    backup.has_store = summary.has_store;
     let layout = (summary.format, summary.shards, summary.epoch);
     if chain.map(Source::manifest).is_some_and(|old| (old.format, old.shards, old.epoch) != layout) {
         return Err(Error::Base(Failure::Runtime("the cluster has another data format or history".into())));
     }
-    let parts = (0..summary.shards).map(|shard| backup.shard(shard, &summary));
-    let parts = parts.collect::<Result<Vec<_>, _>>()?;
-    let Files { packs, lists, copied, missing } = std::mem::take(&mut backup.files);
+    let all = backup.shards(summary.shards, (out, &mut target), base)?;
+    let copied = all.iter().map(|it| it.blobs).sum::<usize>();
+    let missing = all.iter().map(|it| it.lost_blobs).sum::<usize>();
+    let packs = all.iter().filter(|it| !it.packs.is_empty()).map(|it| (it.shard, it.packs.clone())).collect();
+    let lists = all.iter().filter_map(|it| Some((it.shard, it.list.clone()?))).collect();
+    let parts = all.into_iter().map(|it| it.part).collect();
     let has_accounts = summary.has_accounts == Some(true) && !args.without_accounts;
-    let (accounts, count) = has_accounts.then(|| backup.accounts()).transpose()?.unzip();
+    let accounts = || backup.supply(&Order::Accounts, |answer| target.copy(ACCOUNTS, answer, count_accounts));
+    let (accounts, count) = has_accounts.then(accounts).transpose()?.unzip();
     let cluster = backup.nodes.cluster().to_owned();
     let keys = secret.map(|secret| SealedKeys::new(&backup.fetch_small(&Order::Keys)?, &secret, &cluster));
     let Summary { format, shards, epoch, .. } = summary;
@@ -163,9 +156,9 @@ fn write(
         keys,
     };
     if !manifest.is_complete || !is_current {
-        backup.target.write(INCOMPLETE, &[])?;
+        target.write(INCOMPLETE, &[])?;
     }
-    backup.target.finish(&manifest)?;
+    target.finish(&manifest)?;
     report(args, out, &manifest, count, (copied, missing));
     if !manifest.is_complete {
         return Err(Error::Incomplete(Failure::Runtime(format!(
@@ -182,19 +175,8 @@ struct Backup<'a> {
     args: &'a BackupArgs,
     operator: Operator,
     nodes: Nodes,
-    target: Target,
-    /// The backups that this one continues.
-    chain: Option<&'a Source>,
-    files: Files,
-}
-
-/// The blobs of the shards that were copied.
-#[derive(Default)]
-struct Files {
-    packs: BTreeMap<u32, Vec<Checksum>>,
-    lists: BTreeMap<u32, Checksum>,
-    copied: usize,
-    missing: usize,
+    /// Whether the first node knows the store of files.
+    has_store: bool,
 }
 
 impl Backup<'_> {
@@ -215,108 +197,40 @@ impl Backup<'_> {
         Ok(summary)
     }
 
-    /// A blob that the store lacks was probably deleted after the rows were copied. Newer rows then no longer name it.
-    fn shard(&mut self, number: u32, summary: &Summary) -> Result<Checksum, Error> {
-        let earlier = self.chain.map(|chain| Ok((chain.rows(number)?, chain.blobs(number)?)));
-        let (old, known) = earlier.transpose().map_err(Error::Base)?.unwrap_or_default();
-        let mut asked = BTreeSet::new();
-        let mut packed = BTreeSet::new();
-        let mut copies = 0;
-        let (part, named, last) = loop {
-            let (part, named) = self.rows(number, summary.shards, &old)?;
-            if self.args.without_files {
-                return Ok(part);
-            }
-            let new: Vec<_> = named.difference(&known).copied().filter(|blob| asked.insert(*blob)).collect();
-            for order in blobs::orders(&new) {
-                packed.extend(self.pack(number, &order, summary)?);
-            }
-            copies += 1;
-            if copies == SHARD_COPIES_MAX || new.iter().all(|blob| packed.contains(blob)) {
-                break (part, named, new);
+    /// Copies all shards. The command fetches those that no node has written itself.
+    fn shards(
+        &mut self,
+        shards: u32,
+        (out, target): (&Location, &mut Target),
+        base: Option<(&Name, &Source)>,
+    ) -> Result<Vec<Copied>, Error> {
+        let contents =
+            Contents { shards, is_current: !self.args.without_quorum, has_files: !self.args.without_files };
+        let mut written = BTreeMap::new();
+        if matches!(out, Location::Bucket(_)) && !self.args.through_command {
+            let base = base.map(|(name, _)| name.to_string());
+            written = shares::write(
+                self,
+                &Share { location: out.with_endpoint().to_string(), base, contents, shards: Vec::new() },
+            );
+            written.retain(|_, copied| shares::accept(copied, target));
+        }
+        let copy = |number| match written.remove(&number) {
+            Some(copied) => Ok(copied),
+            None => {
+                let shard = Shard::open(number, base.map(|(_, chain)| chain)).map_err(Error::Base)?;
+                Ok(shard.copy(contents, self, target)?)
             }
         };
-        let missing = named.difference(&known).filter(|blob| !packed.contains(blob)).count();
-        self.files.copied += named.len() - missing;
-        // Those that only the last copy names were sent and deleted within moments.
-        self.files.missing += missing - last.iter().filter(|blob| !packed.contains(blob)).count();
-        if !packed.is_empty() {
-            self.files
-                .lists
-                .insert(number, self.target.write(&list_name(number), &blobs::encode_names(&packed))?);
-        }
-        Ok(part)
+        (0..shards).map(copy).collect()
     }
 
-    /// Copies the rows, or their changes if there are `old` files.
-    fn rows(
-        &mut self,
-        number: u32,
-        shards: u32,
-        old: &[File],
-    ) -> Result<(Checksum, BTreeSet<Blob>), Failure> {
-        let is_current = !self.args.without_quorum;
-        let source = |nodes: &Nodes| if is_current { nodes.leader(number) } else { nodes.newest(number) };
-        let check = |file: &File| Ok(rows::read(old.iter().chain([file]), (number, shards), |_| Ok(()))?.1);
-        let fetched =
-            self.fetch(&Order::Shard { number, is_current }, (&part_name(number), old), source, check);
-        fetched.map_err(|failure| incomplete(&format!("shard {number}"), failure))
-    }
-
-    /// Returns the blobs that the node has found.
-    fn pack(&mut self, shard: u32, order: &Order, summary: &Summary) -> Result<Vec<Blob>, Failure> {
-        if !summary.has_store {
-            return Err(Failure::Config(format!(
-                "messages have files, but the node at {} has no media.store; give it that setting, or use --without-files",
-                self.nodes.first()
-            )));
-        }
-        let name = pack_name(shard, self.files.packs.get(&shard).map_or(0, Vec::len));
-        let fetched = self.fetch(order, (&name, &[]), |nodes| Ok(nodes.first()), blobs::list);
-        let (pack, found) = fetched.map_err(|failure| incomplete("the files", failure))?;
-        self.files.packs.entry(shard).or_default().push(pack);
-        Ok(found)
-    }
-
-    /// Returns the file of the accounts, and their number.
-    fn accounts(&mut self) -> Result<(Checksum, u64), Failure> {
-        let fetched =
-            self.fetch(&Order::Accounts, (ACCOUNTS, &[]), |nodes| Ok(nodes.first()), count_accounts);
-        fetched.map_err(|failure| incomplete("the accounts", failure))
-    }
-
-    /// Copies a part to a file and checks that file. If a node fails, tries again until the time limit.
-    fn fetch<T>(
-        &mut self,
-        order: &Order,
-        (name, old): (&str, &[File]),
-        source: impl Fn(&Nodes) -> anyhow::Result<SocketAddr>,
-        check: impl Fn(&File) -> anyhow::Result<T>,
-    ) -> Result<(Checksum, T), Failure> {
-        let mut first_failure = None;
-        loop {
-            let attempt = source(&self.nodes).map_err(CopyError::Source).and_then(|ops| {
-                let answer = self.ask(ops, order)?;
-                let broken =
-                    |why| CopyError::Source(anyhow!("the transfer from {ops} failed ({why}); see its log"));
-                let check = |file: &File| check(file).map_err(broken);
-                match old {
-                    [] => self.target.copy(name, answer, check),
-                    _ => self.target.copy(name, changes(old, answer).map_err(broken)?, check),
-                }
-            });
-            match attempt {
-                Ok(copied) => return Ok(copied),
-                Err(CopyError::Final(failure)) => return Err(failure),
-                Err(CopyError::Source(reason)) => {
-                    if first_failure.get_or_insert_with(Instant::now).elapsed().as_secs() >= self.args.timeout
-                    {
-                        return Err(Failure::Runtime(reason.to_string()));
-                    }
-                }
-            }
-            std::thread::sleep(POLL_EVERY);
-            self.nodes.refresh();
+    /// Returns the node that should carry out an order.
+    fn node_for(&self, order: &Order) -> anyhow::Result<SocketAddr> {
+        match *order {
+            Order::Shard { number, is_current: true } => self.nodes.leader(number),
+            Order::Shard { number, is_current: false } => self.nodes.newest(number),
+            _ => Ok(self.nodes.first()),
         }
     }
 
@@ -336,12 +250,44 @@ impl Backup<'_> {
     }
 }
 
-/// Returns a temporary file with the changes from the `old` rows of a shard to those that a node sends.
-fn changes(old: &[File], answer: impl Read) -> anyhow::Result<File> {
-    let mut file = tempfile::tempfile().map_err(|error| anyhow!("cannot write to TMPDIR: {error}"))?;
-    delta::write(rows::chain(old)?, rows::full(answer), &file)?;
-    file.rewind()?;
-    Ok(file)
+impl Supplier for Backup<'_> {
+    /// If a node fails, tries again until the time limit.
+    fn supply<T>(
+        &mut self,
+        order: &Order,
+        mut store: impl FnMut(&mut dyn Read) -> Result<T, CopyError>,
+    ) -> Result<T, Failure> {
+        let part = match order {
+            Order::Blobs(_) if !self.has_store => {
+                return Err(Failure::Config(format!(
+                    "messages have files, but the node at {} has no media.store; give it that setting, or use --without-files",
+                    self.nodes.first()
+                )));
+            }
+            Order::Blobs(_) => "the files".to_owned(),
+            Order::Shard { number, .. } => format!("shard {number}"),
+            _ => "the accounts".to_owned(),
+        };
+        let mut first_failure = None;
+        loop {
+            let attempt = self.node_for(order).map_err(CopyError::Source).and_then(|ops| {
+                store(&mut self.ask(ops, order)?).map_err(|error| match error {
+                    CopyError::Source(why) => {
+                        CopyError::Source(anyhow!("the transfer from {ops} failed ({why}); see its log"))
+                    }
+                    other => other,
+                })
+            });
+            match attempt {
+                Err(CopyError::Source(_))
+                    if first_failure.get_or_insert_with(Instant::now).elapsed().as_secs()
+                        < self.args.timeout => {}
+                ended => return ended.map_err(|error| incomplete(&part, error.into())),
+            }
+            std::thread::sleep(POLL_EVERY);
+            self.nodes.refresh();
+        }
+    }
 }
 
 fn count_accounts(file: &File) -> anyhow::Result<u64> {

@@ -17,11 +17,11 @@ use throng_media::Location;
 use throng_ops::status::ClockView;
 use throng_runtime::{errln, outln, unix_millis};
 
-use super::manifest::MANIFEST;
-use super::name::Name;
-use super::repository::Repository;
-use super::source::{CHAIN_MAX, Source};
 use super::{Error, connect, write};
+use crate::archive::manifest::MANIFEST;
+use crate::archive::name::Name;
+use crate::archive::repository::Repository;
+use crate::archive::source::{CHAIN_MAX, Source};
 use crate::cli::BackupArgs;
 use crate::error::Failure;
 

@@ -14,7 +14,7 @@ use super::{NodesArgs, series};
 pub(crate) struct BackupArgs {
     #[command(subcommand)]
     pub(crate) command: Option<BackupCommand>,
-    /// The nodes. The first one names the others, and sends the files, the accounts and the keys.
+    /// The nodes. The first one names the others, and sends the accounts and the keys.
     #[command(flatten)]
     pub(crate) nodes: NodesArgs,
     /// Directory for the backup, or `s3://BUCKET/PREFIX`. Without --keep, it must be empty or not exist yet.
@@ -38,6 +38,9 @@ pub(crate) struct BackupArgs {
     /// then be missing.
     #[arg(long)]
     pub(crate) without_quorum: bool,
+    /// Pass all data through this command, because the nodes may not write to the bucket of the backup.
+    #[arg(long)]
+    pub(crate) through_command: bool,
     /// Give up if a shard or the database is not available for this many seconds.
     #[arg(long, value_name = "SECONDS", default_value_t = 60)]
     pub(crate) timeout: u64,

@@ -129,6 +129,15 @@ impl Bucket {
     }
 }
 
+impl crate::Location {
+    /// Adds the server that `s3://` stands for in this process. In another one, it may be a server of strangers.
+    pub fn with_endpoint(&self) -> Self {
+        let Self::Bucket(url) = self else { return self.clone() };
+        let endpoint = url.endpoint.clone().unwrap_or_else(|| default_endpoint(&AmazonS3Builder::from_env()));
+        Self::Bucket(BucketUrl { endpoint: Some(endpoint.trim_end_matches('/').to_owned()), ..url.clone() })
+    }
+}
+
 fn default_endpoint(from_environment: &AmazonS3Builder) -> String {
     let get = |key| from_environment.get_config_value(&key);
     let region = get(AmazonS3ConfigKey::Region).unwrap_or_else(|| "us-east-1".into());

@@ -5,7 +5,7 @@ import { randomBytes } from "node:crypto";
 import fs from "node:fs";
 import net from "node:net";
 import { setTimeout as sleep } from "node:timers/promises";
-import { Node, User, eventually, folder, hashOf, listen, throng } from "./rig.mjs";
+import { Node, User, env, eventually, folder, hashOf, listen, throng } from "./rig.mjs";
 
 const PHOTO = Buffer.from("R0lGODlhAQABAIAAAP8AAAAAACwAAAAAAQABAAACAkQBADs=", "base64");
 
@@ -48,6 +48,24 @@ export async function backup(s3) {
   const made = back();
   assert.match(made.stdout, /^2 files included$/m, made.stderr);
   assert.match(back().stderr, /is not empty/);
+  const rows = async (name) => (await s3.keys(name)).filter((key) => key.endsWith(".rows")).map((key) => key.split("/")[1]);
+  assert.deepEqual(await rows("monday"), ["node-shard-00000.rows", "node-shard-00001.rows"], made.stderr);
+  const headers = { authorization: `Bearer ${fs.readFileSync(`${node.dir}/keys/ops.token`, "utf8").trim()}` };
+  for (const location of [`${s3.url}/monday`, `${s3.url}/unused`, folder]) {
+    const body = JSON.stringify({ share: { location, shards: [0], contents: { shards: 2, is_current: true, has_files: true } } });
+    const answer = await fetch(`http://${node.ready.ops}/backup`, { method: "POST", headers, body });
+    assert.ok((await answer.json()).failed, `the node has written to ${location}`);
+  }
+
+  // The node lacks the credentials of the command, which therefore copies the shards itself.
+  const secret = env.AWS_SECRET_ACCESS_KEY;
+  env.AWS_SECRET_ACCESS_KEY = "another secret";
+  const other = await Node.start("other", "node", "", "--shards", "2").finally(() => (env.AWS_SECRET_ACCESS_KEY = secret));
+  const helped = throng("backup", `${s3.url}/tuesday`, "--without-token-key", "--ops", other.ready.ops, "--data-dir", other.dir);
+  await other.kill();
+  assert.match(helped.stderr, /this command copies 2 shards/);
+  assert.deepEqual(await rows("tuesday"), ["shard-00000.rows", "shard-00001.rows"]);
+  assert.match(throng("backup", "check", `${s3.url}/tuesday`).stdout, /intact/);
   await node.kill();
 
   const restore = () => {

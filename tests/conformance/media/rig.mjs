@@ -16,7 +16,7 @@ export const tus = require(`${TUS_MODULES}/tus-js-client`);
 const { AwsClient } = require(`${AWS_MODULES}/aws4fetch`);
 
 const CREDENTIALS = { accessKeyId: "throng", secretAccessKey: "a secret for tests" };
-const env = { PATH: process.env.PATH, AWS_ACCESS_KEY_ID: CREDENTIALS.accessKeyId, AWS_SECRET_ACCESS_KEY: CREDENTIALS.secretAccessKey };
+export const env = { PATH: process.env.PATH, AWS_ACCESS_KEY_ID: CREDENTIALS.accessKeyId, AWS_SECRET_ACCESS_KEY: CREDENTIALS.secretAccessKey };
 
 export const folder = fs.mkdtempSync(`${os.tmpdir()}/throng-media-`);
 const children = new Set();
@@ -117,7 +117,7 @@ export class Node {
     const listeners = ["--listen", "--peer-listen", "--ops-listen"].flatMap((flag) => [flag, "127.0.0.1:0"]);
     const files = ["--data-dir", dir, "--config", `${dir}.toml`, "--ready-file", `${dir}.ready`];
     const shared = ["--keys", `${home}/node/keys`, "--accounts-file", `${home}/accounts.sqlite`];
-    const node = Object.assign(new Node(), { dir, args: ["serve", ...listeners, ...files, ...shared, "--exit-with-parent", ...flags] });
+    const node = Object.assign(new Node(), { dir, args: ["serve", ...listeners, ...files, ...shared, "--probes=false", "--exit-with-parent", ...flags] });
     await node.run();
     return node;
   }

@@ -28,10 +28,11 @@ use throng_wire::frame::Blob;
 
 use self::cluster::Cluster;
 use self::node::Node;
-use super::manifest::{ACCOUNTS, Manifest, part_name};
-use super::seal::read_secret;
-use super::source::Source;
-use super::{count_accounts, rows};
+use super::count_accounts;
+use crate::archive::manifest::{ACCOUNTS, Manifest, part_name};
+use crate::archive::rows;
+use crate::archive::seal::read_secret;
+use crate::archive::source::Source;
 use crate::cli::{RestoreArgs, TokenKeyArgs};
 use crate::error::Failure;
 use crate::operate::settle::{Unsettled, await_settled};

@@ -9,7 +9,7 @@ use throng_storage_core::state::WriteBatch;
 use throng_wire::{NodeId, ShardId};
 
 use super::node::Node;
-use crate::backup::manifest::Manifest;
+use crate::archive::manifest::Manifest;
 use crate::error::Failure;
 use crate::random::{random_id, random_u64};
 use crate::staging::first_row;

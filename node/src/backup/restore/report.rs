@@ -5,7 +5,7 @@ use throng_runtime::outln;
 use throng_tokens::{KEY_FILE, not_before};
 use throng_wire::ClusterId;
 
-use crate::backup::source::Source;
+use crate::archive::source::Source;
 use crate::cli::RestoreArgs;
 use crate::settings::accounts::DATABASE_FILE;
 

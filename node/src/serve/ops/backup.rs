@@ -60,6 +60,7 @@ type Refusal = (StatusCode, String);
 pub(crate) struct Source {
     epoch: Epoch,
     keys: PathBuf,
+    pub(super) data_dir: PathBuf,
     database: Database,
     pub(super) store: Option<throng_media::Options>,
     is_gateway: bool,
@@ -69,7 +70,14 @@ impl Source {
     pub(crate) fn new(config: &Config, history: History) -> Self {
         let database = http::database(config);
         let store = http::media(config, history).map(|media| media.store);
-        Self { epoch: history.epoch, keys: config.keys.clone(), database, store, is_gateway: config.gateway }
+        Self {
+            epoch: history.epoch,
+            keys: config.keys.clone(),
+            data_dir: config.data_dir.clone(),
+            database,
+            store,
+            is_gateway: config.gateway,
+        }
     }
 
     fn has_accounts(&self, claim: &Claim) -> Option<bool> {
@@ -84,11 +92,19 @@ impl Source {
 /// Handles `POST /backup`.
 pub(super) async fn answer(State(admin): State<Arc<Admin>>, body: String) -> Result<Response, Refusal> {
     let order = serde_json::from_str(&body).map_err(|e| conflict(format!("invalid backup request: {e}")))?;
+    if matches!(order, Order::Summary) {
+        return Ok(part(&admin, order).await?.into_response());
+    }
+    Ok(([(header::CONTENT_TYPE, UNRECORDED)], part(&admin, order).await?).into_response())
+}
+
+/// Returns the answer to an order.
+pub(super) async fn part(admin: &Arc<Admin>, order: Order) -> Result<Body, Refusal> {
     let no_storage =
         || conflict("this node does not have the storage role; send the request to one that does");
     let source = &admin.backup;
     let storage = admin.maintenance.clone().ok_or_else(no_storage)?;
-    let body = match order {
+    Ok(match order {
         Order::Summary => {
             admin.events.note("backup started".to_owned());
             let epoch = source.epoch.0;
@@ -96,16 +112,14 @@ pub(super) async fn answer(State(admin): State<Arc<Admin>>, body: String) -> Res
             let shards = storage.shards;
             let has_store = source.store.is_some();
             let summary = Summary { format: FORMAT_VERSION, shards, epoch, has_accounts, has_store };
-            return Ok(serde_json::to_string(&summary)
-                .expect("plain fields always serialize")
-                .into_response());
+            serde_json::to_string(&summary).expect("plain fields always serialize").into()
         }
         Order::Shard { number, is_current } => shard(storage, ShardId(number), is_current).await?,
         Order::Blobs(names) => blobs(source.store.clone(), &names)?,
         Order::Accounts => accounts(&source.database, &admin.claim).await?,
         Order::Keys => keyring::pack(&source.keys).map_err(conflict)?.into(),
-    };
-    Ok(([(header::CONTENT_TYPE, UNRECORDED)], body).into_response())
+        Order::Share(share) => super::share::start(Arc::clone(admin), share).map_err(unavailable)?,
+    })
 }
 
 async fn shard(storage: Maintenance, shard: ShardId, is_current: bool) -> Result<Body, Refusal> {

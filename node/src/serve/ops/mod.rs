@@ -6,6 +6,7 @@ pub(crate) mod listener;
 pub(crate) mod reload;
 pub(crate) mod renewal;
 pub(crate) mod restore;
+mod share;
 pub(crate) mod users;
 
 use std::collections::BTreeMap;

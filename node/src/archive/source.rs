@@ -9,15 +9,15 @@ use throng_runtime::outln;
 use throng_wire::frame::Blob;
 
 use super::blobs;
-use super::manifest::{self, Base, Checksum, MANIFEST, Manifest, list_name, part_name};
+use super::manifest::{self, Base, Checksum, MANIFEST, Manifest, list_name, part_name, stored_name};
 use super::name::Name;
 use super::repository::Repository;
 use crate::error::Failure;
 
 /// Backups in one chain: a week of hourly ones fits. Each takes a descriptor while a shard is read.
-pub(super) const CHAIN_MAX: usize = 200;
+pub(crate) const CHAIN_MAX: usize = 200;
 
-pub(super) struct Source {
+pub(crate) struct Source {
     /// A full backup, and the incremental ones after it. Invariant: all have the same number of shards.
     chain: Vec<Stored>,
 }
@@ -36,7 +36,7 @@ impl Source {
     ///
     /// # Errors
     /// [`Failure::Runtime`] if a manifest is missing, damaged or of another version, or the series has several clusters.
-    pub(super) fn open(location: &Location) -> Result<Self, Failure> {
+    pub(crate) fn open(location: &Location) -> Result<Self, Failure> {
         let repository = Repository::new(location)?;
         let names = if repository.size(MANIFEST).is_ok() {
             Vec::new()
@@ -61,7 +61,7 @@ impl Source {
     }
 
     /// Opens exactly this backup.
-    pub(super) fn at(location: &Location) -> Result<Self, Failure> {
+    pub(crate) fn at(location: &Location) -> Result<Self, Failure> {
         let mut chain =
             vec![Stored::open(location.clone(), Repository::new(location)?.into(), String::new())?];
         if chain[0].manifest.base.is_none() {
@@ -85,12 +85,12 @@ impl Source {
     }
 
     /// Reads one manifest, without those that it needs.
-    pub(super) fn manifest_at(location: &Location) -> Result<Manifest, Failure> {
+    pub(crate) fn manifest_at(location: &Location) -> Result<Manifest, Failure> {
         Ok(Stored::open(location.clone(), Repository::new(location)?.into(), String::new())?.manifest)
     }
 
     /// Checks that the backup lacks no more files than the operator accepts now, or has accepted when it was made.
-    pub(super) fn check_complete(&self, accepted: usize) -> Result<(), Failure> {
+    pub(crate) fn check_complete(&self, accepted: usize) -> Result<(), Failure> {
         let Stored { location, manifest: Manifest { lost_files, is_complete, .. }, .. } = self.newest();
         if *is_complete || *lost_files <= accepted {
             return Ok(());
@@ -101,17 +101,17 @@ impl Source {
         )))
     }
 
-    pub(super) fn manifest(&self) -> &Manifest {
+    pub(crate) fn manifest(&self) -> &Manifest {
         &self.newest().manifest
     }
 
-    pub(super) fn len(&self) -> usize {
+    pub(crate) fn len(&self) -> usize {
         self.chain.len()
     }
 
     /// Compares the files of a directory with the manifests. Of those in a bucket it compares the sizes, and the rest
     /// when they are read.
-    pub(super) fn check(&self) -> Result<(), Failure> {
+    pub(crate) fn check(&self) -> Result<(), Failure> {
         self.check_sizes()?;
         for stored in self.chain.iter().filter(|stored| matches!(*stored.repository, Repository::Folder(_))) {
             stored
@@ -123,10 +123,10 @@ impl Source {
     }
 
     /// Checks that all files are there, without reading them.
-    pub(super) fn check_sizes(&self) -> Result<(), Failure> {
+    pub(crate) fn check_sizes(&self) -> Result<(), Failure> {
         for stored in &self.chain {
             for (name, checksum) in stored.manifest.files() {
-                let size = stored.repository.size(&format!("{}{name}", stored.prefix));
+                let size = stored.repository.size(&stored.path(&name, checksum));
                 if size.map_err(|error| stored.failure(&name, error))? != checksum.bytes {
                     return Err(stored.failure(&name, "it is damaged: its size does not match"));
                 }
@@ -136,32 +136,41 @@ impl Source {
     }
 
     /// Opens a file of the newest backup, after [`Source::check`].
-    pub(super) fn file(&self, name: &str, checksum: &Checksum) -> Result<File, Failure> {
+    pub(crate) fn file(&self, name: &str, checksum: &Checksum) -> Result<File, Failure> {
         self.newest().file(name, checksum)
     }
 
     /// Opens and checks the files with the rows of a shard.
-    pub(super) fn rows(&self, shard: u32) -> Result<Vec<File>, Failure> {
+    pub(crate) fn rows(&self, shard: u32) -> Result<Vec<File>, Failure> {
         self.chain
             .iter()
             .map(|stored| stored.checked(&part_name(shard), &stored.manifest.parts[shard as usize]))
             .collect()
     }
 
+    /// Returns the size of the files with the rows of a shard.
+    pub(crate) fn row_bytes(&self, shard: u32) -> u64 {
+        self.chain
+            .iter()
+            .filter_map(|stored| stored.manifest.parts.get(shard as usize))
+            .map(|part| part.bytes)
+            .sum()
+    }
+
     /// Whether the files were included, and there are any.
-    pub(super) fn has_blobs(&self) -> bool {
+    pub(crate) fn has_blobs(&self) -> bool {
         self.manifest().packs.is_some() && self.chain.iter().any(|stored| !stored.manifest.lists.is_empty())
     }
 
     /// Opens the packs of a shard one after another, after [`Source::check`].
-    pub(super) fn packs(&self, shard: u32) -> impl Iterator<Item = (Result<File, Failure>, String)> {
+    pub(crate) fn packs(&self, shard: u32) -> impl Iterator<Item = (Result<File, Failure>, String)> {
         self.chain.iter().flat_map(move |stored| {
             stored.manifest.packs_of(shard).map(move |(name, pack)| (stored.file(&name, pack), name))
         })
     }
 
     /// Returns the blobs in the packs of a shard.
-    pub(super) fn blobs(&self, shard: u32) -> Result<BTreeSet<Blob>, Failure> {
+    pub(crate) fn blobs(&self, shard: u32) -> Result<BTreeSet<Blob>, Failure> {
         let mut packed = BTreeSet::new();
         let name = list_name(shard);
         for stored in &self.chain {
@@ -172,7 +181,7 @@ impl Source {
         Ok(packed)
     }
 
-    pub(super) fn failure(&self, name: &str, why: impl std::fmt::Display) -> Failure {
+    pub(crate) fn failure(&self, name: &str, why: impl std::fmt::Display) -> Failure {
         self.newest().failure(name, why)
     }
 
@@ -200,15 +209,19 @@ impl Stored {
 
     fn checked(&self, name: &str, checksum: &Checksum) -> Result<File, Failure> {
         let file = self.fetch(name, checksum)?;
-        match Checksum::of(&file).map_err(|error| self.failure(name, error))? == *checksum {
+        match checksum.matches(&file).map_err(|error| self.failure(name, error))? {
             true => Ok(file),
             false => Err(self.failure(name, "it is damaged: its checksum does not match")),
         }
     }
 
+    fn path(&self, name: &str, checksum: &Checksum) -> String {
+        self.prefix.clone() + &stored_name(name, checksum.is_from_node)
+    }
+
     fn fetch(&self, name: &str, checksum: &Checksum) -> Result<File, Failure> {
         self.repository
-            .open(&format!("{}{name}", self.prefix), checksum.bytes)
+            .open(&self.path(name, checksum), checksum.bytes)
             .map_err(|error| self.failure(name, error))
     }
 

@@ -11,27 +11,27 @@ use super::manifest::{INCOMPLETE, MANIFEST};
 use super::name::Name;
 use crate::error::Failure;
 
-pub(super) enum Repository {
+pub(crate) enum Repository {
     Folder(PathBuf),
     Bucket(Bucket),
 }
 
 impl Repository {
-    pub(super) fn new(location: &Location) -> Result<Self, Failure> {
+    pub(crate) fn new(location: &Location) -> Result<Self, Failure> {
         Ok(match location {
             Location::Folder(dir) => Self::Folder(dir.clone()),
             Location::Bucket(_) => Self::Bucket(Bucket::new(location)?),
         })
     }
 
-    pub(super) fn open(&self, name: &str, bytes_max: u64) -> io::Result<File> {
+    pub(crate) fn open(&self, name: &str, bytes_max: u64) -> io::Result<File> {
         match self {
             Self::Folder(dir) => File::open(dir.join(name)),
             Self::Bucket(bucket) => bucket.download(name, bytes_max),
         }
     }
 
-    pub(super) fn size(&self, name: &str) -> io::Result<u64> {
+    pub(crate) fn size(&self, name: &str) -> io::Result<u64> {
         match self {
             Self::Folder(dir) => Ok(fs::metadata(dir.join(name))?.len()),
             Self::Bucket(bucket) => bucket.size(name),
@@ -39,7 +39,7 @@ impl Repository {
     }
 
     /// Returns the backups of a series, complete or not, the oldest first.
-    pub(super) fn backups(&self) -> io::Result<Vec<Name>> {
+    pub(crate) fn backups(&self) -> io::Result<Vec<Name>> {
         let names = match self {
             Self::Folder(dir) => fs::read_dir(dir)?
                 .map(|entry| Ok(entry?.file_name().to_string_lossy().into_owned()))
@@ -52,7 +52,7 @@ impl Repository {
     }
 
     /// Returns the last of these backups that has its manifest.
-    pub(super) fn last_finished<'a>(
+    pub(crate) fn last_finished<'a>(
         &self,
         names: impl DoubleEndedIterator<Item = &'a Name>,
     ) -> io::Result<Option<&'a Name>> {
@@ -66,12 +66,12 @@ impl Repository {
     }
 
     /// Whether the store says for certain that a backup is not marked as incomplete.
-    pub(super) fn lacks_nothing(&self, name: &Name) -> bool {
+    pub(crate) fn lacks_nothing(&self, name: &Name) -> bool {
         self.size(&format!("{name}/{INCOMPLETE}")).is_err_and(|error| error.kind() == ErrorKind::NotFound)
     }
 
     /// The manifest goes first, so that what an interruption leaves is not taken for a backup.
-    pub(super) fn delete(&self, name: &Name) -> io::Result<()> {
+    pub(crate) fn delete(&self, name: &Name) -> io::Result<()> {
         let folder = name.to_string();
         let manifest = format!("{name}/{MANIFEST}");
         let if_found = |deleted: io::Result<()>| match deleted {

@@ -33,7 +33,7 @@ pub(crate) const INCOMPLETE: &str = "INCOMPLETE";
 pub(crate) const ACCOUNTS: &str = "accounts.jsonl";
 
 /// Maximum size of a manifest: 1.9 million shards and packs at 140 bytes each.
-pub(super) const BYTES_MAX: u64 = 256 << 20;
+pub(crate) const BYTES_MAX: u64 = 256 << 20;
 
 /// Description of a backup.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
@@ -81,9 +81,17 @@ pub(crate) struct Base {
 pub(crate) struct Checksum {
     pub(crate) bytes: u64,
     sha256: String,
+    /// Whether a node has written the file. See [`stored_name`].
+    #[serde(default, skip_serializing_if = "std::ops::Not::not")]
+    pub(crate) is_from_node: bool,
 }
 
 impl Checksum {
+    /// Returns whether a file has this content, and returns to its beginning.
+    pub(crate) fn matches(&self, file: &File) -> io::Result<bool> {
+        Ok(Self::of(file)?.sha256 == self.sha256)
+    }
+
     /// Reads a whole file, and returns to its beginning.
     pub(crate) fn of(mut file: &File) -> io::Result<Self> {
         let mut bytes = 0;
@@ -93,7 +101,11 @@ impl Checksum {
         loop {
             let read = file.read(&mut buffer)?;
             if read == 0 {
-                return file.rewind().map(|()| Self { bytes, sha256: hex(sha.finish().as_ref()) });
+                return file.rewind().map(|()| Self {
+                    bytes,
+                    sha256: hex(sha.finish().as_ref()),
+                    is_from_node: false,
+                });
             }
             sha.update(&buffer[..read]);
             bytes += read as u64;
@@ -190,6 +202,12 @@ impl fmt::Display for Manifest {
     }
 }
 
+/// Returns the name of a file in the bucket. Nodes use other names than the command, because a node that the command has given
+/// up on may still finish an upload.
+pub(crate) fn stored_name(name: &str, is_from_node: bool) -> String {
+    if is_from_node { format!("node-{name}") } else { name.to_owned() }
+}
+
 /// Returns the file name of a pack.
 pub(crate) fn pack_name(shard: u32, number: usize) -> String {
     format!("shard-{shard:05}.{number}.blobs")
@@ -223,8 +241,8 @@ mod tests {
             is_current: true,
             lost_files: 0,
             is_complete: true,
-            parts: vec![Checksum { bytes: 77, sha256: "00".into() }],
-            packs: Some([(0, vec![Checksum { bytes: 5, sha256: "01".into() }])].into()),
+            parts: vec![Checksum { bytes: 77, sha256: "00".into(), is_from_node: false }],
+            packs: Some([(0, vec![Checksum { bytes: 5, sha256: "01".into(), is_from_node: true }])].into()),
             base: None,
             lists: BTreeMap::new(),
             accounts: None,

@@ -17,7 +17,7 @@ const PACK_KILOBYTES: u64 = 1_000_000;
 const PACK_BLOBS_MAX: usize = 10_000;
 
 /// Returns an order for each pack.
-pub(super) fn orders(blobs: &[Blob]) -> impl Iterator<Item = Order> {
+pub(crate) fn orders(blobs: &[Blob]) -> impl Iterator<Item = Order> {
     let mut blobs = blobs.iter().peekable();
     std::iter::from_fn(move || {
         let mut names = Vec::new();
@@ -31,7 +31,7 @@ pub(super) fn orders(blobs: &[Blob]) -> impl Iterator<Item = Order> {
 }
 
 /// Returns the blobs of a pack, or why it is incomplete.
-pub(super) fn list(pack: &File) -> anyhow::Result<Vec<Blob>> {
+pub(crate) fn list(pack: &File) -> anyhow::Result<Vec<Blob>> {
     let mut pack = BufReader::new(pack);
     let mut blobs = Vec::new();
     while let Some(Packed { blob, variant, size }) = Packed::read(&mut pack)? {
@@ -42,7 +42,7 @@ pub(super) fn list(pack: &File) -> anyhow::Result<Vec<Blob>> {
 }
 
 /// Returns the file with the names of these blobs.
-pub(super) fn encode_names(blobs: &BTreeSet<Blob>) -> Vec<u8> {
+pub(crate) fn encode_names(blobs: &BTreeSet<Blob>) -> Vec<u8> {
     blobs
         .iter()
         .flat_map(|blob| [&blob.tenant.0.to_be_bytes()[..], &blob.channel.0, &blob.id.0].concat())
@@ -50,7 +50,7 @@ pub(super) fn encode_names(blobs: &BTreeSet<Blob>) -> Vec<u8> {
 }
 
 /// Adds the blobs of such a file to a set.
-pub(super) fn read_names(file: File, blobs: &mut BTreeSet<Blob>) -> io::Result<()> {
+pub(crate) fn read_names(file: File, blobs: &mut BTreeSet<Blob>) -> io::Result<()> {
     let mut file = BufReader::new(file);
     let mut tenant = [0; 4];
     let mut channel = [0; 16];

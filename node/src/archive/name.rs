@@ -6,19 +6,19 @@ use std::fmt;
 use throng_observability::calendar::timestamp;
 
 #[derive(Clone, Debug, PartialEq, Eq, PartialOrd, Ord)]
-pub(super) struct Name {
+pub(crate) struct Name {
     time: String,
     /// The id of the cluster. That of a restored one is followed by a dot and its epoch.
-    pub(super) history: String,
-    pub(super) is_full: bool,
+    pub(crate) history: String,
+    pub(crate) is_full: bool,
 }
 
 impl Name {
-    pub(super) fn new(unix_ms: u64, history: &str, is_full: bool) -> Self {
+    pub(crate) fn new(unix_ms: u64, history: &str, is_full: bool) -> Self {
         Self { time: time(unix_ms), history: history.to_owned(), is_full }
     }
 
-    pub(super) fn parse(text: &str) -> Option<Self> {
+    pub(crate) fn parse(text: &str) -> Option<Self> {
         let [time, history, kind @ ("full" | "incremental")] = text.split('-').collect::<Vec<_>>()[..] else {
             return None;
         };
@@ -30,7 +30,7 @@ impl Name {
         })
     }
 
-    pub(super) fn is_before(&self, unix_ms: u64) -> bool {
+    pub(crate) fn is_before(&self, unix_ms: u64) -> bool {
         self.time < time(unix_ms)
     }
 }

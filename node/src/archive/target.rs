@@ -9,7 +9,7 @@ use std::path::Path;
 use anyhow::anyhow;
 use throng_media::Location;
 
-use super::manifest::{Checksum, MANIFEST, Manifest};
+use super::manifest::{Checksum, MANIFEST, Manifest, stored_name};
 use super::repository::Repository;
 use crate::error::Failure;
 
@@ -17,7 +17,7 @@ use crate::error::Failure;
 const UNFINISHED: &str = "MANIFEST.unfinished";
 
 /// Why a part was not copied.
-pub(super) enum CopyError {
+pub(crate) enum CopyError {
     /// A node has failed. Another attempt may succeed.
     Source(anyhow::Error),
     /// The file cannot be written, or a node refuses the operator token.
@@ -33,16 +33,26 @@ impl From<Failure> for CopyError {
     }
 }
 
+impl From<CopyError> for Failure {
+    fn from(error: CopyError) -> Self {
+        match error {
+            CopyError::Source(reason) => Self::Runtime(reason.to_string()),
+            CopyError::Final(failure) => failure,
+        }
+    }
+}
+
 /// A backup without a manifest. Its files are removed if it is dropped before [`Target::finish`].
-pub(super) struct Target {
+pub(crate) struct Target {
     location: Location,
     repository: Repository,
     names: BTreeSet<String>,
+    is_node: bool,
 }
 
 impl Target {
     /// Creates the directory, or takes an empty place.
-    pub(super) fn create(location: &Location) -> Result<Self, Failure> {
+    pub(crate) fn create(location: &Location) -> Result<Self, Failure> {
         let repository = Repository::new(location)?;
         let is_claimed = match &repository {
             Repository::Folder(dir) => claim(dir),
@@ -53,16 +63,53 @@ impl Target {
                 "{location} is not empty; a backup needs an empty directory"
             )));
         }
-        Ok(Self { location: location.clone(), repository, names: [UNFINISHED.to_owned()].into() })
+        Ok(Self {
+            location: location.clone(),
+            repository,
+            names: [UNFINISHED.to_owned()].into(),
+            is_node: false,
+        })
+    }
+
+    /// Lets a node write to a backup that a command has begun in a bucket.
+    pub(crate) fn join(location: &Location) -> Result<Self, Failure> {
+        let repository = Repository::new(location)?;
+        if matches!(location, Location::Folder(_)) || repository.size(MANIFEST).is_ok() {
+            return Err(Failure::Runtime(format!("{location} is not an unfinished backup in a bucket")));
+        }
+        repository
+            .size(UNFINISHED)
+            .map_err(|error| Failure::runtime(format!("cannot read {location}"), error))?;
+        Ok(Self { location: location.clone(), repository, names: BTreeSet::new(), is_node: true })
+    }
+
+    /// Leaves the files that a node has written so far to the command.
+    pub(crate) fn release(&mut self) {
+        self.names.clear();
+    }
+
+    /// Deletes a file of a node.
+    pub(crate) fn reject(&self, name: &str) {
+        if let Repository::Bucket(bucket) = &self.repository {
+            let _ = bucket.delete(&stored_name(name, true)); // it only takes space
+        }
+    }
+
+    /// Takes over a file of a node. Returns false if this process cannot see it.
+    pub(crate) fn adopt(&mut self, name: &str, checksum: &Checksum) -> bool {
+        let name = stored_name(name, true);
+        self.names.insert(name.clone());
+        self.repository.size(&name).is_ok_and(|bytes| bytes == checksum.bytes)
     }
 
     /// Writes a file, in place of an earlier attempt, and lets `check` read it.
-    pub(super) fn copy<T>(
+    pub(crate) fn copy<T>(
         &mut self,
         name: &str,
         mut source: impl Read,
-        check: impl FnOnce(&File) -> Result<T, CopyError>,
+        check: impl FnOnce(&File) -> anyhow::Result<T>,
     ) -> Result<(Checksum, T), CopyError> {
+        let name = &stored_name(name, self.is_node);
         self.names.insert(name.to_owned());
         let failed = |error| CopyError::Final(self.cannot_write(name, error));
         let file = match &self.repository {
@@ -75,12 +122,13 @@ impl Target {
             match source.read(&mut buffer) {
                 Ok(0) => break,
                 Ok(read) => file.write_all(&buffer[..read]).map_err(failed)?,
-                Err(error) => return Err(CopyError::Source(anyhow!("the transfer failed: {error}"))),
+                Err(error) => return Err(CopyError::Source(error.into())),
             }
         }
         file.rewind().map_err(failed)?;
-        let checked = check(&file)?;
-        let checksum = Checksum::of(&file).map_err(failed)?;
+        let checked = check(&file).map_err(CopyError::Source)?;
+        let mut checksum = Checksum::of(&file).map_err(failed)?;
+        checksum.is_from_node = self.is_node;
         match &self.repository {
             Repository::Folder(_) => file.sync_all().map_err(failed)?,
             Repository::Bucket(bucket) => bucket.upload(name, &file).map_err(failed)?,
@@ -88,16 +136,12 @@ impl Target {
         Ok((checksum, checked))
     }
 
-    pub(super) fn write(&mut self, name: &str, bytes: &[u8]) -> Result<Checksum, Failure> {
-        match self.copy(name, bytes, |_| Ok(())) {
-            Ok((checksum, ())) => Ok(checksum),
-            Err(CopyError::Source(reason)) => Err(Failure::runtime(name, reason)),
-            Err(CopyError::Final(failure)) => Err(failure),
-        }
+    pub(crate) fn write(&mut self, name: &str, bytes: &[u8]) -> Result<Checksum, Failure> {
+        Ok(self.copy(name, bytes, |_| Ok(()))?.0)
     }
 
     /// Writes the manifest once all other files are durable. It gets its name when it is durable itself.
-    pub(super) fn finish(mut self, manifest: &Manifest) -> Result<(), Failure> {
+    pub(crate) fn finish(mut self, manifest: &Manifest) -> Result<(), Failure> {
         self.names.insert(MANIFEST.to_owned());
         let text = manifest.text();
         let repository = &self.repository;

@@ -9,45 +9,45 @@ use tokio::runtime::Runtime;
 
 use crate::error::Failure;
 
-pub(super) struct Bucket {
+pub(crate) struct Bucket {
     archive: Archive,
     runtime: Runtime,
 }
 
 impl Bucket {
-    pub(super) fn new(location: &Location) -> Result<Self, Failure> {
+    pub(crate) fn new(location: &Location) -> Result<Self, Failure> {
         let archive = Archive::new(location).map_err(|error| Failure::runtime(location, error))?;
         Ok(Self { archive, runtime: runtime()? })
     }
 
     /// Creates the first file. Returns false if there are files already.
-    pub(super) fn claim(&self, name: &str) -> io::Result<bool> {
+    pub(crate) fn claim(&self, name: &str) -> io::Result<bool> {
         self.wait(self.archive.claim(name))
     }
 
-    pub(super) fn upload(&self, name: &str, bytes: impl Read + Send) -> io::Result<()> {
+    pub(crate) fn upload(&self, name: &str, bytes: impl Read + Send) -> io::Result<()> {
         self.wait(self.archive.upload(name, bytes))
     }
 
-    pub(super) fn download(&self, name: &str, bytes_max: u64) -> io::Result<File> {
+    pub(crate) fn download(&self, name: &str, bytes_max: u64) -> io::Result<File> {
         let mut file = tempfile::tempfile()?;
         self.wait(self.archive.download(name, bytes_max, &file))?;
         file.rewind().map(|()| file)
     }
 
-    pub(super) fn delete(&self, name: &str) -> io::Result<()> {
+    pub(crate) fn delete(&self, name: &str) -> io::Result<()> {
         self.wait(self.archive.delete(name))
     }
 
-    pub(super) fn delete_folder(&self, name: &str) -> io::Result<()> {
+    pub(crate) fn delete_folder(&self, name: &str) -> io::Result<()> {
         self.wait(self.archive.delete_folder(name))
     }
 
-    pub(super) fn folders(&self) -> io::Result<Vec<String>> {
+    pub(crate) fn folders(&self) -> io::Result<Vec<String>> {
         self.wait(self.archive.folders())
     }
 
-    pub(super) fn size(&self, name: &str) -> io::Result<u64> {
+    pub(crate) fn size(&self, name: &str) -> io::Result<u64> {
         self.wait(self.archive.size(name))
     }
 
