@@ -28,6 +28,11 @@ def newer_package():
     run("dpkg-deb", "-Znone", "--build", tree, ROOT / "newer.deb")
 
 
+def commands_of(section):
+    guide = Path("docs/operate/install.md").read_text().split(f"\n## {section}")[1].split("\n## ")[0]
+    return re.findall(r"(?m)^sudo (.*)", guide)
+
+
 class TheDebianPackage(unittest.TestCase):
     def setUp(self):
         run("cp", "-a", os.environ["DEBIAN_ROOT"], ROOT)
@@ -64,6 +69,7 @@ class TheDebianPackage(unittest.TestCase):
         self.assertIn(b"<html", fetch(SERVER))
         ada.upload_photo(chat)
         self.check_sandbox(first)
+        self.check_timers()
         self.inside("echo mistake=1 >>/etc/throng/throng.toml; ! systemctl reload throng")
         self.inside("sed -i /^mistake/d /etc/throng/throng.toml; systemctl reload throng")
         self.inside(f"echo {PASSWORD} | runuser -u throng -- throng user add eve --password-stdin --data-dir /var/lib/throng/data")
@@ -90,10 +96,16 @@ class TheDebianPackage(unittest.TestCase):
         self.assertEqual(state.split(), ["inactive", "disabled"])
 
         # The archive takes over the same data, by the commands of the guide.
-        guide = Path("docs/operate/install.md").read_text().split("\n## Other Linux systems")[1].split("\n## ")[0]
         run("cp", package("*.tar.gz"), ROOT)
-        self.inside("; ".join(["dpkg --purge throng", "userdel throng", *re.findall(r"(?m)^sudo (.*)", guide)]))
+        self.inside("; ".join(["dpkg --purge throng", "userdel throng", *commands_of("Other Linux systems")]))
         self.assertEqual(wait("Ben logs in", lambda: Person(SERVER, "ben").read(chat)), ["hello", "upgraded"])
+
+    def check_timers(self):
+        self.inside("; ".join(commands_of("Timers")))
+        self.assertIn("intact", self.inside("throng backup check /var/lib/throng-backup/series --secret /etc/throng/backup-secret"))
+        self.assertIn("throng_backup_failed", self.inside("runuser -u nobody cat /var/lib/throng-backup/throng.prom"))
+        self.inside("systemd-analyze verify --man=no --recursive-errors=yes throng-backup.timer throng-renew.timer")
+        self.inside("rm /etc/throng/backup-secret")
 
     def check_sandbox(self, pid):
         status = process_status(pid)

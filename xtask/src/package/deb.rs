@@ -16,6 +16,7 @@ pub(super) fn build(build: &Build, glibc: &str) -> Result<()> {
     let share = root.join("usr/share");
     copy(&build.tree, &root.join("usr"))?;
     copy("deploy/throng.service", &root.join("usr/lib/systemd/system/throng.service"))?;
+    copy("deploy/timers", &root.join("usr/lib/systemd/system"))?;
     copy("CHANGELOG.md", &share.join("doc/throng/changelog"))?;
     fs::rename(share.join("zsh/site-functions"), share.join("zsh/vendor-completions"))?;
     run(Command::new("gzip").current_dir(&share).args(["-9nr", "man", "doc/throng/changelog"]))?;

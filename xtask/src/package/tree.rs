@@ -17,8 +17,9 @@ pub(super) const PROGRAMS: [&str; 2] = ["throng-node", "throng-loadgen"];
 /// The beginnings of the names of glibc's libraries.
 const GLIBC: [&str; 3] = ["libc.so.", "libm.so.", "ld-linux"];
 
-const EXAMPLES: [&str; 8] = [
+const EXAMPLES: [&str; 9] = [
     "throng.service",
+    "timers",
     "throng.toml",
     "compose.yaml",
     "nginx",
