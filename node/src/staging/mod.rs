@@ -20,7 +20,7 @@ use throng_database::{Claim, Database, Owner};
 use throng_media::backup::Packed;
 use throng_media::{Location, Media};
 use throng_ops::restore::{Accounts, Order, Plan, Request};
-use throng_runtime::create_private_dir;
+use throng_runtime::{create_private_dir, unix_millis};
 use throng_storage::{FORMAT_VERSION, OpenOptions, Opened, RocksState};
 use throng_storage_core::state::{Change, StateRead};
 use throng_tokens::{KEY_FILE, keyring, not_before, write_private};
@@ -42,6 +42,9 @@ const STARTING: &str = "STARTING";
 
 /// Size of a batch or of the keys. The largest batches have 64 full inboxes of 4 MB.
 const PAYLOAD_MAX: u64 = 1 << 30;
+
+/// An older `token.not-before` is probably that of an earlier restore.
+const NOT_BEFORE_AGE_MAX_S: u64 = 3_600;
 
 const NOT_BEGUN: &str = "it has restarted, or another restore has begun; run the command again";
 
@@ -70,6 +73,7 @@ struct Open {
     plan: Plan,
     storage: Opened,
     keys: Vec<u8>,
+    has_writable_keys: bool,
     media: Option<Media>,
 }
 
@@ -142,7 +146,7 @@ impl Staging {
         );
         let has_data = ["log", "state"].iter().any(|name| data_dir.join(name).exists());
         ensure!(!has_data, "{} is not empty; a restore needs a new data directory", data_dir.display());
-        self.check_keys(&keys)?;
+        let has_writable_keys = self.check_keys(&plan, &keys)?;
         // Each node would create a different one.
         let lacks_key = keys.is_empty() && plan.nodes.len() > 1 && !self.to.keys.join(KEY_FILE).exists();
         ensure!(!lacks_key, "the keys are not restored, so give all nodes the same {KEY_FILE} first");
@@ -165,7 +169,7 @@ impl Staging {
             throng_storage::open(&self.dir, &options).map_err(|error| anyhow::anyhow!("{error}"))?;
         // The store may be in the folder that was just emptied.
         let media = stores_files.then(|| self.reserve_store(&plan)).transpose()?;
-        self.open = Some(Open { plan, storage, keys, media });
+        self.open = Some(Open { plan, storage, keys, has_writable_keys, media });
         Ok(())
     }
 
@@ -177,10 +181,21 @@ impl Staging {
         fs::remove_dir_all(&self.dir).or_else(if_found)
     }
 
-    fn check_keys(&self, packed: &[u8]) -> Result<()> {
+    /// Returns whether the keys directory can be written. If not, as in a Kubernetes Secret, the operator must have filled it.
+    fn check_keys(&self, plan: &Plan, packed: &[u8]) -> Result<bool> {
         let keys = &self.to.keys;
         let writable = create_private_dir(keys).and_then(|()| tempfile::tempfile_in(keys));
-        writable.with_context(|| format!("cannot write to {}", keys.display()))?;
+        if let Err(error) = &writable {
+            let ended_s = not_before::read(keys)?;
+            let has_ended_tokens =
+                (unix_millis() / 1_000).checked_sub(ended_s).is_some_and(|age| age <= NOT_BEFORE_AGE_MAX_S);
+            ensure!(
+                packed.is_empty() && (plan.choices.keeps_logins || has_ended_tokens),
+                "cannot write to {} ({error}); put the old keys there, write the present Unix time to {}, and use --without-token-key",
+                keys.display(),
+                not_before::FILE
+            );
+        }
         if !packed.is_empty()
             && let Some(file) = keyring::conflict(keys, packed)?
         {
@@ -189,7 +204,7 @@ impl Staging {
                 file.display()
             );
         }
-        Ok(())
+        Ok(writable.is_ok())
     }
 
     fn store(&self, plan: &Plan) -> Result<(Media, &Location)> {
@@ -222,7 +237,7 @@ impl Staging {
 
     fn prepare(&mut self, epoch: u64) -> Result<()> {
         let open = self.open.take_if(|open| open.plan.epoch == epoch);
-        let Open { plan, storage, keys, .. } = open.context(NOT_BEGUN)?;
+        let Open { plan, storage, keys, has_writable_keys, .. } = open.context(NOT_BEGUN)?;
         storage.state.flush_all()?;
         log::begin(storage, &plan)?;
         if plan.choices.accounts != Accounts::None {
@@ -232,10 +247,12 @@ impl Staging {
         if !keys.is_empty() {
             keyring::unpack(&self.to.keys, &keys)?;
         }
-        if !plan.choices.keeps_logins {
-            not_before::write(&self.to.keys)?;
+        if has_writable_keys {
+            if !plan.choices.keeps_logins {
+                not_before::write(&self.to.keys)?;
+            }
+            File::open(&self.to.keys)?.sync_all()?;
         }
-        File::open(&self.to.keys)?.sync_all()?;
         write_private(&self.dir.join(PREPARED), &serde_json::to_vec(&plan)?)?;
         Ok(File::open(&self.dir)?.sync_all()?)
     }
