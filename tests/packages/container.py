@@ -53,7 +53,10 @@ class Container:
             rules.seek(0)
             words = [*self.words, "--seccomp", rules.fileno(), entry, *(args or default)]
             self.process = start(name, *words, pass_fds=[rules.fileno()])
-        self.pid = int(wait(f"{name} runs", lambda: run("pgrep", "--parent", self.process.pid, "throng")))
+
+    @property
+    def pid(self):
+        return int(wait(f"{self.name} runs", lambda: run("pgrep", "--parent", self.process.pid, "throng")))
 
     def run(self, *words, **options):
         """Runs another command with the same mounts and network."""

@@ -41,7 +41,7 @@ def start_control_plane():
     kubectl("config", "set-context", "test", "--cluster=test", "--user=test", "--namespace=chat")
     kubectl("config", "use-context", "test")
     wait("the API server is ready", lambda: fetch("https://127.0.0.1:6443/readyz", None, {"Authorization": f"Bearer {token}"}))
-    flags = f"--kubeconfig={config} --controllers=statefulset,serviceaccount --leader-elect=false --secure-port=0"
+    flags = f"--kubeconfig={config} --controllers=statefulset,deployment,replicaset,job,serviceaccount --leader-elect=false --secure-port=0"
     return [*servers, start("controllers", "kube-controller-manager", *flags.split())]
 
 
@@ -75,10 +75,11 @@ class Dns:
 class Pod:
     """The container of a Pod object, with its arguments, variables and volumes, at the address that ends in `host`."""
 
-    def __init__(self, image, name, host, more_mounts):
+    def __init__(self, image, name, host, more_mounts, adapt=lambda args: args):
         pod = wait(f"the controller creates {name}", lambda: get("pod", name))
         self.name, self.spec, self.labels, self.address = name, pod["spec"], pod["metadata"]["labels"], f"{NETWORK}.{host}"
-        (self.declared,) = self.spec["containers"]
+        (self.declared,) = self.spec.get("initContainers", self.spec["containers"])
+        self.labels["topology.kubernetes.io/zone"] = f"zone-{host % 10}"
         assert self.spec["securityContext"]["runAsUser"] == image.user
         network = f"pod{host}"
         if not os.path.exists(f"/run/netns/{network}"):
@@ -88,9 +89,12 @@ class Pod:
         self.update_volumes()
         mounts = [(SCRATCH / name / it["name"], it["mountPath"], not it.get("readOnly")) for it in self.declared["volumeMounts"]]
         mounts += [(SCRATCH / "resolv.conf", "/etc/resolv.conf", False), *more_mounts]
-        env = {it["name"]: it.get("value") or self.labels[it["valueFrom"]["fieldRef"]["fieldPath"].split("'")[1]] for it in self.declared["env"]}
+        env = {it["name"]: it.get("value") or self.label(it["valueFrom"]["fieldRef"]) for it in self.declared.get("env", [])}
         args = [re.sub(r"\$\((\w+)\)", lambda found: env[found[1]], arg) for arg in self.declared["args"]]
-        self.container = Container(image, name, mounts, args, env, network)
+        self.container = Container(image, name, mounts, adapt(args), env, network)
+
+    def label(self, reference):
+        return self.labels.get(reference["fieldPath"].split("'")[1], "")
 
     def update_volumes(self):
         """Like the kubelet, replaces all files of a Secret at once, through the link `..data`."""

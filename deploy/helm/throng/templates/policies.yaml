@@ -6,7 +6,7 @@ metadata:
 spec:
   maxUnavailable: 1
   selector:
-    matchLabels: {{- include "throng.labels" . | nindent 6 }}
+    matchLabels: {{- include "throng.nodeLabels" . | nindent 6 }}
 {{- if .Values.networkPolicy.enabled }}
 ---
 apiVersion: networking.k8s.io/v1

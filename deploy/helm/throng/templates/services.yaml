@@ -10,9 +10,13 @@ spec:
   # Limits apply to each client's address, which only this policy preserves.
   externalTrafficPolicy: Local
   {{- end }}
-  selector: {{- include "throng.labels" . | nindent 4 }}
+  selector: {{- include (ternary "throng.nodeLabels" "throng.gatewayLabels" (empty .Values.gateways.count)) . | nindent 4 }}
   ports:
     - { name: clients, port: {{ .Values.service.port }}, targetPort: clients, protocol: TCP }
+    {{- if .Values.ingress.host }}
+    # Some controllers would take port 443 for one that needs TLS.
+    - { name: http, port: 80, targetPort: clients, protocol: TCP }
+    {{- end }}
     {{- if .Values.service.quic }}
     - { name: quic, port: {{ .Values.service.port }}, targetPort: quic, protocol: UDP }
     {{- end }}
@@ -26,7 +30,18 @@ spec:
   clusterIP: None
   # Nodes must find each other to become ready.
   publishNotReadyAddresses: true
-  selector: {{- include "throng.labels" . | nindent 4 }}
+  selector: {{- include "throng.nodeLabels" . | nindent 4 }}
   ports:
     - { name: peers, port: 4401, protocol: TCP }
     - { name: operations, port: 4402, protocol: TCP }
+---
+# Jobs use this to find a node that is ready.
+apiVersion: v1
+kind: Service
+metadata:
+  name: {{ include "throng.name" . }}-ready
+  labels: {{- include "throng.labels" . | nindent 4 }}
+spec:
+  clusterIP: None
+  selector: {{- include "throng.nodeLabels" . | nindent 4 }}
+  ports: [{ name: operations, port: 4402, protocol: TCP }]
