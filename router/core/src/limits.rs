@@ -9,6 +9,9 @@ use throng_wire::limits::{
 
 // ---- replicated ----------------------------------------------------------------------------------------------------
 
+/// If the newest event of a channel is further ahead of an entry, a clock was wrong. Trusted clocks differ by up to six minutes.
+pub const CHANNEL_AHEAD_MAX_MS: u64 = 10 * 60_000;
+
 /// Sends that a channel remembers per device (contract C3). *Replicated.*
 pub const REMEMBERED_PER_DEVICE: usize = 16;
 

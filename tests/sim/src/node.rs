@@ -2,7 +2,7 @@
 
 use std::collections::BTreeMap;
 
-use throng_base::{Instant, Rng};
+use throng_base::{ClockReading, Instant, Rng};
 use throng_gateway_core::{ConsentScope, Gateway, GatewayConfig};
 use throng_router_core::entry::{FIRST_VERSION, VERSION};
 use throng_router_core::loops::{LoopId, Loops};
@@ -81,7 +81,7 @@ pub(crate) struct Node {
     /// Number of starts. Events of an earlier process are ignored.
     pub(crate) life: u32,
     pub(crate) process: Option<Process>,
-    /// Offset of the wall clock from true time, in milliseconds.
+    /// Offset of the system clock from true time, in milliseconds.
     pub(crate) wall_offset_ms: i64,
     /// How much faster than true time the node's clocks run, in parts per million.
     pub(crate) drift_ppm: i64,
@@ -135,8 +135,12 @@ impl Node {
         self.clock().local(now)
     }
 
+    /// The trusted time. Only processes restart here, so the machine has booted when the run began.
     pub(crate) fn wall_ms(&self, now: Instant) -> u64 {
-        (WALL_START_MS + self.local(now).as_millis()).saturating_add_signed(self.wall_offset_ms)
+        let booted_ms = WALL_START_MS as i64;
+        let uptime_ms = self.local(now).as_millis() as i64;
+        ClockReading { system_ms: booted_ms + uptime_ms + self.wall_offset_ms, uptime_ms }
+            .trusted_ms(booted_ms) as u64
     }
 
     /// Starts the process from the contents of the disk. Returns the number of partial shard copies that a crash left
@@ -201,6 +205,9 @@ impl Node {
         }
         if let Some(events) = plan.keep_events {
             config.retention.group.max_events = Some(events);
+            // No run lasts this long, so the model counts every event that is deleted for its age as lost.
+            config.retention.group.max_age_ms = Some(3_600_000);
+            config.retention.direct.max_age_ms = Some(3_600_000);
             config.retention_pause = RETENTION_PAUSE;
         }
         config.groups.small = plan.large_above;

@@ -16,7 +16,7 @@ use super::{Channel, Disk, Draft, MemberRecord};
 use crate::codec::Reader;
 use crate::entry::{Call, Field, layouts};
 use crate::fatal::Fatal;
-use crate::limits::{CALL_RING_MAX_MS, CALL_SILENCE};
+use crate::limits::{CALL_RING_MAX_MS, CALL_SILENCE, CHANNEL_AHEAD_MAX_MS};
 use crate::outcome::Outcome;
 use crate::salt::Salt;
 
@@ -47,12 +47,12 @@ impl Ongoing {
     }
 
     fn may_ring(&self, now: ServerTs) -> bool {
-        now.0 <= self.began.0 + CALL_RING_MAX_MS
+        (self.began.0.saturating_sub(CHANNEL_AHEAD_MAX_MS)..=self.began.0 + CALL_RING_MAX_MS).contains(&now.0)
     }
 
     /// Drops those whom the leader has not heard, unless they have only just joined.
     fn drop_silent(&mut self, now: ServerTs, silent: &[UserId]) {
-        let is_new = |joined: &ServerTs| joined.0 + CALL_SILENCE.as_millis() as u64 > now.0;
+        let is_new = |joined: &ServerTs| now.0.abs_diff(joined.0) < CALL_SILENCE.as_millis() as u64;
         self.places.retain(|(participant, joined)| is_new(joined) || !silent.contains(&participant.user));
     }
 
@@ -169,7 +169,7 @@ impl Channel {
     fn update_call(&mut self, now: ServerTs, actor: MemberNo, call: Ongoing, status: CallStatus) {
         let since = call.answered.filter(|_| status != CallStatus::Lost).unwrap_or(now);
         let seq = call.seq;
-        let seconds = (now.0 - since.0) / 1_000;
+        let seconds = now.0.saturating_sub(since.0) / 1_000;
         self.call = (status == CallStatus::Ongoing).then(|| Box::new(call));
         let participants = self.call.as_ref().map_or(0, |call| call.places.len() as u8);
         let body = CallUpdate { status, participants, call: seq, seconds }.encode();

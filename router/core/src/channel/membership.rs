@@ -278,9 +278,7 @@ impl Channel {
 /// Whether a user who may not write would otherwise fill the channel with joins and leaves (SPEC W-MOD-7).
 fn returns_too_soon(record: &MemberRecord, now: ServerTs) -> bool {
     let has_joined_alone = record.added.by == record.number;
-    record.silent_until() > now
-        && has_joined_alone
-        && now.0 < record.added.at.0.saturating_add(SILENT_REJOIN_MS)
+    record.silent_until() > now && has_joined_alone && now.0.abs_diff(record.added.at.0) < SILENT_REJOIN_MS
 }
 
 /// The creator, then the listed members without duplicates.

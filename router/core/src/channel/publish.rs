@@ -166,7 +166,10 @@ impl Channel {
     pub(super) fn check_slow_mode(&self, member: &MemberRecord, now: ServerTs) -> Result<(), Outcome> {
         let slow_mode_s = self.rules().slow_mode_s;
         let next = member.posted.0 + u64::from(slow_mode_s) * 1_000;
-        if slow_mode_s > 0 && self.role_of(member, now) < Role::Admin && next > now.0 {
+        if slow_mode_s > 0
+            && self.role_of(member, now) < Role::Admin
+            && (member.posted.0..next).contains(&now.0)
+        {
             let wait_ms = u32::try_from(next - now.0).expect("at most a day");
             return Err(Outcome::TooSoon { wait_ms });
         }

@@ -11,12 +11,13 @@ use super::rights::{Operation, authorize};
 use super::{Channel, Disk, MemberRecord};
 use crate::entry::Moderate;
 use crate::fatal::Fatal;
+use crate::limits::CHANNEL_AHEAD_MAX_MS;
 use crate::outcome::Outcome;
 
 impl Channel {
-    /// The time at which a command of an entry takes effect. It never falls within a channel.
+    /// The time at which a command of an entry takes effect. It falls only if a wrong clock has been corrected (SPEC W-MOD-2).
     pub(super) fn time(&self, ts: ServerTs) -> ServerTs {
-        self.last_ts.max(ts)
+        if self.last_ts.0.saturating_sub(ts.0) > CHANNEL_AHEAD_MAX_MS { ts } else { self.last_ts.max(ts) }
     }
 
     /// The rights of a member at this time. Both members of a direct channel are equal, so neither has more than

@@ -255,6 +255,22 @@ fn ownership_never_passes_to_a_muted_or_banned_user() {
 }
 
 #[test]
+fn slow_mode_and_mutes_work_again_after_a_clock_is_corrected() {
+    // SPEC W-MOD-2
+    let mut replica = scene();
+    replica.one(configure(channel(1), 1, &[Setting::SlowMode(10)]));
+    replica.ts = 400 * 86_400_000;
+    assert!(is_new(&replica.one(send(channel(1), user(3), 1, "from the future"))));
+    replica.ts = 100_000;
+    assert!(is_new(&replica.one(send(channel(1), user(3), 2, "x"))));
+    assert_eq!(replica.one(send(channel(1), user(3), 3, "y")), Outcome::TooSoon { wait_ms: 10_000 });
+    replica.one(moderate(channel(1), 1, 4, Measure::Mute(ServerTs(110_000))));
+    assert!(!is_new(&replica.one(send(channel(1), user(4), 1, "muted"))));
+    replica.ts = 110_000;
+    assert!([3, 4].into_iter().all(|sender| is_new(&replica.one(send(channel(1), user(sender), 4, "z")))));
+}
+
+#[test]
 fn slow_mode_spaces_the_messages_of_each_member() {
     // SPEC W-SET-7
     let mut replica = scene();

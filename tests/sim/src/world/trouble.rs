@@ -2,6 +2,7 @@
 
 use core::time::Duration;
 
+use throng_base::CLOCK_TOLERANCE_MS;
 use throng_base::Instant;
 use throng_wire::ids::ShardId;
 
@@ -237,8 +238,13 @@ impl World {
             return;
         }
         let node = self.rng.below(self.nodes.len() as u64) as usize;
-        let limit = 24 * 3_600 * 1_000;
-        self.nodes[node].wall_offset_ms = self.rng.between(0, 2 * limit) as i64 - limit as i64;
+        let step = self.rng.between(0, 2 * CLOCK_TOLERANCE_MS as u64) as i64 - CLOCK_TOLERANCE_MS;
+        // A node follows steps, and must not follow the jumps of two hours and of 400 days.
+        self.nodes[node].wall_offset_ms = match step.abs() % 4 {
+            0 => step.signum() * 2 * 3_600_000,
+            1 => step.signum() * 400 * 86_400_000,
+            _ => step,
+        };
         self.faults.clock_jumps += 1;
         self.next_trouble(self.scenario.plan.jump_every, Event::Jump);
     }
