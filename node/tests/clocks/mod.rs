@@ -95,7 +95,9 @@ fn a_long_downtime_deletes_nothing_until_the_operator_confirms_it() {
     let dir = tempfile::tempdir().expect("a directory");
     let clock = FakeClock::new().expect("compiled");
     let mut node = start(dir.path(), &clock);
-    let (_, chat) = write_keepsake(&node);
+    let (mut alice, chat) = write_keepsake(&node);
+    let login =
+        alice.must("POST", "/v1/login", json!({"name": "alice", "password": "correct horse battery staple"}));
     clock.set_error(400 * DAY).expect("set");
     // The second boot must not take the time of the first for a confirmed one.
     for _ in 0..2 {
@@ -103,6 +105,10 @@ fn a_long_downtime_deletes_nothing_until_the_operator_confirms_it() {
         node = start(dir.path(), &clock);
         node.await_headline("was off for 400 days");
     }
+    let mut alice = Person::connect(&node.websocket(), "");
+    let tokens = alice.must("POST", "/v1/token", json!({"refresh_token": login["refresh_token"]}));
+    alice.token = tokens["access_token"].as_str().expect("the login continues").to_owned();
+    alice.get("/v1/me");
     let mut alice = Person::log_in(&node, "alice");
     alice.write(&chat, "newest");
     await_retention(&mut alice);
@@ -113,12 +119,17 @@ fn a_long_downtime_deletes_nothing_until_the_operator_confirms_it() {
 }
 
 #[test]
-fn a_node_that_boots_with_a_wrong_clock_takes_the_time_of_the_others() {
+fn a_node_whose_clock_jumps_or_is_wrong_at_the_boot_keeps_the_time_of_the_others() {
     let dir = tempfile::tempdir().expect("a directory");
     let clock = FakeClock::new().expect("compiled");
     let start =
         cluster_of_three_with(dir.path(), "", |node, it| if node == 2 { clock.install(it) } else { it });
     let [first, second, mut third] = settled([0, 1, 2].map(&start));
+    for (error, words) in ERRORS {
+        clock.set_error(error).expect("set");
+        first.await_headline(&format!("Node 3: the system clock is {words}"));
+        assert_is_now(&wait("it answers", || status(&third.ops()))["clock"]["trusted_ms"]);
+    }
     for (error, words) in ERRORS {
         reboot(third);
         clock.set_error(error).expect("set");

@@ -14,7 +14,7 @@ use serde::{Deserialize, Serialize};
 use throng_api_core::limits::ACCESS_TOKEN_TIME;
 use throng_api_core::{Bearer, DisplayName, Name, Password, RefreshId, RefreshOutcome, Target};
 use throng_database::{Account, Added, NewLogin, Origin, PROVIDER_PREFIX, Purpose};
-use throng_runtime::unix_millis;
+use throng_runtime::{confirmed_unix_millis, unix_millis};
 use throng_wire::{Code, DeviceId, frame};
 use utoipa::ToSchema;
 
@@ -396,7 +396,12 @@ pub(crate) async fn refresh(
     // If another request refreshes the login at the same time, the second look finds its result.
     for _ in 0..2 {
         let (login, subject) = store.login(device).await?.ok_or_else(login_ended)?;
-        match login.judge(presented, &id, app.login_life(&subject), unix_millis()) {
+        let judge = |now_ms| login.judge(presented, &id, app.login_life(&subject), now_ms);
+        let outcome = match judge(unix_millis()) {
+            RefreshOutcome::Expired => judge(confirmed_unix_millis()), // the end of a login cannot be undone
+            outcome => outcome,
+        };
+        match outcome {
             RefreshOutcome::Next { expires_ms } => {
                 if store.refresh(device, presented, &id, expires_ms).await? {
                     return Ok(Json(tokens(&app, &locality, &subject, device, presented + 1)));

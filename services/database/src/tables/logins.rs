@@ -60,7 +60,7 @@ impl Store {
             "UPDATE logins SET expires_ms = 0 WHERE device IN (SELECT device FROM logins WHERE user_id = $1 \
              AND expires_ms > $2 ORDER BY refreshed_ms DESC, device LIMIT 1000 OFFSET $3)",
         );
-        let ended = ended.bind(account.user.to_string()).bind(login.now_ms as i64);
+        let ended = ended.bind(account.user.to_string()).bind(confirmed_now().min(login.now_ms as i64));
         ended.bind(i64::from(logins_max.saturating_sub(1))).execute(&mut *changes).await?;
         login.insert(account.user).execute(&mut *changes).await?;
         changes.commit().await?;
@@ -121,10 +121,10 @@ impl Store {
     ) -> Result<bool, sqlx::Error> {
         let refreshed = sqlx::query(
             "UPDATE logins SET generation = generation + 1, refresh_id = $1, refreshed_ms = $2, expires_ms = $3 \
-             WHERE device = $4 AND generation = $5 AND expires_ms > $2",
+             WHERE device = $4 AND generation = $5 AND expires_ms > $6",
         );
         let refreshed = refreshed.bind(id.0.as_str()).bind(now()).bind(expires_ms as i64);
-        let refreshed = refreshed.bind(device.to_string()).bind(i64::from(generation));
+        let refreshed = refreshed.bind(device.to_string()).bind(i64::from(generation)).bind(confirmed_now());
         Ok(refreshed.execute(&self.0).await?.rows_affected() == 1)
     }
 
@@ -168,7 +168,7 @@ impl Store {
             "SELECT accounts.user_id, name, display_name, photo, findable, owner FROM accounts JOIN logins \
              ON logins.user_id = accounts.user_id WHERE accounts.user_id = $1 AND device = $2 AND expires_ms > $3",
         );
-        let row = row.bind(user.to_string()).bind(device.to_string()).bind(now());
+        let row = row.bind(user.to_string()).bind(device.to_string()).bind(confirmed_now());
         row.fetch_optional(&self.0).await?.as_ref().map(person).transpose()
     }
 
@@ -178,7 +178,7 @@ impl Store {
             "SELECT COUNT(device) FROM accounts LEFT JOIN logins ON logins.user_id = accounts.user_id \
              AND device = $2 AND expires_ms > $3 WHERE accounts.user_id = $1 GROUP BY accounts.user_id",
         );
-        let row = row.bind(user.to_string()).bind(device.to_string()).bind(now());
+        let row = row.bind(user.to_string()).bind(device.to_string()).bind(confirmed_now());
         row.fetch_optional(&self.0).await?.map(|row| Ok(number(&row, 0)? > 0)).transpose()
     }
 
@@ -188,7 +188,7 @@ impl Store {
             "SELECT device, device_name, refreshed_ms FROM logins WHERE user_id = $1 AND expires_ms > $2 \
              ORDER BY refreshed_ms DESC, device",
         );
-        let rows = rows.bind(user.to_string()).bind(now()).fetch_all(&self.0).await?;
+        let rows = rows.bind(user.to_string()).bind(confirmed_now()).fetch_all(&self.0).await?;
         let device = |row: &AnyRow| {
             Ok(Device { id: parsed(row, 0)?, name: row.try_get(1)?, refreshed_ms: number(row, 2)? })
         };

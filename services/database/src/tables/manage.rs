@@ -8,7 +8,7 @@ use throng_wire::UserId;
 use super::accounts::person;
 use super::parameters::sql;
 use super::{Link, Person, ServerRole, links};
-use crate::{Store, now, number};
+use crate::{Store, confirmed_now, number};
 
 /// An account as administrators see it. Times are Unix milliseconds.
 #[derive(Clone, Debug)]
@@ -43,7 +43,7 @@ impl Store {
     pub async fn list(&self, from: &str, limit: u32) -> Result<Vec<Listed>, sqlx::Error> {
         let rows = sql!(
             listing!("name >= $2 AND COALESCE(due_ms, 0) < $3 ORDER BY name LIMIT $4"),
-            now(),
+            confirmed_now(),
             from,
             i64::MAX,
             limit
@@ -53,7 +53,7 @@ impl Store {
 
     /// Returns one account as administrators see it.
     pub async fn listed(&self, user: UserId) -> Result<Option<Listed>, sqlx::Error> {
-        sql!(listing!("it.user_id = $2"), now(), user)
+        sql!(listing!("it.user_id = $2"), confirmed_now(), user)
             .fetch_optional(&self.0)
             .await?
             .as_ref()
