@@ -5,7 +5,7 @@ use std::path::PathBuf;
 use std::{env, fs, io};
 
 use throng_ops::tls::{self, CA_FILE, Credentials, KEYS_VARIABLE, Loaded, READING_TOKEN_FILE};
-use throng_runtime::tls::operations;
+use throng_runtime::tls::operations::{self, Trust};
 
 /// Returns the body of a page. Beyond loopback it uses TLS, with either scheme.
 pub(crate) fn get(url: &str) -> io::Result<String> {
@@ -27,5 +27,8 @@ fn credentials() -> Loaded {
     let keys = PathBuf::from(env::var_os(KEYS_VARIABLE).ok_or(advice.as_str())?);
     let token =
         fs::read_to_string(keys.join(READING_TOKEN_FILE)).map_err(|error| format!("{advice}: {error}"))?;
-    Ok(Credentials { tls: operations::client(&keys.join(CA_FILE), None)?, token: token.trim().to_owned() })
+    Ok(Credentials {
+        tls: operations::client(&keys.join(CA_FILE), Trust::AnyMember)?,
+        token: token.trim().to_owned(),
+    })
 }

@@ -23,6 +23,7 @@ mod staging;
 
 pub use throng_api::StaticFiles;
 use throng_runtime::out;
+use throng_runtime::tls::operations::Trust;
 
 use crate::backup::move_accounts;
 use crate::chat::{export, talk, token};
@@ -45,8 +46,15 @@ pub fn main(chat_app: StaticFiles) -> ! {
     // covers the files that RocksDB and SQLite create.
     rustix::process::umask(rustix::fs::Mode::RWXG | rustix::fs::Mode::RWXO);
     let (command, operator) = cli::parse();
-    if !matches!(command, Command::Serve(_)) {
-        keys::reader::provide_for_command(operator.data_dir, operator.ops_token);
+    let provide = |trust| keys::reader::provide_for_command(operator.data_dir, operator.ops_token, trust);
+    match command {
+        Command::Serve(_) => {} // a node has its credentials in its settings
+        Command::Status(_)
+        | Command::Top(_)
+        | Command::Drain(_)
+        | Command::User { .. }
+        | Command::Config { .. } => provide(Trust::AnyMember),
+        _ => provide(Trust::AnyNode),
     }
     let code = match run(command, chat_app) {
         Ok(()) => 0,

@@ -22,9 +22,10 @@ class TheOperationsPort(unittest.TestCase):
     def setUpClass(cls):
         run("tar", "-xf", package("*.tar.gz"), "--strip-components=1", "-C", SCRATCH)
         throng(f"cluster certs --data-dir=authority --cluster-id={'ab' * 16} --nodes=2 --export=keys")
+        # All addresses of this network are local, but connections to them come from the first, as if from another machine.
+        run("ip", "addr", "add", "10.0.0.1/24", "dev", "lo")
         peers = ",".join(f"{node}={host}:4401" for node, host in HOSTS.items())
         for node, host in HOSTS.items():
-            run("ip", "addr", "add", host, "dev", "lo")
             flags = f"""--data-dir={node} --keys=keys --node-id={node} --shards=2 --peers={peers} --listen={host}:4400
                 --peer-listen={host}:4401 --ops-listen={host}:4402
                 --peer-cert=keys/node-{node}.pem --peer-key=keys/node-{node}-key.pem --peer-ca=keys/peer-ca.pem"""
@@ -45,6 +46,19 @@ class TheOperationsPort(unittest.TestCase):
         self.assertRaisesRegex(AssertionError, "--data-dir.*peer-ca.pem", throng, f"status --ops={HOSTS[1]}")
         self.assertNotIn("?", throng(f"cluster nodes --ops={HOSTS[2]} --data-dir=reader"))
         self.assertIn("2 shards", throng(f"backup backup --without-token-key --ops={HOSTS[1]} --data-dir=."))
+
+    def test_a_node_without_a_certificate_can_be_operated_on_its_own_machine(self):
+        node = start("single", THRONG, "serve", "--shards=1", "--ops-listen=10.0.0.1:4402", cwd=SCRATCH)
+        self.addCleanup(node.kill)
+        throng("cluster wait --ops=10.0.0.1 --timeout=120")
+        throng("drain --ops=10.0.0.1")
+
+    def test_a_backup_does_not_take_a_gateway_for_a_node(self):
+        flags = f"""--role=gateway --data-dir=gateway --keys=keys --join={HOSTS[1]}:4401 --listen=10.0.0.31:4400
+            --ops-listen=10.0.0.31:4402 --peer-cert=keys/gateway.pem --peer-key=keys/gateway-key.pem --peer-ca=keys/peer-ca.pem"""
+        self.addCleanup(start("gateway", THRONG, "serve", *flags.split(), cwd=SCRATCH).kill)
+        wait("it answers", lambda: throng("status --ops=10.0.0.31 --data-dir=reader"))
+        self.assertRaisesRegex(AssertionError, "TLS with", throng, "backup other --without-token-key --ops=10.0.0.31 --data-dir=.")
 
     def test_prometheus_scrapes_with_the_example_configuration(self):
         for name in ("prometheus.yml", "alerts.yml"):

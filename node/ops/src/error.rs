@@ -18,7 +18,7 @@ pub enum Error {
         "{0} does not accept this operator token; it needs the one in keys/ops.token of the node's data directory"
     )]
     Unauthorized(SocketAddr),
-    #[error("{0} is not a loopback address, so it needs TLS and a token: {1}")]
+    #[error("{0} is on another machine, so it needs TLS and a token: {1}")]
     NoCredentials(SocketAddr, Box<dyn std::error::Error + Send + Sync>),
     #[error(
         "TLS with {0} has failed: {1}; it needs a valid peer certificate from the authority in peer-ca.pem"

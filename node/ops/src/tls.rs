@@ -1,7 +1,7 @@
 //! What a client needs for an operations port beyond loopback: TLS, and a token even to read.
 
 use std::io::{Read, Write};
-use std::net::SocketAddr;
+use std::net::{Ipv4Addr, Ipv6Addr, SocketAddr, UdpSocket};
 use std::sync::{Arc, OnceLock};
 
 use rustls::{ClientConfig, ClientConnection, StreamOwned};
@@ -46,10 +46,22 @@ pub fn provide(load: impl Fn() -> Loaded + Send + Sync + 'static) {
     LOADER.get_or_init(|| Box::new(load));
 }
 
-/// Returns the credentials of this process, or `None` for a port that is reached through loopback.
+/// Whether a connection from one address to the other stays on this machine. Such a connection needs no TLS, so commands on
+/// a node still work when its certificate has expired or its clock is wrong.
+pub fn is_local(from: SocketAddr, to: SocketAddr) -> bool {
+    to.ip().to_canonical().is_loopback() || to.ip().is_unspecified() || from.ip() == to.ip()
+}
+
+/// Returns the credentials of this process, or `None` for a port on this machine.
 pub(crate) fn credentials(ops: SocketAddr) -> Result<Option<Credentials>, Error> {
-    let ip = ops.ip().to_canonical();
-    if ip.is_loopback() || ip.is_unspecified() {
+    let any = SocketAddr::new(
+        if ops.is_ipv4() { Ipv4Addr::UNSPECIFIED.into() } else { Ipv6Addr::UNSPECIFIED.into() },
+        0,
+    );
+    // This sends nothing, but lets the kernel choose the source address.
+    let source =
+        UdpSocket::bind(any).and_then(|socket| socket.connect(ops).and_then(|()| socket.local_addr()));
+    if is_local(source.unwrap_or(any), ops) {
         return Ok(None);
     }
     let loaded = LOADER.get().map_or_else(|| Err("this process has no credentials".into()), |load| load());

@@ -10,7 +10,7 @@ const OPS_PORT: u16 = 4402;
 
 /// Resolves a value of `--ops`: an IP address or a host name, with or without a port. IPv4 is preferred, because
 /// `localhost` often resolves to `::1` first, while a node listens on `127.0.0.1` by default.
-pub(super) fn ops_address(text: &str) -> anyhow::Result<SocketAddr> {
+pub(crate) fn ops_address(text: &str) -> anyhow::Result<SocketAddr> {
     if let Ok(ip) = text.parse::<IpAddr>() {
         return Ok(SocketAddr::new(ip, OPS_PORT));
     }

@@ -20,7 +20,7 @@ use clap::builder::NonEmptyStringValueParser;
 use clap::{Args, FromArgMatches, Parser, Subcommand, ValueEnum};
 use throng_wire::DeviceId;
 
-use self::address::ops_address;
+pub(crate) use self::address::ops_address;
 pub(crate) use self::backup::*;
 pub(crate) use self::serve::*;
 pub(crate) use self::talk::*;

@@ -1,19 +1,17 @@
 //! The arguments of `throng cluster renew`.
 
-use std::net::SocketAddr;
 use std::path::PathBuf;
 use std::time::Duration;
 
 use clap::Args;
 
-use super::address::ops_address;
 use crate::duration::milliseconds;
 
 #[derive(Debug, Args)]
 pub(crate) struct RenewArgs {
     /// Operations addresses of some nodes. The first one that answers names the members.
-    #[arg(long, value_name = "ADDR,…", value_delimiter = ',', default_value = "127.0.0.1:4402", value_parser = ops_address)]
-    pub(crate) ops: Vec<SocketAddr>,
+    #[arg(long, value_name = "ADDR,…", value_delimiter = ',', default_value = "127.0.0.1:4402")]
+    pub(crate) ops: Vec<String>,
     /// Directory of the authority, as for `throng cluster certs`, with a copy of the nodes' `keys/ops-read.token`.
     #[arg(long, value_name = "DIR", default_value = "throng-cluster")]
     pub(crate) data_dir: PathBuf,

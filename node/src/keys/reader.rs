@@ -3,7 +3,7 @@
 use std::path::{Path, PathBuf};
 
 use throng_ops::tls::{self, CA_FILE, Credentials, KEYS_VARIABLE, READING_TOKEN_FILE};
-use throng_runtime::tls::operations;
+use throng_runtime::tls::operations::{self, Trust};
 use throng_tokens::operator::{self, TOKEN_FILE};
 use throng_tokens::{Error, replace_private};
 
@@ -30,7 +30,7 @@ pub(crate) fn keys_from_environment() -> Option<PathBuf> {
 }
 
 /// Sets the credentials of a command from its `--data-dir` and `--ops-token`, or else from the environment.
-pub(crate) fn provide_for_command(data_dir: Option<PathBuf>, operator_token: Option<String>) {
+pub(crate) fn provide_for_command(data_dir: Option<PathBuf>, operator_token: Option<String>, trust: Trust) {
     tls::provide(move || {
         let mut places = data_dir.iter().map(|dir| dir.join("keys")).chain(keys_from_environment());
         let keys = places.find(|keys| keys.join(CA_FILE).exists()).ok_or_else(|| {
@@ -38,6 +38,6 @@ pub(crate) fn provide_for_command(data_dir: Option<PathBuf>, operator_token: Opt
         })?;
         let derived = operator_token.as_ref().map(|token| operator::reading_token(token.trim().as_bytes()));
         let token = derived.map_or_else(|| token(&keys), Ok)?;
-        Ok(Credentials { tls: operations::client(&keys.join(CA_FILE), None)?, token })
+        Ok(Credentials { tls: operations::client(&keys.join(CA_FILE), trust)?, token })
     });
 }

@@ -66,7 +66,11 @@ pub(crate) fn certs(args: &ClusterCertsArgs) -> Result<(), Failure> {
         }
     };
     let keys = args.data_dir.join("keys");
+    let is_new = !keys.join(throng_ops::tls::CA_FILE).exists();
     peer_certificates::issue(&keys, id, &nodes, args.days)?;
+    if is_new {
+        outln!("created a new authority; nodes that run already do not trust it");
+    }
     outln!("{} certificates valid for {} days in {}", nodes.len() + 1, args.days, keys.display());
     args.export.as_ref().map_or(Ok(()), |to| crate::keys::shared_keys::export(&keys, to))
 }

@@ -9,10 +9,12 @@ use throng_ops::client::{self, Connection, OPERATE_TIMEOUT};
 use throng_ops::members::ClusterView;
 use throng_ops::status::Status;
 use throng_ops::tls::{CA_FILE, Credentials, RENEWAL_PATH};
-use throng_runtime::tls::{PeerKind, PeerName, operations};
+use throng_runtime::tls::operations::{self, Trust};
+use throng_runtime::tls::{PeerKind, PeerName};
 use throng_runtime::{errln, outln};
 use throng_wire::NodeId;
 
+use crate::cli::ops_address;
 use crate::cli::renew::RenewArgs;
 use crate::error::Failure;
 use crate::keys::peer_certificates::{self, Issued};
@@ -33,7 +35,7 @@ struct Member {
 pub(crate) fn run(args: &RenewArgs) -> Result<(), Failure> {
     let keys = args.data_dir.join("keys");
     let none = Err(Failure::Config("--ops is empty".into()));
-    let members = args.ops.iter().fold(none, |found, ops| found.or_else(|_| members(&keys, *ops)))?;
+    let members = args.ops.iter().fold(none, |found, ops| found.or_else(|_| members(&keys, ops)))?;
     let issue = |name| peer_certificates::issue_one(&keys, name, args.valid);
     if let Some(file) = &args.secret_patch {
         return write_patch(file, &members, issue);
@@ -58,8 +60,9 @@ pub(crate) fn run(args: &RenewArgs) -> Result<(), Failure> {
 }
 
 /// Asks a node for the members. Its certificate shows that the authority is the right one.
-fn members(keys: &Path, ops: SocketAddr) -> Result<Vec<Member>, Failure> {
-    let node = connect(keys, ops, None)?;
+fn members(keys: &Path, address: &str) -> Result<Vec<Member>, Failure> {
+    let ops = ops_address(address).map_err(|error| Failure::runtime(address, error))?;
+    let node = connect(keys, ops, Trust::AnyNode)?;
     let status: Status = client::parse(ops, &node.get_text("/status")?, "a valid status")?;
     let view: ClusterView = client::parse(ops, &node.get_text("/cluster")?, "valid cluster metadata")?;
     if view.nodes.is_empty() {
@@ -78,13 +81,13 @@ fn members(keys: &Path, ops: SocketAddr) -> Result<Vec<Member>, Failure> {
 fn deliver(keys: &Path, member: &Member, Issued { certificate, key }: &Issued) -> Result<(), Failure> {
     let ops =
         member.ops.ok_or_else(|| Failure::Runtime("it has not registered its operations port".into()))?;
-    connect(keys, ops, Some(member.name))?.post_text(RENEWAL_PATH, &format!("{certificate}{key}"))?;
+    connect(keys, ops, Trust::Only(member.name))?.post_text(RENEWAL_PATH, &format!("{certificate}{key}"))?;
     Ok(())
 }
 
-fn connect(keys: &Path, ops: SocketAddr, expected: Option<PeerName>) -> Result<Connection, Failure> {
-    let tls = operations::client(&keys.join(CA_FILE), expected)
-        .map_err(|error| Failure::Config(error.to_string()))?;
+fn connect(keys: &Path, ops: SocketAddr, trust: Trust) -> Result<Connection, Failure> {
+    let tls =
+        operations::client(&keys.join(CA_FILE), trust).map_err(|error| Failure::Config(error.to_string()))?;
     let token =
         reader::token(keys).map_err(|error| Failure::Config(format!("{error}; copy it from a node")))?;
     Ok(Connection::secure(ops, Credentials { tls, token }, OPERATE_TIMEOUT))

@@ -6,7 +6,7 @@ use std::path::Path;
 use throng_ops::Error;
 use throng_ops::client::Connection;
 use throng_ops::tls::Credentials;
-use throng_runtime::tls::operations;
+use throng_runtime::tls::operations::{self, Trust};
 
 use super::{certified, issue};
 use crate::rig::{self, Node, PATIENCE};
@@ -18,7 +18,7 @@ const CHANGES: &str = "/users /backup /drain /drain/undo /clock/confirm /files/a
     /clear-suspects /search/rebuild /transfer /settings /settings/reload";
 
 pub(super) fn connect(ops: &str, keys: &Path, token: &str) -> Connection {
-    let tls = operations::client(&keys.join("peer-ca.pem"), None).expect("an authority");
+    let tls = operations::client(&keys.join("peer-ca.pem"), Trust::AnyMember).expect("an authority");
     Connection::secure(
         ops.parse().expect("an address"),
         Credentials { tls, token: token.trim().into() },

@@ -61,6 +61,8 @@ fn a_node_and_a_gateway_keep_their_new_certificates_and_refuse_all_others() {
         assert!(error.to_string().contains(reason), "{error}");
     }
     assert_eq!(pem(&keys, "node-1"), installed);
+    let audit = fs::read_to_string(dir.path().join("node-1/audit.log")).expect("an audit log");
+    assert_eq!(audit.matches("POST /certificate").count(), 1, "{audit}");
 }
 
 #[test]

@@ -10,16 +10,25 @@ use rustls::{ClientConfig, version};
 
 use super::credentials::{TrustedTime, roots};
 use super::verify::refused;
-use super::{CredentialsError, NameError, PeerName, server_verifier};
+use super::{CredentialsError, NameError, PeerKind, PeerName, server_verifier};
 
 /// A second name in the certificates of all members. Clients such as Prometheus can expect only one name for all of them.
 pub const SHARED_NAME: &str = "operations.throng.internal";
 
-/// Returns the settings of a client that accepts the certificate of one member, or of any member without `expected`.
+/// The certificates that a client accepts.
+#[derive(Clone, Copy, Debug)]
+pub enum Trust {
+    AnyMember,
+    /// Not that of gateways, which are the most likely to lose their key.
+    AnyNode,
+    Only(PeerName),
+}
+
+/// Returns the settings of a client.
 ///
 /// # Errors
 /// The file with the authorities cannot be used.
-pub fn client(authorities: &Path, expected: Option<PeerName>) -> Result<Arc<ClientConfig>, CredentialsError> {
+pub fn client(authorities: &Path, trust: Trust) -> Result<Arc<ClientConfig>, CredentialsError> {
     let roots = roots(authorities)?;
     let provider = Arc::new(ring::default_provider());
     let algorithms = provider.signature_verification_algorithms;
@@ -27,10 +36,12 @@ pub fn client(authorities: &Path, expected: Option<PeerName>) -> Result<Arc<Clie
         let parsed = ParsedCertificate::try_from(end_entity)?;
         verify_server_cert_signed_by_trust_anchor(&parsed, &roots, intermediates, now, algorithms.all)?;
         let found = PeerName::of_certificate(end_entity).map_err(refused)?;
-        match expected.filter(|expected| *expected != found) {
-            Some(expected) => Err(refused(NameError::Another { expected: expected.to_string(), found })),
-            None => Ok(()),
-        }
+        let expected = match trust {
+            Trust::AnyNode if found.kind == PeerKind::Gateway => "a node".to_owned(),
+            Trust::Only(expected) if found != expected => expected.to_string(),
+            _ => return Ok(()),
+        };
+        Err(refused(NameError::Another { expected, found }))
     });
     let config = ClientConfig::builder_with_details(provider, Arc::new(TrustedTime))
         .with_protocol_versions(&[&version::TLS13])

@@ -39,6 +39,15 @@ pub async fn refused(State(audit): State<Arc<Audit>>, request: Request, next: Ne
 pub async fn accepted(State(audit): State<Arc<Audit>>, request: Request, next: Next) -> Response {
     let Some(entry) = describe(&request) else { return next.run(request).await };
     let entry = Entry { request: Some(audit.next_request()), ..entry };
+    if request.uri().path() == throng_ops::tls::RENEWAL_PATH {
+        // Anyone with the reading token can try this, so a failure counts as a refusal, which displaces no other entry.
+        let mut response = next.run(request).await;
+        if response.status().is_success() {
+            audit.record(&ended(entry, response.status(), None)).await;
+            response.extensions_mut().insert(Accepted);
+        }
+        return response;
+    }
     // A separate task continues if the client disconnects.
     let task = tokio::spawn(async move { carry_out(&audit, entry, request, next).await });
     let mut response = task.await.unwrap_or_else(|_| StatusCode::INTERNAL_SERVER_ERROR.into_response());

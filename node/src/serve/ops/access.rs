@@ -1,6 +1,6 @@
 //! Access control for the operations port.
 //!
-//! | Request | Without TLS, on loopback | Without TLS, elsewhere | With TLS |
+//! | Request | Without TLS, from this machine | Without TLS, from others | With TLS |
 //! |---|---|---|---|
 //! | GET `/livez`, `/readyz` | anyone | anyone | anyone |
 //! | other GET and HEAD | anyone | no one | either token |
@@ -24,7 +24,7 @@ use base64::Engine;
 use base64::engine::general_purpose::STANDARD;
 use ring::hmac;
 use throng_ops::tls::{self, Credentials, RENEWAL_PATH};
-use throng_runtime::tls::operations;
+use throng_runtime::tls::operations::{self, Trust};
 use throng_tokens::keyring::Half;
 use throng_tokens::operator::{load_or_make_token, reading_token};
 
@@ -70,7 +70,7 @@ impl Refusal {
             ),
             Self::Plain => (
                 StatusCode::FORBIDDEN,
-                "beyond loopback, only /livez and /readyz work without TLS; use https, for which the node needs peer_cert\n",
+                "from other machines, only /livez and /readyz work without TLS; use https, for which the node needs peer_cert\n",
             ),
             Self::ReadingToken => (
                 StatusCode::UNAUTHORIZED,
@@ -116,7 +116,10 @@ impl Access {
         let token = token.ok();
         if let Some((files, token)) = config.peer_tls.clone().zip(token.clone()) {
             tls::provide(move || {
-                Ok(Credentials { tls: operations::client(&files.authorities, None)?, token: token.clone() })
+                Ok(Credentials {
+                    tls: operations::client(&files.authorities, Trust::AnyMember)?,
+                    token: token.clone(),
+                })
             });
         }
         if config.peer_tls.is_none() && !config.ops_listen.ip().is_loopback() {
@@ -166,7 +169,7 @@ impl Access {
         match transport {
             _ if is_read && matches!(path, "/livez" | "/readyz") => Ok(()),
             Transport::Plain => Err(Refusal::Plain),
-            Transport::Loopback if is_read => Ok(()),
+            Transport::Local if is_read => Ok(()),
             _ if self.is_operator_token(&token) => Ok(()),
             _ if is_read || path == RENEWAL_PATH => {
                 self.is_reading_token(&token).then_some(()).ok_or(Refusal::ReadingToken)
@@ -263,7 +266,7 @@ mod tests {
     fn check(method: Method, headers: &[(HeaderName, &str)]) -> Result<(), Refusal> {
         let value = |text: &str| HeaderValue::from_str(text).expect("printable");
         let headers = headers.iter().map(|(name, text)| (name.clone(), value(text))).collect();
-        access(Some(TOKEN)).check(Transport::Loopback, &method, "/cluster", &headers)
+        access(Some(TOKEN)).check(Transport::Local, &method, "/cluster", &headers)
     }
 
     #[test]
@@ -285,10 +288,7 @@ mod tests {
         }
         let closed = access(None);
         let headers = HeaderMap::from_iter([(header::AUTHORIZATION, HeaderValue::from_static("Bearer "))]);
-        assert_eq!(
-            closed.check(Transport::Loopback, &Method::POST, "/cluster", &headers),
-            Err(Refusal::Token)
-        );
+        assert_eq!(closed.check(Transport::Local, &Method::POST, "/cluster", &headers), Err(Refusal::Token));
     }
 
     #[test]

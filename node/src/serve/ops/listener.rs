@@ -10,6 +10,7 @@ use axum::extract::connect_info::Connected;
 use axum::extract::{ConnectInfo, Request};
 use axum::middleware::map_request;
 use axum::serve::{IncomingStream, Listener};
+use throng_ops::tls::is_local;
 use throng_runtime::tls::PeerTls;
 use tokio::io::{AsyncRead, AsyncWrite};
 use tokio::net::{TcpListener, TcpStream};
@@ -29,9 +30,9 @@ const HANDSHAKE_RECORD: u8 = 22;
 /// How a request has arrived.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub(super) enum Transport {
-    /// Without TLS, at a loopback address.
-    Loopback,
-    /// Without TLS, at another address.
+    /// Without TLS, from this machine.
+    Local,
+    /// Without TLS, from another machine.
     Plain,
     Tls,
 }
@@ -121,7 +122,6 @@ async fn handshake(stream: TcpStream, address: SocketAddr, tls: Option<PeerTls>)
         let stream = TlsAcceptor::from(tls.operations()).accept(stream).await?;
         return Ok((Box::new(stream), Caller { address, transport: Transport::Tls }));
     }
-    let is_loopback = stream.local_addr()?.ip().to_canonical().is_loopback();
-    let transport = if is_loopback { Transport::Loopback } else { Transport::Plain };
+    let transport = if is_local(address, stream.local_addr()?) { Transport::Local } else { Transport::Plain };
     Ok((Box::new(stream), Caller { address, transport }))
 }
