@@ -44,7 +44,7 @@ pub(super) fn assemble(cluster: &Cluster, minutes: u64) -> Overview {
         objective: cluster.objective,
         diagnosis: diagnose(cluster),
         figures: figures(cluster),
-        nodes: cluster.members.iter().map(|member| describe(member, &samples, axis, cluster.now)).collect(),
+        nodes: cluster.members.iter().map(|member| describe(cluster, member, &samples, axis)).collect(),
         shards: cluster.shards().into_iter().zip(0..).map(shard).collect(),
         samples: samples.into_iter().cloned().collect(),
         clients,
@@ -73,8 +73,9 @@ fn figures(cluster: &Cluster) -> Figures {
         budget_since_unix_ms: started.max(now.saturating_sub(BUDGET_MS)),
         ..Figures::default()
     };
-    for report in cluster.answering().map(|member| &member.report) {
-        figures.sessions = figures.sessions.saturating_add(report.sessions);
+    for member in cluster.answering() {
+        let report = &member.report;
+        figures.sessions = figures.sessions.saturating_add(cluster.sessions_of(member));
         figures.waited = figures.waited.saturating_add(report.waited);
         for (name, buckets) in &report.recent {
             figures.latencies.entry(name.clone()).or_default().add(buckets);

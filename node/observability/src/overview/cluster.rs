@@ -60,6 +60,15 @@ impl Cluster {
         self.members.iter().filter(|member| member.silent.is_some())
     }
 
+    /// Returns the sessions of a node, without those through which the others probe it.
+    pub(super) fn sessions_of(&self, member: &Member) -> u64 {
+        let probes = self.answering().filter_map(|other| other.report.probes.get(&member.id));
+        member
+            .report
+            .sessions
+            .saturating_sub(probes.filter(|it| it.sent > 0 && it.failure.is_none()).count() as u64)
+    }
+
     /// Returns the outcomes of the messages of the last 5 minutes.
     pub(super) fn counts(&self) -> Counts {
         let mut counts = Counts::default();

@@ -5,6 +5,7 @@ use std::collections::BTreeMap;
 use throng_ops::buckets::{Buckets, bucket_of};
 use throng_ops::overview::{Axis, COLUMNS, Disk, Node, Sample, Series};
 
+use super::cluster::Cluster;
 use super::history::append;
 use super::limits::{PRESENT_MS, RECENT_MS};
 use super::peers::Member;
@@ -12,7 +13,8 @@ use super::report::Report;
 use super::samples::{location, stages};
 
 /// Describes a node. `samples` are those of the whole cluster, oldest first.
-pub(super) fn describe(member: &Member, samples: &[&Sample], axis: Axis, now: u64) -> Node {
+pub(super) fn describe(cluster: &Cluster, member: &Member, samples: &[&Sample], axis: Axis) -> Node {
+    let now = cluster.now;
     let report = &member.report;
     let resources = member.report.resources;
     let usage =
@@ -28,7 +30,7 @@ pub(super) fn describe(member: &Member, samples: &[&Sample], axis: Axis, now: u6
         silent: member.silent.clone(),
         started_unix_ms: report.started_unix_ms,
         drain: report.drain,
-        sessions: report.sessions,
+        sessions: cluster.sessions_of(member),
         own_ms: recent.tail(),
         sync_ms: report.tail("log_sync"),
         loop_ms: report.tail("loop_delay"),
