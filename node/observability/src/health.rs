@@ -45,8 +45,7 @@ impl Sources {
 fn stall(merges: Pressure) -> Option<String> {
     let Pressure { level0_files, pending_compaction_bytes, .. } = merges;
     let megabytes = pending_compaction_bytes / 1_000_000;
-    (merges.is_stopped || merges.delayed_rate > 0)
-        .then(|| format!("{level0_files} new files and {megabytes} MB wait to be merged"))
+    merges.is_slow().then(|| format!("{level0_files} new files and {megabytes} MB wait to be merged"))
 }
 
 fn trouble(stage: Stage) -> Option<String> {
