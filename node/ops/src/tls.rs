@@ -1,4 +1,4 @@
-//! What a client needs for an operations port beyond loopback: TLS, and a token even to read.
+//! TLS and credentials for the operations ports of other machines.
 
 use std::io::{Read, Write};
 use std::net::{Ipv4Addr, Ipv6Addr, SocketAddr, UdpSocket};

@@ -147,7 +147,7 @@ async fn serve(
         node = Node::start(config, certificates.tls(), ops_address, chat_app) => node?,
         _ = interrupt.recv(), if is_gateway_only => return Ok(()),
         _ = terminate.recv(), if is_gateway_only => return Ok(()),
-        Err(error) = starting, if is_gateway_only => return Err(failed(error)),
+        () = starting, if is_gateway_only => unreachable!("it was given no end"),
     };
     let config = &*config;
     Arc::clone(&clock).start(node.router.as_ref().map(|router| router.handle().clone()))?;

@@ -1,6 +1,7 @@
 //! Access control at the operations port of a real node.
 
-use std::io::Read;
+use std::io::{Read, Write};
+use std::net::TcpStream;
 
 use crate::rig::{self, Node, throng};
 use crate::{assert_refused, path};
@@ -60,4 +61,20 @@ fn commands_find_the_operations_port_by_a_host_name() {
         let said = throng(&[command, &["--ops", &ops]].concat());
         assert_eq!(said.code, Some(0), "{}", said.stderr);
     }
+}
+
+#[test]
+fn unfinished_requests_use_few_descriptors_and_keep_no_one_out() {
+    let dir = tempfile::tempdir().expect("a directory");
+    let node = Node::start(dir.path(), &["--shards=1"]);
+    let descriptors = || std::fs::read_dir(format!("/proc/{}/fd", node.pid())).expect("it runs").count();
+    let before = descriptors();
+    let begin = |_| {
+        let mut stream = TcpStream::connect(node.ops()).expect("it listens");
+        stream.write_all(b"G").expect("sent");
+        stream
+    };
+    let _open: Vec<_> = (0..700).map(begin).collect();
+    assert_eq!(rig::get(&node.ops(), "/status").status, 200);
+    assert!(descriptors() < before + 500);
 }

@@ -16,7 +16,7 @@ use std::sync::atomic::{AtomicU64, Ordering};
 use std::sync::{Arc, Mutex, PoisonError};
 use std::time::{Duration, Instant};
 
-use axum::extract::{ConnectInfo, Request, State};
+use axum::extract::{ConnectInfo, Extension, Request, State};
 use axum::http::{HeaderMap, Method, StatusCode, header};
 use axum::middleware::Next;
 use axum::response::{IntoResponse, Response};
@@ -160,6 +160,10 @@ impl Access {
         if headers.contains_key(header::ORIGIN) && !(is_read && is_same_origin(headers)) {
             return Err(Refusal::Origin);
         }
+        // Load balancers may send the public name as Host.
+        if is_read && is_health_check(path) {
+            return Ok(());
+        }
         // Browsers always send Host, but omit Origin when a page fetches from its own host.
         let is_ours = |host: &header::HeaderValue| host.to_str().is_ok_and(|host| self.is_ours(host));
         if !headers.get_all(header::HOST).iter().all(is_ours) {
@@ -167,7 +171,6 @@ impl Access {
         }
         let token = sent_token(headers).unwrap_or_default();
         match transport {
-            _ if is_read && matches!(path, "/livez" | "/readyz") => Ok(()),
             Transport::Plain => Err(Refusal::Plain),
             Transport::Local if is_read => Ok(()),
             _ if self.is_operator_token(&token) => Ok(()),
@@ -216,6 +219,10 @@ impl Access {
     }
 }
 
+fn is_health_check(path: &str) -> bool {
+    matches!(path, "/livez" | "/readyz")
+}
+
 /// Returns a bearer token (RFC 6750 §2.1), or the password that a browser has asked its user for (RFC 7617).
 fn sent_token(headers: &HeaderMap) -> Option<Vec<u8>> {
     let (scheme, value) = headers.get(header::AUTHORIZATION)?.to_str().ok()?.split_once(' ')?;
@@ -237,12 +244,17 @@ fn is_same_origin(headers: &HeaderMap) -> bool {
 /// Middleware that accepts or refuses a request before its body is read.
 pub(super) async fn control(
     State(access): State<Arc<Access>>,
-    ConnectInfo(caller): ConnectInfo<Caller>,
+    Extension(caller): Extension<Caller>,
     request: Request,
     next: Next,
 ) -> Response {
     match access.check(caller.transport, request.method(), request.uri().path(), request.headers()) {
-        Ok(()) => next.run(request).await,
+        Ok(()) => {
+            if !is_health_check(request.uri().path()) {
+                caller.set_authenticated();
+            }
+            next.run(request).await
+        }
         Err(why) => access.refuse(why, &request),
     }
 }

@@ -3,26 +3,34 @@
 use std::collections::VecDeque;
 use std::io;
 use std::net::SocketAddr;
+use std::pin::pin;
+use std::sync::Arc;
+use std::sync::atomic::{AtomicBool, Ordering};
 use std::time::Duration;
 
 use axum::Router;
-use axum::extract::connect_info::Connected;
 use axum::extract::{ConnectInfo, Request};
-use axum::middleware::map_request;
-use axum::serve::{IncomingStream, Listener};
+use axum::serve::Listener;
+use hyper::body::Incoming;
+use hyper::server::conn::http1;
+use hyper::service::{Service, service_fn};
+use hyper_util::rt::{TokioIo, TokioTimer};
+use hyper_util::service::TowerToHyperService;
 use throng_ops::tls::is_local;
 use throng_runtime::tls::PeerTls;
 use tokio::io::{AsyncRead, AsyncWrite};
 use tokio::net::{TcpListener, TcpStream};
-use tokio::task::{AbortHandle, JoinSet};
+use tokio::sync::watch;
+use tokio::task::JoinHandle;
 use tokio::time::timeout;
 use tokio_rustls::TlsAcceptor;
 
-/// Time limit for the first byte of a connection, and its handshake.
-const HANDSHAKE_TIME_MAX: Duration = Duration::from_secs(30);
+/// Time limit for the handshake, and for the head of each request. It also ends idle connections.
+const SILENCE_MAX: Duration = Duration::from_secs(30);
 
-/// Connections in that state. A new one replaces the oldest, so that silent ones cannot keep health checks out.
-const HANDSHAKES_MAX: usize = 1_024;
+/// Connections that have had no more than health checks answered. A new one replaces the oldest, so that they can neither use
+/// up the descriptors of the process nor keep others out.
+const UNAUTHENTICATED_MAX: usize = 256;
 
 /// The first byte of a TLS connection (RFC 8446 §5.1). No HTTP request begins with it.
 const HANDSHAKE_RECORD: u8 = 22;
@@ -37,91 +45,99 @@ pub(super) enum Transport {
     Tls,
 }
 
-/// The other end of a connection.
-#[derive(Clone, Copy, Debug)]
+/// The connection of a request.
+#[derive(Clone, Debug)]
 pub(super) struct Caller {
-    pub(super) address: SocketAddr,
     pub(super) transport: Transport,
+    is_authenticated: Arc<AtomicBool>,
+}
+
+impl Caller {
+    /// Keeps the connection from being replaced by a new one.
+    pub(super) fn set_authenticated(&self) {
+        self.is_authenticated.store(true, Ordering::Relaxed);
+    }
 }
 
 trait Stream: AsyncRead + AsyncWrite + Send + Unpin {}
 
 impl<T: AsyncRead + AsyncWrite + Send + Unpin> Stream for T {}
 
-type Accepted = (Box<dyn Stream>, Caller);
-
-struct Acceptor {
-    tcp: TcpListener,
+#[derive(Clone)]
+struct Server {
     tls: Option<PeerTls>,
-    handshakes: JoinSet<io::Result<Accepted>>,
-    /// The same tasks, the oldest first.
-    order: VecDeque<AbortHandle>,
+    routes: TowerToHyperService<Router>,
+    ended: watch::Receiver<()>,
 }
 
 /// Serves routes until `end` completes, and then finishes the open requests.
 pub(crate) async fn serve(
-    tcp: TcpListener,
+    mut tcp: TcpListener,
     tls: Option<PeerTls>,
     routes: Router,
-    end: impl Future<Output = ()> + Send + 'static,
-) -> io::Result<()> {
-    let acceptor = Acceptor { tcp, tls, handshakes: JoinSet::new(), order: VecDeque::new() };
-    let routes = routes.layer(map_request(add_address)).into_make_service_with_connect_info::<Caller>();
-    axum::serve(acceptor, routes).with_graceful_shutdown(end).await
-}
-
-/// Gives the audit log the address in its usual form.
-async fn add_address(ConnectInfo(caller): ConnectInfo<Caller>, mut request: Request) -> Request {
-    request.extensions_mut().insert(ConnectInfo(caller.address));
-    request
-}
-
-impl Acceptor {
-    fn begin(&mut self, stream: TcpStream, address: SocketAddr) {
-        self.order.retain(|task| !task.is_finished());
-        if self.order.len() == HANDSHAKES_MAX {
-            self.order.pop_front().expect("the limit is above 0").abort();
-        }
-        let handshake = timeout(HANDSHAKE_TIME_MAX, handshake(stream, address, self.tls.clone()));
-        self.order.push_back(self.handshakes.spawn(async move { handshake.await? }));
-    }
-}
-
-impl Listener for Acceptor {
-    type Io = Box<dyn Stream>;
-    type Addr = Caller;
-
-    async fn accept(&mut self) -> Accepted {
+    end: impl Future<Output = ()>,
+) {
+    let (ending, ended) = watch::channel(());
+    let server = Server { tls, routes: TowerToHyperService::new(routes), ended };
+    let accept = async move {
+        let mut unauthenticated = VecDeque::<(JoinHandle<_>, Arc<AtomicBool>)>::new();
         loop {
-            tokio::select! {
-                (stream, address) = Listener::accept(&mut self.tcp) => self.begin(stream, address),
-                Some(ended) = self.handshakes.join_next() => match ended.unwrap_or_else(|evicted| Err(evicted.into())) {
-                    Ok(accepted) => return accepted,
-                    Err(error) => tracing::debug!(%error, "operations port: a handshake has failed"),
-                },
+            let (stream, address) = Listener::accept(&mut tcp).await;
+            unauthenticated.retain(|(task, is_authenticated)| {
+                !task.is_finished() && !is_authenticated.load(Ordering::Relaxed)
+            });
+            if unauthenticated.len() == UNAUTHENTICATED_MAX {
+                unauthenticated.pop_front().expect("the limit is above 0").0.abort();
             }
+            let is_authenticated = Arc::default();
+            let task = tokio::spawn(server.clone().serve(stream, address, Arc::clone(&is_authenticated)));
+            unauthenticated.push_back((task, is_authenticated));
         }
+    };
+    tokio::select! {
+        () = accept => {}
+        () = end => {}
     }
+    ending.send_replace(());
+    ending.closed().await;
+}
 
-    fn local_addr(&self) -> io::Result<Caller> {
-        Ok(Caller { address: self.tcp.local_addr()?, transport: Transport::Plain })
+impl Server {
+    async fn serve(
+        mut self,
+        stream: TcpStream,
+        address: SocketAddr,
+        is_authenticated: Arc<AtomicBool>,
+    ) -> io::Result<()> {
+        let (stream, transport) = timeout(SILENCE_MAX, handshake(stream, address, self.tls)).await??;
+        let caller = Caller { transport, is_authenticated };
+        let service = service_fn(move |mut request: Request<Incoming>| {
+            request.extensions_mut().insert(ConnectInfo(address));
+            request.extensions_mut().insert(caller.clone());
+            self.routes.call(request)
+        });
+        let mut http = http1::Builder::new();
+        http.timer(TokioTimer::new()).header_read_timeout(SILENCE_MAX);
+        let mut connection = pin!(http.serve_connection(TokioIo::new(stream), service));
+        tokio::select! {
+            served = &mut connection => return served.map_err(io::Error::other),
+            Ok(()) = self.ended.changed() => connection.as_mut().graceful_shutdown(),
+        }
+        connection.await.map_err(io::Error::other)
     }
 }
 
-impl Connected<IncomingStream<'_, Acceptor>> for Caller {
-    fn connect_info(stream: IncomingStream<'_, Acceptor>) -> Self {
-        *stream.remote_addr()
-    }
-}
-
-async fn handshake(stream: TcpStream, address: SocketAddr, tls: Option<PeerTls>) -> io::Result<Accepted> {
+async fn handshake(
+    stream: TcpStream,
+    address: SocketAddr,
+    tls: Option<PeerTls>,
+) -> io::Result<(Box<dyn Stream>, Transport)> {
     stream.set_nodelay(true)?;
     let mut first = [0];
     stream.peek(&mut first).await?;
     if let ([HANDSHAKE_RECORD], Some(tls)) = (first, tls) {
-        let stream = TlsAcceptor::from(tls.operations()).accept(stream).await?;
-        return Ok((Box::new(stream), Caller { address, transport: Transport::Tls }));
+        return Ok((Box::new(TlsAcceptor::from(tls.operations()).accept(stream).await?), Transport::Tls));
     }
     let transport = if is_local(address, stream.local_addr()?) { Transport::Local } else { Transport::Plain };
-    Ok((Box::new(stream), Caller { address, transport }))
+    Ok((Box::new(stream), transport))
 }
