@@ -107,7 +107,16 @@ fn authority(keys: &Path, cluster: [u8; 16]) -> Result<Issuer<'static, KeyPair>,
         let unusable =
             |e: &dyn std::fmt::Display| Failure::runtime(format!("cannot use {}", key_path.display()), e);
         let pem = fs::read_to_string(&key_path).map_err(|e| unusable(&e))?;
-        return Ok(Issuer::new(params, KeyPair::from_pem(&pem).map_err(|e| unusable(&e))?));
+        let key = KeyPair::from_pem(&pem).map_err(|e| unusable(&e))?;
+        // Otherwise good certificates would be replaced by ones that no member accepts.
+        let id = ClusterId(cluster).to_string();
+        let has = |der: &[u8], part: &[u8]| der.windows(part.len()).any(|window| window == part);
+        let known =
+            throng_runtime::tls::pem::certificates(&path).map_err(|e| Failure::runtime(path.display(), e))?;
+        if !known.iter().any(|der| has(der, key.public_key_raw()) && has(der, id.as_bytes())) {
+            return Err(unusable(&format_args!("{CA_FILE} has no authority of cluster {id} with this key")));
+        }
+        return Ok(Issuer::new(params, key));
     }
     if path.exists() {
         return Err(Failure::Runtime(format!(
@@ -195,6 +204,16 @@ mod tests {
         issue(&dir, cluster, &nodes, DAYS_DEFAULT).expect("issued again");
         assert!(load(PeerKind::Gateway).life().not_after > before.not_after);
         assert_eq!(fs::read(dir.join(CA_FILE)).expect("kept"), authority);
+    }
+
+    #[test]
+    fn nothing_is_issued_for_another_cluster_or_with_another_key() {
+        let dir = tempfile::tempdir().expect("a directory");
+        issue(dir.path(), [7; 16], &[], 1).expect("issued");
+        assert!(issue(dir.path(), [8; 16], &[], 1).is_err());
+        replace(&dir.path().join(CA_KEY_FILE), &KeyPair::generate().expect("a key").serialize_pem())
+            .expect("written");
+        assert!(issue(dir.path(), [7; 16], &[], 1).is_err());
     }
 
     #[test]
