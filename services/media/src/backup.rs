@@ -108,16 +108,21 @@ impl Archive {
     /// # Errors
     /// [`Error::Store`] if the location or the environment cannot be used.
     pub fn new(location: &Location) -> Result<Self, Error> {
-        Store::new(location, None).map(Self)
+        Store::new(location, None, crate::bucket::retries_for_backups()).map(Self)
     }
 
-    /// Creates the first file, without content. Returns false if there are files already.
+    /// Creates the first file. Returns false if there are files already.
     ///
     /// # Errors
     /// A failure of the store.
     pub async fn claim(&self, name: &str) -> Result<bool, Error> {
-        let is_empty = self.0.objects.list(Some(&self.0.root)).try_next().await?.is_none();
-        Ok(is_empty && self.0.create(&self.path(name), Bytes::new()).await?)
+        if self.0.objects.list(Some(&self.0.root)).try_next().await?.is_some() {
+            return Ok(false);
+        }
+        // If the answer is lost, the repeated request finds the file of the first.
+        let own = Bytes::from(u128::from_be_bytes(crate::signed::random()?).to_string());
+        let path = self.path(name);
+        Ok(self.0.create(&path, own.clone()).await? || self.0.objects.get(&path).await?.bytes().await? == own)
     }
 
     /// # Errors

@@ -8,7 +8,9 @@ use object_store::aws::{AmazonS3, AmazonS3Builder, AmazonS3ConfigKey};
 use object_store::multipart::MultipartStore;
 use object_store::path::Path;
 use object_store::signer::{Method, SignedUrlOptions, Signer};
-use object_store::{ClientConfigKey, MultipartId, ObjectStore, ObjectStoreExt, PutPayload, RetryConfig};
+use object_store::{
+    BackoffConfig, ClientConfigKey, MultipartId, ObjectStore, ObjectStoreExt, PutPayload, RetryConfig,
+};
 
 use crate::Error;
 use crate::blocks::Blocks;
@@ -27,15 +29,25 @@ pub(crate) struct Bucket {
     pub(crate) public_url: String,
 }
 
+/// The retries of requests that a user waits for.
+pub(crate) fn retries_for_users() -> RetryConfig {
+    RetryConfig { max_retries: S3_RETRIES, retry_timeout: S3_RETRY_TIME_MAX, ..RetryConfig::default() }
+}
+
+/// One failed request discards a backup or a restore, so these last about half a minute, and long downloads can resume.
+pub(crate) fn retries_for_backups() -> RetryConfig {
+    let backoff = BackoffConfig { init_backoff: Duration::from_secs(1), ..BackoffConfig::default() };
+    RetryConfig { backoff, max_retries: 10, retry_timeout: S3_REQUEST_TIME_MAX }
+}
+
 impl Bucket {
-    pub(crate) fn new(url: &BucketUrl, public_endpoint: Option<&str>) -> Result<Self, Error> {
+    pub(crate) fn new(
+        url: &BucketUrl,
+        public_endpoint: Option<&str>,
+        retry: RetryConfig,
+    ) -> Result<Self, Error> {
         // reqwest takes the provider of the process. An error means that there is one already.
         let _ = rustls::crypto::ring::default_provider().install_default();
-        let retry = RetryConfig {
-            max_retries: S3_RETRIES,
-            retry_timeout: S3_RETRY_TIME_MAX,
-            ..RetryConfig::default()
-        };
         let builder = AmazonS3Builder::from_env();
         let seconds = |time: Duration| format!("{}s", time.as_secs());
         let endpoint = url.endpoint.clone().unwrap_or_else(|| default_endpoint(&builder));

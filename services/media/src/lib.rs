@@ -78,7 +78,7 @@ impl Media {
     pub fn new(
         Options { location, public_endpoint, photo_command, photos_at_once, history }: Options,
     ) -> Result<Self, Error> {
-        let store = Store::new(&location, public_endpoint.as_deref())?;
+        let store = Store::new(&location, public_endpoint.as_deref(), bucket::retries_for_users())?;
         let [quick_photos, slow_photos] = [photos_at_once; 2].map(Semaphore::new);
         Ok(Self { store, ownership: Ownership::new(history), photo_command, quick_photos, slow_photos })
     }

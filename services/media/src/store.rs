@@ -9,7 +9,7 @@ use futures_util::stream::BoxStream;
 use futures_util::{Stream, StreamExt, TryStreamExt, stream};
 use object_store::local::LocalFileSystem;
 use object_store::path::Path;
-use object_store::{GetOptions, ObjectStore, ObjectStoreExt, PutMode};
+use object_store::{GetOptions, ObjectStore, ObjectStoreExt, PutMode, RetryConfig};
 use throng_runtime::latency::{Stage, services};
 
 use crate::blocks::Blocks;
@@ -42,7 +42,11 @@ pub struct Object {
 }
 
 impl Store {
-    pub(crate) fn new(location: &Location, public_endpoint: Option<&str>) -> Result<Self, Error> {
+    pub(crate) fn new(
+        location: &Location,
+        public_endpoint: Option<&str>,
+        retry: RetryConfig,
+    ) -> Result<Self, Error> {
         Ok(match location {
             Location::Folder(path) => {
                 let folder = Folder::new(path)?;
@@ -51,7 +55,7 @@ impl Store {
                 Self { objects: Arc::clone(&files) as _, root, kind: Kind::Folder(folder, files) }
             }
             Location::Bucket(url) => {
-                let bucket = Bucket::new(url, public_endpoint)?;
+                let bucket = Bucket::new(url, public_endpoint, retry)?;
                 Self {
                     objects: Arc::clone(&bucket.s3) as _,
                     root: url.prefix.as_str().into(),
