@@ -77,8 +77,13 @@ impl Media {
         if self.ownership.seen().is_write_due {
             let probe = self.store.root.clone().join("PROBE");
             self.store.objects.put(&probe, "probe".into()).await?;
-            self.ownership.seen().is_write_due = false;
-            let _ = self.store.objects.delete(&probe).await; // another process may have been first
+            match self.store.objects.delete(&probe).await {
+                // Another process may have been first.
+                Ok(()) | Err(object_store::Error::NotFound { .. }) => {
+                    self.ownership.seen().is_write_due = false
+                }
+                Err(error) => return Err(error.into()),
+            }
         }
         Ok(())
     }
