@@ -36,7 +36,7 @@ pub struct Share {
     pub shards: Vec<u32>,
 }
 
-/// What is copied of each shard.
+/// The choices that apply to every shard of a backup.
 #[derive(Clone, Copy, Debug, Serialize, Deserialize)]
 pub struct Contents {
     /// Number of shards of the cluster.

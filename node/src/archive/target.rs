@@ -187,7 +187,7 @@ impl Drop for Target {
 /// Returns false if the directory has files.
 fn claim(dir: &Path) -> io::Result<bool> {
     throng_runtime::create_private_dir(dir)?;
-    if fs::read_dir(dir)?.next().is_some() {
+    if fs::read_dir(dir)?.any(|entry| !entry.is_ok_and(|entry| entry.file_name() == "lost+found")) {
         return Ok(false);
     }
     File::options().write(true).create_new(true).mode(0o600).open(dir.join(UNFINISHED)).map(|_| true)

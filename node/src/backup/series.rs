@@ -9,7 +9,7 @@
 
 use std::fs::{self, File, TryLockError};
 use std::io;
-use std::os::unix::fs::PermissionsExt;
+use std::os::unix::fs::{MetadataExt, PermissionsExt};
 use std::path::Path;
 use std::time::{Duration, Instant};
 
@@ -169,8 +169,12 @@ impl<'a> Series<'a> {
 
     /// Deletes the chains that no restore to this time or a later one needs.
     fn prune(&self, oldest_ms: u64) -> Result<(), Failure> {
-        let suffices =
-            |name: &&Name| name.is_full && name.is_before(oldest_ms) && self.repository.lacks_nothing(name);
+        let suffices = |name: &&Name| {
+            name.is_full
+                && name.is_before(oldest_ms)
+                && self.repository.lacks_nothing(name)
+                && self.chain(name).is_ok()
+        };
         let Some(first) = self.last_finished(suffices)? else {
             return Ok(());
         };
@@ -210,6 +214,10 @@ impl<'a> Series<'a> {
 
 fn lock(dir: &Path) -> io::Result<File> {
     throng_runtime::create_private_dir(dir)?;
+    // 65534 owns the files of root on a share that squashes it.
+    if rustix::process::geteuid().is_root() && !matches!(dir.metadata()?.uid(), 0 | 65_534) {
+        return Err(io::Error::other("its owner could not continue a backup of root; use `sudo -u OWNER`"));
+    }
     let file = File::create(dir.join(".lock"))?;
     match file.try_lock() {
         Ok(()) => Ok(file),

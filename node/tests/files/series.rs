@@ -237,3 +237,16 @@ fn backups_without_files_do_not_displace_one_that_has_them() {
     });
     assert_eq!(entries(&chat.series()), [&[with_files], &later[1..]].concat());
 }
+
+#[test]
+fn a_damaged_backup_does_not_displace_an_intact_one() {
+    let chat = Chat::with_shards("1");
+    let [intact, damaged] = [(); 2].map(|()| {
+        let made = chat.back_up(&["--keep=1d", "--full-every=1s"], "full");
+        std::thread::sleep(Duration::from_millis(1_100));
+        made
+    });
+    fs::remove_file(damaged.join("shard-00000.rows")).expect("removed");
+    chat.back_up(&["--keep=1s"], "full");
+    assert!(intact.exists());
+}
