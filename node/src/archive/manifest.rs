@@ -50,6 +50,9 @@ pub(crate) struct Manifest {
     pub(crate) created_ms: u64,
     /// Whether it has everything that was acknowledged before it began.
     pub(crate) is_current: bool,
+    /// The sum of the log positions of all shards at its end. It grows until a cluster loses all its data.
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    pub(crate) applied: Option<u64>,
     /// The number of blobs that the rows name and the store had lost.
     pub(crate) lost_files: usize,
     /// Whether there are none, or the operator has accepted their loss.
@@ -239,6 +242,7 @@ mod tests {
             epoch: 4,
             created_ms: 1_700_000_000_000,
             is_current: true,
+            applied: Some(9),
             lost_files: 0,
             is_complete: true,
             parts: vec![Checksum { bytes: 77, sha256: "00".into(), is_from_node: false }],

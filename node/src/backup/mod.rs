@@ -28,7 +28,7 @@ use throng_database::transfer::Page;
 use throng_media::Location;
 use throng_ops::backup::{Contents, Order, Share, Summary};
 use throng_ops::members::POLL_EVERY;
-use throng_runtime::{outln, unix_millis};
+use throng_runtime::outln;
 
 use self::nodes::Nodes;
 use crate::archive::manifest::{ACCOUNTS, Base, INCOMPLETE, Manifest};
@@ -74,7 +74,7 @@ fn back_up(args: &BackupArgs) -> Result<(), Failure> {
     }
     match args.series.keep {
         Some(keep) => series::run(args, keep),
-        None => Ok(write(args, connect(args)?, args.out(), None)?),
+        None => Ok(write(args, connect(args)?, args.out(), None, None)?),
     }
 }
 
@@ -104,14 +104,15 @@ impl From<Error> for Failure {
     }
 }
 
-/// Writes a full backup, or the changes since `base`.
+/// Writes a full backup, or the changes since `base`. `applied_before` is from the last backup of its series.
 fn write(
     args: &BackupArgs,
     (nodes, operator): (Nodes, Operator),
     out: &Location,
     base: Option<(&Name, &Source)>,
+    applied_before: Option<u64>,
 ) -> Result<(), Error> {
-    let created_ms = unix_millis();
+    let created_ms = nodes.clock.trusted_ms;
     let secret = args.token_key.secret.as_deref().map(read_secret).transpose()?;
     let mut target = Target::create(out)?;
     let chain = base.map(|(_, chain)| chain);
@@ -123,6 +124,7 @@ fn write(
         return Err(Error::Base(Failure::Runtime("the cluster has another data format or history".into())));
     }
     let all = backup.shards(summary.shards, (out, &mut target), base)?;
+    let applied = backup.check_progress(summary.shards, applied_before)?;
     let copied = all.iter().map(|it| it.blobs).sum::<usize>();
     let missing = all.iter().map(|it| it.lost_blobs).sum::<usize>();
     let packs = all.iter().filter(|it| !it.packs.is_empty()).map(|it| (it.shard, it.packs.clone())).collect();
@@ -146,6 +148,7 @@ fn write(
         epoch,
         created_ms,
         is_current,
+        applied,
         lost_files: missing,
         is_complete: missing <= args.accept_lost_files,
         base,
@@ -223,6 +226,21 @@ impl Backup<'_> {
             }
         };
         (0..shards).map(copy).collect()
+    }
+
+    /// Returns [`Manifest::applied`]. Nodes that start with empty disks found a cluster with the same id if their settings have
+    /// one, and its backups must not displace the real ones.
+    fn check_progress(&mut self, shards: u32, before: Option<u64>) -> Result<Option<u64>, Failure> {
+        self.nodes.refresh();
+        let applied = self.nodes.applied(shards).filter(|_| !self.args.without_quorum).or(before);
+        if applied < before {
+            return Err(Failure::Runtime(
+                "no backup was made: the cluster is behind the last backup of this series, so it has lost its data; restore \
+                 it, or begin a new series in another place"
+                    .into(),
+            ));
+        }
+        Ok(applied)
     }
 
     /// Returns the node that should carry out an order.

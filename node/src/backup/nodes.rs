@@ -124,6 +124,11 @@ impl Nodes {
         newest.map(|(answer, _)| answer.ops).ok_or_else(|| self.explain("no node that answers has a replica"))
     }
 
+    /// Returns the sum of the newest log positions of all shards, if each has a replica that answers.
+    pub(super) fn applied(&self, shards: u32) -> Option<u64> {
+        (0..shards).map(|shard| self.replicas(shard).map(|(_, (.., applied))| applied).max()).sum()
+    }
+
     /// Returns the nodes with rows of a shard, each with the leader that it knows, its term and its applied entry.
     fn replicas(&self, shard: u32) -> impl Iterator<Item = (&Answer, (u64, u64, u64))> {
         self.answers.iter().filter_map(move |answer| {

@@ -151,7 +151,10 @@ impl<'a> Series<'a> {
         if nodes.history() != name.history {
             return Err(Failure::runtime(nodes.first(), "another cluster has answered").into());
         }
-        let written = write(self.args, (nodes, operator), &self.location(name), base.zip(chain.as_ref()));
+        let applied =
+            self.names.iter().rev().find_map(|name| Source::manifest_at(&self.location(name)).ok()?.applied);
+        let written =
+            write(self.args, (nodes, operator), &self.location(name), base.zip(chain.as_ref()), applied);
         if let Err(Error::Base(_) | Error::Other(_)) = written {
             let _ = self.repository.delete(name); // what stays is deleted with its chain
         }

@@ -250,3 +250,19 @@ fn a_damaged_backup_does_not_displace_an_intact_one() {
     chat.back_up(&["--keep=1s"], "full");
     assert!(intact.exists());
 }
+
+#[test]
+fn an_emptied_node_with_the_same_cluster_id_adds_no_backup() {
+    let dir = tempfile::tempdir().expect("a directory");
+    let series = dir.path().join("series");
+    let [real, emptied] = ["real", "emptied"]
+        .map(|name| Node::start(&dir.path().join(name), &["--shards=1", "--cluster-id", &"ab".repeat(16)]));
+    (0..5).for_each(|_| real.send("alice", "bob", "precious"));
+    let back_up = |node: &Node| {
+        node.operate(&["backup", path(&series), "--without-token-key", "--keep=1s", "--full-every=1s"])
+    };
+    assert_eq!(back_up(&real).code, Some(0));
+    let before = entries(&series);
+    assert_refused(&back_up(&emptied), 1, &["has lost its data"]);
+    assert_eq!(entries(&series), before);
+}
