@@ -152,12 +152,14 @@ impl Manifest {
         Ok(manifest)
     }
 
-    /// Returns all files with their names.
-    pub(crate) fn files(&self) -> impl Iterator<Item = (String, &Checksum)> {
+    /// Returns the files with their names, with or without those for blobs.
+    pub(crate) fn files(&self, with_blobs: bool) -> impl Iterator<Item = (String, &Checksum)> {
         let accounts = self.accounts.iter().map(|part| (ACCOUNTS.to_owned(), part));
         let packs = (0..self.shards).flat_map(|shard| self.packs_of(shard));
         let lists = self.lists.iter().map(|(shard, list)| (list_name(*shard), list));
-        accounts.chain((0..).map(part_name).zip(&self.parts)).chain(packs).chain(lists)
+        accounts
+            .chain((0..).map(part_name).zip(&self.parts))
+            .chain(packs.chain(lists).filter(move |_| with_blobs))
     }
 
     /// Names what the operator has left out.
@@ -173,7 +175,7 @@ impl Manifest {
 
     /// Returns the size of all files.
     pub(crate) fn bytes(&self) -> u64 {
-        self.files().map(|(_, file)| file.bytes).sum()
+        self.files(true).map(|(_, file)| file.bytes).sum()
     }
 
     /// Returns the packs of a shard with their names.

@@ -111,21 +111,21 @@ impl Source {
 
     /// Compares the files of a directory with the manifests. Of those in a bucket it compares the sizes, and the rest
     /// when they are read.
-    pub(crate) fn check(&self) -> Result<(), Failure> {
-        self.check_sizes()?;
+    pub(crate) fn check(&self, needs_blobs: bool) -> Result<(), Failure> {
+        self.check_sizes(needs_blobs)?;
         for stored in self.chain.iter().filter(|stored| matches!(*stored.repository, Repository::Folder(_))) {
             stored
                 .manifest
-                .files()
+                .files(needs_blobs)
                 .try_for_each(|(name, checksum)| stored.checked(&name, checksum).map(drop))?;
         }
         Ok(())
     }
 
-    /// Checks that all files are there, without reading them.
-    pub(crate) fn check_sizes(&self) -> Result<(), Failure> {
+    /// Checks that the files are there, without reading them.
+    pub(crate) fn check_sizes(&self, needs_blobs: bool) -> Result<(), Failure> {
         for stored in &self.chain {
-            for (name, checksum) in stored.manifest.files() {
+            for (name, checksum) in stored.manifest.files(needs_blobs) {
                 let size = stored.repository.size(&stored.path(&name, checksum));
                 if size.map_err(|error| stored.failure(&name, error))? != checksum.bytes {
                     return Err(stored.failure(&name, "it is damaged: its size does not match"));
@@ -226,6 +226,8 @@ impl Stored {
     }
 
     fn failure(&self, name: &str, why: impl std::fmt::Display) -> Failure {
-        Failure::runtime(format!("{}/{name}", self.location), why)
+        let advice =
+            if name.ends_with(".blobs") { "; a restore with --without-files does not need it" } else { "" };
+        Failure::Runtime(format!("{}/{name}: {why}{advice}", self.location))
     }
 }

@@ -42,7 +42,7 @@ pub(super) fn check(from: &Location, secret: Option<&Path>) -> Result<(), Failur
     let source = Source::open(from)?;
     let manifest = source.manifest();
     outln!("checking {manifest}");
-    source.check()?;
+    source.check(true)?;
     let keys =
         restore::keys(manifest, &TokenKeyArgs { secret: secret.map(Into::into), without_token_key: true })?;
     let accounts = restore::open_accounts(&source)?.map_or(0, |(_, count)| count);

@@ -167,7 +167,7 @@ impl<'a> Series<'a> {
         if chain.len() == CHAIN_MAX {
             return Err(Failure::Runtime(format!("the last one was {CHAIN_MAX} backups ago")));
         }
-        chain.check_sizes().map(|()| chain)
+        chain.check_sizes(true).map(|()| chain)
     }
 
     /// Deletes the chains that no restore to this time or a later one needs.

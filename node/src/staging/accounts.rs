@@ -30,7 +30,7 @@ pub(super) async fn check(database: &Database, plan: &Plan) -> Result<()> {
             let is_related = found.to_string() == *old || found == ClusterId(plan.cluster);
             ensure!(
                 is_related,
-                "the database belongs to cluster {found}, but the backup is of cluster {old}"
+                "the database belongs to cluster {found}, but the backup is of cluster {old}; if an earlier restore has taken it, give the new cluster the id {found}"
             );
         }
     }

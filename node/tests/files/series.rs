@@ -266,3 +266,15 @@ fn an_emptied_node_with_the_same_cluster_id_adds_no_backup() {
     assert_refused(&back_up(&emptied), 1, &["has lost its data"]);
     assert_eq!(entries(&series), before);
 }
+
+#[test]
+fn a_damaged_file_does_not_keep_the_messages_from_being_restored() {
+    let mut chat = Chat::with_shards("1");
+    chat.say("precious");
+    let backup = chat.back_up(&["--keep=1d"], "full");
+    fs::write(backup.join("shard-00000.0.blobs"), "damaged").expect("written");
+    let new = tempfile::tempdir().expect("a directory");
+    assert_refused(&try_restore(&backup, new.path()), 1, &["is damaged", "--without-files"]);
+    let said = rig::throng(&["restore", path(&backup), "--without-files", "--data-dir", path(new.path())]);
+    assert_eq!(said.code, Some(0), "{}", said.stderr);
+}

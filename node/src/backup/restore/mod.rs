@@ -55,7 +55,7 @@ pub(crate) fn run(args: &RestoreArgs) -> Result<(), Failure> {
     if !args.without_files {
         source.check_complete(args.accept_lost_files)?;
     }
-    source.check()?;
+    source.check(!args.without_files)?;
     let keys = keys(manifest, &args.token_key)?.unwrap_or_default();
     let (accounts, count) = open_accounts(&source)?.unzip();
     let choices = Choices {
