@@ -20,6 +20,7 @@ mod random;
 mod serve;
 mod settings;
 mod staging;
+mod stored_clock;
 
 pub use throng_api::StaticFiles;
 use throng_runtime::out;

@@ -52,11 +52,13 @@ impl Group {
     }
 }
 
-/// What the operator has asked for. Only a command with the same choices continues a restore.
+/// The backup and the flags of a restore. Only a command with the same choices continues a restore.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
 pub struct Choices {
     /// The checksum of the backup's manifest.
     pub backup: String,
+    /// When that backup began, Unix milliseconds.
+    pub backup_ms: u64,
     pub replicas: u8,
     pub accounts: Accounts,
     pub has_files: bool,

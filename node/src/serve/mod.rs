@@ -118,7 +118,7 @@ async fn serve(
 ) -> Result<(), Failure> {
     let on = |kind| signal(kind).map_err(|e| Failure::runtime("cannot watch for signals", e));
     let mut signals = [on(SignalKind::interrupt())?, on(SignalKind::terminate())?, on(SignalKind::hangup())?];
-    let clock = ClockWatch::load(config);
+    let mut clock = ClockWatch::load(config);
     unused_accounts::check(config).await?;
     let mut certificates = peer_tls::Certificates::load(config)?;
     let ops = listen(config.ops_listen, ListenOptions::default())
@@ -135,6 +135,7 @@ async fn serve(
             _ = interrupt.recv() => return Ok(()),
             _ = terminate.recv() => return Ok(()),
         }
+        clock = ClockWatch::load(config); // the restore has stored a time
     }
     let early = ops.try_clone().and_then(tokio::net::TcpListener::from_std).map_err(failed)?;
     let ops = tokio::net::TcpListener::from_std(ops).map_err(failed)?;

@@ -29,6 +29,7 @@ use tokio::runtime::Runtime;
 
 pub(crate) use self::log::first_row;
 use crate::settings::media::store_options;
+use crate::stored_clock::Stored;
 
 /// The folder in the data directory that holds everything until it is complete. It is inside, because the data directory
 /// may be a mount point.
@@ -240,6 +241,7 @@ impl Staging {
         let Open { plan, storage, keys, has_writable_keys, .. } = open.context(NOT_BEGUN)?;
         storage.state.flush_all()?;
         log::begin(storage, &plan)?;
+        Stored::off_since(plan.choices.backup_ms.min(unix_millis())).write(&self.dir)?;
         if plan.choices.accounts != Accounts::None {
             Claim::remember(&self.dir, &Owner { history: history(&plan), id: String::new() })?;
         }

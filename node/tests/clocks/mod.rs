@@ -172,3 +172,26 @@ fn a_damaged_stored_time_is_ignored() {
     let node = start(dir.path(), &clock);
     assert_is_now(&wait("it answers", || status(&node.ops()))["clock"]["trusted_ms"]);
 }
+
+#[test]
+fn a_restore_on_a_machine_whose_clock_is_ahead_deletes_nothing() {
+    let [old, new] = [(); 2].map(|()| tempfile::tempdir().expect("a directory"));
+    let clock = FakeClock::new().expect("compiled");
+    let node = start(old.path(), &clock);
+    let (_, chat) = write_keepsake(&node);
+    let backup = old.path().join("backup");
+    assert_eq!(node.operate(&["backup", path(&backup), "--without-token-key"]).code, Some(0));
+    node.kill();
+    clock.set_error(400 * DAY).expect("set");
+    let mut restore = clock.install(crate::rig::program());
+    restore.arg("restore").arg(backup).arg("--data-dir").arg(new.path().join("data"));
+    assert_eq!(crate::rig::run(&mut restore).code, Some(0));
+    let node = start(new.path(), &clock);
+    node.await_headline("was off for 400 days");
+    let mut alice = Person::log_in(&node, "alice");
+    alice.write(&chat, "newest");
+    await_retention(&mut alice);
+    assert!(has(&mut alice, &chat, "keepsake"));
+    clock.set_error(0).expect("set");
+    node.await_headline("token.not-before");
+}

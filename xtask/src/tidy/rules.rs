@@ -204,7 +204,9 @@ pub(crate) fn node_sides(sources: &[Source]) -> Breaches {
     const COMMANDS: &[&str] = &["backup", "chat", "local", "operate"];
     const SERVER: &[&str] = &["serve"];
     // A directory, and the modules that its files must not import.
-    let shared = ["keys", "settings"].into_iter().flat_map(|folder| [(folder, COMMANDS), (folder, SERVER)]);
+    let shared = ["archive", "keys", "settings", "staging"]
+        .into_iter()
+        .flat_map(|folder| [(folder, COMMANDS), (folder, SERVER)]);
     let commands = COMMANDS.iter().map(|folder| (*folder, SERVER));
     let mut breaches = Breaches::new();
     for (folder, modules) in shared.chain(commands).chain([("serve", COMMANDS)]) {

@@ -60,6 +60,7 @@ pub(crate) fn run(args: &RestoreArgs) -> Result<(), Failure> {
     let (accounts, count) = open_accounts(&source)?.unzip();
     let choices = Choices {
         backup: manifest.checksum(),
+        backup_ms: manifest.created_ms,
         replicas: args.replicas,
         accounts: match (count, args.without_accounts) {
             _ if args.adopt_database => Accounts::Adopt(manifest.cluster.clone()),

@@ -59,7 +59,7 @@ type Refusal = (StatusCode, String);
 /// The sources of a backup other than the shards.
 pub(crate) struct Source {
     epoch: Epoch,
-    keys: PathBuf,
+    pub(super) keys: PathBuf,
     pub(super) data_dir: PathBuf,
     database: Database,
     pub(super) store: Option<throng_media::Options>,

@@ -27,7 +27,7 @@ use throng_ops::scrub::ScrubView;
 use throng_ops::search::SearchView;
 use throng_ops::status::GatewayView;
 use throng_runtime::latency::Stage;
-use throng_tokens::IssuerSettings;
+use throng_tokens::{IssuerSettings, not_before};
 
 use self::access::Access;
 use super::maintenance::{self, Maintenance, members};
@@ -70,7 +70,10 @@ impl Program for Admin {
     }
 
     fn health(&self) -> Health {
-        let mut health = Health::from([(Component::Clock, self.clock.doubt())]);
+        let mut health = Health::from([(
+            Component::Clock,
+            self.clock.doubt().or_else(|| future_restore(&self.backup.keys)),
+        )]);
         let media = self.accounts.as_ref().and_then(throng_api::Operator::media);
         health.extend(media.map(|media| (Component::Files, media.outage())));
         for (component, stage) in [(Component::Logins, Stage::Login), (Component::Search, Stage::Search)] {
@@ -107,6 +110,14 @@ impl Program for Admin {
     fn scrub(&self) -> Option<ScrubView> {
         self.maintenance.as_ref().map(|maintenance| maintenance.scrubber.view())
     }
+}
+
+/// Describes the effect of a restore with a clock that was ahead.
+fn future_restore(keys: &std::path::Path) -> Option<String> {
+    let until_ms = not_before::read(keys).ok()?.saturating_mul(1_000);
+    (until_ms > throng_runtime::unix_millis() + 60_000).then(|| {
+        format!("all tokens are refused, because keys/{} has a time in the future; correct it, and restart the node", not_before::FILE)
+    })
 }
 
 /// Returns all routes of the operations port, behind access control and the audit log.

@@ -26,11 +26,11 @@ use super::workers::Workers;
 use crate::error::Failure;
 use crate::random::{random_id, random_u64};
 use crate::serve::maintenance::{Maintenance, Purger, Schedule, Scrubber, search};
-use crate::serve::start::clock::CLOCK_FILES;
 use crate::serve::start::facts::ClusterFacts;
 use crate::serve::start::join::{self, Enrolled, JOIN_FILE, join_id};
 use crate::serve::start::links;
 use crate::settings::config::Config;
+use crate::stored_clock::CLOCK_FILES;
 
 /// The size of the log's segments in tests, whose nodes would otherwise write 128 MiB of zeros at each first start. A
 /// segment must hold the 8 MiB of uncommitted entries that a Raft group can have.

@@ -1,12 +1,10 @@
 //! Checks the system clock every second, and stores the trusted time for the next start (decision 0118).
 
-use std::fs::{self, File};
-use std::io::{self, Write};
-use std::path::{Path, PathBuf};
+use std::io;
+use std::path::PathBuf;
 use std::sync::{Arc, Mutex, MutexGuard, PoisonError};
 use std::time::{Duration, Instant};
 
-use serde::{Deserialize, Serialize};
 use throng_base::{CLOCK_TOLERANCE_MS, ClockDoubt, ClockReading, TrustedClock};
 use throng_observability::status::cluster_view;
 use throng_router::RouterHandle;
@@ -14,9 +12,7 @@ use throng_runtime::{confirmed_unix_millis, wall_clock};
 
 use crate::error::Failure;
 use crate::settings::config::Config;
-
-/// The file in the data directory, and its name while it is written.
-pub(crate) const CLOCK_FILES: [&str; 2] = ["CLOCK", "CLOCK.tmp"];
+use crate::stored_clock::Stored;
 
 const CHECK_EVERY: Duration = Duration::from_secs(1);
 
@@ -25,19 +21,6 @@ const STORE_EVERY: Duration = Duration::from_secs(60);
 
 /// After a confirmation, the other nodes get this long to be confirmed too.
 const CONFIRMING_MAX: Duration = Duration::from_secs(10);
-
-/// The content of the file.
-#[derive(Serialize, Deserialize)]
-struct Stored {
-    confirmed_ms: i64,
-    /// The kernel's id of the boot for which the other fields are valid.
-    boot: String,
-    booted_ms: i64,
-    downtime_ms: i64,
-    is_lower_bound: bool,
-    /// [`Stored::checksum`]. One wrong digit in a time could otherwise delete years of messages.
-    checksum: i64,
-}
 
 /// The clock of this process.
 pub(crate) struct ClockWatch {
@@ -157,50 +140,13 @@ impl ClockWatch {
     fn store(&self) -> io::Result<()> {
         let Some(dir) = &self.dir else { return Ok(()) };
         let dir = dir.lock().unwrap_or_else(PoisonError::into_inner);
-        let TrustedClock { booted_ms, downtime_ms, is_lower_bound } = *self.lock();
-        let confirmed_ms = confirmed_unix_millis() as i64;
-        let mut stored =
-            Stored { confirmed_ms, boot: boot_id(), booted_ms, downtime_ms, is_lower_bound, checksum: 0 };
-        stored.checksum = stored.checksum();
-        let [path, draft] = CLOCK_FILES.map(|name| dir.join(name));
-        let mut file = File::create(&draft)?;
-        file.write_all(&serde_json::to_vec(&stored)?)?;
-        file.sync_all()?;
-        fs::rename(draft, path)
+        let clock = *self.lock();
+        Stored::new(clock, confirmed_unix_millis()).write(&dir)
     }
 
     fn lock(&self) -> MutexGuard<'_, TrustedClock> {
         self.clock.lock().unwrap_or_else(PoisonError::into_inner)
     }
-}
-
-impl Stored {
-    /// Returns `None` if the file is missing or damaged.
-    fn read(dir: &Path) -> Option<Self> {
-        let stored: Self = serde_json::from_slice(&fs::read(dir.join(CLOCK_FILES[0])).ok()?).ok()?;
-        let times = [stored.confirmed_ms, stored.booted_ms, stored.downtime_ms];
-        (times.iter().all(|ms| (0..1 << 48).contains(ms)) && stored.checksum == stored.checksum())
-            .then_some(stored)
-    }
-
-    fn checksum(&self) -> i64 {
-        self.confirmed_ms ^ self.booted_ms ^ self.downtime_ms
-    }
-
-    fn resume(self, now: ClockReading) -> TrustedClock {
-        let Self { confirmed_ms, boot, booted_ms, downtime_ms, is_lower_bound, .. } = self;
-        // A virtual machine that returns to a snapshot keeps the id of its boot, but not its uptime.
-        let has_gone_back = booted_ms + now.uptime_ms < confirmed_ms - CLOCK_TOLERANCE_MS;
-        match !boot.is_empty() && boot == boot_id() && !has_gone_back {
-            true => TrustedClock { booted_ms, downtime_ms, is_lower_bound },
-            false => TrustedClock::after_boot(now, confirmed_ms),
-        }
-    }
-}
-
-/// Returns an empty text if /proc is not mounted.
-fn boot_id() -> String {
-    fs::read_to_string("/proc/sys/kernel/random/boot_id").unwrap_or_default().trim().to_owned()
 }
 
 fn span(ms: i64) -> String {
