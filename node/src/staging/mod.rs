@@ -157,6 +157,13 @@ impl Staging {
         }
         let stores_files = is_first && plan.choices.has_files;
         stores_files.then(|| self.reserve_store(&plan)).transpose()?;
+        if !is_first && plan.choices.has_files && self.to.files.is_some() {
+            let (media, location) = self.store(&plan)?;
+            ensure!(
+                self.runtime.block_on(media.is_restored())?,
+                "{location} is not the first node's store; give all nodes the same media.store"
+            );
+        }
         self.open = None;
         self.discard().with_context(|| format!("cannot remove {}", self.dir.display()))?;
         let mut options = OpenOptions::new(plan.cluster, node, plan.shards);

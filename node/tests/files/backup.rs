@@ -36,6 +36,8 @@ fn a_backup_has_exactly_the_files_that_are_named_and_says_what_the_store_lacks()
     assert_refused(&said, 1, &["is incomplete", "lacks 1 of 4 files", "--accept-lost-files 1"]);
     assert_eq!(backup("accepted", &["--accept-lost-files=1"]).code, Some(0));
     fs::rename(old.join("media"), old.join("unmounted")).expect("moved");
+    chat.node.await_headline("the store has become empty");
+    assert_eq!(chat.upload("", b"would be lost").status, 503);
     assert_refused(&backup("empty", &["--accept-lost-files=3"]), 1, &["lacks 4 of 4 files"]);
     assert!(backup("text", &["--without-files"]).stdout.contains("files not included"));
 

@@ -34,6 +34,8 @@ pub(crate) struct Ownership {
 struct Seen {
     /// When the store last named this cluster, unless it has named another one since.
     own_at: Option<Instant>,
+    /// Whether it has ever named this cluster.
+    was_own: bool,
     is_write_due: bool,
     outage: Option<String>,
 }
@@ -148,10 +150,13 @@ impl Media {
     /// Returns false if the store is unused, and [`Error::Foreign`] if another cluster uses it.
     async fn is_own(&self) -> Result<bool, Error> {
         let asked = Instant::now();
+        let was_own = self.ownership.seen().was_own; // another request may take the store meanwhile
         let mut owner = self.owner().await?;
         if owner.is_none() {
             if !self.has_blobs().await? {
-                return Ok(false);
+                let vanished = "the store has become empty; mount it again, or begin a new one with `throng adopt-files`";
+                self.ownership.seen().own_at = None;
+                return if was_own { Err(Error::Store(vanished.into())) } else { Ok(false) };
             }
             if self.ownership.seen().own_at.is_some() {
                 // Something else has deleted the object, such as a lifecycle rule.
@@ -161,6 +166,7 @@ impl Media {
         }
         let owner = owner.unwrap_or_else(|| "an unknown cluster".to_owned());
         let is_own = owner == self.own_name();
+        self.ownership.seen().was_own |= is_own;
         self.ownership.seen().own_at = is_own.then_some(asked);
         if is_own { Ok(true) } else { Err(Error::Foreign(owner)) }
     }
