@@ -80,6 +80,11 @@ fn a_gateway_without_the_http_service_needs_no_key_that_signs() {
     rig::wait("it has loaded the key", || is_accepted().then_some(()));
     assert!(node.history("bob", "alice").contains("with the next"));
 
+    let page = rig::wait("the page has both", || {
+        let page: serde_json::Value = throng_rig::http::poll(node.ops(), "/overview")?;
+        (page["nodes"][1].is_object() && page["nodes"][1]["silent"].is_null()).then_some(page)
+    });
+    assert!(!page["diagnosis"].to_string().contains("no database"), "{}", page["diagnosis"]);
     assert_eq!(gateway.operate(&["drain"]).code, Some(0), "it recognises the operator token");
     assert!(["token.pk8", "push.pk8", "ops.token"].iter().all(|name| !data.join("keys").join(name).exists()));
 }

@@ -83,7 +83,7 @@ fn needed_zone(gateways: &[GatewayView]) -> Option<String> {
     zones.into_iter().find(|(_, (sessions, room))| all - room < (*sessions).max(1)).map(|(name, _)| name)
 }
 
-pub(super) fn has_gateway(member: &Member) -> bool {
+fn has_gateway(member: &Member) -> bool {
     !member.report.connection_bytes.is_empty()
 }
 

@@ -35,6 +35,9 @@ const ANSWER_MAX: Duration = Duration::from_secs(4);
 const SESSION_MAX: Duration = Duration::from_secs(3_000);
 const TOKEN_SECONDS: u64 = 3_600;
 
+/// After this many probes, a session ends if another key signs tokens. The node may not know that key.
+const KEY_CHECK_EVERY: u32 = 16;
+
 /// Pause after finding that a node cannot be probed from here.
 const UNFIT_PAUSE: Duration = Duration::from_secs(60);
 
@@ -65,11 +68,14 @@ impl Prober {
         let mut pause = || sleep(Duration::from_millis(rng.between(PAUSE_MS.0, PAUSE_MS.1)));
         loop {
             let began = Instant::now();
+            let key_id = self.key_id();
             match self.connect().await {
                 Ok(session) => {
-                    while began.elapsed() < SESSION_MAX {
+                    for turn in (1_u32..).take_while(|_| began.elapsed() < SESSION_MAX) {
                         pause().await;
-                        if !self.probe(&session).await {
+                        if !self.probe(&session).await
+                            || (turn.is_multiple_of(KEY_CHECK_EVERY) && self.key_id() != key_id)
+                        {
                             break;
                         }
                     }
@@ -84,6 +90,16 @@ impl Prober {
             }
             pause().await;
         }
+    }
+
+    fn key_id(&self) -> Option<String> {
+        Some(
+            Keyring::read(&self.keys, Duration::ZERO)
+                .ok()?
+                .into_signer(unix_millis() / 1_000)
+                .key_id()
+                .to_owned(),
+        )
     }
 
     /// Returns whether the probe was answered.

@@ -1,10 +1,10 @@
 //! The database of accounts. Messages can be in time while no one can log in.
 
+use throng_ops::health::Component;
 use throng_ops::overview::{Diagnosis, Level};
 
 use super::verdict;
 use crate::overview::cluster::Cluster;
-use crate::overview::room::has_gateway;
 
 /// Returns the verdict if a node that answers cannot use the database.
 pub(super) fn outage(cluster: &Cluster) -> Option<Diagnosis> {
@@ -22,10 +22,13 @@ pub(super) fn outage(cluster: &Cluster) -> Option<Diagnosis> {
     Some(Diagnosis { node: (affected == 1).then_some(node), ..verdict })
 }
 
-/// Returns the verdict if the cluster has accounts, but a node with clients lacks the setting for their database.
+/// Returns the verdict if the cluster has accounts, but a node with the HTTP service lacks the setting for their database.
 pub(super) fn unset(cluster: &Cluster) -> Option<Diagnosis> {
     let with = cluster.answering().find(|member| member.report.has_database)?.id;
-    let node = cluster.answering().find(|member| has_gateway(member) && !member.report.has_database)?.id;
+    let node = cluster
+        .answering()
+        .find(|member| member.report.health.contains_key(&Component::Http) && !member.report.has_database)?
+        .id;
     let advice = format!("Logins through it fail. Give it the accounts.database of node {with}.");
     let verdict =
         verdict(Level::Degraded, &format!("Node {node} has no database of accounts"), [Some(advice)]);

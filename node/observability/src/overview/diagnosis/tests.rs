@@ -332,6 +332,8 @@ fn a_gateway_without_the_database_of_the_others_is_named() {
     scene.reports[2].connection_bytes.insert("sessions".into(), 0);
     scene.says(Level::Ok, "Messages arrive in time", None);
     scene.reports[0].has_database = true;
+    scene.says(Level::Ok, "Messages arrive in time", None); // it has no HTTP service
+    scene.reports[2].health.insert(throng_ops::health::Component::Http, None);
     scene.says(Level::Degraded, "Node 3 has no database of accounts", None);
 }
 
