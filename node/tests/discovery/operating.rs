@@ -86,8 +86,10 @@ fn an_api_process_is_on_the_page_and_is_missed_when_it_dies() {
         (nodes.as_array()?.iter().filter(|node| node["silent"].is_null()).count() == 2).then_some(())
     });
     site.await_gateways("open", 0);
-    let in_time = r#"throng_probes_total{node="201",outcome="in_time"}"#;
-    rig::wait("a probe is answered", || site.router.metric(in_time).ok().filter(|probes| *probes > 0));
+    let probes = |outcome| {
+        site.router.metric(&format!(r#"throng_probes_total{{node="201",outcome="{outcome}"}}"#)).ok()
+    };
+    rig::wait("a probe is answered", || (probes("in_time")? + probes("late")? > 0).then_some(()));
     api.kill();
     assert_eq!(site.await_overview("ThrongNodeDown")["diagnosis"]["node"], 201);
 }

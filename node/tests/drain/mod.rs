@@ -1,5 +1,6 @@
 //! Draining moves active clients from one gateway process to another.
 
+use std::sync::atomic::{AtomicBool, Ordering};
 use std::time::{Duration, Instant};
 
 use throng_client::mint::Minter;
@@ -12,27 +13,27 @@ use crate::{assert_refused, path};
 /// Number of clients, each with a device and a session.
 const CLIENTS: u64 = 40;
 
-/// Number of messages per client, 20 ms apart, so that the clients are still sending when they move.
-const MESSAGES: u64 = 400;
+/// The clients send until this is set, so that they are still sending when they move.
+static HAVE_MOVED: AtomicBool = AtomicBool::new(false);
 
 async fn talk(client: &Client, channel: ChannelId) {
-    for number in 0..MESSAGES {
-        client.publish(channel, format!("{number}")).await.expect("stored");
-        tokio::time::sleep(Duration::from_millis(20)).await;
+    while !HAVE_MOVED.load(Ordering::Relaxed) {
+        client.publish(channel, "more").await.expect("stored");
+        tokio::time::sleep(Duration::from_millis(100)).await;
     }
+    client.publish(channel, "last").await.expect("stored");
 }
 
 /// Reads all messages and checks that every sequence number arrives once and in order.
 async fn read(client: &Client, channel: ChannelId) {
     let mut events = client.subscribe(channel, Start::After(Cursor::default())).await.expect("subscribed");
-    let mut next = 1;
-    let mut seen = 0;
-    while seen < MESSAGES {
+    for next in 1.. {
         let event = tokio::time::timeout(PATIENCE, events.next()).await.expect("in time");
         let Some(SubscriptionEvent::Event { event, .. }) = event else { panic!("not an event: {event:?}") };
         assert_eq!(event.seq.0, next, "no gap, nothing twice");
-        next += 1;
-        seen += u64::from(event.kind == EventKind::MESSAGE);
+        if event.kind == EventKind::MESSAGE && event.body == "last" {
+            return;
+        }
     }
 }
 
@@ -101,6 +102,7 @@ fn clients_move_to_another_gateway_at_the_rate_given_and_miss_nothing() {
 
     let to = format!("ws://{}", new.websocket());
     let begin = Instant::now();
+    // A client may wait for three quarters of `--after` (SPEC W-GO-2), and has only the rest to move.
     let said = throng(&[
         "drain",
         "--ops",
@@ -110,16 +112,17 @@ fn clients_move_to_another_gateway_at_the_rate_given_and_miss_nothing() {
         "--to",
         &to,
         "--rate",
-        "20",
-        "--after",
         "2",
+        "--after",
+        "20",
     ]);
     assert_eq!(said.code, Some(0), "{}", said.stderr);
     let place = format!("WebSocket  {to}/v1/ws\n");
     assert!(said.stdout.contains(&place), "it prints the destinations: {}", said.stdout);
     assert!(said.stdout.contains("moving 40 sessions") && said.stdout.ends_with("\n0 left\n"));
-    assert!(begin.elapsed() >= Duration::from_millis(1_900), "40 sessions at 20 a second");
+    assert!(begin.elapsed() >= Duration::from_secs(19), "40 sessions at 2 a second");
     assert_eq!((sessions(&old), sessions(&new)), (0, CLIENTS), "all have moved");
+    HAVE_MOVED.store(true, Ordering::Relaxed);
     let status = throng(&["status", "--ops", &old.ops()]);
     assert!(status.stdout.contains("DRAINING"), "{}", status.stdout);
     assert_refused(&status, 3, &["not ready", "draining"]);

@@ -56,6 +56,7 @@ fn old_messages_are_deleted_by_count_and_age_unless_the_channel_is_held() {
     let said = node.operate(&["hold", "alice,bob", "off"]);
     assert!(said.code == Some(0) && said.stdout.contains("no longer on hold"), "{}", said.stderr);
     wait("it is empty", || numbers(&node.history("alice", "bob")).is_empty().then_some(()));
+    assert_eq!(node.operate(&["hold", "alice,bob", "on"]).code, Some(0)); // or the message could expire before it is read
     node.send("alice", "bob", "numbers go on");
     assert!(node.history("alice", "bob").contains("#19 alice: numbers go on"));
     let said = node.operate(&["verify"]);

@@ -42,10 +42,11 @@ fn probes_show_a_gateway_that_stutters_or_is_gone() {
     let count = |name: &str| {
         router.metrics().lines().find_map(|line| line.strip_prefix(name)?.trim().parse::<f64>().ok())
     };
-    let in_time = r#"throng_probes_total{node="11",outcome="in_time"}"#;
-    let first = rig::wait("a probe is answered", || count(in_time).filter(|probes| *probes > 0.0));
+    let probes = |outcome| count(&format!(r#"throng_probes_total{{node="11",outcome="{outcome}"}}"#));
+    let answered = || Some(probes("in_time")? + probes("late")?);
+    let first = rig::wait("a probe is answered", || answered().filter(|probes| *probes > 0.0));
     let events = count("throng_events_total ");
-    rig::wait("more are answered", || count(in_time).filter(|probes| *probes > first + 1.0));
+    rig::wait("more are answered", || answered().filter(|probes| *probes > first + 1.0));
     assert_eq!(count("throng_events_total "), events, "probes store nothing");
 
     let is_done = AtomicBool::new(false);
