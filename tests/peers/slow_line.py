@@ -14,7 +14,7 @@ class SlowLine:
 
     One in `lost` sends never reaches the server, and one in `lost` ACKs never reaches the client. In both cases, the
     client gets UNAVAILABLE, which leaves the outcome open. A connection breaks after `breaks_after` sends, or up to
-    1.5 times as many.
+    1.5 times as many. The first `burst` sends are held back, and arrive together.
     """
 
     def __init__(self, server, delay, lost, breaks_after, randomness):
@@ -23,6 +23,8 @@ class SlowLine:
         self.lost = lost
         self.breaks_after = breaks_after
         self.randomness = randomness
+        self.burst = 0
+        self.held = []
 
     def __getattr__(self, name):
         return getattr(self.server, name)
@@ -66,7 +68,11 @@ class SlowLine:
     def _sent(self, payload, up, down):
         """Handles a frame from the client. Returns false if the connection breaks."""
         frame = wire.decode(payload)
-        if frame.name == "PUBLISH" and self.randomness.randrange(self.lost) == 0:
+        if frame.name == "PUBLISH" and len(self.held) < self.burst:
+            self.held.append(wire.put_varint(len(payload)) + payload)
+            if len(self.held) == self.burst:
+                self._queue(up, b"".join(self.held))
+        elif frame.name == "PUBLISH" and self.randomness.randrange(self.lost) == 0:
             self._queue(down, _unavailable(frame))
         else:
             self._queue(up, wire.put_varint(len(payload)) + payload)

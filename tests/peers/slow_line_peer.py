@@ -30,6 +30,8 @@ class SlowLineCase(scenarios.Case):
         line = await SlowLine.open(self.server, ARGS.delay_ms / 1000, ARGS.lost, ARGS.breaks_after, randomness)
         alice = Client(line, WsTransport, fresh_user("alice"))
         near = await self.open(Client(self.server, WsTransport, alice.name, device=2))
+        # A server that is faster than this client would otherwise never answer BUSY.
+        line.burst = near.welcome.requests_max + 20
         channels = [wire.drawn_channel() for _ in range(ARGS.channels)]
         for channel in channels:
             await near.request("CREATE", channel=channel, class_=wire.GROUP, members=[])
