@@ -99,8 +99,6 @@ pub enum Order {
     Write,
     /// Store the object of a pack that follows.
     Blob,
-    /// Answer with a batch that has this row, or is empty.
-    Get { table: u8, key: Vec<u8> },
     /// Answer with a batch that has the first rows of this range.
     Scan { table: u8, from: Vec<u8>, to: Vec<u8>, limit: usize },
     /// Make the rows, the log and the keys durable.

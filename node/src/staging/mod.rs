@@ -2,7 +2,7 @@
 //! waits for them or in the command itself.
 //!
 //! ```text
-//!   empty ─ Begin ─► open ─ Write, Blob, Get, Scan … Prepare ─► prepared ─ Commit (first node), Start ─► data directory
+//!   empty ─ Begin ─► open ─ Write, Blob, Scan … Prepare ─► prepared ─ Commit (first node), Start ─► data directory
 //! ```
 //!
 //! Only the state `prepared` outlasts the process. Begin discards it.
@@ -102,11 +102,6 @@ impl Staging {
             Order::Begin(plan) => self.begin(plan, read_all(payload)?)?,
             Order::Write => self.state(epoch)?.write_batch(&batch::decode(read_all(payload)?.into())?)?,
             Order::Blob => self.store_blob(epoch, payload).context("cannot store a file")?,
-            Order::Get { table, key } => {
-                let table = batch::table(table)?;
-                let value = self.state(epoch)?.get(table, &key)?;
-                rows.extend(value.map(|value| Change::Put(table, key.into(), value)));
-            }
             Order::Scan { table, from, to, limit } => {
                 let table = batch::table(table)?;
                 let found = self.state(epoch)?.scan(table, &from, &to, limit)?;

@@ -75,9 +75,7 @@ fn a_restore_of_a_cluster_continues_after_any_step_and_never_mixes_backups() {
         assert_refused(&layout.restore(all, &right), 1, &["node 2", "is not the key in the backup"]);
         fs::remove_file(key).expect("removed");
 
-        for (node, order) in
-            [(1, "begin"), (2, "write"), (0, "blob"), (0, "get"), (0, "scan"), (2, "prepare")]
-        {
+        for (node, order) in [(1, "begin"), (2, "write"), (0, "blob"), (0, "scan"), (2, "prepare")] {
             interrupt(node, order);
         }
         let stale = r#"{"epoch": 1, "order": "start"}"#;

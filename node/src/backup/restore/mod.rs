@@ -7,11 +7,13 @@
 //!
 //! A command that is interrupted on the first line begins again with a new epoch. One on the second line continues.
 
+mod cache;
 mod cluster;
 mod node;
 mod plan;
 mod report;
 
+use std::cell::RefCell;
 use std::collections::BTreeSet;
 use std::fs::{self, File};
 use std::io::{self, BufReader, Read, Seek};
@@ -26,6 +28,7 @@ use throng_storage_core::state::WriteBatch;
 use throng_wire::ShardId;
 use throng_wire::frame::Blob;
 
+use self::cache::Cache;
 use self::cluster::Cluster;
 use self::node::Node;
 use super::count_accounts;
@@ -36,6 +39,7 @@ use crate::archive::source::Source;
 use crate::cli::{RestoreArgs, TokenKeyArgs};
 use crate::error::Failure;
 use crate::operate::settle::{Unsettled, await_settled};
+use crate::settings::memory::{self, MemoryLimit};
 use crate::staging::{UNFINISHED, first_row, prepared};
 
 const PROGRESS_EVERY: Duration = Duration::from_secs(10);
@@ -139,7 +143,10 @@ fn restore(
         for node in nodes {
             node.order(plan.epoch, Order::Begin(plan.clone()), keys)?;
         }
-        fill(Cluster { plan: &plan, nodes }, source, &metadata)?;
+        // A node may be restored next to the command.
+        let room = memory::available(MemoryLimit::find(None, false).ok().flatten().as_ref()) / 4;
+        let cache = RefCell::new(Cache::new(plan.shards, room as usize));
+        fill(Cluster { plan: &plan, nodes, cache: &cache }, source, &metadata)?;
         plan
     };
     // A first node that serves has taken this step.
