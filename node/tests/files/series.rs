@@ -278,3 +278,14 @@ fn a_damaged_file_does_not_keep_the_messages_from_being_restored() {
     let said = rig::throng(&["restore", path(&backup), "--without-files", "--data-dir", path(new.path())]);
     assert_eq!(said.code, Some(0), "{}", said.stderr);
 }
+
+#[test]
+fn a_second_restore_to_the_same_directory_is_refused() {
+    let chat = Chat::with_shards("1");
+    let backup = chat.back_up(&["--keep=1d"], "full");
+    let new = tempfile::tempdir().expect("a directory");
+    let first = File::open(new.path()).expect("there");
+    first.lock().expect("locked");
+    let said = rig::throng(&["restore", path(&backup), "--data-dir", path(new.path())]);
+    assert_refused(&said, 1, &["another restore is writing"]);
+}

@@ -1,7 +1,7 @@
 //! A node that is being restored: a process that waits for that, or a data directory on this machine.
 
-use std::fs;
-use std::io::{self, ErrorKind, Read};
+use std::fs::{self, File, TryLockError};
+use std::io::{self, Read};
 use std::net::Ipv4Addr;
 use std::sync::{Mutex, MutexGuard, PoisonError};
 use std::time::Duration;
@@ -10,6 +10,7 @@ use throng_database::Database;
 use throng_media::Location;
 use throng_ops::client::{self, Connection, OPERATE_TIMEOUT};
 use throng_ops::restore::{Choices, Order, Request, Waiting};
+use throng_runtime::create_private_dir;
 use throng_storage_core::state::{Change, Rows, WriteBatch};
 use throng_wire::NodeId;
 
@@ -28,6 +29,8 @@ const STEP_TIME_MAX: Duration = Duration::from_secs(6 * 3_600);
 pub(super) struct Node {
     pub(super) waiting: Waiting,
     link: Link,
+    /// Keeps a second command out of a data directory on this machine.
+    _lock: Option<File>,
 }
 
 enum Link {
@@ -47,6 +50,7 @@ pub(super) fn find(args: &RestoreArgs, choices: &Choices) -> Result<Vec<Node>, F
             answer => nodes.push(Node {
                 waiting: client::parse(ops, &answer?, "that it waits for a restore")?,
                 link: Link::Remote(Operator::find(&token, ops)?.connect(ops, STEP_TIME_MAX)?),
+                _lock: None,
             }),
         }
     }
@@ -101,15 +105,24 @@ impl Node {
             files: args.files.clone().or_else(|| Some(Location::Folder(file.with_file_name(MEDIA_FOLDER)))),
             database: args.accounts.as_deref().map_or(Ok(Database::File(file)), postgres)?,
         };
+        let cluster = args.cluster_id.as_deref().map(cluster_id).transpose()?;
+        let failed = |error| Failure::runtime(data_dir.display(), error);
+        let folder = create_private_dir(data_dir).and_then(|()| File::open(data_dir)).map_err(failed)?;
+        // Some network file systems cannot lock a directory.
+        if let Err(TryLockError::WouldBlock) = folder.try_lock() {
+            return Err(Failure::runtime(
+                data_dir.display(),
+                "another restore is writing there; wait until it has ended",
+            ));
+        }
         let waiting = Waiting {
             node: args.node_id,
-            cluster: args.cluster_id.as_deref().map(cluster_id).transpose()?,
+            cluster,
             nodes: vec![args.node_id],
             peer: (Ipv4Addr::UNSPECIFIED, 0).into(),
             zone: String::new(),
             prepared: prepared(data_dir),
         };
-        let failed = |error| Failure::runtime(data_dir.display(), error);
         let staging = Staging::new(destination).map_err(failed)?;
         if waiting.prepared.as_ref().is_some_and(|plan| plan.choices != *choices) {
             return Err(Failure::Runtime(format!(
@@ -120,18 +133,15 @@ impl Node {
         if waiting.prepared.is_none() {
             let is_other =
                 |entry: fs::DirEntry| entry.file_name() != UNFINISHED && entry.file_name() != "lost+found";
-            match fs::read_dir(data_dir).map(|entries| entries.flatten().any(is_other)) {
-                Ok(true) => {
-                    let dir = data_dir.display();
-                    return Err(Failure::Runtime(format!(
-                        "{dir} is not empty; restore creates a new data directory"
-                    )));
-                }
-                Err(error) if error.kind() != ErrorKind::NotFound => return Err(failed(error)),
-                Ok(false) | Err(_) => staging.discard().map_err(failed)?,
+            if fs::read_dir(data_dir).map_err(failed)?.flatten().any(is_other) {
+                let dir = data_dir.display();
+                return Err(Failure::Runtime(format!(
+                    "{dir} is not empty; restore creates a new data directory"
+                )));
             }
+            staging.discard().map_err(failed)?;
         }
-        Ok(Self { waiting, link: Link::Local(Box::new(Mutex::new(staging))) })
+        Ok(Self { waiting, link: Link::Local(Box::new(Mutex::new(staging))), _lock: Some(folder) })
     }
 
     /// Sends an order of the restore with this epoch, and returns the rows of the answer.
