@@ -4,8 +4,9 @@ use std::collections::BTreeSet;
 use std::fs::File;
 use std::rc::Rc;
 
+use throng_base::CLOCK_TOLERANCE_MS;
 use throng_media::Location;
-use throng_runtime::outln;
+use throng_runtime::{outln, unix_millis};
 use throng_wire::frame::Blob;
 
 use super::blobs;
@@ -53,6 +54,11 @@ impl Source {
             return Err(Failure::Runtime(format!(
                 "{location} has backups of several clusters or restores, such as {other} and {newest}; name the folder of \
                  one, which `throng backup list` helps to choose"
+            )));
+        }
+        if !newest.is_before(unix_millis() + CLOCK_TOLERANCE_MS as u64) {
+            return Err(Failure::Runtime(format!(
+                "{newest} is from the future, so it may not be the newest backup in {location}; correct the clock, or name a folder"
             )));
         }
         let newest = location.join(&newest.to_string());

@@ -87,7 +87,7 @@ fn connect(args: &BackupArgs) -> Result<(Nodes, Operator), Failure> {
 enum Error {
     /// The backups before it cannot be used, but a full one may succeed.
     Base(Failure),
-    /// It was made and is kept, but lacks files.
+    /// It was made and is kept, but it lacks files, or its series needs the operator.
     Incomplete(Failure),
     Other(Failure),
 }

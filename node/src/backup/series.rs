@@ -103,14 +103,8 @@ impl<'a> Series<'a> {
         let history = nodes.history();
         let now = nodes.clock.trusted_ms;
         self.began = nodes.clock;
+        let future = self.names.split_off(self.names.partition_point(|name| name.is_before(now)));
         let all = self.names.len();
-        if let Some(newest) = self.names.last().filter(|newest| !newest.is_before(now)) {
-            return Err(Failure::runtime(
-                self.location(newest),
-                "it is from the future; correct the clock, or delete it",
-            )
-            .into());
-        }
         // A node that has lost its disk may begin a new, empty cluster. Its backups must not displace the others.
         self.names.retain(|name| name.history == history);
         let has_full = self
@@ -130,7 +124,12 @@ impl<'a> Series<'a> {
                 all - self.names.len()
             );
         }
-        Ok(self)
+        // A restore would take it for the newest one.
+        let reason = "it is from the future, so no old backups are deleted; correct the clock, or delete it";
+        match future.last() {
+            Some(name) => Err(Error::Incomplete(Failure::runtime(self.location(name), reason))),
+            None => Ok(self),
+        }
     }
 
     /// Deletes old backups, and reports the success.
