@@ -68,8 +68,7 @@ impl Source {
 
     /// Opens exactly this backup.
     pub(crate) fn at(location: &Location) -> Result<Self, Failure> {
-        let mut chain =
-            vec![Stored::open(location.clone(), Repository::new(location)?.into(), String::new())?];
+        let mut chain = vec![Stored::at(location)?];
         if chain[0].manifest.base.is_none() {
             return Ok(Self { chain });
         }
@@ -92,7 +91,16 @@ impl Source {
 
     /// Reads one manifest, without those that it needs.
     pub(crate) fn manifest_at(location: &Location) -> Result<Manifest, Failure> {
-        Ok(Stored::open(location.clone(), Repository::new(location)?.into(), String::new())?.manifest)
+        Ok(Stored::at(location)?.manifest)
+    }
+
+    /// Like [`Source::manifest_at`]. In a directory, where that is cheap, it also compares the sizes of the files.
+    pub(crate) fn glance(location: &Location) -> Result<Manifest, Failure> {
+        let stored = Stored::at(location)?;
+        if let Location::Folder(_) = location {
+            stored.check_sizes(true)?;
+        }
+        Ok(stored.manifest)
     }
 
     /// Checks that the backup lacks no more files than the operator accepts now, or has accepted when it was made.
@@ -130,15 +138,7 @@ impl Source {
 
     /// Checks that the files are there, without reading them.
     pub(crate) fn check_sizes(&self, needs_blobs: bool) -> Result<(), Failure> {
-        for stored in &self.chain {
-            for (name, checksum) in stored.manifest.files(needs_blobs) {
-                let size = stored.repository.size(&stored.path(&name, checksum));
-                if size.map_err(|error| stored.failure(&name, error))? != checksum.bytes {
-                    return Err(stored.failure(&name, "it is damaged: its size does not match"));
-                }
-            }
-        }
-        Ok(())
+        self.chain.iter().try_for_each(|stored| stored.check_sizes(needs_blobs))
     }
 
     /// Opens a file of the newest backup, after [`Source::check`].
@@ -197,6 +197,10 @@ impl Source {
 }
 
 impl Stored {
+    fn at(location: &Location) -> Result<Self, Failure> {
+        Self::open(location.clone(), Repository::new(location)?.into(), String::new())
+    }
+
     fn open(location: Location, repository: Rc<Repository>, prefix: String) -> Result<Self, Failure> {
         let missing =
             |error| Failure::runtime(format!("{location} is not a complete backup: {MANIFEST}"), error);
@@ -211,6 +215,16 @@ impl Stored {
             Repository::Folder(_) => self.fetch(name, checksum),
             Repository::Bucket(_) => self.checked(name, checksum),
         }
+    }
+
+    fn check_sizes(&self, needs_blobs: bool) -> Result<(), Failure> {
+        for (name, checksum) in self.manifest.files(needs_blobs) {
+            let size = self.repository.size(&self.path(&name, checksum));
+            if size.map_err(|error| self.failure(&name, error))? != checksum.bytes {
+                return Err(self.failure(&name, "it is damaged: its size does not match"));
+            }
+        }
+        Ok(())
     }
 
     fn checked(&self, name: &str, checksum: &Checksum) -> Result<File, Failure> {
@@ -234,6 +248,8 @@ impl Stored {
     fn failure(&self, name: &str, why: impl std::fmt::Display) -> Failure {
         let advice =
             if name.ends_with(".blobs") { "; a restore with --without-files does not need it" } else { "" };
+        let is_from_node = self.manifest.files(true).any(|(other, file)| other == name && file.is_from_node);
+        let name = stored_name(name, is_from_node);
         Failure::Runtime(format!("{}/{name}: {why}{advice}", self.location))
     }
 }

@@ -1,12 +1,13 @@
 //! `throng backup list` and `throng backup check`.
 
+use std::collections::BTreeSet;
 use std::path::Path;
 
 use throng_media::Location;
 use throng_runtime::outln;
 
 use super::restore;
-use crate::archive::manifest::{MANIFEST, part_name};
+use crate::archive::manifest::{MANIFEST, Manifest, part_name};
 use crate::archive::repository::Repository;
 use crate::archive::source::Source;
 use crate::archive::{blobs, rows};
@@ -25,12 +26,20 @@ pub(super) fn list(from: &Location) -> Result<(), Failure> {
     if backups.is_empty() {
         return Err(Failure::Runtime(format!("{from} has no backups")));
     }
+    let mut usable = BTreeSet::new();
     for location in backups {
-        match Source::manifest_at(&location) {
-            Ok(manifest) => outln!("{location}\n    {} bytes, {manifest}", manifest.bytes()),
+        match Source::glance(&location) {
+            Ok(Manifest { base: Some(base), .. }) if !names.is_empty() && !usable.contains(&base.sha256) => {
+                outln!("{location}\n    UNUSABLE: it needs {}, which is missing or unusable", base.folder);
+            }
+            Ok(manifest) => {
+                outln!("{location}\n    {} bytes, {manifest}", manifest.bytes());
+                usable.insert(manifest.checksum());
+            }
             Err(reason) => outln!("{location}\n    UNUSABLE: {reason}"),
         }
     }
+    outln!("the contents were not read: `throng backup check` does that");
     Ok(())
 }
 

@@ -246,7 +246,10 @@ fn a_damaged_backup_does_not_displace_an_intact_one() {
         std::thread::sleep(Duration::from_millis(1_100));
         made
     });
+    chat.back_up(&["--keep=1d"], "incremental");
     fs::remove_file(damaged.join("shard-00000.rows")).expect("removed");
+    let list = rig::throng(&["backup", "list", path(&chat.series())]).stdout;
+    assert_eq!(list.matches("UNUSABLE").count(), 2, "the incremental one needs it: {list}");
     chat.back_up(&["--keep=1s"], "full");
     assert!(intact.exists());
 }
