@@ -8,6 +8,7 @@ use std::path::Path;
 
 use anyhow::anyhow;
 use throng_media::Location;
+use throng_storage::Space;
 
 use super::manifest::{Checksum, MANIFEST, Manifest, stored_name};
 use super::repository::Repository;
@@ -121,7 +122,9 @@ impl Target {
         loop {
             match source.read(&mut buffer) {
                 Ok(0) => break,
-                Ok(read) => file.write_all(&buffer[..read]).map_err(failed)?,
+                Ok(read) => {
+                    self.check_space().and_then(|()| file.write_all(&buffer[..read])).map_err(failed)?
+                }
                 Err(error) => return Err(CopyError::Source(error.into())),
             }
         }
@@ -165,6 +168,18 @@ impl Target {
         write().map_err(|error| self.cannot_write(MANIFEST, error))?;
         self.names.clear();
         Ok(())
+    }
+
+    /// A node may use the same disk, and refuses messages when only its reserve is left.
+    fn check_space(&self) -> io::Result<()> {
+        let Repository::Folder(dir) = &self.repository else { return Ok(()) };
+        // Some network file systems report no size.
+        match Space::of(dir).ok().filter(|space| space.total > 0 && space.is_low(true)) {
+            Some(space) => {
+                Err(io::Error::other(format!("only {} MB of its disk are free", space.free / 1_000_000)))
+            }
+            None => Ok(()),
+        }
     }
 
     fn cannot_write(&self, name: &str, error: io::Error) -> Failure {
