@@ -12,6 +12,9 @@ use crate::error::Failure;
 /// The name of the folder next to the file of accounts.
 pub(crate) const MEDIA_FOLDER: &str = "media";
 
+/// The file in the data directory that records that the store is in use.
+pub(crate) const MEDIA_RECORD: &str = "HAS_FILES";
+
 /// The section as written.
 #[derive(Debug, Default, Deserialize)]
 #[serde(deny_unknown_fields, default)]
@@ -83,5 +86,5 @@ pub(crate) fn store_options(
 ) -> throng_media::Options {
     // This name still works after an upgrade has replaced the file.
     let photo_command = ("/proc/self/exe".into(), "convert-photo");
-    throng_media::Options { location, public_endpoint, photo_command, photos_at_once, history }
+    throng_media::Options { location, public_endpoint, photo_command, photos_at_once, history, record: None }
 }

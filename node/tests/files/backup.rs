@@ -101,3 +101,17 @@ fn a_drill_reads_the_live_store_and_changes_nothing_until_it_is_handed_over() {
     live.node.await_headline("only reads it");
     assert_eq!(live.upload("", b"late").status, 503);
 }
+
+#[test]
+fn a_node_that_starts_without_its_store_does_not_begin_a_new_one() {
+    let chat = Chat::with_shards("1");
+    chat.upload("", b"the contract").json(201);
+    chat.node.kill();
+    let dir = chat.dir.path();
+    fs::rename(dir.join("media"), dir.join("unmounted")).expect("moved");
+    let chat = Chat { node: start(dir, "node", &[]), ..chat };
+    chat.node.await_headline("the store has become empty");
+    assert_eq!(chat.upload("", b"would be lost").status, 503);
+    assert_eq!(chat.operate(&["adopt-files"]).code, Some(0));
+    chat.upload("", b"the first of a new store").json(201);
+}

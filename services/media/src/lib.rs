@@ -58,6 +58,8 @@ pub struct Options {
     pub photos_at_once: usize,
     /// The cluster of this process.
     pub history: History,
+    /// A file outside the store that records its first use, so that a lost mount is not taken for a new store.
+    pub record: Option<PathBuf>,
 }
 
 /// The blobs of a cluster.
@@ -76,10 +78,16 @@ impl Media {
     /// # Errors
     /// [`Error::Store`] if the location or the environment cannot be used.
     pub fn new(
-        Options { location, public_endpoint, photo_command, photos_at_once, history }: Options,
+        Options { location, public_endpoint, photo_command, photos_at_once, history, record }: Options,
     ) -> Result<Self, Error> {
         let store = Store::new(&location, public_endpoint.as_deref(), bucket::retries_for_users())?;
         let [quick_photos, slow_photos] = [photos_at_once; 2].map(Semaphore::new);
-        Ok(Self { store, ownership: Ownership::new(history), photo_command, quick_photos, slow_photos })
+        Ok(Self {
+            store,
+            ownership: Ownership::new(history, record),
+            photo_command,
+            quick_photos,
+            slow_photos,
+        })
     }
 }

@@ -6,6 +6,8 @@
 //! | the mark of a restore that has not finished | only reads | takes it |
 //! | another owner, or files without one | only reads | is refused |
 
+use std::fs;
+use std::path::PathBuf;
 use std::sync::{Mutex, MutexGuard, PoisonError};
 
 use object_store::ObjectStoreExt;
@@ -27,6 +29,7 @@ const OWNER_CHARS_MAX: usize = 120;
 #[derive(Debug)]
 pub(crate) struct Ownership {
     history: History,
+    record: Option<PathBuf>,
     seen: Mutex<Seen>,
 }
 
@@ -41,8 +44,20 @@ struct Seen {
 }
 
 impl Ownership {
-    pub(crate) fn new(history: History) -> Self {
-        Self { history, seen: Mutex::default() }
+    pub(crate) fn new(history: History, record: Option<PathBuf>) -> Self {
+        let was_own =
+            record.as_ref().and_then(|file| fs::read_to_string(file).ok()) == Some(history.to_string());
+        Self { history, record, seen: Mutex::new(Seen { was_own, ..Seen::default() }) }
+    }
+
+    /// Remembers for good that the store has named this cluster.
+    fn remember(&self) {
+        let was_own = std::mem::replace(&mut self.seen().was_own, true);
+        if let Some(file) = self.record.as_ref().filter(|_| !was_own)
+            && let Err(error) = fs::write(file, self.history.to_string())
+        {
+            tracing::warn!(%error, file = %file.display(), "cannot record that the store of files is in use");
+        }
     }
 
     fn seen(&self) -> MutexGuard<'_, Seen> {
@@ -154,7 +169,7 @@ impl Media {
         let mut owner = self.owner().await?;
         if owner.is_none() {
             if !self.has_blobs().await? {
-                let vanished = "the store has become empty; mount it again, or begin a new one with `throng adopt-files`";
+                let vanished = "the store has become empty; mount it, correct media.store, or begin a new one with `throng adopt-files`";
                 self.ownership.seen().own_at = None;
                 return if was_own { Err(Error::Store(vanished.into())) } else { Ok(false) };
             }
@@ -166,7 +181,9 @@ impl Media {
         }
         let owner = owner.unwrap_or_else(|| "an unknown cluster".to_owned());
         let is_own = owner == self.own_name();
-        self.ownership.seen().was_own |= is_own;
+        if is_own {
+            self.ownership.remember();
+        }
         self.ownership.seen().own_at = is_own.then_some(asked);
         if is_own { Ok(true) } else { Err(Error::Foreign(owner)) }
     }

@@ -148,6 +148,7 @@ mod tests {
             photo_command,
             photos_at_once: 1,
             history,
+            record: None,
         });
         let media = media.expect("a folder");
         let blob = Blob { tenant: Tenant(0), channel: ChannelId([1; 16]), id: BlobId([2; 16]) };

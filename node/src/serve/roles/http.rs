@@ -28,7 +28,7 @@ use crate::serve::start::facts::ClusterFacts;
 use crate::serve::start::join::JOIN_FILE;
 use crate::settings::accounts::DATABASE_FILE;
 use crate::settings::config::Config;
-use crate::settings::media::{MEDIA_FOLDER, MediaSettings, store_options};
+use crate::settings::media::{MEDIA_FOLDER, MEDIA_RECORD, MediaSettings, store_options};
 use crate::settings::memory;
 
 /// The answer of a node that has no database for accounts.
@@ -185,7 +185,9 @@ pub(crate) fn media_location(config: &Config) -> Option<Location> {
 pub(crate) fn media(config: &Config, history: History) -> Option<MediaOptions> {
     let MediaSettings { public_endpoint, file_bytes_max, user_kb_max, tenant_kb_max, .. } =
         config.media.clone();
-    let store = store_options(media_location(config)?, public_endpoint, config.loops.div_ceil(2), history);
+    let mut store =
+        store_options(media_location(config)?, public_endpoint, config.loops.div_ceil(2), history);
+    store.record = Some(config.data_dir.join(MEDIA_RECORD));
     Some(MediaOptions { store, file_bytes_max, user_kb_max, tenant_kb_max })
 }
 

@@ -30,6 +30,7 @@ use crate::serve::start::facts::ClusterFacts;
 use crate::serve::start::join::{self, Enrolled, JOIN_FILE, join_id};
 use crate::serve::start::links;
 use crate::settings::config::Config;
+use crate::settings::media::MEDIA_RECORD;
 use crate::stored_clock::CLOCK_FILES;
 
 /// The size of the log's segments in tests, whose nodes would otherwise write 128 MiB of zeros at each first start. A
@@ -346,7 +347,8 @@ fn open_options(
         options.founders = config.peers.keys().copied().collect();
     }
     options.foreign.extend(
-        [JOIN_FILE, search::FOLDER, throng_acme::FOLDER, throng_database::Claim::FILE].map(String::from),
+        [JOIN_FILE, MEDIA_RECORD, search::FOLDER, throng_acme::FOLDER, throng_database::Claim::FILE]
+            .map(String::from),
     );
     options.foreign.extend(CLOCK_FILES.map(String::from));
     options.foreign.extend(throng_observability::audit::file_names()); // a gateway may have used the directory before

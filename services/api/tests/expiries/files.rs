@@ -22,6 +22,7 @@ fn with_files(folder: &Path) -> Rig {
         photo_command: (PathBuf::new(), ""),
         photos_at_once: 1,
         history: crate::rig::HISTORY,
+        record: None,
     };
     let media = MediaOptions { store, file_bytes_max: 1_000, user_kb_max: None, tenant_kb_max: None };
     let rig = Rig::start_with(|options| options.media = Some(media));
