@@ -1,6 +1,7 @@
 //! Files in backups.
 
 use std::fs;
+use std::time::UNIX_EPOCH;
 
 use serde_json::json;
 
@@ -95,6 +96,12 @@ fn a_drill_reads_the_live_store_and_changes_nothing_until_it_is_handed_over() {
     assert_eq!(rig::contents(&store), before);
     drill.node.await_headline("throng adopt-files");
 
+    let probing =
+        start(live.dir.path(), "gateway", &["--role=api", "--probes=true", "--join", &live.node.peer()]);
+    rig::wait("a probe", || store.join("HEARTBEAT").exists().then_some(()));
+    assert_refused(&drill.operate(&["adopt-files"]), 1, &["still uses the store"]);
+    assert_eq!(probing.terminate(), Some(0));
+    fs::File::open(store.join("HEARTBEAT")).and_then(|file| file.set_modified(UNIX_EPOCH)).expect("aged");
     assert_eq!(drill.operate(&["adopt-files"]).code, Some(0));
     let new = drill.upload("", b"new").json(201);
     drill.await_blobs(&[&new]);

@@ -74,6 +74,9 @@ pub const OWNER_CHECK_EVERY: Duration = Duration::from_secs(5);
 /// How long uploads rely on the answer. Deletions always ask again.
 pub const OWNER_CHECK_LIFE: Duration = Duration::from_secs(15);
 
+/// How long the owner counts as running after one of its probes.
+pub const HEARTBEAT_LIFE: Duration = Duration::from_secs(60);
+
 /// Checks in a row that may fail before the store counts as down.
 pub const OWNER_CHECK_FAILURES_MAX: u64 = 2;
 

@@ -15,7 +15,7 @@ use object_store::path::Path;
 use throng_wire::History;
 use tokio::time::{Instant, sleep_until, timeout_at};
 
-use crate::limits::{OWNER_CHECK_EVERY, OWNER_CHECK_FAILURES_MAX, OWNER_CHECK_LIFE};
+use crate::limits::{HEARTBEAT_LIFE, OWNER_CHECK_EVERY, OWNER_CHECK_FAILURES_MAX, OWNER_CHECK_LIFE};
 use crate::store::timed;
 use crate::{Error, Media};
 
@@ -90,8 +90,11 @@ impl Media {
     /// A store that is full, or whose credentials only read, still answers for its owner. On request, the
     /// probe therefore writes too, until that succeeds.
     async fn probe(&self) -> Result<(), Error> {
-        self.is_own().await?;
+        let is_own = self.is_own().await?;
         if self.ownership.seen().is_write_due {
+            if is_own {
+                self.store.objects.put(&self.heartbeat_path(), self.own_name().into()).await?;
+            }
             let probe = self.store.root.clone().join("PROBE");
             self.store.objects.put(&probe, "probe".into()).await?;
             match self.store.objects.delete(&probe).await {
@@ -113,6 +116,24 @@ impl Media {
     /// Returns why no files can be stored, according to [`Media::watch`].
     pub fn outage(&self) -> Option<String> {
         self.ownership.seen().outage.clone()
+    }
+
+    /// Returns another cluster whose probes have just written to the store as its owner.
+    ///
+    /// # Errors
+    /// A failure of the store.
+    pub async fn running_owner(&self) -> Result<Option<String>, Error> {
+        let written = match self.store.objects.head(&self.heartbeat_path()).await {
+            Err(object_store::Error::NotFound { .. }) => return Ok(None),
+            found => found?.last_modified,
+        };
+        // The clock of the store may differ from ours.
+        let clock = self.store.root.clone().join("CLOCK");
+        self.store.objects.put(&clock, "".into()).await?;
+        let age =
+            (self.store.objects.head(&clock).await?.last_modified - written).to_std().unwrap_or_default();
+        self.store.objects.delete(&clock).await?;
+        Ok(self.owner().await?.filter(|owner| *owner != self.own_name() && age < HEARTBEAT_LIFE))
     }
 
     /// Makes this cluster the owner, and returns the previous one.
@@ -203,6 +224,10 @@ impl Media {
 
     fn own_name(&self) -> String {
         self.ownership.history.to_string()
+    }
+
+    fn heartbeat_path(&self) -> Path {
+        self.store.root.clone().join("HEARTBEAT")
     }
 
     fn owner_path(&self) -> Path {

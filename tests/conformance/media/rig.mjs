@@ -86,7 +86,7 @@ export class S3 {
   }
 
   async keys(prefix) {
-    return elements(await this.ask("GET", `?list-type=2&prefix=${prefix}/`), "Key").filter((key) => !key.endsWith("/OWNER"));
+    return elements(await this.ask("GET", `?list-type=2&prefix=${prefix}/`), "Key").filter((key) => !/\/(OWNER|HEARTBEAT)$/.test(key));
   }
 
   async checkEmpty(prefix) {

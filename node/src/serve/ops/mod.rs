@@ -178,7 +178,13 @@ async fn adopt_files(State(admin): State<Arc<Admin>>) -> (StatusCode, String) {
     let adopted = async {
         let store = admin.backup.store.clone().context("this node has no media.store")?;
         let text = format!("{} belongs to {}", store.location, store.history);
-        let previous = throng_media::Media::new(store)?.adopt().await?;
+        let media = throng_media::Media::new(store)?;
+        if let Some(owner) = media.running_owner().await? {
+            anyhow::bail!(
+                "{owner} still uses the store, and would lose files; stop it for good, and try again a minute later"
+            );
+        }
+        let previous = media.adopt().await?;
         Ok(format!("{text}; its previous owner was {}\n", previous.as_deref().unwrap_or("not recorded")))
     };
     answer(adopted.await)
