@@ -3,6 +3,8 @@
 use throng_ops::health::{Component, Health};
 use throng_runtime::latency::Stage;
 use throng_runtime::latency::services::{self, Outcomes};
+use throng_runtime::tls::CertificateLife;
+use throng_runtime::unix_millis;
 use throng_storage::Pressure;
 
 use crate::sources::Sources;
@@ -16,6 +18,7 @@ impl Sources {
         let mut health = self.program.health();
         health.extend(self.merges().map(|merges| (Component::Merges, stall(merges))));
         health.extend(self.push.as_ref().map(|push| (Component::Push, push.outage())));
+        health.extend(self.peer_tls.as_ref().map(|tls| (Component::Certificate, expiry(tls.life()))));
         if let Some(index) = self.program.search() {
             let lag = || format!("its index is {} s behind the messages", index.lag_ms / 1_000);
             let failure = health.entry(Component::Search).or_default();
@@ -40,6 +43,16 @@ impl Sources {
     pub(crate) fn merges(&self) -> Option<Pressure> {
         self.gauges.storage.as_ref()?.1.pressure().ok()
     }
+}
+
+fn expiry(life: CertificateLife) -> Option<String> {
+    let now = unix_millis() / 1_000;
+    life.is_ending(now).then(|| match life.left(now).div_ceil(3_600) {
+        0 => {
+            "its certificate has expired, so new links fail; issue one with `throng cluster certs`".to_owned()
+        }
+        hours => format!("its certificate expires within {hours} h; run `throng cluster renew`"),
+    })
 }
 
 fn stall(merges: Pressure) -> Option<String> {

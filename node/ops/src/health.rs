@@ -19,6 +19,7 @@ pub enum Component {
     Push,
     Logins,
     Http,
+    Certificate,
     /// One that only a newer program has.
     #[serde(other)]
     Other,
@@ -45,6 +46,7 @@ impl Component {
             Self::Push => ("push", "Push notifications fail or are slow"),
             Self::Logins => ("logins", "Logins fail or are slow"),
             Self::Http => ("http", "HTTP requests fail or are slow"),
+            Self::Certificate => ("certificate", "A peer certificate is not renewed"),
             Self::Other => ("other", "A component fails"),
         }
     }

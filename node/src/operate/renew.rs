@@ -26,6 +26,8 @@ struct Member {
     number: u64,
     name: PeerName,
     ops: Option<SocketAddr>,
+    /// Whether other nodes have taken over all its shards.
+    is_replaced: bool,
 }
 
 /// Renews all certificates that it can.
@@ -44,6 +46,9 @@ pub(crate) fn run(args: &RenewArgs) -> Result<(), Failure> {
     for member in &members {
         match deliver(&keys, member, &issue(member.name)?) {
             Ok(()) => outln!("node {} has a new certificate", member.number),
+            Err(failure) if member.is_replaced => {
+                errln!("node {} is leaving and has no shards, so it is skipped: {failure}", member.number);
+            }
             Err(failure) => {
                 errln!("node {}: {failure}", member.number);
                 failures += 1;
@@ -69,9 +74,22 @@ fn members(keys: &Path, address: &str) -> Result<Vec<Member>, Failure> {
         return Err(Failure::Runtime(format!("{ops} does not know the members of its cluster yet")));
     }
     let cluster = cluster_id(&status.cluster)?;
-    let member = |number, kind, ops| Member { number, name: PeerName { cluster, kind }, ops };
+    let is_replaced = |node| {
+        view.shards_of(node) == 0 && view.nodes.iter().any(|it| it.node == node && it.state == "leaving")
+    };
+    let member = |number, kind, ops| Member {
+        number,
+        name: PeerName { cluster, kind },
+        ops,
+        is_replaced: is_replaced(number),
+    };
     let nodes = view.nodes.iter().filter(|it| it.state != "gone");
     let nodes = nodes.map(|it| member(it.node, PeerKind::Node(NodeId(it.node)), it.ops_address()));
+    for lost in
+        status.gateways.iter().filter(|it| it.is_lost() && view.nodes.iter().all(|node| node.node != it.node))
+    {
+        errln!("gateway {} does not report to the cluster, so it is skipped", lost.node);
+    }
     let running = status.gateways.iter().filter(|it| !it.is_lost() && it.state != "stopping");
     let separate = running.filter(|it| view.nodes.iter().all(|node| node.node != it.node));
     Ok(nodes.chain(separate.map(|it| member(it.node, PeerKind::Gateway, Some(it.ops_address())))).collect())

@@ -89,3 +89,16 @@ fn the_key_of_a_node_is_not_sent_to_another_member_at_its_address() {
     await_an_hour_left(&node);
     assert_refused(&throng(&["cluster", "renew", "--data-dir", "nowhere"]), 2, &["peer-ca.pem"]);
 }
+
+#[test]
+fn the_headline_names_a_certificate_that_ends() {
+    let dir = tempfile::tempdir().expect("a directory");
+    issue(dir.path());
+    let node = start(dir.path(), "node-1", &[], &["--shards=1"]);
+    wait("it knows the members", || http::status(node.ops()).filter(|it| it.gateways.len() == 1));
+    // Certificates are valid from an hour ago, so this one is in the last fifth of its life.
+    assert_eq!(node.operate(&["cluster", "renew", "--valid=10m"]).code, Some(0));
+    node.await_headline("its certificate expires within 1 h");
+    assert_eq!(node.operate(&["cluster", "renew"]).code, Some(0));
+    node.await_healthy("certificate");
+}
