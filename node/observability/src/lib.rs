@@ -46,7 +46,7 @@ pub use self::sources::{DrainState, Program, Sources};
 pub fn start(sources: &Arc<Sources>) -> Router {
     Router::new()
         .route("/livez", get(|| async { "alive\n" }))
-        .route("/readyz", get(status::readyz))
+        .route("/readyz", get(status::readyz).options(status::readyz))
         .route("/status", get(status::status))
         .route("/cluster", get(status::cluster))
         .route("/metrics", get(metrics::serve))

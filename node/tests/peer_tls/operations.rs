@@ -52,6 +52,8 @@ fn the_reading_token_changes_nothing_and_gets_no_secret() {
         );
     }
     with("").get("/readyz").expect("health checks need no token");
+    let check = throng_rig::http::Client::new(node.ops()).send("OPTIONS", "/readyz", "", &[], "");
+    assert_eq!(check.expect("an answer").status, 200);
     with(&node.token()).post_text("/settings", "").expect("the operator token is accepted");
 
     let foreign = issue(&dir.path().join("foreign"));

@@ -160,8 +160,8 @@ impl Access {
         if headers.contains_key(header::ORIGIN) && !(is_read && is_same_origin(headers)) {
             return Err(Refusal::Origin);
         }
-        // Load balancers may send the public name as Host.
-        if is_read && is_health_check(path) {
+        // Load balancers may send the public name as Host. HAProxy checks with OPTIONS by default.
+        if (is_read || method == Method::OPTIONS) && is_health_check(path) {
             return Ok(());
         }
         // Browsers always send Host, but omit Origin when a page fetches from its own host.
