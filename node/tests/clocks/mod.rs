@@ -6,6 +6,7 @@ use std::time::Duration;
 
 use serde_json::{Value, json};
 use throng_rig::clock::FakeClock;
+use throng_rig::http::Client;
 use throng_runtime::unix_millis;
 
 use crate::channels::Person;
@@ -98,6 +99,9 @@ fn a_long_downtime_deletes_nothing_until_the_operator_confirms_it() {
     let (mut alice, chat) = write_keepsake(&node);
     let login =
         alice.must("POST", "/v1/login", json!({"name": "alice", "password": "correct horse battery staple"}));
+    let unsent =
+        Client::new(node.websocket()).send("POST", &format!("{chat}/files"), &alice.token, &[], "a draft");
+    let unsent: Value = unsent.and_then(|answer| answer.json()).expect("stored");
     clock.set_error(400 * DAY).expect("set");
     // The second boot must not take the time of the first for a confirmed one.
     for _ in 0..2 {
@@ -113,6 +117,7 @@ fn a_long_downtime_deletes_nothing_until_the_operator_confirms_it() {
     alice.write(&chat, "newest");
     await_retention(&mut alice);
     assert!(has(&mut alice, &chat, "keepsake"));
+    alice.must("POST", &format!("{chat}/messages"), json!({"files": [unsent]}));
     let said = node.operate(&["confirm-clock"]);
     assert_eq!(said.code, Some(0), "{}", said.stderr);
     wait("retention counts the downtime", || (!has(&mut alice, &chat, "keepsake")).then_some(()));

@@ -5,6 +5,8 @@
 //!                                            └─ tag: u8 │ fields
 //! ```
 //!
+//! The highest bit of `ts_ms` says that the time may be far ahead, so nothing may expire by it (decision 0118).
+//!
 //! A replica stops when it reads an unknown version or tag. If it skipped a command that another replica applies, the
 //! two would differ forever.
 
@@ -34,6 +36,8 @@ pub(crate) use version::RETENTION_VERSION;
 /// Bytes before the first command.
 pub const HEADER_LEN: usize = 1 + 8 + 4;
 
+const TIME_IN_DOUBT: u64 = 1 << 63;
+
 /// An entry under construction.
 #[derive(Debug, Default)]
 pub struct EntryBuilder {
@@ -41,6 +45,7 @@ pub struct EntryBuilder {
     count: u32,
     /// The newest version that any of its commands needs.
     version: u8,
+    is_time_in_doubt: bool,
 }
 
 impl EntryBuilder {
@@ -71,7 +76,8 @@ impl EntryBuilder {
             bytes.put_slice(&[0; HEADER_LEN]);
         }
         bytes[0] = self.version.max(FIRST_VERSION);
-        bytes[1..9].copy_from_slice(&ts.0.min(TS_MAX).to_be_bytes());
+        let flag = if self.is_time_in_doubt { TIME_IN_DOUBT } else { 0 };
+        bytes[1..9].copy_from_slice(&(ts.0.min(TS_MAX) | flag).to_be_bytes());
         bytes[9..13].copy_from_slice(&self.count.to_be_bytes());
         bytes.into()
     }
@@ -92,6 +98,11 @@ impl EntryBuilder {
         &mut self.bytes
     }
 
+    /// Keeps anything from expiring by the time of the entry.
+    pub fn doubt_time(&mut self) {
+        self.is_time_in_doubt = true;
+    }
+
     /// Keeps machines of older versions from applying the entry.
     pub(crate) fn require(&mut self, version: u8) {
         self.version = self.version.max(version);
@@ -104,7 +115,8 @@ pub struct EntryReader<'a> {
     payload: &'a [u8],
     at: usize,
     left: u32,
-    ts: ServerTs,
+    /// With [`TIME_IN_DOUBT`].
+    ts: u64,
     version: u8,
 }
 
@@ -116,14 +128,14 @@ impl<'a> EntryReader<'a> {
     /// [`EntryError`] if the version is unknown or the header does not parse.
     pub fn new(payload: &'a [u8]) -> Result<Self, EntryError> {
         if payload.is_empty() {
-            return Ok(Self { payload, at: 0, left: 0, ts: ServerTs(0), version: FIRST_VERSION });
+            return Ok(Self { payload, at: 0, left: 0, ts: 0, version: FIRST_VERSION });
         }
         let version = payload[0];
         if !(FIRST_VERSION..=VERSION).contains(&version) {
             return Err(EntryError::Version(version));
         }
         let mut reader = Reader::at(payload, 1);
-        let ts = ServerTs(reader.u64("ts")?);
+        let ts = reader.u64("ts")?;
         let left = reader.u32("count")?;
         if left as usize > ENTRY_COMMANDS_MAX {
             return Err(EntryError::Corrupt("count"));
@@ -134,7 +146,12 @@ impl<'a> EntryReader<'a> {
 
     /// The proposer's wall clock when the entry was sealed.
     pub fn ts(&self) -> ServerTs {
-        self.ts
+        ServerTs(self.ts & !TIME_IN_DOUBT)
+    }
+
+    /// Whether that time may be far ahead.
+    pub(crate) fn is_time_in_doubt(&self) -> bool {
+        self.ts & TIME_IN_DOUBT != 0
     }
 
     /// The machine version that the entry needs.

@@ -40,6 +40,7 @@ use crate::user::{ThreadNews, User};
 pub(crate) struct Decoded {
     version: u8,
     ts: ServerTs,
+    is_time_in_doubt: bool,
     pub(super) commands: Vec<Command>,
     /// Whether [`Machines::load_ahead`] has found all their objects.
     pub(super) is_loaded: bool,
@@ -56,6 +57,7 @@ impl<S: StateRead> Machines<S> {
         Ok(Decoded {
             version: reader.version(),
             ts: ServerTs(reader.ts().0.min(TS_MAX)),
+            is_time_in_doubt: reader.is_time_in_doubt(),
             commands,
             is_loaded: false,
         })
@@ -80,7 +82,7 @@ impl<S: StateRead> Machines<S> {
         &mut self,
         shard: ShardId,
         at: Applied,
-        Decoded { version, ts, commands, .. }: Decoded,
+        Decoded { version, ts, is_time_in_doubt, commands, .. }: Decoded,
         outcomes: &mut Vec<Outcome>,
         effects: &mut impl Effects,
     ) -> Result<(), Fatal> {
@@ -90,9 +92,10 @@ impl<S: StateRead> Machines<S> {
         self.shards[shard.0 as usize].feed.advance(ts, self.flush.events());
         self.shards[shard.0 as usize].outbox.grown.clear();
         self.claimed.clear();
-        self.expire_blobs(shard, ts)?;
+        let passed = if is_time_in_doubt { ServerTs(0) } else { ts };
+        self.expire_blobs(shard, passed)?;
         for command in commands {
-            outcomes.push(self.command(shard, ts, command, effects)?);
+            outcomes.push(self.command(shard, (ts, passed), command, effects)?);
         }
         let version = self.version_to_write(version);
         self.shards[shard.0 as usize].advance(at, version);
@@ -100,10 +103,11 @@ impl<S: StateRead> Machines<S> {
         Ok(())
     }
 
+    /// `passed` is a time that has certainly passed.
     fn command(
         &mut self,
         shard: ShardId,
-        ts: ServerTs,
+        (ts, passed): (ServerTs, ServerTs),
         command: Command,
         effects: &mut impl Effects,
     ) -> Result<Outcome, Fatal> {
@@ -130,7 +134,7 @@ impl<S: StateRead> Machines<S> {
             Command::LogOut(log_out) => self.log_out(shard, ts, &log_out, effects),
             Command::InboxUpdate(update) => self.inbox_update(shard, ts, &update, effects),
             Command::OutboxClear(clear) => self.outbox_clear(shard, &clear),
-            Command::Retain(retain) => self.retain(shard, ts, &retain),
+            Command::Retain(retain) => self.retain(shard, passed, &retain),
             Command::Hold(hold) => self.hold(shard, &hold),
             Command::Seen(seen) => Ok(self.store_seen(shard, &seen)),
             Command::Received(received) => self.received(shard, &received, effects),

@@ -398,8 +398,12 @@ impl<S: StateRead> Router<S> {
         let wall = self.wall;
         let deadline = wait.map(|wait| self.now + wait);
         let is_next = cfg!(feature = "next-version") && self.allows(VERSION);
+        let is_time_in_doubt = self.retainer.doubts(wall);
         self.queue(shard).push(waiter, wall, deadline, |entry| {
             encode(entry);
+            if is_time_in_doubt {
+                entry.doubt_time();
+            }
             if is_next {
                 entry.require(VERSION);
             }

@@ -8,7 +8,7 @@
 //! The scan position is soft state: a new leader starts anywhere, and proposing a floor twice is harmless. Retention
 //! continues when writes are refused for lack of space, because it frees space.
 
-use throng_base::Instant;
+use throng_base::{CLOCK_TOLERANCE_MS, Instant};
 use throng_storage_core::state::StateRead;
 use throng_wire::ids::{ServerTs, ShardId};
 
@@ -44,6 +44,11 @@ impl Retainer {
         self.next_at
     }
 
+    /// Whether this time may be far ahead.
+    pub(super) fn doubts(&self, wall: ServerTs) -> bool {
+        wall.0.saturating_sub(self.confirmed.0) > CLOCK_TOLERANCE_MS as u64
+    }
+
     /// Number of commands that this node has proposed since it started.
     pub(super) fn proposed(&self) -> u64 {
         self.proposed
@@ -56,7 +61,7 @@ impl Retainer {
 }
 
 impl<S: StateRead> Router<S> {
-    /// Sets the time that has certainly passed, in Unix milliseconds. Retention does not go by a later wall clock.
+    /// Sets the time that has certainly passed, in Unix milliseconds. Nothing is deleted by a later wall clock.
     pub fn handle_confirmed_time(&mut self, unix_ms: u64) {
         self.retainer.confirmed = ServerTs(unix_ms);
     }
