@@ -15,6 +15,9 @@ const WITNESSES_MAX: usize = 256;
 /// Later times of other nodes are ignored, so that no sum overflows. It is in the year 10889.
 const TIME_MAX_MS: u64 = 1 << 48;
 
+/// The bit in the time of a PONG which says that the sender would not delete anything by that time.
+const UNCONFIRMED: u64 = 1 << 63;
+
 /// The value of [`BOOTED_MS`] in a process that takes the system clock as it is.
 const UNCHECKED: i64 = i64::MIN;
 
@@ -22,9 +25,19 @@ static BOOTED_MS: AtomicI64 = AtomicI64::new(UNCHECKED);
 static UNCONFIRMED_MS: AtomicI64 = AtomicI64::new(0);
 static IS_LOWER_BOUND: AtomicBool = AtomicBool::new(false);
 static NEEDS_WITNESSES: AtomicBool = AtomicBool::new(false);
+static IS_UNWITNESSED: AtomicBool = AtomicBool::new(false);
 
 /// When this machine has booted, according to the time of each other node.
-static WITNESSES: Mutex<BTreeMap<NodeId, i64>> = Mutex::new(BTreeMap::new());
+static WITNESSES: Mutex<BTreeMap<NodeId, Witness>> = Mutex::new(BTreeMap::new());
+
+/// A time according to another node.
+#[derive(Clone, Copy, Debug)]
+pub struct Witness {
+    /// Milliseconds since 1970.
+    pub unix_ms: i64,
+    /// Whether that node deletes by its time.
+    pub is_confirmed: bool,
+}
 
 /// Returns the time in milliseconds since 1970. In a node, it does not follow a system clock that jumps.
 pub fn unix_millis() -> u64 {
@@ -36,11 +49,31 @@ pub fn unix_millis() -> u64 {
 }
 
 /// Like [`unix_millis`], without a long downtime that no one has confirmed. Use it to delete something for its age.
+/// It is 0 while the process [lacks witnesses](set_witnessed).
 pub fn confirmed_unix_millis() -> u64 {
     // The two values change together, and the larger one of before and after is the safe one.
     let before = UNCONFIRMED_MS.load(Ordering::SeqCst);
+    let was_witnessed = is_witnessed();
     let now_ms = unix_millis();
+    if !was_witnessed || !is_witnessed() {
+        return 0;
+    }
     now_ms.saturating_sub(before.max(UNCONFIRMED_MS.load(Ordering::SeqCst)) as u64)
+}
+
+/// Says whether the time agrees with that of the cluster. A process that is alone need not call this.
+pub fn set_witnessed(agrees: bool) {
+    IS_UNWITNESSED.store(!agrees, Ordering::SeqCst);
+}
+
+/// Returns what was last given to [`set_witnessed`].
+pub fn is_witnessed() -> bool {
+    !IS_UNWITNESSED.load(Ordering::SeqCst)
+}
+
+/// Whether [`confirmed_unix_millis`] is the present time.
+pub fn is_confirmed() -> bool {
+    is_witnessed() && UNCONFIRMED_MS.load(Ordering::SeqCst) == 0
 }
 
 /// Reads the clocks of the machine.
@@ -59,28 +92,31 @@ pub fn follow(clock: &TrustedClock) {
 
 /// Returns the time for a PONG. It is 0 if the node knows only that the time is later than its own.
 pub fn for_peers() -> u64 {
-    if IS_LOWER_BOUND.load(Ordering::SeqCst) { 0 } else { unix_millis() }
+    let flag = if is_confirmed() { 0 } else { UNCONFIRMED };
+    if IS_LOWER_BOUND.load(Ordering::SeqCst) { 0 } else { unix_millis() | flag }
 }
 
 /// Whether the clock is in doubt, so that links should not save their pings.
 pub(crate) fn needs_witnesses() -> bool {
-    NEEDS_WITNESSES.load(Ordering::Relaxed)
+    NEEDS_WITNESSES.load(Ordering::Relaxed) || !is_witnessed()
 }
 
 /// Notes the time that another node has just sent. It never waits: the node sends its time again with every PONG.
-pub(crate) fn note_witness(node: NodeId, unix_ms: u64) {
+pub(crate) fn note_witness(node: NodeId, pong: u64) {
+    let unix_ms = pong & !UNCONFIRMED;
     if let Ok(mut witnesses) = WITNESSES.try_lock()
         && witnesses.len() < WITNESSES_MAX
         && (1..TIME_MAX_MS).contains(&unix_ms)
     {
-        witnesses.insert(node, unix_ms as i64 - uptime_ms());
+        witnesses
+            .insert(node, Witness { unix_ms: unix_ms as i64 - uptime_ms(), is_confirmed: pong == unix_ms });
     }
 }
 
 /// Returns the present times of the nodes that have answered since the last call.
-pub fn take_witnesses(now: ClockReading) -> Vec<i64> {
+pub fn take_witnesses(now: ClockReading) -> Vec<Witness> {
     let witnesses = std::mem::take(&mut *WITNESSES.lock().unwrap_or_else(PoisonError::into_inner));
-    witnesses.into_values().map(|booted_ms| booted_ms + now.uptime_ms).collect()
+    witnesses.into_values().map(|boot| Witness { unix_ms: boot.unix_ms + now.uptime_ms, ..boot }).collect()
 }
 
 fn system_ms() -> i64 {

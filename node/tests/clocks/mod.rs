@@ -200,3 +200,41 @@ fn a_restore_on_a_machine_whose_clock_is_ahead_deletes_nothing() {
     clock.set_error(0).expect("set");
     node.await_headline("token.not-before");
 }
+
+#[test]
+fn a_gateway_deletes_nothing_by_its_own_clock_or_by_one_that_its_node_doubts() {
+    let dir = tempfile::tempdir().expect("a directory");
+    let clock = FakeClock::new().expect("compiled");
+    let start_gateway = |node: &Node| {
+        let data = dir.path().join("gateway");
+        let mut command = clock.install(serve(&data));
+        command.args([
+            "--role=gateway",
+            "--join",
+            &node.peer(),
+            "--keys",
+            path(&node.keys()),
+            "--accounts-file",
+        ]);
+        command.arg(node.data.join("accounts.sqlite"));
+        Node::spawn(command, &data, &dir.path().join("scratch"))
+    };
+    let confirmed = |node: &Node| wait("it answers", || status(&node.ops()))["clock"]["confirmed_ms"].take();
+    let node = start(dir.path(), &clock);
+    let (mut alice, chat) = write_keepsake(&node);
+    let channel = chat.rsplit('/').next().expect("an id");
+    assert_eq!(node.operate(&["user", "retention", "--keep=365d", "--channel", channel]).code, Some(0));
+    clock.set_error(400 * DAY).expect("set");
+    let gateway = start_gateway(&node);
+    assert_is_now(&wait("it has the time of the node", || Some(confirmed(&gateway)).filter(|ms| ms != 0)));
+    assert!(has(&mut alice, &chat, "keepsake"));
+    gateway.kill();
+
+    reboot(node);
+    let node = start(dir.path(), &clock);
+    let gateway = start_gateway(&node);
+    std::thread::sleep(Duration::from_secs(3)); // they compare their times every second
+    assert_eq!(confirmed(&gateway), 0);
+    assert_eq!(node.operate(&["confirm-clock"]).code, Some(0));
+    wait("the gateway follows", || (confirmed(&gateway) != 0).then_some(()));
+}

@@ -60,6 +60,7 @@ pub enum PeerFrame {
     /// Checks the link; answered by [`PeerFrame::Pong`].
     Ping(u64),
     /// Answer to [`PeerFrame::Ping`], with the sender's trusted time in Unix milliseconds, or 0 if it has none.
+    /// The highest bit is set if that time is not confirmed.
     Pong(u64),
     /// Raft messages of all groups for one node.
     Raft(RaftBatch),

@@ -25,7 +25,7 @@ use super::forwarder::Forwarder;
 use super::push::read_key;
 use crate::error::Failure;
 use crate::serve::start::facts::ClusterFacts;
-use crate::serve::start::join::JOIN_FILE;
+use crate::serve::start::join::is_alone;
 use crate::settings::accounts::DATABASE_FILE;
 use crate::settings::config::Config;
 use crate::settings::media::{MEDIA_FOLDER, MEDIA_RECORD, MediaSettings, store_options};
@@ -189,12 +189,6 @@ pub(crate) fn media(config: &Config, history: History) -> Option<MediaOptions> {
         store_options(media_location(config)?, public_endpoint, config.loops.div_ceil(2), history);
     store.record = Some(config.data_dir.join(MEDIA_RECORD));
     Some(MediaOptions { store, file_bytes_max, user_kb_max, tenant_kb_max })
-}
-
-fn is_alone(config: &Config) -> bool {
-    let has_others =
-        config.peers.len() > 1 || !config.join.is_empty() || config.data_dir.join(JOIN_FILE).exists();
-    config.router && !has_others
 }
 
 struct Observed {

@@ -8,8 +8,9 @@ use std::time::{Duration, Instant};
 use throng_base::{CLOCK_TOLERANCE_MS, ClockDoubt, ClockReading, TrustedClock};
 use throng_observability::status::cluster_view;
 use throng_router::RouterHandle;
-use throng_runtime::{confirmed_unix_millis, wall_clock};
+use throng_runtime::{unix_millis, wall_clock};
 
+use super::join::is_alone;
 use crate::error::Failure;
 use crate::settings::config::Config;
 use crate::stored_clock::Stored;
@@ -27,7 +28,7 @@ pub(crate) struct ClockWatch {
     clock: Mutex<TrustedClock>,
     /// The data directory, if the process has the storage role. It is locked while the file is written.
     dir: Option<Mutex<PathBuf>>,
-    /// The number of nodes that the settings name.
+    /// The number of nodes that the settings name or imply.
     nodes: usize,
     confirmed_at: Mutex<Option<Instant>>,
 }
@@ -38,11 +39,16 @@ impl ClockWatch {
         let now = wall_clock::read();
         let dir = config.router.then(|| config.data_dir.clone());
         let clock = dir.as_deref().and_then(Stored::read).map_or(TrustedClock::new(now), |it| it.resume(now));
+        wall_clock::set_witnessed(is_alone(config));
         wall_clock::follow(&clock);
         Arc::new(Self {
             clock: Mutex::new(clock),
             dir: dir.map(Mutex::new),
-            nodes: config.peers.len().max(config.join.len()),
+            nodes: config
+                .peers
+                .len()
+                .max(config.join.len())
+                .max(1 + usize::from(config.router && !is_alone(config))),
             confirmed_at: Mutex::new(None),
         })
     }
@@ -109,16 +115,27 @@ impl ClockWatch {
         let now = wall_clock::read();
         let clock = *self.lock();
         let own_ms = now.trusted_ms(clock.booted_ms);
-        let mut times = wall_clock::take_witnesses(now);
+        let agrees = |ms: i64| (ms - own_ms).abs() <= CLOCK_TOLERANCE_MS;
+        let witnesses = wall_clock::take_witnesses(now);
+        if router.is_none() && !witnesses.is_empty() {
+            wall_clock::set_witnessed(witnesses.iter().any(|it| it.is_confirmed && agrees(it.unix_ms)));
+        }
+        let mut times: Vec<_> = witnesses.iter().map(|it| it.unix_ms).collect();
         let is_certain = clock.downtime_ms == 0 && !clock.is_lower_bound;
-        if times.iter().all(|ms| is_certain && (ms - own_ms).abs() <= CLOCK_TOLERANCE_MS) {
-            return; // also without any witness, because a node cannot confirm its own clock
+        if wall_clock::is_witnessed() && times.iter().all(|ms| is_certain && agrees(*ms)) {
+            return;
         }
         // A separate gateway has no vote.
         times.extend((router.is_some() && !clock.is_lower_bound).then_some(own_ms));
         let members =
             router.and_then(cluster_view).map(|it| it.nodes.iter().filter(|it| it.state != "gone").count());
         let nodes = members.filter(|count| *count > 0).unwrap_or(self.nodes).max(times.len());
+        if router.is_some() && times.iter().filter(|ms| agrees(**ms)).count() > nodes / 2 {
+            wall_clock::set_witnessed(true);
+        }
+        if witnesses.is_empty() {
+            return; // a node cannot confirm its own downtime
+        }
         let confirmed_at = self.confirmed_at.lock().unwrap_or_else(PoisonError::into_inner);
         if confirmed_at.is_none_or(|at| at.elapsed() > CONFIRMING_MAX) {
             self.change(|clock, _| clock.handle_witnesses(now, &times, nodes / 2 + 1));
@@ -141,7 +158,7 @@ impl ClockWatch {
         let Some(dir) = &self.dir else { return Ok(()) };
         let dir = dir.lock().unwrap_or_else(PoisonError::into_inner);
         let clock = *self.lock();
-        Stored::new(clock, confirmed_unix_millis()).write(&dir)
+        Stored::new(clock, unix_millis().saturating_sub(clock.unconfirmed_ms() as u64)).write(&dir)
     }
 
     fn lock(&self) -> MutexGuard<'_, TrustedClock> {

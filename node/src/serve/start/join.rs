@@ -155,6 +155,13 @@ pub(crate) struct Enrolled {
     pub(crate) peers: Vec<(NodeId, PeerAddress)>,
 }
 
+/// Whether the process has begun its cluster as a single node.
+pub(crate) fn is_alone(config: &Config) -> bool {
+    let has_others =
+        config.peers.len() > 1 || !config.join.is_empty() || config.data_dir.join(JOIN_FILE).exists();
+    config.router && !has_others
+}
+
 /// Registers a node at the first address that answers. The same node always gets the same number. Retries for up to
 /// `patience` while the cluster has no leader. `epoch` is that of its data, if it has any.
 ///
