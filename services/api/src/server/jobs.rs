@@ -8,6 +8,7 @@ use std::future::pending;
 use std::sync::Arc;
 
 use futures_util::future::join_all;
+use throng_runtime::{unix_millis, wall_clock};
 use tokio::task::{Id, JoinSet};
 use tokio::time::{sleep, timeout};
 
@@ -38,6 +39,7 @@ impl Jobs {
             jobs.spawn("retention", async |app| repeat(&app, || retention::take_turn(&app)).await);
             jobs.spawn("sign-up setting", async |app| repeat(&app, || read_sign_up(&app)).await);
             jobs.spawn("deletion of old records", delete_old_records);
+            jobs.spawn("rewinding of jobs", rewind);
         }
         if app.files.is_some() {
             jobs.spawn("watch of the store of files", async |app| {
@@ -99,6 +101,24 @@ async fn delete_old_records(app: Arc<App>) {
         sleep(JOB_REPEAT).await;
         let Ok(store) = app.store().await else { continue };
         let _ = store.delete_old_records(app.host.epoch()).await; // the pool logs failures
+    }
+}
+
+/// Brings back the jobs that a wrong clock has put into the future: once after the start, and whenever the time has gone back.
+async fn rewind(app: Arc<App>) {
+    let mut latest_ms = u64::MAX;
+    loop {
+        let is_confirmed = wall_clock::is_confirmed();
+        let now_ms = unix_millis();
+        if now_ms >= latest_ms {
+            latest_ms = now_ms;
+        } else if is_confirmed
+            && let Ok(store) = app.store().await
+            && store.rewind_jobs().await.is_ok()
+        {
+            latest_ms = now_ms;
+        }
+        sleep(JOB_POLL).await;
     }
 }
 

@@ -7,7 +7,9 @@ use throng_wire::{Epoch, UserId};
 
 use super::bots::{ids_around, lock};
 use super::parameters::sql;
-use crate::limits::{ADMIN_LOG_LIFE, ADMIN_PAGE, ERASED_CHANNELS_LIFE, OPEN_REPORTS_PER_PERSON, REPORT_LIFE};
+use crate::limits::{
+    ADMIN_LOG_LIFE, ADMIN_PAGE, ERASED_CHANNELS_LIFE, JOB_REPEAT, OPEN_REPORTS_PER_PERSON, REPORT_LIFE,
+};
 use crate::{Store, confirmed_now, now, number, parsed, random};
 
 /// A report about a user, which waits for a moderator.
@@ -128,6 +130,21 @@ impl Store {
         sql!(rows, from.unwrap_or("g"), ADMIN_PAGE + 1).fetch_all(&self.0).await?.iter().map(entry).collect()
     }
 
+    /// Makes the jobs due whose next turn is further away than any pause.
+    pub async fn rewind_jobs(&self) -> Result<(), sqlx::Error> {
+        let repeat_ms = JOB_REPEAT.as_millis() as i64;
+        // A new rule waits, so that an admin can take it back. The highest time stands for never.
+        let tables = [
+            ("UPDATE retention_rules SET due_ms = $1 WHERE due_ms > $2 AND due_ms < $3", repeat_ms),
+            ("UPDATE erasures SET due_ms = $1 WHERE due_ms > $2 AND due_ms < $3", 0),
+            ("UPDATE outgoing_webhooks SET due_ms = $1 WHERE due_ms > $2 AND due_ms < $3", 0),
+        ];
+        for (rewind, wait_ms) in tables {
+            sql!(rewind, now() + wait_ms, now() + 2 * repeat_ms, i64::MAX).execute(&self.0).await?;
+        }
+        Ok(())
+    }
+
     /// Deletes the reports, log entries and records of erasures that have expired.
     pub async fn delete_old_records(&self, epoch: Epoch) -> Result<(), sqlx::Error> {
         let tables = [
@@ -152,6 +169,21 @@ mod tests {
     use crate::Database;
 
     const DAY_MS: u64 = 24 * 3_600_000;
+
+    #[tokio::test]
+    async fn only_jobs_that_are_due_later_than_any_pause_are_rewound() {
+        let dir = tempfile::tempdir().expect("a directory");
+        let store = Store::new(&Database::File(dir.path().join("db"))).expect("a database");
+        store.migrate().await.expect("created");
+        let who = (throng_wire::Tenant(1), UserId([1; 16]));
+        store.begin_bare_erasure(who, Epoch(1)).await.expect("begun");
+        let [soon, late] = [DAY_MS / 24, 400 * DAY_MS].map(|ms| unix_millis() + ms);
+        for due_ms in [soon, i64::MAX as u64, late] {
+            store.pause_erasure(who, due_ms).await.expect("paused");
+            store.rewind_jobs().await.expect("rewound");
+            assert_eq!(store.lease_erasure(Epoch(1)).await.expect("read").is_some(), due_ms == late);
+        }
+    }
 
     #[tokio::test]
     async fn reports_are_deleted_after_90_days_and_entries_of_the_log_after_400() {
