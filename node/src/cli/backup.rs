@@ -119,7 +119,7 @@ pub(crate) struct RestoreArgs {
     /// New SQLite file for the accounts, which the nodes on this machine will share.
     #[arg(long, value_name = "FILE", conflicts_with = "accounts")]
     pub(crate) accounts_file: Option<PathBuf>,
-    /// Take over the old cluster's database as it is, with its logins. If that cluster still runs, it loses its accounts.
+    /// Take over the old cluster's database as it is, with its logins. All processes of that cluster must have stopped.
     #[arg(long, conflicts_with = "without_accounts")]
     pub(crate) adopt_database: bool,
     /// Leave the database alone. If the backup has accounts, the nodes start only with `serve --adopt-database`.

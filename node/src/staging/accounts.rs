@@ -2,6 +2,7 @@
 
 use std::io::{BufReader, Read};
 use std::path::Path;
+use std::time::Duration;
 
 use anyhow::{Context, Result, anyhow, bail, ensure};
 use throng_database::transfer::{Import, Page};
@@ -11,6 +12,9 @@ use throng_wire::ClusterId;
 
 use super::history;
 
+/// After this time, a connection that has ended no longer counts as a user of the database.
+const SESSION_END: Duration = Duration::from_secs(4);
+
 /// Tries the database before the shards, which may take hours.
 pub(super) async fn check(database: &Database, plan: &Plan) -> Result<()> {
     match (&plan.choices.accounts, database) {
@@ -19,8 +23,7 @@ pub(super) async fn check(database: &Database, plan: &Plan) -> Result<()> {
             bail!("it has no database for the accounts; give all nodes accounts.database")
         }
         (Accounts::Fill, _) => {
-            let advice =
-                "the accounts need an empty database, or --adopt-database for the one of the old cluster";
+            let advice = "the accounts need an empty database, or --adopt-database if the old cluster is stopped for good";
             begin_import(database).await.context(advice)?;
         }
         (Accounts::Adopt(old), _) => {
@@ -32,6 +35,15 @@ pub(super) async fn check(database: &Database, plan: &Plan) -> Result<()> {
                 is_related,
                 "the database belongs to cluster {found}, but the backup is of cluster {old}; if an earlier restore has taken it, give the new cluster the id {found}"
             );
+            // The first answer may be about the connection of the lines above.
+            if Owner::is_running(database).await? {
+                tokio::time::sleep(SESSION_END).await;
+                ensure!(
+                    !Owner::is_running(database).await?,
+                    "{} still uses the database, and would lose its accounts; stop all its nodes and gateways, or use an empty database",
+                    owner.history
+                );
+            }
         }
     }
     Ok(())

@@ -153,3 +153,38 @@ fn a_wrong_database_that_is_down_at_the_start_is_refused_later_on_postgresql() {
     assert_stops(misspelled.arg("--config").arg(&file), &["is missing", "chta"]);
     assert_eq!(log_in(&start_on("chat").websocket(), "alice"), 200);
 }
+
+/// Restores a backup of this node with its database: while it runs, and after its death.
+fn adopt_only_after_its_death(node: Node, dir: &Path, database: [&str; 2]) {
+    let [backup, data] = ["backup", "drill"].map(|name| dir.join(name));
+    assert_eq!(back_up(&node, &backup).code, Some(0));
+    let restore =
+        [&["restore", path(&backup), "--adopt-database", "--data-dir", path(&data)][..], &database].concat();
+    assert_refused(&throng(&restore), 1, &["still uses the database"]);
+    assert_eq!(log_in(&node.websocket(), "alice"), 200);
+    node.kill();
+    let said = throng(&restore);
+    assert_eq!(said.code, Some(0), "{}", said.stderr);
+}
+
+#[test]
+fn a_restore_does_not_take_the_file_of_a_cluster_that_runs() {
+    let dir = tempfile::tempdir().expect("a directory");
+    let file = dir.path().join("shared.sqlite");
+    adopt_only_after_its_death(
+        with_account(dir.path(), "alice"),
+        dir.path(),
+        ["--accounts-file", path(&file)],
+    );
+}
+
+#[test]
+#[ignore = "needs PostgreSQL; `./x http` runs it"]
+fn a_restore_does_not_take_the_database_of_a_cluster_that_runs_on_postgresql() {
+    let dir = tempfile::tempdir().expect("a directory");
+    let postgres = Postgres::create();
+    let url = format!("postgres://postgres@{}/postgres", postgres.host());
+    let node = start(dir.path(), &format!("database = {url:?}"));
+    sign_up(&node.websocket(), "alice");
+    adopt_only_after_its_death(node, dir.path(), ["--accounts", &url]);
+}

@@ -6,6 +6,10 @@ use throng_wire::{Epoch, History};
 use crate::pool::{Connection, reason};
 use crate::{Database, Store, decoding, number};
 
+/// Finds the probes that each process sends every second. The sessions of a dead machine stay, but are silent.
+const RECENT_SESSION: &str = "SELECT pid FROM pg_stat_activity WHERE datname = current_database() AND pid <> pg_backend_pid() \
+     AND application_name = current_setting('application_name') AND state_change > now() - interval '3 seconds' LIMIT 1";
+
 /// The identity of a database.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Owner {
@@ -33,6 +37,26 @@ impl Owner {
         let owner = store.owner().await;
         store.close().await;
         owner.map_err(|error| std::io::Error::other(reason(&error)))
+    }
+
+    /// Returns whether another process uses a database. It changes nothing.
+    ///
+    /// # Errors
+    /// The database cannot be read.
+    pub async fn is_running(database: &Database) -> std::io::Result<bool> {
+        let Some(store) = Store::new(database) else { return Ok(false) };
+        let answer = match database {
+            // The last connection that closes removes this file, also the one that a crash has left.
+            Database::File(file) => {
+                Self::of(database).await?;
+                let mut log = file.canonicalize()?.into_os_string();
+                log.push("-wal");
+                return std::fs::exists(log);
+            }
+            _ => sqlx::query(RECENT_SESSION).fetch_optional(&store.0).await,
+        };
+        store.close().await;
+        answer.map(|row| row.is_some()).map_err(|error| std::io::Error::other(reason(&error)))
     }
 
     /// Returns `None` if the database has no owner, or no tables.

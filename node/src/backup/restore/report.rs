@@ -52,6 +52,7 @@ pub(super) fn print(args: &RestoreArgs, source: &Source, plan: &Plan, accounts: 
         "legal holds, erasures and `throng user retention` are as in the backup; those rules wait for an hour after the start"
     );
     match choices.keeps_webhooks {
+        _ if choices.accounts != Accounts::Fill => {}
         true => outln!("incoming webhooks kept: those that were deleted after the backup work again"),
         false => outln!("incoming webhooks have ended; create new ones, or restore with --keep-webhooks"),
     }

@@ -58,6 +58,8 @@ impl Postgres {
             // PgBouncer refuses this parameter, and it may give each transaction another connection to the server, where
             // the name of a prepared statement would stand for another statement.
             let options = options.extra_float_digits(None).statement_cache_capacity(0);
+            let name = options.get_application_name().unwrap_or("throng").to_owned();
+            let options = options.application_name(&name);
             Ok(if has_mode || is_local(&options) { options } else { options.ssl_mode(PgSslMode::VerifyFull) })
         };
         let hosts = hosts.split(',').map(options).collect::<Result<_, InvalidUrl>>()?;
