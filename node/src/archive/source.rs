@@ -4,9 +4,8 @@ use std::collections::BTreeSet;
 use std::fs::File;
 use std::rc::Rc;
 
-use throng_base::CLOCK_TOLERANCE_MS;
 use throng_media::Location;
-use throng_runtime::{outln, unix_millis};
+use throng_runtime::outln;
 use throng_wire::frame::Blob;
 
 use super::blobs;
@@ -56,9 +55,12 @@ impl Source {
                  one, which `throng backup list` helps to choose"
             )));
         }
-        if !newest.is_before(unix_millis() + CLOCK_TOLERANCE_MS as u64) {
+        let applied = |name: &Name| Self::manifest_at(&location.join(&name.to_string())).ok()?.applied;
+        if let Some(own) = applied(newest)
+            && let Some(newer) = names.iter().rfind(|name| applied(name) > Some(own))
+        {
             return Err(Failure::Runtime(format!(
-                "{newest} is from the future, so it may not be the newest backup in {location}; correct the clock, or name a folder"
+                "{newest} has the latest time, but {newer} has newer data, so a clock was wrong; name a folder of {location}"
             )));
         }
         let newest = location.join(&newest.to_string());

@@ -295,13 +295,14 @@ fn a_second_restore_to_the_same_directory_is_refused() {
 
 #[test]
 fn a_backup_from_the_future_neither_prevents_new_ones_nor_is_taken_for_the_newest() {
-    let chat = Chat::with_shards("1");
+    let mut chat = Chat::with_shards("1");
     let made = chat.back_up(&["--keep=1d"], "full");
+    chat.say("newer");
     let series = chat.series();
     fs::rename(&made, path(&made).replace("series/2", "series/3")).expect("renamed");
     let said = chat.operate(&["backup", path(&series), "--without-token-key", "--keep=1d"]);
     assert_refused(&said, 1, &["from the future"]);
     assert_eq!(entries(&series).len(), 2);
     let new = tempfile::tempdir().expect("a directory");
-    assert_refused(&try_restore(&series, new.path()), 1, &["from the future", "name a folder"]);
+    assert_refused(&try_restore(&series, new.path()), 1, &["has newer data", "name a folder"]);
 }
