@@ -89,6 +89,9 @@ pub trait Program: Send + Sync {
     /// Returns the state of the components that check themselves.
     fn health(&self) -> Health;
 
+    /// Returns the id of the store of files, if it is known.
+    fn store_id(&self) -> Option<String>;
+
     /// Returns all gateways that the process knows, by their numbers.
     fn gateways(&self) -> Vec<GatewayView>;
 

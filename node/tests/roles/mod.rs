@@ -111,3 +111,18 @@ fn probes_find_failing_uploads_and_searches_without_any_user() {
     std::fs::remove_dir_all(obstacle).expect("removed");
     api.await_healthy("files");
 }
+
+#[test]
+fn the_headline_names_processes_with_different_stores_of_files() {
+    let dir = tempfile::tempdir().expect("a directory");
+    let node = Node::start(&dir.path().join("node"), &["--shards=1", "--probes=true"]);
+    let data = dir.path().join("gateway");
+    let mut command = rig::serve(&data);
+    command.args(["--role=gateway", "--probes=true", "--join", &node.peer(), "--keys", path(&node.keys())]);
+    command
+        .arg("--accounts-file")
+        .arg(node.data.join("accounts.sqlite"))
+        .env("THRONG_MEDIA__STORE", data.join("media"));
+    let _gateway = Node::spawn(command, &data, dir.path());
+    node.await_headline("do not share a store of files");
+}

@@ -41,6 +41,7 @@ struct Seen {
     was_own: bool,
     is_write_due: bool,
     outage: Option<String>,
+    id: Option<String>,
 }
 
 impl Ownership {
@@ -95,6 +96,7 @@ impl Media {
             if is_own {
                 self.store.objects.put(&self.heartbeat_path(), self.own_name().into()).await?;
             }
+            self.identify().await?;
             let probe = self.store.root.clone().join("PROBE");
             self.store.objects.put(&probe, "probe".into()).await?;
             match self.store.objects.delete(&probe).await {
@@ -106,6 +108,23 @@ impl Media {
             }
         }
         Ok(())
+    }
+
+    /// Reads the random id of the store, and gives it one if it has none. The same path may be another folder on each machine.
+    async fn identify(&self) -> Result<(), Error> {
+        let path = self.store.root.clone().join("ID");
+        let id = self.label(&path).await?;
+        if id.is_none() {
+            let id = u128::from_be_bytes(crate::signed::random()?);
+            self.store.create(&path, format!("{id:032x}").into()).await?;
+        }
+        self.ownership.seen().id = id;
+        Ok(())
+    }
+
+    /// Returns what tells this store from others, once a probe has read it.
+    pub fn id(&self) -> Option<String> {
+        self.ownership.seen().id.clone()
     }
 
     /// Lets [`Media::watch`] write an object, for example because a request to the store has failed.
@@ -210,7 +229,12 @@ impl Media {
     }
 
     async fn owner(&self) -> Result<Option<String>, Error> {
-        let bytes = match timed(self.store.objects.get(&self.owner_path())).await {
+        self.label(&self.owner_path()).await
+    }
+
+    /// Reads an object with a short text.
+    async fn label(&self, path: &Path) -> Result<Option<String>, Error> {
+        let bytes = match timed(self.store.objects.get(path)).await {
             Err(object_store::Error::NotFound { .. }) => return Ok(None),
             found => found?.bytes().await?,
         };

@@ -86,7 +86,7 @@ export class S3 {
   }
 
   async keys(prefix) {
-    return elements(await this.ask("GET", `?list-type=2&prefix=${prefix}/`), "Key").filter((key) => !/\/(OWNER|HEARTBEAT)$/.test(key));
+    return elements(await this.ask("GET", `?list-type=2&prefix=${prefix}/`), "Key").filter((key) => !/\/(OWNER|HEARTBEAT|ID)$/.test(key));
   }
 
   async checkEmpty(prefix) {

@@ -172,6 +172,7 @@ impl Recorder {
             certificate_seconds: sources.peer_tls.as_ref().map(|tls| tls.life().left(now / 1_000)),
             uncertified: sources.uncertified(now / 1_000),
             drain: state.drain,
+            store: sources.program.store_id(),
             health: sources.health(),
             has_database: sources.database().is_some(),
             database_outage: sources.database().and_then(|database| database.outage),

@@ -36,6 +36,8 @@ pub(super) struct Report {
     pub(super) has_database: bool,
     /// Why the node cannot use the database of accounts; `None` if it can, or has none.
     pub(super) database_outage: Option<String>,
+    /// The id of its store of files.
+    pub(super) store: Option<String>,
     pub(super) health: Health,
     /// Whether the node reaches no other, and therefore moves its clients.
     pub(super) is_cut_off: bool,

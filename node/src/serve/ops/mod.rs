@@ -83,6 +83,10 @@ impl Program for Admin {
         health
     }
 
+    fn store_id(&self) -> Option<String> {
+        self.accounts.as_ref()?.media()?.id()
+    }
+
     fn gateways(&self) -> Vec<GatewayView> {
         discovery::views(&self.discovery)
     }

@@ -12,6 +12,20 @@ pub(super) fn independent(cluster: &Cluster) -> Option<Diagnosis> {
     first_failure(cluster, Component::Files).filter(|_| missing(cluster).is_none())
 }
 
+/// Returns the verdict if processes with the HTTP service cannot serve each other's files.
+pub(super) fn different_stores(cluster: &Cluster) -> Option<Diagnosis> {
+    let first = cluster.answering().find(|member| member.report.store.is_some())?;
+    let other = cluster.answering().find(|member| {
+        let has = |component| member.report.health.contains_key(&component);
+        let store = &member.report.store;
+        (has(Component::Http) && !has(Component::Files)) || (store.is_some() && *store != first.report.store)
+    })?;
+    let headline = format!("Nodes {} and {} do not share a store of files", first.id, other.id);
+    let advice = "A file that is sent through one is missing on the other. Give all the same bucket or shared folder in \
+                  media.store, and copy their files there.";
+    Some(verdict(Level::Degraded, &headline, [Some(advice.to_owned())]))
+}
+
 /// The other components also fail when a node or a disk does, so those are named first.
 pub(super) fn any(cluster: &Cluster) -> Option<Diagnosis> {
     first_failure(cluster, Component::Other)

@@ -43,6 +43,7 @@ pub(super) fn diagnose(cluster: &Cluster) -> Diagnosis {
         suffering,
         unknown,
         full_disk,
+        components::different_stores,
         components::any,
     ];
     let mut verdict = rules.into_iter().find_map(|rule| rule(cluster)).unwrap_or_else(|| ok(cluster));
