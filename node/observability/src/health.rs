@@ -1,5 +1,7 @@
 //! Judges the components of a process by their own checks and by their recent requests.
 
+use std::sync::PoisonError;
+
 use throng_ops::health::{Component, Health};
 use throng_runtime::latency::Stage;
 use throng_runtime::latency::services::{self, Outcomes};
@@ -13,9 +15,15 @@ use crate::sources::Sources;
 const SEARCH_LAG_MAX_MS: u64 = 30_000;
 
 impl Sources {
+    /// Records the result of a check that runs in the background.
+    pub fn note_health(&self, component: Component, failure: Option<String>) {
+        self.noted_health.lock().unwrap_or_else(PoisonError::into_inner).insert(component, failure);
+    }
+
     /// Returns the components that this process has, and why they fail. It waits for none of them.
     pub(crate) fn health(&self) -> Health {
         let mut health = self.program.health();
+        health.extend(self.noted_health.lock().unwrap_or_else(PoisonError::into_inner).clone());
         health.extend(self.merges().map(|merges| (Component::Merges, stall(merges))));
         health.extend(self.push.as_ref().map(|push| (Component::Push, push.outage())));
         health.extend(self.peer_tls.as_ref().map(|tls| (Component::Certificate, expiry(tls.life()))));

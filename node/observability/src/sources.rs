@@ -47,6 +47,8 @@ pub struct Sources {
     pub events: Arc<Events>,
     /// Results of the probes that this node sends.
     pub probes: Probes,
+    /// What was given to [`Sources::note_health`].
+    pub noted_health: std::sync::Mutex<Health>,
     /// When the process started.
     pub started: Instant,
     /// Handle of the router loop, if this process has one.

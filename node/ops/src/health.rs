@@ -19,7 +19,9 @@ pub enum Component {
     Push,
     Logins,
     Http,
+    Sessions,
     Certificate,
+    Membership,
     /// One that only a newer program has.
     #[serde(other)]
     Other,
@@ -46,7 +48,9 @@ impl Component {
             Self::Push => ("push", "Push notifications fail or are slow"),
             Self::Logins => ("logins", "Logins fail or are slow"),
             Self::Http => ("http", "HTTP requests fail or are slow"),
+            Self::Sessions => ("sessions", "Most clients are refused"),
             Self::Certificate => ("certificate", "A peer certificate is not renewed"),
+            Self::Membership => ("membership", "A node runs without shards"),
             Self::Other => ("other", "A component fails"),
         }
     }

@@ -166,8 +166,7 @@ async fn serve(
             .map_err(|e| Failure::runtime("cannot start the probes", e))?;
     }
     if let Some((router, after)) = sources.router.clone().zip(config.replace_after) {
-        let events = Arc::clone(&admin.events);
-        Replacement { node: config.node, cluster: sources.cluster.clone(), after, router, events }.start()?;
+        Replacement { node: config.node, after, router, sources: Arc::clone(&sources) }.start()?;
     }
     let reloader = Reloader::new(args, given, config, &sources, &reporter);
     let renewal = ops::renewal::routes(certificates.tls().zip(config.peer_tls.clone()));
@@ -334,6 +333,7 @@ impl Node {
             gauges: Gauges { memory_limit_bytes: self.memory.as_ref().map(MemoryLimit::max), storage },
             notes,
             events: Arc::clone(&admin.events),
+            noted_health: Default::default(),
             probes: Probes::new(config.latency.objective),
             ready: self.ready.clone(),
             started: self.started,

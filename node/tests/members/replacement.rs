@@ -39,6 +39,9 @@ fn a_dead_node_is_replaced_once_there_is_room_and_no_drain_and_can_return() {
 
     let first = start(0);
     first.settle();
+    wait("it asks to stay", || {
+        rig::status(&first.ops())?["health"]["membership"].as_str()?.find("cluster stay 1")
+    });
     operate(&["cluster", "stay", "1"]);
     assert!(rig::run(&mut chat("history", &first)).stdout.contains("before"));
 }

@@ -12,6 +12,7 @@ mod cluster;
 mod diagnosis;
 mod history;
 mod limits;
+mod lockout;
 mod nodes;
 mod page;
 mod peers;

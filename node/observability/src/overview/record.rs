@@ -4,6 +4,7 @@ use std::sync::atomic::Ordering;
 use std::sync::{Arc, Mutex, MutexGuard, PoisonError};
 use std::time::Duration;
 
+use throng_ops::health::Component;
 use throng_ops::overview::Drain;
 use throng_ops::status::Resources;
 use throng_runtime::unix_millis;
@@ -13,6 +14,7 @@ use super::assemble::axis;
 use super::clients::Clients;
 use super::history::History;
 use super::limits::{BEAT_MS, UNREACHED_MS};
+use super::lockout::Lockout;
 use super::report::Report;
 use super::samples::{Samples, convert};
 use super::totals::Totals;
@@ -35,6 +37,7 @@ struct State {
     drain: Option<Drain>,
     /// A leader that a gateway loop cannot reach, and since when, Unix milliseconds.
     unreached: Option<(u64, u64)>,
+    lockout: Lockout,
     history: History,
     samples: Samples,
     clients: Clients,
@@ -52,6 +55,7 @@ impl Recorder {
             certificate_end: None,
             drain: None,
             unreached: None,
+            lockout: Lockout::default(),
             history: History::new(),
             samples: Samples::new(objective_ms),
             clients: Clients::new(node, objective_ms),
@@ -110,6 +114,7 @@ impl Recorder {
         state.totals = totals;
         self.follow_drain(now, state);
         self.follow_links(now, state);
+        self.follow_denials(now, state);
         self.follow_certificate(now / 1_000, state);
     }
 
@@ -141,6 +146,17 @@ impl Recorder {
             self.sources.loops.iter().map(|handle| handle.stats().unreached_leader.load(Ordering::Relaxed));
         let since = state.unreached.map_or(now, |(_, since)| since);
         state.unreached = of_loops.max().filter(|node| *node != 0).map(|node| (node, since));
+    }
+
+    fn follow_denials(&self, now: u64, state: &mut State) {
+        if self.sources.loops.is_empty() {
+            return;
+        }
+        let cause = state
+            .lockout
+            .check(now, state.sessions, |it| self.sources.denials().remove(it.label()).unwrap_or(0));
+        self.sources
+            .note_health(Component::Sessions, cause.map(|it| it.sentence().trim_end_matches('.').to_owned()));
     }
 
     fn follow_certificate(&self, now: u64, state: &mut State) {

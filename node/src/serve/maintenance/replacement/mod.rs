@@ -10,9 +10,10 @@ use std::sync::Arc;
 use std::time::{Duration, Instant};
 
 use anyhow::ensure;
-use throng_observability::Events;
+use throng_observability::Sources;
 use throng_observability::status::{cluster_view, router_status};
 use throng_ops::client;
+use throng_ops::health::Component;
 use throng_ops::members::{ClusterView, NodeView};
 use throng_ops::status::Status;
 use throng_router::RouterHandle;
@@ -27,12 +28,10 @@ const CHECK_EVERY: Duration = Duration::from_secs(10);
 /// The watch of one node over the others.
 pub(crate) struct Replacement {
     pub(crate) node: NodeId,
-    /// Id of the cluster, hexadecimal.
-    pub(crate) cluster: String,
     /// The time without a link after which a node counts as dead.
     pub(crate) after: Duration,
     pub(crate) router: RouterHandle,
-    pub(crate) events: Arc<Events>,
+    pub(crate) sources: Arc<Sources>,
 }
 
 impl Replacement {
@@ -52,16 +51,17 @@ impl Replacement {
             let outcome = self.check(&mut lost_at);
             if let Some(sentence) = outcome.as_ref().filter(|_| outcome != reported) {
                 tracing::warn!("{sentence}");
-                self.events.note(sentence.clone());
+                self.sources.events.note(sentence.clone());
             }
             reported = outcome;
         }
     }
 
-    /// Returns a sentence for the operator if a node should be replaced, or has returned.
+    /// Returns a sentence for the operator if a node should be replaced.
     fn check(&self, lost_at: &mut BTreeMap<u64, Instant>) -> Option<String> {
         let own = router_status(&self.router)?;
         let view = cluster_view(&self.router)?;
+        self.check_own(&view, own.shards.iter().any(|shard| !shard.members.is_empty()));
         let members = view.nodes.iter().filter(|it| it.state != "gone");
         let lost = members.filter(|it| it.node != self.node.0 && !own.links_up.contains(&NodeId(it.node)));
         let were_lost = std::mem::take(lost_at);
@@ -82,14 +82,17 @@ impl Replacement {
                     .get_or_insert(format!("the replicas of node {node} are not replaced: {why}")),
             };
         }
-        let returned = view.nodes.iter().find(|it| {
-            it.state == "leaving"
-                && were_lost.contains_key(&it.node)
-                && own.links_up.contains(&NodeId(it.node))
-        });
-        first_obstacle.or(returned.map(|NodeView { node, .. }| {
-            format!("node {node} has returned; `throng cluster stay {node}` gives it shards again")
-        }))
+        first_obstacle
+    }
+
+    /// A node that returns after its replacement stays empty, and with it perhaps a whole zone.
+    fn check_own(&self, view: &ClusterView, has_replicas: bool) {
+        let NodeId(node) = self.node;
+        let is_leaving = view.nodes.iter().any(|it| it.node == node && it.state == "leaving");
+        let advice = || {
+            format!("others have taken over its replicas; `throng cluster stay {node}` gives it shards again")
+        };
+        self.sources.note_health(Component::Membership, (is_leaving && !has_replicas).then(advice));
     }
 
     fn replace(&self, view: &ClusterView, node: u64, dead: &[u64]) -> anyhow::Result<()> {
@@ -108,7 +111,7 @@ impl Replacement {
     fn ask(&self, member: &NodeView) -> Option<Survivor> {
         let Status { ready, cluster, router, resources, is_draining, .. } =
             client::status(member.ops_address()?).ok()?;
-        let router = router.filter(|_| ready.node == member.node && cluster == self.cluster)?;
+        let router = router.filter(|_| ready.node == member.node && cluster == self.sources.cluster)?;
         let shards = (0..).zip(router.shard_leader_term_applied.iter().zip(&router.shard_voters));
         let led = shards.filter(|(_, ((leader, ..), _))| *leader == member.node);
         Some(Survivor {
