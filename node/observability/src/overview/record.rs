@@ -98,8 +98,9 @@ impl Recorder {
     fn add_notes(&self, collected: &Collected) {
         let now = unix_millis();
         let node = self.sources.ready.node;
+        let probes = crate::probes::users(&self.sources);
         let mut state = self.lock();
-        collected.iter().for_each(|(_, notes)| state.clients.add(now, notes));
+        collected.iter().for_each(|(_, notes)| state.clients.add(now, notes, &probes));
         let samples = collected.iter().flat_map(|(_, notes)| &notes.samples);
         state.samples.add(now, &samples.map(|sample| convert(sample, node)).collect::<Vec<_>>());
     }

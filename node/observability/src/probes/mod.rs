@@ -101,6 +101,18 @@ fn reachable(port: SocketAddr, machine: SocketAddr) -> Option<SocketAddr> {
     }
 }
 
+/// Returns the name of the user with which one node probes another.
+fn subject(from: u64, to: u64) -> String {
+    format!("probe {from} {to}")
+}
+
+/// Returns the users with which the known gateways probe this process.
+pub(crate) fn users(sources: &Sources) -> Vec<throng_wire::UserId> {
+    let own = sources.ready.node;
+    let nodes = sources.program.gateways().into_iter().map(|gateway| gateway.node).chain([own]);
+    nodes.map(|from| throng_wire::UserId::of(throng_tokens::ISSUER, &subject(from, own))).collect()
+}
+
 #[cfg(test)]
 mod tests {
     use super::*;
