@@ -101,10 +101,11 @@ impl ClusterView {
         self.nodes.iter().filter(|row| row.state == "gone").map(|row| row.node)
     }
 
-    /// Returns the minimum number of replicas per shard now, and after `node` has left.
-    pub fn replicas_without(&self, node: u64) -> (usize, usize) {
+    /// Returns the minimum number of replicas per shard now, and after these nodes have left.
+    pub fn replicas_without(&self, nodes: &[u64]) -> (usize, usize) {
         let wanted = self.map.iter().map(Vec::len).min().unwrap_or(0);
-        let others = self.nodes.iter().filter(|row| row.state == "active" && row.node != node).count();
+        let others =
+            self.nodes.iter().filter(|row| row.state == "active" && !nodes.contains(&row.node)).count();
         (wanted, wanted.min(others))
     }
 

@@ -227,20 +227,26 @@ struct ReaderArgs {
 /// Arguments of `throng cluster leave`.
 #[derive(Clone, Debug, Args)]
 pub(crate) struct ClusterLeaveArgs {
-    /// The node to remove, and the node to send the request to.
+    /// Numbers of the nodes. Name all that are lost, so that none of them receives the shards of another.
+    #[arg(required = true, value_name = "NODE")]
+    pub(crate) nodes: Vec<u64>,
+    /// The node to send the request to, which must stay.
     #[command(flatten)]
-    pub(crate) node: ClusterStayArgs,
+    pub(crate) ops: ClusterOpsArgs,
+    /// The time limit.
+    #[command(flatten)]
+    pub(crate) wait: ClusterWaitArgs,
     /// Do not ask for confirmation if shards will be left with fewer than three replicas.
     #[arg(long)]
     pub(crate) yes: bool,
 }
 
-/// Arguments of `throng cluster stay`, and most of those of `throng cluster leave`.
+/// Arguments of `throng cluster stay`.
 #[derive(Clone, Debug, Args)]
 pub(crate) struct ClusterStayArgs {
     /// Number of the node.
     pub(crate) node: u64,
-    /// The node to send the request to. `leave` needs one other than the node that leaves.
+    /// The node to send the request to.
     #[command(flatten)]
     pub(crate) ops: ClusterOpsArgs,
     /// The time limit.

@@ -142,36 +142,66 @@ pub(crate) fn nodes(args: &ClusterOpsArgs) -> Result<(), Failure> {
     Ok(())
 }
 
-/// Removes a node. Asks for confirmation if that leaves shards with fewer than three replicas.
+/// Removes nodes. Asks for confirmation if that leaves shards with fewer than three replicas.
 ///
 /// # Errors
 /// [`Failure::Config`] if a confirmation is needed but there is neither a terminal nor `--yes`; [`Failure::Runtime`] if
 /// the cluster refuses or the shards do not move in time.
 pub(crate) fn leave(args: &ClusterLeaveArgs) -> Result<(), Failure> {
-    let (args, is_sure) = (&args.node, args.yes);
+    let nodes = Vec::from_iter(BTreeSet::from_iter(args.nodes.iter().copied()));
     let ops = args.ops.ops;
-    if client::status(ops)?.ready.node == args.node {
+    let asked = client::status(ops)?.ready.node;
+    if nodes.contains(&asked) {
         return Err(Failure::Config(format!(
-            "{ops} belongs to node {} itself; use the operations address of another node",
-            args.node
+            "{ops} belongs to node {asked} itself; use the operations address of another node"
         )));
     }
     let operator = Operator::find(&args.ops.operator, ops)?;
     await_leaders(ops)?;
-    let (before, after) = client::cluster(ops)?.replicas_without(args.node);
-    if after < before && (1..REPLICAS_SAFE).contains(&after) && !is_sure {
-        confirm(&warning(args.node, before, after))?;
+    await_receivers(ops, &nodes, None)?;
+    let (before, after) = client::cluster(ops)?.replicas_without(&nodes);
+    if after < before && (1..REPLICAS_SAFE).contains(&after) && !args.yes {
+        confirm(&warning(&nodes, before, after))?;
     }
-    say(&operator, ops, &Change::Leave { node: args.node })?;
+    for &node in &nodes {
+        say(&operator, ops, &Change::Leave { node })?;
+        outln!("node {node} is leaving; its shards are moving to other nodes");
+    }
     say(&operator, ops, &Change::Balance { replicas: 0 })?;
-    outln!("node {} is leaving; its shards are moving to other nodes", args.node);
     await_members(ops, args.wait.timeout)?;
-    say(&operator, ops, &Change::Gone { node: args.node })?;
-    await_removal(ops, args.node)?;
+    nodes.iter().try_for_each(|&node| say(&operator, ops, &Change::Gone { node }))?;
+    nodes.iter().try_for_each(|&node| await_removal(ops, node))?;
     settle::after_change(ops, &args.wait)?;
     outln!("every shard has {after} replicas");
-    outln!("node {} is no longer a member; its process can be stopped and its data removed", args.node);
+    for node in nodes {
+        outln!("node {node} is no longer a member; its process can be stopped and its data removed");
+    }
     Ok(())
+}
+
+/// Waits until the node at `ops` has links to all that a balance may give shards: the active ones, and one that will stay.
+fn await_receivers(ops: SocketAddr, leaving: &[u64], staying: Option<u64>) -> Result<(), Failure> {
+    let deadline = Instant::now() + UNAVAILABLE_MAX;
+    let receives = |it: &NodeView| match it.state.as_str() {
+        "active" => !leaving.contains(&it.node),
+        "leaving" => staying == Some(it.node),
+        _ => false,
+    };
+    loop {
+        let Status { ready, router, .. } = client::status(ops)?;
+        let is_lost =
+            |node: &u64| *node != ready.node && router.as_ref().is_some_and(|it| !it.links_up.contains(node));
+        match client::cluster(ops)?.nodes.into_iter().filter(receives).map(|it| it.node).find(is_lost) {
+            None => return Ok(()),
+            Some(_) if Instant::now() < deadline => std::thread::sleep(POLL_EVERY),
+            Some(node) => {
+                return Err(Failure::Runtime(format!(
+                    "nothing was changed, because node {node} is down and would receive shards; start it, or name all lost \
+                     nodes in one `throng cluster leave`"
+                )));
+            }
+        }
+    }
 }
 
 /// Waits until the leader of every shard can be reached, since only the leaders know when a node may go.
@@ -216,13 +246,14 @@ fn await_removal(ops: SocketAddr, node: u64) -> Result<(), Failure> {
 }
 
 /// Explains the risk of having only one or two replicas of each shard.
-fn warning(node: u64, before: usize, after: usize) -> String {
+fn warning(nodes: &[u64], before: usize, after: usize) -> String {
+    let nodes = Vec::from_iter(nodes.iter().map(|node| format!("node {node}"))).join(" and ");
     let risk = match after {
         1 => "the failure of one disk loses messages for good",
         _ => "the failure of one node stops its shards",
     };
     format!(
-        "without node {node}, every shard has {after} of {before} replicas, and {risk}; another node can join first (throng \
+        "without {nodes}, every shard has {after} of {before} replicas, and {risk}; another node can join first (throng \
          cluster join, or throng serve --join)"
     )
 }
@@ -249,6 +280,7 @@ fn confirm(warning: &str) -> Result<(), Failure> {
 pub(crate) fn stay(args: &ClusterStayArgs) -> Result<(), Failure> {
     let ops = args.ops.ops;
     let operator = Operator::find(&args.ops.operator, ops)?;
+    await_receivers(ops, &[], Some(args.node))?;
     say(&operator, ops, &Change::Stay { node: args.node })?;
     say(&operator, ops, &Change::Balance { replicas: 0 })?;
     outln!("node {} stays and receives shards again", args.node);
@@ -275,6 +307,7 @@ pub(crate) fn move_replica(args: &ClusterMoveArgs) -> Result<(), Failure> {
 pub(crate) fn balance(args: &ClusterBalanceArgs) -> Result<(), Failure> {
     let operator = Operator::find(&args.ops.operator, args.ops.ops)?;
     await_joining(args.ops.ops)?;
+    await_receivers(args.ops.ops, &[], None)?;
     say(&operator, args.ops.ops, &Change::Balance { replicas: args.replicas.unwrap_or(0) })?;
     let active = client::cluster(args.ops.ops)?.nodes.iter().filter(|node| node.state == "active").count();
     if args.replicas.is_some_and(|replicas| replicas as usize > active) {
@@ -395,11 +428,11 @@ mod tests {
     #[test]
     fn a_departure_costs_a_replica_only_if_no_other_node_can_hold_it() {
         let three = ["active", "active", "active"];
-        assert_eq!(view(&three, &[&[1, 2, 3]]).replicas_without(3), (3, 2));
+        assert_eq!(view(&three, &[&[1, 2, 3]]).replicas_without(&[3]), (3, 2));
         let four = ["active", "active", "active", "active"];
-        assert_eq!(view(&four, &[&[1, 2, 3], &[2, 3, 4]]).replicas_without(4), (3, 3));
+        assert_eq!(view(&four, &[&[1, 2, 3], &[2, 3, 4]]).replicas_without(&[4]), (3, 3));
         // Asked again after a time-out: the map is laid out without it already.
-        assert_eq!(view(&["active", "active", "leaving"], &[&[1, 2]]).replicas_without(3), (2, 2));
+        assert_eq!(view(&["active", "active", "leaving"], &[&[1, 2]]).replicas_without(&[3]), (2, 2));
     }
 
     /// Answers every request at an operations port as node 1.

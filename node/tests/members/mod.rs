@@ -83,8 +83,12 @@ fn a_cluster_grows_and_survives_the_loss_of_its_first_node() {
     // `stay` cancels a removal. This one cannot finish, because node 4 does not take over the shards.
     let four = Member::join(dir.path(), "four", &three);
     four.node.pause();
-    let said = one.cluster(&["leave", "3", "--timeout", "0"]);
+    let said = one.cluster(&["move", "0", "3", "4", "--timeout", "0"]);
     assert_refused(&said, 1, &["did not finish moving within 0 s"]);
+    // The command would refuse to begin now.
+    for change in [r#"{"leave": {"node": 3}}"#, r#"{"balance": {"replicas": 0}}"#] {
+        assert_eq!(one.node.post("/cluster", &one.node.token(), change).status, 200);
+    }
     four.node.resume();
     let said = one.change(&["stay", "3"]);
     assert!(said.contains("node 3 stays"), "{said}");

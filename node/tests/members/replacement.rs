@@ -45,3 +45,15 @@ fn a_dead_node_is_replaced_once_there_is_room_and_no_drain_and_can_return() {
     operate(&["cluster", "stay", "1"]);
     assert!(rig::run(&mut chat("history", &first)).stdout.contains("before"));
 }
+
+#[test]
+fn a_dead_node_receives_no_shards_and_can_leave_with_another() {
+    let dir = tempfile::tempdir().expect("a directory");
+    let [first, _second, third] = settled([0, 1, 2].map(cluster_of_three(dir.path(), "")));
+    third.kill();
+    let leave = ["cluster", "leave", "--yes", "--ops", &first.ops(), "--data-dir", path(dir.path()), "2"];
+    wait("the link is down", || http::status(first.ops())?.router.filter(|it| it.links_up == [2]));
+    crate::assert_refused(&rig::throng(&leave), 1, &["nothing was changed", "node 3 is down"]);
+    let said = rig::throng(&[&leave[..], &["3"]].concat());
+    assert!(said.stdout.contains("node 3 is no longer a member"), "{}{}", said.stdout, said.stderr);
+}

@@ -42,8 +42,8 @@ fn a_cluster_says_why_it_has_not_settled() {
     third.kill();
     let flags = ["--ops", &first.ops(), "--data-dir", path(dir.path())];
     let balance = || throng(&[&["cluster", "balance"][..], &flags].concat());
-    let said =
-        wait("the others have elected leaders", || Some(balance()).filter(|said| said.code != Some(1)));
+    let split = || throng(&[&["cluster", "split", "4"][..], &flags].concat());
+    let said = wait("the others have elected leaders", || Some(split()).filter(|said| said.code != Some(1)));
     assert!(said.code == Some(3) && said.stderr.contains("the change is complete"), "{}", said.stderr);
 
     // Node 3 is to get the only replica of a shard. While it is down, the other two cannot drop theirs.
