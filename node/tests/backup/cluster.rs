@@ -166,7 +166,7 @@ fn a_backup_of_five_busy_nodes_is_complete_on_one_node_and_on_six() {
     for (layout, share) in [(Layout::new(&one, 1), 32), (Layout::new(&six, 6), 16)] {
         let nodes = layout.await_restore(|| {
             let said = layout.restore(&layout.ops, &[path(&backup), "--secret", path(&secret)]);
-            assert_done(&said, &["restored 32 shards", "6 accounts restored", "has settled"]);
+            assert_done(&said, &["restored 32 shards", "6 accounts restored", "the cluster serves"]);
             for ops in &layout.ops {
                 let router = wait("it answers", || throng_rig::http::status(ops)?.router);
                 assert_eq!(

@@ -96,7 +96,7 @@ fn a_restore_of_a_cluster_continues_after_any_step_and_never_mixes_backups() {
         assert_refused(&layout.restore(all, &wrong), 1, &["the same backup"]);
         interrupt(2, "start");
         await_start(1);
-        assert_done(&layout.restore(all, &right), &["continuing", "has settled"]);
+        assert_done(&layout.restore(all, &right), &["continuing", "the cluster serves"]);
     });
     assert_refused(&layout.restore(all, &right), 1, &["is not waiting for a restore"]);
     let link = Person::log_in(&nodes[2], "ann").get(&format!("{chat}/messages/{seq}/files"));

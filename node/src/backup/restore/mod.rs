@@ -17,10 +17,13 @@ use std::cell::RefCell;
 use std::collections::BTreeSet;
 use std::fs::{self, File};
 use std::io::{self, BufReader, Read, Seek};
+use std::net::SocketAddr;
 use std::time::{Duration, Instant};
 
 use throng_media::Variant;
 use throng_media::backup::Packed;
+use throng_ops::client;
+use throng_ops::members::POLL_EVERY;
 use throng_ops::restore::{Accounts, Choices, Order, Plan};
 use throng_router_core::machines::{Logins, repair};
 use throng_runtime::{noteln, outln};
@@ -38,15 +41,13 @@ use crate::archive::seal::read_secret;
 use crate::archive::source::Source;
 use crate::cli::{RestoreArgs, TokenKeyArgs};
 use crate::error::Failure;
-use crate::operate::settle::{Unsettled, await_settled};
 use crate::settings::memory::{self, MemoryLimit};
 use crate::staging::{UNFINISHED, first_row, prepared};
 
 const PROGRESS_EVERY: Duration = Duration::from_secs(10);
 
-/// How long the command waits for the restored cluster, and for a single one of its nodes.
-const SETTLE_MAX: Duration = Duration::from_secs(600);
-const START_MAX: Duration = Duration::from_secs(60);
+/// How long the command waits until the restored cluster serves.
+const START_MAX: Duration = Duration::from_secs(120);
 
 /// Restores a backup.
 ///
@@ -87,13 +88,30 @@ pub(crate) fn run(args: &RestoreArgs) -> Result<(), Failure> {
         let _ = fs::remove_dir_all(unfinished); // otherwise the next attempt removes it
     }
     report::print(args, &source, &restored?, count.unwrap_or(0));
-    let Some(&ops) = args.ops.first() else { return Ok(()) };
-    await_settled(|| ops, SETTLE_MAX, START_MAX).map_err(|Unsettled(reason)| {
-        Failure::NotReady(format!(
-            "the data is restored, but the cluster has not settled: {reason}; go on with `throng cluster wait`"
-        ))
-    })?;
-    outln!("the cluster serves, and has settled");
+    if is_local { Ok(()) } else { await_service(&args.ops, manifest.shards) }
+}
+
+/// Waits until all nodes are ready and every shard has a leader. The search index may take hours more.
+fn await_service(nodes: &[SocketAddr], shards: u32) -> Result<(), Failure> {
+    let deadline = Instant::now() + START_MAX;
+    let led = |&ops| {
+        let status = client::get(ops, "/readyz").and_then(|_| client::status(ops));
+        status.map(|status| status.router.map_or(0, |router| router.serving))
+    };
+    loop {
+        let reason = match nodes.iter().map(led).sum::<Result<usize, _>>() {
+            Ok(led) if led >= shards as usize => break,
+            Ok(led) => format!("{led} of {shards} shards have a leader"),
+            Err(error) => error.to_string(),
+        };
+        if Instant::now() >= deadline {
+            return Err(Failure::NotReady(format!(
+                "the data is restored, but the cluster does not serve yet: {reason}; go on with `throng cluster wait`"
+            )));
+        }
+        std::thread::sleep(POLL_EVERY);
+    }
+    outln!("the cluster serves; `throng cluster wait` tells when it has also built its search index");
     Ok(())
 }
 
