@@ -66,7 +66,7 @@ pub fn set_witnessed(agrees: bool) {
     IS_UNWITNESSED.store(!agrees, Ordering::SeqCst);
 }
 
-/// Returns what was last given to [`set_witnessed`].
+/// Whether the time agrees with that of the cluster, or the process is alone.
 pub fn is_witnessed() -> bool {
     !IS_UNWITNESSED.load(Ordering::SeqCst)
 }

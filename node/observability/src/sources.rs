@@ -47,7 +47,7 @@ pub struct Sources {
     pub events: Arc<Events>,
     /// Results of the probes that this node sends.
     pub probes: Probes,
-    /// What was given to [`Sources::note_health`].
+    /// Results of the checks that run in the background.
     pub noted_health: std::sync::Mutex<Health>,
     /// When the process started.
     pub started: Instant,
