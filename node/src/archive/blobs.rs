@@ -1,9 +1,10 @@
 //! The blobs of a backup. They are in packs, which `throng_media::backup` describes.
 
-use std::collections::BTreeSet;
+use std::collections::BTreeMap;
 use std::fs::File;
 use std::io::{self, BufRead, BufReader, Read};
 
+use crc32c::Crc32cWriter;
 use throng_media::Variant;
 use throng_media::backup::Packed;
 use throng_ops::backup::Order;
@@ -15,6 +16,9 @@ const PACK_KILOBYTES: u64 = 1_000_000;
 
 /// Blobs of one pack. Their order takes 800 KB, and a node accepts 2 MiB.
 const PACK_BLOBS_MAX: usize = 10_000;
+
+/// Blobs, each with the CRC-32C of its thumbnail and its original. A blob never changes, so two backups must agree on it.
+pub(crate) type Blobs = BTreeMap<Blob, u32>;
 
 /// Returns an order for each pack.
 pub(crate) fn orders(blobs: &[Blob]) -> impl Iterator<Item = Order> {
@@ -30,38 +34,51 @@ pub(crate) fn orders(blobs: &[Blob]) -> impl Iterator<Item = Order> {
     })
 }
 
-/// Returns the blobs of a pack, or why it is incomplete.
-pub(crate) fn list(pack: &File) -> anyhow::Result<Vec<Blob>> {
+/// Returns the blobs of a pack, or why it is incomplete. Those with a wrong size count as lost.
+pub(crate) fn list(pack: &File) -> anyhow::Result<Blobs> {
     let mut pack = BufReader::new(pack);
-    let mut blobs = Vec::new();
-    while let Some(Packed { blob, variant, size }) = Packed::read(&mut pack)? {
-        blobs.extend((variant == Variant::Original).then_some(blob));
-        pack.seek_relative(size.try_into()?)?;
+    let mut blobs = Blobs::new();
+    let mut last_thumbnail = None::<(Packed, u32)>;
+    while let Some(packed) = Packed::read(&mut pack)? {
+        let thumbnail = last_thumbnail.take().filter(|(it, _)| it.blob == packed.blob);
+        let mut content = Crc32cWriter::new_with_seed(io::sink(), thumbnail.map_or(0, |(_, crc)| crc));
+        io::copy(&mut pack.by_ref().take(packed.size), &mut content)?;
+        if packed.variant == Variant::Thumbnail {
+            last_thumbnail = Some((packed, content.crc32c()));
+        } else if packed.variant == Variant::Original
+            && packed.has_plausible_size(thumbnail.map(|(it, _)| it.size))
+        {
+            blobs.insert(packed.blob, content.crc32c());
+        }
     }
     Ok(blobs)
 }
 
-/// Returns the file with the names of these blobs.
-pub(crate) fn encode_names(blobs: &BTreeSet<Blob>) -> Vec<u8> {
-    blobs
-        .iter()
-        .flat_map(|blob| [&blob.tenant.0.to_be_bytes()[..], &blob.channel.0, &blob.id.0].concat())
-        .collect()
+/// Returns the file that lists these blobs.
+pub(crate) fn encode_list(blobs: &Blobs) -> Vec<u8> {
+    let entry = |(blob, crc): (&Blob, &u32)| {
+        [&blob.tenant.0.to_be_bytes()[..], &blob.channel.0, &blob.id.0, &crc.to_be_bytes()].concat()
+    };
+    blobs.iter().flat_map(entry).collect()
 }
 
-/// Adds the blobs of such a file to a set.
-pub(crate) fn read_names(file: File, blobs: &mut BTreeSet<Blob>) -> io::Result<()> {
+/// Adds the blobs of such a file to others.
+pub(crate) fn read_list(file: File, blobs: &mut Blobs) -> io::Result<()> {
     let mut file = BufReader::new(file);
-    let mut tenant = [0; 4];
-    let mut channel = [0; 16];
-    let mut id = [0; 16];
+    let [mut tenant, mut crc] = [[0; 4]; 2];
+    let [mut channel, mut id] = [[0; 16]; 2];
     while !file.fill_buf()?.is_empty() {
-        [&mut tenant[..], &mut channel, &mut id].into_iter().try_for_each(|field| file.read_exact(field))?;
-        blobs.insert(Blob {
-            tenant: Tenant(u32::from_be_bytes(tenant)),
-            channel: ChannelId(channel),
-            id: BlobId(id),
-        });
+        [&mut tenant[..], &mut channel, &mut id, &mut crc]
+            .into_iter()
+            .try_for_each(|field| file.read_exact(field))?;
+        let blob =
+            Blob { tenant: Tenant(u32::from_be_bytes(tenant)), channel: ChannelId(channel), id: BlobId(id) };
+        blobs.insert(blob, u32::from_be_bytes(crc));
     }
     Ok(())
+}
+
+/// Returns the folder of a blob in the store.
+pub(crate) fn folder(Blob { tenant, channel, id }: Blob) -> String {
+    format!("{}/{channel}/{id}", tenant.0)
 }

@@ -18,6 +18,9 @@ use crate::error::Failure;
 /// How often a shard is copied while blobs that it names are deleted before they are read.
 const COPIES_MAX: usize = 4;
 
+/// Lost blobs that are named to the operator.
+pub(crate) const LOST_NAMES_MAX: usize = 20;
+
 /// Where the parts of a backup come from: other processes, or this node.
 pub(crate) trait Supplier {
     /// Passes the answer to an order to `store`. It may do so again after [`CopyError::Source`].
@@ -48,6 +51,8 @@ pub(crate) struct Copied {
     pub(crate) blobs: usize,
     /// The number of those that the store has lost.
     pub(crate) lost_blobs: usize,
+    /// The folders of the first ones.
+    pub(crate) lost_folders: Vec<String>,
 }
 
 impl Copied {
@@ -72,7 +77,7 @@ impl Shard {
     pub(crate) fn open(number: u32, chain: Option<&Source>) -> Result<Self, Failure> {
         let old_rows = chain.map(|chain| chain.rows(number)).transpose()?.unwrap_or_default();
         let old_blobs = chain.map(|chain| chain.blobs(number)).transpose()?.unwrap_or_default();
-        Ok(Self { number, old_rows, old_blobs })
+        Ok(Self { number, old_rows, old_blobs: old_blobs.into_keys().collect() })
     }
 
     /// A blob that the store lacks was probably deleted after the rows were copied. Newer rows then no longer name it.
@@ -84,7 +89,7 @@ impl Shard {
     ) -> Result<Copied, Failure> {
         let shard = self.number;
         let mut asked = BTreeSet::new();
-        let mut packed = BTreeSet::new();
+        let mut packed = blobs::Blobs::new();
         let mut packs = Vec::new();
         let mut copies = 0;
         let (part, named, last) = loop {
@@ -99,15 +104,25 @@ impl Shard {
                 packed.extend(found);
             }
             copies += 1;
-            if copies == COPIES_MAX || new.iter().all(|blob| packed.contains(blob)) {
+            if copies == COPIES_MAX || new.iter().all(|blob| packed.contains_key(blob)) {
                 break (part, named, new);
             }
         };
-        let missing = named.difference(&self.old_blobs).filter(|blob| !packed.contains(blob)).count();
+        let missing = named.difference(&self.old_blobs).filter(|blob| !packed.contains_key(blob));
+        let lost_folders = missing.clone().copied().take(LOST_NAMES_MAX).map(blobs::folder).collect();
+        let missing = missing.count();
         // Those that only the last copy names were sent and deleted within moments.
-        let lost_blobs = missing - last.iter().filter(|blob| !packed.contains(blob)).count();
-        let list = (!packed.is_empty()).then(|| to.write(&list_name(shard), &blobs::encode_names(&packed)));
-        Ok(Copied { shard, part, packs, list: list.transpose()?, blobs: named.len() - missing, lost_blobs })
+        let lost_blobs = missing - last.iter().filter(|blob| !packed.contains_key(blob)).count();
+        let list = (!packed.is_empty()).then(|| to.write(&list_name(shard), &blobs::encode_list(&packed)));
+        Ok(Copied {
+            shard,
+            part,
+            packs,
+            list: list.transpose()?,
+            blobs: named.len() - missing,
+            lost_blobs,
+            lost_folders,
+        })
     }
 
     /// Copies the rows, or their changes if there are old ones. Also returns the blobs that they name.

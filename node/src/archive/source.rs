@@ -1,14 +1,14 @@
 //! A finished backup with the earlier ones that it needs, for a restore or for the next incremental backup.
 
-use std::collections::BTreeSet;
 use std::fs::File;
+use std::io::{self, ErrorKind};
 use std::rc::Rc;
 
 use throng_media::Location;
 use throng_runtime::outln;
 use throng_wire::frame::Blob;
 
-use super::blobs;
+use super::blobs::{self, Blobs};
 use super::manifest::{self, Base, Checksum, MANIFEST, Manifest, list_name, part_name, stored_name};
 use super::name::Name;
 use super::repository::Repository;
@@ -23,12 +23,12 @@ pub(crate) struct Source {
 }
 
 /// The files of one backup.
-struct Stored {
+pub(crate) struct Stored {
     location: Location,
     repository: Rc<Repository>,
     /// What precedes the names of its files in `repository`.
     prefix: String,
-    manifest: Manifest,
+    pub(crate) manifest: Manifest,
 }
 
 impl Source {
@@ -129,13 +129,35 @@ impl Source {
     /// when they are read.
     pub(crate) fn check(&self, needs_blobs: bool) -> Result<(), Failure> {
         self.check_sizes(needs_blobs)?;
-        for stored in self.chain.iter().filter(|stored| matches!(*stored.repository, Repository::Folder(_))) {
-            stored
-                .manifest
-                .files(needs_blobs)
-                .try_for_each(|(name, checksum)| stored.checked(&name, checksum).map(drop))?;
+        match *self.newest().repository {
+            Repository::Folder(_) => self.check_contents(needs_blobs),
+            Repository::Bucket(_) => Ok(()),
+        }
+    }
+
+    /// Reads all files, also from a bucket, and compares them with the manifests.
+    pub(crate) fn check_contents(&self, needs_blobs: bool) -> Result<(), Failure> {
+        for stored in &self.chain {
+            let mut files = stored.manifest.files(needs_blobs);
+            files.try_for_each(|(name, checksum)| stored.checked(&name, checksum).map(drop))?;
         }
         Ok(())
+    }
+
+    /// Returns a blob that has other bytes than in the first of the older backups that has it.
+    pub(crate) fn changed_blob<'a>(
+        &self,
+        older: impl DoubleEndedIterator<Item = &'a Stored> + Clone,
+    ) -> Result<Option<Blob>, Failure> {
+        for shard in 0..self.manifest().shards {
+            let mut before = Blobs::new();
+            older.clone().rev().try_for_each(|stored| stored.add_blobs(shard, &mut before))?;
+            let differs = |(blob, crc): &(Blob, u32)| before.get(blob).is_some_and(|old| old != crc);
+            if let Some((blob, _)) = self.blobs(shard)?.into_iter().find(differs) {
+                return Ok(Some(blob));
+            }
+        }
+        Ok(None)
     }
 
     /// Checks that the files are there, without reading them.
@@ -178,14 +200,9 @@ impl Source {
     }
 
     /// Returns the blobs in the packs of a shard.
-    pub(crate) fn blobs(&self, shard: u32) -> Result<BTreeSet<Blob>, Failure> {
-        let mut packed = BTreeSet::new();
-        let name = list_name(shard);
-        for stored in &self.chain {
-            let Some(list) = stored.manifest.lists.get(&shard) else { continue };
-            blobs::read_names(stored.checked(&name, list)?, &mut packed)
-                .map_err(|error| stored.failure(&name, error))?;
-        }
+    pub(crate) fn blobs(&self, shard: u32) -> Result<Blobs, Failure> {
+        let mut packed = Blobs::new();
+        self.chain.iter().try_for_each(|stored| stored.add_blobs(shard, &mut packed))?;
         Ok(packed)
     }
 
@@ -199,6 +216,36 @@ impl Source {
 }
 
 impl Stored {
+    /// Opens one backup of a series. Returns `None` if its manifest is certainly missing, damaged or of another version.
+    pub(crate) fn find(
+        repository: &Rc<Repository>,
+        name: &Name,
+        location: Location,
+    ) -> Result<Option<Self>, Failure> {
+        let text = match repository
+            .open(&format!("{name}/{MANIFEST}"), manifest::BYTES_MAX)
+            .and_then(io::read_to_string)
+        {
+            Err(error) if matches!(error.kind(), ErrorKind::NotFound | ErrorKind::InvalidData) => {
+                return Ok(None);
+            }
+            read => read.map_err(|error| Failure::runtime(format!("{location}/{MANIFEST}"), error))?,
+        };
+        let manifest = Manifest::read(text.as_bytes()).ok();
+        Ok(manifest.map(|manifest| Self {
+            location,
+            repository: Rc::clone(repository),
+            prefix: format!("{name}/"),
+            manifest,
+        }))
+    }
+
+    fn add_blobs(&self, shard: u32, to: &mut Blobs) -> Result<(), Failure> {
+        let Some(list) = self.manifest.lists.get(&shard) else { return Ok(()) };
+        let name = list_name(shard);
+        blobs::read_list(self.checked(&name, list)?, to).map_err(|error| self.failure(&name, error))
+    }
+
     fn at(location: &Location) -> Result<Self, Failure> {
         Self::open(location.clone(), Repository::new(location)?.into(), String::new())
     }

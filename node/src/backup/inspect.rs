@@ -7,6 +7,7 @@ use throng_media::Location;
 use throng_runtime::outln;
 
 use super::restore;
+use super::series::DAMAGE_ADVICE;
 use crate::archive::manifest::{MANIFEST, Manifest, part_name};
 use crate::archive::repository::Repository;
 use crate::archive::source::Source;
@@ -51,7 +52,7 @@ pub(super) fn check(from: &Location, secret: Option<&Path>) -> Result<(), Failur
     let source = Source::open(from)?;
     let manifest = source.manifest();
     outln!("checking {manifest}");
-    source.check(true)?;
+    source.check(true).map_err(|why| Failure::Runtime(format!("{why}; {DAMAGE_ADVICE}")))?;
     let keys =
         restore::keys(manifest, &TokenKeyArgs { secret: secret.map(Into::into), without_token_key: true })?;
     let accounts = restore::open_accounts(&source)?.map_or(0, |(_, count)| count);
@@ -61,7 +62,7 @@ pub(super) fn check(from: &Location, secret: Option<&Path>) -> Result<(), Failur
         let (_, mut named) = read.map_err(|why| source.failure(&part_name(shard), why))?;
         for (pack, name) in source.packs(shard) {
             let packed = blobs::list(&pack?).map_err(|why| source.failure(&name, why))?;
-            files += packed.iter().filter(|blob| named.remove(blob)).count();
+            files += packed.keys().filter(|blob| named.remove(blob)).count();
         }
     }
     source.check_complete(0)?;

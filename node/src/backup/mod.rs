@@ -34,7 +34,7 @@ use self::nodes::Nodes;
 use crate::archive::manifest::{ACCOUNTS, Base, INCOMPLETE, Manifest};
 use crate::archive::name::Name;
 use crate::archive::seal::{SealedKeys, read_secret};
-use crate::archive::shard::{Copied, Shard, Supplier};
+use crate::archive::shard::{Copied, LOST_NAMES_MAX, Shard, Supplier};
 use crate::archive::source::Source;
 use crate::archive::target::{CopyError, Target};
 use crate::cli::{BackupArgs, BackupCommand};
@@ -127,6 +127,11 @@ fn write(
     let applied = backup.check_progress(summary.shards, applied_before)?;
     let copied = all.iter().map(|it| it.blobs).sum::<usize>();
     let missing = all.iter().map(|it| it.lost_blobs).sum::<usize>();
+    for folder in
+        all.iter().filter(|it| it.lost_blobs > 0).flat_map(|it| &it.lost_folders).take(LOST_NAMES_MAX)
+    {
+        outln!("lost or incomplete in the store: {folder}");
+    }
     let packs = all.iter().filter(|it| !it.packs.is_empty()).map(|it| (it.shard, it.packs.clone())).collect();
     let lists = all.iter().filter_map(|it| Some((it.shard, it.list.clone()?))).collect();
     let parts = all.into_iter().map(|it| it.part).collect();
@@ -345,7 +350,7 @@ fn report(
     match missing {
         _ if args.without_files => outln!("files not included"),
         0 => outln!("{files} files included"),
-        _ => outln!("{files} files included; {missing} others are missing from the store"),
+        _ => outln!("{files} files included; {missing} others are missing from the store, or truncated"),
     }
     match manifest.keys {
         Some(_) => outln!("keys included, encrypted: a restore needs the same secret"),

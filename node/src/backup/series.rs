@@ -5,12 +5,13 @@
 //!   └──────────── deleted ───────────┘                ▲ now − keep
 //! ```
 //!
-//! A chain is deleted as a whole, when the full backup of a later one is complete and older than `--keep`.
+//! A chain is deleted as a whole, when the full backup of a later one is complete, intact and older than `--keep`.
 
 use std::fs::{self, File, TryLockError};
 use std::io;
 use std::os::unix::fs::{MetadataExt, PermissionsExt};
 use std::path::Path;
+use std::rc::Rc;
 use std::time::{Duration, Instant};
 
 use throng_media::Location;
@@ -18,15 +19,20 @@ use throng_ops::status::ClockView;
 use throng_runtime::{errln, outln, unix_millis};
 
 use super::{Error, connect, write};
+use crate::archive::blobs;
 use crate::archive::manifest::MANIFEST;
 use crate::archive::name::Name;
 use crate::archive::repository::Repository;
-use crate::archive::source::{CHAIN_MAX, Source};
+use crate::archive::source::{CHAIN_MAX, Source, Stored};
 use crate::cli::BackupArgs;
 use crate::error::Failure;
 
 /// The longest pause after a backup has failed.
 const RETRY_MAX: Duration = Duration::from_secs(600);
+
+/// Incremental backups do not read the files of their chain, so they would continue a damaged one.
+pub(super) const DAMAGE_ADVICE: &str =
+    "if a backup of a series is damaged, move its folder away, so that no new one needs it";
 
 /// Lets the alert fire. The failure of the backup is printed, so one of this step is not.
 pub(super) fn report_failure(args: &BackupArgs) {
@@ -63,7 +69,7 @@ pub(super) fn run(args: &BackupArgs, keep: Duration) -> Result<(), Failure> {
 
 struct Series<'a> {
     args: &'a BackupArgs,
-    repository: Repository,
+    repository: Rc<Repository>,
     /// The backups that were there at first, the oldest first.
     names: Vec<Name>,
     /// When the new backup began, by the clock of the cluster.
@@ -86,7 +92,7 @@ impl<'a> Series<'a> {
         Ok(Self {
             args,
             names: repository.backups().map_err(failed)?,
-            repository,
+            repository: Rc::new(repository),
             began: ClockView::default(),
             _lock,
         })
@@ -157,7 +163,26 @@ impl<'a> Series<'a> {
         if let Err(Error::Base(_) | Error::Other(_)) = written {
             let _ = self.repository.delete(name); // what stays is deleted with its chain
         }
-        written
+        written?;
+        if name.is_full { self.compare_files(name).map_err(Error::Incomplete) } else { Ok(()) }
+    }
+
+    /// Fails if a new full backup shows that a file has changed in the store. It may have been made because older ones cannot be
+    /// read, so that is no failure here.
+    fn compare_files(&self, name: &Name) -> Result<(), Failure> {
+        let older = Vec::from_iter(self.names.iter().filter_map(|name| self.stored(name).ok()?));
+        let Ok(Some(blob)) = Source::at(&self.location(name))?.changed_blob(older.iter()) else {
+            return Ok(());
+        };
+        Err(Failure::Runtime(format!(
+            "the backup was made, but the file {} has changed in the store; get it back from the oldest backup that has it, \
+             and repeat this command with --full-every 1s, or move the older backups away if the store is right",
+            blobs::folder(blob)
+        )))
+    }
+
+    fn stored(&self, name: &Name) -> Result<Option<Stored>, Failure> {
+        Stored::find(&self.repository, name, self.location(name))
     }
 
     /// Opens the chain that ends with a backup, if it can be continued.
@@ -180,18 +205,43 @@ impl<'a> Series<'a> {
         let Some(first) = self.last_finished(suffices)? else {
             return Ok(());
         };
-        let kept = Source::manifest_at(&self.location(first)).ok();
+        let kept = Source::at(&self.location(first))?;
         // From the newest, so that an interruption leaves no backup without its base.
+        let mut displaced = Vec::new();
         for name in self.names.iter().rev().filter(|name| *name < first) {
             let location = self.location(name);
-            if let (Some(kept), Ok(older)) = (&kept, Source::manifest_at(&location))
-                && let Some(part) = kept.left_out().find(|part| older.left_out().all(|other| other != *part))
+            let stored = self.stored(name)?;
+            if let Some(Stored { manifest: older, .. }) = &stored
+                && let Some(part) =
+                    kept.manifest().left_out().find(|part| older.left_out().all(|other| other != *part))
             {
                 outln!(
                     "later backups have no {part}, so {location} and those before it stay until you delete them"
                 );
                 break;
             }
+            displaced.push((name, stored));
+        }
+        if displaced.is_empty() {
+            return Ok(());
+        }
+        let damaged = |why| {
+            Failure::Runtime(format!(
+                "the backup was made, but no old ones are deleted: {why}; {DAMAGE_ADVICE}"
+            ))
+        };
+        if let Some(blob) =
+            kept.changed_blob(displaced.iter().rev().flat_map(|(_, stored)| stored)).map_err(damaged)?
+        {
+            outln!(
+                "{first} has a changed copy of the file {}, so the backups before it stay",
+                blobs::folder(blob)
+            );
+            return Ok(());
+        }
+        kept.check_contents(true).map_err(damaged)?;
+        for (name, _) in displaced {
+            let location = self.location(name);
             self.repository
                 .delete(name)
                 .map_err(|error| Failure::runtime(format!("cannot delete {location}"), error))?;

@@ -8,6 +8,7 @@ use serde_json::json;
 use throng_rig::clock::FakeClock;
 use throng_rig::process::Process;
 
+use super::photos::{encoded, halves};
 use super::{Chat, get, start};
 use crate::channels::Person;
 use crate::push::send;
@@ -305,4 +306,68 @@ fn a_backup_from_the_future_neither_prevents_new_ones_nor_is_taken_for_the_newes
     assert_eq!(entries(&series).len(), 2);
     let new = tempfile::tempdir().expect("a directory");
     assert_refused(&try_restore(&series, new.path()), 1, &["has newer data", "name a folder"]);
+}
+
+#[test]
+fn a_changed_byte_in_a_later_backup_or_in_the_store_keeps_the_intact_copy() {
+    let mut chat = Chat::with_shards("1");
+    let file = chat.upload("", &[7; 5_000]).json(201);
+    chat.send(&file);
+    let channel = entries(&chat.dir.path().join("media/0")).remove(0);
+    let original = entries(&channel).remove(0).join("original");
+    let aged_full = || {
+        let made = chat.back_up(&["--keep=1d", "--full-every=1s"], "full");
+        std::thread::sleep(Duration::from_millis(1_100));
+        made
+    };
+    let run = |flags: &[&str]| {
+        chat.operate(&[&["backup", path(&chat.series()), "--without-token-key"], flags].concat())
+    };
+    let intact = aged_full();
+
+    let pack = aged_full().join("shard-00000.0.blobs");
+    let mut bytes = fs::read(&pack).expect("there");
+    bytes[100] ^= 1;
+    fs::write(pack, bytes).expect("written");
+    assert_refused(&run(&["--keep=1s"]), 1, &["no old ones are deleted", "checksum does not match"]);
+
+    let full = ["--keep=1s", "--full-every=1s"];
+    let id = file["id"].as_str().expect("an id");
+    for (content, words) in
+        [(&[8; 5_000][..], "has changed in the store"), (&[7; 4_000], "lacks 1 of 1 files")]
+    {
+        fs::write(&original, content).expect("written");
+        let said = run(&full);
+        assert_refused(&said, 1, &[words]);
+        assert!((said.stdout + &said.stderr).contains(id));
+        std::thread::sleep(Duration::from_millis(1_100));
+    }
+
+    fs::write(&original, [7; 5_000]).expect("repaired");
+    chat.back_up(&full, "full");
+    assert!(intact.exists(), "the newest backup that is old enough has the changed file");
+    std::thread::sleep(Duration::from_millis(1_100));
+    chat.back_up(&full, "full");
+    assert!(!intact.exists());
+}
+
+#[test]
+fn a_damaged_thumbnail_fails_a_full_backup() {
+    let mut chat = Chat::with_shards("1");
+    let photo = chat.upload("", &encoded(&halves(40, 30), image::ImageFormat::Png)).json(201);
+    chat.send(&photo);
+    chat.back_up(&["--keep=1d"], "full");
+    let channel = entries(&chat.dir.path().join("media/0")).remove(0);
+    for (content, words) in [("damaged", "has changed in the store"), ("", "lacks 1 of 1 files")] {
+        fs::write(entries(&channel).remove(0).join("thumbnail"), content).expect("written");
+        std::thread::sleep(Duration::from_millis(1_100));
+        let said = chat.operate(&[
+            "backup",
+            path(&chat.series()),
+            "--without-token-key",
+            "--keep=1d",
+            "--full-every=1s",
+        ]);
+        assert_refused(&said, 1, &[words]);
+    }
 }

@@ -17,7 +17,7 @@ use throng_wire::frame::Blob;
 use throng_wire::{BlobId, ChannelId, Tenant};
 
 use crate::blocks::Blocks;
-use crate::limits::{CHUNK_BYTES, PACK_READ_AHEAD};
+use crate::limits::{CHUNK_BYTES, OVERHEAD_BYTES, PACK_READ_AHEAD};
 use crate::store::Store;
 use crate::{Error, Location, Media, Object, Variant};
 
@@ -53,6 +53,13 @@ impl Packed {
             None if header == END => Ok(None),
             None => Err(io::ErrorKind::InvalidData.into()),
         }
+    }
+
+    /// Whether an original has the kilobytes that its id was made with. A photo got another size when it was converted.
+    pub fn has_plausible_size(&self, thumbnail_size: Option<u64>) -> bool {
+        let id = self.blob.id;
+        let fits = BlobId::new(self.size.saturating_add(OVERHEAD_BYTES), id.0) == id;
+        self.size > 0 && thumbnail_size.map_or(fits, |size| size > 0)
     }
 
     /// Returns the header as it is in a pack.
