@@ -35,7 +35,12 @@ impl Nodes {
     pub(super) fn find(mut given: Vec<SocketAddr>) -> Result<Self, Failure> {
         let mut found = Err(Failure::Config("--ops is empty".into()));
         for (place, ops) in given.iter().enumerate() {
-            found = client::status(*ops).map(|status| (place, status)).map_err(Failure::from);
+            found = match client::status(*ops) {
+                Ok(Status { router: None, .. }) => Err(Failure::Runtime(format!(
+                    "{ops} does not have the storage role; add a node that has it to --ops"
+                ))),
+                answer => answer.map(|status| (place, status)).map_err(Failure::from),
+            };
             if found.is_ok() {
                 break;
             }

@@ -126,3 +126,18 @@ fn the_headline_names_processes_with_different_stores_of_files() {
     let _gateway = Node::spawn(command, &data, dir.path());
     node.await_headline("do not share a store of files");
 }
+
+#[test]
+fn a_backup_passes_over_a_gateway_among_its_addresses() {
+    let dir = tempfile::tempdir().expect("a directory");
+    let node = Node::start(&dir.path().join("node"), &["--shards=1"]);
+    let gateway = Node::start(
+        &dir.path().join("gateway"),
+        &["--role=gateway", "--join", &node.peer(), "--keys", path(&node.keys())],
+    );
+    let ops = format!("--ops={},{}", gateway.ops(), node.ops());
+    let backup = dir.path().join("backup");
+    let said =
+        rig::throng(&["backup", path(&backup), "--without-token-key", &ops, "--data-dir", path(&node.data)]);
+    assert_eq!(said.code, Some(0), "{}", said.stderr);
+}
