@@ -101,8 +101,8 @@ pub enum Order {
     Blob,
     /// Answer with a batch that has the first rows of this range.
     Scan { table: u8, from: Vec<u8>, to: Vec<u8>, limit: usize },
-    /// Make the rows, the log and the keys durable.
-    Prepare,
+    /// Make the rows, the log and the keys durable. If rows name blobs, the node will not accept an empty store of files.
+    Prepare { names_blobs: bool },
     /// Give the database and the store of files to the new cluster. The accounts follow. It can be repeated.
     Commit,
     /// Complete the data directory, and serve.

@@ -54,6 +54,10 @@ pub(super) async fn commit(database: &Database, plan: &Plan, dir: &Path, pages: 
     match plan.choices.accounts {
         Accounts::None | Accounts::Later => Ok(()),
         Accounts::Adopt(_) => {
+            // The old cluster may have been started again while the shards were copied.
+            if Owner::of(database).await?.is_none_or(|owner| owner.history != history(plan)) {
+                check(database, plan).await?;
+            }
             let claim = Claim::load(history(plan), dir, Right::Adopt)?;
             claim.settle(database).await.map_err(|unfit| anyhow!(unfit.into_sentence()))
         }

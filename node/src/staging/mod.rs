@@ -28,7 +28,7 @@ use throng_wire::{ClusterId, Epoch, History, NodeId};
 use tokio::runtime::Runtime;
 
 pub(crate) use self::log::first_row;
-use crate::settings::media::store_options;
+use crate::settings::media::{MEDIA_RECORD, store_options};
 use crate::stored_clock::Stored;
 
 /// The folder in the data directory that holds everything until it is complete. It is inside, because the data directory
@@ -107,7 +107,9 @@ impl Staging {
                 let found = self.state(epoch)?.scan(table, &from, &to, limit)?;
                 rows.extend(found.into_iter().map(|(key, value)| Change::Put(table, key, value)));
             }
-            Order::Prepare => self.prepare(epoch).context("cannot complete the data")?,
+            Order::Prepare { names_blobs } => {
+                self.prepare(epoch, names_blobs).context("cannot complete the data")?
+            }
             Order::Commit => self.commit(epoch, payload)?,
             Order::Start => self.start(epoch).context("cannot complete the data directory")?,
         }
@@ -147,7 +149,8 @@ impl Staging {
         let lacks_key = keys.is_empty() && plan.nodes.len() > 1 && !self.to.keys.join(KEY_FILE).exists();
         ensure!(!lacks_key, "the keys are not restored, so give all nodes the same {KEY_FILE} first");
         let is_first = plan.nodes.first() == Some(&node.0);
-        if is_first && !matches!(database, Database::File(file) if file.starts_with(&self.dir)) {
+        let uses_database = is_first || !matches!(database, Database::None(_));
+        if uses_database && !matches!(database, Database::File(file) if file.starts_with(&self.dir)) {
             runtime()?.block_on(accounts::check(database, &plan))?;
         }
         let stores_files = is_first && plan.choices.has_files;
@@ -238,7 +241,7 @@ impl Staging {
         Ok(())
     }
 
-    fn prepare(&mut self, epoch: u64) -> Result<()> {
+    fn prepare(&mut self, epoch: u64, names_blobs: bool) -> Result<()> {
         let open = self.open.take_if(|open| open.plan.epoch == epoch);
         let Open { plan, storage, keys, has_writable_keys, .. } = open.context(NOT_BEGUN)?;
         storage.state.flush_all()?;
@@ -246,6 +249,9 @@ impl Staging {
         Stored::off_since(plan.choices.backup_ms.min(unix_millis())).write(&self.dir)?;
         if plan.choices.accounts != Accounts::None {
             Claim::remember(&self.dir, &Owner { history: history(&plan), id: String::new() })?;
+        }
+        if names_blobs {
+            write_private(&self.dir.join(MEDIA_RECORD), history(&plan).to_string().as_bytes())?;
         }
         create_private_dir(&self.to.keys)?;
         if !keys.is_empty() {

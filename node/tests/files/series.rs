@@ -281,6 +281,7 @@ fn a_damaged_file_does_not_keep_the_messages_from_being_restored() {
     assert_refused(&try_restore(&backup, new.path()), 1, &["is damaged", "--without-files"]);
     let said = rig::throng(&["restore", path(&backup), "--without-files", "--data-dir", path(new.path())]);
     assert_eq!(said.code, Some(0), "{}", said.stderr);
+    Node::start(new.path(), &[]).await_headline("the store has become empty");
 }
 
 #[test]

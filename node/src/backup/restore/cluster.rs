@@ -41,9 +41,11 @@ impl Cluster<'_> {
     }
 
     /// Makes the rows of all nodes durable.
-    pub(super) fn prepare(&self) -> Result<(), Failure> {
+    pub(super) fn prepare(&self, names_blobs: bool) -> Result<(), Failure> {
         let epoch = self.plan.epoch;
-        at_once(self.nodes.iter(), |node| node.order(epoch, Order::Prepare, io::empty()).map(drop))
+        at_once(self.nodes.iter(), |node| {
+            node.order(epoch, Order::Prepare { names_blobs }, io::empty()).map(drop)
+        })
     }
 
     pub(super) fn group_of(&self, ShardId(shard): ShardId) -> Result<&Group, StateError> {

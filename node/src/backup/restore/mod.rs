@@ -184,11 +184,13 @@ fn restore(
 fn fill(cluster: Cluster<'_>, source: &Source, metadata: &WriteBatch) -> Result<(), Failure> {
     let Plan { shards, ref choices, .. } = *cluster.plan;
     let mut files = 0;
+    let mut names_blobs = false;
     let mut reported = Instant::now();
     cluster.write(metadata).map_err(|error| Failure::Runtime(error.0))?;
     for shard in 0..shards {
         let named = send_rows(cluster, shard, &source.rows(shard)?);
         let named = named.map_err(|why| source.failure(&part_name(shard), why))?;
+        names_blobs |= !named.is_empty();
         for (pack, name) in choices.has_files.then(|| source.packs(shard)).into_iter().flatten() {
             files += send_blobs(cluster, pack?, &named).map_err(|why| source.failure(&name, why))?;
         }
@@ -204,7 +206,7 @@ fn fill(cluster: Cluster<'_>, source: &Source, metadata: &WriteBatch) -> Result<
     let repaired = repair(cluster, shards, logins, |batch| cluster.write(batch));
     let repaired = repaired.map_err(|error| Failure::runtime("cannot repair the inboxes", error))?;
     outln!("{repaired} inbox rows recomputed from their channels");
-    cluster.prepare()
+    cluster.prepare(names_blobs)
 }
 
 /// Returns the blobs that the rows name.

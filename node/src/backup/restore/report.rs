@@ -1,7 +1,7 @@
 //! What a restore has done, and what it leaves to the operator.
 
 use throng_ops::restore::{Accounts, Plan};
-use throng_runtime::outln;
+use throng_runtime::{errln, outln};
 use throng_tokens::{KEY_FILE, not_before};
 use throng_wire::ClusterId;
 
@@ -19,6 +19,15 @@ pub(super) fn print(args: &RestoreArgs, source: &Source, plan: &Plan, accounts: 
         "restored {shards} shards to {place}, as cluster {} in history epoch {epoch}",
         ClusterId(plan.cluster)
     );
+    if !is_local {
+        outln!(
+            "restart all processes without the storage role: those of the old cluster cannot join this one"
+        );
+    } else if rustix::process::geteuid().is_root() {
+        errln!(
+            "the files belong to root; for a node that runs as another user, run `chown -R USER: {place}`"
+        );
+    }
     let database = match (&args.accounts_file, &args.accounts) {
         (Some(file), _) => format!("{}; set accounts.file", file.display()),
         (None, Some(_)) => "PostgreSQL; set accounts.database".to_owned(),
