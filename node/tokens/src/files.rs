@@ -2,7 +2,7 @@
 
 use std::fs::{self, OpenOptions};
 use std::io::{self, ErrorKind, Write};
-use std::os::unix::fs::OpenOptionsExt;
+use std::os::unix::fs::{MetadataExt, OpenOptionsExt, fchown};
 use std::path::{Path, PathBuf};
 
 use rustix::fs::{CWD, RenameFlags};
@@ -28,7 +28,14 @@ pub fn replace_private(path: &Path, content: &[u8]) -> Result<(), Error> {
 
 fn write_draft(path: &Path, content: &[u8]) -> io::Result<PathBuf> {
     let draft = path.with_extension(format!("tmp{}", std::process::id()));
-    let mut file = OpenOptions::new().write(true).create(true).truncate(true).mode(0o600).open(&draft)?;
+    let _ = fs::remove_file(&draft); // a crash may have left it
+    let mut file = OpenOptions::new().write(true).create_new(true).mode(0o600).open(&draft)?;
+    // After `sudo throng …`, the node that owns the directory must still be able to read its keys.
+    if rustix::process::geteuid().is_root()
+        && let Ok(owner) = path.metadata().or_else(|_| path.with_file_name(".").metadata())
+    {
+        let _ = fchown(&file, Some(owner.uid()), Some(owner.gid())); // not all file systems have owners
+    }
     file.write_all(content)?;
     file.sync_all().map(|()| draft)
 }
@@ -62,6 +69,16 @@ fn name_unless_taken(
 #[cfg(test)]
 mod tests {
     use super::*;
+
+    #[test]
+    fn a_key_belongs_to_the_owner_of_its_directory() {
+        let dir = tempfile::tempdir().expect("a directory");
+        let _ = std::os::unix::fs::chown(&dir, Some(4_400), None); // only root may
+        let key = dir.path().join("key");
+        write_private(&key, b"secret").expect("written");
+        let owner = |path: &Path| path.metadata().expect("there").uid();
+        assert_eq!(owner(&key), owner(dir.path()));
+    }
 
     #[test]
     fn a_key_is_written_once_even_if_hard_links_are_refused() {
