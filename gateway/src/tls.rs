@@ -6,15 +6,13 @@ mod tickets;
 
 use std::path::Path;
 use std::sync::Arc;
-use std::time::Duration;
 
-use rustls::client::verify_server_cert_signed_by_trust_anchor;
 use rustls::crypto::{CryptoProvider, ring};
 use rustls::pki_types::pem::PemObject;
-use rustls::pki_types::{CertificateDer, PrivateKeyDer, UnixTime};
-use rustls::server::{NoServerSessionStorage, ParsedCertificate, ResolvesServerCert};
+use rustls::pki_types::{CertificateDer, PrivateKeyDer};
+use rustls::server::{NoServerSessionStorage, ResolvesServerCert};
 use rustls::sign::{CertifiedKey, SingleCertAndKey};
-use rustls::{CipherSuite, RootCertStore, ServerConfig, version};
+use rustls::{CipherSuite, ServerConfig, version};
 use throng_runtime::quic::{self, QuicServerConfig};
 use throng_runtime::tls::CertificateLife;
 use throng_runtime::tls::pem::{self, PemError};
@@ -47,6 +45,8 @@ pub enum CertificateError {
         "the key does not belong to the first certificate; the server's own one must precede those of its issuers"
     )]
     Mismatch,
+    #[error("it, or an issuer in its file, has expired or is not valid yet")]
+    OutOfDate,
     /// The certificate is malformed, or the type of the key is not supported.
     #[error("cannot use this certificate with this key: {0}")]
     Rustls(rustls::Error),
@@ -121,20 +121,9 @@ impl Certificate {
     }
 }
 
-/// rustls reports the validity period only in its errors, and checks it before the issuer.
+/// Leaves out the issuers, because ordering another certificate would not renew them.
 fn life_of(certificate: &CertifiedKey) -> Result<CertificateLife, rustls::Error> {
-    use rustls::CertificateError::{BadEncoding, ExpiredContext, NotValidYetContext};
-    let parsed = ParsedCertificate::try_from(certificate.end_entity_cert()?)?;
-    let bound = |seconds| {
-        let time = UnixTime::since_unix_epoch(Duration::from_secs(seconds));
-        match verify_server_cert_signed_by_trust_anchor(&parsed, &RootCertStore::empty(), &[], time, &[]) {
-            Err(rustls::Error::InvalidCertificate(
-                NotValidYetContext { not_before: at, .. } | ExpiredContext { not_after: at, .. },
-            )) => Some(at.as_secs()),
-            _ => None,
-        }
-    };
-    Ok(CertificateLife { not_before: bound(0).unwrap_or(0), not_after: bound(u64::MAX).ok_or(BadEncoding)? })
+    CertificateLife::of(certificate.end_entity_cert()?)
 }
 
 /// Returns the cipher suites offered over TCP.

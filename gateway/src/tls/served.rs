@@ -11,9 +11,7 @@ use throng_runtime::tls::{ALPN_ACME, CertificateLife, FileWatch, Look};
 use throng_wire::http3;
 
 use super::domain::{Domain, lock};
-use super::{
-    ALPN_QUIC, ALPN_TCP, Certificate, CertificateError, TicketSecret, life_of, server_config, tcp_provider,
-};
+use super::{ALPN_QUIC, ALPN_TCP, Certificate, CertificateError, TicketSecret, server_config, tcp_provider};
 
 /// A certificate and key loaded from files, and the secret for session tickets, which let returning clients skip the
 /// full handshake.
@@ -39,7 +37,7 @@ impl CurrentCertificates {
     pub fn lives(&self) -> Vec<(String, Option<CertificateLife>)> {
         let of_files = Arc::clone(&lock(&self.of_files));
         match self.domains.is_empty() {
-            true => vec![("tls_cert".into(), life_of(&of_files).ok())],
+            true => vec![("tls_cert".into(), CertificateLife::of_chain(&of_files.cert).ok())],
             false => self.domains.iter().map(|domain| (domain.name().into(), domain.life())).collect(),
         }
     }
@@ -117,6 +115,10 @@ impl ServedCertificate {
         let current = &self.current;
         self.files.look(|files| {
             let fresh = Arc::new(certified(files)?);
+            let present = Arc::clone(&lock(&current.of_files));
+            if is_valid(&present) && !is_valid(&fresh) {
+                return Err(CertificateError::OutOfDate);
+            }
             *lock(&current.of_files) = fresh;
             Ok(())
         })
@@ -126,4 +128,9 @@ impl ServedCertificate {
 fn certified(files: &FileWatch<2>) -> Result<CertifiedKey, CertificateError> {
     let [chain, key] = files.paths();
     Certificate::from_pem_files(chain, key)?.certified()
+}
+
+fn is_valid(certificate: &CertifiedKey) -> bool {
+    CertificateLife::of_chain(&certificate.cert)
+        .is_ok_and(|life| life.contains(throng_runtime::unix_millis() / 1_000))
 }

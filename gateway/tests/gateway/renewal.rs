@@ -115,3 +115,35 @@ fn a_ticket_of_one_gateway_is_valid_at_another() {
     assert_eq!(visit(&two, &client).expect("trusted"), HandshakeKind::Resumed);
     assert_eq!(visit(&one, &client).expect("trusted"), HandshakeKind::Resumed);
 }
+
+#[test]
+fn a_chain_that_is_out_of_date_is_reported_and_replaces_no_valid_one() {
+    let dir = tempfile::tempdir().expect("a directory");
+    let files = paths(dir.path());
+    issue(&files);
+    let mut valid = load(files.clone());
+    let during = |(from, to)| {
+        let mut params = rcgen::CertificateParams::default();
+        [params.not_before, params.not_after] = [from, to].map(|year| rcgen::date_time_ymd(year, 1, 1));
+        params
+    };
+    let [before, past, now, future] = [(1998, 1999), (2000, 2001), (2000, 3000), (2999, 3000)];
+    let invalid =
+        [[past, now, now], [future, now, now], [now, before, now], [now, future, now], [now, now, past]];
+    let with_old_cross_signature = [now, now, before];
+    for years in invalid.into_iter().chain([with_old_cross_signature]) {
+        let mut chain = years.map(during);
+        chain[1..]
+            .iter_mut()
+            .for_each(|issuer| issuer.is_ca = rcgen::IsCa::Ca(rcgen::BasicConstraints::Unconstrained));
+        let key = rcgen::KeyPair::generate().expect("made");
+        let chain = chain.map(|params| params.self_signed(&key).expect("made").pem());
+        for (file, pem) in files.iter().zip([chain.concat(), key.serialize_pem()]) {
+            fs::write(file, pem).expect("written");
+        }
+        let is_taken = matches!(valid.look(), Look::Reloaded);
+        let (_, life) = load(files.clone()).current().lives().remove(0);
+        let is_valid = life.expect("known").contains(throng_runtime::unix_millis() / 1_000);
+        assert_eq!([is_taken, is_valid], [years == with_old_cross_signature; 2], "{years:?}");
+    }
+}

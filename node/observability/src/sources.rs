@@ -132,10 +132,10 @@ pub struct DrainState {
 }
 
 impl Sources {
-    /// Returns a name whose certificate for clients is missing or has expired.
+    /// Returns a name whose certificate for clients is missing or not valid.
     pub(crate) fn uncertified(&self, now_s: u64) -> Option<String> {
         let mut lives = self.certificates.as_ref()?.lives().into_iter();
-        lives.find(|(_, life)| life.is_none_or(|life| life.left(now_s) == 0)).map(|(name, _)| name)
+        lives.find(|(_, life)| life.is_none_or(|life| !life.contains(now_s))).map(|(name, _)| name)
     }
 
     /// Returns the gateways that are not members of the cluster. Of several with one number, it is a running one.

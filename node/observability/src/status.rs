@@ -191,6 +191,7 @@ fn push_view(figures: &Figures, router: Option<&RouterStatus>) -> PushView {
 
 fn certificate_view((name, life): (String, Option<CertificateLife>)) -> CertificateView {
     let now = unix_millis() / 1000;
+    let life = life.filter(|life| life.contains(now));
     CertificateView {
         name,
         seconds_left: life.map_or(0, |life| life.left(now)),

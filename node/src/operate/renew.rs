@@ -58,7 +58,7 @@ pub(crate) fn run(args: &RenewArgs) -> Result<(), Failure> {
     match failures {
         0 => Ok(()),
         _ => Err(Failure::Runtime(format!(
-            "{failures} of {} certificates were not renewed; replace one that has expired with `throng cluster certs`",
+            "{failures} of {} certificates were not renewed; check the clock of this machine, and replace one that has expired with `throng cluster certs`",
             members.len()
         ))),
     }

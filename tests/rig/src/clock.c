@@ -10,3 +10,10 @@ int clock_gettime(clockid_t clock, struct timespec *now) {
     if (clock == CLOCK_REALTIME && readlink(LINK, seconds, sizeof seconds - 1) > 0) now->tv_sec += atol(seconds);
     return 0;
 }
+
+time_t time(time_t *seconds) {
+    struct timespec now = {0};
+    clock_gettime(CLOCK_REALTIME, &now);
+    if (seconds) *seconds = now.tv_sec;
+    return now.tv_sec;
+}

@@ -51,7 +51,7 @@ pub enum CredentialsError {
     Unusable(PathBuf, Error),
     /// The certificate has expired or is not valid yet.
     #[error(
-        "cannot use {path}: it is valid from {from} to {to} (Unix seconds); renew it",
+        "cannot use {path}: it is valid from {from} to {to} (Unix seconds); renew it, or correct the clock of this machine or of its issuer",
         path = .0.display(), from = .1.not_before, to = .1.not_after
     )]
     OutOfDate(PathBuf, CertificateLife),
@@ -133,6 +133,50 @@ impl PeerTls {
 }
 
 impl CertificateLife {
+    /// Returns the period in which a certificate and its issuers are valid. Chains often end with cross-signatures that clients
+    /// do not need, so an indirect issuer does not count if it had expired before the certificate began.
+    ///
+    /// # Errors
+    /// The first certificate is missing or malformed.
+    pub fn of_chain(chain: &[CertificateDer<'_>]) -> Result<Self, Error> {
+        let (own, issuers) = chain.split_first().ok_or(Error::NoCertificatesPresented)?;
+        let own = Self::of(own)?;
+        let needed = issuers
+            .iter()
+            .flat_map(Self::of)
+            .enumerate()
+            .filter(|(depth, it)| *depth == 0 || it.not_after >= own.not_before);
+        Ok(needed.fold(own, |life, (_, issuer)| Self {
+            not_before: life.not_before.max(issuer.not_before),
+            not_after: life.not_after.min(issuer.not_after),
+        }))
+    }
+
+    /// Returns the period of one certificate. rustls reports it only in its errors, and checks it before anything else.
+    ///
+    /// # Errors
+    /// It is malformed.
+    pub fn of(certificate: &CertificateDer<'_>) -> Result<Self, Error> {
+        use CertificateError::{BadEncoding, ExpiredContext, NotValidYetContext};
+        let parsed = ParsedCertificate::try_from(certificate)?;
+        let bound = |seconds| {
+            let time = UnixTime::since_unix_epoch(Duration::from_secs(seconds));
+            match verify_server_cert_signed_by_trust_anchor(&parsed, &RootCertStore::empty(), &[], time, &[])
+            {
+                Err(Error::InvalidCertificate(
+                    NotValidYetContext { not_before: at, .. } | ExpiredContext { not_after: at, .. },
+                )) => Some(at.as_secs()),
+                _ => None,
+            }
+        };
+        Ok(Self { not_before: bound(0).unwrap_or(0), not_after: bound(u64::MAX).ok_or(BadEncoding)? })
+    }
+
+    /// Returns whether the certificate is valid at this time.
+    pub fn contains(&self, now_unix: u64) -> bool {
+        (self.not_before..=self.not_after).contains(&now_unix)
+    }
+
     /// Returns the seconds until the certificate expires, or 0 if it has.
     pub fn left(&self, now_unix: u64) -> u64 {
         self.not_after.saturating_sub(now_unix)
@@ -156,11 +200,15 @@ impl Credentials {
         let own = chain.first().expect("a file without a certificate was refused");
         let name = PeerName::of_certificate(own).map_err(|e| CredentialsError::Name(at.clone(), e))?;
         let parts = Parts { provider: Arc::new(ring::default_provider()), roots: Arc::new(roots), name };
-        let life = parts.life(&chain).map_err(unusable)?;
-        if !(life.not_before..=life.not_after).contains(&now().as_secs()) {
+        let life = CertificateLife::of(own).map_err(unusable)?;
+        if !life.contains(now().as_secs()) {
             return Err(CredentialsError::OutOfDate(at.clone(), life));
         }
+        parts.verify_as_server(&chain).map_err(unusable)?;
         parts.callers().and_then(|v| v.verify_client_cert(own, &chain[1..], now())).map_err(unusable)?;
+        // The chain was accepted, so it does not need an issuer that is out of date.
+        let life =
+            CertificateLife::of_chain(&chain).ok().filter(|it| it.contains(now().as_secs())).unwrap_or(life);
         let dial = parts.dial(chain.clone(), key.clone_key()).map_err(unusable)?;
         let accept = parts.accept(chain, key).map_err(unusable)?;
         let operations = ServerConfig::builder_with_provider(parts.provider)
@@ -186,36 +234,10 @@ pub(super) struct Parts {
 }
 
 impl Parts {
-    /// Returns the validity period of the first certificate. It comes from the verifier's error messages: the chain is
-    /// verified for a time before and one after any plausible period.
-    fn life(&self, chain: &[CertificateDer<'_>]) -> Result<CertificateLife, Error> {
+    fn verify_as_server(&self, chain: &[CertificateDer<'_>]) -> Result<(), Error> {
         let own = ParsedCertificate::try_from(&chain[0])?;
-        let at = |seconds| {
-            let now = UnixTime::since_unix_epoch(Duration::from_secs(seconds));
-            let algorithms = self.provider.signature_verification_algorithms.all;
-            verify_server_cert_signed_by_trust_anchor(&own, &self.roots, &chain[1..], now, algorithms)
-        };
-        let not_before = match at(0) {
-            Err(Error::InvalidCertificate(CertificateError::NotValidYetContext { not_before, .. })) => {
-                not_before
-            }
-            Err(error) => return Err(error),
-            Ok(()) => UnixTime::since_unix_epoch(Duration::ZERO),
-        };
-        match at(now().as_secs()) {
-            Err(Error::InvalidCertificate(
-                CertificateError::ExpiredContext { .. } | CertificateError::NotValidYetContext { .. },
-            ))
-            | Ok(()) => {}
-            Err(error) => return Err(error), // signed by another authority, or not for servers
-        }
-        match at(u64::MAX) {
-            Err(Error::InvalidCertificate(CertificateError::ExpiredContext { not_after, .. })) => {
-                Ok(CertificateLife { not_before: not_before.as_secs(), not_after: not_after.as_secs() })
-            }
-            Err(error) => Err(error),
-            Ok(()) => Ok(CertificateLife { not_before: not_before.as_secs(), not_after: u64::MAX }),
-        }
+        let algorithms = self.provider.signature_verification_algorithms.all;
+        verify_server_cert_signed_by_trust_anchor(&own, &self.roots, &chain[1..], now(), algorithms)
     }
 
     fn callers(&self) -> Result<CallerVerifier, Error> {

@@ -12,8 +12,8 @@ pub(super) fn all() -> Vec<Metric> {
             Gauge,
             "throng_public_certificate_expiry_seconds",
             &["name"],
-            "Seconds until a certificate for clients expires; 0 before the first. The name is a domain or `tls_cert`.",
-            |s| by_name(s, |life| life.left(throng_runtime::unix_millis() / 1_000)),
+            "Seconds until a certificate for clients expires; 0 without a valid one. The name is a domain or `tls_cert`.",
+            |s| by_name(s, seconds_left),
         ),
         labelled(
             Gauge,
@@ -44,4 +44,9 @@ fn by_name(scrape: &Scrape, seconds: fn(CertificateLife) -> u64) -> Series {
         .iter()
         .map(|(name, life)| (vec![name.clone()], life.map_or(0, seconds).into()))
         .collect()
+}
+
+fn seconds_left(life: CertificateLife) -> u64 {
+    let now = throng_runtime::unix_millis() / 1_000;
+    if life.contains(now) { life.left(now) } else { 0 }
 }

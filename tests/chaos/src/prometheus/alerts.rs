@@ -41,7 +41,7 @@ pub(super) fn cases(nodes: &Nodes<'_>) -> Vec<Case> {
         ("ThrongShardsWithoutLeader", node(SURVIVOR), "two of three routers are lost"),
         ("ThrongProbesFail", format!("node=\"{}\"", KILLED + 1), "SIGKILL"),
         ("ThrongCertificateExpiring", node(SURVIVOR), "a certificate for one day"),
-        ("ThrongPublicCertificateExpiring", cluster("paused"), "an expired certificate"),
+        ("ThrongPublicCertificateExpiring", cluster("paused"), "a certificate on its last day"),
         ("ThrongLogSyncSlow", cluster("slow"), "slow syncs"),
         ("ThrongErrorBudgetBurn", cluster("slow"), "slow syncs under load"),
         ("ThrongDatabaseDown", cluster("slow"), "a damaged database"),

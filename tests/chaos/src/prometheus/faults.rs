@@ -6,6 +6,7 @@ use std::path::Path;
 use std::process::Command;
 
 use anyhow::{Context, Result};
+use throng_rig::clock::FakeClock;
 use throng_rig::file;
 use throng_rig::process::{Process, output_of, run, signal};
 use throng_rig::server::Server;
@@ -58,7 +59,7 @@ pub(super) fn cause_all(nodes: &mut Nodes<'_>) -> Result<Vec<Process>> {
     damage_database(&nodes.slow)?;
     lasting.push(guess_passwords(&nodes.slow)?);
     shorten_certificates(&nodes.programs.throng, &nodes.three)?;
-    expire_public_certificate(&nodes.paused)?;
+    age_public_certificate(&nodes.paused)?;
     nodes.three.kill(&[KILLED])?;
     Ok(lasting)
 }
@@ -120,10 +121,12 @@ fn damage_database(node: &Server) -> Result<()> {
     })
 }
 
-/// Signs the certificate for clients again, so that it expires at once.
-fn expire_public_certificate(node: &Server) -> Result<()> {
-    let mut command = Command::new("openssl");
-    command.args(["x509", "-in", "dev-cert.pem", "-signkey", "dev-key.pem", "-days", "0"]);
+/// Signs the certificate for clients again, so that it is on the last of its 90 days.
+fn age_public_certificate(node: &Server) -> Result<()> {
+    let clock = FakeClock::new()?;
+    clock.set_error(-89 * 86_400)?;
+    let mut command = clock.install(Command::new("openssl"));
+    command.args(["x509", "-in", "dev-cert.pem", "-signkey", "dev-key.pem", "-days", "90"]);
     file::write(node.keys().join("dev-cert.pem"), output_of(command.current_dir(node.keys()))?)
 }
 

@@ -47,7 +47,9 @@ pub(super) fn twins(cluster: &Cluster) -> Option<String> {
 /// Returns the verdict if clients that check certificates cannot connect.
 pub(super) fn uncertified(cluster: &Cluster) -> Option<Diagnosis> {
     let (node, name) = cluster.answering().find_map(|it| Some((it.id, it.report.uncertified.as_ref()?)))?;
-    let reason = format!("The one for {name} is missing or has expired, so clients refuse TLS.");
+    let reason = format!(
+        "The one for {name} is missing, or it or an issuer in its file has expired or is not valid yet. Clients refuse TLS."
+    );
     let verdict = verdict(Level::Degraded, &format!("Node {node} has no valid certificate"), [Some(reason)]);
     Some(Diagnosis { node: Some(node), ..verdict })
 }
