@@ -353,3 +353,15 @@ tests:
         exp_samples:
           - { labels: '{alertname="ThrongReloadFailed", instance="wrong"}', value: 1 }
           - { labels: '{alertname="ThrongBackupOld", instance="old"}', value: 1 }
+
+  - name: a degraded cluster fires, whichever node reports it
+    interval: 1m
+    input_series:
+      - { series: 'throng_cluster_degraded{cluster="lasting", instance="a"}', values: '1x2 0x3' }
+      - { series: 'throng_cluster_degraded{cluster="lasting", instance="b"}', values: '0x2 1x3' }
+      - { series: 'throng_cluster_degraded{cluster="brief", instance="c"}', values: '1x3 0x2' }
+    promql_expr_test:
+      - eval_time: 5m
+        expr: count by (alertname, cluster) (ALERTS{alertstate="firing"})
+        exp_samples:
+          - { labels: '{alertname="ThrongClusterDegraded", cluster="lasting"}', value: 1 }

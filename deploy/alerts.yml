@@ -269,6 +269,15 @@ groups:
           summary: "The last backup on {{ $labels.instance }} has failed or is incomplete."
           runbook: "runbook.md#throngbackupfailed"
 
+      - alert: ThrongClusterDegraded
+        expr: max by (cluster) (throng_cluster_degraded) == 1
+        for: 5m
+        labels:
+          severity: warning
+        annotations:
+          summary: "The operations page of {{ $labels.cluster }} reports a fault."
+          runbook: "runbook.md#throngclusterdegraded"
+
       # The node exporter reads this from the file of `throng backup --metrics-file`. Two days suit daily backups.
       - alert: ThrongBackupOld
         expr: time() - throng_backup_timestamp_seconds > 2 * 86400

@@ -24,6 +24,12 @@ impl Sources {
     pub(crate) fn health(&self) -> Health {
         let mut health = self.program.health();
         health.extend(self.noted_health.lock().unwrap_or_else(PoisonError::into_inner).clone());
+        if self.router.is_none() {
+            let advice = || {
+                "check the network to the peer ports, or restart it if the cluster was restored".to_owned()
+            };
+            health.insert(Component::Links, self.program.drain().is_cut_off.then(advice));
+        }
         health.extend(self.merges().map(|merges| (Component::Merges, stall(merges))));
         health.extend(self.push.as_ref().map(|push| (Component::Push, push.outage())));
         health.extend(self.peer_tls.as_ref().map(|tls| (Component::Certificate, expiry(tls.life()))));

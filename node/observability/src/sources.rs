@@ -79,6 +79,8 @@ pub struct Sources {
     pub log: Option<LogReader>,
     /// Whether the last reload of the settings was refused.
     pub has_reload_failed: AtomicBool,
+    /// Whether this node applies the rules of the headline for the cluster, and has found a fault.
+    pub is_cluster_degraded: AtomicBool,
     /// The figures of the program that assembles the node.
     pub program: Arc<dyn Program>,
 }

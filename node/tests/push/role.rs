@@ -71,6 +71,7 @@ fn a_push_process_is_not_ready_while_it_is_cut_off() {
     let readiness = || rig::get(&pusher.ops(), "/readyz");
     router.pause();
     rig::wait("it is not ready", || readiness().body.find("not ready: cut off"));
+    assert_eq!(pusher.metric(r#"throng_component_healthy{component="links"}"#).ok(), Some(0));
     router.resume();
     rig::wait("it is ready again", || (readiness().status == 200).then_some(()));
 }

@@ -125,6 +125,9 @@ fn the_headline_names_processes_with_different_stores_of_files() {
         .env("THRONG_MEDIA__STORE", data.join("media"));
     let _gateway = Node::spawn(command, &data, dir.path());
     node.await_headline("do not share a store of files");
+    rig::wait("an alert can fire", || {
+        node.metric("throng_cluster_degraded").ok().filter(|value| *value == 1)
+    });
 }
 
 #[test]

@@ -51,6 +51,7 @@ pub(super) struct Scrape {
     /// Probes by the probed node and their outcome.
     pub(super) probes: Vec<(u64, &'static str, u64)>,
     pub(super) has_reload_failed: bool,
+    pub(super) is_cluster_degraded: bool,
     pub(super) merges: Option<throng_storage::Pressure>,
     times: StageTimes,
 }
@@ -98,6 +99,7 @@ impl Scrape {
             refused_requests: sources.by_code(|stats| &stats.refused_requests),
             probes: sources.probes.totals(),
             has_reload_failed: sources.has_reload_failed.load(Ordering::Relaxed),
+            is_cluster_degraded: sources.is_cluster_degraded.load(Ordering::Relaxed),
             merges: sources.merges(),
             times: StageTimes::of(sources.latencies()),
         }

@@ -347,6 +347,11 @@ fn health() -> Vec<Metric> {
             },
         ),
         gauge(
+            "throng_cluster_degraded",
+            "1 on the leader of the first shard while a rule of the operations page says Down or Degraded.",
+            |s| Some(s.is_cluster_degraded),
+        ),
+        gauge(
             "throng_database_up",
             "1 if the database of accounts answers in time and accepts writes.",
             |s| Some(s.status.database.as_ref()?.outage.is_none()),

@@ -20,6 +20,9 @@ pub(super) const RECENT_MS: u64 = 5 * MINUTE_MS;
 /// The time that counts as the present: for the use of processors, and to tell whether an incident is over.
 pub(super) const PRESENT_MS: u64 = 30_000;
 
+/// How often one node applies the rules of the headline for `throng_cluster_degraded`.
+pub(super) const JUDGE_EVERY: Duration = Duration::from_secs(15);
+
 /// The period of the error budget.
 pub(super) const BUDGET_MS: u64 = 30 * DAY_MS;
 

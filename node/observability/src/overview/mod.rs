@@ -25,6 +25,7 @@ mod totals;
 mod watch;
 
 use std::sync::Arc;
+use std::sync::atomic::Ordering;
 use std::time::Instant;
 
 use axum::Router;
@@ -40,7 +41,7 @@ use tokio::sync::Mutex;
 use tokio::task::spawn_blocking;
 
 use self::cluster::Cluster;
-use self::limits::{RANGES, REUSE_FOR};
+use self::limits::{JUDGE_EVERY, RANGES, REUSE_FOR};
 use self::peers::{Member, Peers};
 use self::record::Recorder;
 use self::report::Report;
@@ -57,18 +58,19 @@ struct Service {
 
 /// Starts recording the history of this node, and returns the routes that show it.
 pub(crate) fn start(sources: &Arc<Sources>) -> Router {
-    let service = Service {
+    let service = Arc::new(Service {
         sources: Arc::clone(sources),
         recorder: Recorder::start(Arc::clone(sources)),
         known: watch::start(Arc::clone(sources)),
         peers: Peers::default(),
         overviews: Answers::default(),
         reports: Answers::default(),
-    };
+    });
+    tokio::spawn(Arc::clone(&service).judge());
     Router::new()
         .route("/overview", get(overview))
         .route("/overview/node", get(report))
-        .with_state(Arc::new(service))
+        .with_state(service)
         .merge(page::routes())
 }
 
@@ -91,22 +93,51 @@ impl Service {
 
     async fn overview(self: Arc<Self>, minutes: u64) -> Option<Bytes> {
         let served_by = self.sources.ready.node;
+        let id = self.sources.cluster.clone();
+        let assemble = move |cluster: &Cluster| {
+            json(&Overview { cluster: id, served_by, ..assemble::assemble(cluster, minutes) })
+        };
+        self.examine(minutes, assemble).await?
+    }
+
+    /// Makes a metric of the headline, so that each of its rules has an alert. That asks all nodes, so only the leader of the
+    /// first shard does it. A shard without a leader has another alert.
+    async fn judge(self: Arc<Self>) {
+        loop {
+            tokio::time::sleep(JUDGE_EVERY).await;
+            let leader =
+                self.known.borrow().router.as_ref().and_then(|router| Some(router.shards.first()?.leader));
+            let is_degraded = leader == Some(self.sources.ready.node)
+                && Arc::clone(&self).examine(RANGES[0], diagnosis::is_degraded).await == Some(true);
+            self.sources.is_cluster_degraded.store(is_degraded, Ordering::Relaxed);
+        }
+    }
+
+    /// Collects the reports of all nodes, and reads them on a blocking thread.
+    async fn examine<T: Send + 'static>(
+        self: Arc<Self>,
+        minutes: u64,
+        read: impl FnOnce(&Cluster) -> T + Send + 'static,
+    ) -> Option<T> {
+        let own = self.sources.ready.node;
         let nodes = self.known.borrow().nodes.clone();
         let mut targets = peers::targets(&nodes, &self.sources.separate_gateways(&nodes));
-        targets.remove(&served_by);
+        targets.remove(&own);
         let mut members = self.peers.ask(&self.sources.cluster, targets, minutes).await;
-        let assembled = spawn_blocking(move || {
-            members.push(Member { id: served_by, silent: None, report: Arc::new(self.report(minutes)) });
+        let read = spawn_blocking(move || {
+            members.push(Member { id: own, silent: None, report: Arc::new(self.report(minutes)) });
             members.sort_by_key(|member| member.id);
             let latency = &self.sources.latency;
             let objective =
                 Objective { ms: latency.objective.as_millis() as f64, share: latency.objective_share };
-            let cluster =
-                Cluster { now: unix_millis(), objective, members, gateways: self.sources.program.gateways() };
-            let overview = assemble::assemble(&cluster, minutes);
-            json(&Overview { cluster: self.sources.cluster.clone(), served_by, ..overview })
+            read(&Cluster {
+                now: unix_millis(),
+                objective,
+                members,
+                gateways: self.sources.program.gateways(),
+            })
         });
-        assembled.await.ok()?
+        read.await.ok()
     }
 }
 

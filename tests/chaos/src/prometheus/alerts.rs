@@ -59,6 +59,7 @@ pub(super) fn cases(nodes: &Nodes<'_>) -> Vec<Case> {
         ("ThrongReloadFailed", node(SURVIVOR), "an unknown setting"),
         ("ThrongComponentFails", cluster("slow"), "a clock that jumps"),
         ("ThrongBackupFailed", cluster("backups"), "a backup without a node"),
+        ("ThrongClusterDegraded", cluster("slow"), "a damaged database"),
         ("ThrongBackupOld", cluster("backups"), "a backup from three days ago"),
     ];
     cases.into_iter().map(|(alert, place, fault)| Case { alert, place, fault }).collect()

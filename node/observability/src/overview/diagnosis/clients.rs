@@ -24,7 +24,9 @@ pub(super) fn cut_off(cluster: &Cluster) -> Option<Diagnosis> {
         true => "It reaches no other node, and moves its clients to other gateways.".to_owned(),
         false => format!("It knows no leader for {} shards that have one.", member.leaderless()),
     };
-    let advice = "Check the network to its peer port, in both directions.".to_owned();
+    let advice =
+        "Check the network to its peer port, in both directions. If the cluster was restored, restart it."
+            .to_owned();
     Some(about(
         member,
         Level::Degraded,

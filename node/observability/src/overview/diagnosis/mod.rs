@@ -30,6 +30,27 @@ const BURN: f64 = 6.0;
 const BAD_MIN: u64 = 5;
 
 pub(super) fn diagnose(cluster: &Cluster) -> Diagnosis {
+    let mut verdicts = verdicts(cluster);
+    let mut first = verdicts.next().unwrap_or_else(|| ok(cluster));
+    // What fails during an outage is mostly its effect.
+    if first.level != Level::Down {
+        for other in verdicts {
+            if other.headline != first.headline && !first.reason.contains(&other.headline) {
+                first.reason += &format!(" Also: {}.", other.headline);
+            }
+        }
+    }
+    first.reason.extend(gateways::twins(cluster));
+    Diagnosis { alerts: alerts::alerts(cluster), ..first }
+}
+
+/// Whether any rule says Down or Degraded, even if another one gives the headline.
+pub(super) fn is_degraded(cluster: &Cluster) -> bool {
+    verdicts(cluster).any(|verdict| matches!(verdict.level, Level::Down | Level::Degraded))
+}
+
+/// Returns the verdicts of all rules that apply, the most important first.
+fn verdicts(cluster: &Cluster) -> impl Iterator<Item = Diagnosis> {
     let rules = [
         down,
         gateways::stranded,
@@ -38,25 +59,31 @@ pub(super) fn diagnose(cluster: &Cluster) -> Diagnosis {
         clients::broken_link,
         database::unset,
         gateways::closed,
-        gateways::uncertified,
         components::independent,
+        gateways::uncertified,
         suffering,
         unknown,
         full_disk,
         components::different_stores,
         components::any,
+        blind,
     ];
-    let mut verdict = rules.into_iter().find_map(|rule| rule(cluster)).unwrap_or_else(|| ok(cluster));
-    verdict.reason.extend(gateways::twins(cluster));
-    Diagnosis { alerts: alerts::alerts(cluster), ..verdict }
+    rules.into_iter().filter_map(move |rule| rule(cluster))
 }
 
 /// The stages of a present incident say more than the probes, but mere counts and past incidents must not hide them.
 fn suffering(cluster: &Cluster) -> Option<Diagnosis> {
     match slow(cluster) {
         Some((present, false)) if !present.stages.is_empty() => Some(present),
+        Some((past, true)) if past.cause != Some(Cause::Silent) && has_present_fault(cluster) => {
+            clients::suffering(cluster)
+        }
         past => clients::suffering(cluster).or(past.map(|(past, _)| past)),
     }
+}
+
+fn has_present_fault(cluster: &Cluster) -> bool {
+    [unknown, components::different_stores, components::any].into_iter().any(|rule| rule(cluster).is_some())
 }
 
 fn verdict(level: Level, headline: &str, sentences: impl IntoIterator<Item = Option<String>>) -> Diagnosis {
@@ -147,9 +174,6 @@ fn slow(cluster: &Cluster) -> Option<(Diagnosis, bool)> {
     let cause = finding.as_ref().map(|finding| finding.cause);
     let is_over = age > PRESENT_MS;
     let missing = missing(cluster).filter(|_| cause != Some(Cause::Silent));
-    if is_over && missing.is_some() {
-        return None; // the missing node is the newer problem
-    }
     let sentences = [
         missed(cluster),
         finding.map(|finding| finding.sentence).or_else(|| cause::shared(cluster, &incident.beats())),
@@ -167,18 +191,20 @@ fn slow(cluster: &Cluster) -> Option<(Diagnosis, bool)> {
 }
 
 fn unknown(cluster: &Cluster) -> Option<Diagnosis> {
-    if let Some(headline) = missing(cluster) {
-        let first = cluster.members.iter().find_map(|member| Some((member.id, member.silent.as_ref()?)));
-        let sentences = [
-            first.map(|(id, silent)| format!("Node {id}: {}.", silent.why)),
-            Some("The figures are those of the nodes that answer.".to_owned()),
-            missed(cluster),
-        ];
-        let (node, cause) = first.map(|(id, _)| (id, Cause::Silent)).unzip();
-        let is_lost = cluster.silent().any(|member| clients::failure(cluster, member).is_some());
-        let level = if is_lost { Level::Degraded } else { Level::Unknown };
-        return Some(Diagnosis { node, cause, ..verdict(level, &headline, sentences) });
-    }
+    let headline = missing(cluster)?;
+    let first = cluster.members.iter().find_map(|member| Some((member.id, member.silent.as_ref()?)));
+    let sentences = [
+        first.map(|(id, silent)| format!("Node {id}: {}.", silent.why)),
+        Some("The figures are those of the nodes that answer.".to_owned()),
+        missed(cluster),
+    ];
+    let (node, cause) = first.map(|(id, _)| (id, Cause::Silent)).unzip();
+    let is_lost = cluster.silent().any(|member| clients::failure(cluster, member).is_some());
+    let level = if is_lost { Level::Degraded } else { Level::Unknown };
+    Some(Diagnosis { node, cause, ..verdict(level, &headline, sentences) })
+}
+
+fn blind(cluster: &Cluster) -> Option<Diagnosis> {
     let advice = "None of these nodes has the gateway role and records latencies.";
     let is_blind = !cluster.members.iter().any(|member| member.report.measures_messages);
     is_blind.then(|| verdict(Level::Unknown, "No node measures messages", [Some(advice.to_owned())]))

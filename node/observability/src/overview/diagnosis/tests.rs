@@ -413,3 +413,19 @@ fn the_headline_names_the_cause_among_the_components_that_fail() {
         assert_eq!((&*headline, node, alerts.len()), (component.headline(), Some(2), count));
     }
 }
+
+#[test]
+fn slow_messages_do_not_hide_a_failure() {
+    let push = throng_ops::health::Component::Push;
+    let [present, past] = [60, 290].map(|seconds| {
+        let mut scene = Scene::new(seconds).slow_disk(50..60);
+        assert!(!is_degraded(&scene.cluster()));
+        scene.reports[0].health.insert(push, Some("a reason".into()));
+        assert!(is_degraded(&scene.cluster()));
+        scene
+    });
+    assert!(
+        present.says(Level::Slow, "Local sync on node 2", Some(Cause::Disk)).reason.contains(push.headline())
+    );
+    past.says(Level::Degraded, push.headline(), None);
+}
