@@ -71,6 +71,9 @@ pub const NAME_BYTES_MAX: usize = 128;
 /// How often a process reads who owns the store, and the time limit for that.
 pub const OWNER_CHECK_EVERY: Duration = Duration::from_secs(5);
 
+/// Time limit for the probe that follows a failed request. It sends [`S3_PART_BYTES`], so it needs 3 Mbit/s.
+pub const UPLOAD_PROBE_TIME_MAX: Duration = Duration::from_secs(15);
+
 /// How long uploads rely on the answer. Deletions always ask again.
 pub const OWNER_CHECK_LIFE: Duration = Duration::from_secs(15);
 

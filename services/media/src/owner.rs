@@ -13,10 +13,12 @@ use std::sync::{Mutex, MutexGuard, PoisonError};
 use object_store::ObjectStoreExt;
 use object_store::path::Path;
 use throng_wire::History;
-use tokio::time::{Instant, sleep_until, timeout_at};
+use tokio::time::{Instant, sleep_until, timeout, timeout_at};
 
-use crate::limits::{HEARTBEAT_LIFE, OWNER_CHECK_EVERY, OWNER_CHECK_FAILURES_MAX, OWNER_CHECK_LIFE};
-use crate::store::timed;
+use crate::limits::{
+    HEARTBEAT_LIFE, OWNER_CHECK_EVERY, OWNER_CHECK_FAILURES_MAX, OWNER_CHECK_LIFE, UPLOAD_PROBE_TIME_MAX,
+};
+use crate::store::{timed, unique};
 use crate::{Error, Media};
 
 /// Precedes the owner until its restore has finished.
@@ -40,6 +42,8 @@ struct Seen {
     /// Whether it has ever named this cluster.
     was_own: bool,
     is_write_due: bool,
+    /// While an upload has to be probed, the prefix of its objects.
+    due_upload: Option<Path>,
     outage: Option<String>,
     id: Option<String>,
 }
@@ -74,6 +78,7 @@ impl Media {
             let next = Instant::now() + OWNER_CHECK_EVERY;
             let checked = timeout_at(next, self.probe()).await;
             let checked = checked.unwrap_or_else(|_| Err(Error::Store("the store does not answer".into())));
+            let checked = if checked.is_ok() { self.probe_upload().await } else { checked };
             failures = if checked.is_ok() { 0 } else { failures + 1 };
             let is_certain =
                 |error: &Error| matches!(error, Error::Foreign(_)) || failures > OWNER_CHECK_FAILURES_MAX;
@@ -110,6 +115,14 @@ impl Media {
         Ok(())
     }
 
+    async fn probe_upload(&self) -> Result<(), Error> {
+        let Some(prefix) = self.ownership.seen().due_upload.clone() else { return Ok(()) };
+        let tried = timeout(UPLOAD_PROBE_TIME_MAX, self.store.try_upload(&prefix)).await;
+        tried.map_err(|_| Error::Store("the store does not take a large upload in time".into()))??;
+        self.ownership.seen().due_upload = None;
+        Ok(())
+    }
+
     /// Reads the random id of the store, and gives it one if it has none. The same path may be another folder on each machine.
     async fn identify(&self) -> Result<(), Error> {
         let path = self.store.root.clone().join("ID");
@@ -127,9 +140,16 @@ impl Media {
         self.ownership.seen().id.clone()
     }
 
-    /// Lets [`Media::watch`] write an object, for example because a request to the store has failed.
+    /// Lets [`Media::watch`] write and delete a small object.
     pub fn probe_writing(&self) {
         self.ownership.seen().is_write_due = true;
+    }
+
+    /// Notes that the request of a user has failed. [`Media::watch`] then tries all that an upload needs, until that succeeds.
+    pub fn suspect(&self) {
+        let mut seen = self.ownership.seen();
+        seen.is_write_due = true;
+        seen.due_upload = seen.due_upload.take().or_else(|| unique(&self.store.root, "PROBE").ok());
     }
 
     /// Returns why no files can be stored, according to [`Media::watch`].

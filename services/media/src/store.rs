@@ -15,7 +15,7 @@ use throng_runtime::latency::{Stage, services};
 use crate::blocks::Blocks;
 use crate::bucket::Bucket;
 use crate::folder::Folder;
-use crate::limits::{CHUNK_BYTES, SNIFFED_BYTES};
+use crate::limits::{CHUNK_BYTES, S3_PART_BYTES, SNIFFED_BYTES};
 use crate::{Error, Location};
 
 #[derive(Debug)]
@@ -124,6 +124,17 @@ impl Store {
             Kind::Folder(folder, _) => folder.check_space(bytes).await,
             Kind::Bucket(_) => Ok(()),
         }
+    }
+
+    /// Makes each kind of request that an upload needs. A policy or a proxy may refuse only one of them, or only large bodies.
+    pub(crate) async fn try_upload(&self, prefix: &Path) -> Result<(), Error> {
+        let Some(bucket) = self.bucket() else { return self.check_space(1).await };
+        let [first, second] = ["first", "second"].map(|name| prefix.clone().join(name));
+        self.create(&first, "probe".into()).await?;
+        self.objects.copy(&first, &second).await?;
+        bucket.delete_all(prefix).await?;
+        self.write(&first, prefix, Blocks::new(stream::iter([Ok(vec![0; S3_PART_BYTES].into())]))).await?;
+        bucket.delete_all(prefix).await
     }
 
     pub(crate) async fn delete_all(&self, prefix: &Path) -> Result<(), Error> {

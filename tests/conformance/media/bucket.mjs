@@ -3,6 +3,7 @@
 import assert from "node:assert/strict";
 import { randomBytes } from "node:crypto";
 import fs from "node:fs";
+import http from "node:http";
 import net from "node:net";
 import { setTimeout as sleep } from "node:timers/promises";
 import { Node, User, env, eventually, folder, hashOf, listen, throng } from "./rig.mjs";
@@ -150,5 +151,33 @@ export async function outage(s3) {
   assert.match(await (await fetch(`http://${node.ready.ops}/metrics`)).text(), /^throng_files_total\{outcome="failed"\} [1-9]/m);
   isDown = false;
   assert.equal(await user.hashOf(await user.send(await user.ask(...upload))), await hashOf(["x"]));
+  await node.kill();
+}
+
+/** A proxy before S3 that answers by itself whenever `refusal` returns a status. Returns the URL of the bucket. */
+async function refusing(s3, refusal) {
+  const server = http.createServer((request, response) => {
+    const status = refusal(request);
+    if (status) return request.resume().on("end", () => response.writeHead(status).end());
+    const { method, url: path, headers } = request;
+    const onward = http.request({ host: "127.0.0.1", port: s3.port, method, path, headers });
+    onward.on("response", (answer) => answer.pipe(response.writeHead(answer.statusCode, answer.headers)));
+    request.pipe(onward).on("error", () => response.destroy());
+  });
+  return `http://127.0.0.1:${await listen(server)}/chat`;
+}
+
+export async function bodyLimit(s3) {
+  let limit = 1 << 20;
+  const url = await refusing(s3, ({ headers }) => headers["content-length"] > limit && 413);
+  const node = await Node.start("limit", "node", `store = "${url}/limit"`, "--shards", "1");
+  const user = await User.start(node);
+  const metrics = async () => (await fetch(`http://${node.ready.ops}/metrics`)).text();
+  const awaitHealth = (value) => eventually(async () => assert((await metrics()).includes(`healthy{component="files"} ${value}`)));
+  assert.equal((await user.request("POST", `${user.chat}/files`, randomBytes(2 << 20))).status, 503);
+  await awaitHealth(0);
+  limit = Infinity;
+  await awaitHealth(1);
+  await eventually(() => s3.checkEmpty("limit"));
   await node.kill();
 }

@@ -63,10 +63,12 @@ impl App {
                 Problem::new(Code::UNAVAILABLE, "This server may only read its store of files."),
             ),
             Error::Store(_) => {
-                self.files.iter().for_each(|files| files.media.probe_writing());
                 (FileEvent::Failed, Problem::new(Code::UNAVAILABLE, "The store of files is not available."))
             }
         };
+        if let (Error::Full | Error::Store(_), Some(files)) = (&error, &self.files) {
+            files.media.suspect();
+        }
         self.counters.count_file(event, &error);
         problem
     }
