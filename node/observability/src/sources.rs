@@ -96,6 +96,9 @@ pub trait Program: Send + Sync {
     /// Returns the id of the store of files, if it is known.
     fn store_id(&self) -> Option<String>;
 
+    /// Returns the public VAPID key, if the process needs one. It is empty if its file is missing.
+    fn push_key(&self) -> Option<String>;
+
     /// Returns all gateways that the process knows, by their numbers.
     fn gateways(&self) -> Vec<GatewayView>;
 

@@ -301,7 +301,12 @@ impl Node {
     }
 
     fn admin(&self, config: &Config, clock: Arc<ClockWatch>) -> Admin {
+        let sends_push =
+            self.push.is_some() || self.router.as_ref().and_then(RouterRole::push_figures).is_some();
+        let needs_push_key = sends_push || (config.push.enabled && self.http.is_some());
+        let push_key = roles::push::read_key(&config.keys).ok().flatten().map(|key| key.public());
         Admin {
+            push_key: needs_push_key.then(|| push_key.unwrap_or_default()),
             clock,
             access: Arc::clone(&self.access),
             drainer: self.drainer.clone(),

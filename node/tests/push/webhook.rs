@@ -2,6 +2,7 @@
 
 use std::io::{BufRead, BufReader, Read, Write};
 use std::net::{Ipv4Addr, TcpListener, TcpStream};
+use std::path::Path;
 use std::sync::mpsc;
 
 use base64::Engine;
@@ -56,12 +57,30 @@ fn field<'a>(head: &'a [String], name: &str) -> &'a str {
     value.unwrap_or_else(|| panic!("no {name} in {head:?}")).1
 }
 
+fn start_with_webhook(dir: &Path, url: &str) -> Node {
+    let webhook = format!("[push]\nwebhook = \"{url}\"\nwebhook_secret = \"{SECRET}\"\n");
+    start_with(dir, &SETTINGS.replace("[push]\n", &webhook))
+}
+
+#[test]
+fn the_headline_names_a_webhook_that_refuses_every_notification() {
+    let (url, _received) = listen(&[401; 3]);
+    let dir = tempfile::tempdir().expect("a directory");
+    let node = start_with_webhook(dir.path(), &url);
+    let [mut alice, others @ ..] = ["alice", "bob", "carol", "dave"].map(|name| Person::log_in(&node, name));
+    for mut other in others {
+        assert_eq!(other.ask("PUT", "/v1/devices/self/push", Some(&json!({"token": other.id}))).0, 204);
+        let channel = alice.open(&other);
+        send(&mut alice, &channel, "hello");
+    }
+    node.await_headline("Push notifications fail");
+}
+
 #[test]
 fn a_webhook_reaches_other_providers() {
     let (url, received) = listen(&[404, 406, 204]);
     let dir = tempfile::tempdir().expect("a directory");
-    let webhook = format!("webhook = \"{url}\"\nwebhook_secret = \"{SECRET}\"\n");
-    let node = start_with(dir.path(), &SETTINGS.replace("[push]\n", &format!("[push]\n{webhook}")));
+    let node = start_with_webhook(dir.path(), &url);
     let [mut alice, mut bob] = ["alice", "bob"].map(|name| Person::log_in(&node, name));
     let token = json!({"token": "apns:740f4707"});
     assert_eq!(bob.ask("PUT", "/v1/devices/self/push", Some(&token)).0, 204);

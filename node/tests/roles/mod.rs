@@ -144,3 +144,15 @@ fn a_backup_passes_over_a_gateway_among_its_addresses() {
         rig::throng(&["backup", path(&backup), "--without-token-key", &ops, "--data-dir", path(&node.data)]);
     assert_eq!(said.code, Some(0), "{}", said.stderr);
 }
+
+#[test]
+fn the_headline_names_a_gateway_without_the_key_for_push() {
+    let dir = tempfile::tempdir().expect("a directory");
+    let node = Node::start(&dir.path().join("node"), &["--shards=1"]);
+    std::fs::remove_file(node.keys().join("push.pk8")).expect("removed");
+    let _gateway = Node::start(
+        &dir.path().join("gateway"),
+        &["--role=gateway", "--join", &node.peer(), "--keys", path(&node.keys())],
+    );
+    node.await_headline("do not share a key for push");
+}

@@ -38,7 +38,7 @@ struct Failures {
 pub(crate) struct Providers(BTreeMap<Provider, Failures>);
 
 impl Providers {
-    /// Notes the end of a request. A bad one has failed or was late.
+    /// Notes the end of a request. A bad one has failed, or was refused or late.
     pub(crate) fn record(&mut self, now: Instant, provider: Provider, user: UserId, is_bad: bool) {
         let known = self.0.remove(&provider).filter(|it| now < it.last + MEMORY);
         if !is_bad {
@@ -64,8 +64,9 @@ impl Providers {
                     Provider::App(app) => (format!("the provider of the app {app}"), users.len()),
                     Provider::Web(origin) => (origin.clone(), users.len()),
                 };
-                (evidence >= FAILURES_MIN)
-                    .then(|| format!("its last {count} requests to {name} have failed or were late"))
+                (evidence >= FAILURES_MIN).then(|| {
+                    format!("its last {count} requests to {name} have failed, or were refused or late")
+                })
             },
         )
     }

@@ -77,7 +77,7 @@ impl Figures {
 
     /// Records a request that has just ended. `pool` is that of its connection.
     fn record(&self, request: &Request, pool: &str, began: Instant, outcome: Outcome) {
-        let has_failed = matches!(outcome, Outcome::Failed(_)); // a refusal is about one device
+        let has_failed = matches!(outcome, Outcome::Failed(_)); // a refusal may be about one device
         services::record(Stage::Push, began, has_failed);
         let provider = match &request.subscription {
             PushSubscription::Webhook { .. } => Provider::Webhook,
@@ -85,7 +85,8 @@ impl Figures {
             PushSubscription::Web { .. } => Provider::Web(pool.to_owned()),
         };
         let is_late = Some(began.elapsed()) > services::objective(Stage::Push);
-        self.providers().record(Instant::now(), provider, request.key.user, has_failed || is_late);
+        let is_bad = has_failed || is_late || outcome == Outcome::Refused; // a wrong key or secret refuses all
+        self.providers().record(Instant::now(), provider, request.key.user, is_bad);
     }
 
     fn providers(&self) -> MutexGuard<'_, Providers> {

@@ -190,6 +190,7 @@ impl Recorder {
             uncertified: sources.uncertified(now / 1_000),
             drain: state.drain,
             store: sources.program.store_id(),
+            push_key: sources.program.push_key(),
             health: sources.health(),
             has_database: sources.database().is_some(),
             database_outage: sources.database().and_then(|database| database.outage),

@@ -38,6 +38,8 @@ pub(super) struct Report {
     pub(super) database_outage: Option<String>,
     /// The id of its store of files.
     pub(super) store: Option<String>,
+    /// See `Program::push_key`.
+    pub(super) push_key: Option<String>,
     pub(super) health: Health,
     /// Whether the node reaches no other, and therefore moves its clients.
     pub(super) is_cut_off: bool,

@@ -45,6 +45,8 @@ pub(super) struct Admin {
     pub(super) drainer: Option<Arc<Drainer>>,
     /// `None` unless the process has the push role and no router.
     pub(super) push: Option<Arc<Unlinked>>,
+    /// See [`Program::push_key`].
+    pub(super) push_key: Option<String>,
     /// `None` without the roles router and storage.
     pub(super) maintenance: Option<Maintenance>,
     /// `None` without the HTTP service.
@@ -85,6 +87,10 @@ impl Program for Admin {
 
     fn store_id(&self) -> Option<String> {
         self.accounts.as_ref()?.media()?.id()
+    }
+
+    fn push_key(&self) -> Option<String> {
+        self.push_key.clone()
     }
 
     fn gateways(&self) -> Vec<GatewayView> {

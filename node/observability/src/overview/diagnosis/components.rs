@@ -26,6 +26,16 @@ pub(super) fn different_stores(cluster: &Cluster) -> Option<Diagnosis> {
     Some(verdict(Level::Degraded, &headline, [Some(advice.to_owned())]))
 }
 
+/// Returns the verdict if browsers subscribe with one key, and get notifications that are signed with another.
+pub(super) fn different_push_keys(cluster: &Cluster) -> Option<Diagnosis> {
+    let mut users = cluster.answering().filter(|member| member.report.push_key.is_some());
+    let first = users.next()?;
+    let other = users.find(|member| member.report.push_key != first.report.push_key)?;
+    let headline = format!("Nodes {} and {} do not share a key for push", first.id, other.id);
+    let advice = "Browsers miss notifications. Copy keys/push.pk8 from the oldest node to all, and restart those that have changed.";
+    Some(verdict(Level::Degraded, &headline, [Some(advice.to_owned())]))
+}
+
 /// The other components also fail when a node or a disk does, so those are named first.
 pub(super) fn any(cluster: &Cluster) -> Option<Diagnosis> {
     first_failure(cluster, Component::Other)

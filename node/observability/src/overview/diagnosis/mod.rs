@@ -65,6 +65,7 @@ fn verdicts(cluster: &Cluster) -> impl Iterator<Item = Diagnosis> {
         unknown,
         full_disk,
         components::different_stores,
+        components::different_push_keys,
         components::any,
         blind,
     ];
@@ -83,7 +84,9 @@ fn suffering(cluster: &Cluster) -> Option<Diagnosis> {
 }
 
 fn has_present_fault(cluster: &Cluster) -> bool {
-    [unknown, components::different_stores, components::any].into_iter().any(|rule| rule(cluster).is_some())
+    [unknown, components::different_stores, components::different_push_keys, components::any]
+        .into_iter()
+        .any(|rule| rule(cluster).is_some())
 }
 
 fn verdict(level: Level, headline: &str, sentences: impl IntoIterator<Item = Option<String>>) -> Diagnosis {
