@@ -440,6 +440,9 @@ pub const PROVIDER_LOGIN_LIFE: Duration = Duration::from_hours(7 * 24);
 /// Time for one request to the provider. A login makes up to four within [`REQUEST_TIME_MAX`].
 pub const PROVIDER_TIME_MAX: Duration = Duration::from_secs(4);
 
+/// Logins in a row that the OpenID provider must fail before that is reported as an outage.
+pub const PROVIDER_FAILURES_MIN: usize = 3;
+
 /// How long the provider's endpoints are kept.
 pub const PROVIDER_METADATA_LIFE: Duration = Duration::from_mins(1);
 

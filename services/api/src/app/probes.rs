@@ -69,13 +69,18 @@ impl App {
         tokio::join!(uploads, logins, searches);
     }
 
-    /// Looks up an account, and waits in the queue for a hash.
+    /// Looks up an account, waits in the queue for a hash, and asks the OpenID provider.
     async fn probe_login(&self) -> Result<(), Problem> {
         if self.has_database() {
             self.store().await?.account(&Name::parse("probe")?).await?;
             self.passwords
                 .hash(Ipv4Addr::UNSPECIFIED.into(), Password::parse("the password of a probe")?)
                 .await?;
+        }
+        if let Some(provider) = &self.provider
+            && let Some(reason) = provider.outage().await
+        {
+            return Err(Problem::new(Code::UNAVAILABLE, format!("OpenID Connect: {reason}")));
         }
         Ok(())
     }

@@ -22,7 +22,12 @@ use tokio::time::timeout;
 use crate::app::integrations::hash_of;
 use crate::app::options::OidcOptions;
 use crate::host::Host;
-use crate::limits::{FLOW_LIFE, PROVIDER_CLOCK_SKEW, PROVIDER_METADATA_LIFE, PROVIDER_TIME_MAX};
+use crate::limits::{
+    FLOW_LIFE, PROVIDER_CLOCK_SKEW, PROVIDER_FAILURES_MIN, PROVIDER_METADATA_LIFE, PROVIDER_TIME_MAX,
+};
+
+/// The refusal that anyone can cause, so it says nothing about the provider.
+const BAD_CODE: &str = "its code was used, or has expired";
 
 #[derive(Debug)]
 pub(crate) enum Failure {
@@ -36,6 +41,8 @@ pub(crate) struct Provider {
     pub(crate) options: OidcOptions,
     key: hmac::Key,
     metadata: Mutex<Option<(Arc<Metadata>, Instant)>>,
+    /// The times and reasons of the last logins that it has failed, since the last one that has succeeded.
+    failures: Mutex<Vec<(Instant, String)>>,
 }
 
 /// OpenID Connect Discovery 1.0 §3.
@@ -68,7 +75,33 @@ impl Authenticated {
 
 impl Provider {
     pub(crate) fn new(options: OidcOptions, secret: &[u8]) -> Self {
-        Self { options, key: hmac::Key::new(hmac::HMAC_SHA256, secret), metadata: Mutex::default() }
+        Self {
+            options,
+            key: hmac::Key::new(hmac::HMAC_SHA256, secret),
+            metadata: Mutex::default(),
+            failures: Mutex::default(),
+        }
+    }
+
+    /// Returns why no one can log in. If the provider is down, people never come back from it, so it has to be asked.
+    pub(crate) async fn outage(&self) -> Option<String> {
+        if let Err(Failure::Unavailable(reason)) = self.metadata().await {
+            return Some(reason);
+        }
+        let failures = self.failures.lock().unwrap_or_else(PoisonError::into_inner);
+        let (at, reason) = failures.first().filter(|_| failures.len() == PROVIDER_FAILURES_MIN)?;
+        (at.elapsed() < FLOW_LIFE).then(|| reason.clone())
+    }
+
+    fn note(&self, failure: Option<&Failure>) {
+        let mut failures = self.failures.lock().unwrap_or_else(PoisonError::into_inner);
+        match failure {
+            None => failures.clear(),
+            Some(Failure::Refused(BAD_CODE)) => {}
+            Some(Failure::Refused(reason)) => failures.insert(0, (Instant::now(), (*reason).to_owned())),
+            Some(Failure::Unavailable(reason)) => failures.insert(0, (Instant::now(), reason.clone())),
+        }
+        failures.truncate(PROVIDER_FAILURES_MIN);
     }
 
     fn derive(&self, label: &str, flow: &str) -> String {
@@ -125,8 +158,14 @@ impl Provider {
                 None => "its query has no code",
             },
         ))?;
+        let person = self.redeem(host, flow, &code).await;
+        self.note(person.as_ref().err());
+        person
+    }
+
+    async fn redeem(&self, host: &dyn Host, flow: &str, code: &str) -> Result<Authenticated, Failure> {
         let metadata = self.metadata().await?;
-        let tokens = self.exchange(&metadata.token_endpoint, &code, flow).await?;
+        let tokens = self.exchange(&metadata.token_endpoint, code, flow).await?;
         // The keys are never stale, and only someone with a valid code can cause this request.
         let keys = get(&metadata.jwks_uri, None).await?;
         let [id_token, access_token] =
@@ -216,9 +255,7 @@ impl Provider {
         let authorization = credentials.map(|credentials| format!("Basic {}", STANDARD.encode(credentials)));
         match request(url, authorization, Some(form(&fields).into())).await? {
             (StatusCode::OK, tokens) => Ok(tokens),
-            (_, answer) if answer["error"] == "invalid_grant" => {
-                Err(Failure::Refused("its code was used, or has expired"))
-            }
+            (_, answer) if answer["error"] == "invalid_grant" => Err(Failure::Refused(BAD_CODE)),
             (status, answer) => Err(unavailable(
                 url,
                 format!("it answered {status}, error {:.60}", answer["error"].to_string()),
@@ -308,6 +345,20 @@ mod tests {
         let expires_ms: u64 =
             flow.split('.').next().and_then(|time| time.parse().ok()).expect("it begins with a time");
         assert!(ends.contains(&expires_ms), "{flow} {ends:?}");
+    }
+
+    #[tokio::test]
+    async fn an_outage_is_a_provider_without_metadata_or_three_failed_logins_in_a_row() {
+        assert!(Provider::new(OidcOptions::default(), b"secret").outage().await.is_some());
+        let provider = with_metadata(Instant::now() + Duration::from_hours(24));
+        for _ in 0..3 {
+            provider.note(Some(&Failure::Refused(BAD_CODE)));
+            assert_eq!(provider.outage().await, None);
+            provider.note(Some(&Failure::Unavailable("invalid_client".into())));
+        }
+        assert_eq!(provider.outage().await.as_deref(), Some("invalid_client"));
+        provider.note(None);
+        assert_eq!(provider.outage().await, None);
     }
 
     /// An honest provider issues none of these, so the test with a real one cannot.
