@@ -19,6 +19,9 @@ pub const REOPEN_PAUSE: Duration = Duration::from_secs(1);
 /// readable in every turn.
 pub const ACCEPT_PAUSE: Duration = Duration::from_millis(100);
 
+/// The last descriptors of a process are kept from clients, so that files, links and the operations port go on working.
+pub const DESCRIPTORS_SPARED: u64 = 128;
+
 /// How long a connection stays half-open after our last byte, so that the peer can read the close frame. Closing a
 /// socket with unread input would reset it, and the peer would lose what it has not read yet.
 pub const LINGER: Duration = Duration::from_secs(2);

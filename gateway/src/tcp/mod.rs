@@ -21,12 +21,13 @@ mod tls;
 
 use std::io;
 use std::net::{IpAddr, SocketAddr, TcpListener};
+use std::os::fd::{AsFd, AsRawFd};
 use std::sync::Arc;
 use std::time::Duration;
 
 use rustls::ServerConfig;
 use throng_base::{Instant, Key};
-use throng_gateway_core::Transport;
+use throng_gateway_core::{Denial, Transport};
 use throng_runtime::latency::ThreadKind;
 use throng_runtime::{
     Accepted, Backend, Event, Interest, ListenOptions, Poller, Sockets, Stream, Waker, Write, accept, listen,
@@ -37,7 +38,8 @@ use crate::engine::{Control, Effect, Engine};
 use crate::handle::{GatewayHandle, GatewayThread, Wake};
 use crate::http::{HttpConnection, HttpService};
 use crate::limits::{
-    ACCEPT_PAUSE, ACCEPTS_PER_TURN, EVENTS_PER_SETTLE, READ_BUFFER_BYTES, REOPEN_PAUSE, TLS_RECORD_BYTES,
+    ACCEPT_PAUSE, ACCEPTS_PER_TURN, DESCRIPTORS_SPARED, EVENTS_PER_SETTLE, READ_BUFFER_BYTES, REOPEN_PAUSE,
+    TLS_RECORD_BYTES,
 };
 use connection::{Connection, Io, Progress, Rules};
 use line::{Line, Place};
@@ -235,16 +237,24 @@ impl TcpLoop {
         if self.engine.is_crowded() {
             return Ok(()); // verify tokens first; the poller reports the listener again
         }
+        let limit = throng_runtime::nofile_limit();
+        let reserve_from = limit - DESCRIPTORS_SPARED.min(limit / 4);
         for _ in 0..ACCEPTS_PER_TURN {
             let Some(listener) = &self.listener else { break };
             let (stream, peer) = match accept(listener)? {
                 Accepted::Connection(stream, peer) => (stream, peer),
                 Accepted::Blocked => return Ok(()),
                 Accepted::Exhausted => {
+                    self.engine.machine.note_denial(now, Denial::NoDescriptor, None, "");
                     self.accept_paused_until = Some(now + ACCEPT_PAUSE);
                     return self.io.sockets.poller().modify(listener, LISTENER, Interest::None);
                 }
             };
+            // The kernel hands out the lowest free number, so all below this one are in use.
+            if stream.as_fd().as_raw_fd() as u64 >= reserve_from {
+                self.engine.machine.note_denial(now, Denial::NoDescriptor, Some(peer.ip()), "");
+                continue;
+            }
             // Drop refused connections silently: a reply would use the memory we are short of.
             let Ok(key) = self.engine.machine.handle_connect(now, Transport::WebSocket, peer.ip()) else {
                 continue;

@@ -96,21 +96,37 @@ fn an_upgrade_on_a_used_connection_needs_no_second_proxy_header() {
     }
 }
 
-#[test]
-fn the_limit_on_descriptors_decides_how_many_connections_stay_open() {
+/// Starts a node whose sessions need descriptors.
+fn with_descriptors(dir: &Path, limit: u32) -> Node {
     throng_runtime::raise_nofile_limit();
-    let dir = tempfile::tempdir().expect("a directory");
-    let data = dir.path().join("data");
-    let file = dir.path().join("throng.toml");
-    fs::write(&file, "backend = 'epoll'\n[limits]\nhttp_idle_ms = 240000\n").expect("written");
+    let data = dir.join("data");
+    let file = dir.join("throng.toml");
+    fs::write(&file, "backend = 'epoll'\n[limits]\nhttp_idle_ms = 240000\nhandshake_ms = 60000\n")
+        .expect("written");
     let serve = rig::serve(&data);
     let mut command = Command::new("/bin/sh");
     command
-        .args(["-c", "ulimit -n 3424; exec \"$0\" \"$@\""])
+        .args(["-c", &format!("ulimit -n {limit}; exec \"$0\" \"$@\"")])
         .arg(serve.get_program())
         .args(serve.get_args());
     command.arg("--config").arg(&file);
-    let node = Node::spawn(command, &data, dir.path());
+    Node::spawn(command, &data, dir)
+}
+
+#[test]
+fn clients_leave_the_last_descriptors_to_the_node() {
+    let dir = tempfile::tempdir().expect("a directory");
+    let node = with_descriptors(dir.path(), 512);
+    let _held: Vec<_> = (0..512).map(|_| connect(&node)).collect();
+    let refused =
+        || node.metric(r#"throng_clients_refused_total{reason="no_descriptor"}"#).expect("it still answers");
+    rig::wait("the last ones are refused", || (refused() >= 128).then_some(()));
+}
+
+#[test]
+fn the_limit_on_descriptors_decides_how_many_connections_stay_open() {
+    let dir = tempfile::tempdir().expect("a directory");
+    let node = with_descriptors(dir.path(), 3_424);
     let hold = |_| {
         let mut stream = connect(&node);
         assert_eq!(status(&mut stream, REQUEST), "401");

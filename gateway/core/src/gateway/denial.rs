@@ -46,6 +46,7 @@ denials! {
     AddressCrowded "address_crowded" OVERLOADED "Too many connections from this address have not sent a token yet.";
     ConnectRate "connect_rate" OVERLOADED "More clients are connecting than this server accepts per second.";
     NoRoom "no_room" OVERLOADED "The server has no room for another session, or is low on memory.";
+    NoDescriptor "no_descriptor" OVERLOADED "The server is short of file descriptors (LimitNOFILE, ulimit -n).";
     AtMark "at_mark" OVERLOADED "This gateway has as many sessions as it should. GET /v1/discover lists others.";
     Draining "draining" GOING_AWAY "This gateway is moving its clients away. GET /v1/discover lists others.";
     TicketRequired "ticket_required" TICKET_REQUIRED "AUTH needs the ticket that GET /v1/discover returns for this token.";
@@ -133,7 +134,7 @@ impl Gateway {
     }
 
     /// Counts a denial and reports it, unless one for the same reason was reported recently.
-    pub(crate) fn note_denial(&mut self, now: Instant, denial: Denial, peer: Option<IpAddr>, detail: &str) {
+    pub fn note_denial(&mut self, now: Instant, denial: Denial, peer: Option<IpAddr>, detail: &str) {
         self.counters.denials.0[denial as usize] += 1;
         if let Some(others) = self.reports.note(self.clock.stamp(now), denial) {
             let detail = detail[..detail.floor_char_boundary(DENIAL_DETAIL_MAX)].to_owned();

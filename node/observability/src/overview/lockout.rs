@@ -1,14 +1,32 @@
-//! Notices settings that keep out all browsers, or all clients of a proxy. The probes are neither, so they pass.
+//! Notices settings that keep out all browsers, or all clients of a proxy or of an issuer. The probes are none of them, check no
+//! certificate and keep their sessions, so they pass.
 
 use throng_gateway_core::Denial;
 
-const CAUSES: [Denial; 3] = [Denial::Origin, Denial::Plaintext, Denial::ProxyHeader];
+const CAUSES: [Denial; 16] = [
+    Denial::NoDescriptor,
+    Denial::Origin,
+    Denial::Plaintext,
+    Denial::ProxyHeader,
+    Denial::Tls,
+    Denial::AddressRate,
+    Denial::AddressCrowded,
+    Denial::TokenAlgorithm,
+    Denial::TokenKey,
+    Denial::TokenKeyPending,
+    Denial::TokenSignature,
+    Denial::TokenIssuer,
+    Denial::TokenAudience,
+    Denial::TokenDevice,
+    Denial::TokenNotYetValid,
+    Denial::TokenLife,
+];
 
 /// Refused clients keep trying, while a scanner moves on. So refusals must go on for several windows in a row.
 const WINDOW_MS: u64 = 15_000;
 const WINDOWS_MIN: u32 = 3;
 
-/// Refusals in one window. They must also be more than the sessions.
+/// Refusals in one window. They must also be more than the sessions, if one broken client can cause them.
 const REFUSALS_MIN: u64 = 5;
 
 #[derive(Default)]
@@ -27,9 +45,11 @@ impl Lockout {
         total: impl Fn(Denial) -> u64,
     ) -> Option<Denial> {
         if std::mem::replace(&mut self.window, now_ms / WINDOW_MS) != self.window {
-            for (total, (before, windows)) in CAUSES.map(total).into_iter().zip(&mut self.causes) {
+            for (cause, (before, windows)) in CAUSES.into_iter().zip(&mut self.causes) {
+                let total = total(cause);
                 let refused = total.saturating_sub(std::mem::replace(before, total));
-                *windows = if refused >= REFUSALS_MIN && refused > sessions { *windows + 1 } else { 0 };
+                let is_bad = refused >= REFUSALS_MIN && (refused > sessions || cause == Denial::NoDescriptor);
+                *windows = if is_bad { *windows + 1 } else { 0 };
             }
         }
         self.causes.iter().position(|(_, windows)| *windows >= WINDOWS_MIN).map(|index| CAUSES[index])
