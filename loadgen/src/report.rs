@@ -35,7 +35,7 @@ pub(crate) struct Report {
     pub(crate) body_bytes: usize,
     /// The values in effect in `run profile`.
     pub(crate) profile: Option<Workload>,
-    /// Bytes on the generator's sockets while `run profile` was sending.
+    /// Bytes on the generator's sockets from the first message of `run profile` until the last answer.
     pub(crate) traffic: Option<Traffic>,
     /// The effects of the `[activity]` of `run profile`.
     pub(crate) activity: Option<Echoes>,

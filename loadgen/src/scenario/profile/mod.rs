@@ -69,7 +69,6 @@ fn send(run: &mut Run<'_>, workload: &Workload, load: &Load, mut rng: Rng) -> Re
     users.state = State::Send { until: Some(until) };
     driver.fleet.traffic = Traffic::default();
     let mut end = driver.drive(users, load.duration + load.drain)?;
-    report.traffic = Some(driver.fleet.traffic);
     report.activity = users.hints.as_ref().map(|hints| hints.echoes);
     let stopped = driver.fleet.now().min(until);
     users.stop_sending();
@@ -77,6 +76,7 @@ fn send(run: &mut Run<'_>, workload: &Workload, load: &Load, mut rng: Rng) -> Re
         // If the schedule has ended late, it has used a part of the time for draining.
         end = driver.drive(users, (stopped + load.drain).since(driver.fleet.now()))?;
     }
+    report.traffic = Some(driver.fleet.traffic);
     users.sender.end(stopped);
     run.close_phase("rate", Some(workload.rate));
     let Run { driver, users, report, .. } = run;
