@@ -104,6 +104,7 @@ pub fn cluster_view(router: &RouterHandle) -> Option<ClusterView> {
     let replicas = |shard| meta.replicas(ShardId(shard)).iter().map(|node| node.0).collect();
     Some(ClusterView {
         epoch: meta.epoch(),
+        founded_ms: meta.founded().map(|ts| ts.0),
         version: meta.version(),
         nodes: meta.nodes().map(node).collect(),
         map: (0..meta.shards()).map(replicas).collect(),

@@ -11,6 +11,7 @@ pub type Health = BTreeMap<Component, Option<String>>;
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Serialize, Deserialize)]
 #[serde(rename_all = "snake_case")]
 pub enum Component {
+    Data,
     Clock,
     Merges,
     Database,
@@ -41,6 +42,7 @@ impl Component {
 
     fn words(self) -> (&'static str, &'static str) {
         match self {
+            Self::Data => ("data", "The cluster has lost its chats"),
             Self::Clock => ("clock", "The clock is not trusted"),
             Self::Merges => ("merges", "RocksDB holds up writes"),
             Self::Database => ("database", "The database of accounts is slow"),

@@ -59,6 +59,8 @@ pub enum Change {
 pub struct ClusterView {
     /// Increases with every change of the shard map. 0 = the cluster is not founded yet.
     pub epoch: u64,
+    /// When the cluster was founded, Unix milliseconds. It changes only if all nodes have lost their data.
+    pub founded_ms: Option<u64>,
     /// Version of the replicated state machines in use, which every node supports.
     pub version: u8,
     /// All known nodes, including those that have left recently.

@@ -46,6 +46,8 @@ pub(crate) struct Manifest {
     pub(crate) shards: u32,
     /// History epoch at the time of the backup.
     pub(crate) epoch: u64,
+    /// When the cluster was founded, Unix milliseconds, if that is known.
+    pub(crate) founded_ms: Option<u64>,
     /// When the backup began, Unix milliseconds.
     pub(crate) created_ms: u64,
     /// Whether it has everything that was acknowledged before it began.
@@ -238,6 +240,7 @@ mod tests {
 
     fn manifest() -> Manifest {
         Manifest {
+            founded_ms: None,
             format: FORMAT_VERSION,
             cluster: "c1".into(),
             shards: 1,

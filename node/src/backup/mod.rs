@@ -104,13 +104,13 @@ impl From<Error> for Failure {
     }
 }
 
-/// Writes a full backup, or the changes since `base`. `applied_before` is from the last backup of its series.
+/// Writes a full backup, or the changes since `base`. `last` is the last backup of its series.
 fn write(
     args: &BackupArgs,
     (nodes, operator): (Nodes, Operator),
     out: &Location,
     base: Option<(&Name, &Source)>,
-    applied_before: Option<u64>,
+    last: Option<&Manifest>,
 ) -> Result<(), Error> {
     let created_ms = nodes.clock.trusted_ms;
     let secret = args.token_key.secret.as_deref().map(read_secret).transpose()?;
@@ -124,7 +124,7 @@ fn write(
         return Err(Error::Base(Failure::Runtime("the cluster has another data format or history".into())));
     }
     let all = backup.shards(summary.shards, (out, &mut target), base)?;
-    let applied = backup.check_progress(summary.shards, applied_before)?;
+    let applied = backup.check_progress(summary.shards, last)?;
     let copied = all.iter().map(|it| it.blobs).sum::<usize>();
     let missing = all.iter().map(|it| it.lost_blobs).sum::<usize>();
     for folder in
@@ -151,6 +151,7 @@ fn write(
         cluster,
         shards,
         epoch,
+        founded_ms: backup.nodes.founded_ms,
         created_ms,
         is_current,
         applied,
@@ -235,12 +236,14 @@ impl Backup<'_> {
 
     /// Returns [`Manifest::applied`]. Nodes that start with empty disks found a cluster with the same id if their settings have
     /// one, and its backups must not displace the real ones.
-    fn check_progress(&mut self, shards: u32, before: Option<u64>) -> Result<Option<u64>, Failure> {
+    fn check_progress(&mut self, shards: u32, last: Option<&Manifest>) -> Result<Option<u64>, Failure> {
         self.nodes.refresh();
+        let (before, founded_ms) = last.map_or((None, None), |last| (last.applied, last.founded_ms));
+        self.nodes.founded_ms = self.nodes.founded_ms.or(founded_ms);
         let applied = self.nodes.applied(shards).filter(|_| !self.args.without_quorum).or(before);
-        if applied < before {
+        if applied < before || founded_ms.is_some_and(|ms| Some(ms) != self.nodes.founded_ms) {
             return Err(Failure::Runtime(
-                "no backup was made: the cluster is behind the last backup of this series, so it has lost its data; restore \
+                "no backup was made: the cluster does not continue the last backup of this series, so it has lost its data; restore \
                  it, or begin a new series in another place"
                     .into(),
             ));

@@ -16,6 +16,7 @@ pub(super) struct Nodes {
     given: Vec<SocketAddr>,
     cluster: String,
     epoch: u64,
+    pub(super) founded_ms: Option<u64>,
     /// The time of the first node when it was found. It checks its clock, which a command cannot do.
     pub(super) clock: ClockView,
     answers: Vec<Answer>,
@@ -47,7 +48,8 @@ impl Nodes {
         }
         let (place, Status { cluster, epoch, clock, .. }) = found?;
         given.swap(0, place);
-        let mut nodes = Self { given, cluster, epoch, clock, answers: Vec::new(), silent: Vec::new() };
+        let mut nodes =
+            Self { given, cluster, epoch, founded_ms: None, clock, answers: Vec::new(), silent: Vec::new() };
         nodes.refresh();
         Ok(nodes)
     }
@@ -68,7 +70,9 @@ impl Nodes {
 
     /// Asks all nodes again. Nodes of other clusters are ignored, because they must not receive the operator token.
     pub(super) fn refresh(&mut self) {
-        let mut members = client::cluster(self.first()).map(|view| view.nodes).unwrap_or_default();
+        let view = client::cluster(self.first()).ok();
+        self.founded_ms = view.as_ref().and_then(|view| view.founded_ms).or(self.founded_ms);
+        let mut members = view.map(|view| view.nodes).unwrap_or_default();
         members.retain(|member| member.state != "gone");
         let registered = members.iter().filter_map(NodeView::ops_address);
         let addresses: BTreeSet<_> = self.given.iter().copied().chain(registered).collect();

@@ -156,10 +156,10 @@ impl<'a> Series<'a> {
         if nodes.history() != name.history {
             return Err(Failure::runtime(nodes.first(), "another cluster has answered").into());
         }
-        let applied =
-            self.names.iter().rev().find_map(|name| Source::manifest_at(&self.location(name)).ok()?.applied);
+        let last = self.names.iter().rev().find_map(|name| self.stored(name).transpose()).transpose()?;
+        let last = last.as_ref().map(|stored| &stored.manifest);
         let written =
-            write(self.args, (nodes, operator), &self.location(name), base.zip(chain.as_ref()), applied);
+            write(self.args, (nodes, operator), &self.location(name), base.zip(chain.as_ref()), last);
         if let Err(Error::Base(_) | Error::Other(_)) = written {
             let _ = self.repository.delete(name); // what stays is deleted with its chain
         }

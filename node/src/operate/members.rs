@@ -417,6 +417,7 @@ mod tests {
         };
         let nodes = states.iter().zip(1..).map(node).collect();
         ClusterView {
+            founded_ms: None,
             epoch: 1,
             version: 1,
             nodes,

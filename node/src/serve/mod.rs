@@ -168,6 +168,7 @@ async fn serve(
     if let Some((router, after)) = sources.router.clone().zip(config.replace_after) {
         Replacement { node: config.node, after, router, sources: Arc::clone(&sources) }.start()?;
     }
+    claim::watch_founding(config, Arc::clone(&sources));
     let reloader = Reloader::new(args, given, config, &sources, &reporter);
     let renewal = ops::renewal::routes(certificates.tls().zip(config.peer_tls.clone()));
     let others = throng_observability::start(&sources).merge(reloader.routes()).merge(renewal);

@@ -256,12 +256,15 @@ fn a_damaged_backup_does_not_displace_an_intact_one() {
 }
 
 #[test]
-fn an_emptied_node_with_the_same_cluster_id_adds_no_backup() {
+fn an_emptied_node_with_the_same_cluster_id_is_reported_and_adds_no_backup() {
     let dir = tempfile::tempdir().expect("a directory");
-    let series = dir.path().join("series");
-    let [real, emptied] = ["real", "emptied"]
-        .map(|name| Node::start(&dir.path().join(name), &["--shards=1", "--cluster-id", &"ab".repeat(16)]));
-    (0..5).for_each(|_| real.send("alice", "bob", "precious"));
+    let [series, accounts] = ["series", "accounts.sqlite"].map(|name| dir.path().join(name));
+    let flags = ["--shards=1", "--cluster-id", &"ab".repeat(16), "--accounts-file", path(&accounts)];
+    let real = Node::start(&dir.path().join("real"), &flags);
+    real.await_healthy("data");
+    let data = dir.path().join("emptied");
+    let emptied = Node::start(&data, &flags);
+    (0..5).for_each(|_| emptied.send("alice", "bob", "its log becomes the longer one"));
     let back_up = |node: &Node| {
         node.operate(&["backup", path(&series), "--without-token-key", "--keep=1s", "--full-every=1s"])
     };
@@ -269,6 +272,9 @@ fn an_emptied_node_with_the_same_cluster_id_adds_no_backup() {
     let before = entries(&series);
     assert_refused(&back_up(&emptied), 1, &["has lost its data"]);
     assert_eq!(entries(&series), before);
+    emptied.await_headline("has lost its chats");
+    emptied.kill();
+    Node::start(&data, &[&flags[..], &["--adopt-database"]].concat()).await_healthy("data");
 }
 
 #[test]

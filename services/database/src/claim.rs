@@ -108,6 +108,27 @@ impl Claim {
         opened
     }
 
+    /// Returns whether the database knows the cluster with this time of founding. The first call stores it, and so does one that
+    /// `replaces` it.
+    ///
+    /// # Errors
+    /// Why the database cannot be used.
+    pub async fn is_same_founding(
+        &self,
+        database: &Database,
+        founded_ms: u64,
+        replaces: bool,
+    ) -> Result<bool, Unfit> {
+        let Some(store) = Store::new(database) else { return Ok(true) };
+        let known = async {
+            self.check(store.owner().await?)?;
+            Ok::<_, Unfit>(store.founding(self.history, founded_ms, replaces).await?)
+        };
+        let known = known.await;
+        store.close().await;
+        Ok(known? == founded_ms)
+    }
+
     /// Prepares the tables, unless the database is the wrong one.
     pub(crate) async fn open(&self, store: &Store) -> Result<(), Unfit> {
         let right = self.state().right;

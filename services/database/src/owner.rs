@@ -104,6 +104,26 @@ impl Owner {
 }
 
 impl Store {
+    /// Stores when a cluster was founded, unless that is known, and returns the stored time.
+    pub(crate) async fn founding(
+        &self,
+        history: History,
+        unix_ms: u64,
+        replaces: bool,
+    ) -> Result<u64, sqlx::Error> {
+        let name = format!("founding of {history}");
+        let set = "INSERT INTO server_settings (name, value) VALUES ($1, $2) \
+                   ON CONFLICT (name) DO UPDATE SET value = $2 WHERE $3 = 1";
+        sqlx::query(set)
+            .bind(name.as_str())
+            .bind(unix_ms as i64)
+            .bind(i64::from(replaces))
+            .execute(&self.0)
+            .await?;
+        let get = sqlx::query("SELECT value FROM server_settings WHERE name = $1").bind(name.as_str());
+        number(&get.fetch_one(&self.0).await?, 0)
+    }
+
     /// Returns the owner without creating a file or a table.
     pub(crate) async fn owner(&self) -> Result<Option<Owner>, sqlx::Error> {
         if self.0.lacks_file() {

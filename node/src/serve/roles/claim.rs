@@ -4,7 +4,11 @@ use std::sync::Arc;
 use std::time::Duration;
 
 use throng_database::{Claim, Database, Right, Unfit};
+use throng_observability::Sources;
+use throng_observability::status::cluster_view;
+use throng_ops::health::Component;
 use throng_wire::History;
+use tokio::task::spawn_blocking;
 
 use crate::error::Failure;
 use crate::serve::start::join::JOIN_FILE;
@@ -12,6 +16,12 @@ use crate::settings::config::Config;
 
 /// How long the database may delay the start. It includes the wait for the first node of a new cluster.
 const CHECK_TIME_MAX: Duration = Duration::from_secs(4);
+
+/// Pause between two comparisons of the founding, until one succeeds.
+const FOUNDING_PAUSE: Duration = Duration::from_secs(5);
+
+const REFOUNDED: &str = "the database of accounts is older than all chats, so the nodes have started with empty data directories; \
+     mount them or restore a backup, or start one node once with --adopt-database to go on without the old chats";
 
 /// Checks the database. If it does not answer, the process starts, and the HTTP service checks it before the first use.
 ///
@@ -51,4 +61,27 @@ pub(crate) async fn settle(config: &Config, history: History) -> Result<Arc<Clai
             _ => Ok(claim),
         },
     }
+}
+
+/// Reports it if the database has outlasted the data of all nodes. The nodes cannot tell that from their first start.
+pub(crate) fn watch_founding(config: &Config, sources: Arc<Sources>) {
+    let accounts = &config.accounts;
+    let is_separate = accounts.enabled && (accounts.postgres.is_some() || accounts.file.is_some());
+    let Some(router) = sources.router.clone().filter(|_| is_separate) else { return };
+    let database = super::http::database(config);
+    let replaces = config.adopts_database;
+    tokio::spawn(async move {
+        loop {
+            tokio::time::sleep(FOUNDING_PAUSE).await;
+            let router = router.clone();
+            if let Ok(Some(founded_ms)) = spawn_blocking(move || cluster_view(&router)?.founded_ms).await
+                && let Ok(is_same) = sources.claim.is_same_founding(&database, founded_ms, replaces).await
+            {
+                sources.note_health(Component::Data, (!is_same).then(|| REFOUNDED.to_owned()));
+                if is_same {
+                    return;
+                }
+            }
+        }
+    });
 }

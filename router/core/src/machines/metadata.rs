@@ -85,12 +85,12 @@ impl<S: StateRead> Machines<S> {
             copy.shard.applied.index + 1,
             "entries are applied once, in order and without gaps"
         );
-        let (_, commands) = read_entry(payload)?;
+        let (ts, commands) = read_entry(payload)?;
         let version = payload.first().copied().unwrap_or(FIRST_VERSION);
         check_version(version, self.newest_version)?;
         let version = self.version_to_write(version);
         let copy = self.metadata.as_mut().expect("seen above");
-        let results = commands.iter().map(|command| copy.meta.apply(command)).collect();
+        let results = copy.meta.apply_entry(ts, &commands);
         copy.shard.advance(at, version);
         self.flush.add(commands.len(), commands.len() * COMMAND_BYTES);
         Ok(results)

@@ -29,6 +29,7 @@ mod tests;
 
 use std::collections::{BTreeMap, BTreeSet};
 
+use throng_wire::ServerTs;
 use throng_wire::ids::{NodeId, ShardId};
 
 pub use answer::{MetaError, read_answer, write_answer};
@@ -97,6 +98,8 @@ pub struct Meta {
     layout: Layout,
     /// Rises with every change of the map; 0 before the cluster is founded.
     epoch: u64,
+    /// See [`Meta::founded`].
+    founded: ServerTs,
     /// Number of replicas that a shard should have, limited by the number of nodes.
     replicas: usize,
     /// The newest machine version whose commands may be proposed.
@@ -121,10 +124,31 @@ impl Meta {
             map: vec![Vec::new(); shards as usize],
             layout: Layout::founding(shards),
             epoch: 0,
+            founded: ServerTs(0),
             replicas: 0,
             version: MACHINE_VERSION_FIRST,
             dirty: Dirty::default(),
         }
+    }
+
+    /// Applies the commands of a log entry with this time.
+    pub(crate) fn apply_entry(
+        &mut self,
+        ts: ServerTs,
+        commands: &[MetaCommand],
+    ) -> Vec<Result<MetaDone, MetaRefused>> {
+        let was_founded = self.epoch > 0;
+        let results = commands.iter().map(|command| self.apply(command)).collect();
+        if !was_founded && self.epoch > 0 {
+            self.founded = ts;
+        }
+        results
+    }
+
+    /// When the cluster was founded. Nodes that all start with empty disks found it again, with the same id but another
+    /// time. It is 0 if a restore has written the metadata.
+    pub fn founded(&self) -> Option<ServerTs> {
+        (self.epoch > 0).then_some(self.founded)
     }
 
     /// Applies a command.

@@ -2,7 +2,7 @@
 //!
 //! ```text
 //!   Objects  replica: u32 │ slot 0: u16 │ 0xff × 16 │ tag: u8 │ sub-key
-//!     HEAD                → version │ shards │ width │ last node │ epoch │ replicas │ machine version
+//!     HEAD                → version │ shards │ width │ last node │ epoch │ founded │ replicas │ machine version
 //!     NODE   node: u64    → version │ state │ registration
 //!     PLACE  shard: u32   → version │ nodes
 //! ```
@@ -110,6 +110,7 @@ impl Meta {
         out.put_u32(self.layout.width);
         put_var(&mut out, self.last_node.0);
         put_var(&mut out, self.epoch);
+        put_var(&mut out, self.founded.0);
         put_var(&mut out, self.replicas as u64);
         out.put_u8(self.version);
         out.freeze()
@@ -127,6 +128,7 @@ impl Meta {
         self.layout.width = width;
         self.last_node = NodeId(reader.var("meta.last_node")?);
         self.epoch = reader.var("meta.epoch")?;
+        self.founded.0 = reader.var("meta.founded")?;
         self.replicas = reader.var("meta.replicas")? as usize;
         self.version = reader.u8("meta.version")?;
         if self.replicas > META_REPLICAS_MAX {

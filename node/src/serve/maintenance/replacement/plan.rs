@@ -110,8 +110,14 @@ mod tests {
             speaks: 1,
         };
         let nodes = zones.into_iter().zip(1..).map(row).collect();
-        let view =
-            ClusterView { epoch: 1, version: 1, nodes, map: vec![vec![1, 2, 3]; 2], groups: vec![0, 1] };
+        let view = ClusterView {
+            epoch: 1,
+            founded_ms: None,
+            version: 1,
+            nodes,
+            map: vec![vec![1, 2, 3]; 2],
+            groups: vec![0, 1],
+        };
         let survivor = |node| {
             let leads = (0..2).filter(|_| node == 2).map(|shard| (shard, [1, 2, 3].into())).collect();
             let mut survivor = Survivor { leads, group_bytes: 10, room_bytes: 100, ..Survivor::default() };
