@@ -38,6 +38,12 @@ impl Sources {
             let failure = health.entry(Component::Search).or_default();
             *failure = (index.lag_ms > SEARCH_LAG_MAX_MS).then(lag).or(failure.take());
         }
+        if let Some((route, count)) = services::failing_route() {
+            health.insert(
+                Component::Http,
+                Some(format!("its last {count} requests for {route} have failed, and its log says why")),
+            );
+        }
         let has_database = self.database().is_some();
         let measured = [
             (Component::Database, Stage::Sql, has_database),

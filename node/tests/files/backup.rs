@@ -1,7 +1,7 @@
 //! Files in backups.
 
 use std::fs;
-use std::time::UNIX_EPOCH;
+use std::time::{Duration, UNIX_EPOCH};
 
 use serde_json::json;
 
@@ -121,4 +121,20 @@ fn a_node_that_starts_without_its_store_does_not_begin_a_new_one() {
     assert_eq!(chat.upload("", b"would be lost").status, 503);
     assert_eq!(chat.operate(&["adopt-files"]).code, Some(0));
     chat.upload("", b"the first of a new store").json(201);
+}
+
+#[test]
+fn a_route_that_always_fails_is_named_even_if_the_store_answers() {
+    let chat = Chat::with_shards("1");
+    chat.upload("", b"first").json(201);
+    let blobs = chat.dir.path().join("media/0");
+    fs::remove_dir_all(&blobs).and_then(|()| fs::write(&blobs, "no folder")).expect("replaced");
+    for pause in [0, 0, 20] {
+        std::thread::sleep(Duration::from_secs(pause));
+        assert_eq!(chat.upload("", b"refused").status, 503);
+    }
+    chat.node.await_headline("its last 3 requests for POST /v1/channels/{channel}/files");
+    fs::remove_file(blobs).expect("removed");
+    chat.upload("", b"second").json(201);
+    assert_eq!(chat.node.metric(r#"throng_component_healthy{component="http"}"#).ok(), Some(1));
 }

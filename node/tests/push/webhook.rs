@@ -133,3 +133,11 @@ fn requests_go_through_the_proxy_and_failures_are_logged() {
         std::fs::read_to_string(dir.path().join("scratch/log")).ok()?.find(line)
     });
 }
+
+#[test]
+fn requests_for_push_are_no_failures_if_it_is_turned_off() {
+    let dir = tempfile::tempdir().expect("a directory");
+    let node = start_with(dir.path(), "[push]\nenabled = false\n");
+    (0..10).for_each(|_| assert_eq!(crate::rig::get(&node.websocket(), "/v1/push").status, 503));
+    assert_eq!(node.metric(r#"throng_component_healthy{component="http"}"#).ok(), Some(1));
+}

@@ -31,7 +31,13 @@ pub(crate) struct Problem {
     /// Wait this long before a retry, milliseconds.
     #[serde(skip_serializing_if = "Option::is_none")]
     retry_after_ms: Option<u64>,
+    #[serde(skip)]
+    is_turned_off: bool,
 }
+
+/// Marks a response whose status looks like a failure, but follows from the settings.
+#[derive(Clone, Copy)]
+pub(crate) struct TurnedOff;
 
 impl Problem {
     /// Creates a problem with the status and the rule of the code.
@@ -48,6 +54,7 @@ impl Problem {
             rule: code.rule().as_str(),
             detail: detail.into(),
             retry_after_ms: None,
+            is_turned_off: false,
         };
         problem.with_status(StatusCode::from_u16(status).unwrap_or(StatusCode::INTERNAL_SERVER_ERROR))
     }
@@ -92,6 +99,11 @@ impl Problem {
         tracing::error!(%error, "HTTP service: a request failed");
         Self::new(Code::INTERNAL, "The server met an internal error.")
     }
+
+    /// A feature that this process does not have. The operations page does not count it as a failure.
+    pub(crate) fn turned_off(detail: &str) -> Self {
+        Self { is_turned_off: true, ..Self::new(Code::UNAVAILABLE, detail) }
+    }
 }
 
 impl From<Invalid> for Problem {
@@ -123,6 +135,9 @@ impl IntoResponse for Problem {
         let status = StatusCode::from_u16(self.status).unwrap_or(StatusCode::INTERNAL_SERVER_ERROR);
         let body = serde_json::to_vec(&self).expect("plain fields always serialize");
         let mut response = (status, body).into_response();
+        if self.is_turned_off {
+            response.extensions_mut().insert(TurnedOff);
+        }
         let headers = response.headers_mut();
         headers.insert(header::CONTENT_TYPE, HeaderValue::from_static("application/problem+json"));
         if status == StatusCode::UNAUTHORIZED {

@@ -30,6 +30,15 @@ const PERIODS: u32 = 4;
 /// Fewer late or failed requests prove nothing, however few requests there are.
 const BAD_MIN: u64 = 5;
 
+/// A route is down after this many failures without a success, if they took longer than any election.
+const STREAK_MIN: u64 = 3;
+const STREAK_TIME_MIN: Duration = Duration::from_secs(20);
+
+/// How long after its last failure a route counts as down, and how long that failure counts towards later ones.
+const STREAK_SHOWN: Duration = Duration::from_secs(120);
+const STREAK_KEPT: Duration = Duration::from_secs(3_600);
+
+static STREAKS: Mutex<Streaks> = Mutex::new(Streaks(BTreeMap::new()));
 static LATENCIES: LazyLock<Latencies> = LazyLock::new(Latencies::default);
 static ROUTES: Mutex<BTreeMap<String, Histogram<u64>>> = Mutex::new(BTreeMap::new());
 static RECENT: Mutex<BTreeMap<Stage, Recent>> = Mutex::new(BTreeMap::new());
@@ -67,6 +76,36 @@ impl Recent {
     }
 }
 
+/// The routes whose last request has failed.
+struct Streaks(BTreeMap<String, Streak>);
+
+struct Streak {
+    failures: u64,
+    first: Instant,
+    last: Instant,
+}
+
+impl Streaks {
+    fn fail(&mut self, route: &str, now: Instant) {
+        self.0.retain(|_, streak| now < streak.last + STREAK_KEPT);
+        let (failures, first) =
+            self.0.remove(route).map_or((0, now), |streak| (streak.failures, streak.first));
+        if self.0.len() < ROUTES_MAX {
+            self.0.insert(route.to_owned(), Streak { failures: failures + 1, first, last: now });
+        }
+    }
+
+    fn down(&self, now: Instant) -> Option<(String, u64)> {
+        let is_down = |&Streak { failures, first, last }: &Streak| {
+            failures >= STREAK_MIN && last >= first + STREAK_TIME_MIN && now < last + STREAK_SHOWN
+        };
+        self.0
+            .iter()
+            .find(|(_, streak)| is_down(streak))
+            .map(|(route, streak)| (route.clone(), streak.failures))
+    }
+}
+
 /// Returns the totals of the process.
 pub fn latencies() -> &'static Latencies {
     &LATENCIES
@@ -101,6 +140,20 @@ pub fn record_route(route: String, began: Instant, has_failed: bool) {
     }
 }
 
+/// Notes how a request has ended, even if its time is not recorded.
+pub fn note_outcome(route: &str, has_failed: bool) {
+    if has_failed {
+        lock(&STREAKS).fail(route, Instant::now());
+    } else {
+        lock(&STREAKS).0.remove(route);
+    }
+}
+
+/// Returns a route that fails every time, with the number of failures. Among all requests, they may be few.
+pub fn failing_route() -> Option<(String, u64)> {
+    lock(&STREAKS).down(Instant::now())
+}
+
 /// Returns the histogram of each route that was used.
 pub fn routes() -> BTreeMap<String, Histogram<u64>> {
     lock(&ROUTES).clone()
@@ -122,6 +175,19 @@ fn lock<T>(shared: &Mutex<T>) -> MutexGuard<'_, T> {
 #[cfg(test)]
 mod tests {
     use super::*;
+
+    #[test]
+    fn a_route_is_down_after_three_failures_over_twenty_seconds() {
+        let start = Instant::now();
+        let is_down = |failures: &[u64], now| {
+            let mut streaks = Streaks(BTreeMap::new());
+            failures.iter().for_each(|at| streaks.fail("POST /v1/login", start + Duration::from_secs(*at)));
+            streaks.down(start + Duration::from_secs(now)).is_some()
+        };
+        assert!(is_down(&[0, 1, 20], 139) && !is_down(&[0, 1, 20], 140));
+        assert!(!is_down(&[0, 20], 20) && !is_down(&[0, 1, 2, 19], 19));
+        assert!(is_down(&[0, 1, 3_600], 3_600) && !is_down(&[0, 1, 3_601], 3_601));
+    }
 
     #[test]
     fn trouble_needs_five_bad_requests_and_half_of_all_and_then_passes() {

@@ -209,7 +209,7 @@ impl App {
                     *logged = Some(Instant::now());
                     tracing::error!(reason, "refused a request for accounts: this process has no database");
                 }
-                Err(Problem::new(Code::UNAVAILABLE, *reason))
+                Err(Problem::turned_off(reason))
             }
             (None, _) => unreachable!("every database has a monitor"),
         }

@@ -92,7 +92,7 @@ async fn set(caller: &Caller, subscription: Option<PushSubscription>) -> Result<
 }
 
 fn push_of(app: &App) -> Result<&Push, Problem> {
-    let off = || Problem::new(Code::UNAVAILABLE, "This server sends no push notifications.");
+    let off = || Problem::turned_off("This server sends no push notifications.");
     app.push.as_ref().ok_or_else(off)
 }
 

@@ -40,7 +40,7 @@ use crate::media::{copies, downloads, is_upload, portraits, tus, uploads};
 use crate::people::{contacts, ice, preferences, presence, push};
 use crate::personal::{erasure, export};
 use crate::polls::transport::{self, CALL_PATH, POLL_PATH};
-use crate::problem::Problem;
+use crate::problem::{Problem, TurnedOff};
 use crate::server::chat_app::ChatApp;
 use crate::server::{chat_app, cors, docs};
 use crate::{accounts, admin, channels, people};
@@ -229,17 +229,19 @@ async fn guard(
     }
     app.counters.count_response(client, &method, &uri, response.status());
     // The client decides how long these take.
-    if !(peer.slot.take_has_waited() || is_upload(&method, uri.path()) || response.status().is_client_error())
-        && let Some(&began) = arrival.0.get()
-    {
-        record_time(&method, route.as_ref().map_or("/*", MatchedPath::as_str), began, response.status());
+    let is_timed = !(peer.slot.take_has_waited() || is_upload(&method, uri.path()));
+    if !response.status().is_client_error() && response.extensions().get::<TurnedOff>().is_none() {
+        let began = arrival.0.get().copied().filter(|_| is_timed);
+        record(&method, route.as_ref().map_or("/*", MatchedPath::as_str), began, response.status());
     }
     response
 }
 
-fn record_time(method: &Method, route: &str, began: Instant, status: StatusCode) {
+fn record(method: &Method, route: &str, began: Option<Instant>, status: StatusCode) {
     let route = format!("{method} {route}");
     let has_failed = status.is_server_error() && status != StatusCode::INSUFFICIENT_STORAGE; // that is a quota
+    services::note_outcome(&route, has_failed);
+    let Some(began) = began else { return };
     match route.as_str() {
         "POST /v1/login" => services::record(Stage::Login, began, has_failed),
         "GET /v1/search" => services::record(Stage::Search, began, has_failed),
