@@ -238,3 +238,21 @@ fn a_gateway_deletes_nothing_by_its_own_clock_or_by_one_that_its_node_doubts() {
     assert_eq!(node.operate(&["confirm-clock"]).code, Some(0));
     wait("the gateway follows", || (confirmed(&gateway) != 0).then_some(()));
 }
+
+#[test]
+fn a_clock_that_is_slightly_ahead_is_named_and_its_logins_can_be_ended() {
+    let dir = tempfile::tempdir().expect("a directory");
+    let node = Node::start(&dir.path().join("node"), &["--shards=1"]);
+    let clock = FakeClock::new().expect("compiled");
+    clock.set_error(170).expect("set");
+    let data = dir.path().join("gateway");
+    let mut command = clock.install(serve(&data));
+    command.args(["--role=gateway", "--join", &node.peer(), "--keys", path(&node.keys())]);
+    command.arg("--accounts-file").arg(node.data.join("accounts.sqlite"));
+    let gateway = Node::spawn(command, &data, dir.path());
+    node.await_headline("s ahead of node 1");
+    let mut alice = Person::log_in(&gateway, "alice");
+    alice.get("/v1/channels");
+    assert_eq!(node.operate(&["user", "logout", "alice"]).code, Some(0));
+    assert_eq!(alice.ask("GET", "/v1/channels", None).0, 401);
+}

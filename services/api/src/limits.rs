@@ -167,8 +167,9 @@ pub const LOGOUT_WAIT_MAX: Duration = Duration::from_secs(8);
 /// Pause between two attempts within that time.
 pub const LOGOUT_PAUSE: Duration = Duration::from_millis(200);
 
-/// How far the clock of the node that issued a login's last token may be ahead of the one that ends the login.
-pub const LOGOUT_CLOCK_LEAD: Duration = Duration::from_secs(60);
+/// How far the clock of the node that issued a login's last token may be ahead of the one that ends the login. Each
+/// may differ from the majority by the tolerance.
+pub const LOGOUT_CLOCK_LEAD: Duration = Duration::from_millis(2 * throng_base::CLOCK_TOLERANCE_MS as u64);
 
 /// Pause between two scans for logins that have ended or expired without their shards knowing it.
 pub const SWEEP_PAUSE: Duration = Duration::from_secs(2);

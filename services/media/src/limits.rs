@@ -41,6 +41,9 @@ pub const S3_SILENCE_MAX: Duration = Duration::from_secs(60);
 /// It also fails if it takes this long as a whole. The longest ones read a file of a backup.
 pub const S3_REQUEST_TIME_MAX: Duration = Duration::from_secs(3_600);
 
+/// Difference between the clocks of a process and of S3 above which the store counts as failing.
+pub const S3_SKEW_MAX: Duration = Duration::from_secs(60);
+
 /// How often a request to S3 is repeated. Clients repeat theirs too.
 pub const S3_RETRIES: usize = 3;
 

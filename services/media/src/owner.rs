@@ -16,7 +16,8 @@ use throng_wire::History;
 use tokio::time::{Instant, sleep_until, timeout, timeout_at};
 
 use crate::limits::{
-    HEARTBEAT_LIFE, OWNER_CHECK_EVERY, OWNER_CHECK_FAILURES_MAX, OWNER_CHECK_LIFE, UPLOAD_PROBE_TIME_MAX,
+    HEARTBEAT_LIFE, OWNER_CHECK_EVERY, OWNER_CHECK_FAILURES_MAX, OWNER_CHECK_LIFE, S3_SKEW_MAX,
+    UPLOAD_PROBE_TIME_MAX,
 };
 use crate::store::{timed, unique};
 use crate::{Error, Media};
@@ -100,6 +101,7 @@ impl Media {
         if self.ownership.seen().is_write_due {
             if is_own {
                 self.store.objects.put(&self.heartbeat_path(), self.own_name().into()).await?;
+                self.compare_clocks().await?;
             }
             self.identify().await?;
             let probe = self.store.root.clone().join("PROBE");
@@ -111,6 +113,20 @@ impl Media {
                 }
                 Err(error) => return Err(error.into()),
             }
+        }
+        Ok(())
+    }
+
+    /// S3 accepts our requests with a clock that is wrong by 15 minutes, but the links of clients last only five.
+    async fn compare_clocks(&self) -> Result<(), Error> {
+        let Some(bucket) = self.store.bucket() else { return Ok(()) };
+        let theirs_s = bucket.s3.head(&self.heartbeat_path()).await?.last_modified.timestamp();
+        let skew_s = theirs_s.abs_diff(throng_runtime::wall_clock::read().system_ms / 1_000);
+        if skew_s > S3_SKEW_MAX.as_secs() {
+            let reason = format!(
+                "its clock and that of S3 differ by {skew_s} s, so links to files are not valid for their time"
+            );
+            return Err(Error::Store(reason.into()));
         }
         Ok(())
     }

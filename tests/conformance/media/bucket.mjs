@@ -154,14 +154,14 @@ export async function outage(s3) {
   await node.kill();
 }
 
-/** A proxy before S3 that answers by itself whenever `refusal` returns a status. Returns the URL of the bucket. */
-async function refusing(s3, refusal) {
+/** A proxy before S3 that answers by itself whenever `refusal` returns a status, and sets `fields` in other answers. */
+async function proxy(s3, refusal, fields = {}) {
   const server = http.createServer((request, response) => {
     const status = refusal(request);
     if (status) return request.resume().on("end", () => response.writeHead(status).end());
     const { method, url: path, headers } = request;
     const onward = http.request({ host: "127.0.0.1", port: s3.port, method, path, headers });
-    onward.on("response", (answer) => answer.pipe(response.writeHead(answer.statusCode, answer.headers)));
+    onward.on("response", (answer) => answer.pipe(response.writeHead(answer.statusCode, { ...answer.headers, ...fields })));
     request.pipe(onward).on("error", () => response.destroy());
   });
   return `http://127.0.0.1:${await listen(server)}/chat`;
@@ -169,7 +169,7 @@ async function refusing(s3, refusal) {
 
 export async function bodyLimit(s3) {
   let limit = 1 << 20;
-  const url = await refusing(s3, ({ headers }) => headers["content-length"] > limit && 413);
+  const url = await proxy(s3, ({ headers }) => headers["content-length"] > limit && 413);
   const node = await Node.start("limit", "node", `store = "${url}/limit"`, "--shards", "1");
   const user = await User.start(node);
   const metrics = async () => (await fetch(`http://${node.ready.ops}/metrics`)).text();
@@ -179,5 +179,16 @@ export async function bodyLimit(s3) {
   limit = Infinity;
   await awaitHealth(1);
   await eventually(() => s3.checkEmpty("limit"));
+  await node.kill();
+}
+
+export async function skew(s3) {
+  let status = 0;
+  const url = await proxy(s3, () => status, { "last-modified": new Date(Date.now() + 600_000).toUTCString() });
+  const node = await Node.start("skew", "node", `store = "${url}/skew"`, "--shards", "1");
+  const user = await User.start(node);
+  // A failed upload starts the probes.
+  for (status of [0, 403, 0]) await user.request("POST", `${user.chat}/files`, Buffer.from("x"));
+  await eventually(async () => assert.match(await (await fetch(`http://${node.ready.ops}/status`)).text(), /that of S3 differ/));
   await node.kill();
 }

@@ -191,6 +191,7 @@ impl Recorder {
             drain: state.drain,
             store: sources.program.store_id(),
             push_key: sources.program.push_key(),
+            unix_ms: Some(now),
             health: sources.health(),
             has_database: sources.database().is_some(),
             database_outage: sources.database().and_then(|database| database.outage),

@@ -40,6 +40,8 @@ pub(super) struct Report {
     pub(super) store: Option<String>,
     /// See `Program::push_key`.
     pub(super) push_key: Option<String>,
+    /// Its trusted time when it made the report.
+    pub(super) unix_ms: Option<u64>,
     pub(super) health: Health,
     /// Whether the node reaches no other, and therefore moves its clients.
     pub(super) is_cut_off: bool,

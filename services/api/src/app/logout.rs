@@ -139,7 +139,10 @@ impl App {
                 // No later login has the id of this device, so the revocation may reach into the future.
                 let issued_before_s = unix_seconds().saturating_add(LOGOUT_CLOCK_LEAD.as_secs() as u32);
                 let revocation = Revocation { devices: Some(devices.to_vec()), issued_before_s };
-                asked.push((devices, self.revoke(ACCOUNTS_TENANT, *user, revocation, LOGGED_OUT_TIME)));
+                asked.push((
+                    devices,
+                    self.revoke(ACCOUNTS_TENANT, *user, revocation, LOGGED_OUT_TIME + LOGOUT_CLOCK_LEAD),
+                ));
             }
         }
         let mut confirmed = Vec::new();

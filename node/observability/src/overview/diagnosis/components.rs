@@ -6,10 +6,26 @@ use throng_ops::overview::{Diagnosis, Level};
 use super::{missing, verdict};
 use crate::overview::cluster::Cluster;
 
+/// Processes refuse tokens that are 30 s ahead of their clock. Their reports may be a few seconds apart.
+const SKEW_MAX_MS: u64 = 20_000;
+
 /// Returns the verdict on a component that depends on no other part of the cluster. Its failure may last for days, so it
 /// does not hide a missing node.
 pub(super) fn independent(cluster: &Cluster) -> Option<Diagnosis> {
     first_failure(cluster, Component::Files).filter(|_| missing(cluster).is_none())
+}
+
+/// Returns the verdict if clocks differ by too little for the nodes to correct it, but by too much for tokens.
+pub(super) fn different_clocks(cluster: &Cluster) -> Option<Diagnosis> {
+    let mut times =
+        Vec::from_iter(cluster.answering().filter_map(|member| Some((member.report.unix_ms?, member.id))));
+    times.sort_unstable();
+    let ((early_ms, behind), (late_ms, ahead)) = times.first().zip(times.last())?;
+    let skew_s = Some(late_ms - early_ms).filter(|ms| *ms > SKEW_MAX_MS)? / 1_000;
+    let reason = format!(
+        "Node {ahead} is {skew_s} s ahead of node {behind}. From 30 s on, its new tokens are refused there. Check the time daemons of both."
+    );
+    Some(verdict(Level::Degraded, "The clocks differ", [Some(reason)]))
 }
 
 /// Returns the verdict if processes with the HTTP service cannot serve each other's files.

@@ -60,6 +60,7 @@ fn verdicts(cluster: &Cluster) -> impl Iterator<Item = Diagnosis> {
         database::unset,
         gateways::closed,
         components::independent,
+        components::different_clocks,
         gateways::uncertified,
         suffering,
         unknown,
