@@ -51,9 +51,11 @@ pub(super) fn print(args: &RestoreArgs, source: &Source, plan: &Plan, accounts: 
     }
     let keys = if is_local { in_data_dir("keys") } else { "the keys directory of each node".to_owned() };
     match choices.has_keys {
-        true => outln!("keys restored to {keys}"),
+        true => outln!(
+            "keys restored to {keys}; the old cluster accepts their tokens, so use --without-token-key for a drill"
+        ),
         false => outln!(
-            "no keys restored: copy the old {KEY_FILE} to {keys}. Without it, a node creates a new key and refuses all \
+            "no keys restored: except in a drill, copy the old {KEY_FILE} to {keys}. Without it, a node creates a new key and refuses all \
              tokens issued earlier"
         ),
     }
