@@ -161,6 +161,12 @@ impl Target {
             }
             Repository::Bucket(bucket) => {
                 bucket.upload(MANIFEST, text.as_bytes())?;
+                if bucket.size(UNFINISHED).is_err_and(|error| error.kind() == io::ErrorKind::NotFound) {
+                    bucket.delete(MANIFEST)?;
+                    return Err(io::Error::other(
+                        "the backup was deleted meanwhile; run only one command for each series",
+                    ));
+                }
                 let _ = bucket.delete(UNFINISHED); // the credentials of backups may lack this right
                 Ok(())
             }

@@ -58,7 +58,8 @@ pub(crate) fn run(args: &RenewArgs) -> Result<(), Failure> {
     match failures {
         0 => Ok(()),
         _ => Err(Failure::Runtime(format!(
-            "{failures} of {} certificates were not renewed; check the clock of this machine, and replace one that has expired with `throng cluster certs`",
+            "{failures} of {} certificates were not renewed; repeat this when all run; after errors of TLS, check the clocks, and \
+             replace one that has expired with `throng cluster certs`",
             members.len()
         ))),
     }
@@ -85,12 +86,10 @@ fn members(keys: &Path, address: &str) -> Result<Vec<Member>, Failure> {
     };
     let nodes = view.nodes.iter().filter(|it| it.state != "gone");
     let nodes = nodes.map(|it| member(it.node, PeerKind::Node(NodeId(it.node)), it.ops_address()));
-    for lost in
-        status.gateways.iter().filter(|it| it.is_lost() && view.nodes.iter().all(|node| node.node != it.node))
-    {
-        errln!("gateway {} does not report to the cluster, so it is skipped", lost.node);
-    }
-    let running = status.gateways.iter().filter(|it| !it.is_lost() && it.state != "stopping");
+    // One that is lost may only be paused or cut off, unless it has started again.
+    let is_running = |node| status.gateways.iter().any(|it| it.node == node && !it.is_lost());
+    let running =
+        status.gateways.iter().filter(|it| it.state != "stopping" && !(it.is_lost() && is_running(it.node)));
     let separate = running.filter(|it| view.nodes.iter().all(|node| node.node != it.node));
     Ok(nodes.chain(separate.map(|it| member(it.node, PeerKind::Gateway, Some(it.ops_address())))).collect())
 }
