@@ -96,7 +96,11 @@ impl Bucket {
         if written.is_ok() || self.abort(to, &id).await.is_ok() {
             let _ = self.s3.delete(&note).await; // otherwise it goes with its prefix
         }
-        written
+        // If an answer was lost, the repeated request no longer finds the upload. That is no reason for a client to give up.
+        written.map_err(|error| match error {
+            Error::NotFound => Error::Store("the store has lost an upload before it was complete".into()),
+            error => error,
+        })
     }
 
     async fn write_parts(

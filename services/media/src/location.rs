@@ -22,7 +22,9 @@ pub struct BucketUrl {
 
 /// A text that is neither a path nor the URL of a bucket. The error does not repeat it, because it may contain a password.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, thiserror::Error)]
-#[error("expected a path, s3://BUCKET/PREFIX or https://HOST/BUCKET/PREFIX, without credentials")]
+#[error(
+    "expected a path, s3://BUCKET/PREFIX or https://HOST/BUCKET/PREFIX, without credentials, and with only A-Z, a-z, 0-9 and -._ in names"
+)]
 pub struct BadLocation;
 
 impl Location {

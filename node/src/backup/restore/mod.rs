@@ -106,7 +106,7 @@ fn await_service(nodes: &[SocketAddr], shards: u32) -> Result<(), Failure> {
         };
         if Instant::now() >= deadline {
             return Err(Failure::NotReady(format!(
-                "the data is restored, but the cluster does not serve yet: {reason}; go on with `throng cluster wait`"
+                "the data is restored, but the cluster does not serve yet: {reason}; see the logs of the nodes, and go on with `throng cluster wait`"
             )));
         }
         std::thread::sleep(POLL_EVERY);

@@ -18,8 +18,8 @@ use axum::http::{StatusCode, header};
 use axum::response::{IntoResponse, Response};
 use bytes::{Bytes, BytesMut};
 use crossbeam_channel::{Receiver, TryRecvError};
-use futures_util::TryStreamExt;
 use futures_util::stream::{poll_fn, unfold};
+use futures_util::{StreamExt, TryStreamExt};
 use throng_database::transfer::{Export, Page};
 use throng_database::{Claim, Database};
 use throng_media::Media;
@@ -115,7 +115,7 @@ pub(super) async fn part(admin: &Arc<Admin>, order: Order) -> Result<Body, Refus
             serde_json::to_string(&summary).expect("plain fields always serialize").into()
         }
         Order::Shard { number, is_current } => shard(storage, ShardId(number), is_current).await?,
-        Order::Blobs(names) => blobs(source.store.clone(), &names)?,
+        Order::Blobs(names) => blobs(source.store.clone(), &names).await?,
         Order::Accounts => accounts(&source.database, &admin.claim).await?,
         Order::Keys => keyring::pack(&source.keys).map_err(conflict)?.into(),
         Order::Share(share) => super::share::start(Arc::clone(admin), share).map_err(unavailable)?,
@@ -200,14 +200,20 @@ impl Chunks {
     }
 }
 
-fn blobs(store: Option<throng_media::Options>, names: &[(u32, String, String)]) -> Result<Body, Refusal> {
+async fn blobs(
+    store: Option<throng_media::Options>,
+    names: &[(u32, String, String)],
+) -> Result<Body, Refusal> {
     let media =
         Media::new(store.ok_or_else(|| conflict("this node has no media.store"))?).map_err(unavailable)?;
     let blobs = names.iter().map(|(tenant, channel, id)| {
         Some(Blob { tenant: Tenant(*tenant), channel: channel.parse().ok()?, id: id.parse().ok()? })
     });
     let blobs = blobs.collect::<Option<_>>().ok_or_else(|| conflict("invalid name of a blob"))?;
-    let pack = Arc::new(media).pack(blobs);
+    let mut pack = Arc::new(media).pack(blobs);
+    let first =
+        pack.try_next().await.map_err(|error| unavailable(format!("cannot read the files: {error}")))?;
+    let pack = futures_util::stream::iter(first.map(Ok)).chain(pack);
     Ok(Body::from_stream(pack.inspect_err(|error| tracing::warn!(%error, "backup: cannot read the files"))))
 }
 
