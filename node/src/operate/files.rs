@@ -14,7 +14,12 @@ use crate::operate::operator::Operator;
 pub(crate) fn adopt(args: &ClusterOpsArgs) -> Result<(), Failure> {
     out!(
         "{}",
-        Operator::find(&args.operator, args.ops)?.post(args.ops, "/files/adopt", "", OPERATE_TIMEOUT)?
+        Operator::find(&args.operator, args.ops)?.post(
+            args.ops,
+            "/files/adopt",
+            "",
+            OPERATE_TIMEOUT + throng_media::limits::HEARTBEAT_LIFE
+        )?
     );
     Ok(())
 }

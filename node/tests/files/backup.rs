@@ -74,7 +74,7 @@ fn a_drill_reads_the_live_store_and_changes_nothing_until_it_is_handed_over() {
     let store = live.dir.path().join("media");
     std::os::unix::fs::symlink(&store, dir.path().join("media")).expect("linked");
     assert_eq!(live.operate(&["backup", path(&backup), "--without-token-key"]).code, Some(0));
-    let before = rig::contents(&store);
+    let before = rig::contents(&store.join("0"));
 
     let cluster = rig::wait("it answers", || throng_rig::http::status(live.node.ops())).cluster;
     let restore = ["restore", path(&backup), "--data-dir", path(&data), "--accounts-file", path(&accounts)];
@@ -93,18 +93,16 @@ fn a_drill_reads_the_live_store_and_changes_nothing_until_it_is_handed_over() {
         (count("failed") + count("deleted") > 0).then_some(())
     });
     assert_eq!(drill.upload("", b"new").status, 503);
-    assert_eq!(rig::contents(&store), before);
+    assert_eq!(rig::contents(&store.join("0")), before);
     drill.node.await_headline("throng adopt-files");
 
-    let probing =
-        start(live.dir.path(), "gateway", &["--role=api", "--probes=true", "--join", &live.node.peer()]);
-    rig::wait("a probe", || store.join("HEARTBEAT").exists().then_some(()));
     assert_refused(&drill.operate(&["adopt-files"]), 1, &["still uses the store"]);
-    assert_eq!(probing.terminate(), Some(0));
+    live.node.pause();
     fs::File::open(store.join("HEARTBEAT")).and_then(|file| file.set_modified(UNIX_EPOCH)).expect("aged");
     assert_eq!(drill.operate(&["adopt-files"]).code, Some(0));
     let new = drill.upload("", b"new").json(201);
     drill.await_blobs(&[&new]);
+    live.node.resume();
     live.node.await_headline("only reads it");
     assert_eq!(live.upload("", b"late").status, 503);
 }

@@ -80,7 +80,10 @@ pub const UPLOAD_PROBE_TIME_MAX: Duration = Duration::from_secs(15);
 /// How long uploads rely on the answer. Deletions always ask again.
 pub const OWNER_CHECK_LIFE: Duration = Duration::from_secs(15);
 
-/// How long the owner counts as running after one of its probes.
+/// The shortest time between two heartbeats of a process. They follow a check of the owner, so they come every 15 s.
+pub const HEARTBEAT_EVERY: Duration = Duration::from_secs(12);
+
+/// How long the owner counts as running after a heartbeat.
 pub const HEARTBEAT_LIFE: Duration = Duration::from_secs(60);
 
 /// Checks in a row that may fail before the store counts as down.

@@ -13,11 +13,11 @@ use std::sync::{Mutex, MutexGuard, PoisonError};
 use object_store::ObjectStoreExt;
 use object_store::path::Path;
 use throng_wire::History;
-use tokio::time::{Instant, sleep_until, timeout, timeout_at};
+use tokio::time::{Instant, sleep, sleep_until, timeout, timeout_at};
 
 use crate::limits::{
-    HEARTBEAT_LIFE, OWNER_CHECK_EVERY, OWNER_CHECK_FAILURES_MAX, OWNER_CHECK_LIFE, S3_SKEW_MAX,
-    UPLOAD_PROBE_TIME_MAX,
+    HEARTBEAT_EVERY, HEARTBEAT_LIFE, OWNER_CHECK_EVERY, OWNER_CHECK_FAILURES_MAX, OWNER_CHECK_LIFE,
+    S3_SKEW_MAX, UPLOAD_PROBE_TIME_MAX,
 };
 use crate::store::{timed, unique};
 use crate::{Error, Media};
@@ -43,6 +43,7 @@ struct Seen {
     /// Whether it has ever named this cluster.
     was_own: bool,
     is_write_due: bool,
+    heartbeat_at: Option<Instant>,
     /// While an upload has to be probed, the prefix of its objects.
     due_upload: Option<Path>,
     outage: Option<String>,
@@ -98,11 +99,14 @@ impl Media {
     /// probe therefore writes too, until that succeeds.
     async fn probe(&self) -> Result<(), Error> {
         let is_own = self.is_own().await?;
+        let is_heartbeat_due =
+            self.ownership.seen().heartbeat_at.is_none_or(|at| at.elapsed() >= HEARTBEAT_EVERY);
+        if is_own && is_heartbeat_due {
+            self.store.objects.put(&self.heartbeat_path(), self.own_name().into()).await?;
+            self.compare_clocks().await?;
+            self.ownership.seen().heartbeat_at = Some(Instant::now());
+        }
         if self.ownership.seen().is_write_due {
-            if is_own {
-                self.store.objects.put(&self.heartbeat_path(), self.own_name().into()).await?;
-                self.compare_clocks().await?;
-            }
             self.identify().await?;
             let probe = self.store.root.clone().join("PROBE");
             self.store.objects.put(&probe, "probe".into()).await?;
@@ -173,13 +177,23 @@ impl Media {
         self.ownership.seen().outage.clone()
     }
 
-    /// Returns another cluster whose probes have just written to the store as its owner.
+    /// Returns another cluster that is running and owns the store. It takes some seconds to be sure that there is none.
     ///
     /// # Errors
     /// A failure of the store.
     pub async fn running_owner(&self) -> Result<Option<String>, Error> {
+        let Some(owner) = self.owner().await?.filter(|owner| *owner != self.own_name()) else {
+            return Ok(None);
+        };
+        if !self.has_heartbeat().await? {
+            sleep(HEARTBEAT_EVERY).await; // the store may just have come back
+        }
+        Ok(self.has_heartbeat().await?.then_some(owner))
+    }
+
+    async fn has_heartbeat(&self) -> Result<bool, Error> {
         let written = match self.store.objects.head(&self.heartbeat_path()).await {
-            Err(object_store::Error::NotFound { .. }) => return Ok(None),
+            Err(object_store::Error::NotFound { .. }) => return Ok(false),
             found => found?.last_modified,
         };
         // The clock of the store may differ from ours.
@@ -188,7 +202,7 @@ impl Media {
         let age =
             (self.store.objects.head(&clock).await?.last_modified - written).to_std().unwrap_or_default();
         self.store.objects.delete(&clock).await?;
-        Ok(self.owner().await?.filter(|owner| *owner != self.own_name() && age < HEARTBEAT_LIFE))
+        Ok(age < HEARTBEAT_LIFE)
     }
 
     /// Makes this cluster the owner, and returns the previous one.

@@ -183,12 +183,10 @@ export async function bodyLimit(s3) {
 }
 
 export async function skew(s3) {
-  let status = 0;
-  const url = await proxy(s3, () => status, { "last-modified": new Date(Date.now() + 600_000).toUTCString() });
+  const url = await proxy(s3, () => false, { "last-modified": new Date(Date.now() + 600_000).toUTCString() });
   const node = await Node.start("skew", "node", `store = "${url}/skew"`, "--shards", "1");
   const user = await User.start(node);
-  // A failed upload starts the probes.
-  for (status of [0, 403, 0]) await user.request("POST", `${user.chat}/files`, Buffer.from("x"));
+  await user.ask("POST", `${user.chat}/files`, Buffer.from("x"));
   await eventually(async () => assert.match(await (await fetch(`http://${node.ready.ops}/status`)).text(), /that of S3 differ/));
   await node.kill();
 }

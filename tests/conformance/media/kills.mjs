@@ -20,7 +20,7 @@ export async function killAtEachStep(s3, { first, stride }) {
     restarted = node.kill().then(() => node.run());
   };
   const port = await proxy(s3, ({ method, url }, status) => {
-    if (url.endsWith("/OWNER")) return; // a node reads it at any time
+    if (/\/(OWNER|HEARTBEAT)$/.test(url)) return; // a node uses them at any time
     begun.add(/(\w+)\/begun/.exec(url)?.[1]);
     if (["POST", "DELETE"].includes(method) && status < 300) ended.add(new URL(url, s3.url).searchParams.get("uploadId"));
     step();
