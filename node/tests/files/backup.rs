@@ -136,3 +136,17 @@ fn a_route_that_always_fails_is_named_even_if_the_store_answers() {
     chat.upload("", b"second").json(201);
     assert_eq!(chat.node.metric(r#"throng_component_healthy{component="http"}"#).ok(), Some(1));
 }
+
+#[test]
+fn a_store_that_has_lost_its_files_but_not_its_owner_is_reported() {
+    let mut chat = Chat::with_shards("1");
+    let probing =
+        start(chat.dir.path(), "gateway", &["--role=api", "--probes=true", "--join", &chat.node.peer()]);
+    let mut alice = Person::connect(&probing.websocket(), &chat.alice.token);
+    let messages = [(); 3].map(|()| chat.upload("", b"lost").json(201)).map(|file| chat.send(&file));
+    fs::remove_dir_all(chat.dir.path().join("media/0")).expect("removed");
+    for message in messages {
+        alice.get(&format!("{message}/files"));
+    }
+    chat.node.await_headline("lacks the last files");
+}

@@ -94,6 +94,7 @@ impl Media {
     /// [`Error::Foreign`], or a failure of the store.
     pub async fn delete(&self, blob: Blob) -> Result<(), Error> {
         self.claim().await?;
+        self.expected.forget(blob);
         // The marker goes first, so a writer that still finds it has written before the objects are listed.
         match self.store.objects.delete(&self.marker(blob)).await {
             Ok(()) | Err(object_store::Error::NotFound { .. }) => {

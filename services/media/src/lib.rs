@@ -19,6 +19,7 @@ mod blobs;
 mod blocks;
 mod bucket;
 mod error;
+mod expected;
 mod folder;
 pub mod limits;
 mod location;
@@ -42,6 +43,7 @@ pub use signed::{Grant, Signer, Upload};
 pub use store::Object;
 pub use variant::Variant;
 
+use crate::expected::Expected;
 use crate::owner::Ownership;
 use crate::store::Store;
 
@@ -67,6 +69,7 @@ pub struct Options {
 pub struct Media {
     store: Store,
     ownership: Ownership,
+    expected: Expected,
     photo_command: (PathBuf, &'static str),
     quick_photos: Semaphore,
     slow_photos: Semaphore,
@@ -85,6 +88,7 @@ impl Media {
         Ok(Self {
             store,
             ownership: Ownership::new(history, record),
+            expected: Expected::default(),
             photo_command,
             quick_photos,
             slow_photos,

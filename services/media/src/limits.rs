@@ -91,3 +91,9 @@ pub const OWNER_CHECK_FAILURES_MAX: u64 = 2;
 
 /// Size up to which an upload in one request is stored from memory, in bytes. One in parts holds as much.
 pub const WHOLE_BYTES_MAX: u64 = 2 * SYNC_BYTES as u64;
+
+/// The store counts as failing if this many blobs that clients have asked for in a row are missing.
+pub const EXPECTED_BLOBS: usize = 3;
+
+/// The time within which they must have asked for them.
+pub const EXPECTED_LIFE: Duration = Duration::from_secs(300);

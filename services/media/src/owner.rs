@@ -108,6 +108,7 @@ impl Media {
         }
         if self.ownership.seen().is_write_due {
             self.identify().await?;
+            self.find_expected().await?;
             let probe = self.store.root.clone().join("PROBE");
             self.store.objects.put(&probe, "probe".into()).await?;
             match self.store.objects.delete(&probe).await {

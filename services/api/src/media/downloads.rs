@@ -86,11 +86,12 @@ pub(crate) async fn links_via(
     seq: u64,
     via: Via,
 ) -> Result<Json<FileLinks>, Problem> {
-    caller.app.files()?;
+    let media = &caller.app.files()?.media;
     let expires_s = now_s() + DOWNLOAD_URL_LIFE.as_secs();
     let mut files = Vec::new();
     for file in caller.files_of(channel, seq).await? {
         let blob = Blob { tenant: caller.bearer.tenant, channel, id: file.id };
+        media.note_named(blob);
         let thumbnail = Grant { blob, variant: Variant::Thumbnail, name: None, media_type: None, expires_s };
         let name = file.name.as_deref().and_then(file_name);
         let media_type = Some(served_type(file.media_type.as_deref()).into());
