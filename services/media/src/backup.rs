@@ -123,7 +123,13 @@ impl Archive {
     /// # Errors
     /// A failure of the store.
     pub async fn claim(&self, name: &str) -> Result<bool, Error> {
-        if self.0.objects.list(Some(&self.0.root)).try_next().await?.is_some() {
+        // A folder that was made in the console of S3 is an object with the name of the prefix.
+        let mut files = self
+            .0
+            .objects
+            .list(Some(&self.0.root))
+            .try_filter(|it| std::future::ready(it.location != self.0.root));
+        if files.try_next().await?.is_some() {
             return Ok(false);
         }
         // If the answer is lost, the repeated request finds the file of the first.

@@ -93,7 +93,10 @@ impl Store {
     pub(crate) async fn create(&self, path: &Path, bytes: Bytes) -> Result<bool, Error> {
         match self.objects.put_opts(path, bytes.into(), PutMode::Create.into()).await {
             Ok(_) => Ok(true),
-            Err(object_store::Error::AlreadyExists { .. }) => Ok(false),
+            // S3 also refuses a write while another one is in progress, which may then fail.
+            Err(error @ object_store::Error::AlreadyExists { .. }) => {
+                self.find(path.clone()).await?.map(|_| false).ok_or_else(|| error.into())
+            }
             Err(error) => Err(error.into()),
         }
     }
