@@ -1,6 +1,7 @@
 //! Judges the components of a process by their own checks and by their recent requests.
 
-use std::sync::PoisonError;
+use std::sync::{Arc, PoisonError};
+use std::time::Duration;
 
 use throng_ops::health::{Component, Health};
 use throng_runtime::latency::Stage;
@@ -14,7 +15,21 @@ use crate::sources::Sources;
 /// How far the search index may be behind. It usually has a message within a second or two.
 const SEARCH_LAG_MAX_MS: u64 = 30_000;
 
+const LOG_CHECK_EVERY: Duration = Duration::from_secs(5);
+
 impl Sources {
+    /// Checks that the files of the log exist. People take `log/*.log` for text, and delete it when a disk is full.
+    pub(crate) async fn watch_log(self: Arc<Self>) {
+        while let Some(log) = self.log.clone() {
+            let deleted = tokio::task::spawn_blocking(move || log.deleted_segment()).await.ok().flatten();
+            let advice = |name| {
+                format!("log/{name} is gone, so it could not start again; make a backup before you stop it")
+            };
+            self.note_health(Component::Log, deleted.map(advice));
+            tokio::time::sleep(LOG_CHECK_EVERY).await;
+        }
+    }
+
     /// Records the result of a check that runs in the background.
     pub fn note_health(&self, component: Component, failure: Option<String>) {
         self.noted_health.lock().unwrap_or_else(PoisonError::into_inner).insert(component, failure);

@@ -44,6 +44,7 @@ pub use self::sources::{DrainState, Program, Sources};
 
 /// Starts to record the history of the node, and returns the routes of the operations port that only read.
 pub fn start(sources: &Arc<Sources>) -> Router {
+    tokio::spawn(Arc::clone(sources).watch_log());
     Router::new()
         .route("/livez", get(|| async { "alive\n" }))
         .route("/readyz", get(status::readyz).options(status::readyz))

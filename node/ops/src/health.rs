@@ -12,6 +12,7 @@ pub type Health = BTreeMap<Component, Option<String>>;
 #[serde(rename_all = "snake_case")]
 pub enum Component {
     Data,
+    Log,
     Clock,
     Merges,
     Database,
@@ -43,6 +44,7 @@ impl Component {
     fn words(self) -> (&'static str, &'static str) {
         match self {
             Self::Data => ("data", "The cluster has lost its chats"),
+            Self::Log => ("log", "Files with messages were deleted"),
             Self::Clock => ("clock", "The clock is not trusted"),
             Self::Merges => ("merges", "RocksDB holds up writes"),
             Self::Database => ("database", "The database of accounts is slow"),

@@ -173,3 +173,25 @@ fn every_restore_with_the_surviving_database_repeats_its_erasures() {
     let said = rig::run(rig::serve(&old).args(shared));
     assert!(said.code == Some(2) && said.stderr.contains("in history epoch 1: correct"), "{}", said.stderr);
 }
+
+#[test]
+fn logs_that_are_deleted_under_a_node_are_reported_while_their_data_can_be_saved() {
+    let dir = tempfile::tempdir().expect("a directory");
+    let [data, backup] = ["data", "backup"].map(|name| dir.path().join(name));
+    let node = Node::start(&data, &["--shards=1"]);
+    Person::log_in(&node, "ann");
+    fs::remove_file(data.join("accounts.sqlite-wal")).expect("removed");
+    node.await_headline("-wal was deleted");
+    node.kill();
+
+    let node = Node::start(&data, &[]);
+    for segment in fs::read_dir(data.join("log")).expect("there") {
+        let segment = segment.expect("listed").path();
+        if segment.extension().is_some_and(|it| it == "log") {
+            fs::remove_file(segment).expect("removed");
+        }
+    }
+    node.await_headline("make a backup before you stop it");
+    assert_eq!(node.operate(&["verify"]).code, Some(1));
+    assert_done(&node.operate(&["backup", path(&backup), "--without-token-key"]), &["1 accounts included"]);
+}

@@ -96,6 +96,12 @@ impl Monitor {
         let mut reads = self.store.0.snapshot().await?;
         // The same address may lead to another database by now.
         self.claim.check(within(PROBE_TIME_MAX, Owner::read(&mut reads)).await?)?;
+        if self.store.0.lacks_journal() {
+            // The connection still has the deleted log open, so its changes can be saved.
+            reads.commit().await?;
+            self.store.0.empty_journal().await?;
+            return Err(Unfit::Down("its file or the one that ends with -wal was deleted; restore the first if it is gone, and restart".into()));
+        }
         within(PROBE_TIME_MAX, async {
             sqlx::query("SELECT user_id FROM accounts LIMIT 1").execute(&mut *reads).await?;
             if reads.is_postgres() {

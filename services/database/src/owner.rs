@@ -46,13 +46,8 @@ impl Owner {
     pub async fn is_running(database: &Database) -> std::io::Result<bool> {
         let Some(store) = Store::new(database) else { return Ok(false) };
         let answer = match database {
-            // The last connection that closes removes this file, also the one that a crash has left.
-            Database::File(file) => {
-                Self::of(database).await?;
-                let mut log = file.canonicalize()?.into_os_string();
-                log.push("-wal");
-                return std::fs::exists(log);
-            }
+            // Our connection also removes the log that a crash has left.
+            Database::File(_) => return Self::of(database).await.map(|_| !store.0.lacks_journal()),
             _ => sqlx::query(RECENT_SESSION).fetch_optional(&store.0).await,
         };
         store.close().await;

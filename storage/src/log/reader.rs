@@ -1,6 +1,6 @@
 //! Reads entries that are no longer in memory.
 
-use std::collections::BTreeMap;
+use std::collections::{BTreeMap, BTreeSet};
 use std::io;
 use std::sync::{Arc, Mutex, MutexGuard, PoisonError, RwLock};
 
@@ -101,6 +101,16 @@ impl LogReader {
     /// file are not included.
     pub fn live_bytes(&self) -> u64 {
         self.segments().live_bytes()
+    }
+
+    /// Returns the name of a live segment that is no longer in the directory. The log keeps working with its open files, but
+    /// could not be opened again.
+    pub fn deleted_segment(&self) -> Option<String> {
+        // Segments are added and released meanwhile. Only those that were live all the time must be listed.
+        let last = self.segments().active();
+        let names = BTreeSet::from_iter(self.shared.fs.list().ok()?);
+        let first = self.segments().begin().generation;
+        (first.0..=last.0).map(|number| files::name_of(Generation(number))).find(|name| !names.contains(name))
     }
 
     /// How many bytes the log exceeds its budget by, or 0. The log still keeps growing, because entries that are needed

@@ -16,12 +16,22 @@ pub struct LogScrub {
     next: u64,
     bytes: u64,
     entries: u64,
+    /// A missing file that has yet to be reported.
+    deleted: Option<String>,
 }
 
 impl LogReader {
     /// Starts a scrub of the groups `0..shards`.
     pub fn scrub(&self, shards: u32) -> LogScrub {
-        LogScrub { reader: self.clone(), shards, shard: 0, next: 0, bytes: 0, entries: 0 }
+        LogScrub {
+            reader: self.clone(),
+            shards,
+            shard: 0,
+            next: 0,
+            bytes: 0,
+            entries: 0,
+            deleted: self.deleted_segment(),
+        }
     }
 }
 
@@ -32,6 +42,9 @@ impl LogScrub {
     /// # Errors
     /// [`LogReadError`] with the file, the offset and the entry that is damaged.
     pub fn step(&mut self, bytes: u64) -> Result<bool, LogReadError> {
+        if let Some(name) = self.deleted.take() {
+            return Err(LogReadError(format!("{name} has been deleted")));
+        }
         let until = self.bytes.saturating_add(bytes);
         while self.shard < self.shards {
             let shard = ShardId(self.shard);

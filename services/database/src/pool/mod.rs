@@ -127,6 +127,16 @@ impl Pool {
         matches!(&self.0.target, Target::File { path, .. } if matches!(path.try_exists(), Ok(false)))
     }
 
+    /// Whether SQLite's file or its write-ahead log is missing. The last connection that closes removes the log.
+    pub(crate) fn lacks_journal(&self) -> bool {
+        let Target::File { path, .. } = &self.0.target else { return false };
+        let journal = path.canonicalize().and_then(|mut path| {
+            path.as_mut_os_string().push("-wal");
+            path.metadata()
+        });
+        journal.is_err_and(|error| error.kind() == io::ErrorKind::NotFound)
+    }
+
     /// Returns the number of statements and connection attempts that have failed.
     pub(crate) fn errors(&self) -> u64 {
         self.0.errors.load(Ordering::Relaxed)
