@@ -141,3 +141,21 @@ fn operators_manage_accounts_on_postgresql() {
     let postgres = Postgres::create();
     super::commands::manage(&start(dir.path(), &database(&postgres.host())));
 }
+
+#[test]
+#[ignore = "needs PostgreSQL; `./x http` runs it"]
+fn a_policy_that_hides_rows_is_an_outage_on_postgresql() {
+    let dir = tempfile::tempdir().expect("a directory");
+    let postgres = Postgres::create();
+    postgres.sql("CREATE ROLE chat LOGIN PASSWORD 'secret'; GRANT ALL ON SCHEMA public TO chat");
+    let node =
+        start(dir.path(), &format!("database = 'postgres://chat:secret@{}/postgres'", postgres.host()));
+    sign_up(&node.websocket(), "alice");
+    postgres.sql("ALTER TABLE accounts ENABLE ROW LEVEL SECURITY, FORCE ROW LEVEL SECURITY");
+    node.await_headline("row-level security");
+    let backup = dir.path().join("backup");
+    assert_eq!(
+        node.operate(&["backup", crate::path(&backup), "--without-token-key", "--timeout=1"]).code,
+        Some(1)
+    );
+}

@@ -8,7 +8,8 @@ use crate::{Database, Store, decoding, number};
 
 /// Finds the probes that each process sends every second. The sessions of a dead machine stay, but are silent.
 const RECENT_SESSION: &str = "SELECT pid FROM pg_stat_activity WHERE datname = current_database() AND pid <> pg_backend_pid() \
-     AND application_name = current_setting('application_name') AND state_change > now() - interval '3 seconds' LIMIT 1";
+     AND (usename = current_user OR application_name = current_setting('application_name')) \
+     AND state_change > now() - interval '3 seconds' LIMIT 1";
 
 /// The identity of a database.
 #[derive(Clone, Debug, PartialEq, Eq)]

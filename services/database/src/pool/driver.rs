@@ -68,7 +68,9 @@ impl Driver {
             (Self::Sqlite(_), _) => "BEGIN",
             // A backend that waits for a lock does not notice that we have given up, and would stay forever.
             (Self::Postgres(_), Purpose::Snapshot) => {
-                "BEGIN ISOLATION LEVEL REPEATABLE READ; SET LOCAL lock_timeout = '8s'; SHOW transaction_read_only"
+                // A policy must make a backup fail instead of hiding rows from it.
+                "BEGIN ISOLATION LEVEL REPEATABLE READ; SET LOCAL lock_timeout = '8s'; SET LOCAL row_security = off; \
+                 SHOW transaction_read_only"
             }
             (Self::Postgres(_), _) => "BEGIN; SET LOCAL lock_timeout = '8s'; SHOW transaction_read_only",
         };
