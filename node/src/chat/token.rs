@@ -4,7 +4,7 @@ use std::path::Path;
 use std::time::{Duration, SystemTime, UNIX_EPOCH};
 
 use throng_client::mint::Minter;
-use throng_runtime::{outln, unix_millis};
+use throng_runtime::{outln, unix_millis, wall_clock};
 use throng_tokens::KEY_FILE;
 use throng_tokens::keyring::{self, Keyring};
 use throng_wire::{DeviceId, Tenant};
@@ -12,6 +12,7 @@ use throng_wire::{DeviceId, Tenant};
 use crate::cli::{RotateKeyArgs, TokenArgs};
 use crate::duration::milliseconds;
 use crate::error::Failure;
+use crate::stored_clock::Stored;
 
 /// Prints a token and nothing else on standard output.
 ///
@@ -66,7 +67,8 @@ pub(crate) fn minter(keys: &Path) -> Result<Minter, Failure> {
 /// `throng rotate-key`: creates a key that replaces the current one.
 ///
 /// # Errors
-/// [`Failure::Config`] if the time is malformed, [`Failure::Runtime`] if there is no key yet or it cannot be written.
+/// [`Failure::Config`] if the time is malformed, [`Failure::Runtime`] if there is no key yet, a later one is waiting,
+/// or it cannot be written.
 pub(crate) fn rotate(args: &RotateKeyArgs) -> Result<(), Failure> {
     let keys = args.data_dir.join("keys");
     minter(&keys)?;
@@ -76,7 +78,16 @@ pub(crate) fn rotate(args: &RotateKeyArgs) -> Result<(), Failure> {
     };
     let wait_ms =
         wait_ms.ok_or_else(|| Failure::Config("--after takes a time such as 10m, 2h or 0".into()))?;
-    let from_s = (unix_millis() + wait_ms) / 1_000;
+    let now = wall_clock::read();
+    let trusted_ms =
+        Stored::read(&args.data_dir).map_or(now.system_ms, |it| now.trusted_ms(it.resume(now).booted_ms));
+    let from_s = (trusted_ms as u64 + wait_ms) / 1_000;
+    if let Some(later) = keyring::pending(&keys, from_s)? {
+        return Err(Failure::runtime(
+            later.display(),
+            "this key would replace the new one; remove it on all nodes first",
+        ));
+    }
     let path = keyring::make_key(&keys, from_s)?;
     outln!("new token key: {}", path.display());
     match wait_ms {

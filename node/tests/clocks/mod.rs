@@ -256,3 +256,14 @@ fn a_clock_that_is_slightly_ahead_is_named_and_its_logins_can_be_ended() {
     assert_eq!(node.operate(&["user", "logout", "alice"]).code, Some(0));
     assert_eq!(alice.ask("GET", "/v1/channels", None).0, 401);
 }
+
+#[test]
+fn a_new_token_key_has_the_time_of_the_node_and_no_waiting_one_replaces_it() {
+    let dir = tempfile::tempdir().expect("a directory");
+    let clock = FakeClock::new().expect("compiled");
+    let node = start(dir.path(), &clock);
+    clock.set_error(-3 * DAY).expect("set");
+    let rotate = |after| ["rotate-key", "--after", after, "--data-dir", path(&node.data)];
+    assert_eq!(crate::rig::run(clock.install(crate::rig::program()).args(rotate("2h"))).code, Some(0));
+    assert_refused(&throng(&rotate("0")), 1, &["would replace the new one"]);
+}

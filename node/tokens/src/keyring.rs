@@ -236,6 +236,14 @@ pub fn make_key(dir: &Path, from_s: u64) -> Result<PathBuf, Error> {
     Ok(path)
 }
 
+/// Returns a key that signs from this time or a later one, Unix seconds.
+///
+/// # Errors
+/// The directory cannot be read.
+pub fn pending(dir: &Path, from_s: u64) -> Result<Option<PathBuf>, Error> {
+    Ok(files(dir, Half::Private)?.into_iter().find(|(time_s, _)| *time_s >= from_s).map(|(_, path)| path))
+}
+
 /// Packs all key files for a backup, as JSON: their names and contents.
 ///
 /// # Errors
