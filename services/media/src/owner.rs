@@ -178,7 +178,8 @@ impl Media {
         self.ownership.seen().outage.clone()
     }
 
-    /// Returns another cluster that is running and owns the store. It takes some seconds to be sure that there is none.
+    /// Returns the owner if it is another cluster that is still running. Without a recent heartbeat, it waits for the next
+    /// one first.
     ///
     /// # Errors
     /// A failure of the store.
