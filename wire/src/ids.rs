@@ -241,9 +241,23 @@ number! {
     RequestId(u64)
 }
 
+/// A user together with that user's bots and incoming webhooks. It is the key of limits, quotas and sanctions, and consists of
+/// the eight bytes with which all their ids begin (SPEC W-ID-1).
+#[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Hash)]
+pub struct PersonId(pub [u8; 8]);
+
+impl PersonId {
+    /// The first and the last id that the person and their programs can have.
+    pub fn ids(self) -> (UserId, UserId) {
+        [0, 0xff]
+            .map(|rest| UserId(core::array::from_fn(|at| self.0.get(at).copied().unwrap_or(rest))))
+            .into()
+    }
+}
+
 /// How the ids of programs end.
-const BOT: [u8; 6] = [0xbc; 6];
-const WEBHOOK: [u8; 6] = [0xbb; 6];
+const BOT: [u8; 5] = [0xbc; 5];
+const WEBHOOK: [u8; 5] = [0xbb; 5];
 
 /// How the ids of backends end.
 const BACKEND: [u8; 6] = [0xbd; 6];
@@ -252,21 +266,21 @@ impl UserId {
     /// The server as a caller (decision 0092). No token has this id, and no channel has it as a member.
     pub const SERVICE: Self = Self::NIL;
 
-    /// An id for a bot of this user: its first six bytes, a number, and six bytes 0xbc (SPEC W-ID-1).
+    /// An id for a bot of this user: its first eight bytes, a number, and five bytes 0xbc (SPEC W-ID-1).
     #[must_use]
-    pub fn bot(self, number: [u8; 4]) -> Self {
+    pub fn bot(self, number: [u8; 3]) -> Self {
         self.program(number, BOT)
     }
 
-    /// The same for an incoming webhook, whose last six bytes are 0xbb.
+    /// The same for an incoming webhook, whose last five bytes are 0xbb.
     #[must_use]
-    pub fn webhook(self, number: [u8; 4]) -> Self {
+    pub fn webhook(self, number: [u8; 3]) -> Self {
         self.program(number, WEBHOOK)
     }
 
-    fn program(mut self, number: [u8; 4], kind: [u8; 6]) -> Self {
-        self.0[6..10].copy_from_slice(&number);
-        self.0[10..].copy_from_slice(&kind);
+    fn program(mut self, number: [u8; 3], kind: [u8; 5]) -> Self {
+        self.0[8..11].copy_from_slice(&number);
+        self.0[11..].copy_from_slice(&kind);
         self
     }
 
@@ -294,13 +308,18 @@ impl UserId {
 
     /// Whether this is that user, or a bot or an incoming webhook of that user.
     pub fn belongs_to(self, user: Self) -> bool {
-        self == user || (self.is_program() && !user.is_program() && self.0[..6] == user.0[..6])
+        self == user || (self.is_program() && !user.is_program() && self.person() == user.person())
+    }
+
+    /// The person who is this user, or who owns this bot or incoming webhook.
+    pub fn person(self) -> PersonId {
+        PersonId(core::array::from_fn(|at| self.0[at]))
     }
 
     /// The id whose budgets this user draws on. All bots and incoming webhooks of one user have the same.
     #[must_use]
     pub fn budget_holder(self) -> Self {
-        if self.is_program() { self.bot([0; 4]) } else { self }
+        if self.is_program() { self.bot([0; 3]) } else { self }
     }
 
     /// The id under which the blobs of the user's profile are kept. It has the slot of the user.

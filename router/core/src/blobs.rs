@@ -1,4 +1,4 @@
-//! The blobs of a shard that wait for their message (decision 0090), and how much each user stores.
+//! The blobs of a shard that wait for their message (decision 0090), and how much each person stores.
 //!
 //! ```text
 //!   AddBlob ─► pending ─ send ─► in a message, without a row ─ deletion, retention ─► released ─ Collected ─► gone
@@ -12,7 +12,7 @@ use std::collections::{BTreeMap, BTreeSet};
 use throng_storage_core::state::{StateRead, Table};
 use throng_wire::code::Code;
 use throng_wire::frame::Blob;
-use throng_wire::ids::{BlobId, ChannelId, ServerTs, Tenant, UserId};
+use throng_wire::ids::{BlobId, ChannelId, PersonId, ServerTs, Tenant, UserId};
 
 use crate::codec::{Corrupt, Reader};
 use crate::entry::Field;
@@ -33,11 +33,11 @@ type Pending = (Tenant, UserId, ServerTs);
 pub(crate) struct Blobs {
     source: Source,
     pending: BTreeMap<Name, Pending>,
-    /// The same by their expiry, and their number for each user who has any.
+    /// The same by their expiry, and their number for each person who has any.
     expiries: BTreeSet<(ServerTs, Name)>,
-    counts: BTreeMap<(Tenant, UserId), usize>,
+    counts: BTreeMap<(Tenant, PersonId), usize>,
     /// Stored kilobytes that are not flushed yet, with the number of their batch. [`UserId::SERVICE`] stands for the tenant.
-    usage: BTreeMap<(Tenant, UserId), (u64, u64)>,
+    usage: BTreeMap<(Tenant, PersonId), (u64, u64)>,
 }
 
 impl Blobs {
@@ -70,7 +70,12 @@ impl Blobs {
         if self.pending.contains_key(&(blob.channel, blob.id)) {
             return Err(Code::CONFLICT);
         }
-        if self.counts.get(&(blob.tenant, user)).is_some_and(|count| *count >= BLOBS_PENDING_PER_USER) {
+        let reserved = if user.is_program() { BLOBS_PENDING_PER_USER / 4 } else { 0 };
+        if self
+            .counts
+            .get(&(blob.tenant, user.person()))
+            .is_some_and(|count| count + reserved >= BLOBS_PENDING_PER_USER)
+        {
             return Err(Code::LIMIT);
         }
         if self.pending.len() >= BLOBS_PER_SHARD {
@@ -85,7 +90,7 @@ impl Blobs {
     fn insert(&mut self, name: Name, row @ (tenant, user, expires): Pending) {
         self.pending.insert(name, row);
         self.expiries.insert((expires, name));
-        *self.counts.entry((tenant, user)).or_default() += 1;
+        *self.counts.entry((tenant, user.person())).or_default() += 1;
     }
 
     pub(crate) fn is_pending(&self, blob: Blob, user: UserId) -> bool {
@@ -97,8 +102,8 @@ impl Blobs {
         let name = (blob.channel, blob.id);
         let (tenant, user, expires) = self.pending.remove(&name).expect("the caller has checked it");
         self.expiries.remove(&(expires, name));
-        let count = self.counts.remove(&(tenant, user)).expect("a pending blob is counted");
-        self.counts.extend((count > 1).then_some(((tenant, user), count - 1)));
+        let count = self.counts.remove(&(tenant, user.person())).expect("a pending blob is counted");
+        self.counts.extend((count > 1).then_some(((tenant, user.person()), count - 1)));
         batch.delete(Table::Objects, &self.key(blob));
     }
 
@@ -109,8 +114,8 @@ impl Blobs {
         Some((Blob { tenant, channel, id }, user))
     }
 
-    /// The kilobytes that a user, or with [`UserId::SERVICE`] a tenant, stores in the shard.
-    pub(crate) fn used(&self, state: &impl StateRead, who: (Tenant, UserId)) -> Result<u64, Fatal> {
+    /// The kilobytes that a person, or with [`UserId::SERVICE`] a tenant, stores in the shard.
+    pub(crate) fn used(&self, state: &impl StateRead, who: (Tenant, PersonId)) -> Result<u64, Fatal> {
         if let Some((kilobytes, _)) = self.usage.get(&who) {
             return Ok(*kilobytes);
         }
@@ -118,11 +123,11 @@ impl Blobs {
         Ok(row.map(|row| u64::from_row(&row, "usage")).transpose()?.unwrap_or(0))
     }
 
-    /// Adds to what a user or a tenant stores. `number` is that of the batch.
+    /// Adds to what a person or a tenant stores. `number` is that of the batch.
     pub(crate) fn count(
         &mut self,
         state: &impl StateRead,
-        who: (Tenant, UserId),
+        who: (Tenant, PersonId),
         kilobytes: i64,
         (number, batch): (u64, &mut Batch),
     ) -> Result<(), Fatal> {
@@ -144,8 +149,8 @@ impl Blobs {
         self.source.key(tag::BLOB).with(&blob.channel.0).with(&blob.id.0)
     }
 
-    fn usage_key(&self, (tenant, user): (Tenant, UserId)) -> Key {
-        self.source.key(tag::USAGE).with(&tenant.0.to_be_bytes()).with(&user.0)
+    fn usage_key(&self, (tenant, person): (Tenant, PersonId)) -> Key {
+        self.source.key(tag::USAGE).with(&tenant.0.to_be_bytes()).with(&person.0)
     }
 }
 

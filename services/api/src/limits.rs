@@ -16,7 +16,7 @@ pub const MESSAGE_BYTES_MAX: usize = 256 * 1024;
 /// Largest file that is uploaded in one request, in bytes. A request that is cut has to be repeated as a whole.
 pub const SMALL_FILE_BYTES_MAX: u64 = 32 << 20;
 
-/// Requests of one user that write to the store of files at a time.
+/// Requests of one person that write to the store of files at a time.
 pub const UPLOADS_PER_USER: usize = 4;
 
 /// The same for all users. They take up to 256 MiB with a folder, and 640 MiB with S3.

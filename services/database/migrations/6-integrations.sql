@@ -1,4 +1,4 @@
-ALTER TABLE accounts ADD COLUMN owner TEXT NOT NULL DEFAULT ''; -- of a bot: its account, or its channel; empty for people
+ALTER TABLE accounts ADD COLUMN owner TEXT NOT NULL DEFAULT ''; -- of a bot; # and the creator of a webhook; empty for people
 CREATE INDEX accounts_by_owner ON accounts (owner);
 
 -- The key of a bot is a login that does not expire.

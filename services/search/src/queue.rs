@@ -1,13 +1,13 @@
-//! The requests that wait for a query thread. Users take turns, so one user's searches delay another's by little.
+//! The requests that wait for a query thread. People take turns, so one person's searches delay another's by little.
 
 use std::collections::{HashMap, VecDeque};
 use std::sync::{Condvar, Mutex, MutexGuard, PoisonError};
 
-use throng_wire::{Tenant, UserId};
+use throng_wire::{PersonId, Tenant};
 
 use crate::limits::{JOBS_MAX, USER_JOBS_MAX};
 
-type Who = (Tenant, UserId);
+type Who = (Tenant, PersonId);
 
 pub(crate) struct Queue<T> {
     waiting: Mutex<Waiting<T>>,
@@ -15,8 +15,8 @@ pub(crate) struct Queue<T> {
 }
 
 struct Waiting<T> {
-    /// Invariant: each has at least one job, and its user is in `turns` once.
-    by_user: HashMap<Who, VecDeque<T>>,
+    /// Invariant: each has at least one job, and its person is in `turns` once.
+    by_person: HashMap<Who, VecDeque<T>>,
     turns: VecDeque<Who>,
     count: usize,
     is_closed: bool,
@@ -24,21 +24,22 @@ struct Waiting<T> {
 
 impl<T> Queue<T> {
     pub(crate) fn new() -> Self {
-        let waiting = Waiting { by_user: HashMap::new(), turns: VecDeque::new(), count: 0, is_closed: false };
+        let waiting =
+            Waiting { by_person: HashMap::new(), turns: VecDeque::new(), count: 0, is_closed: false };
         Self { waiting: Mutex::new(waiting), changed: Condvar::new() }
     }
 
-    /// Returns false if there is no room. A user's share shrinks with the free space, so that a few cannot take all of it.
+    /// Returns false if there is no room. A person's share shrinks with the free space, so that a few cannot take all of it.
     pub(crate) fn push(&self, who: Who, job: T) -> bool {
         let mut waiting = self.lock();
-        let own = waiting.by_user.get(&who).map_or(0, VecDeque::len);
+        let own = waiting.by_person.get(&who).map_or(0, VecDeque::len);
         if own >= USER_JOBS_MAX.min(JOBS_MAX - waiting.count) || waiting.is_closed {
             return false;
         }
         if own == 0 {
             waiting.turns.push_back(who);
         }
-        waiting.by_user.entry(who).or_default().push_back(job);
+        waiting.by_person.entry(who).or_default().push_back(job);
         waiting.count += 1;
         self.changed.notify_one();
         true
@@ -49,11 +50,11 @@ impl<T> Queue<T> {
         let woken = self.changed.wait_while(self.lock(), |waiting| waiting.count == 0 && !waiting.is_closed);
         let mut waiting = woken.unwrap_or_else(PoisonError::into_inner);
         let who = waiting.turns.pop_front().filter(|_| !waiting.is_closed)?;
-        let mut jobs = waiting.by_user.remove(&who)?;
+        let mut jobs = waiting.by_person.remove(&who)?;
         let job = jobs.pop_front();
         waiting.count -= 1;
         if !jobs.is_empty() {
-            waiting.by_user.insert(who, jobs);
+            waiting.by_person.insert(who, jobs);
             waiting.turns.push_back(who);
         }
         job
@@ -76,7 +77,7 @@ mod tests {
     #[test]
     fn five_users_who_flood_the_queue_leave_room_and_a_turn_to_the_sixth() {
         let queue = Queue::new();
-        let flood = |n| (0..JOBS_MAX).filter(|_| queue.push((Tenant(0), UserId([n; 16])), n)).count();
+        let flood = |n| (0..JOBS_MAX).filter(|_| queue.push((Tenant(0), PersonId([n; 8])), n)).count();
         assert_eq!([1, 2, 3, 4, 5, 6].map(flood), [1_024, 1_024, 1_024, 512, 256, 128]);
         assert_eq!([(); 7].map(|()| queue.pop()), [1, 2, 3, 4, 5, 6, 1].map(Some));
         queue.close();

@@ -97,7 +97,7 @@ impl Drop for Service {
 impl Port {
     /// Queues a request without waiting; returns false if there is no room.
     pub fn submit(&self, job: Job) -> bool {
-        let who = (job.request.tenant, job.request.user);
+        let who = (job.request.tenant, job.request.user.person());
         let has_room = self.queue.push(who, (job, Instant::now() + QUERY_TIME_MAX));
         self.shared.refused.fetch_add((!has_room).into(), Relaxed);
         has_room

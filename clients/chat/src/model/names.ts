@@ -79,7 +79,7 @@ export function distinctNames(profiles: readonly Profile[]): ReadonlyMap<UserId,
 }
 
 /** An incoming webhook only posts, and its username is random (SPEC W-CH-9). */
-export const isWebhook = (user: UserId): boolean => user.endsWith("bbbbbbbbbbbb");
+export const isWebhook = (user: UserId): boolean => user.endsWith("bbbbbbbbbb");
 
 /** No one can choose such a username. */
 export const isErased = (name = ""): boolean => name.startsWith("deleted-");

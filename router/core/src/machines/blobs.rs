@@ -171,15 +171,15 @@ impl<S: StateRead> Machines<S> {
         let kilobytes = sign * blob.id.kilobytes().cast_signed();
         let number = self.newest_flush(true).0;
         let blobs = &mut self.shards[shard.0 as usize].blobs;
-        blobs.count(&self.state, (blob.tenant, user), kilobytes, (number, self.flush.events()))
+        blobs.count(&self.state, (blob.tenant, user.person()), kilobytes, (number, self.flush.events()))
     }
 
-    /// How much a user and the tenant store in a shard.
+    /// How much the person behind a user, and the tenant, store in a shard.
     ///
     /// # Errors
     /// [`Fatal`] if the state store cannot be read.
     pub fn read_usage(&self, shard: ShardId, tenant: Tenant, user: UserId) -> Result<Used, Fatal> {
-        let used = |user| self.shard(shard).blobs.used(&self.state, (tenant, user));
+        let used = |user: UserId| self.shard(shard).blobs.used(&self.state, (tenant, user.person()));
         Ok(Used { user_kb: used(user)?, tenant_kb: used(UserId::SERVICE)? })
     }
 

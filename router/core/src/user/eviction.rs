@@ -3,7 +3,7 @@
 use core::cmp::Reverse;
 use std::collections::BTreeMap;
 
-use throng_wire::ids::{ChannelId, UserId};
+use throng_wire::ids::ChannelId;
 
 use super::User;
 use super::consent::State;
@@ -33,9 +33,9 @@ pub(super) fn greediest_first<'a>(
         rows.map(|(channel, row)| (Reverse(0), row.user_seq, row.added_by, *channel)).collect();
     rows.sort_unstable_by_key(|&(_, position, ..)| Reverse(position));
     // The rank of a row is the number of rows from the same person that are at least as new.
-    let mut counts: BTreeMap<UserId, u32> = BTreeMap::new();
+    let mut counts: BTreeMap<_, u32> = BTreeMap::new();
     for (rank, _, by, _) in &mut rows {
-        let count = counts.entry(*by).or_default();
+        let count = counts.entry(by.person()).or_default();
         *count += 1;
         *rank = Reverse(*count);
     }

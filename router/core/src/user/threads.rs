@@ -151,9 +151,10 @@ impl Threads {
 
     /// Drops a thread of the person who has caused the most: the oldest that is read, or else the oldest.
     fn evict(&mut self) {
-        let mut counts: BTreeMap<UserId, usize> = BTreeMap::new();
-        self.rows.values().for_each(|thread| *counts.entry(thread.by).or_default() += 1);
-        let rank = |thread: &Thread| (Reverse(counts[&thread.by]), thread.unread() > 0, thread.arrived);
+        let mut counts: BTreeMap<_, usize> = BTreeMap::new();
+        self.rows.values().for_each(|thread| *counts.entry(thread.by.person()).or_default() += 1);
+        let rank =
+            |thread: &Thread| (Reverse(counts[&thread.by.person()]), thread.unread() > 0, thread.arrived);
         let Some((&id, _)) = self.rows.iter().min_by_key(|(_, thread)| rank(thread)) else { return };
         self.rows.remove(&id);
         self.dirty.insert(id);

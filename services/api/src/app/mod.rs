@@ -20,6 +20,7 @@ pub(crate) mod provider;
 mod response_buffers;
 pub(crate) mod scan;
 mod sender_ids;
+pub(crate) mod turns;
 
 use std::io;
 use std::sync::atomic::AtomicBool;

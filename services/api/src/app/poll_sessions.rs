@@ -91,18 +91,20 @@ impl Sessions {
     ) -> Result<Arc<Session>, Problem> {
         let mut entries = app.polls.lock();
         let others = entries.range(tokens_of(key)).filter(|(other, entry)| entry.is_proven || **other == key);
-        let (of_user, of_device) = others.fold((0, 0), |(user, device), (other, entry)| {
-            (user + entry.visits, device + if other.device == key.device { entry.visits } else { 0 })
+        let (of_person, of_device) = others.fold((0, 0), |(person, device), (other, entry)| {
+            (person + entry.visits, device + if other.device == key.device { entry.visits } else { 0 })
         });
-        if of_user >= POLLS_PER_USER || of_device >= POLLS_PER_DEVICE {
-            let detail =
-                format!("A device may have {POLLS_PER_DEVICE} polls at a time, and a user {POLLS_PER_USER}.");
+        let reserved = if key.user.1.is_program() { POLLS_PER_DEVICE } else { 0 };
+        if of_person + reserved >= POLLS_PER_USER || of_device >= POLLS_PER_DEVICE {
+            let detail = format!(
+                "A device may have {POLLS_PER_DEVICE} polls at a time, and a person with all bots {POLLS_PER_USER}."
+            );
             return Err(Problem::new(Code::RATE_LIMITED, detail).with_retry_after(Duration::from_secs(1)));
         }
         if !entries.contains_key(&key) {
-            let of_user = entries.range(tokens_of(key));
+            let of_person = entries.range(tokens_of(key));
             let others =
-                of_user.filter(|(other, entry)| entry.is_proven && other.device == key.device).count();
+                of_person.filter(|(other, entry)| entry.is_proven && other.device == key.device).count();
             drop(entries); // the host verifies a signature
             let entry = begin(app, key, token, client, (1..=POLL_PREDECESSORS_MAX).contains(&others))?;
             entries = app.polls.lock();
@@ -159,10 +161,16 @@ impl Sessions {
     }
 }
 
-/// Returns the range of all tokens of a user.
-fn tokens_of(TokenKey { user, .. }: TokenKey) -> std::ops::RangeInclusive<TokenKey> {
-    let key = |device, time| TokenKey { user, device: DeviceId(device), issued_s: time, expires_s: time };
-    key(0, 0)..=key(u64::MAX, u32::MAX)
+/// Returns the range of the tokens of a person and their bots.
+fn tokens_of(TokenKey { user: (tenant, user), .. }: TokenKey) -> std::ops::RangeInclusive<TokenKey> {
+    let (first, last) = user.person().ids();
+    let key = |user, device, time| TokenKey {
+        user: (tenant, user),
+        device: DeviceId(device),
+        issued_s: time,
+        expires_s: time,
+    };
+    key(first, 0, 0)..=key(last, u64::MAX, u32::MAX)
 }
 
 /// Returns the range of the older tokens of a device.

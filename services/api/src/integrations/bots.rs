@@ -131,7 +131,7 @@ pub(crate) async fn create_bot(
     app.new_bots.take((bearer.tenant, bearer.user))?;
     let user = bearer.user.bot(random_bytes()?);
     let most = app.integrations.options.bots_per_account;
-    let bot = Person::bot(user, name.as_str(), display_name.as_str());
+    let bot = Person::bot(user, bearer.user, name.as_str(), display_name.as_str());
     match app.store().await?.add_bot(bearer.user, &bot, most).await? {
         Added::Done => app.counters.count_change(Change::Bot, client, &bearer.user),
         Added::Taken => return Err(name_is_taken()),

@@ -205,7 +205,7 @@ impl Caller {
         writing: &Writing,
         make_blob: impl Future<Output = Result<attributes::File, Error>>,
     ) -> Result<File, Problem> {
-        let _turn = writing.turn.lock().await;
+        let _turn = writing.entrant.turn().await;
         let span = tracing::info_span!("upload", tenant = self.bearer.tenant.0, user = %self.bearer.user);
         let finished = make_blob.instrument(span).await;
         if matches!(finished, Err(Error::BadPhoto(_))) {

@@ -45,7 +45,8 @@ pub(crate) async fn configuration(State(app): State<Arc<App>>, caller: Caller) -
     let expires_in = TURN_CREDENTIAL_LIFE.as_secs();
     // coturn counts its quota of each user by the part after the colon.
     let (tenant, user) = caller.id();
-    let username = format!("{}:{}-{user}", unix_millis() / 1_000 + expires_in, tenant.0);
+    let person = u64::from_be_bytes(user.person().0);
+    let username = format!("{}:{}-{person:016x}", unix_millis() / 1_000 + expires_in, tenant.0);
     let credential = options.turn_secret.as_ref().map(|secret| {
         let key = hmac::Key::new(hmac::HMAC_SHA1_FOR_LEGACY_USE_ONLY, secret.as_bytes());
         STANDARD.encode(hmac::sign(&key, username.as_bytes()))

@@ -39,6 +39,9 @@ pub(crate) struct Profile {
     /// True for a bot or an incoming webhook. Otherwise it is missing.
     #[serde(skip_serializing_if = "Option::is_none")]
     bot: Option<bool>,
+    /// The id of the user who owns this bot, or has created this incoming webhook.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    owner: Option<String>,
     /// Only for moderators and admins, and only in `GET /v1/me` and below `/v1/admin`.
     #[serde(skip_serializing_if = "Option::is_none")]
     role: Option<ServerRole>,
@@ -57,6 +60,7 @@ impl Profile {
             photo,
             findable: None,
             bot: None,
+            owner: None,
             role: None,
             oidc: None,
         }
@@ -71,7 +75,11 @@ impl Profile {
 impl From<Person> for Profile {
     fn from(person: Person) -> Self {
         let bot = person.is_bot.then_some(true);
-        Self { bot, ..Self::new(person.user, person.name, person.display_name, person.photo) }
+        Self {
+            bot,
+            owner: person.owner.map(|owner| owner.to_string()),
+            ..Self::new(person.user, person.name, person.display_name, person.photo)
+        }
     }
 }
 

@@ -79,7 +79,7 @@ impl Visitor {
         visit.app.polls.prove(key);
         // A device can get a new token every second. A revoked one does not get here, so it cannot use up this rate.
         pace(&visit.app.operations, (tenant, user, device, is_call)).await?;
-        pace(&visit.app.user_polls, (tenant, user, is_call)).await?;
+        pace(&visit.app.user_polls, (tenant, user.person(), user.is_program(), is_call)).await?;
         Ok(visit)
     }
 }

@@ -45,6 +45,8 @@ pub struct Person {
     /// Whether a part of a name finds the person.
     pub is_findable: bool,
     pub is_bot: bool,
+    /// The owner of a bot, or the creator of an incoming webhook.
+    pub owner: Option<UserId>,
 }
 
 impl Store {
@@ -173,6 +175,16 @@ pub(super) fn person(row: &AnyRow) -> Result<Person, sqlx::Error> {
     let user = parsed(row, 0)?;
     let photo = row.try_get::<String, _>("photo")?.parse().ok();
     let is_findable = row.try_get::<i64, _>("findable")? != 0;
-    let is_bot = !row.try_get::<String, _>("owner")?.is_empty();
-    Ok(Person { user, name: row.try_get(1)?, display_name: row.try_get(2)?, photo, is_findable, is_bot })
+    // A webhook has "#" in front of its creator, so that it is not listed among the bots.
+    let owner = row.try_get::<String, _>("owner")?.trim_start_matches('#').parse().ok();
+    let is_bot = owner.is_some();
+    Ok(Person {
+        user,
+        name: row.try_get(1)?,
+        display_name: row.try_get(2)?,
+        photo,
+        is_findable,
+        is_bot,
+        owner,
+    })
 }

@@ -31,10 +31,10 @@ pub struct KeyRow {
 
 impl Person {
     /// Returns the profile of a new bot.
-    pub fn bot(user: UserId, name: &str, display_name: &str) -> Self {
+    pub fn bot(user: UserId, owner: UserId, name: &str, display_name: &str) -> Self {
         let name = name.to_owned();
         let display_name = display_name.to_owned();
-        Self { user, name, display_name, photo: None, is_findable: true, is_bot: true }
+        Self { user, name, display_name, photo: None, is_findable: true, is_bot: true, owner: Some(owner) }
     }
 
     /// Adds the account of a bot, unless its name is taken. Its subject is its id.
@@ -128,9 +128,4 @@ impl Store {
         };
         rows.bind(owner.to_string()).fetch_all(&self.0).await?.iter().map(key).collect()
     }
-}
-
-/// The first and the last id that a person and their programs can have, given any of them (SPEC W-ID-1).
-pub(super) fn ids_around(user: UserId) -> (UserId, UserId) {
-    [0, 0xff].map(|byte| UserId(std::array::from_fn(|at| if at < 6 { user.0[at] } else { byte }))).into()
 }

@@ -4,7 +4,6 @@ use sqlx::any::AnyRow;
 use sqlx::{AssertSqlSafe, Row};
 use throng_wire::{ChannelId, Epoch, Seq, Tenant, UserId};
 
-use super::bots::ids_around;
 use super::links;
 use super::parameters::sql;
 use crate::limits::{ERASURE_CHANNELS, JOB_LEASE, JOB_REPEAT, TENANT_ERASURES_MAX};
@@ -45,7 +44,7 @@ impl Store {
         let jobs = "INSERT INTO erasures (tenant, user_id, stage, scan, epoch, due_ms) SELECT 0, user_id, 0, '', $2, 0 FROM accounts \
                     WHERE user_id = $1 OR owner = $1 OR (user_id BETWEEN $3 AND $4 AND owner <> '') \
                     ON CONFLICT (tenant, user_id) DO UPDATE SET stage = 0, due_ms = 0 WHERE erasures.stage = 2";
-        let (first, last) = if user.is_program() { (user, user) } else { ids_around(user) };
+        let (first, last) = if user.is_program() { (user, user) } else { user.person().ids() };
         sql!(jobs, user, epoch, first, last).execute(&mut *changes).await?;
         if actor != user {
             sql!("DELETE FROM reports WHERE user_id BETWEEN $1 AND $2", first, last)

@@ -43,7 +43,7 @@ impl Store {
         lock(hook.creator).execute(&mut *changes).await?;
         let is_added = added.execute(&mut *changes).await?.rows_affected() == 1;
         if let Some(account) = account.filter(|_| is_added) {
-            account.insert(format!("#{}", hook.channel)).execute(&mut *changes).await?;
+            account.insert(format!("#{}", hook.creator)).execute(&mut *changes).await?;
         }
         changes.commit().await.map(|()| is_added)
     }

@@ -5,7 +5,7 @@ use sqlx::any::AnyRow;
 use throng_runtime::unix_millis;
 use throng_wire::{Epoch, UserId};
 
-use super::bots::{ids_around, lock};
+use super::bots::lock;
 use super::parameters::sql;
 use crate::limits::{
     ADMIN_LOG_LIFE, ADMIN_PAGE, ERASED_CHANNELS_LIFE, JOB_REPEAT, OPEN_REPORTS_PER_PERSON, REPORT_LIFE,
@@ -88,7 +88,7 @@ impl Store {
                 created_ms: number(row, 4)?,
             })
         };
-        let (first, last) = ids_around(except);
+        let (first, last) = except.person().ids();
         sql!(rows, from, first, limit, last).fetch_all(&self.0).await?.iter().map(report).collect()
     }
 

@@ -6,7 +6,6 @@ use sqlx::any::AnyRow;
 use throng_wire::{DeviceId, UserId};
 use utoipa::ToSchema;
 
-use super::bots::ids_around;
 use super::links;
 use super::parameters::sql;
 use crate::{Store, number, parsed};
@@ -58,7 +57,7 @@ impl Store {
 
     /// Returns the name of the person who has made a bot or a webhook.
     pub async fn owner_name(&self, program: UserId) -> Result<Option<String>, sqlx::Error> {
-        let (first, last) = ids_around(program);
+        let (first, last) = program.person().ids();
         let owner =
             "SELECT name FROM accounts WHERE user_id BETWEEN $1 AND $2 AND owner = '' AND user_id <> $3";
         sql!(owner, first, last, program).fetch_optional(&self.0).await?.map(|row| row.try_get(0)).transpose()

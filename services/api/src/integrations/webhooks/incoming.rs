@@ -103,7 +103,7 @@ pub(crate) async fn create_hook(
     let owner = if is_service { UserId(random_bytes()?) } else { creator };
     let user = owner.webhook(random_bytes()?);
     let key = random_hex::<16>()?;
-    let account = Person::bot(user, &format!("hook-{}", random_hex::<6>()?), &name);
+    let account = Person::bot(user, creator, &format!("hook-{}", random_hex::<6>()?), &name);
     let hook = Incoming { user, tenant, channel, name, creator, created_ms: unix_millis() };
     let most =
         if is_service { INCOMING_PER_SERVED_USER } else { app.integrations.options.bots_per_account.into() };
