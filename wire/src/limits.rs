@@ -84,6 +84,9 @@ pub const FEED_ROWS_MAX: usize = 1_024;
 /// Incoming webhooks of one channel.
 pub const CHANNEL_WEBHOOKS_MAX: usize = 10;
 
+/// Bots and incoming webhooks of one person that a channel can have (SPEC W-MOD-8). A ban has events for each.
+pub const PROGRAMS_PER_PERSON_MAX: usize = 32;
+
 /// Chats of one user. Their ids take 320 KB.
 pub const CHATS_MAX: usize = 20_000;
 

@@ -117,7 +117,7 @@ impl Channel {
         member: &MemberRecord,
         &Call { participant, is_video, .. }: &Call,
     ) -> Result<Outcome, Fatal> {
-        if let Err(refusal) = self.check_slow_mode(member, now) {
+        if let Err(refusal) = self.check_slow_mode(disk, member, now)? {
             return Ok(refusal);
         }
         if self.rules().slow_mode_s > 0 {

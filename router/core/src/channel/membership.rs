@@ -12,11 +12,12 @@ use throng_wire::code::Code;
 use throng_wire::event::{EventKind, Membership, Restriction};
 use throng_wire::frame::{ChannelClass, Mark, Role};
 use throng_wire::ids::{ChannelId, MemberNo, Seq, ServerTs, UserId};
-use throng_wire::limits::{CHANNEL_WEBHOOKS_MAX, CREATE_MEMBERS_MAX};
+use throng_wire::limits::{CHANNEL_WEBHOOKS_MAX, CREATE_MEMBERS_MAX, PROGRAMS_PER_PERSON_MAX};
 use throng_wire::peer::Admission;
 
 use super::consent::admission;
 use super::members::{Added, Left};
+use super::person::inherited;
 use super::rights::{Operation, authorize};
 use super::{Channel, Disk, MemberRecord};
 use crate::entry::GroupLimits;
@@ -47,7 +48,9 @@ impl Channel {
         if create.class == ChannelClass::Direct && !is_direct_pair(create, &members) {
             return Ok(Err(Code::CONFLICT));
         }
-        if !create.needs_consent && members.len() > limits.members_max(create.class) {
+        if (!create.needs_consent && members.len() > limits.members_max(create.class))
+            || members.iter().filter(|user| user.is_program()).count() > PROGRAMS_PER_PERSON_MAX
+        {
             return Ok(Err(Code::LIMIT));
         }
         let content = content_of(create.class, &members);
@@ -132,7 +135,13 @@ impl Channel {
         if self.class == ChannelClass::Direct {
             return Ok(Outcome::Refused(Code::UNSUPPORTED));
         }
-        if known.is_some_and(|former| former.is_banned(now) || former.user.is_webhook()) {
+        let others = self.members.of_same_person(disk, &change.user)?;
+        let record =
+            known.unwrap_or(MemberRecord::new(self.members.next_number(), change.user, Role::Member));
+        let (role, restriction) = inherited(&record, &others, now);
+        if matches!(restriction, Restriction::Banned(_))
+            || known.is_some_and(|former| former.user.is_webhook())
+        {
             // The user learns no more than any other user who is not a member.
             return Ok(Outcome::Refused(if joins_self { Code::NOT_FOUND } else { Code::FORBIDDEN }));
         }
@@ -148,15 +157,19 @@ impl Channel {
         }
         let admission =
             if joins_self { Admission::Complete } else { admission(known.as_ref(), needs_consent) };
-        if !self.has_room(limits, actor.as_ref(), known.is_some(), admission) {
+        let programs = others.iter().filter(|other| other.user.is_program() && other.is_present()).count();
+        let is_surplus = change.user.is_program() && programs >= PROGRAMS_PER_PERSON_MAX;
+        if is_surplus || !self.has_room(limits, actor.as_ref(), known.is_some(), admission) {
             return Ok(Outcome::Refused(Code::LIMIT));
         }
         if let Some(actor) = &actor {
             self.accept_implicitly(disk, ts, actor)?;
         }
-        let record =
-            known.unwrap_or(MemberRecord::new(self.members.next_number(), change.user, Role::Member));
         self.add_member(disk, ts, record, (actor.unwrap_or(record).number, admission))?;
+        if role < record.role || restriction.until() > record.restriction.until() {
+            self.set_standing(disk, ts, (record.number, record.number), (role, restriction))?;
+        }
+        self.find_owner(disk, ts, false)?;
         self.outcome(disk, record.number)
     }
 
@@ -184,6 +197,9 @@ impl Channel {
         };
         if member.is_present() {
             self.remove_member(disk, ts, member.number, actor.number)?;
+        }
+        if !leaves_self {
+            self.remove_bots(disk, ts, &actor, &member)?;
         }
         self.outcome(disk, member.number)
     }
@@ -217,7 +233,7 @@ impl Channel {
             self.members.change(disk, member, join)?;
         }
         self.require_commit(member, false);
-        self.find_owner(disk, ts, false)
+        Ok(())
     }
 
     pub(super) fn remove_member(

@@ -30,6 +30,7 @@ mod members;
 mod membership;
 pub(crate) mod outbox;
 mod page;
+mod person;
 mod publish;
 mod recount;
 mod retention;

@@ -80,7 +80,7 @@ impl Channel {
             Lookup::New if !are_blobs_available => Outcome::Refused(Code::NO_TARGET),
             Lookup::New => {
                 let now = self.time(ts);
-                if let Err(refusal) = self.may_send((&member, now), &publish) {
+                if let Err(refusal) = self.may_send((state, replica), (&member, now), &publish)? {
                     return Ok(refusal);
                 }
                 let plan = match self.plan(state, replica, (&member, now), &publish, &action)? {
@@ -149,31 +149,40 @@ impl Channel {
     }
 
     /// Checks a new message against the rules of the channel.
-    fn may_send(&self, (member, now): (&MemberRecord, ServerTs), publish: &Publish) -> Result<(), Outcome> {
+    fn may_send(
+        &self,
+        disk: Disk<'_>,
+        (member, now): (&MemberRecord, ServerTs),
+        publish: &Publish,
+    ) -> Result<Result<(), Outcome>, Fatal> {
         let role = self.role_of(member, now);
         let rules = self.rules();
         let check = |operation| authorize(role, &rules, self.is_held, operation).map_err(Outcome::Refused);
+        let mut verdict = Ok(());
         if !publish.attributes.as_ref().is_empty() && publish.attributes.as_ref().mentions_all() {
-            check(Operation::MentionAll)?;
+            verdict = check(Operation::MentionAll);
         }
         if is_post(publish) {
-            check(Operation::Post)?;
-            self.check_slow_mode(member, now)?;
+            verdict = verdict.and(check(Operation::Post)).and(self.check_slow_mode(disk, member, now)?);
         }
-        self.check_key_epoch(publish).map_err(Outcome::Refused)
+        Ok(verdict.and_then(|()| self.check_key_epoch(publish).map_err(Outcome::Refused)))
     }
 
-    pub(super) fn check_slow_mode(&self, member: &MemberRecord, now: ServerTs) -> Result<(), Outcome> {
+    pub(super) fn check_slow_mode(
+        &self,
+        disk: Disk<'_>,
+        member: &MemberRecord,
+        now: ServerTs,
+    ) -> Result<Result<(), Outcome>, Fatal> {
         let slow_mode_s = self.rules().slow_mode_s;
-        let next = member.posted.0 + u64::from(slow_mode_s) * 1_000;
-        if slow_mode_s > 0
-            && self.role_of(member, now) < Role::Admin
-            && (member.posted.0..next).contains(&now.0)
-        {
-            let wait_ms = u32::try_from(next - now.0).expect("at most a day");
-            return Err(Outcome::TooSoon { wait_ms });
+        if slow_mode_s == 0 || self.role_of(member, now) >= Role::Admin {
+            return Ok(Ok(()));
         }
-        Ok(())
+        let posted = self.last_post(disk, member, now)?;
+        Ok(match (posted.0 + u64::from(slow_mode_s) * 1_000).saturating_sub(now.0) {
+            0 => Ok(()),
+            wait_ms => Err(Outcome::TooSoon { wait_ms: u32::try_from(wait_ms).expect("at most a day") }),
+        })
     }
 
     fn publish_new(&mut self, ts: ServerTs, key: DeviceKey, publish: Publish, hash: ContentHash) -> Outcome {

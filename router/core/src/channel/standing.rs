@@ -57,9 +57,25 @@ impl Channel {
         let Some(record) = known else {
             return Ok(Outcome::Refused(Code::NOT_FOUND));
         };
-        let standing = match self.standing_after(now, &record, moderate.measure) {
+        if let Err(code) = self.impose(disk, ts, &actor, &record, moderate.measure)? {
+            return Ok(Outcome::Refused(code));
+        }
+        self.extend_measure(disk, ts, &actor, (&record, moderate.measure))?;
+        self.outcome(disk, record.number)
+    }
+
+    /// Applies a measure that `actor` may take to one record.
+    pub(super) fn impose(
+        &mut self,
+        disk: Disk<'_>,
+        ts: ServerTs,
+        actor: &MemberRecord,
+        record: &MemberRecord,
+        measure: Measure,
+    ) -> Result<Result<(), Code>, Fatal> {
+        let standing = match self.standing_after(self.time(ts), record, measure) {
             Ok(standing) => standing,
-            Err(code) => return Ok(Outcome::Refused(code)),
+            Err(code) => return Ok(Err(code)),
         };
         // A measure that changes nothing adds no event.
         if standing != (record.role, record.restriction) {
@@ -69,10 +85,10 @@ impl Channel {
         if is_banned && record.is_present() {
             self.remove_member(disk, ts, record.number, actor.number)?;
         }
-        if is_banned && matches!(moderate.measure, Measure::Ban(_)) {
-            self.withdraw_invitations(disk, ts, record.number, &actor)?;
+        if is_banned && matches!(measure, Measure::Ban(_)) {
+            self.withdraw_invitations(disk, ts, record.number, actor)?;
         }
-        self.outcome(disk, record.number)
+        Ok(Ok(()))
     }
 
     /// Role and restriction of a user after a measure that is allowed.

@@ -33,6 +33,7 @@ mod mentions;
 mod model;
 mod node;
 mod outbox;
+mod programs;
 mod push;
 mod readers;
 mod replay;

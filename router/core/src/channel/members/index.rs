@@ -5,7 +5,7 @@ use std::collections::{BTreeMap, BTreeSet};
 use throng_storage_core::state::Table;
 use throng_wire::event::Restriction;
 use throng_wire::frame::Role;
-use throng_wire::ids::{ChannelId, MemberNo};
+use throng_wire::ids::{ChannelId, MemberNo, UserId};
 
 use super::{Disk, MemberRecord, UNWRITTEN};
 use crate::codec::{Corrupt, Reader};
@@ -28,6 +28,21 @@ pub(super) const FLOORS: u8 = 4;
 pub(super) const FORMER: u8 = 5;
 /// Banned users, grouped by block of numbers, ordered by the end of the ban.
 pub(super) const BANNED: u8 = 6;
+/// The records that matter for the sanctions of a person, grouped by person, ordered by [`relevance`].
+const PERSONS: u8 = 7;
+
+/// Orders the records of a person, so that made-up ids cannot push a real one out of a limited scan: the owner, the programs that
+/// are present, and then those whose sanction or last post is the latest. Other records are left out.
+fn relevance(record: &MemberRecord) -> Option<u32> {
+    let latest_ms = match record.user.is_program() {
+        false if record.is_proven() => return Some(0),
+        true if record.is_present() => return Some(1),
+        false => record.silent_until().0,
+        true if record.is_proven() => record.restriction.until().max(record.posted).0,
+        true => 0,
+    };
+    (latest_ms > 0).then(|| u64::from(u32::MAX - 1).saturating_sub(latest_ms / 60_000).max(2) as u32)
+}
 
 /// Rows read at least, so that a run of removed entries takes few reads.
 const SCAN_ROWS_MIN: usize = 16;
@@ -47,6 +62,12 @@ impl Entry {
         Self { list, group, order, member: MemberNo(0) }
     }
 
+    /// The place before the records of a user's person that have this relevance.
+    pub(super) fn of_person(user: UserId, relevance: u32) -> Self {
+        let person = u64::from_be_bytes(user.person().0);
+        Self::at(PERSONS, (person >> 32) as u32, person << 32 | u64::from(relevance))
+    }
+
     pub(super) fn end_of(list: u8) -> Self {
         Self::at(list + 1, 0, 0)
     }
@@ -57,7 +78,7 @@ impl Entry {
     }
 
     /// The entry of a member in each list.
-    pub(super) fn all_of(record: &MemberRecord) -> [Option<Self>; 7] {
+    pub(super) fn all_of(record: &MemberRecord) -> [Option<Self>; 8] {
         let &MemberRecord { number: member, user, role, added, floor, .. } = record;
         let entry = |list, group, order| Self { list, group, order, member };
         let is_present = record.is_present();
@@ -76,6 +97,7 @@ impl Entry {
             (is_present && floor.0 > 0).then(|| entry(FLOORS, 0, floor.0)),
             record.left.map(|left| entry(FORMER, block, left.seq.0)),
             is_banned.then(|| entry(BANNED, block, record.restriction.until().0)),
+            relevance(record).map(|relevance| Self { member, ..Self::of_person(user, relevance) }),
         ]
     }
 

@@ -2,7 +2,7 @@
 //! ([decision 0100](../../../../../docs/decisions/0100-members-are-rows.md)).
 //!
 //! ```text
-//!   head row     counts: ever, present, invited, owners, present by shard
+//!   head row     counts: ever, present, invited, owners, programs, present by shard
 //!   member row   by number: the record
 //!   number row   by user: the number                ┐ not in direct channels,
 //!   list rows    by list, group, order and number   ┘ which have two records
@@ -21,6 +21,7 @@ use bytes::BufMut;
 use throng_storage_core::state::{StateRead, Table};
 use throng_wire::frame::{ChannelClass, Role};
 use throng_wire::ids::{ChannelId, MemberNo, Seq, ShardId, UserId};
+use throng_wire::limits::PROGRAMS_PER_PERSON_MAX;
 
 pub(crate) use index::Entry;
 pub(crate) use record::{Added, Left, MemberRecord};
@@ -54,6 +55,8 @@ pub(crate) struct Members {
     invited: u32,
     /// Present members who are owners.
     owners: u32,
+    /// Present and former members who are bots or incoming webhooks.
+    programs: u32,
     /// Invariant: no record has a higher floor. It is 0 in channels that never hid their history.
     highest_floor: Seq,
     /// Shards of the present members, with the number of members in each. Invariant: sorted by shard.
@@ -109,6 +112,7 @@ impl Members {
             present: 0,
             invited: 0,
             owners: 0,
+            programs: 0,
             highest_floor: Seq(0),
             dests: Vec::new(),
             dirty: Vec::new(),
@@ -162,6 +166,18 @@ impl Members {
             self.with_roster(disk, |all| all.iter().find(|(_, other)| other == user).map(|it| it.0))?
         };
         number.map(|number| self.given(disk, number)).transpose()
+    }
+
+    /// The other records of the person behind a user, the most relevant first. A channel without programs reads nothing for people.
+    pub(crate) fn of_same_person(&self, disk: Disk<'_>, user: &UserId) -> Result<Vec<MemberRecord>, Fatal> {
+        if !self.is_indexed || (self.programs == 0 && !user.is_program()) {
+            return Ok(Vec::new());
+        }
+        let range = (Entry::of_person(*user, 0), Entry::of_person(*user, u32::MAX));
+        let entries = self.index.scan(disk, &self.channel, range, 2 * PROGRAMS_PER_PERSON_MAX)?;
+        let mut records = self.all_given(disk, &Vec::from_iter(entries.iter().map(|entry| entry.member)))?;
+        records.retain(|record| record.user != *user);
+        Ok(records)
     }
 
     /// The record of a user who is a member.
@@ -240,6 +256,7 @@ impl Members {
             self.cache.get_mut().roster = Some(Vec::new()); // a new channel need not read its lists
         }
         self.ever += 1;
+        self.programs += u32::from(record.user.is_program());
         self.replace(disk, None, record)
     }
 
@@ -343,7 +360,9 @@ impl Members {
 
     /// Appends the counts, which are a part of the channel's head row.
     pub(crate) fn encode_counts(&self, out: &mut impl BufMut) {
-        [self.ever, self.invited, self.owners].into_iter().for_each(|count| put_var(out, count.into()));
+        [self.ever, self.invited, self.owners, self.programs]
+            .into_iter()
+            .for_each(|count| put_var(out, count.into()));
         put_var(out, self.highest_floor.0);
         put_var(out, self.dests.len() as u64);
         for &(shard, count) in &self.dests {
@@ -356,6 +375,7 @@ impl Members {
         const WHAT: &str = "channel.members";
         (self.ever, self.invited, self.owners) =
             (read_count(reader)?, read_count(reader)?, read_count(reader)?);
+        self.programs = read_count(reader)?;
         (self.written, self.highest_floor) = (self.ever, Seq::read(reader, WHAT)?);
         for _ in 0..reader.count(2, WHAT)? {
             let shard = ShardId(read_count(reader)?);

@@ -109,6 +109,11 @@ impl MemberRecord {
         self.devices > 0 || self.first_sent != Seq(0)
     }
 
+    /// Whether the id is known to belong to someone. Any member who may add people can add made-up ids.
+    pub(crate) fn is_proven(&self) -> bool {
+        self.has_sent() || self.added.is_accepted || self.added.by == self.number || self.role >= Role::Admin
+    }
+
     /// Whether the member is muted or banned at this time.
     pub(crate) fn is_restricted(&self, now: ServerTs) -> bool {
         self.restriction.until() > now
