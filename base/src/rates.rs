@@ -1,6 +1,7 @@
 //! Rate limits for any number of owners, in bounded memory.
 
 use core::hash::{Hash, Hasher};
+use core::num::NonZeroU8;
 use core::time::Duration;
 use std::collections::BTreeMap;
 use std::hash::DefaultHasher;
@@ -20,6 +21,13 @@ pub struct Rate {
     pub every: Duration,
     /// Number of units that are allowed at once, at least 1.
     pub burst: u32,
+}
+
+impl Rate {
+    /// Returns a rate of this many units a second, at least 1.
+    pub const fn per_second(units: u32, burst: u32) -> Self {
+        Self { every: Duration::from_nanos(1_000_000_000 / units as u64), burst }
+    }
 }
 
 /// One token bucket for each owner. Owners never share a bucket, so no one can use up the rate of another.
@@ -65,11 +73,16 @@ impl Rates {
 
     /// Takes units from the bucket of `owner`, even if it has fewer. The debt is paid off at the same rate.
     pub fn charge(&mut self, now: Instant, owner: impl Hash, units: u32) {
+        self.charge_fraction(now, owner, units, NonZeroU8::MIN);
+    }
+
+    /// Does the same for an owner whose rate and burst are `factor` times as large.
+    pub fn charge_fraction(&mut self, now: Instant, owner: impl Hash, units: u32, factor: NonZeroU8) {
         if self.full_at.len() >= self.sweep_at {
             self.sweep(now);
         }
         let full_at = self.full_at.entry(self.key(owner)).or_insert(now);
-        *full_at = now.max(*full_at) + self.rate.every.saturating_mul(units);
+        *full_at = now.max(*full_at) + self.rate.every.saturating_mul(units) / u32::from(factor.get());
     }
 
     /// Returns one unit that was taken from the bucket of `owner`.

@@ -195,6 +195,7 @@ impl Engine {
             }
             LoopInput::Drain(plan) => self.machine.handle_drain(now, plan),
             LoopInput::Grace(grace) => self.machine.handle_grace(grace),
+            LoopInput::Grants(grants) => self.machine.handle_grants(grants),
             LoopInput::Limits(limits, seed) => self.machine.handle_limits(now, &limits, seed),
             LoopInput::Undrain => self.machine.handle_undrain(),
             LoopInput::Stop => return Control::Stop,

@@ -24,7 +24,7 @@ impl Asks {
     /// Registers an operation and returns its number. If too many are pending, sends a refusal and returns `None`.
     pub(crate) fn operation(&mut self, reply: Sender<Operated>) -> Option<u64> {
         if self.operations.len() >= ASKS_MAX {
-            let _ = reply.try_send(Err(Refusal { code: Code::BUSY, retry_after_ms: 100, leader: None }));
+            let _ = reply.try_send(Err(Refusal::new(Code::BUSY, 100)));
             return None;
         }
         self.last += 1;

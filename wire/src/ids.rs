@@ -316,12 +316,6 @@ impl UserId {
         PersonId(core::array::from_fn(|at| self.0[at]))
     }
 
-    /// The id whose budgets this user draws on. All bots and incoming webhooks of one user have the same.
-    #[must_use]
-    pub fn budget_holder(self) -> Self {
-        if self.is_program() { self.bot([0; 3]) } else { self }
-    }
-
     /// The id under which the blobs of the user's profile are kept. It has the slot of the user.
     pub fn profile(self) -> ChannelId {
         ChannelId(self.0)

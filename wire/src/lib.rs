@@ -8,6 +8,7 @@
 //! [`frame`] defines the client protocol, [`link`] the messages between gateways and routers, and [`code`] all error
 //! and close codes. Decoding returns only valid values, and checks every length before allocating memory.
 
+pub mod allowance;
 mod attempt;
 pub mod attributes;
 pub mod change;

@@ -8,6 +8,7 @@
 
 use core::net::SocketAddr;
 
+use crate::allowance::Limit;
 use crate::code::Code;
 use crate::discovery::GatewayReport;
 use crate::event::Event;
@@ -89,6 +90,8 @@ pub struct Request {
     pub device: DeviceId,
     /// Whether users whom the operation adds to a channel are only invited (SPEC W-CON-1).
     pub needs_consent: bool,
+    /// The factor of the user's budgets, if an administrator has granted larger ones.
+    pub grant: Option<core::num::NonZeroU8>,
     /// The operation.
     pub op: Op,
 }
@@ -217,4 +220,19 @@ pub struct Refusal {
     pub retry_after_ms: u32,
     /// With [`Code::UNAVAILABLE`]: the node that leads the shard. If present, nothing was proposed here.
     pub leader: Option<NodeId>,
+    /// With [`Code::RATE_LIMITED`]: the limit that was reached.
+    pub limit: Option<Limit>,
+}
+
+impl Refusal {
+    /// A refusal that names neither a leader nor a limit.
+    pub const fn new(code: Code, retry_after_ms: u32) -> Self {
+        Self { code, retry_after_ms, leader: None, limit: None }
+    }
+
+    /// RATE_LIMITED, with the time until the limit lets the request pass.
+    pub fn over(limit: Limit, wait: core::time::Duration) -> Self {
+        let retry_after_ms = u32::try_from(wait.as_nanos().div_ceil(1_000_000)).unwrap_or(u32::MAX);
+        Self { limit: Some(limit), ..Self::new(Code::RATE_LIMITED, retry_after_ms) }
+    }
 }

@@ -82,7 +82,7 @@ proptest! {
         let known = ToGateway::Leads { shards: Vec::new() };
         let after = fields_of(&PeerFrame::ToGateway(vec![known.clone()]));
         let frame = payload(TO_GATEWAY, &[message(id, &unknown), after].concat());
-        let refusal = Refusal { code: Code::UNSUPPORTED, retry_after_ms: 0, leader: None };
+        let refusal = Refusal::new(Code::UNSUPPORTED, 0);
         let first = match id {
             0 => ToGateway::Unknown,
             _ => ToGateway::Reply(Reply { id, result: Err(refusal) }),

@@ -2,6 +2,7 @@
 
 use core::time::Duration;
 
+use throng_wire::allowance::Allowances;
 use throng_wire::limits::{BODY_MAX_CAP, BODY_MAX_DEFAULT, BODY_MAX_FLOOR, FRAME_OVERHEAD_MAX};
 use throng_wire::{Epoch, NodeId, SLOTS, Tenant};
 
@@ -75,9 +76,8 @@ pub struct GatewayConfig {
     pub consent: ConsentScope,
     /// Rate of frames per session; `None` means unlimited.
     pub rate: Option<Rate>,
-    /// Rate of frames from all sessions of one user on the loop, of which one device gets three quarters; `None` means
-    /// unlimited.
-    pub rate_per_user: Option<Rate>,
+    /// The allowances of each person, for all of their sessions on the loop.
+    pub allowances: Allowances,
 }
 
 /// Browser origins that may connect (`Origin` header, RFC 6454). A client that sends no such header is not a browser
@@ -117,13 +117,6 @@ pub struct Rate {
     pub burst: u32,
 }
 
-impl Rate {
-    /// The part of a user's rate that one device may take. The rest is enough for a session of another.
-    pub(crate) fn of_device(self) -> Self {
-        Self { per_second: self.per_second - self.per_second / 4, burst: self.burst - self.burst / 4 }
-    }
-}
-
 impl Default for GatewayConfig {
     fn default() -> Self {
         Self {
@@ -155,17 +148,15 @@ impl Default for GatewayConfig {
             proxies: Proxies::default(),
             consent: ConsentScope::None,
             rate: None,
-            rate_per_user: None,
+            allowances: Allowances::default(),
         }
     }
 }
 
 impl GatewayConfig {
-    /// The profile for public listeners:
+    /// The limits for the unauthenticated clients of public listeners:
     ///
     /// - No browser origin may connect until it is listed, except pages of the HTTP service on the same port.
-    /// - A session may send 2 frames per second after a burst of 60 (Discord: 120 in 60 s), and a user five times that
-    ///   over all sessions.
     /// - 3,000 connects per second in total, which is what one core handles with TLS.
     /// - 10 connects per second from one address after a burst of 100, enough for an office behind a single address.
     /// - As many unauthenticated sessions as can connect within [`GREETING_MIN`], 20 of them per address.
@@ -177,14 +168,12 @@ impl GatewayConfig {
             connects: Some(Rate { per_second: CONNECTS, burst: CONNECTS }),
             connects_per_ip: Some(Rate { per_second: 10, burst: 100 }),
             origins: Origins::Listed(Vec::new()),
-            rate: Some(Rate { per_second: 2, burst: 60 }),
-            rate_per_user: Some(Rate { per_second: 10, burst: 300 }),
             ..Self::default()
         }
     }
 
     fn rates(&self) -> impl Iterator<Item = Rate> {
-        [self.rate, self.rate_per_user, self.connects, self.connects_per_ip].into_iter().flatten()
+        [self.rate, self.connects, self.connects_per_ip].into_iter().flatten()
     }
 
     /// Largest frame after its length field, bytes (SPEC W-FRAME-4).

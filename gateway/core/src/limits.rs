@@ -233,16 +233,8 @@ pub const DIGEST_EVENTS_MAX: u64 = 16_384;
 pub const DIGESTS_MAX: usize = 4_096;
 
 /// Buckets in each of the two rows that count connects by address: 128 KiB per loop if a rate is set. An honest address
-/// is refused only if others have emptied both of its buckets; with 1,000 busy addresses the chance is 1 in 70. This is
-/// also the minimum for the rows that count frames by user.
-pub const SHARED_BUCKETS_MIN: usize = 8 * 1024;
-
-/// Sessions per bucket in a row that counts frames by user. Even when all clients reconnect at once, the requests of
-/// four sessions are a small part of a user's burst.
-pub const SESSIONS_PER_USER_BUCKET: usize = 4;
-
-/// Maximum number of buckets in such a row: 4 MiB for both rows, enough for a million sessions.
-pub const SHARED_BUCKETS_MAX: usize = 256 * 1024;
+/// is refused only if others have emptied both of its buckets; with 1,000 busy addresses the chance is 1 in 70.
+pub const SHARED_BUCKETS: usize = 8 * 1024;
 
 /// Minimum interval between two log lines about refused clients with the same reason: about 2 lines per second if every
 /// reason occurs.

@@ -55,6 +55,8 @@ pub enum LoopInput {
     Grace(Duration),
     /// New limits on sessions and connects, and a random seed.
     Limits(Box<GatewayConfig>, u64),
+    /// The users with larger allowances.
+    Grants(throng_wire::allowance::Grants),
     /// Start a drain: no more accepts, GOAWAY for all sessions, and CLOSE for those that remain. The rate in the plan
     /// is this loop's share.
     Drain(DrainPlan),

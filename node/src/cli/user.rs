@@ -106,6 +106,19 @@ pub(crate) enum AdminCommand {
     },
     /// Show or set how long the messages of a channel or a tenant are kept.
     Retention(RetentionArgs),
+    /// List the bots and backends with larger allowances, or give one of them more.
+    Grant {
+        /// The name of a bot, the id of a user, `sub:SUBJECT`, or `service:NAME` for a backend.
+        #[arg(requires = "factor")]
+        to: Option<String>,
+        /// The factor for its allowances and budgets, up to 255. 1 ends the grant.
+        factor: Option<std::num::NonZeroU8>,
+        /// Its tenant. Accounts are in 0.
+        #[arg(long, value_name = "N", default_value_t = 0)]
+        tenant: u32,
+        #[command(flatten)]
+        node: ClusterOpsArgs,
+    },
     /// Print how much the files of all accounts take, and the limits.
     Storage(ClusterOpsArgs),
     /// Print what admins, moderators and these commands have done, newest first.

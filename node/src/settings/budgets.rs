@@ -1,4 +1,4 @@
-//! `[budgets]`: what each user may store and create.
+//! `[budgets]`: what each person may store and create.
 
 use std::time::Duration;
 
@@ -6,7 +6,6 @@ use serde::Deserialize;
 use throng_base::Rate;
 use throng_router_core::Budgets;
 
-use super::profile::Profile;
 use crate::error::Failure;
 
 const DAY: Duration = Duration::from_secs(86_400);
@@ -31,13 +30,13 @@ struct Budget {
 }
 
 impl BudgetsSection {
-    /// Adds the defaults of the profile. Only `strict` has any.
+    /// Adds the defaults if people are limited.
     ///
     /// # Errors
     /// [`Failure::Config`] for a number out of its range.
-    pub(crate) fn resolve(&self, profile: Profile) -> Result<Budgets, Failure> {
+    pub(crate) fn resolve(&self, has_defaults: bool) -> Result<Budgets, Failure> {
         let rate = |name: &str, given: Option<Budget>, unit: u32, (at_once, per_day)| {
-            let default = (profile == Profile::Strict).then_some(Budget { at_once, per_day });
+            let default = has_defaults.then_some(Budget { at_once, per_day });
             given.or(default).map(|budget| budget.rate(name, unit)).transpose()
         };
         Ok(Budgets {
@@ -70,21 +69,20 @@ mod tests {
     use super::*;
 
     #[test]
-    fn only_the_strict_profile_has_budgets_by_default() {
-        let resolve = |text: &str, profile| {
+    fn a_given_budget_applies_with_and_without_the_defaults() {
+        let resolve = |text: &str, has_defaults| {
             toml::from_str::<BudgetsSection>(text)
                 .expect("a section")
-                .resolve(profile)
+                .resolve(has_defaults)
                 .map_err(|e| e.to_string())
         };
-        assert_eq!(resolve("", Profile::Open), Ok(Budgets::default()));
-        let bytes = resolve("", Profile::Strict).expect("valid").stored_bytes.expect("limited");
+        assert_eq!(resolve("", false), Ok(Budgets::default()));
+        let bytes = resolve("", true).expect("valid").stored_bytes.expect("limited");
         assert_eq!((bytes.burst, bytes.every * 100_000_000), (8_000_000, DAY));
-        let chats =
-            resolve("new_chats = { at_once = 2, per_day = 24 }", Profile::Open).expect("valid").new_chats;
+        let chats = resolve("new_chats = { at_once = 2, per_day = 24 }", false).expect("valid").new_chats;
         assert_eq!(chats, Some(Rate { every: DAY / 24, burst: 2 }));
         for wrong in ["at_once = 0, per_day = 1", "at_once = 1, per_day = 0", "at_once = 5000, per_day = 1"] {
-            let refusal = resolve(&format!("stored_mb = {{ {wrong} }}"), Profile::Open).expect_err(wrong);
+            let refusal = resolve(&format!("stored_mb = {{ {wrong} }}"), false).expect_err(wrong);
             assert!(refusal.contains("budgets.stored_mb needs at_once from 1 to 4294"), "{refusal}");
         }
     }

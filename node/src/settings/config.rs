@@ -25,6 +25,7 @@ use crate::cli::{LogFormat, ServeArgs};
 use crate::error::Failure;
 use crate::settings::accounts::{AccountsSection, AccountsSettings};
 use crate::settings::acme::{self, AcmeSection, AcmeSettings, Names};
+use crate::settings::allowances::AllowancesSection;
 use crate::settings::budgets::BudgetsSection;
 use crate::settings::channels::ChannelsSection;
 use crate::settings::discovery::{DiscoverySection, DiscoverySettings};
@@ -72,6 +73,7 @@ pub(crate) struct File {
     commit_delay_ms: Option<u8>,
     cluster: ClusterSection,
     limits: LimitsSection,
+    allowances: AllowancesSection,
     budgets: BudgetsSection,
     proxies: ProxiesSection,
     discovery: DiscoverySection,
@@ -135,6 +137,7 @@ struct LimitsSection {
     presence_grace_ms: Option<u32>,
     http_idle_ms: Option<u32>,
     profile: Option<String>,
+    per_person: Option<bool>,
     connects_per_second: Option<u32>,
     origins: Option<Vec<String>>,
     memory_max_mb: Option<u64>,
@@ -149,8 +152,9 @@ impl LimitsSection {
         Ok((limit, Caches::new(self.cache_mb, share)))
     }
 
-    fn clients(&self, profile: Profile, proxies: Proxies) -> ClientLimits {
+    fn clients(&self, profile: Profile, allowances: AllowancesSection, proxies: Proxies) -> ClientLimits {
         ClientLimits {
+            allowances,
             profile,
             connects_per_second: self.connects_per_second,
             origins: self.origins.clone(),
@@ -311,6 +315,7 @@ impl Config {
         let latency = file.latency.resolve(args.probes)?;
         let (listen, peer_listen, profile) = file.exposure(args, roles, acme.is_some(), &proxies)?;
         let is_public = profile == Profile::Strict;
+        let limits_people = file.limits.per_person.unwrap_or(is_public);
         let url = acme.as_ref().map(AcmeSettings::url);
         let accounts = file.accounts.resolve(is_public, args.accounts_file.as_deref(), url)?;
         let (memory, caches) = file.limits.memory(args, roles)?;
@@ -348,7 +353,7 @@ impl Config {
             presence_grace: file.limits.presence_grace(),
             http_idle: file.limits.http_idle_ms.map_or(IDLE_DEFAULT, |ms| Duration::from_millis(ms.into())),
             background_bytes_per_second: file.limits.background_bytes_per_second(loops),
-            clients: file.limits.clients(profile, proxies),
+            clients: file.limits.clients(profile, file.allowances.resolve(limits_people)?, proxies),
             discovery: file.discovery.resolve(args)?,
             memory,
             caches,
@@ -356,7 +361,7 @@ impl Config {
             traces: file.traces.resolve(&latency)?,
             latency,
             log_level: file.log.level()?,
-            budgets: file.budgets.resolve(profile)?,
+            budgets: file.budgets.resolve(limits_people)?,
             groups: file.channels.resolve()?,
             retention: file.retention.resolve()?,
             purge_every: file.retention.purge_every()?,
@@ -680,6 +685,7 @@ mod tests {
             "[channels]\nlarge_above = 700",
             "channels.large_above is 700; the nearest possible value is 600",
         ),
+        ("", "allowances.reads = { at_once = 9, per_second = 0 }", "allowances.reads needs"),
         ("", "[limits]\nprofile = \"lax\"", "unknown limits.profile \"lax\"; expected open or strict"),
         ("", "[proxies]\nforwarded_for = [\"nginx\"]", "proxies.forwarded_for: \"nginx\" is not an address"),
         ("", "[limits]\nmemory_max_mb = 1", "limits.memory_max_mb is 1, but"),

@@ -2,6 +2,7 @@
 
 pub(crate) mod accounts;
 pub(crate) mod acme;
+mod allowances;
 pub(crate) mod budgets;
 pub(crate) mod channels;
 pub(crate) mod config;

@@ -3,10 +3,11 @@
 use std::net::SocketAddr;
 use std::time::Duration;
 
-use throng_api::RateLimits;
+use throng_api::{GuessLimits, RateLimits};
 use throng_gateway_core::limits::GREETING_MIN;
 use throng_gateway_core::{GatewayConfig, Origins, Proxies, Rate};
 
+use super::allowances::{Allowance, AllowancesSection};
 use crate::error::Failure;
 
 /// A set of default limits.
@@ -22,6 +23,7 @@ pub(crate) enum Profile {
 #[derive(Clone, Debug)]
 pub(crate) struct ClientLimits {
     pub(crate) profile: Profile,
+    pub(super) allowances: AllowancesSection,
     /// Connects per second over all loops of a transport, if set. 0 = no limit.
     pub(crate) connects_per_second: Option<u32>,
     /// Origins of the browser pages that may connect, if set.
@@ -65,6 +67,8 @@ impl ClientLimits {
             Profile::Strict => GatewayConfig::strict(),
         };
         machine.sessions_max = sessions_max;
+        machine.allowances = self.allowances.of_person();
+        machine.rate = self.allowances.frames.map(|it| Rate { per_second: it.per_second, burst: it.at_once });
         machine.proxies = self.proxies.clone();
         if let Some(connects) = self.connects_per_second {
             let per_second = connects.div_ceil(loops);
@@ -80,21 +84,27 @@ impl ClientLimits {
         machine
     }
 
-    /// Returns the limits on logins.
-    pub(crate) fn of_accounts(&self) -> RateLimits {
-        let strict = RateLimits::default();
-        // As for frames, there is practically no limit.
-        let unlimited = throng_api::Rate { every: Duration::from_micros(10), burst: 100_000 };
-        match self.profile {
+    /// Returns the limits of the HTTP service.
+    pub(crate) fn of_http(&self) -> RateLimits {
+        let per_second = throng_api::Rate::per_second;
+        let unlimited = per_second(1_000_000, 1_000_000);
+        let (attempts_per_address, sign_ups_per_site) = match self.profile {
             // On loopback, tests and demos create many accounts from one address.
-            Profile::Open => RateLimits {
-                attempts_per_address: throng_api::Rate { every: Duration::from_millis(10), burst: 1_000 },
-                sign_ups_per_site: unlimited,
-                requests_per_user: unlimited,
-                operations_per_user: unlimited,
-                ..strict
-            },
-            Profile::Strict => strict,
+            Profile::Open => (per_second(100, 1_000), unlimited),
+            Profile::Strict => {
+                (throng_api::Rate { every: Duration::from_secs(2), burst: 30 }, per_second(1, 300))
+            }
+        };
+        RateLimits {
+            attempts_per_address,
+            sign_ups_per_site,
+            guesses: GuessLimits::default(),
+            allowances: self.allowances.of_person(),
+            requests_per_device: self.allowances.frames.map(Allowance::rate),
+            account: self.allowances.account.map_or(unlimited, Allowance::rate),
+            polls: self.allowances.polls.map_or(unlimited, Allowance::rate),
+            backends: self.allowances.backends.map_or(unlimited, Allowance::rate),
+            webhook_kb: self.allowances.webhook_kb.map(Allowance::rate),
         }
     }
 }
@@ -128,6 +138,7 @@ mod tests {
     fn strict(connects_per_second: Option<u32>) -> ClientLimits {
         ClientLimits {
             profile: Profile::Strict,
+            allowances: AllowancesSection::default(),
             connects_per_second,
             origins: None,
             proxies: Proxies::default(),

@@ -2,6 +2,7 @@
 
 mod export;
 mod incoming;
+mod limits;
 mod outgoing;
 mod receiver;
 
@@ -114,7 +115,7 @@ fn a_key_does_only_what_its_scopes_allow_and_ends_with_its_tokens() {
 #[test]
 fn bots_share_one_budget_and_do_not_get_past_a_block_of_their_owner() {
     let dir = tempfile::tempdir().expect("a directory");
-    let (node, mut alice) = start(dir.path(), "[budgets]\nnew_chats = { at_once = 3, per_day = 1 }");
+    let (node, mut alice) = start(dir.path(), "[budgets]\nnew_chats = { at_once = 4, per_day = 1 }");
     let mut bob = Person::log_in(&node, "bob");
     let bot_of = |owner: &mut Person, name: &str| {
         owner.must("POST", "/v1/bots", json!({"name": name}));

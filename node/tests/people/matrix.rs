@@ -37,6 +37,10 @@ const TABLE: &str = r#"200 200 GET people
 403 401 PUT retention {}
 403 401 PUT sign-up {"sign_up": "open"}
 403 204 PUT sign-up {"sign_up": "open", PROOF}
+403 200 GET grants
+403 401 PUT grants {"to": "tides", "factor": 2}
+403 403 PUT grants {"to": "sub:ann", "tenant": 7, "factor": 2, PROOF}
+403 204 PUT grants {"to": "tides", "factor": 2, PROOF}
 403 200 GET storage
 403 200 GET log"#;
 

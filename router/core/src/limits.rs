@@ -264,10 +264,8 @@ pub const CALL_SILENCE: core::time::Duration = core::time::Duration::from_secs(2
 /// Participants whose last signal a loop remembers: 2¹⁸ × about 60 bytes = 16 MB. Above it, no one counts as silent.
 pub const CALL_HEARD_MAX: usize = 1 << 18;
 
-/// Charges to the budget for stored bytes: for a piece of a commit next to its data, a segment of an archive, a CLAIM, and an ENROLL.
-pub(crate) const PIECE_COST: usize = 1_000;
-pub(crate) const CLAIM_COST: usize = 250;
-pub(crate) const ENROLL_COST: usize = 100_000;
+/// The stored bytes that CREATE is charged for each member: a record, rows in lists, an event and a row in an inbox.
+pub(crate) const MEMBER_COST: usize = 500;
 
 /// How long commits are kept, whatever the retention, milliseconds (SPEC W-KEY-8).
 pub const COMMITS_KEPT_MS: u64 = 30 * 24 * 3_600 * 1_000;
@@ -482,7 +480,7 @@ pub const RECOUNT_MEMBERS: usize = 65_536;
 /// that budget in several loops. Other charges are sent at once.
 pub const CHARGES_LINGER: core::time::Duration = core::time::Duration::from_millis(100);
 
-/// Charges that a loop collects before it tells its siblings at once. At 56 bytes each, they take 56 KiB.
+/// Charges that a loop collects before it tells its siblings at once. At 96 bytes each, they take 96 KiB.
 pub const CHARGES_MAX: usize = 1_024;
 
 /// Loads in flight in one loop. Above it, the loop reads the disk itself, which slows its clients down.

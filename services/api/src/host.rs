@@ -5,6 +5,7 @@ use std::pin::Pin;
 use std::time::Duration;
 
 use throng_api_core::Bearer;
+use throng_wire::allowance::Grants;
 use throng_wire::link::{Answer, Op, Refusal};
 use throng_wire::{Code, DeviceId, Epoch, Tenant, UserId, UserSeq};
 use tokio::sync::mpsc;
@@ -52,6 +53,14 @@ pub trait Host: Send + Sync + 'static {
     /// As for [`Host::verify`].
     fn verify_service(&self, _token: &str) -> Result<(String, Bearer), (Code, &'static str)> {
         Err((Code::TOKEN_INVALID, "This server accepts no service tokens."))
+    }
+
+    /// Returns the id under which the service with this name is revoked and charged.
+    fn service_of(&self, name: &str) -> UserId;
+
+    /// Passes the grants to the gateway loops, without blocking. Returns false if that has to be repeated.
+    fn set_grants(&self, _grants: &Grants) -> bool {
+        true
     }
 
     /// Records a request of a service, and the status of its answer. It must not block.

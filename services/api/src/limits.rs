@@ -64,9 +64,6 @@ pub const KEY_TOKEN_REUSE: Duration = Duration::from_secs(300);
 /// Such tokens that are kept: 5 MB.
 pub const KEY_TOKENS_KEPT: usize = 10_000;
 
-/// Requests of one service, for all of its users together.
-pub const SERVICE_REQUESTS: Rate = Rate { every: Duration::from_micros(200), burst: 10_000 };
-
 /// Length of a subject for which a service gets a token. Six times as much fits into a token, if JSON escapes it all.
 pub const SUBJECT_BYTES_MAX: usize = 128;
 
@@ -139,9 +136,6 @@ pub const OPERATION_TIME_MAX: Duration = Duration::from_secs(10);
 /// How long a search waits for the indexes, and then for its hits, before it answers without some. An index gives up after 2 s.
 pub const SEARCH_TIME_MAX: Duration = Duration::from_secs(3);
 
-/// Further operations that a search counts as. By default, a device can search 56 times at once, and then twice a second.
-pub const SEARCH_OPERATIONS: u32 = 3;
-
 /// A longer hit counts as one more operation.
 pub const SEARCH_LONG_HIT_BYTES: usize = 4_096;
 
@@ -151,8 +145,8 @@ pub const SEARCH_SAMPLE_FROM: usize = 100;
 /// How long the other shards wait for that.
 pub const SEARCH_SAMPLE_WAIT_MAX: Duration = Duration::from_millis(50);
 
-/// Looking up the names of this many groups for `in:` counts as one more.
-pub const SEARCH_NAMES_PER_OPERATION: usize = 25;
+/// Looking up the names of this many groups for `in:` costs one read.
+pub const SEARCH_NAMES_PER_READ: usize = 4;
 
 /// How long a block may take to reach the shards that enforce it before it is answered as pending. It usually takes a
 /// tenth of a second.
@@ -180,13 +174,6 @@ pub const SWEEP_LOGINS_MAX: usize = 256;
 /// How long a login lasts by default, however often it is refreshed.
 pub const LOGIN_LIFE: Duration = Duration::from_secs(365 * 24 * 3600);
 
-/// Operations that a list of online members counts as, in addition to the request itself.
-pub(crate) const PRESENCE_CHARGE: u32 = 9;
-
-/// Operations that the first screen counts as, in addition to the request itself. It takes up to
-/// 175, most of them small.
-pub(crate) const INBOX_CHARGE: u32 = 9;
-
 /// Size of the first screen, in bytes.
 pub const INBOX_BYTES_MAX: usize = 64 * 1024;
 
@@ -206,7 +193,7 @@ pub const PREVIEW_BYTES_MAX: usize = 400;
 /// Channels at the top of the first screen that come with their last events.
 pub const INBOX_RECENT: usize = 5;
 
-/// The most that a request can ask for instead. Each one above [`INBOX_RECENT`] counts as a further operation.
+/// The most that a request can ask for instead. Each one above [`INBOX_RECENT`] costs a further read.
 pub const INBOX_RECENT_MAX: usize = 20;
 
 /// Number of these events for each channel.

@@ -16,7 +16,7 @@ use utoipa::ToSchema;
 pub(crate) struct Problem {
     /// The status in words.
     #[schema(example = "Too Many Requests")]
-    title: String,
+    title: &'static str,
     /// The HTTP status.
     #[schema(example = 429)]
     status: u16,
@@ -31,6 +31,10 @@ pub(crate) struct Problem {
     /// Wait this long before a retry, milliseconds.
     #[serde(skip_serializing_if = "Option::is_none")]
     retry_after_ms: Option<u64>,
+    /// With `rate_limited`: the setting whose limit was reached, if there is one.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    #[schema(example = "allowances.writes")]
+    limit: Option<&'static str>,
     #[serde(skip)]
     is_turned_off: bool,
 }
@@ -48,12 +52,13 @@ impl Problem {
             _ => code.info().map_or(500, |info| info.http),
         };
         let problem = Self {
-            title: String::new(),
+            title: "",
             status,
             code: code.label(),
             rule: code.rule().as_str(),
             detail: detail.into(),
             retry_after_ms: None,
+            limit: None,
             is_turned_off: false,
         };
         problem.with_status(StatusCode::from_u16(status).unwrap_or(StatusCode::INTERNAL_SERVER_ERROR))
@@ -71,12 +76,12 @@ impl Problem {
 
     /// Replaces the status where HTTP has a more specific one.
     pub(crate) fn with_status(self, status: StatusCode) -> Self {
-        let title = status.canonical_reason().unwrap_or("Error").to_owned();
+        let title = status.canonical_reason().unwrap_or("Error");
         Self { status: status.as_u16(), title, ..self }
     }
 
     pub(crate) fn with_retry_after(self, wait: Duration) -> Self {
-        Self { retry_after_ms: Some(wait.as_millis() as u64), ..self }
+        Self { retry_after_ms: Some(wait.as_nanos().div_ceil(1_000_000) as u64), ..self }
     }
 
     /// Returns whether repeating the request cannot succeed, and the request has changed nothing that may still follow.
@@ -84,9 +89,15 @@ impl Problem {
         self.rule == ClientRule::GiveUp.as_str()
     }
 
-    /// The answer to a client that has used up a rate.
-    pub(crate) fn too_often(wait: Duration) -> Self {
-        Self::new(Code::RATE_LIMITED, "Too many attempts. Wait before the next one.").with_retry_after(wait)
+    /// The answer to a client that has made too many attempts of some kind.
+    pub(crate) fn too_often(attempts: &str, wait: Duration) -> Self {
+        let sentence = format!("Too many {attempts}. Try again in {} s.", wait.as_secs_f64().ceil());
+        Self::new(Code::RATE_LIMITED, sentence).with_retry_after(wait)
+    }
+
+    /// The answer to a client that has reached the limit of a setting.
+    pub(crate) fn over(limit: &'static str, wait: Duration) -> Self {
+        Self { limit: Some(limit), ..Self::too_often(&format!("requests for the limit {limit}"), wait) }
     }
 
     /// The answer to a failed login. It is the same whether or not the account exists.

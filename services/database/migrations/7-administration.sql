@@ -79,3 +79,12 @@ CREATE TABLE retention_rules (
     epoch     BIGINT NOT NULL,
     PRIMARY KEY (tenant, channel)
 );
+
+-- The users and backends with larger allowances and budgets.
+CREATE TABLE grants (
+    tenant  BIGINT NOT NULL,
+    user_id TEXT   NOT NULL,
+    service TEXT   NOT NULL, -- the name of a backend; empty for a user
+    factor  BIGINT NOT NULL,
+    PRIMARY KEY (tenant, user_id)
+);

@@ -11,6 +11,9 @@ pub const FOUND_PEOPLE_MAX: usize = 100;
 /// The same for groups, of which one account can list many.
 pub const FOUND_GROUPS_MAX: usize = 1_000;
 
+/// Grants of larger allowances. Every process reads all of them every two seconds.
+pub const GRANTS_MAX: i64 = 500;
+
 /// Keys of one bot.
 pub const KEYS_PER_BOT: i64 = 10;
 

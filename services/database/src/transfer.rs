@@ -34,6 +34,7 @@ const TABLES: &[(&str, &[&str])] = &[
     ("erasures", &["tenant", "user_id"]),
     ("erasure_channels", &["tenant", "user_id", "channel"]),
     ("retention_rules", &["tenant", "channel"]),
+    ("grants", &["tenant", "user_id"]),
     ("ownership", &["place"]),
     ("certificates", &["name"]),
 ];

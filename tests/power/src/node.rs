@@ -135,6 +135,7 @@ impl Node {
             user,
             device: DEVICE,
             needs_consent: false,
+            grant: None,
             op,
         };
         self.router.handle_gateway(self.clock.now(), GATEWAY, ToRouter::Request(request));

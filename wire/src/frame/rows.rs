@@ -4,6 +4,7 @@ use bytes::{Bytes, BytesMut};
 
 use super::fields::{Counter, Reader};
 use super::{Answer, Op, Publish, Published};
+use crate::allowance::{Price, writes};
 use crate::code::Code;
 use crate::error::DecodeError;
 
@@ -78,6 +79,7 @@ pub struct OpInfo {
     pub name: &'static str,
     pub callers: Callers,
     pub kind: OpKind,
+    pub price: Price,
     /// The most bytes that lists and texts take in the frame that answers it; `usize::MAX` if they may fill the frame.
     pub answer_bytes: usize,
 }
@@ -88,8 +90,14 @@ pub(super) const PUBLISH: OpInfo = OpInfo {
     name: "PUBLISH",
     callers: Callers::Servers,
     kind: OpKind::Command,
+    price: Publish::PRICE,
     answer_bytes: 0,
 };
+
+impl Publish<'_> {
+    /// The row of an event has about 100 bytes in addition to its content.
+    pub const PRICE: Price = writes(1).storing(100);
+}
 
 impl From<Publish<'_>> for Op {
     fn from(Publish { channel, client_msg_id, attempt, kind, attributes, body }: Publish<'_>) -> Self {
@@ -108,7 +116,7 @@ macro_rules! requests {
     (@slot $request:ident $caller:ident caller) => {{ let _ = $request; $caller.slot() }};
     (@slot $request:ident $caller:ident slot) => { $request.slot };
     (@slot $request:ident $caller:ident $field:ident) => { $request.$field.slot() };
-    ($($number:literal $name:ident $text:literal $callers:ident $shard:tt $kind:ident $answer:ty, $bytes:expr;)*) => {
+    ($($number:literal $name:ident $text:literal $callers:ident $shard:tt $kind:ident $price:expr, $answer:ty, $bytes:expr;)*) => {
         /// Any request.
         #[derive(Clone, Debug, PartialEq, Eq)]
         pub enum Op {
@@ -139,11 +147,13 @@ macro_rules! requests {
                     name: $text,
                     callers: Callers::$callers,
                     kind: OpKind::$kind,
+                    price: $price,
                     answer_bytes: $bytes,
                 };
             }
 
             const _: () = assert!(Callers::$callers.has_clients() == ($number < rows::INTERNAL));
+            const _: () = assert!(Callers::$callers.has_clients() == ($price.units > 0));
         )*
 
         impl Op {

@@ -46,6 +46,7 @@ impl From<&Result<Answer, Refusal>> for GatewayWhat {
                 code: refusal.code.0.into(),
                 retry_after_ms: refusal.retry_after_ms,
                 leader: refusal.leader.map(|node| node.0),
+                limit: refusal.limit.map(|limit| limit as u32),
             }),
         }
     }
@@ -76,7 +77,7 @@ impl TryFrom<proto::ToGateway> for ToGateway {
         match known(message) {
             Err(DecodeError::Unknown(_)) if id == 0 => Ok(Self::Unknown),
             Err(error @ DecodeError::Unknown(_)) => {
-                let refusal = Refusal { code: error.code(), retry_after_ms: 0, leader: None };
+                let refusal = Refusal::new(error.code(), 0);
                 Ok(Self::Reply(Reply { id, result: Err(refusal) }))
             }
             result => result,
@@ -102,8 +103,14 @@ fn known(message: proto::ToGateway) -> Result<ToGateway, DecodeError> {
             let ts = ts(published.ts)?;
             reply(Ok(Published { seq, ts, duplicate: published.duplicate }.into()))
         }
-        GatewayWhat::Refusal(proto::Refusal { code, retry_after_ms, leader }) => {
-            reply(Err(Refusal { code: proto::code(code)?, retry_after_ms, leader: leader.map(NodeId) }))
+        GatewayWhat::Refusal(proto::Refusal { code, retry_after_ms, leader, limit }) => {
+            let limit = limit.and_then(crate::allowance::Limit::from_number);
+            reply(Err(Refusal {
+                code: proto::code(code)?,
+                retry_after_ms,
+                leader: leader.map(NodeId),
+                limit,
+            }))
         }
         GatewayWhat::Answer(bytes) => reply(Ok(unpack(&bytes, Answer::reader)?)),
         GatewayWhat::Notice(bytes) => ToGateway::unpack_notice(&bytes)?,

@@ -17,6 +17,7 @@ impl From<&ToRouter> for proto::ToRouter {
                 user: request.user.0.into(),
                 device: request.device.0,
                 needs_consent: request.needs_consent,
+                grant: request.grant.map_or(0, |factor| factor.get().into()),
                 op: Some((&request.op).into()),
             },
             ToRouter::Unknown { id } => Self { id: *id, ..Self::default() },
@@ -60,7 +61,7 @@ impl TryFrom<proto::ToRouter> for ToRouter {
 
 /// Converts a message; fails with [`DecodeError::Unknown`] if only newer programs know it.
 fn known(message: proto::ToRouter) -> Result<ToRouter, DecodeError> {
-    let proto::ToRouter { id, user, device, tenant, needs_consent, op } = message;
+    let proto::ToRouter { id, user, device, tenant, needs_consent, grant, op } = message;
     // Protobuf skips unknown variants as if the field were absent.
     let op = match op.ok_or(DecodeError::Unknown("op"))? {
         RouterOp::Publish(publish) => publish.try_into()?,
@@ -70,7 +71,8 @@ fn known(message: proto::ToRouter) -> Result<ToRouter, DecodeError> {
     let tenant = Tenant(tenant);
     let user = UserId(user.into());
     let device = DeviceId(device);
-    Ok(ToRouter::Request(Request { id, tenant, user, device, needs_consent, op }))
+    let grant = core::num::NonZeroU8::new(u8::try_from(grant).unwrap_or(u8::MAX));
+    Ok(ToRouter::Request(Request { id, tenant, user, device, needs_consent, grant, op }))
 }
 
 impl TryFrom<proto::Publish> for Op {

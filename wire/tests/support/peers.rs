@@ -277,8 +277,8 @@ fn report() -> impl Strategy<Value = GatewayReport> {
 
 fn to_router() -> impl Strategy<Value = ToRouter> {
     prop_oneof![
-        4 => (any::<u64>(), tenant(), user(), any::<(u64, bool)>(), op()).prop_map(|(id, tenant, user, (device, needs_consent), op)| {
-            ToRouter::Request(Request { id, tenant, user, device: DeviceId(device), needs_consent, op })
+        4 => (any::<u64>(), tenant(), user(), any::<(u64, bool, Option<core::num::NonZeroU8>)>(), op()).prop_map(|(id, tenant, user, (device, needs_consent, grant), op)| {
+            ToRouter::Request(Request { id, tenant, user, device: DeviceId(device), needs_consent, grant, op })
         }),
         1 => channel().prop_map(|channel| ToRouter::Unsubscribe { channel }),
         1 => Just(ToRouter::PushOffer),
@@ -321,6 +321,7 @@ fn to_gateway() -> impl Strategy<Value = ToGateway> {
         code: Code(code),
         retry_after_ms,
         leader,
+        limit: allowance::Limit::from_number(retry_after_ms % 16),
     });
     let result = prop_oneof![4 => answer().prop_map(Ok), 1 => refusal.prop_map(Err)];
     prop_oneof![

@@ -9,7 +9,7 @@ use std::net::IpAddr;
 use throng_base::{Key, network_of, site_of};
 
 use crate::buckets::{Bucket, SharedBuckets};
-use crate::limits::{GREETING_MIN, SHARED_BUCKETS_MIN};
+use crate::limits::{GREETING_MIN, SHARED_BUCKETS};
 use crate::stamp::Stamp;
 use crate::{Denial, Rate};
 
@@ -159,9 +159,9 @@ impl ConnectRates {
             burst: address.burst.max(all.burst / 2),
         });
         Self {
-            by_site: by_site.map(|rate| SharedBuckets::new(seed, rate, SHARED_BUCKETS_MIN, now)),
+            by_site: by_site.map(|rate| SharedBuckets::new(seed, rate, SHARED_BUCKETS, now)),
             all: all.map(|rate| (rate, Bucket::full(rate, now))),
-            by_address: by_address.map(|rate| SharedBuckets::new(seed, rate, SHARED_BUCKETS_MIN, now)),
+            by_address: by_address.map(|rate| SharedBuckets::new(seed, rate, SHARED_BUCKETS, now)),
         }
     }
 

@@ -20,7 +20,6 @@ use crate::gateway::Gateway;
 use crate::gateway::connect::CloseReason;
 use crate::gateway::encode::websocket_pong;
 use crate::gateway::json::text_max;
-use crate::gateway::rate::Price;
 use crate::session::phase::{Input, Step, react};
 use crate::session::{FLAG_ASKED, FLAG_FOR_HTTP, Tail, Transport};
 use crate::session_queue::Lane;
@@ -215,20 +214,8 @@ impl Gateway {
     pub(crate) fn frame(&mut self, now: Instant, key: Key, payload: &[u8]) {
         self.counters.frames_in += 1;
         let frame = Frame::decode(payload);
-        let price = match &frame {
-            Ok(Some(frame)) => self.price(key, frame),
-            Ok(None) | Err(_) => Price::Refusable,
-        };
-        match price {
-            Price::Free => {}
-            Price::Counted => {
-                self.take_of_session(now, key);
-            }
-            Price::Refusable => {
-                if !self.within_rate(now, key, payload) {
-                    return;
-                }
-            }
+        if !self.admit_frame(now, key, frame.as_ref().ok().and_then(Option::as_ref), payload) {
+            return;
         }
         match frame {
             Ok(Some(frame)) => self.known_frame(now, key, frame),

@@ -44,10 +44,10 @@ use std::sync::Arc;
 
 use throng_base::{Instant, Key, Slab, TimerWheel};
 use throng_wire::Tenant;
+use throng_wire::allowance::{Balances, Grants};
 use throng_wire::limits::FRAME_MAX_BEFORE_WELCOME;
 
 use crate::blockers::Blockers;
-use crate::buckets::SharedBuckets;
 use crate::gateway::admission::{Admission, ConnectRates};
 use crate::gateway::attached::Attached;
 use crate::gateway::auth::Verified;
@@ -65,7 +65,7 @@ use crate::gateway::timers::Overdue;
 use crate::gateway::tokens::Renews;
 use crate::gateway::webtransport::WebSessions;
 use crate::hub::Hub;
-use crate::limits::{GIVEN_WAY_MAX, SESSIONS_PER_USER_BUCKET, SHARED_BUCKETS_MAX, SHARED_BUCKETS_MIN};
+use crate::limits::GIVEN_WAY_MAX;
 use crate::routes::Routes;
 use crate::session::Session;
 use crate::stamp::{Clock, Stamp, TICK};
@@ -93,8 +93,8 @@ pub struct Gateway {
     pub(crate) web: WebSessions,
     pub(crate) admission: Admission,
     pub(crate) connect_rates: ConnectRates,
-    /// Frame rates of each device and of each user, in this order.
-    pub(crate) user_rates: Option<[SharedBuckets; 2]>,
+    pub(crate) balances: Balances,
+    pub(crate) grants: Grants,
     pub(crate) hub: Hub,
     pub(crate) watch: WatchLists,
     pub(crate) blockers: Blockers,
@@ -155,11 +155,8 @@ impl Gateway {
             web: WebSessions::default(),
             admission: Admission::default(),
             connect_rates: ConnectRates::new(seed, config.connects, config.connects_per_ip, Stamp(0)),
-            user_rates: config.rate_per_user.map(|rate| {
-                let buckets = config.sessions_max as usize / SESSIONS_PER_USER_BUCKET;
-                let buckets = buckets.clamp(SHARED_BUCKETS_MIN, SHARED_BUCKETS_MAX);
-                [rate.of_device(), rate].map(|rate| SharedBuckets::new(seed, rate, buckets, Stamp(0)))
-            }),
+            balances: Balances::new(seed, config.allowances),
+            grants: Grants::new(),
             hub: Hub::new(seed),
             watch: WatchLists::default(),
             blockers: Blockers::default(),

@@ -231,7 +231,9 @@ impl Gateway {
             session.unanswered.release(answer_size(&Op::Fetch(fetch), self.config.frame_max()));
         }
         self.counters.pages_shared += 1;
-        self.answer(now, key, &Frame::Answer(request, Answer::Page(page)));
+        let answer = Answer::Page(page);
+        self.charge_answer(now, key, &answer);
+        self.answer(now, key, &Frame::Answer(request, answer));
     }
 }
 

@@ -1,68 +1,96 @@
-//! Rate limits for the frames of a session and of its user.
+//! Rate limits for the frames of a session and of its person.
 //!
 //! Each frame is charged to the allowance of its session (`session/allowance.rs`). A frame that comes too early is
-//! refused with RATE_LIMITED, and a session that exhausts its allowance is closed. Accepted frames are also charged to a
-//! bucket shared by all sessions of the user on this loop. If that is empty, the frame is refused in the same way, and
-//! the session has still paid for it. A smaller bucket of the device comes first, so that a stolen token cannot silence
-//! the user's other devices.
+//! refused with RATE_LIMITED, and a session that exhausts its allowance is closed. The price of an accepted frame is then charged
+//! to the person, for all of their sessions on this loop. If that allowance is used up, the frame is refused in the same way, and
+//! the session has still paid for it.
 //!
 //! PING, PONG, CLOSE and UNSUBSCRIBE are never refused, so that other sessions of the same user cannot make an idle
 //! session time out (SPEC W-HB-3). They are charged only to the session, as are WebSocket pings and pongs.
 //!
-//! A session may send as many SUBSCRIBEs for free as it may have subscriptions, because a client that reconnects
-//! subscribes to all its channels at once. An UNSUBSCRIBE that ends a subscription is free too, since there cannot be
+//! A session may send as many SUBSCRIBEs above its rate as it may have subscriptions, because a client that reconnects
+//! subscribes to all its channels at once. An UNSUBSCRIBE that ends a subscription is free, since there cannot be
 //! more of them than SUBSCRIBEs.
 
+use core::num::NonZeroU8;
+use core::time::Duration;
+
 use throng_base::{Instant, Key};
-use throng_wire::Code;
-use throng_wire::frame::{ErrorScope, Frame, Op, request_of};
+use throng_wire::allowance::{Grants, Limit, Payer, Price, of_answer, reads, signals};
+use throng_wire::frame::{Answer, ErrorScope, Frame, Op, Publish, request_of};
+use throng_wire::link::Refusal;
+use throng_wire::{Tenant, UserId};
 
 use crate::gateway::Gateway;
 use crate::gateway::denial::Denial;
 use crate::session::{Charge, Session};
 use crate::stamp::TICK;
 
-/// Retry delay sent to a client whose user's bucket is empty. It is long, because the user's other sessions compete for
-/// the same tokens.
-const USER_PAUSE_MS: u32 = 1_000;
+/// The shortest retry delay for a person whose allowance is used up. Clients repeat many requests at once, and each attempt
+/// counts for their session.
+const PERSON_PAUSE: Duration = Duration::from_secs(1);
 
-/// How a frame is charged.
-pub(crate) enum Price {
-    /// The frame is free.
-    Free,
-    /// The frame costs one unit and is always handled.
-    Counted,
-    /// The frame costs one unit and is refused above the rate.
-    Refusable,
+/// The price of a frame; `None` stands for one that is unknown or malformed.
+fn price_of(frame: Option<&Frame<'_>>) -> Price {
+    match frame {
+        Some(Frame::Request(_, op)) => op.info().price,
+        Some(Frame::Publish(_)) => Publish::PRICE,
+        Some(Frame::Read(_) | Frame::Typing(_)) => signals(1),
+        // A watch list asks up to one shard for each user, and a new token has a signature to check.
+        Some(Frame::Presence(_) | Frame::Renew(_)) => signals(5),
+        _ => reads(1),
+    }
 }
 
 impl Gateway {
-    /// Returns how a frame of this session is charged.
-    pub(crate) fn price(&mut self, key: Key, frame: &Frame<'_>) -> Price {
-        match frame {
-            Frame::Request(_, Op::Subscribe(_)) if self.may_come_back(key) => Price::Free,
-            Frame::Unsubscribe(frame) if self.is_subscribed(key, &frame.channel) => Price::Free,
-            Frame::Unsubscribe(_) | Frame::Ping(_) | Frame::Pong(_) | Frame::Close(_) => Price::Counted,
-            _ => Price::Refusable,
+    /// Replaces the list of users with larger allowances.
+    pub fn handle_grants(&mut self, grants: Grants) {
+        self.grants = grants;
+    }
+
+    pub(crate) fn grant(&self, tenant: Tenant, user: UserId) -> Option<NonZeroU8> {
+        self.grants.get(&(tenant, user)).copied()
+    }
+
+    /// Charges a frame to its session and its person; returns false if the frame was refused.
+    pub(crate) fn admit_frame(
+        &mut self,
+        now: Instant,
+        key: Key,
+        frame: Option<&Frame<'_>>,
+        payload: &[u8],
+    ) -> bool {
+        let early_ms = match frame {
+            Some(Frame::Request(_, Op::Subscribe(_))) if self.may_come_back(key) => None,
+            Some(Frame::Unsubscribe(frame)) if self.is_subscribed(key, &frame.channel) => return true,
+            Some(Frame::Unsubscribe(_) | Frame::Ping(_) | Frame::Pong(_) | Frame::Close(_)) => {
+                self.take_of_session(now, key);
+                return true;
+            }
+            _ => self.take_of_session(now, key),
+        };
+        // The level of a session is updated once per tick.
+        let refusal =
+            early_ms.map(|ms| Refusal::over(Limit::Frames, Duration::from_millis(ms.into()) + TICK));
+        let Some(refusal) = refusal.or_else(|| self.take_of_person(now, key, price_of(frame))) else {
+            return true;
+        };
+        if let Some(scope) = self.sessions.get(key).and_then(|session| answer_scope(session, payload)) {
+            self.send_refusal(now, key, scope, refusal);
+        }
+        false
+    }
+
+    /// Charges the bytes of an answer to the person's reads.
+    pub(crate) fn charge_answer(&mut self, now: Instant, key: Key, answer: &Answer) {
+        if let Some(payer) = self.config.allowances.reads.and_then(|_| self.payer(key)) {
+            self.balances.charge(now, payer, of_answer(answer.size()));
         }
     }
 
     /// Uses up one of the session's free SUBSCRIBEs; returns false if none is left.
     fn may_come_back(&mut self, key: Key) -> bool {
         self.sessions.get_mut(key).is_some_and(|session| session.allowance.take_free_subscribe())
-    }
-
-    /// Charges one frame to the session and its user; returns false if the frame was refused.
-    pub(crate) fn within_rate(&mut self, now: Instant, key: Key, payload: &[u8]) -> bool {
-        let Some(wait_ms) = self.take_of_session(now, key).or_else(|| self.take_of_user(now, key)) else {
-            return true;
-        };
-        let scope = self.sessions.get(key).and_then(|session| answer_scope(session, payload));
-        if let Some(scope) = scope {
-            // Levels are updated once per tick, so add one tick.
-            self.refuse(now, key, scope, Code::RATE_LIMITED, wait_ms + TICK.as_millis() as u32);
-        }
-        false
     }
 
     /// Charges one frame to the session. If it came too early, returns by how many milliseconds.
@@ -79,16 +107,16 @@ impl Gateway {
         }
     }
 
-    /// Charges one frame to the user of an authenticated session. If the bucket is empty, returns the retry delay in
-    /// milliseconds.
-    fn take_of_user(&mut self, now: Instant, key: Key) -> Option<u32> {
-        let stamp = self.stamp(now);
+    fn take_of_person(&mut self, now: Instant, key: Key, price: Price) -> Option<Refusal> {
+        let wait = self.balances.take(now, self.payer(key)?, price).err()?;
+        Some(Refusal::over(price.allowance(), wait.max(PERSON_PAUSE)))
+    }
+
+    /// Returns `None` unless the session is authenticated.
+    fn payer(&self, key: Key) -> Option<Payer> {
         let &Session { user, device, .. } = self.sessions.get(key).filter(|session| session.is_open())?;
-        // Users of different tenants may have the same id.
-        let user = (self.tenant(key).0, user);
-        let [by_device, by_user] = self.user_rates.as_mut()?;
-        let has_some = by_device.take(stamp, (user, device)) && by_user.take(stamp, user);
-        (!has_some).then_some(USER_PAUSE_MS)
+        let tenant = self.tenant(key);
+        Some(Payer::new(tenant, user, self.grant(tenant, user)).on(device))
     }
 }
 

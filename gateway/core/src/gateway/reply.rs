@@ -2,15 +2,13 @@
 
 use throng_base::{Instant, Key};
 use throng_wire::code::ClientRule;
-use throng_wire::frame::{
-    Ack, ErrorFrame, ErrorScope, Page, Published, Registered, Reset, Synced, TypingUpdate,
-};
+use throng_wire::frame::{Ack, ErrorScope, Page, Published, Registered, Reset, Synced, TypingUpdate};
 use throng_wire::link::{Answer, Op, Refusal, Reply, ToGateway, ToRouter};
 use throng_wire::{Code, Event, EventChange, Frame, NodeId, RequestId, UserSeq};
 
 use crate::gateway::Gateway;
 use crate::gateway::pending::{Pending, Purpose, answer_size};
-use crate::gateway::request::scope_of;
+use crate::gateway::request::{error_frame, scope_of};
 use crate::gateway::subscription::SubscribeOutcome;
 use crate::limits::UNAVAILABLE_RETRY_MS;
 use crate::session::session_ref;
@@ -153,6 +151,7 @@ impl Gateway {
             }
             _ => {}
         }
+        self.charge_answer(now, key, &answer);
         self.answer(now, key, &Frame::answer(request, answer));
         if let Some(outcome) = subscription {
             self.subscription_answered(now, pending, outcome);
@@ -226,10 +225,7 @@ impl Gateway {
             if !matches!(scope, ErrorScope::Publish(..)) {
                 self.counters.count_refused_request(refusal.code);
             }
-            let code = refusal.code;
-            let rule = refusal.code.rule();
-            let error = ErrorFrame { scope, code, rule, retry_after_ms, detail: "" };
-            self.answer(now, key, &Frame::Error(error));
+            self.answer(now, key, &error_frame(scope, Refusal { retry_after_ms, ..refusal }));
         }
         match pending.op {
             Op::Subscribe(_) if refusal.code.rule() == ClientRule::GiveUp => {
@@ -291,5 +287,5 @@ fn cut(frame_max: usize, events: &mut Vec<Event>, changes: &mut Vec<EventChange>
 }
 
 fn internal() -> Refusal {
-    Refusal { code: Code::INTERNAL, retry_after_ms: 0, leader: None }
+    Refusal::new(Code::INTERNAL, 0)
 }

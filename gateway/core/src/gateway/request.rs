@@ -3,6 +3,7 @@
 use std::collections::BTreeMap;
 
 use throng_base::{Instant, Key};
+use throng_wire::allowance::Limit;
 use throng_wire::frame::{
     ChannelClass, Create, ErrorFrame, ErrorScope, Fetch, Frame, Freshness, Inbox, Join, Leave, Moderate,
     Open, Ping, Pong, Publish, Read, Subscribe, Sync,
@@ -252,7 +253,8 @@ impl Gateway {
         self.counters.requests += 1;
         let id = self.pending.insert(pending);
         let needs_consent = matches!(op, Op::Create(_) | Op::Join(_)) && self.config.consent.includes(tenant);
-        let message = ToRouter::Request(Request { id, tenant, user, device, needs_consent, op });
+        let grant = self.grant(tenant, user);
+        let message = ToRouter::Request(Request { id, tenant, user, device, needs_consent, grant, op });
         self.outputs.push_back(Output::ToRouter { node, message });
     }
 
@@ -303,13 +305,30 @@ impl Gateway {
         code: Code,
         retry_after_ms: u32,
     ) {
-        match scope {
-            ErrorScope::Publish(..) => self.counters.count_refused_send(code),
-            _ => self.counters.count_refused_request(code),
-        }
-        let error = ErrorFrame { scope, code, rule: code.rule(), retry_after_ms, detail: "" };
-        self.push_unreserved(now, key, &Frame::Error(error));
+        self.send_refusal(now, key, scope, Refusal::new(code, retry_after_ms));
     }
+
+    /// Does the same for a refusal that may name a limit.
+    pub(crate) fn send_refusal(&mut self, now: Instant, key: Key, scope: ErrorScope, refusal: Refusal) {
+        match scope {
+            ErrorScope::Publish(..) => self.counters.count_refused_send(refusal.code),
+            _ => self.counters.count_refused_request(refusal.code),
+        }
+        self.push_unreserved(now, key, &error_frame(scope, refusal));
+    }
+}
+
+pub(crate) fn error_frame(
+    scope: ErrorScope,
+    Refusal { code, retry_after_ms, limit, .. }: Refusal,
+) -> Frame<'static> {
+    Frame::Error(ErrorFrame {
+        scope,
+        code,
+        rule: code.rule(),
+        retry_after_ms,
+        detail: limit.map_or("", Limit::name),
+    })
 }
 
 /// Returns what an ERROR to a client's request refers to.
@@ -334,7 +353,7 @@ pub(crate) fn scope_of(purpose: Purpose, op: &Op) -> ErrorScope {
 
 /// Returns the refusal for a shard that has no reachable leader.
 pub(crate) fn unavailable() -> Refusal {
-    Refusal { code: Code::UNAVAILABLE, retry_after_ms: UNAVAILABLE_RETRY_MS, leader: None }
+    Refusal::new(Code::UNAVAILABLE, UNAVAILABLE_RETRY_MS)
 }
 
 /// Returns the error in a client's request. The router checks the last two as well; checking here saves a round trip.

@@ -28,14 +28,14 @@ impl Gateway {
         let code = if !op.info().callers.has_services() {
             Code::UNSUPPORTED
         } else if let Err(code) = op.check() {
-            let refusal = Refusal { code, retry_after_ms: 0, leader: None };
+            let refusal = Refusal::new(code, 0);
             return self.outputs.push_back(Output::Answered { ticket, result: Err(refusal) });
         } else if self.pending.has_room() {
             return self.dispatch(now, NO_SESSION, from, Purpose::Service(ticket), op);
         } else {
             Code::BUSY
         };
-        let refusal = Refusal { code, retry_after_ms: BUSY_RETRY_MS, leader: None };
+        let refusal = Refusal::new(code, BUSY_RETRY_MS);
         self.outputs.push_back(Output::Answered { ticket, result: Err(refusal) });
     }
 }

@@ -223,8 +223,7 @@ impl Gateway {
     pub(crate) fn expire_requests(&mut self, now: Instant) {
         let now_stamp = self.stamp(now);
         while let Some(pending) = self.pending.take_overdue(now_stamp) {
-            let refusal =
-                Refusal { code: Code::UNAVAILABLE, retry_after_ms: UNAVAILABLE_RETRY_MS, leader: None };
+            let refusal = Refusal::new(Code::UNAVAILABLE, UNAVAILABLE_RETRY_MS);
             let key = pending.session;
             self.fail(now, pending, refusal);
             self.unpark(now, key);

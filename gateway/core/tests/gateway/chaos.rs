@@ -315,14 +315,14 @@ impl Chaos {
     fn answer(&mut self, node: usize, request: &Request) -> Result<Answer, Refusal> {
         if self.leader != Some(node) {
             let leader = self.leader.map(node_id);
-            return Err(Refusal { code: Code::UNAVAILABLE, retry_after_ms: 0, leader });
+            return Err(Refusal { code: Code::UNAVAILABLE, retry_after_ms: 0, leader, limit: None });
         }
         let Op::Subscribe(Subscribe { channel, .. }) = &request.op else {
             return Ok(Answer::Registered(Registered { user_seq: UserSeq(0), hides_reads: false }));
         };
         let log = &self.logs[&channel.0[0]];
         if !log.members.contains(&request.user) {
-            return Err(Refusal { code: Code::NOT_FOUND, retry_after_ms: 0, leader: None });
+            return Err(Refusal::new(Code::NOT_FOUND, 0));
         }
         let head = Seq(log.readers.len() as u64);
         // Dropped events are announced before anything that follows them.

@@ -590,7 +590,7 @@ impl FakeRouter {
                 Ok(Answer::Registered(Registered { user_seq: self.user_seq, hides_reads: false }))
             }
             Op::CheckToken(_) => Ok(Answer::Done(Done)),
-            Op::SharePage(_) => Err(Refusal { code: Code::LIMIT, retry_after_ms: 0, leader: None }),
+            Op::SharePage(_) => Err(Refusal::new(Code::LIMIT, 0)),
             Op::Sync(_) => {
                 Ok(Answer::Synced(Synced { cursor: self.user_seq, more: false, entries: Vec::new() }))
             }
@@ -611,10 +611,10 @@ impl FakeRouter {
             Op::Publish { channel, .. }
             | Op::Subscribe(Subscribe { channel, .. })
             | Op::Fetch(Fetch { channel, .. }) => *channel,
-            _ => return Err(Refusal { code: Code::UNSUPPORTED, retry_after_ms: 0, leader: None }),
+            _ => return Err(Refusal::new(Code::UNSUPPORTED, 0)),
         };
         if !self.members.get(&id).is_some_and(|members| members.contains(&user)) {
-            return Err(Refusal { code: Code::NOT_FOUND, retry_after_ms: 0, leader: None });
+            return Err(Refusal::new(Code::NOT_FOUND, 0));
         }
         let n = id.0[0];
         match op {

@@ -232,7 +232,7 @@ fn renewals_that_a_shard_cannot_serve_yet_are_retried() {
     for _ in 0..4 {
         for (node, request) in world.requests() {
             tries += 1;
-            let refusal = Refusal { code: Code::UNAVAILABLE, retry_after_ms: 0, leader: None };
+            let refusal = Refusal::new(Code::UNAVAILABLE, 0);
             world.reply(node, request.id, Err(refusal));
         }
         world.pass(Duration::from_millis(260));

@@ -271,7 +271,7 @@ fn the_shard_learns_of_the_end_of_a_session_whose_registration_failed() {
     world.log_in(key, "alice");
     let register = world.requests().into_iter().find(|(_, request)| matches!(request.op, Op::Register(_)));
     let (_, register) = register.expect("every session is registered");
-    world.reply(NODE, register.id, Err(Refusal { code: Code::BUSY, retry_after_ms: 50, leader: None }));
+    world.reply(NODE, register.id, Err(Refusal::new(Code::BUSY, 50)));
     world.disconnect(key);
     let session = SessionRef(key.to_u64());
     let gone = ToRouter::Unregister { tenant: Tenant(0), user: user("alice"), session, is_final: false };

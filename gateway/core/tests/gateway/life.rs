@@ -3,6 +3,7 @@
 use std::time::Duration;
 
 use throng_gateway_core::{Denial, Gateway, GatewayConfig, Phase, Rate, SessionKey, Transport};
+use throng_wire::allowance::Allowances;
 use throng_wire::frame::{Auth, Close, Frame, Hello, Ping, Pong, Register, Split, Unsubscribe, split};
 use throng_wire::link::{Op, SessionRef, ToRouter};
 use throng_wire::{Code, Epoch, Tenant};
@@ -419,10 +420,35 @@ fn frames_above_the_rate_are_refused_and_finally_close_the_session() {
     assert_eq!(world.denied, [(Denial::FrameRate, 0)], "the operator learns of it");
 }
 
+fn allowances(burst: u32) -> Allowances {
+    let rate = Some(throng_base::Rate::per_second(10, burst));
+    Allowances { reads: rate, writes: rate, signals: rate }
+}
+
+/// SPEC W-LIM-5.
+#[test]
+fn reads_and_signals_do_not_use_up_the_writes_and_a_grant_multiplies_them() {
+    let mut world =
+        World::with(GatewayConfig { shards: SHARDS, allowances: allowances(40), ..GatewayConfig::default() });
+    world.router.add(1, &["alice"]);
+    let key = world.login("alice");
+    let count =
+        |world: &mut World, name| world.received(key).iter().filter(|it| it.starts_with(name)).count();
+    (1..=50).for_each(|request| world.subscribe(key, request, 1));
+    assert_eq!(count(&mut world, "SUBSCRIBED"), 30);
+    (1..=50).for_each(|seq| world.send(key, crate::harness::read(1, seq)));
+    (1..=50).for_each(|id| world.send(key, publish(1, id, "x")));
+    assert_eq!(count(&mut world, "ACK"), 30);
+
+    world.gateway.handle_grants([((Tenant(0), user("alice")), 2.try_into().expect("not 0"))].into());
+    (31..=80).for_each(|id| world.send(key, publish(1, id, "x")));
+    assert_eq!(count(&mut world, "ACK"), 50);
+}
+
 #[test]
 fn many_sessions_of_one_user_share_a_rate_and_others_have_their_own() {
-    let rate_per_user = Some(Rate { per_second: 10, burst: 12 });
-    let mut world = World::with(GatewayConfig { shards: SHARDS, rate_per_user, ..GatewayConfig::default() });
+    let allowances = allowances(12);
+    let mut world = World::with(GatewayConfig { shards: SHARDS, allowances, ..GatewayConfig::default() });
     world.router.add(1, &["alice", "bob"]);
     let [first, second, other] = ["alice", "alice", "bob"].map(|user| world.login(user));
     for id in 1..=6 {
@@ -435,21 +461,21 @@ fn many_sessions_of_one_user_share_a_rate_and_others_have_their_own() {
     }
     let received = world.received(second);
     assert_eq!(received[..6], acks(7));
-    assert_eq!(received[6], "ERROR RATE_LIMITED for send 13 in 1100 ms");
+    assert_eq!(received[6], "ERROR RATE_LIMITED for send 13 in 1000 ms");
     world.send(other, publish(1, 14, "x"));
     assert_eq!(world.received(other), ["ACK 14 is 13"]);
     // Other sessions cannot use up what an idle session needs to stay connected (SPEC W-HB-3).
     world.send(first, Frame::Ping(Ping { wants_answer: true, nonce: 7 }));
     assert_eq!(world.received(first), ["PONG 7"]);
-    world.pass(Duration::from_millis(1100)); // the retry delay it was sent
+    world.pass(Duration::from_millis(1000)); // the retry delay it was sent
     world.send(second, publish(1, 13, "x"));
     assert_eq!(world.received(second), ["ACK 13 is 14"]);
 }
 
 #[test]
 fn one_device_cannot_use_up_the_rate_of_its_user() {
-    let rate_per_user = Some(Rate { per_second: 10, burst: 12 });
-    let mut world = World::with(GatewayConfig { shards: SHARDS, rate_per_user, ..GatewayConfig::default() });
+    let allowances = allowances(12);
+    let mut world = World::with(GatewayConfig { shards: SHARDS, allowances, ..GatewayConfig::default() });
     world.router.add(1, &["alice"]);
     for id in 1..=20 {
         world.next_device = 7;
@@ -463,8 +489,8 @@ fn one_device_cannot_use_up_the_rate_of_its_user() {
 
 #[test]
 fn users_with_the_same_id_in_different_tenants_have_their_own_rates() {
-    let rate_per_user = Some(Rate { per_second: 10, burst: 3 });
-    let mut world = World::with(GatewayConfig { shards: SHARDS, rate_per_user, ..GatewayConfig::default() });
+    let allowances = allowances(3);
+    let mut world = World::with(GatewayConfig { shards: SHARDS, allowances, ..GatewayConfig::default() });
     world.router.add(1, &["alice"]);
     let greedy = world.login("alice");
     world.tenant = Tenant(7);

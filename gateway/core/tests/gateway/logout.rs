@@ -38,7 +38,7 @@ fn registration(world: &mut World) -> u64 {
 
 fn refuse_registration(world: &mut World, code: Code) {
     let id = registration(world);
-    world.reply(NODE, id, Err(Refusal { code, retry_after_ms: 0, leader: None }));
+    world.reply(NODE, id, Err(Refusal::new(code, 0)));
 }
 
 /// SPEC W-AUTH-4.
@@ -139,7 +139,11 @@ fn a_registration_that_outlives_its_session_is_removed() {
     world.gateway.handle_router_up(world.now, OTHER);
     let key = authenticate(&mut world);
     let id = registration(&mut world);
-    world.reply(NODE, id, Err(Refusal { code: Code::UNAVAILABLE, retry_after_ms: 0, leader: Some(OTHER) }));
+    world.reply(
+        NODE,
+        id,
+        Err(Refusal { code: Code::UNAVAILABLE, retry_after_ms: 0, leader: Some(OTHER), limit: None }),
+    );
     let id = registration(&mut world);
     world.disconnect(key);
     world.reply(OTHER, id, Ok(Answer::Registered(Registered { user_seq: UserSeq(0), hides_reads: false })));

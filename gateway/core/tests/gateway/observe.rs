@@ -40,7 +40,7 @@ fn a_timing_describes_as_many_replies_as_it_says_including_refusals() {
     let (mut world, ids) = with_sends(4);
     world.router_says(NODE, ToGateway::Timing(Timing { sends: 3, quorum: 700, ..Timing::default() }));
     world.router_says(OTHER, ToGateway::Timing(Timing { sends: 1, quorum: 9, ..Timing::default() }));
-    let refusal = Refusal { code: Code::RATE_LIMITED, retry_after_ms: 0, leader: None };
+    let refusal = Refusal::new(Code::RATE_LIMITED, 0);
     for (id, result) in ids.into_iter().zip([Ok(STORED), Err(refusal), Ok(STORED), Ok(STORED)]) {
         world.reply(NODE, id, result);
     }

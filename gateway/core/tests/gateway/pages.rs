@@ -173,7 +173,7 @@ fn a_member_from_whom_history_is_hidden_asks_alone() {
 fn if_the_shared_read_fails_each_session_gets_its_own_answer() {
     let (mut world, keys, id) = waiting(&["alice", "bob", "carol", "dave"]);
     world.disconnect(keys[1]);
-    world.reply(NODE, id, Err(Refusal { code: Code::NOT_FOUND, retry_after_ms: 0, leader: None }));
+    world.reply(NODE, id, Err(Refusal::new(Code::NOT_FOUND, 0)));
     assert_eq!(asked(&mut world).0, ["FETCH"; 2]);
 
     let (mut world, keys, _) = waiting(&["alice", "bob", "carol"]);
@@ -239,7 +239,7 @@ fn a_refused_read_of_hidden_history_does_not_end_the_sharing_of_later_pages() {
     let (mut world, keys) = crowd(&["alice"; 8]);
     fetch_after(&mut world, keys[0], 0, 50);
     let (_, id) = asked(&mut world);
-    world.reply(NODE, id, Err(Refusal { code: Code::NOT_FOUND, retry_after_ms: 0, leader: None }));
+    world.reply(NODE, id, Err(Refusal::new(Code::NOT_FOUND, 0)));
     assert_eq!(asked(&mut world).0, ["FETCH"]);
     keys[1..].iter().for_each(|key| fetch_after(&mut world, *key, 2, 50));
     assert_eq!(asked(&mut world).0, ["SHARE_PAGE"]);

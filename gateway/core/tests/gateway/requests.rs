@@ -26,7 +26,7 @@ fn fetch(request: u64, n: u8) -> Frame<'static> {
 }
 
 fn refusal(code: Code, leader: Option<NodeId>) -> Refusal {
-    Refusal { code, retry_after_ms: 0, leader }
+    Refusal { code, retry_after_ms: 0, leader, limit: None }
 }
 
 /// Sends a request of alice and answers it. Returns what her shard has got, and what she gets.
@@ -377,11 +377,7 @@ fn a_read_goes_to_the_leader_if_the_local_replica_is_cut_off() {
     world.asked();
     world.send(key, Frame::Request(RequestId(1), fetch_op(1, Freshness::AtLeast(Seq(1)))));
     let [(OTHER, request)] = &world.requests()[..] else { panic!("one request to the local replica") };
-    world.reply(
-        OTHER,
-        request.id,
-        Err(Refusal { code: Code::UNAVAILABLE, retry_after_ms: 50, leader: None }),
-    );
+    world.reply(OTHER, request.id, Err(Refusal::new(Code::UNAVAILABLE, 50)));
     assert!(matches!(world.requests()[..], [(NODE, _)]) && world.received(key).is_empty());
 
     assert!(!world.gateway.is_cut_off());
@@ -411,6 +407,6 @@ fn a_read_mark_that_cannot_be_stored_causes_no_error() {
     world.is_answering = false;
     world.send(alice, read(1, 7));
     let [(NODE, request)] = &world.requests()[..] else { panic!("one request") };
-    world.reply(NODE, request.id, Err(Refusal { code: Code::BUSY, retry_after_ms: 50, leader: None }));
+    world.reply(NODE, request.id, Err(Refusal::new(Code::BUSY, 50)));
     assert_eq!((world.received(alice), world.gateway.pending_count()), (vec![], 0));
 }

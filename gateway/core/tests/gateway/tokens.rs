@@ -50,7 +50,7 @@ fn renew_slowly(world: &mut World, key: SessionKey) -> u64 {
 }
 
 fn refusal(code: Code) -> Refusal {
-    Refusal { code, retry_after_ms: 0, leader: None }
+    Refusal::new(code, 0)
 }
 
 /// SPEC W-RENEW-1, W-RENEW-2.

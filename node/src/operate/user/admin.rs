@@ -53,6 +53,15 @@ pub(super) fn run(command: AdminCommand) -> Result<(), Failure> {
         }
         AdminCommand::Reports { node, .. } => print_all(&node, "reports", "reports", report)?,
         AdminCommand::Log(node) => print_all(&node, "log", "entries", entry)?,
+        AdminCommand::Grant { to, factor, tenant, node } => {
+            to.map(|to| ask(&node, "PUT", "grants", json!({"to": to, "factor": factor, "tenant": tenant})))
+                .transpose()?;
+            outln!("TENANT FACTOR TO");
+            for grant in items(&get(&node, "grants")?["grants"]) {
+                let [tenant, factor, to] = ["tenant", "factor", "to"].map(|field| text(&grant[field]));
+                outln!("{tenant:>6} {factor:>6} {to}");
+            }
+        }
         AdminCommand::Storage(node) => outln!("{:#}", get(&node, "storage")?),
         AdminCommand::Retention(args) => retention(&args)?,
     }

@@ -43,6 +43,11 @@ impl Forwarder {
         })
     }
 
+    /// Returns false if the loops do not run yet, or the queue of one is full.
+    pub(crate) fn send_to_all(&self, input: impl Fn() -> LoopInput) -> bool {
+        self.loops.get().is_some_and(|loops| loops.iter().all(|handle| handle.send(input()).is_ok()))
+    }
+
     /// Returns a connection to a WebSocket loop. It is closed if the queue of that loop is full.
     pub(crate) fn give_back(&self, connection: HttpConnection) {
         let loops =
@@ -61,9 +66,9 @@ impl Forwarder {
 }
 
 fn busy() -> Refusal {
-    Refusal { code: Code::BUSY, retry_after_ms: BUSY_RETRY_MS, leader: None }
+    Refusal::new(Code::BUSY, BUSY_RETRY_MS)
 }
 
 fn unavailable() -> Refusal {
-    Refusal { code: Code::UNAVAILABLE, retry_after_ms: UNAVAILABLE_RETRY_MS, leader: None }
+    Refusal::new(Code::UNAVAILABLE, UNAVAILABLE_RETRY_MS)
 }

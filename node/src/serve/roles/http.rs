@@ -80,7 +80,7 @@ impl HttpRole {
             outage_grace: config.accounts.outage_grace,
             secret: throng_tokens::shared_secret(&config.keys)?,
             hashing: Hashing::default(),
-            rates: config.clients.of_accounts(),
+            rates: config.clients.of_http(),
             push: push(config)?,
             media: media(config, cluster.history()),
             calls: config.calls.clone(),
@@ -284,6 +284,14 @@ impl Host for Process {
         let verified = self.tokens.verify_service(token, unix_millis());
         let (name, claims) = verified.map_err(|denial| self.refuse(token, denial))?;
         Ok((name, Bearer { is_service: true, ..bearer(claims) }))
+    }
+
+    fn service_of(&self, name: &str) -> UserId {
+        throng_tokens::service_id(name)
+    }
+
+    fn set_grants(&self, grants: &throng_wire::allowance::Grants) -> bool {
+        self.forwarder.send_to_all(|| throng_gateway::LoopInput::Grants(grants.clone()))
     }
 
     fn audit(&self, action: &str, parameters: serde_json::Value, status: u16) {

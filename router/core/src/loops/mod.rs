@@ -17,7 +17,7 @@ use std::collections::BTreeMap;
 
 use throng_storage_core::groups::limits::LOOPS_MAX;
 use throng_storage_core::groups::{RecoveredGroup, split_by_shard};
-use throng_wire::ids::{ChannelId, NodeId, ShardId, Tenant, UserId};
+use throng_wire::ids::{ChannelId, NodeId, ShardId, UserId};
 use throng_wire::link::ToRouter;
 use throng_wire::peer::{RaftBatch, RouterMessage, SnapshotMessage};
 use throng_wire::push::PushReport;
@@ -50,12 +50,9 @@ pub enum PeerMessage {
 /// The units that a request takes from each budget, in the order of [`crate::Budgets::NAMES`].
 pub(crate) type Cost = [usize; 6];
 
-/// A user, and whether the balance is that for blocks. Opening chats must not take away the means to block someone.
-pub(crate) type Owner = (Tenant, UserId, bool);
-
 /// What one request has taken from the budgets of its user.
 #[derive(Clone, Copy, Debug)]
-pub struct Charge(pub(crate) Owner, pub(crate) Cost);
+pub struct Charge(pub(crate) throng_wire::allowance::Payer, pub(crate) Cost);
 
 /// A message from a loop to a sibling. Deliver all messages, in order.
 #[derive(Clone, Debug)]

@@ -1,6 +1,7 @@
 //! Reports the outcomes of applied commands.
 
 use throng_storage_core::state::StateRead;
+use throng_wire::allowance::Limit;
 use throng_wire::code::Code;
 use throng_wire::frame::{Channel, Done, Published};
 use throng_wire::ids::{ChannelId, ShardId};
@@ -66,7 +67,7 @@ impl<S: StateRead> Router<S> {
 
     /// `channel` is the one that the command counted towards.
     fn answer_of(&mut self, outcome: Outcome, channel: ChannelId) -> Result<Result<Answer, Refusal>, Fatal> {
-        let refusal = |code, retry_after_ms| Refusal { code, retry_after_ms, leader: None };
+        let refusal = |code, retry_after_ms| Refusal::new(code, retry_after_ms);
         Ok(match outcome {
             Outcome::Call => {
                 self.machines.read_call(&channel)?.map(Answer::from).ok_or(refusal(Code::NOT_FOUND, 0))
@@ -83,7 +84,9 @@ impl<S: StateRead> Router<S> {
             | Outcome::Stored
             | Outcome::Done => Ok(Done.into()),
             Outcome::Refused(code) => Err(refusal(code, 0)),
-            Outcome::TooSoon { wait_ms } => Err(refusal(Code::RATE_LIMITED, wait_ms)),
+            Outcome::TooSoon { wait_ms } => {
+                Err(Refusal { limit: Some(Limit::SlowMode), ..refusal(Code::RATE_LIMITED, wait_ms) })
+            }
         })
     }
 }

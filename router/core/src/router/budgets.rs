@@ -1,4 +1,4 @@
-//! Budgets for what a user can make grow: stored bytes, chats, the members of chats, files and signals (SPEC W-LIM-4).
+//! Budgets for what a person can make grow: stored bytes, chats, the members of chats, files and signals (SPEC W-LIM-4).
 //!
 //! Every request passes through the router that leads its shard, whichever gateway, transport or device it came from.
 //! The balances are soft state of that node, whose loops tell each other what they have charged
@@ -9,21 +9,20 @@
 
 use core::time::Duration;
 
-use throng_base::{Instant, Rate, Rates};
+use throng_base::{Instant, Rate};
 use throng_storage_core::state::StateRead;
+use throng_wire::allowance::{Limit, Meter, Payer};
 use throng_wire::event::EventKind;
-use throng_wire::frame::{Call, CallAction, Configure, Create, Join, Redeem, SetListed};
+use throng_wire::frame::{Call, CallAction, Create, Join, Measure, Moderate, Redeem, SetListed};
 use throng_wire::ids::{ChannelId, UserId};
-use throng_wire::link::{Op, PeopleList, Request};
+use throng_wire::link::{Op, PeopleList, Refusal, Request};
 
 use super::{Output, Router};
 use crate::entry::GroupLimits;
-use crate::limits::{
-    BUDGET_REPORT_EVERY, CHARGES_LINGER, CHARGES_MAX, CLAIM_COST, ENROLL_COST, PIECE_COST, SIGNAL_TO_ALL_COST,
-};
-use crate::loops::{Charge, Cost, LoopMessage, Owner};
+use crate::limits::{BUDGET_REPORT_EVERY, CHARGES_LINGER, CHARGES_MAX, MEMBER_COST, SIGNAL_TO_ALL_COST};
+use crate::loops::{Charge, Cost, LoopMessage};
 
-/// The budgets of each user. `None` means unlimited.
+/// The budgets of each person. `None` means unlimited.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
 pub struct Budgets {
     /// Bytes of bodies, attributes and settings.
@@ -45,6 +44,15 @@ impl Budgets {
     pub const NAMES: [&str; 6] =
         ["stored_bytes", "new_chats", "added_people", "uploaded_kb", "signals", "new_calls"];
 
+    const LIMITS: [Limit; 6] = [
+        Limit::StoredBytes,
+        Limit::NewChats,
+        Limit::AddedPeople,
+        Limit::Uploads,
+        Limit::SignalBytes,
+        Limit::NewCalls,
+    ];
+
     fn rates(self) -> [Option<Rate>; 6] {
         [self.stored_bytes, self.new_chats, self.added_people, self.uploaded_kb, self.signals, self.new_calls]
     }
@@ -54,7 +62,7 @@ impl Budgets {
 #[derive(Debug)]
 pub(super) struct Balances {
     seed: u64,
-    rates: [Option<Rates>; 6],
+    rates: [Option<Meter>; 6],
     pub(super) refusals: [u64; 6],
     /// When a refusal was last reported, for each budget.
     reported: [Option<Instant>; 6],
@@ -68,7 +76,7 @@ impl Balances {
     pub(super) fn new(budgets: Budgets, seed: u64, has_siblings: bool) -> Self {
         Self {
             seed,
-            rates: budgets.rates().map(|rate| rate.map(|rate| Rates::new(seed, rate))),
+            rates: budgets.rates().map(|rate| rate.map(|rate| Meter::new(seed, rate))),
             refusals: [0; 6],
             reported: [None; 6],
             unshared: has_siblings.then(Vec::new),
@@ -77,18 +85,18 @@ impl Balances {
     }
 
     /// Charges all budgets or none. The error has the index of one that is used up, and the time to wait.
-    fn charge(&mut self, now: Instant, owner: Owner, cost: Cost) -> Result<(), (usize, Duration)> {
+    fn charge(&mut self, now: Instant, payer: Payer, cost: Cost) -> Result<(), (usize, Duration)> {
         for (index, rates) in self.rates.iter().enumerate().filter(|(index, _)| cost[*index] > 0) {
-            if let Some(Err(wait)) = rates.as_ref().map(|rates| rates.check(now, owner)) {
+            if let Some(Err(wait)) = rates.as_ref().map(|rates| rates.check(now, payer)) {
                 self.refusals[index] += 1;
                 return Err((index, wait));
             }
         }
-        self.copy(now, &[Charge(owner, cost)]);
+        self.copy(now, &[Charge(payer, cost)]);
         if let Some(unshared) = self.unshared.as_mut().filter(|_| cost != [0; 6]) {
-            unshared.push(Charge(owner, cost));
+            unshared.push(Charge(payer, cost));
             // Only messages and signals are frequent enough to be worth collecting.
-            let has_bytes_left = self.rates[0].as_ref().is_none_or(|bytes| bytes.check(now, owner).is_ok());
+            let has_bytes_left = self.rates[0].as_ref().is_none_or(|bytes| bytes.check(now, payer).is_ok());
             let may_wait =
                 cost[1..4] == [0; 3] && cost[5] == 0 && has_bytes_left && unshared.len() < CHARGES_MAX;
             let at = if may_wait { now + CHARGES_LINGER } else { now };
@@ -99,13 +107,23 @@ impl Balances {
 
     /// Records charges that were allowed, here or in another loop.
     pub(super) fn copy(&mut self, now: Instant, charges: &[Charge]) {
-        for &Charge(owner, cost) in charges {
+        for &Charge(payer, cost) in charges {
             for (rates, units) in self.rates.iter_mut().zip(cost) {
                 if let Some(rates) = rates.as_mut().filter(|_| units > 0) {
-                    rates.charge(now, owner, u32::try_from(units).unwrap_or(u32::MAX));
+                    rates.charge(now, payer, u32::try_from(units).unwrap_or(u32::MAX));
                 }
             }
         }
+    }
+}
+
+/// Some requests have separate balances of the same size. Sending must not take away the means to block or ban someone, and
+/// others decide how much a user receives and archives.
+fn balance_of(op: &Op) -> u8 {
+    match op {
+        Op::SetListed(_) | Op::Moderate(Moderate { measure: Measure::Mute(_) | Measure::Ban(_), .. }) => 1,
+        Op::Archive(_) => 2,
+        _ => 0,
     }
 }
 
@@ -115,7 +133,7 @@ impl<S: StateRead> Router<S> {
         let changes = self.config.budgets.rates().into_iter().zip(budgets.rates());
         for (rates, (old, new)) in self.balances.rates.iter_mut().zip(changes) {
             if old != new {
-                *rates = new.map(|rate| Rates::new(self.balances.seed, rate));
+                *rates = new.map(|rate| Meter::new(self.balances.seed, rate));
             }
         }
         self.config.budgets = budgets;
@@ -125,14 +143,15 @@ impl<S: StateRead> Router<S> {
     /// Charges a request to the budgets of its user.
     ///
     /// # Errors
-    /// The time until the user may repeat it, milliseconds.
-    pub(super) fn charge(&mut self, request: &Request) -> Result<(), u32> {
+    /// RATE_LIMITED with the budget that is used up.
+    pub(super) fn charge(&mut self, request: &Request) -> Result<(), Refusal> {
         if self.config.budgets == Budgets::default() {
             return Ok(());
         }
         let cost = self.cost(request);
-        let owner = (request.tenant, request.user.budget_holder(), matches!(request.op, Op::SetListed(_)));
-        let Err((index, wait)) = self.balances.charge(self.now, owner, cost) else {
+        let payer =
+            Payer::new(request.tenant, request.user, request.grant).with_balance(balance_of(&request.op));
+        let Err((index, wait)) = self.balances.charge(self.now, payer, cost) else {
             self.share_charges();
             return Ok(());
         };
@@ -142,7 +161,7 @@ impl<S: StateRead> Router<S> {
             let Request { tenant, user, .. } = *request;
             self.output(Output::OverBudget { tenant, user, budget: Budgets::NAMES[index] });
         }
-        Err(u32::try_from(wait.as_millis() + 1).unwrap_or(u32::MAX))
+        Err(Refusal::over(Budgets::LIMITS[index], wait))
     }
 
     /// Tells the other loops about recent charges if that is due.
@@ -155,28 +174,21 @@ impl<S: StateRead> Router<S> {
 
     /// The cost depends only on what the sender already knows. Otherwise, a refusal would reveal who is a member.
     fn cost(&mut self, request: &Request) -> Cost {
+        let stored = match request.op.info().price.stored_bytes {
+            0 => 0,
+            overhead => overhead + request.op.size(),
+        };
         match &request.op {
             Op::Publish { kind: EventKind::DELETE, .. } => [0; 6],
-            Op::Publish { attributes, body, .. } => {
-                [attributes.as_ref().as_bytes().len() + body.len(), 0, 0, 0, 0, 0]
+            Op::Commit(commit) => [stored + 64 * commit.summary.added.len(), 0, 0, 0, 0, 0],
+            Op::Join(Join { user, .. }) if *user != request.user => [stored, 0, 1, 0, 0, 0],
+            Op::Create(Create { channel, .. }) if !self.is_new_to(request, channel) => [0; 6],
+            Op::Create(Create { members, .. }) => {
+                [stored + MEMBER_COST * members.len(), 1, members.len(), 0, 0, 0]
             }
-            Op::Commit(commit) => {
-                [PIECE_COST + commit.data.len() + 64 * commit.summary.added.len(), 0, 0, 0, 0, 0]
-            }
-            // The size of an archive is limited, and others decide how much a user receives.
-            Op::Archive(_) => [PIECE_COST, 0, 0, 0, 0, 0],
-            Op::Claim(_) => [CLAIM_COST, 0, 0, 0, 0, 0],
-            // A new device costs a commit in each encrypted channel of its user.
-            Op::Enroll(_) => [ENROLL_COST, 0, 0, 0, 0, 0],
-            Op::Configure(Configure { changes, .. }) => [changes.as_ref().as_bytes().len(), 0, 0, 0, 0, 0],
-            Op::Create(Create { channel, members, .. }) if self.is_new_to(request, channel) => {
-                [0, 1, members.len(), 0, 0, 0]
-            }
-            Op::Join(Join { user, .. }) if *user != request.user => [0, 0, 1, 0, 0, 0],
-            Op::Join(Join { channel, .. }) | Op::Redeem(Redeem { channel, .. })
-                if self.is_new_to(request, channel) =>
-            {
-                [0, 1, 0, 0, 0, 0]
+            // A LEAVE may be in flight, so even the JOIN of a member may store an event.
+            Op::Join(Join { channel, .. }) | Op::Redeem(Redeem { channel, .. }) => {
+                [stored, usize::from(self.is_new_to(request, channel)), 0, 0, 0, 0]
             }
             // A block reserves the direct channel, also with an id that belongs to no one.
             &Op::SetListed(SetListed { list: PeopleList::Blocked, user, is_listed: true }) => {
@@ -187,7 +199,7 @@ impl<S: StateRead> Router<S> {
             Op::Signal(signal) => [0, 0, 0, 0, 1 + signal.body.len() / 1_000, 0],
             Op::Call(Call { action: CallAction::Start | CallAction::Join, .. }) => [0, 0, 0, 0, 0, 1],
             Op::AddBlob(add) => [0, 0, 0, usize::try_from(add.blob.kilobytes()).unwrap_or(usize::MAX), 0, 0],
-            _ => [0; 6],
+            _ => [stored, 0, 0, 0, 0, 0],
         }
     }
 

@@ -59,11 +59,11 @@ impl<S: StateRead> Router<S> {
         let refusal = if !self.serves(shard) && !self.can_serve_locally(request) {
             unavailable(self.leaders.other(shard))
         } else if let Some(code) = self.fault(&request.op) {
-            Refusal { code, retry_after_ms: 0, leader: None }
+            Refusal::new(code, 0)
         } else if !self.is_full(shard) // clients repeat what is refused with BUSY, which must not use up their budgets
-            && let Err(retry_after_ms) = self.charge(request)
+            && let Err(refusal) = self.charge(request)
         {
-            Refusal { code: Code::RATE_LIMITED, retry_after_ms, leader: None }
+            refusal
         } else {
             return true;
         };

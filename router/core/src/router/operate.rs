@@ -125,5 +125,5 @@ impl<S: StateRead> Router<S> {
 }
 
 fn refusal(code: Code, retry_after_ms: u32) -> Refusal {
-    Refusal { code, retry_after_ms, leader: None }
+    Refusal::new(code, retry_after_ms)
 }

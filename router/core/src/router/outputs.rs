@@ -82,7 +82,7 @@ impl Outputs {
 
     /// Refuses a request.
     pub(super) fn refuse(&mut self, link: &Link, id: u64, code: Code, retry_after_ms: u32) {
-        self.reply(link, id, Err(Refusal { code, retry_after_ms, leader: None }));
+        self.reply(link, id, Err(Refusal::new(code, retry_after_ms)));
     }
 
     pub(super) fn send_to_all(&mut self, message: &ToGateway) {

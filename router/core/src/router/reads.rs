@@ -227,7 +227,7 @@ impl<S: StateRead> Router<S> {
         match self.machines.end_attempt(served)? {
             Ok(result) => {
                 self.pages.end(&result, since);
-                let refusal = |code| Refusal { code, retry_after_ms: 0, leader: None };
+                let refusal = |code| Refusal::new(code, 0);
                 self.outputs.reply(&link, request.id, result.map_err(refusal));
             }
             Err(misses) => self.load_for(reading, self.answering(shard), misses),

@@ -4,19 +4,20 @@ use core::time::Duration;
 
 use throng_base::Rate;
 use throng_router_core::{Budgets, Pressure};
-use throng_wire::frame::{ChannelClass, Create, Join, Leave};
-use throng_wire::ids::{ChannelId, ClientMsgId, Seq};
+use throng_wire::allowance::Limit;
+use throng_wire::frame::{ChannelClass, Create, Join, Leave, Measure, Moderate, Role};
+use throng_wire::ids::{ChannelId, ClientMsgId, Seq, ServerTs};
 use throng_wire::link::{Answer, Op, Refusal};
 use throng_wire::{Code, Content};
 
 use crate::harness::{channel, user};
 use crate::world::{World, all_open, publish, set_blocked};
 
-/// 100 bytes, 2 chats and 3 people. A byte returns after 100 ms.
+/// 20,000 bytes, 2 chats and 3 people. A byte returns after a millisecond.
 fn world() -> World {
     World::with_config(1, 4, |config| {
         let hourly = |burst| Some(Rate { every: Duration::from_secs(3_600), burst });
-        let stored_bytes = Some(Rate { every: Duration::from_millis(100), burst: 100 });
+        let stored_bytes = Some(Rate { every: Duration::from_millis(1), burst: 20_000 });
         config.budgets =
             Budgets { stored_bytes, new_chats: hourly(2), added_people: hourly(3), ..Budgets::default() };
     })
@@ -36,11 +37,11 @@ fn stored_bytes_are_counted_across_channels_and_return_with_time() {
     world.pass_ms(5_000); // a new cluster accepts deletions once its nodes have registered
     world.group(channel(1), &[1, 2]);
     world.group(channel(2), &[1]);
-    let long = "x".repeat(60);
+    let long = "x".repeat(15_000);
     assert_eq!(world.publish(channel(1), user(1), 1, &long), Ok(3));
     assert_eq!(world.publish(channel(2), user(1), 1, &long), Ok(2), "the last one may overdraw");
     let refusal = world.call(user(1), publish(channel(1), 2, "x")).expect_err("used up");
-    assert_eq!(refusal.code, Code::RATE_LIMITED);
+    assert_eq!((refusal.code, refusal.limit), (Code::RATE_LIMITED, Some(Limit::StoredBytes)));
     assert_eq!(world.publish(channel(1), user(2), 1, &long), Ok(4), "each user has a budget");
     assert_eq!(world.node(1).router.stats().budget_refusals, [1, 0, 0, 0, 0, 0]);
 
@@ -58,7 +59,7 @@ fn stored_bytes_are_counted_across_channels_and_return_with_time() {
 fn sends_that_a_full_disk_refuses_cost_nothing() {
     let mut world = world();
     world.group(channel(1), &[1]);
-    let send = || publish(channel(1), 1, &"x".repeat(200));
+    let send = || publish(channel(1), 1, &"x".repeat(20_000));
     world.node(1).router.handle_pressure(Pressure::Disk, true);
     assert_eq!([(); 2].map(|()| code(world.call(user(1), send()))), [Some(Code::BUSY); 2]);
     world.node(1).router.handle_pressure(Pressure::Disk, false);
@@ -99,4 +100,23 @@ fn added_people_count_and_a_refused_request_takes_from_no_budget() {
         Some(Code::RATE_LIMITED)
     );
     assert_eq!(code(world.call(user(1), create(channel(2), ChannelClass::Group, &[]))), None);
+}
+
+#[test]
+fn bots_share_the_budget_of_their_owner_who_keeps_a_reserve_and_can_always_ban() {
+    let mut world = world();
+    world.group(channel(1), &[1, 2]);
+    let bots = [1, 2].map(|number| user(1).bot([number; 3]));
+    for bot in bots {
+        assert_eq!(code(world.call(user(1), Join { channel: channel(1), user: bot }.into())), None);
+    }
+    let long = "x".repeat(30_000);
+    let is_sent = [(bots[0], 1), (bots[1], 1), (user(1), 1), (user(1), 2)]
+        .map(|(from, id)| world.publish(channel(1), from, id, &long).is_ok());
+    assert_eq!(is_sent, [true, false, true, false]);
+
+    let mut moderate =
+        |measure| code(world.call(user(1), Moderate { channel: channel(1), user: user(2), measure }.into()));
+    assert_eq!(moderate(Measure::Role(Role::Admin)), Some(Code::RATE_LIMITED));
+    assert_eq!(moderate(Measure::Ban(ServerTs::MAX)), None);
 }

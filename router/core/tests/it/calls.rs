@@ -328,7 +328,7 @@ fn floods_of_calls_and_rings_are_refused_and_messages_go_on() {
     let mut scene = Scene::direct(World::with_config(1, 4, |config| {
         let rate = |burst| Some(Rate { every: Duration::from_secs(60), burst });
         config.budgets.new_calls = rate(2);
-        config.budgets.signals = rate(16);
+        config.budgets.signals = rate(10);
     }));
     let first = scene.start(10);
     scene.call(10, Leave, first).expect("that is free");

@@ -17,7 +17,7 @@ use crate::harness::{channel, user};
 use crate::world::*;
 
 fn refused(code: Code) -> Result<Answer, Refusal> {
-    Err(Refusal { code, retry_after_ms: 0, leader: None })
+    Err(Refusal::new(code, 0))
 }
 
 fn seqs(answer: &Answer) -> (u64, Vec<u64>) {
@@ -503,7 +503,8 @@ fn a_follower_names_the_leader_of_the_shard() {
     world.pass_ms(200);
     let follower = (1..=3).find(|id| *id != leader).expect("three nodes");
     let id = world.ask(follower, user(1), publish(channel(1), 1, "x"));
-    let refusal = Refusal { code: Code::UNAVAILABLE, retry_after_ms: 0, leader: Some(NodeId(leader)) };
+    let refusal =
+        Refusal { code: Code::UNAVAILABLE, retry_after_ms: 0, leader: Some(NodeId(leader)), limit: None };
     world.run();
     assert_eq!(world.reply(follower, id), Some(Err(refusal)));
     let told = world.node(follower).heard.iter().rev().find_map(|(_, message)| match message {

@@ -81,8 +81,15 @@ fn a_send_that_is_deferred_to_its_round_reports_the_whole_wait() {
     let tenant = world.tenant;
     let device = world.device;
     let op = publish(channel(1), 2, "deferred");
-    let send =
-        ToRouter::Request(Request { id: 900, tenant, user: user(1), device, needs_consent: false, op });
+    let send = ToRouter::Request(Request {
+        id: 900,
+        tenant,
+        user: user(1),
+        device,
+        needs_consent: false,
+        grant: None,
+        op,
+    });
     world.node(1).router.handle_deferred(now, Duration::from_millis(3), GATEWAY, send);
     world.ask(1, user(2), publish(channel(1), 2, "just in time"));
     world.run();

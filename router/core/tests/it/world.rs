@@ -394,6 +394,7 @@ impl World {
             user,
             device: self.device,
             needs_consent: self.needs_consent,
+            grant: None,
             op,
         };
         self.node(node).router.handle_gateway(now, GATEWAY, ToRouter::Request(request));

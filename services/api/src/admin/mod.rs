@@ -3,6 +3,7 @@
 //!
 //! Nothing here reads a chat. A report has copies of the messages that the reporter has chosen.
 
+mod grants;
 mod invitations;
 pub(crate) mod operator;
 mod people;
@@ -44,6 +45,7 @@ pub(crate) fn routes() -> OpenApiRouter<Arc<App>> {
         .routes(routes!(reports::reported_files))
         .routes(routes!(reports::close_report))
         .routes(routes!(retention::list_rules, retention::set_rule))
+        .routes(routes!(grants::list_grants, grants::set_grant))
         .routes(routes!(server::set_sign_up))
         .routes(routes!(server::show_storage))
         .routes(routes!(server::read_log))

@@ -155,7 +155,7 @@ async fn copy(
 ) -> Result<Vec<ReportedMessage>, Problem> {
     let unknown = || Problem::new(Code::NOT_FOUND, "You cannot read such a message of this person.");
     let hide = |problem: Problem| if problem.is(Code::NOT_FOUND) { unknown() } else { problem };
-    caller.charge(numbers.len() as u32)?;
+    caller.charge(numbers.len());
     let mut messages = Vec::new();
     for &seq in numbers {
         let page = caller

@@ -27,8 +27,8 @@ impl Attempts {
     pub(crate) fn new(clock: Clock, rates: &RateLimits) -> io::Result<Self> {
         Ok(Self {
             clock,
-            by_address: Limiter::new(clock, rates.attempts_per_address)?,
-            sign_ups_by_site: Limiter::new(clock, rates.sign_ups_per_site)?,
+            by_address: Limiter::new(clock, rates.attempts_per_address, "attempts from this address")?,
+            sign_ups_by_site: Limiter::new(clock, rates.sign_ups_per_site, "new accounts from this network")?,
             guesses: Mutex::new(Guesses::new(u64::from_be_bytes(random()?), rates.guesses)),
         })
     }
@@ -80,7 +80,9 @@ impl App {
         });
         let count = |outcome| self.counters.count_login(outcome, client, account.as_deref());
         let guess = self.attempts.guesses().begin(self.attempts.clock.now(), client, target);
-        let guess = guess.map_err(Problem::too_often).inspect_err(|_| count(Outcome::Throttled))?;
+        let guess = guess
+            .map_err(|wait| Problem::too_often("wrong passwords", wait))
+            .inspect_err(|_| count(Outcome::Throttled))?;
         let matches = self.passwords.matches(client, password, hash).await;
         if !matches!(matches, Ok(false)) {
             self.attempts.guesses().refund(guess);

@@ -6,6 +6,7 @@ use std::time::Duration;
 use axum::extract::FromRequestParts;
 use axum::http::request::Parts;
 use throng_api_core::Bearer;
+use throng_wire::allowance::reads;
 use throng_wire::frame::{Ask, Expected, Fetch, Freshness, Inbox, Page, ResetChannel, Synced};
 use throng_wire::link::Refusal;
 use throng_wire::{ChannelId, Code, DeviceId, Seq, Tenant, UserId};
@@ -50,10 +51,7 @@ impl FromRequestParts<Arc<App>> for Unchecked {
 
     async fn from_request_parts(parts: &mut Parts, app: &Arc<App>) -> Result<Self, Problem> {
         let Verified(bearer) = Verified::from_request_parts(parts, app).await?;
-        // A device that was logged out must not use up the rate of its user.
-        if !bearer.is_service {
-            app.operations.take((bearer.tenant, bearer.user, bearer.device))?;
-        }
+        app.allowances.admit(bearer)?;
         Ok(Self(Caller { app: Arc::clone(app), bearer }))
     }
 }
@@ -65,7 +63,7 @@ impl Unchecked {
     /// Those of [`App::check_login`], and RATE_LIMITED.
     pub(crate) async fn check(self) -> Result<Caller, Problem> {
         self.0.app.check_login(self.0.bearer).await?;
-        self.0.charge(1)?;
+        self.0.app.allowances.pay(self.0.bearer)?;
         Ok(self.0)
     }
 
@@ -123,20 +121,9 @@ impl Caller {
         self.app.ask(Bearer { device, ..self.bearer }, request)
     }
 
-    /// Charges the user for a request that takes several operations.
-    ///
-    /// # Errors
-    /// RATE_LIMITED.
-    pub(crate) fn charge(&self, operations: u32) -> Result<(), Problem> {
-        let Bearer { tenant, user, device, is_service, .. } = self.bearer;
-        if is_service {
-            // The request itself was charged when its token was checked.
-            return (1..operations).try_for_each(|_| self.app.by_service.take((tenant, device)));
-        }
-        (0..operations).try_for_each(|_| {
-            self.app.device_operations.take((tenant, user, device))?;
-            self.app.operations.take((tenant, user))
-        })
+    /// Charges reads in addition to the price of the route.
+    pub(crate) fn charge(&self, units: usize) {
+        self.app.allowances.charge(self.bearer, reads(u32::try_from(units).unwrap_or(u32::MAX)));
     }
 
     pub(crate) async fn is_bot(&self) -> Result<bool, Problem> {
@@ -161,6 +148,9 @@ impl Caller {
 
 impl From<Refusal> for Problem {
     fn from(refusal: Refusal) -> Self {
+        if let Some(limit) = refusal.limit {
+            return Self::over(limit.name(), Duration::from_millis(refusal.retry_after_ms.into()));
+        }
         let sentence = refusal.code.info().map_or("The server refused the request.", |info| info.meaning);
         let problem = Self::new(refusal.code, sentence);
         match refusal.retry_after_ms {

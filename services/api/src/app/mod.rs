@@ -1,5 +1,6 @@
 //! The state that handlers share.
 
+pub(crate) mod allowances;
 mod attempts;
 pub(crate) mod caller;
 pub(crate) mod compression;
@@ -35,6 +36,7 @@ use throng_runtime::Clock;
 use throng_wire::{Code, Tenant, UserId, frame};
 use tokio::sync::Notify;
 
+use crate::app::allowances::Allowances;
 use crate::app::attempts::Attempts;
 use crate::app::counters::Counters;
 use crate::app::discovery::Discovery;
@@ -48,8 +50,7 @@ use crate::app::provider::Provider;
 use crate::app::sender_ids::SenderIds;
 use crate::host::Host;
 use crate::limits::{
-    DATABASE_LOG_EVERY, EXPORTS, NEW_BOTS, POLLING_DEVICES, PROVIDER_LOGIN_LIFE, SERVICE_REQUESTS,
-    STAFF_ACTIONS,
+    DATABASE_LOG_EVERY, EXPORTS, NEW_BOTS, POLLING_DEVICES, PROVIDER_LOGIN_LIFE, STAFF_ACTIONS,
 };
 use crate::problem::Problem;
 use crate::random::random;
@@ -64,14 +65,12 @@ pub(crate) struct App {
     pub(crate) feed: Option<FeedOptions>,
     pub(crate) discovery: Arc<Discovery>,
     pub(crate) attempts: Attempts,
-    pub(crate) by_user: Limiter,
-    /// Operations on channels, by user.
-    pub(crate) operations: Limiter,
-    /// The same by device. As for frames, it leaves a quarter to the user's other devices.
-    pub(crate) device_operations: Limiter,
-    /// Polls and calls of all devices of a user.
-    pub(crate) user_polls: Limiter,
-    pub(crate) by_service: Limiter,
+    pub(crate) allowances: Allowances,
+    /// Requests that cannot be charged to a person, by device or by address.
+    pub(crate) by_client: Limiter,
+    /// Polls and calls of one device, and of all devices of a person.
+    pub(crate) device_polls: Limiter,
+    pub(crate) person_polls: Limiter,
     /// Bots and incoming webhooks, by their creator.
     pub(crate) new_bots: Limiter,
     pub(crate) integrations: Integrations,
@@ -120,12 +119,14 @@ pub(crate) struct App {
 pub(crate) struct Limiter {
     clock: Clock,
     rates: Mutex<Rates>,
+    /// The name of the attempts in a refusal.
+    attempts: &'static str,
 }
 
 impl Limiter {
-    pub(crate) fn new(clock: Clock, rate: Rate) -> io::Result<Self> {
+    pub(crate) fn new(clock: Clock, rate: Rate, attempts: &'static str) -> io::Result<Self> {
         let seed = u64::from_be_bytes(random()?);
-        Ok(Self { clock, rates: Mutex::new(Rates::new(seed, rate)) })
+        Ok(Self { clock, rates: Mutex::new(Rates::new(seed, rate)), attempts })
     }
 
     /// Counts an attempt.
@@ -134,7 +135,7 @@ impl Limiter {
     /// RATE_LIMITED with the time to wait.
     pub(crate) fn take(&self, who: impl std::hash::Hash) -> Result<(), Problem> {
         let mut rates = self.rates.lock().unwrap_or_else(PoisonError::into_inner);
-        rates.take(self.clock.now(), who).map_err(Problem::too_often)
+        rates.take(self.clock.now(), who).map_err(|wait| Problem::too_often(self.attempts, wait))
     }
 }
 
@@ -144,7 +145,7 @@ impl App {
         let invitations = InvitationKey::new(&[&options.secret[..], &host.epoch().0.to_be_bytes()].concat());
         let clock = Clock::new();
         let rates = options.rates;
-        let Rate { every, burst } = rates.operations_per_user;
+        let Rate { every, burst } = rates.polls;
         Ok(Self {
             host,
             counters: Arc::default(),
@@ -156,15 +157,15 @@ impl App {
             discovery: options.discovery,
             calls: options.calls,
             attempts: Attempts::new(clock, &rates)?,
-            by_user: Limiter::new(clock, rates.requests_per_user)?,
-            operations: Limiter::new(clock, rates.operations_per_user)?,
-            device_operations: Limiter::new(clock, Rate { every: every * 4 / 3, burst: burst - burst / 4 })?,
-            user_polls: Limiter::new(
+            allowances: Allowances::new(clock, &rates)?,
+            by_client: Limiter::new(clock, rates.account, "requests for the limit allowances.account")?,
+            device_polls: Limiter::new(clock, rates.polls, "polls of this device (allowances.polls)")?,
+            person_polls: Limiter::new(
                 clock,
                 Rate { every: every / POLLING_DEVICES, burst: burst.saturating_mul(POLLING_DEVICES) },
+                "polls of this person (allowances.polls)",
             )?,
-            by_service: Limiter::new(clock, SERVICE_REQUESTS)?,
-            new_bots: Limiter::new(clock, NEW_BOTS)?,
+            new_bots: Limiter::new(clock, NEW_BOTS, "new bots and webhooks")?,
             integrations: Integrations::new(options.integrations, &options.secret),
             request_ids: RequestIds::new(&options.secret),
             senders: Mutex::default(),
@@ -181,8 +182,8 @@ impl App {
             url: options.url,
             admins_reset_passwords: options.admins_reset_passwords,
             provider: options.oidc.map(|oidc| Provider::new(oidc, &options.secret)),
-            exports: Limiter::new(clock, EXPORTS)?,
-            staff_actions: Limiter::new(clock, STAFF_ACTIONS)?,
+            exports: Limiter::new(clock, EXPORTS, "exports")?,
+            staff_actions: Limiter::new(clock, STAFF_ACTIONS, "administrative actions")?,
             new_job: Notify::new(),
             push: options.push,
             logins_per_account: options.logins_per_account,
@@ -249,21 +250,26 @@ impl App {
     /// # Errors
     /// TOKEN_INVALID if the login has ended, FORBIDDEN for a user without an account, and RATE_LIMITED.
     pub(crate) async fn person(&self, bearer: Bearer) -> Result<Person, Problem> {
-        let person = self.owner(bearer).await?;
-        self.by_user.take((bearer.tenant, bearer.user))?;
+        self.allowances.admit(bearer)?;
+        let person = self.account_of(bearer).await?;
+        self.allowances.pay(bearer)?;
         Ok(person)
     }
 
     /// Charges a device at the client's site. A thief has the same device id as its owner, and must not use up the
     /// requests with which the owner ends the login.
     pub(crate) fn admit_device(&self, device: impl std::hash::Hash) -> Result<(), Problem> {
-        self.by_user.take((device, current_client().map(site_of)))
+        self.by_client.take((device, current_client().map(site_of)))
     }
 
     /// Does the same as [`App::person`], but charges only the device. It is for the requests with which people take back their accounts:
     /// no other device, logged in or not, can use up the rate that they need.
     pub(crate) async fn owner(&self, bearer: Bearer) -> Result<Person, Problem> {
         self.admit_device((bearer.tenant, bearer.user, bearer.device))?;
+        self.account_of(bearer).await
+    }
+
+    async fn account_of(&self, bearer: Bearer) -> Result<Person, Problem> {
         let person = self.store().await?.person_on(bearer.user, bearer.device).await?;
         if let Some(person) = person.filter(|_| bearer.tenant == ACCOUNTS_TENANT) {
             return Ok(person);

@@ -5,6 +5,7 @@ use std::time::Duration;
 
 use throng_api_core::{GuessLimits, Rate};
 use throng_database::{Claim, Database};
+use throng_wire::allowance::Allowances;
 
 use crate::app::discovery::Discovery;
 
@@ -166,24 +167,18 @@ pub struct RateLimits {
     pub sign_ups_per_site: Rate,
     /// Wrong passwords.
     pub guesses: GuessLimits,
-    /// Requests of one user with an access token, and refreshes of one device.
-    pub requests_per_user: Rate,
-    /// Operations of one user on channels.
-    pub operations_per_user: Rate,
-}
-
-impl Default for RateLimits {
-    /// Rates for a port on a public network.
-    fn default() -> Self {
-        Self {
-            attempts_per_address: Rate { every: Duration::from_secs(2), burst: 30 },
-            sign_ups_per_site: Rate { every: Duration::from_secs(1), burst: 300 },
-            guesses: GuessLimits::default(),
-            requests_per_user: Rate { every: Duration::from_millis(100), burst: 100 },
-            // The same as for the frames of a user.
-            operations_per_user: Rate { every: Duration::from_millis(100), burst: 300 },
-        }
-    }
+    /// The reads, writes and signals of one person.
+    pub allowances: Allowances,
+    /// Requests of one device, whatever their price.
+    pub requests_per_device: Option<Rate>,
+    /// Refreshes, logouts, changes of the password and administration by one device.
+    pub account: Rate,
+    /// Polls of one device, and separately its calls.
+    pub polls: Rate,
+    /// The prices of all requests of one backend.
+    pub backends: Rate,
+    /// Kilobytes that the outgoing webhooks of one person send.
+    pub webhook_kb: Option<Rate>,
 }
 
 /// Options of the service.

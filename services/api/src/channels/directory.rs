@@ -67,7 +67,6 @@ pub(crate) async fn find(caller: Caller, Query(wanted): Query<Wanted>) -> Result
     let app = &caller.app;
     let tenant = caller.bearer.tenant;
     let query = finding::Query::new(&wanted.q);
-    app.by_user.take((tenant, caller.bearer.user))?;
     if query.is_none() && !wanted.q.trim().is_empty() {
         return Ok(Json(Groups { groups: Vec::new() }));
     }

@@ -112,7 +112,7 @@ pub(crate) async fn show(
 ) -> Result<Json<Invitation>, Problem> {
     let link @ InvitationLink { tenant, channel, invitation, expires_ms, .. } =
         app.invitations.read(&code, unix_millis()).ok_or_else(ended)?;
-    app.by_user.take((channel, network_of(client)))?;
+    app.by_client.take((channel, network_of(client)))?;
     app.check_stamp(link).await?;
     let summary = app.ask(Bearer::service(tenant), Summarize { channel, invitation: Some(invitation) }).await;
     let summary = summary.map_err(|problem| if problem.is_final() { ended() } else { problem })?;

@@ -6,7 +6,7 @@ use utoipa::ToSchema;
 
 use crate::app::caller::Caller;
 use crate::app::extract::{Json, Path, id};
-use crate::limits::{INBOX_CHARGE, READERS_IN_FLIGHT};
+use crate::limits::READERS_IN_FLIGHT;
 use crate::problem::Problem;
 
 /// A member who has received something.
@@ -44,7 +44,6 @@ pub(crate) struct Readers {
 ), security(("access_token" = [])))]
 pub(crate) async fn list(caller: Caller, Path(channel): Path<String>) -> Result<Json<Readers>, Problem> {
     let channel = id(&channel)?;
-    caller.charge(INBOX_CHARGE)?;
     let frame::MembersPage { members, .. } = caller.ask(frame::Readers { channel }).await?;
     let mut readers: Vec<Reader> = Vec::new();
     for some in members.chunks(READERS_IN_FLIGHT) {

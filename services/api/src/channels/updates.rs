@@ -1,22 +1,26 @@
 //! Waiting for changes in all chats of a user, as a long poll or as server-sent events.
 
 use std::convert::Infallible;
+use std::sync::Arc;
 use std::time::Duration;
 
 use axum::body::Body;
 use axum::extract::FromRequestParts;
+use axum::extract::State;
 use axum::http::request::Parts;
 use axum::http::{HeaderName, header};
 use axum::response::{IntoResponse, Response};
 use futures_util::{StreamExt, stream};
 use serde::{Deserialize, Serialize};
 use throng_api_core::polls::{BadCursor, InboxCursor, InboxWatch};
+use throng_wire::allowance::of_answer;
 use throng_wire::frame::{PresenceStatus, SyncEntry};
 use throng_wire::limits::WATCHED_USERS_MAX;
 use throng_wire::{Code, ServerTs, UserId};
 use utoipa::ToSchema;
 
 use super::list::Row;
+use crate::app::App;
 use crate::app::extract::{Json, Query, Verified, id};
 use crate::app::poll_counters::Kind;
 use crate::limits::{POLL_RIGHTS_TIME_MAX, STREAM_SILENCE_MAX};
@@ -86,6 +90,7 @@ impl<S: Send + Sync> FromRequestParts<S> for Streaming {
      description = "Makes you appear online. The answer has the presence of these users: up to 200 ids, with commas."),
 ), security(("access_token" = [])))]
 pub(crate) async fn updates(
+    State(app): State<Arc<App>>,
     Verified(bearer): Verified,
     visitor: Visitor,
     streaming: Streaming,
@@ -96,6 +101,7 @@ pub(crate) async fn updates(
     let visit = Box::pin(visitor.join(bearer, false)).await?;
     visit.begin_wait();
     visit.check_login().await?;
+    app.allowances.pay(bearer)?;
     let cursor = match streaming.last_event_id.or(range.cursor).filter(|text| !text.is_empty()) {
         Some(text) => InboxCursor::parse(visit.owner(), &text).map_err(refuse)?,
         None => InboxCursor::default(),
@@ -121,7 +127,8 @@ pub(crate) async fn updates(
         (header::CACHE_CONTROL, "no-store, no-transform"),
         (HeaderName::from_static("x-accel-buffering"), "no"),
     ];
-    let events = stream::iter([first]).chain(rest).map(Ok::<_, Infallible>);
+    let charge = move |event: &String| app.allowances.charge(bearer, of_answer(event.len()));
+    let events = stream::iter([first]).chain(rest).inspect(charge).map(Ok::<_, Infallible>);
     Ok((headers, Body::from_stream(events)).into_response())
 }
 

@@ -100,7 +100,7 @@ async fn run_for_service(
         app.host.verify_service(token).map_err(|(code, sentence)| Problem::new(code, sentence))?;
     let (mut parts, body) = buffered(request).await?.into_parts();
     app.check_service(service).await?;
-    app.by_service.take((service.tenant, service.device))?;
+    app.allowances.pay(service)?;
     let action = format!("{} {}", parts.method, parts.uri.path());
     let acting = acting_as(&app, service, &parts);
     let user = acting.as_ref().ok().map(|it| it.user).filter(|user| *user != UserId::SERVICE);

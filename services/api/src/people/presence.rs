@@ -7,7 +7,6 @@ use utoipa::ToSchema;
 
 use crate::app::caller::Caller;
 use crate::app::extract::{Json, Path, id};
-use crate::limits::PRESENCE_CHARGE;
 use crate::problem::Problem;
 
 /// Whether a user is online.
@@ -98,7 +97,6 @@ pub(crate) async fn of_members(
     Path(channel): Path<String>,
     Json(asked): Json<PresenceQuery>,
 ) -> Result<Json<Presences>, Problem> {
-    caller.charge(PRESENCE_CHARGE)?;
     let channel = id(&channel)?;
     let users = asked.users.iter().map(|user| id(user)).collect::<Result<Vec<UserId>, Problem>>()?;
     let states = caller.ask(frame::Online { channel, users: users.clone() }).await?.states;

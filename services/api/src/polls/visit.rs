@@ -68,7 +68,7 @@ impl Visitor {
         let Bearer { tenant, user, device, issued_s, .. } = bearer;
         let key =
             TokenKey { user: (tenant, user), device, issued_s, expires_s: expiry_of(&token).unwrap_or(0) };
-        pace(&app.operations, (key, is_call)).await?;
+        pace(&app.device_polls, (key, is_call)).await?;
         let session = Sessions::enter(&app, key, &token, client)?;
         let changed = session.changed.subscribe();
         let ticket = session.with(Mirror::enter);
@@ -78,8 +78,8 @@ impl Visitor {
         }
         visit.app.polls.prove(key);
         // A device can get a new token every second. A revoked one does not get here, so it cannot use up this rate.
-        pace(&visit.app.operations, (tenant, user, device, is_call)).await?;
-        pace(&visit.app.user_polls, (tenant, user.person(), user.is_program(), is_call)).await?;
+        pace(&visit.app.device_polls, (tenant, user, device, is_call)).await?;
+        pace(&visit.app.person_polls, (tenant, user.person(), user.is_program(), is_call)).await?;
         Ok(visit)
     }
 }

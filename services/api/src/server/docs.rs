@@ -11,6 +11,7 @@ use utoipa::openapi::security::{HttpAuthScheme, HttpBuilder, SecurityScheme};
 use utoipa::openapi::{Content, Ref, ResponseBuilder};
 use utoipa::{Modify, OpenApi};
 
+use super::prices::price_of;
 use super::routes::documented;
 
 #[derive(OpenApi)]
@@ -56,6 +57,7 @@ pub(crate) async fn document() -> impl IntoResponse {
 fn to_json(mut document: utoipa::openapi::OpenApi) -> String {
     AccessTokens.modify(&mut document); // `modifiers` would run before the routes are added
     let mut json = serde_json::to_value(document).expect("plain fields always serialize");
+    add_prices(&mut json);
     let paths = json["paths"].as_object_mut().into_iter().flat_map(|paths| paths.values_mut());
     let operations = paths.filter_map(Value::as_object_mut).flat_map(|methods| methods.values_mut());
     for operation in operations {
@@ -68,6 +70,18 @@ fn to_json(mut document: utoipa::openapi::OpenApi) -> String {
         }
     }
     format!("{json:#}\n")
+}
+
+/// States the price of each operation that is charged to a person.
+fn add_prices(document: &mut Value) {
+    for (route, methods) in document["paths"].as_object_mut().into_iter().flatten() {
+        for (method, operation) in methods.as_object_mut().into_iter().flatten() {
+            let price = price_of(&method.to_uppercase(), route).expect("every route has a row in prices.rs");
+            if price.units > 0 {
+                operation["x-price"] = json!({ price.allowance().name(): price.units });
+            }
+        }
+    }
 }
 
 /// Adds the form of ids to parameters for channels and users.

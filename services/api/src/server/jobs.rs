@@ -38,6 +38,9 @@ impl Jobs {
             jobs.spawn("erasures", async |app| repeat(&app, || erase(&app)).await);
             jobs.spawn("retention", async |app| repeat(&app, || retention::take_turn(&app)).await);
             jobs.spawn("sign-up setting", async |app| repeat(&app, || read_sign_up(&app)).await);
+            jobs.spawn("grants", async |app| {
+                repeat(&app, async || app.load_grants().await.map(|()| false)).await
+            });
             jobs.spawn("deletion of old records", delete_old_records);
             jobs.spawn("rewinding of jobs", rewind);
         }

@@ -5,6 +5,7 @@ mod cors;
 mod docs;
 mod exchange;
 mod jobs;
+mod prices;
 mod routes;
 
 use std::io;

@@ -18,12 +18,14 @@ use throng_base::network_of;
 use throng_database::fair_semaphore::for_client;
 use throng_runtime::latency::{Stage, services};
 use throng_wire::Code;
+use throng_wire::allowance::reads;
 use tokio::time::{sleep, timeout};
 use utoipa::OpenApi;
 use utoipa_axum::router::{OpenApiRouter, UtoipaMethodRouterExt};
 use utoipa_axum::routes;
 
 use crate::accounts::{devices, links, oidc, token_keys};
+use crate::app::allowances::with_price;
 use crate::app::extract::{Client, Peer, Verified, read_body};
 use crate::app::options::StaticFiles;
 use crate::app::{App, discovery};
@@ -42,6 +44,7 @@ use crate::personal::{erasure, export};
 use crate::polls::transport::{self, CALL_PATH, POLL_PATH};
 use crate::problem::{Problem, TurnedOff};
 use crate::server::chat_app::ChatApp;
+use crate::server::prices::price_of;
 use crate::server::{chat_app, cors, docs};
 use crate::{accounts, admin, channels, people};
 
@@ -194,7 +197,15 @@ async fn guard(
     let needs_hsts = peer.has_tls && !is_for_localhost(&request);
     let mut response = match peer.slot.begin_request(client) {
         Some(_in_progress) => {
-            let mut running = pin!(for_client(Some(client), run(&app, client, request, next)));
+            // Only pages and refused methods have no row.
+            let price = route
+                .as_ref()
+                .and_then(|route| price_of(method.as_str(), route.as_str()))
+                .unwrap_or(reads(1));
+            let running = run(&app, client, request, next).inspect(|response| {
+                app.allowances.charge_response(response.body().size_hint().lower() as usize)
+            });
+            let mut running = pin!(for_client(Some(client), with_price(price, running)));
             let time_max = if is_upload(&method, uri.path()) { UPLOAD_TIME_MAX } else { REQUEST_TIME_MAX };
             let mut response = timeout(time_max, &mut running).await;
             if response.is_err() && peer.slot.is_waiting() {
@@ -207,7 +218,7 @@ async fn guard(
                 StatusCode::UNAUTHORIZED => has_token,
                 status => status == StatusCode::NOT_FOUND && uri.path().starts_with("/hooks/"),
             };
-            if is_wrong && app.by_user.take(network_of(client)).is_err() {
+            if is_wrong && app.by_client.take(network_of(client)).is_err() {
                 sleep(REFUSED_TOKEN_DELAY).await;
             }
             response

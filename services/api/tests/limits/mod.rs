@@ -58,7 +58,11 @@ fn strangers_keep_the_owner_neither_from_logging_in_nor_from_changing_the_passwo
 
 #[test]
 fn other_devices_do_not_use_up_the_requests_that_the_owner_needs() {
-    let rig = Rig::start_with(|options| options.rates.requests_per_user.burst = 5);
+    let rig = Rig::start_with(|options| {
+        options.rates.account.burst = 5;
+        options.rates.requests_per_device = Some(options.rates.account);
+        options.rates.allowances.reads = Some(options.rates.account);
+    });
     let own = text(&bob(&rig), "access_token");
     let [ended, stolen] =
         [(); 2].map(|()| text(&log_in(&rig, "192.0.2.1", "bob", PASSWORD).json(), "access_token"));
@@ -74,7 +78,7 @@ fn other_devices_do_not_use_up_the_requests_that_the_owner_needs() {
 #[test]
 fn a_thief_with_the_same_tokens_does_not_keep_the_owner_from_ending_the_login() {
     let rig = Rig::start_with(|options| {
-        options.rates.requests_per_user = Rate { every: Duration::from_secs(3_600), burst: 20 };
+        options.rates.account = Rate { every: Duration::from_secs(3_600), burst: 20 };
     });
     let token = text(&bob(&rig), "access_token");
     let stolen = format!("X-Forwarded-For: 192.0.2.1\r\nAuthorization: Bearer {token}\r\n");
@@ -87,7 +91,7 @@ fn a_thief_with_the_same_tokens_does_not_keep_the_owner_from_ending_the_login() 
 #[test]
 fn one_device_leaves_a_quarter_of_the_operations_to_the_others() {
     let rig = Rig::start_with(|options| {
-        options.rates.operations_per_user = Rate { every: Duration::from_secs(3_600), burst: 8 };
+        options.rates.allowances.reads = Some(Rate { every: Duration::from_secs(3_600), burst: 80 });
     });
     let own = text(&bob(&rig), "access_token");
     let stolen = text(&log_in(&rig, "192.0.2.1", "bob", PASSWORD).json(), "access_token");
@@ -96,9 +100,22 @@ fn one_device_leaves_a_quarter_of_the_operations_to_the_others() {
 }
 
 #[test]
+fn a_backend_has_one_allowance_which_the_operator_can_multiply() {
+    for (factor, expected) in [(1, 4), (3, 12)] {
+        let rig = Rig::start_with(|options| {
+            options.rates.backends = Rate { every: Duration::from_secs(3_600), burst: 40 }
+        });
+        rig.administer("PUT", "grants", &json!({"to": "service:backend", "factor": factor})).expect("stored");
+        let token = rig.backend_with(&json!({}));
+        assert_eq!((0..20).filter(|_| rig.get("/v1/webhooks", &token).status == 200).count(), expected);
+        assert_eq!(rig.get("/v1/webhooks", &token).json()["limit"], "allowances.backends");
+    }
+}
+
+#[test]
 fn an_address_that_sends_many_forged_tokens_is_slowed_down_but_not_locked_out() {
     let rig = Rig::start_with(|options| {
-        options.rates.requests_per_user = Rate { every: Duration::from_secs(3_600), burst: 2 };
+        options.rates.account = Rate { every: Duration::from_secs(3_600), burst: 2 };
     });
     let token = text(&bob(&rig), "access_token");
     let start = Instant::now();

@@ -33,7 +33,7 @@ fn no_request_begins_after_a_logout_that_its_session_has_missed() {
 
 #[test]
 fn a_new_token_gives_its_device_no_new_rate() {
-    let rig = Rig::start_with(|options| options.rates.operations_per_user.burst = 3);
+    let rig = Rig::start_with(|options| options.rates.polls.burst = 3);
     let call = |issued_s| rig.send("POST", "/v1/call", &rig.guest("guest", issued_s), None).status;
     assert_eq!([1, 2, 3, 4].map(call), [200, 200, 200, 429]);
 }
@@ -41,7 +41,7 @@ fn a_new_token_gives_its_device_no_new_rate() {
 #[test]
 fn all_devices_of_a_user_share_a_rate() {
     let rig = Rig::start_with(|options| {
-        options.rates.operations_per_user = Rate { every: Duration::from_secs(3_600), burst: 1 };
+        options.rates.polls = Rate { every: Duration::from_secs(3_600), burst: 1 };
     });
     let call = |device| rig.send("POST", "/v1/call", &rig.guest_on("guest", device, 1), None).status;
     assert_eq!([1, 2, 3, 4, 5].map(call), [200, 200, 200, 200, 429]);

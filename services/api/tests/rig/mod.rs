@@ -31,7 +31,7 @@ pub(crate) const HISTORY: History = History { cluster: ClusterId([1; 16]), epoch
 /// The `kid` of the only key that the process publishes.
 const KEY_ID: &str = "test";
 
-const NO_LEADER: Refusal = Refusal { code: Code::UNAVAILABLE, retry_after_ms: 200, leader: None };
+const NO_LEADER: Refusal = Refusal::new(Code::UNAVAILABLE, 200);
 
 type Shards = Box<dyn Fn(Op) -> Answered + Send + Sync>;
 
@@ -89,6 +89,10 @@ impl Host for Process {
         self.verify(token).map(|bearer| ("backend".to_owned(), bearer))
     }
 
+    fn service_of(&self, name: &str) -> UserId {
+        self.user_of(name).backend()
+    }
+
     fn ticket(&self, token: &str) -> Vec<u8> {
         token.bytes().rev().collect()
     }
@@ -141,9 +145,7 @@ impl Host for Process {
                 revoked.push((from.user, log_out.revocation.clone()));
                 Ok(Answer::Done(Done))
             }
-            Op::CheckToken(_) if revoked.iter().any(covers) => {
-                Err(Refusal { code: Code::TOKEN_INVALID, retry_after_ms: 0, leader: None })
-            }
+            Op::CheckToken(_) if revoked.iter().any(covers) => Err(Refusal::new(Code::TOKEN_INVALID, 0)),
             Op::CheckToken(_) => Ok(Answer::Done(Done)),
             Op::HideReads(_) | Op::Quiet(_) => Ok(Answer::Done(Done)),
             _ => Err(NO_LEADER),
@@ -219,8 +221,12 @@ impl Rig {
             attempts_per_address: rate,
             sign_ups_per_site: rate,
             guesses: GuessLimits { per_client: rate, per_name: rate, reserve_per_site: rate },
-            requests_per_user: rate,
-            operations_per_user: rate,
+            allowances: throng_wire::allowance::Allowances::default(),
+            requests_per_device: None,
+            account: rate,
+            polls: rate,
+            backends: Rate::per_second(10_000, 20_000),
+            webhook_kb: None,
         };
         let mut options = Options {
             database: Database::File(dir.path().join("accounts #1.sqlite")),

@@ -52,7 +52,6 @@ impl Scene {
     fn new() -> Self {
         let rig = Rig::start_with(|options| {
             options.feed = Some(FeedOptions { read_every: Duration::from_secs(3_600), shards: SHARDS });
-            options.rates.operations_per_user.burst = 100_000;
         });
         let chats = Arc::new(Mutex::new(Chats::default()));
         let shared = Arc::clone(&chats);

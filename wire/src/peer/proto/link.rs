@@ -19,6 +19,8 @@ pub(crate) struct ToRouter {
     pub(crate) tenant: u32,
     #[prost(bool, tag = "5")]
     pub(crate) needs_consent: bool,
+    #[prost(uint32, tag = "6")]
+    pub(crate) grant: u32,
     #[prost(oneof = "RouterOp", tags = "10, 11, 12")]
     pub(crate) op: Option<RouterOp>,
 }
@@ -108,6 +110,8 @@ pub(crate) struct Refusal {
     pub(crate) retry_after_ms: u32,
     #[prost(uint64, optional, tag = "3")]
     pub(crate) leader: Option<u64>,
+    #[prost(uint32, optional, tag = "4")]
+    pub(crate) limit: Option<u32>,
 }
 
 #[derive(Clone, Copy, PartialEq, prost::Message)]

@@ -11,8 +11,8 @@ use super::{newest, recent};
 use crate::app::caller::{Caller, Unchecked};
 use crate::app::compression::{Packer, respond};
 use crate::limits::{
-    INBOX_CHANNELS_MAX, INBOX_CHARGE, INBOX_FRAME_EVENTS, INBOX_PACKED_MAX, INBOX_PAGE_BYTES_MAX,
-    INBOX_RECENT, INBOX_SENDERS_AROUND,
+    INBOX_CHANNELS_MAX, INBOX_FRAME_EVENTS, INBOX_PACKED_MAX, INBOX_PAGE_BYTES_MAX, INBOX_RECENT,
+    INBOX_SENDERS_AROUND,
 };
 use crate::problem::Problem;
 
@@ -30,7 +30,6 @@ use crate::problem::Problem;
 pub(crate) async fn first_frames(caller: Unchecked, request: HeaderMap) -> Result<Response, Problem> {
     let list = frame::Inbox { before: UserSeq(varint::MAX), limit: INBOX_CHANNELS_MAX as u16 };
     let (caller, [list]) = caller.check_and_read([list]).await?;
-    caller.charge(INBOX_CHARGE)?;
     let list = frame::Synced { cursor: UserSeq(0), ..list.await? }; // SPEC W-SYNC-4
     let chats =
         join_all(list.entries.iter().enumerate().map(|(place, entry)| load(&caller, place, entry))).await;

@@ -22,7 +22,7 @@ use crate::channels::events::Event;
 use crate::channels::limit;
 use crate::channels::list::{self, Row};
 use crate::limits::{
-    INBOX_BYTES_MAX, INBOX_CHANNELS_FIT, INBOX_CHANNELS_MAX, INBOX_CHARGE, INBOX_EVENTS, INBOX_EVENTS_MAX,
+    INBOX_BYTES_MAX, INBOX_CHANNELS_FIT, INBOX_CHANNELS_MAX, INBOX_EVENTS, INBOX_EVENTS_MAX,
     INBOX_PACKED_MAX, INBOX_RECENT, INBOX_RECENT_MAX,
 };
 use crate::people::Profile;
@@ -117,7 +117,7 @@ pub(crate) async fn first_screen(
     // Only the shard knows the cursor of a shorter page, and asking for it later would take another round trip.
     let lists = [limit, limit.min(INBOX_CHANNELS_FIT)].map(|limit| frame::Inbox { before, limit });
     let (caller, [list, short]) = caller.check_and_read(lists).await?;
-    caller.charge(INBOX_CHARGE + depth.channels.saturating_sub(INBOX_RECENT) as u32)?;
+    caller.charge(depth.channels.saturating_sub(INBOX_RECENT));
     let list = list.await?;
     let mut chats = load_all(&caller, &list, depth).await;
     let mut screen = Screen::new(&caller, &list, &chats).await;

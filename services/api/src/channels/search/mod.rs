@@ -21,9 +21,7 @@ use super::events::Event;
 use super::{limit, senders};
 use crate::app::caller::Caller;
 use crate::app::extract::{Json, Query, id};
-use crate::limits::{
-    SEARCH_LONG_HIT_BYTES, SEARCH_OPERATIONS, SEARCH_SAMPLE_FROM, SEARCH_SAMPLE_WAIT_MAX, SEARCH_TIME_MAX,
-};
+use crate::limits::{SEARCH_LONG_HIT_BYTES, SEARCH_SAMPLE_FROM, SEARCH_SAMPLE_WAIT_MAX, SEARCH_TIME_MAX};
 use crate::problem::Problem;
 
 /// What to search for.
@@ -90,7 +88,6 @@ pub(crate) async fn find(caller: Caller, Query(wanted): Query<Wanted>) -> Result
     let (since, end) = operators::times(&query, wanted.utc_offset)?;
     let end = MessageId { ts: end, seq: Seq(0), channel: ChannelId([0; 16]) };
     let before = wanted.cursor.as_deref().filter(|it| !it.is_empty()).map_or(Ok(end), id)?.min(end);
-    caller.charge(SEARCH_OPERATIONS)?;
     let channels = match &wanted.channel {
         Some(channel) => vec![id(channel)?],
         None => operators::channels(&caller, &query).await?,
@@ -108,7 +105,7 @@ pub(crate) async fn find(caller: Caller, Query(wanted): Query<Wanted>) -> Result
         let Ok(Ok(Some((event, texts)))) = fetched else { continue };
         // The thread also serves other users.
         if texts.iter().map(String::len).sum::<usize>() > SEARCH_LONG_HIT_BYTES {
-            caller.charge(1)?;
+            caller.charge(1);
             yield_now().await;
         }
         let Some(pieces) = query.snippet(&texts) else { continue }; // it was edited or deleted

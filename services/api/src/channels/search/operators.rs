@@ -8,7 +8,7 @@ use throng_wire::limits::SYNC_ENTRIES_MAX;
 use throng_wire::{ChannelId, Code, ServerTs, UserId, UserSeq};
 
 use crate::app::caller::Caller;
-use crate::limits::SEARCH_NAMES_PER_OPERATION;
+use crate::limits::SEARCH_NAMES_PER_READ;
 use crate::problem::Problem;
 
 /// The first time that `after:` allows, and the first that `before:` excludes. Neither includes the day that it names.
@@ -67,7 +67,7 @@ async fn groups(caller: &Caller, name: &str) -> Result<Vec<ChannelId>, Problem> 
     let mut recent =
         caller.ask(Inbox { before: UserSeq(u64::MAX), limit: SYNC_ENTRIES_MAX as u16 }).await?.entries;
     recent.retain(|entry| entry.class != ChannelClass::Direct);
-    caller.charge((recent.len() / SEARCH_NAMES_PER_OPERATION) as u32)?;
+    caller.charge(recent.len() / SEARCH_NAMES_PER_READ);
     let asked: Vec<_> = recent.iter().map(|entry| caller.ask(Describe { channel: entry.channel })).collect();
     let wanted = Words::of(name);
     let mut found = Vec::new();

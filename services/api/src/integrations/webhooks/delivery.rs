@@ -32,6 +32,9 @@ use crate::random::{random_hex, rng};
 const REVOKED: &str =
     "The key or token that has set this webhook has expired or is revoked. Set it again with a valid one.";
 
+const OVER_ALLOWANCE: &str =
+    "The webhooks of this person have reached the limit allowances.webhook_kb. Their events wait.";
+
 /// Starts a task for each webhook that is due, while its lane has room.
 pub(crate) async fn run(app: &Arc<App>) {
     let mut lanes = Lane::ALL.map(|_| JoinSet::new());
@@ -107,6 +110,12 @@ async fn take_turn(
 ) -> Turn {
     let began = Instant::now();
     let posts = batch.as_ref().is_some_and(|batch| !batch.events.is_empty());
+    let bytes = batch.iter().flat_map(|batch| &batch.events).map(String::len).sum();
+    if posts && let Err(wait) = app.allowances.take_delivery(hook.owner, bytes) {
+        app.counters.count_webhook(WebhookEvent::Refused, Some(hook.owner), OVER_ALLOWANCE);
+        let pause = wait.max(DELIVERY_TIME_MAX); // the events are read again, and then fill larger requests
+        return Turn { cursors: Vec::new(), error: Some(OVER_ALLOWANCE.to_owned()), pause, lane: None };
+    }
     let outcome = match batch {
         None => Err(REVOKED.to_owned()),
         Some(Batch { events, cursors }) if events.is_empty() => Ok(cursors),

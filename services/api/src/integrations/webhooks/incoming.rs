@@ -174,7 +174,7 @@ pub(crate) async fn post(
     let sent = async {
         let (bearer, channel) = sender.ok_or_else(unknown)?;
         let caller = Caller { app: Arc::clone(&app), bearer };
-        caller.charge(1)?;
+        app.allowances.pay(bearer)?;
         let body = text_of(&read_body(body).await?)?.into();
         store.incoming(&hash).await?.ok_or_else(unknown)?; // the body may have been held back
         let content = Content { kind: EventKind::MESSAGE, attributes: Attributes::default(), body };

@@ -1,0 +1,161 @@
+//! Charges requests to the allowances of their people (decision 0120).
+//!
+//! The route decides the price before the handler runs. The person pays once the handler has checked the login, so that a device
+//! that was logged out cannot use up anything.
+
+use std::cell::Cell;
+use std::io;
+use std::num::NonZeroU8;
+use std::sync::{Mutex, MutexGuard, PoisonError};
+use std::time::Duration;
+
+use throng_api_core::{Bearer, Rates};
+use throng_runtime::Clock;
+use throng_wire::allowance::{Balances, Grants, Limit, Meter, Payer, Price, of_answer};
+
+use crate::app::App;
+use crate::app::options::RateLimits;
+use crate::problem::Problem;
+use crate::random::random;
+
+tokio::task_local! {
+    static BILL: Cell<Bill>;
+}
+
+#[derive(Clone, Copy)]
+enum Bill {
+    Open(Price),
+    PaidBy(Bearer),
+}
+
+/// Runs a request that has this price.
+pub(crate) fn with_price<F: Future>(price: Price, request: F) -> impl Future<Output = F::Output> {
+    BILL.scope(Cell::new(Bill::Open(price)), request)
+}
+
+/// The remaining allowances in this process.
+pub(crate) struct Allowances {
+    clock: Clock,
+    state: Mutex<State>,
+}
+
+struct State {
+    grants: Grants,
+    people: Balances,
+    /// Requests of each device, before its login is checked.
+    devices: Option<Rates>,
+    backends: Rates,
+    webhook_kb: Option<Meter>,
+}
+
+impl State {
+    fn grant(&self, bearer: Bearer) -> Option<NonZeroU8> {
+        self.grants.get(&(bearer.tenant, bearer.user)).copied()
+    }
+
+    fn payer(&self, bearer: Bearer) -> Payer {
+        Payer::new(bearer.tenant, bearer.user, self.grant(bearer)).on(bearer.device)
+    }
+}
+
+impl Allowances {
+    pub(crate) fn new(clock: Clock, rates: &RateLimits) -> io::Result<Self> {
+        let seed = u64::from_be_bytes(random()?);
+        let state = State {
+            grants: Grants::new(),
+            people: Balances::new(seed, rates.allowances),
+            devices: rates.requests_per_device.map(|rate| Rates::new(seed, rate)),
+            backends: Rates::new(seed, rates.backends),
+            webhook_kb: rates.webhook_kb.map(|rate| Meter::new(seed, rate)),
+        };
+        Ok(Self { clock, state: Mutex::new(state) })
+    }
+
+    fn lock(&self) -> MutexGuard<'_, State> {
+        self.state.lock().unwrap_or_else(PoisonError::into_inner)
+    }
+
+    /// Counts a request of a device whose login may have ended. If its person could not pay, the login is not even checked.
+    pub(crate) fn admit(&self, bearer: Bearer) -> Result<(), Problem> {
+        let mut state = self.lock();
+        if let Ok(Bill::Open(price)) = BILL.try_with(Cell::get) {
+            let checked = state.people.check(self.clock.now(), state.payer(bearer), price);
+            checked.map_err(|wait| Problem::over(price.allowance().name(), wait))?;
+        }
+        let grant = state.grant(bearer);
+        let Some(devices) = state.devices.as_mut().filter(|_| !bearer.is_service) else { return Ok(()) };
+        self.take(devices, bearer, 1, grant).map_err(|wait| Problem::over(Limit::Frames.name(), wait))
+    }
+
+    /// Charges the price of the route, unless the request has paid it. A backend has one allowance for all kinds of requests.
+    pub(crate) fn pay(&self, bearer: Bearer) -> Result<(), Problem> {
+        let Ok(Bill::Open(price)) = BILL.try_with(Cell::get) else { return Ok(()) };
+        let mut state = self.lock();
+        if bearer.is_service {
+            let grant = state.grant(bearer);
+            let taken = self.take(&mut state.backends, bearer, price.units, grant);
+            taken.map_err(|wait| Problem::over("allowances.backends", wait))?;
+        } else {
+            let payer = state.payer(bearer);
+            let taken = state.people.take(self.clock.now(), payer, price);
+            taken.map_err(|wait| Problem::over(price.allowance().name(), wait))?;
+        }
+        BILL.with(|bill| bill.set(Bill::PaidBy(bearer)));
+        Ok(())
+    }
+
+    fn take(
+        &self,
+        rates: &mut Rates,
+        bearer: Bearer,
+        units: u32,
+        grant: Option<NonZeroU8>,
+    ) -> Result<(), Duration> {
+        let now = self.clock.now();
+        let key = (bearer.tenant, bearer.user, bearer.device);
+        rates
+            .check(now, key)
+            .map(|()| rates.charge_fraction(now, key, units, grant.unwrap_or(NonZeroU8::MIN)))
+    }
+
+    /// Charges a person for work that depends on the parameters of a request. If too little is left, later requests wait.
+    pub(crate) fn charge(&self, bearer: Bearer, price: Price) {
+        if price.units > 0 && !bearer.is_service {
+            let mut state = self.lock();
+            let payer = state.payer(bearer);
+            state.people.charge(self.clock.now(), payer, price);
+        }
+    }
+
+    /// Charges the bytes of a response to the person who has paid for the request.
+    pub(crate) fn charge_response(&self, bytes: usize) {
+        if let Ok(Bill::PaidBy(bearer)) = BILL.try_with(Cell::get) {
+            self.charge(bearer, of_answer(bytes));
+        }
+    }
+
+    /// Charges a request of an outgoing webhook, with a kilobyte for its head. Those of backends are free.
+    ///
+    /// # Errors
+    /// The time until the person may send again.
+    pub(crate) fn take_delivery(&self, owner: Bearer, bytes: usize) -> Result<(), Duration> {
+        let now = self.clock.now();
+        let mut state = self.lock();
+        let payer = state.payer(owner);
+        let Some(meter) = state.webhook_kb.as_mut().filter(|_| !owner.is_service) else { return Ok(()) };
+        meter.check(now, payer).map(|()| meter.charge(now, payer, 1 + bytes.div_ceil(1_000) as u32))
+    }
+}
+
+impl App {
+    /// Reads the grants from the database, and passes them to the gateway loops if they have changed.
+    pub(crate) async fn load_grants(&self) -> Result<(), Problem> {
+        let rows = self.store().await?.grants().await?;
+        let grants = Grants::from_iter(rows.iter().map(|row| ((row.tenant, row.user), row.factor)));
+        let mut state = self.allowances.lock();
+        if state.grants != grants && self.host.set_grants(&grants) {
+            state.grants = grants;
+        }
+        Ok(())
+    }
+}
