@@ -136,8 +136,23 @@ pub const OPERATION_TIME_MAX: Duration = Duration::from_secs(10);
 /// How long a search waits for the indexes, and then for its hits, before it answers without some. An index gives up after 2 s.
 pub const SEARCH_TIME_MAX: Duration = Duration::from_secs(3);
 
-/// A longer hit counts as one more operation.
-pub const SEARCH_LONG_HIT_BYTES: usize = 4_096;
+/// Searches of one person at a time. An app that searches while its user types has a few.
+pub const SEARCHES_PER_PERSON: usize = 8;
+
+/// Asking the indexes about this many channels costs one read.
+pub const SEARCH_CHANNELS_PER_READ: usize = 20;
+
+/// A page of hits ends once their texts have this size.
+pub const SEARCH_PAGE_BYTES: usize = 128 * 1024;
+
+/// Messages that a search reads at a time: a page of the default size, and one more. They take up to 1.4 MB.
+pub const SEARCH_FETCHES_IN_FLIGHT: usize = 21;
+
+/// How often a search asks the indexes if their candidates turn out to be deleted or edited.
+pub const SEARCH_ROUNDS_MAX: usize = 3;
+
+/// CPU time on a blocking thread that costs one read. By default, a person can then use 5 % of a core.
+pub const CPU_TIME_PER_READ: Duration = Duration::from_micros(250);
 
 /// A search in more channels asks some shards first, which is worth a second round trip.
 pub const SEARCH_SAMPLE_FROM: usize = 100;

@@ -34,7 +34,7 @@ use throng_database::fair_semaphore::{current_client, for_client};
 use throng_database::{ACCOUNTS_TENANT, Database, Monitor, PROVIDER_PREFIX, Person, SignUp, Store};
 use throng_runtime::Clock;
 use throng_wire::{Code, Tenant, UserId, frame};
-use tokio::sync::Notify;
+use tokio::sync::{Notify, Semaphore};
 
 use crate::app::allowances::Allowances;
 use crate::app::attempts::Attempts;
@@ -48,6 +48,7 @@ use crate::app::poll_sessions::Sessions;
 use crate::app::probes::Probes;
 use crate::app::provider::Provider;
 use crate::app::sender_ids::SenderIds;
+use crate::app::turns::Turns;
 use crate::host::Host;
 use crate::limits::{
     DATABASE_LOG_EVERY, EXPORTS, NEW_BOTS, POLLING_DEVICES, PROVIDER_LOGIN_LIFE, STAFF_ACTIONS,
@@ -79,6 +80,9 @@ pub(crate) struct App {
     pub(crate) senders: Mutex<Senders>,
     pub(crate) sender_ids: SenderIds,
     pub(crate) polls: Sessions,
+    pub(crate) searchers: Turns,
+    /// The blocking threads that may make snippets. One person takes at most one, and there are at least two.
+    pub(crate) snippet_threads: Arc<Semaphore>,
     pub(crate) probes: Probes,
     pub(crate) probe_tenant: Option<Tenant>,
     /// `None` if this server has no place for files.
@@ -171,6 +175,8 @@ impl App {
             senders: Mutex::default(),
             sender_ids: SenderIds::default(),
             polls: Sessions::new(clock),
+            searchers: Turns::default(),
+            snippet_threads: Arc::new(Semaphore::new((options.threads / 2).max(2))),
             probes: Probes::default(),
             probe_tenant: options.probe_tenant,
             files: options.media.map(|media| Files::new(media, &options.secret)).transpose()?,

@@ -18,6 +18,8 @@ const SHARDS: u32 = 2;
 struct Chats {
     channels: Vec<ChannelId>,
     messages: Vec<MessageId>,
+    /// The present texts of the first messages. The index finds all, whatever their texts.
+    texts: Vec<String>,
 }
 
 impl Chats {
@@ -35,7 +37,10 @@ impl Chats {
             Op::Fetch(Fetch { channel, after, .. }) => {
                 let found =
                     self.messages.iter().find(|it| it.channel == channel && it.seq == after.next())?;
-                let events = vec![message(found.seq, found.ts, MemberNo(0))];
+                let mut events = vec![message(found.seq, found.ts, MemberNo(0))];
+                if let Some(text) = self.texts.get(after.0 as usize) {
+                    events[0].body = text.clone().into();
+                }
                 Some(Page { channel, head: found.seq, messages: 0, events, changes: Vec::new() }.into())
             }
             _ => None,
@@ -64,8 +69,16 @@ impl Scene {
         let numbered = (1..).zip(messages);
         let messages =
             numbered.map(|(seq, (channel, ts))| MessageId { ts: ServerTs(ts), seq: Seq(seq), channel });
-        let chats = Chats { channels: channels.to_vec(), messages: messages.collect() };
+        let chats = Chats { channels: channels.to_vec(), messages: messages.collect(), texts: Vec::new() };
         *self.chats.lock().expect("no test panics while holding it") = chats;
+    }
+
+    /// Replaces the chats by one with these texts.
+    fn set_texts(&self, texts: &[&str]) {
+        let channels = channels_of(0, 1);
+        self.set(&channels, texts.iter().map(|_| (channels[0], 1)));
+        self.chats.lock().expect("no test panics while holding it").texts =
+            texts.iter().map(ToString::to_string).collect();
     }
 
     /// Returns the numbers of the hits on each page.
@@ -132,4 +145,18 @@ fn before_and_after_leave_out_their_day_in_the_time_zone_of_the_user() {
         assert_eq!(pages("before"), [[1]], "{utc_offset}");
         assert_eq!(pages("after"), [[4]], "{utc_offset}");
     }
+}
+
+#[test]
+fn a_page_of_long_messages_ends_early_and_loses_no_hit() {
+    let scene = Scene::new();
+    scene.set_texts(&[format!("lunch {}", "x".repeat(50_000)).as_str(); 7]);
+    assert_eq!(scene.pages("q=lunch&limit=50"), [&[7, 6, 5][..], &[4, 3, 2], &[1]]);
+}
+
+#[test]
+fn no_cursor_confirms_a_deleted_message_that_the_index_still_has() {
+    let scene = Scene::new();
+    scene.set_texts(&["", "lunch", "", "", "lunch", ""]);
+    assert_eq!(scene.pages("q=lunch&limit=1"), [[5], [2]]);
 }

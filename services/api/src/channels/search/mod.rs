@@ -1,27 +1,31 @@
 //! Searches messages: asks the index of each shard, merges their hits, and fetches the newest as the caller (decision 0110).
 
 mod operators;
+mod page;
 
 use std::collections::BTreeMap;
+use std::sync::Arc;
+use std::time::Duration;
 
 use futures_util::StreamExt;
-use futures_util::future::join_all;
 use futures_util::stream::FuturesUnordered;
 use serde::{Deserialize, Serialize};
-use throng_search_core::{Query as Parsed, texts_of};
+use throng_search_core::Query as Parsed;
 use throng_wire::frame::{Hits, Search};
 use throng_wire::limits::{SEARCH_CHANNELS_MAX, SEARCH_HITS_MAX};
 use throng_wire::{ChannelId, Code, MessageId, Seq, ShardId, Slot};
-use tokio::task::yield_now;
 use tokio::time::error::Elapsed;
 use tokio::time::{sleep, timeout};
 use utoipa::ToSchema;
 
 use super::events::Event;
-use super::{limit, senders};
+use super::limit;
 use crate::app::caller::Caller;
 use crate::app::extract::{Json, Query, id};
-use crate::limits::{SEARCH_LONG_HIT_BYTES, SEARCH_SAMPLE_FROM, SEARCH_SAMPLE_WAIT_MAX, SEARCH_TIME_MAX};
+use crate::limits::{
+    SEARCH_CHANNELS_PER_READ, SEARCH_SAMPLE_FROM, SEARCH_SAMPLE_WAIT_MAX, SEARCH_TIME_MAX,
+    SEARCHES_PER_PERSON,
+};
 use crate::problem::Problem;
 
 /// What to search for.
@@ -39,7 +43,7 @@ pub(crate) struct Wanted {
 #[derive(Serialize, ToSchema)]
 pub(crate) struct SearchPage {
     hits: Vec<SearchHit>,
-    /// The `cursor` of the next page, if there is one. It can also follow a short page.
+    /// The `cursor` of the next page, if there is one. It can also follow a short page, which ends after 128 KiB of text.
     #[serde(skip_serializing_if = "Option::is_none")]
     next: Option<String>,
     /// False if hits may be missing, because a part of the index is behind or did not answer. Search again later.
@@ -88,32 +92,16 @@ pub(crate) async fn find(caller: Caller, Query(wanted): Query<Wanted>) -> Result
     let (since, end) = operators::times(&query, wanted.utc_offset)?;
     let end = MessageId { ts: end, seq: Seq(0), channel: ChannelId([0; 16]) };
     let before = wanted.cursor.as_deref().filter(|it| !it.is_empty()).map_or(Ok(end), id)?.min(end);
+    let entrant = caller.app.searchers.enter(caller.bearer, SEARCHES_PER_PERSON);
+    let entrant =
+        entrant.ok_or_else(|| Problem::too_often("searches at the same time", Duration::from_secs(1)))?;
     let channels = match &wanted.channel {
         Some(channel) => vec![id(channel)?],
         None => operators::channels(&caller, &query).await?,
     };
     let sender = operators::sender(&caller, &query).await?;
     let search = Search { slot: Slot(0), query: wanted.q, sender, since, before, limit: limit + 1, channels };
-    let Hits { mut messages, is_complete } = gather(&caller, search).await?;
-    let has_more = messages.len() > limit.into();
-    messages.truncate(limit.into());
-    let next = messages.last().filter(|_| has_more).map(MessageId::to_string);
-    let mut page = SearchPage { hits: Vec::new(), next, complete: is_complete };
-    let fetches = messages.iter().map(|message| timeout(SEARCH_TIME_MAX, fetch(&caller, *message)));
-    for (fetched, message) in join_all(fetches).await.into_iter().zip(&messages) {
-        page.complete &= matches!(fetched, Ok(Ok(_)));
-        let Ok(Ok(Some((event, texts)))) = fetched else { continue };
-        // The thread also serves other users.
-        if texts.iter().map(String::len).sum::<usize>() > SEARCH_LONG_HIT_BYTES {
-            caller.charge(1);
-            yield_now().await;
-        }
-        let Some(pieces) = query.snippet(&texts) else { continue }; // it was edited or deleted
-        let snippet =
-            pieces.into_iter().map(|it| SnippetPiece { text: it.text, marked: it.is_match }).collect();
-        page.hits.push(SearchHit { channel: message.channel.to_string(), event, snippet });
-    }
-    Ok(Json(page))
+    page::fill(&caller, &Arc::new(entrant), Arc::new(query), search).await.map(Json)
 }
 
 /// Sends each shard its part of the channels, and merges the answers.
@@ -122,6 +110,7 @@ async fn gather(caller: &Caller, mut search: Search) -> Result<Hits, Problem> {
     let shards = caller.app.feed.ok_or_else(off)?.shards;
     let mut by_shard = BTreeMap::<_, Vec<_>>::new();
     let count = search.channels.len();
+    caller.charge(count / SEARCH_CHANNELS_PER_READ);
     for channel in std::mem::take(&mut search.channels) {
         by_shard.entry(ShardId::of_channel(&channel, shards)).or_default().push(channel);
     }
@@ -150,21 +139,4 @@ fn merge(answers: &[Result<Result<Hits, Problem>, Elapsed>]) -> Hits {
     let mut messages = Vec::from_iter(found().flat_map(|hits| &hits.messages).copied());
     messages.sort_unstable_by(|one, other| other.cmp(one));
     Hits { messages, is_complete: found().filter(|hits| hits.is_complete).count() == answers.len() }
-}
-
-/// Reads a hit and its texts through its shard. `None` if the caller can no longer read it.
-async fn fetch(caller: &Caller, hit: MessageId) -> Result<Option<(Event, Vec<String>)>, Problem> {
-    let MessageId { ts, seq, channel } = hit;
-    let page = match caller.fetch(channel, Seq(seq.0.saturating_sub(1)), 1).await {
-        Ok(Ok(page)) => page,
-        Err(problem) if !problem.is(Code::NOT_FOUND) => return Err(problem),
-        _ => return Ok(None),
-    };
-    let Some(event) = page.events.first().filter(|event| (event.seq, event.ts) == (seq, ts)) else {
-        return Ok(None);
-    };
-    let texts = texts_of(event);
-    let mut event = Event::new(channel, event, page.changes.first());
-    senders::name(caller, channel, std::slice::from_mut(&mut event)).await?;
-    Ok(Some((event, texts)))
 }

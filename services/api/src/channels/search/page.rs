@@ -1,0 +1,129 @@
+//! Turns the candidates of the indexes into a page of hits. An index may be behind, so each candidate is read and checked again.
+
+use std::sync::Arc;
+
+use futures_util::future::join_all;
+use throng_runtime::thread_cpu_time;
+use throng_search_core::{Query, texts_of};
+use throng_wire::frame::{Hits, Search};
+use throng_wire::limits::SEARCH_HITS_MAX;
+use throng_wire::{Code, MessageId, Seq};
+use tokio::task::spawn_blocking;
+use tokio::time::timeout;
+
+use super::{SearchHit, SearchPage, SnippetPiece, gather};
+use crate::app::caller::Caller;
+use crate::app::turns::Entrant;
+use crate::channels::events::Event;
+use crate::channels::senders;
+use crate::limits::{
+    CPU_TIME_PER_READ, SEARCH_FETCHES_IN_FLIGHT, SEARCH_PAGE_BYTES, SEARCH_ROUNDS_MAX, SEARCH_TIME_MAX,
+};
+use crate::problem::Problem;
+
+/// A message as it is now.
+struct Candidate {
+    id: MessageId,
+    event: Event,
+    texts: Vec<String>,
+}
+
+/// A page that is being filled.
+struct Filling {
+    page: SearchPage,
+    limit: usize,
+    /// The size of the texts of the hits.
+    bytes: usize,
+    last_hit: Option<MessageId>,
+}
+
+impl Filling {
+    /// Adds the candidates that still match. The page gets a cursor only once a further one matches, because the cursor would
+    /// otherwise confirm the words of a deleted message.
+    fn extend(&mut self, query: &Query, candidates: Vec<Candidate>) {
+        for Candidate { id, event, texts } in candidates {
+            let Some(pieces) = query.snippet(&texts) else { continue };
+            if self.page.hits.len() >= self.limit || self.bytes >= SEARCH_PAGE_BYTES {
+                self.page.next = self.last_hit.map(|hit| hit.to_string());
+                return;
+            }
+            self.bytes += texts.iter().map(String::len).sum::<usize>();
+            self.last_hit = Some(id);
+            let snippet =
+                pieces.into_iter().map(|it| SnippetPiece { text: it.text, marked: it.is_match }).collect();
+            self.page.hits.push(SearchHit { channel: id.channel.to_string(), event, snippet });
+        }
+    }
+}
+
+/// Returns one page. `search` asks for one candidate more than the page can have.
+pub(super) async fn fill(
+    caller: &Caller,
+    entrant: &Arc<Entrant>,
+    query: Arc<Query>,
+    mut search: Search,
+) -> Result<SearchPage, Problem> {
+    let page = SearchPage { hits: Vec::new(), next: None, complete: true };
+    let mut filling = Filling { page, limit: usize::from(search.limit) - 1, bytes: 0, last_hit: None };
+    for _ in 0..SEARCH_ROUNDS_MAX {
+        let Hits { mut messages, is_complete } = gather(caller, search.clone()).await?;
+        filling.page.complete &= is_complete;
+        messages.truncate(search.limit.into());
+        for part in messages.chunks(SEARCH_FETCHES_IN_FLIGHT) {
+            let fetched = join_all(part.iter().map(|id| timeout(SEARCH_TIME_MAX, fetch(caller, *id)))).await;
+            filling.page.complete &= fetched.iter().all(|it| matches!(it, Ok(Ok(_))));
+            let candidates = fetched.into_iter().flatten().flatten().flatten().collect();
+            let query = Arc::clone(&query);
+            filling = in_turn(caller, entrant, move || {
+                filling.extend(&query, candidates);
+                filling
+            })
+            .await?;
+            if filling.page.next.is_some() {
+                return Ok(filling.page);
+            }
+        }
+        let Some(last) = messages.get(usize::from(search.limit) - 1) else { return Ok(filling.page) };
+        search = Search { before: *last, limit: SEARCH_HITS_MAX as u16, ..search };
+        if !filling.page.complete {
+            break; // another round would wait for the same shard
+        }
+    }
+    Ok(SearchPage { next: Some(search.before.to_string()), ..filling.page })
+}
+
+/// Runs work on a blocking thread, and charges its CPU time. The person's turn lasts until then, even if the client disconnects.
+async fn in_turn<T: Send + 'static>(
+    caller: &Caller,
+    entrant: &Arc<Entrant>,
+    work: impl FnOnce() -> T + Send + 'static,
+) -> Result<T, Problem> {
+    let turn = (entrant.turn().await, Arc::clone(entrant));
+    let thread = Arc::clone(&caller.app.snippet_threads).acquire_owned().await;
+    let caller = Caller { app: Arc::clone(&caller.app), bearer: caller.bearer };
+    let running = spawn_blocking(move || {
+        let _held = (turn, thread);
+        let began = thread_cpu_time();
+        let result = work();
+        caller.charge(thread_cpu_time().saturating_sub(began).div_duration_f64(CPU_TIME_PER_READ) as usize);
+        result
+    });
+    running.await.map_err(|error| Problem::internal(&error))
+}
+
+/// Reads a message through its shard. `None` if the caller can no longer read it.
+async fn fetch(caller: &Caller, id: MessageId) -> Result<Option<Candidate>, Problem> {
+    let MessageId { ts, seq, channel } = id;
+    let page = match caller.fetch(channel, Seq(seq.0.saturating_sub(1)), 1).await {
+        Ok(Ok(page)) => page,
+        Err(problem) if !problem.is(Code::NOT_FOUND) => return Err(problem),
+        _ => return Ok(None),
+    };
+    let Some(event) = page.events.first().filter(|event| (event.seq, event.ts) == (seq, ts)) else {
+        return Ok(None);
+    };
+    let texts = texts_of(event);
+    let mut event = Event::new(channel, event, page.changes.first());
+    senders::name(caller, channel, std::slice::from_mut(&mut event)).await?;
+    Ok(Some(Candidate { id, event, texts }))
+}
