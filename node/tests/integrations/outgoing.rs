@@ -215,3 +215,25 @@ fn one_tenant_takes_only_a_few_places_for_requests() {
         "in two lanes"
     );
 }
+
+#[test]
+fn a_bot_reaches_only_a_receiver_that_agrees_with_few_copies_and_limited_bytes() {
+    let dir = tempfile::tempdir().expect("a directory");
+    let receiver = Receiver::start(|_| false);
+    let settings = allowing(&[&receiver.url]) + "[allowances]\nwebhook_kb = { at_once = 4, per_second = 1 }";
+    let (node, mut alice) = start(dir.path(), &settings);
+    let group = alice.open_group();
+    alice.add_bot(&group);
+    let mut bot = alice.key(&node, &["read"]);
+    let (_, refusal) =
+        bot.ask("PUT", "/v1/webhooks/a", Some(&webhook("https://receiver.invalid/", Some(&group))));
+    assert!(refusal.to_string().contains("has not agreed"), "{refusal}");
+
+    let own = webhook(&receiver.url, Some(&group));
+    assert_eq!(
+        (0..7).filter(|n| bot.status("PUT", &format!("/v1/webhooks/{n}"), own.clone()) == 204).count(),
+        5
+    );
+    alice.write(&group, &"x".repeat(60_000));
+    await_error(&mut bot, "allowances.webhook_kb");
+}

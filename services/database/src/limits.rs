@@ -23,6 +23,9 @@ pub const INCOMING_PER_CHANNEL: i64 = throng_wire::limits::CHANNEL_WEBHOOKS_MAX 
 /// Outgoing webhooks of one bot. A bot in more chats uses a session.
 pub const OUTGOING_PER_BOT: u64 = 20;
 
+/// Outgoing webhooks that the bots of one person have for one channel. Each sends a copy of every message.
+pub const OUTGOING_PER_CHANNEL: u64 = 5;
+
 /// Outgoing webhooks of one service.
 pub const OUTGOING_PER_SERVICE: u64 = 100;
 

@@ -8,7 +8,9 @@ use throng_wire::{ChannelId, Epoch, ShardId};
 use super::Added;
 use super::bots::lock;
 use super::deliveries::Lane;
-use crate::limits::{OUTGOING_CLOCK_LEAD, OUTGOING_PER_BOT, OUTGOING_PER_SERVICE, OUTGOING_PER_TENANT};
+use crate::limits::{
+    OUTGOING_CLOCK_LEAD, OUTGOING_PER_BOT, OUTGOING_PER_CHANNEL, OUTGOING_PER_SERVICE, OUTGOING_PER_TENANT,
+};
 use crate::{Store, now, number};
 
 /// An outgoing webhook, with all that a delivery needs.
@@ -81,6 +83,15 @@ impl Store {
         };
         let mut changes = self.0.begin().await?;
         lock(owner.user).execute(&mut *changes).await?;
+        let (first, last) = owner.user.person().ids();
+        let copies = bound(
+            "SELECT COUNT(*) FROM outgoing_webhooks WHERE tenant = $1 AND NOT (owner = $2 AND name = $3) \
+             AND channel = $4 AND is_service = 0 AND owner BETWEEN $5 AND $6",
+        );
+        let copies = copies.bind(first.to_string()).bind(last.to_string());
+        if number(&copies.fetch_one(&mut *changes).await?, 0)? >= OUTGOING_PER_CHANNEL {
+            return changes.rollback().await.map(|()| Added::Full);
+        }
         let added = match number(&others.fetch_one(&mut *changes).await?, 0)? < most {
             true if set.execute(&mut *changes).await?.rows_affected() == 1 => Added::Done,
             true => Added::Taken,

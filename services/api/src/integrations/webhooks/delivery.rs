@@ -148,25 +148,31 @@ async fn post(
 ) -> io::Result<()> {
     let body =
         format!(r#"{{"type":"events","tenant":{},"events":[{}]}}"#, hook.owner.tenant.0, events.join(","));
-    let key = key_of(&hook.secret).ok_or_else(|| io::Error::other("the secret is damaged"))?;
-    let id = hash_of(&format!("{}{body}", hook.id));
-    let now_s = unix_millis() / 1_000;
     let mut endpoint = match kept.take() {
         Some((url, endpoint)) if url == hook.url => endpoint,
         _ => endpoint(app, &hook.url)?,
     };
-    let signed = signature(&key, &id, now_s, &body);
-    for (name, value) in
-        [("webhook-id", id), ("webhook-timestamp", now_s.to_string()), ("webhook-signature", signed)]
-    {
-        endpoint.headers_mut().insert(name, value.try_into().expect("base64 or a number"));
-    }
+    sign(&mut endpoint, &hook.secret, &hook.id, &body)?;
     let status = endpoint.notify(body.into()).await?;
     if !status.is_success() {
         return Err(io::Error::other(format!("the receiver answered {status}")));
     }
     app.counters.count_webhook(WebhookEvent::Delivered, Some(hook.owner), "");
     *kept = Some((hook.url.clone(), endpoint));
+    Ok(())
+}
+
+/// Sets the headers of Standard Webhooks for a body.
+pub(super) fn sign(endpoint: &mut Endpoint, secret: &str, webhook: &str, body: &str) -> io::Result<()> {
+    let key = key_of(secret).ok_or_else(|| io::Error::other("the secret is damaged"))?;
+    let id = hash_of(&format!("{webhook}{body}"));
+    let now_s = unix_millis() / 1_000;
+    let signed = signature(&key, &id, now_s, body);
+    for (name, value) in
+        [("webhook-id", id), ("webhook-timestamp", now_s.to_string()), ("webhook-signature", signed)]
+    {
+        endpoint.headers_mut().insert(name, value.try_into().expect("base64 or a number"));
+    }
     Ok(())
 }
 

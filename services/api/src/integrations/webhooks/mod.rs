@@ -7,6 +7,7 @@
 //! ```
 
 mod batch;
+mod consent;
 pub(crate) mod delivery;
 pub(crate) mod incoming;
 pub(crate) mod outgoing;

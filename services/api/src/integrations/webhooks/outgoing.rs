@@ -55,13 +55,13 @@ pub(crate) struct Webhooks {
 /// Set an outgoing webhook
 ///
 /// It gets the events from now on. If it exists, it keeps its place, takes the new URL and secret, and is tried again at
-/// once.
+/// once. The receiver at a new URL first gets `{"type": "url_verification", "challenge": "…"}`, and must answer with the challenge.
 #[utoipa::path(put, path = "/v1/webhooks/{name}", tag = "webhooks", responses(
     (status = 204, description = "The webhook is as requested."),
     (status = 403, description = "This needs the key of a bot, or a service token.", body = Problem),
     (status = 404, description = "There is no such channel, or the bot is not a member.", body = Problem),
     (status = 409, description = "The webhook exists for another channel.", body = Problem),
-    (status = 422, description = "The name, URL or secret is not allowed, or there are too many.", body = Problem),
+    (status = 422, description = "The name, URL or secret is not allowed, the receiver has not agreed, or there are too many.", body = Problem),
 ), params(("name" = String, Path, description = "Your name for it.")), request_body = NewWebhook,
 security(("access_token" = [])))]
 pub(crate) async fn set_webhook(
@@ -98,11 +98,14 @@ pub(crate) async fn set_webhook(
     let expires_s = expiry_of(token).unwrap_or(0);
     let shards = app.feed.map_or(1, |feed| feed.shards);
     let hook = Outgoing { id: random_hex::<8>()?, owner, signer, expires_s, url, secret, failures: 0 };
+    super::consent::obtain(app, &hook).await?;
     let of = channel.map(|channel| (channel, ShardId::of_channel(&channel, shards)));
     match app.store().await?.set_outgoing(name, &hook, of).await? {
         Added::Done => app.counters.count_change(Change::Webhook, client, &owner.user),
         Added::Taken => return Err(Problem::new(Code::CONFLICT, "This name is in use for another channel.")),
-        Added::Full => return refuse("There are too many webhooks. Delete one first."),
+        Added::Full => {
+            return refuse("You have too many webhooks, in all or for this channel. Delete one first.");
+        }
     }
     Ok(StatusCode::NO_CONTENT)
 }
