@@ -21,6 +21,10 @@ pub(crate) fn run(args: &DoctorArgs) -> Result<(), Failure> {
     let cores = std::thread::available_parallelism().map_or(1, usize::from);
     outln!("cores        {cores}");
     outln!("descriptors  {} per process (each TCP session needs one)", throng_runtime::nofile_limit());
+    match throng_photo::has_seccomp() {
+        true => outln!("seccomp      confines the decoder of photos"),
+        false => outln!("seccomp      not available: the decoder of photos has only resource limits"),
+    }
     outln!(
         "fdatasync    of one 4 KiB block in {}: p50 {:?}, p99 {:?}, max {:?} ({} samples)",
         dir.display(),

@@ -132,3 +132,17 @@ fn the_thumbnail_of_a_png_with_linear_samples_is_as_bright_as_the_png() {
     let thumbnail = image::load_from_memory(&get(&chat.node, &url, &[]).body).expect("a picture");
     assert!(thumbnail.get_pixel(4, 4)[0].abs_diff(188) <= 2);
 }
+
+#[test]
+fn the_decoder_is_confined_before_it_reads_a_photo() {
+    let mut child = crate::rig::program()
+        .arg("convert-photo")
+        .stdin(std::process::Stdio::piped())
+        .spawn()
+        .expect("started");
+    crate::rig::wait("the filter is installed", || {
+        let status = std::fs::read_to_string(format!("/proc/{}/status", child.id())).ok()?;
+        (status.contains("NoNewPrivs:\t1") && status.contains("Seccomp:\t2")).then_some(())
+    });
+    assert_eq!(child.wait().expect("it ends with its input").code(), Some(1), "it can still report an error");
+}

@@ -1,6 +1,6 @@
 //! Makes the thumbnail and the placeholder of a photo, and removes its metadata.
 //!
-//! Decoders of pictures are a classic target of attacks, so this runs in a child process with limits
+//! Decoders of pictures are a classic target of attacks, so this runs in a child process with a sandbox
 //! ([decision 0090](../../../../docs/decisions/0090-shards-know-the-blobs-without-a-message.md)). It reads the photo from
 //! standard input, and writes this to standard output, with numbers of 32 bits in big-endian order:
 //!
@@ -10,14 +10,14 @@
 
 mod limits;
 mod metadata;
+mod sandbox;
 mod thumbnail;
 
 use std::io::{self, Read, Write};
 
 use bytes::Bytes;
-use rustix::process::{Resource, Rlimit, setrlimit};
 
-use crate::limits::{ADDRESS_SPACE_BYTES, CPU_SECONDS, NICENESS};
+pub use crate::sandbox::has_seccomp;
 
 /// Why a photo cannot be used.
 #[derive(Debug, thiserror::Error)]
@@ -37,7 +37,7 @@ pub enum Error {
 /// # Errors
 /// [`Error`]. A process that exceeds a limit is ended by a signal instead.
 pub fn run() -> Result<(), Error> {
-    confine()?;
+    sandbox::enter()?;
     let mut input = Vec::new();
     io::stdin().read_to_end(&mut input)?;
     let input = Bytes::from(input);
@@ -55,15 +55,4 @@ pub fn run() -> Result<(), Error> {
         out.write_all(part)?;
     }
     Ok(out.flush()?)
-}
-
-/// Without descriptors, the process can open neither files nor sockets.
-fn confine() -> io::Result<()> {
-    rustix::process::nice(NICENESS)?;
-    let limits = [(Resource::As, ADDRESS_SPACE_BYTES), (Resource::Cpu, CPU_SECONDS)];
-    for (resource, limit) in limits.into_iter().chain([Resource::Nofile, Resource::Core].map(|it| (it, 0))) {
-        let limit = Some(rustix::process::getrlimit(resource).maximum.map_or(limit, |most| most.min(limit)));
-        setrlimit(resource, Rlimit { current: limit, maximum: limit })?;
-    }
-    Ok(())
 }
