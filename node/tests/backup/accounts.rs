@@ -35,7 +35,12 @@ fn a_restore_ends_all_logins_and_tokens_unless_the_operator_keeps_them() {
     let ann = Person::sign_up(&node, "ann");
     let mut admin = crate::channels::Person::connect(&node.websocket(), ann.token());
     let hooks = admin.open_group() + "/hooks";
-    let hook = admin.must("POST", &hooks, json!({"name": "Alerts"}))["path"].take();
+    let hook = admin.must(
+        "POST",
+        &hooks,
+        json!({"name": "Alerts", "password": crate::integrations::PASSWORD}),
+    )["path"]
+        .take();
     let said = node.operate(&["backup", path(&dir.join("backup")), "--secret", path(&secret(dir))]);
     assert_done(&said, &["2 accounts included"]);
     let of_backend = throng(&["token", "--user", "bot", "--data-dir", path(&data)]).stdout;

@@ -23,8 +23,13 @@ fn a_webhook_posts_as_a_bot_until_it_is_ended_in_any_way() {
     let dir = tempfile::tempdir().expect("a directory");
     let (node, mut alice) = start(dir.path(), "[channels]\nconsent = true");
     let group = alice.group_with(json!({"post": "admin"}));
-    let [deleted, removed, last] =
-        [(); 3].map(|()| alice.must("POST", &format!("{group}/hooks"), json!({"name": "Alerts"})));
+    let [deleted, removed, last] = [(); 3].map(|()| {
+        alice.must(
+            "POST",
+            &format!("{group}/hooks"),
+            json!({"name": "Alerts", "password": crate::integrations::PASSWORD}),
+        )
+    });
     for (body, status) in
         [(HELLO, 200), ("payload=%7B%22text%22:%22a+b%22%7D", 200), ("{}", 400), (&"[".repeat(9_000), 400)]
     {

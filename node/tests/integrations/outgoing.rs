@@ -128,7 +128,10 @@ fn check_bot(settings: &str) {
         receiver.events().into_iter().find(|event| event["kind"] == "closed")
     });
     alice.must("DELETE", "/v1/bots/tides", Value::Null);
-    assert_eq!((alice.get("/v1/bots"), bot.status("GET", "/v1/me", Value::Null)), (json!({"bots": []}), 401));
+    assert_eq!(
+        (alice.get("/v1/bots"), bot.status("GET", "/v1/me", Value::Null)),
+        (json!({"bots": [], "program_keys": 0}), 401)
+    );
 }
 
 #[test]

@@ -1,6 +1,7 @@
 //! Every way of ending a login against every path, on three nodes and two gateway processes, also while no shard has a
 //! leader (SPEC W-AUTH-4, W-AUTH-5). `./x night logouts` raises the number of attempts.
 
+mod creations;
 pub(crate) mod probe;
 mod victim;
 

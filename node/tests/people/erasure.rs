@@ -119,7 +119,8 @@ pub(super) fn holds(node: &Node, alice: &mut Person) {
     let mut bot = spammer.key(node, &["send"]);
     bot.write(&group, MARKER);
     alice.must("PATCH", &format!("{group}/members/{}", spammer.id), json!({"role": "admin"}));
-    let hook = spammer.must("POST", &format!("{group}/hooks"), json!({"name": "Deals"}));
+    let hook =
+        spammer.must("POST", &format!("{group}/hooks"), json!({"name": "Deals", "password": PASSWORD}));
     assert_eq!(
         crate::http::ask(node, "POST", text(&hook["path"]), "", Some(&json!({"text": MARKER}))).0,
         200

@@ -1,7 +1,7 @@
 ALTER TABLE accounts ADD COLUMN owner TEXT NOT NULL DEFAULT ''; -- of a bot; # and the creator of a webhook; empty for people
 CREATE INDEX accounts_by_owner ON accounts (owner);
 
--- The key of a bot is a login that does not expire.
+-- The key of a bot is a login that is never refreshed.
 ALTER TABLE logins ADD COLUMN key_hash TEXT NOT NULL DEFAULT '';
 ALTER TABLE logins ADD COLUMN scopes BIGINT NOT NULL DEFAULT 0;
 

@@ -17,6 +17,7 @@ CREATE TABLE links (
     code_hash  TEXT   NOT NULL PRIMARY KEY,
     purpose    BIGINT NOT NULL,
     creator    TEXT   NOT NULL, -- nil for the operator
+    login      TEXT   NOT NULL, -- the device with whose login it ends; empty if the creator gave the password
     user_id    TEXT   NOT NULL, -- nil in an invitation
     role       BIGINT NOT NULL, -- of those who sign up
     note       TEXT   NOT NULL,

@@ -1,11 +1,13 @@
 //! The devices on which a user is logged in.
 
+use std::net::IpAddr;
 use std::sync::Arc;
 use std::time::Duration;
 
 use axum::extract::State;
 use axum::http::{HeaderMap, StatusCode};
 use serde::{Deserialize, Serialize};
+use throng_api_core::Bearer;
 use throng_runtime::unix_millis;
 use throng_wire::Code;
 use throng_wire::frame::PermitKey;
@@ -112,17 +114,28 @@ pub(crate) async fn permit_key(
     headers: HeaderMap,
     Json(Confirmation { password }): Json<Confirmation>,
 ) -> Result<StatusCode, Problem> {
-    let auth_time = access_token(&headers).filter(|_| !bearer.is_service).and_then(auth_time_of);
-    let now = Duration::from_millis(unix_millis());
-    if !auth_time.is_some_and(|time| (now - FRESH_LOGIN..now + AUTH_TIME_LEAD).contains(&time)) {
-        if app.has_login(bearer).await? != Some(true) {
-            let sentence =
-                "This needs a token whose claim auth_time, in Unix seconds, is from the last ten minutes.";
-            return Err(Problem::new(Code::FORBIDDEN, sentence));
-        }
-        check_password(&app, client, bearer, &password).await?;
-    }
+    check_presence(&app, client, (bearer, &headers), &password).await?;
     app.ask(bearer, PermitKey).await?;
     app.counters.count_change(Change::KeyPermit, client, &bearer.user);
     Ok(StatusCode::NO_CONTENT)
+}
+
+/// Checks that the owner of a token is there: by a recent `auth_time` in the token, or by the password of an account.
+pub(crate) async fn check_presence(
+    app: &App,
+    client: IpAddr,
+    (bearer, headers): (Bearer, &HeaderMap),
+    password: &str,
+) -> Result<(), Problem> {
+    let auth_time = access_token(headers).filter(|_| !bearer.is_service).and_then(auth_time_of);
+    let now = Duration::from_millis(unix_millis());
+    if auth_time.is_some_and(|time| (now - FRESH_LOGIN..now + AUTH_TIME_LEAD).contains(&time)) {
+        return Ok(());
+    }
+    if app.has_login(bearer).await? != Some(true) {
+        let sentence =
+            "This needs a token whose claim auth_time, in Unix seconds, is from the last ten minutes.";
+        return Err(Problem::new(Code::FORBIDDEN, sentence));
+    }
+    check_password(app, client, bearer, password).await.map(drop)
 }

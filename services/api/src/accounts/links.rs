@@ -122,6 +122,8 @@ pub(crate) struct LinkOffer {
     /// The name of the account whose password it resets.
     #[serde(skip_serializing_if = "Option::is_none")]
     account: Option<String>,
+    /// The number of that account's bot keys and incoming webhooks, which the reset can end.
+    program_keys: u64,
     /// The role that an invitation gives.
     role: ServerRole,
 }
@@ -144,6 +146,7 @@ pub(crate) async fn inspect_link(
     Ok(Json(LinkOffer {
         from: from.map(|it| it.display_name),
         account: account.map(|it| it.name),
+        program_keys: app.store().await?.program_keys(link.user).await?,
         role: link.role,
     }))
 }

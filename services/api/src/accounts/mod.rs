@@ -15,7 +15,7 @@ use throng_api_core::limits::ACCESS_TOKEN_TIME;
 use throng_api_core::{Bearer, DisplayName, Name, Password, RefreshId, RefreshOutcome, Target};
 use throng_database::{Account, Added, NewLogin, Origin, PROVIDER_PREFIX, Purpose};
 use throng_runtime::{confirmed_unix_millis, unix_millis};
-use throng_wire::{Code, DeviceId, frame};
+use throng_wire::{Code, DeviceId, UserId, frame};
 use utoipa::ToSchema;
 
 use crate::accounts::links::link_ended;
@@ -196,6 +196,9 @@ pub(crate) struct PasswordChange {
     password: String,
     /// 8 to 256 characters. Common passwords are refused.
     new_password: String,
+    /// Also end the keys of your bots, and your incoming webhooks. Choose this if someone else may have known the old password.
+    #[serde(default)]
+    end_programs: bool,
 }
 
 /// Change your password
@@ -235,7 +238,7 @@ pub(crate) async fn change_password(
             return Err(login_ended()); // a new password ends all logins, so this is true in both cases
         }
         app.counters.count_change(Change::Password, client, &account.name);
-        app.confirm_ended(bearer.user).await.map_err(|_| sessions_remain())?;
+        lock_out(&app, bearer.user, change.end_programs).await?;
         Ok(Json(logged_in(&app, &locality, account, login.device)))
     })
     .await
@@ -249,6 +252,9 @@ pub(crate) struct PasswordReset {
     code: String,
     /// 8 to 256 characters. Common passwords are refused.
     password: String,
+    /// Also end the keys of your bots, and your incoming webhooks. Choose this if someone else may have known the old password.
+    #[serde(default)]
+    end_programs: bool,
     device_name: Option<String>,
 }
 
@@ -279,17 +285,23 @@ pub(crate) async fn reset_password(
             return Err(link_ended());
         }
         app.counters.count_change(Change::Password, client, &account.name);
-        app.confirm_ended(link.user).await.map_err(|_| sessions_remain())?;
+        lock_out(&app, link.user, reset.end_programs).await?;
         begin(&app, &locality, account, device_name).await.map(Json)
     })
     .await
 }
 
-fn sessions_remain() -> Problem {
-    Problem::new(
-        Code::UNAVAILABLE,
-        "The password has changed, but sessions may still be open. Log in with the new password.",
-    )
+/// Completes a change of the password.
+async fn lock_out(app: &App, user: UserId, ends_programs: bool) -> Result<(), Problem> {
+    let failure = |rest| Problem::new(Code::UNAVAILABLE, format!("The password has changed, but {rest}."));
+    if ends_programs {
+        app.end_programs(user)
+            .await
+            .map_err(|_| failure("bots may still work. Log in, and change it again"))?;
+    }
+    app.confirm_ended(user)
+        .await
+        .map_err(|_| failure("sessions may still be open. Log in with the new password"))
 }
 
 /// Checks the password of a user who is logged in, before a change that a stolen token must not be able to make. An

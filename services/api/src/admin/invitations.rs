@@ -28,9 +28,8 @@ pub(super) struct NewServerInvitation {
     /// The role that they get.
     #[serde(default)]
     role: ServerRole,
-    /// Your own. You need it for any other role than `member`.
-    #[serde(default)]
-    password: String,
+    /// Your own. You need it for any other role than `member`. Without it, the link ends with this login.
+    password: Option<String>,
 }
 
 /// An invitation that can still be used.
@@ -85,13 +84,15 @@ pub(super) async fn invite(
     if admin.app.sign_up().await? == SignUp::Closed {
         return Err(Problem::new(Code::CONFLICT, "Sign-up is closed, so no one could use an invitation."));
     }
-    if role > ServerRole::Member {
-        admin.confirm(&new.password).await?;
+    let is_confirmed = role > ServerRole::Member || new.password.is_some();
+    if is_confirmed {
+        admin.confirm(&new.password.unwrap_or_default()).await?;
     }
     admin.record("invite", UserId::NIL, &format!("{uses} as {}", word(role))).await?;
     let link = Link {
         role,
         note,
+        login: admin.device().filter(|_| !is_confirmed),
         uses_max: uses.into(),
         ..Link::new(Purpose::Invitation, admin.user(), UserId::NIL, life)
     };

@@ -19,7 +19,7 @@ use axum::http::request::Parts;
 use serde::{Deserialize, Serialize};
 use throng_api_core::{Bearer, Name};
 use throng_database::{Listed, ServerRole};
-use throng_wire::{Code, UserId};
+use throng_wire::{Code, DeviceId, UserId};
 use utoipa_axum::router::OpenApiRouter;
 use utoipa_axum::routes;
 
@@ -99,6 +99,10 @@ impl Staff {
     /// Nil for the operator.
     fn user(&self) -> UserId {
         self.login.map_or(UserId::NIL, |(bearer, _)| bearer.user)
+    }
+
+    fn device(&self) -> Option<DeviceId> {
+        self.login.map(|(bearer, _)| bearer.device)
     }
 
     /// The operator always passes.

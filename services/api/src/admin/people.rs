@@ -229,7 +229,11 @@ pub(super) async fn export_person(
     let user = existing(admin.find(&person).await?)?.person.user;
     let purpose = if admin.login.is_some() { Purpose::AccountExport } else { Purpose::Export };
     admin.record("export", user, "").await?;
-    admin.app.make_link(Link::new(purpose, admin.user(), user, EXPORT_LINK_LIFE)).await.map(Json)
+    admin
+        .app
+        .make_link(Link { login: admin.device(), ..Link::new(purpose, admin.user(), user, EXPORT_LINK_LIFE) })
+        .await
+        .map(Json)
 }
 
 /// Erase an account with all its messages, files and bots

@@ -13,7 +13,7 @@ use std::collections::BTreeMap;
 use std::sync::Arc;
 use std::time::Duration;
 
-use futures_util::future::try_join_all;
+use futures_util::future::{join_all, try_join_all};
 use throng_api_core::Bearer;
 use throng_api_core::limits::LOGGED_OUT_TIME;
 use throng_database::{ACCOUNTS_TENANT, Store};
@@ -63,6 +63,21 @@ impl App {
         try_join_all(Vec::from_iter(users.map(|user| self.end_all_logins(ACCOUNTS_TENANT, user)))).await?;
         self.ask(Bearer::of(ACCOUNTS_TENANT, user), frame::SetPhoto { blob: None }).await?;
         Ok(store.set_photo(user, None).await?)
+    }
+
+    /// Ends the keys of an account's bots with their sessions, and the incoming webhooks that the account has created.
+    pub(crate) async fn end_programs(&self, owner: UserId) -> Result<(), Problem> {
+        let store = self.store().await?;
+        let hooks = store.end_programs(owner).await?.into_iter();
+        let leaving = join_all(hooks.map(|(user, channel)| {
+            self.ask(Bearer::of(ACCOUNTS_TENANT, user), frame::Leave { channel, user })
+        }));
+        try_join_all(Vec::from_iter(
+            store.bots_of(owner).await?.iter().map(|bot| self.confirm_ended(bot.user)),
+        ))
+        .await?;
+        leaving.await; // a webhook that stays a member can no longer post
+        Ok(())
     }
 
     async fn end_access(

@@ -9,14 +9,15 @@ use throng_api_core::{Bearer, InvitationLink};
 use throng_base::network_of;
 use throng_runtime::unix_millis;
 use throng_wire::frame::{self, Configure, Describe, Redeem, Summarize};
-use throng_wire::{Code, Seq, Setting, Tenant, UserId, varint};
+use throng_wire::{Code, Seq, Setting, varint};
 use utoipa::ToSchema;
 
 use super::Channel;
 use super::directory::Group;
+use crate::accounts::check_password;
+use crate::app::App;
 use crate::app::caller::Caller;
 use crate::app::extract::{Client, Json, Path, id};
-use crate::app::{App, login_ended};
 use crate::limits::INVITATION_DAYS_MAX;
 use crate::people::Profile;
 use crate::problem::Problem;
@@ -30,6 +31,8 @@ pub(crate) struct NewInvitation {
     /// 1 to 365. 7 by default.
     #[schema(minimum = 1, maximum = 365)]
     days: Option<u16>,
+    /// Your own. With it, the link lasts until you change your password. Without it, the link ends with this login.
+    password: Option<String>,
 }
 
 /// The secret of an invitation link.
@@ -62,6 +65,7 @@ pub(crate) struct Invitation {
 ), params(("channel" = String, Path, description = "Id of the channel."),), request_body = NewInvitation, security(("access_token" = [])))]
 pub(crate) async fn make(
     caller: Caller,
+    Client(client): Client,
     Path(channel): Path<String>,
     Json(new): Json<NewInvitation>,
 ) -> Result<(StatusCode, Json<InvitationCode>), Problem> {
@@ -78,7 +82,12 @@ pub(crate) async fn make(
     let head = caller.app.ask(Bearer::service(tenant), Summarize { channel, invitation }).await?.head;
     let invitation = frame::Invitation { inviter, head };
     let expires_ms = unix_millis() + u64::from(days) * DAY_MS;
-    let stamp = caller.app.stamp_of(tenant, inviter).await?.ok_or_else(login_ended)?;
+    let secret = match new.password {
+        Some(password) => check_password(&caller.app, client, caller.bearer, &password).await?.password,
+        None if caller.app.has_login(caller.bearer).await?.is_some() => caller.bearer.device.to_string(),
+        None => String::new(),
+    };
+    let stamp = caller.app.invitations.stamp(&secret);
     let code = caller.app.invitations.sign(InvitationLink { tenant, channel, invitation, expires_ms, stamp });
     Ok((StatusCode::CREATED, Json(InvitationCode { code, expires: expires_ms })))
 }
@@ -139,19 +148,17 @@ pub(crate) async fn redeem(caller: Caller, Path(code): Path<String>) -> Result<J
 }
 
 impl App {
-    /// Returns `None` for a disabled account.
-    async fn stamp_of(&self, tenant: Tenant, inviter: UserId) -> Result<Option<u64>, Problem> {
-        let account = match self.accounts_of(tenant).await? {
-            Some(store) => store.password_of(inviter).await?,
-            None => None,
-        };
-        let (hash, is_disabled) = account.unwrap_or_default();
-        Ok((!is_disabled).then(|| self.invitations.stamp(&hash)))
-    }
-
+    /// The stamp of a link follows from the hash of the inviter's password or from one of the inviter's logins. For a user without an
+    /// account, it is constant.
     async fn check_stamp(&self, link: InvitationLink) -> Result<(), Problem> {
-        let stamp = self.stamp_of(link.tenant, link.invitation.inviter).await?;
-        if stamp == Some(link.stamp) { Ok(()) } else { Err(ended()) }
+        let Some(store) = self.accounts_of(link.tenant).await? else {
+            return if link.stamp == self.invitations.stamp("") { Ok(()) } else { Err(ended()) };
+        };
+        let inviter = link.invitation.inviter;
+        let (hash, is_disabled) = store.password_of(inviter).await?.unwrap_or_default();
+        let logins = store.devices(inviter).await?.into_iter().map(|device| device.id.to_string());
+        let is_valid = logins.chain([hash]).any(|secret| self.invitations.stamp(&secret) == link.stamp);
+        if is_valid && !is_disabled { Ok(()) } else { Err(ended()) }
     }
 }
 

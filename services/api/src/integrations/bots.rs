@@ -1,5 +1,6 @@
 //! Bots, and their keys.
 
+use std::num::NonZeroU32;
 use std::sync::Arc;
 
 use axum::Extension;
@@ -67,6 +68,9 @@ pub(crate) struct NewBot {
 #[serde(deny_unknown_fields)]
 pub(crate) struct NewKey {
     scopes: Vec<Scope>,
+    /// Seconds until it expires. By default, it lasts until it is revoked.
+    #[schema(value_type = Option<u32>, minimum = 1)]
+    expires_in: Option<NonZeroU32>,
     /// Your own password, because the key outlasts your login.
     password: String,
 }
@@ -78,6 +82,9 @@ pub(crate) struct BotKey {
     scopes: Vec<Scope>,
     /// Unix milliseconds.
     created: u64,
+    /// Unix milliseconds. Missing if it does not expire.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    expires: Option<u64>,
     /// The bot sends this as its token. You get it only when the key is created.
     #[serde(skip_serializing_if = "Option::is_none")]
     key: Option<String>,
@@ -89,6 +96,7 @@ impl From<KeyRow> for BotKey {
             id: row.device.to_string(),
             scopes: Scope::list(row.scopes),
             created: row.created_ms,
+            expires: row.expires_ms,
             key: None,
         }
     }
@@ -105,6 +113,8 @@ pub(crate) struct Bot {
 #[derive(Serialize, ToSchema)]
 pub(crate) struct Bots {
     bots: Vec<Bot>,
+    /// The number of their keys and of your incoming webhooks, which a new password can end.
+    program_keys: u64,
 }
 
 /// Create a bot
@@ -157,7 +167,7 @@ pub(crate) async fn list_bots(
         let keys = keys.iter().filter(|key| key.bot == bot.user).map(|key| BotKey::from(*key)).collect();
         Bot { profile: bot.into(), keys }
     });
-    Ok(Json(Bots { bots: bots.collect() }))
+    Ok(Json(Bots { bots: bots.collect(), program_keys: store.program_keys(owner).await? }))
 }
 
 /// Delete a bot
@@ -185,7 +195,7 @@ pub(crate) async fn delete_bot(
 
 /// Create a key for a bot
 ///
-/// It lasts until it is revoked.
+/// It lasts until it expires or is revoked.
 #[utoipa::path(post, path = "/v1/bots/{bot}/keys", tag = "bots", responses(
     (status = 201, description = "The key. It cannot be shown again.", body = BotKey),
     (status = 401, description = "The access token is invalid, or the password is wrong.", body = Problem),
@@ -205,8 +215,9 @@ pub(crate) async fn create_key(
     let scopes =
         scopes.ok_or_else(|| Problem::new(Code::LIMIT, "Give some of the scopes read, send and manage."))?;
     let owner = check_password(&app, client, bearer, &new.password).await?;
-    let row =
-        KeyRow { bot, device: id(&random_hex::<8>()?)?, scopes, created_ms: throng_runtime::unix_millis() };
+    let created_ms = throng_runtime::unix_millis();
+    let expires_ms = new.expires_in.map(|seconds| created_ms + u64::from(seconds.get()) * 1_000);
+    let row = KeyRow { bot, device: id(&random_hex::<8>()?)?, scopes, created_ms, expires_ms };
     let key = format!("{KEY_PREFIX}{}_{}", row.device, random_hex::<20>()?);
     if !app.store().await?.add_key(&owner, row, &hash_of(&key)).await? {
         return Err(Problem::new(

@@ -4,10 +4,11 @@ use sqlx::any::{AnyArguments, AnyRow};
 use sqlx::query::Query;
 use sqlx::{Any, Row};
 use throng_api_core::scopes::Scopes;
-use throng_wire::{DeviceId, UserId};
+use throng_wire::{ChannelId, DeviceId, UserId};
 
 use super::accounts::person;
 use super::logins::replace_password;
+use super::parameters::sql;
 use super::{Account, Person, finding};
 use crate::limits::KEYS_PER_BOT;
 use crate::{Store, now, number, parsed};
@@ -27,6 +28,8 @@ pub struct KeyRow {
     pub device: DeviceId,
     pub scopes: Scopes,
     pub created_ms: u64,
+    /// `None` if it lasts until it is revoked.
+    pub expires_ms: Option<u64>,
 }
 
 impl Person {
@@ -94,8 +97,11 @@ impl Store {
              WHERE (SELECT COUNT(*) FROM logins WHERE user_id = $2) < $7",
         );
         let added = added.bind(key.device.to_string()).bind(key.bot.to_string()).bind(key.created_ms as i64);
-        let added =
-            added.bind(i64::MAX).bind(hash.to_owned()).bind(i64::from(key.scopes.0)).bind(KEYS_PER_BOT);
+        let added = added
+            .bind(key.expires_ms.map_or(i64::MAX, u64::cast_signed))
+            .bind(hash.to_owned())
+            .bind(i64::from(key.scopes.0))
+            .bind(KEYS_PER_BOT);
         let mut changes = self.0.begin().await?;
         for step in [replace_password(owner, &owner.password), lock(key.bot), added] {
             if step.execute(&mut *changes).await?.rows_affected() != 1 {
@@ -105,26 +111,48 @@ impl Store {
         changes.commit().await.map(|()| true)
     }
 
-    /// Returns the subject of the bot and the scopes of a key, unless it is wrong or revoked.
+    /// Returns the subject of the bot and the scopes of a key, unless it is wrong, revoked or expired.
     pub async fn key(&self, device: DeviceId, hash: &str) -> Result<Option<(String, Scopes)>, sqlx::Error> {
         let row = sqlx::query(
             "SELECT subject, scopes FROM logins JOIN accounts ON accounts.user_id = logins.user_id \
-             WHERE device = $1 AND key_hash = $2 AND expires_ms > 0",
+             WHERE device = $1 AND key_hash = $2 AND expires_ms > $3",
         );
-        let row = row.bind(device.to_string()).bind(hash).fetch_optional(&self.0).await?;
+        let row = row.bind(device.to_string()).bind(hash).bind(now()).fetch_optional(&self.0).await?;
         row.map(|row| Ok((row.try_get(0)?, Scopes(number(&row, 1)? as u8)))).transpose()
+    }
+
+    /// Ends the keys of an account's bots, and deletes the incoming webhooks that it has created. Returns the user and the
+    /// channel of each webhook.
+    pub async fn end_programs(&self, owner: UserId) -> Result<Vec<(UserId, ChannelId)>, sqlx::Error> {
+        let mut changes = self.0.begin().await?;
+        let keys = "UPDATE logins SET expires_ms = 0 WHERE user_id IN (SELECT user_id FROM accounts WHERE owner = $1)";
+        sql!(keys, owner).execute(&mut *changes).await?;
+        let hooks = sql!(
+            "DELETE FROM incoming_webhooks WHERE tenant = 0 AND creator = $1 RETURNING user_id, channel",
+            owner
+        );
+        let hooks = hooks.fetch_all(&mut *changes).await?;
+        changes.commit().await?;
+        hooks.iter().map(|row| Ok((parsed(row, 0)?, parsed(row, 1)?))).collect()
+    }
+
+    /// Returns the number of keys and webhooks that [`Self::end_programs`] would end.
+    pub async fn program_keys(&self, owner: UserId) -> Result<u64, sqlx::Error> {
+        let hooks = sql!("SELECT COUNT(*) FROM incoming_webhooks WHERE tenant = 0 AND creator = $1", owner);
+        Ok(number(&hooks.fetch_one(&self.0).await?, 0)? + self.keys_of(owner).await?.len() as u64)
     }
 
     /// Returns the keys of all bots of an account.
     pub async fn keys_of(&self, owner: UserId) -> Result<Vec<KeyRow>, sqlx::Error> {
         let rows = sqlx::query(
-            "SELECT logins.user_id, device, scopes, logins.created_ms FROM logins JOIN accounts \
+            "SELECT logins.user_id, device, scopes, logins.created_ms, expires_ms FROM logins JOIN accounts \
              ON accounts.user_id = logins.user_id WHERE owner = $1 AND expires_ms > 0 ORDER BY logins.created_ms",
         );
         let key = |row: &AnyRow| {
             let scopes = Scopes(number(row, 2)? as u8);
             let created_ms = number(row, 3)?;
-            Ok(KeyRow { bot: parsed(row, 0)?, device: parsed(row, 1)?, scopes, created_ms })
+            let expires_ms = Some(number(row, 4)?).filter(|time| *time < i64::MAX as u64);
+            Ok(KeyRow { bot: parsed(row, 0)?, device: parsed(row, 1)?, scopes, created_ms, expires_ms })
         };
         rows.bind(owner.to_string()).fetch_all(&self.0).await?.iter().map(key).collect()
     }

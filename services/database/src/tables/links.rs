@@ -5,7 +5,7 @@ use std::time::Duration;
 use sqlx::Row;
 use sqlx::any::{Any, AnyArguments, AnyRow};
 use sqlx::query::Query;
-use throng_wire::UserId;
+use throng_wire::{DeviceId, UserId};
 
 use super::ServerRole;
 use super::parameters::sql;
@@ -32,6 +32,8 @@ pub struct Link {
     pub purpose: Purpose,
     /// Nil for the operator.
     pub creator: UserId,
+    /// The device with whose login the link ends. A link that was made without the password has one.
+    pub login: Option<DeviceId>,
     /// Nil in an invitation.
     pub user: UserId,
     pub role: ServerRole,
@@ -46,7 +48,7 @@ impl Link {
     pub fn new(purpose: Purpose, creator: UserId, user: UserId, life: Duration) -> Self {
         let (hash, note, role) = Default::default();
         let expires_ms = now() as u64 + life.as_millis() as u64;
-        Self { hash, purpose, creator, user, role, note, uses: 0, uses_max: 1, expires_ms }
+        Self { hash, purpose, creator, login: None, user, role, note, uses: 0, uses_max: 1, expires_ms }
     }
 }
 
@@ -54,7 +56,7 @@ impl Link {
 macro_rules! of_valid {
     (SELECT, $rest:literal) => {
         of_valid!(
-            "SELECT code_hash, purpose, creator, user_id, role, note, uses, uses_max, expires_ms FROM links",
+            "SELECT code_hash, purpose, creator, user_id, role, note, uses, uses_max, expires_ms, login FROM links",
             $rest
         )
     };
@@ -62,7 +64,8 @@ macro_rules! of_valid {
         concat!(
             $start,
             " WHERE expires_ms > $1 AND uses < uses_max AND (purpose <> 1 OR NOT EXISTS \
-             (SELECT 1 FROM accounts WHERE accounts.role > 0 AND accounts.role = 2)) AND ",
+             (SELECT 1 FROM accounts WHERE accounts.role > 0 AND accounts.role = 2)) AND (login = '' OR EXISTS \
+             (SELECT 1 FROM logins WHERE device = links.login AND logins.expires_ms > $1)) AND ",
             $rest
         )
     };
@@ -81,13 +84,26 @@ impl Store {
             return Ok(false);
         }
         let old = "DELETE FROM links WHERE expires_ms <= $1 OR uses >= uses_max \
+                   OR (login <> '' AND NOT EXISTS (SELECT 1 FROM logins WHERE device = links.login)) \
                    OR (purpose > 1 AND purpose = $2 AND user_id = $3)";
         sql!(old, confirmed_now(), purpose, link.user).execute(&mut *changes).await?;
-        let new = "INSERT INTO links (code_hash, purpose, creator, user_id, role, note, uses, uses_max, expires_ms) \
-                   SELECT $1, $2, $3, $4, $5, $6, 0, $7, $8 WHERE (SELECT COUNT(*) FROM links WHERE purpose = $2) < $9";
+        let new = "INSERT INTO links (code_hash, purpose, creator, user_id, role, note, uses, uses_max, expires_ms, login) \
+                   SELECT $1, $2, $3, $4, $5, $6, 0, $7, $8, $10 WHERE (SELECT COUNT(*) FROM links WHERE purpose = $2) < $9";
         let Link { hash, creator, user, role, note, uses_max, expires_ms, .. } = link.clone();
-        let added =
-            sql!(new, hash, purpose, creator, user, role as i64, note, uses_max, expires_ms, LINKS_MAX);
+        let login = link.login.map(|device| device.to_string()).unwrap_or_default();
+        let added = sql!(
+            new,
+            hash,
+            purpose,
+            creator,
+            user,
+            role as i64,
+            note,
+            uses_max,
+            expires_ms,
+            LINKS_MAX,
+            login
+        );
         let is_added = added.execute(&mut *changes).await?.rows_affected() == 1;
         changes.commit().await.map(|()| is_added)
     }
@@ -136,6 +152,7 @@ fn link(row: &AnyRow) -> Result<Link, sqlx::Error> {
         hash: row.try_get(0)?,
         purpose: purpose.ok_or(sqlx::Error::RowNotFound)?,
         creator: parsed(row, 2)?,
+        login: parsed(row, 9).ok(),
         user: parsed(row, 3)?,
         role: ServerRole::read(row, 4)?,
         note: row.try_get(5)?,

@@ -4,7 +4,7 @@ use std::sync::Arc;
 
 use axum::body::Body;
 use axum::extract::State;
-use axum::http::StatusCode;
+use axum::http::{HeaderMap, StatusCode};
 use futures_util::future::join_all;
 use serde::{Deserialize, Serialize};
 use serde_json::Value;
@@ -15,6 +15,7 @@ use throng_wire::frame::{self, Describe, Join, Leave, Measure, Moderate, Role};
 use throng_wire::{Attributes, ChannelId, Code, Content, EventKind, UserId};
 use utoipa::ToSchema;
 
+use crate::accounts::devices::check_presence;
 use crate::app::caller::Caller;
 use crate::app::counters::{Change, WebhookEvent};
 use crate::app::extract::{Client, Json, Key, Path, id, read_body};
@@ -35,6 +36,10 @@ pub(crate) struct NewHook {
     /// The name above its messages, 1 to 64 characters.
     #[schema(example = "Alertmanager")]
     name: String,
+    /// Your own, because the webhook outlasts your login. A service token needs none, and a user without an account needs a
+    /// token with a recent `auth_time` instead.
+    #[serde(default)]
+    password: String,
 }
 
 /// An incoming webhook.
@@ -69,6 +74,7 @@ pub(crate) struct Hooks {
 /// Programs can post to its path what they would post to Slack or Mattermost. It joins the group as a bot.
 #[utoipa::path(post, path = "/v1/channels/{channel}/hooks", tag = "webhooks", responses(
     (status = 201, description = "The webhook. Its path cannot be shown again.", body = Hook),
+    (status = 401, description = "The access token is invalid, or the password is wrong.", body = Problem),
     (status = 403, description = "You are not an admin, or cannot give it the right to post.", body = Problem),
     (status = 404, description = "There is no such channel, or you are not a member.", body = Problem),
     (status = 422, description = "The channel is direct, the name is not allowed, or there are too many.", body = Problem),
@@ -78,6 +84,7 @@ pub(crate) async fn create_hook(
     caller: Caller,
     Client(client): Client,
     Path(channel): Path<String>,
+    headers: HeaderMap,
     Json(new): Json<NewHook>,
 ) -> Result<(StatusCode, Json<Hook>), Problem> {
     let app = Arc::clone(&caller.app);
@@ -96,6 +103,7 @@ pub(crate) async fn create_hook(
     let name = DisplayName::parse(&new.name)?.as_str().to_owned();
     let channel = group.channel;
     if !is_service {
+        check_presence(&app, client, (caller.bearer, &headers), &new.password).await?;
         app.new_bots.take((tenant, creator))?;
     }
     present(&caller, channel, (!is_service).then_some(creator)).await?;
