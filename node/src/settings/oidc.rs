@@ -19,6 +19,8 @@ pub(super) struct OidcSection {
     client_secret: Option<String>,
     name: Option<String>,
     sign_up: Option<bool>,
+    #[serde(default)]
+    assume_fresh: bool,
     login_life: Option<String>,
     #[serde(default)]
     redirect_uris: Vec<String>,
@@ -27,7 +29,8 @@ pub(super) struct OidcSection {
 impl OidcSection {
     /// `url` is the address of the chat app.
     pub(super) fn resolve(self, url: Option<&str>) -> anyhow::Result<OidcOptions> {
-        let Self { issuer, client_id, client_secret, name, sign_up, login_life, redirect_uris } = self;
+        let Self { issuer, client_id, client_secret, name, sign_up, assume_fresh, login_life, redirect_uris } =
+            self;
         let url = url.context("oidc needs accounts.url or --domain: the provider sends people back there")?;
         ensure!(Endpoint::is_confidential(&issuer), "oidc.issuer must be an https URL");
         let life = login_life
@@ -37,6 +40,7 @@ impl OidcSection {
             redirect_uris: [vec![format!("{url}/")], redirect_uris].concat(),
             sign_up: sign_up.unwrap_or(false),
             login_life: life.context("oidc.login_life must be a time such as \"7d\"")?,
+            assume_fresh,
             issuer,
             client_id,
             client_secret,

@@ -122,7 +122,7 @@ pub(crate) async fn complete_oidc(
         account.ok_or_else(|| problem(&app, client, Failure::Refused("the account is disabled")))?;
     app.counters.count_oidc(client, Ok(&account.name));
     let login = begin(&app, &locality, account, device_name).await?;
-    store.set_authenticated(&login.device, person.time_ms()).await?;
+    store.set_authenticated(&login.device, person.time_ms(&provider(&app)?.options).unwrap_or(0)).await?;
     Ok(Json(login))
 }
 
@@ -147,7 +147,10 @@ pub(crate) async fn confirm_oidc(
     if store.name_of_identity(&person.identity).await?.is_none_or(|(found, _)| found != user) {
         return Err(problem(&app, client, Failure::Refused("it is that of another person")));
     }
-    store.set_authenticated(&bearer.device.to_string(), person.time_ms()).await?;
+    let undated =
+        Failure::Refused("the provider sends no auth_time, and accounts.oidc.assume_fresh is not set");
+    let time_ms = person.time_ms(&provider(&app)?.options).ok_or_else(|| problem(&app, client, undated))?;
+    store.set_authenticated(&bearer.device.to_string(), time_ms).await?;
     Ok(StatusCode::NO_CONTENT)
 }
 

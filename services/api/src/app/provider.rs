@@ -64,12 +64,11 @@ pub(crate) struct Authenticated {
 }
 
 impl Authenticated {
-    /// When the person last proved who they are. Some providers never say, and then the login itself has to do.
-    pub(crate) fn time_ms(&self) -> u64 {
-        self.claims["auth_time"]
-            .as_f64()
-            .map_or(u64::MAX, |seconds| (seconds * 1_000.0) as u64)
-            .min(unix_millis())
+    /// When the person last proved who they are; `None` if the provider ignores `max_age`, which requires `auth_time` (OpenID
+    /// Connect Core §3.1.2.1).
+    pub(crate) fn time_ms(&self, options: &OidcOptions) -> Option<u64> {
+        let stated = self.claims["auth_time"].as_f64().map(|seconds| (seconds * 1_000.0) as u64);
+        stated.or(options.assume_fresh.then_some(u64::MAX)).map(|time_ms| time_ms.min(unix_millis()))
     }
 }
 
@@ -386,5 +385,15 @@ mod tests {
                 .iter()
                 .for_each(|value| assert!(!accepts(name, value), "{name} {value}"));
         }
+    }
+
+    #[test]
+    fn a_login_without_auth_time_is_fresh_only_if_the_operator_assumes_so() {
+        let time_ms = |claims, assume_fresh| {
+            let person = Authenticated { identity: String::new(), claims, access_token: String::new() };
+            person.time_ms(&OidcOptions { assume_fresh, ..OidcOptions::default() })
+        };
+        assert_eq!([false, true].map(|assumes| time_ms(json!({}), assumes).is_some()), [false, true]);
+        assert_eq!(time_ms(json!({"auth_time": 7}), true), Some(7_000));
     }
 }
