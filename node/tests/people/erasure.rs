@@ -133,7 +133,17 @@ pub(super) fn holds(node: &Node, alice: &mut Person) {
     assert!(alice.history(&held).contains(MARKER));
     assert_eq!([&mut spammer, &mut bot].map(|it| it.status("GET", "/v1/me", Value::Null)), [401; 2]);
     assert_eq!(node.operate(&["user", "enable", &spammer.id]).code, Some(1));
-    assert_ne!(Person::log_in(node, "spammer").id, spammer.id, "the name is free");
+    let mut stranger = Person::log_in(node, "stranger");
+    assert_eq!(
+        stranger.status("POST", "/v1/accounts", json!({"name": "Spammer", "password": PASSWORD})),
+        409
+    );
+    assert_eq!(stranger.status("POST", "/v1/bots", json!({"name": "spammer"})), 409);
+    assert_eq!(
+        node.operate(&["user", "add", "spammer"]).code,
+        Some(0),
+        "only the operator can reuse the name"
+    );
     alice.must("PUT", &format!("{group}/members/{}", spammer.id), Value::Null);
     wait("it has left again", || {
         (!alice.get(&format!("{group}/members")).to_string().contains(&spammer.id)).then_some(())

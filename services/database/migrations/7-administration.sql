@@ -89,3 +89,8 @@ CREATE TABLE grants (
     factor  BIGINT NOT NULL,
     PRIMARY KEY (tenant, user_id)
 );
+
+-- Digests of the names of erased accounts. Old mentions of a name must not lead to a stranger.
+CREATE TABLE retired_names (
+    digest TEXT NOT NULL PRIMARY KEY
+);

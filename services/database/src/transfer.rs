@@ -35,6 +35,7 @@ const TABLES: &[(&str, &[&str])] = &[
     ("erasure_channels", &["tenant", "user_id", "channel"]),
     ("retention_rules", &["tenant", "channel"]),
     ("grants", &["tenant", "user_id"]),
+    ("retired_names", &["digest"]),
     ("ownership", &["place"]),
     ("certificates", &["name"]),
 ];

@@ -122,7 +122,7 @@ pub(crate) async fn sign_up(
     match app
         .store()
         .await?
-        .add(&account, Some(&login), Origin { invitation: invitation.as_ref(), identity: "" })
+        .add(&account, Some(&login), Origin { invitation: invitation.as_ref(), ..Origin::default() })
         .await?
     {
         Added::Done => {

@@ -112,7 +112,7 @@ pub(crate) async fn complete_oidc(
     let device_name = name_of_device(back.device_name.clone())?;
     let person = back.authenticate(&app, client).await?;
     let account = match store.name_of_identity(&person.identity).await? {
-        // The name is free for others as soon as the account is erased.
+        // The operator may give the name to someone else once the account is erased.
         Some((user, name)) => {
             store.account(&Name::parse(&name)?).await?.filter(|it| it.user == user && !it.is_disabled)
         }
@@ -189,7 +189,7 @@ async fn create(
         is_disabled: false,
         photo: None,
     };
-    let origin = Origin { invitation: invitation.as_ref(), identity: &person.identity };
+    let origin = Origin { invitation: invitation.as_ref(), identity: &person.identity, is_operator: false };
     for digits in (1..=NAME_ATTEMPTS).map(|attempt| 2 * attempt) {
         match app.store().await?.add(&account, None, origin).await? {
             Added::Done => {

@@ -103,7 +103,11 @@ impl Operator {
                 display_name.map_or(Ok(DisplayName::from(&name)), |it| DisplayName::parse(&it))?;
             let account = new_account(&app, OPERATOR, &name, &display_name, password).await?;
             app.record(UserId::NIL, "add", account.user, "").await?;
-            let added = app.store().await?.add(&account, None, Origin::default()).await?;
+            let added = app
+                .store()
+                .await?
+                .add(&account, None, Origin { is_operator: true, ..Origin::default() })
+                .await?;
             matches!(added, Added::Done).then_some(account.user).ok_or_else(name_is_taken)
         })
         .await

@@ -8,6 +8,7 @@ use throng_api_core::Name;
 use throng_runtime::unix_millis;
 use throng_wire::{BlobId, UserId};
 
+use super::erasures::is_retired;
 use super::{Added, Link, NewLogin, finding, links};
 use crate::{Store, parsed};
 
@@ -33,6 +34,8 @@ pub struct Origin<'a> {
     pub invitation: Option<&'a Link>,
     /// Its identity at the OpenID provider, or empty.
     pub identity: &'a str,
+    /// The operator may reuse the name of an erased account.
+    pub is_operator: bool,
 }
 
 /// What other users see of an account.
@@ -79,7 +82,9 @@ impl Store {
             .bind(origin.identity)
             .execute(&mut *changes)
             .await?;
-        if added.rows_affected() != 1 {
+        if added.rows_affected() != 1
+            || (!origin.is_operator && is_retired(&mut changes, &account.name).await?)
+        {
             changes.rollback().await?;
             return Ok(Added::Taken);
         }

@@ -7,6 +7,7 @@ use throng_api_core::scopes::Scopes;
 use throng_wire::{ChannelId, DeviceId, UserId};
 
 use super::accounts::person;
+use super::erasures::is_retired;
 use super::logins::replace_password;
 use super::parameters::sql;
 use super::{Account, Person, finding};
@@ -66,7 +67,9 @@ impl Store {
         let added =
             if number(&count.bind(owner.to_string()).fetch_one(&mut *changes).await?, 0)? >= most.into() {
                 Added::Full
-            } else if bot.insert(owner.to_string()).execute(&mut *changes).await?.rows_affected() == 0 {
+            } else if is_retired(&mut changes, &bot.name).await?
+                || bot.insert(owner.to_string()).execute(&mut *changes).await?.rows_affected() == 0
+            {
                 Added::Taken
             } else {
                 finding::index_person(&mut changes, bot.user, &[&bot.name, &bot.display_name]).await?;

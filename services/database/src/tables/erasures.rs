@@ -188,6 +188,11 @@ impl Store {
 
 /// The row stays, so that apps have a name to show for the member.
 async fn anonymize(changes: &mut Transaction, user: UserId) -> Result<(), sqlx::Error> {
+    let former = sql!("SELECT name FROM accounts WHERE user_id = $1 AND created_ms > 0", user);
+    if let Some(row) = former.fetch_optional(&mut **changes).await? {
+        let retire = "INSERT INTO retired_names (digest) VALUES ($1) ON CONFLICT DO NOTHING";
+        sql!(retire, digest_of(&row.try_get::<String, _>(0)?)).execute(&mut **changes).await?;
+    }
     let account = "UPDATE accounts SET name = $2, display_name = 'Deleted account', password = '', identity = '', \
                    photo = '', role = 0, findable = 0, created_ms = 0, disabled_ms = $3 WHERE user_id = $1";
     let name = format!("deleted-{:016x}", random()?);
@@ -206,4 +211,14 @@ async fn anonymize(changes: &mut Transaction, user: UserId) -> Result<(), sqlx::
         sql!(statement, user).execute(&mut **changes).await?;
     }
     Ok(())
+}
+
+fn digest_of(name: &str) -> String {
+    UserId::of("retired name", name).to_string()
+}
+
+/// Whether an erased account had this name.
+pub(super) async fn is_retired(changes: &mut Transaction, name: &str) -> Result<bool, sqlx::Error> {
+    let row = sql!("SELECT digest FROM retired_names WHERE digest = $1", digest_of(name));
+    Ok(row.fetch_optional(&mut **changes).await?.is_some())
 }
