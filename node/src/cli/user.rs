@@ -66,6 +66,8 @@ pub(crate) enum AdminCommand {
     },
     /// Print a link with which a person chooses a new password. It works once, within a day.
     Reset(AccountArgs),
+    /// Remove the second factor of a person who has lost both their app and their recovery codes.
+    RemoveSecondFactor(AccountArgs),
     /// Print a link to a ZIP archive with all that a person has sent. It works once, within five minutes.
     Export(AccountArgs),
     /// Erase an account with its messages, files and bots, and wait for the result. It also takes an id.

@@ -5,10 +5,10 @@ use std::time::Duration;
 
 use anyhow::{anyhow, bail};
 use serde::Deserialize;
-use throng_api::OidcOptions;
 use throng_api::limits::{
     LOGIN_LIFE, LOGINS_PER_ACCOUNT, LOGINS_PER_ACCOUNT_MAX, OUTAGE_GRACE, OUTAGE_GRACE_MAX,
 };
+use throng_api::{FactorRule, LoginPolicy, OidcOptions};
 use throng_database::Postgres;
 use throng_database::limits::DATABASE_CONNECTIONS_MAX;
 use throng_outbound::Endpoint;
@@ -29,6 +29,8 @@ pub(crate) struct AccountsSection {
     url: Option<String>,
     admins_reset_passwords: Option<bool>,
     oidc: Option<OidcSection>,
+    passwords: Option<bool>,
+    second_factor: FactorRule,
     devices_max: Option<u32>,
     login_life: Option<String>,
     outage_grace: Option<String>,
@@ -49,6 +51,7 @@ pub(crate) struct AccountsSettings {
     pub(crate) url: Option<String>,
     pub(crate) admins_reset_passwords: bool,
     pub(crate) oidc: Option<OidcOptions>,
+    pub(crate) policy: LoginPolicy,
     /// Number of devices on which one account can be logged in.
     pub(crate) devices_max: u32,
     /// How long a login lasts at most, however often it is refreshed.
@@ -110,10 +113,20 @@ impl AccountsSection {
                 "accounts.url must be an address such as \"https://chat.example.org\"".into(),
             ));
         }
+        let policy = LoginPolicy {
+            second_factor: self.second_factor,
+            refuses_passwords: self.passwords == Some(false),
+        };
+        if policy.refuses_passwords && self.oidc.is_none() {
+            return Err(Failure::Config(
+                "accounts.passwords = false needs accounts.oidc, or no one could log in".into(),
+            ));
+        }
         let oidc = self.oidc.map(|oidc| oidc.resolve(url.as_deref())).transpose();
         Ok(AccountsSettings {
             oidc: oidc.map_err(|why| Failure::Config(format!("accounts.{why}")))?,
             url,
+            policy,
             admins_reset_passwords: self.admins_reset_passwords.unwrap_or(true),
             outage_grace,
             devices_max,

@@ -685,6 +685,7 @@ mod tests {
             "[channels]\nlarge_above = 700",
             "channels.large_above is 700; the nearest possible value is 600",
         ),
+        ("", "accounts.passwords = false", "needs accounts.oidc"),
         ("", "allowances.reads = { at_once = 9, per_second = 0 }", "allowances.reads needs"),
         ("", "[limits]\nprofile = \"lax\"", "unknown limits.profile \"lax\"; expected open or strict"),
         ("", "[proxies]\nforwarded_for = [\"nginx\"]", "proxies.forwarded_for: \"nginx\" is not an address"),

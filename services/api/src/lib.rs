@@ -47,8 +47,8 @@ pub use admin::operator::{Operator, OperatorError};
 pub use app::counters::Counters;
 pub use app::discovery::{Discovery, DiscoveryOptions};
 pub use app::options::{
-    CallOptions, FeedOptions, Hashing, IntegrationOptions, MediaOptions, OidcOptions, Options, Push,
-    RateLimits, StaticFiles,
+    CallOptions, FactorRule, FeedOptions, Hashing, IntegrationOptions, LoginPolicy, MediaOptions,
+    OidcOptions, Options, Push, RateLimits, StaticFiles,
 };
 pub use app::poll_counters::PollCounters;
 pub use connection::Connection;

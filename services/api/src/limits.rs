@@ -368,7 +368,7 @@ pub const HASHES_WAITING_MAX: usize = 256;
 /// limit a busy client might never be answered.
 pub const HASH_WAIT_MAX: Duration = Duration::from_secs(10);
 
-/// Log lines for each kind of event. With 33 kinds, an attacker can cause at most 600 MB a day, at 200 bytes a line.
+/// Log lines for each kind of event. With 35 kinds, an attacker can cause about 600 MB a day, at 200 bytes a line.
 pub const LOG_LINES: Rate = Rate { every: Duration::from_secs(1), burst: 30 };
 
 /// Default number of logins of an account. A new one ends the login that was refreshed the longest time ago.
@@ -376,6 +376,15 @@ pub const LOGINS_PER_ACCOUNT: u32 = 50;
 
 /// Maximum that an operator can set, so that one operation can log out all devices and a new one.
 pub const LOGINS_PER_ACCOUNT_MAX: u32 = 60;
+
+/// Length of a secret for one-time codes. RFC 4226 §4 requires 16 bytes, and recommends 20.
+pub const OTP_SECRET_BYTES: RangeInclusive<usize> = 20..=64;
+
+/// Recovery codes of a second factor.
+pub const RECOVERY_CODES: usize = 10;
+
+/// Random bytes of each. From 112 bits on, a fast hash protects them (NIST SP 800-63B §5.1.2.2).
+pub const RECOVERY_CODE_BYTES: usize = 14;
 
 /// People who can use one invitation to the server.
 pub const INVITED_PEOPLE_MAX: u32 = 10_000;

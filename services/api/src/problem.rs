@@ -20,7 +20,8 @@ pub(crate) struct Problem {
     /// The HTTP status.
     #[schema(example = 429)]
     status: u16,
-    /// Label of the code, as in the table of the wire protocol (SPEC §14).
+    /// Label of the code, as in the table of the wire protocol (SPEC §14). Logins also have `otp_required` and
+    /// `otp_setup_required`.
     #[schema(example = "rate_limited")]
     code: &'static str,
     /// What to do: `retry`, `resume`, `reauthenticate` or `give up`.
@@ -103,6 +104,11 @@ impl Problem {
     /// The answer to a failed login. It is the same whether or not the account exists.
     pub(crate) fn wrong_login() -> Self {
         Self::new(Code::FORBIDDEN, "The name or the password is wrong.").with_status(StatusCode::UNAUTHORIZED)
+    }
+
+    /// The answer to a login whose password is right, but which needs a second factor.
+    pub(crate) fn needs_factor(code: &'static str, detail: &str) -> Self {
+        Self { code, detail: detail.to_owned(), ..Self::wrong_login() }
     }
 
     /// Reports an internal error without details, which are logged.

@@ -11,6 +11,7 @@ mod logins;
 mod polls;
 mod rig;
 mod search;
+mod second_factor;
 mod webhooks;
 
 use rig::{Reply, Rig};
@@ -520,6 +521,7 @@ const ENDPOINTS: &[&str] = &[
     "get /v1/me/blocks",
     "get /v1/me/contacts",
     "get /v1/me/devices",
+    "get /v1/me/second-factor",
     "get /v1/me/settings",
     "get /v1/mentions",
     "get /v1/openapi.json",
@@ -565,6 +567,7 @@ const ENDPOINTS: &[&str] = &[
     "post /v1/me/export",
     "post /v1/me/key-permit",
     "post /v1/me/password",
+    "post /v1/me/second-factor",
     "post /v1/oidc/confirm",
     "post /v1/oidc/login",
     "post /v1/oidc/start",
@@ -610,7 +613,7 @@ fn the_document_lists_the_endpoints_and_a_page_tries_them() {
         "content": { "application/problem+json": { "schema": { "$ref": "#/components/schemas/Problem" } } },
     });
     assert_eq!(paths["/v1/me"]["get"]["responses"]["401"], refused);
-    assert!(paths["/v1/accounts"]["post"]["responses"]["401"].is_null(), "it needs no token");
+    assert!(paths["/v1/links/inspect"]["post"]["responses"]["401"].is_null(), "it needs no token");
     for (path, kind) in
         [("/v1/docs", "text/html"), ("/v1/docs/page.js", "text/javascript"), ("/", "text/html")]
     {

@@ -23,3 +23,11 @@ CREATE TABLE logins (
 
 CREATE INDEX logins_by_user ON logins (user_id, refreshed_ms);
 CREATE INDEX logins_by_expiry ON logins (expires_ms);
+
+CREATE TABLE second_factors (
+    user_id    TEXT   NOT NULL PRIMARY KEY REFERENCES accounts (user_id) ON DELETE CASCADE,
+    sealed     TEXT   NOT NULL, -- the secret of TOTP, encrypted with the cluster's secret
+    step       BIGINT NOT NULL, -- the time step of the last code that was accepted
+    recovery   TEXT   NOT NULL, -- hashes of the unused recovery codes, each followed by a space
+    guesses_ms BIGINT NOT NULL  -- when all wrong codes will have been forgotten
+);

@@ -14,6 +14,13 @@ pub const FOUND_GROUPS_MAX: usize = 1_000;
 /// Grants of larger allowances. Every process reads all of them every two seconds.
 pub const GRANTS_MAX: i64 = 500;
 
+/// Wrong one-time codes for an account, in the whole cluster: this many at once, and then one for each [`OTP_GUESS_EVERY`]. Three
+/// codes are valid at a time, so someone who knows the password has a chance of 1 in 14,000 a day.
+pub const OTP_GUESSES: i64 = 10;
+
+/// Time after which one wrong code is forgotten.
+pub const OTP_GUESS_EVERY: Duration = Duration::from_hours(1);
+
 /// Keys of one bot.
 pub const KEYS_PER_BOT: i64 = 10;
 

@@ -21,6 +21,7 @@ use crate::{Claim, Database, Owner, Store};
 const TABLES: &[(&str, &[&str])] = &[
     (ACCOUNTS, &["user_id"]),
     (LOGINS, &["device"]),
+    ("second_factors", &["user_id"]),
     ("preferences", &["user_id", "name"]),
     ("name_parts", &["scope", "part", "id"]),
     ("listed_groups", &["channel"]),

@@ -66,7 +66,7 @@ fn accounts() -> Vec<Metric> {
             Counter,
             "throng_account_changes_total",
             &["kind"],
-            "Sign-ups, new passwords, logouts, reports, changes of bots, keys and webhooks, permits for a new user key; refused links and administration.",
+            "Sign-ups, new passwords, logouts, reports, changes of bots, keys, webhooks and second factors, key permits; refused codes, links and administration.",
             |s| series(s.http.iter().flat_map(|http| &http.account_changes)),
         ),
         labelled(

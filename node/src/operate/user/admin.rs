@@ -31,6 +31,9 @@ pub(super) fn run(command: AdminCommand) -> Result<(), Failure> {
             account.change(json!({"role": role}), &format!("has the role {role}"))?
         }
         AdminCommand::Reset(account) => print_link(&account.ask("POST", "/reset", json!({}))?),
+        AdminCommand::RemoveSecondFactor(account) => {
+            account.change(json!({"remove_second_factor": true}), "has no second factor")?
+        }
         AdminCommand::Export(account) => print_link(&account.ask("POST", "/export", json!({}))?),
         AdminCommand::Erase { account, .. } => erase(account)?,
         AdminCommand::Invite(InviteArgs { note, uses, expires, role, node }) => {

@@ -74,6 +74,7 @@ impl HttpRole {
             url: config.accounts.url.clone(),
             admins_reset_passwords: config.accounts.admins_reset_passwords,
             oidc: config.accounts.oidc.clone(),
+            policy: config.accounts.policy,
             logins_per_account: config.accounts.devices_max,
             login_life: config.accounts.login_life,
             token_life: tokens.accepted_max(),

@@ -3,6 +3,7 @@
 pub(crate) mod devices;
 pub(crate) mod links;
 pub(crate) mod oidc;
+pub(crate) mod second_factor;
 pub(crate) mod token_keys;
 
 use std::net::IpAddr;
@@ -13,15 +14,18 @@ use axum::http::StatusCode;
 use serde::{Deserialize, Serialize};
 use throng_api_core::limits::ACCESS_TOKEN_TIME;
 use throng_api_core::{Bearer, DisplayName, Name, Password, RefreshId, RefreshOutcome, Target};
-use throng_database::{Account, Added, NewLogin, Origin, PROVIDER_PREFIX, Purpose};
+use throng_database::{
+    ACCOUNTS_TENANT, Account, Added, NewLogin, Origin, PROVIDER_PREFIX, Purpose, ServerRole,
+};
 use throng_runtime::{confirmed_unix_millis, unix_millis};
 use throng_wire::{Code, DeviceId, UserId, frame};
 use utoipa::ToSchema;
 
 use crate::accounts::links::link_ended;
+use crate::accounts::second_factor::OtpSetup;
 use crate::app::counters::Change;
 use crate::app::discovery::{Discovered, Locality};
-use crate::app::extract::{Client, Json, Verified};
+use crate::app::extract::{Client, Json, Verified, id};
 use crate::app::{App, finish, login_ended};
 use crate::limits::FRESH_LOGIN;
 use crate::people::Profile;
@@ -45,6 +49,8 @@ pub(crate) struct NewAccount {
     device_name: Option<String>,
     /// The code of an invitation to the server: the last part of its link.
     invitation: Option<String>,
+    /// After the error `otp_setup_required`.
+    otp_setup: Option<OtpSetup>,
 }
 
 /// The credentials of an account.
@@ -57,6 +63,10 @@ pub(crate) struct Credentials {
     /// What you call this device, 1 to 64 visible characters.
     #[schema(example = "Bob's laptop")]
     device_name: Option<String>,
+    /// After the error `otp_required`: the code of your authenticator app, or a recovery code.
+    otp: Option<String>,
+    /// After the error `otp_setup_required`.
+    otp_setup: Option<OtpSetup>,
 }
 
 /// A refresh token.
@@ -91,11 +101,15 @@ pub(crate) struct Login {
     #[schema(example = "0123456789abcdef")]
     pub(crate) device: String,
     profile: Profile,
+    /// The recovery codes of a second factor that this request has set up. They cannot be shown again.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    recovery_codes: Option<Vec<String>>,
 }
 
 /// Create an account and log in
 #[utoipa::path(post, path = "/v1/accounts", tag = "accounts", responses(
     (status = 201, description = "The account exists, and this device is logged in.", body = Login),
+    (status = 401, description = "The server requires a second factor.", body = Problem),
     (status = 403, description = "Sign-up is closed, or needs an invitation.", body = Problem),
     (status = 410, description = "The invitation was used up or withdrawn, or has expired.", body = Problem),
     (status = 409, description = "The name is taken.", body = Problem),
@@ -108,6 +122,7 @@ pub(crate) async fn sign_up(
     locality: Locality,
     Json(new): Json<NewAccount>,
 ) -> Result<(StatusCode, Json<Login>), Problem> {
+    app.admit_password()?;
     app.admit_sign_up(client)?;
     let invitation = app.admit_newcomer(client, new.invitation.as_deref()).await?;
     let name = Name::parse(&new.name)?;
@@ -118,6 +133,8 @@ pub(crate) async fn sign_up(
         new.display_name.map_or(Ok(DisplayName::from(&name)), |text| DisplayName::parse(&text))?;
     let device_name = name_of_device(new.device_name)?;
     let account = new_account(&app, client, &name, &display_name, password).await?;
+    let role = invitation.as_ref().map(|link| link.role).unwrap_or_default();
+    let enrolment = app.check_factor(client, (account.user, role), None, new.otp_setup).await?;
     let login = new_login(&app, &account, device_name)?;
     match app
         .store()
@@ -128,7 +145,11 @@ pub(crate) async fn sign_up(
         Added::Done => {
             app.counters.count_change(Change::SignUp, client, &account.name);
             app.record_admission(invitation.as_ref(), account.user).await;
-            Ok((StatusCode::CREATED, Json(logged_in(&app, &locality, account, login.device))))
+            let recovery_codes = app.enrol(client, (account.user, login.device), enrolment).await?;
+            Ok((
+                StatusCode::CREATED,
+                Json(Login { recovery_codes, ..logged_in(&app, &locality, account, login.device) }),
+            ))
         }
         Added::Taken => Err(name_is_taken()),
         Added::Full => Err(link_ended()),
@@ -165,7 +186,7 @@ pub(crate) fn name_is_taken() -> Problem {
 /// Log in on a new device
 #[utoipa::path(post, path = "/v1/login", tag = "accounts", responses(
     (status = 200, description = "This device is logged in.", body = Login),
-    (status = 401, description = "The name or the password is wrong.", body = Problem),
+    (status = 401, description = "The name or the password is wrong, or a second factor is needed.", body = Problem),
     (status = 429, description = "Too many attempts from this address or for this name.", body = Problem),
 ), request_body = Credentials)]
 pub(crate) async fn log_in(
@@ -174,6 +195,7 @@ pub(crate) async fn log_in(
     locality: Locality,
     Json(credentials): Json<Credentials>,
 ) -> Result<Json<Login>, Problem> {
+    app.admit_password()?;
     app.admit_login(client)?;
     let (Ok(name), Ok(password)) = (Name::parse(&credentials.name), Password::parse(&credentials.password))
     else {
@@ -183,10 +205,16 @@ pub(crate) async fn log_in(
     // The right password of a disabled account counts as a wrong one, or the limits would tell them apart.
     let account = app.store().await?.account(&name).await?.filter(|account| !account.is_disabled);
     let hash = account.as_ref().map(|account| account.password.clone());
-    match (app.verify(client, Target::Name(&name), password, hash).await?, account) {
-        (true, Some(account)) => Ok(Json(begin(&app, &locality, account, device_name).await?)),
-        _ => Err(Problem::wrong_login()),
-    }
+    let is_right = app.verify(client, Target::Name(&name), password, hash).await?;
+    let account = account.filter(|_| is_right).ok_or_else(Problem::wrong_login)?;
+    let user = account.user;
+    let role = app.store().await?.rank(user).await?;
+    let enrolment = app.check_factor(client, (user, role), credentials.otp, credentials.otp_setup).await?;
+    let login = begin(&app, &locality, account, device_name).await?;
+    Ok(Json(Login {
+        recovery_codes: app.enrol(client, (user, id(&login.device)?), enrolment).await?,
+        ..login
+    }))
 }
 
 /// A change of the password.
@@ -226,6 +254,7 @@ pub(crate) async fn change_password(
             "This account logs in through the provider, and has no password here.",
         ));
     }
+    check_policy(&app, &account.subject, bearer.device).await?;
     new.check_strength(&Name::parse(&account.name)?)?;
     let hash = app.passwords.hash(client, new).await?;
     // If the shard cannot end the sessions now, the password stays as it is.
@@ -256,11 +285,16 @@ pub(crate) struct PasswordReset {
     #[serde(default)]
     end_programs: bool,
     device_name: Option<String>,
+    /// After the error `otp_required`: the code of your authenticator app, or a recovery code.
+    otp: Option<String>,
+    /// After the error `otp_setup_required`.
+    otp_setup: Option<OtpSetup>,
 }
 
 /// Reset a password by an admin's link
 #[utoipa::path(post, path = "/v1/password/reset", tag = "accounts", responses(
     (status = 200, description = "The password has changed, and this is the only login.", body = Login),
+    (status = 401, description = "A second factor is needed. The link stays valid.", body = Problem),
     (status = 410, description = "The link was used or replaced, or has expired.", body = Problem),
     (status = 422, description = "The password is not allowed. The link stays valid.", body = Problem),
 ), request_body = PasswordReset)]
@@ -270,6 +304,7 @@ pub(crate) async fn reset_password(
     locality: Locality,
     Json(reset): Json<PasswordReset>,
 ) -> Result<Json<Login>, Problem> {
+    app.admit_password()?;
     app.admit_login(client)?;
     let link = app.link(client, &reset.code, &[Purpose::Reset]).await?;
     let password = Password::parse(&reset.password)?;
@@ -280,13 +315,21 @@ pub(crate) async fn reset_password(
         password.check_strength(&name)?;
         let account = store.account(&name).await?.filter(|it| it.user == link.user).ok_or_else(link_ended)?;
         let account = Account { password: app.passwords.hash(client, password).await?, ..account };
+        // If the shard cannot end the sessions now, the link and a recovery code stay unused.
+        app.check_not_erased(Bearer::of(ACCOUNTS_TENANT, link.user)).await?;
+        let role = store.rank(link.user).await?;
+        let enrolment = app.check_factor(client, (link.user, role), reset.otp, reset.otp_setup).await?;
         app.record(link.user, "use reset link", link.user, "").await?;
         if !store.reset_password(link.user, &account.password, Some(&link)).await? {
             return Err(link_ended());
         }
         app.counters.count_change(Change::Password, client, &account.name);
         lock_out(&app, link.user, reset.end_programs).await?;
-        begin(&app, &locality, account, device_name).await.map(Json)
+        let login = begin(&app, &locality, account, device_name).await?;
+        Ok(Json(Login {
+            recovery_codes: app.enrol(client, (link.user, id(&login.device)?), enrolment).await?,
+            ..login
+        }))
     })
     .await
 }
@@ -339,6 +382,18 @@ pub(crate) async fn check_password(
     }
 }
 
+/// Ends a login that began before the operator turned passwords off, or required a second factor of everyone.
+async fn check_policy(app: &Arc<App>, subject: &str, device: DeviceId) -> Result<(), Problem> {
+    let is_refused = !subject.starts_with(PROVIDER_PREFIX)
+        && (app.policy.refuses_passwords
+            || app.lacks_factor(app.host.user_of(subject), ServerRole::Member).await?);
+    if is_refused {
+        app.end_login(app.host.user_of(subject), device).await.and(Err(login_ended()))
+    } else {
+        Ok(())
+    }
+}
+
 /// Checks the name of a device. It is empty if the client gives none.
 pub(crate) fn name_of_device(name: Option<String>) -> Result<String, Problem> {
     let name = name.map(|name| DisplayName::parse(&name)).transpose()?;
@@ -371,7 +426,12 @@ fn new_login(app: &App, account: &Account, device_name: String) -> Result<NewLog
 /// Returns the response for a login that has just been stored.
 fn logged_in(app: &App, locality: &Locality, account: Account, device: DeviceId) -> Login {
     let profile = Profile::new(account.user, account.name, account.display_name, account.photo);
-    Login { tokens: tokens(app, locality, &account.subject, device, 0), device: device.to_string(), profile }
+    Login {
+        tokens: tokens(app, locality, &account.subject, device, 0),
+        device: device.to_string(),
+        profile,
+        recovery_codes: None,
+    }
 }
 
 fn tokens(app: &App, locality: &Locality, subject: &str, device: DeviceId, generation: u32) -> Tokens {
@@ -408,6 +468,7 @@ pub(crate) async fn refresh(
     // If another request refreshes the login at the same time, the second look finds its result.
     for _ in 0..2 {
         let (login, subject) = store.login(device).await?.ok_or_else(login_ended)?;
+        check_policy(&app, &subject, device).await?;
         let judge = |now_ms| login.judge(presented, &id, app.login_life(&subject), now_ms);
         let outcome = match judge(unix_millis()) {
             RefreshOutcome::Expired => judge(confirmed_unix_millis()), // the end of a login cannot be undone

@@ -26,6 +26,8 @@ use crate::random::random_hex;
 #[derive(Serialize, ToSchema)]
 pub(crate) struct Entrance {
     sign_up: SignUp,
+    /// False if people log in only through the provider.
+    passwords: bool,
     /// The name of the OpenID provider, if there is one.
     #[serde(skip_serializing_if = "Option::is_none")]
     provider: Option<String>,
@@ -38,6 +40,7 @@ pub(crate) struct Entrance {
 pub(crate) async fn entrance(State(app): State<Arc<App>>) -> Result<Json<Entrance>, Problem> {
     Ok(Json(Entrance {
         sign_up: app.sign_up().await?,
+        passwords: !app.policy.refuses_passwords,
         provider: app.provider.as_ref().map(|it| it.options.name.clone()),
     }))
 }

@@ -24,9 +24,9 @@ use utoipa_axum::router::OpenApiRouter;
 use utoipa_axum::routes;
 
 use crate::accounts::check_password;
-use crate::app::App;
 use crate::app::counters::Change;
 use crate::app::extract::{Client, Verified};
+use crate::app::{App, login_ended};
 use crate::limits::ADMIN_PAGE;
 use crate::people::Profile;
 use crate::problem::Problem;
@@ -76,11 +76,16 @@ impl FromRequestParts<Arc<App>> for Staff {
         let Verified(bearer) = Verified::from_request_parts(parts, app).await?;
         let Client(client) = Client::from_request_parts(parts, app).await?;
         let user = app.owner(bearer).await?.user;
-        let role = app.store().await?.listed(user).await?.map(|it| it.role).unwrap_or_default();
+        let Listed { role, is_from_provider, .. } =
+            app.store().await?.listed(user).await?.ok_or_else(login_ended)?;
         let staff = Self { app: Arc::clone(app), role, login: Some((bearer, client)) };
         staff.require(
             role >= ServerRole::Moderator,
             "Only the admins and moderators of this server can do this.",
+        )?;
+        staff.require(
+            is_from_provider || !app.lacks_factor(user, role).await?,
+            "This server requires a second factor of its staff. Set one up in your settings first.",
         )?;
         Ok(staff)
     }

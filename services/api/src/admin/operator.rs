@@ -96,6 +96,7 @@ impl Operator {
         password: String,
     ) -> Result<UserId, OperatorError> {
         self.run(async move |app| {
+            app.admit_password()?;
             let name = Name::parse(&name)?;
             let password = Password::parse(&password)?;
             password.check_strength(&name)?;
@@ -159,6 +160,7 @@ impl Operator {
     /// Replaces the password of an account, and ends all its logins.
     pub async fn set_password(&self, name: String, password: String) -> Result<(), OperatorError> {
         self.run(async move |app| {
+            app.admit_password()?;
             let name = Name::parse(&name)?;
             let password = Password::parse(&password)?;
             password.check_strength(&name)?;

@@ -141,6 +141,9 @@ pub(super) struct PersonChange {
     disabled: Option<bool>,
     /// Only admins change it.
     role: Option<ServerRole>,
+    /// Only the operator can remove a second factor. Otherwise, an admin could take over any account with a reset link.
+    #[serde(default)]
+    remove_second_factor: bool,
     /// Your own. You need it except to enable a member.
     #[serde(default)]
     password: String,
@@ -158,6 +161,7 @@ pub(super) async fn change_person(
     Json(change): Json<PersonChange>,
 ) -> Result<StatusCode, Problem> {
     let other = existing(staff.subordinate(&person).await?)?;
+    staff.require(!change.remove_second_factor, "Only the operator removes a second factor.")?;
     if change.role.is_some() {
         staff.require_admin()?;
     }
@@ -174,6 +178,10 @@ pub(super) async fn change_person(
             staff.record("role", user, &word(role)).await?;
             store.set_role(user, role).await?;
         }
+        if change.remove_second_factor {
+            staff.record("remove second factor", user, "").await?;
+            store.remove_second_factor(user).await?;
+        }
         if let Some(is_disabled) = change.disabled {
             staff.record(if is_disabled { "disable" } else { "enable" }, user, "").await?;
             if is_disabled { staff.app.disable(user).await? } else { store.enable(user).await? }
@@ -185,8 +193,8 @@ pub(super) async fn change_person(
 
 /// Make a link with which a person chooses a new password
 ///
-/// It works once, within a day, and replaces an earlier one. Anyone with it can take over the account, which ends all its
-/// logins.
+/// It works once, within a day, and replaces an earlier one. Anyone with it can take over an account without a second
+/// factor, which ends all its logins.
 #[utoipa::path(post, path = "/v1/admin/people/{person}/reset", tag = "administration", responses(
     (status = 200, description = "The link.", body = SecretLink),
     (status = 403, description = "You are not an admin, or only the operator makes such links here.", body = Problem),
@@ -199,6 +207,7 @@ pub(super) async fn make_reset_link(
     Json(Confirmation { password }): Json<Confirmation>,
 ) -> Result<Json<SecretLink>, Problem> {
     admin.require(admin.app.admins_reset_passwords, "On this server, only the operator resets passwords.")?;
+    admin.app.admit_password()?;
     let other = admin.subordinate(&person).await?;
     admin.confirm(&password).await?;
     if other.is_disabled || other.is_from_provider || other.person.is_bot {

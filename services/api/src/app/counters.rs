@@ -55,10 +55,12 @@ pub(crate) enum Change {
     BadLink,
     AdminRefused,
     KeyPermit,
+    SecondFactor,
+    WrongCode,
 }
 
 /// Label and log message of each [`Change`].
-const CHANGES: [(&str, &str); 10] = [
+const CHANGES: [(&str, &str); 12] = [
     ("sign_up", "account created"),
     ("password", "password changed"),
     ("logout", "device logged out"),
@@ -69,6 +71,8 @@ const CHANGES: [(&str, &str); 10] = [
     ("bad_link", "refused a link that has ended or never existed"),
     ("admin_refused", "refused a request for administration"),
     ("key_permit", "device permitted to replace the key for encryption"),
+    ("second_factor", "second factor set or removed, or recovery code used"),
+    ("wrong_code", "refused a one-time code after the right password"),
 ];
 
 /// Something that has happened to a file.

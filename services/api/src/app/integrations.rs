@@ -1,21 +1,18 @@
 //! The state that bots, backends and webhooks share.
 
 use std::collections::HashMap;
-use std::io;
 use std::sync::{Mutex, PoisonError};
 use std::time::Instant;
 
 use base64::Engine;
 use base64::engine::general_purpose::URL_SAFE_NO_PAD;
-use ring::aead::{Aad, CHACHA20_POLY1305, LessSafeKey, NONCE_LEN, Nonce, UnboundKey};
 use ring::digest::{SHA256, digest};
-use ring::hmac;
 use throng_wire::DeviceId;
 use tokio::sync::Notify;
 
 use crate::app::options::IntegrationOptions;
+use crate::app::sealer::Sealer;
 use crate::limits::{KEY_TOKEN_REUSE, KEY_TOKENS_KEPT};
-use crate::random::random;
 
 pub(crate) struct Integrations {
     pub(crate) options: IntegrationOptions,
@@ -23,13 +20,13 @@ pub(crate) struct Integrations {
     pub(crate) news: Notify,
     /// The access token that stands for each key, and when it was issued. Polls need the same one to keep their session.
     tokens: Mutex<HashMap<DeviceId, (String, Instant)>>,
-    cursors: LessSafeKey,
+    /// Encrypts positions in shards, which may be the ids of other tenants' channels.
+    pub(crate) cursors: Sealer,
 }
 
 impl Integrations {
     pub(crate) fn new(options: IntegrationOptions, secret: &[u8]) -> Self {
-        let key = hmac::sign(&hmac::Key::new(hmac::HMAC_SHA256, secret), b"throng channel cursors");
-        let cursors = LessSafeKey::new(UnboundKey::new(&CHACHA20_POLY1305, key.as_ref()).expect("32 bytes"));
+        let cursors = Sealer::new(secret, "throng channel cursors");
         Self { options, news: Notify::new(), tokens: Mutex::default(), cursors }
     }
 
@@ -40,26 +37,6 @@ impl Integrations {
         }
         let known = tokens.remove(&key).filter(|(_, issued)| now.duration_since(*issued) < KEY_TOKEN_REUSE);
         tokens.entry(key).or_insert(known.unwrap_or_else(|| (issue(), now))).0.clone()
-    }
-
-    /// Encrypts a position in a shard, which may be the id of another tenant's channel.
-    pub(crate) fn seal(&self, mut position: Vec<u8>) -> io::Result<String> {
-        let nonce = random::<NONCE_LEN>()?;
-        self.cursors
-            .seal_in_place_append_tag(Nonce::assume_unique_for_key(nonce), Aad::empty(), &mut position)
-            .expect("a position is short");
-        Ok(URL_SAFE_NO_PAD.encode([&nonce[..], &position].concat()))
-    }
-
-    pub(crate) fn open(&self, cursor: &str) -> Option<Vec<u8>> {
-        let mut bytes = URL_SAFE_NO_PAD.decode(cursor).ok()?;
-        let (nonce, sealed) = bytes.split_first_chunk_mut()?;
-        Some(
-            self.cursors
-                .open_in_place(Nonce::assume_unique_for_key(*nonce), Aad::empty(), sealed)
-                .ok()?
-                .to_vec(),
-        )
     }
 }
 

@@ -20,6 +20,7 @@ mod probes;
 pub(crate) mod provider;
 mod response_buffers;
 pub(crate) mod scan;
+mod sealer;
 mod sender_ids;
 pub(crate) mod turns;
 
@@ -42,11 +43,12 @@ use crate::app::counters::Counters;
 use crate::app::discovery::Discovery;
 use crate::app::integrations::Integrations;
 use crate::app::media::Files;
-use crate::app::options::{CallOptions, FeedOptions, Options, Push};
+use crate::app::options::{CallOptions, FeedOptions, LoginPolicy, Options, Push};
 use crate::app::passwords::Passwords;
 use crate::app::poll_sessions::Sessions;
 use crate::app::probes::Probes;
 use crate::app::provider::Provider;
+use crate::app::sealer::Sealer;
 use crate::app::sender_ids::SenderIds;
 use crate::app::turns::Turns;
 use crate::host::Host;
@@ -99,6 +101,9 @@ pub(crate) struct App {
     pub(crate) is_open: Arc<AtomicBool>,
     pub(crate) url: Option<String>,
     pub(crate) admins_reset_passwords: bool,
+    pub(crate) policy: LoginPolicy,
+    /// Encrypts the secrets of second factors.
+    pub(crate) factors: Sealer,
     pub(crate) provider: Option<Provider>,
     /// Downloads of exports, by account.
     pub(crate) exports: Limiter,
@@ -186,6 +191,8 @@ impl App {
             default_sign_up: if options.sign_up { SignUp::Open } else { SignUp::Invitation },
             is_open: Arc::new(options.sign_up.into()),
             url: options.url,
+            policy: options.policy,
+            factors: Sealer::new(&options.secret, "throng second factors"),
             admins_reset_passwords: options.admins_reset_passwords,
             provider: options.oidc.map(|oidc| Provider::new(oidc, &options.secret)),
             exports: Limiter::new(clock, EXPORTS, "exports")?,

@@ -4,7 +4,7 @@ use std::sync::Arc;
 use std::time::Duration;
 
 use throng_api_core::{GuessLimits, Rate};
-use throng_database::{Claim, Database};
+use throng_database::{Claim, Database, ServerRole};
 use throng_wire::allowance::Allowances;
 
 use crate::app::discovery::Discovery;
@@ -135,6 +135,35 @@ impl std::fmt::Debug for OidcOptions {
     }
 }
 
+/// Who needs a second factor next to their password.
+#[derive(Clone, Copy, Debug, Default, PartialEq, Eq, serde::Deserialize)]
+#[serde(rename_all = "lowercase")]
+pub enum FactorRule {
+    #[default]
+    Optional,
+    /// Admins and moderators.
+    Staff,
+    Everyone,
+}
+
+/// The operator's rules for logins with a password. The OpenID provider has its own rules.
+#[derive(Clone, Copy, Debug, Default)]
+pub struct LoginPolicy {
+    pub second_factor: FactorRule,
+    /// Whether people can log in only through the provider.
+    pub refuses_passwords: bool,
+}
+
+impl LoginPolicy {
+    pub(crate) fn requires_factor(self, role: ServerRole) -> bool {
+        match self.second_factor {
+            FactorRule::Optional => false,
+            FactorRule::Staff => role > ServerRole::Member,
+            FactorRule::Everyone => true,
+        }
+    }
+}
+
 /// How the service reads the feeds of the shards.
 #[derive(Clone, Copy, Debug)]
 pub struct FeedOptions {
@@ -199,6 +228,7 @@ pub struct Options {
     /// Whether admins can make links that reset a password. The operator always can.
     pub admins_reset_passwords: bool,
     pub oidc: Option<OidcOptions>,
+    pub policy: LoginPolicy,
     /// Number of devices on which one account can be logged in, at most
     /// [`crate::limits::LOGINS_PER_ACCOUNT_MAX`].
     pub logins_per_account: u32,

@@ -121,7 +121,7 @@ pub(crate) async fn all_channels(
     Backend(Bearer { tenant, .. }): Backend,
     Query(Position { cursor }): Query<Position>,
 ) -> Result<Json<ChannelIds>, Problem> {
-    let open = |cursor: String| Scan::parse(str::from_utf8(&app.integrations.open(&cursor)?).ok()?);
+    let open = |cursor: String| Scan::parse(str::from_utf8(&app.integrations.cursors.open(&cursor)?).ok()?);
     let malformed = || Problem::new(Code::PROTOCOL, "The cursor is not the `next` of a page.");
     let mut scan = Some(cursor.map_or(Some(Scan::default()), open).ok_or_else(malformed)?);
     let epoch = app.host.epoch();
@@ -132,7 +132,7 @@ pub(crate) async fn all_channels(
         channels.extend(found.iter().map(ToString::to_string));
         scan = next;
     }
-    let next = scan.map(|position| app.integrations.seal(position.to_string().into())).transpose();
+    let next = scan.map(|position| app.integrations.cursors.seal(position.to_string().into())).transpose();
     Ok(Json(ChannelIds {
         channels,
         next: next.map_err(|error| Problem::internal(&error))?,

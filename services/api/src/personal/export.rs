@@ -153,9 +153,11 @@ impl Archive {
         let listed = store.listed(user).await?.ok_or_else(link_ended)?;
         let devices = store.devices(user).await?;
         let bots = store.bots_of(user).await?;
+        let has_factor = store.second_factor(user).await?.is_some();
         let mut account = json!({
             "profile": Profile::own(listed.person.clone()).0,
             "role": listed.role,
+            "second_factor": has_factor,
             "created": listed.created_ms,
             "devices": Vec::from_iter(devices.iter().map(|it| json!({"name": it.name, "refreshed": it.refreshed_ms}))),
             "bots": Vec::from_iter(bots.into_iter().map(Profile::from)),

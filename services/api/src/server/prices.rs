@@ -119,6 +119,8 @@ const PRICES: &[(&str, &str, Price)] = &[
     ("POST", "/v1/me/password", BY_DEVICE),
     ("DELETE", "/v1/me/photo", writes(1)),
     ("PUT", "/v1/me/photo", writes(10)),
+    ("GET", "/v1/me/second-factor", BY_DEVICE),
+    ("POST", "/v1/me/second-factor", BY_DEVICE),
     ("GET", "/v1/me/settings", reads(2)),
     ("PATCH", "/v1/me/settings", writes(3)),
     ("GET", "/v1/mentions", reads(10)),

@@ -24,7 +24,7 @@ use utoipa::OpenApi;
 use utoipa_axum::router::{OpenApiRouter, UtoipaMethodRouterExt};
 use utoipa_axum::routes;
 
-use crate::accounts::{devices, links, oidc, token_keys};
+use crate::accounts::{devices, links, oidc, second_factor, token_keys};
 use crate::app::allowances::with_price;
 use crate::app::extract::{Client, Peer, Verified, read_body};
 use crate::app::options::StaticFiles;
@@ -140,6 +140,7 @@ fn for_logins() -> OpenApiRouter<Arc<App>> {
         .routes(routes!(oidc::confirm_oidc))
         .routes(routes!(links::inspect_link))
         .routes(routes!(accounts::reset_password))
+        .routes(routes!(second_factor::show_factor, second_factor::change_factor))
         .routes(routes!(accounts::refresh))
         .routes(routes!(accounts::log_out))
 }

@@ -236,6 +236,7 @@ impl Rig {
             url: None,
             admins_reset_passwords: true,
             oidc: None,
+            policy: throng_api::LoginPolicy::default(),
             push: None,
             media: None,
             feed: None,
@@ -283,6 +284,12 @@ impl Rig {
     pub(crate) fn restart(self) -> Self {
         self.service.stop();
         Self::run(self.options, self.process, self.dir)
+    }
+
+    /// Does the same with other options.
+    pub(crate) fn restart_with(mut self, change: impl FnOnce(&mut Options)) -> Self {
+        change(&mut self.options);
+        self.restart()
     }
 
     /// Returns a token for the only device of a user without an account.

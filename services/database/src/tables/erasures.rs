@@ -202,6 +202,7 @@ async fn anonymize(changes: &mut Transaction, user: UserId) -> Result<(), sqlx::
         "UPDATE logins SET expires_ms = 0, device_name = '' WHERE user_id = $1",
         "DELETE FROM name_parts WHERE scope = 'people' AND id = $1",
         "DELETE FROM grants WHERE tenant = 0 AND user_id = $1",
+        "DELETE FROM second_factors WHERE user_id = $1",
         "DELETE FROM preferences WHERE user_id = $1",
         "UPDATE logins SET expires_ms = 0 WHERE user_id IN (SELECT user_id FROM accounts WHERE owner = $1)",
         "UPDATE reports SET comment = '' WHERE reporter = $1",

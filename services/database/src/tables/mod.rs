@@ -17,6 +17,7 @@ mod preferences;
 mod records;
 mod retention;
 mod roles;
+mod second_factors;
 
 pub use self::accounts::{Account, Origin, PROVIDER_PREFIX, Person};
 pub use self::bots::{Added, KeyRow};
@@ -31,3 +32,4 @@ pub use self::outgoing::{Outgoing, OutgoingStatus};
 pub use self::records::{LogRow, ReportRow};
 pub use self::retention::Rule;
 pub use self::roles::{ServerRole, SignUp};
+pub use self::second_factors::SecondFactor;
