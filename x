@@ -157,6 +157,8 @@ case $command in
     env) printf 'export ROCKSDB_LIB_DIR=%q ROCKSDB_STATIC=1\n' "$ROCKSDB_LIB_DIR"; exit 0 ;;
     run)
         [ "${1:-}" != --demo ] || become throng demo "${@:2}"
+        # What works here also works under the allowances and budgets of a public server.
+        export THRONG_LIMITS__PER_PERSON=${THRONG_LIMITS__PER_PERSON:-true}
         become throng serve "$@"
         ;;
     throng) become throng "$@" ;;

@@ -73,7 +73,7 @@ pub(crate) fn run(pages: &[String]) -> Result<Tally> {
     for guide in GUIDES.iter().filter(|guide| is_asked_for(guide)) {
         let place = Folder::new()?;
         let postgres = (*guide == OPERATIONS).then(Postgres::start).transpose()?;
-        let mut environment = vec![("PATH", path.clone())];
+        let mut environment = vec![("PATH", path.clone()), ("THRONG_LIMITS__PER_PERSON", "true".to_owned())];
         if let Some(postgres) = &postgres {
             for name in ["THRONG_ACCOUNTS", "NEW_ACCOUNTS"] {
                 environment.push((name, postgres.database(name)?));

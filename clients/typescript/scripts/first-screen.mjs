@@ -12,7 +12,7 @@ const stdin = {
     import { Crowd, firstScreen } from "./test/support/inbox.ts";
     import { Throng } from "./test/support/throng.ts";
     const [events = 500, runs = 11] = process.argv.slice(2).map(Number);
-    const server = await Throng.start();
+    const server = await Throng.startForFlood("crowd");
     try {
       const startedAt = Date.now();
       const crowd = await Crowd.gather(server, "alice", 2000, 10);

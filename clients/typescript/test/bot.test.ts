@@ -248,7 +248,7 @@ scenario("a bot gets the messages of more large channels than it has subscriptio
 });
 
 scenario("a new bot with 2,000 old chats reads only those that move", skip, async () => {
-  const plain = await Throng.start();
+  const plain = await Throng.startForFlood("crowd");
   try {
     const crowd = await Crowd.gather(plain, "bot5", 2000, 1);
     await crowd.write("old", 1);

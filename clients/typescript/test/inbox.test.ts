@@ -6,7 +6,7 @@ import { scenario } from "./support/scenario.js";
 import { skip, Throng } from "./support/throng.js";
 
 scenario("a new device shows the newest of 2,000 channels after a small download", skip, async () => {
-  const server = await Throng.start();
+  const server = await Throng.startForFlood("crowd");
   try {
     const crowd = await Crowd.gather(server, "alice", 2000, 1);
     await crowd.write("old", 1);

@@ -85,7 +85,7 @@ async function rawSession(server: Throng, token: string): Promise<(frame: Uint8A
 }
 
 scenario("later messages appear after everything that the server accepts (W-KIND-1)", skip, async () => {
-  const server = await Throng.startWith("[limits]\nheartbeat_ms = 600000\n");
+  const server = await Throng.startForFlood("mallory", "[limits]\nheartbeat_ms = 600000\n");
   try {
     const as = (user: string, device: number) => {
       const token = server.token(user, device);

@@ -23,7 +23,8 @@ let origin: string;
 before(async () => {
   if (SKIP) return;
   process.env.THRONG_PROBES = "false"; // the scenarios count sessions
-  [cluster, browser] = await Promise.all([Cluster.start(), launch()]);
+  // The load generator needs a cluster without limits.
+  [cluster, browser] = await Promise.all([Cluster.start(undefined, process.env), launch()]);
   generator = send(cluster, ["--pairs", "6", "--rate", "20", "--duration", "600s"]);
   measured = await measure(cluster);
   origin = `http://${cluster.nodes[0]?.ops}`;

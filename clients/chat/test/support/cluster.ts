@@ -7,6 +7,7 @@ import { join } from "node:path";
 import type { Page } from "playwright-core";
 import { userId } from "../../../typescript/src/base/ids.ts";
 import { note } from "../../../typescript/test/support/scenario.ts";
+import { PUBLIC_LIMITS } from "../../../typescript/test/support/throng.ts";
 import { until, untilIs } from "../../../typescript/test/support/until.ts";
 import { Balancer } from "./balancer.ts";
 
@@ -33,14 +34,14 @@ export class Cluster {
   }
 
   /** With `settings`, the configuration file, killed nodes start again. */
-  static async start(settings?: string): Promise<Cluster> {
+  static async start(settings?: string, env: NodeJS.ProcessEnv = PUBLIC_LIMITS): Promise<Cluster> {
     const folder = mkdtempSync(join(tmpdir(), "throng-cluster-"));
     const words = ["cluster", "start", "--nodes", "3", "--port", "0", "--data-dir", folder];
     if (settings !== undefined) {
       writeFileSync(`${folder}.toml`, settings);
       words.push("--restart", "--config", `${folder}.toml`);
     }
-    const cluster = spawn(THRONG, words, { stdio: ["ignore", "pipe", "pipe"] });
+    const cluster = spawn(THRONG, words, { stdio: ["ignore", "pipe", "pipe"], env });
     let output = "";
     for (const stream of [cluster.stdout, cluster.stderr]) {
       stream.on("data", (data) => {

@@ -58,7 +58,7 @@ impl Node {
         let data = dir.join(name);
         let mut command = serve(throng(), &data, &[]);
         command.args(["--loops", "1", "--shards", "2", "--exit-with-parent", "--config"]);
-        command.arg(dir.join("throng.toml")).args(args);
+        command.arg(dir.join("throng.toml")).args(args).env("THRONG_LIMITS__PER_PERSON", "true");
         Server::spawn_logged(&mut command, &data, &dir.join(format!("{name}-log"))).expect("it starts")
     }
 

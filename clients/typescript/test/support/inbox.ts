@@ -13,6 +13,7 @@ const FRAME_MAX = 2 ** 21;
 const IN_FLIGHT = 48;
 /** The code of ERROR for requests that the server has not carried out, because it has too much to do. */
 const BUSY = 41;
+const RATE_LIMITED = 42;
 /** The type of the frames that announce each message to the other devices of its author. */
 const LAGGED = 0x44;
 
@@ -45,7 +46,7 @@ class Session {
     const { request, clientMsgId } = frame as { request?: number; clientMsgId?: number };
     const key = `${request ?? clientMsgId ?? frame.name}`;
     const waiting = this.#waiting.get(key);
-    if (frame.name === "ERROR" && frame.code === BUSY && waiting) {
+    if (frame.name === "ERROR" && [BUSY, RATE_LIMITED].includes(frame.code) && waiting) {
       setTimeout(() => this.#socket.send(waiting.bytes), frame.retryAfterMs);
       return;
     }

@@ -11,6 +11,9 @@ export const THRONG_BIN = process.env.THRONG_BIN;
 /** Why tests with a real server do not run. */
 export const skip = THRONG_BIN ? false : "THRONG_BIN is not set";
 
+/** All nodes have the allowances and budgets of a public server. */
+export const PUBLIC_LIMITS = { ...process.env, THRONG_LIMITS__PER_PERSON: "true" };
+
 export class Throng {
   private readonly folder = mkdtempSync(join(tmpdir(), "throng-web-"));
   private process: ChildProcess | undefined;
@@ -28,6 +31,13 @@ export class Throng {
     const server = new Throng();
     writeFileSync(join(server.folder, "throng.toml"), settings);
     await server.start();
+    return server;
+  }
+
+  /** Starts a node that one user may flood, to make a long past quickly. Others keep their allowances and budgets. */
+  static async startForFlood(user: string, settings = ""): Promise<Throng> {
+    const server = await Throng.startWith(`allowances.frames = { at_once = 999999, per_second = 999999 }\n${settings}`);
+    server.operate("user", "grant", `sub:${user}`, "255");
     return server;
   }
 
@@ -56,7 +66,7 @@ export class Throng {
 
   /** Returns whether the node is ready: otherwise it has ended. */
   private async launch(words: string[], ready: string): Promise<boolean> {
-    const node = spawn(THRONG_BIN!, words, { stdio: ["ignore", "pipe", "pipe"] });
+    const node = spawn(THRONG_BIN!, words, { stdio: ["ignore", "pipe", "pipe"], env: PUBLIC_LIMITS });
     for (const output of [node.stdout, node.stderr]) output.on("data", (data) => note("node", String(data)));
     node.stdout.on("data", (data) => (this.printed += data));
     this.process = node;
