@@ -74,19 +74,21 @@ function draw(parts: readonly Part[], hasLinks: boolean): ComponentChild[] {
   });
 }
 
-/** `whole`: all of the code, if the message is folded within it. */
-function Code({ text, language, whole = text }: { text: string; language: string; whole?: string }) {
+/** Folded code has no button to copy it, because the hidden lines could be harmful commands. */
+function Code({ text, language, isCut }: { text: string; language: string; isCut?: boolean }) {
   const [isCopied, setCopied] = useState(false);
   const onClick = () => {
-    copy(whole);
+    copy(text);
     setCopied(true);
   };
   return (
     <div class="code">
       <small class="soft cut">{language || "Code"}</small>
-      <button type="button" class="sm soft" aria-live="polite" onClick={onClick} onBlur={() => setCopied(false)}>
-        {isCopied ? "Copied" : "Copy"}
-      </button>
+      {!isCut && (
+        <button type="button" class="sm soft" aria-live="polite" onClick={onClick} onBlur={() => setCopied(false)}>
+          {isCopied ? "Copied" : "Copy"}
+        </button>
+      )}
       <pre tabIndex={0}>{text}</pre>
     </div>
   );

@@ -2,8 +2,8 @@
 
 export type Block =
   | { readonly type: "text"; readonly text: string }
-  /** `whole`: all of the code, if `text` is only its beginning. */
-  | { readonly type: "fence"; readonly text: string; readonly language: string; readonly whole?: string };
+  /** `isCut`: `text` is only the beginning of the code. */
+  | { readonly type: "fence"; readonly text: string; readonly language: string; readonly isCut?: boolean };
 
 const FENCE = "```";
 
@@ -103,7 +103,7 @@ export function beginning(all: readonly Block[]): readonly Block[] {
     const rows = block.text.slice(0, chars).split("\n", lines);
     const text = rows.join("\n");
     if (text === block.text) kept.push(block);
-    else if (block.type === "fence") return [...kept, { ...block, text, whole: block.text }];
+    else if (block.type === "fence") return [...kept, { ...block, text, isCut: true }];
     // The first half of an address would lead somewhere else.
     else return [...kept, { ...block, text: text.replace(/\s[!-~]+$/, "") }];
     lines -= rows.length;

@@ -147,10 +147,10 @@ test("no text of 64 KB takes long or makes many elements", () => {
   }
 });
 
-test("a folded message has only its beginning, but its code is copied whole", () => {
+test("a folded message has only its beginning, and its code is marked as cut", () => {
   const code = `${"line\n".repeat(999)}end`;
   const [block, ...rest] = partsOf(`\`\`\`sh\n${code}\n\`\`\`\nafter`, false);
-  assert.deepEqual(block, { type: "fence", language: "sh", text: "line\n".repeat(16).trim(), whole: code });
+  assert.deepEqual(block, { type: "fence", language: "sh", text: "line\n".repeat(16).trim(), isCut: true });
   assert.deepEqual(rest, []);
   assert.doesNotMatch(written(partsOf(`${"a ".repeat(790)}https://example.com.other.example/`, false)), /link/);
 });
