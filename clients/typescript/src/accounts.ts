@@ -142,12 +142,12 @@ export class Accounts implements AccountsApi {
     await this.#store?.saved();
   }
 
-  async changePassword(password: string, newPassword: string): Promise<Account> {
+  async changePassword(password: string, newPassword: string, endPrograms?: boolean): Promise<Account> {
     const device = this.#current;
     const token = await this.#tokenOf(device, "");
     // The device's sessions end before the answer arrives. Their refreshes wait, so that they find the new login.
     return this.#exclusively(device, async () => {
-      const body: Http.PasswordChange = { password, new_password: newPassword };
+      const body: Http.PasswordChange = { password, new_password: newPassword, end_programs: endPrograms };
       const json = await this.#fetchTokens<Http.Login>("/v1/me/password", body, token);
       const old = this.#signedIn(device);
       this.#retire(old);

@@ -499,6 +499,8 @@ export interface Profile {
   readonly findable?: boolean;
   /** True for a bot or an incoming webhook. Otherwise it is missing. */
   readonly bot?: boolean;
+  /** The owner of a bot, or the creator of an incoming webhook. */
+  readonly owner?: UserId;
   /** Only in the answer of `me`, and only for the moderators and admins of the server. */
   readonly role?: "member" | "moderator" | "admin";
   /** True in the answer of `me` if the account logs in through OpenID Connect, and has no password. */
@@ -571,9 +573,10 @@ export interface AccountsApi {
   logout(): Promise<void>;
   /**
    * Changes the password and ends all logins, also this one. Returns a new one, which is now `current`: close the
-   * client and connect again with it. Rejects with `forbidden` if `password` is wrong.
+   * client and connect again with it. Rejects with `forbidden` if `password` is wrong. `endPrograms` also ends the
+   * keys of the user's bots, and the user's incoming webhooks.
    */
-  changePassword(password: string, newPassword: string): Promise<Account>;
+  changePassword(password: string, newPassword: string, endPrograms?: boolean): Promise<Account>;
   me(): Promise<Profile>;
   /** Changes the display name. */
   rename(displayName: string): Promise<Profile>;

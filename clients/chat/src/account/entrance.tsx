@@ -9,13 +9,14 @@ import { Field, Problem } from "../ui/field.tsx";
 import type { EntranceProps } from "../ui/more-api.ts";
 import { Title } from "../ui/title.tsx";
 import { useAttempt } from "../ui/use-attempt.ts";
-import { Form } from "./form.tsx";
+import { EndPrograms, Form } from "./form.tsx";
 import { FLOW, ProviderButton, WAS_USED } from "./provider.tsx";
 import { askPublicly } from "./requests.ts";
 
 interface Offer {
   readonly from?: string;
   readonly account?: string;
+  readonly program_keys: number;
   readonly role: string;
 }
 
@@ -61,12 +62,18 @@ export function Entrance({ accounts, place: { code }, onEnter }: EntranceProps) 
         {!offer ? (
           <Title text={problem ? "That did not work" : "One moment…"} />
         ) : offer.account ? (
-          <Form verb="Save and log in" act={({ password }) => enter("/v1/password/reset", { code, password })}>
+          <Form
+            verb="Save and log in"
+            act={({ password, end_programs }) =>
+              enter("/v1/password/reset", { code, password, end_programs: !!end_programs })
+            }
+          >
             <Title text="Choose a new password" />
             <p>
               This is for <b>@{offer.account}</b>. All devices of that account will be logged out.
             </p>
             <Field label="New password" name="password" type="password" autocomplete="new-password" hint={hint} />
+            <EndPrograms count={offer.program_keys} />
           </Form>
         ) : (
           <>

@@ -11,6 +11,10 @@ import { useMe } from "./requests.ts";
 /** The fields of a form by their names. */
 export type Values = Partial<Record<string, string>>;
 
+/** Of several fields with one name, the last counts. */
+export const valuesOf = (event: SubmitEvent) =>
+  Object.fromEntries(new FormData(event.currentTarget as HTMLFormElement)) as Values;
+
 export interface FormProps {
   readonly verb: string;
   readonly act: (values: Values) => Promise<unknown>;
@@ -24,8 +28,7 @@ export function Form({ verb, act, children }: FormProps) {
     event.preventDefault();
     if (isBusy) return;
     setBusy(true);
-    const values = Object.fromEntries(new FormData(event.currentTarget as HTMLFormElement)) as Values;
-    attempt(act(values).finally(() => setBusy(false)));
+    attempt(act(valuesOf(event)).finally(() => setBusy(false)));
   };
   return (
     <form class="fields" onSubmit={submit}>
@@ -49,6 +52,30 @@ export function OwnPassword({ hint = "" }: { hint?: string }) {
       </>
     );
   return <Field label="Your password" name="password" type="password" autocomplete="current-password" hint={hint} />;
+}
+
+/** Offers to let a link outlast this login. The form then has a `password`, which is empty for single sign-on. */
+export function Outlast() {
+  const [isChosen, choose] = useState(false);
+  return (
+    <>
+      <label class="option">
+        <input type="checkbox" name="password" value="" checked={isChosen} onChange={() => choose(!isChosen)} />
+        Keep it working after I am logged out here
+      </label>
+      {isChosen && <OwnPassword />}
+    </>
+  );
+}
+
+/** Offers to end the keys of bots and the webhooks along with a password, if there are any. */
+export function EndPrograms({ count }: { count: number | undefined }) {
+  return count ? (
+    <label class="option">
+      <input type="checkbox" name="end_programs" />
+      Also end my bot keys and webhooks ({count}), because someone else may have had access
+    </label>
+  ) : null;
 }
 
 /** `options`: labels by their values. */

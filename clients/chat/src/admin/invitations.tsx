@@ -1,6 +1,6 @@
 /** Invitations to the server, and who can sign up. */
 
-import { Choice, OwnPassword } from "../account/form.tsx";
+import { Choice, Outlast, OwnPassword } from "../account/form.tsx";
 import { full } from "../model/time.ts";
 import { Field } from "../ui/field.tsx";
 import { Icon } from "../ui/icons.tsx";
@@ -33,12 +33,13 @@ const inviting = (): Question => ({
         options={{ 1: "1 day", 7: "7 days", 30: "30 days", 365: "1 year" }}
         value="7"
       />
+      <Outlast />
     </>
   ),
-  request: ({ note, uses, days }) => [
+  request: ({ note, uses, days, password }) => [
     "POST",
     "invitations",
-    { note: note?.trim() || undefined, uses: Number(uses), expires_in: Number(days) * DAY_S },
+    { note: note?.trim() || undefined, uses: Number(uses), expires_in: Number(days) * DAY_S, password },
   ],
 });
 

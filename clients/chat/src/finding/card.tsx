@@ -11,7 +11,7 @@ import { Dialog } from "../ui/dialog.tsx";
 import { Face } from "../ui/face.tsx";
 import { Problem } from "../ui/field.tsx";
 import { useSession, useView } from "../ui/hooks.ts";
-import { card } from "../ui/name.tsx";
+import { card, Name } from "../ui/name.tsx";
 import { useAttempt } from "../ui/use-attempt.ts";
 
 const close = () => card.set(undefined);
@@ -57,6 +57,11 @@ function Person({ user }: { user: UserId }) {
         <div>
           <b>{name}</b>
           {profile && <p class="soft">{handleOf(profile)}</p>}
+          {profile?.owner && (
+            <p class="soft">
+              Belongs to <Name user={profile.owner}>{people.nameOf(profile.owner) ?? "…"}</Name>
+            </p>
+          )}
           <p class="soft">{presence}</p>
         </div>
       </div>

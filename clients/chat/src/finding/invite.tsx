@@ -2,6 +2,7 @@
 
 import type { ChannelId } from "@throng/client";
 import { useState } from "preact/hooks";
+import { Outlast, valuesOf } from "../account/form.tsx";
 import { copy } from "../base/clipboard.ts";
 import { hrefOf } from "../base/route.ts";
 import { SERVER } from "../base/server.ts";
@@ -23,11 +24,11 @@ export function Invite({ id, isAdmin, onClose }: { id: ChannelId; isAdmin: boole
   const server = directoryOf(useSession().accounts);
   const [problem, attempt] = useAttempt("invite");
   const [days, setDays] = useState(7);
-  const [link, setLink] = useState<{ readonly href: string; readonly expires: number }>();
+  const [link, setLink] = useState<{ readonly href: string; readonly expires: number; readonly outlasts: boolean }>();
   const [status, setStatus] = useState("");
-  const create = async () => {
-    const { code, expires } = await server.invite(id, days);
-    setLink({ href: SERVER + hrefOf.invite(code), expires });
+  const create = async (password: string | undefined) => {
+    const { code, expires } = await server.invite(id, days, password);
+    setLink({ href: SERVER + hrefOf.invite(code), expires, outlasts: password !== undefined });
     setStatus("");
   };
   const copyLink = (href: string) => {
@@ -39,15 +40,23 @@ export function Invite({ id, isAdmin, onClose }: { id: ChannelId; isAdmin: boole
     setLink(undefined);
     setStatus("All earlier invitation links have stopped working.");
   };
+  const submit = (event: SubmitEvent) => {
+    event.preventDefault();
+    if (link) copyLink(link.href);
+    else attempt(create(valuesOf(event).password));
+  };
   return (
     <Dialog title="Invite with a link" onClose={onClose}>
-      <div class="fields">
+      <form class="fields" onSubmit={submit}>
         <p>Anyone with the link sees your name and the group’s, and can join.</p>
         {link ? (
           <label>
             Link
             <input readOnly value={link.href} onFocus={({ currentTarget }) => currentTarget.select()} />
-            <small>Works until {full(link.expires)}</small>
+            <small>
+              Works until {full(link.expires)}
+              {!link.outlasts && ", or until you are logged out here"}
+            </small>
           </label>
         ) : (
           <label>
@@ -61,18 +70,17 @@ export function Invite({ id, isAdmin, onClose }: { id: ChannelId; isAdmin: boole
             </select>
           </label>
         )}
+        {!link && <Outlast />}
         <Problem>{problem}</Problem>
         <p class="acts">
-          <button type="button" class="go" onClick={() => (link ? copyLink(link.href) : attempt(create()))}>
-            {link ? "Copy link" : "Create link"}
-          </button>
+          <button class="go">{link ? "Copy link" : "Create link"}</button>
           {isAdmin && (
             <button type="button" class="btn" onClick={() => attempt(revoke())}>
               Revoke all links
             </button>
           )}
         </p>
-      </div>
+      </form>
       <p class="soft" role="status">
         {status && <small>{status}</small>}
       </p>

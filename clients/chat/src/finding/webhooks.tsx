@@ -3,6 +3,7 @@
 import type { ChannelId, UserId } from "@throng/client";
 import type { Webhook } from "@throng/client/directory";
 import { useEffect, useState } from "preact/hooks";
+import { OwnPassword, valuesOf } from "../account/form.tsx";
 import { copy } from "../base/clipboard.ts";
 import { full } from "../model/time.ts";
 import { Dialog } from "../ui/dialog.tsx";
@@ -22,11 +23,11 @@ export function Webhooks({ id, onClose }: { id: ChannelId; onClose: () => void }
   const create = (event: SubmitEvent) => {
     event.preventDefault();
     if (isBusy) return;
-    const name = String(new FormData(event.currentTarget as HTMLFormElement).get("name"));
+    const { name = "", password } = valuesOf(event);
     setBusy(true);
     attempt(
       server
-        .addWebhook(id, name)
+        .addWebhook(id, name, password)
         .then(setCreated)
         .then(load)
         .finally(() => setBusy(false)),
@@ -56,6 +57,7 @@ export function Webhooks({ id, onClose }: { id: ChannelId; onClose: () => void }
         ) : (
           <form class="fields" onSubmit={create}>
             <Field label="Name" name="name" hint="Shown above its messages" />
+            <OwnPassword hint="A webhook keeps working after you log out." />
             <button class="go">Create webhook</button>
           </form>
         )}

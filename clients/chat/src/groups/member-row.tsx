@@ -97,6 +97,7 @@ function MemberMenu({ channel, member: { user, role }, name, own, isMuted, onAct
       {isAsking && (
         <Dialog title={`Ban ${name}?`} onClose={() => setAsking(false)}>
           <p>They are removed from this group, and can’t return until an admin unbans them.</p>
+          <p class="soft">A ban covers a person together with their bots. To stop only a bot, remove it.</p>
           <p class="acts">
             <button type="button" class="go" onClick={ban}>
               Ban

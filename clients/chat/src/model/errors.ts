@@ -114,7 +114,11 @@ export function sentence(error: unknown, action: Action): string {
   }
   // Only the server knows which passwords are common, which names are reserved, and what a query lacks.
   if (code === "limit" && ["sign up", "password", "find"].includes(action)) return message.replace("limit: ", "");
-  const isVerbatim = action === "manage" || action === "webhook" || (action === "device" && code === "forbidden");
+  const isVerbatim =
+    action === "manage" ||
+    action === "webhook" ||
+    (action === "device" && code === "forbidden") ||
+    (action === "invite" && /password|provider/.test(message));
   if (isVerbatim && /^(limit|forbidden|not_found|conflict|unsupported|unavailable)$/.test(code)) {
     return message.includes("password is wrong") ? "That is not your password." : message.replace(`${code}: `, "");
   }

@@ -112,8 +112,8 @@ export class Session {
     this.client.setInvisible(isInvisible);
   }
 
-  changePassword(password: string, newPassword: string): Promise<void> {
-    return this.#endLogin(this.accounts.changePassword(password, newPassword), "password");
+  changePassword(password: string, newPassword: string, endPrograms: boolean): Promise<void> {
+    return this.#endLogin(this.accounts.changePassword(password, newPassword, endPrograms), "password");
   }
 
   erase(proof: object): Promise<void> {

@@ -1,7 +1,8 @@
 /** The form that changes the password. */
 
 import { useEffect, useState } from "preact/hooks";
-import { useMe } from "../account/requests.ts";
+import { EndPrograms } from "../account/form.tsx";
+import { useAnswer, useMe } from "../account/requests.ts";
 import { PASSWORD } from "../model/rules.ts";
 import { Field, Problem } from "../ui/field.tsx";
 import { useSession } from "../ui/hooks.ts";
@@ -18,17 +19,21 @@ export function Password() {
   const change = async (form: HTMLFormElement) => {
     const data = new FormData(form);
     setState("busy");
-    await session.changePassword(String(data.get("old")), String(data.get("new"))).finally(() => setState(undefined));
+    await session
+      .changePassword(String(data.get("old")), String(data.get("new")), data.has("end_programs"))
+      .finally(() => setState(undefined));
   };
   const submit = (event: SubmitEvent) => {
     event.preventDefault();
     if (state !== "busy") attempt(change(event.currentTarget as HTMLFormElement));
   };
+  const [bots] = useAnswer<{ program_keys: number }>("/v1/bots");
   if (useMe()?.oidc) return <p>You log in through single sign-on. Change your password there.</p>;
   return (
     <form class="fields" onSubmit={submit}>
       <Field label="Current password" name="old" type="password" autocomplete="current-password" />
       <Field label="New password" name="new" type="password" autocomplete="new-password" hint={HINT} />
+      <EndPrograms count={bots?.program_keys} />
       <Problem>{problem}</Problem>
       <button class="go" aria-busy={state === "busy"}>
         Change password

@@ -118,6 +118,7 @@ scenario("an admin creates a webhook, and programs post with the mark of a bot",
   await row(page, "On call").click();
   await click(page, "Members", "Webhooks");
   await page.getByLabel("Name").fill(LONG_NAME);
+  await page.getByLabel("Your password").fill(PASSWORD);
   await click(page, "Create webhook");
   const url = await page.getByRole("textbox", { name: /^URL/ }).inputValue();
   const alert = async () =>

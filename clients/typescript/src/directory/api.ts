@@ -48,8 +48,15 @@ export interface Directory {
   setPhoto(photo: Blob | null): Promise<Profile>;
   /** The same for a group, for those who may rename it. It changes the setting `avatar`. */
   setGroupPhoto(channel: ChannelId, photo: Blob | null): Promise<void>;
-  /** Makes a code with which anyone can join, for 1 to 365 days (default: 7). For those who may add people. */
-  invite(channel: ChannelId, days?: number): Promise<{ readonly code: string; readonly expires: number }>;
+  /**
+   * Makes a code with which anyone can join, for 1 to 365 days (default: 7). For those who may add people. Without the
+   * user's `password`, the code ends with this login.
+   */
+  invite(
+    channel: ChannelId,
+    days?: number,
+    password?: string,
+  ): Promise<{ readonly code: string; readonly expires: number }>;
   /**
    * What a code leads to. Needs no login. Rejects with `not_found` if the code is wrong, has expired or was revoked.
    */
@@ -60,8 +67,8 @@ export interface Directory {
   revoke(channel: ChannelId): Promise<void>;
   /** The incoming webhooks of a group. This and the next two are for admins and owners. */
   webhooks(channel: ChannelId): Promise<readonly Webhook[]>;
-  /** Anyone with the URL can post. It cannot be read again. */
-  addWebhook(channel: ChannelId, name: string): Promise<Webhook & { readonly url: string }>;
+  /** Anyone with the URL can post. It cannot be read again. An account with a password needs `password`. */
+  addWebhook(channel: ChannelId, name: string, password?: string): Promise<Webhook & { readonly url: string }>;
   removeWebhook(channel: ChannelId, webhook: UserId): Promise<void>;
   /** Deletes a group with its history, for everyone. For owners. Rejects with `forbidden` under a legal hold. */
   deleteGroup(channel: ChannelId): Promise<void>;

@@ -76,8 +76,8 @@ export function httpDirectory({ token, url }: Server): Directory {
     },
     setPhoto: async (photo) => profileOf(await putPhoto(server, "/v1/me", photo)),
     setGroupPhoto: async (id, photo) => void (await putPhoto(server, channelPath(id), photo)),
-    invite: async (id, days = 7) =>
-      call(server, "POST", `${channelPath(id)}/invitations`, { days: checkNumber(days, "days") }),
+    invite: async (id, days = 7, password) =>
+      call(server, "POST", `${channelPath(id)}/invitations`, { days: checkNumber(days, "days"), password }),
     async invitation(code) {
       type Answer = { group: Card; inviter?: Http.Profile; expires: number };
       const { group, inviter, expires } = await raw<Answer>(server, "GET", invitationPath(code));
@@ -86,9 +86,10 @@ export function httpDirectory({ token, url }: Server): Directory {
     accept: async (code) => (await call<{ id: string }>(server, "POST", invitationPath(code))).id,
     revoke: async (id) => call(server, "DELETE", `${channelPath(id)}/invitations`),
     webhooks: async (id) => (await call<{ hooks: Webhook[] }>(server, "GET", `${channelPath(id)}/hooks`)).hooks,
-    async addWebhook(id, name) {
+    async addWebhook(id, name, password) {
       const { path, ...hook } = await call<Webhook & { path: string }>(server, "POST", `${channelPath(id)}/hooks`, {
         name,
+        password,
       });
       return { ...hook, url: String(httpAddressOf(path, url)) };
     },
