@@ -131,6 +131,7 @@ want_browser() {
     want_npm
     has chromium || want chromium "tests the web client and the chat app"
     has chromium-headless-shell || want chromium-headless-shell "runs most tests of the chat app"
+    has oathtool || want oathtool "makes one-time codes in the tests of logins"
     has turnserver || want coturn "relays the media of calls in tests" coturn
 }
 

@@ -101,8 +101,8 @@ export class Accounts implements AccountsApi {
     return this.enter("/v1/accounts", { name, password, display_name: displayName } satisfies Http.NewAccount);
   }
 
-  login(name: string, password: string): Promise<Account> {
-    return this.enter("/v1/login", { name, password } satisfies Http.Credentials);
+  login(name: string, password: string, otp?: string): Promise<Account> {
+    return this.enter("/v1/login", { name, password, otp } satisfies Http.Credentials);
   }
 
   readonly token = async ({ refused = false } = {}): Promise<string> =>
@@ -238,12 +238,11 @@ export class Accounts implements AccountsApi {
     return profile;
   }
 
-  async enter(path: string, body: object): Promise<Account> {
-    const account = this.#begin(
-      await this.#fetchTokens<Http.Login>(path, { ...body, device_name: this.#options.deviceName }),
-    );
+  async enter(path: string, body: object): ReturnType<AccountsApi["enter"]> {
+    const json = await this.#fetchTokens<Http.Login>(path, { ...body, device_name: this.#options.deviceName });
+    const account = this.#begin(json);
     await this.#store?.saved();
-    return account;
+    return json.recovery_codes ? { ...account, recoveryCodes: json.recovery_codes } : account;
   }
 
   #begin(json: Http.Login): Account {

@@ -562,9 +562,13 @@ export interface AccountsApi {
   /** Makes one of {@link all} the account of this window. */
   use(device: DeviceId): Account;
   signUp(name: string, password: string, displayName?: string): Promise<Account>;
-  login(name: string, password: string): Promise<Account>;
-  /** Posts to a path that answers with a login, and keeps it: with an invitation, a reset link or OpenID Connect. */
-  enter(path: string, body: object): Promise<Account>;
+  /** Rejects with `otp_required` if the account has a second factor. `otp` is its code, or a recovery code. */
+  login(name: string, password: string, otp?: string): Promise<Account>;
+  /**
+   * Posts to a path that answers with a login, and keeps it: with an invitation, a reset link or OpenID Connect. If
+   * `body` has `otp_setup`, the result has the recovery codes, which are not stored.
+   */
+  enter(path: string, body: object): Promise<Account & { readonly recoveryCodes?: readonly string[] }>;
   /** The token callback for `connect`; needs no `this`. Throws `SignedOut` if no account is signed in. */
   readonly token: (options?: { refused: boolean }) => Promise<string>;
   /** Gets a new access token. `token` does so when necessary. */

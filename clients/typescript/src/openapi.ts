@@ -19,6 +19,7 @@ export type Schema =
 export type Login = Tokens & {
   device: string;
   profile: Profile;
+  recovery_codes?: string[] | null;
 };
 export type ServerRole = "member" | "moderator" | "admin";
 
@@ -28,7 +29,13 @@ export interface Confirmation {
 export interface Credentials {
   device_name?: string | null;
   name: string;
+  otp?: string | null;
+  otp_setup?: OtpSetup | null;
   password: string;
+}
+export interface OtpSetup {
+  code: string;
+  secret: string;
 }
 export interface Devices {
   devices: Device[];
@@ -77,6 +84,7 @@ export interface Profile {
   id: string;
   name: string;
   oidc?: boolean | null;
+  owner?: string | null;
   photo?: string | null;
   role?: ServerRole | null;
 }
@@ -85,9 +93,11 @@ export interface NewAccount {
   display_name?: string | null;
   invitation?: string | null;
   name: string;
+  otp_setup?: OtpSetup | null;
   password: string;
 }
 export interface PasswordChange {
+  end_programs?: boolean;
   new_password: string;
   password: string;
 }
@@ -98,6 +108,7 @@ export interface People {
 export interface Problem {
   code: string;
   detail: string;
+  limit?: string | null;
   retry_after_ms?: number | null;
   rule: string;
   status: number;

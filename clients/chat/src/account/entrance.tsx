@@ -1,8 +1,10 @@
 /** The ways in other than a password: an invitation, a link that resets a password, and the OpenID provider. */
 
+import type { Account } from "@throng/client";
 import { useEffect, useState } from "preact/hooks";
 import { hrefOf, replace } from "../base/route.ts";
 import { write } from "../base/storage.ts";
+import { type Challenge, challengeOf } from "../model/challenge.ts";
 import { PASSWORD } from "../model/rules.ts";
 import { Art } from "../ui/art.tsx";
 import { Field, Problem } from "../ui/field.tsx";
@@ -12,6 +14,7 @@ import { useAttempt } from "../ui/use-attempt.ts";
 import { EndPrograms, Form } from "./form.tsx";
 import { FLOW, ProviderButton, WAS_USED } from "./provider.tsx";
 import { askPublicly } from "./requests.ts";
+import { SecondStep } from "./second-factor.tsx";
 
 interface Offer {
   readonly from?: string;
@@ -26,8 +29,17 @@ const leaveFor = (href: string) => replace(location.pathname + href);
 export function Entrance({ accounts, place: { code }, onEnter }: EntranceProps) {
   const [offer, setOffer] = useState<Offer>();
   const [problem, attempt] = useAttempt("manage");
-  const enter = async (path: string, body: object, href = hrefOf.chats) => {
-    const { device, profile } = await accounts.enter(path, body);
+  const [challenge, setChallenge] = useState<Challenge>();
+  const enter = (path: string, body: Record<string, unknown>, href?: string) =>
+    accounts.enter(path, body).then(
+      (account) => finish(account, href),
+      (error) => {
+        const next = challengeOf(error, path, body, String(offer?.account ?? body.name));
+        if (!next) throw error;
+        setChallenge(next);
+      },
+    );
+  const finish = async ({ device, profile }: Account, href = hrefOf.chats) => {
     // A reset has ended the account's other logins. A refresh finds that out, and deletes their chats from this
     // browser.
     for (const old of accounts.all.filter(
@@ -55,53 +67,20 @@ export function Entrance({ accounts, place: { code }, onEnter }: EntranceProps) 
     () => attempt(code ? askPublicly<Offer>("POST", "/v1/links/inspect", { code }).then(setOffer) : complete()),
     [],
   );
-  const hint = `At least ${PASSWORD.min} characters. A short sentence works well.`;
   return (
     <div class="sign-in">
       <main class="fields">
         {!offer ? (
           <Title text={problem ? "That did not work" : "One moment…"} />
-        ) : offer.account ? (
-          <Form
-            verb="Save and log in"
-            act={({ password, end_programs }) =>
-              enter("/v1/password/reset", { code, password, end_programs: !!end_programs })
-            }
-          >
-            <Title text="Choose a new password" />
-            <p>
-              This is for <b>@{offer.account}</b>. All devices of that account will be logged out.
-            </p>
-            <Field label="New password" name="password" type="password" autocomplete="new-password" hint={hint} />
-            <EndPrograms count={offer.program_keys} />
-          </Form>
+        ) : challenge ? (
+          <SecondStep
+            accounts={accounts}
+            challenge={challenge}
+            onEnter={finish}
+            onBack={() => setChallenge(undefined)}
+          />
         ) : (
-          <>
-            <Form
-              verb="Create account"
-              act={({ name, password }) => enter("/v1/accounts", { name: name?.trim(), password, invitation: code })}
-            >
-              <Title text="Create an account" />
-              <p>
-                {offer.from ? (
-                  <>
-                    <bdi>{offer.from}</bdi> invites you
-                  </>
-                ) : (
-                  "You are invited"
-                )}
-                {offer.role !== "member" && ` as ${offer.role}`}.
-              </p>
-              <Field
-                label="Username"
-                name="name"
-                autocomplete="username"
-                hint="Others find you by it. Add your full name later, in Settings."
-              />
-              <Field label="Password" name="password" type="password" autocomplete="new-password" hint={hint} />
-            </Form>
-            <ProviderButton invitation={code} />
-          </>
+          <OfferForm offer={offer} code={code} enter={enter} />
         )}
         <Problem>{problem}</Problem>
         {problem && invitation && <ProviderButton invitation={invitation} />}
@@ -113,5 +92,57 @@ export function Entrance({ accounts, place: { code }, onEnter }: EntranceProps) 
       </main>
       <Art />
     </div>
+  );
+}
+
+interface OfferFormProps {
+  readonly offer: Offer;
+  readonly code: string;
+  readonly enter: (path: string, body: Record<string, unknown>) => Promise<void>;
+}
+
+function OfferForm({ offer, code, enter }: OfferFormProps) {
+  const hint = `At least ${PASSWORD.min} characters. A short sentence works well.`;
+  return offer.account ? (
+    <Form
+      verb="Save and log in"
+      act={({ password, end_programs }) =>
+        enter("/v1/password/reset", { code, password, end_programs: !!end_programs })
+      }
+    >
+      <Title text="Choose a new password" />
+      <p>
+        This is for <b>@{offer.account}</b>. All devices of that account will be logged out.
+      </p>
+      <Field label="New password" name="password" type="password" autocomplete="new-password" hint={hint} />
+      <EndPrograms count={offer.program_keys} />
+    </Form>
+  ) : (
+    <>
+      <Form
+        verb="Create account"
+        act={({ name, password }) => enter("/v1/accounts", { name: name?.trim(), password, invitation: code })}
+      >
+        <Title text="Create an account" />
+        <p>
+          {offer.from ? (
+            <>
+              <bdi>{offer.from}</bdi> invites you
+            </>
+          ) : (
+            "You are invited"
+          )}
+          {offer.role !== "member" && ` as ${offer.role}`}.
+        </p>
+        <Field
+          label="Username"
+          name="name"
+          autocomplete="username"
+          hint="Others find you by it. Add your full name later, in Settings."
+        />
+        <Field label="Password" name="password" type="password" autocomplete="new-password" hint={hint} />
+      </Form>
+      <ProviderButton invitation={code} />
+    </>
   );
 }

@@ -16,18 +16,17 @@ export const FLOW = "throng.oidc";
  */
 export const WAS_USED = "throng.oidc.used";
 
+/** Without `passwords`, the style sheet hides the fields next to the button. */
+interface Ways {
+  readonly provider?: string;
+  readonly passwords: boolean;
+}
+
 /** Appears if the server has an OpenID provider. `renews`: the device that only confirms who is there. */
 export function ProviderButton({ invitation, renews }: { invitation?: string; renews?: string }) {
-  const [name, setName] = useState<string>();
+  const [{ provider: name, passwords }, setWays] = useState<Ways>({ passwords: true });
   const [problem, attempt] = useAttempt("manage");
-  useEffect(
-    () =>
-      void askPublicly<{ provider?: string }>("GET", "/v1/login").then(
-        ({ provider }) => setName(provider),
-        () => {},
-      ),
-    [],
-  );
+  useEffect(() => void askPublicly<Ways>("GET", "/v1/login").then(setWays, () => {}), []);
   const begin = async () => {
     const { url, flow } = await askPublicly<{ url: string; flow: string }>(
       "POST",
@@ -40,7 +39,7 @@ export function ProviderButton({ invitation, renews }: { invitation?: string; re
   if (!name) return null;
   return (
     <>
-      <button type="button" class="btn" onClick={() => attempt(begin())}>
+      <button type="button" class={passwords || renews ? "btn" : "go only"} onClick={() => attempt(begin())}>
         {renews ? "Confirm" : "Continue"} with {name}
       </button>
       <Problem>{problem}</Problem>

@@ -3,6 +3,7 @@
 import type { Account, Accounts } from "@throng/client";
 import { useEffect, useLayoutEffect, useRef, useState } from "preact/hooks";
 import { maySignUp } from "../base/server.ts";
+import { type Challenge, challengeOf } from "../model/challenge.ts";
 import { sentence } from "../model/errors.ts";
 import { nameProblem, PASSWORD, passwordProblem } from "../model/rules.ts";
 import type { Leaving } from "../session/session.ts";
@@ -14,6 +15,7 @@ import { Title } from "../ui/title.tsx";
 const Art = later("Art");
 const InvitedBy = later("InvitedBy");
 const ProviderButton = later("ProviderButton");
+const SecondStep = later("SecondStep");
 
 interface SignInProps {
   readonly accounts: Accounts;
@@ -97,6 +99,7 @@ interface FormProps extends PageProps {
 function Form({ page, accounts, reason, onEnter, onPage }: FormProps) {
   const isNew = page === "sign up";
   const [trouble, setTrouble] = useState<Trouble>();
+  const [challenge, setChallenge] = useState<Challenge>();
   const [isBusy, setBusy] = useState(false);
 
   const submit = async (event: SubmitEvent) => {
@@ -109,10 +112,14 @@ function Form({ page, accounts, reason, onEnter, onPage }: FormProps) {
     setTrouble(mistake);
     if (mistake) return focus(mistake.field);
     setBusy(true);
+    const path = isNew ? "/v1/accounts" : "/v1/login";
+    const body = { name, password, ...(isNew && { display_name: name }) };
     try {
-      onEnter(await (isNew ? accounts.signUp(name, password, name) : accounts.login(name, password)));
+      onEnter(await accounts.enter(path, body));
     } catch (error) {
-      setTrouble({ text: sentence(error, page), ...(isTaken(error) && { field: "name" }) });
+      const next = challengeOf(error, path, body, name);
+      if (next) setChallenge(next);
+      else setTrouble({ text: sentence(error, page), ...(isTaken(error) && { field: "name" }) });
       setBusy(false);
     }
   };
@@ -124,6 +131,10 @@ function Form({ page, accounts, reason, onEnter, onPage }: FormProps) {
   }, []);
   const problemIn = (field: string) => (trouble?.field === field ? "problem" : undefined);
 
+  if (challenge)
+    return (
+      <SecondStep accounts={accounts} challenge={challenge} onEnter={onEnter} onBack={() => setChallenge(undefined)} />
+    );
   return (
     <form ref={form} class="fields" onSubmit={submit} noValidate>
       <Title text={isNew ? "Create an account" : "Log in"} />

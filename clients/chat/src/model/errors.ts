@@ -119,7 +119,7 @@ export function sentence(error: unknown, action: Action): string {
     action === "webhook" ||
     (action === "device" && code === "forbidden") ||
     (action === "invite" && /password|provider/.test(message));
-  if (isVerbatim && /^(limit|forbidden|not_found|conflict|unsupported|unavailable)$/.test(code)) {
+  if (isVerbatim && /^(limit|forbidden|not_found|conflict|unsupported|unavailable|otp_required)$/.test(code)) {
     return message.includes("password is wrong") ? "That is not your password." : message.replace(`${code}: `, "");
   }
   if (code === "no_target" && action === "send") return "What it answers was deleted, or its files have expired.";

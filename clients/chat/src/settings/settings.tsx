@@ -2,6 +2,7 @@
 
 import { useEffect, useId, useState } from "preact/hooks";
 import { OwnData } from "../account/own-data.tsx";
+import { SecondFactor } from "../account/second-factor.tsx";
 import { KeySettings } from "../encryption/dialogs.tsx";
 import { Photo } from "../finding/photo.tsx";
 import { directoryOf } from "../finding/server.ts";
@@ -16,7 +17,7 @@ import { DoNotDisturb } from "./do-not-disturb.tsx";
 import { Password } from "./password.tsx";
 import { PeopleSettings } from "./people-settings.tsx";
 
-const SECTIONS = ["General", "People", "Devices", "Encryption", "Password", "My data"] as const;
+const SECTIONS = ["General", "People", "Devices", "Encryption", "Password", "Second factor", "My data"] as const;
 
 export function Settings({ onClose }: { onClose: () => void }) {
   const { hasNewPassword } = useSession();
@@ -45,6 +46,7 @@ export function Settings({ onClose }: { onClose: () => void }) {
       {section === "Devices" && <Devices />}
       {section === "Encryption" && <KeySettings onChosen={onClose} />}
       {section === "Password" && <Password />}
+      {section === "Second factor" && <SecondFactor />}
       {section === "My data" && <OwnData />}
     </Dialog>
   );

@@ -9,7 +9,7 @@ interface FieldProps {
   readonly value?: string;
   readonly type?: "text" | "password";
   readonly isOptional?: boolean;
-  readonly autocomplete?: "username" | "new-password" | "current-password" | "off";
+  readonly autocomplete?: "username" | "new-password" | "current-password" | "one-time-code" | "off";
   /** Id of the sentence that says what is wrong with this field. */
   readonly problem?: string | undefined;
 }

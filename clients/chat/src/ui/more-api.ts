@@ -18,6 +18,7 @@ import type {
 } from "@throng/client";
 import type { ComponentChildren } from "preact";
 import type { Route } from "../base/route.ts";
+import type { Challenge } from "../model/challenge.ts";
 import type { Mentionable } from "../model/mentions.ts";
 import type { Group } from "../session/groups.ts";
 import type { Session } from "../session/session.ts";
@@ -39,6 +40,7 @@ export interface More {
   readonly Entrance: Part<EntranceProps>;
   readonly ProviderButton: Part<{ invitation?: string; renews?: string }>;
   readonly Report: Part<ReportProps>;
+  readonly SecondStep: Part<SecondStepProps>;
 
   // encryption/
   readonly KeyDialogs: Part;
@@ -182,5 +184,12 @@ export interface MembersProps {
 export interface RequestListProps {
   readonly requests: readonly ChannelInfo[];
   readonly current: ChannelId | undefined;
+  readonly onBack: () => void;
+}
+
+export interface SecondStepProps {
+  readonly accounts: Accounts;
+  readonly challenge: Challenge;
+  readonly onEnter: (account: Account) => void;
   readonly onBack: () => void;
 }

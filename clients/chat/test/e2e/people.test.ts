@@ -1,6 +1,7 @@
 /** A server for real people: its first admin, invitations, reports, single sign-on, and a person's own data. */
 
 import assert from "node:assert/strict";
+import { execFileSync } from "node:child_process";
 import { readFileSync } from "node:fs";
 import { after, afterEach, before, beforeEach } from "node:test";
 import type { Browser, Page } from "playwright-core";
@@ -32,9 +33,9 @@ afterEach(async () => {
 });
 
 /** Gives the node its address and its provider, and returns the link of its first admin. */
-async function configure(isProviderTrusted: boolean): Promise<string> {
+async function configure(isProviderTrusted: boolean, more = ""): Promise<string> {
   const oidc = `issuer = "${provider.issuer}", client_id = "chat", client_secret = "${CLIENT_SECRET}", name = "Example", redirect_uris = ["my.app:/"]`;
-  await node.restartWith(`[accounts]\nsign_up = false\nurl = "${node.url}"\noidc = { ${oidc}, sign_up = ${isProviderTrusted} }
+  await node.restartWith(`[accounts]\n${more}\nsign_up = false\nurl = "${node.url}"\noidc = { ${oidc}, sign_up = ${isProviderTrusted} }
 [tokens]\nissuers = [{ issuer = "${provider.issuer}", audience = "backend", keys = "${provider.issuer}/jwks" }]`);
   const link = () => /http\S+\/welcome\/\w{32}/.exec(node.printed)?.[0];
   await untilIs(async () => link(), Boolean);
@@ -193,4 +194,71 @@ scenario("people log in through a provider that replaces its keys, and forged lo
   assert.equal(await status(provider.token()), 200);
   await say(twin, "still here");
   await row(first, "Dr Ann").getByText("still here").waitFor();
+});
+
+/** The code that an authenticator app shows this many steps from now. */
+const codeOf = (key: string, steps: number) =>
+  execFileSync("oathtool", ["--totp", "--base32", `--now=@${Math.floor(Date.now() / 1_000) + 30 * steps}`, key], {
+    encoding: "utf8",
+  }).trim();
+
+/** Returns the key and the recovery codes. */
+async function setUpFactor(page: Page, verb: string): Promise<[string, string[]]> {
+  await page.getByAltText("QR code").waitFor();
+  await inspect(page, `second-factor-${verb}`);
+  const key = await page.locator("p.secret").innerText();
+  await page.getByLabel("Six digits").fill(codeOf(key, 0));
+  await click(page, verb);
+  const codes = (await page.locator("ul.secret").innerText()).split("\n");
+  await click(page, "I have saved them");
+  return [key, codes];
+}
+
+async function enterCode(page: Page, code: string): Promise<void> {
+  await page.getByLabel("Code").fill(code);
+  await Promise.all([page.waitForResponse((answer) => answer.request().method() === "POST"), click(page, "Continue")]);
+  await page.locator("button[aria-busy=true]").waitFor({ state: "detached" });
+}
+
+scenario("a second factor refuses reused codes and guessing, and a reset link needs it too", skip, async () => {
+  const admin = await openWindow(browser, await configure(false, 'second_factor = "staff"'));
+  const credentials = async (page: Page, name: string, verb: string) => {
+    await page.getByLabel("Username").fill(name);
+    await page.getByLabel("Password").fill(PASSWORD);
+    await click(page, verb);
+    return page;
+  };
+  await setUpFactor(await credentials(admin, "alice", "Create account"), "Continue");
+  await click(admin, "Account", "Administration", "Invite people");
+  await admin.getByLabel("Keep it working").check();
+  await confirm(admin, "Make link");
+  const bob = await openWindow(browser, await takeLink(admin));
+  await signUp(bob, "bob");
+  await click(bob, "Account", "Settings", "Second factor", "Set up");
+  await bob.getByLabel("Your password").fill(PASSWORD);
+  const [key, recovery] = await setUpFactor(bob, "Turn on");
+  await bob.getByText("10 recovery codes left").waitFor();
+
+  const phone = await credentials(await openWindow(browser, node.url), "bob", "Log in");
+  const thief = await credentials(await openWindow(browser, node.url), "bob", "Log in");
+  const code = codeOf(key, 1);
+  await enterCode(phone, code);
+  await enterCode(thief, code);
+  await says(thief, "was used already");
+  await isIn(phone, "bob");
+  for (let guess = 10; guess < 20; guess++) await enterCode(thief, codeOf(key, guess));
+  await says(thief, "too often");
+
+  const reset = await openWindow(browser, node.operate("user", "reset", "bob"));
+  await reset.getByLabel("New password").fill("a much better passphrase");
+  await click(reset, "Save and log in");
+  await enterCode(reset, recovery[0]!);
+  await isIn(reset, "bob");
+});
+
+scenario("without passwords, the app offers only single sign-on", skip, async () => {
+  const page = await openWindow(browser, await configure(true, "passwords = false"));
+  await page.getByRole("button", { name: "Continue with Example" }).waitFor();
+  assert.equal(await page.getByLabel("Password").isVisible(), false);
+  await isIn(await throughProvider(page, "ada"), "Dr ada");
 });

@@ -149,7 +149,7 @@ export async function requestAnywhere<T>(
       } catch (refusal) {
         // Other refusals may be due to that gateway's settings, and must not end a login.
         const { rule, code } = refusal as ThrongError;
-        const isWrongPassword = code === "forbidden" && path.startsWith("/v1/login");
+        const isWrongPassword = /^(forbidden|otp_)/.test(code) && path.startsWith("/v1/login");
         if (rule === "reauthenticate" || code === "rate_limited" || isWrongPassword) throw refusal;
       }
     }

@@ -86,6 +86,12 @@ export class Throng {
     return (await fetch(`http://${ops}/metrics`)).text();
   }
 
+  /** Runs a command of the operator, and returns what it prints. */
+  operate(...words: string[]): string {
+    const { ops } = JSON.parse(readFileSync(join(this.folder, "ready.json"), "utf8"));
+    return execFileSync(THRONG_BIN!, [...words, "--ops", ops, "--data-dir", this.data], { encoding: "utf8" }).trim();
+  }
+
   token(user: string, device: number, seconds = 86_400): string {
     return this.#issue("--user", user, "--device", device.toString(16).padStart(16, "0"), "--ttl", `${seconds}`);
   }

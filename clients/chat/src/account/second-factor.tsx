@@ -1,0 +1,171 @@
+/** One-time codes: the second step of a login, and their part of the settings. */
+
+import { useState } from "preact/hooks";
+import { copy } from "../base/clipboard.ts";
+import { challengeOf } from "../model/challenge.ts";
+import { plural } from "../model/names.ts";
+import { Field, Problem } from "../ui/field.tsx";
+import { useSession } from "../ui/hooks.ts";
+import type { SecondStepProps } from "../ui/more-api.ts";
+import { onDemand } from "../ui/on-demand.ts";
+import { Title } from "../ui/title.tsx";
+import { Form, OwnPassword, type Values } from "./form.tsx";
+import { useAnswer, useMe } from "./requests.ts";
+
+const PATH = "/v1/me/second-factor";
+const BASE32 = "ABCDEFGHIJKLMNOPQRSTUVWXYZ234567";
+
+const useQr = onDemand(() => import("uqr"));
+
+/** The fields of a request for those of {@link Code} and {@link Setup}. */
+const proofOf = ({ otp, secret, code }: Values) => ({ otp, otp_setup: secret && { secret, code } });
+
+function Code() {
+  return (
+    <Field
+      label="Code"
+      name="otp"
+      autocomplete="one-time-code"
+      hint="From the app that you have set up. A recovery code works too, even after too many attempts."
+    />
+  );
+}
+
+/** A new secret of 160 bits, and the field for its first code. */
+function Setup({ name }: { name: string }) {
+  const [secret] = useState(() =>
+    Array.from(crypto.getRandomValues(new Uint8Array(32)), (byte) => BASE32[byte % 32]).join(""),
+  );
+  const issuer = encodeURIComponent(location.hostname);
+  const uri = `otpauth://totp/${issuer}:${encodeURIComponent(name)}?secret=${secret}&issuer=${issuer}`;
+  const picture = useQr(true)?.renderSVG(uri, { border: 4 });
+  return (
+    <>
+      <p>
+        Scan this with an authenticator app,{" "}
+        <a class="txt" href={uri}>
+          open the app
+        </a>{" "}
+        on this device, or type the key.
+      </p>
+      <div class="qr">
+        {picture && <img alt="QR code of the key" src={`data:image/svg+xml,${encodeURIComponent(picture)}`} />}
+      </div>
+      <p class="secret">{secret.replace(/.{4}\B/g, "$& ")}</p>
+      <input type="hidden" name="secret" value={secret} />
+      <Field label="Six digits for this key" name="code" autocomplete="one-time-code" />
+    </>
+  );
+}
+
+function RecoveryCodes({ codes, onDone }: { codes: readonly string[]; onDone: () => void }) {
+  const [isCopied, setCopied] = useState(false);
+  const copyAll = () => {
+    copy(codes.join("\n"));
+    setCopied(true);
+  };
+  return (
+    <div class="fields">
+      <p>
+        Keep these recovery codes in a safe place. Each lets you log in once without your app.{" "}
+        <b>They are shown only now.</b>
+      </p>
+      <ul class="secret">
+        {codes.map((code) => (
+          <li key={code}>{code}</li>
+        ))}
+      </ul>
+      <p class="acts">
+        <button type="button" class="btn" onClick={copyAll}>
+          {isCopied ? "Copied" : "Copy"}
+        </button>
+        <button type="button" class="go" onClick={onDone}>
+          I have saved them
+        </button>
+      </p>
+    </div>
+  );
+}
+
+/** Repeats a request that the server has refused for want of a second factor. */
+export function SecondStep({ accounts, challenge, onEnter, onBack }: SecondStepProps) {
+  const [{ path, body, name, needsSetup }, setChallenge] = useState(challenge);
+  const [entered, setEntered] = useState<Awaited<ReturnType<typeof accounts.enter>>>();
+  const submit = async (values: Values) => {
+    const account = await accounts.enter(path, { ...body, ...proofOf(values) }).catch((error) => {
+      // The answer to an earlier setup may have been lost.
+      setChallenge((last) => challengeOf(error, path, body, name) ?? last);
+      throw error;
+    });
+    if (account.recoveryCodes) setEntered(account);
+    else onEnter(account);
+  };
+  return (
+    <div class="fields">
+      <Title text={needsSetup ? "Set up a second factor" : "Enter your code"} />
+      {entered?.recoveryCodes ? (
+        <RecoveryCodes codes={entered.recoveryCodes} onDone={() => onEnter(accounts.use(entered.device))} />
+      ) : (
+        <>
+          <Form verb="Continue" act={submit}>
+            {needsSetup ? <Setup name={name} /> : <Code />}
+          </Form>
+          <p>
+            <button type="button" class="txt" onClick={onBack}>
+              Back
+            </button>
+          </p>
+        </>
+      )}
+    </div>
+  );
+}
+
+interface State {
+  readonly enabled: boolean;
+  readonly required: boolean;
+  readonly recovery_codes_left: number;
+  readonly recovery_codes?: readonly string[];
+}
+
+export function SecondFactor() {
+  const { accounts, account } = useSession();
+  const [loaded, problem] = useAnswer<State>(PATH);
+  const [changed, setChanged] = useState<State>();
+  const [step, setStep] = useState<"set" | "remove" | "save">();
+  const state = changed ?? loaded;
+  const change = async (values: Values) => {
+    const next = await accounts.request<State>("POST", PATH, { password: values.password, ...proofOf(values) });
+    setChanged(next);
+    setStep(next.enabled ? "save" : undefined);
+  };
+  if (useMe()?.oidc) return <p>You log in through single sign-on. Set up a second factor there.</p>;
+  if (!state) return problem ? <Problem>{problem}</Problem> : <p class="soft">Loading…</p>;
+  if (step === "save") return <RecoveryCodes codes={state.recovery_codes ?? []} onDone={() => setStep(undefined)} />;
+  if (step)
+    return (
+      <Form verb={step === "set" ? "Turn on" : "Turn off"} act={change}>
+        <OwnPassword />
+        {state.enabled && <Code />}
+        {state.enabled && step === "set" && <p>Enter that first. A new key logs out your other devices.</p>}
+        {step === "set" && <Setup name={account.profile.name} />}
+      </Form>
+    );
+  return (
+    <div class="fields">
+      <p>
+        {state.enabled
+          ? `Logging in needs a code from your app. You have ${plural(state.recovery_codes_left, "recovery code")} left.`
+          : "With a second factor, logging in also needs a code from an app on your phone. Your other devices will be logged out."}
+      </p>
+      <button type="button" class="btn" onClick={() => setStep("set")}>
+        {state.enabled ? "Replace app and recovery codes" : "Set up"}
+      </button>
+      {state.enabled && !state.required && (
+        <button type="button" class="btn danger" onClick={() => setStep("remove")}>
+          Remove
+        </button>
+      )}
+    </div>
+  );
+}
