@@ -68,6 +68,8 @@ pub(crate) enum AdminCommand {
     Reset(AccountArgs),
     /// Remove the second factor of a person who has lost both their app and their recovery codes.
     RemoveSecondFactor(AccountArgs),
+    /// End the keys of an account's bots, and its incoming webhooks. A new password alone does not.
+    EndPrograms(AccountArgs),
     /// Print a link to a ZIP archive with all that a person has sent. It works once, within five minutes.
     Export(AccountArgs),
     /// Erase an account with its messages, files and bots, and wait for the result. It also takes an id.

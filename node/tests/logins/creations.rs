@@ -111,6 +111,8 @@ fn what_was_made_with_the_password_outlasts_the_login_and_a_new_password_can_end
             );
         }
         assert_eq!(working(), [false, false, false, !end_programs, !end_programs, false], "{name}");
+        operate(&node, &["end-programs", name]);
+        assert_eq!(working(), [false; 6]);
     }
 }
 

@@ -11,7 +11,8 @@ use crate::rights::routes::fits;
 const TABLE: &str = r#"200 200 GET people
 200 200 GET people?q=%00%E6%9D%B1
 200 200 GET people/bob
-204 204 PATCH people/bob {"disabled": false}
+401 401 PATCH people/bob {"disabled": false}
+204 204 PATCH people/bob {"disabled": false, PROOF}
 401 401 PATCH people/bob {"disabled": true}
 403 401 PATCH people/bob {"role": "admin"}
 403 204 PATCH people/bob {"role": "member", PROOF}
@@ -85,7 +86,7 @@ fn only_the_right_role_gets_through_to_each_route() {
         requests.push(format!("{method} {path}"));
     }
     assert_eq!(alice.status("POST", "/v1/me/erase", super::proof()), 409, "the only admin stays");
-    let mut act = || mona.status("PATCH", "/v1/admin/people/member", json!({"disabled": false}));
+    let mut act = || alice.status("POST", "/v1/admin/people/member/export", Value::Null);
     assert!((0..400).any(|_| act() == 429), "no one can flood the audit log");
     let document = alice.get("/v1/openapi.json");
     for (path, methods) in

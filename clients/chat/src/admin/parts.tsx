@@ -123,7 +123,7 @@ export const erasing = ({ id, name }: Named): Question => ({
   request: (proof) => ["POST", `people/${id}/erase`, proof],
 });
 
-export const disabling = ({ id, name }: Named, disabled: boolean, hasRole: boolean): Question => ({
+export const disabling = ({ id, name }: Named, disabled: boolean): Question => ({
   title: `${disabled ? "Disable" : "Enable"} @${name}?`,
   verb: disabled ? "Disable" : "Enable",
   content: (
@@ -133,7 +133,7 @@ export const disabling = ({ id, name }: Named, disabled: boolean, hasRole: boole
           ? "The account is logged out, loses its photo and cannot log in. Its messages stay."
           : "The account can log in again."}
       </p>
-      {(disabled || hasRole) && <OwnPassword />}
+      <OwnPassword />
     </>
   ),
   request: (proof) => ["PATCH", `people/${id}`, { disabled, ...proof }],

@@ -173,11 +173,7 @@ function Details({
           state === "enabled" &&
           button("Reset password", resetting(profile))}
         {exists && isAdmin && button("Export account", exporting(profile))}
-        {mayChange &&
-          button(
-            state === "enabled" ? "Disable" : "Enable",
-            disabling(profile, state === "enabled", role !== "member"),
-          )}
+        {mayChange && button(state === "enabled" ? "Disable" : "Enable", disabling(profile, state === "enabled"))}
         {mayChange && button("Erase with all messages", erasing(profile))}
       </div>
     </Dialog>

@@ -98,7 +98,7 @@ export function Reports({ isBrief }: { isBrief: boolean }) {
                   <p class="acts">
                     {messages.length > 0 &&
                       button(messages.length > 1 ? "Delete messages" : "Delete message", closing(id, true))}
-                    {button("Disable", disabling(person, true, false))}
+                    {button("Disable", disabling(person, true))}
                     {button("Erase with all messages", erasing(person))}
                     {button("Dismiss", closing(id, false))}
                   </p>

@@ -34,6 +34,9 @@ pub(super) fn run(command: AdminCommand) -> Result<(), Failure> {
         AdminCommand::RemoveSecondFactor(account) => {
             account.change(json!({"remove_second_factor": true}), "has no second factor")?
         }
+        AdminCommand::EndPrograms(account) => {
+            account.change(json!({"end_programs": true}), "has no keys of bots and no incoming webhooks")?
+        }
         AdminCommand::Export(account) => print_link(&account.ask("POST", "/export", json!({}))?),
         AdminCommand::Erase { account, .. } => erase(account)?,
         AdminCommand::Invite(InviteArgs { note, uses, expires, role, node }) => {

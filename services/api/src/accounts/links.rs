@@ -9,13 +9,13 @@ use axum::extract::State;
 use axum::http::StatusCode;
 use serde::{Deserialize, Serialize};
 use throng_database::{Link, Purpose, ServerRole, SignUp};
-use throng_wire::{Code, UserId};
+use throng_wire::{Code, DeviceId, UserId};
 use utoipa::ToSchema;
 
-use crate::app::App;
 use crate::app::counters::Change;
 use crate::app::extract::{Client, Json};
 use crate::app::integrations::hash_of;
+use crate::app::{App, login_ended};
 use crate::limits::LINKS_MAX;
 use crate::problem::Problem;
 use crate::random::random_hex;
@@ -35,11 +35,22 @@ pub(crate) struct SecretLink {
 }
 
 impl App {
-    pub(crate) async fn make_link(&self, link: Link) -> Result<SecretLink, Problem> {
+    /// `caller` is the device of the link's creator; the operator has none.
+    pub(crate) async fn make_link(
+        &self,
+        caller: Option<DeviceId>,
+        link: Link,
+    ) -> Result<SecretLink, Problem> {
         let code = random_hex::<16>()?;
         let link = Link { hash: hash_of(&code), ..link };
         if !self.store().await?.add_link(&link).await? {
             return Err(Problem::new(Code::LIMIT, format!("At most {LINKS_MAX} such links can be open.")));
+        }
+        // A new password may have ended the creator's links just before this one was stored. No one then learns its code.
+        if let Some(device) = caller
+            && self.store().await?.has_login(link.creator, device).await? != Some(true)
+        {
+            return Err(login_ended());
         }
         let path = match link.purpose {
             Purpose::Invitation | Purpose::FirstAdmin => format!("/#/welcome/{code}"),

@@ -96,7 +96,7 @@ pub(super) async fn invite(
         uses_max: uses.into(),
         ..Link::new(Purpose::Invitation, admin.user(), UserId::NIL, life)
     };
-    Ok((StatusCode::CREATED, Json(admin.app.make_link(link).await?)))
+    Ok((StatusCode::CREATED, Json(admin.app.make_link(admin.device(), link).await?)))
 }
 
 /// List the invitations to the server

@@ -148,8 +148,10 @@ impl Operator {
     pub async fn invite_first_admin(&self) -> Result<Option<String>, OperatorError> {
         let link = Link::new(Purpose::FirstAdmin, UserId::NIL, UserId::NIL, RESET_LINK_LIFE);
         let link = Link { role: ServerRole::Admin, note: "The first admin".into(), ..link };
-        self.run(async move |app| Ok(if app.url.is_some() { app.make_link(link).await?.url } else { None }))
-            .await
+        self.run(async move |app| {
+            Ok(if app.url.is_some() { app.make_link(None, link).await?.url } else { None })
+        })
+        .await
     }
 
     /// Returns the user of an account.

@@ -144,7 +144,10 @@ pub(super) struct PersonChange {
     /// Only the operator can remove a second factor. Otherwise, an admin could take over any account with a reset link.
     #[serde(default)]
     remove_second_factor: bool,
-    /// Your own. You need it except to enable a member.
+    /// Ends the keys of its bots, and its incoming webhooks.
+    #[serde(default)]
+    end_programs: bool,
+    /// Your own.
     #[serde(default)]
     password: String,
 }
@@ -165,9 +168,7 @@ pub(super) async fn change_person(
     if change.role.is_some() {
         staff.require_admin()?;
     }
-    if change.role.is_some() || change.disabled == Some(true) || other.role > ServerRole::Member {
-        staff.confirm(&change.password).await?;
-    }
+    staff.confirm(&change.password).await?;
     if change.role.is_some() && other.person.is_bot {
         return Err(Problem::new(Code::UNSUPPORTED, "A bot has no role."));
     }
@@ -181,6 +182,10 @@ pub(super) async fn change_person(
         if change.remove_second_factor {
             staff.record("remove second factor", user, "").await?;
             store.remove_second_factor(user).await?;
+        }
+        if change.end_programs {
+            staff.record("end programs", user, "").await?;
+            staff.app.end_programs(user).await?;
         }
         if let Some(is_disabled) = change.disabled {
             staff.record(if is_disabled { "disable" } else { "enable" }, user, "").await?;
@@ -219,7 +224,10 @@ pub(super) async fn make_reset_link(
     admin.record("reset link", other.person.user, "").await?;
     admin
         .app
-        .make_link(Link::new(Purpose::Reset, admin.user(), other.person.user, RESET_LINK_LIFE))
+        .make_link(
+            admin.device(),
+            Link::new(Purpose::Reset, admin.user(), other.person.user, RESET_LINK_LIFE),
+        )
         .await
         .map(Json)
 }
@@ -240,7 +248,10 @@ pub(super) async fn export_person(
     admin.record("export", user, "").await?;
     admin
         .app
-        .make_link(Link { login: admin.device(), ..Link::new(purpose, admin.user(), user, EXPORT_LINK_LIFE) })
+        .make_link(
+            admin.device(),
+            Link { login: admin.device(), ..Link::new(purpose, admin.user(), user, EXPORT_LINK_LIFE) },
+        )
         .await
         .map(Json)
 }

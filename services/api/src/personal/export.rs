@@ -46,7 +46,9 @@ pub(crate) async fn export_me(
     Json(Confirmation { password }): Json<Confirmation>,
 ) -> Result<Json<SecretLink>, Problem> {
     let user = check_password(&app, client, bearer, &password).await?.user;
-    app.make_link(Link::new(Purpose::Export, user, user, EXPORT_LINK_LIFE)).await.map(Json)
+    app.make_link(Some(bearer.device), Link::new(Purpose::Export, user, user, EXPORT_LINK_LIFE))
+        .await
+        .map(Json)
 }
 
 /// After a failure, the connection ends without the last chunk, so no client takes the archive for complete.

@@ -20,7 +20,7 @@ use crate::app::caller::Caller;
 use crate::app::counters::{Change, WebhookEvent};
 use crate::app::extract::{Client, Json, Key, Path, id, read_body};
 use crate::app::integrations::hash_of;
-use crate::app::{App, finish};
+use crate::app::{App, finish, login_ended};
 use crate::channels::sends::publish;
 use crate::limits::{INCOMING_PER_CHANNEL, INCOMING_PER_SERVED_USER, REQUEST_TIME_MAX};
 use crate::problem::Problem;
@@ -124,7 +124,14 @@ pub(crate) async fn create_hook(
             );
             return Err(Problem::new(Code::LIMIT, sentence));
         }
-        if let Err(problem) = join(&caller, &hook, role).await {
+        // A new password may have ended the creator's webhooks just before this one was stored.
+        let joining = async {
+            if !is_service && app.has_login(caller.bearer).await? == Some(false) {
+                return Err(login_ended());
+            }
+            join(&caller, &hook, role).await
+        };
+        if let Err(problem) = joining.await {
             return remove(&app, &hook).await.and(Err(problem));
         }
         app.counters.count_change(Change::Webhook, client, &creator);
