@@ -17,6 +17,7 @@ use std::net::SocketAddr;
 use std::path::PathBuf;
 
 use clap::builder::NonEmptyStringValueParser;
+use clap::error::{ContextKind, ContextValue};
 use clap::{Args, FromArgMatches, Parser, Subcommand, ValueEnum};
 use throng_wire::DeviceId;
 
@@ -39,7 +40,7 @@ pub(crate) struct Cli {
 /// Parses the arguments of this process. Exits if they are wrong or ask for help. Also returns `--data-dir` and
 /// `--ops-token`, whichever command has them.
 pub(crate) fn parse() -> (Command, OperatorArgs) {
-    let matches = help::grouped().get_matches();
+    let matches = help::grouped().try_get_matches().unwrap_or_else(|error| without_credentials(error).exit());
     let mut innermost = &matches;
     while let Some((_, inner)) = innermost.subcommand() {
         innermost = inner;
@@ -48,6 +49,15 @@ pub(crate) fn parse() -> (Command, OperatorArgs) {
     let ops_token = innermost.try_get_one("ops_token").ok().flatten().cloned();
     let cli = Cli::from_arg_matches(&matches).unwrap_or_else(|error| error.exit());
     (cli.command, OperatorArgs { data_dir, ops_token })
+}
+
+/// Keeps a refused URL with a password out of the message, which ends up in the logs of timers and jobs.
+fn without_credentials(mut error: clap::Error) -> clap::Error {
+    let value = error.get(ContextKind::InvalidValue).map(ToString::to_string).unwrap_or_default();
+    if value.contains("://") && value.contains('@') {
+        error.insert(ContextKind::InvalidValue, ContextValue::String("(hidden)".into()));
+    }
+    error
 }
 
 /// The commands of `throng`. Each must be in a group of `help.rs`.

@@ -195,3 +195,13 @@ fn logs_that_are_deleted_under_a_node_are_reported_while_their_data_can_be_saved
     assert_eq!(node.operate(&["verify"]).code, Some(1));
     assert_done(&node.operate(&["backup", path(&backup), "--without-token-key"]), &["1 accounts included"]);
 }
+
+#[test]
+fn a_refused_url_is_not_repeated_with_its_password() {
+    let said = throng(&["backup", "https://ann:hunter2@s3.example/bucket"]);
+    assert!(
+        said.stderr.contains("without credentials") && !said.stderr.contains("hunter2"),
+        "{}",
+        said.stderr
+    );
+}
