@@ -64,3 +64,14 @@ fn the_files_of_a_bot_count_for_its_owner_also_after_it_is_deleted() {
     alice.must("DELETE", "/v1/bots/tides", Value::Null);
     assert_eq!(upload(&mut alice), 507);
 }
+
+#[test]
+fn the_cpu_time_for_the_payloads_of_a_webhook_is_charged() {
+    let dir = tempfile::tempdir().expect("a directory");
+    let (_node, mut alice) = start(dir.path(), "[allowances]\nreads = { at_once = 20, per_second = 1 }");
+    let hooks = alice.open_group() + "/hooks";
+    let hook = alice.must("POST", &hooks, json!({"name": "Alerts", "password": super::PASSWORD}));
+    let payload = json!({"blocks": vec![json!({}); 50_000]}); // it has no text, so it gets 400
+    let mut answers = (0..200).map(|_| alice.ask("POST", text(&hook["path"]), Some(&payload)).1);
+    assert!(answers.any(|problem| problem["limit"] == "allowances.reads"));
+}

@@ -151,6 +151,9 @@ pub const SEARCH_FETCHES_IN_FLIGHT: usize = 21;
 /// How often a search asks the indexes if their candidates turn out to be deleted or edited.
 pub const SEARCH_ROUNDS_MAX: usize = 3;
 
+/// Requests of one person that wait for a blocking thread: one for each device, or twice those of one address.
+pub const LONG_WORK_PER_PERSON: usize = 64;
+
 /// CPU time on a blocking thread that costs one read. By default, a person can then use 5 % of a core.
 pub const CPU_TIME_PER_READ: Duration = Duration::from_micros(250);
 

@@ -75,13 +75,19 @@ impl Allowances {
         self.state.lock().unwrap_or_else(PoisonError::into_inner)
     }
 
+    /// Checks that a person could pay a price.
+    pub(crate) fn check(&self, bearer: Bearer, price: Price) -> Result<(), Problem> {
+        let state = self.lock();
+        let checked = state.people.check(self.clock.now(), state.payer(bearer), price);
+        checked.map_err(|wait| Problem::over(price.allowance().name(), wait))
+    }
+
     /// Counts a request of a device whose login may have ended. If its person could not pay, the login is not even checked.
     pub(crate) fn admit(&self, bearer: Bearer) -> Result<(), Problem> {
-        let mut state = self.lock();
         if let Ok(Bill::Open(price)) = BILL.try_with(Cell::get) {
-            let checked = state.people.check(self.clock.now(), state.payer(bearer), price);
-            checked.map_err(|wait| Problem::over(price.allowance().name(), wait))?;
+            self.check(bearer, price)?;
         }
+        let mut state = self.lock();
         let grant = state.grant(bearer);
         let Some(devices) = state.devices.as_mut().filter(|_| !bearer.is_service) else { return Ok(()) };
         self.take(devices, bearer, 1, grant).map_err(|wait| Problem::over(Limit::Frames.name(), wait))

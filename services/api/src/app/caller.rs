@@ -6,15 +6,17 @@ use std::time::Duration;
 use axum::extract::FromRequestParts;
 use axum::http::request::Parts;
 use throng_api_core::Bearer;
+use throng_runtime::thread_cpu_time;
 use throng_wire::allowance::reads;
 use throng_wire::frame::{Ask, Expected, Fetch, Freshness, Inbox, Page, ResetChannel, Synced};
 use throng_wire::link::Refusal;
 use throng_wire::{ChannelId, Code, DeviceId, Seq, Tenant, UserId};
+use tokio::task::spawn_blocking;
 use tokio::time::timeout;
 
 use crate::app::App;
 use crate::app::extract::Verified;
-use crate::limits::OPERATION_TIME_MAX;
+use crate::limits::{CPU_TIME_PER_READ, LONG_WORK_PER_PERSON, OPERATION_TIME_MAX};
 use crate::problem::Problem;
 
 /// A user who may carry out operations.
@@ -124,6 +126,29 @@ impl Caller {
     /// Charges reads in addition to the price of the route.
     pub(crate) fn charge(&self, units: usize) {
         self.app.allowances.charge(self.bearer, reads(u32::try_from(units).unwrap_or(u32::MAX)));
+    }
+
+    /// Runs long work on a blocking thread, and charges its CPU time. The person's turn lasts until then, even if the client
+    /// disconnects.
+    pub(crate) async fn in_turn<T: Send + 'static>(
+        &self,
+        work: impl FnOnce() -> T + Send + 'static,
+    ) -> Result<T, Problem> {
+        let entrant = self.app.workers.enter(self.bearer, LONG_WORK_PER_PERSON);
+        let entrant = entrant
+            .ok_or_else(|| Problem::too_often("costly requests at the same time", Duration::from_secs(1)))?;
+        let turn = entrant.turn().await;
+        let thread = Arc::clone(&self.app.work_threads).acquire_owned().await;
+        let caller = Self { app: Arc::clone(&self.app), bearer: self.bearer };
+        let running = spawn_blocking(move || {
+            let _held = (turn, entrant, thread);
+            let began = thread_cpu_time();
+            let result = work();
+            caller
+                .charge(thread_cpu_time().saturating_sub(began).div_duration_f64(CPU_TIME_PER_READ) as usize);
+            result
+        });
+        running.await.map_err(|error| Problem::internal(&error))
     }
 
     pub(crate) async fn is_bot(&self) -> Result<bool, Problem> {

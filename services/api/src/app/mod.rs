@@ -83,8 +83,9 @@ pub(crate) struct App {
     pub(crate) sender_ids: SenderIds,
     pub(crate) polls: Sessions,
     pub(crate) searchers: Turns,
-    /// The blocking threads that may make snippets. One person takes at most one, and there are at least two.
-    pub(crate) snippet_threads: Arc<Semaphore>,
+    pub(crate) workers: Turns,
+    /// The blocking threads for long work. One person takes at most one, and there are at least two.
+    pub(crate) work_threads: Arc<Semaphore>,
     pub(crate) probes: Probes,
     pub(crate) probe_tenant: Option<Tenant>,
     /// `None` if this server has no place for files.
@@ -181,7 +182,8 @@ impl App {
             sender_ids: SenderIds::default(),
             polls: Sessions::new(clock),
             searchers: Turns::default(),
-            snippet_threads: Arc::new(Semaphore::new((options.threads / 2).max(2))),
+            workers: Turns::default(),
+            work_threads: Arc::new(Semaphore::new((options.threads / 2).max(2))),
             probes: Probes::default(),
             probe_tenant: options.probe_tenant,
             files: options.media.map(|media| Files::new(media, &options.secret)).transpose()?,

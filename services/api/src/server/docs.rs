@@ -7,12 +7,14 @@ use axum::http::header::CONTENT_TYPE;
 use axum::response::{Html, IntoResponse};
 use axum::routing::get;
 use serde_json::{Value, json};
+use tokio::task::spawn_blocking;
 use utoipa::openapi::security::{HttpAuthScheme, HttpBuilder, SecurityScheme};
 use utoipa::openapi::{Content, Ref, ResponseBuilder};
 use utoipa::{Modify, OpenApi};
 
 use super::prices::price_of;
 use super::routes::documented;
+use crate::problem::Problem;
 
 #[derive(OpenApi)]
 #[openapi(info(
@@ -50,8 +52,9 @@ static TEXT: LazyLock<String> = LazyLock::new(|| to_json(documented().into_opena
 #[utoipa::path(get, path = "/v1/openapi.json", tag = "documentation", responses(
     (status = 200, description = "The OpenAPI 3.1 document of these endpoints.", body = Value),
 ))]
-pub(crate) async fn document() -> impl IntoResponse {
-    ([(CONTENT_TYPE, "application/json")], TEXT.as_str())
+pub(crate) async fn document() -> Result<impl IntoResponse, Problem> {
+    let text = spawn_blocking(|| TEXT.as_str()).await.map_err(|error| Problem::internal(&error))?;
+    Ok(([(CONTENT_TYPE, "application/json")], text))
 }
 
 fn to_json(mut document: utoipa::openapi::OpenApi) -> String {

@@ -129,10 +129,12 @@ pub(crate) async fn first_screen(
         chats.truncate(short.entries.len());
         screen = Screen::new(&caller, &short, &chats).await;
     }
-    for (place, chat) in chats.into_iter().enumerate() {
-        screen.add_events(place, chat);
-    }
-    Ok(respond(&request, "application/json", &screen.parts))
+    // Finding out how many long messages fit takes up to 0.2 s of compressing.
+    let finish = move || {
+        chats.into_iter().enumerate().for_each(|(place, chat)| screen.add_events(place, chat));
+        respond(&request, "application/json", &screen.parts)
+    };
+    caller.in_turn(finish).await
 }
 
 /// The data about one channel.

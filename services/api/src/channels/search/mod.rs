@@ -93,7 +93,7 @@ pub(crate) async fn find(caller: Caller, Query(wanted): Query<Wanted>) -> Result
     let end = MessageId { ts: end, seq: Seq(0), channel: ChannelId([0; 16]) };
     let before = wanted.cursor.as_deref().filter(|it| !it.is_empty()).map_or(Ok(end), id)?.min(end);
     let entrant = caller.app.searchers.enter(caller.bearer, SEARCHES_PER_PERSON);
-    let entrant =
+    let _counted =
         entrant.ok_or_else(|| Problem::too_often("searches at the same time", Duration::from_secs(1)))?;
     let channels = match &wanted.channel {
         Some(channel) => vec![id(channel)?],
@@ -101,7 +101,7 @@ pub(crate) async fn find(caller: Caller, Query(wanted): Query<Wanted>) -> Result
     };
     let sender = operators::sender(&caller, &query).await?;
     let search = Search { slot: Slot(0), query: wanted.q, sender, since, before, limit: limit + 1, channels };
-    page::fill(&caller, &Arc::new(entrant), Arc::new(query), search).await.map(Json)
+    page::fill(&caller, Arc::new(query), search).await.map(Json)
 }
 
 /// Sends each shard its part of the channels, and merges the answers.

@@ -3,22 +3,17 @@
 use std::sync::Arc;
 
 use futures_util::future::join_all;
-use throng_runtime::thread_cpu_time;
 use throng_search_core::{Query, texts_of};
 use throng_wire::frame::{Hits, Search};
 use throng_wire::limits::SEARCH_HITS_MAX;
 use throng_wire::{Code, MessageId, Seq};
-use tokio::task::spawn_blocking;
 use tokio::time::timeout;
 
 use super::{SearchHit, SearchPage, SnippetPiece, gather};
 use crate::app::caller::Caller;
-use crate::app::turns::Entrant;
 use crate::channels::events::Event;
 use crate::channels::senders;
-use crate::limits::{
-    CPU_TIME_PER_READ, SEARCH_FETCHES_IN_FLIGHT, SEARCH_PAGE_BYTES, SEARCH_ROUNDS_MAX, SEARCH_TIME_MAX,
-};
+use crate::limits::{SEARCH_FETCHES_IN_FLIGHT, SEARCH_PAGE_BYTES, SEARCH_ROUNDS_MAX, SEARCH_TIME_MAX};
 use crate::problem::Problem;
 
 /// A message as it is now.
@@ -59,7 +54,7 @@ impl Filling {
 /// Returns one page. `search` asks for one candidate more than the page can have.
 pub(super) async fn fill(
     caller: &Caller,
-    entrant: &Arc<Entrant>,
+
     query: Arc<Query>,
     mut search: Search,
 ) -> Result<SearchPage, Problem> {
@@ -74,11 +69,12 @@ pub(super) async fn fill(
             filling.page.complete &= fetched.iter().all(|it| matches!(it, Ok(Ok(_))));
             let candidates = fetched.into_iter().flatten().flatten().flatten().collect();
             let query = Arc::clone(&query);
-            filling = in_turn(caller, entrant, move || {
-                filling.extend(&query, candidates);
-                filling
-            })
-            .await?;
+            filling = caller
+                .in_turn(move || {
+                    filling.extend(&query, candidates);
+                    filling
+                })
+                .await?;
             if filling.page.next.is_some() {
                 return Ok(filling.page);
             }
@@ -90,25 +86,6 @@ pub(super) async fn fill(
         }
     }
     Ok(SearchPage { next: Some(search.before.to_string()), ..filling.page })
-}
-
-/// Runs work on a blocking thread, and charges its CPU time. The person's turn lasts until then, even if the client disconnects.
-async fn in_turn<T: Send + 'static>(
-    caller: &Caller,
-    entrant: &Arc<Entrant>,
-    work: impl FnOnce() -> T + Send + 'static,
-) -> Result<T, Problem> {
-    let turn = (entrant.turn().await, Arc::clone(entrant));
-    let thread = Arc::clone(&caller.app.snippet_threads).acquire_owned().await;
-    let caller = Caller { app: Arc::clone(&caller.app), bearer: caller.bearer };
-    let running = spawn_blocking(move || {
-        let _held = (turn, thread);
-        let began = thread_cpu_time();
-        let result = work();
-        caller.charge(thread_cpu_time().saturating_sub(began).div_duration_f64(CPU_TIME_PER_READ) as usize);
-        result
-    });
-    running.await.map_err(|error| Problem::internal(&error))
 }
 
 /// Reads a message through its shard. `None` if the caller can no longer read it.

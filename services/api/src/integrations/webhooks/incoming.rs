@@ -11,6 +11,7 @@ use serde_json::Value;
 use throng_api_core::{Bearer, DisplayName, slack};
 use throng_database::{ACCOUNTS_TENANT, Incoming, Person};
 use throng_runtime::unix_millis;
+use throng_wire::allowance::reads;
 use throng_wire::frame::{self, Describe, Join, Leave, Measure, Moderate, Role};
 use throng_wire::{Attributes, ChannelId, Code, Content, EventKind, UserId};
 use utoipa::ToSchema;
@@ -190,7 +191,9 @@ pub(crate) async fn post(
         let (bearer, channel) = sender.ok_or_else(unknown)?;
         let caller = Caller { app: Arc::clone(&app), bearer };
         app.allowances.pay(bearer)?;
-        let body = text_of(&read_body(body).await?)?.into();
+        app.allowances.check(bearer, reads(0))?; // the CPU time is charged as reads
+        let payload = read_body(body).await?;
+        let body = caller.in_turn(move || text_of(&payload)).await??.into();
         store.incoming(&hash).await?.ok_or_else(unknown)?; // the body may have been held back
         let content = Content { kind: EventKind::MESSAGE, attributes: Attributes::default(), body };
         publish(&caller, channel, request, content)
