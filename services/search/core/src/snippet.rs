@@ -129,6 +129,8 @@ mod tests {
             ("東京", "関東、京都", None),
             ("ข้าว", "กินข้าวยัง", Some("กิน[ข้าว]ยัง")),
             ("👍", "yes👍🏽!", Some("yes[👍🏽]!")),
+            ("ﷺ", "محمد ﷺ", Some("محمد [ﷺ]")),
+            ("وسلم", "ﷺ", None),
             ("a-a a", "a a a", Some("[a a a]")),
             ("plan.pdf", "here|Plan.pdf", Some("[Plan.pdf]")),
             ("\"here plan\"", "here|Plan.pdf", None),

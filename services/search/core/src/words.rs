@@ -70,6 +70,7 @@ impl Words {
             match first {
                 _ if span.len() == 1 => self.push(first.to_ascii_lowercase(), &span),
                 '™' => self.is_separated = true, // NFKC would append "tm" to the word
+                '\u{fdfa}' | '\u{fdfb}' => self.push(first, &span), // NFKC would make up to 18 letters of each
                 _ => {
                     text[span.clone()].nfkc().flat_map(char::to_lowercase).for_each(|it| self.fold(it, &span))
                 }
