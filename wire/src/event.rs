@@ -40,6 +40,8 @@ impl EventKind {
     pub const COMMIT: Self = Self(12);
     /// The sender has enrolled or lost a device, so the channel needs a commit; the body is empty.
     pub const DEVICES: Self = Self(13);
+    /// A device asks for the keys of messages that it has missed, or passes such keys on (SPEC W-KEY-17).
+    pub const RELAY: Self = Self(14);
 }
 
 impl Event {

@@ -47,7 +47,7 @@ pub enum Erasure {
 }
 
 /// All kinds that this version defines, by number.
-pub const KINDS: [KindRules; 14] = {
+pub const KINDS: [KindRules; 15] = {
     use Carries::{MessageAttributes, Nothing, Target, TargetAndMentions};
     use Erasure::{EditOrDeletion, Never, Replacement, WithTarget};
     const fn row(kind: EventKind, name: &'static str, carries: Carries, erasure: Erasure) -> KindRules {
@@ -68,6 +68,7 @@ pub const KINDS: [KindRules; 14] = {
         row(EventKind::CLOSED, "closed", Nothing, Never),
         row(EventKind::COMMIT, "commit", Nothing, Never),
         row(EventKind::DEVICES, "devices", Nothing, Never),
+        row(EventKind::RELAY, "relay", Nothing, Never),
     ]
 };
 

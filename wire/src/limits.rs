@@ -167,6 +167,9 @@ pub const COMMIT_PIECE_MAX: usize = BODY_MAX_FLOOR;
 /// Pieces of a commit. A Welcome for [`LEAVES_MAX`] devices takes about 25.
 pub const COMMIT_PIECES_MAX: usize = 48;
 
+/// The data of a RELAY, in bytes.
+pub const RELAY_MAX: usize = BODY_MAX_FLOOR;
+
 /// A segment of an archive, in bytes.
 pub const ARCHIVE_SEGMENT_MAX: usize = BODY_MAX_FLOOR;
 

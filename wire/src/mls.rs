@@ -1,4 +1,4 @@
-//! The parts of MLS messages (RFC 9420 §6) that servers read. They verify no signature (SPEC §22).
+//! The parts of MLS messages (RFC 9420 §6) that can be read without keys (SPEC §22).
 
 use crate::attributes::{AttributesRef, FILES, MENTIONS, SILENT, TARGET, THREAD};
 use crate::ids::{ChannelId, UserId};
@@ -29,6 +29,22 @@ pub fn key_epoch_of(channel: &ChannelId, body: &[u8]) -> Option<u64> {
     (rest.first() == Some(&APPLICATION)).then_some(key_epoch)
 }
 
+/// The `authenticated_data` of an encrypted body, which is the envelope of SPEC W-KEY-3.
+pub fn envelope_of<'a>(channel: &ChannelId, body: &'a [u8]) -> Option<&'a [u8]> {
+    let (_, rest) = framed(channel, body.strip_prefix(PRIVATE_MESSAGE)?)?;
+    vector(&mut rest.strip_prefix(&[APPLICATION])?)
+}
+
+/// The bytes that a user key signs to certify a device (SPEC W-KEY-9).
+pub fn signed_device(user: UserId, signature_key: &[u8], name: &[u8]) -> Vec<u8> {
+    [b"throng device\0", &user.0[..], signature_key, name].concat()
+}
+
+/// The bytes that a device signs to append a segment to the archive (SPEC W-KEY-14).
+pub fn signed_segment(segment: &[u8]) -> Vec<u8> {
+    [b"throng segment\0", segment].concat()
+}
+
 /// Whether attributes have only what servers need: no quote, no description of a file, and nothing of the application.
 pub fn are_bare(attributes: AttributesRef<'_>) -> bool {
     attributes.iter().all(|(id, value)| match id {
@@ -53,22 +69,24 @@ pub fn key_id(signature_key: &[u8]) -> u32 {
 
 /// Whose a key package says that it is.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub struct Owner {
+pub struct Owner<'a> {
     pub user: UserId,
     pub user_key: [u8; 32],
     pub signature_key: [u8; 32],
+    /// The rest of the credential: the user key's signature, followed by the device's name.
+    pub proof: &'a [u8],
 }
 
-impl Owner {
+impl<'a> Owner<'a> {
     /// `None` if the package does not have the form of SPEC W-KEY-10.
-    pub fn of(package: &[u8]) -> Option<Self> {
+    pub fn of(package: &'a [u8]) -> Option<Self> {
         let mut rest = package.strip_prefix(KEY_PACKAGE)?;
         let [_init_key, _encryption_key, signature_key] = [(); 3].map(|()| vector(&mut rest));
         let mut credential = rest.strip_prefix(BASIC_CREDENTIAL)?;
         let (user, identity) = vector(&mut credential)?.split_first_chunk()?;
-        let user_key = *identity.first_chunk()?;
+        let (&user_key, proof) = identity.split_first_chunk()?;
         let signature_key = signature_key?.try_into().ok()?;
-        Some(Self { user: UserId(*user), user_key, signature_key })
+        Some(Self { user: UserId(*user), user_key, signature_key, proof })
     }
 }
 
@@ -98,6 +116,7 @@ mod tests {
         fn any_bytes_after_a_header_can_be_read(rest in prop::collection::vec(0..34u8, 0..150)) {
             let _ = Owner::of(&[KEY_PACKAGE, &rest].concat());
             let _ = key_epoch_of(&ChannelId::NIL, &[PRIVATE_MESSAGE, &[24], &[0; 16], &rest].concat());
+            let _ = envelope_of(&ChannelId::NIL, &[PRIVATE_MESSAGE, &[24], &[0; 32], &[1], &rest].concat());
         }
     }
 }

@@ -1,10 +1,12 @@
 // Corrects ts-mls 1.6.4 while it is bundled. It refuses a valid Welcome unless all nodes above an unmerged leaf have
 // the same unmerged leaves. RFC 9420 §12.4.3.1 demands only that the nodes between the leaf and the one that lists it
-// list it too. It also takes a tree of any width, whose hash then blocks the page.
+// list it too. It also takes a tree of any width, whose hash then blocks the page, and does not report which leaf
+// has signed a Welcome.
 
 import { readFileSync } from "node:fs";
 
 const CORRECTIONS = [
+  ["confirmationTag: gi.confirmationTag,", "confirmationTag: gi.confirmationTag, signer: gi.signer,"],
   ["for (const parentIdx of dp) {", "for (const parentIdx of dp.slice(0, dp.indexOf(i))) {"],
   ['?.nodeType !== "leaf" && !dp.includes(toNodeIndex(i))', '?.nodeType !== "leaf" || !dp.includes(toNodeIndex(i))'],
   [

@@ -317,7 +317,8 @@ export interface Encryption {
  * `locked`: this device is not enrolled. `loading`: it has just enrolled, and waits up to a minute for another device
  * to archive the message. `earlier`: it was sent before this device joined, and is not in the archive. `lost`: this
  * device had lost the keys of the chat. `damaged`: it is no valid message. `untrusted`: its sender's key has not signed
- * the device. `unsupported`: the client lacks the option `encryption`.
+ * the device. `unsupported`: the client lacks the option `encryption`. A message that is `earlier` or `lost`
+ * becomes readable when another reader passes on its key, if it was sent to this user.
  */
 export type Unreadable = "locked" | "loading" | "earlier" | "lost" | "damaged" | "untrusted" | "unsupported";
 
@@ -389,6 +390,23 @@ export interface ChannelEvent {
   readonly reactions: readonly Reaction[];
   /** Why a message of an encrypted channel cannot be read. Its text and body are empty then. */
   readonly unreadable?: Unreadable | undefined;
+  /** In an encrypted channel: how the readers change at this event. Show these whatever its kind. */
+  readonly readerChanges?: readonly ReaderChange[];
+}
+
+/** A change of who can read an encrypted channel. It comes from the keys, and not from the server. */
+export interface ReaderChange {
+  readonly user: UserId;
+  /**
+   * `added` and `removed`: the user's first device has got the keys, or the last one has lost them. `new key`: a device
+   * under another user key has got them. `awaited`: the user has no device, and can read this device's messages after
+   * a recovery. `shut out`: this device could not follow the commit of the event's sender, or was left out by it.
+   */
+  readonly access: "added" | "removed" | "device added" | "device removed" | "new key" | "awaited" | "shut out";
+  /** The name of the device that was added or removed. */
+  readonly device?: string | undefined;
+  /** The user who has signed the commit, if this device could check that. */
+  readonly by?: UserId | undefined;
 }
 
 /** An emoji on a message. */

@@ -17,20 +17,10 @@ import { sendFiles, transfers } from "../src/files/index.js";
 import { type ChannelEvent, connect } from "../src/index.js";
 import type { StoreBackend } from "../src/stores/custom-store.js";
 import { Code } from "../src/wire/codes.js";
-import { messagesIn, Scene, textsIn } from "./support/devices.js";
+import { changesIn, diskOf, messagesIn, Scene, textsIn } from "./support/devices.js";
 import { scenario } from "./support/scenario.js";
 import { skip } from "./support/throng.js";
 import { until, untilIs } from "./support/until.js";
-
-const diskOf = (rows = new Map<string, string>()): StoreBackend => ({
-  read: async () => rows,
-  write: async (changes) => {
-    for (const [key, value] of changes) {
-      if (value === undefined) rows.delete(key);
-      else rows.set(key, value);
-    }
-  },
-});
 
 scenario("messages wait for a first device, and then changes, threads, files and search work", skip, () =>
   Scene.play(async (scene) => {
@@ -134,7 +124,7 @@ scenario("a new device has the archive, and a changed key holds sends until it i
     await assert.rejects(fresh.keys.setUp("laptop"), { code: "conflict" });
     await fresh.keys.recover(old.key.toLowerCase(), "laptop");
     await there.send("back");
-    await until(() => textsIn(there).slice(1).join() === "archived,loading,back" && textsIn(group).at(-1) === "back");
+    await until(() => textsIn(there).slice(1).join() === "archived,late,back" && textsIn(group).at(-1) === "back");
     assert.equal(textsIn(there)[0]!.length, 60_000);
     const before = await alice.keys.safety(old.id);
     assert.deepEqual(before, {
@@ -242,8 +232,9 @@ scenario("a stream and a window that began without keys show the texts when the 
     const alice = await scene.setUp("alice");
     const group = await alice.keys.create([]);
     const sent = Array.from({ length: 150 }, (_, at) => `${at}`);
-    await Promise.all(sent.map((text) => group.send(text)));
-    await alice.keys.archive();
+    // With a segment for each, the archive has several ranges.
+    for (const text of sent) await group.send(text).then(() => alice.keys.archive());
+    await alice.client.close();
 
     const { client, keys } = await scene.connect("alice");
     const [part, streamed] = [timelineWindow(client, group.id), [] as string[]];
@@ -283,7 +274,7 @@ scenario(
         await first.client.close();
         assert.ok(hasSecrets(name));
         const { client } = await scene.connect(name, diskOf(rows[name]), first.device);
-        void until(() => textsIn(client.channel(id))[0] === "loading").then(() =>
+        void until(() => textsIn(client.channel(id)).length).then(() =>
           name === "alice" ? alice.keys.archive() : undefined,
         );
         for await (const { kind, text, unreadable } of follow(client, id, { after: 0 }))
@@ -319,7 +310,8 @@ scenario("devices drop what retention has passed, and what the archive has of de
 
 scenario("a key that a thief has replaced is taken back, and no one sender fills the archive", skip, () =>
   Scene.play(async (scene) => {
-    const [alice, bob] = [await scene.setUp("alice"), await scene.setUp("bob")];
+    const disk = diskOf();
+    const [alice, bob] = [await scene.setUp("alice", disk), await scene.setUp("bob")];
     const chat = alice.watch((await alice.keys.open(bob.id)).id);
     // From the start, or the device might archive all by itself.
     const { ask } = Engine.prototype;
@@ -332,6 +324,7 @@ scenario("a key that a thief has replaced is taken back, and no one sender fills
     for (let count = 0; count < 3; count++) await assert.rejects(alice.keys.archive());
     refusing.mock.restore();
     await alice.keys.archive();
+    await Promise.all([alice, bob].map(({ client }) => client.close())); // or they would pass on the rest
     const thief = await scene.connect("alice");
     await thief.permit();
     await thief.keys.setUp("stolen", { replaces: true });
@@ -346,8 +339,9 @@ scenario("a key that a thief has replaced is taken back, and no one sender fills
       (await Promise.all(["mine", "flood"].map((word) => keys.search(word)))).map(({ length }) => length),
       [1, 10],
     );
-    await alice.keys.load();
-    assert.equal(alice.keys.snapshot!.standing, "ready");
+    const back = await scene.connect("alice", disk, alice.device);
+    await back.keys.load();
+    assert.equal(back.keys.snapshot!.standing, "ready");
   }),
 );
 
@@ -444,5 +438,47 @@ scenario("a bot gets no ciphertext, and no one gets a plain chat by asking for a
     >;
     await assert.rejects(wrongly.open(bot.id, { encrypted: true }), /keysOf/);
     await assert.rejects(wrongly.create([bot.id], { encrypted: true }), /keysOf/);
+  }),
+);
+
+scenario("a sender is asked about a member without a key, and one without a device reads later", skip, () =>
+  Scene.play(async (scene) => {
+    const alice = await scene.setUp("alice");
+    const carol = await scene.setUp("carol");
+    const old = await scene.connect("bob");
+    const chat = alice.watch((await alice.keys.create([old.id, carol.id])).id);
+    const sending = chat.send("early");
+    await until(() => alice.keys.snapshot?.keyless.get(chat.id)?.join() === old.id);
+    await alice.keys.sendWithout(chat.id, [old.id]);
+    const { seq } = (await sending) as { seq: number };
+    const key = await old.keys.setUp("old");
+    await until(() => changesIn(chat).some(({ user, access }) => user === old.id && access === "added"));
+    assert.deepEqual(await alice.keys.addressees(chat.id, seq, [old.id, carol.id]), [carol.id]);
+
+    await old.client.close();
+    await scene.server.logOut("bob");
+    await until(() => changesIn(chat).some(({ access }) => access === "removed"));
+    await chat.send("at night");
+    await until(() => changesIn(chat).some(({ user, access }) => user === old.id && access === "awaited"));
+    await alice.client.close();
+
+    const bob = await scene.connect("bob");
+    await bob.keys.recover(key, "new");
+    const there = bob.watch(chat.id);
+    await until(() => textsIn(there)[1] === "at night");
+    assert.deepEqual(
+      (await bob.keys.export()).map(({ sender, text }) => [sender, text]),
+      [[alice.id, "at night"]],
+    );
+  }),
+);
+
+scenario("a direct chat has its peer in every tenant", skip, () =>
+  Scene.play(async (scene) => {
+    scene.server.tenant = 7;
+    const alice = await scene.setUp("alice");
+    const bob = await scene.setUp("bob");
+    const { id } = await alice.keys.open(bob.id);
+    await until(() => bob.client.channel(id).info.snapshot.peer === alice.id);
   }),
 );

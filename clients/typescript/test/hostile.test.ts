@@ -4,8 +4,8 @@ import assert from "node:assert/strict";
 import { afterEach, mock } from "node:test";
 import type { ClientView } from "../src/client/client.js";
 import type { Ask } from "../src/encryption/device.js";
-import { type Group, keyEpochOf, Mls, read } from "../src/encryption/group.js";
-import { writePlaintext } from "../src/encryption/history.js";
+import { type Addressee, address, seal } from "../src/encryption/envelope.js";
+import { type Group, keyEpochOf, leavesOf, Mls, read } from "../src/encryption/group.js";
 import { certificateOf, certify, keyIdOf } from "../src/encryption/identity.js";
 import { PIECE_BYTES, TREE_WIDTH_MAX } from "../src/encryption/limits.js";
 import { loadSuite, publicKeyOf, randomBytes } from "../src/encryption/suite.js";
@@ -13,7 +13,7 @@ import { Engine } from "../src/engine/engine.js";
 import { encodeText, toHex } from "../src/wire/bytes.js";
 import type { Answer, RequestName } from "../src/wire/frames.js";
 import { Kind } from "../src/wire/values.js";
-import { idOf, Scene, textsIn } from "./support/devices.js";
+import { changesIn, diskOf, idOf, Scene, textsIn } from "./support/devices.js";
 import { scenario } from "./support/scenario.js";
 import { skip } from "./support/throng.js";
 import { until, untilIs } from "./support/until.js";
@@ -21,7 +21,7 @@ import { until, untilIs } from "./support/until.js";
 const mls = new Mls(await loadSuite());
 const packageIn = (bytes: Uint8Array) => read(bytes, "mls_key_package")!.keyPackage;
 
-afterEach(() => mock.restoreAll());
+afterEach(() => mock.reset());
 
 /** Changes the server's answers to one kind of request. */
 function tamper<N extends RequestName>(name: N, change: (answer: Answer<N>) => Answer<N>): void {
@@ -43,6 +43,9 @@ async function leafOf(user: string, recoveryKey = toHex(randomBytes(16)), seed =
 class Attacker {
   readonly ask: Ask;
   #batch = 0;
+  /** Further addressees of its messages, and the key package whose certificate their envelopes have. */
+  addressees: Addressee[] = [];
+  posesAs: Uint8Array | undefined;
 
   constructor(readonly client: ClientView) {
     this.ask = ((name: never, fields: never) => client.call("ask", name, fields)) as Ask;
@@ -90,9 +93,14 @@ class Attacker {
 
   /** Resets the group until it is the first to send in the new key epoch. */
   async say(text: string, ...reset: Parameters<Attacker["reset"]>): Promise<Group> {
-    const plaintext = writePlaintext({ kind: Kind.Message, attributes: new Map(), body: encodeText(text) });
     const attempt = async () => {
-      const [group, body] = await mls.encrypt(await this.reset(...reset), plaintext);
+      const [channel, { bytes, keys }] = reset;
+      const fresh = await this.reset(...reset);
+      const sealed = address([...leavesOf(fresh), ...this.addressees]);
+      const plaintext = { kind: Kind.Message, attributes: new Map(), body: encodeText(text), ...sealed };
+      const signer = { ...packageIn(this.posesAs ?? bytes).leafNode, seed: keys.signaturePrivateKey };
+      const envelope = await seal(mls.suite, signer, channel, keyEpochOf(channel, fresh.groupContext)!, plaintext);
+      const [group, body] = await mls.encrypt(fresh, sealed.messageKey, envelope);
       const { outcome } = await this.client.call(
         "send",
         reset[0],
@@ -114,6 +122,7 @@ async function groupIn(scene: Scene, ...others: string[]) {
   const leaf = await leafOf(id);
   await mallory.enroll(leaf.bytes);
   const chat = alice.watch((await alice.keys.create([id, ...others])).id);
+  await alice.keys.sendWithout(chat.id, others);
   await chat.send("hello");
   return { alice, mallory, id, leaf, chat };
 }
@@ -124,7 +133,14 @@ scenario("the server can neither pass a plain chat off as encrypted, nor add a t
     const plain = await alice.client.open(bob.id);
     tamper("OPEN", (answer) => ({ ...answer, channel: plain.id }));
     await assert.rejects(alice.keys.open(bob.id), { code: "protocol" });
-    mock.restoreAll();
+    mock.reset();
+    tamper("CREATE", (answer) => ({ ...answer, channel: plain.id }));
+    await assert.rejects(alice.keys.create([bob.id]), { code: "protocol" });
+    mock.reset();
+    const foreign = await eve.keys.open(bob.id);
+    tamper("OPEN", (answer) => ({ ...answer, channel: foreign.id }));
+    await assert.rejects(alice.keys.open(bob.id));
+    mock.reset();
 
     const chat = await alice.keys.open(bob.id);
     tamper("KEYS", (state) => ({ ...state, members: [...state.members, { user: eve.id, changed: true }] }));
@@ -246,4 +262,91 @@ scenario("a stranger's invitation makes a device neither decrypt nor commit", sk
     const opened = alice.watch(group.id);
     await until(() => textsIn(opened).join() === Array(5).fill("spam").join());
   }, "[channels]\nconsent = true"),
+);
+
+scenario("a sender sees who has shut a member out and adds it again, and no forgery is passed on", skip, () =>
+  Scene.play(async (scene) => {
+    const disk = diskOf();
+    const away = await scene.setUp("bob", disk);
+    await away.client.close();
+    const { alice, mallory, id, leaf, chat } = await groupIn(scene, away.id);
+    const packageOf = async (user: string) => (await mallory.ask("DEVICES", { user })).devices[0]!.package;
+    mallory.addressees = [certificateOf(packageIn(await packageOf(away.id)).leafNode)];
+    mallory.posesAs = await packageOf(alice.id);
+    await mallory.say("forged", chat.id, leaf, [alice.id]);
+    mallory.posesAs = undefined;
+    await mallory.say("genuine", chat.id, leaf, [alice.id]);
+    await chat.send("for all");
+    assert.ok((await alice.keys.readers(chat.id)).includes(away.id));
+    await until(() =>
+      changesIn(chat).some(({ user, access, by }) => user === away.id && access === "removed" && by === id),
+    );
+
+    const bob = await scene.connect("bob", disk, away.device);
+    const there = bob.watch(chat.id);
+    await until(() => textsIn(there).slice(2).join() === "genuine,for all");
+    assert.deepEqual(await bob.keys.search("forged"), []);
+  }),
+);
+
+scenario("a device skips a run of bad commits, and shows who has begun it", skip, () =>
+  Scene.play(async (scene) => {
+    const disk = diskOf();
+    const away = await scene.setUp("alice", disk);
+    const names = ["eve", "mallory"];
+    const ids = await Promise.all(names.map(idOf));
+    const { id: channel } = await away.keys.create(ids);
+    await away.keys.sendWithout(channel, ids);
+    await away.client.channel(channel).send("before");
+    await away.client.close();
+    for (const { ask } of names.map((name) => new Attacker(scene.bare(name)))) {
+      const empty = {
+        channel,
+        changes: 0,
+        piece: 0,
+        id: 1,
+        pieces: 1,
+        commitBytes: 0,
+        added: [],
+        data: new Uint8Array(),
+      };
+      for (let count = 0; count < 24; count++) {
+        const { keyEpoch } = await ask("KEYS", { channel, key: 0 });
+        await ask("COMMIT", { ...empty, keyEpoch }).catch(({ code }) => assert.equal(code, "stale_keys"));
+      }
+    }
+    const asked = mock.method(Engine.prototype, "ask");
+    const chat = (await scene.connect("alice", disk, away.device)).watch(channel);
+    assert.equal((await chat.send("after")).outcome, "stored");
+    assert.ok(asked.mock.calls.filter(({ arguments: [name] }) => name === "READ_COMMIT").length < 30);
+    const line = (await chat.history({ after: 0 })).find(
+      ({ readerChanges }) => readerChanges?.[0]?.access === "shut out",
+    );
+    assert.equal(line?.sender, ids[0]);
+  }),
+);
+
+scenario("strangers who empty a device's key packages do not make it pay for new ones at once", skip, () =>
+  Scene.play(async (scene) => {
+    const alice = await scene.setUp("alice");
+    for (const { ask } of ["eve", "mallory", "trudy"].map((name) => new Attacker(scene.bare(name))))
+      for (let count = 0; count < 4; count++) await ask("CLAIM", { user: alice.id, known: [] });
+    await alice.keys.load();
+    const { devices } = await new Attacker(alice.client as ClientView).ask("DEVICES", { user: alice.id });
+    assert.equal(devices[0]!.stock, 0);
+  }),
+);
+
+scenario("a device that was led beyond the head of a chat reads again", skip, () =>
+  Scene.play(async (scene) => {
+    const alice = await scene.setUp("alice");
+    const bob = await scene.setUp("bob");
+    tamper("KEYS", (state) => ({ ...state, head: state.head + 9_999 }));
+    const chat = alice.watch((await alice.keys.open(bob.id)).id);
+    await alice.keys.readers(chat.id);
+    mock.reset();
+    await chat.send("hello");
+    await bob.client.channel(chat.id).send("hello again");
+    await until(() => textsIn(chat).join() === "hello,hello again");
+  }),
 );

@@ -79,6 +79,9 @@ pub(crate) struct SendArgs {
     /// Keep every byte of photos. By default, they get a thumbnail and lose their metadata, such as the position.
     #[arg(long, requires = "files")]
     pub(crate) as_file: bool,
+    /// In an encrypted group, send although this member has no key and will never read it. Repeat it for others.
+    #[arg(long, value_name = "NAME")]
+    pub(crate) without: Vec<String>,
     /// Text of the message. Optional with `--file`.
     #[arg(required_unless_present = "files")]
     pub(crate) text: Option<String>,

@@ -7,28 +7,25 @@ use std::time::Duration;
 use bytes::Bytes;
 use throng_client::Client;
 use throng_client::encryption::{Device, Error, Host, MemoryVault, Standing, Unreadable};
-use throng_wire::frame::{Answer, Commit, CommitSummary, DeviceList, Devices, KeyHolder, Keys, Op};
-use throng_wire::{ChannelId, Code, Content, Seq, ServerTs, UserId, mls};
+use throng_wire::frame::{Answer, Commit, CommitSummary, DeviceList, Devices, Keys, Op};
+use throng_wire::{ChannelId, Code, Content, Seq, ServerTs, mls};
 
 use super::{Member, PASSWORD, options, read};
 use crate::path;
 use crate::rig::{self, Node};
 
-type Later<'a, T> = Pin<Box<dyn Future<Output = T> + Send + 'a>>;
+pub(super) type Later<'a, T> = Pin<Box<dyn Future<Output = T> + Send + 'a>>;
 
 /// A server's accomplice. Its client can be exchanged, and with a user key it pretends that this key has signed it.
 #[derive(Clone)]
 struct Accomplice {
     client: Arc<Mutex<Client>>,
     user_key: Option<Bytes>,
-    /// A user that it passes off as a member.
-    ghost: Arc<Mutex<Option<UserId>>>,
 }
 
 impl Accomplice {
     fn new(member: &Member, user_key: Option<Bytes>) -> (Self, Device) {
-        let host =
-            Self { client: Arc::new(Mutex::new(member.client.clone())), user_key, ghost: Arc::default() };
+        let host = Self { client: Arc::new(Mutex::new(member.client.clone())), user_key };
         (
             host.clone(),
             Device::open(member.user, Box::new(host), Box::new(MemoryVault::default())).expect("empty"),
@@ -53,15 +50,7 @@ impl Host for Accomplice {
             }
             _ => {}
         }
-        Box::pin(async move {
-            let mut answer = Host::ask(&self.client(), request).await?;
-            if let (Answer::KeyState(state), Some(user)) =
-                (&mut answer, *self.ghost.lock().expect("no panic"))
-            {
-                state.members.push(KeyHolder { user, has_changed: true });
-            }
-            Ok(answer)
-        })
+        Box::pin(async move { Host::ask(&self.client(), request).await })
     }
 
     fn publish(&self, channel: ChannelId, content: Content) -> Later<'_, Result<(Seq, ServerTs), Error>> {
@@ -114,22 +103,6 @@ async fn a_removed_member_and_a_logged_out_device_read_nothing_of_what_the_serve
     }
 }
 
-/// SPEC W-KEY-9.
-#[tokio::test]
-async fn the_server_cannot_add_a_third_user_to_a_direct_chat() {
-    let dir = tempfile::tempdir().expect("a directory");
-    let node = Node::start(dir.path(), &[]);
-    let (bob, _) = Member::set_up(&node, "bob").await;
-    let (eve, _) = Member::set_up(&node, "eve").await;
-    let (host, mut alice) = Accomplice::new(&Member::log_in(&node, "alice").await, None);
-    alice.set_up("alice", false).await.expect("enrolled");
-    let room = alice.open_direct(bob.user).await.expect("opened");
-    *host.ghost.lock().expect("no panic") = Some(eve.user);
-    assert!(matches!(alice.send(room, "secret".into()).await, Err(Error::Refused(Code::PROTOCOL))));
-    *host.ghost.lock().expect("no panic") = None;
-    alice.send(room, "secret".into()).await.expect("sent");
-}
-
 /// SPEC W-KEY-9, W-KEY-13.
 #[tokio::test]
 async fn a_device_of_the_server_is_refused_and_a_new_user_key_holds_sends() {
@@ -172,6 +145,7 @@ async fn the_group_goes_on_after_a_bad_commit_and_bad_ciphertext() {
     let (mut bob, _) = Member::set_up(&node, "bob").await;
     let eve = Member::log_in(&node, "eve").await;
     let room = alice.found(&[bob.user, eve.user]).await;
+    alice.device.send_without(room, &[eve.user]).await.expect("agreed");
     let noise = |format: u8, key_epoch: u64| {
         [&[0, 1, 0, format, 24][..], &mls::group_id(&room, 0), &key_epoch.to_be_bytes(), &[1; 99]].concat()
     };

@@ -1,6 +1,8 @@
 //! End-to-end encryption with the Rust SDK and the terminal. The chat app's tests have it together with a browser.
 
 mod hostile;
+mod liar;
+mod missed;
 mod terminal;
 
 use std::fs;
@@ -219,6 +221,7 @@ async fn a_new_device_needs_only_the_recovery_key() {
         [(); 2].map(|()| Ok("back".into()))
     );
     assert_eq!(old.read(room, late).await.as_deref(), Ok("not archived"));
+    assert_eq!(new.read(room, edited).await.as_deref(), Ok("at seven"), "the others have passed it on");
     assert_eq!(alice.person.ask("DELETE", &format!("/v1/channels/{room}"), None).0, 204);
     old.device.update(room).await.expect("updated");
     assert_eq!(old.device.search(room, "archived", 1).expect("readable"), []);

@@ -16,6 +16,9 @@ fn two_people_chat_from_the_terminal_and_one_moves_to_a_new_device() {
     assert_eq!(run("alice", &["keys"]).code, Some(0));
     assert_refused(&run("alice", &["send", "--with=bob", "--encrypted", "early"]), 1, &["bob has no device"]);
     assert_refused(&run("bob", &["history", "--with=alice", "--encrypted"]), 2, &["throng keys --as bob"]);
+    assert_eq!(run("alice", &["group", "--encrypted", "Team", "bob"]).code, Some(0));
+    assert_refused(&run("alice", &["send", "--in=Team", "early"]), 1, &["no key is set up for"]);
+    assert_eq!(run("alice", &["send", "--in=Team", "--without=bob", "early"]).code, Some(0));
     let key = run("bob", &["keys"]).stdout;
     let stored = run("alice", &["send", "--with=bob", "--encrypted", "six?"]).stdout;
     let seq = stored.trim().trim_start_matches("stored as #");
@@ -34,6 +37,8 @@ fn two_people_chat_from_the_terminal_and_one_moves_to_a_new_device() {
     assert_refused(&history(&[new]), 2, &["--recover"]);
     rig::chat(&mut command("bob", &["keys", "--recover", new]), key.trim());
     is_complete(history(&[new]).stdout);
+    let seen = run("alice", &["history", "--with=bob", "--encrypted"]).stdout;
+    assert!(seen.contains("(bob can read from here on; keys changed by "), "{seen}");
     assert!(!node.history("bob", "alice").contains("seven"), "the plain chat is another one");
     let replaced = run("bob", &["keys", "--replace", new]);
     assert!(replaced.code == Some(0) && replaced.stdout != key, "{}", replaced.stderr);

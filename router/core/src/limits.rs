@@ -267,6 +267,14 @@ pub const CALL_HEARD_MAX: usize = 1 << 18;
 /// The stored bytes that CREATE is charged for each member: a record, rows in lists, an event and a row in an inbox.
 pub(crate) const MEMBER_COST: usize = 500;
 
+/// The sustained pace of one member's commits and relays in a channel, milliseconds (SPEC W-KEY-16). A member who has answered
+/// each bad commit with a reset waits at most this long for the next one.
+pub(crate) const COMMIT_EVERY_MS: u64 = 4_000;
+pub(crate) const RELAY_EVERY_MS: u64 = 1_000;
+
+/// How far a member may be ahead of that pace, milliseconds. That allows 30 commits and 120 relays at once.
+pub(crate) const KEY_WRITES_LEAD_MS: u64 = 120_000;
+
 /// How long commits are kept, whatever the retention, milliseconds (SPEC W-KEY-8).
 pub const COMMITS_KEPT_MS: u64 = 30 * 24 * 3_600 * 1_000;
 

@@ -64,6 +64,16 @@ counts! {
     broken_sends: "encrypted sends broken off",
     /// Devices that began again with nothing but the recovery key.
     lost_vaults: "vaults lost",
+    /// Devices that were logged out, and stayed away for a while.
+    logouts: "devices logged out",
+    /// Commits that no device can follow, and resets that leave all out.
+    bad_commits: "bad commits",
+    /// Times that a sender was asked about members without a key.
+    keyless: "senders asked first",
+    /// Messages that a device has read although it was not in their key epoch.
+    recovered: "missed messages read",
+    /// Messages whose readers had all lost their storage before they could archive them or pass them on.
+    orphans: "messages without a reader",
     /// Refusals that the rules explain.
     forbidden: "sends forbidden",
     /// Comparisons of the settings, members and pins of a replica.

@@ -45,7 +45,8 @@ fields! {
     Keys { channel, key }
     Commit { channel, key_epoch, changes, piece, summary: flat, data }
     ReadCommit { channel, key_epoch, piece = 0 }
-    Archive { segment }
+    Archive { segment, signature = (Bytes::new()) }
+    Relay { channel, data }
     ReadArchive { from = 0 }
 
     Ack { channel, client_msg_id, seq, ts, duplicate }
@@ -71,7 +72,7 @@ fields! {
     CallState { channel, is_video as "video", call, participants }
     OnlineList { states }
     DeviceList { user_key, devices }
-    KeyState { is_stale as "stale", key_epoch, oldest, changes, head, first_epoch, first_seq, members }
+    KeyState { is_stale as "stale", key_epoch, oldest, changes, head, first_epoch, first_seq, tenant, members }
     CommitPiece { summary: flat, data }
     ArchivePage { next, segments }
     ResetChannel { channel, epoch, floor, head }
@@ -149,7 +150,7 @@ frames! {
         Fetch "FETCH" Sync "SYNC" Subscribe "SUBSCRIBE" Create "CREATE" Open "OPEN" Join "JOIN" Leave "LEAVE"
         Members "MEMBERS" Describe "DESCRIBE" Configure "CONFIGURE" Moderate "MODERATE" Flag "FLAG" Mentions "MENTIONS"
         List "LIST" Online "ONLINE" Signal "SIGNAL" Call "CALL" Enroll "ENROLL" Devices "DEVICES" Claim "CLAIM" Keys "KEYS"
-        Commit "COMMIT" ReadCommit "READ_COMMIT" Archive "ARCHIVE" ReadArchive "READ_ARCHIVE"
+        Commit "COMMIT" ReadCommit "READ_COMMIT" Archive "ARCHIVE" ReadArchive "READ_ARCHIVE" Relay "RELAY"
     }
     answers {
         Page "PAGE" Synced "SYNCED" Subscribed "SUBSCRIBED" Channel "CHANNEL" MembersPage "MEMBERS_PAGE"

@@ -24,7 +24,8 @@ pub enum Limit {
     Uploads,
     SignalBytes,
     NewCalls,
-    SlowMode,
+    /// Slow mode, or the rate of commits and relays (SPEC W-KEY-16).
+    ChannelPace,
 }
 
 impl Limit {
@@ -40,7 +41,7 @@ impl Limit {
         (Self::Uploads, "budgets.uploaded_mb"),
         (Self::SignalBytes, "budgets.signals"),
         (Self::NewCalls, "budgets.new_calls"),
-        (Self::SlowMode, "slow_mode"),
+        (Self::ChannelPace, "channel.pace"),
     ];
 
     /// The limit with a number; `None` if only newer programs know it.

@@ -6,7 +6,7 @@ use super::layout::{AtMost, Bit, Opaque, layout};
 use crate::ids::{ChannelId, DeviceId, Seq, UserId};
 use crate::limits::{
     ARCHIVE_PAGE_MAX, ARCHIVE_SEGMENT_MAX, COMMIT_PIECE_MAX, COMMIT_PIECES_MAX, ENCRYPTED_MEMBERS_MAX,
-    ENROLLED_DEVICES_MAX, KEY_PACKAGE_MAX, KEY_PACKAGES_MAX, LEAVES_MAX,
+    ENROLLED_DEVICES_MAX, KEY_PACKAGE_MAX, KEY_PACKAGES_MAX, LEAVES_MAX, RELAY_MAX,
 };
 use crate::mls;
 
@@ -79,6 +79,8 @@ layout! {
         /// no commit has added it.
         first_epoch: u64,
         first_seq: Seq,
+        /// The tenant of the channel, with which a device checks the id of a direct channel.
+        tenant: u32,
         /// The present members. Empty for a former one.
         members: Vec<KeyHolder> as AtMost<ENCRYPTED_MEMBERS_MAX>,
     }
@@ -128,9 +130,17 @@ layout! {
         data: Bytes as Opaque<COMMIT_PIECE_MAX>,
     }
 
+    /// RELAY: adds an event with which a device asks for the keys of messages, or passes them on.
+    pub struct Relay {
+        channel: ChannelId,
+        data: Bytes as Opaque<RELAY_MAX>,
+    }
+
     /// ARCHIVE: appends a segment to the sender's archive.
     pub struct Archive {
         segment: Segment,
+        /// The device's signature of [`mls::signed_segment`]. It is not stored, so a reader cannot repeat the request.
+        signature: Bytes as Opaque<64>,
     }
 
     /// History that only the user's recovery key opens.

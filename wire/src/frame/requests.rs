@@ -35,6 +35,7 @@ requests! {
     0x2a ReadCommit     "READ_COMMIT"   Anyone    channel  Read     reads(1),                   CommitPiece,                      COMMIT_PIECE;
     0x2b Archive        "ARCHIVE"       Anyone    caller   Command  writes(1).storing(100),     Done,                             0;
     0x2c ReadArchive    "READ_ARCHIVE"  Anyone    caller   Read     reads(1),                   ArchivePage,                      ARCHIVE_SEGMENT_MAX + ARCHIVE_PAGE_MAX * 4;
+    0x2d Relay          "RELAY"         Anyone    channel  Command  writes(1).storing(100),     Done,                             0;
 
     0x80 Register       "REGISTER"      Gateways  caller   Read     PAID,                       Registered,                       0;
     0x90 Listen         "LISTEN"        Gateways  caller   Read     PAID,                       Registered,                       0;

@@ -381,7 +381,8 @@ fn key_op() -> impl Strategy<Value = Op> {
             data: opaque()
         }),
         any_of!(ReadCommit { channel: channel(), key_epoch: number(), piece: any::<u32>() }),
-        any_of!(Archive { segment: segment() }),
+        any_of!(Archive { segment: segment(), signature: opaque() }),
+        any_of!(Relay { channel: channel(), data: opaque() }),
         any_of!(ReadArchive { from: number() }),
     ]
 }
@@ -403,6 +404,7 @@ fn key_answer() -> impl Strategy<Value = Answer> {
             head: seq(),
             first_epoch: number(),
             first_seq: seq(),
+            tenant: any::<u32>(),
             members: vec(holder, 0..4)
         }),
         any_of!(CommitPiece { summary: summary(), data: opaque() }),

@@ -254,11 +254,12 @@ def valid(m):
     at, piece = {"request": 9, "channel": m.CHANNEL}, {"id": 77, "pieces": 1, "commit_bytes": 2, "added": [5], "data": "0a0b0c"}
     add("keys", "W-KEY-4", "KEYS", **at, key=5)
     add("key-state", "W-KEY-4", "KEY_STATE", stale=True, request=9, key_epoch=3, oldest=1, changes=4, head=20, first_epoch=2,
-        first_seq=12, members=[{"user": m.USER_A, "changed": False}, {"user": m.USER_B, "changed": True}])
+        first_seq=12, tenant=7, members=[{"user": m.USER_A, "changed": False}, {"user": m.USER_B, "changed": True}])
     add("commit", "W-KEY-5", "COMMIT", **at, key_epoch=3, changes=4, piece=0, **piece)
     add("read-commit", "W-KEY-8", "READ_COMMIT", **at, key_epoch=3, piece=0)
     add("commit-piece", "W-KEY-8", "COMMIT_PIECE", request=9, **piece)
-    add("archive", "W-KEY-14", "ARCHIVE", request=9, segment="0a0b")
+    add("archive", "W-KEY-14", "ARCHIVE", request=9, segment="0a0b", signature="0c0d")
+    add("relay", "W-KEY-17", "RELAY", **at, data="0a0b")
     add("read-archive", "W-KEY-14", "READ_ARCHIVE", request=9, **{"from": 3})
     add("archive-page", "W-KEY-14", "ARCHIVE_PAGE", request=9, next=4, segments=["0a0b"])
 

@@ -30,7 +30,7 @@ def form(fields):
             result.update(body(fields))
         elif name == "token":
             result[name] = bytes.fromhex(value).decode()
-        elif name in ("ticket", "last_resort", "package", "user_key", "data", "segment"):
+        elif name in ("ticket", "last_resort", "package", "user_key", "data", "segment", "signature"):
             result[name] = encoded(value)
         elif name in ("packages", "segments"):
             result[name] = [encoded(item) for item in value]

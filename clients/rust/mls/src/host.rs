@@ -29,6 +29,9 @@ pub enum Error {
     /// The other user of a direct channel could not read the message.
     #[error("user {0} has no device that is set up for encryption")]
     NoDevice(UserId),
+    /// These members of a group could never read the message. [`crate::Device::send_without`] agrees to that.
+    #[error("{} of the members have not set up encryption", .0.len())]
+    NoKey(Vec<UserId>),
     #[error("cannot use the stored keys: {0}")]
     Vault(#[from] io::Error),
     #[error("MLS: {0}")]

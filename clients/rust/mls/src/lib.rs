@@ -15,6 +15,7 @@ mod identity;
 mod limits;
 
 pub use device::history::{Decrypted, Unreadable};
+pub use device::readers::{Access, ReaderChange};
 pub use device::{Device, Standing};
 pub use host::{Changes, Error, Host, MemoryVault, Vault};
 pub use identity::{Certificate, RecoveryKey};

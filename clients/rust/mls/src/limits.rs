@@ -11,9 +11,12 @@ pub(crate) const STOCK_MIN: u32 = 4;
 /// How often the package of last resort is replaced.
 pub(crate) const RESTOCK_EVERY: Duration = DAY.saturating_mul(30);
 
-/// How long a key package is valid. It begins a day early, for clocks that are behind.
-pub(crate) const PACKAGE_LIFE: Duration = DAY.saturating_mul(366);
-pub(crate) const PACKAGE_LEAD: Duration = DAY;
+/// How often a low stock is refilled. Others empty it, and each refill costs this user 100 kB of budget.
+pub(crate) const REFILL_EVERY: Duration = Duration::from_secs(3_600);
+
+/// Key packages are valid at any time, so that a wrong clock shuts no device out. `mls-rs` begins an hour before this start.
+pub(crate) const PACKAGE_START: Duration = Duration::from_secs(3_600);
+pub(crate) const PACKAGE_LIFE: Duration = Duration::from_secs(1 << 40);
 
 /// Private keys of packages that are kept, because a Welcome may still name them: those of about 20 enrollments.
 pub(crate) const PACKAGES_KEPT: usize = 256;
@@ -55,6 +58,9 @@ pub(crate) const CHATS_CACHED: usize = 64;
 pub(crate) const BATCH_BYTES: usize = 48 * 1024;
 pub(crate) const OPEN_BATCHES_MAX: usize = 64;
 
+/// Ranges of 64 segments that are read at the same time. They hold up to 8 MiB.
+pub(crate) const RANGES_AT_ONCE: usize = 8;
+
 /// Bytes that a device archives for each other user and day. They hold several thousand ordinary messages.
 pub(crate) const SHARE_BYTES: usize = 512 * 1024;
 pub(crate) const SHARES_MAX: usize = 10_000;
@@ -70,3 +76,31 @@ pub(crate) const ROWS_AT_ONCE: usize = 512;
 
 /// The name of a device, in bytes.
 pub(crate) const NAME_MAX: usize = 64;
+
+/// An envelope is padded to a multiple of this many bytes.
+pub(crate) const PADDING: usize = 128;
+
+/// A device that has lost its place reads this many commits in vain, and then skips all but this many.
+pub(crate) const FUTILE_COMMITS_MAX: u64 = 8;
+
+/// How many events before the end of its archive a new device checks for missed messages. That takes about ten pages.
+pub(crate) const LOOK_BACK: u64 = 2_000;
+
+/// Events in a key request. Their keys take 12 kB, which fits one grant.
+pub(crate) const REQUESTED_MAX: usize = 500;
+
+/// Open key requests of a channel, and those of one member, which cover 12,000 messages. The oldest is dropped.
+pub(crate) const REQUESTS_MAX: usize = 96;
+pub(crate) const MEMBER_REQUESTS_MAX: usize = 24;
+
+/// After the same grant by so many members, others send none. Only the requester can check a grant, so one is not enough.
+pub(crate) const GRANTS_ENOUGH: usize = 3;
+
+/// The grants that a device remembers for each open request.
+pub(crate) const GRANTS_MAX: usize = 8;
+
+/// The price of a grant at the server, in addition to its bytes. The grants for one requester get [`SHARE_BYTES`] a day.
+pub(crate) const GRANT_COST: usize = 1_000;
+
+/// The changes of readers that are kept for a channel. One commit can replace every leaf of a tree.
+pub(crate) const READER_CHANGES_MAX: usize = 2 * TREE_WIDTH_MAX as usize;

@@ -286,7 +286,9 @@ impl Client {
         class: ChannelClass,
         members: Vec<UserId>,
     ) -> Result<Channel, Error> {
-        self.ask(Create { channel, class, members }).await
+        let created = self.ask(Create { channel, class, members }).await?;
+        // Another id could be that of a plain channel (SPEC W-KEY-1).
+        if created.channel == channel { Ok(created) } else { Err(Error::Refused(Code::PROTOCOL)) }
     }
 
     /// Joins an open channel.

@@ -20,7 +20,8 @@ import type { ClientView } from "./client.js";
 
 export interface WindowSnapshot {
   /**
-   * The events from `first` to `last`, except those of the kind `change` and those with `threadOnly`. At most 1,000.
+   * The events from `first` to `last`, except those of the kind `change` and those with `threadOnly`, unless they
+   * have `readerChanges`. At most 1,000.
    */
   readonly events: readonly ChannelEvent[];
   readonly first: number;
@@ -61,7 +62,8 @@ export function withChanges(events: readonly ChannelEvent[], newest: Pick<Newest
   return line.events;
 }
 
-const isListed = ({ kind, threadOnly }: ChannelEvent): boolean => kind !== "change" && !threadOnly;
+const isListed = ({ kind, threadOnly, readerChanges }: ChannelEvent): boolean =>
+  (kind !== "change" && !threadOnly) || !!readerChanges;
 const endOf = (events: readonly Event[]): number => events.at(-1)?.seq ?? 0;
 
 class Part implements TimelineWindow {
@@ -273,6 +275,10 @@ class Part implements TimelineWindow {
       this.#isStale ||= this.#last > 0 && start > this.#asOf + 1;
       this.#events = withChanges(this.#events, { events: missed }) as readonly Event[];
       this.#asOf = endOf(newest);
+      // The keys that another reader has passed on may open older messages too.
+      const sealed = new Set(this.#events.flatMap(({ seq, unreadable }) => (unreadable ? seq : [])));
+      this.#isStale ||=
+        Math.min(...sealed) < start && newest.some(({ seq, unreadable }) => !unreadable && sealed.has(seq));
       if (!this.#last || start <= this.#last + 1) this.#merge(newest);
       for (const reason of ["locked", "loading"]) {
         const waits = ({ unreadable }: ChannelEvent) => unreadable === reason;

@@ -1,6 +1,7 @@
 /** The public types of end-to-end encryption. */
 
 import type { Channel, ChannelId, UserId, View } from "../api.js";
+import type { Attachment } from "../client/attachments.js";
 import type { SearchHit } from "../search.js";
 
 export interface KeyState {
@@ -13,6 +14,10 @@ export interface KeyState {
    * The channels whose sends wait for a user: for a first device, for this one, or for the `trust` in a changed key.
    */
   readonly waiting: ReadonlyMap<ChannelId, UserId>;
+  /** The groups among them that wait because these members have no key. Ask the user, and call `sendWithout`. */
+  readonly keyless: ReadonlyMap<ChannelId, readonly UserId[]>;
+  /** How far this device's clock is ahead of the server's, in milliseconds; 0 within ten minutes. */
+  readonly clockError: number;
   /** Users for whom the server lists another key than the one that this device trusts. */
   readonly changed: readonly UserId[];
   /**
@@ -29,6 +34,17 @@ export interface Safety {
   readonly isVerified: boolean;
   /** The names of the user's devices. */
   readonly devices: readonly string[];
+}
+
+export interface ExportedMessage {
+  readonly channel: ChannelId;
+  readonly seq: number;
+  /** When it was sent, or last edited. */
+  readonly time: number;
+  readonly sender: UserId;
+  readonly thread: number | undefined;
+  readonly text: string;
+  readonly files: readonly Attachment[];
 }
 
 /** The keys of this device. The snapshot is undefined until they are loaded. All methods reject with a ThrongError. */
@@ -67,6 +83,17 @@ export interface Keys extends View<KeyState | undefined> {
   ): Promise<readonly SearchHit[]>;
   /** Whose devices have the keys of a channel. Unlike its members, this does not come from the server. */
   readers(channel: ChannelId): Promise<readonly UserId[]>;
+  /** Agrees that these members of a group will never read what this device sends until they have a key. */
+  sendWithout(channel: ChannelId, users: readonly UserId[]): Promise<void>;
+  /** Those of these users to whom a message was sent. All of them, if this device cannot read it. */
+  addressees(channel: ChannelId, seq: number, users: readonly UserId[]): Promise<readonly UserId[]>;
+  /**
+   * False if this device has known the name only for other users. Names come from the server, so check each one that
+   * an encrypted chat shows. The first user of a name is remembered, and with `accepts` a further one.
+   */
+  checkName(name: string, user: UserId, options?: { accepts?: boolean }): Promise<boolean>;
+  /** All messages that this device can read, by channel and number. The server's export has only their ciphertext. */
+  export(): Promise<readonly ExportedMessage[]>;
   /** The texts that are not sent, which `deleteKeys` would delete. It also works when the login has ended. */
   unsent(): Promise<readonly { readonly channel: ChannelId; readonly text: string }[]>;
   /** Who has reacted to a message, and with what. */

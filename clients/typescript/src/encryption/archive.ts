@@ -1,12 +1,22 @@
 /** The history of a user at the server, for new devices (SPEC W-KEY-14). Devices have only the public key. */
 
 import type { CiphersuiteImpl as Suite } from "ts-mls";
-import { fromHex, Reader, toHex, Writer } from "../wire/bytes.js";
-import type { Device } from "./device.js";
+import { encodeText, fromHex, Reader, toHex } from "../wire/bytes.js";
+import type { Ask, Device } from "./device.js";
 import { type Entry, NOBODY, readPlaintext, writePlaintext } from "./history.js";
 import { derive } from "./identity.js";
-import { BATCH_BYTES, DAY_MS, OPEN_BATCHES_MAX, PIECE_BYTES, ROWS_AT_ONCE, SHARE_BYTES, SHARES_MAX } from "./limits.js";
-import { joined } from "./suite.js";
+import {
+  BATCH_BYTES,
+  DAY_MS,
+  OPEN_BATCHES_MAX,
+  PAGE_SEGMENTS,
+  PIECE_BYTES,
+  RANGES_AT_ONCE,
+  ROWS_AT_ONCE,
+  SHARE_BYTES,
+  SHARES_MAX,
+} from "./limits.js";
+import { bigEndian, joined } from "./suite.js";
 import type { Changes } from "./vault.js";
 
 /** A segment begins with the encapsulated key of its batch, its index, and the number of segments. */
@@ -44,19 +54,16 @@ export async function archiveKeyOf(suite: Suite, recoveryKey: string, user: stri
 }
 
 function writeEntry(channel: string, entry: Entry): Uint8Array {
-  const head = new Writer();
-  head.put(fromHex(channel, 16));
-  for (const number of [entry.target, entry.seq, entry.ts]) head.uint(8, number);
-  head.put(fromHex(entry.sender, 16));
-  return joined(head.done(), writePlaintext(entry));
+  const numbers = bigEndian(8, entry.target, entry.seq, entry.ts);
+  return joined(fromHex(channel, 16), numbers, fromHex(entry.sender, 16), writePlaintext(entry));
 }
 
-/** Counts a record. The server drops the oldest segments, so one sender must not be able to fill the archive. */
-function isWithinShare(shares: Device["shares"], user: string, { sender, ts }: Entry, bytes: number): boolean {
-  const key = `${sender} ${Math.floor(ts / DAY_MS)}`;
+/** Counts the bytes that this device writes because of another user, for whom it has a share each day. */
+export function isWithinShare(shares: Device["shares"], who: string, ts: number, bytes: number): boolean {
+  const key = `${who} ${Math.floor(ts / DAY_MS)}`;
   if (shares.size >= SHARES_MAX) shares.delete(shares.keys().next().value!);
   shares.set(key, (shares.get(key) ?? 0) + bytes);
-  return shares.get(key)! <= SHARE_BYTES || sender === user || sender === NOBODY;
+  return shares.get(key)! <= SHARE_BYTES;
 }
 
 /** Adds what this device has decrypted since the last call. */
@@ -77,7 +84,9 @@ export async function archive(device: Device): Promise<void> {
       if (bytes >= BATCH_BYTES) break;
       const record = writeEntry(key.split("/")[1]!, entry);
       done.set(key, undefined);
-      if (!isWithinShare(shares, device.user, entry, record.length)) continue;
+      // The server drops the oldest segments, so one sender must not be able to fill the archive.
+      const isFree = entry.sender === device.user || entry.sender === NOBODY;
+      if (!isFree && !isWithinShare(shares, entry.sender, entry.ts, record.length)) continue;
       records.push(record);
       bytes += record.length;
     }
@@ -89,11 +98,27 @@ export async function archive(device: Device): Promise<void> {
     );
     const count = bytes && Math.ceil(ct.length / PART);
     for (let index = 0; index < count; index++) {
-      await ask("ARCHIVE", { segment: joined(enc, [index, count], ct.subarray(index * PART, (index + 1) * PART)) });
+      const segment = joined(enc, [index, count], ct.subarray(index * PART, (index + 1) * PART));
+      const signature = await device.suite.signature.sign(own.seed, joined(encodeText("throng segment\0"), segment));
+      await ask("ARCHIVE", { segment, signature });
     }
     await vault.write(done);
     device.shares = shares;
   }
+}
+
+/** Reads as many segments as a page has of short ones. `next` is the number after them. */
+async function readRange(ask: Ask, next: number) {
+  const end = next + PAGE_SEGMENTS;
+  const segments: Uint8Array[] = [];
+  while (next < end) {
+    const page = await ask("READ_ARCHIVE", { from: next });
+    const first = page.next - page.segments.length;
+    if (!page.segments.length || first < next) break;
+    segments.push(...page.segments.slice(0, Math.max(end - first, 0)));
+    next = Math.max(Math.min(page.next, end), first);
+  }
+  return { segments, next, isLast: next < end };
 }
 
 /**
@@ -108,8 +133,9 @@ export async function* restore(
   const { privateKey: secret } = await suite.hpke.deriveKeyPair(seed);
   const open = new Map<string, Uint8Array[]>();
   const newest = new Map(reading.newest);
-  for (let { from } = reading; ; ) {
-    const { next, segments } = await ask("READ_ARCHIVE", { from });
+  for (let { from } = reading, length = 1; ; ) {
+    const ranges = await Promise.all(Array.from({ length }, (_, at) => readRange(ask, from + at * PAGE_SEGMENTS)));
+    const segments = ranges.flatMap((range) => range.segments);
     for (const segment of segments.filter(({ length }) => length > ENC + 2)) {
       const enc = segment.slice(0, ENC);
       const parts = open.get(toHex(enc)) ?? [];
@@ -132,8 +158,10 @@ export async function* restore(
       }
       await vault.write(changes);
     }
-    if (segments.length && next > from) from = next;
-    else yield { seed, info, from, newest: new Map(newest) };
+    const last = ranges.find(({ isLast }) => isLast);
+    from = (last ?? ranges.at(-1)!).next;
+    length = last ? 1 : RANGES_AT_ONCE;
+    if (last) yield { seed, info, from, newest: new Map(newest) };
   }
 }
 

@@ -8,14 +8,25 @@ import { type Failure, failure, thrown } from "../base/errors.js";
 import { numberIn } from "../engine/changes.js";
 import type { Wired } from "../engine/timeline.js";
 import { Reader } from "../wire/bytes.js";
-import type { Attributes, Fields } from "../wire/frames.js";
+import type { Fields } from "../wire/frames.js";
 import { Attribute, Freshness, Kind } from "../wire/values.js";
-import type { Device } from "./device.js";
-import { type Group, keyEpochOf, ratchetsOf, read, restOf } from "./group.js";
-import { EMPTY, type Entry, NOBODY, type Plaintext, plaintextOf } from "./history.js";
-import { keyIdOf } from "./identity.js";
-import { OUTCOMES_MAX, PIECE_BYTES, PIECES_MAX, REARCHIVED } from "./limits.js";
-import { isSame, joined } from "./suite.js";
+import { type Device, untrue } from "./device.js";
+import { type Addressee, unseal } from "./envelope.js";
+import { authorOf, type Group, keyEpochOf, ratchetsOf, read, restOf } from "./group.js";
+import { EMPTY, type Entry, NOBODY, type Plaintext } from "./history.js";
+import { type Certificate, keyIdOf } from "./identity.js";
+import {
+  FUTILE_COMMITS_MAX,
+  LOOK_BACK,
+  OUTCOMES_MAX,
+  PIECE_BYTES,
+  PIECES_MAX,
+  REARCHIVED,
+  TREE_WIDTH_MAX,
+} from "./limits.js";
+import { type Line, noteChanges, noteTree } from "./readers.js";
+import { miss, noteMembership, type Relays, takeRelay } from "./relay.js";
+import { isSame, joined, parsed } from "./suite.js";
 import type { Changes } from "./vault.js";
 
 /** Why a device is not in the group: it has never been, a commit has left it out, or it could not follow. */
@@ -46,6 +57,15 @@ export interface Progress {
   isDue?: boolean;
   /** Whether a member has left since the last review. It may have put other leaves into the group before. */
   hasLostMember?: boolean;
+  /** Users whose leaves the next review compares with the server's lists. If it is full, that review compares all. */
+  doubted: string[];
+  /** The members who had a user key but no leaf at the last review. */
+  awaited: Addressee[];
+  /** The members without a user key whom this device's user has agreed to leave out. */
+  waived: string[];
+  /** The commits that the device has read since it lost its place in the group. */
+  futile: number;
+  readonly relays: Relays;
   /** Own sends in this key epoch. */
   sends: number;
   /** When the device got its keys in the group; 0 if it needs new ones before it sends. */
@@ -60,10 +80,12 @@ export interface Unsent extends Plaintext {
   readonly key: string;
   readonly time: number;
   /**
-   * Its ciphertext, the attributes in that, and the key under which the engine sends it. A sender cannot decrypt its
-   * own messages.
+   * Its ciphertext, what that has next to the body, and the key under which the engine sends it. A sender cannot
+   * decrypt its own messages.
    */
-  attempt?: { readonly key: string; readonly body: Uint8Array; readonly attributes: Attributes } | undefined;
+  attempt?:
+    | { readonly key: string; readonly body: Uint8Array; readonly sealed: Omit<Plaintext, "kind" | "body"> }
+    | undefined;
   outcome?: { readonly outcome: "rejected" | "unknown"; readonly error: Failure } | undefined;
 }
 
@@ -79,6 +101,8 @@ export class Chat {
   progress: Progress | undefined;
   group: Group | undefined;
   outbox: Outbox = { unsent: [], outcomes: [] };
+  /** The changes of its readers, oldest first. */
+  lines: readonly Line[] = [];
   /** The rows that are written together with the state. */
   readonly changes: Changes = new Map();
   /** The group whose epoch is in the vault. */
@@ -123,7 +147,7 @@ export class Chat {
 
   /**
    * Begins before the first commit that has added this device, or else at the head. Where the archive ends earlier, it
-   * begins there.
+   * begins there. It also looks back for messages that the archive lacks.
    */
   async #begin(): Promise<Progress> {
     const { certificate } = this.device;
@@ -134,7 +158,8 @@ export class Chat {
     const history = this.device.epoch();
     const place = firstSeq ? { cursor: firstSeq - 1, keyEpoch: firstEpoch } : { cursor: head, keyEpoch };
     const [restored = Infinity] = await this.device.vault.get<[number]>(`r/${this.id}`);
-    [this.group, place.cursor] = [undefined, Math.min(place.cursor, restored)];
+    this.group = undefined;
+    place.cursor = Math.max(Math.min(place.cursor, restored) - LOOK_BACK, 0);
     this.changes.set(`r/${this.id}`, undefined);
     return (this.progress = {
       signatureKey: certificate.signatureKey,
@@ -144,6 +169,11 @@ export class Chat {
       sends: 0,
       keyed: 0,
       returned: 0,
+      doubted: [],
+      awaited: [],
+      waived: [],
+      futile: 0,
+      relays: { requested: 0, open: [] },
     });
   }
 
@@ -162,37 +192,60 @@ export class Chat {
   leave(absence: Absence): void {
     this.group = undefined;
     Object.assign(this.progress!, { absence, isDue: true });
+    this.progress!.relays.hasMissed = true;
+  }
+
+  doubt(user: string): void {
+    if (!this.doubts(user)) this.progress!.doubted.push(user);
+  }
+
+  doubts(user: string): boolean {
+    const { doubted } = this.progress!;
+    return doubted.includes(user) || doubted.length >= TREE_WIDTH_MAX;
+  }
+
+  /** Reads a row as it will be after the next {@link save}. */
+  async staged<T>(key: string): Promise<T | undefined> {
+    return this.changes.has(key) ? (this.changes.get(key) as T) : (await this.device.vault.get<[T]>(key))[0];
+  }
+
+  fetch(after: number, limit: number) {
+    const fields = { channel: this.id, after, epoch: this.progress!.history || UNKNOWN, limit, current: false };
+    return this.device.ask("FETCH", { ...fields, freshness: Freshness.Linearizable });
   }
 
   /** Handles all events up to the head. */
   async catchUp(): Promise<void> {
     for (;;) {
-      const { cursor: after, history } = this.progress!;
-      const fields = { channel: this.id, after, epoch: history || UNKNOWN, limit: 200, current: false };
-      const page = await this.device.ask("FETCH", { ...fields, freshness: Freshness.Linearizable });
+      const { cursor } = this.progress!;
+      const page = await this.fetch(cursor, 200);
       if (page.name === "RESET") {
         await this.#skip(page);
         continue;
       }
+      if (page.events.length && page.first !== cursor + 1) throw untrue("the server has sent other events");
       for (const [at, event] of page.events.entries()) await this.handle({ ...event, seq: page.first + at });
       await this.save();
       if (!page.events.length || this.progress!.cursor >= page.head) return;
     }
   }
 
-  /** Continues at the floor, or begins again if the server was restored from a backup. */
+  /** Continues at the floor, or begins again if the server was restored or lacks events that it has named. */
   async #skip({ epoch: history, floor = 0, head = 0 }: Fields<"RESET">): Promise<void> {
     const before = { ...this.progress! };
-    if (before.history && before.history !== history) {
+    if ((before.history && before.history !== history) || head < before.cursor) {
       await this.device.enrollAfterRestore(history!);
       await this.device.history.archiveAgain(this.id, Math.max(head - REARCHIVED, 0));
+      await this.device.history.erase(this.id, undefined, ["w"]);
       await this.#begin();
+      this.lines = [];
+      this.changes.set(`t/${this.id}`, undefined).set(`e/${this.id}`, undefined);
     }
     const progress = this.progress!;
+    if (floor - 1 > head) throw thrown(failure("not_found", "the server has no events for this user", "give up"));
     progress.isDue ||= floor - 1 > progress.cursor;
     Object.assign(progress, { cursor: Math.max(progress.cursor, floor - 1), history });
-    if (progress.cursor === before.cursor && history === before.history)
-      throw thrown(failure("protocol", "RESET leads nowhere"));
+    if (progress.cursor === before.cursor && history === before.history) throw untrue("RESET leads nowhere");
   }
 
   /** Takes the event after the cursor. */
@@ -209,8 +262,10 @@ export class Chat {
     const { privateMessage } = read(body, "mls_private_message") ?? {};
     const keyEpoch = privateMessage && keyEpochOf(this.id, privateMessage);
     if (kind === Kind.Left) progress.hasLostMember = true;
+    if (kind === Kind.Joined || kind === Kind.Left) noteMembership(this, event);
     if (kind === Kind.Closed) this.group = void (await this.device.history.erase(this.id));
-    else if (kind === Kind.Commit) await this.advance(new Reader(body).varint());
+    else if (kind === Kind.Commit) await this.advance((await parsed(() => new Reader(body).varint())) ?? 0);
+    else if (kind === Kind.Relay) await takeRelay(this, event);
     else if (kind === Kind.Joined || kind === Kind.Left || kind === Kind.Devices)
       Object.assign(progress, { isDue: true, isReviewed: false });
     else if (kind === Kind.Delete) await record({ kind, sender: NOBODY, ...EMPTY });
@@ -223,6 +278,7 @@ export class Chat {
       const found = own
         ? await this.finish(own, { outcome: "stored", seq, time: ts })
         : !isRecorded && (await this.#decrypt(event));
+      if (!own && !isRecorded && typeof found !== "object") await miss(this, event);
       if (typeof found === "object") {
         await record(found.content);
         this.group = found.next;
@@ -241,20 +297,23 @@ export class Chat {
     const { device, group } = this;
     if (!group) return this.progress!.absence === "lost" ? "lost" : event.kind === Kind.Edit ? "earlier" : undefined;
     const opened = await device.mls.decrypt(group, event.body);
-    const plaintext = opened && plaintextOf(opened.plaintext, event);
+    const plaintext = opened && (await unseal(device.suite, this.id, event, opened.key, opened.sender))?.plaintext;
     if (!plaintext) return "damaged"; // or this device's own, whose record is there and stays
     const { next, sender } = opened;
-    return (await device.isTrusted(sender)) ? { next, content: { ...plaintext, sender: sender.user } } : "untrusted";
+    return (await device.maySpeak(this.id, sender))
+      ? { next, content: { ...plaintext, sender: sender.user } }
+      : "untrusted";
   }
 
   /** Ends a send. A message that has failed stays in the outbox, until the user discards it. */
   async finish(unsent: Unsent, outcome: SendOutcome): Promise<undefined> {
     const { device, outbox, changes, id } = this;
-    const [{ key, kind, body }, { attributes }] = [unsent, unsent.attempt ?? unsent];
+    const { key, kind, body, attributes, attempt } = unsent;
     if (outcome.outcome === "stored") {
       const { seq, time: ts } = outcome;
       const target = numberIn(attributes, Attribute.Target) ?? seq;
-      await device.history.add(changes, id, { kind, attributes, body, key, sender: device.user, target, seq, ts });
+      const plaintext = { kind, attributes, body, ...attempt?.sealed };
+      await device.history.add(changes, id, { ...plaintext, key, sender: device.user, target, seq, ts });
     } else unsent.outcome = outcome;
     if (outcome.outcome === "stored" || kind !== Kind.Message)
       outbox.unsent = outbox.unsent.filter((other) => other !== unsent);
@@ -274,8 +333,12 @@ export class Chat {
     ] = [this, this.progress!];
     while (progress.keyEpoch < to) {
       const { keyEpoch } = progress;
+      const hadGroup = !!this.group;
+      progress.isReviewed = false;
       try {
-        await this.#apply((piece) => ask("READ_COMMIT", { channel, keyEpoch, piece }));
+        const author = await this.#apply((piece) => ask("READ_COMMIT", { channel, keyEpoch, piece }));
+        if (this.group) await noteTree(this, author);
+        else if (hadGroup) noteChanges(this, [{ user: this.device.user, access: "shut out" }]);
         progress.keyEpoch++;
       } catch (error) {
         const isGone = (error as ThrongError).code === "no_target";
@@ -284,33 +347,49 @@ export class Chat {
         this.leave("lost");
         progress.keyEpoch = oldest;
       }
-      Object.assign(progress, { pending: undefined, sends: 0, isReviewed: false });
+      Object.assign(progress, { pending: undefined, sends: 0 });
+      await this.#skipFutile(progress);
     }
   }
 
-  async #apply(piece: (number: number) => Promise<Fields<"COMMIT_PIECE">>): Promise<void> {
+  /** A device outside the group skips a long run of commits, and later asks for the keys of the messages between them. */
+  async #skipFutile(progress: Progress): Promise<void> {
+    progress.futile = this.group || progress.absence === "new" ? 0 : progress.futile + 1;
+    if (progress.futile < FUTILE_COMMITS_MAX) return;
+    const { keyEpoch: newest } = await this.device.ask("KEYS", { channel: this.id, key: 0 });
+    progress.futile = 0;
+    if (newest <= progress.keyEpoch + FUTILE_COMMITS_MAX) return;
+    progress.keyEpoch = newest - FUTILE_COMMITS_MAX;
+    this.leave("lost");
+  }
+
+  /** Returns the device that has chosen the new leaves. After a gap, that is known only for a reset. */
+  async #apply(piece: (number: number) => Promise<Fields<"COMMIT_PIECE">>): Promise<Certificate | undefined> {
     const [{ device, group }, progress] = [this, this.progress!];
     const { id, pieces, commitBytes, added, data: first } = await piece(0);
     const { pending } = progress;
     if (pending?.id === id) {
       this.group = device.mls.load(...pending.next);
       if (!pending.added.length || !pending.commit.length) progress.keyed = Date.now();
-      return;
+      return device.certificate;
     }
     const isAdded = added.includes(keyIdOf(device.certificate));
-    if (!isAdded && !group) return;
+    if (!isAdded && !group) return undefined;
     const needed = Math.min(isAdded ? pieces : Math.ceil(commitBytes / PIECE_BYTES), PIECES_MAX);
     const others = await Promise.all(Array.from({ length: needed - 1 }, (_, at) => piece(at + 1)));
     const data = joined(first, ...others.map(({ data }) => data));
-    const [welcomed, used] = (isAdded && (await device.mls.join(data.slice(commitBytes), device.own!.packages))) || [];
+    const [welcomed, used, signer] =
+      (isAdded && (await device.mls.join(data.slice(commitBytes), device.own!.packages))) || [];
     if (welcomed && used && keyEpochOf(this.id, welcomed.groupContext) === progress.keyEpoch + 1) {
+      if (!group && progress.absence === "new") progress.isDue = false; // the earlier changes were for the others to commit
       // Other groups have the same keys of last resort.
       [this.group, progress.keyed] = [welcomed, used.isLastResort ? 0 : Date.now()];
       if (!used.isLastResort) device.spend(this.changes, used);
-      return;
+      return group || !commitBytes ? signer : undefined;
     }
     const next = group && commitBytes ? await device.mls.follow(group, data.slice(0, commitBytes)) : "removed";
     if (typeof next === "object") this.group = next;
     else this.leave(next && !isAdded ? "removed" : "lost");
+    return this.group && authorOf(this.group, data.slice(0, commitBytes));
   }
 }

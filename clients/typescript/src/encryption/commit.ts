@@ -5,7 +5,8 @@ import type { ThrongError } from "../api.js";
 import { failure, thrown } from "../base/errors.js";
 import type { Fields } from "../wire/frames.js";
 import type { Chat, Pending, Progress } from "./chat.js";
-import { type Device, held, isDirect } from "./device.js";
+import { type Device, hasPassed, held, untrue } from "./device.js";
+import { isDirect } from "./facts.js";
 import { distinct, leavesOf, type Plan, ratchetsOf, read, restOf } from "./group.js";
 import { type Certificate, certificateOf, isCertified, isSameDevice, keyIdOf } from "./identity.js";
 import {
@@ -20,6 +21,7 @@ import {
   WAIT_MS,
   WAITS_MAX,
 } from "./limits.js";
+import { noteChanges } from "./readers.js";
 import { joined } from "./suite.js";
 
 type State = Fields<"KEY_STATE">;
@@ -28,7 +30,7 @@ export const sleep = (ms: number): Promise<void> => new Promise((resolve) => set
 
 /** Whether this device should replace its keys before it sends. */
 export const isWorn = ({ sends, keyed }: Progress): boolean =>
-  sends >= SENDS_PER_KEY_EPOCH || Date.now() >= keyed + KEY_LIFE_MS;
+  sends >= SENDS_PER_KEY_EPOCH || hasPassed(keyed, KEY_LIFE_MS);
 
 /**
  * Commits until the group is up to date. Unless `isSending`, a device that the others are going to add does nothing.
@@ -37,11 +39,17 @@ export async function prepare(chat: Chat, isSending: boolean): Promise<void> {
   const { device, id: channel } = chat;
   for (let [attempt, waits, plans] = [1, 0, 0]; attempt <= ATTEMPTS_MAX; attempt++) {
     const isBeaten = await push(chat);
+    const reached = chat.progress!.keyEpoch;
     const state = await device.ask("KEYS", { channel, key: 0 });
     await chat.catchUp();
     await chat.advance(state.keyEpoch);
     const [own, progress] = [state.members.find(({ user }) => user === device.user), chat.progress!];
     if (!own) throw thrown(failure("not_found", "the user is not a member", "give up"));
+    if (state.keyEpoch < reached && attempt > WAITS_MAX) {
+      // An earlier answer has led this device to a key epoch that the channel does not have.
+      chat.leave("lost");
+      Object.assign(progress, { keyEpoch: state.keyEpoch, pending: undefined });
+    }
     if (isBeaten) await sleep(Math.random() * WAIT_MS * attempt);
     if (isBeaten || progress.keyEpoch !== state.keyEpoch) continue;
     if (!chat.group && progress.absence !== "lost") {
@@ -49,35 +57,50 @@ export async function prepare(chat: Chat, isSending: boolean): Promise<void> {
         await sleep(WAIT_MS);
         continue;
       }
-      const mayReturn = progress.absence === "removed" && !own.changed && Date.now() >= progress.returned + RETURN_MS;
+      const mayReturn = progress.absence === "removed" && !own.changed && hasPassed(progress.returned, RETURN_MS);
       if (!isSending && !mayReturn) return;
       if (!isSending) progress.returned = Date.now();
     }
     if (!chat.group && progress.absence === "lost" && !isSending) {
-      if (Date.now() < progress.returned + RESET_MS)
-        throw thrown(failure("busy", "this device has just made new keys"));
+      if (!hasPassed(progress.returned, RESET_MS)) throw thrown(failure("busy", "this device has just made new keys"));
       progress.returned = Date.now();
     }
     // Both users of a direct channel should learn of a refused device, whoever has committed.
     const isChecked = !plans++ && isDirect(channel) && progress.isDue;
-    const plan = await planOf(chat, state, !!(!chat.group || isChecked || (state.stale && progress.hasLostMember)));
-    if (chat.group && !state.stale && !plan.added.length && !plan.removed.length && !(isSending && isWorn(progress))) {
-      return review(chat, state);
-    }
+    const isDoubted = !chat.group || isChecked || (state.stale && progress.hasLostMember);
+    const plan = await planOf(chat, state, !!isDoubted, isSending);
+    const isNeeded = !chat.group || state.stale || (isSending && isWorn(progress)) || plan.removed.length > 0;
+    if (!isNeeded && !plan.added.length) return review(chat, state, isSending);
     // A member may have made a group that takes no one else.
-    progress.pending = await build(chat, state.changes, plan).catch((error) =>
+    const pending = await build(chat, state.changes, plan).catch((error) =>
       chat.group ? void chat.leave("lost") : Promise.reject(error),
     );
+    if (!isNeeded && pending && !pending.added.length) return review(chat, state, isSending); // all were refused
+    progress.pending = pending;
     await chat.save(true);
   }
   throw thrown(failure("busy", "other devices keep changing the keys"));
 }
 
-function review({ id, group, progress }: Chat, { members }: State): void {
-  const leaves = leavesOf(group);
-  const absent = isDirect(id) && members.find(({ user }) => leaves.every((leaf) => leaf.user !== user));
-  if (absent) throw held("no_device", absent.user);
-  Object.assign(progress!, { isReviewed: true, isDue: false, hasLostMember: false });
+/** Decides about the members who have no leaf (SPEC W-KEY-19). Only a sender has asked for their devices. */
+function review(chat: Chat, { members }: State, isSending: boolean): void {
+  const progress = Object.assign(chat.progress!, { isDue: false, hasLostMember: false, doubted: [] });
+  const leaves = leavesOf(chat.group);
+  const absent = members.map(({ user }) => user).filter((user) => leaves.every((leaf) => leaf.user !== user));
+  if (absent.length && !isSending) return;
+  if (absent.length && isDirect(chat.id)) throw held("no_device", ...absent);
+  const keyOf = (user: string) => chat.device.trustIn(user)?.key;
+  progress.waived = progress.waived.filter((user) => absent.includes(user) && !keyOf(user));
+  const keyless = absent.filter((user) => !keyOf(user) && !progress.waived.includes(user));
+  if (keyless.length) throw held("no_key", ...keyless);
+  const awaited = absent.filter(keyOf);
+  const untold = awaited.filter((user) => progress.awaited.every((other) => other.user !== user));
+  noteChanges(
+    chat,
+    untold.map((user) => ({ user, access: "awaited" })),
+  );
+  progress.awaited = awaited.map((user) => ({ user, userKey: keyOf(user)! }));
+  progress.isReviewed = true;
 }
 
 /** Sends the pending commit, if any. Returns true if another one came first. */
@@ -115,13 +138,18 @@ async function push(chat: Chat): Promise<boolean> {
 }
 
 /** `isDoubted`: it also compares the devices of members who have not changed. */
-async function planOf({ device, group, id }: Chat, { members }: State, isDoubted: boolean): Promise<Plan> {
-  for (const { user } of isDirect(id) ? members : []) if (user !== device.user) await device.pinPeer(id, user);
+async function planOf(chat: Chat, { members }: State, isDoubted: boolean, isSending: boolean): Promise<Plan> {
+  const { device, group, id } = chat;
+  const peer = await device.peerOf(id);
+  const users = members.map(({ user }) => user);
+  if (peer && (!users.includes(peer) || users.some((user) => user !== peer && user !== device.user)))
+    throw untrue("the server names other users than those of this direct chat");
   const leaves = leavesOf(group);
   const plans = await Promise.all(
     members.map(({ user, changed }) => {
       const [own, trust] = [leaves.filter((leaf) => leaf.user === user), device.trustIn(user)];
-      const isSettled = !isDoubted && !changed && own.every(({ userKey }) => userKey === trust?.key && !trust.offered);
+      const isOpen = isDoubted || changed || chat.doubts(user) || (isSending && !own.length);
+      const isSettled = !isOpen && own.every(({ userKey }) => userKey === trust?.key && !trust.offered);
       return isSettled ? { removed: [], added: [] } : compare(device, id, user, own);
     }),
   );
@@ -143,7 +171,14 @@ async function compare(
   leaves: ReturnType<typeof leavesOf>,
 ): Promise<Plan> {
   const own = device.certificate;
-  const list = await device.ask("CLAIM", { user, known: [...leaves, own].slice(0, DEVICES_MAX).map(keyIdOf) }, channel);
+  const known = [...leaves, own].slice(0, DEVICES_MAX).map(keyIdOf);
+  const isKnown = ({ package: bytes }: { package: Uint8Array }) => {
+    const leaf = read(bytes, "mls_key_package")?.keyPackage.leafNode;
+    return leaf && known.includes(keyIdOf(certificateOf(leaf)));
+  };
+  // A claim is a write, so it is made only if there is a device to add.
+  let list = await device.ask("DEVICES", { user }, channel);
+  if (!list.devices.every(isKnown)) list = await device.ask("CLAIM", { user, known }, channel);
   const trust = await device.noteKey(user, list.userKey);
   if (trust?.offered) throw user === device.user ? held("locked") : held("key_changed", user);
   const [listed, added] = [[] as Certificate[], [] as KeyPackage[]];

@@ -2,13 +2,15 @@
 
 import type { CiphersuiteImpl as Suite } from "ts-mls";
 import { failure, thrown } from "../base/errors.js";
-import { toHex } from "../wire/bytes.js";
+import { directChannelId } from "../base/ids.js";
+import { encodeText, toHex } from "../wire/bytes.js";
 import type { Answer, Request, RequestName } from "../wire/frames.js";
 import { type ArchiveKey, archiveKeyOf } from "./archive.js";
+import { isDirect } from "./facts.js";
 import { Mls, type Package, read } from "./group.js";
 import { History } from "./history.js";
-import { type Certificate, certificateOf, certify, isSameDevice, type Leaf, wrongKey } from "./identity.js";
-import { PACKAGES_KEPT, RESTOCK_MS, STOCK, STOCK_MIN } from "./limits.js";
+import { type Certificate, certificateOf, certify, isSameDevice, type Signer, wrongKey } from "./identity.js";
+import { NAMESAKES_MAX, PACKAGES_KEPT, REFILL_MS, RESTOCK_MS, STOCK, STOCK_MIN } from "./limits.js";
 import { publicKeyOf, randomBytes } from "./suite.js";
 import type { Changes, Vault } from "./vault.js";
 
@@ -16,8 +18,7 @@ import type { Changes, Vault } from "./vault.js";
 export type Ask = <N extends RequestName>(name: N, fields: Request<N>, channel?: string) => Promise<Answer<N>>;
 
 /** The row of the device. */
-export interface Own extends Leaf {
-  readonly seed: Uint8Array;
+export interface Own extends Signer {
   readonly archive: ArchiveKey;
   /** The time of the last ENROLL; 0 until it is confirmed. */
   stocked: number;
@@ -37,13 +38,17 @@ export interface Trust {
   readonly isCompared?: boolean | undefined;
 }
 
-export const isDirect = (channel: string): boolean => channel >= "8";
+/** A start that lies as far in the future was read from a wrong clock, and counts too. */
+export const hasPassed = (start: number, ms: number): boolean => Math.abs(Date.now() - start) >= ms;
 
-/** An error that sends wait out. `user` is who they wait for. */
-export const held = (code: "locked" | "key_changed" | "no_device", user?: string) =>
+/** The error for an answer that contradicts what this device knows. */
+export const untrue = (what: string) => thrown(failure("protocol", what, "give up"));
+
+/** An error that sends wait out. `users` are those whom they wait for. */
+export const held = (code: "locked" | "key_changed" | "no_device" | "no_key", ...users: string[]) =>
   Object.assign(
     thrown(failure(code, code === "locked" ? "call keys.setUp() or keys.recover() first" : "nothing can be sent yet")),
-    { isHeld: true, user },
+    { isHeld: true, users },
   );
 
 export class Device {
@@ -57,6 +62,8 @@ export class Device {
   unseen: string | undefined;
   /** The bytes that it has archived since its start, by sender and day. */
   shares = new Map<string, number>();
+  /** The same for its key grants. */
+  readonly granted = new Map<string, number>();
   /** The other users of direct channels. */
   readonly #peers = new Map<string, string>();
   #enrolling: Promise<void> | undefined;
@@ -94,7 +101,7 @@ export class Device {
       const leaf = read(device.package, "mls_key_package")?.keyPackage.leafNode;
       return leaf && isSameDevice(certificateOf(leaf), this.certificate);
     });
-    if (!listed || listed.stock < STOCK_MIN || Date.now() >= this.own.stocked + RESTOCK_MS) await this.enroll();
+    if (!listed || hasPassed(this.own.stocked, listed.stock < STOCK_MIN ? REFILL_MS : RESTOCK_MS)) await this.enroll();
     return "ready";
   }
 
@@ -177,15 +184,39 @@ export class Device {
     changes.set("d", this.own);
   }
 
-  /** Remembers the other user of a direct channel, and rejects if it had another one (SPEC W-KEY-9). */
-  async pinPeer(channel: string, peer: string): Promise<void> {
-    if (!this.#peers.has(channel)) {
-      const [stored] = await this.vault.get<[string]>(`p/${channel}`);
-      if (!this.#peers.has(channel)) this.#peers.set(channel, stored ?? peer);
-      if (!stored) await this.vault.write(new Map([[`p/${channel}`, this.#peers.get(channel)]]));
-    }
-    if (this.#peers.get(channel) !== peer)
-      throw thrown(failure("protocol", "the server names a third user in a direct chat", "give up"));
+  /** The other user of a direct channel: the one that it has always had, or else the claimed one if that fits its id. */
+  async knownPeer(channel: string, claimed?: string, tenant = 0): Promise<string | undefined> {
+    if (!isDirect(channel) || this.#peers.has(channel)) return this.#peers.get(channel);
+    const [stored] = await this.vault.get<[string]>(`p/${channel}`);
+    const fits = claimed && (await directChannelId(this.user, claimed, tenant)).startsWith(channel.slice(0, 22));
+    const peer = this.#peers.get(channel) ?? stored ?? (fits ? claimed : undefined);
+    if (peer) this.#peers.set(channel, peer);
+    if (peer && !stored) await this.vault.write(new Map([[`p/${channel}`, peer]]));
+    return peer;
+  }
+
+  /** Like {@link knownPeer}, but it asks for the members if necessary. Undefined for a group (SPEC W-KEY-1). */
+  async peerOf(channel: string): Promise<string | undefined> {
+    const known = await this.knownPeer(channel);
+    if (known || !isDirect(channel)) return known;
+    const { members, tenant } = await this.ask("KEYS", { channel, key: 0 });
+    for (const { user } of members) if (await this.knownPeer(channel, user, tenant)) return this.#peers.get(channel);
+    throw untrue("the server names other users than those of this direct chat");
+  }
+
+  /** Whether a device is trusted, and is not that of a third user in a direct channel. */
+  async maySpeak(channel: string, sender: Certificate): Promise<boolean> {
+    const isParty = !isDirect(channel) || sender.user === this.user || sender.user === (await this.peerOf(channel));
+    return isParty && this.isTrusted(sender);
+  }
+
+  async checkName(name: string, user: string, accepts: boolean): Promise<boolean> {
+    const key = `n/${toHex(await this.suite.hash.digest(encodeText(name.normalize("NFKC").toLowerCase())))}`;
+    const [known = []] = await this.vault.get<[string[]]>(key);
+    if (known.includes(user)) return true;
+    if (known.length && !accepts) return false;
+    await this.vault.write(new Map([[key, [...known, user].slice(-NAMESAKES_MAX)]]));
+    return true;
   }
 
   trustIn(user: string): Trust | undefined {

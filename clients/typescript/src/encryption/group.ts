@@ -22,7 +22,7 @@ import { emptyPskIndex } from "ts-mls/pskIndex.js";
 import { decodeSecretTree, secretTreeNodeEncoder } from "ts-mls/secretTree.js";
 import { fromHex, Reader, toHex, varints, Writer } from "../wire/bytes.js";
 import { type Certificate, certificateOf, isCertified, isSameDevice, type Leaf } from "./identity.js";
-import { PACKAGE_LEAD_MS, PACKAGE_LIFE_MS, SKIPPED_MAX, TREE_WIDTH_MAX } from "./limits.js";
+import { PACKAGE_LIFETIME, SKIPPED_MAX, TREE_WIDTH_MAX } from "./limits.js";
 import { isSame, joined } from "./suite.js";
 
 export type Group = ClientState;
@@ -75,6 +75,12 @@ export function deviceAt({ ratchetTree }: Group, index: number): Certificate | u
   return certificates.get(node.leaf);
 }
 
+/** The device that has made a commit which this group has followed. */
+export function authorOf(group: Group, commit: Uint8Array): Certificate | undefined {
+  const { sender } = read(commit, "mls_public_message")!.publicMessage.content;
+  return sender.senderType === "member" ? deviceAt(group, sender.leafIndex) : undefined;
+}
+
 /** The devices in a group, with their leaf indexes. */
 export function leavesOf(group: Group | undefined): (Certificate & { index: number })[] {
   return Array.from({ length: ((group?.ratchetTree.length ?? 0) + 1) >> 1 }).flatMap((_, index) => {
@@ -125,7 +131,7 @@ export class Mls {
       },
       lifetimeConfig: defaultLifetimeConfig,
       keyPackageEqualityConfig: defaultKeyPackageEqualityConfig,
-      paddingConfig: { kind: "padUntilLength", padUntilLength: 160 },
+      paddingConfig: { kind: "padUntilLength", padUntilLength: 0 }, // the envelope is padded
       authService: {
         validateCredential: (credential, signaturePublicKey) => isCertified(suite, { credential, signaturePublicKey }),
       },
@@ -146,13 +152,11 @@ export class Mls {
   }
 
   async newPackage({ credential, signaturePublicKey: publicKey }: Leaf, signKey: Uint8Array): Promise<Package> {
-    const seconds = (ms: number) => BigInt(Math.floor((Date.now() + ms) / 1000));
-    const lifetime = { notBefore: seconds(-PACKAGE_LEAD_MS), notAfter: seconds(PACKAGE_LIFE_MS - PACKAGE_LEAD_MS) };
     const { suite } = this;
     const { publicPackage: keyPackage, privatePackage: keys } = await generateKeyPackageWithKey(
       credential,
       { versions: ["mls10"], ciphersuites: [suite.name], extensions: [], proposals: [], credentials: ["basic"] },
-      lifetime,
+      PACKAGE_LIFETIME,
       [],
       { signKey, publicKey },
       suite,
@@ -170,7 +174,10 @@ export class Mls {
   }
 
   /** Undefined if the Welcome is for none of these packages, or not valid. */
-  async join<P extends Package>(bytes: Uint8Array, packages: readonly P[]): Promise<[Group, P] | undefined> {
+  async join<P extends Package>(
+    bytes: Uint8Array,
+    packages: readonly P[],
+  ): Promise<[Group, P, signer: Certificate | undefined] | undefined> {
     const { welcome } = read(bytes, "mls_welcome") ?? {};
     const own = packages.find(({ reference }) =>
       welcome?.secrets.some(({ newMember }) => isSame(newMember, reference)),
@@ -188,7 +195,7 @@ export class Mls {
       this.#config,
     );
     return joining.then(
-      (group) => [group, own],
+      ({ signer, ...group }: Group & { signer?: number }) => [group, own, deviceAt(group, signer!)],
       () => undefined,
     );
   }
@@ -233,8 +240,8 @@ export class Mls {
     return isValid ? { ...next, historicalReceiverData: new Map() } : undefined;
   }
 
-  async encrypt(group: Group, plaintext: Uint8Array): Promise<[Group, Uint8Array]> {
-    const { newState, privateMessage } = await createApplicationMessage(group, plaintext, this.suite);
+  async encrypt(group: Group, key: Uint8Array, envelope: Uint8Array): Promise<[Group, Uint8Array]> {
+    const { newState, privateMessage } = await createApplicationMessage(group, key, this.suite, envelope);
     return [newState, written({ wireformat: "mls_private_message", privateMessage })];
   }
 
@@ -242,7 +249,7 @@ export class Mls {
   async decrypt(
     group: Group,
     bytes: Uint8Array,
-  ): Promise<{ next: Group; sender: Certificate; plaintext: Uint8Array } | undefined> {
+  ): Promise<{ next: Group; sender: Certificate; key: Uint8Array } | undefined> {
     const { privateMessage } = read(bytes, "mls_private_message") ?? {};
     const { keySchedule, secretTree, ratchetTree, groupContext } = group;
     try {
@@ -260,7 +267,7 @@ export class Mls {
       );
       if (content.contentType !== "application" || content.sender.senderType !== "member") return undefined;
       const sender = deviceAt(group, content.sender.leafIndex)!;
-      return { next: { ...group, secretTree: tree }, sender, plaintext: content.applicationData };
+      return { next: { ...group, secretTree: tree }, sender, key: content.applicationData };
     } catch {
       return undefined;
     }

@@ -2,11 +2,11 @@
 
 import type { Reaction, Unreadable } from "../api.js";
 import { isOn, numberIn, plain } from "../engine/changes.js";
-import { decodeText, Reader, varints, Writer } from "../wire/bytes.js";
+import { decodeText, Reader, Writer } from "../wire/bytes.js";
 import { type Attributes, numbered } from "../wire/frames.js";
 import { Attribute, Kind } from "../wire/values.js";
 import { MEMBER_EMOJI_MAX, MESSAGE_EMOJI_MAX, MESSAGES_CACHED, ROWS_AT_ONCE } from "./limits.js";
-import { joined } from "./suite.js";
+import { joined, readVector, vector } from "./suite.js";
 import type { Changes, Vault } from "./vault.js";
 
 /** What is encrypted (SPEC W-KEY-3). */
@@ -14,6 +14,9 @@ export interface Plaintext {
   readonly kind: number;
   readonly attributes: Attributes;
   readonly body: Uint8Array;
+  /** The key of its envelope, and a tag for each user to whom it was sent. A deletion has neither. */
+  readonly messageKey?: Uint8Array;
+  readonly addressees?: Uint8Array;
 }
 
 /** A message or a change of one (SPEC W-KEY-14). */
@@ -32,18 +35,20 @@ export interface Entry extends Plaintext {
 export const NOBODY = "0".repeat(32);
 export const EMPTY = { attributes: new Map<number, Uint8Array>(), body: new Uint8Array() };
 
-export function writePlaintext({ kind, attributes, body }: Plaintext): Uint8Array {
+export function writePlaintext({ kind, attributes, body, messageKey, addressees }: Plaintext): Uint8Array {
   const head = new Writer();
   head.uint(1, kind);
   numbered.write(head, attributes);
-  return joined(head.done(), varints(body.length), body);
+  return joined(head.done(), vector(body), vector(messageKey), vector(addressees));
 }
 
 /** Throws if the bytes have another form. */
 export const readPlaintext = (from: Reader): Plaintext => ({
   kind: from.uint(1),
   attributes: numbered.read(from, 0),
-  body: from.take(from.varint()).slice(),
+  body: readVector(from),
+  messageKey: readVector(from),
+  addressees: readVector(from),
 });
 
 export const emojiOf = ({ body }: Plaintext): string => decodeText(body.subarray(1));
@@ -154,6 +159,14 @@ export class History {
     this.hasNews = true;
   }
 
+  /** The records of each message, by channel and number. */
+  async *all(): AsyncGenerator<[channel: string, entries: readonly Entry[]]> {
+    for (let rows, after; (rows = await this.vault.scan<Entry[]>("m/", after, ROWS_AT_ONCE)).length; ) {
+      for (const [key, entries] of rows) yield [key.split("/")[1]!, entries];
+      after = rows.at(-1)![0];
+    }
+  }
+
   /** Marks records as not archived: all, or those of a channel after a message. */
   async archiveAgain(channel = "", seq = 0): Promise<void> {
     this.hasNews = true;
@@ -170,9 +183,9 @@ export class History {
   }
 
   /** Deletes the records of a channel's messages below a number. */
-  async erase(channel: string, floor = Number.MAX_SAFE_INTEGER): Promise<void> {
+  async erase(channel: string, floor = Number.MAX_SAFE_INTEGER, tables = ["m", "a", "w"]): Promise<void> {
     const isGone = (place: string) => place.startsWith(channel) && place < placeOf(channel, floor);
-    for (const table of floor > 1 ? ["m", "a"] : []) {
+    for (const table of floor > 1 ? tables : []) {
       const next = async () =>
         (await this.vault.scan(`${table}/${channel}/`, undefined, ROWS_AT_ONCE)).filter(([key]) =>
           isGone(key.slice(2)),
@@ -180,6 +193,6 @@ export class History {
       for (let rows; (rows = await next()).length; )
         await this.vault.write(new Map(rows.map(([key]) => [key, undefined])));
     }
-    for (const place of this.#cache.keys()) if (isGone(place)) this.#cache.delete(place);
+    for (const place of tables.includes("m") ? this.#cache.keys() : []) if (isGone(place)) this.#cache.delete(place);
   }
 }

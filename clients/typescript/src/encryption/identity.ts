@@ -4,7 +4,7 @@ import type { Credential, CiphersuiteImpl as Suite } from "ts-mls";
 import { failure, thrown } from "../base/errors.js";
 import { decodeText, encodeText, fromHex, Reader, toHex } from "../wire/bytes.js";
 import { NAME_MAX } from "./limits.js";
-import { joined, publicKeyOf } from "./suite.js";
+import { joined, publicKeyOf, readVector, vector } from "./suite.js";
 
 /** What a user key says about a device. The keys are hexadecimal. */
 export interface Certificate {
@@ -67,6 +67,30 @@ export async function isCertified({ signature }: Suite, leaf: Leaf): Promise<boo
   if (bytes.length < NAME || bytes.length > NAME + NAME_MAX) return false;
   const content = signed(bytes.subarray(0, KEY), leaf.signaturePublicKey, bytes.subarray(NAME));
   return signature.verify(bytes.subarray(KEY, SIGNATURE), content, bytes.subarray(SIGNATURE, NAME));
+}
+
+/** A device with its private key. */
+export interface Signer extends Leaf {
+  readonly seed: Uint8Array;
+}
+
+/** Makes a signed value, which can be checked outside the group. */
+export async function sign({ signature }: Suite, own: Signer, label: Uint8Array, content: Uint8Array) {
+  const proof = await signature.sign(own.seed, joined(label, content));
+  return joined(vector(content), own.signaturePublicKey, vector(bytesOf(own)), proof);
+}
+
+/** Reads a signed value. Rejects unless its signature and its certificate are valid. */
+export async function verified(suite: Suite, label: Uint8Array, bytes: Uint8Array) {
+  const from = new Reader(bytes);
+  const content = readVector(from);
+  const leaf: Leaf = {
+    signaturePublicKey: from.take(32),
+    credential: { credentialType: "basic", identity: readVector(from) },
+  };
+  const isSigned = await suite.signature.verify(leaf.signaturePublicKey, joined(label, content), from.take(64));
+  if (!isSigned || !(await isCertified(suite, leaf))) throw new Error("a signature is not valid");
+  return { content, signer: certificateOf(leaf) };
 }
 
 export const isSameDevice = (one: Certificate, other: Certificate): boolean =>

@@ -1,10 +1,11 @@
 /** End-to-end encryption (SPEC §22). This entry point is small: it loads the rest with the first encrypted channel. */
 
-import type { ConnectOptions, Encryption } from "../api.js";
+import type { ChannelInfo, ConnectOptions, Encryption } from "../api.js";
 import { type Calls, Engine } from "../engine/engine.js";
 import type { Emit, Records } from "../engine/store.js";
 import type { Frame } from "../wire/frames.js";
 import { isEncrypted as hasMark } from "../wire/values.js";
+import { unchecked } from "./facts.js";
 import type { Layer } from "./layer.js";
 
 export type * from "./api.js";
@@ -31,9 +32,9 @@ class Gate extends Engine {
     this.#emit = emit;
   }
 
-  /** Takes the ciphertext out of rows. Returns whether there was any. */
-  #hide(rows: [{ id: string; last?: undefined }][]): boolean {
-    return rows.filter((row) => hasMark(row[0].id) && (row[0] = { ...row[0], last: undefined })).length > 0;
+  /** Takes the server's claims out of the rows of encrypted channels. Returns whether there are any. */
+  #hide(rows: [ChannelInfo][]): boolean {
+    return rows.filter((row) => hasMark(row[0].id) && (row[0] = unchecked(row[0]))).length > 0;
   }
 
   #load(): Promise<Layer> {

@@ -2,7 +2,7 @@
 
 import type { Client, UserId } from "../api.js";
 import { checkId, checkIds, checkNumber, checkType } from "../base/arguments.js";
-import { mistake } from "../base/errors.js";
+import { failure, mistake, thrown } from "../base/errors.js";
 import type { ClientView } from "../client/client.js";
 import { randomHex } from "../wire/bytes.js";
 import type { KeyState, Keys } from "./api.js";
@@ -42,7 +42,9 @@ export function keysOf(client: Client): Keys {
     async create(members) {
       await call("load");
       const id = `0${randomHex(11).slice(1)}e2e2e2e2e2`;
-      return client.channel(await (client as ClientView).call("create", id, checkIds(members, "members"), "group"));
+      const created = await (client as ClientView).call("create", id, checkIds(members, "members"), "group");
+      if (created !== id) throw thrown(failure("protocol", "the server has created another chat", "give up"));
+      return client.channel(id);
     },
     safety: async (user) => call("safety", checkId(user)),
     trust: async (user, code, { isCompared = false } = {}) =>
@@ -50,6 +52,12 @@ export function keysOf(client: Client): Keys {
     search: async (words, { channel, sender } = {}) =>
       call("search", text(words, "words"), channel && checkId(channel, "channel"), sender && checkId(sender)),
     readers: async (channel) => call("readers", checkId(channel, "channel")),
+    sendWithout: async (channel, users) => call("sendWithout", checkId(channel, "channel"), checkIds(users, "users")),
+    addressees: async (channel, seq, users) =>
+      call("addressees", checkId(channel, "channel"), checkNumber(seq, "seq"), checkIds(users, "users")),
+    checkName: async (name, user, { accepts = false } = {}) =>
+      call("checkName", text(name, "name"), checkId(user), accepts),
+    export: () => call("export"),
     unsent: () => call("unsent"),
     reactors: async (channel, seq) => call("reactors", checkId(channel, "channel"), checkNumber(seq, "seq")),
     archive: () => call("archive"),

@@ -8,23 +8,28 @@
 import type { ChannelInfo, Timeline, Unreadable } from "../api.js";
 import { failure, thrown } from "../base/errors.js";
 import { Rounds } from "../base/rounds.js";
+import { filesOf } from "../client/attachments.js";
+import { numberIn } from "../engine/changes.js";
 import type { Engine } from "../engine/engine.js";
 import type { Emit, Row, Update } from "../engine/store.js";
 import type { Event } from "../engine/timeline.js";
 import { decodeText } from "../wire/bytes.js";
 import type { Attributes, Frame } from "../wire/frames.js";
-import { isEncrypted, Kind } from "../wire/values.js";
-import type { KeyState, Safety } from "./api.js";
+import { Attribute, isEncrypted, Kind } from "../wire/values.js";
+import type { ExportedMessage, KeyState, Safety } from "./api.js";
 import { archive, beginningOf, type Reading, restore } from "./archive.js";
 import type { Outbox } from "./chat.js";
 import { sleep } from "./commit.js";
-import { type Ask, Device, isDirect } from "./device.js";
+import { type Ask, Device, untrue } from "./device.js";
+import { isFor } from "./envelope.js";
 import { expire } from "./expiry.js";
+import { isDirect, unchecked } from "./facts.js";
 import { leavesOf, read } from "./group.js";
-import { addedIn, emojiOf } from "./history.js";
+import { addedIn, contentOf, emojiOf } from "./history.js";
 import { certificateOf, isCertified, safetyCode } from "./identity.js";
 import {
   ARCHIVE_MS,
+  CLOCK_ERROR_MS,
   GROUPS_CACHED,
   LATE_READS,
   RETRY_MS,
@@ -44,7 +49,21 @@ import { browserVault, storeVault } from "./vault.js";
 /** What `keysOf` calls. */
 export type Methods = Pick<
   Layer,
-  "load" | "setUp" | "recover" | "open" | "safety" | "trust" | "search" | "readers" | "reactors" | "unsent" | "archive"
+  | "load"
+  | "setUp"
+  | "recover"
+  | "open"
+  | "safety"
+  | "trust"
+  | "search"
+  | "readers"
+  | "reactors"
+  | "unsent"
+  | "archive"
+  | "sendWithout"
+  | "addressees"
+  | "checkName"
+  | "export"
 >;
 
 /** What the engine has last said of a channel, and what the tabs have got. */
@@ -177,9 +196,13 @@ export class Layer implements Owner {
       .flatMap(([id, { waitsFor }]) => (waitsFor ? [[id, waitsFor] as const] : []))
       .sort();
     const changed = [...trusted].flatMap(([user, { offered }]) => (offered ? user : []));
-    const state = { standing: this.#standing, waiting, changed, refused: [...refused] };
+    const keyless = [...this.#rooms]
+      .flatMap(([id, room]) => (room.keyless ? [[id, room.keyless] as const] : []))
+      .sort();
+    const clockError = Math.abs(this.engine.clockOffset) > CLOCK_ERROR_MS ? -this.engine.clockOffset : 0;
+    const state = { standing: this.#standing, waiting, keyless, clockError, changed, refused: [...refused] };
     if (!state.standing || this.#announced === (this.#announced = JSON.stringify(state))) return;
-    this.emit("keys", { ...state, waiting: new Map(waiting) });
+    this.emit("keys", { ...state, waiting: new Map(waiting), keyless: new Map(keyless) });
   }
 
   #alone<T>(task: (device: Device) => Promise<T>): Promise<T> {
@@ -235,7 +258,7 @@ export class Layer implements Owner {
         if (!isEncrypted(info.id)) return [row];
         this.#see(info.id, { row });
         const [shown] = this.#views.get(info.id)!.shown ?? [];
-        return shown && key === "rows" ? [] : [[shown ?? { ...info, last: undefined }, moved]];
+        return shown && key === "rows" ? [] : [[shown ?? unchecked(info), moved]];
       });
       return rows.length || key !== "rows" ? this.emit(key, rows) : undefined;
     }
@@ -317,7 +340,8 @@ export class Layer implements Owner {
         .filter(({ kind, key }) => kind === Kind.Message && !isShown(key))
         .map((one) => pendingOf(id, one));
       const loading = timeline.loading || (!events.length && timeline.events.length > 0);
-      const drawn = { ...timeline, events, pending: [...stored.flat(), ...open], loading };
+      const readers = await this.#receipts(id, timeline.readers, events);
+      const drawn = { ...timeline, events, readers, pending: [...stored.flat(), ...open], loading };
       // Every step of a message gets here, and each snapshot costs the page a frame.
       if (!isAlike(drawn, view.drawn, 3)) this.emit("timeline", { channel: id, timeline: (view.drawn = drawn) });
     } else view.timeline = view.drawn = undefined;
@@ -325,16 +349,32 @@ export class Layer implements Owner {
     const [info, before] = [row[0], view.shown?.[0]];
     // The engine loads the newest chats, but a change of keys makes all of them look new.
     if (!info.last && row[1] && view.previewed !== head) void this.engine.load(this.engine.channel(id));
+    const peer = await chat.device.knownPeer(id, info.peer);
+    if (isDirect(id) && !peer && row[1] && view.previewed !== head)
+      chat.device.peerOf(id).then(
+        () => this.#draw(id),
+        () => {},
+      );
     view.previewed = head;
     const [found] = await this.#reveal(room, info.last ? [info.last as Event] : [], true);
     const last = found && (isKnown(found) || !found.unreadable ? found : before?.last);
-    const next: ChannelInfo = { ...info, last, unsent: unsent.length };
+    const next: ChannelInfo = { ...unchecked(info), peer, last, unsent: unsent.length };
     if (isAlike(next, before, 1) && view.shown?.[1] === view.row![1]) return;
     view.shown = [next, view.row![1]];
     const isFirst = !this.#rows.size;
     this.#rows.add(view);
     if (room.watchers || unsent.length !== (before?.unsent ?? 0)) this.#emitRows();
     else if (isFirst) setTimeout(() => this.#emitRows(), ROWS_MS);
+  }
+
+  /** Leaves out the read marks at messages that were not sent to their readers. */
+  async #receipts(id: string, marks: Timeline["readers"], events: readonly Event[]): Promise<Timeline["readers"]> {
+    const kept = new Map(marks);
+    for (const [user, mark] of marks) {
+      const last = events.findLast(({ kind, seq, threadOnly }) => kind === "message" && !threadOnly && seq <= mark);
+      if (last && !(await this.addressees(id, last.seq, [user])).length) kept.delete(user);
+    }
+    return kept;
   }
 
   /** Each snapshot costs the page a frame, and hundreds of chats may change at once. */
@@ -446,9 +486,9 @@ export class Layer implements Owner {
 
   async open(peer: string): Promise<string> {
     const [device, answer] = await Promise.all([this.#opened(), this.engine.ask("OPEN", { encrypted: true, peer })]);
-    if (!isEncrypted(answer.channel) || !isDirect(answer.channel))
-      throw thrown(failure("protocol", "the server has opened another chat", "give up"));
-    await device.pinPeer(answer.channel, peer);
+    const { channel } = answer;
+    const found = isEncrypted(channel) && ((await device.knownPeer(channel, peer)) ?? (await device.peerOf(channel)));
+    if (found !== peer) throw untrue("the server has opened another chat");
     return this.engine.entered(answer, peer);
   }
 
@@ -493,6 +533,41 @@ export class Layer implements Owner {
   async readers(channel: string) {
     await this.#opened();
     return [...new Set(leavesOf(await this.#room(channel).group()).map(({ user }) => user))];
+  }
+
+  async sendWithout(channel: string, users: readonly string[]): Promise<void> {
+    await this.#opened();
+    return this.#room(channel).sendWithout(users);
+  }
+
+  async addressees(channel: string, seq: number, users: readonly string[]): Promise<readonly string[]> {
+    const device = await this.#opened();
+    const content = contentOf(await device.history.of(channel, seq));
+    if (!content?.addressees?.length) return users;
+    return users.filter((user) => {
+      const leafOf = () => leavesOf(this.#rooms.get(channel)?.chat.group).find((leaf) => leaf.user === user);
+      const userKey = device.trustIn(user)?.key ?? leafOf()?.userKey;
+      return userKey && isFor(content, { user, userKey });
+    });
+  }
+
+  async checkName(name: string, user: string, accepts: boolean): Promise<boolean> {
+    return (await this.#opened()).checkName(name, user, accepts);
+  }
+
+  async export(): Promise<ExportedMessage[]> {
+    const messages = [];
+    const { history } = await this.#opened();
+    for (const { id, moved, line } of this.engine.channels.values())
+      if (moved && isEncrypted(id) && this.#isFollowed(id)) await this.#room(id).reach(line.head);
+    for await (const [channel, entries] of history.all()) {
+      const content = contentOf(entries);
+      if (!content || content.failure || content.kind === Kind.Delete) continue;
+      const { target: seq, ts: time, sender, body, attributes } = content;
+      const thread = numberIn(attributes, Attribute.Thread);
+      messages.push({ channel, seq, time, sender, thread, text: decodeText(body), files: filesOf(content) });
+    }
+    return messages;
   }
 
   async unsent() {

@@ -5,8 +5,8 @@ export const DAY_MS = 86_400_000;
 export const STOCK = 12;
 export const STOCK_MIN = 4;
 export const RESTOCK_MS = 30 * DAY_MS;
-export const PACKAGE_LIFE_MS = 366 * DAY_MS;
-export const PACKAGE_LEAD_MS = DAY_MS;
+export const REFILL_MS = 3_600_000;
+export const PACKAGE_LIFETIME = { notBefore: 0n, notAfter: 2n ** 40n };
 export const PACKAGES_KEPT = 256;
 export const SENDS_PER_KEY_EPOCH = 250;
 export const KEY_LIFE_MS = 7 * DAY_MS;
@@ -27,11 +27,24 @@ export const SHARES_MAX = 10_000;
 export const REARCHIVED = 100;
 export const EXPIRE_MS = DAY_MS;
 export const UPKEEP_MS = 300_000;
+export const RANGES_AT_ONCE = 8;
+export const PADDING = 128;
+export const FUTILE_COMMITS_MAX = 8;
+export const LOOK_BACK = 2_000;
+export const REQUESTED_MAX = 500;
+export const REQUESTS_MAX = 96;
+export const MEMBER_REQUESTS_MAX = 24;
+export const GRANTS_ENOUGH = 3;
+export const GRANTS_MAX = 8;
+export const GRANT_COST = 1_000;
+export const READER_CHANGES_MAX = 2 * TREE_WIDTH_MAX;
 
 /** Of SPEC §15. */
 export const PIECE_BYTES = 16_384;
 export const PIECES_MAX = 48;
 export const LEAVES_MAX = 800;
+export const MEMBERS_MAX = 250;
+export const PAGE_SEGMENTS = 64;
 export const DEVICES_MAX = 20;
 export const MEMBER_EMOJI_MAX = 8;
 export const MESSAGE_EMOJI_MAX = 32;
@@ -62,3 +75,7 @@ export const UNDRAWN_MS = 20;
 /** How long `close()` waits until the newest sends are in the vault. */
 export const SETTLE_MS = 2_000;
 export const HITS_MAX = 50;
+/** A clock that differs from the server's by more is reported. */
+export const CLOCK_ERROR_MS = 600_000;
+/** The users who are remembered for one name. */
+export const NAMESAKES_MAX = 16;

@@ -11,6 +11,7 @@ import { contentOf, EMPTY, type Entry, reactionsOf, withEntry } from "./history.
 
 /** The last result for an event. Screens draw a message again only if it is another object. */
 const revealed = new WeakMap<Event, { entries: readonly Entry[]; otherwise: Unreadable; event: Event }>();
+const annotated = new WeakMap<Event, Event>();
 
 const targetOf = ({ attributes }: Pick<Event, "attributes">) => numberIn(attributes, Attribute.Target);
 
@@ -18,7 +19,16 @@ const targetOf = ({ attributes }: Pick<Event, "attributes">) => numberIn(attribu
  * `otherwise`: why a message without a record cannot be read. `isLive`: the event follows all changes, including the
  * unsent ones. If not, it has those up to its `asOf`, and its holder applies the later ones.
  */
-export async function reveal(
+export async function reveal(chat: Chat, event: Event, otherwise: Unreadable, isLive: boolean): Promise<Event> {
+  const found = await decrypted(chat, event, otherwise, isLive);
+  const lines = event.seq <= (chat.lines.at(-1)?.[0] ?? 0) ? chat.lines.filter(([seq]) => seq === event.seq) : [];
+  if (!lines.length) return found;
+  if (annotated.get(found)?.readerChanges?.length !== lines.length)
+    annotated.set(found, { ...found, readerChanges: lines.map(([, change]) => change) });
+  return annotated.get(found)!;
+}
+
+async function decrypted(
   { device, id, outbox }: Chat,
   event: Event,
   otherwise: Unreadable,

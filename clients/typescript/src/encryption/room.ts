@@ -22,10 +22,22 @@ import type { Attributes } from "../wire/frames.js";
 import { Attribute, Kind } from "../wire/values.js";
 import { Chat, type Outbox, type Unsent } from "./chat.js";
 import { isWorn, prepare, sleep } from "./commit.js";
-import { type Device, isDirect } from "./device.js";
+import type { Device } from "./device.js";
+import { address, seal } from "./envelope.js";
 import { leavesOf } from "./group.js";
 import { contentOf, isReaction, writePlaintext } from "./history.js";
-import { DELIVERED_MAX, RETRY_MS, SPREAD_MS, SPREAD_MS_MAX, UNDRAWN_MS, UNSAVED_MS, UNSENT_MAX } from "./limits.js";
+import {
+  DELIVERED_MAX,
+  MEMBERS_MAX,
+  RETRY_MS,
+  SPREAD_MS,
+  SPREAD_MS_MAX,
+  UNDRAWN_MS,
+  UNSAVED_MS,
+  UNSENT_MAX,
+} from "./limits.js";
+import type { Line } from "./readers.js";
+import { hasRelays, relay } from "./relay.js";
 import { joined, randomBytes } from "./suite.js";
 import type { Turns } from "./turns.js";
 
@@ -45,6 +57,8 @@ export interface Owner {
   /** The server does not list this device. */
   doubt(): void;
 }
+
+type Held = ThrongError & { isHeld?: boolean; users?: string[] };
 
 const rejected = (code: string, message: string): SendOutcome => ({
   outcome: "rejected",
@@ -69,6 +83,8 @@ export class Room {
   head = 0;
   /** Whom the sends wait for. */
   waitsFor: string | undefined;
+  /** The members without a key, if the sends wait for a decision about them. */
+  keyless: readonly string[] | undefined;
   /** Tasks that have the chat, or wait for it. */
   tasks = 0;
   /** Those of them that the app has asked for. */
@@ -94,7 +110,9 @@ export class Room {
       this.#calls.get(key)?.(outcome);
       this.#calls.delete(key);
     };
-    this.opened = device.vault.get<[Outbox]>(`o/${id}`).then(([outbox = chat.outbox]) => void (chat.outbox = outbox));
+    this.opened = device.vault
+      .get<[Outbox, Line[]]>(`o/${id}`, `t/${id}`)
+      .then(([outbox = chat.outbox, lines = []]) => void Object.assign(chat, { outbox, lines }));
     this.opened.catch(() => {}); // its users report that
   }
 
@@ -186,6 +204,15 @@ export class Room {
     return this.#with(async () => this.chat.group, true);
   }
 
+  async sendWithout(users: readonly string[]): Promise<void> {
+    await this.#with(() => {
+      const progress = this.chat.progress!;
+      progress.waived = [...users, ...progress.waived].slice(0, MEMBERS_MAX);
+      return this.chat.save();
+    }, true);
+    void this.#send();
+  }
+
   /** Resolves when the sends so far are in the vault. */
   async settle(): Promise<void> {
     await this.opened;
@@ -194,19 +221,21 @@ export class Room {
 
   async #commit(): Promise<void> {
     const { chat } = this;
-    if (!chat.progress?.isDue || this.owner.isRequest(this.id)) return;
-    if (!chat.group && chat.progress.absence === "new" && !chat.progress.pending) return; // the others add it
+    const isAddedByOthers = () => !chat.group && chat.progress!.absence === "new" && !chat.progress!.pending;
+    const isDue = () => (chat.progress?.isDue && !isAddedByOthers()) || hasRelays(chat);
+    if (!isDue() || this.owner.isRequest(this.id)) return;
     await this.#rounds.committing.run(async () => {
-      if (!chat.progress?.isDue) return;
+      if (!isDue()) return;
       // Of many devices, few wait briefly, and their commit stops the others (Nonnenmacher and Biersack, 1999).
       const count = leavesOf(chat.group).length + 1;
       await sleep(
         (Math.min(count * SPREAD_MS, SPREAD_MS_MAX) * Math.log(1 + Math.random() * count)) / Math.log(count + 1),
       );
       const commit = async () => {
-        await prepare(chat, false).catch((error) =>
-          error.isHeld || error.rule === "give up" ? this.#failed(error) : Promise.reject(error),
-        );
+        const accept = (error: Held) =>
+          error.isHeld || error.rule === "give up" ? this.#failed(error) : Promise.reject(error);
+        await prepare(chat, false).catch(accept);
+        await relay(chat).catch(accept);
         chat.progress!.isDue = false;
         await chat.save();
       };
@@ -229,12 +258,12 @@ export class Room {
     );
   }
 
-  #failed(error: ThrongError & { isHeld?: boolean; user?: string }): void {
+  #failed(error: Held): void {
     if (error.code === "locked") this.owner.doubt();
     if (this.owner.engine.ending) return this.end(this.owner.engine.ending);
     // An invited user's first device causes no event.
     const pause =
-      error.code === "no_device" && this.waitsFor
+      ["no_device", "no_key"].includes(error.code) && this.waitsFor
         ? 3 * RETRY_MS
         : error.isHeld || error.rule === "give up"
           ? 0
@@ -297,8 +326,11 @@ export class Room {
       try {
         for (let unsent; (unsent = next()); ) await this.#attempt(unsent);
         this.waitsFor = this.chat.outbox.unsent.some(({ outcome }) => !outcome) ? this.chat.device.user : undefined;
+        this.keyless = undefined;
       } catch (error) {
-        this.waitsFor = (error as { user?: string }).user;
+        const { code, users } = error as Held;
+        this.waitsFor = users?.[0];
+        this.keyless = code === "no_key" ? users : undefined;
         this.#failed(error as ThrongError);
       }
       this.owner.changed(this);
@@ -322,7 +354,7 @@ export class Room {
     );
     if (refusal) return chat.progress ? this.#with(() => finish(refusal)) : chat.finish(unsent, refusal);
     if (!unsent.attempt || !isOpen()) return;
-    this.waitsFor = undefined;
+    this.waitsFor = this.keyless = undefined;
     const { key, body } = unsent.attempt;
     const outcome = await engine.send(id, key, unsent.kind, body, bare(unsent.attributes), unsent.time);
     if (engine.ending) throw engine.ending;
@@ -338,8 +370,6 @@ export class Room {
   async #encrypt(unsent: Unsent, isOpen: () => boolean): Promise<SendOutcome | void> {
     const { chat, id } = this;
     const [{ isReviewed, pending, history }, { engine }] = [chat.progress!, this.owner];
-    const { peer } = engine.channel(id); // the one whom the user sees
-    if (isDirect(id) && peer) await chat.device.pinPeer(id, peer);
     let { attributes } = unsent;
     if (!isReviewed || history !== engine.epoch || pending || !chat.group || isWorn(chat.progress!))
       await prepare(chat, true);
@@ -350,12 +380,16 @@ export class Room {
         return rejected("no_target", "this device has no such message");
       attributes = new Map([...before.attributes, ...attributes]);
     }
-    const plaintext = writePlaintext({ ...unsent, attributes });
-    if (new Reader(plaintext.subarray(1)).varint() > ATTRIBUTES_MAX)
+    const { keyEpoch, awaited } = chat.progress!;
+    const sealed = { attributes, ...address([...leavesOf(chat.group), ...awaited]) };
+    const plaintext = { ...unsent, ...sealed };
+    if (new Reader(writePlaintext(plaintext).subarray(1)).varint() > ATTRIBUTES_MAX)
       return rejected("limit", "the attributes are too long");
-    const [next, body] = await chat.device.mls.encrypt(chat.group!, plaintext);
+    const { suite, own, mls } = chat.device;
+    const envelope = await seal(suite, own!, id, keyEpoch, plaintext);
+    const [next, body] = await mls.encrypt(chat.group!, sealed.messageKey, envelope);
     if (!isOpen()) return;
-    [chat.group, unsent.attempt] = [next, { key: `!${toHex(randomBytes(8))}`, body, attributes }];
+    [chat.group, unsent.attempt] = [next, { key: `!${toHex(randomBytes(8))}`, body, sealed }];
     chat.progress!.sends++;
     chat.changes.set(`o/${id}`, chat.outbox);
     const saving = chat.save(true);

@@ -10,7 +10,7 @@ import { sha256 } from "@noble/hashes/sha2.js";
 import type { CiphersuiteImpl } from "ts-mls";
 import { makeGenericHpke } from "ts-mls/crypto/implementation/hpke.js";
 import { constantTimeEqual } from "ts-mls/util/constantTimeCompare.js";
-import { fromBase64, fromHex } from "../wire/bytes.js";
+import { fromBase64, fromHex, type Reader, varints, Writer } from "../wire/bytes.js";
 
 export const isSame = constantTimeEqual;
 export const randomBytes = (length: number): Uint8Array => crypto.getRandomValues(new Uint8Array(length));
@@ -23,6 +23,25 @@ export function joined(...parts: readonly (Uint8Array | readonly number[])[]): U
     at += part.length;
   }
   return all;
+}
+
+/** A vector of RFC 9420 §2.1.2. */
+export const vector = (bytes: Uint8Array = new Uint8Array()): Uint8Array => joined(varints(bytes.length), bytes);
+export const readVector = (from: Reader): Uint8Array => from.take(from.varint()).slice();
+
+export function bigEndian(size: number, ...numbers: number[]): Uint8Array {
+  const writer = new Writer();
+  for (const number of numbers) writer.uint(size, number);
+  return writer.done();
+}
+
+/** The result of reading what others have written; undefined if it has another form. */
+export async function parsed<T>(read: () => T | Promise<T>): Promise<T | undefined> {
+  try {
+    return await read();
+  } catch {
+    return undefined;
+  }
 }
 
 /** Precedes the seed of an Ed25519 key in PKCS #8 (RFC 8410 §7). */

@@ -45,7 +45,11 @@ export function eventOf(wired: Wired): Event {
 function publicKind(kind: Kind, user: string | undefined): ChannelEvent["kind"] {
   if (user) return kind === Kind.Joined ? "joined" : "left";
   // None of these needs its own line on a screen.
-  if ([Kind.Edit, Kind.Delete, Kind.Reaction, Kind.Call, Kind.Accepted, Kind.Commit, Kind.Devices].includes(kind))
+  if (
+    [Kind.Edit, Kind.Delete, Kind.Reaction, Kind.Call, Kind.Accepted, Kind.Commit, Kind.Devices, Kind.Relay].includes(
+      kind,
+    )
+  )
     return "change";
   return kind === Kind.Message ? "message" : "other";
 }

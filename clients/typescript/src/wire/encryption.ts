@@ -20,8 +20,9 @@ export const ENCRYPTION_LAYOUTS = {
   KEYS: layout(0x28, { request, channel: id, key: varint32 }),
   COMMIT: layout(0x29, { request, channel: id, keyEpoch: varint, changes: varint, piece: varint32, ...piece }),
   READ_COMMIT: layout(0x2a, { request, channel: id, keyEpoch: varint, piece: varint32 }),
-  ARCHIVE: layout(0x2b, { request, segment: data }),
+  ARCHIVE: layout(0x2b, { request, segment: data, signature: bytes(64) }),
   READ_ARCHIVE: layout(0x2c, { request, from: varint }),
+  RELAY: layout(0x2d, { request, channel: id, data }),
   DEVICE_LIST: layout(0x66, {
     request,
     userKey: bytes(32),
@@ -36,6 +37,7 @@ export const ENCRYPTION_LAYOUTS = {
     head: varint,
     firstEpoch: varint,
     firstSeq: varint,
+    tenant: varint32,
     members: list(250, struct({ user: id, changed: oneOf([false, true]) })),
   }),
   COMMIT_PIECE: layout(0x6a, { request, ...piece }),

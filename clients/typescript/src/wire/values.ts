@@ -20,6 +20,8 @@ export const enum Kind {
   /** A key epoch begins, or a member has other devices (SPEC §22). */
   Commit = 12,
   Devices = 13,
+  /** A device asks for the keys of messages, or grants them (W-KEY-17). */
+  Relay = 14,
   /** Not on the wire: stands for the kind of an event that cannot be read. */
   Unreadable = -1,
 }

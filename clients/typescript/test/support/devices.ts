@@ -13,6 +13,19 @@ export const messagesIn = ({ events }: Channel): readonly ChannelEvent[] =>
   events.snapshot.events.filter(({ kind }) => kind === "message");
 export const textsIn = (chat: Channel) => messagesIn(chat).map(({ text, unreadable }) => unreadable ?? text);
 
+export const changesIn = ({ events }: Channel) =>
+  events.snapshot.events.flatMap(({ readerChanges }) => readerChanges ?? []);
+
+export const diskOf = (rows = new Map<string, string>()): StoreBackend => ({
+  read: async () => rows,
+  write: async (changes) => {
+    for (const [key, value] of changes) {
+      if (value === undefined) rows.delete(key);
+      else rows.set(key, value);
+    }
+  },
+});
+
 export class Scene {
   readonly #clients: Client[] = [];
   #devices = 0;

@@ -21,6 +21,9 @@ export class Throng {
   printed = "";
   private listen = "127.0.0.1:0";
 
+  /** That of the tokens which it issues. */
+  tenant = 0;
+
   /** `origins`: pages that may connect, next to the server's own. */
   static start(...origins: string[]): Promise<Throng> {
     return Throng.startWith(origins.length ? `[limits]\norigins = ${JSON.stringify(origins)}\n` : "");
@@ -116,10 +119,24 @@ export class Throng {
     return (await post("/v1/me/key-permit", access_token, {})).status;
   }
 
+  /** Ends all logins of a user. It returns when new tokens are accepted again. */
+  async logOut(user: string): Promise<void> {
+    const { ops } = JSON.parse(readFileSync(join(this.folder, "ready.json"), "utf8"));
+    execFileSync(THRONG_BIN!, ["user", "logout", `sub:${user}`, "--ops", ops, "--data-dir", this.data], {
+      stdio: "pipe",
+    });
+    const end = Date.now() + 2_000;
+    await until(() => Date.now() > end);
+  }
+
   #issue(...words: string[]): string {
-    return execFileSync(THRONG_BIN!, ["token", ...words, "--data-dir", join(this.folder, "data")], {
-      encoding: "utf8",
-    }).trim();
+    return execFileSync(
+      THRONG_BIN!,
+      ["token", ...words, "--tenant", `${this.tenant}`, "--data-dir", join(this.folder, "data")],
+      {
+        encoding: "utf8",
+      },
+    ).trim();
   }
 
   /** Ends the process at once, as after a power cut. */

@@ -112,8 +112,11 @@ impl Conversation {
             }
             Line::Trust(name) => {
                 let user = self.names.user(name).await?;
-                self.encrypted()?.device().await.trust(user)?;
+                let mut device = self.encrypted()?.device().await;
+                device.trust(user)?;
+                device.check_name(name, user, true)?;
             }
+            Line::Without(name) => self.send_without(name).await?,
             Line::Help(text) => outln!("{text}"),
         }
         Ok(())

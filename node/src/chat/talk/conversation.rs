@@ -35,7 +35,7 @@ pub(super) struct Conversation {
     pub(super) me: MemberNo,
     pub(super) names: Names,
     /// Present and former members.
-    members: BTreeMap<MemberNo, UserId>,
+    pub(super) members: BTreeMap<MemberNo, UserId>,
 }
 
 /// Connects as the user that the arguments name.
@@ -86,6 +86,7 @@ impl Conversation {
         let mut conversation =
             Self { client, options, encryption, _device, channel, head, me, names, members: BTreeMap::new() };
         conversation.load_members(MemberList::All).await?;
+        conversation.check_keys().await?;
         Ok(conversation)
     }
 
@@ -113,6 +114,7 @@ impl Conversation {
             && self.members.insert(member, user).is_none()
         {
             self.names.load(&[user]).await?;
+            self.check_name(user).await?;
         }
         Ok(())
     }

@@ -5,7 +5,9 @@ use std::io::stdin;
 
 use throng_client::Client;
 use throng_client::api::Api;
-use throng_client::encryption::{Decrypted, Encryption, Error, FileVault, RecoveryKey, Standing, Unreadable};
+use throng_client::encryption::{
+    Access, Decrypted, Encryption, Error, FileVault, ReaderChange, RecoveryKey, Standing, Unreadable,
+};
 use throng_runtime::{errln, outln, unix_millis};
 use throng_wire::{Code, Content, Event, EventChange, EventKind, Seq, Tenant, UserId};
 
@@ -19,6 +21,9 @@ use crate::error::Failure;
 
 /// The name of this device for other members.
 const DEVICE_NAME: &str = "Terminal";
+
+/// A clock that differs from the server's by more is reported, milliseconds.
+const CLOCK_ERROR_MS: u64 = 600_000;
 
 /// Enrolls this device. If that gives the user a key, it prints the recovery key.
 ///
@@ -71,6 +76,10 @@ async fn permit(args: &ConnectArgs, connection: &Connection, subject: &str) -> R
 
 fn start(args: &ConnectArgs, client: &Client) -> Result<Encryption, Failure> {
     let session = client.session().expect("it has connected");
+    let offset = session.time_ms.abs_diff(unix_millis());
+    if offset > CLOCK_ERROR_MS {
+        errln!("throng: the clock of this device differs from the server's by {} minutes", offset / 60_000);
+    }
     let path = vault_path(&args.data_dir, session.user, session.device);
     let path = path.map_err(|e| failed("cannot make a folder for the keys of this device", &e))?;
     let vault = FileVault::open(path).map_err(|e| failed("cannot open the keys of this device", &e))?;
@@ -110,6 +119,63 @@ fn not_enrolled(args: &ConnectArgs, error: &Error) -> Failure {
 }
 
 impl Conversation {
+    /// Takes the keys that were passed on since the last command, passes on those that others lack, and checks the names.
+    pub(super) async fn check_keys(&self) -> Result<(), Failure> {
+        let Some(encryption) = &self.encryption else { return Ok(()) };
+        encryption.device().await.update(self.channel).await.map_err(|e| failed("cannot decrypt", &e))?;
+        for user in self.members.values() {
+            self.check_name(*user).await?;
+        }
+        Ok(())
+    }
+
+    /// Warns if the name of a member has stood for another user before.
+    pub(super) async fn check_name(&self, user: UserId) -> Result<(), Failure> {
+        let Some((encryption, name)) = self.encryption.as_ref().zip(self.names.of(&user)) else {
+            return Ok(());
+        };
+        if !encryption
+            .device()
+            .await
+            .check_name(name, user, false)
+            .map_err(|e| failed("cannot check a name", &e))?
+        {
+            errln!(
+                "throng: {name} is another account than before; compare `/verify {name}`, then `/trust {name}`"
+            );
+        }
+        Ok(())
+    }
+
+    pub(super) async fn send_without(&mut self, name: &str) -> Result<(), Failure> {
+        let user = self.names.user(name).await?;
+        let Some(encryption) = &self.encryption else { return Ok(()) };
+        encryption
+            .device()
+            .await
+            .send_without(self.channel, &[user])
+            .await
+            .map_err(|e| failed("cannot leave the member out", &e))
+    }
+
+    fn describe_change(
+        &self,
+        event: &Event,
+        ReaderChange { user, access, device, by }: &ReaderChange,
+    ) -> String {
+        let name = self.name_of(user);
+        let text = match access {
+            Access::Added => format!("{name} can read from here on"),
+            Access::Removed => format!("{name} has no device with the keys any more"),
+            Access::DeviceAdded => format!("{name} also reads on {device:?}"),
+            Access::DeviceRemoved => format!("{name} no longer reads on {device:?}"),
+            Access::NewKey => format!("{name} reads with a new key"),
+            Access::Awaited => format!("{name} has no device, and can read this after a recovery"),
+            Access::ShutOut => format!("new keys from {} have left this device out", self.name(event.sender)),
+        };
+        text + &by.map(|by| format!("; keys changed by {}", self.name_of(&by))).unwrap_or_default()
+    }
+
     /// Sends a message or a change of one, and returns its number.
     pub(super) async fn publish(&self, content: Content) -> Result<Seq, Error> {
         let Some(encryption) = &self.encryption else {
@@ -132,6 +198,10 @@ impl Conversation {
             Error::NoDevice(user) => {
                 format!("{} has no device that is set up for encryption", self.name_of(user))
             }
+            Error::NoKey(users) => format!(
+                "no key is set up for {}, who could never read this; `--without NAME` or `/without NAME` agrees to that",
+                Vec::from_iter(users.iter().map(|user| self.name_of(user))).join(", ")
+            ),
             _ => error.to_string(),
         }
     }
@@ -149,9 +219,14 @@ impl Conversation {
         let Some(encryption) = &self.encryption else { return Ok(Some(event.clone())) };
         let read = encryption.read(self.channel, event).await.map_err(|e| failed("cannot decrypt", &e))?;
         self.warn().await;
+        let changes = encryption.device().await.reader_changes(self.channel, event.seq);
+        for change in changes.map_err(|e| failed("cannot decrypt", &e))? {
+            outln!("({})", self.describe_change(event, &change));
+        }
         let (attributes, body) = match read.map(|read| read.and_then(|it| self.checked(event, it))) {
             None if event.kind == EventKind::MESSAGE => (Default::default(), "(a call)".into()),
-            None => return Ok(Some(event.clone()).filter(|event| event.kind != EventKind::COMMIT)),
+            None if matches!(event.kind, EventKind::COMMIT | EventKind::RELAY) => return Ok(None),
+            None => return Ok(Some(event.clone())),
             Some(Ok(Content { attributes, body, .. })) => (attributes, body),
             Some(Err(_)) if event.kind != EventKind::MESSAGE => return Ok(None),
             Some(Err(Unreadable::Erased)) => Default::default(),

@@ -15,8 +15,8 @@ impl Conversation {
     pub(super) async fn print(&mut self, events: &[Event], changes: &[EventChange]) -> Result<(), Failure> {
         for event in events {
             self.note_member(event).await?;
-            if !matches!(event.kind, EventKind::EDIT | EventKind::DELETE | EventKind::REACTION)
-                && let Some(event) = self.decrypted(event).await?
+            if let Some(event) = self.decrypted(event).await?
+                && !matches!(event.kind, EventKind::EDIT | EventKind::DELETE | EventKind::REACTION)
             {
                 let change = changes.iter().find(|change| change.seq == event.seq).cloned();
                 let mut change = change.unwrap_or(EventChange { seq: event.seq, ..EventChange::default() });

@@ -37,7 +37,8 @@ pub(super) const HELP: &str = "\
 /history hide|show  set whether new members can read earlier messages
 /search WORDS       in an encrypted chat, search the messages on this device
 /verify NAME        in an encrypted chat, print the code to compare with a member
-/trust NAME         accept the changed key of a member
+/trust NAME         accept the changed key or account of a member
+/without NAME       in an encrypted group, send although this member has no key
 /help               print this list
 Every other line is a message. @NAME mentions a member, and @everyone all of them.";
 
@@ -67,6 +68,7 @@ pub(super) enum Line<'a> {
     Search(&'a str),
     Verify(&'a str),
     Trust(&'a str),
+    Without(&'a str),
     /// All of [`HELP`], or its line for a command with wrong arguments.
     Help(&'static str),
 }
@@ -131,6 +133,7 @@ impl<'a> Line<'a> {
             ("/search", ..) => Self::Search(arguments),
             ("/verify", name, "") => Self::Verify(name),
             ("/trust", name, "") => Self::Trust(name),
+            ("/without", name, "") => Self::Without(name),
             ("/add", name, "") => Self::Add(name),
             ("/remove", name, "") => Self::Remove(name),
             ("/role", name, new) => Self::Moderate(name, Measure::Role(role(new)?)),

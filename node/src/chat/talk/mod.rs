@@ -160,6 +160,9 @@ pub(crate) fn send(args: &SendArgs) -> Result<(), Failure> {
     }
     block_on(async {
         let mut talk = Conversation::open(&args.connect, &args.conversation, Use::Send).await?;
+        for name in &args.without {
+            talk.send_without(name).await?;
+        }
         let content = talk.message(args.text.as_deref().unwrap_or_default()).await?;
         let seq = if args.files.is_empty() {
             talk.store(content).await?

@@ -13,6 +13,8 @@ use super::{Channel, Disk};
 use crate::codec::Reader;
 use crate::entry::{Field, Publish, layouts};
 use crate::fatal::Fatal;
+use crate::limits::{COMMIT_EVERY_MS, KEY_WRITES_LEAD_MS, RELAY_EVERY_MS};
+use crate::outcome::Outcome;
 
 /// Stands for all who have left.
 const FORMER: MemberNo = MemberNo(0);
@@ -31,10 +33,37 @@ pub(crate) struct KeyEpoch {
     changed: Vec<(MemberNo, u64)>,
     /// The id of the commit that is arriving, and how many of its pieces are stored.
     arriving: (u64, u32),
+    commits: Pace,
+    relays: Pace,
+}
+
+/// The recent writers, each with the time until which its writes have used up its rate. At most [`ENCRYPTED_MEMBERS_MAX`].
+#[derive(Clone, Debug, Default)]
+struct Pace {
+    writers: Vec<(UserId, ServerTs)>,
 }
 
 layouts! {
-    KeyEpoch { number, oldest, changes, changed, arriving }
+    KeyEpoch { number, oldest, changes, changed, arriving, commits, relays }
+    Pace { writers }
+}
+
+impl Pace {
+    /// Counts a write, or returns its refusal (SPEC W-KEY-16).
+    fn admit(&mut self, user: &UserId, ts: ServerTs, every_ms: u64) -> Result<(), Outcome> {
+        let (writer, _) = user.person().ids();
+        let used = self.writers.iter().find(|(other, _)| *other == writer);
+        let lead = used.map_or(0, |(_, until)| until.0.saturating_sub(ts.0));
+        // A lead of twice the limit is left over from a clock that was ahead.
+        let lead = every_ms + if lead > 2 * KEY_WRITES_LEAD_MS { 0 } else { lead };
+        if lead > KEY_WRITES_LEAD_MS {
+            return Err(Outcome::TooSoon { wait_ms: (lead - KEY_WRITES_LEAD_MS) as u32 });
+        }
+        self.writers.retain(|(other, until)| *other != writer && *until > ts);
+        self.writers.drain(..self.writers.len().saturating_sub(ENCRYPTED_MEMBERS_MAX - 1));
+        self.writers.push((writer, ServerTs(ts.0 + lead)));
+        Ok(())
+    }
 }
 
 impl KeyEpoch {
@@ -43,7 +72,10 @@ impl KeyEpoch {
     }
 
     pub(super) fn bytes(&self) -> usize {
-        size_of::<Self>() + self.changed.capacity() * size_of::<(MemberNo, u64)>()
+        let writers = self.commits.writers.capacity() + self.relays.writers.capacity();
+        size_of::<Self>()
+            + self.changed.capacity() * size_of::<(MemberNo, u64)>()
+            + writers * size_of::<(UserId, ServerTs)>()
     }
 }
 
@@ -90,29 +122,66 @@ impl Channel {
         }
     }
 
-    /// Takes a piece of a commit (SPEC W-KEY-5, W-KEY-7). Every member may commit, since readers need keys too.
+    /// Checks that a user may commit and relay. Every member may, since readers need keys too.
+    fn key_writer(
+        &mut self,
+        disk: Disk<'_>,
+        user: &UserId,
+    ) -> Result<Result<(MemberNo, &mut KeyEpoch), Code>, Fatal> {
+        let Some(member) = self.members.find_present(disk, user)? else { return Ok(Err(Code::NOT_FOUND)) };
+        if self.is_blocked(user) {
+            return Ok(Err(Code::FORBIDDEN));
+        }
+        Ok(self.keys.as_deref_mut().map(|keys| (member.number, keys)).ok_or(Code::UNSUPPORTED))
+    }
+
+    /// Applies RELAY (SPEC W-KEY-17).
+    pub(crate) fn relay(
+        &mut self,
+        disk: Disk<'_>,
+        ts: ServerTs,
+        user: &UserId,
+        data: Bytes,
+    ) -> Result<Outcome, Fatal> {
+        let (member, keys) = match self.key_writer(disk, user)? {
+            Ok(found) => found,
+            Err(code) => return Ok(Outcome::Refused(code)),
+        };
+        if let Err(refusal) = keys.relays.admit(user, ts, RELAY_EVERY_MS) {
+            return Ok(refusal);
+        }
+        self.append_own(ts, EventKind::RELAY, member, data);
+        Ok(Outcome::Stored)
+    }
+
+    /// Takes a piece of a commit (SPEC W-KEY-5, W-KEY-7).
     pub(crate) fn commit(
         &mut self,
         disk: Disk<'_>,
         ts: ServerTs,
         (user, commit): (&UserId, &Commit),
-    ) -> Result<Result<Piece, Code>, Fatal> {
-        let Some(member) = self.members.find_present(disk, user)? else { return Ok(Err(Code::NOT_FOUND)) };
-        if self.is_blocked(user) {
-            return Ok(Err(Code::FORBIDDEN));
-        }
-        let Some(keys) = &mut self.keys else { return Ok(Err(Code::UNSUPPORTED)) };
+    ) -> Result<Result<Piece, Outcome>, Fatal> {
+        let (member, keys) = match self.key_writer(disk, user)? {
+            Ok(found) => found,
+            Err(code) => return Ok(Err(Outcome::Refused(code))),
+        };
         let is_second = is_planted(Bug::TwoCommitsInOneEpoch) && commit.key_epoch + 1 == keys.number;
         if (commit.key_epoch != keys.number && !is_second) || commit.changes > keys.changes {
-            return Ok(Err(Code::STALE_KEYS));
+            return Ok(Err(Outcome::Refused(Code::STALE_KEYS)));
         }
         let (id, stored) = keys.arriving;
         let replaced = match id == commit.summary.id {
             true if commit.piece < stored => return Ok(Ok(Piece::Repeated)),
             true if commit.piece == stored => 0,
             false if commit.piece == 0 => stored,
-            _ => return Ok(Err(Code::STALE_KEYS)),
+            _ => return Ok(Err(Outcome::Refused(Code::STALE_KEYS))),
         };
+        // The first piece counts, because it can discard the incomplete commit of another member.
+        if commit.piece == 0
+            && let Err(refusal) = keys.commits.admit(user, ts, COMMIT_EVERY_MS)
+        {
+            return Ok(Err(refusal));
+        }
         let is_last = commit.piece + 1 == commit.summary.pieces;
         keys.arriving = if is_last { (0, 0) } else { (commit.summary.id, commit.piece + 1) };
         if is_last {
@@ -120,7 +189,7 @@ impl Channel {
             keys.changed.retain(|(_, change)| *change > commit.changes);
             let mut body = Vec::new();
             varint::encode(keys.number, &mut body);
-            self.append_own(ts, EventKind::COMMIT, member.number, body.into());
+            self.append_own(ts, EventKind::COMMIT, member, body.into());
         }
         Ok(Ok(Piece::New { replaced, is_last }))
     }

@@ -3,8 +3,8 @@
 use bytes::Bytes;
 use throng_wire::event::EventKind;
 use throng_wire::frame::{
-    Blob, CallAction, ChannelClass, Claim, Commit, Consumer, Enroll, FeedCursor, FlagChange, Invitation,
-    Mark, Measure, Participant,
+    Archive, Blob, CallAction, ChannelClass, Claim, Commit, Consumer, Enroll, FeedCursor, FlagChange,
+    Invitation, Mark, Measure, Participant, Relay,
 };
 use throng_wire::ids::{
     BlobId, ChannelId, ClientMsgId, DeviceId, MemberNo, Seq, ServerTs, ShardId, Tenant, UserId,
@@ -149,9 +149,11 @@ commands! {
     /// Stores a piece of a commit.
     45 Commit((Tenant, UserId, Commit)) commit;
     /// Appends a segment to the archive of a user.
-    46 Archive((Tenant, UserId, Bytes)) archive;
+    46 Archive((Tenant, UserId, DeviceId, Archive)) archive;
     /// Lets a device replace the key of its user.
     47 PermitKey((Tenant, UserId, DeviceId)) permit_key;
+    /// Adds an event that asks for the keys of messages, or passes them on.
+    48 Relay((Tenant, UserId, Relay)) relay;
 }
 
 layouts! {

@@ -2,8 +2,8 @@
 
 use bytes::{BufMut, Bytes};
 use throng_wire::frame::{
-    Blob, CallAction, ChangeKinds, ChannelClass, Claim, Commit, CommitSummary, Consumer, Enroll, FeedCursor,
-    FlagChange, Invitation, KeyPackage, Mark, Measure, Participant, Role,
+    Archive, Blob, CallAction, ChangeKinds, ChannelClass, Claim, Commit, CommitSummary, Consumer, Enroll,
+    FeedCursor, FlagChange, Invitation, KeyPackage, Mark, Measure, Participant, Relay, Role, Segment,
 };
 use throng_wire::ids::{
     BlobId, ChannelId, DeviceId, Epoch, MemberNo, Seq, ServerTs, ShardId, Tenant, UserId,
@@ -96,6 +96,9 @@ layouts! {
     KeyPackage { data }
     Enroll { replaces, batch, last_resort, packages }
     Claim { user, known }
+    Segment { data }
+    Archive { segment, signature }
+    Relay { channel, data }
     CommitSummary { id, pieces, commit_bytes, added }
     Commit { channel, key_epoch, changes, piece, summary, data }
 }

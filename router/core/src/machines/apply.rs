@@ -162,6 +162,7 @@ impl<S: StateRead> Machines<S> {
             Command::PermitKey(device) => self.permit_key(shard, ts, device),
             Command::Claim(claim) => self.claim(shard, claim),
             Command::Commit(commit) => self.commit(shard, ts, &commit, effects),
+            Command::Relay(relay) => self.relay(shard, ts, relay, effects),
             Command::Archive(segment) => self.archive(shard, segment),
             Command::Close(close) => self.close(shard, ts, &close, Channel::close, effects),
             Command::Dismantle(channel) => self.dismantle(shard, ts, channel, effects),

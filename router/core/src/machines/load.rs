@@ -60,6 +60,7 @@ impl<S: StateRead> Ahead<'_, S> {
             | Command::Leave(Change { channel, actor, user, .. }) => self.members(channel, &[*actor, *user]),
             Command::Call(call) => self.members(&call.channel, &[call.participant.user]),
             Command::Commit((_, user, commit)) => self.members(&commit.channel, &[*user]),
+            Command::Relay((_, user, relay)) => self.members(&relay.channel, &[*user]),
             Command::Redeem(redeem) => {
                 self.members(&redeem.channel, &[redeem.invitation.inviter, redeem.user])
             }

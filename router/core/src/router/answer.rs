@@ -85,7 +85,7 @@ impl<S: StateRead> Router<S> {
             | Outcome::Done => Ok(Done.into()),
             Outcome::Refused(code) => Err(refusal(code, 0)),
             Outcome::TooSoon { wait_ms } => {
-                Err(Refusal { limit: Some(Limit::SlowMode), ..refusal(Code::RATE_LIMITED, wait_ms) })
+                Err(Refusal { limit: Some(Limit::ChannelPace), ..refusal(Code::RATE_LIMITED, wait_ms) })
             }
         })
     }

@@ -118,11 +118,12 @@ impl Balances {
 }
 
 /// Some requests have separate balances of the same size. Sending must not take away the means to block or ban someone, and
-/// others decide how much a user receives and archives.
+/// others decide how much a user archives, and how many keys the user passes on.
 fn balance_of(op: &Op) -> u8 {
     match op {
         Op::SetListed(_) | Op::Moderate(Moderate { measure: Measure::Mute(_) | Measure::Ban(_), .. }) => 1,
         Op::Archive(_) => 2,
+        Op::Relay(_) => 3,
         _ => 0,
     }
 }

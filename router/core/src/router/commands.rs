@@ -185,7 +185,8 @@ impl<S: StateRead> Router<S> {
             Op::PermitKey(_) => (own, Command::PermitKey((tenant, user, device))),
             Op::Claim(claim) => (own, Command::Claim((tenant, user, claim))),
             Op::Commit(commit) => (of_channel(commit.channel), Command::Commit((tenant, user, commit))),
-            Op::Archive(archive) => (own, Command::Archive((tenant, user, archive.segment.data))),
+            Op::Archive(archive) => (own, Command::Archive((tenant, user, device, archive))),
+            Op::Relay(relay) => (of_channel(relay.channel), Command::Relay((tenant, user, relay))),
             op => return self.service_command(shard, (tenant, user), op),
         })
     }

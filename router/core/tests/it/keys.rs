@@ -1,10 +1,11 @@
 //! The delivery service of MLS (SPEC §22). Routers read only the headers of its messages, so these tests write no more.
 
 use bytes::Bytes;
+use ring::signature::{Ed25519KeyPair, KeyPair};
 use throng_wire::code::Code;
 use throng_wire::frame::{
     Archive, Ask, ChannelClass, Claim, Commit, CommitSummary, Create, Devices, Enroll, Expected, Join,
-    KeyPackage, KeyState, Keys, Leave, LogOut, PermitKey, ReadArchive, ReadCommit, Segment, SetListed,
+    KeyPackage, KeyState, Keys, Leave, LogOut, PermitKey, ReadArchive, ReadCommit, Relay, Segment, SetListed,
 };
 use throng_wire::ids::*;
 use throng_wire::limits::{
@@ -35,6 +36,24 @@ fn package(of: u8, user_key: u8, device: u8, number: u8) -> KeyPackage {
 fn enrollment(of: u8, user_key: u8, device: u8, batch: u64) -> Enroll {
     let packages = (1..=12).map(|number| package(of, user_key, device, number)).collect();
     Enroll { replaces: false, batch, last_resort: package(of, user_key, device, 0), packages }
+}
+
+fn key_pair(seed: u8) -> Ed25519KeyPair {
+    Ed25519KeyPair::from_seed_unchecked(&[seed; 32]).expect("a seed")
+}
+
+/// Enrolls a device of user 2, whose user key has the seed 9. The key with the seed `signer` signs the certificate.
+fn certified(device: u8, signer: u8) -> Enroll {
+    let [own, user_key] = [device, 9].map(|seed| key_pair(seed).public_key().as_ref().to_vec());
+    let proof = key_pair(signer).sign(&mls::signed_device(user(2), &own, &[]));
+    let head = [0, 1, 0, 5, 0, 1, 0, 1, 0, 0, 32];
+    let data = [&head[..], &own, &[0, 1, 0x40, 112], &user(2).0, &user_key, proof.as_ref()].concat().into();
+    Enroll { replaces: false, batch: 1, last_resort: KeyPackage { data }, packages: Vec::new() }
+}
+
+fn signed(segment: &Segment, device: u8) -> Archive {
+    let signature = key_pair(device).sign(&mls::signed_segment(&segment.data));
+    Archive { segment: segment.clone(), signature: signature.as_ref().to_vec().into() }
 }
 
 /// Users 1 to 3 in key epoch 1.
@@ -311,12 +330,52 @@ fn no_one_can_claim_all_key_packages() {
 #[test]
 fn an_archive_is_read_in_pages_and_only_by_its_user() {
     let mut scene = Scene::new(World::new(1, 4));
+    scene.enroll(2, 5, certified(5, 9)).expect("enrolled");
     let segments = [10, 20, ARCHIVE_SEGMENT_MAX, 30].map(|size| Segment { data: vec![1; size].into() });
-    segments
-        .iter()
-        .for_each(|segment| _ = scene.ask(2, Archive { segment: segment.clone() }).expect("stored"));
+    segments.iter().for_each(|segment| _ = scene.ask(2, signed(segment, 5)).expect("stored"));
     let pages = [(2, 0), (2, 2), (2, 3), (2, 4), (1, 0)]
         .map(|(by, from)| scene.ask(by, ReadArchive { from }).expect("read"));
     assert_eq!(pages.each_ref().map(|page| page.next), [2, 3, 4, 4, 0]);
     assert!(pages.into_iter().flat_map(|page| page.segments).eq(segments));
+}
+
+/// SPEC W-KEY-14.
+#[test]
+fn a_token_alone_does_not_write_to_the_archive() {
+    let mut scene = Scene::new(World::new(1, 4));
+    let append =
+        |scene: &mut Scene, signer| scene.ask(2, signed(&Segment { data: "junk".into() }, signer)).err();
+    assert_eq!(append(&mut scene, 6), Some(Code::FORBIDDEN), "no device is enrolled");
+    scene.enroll(2, 5, certified(5, 9)).expect("enrolled");
+    assert_eq!([5, 6].map(|signer| append(&mut scene, signer)), [None, Some(Code::FORBIDDEN)]);
+    scene.enroll(2, 6, certified(6, 6)).expect("enrolled");
+    assert_eq!(append(&mut scene, 6), Some(Code::FORBIDDEN), "the user key has not signed the device");
+}
+
+/// SPEC W-KEY-12.
+#[test]
+fn bots_do_not_multiply_the_claims_of_their_owner() {
+    let mut scene = Scene::new(World::new(1, 4));
+    scene.enroll(2, 5, enrollment(2, 9, 5, 1)).expect("enrolled");
+    for bot in 1..=12 {
+        let claim = Claim { user: user(2), known: Vec::new() };
+        scene.world.call(user(66).bot([bot; 3]), claim.into()).expect("listed");
+    }
+    assert_eq!(scene.ask(2, Devices { user: user(2) }).expect("listed").devices[0].stock, 8);
+}
+
+/// SPEC W-KEY-16, W-KEY-17.
+#[test]
+fn each_member_has_a_rate_for_commits_and_one_for_relays() {
+    let mut scene = Scene::new(World::new(1, 4));
+    let relay =
+        |scene: &mut Scene, by| scene.ask(by, Relay { channel: room(), data: "keys".into() }).map(drop);
+    assert_eq!((0..200).take_while(|_| scene.commit(2).is_ok()).count(), 30);
+    assert_eq!([2, 3].map(|by| scene.commit(by)), [Err(Code::RATE_LIMITED), Ok(())]);
+    scene.world.pass_ms(5_000);
+    assert_eq!([2, 2].map(|by| scene.commit(by)), [Ok(()), Err(Code::RATE_LIMITED)]);
+
+    let relays = (0..200).take_while(|_| relay(&mut scene, 2).is_ok()).count();
+    assert!((120..130).contains(&relays), "{relays}");
+    assert_eq!([3, 4].map(|by| relay(&mut scene, by)), [Ok(()), Err(Code::NOT_FOUND)]);
 }

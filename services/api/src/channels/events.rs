@@ -37,7 +37,7 @@ pub(crate) struct Event {
     #[schema(example = "00112233445566778899aabbccddeeff")]
     pub(super) sender_id: Option<String>,
     /// `message`, `joined`, `left`, `edit`, `delete`, `reaction`, `settings`, `role`, `pin`, `call`, `accepted`, `closed`,
-    /// `commit` or `devices`; `other` for kinds that this server does not know.
+    /// `commit`, `devices` or `relay`; `other` for kinds that this server does not know.
     #[schema(example = "message")]
     kind: &'static str,
     /// The content, if it is a text.

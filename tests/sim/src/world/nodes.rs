@@ -179,6 +179,7 @@ impl World {
                     process.gateway.handle_authenticated(now, session, Ok(claims), &[]);
                 }
             }
+            GatewayOutput::Answered { ticket: super::encryption::LOGOUT_TICKET, .. } => {}
             GatewayOutput::Answered { ticket, result: Ok(answer) }
                 if ticket >= super::consent::FIRST_TICKET =>
             {

@@ -101,10 +101,18 @@ impl World {
     }
 
     fn sleeper_asks(&mut self, ticket: u64, op: Op) {
+        self.ask_as(
+            Requester { tenant: Tenant(0), user: self.sleeper.user, device: DeviceId(1) },
+            ticket,
+            op,
+        );
+    }
+
+    /// Makes a request through a random gateway, as the HTTP service does.
+    pub(super) fn ask_as(&mut self, from: Requester, ticket: u64, op: Op) {
         let node = self.rng.below(self.nodes.len() as u64) as usize;
         let now = self.nodes[node].local(self.now);
         let life = self.nodes[node].life;
-        let from = Requester { tenant: Tenant(0), user: self.sleeper.user, device: DeviceId(1) };
         if let Some(process) = self.process(node, life) {
             process.gateway.handle_request(now, ticket, from, op);
             self.pump_node(node);

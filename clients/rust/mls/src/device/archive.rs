@@ -3,19 +3,23 @@
 
 use std::collections::BTreeMap;
 
+use ed25519_dalek::{Signer, SigningKey};
+use futures_util::future::try_join_all;
 use mls_rs::CipherSuiteProvider;
 use mls_rs::crypto::{HpkeCiphertext, HpkeSecretKey};
 use mls_rs::mls_rs_codec::{self, MlsDecode, MlsEncode, MlsSize};
 use throng_wire::frame::{Archive, ReadArchive, Segment};
-use throng_wire::limits::ARCHIVE_SEGMENT_MAX;
-use throng_wire::{ChannelId, UserId};
+use throng_wire::limits::{ARCHIVE_PAGE_MAX, ARCHIVE_SEGMENT_MAX};
+use throng_wire::{ChannelId, UserId, mls, varint};
 
 use crate::device::history::{EXPIRED, Record, UNARCHIVED};
 use crate::device::{Device, encoded};
 use crate::host::{Changes, Error};
 use crate::identity::RecoveryKey;
 use crate::identity::suite::{failed, suite};
-use crate::limits::{BATCH_BYTES, DAY, OPEN_BATCHES_MAX, ROWS_AT_ONCE, SHARE_BYTES, SHARES_MAX};
+use crate::limits::{
+    BATCH_BYTES, DAY, OPEN_BATCHES_MAX, RANGES_AT_ONCE, ROWS_AT_ONCE, SHARE_BYTES, SHARES_MAX,
+};
 
 /// A segment begins with the encapsulated key of its batch, its index, and the number of segments.
 const HEADER: usize = 32 + 2;
@@ -41,21 +45,26 @@ pub(crate) fn restored_key(channel: ChannelId) -> Vec<u8> {
     [b"r", &channel.0[..]].concat()
 }
 
-/// The bytes that a process has archived, by sender and day. At most [`SHARES_MAX`] entries. The server drops the oldest
+/// The bytes that a process has archived or granted, by day and user. At most [`SHARES_MAX`] entries. The server drops the oldest
 /// segments, so one sender must not be able to fill the archive.
 #[derive(Clone, Default)]
-pub(crate) struct Shares(BTreeMap<([u8; 16], u64), usize>);
+pub(crate) struct Shares(BTreeMap<(u64, ([u8; 16], u32)), usize>);
 
 impl Shares {
     /// Counts a record for the archive of a user, and returns whether it may go there.
     fn admit(&mut self, user: UserId, row: &[u8]) -> bool {
         let Ok(Record { sender, ts, .. }) = Record::mls_decode(&mut &*row) else { return false };
+        self.count((sender, 0), ts, row.len()) || [user.0, UserId::NIL.0].contains(&sender)
+    }
+
+    /// Counts bytes for a user and a member number, and returns whether they are within the share of that day.
+    pub(super) fn count(&mut self, who: ([u8; 16], u32), ts: u64, bytes: usize) -> bool {
         if self.0.len() >= SHARES_MAX {
             self.0.pop_first();
         }
-        let share = self.0.entry((sender, ts / DAY.as_millis() as u64)).or_default();
-        *share += row.len();
-        *share <= SHARE_BYTES || [user.0, UserId::NIL.0].contains(&sender)
+        let share = self.0.entry((ts / DAY.as_millis() as u64, who)).or_default();
+        *share += bytes;
+        *share <= SHARE_BYTES
     }
 }
 
@@ -81,7 +90,8 @@ impl Device {
     /// # Errors
     /// See [`Error`]. The next call continues.
     pub async fn archive(&mut self) -> Result<(), Error> {
-        let key = self.keys.as_ref().ok_or(Error::Locked)?.0.archive.clone();
+        let key = self.own()?.archive.clone();
+        let signer = SigningKey::from_bytes(&self.own()?.seed);
         loop {
             let mut batch = Vec::new();
             let mut done = Changes::new();
@@ -106,12 +116,29 @@ impl Device {
             let parts = sealed.ciphertext.chunks(ARCHIVE_SEGMENT_MAX - HEADER);
             let count = parts.len() as u8;
             for (part, index) in parts.zip(0..) {
-                let data = [&sealed.kem_output[..], &[index, count], part].concat().into();
-                self.ask(Archive { segment: Segment { data } }).await?;
+                let data = [&sealed.kem_output[..], &[index, count], part].concat();
+                let signature = signer.sign(&mls::signed_segment(&data)).to_bytes().to_vec().into();
+                self.ask(Archive { segment: Segment { data: data.into() }, signature }).await?;
             }
             self.vault.write(done)?;
             self.shares = shares;
         }
+    }
+
+    /// Reads as many segments as a page has of short ones. Returns them, and the next number unless the archive has ended.
+    async fn read_range(&self, mut from: u64) -> Result<(Vec<Segment>, Option<u64>), Error> {
+        let end = from + ARCHIVE_PAGE_MAX as u64;
+        let mut segments = Vec::new();
+        while from < end {
+            let page = self.ask(ReadArchive { from: from.min(varint::MAX) }).await?;
+            let first = page.next.saturating_sub(page.segments.len() as u64);
+            if page.segments.is_empty() || first < from {
+                return Ok((segments, None));
+            }
+            segments.extend(page.segments.into_iter().take(end.saturating_sub(first) as usize));
+            from = page.next.min(end).max(first);
+        }
+        Ok((segments, Some(from)))
     }
 
     /// Reads the whole archive, and returns whether it had a record. Batches that are incomplete, or are for another key, are skipped.
@@ -121,9 +148,10 @@ impl Device {
         let mut from = 0;
         let mut newest = BTreeMap::<_, u64>::new();
         loop {
-            let page = self.ask(ReadArchive { from }).await?;
+            let starts = (from..).step_by(ARCHIVE_PAGE_MAX).take(if from == 0 { 1 } else { RANGES_AT_ONCE });
+            let ranges = try_join_all(starts.map(|start| self.read_range(start))).await?;
             let mut changes = Changes::new();
-            for segment in &page.segments {
+            for segment in ranges.iter().flat_map(|(segments, _)| segments) {
                 let Some((id, [index, count, part @ ..])) = segment.data.split_first_chunk() else {
                     continue;
                 };
@@ -150,11 +178,11 @@ impl Device {
                 }
             }
             self.vault.write(changes)?;
-            if page.segments.is_empty() || page.next <= from {
+            let Some(&(_, Some(next))) = ranges.last() else {
                 self.vault.write([(EXPIRED.to_vec(), None)].into())?;
                 return Ok(!newest.is_empty());
-            }
-            from = page.next;
+            };
+            from = next;
         }
     }
 }

@@ -1,17 +1,18 @@
 //! A device's state of one encrypted channel.
 
 use mls_rs::mls_rs_codec::{self, MlsDecode, MlsEncode, MlsSize};
-use throng_wire::frame::Keys;
+use throng_wire::frame::{Fetch, Freshness, Keys};
 use throng_wire::mls::key_id;
-use throng_wire::{ChannelId, Event, varint};
+use throng_wire::{ChannelId, Epoch, Event, Seq, UserId, varint};
 
 use crate::device::archive::restored_key;
 use crate::device::history::Plaintext;
+use crate::device::relay::Relays;
 use crate::device::{Device, encoded};
 use crate::host::{Changes, Error};
 use crate::identity::Certificate;
 use crate::identity::suite::{Group, Snapshot};
-use crate::limits::CHATS_CACHED;
+use crate::limits::{CHATS_CACHED, LOOK_BACK, TREE_WIDTH_MAX};
 
 /// Why a device is not in the group of the present key epoch.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq, MlsSize, MlsEncode, MlsDecode)]
@@ -56,6 +57,15 @@ pub(crate) struct Progress {
     pub(crate) is_due: bool,
     /// Whether a member has left since the last review. It may have put other leaves into the group before.
     pub(crate) has_lost_member: bool,
+    /// Users whose leaves the next review compares with the server's lists. If it is full, that review compares all.
+    pub(crate) doubted: Vec<[u8; 16]>,
+    /// The members who had a user key but no leaf at the last review, with those keys.
+    pub(crate) awaited: Vec<([u8; 16], [u8; 32])>,
+    /// The members without a user key whom this device's user has agreed to leave out.
+    pub(crate) waived: Vec<[u8; 16]>,
+    /// The commits that the device has read since it lost its place in the group.
+    pub(crate) futile: u64,
+    pub(crate) relays: Relays,
     /// Own sends in this key epoch.
     pub(crate) sends: u32,
     /// When the device got its keys in the group; 0 if it needs new ones before it sends.
@@ -93,6 +103,33 @@ impl Chat {
         self.group = None;
         self.progress.absence = absence;
         self.progress.is_due = true;
+        self.progress.relays.has_missed = true;
+    }
+
+    pub(crate) fn doubt(&mut self, user: UserId) {
+        if !self.doubts(user) {
+            self.progress.doubted.push(user.0);
+        }
+    }
+
+    pub(crate) fn doubts(&self, user: UserId) -> bool {
+        self.progress.doubted.contains(&user.0) || self.progress.doubted.len() >= TREE_WIDTH_MAX as usize
+    }
+
+    pub(crate) fn device_at(&self, index: u32) -> Option<Certificate> {
+        Certificate::of(&self.group.as_ref()?.member_at_index(index)?.signing_identity)
+    }
+
+    pub(crate) fn fetch(&self, after: u64, limit: u16) -> Fetch {
+        let epoch = Epoch(self.progress.history);
+        Fetch {
+            channel: self.id,
+            after: Seq(after),
+            epoch,
+            limit,
+            freshness: Freshness::Linearizable,
+            is_current: false,
+        }
     }
 }
 
@@ -128,7 +165,7 @@ impl Device {
     }
 
     /// Begins before the first commit that has added this device, or else at the head. If the archive ends earlier, it begins
-    /// there, to learn what was edited or deleted since.
+    /// there, to learn what was edited or deleted since. It also looks back for messages that the archive lacks.
     pub(crate) async fn begin_chat(&self, id: ChannelId) -> Result<Chat, Error> {
         let signature_key = self.mls()?.certificate.signature_key.clone();
         let state = self.ask(Keys { channel: id, key: key_id(&signature_key) }).await?;
@@ -136,7 +173,7 @@ impl Device {
             0 => (state.head.0, state.key_epoch),
             seq => (seq - 1, state.first_epoch),
         };
-        let cursor = cursor.min(self.get(&restored_key(id))?.unwrap_or(cursor));
+        let cursor = cursor.min(self.get(&restored_key(id))?.unwrap_or(cursor)).saturating_sub(LOOK_BACK);
         let ts = self.host.now().0;
         let progress = Progress {
             signature_key,

@@ -1,22 +1,20 @@
 //! Makes the leaves of a group the devices of the channel's members.
 
-use core::time::Duration;
-
 use futures_util::{StreamExt, TryStreamExt, stream};
-use mls_rs::time::MlsTime;
 use mls_rs::{ExtensionList, MlsMessage};
-use throng_wire::frame::{Claim, Commit, CommitSummary, DeviceList, KeyState, Keys};
+use throng_wire::frame::{Claim, Commit, CommitSummary, DeviceList, Devices, KeyState, Keys};
 use throng_wire::limits::{ENROLLED_DEVICES_MAX, LEAVES_MAX};
-use throng_wire::mls::{group_id, key_id};
+use throng_wire::mls::{Owner, group_id, key_id};
 use throng_wire::{Code, UserId};
 
 use crate::device::Device;
 use crate::device::chat::{Absence, Chat, Pending};
+use crate::device::readers::Access;
 use crate::host::Error;
 use crate::identity::Certificate;
 use crate::identity::suite::Group;
 use crate::limits::{
-    ATTEMPTS_MAX, CLAIMS_AT_ONCE, KEY_LIFE, PACKAGE_LEAD, RESET_EVERY, RETURN_EVERY, SENDS_PER_KEY_EPOCH,
+    ATTEMPTS_MAX, CLAIMS_AT_ONCE, KEY_LIFE, PACKAGE_START, RESET_EVERY, RETURN_EVERY, SENDS_PER_KEY_EPOCH,
     WAIT, WAITS_MAX,
 };
 
@@ -27,6 +25,12 @@ type Leaves = [(u32, Certificate)];
 struct Plan {
     removed: Vec<u32>,
     added: Vec<(Certificate, MlsMessage)>,
+}
+
+impl Plan {
+    fn is_empty(&self) -> bool {
+        self.removed.is_empty() && self.added.is_empty()
+    }
 }
 
 impl Device {
@@ -40,6 +44,7 @@ impl Device {
         let mut waits = 0;
         for attempt in 0..ATTEMPTS_MAX {
             let is_beaten = self.push(chat).await?;
+            let reached = chat.progress.key_epoch;
             let state = self.ask(Keys { channel: chat.id, key: 0 }).await?;
             self.catch_up(chat).await?;
             self.advance(chat, state.key_epoch).await?;
@@ -48,6 +53,12 @@ impl Device {
                 .iter()
                 .find(|it| it.user == self.user)
                 .ok_or(Error::Refused(Code::NOT_FOUND))?;
+            if state.key_epoch < reached && attempt >= WAITS_MAX {
+                // An earlier answer has led this device to a key epoch that the channel does not have.
+                chat.leave(Absence::Lost);
+                chat.progress.key_epoch = state.key_epoch;
+                chat.progress.pending = None;
+            }
             if is_beaten {
                 self.sleep_up_to(WAIT * (attempt + 1)).await;
             }
@@ -74,26 +85,47 @@ impl Device {
                 }
                 Some(_) => return Ok(()),
             }
-            let plan = self.plan(chat, &state).await?;
+            let plan = self.plan(chat, &state, is_sending).await?;
             let is_needed = state.is_stale || absence.is_some() || (is_sending && self.is_worn(chat));
-            if !is_needed && plan.added.is_empty() && plan.removed.is_empty() {
-                return self.reviewed(chat, &state);
+            match self.build(chat, state.changes, plan, is_needed) {
+                Ok(None) => return self.review(chat, &state, is_sending),
+                Ok(pending) => chat.progress.pending = pending,
+                // A member may have made a group that takes no commit.
+                Err(Error::Mls(_)) if absence.is_none() => chat.leave(Absence::Lost),
+                Err(error) => return Err(error),
             }
-            chat.progress.pending = Some(self.build(chat, state.changes, plan)?);
             self.save(chat)?;
         }
         Err(Error::Unavailable)
     }
 
-    fn reviewed(&self, chat: &mut Chat, state: &KeyState) -> Result<(), Error> {
+    /// Decides about the members who have no leaf (SPEC W-KEY-19). Only a sender has asked for their devices.
+    fn review(&self, chat: &mut Chat, state: &KeyState, is_sending: bool) -> Result<(), Error> {
         let leaves = chat.leaves();
-        let absent = state.members.iter().find(|it| leaves.iter().all(|(_, leaf)| leaf.user != it.user));
-        if let Some(peer) = absent.filter(|_| chat.id.is_direct()) {
-            return Err(Error::NoDevice(peer.user));
-        }
-        chat.progress.is_reviewed = true;
         chat.progress.is_due = false;
         chat.progress.has_lost_member = false;
+        chat.progress.doubted.clear();
+        let mut awaited = Vec::new();
+        let mut keyless = Vec::new();
+        let members = state.members.iter().map(|it| it.user);
+        for user in members.filter(|user| leaves.iter().all(|(_, leaf)| leaf.user != *user)) {
+            match self.trust_in(user)? {
+                _ if !is_sending => return Ok(()),
+                _ if chat.id.is_direct() => return Err(Error::NoDevice(user)),
+                Some(trust) => awaited.push((user.0, trust.key)),
+                None => keyless.push(user),
+            }
+        }
+        chat.progress.waived.retain(|user| keyless.contains(&UserId(*user)));
+        keyless.retain(|user| !chat.progress.waived.contains(&user.0));
+        if !keyless.is_empty() {
+            return Err(Error::NoKey(keyless));
+        }
+        let before = core::mem::replace(&mut chat.progress.awaited, awaited.clone());
+        for (user, _) in awaited.into_iter().filter(|it| !before.contains(it)) {
+            self.note_access(chat, chat.progress.cursor + 1, UserId(user), Access::Awaited)?;
+        }
+        chat.progress.is_reviewed = true;
         Ok(())
     }
 
@@ -126,7 +158,7 @@ impl Device {
         Ok(false)
     }
 
-    async fn plan(&mut self, chat: &Chat, state: &KeyState) -> Result<Plan, Error> {
+    async fn plan(&mut self, chat: &Chat, state: &KeyState, is_sending: bool) -> Result<Plan, Error> {
         let leaves = chat.leaves();
         let mut plan = Plan::default();
         let mut claims = Vec::new();
@@ -134,14 +166,21 @@ impl Device {
         plan.removed.extend(leaves.iter().filter(|(_, leaf)| !is_member(leaf.user)).map(|(index, _)| index));
         let own = self.mls()?.certificate.clone();
         let is_doubted = leaves.is_empty() || (state.is_stale && chat.progress.has_lost_member);
+        if let Some(peer) = self.peer(chat.id).await?
+            && (!is_member(peer) || state.members.iter().any(|it| ![self.user, peer].contains(&it.user)))
+        {
+            return Err(Error::Refused(Code::PROTOCOL));
+        }
         for member in &state.members {
-            if chat.id.is_direct() && member.user != self.user {
-                self.pin_peer(chat.id, member.user)?;
-            }
             let trusted =
                 self.trust_in(member.user)?.filter(|trust| trust.offered.is_none()).map(|trust| trust.key);
             let devices = leaves.iter().map(|(_, leaf)| leaf).filter(|leaf| leaf.user == member.user);
-            if member.has_changed || is_doubted || devices.clone().any(|leaf| Some(leaf.user_key) != trusted)
+            let is_missing = is_sending && devices.clone().next().is_none();
+            if member.has_changed
+                || is_doubted
+                || is_missing
+                || chat.doubts(member.user)
+                || devices.clone().any(|leaf| Some(leaf.user_key) != trusted)
             {
                 let known = devices.chain([&own]).map(|leaf| key_id(&leaf.signature_key));
                 claims.push(Claim { user: member.user, known: known.take(ENROLLED_DEVICES_MAX).collect() });
@@ -149,13 +188,21 @@ impl Device {
         }
         let this = &*self;
         let asked = stream::iter(claims)
-            .map(|claim| async move { Ok::<_, Error>((claim.user, this.ask(claim).await?)) });
+            .map(|claim| async move { Ok::<_, Error>((claim.user, this.list(claim).await?)) });
         let lists: Vec<_> = asked.buffered(CLAIMS_AT_ONCE).try_collect().await?;
         for (user, list) in lists {
             self.compare(user, list, &leaves, &mut plan)?;
         }
         plan.added.truncate((LEAVES_MAX + plan.removed.len()).saturating_sub(leaves.len().max(1)));
         Ok(plan)
+    }
+
+    /// Lists the devices of a user. A claim is a write, so it is made only if one of them is not known.
+    async fn list(&self, claim: Claim) -> Result<DeviceList, Error> {
+        let list = self.ask(Devices { user: claim.user }).await?;
+        let is_known = |owner: Owner<'_>| claim.known.contains(&key_id(&owner.signature_key));
+        let are_known = list.devices.iter().all(|it| Owner::of(&it.package.data).is_some_and(is_known));
+        if are_known { Ok(list) } else { self.ask(claim).await }
     }
 
     /// Adds the differences between a user's leaves and the devices that the server lists.
@@ -205,18 +252,28 @@ impl Device {
         }
     }
 
-    /// Makes a commit, or a new group if this device has none. The present group stays as it is.
-    fn build(&mut self, chat: &Chat, changes: u64, mut plan: Plan) -> Result<Pending, Error> {
+    /// Makes a commit, or a new group if this device has none. The present group stays as it is. Unless `is_needed`, it makes
+    /// no commit that would change no leaf.
+    fn build(
+        &mut self,
+        chat: &Chat,
+        changes: u64,
+        mut plan: Plan,
+        is_needed: bool,
+    ) -> Result<Option<Pending>, Error> {
+        if !is_needed && plan.is_empty() {
+            return Ok(None);
+        }
         let base = chat.group.clone().map_or_else(|| self.new_group(chat), Ok)?;
-        let (mut group, commit, welcome) = match self.commit(base.clone(), &plan) {
+        let (mut group, commit, welcome) = match Self::commit(base.clone(), &plan) {
             Ok(built) => built,
             Err(_) => {
                 // A key package that is bad, or has the keys of another leaf, must not block the group.
                 let mut trial =
-                    self.commit(base.clone(), &Plan { removed: plan.removed.clone(), added: Vec::new() })?.0;
+                    Self::commit(base.clone(), &Plan { removed: plan.removed.clone(), added: Vec::new() })?.0;
                 for device in core::mem::take(&mut plan.added) {
                     let mut alone = Plan { removed: Vec::new(), added: vec![device] };
-                    match self.commit(trial.clone(), &alone) {
+                    match Self::commit(trial.clone(), &alone) {
                         Ok((next, ..)) => {
                             trial = next;
                             plan.added.append(&mut alone.added);
@@ -224,7 +281,10 @@ impl Device {
                         Err(_) => self.refuse(alone.added[0].0.user),
                     }
                 }
-                self.commit(base, &plan)?
+                if !is_needed && plan.is_empty() {
+                    return Ok(None);
+                }
+                Self::commit(base, &plan)?
             }
         };
         let founder = chat.group.is_none().then_some(&self.mls()?.certificate);
@@ -232,26 +292,25 @@ impl Device {
             plan.added.iter().map(|(it, _)| it).chain(founder).map(|it| key_id(&it.signature_key)).collect();
         let commit = if founder.is_some() { Vec::new() } else { commit };
         // JavaScript has 53 bits.
-        Ok(Pending {
+        Ok(Some(Pending {
             id: self.random() >> 11,
             changes,
             added,
             commit,
             welcome,
             next: self.mls()?.save(&mut group)?,
-        })
+        }))
     }
 
     fn new_group(&self, chat: &Chat) -> Result<Group, Error> {
-        let from = MlsTime::from(Duration::from_millis(self.host.now().0).saturating_sub(PACKAGE_LEAD));
         let id = group_id(&chat.id, chat.progress.key_epoch);
         let none = ExtensionList::new;
-        Ok(self.mls()?.client.create_group_with_id(id, none(), none(), Some(from))?)
+        Ok(self.mls()?.client.create_group_with_id(id, none(), none(), Some(PACKAGE_START.into()))?)
     }
 
     /// Returns the group after the commit, the commit, and the Welcome.
-    fn commit(&self, mut group: Group, plan: &Plan) -> Result<(Group, Vec<u8>, Vec<u8>), Error> {
-        let mut builder = group.commit_builder().commit_time(Duration::from_millis(self.host.now().0).into());
+    fn commit(mut group: Group, plan: &Plan) -> Result<(Group, Vec<u8>, Vec<u8>), Error> {
+        let mut builder = group.commit_builder().commit_time(PACKAGE_START.into());
         for index in &plan.removed {
             builder = builder.remove_member(*index)?;
         }

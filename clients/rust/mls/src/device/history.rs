@@ -21,7 +21,7 @@ use crate::limits::{EXPIRE_EVERY, ROWS_AT_ONCE};
 pub enum Unreadable {
     #[error("this device has not got that far yet")]
     Pending,
-    #[error("it was sent before this device joined")]
+    #[error("it was sent before this device joined, and no reader has passed on its key")]
     Earlier,
     #[error("it was deleted or replaced")]
     Erased,
@@ -55,12 +55,15 @@ pub(crate) struct Plaintext {
     pub(crate) kind: u8,
     pub(crate) attributes: Vec<u8>,
     pub(crate) body: Vec<u8>,
+    /// The key of its envelope, and a tag for each user to whom it was sent. Both are empty for a deletion.
+    pub(crate) key: Vec<u8>,
+    pub(crate) addressees: Vec<[u8; 4]>,
 }
 
 impl Plaintext {
     pub(crate) fn of(content: &Content) -> Self {
         let attributes = content.attributes.as_ref().as_bytes().to_vec();
-        Self { kind: content.kind.0, attributes, body: content.body.to_vec() }
+        Self { kind: content.kind.0, attributes, body: content.body.to_vec(), ..Self::default() }
     }
 
     /// A record for an event that could not be read; `None` if the reason goes without saying. That of an edit
@@ -75,13 +78,11 @@ impl Plaintext {
     }
 
     /// Whether it agrees with what the server has acted on, and has the form of its kind.
-    pub(crate) fn fits(&self, event: &Event) -> bool {
-        let (Ok(inner), outer) = (AttributesRef::decode(&self.attributes), event.attributes.as_ref()) else {
-            return false;
-        };
-        (self.kind, inner.target()) == (event.kind.0, outer.target())
-            && (event.kind != EventKind::MESSAGE || inner.thread() == outer.thread())
-            && (event.kind != EventKind::REACTION || self.reaction().is_some())
+    pub(crate) fn fits(&self, kind: EventKind, outer: AttributesRef<'_>) -> bool {
+        let Ok(inner) = AttributesRef::decode(&self.attributes) else { return false };
+        (self.kind, inner.target()) == (kind.0, outer.target())
+            && (kind != EventKind::MESSAGE || inner.thread() == outer.thread())
+            && (kind != EventKind::REACTION || self.reaction().is_some())
     }
 
     fn reaction(&self) -> Option<Reaction<'_>> {
@@ -102,7 +103,7 @@ pub(crate) struct Record {
     pub(crate) seq: u64,
     pub(crate) ts: u64,
     pub(crate) sender: [u8; 16],
-    plaintext: Plaintext,
+    pub(crate) plaintext: Plaintext,
 }
 
 impl Record {
@@ -141,7 +142,7 @@ impl Record {
     }
 
     pub(crate) fn decrypted(&self) -> Result<Decrypted, Unreadable> {
-        let Plaintext { kind, attributes, body } = &self.plaintext;
+        let Plaintext { kind, attributes, body, .. } = &self.plaintext;
         self.plaintext.failure().map_or(Ok(()), Err)?;
         let attributes = AttributesRef::decode(attributes).map_err(|_| Unreadable::Damaged)?.into();
         let content = Content { kind: EventKind(*kind), attributes, body: body.clone().into() };
@@ -151,6 +152,7 @@ impl Record {
 
 pub(crate) const HISTORY: u8 = b'm';
 pub(crate) const UNARCHIVED: u8 = b'a';
+pub(crate) const MISSED: u8 = b'w';
 /// The time of the last [`Device::expire`].
 pub(crate) const EXPIRED: &[u8] = b"x";
 
@@ -186,7 +188,11 @@ impl Device {
 
     /// Deletes the records of a channel's messages below a number.
     pub(crate) fn erase(&mut self, channel: ChannelId, floor: Seq) -> Result<(), Error> {
-        for table in [HISTORY, UNARCHIVED] {
+        self.erase_in(&[HISTORY, UNARCHIVED, MISSED], channel, floor)
+    }
+
+    pub(crate) fn erase_in(&mut self, tables: &[u8], channel: ChannelId, floor: Seq) -> Result<(), Error> {
+        for &table in tables {
             let all = [&[table], &channel.0[..]].concat();
             let end = prefix(table, channel, floor.0);
             loop {

@@ -5,13 +5,18 @@
 //!   c │ channel              a group           m │ channel │ target │ seq    a message, or a change of one
 //!   p │ channel              its other user    a │ channel │ target │ seq    the same, until it is archived
 //!   r │ channel              the newest event that the archive has had
+//!   t │ channel              its readers       w │ channel │ seq             a missed event, until its key is granted
+//!   n │ name                 the user who has had it
 //! ```
 
 mod archive;
 mod chat;
 mod commit;
+mod envelope;
 pub(crate) mod history;
+pub(crate) mod readers;
 mod receive;
+mod relay;
 mod send;
 mod trust;
 
@@ -19,9 +24,9 @@ use core::sync::atomic::{AtomicU32, Ordering};
 use core::time::Duration;
 use std::collections::BTreeMap;
 
+use ed25519_dalek::SigningKey;
 use mls_rs::ExtensionList;
 use mls_rs::mls_rs_codec::{self, MlsDecode, MlsEncode, MlsSize};
-use mls_rs::time::MlsTime;
 use mls_rs_core::key_package::KeyPackageData;
 use throng_wire::frame::{Ask, DeviceList, Devices, Enroll, Expected, KeyPackage};
 use throng_wire::mls::Owner;
@@ -31,9 +36,10 @@ use crate::device::archive::{ArchiveKey, Shares};
 use crate::device::chat::Chat;
 use crate::device::history::HISTORY;
 use crate::host::{Changes, Error, Host, Vault};
+use crate::identity::signed::Signed;
 use crate::identity::suite::{Mls, failed};
 use crate::identity::{Certificate, RecoveryKey};
-use crate::limits::{PACKAGE_LEAD, PACKAGES_KEPT, RESTOCK_EVERY, STOCK, STOCK_MIN};
+use crate::limits::{PACKAGE_START, PACKAGES_KEPT, REFILL_EVERY, RESTOCK_EVERY, STOCK, STOCK_MIN};
 
 const OWN: &[u8] = b"d";
 
@@ -84,6 +90,7 @@ pub struct Device {
     /// Users for whom the server has listed a device without a valid certificate.
     pub(crate) refused: Vec<UserId>,
     pub(crate) shares: Shares,
+    granted: Shares,
     requests: AtomicU32,
 }
 
@@ -96,7 +103,17 @@ impl Device {
         let chats = BTreeMap::new();
         let shares = Shares::default();
         let requests = AtomicU32::new(0);
-        let mut device = Self { user, host, vault, keys: None, chats, refused: Vec::new(), shares, requests };
+        let mut device = Self {
+            user,
+            host,
+            vault,
+            keys: None,
+            chats,
+            refused: Vec::new(),
+            shares,
+            granted: Shares::default(),
+            requests,
+        };
         if let Some(own) = device.get::<Own>(OWN)? {
             let mls = Mls::new(&own.seed, own.certificate.clone())?;
             if mls.certificate.user != user {
@@ -124,10 +141,10 @@ impl Device {
         if own.is_unseen || own.is_restoring {
             return Ok(if own.is_unseen { Standing::New } else { Standing::Locked });
         }
-        let is_own = |owner: Owner| owner.signature_key[..] == mls.certificate.signature_key;
+        let is_own = |owner: Owner<'_>| owner.signature_key[..] == mls.certificate.signature_key;
         let listed = devices.iter().rfind(|device| Owner::of(&device.package.data).is_some_and(is_own));
-        if listed.is_none_or(|device| device.stock < STOCK_MIN) || self.has_passed(own.stocked, RESTOCK_EVERY)
-        {
+        let every = listed.map(|device| if device.stock < STOCK_MIN { REFILL_EVERY } else { RESTOCK_EVERY });
+        if every.is_none_or(|every| self.has_passed(own.stocked, every)) {
             self.enroll(false).await?;
         }
         Ok(Standing::Ready)
@@ -211,7 +228,7 @@ impl Device {
 
     fn certified(&mut self, key: &RecoveryKey, name: &str) -> Result<(Own, Mls), Error> {
         let seed = self.host.random();
-        let signature_key = ed25519_dalek::SigningKey::from_bytes(&seed).verifying_key();
+        let signature_key = SigningKey::from_bytes(&seed).verifying_key();
         let certificate = key.certify(self.user, signature_key.as_bytes(), name)?;
         let archive = ArchiveKey::of(key, self.user)?.0;
         let mls = Mls::new(&seed, certificate.clone())?;
@@ -236,13 +253,12 @@ impl Device {
     pub(crate) async fn enroll(&mut self, replaces: bool) -> Result<(), Error> {
         let now = self.host.now().0;
         let (own, mls) = self.keys.as_mut().ok_or(Error::Locked)?;
-        let from = MlsTime::from(Duration::from_millis(now).saturating_sub(PACKAGE_LEAD));
         let mut packages = Vec::new();
         for left in (0..=STOCK).rev() {
             let package = mls.client.generate_key_package_message(
                 ExtensionList::new(),
                 ExtensionList::new(),
-                Some(from),
+                Some(PACKAGE_START.into()),
             )?;
             packages.push(KeyPackage { data: package.to_bytes()?.into() });
             for (reference, data) in mls.packages.key_packages() {
@@ -263,8 +279,18 @@ impl Device {
 
     /// Writes the row of the device together with other changes.
     pub(crate) fn save_own(&mut self, mut changes: Changes) -> Result<(), Error> {
-        changes.insert(OWN.to_vec(), Some(encoded(&self.keys.as_ref().ok_or(Error::Locked)?.0)?));
+        changes.insert(OWN.to_vec(), Some(encoded(self.own()?)?));
         Ok(self.vault.write(changes)?)
+    }
+
+    fn own(&self) -> Result<&Own, Error> {
+        self.keys.as_ref().map(|(own, _)| own).ok_or(Error::Locked)
+    }
+
+    /// Encodes a signed value.
+    fn sign(&self, label: &[u8], content: &impl MlsEncode) -> Result<Vec<u8>, Error> {
+        let Own { seed, certificate, .. } = self.own()?;
+        encoded(&Signed::new(&SigningKey::from_bytes(seed), certificate.clone(), label, encoded(content)?))
     }
 
     pub(crate) fn mls(&self) -> Result<&Mls, Error> {
@@ -284,11 +310,20 @@ impl Device {
     /// Reads a row. One that is damaged counts as missing.
     pub(crate) fn get<T: MlsDecode>(&self, key: &[u8]) -> Result<Option<T>, Error> {
         let row = self.vault.scan(key, &[], 1)?.pop();
-        Ok(row.and_then(|(_, value)| T::mls_decode(&mut &value[..]).ok()))
+        Ok(row.and_then(|(_, value)| decoded(&value)))
     }
 
+    /// Reads a row as it will be after these changes.
+    fn staged<T: MlsDecode>(&self, changes: &Changes, key: &[u8]) -> Result<Option<T>, Error> {
+        match changes.get(key) {
+            Some(row) => Ok(row.as_ref().and_then(|value| decoded(value))),
+            None => self.get(key),
+        }
+    }
+
+    /// A start that lies as far in the future was read from a wrong clock, and counts too.
     pub(crate) fn has_passed(&self, since_ms: u64, time: Duration) -> bool {
-        self.host.now().0 >= since_ms + time.as_millis() as u64 || since_ms == 0
+        self.host.now().0.abs_diff(since_ms) >= time.as_millis() as u64 || since_ms == 0
     }
 
     pub(crate) fn random(&self) -> u64 {
@@ -303,4 +338,9 @@ impl Device {
 
 pub(crate) fn encoded(value: &impl MlsEncode) -> Result<Vec<u8>, Error> {
     value.mls_encode_to_vec().map_err(failed)
+}
+
+/// Reads a value from the beginning of these bytes.
+fn decoded<T: MlsDecode>(mut bytes: &[u8]) -> Option<T> {
+    T::mls_decode(&mut bytes).ok()
 }

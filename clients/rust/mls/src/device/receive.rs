@@ -3,35 +3,40 @@
 use mls_rs::MlsMessage;
 use mls_rs::error::MlsError;
 use mls_rs::group::{CommitEffect, ReceivedMessage};
-use mls_rs::mls_rs_codec::MlsDecode;
-use throng_wire::frame::{CommitSummary, Fetch, Freshness, Keys, ReadCommit, ResetChannel};
+use throng_wire::frame::{CommitSummary, Keys, ReadCommit, ResetChannel};
 use throng_wire::limits::{COMMIT_PIECE_MAX, COMMIT_PIECES_MAX, PAGE_EVENTS_MAX};
-use throng_wire::{ChannelId, Code, Epoch, Event, EventKind, Seq, UserId, mls, varint};
+use throng_wire::{ChannelId, Code, Event, EventKind, Seq, UserId, mls, varint};
 
-use crate::device::Device;
 use crate::device::chat::{Absence, Chat, UNKNOWN_HISTORY};
-use crate::device::history::{HISTORY, Plaintext, Record, Unreadable, prefix};
+use crate::device::history::{HISTORY, MISSED, Plaintext, Record, Unreadable, prefix};
+use crate::device::readers::{Access, roster_key};
+use crate::device::{Device, envelope};
 use crate::host::{Changes, Error};
 use crate::identity::Certificate;
-use crate::limits::{REARCHIVED, SPREAD, SPREAD_MAX, TREE_WIDTH_MAX};
+use crate::limits::{FUTILE_COMMITS_MAX, REARCHIVED, SPREAD, SPREAD_MAX, TREE_WIDTH_MAX};
 
 impl Device {
     /// Decrypts the new events of a channel, and then commits if its members or their devices have changed, or this device has
-    /// lost its keys. Call it for every encrypted channel whose head has moved.
+    /// lost its keys. It also asks for the keys of missed messages, and grants those that others ask for.
+    /// Call it for every encrypted channel whose head has moved.
     ///
     /// # Errors
     /// See [`Error`]. The device keeps the events decrypted until then.
     pub async fn update(&mut self, channel: ChannelId) -> Result<(), Error> {
         let mut chat = self.take_chat(channel).await?;
         self.catch_up(&mut chat).await?;
-        if chat.progress.is_due {
+        if chat.progress.is_due || chat.has_relays() {
             // Of many devices, few wait briefly, and their commit stops the others (Nonnenmacher and Biersack, 1999).
             let count = chat.leaves().len() as u32 + 1;
             let drawn = 1 + self.random() % u64::from(count);
             self.host.sleep(SPREAD_MAX.min(SPREAD * count) * drawn.ilog2() / count.ilog2().max(1)).await;
             match self.prepare(&mut chat, false).await {
                 // These concern only those who want to send.
-                Ok(()) | Err(Error::KeyChanged(_) | Error::NoDevice(_) | Error::Refused(_)) => {}
+                Ok(()) | Err(Error::KeyChanged(_) | Error::Refused(_)) => {}
+                Err(error) => return Err(error),
+            }
+            match self.relay(&mut chat).await {
+                Ok(()) | Err(Error::Refused(_)) => {}
                 Err(error) => return Err(error),
             }
             chat.progress.is_due = chat.group.is_none() && chat.progress.absence == Absence::Lost;
@@ -44,14 +49,7 @@ impl Device {
     /// Handles all events up to the head.
     pub(crate) async fn catch_up(&mut self, chat: &mut Chat) -> Result<(), Error> {
         loop {
-            let after = Seq(chat.progress.cursor);
-            let epoch = Epoch(chat.progress.history);
-            let limit = PAGE_EVENTS_MAX as u16;
-            let freshness = Freshness::Linearizable;
-            let page = match self
-                .ask(Fetch { channel: chat.id, after, epoch, limit, freshness, is_current: false })
-                .await?
-            {
+            let page = match self.ask(chat.fetch(chat.progress.cursor, PAGE_EVENTS_MAX as u16)).await? {
                 Ok(page) => page,
                 Err(reset) => {
                     self.skip(chat, reset).await?;
@@ -59,6 +57,9 @@ impl Device {
                 }
             };
             for event in &page.events {
+                if event.seq.0 != chat.progress.cursor + 1 {
+                    return Err(Error::Refused(Code::PROTOCOL));
+                }
                 self.handle(chat, event).await?;
                 chat.progress.cursor = event.seq.0;
                 chat.progress.ts = event.ts.0;
@@ -70,14 +71,14 @@ impl Device {
         }
     }
 
-    /// Continues at the floor, or begins again if the server was restored from a backup.
+    /// Continues at the floor, or begins again if the server was restored from a backup or lacks events that it has named.
     async fn skip(
         &mut self,
         chat: &mut Chat,
         ResetChannel { epoch, floor, head, .. }: ResetChannel,
     ) -> Result<(), Error> {
         let before = (chat.progress.cursor, chat.progress.history);
-        if ![epoch.0, UNKNOWN_HISTORY].contains(&chat.progress.history) {
+        if ![epoch.0, UNKNOWN_HISTORY].contains(&chat.progress.history) || head.0 < chat.progress.cursor {
             if self.keys.iter().any(|(own, _)| own.history != epoch.0) {
                 // The restored stock has packages whose private keys are gone.
                 self.enroll(false).await?;
@@ -86,9 +87,14 @@ impl Device {
             }
             let from = prefix(HISTORY, chat.id, head.0.saturating_sub(REARCHIVED));
             self.archive_again(&[&[HISTORY], &chat.id.0[..]].concat(), from)?;
+            self.erase_in(&[MISSED], chat.id, Seq(u64::MAX))?;
             *chat = self.begin_chat(chat.id).await?;
+            chat.changes.insert(roster_key(chat.id), None);
         }
         let floor = floor.0.saturating_sub(1);
+        if floor > head.0 {
+            return Err(Error::Refused(Code::NOT_FOUND)); // retention has passed all that a former member may read
+        }
         chat.progress.is_due |= floor > chat.progress.cursor;
         chat.progress.cursor = chat.progress.cursor.max(floor);
         chat.progress.history = epoch.0;
@@ -108,18 +114,24 @@ impl Device {
                 chat.progress.is_due = true;
                 chat.progress.is_reviewed = false;
                 chat.progress.has_lost_member |= event.kind == EventKind::LEFT;
+                self.note_membership(chat, event);
                 return Ok(());
             }
+            EventKind::RELAY => return self.take_relay(chat, event).await,
             EventKind::CLOSED => {
                 chat.group = None;
                 return self.erase(chat.id, Seq(u64::MAX));
             }
             EventKind::DELETE => (UserId::NIL, Plaintext { kind: event.kind.0, ..Plaintext::default() }),
-            _ => {
-                // Erased events have no body, and those of other kinds are not encrypted.
+            EventKind::MESSAGE | EventKind::EDIT | EventKind::REACTION => {
+                // Erased events have no body.
                 let Some(key_epoch) = mls::key_epoch_of(&chat.id, &event.body) else { return Ok(()) };
                 self.advance(chat, key_epoch).await?;
-                match self.decrypt(chat, event).await? {
+                let found = self.decrypt(chat, event).await?;
+                if found.is_err() {
+                    self.miss(chat, event)?;
+                }
+                match found {
                     Ok(found) => found,
                     Err(reason) => match Plaintext::of_failure(reason, event.kind) {
                         Some(failure) => (UserId::NIL, failure),
@@ -127,6 +139,7 @@ impl Device {
                     },
                 }
             }
+            _ => return Ok(()),
         };
         let record = Record::new(chat.id, place, sender, plaintext);
         self.record(&mut chat.changes, &record, false)
@@ -153,11 +166,11 @@ impl Device {
                 Err(MlsError::CantProcessMessageFromSelf) => return Ok(Err(Unreadable::Lost)), // unless its ACK has recorded it
                 _ => return Ok(Err(Unreadable::Damaged)),
             };
-        let sender =
-            group.member_at_index(message.sender_index).and_then(|it| Certificate::of(&it.signing_identity));
-        let plaintext = Plaintext::mls_decode(&mut message.data()).ok().filter(|it| it.fits(event));
+        let sender = chat.device_at(message.sender_index);
+        let plaintext = envelope::open(chat.id, &event.body, message.data()).map(|(_, plaintext)| plaintext);
+        let plaintext = plaintext.filter(|it| it.fits(event.kind, event.attributes.as_ref()));
         let Some((sender, plaintext)) = sender.zip(plaintext) else { return Ok(Err(Unreadable::Damaged)) };
-        Ok(if self.is_trusted(&sender).await? {
+        Ok(if self.may_speak(chat.id, &sender).await? {
             Ok((sender.user, plaintext))
         } else {
             Err(Unreadable::Untrusted)
@@ -169,10 +182,21 @@ impl Device {
         while chat.progress.key_epoch < to {
             let read = ReadCommit { channel: chat.id, key_epoch: chat.progress.key_epoch, piece: 0 };
             chat.progress.key_epoch = match self.ask(read).await {
-                Ok(first) => self
-                    .apply(chat, read, first.summary, first.data.to_vec())
-                    .await
-                    .map(|()| read.key_epoch + 1)?,
+                Ok(first) => {
+                    let had_group = chat.group.is_some();
+                    // Across a gap, only the author of a reset has chosen the leaves that differ.
+                    let is_chosen = had_group || first.summary.commit_bytes == 0;
+                    let author = self.apply(chat, read, first.summary, first.data.to_vec()).await?;
+                    if chat.leaves().last().is_some_and(|(index, _)| *index >= TREE_WIDTH_MAX) {
+                        chat.leave(Absence::Lost);
+                    }
+                    if chat.group.is_some() {
+                        self.note_tree(chat, author.filter(|_| is_chosen)).await?;
+                    } else if had_group {
+                        self.note_access(chat, chat.progress.cursor + 1, self.user, Access::ShutOut)?;
+                    }
+                    self.next_commit(chat).await?
+                }
                 Err(Error::Refused(Code::NO_TARGET)) => {
                     let oldest = self.ask(Keys { channel: chat.id, key: 0 }).await?.oldest;
                     if oldest <= read.key_epoch {
@@ -183,10 +207,6 @@ impl Device {
                 }
                 Err(error) => return Err(error),
             };
-            let last = chat.group.as_ref().and_then(|group| group.roster().members_iter().last());
-            if last.is_some_and(|member| member.index >= TREE_WIDTH_MAX) {
-                chat.leave(Absence::Lost);
-            }
             chat.progress.pending = None;
             chat.progress.sends = 0;
             chat.progress.is_reviewed = false;
@@ -194,68 +214,89 @@ impl Device {
         Ok(())
     }
 
+    /// The key epoch with which to go on after a commit. A device outside the group skips a long run of commits, and later asks
+    /// for the keys of the messages between them.
+    async fn next_commit(&mut self, chat: &mut Chat) -> Result<u64, Error> {
+        let next = chat.progress.key_epoch + 1;
+        let is_futile = chat.group.is_none() && chat.progress.absence != Absence::New;
+        chat.progress.futile = if is_futile { chat.progress.futile + 1 } else { 0 };
+        if chat.progress.futile < FUTILE_COMMITS_MAX {
+            return Ok(next);
+        }
+        chat.progress.futile = 0;
+        let newest = self.ask(Keys { channel: chat.id, key: 0 }).await?.key_epoch;
+        if newest > next + FUTILE_COMMITS_MAX {
+            chat.leave(Absence::Lost);
+        }
+        Ok(next.max(newest.saturating_sub(FUTILE_COMMITS_MAX)))
+    }
+
+    /// Returns the device that has signed the commit, if this one is in the group afterwards.
     async fn apply(
         &mut self,
         chat: &mut Chat,
         read: ReadCommit,
         summary: CommitSummary,
         mut data: Vec<u8>,
-    ) -> Result<(), Error> {
+    ) -> Result<Option<Certificate>, Error> {
         if let Some(own) = chat.progress.pending.take_if(|pending| pending.id == summary.id) {
             chat.group = self.mls()?.load(own.next);
             if own.added.is_empty() || own.commit.is_empty() {
                 chat.progress.keyed = self.host.now().0;
             }
-            return Ok(());
+            return Ok(self.certificate().cloned());
         }
         let commit_bytes = summary.commit_bytes as usize;
         let is_added = summary.added.contains(&mls::key_id(&self.mls()?.certificate.signature_key));
         let needed = match (is_added, &chat.group) {
             (true, _) => summary.pieces as usize,
             (false, Some(_)) => commit_bytes.div_ceil(COMMIT_PIECE_MAX),
-            (false, None) => return Ok(()),
+            (false, None) => return Ok(None),
         };
         for piece in 1..needed.min(COMMIT_PIECES_MAX) {
             data.extend(self.ask(ReadCommit { piece: piece as u32, ..read }).await?.data);
         }
         let (commit, welcome) = data.split_at(commit_bytes.min(data.len()));
-        if is_added && self.join(chat, welcome)? {
-            return Ok(());
+        if is_added && let Some(signer) = self.join(chat, welcome)? {
+            return Ok(chat.device_at(signer));
         }
         let group = chat.group.as_mut().filter(|_| !commit.is_empty());
         match group.map(|group| group.process_incoming_message(MlsMessage::from_bytes(commit)?)) {
             Some(Ok(ReceivedMessage::Commit(done))) if !done.is_external => match done.effect {
-                CommitEffect::NewEpoch(_) => {}
+                CommitEffect::NewEpoch(_) => return Ok(chat.device_at(done.committer)),
                 _ => chat.leave(if is_added { Absence::Lost } else { Absence::Removed }),
             },
             None if !is_added => chat.leave(Absence::Removed),
             _ => chat.leave(Absence::Lost),
         }
-        Ok(())
+        Ok(None)
     }
 
-    /// Returns false if the Welcome is not for this device, or not valid.
-    fn join(&mut self, chat: &mut Chat, welcome: &[u8]) -> Result<bool, Error> {
+    /// Returns the leaf that has signed the Welcome; `None` if that is not for this device, or not valid.
+    fn join(&mut self, chat: &mut Chat, welcome: &[u8]) -> Result<Option<u32>, Error> {
         let now = self.host.now().0;
         let (own, client) = self.keys.as_mut().ok_or(Error::Locked)?;
-        let Ok(welcome) = MlsMessage::from_bytes(welcome) else { return Ok(false) };
+        let Ok(welcome) = MlsMessage::from_bytes(welcome) else { return Ok(None) };
         let named = welcome.welcome_key_package_references();
         let at = own.packages.iter().position(|it| named.iter().any(|name| name[..] == it.reference));
-        let Some(at) = at else { return Ok(false) };
+        let Some(at) = at else { return Ok(None) };
         let package = own.packages[at].clone();
         client.packages.insert(package.reference.clone(), package.data);
-        let joined = client.client.join_group(None, &welcome, None).ok().map(|(group, _)| group);
+        let joined = client.client.join_group(None, &welcome, None).ok();
         client.packages.delete(&package.reference);
         let next = Some(chat.progress.key_epoch + 1);
-        let joined =
-            joined.filter(|group| mls::key_epoch(&chat.id, group.group_id(), group.current_epoch()) == next);
-        let Some(group) = joined else { return Ok(false) };
+        let joined = joined
+            .filter(|(group, _)| mls::key_epoch(&chat.id, group.group_id(), group.current_epoch()) == next);
+        let Some((group, info)) = joined else { return Ok(None) };
+        if chat.group.is_none() && chat.progress.absence == Absence::New {
+            chat.progress.is_due = false; // the earlier changes were for the others to commit
+        }
         chat.group = Some(group);
         // Other groups have the same keys of last resort, and so has an earlier state of this device.
         chat.progress.keyed = if package.is_last_resort { 0 } else { now };
         if !package.is_last_resort {
             chat.used.push(package.reference);
         }
-        Ok(true)
+        Ok(Some(info.sender))
     }
 }

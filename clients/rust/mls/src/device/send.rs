@@ -1,11 +1,12 @@
 //! Encrypts and sends.
 
 use throng_wire::attributes::{FILES, MENTIONS, SILENT, TARGET, THREAD};
-use throng_wire::{Action, Attributes, ChannelId, Code, Content, EventKind, Seq, ServerTs};
+use throng_wire::limits::ENCRYPTED_MEMBERS_MAX;
+use throng_wire::{Action, Attributes, ChannelId, Code, Content, EventKind, Seq, ServerTs, UserId};
 
+use crate::device::Device;
 use crate::device::chat::Chat;
 use crate::device::history::{Plaintext, Record};
-use crate::device::{Device, encoded};
 use crate::host::Error;
 use crate::limits::{ATTEMPTS_MAX, UNCONFIRMED_MAX};
 
@@ -13,7 +14,7 @@ impl Device {
     /// Sends a message or a change of one, for the devices that the members have now. Returns its number and time.
     ///
     /// # Errors
-    /// [`Error::KeyChanged`], [`Error::NoDevice`] and [`Error::Locked`] if nothing was sent; otherwise see [`Error`].
+    /// [`Error::KeyChanged`], [`Error::NoDevice`], [`Error::NoKey`] and [`Error::Locked`] if nothing was sent; otherwise see [`Error`].
     pub async fn send(&mut self, channel: ChannelId, content: Content) -> Result<(Seq, ServerTs), Error> {
         Action::read(content.kind, content.attributes.as_ref(), &content.body).map_err(Error::Refused)?;
         if !channel.is_encrypted()
@@ -28,10 +29,14 @@ impl Device {
         let plaintext = self.plaintext(channel, &content)?;
         let mut sent = Err(Error::Refused(Code::STALE_KEYS));
         for _ in 0..ATTEMPTS_MAX {
-            if !chat.progress.is_reviewed || chat.progress.pending.is_some() || self.is_worn(&chat) {
+            if !chat.progress.is_reviewed
+                || chat.group.is_none()
+                || chat.progress.pending.is_some()
+                || self.is_worn(&chat)
+            {
                 self.prepare(&mut chat, true).await?;
             }
-            sent = self.attempt(&mut chat, &content, &plaintext).await;
+            sent = self.attempt(&mut chat, &content, plaintext.clone()).await;
             if !matches!(sent, Err(Error::Refused(Code::STALE_KEYS))) {
                 break;
             }
@@ -40,6 +45,18 @@ impl Device {
         self.save(&mut chat)?;
         self.put_chat(chat);
         sent
+    }
+
+    /// Agrees that the members of an [`Error::NoKey`] will never read what this device sends until they have a key.
+    ///
+    /// # Errors
+    /// See [`Error`].
+    pub async fn send_without(&mut self, channel: ChannelId, users: &[UserId]) -> Result<(), Error> {
+        let mut chat = self.take_chat(channel).await?;
+        let waived = &mut chat.progress.waived;
+        *waived =
+            users.iter().map(|user| user.0).chain(waived.drain(..)).take(ENCRYPTED_MEMBERS_MAX).collect();
+        self.save(&mut chat)
     }
 
     /// An edit repeats the attributes of its message, because it erases the ciphertext that has them.
@@ -59,10 +76,11 @@ impl Device {
         &mut self,
         chat: &mut Chat,
         content: &Content,
-        plaintext: &Plaintext,
+        mut plaintext: Plaintext,
     ) -> Result<(Seq, ServerTs), Error> {
+        let envelope = self.seal(chat, &mut plaintext)?;
         let group = chat.group.as_mut().ok_or(Error::Refused(Code::STALE_KEYS))?;
-        let body = group.encrypt_application_message(&encoded(plaintext)?, Vec::new())?.to_bytes()?;
+        let body = group.encrypt_application_message(&plaintext.key, envelope)?.to_bytes()?;
         let unconfirmed = &mut chat.progress.unconfirmed;
         unconfirmed.drain(..unconfirmed.len().saturating_sub(UNCONFIRMED_MAX - 1));
         unconfirmed.push((body.clone(), plaintext.clone()));
@@ -71,12 +89,8 @@ impl Device {
         let sealed = Content { kind: content.kind, attributes: bare(&content.attributes), body: body.into() };
         let sent = self.host.publish(chat.id, sealed).await;
         if let Ok((seq, ts)) = sent {
-            let record = Record::new(
-                chat.id,
-                (seq, ts, content.attributes.as_ref().target()),
-                self.user,
-                plaintext.clone(),
-            );
+            let record =
+                Record::new(chat.id, (seq, ts, content.attributes.as_ref().target()), self.user, plaintext);
             self.record(&mut chat.changes, &record, false)?;
         }
         if matches!(sent, Ok(_) | Err(Error::Refused(Code::STALE_KEYS))) {

@@ -1,9 +1,10 @@
 //! The keys of other users. The first one seen is trusted, and a change needs the user's consent.
 
 use mls_rs::mls_rs_codec::{self, MlsDecode, MlsEncode, MlsSize};
-use throng_wire::frame::{Devices, Open};
-use throng_wire::{ChannelId, Code, UserId};
+use throng_wire::frame::{Devices, Keys, Open};
+use throng_wire::{ChannelId, Code, Tenant, UserId};
 
+use crate::device::envelope::digest;
 use crate::device::{Device, encoded};
 use crate::host::Error;
 use crate::identity::{self, Certificate};
@@ -26,19 +27,55 @@ impl Device {
     /// See [`Error`].
     pub async fn open_direct(&mut self, peer: UserId) -> Result<ChannelId, Error> {
         let channel = self.ask(Open { peer, is_encrypted: true }).await?.channel;
-        if !channel.is_encrypted() || !channel.is_direct() {
-            return Err(Error::Refused(Code::PROTOCOL));
+        match self.peer(channel).await? == Some(peer) {
+            true => Ok(channel),
+            false => Err(Error::Refused(Code::PROTOCOL)),
         }
-        self.pin_peer(channel, peer).map(|()| channel)
     }
 
-    /// Remembers the other user of a direct channel, and fails if it had another one (SPEC W-KEY-9).
-    pub(crate) fn pin_peer(&mut self, channel: ChannelId, peer: UserId) -> Result<(), Error> {
-        let key = [b"p", &channel.0[..]].concat();
-        match self.get::<[u8; 16]>(&key)? {
-            Some(pinned) => (pinned == peer.0).then_some(()).ok_or(Error::Refused(Code::PROTOCOL)),
-            None => Ok(self.vault.write([(key, Some(peer.0.to_vec()))].into())?),
+    /// The other user of an encrypted direct channel; `None` for a group. It follows from the id, and never changes (SPEC
+    /// W-KEY-1). Show this user, and not the class and the peer that the server names.
+    ///
+    /// # Errors
+    /// [`Error::Refused`] with [`Code::PROTOCOL`] if no member fits the id; otherwise see [`Error`].
+    pub async fn peer(&mut self, channel: ChannelId) -> Result<Option<UserId>, Error> {
+        if !channel.is_direct() || !channel.is_encrypted() {
+            return Ok(None);
         }
+        let key = [b"p", &channel.0[..]].concat();
+        if let Some(pinned) = self.get(&key)? {
+            return Ok(Some(UserId(pinned)));
+        }
+        let state = self.ask(Keys { channel, key: 0 }).await?;
+        let fits = |peer: &UserId| {
+            ChannelId::direct_in(Tenant(state.tenant), self.user, *peer).encrypted() == channel
+        };
+        let peer = state.members.iter().map(|it| it.user).find(fits).ok_or(Error::Refused(Code::PROTOCOL))?;
+        self.vault.write([(key, Some(peer.0.to_vec()))].into())?;
+        Ok(Some(peer))
+    }
+
+    /// Whether a name stands for the same user as before. The first user is remembered, and with `accepts` another one.
+    ///
+    /// # Errors
+    /// [`Error::Vault`].
+    pub fn check_name(&mut self, name: &str, user: UserId, accepts: bool) -> Result<bool, Error> {
+        let key = [b"n", &digest::<16>(name.to_lowercase().as_bytes())[..]].concat();
+        match self.get::<[u8; 16]>(&key)?.filter(|_| !accepts) {
+            Some(known) => Ok(known == user.0),
+            None => Ok(self.vault.write([(key, Some(user.0.to_vec()))].into()).map(|()| true)?),
+        }
+    }
+
+    /// Whether a device is trusted, and is not that of a third user in a direct channel.
+    pub(crate) async fn may_speak(
+        &mut self,
+        channel: ChannelId,
+        sender: &Certificate,
+    ) -> Result<bool, Error> {
+        let is_party =
+            sender.user == self.user || self.peer(channel).await?.is_none_or(|peer| peer == sender.user);
+        Ok(is_party && self.is_trusted(sender).await?)
     }
 
     pub(crate) fn trust_in(&self, user: UserId) -> Result<Option<Trust>, Error> {
@@ -64,7 +101,10 @@ impl Device {
 
     /// Whether a device's messages count as its user's. Those under a changed key do, because the change is shown.
     pub(crate) async fn is_trusted(&mut self, sender: &Certificate) -> Result<bool, Error> {
-        let covers = |trust: Trust| trust.key == sender.user_key || trust.offered == Some(sender.user_key);
+        let is_other = sender.user != self.user;
+        let covers = |trust: Trust| {
+            trust.key == sender.user_key || (is_other && trust.offered == Some(sender.user_key))
+        };
         if self.trust_in(sender.user)?.is_some_and(covers) {
             return Ok(true);
         }

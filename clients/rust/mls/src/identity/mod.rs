@@ -1,5 +1,6 @@
 //! The recovery key, the keys that follow from it, and the certificates of devices (SPEC W-KEY-9).
 
+pub(crate) mod signed;
 pub(crate) mod suite;
 
 use core::fmt;
@@ -9,6 +10,7 @@ use ed25519_dalek::{Signature, Signer, SigningKey, VerifyingKey};
 use mls_rs::CipherSuiteProvider;
 use mls_rs::identity::SigningIdentity;
 use throng_wire::UserId;
+use throng_wire::mls::signed_device;
 
 use crate::host::Error;
 use crate::identity::suite::{failed, suite};
@@ -29,7 +31,7 @@ impl RecoveryKey {
     pub(crate) fn certify(&self, user: UserId, signature_key: &[u8], name: &str) -> Result<Vec<u8>, Error> {
         let key = SigningKey::from_bytes(&self.derive(user, "throng user key")?);
         let name = &name.as_bytes()[..name.floor_char_boundary(NAME_MAX)];
-        let signature = key.sign(&signed(user, signature_key, name));
+        let signature = key.sign(&signed_device(user, signature_key, name));
         Ok([&user.0[..], key.verifying_key().as_bytes(), &signature.to_bytes(), name].concat())
     }
 }
@@ -88,14 +90,11 @@ impl Certificate {
         let signature_key = identity.signature_key.to_vec();
         if verifies {
             let key = VerifyingKey::from_bytes(user_key).ok()?;
-            key.verify_strict(&signed(user, &signature_key, name), &Signature::from_bytes(signature)).ok()?;
+            key.verify_strict(&signed_device(user, &signature_key, name), &Signature::from_bytes(signature))
+                .ok()?;
         }
         Some(Self { user, user_key: *user_key, signature_key, name: String::from_utf8_lossy(name).into() })
     }
-}
-
-fn signed(user: UserId, signature_key: &[u8], name: &[u8]) -> Vec<u8> {
-    [b"throng device\0", &user.0[..], signature_key, name].concat()
 }
 
 /// The 60 digits that two users compare (SPEC W-KEY-13).

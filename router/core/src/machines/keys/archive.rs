@@ -2,9 +2,11 @@
 
 use bytes::Bytes;
 use throng_storage_core::state::StateRead;
-use throng_wire::frame::{ArchivePage, Segment};
-use throng_wire::ids::{ShardId, Tenant, UserId};
+use throng_wire::code::Code;
+use throng_wire::frame::{Archive, ArchivePage, Segment};
+use throng_wire::ids::{DeviceId, ShardId, Tenant, UserId};
 use throng_wire::limits::{ARCHIVE_BYTES_MAX, ARCHIVE_PAGE_MAX, ARCHIVE_SEGMENT_MAX};
+use throng_wire::mls::signed_segment;
 
 use crate::fatal::Fatal;
 use crate::machines::Machines;
@@ -22,19 +24,27 @@ fn weight(segment: &Bytes) -> u64 {
 }
 
 impl<S: StateRead> Machines<S> {
-    /// Applies ARCHIVE. A full archive drops its oldest segments.
+    /// Applies ARCHIVE.
     pub(in crate::machines) fn archive(
         &mut self,
         shard: ShardId,
-        (tenant, user, segment): (Tenant, UserId, Bytes),
+        (tenant, user, device, Archive { segment, signature }): (Tenant, UserId, DeviceId, Archive),
     ) -> Result<Outcome, Fatal> {
         let who = (tenant, user);
         if let Err(code) = self.check_writer(shard, who)? {
             return Ok(Outcome::Refused(code));
         }
+        if !self.has_signed(who, device, &signed_segment(&segment.data), &signature)? {
+            return Ok(Outcome::Refused(Code::FORBIDDEN));
+        }
+        self.append_segment(who, &segment.data)
+    }
+
+    /// A full archive drops its oldest segments.
+    fn append_segment(&mut self, who: (Tenant, UserId), segment: &Bytes) -> Result<Outcome, Fatal> {
         let (mut oldest, next, mut bytes) = self.extent(who)?;
-        self.put_row(&self.segment_key(who, next), &segment);
-        bytes += weight(&segment);
+        self.put_row(&self.segment_key(who, next), segment);
+        bytes += weight(segment);
         while bytes > ARCHIVE_BYTES_MAX {
             bytes -= weight(&self.segment(who, oldest)?);
             self.delete_row(&self.segment_key(who, oldest));
@@ -86,7 +96,7 @@ mod tests {
 
     /// Appends a segment of this size, and returns the sizes of those on the first page.
     fn append(machines: &mut Machines<MemState>, size: usize) -> Vec<usize> {
-        let outcome = machines.archive(ShardId(0), (WHO.0, WHO.1, vec![1; size].into()));
+        let outcome = machines.append_segment(WHO, &vec![1; size].into());
         assert_eq!(outcome, Ok(Outcome::Stored));
         let page = machines.read_archive(WHO, 0).expect("memory can be read");
         page.segments.iter().map(|segment| segment.data.len()).collect()

@@ -3,7 +3,7 @@
 
 use throng_storage_core::state::StateRead;
 use throng_wire::code::Code;
-use throng_wire::frame::{Commit, CommitPiece, CommitSummary, KeyState, Keys, ReadCommit};
+use throng_wire::frame::{Commit, CommitPiece, CommitSummary, KeyState, Keys, ReadCommit, Relay};
 use throng_wire::ids::{ChannelId, Seq, ServerTs, ShardId, Tenant, UserId};
 use throng_wire::peer::Decision;
 
@@ -36,7 +36,7 @@ impl<S: StateRead> Machines<S> {
         let before = channel.head;
         let disk = (&self.state as _, self.shards[shard.0 as usize].replica);
         let (replaced, is_last) = match channel.commit(disk, ts, (user, commit))? {
-            Err(code) => return Ok(Outcome::Refused(code)),
+            Err(refusal) => return Ok(refusal),
             Ok(Piece::Repeated) => return Ok(Outcome::Stored),
             Ok(Piece::New { replaced, is_last }) => (replaced, is_last),
         };
@@ -56,6 +56,16 @@ impl<S: StateRead> Machines<S> {
             }
         }
         Ok(Outcome::Stored)
+    }
+
+    pub(in crate::machines) fn relay(
+        &mut self,
+        shard: ShardId,
+        ts: ServerTs,
+        (tenant, user, Relay { channel, data }): (Tenant, UserId, Relay),
+        effects: &mut impl Effects,
+    ) -> Result<Outcome, Fatal> {
+        self.change(shard, (channel, tenant), effects, |channel, disk| channel.relay(disk, ts, &user, data))
     }
 
     /// Applies the report of a user's shard that the user has other devices.
@@ -133,6 +143,7 @@ impl<S: StateRead> Machines<S> {
             head,
             first_epoch,
             first_seq,
+            tenant: tenant.0,
             members,
         };
         if !view.is_present {

@@ -1,12 +1,13 @@
 //! The enrolled devices of a user, and their key packages.
 
 use bytes::Bytes;
+use ring::signature::{ED25519, UnparsedPublicKey};
 use throng_storage_core::state::StateRead;
 use throng_wire::code::Code;
 use throng_wire::frame::{Claim, DeviceList, Enroll, EnrolledDevice, KeyPackage};
 use throng_wire::ids::{ChannelId, DeviceId, Seq, ServerTs, ShardId, Tenant, UserId};
 use throng_wire::limits::{CLAIMS_PER_USER_MAX, ENROLLED_DEVICES_MAX};
-use throng_wire::mls::{Owner, key_id};
+use throng_wire::mls::{Owner, key_id, signed_device};
 use throng_wire::peer::{Decision, InboxRow, Subject};
 
 use crate::codec::Reader;
@@ -221,6 +222,7 @@ impl<S: StateRead> Machines<S> {
         let mut devices = Vec::new();
         let Enrolled { user_key, devices: enrolled, .. } = self.enrolled(who)?;
         let is_blocked = self.has_blocked(tenant, &user, &claimer)?;
+        let (claimer, _) = claimer.person().ids();
         for (device, signature_key) in enrolled {
             let mut stock = self.stock(who, device)?;
             let taken = stock.claimers.iter().filter(|other| **other == claimer).count();
@@ -255,6 +257,26 @@ impl<S: StateRead> Machines<S> {
             })
         });
         Ok(DeviceList { user_key, devices: devices.collect::<Result<_, Fatal>>()? })
+    }
+
+    /// Whether an enrolled device has signed these bytes, and the user key has signed that device. A token alone can enroll
+    /// a device, but cannot make either signature.
+    pub(super) fn has_signed(
+        &self,
+        who: Who,
+        device: DeviceId,
+        bytes: &[u8],
+        signature: &[u8],
+    ) -> Result<bool, Fatal> {
+        let stock = self.get_row::<Stock>(&self.stock_key(who, device))?;
+        let Some(owner) = stock.as_ref().and_then(|it| Owner::of(&it.last_resort.data)) else {
+            return Ok(false);
+        };
+        let Some((certified, name)) = owner.proof.split_at_checked(64) else { return Ok(false) };
+        let key = |bytes| UnparsedPublicKey::new(&ED25519, bytes);
+        let certificate = signed_device(owner.user, &owner.signature_key, name);
+        Ok(key(owner.user_key).verify(&certificate, certified).is_ok()
+            && key(owner.signature_key).verify(bytes, signature).is_ok())
     }
 
     fn enrolled(&self, who: Who) -> Result<Enrolled, Fatal> {

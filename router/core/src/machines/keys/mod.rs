@@ -3,7 +3,7 @@
 //! ```text
 //!   user's shard                                  channel's shard
 //!   ENROLL, logout ─► devices ─ decisions ─►      stale ─ COMMIT ─► next key epoch
-//!   CLAIM ─► one key package less                 READ_COMMIT
+//!   CLAIM ─► one key package less                 READ_COMMIT, RELAY
 //!   ARCHIVE, READ_ARCHIVE
 //! ```
 

@@ -1,6 +1,6 @@
 //! The record of all devices, and the rules that it must obey.
 
-use std::collections::BTreeMap;
+use std::collections::{BTreeMap, BTreeSet};
 
 use throng_base::Rng;
 use throng_mls::{Certificate, Device, RecoveryKey};
@@ -22,6 +22,10 @@ pub(super) struct Ledger {
     pub(super) recovery_keys: BTreeMap<UserId, RecoveryKey>,
     /// The senders and texts of acknowledged messages and edits.
     pub(super) sent: BTreeMap<Seq, (UserId, String)>,
+    /// For each of them, the members without a key whom its sender had agreed to leave out.
+    pub(super) left_out: BTreeMap<Seq, Vec<UserId>>,
+    /// The events that at least one device can read in the end.
+    readable: BTreeSet<Seq>,
     /// The messages that were sent when all devices were awake.
     pub(super) last_words: Vec<Seq>,
     /// The authenticator and the devices of each key epoch, as the first device saw them.
@@ -53,10 +57,22 @@ impl Ledger {
         }
     }
 
+    pub(super) fn note_readable(&mut self, device: &Device, events: &[Event]) {
+        let is_read =
+            |event: &&Event| device.reveal(self.channel, event).expect("memory can be read").is_ok();
+        self.readable.extend(events.iter().filter(is_read).map(|event| event.seq));
+    }
+
     /// Checks a device against the events that the server still has. `own` is its certificate.
     pub(super) fn check(&mut self, device: &Device, own: &Certificate, events: &[Event]) {
         let mut present_epoch = None;
         let mut former = Vec::new();
+        // Retention may have deleted the event with which the user has left.
+        let is_own = |event: &&Event| {
+            matches!(event.kind, EventKind::JOINED | EventKind::LEFT)
+                && Membership::decode(&event.body).is_some_and(|it| it.user == own.user)
+        };
+        former.extend(events.iter().find(is_own).filter(|it| it.kind == EventKind::JOINED).map(|_| own.user));
         for event in events {
             let seq = event.seq;
             let member = Membership::decode(&event.body).map(|it| it.user);
@@ -81,6 +97,18 @@ impl Ledger {
             }
             if devices.contains(own) || self.last_words.contains(&seq) {
                 self.check_text(device, event);
+            } else if former.contains(&own.user) {
+                if device.reveal(self.channel, event).expect("memory can be read").is_ok() {
+                    self.violations
+                        .push(format!("MLS: a user reads event {seq} without having been a member"));
+                }
+            } else if !self.readable.contains(&seq) {
+                self.counts.orphans += 1;
+            } else if devices.iter().any(|it| it.user_key == own.user_key)
+                || self.left_out.get(&seq).is_some_and(|users| !users.contains(&own.user))
+            {
+                self.counts.recovered += 1;
+                self.check_text(device, event);
             }
         }
     }
@@ -91,10 +119,8 @@ impl Ledger {
         let read = read.map(|it| (it.sender, String::from_utf8_lossy(&it.content.body).into_owned()));
         let sent = self.sent.get(&event.seq);
         if !read.as_ref().is_ok_and(|read| sent.is_none_or(|sent| sent == read)) {
-            self.violations.push(format!(
-                "MLS: a device of its key epoch reads event {} as {read:?}, not {sent:?}",
-                event.seq
-            ));
+            self.violations
+                .push(format!("MLS: an addressee reads event {} as {read:?}, not {sent:?}", event.seq));
         }
     }
 }

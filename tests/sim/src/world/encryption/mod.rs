@@ -17,15 +17,19 @@ use std::collections::BTreeMap;
 use futures_util::future::LocalBoxFuture;
 use throng_base::{Instant, Rng};
 use throng_client_core::{ClientEvent, RequestError};
+use throng_gateway_core::Requester;
 use throng_mls::Error;
-use throng_wire::frame::Answer;
-use throng_wire::{ClientMsgId, RequestId};
+use throng_wire::frame::{Answer, LogOut};
+use throng_wire::{ClientMsgId, RequestId, Revocation, Tenant};
 
 use self::ledger::Ledger;
 use self::port::{Call, Port, Shared};
 use self::script::{Role, Script};
 use super::{Event, World};
-use crate::actor::Actor;
+use crate::actor::{Actor, login_of};
+
+/// No device waits for the answer to its logout.
+pub(super) const LOGOUT_TICKET: u64 = super::consent::FIRST_TICKET - 1;
 
 /// The devices of the group. Their actors follow those of the other users.
 #[derive(Default)]
@@ -46,7 +50,13 @@ struct Holder {
 impl Circle {
     /// Draws the users and their devices, and adds an actor for each device. Together they send this many messages.
     pub(crate) fn draw(messages: u64, nodes: usize, actors: &mut Vec<Actor>, rng: &mut Rng) -> Self {
-        let mut devices = vec![(0, Role::Founder), (1, Role::Member), (2, Role::Guest), (3, Role::Sleeper)];
+        let mut devices = vec![
+            (0, Role::Founder),
+            (1, Role::Member),
+            (2, Role::Guest),
+            (3, Role::Sleeper),
+            (4, Role::Latecomer),
+        ];
         devices.extend((0..rng.between(1, 3)).map(|_| (rng.below(4) as usize, Role::Second)));
         let ledger = Shared::new(Ledger::new(messages, devices.len(), rng));
         let holders = devices.into_iter().map(|(user, role)| {
@@ -91,6 +101,7 @@ impl World {
             .take_if(|script| script.as_mut().poll(&mut Context::from_waker(Waker::noop())).is_ready());
         let machine = &mut self.actors[actor].machine;
         let mut wakes = Vec::new();
+        let mut logs_out = false;
         for (number, call) in holder.port.take_calls() {
             match call {
                 Call::Ask(op) => {
@@ -102,11 +113,22 @@ impl World {
                         .insert(machine.publish(now, channel, content).expect("there is room"), number);
                 }
                 Call::Wake(at) => wakes.push(at),
+                Call::LogOut => logs_out = true,
             }
         }
         wakes.into_iter().for_each(|at| self.at(at, Event::Holder { actor }));
         self.circle.ledger.lock().report(&mut self.model);
         self.pump_actor(actor);
+        if logs_out {
+            // It revokes no token, so the session stands for the next login too.
+            let (user, device) = login_of(&self.actors[actor].name);
+            let revocation = Revocation { devices: Some(vec![device]), issued_before_s: 0 };
+            self.ask_as(
+                Requester { tenant: Tenant(0), user, device },
+                LOGOUT_TICKET,
+                LogOut { revocation, tokens_s: 1 }.into(),
+            );
+        }
     }
 
     /// Takes the answers for a device. Returns false for events that all clients handle alike.

@@ -50,6 +50,7 @@ pub(super) enum Call {
     Ask(Op),
     Publish(ChannelId, Content),
     Wake(Instant),
+    LogOut,
 }
 
 /// Where a script leaves its calls, and finds their results.
@@ -93,7 +94,7 @@ impl Port {
         self.0.lock().state = state;
     }
 
-    fn push(&self, call: Call) -> u64 {
+    pub(super) fn push(&self, call: Call) -> u64 {
         let slots = &mut *self.0.lock();
         slots.called += 1;
         slots.calls.push((slots.called, call));

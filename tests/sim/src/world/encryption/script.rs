@@ -1,4 +1,4 @@
-//! The life of a device: it enrolls, sends, crashes and loses its keys, and in the end reads everything.
+//! The life of a device: it enrolls, sends, crashes, is logged out and loses its keys, and in the end reads everything.
 
 use core::pin::pin;
 use core::time::Duration;
@@ -7,23 +7,32 @@ use futures_util::future::{Either, select};
 use throng_base::Rng;
 use throng_client_core::CURRENT_EPOCH;
 use throng_mls::{Device, Error, Host, MemoryVault, Standing};
-use throng_wire::frame::{Ask, ChannelClass, Create, Expected, Fetch, Freshness, Join, Leave};
-use throng_wire::{ChannelId, Code, Content, Event, Seq, UserId};
+use throng_wire::frame::{
+    Ask, ChannelClass, Commit, CommitSummary, Create, Expected, Fetch, Freshness, Join, Keys, Leave,
+};
+use throng_wire::{ChannelId, Code, Content, Event, Seq, UserId, mls};
 
 use super::ledger::Ledger;
-use super::port::{Port, Shared};
+use super::port::{Call, Port, Shared};
 
 /// The time between two attempts, or two looks at the ledger.
 const PAUSE: Duration = Duration::from_millis(200);
 
 const GUEST: usize = 2;
+const USERS: usize = 5;
+
+/// The logouts of one device. After each, it reads the whole channel again, which makes a seed slow.
+const LOGOUTS_MAX: u32 = 1;
 
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub(super) enum Role {
     /// Creates the group, and removes and adds the guest.
     Founder,
     Member,
+    /// Also sends bad commits.
     Guest,
+    /// Has no key until half of the messages are sent.
+    Latecomer,
     /// Is offline from its enrollment until the others have sent everything.
     Sleeper,
     /// A further device of a user. It enrolls with the recovery key, at some time.
@@ -41,6 +50,9 @@ pub(super) struct Script {
     rng: Rng,
     /// Own messages that may be edited or deleted.
     own: Vec<Seq>,
+    /// The members without a key about whom this device was asked.
+    waived: Vec<UserId>,
+    logouts: u32,
 }
 
 fn user(number: usize) -> UserId {
@@ -66,18 +78,24 @@ impl Script {
             ledger,
             rng,
             own: Vec::new(),
+            waived: Vec::new(),
+            logouts: 0,
         }
     }
 
     pub(super) async fn run(mut self) {
         let start_ms = self.rng.below(if self.role == Role::Second { 8_000 } else { 1_000 });
         self.port.sleep(Duration::from_millis(start_ms)).await;
+        if self.role == Role::Latecomer {
+            let half = self.ledger.lock().left / 2;
+            self.until(|ledger| ledger.left <= half).await;
+        }
         self.enroll().await;
         if self.role == Role::Founder {
             let create = Create {
                 channel: self.channel,
                 class: ChannelClass::Group,
-                members: (1..4).map(user).collect(),
+                members: (1..USERS).map(user).collect(),
             };
             self.ask(create).await;
             self.ledger.lock().is_created = true;
@@ -104,9 +122,16 @@ impl Script {
             self.ledger.lock().last_words.extend((barrier == 4).then_some(seq));
             self.meet(barrier).await;
         }
-        self.update().await;
-        self.meet(5).await;
-        self.check().await;
+        // One round each to ask for keys, to grant them and to take them.
+        for barrier in 5..8 {
+            self.update().await;
+            self.meet(barrier).await;
+        }
+        let events = self.retained().await;
+        self.ledger.lock().note_readable(&self.device, &events);
+        self.meet(8).await;
+        let own = self.device.certificate().expect("it has enrolled");
+        self.ledger.lock().check(&self.device, own, &events);
     }
 
     async fn enroll(&mut self) {
@@ -138,11 +163,18 @@ impl Script {
             (2..8, _) if self.role == Role::Founder => {
                 _ = self.port.ask(Join { channel, user: guest }.into()).await
             }
-            (0, _) => {
-                (self.vault, self.own) = Default::default();
-                self.device = open(self.user, &self.port, &self.vault);
-                self.ledger.lock().counts.lost_vaults += 1;
-                self.enroll().await;
+            (0, _) => self.begin_again().await,
+            (1, _) if self.logouts < LOGOUTS_MAX => {
+                self.logouts += 1;
+                self.port.push(Call::LogOut);
+                self.ledger.lock().counts.logouts += 1;
+                self.port.sleep(Duration::from_millis(self.rng.between(200, 3_000))).await;
+                self.begin_again().await;
+            }
+            (2..5, _) if self.role == Role::Guest => {
+                for _ in 0..[1, 1, 2, 20][self.rng.below(4) as usize] {
+                    self.spoil().await;
+                }
             }
             (8..14, Some(target)) => _ = self.send(Some(target)).await,
             (14..20, Some(target)) => {
@@ -155,7 +187,10 @@ impl Script {
             }
             (30, _) => {
                 let result = self.device.archive().await;
-                self.note("archives", result);
+                // A logout or an ENROLL of the lost vault may have arrived late.
+                if !matches!(result, Err(Error::Refused(Code::FORBIDDEN))) {
+                    self.note("archives", result);
+                }
             }
             (31..36, _) => self.crash().await,
             _ => {
@@ -166,6 +201,33 @@ impl Script {
             }
         }
         self.port.sleep(Duration::from_millis(self.rng.below(20))).await;
+    }
+
+    async fn begin_again(&mut self) {
+        (self.vault, self.own, self.waived) = Default::default();
+        self.device = open(self.user, &self.port, &self.vault);
+        self.ledger.lock().counts.lost_vaults += 1;
+        self.enroll().await;
+    }
+
+    /// Commits noise, or a reset without a Welcome. Both claim to cover all changes.
+    async fn spoil(&mut self) {
+        let channel = self.channel;
+        let state = self.ask(Keys { channel, key: 0 }).await;
+        let noise = [&[0, 1, 0, 1, 24][..], &mls::group_id(&channel, state.key_epoch), &[0; 40]].concat();
+        let summary =
+            CommitSummary { id: self.rng.next_u64() >> 11, pieces: 0, commit_bytes: 0, added: Vec::new() };
+        let whole = Commit {
+            channel,
+            key_epoch: state.key_epoch,
+            changes: state.changes,
+            piece: 0,
+            summary,
+            data: Default::default(),
+        };
+        let piece = whole.pieces(if self.rng.below(2) == 0 { &noise } else { &[] }, &[]).remove(0);
+        let is_stored = self.port.ask(piece.into()).await.is_ok();
+        self.ledger.lock().counts.bad_commits += u64::from(is_stored);
     }
 
     /// Ends the process in the middle of a send, and starts it again.
@@ -187,8 +249,18 @@ impl Script {
         if matches!(result, Err(Error::Locked)) {
             Box::pin(self.enroll()).await; // a late ENROLL of the lost vault has replaced this one
         }
+        if let Err(Error::NoKey(users)) = &result {
+            self.ledger.lock().counts.keyless += 1;
+            self.waived.extend(users);
+            let agreed = self.device.send_without(self.channel, users).await;
+            return self.note("agrees", agreed).and(None);
+        }
         let (seq, _) = self.note("sends", result)?;
         self.ledger.lock().sent.insert(seq, (self.user, text));
+        // The agreement to leave a member out ends when the sender sees a device of that member.
+        let readers = self.device.devices(self.channel).expect("it has sent");
+        self.waived.retain(|user| readers.iter().all(|it| it.user != *user));
+        self.ledger.lock().left_out.insert(seq, self.waived.clone());
         Some(seq)
     }
 
@@ -198,6 +270,7 @@ impl Script {
             if self.note("updates", result).is_some() {
                 return;
             }
+            self.enroll().await; // a logout may have arrived late
             self.port.sleep(PAUSE).await;
         }
     }
@@ -218,7 +291,7 @@ impl Script {
         None
     }
 
-    async fn check(&mut self) {
+    async fn retained(&self) -> Vec<Event> {
         let mut events = Vec::<Event>::new();
         let mut after = Seq(0);
         loop {
@@ -228,7 +301,7 @@ impl Script {
                 .ask(Fetch { channel: self.channel, after, epoch, limit: 200, freshness, is_current: false })
                 .await
             {
-                Ok(page) if page.events.is_empty() => break,
+                Ok(page) if page.events.is_empty() => return events,
                 Ok(page) => {
                     after = page.events.last().expect("it is not empty").seq;
                     events.extend(page.events);
@@ -236,8 +309,6 @@ impl Script {
                 Err(reset) => (events, after) = (Vec::new(), Seq(reset.floor.0 - 1)),
             }
         }
-        let own = self.device.certificate().expect("it has enrolled");
-        self.ledger.lock().check(&self.device, own, &events);
     }
 
     /// Repeats a request until it succeeds.

@@ -1,0 +1,165 @@
+/**
+ * A device asks for the keys of the messages that it has missed, and other readers grant them (SPEC W-KEY-17,
+ * W-KEY-18).
+ *
+ *     missed event ─► vault ─► request ─► a reader: is it a leaf, and an addressee? ─► grant ─► signature ─► record
+ */
+
+import { sha256 } from "@noble/hashes/sha2.js";
+import { numberIn } from "../engine/changes.js";
+import { eventOf, type Wired } from "../engine/timeline.js";
+import { encodeText, fromHex, Reader, toHex } from "../wire/bytes.js";
+import { Attribute, Kind } from "../wire/values.js";
+import { isWithinShare } from "./archive.js";
+import type { Chat } from "./chat.js";
+import { isFor, KEY_BYTES, unseal } from "./envelope.js";
+import { leavesOf } from "./group.js";
+import { type Entry, placeOf } from "./history.js";
+import { isSameDevice, keyIdOf, sign, verified } from "./identity.js";
+import { GRANT_COST, GRANTS_ENOUGH, GRANTS_MAX, MEMBER_REQUESTS_MAX, REQUESTED_MAX, REQUESTS_MAX } from "./limits.js";
+import { bigEndian, joined, parsed, readVector, vector } from "./suite.js";
+
+const REQUEST = 1;
+const GRANT = 2;
+const INFO = encodeText("throng grant");
+
+/** The part of a channel's state that is about missed messages. */
+export interface Relays {
+  /** Whether there may be missed events after `requested`. */
+  hasMissed?: boolean;
+  requested: number;
+  /** Whether the user is known not to be a member at the cursor. */
+  isAway?: boolean;
+  /** The requests of other devices, oldest first. */
+  readonly open: OpenRequest[];
+}
+
+interface OpenRequest {
+  readonly seq: number;
+  readonly member: number;
+  readonly keyId: number;
+  grants: (readonly [member: number, digest: string])[];
+}
+
+type Missed = Omit<Entry, "sender">;
+
+const labelOf = ({ id }: Chat) => joined(encodeText("throng request\0"), fromHex(id, 16));
+
+const grantKeyOf = ({ device }: Chat) => device.suite.hpke.deriveKeyPair(sha256(joined(INFO, device.own!.seed)));
+
+const readable = async ({ device, id }: Chat, target: number, seq: number) =>
+  (await device.history.of(id, target)).find((entry) => entry.seq === seq && entry.messageKey?.length === KEY_BYTES);
+
+const requestIn = (chat: Chat, body: Uint8Array) =>
+  parsed(async () => {
+    const { content, signer } = await verified(chat.device.suite, labelOf(chat), body.subarray(1));
+    const from = new Reader(content);
+    const publicKey = from.take(32).slice();
+    const events = [];
+    for (const list = new Reader(readVector(from)); list.left && events.length < REQUESTED_MAX; )
+      events.push({ target: list.uint(8), seq: list.uint(8) });
+    return { signer, publicKey, events };
+  });
+
+/** The oldest request whose device seems to be in the group. The others wait until theirs is added. */
+function nextRequest({ group, progress }: Chat): OpenRequest | undefined {
+  const { open = [] } = progress?.relays ?? {};
+  const ids = open.length ? leavesOf(group).map(keyIdOf) : [];
+  return open.find(({ keyId }) => ids.includes(keyId));
+}
+
+export const hasRelays = (chat: Chat): boolean => !!(chat.progress?.relays.hasMissed || nextRequest(chat));
+
+/** Keeps this device from asking for what was sent while its user was not a member. */
+export function noteMembership({ device, progress }: Chat, event: Wired): void {
+  const { relays } = progress!;
+  if (eventOf(event).user !== device.user) return;
+  if (event.kind === Kind.Joined && !relays.isAway) relays.requested = event.seq;
+  relays.isAway = event.kind === Kind.Left;
+}
+
+/** Keeps an event that could not be decrypted. Junk does not cause a request, unless the device loses its keys too. */
+export async function miss(chat: Chat, { seq, ts, kind, attributes, body }: Wired): Promise<void> {
+  const { relays } = chat.progress!;
+  const target = numberIn(attributes, Attribute.Target) ?? seq;
+  if (relays.isAway || ((await readable(chat, target, seq))?.ts ?? 0) >= ts) return;
+  chat.changes.set(`w/${placeOf(chat.id, seq)}`, { target, seq, ts, kind, attributes, body } satisfies Missed);
+  relays.hasMissed ||= !chat.group;
+}
+
+/** Takes a key request or a key grant. */
+export async function takeRelay(chat: Chat, { seq, sender: member, body }: Wired): Promise<void> {
+  if (body[0] === GRANT) return takeGrant(chat, member, new Reader(body.subarray(1)));
+  const { open } = chat.progress!.relays;
+  const signer = body[0] === REQUEST && (await requestIn(chat, body))?.signer;
+  if (!signer || isSameDevice(signer, chat.device.certificate)) return;
+  const same = open.flatMap((other, at) => (other.member === member ? at : []));
+  if (same.length >= MEMBER_REQUESTS_MAX || open.length >= REQUESTS_MAX) open.splice(same[0] ?? 0, 1);
+  open.push({ seq, member, keyId: keyIdOf(signer), grants: [] });
+  chat.doubt(signer.user);
+  chat.progress!.isDue = true;
+}
+
+async function takeGrant(chat: Chat, member: number, from: Reader): Promise<void> {
+  const { device, id, changes } = chat;
+  const keys: { seq: number; key: Uint8Array }[] = [];
+  await parsed(async () => {
+    const head = { seq: from.uint(8), keyId: from.uint(4), digest: toHex(from.take(8)) };
+    const request = chat.progress!.relays.open.find(({ seq }) => seq === head.seq);
+    const others = request?.grants.filter(([other]) => other !== member) ?? [];
+    if (request) request.grants = [...others.slice(1 - GRANTS_MAX), [member, head.digest]];
+    if (head.keyId !== keyIdOf(device.certificate)) return;
+    const { privateKey } = await grantKeyOf(chat);
+    const list = new Reader(await device.suite.hpke.open(privateKey, from.take(32).slice(), readVector(from), INFO));
+    while (list.left) keys.push({ seq: list.uint(8), key: list.take(KEY_BYTES) });
+  });
+  for (const { seq, key } of keys) {
+    const row = `w/${placeOf(id, seq)}`;
+    const missed = await chat.staged<Missed>(row);
+    const opened = missed && (await unseal(device.suite, id, missed, key));
+    if (!opened || !(await device.maySpeak(id, opened.sender))) continue;
+    await device.history.add(changes, id, { ...missed, ...opened.plaintext, sender: opened.sender.user });
+    changes.set(row, undefined);
+  }
+}
+
+/** Sends the requests and grants that are due. */
+export async function relay(chat: Chat): Promise<void> {
+  const { relays } = chat.progress!;
+  for (let count = 0; relays.hasMissed && count < MEMBER_REQUESTS_MAX; count++) await request(chat, relays);
+  for (let next; (next = nextRequest(chat)); relays.open.splice(relays.open.indexOf(next), 1)) await grant(chat, next);
+}
+
+async function request(chat: Chat, relays: Relays): Promise<void> {
+  const { suite, vault, own, ask } = chat.device;
+  await chat.save();
+  const rows = await vault.scan<Missed>(`w/${chat.id}/`, `w/${placeOf(chat.id, relays.requested)}`, REQUESTED_MAX);
+  relays.hasMissed = rows.length > 0;
+  if (!rows.length) return;
+  const events = bigEndian(8, ...rows.flatMap(([, { target, seq }]) => [target, seq]));
+  const content = joined(await suite.hpke.exportPublicKey((await grantKeyOf(chat)).publicKey), vector(events));
+  await ask("RELAY", { channel: chat.id, data: joined([REQUEST], await sign(suite, own!, labelOf(chat), content)) });
+  relays.requested = rows.at(-1)![1].seq;
+}
+
+async function grant(chat: Chat, open: OpenRequest): Promise<void> {
+  const { suite, granted, ask } = chat.device;
+  const page = await chat.fetch(open.seq - 1, 1);
+  const found = page.name === "PAGE" && page.events[0] && (await requestIn(chat, page.events[0].body));
+  if (!found || !leavesOf(chat.group).some((leaf) => isSameDevice(leaf, found.signer))) return;
+  const entries = await Promise.all(found.events.map(({ target, seq }) => readable(chat, target, seq)));
+  const keys = joined(
+    ...entries.flatMap((entry) =>
+      entry && isFor(entry, found.signer) ? [bigEndian(8, entry.seq), entry.messageKey!] : [],
+    ),
+  );
+  const digest = sha256(keys).subarray(0, 8);
+  if (!keys.length || open.grants.filter(([, other]) => other === toHex(digest)).length >= GRANTS_ENOUGH) return;
+  // With the member's number, one who repeats the requests of another user does not use up that user's share.
+  if (!isWithinShare(granted, `${found.signer.user} ${open.member}`, Date.now(), GRANT_COST + keys.length)) return;
+  const sealed = await parsed(async () =>
+    suite.hpke.seal(await suite.hpke.importPublicKey(found.publicKey), keys, INFO),
+  );
+  const head = joined([GRANT], bigEndian(8, open.seq), bigEndian(4, open.keyId), digest);
+  if (sealed) await ask("RELAY", { channel: chat.id, data: joined(head, sealed.enc, vector(sealed.ct)) });
+}
