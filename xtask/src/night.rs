@@ -29,6 +29,7 @@ const STEPS: &[Step] = &[
     ("hidden page", peers::hidden_page),
     ("web over polls", web::over_polls),
     ("firefox", web::firefox),
+    ("lying server", web::all_lies),
     ("media", media::night),
     ("phones", phones::night),
     ("tls", tls::run),

@@ -88,11 +88,20 @@ fn test_app(script: &str, variables: &[(&str, &str)]) -> Result<Tally> {
 
 /// Runs the test of WebTransport in Firefox: `firefox-esr`, or the program in `FIREFOX_BIN`.
 pub(crate) fn firefox() -> Result<Tally> {
+    test_sdk("webtransport", ("THRONG_BROWSER", "firefox"))
+}
+
+/// Runs encrypted chats against a server that changes each field of each frame.
+pub(crate) fn all_lies() -> Result<Tally> {
+    test_sdk("liar", ("THRONG_LIES", "all"))
+}
+
+fn test_sdk(file: &str, (variable, value): (&str, &str)) -> Result<Tally> {
     let program = THRONG.build()?;
     let package = Path::new(npm::SDK);
     npm::install(package)?;
     let mut command = npm::command(package);
-    command.args(["test", "webtransport"]).env("THRONG_BIN", program).env("THRONG_BROWSER", "firefox");
+    command.args(["test", file]).env("THRONG_BIN", program).env(variable, value);
     Ok(counted(&mut command, read_node_line)?.or_failed(true))
 }
 
