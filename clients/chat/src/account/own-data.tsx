@@ -1,11 +1,13 @@
 /** The export and the erasure of the user's own account. */
 
+import type { ComponentChildren } from "preact";
 import { useState } from "preact/hooks";
 import { addressOf } from "../base/server.ts";
 import { useSession } from "../ui/hooks.ts";
 import { Form, OwnPassword, type Values } from "./form.tsx";
 
-export function OwnData() {
+/** `children`: further exports. */
+export function OwnData({ children }: { children: ComponentChildren }) {
   const session = useSession();
   const [step, setStep] = useState<"export" | "erase">();
   const [archive, setArchive] = useState<{ path: string }>();
@@ -37,7 +39,7 @@ export function OwnData() {
   }
   return (
     <div class="fields">
-      <p>Get your profile, and all messages and files that you have sent, as a ZIP archive.</p>
+      <p>Get your profile, and all messages and files that you have sent in plain chats, as a ZIP archive.</p>
       <button type="button" class="btn" onClick={() => setStep("export")}>
         Export my data
       </button>
@@ -46,6 +48,7 @@ export function OwnData() {
           Download (once, within five minutes)
         </a>
       )}
+      {children}
       <p>Leave this server, and delete what you have sent.</p>
       <button type="button" class="btn danger" onClick={() => setStep("erase")}>
         Erase my account

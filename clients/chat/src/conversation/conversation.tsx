@@ -1,6 +1,6 @@
 /** One chat: its header, its messages and the field to write in. */
 
-import { type ChannelId, isDeletion, noticeOf } from "@throng/client";
+import { type ChannelEvent, type ChannelId, isDeletion, noticeOf } from "@throng/client";
 import { isEncrypted } from "@throng/client/encryption";
 import { useMemo, useRef } from "preact/hooks";
 import { closeThread } from "../base/route.ts";
@@ -49,6 +49,9 @@ interface ConversationProps {
   readonly seq: number | undefined;
 }
 
+/** A reply is in the window only for its changes of readers. */
+const withoutReply = (event: ChannelEvent): ChannelEvent => (event.threadOnly ? { ...event, kind: "change" } : event);
+
 export function Conversation({ id, thread, seq }: ConversationProps) {
   const session = useSession();
   const { client, me, people, groups } = session;
@@ -63,7 +66,11 @@ export function Conversation({ id, thread, seq }: ConversationProps) {
   const { part, loaded, isAtEnd, go } = position;
   const { fresh, firstUnread, hasSkipped, markSeen } = useReading(channel, position);
   const rows = useMemo(
-    () => transcript(loaded.events, info.class, info.isRequest ? undefined : fresh, { me, nameOf: people.nameOf }),
+    () =>
+      transcript(loaded.events.map(withoutReply), info.class, info.isRequest ? undefined : fresh, {
+        me,
+        nameOf: people.nameOf,
+      }),
     [loaded.events, info.class, info.isRequest, fresh, names],
   );
   const title = session.title(info);

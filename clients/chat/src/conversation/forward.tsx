@@ -54,6 +54,7 @@ export function Forward({ message, onClose }: { message: ChannelEvent; onClose: 
     }
     setBusy(false);
   };
+  const plain = chosen.filter((to) => isEncrypted(from) && !isEncrypted(to));
   const isDone = done.length > 0 && !chosen.length && !problem;
   const close = useRef<HTMLButtonElement>(null);
   useEffect(() => close.current?.focus(), [isDone]);
@@ -62,6 +63,11 @@ export function Forward({ message, onClose }: { message: ChannelEvent; onClose: 
       <form class="forward" onSubmit={submit}>
         <p class="soft cut">{summary(message)}</p>
         {!isDone && <Picker chosen={chosen} done={done} onChange={(ids) => isBusy || setChosen(ids)} />}
+        {plain.length > 0 && (
+          <p role="alert">
+            Not encrypted: {list(plain.map(titleOf), CHOSEN_MAX)}. The server can read what you forward there.
+          </p>
+        )}
         <p role="status">{done.length > 0 && `Forwarded to ${list(done.map(titleOf), CHOSEN_MAX)}.`}</p>
         <Problem>{problem}</Problem>
         {isDone ? (

@@ -1,7 +1,8 @@
 /** The buttons of a message, the menus that they open, and the keys that do the same. */
 
 import type { ChannelEvent } from "@throng/client";
-import { useRef, useState } from "preact/hooks";
+import { isEncrypted, keysOf } from "@throng/client/encryption";
+import { useEffect, useRef, useState } from "preact/hooks";
 import { copy } from "../base/clipboard.ts";
 import { hrefOf } from "../base/route.ts";
 import { SERVER } from "../base/server.ts";
@@ -69,12 +70,12 @@ export function MessageMenus({ message, chat }: { message?: ChannelEvent | undef
     <>
       <EmojiMenu id={REACT_MENU} onPick={(emoji) => message && chat.react(message, emoji)} />
       <div id={MORE_MENU} class="menu" popover="auto" ref={menu} onBeforeToggle={onBeforeToggle}>
-        {message?.own && !message.threadOnly && <ReadBy message={message} />}
+        {message?.own && !message.threadOnly && <ReadBy key={message.seq} message={message} />}
         {!chat.thread && item("Reply in a thread", ({ seq, thread }) => chat.openThread(thread ?? seq))}
-        {item("Forward", setForwarded)}
+        {!message?.unreadable && item("Forward", setForwarded)}
         {!!message?.reactions.length && item("Who reacted", setReacted)}
         {chat.mayPin() && item(isPinned ? "Unpin" : "Pin", (chosen) => chat.pin(chosen, !isPinned))}
-        {item("Copy text", ({ text }) => copy(text))}
+        {!message?.unreadable && item("Copy text", ({ text }) => copy(text))}
         {item("Copy link", ({ seq }) => copy(`${SERVER}${hrefOf.message(chat.channel.id, seq)}`))}
         {message?.own ? isEditable(message) && item("Edit", chat.edit) : item("Report", setReported)}
         {message && chat.mayRemove(message) && item("Delete", chat.remove)}
@@ -94,10 +95,21 @@ export function MessageMenus({ message, chat }: { message?: ChannelEvent | undef
 
 /** Who has read a message. Servers tell in direct chats and groups of up to 100 people. */
 function ReadBy({ message: { seq } }: { message: ChannelEvent }) {
-  const { people } = useSession();
-  const { readers } = useChat().channel.events.snapshot;
-  if (!readers.size) return null;
-  const names = readBy(readers, seq).map((user) => people.nameOf(user) ?? "…");
+  const { client, people } = useSession();
+  const { id, events } = useChat().channel;
+  const { readers } = events.snapshot;
+  const marked = readBy(readers, seq);
+  // A member who had no key has moved past the message without reading it.
+  const [addressees, setAddressees] = useState<readonly string[]>();
+  useEffect(() => {
+    if (isEncrypted(id))
+      keysOf(client)
+        .addressees(id, seq, marked)
+        .then(setAddressees, () => {});
+  }, [marked.join()]);
+  const users = isEncrypted(id) ? addressees : marked;
+  if (!readers.size || !users) return null;
+  const names = users.map((user) => people.nameOf(user) ?? "…");
   return <p class="note">{names.length ? `Read by ${list(names, 100)}` : "Nobody has read this yet"}</p>;
 }
 

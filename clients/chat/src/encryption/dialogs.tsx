@@ -13,7 +13,7 @@ import { Face } from "../ui/face.tsx";
 import { Field, Problem } from "../ui/field.tsx";
 import { useNarrow, useSession, useView } from "../ui/hooks.ts";
 import { Icon } from "../ui/icons.tsx";
-import { keysIn, showKeysOf, shown, useKeyState } from "./state.ts";
+import { keysIn, showKeysOf, shown, useKeyState, useReaders } from "./state.ts";
 
 const close = () => shown.set(undefined);
 const thisDevice = () => deviceName(navigator.userAgent);
@@ -215,14 +215,7 @@ function Members({ channel }: { channel: ChannelId }) {
   const { client, me, people } = session;
   useView(people);
   const info = useView(client.channel(channel).info);
-  const [readers, setReaders] = useState<readonly UserId[]>();
-  useEffect(
-    () =>
-      void keysIn(session)
-        .readers(channel)
-        .then(setReaders, () => {}),
-    [info.head],
-  );
+  const readers = useReaders(channel);
   const members = (people.members(info) ?? []).map(({ user }) => user);
   const others = [...new Set([...(readers ?? []), ...members])].filter((user) => user !== me);
   const remarkOn = (user: UserId) =>

@@ -1,16 +1,20 @@
 /** What an encrypted chat says about its keys. */
 
-import type { ChannelInfo, Unreadable as Reason } from "@throng/client";
+import type { ChannelInfo, Unreadable as Reason, UserId } from "@throng/client";
 import type { ComponentChildren } from "preact";
+import { useEffect, useState } from "preact/hooks";
+import { isErased, list } from "../model/names.ts";
+import { complain } from "../ui/complaint.tsx";
 import { useSession, useView } from "../ui/hooks.ts";
 import { Icon } from "../ui/icons.tsx";
-import { type Shown, shown, useKeyState } from "./state.ts";
+import { keysIn, type Shown, shown, useKeyState, useReaders } from "./state.ts";
 
 const REASONS: Record<Reason, string> = {
   locked: "This device does not have your keys yet.",
   loading: "It is waiting for your other devices to pass it on.",
-  earlier: "It was sent before this device joined the chat.",
-  lost: "This device had lost the keys of the chat. It has new ones now.",
+  earlier:
+    "It was sent before this device joined the chat. If it was sent to you, it appears once another reader is online.",
+  lost: "This device had lost the keys of the chat. The message appears once another reader is online.",
   damaged: "It is damaged. Ask the sender to send it again.",
   untrusted: "It comes from a device that does not belong to its sender.",
   unsupported: "This browser can’t use encrypted chats.",
@@ -30,7 +34,9 @@ export function Unreadable({ reason }: { reason: Reason }) {
 
 /** Above the field: why messages wait, and what the reader should know before writing. */
 export function KeyNotice({ info }: { info: ChannelInfo }) {
-  const { client, me, people } = useSession();
+  const session = useSession();
+  const { client, me, people } = session;
+  const readers = useReaders(info.id) ?? [];
   useView(people);
   const state = useKeyState();
   if (!state) return null;
@@ -49,9 +55,12 @@ export function KeyNotice({ info }: { info: ChannelInfo }) {
       </Notice>
     );
   }
-  const members = info.peer ? [me, info.peer] : (people.members(info) ?? []).map(({ user }) => user);
-  const changed = state.changed.filter((user) => members.includes(user));
+  const listed = info.peer ? [me, info.peer] : (people.members(info) ?? []).map(({ user }) => user);
   const awaited = state.waiting.get(info.id);
+  const keyless = state.keyless.get(info.id);
+  // The server must not be able to hide a warning by leaving a member out of its list.
+  const members = [...new Set([...listed, ...readers, awaited ?? me])];
+  const changed = state.changed.filter((user) => members.includes(user));
   const nameOf = (user: string) => <bdi>{people.nameOf(user) ?? "Someone"}</bdi>;
   const channel = client.channel(info.id);
   const discard = () => {
@@ -59,6 +68,14 @@ export function KeyNotice({ info }: { info: ChannelInfo }) {
   };
   return (
     <>
+      {state.clockError !== 0 && (
+        <Notice>
+          This device’s clock is {state.clockError > 0 ? "ahead of" : "behind"} the server’s. Check its date and time.
+        </Notice>
+      )}
+      {members.map((user) => (
+        <Namesake key={user} user={user} />
+      ))}
       {changed.map((user) => (
         <Notice key={user} label="Compare the code" opens={{ dialog: "verify", user }}>
           {nameOf(user)} has a new key. Your messages wait until you accept it.
@@ -66,7 +83,29 @@ export function KeyNotice({ info }: { info: ChannelInfo }) {
       ))}
       {awaited && awaited !== me && (
         <Notice>
-          {!changed.includes(awaited) && (
+          {keyless && (
+            <>
+              Encryption is not set up for{" "}
+              {list(
+                keyless.map((user) => people.nameOf(user) ?? "someone"),
+                Infinity,
+              )}
+              , who could never read this. Your messages wait, and need this app open.{" "}
+              <button
+                type="button"
+                class="txt"
+                onClick={() =>
+                  keysIn(session)
+                    .sendWithout(info.id, keyless)
+                    .catch((error) => complain(error, "send"))
+                }
+              >
+                Send without them
+              </button>
+              {" · "}
+            </>
+          )}
+          {!keyless && !changed.includes(awaited) && (
             <>
               {nameOf(awaited)} has no device that can read this. Your messages wait for one, and need this app open.{" "}
             </>
@@ -85,6 +124,31 @@ export function KeyNotice({ info }: { info: ChannelInfo }) {
           </Notice>
         ))}
     </>
+  );
+}
+
+/** Warns if a name of this person has belonged to another account before. */
+function Namesake({ user }: { user: UserId }) {
+  const session = useSession();
+  const { name, displayName } = session.people.profile(user) ?? {};
+  const [isOther, setOther] = useState(false);
+  const check = (accepts: boolean) => {
+    const names = name && !isErased(name) ? [`@${name}`, displayName || name] : [];
+    Promise.all(names.map((one) => keysIn(session).checkName(one, user, { accepts }))).then(
+      (same) => setOther(same.includes(false)),
+      () => {},
+    );
+  };
+  useEffect(() => check(user === session.me), [name, displayName]);
+  if (!isOther) return null;
+  return (
+    <Notice label="Compare the code" opens={{ dialog: "verify", user }}>
+      <bdi>{session.people.nameOf(user)}</bdi> is not the account that had this name before.{" "}
+      <button type="button" class="txt" onClick={() => check(true)}>
+        I know this person
+      </button>
+      {" ·"}
+    </Notice>
   );
 }
 

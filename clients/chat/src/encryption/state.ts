@@ -2,6 +2,7 @@
 
 import type { ChannelId, ChannelInfo, UserId } from "@throng/client";
 import { deleteKeys, type Keys, keysOf } from "@throng/client/encryption";
+import { useEffect, useState } from "preact/hooks";
 import { Value } from "../base/value.ts";
 import type { Session } from "../session/session.ts";
 import { useSession, useView } from "../ui/hooks.ts";
@@ -24,6 +25,21 @@ export function keysIn(session: Session): Keys {
 }
 
 export const useKeyState = () => useView(keysIn(useSession()));
+
+/** Whose devices have the keys of a chat. It follows the events that the device has handled. */
+export function useReaders(channel: ChannelId): readonly UserId[] | undefined {
+  const session = useSession();
+  const { events } = useView(session.client.channel(channel).events);
+  const [readers, setReaders] = useState<readonly UserId[]>();
+  useEffect(
+    () =>
+      void keysIn(session)
+        .readers(channel)
+        .then(setReaders, () => {}),
+    [channel, events.length > 0, events.findLast(({ readerChanges }) => readerChanges)?.seq],
+  );
+  return readers;
+}
 
 /** Opens the dialog that says who can read a chat, or the one that this device needs first. */
 export function showKeysOf(session: Session, { id, peer }: ChannelInfo): void {

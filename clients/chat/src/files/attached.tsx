@@ -56,7 +56,7 @@ function Picture({ file, pictures, locate }: Omit<AttachedProps, "seq"> & { loca
   const isNear = useNear(button);
   const [isOpen, setOpen] = useState(false);
   const [own, setOwn] = useState(() => previews.get(file.id));
-  const { link, problem, retry, onError } = useLink(isNear && !own ? still : undefined, locate);
+  const { link, problem, retry, onError } = useLink(isNear && !own ? still : undefined, locate, true);
   const blur = useMemo(() => isNear && blurOf(still?.placeholder), [isNear, still?.id]);
   const source = isNear && !problem && (own ?? link?.thumbnailUrl);
   const [loaded, setLoaded] = useState<unknown>();

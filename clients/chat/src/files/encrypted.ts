@@ -5,8 +5,9 @@ import { decryptFile, encryptedTransfers, isEncrypted } from "@throng/client/enc
 import type { Link, Transfers } from "@throng/client/files";
 import { describePhoto, isPhoto } from "./prepare.ts";
 
-/** Photos load without a click, so a larger one does not load at all. */
+/** Photos and posters load without a click, so a larger one is not shown at all. */
 const PHOTO_BYTES_MAX = 32_000_000;
+const PHOTO_PIXELS_MAX = 50_000_000;
 /** Decrypted files that are kept, and their size. */
 const KEPT_MAX = 60;
 const KEPT_BYTES_MAX = 256_000_000;
@@ -28,13 +29,21 @@ export function withEncryption(plain: Transfers): Transfers {
   };
 }
 
+/** The sender's description may be false. A browser reads only the header of a picture that is not on the page. */
+function pixelsOf(src: string): Promise<number> {
+  const image = Object.assign(new Image(), { src });
+  return new Promise(
+    (resolve) => (image.onload = image.onerror = () => resolve(image.naturalWidth * image.naturalHeight)),
+  );
+}
+
 /** The addresses of decrypted files. */
 export class Decrypted {
   readonly #kept = new Map<string, { url: Promise<string>; size: number }>();
 
-  async link(file: Attachment, locate: () => Promise<Link>): Promise<Link> {
-    const { id, size = 0, placeholder } = file;
-    if (placeholder && size > PHOTO_BYTES_MAX) throw { rule: "give up" };
+  async link(file: Attachment, locate: () => Promise<Link>, isPicture: boolean): Promise<Link> {
+    const { id, size = 0 } = file;
+    if (isPicture && size > PHOTO_BYTES_MAX) throw { rule: "give up" };
     const load = async () => URL.createObjectURL(await decryptFile(file, (await locate()).url));
     const kept = this.#kept.get(id) ?? { url: load(), size };
     this.#kept.delete(id);
@@ -44,6 +53,7 @@ export class Decrypted {
       this.#kept.delete(id);
       throw error;
     });
+    if (isPicture && (await pixelsOf(url)) > PHOTO_PIXELS_MAX) throw { rule: "give up" };
     return { url, thumbnailUrl: url };
   }
 

@@ -9,7 +9,7 @@ import { useSession } from "../ui/hooks.ts";
 import { uploadsOf } from "./uploads.ts";
 import { loadProblem } from "./words.ts";
 
-export type Locate = (file: Attachment, isRefused?: boolean) => Promise<Link>;
+export type Locate = (file: Attachment, isRefused?: boolean, isPicture?: boolean) => Promise<Link>;
 
 /** A link that fails within this time has not expired, so a new one would not help. */
 const YOUNG_MS = 30_000;
@@ -21,11 +21,13 @@ export function useLocate(seq: number | undefined): Locate | undefined {
   if (!useContext(LiveLinks) || !seq) return undefined;
   const locate: Locate = async (file, isRefused) =>
     (await transfers.links(id, seq, isRefused)).get(file.id) ?? Promise.reject({ rule: "give up" });
-  return isEncrypted(id) ? (file, isRefused) => decrypted.link(file, () => locate(file, isRefused)) : locate;
+  return isEncrypted(id)
+    ? (file, isRefused, isPicture = false) => decrypted.link(file, () => locate(file, isRefused), isPicture)
+    : locate;
 }
 
 /** The link for an element that loads a file. It loads nothing without `file` or `locate`. */
-export function useLink(file: Attachment | undefined, locate: Locate | undefined) {
+export function useLink(file: Attachment | undefined, locate: Locate | undefined, isPicture = false) {
   const [link, setLink] = useState<Link>();
   const [problem, setProblem] = useState("");
   const [attempt, setAttempt] = useState(0);
@@ -40,7 +42,7 @@ export function useLink(file: Attachment | undefined, locate: Locate | undefined
     if (!file || !locate) return undefined;
     let isCurrent = true;
     loadedAt.current = Date.now();
-    locate(file, attempt > 0).then(
+    locate(file, attempt > 0, isPicture).then(
       (found) => isCurrent && setLink(found),
       (error) => isCurrent && setProblem(loadProblem(error)),
     );

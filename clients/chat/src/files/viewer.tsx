@@ -90,7 +90,7 @@ export function Viewer({ files, first, locate, onClose }: ViewerProps) {
 }
 
 function Full({ file, name, locate }: { file: Attachment; name: string; locate: Locate }) {
-  const { link, problem, retry, onError } = useLink(file, locate);
+  const { link, problem, retry, onError } = useLink(file, locate, kindOf(file) === "photo");
   /** Where a video goes on after its link was renewed. */
   const position = useRef(0);
   if (problem) {

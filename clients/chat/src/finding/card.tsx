@@ -1,9 +1,11 @@
 /** The card of a person: whole name, username and presence, and what the user can do about them. */
 
 import { type Presence, presenceOf, type UserId } from "@throng/client";
+import { isEncrypted } from "@throng/client/encryption";
 import { useEffect, useMemo, useState } from "preact/hooks";
 import { Report } from "../account/report.tsx";
 import { go, hrefOf, route } from "../base/route.ts";
+import { keysIn } from "../encryption/state.ts";
 import { handleOf, isErased, isWebhook } from "../model/names.ts";
 import { activity } from "../model/time.ts";
 import { listsOf } from "../session/lists.ts";
@@ -44,8 +46,9 @@ function Person({ user }: { user: UserId }) {
   const profile = people.profile(user);
   const name = profile?.displayName || profile?.name || "…";
   const presence = usePresence(user);
+  const isSealed = route.snapshot.page === "chat" && isEncrypted(route.snapshot.id);
   const write = async () => {
-    go(hrefOf.chat((await client.open(user)).id));
+    go(hrefOf.chat((await (isSealed ? keysIn(session) : client).open(user)).id));
     close();
   };
   const [isReporting, setReporting] = useState(false);
@@ -68,7 +71,7 @@ function Person({ user }: { user: UserId }) {
       {!isWebhook(user) && !isErased(profile?.name) && (
         <p class="acts">
           <button type="button" class="go" autofocus onClick={() => attempt(write())}>
-            {user === me ? "Notes to self" : "Message"}
+            {user === me ? "Notes to self" : isSealed ? "Encrypted message" : "Message"}
           </button>
           {user !== me && (
             <>

@@ -1,6 +1,7 @@
 /** Next to a group: its name, what it is about, and who is in it. */
 
 import type { Channel, Member, Profile } from "@throng/client";
+import { isEncrypted } from "@throng/client/encryption";
 import { useState } from "preact/hooks";
 import { go, hrefOf } from "../base/route.ts";
 import { DeleteGroup } from "../finding/delete-group.tsx";
@@ -68,7 +69,7 @@ export function Members({ channel, info, group, onClose }: MembersProps) {
           {group && has(own, group.add) && button("Add people", "add")}
           {group && has(own, group.add) && button("Invite with a link", "invite")}
           {group && has(own, group.rename) && button("Change group", "change")}
-          {has(own, "admin") && button("Webhooks", "webhooks")}
+          {has(own, "admin") && !isEncrypted(info.id) && button("Webhooks", "webhooks")}
           {button("Leave group", "leave")}
           {own === "owner" && button("Delete group", "delete")}
         </p>

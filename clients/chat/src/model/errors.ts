@@ -46,6 +46,7 @@ const SENTENCES: Partial<Record<string, string | Partial<Record<Action, string>>
     "sign up": "That name is taken. Choose another one.",
     send: "The server mistook this for an earlier message. Send it again.",
   },
+  protocol: "The server’s answer contradicts what this device knows, so it was refused. Tell the people who run it.",
   wrong_key: "That is not your recovery key. Check it and try again.",
   unsupported: "This server can’t do this. Reload the page and try again.",
   token_expired: "Your login has ended. Reload the page to log in again.",

@@ -8,6 +8,7 @@
 import { type ChannelEvent, type ChannelInfo, noticeOf, type UserId } from "@throng/client";
 import { list, type NameOf } from "./names.ts";
 import { noticeText } from "./notices.ts";
+import { readerSentences } from "./readers.ts";
 import { day } from "./time.ts";
 
 export type Row =
@@ -49,11 +50,19 @@ export function transcript(
     const [event] = group;
     const { seq } = event;
     const isMessage = event.kind === "message";
-    if (!isMessage && event.kind !== "other" && kind === "direct") continue;
+    const changes = group.flatMap((one) => readerSentences(one, reader.me, reader.nameOf));
+    const hasRow =
+      isMessage || (event.kind === "other" ? !!noticeOf(event) : event.kind !== "change" && kind !== "direct");
+    if (!hasRow && !changes.length) continue;
     if (!before || day(before.time) !== day(event.time)) {
       rows.push({ type: "day", key: `day ${day(event.time)}`, seq, time: event.time });
       before = undefined;
     }
+    if (changes.length) {
+      rows.push({ type: "members", key: `readers ${seq}`, seq, text: changes.join(" ") });
+      before = { ...event, kind: "other" };
+    }
+    if (!hasRow) continue;
     if (line && isNews(event) && event.seq >= line.from) {
       rows.push({ type: "fresh", key: "fresh", seq, count: line.count });
       line = undefined;
@@ -76,6 +85,7 @@ export function transcript(
 
 /** A ban removes the member too, which goes without saying. */
 function isShown(event: ChannelEvent, at: number, events: readonly ChannelEvent[]): boolean {
+  if (event.readerChanges) return true;
   if (event.kind === "other") return noticeOf(event) !== undefined;
   const before = event.kind === "left" ? events[at - 1] : undefined;
   const notice = before && noticeOf(before);
@@ -100,8 +110,7 @@ function sentences(events: readonly ChannelEvent[]): readonly Group[] {
 function extendsSentence(first: ChannelEvent, next: ChannelEvent): boolean {
   const acted = (event: ChannelEvent) => event.sender !== undefined && event.sender !== event.user;
   return (
-    next.kind !== "message" &&
-    next.kind !== "other" &&
+    (next.kind === "joined" || next.kind === "left") &&
     next.kind === first.kind &&
     next.sender === first.sender &&
     acted(next) &&

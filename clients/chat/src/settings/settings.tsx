@@ -4,6 +4,7 @@ import { useEffect, useId, useState } from "preact/hooks";
 import { OwnData } from "../account/own-data.tsx";
 import { SecondFactor } from "../account/second-factor.tsx";
 import { KeySettings } from "../encryption/dialogs.tsx";
+import { ExportChats } from "../encryption/export.tsx";
 import { Photo } from "../finding/photo.tsx";
 import { directoryOf } from "../finding/server.ts";
 import { sentence } from "../model/errors.ts";
@@ -47,7 +48,11 @@ export function Settings({ onClose }: { onClose: () => void }) {
       {section === "Encryption" && <KeySettings onChosen={onClose} />}
       {section === "Password" && <Password />}
       {section === "Second factor" && <SecondFactor />}
-      {section === "My data" && <OwnData />}
+      {section === "My data" && (
+        <OwnData>
+          <ExportChats />
+        </OwnData>
+      )}
     </Dialog>
   );
 }

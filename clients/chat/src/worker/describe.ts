@@ -81,7 +81,9 @@ export async function describe(push: Push, { titles, people }: Names): Promise<W
   const fresh = users.map(({ id, name, display_name: displayName }) => ({ id, name, displayName }));
   const known = [...people.filter(({ id }) => id !== fresh[0]?.id), ...fresh];
   const name = distinctNames(known).get(sender ?? "") ?? "Someone";
-  if (chat.class === "direct") return { title: name, body: text, seq };
+  // The first bit of the id tells the class of an encrypted chat (SPEC W-KEY-1).
+  if (isEncrypted(push.channel) ? push.channel >= "8" : chat.class === "direct")
+    return { title: name, body: text, seq };
   // The isolate keeps a name that is written from right to left apart from the text.
   return { title: chat.settings.name || titles[push.channel] || "Group", body: `\u2068${name}\u2069: ${text}`, seq };
 }

@@ -4,18 +4,20 @@ import assert from "node:assert/strict";
 import { spawn, spawnSync } from "node:child_process";
 import { readFileSync } from "node:fs";
 import { after, afterEach, before } from "node:test";
+import { encryptedTransfers, encryption, keysOf } from "@throng/client/encryption";
 import type { Browser, Page, Worker } from "playwright-core";
 import WebSocket from "ws";
 import type { ClientView } from "../../../typescript/src/client/client.ts";
+import { sendFiles, transfers } from "../../../typescript/src/files/index.ts";
 import { Accounts, connect } from "../../../typescript/src/index.ts";
-import type { Answer } from "../../../typescript/src/wire/frames.ts";
+import { type Answer, decode, encode, split } from "../../../typescript/src/wire/frames.ts";
 import { serializeNotifications } from "../../../typescript/test/support/chromium.ts";
 import { scenario } from "../../../typescript/test/support/scenario.ts";
 import { skip as noNode, THRONG_BIN, Throng } from "../../../typescript/test/support/throng.ts";
 import { PATIENCE_MS, until, untilIs } from "../../../typescript/test/support/until.ts";
 import { OVER_POLLS } from "../support/balancer.ts";
 import { closeWindows, inspect, launchComplete, openWindow } from "../support/browser.ts";
-import { choose, click, field, logIn, message, PASSWORD, row, say, signUp } from "../support/people.ts";
+import { choose, click, field, logIn, message, PASSWORD, press, row, say, signUp } from "../support/people.ts";
 import { PushService } from "../support/push-service.ts";
 
 const skip = noNode || (OVER_POLLS && "they have their own node");
@@ -156,6 +158,14 @@ scenario("a browser and a terminal add and remove each other's devices, and all 
   await recover(ada, tomKey!);
   await message(ada, "thanks").waitFor();
   await say(ada, "Tom in a browser");
+  // Each kind of device passes on keys to the other. No device of Tom has read this message.
+  const isPassedOn = async () => run("ada", ["history", "--in", "Mixed"]) && message(ada, "without Ben").isVisible();
+  await untilIs(isPassedOn, Boolean);
+  run("tom", ["keys", "--recover", "--device=00000000000000aa"], tomKey);
+  await untilIs(
+    async () => run("tom", ["history", "--in", "Mixed", "--device=00000000000000aa"]),
+    (text) => text.includes("tom: Tom in a browser"),
+  );
   await untilIs(
     async () => run("ada", ["history", "--in", "Mixed"]),
     (text) => text.includes("tom: Tom in a browser"),
@@ -354,3 +364,115 @@ scenario("the service worker decrypts a notification, and the page reads the mes
   await row(ida, "jon").getByText("only for Ida").waitFor();
   service.stop();
 });
+
+scenario("a group asks before it leaves someone out, and never leads to a plain chat in silence", skip, async () => {
+  const [kim] = await enrolled("kim");
+  const lou = await openWindow(browser, server.url);
+  await lou.clock.setSystemTime(Date.now() + 2 * 86_400_000);
+  await signUp(lou, "lou");
+  const max = new Accounts({ url: server.url });
+  await max.signUp("max", PASSWORD);
+  await startEncrypted(kim, ["lou", "max"], "Board");
+  await say(kim, "too early");
+  await kim.getByText("Encryption is not set up for lou and max").waitFor();
+  await click(kim, "Send without them");
+  await row(lou, "Board").click();
+  await message(lou, "cannot read this message").waitFor();
+  await setUp(lou);
+  await lou.getByText("This device’s clock is ahead").waitFor();
+  await kim.getByText(/The keys were given to lou by (you|lou)/).waitFor();
+  await say(lou, "here now");
+  await click(lou, "Send without them");
+  await say(kim, "welcome");
+  await kim.getByRole("img", { name: "Read by lou" }).waitFor();
+  const menuOf = async (page: Page, text: string) => {
+    await press(page.locator("li.m", { hasText: text }), "More actions");
+    return page.locator("#message-menu");
+  };
+  await (await menuOf(kim, "too early")).getByText("Nobody has read this yet").waitFor();
+  const menu = await menuOf(lou, "cannot read this message");
+  await untilIs(
+    () => menu.innerText(),
+    (text) => text.includes("Copy link") && !text.includes("Forward"),
+  );
+  await kim.keyboard.press("Escape");
+
+  await click(kim, "Members");
+  await kim.getByRole("button", { name: "Change lou" }).waitFor();
+  assert.equal(await kim.getByRole("button", { name: "Webhooks" }).count(), 0);
+  await kim.reload();
+  await max.request("POST", "/v1/channels", { class: "direct", peer: (await max.find("kim"))!.id });
+  await choose(kim, "here now", "Forward");
+  await kim.getByRole("dialog").getByRole("checkbox", { name: /max/ }).check();
+  await kim.getByText("Not encrypted: max.").waitFor();
+  await kim.keyboard.press("Escape");
+  await kim.locator("li.m", { hasText: "here now" }).press("p");
+  await click(kim, "Encrypted message");
+  await kim.waitForURL(/chat.[89a-f]\w+e2e2e2e2e2/);
+
+  await click(kim, "Account", "Settings", "My data");
+  const [saved] = await Promise.all([kim.waitForEvent("download"), click(kim, "Export encrypted chats")]);
+  assert.match(readFileSync(await saved.path(), "utf8"), /"Board".*"sender": "lou".*"here now"/s);
+});
+
+scenario("lies about a chat's class, its members, a name and a photo do not reach the screen", skip, async () => {
+  const [ned] = await enrolled("ned");
+  const ola = await inNode("ola");
+  const spy = await inNode("spy");
+  try {
+    await startEncrypted(ned, ["ola"]);
+    await say(ned, "hello");
+    await ned.getByText(/The keys were given to ola/).waitFor();
+    await ned.context().addInitScript(() => Reflect.deleteProperty(globalThis, "WebTransport"));
+    await ned.context().routeWebSocket(/./, (page) =>
+      page.connectToServer().onMessage((bytes) => {
+        const frames = split(new Uint8Array(bytes as Buffer), Infinity).map((payload) => decode(payload)!);
+        for (const frame of frames) {
+          const rows = frame.name === "SYNCED" ? frame.entries : frame.name === "READ_UPDATE" ? [frame] : [];
+          for (const entry of rows) Object.assign(entry, { class: "direct", peer: ola.id });
+          if (frame.name === "MEMBERS_PAGE")
+            Object.assign(frame, { members: frame.members.filter(({ user }) => user !== spy.id) });
+        }
+        page.send(Buffer.concat(frames.map((frame) => encode(frame.name, frame))));
+      }),
+    );
+    await ned.context().route(/v1.users/, async (route) => {
+      const response = await route.fetch();
+      await route.fulfill({ response, body: (await response.text()).replaceAll('"spy"', '"ola"') });
+    });
+    await ned.reload();
+    const group = await ola.keys.create([(await ola.accounts.find("ned"))!.id, spy.id]);
+    // A GIF of 43 bytes whose header names 8,192 × 8,192 pixels.
+    const gif = Buffer.from("R0lGODlhAQABAIAAAAAAAP///yH5BAEAAAAALAAAAAABAAEAAAICRAEAOw==", "base64").fill(
+      Buffer.of(0, 32),
+      6,
+      10,
+    );
+    const file = await encryptedTransfers(transfers(ola.options)).upload(
+      group.id,
+      new File([gif], "huge.gif", { type: "image/gif" }),
+    );
+    await sendFiles(group, "look", [{ ...file, width: 10, height: 10, placeholder: new Uint8Array(20) }]);
+    await ned.evaluate((id) => void (location.hash = `#/chat/${id}`), group.id);
+    await ned.getByText("is not the account that had this name before").waitFor();
+    await ned
+      .getByRole("button", { name: /Photo huge/ })
+      .locator("small")
+      .waitFor();
+    await click(ned, "Encryption");
+    await ned.getByText("Has the keys, but is not listed as a member").waitFor();
+  } finally {
+    await Promise.all([ola, spy].map(({ client }) => client.close()));
+  }
+});
+
+/** A person with a key, whose device runs in this process. */
+async function inNode(name: string) {
+  const accounts = new Accounts({ url: server.url });
+  const { profile } = await accounts.signUp(name, PASSWORD);
+  const options = { url: server.url, token: accounts.token };
+  const client = connect({ ...options, webSocket: WebSocket as never, encryption });
+  const keys = keysOf(client);
+  await keys.setUp(name);
+  return { id: profile.id, accounts, options, client, keys };
+}
