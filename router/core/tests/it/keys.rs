@@ -18,7 +18,7 @@ use crate::harness::{channel, user};
 use crate::logout::of_devices;
 use crate::world::*;
 
-fn room() -> ChannelId {
+pub(crate) fn room() -> ChannelId {
     channel(1).encrypted()
 }
 
@@ -33,7 +33,7 @@ fn package(of: u8, user_key: u8, device: u8, number: u8) -> KeyPackage {
     KeyPackage { data: [&keys[..], &[0, 1, 48], &user(of).0, &[user_key; 32]].concat().into() }
 }
 
-fn enrollment(of: u8, user_key: u8, device: u8, batch: u64) -> Enroll {
+pub(crate) fn enrollment(of: u8, user_key: u8, device: u8, batch: u64) -> Enroll {
     let packages = (1..=12).map(|number| package(of, user_key, device, number)).collect();
     Enroll { replaces: false, batch, last_resort: package(of, user_key, device, 0), packages }
 }
@@ -43,7 +43,7 @@ fn key_pair(seed: u8) -> Ed25519KeyPair {
 }
 
 /// Enrolls a device of user 2, whose user key has the seed 9. The key with the seed `signer` signs the certificate.
-fn certified(device: u8, signer: u8) -> Enroll {
+pub(crate) fn certified(device: u8, signer: u8) -> Enroll {
     let [own, user_key] = [device, 9].map(|seed| key_pair(seed).public_key().as_ref().to_vec());
     let proof = key_pair(signer).sign(&mls::signed_device(user(2), &own, &[]));
     let head = [0, 1, 0, 5, 0, 1, 0, 1, 0, 0, 32];
@@ -51,7 +51,7 @@ fn certified(device: u8, signer: u8) -> Enroll {
     Enroll { replaces: false, batch: 1, last_resort: KeyPackage { data }, packages: Vec::new() }
 }
 
-fn signed(segment: &Segment, device: u8) -> Archive {
+pub(crate) fn signed(segment: &Segment, device: u8) -> Archive {
     let signature = key_pair(device).sign(&mls::signed_segment(&segment.data));
     Archive { segment: segment.clone(), signature: signature.as_ref().to_vec().into() }
 }

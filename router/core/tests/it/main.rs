@@ -33,6 +33,7 @@ mod mentions;
 mod model;
 mod node;
 mod outbox;
+mod prices;
 mod programs;
 mod push;
 mod readers;
