@@ -460,6 +460,7 @@ scenario("a sender is asked about a member without a key, and one without a devi
     await until(() => changesIn(chat).some(({ access }) => access === "removed"));
     await chat.send("at night");
     await until(() => changesIn(chat).some(({ user, access }) => user === old.id && access === "awaited"));
+    assert.deepEqual(await alice.keys.awaited(chat.id), [old.id]);
     await alice.client.close();
 
     const bob = await scene.connect("bob");

@@ -275,6 +275,7 @@ scenario("a sender sees who has shut a member out and adds it again, and no forg
     mallory.posesAs = await packageOf(alice.id);
     await mallory.say("forged", chat.id, leaf, [alice.id]);
     mallory.posesAs = undefined;
+    await mallory.say("forged with a stolen device", chat.id, await leafOf(alice.id, alice.key), [alice.id]);
     await mallory.say("genuine", chat.id, leaf, [alice.id]);
     await chat.send("for all");
     assert.ok((await alice.keys.readers(chat.id)).includes(away.id));
@@ -284,7 +285,7 @@ scenario("a sender sees who has shut a member out and adds it again, and no forg
 
     const bob = await scene.connect("bob", disk, away.device);
     const there = bob.watch(chat.id);
-    await until(() => textsIn(there).slice(2).join() === "genuine,for all");
+    await until(() => textsIn(there).slice(3).join() === "genuine,for all");
     assert.deepEqual(await bob.keys.search("forged"), []);
   }),
 );

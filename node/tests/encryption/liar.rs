@@ -79,7 +79,7 @@ impl Host for Liar {
     }
 }
 
-fn spoil(bytes: &mut Bytes) {
+pub(super) fn spoil(bytes: &mut Bytes) {
     *bytes = bytes.iter().enumerate().map(|(at, byte)| byte ^ u8::from(at + 1 == bytes.len())).collect();
 }
 

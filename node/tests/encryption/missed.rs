@@ -4,10 +4,11 @@ use bytes::Bytes;
 use ring::aead::{AES_128_GCM, Aad, LessSafeKey, Nonce, UnboundKey};
 use throng_client::encryption::{Access, Error, Unreadable};
 use throng_wire::frame::{Answer, Commit, CommitSummary, Keys};
-use throng_wire::{ChannelId, Seq, UserId, mls};
+use throng_wire::ids::MemberNo;
+use throng_wire::{ChannelId, Event, EventKind, Seq, UserId, mls};
 
 use super::Member;
-use super::liar::Liar;
+use super::liar::{Liar, spoil};
 use crate::rig::Node;
 
 fn has_seen(member: &Member, room: ChannelId, change: (UserId, Access, Option<UserId>)) -> bool {
@@ -49,6 +50,7 @@ async fn any_reader_passes_on_what_was_sent_to_a_member_without_a_device_and_not
     alice.await_devices(room, 2).await;
     let night = alice.send(room, "at night").await;
     assert!(has_seen(&alice, room, (old.user, Access::Awaited, None)));
+    assert_eq!(alice.device.awaited(room).expect("read"), [old.user]);
     alices.script().random = Some([7; 32]);
     let forged = alice.send(room, "at six").await;
 
@@ -68,6 +70,79 @@ async fn any_reader_passes_on_what_was_sent_to_a_member_without_a_device_and_not
     for seq in [early, forged] {
         assert_eq!(bob.read(room, seq).await, Err(Unreadable::Earlier));
     }
+}
+
+fn change_events(liar: &Liar, change: impl Fn(&mut Event) + Send + Sync + 'static) {
+    liar.script().lie = Some(Box::new(move |answer| {
+        let Answer::Page(page) = answer else { return };
+        page.events.iter_mut().for_each(&change);
+    }));
+}
+
+/// SPEC W-KEY-18.
+#[tokio::test]
+async fn keys_pass_only_in_a_checked_group_and_between_those_who_have_posted_what_they_signed() {
+    let dir = tempfile::tempdir().expect("a directory");
+    let node = Node::start(dir.path(), &[]);
+    let (alices, mut alice) = Liar::log_in(&node, "alice").await;
+    alice.device.set_up("alice", false).await.expect("enrolled");
+    let (old, key) = Member::set_up(&node, "bob").await;
+    let room = alice.found(&[old.user]).await;
+    let genuine = alice.send(room, "genuine").await;
+    let copied = alice.send(room, "copied").await;
+    let (bobs, mut bob) = Liar::log_in(&node, "bob").await;
+    change_events(&bobs, move |event| event.sender.0 += u32::from(event.seq == copied));
+    bob.device.recover(&key, "new").await.expect("enrolled");
+    bob.device.update(room).await.expect("asked");
+
+    change_events(&alices, |event| {
+        if event.kind == EventKind::RELAY {
+            event.sender = MemberNo(1);
+        }
+    });
+    alice.await_devices(room, 3).await;
+    assert_eq!(
+        bob.read(room, genuine).await,
+        Err(Unreadable::Earlier),
+        "another member has posted the request"
+    );
+
+    bobs.script().clock_ahead_ms = 3_600_000;
+    bob.device.update(room).await.expect("asked again");
+    alices.script().lie = Some(Box::new(|answer| {
+        let Answer::KeyState(state) = answer else { return };
+        state.members.clear();
+    }));
+    alice.device.update(room).await.expect("followed");
+    assert_eq!(bob.read(room, genuine).await, Err(Unreadable::Earlier), "the leaves were not checked");
+
+    alices.script().lie = None;
+    alice.device.update(room).await.expect("granted");
+    assert_eq!(bob.read(room, genuine).await.as_deref(), Ok("genuine"));
+    assert_eq!(bob.read(room, copied).await, Err(Unreadable::Earlier));
+}
+
+#[tokio::test]
+async fn a_forgery_does_not_use_up_the_key_of_a_later_message() {
+    let dir = tempfile::tempdir().expect("a directory");
+    let node = Node::start(dir.path(), &[]);
+    let (mut alice, _) = Member::set_up(&node, "alice").await;
+    let (bobs, mut bob) = Liar::log_in(&node, "bob").await;
+    bob.device.set_up("bob", false).await.expect("enrolled");
+    let room = alice.found(&[bob.user]).await;
+    alice.send(room, "hello").await;
+    let forged = alice.send(room, "replaced").await;
+    let later = alice.send(room, "later").await;
+    bobs.script().lie = Some(Box::new(move |answer| {
+        let Answer::Page(page) = answer else { return };
+        let Some(mut body) = page.events.iter().find(|it| it.seq == later).map(|it| it.body.clone()) else {
+            return;
+        };
+        spoil(&mut body);
+        page.events.iter_mut().filter(|it| it.seq == forged).for_each(|it| it.body = body.clone());
+    }));
+    assert_eq!(bob.read(room, forged).await, Err(Unreadable::Damaged));
+    assert_eq!(bob.read(room, later).await.as_deref(), Ok("later"));
 }
 
 /// SPEC W-KEY-19.

@@ -216,14 +216,15 @@ function Members({ channel }: { channel: ChannelId }) {
   useView(people);
   const info = useView(client.channel(channel).info);
   const readers = useReaders(channel);
+  const awaited = useReaders(channel, "awaited") ?? [];
   const members = (people.members(info) ?? []).map(({ user }) => user);
-  const others = [...new Set([...(readers ?? []), ...members])].filter((user) => user !== me);
-  const remarkOn = (user: UserId) =>
-    members.length && !members.includes(user)
-      ? "Has the keys, but is not listed as a member"
-      : readers?.length && !readers.includes(user)
-        ? "Has no keys yet"
-        : "";
+  const others = [...new Set([...(readers ?? []), ...awaited, ...members])].filter((user) => user !== me);
+  const remarkOn = (user: UserId) => {
+    const isListed = !members.length || members.includes(user);
+    if (awaited.includes(user)) return `Can read this later${isListed ? "" : ", but is not listed as a member"}`;
+    if (!isListed) return "Has the keys, but is not listed as a member";
+    return readers?.length && !readers.includes(user) ? "Has no keys yet" : "";
+  };
   return (
     <Dialog title="This chat is end-to-end encrypted" onClose={close}>
       <p class="soft">

@@ -26,15 +26,18 @@ export function keysIn(session: Session): Keys {
 
 export const useKeyState = () => useView(keysIn(useSession()));
 
-/** Whose devices have the keys of a chat. It follows the events that the device has handled. */
-export function useReaders(channel: ChannelId): readonly UserId[] | undefined {
+/** Whose devices have the keys of a chat, or who can ask for them later. It follows the handled events. */
+export function useReaders(
+  channel: ChannelId,
+  which: "readers" | "awaited" = "readers",
+): readonly UserId[] | undefined {
   const session = useSession();
   const { events } = useView(session.client.channel(channel).events);
   const [readers, setReaders] = useState<readonly UserId[]>();
   useEffect(
     () =>
       void keysIn(session)
-        .readers(channel)
+        [which](channel)
         .then(setReaders, () => {}),
     [channel, events.length > 0, events.findLast(({ readerChanges }) => readerChanges)?.seq],
   );

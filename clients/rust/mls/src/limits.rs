@@ -61,7 +61,8 @@ pub(crate) const OPEN_BATCHES_MAX: usize = 64;
 /// Ranges of 64 segments that are read at the same time. They hold up to 8 MiB.
 pub(crate) const RANGES_AT_ONCE: usize = 8;
 
-/// Bytes that a device archives for each other user and day. They hold several thousand ordinary messages.
+/// Bytes that a device archives for each other user and day. They hold several thousand short messages in a small group, and
+/// about 300 in the largest.
 pub(crate) const SHARE_BYTES: usize = 512 * 1024;
 pub(crate) const SHARES_MAX: usize = 10_000;
 
@@ -88,6 +89,17 @@ pub(crate) const LOOK_BACK: u64 = 2_000;
 
 /// Events in a key request. Their keys take 12 kB, which fits one grant.
 pub(crate) const REQUESTED_MAX: usize = 500;
+
+/// The tag of an addressee. Only a reader has the key with which to search for a match. Anyone else must guess through key
+/// requests, and one in two billion of the largest ones gets a key.
+pub(crate) const TAG_BYTES: usize = 6;
+
+/// The pauses after which a device asks again for keys that it has not got. Junk never gets one, so it then gives up.
+pub(crate) const RETRIES: [Duration; 4] =
+    [Duration::from_secs(3_600), DAY, DAY.saturating_mul(7), DAY.saturating_mul(30)];
+
+/// The wrong keys after which a device ignores the rest of a grant. After a restore, an honest one can have a few.
+pub(crate) const WRONG_KEYS_MAX: usize = 16;
 
 /// Open key requests of a channel, and those of one member, which cover 12,000 messages. The oldest is dropped.
 pub(crate) const REQUESTS_MAX: usize = 96;

@@ -83,6 +83,8 @@ export interface Keys extends View<KeyState | undefined> {
   ): Promise<readonly SearchHit[]>;
   /** Whose devices have the keys of a channel. Unlike its members, this does not come from the server. */
   readers(channel: ChannelId): Promise<readonly UserId[]>;
+  /** The members without a device who can later ask for what this device sends. Show them next to the readers. */
+  awaited(channel: ChannelId): Promise<readonly UserId[]>;
   /** Agrees that these members of a group will never read what this device sends until they have a key. */
   sendWithout(channel: ChannelId, users: readonly UserId[]): Promise<void>;
   /** Those of these users to whom a message was sent. All of them, if this device cannot read it. */

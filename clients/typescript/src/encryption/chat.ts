@@ -12,8 +12,8 @@ import type { Fields } from "../wire/frames.js";
 import { Attribute, Freshness, Kind } from "../wire/values.js";
 import { type Device, untrue } from "./device.js";
 import { type Addressee, unseal } from "./envelope.js";
-import { authorOf, type Group, keyEpochOf, ratchetsOf, read, restOf } from "./group.js";
-import { EMPTY, type Entry, NOBODY, type Plaintext } from "./history.js";
+import { authorOf, type Group, keyEpochOf, leavesOf, ratchetsOf, read, restOf } from "./group.js";
+import { EMPTY, type Entry, NOBODY, type Plaintext, placeOf } from "./history.js";
 import { type Certificate, keyIdOf } from "./identity.js";
 import {
   FUTILE_COMMITS_MAX,
@@ -173,7 +173,7 @@ export class Chat {
       awaited: [],
       waived: [],
       futile: 0,
-      relays: { requested: 0, open: [] },
+      relays: { requested: 0, joined: 0, asked: 0, retries: 0, open: [] },
     });
   }
 
@@ -187,6 +187,11 @@ export class Chat {
     await this.device.vault.write(written, isStrict);
     for (const [key, value] of written) if (changes.get(key) === value) changes.delete(key);
     this.#saved = group?.groupContext;
+  }
+
+  /** The users to whom a message is sent, with their keys. */
+  get addressees(): Addressee[] {
+    return [...leavesOf(this.group), ...this.progress!.awaited];
   }
 
   leave(absence: Absence): void {
@@ -252,15 +257,12 @@ export class Chat {
   async handle(event: Wired): Promise<void> {
     const { kind, seq, ts, body } = event;
     const progress = this.progress!;
+    const target = numberIn(event.attributes, Attribute.Target) ?? seq;
     const record = (found: Omit<Entry, "target" | "seq" | "ts">) =>
-      this.device.history.add(this.changes, this.id, {
-        ...found,
-        target: numberIn(event.attributes, Attribute.Target) ?? seq,
-        seq,
-        ts,
-      });
+      this.device.history.add(this.changes, this.id, { ...found, target, seq, ts });
     const { privateMessage } = read(body, "mls_private_message") ?? {};
     const keyEpoch = privateMessage && keyEpochOf(this.id, privateMessage);
+    if (kind === Kind.Delete) this.changes.set(`w/${placeOf(this.id, target)}`, undefined);
     if (kind === Kind.Left) progress.hasLostMember = true;
     if (kind === Kind.Joined || kind === Kind.Left) noteMembership(this, event);
     if (kind === Kind.Closed) this.group = void (await this.device.history.erase(this.id));

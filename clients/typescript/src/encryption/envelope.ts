@@ -9,14 +9,12 @@ import { encodeText, fromHex, Reader } from "../wire/bytes.js";
 import { keyEpochOf, read } from "./group.js";
 import { type Plaintext, plaintextOf, writePlaintext } from "./history.js";
 import { type Certificate, type Signer, sign, verified } from "./identity.js";
-import { PADDING } from "./limits.js";
+import { PADDING, TAG_BYTES } from "./limits.js";
 import { bigEndian, isSame, joined, parsed, randomBytes, readVector } from "./suite.js";
 
 export type Addressee = Pick<Certificate, "user" | "userKey">;
 
 export const KEY_BYTES = 16;
-/** That is enough, because only a reader has the key with which to search for a match. */
-const TAG_BYTES = 4;
 /** Each key encrypts one envelope. */
 const NONCE = new Uint8Array(12);
 const NONE = new Uint8Array();
@@ -52,6 +50,10 @@ export async function seal(
   return suite.hpke.encryptAead(plaintext.messageKey, NONCE, NONE, padded);
 }
 
+/** Rejects if the envelope of an event has another key. */
+export const decrypt = (suite: Suite, { body }: Plaintext, key: Uint8Array): Promise<Uint8Array> =>
+  suite.hpke.decryptAead(key, NONCE, NONE, read(body, "mls_private_message")!.privateMessage.authenticatedData);
+
 /**
  * Opens the envelope of an event; undefined if it is not valid. The signature decides who has sent it, unless MLS has
  * proven a `sender`.
@@ -59,7 +61,7 @@ export async function seal(
 export function unseal(suite: Suite, channel: string, event: Plaintext, key: Uint8Array, sender?: Certificate) {
   return parsed(async () => {
     const { privateMessage } = read(event.body, "mls_private_message")!;
-    const bytes = await suite.hpke.decryptAead(key, NONCE, NONE, privateMessage.authenticatedData);
+    const bytes = await decrypt(suite, event, key);
     const { content, signer } = sender
       ? { content: readVector(new Reader(bytes)), signer: sender }
       : await verified(suite, labelOf(channel, keyEpochOf(channel, privateMessage)!), bytes);

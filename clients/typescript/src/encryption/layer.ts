@@ -57,6 +57,7 @@ export type Methods = Pick<
   | "trust"
   | "search"
   | "readers"
+  | "awaited"
   | "reactors"
   | "unsent"
   | "archive"
@@ -532,7 +533,12 @@ export class Layer implements Owner {
 
   async readers(channel: string) {
     await this.#opened();
-    return [...new Set(leavesOf(await this.#room(channel).group()).map(({ user }) => user))];
+    return this.#room(channel).readers();
+  }
+
+  async awaited(channel: string) {
+    await this.#opened();
+    return this.#room(channel).awaited();
   }
 
   async sendWithout(channel: string, users: readonly string[]): Promise<void> {

@@ -9,14 +9,25 @@ import { sha256 } from "@noble/hashes/sha2.js";
 import { numberIn } from "../engine/changes.js";
 import { eventOf, type Wired } from "../engine/timeline.js";
 import { encodeText, fromHex, Reader, toHex } from "../wire/bytes.js";
-import { Attribute, Kind } from "../wire/values.js";
+import { Attribute, Kind, MemberList } from "../wire/values.js";
 import { isWithinShare } from "./archive.js";
 import type { Chat } from "./chat.js";
-import { isFor, KEY_BYTES, unseal } from "./envelope.js";
+import { hasPassed } from "./device.js";
+import { decrypt, isFor, KEY_BYTES, unseal } from "./envelope.js";
 import { leavesOf } from "./group.js";
 import { type Entry, placeOf } from "./history.js";
 import { isSameDevice, keyIdOf, sign, verified } from "./identity.js";
-import { GRANT_COST, GRANTS_ENOUGH, GRANTS_MAX, MEMBER_REQUESTS_MAX, REQUESTED_MAX, REQUESTS_MAX } from "./limits.js";
+import {
+  GRANT_COST,
+  GRANTS_ENOUGH,
+  GRANTS_MAX,
+  MEMBER_REQUESTS_MAX,
+  PAGE_MEMBERS,
+  REQUESTED_MAX,
+  REQUESTS_MAX,
+  RETRIES_MS,
+  WRONG_KEYS_MAX,
+} from "./limits.js";
 import { bigEndian, joined, parsed, readVector, vector } from "./suite.js";
 
 const REQUEST = 1;
@@ -28,10 +39,17 @@ export interface Relays {
   /** Whether there may be missed events after `requested`. */
   hasMissed?: boolean;
   requested: number;
+  /** The event with which the user has first joined, if the device has seen it. */
+  joined: number;
+  /** The time of the last request, or 0 if no answer is awaited, and the retries since the last key. */
+  asked: number;
+  retries: number;
   /** Whether the user is known not to be a member at the cursor. */
   isAway?: boolean;
   /** The requests of other devices, oldest first. */
   readonly open: OpenRequest[];
+  /** They wait until the changed key of this user is accepted. */
+  heldFor?: string | undefined;
 }
 
 interface OpenRequest {
@@ -41,7 +59,7 @@ interface OpenRequest {
   grants: (readonly [member: number, digest: string])[];
 }
 
-type Missed = Omit<Entry, "sender">;
+type Missed = Omit<Entry, "sender"> & { readonly member: number };
 
 const labelOf = ({ id }: Chat) => joined(encodeText("throng request\0"), fromHex(id, 16));
 
@@ -68,23 +86,38 @@ function nextRequest({ group, progress }: Chat): OpenRequest | undefined {
   return open.find(({ keyId }) => ids.includes(keyId));
 }
 
-export const hasRelays = (chat: Chat): boolean => !!(chat.progress?.relays.hasMissed || nextRequest(chat));
+/** The users of a page of member numbers. Any member can post what another one has signed, so a signature is not enough. */
+async function usersFrom({ device, id }: Chat, first: number, limit: number): Promise<Map<number, string>> {
+  const page = await device
+    .ask("MEMBERS", { channel: id, after: Math.max(first - 1, 0), limit, list: MemberList.All })
+    .catch((error) => (error.code === "not_found" ? undefined : Promise.reject(error))); // this user has left since
+  return new Map(page?.members.map(({ member, user }) => [member, user]));
+}
+
+/** A reader may have lacked the keys, or the budget for them. */
+const isRetryDue = ({ asked, retries }: Relays) => asked > 0 && hasPassed(asked, RETRIES_MS[retries] ?? Infinity);
+
+export function hasRelays(chat: Chat): boolean {
+  const relays = chat.progress?.relays;
+  const isHeld = relays?.heldFor && chat.device.trusted.get(relays.heldFor)?.offered;
+  return !!relays && (relays.hasMissed || isRetryDue(relays) || (!isHeld && !!nextRequest(chat)));
+}
 
 /** Keeps this device from asking for what was sent while its user was not a member. */
 export function noteMembership({ device, progress }: Chat, event: Wired): void {
   const { relays } = progress!;
   if (eventOf(event).user !== device.user) return;
-  if (event.kind === Kind.Joined && !relays.isAway) relays.requested = event.seq;
+  if (event.kind === Kind.Joined && !relays.isAway) relays.requested = relays.joined = event.seq;
   relays.isAway = event.kind === Kind.Left;
 }
 
 /** Keeps an event that could not be decrypted. Junk does not cause a request, unless the device loses its keys too. */
-export async function miss(chat: Chat, { seq, ts, kind, attributes, body }: Wired): Promise<void> {
+export async function miss(chat: Chat, { seq, ts, sender: member, kind, attributes, body }: Wired): Promise<void> {
   const { relays } = chat.progress!;
   const target = numberIn(attributes, Attribute.Target) ?? seq;
   if (relays.isAway || ((await readable(chat, target, seq))?.ts ?? 0) >= ts) return;
-  chat.changes.set(`w/${placeOf(chat.id, seq)}`, { target, seq, ts, kind, attributes, body } satisfies Missed);
-  relays.hasMissed ||= !chat.group;
+  chat.changes.set(`w/${placeOf(chat.id, seq)}`, { target, seq, ts, member, kind, attributes, body } satisfies Missed);
+  if (!chat.group) Object.assign(relays, { hasMissed: true, retries: 0 });
 }
 
 /** Takes a key request or a key grant. */
@@ -101,7 +134,7 @@ export async function takeRelay(chat: Chat, { seq, sender: member, body }: Wired
 }
 
 async function takeGrant(chat: Chat, member: number, from: Reader): Promise<void> {
-  const { device, id, changes } = chat;
+  const { device } = chat;
   const keys: { seq: number; key: Uint8Array }[] = [];
   await parsed(async () => {
     const head = { seq: from.uint(8), keyId: from.uint(4), digest: toHex(from.take(8)) };
@@ -113,20 +146,41 @@ async function takeGrant(chat: Chat, member: number, from: Reader): Promise<void
     const list = new Reader(await device.suite.hpke.open(privateKey, from.take(32).slice(), readVector(from), INFO));
     while (list.left) keys.push({ seq: list.uint(8), key: list.take(KEY_BYTES) });
   });
+  await takeKeys(chat, keys);
+}
+
+/** An event is judged only once, so that a grant causes no more requests than the events themselves could. */
+async function takeKeys(chat: Chat, keys: readonly { seq: number; key: Uint8Array }[]): Promise<void> {
+  const { device, id, changes } = chat;
+  let users = new Map<number, string>();
+  let wrong = 0;
   for (const { seq, key } of keys) {
     const row = `w/${placeOf(id, seq)}`;
-    const missed = await chat.staged<Missed>(row);
-    const opened = missed && (await unseal(device.suite, id, missed, key));
-    if (!opened || !(await device.maySpeak(id, opened.sender))) continue;
-    await device.history.add(changes, id, { ...missed, ...opened.plaintext, sender: opened.sender.user });
+    const missed = wrong < WRONG_KEYS_MAX && (await chat.staged<Missed>(row));
+    if (!missed) continue;
+    const { member, ...event } = missed;
+    const fits = await parsed(() => decrypt(device.suite, event, key));
+    if (fits && !users.has(member)) users = new Map([...users, ...(await usersFrom(chat, member, PAGE_MEMBERS))]);
+    if (!fits || !users.has(member)) {
+      wrong++;
+      continue;
+    }
+    const opened = await unseal(device.suite, id, event, key);
+    if (opened && opened.sender.user === users.get(member) && (await device.maySpeak(id, opened.sender))) {
+      await device.history.add(changes, id, { ...event, ...opened.plaintext, sender: opened.sender.user });
+      chat.progress!.relays.retries = 0;
+    }
     changes.set(row, undefined);
   }
 }
 
-/** Sends the requests and grants that are due. */
-export async function relay(chat: Chat): Promise<void> {
+/** Sends the requests and grants that are due. Unless `isChecked`, the group may have leaves that must get no key. */
+export async function relay(chat: Chat, isChecked: boolean): Promise<void> {
   const { relays } = chat.progress!;
+  if (isRetryDue(relays))
+    Object.assign(relays, { asked: 0, retries: relays.retries + 1, requested: relays.joined, hasMissed: true });
   for (let count = 0; relays.hasMissed && count < MEMBER_REQUESTS_MAX; count++) await request(chat, relays);
+  if (!isChecked) return;
   for (let next; (next = nextRequest(chat)); relays.open.splice(relays.open.indexOf(next), 1)) await grant(chat, next);
 }
 
@@ -140,6 +194,7 @@ async function request(chat: Chat, relays: Relays): Promise<void> {
   const content = joined(await suite.hpke.exportPublicKey((await grantKeyOf(chat)).publicKey), vector(events));
   await ask("RELAY", { channel: chat.id, data: joined([REQUEST], await sign(suite, own!, labelOf(chat), content)) });
   relays.requested = rows.at(-1)![1].seq;
+  relays.asked = Date.now();
 }
 
 async function grant(chat: Chat, open: OpenRequest): Promise<void> {
@@ -155,8 +210,8 @@ async function grant(chat: Chat, open: OpenRequest): Promise<void> {
   );
   const digest = sha256(keys).subarray(0, 8);
   if (!keys.length || open.grants.filter(([, other]) => other === toHex(digest)).length >= GRANTS_ENOUGH) return;
-  // With the member's number, one who repeats the requests of another user does not use up that user's share.
-  if (!isWithinShare(granted, `${found.signer.user} ${open.member}`, Date.now(), GRANT_COST + keys.length)) return;
+  if ((await usersFrom(chat, open.member, 1)).get(open.member) !== found.signer.user) return;
+  if (!isWithinShare(granted, found.signer.user, Date.now(), GRANT_COST + keys.length)) return;
   const sealed = await parsed(async () =>
     suite.hpke.seal(await suite.hpke.importPublicKey(found.publicKey), keys, INFO),
   );

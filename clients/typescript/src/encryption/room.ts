@@ -200,8 +200,13 @@ export class Room {
     if (this.owner.isReady && this.chat.progress) this.#with(() => this.chat.catchUp()).catch(() => {});
   }
 
-  group(): Promise<Chat["group"]> {
-    return this.#with(async () => this.chat.group, true);
+  readers(): Promise<string[]> {
+    return this.#with(async () => [...new Set(leavesOf(this.chat.group).map(({ user }) => user))], true);
+  }
+
+  async awaited(): Promise<string[]> {
+    const readers = await this.readers();
+    return this.chat.progress!.awaited.flatMap(({ user }) => (readers.includes(user) ? [] : user));
   }
 
   async sendWithout(users: readonly string[]): Promise<void> {
@@ -234,8 +239,10 @@ export class Room {
       const commit = async () => {
         const accept = (error: Held) =>
           error.isHeld || error.rule === "give up" ? this.#failed(error) : Promise.reject(error);
-        await prepare(chat, false).catch(accept);
-        await relay(chat).catch(accept);
+        const held = await prepare(chat, false).catch((error: Held) => error);
+        if (held) await accept(held);
+        chat.progress!.relays.heldFor = held ? held.users?.[0] : undefined;
+        await relay(chat, !held).catch(accept);
         chat.progress!.isDue = false;
         await chat.save();
       };
@@ -380,8 +387,8 @@ export class Room {
         return rejected("no_target", "this device has no such message");
       attributes = new Map([...before.attributes, ...attributes]);
     }
-    const { keyEpoch, awaited } = chat.progress!;
-    const sealed = { attributes, ...address([...leavesOf(chat.group), ...awaited]) };
+    const { keyEpoch } = chat.progress!;
+    const sealed = { attributes, ...address(chat.addressees) };
     const plaintext = { ...unsent, ...sealed };
     if (new Reader(writePlaintext(plaintext).subarray(1)).varint() > ATTRIBUTES_MAX)
       return rejected("limit", "the attributes are too long");

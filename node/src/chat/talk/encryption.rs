@@ -268,6 +268,9 @@ impl Conversation {
         let users =
             BTreeSet::from_iter(encryption.device().await.devices(self.channel)?.iter().map(|it| it.user));
         outln!("(with keys: {})", Vec::from_iter(users.iter().map(|user| self.name_of(user))).join(", "));
+        for user in encryption.device().await.awaited(self.channel)? {
+            outln!("({} has no device, and can read this later)", self.name_of(&user));
+        }
         Ok(())
     }
 

@@ -48,17 +48,17 @@ pub(crate) fn restored_key(channel: ChannelId) -> Vec<u8> {
 /// The bytes that a process has archived or granted, by day and user. At most [`SHARES_MAX`] entries. The server drops the oldest
 /// segments, so one sender must not be able to fill the archive.
 #[derive(Clone, Default)]
-pub(crate) struct Shares(BTreeMap<(u64, ([u8; 16], u32)), usize>);
+pub(crate) struct Shares(BTreeMap<(u64, [u8; 16]), usize>);
 
 impl Shares {
     /// Counts a record for the archive of a user, and returns whether it may go there.
     fn admit(&mut self, user: UserId, row: &[u8]) -> bool {
         let Ok(Record { sender, ts, .. }) = Record::mls_decode(&mut &*row) else { return false };
-        self.count((sender, 0), ts, row.len()) || [user.0, UserId::NIL.0].contains(&sender)
+        self.count(sender, ts, row.len()) || [user.0, UserId::NIL.0].contains(&sender)
     }
 
-    /// Counts bytes for a user and a member number, and returns whether they are within the share of that day.
-    pub(super) fn count(&mut self, who: ([u8; 16], u32), ts: u64, bytes: usize) -> bool {
+    /// Counts bytes for a user, and returns whether they are within the share of that day.
+    pub(super) fn count(&mut self, who: [u8; 16], ts: u64, bytes: usize) -> bool {
         if self.0.len() >= SHARES_MAX {
             self.0.pop_first();
         }

@@ -1,5 +1,7 @@
 //! A device's state of one encrypted channel.
 
+use std::collections::BTreeSet;
+
 use mls_rs::mls_rs_codec::{self, MlsDecode, MlsEncode, MlsSize};
 use throng_wire::frame::{Fetch, Freshness, Keys};
 use throng_wire::mls::key_id;
@@ -97,6 +99,12 @@ impl Chat {
         members
             .filter_map(|member| Some((member.index, Certificate::of(&member.signing_identity)?)))
             .collect()
+    }
+
+    /// The users to whom a message is sent, with their keys.
+    pub(crate) fn addressees(&self) -> BTreeSet<([u8; 16], [u8; 32])> {
+        let present = self.leaves().into_iter().map(|(_, leaf)| (leaf.user.0, leaf.user_key));
+        present.chain(self.progress.awaited.iter().copied()).collect()
     }
 
     pub(crate) fn leave(&mut self, absence: Absence) {
@@ -214,6 +222,17 @@ impl Device {
     pub fn devices(&self, channel: ChannelId) -> Result<Vec<Certificate>, Error> {
         let leaves = self.stored_chat(channel)?.map(|chat| chat.leaves()).unwrap_or_default();
         Ok(leaves.into_iter().map(|(_, certificate)| certificate).collect())
+    }
+
+    /// The members without a device who can later ask for what this device sends. Show them next to [`Self::devices`].
+    ///
+    /// # Errors
+    /// [`Error::Vault`] or [`Error::Locked`].
+    pub fn awaited(&self, channel: ChannelId) -> Result<Vec<UserId>, Error> {
+        let Some(chat) = self.stored_chat(channel)? else { return Ok(Vec::new()) };
+        let leaves = chat.leaves();
+        let users = chat.progress.awaited.iter().map(|(user, _)| UserId(*user));
+        Ok(users.filter(|user| leaves.iter().all(|(_, leaf)| leaf.user != *user)).collect())
     }
 
     /// The key epoch that this device has reached, and a value that all devices in that epoch have (RFC 9420 §8.7).

@@ -105,6 +105,7 @@ impl Device {
         chat.progress.is_due = false;
         chat.progress.has_lost_member = false;
         chat.progress.doubted.clear();
+        chat.progress.relays.held_for = None;
         let mut awaited = Vec::new();
         let mut keyless = Vec::new();
         let members = state.members.iter().map(|it| it.user);

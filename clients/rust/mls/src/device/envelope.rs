@@ -1,7 +1,5 @@
 //! MLS encrypts only the key of a message, so that a reader can pass it on to an addressee who has missed it (SPEC W-KEY-3).
 
-use std::collections::BTreeSet;
-
 use mls_rs::CipherSuiteProvider;
 use throng_wire::{ChannelId, mls};
 
@@ -12,7 +10,7 @@ use crate::host::Error;
 use crate::identity::Certificate;
 use crate::identity::signed::Signed;
 use crate::identity::suite::{failed, suite};
-use crate::limits::PADDING;
+use crate::limits::{PADDING, TAG_BYTES};
 
 /// Each key encrypts one envelope.
 const NONCE: [u8; 12] = [0; 12];
@@ -26,18 +24,21 @@ pub(super) fn digest<const N: usize>(bytes: &[u8]) -> [u8; N] {
     *suite().hash(bytes).expect("any bytes can be hashed").first_chunk().expect("it has 32 bytes")
 }
 
-/// Opens the envelope in the body of an event. It does not check the signature.
-pub(super) fn open(channel: ChannelId, body: &[u8], key: &[u8]) -> Option<(Signed, Plaintext)> {
+/// Decrypts the envelope in the body of an event; `None` if that has another key.
+pub(super) fn open(channel: ChannelId, body: &[u8], key: &[u8]) -> Option<Vec<u8>> {
     let key = <[u8; 16]>::try_from(key).ok()?;
-    let signed: Signed =
-        decoded(&suite().aead_open(&key, mls::envelope_of(&channel, body)?, None, &NONCE).ok()?)?;
+    Some(suite().aead_open(&key, mls::envelope_of(&channel, body)?, None, &NONCE).ok()?.to_vec())
+}
+
+/// Reads an opened envelope. It does not check the signature.
+pub(super) fn read(opened: &[u8], key: &[u8]) -> Option<(Signed, Plaintext)> {
+    let signed: Signed = decoded(opened)?;
     let plaintext = decoded::<Plaintext>(&signed.content).filter(|it| it.key == key)?;
     Some((signed, plaintext))
 }
 
 impl Plaintext {
-    /// Four bytes are enough, because only a reader has the key with which to search for a match.
-    fn tag(&self, user: &[u8], user_key: &[u8]) -> [u8; 4] {
+    fn tag(&self, user: &[u8], user_key: &[u8]) -> [u8; TAG_BYTES] {
         digest(&[&self.key, user, user_key].concat())
     }
 
@@ -49,10 +50,8 @@ impl Plaintext {
 impl Device {
     /// Gives a plaintext a new key and its addressees, and returns its envelope.
     pub(super) fn seal(&self, chat: &Chat, plaintext: &mut Plaintext) -> Result<Vec<u8>, Error> {
-        let readers = chat.leaves().into_iter().map(|(_, leaf)| (leaf.user.0, leaf.user_key));
-        let users = BTreeSet::from_iter(readers.chain(chat.progress.awaited.iter().copied()));
         plaintext.key = self.host.random()[..16].to_vec();
-        plaintext.addressees = users.iter().map(|(user, key)| plaintext.tag(user, key)).collect();
+        plaintext.addressees = chat.addressees().iter().map(|(user, key)| plaintext.tag(user, key)).collect();
         let mut signed = self.sign(&label(chat.id, chat.progress.key_epoch), plaintext)?;
         signed.resize(signed.len().next_multiple_of(PADDING), 0);
         suite().aead_seal(&plaintext.key, &signed, None, &NONCE).map_err(failed)

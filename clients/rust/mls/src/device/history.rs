@@ -14,7 +14,7 @@ use throng_wire::{
 use crate::device::chat::UNKNOWN_HISTORY;
 use crate::device::{Device, encoded};
 use crate::host::{Changes, Error};
-use crate::limits::{EXPIRE_EVERY, ROWS_AT_ONCE};
+use crate::limits::{EXPIRE_EVERY, ROWS_AT_ONCE, TAG_BYTES};
 
 /// Why a device cannot read an event.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, thiserror::Error)]
@@ -57,7 +57,7 @@ pub(crate) struct Plaintext {
     pub(crate) body: Vec<u8>,
     /// The key of its envelope, and a tag for each user to whom it was sent. Both are empty for a deletion.
     pub(crate) key: Vec<u8>,
-    pub(crate) addressees: Vec<[u8; 4]>,
+    pub(crate) addressees: Vec<[u8; TAG_BYTES]>,
 }
 
 impl Plaintext {

@@ -25,17 +25,23 @@ impl Device {
     pub async fn update(&mut self, channel: ChannelId) -> Result<(), Error> {
         let mut chat = self.take_chat(channel).await?;
         self.catch_up(&mut chat).await?;
-        if chat.progress.is_due || chat.has_relays() {
+        self.retry_requests(&mut chat);
+        if chat.progress.is_due || self.has_relays(&chat)? {
             // Of many devices, few wait briefly, and their commit stops the others (Nonnenmacher and Biersack, 1999).
             let count = chat.leaves().len() as u32 + 1;
             let drawn = 1 + self.random() % u64::from(count);
             self.host.sleep(SPREAD_MAX.min(SPREAD * count) * drawn.ilog2() / count.ilog2().max(1)).await;
-            match self.prepare(&mut chat, false).await {
-                // These concern only those who want to send.
-                Ok(()) | Err(Error::KeyChanged(_) | Error::Refused(_)) => {}
+            let is_checked = match self.prepare(&mut chat, false).await {
+                Ok(()) => true,
+                // These are errors only for those who want to send.
+                Err(Error::KeyChanged(user)) => {
+                    chat.progress.relays.held_for = Some(user.0);
+                    false
+                }
+                Err(Error::Refused(_)) => false,
                 Err(error) => return Err(error),
-            }
-            match self.relay(&mut chat).await {
+            };
+            match self.relay(&mut chat, is_checked).await {
                 Ok(()) | Err(Error::Refused(_)) => {}
                 Err(error) => return Err(error),
             }
@@ -122,7 +128,10 @@ impl Device {
                 chat.group = None;
                 return self.erase(chat.id, Seq(u64::MAX));
             }
-            EventKind::DELETE => (UserId::NIL, Plaintext { kind: event.kind.0, ..Plaintext::default() }),
+            EventKind::DELETE => {
+                chat.changes.extend(place.2.map(|target| (prefix(MISSED, chat.id, target.0), None)));
+                (UserId::NIL, Plaintext { kind: event.kind.0, ..Plaintext::default() })
+            }
             EventKind::MESSAGE | EventKind::EDIT | EventKind::REACTION => {
                 // Erased events have no body.
                 let Some(key_epoch) = mls::key_epoch_of(&chat.id, &event.body) else { return Ok(()) };
@@ -153,7 +162,8 @@ impl Device {
         if let Some(at) = chat.progress.unconfirmed.iter().position(|(body, _)| *body == event.body) {
             return Ok(Ok((self.user, chat.progress.unconfirmed.remove(at).1)));
         }
-        let Some(group) = &mut chat.group else {
+        // `mls-rs` uses up a key before it has checked the message, so a forgery could destroy the key of a later one.
+        let Some(mut group) = chat.group.clone() else {
             return Ok(Err(if chat.progress.absence == Absence::Lost {
                 Unreadable::Lost
             } else {
@@ -166,8 +176,10 @@ impl Device {
                 Err(MlsError::CantProcessMessageFromSelf) => return Ok(Err(Unreadable::Lost)), // unless its ACK has recorded it
                 _ => return Ok(Err(Unreadable::Damaged)),
             };
+        chat.group = Some(group);
         let sender = chat.device_at(message.sender_index);
-        let plaintext = envelope::open(chat.id, &event.body, message.data()).map(|(_, plaintext)| plaintext);
+        let opened = envelope::open(chat.id, &event.body, message.data());
+        let plaintext = opened.and_then(|bytes| Some(envelope::read(&bytes, message.data())?.1));
         let plaintext = plaintext.filter(|it| it.fits(event.kind, event.attributes.as_ref()));
         let Some((sender, plaintext)) = sender.zip(plaintext) else { return Ok(Err(Unreadable::Damaged)) };
         Ok(if self.may_speak(chat.id, &sender).await? {

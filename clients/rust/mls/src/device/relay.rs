@@ -4,12 +4,16 @@
 //!   missed event ─► vault ─► key request ─► a reader: is it a leaf, and an addressee? ─► key grant ─► check the signature ─► record
 //! ```
 
+use std::collections::BTreeMap;
+
 use mls_rs::CipherSuiteProvider;
 use mls_rs::crypto::{HpkeCiphertext, HpkePublicKey, HpkeSecretKey};
 use mls_rs::mls_rs_codec::{self, MlsDecode, MlsEncode, MlsSize};
 use throng_wire::event::Membership;
-use throng_wire::frame::Relay;
-use throng_wire::{AttributesRef, ChannelId, Event, EventKind, Seq, ServerTs, mls};
+use throng_wire::frame::{MemberList, Members, Relay};
+use throng_wire::ids::MemberNo;
+use throng_wire::limits::MEMBERS_PAGE_MAX;
+use throng_wire::{AttributesRef, ChannelId, Code, Event, EventKind, Seq, ServerTs, UserId, mls};
 
 use crate::device::chat::Chat;
 use crate::device::envelope::{self, digest};
@@ -20,7 +24,8 @@ use crate::identity::Certificate;
 use crate::identity::signed::Signed;
 use crate::identity::suite::{failed, suite};
 use crate::limits::{
-    GRANT_COST, GRANTS_ENOUGH, GRANTS_MAX, MEMBER_REQUESTS_MAX, REQUESTED_MAX, REQUESTS_MAX,
+    GRANT_COST, GRANTS_ENOUGH, GRANTS_MAX, MEMBER_REQUESTS_MAX, REQUESTED_MAX, REQUESTS_MAX, RETRIES,
+    WRONG_KEYS_MAX,
 };
 
 const REQUEST: u8 = 1;
@@ -33,10 +38,17 @@ pub(crate) struct Relays {
     /// Whether there may be missed events after `requested`.
     pub(super) has_missed: bool,
     requested: u64,
+    /// The event with which the user has first joined, if the device has seen it.
+    joined: u64,
+    /// The time of the last request, or 0 if no answer is awaited, and the retries since the last key.
+    asked: u64,
+    retries: u8,
     /// Whether the user is known not to be a member at the cursor.
     is_away: bool,
     /// The requests of other devices, oldest first.
     open: Vec<OpenRequest>,
+    /// They wait until the changed key of this user is accepted.
+    pub(super) held_for: Option<[u8; 16]>,
 }
 
 #[derive(Clone, MlsSize, MlsEncode, MlsDecode)]
@@ -53,10 +65,22 @@ struct Missed {
     target: u64,
     seq: u64,
     ts: u64,
+    member: u32,
     kind: u8,
     attributes: Vec<u8>,
     #[mls_codec(with = "mls_rs_codec::byte_vec")]
     body: Vec<u8>,
+}
+
+impl Missed {
+    /// The record for its opened envelope, and the device that has signed that.
+    fn verified(&self, channel: ChannelId, opened: &[u8], key: &[u8]) -> Option<(Record, Certificate)> {
+        let (signed, plaintext) = envelope::read(opened, key)?;
+        let sender = signed.signer(&envelope::label(channel, mls::key_epoch_of(&channel, &self.body)?))?;
+        let fits = plaintext.fits(EventKind(self.kind), AttributesRef::decode(&self.attributes).ok()?);
+        let place = (Seq(self.seq), ServerTs(self.ts), Some(Seq(self.target)));
+        fits.then(|| (Record::new(channel, place, sender.user, plaintext), sender))
+    }
 }
 
 #[derive(MlsSize, MlsEncode, MlsDecode)]
@@ -85,10 +109,6 @@ fn request_in(channel: ChannelId, event: &Event) -> Option<(Certificate, Request
 }
 
 impl Chat {
-    pub(super) fn has_relays(&self) -> bool {
-        self.progress.relays.has_missed || self.next_request().is_some()
-    }
-
     /// The position of the oldest request whose device seems to be in the group. The others wait until theirs is added.
     fn next_request(&self) -> Option<usize> {
         let open = Some(&self.progress.relays.open).filter(|open| !open.is_empty())?;
@@ -98,11 +118,18 @@ impl Chat {
 }
 
 impl Device {
+    pub(super) fn has_relays(&self, chat: &Chat) -> Result<bool, Error> {
+        let relays = &chat.progress.relays;
+        let is_held = relays.held_for.map_or(Ok(false), |user| self.has_changed(UserId(user)))?;
+        Ok(relays.has_missed || (!is_held && chat.next_request().is_some()))
+    }
+
     /// Keeps this device from asking for what was sent while its user was not a member.
     pub(super) fn note_membership(&self, chat: &mut Chat, event: &Event) {
         let relays = &mut chat.progress.relays;
         if Membership::decode(&event.body).is_some_and(|it| it.user == self.user) {
             if event.kind == EventKind::JOINED && !relays.is_away {
+                relays.joined = event.seq.0;
                 relays.requested = event.seq.0;
             }
             relays.is_away = event.kind == EventKind::LEFT;
@@ -122,13 +149,43 @@ impl Device {
             target,
             seq: event.seq.0,
             ts: event.ts.0,
+            member: event.sender.0,
             kind: event.kind.0,
             attributes,
             body: event.body.to_vec(),
         };
         chat.changes.insert(prefix(MISSED, chat.id, missed.seq), Some(encoded(&missed)?));
-        chat.progress.relays.has_missed |= chat.group.is_none();
+        if chat.group.is_none() {
+            chat.progress.relays.has_missed = true;
+            chat.progress.relays.retries = 0;
+        }
         Ok(())
+    }
+
+    /// Makes the requests due again after a pause. A reader may have lacked the keys, or the budget for them.
+    pub(super) fn retry_requests(&self, chat: &mut Chat) {
+        let relays = &mut chat.progress.relays;
+        let pause = RETRIES.get(usize::from(relays.retries));
+        if relays.asked != 0 && pause.is_some_and(|pause| self.has_passed(relays.asked, *pause)) {
+            relays.asked = 0;
+            relays.retries += 1;
+            relays.requested = relays.joined;
+            relays.has_missed = true;
+        }
+    }
+
+    /// The users of a page of member numbers. Any member can post what another one has signed, so a signature is not enough.
+    async fn users_from(
+        &self,
+        channel: ChannelId,
+        member: u32,
+        limit: usize,
+    ) -> Result<BTreeMap<u32, UserId>, Error> {
+        let after = MemberNo(member.saturating_sub(1));
+        match self.ask(Members { channel, after, limit: limit as u16, list: MemberList::All }).await {
+            Err(Error::Refused(Code::NOT_FOUND)) => Ok(BTreeMap::new()), // this user has left since
+            page => Ok(page?.members.iter().map(|it| (it.member.0, it.user)).collect()),
+        }
     }
 
     fn readable(&self, chat: &Chat, target: u64, seq: u64) -> Result<Option<Record>, Error> {
@@ -168,44 +225,53 @@ impl Device {
                 let (secret, public) = self.grant_key()?;
                 let sealed = HpkeCiphertext { kem_output: grant.enc.to_vec(), ciphertext: grant.ciphertext };
                 let keys = suite().hpke_open(&sealed, &secret, &public, INFO, None).unwrap_or_default();
-                let mut rest = &keys[..];
-                while let Ok((seq, key)) = <(u64, [u8; 16])>::mls_decode(&mut rest) {
-                    self.take_key(chat, seq, &key).await?;
-                }
+                self.take_keys(chat, &keys).await?;
             }
         }
         Ok(())
     }
 
-    async fn take_key(&mut self, chat: &mut Chat, seq: u64, key: &[u8]) -> Result<(), Error> {
-        let row = prefix(MISSED, chat.id, seq);
-        let opened = self.staged::<Missed>(&chat.changes, &row)?.and_then(|missed| {
-            let (signed, plaintext) = envelope::open(chat.id, &missed.body, key)?;
-            let sender =
-                signed.signer(&envelope::label(chat.id, mls::key_epoch_of(&chat.id, &missed.body)?))?;
-            let fits =
-                plaintext.fits(EventKind(missed.kind), AttributesRef::decode(&missed.attributes).ok()?);
-            let place = (Seq(seq), ServerTs(missed.ts), Some(Seq(missed.target)));
-            fits.then(|| (Record::new(chat.id, place, sender.user, plaintext), sender))
-        });
-        if let Some((record, sender)) = opened
-            && self.may_speak(chat.id, &sender).await?
+    /// An event is judged only once, so that a grant causes no more requests than the events themselves could.
+    async fn take_keys(&mut self, chat: &mut Chat, mut keys: &[u8]) -> Result<(), Error> {
+        let mut users = BTreeMap::new();
+        let mut wrong = 0;
+        while wrong < WRONG_KEYS_MAX
+            && let Ok((seq, key)) = <(u64, [u8; 16])>::mls_decode(&mut keys)
         {
-            self.record(&mut chat.changes, &record, false)?;
+            let row = prefix(MISSED, chat.id, seq);
+            let Some(missed) = self.staged::<Missed>(&chat.changes, &row)? else { continue };
+            let Some(opened) = envelope::open(chat.id, &missed.body, &key) else {
+                wrong += 1;
+                continue;
+            };
+            if !users.contains_key(&missed.member) {
+                users.extend(self.users_from(chat.id, missed.member, MEMBERS_PAGE_MAX).await?);
+            }
+            let Some(&poster) = users.get(&missed.member) else {
+                wrong += 1;
+                continue;
+            };
+            if let Some((record, sender)) = missed.verified(chat.id, &opened, &key)
+                && sender.user == poster
+                && self.may_speak(chat.id, &sender).await?
+            {
+                self.record(&mut chat.changes, &record, false)?;
+                chat.progress.relays.retries = 0;
+            }
             chat.changes.insert(row, None);
         }
         Ok(())
     }
 
-    /// Sends the requests and grants that are due.
-    pub(super) async fn relay(&mut self, chat: &mut Chat) -> Result<(), Error> {
+    /// Sends the requests and grants that are due. Unless `is_checked`, the group may have leaves that must get no key.
+    pub(super) async fn relay(&mut self, chat: &mut Chat, is_checked: bool) -> Result<(), Error> {
         self.save(chat)?;
         for _ in 0..MEMBER_REQUESTS_MAX {
             if chat.progress.relays.has_missed {
                 self.request(chat).await?;
             }
         }
-        while let Some(at) = chat.next_request() {
+        while is_checked && let Some(at) = chat.next_request() {
             self.grant(chat, &chat.progress.relays.open[at]).await?;
             chat.progress.relays.open.remove(at);
         }
@@ -226,6 +292,7 @@ impl Device {
         let signed = self.sign(&label(chat.id), &Request { public_key, events })?;
         self.ask(Relay { channel: chat.id, data: [vec![REQUEST], signed].concat().into() }).await?;
         chat.progress.relays.requested = last;
+        chat.progress.relays.asked = self.host.now().0;
         self.save(chat)
     }
 
@@ -244,10 +311,9 @@ impl Device {
         let digest = digest(&keys);
         let is_needed = !keys.is_empty()
             && open.grants.iter().filter(|(_, other)| *other == digest).count() < GRANTS_ENOUGH;
-        // With the member's number, one who repeats the requests of another user does not use up that user's share.
-        let share = (device.user.0, open.member);
         if is_needed
-            && self.granted.count(share, self.host.now().0, GRANT_COST + keys.len())
+            && self.users_from(chat.id, open.member, 1).await?.get(&open.member) == Some(&device.user)
+            && self.granted.count(device.user.0, self.host.now().0, GRANT_COST + keys.len())
             && let Ok(sealed) = suite().hpke_seal(&request.public_key.to_vec().into(), INFO, None, &keys)
         {
             let enc = sealed.kem_output[..].try_into().map_err(failed)?;
