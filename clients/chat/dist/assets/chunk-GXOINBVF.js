@@ -1,7 +1,0 @@
-function N(t){let n=[],s=t.split(`
-`),r=0,e;for(let[o,i]of s.entries()){if(e===void 0){i.startsWith("```")&&!i.includes("`",3)&&(e=o);continue}let c=i.trimEnd();if(!c.endsWith("```"))continue;let l=s.slice(e+1,o);c!=="```"&&l.push(c.slice(0,-3)),g(n,s.slice(r,e)),n.push({type:"fence",text:l.join(`
-`),language:s[e]?.slice(3).trim()??""}),r=o+1,e=void 0}return g(n,s.slice(r)),n}function g(t,n){let s=n.join(`
-`).replace(/^\n+/,"").trimEnd();s&&t.push({type:"text",text:s})}var f=new RegExp("^(?:\\p{RGI_Emoji}|\\s)+$","v");function _(t){return t.length<=48&&f.test(t)&&E(t.replace(/\s/g,""))<=3}var u=new Intl.Segmenter;function E(t){return[...u.segment(t)].length}function k(t){let[n]=u.segment(t);return n?.segment??""}var h=400,m=/^ *(?:(?:>+|[-+*]) +)+(?=\S)/gm,y=/\[([^[\]]+)\]\((?:https?|mailto):\S+\)/g,x=/(`{1,2})([^`].*?)\1|(?<![\w\\/@*~-])(\*{1,3}|_{1,3}|~~)(?![\s*~])(.*?[^\s\\])\3(?![a-z\d*])/gi;function S(t){let n=e=>e.replace(x,(o,i,c,l,d)=>c??n(d));return t.slice(0,h).replace(m,"").split(/```(?:[\w+#-]*$)?/m).map((e,o)=>o%2?e:n(e.replace(y,"$1"))).join("").replace(/[\s\u202a-\u202e]+/g," ").trim().slice(0,200)}var a=16,p=1600;function b(t){let n=t.split(`
-`).length;return n>a?n-4:t.length>p?"some":0}function C(t){let n=[],[s,r]=[a,p];for(let e of t){if(s<=0||r<=0)break;let o=e.text.slice(0,r).split(`
-`,s),i=o.join(`
-`);if(i===e.text)n.push(e);else return e.type==="fence"?[...n,{...e,text:i,whole:e.text}]:[...n,{...e,text:i.replace(/\s[!-~]+$/,"")}];s-=o.length,r-=i.length}return n}export{N as a,_ as b,k as c,S as d,b as e,C as f};
