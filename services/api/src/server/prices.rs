@@ -153,7 +153,7 @@ const PRICES: &[(&str, &str, Price)] = &[
     ("GET", "/v1/users", reads(4)),
     ("GET", "/v1/webhooks", reads(10)),
     ("DELETE", "/v1/webhooks/{name}", writes(1)),
-    ("PUT", "/v1/webhooks/{name}", writes(20)),
+    ("PUT", "/v1/webhooks/{name}", writes(10)),
 ];
 
 /// Returns the price of a route, which is given in the form of the OpenAPI document.
