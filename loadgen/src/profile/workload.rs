@@ -80,7 +80,7 @@ impl Workload {
             bail!("{source}: messages.bytes = {} is above the gateway's limit of {most}", size.bytes);
         }
         let Some(most) = session.rate_max else { return Ok(()) };
-        let checked = self.check_session_rate(most.into(), "the gateway's limits.profile allows only");
+        let checked = self.check_session_rate(most.into(), "the gateway's allowances.frames allows only");
         checked.with_context(|| source.clone())
     }
 

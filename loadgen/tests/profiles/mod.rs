@@ -191,7 +191,7 @@ fn sessions_sign_in_again_and_miss_nothing_when_the_node_restarts() {
 fn a_profile_beyond_the_limits_of_the_gateway_fails_the_preflight() {
     let node = Node::start("[limits]\nprofile = \"strict\"");
     let large = node.write("large.toml", &built_in("messenger").replace("bytes = 1024", "bytes = 100000"));
-    for (profile, rate, words) in [("messenger", "100", "allows only 2"), (&large, "1", "bytes = 100000")] {
+    for (profile, rate, words) in [("messenger", "5000", "only 100"), (&large, "1", "bytes = 100000")] {
         let (exit, text) = node.run(&[profile, "--sessions", "10", "--rate", rate]).end();
         assert!(exit == 2 && text.contains(profile) && text.contains(words), "{text}");
     }
