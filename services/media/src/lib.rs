@@ -56,7 +56,7 @@ pub struct Options {
     pub public_endpoint: Option<String>,
     /// The program that converts photos with `throng-photo`, and its argument.
     pub photo_command: (PathBuf, &'static str),
-    /// Number of photos that are converted at a time, and as many that take long.
+    /// Number of photos that are converted at a time, but at least two, and also the number of those that take long.
     pub photos_at_once: usize,
     /// The cluster of this process.
     pub history: History,
@@ -84,7 +84,8 @@ impl Media {
         Options { location, public_endpoint, photo_command, photos_at_once, history, record }: Options,
     ) -> Result<Self, Error> {
         let store = Store::new(&location, public_endpoint.as_deref(), bucket::retries_for_users())?;
-        let [quick_photos, slow_photos] = [photos_at_once; 2].map(Semaphore::new);
+        // A person converts one photo at a time, so with two places no single person makes others wait.
+        let [quick_photos, slow_photos] = [photos_at_once.max(2), photos_at_once].map(Semaphore::new);
         Ok(Self {
             store,
             ownership: Ownership::new(history, record),
