@@ -32,7 +32,8 @@ use tokio::time::sleep;
 use crate::app::App;
 use crate::app::extract::Peer;
 use crate::connection::{Connection, Wire};
-use crate::limits::{PARK_AFTER, READ_BUFFER_BYTES};
+use crate::limits::{MESSAGE_BYTES_MAX, PARK_AFTER, READ_BUFFER_BYTES};
+use crate::server::threads::Threads;
 
 /// What all connections share.
 pub(crate) struct Server {
@@ -54,14 +55,19 @@ enum Pause {
 impl Server {
     /// Serves the requests of a connection until the client closes it or is idle for too long, or until the first response
     /// after its maximum age.
-    pub(crate) async fn serve(&self, connection: Connection, peer: Arc<Peer>) -> Option<()> {
+    pub(super) async fn serve(
+        &self,
+        connection: Connection,
+        peer: Arc<Peer>,
+        threads: &Threads,
+    ) -> Option<()> {
         let mut wire = connection.open().ok()?;
         let mut answer = None;
         let last_from = Instant::now() + self.connection_time_max;
         loop {
             let pause;
             // In a box, so that the task does not keep its size.
-            (wire, pause) = Box::pin(self.talk(wire, answer.take(), &peer, last_from)).await?;
+            (wire, pause) = Box::pin(self.talk(wire, answer.take(), &peer, threads, last_from)).await?;
             match pause {
                 Pause::Waiting(head, handling) => {
                     tokio::select! {
@@ -85,6 +91,7 @@ impl Server {
         wire: Wire,
         mut answer: Option<Response>,
         peer: &Arc<Peer>,
+        threads: &Threads,
         last_from: Instant,
     ) -> Option<(Wire, Pause)> {
         let mut http = Http::new(wire, self.app.idle, Arc::clone(peer));
@@ -99,6 +106,7 @@ impl Server {
                     return Some((http.into_wire(), Pause::Upgrade(head)));
                 }
                 None => {
+                    threads.choose(is_transfer(&request)).await;
                     // What hyper needs to know for the response.
                     let head = head_of(&request, "/", |name| name == header::CONNECTION);
                     let (mut request, is_read) = detach(request);
@@ -121,6 +129,14 @@ impl Server {
     fn is_for_gateway(&self, request: &Request<Incoming>) -> bool {
         request.body().is_end_stream() && self.app.host.is_gateway_path(request.uri().path())
     }
+}
+
+/// Whether a request may move more bytes than a message has. The last step of a resumable upload copies the whole file.
+fn is_transfer(request: &Request<Incoming>) -> bool {
+    const LARGE: [&str; 5] =
+        ["/v1/blobs/", "/v1/exports/", "/v1/uploads/", "/v1/admin/reports", "/v1/admin/retention"];
+    request.body().size_hint().upper().is_none_or(|bytes| bytes > MESSAGE_BYTES_MAX as u64)
+        || LARGE.iter().any(|it| request.uri().path().starts_with(it))
 }
 
 /// A request that hyper has read, and the way to its response.

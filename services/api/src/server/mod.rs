@@ -7,14 +7,16 @@ mod exchange;
 mod jobs;
 mod prices;
 mod routes;
+mod threads;
 
 use std::io;
+use std::ops::Range;
 use std::sync::Arc;
 use std::thread::JoinHandle;
 
 use hyper_util::service::TowerToHyperService;
 use tokio::runtime::{Builder, Handle};
-use tokio::sync::{mpsc, oneshot, watch};
+use tokio::sync::{mpsc, watch};
 use tokio::time::timeout;
 
 use crate::admin::operator::Operator;
@@ -28,6 +30,7 @@ use crate::host::Host;
 use crate::limits::{BLOCKING_THREADS_MAX, CONNECTIONS_WAITING, STOP_TIME_MAX};
 use crate::server::exchange::{Server, end_of};
 use crate::server::jobs::Jobs;
+use crate::server::threads::{Threads, Worker};
 
 /// The running service. Stop it with [`Service::stop`].
 #[derive(Debug)]
@@ -61,7 +64,11 @@ impl Service {
     pub fn start(options: Options, host: Arc<dyn Host>) -> io::Result<Self> {
         let runtime =
             Builder::new_current_thread().enable_all().max_blocking_threads(BLOCKING_THREADS_MAX).build()?;
-        let others = (1..options.threads).map(Worker::start).collect::<io::Result<Vec<_>>>()?;
+        let start = |kind, numbers: Range<usize>| -> io::Result<Vec<_>> {
+            numbers.map(|number| Worker::start(format!("{kind}-{number}"))).collect()
+        };
+        let others = start("http", 1..options.threads)?;
+        let transfers = start("transfer", 0..options.threads.div_ceil(2).max(1))?;
         let Options { connections_max, connection_time_max, chat_app, .. } = options;
         let app = Arc::new(App::new(options, host)?);
         let counters = Arc::clone(&app.counters);
@@ -74,7 +81,7 @@ impl Service {
             let server = Arc::new(Server { app, router, connection_time_max, stopped });
             let threads: Vec<_> =
                 others.iter().map(|other| &other.runtime).chain([runtime.handle()]).collect();
-            runtime.block_on(run(server, &pool, connections, &threads));
+            runtime.block_on(run(server, &pool, connections, &threads, &transfers));
             runtime.shutdown_background(); // a password hash may still be running
         })?;
         Ok(Self { port: Port(port), operator, counters, stop, thread })
@@ -110,37 +117,19 @@ impl Service {
     }
 }
 
-/// A further thread for connections. It ends when this is dropped.
-struct Worker {
-    runtime: Handle,
-    _keep_running: oneshot::Sender<()>,
-}
-
-impl Worker {
-    fn start(number: usize) -> io::Result<Self> {
-        let runtime = Builder::new_current_thread().enable_all().build()?;
-        let (keep_running, dropped) = oneshot::channel();
-        let worker = Self { runtime: runtime.handle().clone(), _keep_running: keep_running };
-        std::thread::Builder::new().name(format!("http-{number}")).spawn(move || {
-            let _ = runtime.block_on(dropped);
-            runtime.shutdown_background();
-        })?;
-        Ok(worker)
-    }
-}
-
 async fn run(
     server: Arc<Server>,
     pool: &Arc<ConnectionPool>,
     mut connections: mpsc::Receiver<Connection>,
     threads: &[&Handle],
+    transfers: &[Worker],
 ) {
     let app = &server.app;
     let mut stopped = server.stopped.clone();
     let mut jobs = Jobs::start(app);
     // Each connection holds a copy of the sender, so the channel closes when the last one has ended.
     let (open, mut all_closed) = mpsc::channel::<()>(1);
-    for thread in threads.iter().cycle() {
+    for (&thread, transfer) in threads.iter().cycle().zip(transfers.iter().cycle()) {
         let connection = tokio::select! {
             connection = connections.recv() => connection,
             () = end_of(&mut stopped) => None,
@@ -154,13 +143,14 @@ async fn run(
         let peer = Arc::new(Peer { address: connection.peer, has_tls: connection.tls.is_some(), slot });
         let server = Arc::clone(&server);
         let open = open.clone();
-        thread.spawn(async move {
+        let threads = Threads::new(thread.clone(), transfer.runtime.clone());
+        Arc::clone(&threads).spawn(Box::pin(async move {
             tokio::select! {
-                _ = server.serve(connection, peer) => {}
+                _ = server.serve(connection, peer, &threads) => {}
                 _ = evicted => {}
             }
             drop(open);
-        });
+        }));
     }
     drop(open);
     let _ = timeout(STOP_TIME_MAX, all_closed.recv()).await;

@@ -5,6 +5,8 @@ use std::thread::sleep;
 use std::time::Duration;
 
 use throng_api::limits::PARK_AFTER;
+use throng_wire::Code;
+use throng_wire::link::{Op, Refusal};
 
 use crate::rig::Rig;
 use crate::{bob, text};
@@ -79,4 +81,21 @@ fn a_client_that_leaves_while_it_waits_frees_its_place() {
     await_connections(0);
     // Otherwise the place would have been freed by the time limit of the operation.
     assert!(rig.counters().responses().all(|(status, count)| status != "5xx" || count == 0));
+}
+
+#[test]
+fn a_connection_is_on_a_transfer_thread_only_while_it_carries_a_file() {
+    let rig = Rig::start();
+    let token = rig.guest("guest", 1);
+    let (names, seen) = std::sync::mpsc::channel();
+    rig.set_shards(move |op| {
+        if matches!(op, Op::CheckToken(_)) {
+            let _ =
+                names.send(std::thread::current().name().is_some_and(|name| name.starts_with("transfer-")));
+        }
+        Box::pin(async { Err(Refusal::new(Code::UNAVAILABLE, 0)) })
+    });
+    let upload = slow("POST", &token, "").replace("/v1/channels", "/v1/uploads/x/file");
+    rig.raw(&[slow("GET", &token, ""), upload, slow("GET", &token, "Connection: close\r\n")].concat());
+    assert_eq!(Vec::from_iter(seen.try_iter()), [false, true, false]);
 }
