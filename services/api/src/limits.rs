@@ -333,6 +333,15 @@ pub const REQUESTS_PER_CLIENT: usize = 32;
 /// service is stuck; further connections are closed.
 pub const CONNECTIONS_WAITING: usize = 4_096;
 
+/// How long the rest of a refused body is discarded before its connection is closed.
+pub const DISCARD_TIME_MAX: Duration = Duration::from_secs(30);
+
+/// How long such a body may pause.
+pub const DISCARD_SILENCE_MAX: Duration = Duration::from_secs(1);
+
+/// The pause after each discarded buffer. It keeps a connection below 64 MB a second.
+pub const DISCARD_PAUSE: Duration = Duration::from_millis(1);
+
 /// Size of a connection's read buffer, in bytes. It has to hold the longest head that a gateway accepts (32 KiB).
 pub const READ_BUFFER_BYTES: usize = 64 * 1024;
 

@@ -21,18 +21,22 @@ use axum::Router;
 use axum::http::{HeaderName, HeaderValue, Request, header};
 use axum::response::Response;
 use bytes::Bytes;
+use futures_util::StreamExt;
 use hyper::body::{Body, Frame, Incoming, SizeHint};
 use hyper::server::conn::http1;
 use hyper::service::Service;
 use hyper_util::rt::{TokioIo, TokioTimer};
 use hyper_util::service::TowerToHyperService;
+use tokio::runtime::Handle;
 use tokio::sync::{oneshot, watch};
-use tokio::time::sleep;
+use tokio::time::{sleep, timeout};
 
 use crate::app::App;
 use crate::app::extract::Peer;
 use crate::connection::{Connection, Wire};
-use crate::limits::{MESSAGE_BYTES_MAX, PARK_AFTER, READ_BUFFER_BYTES};
+use crate::limits::{
+    DISCARD_PAUSE, DISCARD_SILENCE_MAX, DISCARD_TIME_MAX, MESSAGE_BYTES_MAX, PARK_AFTER, READ_BUFFER_BYTES,
+};
 use crate::server::threads::Threads;
 
 /// What all connections share.
@@ -276,8 +280,13 @@ fn detach(request: Request<Incoming>) -> (Request<Copied>, Arc<AtomicBool>) {
     if request.body().is_end_stream() {
         arrival.0.get_or_init(Instant::now);
     }
-    let mut request =
-        request.map(|body| Copied { body, is_read: Arc::clone(&is_read), arrival: arrival.clone() });
+    let is_coming = !request.headers().contains_key(header::EXPECT);
+    let mut request = request.map(|body| Copied {
+        body: axum::body::Body::new(body),
+        is_coming,
+        is_read: Arc::clone(&is_read),
+        arrival: arrival.clone(),
+    });
     request.extensions_mut().insert(arrival);
     if let Ok(copy) = request.uri().to_string().parse() {
         *request.uri_mut() = copy;
@@ -297,19 +306,22 @@ pub(super) struct Arrival(pub(super) Arc<OnceLock<Instant>>);
 /// The body of a request.
 struct Copied {
     arrival: Arrival,
-    body: Incoming,
+    body: axum::body::Body,
+    /// False while the client waits for 100 Continue.
+    is_coming: bool,
     /// Without hyper, the rest of a body would pass for the next request.
     is_read: Arc<AtomicBool>,
 }
 
 impl Body for Copied {
     type Data = Bytes;
-    type Error = hyper::Error;
+    type Error = axum::Error;
 
     fn poll_frame(
         mut self: Pin<&mut Self>,
         cx: &mut Context<'_>,
-    ) -> Poll<Option<hyper::Result<Frame<Bytes>>>> {
+    ) -> Poll<Option<Result<Frame<Bytes>, axum::Error>>> {
+        self.is_coming = true;
         let frame = ready!(Pin::new(&mut self.body).poll_frame(cx));
         // This is never true for a body in chunks, whose connection therefore keeps its buffers.
         self.is_read.store(self.body.is_end_stream(), Ordering::Relaxed);
@@ -325,5 +337,26 @@ impl Body for Copied {
 
     fn size_hint(&self) -> SizeHint {
         self.body.size_hint()
+    }
+}
+
+/// Discards the rest of a body. A socket that is closed with unread bytes resets its connection, and the client would never
+/// see why its request was refused (RFC 9112 §9.6).
+impl Drop for Copied {
+    fn drop(&mut self) {
+        if self.is_coming
+            && self.arrival.0.get().is_none()
+            && let Ok(runtime) = Handle::try_current()
+        {
+            let mut rest = std::mem::take(&mut self.body).into_data_stream();
+            runtime.spawn(async move {
+                let end = Instant::now() + DISCARD_TIME_MAX;
+                while Instant::now() < end
+                    && matches!(timeout(DISCARD_SILENCE_MAX, rest.next()).await, Ok(Some(Ok(_))))
+                {
+                    sleep(DISCARD_PAUSE).await;
+                }
+            });
+        }
     }
 }

@@ -99,3 +99,12 @@ fn a_connection_is_on_a_transfer_thread_only_while_it_carries_a_file() {
     rig.raw(&[slow("GET", &token, ""), upload, slow("GET", &token, "Connection: close\r\n")].concat());
     assert_eq!(Vec::from_iter(seen.try_iter()), [false, true, false]);
 }
+
+#[test]
+fn a_refused_body_does_not_reset_its_connection() {
+    let body = "x".repeat(500_000);
+    let refused = format!("POST /v1/channels HTTP/1.1\r\nContent-Length: {}\r\n\r\n{body}", body.len());
+    let rig = Rig::start();
+    let stream = rig.connect(&format!("{refused}GET /none HTTP/1.1\r\nConnection: close\r\n\r\n"));
+    assert_eq!(statuses(&std::io::read_to_string(stream).expect("no reset")), ["401", "404"]);
+}
