@@ -320,7 +320,11 @@ pub fn unread_bytes_max(connections_max: usize) -> usize {
 
 /// Delay of the answer to a refused token, once its address has sent more of them than a user may send requests. With
 /// [`REQUESTS_PER_CLIENT`], an address then causes about 40 signature checks a second.
-pub const REFUSED_TOKEN_DELAY: Duration = Duration::from_secs(1);
+pub const REFUSAL_DELAY: Duration = Duration::from_secs(1);
+
+/// Answers with status 429 that a site gets without that delay. A client that ignores them would otherwise keep a thread
+/// busy with refusing.
+pub const PROMPT_REFUSALS: Rate = Rate { every: Duration::from_millis(100), burst: 50 };
 
 /// How long an answer may take before its connection gives up its buffers. Most take a few milliseconds.
 pub const PARK_AFTER: Duration = Duration::from_millis(100);

@@ -53,7 +53,8 @@ use crate::app::sender_ids::SenderIds;
 use crate::app::turns::Turns;
 use crate::host::Host;
 use crate::limits::{
-    DATABASE_LOG_EVERY, EXPORTS, NEW_BOTS, POLLING_DEVICES, PROVIDER_LOGIN_LIFE, STAFF_ACTIONS,
+    DATABASE_LOG_EVERY, EXPORTS, NEW_BOTS, POLLING_DEVICES, PROMPT_REFUSALS, PROVIDER_LOGIN_LIFE,
+    STAFF_ACTIONS,
 };
 use crate::problem::Problem;
 use crate::random::random;
@@ -71,6 +72,8 @@ pub(crate) struct App {
     pub(crate) allowances: Allowances,
     /// Requests that cannot be charged to a person, by device or by address.
     pub(crate) by_client: Limiter,
+    /// Requests above a limit, by site.
+    pub(crate) refusals: Limiter,
     /// Polls and calls of one device, and of all devices of a person.
     pub(crate) device_polls: Limiter,
     pub(crate) person_polls: Limiter,
@@ -169,6 +172,7 @@ impl App {
             attempts: Attempts::new(clock, &rates)?,
             allowances: Allowances::new(clock, &rates)?,
             by_client: Limiter::new(clock, rates.account, "requests for the limit allowances.account")?,
+            refusals: Limiter::new(clock, PROMPT_REFUSALS, "refusals")?,
             device_polls: Limiter::new(clock, rates.polls, "polls of this device (allowances.polls)")?,
             person_polls: Limiter::new(
                 clock,

@@ -14,7 +14,7 @@ use axum::response::{IntoResponse, Response};
 use axum::routing::{any, get, post};
 use axum::{Extension, Router};
 use futures_util::FutureExt;
-use throng_base::network_of;
+use throng_base::{network_of, site_of};
 use throng_database::fair_semaphore::for_client;
 use throng_runtime::latency::{Stage, services};
 use throng_wire::Code;
@@ -36,7 +36,7 @@ use crate::channels::{
 use crate::integrations::webhooks::{incoming, outgoing};
 use crate::integrations::{self, backend, bots};
 use crate::limits::{
-    BODY_BYTES_MAX, MESSAGE_BYTES_MAX, REFUSED_TOKEN_DELAY, REQUEST_TIME_MAX, UPLOAD_TIME_MAX, WAIT_MAX,
+    BODY_BYTES_MAX, MESSAGE_BYTES_MAX, REFUSAL_DELAY, REQUEST_TIME_MAX, UPLOAD_TIME_MAX, WAIT_MAX,
 };
 use crate::media::{copies, downloads, is_upload, portraits, tus, uploads};
 use crate::people::{contacts, ice, preferences, presence, push};
@@ -220,7 +220,7 @@ async fn guard(
                 status => status == StatusCode::NOT_FOUND && uri.path().starts_with("/hooks/"),
             };
             if is_wrong && app.by_client.take(network_of(client)).is_err() {
-                sleep(REFUSED_TOKEN_DELAY).await;
+                sleep(REFUSAL_DELAY).await;
             }
             response
         }
@@ -230,6 +230,9 @@ async fn guard(
             problem.with_retry_after(Duration::from_secs(1)).into_response()
         }
     };
+    if response.status() == StatusCode::TOO_MANY_REQUESTS && app.refusals.take(site_of(client)).is_err() {
+        sleep(REFUSAL_DELAY).await;
+    }
     for (name, value) in HEADERS {
         response.headers_mut().entry(name).or_insert(HeaderValue::from_static(value));
     }

@@ -5,7 +5,7 @@ use std::time::{Duration, Instant};
 
 use serde_json::json;
 use throng_api::Rate;
-use throng_api::limits::{IDLE_MAX, REFUSED_TOKEN_DELAY, connections_max};
+use throng_api::limits::{IDLE_MAX, PROMPT_REFUSALS, REFUSAL_DELAY, connections_max};
 
 use crate::rig::{Reply, Rig};
 use crate::{PASSWORD, bob, text};
@@ -120,8 +120,20 @@ fn an_address_that_sends_many_forged_tokens_is_slowed_down_but_not_locked_out() 
     let token = text(&bob(&rig), "access_token");
     let start = Instant::now();
     assert_eq!([(); 3].map(|()| rig.get("/v1/me", "forged").status), [401; 3]);
-    assert!(start.elapsed() >= REFUSED_TOKEN_DELAY);
+    assert!(start.elapsed() >= REFUSAL_DELAY);
     assert_eq!(rig.get("/v1/me", &token).status, 200);
+}
+
+#[test]
+fn a_client_that_ignores_its_refusals_gets_them_slowly() {
+    let rig = Rig::start_with(|options| {
+        options.rates.requests_per_device = Some(Rate { every: Duration::from_secs(3_600), burst: 1 });
+    });
+    let token = rig.guest("guest", 1);
+    let start = Instant::now();
+    let refused = (0..PROMPT_REFUSALS.burst + 41).filter(|_| rig.get("/v1/channels", &token).status == 429);
+    assert_eq!(refused.count() as u32, PROMPT_REFUSALS.burst + 40);
+    assert!(start.elapsed() >= 3 * REFUSAL_DELAY);
 }
 
 #[test]
