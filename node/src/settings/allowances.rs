@@ -20,6 +20,7 @@ pub(crate) struct AllowancesSection {
     pub(super) polls: Option<Allowance>,
     pub(super) account: Option<Allowance>,
     pub(super) webhook_kb: Option<Allowance>,
+    pub(super) download_mb: Option<Allowance>,
     pub(super) backends: Option<Allowance>,
 }
 
@@ -33,6 +34,10 @@ pub(super) struct Allowance {
 impl Allowance {
     pub(super) fn rate(self) -> Rate {
         Rate::per_second(self.per_second, self.at_once)
+    }
+
+    pub(super) fn rate_of_thousandths(self) -> Rate {
+        Rate::per_second(self.per_second * 1_000, self.at_once * 1_000)
     }
 }
 
@@ -60,6 +65,7 @@ impl AllowancesSection {
             polls: resolve("polls", self.polls, 300, 10)?,
             account: resolve("account", self.account, 100, 10)?,
             webhook_kb: resolve("webhook_kb", self.webhook_kb, 8_000, 10)?,
+            download_mb: resolve("download_mb", self.download_mb, 4_000, 10)?,
             backends: resolve("backends", self.backends, 20_000, 10_000)?,
         })
     }

@@ -300,3 +300,20 @@ fn a_store_that_is_down_refuses_uploads_until_it_is_back() {
     chat.node.await_healthy("files");
     chat.await_blobs(&[&chat.upload("", b"x").json(201)]);
 }
+
+#[test]
+fn downloads_slow_down_once_their_allowance_is_used_up() {
+    let dir = tempfile::tempdir().expect("a directory");
+    let settings = dir.path().join("throng.toml");
+    fs::write(&settings, "[allowances]\ndownload_mb = { at_once = 4, per_second = 1 }").expect("written");
+    let node = Node::start(&dir.path().join("node"), &["--config", path(&settings), "--shards", "1"]);
+    let [mut alice, bob] = ["alice", "bob"].map(|name| Person::log_in(&node, name));
+    let mut chat = Chat { channel: alice.open(&bob), node, alice, bob, dir };
+    let message = chat.send(&chat.upload("name=a", &vec![0; 1_000_000]).json(201));
+    let start = std::time::Instant::now();
+    for _ in 0..7 {
+        let url = chat.link(&message)["url"].take();
+        assert_eq!(get(&chat.node, &url, &[]).body.len(), 1_000_000);
+    }
+    assert!(start.elapsed().as_secs() >= 3);
+}

@@ -10,7 +10,7 @@ use ring::rand::SystemRandom;
 use serde::Serialize;
 use serde::de::DeserializeOwned;
 use throng_wire::frame::Blob;
-use throng_wire::{BlobId, ChannelId, Tenant};
+use throng_wire::{BlobId, ChannelId, DeviceId, Tenant, UserId};
 
 use crate::Variant;
 use crate::limits::OVERHEAD_BYTES;
@@ -39,6 +39,8 @@ pub struct Grant {
     /// Name and media type, as the message states them.
     pub name: Option<String>,
     pub media_type: Option<String>,
+    /// Whose allowance pays for the download.
+    pub payer: Option<(UserId, DeviceId)>,
     /// Unix seconds.
     pub expires_s: u64,
 }
@@ -94,9 +96,10 @@ impl Signer {
     }
 
     /// Returns the last segment of the URL of a download.
-    pub fn sign_grant(&self, Grant { blob, variant, name, media_type, expires_s }: &Grant) -> String {
+    pub fn sign_grant(&self, Grant { blob, variant, name, media_type, payer, expires_s }: &Grant) -> String {
         let ids = [blob.channel.to_string(), blob.id.to_string()];
-        let mut bytes = to_json(&(blob.tenant.0, ids, variant, name, media_type, expires_s));
+        let payer = payer.map(|(user, device)| (user.to_string(), device.0));
+        let mut bytes = to_json(&(blob.tenant.0, ids, variant, name, media_type, payer, expires_s));
         // Only equal grants share a nonce.
         let nonce = *hmac::sign(&self.nonces, &bytes).as_ref().first_chunk().expect("32 bytes hold 12");
         self.grants
@@ -111,10 +114,18 @@ impl Signer {
         let (nonce, sealed) = bytes.split_first_chunk_mut()?;
         let json =
             self.grants.open_in_place(Nonce::assume_unique_for_key(*nonce), Aad::empty(), sealed).ok()?;
-        let (tenant, [channel, id], variant, name, media_type, expires_s): (_, [String; 2], _, _, _, _) =
-            serde_json::from_slice(json).ok()?;
+        let (tenant, [channel, id], variant, name, media_type, payer, expires_s): (
+            _,
+            [String; 2],
+            _,
+            _,
+            _,
+            Option<(String, _)>,
+            _,
+        ) = serde_json::from_slice(json).ok()?;
         let blob = Blob { tenant: Tenant(tenant), channel: channel.parse().ok()?, id: id.parse().ok()? };
-        (now_s < expires_s).then_some(Grant { blob, variant, name, media_type, expires_s })
+        let payer = payer.and_then(|(user, device)| Some((user.parse().ok()?, DeviceId(device))));
+        (now_s < expires_s).then_some(Grant { blob, variant, name, media_type, payer, expires_s })
     }
 
     fn id_of(&self, size: u64, nonce: &[u8; 16]) -> BlobId {
@@ -160,6 +171,7 @@ mod tests {
             variant: Variant::Thumbnail,
             name: None,
             media_type: None,
+            payer: Some((UserId([4; 16]), DeviceId(5))),
             expires_s: 100,
         };
         let of_upload = signer.sign_upload(&upload);

@@ -5,11 +5,15 @@
 
 use std::cell::Cell;
 use std::io;
+use std::net::IpAddr;
 use std::num::NonZeroU8;
-use std::sync::{Mutex, MutexGuard, PoisonError};
+use std::sync::{Arc, Mutex, MutexGuard, PoisonError};
 use std::time::Duration;
 
+use axum::body::{Body, Bytes};
+use futures_util::{Stream, TryStreamExt};
 use throng_api_core::{Bearer, Rates};
+use throng_base::network_of;
 use throng_runtime::Clock;
 use throng_wire::allowance::{Balances, Grants, Limit, Meter, Payer, Price, of_answer};
 
@@ -26,6 +30,18 @@ tokio::task_local! {
 enum Bill {
     Open(Price),
     PaidBy(Bearer),
+    /// It counts towards `allowances.account`.
+    PaidByDevice(Bearer),
+}
+
+/// Who pays for a download. Its URL needs no token.
+#[derive(Clone, Copy)]
+pub(crate) enum Downloader {
+    /// The one who has asked for the URL.
+    Person(Bearer),
+    Address(IpAddr),
+    /// A backend or a moderator.
+    Exempt,
 }
 
 /// Runs a request that has this price.
@@ -46,6 +62,8 @@ struct State {
     devices: Option<Rates>,
     backends: Rates,
     webhook_kb: Option<Meter>,
+    /// By person, and by address.
+    download_kb: Option<(Meter, Rates)>,
 }
 
 impl State {
@@ -67,6 +85,7 @@ impl Allowances {
             devices: rates.requests_per_device.map(|rate| Rates::new(seed, rate)),
             backends: Rates::new(seed, rates.backends),
             webhook_kb: rates.webhook_kb.map(|rate| Meter::new(seed, rate)),
+            download_kb: rates.download_kb.map(|rate| (Meter::new(seed, rate), Rates::new(seed, rate))),
         };
         Ok(Self { clock, state: Mutex::new(state) })
     }
@@ -126,17 +145,50 @@ impl Allowances {
 
     /// Charges a person for work that depends on the parameters of a request. If too little is left, later requests wait.
     pub(crate) fn charge(&self, bearer: Bearer, price: Price) {
-        if price.units > 0 && !bearer.is_service {
-            let mut state = self.lock();
+        if price.units == 0 {
+            return;
+        }
+        let now = self.clock.now();
+        let mut state = self.lock();
+        if bearer.is_service {
+            let factor = state.grant(bearer).unwrap_or(NonZeroU8::MIN);
+            state.backends.charge_fraction(
+                now,
+                (bearer.tenant, bearer.user, bearer.device),
+                price.units,
+                factor,
+            );
+        } else {
             let payer = state.payer(bearer);
-            state.people.charge(self.clock.now(), payer, price);
+            state.people.charge(now, payer, price);
         }
     }
 
-    /// Charges the bytes of a response to the person who has paid for the request.
-    pub(crate) fn charge_response(&self, bytes: usize) {
-        if let Ok(Bill::PaidBy(bearer)) = BILL.try_with(Cell::get) {
-            self.charge(bearer, of_answer(bytes));
+    /// Charges a part of a download, after it has waited for the earlier ones. A refusal would leave a broken picture.
+    pub(crate) async fn pay_download(&self, downloader: Downloader, bytes: usize) {
+        if let Some(wait) = self.charge_download(downloader, 0) {
+            tokio::time::sleep(wait).await;
+        }
+        self.charge_download(downloader, bytes.div_ceil(1_000) as u32);
+    }
+
+    /// Returns the time to wait afterwards.
+    fn charge_download(&self, downloader: Downloader, kilobytes: u32) -> Option<Duration> {
+        let now = self.clock.now();
+        let mut state = self.lock();
+        match downloader {
+            Downloader::Person(bearer) => {
+                let payer = state.payer(bearer);
+                let (people, _) = state.download_kb.as_mut()?;
+                people.charge(now, payer, kilobytes);
+                people.check(now, payer).err()
+            }
+            Downloader::Address(address) => {
+                let (_, addresses) = state.download_kb.as_mut()?;
+                addresses.charge(now, network_of(address), kilobytes);
+                addresses.check(now, network_of(address)).err()
+            }
+            Downloader::Exempt => None,
         }
     }
 
@@ -154,6 +206,42 @@ impl Allowances {
 }
 
 impl App {
+    /// Charges a request to `allowances.account`.
+    pub(super) fn pay_by_device(&self, bearer: Bearer) -> Result<(), Problem> {
+        self.admit_device((bearer.tenant, bearer.user, bearer.device))?;
+        if matches!(BILL.try_with(Cell::get), Ok(Bill::Open(price)) if price.units == 0) {
+            BILL.with(|bill| bill.set(Bill::PaidByDevice(bearer)));
+        }
+        Ok(())
+    }
+
+    /// Charges the bytes of a response to whoever has paid for the request.
+    pub(crate) fn charge_response(&self, bytes: usize) {
+        let price = of_answer(bytes);
+        match BILL.try_with(Cell::get) {
+            Ok(Bill::PaidBy(bearer)) => self.allowances.charge(bearer, price),
+            Ok(Bill::PaidByDevice(Bearer { tenant, user, device, .. })) => {
+                self.by_client.charge(super::at_site((tenant, user, device)), price.units);
+            }
+            _ => {}
+        }
+    }
+
+    /// Returns a body that flows no faster than `allowances.download_mb` permits.
+    pub(crate) fn throttled<E: Into<axum::BoxError> + Send + 'static>(
+        self: Arc<Self>,
+        downloader: Downloader,
+        chunks: impl Stream<Item = Result<Bytes, E>> + Send + 'static,
+    ) -> Body {
+        Body::from_stream(chunks.and_then(move |chunk| {
+            let app = Arc::clone(&self);
+            async move {
+                app.allowances.pay_download(downloader, chunk.len()).await;
+                Ok(chunk)
+            }
+        }))
+    }
+
     /// Reads the grants from the database, and passes them to the gateway loops if they have changed.
     pub(crate) async fn load_grants(&self) -> Result<(), Problem> {
         let rows = self.store().await?.grants().await?;

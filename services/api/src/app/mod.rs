@@ -150,6 +150,11 @@ impl Limiter {
         let mut rates = self.rates.lock().unwrap_or_else(PoisonError::into_inner);
         rates.take(self.clock.now(), who).map_err(|wait| Problem::too_often(self.attempts, wait))
     }
+
+    /// Counts further attempts, even if fewer are left.
+    fn charge(&self, who: impl std::hash::Hash, units: u32) {
+        self.rates.lock().unwrap_or_else(PoisonError::into_inner).charge(self.clock.now(), who, units);
+    }
 }
 
 impl App {
@@ -278,13 +283,13 @@ impl App {
     /// Charges a device at the client's site. A thief has the same device id as its owner, and must not use up the
     /// requests with which the owner ends the login.
     pub(crate) fn admit_device(&self, device: impl std::hash::Hash) -> Result<(), Problem> {
-        self.by_client.take((device, current_client().map(site_of)))
+        self.by_client.take(at_site(device))
     }
 
     /// Does the same as [`App::person`], but charges only the device. It is for the requests with which people take back their accounts:
     /// no other device, logged in or not, can use up the rate that they need.
     pub(crate) async fn owner(&self, bearer: Bearer) -> Result<Person, Problem> {
-        self.admit_device((bearer.tenant, bearer.user, bearer.device))?;
+        self.pay_by_device(bearer)?;
         self.account_of(bearer).await
     }
 
@@ -356,6 +361,10 @@ impl App {
             monitor.close().await;
         }
     }
+}
+
+fn at_site(device: impl std::hash::Hash) -> impl std::hash::Hash {
+    (device, current_client().map(site_of))
 }
 
 /// Runs a change to its end, even if the client disconnects. Otherwise, a login could end without its sessions.

@@ -3,12 +3,12 @@
 use std::ops::Range;
 use std::sync::Arc;
 
-use axum::body::Body;
 use axum::extract::State;
 use axum::http::{HeaderMap, HeaderName, StatusCode, header};
 use axum::response::{IntoResponse, Response};
 use http_range_header::parse_range_header;
 use serde::Serialize;
+use throng_api_core::Bearer;
 use throng_media::{Grant, Variant, disposition, file_name, served_type};
 use throng_wire::attributes::File;
 use throng_wire::frame::Blob;
@@ -17,6 +17,7 @@ use utoipa::ToSchema;
 
 use super::now_s;
 use crate::app::App;
+use crate::app::allowances::Downloader;
 use crate::app::caller::Caller;
 use crate::app::extract::{Json, Path, id};
 use crate::limits::DOWNLOAD_URL_LIFE;
@@ -76,7 +77,7 @@ pub(crate) async fn links(
 #[derive(Clone, Copy)]
 pub(crate) enum Via {
     Any,
-    /// Not the bucket, whose URLs show the channel.
+    /// Not the bucket, whose URLs show the channel. The caller does not pay, because a moderator gets the URL.
     Node,
 }
 
@@ -88,11 +89,14 @@ pub(crate) async fn links_via(
 ) -> Result<Json<FileLinks>, Problem> {
     let media = &caller.app.files()?.media;
     let expires_s = now_s() + DOWNLOAD_URL_LIFE.as_secs();
+    let Bearer { user, device, is_service, .. } = caller.bearer;
+    let payer = (!is_service && matches!(via, Via::Any)).then_some((user, device));
     let mut files = Vec::new();
     for file in caller.files_of(channel, seq).await? {
         let blob = Blob { tenant: caller.bearer.tenant, channel, id: file.id };
         media.note_named(blob);
-        let thumbnail = Grant { blob, variant: Variant::Thumbnail, name: None, media_type: None, expires_s };
+        let thumbnail =
+            Grant { blob, variant: Variant::Thumbnail, name: None, media_type: None, payer, expires_s };
         let name = file.name.as_deref().and_then(file_name);
         let media_type = Some(served_type(file.media_type.as_deref()).into());
         let url = caller
@@ -166,7 +170,10 @@ pub(crate) async fn download(
         (header::CONTENT_LENGTH, (range.end - range.start).to_string()),
         (header::ETAG, tag),
     ];
-    Ok((status, HEADERS, own, part, Body::from_stream(object.read(range))).into_response())
+    let person =
+        |(user, device)| Downloader::Person(Bearer { device, ..Bearer::of(grant.blob.tenant, user) });
+    let body = app.throttled(grant.payer.map_or(Downloader::Exempt, person), object.read(range));
+    Ok((status, HEADERS, own, part, body).into_response())
 }
 
 /// Returns the one range that a request asks for, which is empty if the file lacks it. For anything else, a server may send

@@ -14,8 +14,9 @@ use throng_wire::{BlobId, ChannelId, Code, Tenant};
 
 use super::places::Writing;
 use super::uploads::Wishes;
+use crate::app::allowances::Downloader;
 use crate::app::caller::Caller;
-use crate::app::extract::{Json, Path, Query, id, read_body};
+use crate::app::extract::{Client, Json, Path, Query, id, read_body};
 use crate::app::{App, finish};
 use crate::people::Profile;
 use crate::problem::Problem;
@@ -97,6 +98,7 @@ pub(crate) struct Place {
 
 pub(crate) async fn download(
     State(app): State<Arc<App>>,
+    Client(client): Client,
     Path((owner, photo)): Path<(String, String)>,
     Query(place): Query<Place>,
 ) -> Result<Response, Problem> {
@@ -106,5 +108,5 @@ pub(crate) async fn download(
     let media_type = served_type(Some(object.sniff().await.map_err(failed)?));
     let size = object.size;
     let own = [(header::CONTENT_TYPE, media_type.to_owned()), (header::CONTENT_LENGTH, size.to_string())];
-    Ok((HEADERS, own, Body::from_stream(object.read(0..size))).into_response())
+    Ok((HEADERS, own, app.throttled(Downloader::Address(client), object.read(0..size))).into_response())
 }

@@ -3,11 +3,11 @@
 use std::io::{self, Write};
 use std::sync::{Arc, Mutex, PoisonError};
 
-use axum::body::Body;
+use axum::body::{Body, Bytes};
 use axum::extract::State;
 use axum::http::{Method, header};
 use axum::response::IntoResponse;
-use futures_util::{StreamExt, stream};
+use futures_util::{StreamExt, TryStreamExt, stream};
 use serde_json::{Map, Value, json};
 use throng_api_core::Bearer;
 use throng_database::{ACCOUNTS_TENANT, Link, Purpose};
@@ -23,6 +23,7 @@ use crate::accounts::check_password;
 use crate::accounts::devices::Confirmation;
 use crate::accounts::links::{SecretLink, link_ended};
 use crate::app::App;
+use crate::app::allowances::Downloader;
 use crate::app::caller::Caller;
 use crate::app::extract::{Client, Json, Path, Verified};
 use crate::app::scan::Scan;
@@ -75,7 +76,9 @@ pub(crate) async fn download(
         return Err(link_ended());
     }
     app.record(creator, "download export", user, "").await?;
-    let (chunks, mut received) = mpsc::channel(1);
+    let (chunks, mut received) = mpsc::channel::<io::Result<Vec<u8>>>(1);
+    let body = stream::poll_fn(move |context| received.poll_recv(context)).map_ok(Bytes::from);
+    let body = Arc::clone(&app).throttled(Downloader::Person(Bearer::of(ACCOUNTS_TENANT, creator)), body);
     tokio::spawn(async move {
         let person = Caller { app: Arc::clone(&app), bearer: Bearer::of(ACCOUNTS_TENANT, user) };
         let buffer = Buffer::default();
@@ -95,7 +98,7 @@ pub(crate) async fn download(
             let _ = chunks.send(Err(io::Error::other("the export has failed"))).await;
         }
     });
-    Ok((headers, Body::from_stream(stream::poll_fn(move |context| received.poll_recv(context)))))
+    Ok((headers, body))
 }
 
 /// Output of the ZIP writer that the client has not received yet.

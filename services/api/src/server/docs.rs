@@ -1,8 +1,9 @@
 //! The OpenAPI document, and a page to read it and try the endpoints.
 
-use std::sync::LazyLock;
+use std::sync::{Arc, LazyLock};
 
 use axum::Router;
+use axum::extract::State;
 use axum::http::header::CONTENT_TYPE;
 use axum::response::{Html, IntoResponse};
 use axum::routing::get;
@@ -14,6 +15,9 @@ use utoipa::{Modify, OpenApi};
 
 use super::prices::price_of;
 use super::routes::documented;
+use crate::app::App;
+use crate::app::allowances::Downloader;
+use crate::app::extract::Client;
 use crate::problem::Problem;
 
 #[derive(OpenApi)]
@@ -52,8 +56,12 @@ static TEXT: LazyLock<String> = LazyLock::new(|| to_json(documented().into_opena
 #[utoipa::path(get, path = "/v1/openapi.json", tag = "documentation", responses(
     (status = 200, description = "The OpenAPI 3.1 document of these endpoints.", body = Value),
 ))]
-pub(crate) async fn document() -> Result<impl IntoResponse, Problem> {
+pub(crate) async fn document(
+    State(app): State<Arc<App>>,
+    Client(client): Client,
+) -> Result<impl IntoResponse, Problem> {
     let text = spawn_blocking(|| TEXT.as_str()).await.map_err(|error| Problem::internal(&error))?;
+    app.allowances.pay_download(Downloader::Address(client), text.len()).await;
     Ok(([(CONTENT_TYPE, "application/json")], text))
 }
 

@@ -203,9 +203,8 @@ async fn guard(
                 .as_ref()
                 .and_then(|route| price_of(method.as_str(), route.as_str()))
                 .unwrap_or(reads(1));
-            let running = run(&app, client, request, next).inspect(|response| {
-                app.allowances.charge_response(response.body().size_hint().lower() as usize)
-            });
+            let running = run(&app, client, request, next)
+                .inspect(|response| app.charge_response(response.body().size_hint().lower() as usize));
             let mut running = pin!(for_client(Some(client), with_price(price, running)));
             let time_max = if is_upload(&method, uri.path()) { UPLOAD_TIME_MAX } else { REQUEST_TIME_MAX };
             let mut response = timeout(time_max, &mut running).await;

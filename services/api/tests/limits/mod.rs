@@ -113,6 +113,19 @@ fn a_backend_has_one_allowance_which_the_operator_can_multiply() {
 }
 
 #[test]
+fn a_long_answer_costs_a_device_more_than_a_short_one() {
+    let rig = Rig::start_with(|options| {
+        options.rates.account = Rate { every: Duration::from_secs(3_600), burst: 10 }
+    });
+    let token = text(&bob(&rig), "access_token");
+    for _ in 0..19 {
+        rig.post("/v1/login", &json!({"name": "bob", "password": PASSWORD, "device_name": "東".repeat(64)}));
+    }
+    let answered = (0..10).filter(|_| rig.get("/v1/me/devices", &token).status == 200);
+    assert_eq!(answered.count(), 5);
+}
+
+#[test]
 fn an_address_that_sends_many_forged_tokens_is_slowed_down_but_not_locked_out() {
     let rig = Rig::start_with(|options| {
         options.rates.account = Rate { every: Duration::from_secs(3_600), burst: 2 };

@@ -227,6 +227,7 @@ impl Rig {
             polls: rate,
             backends: Rate::per_second(10_000, 20_000),
             webhook_kb: None,
+            download_kb: None,
         };
         let mut options = Options {
             database: Database::File(dir.path().join("accounts #1.sqlite")),
