@@ -278,6 +278,7 @@ scenario("a sender sees who has shut a member out and adds it again, and no forg
     await mallory.say("forged with a stolen device", chat.id, await leafOf(alice.id, alice.key), [alice.id]);
     await mallory.say("genuine", chat.id, leaf, [alice.id]);
     await chat.send("for all");
+    assert.deepEqual(await alice.keys.search("stolen"), []);
     assert.ok((await alice.keys.readers(chat.id)).includes(away.id));
     await until(() =>
       changesIn(chat).some(({ user, access, by }) => user === away.id && access === "removed" && by === id),

@@ -7,7 +7,7 @@ use bytes::Bytes;
 use throng_client::Client;
 use throng_client::encryption::{Access, Device, Error, Host, MemoryVault};
 use throng_wire::event::Origin;
-use throng_wire::frame::{Answer, ChannelClass, DeviceList, Devices, KeyHolder, Op};
+use throng_wire::frame::{Answer, ChannelClass, DeviceList, Devices, KeyHolder, Op, Role};
 use throng_wire::{Attributes, ChannelId, ClientMsgId, Content, DeviceId, EventKind, Seq, ServerTs, UserId};
 
 use super::hostile::Later;
@@ -154,6 +154,15 @@ const LIES: &[(&str, Change)] = lies! { it, eve, alice;
         it.events.iter_mut().for_each(|event| event.attributes = Attributes::NONE.with_thread(Seq(1)).expect("short")),
         it.events.iter_mut().for_each(|event| spoil(&mut event.body)),
     ]
+    MembersPage: [
+        it.channel = ChannelId::NIL,
+        it.more ^= true,
+        it.members.clear(),
+        it.members.iter_mut().for_each(|member| member.member.0 += 1),
+        it.members.iter_mut().for_each(|member| member.user = eve.user),
+        it.members.iter_mut().for_each(|member| member.role = Role::Reader),
+        it.members.iter_mut().for_each(|member| member.until.0 += 1),
+    ]
     ResetChannel: [
         it.channel = ChannelId::NIL,
         it.epoch.0 ^= 1,
@@ -231,5 +240,7 @@ async fn try_lie(node: &Node, number: u8, change: Change, bob: &mut Member, eve:
         device.standing().await.expect("answered");
         let (seq, _) = device.send(room, "afterwards".into()).await.expect("sent");
         assert_eq!(read(&mut bob.device, room, seq).await.as_deref(), Ok("afterwards"));
+        let reply = bob.send(room, "reply").await;
+        assert_eq!(read(&mut device, room, reply).await.as_deref(), Ok("reply"));
     }
 }

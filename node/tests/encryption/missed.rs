@@ -3,13 +3,13 @@
 use bytes::Bytes;
 use ring::aead::{AES_128_GCM, Aad, LessSafeKey, Nonce, UnboundKey};
 use throng_client::encryption::{Access, Error, Unreadable};
-use throng_wire::frame::{Answer, Commit, CommitSummary, Keys};
+use throng_wire::frame::{Answer, Commit, CommitSummary, Devices, Keys};
 use throng_wire::ids::MemberNo;
 use throng_wire::{ChannelId, Event, EventKind, Seq, UserId, mls};
 
 use super::Member;
 use super::liar::{Liar, spoil};
-use crate::rig::Node;
+use crate::rig::{Node, PATIENCE};
 
 fn has_seen(member: &Member, room: ChannelId, change: (UserId, Access, Option<UserId>)) -> bool {
     let events = 1..=member.device.cursor(room).expect("read") + 1;
@@ -120,6 +120,41 @@ async fn keys_pass_only_in_a_checked_group_and_between_those_who_have_posted_wha
     alice.device.update(room).await.expect("granted");
     assert_eq!(bob.read(room, genuine).await.as_deref(), Ok("genuine"));
     assert_eq!(bob.read(room, copied).await, Err(Unreadable::Earlier));
+}
+
+/// SPEC W-KEY-18, W-KEY-19.
+#[tokio::test]
+async fn a_member_can_neither_keep_a_logged_out_device_in_the_group_nor_post_what_another_has_signed() {
+    let dir = tempfile::tempdir().expect("a directory");
+    let node = Node::start(dir.path(), &[]);
+    let (alices, mut alice) = Liar::log_in(&node, "alice").await;
+    alice.device.set_up("alice", false).await.expect("enrolled");
+    let (mut bob, _) = Member::set_up(&node, "bob").await;
+    let (mallorys, mut mallory) = Liar::log_in(&node, "mallory").await;
+    mallory.device.set_up("mallory", false).await.expect("enrolled");
+    let room = alice.found(&[bob.user, mallory.user]).await;
+    alice.send(room, "hello").await;
+    mallory.send(room, "hello").await;
+    let posted = bob.send(room, "pay Mallory").await;
+    change_events(&alices, move |event| event.sender.0 += u32::from(event.seq == posted));
+    assert_eq!(alice.read(room, posted).await, Err(Unreadable::Untrusted));
+    alice.send(room, "all leaves are checked").await;
+
+    let stolen = bob.client.ask(Devices { user: bob.user }).await.expect("listed");
+    mallorys.script().lie = Some(Box::new(move |answer| {
+        if matches!(answer, Answer::DeviceList(list) if list.user_key == stolen.user_key) {
+            *answer = stolen.clone().into();
+        }
+    }));
+    assert_eq!(bob.person.ask("POST", "/v1/logout", None).0, 204);
+    let noticed = async {
+        while !alice.client.ask(Keys { channel: room, key: 0 }).await.expect("a member").is_stale {}
+    };
+    tokio::time::timeout(PATIENCE, noticed).await.expect("in time");
+    mallory.send(room, "nothing has changed").await;
+    assert_eq!(mallory.device.devices(room).expect("read").len(), 3);
+    alice.send(room, "secret").await;
+    assert_eq!(alice.device.devices(room).expect("read").len(), 2);
 }
 
 #[tokio::test]

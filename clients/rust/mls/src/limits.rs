@@ -116,3 +116,6 @@ pub(crate) const GRANT_COST: usize = 1_000;
 
 /// The changes of readers that are kept for a channel. One commit can replace every leaf of a tree.
 pub(crate) const READER_CHANGES_MAX: usize = 2 * TREE_WIDTH_MAX as usize;
+
+/// The member numbers whose users are kept for a channel: four times as many as the largest group has.
+pub(crate) const POSTERS_MAX: usize = 1_000;

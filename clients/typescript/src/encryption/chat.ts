@@ -9,7 +9,7 @@ import { numberIn } from "../engine/changes.js";
 import type { Wired } from "../engine/timeline.js";
 import { Reader } from "../wire/bytes.js";
 import type { Fields } from "../wire/frames.js";
-import { Attribute, Freshness, Kind } from "../wire/values.js";
+import { Attribute, Freshness, Kind, MemberList } from "../wire/values.js";
 import { type Device, untrue } from "./device.js";
 import { type Addressee, unseal } from "./envelope.js";
 import { authorOf, type Group, keyEpochOf, leavesOf, ratchetsOf, read, restOf } from "./group.js";
@@ -19,8 +19,10 @@ import {
   FUTILE_COMMITS_MAX,
   LOOK_BACK,
   OUTCOMES_MAX,
+  PAGE_MEMBERS,
   PIECE_BYTES,
   PIECES_MAX,
+  POSTERS_MAX,
   REARCHIVED,
   TREE_WIDTH_MAX,
 } from "./limits.js";
@@ -108,6 +110,7 @@ export class Chat {
   /** The group whose epoch is in the vault. */
   #saved: Group["groupContext"] | undefined;
   #isLoaded = false;
+  #posters: Map<number, string> | undefined;
   /** Learns that a send has ended. */
   onOutcome = (_key: string, _outcome: SendOutcome): void => {};
 
@@ -214,6 +217,26 @@ export class Chat {
     return this.changes.has(key) ? (this.changes.get(key) as T) : (await this.device.vault.get<[T]>(key))[0];
   }
 
+  /**
+   * The user with a member number; undefined if this user has left before it could ask. A member who holds the
+   * logged-out device of another can sign with it, but cannot post as its user (SPEC W-KEY-18). It asks again if the
+   * known user is not `expected`, so that one wrong answer does not last.
+   */
+  async poster(member: number, expected?: string): Promise<string | undefined> {
+    const { device, id } = this;
+    const known = (this.#posters ??= new Map(await this.staged<[number, string][]>(`b/${id}`)));
+    const user = known.get(member);
+    if (user && user === (expected ?? user)) return user;
+    const after = Math.max(Math.ceil(member / PAGE_MEMBERS) - 1, 0) * PAGE_MEMBERS;
+    const page = await device
+      .ask("MEMBERS", { channel: id, after, limit: PAGE_MEMBERS, list: MemberList.All })
+      .catch((error) => (error.code === "not_found" ? undefined : Promise.reject(error)));
+    const listed = page?.members.map((it) => [it.member, it.user] as const) ?? [];
+    this.#posters = new Map([...known, ...listed].slice(-POSTERS_MAX));
+    this.changes.set(`b/${id}`, [...this.#posters]);
+    return this.#posters.get(member);
+  }
+
   fetch(after: number, limit: number) {
     const fields = { channel: this.id, after, epoch: this.progress!.history || UNKNOWN, limit, current: false };
     return this.device.ask("FETCH", { ...fields, freshness: Freshness.Linearizable });
@@ -244,7 +267,8 @@ export class Chat {
       await this.device.history.erase(this.id, undefined, ["w"]);
       await this.#begin();
       this.lines = [];
-      this.changes.set(`t/${this.id}`, undefined).set(`e/${this.id}`, undefined);
+      this.#posters = undefined;
+      for (const table of ["t", "e", "b"]) this.changes.set(`${table}/${this.id}`, undefined);
     }
     const progress = this.progress!;
     if (floor - 1 > head) throw thrown(failure("not_found", "the server has no events for this user", "give up"));
@@ -265,6 +289,9 @@ export class Chat {
     if (kind === Kind.Delete) this.changes.set(`w/${placeOf(this.id, target)}`, undefined);
     if (kind === Kind.Left) progress.hasLostMember = true;
     if (kind === Kind.Joined || kind === Kind.Left) noteMembership(this, event);
+    // The commit that covers this change may leave a logged-out device in the group.
+    const changed = kind === Kind.Devices && (await this.poster(event.sender));
+    if (changed) this.doubt(changed);
     if (kind === Kind.Closed) this.group = void (await this.device.history.erase(this.id));
     else if (kind === Kind.Commit) await this.advance((await parsed(() => new Reader(body).varint())) ?? 0);
     else if (kind === Kind.Relay) await takeRelay(this, event);
@@ -302,7 +329,8 @@ export class Chat {
     const plaintext = opened && (await unseal(device.suite, this.id, event, opened.key, opened.sender))?.plaintext;
     if (!plaintext) return "damaged"; // or this device's own, whose record is there and stays
     const { next, sender } = opened;
-    return (await device.maySpeak(this.id, sender))
+    const poster = (await this.poster(event.sender, sender.user)) ?? sender.user;
+    return poster === sender.user && (await device.maySpeak(this.id, sender))
       ? { next, content: { ...plaintext, sender: sender.user } }
       : "untrusted";
   }

@@ -9,7 +9,7 @@ import { sha256 } from "@noble/hashes/sha2.js";
 import { numberIn } from "../engine/changes.js";
 import { eventOf, type Wired } from "../engine/timeline.js";
 import { encodeText, fromHex, Reader, toHex } from "../wire/bytes.js";
-import { Attribute, Kind, MemberList } from "../wire/values.js";
+import { Attribute, Kind } from "../wire/values.js";
 import { isWithinShare } from "./archive.js";
 import type { Chat } from "./chat.js";
 import { hasPassed } from "./device.js";
@@ -22,7 +22,6 @@ import {
   GRANTS_ENOUGH,
   GRANTS_MAX,
   MEMBER_REQUESTS_MAX,
-  PAGE_MEMBERS,
   REQUESTED_MAX,
   REQUESTS_MAX,
   RETRIES_MS,
@@ -86,14 +85,6 @@ function nextRequest({ group, progress }: Chat): OpenRequest | undefined {
   return open.find(({ keyId }) => ids.includes(keyId));
 }
 
-/** The users of a page of member numbers. Any member can post what another one has signed, so a signature is not enough. */
-async function usersFrom({ device, id }: Chat, first: number, limit: number): Promise<Map<number, string>> {
-  const page = await device
-    .ask("MEMBERS", { channel: id, after: Math.max(first - 1, 0), limit, list: MemberList.All })
-    .catch((error) => (error.code === "not_found" ? undefined : Promise.reject(error))); // this user has left since
-  return new Map(page?.members.map(({ member, user }) => [member, user]));
-}
-
 /** A reader may have lacked the keys, or the budget for them. */
 const isRetryDue = ({ asked, retries }: Relays) => asked > 0 && hasPassed(asked, RETRIES_MS[retries] ?? Infinity);
 
@@ -152,7 +143,6 @@ async function takeGrant(chat: Chat, member: number, from: Reader): Promise<void
 /** An event is judged only once, so that a grant causes no more requests than the events themselves could. */
 async function takeKeys(chat: Chat, keys: readonly { seq: number; key: Uint8Array }[]): Promise<void> {
   const { device, id, changes } = chat;
-  let users = new Map<number, string>();
   let wrong = 0;
   for (const { seq, key } of keys) {
     const row = `w/${placeOf(id, seq)}`;
@@ -160,13 +150,13 @@ async function takeKeys(chat: Chat, keys: readonly { seq: number; key: Uint8Arra
     if (!missed) continue;
     const { member, ...event } = missed;
     const fits = await parsed(() => decrypt(device.suite, event, key));
-    if (fits && !users.has(member)) users = new Map([...users, ...(await usersFrom(chat, member, PAGE_MEMBERS))]);
-    if (!fits || !users.has(member)) {
+    const opened = fits && (await unseal(device.suite, id, event, key));
+    const poster = fits && (await chat.poster(member, opened?.sender.user));
+    if (!poster) {
       wrong++;
       continue;
     }
-    const opened = await unseal(device.suite, id, event, key);
-    if (opened && opened.sender.user === users.get(member) && (await device.maySpeak(id, opened.sender))) {
+    if (opened && opened.sender.user === poster && (await device.maySpeak(id, opened.sender))) {
       await device.history.add(changes, id, { ...event, ...opened.plaintext, sender: opened.sender.user });
       chat.progress!.relays.retries = 0;
     }
@@ -190,6 +180,7 @@ async function request(chat: Chat, relays: Relays): Promise<void> {
   const rows = await vault.scan<Missed>(`w/${chat.id}/`, `w/${placeOf(chat.id, relays.requested)}`, REQUESTED_MAX);
   relays.hasMissed = rows.length > 0;
   if (!rows.length) return;
+  await chat.poster(1); // the server names no one after this user has left
   const events = bigEndian(8, ...rows.flatMap(([, { target, seq }]) => [target, seq]));
   const content = joined(await suite.hpke.exportPublicKey((await grantKeyOf(chat)).publicKey), vector(events));
   await ask("RELAY", { channel: chat.id, data: joined([REQUEST], await sign(suite, own!, labelOf(chat), content)) });
@@ -210,7 +201,7 @@ async function grant(chat: Chat, open: OpenRequest): Promise<void> {
   );
   const digest = sha256(keys).subarray(0, 8);
   if (!keys.length || open.grants.filter(([, other]) => other === toHex(digest)).length >= GRANTS_ENOUGH) return;
-  if ((await usersFrom(chat, open.member, 1)).get(open.member) !== found.signer.user) return;
+  if ((await chat.poster(open.member, found.signer.user)) !== found.signer.user) return;
   if (!isWithinShare(granted, found.signer.user, Date.now(), GRANT_COST + keys.length)) return;
   const sealed = await parsed(async () =>
     suite.hpke.seal(await suite.hpke.importPublicKey(found.publicKey), keys, INFO),

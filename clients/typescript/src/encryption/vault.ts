@@ -6,7 +6,7 @@
  *     owner      who may write      o/CHANNEL   its unsent messages           x               the time of the last expiry
  *     l          how to read what is archived just after the enrollment
  *     n/NAME     its users          t/CHANNEL   changes of its readers        w/CHANNEL/SEQ   a missed event
- *     p/CHANNEL  its other user     e/CHANNEL   the leaves of its last tree
+ *     p/CHANNEL  its other user     e/CHANNEL   the leaves of its last tree   b/CHANNEL       its users, by member number
  */
 
 import { settled } from "../base/database.js";

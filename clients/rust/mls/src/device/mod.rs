@@ -7,6 +7,7 @@
 //!   r │ channel              the newest event that the archive has had
 //!   t │ channel              its readers       w │ channel │ seq             a missed event, until its key is granted
 //!   n │ name                 the user who has had it
+//!   b │ channel              the users of its member numbers
 //! ```
 
 mod archive;
@@ -14,6 +15,7 @@ mod chat;
 mod commit;
 mod envelope;
 pub(crate) mod history;
+mod posters;
 pub(crate) mod readers;
 mod receive;
 mod relay;

@@ -9,6 +9,7 @@ use throng_wire::{ChannelId, Code, Event, EventKind, Seq, UserId, mls, varint};
 
 use crate::device::chat::{Absence, Chat, UNKNOWN_HISTORY};
 use crate::device::history::{HISTORY, MISSED, Plaintext, Record, Unreadable, prefix};
+use crate::device::posters::posters_key;
 use crate::device::readers::{Access, roster_key};
 use crate::device::{Device, envelope};
 use crate::host::{Changes, Error};
@@ -95,7 +96,7 @@ impl Device {
             self.archive_again(&[&[HISTORY], &chat.id.0[..]].concat(), from)?;
             self.erase_in(&[MISSED], chat.id, Seq(u64::MAX))?;
             *chat = self.begin_chat(chat.id).await?;
-            chat.changes.insert(roster_key(chat.id), None);
+            chat.changes.extend([(roster_key(chat.id), None), (posters_key(chat.id), None)]);
         }
         let floor = floor.0.saturating_sub(1);
         if floor > head.0 {
@@ -121,6 +122,12 @@ impl Device {
                 chat.progress.is_reviewed = false;
                 chat.progress.has_lost_member |= event.kind == EventKind::LEFT;
                 self.note_membership(chat, event);
+                // The commit that covers this change may leave a logged-out device in the group.
+                if event.kind == EventKind::DEVICES
+                    && let Some(user) = self.poster(chat, event.sender.0, None).await?
+                {
+                    chat.doubt(user);
+                }
                 return Ok(());
             }
             EventKind::RELAY => return self.take_relay(chat, event).await,
@@ -182,7 +189,8 @@ impl Device {
         let plaintext = opened.and_then(|bytes| Some(envelope::read(&bytes, message.data())?.1));
         let plaintext = plaintext.filter(|it| it.fits(event.kind, event.attributes.as_ref()));
         let Some((sender, plaintext)) = sender.zip(plaintext) else { return Ok(Err(Unreadable::Damaged)) };
-        Ok(if self.may_speak(chat.id, &sender).await? {
+        let poster = self.poster(chat, event.sender.0, Some(sender.user)).await?;
+        Ok(if poster.is_none_or(|user| user == sender.user) && self.may_speak(chat.id, &sender).await? {
             Ok((sender.user, plaintext))
         } else {
             Err(Unreadable::Untrusted)

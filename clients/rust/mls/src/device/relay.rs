@@ -4,16 +4,12 @@
 //!   missed event ─► vault ─► key request ─► a reader: is it a leaf, and an addressee? ─► key grant ─► check the signature ─► record
 //! ```
 
-use std::collections::BTreeMap;
-
 use mls_rs::CipherSuiteProvider;
 use mls_rs::crypto::{HpkeCiphertext, HpkePublicKey, HpkeSecretKey};
 use mls_rs::mls_rs_codec::{self, MlsDecode, MlsEncode, MlsSize};
 use throng_wire::event::Membership;
-use throng_wire::frame::{MemberList, Members, Relay};
-use throng_wire::ids::MemberNo;
-use throng_wire::limits::MEMBERS_PAGE_MAX;
-use throng_wire::{AttributesRef, ChannelId, Code, Event, EventKind, Seq, ServerTs, UserId, mls};
+use throng_wire::frame::Relay;
+use throng_wire::{AttributesRef, ChannelId, Event, EventKind, Seq, ServerTs, UserId, mls};
 
 use crate::device::chat::Chat;
 use crate::device::envelope::{self, digest};
@@ -174,20 +170,6 @@ impl Device {
         }
     }
 
-    /// The users of a page of member numbers. Any member can post what another one has signed, so a signature is not enough.
-    async fn users_from(
-        &self,
-        channel: ChannelId,
-        member: u32,
-        limit: usize,
-    ) -> Result<BTreeMap<u32, UserId>, Error> {
-        let after = MemberNo(member.saturating_sub(1));
-        match self.ask(Members { channel, after, limit: limit as u16, list: MemberList::All }).await {
-            Err(Error::Refused(Code::NOT_FOUND)) => Ok(BTreeMap::new()), // this user has left since
-            page => Ok(page?.members.iter().map(|it| (it.member.0, it.user)).collect()),
-        }
-    }
-
     fn readable(&self, chat: &Chat, target: u64, seq: u64) -> Result<Option<Record>, Error> {
         let records = self.records(&chat.changes, chat.id, target)?;
         Ok(records.into_iter().find(|record| record.seq == seq && record.plaintext.key.len() == 16))
@@ -233,7 +215,6 @@ impl Device {
 
     /// An event is judged only once, so that a grant causes no more requests than the events themselves could.
     async fn take_keys(&mut self, chat: &mut Chat, mut keys: &[u8]) -> Result<(), Error> {
-        let mut users = BTreeMap::new();
         let mut wrong = 0;
         while wrong < WRONG_KEYS_MAX
             && let Ok((seq, key)) = <(u64, [u8; 16])>::mls_decode(&mut keys)
@@ -244,14 +225,14 @@ impl Device {
                 wrong += 1;
                 continue;
             };
-            if !users.contains_key(&missed.member) {
-                users.extend(self.users_from(chat.id, missed.member, MEMBERS_PAGE_MAX).await?);
-            }
-            let Some(&poster) = users.get(&missed.member) else {
+            let verified = missed.verified(chat.id, &opened, &key);
+            let Some(poster) =
+                self.poster(chat, missed.member, verified.as_ref().map(|it| it.1.user)).await?
+            else {
                 wrong += 1;
                 continue;
             };
-            if let Some((record, sender)) = missed.verified(chat.id, &opened, &key)
+            if let Some((record, sender)) = verified
                 && sender.user == poster
                 && self.may_speak(chat.id, &sender).await?
             {
@@ -272,7 +253,7 @@ impl Device {
             }
         }
         while is_checked && let Some(at) = chat.next_request() {
-            self.grant(chat, &chat.progress.relays.open[at]).await?;
+            self.grant(chat, chat.progress.relays.open[at].clone()).await?;
             chat.progress.relays.open.remove(at);
         }
         Ok(())
@@ -288,6 +269,7 @@ impl Device {
             chat.progress.relays.has_missed = false;
             return Ok(());
         };
+        self.poster(chat, 1, None).await?; // the server names no one after this user has left
         let public_key = self.grant_key()?.1[..].try_into().map_err(failed)?;
         let signed = self.sign(&label(chat.id), &Request { public_key, events })?;
         self.ask(Relay { channel: chat.id, data: [vec![REQUEST], signed].concat().into() }).await?;
@@ -296,7 +278,7 @@ impl Device {
         self.save(chat)
     }
 
-    async fn grant(&mut self, chat: &Chat, open: &OpenRequest) -> Result<(), Error> {
+    async fn grant(&mut self, chat: &mut Chat, open: OpenRequest) -> Result<(), Error> {
         let page = self.ask(chat.fetch(open.seq - 1, 1)).await?.ok();
         let found = page.and_then(|page| request_in(chat.id, page.events.first()?));
         let found = found.filter(|(device, _)| chat.leaves().iter().any(|(_, leaf)| leaf == device));
@@ -312,7 +294,7 @@ impl Device {
         let is_needed = !keys.is_empty()
             && open.grants.iter().filter(|(_, other)| *other == digest).count() < GRANTS_ENOUGH;
         if is_needed
-            && self.users_from(chat.id, open.member, 1).await?.get(&open.member) == Some(&device.user)
+            && self.poster(chat, open.member, Some(device.user)).await? == Some(device.user)
             && self.granted.count(device.user.0, self.host.now().0, GRANT_COST + keys.len())
             && let Ok(sealed) = suite().hpke_seal(&request.public_key.to_vec().into(), INFO, None, &keys)
         {
