@@ -207,6 +207,7 @@ async fn a_sender_sees_who_has_removed_a_device_and_adds_it_again() {
         names.map(|(user, accepts)| alice.device.check_name("bob", user, accepts).expect("written")),
         [true, false, true, true]
     );
+    assert!(!alice.device.check_name("Ｂｏｂ", bob.user, false).expect("read"));
 }
 
 /// SPEC W-KEY-5.

@@ -3,6 +3,7 @@
 use mls_rs::mls_rs_codec::{self, MlsDecode, MlsEncode, MlsSize};
 use throng_wire::frame::{Devices, Keys, Open};
 use throng_wire::{ChannelId, Code, Tenant, UserId};
+use unicode_normalization::UnicodeNormalization;
 
 use crate::device::envelope::digest;
 use crate::device::{Device, encoded};
@@ -60,7 +61,8 @@ impl Device {
     /// # Errors
     /// [`Error::Vault`].
     pub fn check_name(&mut self, name: &str, user: UserId, accepts: bool) -> Result<bool, Error> {
-        let key = [b"n", &digest::<16>(name.to_lowercase().as_bytes())[..]].concat();
+        let key =
+            [b"n", &digest::<16>(name.nfkc().collect::<String>().to_lowercase().as_bytes())[..]].concat();
         match self.get::<[u8; 16]>(&key)?.filter(|_| !accepts) {
             Some(known) => Ok(known == user.0),
             None => Ok(self.vault.write([(key, Some(user.0.to_vec()))].into()).map(|()| true)?),
