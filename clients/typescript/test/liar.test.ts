@@ -64,15 +64,18 @@ async function shownReaders(chat: Channel): Promise<string[]> {
 function intercept(user: string, path: string, fakes: Fakes) {
   const seen = { paths: new Set<string>(), told: 0, last: Date.now(), hasLeaked: false };
   const { prototype } = encryption as unknown as typeof Engine;
-  const { frame: take } = prototype;
   const { send } = Connection.prototype;
-  mock.method(prototype, "frame", function (this: Engine, frame: Frame) {
-    if (this.meta.user !== user) return take.call(this, frame);
-    for (const found of pathsIn(frame, frame.name)) seen.paths.add(found);
-    if (seen.told < REPETITIONS) seen.last = Date.now();
-    const lies = path.startsWith(`${frame.name}.`) && seen.told++ < REPETITIONS;
-    take.call(this, lies ? (changed(frame, path.split("."), fakes) as Frame) : frame);
-  });
+  for (const method of ["frame", "welcome"] as const) {
+    const take = prototype[method] as Engine["frame"];
+    mock.method(prototype, method, function (this: Engine, frame: Frame) {
+      if (this.meta.user !== user) return take.call(this, frame);
+      for (const found of pathsIn(frame, frame.name)) seen.paths.add(found);
+      if (seen.told < REPETITIONS) seen.last = Date.now();
+      const lies = path.startsWith(`${frame.name}.`) && seen.told++ < REPETITIONS;
+      const known = method === "welcome" ? { user: fakes.user } : fakes;
+      take.call(this, lies ? Object.assign(frame, changed(frame, path.split("."), known)) : frame);
+    });
+  }
   mock.method(Connection.prototype, "send", function (this: Connection, ...args: Parameters<typeof send>) {
     seen.hasLeaked ||= Buffer.from(encode(...args)).includes(SECRET);
     return send.apply(this, args);
@@ -85,7 +88,8 @@ async function tryLie(scene: Scene, path: string, bob: Person, eve: Person): Pro
   const name = `alice.${path}`;
   const self = await idOf(name);
   const disk = diskOf();
-  const alice = await scene.setUp(name, disk);
+  const { client: first, key, device } = await scene.setUp(name, disk);
+  await first.close();
   const { userKey, devices } = (await (eve.client as ClientView).call("ask", "DEVICES", {
     user: eve.id,
   })) as Answer<"DEVICES">;
@@ -98,6 +102,7 @@ async function tryLie(scene: Scene, path: string, bob: Person, eve: Person): Pro
     userKey,
     package: devices[0]!.package,
   });
+  const alice = await scene.connect(name, disk, device);
   const rows = new Set<string>();
   alice.client.channels.subscribe(() => {
     for (const { id, class: kind, peer } of alice.client.channels.snapshot)
@@ -112,7 +117,7 @@ async function tryLie(scene: Scene, path: string, bob: Person, eve: Person): Pro
   let isDone = false;
   void Promise.allSettled([alice.keys.open(bob.id).then(talk), alice.keys.create([]).then(talk), talk(chats[1]!)])
     .then(() => alice.keys.archive())
-    .then(() => alice.keys.recover(alice.key, "again"))
+    .then(() => alice.keys.recover(key, "again"))
     .catch(() => {})
     .then(() => (isDone = true));
   // The list is read a little later.
@@ -123,7 +128,7 @@ async function tryLie(scene: Scene, path: string, bob: Person, eve: Person): Pro
   assert.ok(!seen.hasLeaked);
   for (const row of rows) assert.match(row, new RegExp(`^(false group undefined|true direct (undefined|${bob.id}))$`));
 
-  const back = await scene.connect(name, disk, alice.device);
+  const back = await scene.connect(name, disk, device);
   await back.keys.trust(bob.id, (await back.keys.safety(bob.id)).code);
   for (const { id } of chats) {
     const chat = back.watch(id);
