@@ -242,6 +242,21 @@ scenario("a tree that is too wide is refused, and the group goes on", skip, () =
   }),
 );
 
+scenario("a tree that names a leaf outside itself is refused, and the group goes on", skip, () =>
+  Scene.play(async (scene) => {
+    const { alice, mallory, id, leaf, chat } = await groupIn(scene);
+    const other = { nodeType: "leaf", leaf: packageIn((await leafOf(id)).bytes).leafNode } as const;
+    for (const outside of [4, 5_000, 2 ** 32 - 1]) {
+      const parent = { hpkePublicKey: randomBytes(32), parentHash: new Uint8Array(), unmergedLeaves: [outside] };
+      await mallory.reset(chat.id, leaf, [alice.id], (group) => ({
+        ...group,
+        ratchetTree: [group.ratchetTree[0], { nodeType: "parent", parent }, other],
+      }));
+      assert.equal((await chat.send("on")).outcome, "stored");
+    }
+  }),
+);
+
 scenario("a stranger's invitation makes a device neither decrypt nor commit", skip, () =>
   Scene.play(async (scene) => {
     const [alice, mallory] = [await scene.setUp("alice"), await scene.setUp("mallory")];
