@@ -1,18 +1,19 @@
 /** Encrypted chats with a server or a member that means harm. */
 
 import assert from "node:assert/strict";
-import { afterEach, mock } from "node:test";
+import { afterEach, mock, test } from "node:test";
 import type { ClientView } from "../src/client/client.js";
 import type { Ask } from "../src/encryption/device.js";
 import { type Addressee, address, seal } from "../src/encryption/envelope.js";
 import { type Group, keyEpochOf, leavesOf, Mls, read } from "../src/encryption/group.js";
+import { EMPTY, plaintextOf, writePlaintext } from "../src/encryption/history.js";
 import { certificateOf, certify, keyIdOf } from "../src/encryption/identity.js";
 import { PIECE_BYTES, TREE_WIDTH_MAX } from "../src/encryption/limits.js";
 import { loadSuite, publicKeyOf, randomBytes } from "../src/encryption/suite.js";
 import { Engine } from "../src/engine/engine.js";
 import { encodeText, toHex } from "../src/wire/bytes.js";
 import type { Answer, RequestName } from "../src/wire/frames.js";
-import { Kind } from "../src/wire/values.js";
+import { Attribute, Kind } from "../src/wire/values.js";
 import { changesIn, diskOf, idOf, Scene, textsIn } from "./support/devices.js";
 import { scenario } from "./support/scenario.js";
 import { skip } from "./support/throng.js";
@@ -367,3 +368,9 @@ scenario("a device that was led beyond the head of a chat reads again", skip, ()
     await until(() => textsIn(chat).join() === "hello,hello again");
   }),
 );
+
+test("an edit whose attributes cannot be parsed is refused", () => {
+  const edit = (thread: number) => ({ ...EMPTY, kind: Kind.Edit, attributes: new Map([[Attribute.Thread, Uint8Array.of(thread)]]) });
+  assert.ok(plaintextOf(writePlaintext(edit(1)), edit(1)));
+  assert.ok(!plaintextOf(writePlaintext(edit(0xff)), edit(1)));
+});

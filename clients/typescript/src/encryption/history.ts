@@ -64,6 +64,7 @@ export const isReaction = (plaintext: Plaintext): boolean =>
 export function plaintextOf(bytes: Uint8Array, event: Plaintext): Plaintext | undefined {
   try {
     const found = readPlaintext(new Reader(bytes));
+    for (const id of [Attribute.Target, Attribute.ReplyTo, Attribute.Thread]) numberIn(found.attributes, id);
     const agrees = (id: Attribute) => numberIn(found.attributes, id) === numberIn(event.attributes, id);
     const isValid =
       found.kind === Kind.Reaction ? isReaction(found) : found.kind !== Kind.Message || agrees(Attribute.Thread);
