@@ -336,6 +336,11 @@ export interface Timeline {
   readonly events: readonly ChannelEvent[];
   /** Messages of this device that are not among `events`, in the order of sending. Show them at the end. */
   readonly pending: readonly PendingMessage[];
+  /**
+   * The changes of an encrypted channel's readers that belong after `events`. Show them if they stay: a server can
+   * withhold their events.
+   */
+  readonly readerChanges?: readonly ReaderChange[];
   /** Whether `older()` can load more. */
   readonly hasOlder: boolean;
   /** Whether the newest events are still being loaded. */

@@ -3,6 +3,7 @@
 import assert from "node:assert/strict";
 import { afterEach, mock, test } from "node:test";
 import type { ClientView } from "../src/client/client.js";
+import { Chat } from "../src/encryption/chat.js";
 import type { Ask } from "../src/encryption/device.js";
 import { type Addressee, address, seal } from "../src/encryption/envelope.js";
 import { type Group, keyEpochOf, leavesOf, Mls, read } from "../src/encryption/group.js";
@@ -370,7 +371,32 @@ scenario("a device that was led beyond the head of a chat reads again", skip, ()
 );
 
 test("an edit whose attributes cannot be parsed is refused", () => {
-  const edit = (thread: number) => ({ ...EMPTY, kind: Kind.Edit, attributes: new Map([[Attribute.Thread, Uint8Array.of(thread)]]) });
+  const edit = (thread: number) => ({
+    ...EMPTY,
+    kind: Kind.Edit,
+    attributes: new Map([[Attribute.Thread, Uint8Array.of(thread)]]),
+  });
   assert.ok(plaintextOf(writePlaintext(edit(1)), edit(1)));
   assert.ok(!plaintextOf(writePlaintext(edit(0xff)), edit(1)));
 });
+
+scenario("the server cannot hide a new reader behind events that never come", skip, () =>
+  Scene.play(async (scene) => {
+    const alice = await scene.setUp("alice");
+    const eve = await scene.setUp("eve");
+    await eve.client.close();
+    const head = 9_000;
+    mock.method(Chat.prototype, "fetch", async function (this: Chat, after: number) {
+      return after < head
+        ? { name: "RESET", epoch: this.device.epoch(), floor: head + 1, head }
+        : { name: "PAGE", head, events: [] };
+    });
+    const chat = alice.watch((await alice.keys.create([eve.id])).id);
+    await chat.send("secret");
+    await until(() => chat.events.snapshot.readerChanges?.some(({ user }) => user === eve.id));
+    mock.reset();
+    await chat.remove(eve.id);
+    await chat.send("later");
+    await until(() => changesIn(chat).some(({ user, access }) => user === eve.id && access === "added"));
+  }),
+);

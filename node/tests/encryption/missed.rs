@@ -1,9 +1,11 @@
 //! Members who have no key, no device or no place in the group while others write.
 
+use std::cell::Cell;
+
 use bytes::Bytes;
 use ring::aead::{AES_128_GCM, Aad, LessSafeKey, Nonce, UnboundKey};
 use throng_client::encryption::{Access, Error, Unreadable};
-use throng_wire::frame::{Answer, Commit, CommitSummary, Devices, Keys};
+use throng_wire::frame::{Answer, Commit, CommitSummary, Devices, Keys, Page};
 use throng_wire::ids::MemberNo;
 use throng_wire::{ChannelId, Event, EventKind, Seq, UserId, mls};
 
@@ -250,4 +252,36 @@ async fn an_archive_of_several_ranges_is_read_completely() {
     }
     let new = Member::recover(&node, "alice", &key).await;
     assert_eq!(new.device.search(room, "note", 999).expect("read").len(), 140);
+}
+
+#[tokio::test]
+async fn a_server_cannot_hide_a_new_reader_behind_events_that_never_come() {
+    let dir = tempfile::tempdir().expect("a directory");
+    let node = Node::start(dir.path(), &[]);
+    let (liar, mut alice) = Liar::log_in(&node, "alice").await;
+    alice.device.set_up("alice", false).await.expect("enrolled");
+    let (eve, _) = Member::set_up(&node, "eve").await;
+    let room = alice.found(&[eve.user]).await;
+    let has_jumped = Cell::new(false);
+    liar.script().lie = Some(Box::new(move |answer| match answer {
+        Answer::ResetChannel(reset) if !has_jumped.replace(true) => {
+            (reset.floor, reset.head) = (Seq(9_001), Seq(9_000))
+        }
+        Answer::ResetChannel(_) => {
+            *answer = Page {
+                channel: room,
+                head: Seq(9_000),
+                messages: 0,
+                events: Vec::new(),
+                changes: Vec::new(),
+            }
+            .into();
+        }
+        _ => {}
+    }));
+    let seq = alice.send(room, "secret").await;
+    liar.script().lie = None;
+    alice.device.update(room).await.expect("it begins again");
+    assert!(alice.device.cursor(room).expect("read") < 9_000);
+    assert!(alice.device.reader_changes(room, seq).expect("read").iter().any(|it| it.user == eve.user));
 }

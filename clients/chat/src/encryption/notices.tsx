@@ -4,10 +4,14 @@ import type { ChannelInfo, Unreadable as Reason, UserId } from "@throng/client";
 import type { ComponentChildren } from "preact";
 import { useEffect, useState } from "preact/hooks";
 import { isErased, list } from "../model/names.ts";
+import { readerSentences } from "../model/readers.ts";
 import { complain } from "../ui/complaint.tsx";
 import { useSession, useView } from "../ui/hooks.ts";
 import { Icon } from "../ui/icons.tsx";
 import { keysIn, type Shown, shown, useKeyState, useReaders } from "./state.ts";
+
+/** An honest server delivers the event of a change sooner. */
+const WITHHELD_MS = 2_000;
 
 const REASONS: Record<Reason, string> = {
   locked: "This device does not have your keys yet.",
@@ -73,6 +77,7 @@ export function KeyNotice({ info }: { info: ChannelInfo }) {
           This device’s clock is {state.clockError > 0 ? "ahead of" : "behind"} the server’s. Check its date and time.
         </Notice>
       )}
+      <WithheldChanges info={info} />
       {members.map((user) => (
         <Namesake key={user} user={user} />
       ))}
@@ -125,6 +130,20 @@ export function KeyNotice({ info }: { info: ChannelInfo }) {
         ))}
     </>
   );
+}
+
+/** The changes of readers whose events do not arrive, and which therefore have no line. */
+function WithheldChanges({ info }: { info: ChannelInfo }) {
+  const { client, me, people } = useSession();
+  const { readerChanges = [] } = useView(client.channel(info.id).events);
+  const [isLate, setLate] = useState(false);
+  const hasAny = readerChanges.length > 0;
+  useEffect(() => {
+    const timer = setTimeout(() => setLate(hasAny), hasAny ? WITHHELD_MS : 0);
+    return () => clearTimeout(timer);
+  }, [hasAny]);
+  if (!hasAny || !isLate) return null;
+  return <Notice>{readerSentences({ readerChanges, sender: undefined }, me, (user) => people.nameOf(user)).join(" ")}</Notice>;
 }
 
 /** Warns if a name of this person has belonged to another account before. */

@@ -32,14 +32,14 @@ export function useReaders(
   which: "readers" | "awaited" = "readers",
 ): readonly UserId[] | undefined {
   const session = useSession();
-  const { events } = useView(session.client.channel(channel).events);
+  const { events, readerChanges: later } = useView(session.client.channel(channel).events);
   const [readers, setReaders] = useState<readonly UserId[]>();
   useEffect(
     () =>
       void keysIn(session)
         [which](channel)
         .then(setReaders, () => {}),
-    [channel, events.length > 0, events.findLast(({ readerChanges }) => readerChanges)?.seq],
+    [channel, later?.length, events.length > 0, events.findLast(({ readerChanges }) => readerChanges)?.seq],
   );
   return readers;
 }

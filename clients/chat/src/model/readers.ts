@@ -4,7 +4,7 @@ import type { ChannelEvent, UserId } from "@throng/client";
 import { list, type NameOf } from "./names.ts";
 
 export function readerSentences(
-  { readerChanges, sender }: ChannelEvent,
+  { readerChanges, sender }: Pick<ChannelEvent, "readerChanges" | "sender">,
   me: UserId | undefined,
   nameOf: NameOf,
 ): string[] {

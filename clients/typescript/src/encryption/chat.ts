@@ -266,9 +266,10 @@ export class Chat {
       await this.device.history.archiveAgain(this.id, Math.max(head - REARCHIVED, 0));
       await this.device.history.erase(this.id, undefined, ["w"]);
       await this.#begin();
-      this.lines = [];
+      // A server must not be able to erase the lines.
+      this.lines = this.lines.map(([seq, change]) => [Math.min(seq, head + 1), change]);
       this.#posters = undefined;
-      for (const table of ["t", "e", "b"]) this.changes.set(`${table}/${this.id}`, undefined);
+      this.changes.set(`t/${this.id}`, this.lines).set(`b/${this.id}`, undefined);
     }
     const progress = this.progress!;
     if (floor - 1 > head) throw thrown(failure("not_found", "the server has no events for this user", "give up"));

@@ -21,7 +21,7 @@ const targetOf = ({ attributes }: Pick<Event, "attributes">) => numberIn(attribu
  */
 export async function reveal(chat: Chat, event: Event, otherwise: Unreadable, isLive: boolean): Promise<Event> {
   const found = await decrypted(chat, event, otherwise, isLive);
-  const lines = event.seq <= (chat.lines.at(-1)?.[0] ?? 0) ? chat.lines.filter(([seq]) => seq === event.seq) : [];
+  const lines = chat.lines.filter(([seq]) => seq === event.seq);
   if (!lines.length) return found;
   if (annotated.get(found)?.readerChanges?.length !== lines.length)
     annotated.set(found, { ...found, readerChanges: lines.map(([, change]) => change) });

@@ -62,7 +62,7 @@ struct Roster {
     lines: Vec<Line>,
 }
 
-pub(super) fn roster_key(channel: ChannelId) -> Vec<u8> {
+fn roster_key(channel: ChannelId) -> Vec<u8> {
     [b"t", &channel.0[..]].concat()
 }
 
@@ -92,6 +92,13 @@ impl Device {
 
     fn roster(&self, chat: &Chat) -> Result<Roster, Error> {
         Ok(self.staged(&chat.changes, &roster_key(chat.id))?.unwrap_or_default())
+    }
+
+    /// Moves later changes to this event. A server could otherwise hide them behind a number that never comes.
+    pub(super) fn pull_lines(&self, chat: &mut Chat, seq: u64) -> Result<(), Error> {
+        let mut roster = self.roster(chat)?;
+        roster.lines.iter_mut().for_each(|line| line.seq = line.seq.min(seq));
+        roster.stage(chat)
     }
 
     /// Records a change that the tree does not show.

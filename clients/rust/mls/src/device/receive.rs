@@ -10,7 +10,7 @@ use throng_wire::{ChannelId, Code, Event, EventKind, Seq, UserId, mls, varint};
 use crate::device::chat::{Absence, Chat, UNKNOWN_HISTORY};
 use crate::device::history::{HISTORY, MISSED, Plaintext, Record, Unreadable, prefix};
 use crate::device::posters::posters_key;
-use crate::device::readers::{Access, roster_key};
+use crate::device::readers::Access;
 use crate::device::{Device, envelope};
 use crate::host::{Changes, Error};
 use crate::identity::Certificate;
@@ -96,7 +96,8 @@ impl Device {
             self.archive_again(&[&[HISTORY], &chat.id.0[..]].concat(), from)?;
             self.erase_in(&[MISSED], chat.id, Seq(u64::MAX))?;
             *chat = self.begin_chat(chat.id).await?;
-            chat.changes.extend([(roster_key(chat.id), None), (posters_key(chat.id), None)]);
+            chat.changes.insert(posters_key(chat.id), None);
+            self.pull_lines(chat, head.0 + 1)?;
         }
         let floor = floor.0.saturating_sub(1);
         if floor > head.0 {

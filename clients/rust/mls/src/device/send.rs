@@ -92,6 +92,9 @@ impl Device {
             let record =
                 Record::new(chat.id, (seq, ts, content.attributes.as_ref().target()), self.user, plaintext);
             self.record(&mut chat.changes, &record, false)?;
+            if seq.0 <= chat.progress.cursor {
+                self.pull_lines(chat, seq.0)?;
+            }
         }
         if matches!(sent, Ok(_) | Err(Error::Refused(Code::STALE_KEYS))) {
             chat.progress.unconfirmed.pop();
