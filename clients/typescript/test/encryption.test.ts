@@ -483,3 +483,38 @@ scenario("a direct chat has its peer in every tenant", skip, () =>
     await until(() => bob.client.channel(id).info.snapshot.peer === alice.id);
   }),
 );
+
+scenario("a new device knows the keys, the names and the history of the old ones", skip, () =>
+  Scene.play(async (scene) => {
+    const laptop = await scene.setUp("alice");
+    const old = await scene.setUp("bob");
+    const chat = await old.keys.open(laptop.id);
+    // More than half of a sender's share in the archive.
+    for (let count = 0; count < 7; count++) await chat.send("hello ".repeat(8_000));
+    const there = laptop.watch(chat.id);
+    await until(() => textsIn(there).length === 7);
+    await old.keys.checkName("alice", laptop.id);
+    await Promise.all([laptop, old].map(({ keys }) => keys.archive()));
+    await old.client.close();
+    const phone = await scene.connect("alice");
+    await phone.permit();
+    const newKey = await phone.keys.setUp("phone", { replaces: true });
+
+    const bob = await scene.connect("bob");
+    await bob.keys.recover(old.key, "new");
+    assert.equal(await bob.keys.checkName("alice", "1".repeat(32)), false);
+    const { code } = await bob.keys.safety(phone.id);
+    assert.deepEqual(bob.keys.snapshot!.changed, [phone.id]);
+    await bob.keys.trust(phone.id, code);
+    await bob.keys.archive();
+    const third = await scene.connect("bob");
+    await third.keys.recover(old.key, "third");
+    await third.keys.safety(phone.id);
+    assert.deepEqual(third.keys.snapshot!.changed, []);
+
+    await laptop.keys.recover(newKey, "laptop");
+    await laptop.keys.archive();
+    await phone.keys.recover(newKey, "phone");
+    assert.equal((await phone.keys.search("hello")).length, 7);
+  }),
+);

@@ -9,8 +9,8 @@ use throng_wire::frame::{Answer, Commit, CommitSummary, Devices, Keys, Page};
 use throng_wire::ids::MemberNo;
 use throng_wire::{ChannelId, Event, EventKind, Seq, UserId, mls};
 
-use super::Member;
 use super::liar::{Liar, spoil};
+use super::{Member, PASSWORD};
 use crate::rig::{Node, PATIENCE};
 
 fn has_seen(member: &Member, room: ChannelId, change: (UserId, Access, Option<UserId>)) -> bool {
@@ -284,4 +284,35 @@ async fn a_server_cannot_hide_a_new_reader_behind_events_that_never_come() {
     alice.device.update(room).await.expect("it begins again");
     assert!(alice.device.cursor(room).expect("read") < 9_000);
     assert!(alice.device.reader_changes(room, seq).expect("read").iter().any(|it| it.user == eve.user));
+}
+
+/// SPEC W-KEY-20.
+#[tokio::test]
+async fn a_new_device_knows_the_keys_the_names_and_the_history_of_the_old_ones() {
+    let dir = tempfile::tempdir().expect("a directory");
+    let node = Node::start(dir.path(), &[]);
+    let (mut laptop, _) = Member::set_up(&node, "alice").await;
+    let (mut bob, bobs_key) = Member::set_up(&node, "bob").await;
+    let room = bob.found(&[laptop.user]).await;
+    let hello = bob.send(room, "hello").await;
+    laptop.read(room, hello).await.expect("readable");
+    bob.device.check_name("alice", laptop.user, false).expect("written");
+    for member in [&mut laptop, &mut bob] {
+        member.device.archive().await.expect("archived");
+    }
+    let mut phone = Member::log_in(&node, "alice").await;
+    assert_eq!(phone.permit(PASSWORD), 204);
+    let new_key = phone.device.set_up("phone", true).await.expect("replaced");
+
+    let mut bob = Member::recover(&node, "bob", &bobs_key).await;
+    assert!(!bob.device.check_name("alice", UserId([1; 16]), false).expect("read"));
+    assert!(matches!(bob.device.send(room, "secret".into()).await, Err(Error::KeyChanged(_))));
+    bob.device.trust(phone.user).expect("written");
+    bob.device.archive().await.expect("archived");
+    Member::recover(&node, "bob", &bobs_key).await.send(room, "accepted").await;
+
+    laptop.device.recover(&new_key, "laptop").await.expect("enrolled");
+    laptop.device.archive().await.expect("archived");
+    phone.device.recover(&new_key, "phone").await.expect("read again");
+    assert_eq!(phone.device.search(room, "hello", 1).expect("read").len(), 1);
 }

@@ -16,6 +16,7 @@ import {
   SHARE_BYTES,
   SHARES_MAX,
 } from "./limits.js";
+import { adopt } from "./pins.js";
 import { bigEndian, joined } from "./suite.js";
 import type { Changes } from "./vault.js";
 
@@ -85,7 +86,7 @@ export async function archive(device: Device): Promise<void> {
       const record = writeEntry(key.split("/")[1]!, entry);
       done.set(key, undefined);
       // The server drops the oldest segments, so one sender must not be able to fill the archive.
-      const isFree = entry.sender === device.user || entry.sender === NOBODY;
+      const isFree = entry.sender === device.user || entry.sender === NOBODY || !entry.seq;
       if (!isFree && !isWithinShare(shares, entry.sender, entry.ts, record.length)) continue;
       records.push(record);
       bytes += record.length;
@@ -125,10 +126,8 @@ async function readRange(ask: Ask, next: number) {
  * Reads the archive. At its end it pauses, and yields that place. Incomplete batches, and those for another key, are
  * skipped.
  */
-export async function* restore(
-  { suite, vault, history, ask }: Device,
-  reading: Reading,
-): AsyncGenerator<Reading, never> {
+export async function* restore(device: Device, reading: Reading): AsyncGenerator<Reading, never> {
+  const { suite, vault, history, ask } = device;
   const { seed, info } = reading;
   const { privateKey: secret } = await suite.hpke.deriveKeyPair(seed);
   const open = new Map<string, Uint8Array[]>();
@@ -148,7 +147,10 @@ export async function* restore(
       const batch = new Reader(
         await suite.hpke.open(secret, enc, joined(...present), info).catch(() => new Uint8Array()),
       );
-      const [records, changes] = [[...recordsIn(batch)], new Map()];
+      const all = [...recordsIn(batch)];
+      for (const [channel, entry] of all) if (channel === NOBODY) await adopt(device, entry);
+      const records = all.filter(([channel]) => channel !== NOBODY);
+      const changes = new Map();
       await Promise.all(records.map(([channel, entry]) => history.add(changes, channel, entry, true)));
       for (const [channel, { seq }] of records) {
         if (seq > (newest.get(channel) ?? 0)) {

@@ -11,6 +11,7 @@ import { Mls, type Package, read } from "./group.js";
 import { History } from "./history.js";
 import { type Certificate, certificateOf, certify, isSameDevice, type Signer, wrongKey } from "./identity.js";
 import { NAMESAKES_MAX, PACKAGES_KEPT, REFILL_MS, RESTOCK_MS, STOCK, STOCK_MIN } from "./limits.js";
+import { PINNED_NAME, pin, pinAgain, pinsOf } from "./pins.js";
 import { publicKeyOf, randomBytes } from "./suite.js";
 import type { Changes, Vault } from "./vault.js";
 
@@ -35,6 +36,8 @@ export interface Trust {
   readonly key: string;
   /** The key that the server lists instead. */
   readonly offered?: string | undefined;
+  /** When the user accepted the key, unless it is simply the first one. */
+  readonly accepted?: number;
   readonly isCompared?: boolean | undefined;
 }
 
@@ -123,6 +126,7 @@ export class Device {
     const { own: before, unseen } = this;
     await this.#setUnseen(isNew ? userKey : undefined);
     if (!before || this.certificate.userKey !== userKey) {
+      if (before && !isNew) await this.#archiveAll();
       const archive = await archiveKeyOf(suite, recoveryKey, user);
       this.own = {
         seed,
@@ -145,8 +149,15 @@ export class Device {
         failure("forbidden", "to replace the key, first POST /v1/me/key-permit from this device", "give up"),
       );
     });
-    if (isNew) await this.history.archiveAgain();
+    if (isNew) await this.#archiveAll();
     await this.#setUnseen(undefined);
+  }
+
+  /** Another recovery key opens nothing that was archived so far. */
+  async #archiveAll(): Promise<void> {
+    this.shares.clear();
+    await pinAgain(this);
+    await this.history.archiveAgain();
   }
 
   async #setUnseen(userKey: string | undefined): Promise<void> {
@@ -160,6 +171,7 @@ export class Device {
     const own = this.own!;
     if (own.history === history) return;
     await (this.#enrolling ??= this.enroll().finally(() => (this.#enrolling = undefined)));
+    await pinAgain(this);
     own.history = history;
     await this.vault.write(new Map([["d", this.own]]));
   }
@@ -169,6 +181,8 @@ export class Device {
     const own = this.own!;
     const made = await Promise.all(Array.from({ length: STOCK + 1 }, () => this.mls.newPackage(own, own.seed)));
     own.packages = [...own.packages, ...made.map((one, at) => ({ ...one, isLastResort: !at }))].slice(-PACKAGES_KEPT);
+    // A full archive drops its oldest records.
+    if (Math.floor(own.batch / RESTOCK_MS) < Math.floor(Date.now() / RESTOCK_MS)) await pinAgain(this);
     const batch = (own.batch = Math.max(Date.now(), own.batch + 1));
     own.stocked = 0;
     await this.vault.write(new Map([["d", own]]), true);
@@ -210,12 +224,20 @@ export class Device {
     return isParty && this.isTrusted(sender);
   }
 
-  async checkName(name: string, user: string, accepts: boolean): Promise<boolean> {
-    const key = `n/${toHex(await this.suite.hash.digest(encodeText(name.normalize("NFKC").toLowerCase())))}`;
+  /** `isLocked`: the archive may know another user of the name, so this one is not remembered. */
+  async checkName(name: string, user: string, accepts: boolean, isLocked: boolean): Promise<boolean> {
+    const hash = await this.suite.hash.digest(encodeText(name.normalize("NFKC").toLowerCase()));
+    return this.noteName(toHex(hash), user, accepts, isLocked);
+  }
+
+  async noteName(hash: string, user: string, accepts: boolean, isLocked = false): Promise<boolean> {
+    const key = `n/${hash}`;
     const [known = []] = await this.vault.get<[string[]]>(key);
-    if (known.includes(user)) return true;
+    if (known.includes(user) || (isLocked && !known.length)) return true;
     if (known.length && !accepts) return false;
-    await this.vault.write(new Map([[key, [...known, user].slice(-NAMESAKES_MAX)]]));
+    await this.vault.write(
+      new Map<string, unknown>([[key, [...known, user].slice(-NAMESAKES_MAX)], pin(PINNED_NAME, user, hash, known.length)]),
+    );
     return true;
   }
 
@@ -225,7 +247,7 @@ export class Device {
 
   async setTrust(user: string, trust: Trust): Promise<void> {
     this.trusted.set(user, trust);
-    await this.vault.write(new Map([[`u/${user}`, trust]]), true);
+    await this.vault.write(new Map<string, unknown>([[`u/${user}`, trust], ...pinsOf(user, trust)]), true);
   }
 
   /**

@@ -512,11 +512,13 @@ export class Layer implements Owner {
 
   async trust(user: string, code: string, isCompared: boolean): Promise<void> {
     const device = await this.#opened();
-    const { offered, key = "" } = device.trustIn(user) ?? {};
+    const { offered, key = "", accepted = 0 } = device.trustIn(user) ?? {};
     const present =
       key && (await safetyCode(device.suite, [device.user, device.certificate.userKey], [user, offered ?? key]));
     if (present !== code) throw thrown(failure("conflict", "this is not the code of the user's key", "give up"));
-    if (user !== device.user) await device.setTrust(user, { key: offered ?? key, isCompared });
+    if (user !== device.user)
+      await device.setTrust(user, { key: offered ?? key, isCompared, accepted: Math.max(Date.now() + this.engine.clockOffset, accepted + 1) });
+    this.#keepUpIn(ARCHIVE_MS);
     this.#stand(this.#standing!);
   }
 
@@ -559,7 +561,8 @@ export class Layer implements Owner {
   }
 
   async checkName(name: string, user: string, accepts: boolean): Promise<boolean> {
-    return (await this.#opened()).checkName(name, user, accepts);
+    const device = await this.#opened();
+    return device.checkName(name, user, accepts, this.#standing === "locked");
   }
 
   async export(): Promise<ExportedMessage[]> {

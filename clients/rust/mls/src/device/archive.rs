@@ -12,7 +12,7 @@ use throng_wire::frame::{Archive, ReadArchive, Segment};
 use throng_wire::limits::{ARCHIVE_PAGE_MAX, ARCHIVE_SEGMENT_MAX};
 use throng_wire::{ChannelId, UserId, mls, varint};
 
-use crate::device::history::{EXPIRED, Record, UNARCHIVED};
+use crate::device::history::{EXPIRED, HISTORY, Record, UNARCHIVED};
 use crate::device::{Device, encoded};
 use crate::host::{Changes, Error};
 use crate::identity::RecoveryKey;
@@ -53,8 +53,8 @@ pub(crate) struct Shares(BTreeMap<(u64, [u8; 16]), usize>);
 impl Shares {
     /// Counts a record for the archive of a user, and returns whether it may go there.
     fn admit(&mut self, user: UserId, row: &[u8]) -> bool {
-        let Ok(Record { sender, ts, .. }) = Record::mls_decode(&mut &*row) else { return false };
-        self.count(sender, ts, row.len()) || [user.0, UserId::NIL.0].contains(&sender)
+        let Ok(Record { sender, seq, ts, .. }) = Record::mls_decode(&mut &*row) else { return false };
+        seq == 0 || self.count(sender, ts, row.len()) || [user.0, UserId::NIL.0].contains(&sender)
     }
 
     /// Counts bytes for a user, and returns whether they are within the share of that day.
@@ -69,6 +69,13 @@ impl Shares {
 }
 
 impl Device {
+    /// Another recovery key opens nothing that was archived so far.
+    pub(super) fn archive_all(&mut self) -> Result<(), Error> {
+        self.shares = Shares::default();
+        self.pin_again()?;
+        self.archive_again(&[HISTORY], Vec::new())
+    }
+
     /// Marks the rows of the history with a prefix as not archived, from the one after a key.
     pub(crate) fn archive_again(&mut self, prefix: &[u8], mut after: Vec<u8>) -> Result<(), Error> {
         loop {
@@ -171,6 +178,10 @@ impl Device {
                 let batch = batch.unwrap_or_default();
                 let mut rest = &batch[..];
                 while let Ok(record) = Record::mls_decode(&mut rest) {
+                    if record.channel == ChannelId::NIL.0 {
+                        self.adopt(&record)?;
+                        continue;
+                    }
                     self.record(&mut changes, &record, true)?;
                     let seq = newest.entry(record.channel).or_default();
                     *seq = record.seq.max(*seq);

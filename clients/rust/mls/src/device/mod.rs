@@ -36,7 +36,6 @@ use throng_wire::{ChannelId, Code, UserId};
 
 use crate::device::archive::{ArchiveKey, Shares};
 use crate::device::chat::Chat;
-use crate::device::history::HISTORY;
 use crate::host::{Changes, Error, Host, Vault};
 use crate::identity::signed::Signed;
 use crate::identity::suite::{Mls, failed};
@@ -168,7 +167,7 @@ impl Device {
         let key = RecoveryKey(*self.host.random().first_chunk().expect("32 bytes hold 16"));
         let (own, mls) = self.certified(&key, name)?;
         self.enroll_as((Own { is_unseen: true, ..own }, mls), replaces).await?;
-        self.archive_again(&[HISTORY], Vec::new())?;
+        self.archive_all()?;
         self.finish().map(|()| key)
     }
 
@@ -182,6 +181,7 @@ impl Device {
             return Err(Error::WrongKey);
         }
         if self.keys.as_ref().is_none_or(|(_, old)| old.certificate.user_key != mls.certificate.user_key) {
+            self.archive_all()?;
             self.keys = Some((Own { is_restoring: true, ..own }, mls));
         }
         self.enroll(false).await?;
@@ -199,6 +199,9 @@ impl Device {
             return Err(Error::WrongKey);
         }
         let keys = self.certified(key, name)?;
+        if self.certificate().is_some_and(|old| old.user_key != keys.1.certificate.user_key) {
+            self.archive_all()?;
+        }
         self.enroll_as(keys, true).await
     }
 
@@ -254,6 +257,10 @@ impl Device {
     /// Makes new key packages. Their private keys are on disk before anyone can claim them.
     pub(crate) async fn enroll(&mut self, replaces: bool) -> Result<(), Error> {
         let now = self.host.now().0;
+        let period = RESTOCK_EVERY.as_millis() as u64;
+        if self.own()?.batch / period < now / period {
+            self.pin_again()?; // a full archive drops its oldest records
+        }
         let (own, mls) = self.keys.as_mut().ok_or(Error::Locked)?;
         let mut packages = Vec::new();
         for left in (0..=STOCK).rev() {

@@ -89,6 +89,7 @@ impl Device {
             if self.keys.iter().any(|(own, _)| own.history != epoch.0) {
                 // The restored stock has packages whose private keys are gone.
                 self.enroll(false).await?;
+                self.pin_again()?;
                 self.keys.iter_mut().for_each(|(own, _)| own.history = epoch.0);
                 self.save_own(Changes::new())?;
             }

@@ -2,11 +2,12 @@
 
 use mls_rs::mls_rs_codec::{self, MlsDecode, MlsEncode, MlsSize};
 use throng_wire::frame::{Devices, Keys, Open};
-use throng_wire::{ChannelId, Code, Tenant, UserId};
+use throng_wire::{ChannelId, Code, Seq, ServerTs, Tenant, UserId};
 use unicode_normalization::UnicodeNormalization;
 
 use crate::device::envelope::digest;
-use crate::device::{Device, encoded};
+use crate::device::history::{Plaintext, Record, UNARCHIVED};
+use crate::device::{Device, decoded, encoded};
 use crate::host::Error;
 use crate::identity::{self, Certificate};
 
@@ -15,13 +16,74 @@ pub(crate) struct Trust {
     pub(crate) key: [u8; 32],
     /// The key that the server lists instead.
     pub(crate) offered: Option<[u8; 32]>,
+    /// When the user accepted the key; 0 if it is simply the first one.
+    accepted: u64,
 }
 
 fn key_of(user: UserId) -> Vec<u8> {
     [b"u", &user.0[..]].concat()
 }
 
+/// The kinds of the records with which keys and names go to the archive (SPEC W-KEY-20). Otherwise, a new device would accept any
+/// key as the first.
+const PINNED_KEY: u8 = 1;
+const PINNED_NAME: u8 = 2;
+
+fn pin(kind: u8, user: UserId, value: &[u8], ts: u64) -> Result<(Vec<u8>, Option<Vec<u8>>), Error> {
+    let plaintext = Plaintext { kind, body: value.to_vec(), ..Plaintext::default() };
+    let record = Record::new(ChannelId::NIL, (Seq(0), ServerTs(ts), None), user, plaintext);
+    Ok(([&[UNARCHIVED], &ChannelId::NIL.0[..], &user.0, value].concat(), Some(encoded(&record)?)))
+}
+
 impl Device {
+    /// In the archive, a change that the user has not accepted is a second key with the same time.
+    fn set_trust(&mut self, user: UserId, trust: Trust) -> Result<(), Error> {
+        let [key, offered] = [trust.key, trust.offered.unwrap_or(trust.key)]
+            .map(|key| pin(PINNED_KEY, user, &key, trust.accepted));
+        Ok(self.vault.write([(key_of(user), Some(encoded(&trust)?)), key?, offered?].into())?)
+    }
+
+    fn note_name(&mut self, hash: &[u8], user: UserId, accepts: bool) -> Result<bool, Error> {
+        let key = [b"n", hash].concat();
+        if let Some(known) = self.get::<[u8; 16]>(&key)?.filter(|_| !accepts) {
+            return Ok(known == user.0);
+        }
+        self.vault
+            .write([(key, Some(user.0.to_vec())), pin(PINNED_NAME, user, hash, accepts.into())?].into())?;
+        Ok(true)
+    }
+
+    /// Marks all keys and names as not archived.
+    pub(super) fn pin_again(&mut self) -> Result<(), Error> {
+        let mut pins = Vec::new();
+        for (row, trust) in self.vault.scan(b"u", &[], usize::MAX)? {
+            if let Some((user, Trust { key, offered, accepted })) = decoded(&row[1..]).zip(decoded(&trust)) {
+                pins.extend(
+                    offered.iter().chain([&key]).map(|key| pin(PINNED_KEY, UserId(user), key, accepted)),
+                );
+            }
+        }
+        for (row, user) in self.vault.scan(b"n", &[], usize::MAX)? {
+            pins.extend(decoded(&user).map(|user| pin(PINNED_NAME, UserId(user), &row[1..], 0)));
+        }
+        Ok(self.vault.write(pins.into_iter().collect::<Result<_, _>>()?)?)
+    }
+
+    /// Takes a key or a name from the archive. If two devices have each seen another key first, the user must decide.
+    pub(super) fn adopt(&mut self, record: &Record) -> Result<(), Error> {
+        let user = UserId(record.sender);
+        let key = <[u8; 32]>::try_from(&record.plaintext.body[..]).ok();
+        let Some(key) = key.filter(|_| user != self.user) else { return Ok(()) };
+        match (record.plaintext.kind, self.trust_in(user)?.filter(|known| known.accepted >= record.ts)) {
+            (PINNED_NAME, _) => self.note_name(&key, user, record.ts > 0).map(drop),
+            (PINNED_KEY, None) => self.set_trust(user, Trust { key, offered: None, accepted: record.ts }),
+            (PINNED_KEY, Some(known)) if known.accepted == record.ts && known.key != key => {
+                self.set_trust(user, Trust { offered: known.offered.or(Some(key)), ..known })
+            }
+            _ => Ok(()),
+        }
+    }
+
     /// Opens the encrypted channel that two users have next to their plain one.
     ///
     /// # Errors
@@ -61,12 +123,8 @@ impl Device {
     /// # Errors
     /// [`Error::Vault`].
     pub fn check_name(&mut self, name: &str, user: UserId, accepts: bool) -> Result<bool, Error> {
-        let key =
-            [b"n", &digest::<16>(name.nfkc().collect::<String>().to_lowercase().as_bytes())[..]].concat();
-        match self.get::<[u8; 16]>(&key)?.filter(|_| !accepts) {
-            Some(known) => Ok(known == user.0),
-            None => Ok(self.vault.write([(key, Some(user.0.to_vec()))].into()).map(|()| true)?),
-        }
+        let hash = digest::<32>(name.nfkc().collect::<String>().to_lowercase().as_bytes());
+        self.note_name(&hash, user, accepts)
     }
 
     /// Whether a device is trusted, and is not that of a third user in a direct channel.
@@ -82,7 +140,7 @@ impl Device {
 
     pub(crate) fn trust_in(&self, user: UserId) -> Result<Option<Trust>, Error> {
         match user == self.user {
-            true => Ok(Some(Trust { key: self.mls()?.certificate.user_key, offered: None })),
+            true => Ok(Some(Trust { key: self.mls()?.certificate.user_key, offered: None, accepted: 0 })),
             false => self.get(&key_of(user)),
         }
     }
@@ -93,10 +151,13 @@ impl Device {
         let listed = <[u8; 32]>::try_from(listed).ok();
         let Some(key) = before.map(|trust| trust.key).or(listed) else { return Ok(None) };
         let offered = before.and_then(|trust| trust.offered);
-        let trust =
-            Trust { key, offered: listed.filter(|listed| *listed != key || offered.is_some()).or(offered) };
+        let trust = Trust {
+            key,
+            offered: listed.filter(|listed| *listed != key || offered.is_some()).or(offered),
+            accepted: before.map_or(0, |trust| trust.accepted),
+        };
         if before != Some(trust) && user != self.user {
-            self.vault.write([(key_of(user), Some(encoded(&trust)?))].into())?;
+            self.set_trust(user, trust)?;
         }
         Ok(Some(trust))
     }
@@ -127,8 +188,11 @@ impl Device {
     /// # Errors
     /// [`Error::Vault`] or [`Error::Locked`].
     pub fn trust(&mut self, user: UserId) -> Result<(), Error> {
-        let Some(key) = self.trust_in(user)?.and_then(|trust| trust.offered) else { return Ok(()) };
-        Ok(self.vault.write([(key_of(user), Some(encoded(&Trust { key, offered: None })?))].into())?)
+        let Some(Trust { offered: Some(key), accepted, .. }) = self.trust_in(user)? else { return Ok(()) };
+        self.set_trust(
+            user,
+            Trust { key, offered: None, accepted: self.host.now().0.max(accepted.saturating_add(1)) },
+        )
     }
 
     /// The 60 digits that this user and another one both see, unless one of them has a forged key. After a change, they are

@@ -1,0 +1,45 @@
+/**
+ * The keys and names that a user has trusted go to the archive too (SPEC W-KEY-20). Otherwise, a new device would
+ * accept any key as the first.
+ */
+
+import { fromHex, toHex } from "../wire/bytes.js";
+import type { Device, Trust } from "./device.js";
+import { EMPTY, type Entry, NOBODY } from "./history.js";
+
+/** The kinds of these records. */
+const PINNED_KEY = 1;
+export const PINNED_NAME = 2;
+
+/** The row from which a key, or the hash of a name, is archived. Those that were seen first precede accepted ones. */
+export const pin = (kind: number, user: string, value: string, ts = 0): [row: string, entry: Entry] => [
+  `a/${NOBODY}/${Math.sign(ts)}/${user}/${value}`,
+  { ...EMPTY, kind, body: fromHex(value, 32), sender: user, target: 0, seq: 0, ts },
+];
+
+/** A change that the user has not accepted is a second key with the same time. */
+export const pinsOf = (user: string, { key, offered = key, accepted }: Trust) =>
+  [key, offered].map((one) => pin(PINNED_KEY, user, one, accepted));
+
+/** Marks all keys and names as not archived. */
+export async function pinAgain({ trusted, vault }: Device): Promise<void> {
+  const keys = [...trusted].flatMap(([user, trust]) => pinsOf(user, trust));
+  const names = (await vault.scan<string[]>("n/")).flatMap(([row, users]) =>
+    users.map((user, at) => pin(PINNED_NAME, user, row.slice(2), at)),
+  );
+  await vault.write(new Map([...keys, ...names]));
+}
+
+/** Takes a record of the archive. If two devices have each seen another key first, the user must decide. */
+export async function adopt(device: Device, { kind, sender: user, body, ts: accepted }: Entry): Promise<void> {
+  const key = toHex(body);
+  if (body.length !== 32 || user === device.user) return;
+  if (kind === PINNED_NAME) await device.noteName(key, user, accepted > 0);
+  if (kind !== PINNED_KEY) return;
+  const known = device.trusted.get(user);
+  const since = known?.accepted ?? 0;
+  if (!known || accepted > since)
+    await device.setTrust(user, { key, accepted, isCompared: known?.key === key && known.isCompared });
+  else if (accepted === since && key !== known.key)
+    await device.setTrust(user, { ...known, offered: known.offered ?? key });
+}
