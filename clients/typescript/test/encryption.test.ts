@@ -518,3 +518,22 @@ scenario("a new device knows the keys, the names and the history of the old ones
     assert.equal((await phone.keys.search("hello")).length, 7);
   }),
 );
+
+scenario("keys pass between two new devices although no one writes", skip, () =>
+  Scene.play(async (scene) => {
+    const alice = await scene.setUp("alice");
+    const old = await scene.setUp("bob");
+    await old.client.close();
+    const chat = await alice.keys.open(old.id);
+    await chat.send("at night");
+    await alice.keys.archive();
+    await alice.client.close();
+    const bob = await scene.connect("bob");
+    await bob.keys.recover(old.key, "new");
+    const there = bob.watch(chat.id);
+    await until(() => ["loading", "earlier"].includes(textsIn(there).join()));
+
+    await (await scene.connect("alice")).keys.recover(alice.key, "new");
+    await until(() => textsIn(there).join() === "at night");
+  }),
+);

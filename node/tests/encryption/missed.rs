@@ -316,3 +316,18 @@ async fn a_new_device_knows_the_keys_the_names_and_the_history_of_the_old_ones()
     phone.device.recover(&new_key, "phone").await.expect("read again");
     assert_eq!(phone.device.search(room, "hello", 1).expect("read").len(), 1);
 }
+
+#[tokio::test]
+async fn keys_pass_between_two_new_devices_although_no_one_writes() {
+    let dir = tempfile::tempdir().expect("a directory");
+    let node = Node::start(dir.path(), &[]);
+    let (mut alice, alices_key) = Member::set_up(&node, "alice").await;
+    let (bob, bobs_key) = Member::set_up(&node, "bob").await;
+    let room = alice.found(&[bob.user]).await;
+    let seq = alice.send(room, "at night").await;
+    alice.device.archive().await.expect("archived");
+    let mut bob = Member::recover(&node, "bob", &bobs_key).await;
+    assert_eq!(bob.read(room, seq).await, Err(Unreadable::Earlier));
+    Member::recover(&node, "alice", &alices_key).await.await_devices(room, 4).await;
+    assert_eq!(bob.read(room, seq).await.as_deref(), Ok("at night"));
+}

@@ -22,6 +22,7 @@ import {
   WAITS_MAX,
 } from "./limits.js";
 import { noteChanges } from "./readers.js";
+import { isAsked } from "./relay.js";
 import { joined } from "./suite.js";
 
 type State = Fields<"KEY_STATE">;
@@ -53,13 +54,14 @@ export async function prepare(chat: Chat, isSending: boolean): Promise<void> {
     if (isBeaten) await sleep(Math.random() * WAIT_MS * attempt);
     if (isBeaten || progress.keyEpoch !== state.keyEpoch) continue;
     if (!chat.group && progress.absence !== "lost") {
-      if (isSending && own.changed && state.keyEpoch && waits++ < WAITS_MAX) {
+      const mustJoin = isSending || isAsked(progress);
+      if (mustJoin && own.changed && state.keyEpoch && waits++ < WAITS_MAX) {
         await sleep(WAIT_MS);
         continue;
       }
       const mayReturn = progress.absence === "removed" && !own.changed && hasPassed(progress.returned, RETURN_MS);
-      if (!isSending && !mayReturn) return;
-      if (!isSending) progress.returned = Date.now();
+      if (!mustJoin && !mayReturn) return;
+      if (!mustJoin) progress.returned = Date.now();
     }
     if (!chat.group && progress.absence === "lost" && !isSending) {
       if (!hasPassed(progress.returned, RESET_MS)) throw thrown(failure("busy", "this device has just made new keys"));

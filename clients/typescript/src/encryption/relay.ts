@@ -11,7 +11,7 @@ import { eventOf, type Wired } from "../engine/timeline.js";
 import { encodeText, fromHex, Reader, toHex } from "../wire/bytes.js";
 import { Attribute, Kind } from "../wire/values.js";
 import { isWithinShare } from "./archive.js";
-import type { Chat } from "./chat.js";
+import type { Chat, Progress } from "./chat.js";
 import { hasPassed } from "./device.js";
 import { decrypt, isFor, KEY_BYTES, unseal } from "./envelope.js";
 import { leavesOf } from "./group.js";
@@ -55,6 +55,8 @@ interface OpenRequest {
   readonly seq: number;
   readonly member: number;
   readonly keyId: number;
+  /** Whether this device had keys for it before it was in the group. */
+  readonly isAnswerable: boolean;
   grants: (readonly [member: number, digest: string])[];
 }
 
@@ -77,6 +79,18 @@ const requestIn = (chat: Chat, body: Uint8Array) =>
       events.push({ target: list.uint(8), seq: list.uint(8) });
     return { signer, publicKey, events };
   });
+
+/** The numbers and keys of those requested messages that were sent to the requester. */
+async function keysFor(chat: Chat, { signer, events }: NonNullable<Awaited<ReturnType<typeof requestIn>>>) {
+  const entries = await Promise.all(events.map(({ target, seq }) => readable(chat, target, seq)));
+  return joined(
+    ...entries.flatMap((entry) => (entry && isFor(entry, signer) ? [bigEndian(8, entry.seq), entry.messageKey!] : [])),
+  );
+}
+
+/** Whether a new device must add itself, because it may be the only one that can answer a request. */
+export const isAsked = ({ absence, relays }: Progress): boolean =>
+  absence === "new" && relays.open.some(({ isAnswerable, grants }) => isAnswerable && !grants.length);
 
 /** The oldest request whose device seems to be in the group. The others wait until theirs is added. */
 function nextRequest({ group, progress }: Chat): OpenRequest | undefined {
@@ -115,11 +129,13 @@ export async function miss(chat: Chat, { seq, ts, sender: member, kind, attribut
 export async function takeRelay(chat: Chat, { seq, sender: member, body }: Wired): Promise<void> {
   if (body[0] === GRANT) return takeGrant(chat, member, new Reader(body.subarray(1)));
   const { open } = chat.progress!.relays;
-  const signer = body[0] === REQUEST && (await requestIn(chat, body))?.signer;
-  if (!signer || isSameDevice(signer, chat.device.certificate)) return;
+  const found = body[0] === REQUEST && (await requestIn(chat, body));
+  if (!found || isSameDevice(found.signer, chat.device.certificate)) return;
+  const { signer } = found;
+  const isAnswerable = !chat.group && (await keysFor(chat, found)).length > 0;
   const same = open.flatMap((other, at) => (other.member === member ? at : []));
   if (same.length >= MEMBER_REQUESTS_MAX || open.length >= REQUESTS_MAX) open.splice(same[0] ?? 0, 1);
-  open.push({ seq, member, keyId: keyIdOf(signer), grants: [] });
+  open.push({ seq, member, keyId: keyIdOf(signer), isAnswerable, grants: [] });
   chat.doubt(signer.user);
   chat.progress!.isDue = true;
 }
@@ -193,12 +209,7 @@ async function grant(chat: Chat, open: OpenRequest): Promise<void> {
   const page = await chat.fetch(open.seq - 1, 1);
   const found = page.name === "PAGE" && page.events[0] && (await requestIn(chat, page.events[0].body));
   if (!found || !leavesOf(chat.group).some((leaf) => isSameDevice(leaf, found.signer))) return;
-  const entries = await Promise.all(found.events.map(({ target, seq }) => readable(chat, target, seq)));
-  const keys = joined(
-    ...entries.flatMap((entry) =>
-      entry && isFor(entry, found.signer) ? [bigEndian(8, entry.seq), entry.messageKey!] : [],
-    ),
-  );
+  const keys = await keysFor(chat, found);
   const digest = sha256(keys).subarray(0, 8);
   if (!keys.length || open.grants.filter(([, other]) => other === toHex(digest)).length >= GRANTS_ENOUGH) return;
   if ((await chat.poster(open.member, found.signer.user)) !== found.signer.user) return;

@@ -37,7 +37,7 @@ import {
   UNSENT_MAX,
 } from "./limits.js";
 import type { Line } from "./readers.js";
-import { hasRelays, relay } from "./relay.js";
+import { hasRelays, isAsked, relay } from "./relay.js";
 import { joined, randomBytes } from "./suite.js";
 import type { Turns } from "./turns.js";
 
@@ -227,7 +227,7 @@ export class Room {
   async #commit(): Promise<void> {
     const { chat } = this;
     const isAddedByOthers = () => !chat.group && chat.progress!.absence === "new" && !chat.progress!.pending;
-    const isDue = () => (chat.progress?.isDue && !isAddedByOthers()) || hasRelays(chat);
+    const isDue = () => (chat.progress?.isDue && (!isAddedByOthers() || isAsked(chat.progress))) || hasRelays(chat);
     if (!isDue() || this.owner.isRequest(this.id)) return;
     await this.#rounds.committing.run(async () => {
       if (!isDue()) return;

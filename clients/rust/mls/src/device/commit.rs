@@ -66,18 +66,19 @@ impl Device {
                 continue;
             }
             let absence = chat.group.is_none().then_some(chat.progress.absence);
+            let must_join = is_sending || chat.is_asked();
             match absence {
                 None => {}
                 Some(Absence::Lost) if is_sending => {}
                 Some(Absence::Lost) if self.has_passed(chat.progress.returned, RESET_EVERY) => {
                     chat.progress.returned = self.host.now().0;
                 }
-                Some(_) if is_sending && own.has_changed && state.key_epoch > 0 && waits < WAITS_MAX => {
+                Some(_) if must_join && own.has_changed && state.key_epoch > 0 && waits < WAITS_MAX => {
                     waits += 1;
                     self.host.sleep(WAIT).await;
                     continue;
                 }
-                Some(_) if is_sending => {}
+                Some(_) if must_join => {}
                 Some(Absence::Removed)
                     if !own.has_changed && self.has_passed(chat.progress.returned, RETURN_EVERY) =>
                 {

@@ -11,7 +11,7 @@ use throng_wire::event::Membership;
 use throng_wire::frame::Relay;
 use throng_wire::{AttributesRef, ChannelId, Event, EventKind, Seq, ServerTs, UserId, mls};
 
-use crate::device::chat::Chat;
+use crate::device::chat::{Absence, Chat};
 use crate::device::envelope::{self, digest};
 use crate::device::history::{MISSED, Record, prefix};
 use crate::device::{Device, decoded, encoded};
@@ -52,6 +52,8 @@ struct OpenRequest {
     seq: u64,
     member: u32,
     key_id: u32,
+    /// Whether this device had keys for it before it was in the group.
+    is_answerable: bool,
     /// The members who have answered, with the digests of their keys.
     grants: Vec<(u32, [u8; 8])>,
 }
@@ -105,6 +107,12 @@ fn request_in(channel: ChannelId, event: &Event) -> Option<(Certificate, Request
 }
 
 impl Chat {
+    /// Whether a new device must add itself, because it may be the only one that can answer a request.
+    pub(super) fn is_asked(&self) -> bool {
+        self.progress.absence == Absence::New
+            && self.progress.relays.open.iter().any(|it| it.is_answerable && it.grants.is_empty())
+    }
+
     /// The position of the oldest request whose device seems to be in the group. The others wait until theirs is added.
     fn next_request(&self) -> Option<usize> {
         let open = Some(&self.progress.relays.open).filter(|open| !open.is_empty())?;
@@ -175,6 +183,17 @@ impl Device {
         Ok(records.into_iter().find(|record| record.seq == seq && record.plaintext.key.len() == 16))
     }
 
+    /// The numbers and keys of those requested messages that were sent to the requester.
+    fn keys_for(&self, chat: &Chat, device: &Certificate, request: &Request) -> Result<Vec<u8>, Error> {
+        let mut keys = Vec::new();
+        for &(target, seq) in request.events.iter().take(REQUESTED_MAX) {
+            if let Some(record) = self.readable(chat, target, seq)?.filter(|it| it.plaintext.is_for(device)) {
+                keys.extend(seq.to_be_bytes().into_iter().chain(record.plaintext.key));
+            }
+        }
+        Ok(keys)
+    }
+
     fn grant_key(&self) -> Result<(HpkeSecretKey, HpkePublicKey), Error> {
         suite().kem_derive(&digest::<32>(&[INFO, &self.own()?.seed].concat())).map_err(failed)
     }
@@ -183,8 +202,9 @@ impl Device {
     pub(super) async fn take_relay(&mut self, chat: &mut Chat, event: &Event) -> Result<(), Error> {
         let member = event.sender.0;
         let own = &self.mls()?.certificate;
-        let open = &mut chat.progress.relays.open;
-        if let Some((device, _)) = request_in(chat.id, event).filter(|(device, _)| device != own) {
+        if let Some((device, request)) = request_in(chat.id, event).filter(|(device, _)| device != own) {
+            let is_answerable = chat.group.is_none() && !self.keys_for(chat, &device, &request)?.is_empty();
+            let open = &mut chat.progress.relays.open;
             let same = Vec::from_iter((0..open.len()).filter(|at| open[*at].member == member));
             if same.len() >= MEMBER_REQUESTS_MAX || open.len() >= REQUESTS_MAX {
                 open.remove(same.first().copied().unwrap_or(0));
@@ -193,11 +213,13 @@ impl Device {
                 seq: event.seq.0,
                 member,
                 key_id: mls::key_id(&device.signature_key),
+                is_answerable,
                 grants: Vec::new(),
             });
             chat.doubt(device.user);
             chat.progress.is_due = true;
         } else if let Some(grant) = event.body.strip_prefix(&[GRANT]).and_then(decoded::<Grant>) {
+            let open = &mut chat.progress.relays.open;
             if let Some(OpenRequest { grants, .. }) = open.iter_mut().find(|it| it.seq == grant.request) {
                 grants.retain(|(other, _)| *other != member);
                 grants.insert(0, (member, grant.digest));
@@ -283,13 +305,7 @@ impl Device {
         let found = page.and_then(|page| request_in(chat.id, page.events.first()?));
         let found = found.filter(|(device, _)| chat.leaves().iter().any(|(_, leaf)| leaf == device));
         let Some((device, request)) = found else { return Ok(()) };
-        let mut keys = Vec::new();
-        for &(target, seq) in request.events.iter().take(REQUESTED_MAX) {
-            if let Some(record) = self.readable(chat, target, seq)?.filter(|it| it.plaintext.is_for(&device))
-            {
-                keys.extend(seq.to_be_bytes().into_iter().chain(record.plaintext.key));
-            }
-        }
+        let keys = self.keys_for(chat, &device, &request)?;
         let digest = digest(&keys);
         let is_needed = !keys.is_empty()
             && open.grants.iter().filter(|(_, other)| *other == digest).count() < GRANTS_ENOUGH;
