@@ -532,8 +532,13 @@ scenario("keys pass between two new devices although no one writes", skip, () =>
     await bob.keys.recover(old.key, "new");
     const there = bob.watch(chat.id);
     await until(() => ["loading", "earlier"].includes(textsIn(there).join()));
+    const { seq } = messagesIn(there)[0]!;
+    there.markRead(seq);
 
     await (await scene.connect("alice")).keys.recover(alice.key, "new");
     await until(() => textsIn(there).join() === "at night");
+    assert.equal(there.info.snapshot.unread, 1, "a placeholder is not read");
+    there.markRead(seq);
+    await until(() => !there.info.snapshot.unread);
   }),
 );

@@ -45,7 +45,8 @@ export function useReading(channel: Channel, { part, loaded, goal, isOpen, isAtE
     setSkipped(joined.current !== goal);
     // An edit that mentions the reader has no row of its own. It is read when no message is left.
     const through = (info.mentions && !info.unread && channel.events.snapshot.events.at(-1)?.seq) || last;
-    if (joined.current !== goal || !isWatched || through <= marked.current) return;
+    // The SDK ignores a mark at a message that it cannot decrypt yet.
+    if (joined.current !== goal || !isWatched || through <= Math.min(marked.current, info.read)) return;
     marked.current = through;
     part.markRead(through);
   };

@@ -395,7 +395,7 @@ export class Layer implements Owner {
 
   /** Takes a call about an encrypted channel, or one of {@link Methods}. `plain` passes it to the engine. */
   async call(name: string, [id, ...args]: unknown[], plain: () => Promise<unknown>): Promise<unknown> {
-    if (name === "markRead" && this.#standing && !this.isReady) return; // the user has seen only placeholders
+    if (name === "markRead" && this.#isPlaceholder(id as string, args[0] as number | undefined)) return;
     if (this.engine.isClosed || !["keys", "send", "discard", "history", "listed"].includes(name)) return plain();
     if (name === "keys") return (this[id as keyof Methods] as (...args: unknown[]) => unknown)(...args);
     await this.#opened();
@@ -412,6 +412,12 @@ export class Layer implements Owner {
     await room.reach(Math.max(0, ...events.map(({ asOf }) => asOf)));
     const revealed = await this.#reveal(room, events, false);
     return Array.isArray(answer) ? revealed : { ...answer, events: revealed };
+  }
+
+  /** Whether the user has seen only the placeholder of a message that may still become readable. */
+  #isPlaceholder(id: string, through = 0): boolean {
+    const last = this.#views.get(id)?.drawn?.events.findLast(({ kind, own, seq }) => kind === "message" && !own && seq <= through);
+    return (!!this.#standing && !this.isReady) || ["loading", "earlier", "lost"].includes(last?.unreadable ?? "");
   }
 
   // Methods
