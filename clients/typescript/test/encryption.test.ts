@@ -139,6 +139,10 @@ scenario("a new device has the archive, and a changed key holds sends until it i
     assert.deepEqual([fresh.keys.snapshot!.standing, await fresh.permit()], ["ready", 204]);
     await fresh.keys.setUp("laptop", { replaces: true });
     await until(() => alice.keys.snapshot?.changed.includes(old.id));
+    const edit = group.edit(messagesIn(group)[0]!.seq, "never sent");
+    await until(() => alice.keys.snapshot?.waiting.has(group.id));
+    await alice.keys.discard(group.id);
+    assert.equal((await edit).outcome, "rejected");
     const held = group.send("trusted");
     await until(() => alice.keys.snapshot?.waiting.get(group.id) === old.id);
     await assert.rejects(alice.keys.trust(old.id, before.code), { code: "conflict" });

@@ -39,7 +39,7 @@ export function Unreadable({ reason }: { reason: Reason }) {
 /** Above the field: why messages wait, and what the reader should know before writing. */
 export function KeyNotice({ info }: { info: ChannelInfo }) {
   const session = useSession();
-  const { client, me, people } = session;
+  const { me, people } = session;
   const readers = useReaders(info.id) ?? [];
   useView(people);
   const state = useKeyState();
@@ -66,10 +66,7 @@ export function KeyNotice({ info }: { info: ChannelInfo }) {
   const members = [...new Set([...listed, ...readers, awaited ?? me])];
   const changed = state.changed.filter((user) => members.includes(user));
   const nameOf = (user: string) => <bdi>{people.nameOf(user) ?? "Someone"}</bdi>;
-  const channel = client.channel(info.id);
-  const discard = () => {
-    for (const { key } of channel.events.snapshot.pending) channel.discard(key);
-  };
+  const discard = () => keysIn(session).discard(info.id).catch((error) => complain(error, "send"));
   return (
     <>
       {state.clockError !== 0 && (

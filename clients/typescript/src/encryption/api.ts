@@ -87,6 +87,8 @@ export interface Keys extends View<KeyState | undefined> {
   awaited(channel: ChannelId): Promise<readonly UserId[]>;
   /** Agrees that these members of a group will never read what this device sends until they have a key. */
   sendWithout(channel: ChannelId, users: readonly UserId[]): Promise<void>;
+  /** Discards the messages, edits and reactions of a channel that wait or have failed. */
+  discard(channel: ChannelId): Promise<void>;
   /** Those of these users to whom a message was sent. All of them, if this device cannot read it. */
   addressees(channel: ChannelId, seq: number, users: readonly UserId[]): Promise<readonly UserId[]>;
   /**

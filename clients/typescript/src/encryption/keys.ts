@@ -54,6 +54,7 @@ export function keysOf(client: Client): Keys {
     awaited: async (channel) => call("awaited", checkId(channel, "channel")),
     readers: async (channel) => call("readers", checkId(channel, "channel")),
     sendWithout: async (channel, users) => call("sendWithout", checkId(channel, "channel"), checkIds(users, "users")),
+    discard: async (channel) => call("discard", checkId(channel, "channel")),
     addressees: async (channel, seq, users) =>
       call("addressees", checkId(channel, "channel"), checkNumber(seq, "seq"), checkIds(users, "users")),
     checkName: async (name, user, { accepts = false } = {}) =>

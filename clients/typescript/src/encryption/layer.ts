@@ -62,6 +62,7 @@ export type Methods = Pick<
   | "unsent"
   | "archive"
   | "sendWithout"
+  | "discard"
   | "addressees"
   | "checkName"
   | "export"
@@ -553,6 +554,13 @@ export class Layer implements Owner {
   async sendWithout(channel: string, users: readonly string[]): Promise<void> {
     await this.#opened();
     return this.#room(channel).sendWithout(users);
+  }
+
+  async discard(channel: string): Promise<void> {
+    await this.#opened();
+    const room = this.#room(channel);
+    await room.opened;
+    await Promise.all(room.chat.outbox.unsent.map(({ key }) => room.discard(key)));
   }
 
   async addressees(channel: string, seq: number, users: readonly string[]): Promise<readonly string[]> {
