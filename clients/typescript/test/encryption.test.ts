@@ -473,7 +473,7 @@ scenario("a sender is asked about a member without a key, and one without a devi
     await until(() => textsIn(there)[1] === "at night");
     assert.deepEqual(
       (await bob.keys.export()).map(({ sender, text }) => [sender, text]),
-      [[alice.id, "at night"]],
+      [[undefined, ""], [alice.id, "at night"]],
     );
   }),
 );

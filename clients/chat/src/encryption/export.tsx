@@ -1,6 +1,7 @@
 /** The part of a person's export that only their device can make. */
 
-import { useEffect } from "preact/hooks";
+import { useEffect, useState } from "preact/hooks";
+import { plural } from "../model/names.ts";
 import type { Session } from "../session/session.ts";
 import { Problem } from "../ui/field.tsx";
 import { useSession } from "../ui/hooks.ts";
@@ -14,6 +15,7 @@ export function ExportChats() {
   const session = useSession();
   const { standing } = useKeyState() ?? {};
   const [problem, attempt] = useAttempt("manage");
+  const [unreadable, setUnreadable] = useState(0);
   useEffect(
     () =>
       void keysIn(session)
@@ -28,25 +30,35 @@ export function ExportChats() {
         The server can’t read your encrypted chats, so export them on a device that has your keys. That gives you their
         messages and the names of their files. Save the files themselves from the chats.
       </p>
-      <button type="button" class="btn" disabled={standing !== "ready"} onClick={() => attempt(save(session))}>
+      <button
+        type="button"
+        class="btn"
+        disabled={standing !== "ready"}
+        onClick={() => attempt(save(session).then(setUnreadable))}
+      >
         Export encrypted chats
       </button>
+      {unreadable > 0 && (
+        <p role="status">The export lacks {plural(unreadable, "message")} that this device cannot read.</p>
+      )}
       <Problem>{problem}</Problem>
     </>
   );
 }
 
-async function save(session: Session): Promise<void> {
+/** Returns the number of messages that this device cannot read. */
+async function save(session: Session): Promise<number> {
   const { accounts, client, people } = session;
   const all = await keysIn(session).export();
-  people.remember(await accounts.profiles([...new Set(all.map(({ sender }) => sender))]));
+  people.remember(await accounts.profiles([...new Set(all.flatMap(({ sender }) => sender ?? []))]));
   const chats = [...Map.groupBy(all, ({ channel }) => channel)].map(([id, messages]) => ({
     id,
     title: session.title(client.channel(id).info.snapshot),
     messages: messages.map(({ seq, time, sender, thread, text, files }) => ({
       seq,
       time: new Date(time),
-      sender: people.profile(sender)?.name,
+      unreadable: sender ? undefined : true,
+      sender: sender && people.profile(sender)?.name,
       sender_id: sender,
       thread,
       text,
@@ -56,4 +68,5 @@ async function save(session: Session): Promise<void> {
   const href = URL.createObjectURL(new Blob([JSON.stringify(chats, null, 2)], { type: "application/json" }));
   Object.assign(document.createElement("a"), { href, download: "encrypted-chats.json" }).click();
   setTimeout(() => URL.revokeObjectURL(href), DOWNLOAD_MS);
+  return all.filter(({ sender }) => !sender).length;
 }

@@ -41,7 +41,8 @@ export interface ExportedMessage {
   readonly seq: number;
   /** When it was sent, or last edited. */
   readonly time: number;
-  readonly sender: UserId;
+  /** Undefined if this device cannot read the message. Its text is then empty. */
+  readonly sender: UserId | undefined;
   readonly thread: number | undefined;
   readonly text: string;
   readonly files: readonly Attachment[];
@@ -96,7 +97,7 @@ export interface Keys extends View<KeyState | undefined> {
    * an encrypted chat shows. The first user of a name is remembered, and with `accepts` a further one.
    */
   checkName(name: string, user: UserId, options?: { accepts?: boolean }): Promise<boolean>;
-  /** All messages that this device can read, by channel and number. The server's export has only their ciphertext. */
+  /** All messages that this device has met, by channel and number. The server's export has only their ciphertext. */
   export(): Promise<readonly ExportedMessage[]>;
   /** The texts that are not sent, which `deleteKeys` would delete. It also works when the login has ended. */
   unsent(): Promise<readonly { readonly channel: ChannelId; readonly text: string }[]>;

@@ -25,7 +25,7 @@ import { isFor } from "./envelope.js";
 import { expire } from "./expiry.js";
 import { isDirect, unchecked } from "./facts.js";
 import { leavesOf, read } from "./group.js";
-import { addedIn, contentOf, emojiOf } from "./history.js";
+import { addedIn, contentOf, type Entry, emojiOf } from "./history.js";
 import { certificateOf, isCertified, safetyCode } from "./identity.js";
 import {
   ARCHIVE_MS,
@@ -417,7 +417,9 @@ export class Layer implements Owner {
 
   /** Whether the user has seen only the placeholder of a message that may still become readable. */
   #isPlaceholder(id: string, through = 0): boolean {
-    const last = this.#views.get(id)?.drawn?.events.findLast(({ kind, own, seq }) => kind === "message" && !own && seq <= through);
+    const last = this.#views
+      .get(id)
+      ?.drawn?.events.findLast(({ kind, own, seq }) => kind === "message" && !own && seq <= through);
     return (!!this.#standing && !this.isReady) || ["loading", "earlier", "lost"].includes(last?.unreadable ?? "");
   }
 
@@ -524,7 +526,7 @@ export class Layer implements Owner {
       key && (await safetyCode(device.suite, [device.user, device.certificate.userKey], [user, offered ?? key]));
     if (present !== code) throw thrown(failure("conflict", "this is not the code of the user's key", "give up"));
     if (user !== device.user)
-      await device.setTrust(user, { key: offered ?? key, isCompared, accepted: Math.max(Date.now() + this.engine.clockOffset, accepted + 1) });
+      await device.setTrust(user, { key: offered ?? key, isCompared, accepted: Math.max(Date.now(), accepted + 1) });
     this.#keepUpIn(ARCHIVE_MS);
     this.#stand(this.#standing!);
   }
@@ -580,8 +582,8 @@ export class Layer implements Owner {
   }
 
   async export(): Promise<ExportedMessage[]> {
-    const messages = [];
-    const { history } = await this.#opened();
+    const messages: ExportedMessage[] = [];
+    const { history, vault } = await this.#opened();
     for (const { id, moved, line } of this.engine.channels.values())
       if (moved && isEncrypted(id) && this.#isFollowed(id)) await this.#room(id).reach(line.head);
     for await (const [channel, entries] of history.all()) {
@@ -591,7 +593,13 @@ export class Layer implements Owner {
       const thread = numberIn(attributes, Attribute.Thread);
       messages.push({ channel, seq, time, sender, thread, text: decodeText(body), files: filesOf(content) });
     }
-    return messages;
+    for (const [row, { target: seq, ts: time, kind }] of await vault.scan<Entry>("w/")) {
+      const channel = row.split("/")[1]!;
+      const content = contentOf(await history.of(channel, seq));
+      if (kind !== Kind.Reaction && (!content || content.failure))
+        messages.push({ channel, seq, time, sender: undefined, thread: undefined, text: "", files: [] });
+    }
+    return messages.sort((one, other) => one.channel.localeCompare(other.channel) || one.seq - other.seq);
   }
 
   async unsent() {
