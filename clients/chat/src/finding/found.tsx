@@ -45,10 +45,12 @@ function Everywhere({ query, hasChats }: { query: string; hasChats: boolean }) {
   const { accounts, client, people } = useSession();
   const channels = useView(client.channels).filter(({ isRequest }) => !isRequest);
   const shown = new Set(channels.flatMap(({ id, peer }) => peer ?? id));
-  const persons = usePeopleSearch(query);
-  const listed = useSearch(query.trim(), directoryOf(accounts).groups);
+  // These words may be meant for an encrypted chat.
+  const name = /(^|\s)in:/i.test(query) ? "" : query;
+  const persons = usePeopleSearch(name);
+  const listed = useSearch(name.trim(), directoryOf(accounts).groups);
   const messages = useMessageSearch();
-  const strangers = persons.found.filter(({ id }) => !shown.has(id)).slice(0, PEOPLE_MAX);
+  const strangers = persons.found.filter(({ id }) => name && !shown.has(id)).slice(0, PEOPLE_MAX);
   const fits = matches(query);
   const groups = listed.found.filter(({ id, name }) => !shown.has(id) && (!listed.isSearching || fits(name)));
   const isEmpty = !hasChats && !strangers.length && !groups.length && !messages.hits.length;

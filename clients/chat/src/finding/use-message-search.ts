@@ -14,6 +14,8 @@ import { useSession, useView } from "../ui/hooks.ts";
 import { PAUSE_MS } from "./use-search.ts";
 
 const INCOMPLETE = "Some messages may be missing. The search goes on.";
+const LOCKED = "Encrypted chats were not searched, because this device does not have your keys.";
+const AMBIGUOUS = "Only the encrypted chats of this name were searched. Open another one to search it.";
 /** Milliseconds for each page until hits are loaded again. */
 const REFRESH_MS = 3_000;
 
@@ -71,8 +73,20 @@ export function useMessageSearch() {
       (page) => change({ pages: [...pages, page] }),
       (error) => change({ error }),
     );
-  const problem = error && error.code !== "unsupported" ? sentence(error, "find") : isComplete ? "" : INCOMPLETE;
+  const isLocked = keysIn(session).snapshot?.standing === "locked" && (!channel || isEncrypted(channel));
+  const caveat = key && (isLocked ? LOCKED : !channel && encryptedIn(session, query).length ? AMBIGUOUS : "");
+  const problem = error && error.code !== "unsupported" ? sentence(error, "find") : isComplete ? caveat : INCOMPLETE;
   return { hits, problem: isSearching ? "" : problem, isSearching, more: next ? more : undefined };
+}
+
+const PLACE = /(?<=^|\s)in:@?("[^"]*"?|\S*)/i;
+
+/** The encrypted chats that an ambiguous `in:` may mean. The words must then not go to the server. */
+function encryptedIn(session: Session, query: string): string[] {
+  const name = query.match(PLACE)?.[1]?.replaceAll('"', "").toLowerCase();
+  const all = session.client.channels.snapshot;
+  const chats = name === undefined ? [] : name.trim() ? findChats(session, all, name.trim()) : all;
+  return chats.map(({ id }) => id).filter(isEncrypted);
 }
 
 /** A page of the server's hits. The first one also has those of encrypted chats, which are searched on this device. */
@@ -82,6 +96,11 @@ async function pageOf(
   chosen: string | undefined,
   cursor: string | undefined,
 ): Promise<SearchPage> {
+  const meant = chosen ? [] : encryptedIn(session, query);
+  if (meant.length) {
+    const pages = await Promise.all(meant.map((id) => pageOf(session, query.replace(PLACE, ""), id, undefined)));
+    return { hits: pages.flatMap(({ hits }) => hits), next: undefined, isComplete: true };
+  }
   const keys = keysIn(session);
   const operandOf = (operator: string) => query.match(new RegExp(`(?:^|\\s)${operator}:@?(\\S+)`))?.[1]?.toLowerCase();
   const [place, from] = [operandOf("in"), operandOf("from")];

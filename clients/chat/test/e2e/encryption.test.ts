@@ -209,6 +209,9 @@ scenario("two people set up, share files, and are told of a forged device and a 
   assert.ok(sent.length && !sent.some((bytes) => bytes.includes("zqxj")));
   await fay.getByRole("searchbox").fill("ZQXJ two");
   await fay.locator(".hit mark", { hasText: "zqxj" }).waitFor();
+  await eva.getByRole("searchbox").fill("in:@fay zqxj two");
+  await eva.locator(".hit mark", { hasText: "zqxj" }).waitFor();
+  assert.ok(!sent.some((bytes) => bytes.includes("zqxj")));
 
   await forgeDevice("fay");
   await eva.getByText("The server lists a device that fay has not signed. It was refused").waitFor();
@@ -220,6 +223,8 @@ scenario("two people set up, share files, and are told of a forged device and a 
   await row(other, "eva").click();
   await other.getByText("This device does not have your keys yet").first().waitFor();
   await inspect(other, "locked");
+  await other.getByRole("searchbox").fill("zqxj");
+  await other.getByText("Encrypted chats were not searched").waitFor();
   await click(other, "Enter your recovery key", "I have lost it");
   await other.getByLabel("Your password").fill("a guess that is wrong");
   await click(other, "Replace the key");
