@@ -148,6 +148,7 @@ export function SecondFactor() {
         <OwnPassword />
         {state.enabled && <Code />}
         {state.enabled && step === "set" && <p>Enter that first. A new key logs out your other devices.</p>}
+        {step === "set" && <p class="soft">If you have encrypted chats, your other devices will need your recovery key.</p>}
         {step === "set" && <Setup name={account.profile.name} />}
       </Form>
     );

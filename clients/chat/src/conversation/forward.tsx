@@ -4,6 +4,7 @@ import { type ChannelEvent, type ChannelId, copyFiles, filesOf, type SendOutcome
 import { isEncrypted } from "@throng/client/encryption";
 import { sendFiles } from "@throng/client/files";
 import { useEffect, useRef, useState } from "preact/hooks";
+import { useKeyState } from "../encryption/state.ts";
 import { sentence } from "../model/errors.ts";
 import { FORWARDED } from "../model/forwarded.ts";
 import { list } from "../model/names.ts";
@@ -55,6 +56,8 @@ export function Forward({ message, onClose }: { message: ChannelEvent; onClose: 
     setBusy(false);
   };
   const plain = chosen.filter((to) => isEncrypted(from) && !isEncrypted(to));
+  const { waiting } = useKeyState() ?? {};
+  const held = done.filter((to) => waiting?.has(to));
   const isDone = done.length > 0 && !chosen.length && !problem;
   const close = useRef<HTMLButtonElement>(null);
   useEffect(() => close.current?.focus(), [isDone]);
@@ -69,6 +72,7 @@ export function Forward({ message, onClose }: { message: ChannelEvent; onClose: 
           </p>
         )}
         <p role="status">{done.length > 0 && `Forwarded to ${list(done.map(titleOf), CHOSEN_MAX)}.`}</p>
+        {held.length > 0 && <p role="alert">It still waits for keys in {list(held.map(titleOf), CHOSEN_MAX)}.</p>}
         <Problem>{problem}</Problem>
         {isDone ? (
           <button

@@ -15,10 +15,10 @@ const WITHHELD_MS = 2_000;
 
 const REASONS: Record<Reason, string> = {
   locked: "This device does not have your keys yet.",
-  loading: "It is waiting for your other devices to pass it on.",
+  loading: "This device is looking for its key.",
   earlier:
-    "It was sent before this device joined the chat. If it was sent to you, it appears once another reader is online.",
-  lost: "This device had lost the keys of the chat. The message appears once another reader is online.",
+    "It was sent before this device joined. If you were a member with your present recovery key, stay logged in until another reader has been online.",
+  lost: "This device had lost the keys of the chat. Stay logged in until another reader has been online.",
   damaged: "It is damaged. Ask the sender to send it again.",
   untrusted: "It comes from a device that does not belong to its sender.",
   unsupported: "This browser can’t use encrypted chats.",
@@ -66,12 +66,16 @@ export function KeyNotice({ info }: { info: ChannelInfo }) {
   const members = [...new Set([...listed, ...readers, awaited ?? me])];
   const changed = state.changed.filter((user) => members.includes(user));
   const nameOf = (user: string) => <bdi>{people.nameOf(user) ?? "Someone"}</bdi>;
-  const discard = () => keysIn(session).discard(info.id).catch((error) => complain(error, "send"));
+  const discard = () =>
+    keysIn(session)
+      .discard(info.id)
+      .catch((error) => complain(error, "send"));
   return (
     <>
       {state.clockError !== 0 && (
         <Notice>
-          This device’s clock is {state.clockError > 0 ? "ahead of" : "behind"} the server’s. Check its date and time.
+          This device’s clock is {state.clockError > 0 ? "ahead of" : "behind"} the server’s. Correct its date and time,
+          and reload this page.
         </Notice>
       )}
       <WithheldChanges info={info} />
@@ -140,7 +144,11 @@ function WithheldChanges({ info }: { info: ChannelInfo }) {
     return () => clearTimeout(timer);
   }, [hasAny]);
   if (!hasAny || !isLate) return null;
-  return <Notice>{readerSentences({ readerChanges, sender: undefined }, me, (user) => people.nameOf(user)).join(" ")}</Notice>;
+  return (
+    <Notice>
+      {readerSentences({ readerChanges, sender: undefined }, me, (user) => people.nameOf(user)).join(" ")}
+    </Notice>
+  );
 }
 
 /** Warns if a name of this person has belonged to another account before. */

@@ -47,7 +47,8 @@ const SENTENCES: Partial<Record<string, string | Partial<Record<Action, string>>
     send: "The server mistook this for an earlier message. Send it again.",
   },
   protocol: "The server’s answer contradicts what this device knows, so it was refused. Tell the people who run it.",
-  wrong_key: "That is not your recovery key. Check it and try again.",
+  wrong_key:
+    "That is not your recovery key. Check it and try again. After a restore of the server, an earlier key may apply.",
   unsupported: "This server can’t do this. Reload the page and try again.",
   token_expired: "Your login has ended. Reload the page to log in again.",
   limit: {

@@ -20,7 +20,7 @@ export function readerSentences(
     );
     const author = by ? ` by ${name(by)}` : "";
     return {
-      added: `The keys were given to ${who}${author}.`,
+      added: by ? `The keys were given to ${who}${author}.` : `Besides you, the keys are held by ${who}.`,
       removed: `All keys were taken from ${who}${author}.`,
       "device added": `A device was added for ${who}${author}.`,
       "device removed": `A device was removed for ${who}${author}.`,

@@ -75,7 +75,9 @@ export function transcript(
         type: "members",
         key: event.key,
         seq,
-        text: isMessage ? `${group.length} more messages were deleted` : happening(group, reader),
+        text: isMessage
+          ? `${group.length} more messages ${event.deleted ? "were deleted" : "cannot be read"}`
+          : happening(group, reader),
       });
     }
     before = group.length > 1 ? { ...event, kind: "other" } : event;
@@ -99,8 +101,10 @@ function sentences(events: readonly ChannelEvent[]): readonly Group[] {
   const groups: [ChannelEvent, ...ChannelEvent[]][] = [];
   for (const [at, event] of events.entries()) {
     const group = groups.at(-1);
-    // So does a run of deleted messages. Its ends keep their rows, by which the reader's place is known.
-    const isInRun = [-2, -1, 0, 1].every((step) => events[at + step]?.deleted && !events[at + step]?.replies);
+    // So does a run of deleted or unreadable messages. Its ends keep their rows, by which the reader's place is known.
+    const near = [-2, -1, 0, 1].map((step) => events[at + step]);
+    const isInRun =
+      near.every((one) => one?.deleted && !one.replies) || near.every((one) => one?.unreadable && !one.replies);
     if (group && (isInRun || extendsSentence(group[0], event))) group.push(event);
     else groups.push([event]);
   }
