@@ -4,4 +4,4 @@ export { AdminItem } from "./admin-item.tsx";
 export { Entrance } from "./entrance.tsx";
 export { ProviderButton } from "./provider.tsx";
 export { Report } from "./report.tsx";
-export { SecondStep } from "./second-factor.tsx";
+export { NewRecoveryCodes, SecondStep } from "./second-factor.tsx";

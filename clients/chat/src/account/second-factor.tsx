@@ -1,11 +1,13 @@
 /** One-time codes: the second step of a login, and their part of the settings. */
 
-import { useState } from "preact/hooks";
+import { useLayoutEffect, useState } from "preact/hooks";
 import { copy } from "../base/clipboard.ts";
+import { Value } from "../base/value.ts";
 import { challengeOf } from "../model/challenge.ts";
 import { plural } from "../model/names.ts";
+import { Dialog } from "../ui/dialog.tsx";
 import { Field, Problem } from "../ui/field.tsx";
-import { useSession } from "../ui/hooks.ts";
+import { useSession, useView } from "../ui/hooks.ts";
 import type { SecondStepProps } from "../ui/more-api.ts";
 import { onDemand } from "../ui/on-demand.ts";
 import { Title } from "../ui/title.tsx";
@@ -60,6 +62,19 @@ function Setup({ name }: { name: string }) {
 
 function RecoveryCodes({ codes, onDone }: { codes: readonly string[]; onDone: () => void }) {
   const [isCopied, setCopied] = useState(false);
+  const [isDismissed, setDismissed] = useState(false);
+  // The factor is on already, so neither Escape nor a reload may take the codes away by accident.
+  useLayoutEffect(() => {
+    const ended = new AbortController();
+    const reopen = (event: Event) => {
+      event.stopPropagation();
+      (event.target as HTMLDialogElement).showModal();
+      setDismissed(true);
+    };
+    addEventListener("close", reopen, { capture: true, signal: ended.signal });
+    addEventListener("beforeunload", (event) => event.preventDefault(), { signal: ended.signal });
+    return () => ended.abort();
+  }, []);
   const copyAll = () => {
     copy(codes.join("\n"));
     setCopied(true);
@@ -75,6 +90,7 @@ function RecoveryCodes({ codes, onDone }: { codes: readonly string[]; onDone: ()
           <li key={code}>{code}</li>
         ))}
       </ul>
+      {isDismissed && <Problem>Save the codes first, and then choose “I have saved them”.</Problem>}
       <p class="acts">
         <button type="button" class="btn" onClick={copyAll}>
           {isCopied ? "Copied" : "Copy"}
@@ -121,6 +137,21 @@ export function SecondStep({ accounts, challenge, onEnter, onBack }: SecondStepP
   );
 }
 
+const newCodes = new Value<readonly string[] | undefined>(undefined);
+
+/** It is outside the settings, which close when the layout changes. */
+export function NewRecoveryCodes() {
+  const codes = useView(newCodes);
+  const close = () => newCodes.set(undefined);
+  useLayoutEffect(() => close, []);
+  if (!codes) return null;
+  return (
+    <Dialog title="Your recovery codes" onClose={close}>
+      <RecoveryCodes codes={codes} onDone={close} />
+    </Dialog>
+  );
+}
+
 interface State {
   readonly enabled: boolean;
   readonly required: boolean;
@@ -132,23 +163,25 @@ export function SecondFactor() {
   const { accounts, account } = useSession();
   const [loaded, problem] = useAnswer<State>(PATH);
   const [changed, setChanged] = useState<State>();
-  const [step, setStep] = useState<"set" | "remove" | "save">();
+  const [step, setStep] = useState<"set" | "remove">();
   const state = changed ?? loaded;
   const change = async (values: Values) => {
     const next = await accounts.request<State>("POST", PATH, { password: values.password, ...proofOf(values) });
     setChanged(next);
-    setStep(next.enabled ? "save" : undefined);
+    setStep(undefined);
+    newCodes.set(next.recovery_codes);
   };
   if (useMe()?.oidc) return <p>You log in through single sign-on. Set up a second factor there.</p>;
   if (!state) return problem ? <Problem>{problem}</Problem> : <p class="soft">Loading…</p>;
-  if (step === "save") return <RecoveryCodes codes={state.recovery_codes ?? []} onDone={() => setStep(undefined)} />;
   if (step)
     return (
       <Form verb={step === "set" ? "Turn on" : "Turn off"} act={change}>
         <OwnPassword />
         {state.enabled && <Code />}
         {state.enabled && step === "set" && <p>Enter that first. A new key logs out your other devices.</p>}
-        {step === "set" && <p class="soft">If you have encrypted chats, your other devices will need your recovery key.</p>}
+        {step === "set" && (
+          <p class="soft">If you have encrypted chats, your other devices will need your recovery key.</p>
+        )}
         {step === "set" && <Setup name={account.profile.name} />}
       </Form>
     );

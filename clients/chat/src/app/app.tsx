@@ -90,6 +90,7 @@ function Menu() {
       <more.Card />
       <more.CallLayer />
       <more.KeyDialogs />
+      <more.NewRecoveryCodes />
     </>
   ) : null;
 }

@@ -5,7 +5,7 @@
 
 import styles from "./more.css" with { type: "text" };
 
-export { AdminItem, Entrance, ProviderButton, Report, SecondStep } from "../account/index.ts";
+export { AdminItem, Entrance, NewRecoveryCodes, ProviderButton, Report, SecondStep } from "../account/index.ts";
 export { CallButtons, CallLayer, CallLine } from "../calls/index.ts";
 export { Decide } from "../conversation/decide.tsx";
 export { DeleteMessage } from "../conversation/delete-message.tsx";

@@ -18,6 +18,9 @@ import { keysIn, showKeysOf, shown, useKeyState, useReaders } from "./state.ts";
 const close = () => shown.set(undefined);
 const thisDevice = () => deviceName(navigator.userAgent);
 
+/** Without this, a browser that is short of space may delete the keys. */
+const keepStorage = () => void navigator.storage?.persist?.().catch(() => {});
+
 export function KeyDialogs() {
   const open = useView(shown);
   useEffect(() => close, []);
@@ -108,6 +111,7 @@ function SetUp({ replaces }: { replaces: boolean }) {
   const session = useSession();
   const [needsPermit, setNeedsPermit] = useState(replaces);
   const setUp = async (values: Values) => {
+    keepStorage();
     if (needsPermit) await permit(session, values);
     // An interrupted attempt may have left a key that no one has seen.
     await keysIn(session)
@@ -171,6 +175,7 @@ function Recover() {
   const [keys, { unlocks }] = [keysIn(session), session];
   const [replaces, setReplaces] = useState(false);
   const recover = async (values: Values) => {
+    keepStorage();
     if (replaces) await permit(session, values);
     await keys.recover(values.key ?? "", thisDevice(), { replaces });
     close();

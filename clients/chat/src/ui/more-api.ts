@@ -44,6 +44,7 @@ export interface More {
 
   // encryption/
   readonly KeyDialogs: Part;
+  readonly NewRecoveryCodes: Part;
   readonly KeyNotice: Part<{ info: ChannelInfo }>;
   readonly Unreadable: Part<{ reason: Unreadable }>;
   readonly VerifyButton: Part<{ info: ChannelInfo }>;

@@ -210,6 +210,7 @@ async function setUpFactor(page: Page, verb: string): Promise<[string, string[]]
   await page.getByLabel("Six digits").fill(codeOf(key, 0));
   await click(page, verb);
   const codes = (await page.locator("ul.secret").innerText()).split("\n");
+  await page.keyboard.press("Escape");
   await click(page, "I have saved them");
   return [key, codes];
 }
