@@ -130,6 +130,8 @@ impl App {
                 return Ok(());
             }
             wrong("This recovery code is wrong, or was used already.")
+        } else if code.len() != 6 || code.parse::<u32>().is_err() {
+            return Err(wrong("A code has six digits from 0 to 9."));
         } else if let Some(wait) = store.count_guess(user).await? {
             Problem::too_often("wrong codes", wait)
         } else if let Some(secret) = self.factors.open(&factor.sealed) {

@@ -61,6 +61,7 @@ fn each_code_works_once_even_for_parallel_logins() {
 fn ten_wrong_codes_stop_guessing_across_restarts_but_not_a_recovery_code() {
     let rig = Rig::start();
     let (_, recovery) = protected(&rig);
+    assert_eq!(["", "12345", "abcdef"].map(|typo| log_in(&rig, Some(typo)).status), [401; 3]);
     assert_eq!((10..22).filter(|steps| log_in(&rig, Some(&code(*steps))).status == 401).count(), 10);
     let rig = rig.restart();
     log_in(&rig, Some(&code(1))).is_problem(429, "rate_limited", "retry");
