@@ -150,3 +150,22 @@ fn a_stricter_policy_gives_no_tokens_to_new_or_old_logins() {
         }
     }
 }
+
+#[test]
+fn a_new_factor_ends_the_links_that_give_access_to_accounts() {
+    let rig = Rig::start();
+    let token = text(&bob(&rig), "access_token");
+    rig.administer("PATCH", "people/bob", &json!({"role": "admin"})).expect("appointed");
+    let post = |path, mut body: Value| {
+        body["password"] = PASSWORD.into();
+        rig.send("POST", path, &token, Some(&body)).json()
+    };
+    let invitations = ["admin", "member"].map(|role| post("/v1/admin/invitations", json!({"role": role})));
+    let export = post("/v1/me/export", json!({}));
+    post(FACTOR, json!({"otp_setup": setup()}));
+    assert_eq!(
+        invitations.map(|it| rig.post("/v1/links/inspect", &json!({"code": it["path"]})).status),
+        [410, 200]
+    );
+    assert_eq!(rig.get(&text(&export, "path"), "").status, 410);
+}

@@ -8,7 +8,7 @@ use throng_wire::{DeviceId, UserId};
 use super::bots::lock;
 use super::parameters::sql;
 use crate::limits::{OTP_GUESS_EVERY, OTP_GUESSES};
-use crate::{Store, now, number};
+use crate::{Purpose, Store, now, number};
 
 const GUESS_MS: i64 = OTP_GUESS_EVERY.as_millis() as i64;
 
@@ -52,6 +52,9 @@ impl Store {
         sql!("UPDATE logins SET expires_ms = 0 WHERE user_id = $1 AND device <> $2", user, caller)
             .execute(&mut *changes)
             .await?;
+        // An intruder may have made links with the password. Invitations for ordinary members stay.
+        let links = "DELETE FROM links WHERE creator = $1 AND (purpose <> $2 OR role > 0)";
+        sql!(links, user, Purpose::Invitation as i64).execute(&mut *changes).await?;
         changes.commit().await.map(|()| true)
     }
 
