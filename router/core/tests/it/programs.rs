@@ -168,3 +168,15 @@ fn a_reader_cannot_write_through_a_bot() {
         }
     }
 }
+
+#[test]
+fn a_bot_that_is_an_admin_cannot_lift_the_ban_of_its_owner() {
+    for mut scene in scenes() {
+        scene.moderate(1, bot(3, 1), Measure::Role(Role::Admin));
+        scene.moderate(2, user(3), BAN);
+        let measure = Measure::Ban(ServerTs(0));
+        let lifting =
+            Moderate { channel: channel(1), tenant: Tenant(0), actor: bot(3, 1), user: user(3), measure };
+        assert_eq!(scene.apply(Command::Moderate(lifting)), refused(Code::FORBIDDEN));
+    }
+}
