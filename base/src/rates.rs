@@ -66,8 +66,17 @@ impl Rates {
     /// # Errors
     /// The time after which it has one. Refused attempts do not extend it.
     pub fn check(&self, now: Instant, owner: impl Hash) -> Result<(), Duration> {
+        self.check_for(now, owner, 1)
+    }
+
+    /// Does the same for several units.
+    ///
+    /// # Errors
+    /// The time after which the bucket has them; [`Duration::MAX`] if it is too small.
+    pub fn check_for(&self, now: Instant, owner: impl Hash, units: u32) -> Result<(), Duration> {
+        let spare = self.rate.burst.checked_sub(units).ok_or(Duration::MAX)?;
         let missing = self.full_at.get(&self.key(owner)).map_or(Duration::ZERO, |full_at| *full_at - now);
-        let wait = missing.saturating_sub(self.rate.every.saturating_mul(self.rate.burst - 1));
+        let wait = missing.saturating_sub(self.rate.every.saturating_mul(spare));
         if wait.is_zero() { Ok(()) } else { Err(wait) }
     }
 

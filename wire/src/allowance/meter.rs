@@ -83,9 +83,19 @@ impl Meter {
     /// # Errors
     /// The time until there is.
     pub fn check(&self, now: Instant, payer: Payer) -> Result<(), Duration> {
-        let wait_for = |rates: &Rates| rates.check(now, payer.key).err();
-        let of_person = wait_for(&self.shared).and_then(|wait| match &self.reserve {
-            Some(reserve) if payer.has_reserve => wait_for(reserve).map(|other| other.min(wait)),
+        self.check_for(now, payer, 1)
+    }
+
+    /// Does the same, but offers the reserve only if that has all these units. A thief then cannot leave a debt in it.
+    ///
+    /// # Errors
+    /// The time until the request would pass.
+    pub fn check_for(&self, now: Instant, payer: Payer, units: u32) -> Result<(), Duration> {
+        let units = units.div_ceil(payer.factor.get().into());
+        let of_person = self.shared.check(now, payer.key).err().and_then(|wait| match &self.reserve {
+            Some(reserve) if payer.has_reserve => {
+                reserve.check_for(now, payer.key, units).err().map(|other| other.min(wait))
+            }
             _ => Some(wait),
         });
         of_person.max(self.device_wait(now, payer)).map_or(Ok(()), Err)
@@ -147,6 +157,16 @@ mod tests {
             assert_eq!(meter.check(Instant::ZERO, greedy), Err(Duration::from_secs(4 * 171)));
             assert_eq!(drain(&mut meter, 0, payer(OWNER, 2)), 10);
         }
+    }
+
+    #[test]
+    fn the_reserve_can_refuse_what_would_overdraw_it() {
+        let mut meter = meter();
+        meter.charge(Instant::ZERO, payer(OWNER, 1), 100);
+        assert_eq!(
+            [10, 11].map(|units| meter.check_for(Instant::ZERO, payer(OWNER, 2), units).is_ok()),
+            [true, false]
+        );
     }
 
     #[test]

@@ -87,7 +87,10 @@ impl Balances {
     /// Charges all budgets or none. The error has the index of one that is used up, and the time to wait.
     fn charge(&mut self, now: Instant, payer: Payer, cost: Cost) -> Result<(), (usize, Duration)> {
         for (index, rates) in self.rates.iter().enumerate().filter(|(index, _)| cost[*index] > 0) {
-            if let Some(Err(wait)) = rates.as_ref().map(|rates| rates.check(now, payer)) {
+            // One upload can be as large as the budget of several days.
+            let is_upload = Budgets::LIMITS[index] == Limit::Uploads;
+            let units = if is_upload { u32::try_from(cost[index]).unwrap_or(u32::MAX) } else { 1 };
+            if let Some(Err(wait)) = rates.as_ref().map(|rates| rates.check_for(now, payer, units)) {
                 self.refusals[index] += 1;
                 return Err((index, wait));
             }

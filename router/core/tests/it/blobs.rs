@@ -198,3 +198,15 @@ fn uploads_have_a_budget() {
     };
     assert_eq!([add(1, 1), add(1, 2), add(1, 3), add(2, 4)], [None, None, Some(Code::RATE_LIMITED), None]);
 }
+
+#[test]
+fn a_large_upload_leaves_the_reserve_to_small_ones() {
+    let mut world = World::with_config(1, 4, |config| {
+        config.budgets.uploaded_kb = Some(Rate { every: Duration::from_secs(3_600), burst: 40 });
+    });
+    world.group(channel(1), &[1, 2]);
+    let passed = [(1, 99_000), (2, 99_000), (3, 5_000)].map(|(n, bytes)| {
+        world.call(user(1), AddBlob { channel: channel(1), blob: BlobId::new(bytes, [n; 16]) }.into()).is_ok()
+    });
+    assert_eq!(passed, [true, false, true]);
+}
