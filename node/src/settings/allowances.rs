@@ -21,6 +21,7 @@ pub(crate) struct AllowancesSection {
     pub(super) account: Option<Allowance>,
     pub(super) webhook_kb: Option<Allowance>,
     pub(super) download_mb: Option<Allowance>,
+    pub(super) photo_ms: Option<Allowance>,
     pub(super) backends: Option<Allowance>,
 }
 
@@ -66,6 +67,7 @@ impl AllowancesSection {
             account: resolve("account", self.account, 100, 10)?,
             webhook_kb: resolve("webhook_kb", self.webhook_kb, 8_000, 10)?,
             download_mb: resolve("download_mb", self.download_mb, 4_000, 10)?,
+            photo_ms: resolve("photo_ms", self.photo_ms, 240_000, 100)?,
             backends: resolve("backends", self.backends, 20_000, 10_000)?,
         })
     }

@@ -105,6 +105,7 @@ impl ClientLimits {
             polls: self.allowances.polls.map_or(unlimited, Allowance::rate),
             backends: self.allowances.backends.map_or(unlimited, Allowance::rate),
             webhook_kb: self.allowances.webhook_kb.map(Allowance::rate),
+            photo_ms: self.allowances.photo_ms.map(Allowance::rate),
             download_kb: self.allowances.download_mb.map(Allowance::rate_of_thousandths),
         }
     }

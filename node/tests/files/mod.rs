@@ -102,6 +102,17 @@ impl Chat {
         Self { channel: alice.open(&bob), node, alice, bob, dir }
     }
 
+    /// Sets an allowance to four units at once, and one a second.
+    fn with_allowance(name: &str) -> Self {
+        let dir = tempfile::tempdir().expect("a directory");
+        let settings = dir.path().join("throng.toml");
+        fs::write(&settings, format!("[allowances]\n{name} = {{ at_once = 4, per_second = 1 }}"))
+            .expect("written");
+        let node = Node::start(&dir.path().join("node"), &["--config", path(&settings), "--shards", "1"]);
+        let [mut alice, bob] = ["alice", "bob"].map(|name| Person::log_in(&node, name));
+        Self { channel: alice.open(&bob), node, alice, bob, dir }
+    }
+
     fn upload(&self, query: &str, bytes: &[u8]) -> Reply {
         request(&self.node, &self.alice.token, &format!("POST {}/files?{query}", self.channel), &[], bytes)
     }
@@ -303,12 +314,7 @@ fn a_store_that_is_down_refuses_uploads_until_it_is_back() {
 
 #[test]
 fn downloads_slow_down_once_their_allowance_is_used_up() {
-    let dir = tempfile::tempdir().expect("a directory");
-    let settings = dir.path().join("throng.toml");
-    fs::write(&settings, "[allowances]\ndownload_mb = { at_once = 4, per_second = 1 }").expect("written");
-    let node = Node::start(&dir.path().join("node"), &["--config", path(&settings), "--shards", "1"]);
-    let [mut alice, bob] = ["alice", "bob"].map(|name| Person::log_in(&node, name));
-    let mut chat = Chat { channel: alice.open(&bob), node, alice, bob, dir };
+    let mut chat = Chat::with_allowance("download_mb");
     let message = chat.send(&chat.upload("name=a", &vec![0; 1_000_000]).json(201));
     let start = std::time::Instant::now();
     for _ in 0..7 {

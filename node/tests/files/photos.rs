@@ -146,3 +146,11 @@ fn the_decoder_is_confined_before_it_reads_a_photo() {
     });
     assert_eq!(child.wait().expect("it ends with its input").code(), Some(1), "it can still report an error");
 }
+
+#[test]
+fn photos_are_charged_for_their_time_and_other_files_are_not() {
+    let chat = Chat::with_allowance("photo_ms");
+    assert!((0..5).all(|_| chat.upload("as_file=true", &from_a_phone()).status == 201));
+    let refusal = (0..5).map(|_| chat.upload("", &from_a_phone())).find(|reply| reply.status != 201);
+    assert_eq!(refusal.expect("it is used up").json(429)["limit"], "allowances.photo_ms");
+}

@@ -62,6 +62,7 @@ struct State {
     devices: Option<Rates>,
     backends: Rates,
     webhook_kb: Option<Meter>,
+    photo_ms: Option<Meter>,
     /// By person, and by address.
     download_kb: Option<(Meter, Rates)>,
 }
@@ -85,6 +86,7 @@ impl Allowances {
             devices: rates.requests_per_device.map(|rate| Rates::new(seed, rate)),
             backends: Rates::new(seed, rates.backends),
             webhook_kb: rates.webhook_kb.map(|rate| Meter::new(seed, rate)),
+            photo_ms: rates.photo_ms.map(|rate| Meter::new(seed, rate)),
             download_kb: rates.download_kb.map(|rate| (Meter::new(seed, rate), Rates::new(seed, rate))),
         };
         Ok(Self { clock, state: Mutex::new(state) })
@@ -161,6 +163,22 @@ impl Allowances {
         } else {
             let payer = state.payer(bearer);
             state.people.charge(now, payer, price);
+        }
+    }
+
+    /// Checks that a person has time left for photos. Only its bytes tell whether an upload is one, so this applies to all.
+    pub(crate) fn check_photo_time(&self, bearer: Bearer) -> Result<(), Problem> {
+        let state = self.lock();
+        let checked =
+            state.photo_ms.as_ref().map_or(Ok(()), |it| it.check(self.clock.now(), state.payer(bearer)));
+        checked.map_err(|wait| Problem::over("allowances.photo_ms", wait))
+    }
+
+    pub(crate) fn charge_photo_time(&self, bearer: Bearer, time: Duration) {
+        let mut state = self.lock();
+        let payer = state.payer(bearer);
+        if let Some(meter) = state.photo_ms.as_mut().filter(|_| !bearer.is_service) {
+            meter.charge(self.clock.now(), payer, u32::try_from(time.as_millis()).unwrap_or(u32::MAX));
         }
     }
 

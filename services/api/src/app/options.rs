@@ -210,6 +210,8 @@ pub struct RateLimits {
     pub backends: Rate,
     /// Kilobytes that the outgoing webhooks of one person send.
     pub webhook_kb: Option<Rate>,
+    /// Milliseconds that the photos of one person take to convert.
+    pub photo_ms: Option<Rate>,
     /// Kilobytes that one person downloads, and separately one address.
     pub download_kb: Option<Rate>,
 }

@@ -23,6 +23,7 @@ impl Writing {
     /// Waits for a place, in the order of arrival.
     pub(super) async fn begin(caller: &Caller) -> Result<Self, Problem> {
         let files = caller.app.files()?;
+        caller.app.allowances.check_photo_time(caller.bearer)?;
         let entrant = files.writers.enter(caller.bearer, UPLOADS_PER_USER);
         let entrant =
             entrant.ok_or_else(|| busy("You and your bots have too many uploads at the same time."))?;

@@ -207,7 +207,11 @@ impl Caller {
     ) -> Result<File, Problem> {
         let _turn = writing.entrant.turn().await;
         let span = tracing::info_span!("upload", tenant = self.bearer.tenant.0, user = %self.bearer.user);
+        let began = Instant::now();
         let finished = make_blob.instrument(span).await;
+        if matches!(finished, Ok(attributes::File { placeholder: Some(_), .. }) | Err(Error::BadPhoto(_))) {
+            self.app.allowances.charge_photo_time(self.bearer, began.elapsed());
+        }
         if matches!(finished, Err(Error::BadPhoto(_))) {
             // Otherwise, it could be decoded again and again without charge.
             let _ = self.release(upload.blob.channel, upload.blob.id).await;

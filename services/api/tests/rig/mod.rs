@@ -227,6 +227,7 @@ impl Rig {
             polls: rate,
             backends: Rate::per_second(10_000, 20_000),
             webhook_kb: None,
+            photo_ms: None,
             download_kb: None,
         };
         let mut options = Options {
