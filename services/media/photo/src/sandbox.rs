@@ -3,7 +3,9 @@
 use std::io;
 
 use rustix::process::{Resource, Rlimit, getrlimit, nice, setrlimit};
-use seccompiler::{BpfProgram, SeccompAction, SeccompFilter};
+use seccompiler::{
+    BpfProgram, SeccompAction, SeccompCmpArgLen, SeccompCmpOp, SeccompCondition, SeccompFilter, SeccompRule,
+};
 
 use crate::limits::{ADDRESS_SPACE_BYTES, CPU_SECONDS, NICENESS};
 
@@ -48,10 +50,27 @@ pub fn has_seccomp() -> bool {
 }
 
 fn filter() -> seccompiler::Result<BpfProgram> {
-    let rules = ALLOWED.into_iter().map(|call| (call, Vec::new())).collect();
+    let rules =
+        ALLOWED.into_iter().map(|call| Ok((call, rules_of(call)?))).collect::<seccompiler::Result<_>>()?;
     let refusal = SeccompAction::Errno(libc::EPERM.cast_unsigned());
     Ok(SeccompFilter::new(rules, refusal, SeccompAction::Allow, std::env::consts::ARCH.try_into()?)?
         .try_into()?)
+}
+
+/// Whatever has started the server may have left further descriptors open, so only the first three can be used.
+fn rules_of(call: libc::c_long) -> seccompiler::Result<Vec<SeccompRule>> {
+    const ANONYMOUS: u64 = libc::MAP_ANONYMOUS as u64;
+    let (argument, comparison, value) = match call {
+        libc::SYS_read | libc::SYS_write | libc::SYS_writev => (0, SeccompCmpOp::Le, 2),
+        libc::SYS_mmap => (3, SeccompCmpOp::MaskedEq(ANONYMOUS), ANONYMOUS),
+        _ => return Ok(Vec::new()),
+    };
+    Ok(vec![SeccompRule::new(vec![SeccompCondition::new(
+        argument,
+        SeccompCmpArgLen::Dword,
+        comparison,
+        value,
+    )?])?])
 }
 
 #[cfg(test)]
@@ -66,10 +85,13 @@ mod tests {
     #[test]
     fn the_filter_refuses_files_sockets_and_signals() {
         let process = getpid();
+        let inherited = std::sync::Arc::new(fs::File::open("/dev/null").expect("it exists"));
+        let shared = std::sync::Arc::clone(&inherited);
         let confined = std::thread::spawn(move || {
             seccompiler::apply_filter(&filter().expect("a known architecture"))
                 .expect("the kernel has seccomp");
             [
+                io::read_to_string(shared).map(drop),
                 fs::read("/dev/null").map(drop),
                 fs::remove_file("/no/such/file"),
                 fs::rename("/no/such/file", "/no/other/file"),
@@ -78,6 +100,6 @@ mod tests {
             ]
         });
         let errors = confined.join().expect("no panic").map(|result| result.err()?.raw_os_error());
-        assert_eq!(errors, [Some(libc::EPERM); 5]);
+        assert_eq!(errors, [Some(libc::EPERM); 6]);
     }
 }
