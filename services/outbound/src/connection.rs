@@ -171,10 +171,13 @@ pub async fn dial(
 
 async fn resolve(target: &Target, allow_private: bool) -> Result<Vec<SocketAddr>, Unreachable> {
     let lookup = timeout(RESOLVE_TIME_MAX, tokio::net::lookup_host((&*target.host, target.port))).await;
-    let found = lookup.unwrap_or_else(|late| Err(late.into())).map_err(Unreachable::Failed)?;
+    // Users choose these names, and must not learn which ones exist in the server's network.
+    const UNKNOWN: &str = "the endpoint cannot be resolved, or leads to a private address";
+    let failed = |error| Unreachable::Failed(if allow_private { error } else { io::Error::other(UNKNOWN) });
+    let found = lookup.unwrap_or_else(|late| Err(late.into())).map_err(failed)?;
     let addresses: Vec<SocketAddr> = found.filter(|to| allow_private || is_public(to.ip())).collect();
     match addresses.is_empty() {
-        true => Err(Unreachable::Forbidden("the endpoint leads to a private address")),
+        true => Err(Unreachable::Forbidden(UNKNOWN)),
         false => Ok(addresses),
     }
 }

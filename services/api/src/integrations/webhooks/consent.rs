@@ -41,6 +41,7 @@ async fn ask(mut endpoint: Endpoint, secret: &str, challenge: &str) -> io::Resul
     sign(&mut endpoint, secret, "", &body)?;
     match endpoint.post(body.into()).await? {
         (status, answer) if status.is_success() && answer.trim_ascii() == challenge.as_bytes() => Ok(()),
+        (status, _) if status.is_success() => Err(io::Error::other("its answer has another body")),
         (status, _) => Err(io::Error::other(format!("it answered {status}"))),
     }
 }
