@@ -5,6 +5,7 @@
 
 import assert from "node:assert/strict";
 import { mock } from "node:test";
+import { setTimeout as sleep } from "node:timers/promises";
 import { failure, thrown } from "../src/base/errors.js";
 import { onMessage } from "../src/bot/index.js";
 import { filesOf } from "../src/client/attachments.js";
@@ -20,7 +21,7 @@ import { Code } from "../src/wire/codes.js";
 import { changesIn, diskOf, messagesIn, Scene, textsIn } from "./support/devices.js";
 import { scenario } from "./support/scenario.js";
 import { skip } from "./support/throng.js";
-import { until, untilIs } from "./support/until.js";
+import { PATIENCE_MS, until, untilIs } from "./support/until.js";
 
 scenario("messages wait for a first device, and then changes, threads, files and search work", skip, () =>
   Scene.play(async (scene) => {
@@ -139,10 +140,10 @@ scenario("a new device has the archive, and a changed key holds sends until it i
     assert.deepEqual([fresh.keys.snapshot!.standing, await fresh.permit()], ["ready", 204]);
     await fresh.keys.setUp("laptop", { replaces: true });
     await until(() => alice.keys.snapshot?.changed.includes(old.id));
-    const edit = group.edit(messagesIn(group)[0]!.seq, "never sent");
+    const edit = assert.rejects(group.edit(messagesIn(group)[0]!.seq, "never sent"), { code: "discarded" });
     await until(() => alice.keys.snapshot?.waiting.has(group.id));
     await alice.keys.discard(group.id);
-    assert.equal((await edit).outcome, "rejected");
+    await edit;
     const held = group.send("trusted");
     await until(() => alice.keys.snapshot?.waiting.get(group.id) === old.id);
     await assert.rejects(alice.keys.trust(old.id, before.code), { code: "conflict" });
@@ -473,7 +474,10 @@ scenario("a sender is asked about a member without a key, and one without a devi
     await until(() => textsIn(there)[1] === "at night");
     assert.deepEqual(
       (await bob.keys.export()).map(({ sender, text }) => [sender, text]),
-      [[undefined, ""], [alice.id, "at night"]],
+      [
+        [undefined, ""],
+        [alice.id, "at night"],
+      ],
     );
   }),
 );
@@ -544,5 +548,17 @@ scenario("keys pass between two new devices although no one writes", skip, () =>
     assert.equal(there.info.snapshot.unread, 1, "a placeholder is not read");
     there.markRead(seq);
     await until(() => !there.info.snapshot.unread);
+  }),
+);
+
+scenario("a device goes on sending after its clock was set back", skip, () =>
+  Scene.play(async (scene) => {
+    const chat = await (await scene.setUp("alice")).keys.create([]);
+    await chat.send("before");
+    const { now } = Date;
+    const clock = mock.method(Date, "now", () => now() - 3_600_000);
+    const sent = await Promise.race([chat.send("after"), sleep(PATIENCE_MS, undefined, { ref: false })]);
+    clock.mock.restore();
+    assert.equal(sent?.outcome, "stored");
   }),
 );

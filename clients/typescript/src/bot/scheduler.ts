@@ -3,6 +3,7 @@
  * most one entry for each chat. Only its start takes time for every chat.
  */
 
+import { steadyNow } from "../base/clock.js";
 import type { Chan } from "../engine/channel.js";
 import type { Context } from "./attempt.js";
 import { EVENTS_KEPT, POLLS_PER_TICK, pauseAfter, SUBSCRIPTIONS_MAX, SWEEP_PER_TICK, TURN_MS } from "./limits.js";
@@ -30,7 +31,7 @@ export class Scheduler {
     // If a message has ended the process, the others that were in progress should not meet it again.
     for (const chan of context.engine.channels.values()) {
       const attempts = context.positions.get(chan.id)?.next?.attempts ?? 0;
-      if (attempts > 1) this.#paused.set(chan, { until: Date.now() + pauseAfter(attempts - 1), failures: 0 });
+      if (attempts > 1) this.#paused.set(chan, { until: steadyNow() + pauseAfter(attempts - 1), failures: 0 });
     }
   }
 
@@ -107,7 +108,7 @@ export class Scheduler {
   }
 
   #add(chan: Chan): void {
-    if (!this.#turns.has(chan) && (this.#paused.get(chan)?.until ?? 0) <= Date.now()) this.#queue.add(chan);
+    if (!this.#turns.has(chan) && (this.#paused.get(chan)?.until ?? 0) <= steadyNow()) this.#queue.add(chan);
   }
 
   #start(): void {
@@ -121,7 +122,7 @@ export class Scheduler {
 
   async #run(chan: Chan): Promise<void> {
     const { engine, positions, options, isStopped, fail } = this.#context;
-    const endsAt = Date.now() + TURN_MS;
+    const endsAt = steadyNow() + TURN_MS;
     let hasSlot = true;
     const release = () => {
       if (hasSlot) this.#busy--;
@@ -133,7 +134,7 @@ export class Scheduler {
     try {
       pause = await takeTurn(this.#context, chan, {
         release,
-        isOver: () => this.#queue.size > 0 && Date.now() > endsAt,
+        isOver: () => this.#queue.size > 0 && steadyNow() > endsAt,
       });
     } catch (error) {
       failures = (this.#paused.get(chan)?.failures ?? 0) + 1;
@@ -143,7 +144,7 @@ export class Scheduler {
       // An outage is reported once for all chats, and a chat that the user has left is about to leave the list.
       else if (!isStopped() && code !== "timeout" && code !== "not_found") options.onError(error, undefined);
     }
-    if (pause) this.#paused.set(chan, { until: Date.now() + pause, failures });
+    if (pause) this.#paused.set(chan, { until: steadyNow() + pause, failures });
     else this.#paused.delete(chan);
     this.#turns.delete(chan);
     this.#trim(chan);

@@ -1,6 +1,7 @@
 /** The STUN and TURN servers, from `GET /v1/ice`. */
 
 import type { ConnectOptions } from "../api.js";
+import { steadyNow } from "../base/clock.js";
 import { call } from "../directory/requests.js";
 import type { IceConfiguration } from "../openapi.js";
 
@@ -15,7 +16,7 @@ export function iceOf(server: Pick<ConnectOptions, "token" | "url">): () => Prom
   const load = async () => {
     try {
       const { ice_servers, relay_only, expires_in } = await call<IceConfiguration>(server, "GET", "/v1/ice");
-      [renewAt, expiresAt] = [Date.now() + expires_in * 500, Date.now() + expires_in * 1000];
+      [renewAt, expiresAt] = [steadyNow() + expires_in * 500, steadyNow() + expires_in * 1000];
       return (last = { iceServers: ice_servers as RTCIceServer[], iceTransportPolicy: relay_only ? "relay" : "all" });
     } catch (error) {
       // Without an answer, the policy is unknown, and a direct path might reveal an address.
@@ -26,7 +27,7 @@ export function iceOf(server: Pick<ConnectOptions, "token" | "url">): () => Prom
     }
   };
   return async () => {
-    if (Date.now() >= renewAt) loading ??= load();
-    return last && Date.now() < expiresAt ? last : loading!;
+    if (steadyNow() >= renewAt) loading ??= load();
+    return last && steadyNow() < expiresAt ? last : loading!;
   };
 }

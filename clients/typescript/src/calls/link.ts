@@ -4,6 +4,7 @@
  */
 
 import type { UserId } from "../api.js";
+import { steadyNow } from "../base/clock.js";
 import type { Ending, Peer, Sending } from "./api.js";
 import { PATIENCE_MS, RESEND_MS, RESTART_MS, SPEECH_LEVEL, SPEECH_MS, UNHEARD_MS } from "./limits.js";
 import { Mailbox } from "./mailbox.js";
@@ -35,9 +36,9 @@ export class Link {
   readonly #mailbox = new Mailbox((batch) => this.#send(batch));
   /** Steps of the negotiation run one after the other. */
   #steps: Promise<unknown> = Promise.resolve();
-  #connectedAt = Date.now();
-  #restartAt = Date.now() + 2 * RESTART_MS;
-  #heardAt = Date.now();
+  #connectedAt = steadyNow();
+  #restartAt = steadyNow() + 2 * RESTART_MS;
+  #heardAt = steadyNow();
   /** Since when the server has allowed all signals to the peer, and none has come back. */
   #unheardSince: number | undefined;
   #offeredAt = 0;
@@ -70,7 +71,7 @@ export class Link {
   }
 
   receive(batch: Batch): void {
-    [this.isHeard, this.#heardAt, this.#unheardSince] = [true, Date.now(), undefined];
+    [this.isHeard, this.#heardAt, this.#unheardSince] = [true, steadyNow(), undefined];
     for (const item of this.#mailbox.take(batch)) this.#step(() => this.#handle(item));
   }
 
@@ -84,7 +85,7 @@ export class Link {
 
   tick(): void {
     if (this.#isClosed) return;
-    const now = Date.now();
+    const now = steadyNow();
     const isConnected = this.#connection.connectionState === "connected";
     // While the call goes on with others, a peer who still sends signals keeps its tile.
     const aliveAt = Math.max(this.#connectedAt, this.owner.hasPath ? this.#heardAt : 0);
@@ -105,7 +106,7 @@ export class Link {
 
   /** Looks for a new path (RFC 8445 §9). Media stays on the old one for as long as that works. */
   restart(): void {
-    this.#restartAt = Date.now() + RESTART_MS;
+    this.#restartAt = steadyNow() + RESTART_MS;
     if (this.makesOffers) this.#step(() => this.#offer());
     else this.#mailbox.post({ restart: true });
   }
@@ -127,7 +128,7 @@ export class Link {
     if (sending) this.#update(checked(sending));
     if (candidate) await this.#connection.addIceCandidate(candidate);
     // Another offer would interrupt the search for a slow path.
-    const isSearching = this.peer.status !== "connected" && Date.now() - this.#offeredAt < 2 * RESTART_MS;
+    const isSearching = this.peer.status !== "connected" && steadyNow() - this.#offeredAt < 2 * RESTART_MS;
     if (restart && this.makesOffers && !isSearching) await this.#offer();
     if (description?.type !== (this.makesOffers ? "answer" : "offer")) return;
     if (!this.makesOffers) await this.#configure();
@@ -147,7 +148,7 @@ export class Link {
     if (this.#connection.signalingState !== "stable") return; // the last offer is still on its way
     await this.#configure();
     if (this.#connection.remoteDescription) this.#connection.restartIce();
-    [this.#offeredAt, this.#restartAt] = [Date.now(), Date.now() + 2 * RESTART_MS];
+    [this.#offeredAt, this.#restartAt] = [steadyNow(), steadyNow() + 2 * RESTART_MS];
     await this.#describe();
   }
 
@@ -169,7 +170,7 @@ export class Link {
     if (this.#isClosed) return;
     try {
       await this.owner.send(this.other, batch);
-      if (Date.now() - (this.#unheardSince ??= Date.now()) > UNHEARD_MS) this.owner.drop(this, "lost");
+      if (steadyNow() - (this.#unheardSince ??= steadyNow()) > UNHEARD_MS) this.owner.drop(this, "lost");
     } catch (error) {
       this.#unheardSince = undefined;
       if (isFinal(error)) this.owner.drop(this, "ended");

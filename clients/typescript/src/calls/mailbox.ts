@@ -1,5 +1,6 @@
 /** Delivers items to one peer once and in order, over signals that may be lost, doubled or overtaken (go-back-N). */
 
+import { steadyNow } from "../base/clock.js";
 import { BATCH_MAX, HEARTBEAT_MS, RESEND_MS } from "./limits.js";
 import type { Batch, Item } from "./notes.js";
 
@@ -36,7 +37,7 @@ export class Mailbox {
 
   /** Sends what is due, with one signal in flight at a time. Call it regularly. */
   flush(): void {
-    const now = Date.now();
+    const now = steadyNow();
     if (this.#isSending) return;
     if (now - this.#itemsAt >= RESEND_MS) this.#sent = this.#confirmed;
     let size = 0;

@@ -1,6 +1,7 @@
 /** This page's part in one call: its place at the server, ringing, and a link to each other participant. */
 
 import type { ChannelId } from "../api.js";
+import { steadyNow } from "../base/clock.js";
 import { failure, thrown } from "../base/errors.js";
 import type { ClientView } from "../client/client.js";
 import { type Signal, type SignalOptions, signalsOf } from "../signals.js";
@@ -117,11 +118,11 @@ export class CallSession implements Owner {
   async #enter(call: number, isVideo: boolean): Promise<void> {
     // A request cannot be withdrawn, and would ring long after the user has given up.
     for (
-      const end = Date.now() + CONNECTING_MS;
+      const end = steadyNow() + CONNECTING_MS;
       !call && !this.isOver && this.client.state.snapshot.status !== "online";
       await pause(TICK_MS)
     ) {
-      if (Date.now() > end) throw thrown(failure("offline", "there is no connection"));
+      if (steadyNow() > end) throw thrown(failure("offline", "there is no connection"));
     }
     if (this.isOver) return;
     const enter = () => ask(this.client, this.channel, call ? "join" : "start", call, this.#party, isVideo);
@@ -138,7 +139,7 @@ export class CallSession implements Owner {
     for (const other of state.participants.slice(0, own)) this.#links.set(other.user, new Link(other, true, this));
     if (own)
       this.#tell({ type: "stop", call: state.call, from: this.#party }, { user: this.client.user, call: state.call });
-    else this.#ringing = { isVideo, until: Date.now() + RINGING_MS, at: 0 };
+    else this.#ringing = { isVideo, until: steadyNow() + RINGING_MS, at: 0 };
     for (const early of this.#early.splice(0)) this.receive(...early);
     this.#tick();
     this.changed();
@@ -221,7 +222,7 @@ export class CallSession implements Owner {
 
   #tick(): void {
     for (const link of [...this.#links.values()]) link.tick();
-    const [ringing, now] = [this.#ringing, Date.now()];
+    const [ringing, now] = [this.#ringing, steadyNow()];
     if (!ringing || this.isOver) return;
     const isDirect = this.client.channel(this.channel).info.snapshot.class === "direct";
     if (this.#links.size && (isDirect || now >= ringing.until)) this.#ringing = undefined;
@@ -231,7 +232,7 @@ export class CallSession implements Owner {
       ringing.at = Infinity;
       sendNote(signalsOf(this.client), this.channel, { type: "ring", video: ringing.isVideo }, { call: this.#call })
         .catch((error) => isFinal(error) && this.end(isDirect && !this.#links.size ? "declined" : "ended"))
-        .then(() => (ringing.at = Date.now() + wait));
+        .then(() => (ringing.at = steadyNow() + wait));
     }
   }
 

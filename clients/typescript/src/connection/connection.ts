@@ -10,6 +10,7 @@
  */
 
 import type { ConnectionState, ConnectOptions } from "../api.js";
+import { steadyNow } from "../base/clock.js";
 import {
   ANSWER_MS,
   BACKOFF_MS,
@@ -139,13 +140,13 @@ export class Connection {
 
   #allowanceOf({ welcome, sentAt, allowance }: Transport): number {
     if (!welcome?.rate) return Infinity;
-    return Math.min(allowance + ((Date.now() - sentAt) * welcome.rate) / 1000, welcome.burst);
+    return Math.min(allowance + ((steadyNow() - sentAt) * welcome.rate) / 1000, welcome.burst);
   }
 
   /** Connects now if there is no session; otherwise checks that the server still answers. */
   reconnect(): void {
     const transport = this.#transport;
-    const now = Date.now();
+    const now = steadyNow();
     // An attempt from before the network was back may hang.
     if (this.#race && now - this.#race.startedAt > HANGING_MS) this.#lose(lost("the server does not answer"));
     if (transport) {
@@ -233,7 +234,7 @@ export class Connection {
   }
 
   #open(candidate: Candidate, token: string): Transport {
-    const now = Date.now();
+    const now = steadyNow();
     const ask = () =>
       this.#token(true).then((fresh) => {
         this.#gateways.update(fresh);
@@ -275,13 +276,13 @@ export class Connection {
     if (bytes.length > (transport.welcome?.frameMax ?? FRAME_MAX_BEFORE_WELCOME)) return false;
     transport.link?.send(bytes);
     transport.allowance = this.#allowanceOf(transport) - 1;
-    transport.sentAt = Date.now();
+    transport.sentAt = steadyNow();
     transport.unconfirmed += bytes.length;
     return true;
   }
 
   #receive(transport: Transport, data: unknown): void {
-    transport.receivedAt = Date.now();
+    transport.receivedAt = steadyNow();
     transport.probedAt = transport.unconfirmed = 0;
     if (transport.isSuspect && transport === this.#transport) {
       transport.isSuspect = transport.isLeaving = false;
@@ -389,7 +390,7 @@ export class Connection {
     } else if (transport === this.#transport) {
       this.#transport = undefined;
       // A server may end every session soon after WELCOME, so WELCOME alone resets nothing.
-      if (Date.now() - transport.startedAt > STABLE_MS) this.#failures = this.#refusals = 0;
+      if (steadyNow() - transport.startedAt > STABLE_MS) this.#failures = this.#refusals = 0;
       if (!isFinal) this.#gateways.failed(transport.gateway);
       if (race && transport.isLeaving && !isFinal)
         this.#setState({ status: "connecting" }); // on the way already
@@ -430,7 +431,7 @@ export class Connection {
     const bound = Math.min(BACKOFF_MS * 2 ** this.#failures++, BACKOFF_MS_MAX);
     const rest = Math.max(retryAfterMs, this.#gateways.restMs);
     const wait = rest + Math.random() * bound;
-    this.#notBefore = Date.now() + rest;
+    this.#notBefore = steadyNow() + rest;
     this.#retryIn(wait);
     this.#setState({ status: "offline", reason, retryAt: Date.now() + wait });
   }
@@ -442,14 +443,14 @@ export class Connection {
 
   #probe(transport: Transport): void {
     if (transport.probedAt) return;
-    transport.probedAt = Date.now();
+    transport.probedAt = steadyNow();
     this.#transmit(transport, "PING", { wantsAnswer: true, nonce: 0 });
     this.#beatIn(PROBE_MS);
   }
 
   /** Runs {@link Connection.#beat} at the latest after this time. */
   #beatIn(wait: number): void {
-    const at = Date.now() + wait;
+    const at = steadyNow() + wait;
     if (at >= this.#beatAt) return;
     clearTimeout(this.#beatTimer);
     this.#beatAt = at;
@@ -459,7 +460,7 @@ export class Connection {
   /** Sends heartbeats, and detects a server that is gone. */
   #beat(): void {
     this.#beatAt = Infinity;
-    const now = Date.now();
+    const now = steadyNow();
     const { owedSince } = this.#session;
     const left = this.#race && this.#race.startedAt + CONNECT_MS_MAX - now;
     if (left !== undefined && left <= 0) this.#lose(lost("the server does not answer"));

@@ -5,6 +5,7 @@
  */
 
 import type { ConnectOptions, ThrongError } from "../api.js";
+import { steadyNow } from "../base/clock.js";
 import { MISCONFIGURED } from "../base/errors.js";
 import { httpAddressOf, request } from "../base/http.js";
 import {
@@ -192,7 +193,7 @@ export class Gateways {
   /** The time until some gateway may be tried again. */
   get restMs(): number {
     return Math.max(
-      Math.min(...[...this.#listed(), this.#given].map((gateway) => this.#restOf(gateway))) - Date.now(),
+      Math.min(...[...this.#listed(), this.#given].map((gateway) => this.#restOf(gateway))) - steadyNow(),
       0,
     );
   }
@@ -217,7 +218,7 @@ export class Gateways {
     this.#isSpent = false;
     if (mustWait || listing!.expires < Date.now()) this.#discovery ??= this.#discover(token);
     if (mustWait) await Promise.race([this.#discovery, new Promise((resolve) => setTimeout(resolve, DISCOVERY_MS))]);
-    const isRested = (gateway: Gateway) => this.#restOf(gateway) <= Date.now();
+    const isRested = (gateway: Gateway) => this.#restOf(gateway) <= steadyNow();
     const listed = this.#listed()
       .filter(isRested)
       .sort((a, b) => this.#restOf(a) - this.#restOf(b));
@@ -243,7 +244,7 @@ export class Gateways {
   /** Puts a gateway behind the others, and leaves it out for `retryAfterMs`. */
   failed(gateway: Gateway, retryAfterMs = 0): void {
     if (this.#failed.size >= FAILED_MAX) this.#failed.clear();
-    this.#failed.set(hostOf(gateway), Math.max(Date.now() + retryAfterMs, this.#restOf(gateway)));
+    this.#failed.set(hostOf(gateway), Math.max(steadyNow() + retryAfterMs, this.#restOf(gateway)));
   }
 
   connected(gateway: Gateway): void {
@@ -276,7 +277,7 @@ export class Gateways {
     learn(place, { access_token: token, discovery });
     this.update(token);
     // The new list is in the server's order, whatever has failed before.
-    for (const [host, until] of this.#failed) if (discovery && until <= Date.now()) this.#failed.delete(host);
+    for (const [host, until] of this.#failed) if (discovery && until <= steadyNow()) this.#failed.delete(host);
     this.#discovery = undefined;
   }
 }

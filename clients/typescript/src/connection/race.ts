@@ -9,6 +9,7 @@
  * The first WELCOME wins. When all attempts that have begun have failed, the next one begins at once.
  */
 
+import { steadyNow } from "../base/clock.js";
 import { GATEWAY_MS, TRANSPORT_MS, UDP_MS, WELCOME_MS } from "../base/limits.js";
 import type { Gateway } from "./gateways.js";
 import type { Adapter, Ending } from "./transport.js";
@@ -22,7 +23,7 @@ export interface Candidate {
 }
 
 export class Race<T extends Candidate> {
-  readonly startedAt = Date.now();
+  readonly startedAt = steadyNow();
   readonly running = new Set<T>();
   /** The failure to report if no attempt succeeds. */
   ending: Ending | undefined;

@@ -1,5 +1,6 @@
 /** Gives a session a new token before its old one expires, so that it need not reconnect. */
 
+import { steadyNow } from "../base/clock.js";
 import { RENEW_MS, RENEW_MS_MAX } from "../base/limits.js";
 import { encodeText, fromBase64 } from "../wire/bytes.js";
 import { RuleNo } from "../wire/codes.js";
@@ -45,7 +46,7 @@ export class Renewal {
   /** Takes EXPIRING and the answers to RENEW. Returns false for other frames. */
   take(frame: Frame): boolean {
     if (frame.name === "EXPIRING") {
-      this.#expiresAt = Date.now() + frame.expiresInMs;
+      this.#expiresAt = steadyNow() + frame.expiresInMs;
       if (!this.#isBusy) void this.#offer();
     } else if (frame.name === "RENEWED") {
       this.#token = this.#offered ?? this.#token;
@@ -74,7 +75,7 @@ export class Renewal {
 
   /** Tries more often close to the expiry, and also after it: the server may keep the session (W-AUTH-8). */
   #retry(retryAfterMs: number): void {
-    const distance = Math.max(Math.abs(this.#expiresAt - Date.now()) / 2, RENEW_MS);
+    const distance = Math.max(Math.abs(this.#expiresAt - steadyNow()) / 2, RENEW_MS);
     const bound = Math.min(RENEW_MS * 2 ** this.#tries++, RENEW_MS_MAX, distance);
     clearTimeout(this.#timer);
     this.#timer = setTimeout(() => void this.#offer(), retryAfterMs + (bound * (1 + Math.random())) / 2);

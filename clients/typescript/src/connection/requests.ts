@@ -1,5 +1,6 @@
 /** Numbered requests: repeated after refusals that pass and on new sessions, until there is an answer. */
 
+import { steadyNow } from "../base/clock.js";
 import { failure, refusal, thrown } from "../base/errors.js";
 import { REQUEST_MS_MAX } from "../base/limits.js";
 import { RuleNo } from "../wire/codes.js";
@@ -47,7 +48,7 @@ export class Requests {
   /** Returns the answer, or RESET. Rejects with a ThrongError after a final refusal and, with `expires`, in time. */
   add<N extends RequestName>(name: N, fields: Request<N>, expires: Expiry): Promise<Answer<N>> {
     const answer = new Promise<Frame>((resolve, reject) => {
-      const deadline = expires === true ? Date.now() + REQUEST_MS_MAX : Infinity;
+      const deadline = expires === true ? steadyNow() + REQUEST_MS_MAX : Infinity;
       this.#pending.set(++this.#last, { name, fields, resolve, reject, deadline, expires, at: 0, tries: 0 });
     });
     return answer as Promise<Answer<N>>; // `take` checks the name
@@ -88,7 +89,7 @@ export class Requests {
     const entry = this.#pending.get(frame.request!);
     if (!entry || !isAnswer(frame, entry.name)) return false;
     if (frame.name === "ERROR" && frame.rule !== RuleNo.GiveUp) {
-      entry.at = Date.now() + backoff(entry.tries++, frame.retryAfterMs);
+      entry.at = steadyNow() + backoff(entry.tries++, frame.retryAfterMs);
       return true;
     }
     this.#pending.delete(frame.request!);

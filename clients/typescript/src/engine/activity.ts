@@ -1,6 +1,7 @@
 /** Who is online (W-PRES-2), who is typing (W-TYP-2) and who has read what (W-SEEN-1). */
 
 import type { Presence } from "../api.js";
+import { steadyNow } from "../base/clock.js";
 import { TYPING_MS, TYPING_MS_MAX, WATCHED_MAX } from "../base/limits.js";
 import type { Welcome } from "../connection/connection.js";
 import type { Fields, Frame, Request } from "../wire/frames.js";
@@ -129,7 +130,7 @@ export class Activity {
 
   /** The user is typing, or has discarded the text. */
   typing(chan: Chan, isTyping: boolean): void {
-    const now = Date.now();
+    const now = steadyNow();
     const before = this.#typedAt.get(chan);
     if (isTyping ? now - (before ?? 0) < TYPING_MS : !before) return;
     if (isTyping) this.#typedAt.set(chan, now);

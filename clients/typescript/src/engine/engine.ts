@@ -5,6 +5,7 @@
  */
 
 import type { ChannelInfo, ConnectionState, ConnectOptions, Member, SendOutcome, ThrongError } from "../api.js";
+import { steadyNow } from "../base/clock.js";
 import { closed, failure, thrown } from "../base/errors.js";
 import { EVENTS_MAX, FOREGROUND, PAGE, PREVIEWS_MAX, RETRY_MS, SLOTS_FOR_SENDS, SYNC_MS } from "../base/limits.js";
 import { Rounds } from "../base/rounds.js";
@@ -392,7 +393,7 @@ export class Engine implements Session, Backend {
       this.#requests.fail(ending, this.isClosed);
       return this.sender.fail(ending);
     }
-    const now = Date.now();
+    const now = steadyNow();
     const { connection } = this;
     const { welcome } = connection;
     let next = this.#requests.expire(now, this.#reason);

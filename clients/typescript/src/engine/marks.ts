@@ -6,6 +6,7 @@
  */
 
 import type { ChannelInfo } from "../api.js";
+import { steadyNow } from "../base/clock.js";
 import { ARRIVAL_MS, ARRIVALS_MS, MARK_NEXT_MS, MARK_REPEAT_MS } from "../base/limits.js";
 import type { Connection } from "../connection/connection.js";
 import type { Fields } from "../wire/frames.js";
@@ -95,7 +96,7 @@ export class Marks {
   /** An event has arrived. */
   arrived(chan: Chan): void {
     if (this.#arrivals.has(chan)) return;
-    this.#lastArrival = Math.max(this.#lastArrival + ARRIVALS_MS, Date.now() + ARRIVAL_MS);
+    this.#lastArrival = Math.max(this.#lastArrival + ARRIVALS_MS, steadyNow() + ARRIVAL_MS);
     this.#arrivals.set(chan, this.#lastArrival);
   }
 

@@ -7,6 +7,7 @@
  */
 
 import type { PendingMessage } from "../api.js";
+import { steadyNow } from "../base/clock.js";
 import type { Failure } from "../base/errors.js";
 import { backoff } from "../connection/requests.js";
 import { decodeText } from "../wire/bytes.js";
@@ -101,7 +102,7 @@ export class Outbox {
     if (send.state !== "sent") return;
     send.state = "ready";
     send.tried ||= isOutcomeOpen(code);
-    const now = Date.now();
+    const now = steadyNow();
     // Refusals during a pause belong to the same burst and do not extend it.
     if (now >= this.#pausedUntil) this.#pausedUntil = now + backoff(this.#refusals++, retryAfterMs);
   }

@@ -2,6 +2,7 @@
 
 import type { AccountsApi, Client, ThrongError } from "../api.js";
 import { checkId, checkNumber } from "../base/arguments.js";
+import { steadyNow } from "../base/clock.js";
 import type { FollowedThread, FollowedThreads } from "./api.js";
 import { FOLLOWED_MAX, LOAD_MS, MARK_MS, OWN_REPLY_MS, RETRY_MS } from "./limits.js";
 
@@ -51,7 +52,7 @@ export class Followed implements FollowedThreads {
   async refresh(): Promise<void> {
     const asked = ++this.#asked;
     clearTimeout(this.#loadTimer);
-    [this.#loadTimer, this.#loadedAt] = [undefined, Date.now()];
+    [this.#loadTimer, this.#loadedAt] = [undefined, steadyNow()];
     const { threads } = await this.accounts
       .request<{ threads: FollowedThread[] }>("GET", "/v1/threads")
       .catch((error) => {
@@ -113,7 +114,7 @@ export class Followed implements FollowedThreads {
     if (!this.#listeners.size || this.client.state.snapshot.status !== "online") return;
     this.#loadTimer ??= setTimeout(
       () => this.refresh().catch(() => {}),
-      Math.max(this.#loadedAt + pause - Date.now(), 0),
+      Math.max(this.#loadedAt + pause - steadyNow(), 0),
     );
   }
 
