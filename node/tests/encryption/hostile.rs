@@ -73,7 +73,7 @@ impl Host for Accomplice {
 #[tokio::test]
 async fn a_removed_member_and_a_logged_out_device_read_nothing_of_what_the_server_gives_them() {
     let dir = tempfile::tempdir().expect("a directory");
-    let node = Node::start(dir.path(), &[]);
+    let node = Node::start_limited(dir.path());
     let (mut alice, _) = Member::set_up(&node, "alice").await;
     let (mut bob, key) = Member::set_up(&node, "bob").await;
     let mut stolen = Member::log_in(&node, "bob").await;
@@ -107,7 +107,7 @@ async fn a_removed_member_and_a_logged_out_device_read_nothing_of_what_the_serve
 #[tokio::test]
 async fn a_device_of_the_server_is_refused_and_a_new_user_key_holds_sends() {
     let dir = tempfile::tempdir().expect("a directory");
-    let node = Node::start(dir.path(), &[]);
+    let node = Node::start_limited(dir.path());
     let (mut alice, _) = Member::set_up(&node, "alice").await;
     let (mut bob, _) = Member::set_up(&node, "bob").await;
     let mut server = Member::log_in(&node, "bob").await;
@@ -140,7 +140,7 @@ async fn a_device_of_the_server_is_refused_and_a_new_user_key_holds_sends() {
 #[tokio::test]
 async fn the_group_goes_on_after_a_bad_commit_and_bad_ciphertext() {
     let dir = tempfile::tempdir().expect("a directory");
-    let node = Node::start(dir.path(), &[]);
+    let node = Node::start_limited(dir.path());
     let (mut alice, _) = Member::set_up(&node, "alice").await;
     let (mut bob, _) = Member::set_up(&node, "bob").await;
     let eve = Member::log_in(&node, "eve").await;
@@ -217,7 +217,7 @@ async fn new_messages_do_not_show_the_texts_that_a_restore_has_lost() {
         "--keep-logins",
     ]);
     assert_eq!(said.code, Some(0), "{}", said.stderr);
-    let node = Node::start(&data, &[]);
+    let node = Node::start_limited(&data);
     for (host, member) in [alices, bobs].iter().zip(&members) {
         let client = Client::connect(options(&node, &member.person)).await.expect("connected");
         *host.client.lock().expect("no panic") = client;
@@ -239,7 +239,7 @@ async fn new_messages_do_not_show_the_texts_that_a_restore_has_lost() {
     let data = new.path().join("again");
     let said = rig::throng(&["restore", path(&backup), "--secret", path(&secret), "--data-dir", path(&data)]);
     assert_eq!(said.code, Some(0), "{}", said.stderr);
-    let node = Node::start(&data, &[]);
+    let node = Node::start_limited(&data);
     tokio::time::sleep(Duration::from_secs(1)).await; // tokens of the restore's own second are refused
     let mut alice = Member::recover(&node, "alice", &keys[0]).await;
     alice.send(room, "alone").await;
@@ -251,7 +251,7 @@ async fn new_messages_do_not_show_the_texts_that_a_restore_has_lost() {
 #[tokio::test]
 async fn a_token_alone_does_not_replace_the_user_key() {
     let dir = tempfile::tempdir().expect("a directory");
-    let node = Node::start(dir.path(), &[]);
+    let node = Node::start_limited(dir.path());
     let (mut alice, key) = Member::set_up(&node, "alice").await;
     let (bob, _) = Member::set_up(&node, "bob").await;
     let mut stolen = Member::recover(&node, "alice", &key).await;
@@ -268,7 +268,7 @@ async fn a_token_alone_does_not_replace_the_user_key() {
 #[tokio::test]
 async fn a_key_that_a_thief_has_replaced_is_taken_back_and_no_one_sender_fills_the_archive() {
     let dir = tempfile::tempdir().expect("a directory");
-    let node = Node::start(dir.path(), &[]);
+    let node = Node::start_limited(dir.path());
     let (mut alice, key) = Member::set_up(&node, "alice").await;
     let (mut bob, wrong) = Member::set_up(&node, "bob").await;
     let room = alice.found(&[bob.user]).await;

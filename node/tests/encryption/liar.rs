@@ -190,7 +190,7 @@ async fn all_lies_are_tried_at_night() {
 
 async fn try_lies(is_chosen: fn(&str) -> bool) {
     let dir = tempfile::tempdir().expect("a directory");
-    let node = Node::start(dir.path(), &[]);
+    let node = Node::start_limited(dir.path());
     let (eve, _) = Member::set_up(&node, "eve").await;
     let list = eve.client.ask(Devices { user: eve.user }).await.expect("listed");
     let eve = Arc::new(Accomplice { user: eve.user, list });

@@ -36,7 +36,7 @@ fn forge(room: ChannelId, body: &Bytes) -> Option<Bytes> {
 #[tokio::test]
 async fn any_reader_passes_on_what_was_sent_to_a_member_without_a_device_and_nothing_else() {
     let dir = tempfile::tempdir().expect("a directory");
-    let node = Node::start(dir.path(), &[]);
+    let node = Node::start_limited(dir.path());
     let (alices, mut alice) = Liar::log_in(&node, "alice").await;
     alice.device.set_up("alice", false).await.expect("enrolled");
     let (mut carol, _) = Member::set_up(&node, "carol").await;
@@ -85,7 +85,7 @@ fn change_events(liar: &Liar, change: impl Fn(&mut Event) + Send + Sync + 'stati
 #[tokio::test]
 async fn keys_pass_only_in_a_checked_group_and_between_those_who_have_posted_what_they_signed() {
     let dir = tempfile::tempdir().expect("a directory");
-    let node = Node::start(dir.path(), &[]);
+    let node = Node::start_limited(dir.path());
     let (alices, mut alice) = Liar::log_in(&node, "alice").await;
     alice.device.set_up("alice", false).await.expect("enrolled");
     let (old, key) = Member::set_up(&node, "bob").await;
@@ -128,7 +128,7 @@ async fn keys_pass_only_in_a_checked_group_and_between_those_who_have_posted_wha
 #[tokio::test]
 async fn a_member_can_neither_keep_a_logged_out_device_in_the_group_nor_post_what_another_has_signed() {
     let dir = tempfile::tempdir().expect("a directory");
-    let node = Node::start(dir.path(), &[]);
+    let node = Node::start_limited(dir.path());
     let (alices, mut alice) = Liar::log_in(&node, "alice").await;
     alice.device.set_up("alice", false).await.expect("enrolled");
     let (mut bob, _) = Member::set_up(&node, "bob").await;
@@ -162,7 +162,7 @@ async fn a_member_can_neither_keep_a_logged_out_device_in_the_group_nor_post_wha
 #[tokio::test]
 async fn a_forgery_does_not_use_up_the_key_of_a_later_message() {
     let dir = tempfile::tempdir().expect("a directory");
-    let node = Node::start(dir.path(), &[]);
+    let node = Node::start_limited(dir.path());
     let (mut alice, _) = Member::set_up(&node, "alice").await;
     let (bobs, mut bob) = Liar::log_in(&node, "bob").await;
     bob.device.set_up("bob", false).await.expect("enrolled");
@@ -186,7 +186,7 @@ async fn a_forgery_does_not_use_up_the_key_of_a_later_message() {
 #[tokio::test]
 async fn a_sender_sees_who_has_removed_a_device_and_adds_it_again() {
     let dir = tempfile::tempdir().expect("a directory");
-    let node = Node::start(dir.path(), &[]);
+    let node = Node::start_limited(dir.path());
     let (mut alice, _) = Member::set_up(&node, "alice").await;
     let (bob, key) = Member::set_up(&node, "bob").await;
     let mut phone = Member::recover(&node, "bob", &key).await;
@@ -216,7 +216,7 @@ async fn a_sender_sees_who_has_removed_a_device_and_adds_it_again() {
 #[tokio::test]
 async fn a_device_skips_a_run_of_bad_commits() {
     let dir = tempfile::tempdir().expect("a directory");
-    let node = Node::start(dir.path(), &[]);
+    let node = Node::start_limited(dir.path());
     let (mut alice, _) = Member::set_up(&node, "alice").await;
     let channel = alice.found(&[]).await;
     alice.send(channel, "before").await;
@@ -243,7 +243,7 @@ async fn a_device_skips_a_run_of_bad_commits() {
 #[tokio::test]
 async fn an_archive_of_several_ranges_is_read_completely() {
     let dir = tempfile::tempdir().expect("a directory");
-    let node = Node::start(dir.path(), &[]);
+    let node = Node::start_limited(dir.path());
     let (mut alice, key) = Member::set_up(&node, "alice").await;
     let room = alice.found(&[]).await;
     for _ in 0..140 {
@@ -257,7 +257,7 @@ async fn an_archive_of_several_ranges_is_read_completely() {
 #[tokio::test]
 async fn a_server_cannot_hide_a_new_reader_behind_events_that_never_come() {
     let dir = tempfile::tempdir().expect("a directory");
-    let node = Node::start(dir.path(), &[]);
+    let node = Node::start_limited(dir.path());
     let (liar, mut alice) = Liar::log_in(&node, "alice").await;
     alice.device.set_up("alice", false).await.expect("enrolled");
     let (eve, _) = Member::set_up(&node, "eve").await;
@@ -290,7 +290,7 @@ async fn a_server_cannot_hide_a_new_reader_behind_events_that_never_come() {
 #[tokio::test]
 async fn a_new_device_knows_the_keys_the_names_and_the_history_of_the_old_ones() {
     let dir = tempfile::tempdir().expect("a directory");
-    let node = Node::start(dir.path(), &[]);
+    let node = Node::start_limited(dir.path());
     let (mut laptop, _) = Member::set_up(&node, "alice").await;
     let (mut bob, bobs_key) = Member::set_up(&node, "bob").await;
     let room = bob.found(&[laptop.user]).await;
@@ -320,7 +320,7 @@ async fn a_new_device_knows_the_keys_the_names_and_the_history_of_the_old_ones()
 #[tokio::test]
 async fn keys_pass_between_two_new_devices_although_no_one_writes() {
     let dir = tempfile::tempdir().expect("a directory");
-    let node = Node::start(dir.path(), &[]);
+    let node = Node::start_limited(dir.path());
     let (mut alice, alices_key) = Member::set_up(&node, "alice").await;
     let (bob, bobs_key) = Member::set_up(&node, "bob").await;
     let room = alice.found(&[bob.user]).await;

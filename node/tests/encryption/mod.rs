@@ -190,7 +190,7 @@ fn assert_secret(folder: &Path, told: String) {
 #[tokio::test]
 async fn a_new_device_needs_only_the_recovery_key() {
     let dir = tempfile::tempdir().expect("a directory");
-    let node = Node::start(dir.path(), &[]);
+    let node = Node::start_limited(dir.path());
     let (mut alice, wrong) = Member::set_up(&node, "alice").await;
     let (mut old, key) = Member::set_up(&node, "bob").await;
     let room = alice.found(&[old.user]).await;

@@ -6,7 +6,7 @@ use crate::rig::{self, Node};
 #[test]
 fn two_people_chat_from_the_terminal_and_one_moves_to_a_new_device() {
     let dir = tempfile::tempdir().expect("a directory");
-    let node = Node::start(dir.path(), &[]);
+    let node = Node::start_limited(dir.path());
     let command = |user, args: &[&str]| {
         let mut command = rig::program();
         command.args(args).args(["--as", user, "--server", &node.websocket(), "--data-dir"]).arg(dir.path());

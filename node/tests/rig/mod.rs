@@ -148,6 +148,14 @@ impl Node {
         Self::spawn(command, data, scratch.path())
     }
 
+    /// Starts a node with the allowances and budgets of a public server.
+    pub(crate) fn start_limited(data: &Path) -> Self {
+        let scratch = tempfile::tempdir().expect("a directory");
+        let mut command = serve(data);
+        command.env("THRONG_LIMITS__PER_PERSON", "true");
+        Self::spawn(command, data, scratch.path())
+    }
+
     /// Starts `throng serve …` with its log and ready file in `scratch`, and waits until it has settled. If it is one of
     /// several processes, it waits only until it is ready: call [`settled`] once all nodes run.
     pub(crate) fn spawn(mut command: Command, data: &Path, scratch: &Path) -> Self {

@@ -34,7 +34,7 @@ const HISTORY: &str = "\
 #[test]
 fn people_with_accounts_run_a_group_from_the_terminal() {
     let dir = tempfile::tempdir().expect("a directory");
-    let node = Node::start(dir.path(), &[]);
+    let node = Node::start_limited(dir.path());
     let [_, mut bob, _] = ["alice", "bob", "carol"].map(|name| Person::log_in(&node, name));
     let run = |user, args: &[&str]| rig::run(&mut command(&node, dir.path(), user, args));
     let id = run("alice", &["group", "Hikers", "bob"]).stdout;
@@ -64,7 +64,7 @@ fn people_with_accounts_run_a_group_from_the_terminal() {
 #[test]
 fn a_command_finds_a_gateway_from_one_url_and_keeps_the_list() {
     let dir = tempfile::tempdir().expect("a directory");
-    let node = Node::start(dir.path(), &[]);
+    let node = Node::start_limited(dir.path());
     let send = |url: &str| rig::run(rig::command("send", "alice", "bob", url, dir.path()).arg("hello")).code;
     let url = format!("http://{}", node.websocket());
     let down = format!("http://{}", rig::own_address());
@@ -81,7 +81,7 @@ fn a_command_finds_a_gateway_from_one_url_and_keeps_the_list() {
 #[test]
 fn a_hold_finds_the_conversation_of_two_accounts() {
     let dir = tempfile::tempdir().expect("a directory");
-    let node = Node::start(dir.path(), &[]);
+    let node = Node::start_limited(dir.path());
     let [mut alice, bob] = ["alice", "bob"].map(|name| Person::log_in(&node, name));
     let channel = alice.open(&bob);
     node.send("alice", "bob", "from the terminal");
@@ -92,7 +92,7 @@ fn a_hold_finds_the_conversation_of_two_accounts() {
 #[test]
 fn a_subject_can_be_named_after_an_account_has_taken_its_name() {
     let dir = tempfile::tempdir().expect("a directory");
-    let node = Node::start(dir.path(), &[]);
+    let node = Node::start_limited(dir.path());
     node.send("alice", "bob", "for the subject");
     Person::log_in(&node, "bob");
     assert_eq!(["sub:bob", "bob"].map(|name| node.history(name, "alice").contains("subject")), [true, false]);
