@@ -50,7 +50,11 @@ impl<T> FairQueue<T> {
     /// that would be served last, which may be the new one.
     pub fn push(&mut self, now: Instant, client: Option<IpAddr>, request: T) -> Option<T> {
         if let Some(client) = client {
-            self.loads.add(now, client, REQUEST_LOAD);
+            // Otherwise, a new flood would go first until it had sent as much as a steady client has in minutes.
+            let [site, _] = Source::of(client);
+            let waiting =
+                self.waiting.iter().filter(|(from, _)| from.is_some_and(|from| from[0] == site)).count();
+            self.loads.add(now, client, REQUEST_LOAD * (1 + waiting as u32));
         }
         self.waiting.push((client.map(Source::of), request));
         if self.waiting.len() <= self.capacity {
@@ -147,6 +151,20 @@ mod tests {
         assert_eq!(queue.push(NOW, client(3, 0), "late"), Some("flood"));
         assert_eq!(queue.push(NOW, None, "own"), Some("flood"));
         assert_eq!(drain(&mut queue), ["own", "early", "late"]);
+    }
+
+    #[test]
+    fn a_new_flood_does_not_overtake_a_steady_client() {
+        let mut queue = FairQueue::new(256);
+        for _ in 0..1_000 {
+            queue.push(NOW, client(1, 0), "earlier");
+            queue.pop();
+        }
+        for _ in 0..64 {
+            queue.push(NOW, client(2, 0), "flood");
+        }
+        queue.push(NOW, client(1, 0), "steady");
+        assert_eq!(queue.pop(), Some("steady"));
     }
 
     #[test]
