@@ -482,3 +482,6 @@ pub const NAME_ATTEMPTS: usize = 5;
 
 const _: () = assert!(OPERATION_TIME_MAX.as_secs() < REQUEST_TIME_MAX.as_secs());
 const _: () = assert!(IDLE_MAX.as_secs() < CONNECTION_TIME_MAX.as_secs());
+
+/// The length of a refusal's sentence. It may quote the request, which anyone can make long.
+pub const DETAIL_BYTES_MAX: usize = 600;

@@ -11,6 +11,8 @@ use throng_wire::Code;
 use throng_wire::code::ClientRule;
 use utoipa::ToSchema;
 
+use crate::limits::DETAIL_BYTES_MAX;
+
 /// An error. Programs should follow `rule`, which is also correct for codes that they do not know.
 #[derive(Clone, Debug, Serialize, ToSchema)]
 pub(crate) struct Problem {
@@ -52,12 +54,18 @@ impl Problem {
             Code::UNSUPPORTED => 422,
             _ => code.info().map_or(500, |info| info.http),
         };
+        let mut detail = detail.into();
+        if detail.len() > DETAIL_BYTES_MAX {
+            let ends = [DETAIL_BYTES_MAX / 2, detail.len() - DETAIL_BYTES_MAX / 2]
+                .map(|at| detail.floor_char_boundary(at));
+            detail.replace_range(ends[0]..ends[1], "…");
+        }
         let problem = Self {
             title: "",
             status,
             code: code.label(),
             rule: code.rule().as_str(),
-            detail: detail.into(),
+            detail,
             retry_after_ms: None,
             limit: None,
             is_turned_off: false,

@@ -220,3 +220,9 @@ fn common_passwords_and_official_names_are_refused() {
     change_password(&rig, &token, PASSWORD, "12345678").is_problem(422, "limit", "give up");
     assert_eq!(log_in(&rig, "192.0.2.1", "bob", PASSWORD).status, 200);
 }
+
+#[test]
+fn a_refusal_does_not_repeat_a_long_input() {
+    let refusal = Rig::start().post("/v1/login", &json!("\u{7f}東".repeat(3_000)));
+    assert!(refusal.body.len() < 2_000 && refusal.body.contains("expected"), "{refusal:?}");
+}
