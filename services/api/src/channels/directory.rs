@@ -70,10 +70,11 @@ pub(crate) async fn find(caller: Caller, Query(wanted): Query<Wanted>) -> Result
     if query.is_none() && !wanted.q.trim().is_empty() {
         return Ok(Json(Groups { groups: Vec::new() }));
     }
-    let rank = |name: &str| query.as_ref().map_or(Some(0), |query| query.rank(name));
     let candidates = app.store().await?.groups_like(tenant, query.as_ref()).await?;
-    let mut ranked: Vec<_> =
-        candidates.iter().filter_map(|(channel, name)| Some((rank(name)?, *channel))).collect();
+    let rank = move |name: &str| query.as_ref().map_or(Some(0), |query| query.rank(name));
+    let ranking = rank.clone();
+    let ranking = candidates.into_iter().filter_map(move |(channel, name)| Some((ranking(&name)?, channel)));
+    let mut ranked = caller.in_turn(|| Vec::from_iter(ranking)).await?;
     ranked.sort_by_key(|(rank, _)| *rank);
     let read =
         join_all(ranked.into_iter().take(FOUND_MAX).map(|(_, channel)| app.listed_group(tenant, channel)))

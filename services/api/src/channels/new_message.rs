@@ -7,6 +7,7 @@ use base64::Engine;
 use base64::engine::general_purpose::STANDARD;
 use serde::Deserialize;
 use throng_wire::attributes::{APPLICATION_ATTRIBUTE_MIN, AttributesError};
+use throng_wire::limits::ATTRIBUTES_MAX;
 use throng_wire::{Attributes, Code, Content, EventKind, MemberNo, Seq, varint};
 use utoipa::ToSchema;
 
@@ -45,7 +46,9 @@ pub(crate) struct NewMessage {
 impl NewMessage {
     /// Converts the message. The shard checks the events and members that it names.
     pub(super) fn into_content(self) -> Result<Content, Problem> {
-        let own = self.attributes.iter().map(own_attribute).collect::<Result<Vec<_>, _>>()?;
+        // Each takes several bytes, so this many are already refused.
+        let own =
+            self.attributes.iter().take(ATTRIBUTES_MAX).map(own_attribute).collect::<Result<Vec<_>, _>>()?;
         let mut attributes = self.attributes_with(&own).map_err(too_long)?;
         let files = self.files.into_iter().map(File::try_into).collect::<Result<Vec<_>, Problem>>()?;
         if !files.is_empty() {

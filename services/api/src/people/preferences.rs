@@ -56,6 +56,11 @@ pub(crate) struct UserSettingsChange {
 impl UserSettingsChange {
     /// Returns the rows to change.
     fn rows(&self) -> Result<Vec<(String, Option<String>)>, Problem> {
+        // That is enough to remove all settings and to add as many.
+        let most = 2 * PREFERENCES_MAX;
+        if self.app.len() > most {
+            return Err(Problem::new(Code::LIMIT, format!("One request changes at most {most} settings.")));
+        }
         let shown = self.read_receipts.map(|shown| Ok((READ_RECEIPTS.to_owned(), Some(shown.to_string()))));
         let quiet = self.quiet_until.map(|until| {
             if until > QUIET_UNTIL_MAX {

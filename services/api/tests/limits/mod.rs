@@ -226,3 +226,14 @@ fn a_refusal_does_not_repeat_a_long_input() {
     let refusal = Rig::start().post("/v1/login", &json!("\u{7f}東".repeat(3_000)));
     assert!(refusal.body.len() < 2_000 && refusal.body.contains("expected"), "{refusal:?}");
 }
+
+#[test]
+fn a_request_cannot_remove_any_number_of_settings() {
+    let rig = Rig::start();
+    let token = text(&bob(&rig), "access_token");
+    let statuses = [200, 201].map(|count| {
+        let names = serde_json::Map::from_iter((0..count).map(|name: u32| (name.to_string(), json!(null))));
+        rig.send("PATCH", "/v1/me/settings", &token, Some(&json!({"app": names}))).status
+    });
+    assert_eq!(statuses, [200, 422]);
+}

@@ -119,15 +119,14 @@ pub(crate) async fn first_screen(
     let (caller, [list, short]) = caller.check_and_read(lists).await?;
     caller.charge(depth.channels.saturating_sub(INBOX_RECENT));
     let list = list.await?;
-    let mut chats = load_all(&caller, &list, depth).await;
-    let mut screen = Screen::new(&caller, &list, &chats).await;
+    let (mut screen, mut chats) = Screen::new(&caller, &list, load_all(&caller, &list, depth).await).await?;
     if !screen.fits() {
         let short = short.await?;
         if !list.entries.starts_with(&short.entries) {
             chats = load_all(&caller, &short, depth).await; // a message has arrived between the two reads
         }
         chats.truncate(short.entries.len());
-        screen = Screen::new(&caller, &short, &chats).await;
+        (screen, chats) = Screen::new(&caller, &short, chats).await?;
     }
     // Finding out how many long messages fit takes up to 0.2 s of compressing.
     let finish = move || {
@@ -141,8 +140,10 @@ pub(crate) async fn first_screen(
 struct Chat {
     /// Without its last events.
     item: Item,
+    /// The newest event, as the shard has sent it.
+    last: Option<Page>,
     /// The last events.
-    recent: Vec<Event>,
+    recent: Option<Page>,
     /// The users whom the item names.
     users: [Option<UserId>; 2],
 }
@@ -162,12 +163,12 @@ async fn load(caller: &Caller, entry: &SyncEntry, events: Option<u16>) -> Chat {
         let member = members.as_ref()?.members.first()?;
         (member.member == event.sender).then_some(member.user)
     });
-    let newest = last.and_then(|(page, _)| events_of(&page).pop()).map(Event::shortened);
     let row = Row::from(entry);
     let events = Vec::new();
     Chat {
-        item: Item { row, name, avatar, newest, sender: sender.map(|user| user.to_string()), events },
-        recent: history.as_ref().map(events_of).unwrap_or_default(),
+        item: Item { row, name, avatar, newest: None, sender: sender.map(|user| user.to_string()), events },
+        last: last.map(|(page, _)| page),
+        recent: history,
         users: [sender, Some(entry.peer).filter(|peer| *peer != UserId::NIL)],
     }
 }
@@ -210,13 +211,21 @@ struct Screen {
 }
 
 impl Screen {
-    /// Writes a page without the last events.
-    async fn new(caller: &Caller, list: &Synced, chats: &[Chat]) -> Self {
-        let people = people(caller, chats).await.into_iter().map(Profile::from);
+    /// Writes a page without the last events, and gives the chats back.
+    async fn new(caller: &Caller, list: &Synced, mut chats: Vec<Chat>) -> Result<(Self, Vec<Chat>), Problem> {
+        let people = people(caller, &chats).await;
         let epoch = caller.app.host.epoch();
         let Synced { cursor, more, .. } = list;
-        let mut texts =
-            vec![format!(r#"{{"cursor":"{epoch}-{cursor}","more":{more},"channels":["#).into_bytes()];
+        let start = format!(r#"{{"cursor":"{epoch}-{cursor}","more":{more},"channels":["#);
+        caller.in_turn(move || (Self::write(start, &mut chats, people), chats)).await
+    }
+
+    fn write(start: String, chats: &mut [Chat], people: Vec<Person>) -> Self {
+        for Chat { item, last, .. } in chats.iter_mut() {
+            item.newest = last.as_ref().and_then(|page| events_of(page).pop()).map(Event::shortened);
+        }
+        let people = people.into_iter().map(Profile::from);
+        let mut texts = vec![start.into_bytes()];
         texts.extend(chats.iter().enumerate().map(|(place, chat)| element(place, &chat.item)));
         texts.push(br#"],"people":["#.to_vec());
         texts.extend(people.enumerate().map(|(place, profile)| element(place, &profile)));
@@ -233,7 +242,7 @@ impl Screen {
 
     /// Adds the last events of a channel. Their number is halved until they fit.
     fn add_events(&mut self, place: usize, Chat { mut item, recent, .. }: Chat) {
-        item.events = recent;
+        item.events = recent.as_ref().map(events_of).unwrap_or_default();
         while !item.events.is_empty() {
             let text = element(place, &item);
             if text.len() < INBOX_BYTES_MAX {
