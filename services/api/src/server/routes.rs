@@ -121,7 +121,7 @@ pub(super) fn documented() -> OpenApiRouter<Arc<App>> {
         .routes(routes!(mentions::list))
         .routes(routes!(channels::search::find))
         .routes(routes!(presence::of_user))
-        .routes(routes!(presence::of_members))
+        .routes(routes!(presence::of_members).layer(DefaultBodyLimit::max(MESSAGE_BYTES_MAX)))
         .routes(routes!(readers::list))
         .routes(routes!(export::export_me))
         .routes(routes!(erasure::erase_me))
