@@ -267,6 +267,9 @@ pub const CALL_HEARD_MAX: usize = 1 << 18;
 /// The stored bytes that CREATE is charged for each member: a record, rows in lists, an event and a row in an inbox.
 pub(crate) const MEMBER_COST: usize = 500;
 
+/// The stored bytes for naming or listing a group. The index of the directory takes up to twice as many for the longest name.
+pub(crate) const NAME_COST: usize = 10_000;
+
 /// The sustained pace of one member's commits and relays in a channel, milliseconds (SPEC W-KEY-16). A member who has answered
 /// each bad commit with a reset waits at most this long for the next one.
 pub(crate) const COMMIT_EVERY_MS: u64 = 4_000;

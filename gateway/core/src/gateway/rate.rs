@@ -84,7 +84,8 @@ impl Gateway {
     /// Charges the bytes of an answer to the person's reads.
     pub(crate) fn charge_answer(&mut self, now: Instant, key: Key, answer: &Answer) {
         if let Some(payer) = self.config.allowances.reads.and_then(|_| self.payer(key)) {
-            self.balances.charge(now, payer, of_answer(answer.size()));
+            let growth = self.sessions.get(key).map_or(1, Session::growth);
+            self.balances.charge(now, payer, of_answer(growth * answer.size()));
         }
     }
 

@@ -1,10 +1,11 @@
 //! Sessions in the JSON form.
 
-use throng_gateway_core::{Denial, SessionKey, Transport};
+use throng_gateway_core::{Denial, GatewayConfig, SessionKey, Transport};
 use throng_wire::Code;
+use throng_wire::frame::DeviceList;
 use throng_ws::Opcode;
 
-use crate::harness::{UPGRADE, World, channel, masked};
+use crate::harness::{NODE, SHARDS, UPGRADE, World, channel, masked, user};
 
 fn upgrade(world: &mut World, offered: &str) -> SessionKey {
     let key = world.connect(Transport::WebSocket);
@@ -105,4 +106,22 @@ fn the_queue_of_a_slow_reader_counts_the_bytes_of_the_text() {
     assert!(frames.pop().is_some_and(|last| last.starts_with(r#"{"type":"LAGGED""#)));
     assert_eq!(frames.iter().map(|text| 4 + text.len()).sum::<usize>(), queued);
     assert!((48 << 10..=64 << 10).contains(&queued), "{queued}");
+}
+
+#[test]
+fn an_answer_costs_more_than_in_the_binary_form() {
+    let mut config = GatewayConfig { shards: SHARDS, ..GatewayConfig::default() };
+    config.allowances.reads = Some(throng_base::Rate::per_second(1, 24));
+    let mut world = World::with(config);
+    let key = session(&mut world);
+    world.is_answering = false;
+    let ask = format!(r#"{{"type":"DEVICES","user":"{}"}}"#, user("alice"));
+    say(&mut world, key, &ask);
+    let (_, request) = world.requests().pop().expect("it is forwarded");
+    world.reply(
+        NODE,
+        request.id,
+        Ok(DeviceList { user_key: vec![0; 20_000].into(), devices: Vec::new() }.into()),
+    );
+    assert!(say(&mut world, key, &ask).concat().contains("allowances.reads"));
 }

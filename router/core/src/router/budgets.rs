@@ -11,6 +11,7 @@ use core::time::Duration;
 
 use throng_base::{Instant, Rate};
 use throng_storage_core::state::StateRead;
+use throng_wire::Setting;
 use throng_wire::allowance::{Limit, Meter, Payer};
 use throng_wire::event::EventKind;
 use throng_wire::frame::{Call, CallAction, Create, Join, Measure, Moderate, Redeem, SetListed};
@@ -19,7 +20,9 @@ use throng_wire::link::{Op, PeopleList, Refusal, Request};
 
 use super::{Output, Router};
 use crate::entry::GroupLimits;
-use crate::limits::{BUDGET_REPORT_EVERY, CHARGES_LINGER, CHARGES_MAX, MEMBER_COST, SIGNAL_TO_ALL_COST};
+use crate::limits::{
+    BUDGET_REPORT_EVERY, CHARGES_LINGER, CHARGES_MAX, MEMBER_COST, NAME_COST, SIGNAL_TO_ALL_COST,
+};
 use crate::loops::{Charge, Cost, LoopMessage};
 
 /// The budgets of each person. `None` means unlimited.
@@ -184,6 +187,12 @@ impl<S: StateRead> Router<S> {
         };
         match &request.op {
             Op::Publish { kind: EventKind::DELETE, .. } => [0; 6],
+            Op::Configure(configure) => {
+                let changes = Setting::read_all(configure.changes.as_ref()).unwrap_or_default();
+                let is_indexed =
+                    changes.iter().any(|it| matches!(it, Setting::Name(_) | Setting::Listed(true)));
+                [stored + usize::from(is_indexed) * NAME_COST, 0, 0, 0, 0, 0]
+            }
             Op::Commit(commit) => [stored + 64 * commit.summary.added.len(), 0, 0, 0, 0, 0],
             Op::Join(Join { user, .. }) if *user != request.user => [stored, 0, 1, 0, 0, 0],
             Op::Create(Create { channel, .. }) if !self.is_new_to(request, channel) => [0; 6],

@@ -108,3 +108,16 @@ fn every_command_is_charged_for_what_it_stores() {
     }
     assert_eq!(underpriced, [""; 0]);
 }
+
+#[test]
+fn a_name_is_charged_for_the_index_of_the_directory() {
+    for (setting, is_cheap) in [(Setting::Topic("a".into()), true), (Setting::Name("a".into()), false)] {
+        let mut world = World::with_config(1, 1, |config| {
+            config.budgets.stored_bytes = Some(Rate { every: Duration::from_secs(1), burst: 8_000 });
+        });
+        world.group(channel(1), &[1]);
+        let changes = Setting::write_all(&[setting]).expect("it fits");
+        let change = Op::from(Configure { channel: channel(1), changes });
+        assert_eq!((0..3).all(|_| world.call(user(1), change.clone()).is_ok()), is_cheap);
+    }
+}

@@ -122,7 +122,7 @@ const PRICES: &[(&str, &str, Price)] = &[
     ("GET", "/v1/me/second-factor", BY_DEVICE),
     ("POST", "/v1/me/second-factor", BY_DEVICE),
     ("GET", "/v1/me/settings", reads(2)),
-    ("PATCH", "/v1/me/settings", writes(3)),
+    ("PATCH", "/v1/me/settings", writes(4)),
     ("GET", "/v1/mentions", reads(10)),
     ("POST", "/v1/oidc/confirm", BY_DEVICE),
     ("POST", "/v1/oidc/login", NO_TOKEN),
