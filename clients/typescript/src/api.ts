@@ -395,6 +395,11 @@ export interface ChannelEvent {
   readonly reactions: readonly Reaction[];
   /** Why a message of an encrypted channel cannot be read. Its text and body are empty then. */
   readonly unreadable?: Unreadable | undefined;
+  /**
+   * With `untrusted`: the text, if its sender has posted it under an unknown key. That may be a key that the sender has
+   * replaced since, or a forgery, so show it only with a warning.
+   */
+  readonly unverifiedText?: string;
   /** In an encrypted channel: how the readers change at this event. Show these whatever its kind. */
   readonly readerChanges?: readonly ReaderChange[];
 }

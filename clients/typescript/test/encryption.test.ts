@@ -562,3 +562,20 @@ scenario("a device goes on sending after its clock was set back", skip, () =>
     assert.equal(sent?.outcome, "stored");
   }),
 );
+
+scenario("unread messages outlast a new key of their sender and of their reader", skip, () =>
+  Scene.play(async (scene) => {
+    const alice = await scene.setUp("alice");
+    const bob = await scene.setUp("bob");
+    const carol = await scene.setUp("carol");
+    const chat = await alice.keys.create([bob.id, carol.id]);
+    await chat.send("hello");
+    await until(() => bob.client.channel(chat.id).info.snapshot.isRequest);
+    for (const { permit, keys } of [bob, alice]) await permit().then(() => keys.setUp("again", { replaces: true }));
+    assert.equal((await bob.keys.search("hello")).length, 1);
+    const there = carol.watch(chat.id);
+    await until(() => messagesIn(there)[0]?.unverifiedText === "hello");
+    assert.deepEqual([textsIn(there), await carol.keys.search("hello")], [["untrusted"], []]);
+    assert.ok(carol.keys.snapshot!.changed.includes(alice.id), "the tree had another key");
+  }, "[channels]\nconsent = true"),
+);

@@ -11,7 +11,7 @@ use throng_wire::{ChannelId, Event, EventKind, Seq, UserId, mls};
 
 use super::liar::{Liar, spoil};
 use super::{Member, PASSWORD};
-use crate::rig::{Node, PATIENCE};
+use crate::rig::{Node, PATIENCE, wait};
 
 fn has_seen(member: &Member, room: ChannelId, change: (UserId, Access, Option<UserId>)) -> bool {
     let events = 1..=member.device.cursor(room).expect("read") + 1;
@@ -330,4 +330,24 @@ async fn keys_pass_between_two_new_devices_although_no_one_writes() {
     assert_eq!(bob.read(room, seq).await, Err(Unreadable::Earlier));
     Member::recover(&node, "alice", &alices_key).await.await_devices(room, 4).await;
     assert_eq!(bob.read(room, seq).await.as_deref(), Ok("at night"));
+}
+
+#[tokio::test]
+async fn unread_messages_outlast_a_new_key_of_their_sender_and_of_their_reader() {
+    let dir = tempfile::tempdir().expect("a directory");
+    let node = Node::start_limited(dir.path());
+    let (mut alice, _) = Member::set_up(&node, "alice").await;
+    let (mut bob, _) = Member::set_up(&node, "bob").await;
+    let (mut carol, _) = Member::set_up(&node, "carol").await;
+    let room = alice.found(&[bob.user, carol.user]).await;
+    let seq = alice.send(room, "hello").await;
+    wait("the inbox has the chat", || bob.person.get("/v1/channels")["channels"].get(0).map(drop));
+    for member in [&mut bob, &mut alice] {
+        assert_eq!(member.permit(PASSWORD), 204);
+        member.device.set_up("again", true).await.expect("replaced");
+    }
+    assert_eq!(bob.read(room, seq).await.as_deref(), Ok("hello"));
+    assert_eq!(carol.read(room, seq).await, Err(Unreadable::Untrusted));
+    assert_eq!(carol.device.unverified_text(room, seq).expect("read").as_deref(), Some("hello"));
+    assert!(carol.device.has_changed(alice.user).expect("read"), "the tree had another key");
 }

@@ -56,7 +56,7 @@ export function Message(props: MessageProps) {
           {event?.deleted ? (
             <p class="gone">This message was deleted</p>
           ) : event?.unreadable ? (
-            <Unreadable reason={event.unreadable} />
+            <Unreadable reason={event.unreadable} text={event.unverifiedText} />
           ) : event && isCall(event) ? (
             <Call event={event} />
           ) : (

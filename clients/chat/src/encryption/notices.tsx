@@ -20,17 +20,18 @@ const REASONS: Record<Reason, string> = {
     "It was sent before this device joined. If you were a member with your present recovery key, stay logged in until another reader has been online.",
   lost: "This device had lost the keys of the chat. Stay logged in until another reader has been online.",
   damaged: "It is damaged. Ask the sender to send it again.",
-  untrusted: "It comes from a device that does not belong to its sender.",
+  untrusted: "It was not sent with the present key of its sender. Ask the sender to send it again.",
   unsupported: "This browser can’t use encrypted chats.",
 };
 
-export function Unreadable({ reason }: { reason: Reason }) {
+export function Unreadable({ reason, text }: { reason: Reason; text: string | undefined }) {
   return (
     <div class="sealed">
       <Icon name="lock" />
       <p>
-        <b>This device cannot read this message</b>
-        <span class="soft">{REASONS[reason]}</span>
+        <b>{text ? "This message is not verified" : "This device cannot read this message"}</b>
+        <span class="soft">{text ? "Its sender has replaced the key since, or it is forged." : REASONS[reason]}</span>
+        {text && <q dir="auto">{text}</q>}
       </p>
     </div>
   );

@@ -46,7 +46,7 @@ export interface More {
   readonly KeyDialogs: Part;
   readonly NewRecoveryCodes: Part;
   readonly KeyNotice: Part<{ info: ChannelInfo }>;
-  readonly Unreadable: Part<{ reason: Unreadable }>;
+  readonly Unreadable: Part<{ reason: Unreadable; text: string | undefined }>;
   readonly VerifyButton: Part<{ info: ChannelInfo }>;
   readonly endKeys: (session: Session) => Promise<void>;
 

@@ -119,3 +119,9 @@ pub(crate) const READER_CHANGES_MAX: usize = 2 * TREE_WIDTH_MAX as usize;
 
 /// The member numbers whose users are kept for a channel: four times as many as the largest group has.
 pub(crate) const POSTERS_MAX: usize = 1_000;
+
+/// Users whose keys a device has seen only in trees. It compares them with the server's within seconds.
+pub(crate) const SIGHTED_MAX: usize = 10_000;
+
+/// Pages of the inbox that a device reads before it changes its key. They hold 200,000 chats, which no honest server lists.
+pub(crate) const INBOX_PAGES_MAX: usize = 1_000;

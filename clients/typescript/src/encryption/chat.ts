@@ -91,6 +91,8 @@ export interface Unsent extends Plaintext {
   outcome?: { readonly outcome: "rejected" | "unknown"; readonly error: Failure } | undefined;
 }
 
+type Content = Omit<Entry, "target" | "seq" | "ts">;
+
 export interface Outbox {
   unsent: Unsent[];
   outcomes: [key: string, outcome: SendOutcome][];
@@ -283,8 +285,7 @@ export class Chat {
     const { kind, seq, ts, body } = event;
     const progress = this.progress!;
     const target = numberIn(event.attributes, Attribute.Target) ?? seq;
-    const record = (found: Omit<Entry, "target" | "seq" | "ts">) =>
-      this.device.history.add(this.changes, this.id, { ...found, target, seq, ts });
+    const record = (found: Content) => this.device.history.add(this.changes, this.id, { ...found, target, seq, ts });
     const { privateMessage } = read(body, "mls_private_message") ?? {};
     const keyEpoch = privateMessage && keyEpochOf(this.id, privateMessage);
     if (kind === Kind.Delete) this.changes.set(`w/${placeOf(this.id, target)}`, undefined);
@@ -321,9 +322,7 @@ export class Chat {
    * Undefined if the message was sent before this device joined. For an edit that needs a record, which replaces the
    * earlier text.
    */
-  async #decrypt(
-    event: Wired,
-  ): Promise<{ next: Group; content: Plaintext & { sender: string } } | Unreadable | undefined> {
+  async #decrypt(event: Wired): Promise<{ next: Group; content: Content } | Unreadable | undefined> {
     const { device, group } = this;
     if (!group) return this.progress!.absence === "lost" ? "lost" : event.kind === Kind.Edit ? "earlier" : undefined;
     const opened = await device.mls.decrypt(group, event.body);
@@ -331,9 +330,15 @@ export class Chat {
     if (!plaintext) return "damaged"; // or this device's own, whose record is there and stays
     const { next, sender } = opened;
     const poster = (await this.poster(event.sender, sender.user)) ?? sender.user;
-    return poster === sender.user && (await device.maySpeak(this.id, sender))
-      ? { next, content: { ...plaintext, sender: sender.user } }
-      : "untrusted";
+    const content = poster === sender.user && (await this.judge(sender, plaintext));
+    return content ? { next, content } : "untrusted";
+  }
+
+  /** The record for what a member has signed and posted. If the key is not trusted, only the text is kept. */
+  async judge(signer: Certificate, plaintext: Plaintext): Promise<Content | undefined> {
+    const { kind, body } = plaintext;
+    if (await this.device.maySpeak(this.id, signer)) return { ...plaintext, sender: signer.user };
+    return kind === Kind.Reaction ? undefined : { ...EMPTY, kind, body, sender: NOBODY, failure: "untrusted" };
   }
 
   /** Ends a send. A message that has failed stays in the outbox, until the user discards it. */

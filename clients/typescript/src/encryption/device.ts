@@ -10,7 +10,7 @@ import { isDirect } from "./facts.js";
 import { Mls, type Package, read } from "./group.js";
 import { History } from "./history.js";
 import { type Certificate, certificateOf, certify, isSameDevice, type Signer, wrongKey } from "./identity.js";
-import { NAMESAKES_MAX, PACKAGES_KEPT, REFILL_MS, RESTOCK_MS, STOCK, STOCK_MIN } from "./limits.js";
+import { NAMESAKES_MAX, PACKAGES_KEPT, REFILL_MS, RESTOCK_MS, SIGHTED_MAX, STOCK, STOCK_MIN } from "./limits.js";
 import { PINNED_NAME, pin, pinAgain, pinsOf } from "./pins.js";
 import { publicKeyOf, randomBytes } from "./suite.js";
 import type { Changes, Vault } from "./vault.js";
@@ -61,6 +61,8 @@ export class Device {
   readonly trusted = new Map<string, Trust>();
   /** Users for whom the server has listed a device without a valid certificate. */
   readonly refused = new Set<string>();
+  /** The first keys that trees have had for users who are not in {@link trusted}. */
+  readonly #sighted = new Map<string, string>();
   /** A user key whose recovery key may not have reached the user. */
   unseen: string | undefined;
   /** The bytes that it has archived since its start, by sender and day. */
@@ -245,6 +247,12 @@ export class Device {
     return user === this.user ? { key: this.certificate.userKey } : this.trusted.get(user);
   }
 
+  /** A member may have forged these leaves, so their keys are not trusted. Another first key still counts as a change. */
+  sight(leaves: readonly Certificate[]): void {
+    if (this.#sighted.size > SIGHTED_MAX) this.#sighted.clear();
+    for (const { user, userKey } of leaves) if (!this.trusted.has(user) && !this.#sighted.has(user)) this.#sighted.set(user, userKey);
+  }
+
   async setTrust(user: string, trust: Trust): Promise<void> {
     this.trusted.set(user, trust);
     await this.vault.write(new Map<string, unknown>([[`u/${user}`, trust], ...pinsOf(user, trust)]), true);
@@ -257,7 +265,8 @@ export class Device {
     const [before, listed] = [this.trustIn(user), bytes.length === 32 ? toHex(bytes) : undefined];
     const key = before?.key ?? listed;
     if (!key) return undefined;
-    const trust = { ...before, key, offered: listed && (listed !== key || before?.offered) ? listed : before?.offered };
+    const hasChanged = before ? listed !== key || before.offered : listed !== (this.#sighted.get(user) ?? key);
+    const trust = { ...before, key, offered: listed && hasChanged ? listed : before?.offered };
     if (user !== this.user && (!before || before.offered !== trust.offered)) await this.setTrust(user, trust);
     return trust;
   }

@@ -81,6 +81,8 @@ interface View {
   previewed?: number;
 }
 
+const UNREADABLE = { sender: undefined, thread: undefined, text: "", files: [] };
+
 /** Whether two values have the same parts, down to a depth. */
 function isAlike(one: unknown, other: unknown, depth: number): boolean {
   if (one === other || !depth || !one || !other || typeof one !== "object") return one === other;
@@ -431,6 +433,7 @@ export class Layer implements Owner {
 
   setUp(recoveryKey: string, name: string, replaces: boolean): Promise<void> {
     return this.#alone(async (device) => {
+      await this.#drain(device);
       await device.begin(recoveryKey, name, true, replaces);
       this.#restart();
     });
@@ -448,6 +451,7 @@ export class Layer implements Owner {
           ),
         );
       }
+      await this.#drain(device);
       await device.begin(recoveryKey, name, false, replaces);
       const { value: restored } = await reads.next();
       device.own!.isRestoring = false;
@@ -486,6 +490,12 @@ export class Layer implements Owner {
         this.#draw(id);
       }
     }
+  }
+
+  /** Under another key, this device can no longer read what was sent to it so far. */
+  async #drain({ own }: Device): Promise<void> {
+    if (!own || own.isRestoring) return;
+    for (const { id, moved, line } of this.engine.channels.values()) if (moved && isEncrypted(id)) await this.#room(id).drain(line.head);
   }
 
   /** The device may have another key now. */
@@ -588,16 +598,17 @@ export class Layer implements Owner {
       if (moved && isEncrypted(id) && this.#isFollowed(id)) await this.#room(id).reach(line.head);
     for await (const [channel, entries] of history.all()) {
       const content = contentOf(entries);
-      if (!content || content.failure || content.kind === Kind.Delete) continue;
+      if (!content || content.kind === Kind.Delete) continue;
       const { target: seq, ts: time, sender, body, attributes } = content;
       const thread = numberIn(attributes, Attribute.Thread);
-      messages.push({ channel, seq, time, sender, thread, text: decodeText(body), files: filesOf(content) });
+      const known = content.failure ? UNREADABLE : { sender, thread, text: decodeText(body), files: filesOf(content) };
+      messages.push({ channel, seq, time, ...known });
     }
     for (const [row, { target: seq, ts: time, kind }] of await vault.scan<Entry>("w/")) {
       const channel = row.split("/")[1]!;
       const content = contentOf(await history.of(channel, seq));
-      if (kind !== Kind.Reaction && (!content || content.failure))
-        messages.push({ channel, seq, time, sender: undefined, thread: undefined, text: "", files: [] });
+      if (kind !== Kind.Reaction && !content)
+        messages.push({ channel, seq, time, ...UNREADABLE });
     }
     return messages.sort((one, other) => one.channel.localeCompare(other.channel) || one.seq - other.seq);
   }

@@ -41,6 +41,7 @@ export const GRANTS_ENOUGH = 3;
 export const GRANTS_MAX = 8;
 export const GRANT_COST = 1_000;
 export const POSTERS_MAX = 1_000;
+export const SIGHTED_MAX = 10_000;
 export const READER_CHANGES_MAX = 2 * TREE_WIDTH_MAX;
 
 /** Of SPEC §15. */

@@ -22,6 +22,7 @@ export async function noteTree(chat: Chat, author: Certificate | undefined): Pro
   const { device, id } = chat;
   const before = (await chat.staged<Certificate[]>(`e/${id}`)) ?? [];
   const leaves = leavesOf(chat.group);
+  device.sight([...before, ...leaves]);
   const added = leaves.filter((leaf) => !before.some((other) => isSameDevice(leaf, other)));
   const removed = before.filter((leaf) => !leaves.some((other) => isSameDevice(leaf, other)));
   if (!added.length && !removed.length) return;

@@ -172,8 +172,9 @@ async function takeKeys(chat: Chat, keys: readonly { seq: number; key: Uint8Arra
       wrong++;
       continue;
     }
-    if (opened && opened.sender.user === poster && (await device.maySpeak(id, opened.sender))) {
-      await device.history.add(changes, id, { ...event, ...opened.plaintext, sender: opened.sender.user });
+    const content = opened?.sender.user === poster && (await chat.judge(opened.sender, opened.plaintext));
+    if (content) {
+      await device.history.add(changes, id, { ...event, ...content });
       chat.progress!.relays.retries = 0;
     }
     changes.set(row, undefined);

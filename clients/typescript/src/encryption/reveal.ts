@@ -4,7 +4,7 @@ import type { PendingMessage, Unreadable } from "../api.js";
 import { numberIn } from "../engine/changes.js";
 import { shown } from "../engine/outbox.js";
 import { type Event, eventOf } from "../engine/timeline.js";
-import { encodeText } from "../wire/bytes.js";
+import { decodeText, encodeText } from "../wire/bytes.js";
 import { Attribute, CALL_ATTRIBUTE, Kind } from "../wire/values.js";
 import type { Chat, Unsent } from "./chat.js";
 import { contentOf, EMPTY, type Entry, reactionsOf, withEntry } from "./history.js";
@@ -77,6 +77,8 @@ function message(event: Event, entries: readonly Entry[], otherwise: Unreadable,
     const text = call[0] ? "Video call" : "Voice call";
     return { ...blank, text, body: encodeText(text), attributes: new Map([[CALL_ATTRIBUTE, call]]) };
   }
+  if (content?.failure && content.body.length)
+    return { ...blank, unreadable: content.failure, unverifiedText: decodeText(content.body) };
   if (!content || content.failure) return { ...blank, unreadable: content?.failure ?? otherwise };
   const attributes = new Map(
     [...content.attributes].filter(([id]) => id !== Attribute.Target && id !== CALL_ATTRIBUTE),

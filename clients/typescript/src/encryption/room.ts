@@ -200,6 +200,12 @@ export class Room {
     if (this.owner.isReady && this.chat.progress) this.#with(() => this.chat.catchUp()).catch(() => {});
   }
 
+  /** Decrypts all that the present keys open, also in a request and on a locked device. */
+  async drain(head: number): Promise<void> {
+    if (this.cursor >= head) return;
+    await this.#with(() => this.chat.catchUp(), true).catch((error) => error.rule === "give up" || Promise.reject(error));
+  }
+
   readers(): Promise<string[]> {
     return this.#with(async () => [...new Set(leavesOf(this.chat.group).map(({ user }) => user))], true);
   }

@@ -42,7 +42,7 @@ export async function search(
 }
 
 function hitOf(channel: string, content: Entry | undefined, words: readonly RegExp[]): SearchHit | undefined {
-  if (!content) return undefined;
+  if (!content || content.failure) return undefined;
   const { target: seq, ts: time, sender, attributes } = content;
   const text = decodeText(content.body);
   const all = [text, ...filesOf(content).map(({ name }) => name ?? "")].join(" ");

@@ -230,7 +230,13 @@ impl Conversation {
             Some(Ok(Content { attributes, body, .. })) => (attributes, body),
             Some(Err(_)) if event.kind != EventKind::MESSAGE => return Ok(None),
             Some(Err(Unreadable::Erased)) => Default::default(),
-            Some(Err(reason)) => (Default::default(), format!("(cannot be read: {reason})").into()),
+            Some(Err(reason)) => {
+                let text = match encryption.device().await.unverified_text(self.channel, event.seq) {
+                    Ok(Some(text)) => format!("(not verified, sent with an earlier key or forged: {text:?})"),
+                    _ => format!("(cannot be read: {reason})"),
+                };
+                (Default::default(), text.into())
+            }
         };
         Ok(Some(Event { attributes, body, ..event.clone() }))
     }

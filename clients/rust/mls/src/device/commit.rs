@@ -216,6 +216,7 @@ impl Device {
         plan: &mut Plan,
     ) -> Result<(), Error> {
         let leaves: Vec<_> = leaves.iter().filter(|(_, leaf)| leaf.user == user).collect();
+        leaves.iter().for_each(|(_, leaf)| self.sight(user, leaf.user_key));
         let trust = self.note_key(user, &list.user_key)?;
         if trust.is_some_and(|trust| trust.offered.is_some()) {
             return Err(if user == self.user { Error::Locked } else { Error::KeyChanged(user) });

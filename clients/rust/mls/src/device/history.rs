@@ -256,6 +256,18 @@ impl Device {
         self.message_since(channel, seq, ServerTs(0))
     }
 
+    /// The text of an [`Unreadable::Untrusted`] message, if its sender has posted it under an unknown key. That may be a key that
+    /// the sender has replaced since, or a forgery, so show it only with a warning.
+    ///
+    /// # Errors
+    /// [`Error::Vault`].
+    pub fn unverified_text(&self, channel: ChannelId, seq: Seq) -> Result<Option<String>, Error> {
+        let mut all =
+            self.records(&Changes::new(), channel, seq.0)?.into_iter().map(|record| record.plaintext);
+        let found = all.find(|it| it.failure().is_some() && !it.body.is_empty());
+        Ok(found.map(|it| String::from_utf8_lossy(&it.body).into_owned()))
+    }
+
     fn message_since(
         &self,
         channel: ChannelId,

@@ -92,6 +92,8 @@ pub struct Device {
     pub(crate) refused: Vec<UserId>,
     pub(crate) shares: Shares,
     granted: Shares,
+    /// The first keys that trees have had for users.
+    sighted: BTreeMap<UserId, [u8; 32]>,
     requests: AtomicU32,
 }
 
@@ -113,6 +115,7 @@ impl Device {
             refused: Vec::new(),
             shares,
             granted: Shares::default(),
+            sighted: BTreeMap::new(),
             requests,
         };
         if let Some(own) = device.get::<Own>(OWN)? {
@@ -164,6 +167,7 @@ impl Device {
         if !replaces && !listed.is_empty() {
             return Err(Error::Refused(Code::CONFLICT));
         }
+        self.drain().await?;
         let key = RecoveryKey(*self.host.random().first_chunk().expect("32 bytes hold 16"));
         let (own, mls) = self.certified(&key, name)?;
         self.enroll_as((Own { is_unseen: true, ..own }, mls), replaces).await?;
@@ -181,6 +185,7 @@ impl Device {
             return Err(Error::WrongKey);
         }
         if self.keys.as_ref().is_none_or(|(_, old)| old.certificate.user_key != mls.certificate.user_key) {
+            self.drain().await?;
             self.archive_all()?;
             self.keys = Some((Own { is_restoring: true, ..own }, mls));
         }
@@ -200,6 +205,7 @@ impl Device {
         }
         let keys = self.certified(key, name)?;
         if self.certificate().is_some_and(|old| old.user_key != keys.1.certificate.user_key) {
+            self.drain().await?;
             self.archive_all()?;
         }
         self.enroll_as(keys, true).await

@@ -128,6 +128,7 @@ impl Device {
             name,
         };
         let leaves = Vec::from_iter(chat.leaves().into_iter().map(stored));
+        before.iter().chain(&leaves).for_each(|leaf| self.sight(UserId(leaf.user), leaf.user_key));
         let by = match &author {
             Some(author) => self.is_trusted(author).await?.then_some(author.user.0),
             None => None,

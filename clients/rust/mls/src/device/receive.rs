@@ -3,9 +3,9 @@
 use mls_rs::MlsMessage;
 use mls_rs::error::MlsError;
 use mls_rs::group::{CommitEffect, ReceivedMessage};
-use throng_wire::frame::{CommitSummary, Keys, ReadCommit, ResetChannel};
-use throng_wire::limits::{COMMIT_PIECE_MAX, COMMIT_PIECES_MAX, PAGE_EVENTS_MAX};
-use throng_wire::{ChannelId, Code, Event, EventKind, Seq, UserId, mls, varint};
+use throng_wire::frame::{CommitSummary, Keys, ReadCommit, ResetChannel, Sync};
+use throng_wire::limits::{COMMIT_PIECE_MAX, COMMIT_PIECES_MAX, PAGE_EVENTS_MAX, SYNC_ENTRIES_MAX};
+use throng_wire::{ChannelId, Code, Epoch, Event, EventKind, Seq, UserId, UserSeq, mls, varint};
 
 use crate::device::chat::{Absence, Chat, UNKNOWN_HISTORY};
 use crate::device::history::{HISTORY, MISSED, Plaintext, Record, Unreadable, prefix};
@@ -14,7 +14,7 @@ use crate::device::readers::Access;
 use crate::device::{Device, envelope};
 use crate::host::{Changes, Error};
 use crate::identity::Certificate;
-use crate::limits::{FUTILE_COMMITS_MAX, REARCHIVED, SPREAD, SPREAD_MAX, TREE_WIDTH_MAX};
+use crate::limits::{FUTILE_COMMITS_MAX, INBOX_PAGES_MAX, REARCHIVED, SPREAD, SPREAD_MAX, TREE_WIDTH_MAX};
 
 impl Device {
     /// Decrypts the new events of a channel, and then commits if its members or their devices have changed, or this device has
@@ -50,6 +50,43 @@ impl Device {
             self.save(&mut chat)?;
         }
         self.put_chat(chat);
+        Ok(())
+    }
+
+    /// Decrypts all that the present keys open. Under another key, this device can no longer read what was sent to it so far.
+    pub(super) async fn drain(&mut self) -> Result<(), Error> {
+        if !self.own().is_ok_and(|own| !own.is_unseen && !own.is_restoring) {
+            return Ok(());
+        }
+        let mut next = Sync {
+            after: UserSeq(0),
+            epoch: Epoch(UNKNOWN_HISTORY),
+            limit: SYNC_ENTRIES_MAX as u16,
+            newest: false,
+        };
+        for _ in 0..INBOX_PAGES_MAX {
+            let page = match self.ask(next).await? {
+                Ok(page) => page,
+                Err(reset) => {
+                    next = Sync { after: UserSeq(0), epoch: reset.epoch, ..next };
+                    continue;
+                }
+            };
+            for entry in page.entries.iter().filter(|entry| entry.channel.is_encrypted()) {
+                let following = async {
+                    let mut chat = self.take_chat(entry.channel).await?;
+                    self.catch_up(&mut chat).await
+                };
+                match following.await {
+                    Ok(()) | Err(Error::Refused(_)) => {}
+                    Err(error) => return Err(error),
+                }
+            }
+            if !page.more {
+                break;
+            }
+            next.after = page.cursor;
+        }
         Ok(())
     }
 
@@ -192,11 +229,28 @@ impl Device {
         let plaintext = plaintext.filter(|it| it.fits(event.kind, event.attributes.as_ref()));
         let Some((sender, plaintext)) = sender.zip(plaintext) else { return Ok(Err(Unreadable::Damaged)) };
         let poster = self.poster(chat, event.sender.0, Some(sender.user)).await?;
-        Ok(if poster.is_none_or(|user| user == sender.user) && self.may_speak(chat.id, &sender).await? {
-            Ok((sender.user, plaintext))
-        } else {
-            Err(Unreadable::Untrusted)
-        })
+        if poster.is_some_and(|user| user != sender.user) {
+            return Ok(Err(Unreadable::Untrusted));
+        }
+        Ok(self
+            .judge(chat.id, &sender, plaintext)
+            .await?
+            .map(|it| (sender.user, it))
+            .ok_or(Unreadable::Untrusted))
+    }
+
+    /// The record for what a member has signed and posted. If the key is not trusted, only the text is kept.
+    pub(super) async fn judge(
+        &mut self,
+        channel: ChannelId,
+        signer: &Certificate,
+        plaintext: Plaintext,
+    ) -> Result<Option<Plaintext>, Error> {
+        if self.may_speak(channel, signer).await? {
+            return Ok(Some(plaintext));
+        }
+        let failure = Plaintext::of_failure(Unreadable::Untrusted, EventKind(plaintext.kind));
+        Ok(failure.map(|failure| Plaintext { body: plaintext.body, ..failure }))
     }
 
     /// Applies the commits up to a key epoch. All earlier messages must have been handled.

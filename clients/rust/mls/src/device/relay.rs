@@ -254,10 +254,11 @@ impl Device {
                 wrong += 1;
                 continue;
             };
-            if let Some((record, sender)) = verified
+            if let Some((mut record, sender)) = verified
                 && sender.user == poster
-                && self.may_speak(chat.id, &sender).await?
+                && let Some(plaintext) = self.judge(chat.id, &sender, record.plaintext).await?
             {
+                record.plaintext = plaintext;
                 self.record(&mut chat.changes, &record, false)?;
                 chat.progress.relays.retries = 0;
             }

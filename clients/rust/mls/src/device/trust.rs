@@ -10,6 +10,7 @@ use crate::device::history::{Plaintext, Record, UNARCHIVED};
 use crate::device::{Device, decoded, encoded};
 use crate::host::Error;
 use crate::identity::{self, Certificate};
+use crate::limits::SIGHTED_MAX;
 
 #[derive(Clone, Copy, PartialEq, Eq, MlsSize, MlsEncode, MlsDecode)]
 pub(crate) struct Trust {
@@ -145,12 +146,21 @@ impl Device {
         }
     }
 
+    /// A member may have forged a leaf, so its key is not trusted. Another first key still counts as a change.
+    pub(super) fn sight(&mut self, user: UserId, key: [u8; 32]) {
+        if self.sighted.len() >= SIGHTED_MAX {
+            self.sighted.clear();
+        }
+        self.sighted.entry(user).or_insert(key);
+    }
+
     /// Takes the key that the server lists for a user. A change back is a change too: others may have written in between.
     pub(crate) fn note_key(&mut self, user: UserId, listed: &[u8]) -> Result<Option<Trust>, Error> {
         let before = self.trust_in(user)?;
         let listed = <[u8; 32]>::try_from(listed).ok();
         let Some(key) = before.map(|trust| trust.key).or(listed) else { return Ok(None) };
-        let offered = before.and_then(|trust| trust.offered);
+        let has_had_other = self.sighted.get(&user).is_some_and(|sighted| *sighted != key);
+        let offered = before.map_or(has_had_other.then_some(key), |trust| trust.offered);
         let trust = Trust {
             key,
             offered: listed.filter(|listed| *listed != key || offered.is_some()).or(offered),
