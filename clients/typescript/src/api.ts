@@ -318,9 +318,10 @@ export interface Encryption {
  * to archive the message. `earlier`: it was sent before this device joined, and is not in the archive. `lost`: this
  * device had lost the keys of the chat. `damaged`: it is no valid message. `untrusted`: its sender's key has not signed
  * the device. `unsupported`: the client lacks the option `encryption`. A message that is `earlier` or `lost`
- * becomes readable when another reader passes on its key, if it was sent to this user.
+ * becomes readable when another reader passes on its key, if it was sent to this user. `unaddressed`: it was not,
+ * because the user joined or made the present key later.
  */
-export type Unreadable = "locked" | "loading" | "earlier" | "lost" | "damaged" | "untrusted" | "unsupported";
+export type Unreadable = "locked" | "loading" | "earlier" | "unaddressed" | "lost" | "damaged" | "untrusted" | "unsupported";
 
 /** Estimates for a channel with more than 100 members. They are up to ten seconds old. */
 export interface Audience {

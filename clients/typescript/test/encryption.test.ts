@@ -534,19 +534,20 @@ scenario("keys pass between two new devices although no one writes", skip, () =>
     await old.client.close();
     const chat = await alice.keys.open(old.id);
     await chat.send("at night");
+    const { seq: last } = (await chat.send("oops")) as { seq: number };
+    await chat.delete(last);
     await alice.keys.archive();
     await alice.client.close();
     const bob = await scene.connect("bob");
     await bob.keys.recover(old.key, "new");
     const there = bob.watch(chat.id);
-    await until(() => ["loading", "earlier"].includes(textsIn(there).join()));
-    const { seq } = messagesIn(there)[0]!;
-    there.markRead(seq);
+    await until(() => ["loading", "earlier"].includes(textsIn(there)[0]!));
+    there.markRead(last);
 
     await (await scene.connect("alice")).keys.recover(alice.key, "new");
-    await until(() => textsIn(there).join() === "at night");
-    assert.equal(there.info.snapshot.unread, 1, "a placeholder is not read");
-    there.markRead(seq);
+    await until(() => textsIn(there)[0] === "at night");
+    assert.ok(there.info.snapshot.unread, "a placeholder is not read");
+    there.markRead(last);
     await until(() => !there.info.snapshot.unread);
   }),
 );

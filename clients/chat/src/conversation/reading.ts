@@ -4,7 +4,7 @@ import type { Channel } from "@throng/client";
 import { useEffect, useMemo, useRef, useState } from "preact/hooks";
 import { gist } from "../base/gist.ts";
 import { freshAfter, type Line } from "../model/reading.ts";
-import { type Fresh, isNews } from "../model/transcript.ts";
+import { type Fresh, isNews, waitsForKey } from "../model/transcript.ts";
 import { announce } from "../ui/announcer.tsx";
 import { useAttention, useSession } from "../ui/hooks.ts";
 import type { Sight } from "./scroller.tsx";
@@ -39,6 +39,7 @@ export function useReading(channel: Channel, { part, loaded, goal, isOpen, isAtE
   const marked = useRef(0);
   const markSeen = ({ first, last, place, heading }: Sight) => {
     if (!isOpen) return;
+    if (waitsForKey(loaded.events, info.read)) return void (joined.current = undefined);
     const isInOrder = !info.unread || (isLoaded(info.read + 1) && first <= (firstUnread ?? Infinity));
     const hasChosenEnd = !place && (heading === "down" || (goal?.isChosen && goal.seq === Infinity));
     if (isInOrder || hasChosenEnd) joined.current = goal;

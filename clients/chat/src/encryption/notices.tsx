@@ -17,7 +17,8 @@ const REASONS: Record<Reason, string> = {
   locked: "This device does not have your keys yet.",
   loading: "This device is looking for its key.",
   earlier:
-    "It was sent before this device joined. If you were a member with your present recovery key, stay logged in until another reader has been online.",
+    "It was sent before this device joined. If it was sent to you, stay logged in until another reader has been online.",
+  unaddressed: "It was sent before you joined, or before you had your present recovery key.",
   lost: "This device had lost the keys of the chat. Stay logged in until another reader has been online.",
   damaged: "It is damaged. Ask the sender to send it again.",
   untrusted: "It was not sent with the present key of its sender. Ask the sender to send it again.",

@@ -128,6 +128,14 @@ export function isNews(event: ChannelEvent): boolean {
   return event.kind === "message" && !event.own;
 }
 
+/** Whether an unread message still waits for its key. Nothing counts as seen until it is readable. */
+export function waitsForKey(events: readonly ChannelEvent[], read: number): boolean {
+  return events.some(
+    (event) =>
+      isNews(event) && event.seq > read && ["locked", "loading", "earlier", "lost"].includes(event.unreadable ?? ""),
+  );
+}
+
 /** Whether a message belongs to the group that the one before it started. */
 export function continues(
   before: { kind?: string; sender?: UserId | undefined; own?: boolean; time: number } | undefined,

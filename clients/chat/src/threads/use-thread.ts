@@ -6,7 +6,7 @@ import { useEffect, useMemo, useRef, useState } from "preact/hooks";
 import { hrefOf, replace } from "../base/route.ts";
 import type { Goal, Sight } from "../conversation/scroller.tsx";
 import { sentence } from "../model/errors.ts";
-import { type Fresh, isNews } from "../model/transcript.ts";
+import { type Fresh, isNews, waitsForKey } from "../model/transcript.ts";
 import { useAttention, useSession, useView } from "../ui/hooks.ts";
 import { rowOf, useFollowed } from "./followed.ts";
 
@@ -65,6 +65,7 @@ export function useThread(channel: Channel, first: number, link: number | undefi
     // A request that fails is made again at the next scroll.
     if (sight.wantsOlder) part.older().catch(() => {});
     if (sight.wantsNewer) part.newer().catch(() => {});
+    if (waitsForKey(loaded.replies, row?.read ?? 0)) return;
     const isInOrder =
       !row?.unread || (loaded.from <= Math.max(row.read, first) + 1 && sight.first <= (firstUnread ?? Infinity));
     const isJoined = joined === goal || isInOrder || (!place && (heading === "down" || goal?.isChosen));

@@ -2,7 +2,7 @@ import assert from "node:assert/strict";
 import { test } from "node:test";
 import type { ChannelEvent } from "@throng/client";
 import { freshAfter } from "../../src/model/reading.ts";
-import { type Fresh, type Row, transcript } from "../../src/model/transcript.ts";
+import { type Fresh, type Row, transcript, waitsForKey } from "../../src/model/transcript.ts";
 
 const START = Date.UTC(2026, 11, 5, 22, 0);
 const MINUTE = 60_000;
@@ -26,6 +26,12 @@ test("the middle of a run of deleted messages is one sentence", () => {
   const events = [0, 1, 2, 3, 4].map((minute) => ({ ...say("bob", minute), deleted: true }));
   assert.deepEqual(show(events), ["day", "bob first", "3 more messages were deleted", "bob first"]);
   assert.deepEqual(show(events.slice(2)), ["day", "bob first", "bob", "bob"]);
+});
+
+test("only an unread message whose key may still come holds the read mark", () => {
+  const waits = (unreadable: ChannelEvent["unreadable"], read: number) =>
+    waitsForKey([{ ...say("bob", 0), seq: 5, unreadable }], read);
+  assert.deepEqual([waits("earlier", 4), waits("earlier", 5), waits("unaddressed", 4)], [true, false, false]);
 });
 
 test("the line above new messages goes before the first one of someone else and breaks the group", () => {

@@ -26,6 +26,8 @@ export interface Own extends Signer {
   batch: number;
   /** The epoch of the server's history for which it has enrolled again. */
   history?: number;
+  /** The server's time at which this device has made the user key. */
+  since?: number;
   /** Set until it has read the archive. */
   isRestoring?: boolean;
   /** Oldest first. */
@@ -238,7 +240,10 @@ export class Device {
     if (known.includes(user) || (isLocked && !known.length)) return true;
     if (known.length && !accepts) return false;
     await this.vault.write(
-      new Map<string, unknown>([[key, [...known, user].slice(-NAMESAKES_MAX)], pin(PINNED_NAME, user, hash, known.length)]),
+      new Map<string, unknown>([
+        [key, [...known, user].slice(-NAMESAKES_MAX)],
+        pin(PINNED_NAME, user, hash, known.length),
+      ]),
     );
     return true;
   }
@@ -250,7 +255,8 @@ export class Device {
   /** A member may have forged these leaves, so their keys are not trusted. Another first key still counts as a change. */
   sight(leaves: readonly Certificate[]): void {
     if (this.#sighted.size > SIGHTED_MAX) this.#sighted.clear();
-    for (const { user, userKey } of leaves) if (!this.trusted.has(user) && !this.#sighted.has(user)) this.#sighted.set(user, userKey);
+    for (const { user, userKey } of leaves)
+      if (!this.trusted.has(user) && !this.#sighted.has(user)) this.#sighted.set(user, userKey);
   }
 
   async setTrust(user: string, trust: Trust): Promise<void> {

@@ -39,6 +39,7 @@ import {
   UPKEEP_MS,
   WAIT_MS,
 } from "./limits.js";
+import { isUnaddressed, isWaiting } from "./relay.js";
 import { pendingOf, reveal } from "./reveal.js";
 import { type Owner, Room } from "./room.js";
 import { search } from "./search.js";
@@ -391,14 +392,16 @@ export class Layer implements Owner {
 
   #reveal({ chat }: Room, events: readonly Event[], isLive: boolean): Promise<Event[]> {
     const restored = this.#restored ? (this.#restored.newest.get(chat.id) ?? 0) : Infinity;
-    const otherwise = ({ seq }: Event): Unreadable =>
-      !this.isReady ? "locked" : seq > restored ? "loading" : "earlier";
+    const otherwise = ({ seq, time }: Event): Unreadable => {
+      if (!this.isReady) return "locked";
+      return isUnaddressed(chat, seq, time) ? "unaddressed" : seq > restored ? "loading" : "earlier";
+    };
     return Promise.all(events.map((event) => reveal(chat, event, otherwise(event), isLive)));
   }
 
   /** Takes a call about an encrypted channel, or one of {@link Methods}. `plain` passes it to the engine. */
   async call(name: string, [id, ...args]: unknown[], plain: () => Promise<unknown>): Promise<unknown> {
-    if (name === "markRead" && this.#isPlaceholder(id as string, args[0] as number | undefined)) return;
+    if (name === "markRead" && (await this.#isPlaceholder(id as string, args[0] as number | undefined))) return;
     if (this.engine.isClosed || !["keys", "send", "discard", "history", "listed"].includes(name)) return plain();
     if (name === "keys") return (this[id as keyof Methods] as (...args: unknown[]) => unknown)(...args);
     await this.#opened();
@@ -417,12 +420,10 @@ export class Layer implements Owner {
     return Array.isArray(answer) ? revealed : { ...answer, events: revealed };
   }
 
-  /** Whether the user has seen only the placeholder of a message that may still become readable. */
-  #isPlaceholder(id: string, through = 0): boolean {
-    const last = this.#views
-      .get(id)
-      ?.drawn?.events.findLast(({ kind, own, seq }) => kind === "message" && !own && seq <= through);
-    return (!!this.#standing && !this.isReady) || ["loading", "earlier", "lost"].includes(last?.unreadable ?? "");
+  /** Whether a mark would pass the placeholder of a message that may still become readable. */
+  async #isPlaceholder(id: string, through = 0): Promise<boolean> {
+    if (!this.isReady) return !!this.#standing;
+    return isWaiting(this.#room(id).chat, this.#views.get(id)?.row?.[0].read ?? 0, through);
   }
 
   // Methods
@@ -435,6 +436,8 @@ export class Layer implements Owner {
     return this.#alone(async (device) => {
       await this.#drain(device);
       await device.begin(recoveryKey, name, true, replaces);
+      device.own!.since = Date.now() + this.engine.clockOffset;
+      await device.vault.write(new Map([["d", device.own]]));
       this.#restart();
     });
   }

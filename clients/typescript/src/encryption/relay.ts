@@ -6,7 +6,7 @@
  */
 
 import { sha256 } from "@noble/hashes/sha2.js";
-import { numberIn } from "../engine/changes.js";
+import { isThreadOnly, numberIn } from "../engine/changes.js";
 import { eventOf, type Wired } from "../engine/timeline.js";
 import { encodeText, fromHex, Reader, toHex } from "../wire/bytes.js";
 import { Attribute, Kind } from "../wire/values.js";
@@ -15,7 +15,7 @@ import type { Chat, Progress } from "./chat.js";
 import { hasPassed } from "./device.js";
 import { decrypt, isFor, KEY_BYTES, unseal } from "./envelope.js";
 import { leavesOf } from "./group.js";
-import { type Entry, placeOf } from "./history.js";
+import { contentOf, type Entry, placeOf } from "./history.js";
 import { isSameDevice, keyIdOf, sign, verified } from "./identity.js";
 import {
   GRANT_COST,
@@ -123,6 +123,22 @@ export async function miss(chat: Chat, { seq, ts, sender: member, kind, attribut
   if (relays.isAway || ((await readable(chat, target, seq))?.ts ?? 0) >= ts) return;
   chat.changes.set(`w/${placeOf(chat.id, seq)}`, { target, seq, ts, member, kind, attributes, body } satisfies Missed);
   if (!chat.group) Object.assign(relays, { hasMissed: true, retries: 0 });
+}
+
+/** Whether a message is older than the user's membership or key. */
+export const isUnaddressed = ({ progress, device }: Chat, seq: number, ts: number): boolean =>
+  seq < (progress?.relays.joined ?? 0) || ts < (device.own?.since ?? 0);
+
+/** Whether a message in a range still waits for its key. */
+export async function isWaiting(chat: Chat, after: number, through: number): Promise<boolean> {
+  const { id, device } = chat;
+  const rows = through > after ? await device.vault.scan<Missed>(`w/${id}/`, `w/${placeOf(id, after)}`, REQUESTED_MAX) : [];
+  for (const [, { kind, seq, ts, attributes }] of rows) {
+    if (kind !== Kind.Message || seq > through || isThreadOnly(attributes) || isUnaddressed(chat, seq, ts)) continue;
+    const content = contentOf(await device.history.of(id, seq));
+    if (!content || content.failure === "lost") return true;
+  }
+  return false;
 }
 
 /** Takes a key request or a key grant. */
