@@ -321,7 +321,8 @@ export interface Encryption {
  * becomes readable when another reader passes on its key, if it was sent to this user. `unaddressed`: it was not,
  * because the user joined or made the present key later.
  */
-export type Unreadable = "locked" | "loading" | "earlier" | "unaddressed" | "lost" | "damaged" | "untrusted" | "unsupported";
+export type Unreadable =
+  "locked" | "loading" | "earlier" | "unaddressed" | "lost" | "damaged" | "untrusted" | "unsupported";
 
 /** Estimates for a channel with more than 100 members. They are up to ten seconds old. */
 export interface Audience {
@@ -342,6 +343,8 @@ export interface Timeline {
    * withhold their events.
    */
   readonly readerChanges?: readonly ReaderChange[];
+  /** It changes when earlier messages of an encrypted channel may have become readable. Load those again. */
+  readonly keysGained?: number;
   /** Whether `older()` can load more. */
   readonly hasOlder: boolean;
   /** Whether the newest events are still being loaded. */

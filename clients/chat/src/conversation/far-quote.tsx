@@ -14,7 +14,8 @@ export function FarQuote({ seq }: { seq: number }) {
   const { channel } = useChat();
   const [message, setMessage] = useState<ChannelEvent>();
   const mark = useRef<HTMLSpanElement>(null);
-  const change = lastChangeOf(useView(channel.events).events, [seq]);
+  const { events, keysGained } = useView(channel.events);
+  const change = lastChangeOf(events, [seq]);
   useEffect(() => {
     let isWanted = false;
     const load = async () => {
@@ -34,7 +35,7 @@ export function FarQuote({ seq }: { seq: number }) {
       isWanted = false;
       observer.disconnect();
     };
-  }, [seq, change]);
+  }, [seq, change, keysGained]);
   return (
     <>
       <span ref={mark} hidden />

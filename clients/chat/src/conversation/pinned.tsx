@@ -19,7 +19,7 @@ export const Pinned = createContext(NONE);
  */
 export function usePins(channel: Channel, notice: number | undefined, isShown: boolean): readonly ChannelEvent[] {
   const [pins, setPins] = useState(NONE);
-  const { events } = channel.events.snapshot;
+  const { events, keysGained } = channel.events.snapshot;
   const change = lastChangeOf(
     events,
     pins.map(({ seq }) => seq),
@@ -34,7 +34,7 @@ export function usePins(channel: Channel, notice: number | undefined, isShown: b
       isCurrent = false;
       clearTimeout(timer);
     };
-  }, [notice, change, isOnline, isShown]);
+  }, [notice, change, keysGained, isOnline, isShown]);
   return pins;
 }
 

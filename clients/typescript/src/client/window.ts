@@ -83,6 +83,7 @@ class Part implements TimelineWindow {
   #asOf = 0;
   /** Whether changes were missed, because the newest events have skipped a gap, or the device has got its keys. */
   #isStale = false;
+  #keysGained: number | undefined;
   #moves = 0;
   readonly #running = new Map<string, Promise<void>>();
 
@@ -266,7 +267,7 @@ class Part implements TimelineWindow {
   #update(mayRefresh = true): void {
     if (!this.#anchor) return;
     const newest = this.#newest;
-    const { hasOlder, loading } = this.#channel.events.snapshot;
+    const { hasOlder, loading, keysGained } = this.#channel.events.snapshot;
     // The user has left the channel, or the server was restored from a backup.
     if (!newest.length && !hasOlder && !this.#channel.info.snapshot.head) this.#begin([]);
     if (newest.length && endOf(newest) >= this.#asOf) {
@@ -275,10 +276,9 @@ class Part implements TimelineWindow {
       this.#isStale ||= this.#last > 0 && start > this.#asOf + 1;
       this.#events = withChanges(this.#events, { events: missed }) as readonly Event[];
       this.#asOf = endOf(newest);
-      // The keys that another reader has passed on may open older messages too.
-      const sealed = new Set(this.#events.flatMap(({ seq, unreadable }) => (unreadable ? seq : [])));
       this.#isStale ||=
-        Math.min(...sealed) < start && newest.some(({ seq, unreadable }) => !unreadable && sealed.has(seq));
+        keysGained !== this.#keysGained && this.#events.some(({ seq, unreadable }) => unreadable && seq < start);
+      this.#keysGained = keysGained;
       if (!this.#last || start <= this.#last + 1) this.#merge(newest);
       for (const reason of ["locked", "loading"]) {
         const waits = ({ unreadable }: ChannelEvent) => unreadable === reason;
@@ -295,6 +295,7 @@ class Part implements TimelineWindow {
   #refresh(): Promise<void> {
     return this.#once("refresh", async (isWanted) => {
       const events: Event[] = [];
+      const keysGained = this.#keysGained;
       // Thousands of replies may lie between two listed events.
       for (const { seq } of this.#events) {
         if (seq <= endOf(events)) continue;
@@ -303,7 +304,7 @@ class Part implements TimelineWindow {
         events.push(...page.filter((event, at) => isListed(event) || at === page.length - 1));
       }
       if (!isWanted()) return;
-      this.#isStale = false;
+      this.#isStale = keysGained !== this.#keysGained;
       this.#put(events.filter(({ seq }) => seq >= this.#first && seq <= this.#last));
     });
   }

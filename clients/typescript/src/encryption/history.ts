@@ -126,6 +126,8 @@ export class History {
   readonly #loading = new Map<string, Promise<readonly Entry[]>>();
   /** Whether a record was added since the archive has last looked. */
   hasNews = false;
+  /** Counts the records that have come from other devices. */
+  gained = 0;
 
   constructor(private readonly vault: Vault) {}
 
@@ -155,6 +157,7 @@ export class History {
     changes.set(`m/${place}`, this.#keep(place, entries));
     for (const { seq } of known.filter((other) => !entries.includes(other)))
       changes.set(`a/${place}/${seq}`, undefined);
+    if (isArchived) this.gained++;
     if (isArchived || entry.failure) return;
     changes.set(`a/${place}/${entry.seq}`, entry);
     this.hasNews = true;

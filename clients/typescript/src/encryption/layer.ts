@@ -346,8 +346,9 @@ export class Layer implements Owner {
         .map((one) => pendingOf(id, one));
       const loading = timeline.loading || (!events.length && timeline.events.length > 0);
       const readers = await this.#receipts(id, timeline.readers, events);
+      const keysGained = chat.device.history.gained;
       const readerChanges = chat.lines.flatMap(([seq, change]) => (seq > last ? change : []));
-      const drawn = { ...timeline, events, readers, readerChanges, pending: [...stored.flat(), ...open], loading };
+      const drawn = { ...timeline, events, readers, readerChanges, keysGained, pending: [...stored.flat(), ...open], loading };
       // Every step of a message gets here, and each snapshot costs the page a frame.
       if (!isAlike(drawn, view.drawn, 3)) this.emit("timeline", { channel: id, timeline: (view.drawn = drawn) });
     } else view.timeline = view.drawn = undefined;

@@ -132,7 +132,8 @@ export const isUnaddressed = ({ progress, device }: Chat, seq: number, ts: numbe
 /** Whether a message in a range still waits for its key. */
 export async function isWaiting(chat: Chat, after: number, through: number): Promise<boolean> {
   const { id, device } = chat;
-  const rows = through > after ? await device.vault.scan<Missed>(`w/${id}/`, `w/${placeOf(id, after)}`, REQUESTED_MAX) : [];
+  const rows =
+    through > after ? await device.vault.scan<Missed>(`w/${id}/`, `w/${placeOf(id, after)}`, REQUESTED_MAX) : [];
   for (const [, { kind, seq, ts, attributes }] of rows) {
     if (kind !== Kind.Message || seq > through || isThreadOnly(attributes) || isUnaddressed(chat, seq, ts)) continue;
     const content = contentOf(await device.history.of(id, seq));
@@ -191,6 +192,7 @@ async function takeKeys(chat: Chat, keys: readonly { seq: number; key: Uint8Arra
     const content = opened?.sender.user === poster && (await chat.judge(opened.sender, opened.plaintext));
     if (content) {
       await device.history.add(changes, id, { ...event, ...content });
+      device.history.gained++;
       chat.progress!.relays.retries = 0;
     }
     changes.set(row, undefined);

@@ -34,6 +34,7 @@ export class Replies implements ThreadWindow {
   /** Each load replaces the events, so the answers to earlier requests are dropped. */
   #loads = 0;
   #isLoading = false;
+  #keysGained: number | undefined;
   readonly #running = new Map<string, Promise<void>>();
 
   constructor(
@@ -117,6 +118,7 @@ export class Replies implements ThreadWindow {
   async #load(seq: number): Promise<boolean> {
     const load = ++this.#loads;
     this.#isLoading = true;
+    this.#keysGained = this.#channel.events.snapshot.keysGained;
     const [root, page] = await this.#around(seq).finally(() => (this.#isLoading &&= load !== this.#loads));
     if (load !== this.#loads) return false;
     const isRoot = root?.kind === "message" && !root.thread;
@@ -149,7 +151,10 @@ export class Replies implements ThreadWindow {
     if (!this.#anchor) return;
     const newest = this.#newest;
     const end = newest.at(-1)?.seq ?? 0;
-    if ((newest[0]?.seq ?? 0) > this.#asOf + 1) {
+    const hasNewKeys =
+      this.#keysGained !== this.#channel.events.snapshot.keysGained &&
+      this.#events.some(({ unreadable }) => unreadable);
+    if (hasNewKeys || (newest[0]?.seq ?? 0) > this.#asOf + 1) {
       // The newest events have skipped a gap, which may have had replies and deletions. A failure waits for the next
       // change.
       const isDue = !this.#isLoading && !this.#channel.events.snapshot.loading;
