@@ -580,3 +580,17 @@ scenario("unread messages outlast a new key of their sender and of their reader"
     assert.ok(carol.keys.snapshot!.changed.includes(alice.id), "the tree had another key");
   }, "[channels]\nconsent = true"),
 );
+
+scenario("a send that waits for a full disk says so", skip, () =>
+  Scene.play(async (scene) => {
+    const disk = diskOf();
+    const { keys } = await scene.setUp("alice", disk);
+    const chat = await keys.create([]);
+    const full = mock.method(disk, "write", () => Promise.reject(new Error("the disk is full")));
+    const sending = chat.send("hello");
+    await until(() => keys.snapshot!.hasUnsaved);
+    full.mock.restore();
+    assert.equal((await sending).outcome, "stored");
+    await until(() => !keys.snapshot!.hasUnsaved);
+  }),
+);

@@ -80,6 +80,11 @@ export function KeyNotice({ info }: { info: ChannelInfo }) {
           and reload this page.
         </Notice>
       )}
+      {state.hasUnsaved && (
+        <Notice>
+          Your messages wait, because this device can’t store them. Free some space, and keep this app open.
+        </Notice>
+      )}
       <WithheldChanges info={info} />
       {members.map((user) => (
         <Namesake key={user} user={user} />

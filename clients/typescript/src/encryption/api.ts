@@ -16,6 +16,8 @@ export interface KeyState {
   readonly waiting: ReadonlyMap<ChannelId, UserId>;
   /** The groups among them that wait because these members have no key. Ask the user, and call `sendWithout`. */
   readonly keyless: ReadonlyMap<ChannelId, readonly UserId[]>;
+  /** Whether sends wait because the store cannot be written. They are lost if the client ends now. */
+  readonly hasUnsaved: boolean;
   /** How far this device's clock is ahead of the server's, in milliseconds; 0 within ten minutes. */
   readonly clockError: number;
   /** Users for whom the server lists another key than the one that this device trusts. */

@@ -205,7 +205,16 @@ export class Layer implements Owner {
       .flatMap(([id, room]) => (room.keyless ? [[id, room.keyless] as const] : []))
       .sort();
     const clockError = Math.abs(this.engine.clockOffset) > CLOCK_ERROR_MS ? -this.engine.clockOffset : 0;
-    const state = { standing: this.#standing, waiting, keyless, clockError, changed, refused: [...refused] };
+    const hasUnsaved = [...this.#rooms.values()].some(({ isUnsaved }) => isUnsaved);
+    const state = {
+      standing: this.#standing,
+      hasUnsaved,
+      waiting,
+      keyless,
+      clockError,
+      changed,
+      refused: [...refused],
+    };
     if (!state.standing || this.#announced === (this.#announced = JSON.stringify(state))) return;
     this.emit("keys", { ...state, waiting: new Map(waiting), keyless: new Map(keyless) });
   }
@@ -348,7 +357,15 @@ export class Layer implements Owner {
       const readers = await this.#receipts(id, timeline.readers, events);
       const keysGained = chat.device.history.gained;
       const readerChanges = chat.lines.flatMap(([seq, change]) => (seq > last ? change : []));
-      const drawn = { ...timeline, events, readers, readerChanges, keysGained, pending: [...stored.flat(), ...open], loading };
+      const drawn = {
+        ...timeline,
+        events,
+        readers,
+        readerChanges,
+        keysGained,
+        pending: [...stored.flat(), ...open],
+        loading,
+      };
       // Every step of a message gets here, and each snapshot costs the page a frame.
       if (!isAlike(drawn, view.drawn, 3)) this.emit("timeline", { channel: id, timeline: (view.drawn = drawn) });
     } else view.timeline = view.drawn = undefined;
@@ -499,7 +516,8 @@ export class Layer implements Owner {
   /** Under another key, this device can no longer read what was sent to it so far. */
   async #drain({ own }: Device): Promise<void> {
     if (!own || own.isRestoring) return;
-    for (const { id, moved, line } of this.engine.channels.values()) if (moved && isEncrypted(id)) await this.#room(id).drain(line.head);
+    for (const { id, moved, line } of this.engine.channels.values())
+      if (moved && isEncrypted(id)) await this.#room(id).drain(line.head);
   }
 
   /** The device may have another key now. */
@@ -540,7 +558,11 @@ export class Layer implements Owner {
       key && (await safetyCode(device.suite, [device.user, device.certificate.userKey], [user, offered ?? key]));
     if (present !== code) throw thrown(failure("conflict", "this is not the code of the user's key", "give up"));
     if (user !== device.user)
-      await device.setTrust(user, { key: offered ?? key, isCompared, accepted: Math.max(Date.now(), accepted + 1) });
+      await device.setTrust(user, {
+        key: offered ?? key,
+        isCompared,
+        accepted: Math.max(Date.now() + this.engine.clockOffset, accepted + 1),
+      });
     this.#keepUpIn(ARCHIVE_MS);
     this.#stand(this.#standing!);
   }
@@ -611,8 +633,7 @@ export class Layer implements Owner {
     for (const [row, { target: seq, ts: time, kind }] of await vault.scan<Entry>("w/")) {
       const channel = row.split("/")[1]!;
       const content = contentOf(await history.of(channel, seq));
-      if (kind !== Kind.Reaction && !content)
-        messages.push({ channel, seq, time, ...UNREADABLE });
+      if (kind !== Kind.Reaction && !content) messages.push({ channel, seq, time, ...UNREADABLE });
     }
     return messages.sort((one, other) => one.channel.localeCompare(other.channel) || one.seq - other.seq);
   }

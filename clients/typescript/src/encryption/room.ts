@@ -85,6 +85,8 @@ export class Room {
   waitsFor: string | undefined;
   /** The members without a key, if the sends wait for a decision about them. */
   keyless: readonly string[] | undefined;
+  /** Whether the last attempt to store the outbox has failed. */
+  isUnsaved = false;
   /** Tasks that have the chat, or wait for it. */
   tasks = 0;
   /** Those of them that the app has asked for. */
@@ -203,7 +205,9 @@ export class Room {
   /** Decrypts all that the present keys open, also in a request and on a locked device. */
   async drain(head: number): Promise<void> {
     if (this.cursor >= head) return;
-    await this.#with(() => this.chat.catchUp(), true).catch((error) => error.rule === "give up" || Promise.reject(error));
+    await this.#with(() => this.chat.catchUp(), true).catch(
+      (error) => error.rule === "give up" || Promise.reject(error),
+    );
   }
 
   readers(): Promise<string[]> {
@@ -328,9 +332,13 @@ export class Room {
     const { outbox, device, changes } = this.chat;
     // A send that has ended may leave the vault's outbox only together with its record.
     const key = `o/${this.id}`;
-    return (changes.has(key) ? this.#with(() => this.chat.save()) : device.vault.write(new Map([[key, outbox]]))).catch(
-      () => {},
-    );
+    const writing = changes.has(key)
+      ? this.#with(() => this.chat.save())
+      : device.vault.write(new Map([[key, outbox]]));
+    return writing.catch(() => {
+      this.isUnsaved = true;
+      this.owner.changed(this);
+    });
   }
 
   #send(): Promise<void> {
@@ -340,6 +348,7 @@ export class Room {
         for (let unsent; (unsent = next()); ) await this.#attempt(unsent);
         this.waitsFor = this.chat.outbox.unsent.some(({ outcome }) => !outcome) ? this.chat.device.user : undefined;
         this.keyless = undefined;
+        this.isUnsaved &&= !!this.waitsFor;
       } catch (error) {
         const { code, users } = error as Held;
         this.waitsFor = users?.[0];
