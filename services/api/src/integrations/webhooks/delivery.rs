@@ -1,6 +1,7 @@
 //! Posts events to receivers: one request at a time for each webhook, in the format of Standard Webhooks.
 
 use std::io;
+use std::net::{IpAddr, Ipv4Addr};
 use std::sync::Arc;
 use std::time::Duration;
 
@@ -9,6 +10,7 @@ use base64::Engine;
 use base64::engine::general_purpose::STANDARD;
 use ring::hmac;
 use throng_api_core::Bearer;
+use throng_database::fair_semaphore::for_client;
 use throng_database::{Lane, Outgoing, Turn};
 use throng_outbound::Endpoint;
 use throng_push::signature;
@@ -35,6 +37,9 @@ const REVOKED: &str =
 const OVER_ALLOWANCE: &str =
     "The webhooks of this person have reached the limit allowances.webhook_kb. Their events wait.";
 
+/// Users cause deliveries, so at the database these count as one more client. The server's own work would go before all requests.
+const DELIVERIES: IpAddr = IpAddr::V4(Ipv4Addr::UNSPECIFIED);
+
 /// Starts a task for each webhook that is due, while its lane has room.
 pub(crate) async fn run(app: &Arc<App>) {
     let mut lanes = Lane::ALL.map(|_| JoinSet::new());
@@ -45,7 +50,7 @@ pub(crate) async fn run(app: &Arc<App>) {
             let tasks = &mut lanes[lane as usize];
             while tasks.try_join_next().is_some() {}
             if tasks.len() < DELIVERIES_PER_LANE {
-                tasks.spawn(deliver(Arc::clone(app), id));
+                tasks.spawn(for_client(Some(DELIVERIES), deliver(Arc::clone(app), id)));
             }
         }
     }
