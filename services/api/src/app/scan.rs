@@ -19,6 +19,10 @@ impl Scan {
         Some(Self(shard.parse().ok()?, after.parse().ok()))
     }
 
+    pub(crate) fn is_within_shard(self) -> bool {
+        self.1.is_some()
+    }
+
     pub(crate) fn next_shard(self) -> Self {
         Self(self.0 + 1, None)
     }

@@ -13,7 +13,7 @@ use utoipa::ToSchema;
 use crate::app::App;
 use crate::app::extract::{Backend, Json, Query, id};
 use crate::app::scan::Scan;
-use crate::limits::{LISTED_CHANNELS, LISTING_STEPS_MAX, SUBJECT_BYTES_MAX};
+use crate::limits::{LISTED_CHANNELS, LISTING_FULL_STEPS_MAX, LISTING_STEPS_MAX, SUBJECT_BYTES_MAX};
 use crate::problem::Problem;
 
 /// A device of one of your users.
@@ -126,10 +126,16 @@ pub(crate) async fn all_channels(
     let mut scan = Some(cursor.map_or(Some(Scan::default()), open).ok_or_else(malformed)?);
     let epoch = app.host.epoch();
     let mut channels = Vec::new();
+    let mut full_steps = 0;
     for _ in 0..LISTING_STEPS_MAX {
-        let Some(position) = scan.filter(|_| channels.len() < LISTED_CHANNELS) else { break };
+        let Some(position) =
+            scan.filter(|_| channels.len() < LISTED_CHANNELS && full_steps < LISTING_FULL_STEPS_MAX)
+        else {
+            break;
+        };
         let (found, next) = position.step(&app, tenant).await?;
         channels.extend(found.iter().map(ToString::to_string));
+        full_steps += usize::from(next.is_some_and(Scan::is_within_shard));
         scan = next;
     }
     let next = scan.map(|position| app.integrations.cursors.seal(position.to_string().into())).transpose();
