@@ -400,3 +400,15 @@ scenario("the server cannot hide a new reader behind events that never come", sk
     await until(() => changesIn(chat).some(({ user, access }) => user === eve.id && access === "added"));
   }),
 );
+
+scenario("a key that changes without an event in the chat holds the next send", skip, () =>
+  Scene.play(async (scene) => {
+    const { alice, id, chat } = await groupIn(scene);
+    await chat.send("all leaves are checked");
+    tamper("DEVICES", (list) => ({ ...list, userKey: new Uint8Array(32) }));
+    await alice.keys.safety(id);
+    mock.reset();
+    void chat.send("secret");
+    await until(() => alice.keys.snapshot?.waiting.get(chat.id) === id);
+  }),
+);

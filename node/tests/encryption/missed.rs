@@ -351,3 +351,21 @@ async fn unread_messages_outlast_a_new_key_of_their_sender_and_of_their_reader()
     assert_eq!(carol.device.unverified_text(room, seq).expect("read").as_deref(), Some("hello"));
     assert!(carol.device.has_changed(alice.user).expect("read"), "the tree had another key");
 }
+
+#[tokio::test]
+async fn a_key_that_changes_without_an_event_in_the_chat_holds_the_next_send() {
+    let dir = tempfile::tempdir().expect("a directory");
+    let node = Node::start_limited(dir.path());
+    let (liar, mut alice) = Liar::log_in(&node, "alice").await;
+    alice.device.set_up("alice", false).await.expect("enrolled");
+    let (bob, _) = Member::set_up(&node, "bob").await;
+    let room = alice.found(&[bob.user]).await;
+    alice.send(room, "hello").await;
+    liar.script().lie = Some(Box::new(|answer| {
+        let Answer::DeviceList(list) = answer else { return };
+        spoil(&mut list.user_key);
+    }));
+    alice.device.code(bob.user).await.expect("a code");
+    liar.script().lie = None;
+    assert!(matches!(alice.device.send(room, "secret".into()).await, Err(Error::KeyChanged(_))));
+}

@@ -393,7 +393,12 @@ export class Room {
     const { chat, id } = this;
     const [{ isReviewed, pending, history }, { engine }] = [chat.progress!, this.owner];
     let { attributes } = unsent;
-    if (!isReviewed || history !== engine.epoch || pending || !chat.group || isWorn(chat.progress!))
+    // The trust in a key can change without any event in the chat.
+    const isTrusted = chat.addressees.every(({ user, userKey }) => {
+      const trust = chat.device.trustIn(user);
+      return trust?.key === userKey && !trust.offered;
+    });
+    if (!isReviewed || !isTrusted || history !== engine.epoch || pending || !chat.group || isWorn(chat.progress!))
       await prepare(chat, true);
     if (unsent.kind === Kind.Edit) {
       // An edit repeats the attributes of its message, because it erases the ciphertext that has them.

@@ -39,6 +39,8 @@ fn pin(kind: u8, user: UserId, value: &[u8], ts: u64) -> Result<(Vec<u8>, Option
 impl Device {
     /// In the archive, a change that the user has not accepted is a second key with the same time.
     fn set_trust(&mut self, user: UserId, trust: Trust) -> Result<(), Error> {
+        // No event tells the chats that their leaves may no longer be trusted.
+        self.chats.values_mut().for_each(|chat| chat.progress.is_reviewed = false);
         let [key, offered] = [trust.key, trust.offered.unwrap_or(trust.key)]
             .map(|key| pin(PINNED_KEY, user, &key, trust.accepted));
         Ok(self.vault.write([(key_of(user), Some(encoded(&trust)?)), key?, offered?].into())?)
