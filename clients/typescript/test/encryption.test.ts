@@ -503,7 +503,6 @@ scenario("a new device knows the keys, the names and the history of the old ones
     await until(() => textsIn(there).length === 7);
     await old.keys.checkName("alice", laptop.id);
     await Promise.all([laptop, old].map(({ keys }) => keys.archive()));
-    await old.client.close();
     const phone = await scene.connect("alice");
     await phone.permit();
     const newKey = await phone.keys.setUp("phone", { replaces: true });
@@ -519,6 +518,8 @@ scenario("a new device knows the keys, the names and the history of the old ones
     await third.keys.recover(old.key, "third");
     await third.keys.safety(phone.id);
     assert.deepEqual(third.keys.snapshot!.changed, []);
+    await old.keys.recover(old.key, "old");
+    assert.deepEqual(old.keys.snapshot!.changed, [phone.id], "each device accepts for itself");
 
     await laptop.keys.recover(newKey, "laptop");
     await laptop.keys.archive();

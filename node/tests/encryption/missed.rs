@@ -304,12 +304,14 @@ async fn a_new_device_knows_the_keys_the_names_and_the_history_of_the_old_ones()
     assert_eq!(phone.permit(PASSWORD), 204);
     let new_key = phone.device.set_up("phone", true).await.expect("replaced");
 
-    let mut bob = Member::recover(&node, "bob", &bobs_key).await;
+    let mut old = core::mem::replace(&mut bob, Member::recover(&node, "bob", &bobs_key).await);
     assert!(!bob.device.check_name("alice", UserId([1; 16]), false).expect("read"));
     assert!(matches!(bob.device.send(room, "secret".into()).await, Err(Error::KeyChanged(_))));
     bob.device.trust(phone.user).expect("written");
     bob.device.archive().await.expect("archived");
     Member::recover(&node, "bob", &bobs_key).await.send(room, "accepted").await;
+    old.device.recover(&bobs_key, "old").await.expect("read again");
+    assert!(old.device.has_changed(phone.user).expect("read"), "each device accepts for itself");
 
     laptop.device.recover(&new_key, "laptop").await.expect("enrolled");
     laptop.device.archive().await.expect("archived");

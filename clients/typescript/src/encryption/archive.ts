@@ -2,7 +2,7 @@
 
 import type { CiphersuiteImpl as Suite } from "ts-mls";
 import { encodeText, fromHex, Reader, toHex } from "../wire/bytes.js";
-import type { Ask, Device } from "./device.js";
+import type { Ask, Device, Trust } from "./device.js";
 import { type Entry, NOBODY, readPlaintext, writePlaintext } from "./history.js";
 import { derive } from "./identity.js";
 import {
@@ -130,6 +130,7 @@ export async function* restore(device: Device, reading: Reading): AsyncGenerator
   const { suite, vault, history, ask } = device;
   const { seed, info } = reading;
   const { privateKey: secret } = await suite.hpke.deriveKeyPair(seed);
+  const adopted = new WeakSet<Trust>();
   const open = new Map<string, Uint8Array[]>();
   const newest = new Map(reading.newest);
   for (let { from } = reading, length = 1; ; ) {
@@ -148,7 +149,7 @@ export async function* restore(device: Device, reading: Reading): AsyncGenerator
         await suite.hpke.open(secret, enc, joined(...present), info).catch(() => new Uint8Array()),
       );
       const all = [...recordsIn(batch)];
-      for (const [channel, entry] of all) if (channel === NOBODY) await adopt(device, entry);
+      for (const [channel, entry] of all) if (channel === NOBODY) await adopt(device, entry, adopted);
       const records = all.filter(([channel]) => channel !== NOBODY);
       const changes = new Map();
       await Promise.all(records.map(([channel, entry]) => history.add(changes, channel, entry, true)));

@@ -30,16 +30,21 @@ export async function pinAgain({ trusted, vault }: Device): Promise<void> {
   await vault.write(new Map([...keys, ...names]));
 }
 
-/** Takes a record of the archive. If two devices have each seen another key first, the user must decide. */
-export async function adopt(device: Device, { kind, sender: user, body, ts: accepted }: Entry): Promise<void> {
+/**
+ * Takes a record of the archive. It replaces only the keys in `adopted`, which come from the same reading. In any other
+ * conflict the user must decide, because a stolen device may have written the record.
+ */
+export async function adopt(device: Device, { kind, sender: user, body, ts: accepted }: Entry, adopted: WeakSet<Trust>): Promise<void> {
   const key = toHex(body);
   if (body.length !== 32 || user === device.user) return;
   if (kind === PINNED_NAME) await device.noteName(key, user, accepted > 0);
   if (kind !== PINNED_KEY) return;
   const known = device.trusted.get(user);
   const since = known?.accepted ?? 0;
-  if (!known || accepted > since)
-    await device.setTrust(user, { key, accepted, isCompared: known?.key === key && known.isCompared });
-  else if (accepted === since && key !== known.key)
-    await device.setTrust(user, { ...known, offered: known.offered ?? key });
+  const isOwn = known && !adopted.has(known);
+  const replaces = !known || (!isOwn && accepted > since);
+  if (!replaces && (accepted < since || key === known.key)) return;
+  const trust = replaces ? { key, accepted } : { ...known, offered: known.offered ?? key };
+  if (!isOwn) adopted.add(trust);
+  await device.setTrust(user, trust);
 }

@@ -1,7 +1,7 @@
 //! The history of a user at the server, for new devices (SPEC W-KEY-14). Devices have only the public key, so one that was
 //! stolen reads nothing that the others archive later.
 
-use std::collections::BTreeMap;
+use std::collections::{BTreeMap, BTreeSet};
 
 use ed25519_dalek::{Signer, SigningKey};
 use futures_util::future::try_join_all;
@@ -152,6 +152,7 @@ impl Device {
     pub(crate) async fn restore(&mut self, recovery: &RecoveryKey) -> Result<bool, Error> {
         let (key, secret) = ArchiveKey::of(recovery, self.user)?;
         let mut open = Vec::<([u8; 32], BTreeMap<u8, Vec<u8>>)>::new();
+        let mut adopted = BTreeSet::new();
         let mut from = 0;
         let mut newest = BTreeMap::<_, u64>::new();
         loop {
@@ -179,7 +180,7 @@ impl Device {
                 let mut rest = &batch[..];
                 while let Ok(record) = Record::mls_decode(&mut rest) {
                     if record.channel == ChannelId::NIL.0 {
-                        self.adopt(&record)?;
+                        self.adopt(&record, &mut adopted)?;
                         continue;
                     }
                     self.record(&mut changes, &record, true)?;

@@ -1,5 +1,7 @@
 //! The keys of other users. The first one seen is trusted, and a change needs the user's consent.
 
+use std::collections::BTreeSet;
+
 use mls_rs::mls_rs_codec::{self, MlsDecode, MlsEncode, MlsSize};
 use throng_wire::frame::{Devices, Keys, Open};
 use throng_wire::{ChannelId, Code, Seq, ServerTs, Tenant, UserId};
@@ -72,15 +74,21 @@ impl Device {
         Ok(self.vault.write(pins.into_iter().collect::<Result<_, _>>()?)?)
     }
 
-    /// Takes a key or a name from the archive. If two devices have each seen another key first, the user must decide.
-    pub(super) fn adopt(&mut self, record: &Record) -> Result<(), Error> {
+    /// Takes a key or a name from the archive. It replaces only the keys of the `adopted` users, which come from the same reading.
+    /// In any other conflict the user must decide, because a stolen device may have written the record.
+    pub(super) fn adopt(&mut self, record: &Record, adopted: &mut BTreeSet<UserId>) -> Result<(), Error> {
         let user = UserId(record.sender);
         let key = <[u8; 32]>::try_from(&record.plaintext.body[..]).ok();
         let Some(key) = key.filter(|_| user != self.user) else { return Ok(()) };
-        match (record.plaintext.kind, self.trust_in(user)?.filter(|known| known.accepted >= record.ts)) {
+        let kept =
+            self.trust_in(user)?.filter(|known| known.accepted >= record.ts || !adopted.contains(&user));
+        match (record.plaintext.kind, kept) {
             (PINNED_NAME, _) => self.note_name(&key, user, record.ts > 0).map(drop),
-            (PINNED_KEY, None) => self.set_trust(user, Trust { key, offered: None, accepted: record.ts }),
-            (PINNED_KEY, Some(known)) if known.accepted == record.ts && known.key != key => {
+            (PINNED_KEY, None) => {
+                adopted.insert(user);
+                self.set_trust(user, Trust { key, offered: None, accepted: record.ts })
+            }
+            (PINNED_KEY, Some(known)) if known.accepted <= record.ts && known.key != key => {
                 self.set_trust(user, Trust { offered: known.offered.or(Some(key)), ..known })
             }
             _ => Ok(()),
