@@ -140,6 +140,7 @@ scenario("a new device has the archive, and a changed key holds sends until it i
     assert.deepEqual([fresh.keys.snapshot!.standing, await fresh.permit()], ["ready", 204]);
     await fresh.keys.setUp("laptop", { replaces: true });
     await until(() => alice.keys.snapshot?.changed.includes(old.id));
+    assert.deepEqual(await alice.keys.addressees(group.id, messagesIn(group)[0]!.seq, [old.id]), []);
     const edit = assert.rejects(group.edit(messagesIn(group)[0]!.seq, "never sent"), { code: "discarded" });
     await until(() => alice.keys.snapshot?.waiting.has(group.id));
     await alice.keys.discard(group.id);

@@ -91,7 +91,8 @@ export function KeyNotice({ info }: { info: ChannelInfo }) {
       ))}
       {changed.map((user) => (
         <Notice key={user} label="Compare the code" opens={{ dialog: "verify", user }}>
-          {nameOf(user)} has a new key. Your messages wait until you accept it.
+          {nameOf(user)} has a new key, and may be unable to read what you have sent before. Your messages wait until
+          you accept it.
         </Notice>
       ))}
       {awaited && awaited !== me && (

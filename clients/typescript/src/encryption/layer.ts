@@ -607,7 +607,8 @@ export class Layer implements Owner {
     if (!content?.addressees?.length) return users;
     return users.filter((user) => {
       const leafOf = () => leavesOf(this.#rooms.get(channel)?.chat.group).find((leaf) => leaf.user === user);
-      const userKey = device.trustIn(user)?.key ?? leafOf()?.userKey;
+      const trust = device.trustIn(user);
+      const userKey = trust?.offered ?? trust?.key ?? leafOf()?.userKey;
       return userKey && isFor(content, { user, userKey });
     });
   }
