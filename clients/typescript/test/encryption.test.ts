@@ -457,10 +457,13 @@ scenario("a sender is asked about a member without a key, and one without a devi
     await until(() => alice.keys.snapshot?.keyless.get(chat.id)?.join() === old.id);
     await alice.keys.sendWithout(chat.id, [old.id]);
     const { seq } = (await sending) as { seq: number };
+    await old.keys.load();
+    await sleep(1_000); // the device knows the server's time only roughly
     const key = await old.keys.setUp("old");
     await until(() => changesIn(chat).some(({ user, access }) => user === old.id && access === "added"));
     assert.deepEqual(await alice.keys.addressees(chat.id, seq, [old.id, carol.id]), [carol.id]);
 
+    await old.keys.archive();
     await old.client.close();
     await scene.server.logOut("bob");
     await until(() => changesIn(chat).some(({ access }) => access === "removed"));
@@ -472,7 +475,7 @@ scenario("a sender is asked about a member without a key, and one without a devi
     const bob = await scene.connect("bob");
     await bob.keys.recover(key, "new");
     const there = bob.watch(chat.id);
-    await until(() => textsIn(there)[1] === "at night");
+    await until(() => textsIn(there).join() === "unaddressed,at night");
     assert.deepEqual(
       (await bob.keys.export()).map(({ sender, text }) => [sender, text]),
       [

@@ -104,7 +104,8 @@ function sentences(events: readonly ChannelEvent[]): readonly Group[] {
     // So does a run of deleted or unreadable messages. Its ends keep their rows, by which the reader's place is known.
     const near = [-2, -1, 0, 1].map((step) => events[at + step]);
     const isInRun =
-      near.every((one) => one?.deleted && !one.replies) || near.every((one) => one?.unreadable && !one.replies);
+      near.every((one) => one?.deleted && !one.replies) ||
+      near.every((one) => one?.unreadable && !one.unverifiedText && !one.replies);
     if (group && (isInRun || extendsSentence(group[0], event))) group.push(event);
     else groups.push([event]);
   }

@@ -28,6 +28,12 @@ test("the middle of a run of deleted messages is one sentence", () => {
   assert.deepEqual(show(events.slice(2)), ["day", "bob first", "bob", "bob"]);
 });
 
+test("so is the middle of a run of unreadable messages, unless they have a text", () => {
+  const events = [0, 1, 2, 3, 4].map((minute) => ({ ...say("bob", minute), unreadable: "untrusted" as const }));
+  assert.equal(show(events)[2], "3 more messages cannot be read");
+  assert.equal(show(events.map((event) => ({ ...event, unverifiedText: "text" }))).length, 6);
+});
+
 test("only an unread message whose key may still come holds the read mark", () => {
   const waits = (unreadable: ChannelEvent["unreadable"], read: number) =>
     waitsForKey([{ ...say("bob", 0), seq: 5, unreadable }], read);

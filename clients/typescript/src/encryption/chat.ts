@@ -374,7 +374,8 @@ export class Chat {
       try {
         const author = await this.#apply((piece) => ask("READ_COMMIT", { channel, keyEpoch, piece }));
         if (this.group) await noteTree(this, author);
-        else if (hadGroup) noteChanges(this, [{ user: this.device.user, access: "shut out" }]);
+        else if (hadGroup && !progress.relays.isAway)
+          noteChanges(this, [{ user: this.device.user, access: "shut out" }]);
         progress.keyEpoch++;
       } catch (error) {
         const isGone = (error as ThrongError).code === "no_target";

@@ -39,6 +39,7 @@ import {
   UPKEEP_MS,
   WAIT_MS,
 } from "./limits.js";
+import { birthOf } from "./pins.js";
 import { isUnaddressed, isWaiting } from "./relay.js";
 import { pendingOf, reveal } from "./reveal.js";
 import { type Owner, Room } from "./room.js";
@@ -455,7 +456,7 @@ export class Layer implements Owner {
       await this.#drain(device);
       await device.begin(recoveryKey, name, true, replaces);
       device.own!.since = Date.now() + this.engine.clockOffset;
-      await device.vault.write(new Map([["d", device.own]]));
+      await device.vault.write(new Map<string, unknown>([["d", device.own], birthOf(device)]));
       this.#restart();
     });
   }

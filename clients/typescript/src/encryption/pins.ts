@@ -10,6 +10,7 @@ import { EMPTY, type Entry, NOBODY } from "./history.js";
 /** The kinds of these records. */
 const PINNED_KEY = 1;
 export const PINNED_NAME = 2;
+const OWN_KEY = 3;
 
 /** The row from which a key, or the hash of a name, is archived. Those that were seen first precede accepted ones. */
 export const pin = (kind: number, user: string, value: string, ts = 0): [row: string, entry: Entry] => [
@@ -20,6 +21,9 @@ export const pin = (kind: number, user: string, value: string, ts = 0): [row: st
 /** A change that the user has not accepted is a second key with the same time. */
 export const pinsOf = (user: string, { key, offered = key, accepted }: Trust) =>
   [key, offered].map((one) => pin(PINNED_KEY, user, one, accepted));
+
+/** Tells later devices when the user key was made. They need not wait for the keys of earlier messages. */
+export const birthOf = ({ user, certificate, own }: Device) => pin(OWN_KEY, user, certificate.userKey, own!.since);
 
 /** Marks all keys and names as not archived. */
 export async function pinAgain({ trusted, vault }: Device): Promise<void> {
@@ -34,8 +38,13 @@ export async function pinAgain({ trusted, vault }: Device): Promise<void> {
  * Takes a record of the archive. It replaces only the keys in `adopted`, which come from the same reading. In any other
  * conflict the user must decide, because a stolen device may have written the record.
  */
-export async function adopt(device: Device, { kind, sender: user, body, ts: accepted }: Entry, adopted: WeakSet<Trust>): Promise<void> {
+export async function adopt(
+  device: Device,
+  { kind, sender: user, body, ts: accepted }: Entry,
+  adopted: WeakSet<Trust>,
+): Promise<void> {
   const key = toHex(body);
+  if (kind === OWN_KEY && device.own && key === device.certificate.userKey) device.own.since = accepted;
   if (body.length !== 32 || user === device.user) return;
   if (kind === PINNED_NAME) await device.noteName(key, user, accepted > 0);
   if (kind !== PINNED_KEY) return;
