@@ -9,6 +9,7 @@ import { setTimeout as sleep } from "node:timers/promises";
 import { failure, thrown } from "../src/base/errors.js";
 import { onMessage } from "../src/bot/index.js";
 import { filesOf } from "../src/client/attachments.js";
+import type { ClientView } from "../src/client/client.js";
 import { follow } from "../src/client/follow.js";
 import { timelineWindow } from "../src/client/window.js";
 import { decryptFile, encryptedTransfers } from "../src/encryption/index.js";
@@ -547,13 +548,33 @@ scenario("keys pass between two new devices although no one writes", skip, () =>
     await bob.keys.recover(old.key, "new");
     const there = bob.watch(chat.id);
     await until(() => ["loading", "earlier"].includes(textsIn(there)[0]!));
-    there.markRead(last);
+    await until(() => there.info.snapshot.unread);
+    await (bob.client as ClientView).call("markRead", chat.id, last);
 
     await (await scene.connect("alice")).keys.recover(alice.key, "new");
     await until(() => textsIn(there)[0] === "at night");
     assert.ok(there.info.snapshot.unread, "a placeholder is not read");
     there.markRead(last);
     await until(() => !there.info.snapshot.unread);
+  }),
+);
+
+scenario("a message that was edited is not read before its key, even if the chat was never open", skip, () =>
+  Scene.play(async (scene) => {
+    const alice = await scene.setUp("alice");
+    const old = await scene.setUp("bob");
+    await old.client.close();
+    const chat = await alice.keys.open(old.id);
+    const { seq } = (await chat.send("at six")) as { seq: number };
+    const { seq: head } = (await chat.edit(seq, "at ten")) as { seq: number };
+    await alice.client.close();
+    const bob = await scene.connect("bob");
+    const { info } = bob.client.channel(chat.id);
+    await until(() => info.snapshot.head >= head);
+    await bob.keys.recover(old.key, "new");
+    await (bob.client as ClientView).call("markRead", chat.id, head);
+    await until(() => info.snapshot.head > head); // its request for the key
+    assert.ok(info.snapshot.read < seq);
   }),
 );
 

@@ -76,6 +76,7 @@ interface View {
   row?: Row;
   timeline?: Timeline | undefined;
   shown?: Row;
+  wasRequest?: boolean | undefined;
   drawn?: Timeline | undefined;
   /** The event for whose plaintext snapshots wait no longer. */
   overdue?: number;
@@ -323,6 +324,9 @@ export class Layer implements Owner {
     const { head = 0 } = row?.[0] ?? {};
     if (!head) room.head = 0; // the user has left, or the server was restored
     if (row?.[1] && this.#isFollowed(id)) void room.follow(head);
+    const { wasRequest } = view;
+    view.wasRequest = row?.[0].isRequest;
+    if (wasRequest && !view.wasRequest) room.resume();
     if (row && !row[1] && view.shown?.[1]) {
       delete view.shown;
       room.conclude();
@@ -441,8 +445,12 @@ export class Layer implements Owner {
 
   /** Whether a mark would pass the placeholder of a message that may still become readable. */
   async #isPlaceholder(id: string, through = 0): Promise<boolean> {
-    if (!this.isReady) return !!this.#standing;
-    return isWaiting(this.#room(id).chat, this.#views.get(id)?.row?.[0].read ?? 0, through);
+    await this.#opened();
+    if (!this.#standing) await this.load();
+    if (!this.isReady) return true;
+    const room = this.#room(id);
+    await room.reach(Math.min(through, this.engine.channel(id).line.head));
+    return isWaiting(room.chat, this.#views.get(id)?.row?.[0].read ?? 0, through);
   }
 
   // Methods

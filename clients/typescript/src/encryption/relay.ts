@@ -45,6 +45,8 @@ export interface Relays {
   retries: number;
   /** Whether the user is known not to be a member at the cursor. */
   isAway?: boolean;
+  /** The events with which the user has last left, and returned after that. */
+  absence?: readonly [left: number, returned: number];
   /** The requests of other devices, oldest first. */
   readonly open: OpenRequest[];
   /** They wait until the changed key of this user is accepted. */
@@ -113,6 +115,8 @@ export function noteMembership({ device, progress }: Chat, event: Wired): void {
   const { relays } = progress!;
   if (eventOf(event).user !== device.user) return;
   if (event.kind === Kind.Joined && !relays.isAway) relays.requested = relays.joined = event.seq;
+  if (event.kind === Kind.Left) relays.absence = [event.seq, event.seq];
+  else if (relays.isAway && relays.absence) relays.absence = [relays.absence[0], event.seq];
   relays.isAway = event.kind === Kind.Left;
 }
 
@@ -125,19 +129,25 @@ export async function miss(chat: Chat, { seq, ts, sender: member, kind, attribut
   if (!chat.group) Object.assign(relays, { hasMissed: true, retries: 0 });
 }
 
-/** Whether a message is older than the user's membership or key. */
-export const isUnaddressed = ({ progress, device }: Chat, seq: number, ts: number): boolean =>
-  seq < (progress?.relays.joined ?? 0) || ts < (device.own?.since ?? 0);
+/** Whether a message was sent while the user was not a member, or did not have the present key. */
+export function isUnaddressed({ progress, device }: Chat, seq: number, ts: number): boolean {
+  const { joined = 0, absence: [left, returned] = [0, 0] } = progress?.relays ?? {};
+  return seq < joined || (left < seq && seq < returned) || ts < (device.own?.since ?? 0);
+}
 
-/** Whether a message in a range still waits for its key. */
+/** Whether a message in a range still waits for its key, or for the key of its edit. */
 export async function isWaiting(chat: Chat, after: number, through: number): Promise<boolean> {
   const { id, device } = chat;
-  const rows =
-    through > after ? await device.vault.scan<Missed>(`w/${id}/`, `w/${placeOf(id, after)}`, REQUESTED_MAX) : [];
-  for (const [, { kind, seq, ts, attributes }] of rows) {
-    if (kind !== Kind.Message || seq > through || isThreadOnly(attributes) || isUnaddressed(chat, seq, ts)) continue;
-    const content = contentOf(await device.history.of(id, seq));
-    if (!content || content.failure === "lost") return true;
+  if (through <= after) return false;
+  // A placeholder is shown before its row is saved.
+  const staged = [...chat.changes].filter(([row]) => row.startsWith("w/")) as [string, Missed | undefined][];
+  const saved = await device.vault.scan<Missed>(`w/${id}/`, `w/${placeOf(id, after)}`, REQUESTED_MAX);
+  for (const missed of new Map([...saved, ...staged]).values()) {
+    if (!missed || missed.target <= after || missed.target > through) continue;
+    const { kind, target, ts, attributes } = missed;
+    if (kind === Kind.Reaction || isThreadOnly(attributes) || isUnaddressed(chat, target, ts)) continue;
+    const content = contentOf(await device.history.of(id, target));
+    if (!content || content.failure === "lost" || content.failure === "earlier") return true;
   }
   return false;
 }
