@@ -159,5 +159,5 @@ scenario("no lie reveals a text, hides a reader or stops a device for good", ski
       note("lie", path);
       await tryLie(scene, path, bob, eve);
     }
-  }),
+  }, "[budgets]\nnew_chats = { at_once = 10000, per_day = 10000 }"),
 );
