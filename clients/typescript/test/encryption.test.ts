@@ -19,6 +19,8 @@ import { sendFiles, transfers } from "../src/files/index.js";
 import { type ChannelEvent, connect } from "../src/index.js";
 import type { StoreBackend } from "../src/stores/custom-store.js";
 import { Code } from "../src/wire/codes.js";
+import type { Fields } from "../src/wire/frames.js";
+import { Freshness, Kind } from "../src/wire/values.js";
 import { changesIn, diskOf, messagesIn, Scene, textsIn } from "./support/devices.js";
 import { scenario } from "./support/scenario.js";
 import { skip } from "./support/throng.js";
@@ -559,6 +561,47 @@ scenario("keys pass between two new devices although no one writes", skip, () =>
   }),
 );
 
+for (const ending of ["logs out", "loses its storage"])
+  scenario(`the next device reads what was granted to one that ${ending}`, skip, () =>
+    Scene.play(async (scene) => {
+      const disk = diskOf();
+      const alice = await scene.setUp("alice", disk);
+      const old = await scene.setUp("bob");
+      await old.client.close();
+      const chat = await alice.keys.open(old.id);
+      await chat.send("at night");
+      await alice.client.close();
+      const observer = scene.bare("alice");
+      const relays = async () => {
+        const { epoch } = (await fetch(Number.MAX_SAFE_INTEGER)) as Fields<"RESET">;
+        return ((await fetch(epoch!)) as Fields<"PAGE">).events.filter(({ kind }) => kind === Kind.Relay);
+      };
+      const fetch = (epoch: number): Promise<unknown> =>
+        observer.call("ask", "FETCH", {
+          channel: chat.id,
+          after: 0,
+          epoch,
+          limit: 200,
+          freshness: Freshness.Linearizable,
+          current: false,
+        });
+      const visit = await scene.connect("bob");
+      await visit.keys.recover(old.key, "visit");
+      await untilIs(relays, ({ length }) => length === 1);
+      await visit.client.close();
+      if (ending === "logs out") await scene.server.logOut("bob");
+
+      const back = await scene.connect("alice", disk, alice.device);
+      const [, grant] = await untilIs(relays, ({ length }) => length === 2);
+      assert.equal(grant!.body[21] === 0, ending === "logs out", "only a leaf can open it");
+      await back.client.close();
+      const bob = await scene.connect("bob");
+      await bob.keys.recover(old.key, "new");
+      const there = bob.watch(chat.id);
+      await until(() => textsIn(there)[0] === "at night");
+    }),
+  );
+
 scenario("a message that was edited is not read before its key, even if the chat was never open", skip, () =>
   Scene.play(async (scene) => {
     const alice = await scene.setUp("alice");
@@ -566,7 +609,8 @@ scenario("a message that was edited is not read before its key, even if the chat
     await old.client.close();
     const chat = await alice.keys.open(old.id);
     const { seq } = (await chat.send("at six")) as { seq: number };
-    const { seq: head } = (await chat.edit(seq, "at ten")) as { seq: number };
+    await chat.edit(seq, "at ten");
+    const head = seq + 1;
     await alice.client.close();
     const bob = await scene.connect("bob");
     const { info } = bob.client.channel(chat.id);

@@ -74,6 +74,34 @@ async fn any_reader_passes_on_what_was_sent_to_a_member_without_a_device_and_not
     }
 }
 
+/// SPEC W-KEY-17, W-KEY-18.
+#[tokio::test]
+async fn a_grant_for_a_logged_out_device_opens_only_shortly_after_a_recovery() {
+    let dir = tempfile::tempdir().expect("a directory");
+    let node = Node::start_limited(dir.path());
+    let (alices, mut alice) = Liar::log_in(&node, "alice").await;
+    alice.device.set_up("alice", false).await.expect("enrolled");
+    let (old, key) = Member::set_up(&node, "bob").await;
+    let room = alice.found(&[old.user]).await;
+    let night = alice.send(room, "at night").await;
+    let (visits, mut visit) = Liar::log_in(&node, "bob").await;
+    visit.device.recover(&key, "visit").await.expect("enrolled");
+    assert_eq!(visit.read(room, night).await, Err(Unreadable::Earlier));
+    visits.script().clock_ahead_ms = 600_000;
+    visit.device.standing().await.expect("answered");
+
+    // To Alice, the device looks as if it had logged out. Its thief goes on reading the channel.
+    let hidden = visit.client.session().expect("connected").device;
+    alices.script().lie = Some(Box::new(move |answer| {
+        let Answer::DeviceList(list) = answer else { return };
+        list.devices.retain(|it| it.device != hidden);
+    }));
+    alice.device.update(room).await.expect("granted");
+    assert_eq!(visit.read(room, night).await, Err(Unreadable::Earlier));
+    let mut bob = Member::recover(&node, "bob", &key).await;
+    assert_eq!(bob.read(room, night).await.as_deref(), Ok("at night"));
+}
+
 fn change_events(liar: &Liar, change: impl Fn(&mut Event) + Send + Sync + 'static) {
     liar.script().lie = Some(Box::new(move |answer| {
         let Answer::Page(page) = answer else { return };

@@ -111,6 +111,9 @@ pub(crate) const GRANTS_ENOUGH: usize = 3;
 /// The grants that a device remembers for each open request.
 pub(crate) const GRANTS_MAX: usize = 8;
 
+/// How long a new device keeps the secret of the archive in memory. It follows a few thousand chats in that time.
+pub(crate) const RECOVERY_TIME: Duration = Duration::from_secs(600);
+
 /// The price of a grant at the server, in addition to its bytes. The grants for one requester get [`SHARE_BYTES`] a day.
 pub(crate) const GRANT_COST: usize = 1_000;
 
@@ -123,5 +126,5 @@ pub(crate) const POSTERS_MAX: usize = 1_000;
 /// Users whose keys a device has seen only in trees. It compares them with the server's within seconds.
 pub(crate) const SIGHTED_MAX: usize = 10_000;
 
-/// Pages of the inbox that a device reads before it changes its key. They hold 200,000 chats, which no honest server lists.
+/// Pages of the inbox that a device reads at a time. They hold 200,000 chats, which no honest server lists.
 pub(crate) const INBOX_PAGES_MAX: usize = 1_000;

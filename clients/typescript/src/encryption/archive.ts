@@ -28,7 +28,11 @@ export interface ArchiveKey {
   readonly publicKey: Uint8Array;
   /** A secret, so that the server cannot add records. */
   readonly info: Uint8Array;
+  /** The user key's signature of the public key. */
+  readonly signature: Uint8Array;
 }
+
+export const signedArchiveKey = (publicKey: Uint8Array) => joined(encodeText("throng archive\0"), publicKey);
 
 /** A place in the archive, and the secrets with which to read on. */
 export interface Reading {
@@ -51,7 +55,9 @@ export async function beginningOf(suite: Suite, recoveryKey: string, user: strin
 
 export async function archiveKeyOf(suite: Suite, recoveryKey: string, user: string): Promise<ArchiveKey> {
   const { seed, info } = await beginningOf(suite, recoveryKey, user);
-  return { publicKey: await suite.hpke.exportPublicKey((await suite.hpke.deriveKeyPair(seed)).publicKey), info };
+  const publicKey = await suite.hpke.exportPublicKey((await suite.hpke.deriveKeyPair(seed)).publicKey);
+  const userSeed = await derive(suite, recoveryKey, user, "throng user key");
+  return { publicKey, info, signature: await suite.signature.sign(userSeed, signedArchiveKey(publicKey)) };
 }
 
 function writeEntry(channel: string, entry: Entry): Uint8Array {

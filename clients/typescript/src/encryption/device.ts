@@ -10,7 +10,16 @@ import { isDirect } from "./facts.js";
 import { Mls, type Package, read } from "./group.js";
 import { History } from "./history.js";
 import { type Certificate, certificateOf, certify, isSameDevice, type Signer, wrongKey } from "./identity.js";
-import { NAMESAKES_MAX, PACKAGES_KEPT, REFILL_MS, RESTOCK_MS, SIGHTED_MAX, STOCK, STOCK_MIN } from "./limits.js";
+import {
+  NAMESAKES_MAX,
+  PACKAGES_KEPT,
+  RECOVERY_MS,
+  REFILL_MS,
+  RESTOCK_MS,
+  SIGHTED_MAX,
+  STOCK,
+  STOCK_MIN,
+} from "./limits.js";
 import { PINNED_NAME, pin, pinAgain, pinsOf } from "./pins.js";
 import { publicKeyOf, randomBytes } from "./suite.js";
 import type { Changes, Vault } from "./vault.js";
@@ -71,6 +80,8 @@ export class Device {
   shares = new Map<string, number>();
   /** The same for its key grants. */
   readonly granted = new Map<string, number>();
+  /** The secret of the archive, with which it opens the grants for earlier devices, and the time when it got that. */
+  recovered: { readonly seed: Uint8Array; readonly at: number } | undefined;
   /** The other users of direct channels. */
   readonly #peers = new Map<string, string>();
   #enrolling: Promise<void> | undefined;
@@ -100,6 +111,7 @@ export class Device {
 
   /** Compares the device with its entry at the server, and enrolls new key packages if they are due. */
   async standing(): Promise<"new" | "locked" | "ready"> {
+    if (this.recovered && hasPassed(this.recovered.at, RECOVERY_MS)) this.recovered = undefined;
     const { userKey, devices } = await this.ask("DEVICES", { user: this.user });
     if (this.unseen && (!userKey.length || toHex(userKey) === this.unseen)) return "new";
     if (!this.own || this.own.isRestoring || (userKey.length && toHex(userKey) !== this.certificate.userKey))

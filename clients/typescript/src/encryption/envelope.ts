@@ -15,9 +15,9 @@ import { bigEndian, isSame, joined, parsed, randomBytes, readVector } from "./su
 export type Addressee = Pick<Certificate, "user" | "userKey">;
 
 export const KEY_BYTES = 16;
-/** Each key encrypts one envelope. */
-const NONCE = new Uint8Array(12);
-const NONE = new Uint8Array();
+/** Each key encrypts one envelope or grant. */
+export const NONCE = new Uint8Array(12);
+export const NONE = new Uint8Array();
 
 const labelOf = (channel: string, keyEpoch: number) =>
   joined(encodeText("throng message\0"), fromHex(channel, 16), bigEndian(8, keyEpoch));

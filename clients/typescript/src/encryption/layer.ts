@@ -504,6 +504,7 @@ export class Layer implements Owner {
    */
   async #readOn(reads: AsyncGenerator<Reading>, restored: Reading): Promise<void> {
     this.#restored = restored;
+    this.#device!.recovered = { seed: restored.seed, at: Date.now() };
     for (let left = LATE_READS; this.#restored; ) {
       await sleep(RETRY_MS);
       const hasFailed = await reads.next().then(

@@ -39,6 +39,7 @@ export const REQUESTS_MAX = 96;
 export const MEMBER_REQUESTS_MAX = 24;
 export const GRANTS_ENOUGH = 3;
 export const GRANTS_MAX = 8;
+export const RECOVERY_MS = 600_000;
 export const GRANT_COST = 1_000;
 export const POSTERS_MAX = 1_000;
 export const SIGHTED_MAX = 10_000;

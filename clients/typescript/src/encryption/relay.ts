@@ -2,7 +2,7 @@
  * A device asks for the keys of the messages that it has missed, and other readers grant them (SPEC W-KEY-17,
  * W-KEY-18).
  *
- *     missed event ─► vault ─► request ─► a reader: is it a leaf, and an addressee? ─► grant ─► signature ─► record
+ *     missed event ─► vault ─► request ─► a reader: is it an addressee? ─► grant ─► signature ─► record
  */
 
 import { sha256 } from "@noble/hashes/sha2.js";
@@ -10,10 +10,10 @@ import { isThreadOnly, numberIn } from "../engine/changes.js";
 import { eventOf, type Wired } from "../engine/timeline.js";
 import { encodeText, fromHex, Reader, toHex } from "../wire/bytes.js";
 import { Attribute, Kind } from "../wire/values.js";
-import { isWithinShare } from "./archive.js";
+import { isWithinShare, signedArchiveKey } from "./archive.js";
 import type { Chat, Progress } from "./chat.js";
 import { hasPassed } from "./device.js";
-import { decrypt, isFor, KEY_BYTES, unseal } from "./envelope.js";
+import { decrypt, isFor, KEY_BYTES, NONCE, NONE, unseal } from "./envelope.js";
 import { leavesOf } from "./group.js";
 import { contentOf, type Entry, placeOf } from "./history.js";
 import { isSameDevice, keyIdOf, sign, verified } from "./identity.js";
@@ -27,7 +27,7 @@ import {
   RETRIES_MS,
   WRONG_KEYS_MAX,
 } from "./limits.js";
-import { bigEndian, joined, parsed, readVector, vector } from "./suite.js";
+import { bigEndian, joined, parsed, randomBytes, readVector, vector } from "./suite.js";
 
 const REQUEST = 1;
 const GRANT = 2;
@@ -56,7 +56,6 @@ export interface Relays {
 interface OpenRequest {
   readonly seq: number;
   readonly member: number;
-  readonly keyId: number;
   /** Whether this device had keys for it before it was in the group. */
   readonly isAnswerable: boolean;
   grants: (readonly [member: number, digest: string])[];
@@ -66,7 +65,7 @@ type Missed = Omit<Entry, "sender"> & { readonly member: number };
 
 const labelOf = ({ id }: Chat) => joined(encodeText("throng request\0"), fromHex(id, 16));
 
-const grantKeyOf = ({ device }: Chat) => device.suite.hpke.deriveKeyPair(sha256(joined(INFO, device.own!.seed)));
+const grantSeedOf = ({ device }: Chat) => sha256(joined(INFO, device.own!.seed));
 
 const readable = async ({ device, id }: Chat, target: number, seq: number) =>
   (await device.history.of(id, target)).find((entry) => entry.seq === seq && entry.messageKey?.length === KEY_BYTES);
@@ -74,12 +73,16 @@ const readable = async ({ device, id }: Chat, target: number, seq: number) =>
 const requestIn = (chat: Chat, body: Uint8Array) =>
   parsed(async () => {
     const { content, signer } = await verified(chat.device.suite, labelOf(chat), body.subarray(1));
+    const { signature } = chat.device.suite;
     const from = new Reader(content);
     const publicKey = from.take(32).slice();
+    const archiveKey = from.take(32).slice();
+    const isSigned = await signature.verify(fromHex(signer.userKey, 32), signedArchiveKey(archiveKey), from.take(64));
+    if (!isSigned) return undefined;
     const events = [];
     for (const list = new Reader(readVector(from)); list.left && events.length < REQUESTED_MAX; )
       events.push({ target: list.uint(8), seq: list.uint(8) });
-    return { signer, publicKey, events };
+    return { signer, publicKey, archiveKey, events };
   });
 
 /** The numbers and keys of those requested messages that were sent to the requester. */
@@ -94,12 +97,8 @@ async function keysFor(chat: Chat, { signer, events }: NonNullable<Awaited<Retur
 export const isAsked = ({ absence, relays }: Progress): boolean =>
   absence === "new" && relays.open.some(({ isAnswerable, grants }) => isAnswerable && !grants.length);
 
-/** The oldest request whose device seems to be in the group. The others wait until theirs is added. */
-function nextRequest({ group, progress }: Chat): OpenRequest | undefined {
-  const { open = [] } = progress?.relays ?? {};
-  const ids = open.length ? leavesOf(group).map(keyIdOf) : [];
-  return open.find(({ keyId }) => ids.includes(keyId));
-}
+/** The oldest request, once this device can tell whether a leaf has made it. */
+const nextRequest = ({ group, progress }: Chat): OpenRequest | undefined => group && progress?.relays.open[0];
 
 /** A reader may have lacked the keys, or the budget for them. */
 const isRetryDue = ({ asked, retries }: Relays) => asked > 0 && hasPassed(asked, RETRIES_MS[retries] ?? Infinity);
@@ -162,7 +161,7 @@ export async function takeRelay(chat: Chat, { seq, sender: member, body }: Wired
   const isAnswerable = !chat.group && (await keysFor(chat, found)).length > 0;
   const same = open.flatMap((other, at) => (other.member === member ? at : []));
   if (same.length >= MEMBER_REQUESTS_MAX || open.length >= REQUESTS_MAX) open.splice(same[0] ?? 0, 1);
-  open.push({ seq, member, keyId: keyIdOf(signer), isAnswerable, grants: [] });
+  open.push({ seq, member, isAnswerable, grants: [] });
   chat.doubt(signer.user);
   chat.progress!.isDue = true;
 }
@@ -175,9 +174,15 @@ async function takeGrant(chat: Chat, member: number, from: Reader): Promise<void
     const request = chat.progress!.relays.open.find(({ seq }) => seq === head.seq);
     const others = request?.grants.filter(([other]) => other !== member) ?? [];
     if (request) request.grants = [...others.slice(1 - GRANTS_MAX), [member, head.digest]];
-    if (head.keyId !== keyIdOf(device.certificate)) return;
-    const { privateKey } = await grantKeyOf(chat);
-    const list = new Reader(await device.suite.hpke.open(privateKey, from.take(32).slice(), readVector(from), INFO));
+    const forDevice = readVector(from);
+    const forArchive = readVector(from);
+    const isOwn = head.keyId === keyIdOf(device.certificate) && forDevice.length > 0;
+    const [seed, sealed] = isOwn ? [grantSeedOf(chat), forDevice] : [device.recovered?.seed, forArchive];
+    if (!seed) return;
+    const { hpke } = device.suite;
+    const { privateKey } = await hpke.deriveKeyPair(seed);
+    const key = await hpke.open(privateKey, sealed.slice(0, 32), sealed.slice(32), INFO);
+    const list = new Reader(await hpke.decryptAead(key, NONCE, NONE, readVector(from)));
     while (list.left) keys.push({ seq: list.uint(8), key: list.take(KEY_BYTES) });
   });
   await takeKeys(chat, keys);
@@ -216,7 +221,7 @@ export async function relay(chat: Chat, isChecked: boolean): Promise<void> {
     Object.assign(relays, { asked: 0, retries: relays.retries + 1, requested: relays.joined, hasMissed: true });
   for (let count = 0; relays.hasMissed && count < MEMBER_REQUESTS_MAX; count++) await request(chat, relays);
   if (!isChecked) return;
-  for (let next; (next = nextRequest(chat)); relays.open.splice(relays.open.indexOf(next), 1)) await grant(chat, next);
+  for (let next; (next = nextRequest(chat)); relays.open.shift()) await grant(chat, next);
 }
 
 async function request(chat: Chat, relays: Relays): Promise<void> {
@@ -227,7 +232,8 @@ async function request(chat: Chat, relays: Relays): Promise<void> {
   if (!rows.length) return;
   await chat.poster(1); // the server names no one after this user has left
   const events = bigEndian(8, ...rows.flatMap(([, { target, seq }]) => [target, seq]));
-  const content = joined(await suite.hpke.exportPublicKey((await grantKeyOf(chat)).publicKey), vector(events));
+  const publicKey = await suite.hpke.exportPublicKey((await suite.hpke.deriveKeyPair(grantSeedOf(chat))).publicKey);
+  const content = joined(publicKey, own!.archive.publicKey, own!.archive.signature, vector(events));
   await ask("RELAY", { channel: chat.id, data: joined([REQUEST], await sign(suite, own!, labelOf(chat), content)) });
   relays.requested = rows.at(-1)![1].seq;
   relays.asked = Date.now();
@@ -237,15 +243,26 @@ async function grant(chat: Chat, open: OpenRequest): Promise<void> {
   const { suite, granted, ask } = chat.device;
   const page = await chat.fetch(open.seq - 1, 1);
   const found = page.name === "PAGE" && page.events[0] && (await requestIn(chat, page.events[0].body));
-  if (!found || !leavesOf(chat.group).some((leaf) => isSameDevice(leaf, found.signer))) return;
+  const trust = found && chat.device.trustIn(found.signer.user);
+  if (!found || !trust || trust.offered || trust.key !== found.signer.userKey) return;
   const keys = await keysFor(chat, found);
   const digest = sha256(keys).subarray(0, 8);
-  if (!keys.length || open.grants.filter(([, other]) => other === toHex(digest)).length >= GRANTS_ENOUGH) return;
+  const granters = open.grants.filter(([, other]) => other === toHex(digest));
+  if (!keys.length || granters.length >= GRANTS_ENOUGH) return;
+  for (const [member] of granters) if ((await chat.poster(member)) === chat.device.user) return;
   if ((await chat.poster(open.member, found.signer.user)) !== found.signer.user) return;
   if (!isWithinShare(granted, found.signer.user, Date.now(), GRANT_COST + keys.length)) return;
+  const key = randomBytes(KEY_BYTES);
+  const sealFor = async (publicKey: Uint8Array) => {
+    const { enc, ct } = await suite.hpke.seal(await suite.hpke.importPublicKey(publicKey), key, INFO);
+    return vector(joined(enc, ct));
+  };
+  // A device that is not a leaf may have been stolen. The user's next device opens the grant with the recovery key.
+  const isLeaf = leavesOf(chat.group).some((leaf) => isSameDevice(leaf, found.signer));
   const sealed = await parsed(async () =>
-    suite.hpke.seal(await suite.hpke.importPublicKey(found.publicKey), keys, INFO),
+    joined(isLeaf ? await sealFor(found.publicKey) : vector(), await sealFor(found.archiveKey)),
   );
-  const head = joined([GRANT], bigEndian(8, open.seq), bigEndian(4, open.keyId), digest);
-  if (sealed) await ask("RELAY", { channel: chat.id, data: joined(head, sealed.enc, vector(sealed.ct)) });
+  const head = joined([GRANT], bigEndian(8, open.seq), bigEndian(4, keyIdOf(found.signer)), digest);
+  const ciphertext = await suite.hpke.encryptAead(key, NONCE, NONE, keys);
+  if (sealed) await ask("RELAY", { channel: chat.id, data: joined(head, sealed, vector(ciphertext)) });
 }

@@ -12,7 +12,7 @@ use throng_runtime::{errln, outln, unix_millis};
 use throng_wire::{Code, Content, Event, EventChange, EventKind, Seq, Tenant, UserId};
 
 use super::conversation::{Conversation, sign_in};
-use super::{close, failed};
+use super::{close, failed, patiently};
 use crate::chat::connect::{Connection, block_on};
 use crate::chat::device::{Use, vault_path};
 use crate::chat::token;
@@ -50,6 +50,8 @@ pub(crate) fn keys(args: &KeysArgs) -> Result<(), Failure> {
                     true => device.take_back(&key, DEVICE_NAME).await.map_err(failure)?,
                     false => device.recover(&key, DEVICE_NAME).await.map_err(failure)?,
                 }
+                let updated = patiently("not all chats are read yet", device.update_all()).await;
+                updated.map_err(|e| failed("cannot read the chats", &e))?;
                 errln!("throng: this device is enrolled, and has the archived history");
             }
             Standing::Ready if !args.replace => errln!("throng: this device is enrolled"),

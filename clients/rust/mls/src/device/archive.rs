@@ -3,10 +3,10 @@
 
 use std::collections::{BTreeMap, BTreeSet};
 
-use ed25519_dalek::{Signer, SigningKey};
+use ed25519_dalek::{Signature, Signer, SigningKey, VerifyingKey};
 use futures_util::future::try_join_all;
 use mls_rs::CipherSuiteProvider;
-use mls_rs::crypto::{HpkeCiphertext, HpkeSecretKey};
+use mls_rs::crypto::{HpkeCiphertext, HpkePublicKey, HpkeSecretKey};
 use mls_rs::mls_rs_codec::{self, MlsDecode, MlsEncode, MlsSize};
 use throng_wire::frame::{Archive, ReadArchive, Segment};
 use throng_wire::limits::{ARCHIVE_PAGE_MAX, ARCHIVE_SEGMENT_MAX};
@@ -24,10 +24,33 @@ use crate::limits::{
 /// A segment begins with the encapsulated key of its batch, its index, and the number of segments.
 const HEADER: usize = 32 + 2;
 
+/// The public key of an archive, with the signature of its user's key.
+#[derive(Clone, MlsSize, MlsEncode, MlsDecode)]
+pub(super) struct PublicKey {
+    pub(super) bytes: [u8; 32],
+    signature: [u8; 64],
+}
+
+impl PublicKey {
+    fn signed(bytes: &[u8]) -> Vec<u8> {
+        [b"throng archive\0", bytes].concat()
+    }
+
+    pub(super) fn is_signed_by(&self, user_key: &[u8; 32]) -> bool {
+        let signature = Signature::from_bytes(&self.signature);
+        VerifyingKey::from_bytes(user_key)
+            .is_ok_and(|key| key.verify_strict(&Self::signed(&self.bytes), &signature).is_ok())
+    }
+
+    pub(super) fn hpke(&self) -> HpkePublicKey {
+        self.bytes.to_vec().into()
+    }
+}
+
 /// The keys for writing the archive.
 #[derive(Clone, MlsSize, MlsEncode, MlsDecode)]
 pub(crate) struct ArchiveKey {
-    public: Vec<u8>,
+    pub(super) public: PublicKey,
     /// A secret, so that the server cannot add records.
     info: [u8; 32],
 }
@@ -36,7 +59,9 @@ impl ArchiveKey {
     pub(crate) fn of(key: &RecoveryKey, user: UserId) -> Result<(Self, HpkeSecretKey), Error> {
         let (secret, public) =
             suite().kem_derive(&key.derive(user, "throng archive key")?).map_err(failed)?;
-        Ok((Self { public: public.to_vec(), info: key.derive(user, "throng archive info")? }, secret))
+        let signature = key.user_key(user)?.sign(&PublicKey::signed(&public)).to_bytes();
+        let public = PublicKey { bytes: public[..].try_into().map_err(failed)?, signature };
+        Ok((Self { public, info: key.derive(user, "throng archive info")? }, secret))
     }
 }
 
@@ -118,8 +143,7 @@ impl Device {
                 self.vault.write(done)?;
                 continue;
             }
-            let sealed =
-                suite().hpke_seal(&key.public.clone().into(), &key.info, None, &batch).map_err(failed)?;
+            let sealed = suite().hpke_seal(&key.public.hpke(), &key.info, None, &batch).map_err(failed)?;
             let parts = sealed.ciphertext.chunks(ARCHIVE_SEGMENT_MAX - HEADER);
             let count = parts.len() as u8;
             for (part, index) in parts.zip(0..) {
@@ -175,7 +199,7 @@ impl Device {
                     kem_output: id.to_vec(),
                     ciphertext: parts.into_values().flatten().collect(),
                 };
-                let batch = suite().hpke_open(&sealed, &secret, &key.public.clone().into(), &key.info, None);
+                let batch = suite().hpke_open(&sealed, &secret, &key.public.hpke(), &key.info, None);
                 let batch = batch.unwrap_or_default();
                 let mut rest = &batch[..];
                 while let Ok(record) = Record::mls_decode(&mut rest) {
@@ -192,6 +216,7 @@ impl Device {
             self.vault.write(changes)?;
             let Some(&(_, Some(next))) = ranges.last() else {
                 self.vault.write([(EXPIRED.to_vec(), None)].into())?;
+                self.recovered = Some((secret, self.host.now().0));
                 return Ok(!newest.is_empty());
             };
             from = next;

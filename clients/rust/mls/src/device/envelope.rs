@@ -12,8 +12,8 @@ use crate::identity::signed::Signed;
 use crate::identity::suite::{failed, suite};
 use crate::limits::{PADDING, TAG_BYTES};
 
-/// Each key encrypts one envelope.
-const NONCE: [u8; 12] = [0; 12];
+/// Each key encrypts one envelope or grant.
+pub(super) const NONCE: [u8; 12] = [0; 12];
 
 pub(super) fn label(channel: ChannelId, key_epoch: u64) -> Vec<u8> {
     [b"throng message\0", &mls::group_id(&channel, key_epoch)[..]].concat()

@@ -28,6 +28,7 @@ use std::collections::BTreeMap;
 
 use ed25519_dalek::SigningKey;
 use mls_rs::ExtensionList;
+use mls_rs::crypto::HpkeSecretKey;
 use mls_rs::mls_rs_codec::{self, MlsDecode, MlsEncode, MlsSize};
 use mls_rs_core::key_package::KeyPackageData;
 use throng_wire::frame::{Ask, DeviceList, Devices, Enroll, Expected, KeyPackage};
@@ -40,7 +41,9 @@ use crate::host::{Changes, Error, Host, Vault};
 use crate::identity::signed::Signed;
 use crate::identity::suite::{Mls, failed};
 use crate::identity::{Certificate, RecoveryKey};
-use crate::limits::{PACKAGE_START, PACKAGES_KEPT, REFILL_EVERY, RESTOCK_EVERY, STOCK, STOCK_MIN};
+use crate::limits::{
+    PACKAGE_START, PACKAGES_KEPT, RECOVERY_TIME, REFILL_EVERY, RESTOCK_EVERY, STOCK, STOCK_MIN,
+};
 
 const OWN: &[u8] = b"d";
 
@@ -92,6 +95,8 @@ pub struct Device {
     pub(crate) refused: Vec<UserId>,
     pub(crate) shares: Shares,
     granted: Shares,
+    /// The secret of the archive, with which it opens the grants for earlier devices, and the time when it got that.
+    recovered: Option<(HpkeSecretKey, u64)>,
     /// The first keys that trees have had for users.
     sighted: BTreeMap<UserId, [u8; 32]>,
     requests: AtomicU32,
@@ -115,6 +120,7 @@ impl Device {
             refused: Vec::new(),
             shares,
             granted: Shares::default(),
+            recovered: None,
             sighted: BTreeMap::new(),
             requests,
         };
@@ -134,6 +140,7 @@ impl Device {
     /// # Errors
     /// See [`Error`].
     pub async fn standing(&mut self) -> Result<Standing, Error> {
+        self.recovered = self.recovered.take().filter(|(_, at)| !self.has_passed(*at, RECOVERY_TIME));
         let DeviceList { user_key, devices } = self.ask(Devices { user: self.user }).await?;
         // A new session may be with a server that was restored.
         self.chats.values_mut().for_each(|chat| chat.progress.is_reviewed = false);
@@ -175,7 +182,8 @@ impl Device {
         self.finish().map(|()| key)
     }
 
-    /// Enrolls this device under the user's key, and reads the history from the archive.
+    /// Enrolls this device under the user's key, and reads the history from the archive. Channels that it updates in the
+    /// next ten minutes also get the keys that were granted to earlier devices: see [`Self::update_all`].
     ///
     /// # Errors
     /// [`Error::WrongKey`]; otherwise see [`Error`]. The call may be repeated.

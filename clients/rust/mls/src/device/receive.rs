@@ -3,7 +3,7 @@
 use mls_rs::MlsMessage;
 use mls_rs::error::MlsError;
 use mls_rs::group::{CommitEffect, ReceivedMessage};
-use throng_wire::frame::{CommitSummary, Keys, ReadCommit, ResetChannel, Sync};
+use throng_wire::frame::{CommitSummary, Consent, Keys, ReadCommit, ResetChannel, Sync};
 use throng_wire::limits::{COMMIT_PIECE_MAX, COMMIT_PIECES_MAX, PAGE_EVENTS_MAX, SYNC_ENTRIES_MAX};
 use throng_wire::{ChannelId, Code, Epoch, Event, EventKind, Seq, UserId, UserSeq, mls, varint};
 
@@ -15,6 +15,10 @@ use crate::device::{Device, envelope};
 use crate::host::{Changes, Error};
 use crate::identity::Certificate;
 use crate::limits::{FUTILE_COMMITS_MAX, INBOX_PAGES_MAX, REARCHIVED, SPREAD, SPREAD_MAX, TREE_WIDTH_MAX};
+
+fn unless_refused(result: Result<(), Error>) -> Result<(), Error> {
+    result.or_else(|error| if matches!(error, Error::Refused(_)) { Ok(()) } else { Err(error) })
+}
 
 impl Device {
     /// Decrypts the new events of a channel, and then commits if its members or their devices have changed, or this device has
@@ -42,14 +46,22 @@ impl Device {
                 Err(Error::Refused(_)) => false,
                 Err(error) => return Err(error),
             };
-            match self.relay(&mut chat, is_checked).await {
-                Ok(()) | Err(Error::Refused(_)) => {}
-                Err(error) => return Err(error),
-            }
+            unless_refused(self.relay(&mut chat, is_checked).await)?;
             chat.progress.is_due = chat.group.is_none() && chat.progress.absence == Absence::Lost;
             self.save(&mut chat)?;
         }
         self.put_chat(chat);
+        Ok(())
+    }
+
+    /// Updates every encrypted channel that the user has accepted. A program that ends after [`Self::recover`] calls this first.
+    ///
+    /// # Errors
+    /// See [`Error`]. Channels that the server refuses are skipped.
+    pub async fn update_all(&mut self) -> Result<(), Error> {
+        for (channel, _) in self.channels().await?.into_iter().filter(|(_, it)| *it != Consent::Request) {
+            unless_refused(self.update(channel).await)?;
+        }
         Ok(())
     }
 
@@ -58,6 +70,19 @@ impl Device {
         if !self.own().is_ok_and(|own| !own.is_unseen && !own.is_restoring) {
             return Ok(());
         }
+        for (channel, _) in self.channels().await? {
+            let following = async {
+                let mut chat = self.take_chat(channel).await?;
+                self.catch_up(&mut chat).await
+            };
+            unless_refused(following.await)?;
+        }
+        Ok(())
+    }
+
+    /// The encrypted channels in the user's inbox.
+    async fn channels(&self) -> Result<Vec<(ChannelId, Consent)>, Error> {
+        let mut channels = Vec::new();
         let mut next = Sync {
             after: UserSeq(0),
             epoch: Epoch(UNKNOWN_HISTORY),
@@ -72,22 +97,14 @@ impl Device {
                     continue;
                 }
             };
-            for entry in page.entries.iter().filter(|entry| entry.channel.is_encrypted()) {
-                let following = async {
-                    let mut chat = self.take_chat(entry.channel).await?;
-                    self.catch_up(&mut chat).await
-                };
-                match following.await {
-                    Ok(()) | Err(Error::Refused(_)) => {}
-                    Err(error) => return Err(error),
-                }
-            }
+            let encrypted = page.entries.iter().filter(|entry| entry.channel.is_encrypted());
+            channels.extend(encrypted.map(|entry| (entry.channel, entry.consent)));
             if !page.more {
                 break;
             }
             next.after = page.cursor;
         }
-        Ok(())
+        Ok(channels)
     }
 
     /// Handles all events up to the head.

@@ -1,7 +1,7 @@
 //! A device asks for the keys of the messages that it has missed, and other readers grant them (SPEC W-KEY-17, W-KEY-18).
 //!
 //! ```text
-//!   missed event ─► vault ─► key request ─► a reader: is it a leaf, and an addressee? ─► key grant ─► check the signature ─► record
+//!   missed event ─► vault ─► key request ─► a reader: is it an addressee? ─► key grant ─► check the signature ─► record
 //! ```
 
 use mls_rs::CipherSuiteProvider;
@@ -11,8 +11,9 @@ use throng_wire::event::Membership;
 use throng_wire::frame::Relay;
 use throng_wire::{AttributesRef, ChannelId, Event, EventKind, Seq, ServerTs, UserId, mls};
 
+use crate::device::archive::PublicKey;
 use crate::device::chat::{Absence, Chat};
-use crate::device::envelope::{self, digest};
+use crate::device::envelope::{self, NONCE, digest};
 use crate::device::history::{MISSED, Record, prefix};
 use crate::device::{Device, decoded, encoded};
 use crate::host::Error;
@@ -51,7 +52,6 @@ pub(crate) struct Relays {
 struct OpenRequest {
     seq: u64,
     member: u32,
-    key_id: u32,
     /// Whether this device had keys for it before it was in the group.
     is_answerable: bool,
     /// The members who have answered, with the digests of their keys.
@@ -84,6 +84,7 @@ impl Missed {
 #[derive(MlsSize, MlsEncode, MlsDecode)]
 struct Request {
     public_key: [u8; 32],
+    archive_key: PublicKey,
     /// Each with its target first.
     events: Vec<(u64, u64)>,
 }
@@ -93,8 +94,26 @@ struct Grant {
     request: u64,
     key_id: u32,
     digest: [u8; 8],
-    enc: [u8; 32],
+    /// The key of the ciphertext, sealed to the requester. It is empty unless that device is a leaf.
+    for_device: Vec<u8>,
+    /// The same key, sealed to the archive key of the requester's user.
+    for_archive: Vec<u8>,
     ciphertext: Vec<u8>,
+}
+
+impl Grant {
+    fn seal_key(key: &[u8], public: [u8; 32]) -> Option<Vec<u8>> {
+        let sealed = suite().hpke_seal(&public.to_vec().into(), INFO, None, key).ok()?;
+        Some([sealed.kem_output, sealed.ciphertext].concat())
+    }
+
+    fn open(&self, sealed_key: &[u8], secret: &HpkeSecretKey, public: &HpkePublicKey) -> Option<Vec<u8>> {
+        let (enc, rest) = sealed_key.split_at_checked(32)?;
+        let sealed = HpkeCiphertext { kem_output: enc.to_vec(), ciphertext: rest.to_vec() };
+        let key: [u8; 16] =
+            suite().hpke_open(&sealed, secret, public, INFO, None).ok()?[..].try_into().ok()?;
+        Some(suite().aead_open(&key, &self.ciphertext, None, &NONCE).ok()?.to_vec())
+    }
 }
 
 fn label(channel: ChannelId) -> Vec<u8> {
@@ -103,7 +122,9 @@ fn label(channel: ChannelId) -> Vec<u8> {
 
 fn request_in(channel: ChannelId, event: &Event) -> Option<(Certificate, Request)> {
     let signed: Signed = decoded(event.body.strip_prefix(&[REQUEST])?)?;
-    Some((signed.signer(&label(channel))?, decoded(&signed.content)?))
+    let device = signed.signer(&label(channel))?;
+    let request: Request = decoded(&signed.content)?;
+    request.archive_key.is_signed_by(&device.user_key).then_some((device, request))
 }
 
 impl Chat {
@@ -113,11 +134,9 @@ impl Chat {
             && self.progress.relays.open.iter().any(|it| it.is_answerable && it.grants.is_empty())
     }
 
-    /// The position of the oldest request whose device seems to be in the group. The others wait until theirs is added.
-    fn next_request(&self) -> Option<usize> {
-        let open = Some(&self.progress.relays.open).filter(|open| !open.is_empty())?;
-        let ids = Vec::from_iter(self.leaves().iter().map(|(_, leaf)| mls::key_id(&leaf.signature_key)));
-        open.iter().position(|request| ids.contains(&request.key_id))
+    /// The oldest request, once this device can tell whether a leaf has made it.
+    fn next_request(&self) -> Option<&OpenRequest> {
+        self.progress.relays.open.first().filter(|_| self.group.is_some())
     }
 }
 
@@ -209,13 +228,7 @@ impl Device {
             if same.len() >= MEMBER_REQUESTS_MAX || open.len() >= REQUESTS_MAX {
                 open.remove(same.first().copied().unwrap_or(0));
             }
-            open.push(OpenRequest {
-                seq: event.seq.0,
-                member,
-                key_id: mls::key_id(&device.signature_key),
-                is_answerable,
-                grants: Vec::new(),
-            });
+            open.push(OpenRequest { seq: event.seq.0, member, is_answerable, grants: Vec::new() });
             chat.doubt(device.user);
             chat.progress.is_due = true;
         } else if let Some(grant) = event.body.strip_prefix(&[GRANT]).and_then(decoded::<Grant>) {
@@ -225,12 +238,16 @@ impl Device {
                 grants.insert(0, (member, grant.digest));
                 grants.truncate(GRANTS_MAX);
             }
-            if grant.key_id == mls::key_id(&own.signature_key) {
+            let keys = if grant.key_id == mls::key_id(&own.signature_key) && !grant.for_device.is_empty() {
                 let (secret, public) = self.grant_key()?;
-                let sealed = HpkeCiphertext { kem_output: grant.enc.to_vec(), ciphertext: grant.ciphertext };
-                let keys = suite().hpke_open(&sealed, &secret, &public, INFO, None).unwrap_or_default();
-                self.take_keys(chat, &keys).await?;
-            }
+                grant.open(&grant.for_device, &secret, &public)
+            } else {
+                let public = self.own()?.archive.public.hpke();
+                self.recovered
+                    .as_ref()
+                    .and_then(|(secret, _)| grant.open(&grant.for_archive, secret, &public))
+            };
+            self.take_keys(chat, &keys.unwrap_or_default()).await?;
         }
         Ok(())
     }
@@ -275,9 +292,9 @@ impl Device {
                 self.request(chat).await?;
             }
         }
-        while is_checked && let Some(at) = chat.next_request() {
-            self.grant(chat, chat.progress.relays.open[at].clone()).await?;
-            chat.progress.relays.open.remove(at);
+        while is_checked && let Some(open) = chat.next_request().cloned() {
+            self.grant(chat, open).await?;
+            chat.progress.relays.open.remove(0);
         }
         Ok(())
     }
@@ -294,7 +311,8 @@ impl Device {
         };
         self.poster(chat, 1, None).await?; // the server names no one after this user has left
         let public_key = self.grant_key()?.1[..].try_into().map_err(failed)?;
-        let signed = self.sign(&label(chat.id), &Request { public_key, events })?;
+        let archive_key = self.own()?.archive.public.clone();
+        let signed = self.sign(&label(chat.id), &Request { public_key, archive_key, events })?;
         self.ask(Relay { channel: chat.id, data: [vec![REQUEST], signed].concat().into() }).await?;
         chat.progress.relays.requested = last;
         chat.progress.relays.asked = self.host.now().0;
@@ -304,20 +322,32 @@ impl Device {
     async fn grant(&mut self, chat: &mut Chat, open: OpenRequest) -> Result<(), Error> {
         let page = self.ask(chat.fetch(open.seq - 1, 1)).await?.ok();
         let found = page.and_then(|page| request_in(chat.id, page.events.first()?));
-        let found = found.filter(|(device, _)| chat.leaves().iter().any(|(_, leaf)| leaf == device));
         let Some((device, request)) = found else { return Ok(()) };
         let keys = self.keys_for(chat, &device, &request)?;
         let digest = digest(&keys);
-        let is_needed = !keys.is_empty()
-            && open.grants.iter().filter(|(_, other)| *other == digest).count() < GRANTS_ENOUGH;
+        let granters = Vec::from_iter(open.grants.iter().filter(|(_, other)| *other == digest));
+        let mut is_needed = !keys.is_empty() && granters.len() < GRANTS_ENOUGH;
+        for (member, _) in granters {
+            is_needed = is_needed && self.poster(chat, *member, None).await? != Some(self.user);
+        }
+        let key = &self.host.random()[..16];
         if is_needed
+            && self.trust_in(device.user)?.is_some_and(|it| it.key == device.user_key && it.offered.is_none())
             && self.poster(chat, open.member, Some(device.user)).await? == Some(device.user)
             && self.granted.count(device.user.0, self.host.now().0, GRANT_COST + keys.len())
-            && let Ok(sealed) = suite().hpke_seal(&request.public_key.to_vec().into(), INFO, None, &keys)
+            && let Some(for_device) = Grant::seal_key(key, request.public_key)
+            && let Some(for_archive) = Grant::seal_key(key, request.archive_key.bytes)
         {
-            let enc = sealed.kem_output[..].try_into().map_err(failed)?;
-            let grant =
-                Grant { request: open.seq, key_id: open.key_id, digest, enc, ciphertext: sealed.ciphertext };
+            // A device that is not a leaf may have been stolen. The user's next device opens the grant with the recovery key.
+            let is_leaf = chat.leaves().iter().any(|(_, leaf)| *leaf == device);
+            let grant = Grant {
+                request: open.seq,
+                key_id: mls::key_id(&device.signature_key),
+                digest,
+                for_device: if is_leaf { for_device } else { Vec::new() },
+                for_archive,
+                ciphertext: suite().aead_seal(key, &keys, None, &NONCE).map_err(failed)?,
+            };
             self.ask(Relay { channel: chat.id, data: encoded(&(GRANT, grant))?.into() }).await?;
         }
         Ok(())

@@ -27,9 +27,13 @@ impl RecoveryKey {
         key.as_slice().try_into().map_err(failed)
     }
 
+    pub(crate) fn user_key(&self, user: UserId) -> Result<SigningKey, Error> {
+        Ok(SigningKey::from_bytes(&self.derive(user, "throng user key")?))
+    }
+
     /// Makes the certificate of a device.
     pub(crate) fn certify(&self, user: UserId, signature_key: &[u8], name: &str) -> Result<Vec<u8>, Error> {
-        let key = SigningKey::from_bytes(&self.derive(user, "throng user key")?);
+        let key = self.user_key(user)?;
         let name = &name.as_bytes()[..name.floor_char_boundary(NAME_MAX)];
         let signature = key.sign(&signed_device(user, signature_key, name));
         Ok([&user.0[..], key.verifying_key().as_bytes(), &signature.to_bytes(), name].concat())
