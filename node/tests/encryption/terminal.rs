@@ -1,5 +1,13 @@
 //! `throng keys`, and the other commands with `--encrypted`.
 
+use std::fs::{self, File};
+use std::io::Write;
+use std::process::{Command, Stdio};
+
+use throng_client::{Client, ClientOptions};
+use throng_rig::process::Process;
+use throng_wire::UserSeq;
+
 use crate::assert_refused;
 use crate::rig::{self, Node};
 
@@ -43,4 +51,44 @@ fn two_people_chat_from_the_terminal_and_one_moves_to_a_new_device() {
     let replaced = run("bob", &["keys", "--replace", new]);
     assert!(replaced.code == Some(0) && replaced.stdout != key, "{}", replaced.stderr);
     assert_refused(&history(&[]), 2, &["--recover"]);
+}
+
+#[test]
+fn a_missed_message_is_printed_when_its_key_arrives_and_is_unread_until_then() {
+    let dir = tempfile::tempdir().expect("a directory");
+    let node = Node::start_limited(dir.path());
+    let data = format!("--data-dir={}", dir.path().display());
+    let words = |line: &str| format!("{line} --server={} {data}", node.websocket());
+    let run = |line: &str, input: &str| rig::chat(rig::program().args(words(line).split(' ')), input);
+    run("keys --as=alice", "");
+    let key = run("keys --as=bob", "");
+    run("send --as=alice --with=bob --encrypted tonight", "");
+    run("keys --as=bob --device=00000000000000aa --recover", key.trim());
+
+    let runtime = tokio::runtime::Builder::new_current_thread().enable_all().build().expect("a runtime");
+    let token = rig::throng(&["token", "--user=bob", "--device=00000000000000bb", &data]).stdout;
+    let options = ClientOptions::new([format!("ws://{}", node.websocket())], token.trim());
+    let client = runtime.block_on(Client::connect(options)).expect("connected");
+    let read = || runtime.block_on(client.sync(UserSeq(0))).expect("answered").entries[0].read.messages;
+
+    // Only messages on a terminal count as read, and `script` provides one.
+    let screen = dir.path().join("screen");
+    let shows = |text| rig::wait(text, || fs::read_to_string(&screen).ok().filter(|it| it.contains(text)));
+    let start = || {
+        let chat = words("chat --as=bob --device=00000000000000aa --with=alice --encrypted");
+        let mut script = Command::new("script");
+        script.args(["-qfec", &format!("'{}' {chat}", env!("CARGO_BIN_EXE_throng")), "/dev/null"]);
+        script.stdin(Stdio::piped()).stdout(File::create(&screen).expect("created"));
+        let chat = Process::start(&mut script).expect("it starts");
+        shows("cannot be read");
+        chat
+    };
+    let mut first = start();
+    first.stdin.as_mut().expect("piped").write_all(b"\x04").expect("it takes Ctrl-D");
+    first.wait_within(rig::PATIENCE).expect("it ends");
+    let _second = start();
+    assert_eq!(read(), 0);
+    run("history --as=alice --with=bob --encrypted", "");
+    shows("alice: tonight");
+    rig::wait("it is read", || (read() == 1).then_some(()));
 }

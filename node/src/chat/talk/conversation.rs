@@ -1,6 +1,6 @@
 //! Opens a conversation, and keeps the names of its members.
 
-use std::collections::BTreeMap;
+use std::collections::{BTreeMap, VecDeque};
 use std::time::Duration;
 
 use throng_client::encryption::Encryption;
@@ -36,6 +36,8 @@ pub(super) struct Conversation {
     pub(super) names: Names,
     /// Present and former members.
     pub(super) members: BTreeMap<MemberNo, UserId>,
+    /// The newest messages that were printed without their texts, and whose keys may still come.
+    pub(super) placeholders: VecDeque<Event>,
 }
 
 /// Connects as the user that the arguments name.
@@ -83,8 +85,18 @@ impl Conversation {
         let own = patiently(NO_MAJORITY, client.settings(channel)).await.map_err(not_opened)?;
         let head = own.head;
         let me = own.member;
-        let mut conversation =
-            Self { client, options, encryption, _device, channel, head, me, names, members: BTreeMap::new() };
+        let mut conversation = Self {
+            client,
+            options,
+            encryption,
+            _device,
+            channel,
+            head,
+            me,
+            names,
+            members: BTreeMap::new(),
+            placeholders: VecDeque::new(),
+        };
         conversation.load_members(MemberList::All).await?;
         conversation.check_keys().await?;
         Ok(conversation)

@@ -9,6 +9,7 @@ use throng_client::encryption::{
     Access, Decrypted, Encryption, Error, FileVault, ReaderChange, RecoveryKey, Standing, Unreadable,
 };
 use throng_runtime::{errln, outln, unix_millis};
+use throng_wire::event::Membership;
 use throng_wire::{Code, Content, Event, EventChange, EventKind, Seq, Tenant, UserId};
 
 use super::conversation::{Conversation, sign_in};
@@ -24,6 +25,9 @@ const DEVICE_NAME: &str = "Terminal";
 
 /// A clock that differs from the server's by more is reported, milliseconds.
 const CLOCK_ERROR_MS: u64 = 600_000;
+
+/// Messages that are printed again when their keys arrive. They take up to 32 MB.
+const PLACEHOLDERS_MAX: usize = 500;
 
 /// Enrolls this device. If that gives the user a key, it prints the recovery key.
 ///
@@ -241,6 +245,45 @@ impl Conversation {
             }
         };
         Ok(Some(Event { attributes, body, ..event.clone() }))
+    }
+
+    /// Whether a message cannot be read until another device passes on its key.
+    pub(super) async fn lacks_key(&self, event: &Event) -> Result<bool, Failure> {
+        let Some(encryption) = &self.encryption else { return Ok(false) };
+        let read = encryption.read(self.channel, event).await.map_err(|e| failed("cannot decrypt", &e))?;
+        let is_missed = matches!(read, Some(Err(Unreadable::Earlier | Unreadable::Lost)));
+        Ok(is_missed && event.kind == EventKind::MESSAGE)
+    }
+
+    /// Takes an event that was printed, and prints the earlier messages whose keys it has brought.
+    pub(super) async fn follow_placeholders(
+        &mut self,
+        event: Event,
+        lacked_key: bool,
+    ) -> Result<(), Failure> {
+        let joined = || Membership::decode(&event.body).map(|it| it.user);
+        match event.kind {
+            _ if lacked_key => {
+                self.placeholders.drain(..self.placeholders.len().saturating_sub(PLACEHOLDERS_MAX));
+                self.placeholders.push_back(event);
+            }
+            // The earlier messages were not sent to this user.
+            EventKind::JOINED if joined() == self.user_of(self.me) => self.placeholders.clear(),
+            EventKind::DELETE => {
+                self.placeholders.retain(|it| Some(it.seq) != event.attributes.as_ref().target())
+            }
+            EventKind::RELAY | EventKind::EDIT => {
+                for earlier in std::mem::take(&mut self.placeholders) {
+                    if self.lacks_key(&earlier).await? {
+                        self.placeholders.push_back(earlier);
+                    } else if let Some(message) = self.decrypted(&earlier).await? {
+                        outln!("{}", self.line(&message));
+                    }
+                }
+            }
+            _ => {}
+        }
+        Ok(())
     }
 
     fn checked(

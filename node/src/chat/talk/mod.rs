@@ -93,18 +93,21 @@ pub(crate) fn chat(args: &ChatArgs) -> Result<(), Failure> {
     })
 }
 
-/// Prints what a subscription has returned. Returns the position after an event.
+/// Prints what a subscription has returned. Returns the position after an event, unless a message still waits for its key.
 async fn show(talk: &mut Conversation, event: Option<SubscriptionEvent>) -> Result<Option<Mark>, Failure> {
     match event {
         Some(SubscriptionEvent::Event { event, state, messages }) => {
             talk.note_member(&event).await?;
             let is_replaced = state == ContentState::Erased && event.kind != EventKind::MESSAGE;
             let opens_direct_chat = event.kind == EventKind::JOINED && talk.channel.is_direct();
+            let lacks_key = talk.lacks_key(&event).await?;
             if let Some(event) = talk.decrypted(&event).await?.filter(|_| !is_replaced && !opens_direct_chat)
             {
                 outln!("{}{}", talk.line(&event), format::note(state));
             }
-            Ok(Some(Mark { seq: event.seq, messages }))
+            let mark = Mark { seq: event.seq, messages };
+            talk.follow_placeholders(event, lacks_key).await?;
+            Ok(talk.placeholders.is_empty().then_some(mark))
         }
         Some(SubscriptionEvent::Digest(_)) => Ok(None), // this client does not ask for any
         Some(SubscriptionEvent::Reset { floor, .. }) => {
