@@ -229,4 +229,11 @@ fn retention(node: &Node, alice: &mut Person) {
     wait("the rule of the tenant", || (!keeps(alice, &other)).then_some(()));
     assert!(keeps(alice, &held) && keeps(&mut foreign, &far));
     assert_eq!(user(node, &["retention", "--tenant=0", "--keep=all"]).lines().count(), 5);
+
+    for number in 1..=100 {
+        user(node, &["retention", "--tenant=7", "--keep=30d", &format!("--channel={number:032x}")]);
+    }
+    assert_eq!(user(node, &["retention"]).lines().count(), 105, "two pages");
+    let page = alice.get("/v1/admin/retention");
+    assert!(page["rules"][4].is_null() && page["next"].is_null(), "no other tenant: {page}");
 }

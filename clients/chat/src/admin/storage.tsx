@@ -1,9 +1,10 @@
 /** How much is stored, and for how long. */
 
+import { useState } from "preact/hooks";
 import { Choice, OwnPassword } from "../account/form.tsx";
 import { sizeOf } from "../files/words.ts";
 import { useSession, useView } from "../ui/hooks.ts";
-import { DAY_S, type Question, Section, useList, useQuestion } from "./parts.tsx";
+import { DAY_S, Pages, type Question, Section, useList, useQuestion } from "./parts.tsx";
 
 /** The share of the limit from which the meter is red. */
 const NEARLY_FULL = 0.9;
@@ -74,7 +75,10 @@ const timeOf = (ageS?: number) =>
 export function Retention() {
   const session = useSession();
   const groups = useView(session.client.channels).filter((info) => info.class !== "direct");
-  const [list, problem] = useList<{ rules: { channel?: string; max_age: number }[] }>("retention");
+  const [from, turn] = useState("");
+  const [list, problem] = useList<{ rules: { channel?: string; max_age: number }[]; next?: string }>(
+    `retention?from=${from}`,
+  );
   const [dialog, ask] = useQuestion();
   useView(session.groups);
   const nameOf = (id: string) => {
@@ -82,7 +86,7 @@ export function Retention() {
     return id ? (info && session.title(info)) || `Chat ${id.slice(0, 8)}` : "All chats";
   };
   const ages = new Map<string, number | undefined>([
-    ["", undefined],
+    ...(from ? [] : [["", undefined] as const]),
     ...(list?.rules ?? []).map(({ channel = "", max_age }) => [channel, max_age] as const),
   ]);
   const add = () => ask(keeping(Object.fromEntries(groups.map(({ id }) => [id, nameOf(id)]))));
@@ -107,6 +111,7 @@ export function Retention() {
             </button>
           </p>
         ))}
+      <Pages from={from} next={list?.next} turn={turn} />
       {dialog}
     </Section>
   );

@@ -158,14 +158,12 @@ fn retention(RetentionArgs { keep, channel, tenant, node }: &RetentionArgs) -> R
             json!({"tenant": tenant.unwrap_or(0), "channel": channel, "max_age": max_age}),
         )?;
     }
-    let rules = get(node, "retention")?;
     outln!("TENANT {:<32} KEPT FOR", "CHANNEL");
-    for rule in items(&rules["rules"]) {
+    print_all(node, "retention", "rules", |rule, _| {
         let age = rule["max_age"].as_u64().unwrap_or(0);
         let age = if age.is_multiple_of(86_400) { format!("{}d", age / 86_400) } else { format!("{age}s") };
         outln!("{:>6} {:<32} {age}", text(&rule["tenant"]), rule["channel"].as_str().unwrap_or("all"));
-    }
-    Ok(())
+    })
 }
 
 fn invitations(list: &Value) {

@@ -13,9 +13,9 @@ use throng_wire::{ChannelId, Code, ServerTs, Tenant, UserId};
 use tokio::time::timeout;
 use utoipa::ToSchema;
 
-use super::Admin;
+use super::{Admin, Position, surplus};
 use crate::app::App;
-use crate::app::extract::{Json, id};
+use crate::app::extract::{Json, Query, id};
 use crate::app::scan::Scan;
 use crate::limits::{JOB_CHANNELS_IN_FLIGHT, JOB_POLL, JOB_REPEAT, JOB_TURN, RETENTION_RULES_MAX};
 use crate::problem::Problem;
@@ -35,6 +35,9 @@ struct RetentionRule {
 #[derive(Serialize, ToSchema)]
 pub(super) struct RetentionRules {
     rules: Vec<RetentionRule>,
+    /// `from` of the next page. Missing on the last one.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    next: Option<String>,
 }
 
 /// A rule to set or to remove.
@@ -55,15 +58,30 @@ pub(super) struct RetentionChange {
 
 /// List the rules of retention
 #[utoipa::path(get, path = "/v1/admin/retention", tag = "administration", responses(
-    (status = 200, description = "The rules, without those in the configuration.", body = RetentionRules),
+    (status = 200, description = "Up to 100 rules, without those in the configuration.", body = RetentionRules),
+), params(
+    ("from" = Option<String>, Query, description = "`next` of the previous page."),
 ), security(("access_token" = [])))]
-pub(super) async fn list_rules(Admin(admin): Admin) -> Result<Json<RetentionRules>, Problem> {
-    let rules = admin.app.store().await?.rules().await?.into_iter();
-    let rules = rules.filter(|rule| admin.login.is_none() || rule.tenant == ACCOUNTS_TENANT).map(|rule| {
+pub(super) async fn list_rules(
+    Admin(admin): Admin,
+    Query(Position { from }): Query<Position>,
+) -> Result<Json<RetentionRules>, Problem> {
+    let parse = |from: String| {
+        let (tenant, channel) = from.split_once('.')?;
+        Some((Tenant(tenant.parse().ok()?), channel.parse().ok()?))
+    };
+    let (tenant, channel) = from
+        .filter(|it| !it.is_empty())
+        .map_or(Some((ACCOUNTS_TENANT, ChannelId::NIL)), parse)
+        .ok_or_else(|| Problem::new(Code::PROTOCOL, "`from` is not the `next` of a page."))?;
+    let mut rules = admin.app.store().await?.rules(tenant, channel).await?;
+    rules.retain(|rule| admin.login.is_none() || rule.tenant == ACCOUNTS_TENANT);
+    let next = surplus(&mut rules).map(|rule| format!("{}.{}", rule.tenant.0, rule.channel));
+    let rules = rules.into_iter().map(|rule| {
         let channel = (rule.channel != ChannelId::NIL).then(|| rule.channel.to_string());
         RetentionRule { tenant: rule.tenant.0, channel, max_age: rule.max_age_s }
     });
-    Ok(Json(RetentionRules { rules: rules.collect() }))
+    Ok(Json(RetentionRules { rules: rules.collect(), next }))
 }
 
 /// Set how long messages and their files are kept

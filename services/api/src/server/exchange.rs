@@ -137,8 +137,7 @@ impl Server {
 
 /// Whether a request may move more bytes than a message has. The last step of a resumable upload copies the whole file.
 fn is_transfer(request: &Request<Incoming>) -> bool {
-    const LARGE: [&str; 5] =
-        ["/v1/blobs/", "/v1/exports/", "/v1/uploads/", "/v1/admin/reports", "/v1/admin/retention"];
+    const LARGE: [&str; 4] = ["/v1/blobs/", "/v1/exports/", "/v1/uploads/", "/v1/admin/reports"];
     request.body().size_hint().upper().is_none_or(|bytes| bytes > MESSAGE_BYTES_MAX as u64)
         || LARGE.iter().any(|it| request.uri().path().starts_with(it))
 }

@@ -5,7 +5,7 @@ use sqlx::any::AnyRow;
 use throng_wire::{ChannelId, Epoch, Tenant};
 
 use super::parameters::sql;
-use crate::limits::{JOB_LEASE, JOB_REPEAT, RETENTION_RULES_MAX};
+use crate::limits::{ADMIN_PAGE, JOB_LEASE, JOB_REPEAT, RETENTION_RULES_MAX};
 use crate::{Store, now, number, parsed};
 
 /// A rule of retention, and the progress of its current round.
@@ -46,10 +46,14 @@ impl Store {
         changes.commit().await.map(|()| true)
     }
 
-    /// Returns all rules of retention.
-    pub async fn rules(&self) -> Result<Vec<Rule>, sqlx::Error> {
+    /// Returns a page of the rules of retention from a tenant and a channel on, and the next rule if there is one.
+    pub async fn rules(&self, tenant: Tenant, channel: ChannelId) -> Result<Vec<Rule>, sqlx::Error> {
         let rows = sql!(
-            "SELECT tenant, channel, max_age_s, scan, due_ms FROM retention_rules ORDER BY tenant, channel"
+            "SELECT tenant, channel, max_age_s, scan, due_ms FROM retention_rules \
+             WHERE (tenant, channel) >= ($1, $2) ORDER BY tenant, channel LIMIT $3",
+            tenant,
+            channel,
+            ADMIN_PAGE + 1
         );
         rows.fetch_all(&self.0).await?.iter().map(rule).collect()
     }
