@@ -137,3 +137,6 @@ pub const TENANT_ERASURES_MAX: u64 = 100;
 
 /// Channels of an erasure that are read from the database at a time.
 pub const ERASURE_CHANNELS: u32 = 256;
+
+/// Parameters of one statement. SQLite finds each by a linear search, so a thousand take about 20 ms.
+pub(crate) const PARAMETERS_MAX: usize = 100;

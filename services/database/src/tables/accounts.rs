@@ -1,5 +1,6 @@
 //! Accounts, and what other users see of them.
 
+use std::collections::BTreeSet;
 use std::fmt::Write;
 
 use sqlx::any::AnyRow;
@@ -10,6 +11,7 @@ use throng_wire::{BlobId, UserId};
 
 use super::erasures::is_retired;
 use super::{Added, Link, NewLogin, finding, links};
+use crate::limits::PARAMETERS_MAX;
 use crate::{Store, parsed};
 
 /// An account with what a login needs.
@@ -138,16 +140,23 @@ impl Store {
 
     /// Returns the people with these ids. Unknown ids are left out.
     pub async fn people(&self, users: &[UserId]) -> Result<Vec<Person>, sqlx::Error> {
-        if users.is_empty() {
-            return Ok(Vec::new());
+        let distinct = Vec::from_iter(BTreeSet::from_iter(users.iter().copied()));
+        let mut people = Vec::new();
+        for some in distinct.chunks(PARAMETERS_MAX) {
+            people.extend(self.some_people(some).await?);
         }
+        people.sort_unstable_by(|one, other| one.name.cmp(&other.name));
+        Ok(people)
+    }
+
+    async fn some_people(&self, users: &[UserId]) -> Result<Vec<Person>, sqlx::Error> {
         let mut sql = String::from(
             "SELECT user_id, name, display_name, photo, findable, owner FROM accounts WHERE user_id IN (",
         );
         for number in 1..=users.len() {
             write!(sql, "{}${number}", if number == 1 { "" } else { ", " }).expect("a string has room");
         }
-        sql.push_str(") ORDER BY name");
+        sql.push(')');
         let mut rows = sqlx::query(AssertSqlSafe(sql)); // it consists of the literals above and numbers
         for user in users {
             rows = rows.bind(user.to_string());
