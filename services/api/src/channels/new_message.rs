@@ -1,11 +1,13 @@
 //! A message to send, as JSON.
 
 use std::collections::BTreeMap;
+use std::fmt;
 
 use axum::http::StatusCode;
 use base64::Engine;
 use base64::engine::general_purpose::STANDARD;
-use serde::Deserialize;
+use serde::de::{self, IgnoredAny, MapAccess, Visitor};
+use serde::{Deserialize, Deserializer};
 use throng_wire::attributes::{APPLICATION_ATTRIBUTE_MIN, AttributesError};
 use throng_wire::limits::ATTRIBUTES_MAX;
 use throng_wire::{Attributes, Code, Content, EventKind, MemberNo, Seq, varint};
@@ -39,16 +41,42 @@ pub(crate) struct NewMessage {
     #[serde(default)]
     silent: bool,
     /// Attributes of your application by their numbers, 64 to 65535, in base64. All attributes together have up to 1 KiB.
-    #[serde(default)]
+    #[serde(default, deserialize_with = "first_attributes")]
     attributes: BTreeMap<String, String>,
+}
+
+/// Keeps [`ATTRIBUTES_MAX`] attributes, and only skips over the others. Each takes several bytes, so that many are refused anyway.
+fn first_attributes<'de, D: Deserializer<'de>>(from: D) -> Result<BTreeMap<String, String>, D::Error> {
+    struct First;
+
+    impl<'de> Visitor<'de> for First {
+        type Value = BTreeMap<String, String>;
+
+        fn expecting(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
+            f.write_str("a map")
+        }
+
+        fn visit_map<A: MapAccess<'de>>(self, mut map: A) -> Result<Self::Value, A::Error> {
+            let mut kept = BTreeMap::new();
+            while let Some((id, value)) = map.next_entry()? {
+                if kept.insert(id, value).is_some() {
+                    return Err(de::Error::custom("an attribute is given twice"));
+                }
+                if kept.len() == ATTRIBUTES_MAX {
+                    return IgnoredAny.visit_map(map).map(|_| kept);
+                }
+            }
+            Ok(kept)
+        }
+    }
+
+    from.deserialize_map(First)
 }
 
 impl NewMessage {
     /// Converts the message. The shard checks the events and members that it names.
     pub(super) fn into_content(self) -> Result<Content, Problem> {
-        // Each takes several bytes, so this many are already refused.
-        let own =
-            self.attributes.iter().take(ATTRIBUTES_MAX).map(own_attribute).collect::<Result<Vec<_>, _>>()?;
+        let own = self.attributes.iter().map(own_attribute).collect::<Result<Vec<_>, _>>()?;
         let mut attributes = self.attributes_with(&own).map_err(too_long)?;
         let files = self.files.into_iter().map(File::try_into).collect::<Result<Vec<_>, Problem>>()?;
         if !files.is_empty() {
