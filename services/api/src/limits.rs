@@ -71,13 +71,13 @@ pub const SUBJECT_BYTES_MAX: usize = 128;
 pub(crate) const TURN_CREDENTIAL_LIFE: Duration = Duration::from_secs(3_600);
 
 /// A page of a tenant's channels ends once it has this many.
-pub const LISTED_CHANNELS: usize = 1_000;
+pub const LISTED_CHANNELS: usize = 500;
 
 /// Requests to shards for such a page. Each passes up to 128 channels and users of any tenant.
 pub const LISTING_STEPS_MAX: usize = 64;
 
 /// Those among them that pass all 128.
-pub const LISTING_FULL_STEPS_MAX: usize = 8;
+pub const LISTING_FULL_STEPS_MAX: usize = 4;
 
 /// Incoming webhooks that a backend creates in the name of one user.
 pub const INCOMING_PER_SERVED_USER: u32 = 10_000;
