@@ -54,7 +54,7 @@ impl Channel {
         if let Err(code) = authorize(self.role_of(&actor, now), &self.rules(), self.is_held, operation) {
             return Ok(Outcome::Refused(code));
         }
-        // SPEC W-MOD-8: a bot that is an admin must not lift the sanctions of its own person.
+        // SPEC W-MOD-8: a bot that is an admin must not lift sanctions against its owner, or the owner's other bots.
         let is_own = moderate.user.person() == moderate.actor.person() && moderate.user != moderate.actor;
         if is_own && moderate.actor.is_program() && actor.role < Role::Owner {
             return Ok(Outcome::Refused(Code::FORBIDDEN));
