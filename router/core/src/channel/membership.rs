@@ -17,7 +17,7 @@ use throng_wire::peer::Admission;
 
 use super::consent::admission;
 use super::members::{Added, Left};
-use super::person::inherited;
+use super::person::{check_addition, inherited};
 use super::rights::{Operation, authorize};
 use super::{Channel, Disk, MemberRecord};
 use crate::entry::GroupLimits;
@@ -157,13 +157,18 @@ impl Channel {
         }
         let admission =
             if joins_self { Admission::Complete } else { admission(known.as_ref(), needs_consent) };
-        let programs = others.iter().filter(|other| other.user.is_program() && other.is_present()).count();
-        let is_surplus = change.user.is_program() && programs >= PROGRAMS_PER_PERSON_MAX;
-        if is_surplus || !self.has_room(limits, actor.as_ref(), known.is_some(), admission) {
+        if let Err(code) = check_addition(actor.as_ref(), change.user, &others) {
+            return Ok(Outcome::Refused(code));
+        }
+        if !self.has_room(limits, actor.as_ref(), known.is_some(), admission) {
             return Ok(Outcome::Refused(Code::LIMIT));
         }
         if let Some(actor) = &actor {
             self.accept_implicitly(disk, ts, actor)?;
+            if !actor.is_proven() && actor.user.person() == change.user.person() {
+                // Sanctions must find this owner, however many ids it adds.
+                self.members.change(disk, actor.number, |record| record.added.is_accepted = true)?;
+            }
         }
         self.add_member(disk, ts, record, (actor.unwrap_or(record).number, admission))?;
         if role < record.role || restriction.until() > record.restriction.until() {

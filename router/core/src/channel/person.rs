@@ -3,9 +3,11 @@
 //! A sanction is copied to each record of the person when it is imposed, and when one of them joins. A send therefore needs only
 //! the record of its sender, except in slow mode.
 
+use throng_wire::code::Code;
 use throng_wire::event::Restriction;
 use throng_wire::frame::{Measure, Role};
-use throng_wire::ids::ServerTs;
+use throng_wire::ids::{ServerTs, UserId};
+use throng_wire::limits::PROGRAMS_PER_PERSON_MAX;
 
 use super::{Channel, Disk, MemberRecord};
 use crate::fatal::Fatal;
@@ -41,6 +43,22 @@ pub(super) fn inherited(
     )
 }
 
+/// Checks that `actor` may add a user, given the `others` of the user's person. Made-up ids must neither hide an owner from a
+/// sanction, nor take all slots of someone else's programs.
+pub(super) fn check_addition(
+    actor: Option<&MemberRecord>,
+    user: UserId,
+    others: &[MemberRecord],
+) -> Result<(), Code> {
+    let programs_max = match actor.filter(|actor| actor.role < Role::Admin).map(|actor| actor.user) {
+        Some(actor) if actor.person() != user.person() => PROGRAMS_PER_PERSON_MAX / 4,
+        Some(actor) if actor.is_program() => return Err(Code::FORBIDDEN),
+        _ => PROGRAMS_PER_PERSON_MAX,
+    };
+    let programs = others.iter().filter(|other| other.user.is_program() && other.is_present()).count();
+    if user.is_program() && programs >= programs_max { Err(Code::LIMIT) } else { Ok(()) }
+}
+
 impl Channel {
     /// Extends a mute or a ban, or its end, to the other records of the person that `actor` may restrict. The programs of a
     /// reader become readers.
@@ -54,10 +72,13 @@ impl Channel {
         if matches!(measure, Measure::Role(role) if role > Role::Reader || named.user.is_program()) {
             return Ok(());
         }
-        let others = self.members.of_same_person(disk, &named.user)?;
+        let mut others = self.members.of_same_person(disk, &named.user)?;
         if !stands_for_person(named, &others) || owner_among(&others).is_some_and(|it| it.role >= actor.role)
         {
             return Ok(());
+        }
+        if named.user.is_program() && !owner_among(&others).is_some_and(MemberRecord::is_proven) {
+            others.extend(self.members.silent_owners(disk, &named.user)?);
         }
         for number in others.iter().map(|other| other.number) {
             let other = self.members.given(disk, number)?; // an earlier step may have removed it

@@ -180,3 +180,43 @@ fn a_bot_that_is_an_admin_cannot_lift_the_ban_of_its_owner() {
         assert_eq!(scene.apply(Command::Moderate(lifting)), refused(Code::FORBIDDEN));
     }
 }
+
+#[test]
+fn the_bot_of_a_banned_owner_does_not_inherit_the_channel() {
+    for mut scene in scenes() {
+        scene.moderate(1, bot(3, 1), Measure::Role(Role::Admin));
+        scene.moderate(2, user(3), BAN);
+        scene.moderate(1, user(2), Measure::Role(Role::Member));
+        scene.apply(leave(channel(1), user(1), user(1)));
+        scene.moderate(2, bot(3, 1), BAN);
+    }
+}
+
+#[test]
+fn a_sanction_against_a_bot_reaches_an_owner_who_has_been_silent() {
+    for (measure, code) in [(BAN, Code::NOT_FOUND), (MUTE, Code::FORBIDDEN)] {
+        for decoys in [0, 70] {
+            for mut scene in scenes() {
+                scene.join_and_send(bot(4, 1));
+                let mut decoy = user(4).person().ids().0;
+                assert_eq!(scene.apply(join(channel(1), bot(4, 1), decoy)), refused(Code::FORBIDDEN));
+                scene.apply(join(channel(1), user(3), user(4)));
+                for number in 0..decoys {
+                    decoy.0[15] = number;
+                    scene.replica.one(join(channel(1), user(4), decoy));
+                }
+                scene.moderate(2, bot(4, 1), measure);
+                assert_eq!(scene.send(user(4)), refused(code));
+            }
+        }
+    }
+}
+
+#[test]
+fn made_up_bots_leave_room_for_real_ones() {
+    let [mut scene, _] = scenes();
+    for number in 100..140 {
+        scene.apply(join(channel(1), user(3), bot(4, number)));
+    }
+    assert!((0..20).all(|number| is_new(&scene.join_and_send(bot(4, number)))));
+}

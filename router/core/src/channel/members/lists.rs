@@ -83,7 +83,14 @@ impl Members {
     pub(crate) fn heir(&self, disk: Disk<'_>, now: ServerTs) -> Result<Option<MemberNo>, Fatal> {
         for number in self.numbers(disk, (Entry::at(HEIRS, 0, 0), Entry::end_of(HEIRS)), HEIRS_MAX)? {
             let record = self.given(disk, number)?;
-            if !record.is_restricted(now) && !record.user.is_webhook() {
+            if record.is_restricted(now) || record.user.is_webhook() {
+                continue;
+            }
+            // A bot that became the owner could lift the sanction against its person.
+            let is_restricted_owner = |it: &MemberRecord| !it.user.is_program() && it.is_restricted(now);
+            if !record.user.is_program()
+                || !self.of_same_person(disk, &record.user)?.iter().any(is_restricted_owner)
+            {
                 return Ok(Some(number));
             }
         }

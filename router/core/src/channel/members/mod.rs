@@ -16,6 +16,7 @@ mod lists;
 mod record;
 
 use core::cell::RefCell;
+use std::collections::BTreeMap;
 
 use bytes::BufMut;
 use throng_storage_core::state::{StateRead, Table};
@@ -177,6 +178,23 @@ impl Members {
         let entries = self.index.scan(disk, &self.channel, range, 2 * PROGRAMS_PER_PERSON_MAX)?;
         let mut records = self.all_given(disk, &Vec::from_iter(entries.iter().map(|entry| entry.member)))?;
         records.retain(|record| record.user != *user);
+        Ok(records)
+    }
+
+    /// The present members who may be the owner of a program, and have shown no sign of life. No list has them, so this
+    /// searches the first ids of the person.
+    pub(crate) fn silent_owners(&self, disk: Disk<'_>, program: &UserId) -> Result<Vec<MemberRecord>, Fatal> {
+        let limit = 2 * PROGRAMS_PER_PERSON_MAX;
+        let (first, last) = program.person().ids();
+        let [low, high] = [first, last].map(|id| keys::member_number(disk.1, &self.channel, &id));
+        let rows = disk.0.scan(Table::Objects, &low, &high, limit)?;
+        let stored = rows.iter().map(|(_, row)| decode_number(row)).collect::<Result<Vec<_>, _>>()?;
+        let mut numbers =
+            BTreeMap::from_iter(self.all_given(disk, &stored)?.iter().map(|it| (it.user, it.number)));
+        // The cache has all that are not flushed, so the first ones of both are the same on every replica.
+        numbers.extend(self.cache.borrow().numbers.iter().filter(|(id, _)| (first..last).contains(id)));
+        let mut records = self.all_given(disk, &Vec::from_iter(numbers.into_values().take(limit)))?;
+        records.retain(|it| it.is_present() && !it.user.is_program() && !it.is_proven());
         Ok(records)
     }
 
