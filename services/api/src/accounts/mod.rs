@@ -174,6 +174,7 @@ pub(crate) async fn new_account(
         name: name.as_str().to_owned(),
         display_name: display_name.as_str().to_owned(),
         password: app.passwords.hash(client, password).await?,
+        factor: String::new(),
         is_disabled: false,
         photo: None,
     })
@@ -400,7 +401,7 @@ pub(crate) fn name_of_device(name: Option<String>) -> Result<String, Problem> {
     Ok(name.map_or_else(String::new, |name| name.as_str().to_owned()))
 }
 
-/// Starts a login on a new device, unless the password has changed while it was being checked.
+/// Starts a login on a new device, unless the password or the second factor has changed while it was being checked.
 pub(crate) async fn begin(
     app: &App,
     locality: &Locality,

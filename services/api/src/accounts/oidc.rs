@@ -189,6 +189,7 @@ async fn create(
         name: stem.as_str().to_owned(),
         display_name: display_name.unwrap_or_else(|| DisplayName::from(&stem)).as_str().to_owned(),
         password: String::new(),
+        factor: String::new(),
         is_disabled: false,
         photo: None,
     };

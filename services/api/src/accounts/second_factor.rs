@@ -242,13 +242,14 @@ pub(crate) async fn change_factor(
     Json(FactorChange { password, otp, otp_setup }): Json<FactorChange>,
 ) -> Result<Json<FactorState>, Problem> {
     let user = bearer.user;
-    if check_password(&app, client, bearer, &password).await?.subject.starts_with(PROVIDER_PREFIX) {
+    let account = check_password(&app, client, bearer, &password).await?;
+    if account.subject.starts_with(PROVIDER_PREFIX) {
         return Err(Problem::new(
             Code::UNSUPPORTED,
             "This account logs in through the provider. Set up a second factor there.",
         ));
     }
-    let FactorState { enabled, required, .. } = state_of(&app, user).await?;
+    let FactorState { required, .. } = state_of(&app, user).await?;
     if required && otp_setup.is_none() {
         return Err(Problem::new(
             Code::FORBIDDEN,
@@ -256,8 +257,8 @@ pub(crate) async fn change_factor(
         ));
     }
     let enrolment = app.check_factor(client, (user, ServerRole::Member), otp, otp_setup).await?;
-    if enabled && enrolment.is_none() {
-        app.store().await?.remove_second_factor(user).await?;
+    if !account.factor.is_empty() && enrolment.is_none() {
+        app.store().await?.remove_second_factor(user, &account.factor).await?;
         app.counters.count_change(Change::SecondFactor, client, &user);
     }
     let recovery_codes = app.enrol(client, (user, bearer.device), enrolment).await?;

@@ -181,7 +181,7 @@ pub(super) async fn change_person(
         }
         if change.remove_second_factor {
             staff.record("remove second factor", user, "").await?;
-            store.remove_second_factor(user).await?;
+            store.remove_second_factor(user, "").await?;
         }
         if change.end_programs {
             staff.record("end programs", user, "").await?;

@@ -146,6 +146,7 @@ fn only_a_login_through_the_provider_ends_with_the_life_that_is_set_for_it() {
             name: format!("person{number}"),
             display_name: "Person".into(),
             password: String::new(),
+            factor: String::new(),
             is_disabled: false,
             photo: None,
         };

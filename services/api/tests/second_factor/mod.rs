@@ -2,7 +2,10 @@
 
 use serde_json::{Value, json};
 use throng_api::FactorRule;
+use throng_api_core::Name;
+use throng_database::{NewLogin, Store};
 use throng_runtime::unix_millis;
+use throng_wire::DeviceId;
 use totp_rs::{Builder, Secret};
 
 use crate::rig::{Reply, Rig};
@@ -168,4 +171,22 @@ fn a_new_factor_ends_the_links_that_give_access_to_accounts() {
         [410, 200]
     );
     assert_eq!(rig.get(&text(&export, "path"), "").status, 410);
+}
+
+#[test]
+fn a_request_that_was_checked_before_a_new_factor_neither_logs_in_nor_removes_it() {
+    let mut store = None;
+    let rig = Rig::start_with(|options| store = Store::new(&options.database));
+    let store = store.expect("a database");
+    let token = text(&bob(&rig), "access_token");
+    let runtime = tokio::runtime::Builder::new_current_thread().enable_all().build().expect("a runtime");
+    let name = Name::parse("bob").expect("a name");
+    let checked = runtime.block_on(store.account(&name)).expect("readable").expect("it exists");
+    rig.send("POST", FACTOR, &token, Some(&json!({"password": PASSWORD, "otp_setup": setup()})));
+
+    let now_ms = unix_millis();
+    let login = NewLogin { device: DeviceId(1), device_name: String::new(), now_ms, expires_ms: 2 * now_ms };
+    assert!(!runtime.block_on(store.begin_login(&checked, &login, 10)).expect("writable"));
+    runtime.block_on(store.remove_second_factor(checked.user, "an earlier secret")).expect("writable");
+    assert_eq!(log_in(&rig, None).status, 401);
 }

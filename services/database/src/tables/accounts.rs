@@ -23,6 +23,8 @@ pub struct Account {
     pub display_name: String,
     /// Hash of the password, a PHC string.
     pub password: String,
+    /// The encrypted secret of the second factor, or empty.
+    pub factor: String,
     pub is_disabled: bool,
     pub photo: Option<BlobId>,
 }
@@ -101,8 +103,8 @@ impl Store {
     /// Returns the account with this name.
     pub async fn account(&self, name: &Name) -> Result<Option<Account>, sqlx::Error> {
         let row = sqlx::query(
-            "SELECT user_id, name, display_name, subject, password, disabled_ms, photo, findable, owner FROM accounts \
-             WHERE name = $1",
+            "SELECT user_id, name, display_name, subject, password, disabled_ms, photo, findable, owner, \
+             COALESCE(sealed, '') AS factor FROM accounts LEFT JOIN second_factors USING (user_id) WHERE name = $1",
         );
         let row = row.bind(name.as_str()).fetch_optional(&self.0).await?;
         row.map(|row| {
@@ -116,6 +118,7 @@ impl Store {
                 photo,
                 subject,
                 password,
+                factor: row.try_get(9)?,
                 is_disabled: row.try_get::<i64, _>(5)? != 0,
             })
         })

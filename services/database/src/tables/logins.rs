@@ -8,6 +8,7 @@ use throng_api_core::{Login, RefreshId};
 use throng_wire::{DeviceId, UserId};
 
 use super::accounts::person;
+use super::parameters::sql;
 use super::{Account, Person};
 use crate::{Store, confirmed_now, decoding, now, number, parsed};
 
@@ -44,7 +45,7 @@ impl NewLogin {
 
 impl Store {
     /// Starts a login, and ends those that were refreshed the longest time ago if the account has more than
-    /// `logins_max`. Returns `false`, and changes nothing, if the password has changed since `account` was read.
+    /// `logins_max`. Returns `false`, and changes nothing, if the password or the second factor is newer than `account`.
     pub async fn begin_login(
         &self,
         account: &Account,
@@ -52,7 +53,13 @@ impl Store {
         logins_max: u32,
     ) -> Result<bool, sqlx::Error> {
         let mut changes = self.0.begin().await?;
-        if replace_password(account, &account.password).execute(&mut *changes).await?.rows_affected() != 1 {
+        let locked = replace_password(account, &account.password).execute(&mut *changes).await?;
+        let new_factor = sql!(
+            "SELECT 1 FROM second_factors WHERE user_id = $1 AND sealed <> $2",
+            account.user,
+            account.factor.clone()
+        );
+        if locked.rows_affected() != 1 || new_factor.fetch_optional(&mut *changes).await?.is_some() {
             changes.rollback().await?;
             return Ok(false);
         }

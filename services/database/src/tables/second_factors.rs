@@ -58,9 +58,12 @@ impl Store {
         changes.commit().await.map(|()| true)
     }
 
-    /// Removes the second factor of an account, if it has one.
-    pub async fn remove_second_factor(&self, user: UserId) -> Result<(), sqlx::Error> {
-        sql!("DELETE FROM second_factors WHERE user_id = $1", user).execute(&self.0).await.map(drop)
+    /// Removes the second factor of an account. If `sealed` is not empty, only a factor with that encrypted secret is removed.
+    pub async fn remove_second_factor(&self, user: UserId, sealed: &str) -> Result<(), sqlx::Error> {
+        sql!("DELETE FROM second_factors WHERE user_id = $1 AND $2 IN (sealed, '')", user, sealed)
+            .execute(&self.0)
+            .await
+            .map(drop)
     }
 
     /// Counts a one-time code as wrong before it is checked. Returns the time to wait if there were too many.
