@@ -12,6 +12,8 @@ use std::path::Path;
 use base64::Engine;
 use base64::engine::general_purpose::URL_SAFE_NO_PAD;
 use serde_json::{Value, json};
+use throng_client::{Client, ClientOptions};
+use throng_wire::frame::Open;
 
 use crate::channels::Person;
 use crate::path;
@@ -149,6 +151,31 @@ fn bots_share_one_budget_and_do_not_get_past_a_block_of_their_owner() {
     let statuses = [&mut old, &mut new, &mut alice, &mut other]
         .map(|it| it.status("POST", "/v1/channels", group.clone()));
     assert_eq!(statuses.map(|status| status == 429), [true, true, false, false]);
+}
+
+#[tokio::test]
+async fn a_bot_gets_past_neither_a_removal_with_a_link_nor_a_block_in_an_encrypted_chat() {
+    let dir = tempfile::tempdir().expect("a directory");
+    let (node, mut alice) = start(dir.path(), "");
+    let mut bob = Person::log_in(&node, "bob");
+    let id = alice.must("POST", "/v1/bots", json!({"name": "tides"}))["id"].take();
+    let new = json!({"scopes": ["read", "send", "manage"], "password": PASSWORD});
+    let mut bot =
+        Person::connect(&node.websocket(), text(&alice.must("POST", "/v1/bots/tides/keys", new)["key"]));
+    let token = bot.must("POST", "/v1/bots/token", Value::Null)["access_token"].take();
+
+    let group = bob.open_group();
+    let code = bob.must("POST", &format!("{group}/invitations"), json!({}))["code"].take();
+    let mut session = Person::connect(&node.websocket(), text(&token));
+    let join =
+        |who: &mut Person| who.status("POST", &format!("/v1/invitations/{}", text(&code)), Value::Null);
+    assert_eq!([&mut bot, &mut session, &mut alice].map(join), [403, 403, 200]);
+
+    let options = ClientOptions::new([format!("ws://{}", node.websocket())], text(&token));
+    let client = Client::connect(options).await.expect("connected");
+    client.ask(Open { peer: bob.id.parse().expect("an id"), is_encrypted: true }).await.expect("opened");
+    bob.must("PUT", &format!("/v1/me/blocks/{}", alice.id), Value::Null);
+    assert!(bob.get("/v1/me/blocks")["ids"].to_string().contains(text(&id)));
 }
 
 #[test]

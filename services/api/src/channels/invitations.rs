@@ -135,6 +135,7 @@ pub(crate) async fn show(
 /// Join by an invitation link
 #[utoipa::path(post, path = "/v1/invitations/{code}", tag = "channels", responses(
     (status = 200, description = "You are a member.", body = Channel),
+    (status = 403, description = "You are a bot.", body = Problem),
     (status = 404, description = "The link is wrong or has ended, or you were removed since it was made.", body = Problem),
     (status = 422, description = "The channel is full.", body = Problem),
 ), params(("code" = String, Path, description = "The code of the link.")), security(("access_token" = [])))]
@@ -143,6 +144,13 @@ pub(crate) async fn redeem(caller: Caller, Path(code): Path<String>) -> Result<J
         caller.app.invitations.read(&code, unix_millis()).filter(|link| link.tenant == caller.bearer.tenant);
     let link @ InvitationLink { channel, invitation, .. } = link.ok_or_else(ended)?;
     caller.app.check_stamp(link).await?;
+    // Otherwise, someone who was removed could return with an old link and a new bot.
+    if caller.bearer.user.is_program() {
+        return Err(Problem::new(
+            Code::FORBIDDEN,
+            "A bot cannot use an invitation link. Ask a member to add it.",
+        ));
+    }
     let joined = caller.ask(Redeem { channel, invitation }).await;
     joined.map(Channel::json).map_err(|problem| if problem.is(Code::NOT_FOUND) { ended() } else { problem })
 }

@@ -148,9 +148,11 @@ async fn block_bots_in_chats(caller: &Caller, owner: UserId) -> Result<(), Probl
     let Bearer { tenant, user, .. } = caller.bearer;
     let Some(store) = caller.app.accounts_of(tenant).await? else { return Ok(()) };
     for bot in store.bots_of(owner).await? {
-        if caller.ask(frame::Describe { channel: ChannelId::direct_in(tenant, user, bot.user) }).await.is_ok()
-        {
-            set_blocked(caller, bot.user, true).await?;
+        for channel in ChannelId::of_pair(tenant, user, bot.user) {
+            if caller.ask(frame::Describe { channel }).await.is_ok() {
+                set_blocked(caller, bot.user, true).await?;
+                break;
+            }
         }
     }
     Ok(())
