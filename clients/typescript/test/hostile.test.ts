@@ -10,7 +10,7 @@ import { type Group, keyEpochOf, leavesOf, Mls, read } from "../src/encryption/g
 import { EMPTY, plaintextOf, writePlaintext } from "../src/encryption/history.js";
 import { certificateOf, certify, keyIdOf } from "../src/encryption/identity.js";
 import { PIECE_BYTES, TREE_WIDTH_MAX } from "../src/encryption/limits.js";
-import { loadSuite, publicKeyOf, randomBytes } from "../src/encryption/suite.js";
+import { joined, loadSuite, publicKeyOf, randomBytes } from "../src/encryption/suite.js";
 import { Engine } from "../src/engine/engine.js";
 import { encodeText, toHex } from "../src/wire/bytes.js";
 import type { Answer, RequestName } from "../src/wire/frames.js";
@@ -73,19 +73,17 @@ class Attacker {
         removed: [],
         added: packages,
       });
-      assert.ok(data.length <= PIECE_BYTES);
-      const stored = this.ask("COMMIT", {
-        channel,
-        keyEpoch,
-        changes,
-        piece: 0,
-        id: ++this.#batch,
-        pieces: 1,
-        commitBytes: 0,
-        added,
-        data,
-      });
-      return stored.then(
+      const pieces = Math.ceil(data.length / PIECE_BYTES);
+      const fields = { channel, keyEpoch, changes, id: ++this.#batch, pieces, commitBytes: 0, added };
+      const store = async () => {
+        for (let piece = 0; piece < pieces; piece++)
+          await this.ask("COMMIT", {
+            ...fields,
+            piece,
+            data: data.subarray(piece * PIECE_BYTES, (piece + 1) * PIECE_BYTES),
+          });
+      };
+      return store().then(
         () => next,
         (error) => (error.code === "stale_keys" ? undefined : Promise.reject(error)),
       );
@@ -410,5 +408,53 @@ scenario("a key that changes without an event in the chat holds the next send", 
     mock.reset();
     void chat.send("secret");
     await until(() => alice.keys.snapshot?.waiting.get(chat.id) === id);
+  }),
+);
+
+scenario("a Welcome that does not belong to its commit does not split the group", skip, () =>
+  Scene.play(async (scene) => {
+    const { alice, mallory, leaf, chat } = await groupIn(scene);
+    const channel = chat.id;
+    const phone = await scene.connect("alice");
+    await phone.keys.recover(alice.key, "phone");
+    const there = phone.watch(channel);
+    await there.send("here");
+    const { devices } = await mallory.ask("DEVICES", { user: alice.id });
+    const added = devices.map((device) => packageIn(device.package));
+    const split = async () => {
+      const group = await mallory.reset(channel, leaf, [alice.id]);
+      const keyEpoch = keyEpochOf(channel, group.groupContext)!;
+      const { commit } = await mls.commit(group, { removed: [], added: [] });
+      const { welcome } = await mls.commit(await mls.found(channel, keyEpoch, leaf), { removed: [], added });
+      const victim = keyIdOf(certificateOf(added[0]!.leafNode));
+      const summary = { id: 99, pieces: 1, commitBytes: commit.length, added: [victim] };
+      const fields = { channel, keyEpoch, changes: 0, piece: 0, ...summary, data: joined(commit, welcome) };
+      return mallory.ask("COMMIT", fields).catch((error) => assert.equal(error.code, "stale_keys"));
+    };
+    await untilIs(split, Boolean);
+    const leave = mock.method(Chat.prototype, "leave");
+    await chat.send("one");
+    await there.send("two");
+    await until(() => [chat, there].every((one) => textsIn(one).slice(-2).join() === "one,two"));
+    assert.equal(leave.mock.callCount(), 0, "both have followed the commit");
+  }),
+);
+
+scenario("a group that a member has inflated is replaced when it takes a device", skip, () =>
+  Scene.play(async (scene) => {
+    const { alice, mallory, leaf, chat } = await groupIn(scene);
+    const extensions = [{ extensionType: "application_id", extensionData: new Uint8Array(100_000) } as const];
+    const inflate = (group: Group) => ({ ...group, groupContext: { ...group.groupContext, extensions } });
+    await mallory.say("large", chat.id, leaf, [alice.id], inflate);
+    await until(() => textsIn(chat).includes("large"));
+    const phone = await scene.connect("alice");
+    await phone.keys.recover(alice.key, "phone");
+    await untilIs(
+      () => phone.keys.readers(chat.id),
+      ({ length }) => length > 0,
+    );
+    const { keyEpoch } = await mallory.ask("KEYS", { channel: chat.id, key: 0 });
+    const last = await mallory.ask("READ_COMMIT", { channel: chat.id, keyEpoch: keyEpoch - 1, piece: 0 });
+    assert.equal(last.pieces, 1);
   }),
 );

@@ -399,3 +399,28 @@ async fn a_key_that_changes_without_an_event_in_the_chat_holds_the_next_send() {
     liar.script().lie = None;
     assert!(matches!(alice.device.send(room, "secret".into()).await, Err(Error::KeyChanged(_))));
 }
+
+/// SPEC W-KEY-6.
+#[tokio::test]
+async fn a_device_takes_a_welcome_only_with_the_commit_that_leads_to_the_same_group() {
+    let dir = tempfile::tempdir().expect("a directory");
+    let node = Node::start_limited(dir.path());
+    let (mut alice, key) = Member::set_up(&node, "alice").await;
+    let room = alice.found(&[]).await;
+    alice.send(room, "hello").await;
+    for (devices, is_other) in [(2, false), (3, true)] {
+        let (liar, mut new) = Liar::log_in(&node, "alice").await;
+        liar.script().lie = Some(Box::new(move |answer| {
+            let Answer::CommitPiece(piece) = answer else { return };
+            let Some(in_tag) = piece.summary.commit_bytes.checked_sub(40) else { return };
+            let mut data = piece.data.to_vec();
+            data[in_tag as usize] ^= u8::from(is_other);
+            piece.data = data.into();
+        }));
+        new.device.recover(&key, "new").await.expect("enrolled");
+        alice.await_devices(room, devices).await;
+        new.await_devices(room, devices).await;
+        let [old, new] = [&alice, &new].map(|it| it.device.authenticator(room).expect("read"));
+        assert_eq!(old != new, is_other, "it makes a reset instead");
+    }
+}

@@ -128,3 +128,6 @@ pub(crate) const SIGHTED_MAX: usize = 10_000;
 
 /// Pages of the inbox that a device reads at a time. They hold 200,000 chats, which no honest server lists.
 pub(crate) const INBOX_PAGES_MAX: usize = 1_000;
+
+/// A commit with its Welcome takes less than half of this for each leaf. If it takes more, the device makes a new group.
+pub(crate) const LEAF_BYTES_MAX: usize = 2_048;

@@ -12,7 +12,7 @@ import type { Fields } from "../wire/frames.js";
 import { Attribute, Freshness, Kind, MemberList } from "../wire/values.js";
 import { type Device, untrue } from "./device.js";
 import { type Addressee, unseal } from "./envelope.js";
-import { authorOf, type Group, keyEpochOf, leavesOf, ratchetsOf, read, restOf } from "./group.js";
+import { authorOf, type Group, keyEpochOf, leadsTo, leavesOf, ratchetsOf, read, restOf } from "./group.js";
 import { EMPTY, type Entry, NOBODY, type Plaintext, placeOf } from "./history.js";
 import { type Certificate, keyIdOf } from "./identity.js";
 import {
@@ -417,7 +417,9 @@ export class Chat {
     const data = joined(first, ...others.map(({ data }) => data));
     const [welcomed, used, signer] =
       (isAdded && (await device.mls.join(data.slice(commitBytes), device.own!.packages))) || [];
-    if (welcomed && used && keyEpochOf(this.id, welcomed.groupContext) === progress.keyEpoch + 1) {
+    const isNext = welcomed && keyEpochOf(this.id, welcomed.groupContext) === progress.keyEpoch + 1;
+    if (isNext && used && (!commitBytes || leadsTo(data.slice(0, commitBytes), welcomed))) {
+      progress.relays.hasMissed ||= progress.relays.asked > 0;
       if (!group && progress.absence === "new") progress.isDue = false; // the earlier changes were for the others to commit
       // Other groups have the same keys of last resort.
       [this.group, progress.keyed] = [welcomed, used.isLastResort ? 0 : Date.now()];

@@ -13,8 +13,10 @@ import {
   ATTEMPTS_MAX,
   DEVICES_MAX,
   KEY_LIFE_MS,
+  LEAF_BYTES_MAX,
   LEAVES_MAX,
   PIECE_BYTES,
+  PIECES_MAX,
   RESET_MS,
   RETURN_MS,
   SENDS_PER_KEY_EPOCH,
@@ -227,6 +229,8 @@ async function build(
       return mls.commit(base, { removed, added });
     },
   );
+  const bytesMax = Math.min(PIECE_BYTES + leavesOf(next).length * LEAF_BYTES_MAX, PIECES_MAX * PIECE_BYTES);
+  if (group && commit.length + welcome.length > bytesMax) throw new Error("a member has inflated the group");
   const ids = [...added.map(({ leafNode }) => leafNode), ...(group ? [] : [own!])].map((leaf) =>
     keyIdOf(certificateOf(leaf)),
   );

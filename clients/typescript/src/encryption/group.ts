@@ -119,6 +119,12 @@ export function ratchetsOf({ secretTree }: Group): Uint8Array {
 export const restOf = (group: Group): Uint8Array =>
   encodeGroupState({ ...group, secretTree: [], historicalReceiverData: new Map() });
 
+/** Whether those who follow a commit get this group. A Welcome into another one would split the readers (SPEC W-KEY-6). */
+export function leadsTo(commit: Uint8Array, { confirmationTag }: Group): boolean {
+  const { auth } = read(commit, "mls_public_message")?.publicMessage ?? {};
+  return auth?.contentType === "commit" && isSame(auth.confirmationTag, confirmationTag);
+}
+
 export class Mls {
   readonly #config: ClientConfig;
 

@@ -18,6 +18,7 @@ export const SPREAD_MS_MAX = 400;
 export const RETURN_MS = 600_000;
 export const RESET_MS = 30_000;
 export const TREE_WIDTH_MAX = 1_024;
+export const LEAF_BYTES_MAX = 2_048;
 export const BATCH_BYTES = 48 * 1024;
 export const OPEN_BATCHES_MAX = 64;
 export const ROWS_AT_ONCE = 512;

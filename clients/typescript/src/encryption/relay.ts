@@ -168,16 +168,20 @@ export async function takeRelay(chat: Chat, { seq, sender: member, body }: Wired
 
 async function takeGrant(chat: Chat, member: number, from: Reader): Promise<void> {
   const { device } = chat;
+  const { relays } = chat.progress!;
   const keys: { seq: number; key: Uint8Array }[] = [];
   await parsed(async () => {
     const head = { seq: from.uint(8), keyId: from.uint(4), digest: toHex(from.take(8)) };
-    const request = chat.progress!.relays.open.find(({ seq }) => seq === head.seq);
+    const request = relays.open.find(({ seq }) => seq === head.seq);
     const others = request?.grants.filter(([other]) => other !== member) ?? [];
     if (request) request.grants = [...others.slice(1 - GRANTS_MAX), [member, head.digest]];
     const forDevice = readVector(from);
     const forArchive = readVector(from);
-    const isOwn = head.keyId === keyIdOf(device.certificate) && forDevice.length > 0;
-    const [seed, sealed] = isOwn ? [grantSeedOf(chat), forDevice] : [device.recovered?.seed, forArchive];
+    const isOwn = head.keyId === keyIdOf(device.certificate);
+    // It asks again once it is a leaf.
+    if (isOwn && !forDevice.length && !chat.group) relays.requested = relays.joined;
+    const [seed, sealed] =
+      isOwn && forDevice.length ? [grantSeedOf(chat), forDevice] : [device.recovered?.seed, forArchive];
     if (!seed) return;
     const { hpke } = device.suite;
     const { privateKey } = await hpke.deriveKeyPair(seed);

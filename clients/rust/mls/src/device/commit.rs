@@ -3,7 +3,7 @@
 use futures_util::{StreamExt, TryStreamExt, stream};
 use mls_rs::{ExtensionList, MlsMessage};
 use throng_wire::frame::{Claim, Commit, CommitSummary, DeviceList, Devices, KeyState, Keys};
-use throng_wire::limits::{ENROLLED_DEVICES_MAX, LEAVES_MAX};
+use throng_wire::limits::{COMMIT_PIECE_MAX, COMMIT_PIECES_MAX, ENROLLED_DEVICES_MAX, LEAVES_MAX};
 use throng_wire::mls::{Owner, group_id, key_id};
 use throng_wire::{Code, UserId};
 
@@ -14,8 +14,8 @@ use crate::host::Error;
 use crate::identity::Certificate;
 use crate::identity::suite::Group;
 use crate::limits::{
-    ATTEMPTS_MAX, CLAIMS_AT_ONCE, KEY_LIFE, PACKAGE_START, RESET_EVERY, RETURN_EVERY, SENDS_PER_KEY_EPOCH,
-    WAIT, WAITS_MAX,
+    ATTEMPTS_MAX, CLAIMS_AT_ONCE, KEY_LIFE, LEAF_BYTES_MAX, PACKAGE_START, RESET_EVERY, RETURN_EVERY,
+    SENDS_PER_KEY_EPOCH, WAIT, WAITS_MAX,
 };
 
 type Leaves = [(u32, Certificate)];
@@ -290,6 +290,12 @@ impl Device {
                 Self::commit(base, &plan)?
             }
         };
+        let bytes_max = COMMIT_PIECE_MAX + group.roster().members_iter().count() * LEAF_BYTES_MAX;
+        if chat.group.is_some()
+            && commit.len() + welcome.len() > bytes_max.min(COMMIT_PIECES_MAX * COMMIT_PIECE_MAX)
+        {
+            return Err(Error::Mls("a member has inflated the group".into()));
+        }
         let founder = chat.group.is_none().then_some(&self.mls()?.certificate);
         let added =
             plan.added.iter().map(|(it, _)| it).chain(founder).map(|it| key_id(&it.signature_key)).collect();

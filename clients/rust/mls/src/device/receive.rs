@@ -14,7 +14,18 @@ use crate::device::readers::Access;
 use crate::device::{Device, envelope};
 use crate::host::{Changes, Error};
 use crate::identity::Certificate;
+use crate::identity::suite::Group;
 use crate::limits::{FUTILE_COMMITS_MAX, INBOX_PAGES_MAX, REARCHIVED, SPREAD, SPREAD_MAX, TREE_WIDTH_MAX};
+
+/// Whether those who follow a commit get this group. A Welcome into another one would split the readers (SPEC W-KEY-6).
+fn leads_to(commit: &[u8], group: &Group) -> Result<bool, MlsError> {
+    // `mls-rs` shows a confirmation tag only in encoded messages. These fields follow it (RFC 9420 §6.2, §12.4.3).
+    const MEMBERSHIP_TAG: usize = 1 + 32;
+    const SIGNER_AND_SIGNATURE: usize = 4 + 2 + 64;
+    let tag = |bytes: Vec<u8>, rest| bytes.into_iter().rev().skip(rest).take(32);
+    let followed = tag(MlsMessage::from_bytes(commit)?.to_bytes()?, MEMBERSHIP_TAG);
+    Ok(followed.eq(tag(group.group_info_message(false)?.to_bytes()?, SIGNER_AND_SIGNATURE)))
+}
 
 fn unless_refused(result: Result<(), Error>) -> Result<(), Error> {
     result.or_else(|error| if matches!(error, Error::Refused(_)) { Ok(()) } else { Err(error) })
@@ -350,7 +361,7 @@ impl Device {
             data.extend(self.ask(ReadCommit { piece: piece as u32, ..read }).await?.data);
         }
         let (commit, welcome) = data.split_at(commit_bytes.min(data.len()));
-        if is_added && let Some(signer) = self.join(chat, welcome)? {
+        if is_added && let Some(signer) = self.join(chat, commit, welcome)? {
             return Ok(chat.device_at(signer));
         }
         let group = chat.group.as_mut().filter(|_| !commit.is_empty());
@@ -366,7 +377,7 @@ impl Device {
     }
 
     /// Returns the leaf that has signed the Welcome; `None` if that is not for this device, or not valid.
-    fn join(&mut self, chat: &mut Chat, welcome: &[u8]) -> Result<Option<u32>, Error> {
+    fn join(&mut self, chat: &mut Chat, commit: &[u8], welcome: &[u8]) -> Result<Option<u32>, Error> {
         let now = self.host.now().0;
         let (own, client) = self.keys.as_mut().ok_or(Error::Locked)?;
         let Ok(welcome) = MlsMessage::from_bytes(welcome) else { return Ok(None) };
@@ -379,12 +390,14 @@ impl Device {
         client.packages.delete(&package.reference);
         let next = Some(chat.progress.key_epoch + 1);
         let joined = joined
-            .filter(|(group, _)| mls::key_epoch(&chat.id, group.group_id(), group.current_epoch()) == next);
+            .filter(|(group, _)| mls::key_epoch(&chat.id, group.group_id(), group.current_epoch()) == next)
+            .filter(|(group, _)| commit.is_empty() || leads_to(commit, group).unwrap_or(false));
         let Some((group, info)) = joined else { return Ok(None) };
         if chat.group.is_none() && chat.progress.absence == Absence::New {
             chat.progress.is_due = false; // the earlier changes were for the others to commit
         }
         chat.group = Some(group);
+        chat.progress.relays.has_missed |= chat.progress.relays.asked != 0;
         // Other groups have the same keys of last resort, and so has an earlier state of this device.
         chat.progress.keyed = if package.is_last_resort { 0 } else { now };
         if !package.is_last_resort {

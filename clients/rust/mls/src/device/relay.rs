@@ -38,7 +38,7 @@ pub(crate) struct Relays {
     /// The event with which the user has first joined, if the device has seen it.
     joined: u64,
     /// The time of the last request, or 0 if no answer is awaited, and the retries since the last key.
-    asked: u64,
+    pub(super) asked: u64,
     retries: u8,
     /// Whether the user is known not to be a member at the cursor.
     is_away: bool,
@@ -238,7 +238,11 @@ impl Device {
                 grants.insert(0, (member, grant.digest));
                 grants.truncate(GRANTS_MAX);
             }
-            let keys = if grant.key_id == mls::key_id(&own.signature_key) && !grant.for_device.is_empty() {
+            let is_own = grant.key_id == mls::key_id(&own.signature_key);
+            if is_own && grant.for_device.is_empty() && chat.group.is_none() {
+                chat.progress.relays.requested = chat.progress.relays.joined; // it asks again once it is a leaf
+            }
+            let keys = if is_own && !grant.for_device.is_empty() {
                 let (secret, public) = self.grant_key()?;
                 grant.open(&grant.for_device, &secret, &public)
             } else {
