@@ -10,7 +10,7 @@ use throng_client::encryption::{Device, Error, Host, MemoryVault, Standing, Unre
 use throng_wire::frame::{Answer, Commit, CommitSummary, DeviceList, Devices, Keys, Op};
 use throng_wire::{ChannelId, Code, Content, Seq, ServerTs, mls};
 
-use super::{Member, PASSWORD, options, read};
+use super::{Member, PASSWORD, options, read, trust};
 use crate::path;
 use crate::rig::{self, Node};
 
@@ -132,7 +132,9 @@ async fn a_device_of_the_server_is_refused_and_a_new_user_key_holds_sends() {
         matches!(alice.device.send(room, "hello".into()).await, Err(Error::KeyChanged(user)) if user == bob.user)
     );
     assert_ne!(alice.device.code(bob.user).await.expect("a code"), code);
-    alice.device.trust(bob.user).expect("written");
+    let other = alice.device.code(alice.user).await.expect("a code");
+    assert!(matches!(alice.device.trust(bob.user, &other), Err(Error::KeyChanged(_))));
+    trust(&mut alice.device, bob.user).await;
     let seq = alice.send(room, "trusted").await;
     assert_eq!(server.read(room, seq).await.as_deref(), Ok("trusted"));
 }

@@ -11,7 +11,7 @@ use throng_wire::frame::{Answer, ChannelClass, DeviceList, Devices, KeyHolder, O
 use throng_wire::{Attributes, ChannelId, ClientMsgId, Content, DeviceId, EventKind, Seq, ServerTs, UserId};
 
 use super::hostile::Later;
-use super::{Member, read};
+use super::{Member, read, trust};
 use crate::rig::{Node, PATIENCE};
 
 /// Changes an answer, if it is of the right type.
@@ -233,8 +233,7 @@ async fn try_lie(node: &Node, number: u8, change: Change, bob: &mut Member, eve:
     let _ = device.recover(&key, "alice").await;
     assert!(core::mem::take(&mut *liar.script()).told > 0);
 
-    device.code(bob.user).await.expect("a code");
-    device.trust(bob.user).expect("written");
+    trust(&mut device, bob.user).await;
     for room in [direct, group] {
         bob.send(room, "again").await;
         device.standing().await.expect("answered");

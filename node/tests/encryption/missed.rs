@@ -10,7 +10,7 @@ use throng_wire::ids::MemberNo;
 use throng_wire::{ChannelId, Event, EventKind, Seq, UserId, mls};
 
 use super::liar::{Liar, spoil};
-use super::{Member, PASSWORD};
+use super::{Member, PASSWORD, trust};
 use crate::rig::{Node, PATIENCE, wait};
 
 fn has_seen(member: &Member, room: ChannelId, change: (UserId, Access, Option<UserId>)) -> bool {
@@ -335,7 +335,7 @@ async fn a_new_device_knows_the_keys_the_names_and_the_history_of_the_old_ones()
     let mut old = core::mem::replace(&mut bob, Member::recover(&node, "bob", &bobs_key).await);
     assert!(!bob.device.check_name("alice", UserId([1; 16]), false).expect("read"));
     assert!(matches!(bob.device.send(room, "secret".into()).await, Err(Error::KeyChanged(_))));
-    bob.device.trust(phone.user).expect("written");
+    trust(&mut bob.device, phone.user).await;
     bob.device.archive().await.expect("archived");
     Member::recover(&node, "bob", &bobs_key).await.send(room, "accepted").await;
     old.device.recover(&bobs_key, "old").await.expect("read again");

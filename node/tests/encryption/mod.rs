@@ -96,6 +96,11 @@ fn options(node: &Node, person: &Person) -> ClientOptions {
     ClientOptions::new([format!("ws://{}", node.websocket())], &person.token)
 }
 
+async fn trust(device: &mut Device, user: UserId) {
+    let code = device.code(user).await.expect("a code");
+    device.trust(user, &code).expect("written");
+}
+
 async fn read(device: &mut Device, room: ChannelId, seq: Seq) -> Result<String, Unreadable> {
     device.update(room).await.expect("updated");
     device.message(room, seq).expect("readable").map(|it| String::from_utf8_lossy(&it.content.body).into())

@@ -51,6 +51,12 @@ fn two_people_chat_from_the_terminal_and_one_moves_to_a_new_device() {
     let replaced = run("bob", &["keys", "--replace", new]);
     assert!(replaced.code == Some(0) && replaced.stdout != key, "{}", replaced.stderr);
     assert_refused(&history(&[]), 2, &["--recover"]);
+    assert_eq!(run("bob", &["send", "--with=alice", "--encrypted", "it is me", new]).code, Some(0));
+    for (lines, is_accepted) in [("/trust bob", false), ("/verify bob\n/trust bob", true)] {
+        chat("alice", "--with=bob", lines);
+        let seen = run("alice", &["history", "--with=bob", "--encrypted"]).stdout;
+        assert_eq!(seen.contains("the key of bob has changed"), !is_accepted, "{seen}");
+    }
 }
 
 #[test]

@@ -108,12 +108,15 @@ impl Conversation {
             }
             Line::Verify(name) => {
                 let user = self.names.user(name).await?;
-                self.verify(self.encrypted()?, user).await?;
+                self.compared = Some((user, self.verify(self.encrypted()?, user).await?));
             }
             Line::Trust(name) => {
                 let user = self.names.user(name).await?;
                 let mut device = self.encrypted()?.device().await;
-                device.trust(user)?;
+                let Some((_, code)) = self.compared.as_ref().filter(|(compared, _)| *compared == user) else {
+                    return Err(NotDone::Refused(format!("compare `/verify {name}` first")));
+                };
+                device.trust(user, code)?;
                 device.check_name(name, user, true)?;
             }
             Line::Without(name) => self.send_without(name).await?,

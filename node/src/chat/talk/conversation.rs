@@ -38,6 +38,8 @@ pub(super) struct Conversation {
     pub(super) members: BTreeMap<MemberNo, UserId>,
     /// The newest messages that were printed without their texts, and whose keys may still come.
     pub(super) placeholders: VecDeque<Event>,
+    /// The safety code that was printed last, and its user.
+    pub(super) compared: Option<(UserId, String)>,
 }
 
 /// Connects as the user that the arguments name.
@@ -96,6 +98,7 @@ impl Conversation {
             names,
             members: BTreeMap::new(),
             placeholders: VecDeque::new(),
+            compared: None,
         };
         conversation.load_members(MemberList::All).await?;
         conversation.check_keys().await?;

@@ -229,6 +229,11 @@ impl Conversation {
         for change in changes.map_err(|e| failed("cannot decrypt", &e))? {
             outln!("({})", self.describe_change(event, &change));
         }
+        if let Some(Ok(Decrypted { sender, .. })) = &read
+            && encryption.device().await.has_changed(*sender).map_err(|e| failed("cannot decrypt", &e))?
+        {
+            outln!("(#{} is not verified: {})", event.seq, self.explain(&Error::KeyChanged(*sender)));
+        }
         let (attributes, body) = match read.map(|read| read.and_then(|it| self.checked(event, it))) {
             None if event.kind == EventKind::MESSAGE => (Default::default(), "(a call)".into()),
             None if matches!(event.kind, EventKind::COMMIT | EventKind::RELAY) => return Ok(None),
@@ -302,15 +307,16 @@ impl Conversation {
         Ok(())
     }
 
-    /// Prints the safety code for a member, and the member's devices.
-    pub(super) async fn verify(&self, encryption: &Encryption, user: UserId) -> Result<(), Error> {
+    /// Prints the safety code for a member, and the member's devices. Returns the code.
+    pub(super) async fn verify(&self, encryption: &Encryption, user: UserId) -> Result<String, Error> {
         let mut device = encryption.device().await;
-        outln!("{}", device.code(user).await?);
+        let code = device.code(user).await?;
+        outln!("{code}");
         let devices = device.devices(self.channel)?.into_iter().filter(|it| it.user == user);
         let names = Vec::from_iter(devices.map(|it| super::format::escaped(&it.name))).join(", ");
         let changed = if device.has_changed(user)? { "the key has changed; " } else { "" };
         outln!("({changed}{} must see the same code; devices: {names})", self.name_of(&user));
-        Ok(())
+        Ok(code)
     }
 
     /// Prints whose devices have the keys. Unlike the list of members, this does not come from the server.

@@ -203,12 +203,15 @@ impl Device {
         Ok(self.trust_in(user)?.is_some_and(|trust| trust.offered.is_some()))
     }
 
-    /// Accepts the changed key of a user. Compare [`Self::code`] first.
+    /// Accepts the changed key of a user. Pass the [`Self::code`] that was compared, because the key may have changed again.
     ///
     /// # Errors
-    /// [`Error::Vault`] or [`Error::Locked`].
-    pub fn trust(&mut self, user: UserId) -> Result<(), Error> {
+    /// [`Error::KeyChanged`] if that is not the code of the present key; [`Error::Vault`] or [`Error::Locked`].
+    pub fn trust(&mut self, user: UserId, code: &str) -> Result<(), Error> {
         let Some(Trust { offered: Some(key), accepted, .. }) = self.trust_in(user)? else { return Ok(()) };
+        if self.code_of(user, key)? != code {
+            return Err(Error::KeyChanged(user));
+        }
         self.set_trust(
             user,
             Trust { key, offered: None, accepted: self.host.now().0.max(accepted.saturating_add(1)) },
@@ -223,9 +226,10 @@ impl Device {
     pub async fn code(&mut self, user: UserId) -> Result<String, Error> {
         let listed = self.ask(Devices { user }).await?.user_key;
         let trust = self.note_key(user, &listed)?.ok_or(Error::Refused(Code::NOT_FOUND))?;
-        identity::code([
-            (self.user, self.mls()?.certificate.user_key),
-            (user, trust.offered.unwrap_or(trust.key)),
-        ])
+        self.code_of(user, trust.offered.unwrap_or(trust.key))
+    }
+
+    fn code_of(&self, user: UserId, key: [u8; 32]) -> Result<String, Error> {
+        identity::code([(self.user, self.mls()?.certificate.user_key), (user, key)])
     }
 }

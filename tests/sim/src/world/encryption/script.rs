@@ -147,7 +147,7 @@ impl Script {
                 (Ok(standing), None) => (self.device.set_up(&name, standing != Standing::New).await)
                     .map(|key| _ = self.ledger.lock().recovery_keys.insert(self.user, key)),
             };
-            self.note("enrolls", result);
+            self.note("enrolls", result).await;
             self.port.sleep(PAUSE).await;
         }
     }
@@ -179,17 +179,17 @@ impl Script {
             (8..14, Some(target)) => _ = self.send(Some(target)).await,
             (14..20, Some(target)) => {
                 let result = self.device.send(channel, Content::deletion(target)).await;
-                self.note("deletes", result);
+                self.note("deletes", result).await;
             }
             (20..30, _) => {
                 let result = self.device.update(channel).await;
-                self.note("updates", result);
+                self.note("updates", result).await;
             }
             (30, _) => {
                 let result = self.device.archive().await;
                 // A logout or an ENROLL of the lost vault may have arrived late.
                 if !matches!(result, Err(Error::Refused(Code::FORBIDDEN))) {
-                    self.note("archives", result);
+                    self.note("archives", result).await;
                 }
             }
             (31..36, _) => self.crash().await,
@@ -253,9 +253,9 @@ impl Script {
             self.ledger.lock().counts.keyless += 1;
             self.waived.extend(users);
             let agreed = self.device.send_without(self.channel, users).await;
-            return self.note("agrees", agreed).and(None);
+            return self.note("agrees", agreed).await.and(None);
         }
-        let (seq, _) = self.note("sends", result)?;
+        let (seq, _) = self.note("sends", result).await?;
         self.ledger.lock().sent.insert(seq, (self.user, text));
         // The agreement to leave a member out ends when the sender sees a device of that member.
         let readers = self.device.devices(self.channel).expect("it has sent");
@@ -267,7 +267,7 @@ impl Script {
     async fn update(&mut self) {
         loop {
             let result = self.device.update(self.channel).await;
-            if self.note("updates", result).is_some() {
+            if self.note("updates", result).await.is_some() {
                 return;
             }
             self.enroll().await; // a logout may have arrived late
@@ -276,15 +276,19 @@ impl Script {
     }
 
     /// Compares the keys after an operation, and checks its error.
-    fn note<T>(&mut self, what: &str, result: Result<T, Error>) -> Option<T> {
+    async fn note<T>(&mut self, what: &str, result: Result<T, Error>) -> Option<T> {
+        if let Err(Error::KeyChanged(other)) = result
+            && let Ok(code) = self.device.code(other).await
+        {
+            self.device.trust(other, &code).expect("it is the present code");
+        }
         let mut ledger = self.ledger.lock();
         ledger.compare(&self.device);
         self.port.set_state(format!("{:?} {what}: {:?}", self.role, result.as_ref().err()));
         match result {
             Ok(value) => return Some(value),
-            Err(Error::KeyChanged(other)) => self.device.trust(other).expect("memory can be written"),
             Err(Error::Refused(Code::NOT_FOUND)) if self.user == user(GUEST) => {}
-            Err(Error::Unavailable | Error::Locked) => {}
+            Err(Error::Unavailable | Error::Locked | Error::KeyChanged(_)) => {}
             Err(Error::Refused(Code::NO_TARGET | Code::UNKNOWN_OUTCOME | Code::CONFLICT)) => {}
             Err(_) => ledger.violations.push(format!("MLS: {}", self.port.state())),
         }
