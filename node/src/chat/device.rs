@@ -125,6 +125,12 @@ pub(crate) fn vault_path(data_dir: &Path, user: UserId, device: DeviceId) -> io:
     throng_runtime::create_private_dir(&folder).map(|()| folder.join(format!("{device}.keys")))
 }
 
+/// Returns the file with the id of the encrypted group that a user knows by this name.
+pub(crate) fn group_path(data_dir: &Path, user: UserId, name: &str) -> PathBuf {
+    let hash = UserId::of("group", name);
+    folder(data_dir, user).join(format!("{hash}.group"))
+}
+
 /// Returns the existing devices in a fixed order: first those with a vault, by its age.
 fn known(folder: &Path) -> Vec<(DeviceId, PathBuf)> {
     let entries = fs::read_dir(folder).into_iter().flatten().flatten();

@@ -98,3 +98,27 @@ fn a_missed_message_is_printed_when_its_key_arrives_and_is_unread_until_then() {
     shows("alice: tonight");
     rig::wait("it is read", || (read() == 1).then_some(()));
 }
+
+#[test]
+fn the_name_of_an_encrypted_group_never_leads_to_another_group() {
+    let dir = tempfile::tempdir().expect("a directory");
+    let node = Node::start_limited(dir.path());
+    let command = |line: &str| {
+        let mut command = rig::program();
+        command.args(line.split(' ')).args(["--server", &node.websocket(), "--data-dir"]).arg(dir.path());
+        command
+    };
+    for (line, input) in [
+        ("keys --as=alice", ""),
+        ("group --as=alice --encrypted Team bob", ""),
+        ("chat --as=alice --in=Team", "/name Other"),
+        ("group --as=eve Team alice", ""),
+    ] {
+        rig::chat(&mut command(line), input);
+    }
+    assert_refused(
+        &rig::run(&mut command("send --as=alice --in=Team secret")),
+        1,
+        &["was the encrypted group"],
+    );
+}

@@ -70,6 +70,9 @@ impl Conversation {
             }
             (None, group) => find_group(&client, group.as_deref().unwrap_or_default()).await?,
         };
+        if let Some(name) = which.group.as_deref().filter(|name| name.parse::<ChannelId>().is_err()) {
+            encryption::pin_group(args, &client, name, channel)?;
+        }
         if which.encrypted && !channel.is_encrypted() {
             return Err(Failure::Config("this group is not encrypted".into()));
         }

@@ -1,6 +1,7 @@
 //! `throng keys`, and encrypted conversations. The vault of a device lies next to its counter.
 
 use std::collections::BTreeSet;
+use std::fs;
 use std::io::stdin;
 
 use throng_client::Client;
@@ -10,12 +11,12 @@ use throng_client::encryption::{
 };
 use throng_runtime::{errln, outln, unix_millis};
 use throng_wire::event::Membership;
-use throng_wire::{Code, Content, Event, EventChange, EventKind, Seq, Tenant, UserId};
+use throng_wire::{ChannelId, Code, Content, Event, EventChange, EventKind, Seq, Tenant, UserId};
 
 use super::conversation::{Conversation, sign_in};
 use super::{close, failed, patiently};
 use crate::chat::connect::{Connection, block_on};
-use crate::chat::device::{Use, vault_path};
+use crate::chat::device::{Use, group_path, vault_path};
 use crate::chat::token;
 use crate::cli::{ConnectArgs, KeysArgs};
 use crate::error::Failure;
@@ -90,6 +91,28 @@ fn start(args: &ConnectArgs, client: &Client) -> Result<Encryption, Failure> {
     let path = path.map_err(|e| failed("cannot make a folder for the keys of this device", &e))?;
     let vault = FileVault::open(path).map_err(|e| failed("cannot open the keys of this device", &e))?;
     Encryption::start(client, vault).map_err(|error| not_enrolled(args, &error))
+}
+
+/// Remembers the encrypted group that a name stands for. Anyone can give that name to another group, which must not get its messages.
+pub(super) fn pin_group(
+    args: &ConnectArgs,
+    client: &Client,
+    name: &str,
+    channel: ChannelId,
+) -> Result<(), Failure> {
+    let failure = |error| failed("cannot remember the group", &error);
+    let path = group_path(&args.data_dir, client.session().expect("it has connected").user, name);
+    match fs::read_to_string(&path) {
+        Ok(known) if known != channel.to_string() => Err(Failure::Runtime(format!(
+            "{name:?} was the encrypted group {known}, and is now {channel}; use one of these ids, or delete {}",
+            path.display()
+        ))),
+        Err(_) if channel.is_encrypted() => {
+            throng_runtime::create_private_dir(path.parent().expect("it is in a folder")).map_err(failure)?;
+            fs::write(path, channel.to_string()).map_err(failure)
+        }
+        Ok(_) | Err(_) => Ok(()),
+    }
 }
 
 /// Opens the vault for a conversation.

@@ -149,6 +149,9 @@ pub(crate) fn group(args: &GroupArgs) -> Result<(), Failure> {
         let state = "the group is not created yet: its shard may have no leader";
         patiently(state, create).await.map_err(|e| failed("cannot create the group", &e))?;
         outln!("{channel}");
+        if let Err(failure) = encryption::pin_group(&args.connect, &client, &args.name, channel) {
+            errln!("throng: {failure}");
+        }
         close(&client).await
     })
 }
