@@ -47,6 +47,7 @@ fn two_people_chat_from_the_terminal_and_one_moves_to_a_new_device() {
     is_complete(history(&[new]).stdout);
     let seen = run("alice", &["history", "--with=bob", "--encrypted"]).stdout;
     assert!(seen.contains("(bob can read from here on; keys changed by "), "{seen}");
+    assert!(seen.contains("bob also reads on another device"), "{seen}");
     assert!(!node.history("bob", "alice").contains("seven"), "the plain chat is another one");
     let replaced = run("bob", &["keys", "--replace", new]);
     assert!(replaced.code == Some(0) && replaced.stdout != key, "{}", replaced.stderr);

@@ -14,8 +14,9 @@ export function readerSentences(
   return [...kinds.values()].map(({ access, by }) => {
     const same = readerChanges.filter((other) => other.access === access && other.by === by);
     // No reader may be hidden behind "and 3 others". The isolate keeps a device's name from reordering the sentence.
+    // The devices of others are not named, or a muted member could write through their names.
     const who = list(
-      same.map(({ user, device }) => name(user) + (device ? ` (\u2068${device}\u2069)` : "")),
+      same.map(({ user, device }) => name(user) + (device && user === me ? ` (\u2068${device}\u2069)` : "")),
       Infinity,
     );
     const author = by ? ` by ${name(by)}` : "";

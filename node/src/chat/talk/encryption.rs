@@ -193,11 +193,14 @@ impl Conversation {
         ReaderChange { user, access, device, by }: &ReaderChange,
     ) -> String {
         let name = self.name_of(user);
+        // A muted member could write through the names of devices.
+        let is_own = self.user_of(self.me) == Some(*user);
+        let device = if is_own { format!("{device:?}") } else { "another device".into() };
         let text = match access {
             Access::Added => format!("{name} can read from here on"),
             Access::Removed => format!("{name} has no device with the keys any more"),
-            Access::DeviceAdded => format!("{name} also reads on {device:?}"),
-            Access::DeviceRemoved => format!("{name} no longer reads on {device:?}"),
+            Access::DeviceAdded => format!("{name} also reads on {device}"),
+            Access::DeviceRemoved => format!("{name} no longer reads on {device}"),
             Access::NewKey => format!("{name} reads with a new key"),
             Access::Awaited => format!("{name} has no device, and can read this after a recovery"),
             Access::ShutOut => format!("new keys from {} have left this device out", self.name(event.sender)),
