@@ -664,3 +664,22 @@ scenario("a send that waits for a full disk says so", skip, () =>
     await until(() => !keys.snapshot!.hasUnsaved);
   }),
 );
+
+scenario("a message is read although its sender was restored from a backup, and has used a key again", skip, () =>
+  Scene.play(async (scene) => {
+    const rows = new Map<string, string>();
+    const alice = await scene.setUp("alice", diskOf(rows));
+    const bob = await scene.setUp("bob");
+    const chat = await alice.keys.open(bob.id);
+    const there = bob.watch(chat.id);
+    await chat.send("first");
+    const backup = [...rows].filter(([key]) => key.includes("keys/"));
+    const { seq } = (await chat.send("second")) as { seq: number };
+    await until(() => textsIn(there).includes("second"));
+    await chat.delete(seq);
+    await alice.client.close();
+    for (const [key, value] of backup) rows.set(key, value);
+    await (await scene.connect("alice", diskOf(rows), alice.device)).watch(chat.id).send("third");
+    await until(() => textsIn(there).includes("third"));
+  }),
+);

@@ -135,6 +135,7 @@ export class Chat {
         true,
       ];
       this.#saved = this.group?.groupContext;
+      if (progress) progress.isReviewed = false; // the vault may come from a backup
       if (ratchets && !this.group) this.leave("lost");
     }
     return this.progress?.signatureKey === device.certificate.signatureKey ? this.progress : this.#begin();

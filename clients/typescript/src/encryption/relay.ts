@@ -119,13 +119,17 @@ export function noteMembership({ device, progress }: Chat, event: Wired): void {
   relays.isAway = event.kind === Kind.Left;
 }
 
-/** Keeps an event that could not be decrypted. Junk does not cause a request, unless the device loses its keys too. */
+/**
+ * Keeps an event that could not be decrypted. Within the group, that is junk or comes from a device that was restored
+ * from a backup, and causes one request an hour.
+ */
 export async function miss(chat: Chat, { seq, ts, sender: member, kind, attributes, body }: Wired): Promise<void> {
   const { relays } = chat.progress!;
   const target = numberIn(attributes, Attribute.Target) ?? seq;
   if (relays.isAway || ((await readable(chat, target, seq))?.ts ?? 0) >= ts) return;
   chat.changes.set(`w/${placeOf(chat.id, seq)}`, { target, seq, ts, member, kind, attributes, body } satisfies Missed);
-  if (!chat.group) Object.assign(relays, { hasMissed: true, retries: 0 });
+  relays.hasMissed ||= !chat.group || hasPassed(relays.asked, RETRIES_MS[0]!);
+  relays.retries = 0;
 }
 
 /** Whether a message was sent while the user was not a member, or did not have the present key. */
@@ -146,7 +150,7 @@ export async function isWaiting(chat: Chat, after: number, through: number): Pro
     const { kind, target, ts, attributes } = missed;
     if (kind === Kind.Reaction || isThreadOnly(attributes) || isUnaddressed(chat, target, ts)) continue;
     const content = contentOf(await device.history.of(id, target));
-    if (!content || content.failure === "lost" || content.failure === "earlier") return true;
+    if (!content || (content.failure && content.failure !== "untrusted")) return true;
   }
   return false;
 }

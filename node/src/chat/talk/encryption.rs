@@ -282,7 +282,8 @@ impl Conversation {
     pub(super) async fn lacks_key(&self, event: &Event) -> Result<bool, Failure> {
         let Some(encryption) = &self.encryption else { return Ok(false) };
         let read = encryption.read(self.channel, event).await.map_err(|e| failed("cannot decrypt", &e))?;
-        let is_missed = matches!(read, Some(Err(Unreadable::Earlier | Unreadable::Lost)));
+        let is_missed =
+            matches!(read, Some(Err(Unreadable::Earlier | Unreadable::Lost | Unreadable::Damaged)));
         Ok(is_missed && event.kind == EventKind::MESSAGE)
     }
 

@@ -159,7 +159,8 @@ impl Device {
         }
     }
 
-    /// Keeps an event that could not be decrypted. Junk does not cause a request, unless the device loses its keys too.
+    /// Keeps an event that could not be decrypted. Within the group, that is junk or comes from a device that was restored from
+    /// a backup, and causes one request an hour.
     pub(super) fn miss(&self, chat: &mut Chat, event: &Event) -> Result<(), Error> {
         let attributes = event.attributes.as_ref();
         let target = attributes.target().unwrap_or(event.seq).0;
@@ -178,10 +179,9 @@ impl Device {
             body: event.body.to_vec(),
         };
         chat.changes.insert(prefix(MISSED, chat.id, missed.seq), Some(encoded(&missed)?));
-        if chat.group.is_none() {
-            chat.progress.relays.has_missed = true;
-            chat.progress.relays.retries = 0;
-        }
+        let relays = &mut chat.progress.relays;
+        relays.has_missed |= chat.group.is_none() || self.has_passed(relays.asked, RETRIES[0]);
+        relays.retries = 0;
         Ok(())
     }
 
