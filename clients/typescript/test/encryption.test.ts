@@ -4,7 +4,7 @@
  */
 
 import assert from "node:assert/strict";
-import { mock } from "node:test";
+import { mock, test } from "node:test";
 import { setTimeout as sleep } from "node:timers/promises";
 import { failure, thrown } from "../src/base/errors.js";
 import { onMessage } from "../src/bot/index.js";
@@ -12,6 +12,7 @@ import { filesOf } from "../src/client/attachments.js";
 import type { ClientView } from "../src/client/client.js";
 import { follow } from "../src/client/follow.js";
 import { timelineWindow } from "../src/client/window.js";
+import { EMPTY, History, NOBODY } from "../src/encryption/history.js";
 import { decryptFile, encryptedTransfers } from "../src/encryption/index.js";
 import { RETRY_MS } from "../src/encryption/limits.js";
 import { Engine } from "../src/engine/engine.js";
@@ -683,3 +684,13 @@ scenario("a message is read although its sender was restored from a backup, and 
     await until(() => textsIn(there).includes("third"));
   }),
 );
+
+test("a record whose write has failed is written by the next attempt", async () => {
+  const history = new History({ get: async () => [], write: () => Promise.reject(new Error("full")) } as never);
+  const entry = { ...EMPTY, kind: Kind.Message, target: 1, seq: 1, ts: 1, sender: NOBODY };
+  for (const changes of [new Map(), new Map()]) {
+    await history.add(changes, NOBODY, entry, true);
+    assert.equal(changes.size, 1);
+    await assert.rejects(history.write(changes));
+  }
+});

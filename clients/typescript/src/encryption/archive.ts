@@ -133,7 +133,7 @@ async function readRange(ask: Ask, next: number) {
  * skipped.
  */
 export async function* restore(device: Device, reading: Reading): AsyncGenerator<Reading, never> {
-  const { suite, vault, history, ask } = device;
+  const { suite, history, ask } = device;
   const { seed, info } = reading;
   const { privateKey: secret } = await suite.hpke.deriveKeyPair(seed);
   const adopted = new WeakSet<Trust>();
@@ -165,7 +165,7 @@ export async function* restore(device: Device, reading: Reading): AsyncGenerator
           changes.set(`r/${channel}`, seq);
         }
       }
-      await vault.write(changes);
+      await history.write(changes);
     }
     const last = ranges.find(({ isLast }) => isLast);
     from = (last ?? ranges.at(-1)!).next;

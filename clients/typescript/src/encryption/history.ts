@@ -163,6 +163,14 @@ export class History {
     this.hasNews = true;
   }
 
+  /** Writes rows that no one else keeps. After a failure, the next attempt must not find their records in the cache. */
+  async write(changes: Changes): Promise<void> {
+    await this.vault.write(changes).catch((error) => {
+      for (const row of changes.keys()) this.#cache.delete(row.slice(2));
+      throw error;
+    });
+  }
+
   /** The records of each message, by channel and number. */
   async *all(): AsyncGenerator<[channel: string, entries: readonly Entry[]]> {
     for (let rows, after; (rows = await this.vault.scan<Entry[]>("m/", after, ROWS_AT_ONCE)).length; ) {
