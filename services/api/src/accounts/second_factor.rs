@@ -133,7 +133,7 @@ impl App {
         } else if code.len() != 6 || code.parse::<u32>().is_err() {
             return Err(wrong("A code has six digits from 0 to 9."));
         } else if let Some(wait) = store.count_guess(user).await? {
-            Problem::too_often("wrong codes", wait)
+            Problem::too_often("wrong codes; a recovery code still works", wait)
         } else if let Some(secret) = self.factors.open(&factor.sealed) {
             match step_of(&secret, code) {
                 Some(step) if store.use_step(user, step).await? => return Ok(()),

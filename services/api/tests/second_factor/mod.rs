@@ -69,6 +69,7 @@ fn ten_wrong_codes_stop_guessing_across_restarts_but_not_a_recovery_code() {
     let rig = rig.restart();
     log_in(&rig, Some(&code(1))).is_problem(429, "rate_limited", "retry");
     assert_eq!(log_in(&rig, Some(&recovery[0])).status, 200);
+    assert_eq!(log_in(&rig, Some(&code(1))).status, 200, "that has ended the wait");
 }
 
 #[test]

@@ -86,9 +86,9 @@ impl Store {
         Ok(sql!(used, user, step, GUESS_MS).execute(&self.0).await?.rows_affected() == 1)
     }
 
-    /// Uses up the recovery code with this hash. Returns `false` if the account does not have it.
+    /// Uses up the recovery code with this hash, and forgets the wrong codes. Returns `false` if the account does not have it.
     pub async fn use_recovery_code(&self, user: UserId, hash: &str) -> Result<bool, sqlx::Error> {
-        let used = "UPDATE second_factors SET recovery = REPLACE(recovery, $2, '') \
+        let used = "UPDATE second_factors SET recovery = REPLACE(recovery, $2, ''), guesses_ms = 0 \
                     WHERE user_id = $1 AND recovery <> REPLACE(recovery, $2, '')";
         Ok(sql!(used, user, format!("{hash} ")).execute(&self.0).await?.rows_affected() == 1)
     }
