@@ -48,6 +48,12 @@ export function KeyNotice({ info }: { info: ChannelInfo }) {
   if (!state) return null;
   if (state.standing === "unsupported")
     return <Notice>This browser can’t use encrypted chats. They need a newer one, and https.</Notice>;
+  if (state.isErased)
+    return (
+      <Notice>
+        This browser has deleted your keys, so this chat has stopped. Copy what you have not sent, and reload this page.
+      </Notice>
+    );
   if (state.standing === "new")
     return (
       <Notice label="Set up encryption" opens={{ dialog: "set up" }}>

@@ -481,3 +481,33 @@ async function inNode(name: string) {
   await keys.setUp(name);
   return { id: profile.id, accounts, options, client, keys };
 }
+
+scenario(
+  "a chat goes on after the browser has closed its databases, and says so if it has erased them",
+  skip,
+  async () => {
+    const [[pam], [ray]] = [await enrolled("pam"), await enrolled("ray")];
+    await ray.addInitScript(() => {
+      const open = indexedDB.open.bind(indexedDB);
+      indexedDB.open = (...args) => {
+        const opening = open(...args);
+        opening.addEventListener("success", () => addEventListener("lose", () => opening.result.close()));
+        return opening;
+      };
+    });
+    await ray.reload();
+    await startEncrypted(pam, ["ray"]);
+    await say(pam, "first");
+    await row(ray, "pam").click();
+    await message(ray, "first").waitFor();
+    await ray.evaluate(() => dispatchEvent(new Event("lose")));
+    await say(pam, "second");
+    await message(ray, "second").waitFor();
+    await say(ray, "third");
+    await message(pam, "third").waitFor();
+
+    const tools = await ray.context().newCDPSession(ray);
+    await tools.send("Storage.clearDataForOrigin", { origin: server.url, storageTypes: "indexeddb" });
+    await ray.getByText("This browser has deleted your keys").waitFor();
+  },
+);

@@ -18,6 +18,8 @@ export interface KeyState {
   readonly keyless: ReadonlyMap<ChannelId, readonly UserId[]>;
   /** Whether sends wait because the store cannot be written. They are lost if the client ends now. */
   readonly hasUnsaved: boolean;
+  /** Whether the browser has deleted the keys. Nothing is read or sent until the page is loaded again. */
+  readonly isErased: boolean;
   /** How far this device's clock is ahead of the server's, in milliseconds; 0 within ten minutes. */
   readonly clockError: number;
   /** Users for whom the server lists another key than the one that this device trusts. */

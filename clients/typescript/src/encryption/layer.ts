@@ -112,6 +112,7 @@ export class Layer implements Owner {
   readonly #expiring = new Rounds();
   /** What the archive had at the enrollment, for as long as this device looks for more. */
   #restored: Reading | undefined;
+  #isErased = false;
   #announced = "";
   #upkeepAt = Infinity;
   #timer: ReturnType<typeof setTimeout> | undefined;
@@ -165,7 +166,11 @@ export class Layer implements Owner {
       this.#stand("unsupported");
       throw thrown(failure("unsupported", "this runtime lacks Ed25519 or X25519, or the page has no https", "give up"));
     });
-    const vault = engine.store?.share ? await browserVault(user) : storeVault(engine);
+    const onErased = () => {
+      this.#isErased = true;
+      this.#announce();
+    };
+    const vault = engine.store?.share ? await browserVault(user, false, onErased) : storeVault(engine);
     const device = new Device(user, suite, vault, this.#ask, () => engine.epoch);
     const [, [restored]] = await Promise.all([device.load(), vault.get<[Reading]>("l")]);
     this.#device = device;
@@ -211,6 +216,7 @@ export class Layer implements Owner {
     const state = {
       standing: this.#standing,
       hasUnsaved,
+      isErased: this.#isErased,
       waiting,
       keyless,
       clockError,

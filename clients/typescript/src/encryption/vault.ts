@@ -9,7 +9,7 @@
  *     p/CHANNEL  its other user     e/CHANNEL   the leaves of its last tree   b/CHANNEL       its users, by member number
  */
 
-import { settled } from "../base/database.js";
+import { Database, settled } from "../base/database.js";
 import { closed } from "../base/errors.js";
 import type { Engine } from "../engine/engine.js";
 
@@ -36,38 +36,32 @@ export const vaultName = (user: string): string => `throng-keys-${user}`;
  * A vault in IndexedDB. Opening it takes it from the tab that had it, which may be frozen. A reader's changes are
  * dropped.
  */
-export async function browserVault(user: string, isReader = false): Promise<Vault> {
+export async function browserVault(user: string, isReader = false, onErased?: () => void): Promise<Vault> {
   const opening = indexedDB.open(vaultName(user));
   opening.onupgradeneeded = () => (isReader ? opening.transaction!.abort() : opening.result.createObjectStore(TABLE));
-  const database = await settled(opening);
-  database.onversionchange = () => database.close();
-  const table = (mode?: IDBTransactionMode, isStrict?: boolean) =>
-    database.transaction(TABLE, mode, { durability: isStrict ? "strict" : "relaxed" }).objectStore(TABLE);
+  const database = new Database(await settled(opening), onErased);
   const owner = Math.random();
-  if (!isReader) await settled(table("readwrite").put(owner, "owner"));
+  if (!isReader) await database.use((rows) => settled(rows.put(owner, "owner")), "readwrite");
+  const write = (rows: IDBObjectStore, changes: Changes) =>
+    new Promise<void>((resolve, reject) => {
+      const [{ transaction }, found] = [rows, rows.get("owner")];
+      found.onsuccess = () => found.result === owner || transaction.abort();
+      for (const [key, value] of changes) void (value === undefined ? rows.delete(key) : rows.put(value, key));
+      transaction.oncomplete = () => resolve();
+      transaction.onabort = () => reject(transaction.error ?? closed("another tab has the keys"));
+    });
   return {
-    async get(...keys) {
-      const rows = table();
-      return Promise.all(keys.map((key) => settled(rows.get(key)))) as never;
-    },
+    get: (...keys) => database.use((rows) => Promise.all(keys.map((key) => settled(rows.get(key))))) as never,
     async scan(prefix, after = prefix, limit) {
-      const [rows, range] = [table(), IDBKeyRange.bound(after, `${prefix}~`, true)];
-      const [keys, values] = await Promise.all([
-        settled(rows.getAllKeys(range, limit)),
-        settled(rows.getAll(range, limit)),
-      ]);
+      const range = IDBKeyRange.bound(after, `${prefix}~`, true);
+      const [keys, values] = await database.use((rows) =>
+        Promise.all([settled(rows.getAllKeys(range, limit)), settled(rows.getAll(range, limit))]),
+      );
       return keys.map((key, at) => [key as string, values[at]]);
     },
-    write: (changes, isStrict) =>
-      new Promise((resolve, reject) => {
-        if (isReader) return resolve();
-        const rows = table("readwrite", isStrict);
-        const [{ transaction }, found] = [rows, rows.get("owner")];
-        found.onsuccess = () => found.result === owner || transaction.abort();
-        for (const [key, value] of changes) void (value === undefined ? rows.delete(key) : rows.put(value, key));
-        transaction.oncomplete = () => resolve();
-        transaction.onabort = () => reject(transaction.error ?? closed("another tab has the keys"));
-      }),
+    async write(changes, isStrict) {
+      if (!isReader) await database.use((rows) => write(rows, changes), "readwrite", isStrict);
+    },
     close: () => database.close(),
   };
 }

@@ -2,20 +2,19 @@
 
 import type { Account, DeviceId, Store } from "../api.js";
 import { checkType } from "../base/arguments.js";
-import { nameOf, open, RETIRED, settled, TABLE } from "../base/database.js";
+import { Database, nameOf, open, RETIRED, settled } from "../base/database.js";
 import type { Engine } from "../engine/engine.js";
 import type { Backend, Emit, Entry } from "../engine/store.js";
 import { type Disk, inherit, SavedRecords } from "./records.js";
 import { Tabs } from "./tabs.js";
 
-async function read(database: IDBDatabase): Promise<Map<string, unknown>> {
-  const table = database.transaction(TABLE).objectStore(TABLE);
+async function read(table: IDBObjectStore): Promise<Map<string, unknown>> {
   const [keys, values] = await Promise.all([settled(table.getAllKeys()), settled(table.getAll())]);
   return new Map(keys.map((key, at) => [key as string, values[at]]));
 }
 
 class IndexedRecords implements Disk {
-  #database: IDBDatabase | undefined;
+  #database: Database | undefined;
   readonly #device: DeviceId;
   readonly #before: readonly DeviceId[];
 
@@ -25,15 +24,14 @@ class IndexedRecords implements Disk {
   }
 
   async read(): Promise<Map<string, unknown>> {
-    this.#database = await open(this.#device);
-    this.#database.onversionchange = () => this.close(); // the login has ended
-    const records = await read(this.#database);
+    this.#database = new Database(await open(this.#device));
+    const records = await this.#database.use(read);
     for (const device of this.#before) {
       const note = `from/${device}`;
       const isTaken = records.has(note) || (await this.#adopt(device, note).catch(() => false));
       if (isTaken) indexedDB.deleteDatabase(nameOf(device)); // otherwise again at the next start
     }
-    return read(this.#database);
+    return this.#database.use(read);
   }
 
   /**
@@ -41,29 +39,28 @@ class IndexedRecords implements Disk {
    * sends them twice.
    */
   async #adopt(device: DeviceId, note: string): Promise<boolean> {
-    const database = await open(device, RETIRED);
-    const entries = inherit(await read(database));
+    const database = new Database(await open(device, RETIRED));
+    const entries = inherit(await database.use(read));
     database.close();
-    if (!this.#database) return false;
+    if (this.#database!.isClosed) return false;
     await this.write([...entries, [note, true]], true);
     return true;
   }
 
-  write(entries: readonly Entry[], isStrict: boolean): Promise<void> {
-    return new Promise((resolve, reject) => {
-      if (!this.#database) return resolve();
-      const change = this.#database.transaction(TABLE, "readwrite", { durability: isStrict ? "strict" : "relaxed" });
-      change.oncomplete = () => resolve();
-      change.onabort = () => reject(change.error);
-      const table = change.objectStore(TABLE);
-      for (const [key, value] of entries) void (value === undefined ? table.delete(key) : table.put(value, key));
-      change.commit(); // otherwise a tab that freezes now keeps the store from the one that takes over
-    });
+  async write(entries: readonly Entry[], isStrict: boolean): Promise<void> {
+    const write = (table: IDBObjectStore) =>
+      new Promise<void>((resolve, reject) => {
+        const change = table.transaction;
+        change.oncomplete = () => resolve();
+        change.onabort = () => reject(change.error);
+        for (const [key, value] of entries) void (value === undefined ? table.delete(key) : table.put(value, key));
+        change.commit(); // otherwise a tab that freezes now keeps the store from the one that takes over
+      });
+    if (this.#database && !this.#database.isClosed) await this.#database.use(write, "readwrite", isStrict);
   }
 
   close(): void {
     this.#database?.close();
-    this.#database = undefined;
   }
 }
 
