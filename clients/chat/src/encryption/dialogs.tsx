@@ -5,6 +5,7 @@ import type { Safety } from "@throng/client/encryption";
 import { useEffect, useState } from "preact/hooks";
 import { Form, OwnPassword, type Values } from "../account/form.tsx";
 import { copy } from "../base/clipboard.ts";
+import { write } from "../base/storage.ts";
 import { deviceName } from "../model/device.ts";
 import { sentence } from "../model/errors.ts";
 import type { Session } from "../session/session.ts";
@@ -13,10 +14,16 @@ import { Face } from "../ui/face.tsx";
 import { Field, Problem } from "../ui/field.tsx";
 import { useNarrow, useSession, useView } from "../ui/hooks.ts";
 import { Icon } from "../ui/icons.tsx";
-import { keysIn, showKeysOf, shown, useKeyState, useReaders } from "./state.ts";
+import { keysIn, showKeysOf, shown, unsavedKey, useKeyState, useReaders } from "./state.ts";
 
 const close = () => shown.set(undefined);
 const thisDevice = () => deviceName(navigator.userAgent);
+
+/** Closes the dialog once the user is known to have the recovery key. */
+function confirm(session: Session): void {
+  write(unsavedKey(session), undefined);
+  close();
+}
 
 /** Without this, a browser that is short of space may delete the keys. */
 const keepStorage = () => void navigator.storage?.persist?.().catch(() => {});
@@ -116,10 +123,16 @@ function SetUp({ replaces }: { replaces: boolean }) {
     // An interrupted attempt may have left a key that no one has seen.
     await keysIn(session)
       .setUp(thisDevice(), { replaces })
-      .then(setKey, (error) => {
-        if (needsPermit || error.code !== "forbidden") throw error;
-        setNeedsPermit(true);
-      });
+      .then(
+        (made) => {
+          write(unsavedKey(session), "true");
+          setKey(made);
+        },
+        (error) => {
+          if (needsPermit || error.code !== "forbidden") throw error;
+          setNeedsPermit(true);
+        },
+      );
   };
   const [key, setKey] = useState("");
   const [isCopied, setCopied] = useState(false);
@@ -149,7 +162,7 @@ function SetUp({ replaces }: { replaces: boolean }) {
           >
             {isCopied ? "Copied" : "Copy"}
           </button>
-          <button type="button" class="go" onClick={close}>
+          <button type="button" class="go" onClick={() => confirm(session)}>
             I have saved it
           </button>
         </p>
@@ -178,7 +191,7 @@ function Recover() {
     keepStorage();
     if (replaces) await permit(session, values);
     await keys.recover(values.key ?? "", thisDevice(), { replaces });
-    close();
+    confirm(session);
     unlocks.set(unlocks.snapshot + 1);
   };
   return (

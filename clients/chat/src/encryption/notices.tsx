@@ -3,12 +3,13 @@
 import type { ChannelInfo, Unreadable as Reason, UserId } from "@throng/client";
 import type { ComponentChildren } from "preact";
 import { useEffect, useState } from "preact/hooks";
+import { read } from "../base/storage.ts";
 import { isErased, list } from "../model/names.ts";
 import { readerSentences } from "../model/readers.ts";
 import { complain } from "../ui/complaint.tsx";
 import { useSession, useView } from "../ui/hooks.ts";
 import { Icon } from "../ui/icons.tsx";
-import { keysIn, type Shown, shown, useKeyState, useReaders } from "./state.ts";
+import { keysIn, type Shown, shown, unsavedKey, useKeyState, useReaders } from "./state.ts";
 
 /** An honest server delivers the event of a change sooner. */
 const WITHHELD_MS = 2_000;
@@ -17,10 +18,10 @@ const REASONS: Record<Reason, string> = {
   locked: "This device does not have your keys yet.",
   loading: "This device is looking for its key.",
   earlier:
-    "It was sent before this device joined. If it was sent to you, stay logged in until another reader has been online.",
+    "It was sent before this device joined. If it was sent to you, it appears once another reader has been online.",
   unaddressed: "It was sent before you joined, or before you had your present recovery key.",
-  lost: "This device had lost the keys of the chat. Stay logged in until another reader has been online.",
-  damaged: "It is damaged. Ask the sender to send it again.",
+  lost: "This device had lost the keys of the chat. The message appears once another reader has been online.",
+  damaged: "It is damaged. If it does not appear once its sender has been online, ask them to send it again.",
   untrusted: "It was not sent with the present key of its sender. Ask the sender to send it again.",
   unsupported: "This browser can’t use encrypted chats.",
 };
@@ -45,6 +46,7 @@ export function KeyNotice({ info }: { info: ChannelInfo }) {
   const readers = useReaders(info.id) ?? [];
   useView(people);
   const state = useKeyState();
+  const isKeyUnsaved = !useView(shown) && read(unsavedKey(session));
   if (!state) return null;
   if (state.standing === "unsupported")
     return <Notice>This browser can’t use encrypted chats. They need a newer one, and https.</Notice>;
@@ -89,6 +91,11 @@ export function KeyNotice({ info }: { info: ChannelInfo }) {
       {state.hasUnsaved && (
         <Notice>
           Your messages wait, because this device can’t store them. Free some space, and keep this app open.
+        </Notice>
+      )}
+      {isKeyUnsaved && (
+        <Notice label="Enter it, or get a new one" opens={{ dialog: "recover" }}>
+          You have not confirmed that you saved your recovery key. Without it, a logout deletes your history.
         </Notice>
       )}
       <WithheldChanges info={info} />

@@ -17,6 +17,9 @@ export type Shown =
 
 export const shown = new Value<Shown | undefined>(undefined);
 
+/** The key in `localStorage` of a note that the user has not confirmed the recovery key. A phone may close the tab before that. */
+export const unsavedKey = ({ me }: Session) => `throng.unsaved-key.${me}`;
+
 const known = new WeakMap<Session, Keys>();
 
 export function keysIn(session: Session): Keys {

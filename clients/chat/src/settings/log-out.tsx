@@ -1,4 +1,6 @@
 import { isEncrypted } from "@throng/client/encryption";
+import { useEffect, useState } from "preact/hooks";
+import { keysIn } from "../encryption/state.ts";
 import { Dialog } from "../ui/dialog.tsx";
 import { useSession } from "../ui/hooks.ts";
 
@@ -7,6 +9,8 @@ export function LogOut({ onClose }: { onClose: () => void }) {
   const session = useSession();
   const { hasUnsent } = session;
   const hasKeys = session.client.channels.snapshot.some(({ id }) => isEncrypted(id));
+  const [isLeaving, setLeaving] = useState(false);
+  if (isLeaving) return <Archiving onClose={onClose} />;
   return (
     <Dialog
       title={hasUnsent ? "Log out and delete unsent messages?" : "Log out and delete your keys?"}
@@ -24,11 +28,47 @@ export function LogOut({ onClose }: { onClose: () => void }) {
         </p>
       )}
       <p class="acts">
-        <button type="button" class="go" onClick={() => void session.leave("logout")}>
+        <button
+          type="button"
+          class="go"
+          onClick={() =>
+            hasKeys && keysIn(session).snapshot?.standing === "ready" ? setLeaving(true) : void session.leave("logout")
+          }
+        >
           Delete and log out
         </button>
         <button type="button" class="btn" onClick={onClose}>
           Stay
+        </button>
+      </p>
+    </Dialog>
+  );
+}
+
+/** Logs out once the archive has all messages. After a change of the key, that is the whole history. */
+function Archiving({ onClose }: { onClose: () => void }) {
+  const session = useSession();
+  const [hasFailed, setFailed] = useState(false);
+  const leave = () => void session.leave("logout");
+  useEffect(() => {
+    let isWanted = true;
+    keysIn(session)
+      .archive()
+      .then(
+        () => isWanted && leave(),
+        () => setFailed(true),
+      );
+    return () => void (isWanted = false);
+  }, []);
+  return (
+    <Dialog title={hasFailed ? "Your history could not be saved" : "Saving your history…"} onClose={onClose}>
+      <p>Some encrypted messages are only on this device. If you log out before they are saved, you may lose them.</p>
+      <p class="acts">
+        <button type="button" class="go" onClick={onClose}>
+          Stay
+        </button>
+        <button type="button" class="btn" onClick={leave}>
+          Log out anyway
         </button>
       </p>
     </Dialog>

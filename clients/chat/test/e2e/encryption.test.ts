@@ -511,3 +511,21 @@ scenario(
     await ray.getByText("This browser has deleted your keys").waitFor();
   },
 );
+
+scenario("the app warns of a key that was not saved, and a logout waits for the archive", skip, async () => {
+  await enrolled("sue");
+  const ted = await openWindow(browser, server.url);
+  await signUp(ted, "ted");
+  await click(ted, "Account", "Settings", "Encryption", "Set up encryption", "Create my key");
+  await ted.locator("code.recovery").waitFor();
+  await ted.reload();
+  await startEncrypted(ted, ["sue"]);
+  await ted.getByText("You have not confirmed that you saved").waitFor();
+  await say(ted, "only here");
+  await ted.getByRole("img", { name: /Stored|Delivered/ }).waitFor();
+  await server.kill();
+  await click(ted, "Account", "Log out", "Delete and log out");
+  await ted.getByText("Saving your history").waitFor();
+  await server.start();
+  await ted.getByLabel("Password").waitFor();
+});
