@@ -388,6 +388,10 @@ export interface ChannelEvent {
   readonly replyTo: number | undefined;
   /** Whether the content was replaced after sending. */
   readonly edited: boolean;
+  /** In an encrypted chat: whether the content is that of an edit which is not stored yet. */
+  readonly isEditPending?: boolean;
+  /** For the user's messages in an encrypted timeline: those of `receivers` who cannot read it with their present key. */
+  readonly excluded?: readonly UserId[];
   /** Whether the message was deleted. Its text and body are empty then. */
   readonly deleted: boolean;
   /** The first message of the thread that the message belongs to. */

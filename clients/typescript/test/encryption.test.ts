@@ -22,7 +22,7 @@ import type { StoreBackend } from "../src/stores/custom-store.js";
 import { Code } from "../src/wire/codes.js";
 import type { Fields } from "../src/wire/frames.js";
 import { Freshness, Kind } from "../src/wire/values.js";
-import { changesIn, diskOf, messagesIn, Scene, textsIn } from "./support/devices.js";
+import { changesIn, diskOf, idOf, messagesIn, Scene, textsIn } from "./support/devices.js";
 import { scenario } from "./support/scenario.js";
 import { skip } from "./support/throng.js";
 import { PATIENCE_MS, until, untilIs } from "./support/until.js";
@@ -694,3 +694,23 @@ test("a record whose write has failed is written by the next attempt", async () 
     await assert.rejects(history.write(changes));
   }
 });
+
+scenario("an edit that waits says so, and nothing counts as delivered to a member without a key", skip, () =>
+  Scene.play(async (scene) => {
+    const alice = await scene.setUp("alice");
+    const bob = await scene.connect("bob");
+    const chat = alice.watch((await alice.keys.create([bob.id])).id);
+    await alice.keys.sendWithout(chat.id, [bob.id]);
+    const { seq } = (await chat.send("at six")) as { seq: number };
+    bob.watch(chat.id);
+    await until(() => messagesIn(chat)[0]?.excluded?.includes(bob.id));
+
+    await chat.add(await idOf("carol"));
+    chat.edit(seq, "at ten").catch(() => {});
+    await until(() => messagesIn(chat)[0]?.isEditPending);
+    await untilIs(
+      () => alice.keys.unsent(),
+      ([first]) => first?.text === "at ten",
+    );
+  }),
+);

@@ -69,8 +69,10 @@ function HistoryRow({ row, now, seen, arrived }: HistoryRowProps) {
         <Stored
           event={row.event}
           first={row.first}
-          seen={seen}
-          state={row.event.seq > arrived ? "stored" : "delivered"}
+          seen={row.event.isEditPending ? undefined : seen}
+          state={
+            row.event.isEditPending ? "sending" : row.event.seq > arrived || row.event.excluded ? "stored" : "delivered"
+          }
           about={about(row.event)}
         />
       );

@@ -109,6 +109,8 @@ export class Layer implements Owner {
   #last: Promise<unknown> = Promise.resolve();
   /** Rows that wait for the next snapshot of the list. */
   readonly #rows = new Set<View>();
+  /** The last result of `#withExcluded` for an event, and the keys for which it holds. */
+  readonly #excluded = new WeakMap<Event, { keys: string; event: Event }>();
   readonly #expiring = new Rounds();
   /** What the archive had at the enrollment, for as long as this device looks for more. */
   #restored: Reading | undefined;
@@ -370,7 +372,7 @@ export class Layer implements Owner {
       const readerChanges = chat.lines.flatMap(([seq, change]) => (seq > last ? change : []));
       const drawn = {
         ...timeline,
-        events,
+        events: await this.#withExcluded(id, events, [...timeline.receivers.keys()]),
         readers,
         readerChanges,
         keysGained,
@@ -402,7 +404,7 @@ export class Layer implements Owner {
     else if (isFirst) setTimeout(() => this.#emitRows(), ROWS_MS);
   }
 
-  /** Leaves out the read marks at messages that were not sent to their readers. */
+  /** Leaves out the marks at messages that were not sent to their users. */
   async #receipts(id: string, marks: Timeline["readers"], events: readonly Event[]): Promise<Timeline["readers"]> {
     const kept = new Map(marks);
     for (const [user, mark] of marks) {
@@ -410,6 +412,22 @@ export class Layer implements Owner {
       if (last && !(await this.addressees(id, last.seq, [user])).length) kept.delete(user);
     }
     return kept;
+  }
+
+  /** Names at each of the user's messages those receivers who cannot read it. */
+  #withExcluded(id: string, events: readonly Event[], users: readonly string[]): Promise<Event[]> {
+    const keys = JSON.stringify(users.map((user) => [user, this.#device!.trusted.get(user)]));
+    const annotate = async (event: Event) => {
+      if (!event.own || event.kind !== "message") return event;
+      const known = this.#excluded.get(event);
+      if (known?.keys === keys) return known.event;
+      const addressees = await this.addressees(id, event.seq, users);
+      const excluded = users.filter((user) => !addressees.includes(user));
+      const annotated = excluded.length ? { ...event, excluded } : event;
+      this.#excluded.set(event, { keys, event: annotated });
+      return annotated;
+    };
+    return Promise.all(events.map(annotate));
   }
 
   /** Each snapshot costs the page a frame, and hundreds of chats may change at once. */
@@ -659,7 +677,7 @@ export class Layer implements Owner {
     const rows = await (await this.#opened()).vault.scan<Outbox>("o/");
     const messages = rows.flatMap(([key, { unsent }]) => unsent.map((one) => ({ ...one, channel: key.slice(2) })));
     return messages
-      .filter(({ kind }) => kind === Kind.Message)
+      .filter(({ kind }) => kind !== Kind.Reaction)
       .map(({ channel, body }) => ({ channel, text: decodeText(body) }));
   }
 

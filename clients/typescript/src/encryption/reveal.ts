@@ -13,6 +13,9 @@ import { contentOf, EMPTY, type Entry, reactionsOf, withEntry } from "./history.
 const revealed = new WeakMap<Event, { entries: readonly Entry[]; otherwise: Unreadable; event: Event }>();
 const annotated = new WeakMap<Event, Event>();
 
+/** The number and the time of a change that is not stored yet. */
+const UNSENT = 2 ** 52;
+
 const targetOf = ({ attributes }: Pick<Event, "attributes">) => numberIn(attributes, Attribute.Target);
 
 /**
@@ -48,8 +51,8 @@ async function decrypted(
         key: undefined,
         sender: device.user,
         target: event.seq,
-        seq: 2 ** 52 + at,
-        ts: 2 ** 52,
+        seq: UNSENT + at,
+        ts: UNSENT,
       };
     };
     entries = changes.map(entryOf).reduce(withEntry, entries);
@@ -98,6 +101,7 @@ function message(event: Event, entries: readonly Entry[], otherwise: Unreadable,
     sender,
     own: sender === user,
     edited,
+    isEditPending: content.ts === UNSENT,
   };
 }
 
