@@ -28,6 +28,10 @@ fn two_people_chat_from_the_terminal_and_one_moves_to_a_new_device() {
     assert_refused(&run("alice", &["send", "--in=Team", "early"]), 1, &["no key is set up for"]);
     assert_eq!(run("alice", &["send", "--in=Team", "--without=bob", "early"]).code, Some(0));
     let key = run("bob", &["keys"]).stdout;
+    for is_news in [true, false] {
+        let notes = run("alice", &["send", "--in=Team", "later"]).stderr;
+        assert_eq!(notes.contains("can read from here on"), is_news, "{notes}");
+    }
     let stored = run("alice", &["send", "--with=bob", "--encrypted", "six?"]).stdout;
     let seq = stored.trim().trim_start_matches("stored as #");
     let chat = |user, with, lines: &str| rig::chat(&mut command(user, &["chat", with, "--encrypted"]), lines);

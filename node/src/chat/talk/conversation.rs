@@ -172,6 +172,7 @@ impl Conversation {
     }
 
     pub(super) async fn subscribe(&self, after: Seq) -> Result<Subscription, Failure> {
+        self.report_readers(after).await?;
         let subscribed = self.client.subscribe(self.channel, Start::After(Cursor::after(after))).await;
         subscribed.map_err(|e| failed("cannot subscribe to the conversation", &e))
     }

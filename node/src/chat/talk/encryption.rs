@@ -189,7 +189,7 @@ impl Conversation {
 
     fn describe_change(
         &self,
-        event: &Event,
+        committer: &str,
         ReaderChange { user, access, device, by }: &ReaderChange,
     ) -> String {
         let name = self.name_of(user);
@@ -203,9 +203,19 @@ impl Conversation {
             Access::DeviceRemoved => format!("{name} no longer reads on {device}"),
             Access::NewKey => format!("{name} reads with a new key"),
             Access::Awaited => format!("{name} has no device, and can read this after a recovery"),
-            Access::ShutOut => format!("new keys from {} have left this device out", self.name(event.sender)),
+            Access::ShutOut => format!("new keys from {committer} have left this device out"),
         };
         text + &by.map(|by| format!("; keys changed by {}", self.name_of(&by))).unwrap_or_default()
+    }
+
+    /// Prints the changes of readers up to an event that no command has shown yet.
+    pub(super) async fn report_readers(&self, through: Seq) -> Result<(), Failure> {
+        let Some(encryption) = &self.encryption else { return Ok(()) };
+        let changes = encryption.device().await.take_reader_changes(self.channel, ..=through);
+        for change in changes.map_err(|e| failed("cannot list the readers", &e))? {
+            errln!("throng: {}", self.describe_change("a member", &change));
+        }
+        Ok(())
     }
 
     /// Sends a message or a change of one, and returns its number.
@@ -253,7 +263,9 @@ impl Conversation {
         self.warn().await;
         let changes = encryption.device().await.reader_changes(self.channel, event.seq);
         for change in changes.map_err(|e| failed("cannot decrypt", &e))? {
-            outln!("({})", self.describe_change(event, &change));
+            outln!("({})", self.describe_change(&self.name(event.sender), &change));
+            // If this fails, the change is reported once more.
+            let _ = encryption.device().await.take_reader_changes(self.channel, event.seq..=event.seq);
         }
         if let Some(Ok(Decrypted { sender, .. })) = &read
             && encryption.device().await.has_changed(*sender).map_err(|e| failed("cannot decrypt", &e))?
@@ -360,6 +372,7 @@ impl Conversation {
 
     /// Archives what this device has read, and ends the session.
     pub(super) async fn close(&self) -> Result<(), Failure> {
+        self.report_readers(Seq(u64::MAX)).await?;
         if let Some(encryption) = &self.encryption
             && let Err(error) = encryption.device().await.archive().await
         {

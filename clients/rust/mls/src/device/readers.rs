@@ -1,5 +1,7 @@
 //! The changes of who can read a channel. They come from the tree, and not from the server.
 
+use core::ops::RangeBounds;
+
 use mls_rs::mls_rs_codec::{self, MlsDecode, MlsEncode, MlsSize};
 use throng_wire::{ChannelId, Seq, UserId};
 
@@ -45,6 +47,18 @@ struct Line {
     access: Access,
     device: String,
     by: Option<[u8; 16]>,
+    is_taken: bool,
+}
+
+impl Line {
+    fn change(&self) -> ReaderChange {
+        ReaderChange {
+            user: UserId(self.user),
+            access: self.access,
+            device: self.device.clone(),
+            by: self.by.map(UserId),
+        }
+    }
 }
 
 #[derive(PartialEq, MlsSize, MlsEncode, MlsDecode)]
@@ -81,13 +95,28 @@ impl Device {
     /// [`Error::Vault`].
     pub fn reader_changes(&self, channel: ChannelId, seq: Seq) -> Result<Vec<ReaderChange>, Error> {
         let lines = self.get::<Roster>(&roster_key(channel))?.unwrap_or_default().lines;
-        let public = |Line { user, access, device, by, .. }| ReaderChange {
-            user: UserId(user),
-            access,
-            device,
-            by: by.map(UserId),
-        };
-        Ok(lines.into_iter().filter(|line| line.seq == seq.0).map(public).collect())
+        Ok(lines.iter().filter(|line| line.seq == seq.0).map(Line::change).collect())
+    }
+
+    /// Returns each change of readers at these events once. It is for programs that do not show every event.
+    ///
+    /// # Errors
+    /// [`Error::Vault`].
+    pub fn take_reader_changes(
+        &mut self,
+        channel: ChannelId,
+        events: impl RangeBounds<Seq>,
+    ) -> Result<Vec<ReaderChange>, Error> {
+        let mut roster = self.get::<Roster>(&roster_key(channel))?.unwrap_or_default();
+        let mut changes = Vec::new();
+        for line in roster.lines.iter_mut().filter(|it| !it.is_taken && events.contains(&Seq(it.seq))) {
+            line.is_taken = true;
+            changes.push(line.change());
+        }
+        if !changes.is_empty() {
+            self.vault.write([(roster_key(channel), Some(encoded(&roster)?))].into())?;
+        }
+        Ok(changes)
     }
 
     fn roster(&self, chat: &Chat) -> Result<Roster, Error> {
@@ -110,7 +139,14 @@ impl Device {
         access: Access,
     ) -> Result<(), Error> {
         let mut roster = self.roster(chat)?;
-        roster.lines.push(Line { seq, user: user.0, access, device: String::new(), by: None });
+        roster.lines.push(Line {
+            seq,
+            user: user.0,
+            access,
+            device: String::new(),
+            by: None,
+            is_taken: false,
+        });
         roster.stage(chat)
     }
 
@@ -145,8 +181,14 @@ impl Device {
                 (false, None) => (Access::Removed, ""),
                 (false, Some(_)) => (Access::DeviceRemoved, &leaf.name[..]),
             };
-            let line =
-                Line { seq: chat.progress.cursor + 1, user: leaf.user, access, device: device.into(), by };
+            let line = Line {
+                seq: chat.progress.cursor + 1,
+                user: leaf.user,
+                access,
+                device: device.into(),
+                by,
+                is_taken: false,
+            };
             if !lines.contains(&line) && (access, leaf.user) != (Access::Added, self.user.0) {
                 lines.push(line);
             }
