@@ -49,9 +49,12 @@ fn two_people_chat_from_the_terminal_and_one_moves_to_a_new_device() {
     assert_refused(&history(&[new]), 2, &["--recover"]);
     rig::chat(&mut command("bob", &["keys", "--recover", new]), key.trim());
     is_complete(history(&[new]).stdout);
-    let seen = run("alice", &["history", "--with=bob", "--encrypted"]).stdout;
+    let seen = rig::wait("the new device is added", || {
+        let seen = run("alice", &["history", "--with=bob", "--encrypted"]).stdout;
+        seen.contains("bob also reads on another device").then_some(seen)
+    });
     assert!(seen.contains("(bob can read from here on; keys changed by "), "{seen}");
-    assert!(seen.contains("bob also reads on another device"), "{seen}");
+    assert!(run("alice", &["send", "--with=bob", "plain"]).stderr.contains("this chat is not encrypted"));
     assert!(!node.history("bob", "alice").contains("seven"), "the plain chat is another one");
     let replaced = run("bob", &["keys", "--replace", new]);
     assert!(replaced.code == Some(0) && replaced.stdout != key, "{}", replaced.stderr);

@@ -1,5 +1,6 @@
 //! Carries out the lines that are typed into `throng chat`.
 
+use std::io::{IsTerminal, stdin};
 use std::ops::ControlFlow;
 
 use throng_client::encryption::{self, Encryption};
@@ -63,6 +64,9 @@ impl Conversation {
             Ok(()) if leaves => return Ok(ControlFlow::Break(())),
             Ok(()) => {}
             Err(NotDone::Refused(reason)) => outln!("(refused: {reason})"),
+            Err(NotDone::Unsent(error)) if !stdin().is_terminal() => {
+                return Err(Failure::Runtime(self.explain(&error))); // a script cannot follow the advice
+            }
             Err(NotDone::Unsent(error)) => outln!("(failed: {})", self.explain(&error)),
             Err(NotDone::Failed(failure)) => return Err(failure),
         }
@@ -98,7 +102,9 @@ impl Conversation {
             }
             Line::Configure(setting) => _ = client.configure(channel, &[setting]).await?,
             Line::Search(words) => {
-                for (seq, hit) in self.encrypted()?.device().await.search(channel, words, HITS_MAX)? {
+                let hits = self.encrypted()?.device().await.search(channel, words, HITS_MAX)?;
+                for (seq, hit) in hits {
+                    self.check_sender(self.encrypted()?, seq, hit.sender).await?;
                     outln!(
                         "#{seq} {}: {}",
                         self.name_of(&hit.sender),

@@ -76,6 +76,9 @@ impl Conversation {
         if which.encrypted && !channel.is_encrypted() {
             return Err(Failure::Config("this group is not encrypted".into()));
         }
+        if peer.is_some() && !which.encrypted && purpose == Use::Send {
+            encryption::warn_of_plain(args, &client, channel).await;
+        }
         if channel.is_encrypted() && purpose == Use::Read {
             // Reading changes the keys of a device, so it cannot be shared.
             close(&client).await?;

@@ -2,7 +2,7 @@
 
 use std::collections::BTreeSet;
 use std::fs;
-use std::io::stdin;
+use std::io::{Write, stdin, stdout};
 
 use throng_client::Client;
 use throng_client::api::Api;
@@ -62,7 +62,10 @@ pub(crate) fn keys(args: &KeysArgs) -> Result<(), Failure> {
             Standing::Ready if !args.replace => errln!("throng: this device is enrolled"),
             Standing::Locked if !args.replace => return Err(failure(Error::Locked)),
             _ => {
-                outln!("{}", device.set_up(DEVICE_NAME, args.replace).await.map_err(failure)?);
+                let key = device.set_up(DEVICE_NAME, args.replace).await.map_err(failure)?;
+                writeln!(stdout(), "{key}").map_err(|e| {
+                    failed("the recovery key was set and not printed; make another with --replace", &e)
+                })?;
                 errln!("throng: keep this recovery key: other devices need it, and it cannot be shown again");
             }
         }
@@ -112,6 +115,16 @@ pub(super) fn pin_group(
             fs::write(path, channel.to_string()).map_err(failure)
         }
         Ok(_) | Err(_) => Ok(()),
+    }
+}
+
+/// Warns a device with keys that it writes to a plain chat, if there is an encrypted one with the same person.
+pub(super) async fn warn_of_plain(args: &ConnectArgs, client: &Client, direct: ChannelId) {
+    let session = client.session().expect("it has connected");
+    if vault_path(&args.data_dir, session.user, session.device).is_ok_and(|path| path.exists())
+        && client.settings(direct.encrypted()).await.is_ok()
+    {
+        errln!("throng: this chat is not encrypted; --encrypted opens the one that is");
     }
 }
 
@@ -267,10 +280,10 @@ impl Conversation {
             // If this fails, the change is reported once more.
             let _ = encryption.device().await.take_reader_changes(self.channel, event.seq..=event.seq);
         }
-        if let Some(Ok(Decrypted { sender, .. })) = &read
-            && encryption.device().await.has_changed(*sender).map_err(|e| failed("cannot decrypt", &e))?
-        {
-            outln!("(#{} is not verified: {})", event.seq, self.explain(&Error::KeyChanged(*sender)));
+        if let Some(Ok(Decrypted { sender, .. })) = &read {
+            self.check_sender(encryption, event.seq, *sender)
+                .await
+                .map_err(|e| failed("cannot decrypt", &e))?;
         }
         let (attributes, body) = match read.map(|read| read.and_then(|it| self.checked(event, it))) {
             None if event.kind == EventKind::MESSAGE => (Default::default(), "(a call)".into()),
@@ -288,6 +301,19 @@ impl Conversation {
             }
         };
         Ok(Some(Event { attributes, body, ..event.clone() }))
+    }
+
+    /// Prints a warning before a message whose sender has a key that is not accepted.
+    pub(super) async fn check_sender(
+        &self,
+        encryption: &Encryption,
+        seq: Seq,
+        sender: UserId,
+    ) -> Result<(), Error> {
+        if encryption.device().await.has_changed(sender)? {
+            outln!("(#{seq} is not verified: {})", self.explain(&Error::KeyChanged(sender)));
+        }
+        Ok(())
     }
 
     /// Whether a message cannot be read until another device passes on its key.

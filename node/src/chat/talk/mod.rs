@@ -39,7 +39,8 @@ const NO_MAJORITY: &str =
     "the conversation cannot be read yet: its shard may have no leader, or no majority of its replicas";
 
 /// Printed while a message waits for its acknowledgement.
-const NOT_STORED: &str = "the message is not stored yet: its shard may have no leader";
+const NOT_STORED: &str =
+    "the message is not stored yet: slow mode or a limit may delay it, or its shard may have no leader";
 
 fn failed(what: &str, error: &dyn std::error::Error) -> Failure {
     Failure::runtime(what, chain(error))
@@ -64,7 +65,8 @@ async fn patiently<T>(state: &str, answer: impl Future<Output = T>) -> T {
 pub(crate) fn chat(args: &ChatArgs) -> Result<(), Failure> {
     block_on(async {
         let mut talk = Conversation::open(&args.connect, &args.conversation, Use::Send).await?;
-        outln!("chatting as {}; /help lists the commands, Ctrl-D exits", args.connect.user);
+        let how = if talk.encryption.is_some() { ", encrypted" } else { "" };
+        outln!("chatting as {}{how}; /help lists the commands, Ctrl-D exits", args.connect.user);
         let mut events = talk.subscribe(Seq(talk.head.0.saturating_sub(CHAT_BACKLOG))).await?;
         let mut lines = BufReader::new(tokio::io::stdin()).lines();
         // A script that reads the messages gets nothing else, and they stay unread.
