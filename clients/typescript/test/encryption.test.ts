@@ -529,6 +529,8 @@ scenario("a new device knows the keys, the names and the history of the old ones
     await old.keys.recover(old.key, "old");
     assert.deepEqual(old.keys.snapshot!.changed, [phone.id], "each device accepts for itself");
 
+    await laptop.keys.load();
+    await assert.rejects(laptop.keys.archive(), { code: "locked" });
     await laptop.keys.recover(newKey, "laptop");
     await laptop.keys.archive();
     await phone.keys.recover(newKey, "phone");

@@ -174,7 +174,7 @@ function SetUp({ replaces }: { replaces: boolean }) {
       <Form verb={replaces ? "Replace the key" : "Create my key"} act={setUp}>
         <p>
           {replaces
-            ? "Do this if the key is lost or stolen. Your other devices then need the new one, new devices get only the messages that this one has, and the people you write to are warned."
+            ? "Do this if the key is lost or stolen. The people you write to are warned. Enter the new key on your other devices before you log them out or change your password, or the messages that only they have are lost."
             : "In an encrypted chat, the server sees who writes and when, but not what. You get a recovery key, with which you add other devices."}
         </p>
         {needsPermit && <OwnPassword />}

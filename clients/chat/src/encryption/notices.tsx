@@ -32,7 +32,11 @@ export function Unreadable({ reason, text }: { reason: Reason; text: string | un
       <Icon name="lock" />
       <p>
         <b>{text ? "This message is not verified" : "This device cannot read this message"}</b>
-        <span class="soft">{text ? "Its sender has replaced the key since, or it is forged." : REASONS[reason]}</span>
+        <span class="soft">
+          {text
+            ? "Its sender has replaced the key since, or it is forged. Any files in it are not shown."
+            : REASONS[reason]}
+        </span>
         {text && <q dir="auto">{text}</q>}
       </p>
     </div>

@@ -1,8 +1,11 @@
+import type { ThrongError } from "@throng/client";
 import { isEncrypted } from "@throng/client/encryption";
 import { useEffect, useState } from "preact/hooks";
 import { keysIn } from "../encryption/state.ts";
 import { Dialog } from "../ui/dialog.tsx";
 import { useSession } from "../ui/hooks.ts";
+
+const RETRY_MS = 3_000;
 
 /** Asks before logging out deletes what was not sent, or the keys. */
 export function LogOut({ onClose }: { onClose: () => void }) {
@@ -32,7 +35,9 @@ export function LogOut({ onClose }: { onClose: () => void }) {
           type="button"
           class="go"
           onClick={() =>
-            hasKeys && keysIn(session).snapshot?.standing === "ready" ? setLeaving(true) : void session.leave("logout")
+            hasKeys && keysIn(session).snapshot?.standing !== "unsupported"
+              ? setLeaving(true)
+              : void session.leave("logout")
           }
         >
           Delete and log out
@@ -48,21 +53,31 @@ export function LogOut({ onClose }: { onClose: () => void }) {
 /** Logs out once the archive has all messages. After a change of the key, that is the whole history. */
 function Archiving({ onClose }: { onClose: () => void }) {
   const session = useSession();
-  const [hasFailed, setFailed] = useState(false);
+  const [failure, setFailure] = useState<ThrongError>();
   const leave = () => void session.leave("logout");
   useEffect(() => {
     let isWanted = true;
-    keysIn(session)
-      .archive()
-      .then(
-        () => isWanted && leave(),
-        () => setFailed(true),
-      );
+    const keys = keysIn(session);
+    const attempt = async () => {
+      await keys.load(); // another device may just have replaced the key
+      await keys.archive();
+      if (isWanted) leave();
+    };
+    const fail = (error: ThrongError) => {
+      setFailure(error);
+      setTimeout(() => isWanted && attempt().catch(fail), RETRY_MS);
+    };
+    attempt().catch(fail);
     return () => void (isWanted = false);
   }, []);
   return (
-    <Dialog title={hasFailed ? "Your history could not be saved" : "Saving your history…"} onClose={onClose}>
-      <p>Some encrypted messages are only on this device. If you log out before they are saved, you may lose them.</p>
+    <Dialog title={failure ? "Your history could not be saved" : "Saving your history…"} onClose={onClose}>
+      <p>Some encrypted messages may be only on this device. If you log out before they are saved, you lose them.</p>
+      {failure?.code === "locked" && (
+        <p>
+          Your recovery key was replaced. To keep this history, first enter the new key under Settings › Encryption.
+        </p>
+      )}
       <p class="acts">
         <button type="button" class="go" onClick={onClose}>
           Stay

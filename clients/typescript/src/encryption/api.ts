@@ -110,6 +110,9 @@ export interface Keys extends View<KeyState | undefined> {
     channel: ChannelId,
     seq: number,
   ): Promise<readonly { readonly user: UserId; readonly emoji: readonly string[] }[]>;
-  /** Adds the newest messages to the archive, as the client does after 20 s. Call it before a device ends for good. */
+  /**
+   * Adds the newest messages to the archive, as the client does after 20 s. Call it before a device ends for good. It
+   * rejects with `locked` if the device has a history from before the key was replaced, which only `recover` saves.
+   */
   archive(): Promise<void>;
 }

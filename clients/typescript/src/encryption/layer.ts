@@ -20,7 +20,7 @@ import type { ExportedMessage, KeyState, Safety } from "./api.js";
 import { archive, beginningOf, type Reading, restore } from "./archive.js";
 import type { Outbox } from "./chat.js";
 import { sleep } from "./commit.js";
-import { type Ask, Device, untrue } from "./device.js";
+import { type Ask, Device, held, untrue } from "./device.js";
 import { isFor } from "./envelope.js";
 import { expire } from "./expiry.js";
 import { isDirect, unchecked } from "./facts.js";
@@ -247,7 +247,7 @@ export class Layer implements Owner {
     this.#timer = setTimeout(async () => {
       this.#upkeepAt = Infinity;
       const isDone = await this.load()
-        .then(() => this.archive())
+        .then(() => (this.isReady ? this.archive() : undefined))
         .then(
           () => true,
           () => false,
@@ -688,6 +688,9 @@ export class Layer implements Owner {
   }
 
   archive(): Promise<void> {
-    return this.#alone(async (device) => void (this.isReady && (await archive(device))));
+    return this.#alone(async (device) => {
+      if (this.isReady) await archive(device);
+      else if (this.#standing === "locked" && device.own && !device.own.isRestoring) throw held("locked");
+    });
   }
 }
