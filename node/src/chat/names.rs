@@ -3,7 +3,7 @@
 //! A name stands for the account with this name. Without such an account, it is the subject of a token, as for
 //! users whose tokens come from the operator's own backend. `sub:NAME` is always a subject.
 
-use std::collections::BTreeMap;
+use std::collections::{BTreeMap, BTreeSet};
 use std::io;
 use std::path::Path;
 
@@ -20,6 +20,8 @@ pub(crate) struct Names {
     directory: AccountLookup,
     /// The names that were typed, and those of the members of one channel.
     known: BTreeMap<UserId, String>,
+    /// Those members, also if they have no name.
+    loaded: BTreeSet<UserId>,
 }
 
 impl Names {
@@ -32,6 +34,7 @@ impl Names {
         Ok(Self {
             directory: AccountLookup::open(&database).await.map_err(unreadable)?,
             known: BTreeMap::new(),
+            loaded: BTreeSet::new(),
         })
     }
 
@@ -47,13 +50,17 @@ impl Names {
         Ok(subject)
     }
 
-    /// Returns the user with this name.
+    /// Returns the user with this name. A user without a known name is printed as an id, so an id is accepted too.
     pub(crate) async fn user(&mut self, name: &str) -> Result<UserId, Failure> {
+        if let Some(id) = name.parse().ok().filter(|id| self.loaded.contains(id)) {
+            return Ok(id);
+        }
         Ok(connect::user(&self.subject(name).await?))
     }
 
     /// Loads the names of up to 1,000 users for [`Self::of`].
     pub(crate) async fn load(&mut self, users: &[UserId]) -> Result<(), Failure> {
+        self.loaded.extend(users);
         self.known.extend(self.directory.names(users).await.map_err(unreadable)?);
         Ok(())
     }
