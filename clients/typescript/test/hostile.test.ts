@@ -2,6 +2,8 @@
 
 import assert from "node:assert/strict";
 import { afterEach, mock, test } from "node:test";
+import { initializeEpoch } from "ts-mls/keySchedule.js";
+import { encodeMlsMessage } from "ts-mls/message.js";
 import type { ClientView } from "../src/client/client.js";
 import { Chat } from "../src/encryption/chat.js";
 import type { Ask } from "../src/encryption/device.js";
@@ -458,3 +460,27 @@ scenario("a group that a member has inflated is replaced when it takes a device"
     assert.equal(last.pieces, 1);
   }),
 );
+
+test("the keys after a removal do not follow from those before it, however few leaves stay", async () => {
+  const user = await idOf("alice");
+  const zero = new Uint8Array(32);
+  const follows = async (before: Group, { groupContext, keySchedule }: Group) => {
+    const guess = await initializeEpoch(before.keySchedule.initSecret, zero, groupContext, zero, mls.suite.kdf);
+    return toHex(guess.keySchedule.initSecret) === toHex(keySchedule.initSecret);
+  };
+  const alone = await mls.found(user, 0, await leafOf(user));
+  const added = await Promise.all([1, 2, 3].map(async () => packageIn((await leafOf(user)).bytes)));
+  const { next: group } = await mls.commit(alone, { removed: [], added });
+  assert.ok(await follows(alone, group), "a commit that only adds has no secret");
+  for (const removed of [[1], [3], [1, 2], [2, 3], [1, 2, 3]])
+    assert.ok(!(await follows(group, (await mls.commit(group, { removed, added: [] })).next)), `${removed}`);
+});
+
+test("a list that is longer than any tree is written, but not read", async () => {
+  const keyPackage = packageIn((await leafOf(await idOf("alice"))).bytes);
+  const isRead = (length: number) => {
+    keyPackage.leafNode.capabilities.extensions = Array(length).fill(1_000);
+    return !!read(encodeMlsMessage({ version: "mls10", wireformat: "mls_key_package", keyPackage }), "mls_key_package");
+  };
+  assert.deepEqual([2_048, 2_049, 50_000].map(isRead), [true, false, false]);
+});

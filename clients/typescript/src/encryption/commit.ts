@@ -3,6 +3,7 @@
 import type { KeyPackage } from "ts-mls";
 import type { ThrongError } from "../api.js";
 import { failure, thrown } from "../base/errors.js";
+import { Reader } from "../wire/bytes.js";
 import type { Fields } from "../wire/frames.js";
 import type { Chat, Pending, Progress } from "./chat.js";
 import { type Device, hasPassed, held, untrue } from "./device.js";
@@ -25,7 +26,7 @@ import {
 } from "./limits.js";
 import { noteChanges } from "./readers.js";
 import { isAsked } from "./relay.js";
-import { joined } from "./suite.js";
+import { joined, randomBytes } from "./suite.js";
 
 type State = Fields<"KEY_STATE">;
 
@@ -236,7 +237,7 @@ async function build(
   );
   const state = [restOf(next), ratchetsOf(next)] as const;
   return {
-    id: Math.floor(Math.random() * 2 ** 53),
+    id: new Reader(randomBytes(6)).uint(6),
     changes,
     added: ids,
     commit: group ? commit : new Uint8Array(),
