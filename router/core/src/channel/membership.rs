@@ -165,8 +165,9 @@ impl Channel {
         }
         if let Some(actor) = &actor {
             self.accept_implicitly(disk, ts, actor)?;
-            if !actor.is_proven() && actor.user.person() == change.user.person() {
-                // Sanctions must find this owner, however many ids it adds.
+            if !actor.is_proven() && (actor.user.is_program() || actor.user.person() == change.user.person())
+            {
+                // Sanctions must find this member, however many ids it adds.
                 self.members.change(disk, actor.number, |record| record.added.is_accepted = true)?;
             }
         }
@@ -224,7 +225,8 @@ impl Channel {
         let at = self.time(ts);
         let floor = if self.rules().hides_history { seq } else { Seq(0) };
         let join = |record: &mut MemberRecord| {
-            record.added = Added { by, mark, at, admission, is_accepted: false };
+            let is_accepted = user.is_program() && record.is_proven(); // its owner could otherwise hide it from sanctions
+            record.added = Added { by, mark, at, admission, is_accepted };
             record.left = None;
             record.floor = floor;
             if matches!(record.restriction, Restriction::Banned(_)) {

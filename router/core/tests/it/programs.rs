@@ -220,3 +220,16 @@ fn made_up_bots_leave_room_for_real_ones() {
     }
     assert!((0..20).all(|number| is_new(&scene.join_and_send(bot(4, number)))));
 }
+
+#[test]
+fn a_ban_withdraws_the_invitations_of_a_bot_that_has_left() {
+    for mut scene in scenes() {
+        scene.apply(join(channel(1), user(3), bot(3, 2)));
+        scene.apply(join(channel(1), bot(3, 2), user(9)));
+        scene.apply(leave(channel(1), bot(3, 2), bot(3, 2)));
+        scene.apply(join(channel(1), user(3), bot(3, 2)));
+        scene.apply(leave(channel(1), bot(3, 2), bot(3, 2)));
+        scene.moderate(2, user(3), BAN);
+        assert_eq!(scene.send(user(9)), refused(Code::NOT_FOUND));
+    }
+}

@@ -38,7 +38,7 @@ fn relevance(record: &MemberRecord) -> Option<u32> {
         false if record.is_proven() => return Some(0),
         true if record.is_present() => return Some(1),
         false => record.silent_until().0,
-        true if record.is_proven() => record.restriction.until().max(record.posted).0,
+        true if record.is_proven() => record.restriction.until().max(record.posted).0.max(1), // it may have invited others
         true => 0,
     };
     (latest_ms > 0).then(|| u64::from(u32::MAX - 1).saturating_sub(latest_ms / 60_000).max(2) as u32)

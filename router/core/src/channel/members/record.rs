@@ -31,7 +31,7 @@ pub(crate) struct Added {
     pub(crate) at: ServerTs,
     /// Whether the member is invited. It stays as it is when the member leaves. Never [`Admission::PeerInvited`].
     pub(crate) admission: Admission,
-    /// Whether the member was invited and has accepted.
+    /// Whether the member was invited and has accepted, or has shown in another way that it is a real program or owner.
     pub(crate) is_accepted: bool,
 }
 
