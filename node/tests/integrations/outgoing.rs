@@ -240,3 +240,26 @@ fn a_bot_reaches_only_a_receiver_that_agrees_with_few_copies_and_limited_bytes()
     alice.write(&group, &"x".repeat(60_000));
     await_error(&mut bot, "allowances.webhook_kb");
 }
+
+#[test]
+fn a_flood_in_one_chat_leaves_an_allowance_for_the_others() {
+    let dir = tempfile::tempdir().expect("a directory");
+    let receiver = Receiver::start(|_| false);
+    let settings =
+        allowing(&[&receiver.url]) + "[allowances]\nwebhook_kb = { at_once = 2000, per_second = 1 }";
+    let (node, mut alice) = start(dir.path(), &settings);
+    let [flooded, quiet] = [(); 2].map(|()| alice.open_group());
+    let id = alice.add_bot(&flooded);
+    alice.must("PUT", &format!("{quiet}/members/{id}"), Value::Null);
+    let mut bot = alice.key(&node, &["read"]);
+    for group in [&flooded, &quiet] {
+        bot.must("PUT", &format!("/v1/webhooks/{}", id_of(group)), webhook(&receiver.url, Some(group)));
+    }
+    for _ in 0..8 {
+        alice.write(&flooded, &"\u{1}".repeat(40_000));
+    }
+    await_error(&mut bot, "allowances.webhook_kb");
+    alice.write(&quiet, &"long ".repeat(2_000));
+    alice.write(&quiet, "hello");
+    wait("it arrives", || receiver.events().into_iter().find(|event| event["text"] == "hello"));
+}

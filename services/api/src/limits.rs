@@ -107,6 +107,9 @@ pub const BLOCKING_THREADS_MAX: usize = 5 * 4 * DELIVERIES_PER_LANE + 512;
 /// Size of the events in one request to a receiver, unless a single one is larger. Express accepts 100 kB by default.
 pub const DELIVERY_BYTES: usize = 64 * 1024;
 
+/// A chat is quiet if this many like it would fit into `allowances.webhook_kb`.
+pub const QUIET_CHATS: u32 = 64;
+
 /// How long such a request waits for the events of one channel.
 pub const DELIVERY_READ_TIME_MAX: Duration = Duration::from_secs(2);
 

@@ -13,12 +13,14 @@ use std::time::Duration;
 use axum::body::{Body, Bytes};
 use futures_util::{Stream, TryStreamExt};
 use throng_api_core::{Bearer, Rates};
-use throng_base::network_of;
+use throng_base::{Rate, network_of};
 use throng_runtime::Clock;
+use throng_wire::ChannelId;
 use throng_wire::allowance::{Balances, Grants, Limit, Meter, Payer, Price, of_answer};
 
 use crate::app::App;
 use crate::app::options::RateLimits;
+use crate::limits::QUIET_CHATS;
 use crate::problem::Problem;
 use crate::random::random;
 
@@ -62,6 +64,9 @@ struct State {
     devices: Option<Rates>,
     backends: Rates,
     webhook_kb: Option<Meter>,
+    /// The part of that for backlogs. Others can flood a chat, and the rest keeps the quiet chats going. A chat
+    /// counts as quiet within a small rate.
+    backlog_kb: Option<(Meter, Rates)>,
     photo_ms: Option<Meter>,
     /// By person, and by address.
     download_kb: Option<(Meter, Rates)>,
@@ -86,6 +91,13 @@ impl Allowances {
             devices: rates.requests_per_device.map(|rate| Rates::new(seed, rate)),
             backends: Rates::new(seed, rates.backends),
             webhook_kb: rates.webhook_kb.map(|rate| Meter::new(seed, rate)),
+            backlog_kb: rates.webhook_kb.map(|Rate { every, burst }| {
+                let quiet = Rate { every: every * QUIET_CHATS, burst: burst.div_ceil(QUIET_CHATS) };
+                (
+                    Meter::new(seed, Rate { every: every * 4 / 3, burst: burst - burst / 4 }),
+                    Rates::new(seed, quiet),
+                )
+            }),
             photo_ms: rates.photo_ms.map(|rate| Meter::new(seed, rate)),
             download_kb: rates.download_kb.map(|rate| (Meter::new(seed, rate), Rates::new(seed, rate))),
         };
@@ -208,6 +220,24 @@ impl Allowances {
             }
             Downloader::Exempt => None,
         }
+    }
+
+    /// Charges the events of one channel to the part for backlogs. If that is used up, only a quiet channel passes.
+    pub(crate) fn take_backlog(&self, owner: Bearer, channel: ChannelId, bytes: usize) -> bool {
+        let now = self.clock.now();
+        let mut state = self.lock();
+        let payer = state.payer(owner);
+        let Some((meter, quiet)) = state.backlog_kb.as_mut().filter(|_| !owner.is_service) else {
+            return true;
+        };
+        let chat = (owner.user.person(), channel);
+        let kilobytes = 1 + bytes.div_ceil(1_000) as u32;
+        let is_quiet = quiet.check(now, chat).map(|()| quiet.charge(now, chat, kilobytes)).is_ok();
+        let passes = is_quiet || meter.check(now, payer).is_ok();
+        if passes {
+            meter.charge(now, payer, kilobytes);
+        }
+        passes
     }
 
     /// Charges a request of an outgoing webhook, with a kilobyte for its head. Those of backends are free.

@@ -21,6 +21,8 @@ pub(super) struct Batch {
     pub(super) events: Vec<String>,
     /// The cursors to store once the receiver has accepted the events.
     pub(super) cursors: Vec<Cursor>,
+    /// Whether a backlog was left out, because its allowance is used up.
+    pub(super) has_left_out: bool,
 }
 
 #[derive(Serialize)]
@@ -43,20 +45,32 @@ impl Batch {
                 Ok(Err(problem)) if problem.is(Code::NOT_FOUND) => (skipped(reader, queued), Vec::new()),
                 _ => (queued, Vec::new()), // a shard that is down goes to the end of the queue
             };
+            let mut texts = Vec::new();
+            let mut size = 0;
             for event in &events {
                 let json = serde_json::to_string(&Placed { channel: cursor.channel.to_string(), event });
                 let json = json.expect("plain fields always serialize");
-                bytes += json.len() + 1;
-                if bytes > DELIVERY_BYTES && !batch.events.is_empty() {
-                    // A channel that has got nothing keeps its place.
-                    batch.cursors.extend((event.seq != events[0].seq).then_some(cursor));
-                    return batch;
+                if bytes + size + json.len() >= DELIVERY_BYTES && bytes + size > 0 {
+                    break;
                 }
-                batch.events.push(json);
+                size += json.len() + 1;
+                texts.push(json);
                 cursor.seq = Seq(event.seq);
                 cursor.ts = ServerTs(event.ts);
             }
-            batch.cursors.push(cursor);
+            if size > 0 && !reader.app.allowances.take_backlog(reader.bearer, cursor.channel, size) {
+                batch.has_left_out = true;
+                batch.cursors.push(queued);
+                continue;
+            }
+            let is_full = texts.len() < events.len();
+            // A channel that has got nothing keeps its place.
+            batch.cursors.extend((size > 0 || !is_full).then_some(cursor));
+            batch.events.append(&mut texts);
+            bytes += size;
+            if is_full {
+                break;
+            }
         }
         batch
     }

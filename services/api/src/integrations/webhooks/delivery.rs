@@ -123,13 +123,26 @@ async fn take_turn(
     }
     let outcome = match batch {
         None => Err(REVOKED.to_owned()),
-        Some(Batch { events, cursors }) if events.is_empty() => Ok(cursors),
-        Some(Batch { events, cursors }) => match timeout(DELIVERY_TIME_MAX, post(app, hook, &events, kept))
-            .await
-        {
-            Ok(posted) => posted.map(|()| cursors).map_err(|error| format!("The request failed: {error}.")),
-            Err(_) => Err(format!("The receiver did not answer within {} s.", DELIVERY_TIME_MAX.as_secs())),
-        },
+        Some(Batch { cursors, has_left_out: true, .. }) if !posts => {
+            app.counters.count_webhook(WebhookEvent::Refused, Some(hook.owner), OVER_ALLOWANCE);
+            return Turn {
+                cursors,
+                error: Some(OVER_ALLOWANCE.to_owned()),
+                pause: DELIVERY_TIME_MAX,
+                lane: None,
+            };
+        }
+        Some(Batch { events, cursors, .. }) if events.is_empty() => Ok(cursors),
+        Some(Batch { events, cursors, .. }) => {
+            match timeout(DELIVERY_TIME_MAX, post(app, hook, &events, kept)).await {
+                Ok(posted) => {
+                    posted.map(|()| cursors).map_err(|error| format!("The request failed: {error}."))
+                }
+                Err(_) => {
+                    Err(format!("The receiver did not answer within {} s.", DELIVERY_TIME_MAX.as_secs()))
+                }
+            }
+        }
     };
     let lane = if began.elapsed() < DELIVERY_SLOW { Lane::of(hook.owner) } else { Lane::slow(hook.owner) };
     let lane = posts.then_some(lane);
