@@ -38,6 +38,7 @@ const TABLE: &str = r#"200 200 GET people
 403 403 PUT retention {"tenant": 7, "max_age": 1, PROOF}
 403 401 PUT retention {}
 403 401 PUT sign-up {"sign_up": "open"}
+403 401 PUT sign-up {"sign_up": "invitation"}
 403 204 PUT sign-up {"sign_up": "open", PROOF}
 403 200 GET grants
 403 401 PUT grants {"to": "tides", "factor": 2}

@@ -17,7 +17,7 @@ use crate::problem::Problem;
 #[serde(deny_unknown_fields)]
 pub(super) struct SignUpChange {
     sign_up: SignUp,
-    /// Your own. You need it for `open`.
+    /// Your own. You need it unless you choose `closed`.
     #[serde(default)]
     password: String,
 }
@@ -30,7 +30,7 @@ pub(super) async fn set_sign_up(
     Admin(admin): Admin,
     Json(SignUpChange { sign_up, password }): Json<SignUpChange>,
 ) -> Result<StatusCode, Problem> {
-    if sign_up == SignUp::Open {
+    if sign_up != SignUp::Closed {
         admin.confirm(&password).await?;
     }
     admin.record("sign-up", UserId::NIL, &word(sign_up)).await?;
