@@ -2,28 +2,24 @@
 
 import assert from "node:assert/strict";
 import { afterEach, mock, test } from "node:test";
-import { initializeEpoch } from "ts-mls/keySchedule.js";
-import { encodeMlsMessage } from "ts-mls/message.js";
 import type { ClientView } from "../src/client/client.js";
 import { Chat } from "../src/encryption/chat.js";
 import type { Ask } from "../src/encryption/device.js";
 import { type Addressee, address, seal } from "../src/encryption/envelope.js";
-import { type Group, keyEpochOf, leavesOf, Mls, read } from "../src/encryption/group.js";
+import { type Group, keyEpochOf, leavesOf } from "../src/encryption/group.js";
 import { EMPTY, plaintextOf, writePlaintext } from "../src/encryption/history.js";
-import { certificateOf, certify, keyIdOf } from "../src/encryption/identity.js";
+import { certificateOf, keyIdOf } from "../src/encryption/identity.js";
 import { PIECE_BYTES, TREE_WIDTH_MAX } from "../src/encryption/limits.js";
-import { joined, loadSuite, publicKeyOf, randomBytes } from "../src/encryption/suite.js";
+import { joined, randomBytes } from "../src/encryption/suite.js";
 import { Engine } from "../src/engine/engine.js";
-import { encodeText, toHex } from "../src/wire/bytes.js";
+import { encodeText } from "../src/wire/bytes.js";
 import type { Answer, RequestName } from "../src/wire/frames.js";
 import { Attribute, Kind } from "../src/wire/values.js";
 import { changesIn, diskOf, idOf, Scene, textsIn } from "./support/devices.js";
+import { altered, leafOf, mls, packageIn } from "./support/leaves.js";
 import { scenario } from "./support/scenario.js";
 import { skip } from "./support/throng.js";
 import { until, untilIs } from "./support/until.js";
-
-const mls = new Mls(await loadSuite());
-const packageIn = (bytes: Uint8Array) => read(bytes, "mls_key_package")!.keyPackage;
 
 afterEach(() => mock.reset());
 
@@ -34,13 +30,6 @@ function tamper<N extends RequestName>(name: N, change: (answer: Answer<N>) => A
     const answer = await ask.apply(this, args);
     return args[0] === name ? change(answer as Answer<N>) : answer;
   });
-}
-
-/** A key package in a user's name, by default under a new user key. */
-async function leafOf(user: string, recoveryKey = toHex(randomBytes(16)), seed = randomBytes(32), name = "x") {
-  const signaturePublicKey = await publicKeyOf(seed);
-  const identity = await certify(mls.suite, recoveryKey, user, signaturePublicKey, name);
-  return mls.newPackage({ credential: { credentialType: "basic", identity }, signaturePublicKey }, seed);
 }
 
 /** Sends frames and MLS messages of its own making. */
@@ -446,8 +435,7 @@ scenario("a group that a member has inflated is replaced when it takes a device"
   Scene.play(async (scene) => {
     const { alice, mallory, leaf, chat } = await groupIn(scene);
     const extensions = [{ extensionType: "application_id", extensionData: new Uint8Array(100_000) } as const];
-    const inflate = (group: Group) => ({ ...group, groupContext: { ...group.groupContext, extensions } });
-    await mallory.say("large", chat.id, leaf, [alice.id], inflate);
+    await mallory.say("large", chat.id, await altered(leaf, (node) => (node.extensions = extensions)), [alice.id]);
     await until(() => textsIn(chat).includes("large"));
     const phone = await scene.connect("alice");
     await phone.keys.recover(alice.key, "phone");
@@ -460,27 +448,3 @@ scenario("a group that a member has inflated is replaced when it takes a device"
     assert.equal(last.pieces, 1);
   }),
 );
-
-test("the keys after a removal do not follow from those before it, however few leaves stay", async () => {
-  const user = await idOf("alice");
-  const zero = new Uint8Array(32);
-  const follows = async (before: Group, { groupContext, keySchedule }: Group) => {
-    const guess = await initializeEpoch(before.keySchedule.initSecret, zero, groupContext, zero, mls.suite.kdf);
-    return toHex(guess.keySchedule.initSecret) === toHex(keySchedule.initSecret);
-  };
-  const alone = await mls.found(user, 0, await leafOf(user));
-  const added = await Promise.all([1, 2, 3].map(async () => packageIn((await leafOf(user)).bytes)));
-  const { next: group } = await mls.commit(alone, { removed: [], added });
-  assert.ok(await follows(alone, group), "a commit that only adds has no secret");
-  for (const removed of [[1], [3], [1, 2], [2, 3], [1, 2, 3]])
-    assert.ok(!(await follows(group, (await mls.commit(group, { removed, added: [] })).next)), `${removed}`);
-});
-
-test("a list that is longer than any tree is written, but not read", async () => {
-  const keyPackage = packageIn((await leafOf(await idOf("alice"))).bytes);
-  const isRead = (length: number) => {
-    keyPackage.leafNode.capabilities.extensions = Array(length).fill(1_000);
-    return !!read(encodeMlsMessage({ version: "mls10", wireformat: "mls_key_package", keyPackage }), "mls_key_package");
-  };
-  assert.deepEqual([2_048, 2_049, 50_000].map(isRead), [true, false, false]);
-});

@@ -125,6 +125,14 @@ export function leadsTo(commit: Uint8Array, { confirmationTag }: Group): boolean
   return auth?.contentType === "commit" && isSame(auth.confirmationTag, confirmationTag);
 }
 
+/** Whether a group has no extensions and repeats no key. `ts-mls` does not compare the keys that a commit brings. */
+function isSound({ ratchetTree, groupContext }: Group): boolean {
+  const keys = ratchetTree.flatMap((it) =>
+    it ? toHex((it.nodeType === "leaf" ? it.leaf : it.parent).hpkePublicKey) : [],
+  );
+  return !groupContext.extensions.length && new Set(keys).size === keys.length;
+}
+
 export class Mls {
   readonly #config: ClientConfig;
 
@@ -201,7 +209,8 @@ export class Mls {
       this.#config,
     );
     return joining.then(
-      ({ signer, ...group }: Group & { signer?: number }) => [group, own, deviceAt(group, signer!)],
+      ({ signer, ...group }: Group & { signer?: number }) =>
+        isSound(group) ? [group, own, deviceAt(group, signer!)] : undefined,
       () => undefined,
     );
   }
@@ -210,6 +219,14 @@ export class Mls {
     state: Group,
     { removed, added }: Plan,
   ): Promise<{ next: Group; commit: Uint8Array; welcome: Uint8Array }> {
+    // A leaf that others refuse, or to which no one can encrypt, would come back with every reset.
+    const { hpke } = this.suite;
+    const check = async ({ extensions, leafNode: leaf }: KeyPackage) => {
+      const extras = [extensions, leaf.extensions, leaf.capabilities.extensions, leaf.capabilities.proposals];
+      if (extras.some(({ length }) => length)) throw new Error("a key package has extensions");
+      await hpke.seal(await hpke.importPublicKey(leaf.hpkePublicKey), NONE, NONE);
+    };
+    await Promise.all(added.map(check));
     const extraProposals = [
       ...removed.map((removed): Proposal => ({ proposalType: "remove", remove: { removed } })),
       ...added.map((keyPackage): Proposal => ({ proposalType: "add", add: { keyPackage } })),
@@ -227,6 +244,10 @@ export class Mls {
     const { publicMessage } = read(bytes, "mls_public_message") ?? {};
     const { content } = publicMessage ?? {};
     if (content?.contentType !== "commit" || content.sender.senderType !== "member") return undefined;
+    const isPlain = content.commit.proposals.every(
+      (it) => "proposal" in it && (it.proposal.proposalType === "add" || it.proposal.proposalType === "remove"),
+    );
+    if (!isPlain) return undefined;
     // `ts-mls` misses the removal if the same commit gives the leaf to another device.
     const removes = ({ proposal }: { proposal?: Proposal }) =>
       proposal?.proposalType === "remove" && proposal.remove.removed === group.privatePath.leafIndex;
@@ -239,6 +260,7 @@ export class Mls {
     );
     const isValid =
       next?.groupActiveState.kind === "active" &&
+      isSound(next) &&
       before &&
       after &&
       isSameDevice(before, after) &&

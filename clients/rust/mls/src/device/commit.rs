@@ -1,18 +1,18 @@
 //! Makes the leaves of a group the devices of the channel's members.
 
 use futures_util::{StreamExt, TryStreamExt, stream};
-use mls_rs::{ExtensionList, MlsMessage};
+use mls_rs::{CipherSuiteProvider, ExtensionList, MlsMessage};
 use throng_wire::frame::{Claim, Commit, CommitSummary, DeviceList, Devices, KeyState, Keys};
 use throng_wire::limits::{COMMIT_PIECE_MAX, COMMIT_PIECES_MAX, ENROLLED_DEVICES_MAX, LEAVES_MAX};
 use throng_wire::mls::{Owner, group_id, key_id};
 use throng_wire::{Code, UserId};
 
-use crate::device::Device;
 use crate::device::chat::{Absence, Chat, Pending};
 use crate::device::readers::Access;
+use crate::device::{Device, decoded};
 use crate::host::Error;
 use crate::identity::Certificate;
-use crate::identity::suite::Group;
+use crate::identity::suite::{Group, suite};
 use crate::limits::{
     ATTEMPTS_MAX, CLAIMS_AT_ONCE, KEY_LIFE, LEAF_BYTES_MAX, PACKAGE_START, RESET_EVERY, RETURN_EVERY,
     SENDS_PER_KEY_EPOCH, WAIT, WAITS_MAX,
@@ -31,6 +31,14 @@ impl Plan {
     fn is_empty(&self) -> bool {
         self.removed.is_empty() && self.added.is_empty()
     }
+}
+
+/// Whether anything can be encrypted to the leaf of a key package. `mls-rs` checks only its init key, and a bad leaf would
+/// return with every reset.
+fn has_usable_key(package: &[u8]) -> bool {
+    // Two versions, the wire format and the cipher suite precede the two keys (RFC 9420 §10).
+    decoded::<([u8; 8], (Vec<u8>, Vec<u8>))>(package)
+        .is_some_and(|(_, (_, key))| suite().hpke_seal(&key.into(), &[], None, &[0]).is_ok())
 }
 
 impl Device {
@@ -238,7 +246,10 @@ impl Device {
                 && !listed.contains(&certificate)
                 && leaves.iter().all(|(_, leaf)| *leaf != certificate)
             {
-                plan.added.push((certificate.clone(), package));
+                match has_usable_key(&device.package.data) {
+                    true => plan.added.push((certificate.clone(), package)),
+                    false => self.refuse(user),
+                }
             }
             listed.push(certificate);
         }
