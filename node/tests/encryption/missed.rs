@@ -100,6 +100,13 @@ async fn a_grant_for_a_logged_out_device_opens_only_shortly_after_a_recovery() {
     assert_eq!(visit.read(room, night).await, Err(Unreadable::Earlier));
     let mut bob = Member::recover(&node, "bob", &key).await;
     assert_eq!(bob.read(room, night).await.as_deref(), Ok("at night"));
+
+    // The device asks again as soon as it is a leaf.
+    alices.script().lie = None;
+    alice.await_devices(room, 4).await;
+    visit.device.update(room).await.expect("asked");
+    alice.device.update(room).await.expect("granted");
+    assert_eq!(visit.read(room, night).await.as_deref(), Ok("at night"));
 }
 
 fn change_events(liar: &Liar, change: impl Fn(&mut Event) + Send + Sync + 'static) {

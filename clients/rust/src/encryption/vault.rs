@@ -10,7 +10,7 @@ use throng_mls::{Changes, Vault};
 use crate::store::{StoreError, open_file};
 
 /// `application_id` of the file: "Thv" and the version of the schema.
-const FORMAT: i32 = 0x5468_7601;
+const FORMAT: i32 = 0x5468_7602;
 
 const SCHEMA: &str = "CREATE TABLE rows (key BLOB PRIMARY KEY, value BLOB NOT NULL) STRICT;";
 

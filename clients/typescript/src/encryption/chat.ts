@@ -420,7 +420,6 @@ export class Chat {
       (isAdded && (await device.mls.join(data.slice(commitBytes), device.own!.packages))) || [];
     const isNext = welcomed && keyEpochOf(this.id, welcomed.groupContext) === progress.keyEpoch + 1;
     if (isNext && used && (!commitBytes || leadsTo(data.slice(0, commitBytes), welcomed))) {
-      progress.relays.hasMissed ||= progress.relays.asked > 0;
       if (!group && progress.absence === "new") progress.isDue = false; // the earlier changes were for the others to commit
       // Other groups have the same keys of last resort.
       [this.group, progress.keyed] = [welcomed, used.isLastResort ? 0 : Date.now()];

@@ -43,6 +43,8 @@ export interface Relays {
   /** The time of the last request, or 0 if no answer is awaited, and the retries since the last key. */
   asked: number;
   retries: number;
+  /** Whether a request was answered before this device was a leaf. It asks again once it is. */
+  wasEarly?: boolean;
   /** Whether the user is known not to be a member at the cursor. */
   isAway?: boolean;
   /** The events with which the user has last left, and returned after that. */
@@ -101,12 +103,13 @@ export const isAsked = ({ absence, relays }: Progress): boolean =>
 const nextRequest = ({ group, progress }: Chat): OpenRequest | undefined => group && progress?.relays.open[0];
 
 /** A reader may have lacked the keys, or the budget for them. */
-const isRetryDue = ({ asked, retries }: Relays) => asked > 0 && hasPassed(asked, RETRIES_MS[retries] ?? Infinity);
+const isRetryDue = ({ group }: Chat, { asked, retries, wasEarly }: Relays) =>
+  asked > 0 && ((wasEarly && !!group) || hasPassed(asked, RETRIES_MS[retries] ?? Infinity));
 
 export function hasRelays(chat: Chat): boolean {
   const relays = chat.progress?.relays;
   const isHeld = relays?.heldFor && chat.device.trusted.get(relays.heldFor)?.offered;
-  return !!relays && (relays.hasMissed || isRetryDue(relays) || (!isHeld && !!nextRequest(chat)));
+  return !!relays && (relays.hasMissed || isRetryDue(chat, relays) || (!isHeld && !!nextRequest(chat)));
 }
 
 /** Keeps this device from asking for what was sent while its user was not a member. */
@@ -128,8 +131,7 @@ export async function miss(chat: Chat, { seq, ts, sender: member, kind, attribut
   const target = numberIn(attributes, Attribute.Target) ?? seq;
   if (relays.isAway || ((await readable(chat, target, seq))?.ts ?? 0) >= ts) return;
   chat.changes.set(`w/${placeOf(chat.id, seq)}`, { target, seq, ts, member, kind, attributes, body } satisfies Missed);
-  relays.hasMissed ||= !chat.group || hasPassed(relays.asked, RETRIES_MS[0]!);
-  relays.retries = 0;
+  if (!chat.group || hasPassed(relays.asked, RETRIES_MS[0]!)) Object.assign(relays, { hasMissed: true, retries: 0 });
 }
 
 /** Whether a message was sent while the user was not a member, or did not have the present key. */
@@ -162,7 +164,9 @@ export async function takeRelay(chat: Chat, { seq, sender: member, body }: Wired
   const found = body[0] === REQUEST && (await requestIn(chat, body));
   if (!found || isSameDevice(found.signer, chat.device.certificate)) return;
   const { signer } = found;
-  const isAnswerable = !chat.group && (await keysFor(chat, found)).length > 0;
+  const hasKeys = (await keysFor(chat, found)).length > 0;
+  if (chat.group && !hasKeys) return; // all devices ask for the key of junk
+  const isAnswerable = !chat.group && hasKeys;
   const same = open.flatMap((other, at) => (other.member === member ? at : []));
   if (same.length >= MEMBER_REQUESTS_MAX || open.length >= REQUESTS_MAX) open.splice(same[0] ?? 0, 1);
   open.push({ seq, member, isAnswerable, grants: [] });
@@ -182,8 +186,7 @@ async function takeGrant(chat: Chat, member: number, from: Reader): Promise<void
     const forDevice = readVector(from);
     const forArchive = readVector(from);
     const isOwn = head.keyId === keyIdOf(device.certificate);
-    // It asks again once it is a leaf.
-    if (isOwn && !forDevice.length && !chat.group) relays.requested = relays.joined;
+    relays.wasEarly ||= isOwn && !forDevice.length && !chat.group;
     const [seed, sealed] =
       isOwn && forDevice.length ? [grantSeedOf(chat), forDevice] : [device.recovered?.seed, forArchive];
     if (!seed) return;
@@ -225,8 +228,14 @@ async function takeKeys(chat: Chat, keys: readonly { seq: number; key: Uint8Arra
 /** Sends the requests and grants that are due. Unless `isChecked`, the group may have leaves that must get no key. */
 export async function relay(chat: Chat, isChecked: boolean): Promise<void> {
   const { relays } = chat.progress!;
-  if (isRetryDue(relays))
-    Object.assign(relays, { asked: 0, retries: relays.retries + 1, requested: relays.joined, hasMissed: true });
+  if (isRetryDue(chat, relays))
+    Object.assign(relays, {
+      asked: 0,
+      wasEarly: false,
+      retries: relays.retries + 1,
+      requested: relays.joined,
+      hasMissed: true,
+    });
   for (let count = 0; relays.hasMissed && count < MEMBER_REQUESTS_MAX; count++) await request(chat, relays);
   if (!isChecked) return;
   for (let next; (next = nextRequest(chat)); relays.open.shift()) await grant(chat, next);

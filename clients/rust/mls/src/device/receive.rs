@@ -397,7 +397,6 @@ impl Device {
             chat.progress.is_due = false; // the earlier changes were for the others to commit
         }
         chat.group = Some(group);
-        chat.progress.relays.has_missed |= chat.progress.relays.asked != 0;
         // Other groups have the same keys of last resort, and so has an earlier state of this device.
         chat.progress.keyed = if package.is_last_resort { 0 } else { now };
         if !package.is_last_resort {

@@ -38,8 +38,10 @@ pub(crate) struct Relays {
     /// The event with which the user has first joined, if the device has seen it.
     joined: u64,
     /// The time of the last request, or 0 if no answer is awaited, and the retries since the last key.
-    pub(super) asked: u64,
+    asked: u64,
     retries: u8,
+    /// Whether a request was answered before this device was a leaf. It asks again once it is.
+    was_early: bool,
     /// Whether the user is known not to be a member at the cursor.
     is_away: bool,
     /// The requests of other devices, oldest first.
@@ -180,8 +182,10 @@ impl Device {
         };
         chat.changes.insert(prefix(MISSED, chat.id, missed.seq), Some(encoded(&missed)?));
         let relays = &mut chat.progress.relays;
-        relays.has_missed |= chat.group.is_none() || self.has_passed(relays.asked, RETRIES[0]);
-        relays.retries = 0;
+        if chat.group.is_none() || self.has_passed(relays.asked, RETRIES[0]) {
+            relays.has_missed = true;
+            relays.retries = 0;
+        }
         Ok(())
     }
 
@@ -189,9 +193,11 @@ impl Device {
     pub(super) fn retry_requests(&self, chat: &mut Chat) {
         let relays = &mut chat.progress.relays;
         let pause = RETRIES.get(usize::from(relays.retries));
-        if relays.asked != 0 && pause.is_some_and(|pause| self.has_passed(relays.asked, *pause)) {
+        let has_paused = pause.is_some_and(|pause| self.has_passed(relays.asked, *pause));
+        if relays.asked != 0 && (has_paused || (relays.was_early && chat.group.is_some())) {
             relays.asked = 0;
-            relays.retries += 1;
+            relays.was_early = false;
+            relays.retries = relays.retries.saturating_add(1);
             relays.requested = relays.joined;
             relays.has_missed = true;
         }
@@ -222,7 +228,11 @@ impl Device {
         let member = event.sender.0;
         let own = &self.mls()?.certificate;
         if let Some((device, request)) = request_in(chat.id, event).filter(|(device, _)| device != own) {
-            let is_answerable = chat.group.is_none() && !self.keys_for(chat, &device, &request)?.is_empty();
+            let has_keys = !self.keys_for(chat, &device, &request)?.is_empty();
+            if chat.group.is_some() && !has_keys {
+                return Ok(()); // all devices ask for the key of junk
+            }
+            let is_answerable = chat.group.is_none() && has_keys;
             let open = &mut chat.progress.relays.open;
             let same = Vec::from_iter((0..open.len()).filter(|at| open[*at].member == member));
             if same.len() >= MEMBER_REQUESTS_MAX || open.len() >= REQUESTS_MAX {
@@ -239,9 +249,7 @@ impl Device {
                 grants.truncate(GRANTS_MAX);
             }
             let is_own = grant.key_id == mls::key_id(&own.signature_key);
-            if is_own && grant.for_device.is_empty() && chat.group.is_none() {
-                chat.progress.relays.requested = chat.progress.relays.joined; // it asks again once it is a leaf
-            }
+            chat.progress.relays.was_early |= is_own && grant.for_device.is_empty() && chat.group.is_none();
             let keys = if is_own && !grant.for_device.is_empty() {
                 let (secret, public) = self.grant_key()?;
                 grant.open(&grant.for_device, &secret, &public)
