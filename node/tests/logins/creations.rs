@@ -117,6 +117,23 @@ fn what_was_made_with_the_password_outlasts_the_login_and_a_new_password_can_end
 }
 
 #[test]
+fn the_links_of_an_account_of_the_provider_end_when_it_is_logged_out_everywhere() {
+    let dir = tempfile::tempdir().expect("a directory");
+    let (node, _) = start(dir.path(), "");
+    let (_, made) = create(&node, "ann", 7, true);
+    let database = rusqlite::Connection::open(node.data.join("accounts.sqlite")).expect("it opens");
+    database
+        .execute("UPDATE accounts SET identity = 'ann at the provider' WHERE name = 'ann'", ())
+        .expect("written");
+    for command in ["logout", "end-programs"] {
+        operate(&node, &[command, "ann"]);
+    }
+    made.iter().for_each(|it| assert!(!works(&node, it), "{it}"));
+    let login = json!({"name": "ann", "password": PASSWORD});
+    assert_eq!(Person::connect(&node.websocket(), "none").status("POST", "/v1/login", login), 401);
+}
+
+#[test]
 fn a_key_ends_at_its_expiry() {
     let dir = tempfile::tempdir().expect("a directory");
     let (node, mut alice) = start(dir.path(), "");

@@ -51,7 +51,7 @@ impl Passwords {
         password: Password,
         hash: Option<String>,
     ) -> Result<bool, Problem> {
-        let hash = hash.filter(|hash| !hash.is_empty()); // a bot has none
+        let hash = hash.filter(|hash| hash.starts_with('$')); // bots and accounts of the provider have none
         let argon2 = self.argon2.clone();
         let is_known = hash.is_some();
         let hash: Arc<str> = hash.map_or_else(|| Arc::clone(&self.decoy), Into::into);

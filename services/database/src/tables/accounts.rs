@@ -21,7 +21,7 @@ pub struct Account {
     pub subject: String,
     pub name: String,
     pub display_name: String,
-    /// Hash of the password, a PHC string.
+    /// Hash of the password, a PHC string. Any other text means that the account has none.
     pub password: String,
     /// The encrypted secret of the second factor, or empty.
     pub factor: String,

@@ -140,7 +140,16 @@ impl Store {
     pub async fn end_logins(&self, user: UserId, device: Option<DeviceId>) -> Result<bool, sqlx::Error> {
         let ended = sqlx::query("UPDATE logins SET expires_ms = 0 WHERE user_id = $1 AND $2 IN ('', device)");
         let ended = ended.bind(user.to_string()).bind(device.map(|one| one.to_string()).unwrap_or_default());
-        Ok(ended.execute(&self.0).await?.rows_affected() > 0)
+        let mut changes = self.0.begin().await?;
+        // Links end with the password, which an account of the provider lacks. It gets a new value that is not a hash.
+        let stamp = "UPDATE accounts SET password = $2 WHERE user_id = $1 AND identity <> ''";
+        if device.is_none()
+            && sql!(stamp, user, format!("!{}", now())).execute(&mut *changes).await?.rows_affected() > 0
+        {
+            super::links::end_all(user).execute(&mut *changes).await?;
+        }
+        let count = ended.execute(&mut *changes).await?.rows_affected();
+        changes.commit().await.map(|()| count > 0)
     }
 
     /// Returns logins that have ended or expired, of one user or of all.
