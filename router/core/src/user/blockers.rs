@@ -1,7 +1,7 @@
 //! The users who have blocked a user, who therefore may not watch them.
 
 use bytes::BufMut;
-use throng_wire::ids::{ChannelId, UserId};
+use throng_wire::ids::UserId;
 use throng_wire::limits::BLOCKERS_MAX;
 
 use super::User;
@@ -26,8 +26,7 @@ impl User {
         users.retain(|other| *other != blocker);
         users.extend(is_listed.then_some(blocker));
         if users.len() > BLOCKERS_MAX {
-            let has_chat = |other| self.is_chat(ChannelId::direct_in(self.tenant, self.id, other));
-            let stranger = users.iter().position(|other| !has_chat(*other));
+            let stranger = users.iter().position(|other| !self.has_chat_with(*other));
             self.blockers.has_overflowed |= stranger.is_none();
             users.remove(stranger.unwrap_or(0));
         }

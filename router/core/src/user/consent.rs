@@ -99,8 +99,12 @@ impl User {
     }
 
     fn knows(&self, other: UserId) -> bool {
-        self.people.has(PeopleList::Contacts, &other)
-            || self.is_chat(ChannelId::direct_in(self.tenant, self.id, other))
+        self.people.has(PeopleList::Contacts, &other) || self.has_chat_with(other)
+    }
+
+    /// Whether the user has accepted a plain or an encrypted direct channel with another one.
+    pub(super) fn has_chat_with(&self, other: UserId) -> bool {
+        ChannelId::of_pair(self.tenant, self.id, other).into_iter().any(|channel| self.is_chat(channel))
     }
 
     /// The state of a row whose membership goes on.

@@ -72,7 +72,7 @@ impl User {
         }
         if let Some(joined) = moved.joined.filter(|joined| joined.admission == Admission::Invited) {
             for adder in row.map(|(added_by, _)| added_by).into_iter().chain([joined.by]) {
-                read += self.load_row(disk, ChannelId::direct_in(self.tenant, self.id, adder))?;
+                read += self.load_rows(disk, ChannelId::of_pair(self.tenant, self.id, adder).into())?;
             }
         }
         Ok(read)

@@ -96,6 +96,17 @@ fn only_chats_of_contacts_and_accepted_peers_are_accepted_at_once() {
     assert_eq!(kinds, [EventKind::JOINED, EventKind::JOINED, EventKind::ACCEPTED]);
 }
 
+/// SPEC W-CON-2.
+#[test]
+fn an_encrypted_chat_makes_a_peer_too() {
+    let mut replica = Replica::new();
+    settle(&mut replica, &[begin(ChannelId::direct(ALICE, EVE).encrypted(), ALICE, &[EVE])]);
+    replica.flush();
+    replica.crash_and_replay();
+    settle(&mut replica, &[begin(channel(1), EVE, &[ALICE])]);
+    assert_eq!(shown(&mut replica, channel(1)), CHAT);
+}
+
 /// SPEC W-CON-4.
 #[test]
 fn every_way_of_accepting_reaches_the_channel_and_both_inboxes() {

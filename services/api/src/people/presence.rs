@@ -71,13 +71,16 @@ impl Presence {
 ), security(("access_token" = [])))]
 pub(crate) async fn of_user(caller: Caller, Path(user): Path<String>) -> Result<Json<Presence>, Problem> {
     let user: UserId = id(&user)?;
-    let channel = ChannelId::direct_in(caller.bearer.tenant, caller.bearer.user, user);
-    let unknown = Presence::new(user, (PresenceStatus::Unknown, ServerTs(0)));
-    match caller.ask(frame::Online { channel, users: vec![user] }).await {
-        Ok(list) => Ok(Json(list.states.first().map_or(unknown, |state| Presence::new(user, *state)))),
-        Err(problem) if problem.is(Code::NOT_FOUND) => Ok(Json(unknown)),
-        Err(problem) => Err(problem),
+    for channel in ChannelId::of_pair(caller.bearer.tenant, caller.bearer.user, user) {
+        let states = match caller.ask(frame::Online { channel, users: vec![user] }).await {
+            Err(problem) if problem.is(Code::NOT_FOUND) => continue,
+            list => list?.states,
+        };
+        if let Some(state) = states.first().filter(|(status, _)| *status != PresenceStatus::Unknown) {
+            return Ok(Json(Presence::new(user, *state)));
+        }
     }
+    Ok(Json(Presence::new(user, (PresenceStatus::Unknown, ServerTs(0)))))
 }
 
 /// List which members are online
