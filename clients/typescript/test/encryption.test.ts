@@ -644,7 +644,8 @@ scenario("unread messages outlast a new key of their sender and of their reader"
     const carol = await scene.setUp("carol");
     const chat = await alice.keys.create([bob.id, carol.id]);
     await chat.send("hello");
-    await until(() => bob.client.channel(chat.id).info.snapshot.isRequest);
+    const { info } = bob.client.channel(chat.id);
+    await until(() => info.snapshot.isRequest && info.snapshot.last?.unreadable);
     for (const { permit, keys } of [bob, alice]) await permit().then(() => keys.setUp("again", { replaces: true }));
     assert.equal((await bob.keys.search("hello")).length, 1);
     const there = carol.watch(chat.id);

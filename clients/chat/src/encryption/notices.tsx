@@ -18,7 +18,7 @@ const REASONS: Record<Reason, string> = {
   locked: "This device does not have your keys yet.",
   loading: "This device is looking for its key.",
   earlier:
-    "It was sent before this device joined. If it was sent to you, it appears once another reader has been online.",
+    "It was sent before this device joined. If it was sent to you, it appears once you have accepted the chat and another reader has been online.",
   unaddressed: "It was sent before you joined, or before you had your present recovery key.",
   lost: "This device had lost the keys of the chat. The message appears once another reader has been online.",
   damaged: "It is damaged. If it does not appear once its sender has been online, ask them to send it again.",

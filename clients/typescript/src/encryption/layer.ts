@@ -394,7 +394,7 @@ export class Layer implements Owner {
       );
     view.previewed = head;
     const [found] = await this.#reveal(room, info.last ? [info.last as Event] : [], true);
-    const last = found && (isKnown(found) || !found.unreadable ? found : before?.last);
+    const last = found && (isKnown(found) || !found.unreadable || !this.#isFollowed(id) ? found : before?.last);
     const next: ChannelInfo = { ...unchecked(info), peer, last, unsent: unsent.length };
     if (isAlike(next, before, 1) && view.shown?.[1] === view.row![1]) return;
     view.shown = [next, view.row![1]];
