@@ -583,6 +583,13 @@ pub const PLAIN_RUNS: usize = 8;
 /// [`OWN_RUNS_PER_CHANNEL_MAX`].
 pub const PLAIN_SENDERS: usize = 64;
 
+/// The user rows after which a shard's drain pauses. Collecting and applying them takes about 5 ms, so a mention of everyone in a
+/// large channel does not hold the loop.
+pub const OUTBOX_DRAIN_ROWS: usize = 1_024;
+
+/// That pause. It limits a shard to about as many rows a second as one loop can apply.
+pub const OUTBOX_DRAIN_PAUSE: core::time::Duration = core::time::Duration::from_millis(6);
+
 /// Outbox pairs (from, to) drained per turn.
 pub const OUTBOX_DRAINS_PER_TURN: usize = 256;
 

@@ -24,8 +24,8 @@ use crate::context::Context;
 use crate::entry::OutboxClear;
 use crate::fatal::Fatal;
 use crate::limits::{
-    LOAD_ROUNDS, OUTBOX_BATCH_ROWS, OUTBOX_DRAINS_PER_TURN, OUTBOX_TICKETS_MAX, PLAIN_RUNS, PLAIN_SENDERS,
-    RETRY,
+    LOAD_ROUNDS, OUTBOX_BATCH_ROWS, OUTBOX_DRAIN_PAUSE, OUTBOX_DRAIN_ROWS, OUTBOX_DRAINS_PER_TURN,
+    OUTBOX_TICKETS_MAX, PLAIN_RUNS, PLAIN_SENDERS, RETRY,
 };
 use crate::machines::{Machines, Outgoing, Pass};
 
@@ -146,6 +146,8 @@ impl Lane {
 struct Drains {
     last: Option<Instant>,
     next: Option<Instant>,
+    /// The destination at which the last drain had to stop, or 0.
+    first: u32,
 }
 
 /// All outgoing inbox updates of this node.
@@ -311,8 +313,15 @@ impl Exchange {
             }
             dests.extend((!lane.unsent.is_empty()).then_some(dest));
         }
-        for dest in dests {
-            if self.drain_lane(cx, from, dest)? {
+        let first = ShardId(core::mem::take(&mut self.updates.drains[from.0 as usize].first));
+        let mut rows = 0;
+        for &dest in dests.range(first..).chain(dests.range(..first)) {
+            if rows >= OUTBOX_DRAIN_ROWS {
+                self.updates.drains[from.0 as usize].first = dest.0;
+                self.updates.plan(from, cx.now + OUTBOX_DRAIN_PAUSE);
+                break;
+            }
+            if self.drain_lane(cx, from, dest, &mut rows)? {
                 self.updates.plan(from, cx.now + self.pace.linger + RETRY);
             }
         }
@@ -328,6 +337,7 @@ impl Exchange {
         cx: &mut Context<'_, impl StateRead>,
         from: ShardId,
         dest: ShardId,
+        sent_rows: &mut usize,
     ) -> Result<bool, Fatal> {
         let lane = self.updates.lanes.entry((from, dest)).or_default();
         if lane.is_blocked() {
@@ -343,6 +353,7 @@ impl Exchange {
         if channels.is_empty() && decisions.is_empty() {
             return Ok(!lane.is_loading && !lane.unsent.is_empty());
         }
+        *sent_rows += rows.len();
         // After a batch that leaves a backlog, there is no pause.
         self.updates.drains[from.0 as usize].last =
             Some(cx.now).filter(|_| lane.unsent.is_empty() && passes.is_empty());
