@@ -198,9 +198,9 @@ async fn anonymize(changes: &mut Transaction, user: UserId) -> Result<(), sqlx::
     let name = format!("deleted-{:016x}", random()?);
     sql!(account, user, name, now()).execute(&mut **changes).await?;
     links::end_all(user).execute(&mut **changes).await?;
+    super::finding::index_person(changes, user, &[]).await?;
     for statement in [
         "UPDATE logins SET expires_ms = 0, device_name = '' WHERE user_id = $1",
-        "DELETE FROM name_parts WHERE scope = 'people' AND id = $1",
         "DELETE FROM grants WHERE tenant = 0 AND user_id = $1",
         "DELETE FROM second_factors WHERE user_id = $1",
         "DELETE FROM preferences WHERE user_id = $1",

@@ -17,6 +17,9 @@ const PEOPLE: &str = "people";
 const CANDIDATES: &str = "SELECT id FROM (SELECT id FROM name_parts WHERE scope = $1 AND part = $2 LIMIT $5) AS exact UNION \
      SELECT id FROM (SELECT id FROM name_parts WHERE scope = $1 AND part >= $3 AND part < $4 ORDER BY part LIMIT $5) AS partly";
 
+/// With a plain condition on `scope`, SQLite prefers the primary key, and reads the names of everyone.
+const FORGET: &str = "DELETE FROM name_parts WHERE scope || '' = $1 AND id = $2";
+
 impl Store {
     /// Returns people whose names may contain a text, and whose accounts are not disabled.
     pub async fn people_like(&self, query: &Query) -> Result<Vec<Person>, sqlx::Error> {
@@ -110,7 +113,7 @@ pub(super) async fn index_person(
 }
 
 async fn index(changes: &mut Transaction, scope: &str, id: &str, names: &[&str]) -> Result<(), sqlx::Error> {
-    let old = sqlx::query("DELETE FROM name_parts WHERE scope = $1 AND id = $2");
+    let old = sqlx::query(FORGET);
     old.bind(scope).bind(id).execute(&mut **changes).await?;
     let values: Vec<_> = keys(names).iter().map(|key| format!("($1, '{key}', $2)")).collect();
     if values.is_empty() {
@@ -122,4 +125,21 @@ async fn index(changes: &mut Transaction, scope: &str, id: &str, names: &[&str])
     );
     // The keys consist of letters and digits.
     sqlx::query(AssertSqlSafe(sql)).bind(scope).bind(id).execute(&mut **changes).await.map(drop)
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+    use crate::Database;
+
+    #[tokio::test]
+    async fn forgetting_a_name_does_not_read_the_others() {
+        let dir = tempfile::tempdir().expect("a directory");
+        let store = Store::new(&Database::File(dir.path().join("db"))).expect("a database");
+        store.migrate().await.expect("created");
+        let explain =
+            sqlx::query(AssertSqlSafe(format!("EXPLAIN QUERY PLAN {FORGET}"))).bind(PEOPLE).bind("");
+        let plan: String = explain.fetch_one(&store.0).await.expect("explained").get(3);
+        assert!(plan.contains("name_parts_by_id"), "{plan}");
+    }
 }
