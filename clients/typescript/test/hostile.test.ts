@@ -1,6 +1,7 @@
 /** Encrypted chats with a server or a member that means harm. */
 
 import assert from "node:assert/strict";
+import { execFileSync } from "node:child_process";
 import { afterEach, mock, test } from "node:test";
 import type { ClientView } from "../src/client/client.js";
 import { Chat } from "../src/encryption/chat.js";
@@ -16,10 +17,10 @@ import { encodeText } from "../src/wire/bytes.js";
 import type { Answer, RequestName } from "../src/wire/frames.js";
 import { Attribute, Kind } from "../src/wire/values.js";
 import { changesIn, diskOf, idOf, Scene, textsIn } from "./support/devices.js";
-import { altered, leafOf, mls, packageIn } from "./support/leaves.js";
+import { altered, commitWithoutNodes, leafOf, mls, packageIn } from "./support/leaves.js";
 import { scenario } from "./support/scenario.js";
-import { skip } from "./support/throng.js";
-import { until, untilIs } from "./support/until.js";
+import { skip, THRONG_BIN } from "./support/throng.js";
+import { PATIENCE_MS, until, untilIs } from "./support/until.js";
 
 afterEach(() => mock.reset());
 
@@ -446,5 +447,29 @@ scenario("a group that a member has inflated is replaced when it takes a device"
     const { keyEpoch } = await mallory.ask("KEYS", { channel: chat.id, key: 0 });
     const last = await mallory.ask("READ_COMMIT", { channel: chat.id, keyEpoch: keyEpoch - 1, piece: 0 });
     assert.equal(last.pieces, 1);
+  }),
+);
+
+scenario("the Rust SDK goes on after a signed commit whose path is too short", skip, () =>
+  Scene.play(async (scene) => {
+    const { url, data } = scene.server;
+    const run = (...words: string[]) =>
+      execFileSync(THRONG_BIN!, [...words, "--as=tom", "--server", url, "--data-dir", data], {
+        encoding: "utf8",
+        stdio: "pipe",
+        timeout: PATIENCE_MS,
+      });
+    const mallory = new Attacker(scene.bare("mallory"));
+    const leaf = await leafOf(await idOf("mallory"));
+    await mallory.enroll(leaf.bytes);
+    run("keys");
+    const channel = run("group", "--encrypted", "Team", "mallory").trim();
+    const first = await mallory.reset(channel, leaf, [await idOf("tom")]);
+    const { next, commit } = await mls.commit(first, { removed: [], added: [] });
+    for (const [at, data] of [commit, await commitWithoutNodes(next)].entries()) {
+      const summary = { id: 90 + at, pieces: 1, commitBytes: data.length, added: [] };
+      await mallory.ask("COMMIT", { channel, keyEpoch: 1 + at, changes: 0, piece: 0, ...summary, data });
+    }
+    assert.match(run("send", "--in", channel, "hello"), /stored as/);
   }),
 );

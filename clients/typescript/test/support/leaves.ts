@@ -1,10 +1,12 @@
-/** Key packages of a test's own making. */
+/** Key packages and commits of a test's own making. */
 
 import type { KeyPackage } from "ts-mls";
+import { createContentCommitSignature } from "ts-mls/framedContent.js";
 import { signKeyPackage } from "ts-mls/keyPackage.js";
-import { signLeafNodeKeyPackage } from "ts-mls/leafNode.js";
+import { type LeafNodeCommit, signLeafNodeCommit, signLeafNodeKeyPackage } from "ts-mls/leafNode.js";
 import { encodeMlsMessage } from "ts-mls/message.js";
-import { Mls, type Package, read } from "../../src/encryption/group.js";
+import { protectPublicMessage } from "ts-mls/messageProtectionPublic.js";
+import { type Group, Mls, type Package, read } from "../../src/encryption/group.js";
 import { certify } from "../../src/encryption/identity.js";
 import { loadSuite, publicKeyOf, randomBytes } from "../../src/encryption/suite.js";
 import { toHex } from "../../src/wire/bytes.js";
@@ -29,4 +31,35 @@ export async function altered(original: Package, alter: Alteration): Promise<Pac
   const leafNode = await signLeafNodeKeyPackage(unsigned.leafNode, seed, mls.suite.signature);
   const keyPackage = await signKeyPackage({ ...unsigned, leafNode }, seed, mls.suite.signature);
   return { ...original, bytes: encodeMlsMessage({ version: "mls10", wireformat: "mls_key_package", keyPackage }) };
+}
+
+/** A commit of the first leaf whose signatures and parent hash are valid, and whose path lacks its nodes. */
+export async function commitWithoutNodes({
+  ratchetTree,
+  groupContext,
+  keySchedule,
+  signaturePrivateKey: seed,
+}: Group): Promise<Uint8Array> {
+  const { suite } = mls;
+  const wireformat = "mls_public_message";
+  const { leaf } = ratchetTree[0] as { leaf: LeafNodeCommit };
+  const unsigned = { ...leaf, hpkePublicKey: randomBytes(32), groupId: groupContext.groupId, leafIndex: 0 };
+  const path = { leafNode: await signLeafNodeCommit(unsigned, seed, suite.signature), nodes: [] };
+  const { signature, framedContent: content } = await createContentCommitSignature(
+    groupContext,
+    wireformat,
+    { proposals: [], path },
+    { senderType: "member", leafIndex: 0 },
+    new Uint8Array(),
+    seed,
+    suite.signature,
+  );
+  const auth = { contentType: "commit", signature, confirmationTag: new Uint8Array(32) } as const;
+  const publicMessage = await protectPublicMessage(
+    keySchedule.membershipKey,
+    groupContext,
+    { wireformat, content, auth },
+    suite,
+  );
+  return encodeMlsMessage({ version: "mls10", wireformat, publicMessage });
 }

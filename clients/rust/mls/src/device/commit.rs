@@ -12,7 +12,7 @@ use crate::device::readers::Access;
 use crate::device::{Device, decoded};
 use crate::host::Error;
 use crate::identity::Certificate;
-use crate::identity::suite::{Group, suite};
+use crate::identity::suite::{Group, guarded, suite};
 use crate::limits::{
     ATTEMPTS_MAX, CLAIMS_AT_ONCE, KEY_LIFE, LEAF_BYTES_MAX, PACKAGE_START, RESET_EVERY, RETURN_EVERY,
     SENDS_PER_KEY_EPOCH, WAIT, WAITS_MAX,
@@ -337,7 +337,7 @@ impl Device {
         for (_, package) in &plan.added {
             builder = builder.add_member(package.clone())?;
         }
-        let output = builder.build()?;
+        let output = guarded(|| builder.build())?;
         group.apply_pending_commit()?;
         let welcome = output.welcome_messages.first().map(MlsMessage::to_bytes).transpose()?;
         Ok((group, output.commit_message.to_bytes()?, welcome.unwrap_or_default()))

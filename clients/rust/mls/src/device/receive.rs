@@ -14,7 +14,7 @@ use crate::device::readers::Access;
 use crate::device::{Device, envelope};
 use crate::host::{Changes, Error};
 use crate::identity::Certificate;
-use crate::identity::suite::Group;
+use crate::identity::suite::{Group, guarded};
 use crate::limits::{FUTILE_COMMITS_MAX, INBOX_PAGES_MAX, REARCHIVED, SPREAD, SPREAD_MAX, TREE_WIDTH_MAX};
 
 /// Whether those who follow a commit get this group. A Welcome into another one would split the readers (SPEC W-KEY-6).
@@ -244,12 +244,11 @@ impl Device {
                 Unreadable::Earlier
             }));
         };
-        let message =
-            match MlsMessage::from_bytes(&event.body).and_then(|it| group.process_incoming_message(it)) {
-                Ok(ReceivedMessage::ApplicationMessage(message)) => message,
-                Err(MlsError::CantProcessMessageFromSelf) => return Ok(Err(Unreadable::Lost)), // unless its ACK has recorded it
-                _ => return Ok(Err(Unreadable::Damaged)),
-            };
+        let message = match guarded(|| group.process_incoming_message(MlsMessage::from_bytes(&event.body)?)) {
+            Ok(ReceivedMessage::ApplicationMessage(message)) => message,
+            Err(MlsError::CantProcessMessageFromSelf) => return Ok(Err(Unreadable::Lost)), // unless its ACK has recorded it
+            _ => return Ok(Err(Unreadable::Damaged)),
+        };
         chat.group = Some(group);
         let sender = chat.device_at(message.sender_index);
         let opened = envelope::open(chat.id, &event.body, message.data());
@@ -365,7 +364,7 @@ impl Device {
             return Ok(chat.device_at(signer));
         }
         let group = chat.group.as_mut().filter(|_| !commit.is_empty());
-        match group.map(|group| group.process_incoming_message(MlsMessage::from_bytes(commit)?)) {
+        match group.map(|group| guarded(|| group.process_incoming_message(MlsMessage::from_bytes(commit)?))) {
             Some(Ok(ReceivedMessage::Commit(done))) if !done.is_external => match done.effect {
                 CommitEffect::NewEpoch(_) => return Ok(chat.device_at(done.committer)),
                 _ => chat.leave(if is_added { Absence::Lost } else { Absence::Removed }),
@@ -386,7 +385,7 @@ impl Device {
         let Some(at) = at else { return Ok(None) };
         let package = own.packages[at].clone();
         client.packages.insert(package.reference.clone(), package.data);
-        let joined = client.client.join_group(None, &welcome, None).ok();
+        let joined = guarded(|| client.client.join_group(None, &welcome, None)).ok();
         client.packages.delete(&package.reference);
         let next = Some(chat.progress.key_epoch + 1);
         let joined = joined

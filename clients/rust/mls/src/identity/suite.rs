@@ -2,12 +2,14 @@
 
 use core::convert::Infallible;
 use core::fmt::Debug;
+use std::panic::{AssertUnwindSafe, catch_unwind};
 use std::sync::{Arc, Mutex, MutexGuard, PoisonError};
 
 use mls_rs::client_builder::{
     BaseConfig, WithCryptoProvider, WithGroupStateStorage, WithIdentityProvider, WithKeyPackageRepo,
 };
 use mls_rs::error::IntoAnyError;
+use mls_rs::error::MlsError;
 use mls_rs::identity::basic::BasicCredential;
 use mls_rs::identity::{CredentialType, SigningIdentity};
 use mls_rs::mls_rs_codec::{self, MlsDecode, MlsEncode, MlsSize};
@@ -37,6 +39,12 @@ pub(crate) type Group = mls_rs::Group<Config>;
 
 pub(crate) fn suite() -> <RustCryptoProvider as CryptoProvider>::CipherSuiteProvider {
     RustCryptoProvider::default().cipher_suite_provider(SUITE).expect("the provider has suite 1")
+}
+
+/// Runs `mls-rs` on what others have written. It panics on some malformed commits, such as one whose path is too short. After an
+/// error, the caller must drop the group.
+pub(crate) fn guarded<T>(task: impl FnOnce() -> Result<T, MlsError>) -> Result<T, MlsError> {
+    catch_unwind(AssertUnwindSafe(task)).unwrap_or(Err(MlsError::UnexpectedMessageType))
 }
 
 pub(crate) fn failed(error: impl Debug) -> Error {
