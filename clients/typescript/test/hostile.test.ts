@@ -7,10 +7,10 @@ import type { ClientView } from "../src/client/client.js";
 import { Chat } from "../src/encryption/chat.js";
 import type { Ask } from "../src/encryption/device.js";
 import { type Addressee, address, seal } from "../src/encryption/envelope.js";
-import { type Group, keyEpochOf, leavesOf } from "../src/encryption/group.js";
+import { type Group, keyEpochOf, leavesOf, Mls } from "../src/encryption/group.js";
 import { EMPTY, plaintextOf, writePlaintext } from "../src/encryption/history.js";
 import { certificateOf, keyIdOf } from "../src/encryption/identity.js";
-import { PIECE_BYTES, TREE_WIDTH_MAX } from "../src/encryption/limits.js";
+import { FAILURES_MAX, PIECE_BYTES, TREE_WIDTH_MAX } from "../src/encryption/limits.js";
 import { joined, randomBytes } from "../src/encryption/suite.js";
 import { Engine } from "../src/engine/engine.js";
 import { encodeText } from "../src/wire/bytes.js";
@@ -471,5 +471,31 @@ scenario("the Rust SDK goes on after a signed commit whose path is too short", s
       await mallory.ask("COMMIT", { channel, keyEpoch: 1 + at, changes: 0, piece: 0, ...summary, data });
     }
     assert.match(run("send", "--in", channel, "hello"), /stored as/);
+  }),
+);
+
+scenario("a device tries only a few of a member's messages that do not decrypt", skip, () =>
+  Scene.play(async (scene) => {
+    const { mallory, leaf, chat } = await groupIn(scene);
+    const decrypt = mock.method(Mls.prototype, "decrypt");
+    let last = 0;
+    for (let attempt = 0, stored = 0; stored < 3 * FAILURES_MAX; attempt++) {
+      assert.ok(attempt < 4 * FAILURES_MAX);
+      const { keyEpoch } = await mallory.ask("KEYS", { channel: chat.id, key: 0 });
+      const [, body] = await mls.encrypt(await mls.found(chat.id, keyEpoch, leaf), randomBytes(16), randomBytes(16));
+      const sent = await mallory.client.call(
+        "send",
+        chat.id,
+        `!junk${attempt}`,
+        Kind.Message,
+        body,
+        new Map(),
+        Date.now(),
+      );
+      if (sent.outcome === "stored") [last, stored] = [sent.seq, stored + 1];
+      else await chat.send("new keys");
+    }
+    await until(() => chat.events.snapshot.events.some(({ seq }) => seq === last));
+    assert.ok(decrypt.mock.callCount() < 2.5 * FAILURES_MAX, "the messages may fall into two hours");
   }),
 );

@@ -99,3 +99,17 @@ test("a Welcome is refused if a leaf is unmerged twice, or not at all below a ke
   };
   assert.deepEqual(await Promise.all([[1], [1, 1], []].map(isJoined)), [true, false, false]);
 });
+
+test("a leaf has 256 messages in a key epoch, of which a receiver may skip any", async () => {
+  let [sender, receiver] = await four();
+  const outcomes = [];
+  for (let generation = 0; generation <= 256; generation++) {
+    const [next, body] = await mls.encrypt(sender, randomBytes(16), randomBytes(16));
+    sender = next;
+    if (generation < 255) continue;
+    const opened = await mls.decrypt(receiver, body);
+    receiver = opened?.next ?? receiver;
+    outcomes.push(!!opened);
+  }
+  assert.deepEqual(outcomes, [true, false]);
+});

@@ -431,3 +431,26 @@ async fn a_device_takes_a_welcome_only_with_the_commit_that_leads_to_the_same_gr
         assert_eq!(old != new, is_other, "it makes a reset instead");
     }
 }
+
+#[tokio::test]
+async fn after_many_damaged_messages_of_a_member_a_device_only_asks_for_their_keys() {
+    let dir = tempfile::tempdir().expect("a directory");
+    let node = Node::start_limited(dir.path());
+    let (mut alice, _) = Member::set_up(&node, "alice").await;
+    let (bobs, mut bob) = Liar::log_in(&node, "bob").await;
+    bob.device.set_up("bob", false).await.expect("enrolled");
+    let room = alice.found(&[bob.user]).await;
+    for _ in 0..32 {
+        alice.send(room, "damaged").await;
+    }
+    let last = alice.send(room, "intact").await;
+    change_events(&bobs, move |event| {
+        event.ts.0 = 1;
+        if event.kind == EventKind::MESSAGE && event.seq < last {
+            spoil(&mut event.body);
+        }
+    });
+    assert_eq!(bob.read(room, last).await, Err(Unreadable::Damaged));
+    alice.device.update(room).await.expect("granted");
+    assert_eq!(bob.read(room, last).await.as_deref(), Ok("intact"));
+}

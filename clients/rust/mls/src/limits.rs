@@ -21,7 +21,7 @@ pub(crate) const PACKAGE_LIFE: Duration = Duration::from_secs(1 << 40);
 /// Private keys of packages that are kept, because a Welcome may still name them: those of about 20 enrollments.
 pub(crate) const PACKAGES_KEPT: usize = 256;
 
-/// After so many sends, or so long, a sender commits new keys. Receivers skip at most 1,024 deleted messages of a sender.
+/// After so many sends, or so long, a sender commits new keys. SPEC W-KEY-3 allows 256.
 pub(crate) const SENDS_PER_KEY_EPOCH: u32 = 250;
 pub(crate) const KEY_LIFE: Duration = DAY.saturating_mul(7);
 
@@ -131,3 +131,8 @@ pub(crate) const INBOX_PAGES_MAX: usize = 1_000;
 
 /// A commit with its Welcome takes less than half of this for each leaf. If it takes more, the device makes a new group.
 pub(crate) const LEAF_BYTES_MAX: usize = 2_048;
+
+/// After so many messages of a member that do not decrypt, a device tries no more of them for the rest of the hour. It can
+/// still ask for their keys.
+pub(crate) const FAILURES_MAX: u8 = 32;
+pub(crate) const FAILURES_PERIOD_MS: u64 = 3_600_000;

@@ -16,6 +16,7 @@ import { authorOf, type Group, keyEpochOf, leadsTo, leavesOf, ratchetsOf, read, 
 import { EMPTY, type Entry, NOBODY, type Plaintext, placeOf } from "./history.js";
 import { type Certificate, keyIdOf } from "./identity.js";
 import {
+  FAILURES_MAX,
   FUTILE_COMMITS_MAX,
   LOOK_BACK,
   OUTCOMES_MAX,
@@ -27,7 +28,7 @@ import {
   TREE_WIDTH_MAX,
 } from "./limits.js";
 import { type Line, noteChanges, noteTree } from "./readers.js";
-import { miss, noteMembership, type Relays, takeRelay } from "./relay.js";
+import { failuresOf, miss, noteMembership, type Relays, takeRelay } from "./relay.js";
 import { isSame, joined, parsed } from "./suite.js";
 import type { Changes } from "./vault.js";
 
@@ -326,6 +327,7 @@ export class Chat {
   async #decrypt(event: Wired): Promise<{ next: Group; content: Content } | Unreadable | undefined> {
     const { device, group } = this;
     if (!group) return this.progress!.absence === "lost" ? "lost" : event.kind === Kind.Edit ? "earlier" : undefined;
+    if (failuresOf(this.progress!.relays, event.sender, event.ts) >= FAILURES_MAX) return "damaged";
     const opened = await device.mls.decrypt(group, event.body);
     const plaintext = opened && (await unseal(device.suite, this.id, event, opened.key, opened.sender))?.plaintext;
     if (!plaintext) return "damaged"; // or this device's own, whose record is there and stays

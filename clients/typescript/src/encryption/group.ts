@@ -22,7 +22,7 @@ import { emptyPskIndex } from "ts-mls/pskIndex.js";
 import { decodeSecretTree, secretTreeNodeEncoder } from "ts-mls/secretTree.js";
 import { fromHex, Reader, toHex, varints, Writer } from "../wire/bytes.js";
 import { type Certificate, certificateOf, isCertified, isSameDevice, type Leaf } from "./identity.js";
-import { PACKAGE_LIFETIME, SKIPPED_MAX, TREE_WIDTH_MAX } from "./limits.js";
+import { GENERATIONS_MAX, PACKAGE_LIFETIME, TREE_WIDTH_MAX } from "./limits.js";
 import { isSame, joined } from "./suite.js";
 
 export type Group = ClientState;
@@ -141,7 +141,7 @@ export class Mls {
       keyRetentionConfig: {
         retainKeysForGenerations: 0,
         retainKeysForEpochs: 1,
-        maximumForwardRatchetSteps: SKIPPED_MAX,
+        maximumForwardRatchetSteps: GENERATIONS_MAX,
       },
       lifetimeConfig: defaultLifetimeConfig,
       keyPackageEqualityConfig: defaultKeyPackageEqualityConfig,
@@ -294,6 +294,7 @@ export class Mls {
         this.suite,
       );
       if (content.contentType !== "application" || content.sender.senderType !== "member") return undefined;
+      if (tree[2 * content.sender.leafIndex]!.application.generation > GENERATIONS_MAX) return undefined;
       const sender = deviceAt(group, content.sender.leafIndex)!;
       return { next: { ...group, secretTree: tree }, sender, key: content.applicationData };
     } catch {

@@ -42,6 +42,8 @@ export const GRANTS_ENOUGH = 3;
 export const GRANTS_MAX = 8;
 export const RECOVERY_MS = 600_000;
 export const GRANT_COST = 1_000;
+export const FAILURES_MAX = 32;
+export const FAILURES_PERIOD_MS = 3_600_000;
 export const POSTERS_MAX = 1_000;
 export const SIGHTED_MAX = 10_000;
 export const READER_CHANGES_MAX = 2 * TREE_WIDTH_MAX;
@@ -57,8 +59,8 @@ export const DEVICES_MAX = 20;
 export const MEMBER_EMOJI_MAX = 8;
 export const MESSAGE_EMOJI_MAX = 32;
 
-/** Deleted messages of one sender that a receiver can skip. */
-export const SKIPPED_MAX = 1_024;
+/** The messages of a leaf in one key epoch (SPEC W-KEY-3). Each one that is skipped costs a step of a ratchet. */
+export const GENERATIONS_MAX = 256;
 /** Unsent messages of a channel, and the outcomes that it remembers for repeated calls. */
 export const UNSENT_MAX = 200;
 export const OUTCOMES_MAX = 64;

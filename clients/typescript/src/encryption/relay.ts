@@ -18,10 +18,12 @@ import { leavesOf } from "./group.js";
 import { contentOf, type Entry, placeOf } from "./history.js";
 import { isSameDevice, keyIdOf, sign, verified } from "./identity.js";
 import {
+  FAILURES_PERIOD_MS,
   GRANT_COST,
   GRANTS_ENOUGH,
   GRANTS_MAX,
   MEMBER_REQUESTS_MAX,
+  POSTERS_MAX,
   REQUESTED_MAX,
   REQUESTS_MAX,
   RETRIES_MS,
@@ -53,6 +55,8 @@ export interface Relays {
   readonly open: OpenRequest[];
   /** They wait until the changed key of this user is accepted. */
   heldFor?: string | undefined;
+  /** The members whose messages did not decrypt within the group, each with the last hour of that and the count in it. */
+  failures?: (readonly [member: number, hour: number, count: number])[];
 }
 
 interface OpenRequest {
@@ -112,6 +116,11 @@ export function hasRelays(chat: Chat): boolean {
   return !!relays && (relays.hasMissed || isRetryDue(chat, relays) || (!isHeld && !!nextRequest(chat)));
 }
 
+const hourOf = (ts: number) => Math.floor(ts / FAILURES_PERIOD_MS);
+
+export const failuresOf = ({ failures }: Relays, sender: number, ts: number): number =>
+  failures?.find(([member, hour]) => member === sender && hour === hourOf(ts))?.[2] ?? 0;
+
 /** Keeps this device from asking for what was sent while its user was not a member. */
 export function noteMembership({ device, progress }: Chat, event: Wired): void {
   const { relays } = progress!;
@@ -131,6 +140,8 @@ export async function miss(chat: Chat, { seq, ts, sender: member, kind, attribut
   const target = numberIn(attributes, Attribute.Target) ?? seq;
   if (relays.isAway || ((await readable(chat, target, seq))?.ts ?? 0) >= ts) return;
   chat.changes.set(`w/${placeOf(chat.id, seq)}`, { target, seq, ts, member, kind, attributes, body } satisfies Missed);
+  const others = relays.failures?.filter(([other]) => other !== member).slice(1 - POSTERS_MAX) ?? [];
+  if (chat.group) relays.failures = [...others, [member, hourOf(ts), failuresOf(relays, member, ts) + 1]];
   if (!chat.group || hasPassed(relays.asked, RETRIES_MS[0]!)) Object.assign(relays, { hasMissed: true, retries: 0 });
 }
 

@@ -15,7 +15,9 @@ use crate::device::{Device, envelope};
 use crate::host::{Changes, Error};
 use crate::identity::Certificate;
 use crate::identity::suite::{Group, guarded};
-use crate::limits::{FUTILE_COMMITS_MAX, INBOX_PAGES_MAX, REARCHIVED, SPREAD, SPREAD_MAX, TREE_WIDTH_MAX};
+use crate::limits::{
+    FAILURES_MAX, FUTILE_COMMITS_MAX, INBOX_PAGES_MAX, REARCHIVED, SPREAD, SPREAD_MAX, TREE_WIDTH_MAX,
+};
 
 /// Whether those who follow a commit get this group. A Welcome into another one would split the readers (SPEC W-KEY-6).
 fn leads_to(commit: &[u8], group: &Group) -> Result<bool, MlsError> {
@@ -235,6 +237,9 @@ impl Device {
     ) -> Result<Result<(UserId, Plaintext), Unreadable>, Error> {
         if let Some(at) = chat.progress.unconfirmed.iter().position(|(body, _)| *body == event.body) {
             return Ok(Ok((self.user, chat.progress.unconfirmed.remove(at).1)));
+        }
+        if chat.group.is_some() && chat.progress.relays.failures_of(event) >= FAILURES_MAX {
+            return Ok(Err(Unreadable::Damaged));
         }
         // `mls-rs` uses up a key before it has checked the message, so a forgery could destroy the key of a later one.
         let Some(mut group) = chat.group.clone() else {

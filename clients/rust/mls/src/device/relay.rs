@@ -21,8 +21,8 @@ use crate::identity::Certificate;
 use crate::identity::signed::Signed;
 use crate::identity::suite::{failed, suite};
 use crate::limits::{
-    GRANT_COST, GRANTS_ENOUGH, GRANTS_MAX, MEMBER_REQUESTS_MAX, REQUESTED_MAX, REQUESTS_MAX, RETRIES,
-    WRONG_KEYS_MAX,
+    FAILURES_PERIOD_MS, GRANT_COST, GRANTS_ENOUGH, GRANTS_MAX, MEMBER_REQUESTS_MAX, POSTERS_MAX,
+    REQUESTED_MAX, REQUESTS_MAX, RETRIES, WRONG_KEYS_MAX,
 };
 
 const REQUEST: u8 = 1;
@@ -48,6 +48,26 @@ pub(crate) struct Relays {
     open: Vec<OpenRequest>,
     /// They wait until the changed key of this user is accepted.
     pub(super) held_for: Option<[u8; 16]>,
+    /// The members whose messages did not decrypt within the group, each with the last hour of that and the count in it.
+    failures: Vec<(u32, (u64, u8))>,
+}
+
+impl Relays {
+    /// The failures of an event's sender in its hour.
+    pub(super) fn failures_of(&self, event: &Event) -> u8 {
+        let now = (event.sender.0, event.ts.0 / FAILURES_PERIOD_MS);
+        self.failures
+            .iter()
+            .find(|(member, (hour, _))| (*member, *hour) == now)
+            .map_or(0, |(_, (_, count))| *count)
+    }
+
+    fn count_failure(&mut self, event: &Event) {
+        let count = self.failures_of(event).saturating_add(1);
+        self.failures.retain(|(member, _)| *member != event.sender.0);
+        self.failures.insert(0, (event.sender.0, (event.ts.0 / FAILURES_PERIOD_MS, count)));
+        self.failures.truncate(POSTERS_MAX);
+    }
 }
 
 #[derive(Clone, MlsSize, MlsEncode, MlsDecode)]
@@ -182,6 +202,9 @@ impl Device {
         };
         chat.changes.insert(prefix(MISSED, chat.id, missed.seq), Some(encoded(&missed)?));
         let relays = &mut chat.progress.relays;
+        if chat.group.is_some() {
+            relays.count_failure(event);
+        }
         if chat.group.is_none() || self.has_passed(relays.asked, RETRIES[0]) {
             relays.has_missed = true;
             relays.retries = 0;
