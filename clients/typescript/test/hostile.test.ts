@@ -4,6 +4,7 @@ import assert from "node:assert/strict";
 import { execFileSync } from "node:child_process";
 import { afterEach, mock, test } from "node:test";
 import type { ClientView } from "../src/client/client.js";
+import { recordsIn } from "../src/encryption/archive.js";
 import { Chat } from "../src/encryption/chat.js";
 import type { Ask } from "../src/encryption/device.js";
 import { type Addressee, address, seal } from "../src/encryption/envelope.js";
@@ -11,9 +12,9 @@ import { type Group, keyEpochOf, leavesOf, Mls } from "../src/encryption/group.j
 import { EMPTY, plaintextOf, writePlaintext } from "../src/encryption/history.js";
 import { certificateOf, keyIdOf } from "../src/encryption/identity.js";
 import { FAILURES_MAX, PIECE_BYTES, TREE_WIDTH_MAX } from "../src/encryption/limits.js";
-import { joined, randomBytes } from "../src/encryption/suite.js";
+import { joined, randomBytes, vector } from "../src/encryption/suite.js";
 import { Engine } from "../src/engine/engine.js";
-import { encodeText } from "../src/wire/bytes.js";
+import { encodeText, Reader } from "../src/wire/bytes.js";
 import type { Answer, RequestName } from "../src/wire/frames.js";
 import { Attribute, Kind } from "../src/wire/values.js";
 import { changesIn, diskOf, idOf, Scene, textsIn } from "./support/devices.js";
@@ -499,3 +500,9 @@ scenario("a device tries only a few of a member's messages that do not decrypt",
     assert.ok(decrypt.mock.callCount() < 2.5 * FAILURES_MAX, "the messages may fall into two hours");
   }),
 );
+
+test("a malformed record of the archive does not hide the next one", async () => {
+  const record = (attributes: Uint8Array) => joined(new Uint8Array(56), [Kind.Message], vector(attributes), [0, 0, 0]);
+  const batch = joined(record(new Uint8Array(2_000)), record(new Uint8Array()));
+  assert.equal((await recordsIn(new Reader(batch))).length, 1);
+});

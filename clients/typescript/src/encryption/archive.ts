@@ -17,7 +17,7 @@ import {
   SHARES_MAX,
 } from "./limits.js";
 import { adopt } from "./pins.js";
-import { bigEndian, joined } from "./suite.js";
+import { bigEndian, joined, parsed, readVector, vector } from "./suite.js";
 import type { Changes } from "./vault.js";
 
 /** A segment begins with the encapsulated key of its batch, its index, and the number of segments. */
@@ -154,7 +154,7 @@ export async function* restore(device: Device, reading: Reading): AsyncGenerator
       const batch = new Reader(
         await suite.hpke.open(secret, enc, joined(...present), info).catch(() => new Uint8Array()),
       );
-      const all = [...recordsIn(batch)];
+      const all = await recordsIn(batch);
       for (const [channel, entry] of all) if (channel === NOBODY) await adopt(device, entry, adopted);
       const records = all.filter(([channel]) => channel !== NOBODY);
       const changes = new Map();
@@ -174,15 +174,17 @@ export async function* restore(device: Device, reading: Reading): AsyncGenerator
   }
 }
 
-function* recordsIn(batch: Reader): Generator<[channel: string, entry: Entry]> {
+/** Reads a batch. Another SDK may have accepted a plaintext that this one refuses, which must not hide the next records. */
+export async function recordsIn(batch: Reader) {
+  const records: [channel: string, entry: Entry][] = [];
   const id = () => toHex(batch.take(16));
-  try {
-    while (batch.left)
-      yield [
-        id(),
-        { target: batch.uint(8), seq: batch.uint(8), ts: batch.uint(8), sender: id(), ...readPlaintext(batch) },
-      ];
-  } catch {
-    // The rest of the batch has another form.
-  }
+  await parsed(async () => {
+    while (batch.left) {
+      const channel = id();
+      const head = { target: batch.uint(8), seq: batch.uint(8), ts: batch.uint(8), sender: id() };
+      const bytes = joined(batch.take(1), ...Array.from({ length: 4 }, () => vector(readVector(batch))));
+      await parsed(() => records.push([channel, { ...head, ...readPlaintext(new Reader(bytes)) }]));
+    }
+  });
+  return records;
 }

@@ -5,7 +5,7 @@ use std::collections::BTreeMap;
 use mls_rs::mls_rs_codec::{self, MlsDecode, MlsEncode, MlsSize};
 use throng_wire::emoji::is_same;
 use throng_wire::frame::{Fetch, Freshness};
-use throng_wire::limits::{MEMBER_EMOJI_MAX, MESSAGE_EMOJI_MAX};
+use throng_wire::limits::{ATTRIBUTES_MAX, MEMBER_EMOJI_MAX, MESSAGE_EMOJI_MAX};
 use throng_wire::{
     AttributesRef, ChannelId, Code, Content, Epoch, Event, EventKind, Reaction, ReactionCount, Seq, ServerTs,
     UserId,
@@ -81,6 +81,7 @@ impl Plaintext {
     pub(crate) fn fits(&self, kind: EventKind, outer: AttributesRef<'_>) -> bool {
         let Ok(inner) = AttributesRef::decode(&self.attributes) else { return false };
         (self.kind, inner.target()) == (kind.0, outer.target())
+            && self.attributes.len() <= ATTRIBUTES_MAX
             && (kind != EventKind::MESSAGE || inner.thread() == outer.thread())
             && (kind != EventKind::REACTION || self.reaction().is_some())
     }
