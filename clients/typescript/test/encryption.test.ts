@@ -717,3 +717,20 @@ scenario("an edit that waits says so, and nothing counts as delivered to a membe
     );
   }),
 );
+
+scenario("a message under a changed key counts only once that very key is accepted", skip, () =>
+  Scene.play(async (scene) => {
+    const alice = await scene.setUp("alice");
+    const bob = await scene.setUp("bob");
+    const chat = alice.watch((await alice.keys.open(bob.id)).id);
+    await chat.send("hello");
+    for (const text of ["forged", "genuine"]) {
+      await bob.permit();
+      await bob.keys.setUp("again", { replaces: true });
+      await bob.client.channel(chat.id).send(text);
+      await until(() => messagesIn(chat).at(-1)?.unverifiedText === text);
+    }
+    await alice.keys.trust(bob.id, (await alice.keys.safety(bob.id)).code);
+    await until(() => textsIn(chat).join() === "hello,untrusted,genuine");
+  }),
+);

@@ -9,7 +9,7 @@ import { Chat } from "../src/encryption/chat.js";
 import type { Ask } from "../src/encryption/device.js";
 import { type Addressee, address, seal } from "../src/encryption/envelope.js";
 import { type Group, keyEpochOf, leavesOf, Mls } from "../src/encryption/group.js";
-import { EMPTY, plaintextOf, writePlaintext } from "../src/encryption/history.js";
+import { EMPTY, type Entry, plaintextOf, withEntry, writePlaintext } from "../src/encryption/history.js";
 import { certificateOf, keyIdOf } from "../src/encryption/identity.js";
 import { FAILURES_MAX, PIECE_BYTES, TREE_WIDTH_MAX } from "../src/encryption/limits.js";
 import { joined, randomBytes, vector } from "../src/encryption/suite.js";
@@ -505,4 +505,13 @@ test("a malformed record of the archive does not hide the next one", async () =>
   const record = (attributes: Uint8Array) => joined(new Uint8Array(56), [Kind.Message], vector(attributes), [0, 0, 0]);
   const batch = joined(record(new Uint8Array(2_000)), record(new Uint8Array()));
   assert.equal((await recordsIn(new Reader(batch))).length, 1);
+});
+
+test("of two records for an event, the one that has more of its message stays", () => {
+  const lost: Entry = { ...EMPTY, kind: Kind.Message, target: 1, seq: 1, ts: 1, sender: "", failure: "lost" };
+  const text = { ...lost, body: encodeText("hello") };
+  const held = { ...text, held: { user: "", userKey: "", plaintext: text } };
+  const ranked = [lost, text, held, { ...text, failure: undefined }];
+  for (const [at, better] of ranked.slice(1).entries())
+    assert.deepEqual([withEntry([ranked[at]!], better), withEntry([better], ranked[at]!)], [[better], [better]]);
 });

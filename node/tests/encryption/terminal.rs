@@ -63,7 +63,7 @@ fn two_people_chat_from_the_terminal_and_one_moves_to_a_new_device() {
     for (lines, is_accepted) in [("/trust bob", false), ("/verify bob\n/trust bob", true)] {
         chat("alice", "--with=bob", lines);
         let seen = run("alice", &["history", "--with=bob", "--encrypted"]).stdout;
-        assert_eq!(seen.contains("the key of bob has changed"), !is_accepted, "{seen}");
+        assert!(seen.contains(if is_accepted { "bob: it is me" } else { "accepted: \"it is me" }), "{seen}");
     }
 }
 

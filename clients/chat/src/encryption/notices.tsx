@@ -34,7 +34,7 @@ export function Unreadable({ reason, text }: { reason: Reason; text: string | un
         <b>{text ? "This message is not verified" : "This device cannot read this message"}</b>
         <span class="soft">
           {text
-            ? "Its sender has replaced the key since, or it is forged. Any files in it are not shown."
+            ? "It was sent with a key that you have not accepted, and may be forged. Any files in it are not shown."
             : REASONS[reason]}
         </span>
         {text && <q dir="auto">{text}</q>}

@@ -337,11 +337,17 @@ export class Chat {
     return content ? { next, content } : "untrusted";
   }
 
-  /** The record for what a member has signed and posted. If the key is not trusted, only the text is kept. */
+  /**
+   * The record for what a member has signed and posted. If the key is not trusted, only the text is shown. If the user
+   * may still accept that key, the rest is kept until then.
+   */
   async judge(signer: Certificate, plaintext: Plaintext): Promise<Content | undefined> {
     const { kind, body } = plaintext;
-    if (await this.device.maySpeak(this.id, signer)) return { ...plaintext, sender: signer.user };
-    return kind === Kind.Reaction ? undefined : { ...EMPTY, kind, body, sender: NOBODY, failure: "untrusted" };
+    const { user, userKey } = signer;
+    const isListed = await this.device.maySpeak(this.id, signer);
+    if (isListed && this.device.trustIn(user)?.key === userKey) return { ...plaintext, sender: user };
+    const held = isListed ? { user, userKey, plaintext } : undefined;
+    return kind === Kind.Reaction ? undefined : { ...EMPTY, kind, body, sender: NOBODY, failure: "untrusted", held };
   }
 
   /** Ends a send. A message that has failed stays in the outbox, until the user discards it. */

@@ -289,7 +289,7 @@ export class Device {
     return trust;
   }
 
-  /** Whether a device's messages count as its user's. Those under a changed key do, because the change is shown. */
+  /** Whether a device is under the trusted key of its user, or under a changed one that waits to be accepted. */
   async isTrusted({ user, userKey }: Certificate): Promise<boolean> {
     const covers = (trust: Trust | undefined) =>
       trust?.key === userKey || (trust?.offered === userKey && user !== this.user);

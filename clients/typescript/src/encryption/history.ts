@@ -28,6 +28,8 @@ export interface Entry extends Plaintext {
   readonly sender: string;
   /** Set if it stands for an event that could not be read. */
   readonly failure?: Unreadable | undefined;
+  /** What it becomes if this changed key is accepted. */
+  readonly held?: { readonly user: string; readonly userKey: string; readonly plaintext: Plaintext } | undefined;
   /** That of its pending message, if this device has sent it. */
   readonly key?: string | undefined;
 }
@@ -82,7 +84,8 @@ function replaces(one: Entry, other: Entry): boolean {
   const order = one.ts - other.ts || one.seq - other.seq;
   if (one.kind === Kind.Delete || other.kind === Kind.Delete) return one.kind === Kind.Delete;
   if (one.kind !== Kind.Reaction && other.kind !== Kind.Reaction) {
-    return order > 0 || (!order && (!one.failure || !!other.failure));
+    const detail = ({ failure, held, body }: Entry) => (failure ? (held ? 2 : Math.sign(body.length)) : 3);
+    return (order || detail(one) - detail(other)) >= 0;
   }
   return (
     one.kind === other.kind &&
@@ -177,6 +180,17 @@ export class History {
       for (const [key, entries] of rows) yield [key.split("/")[1]!, entries];
       after = rows.at(-1)![0];
     }
+  }
+
+  /** Makes the messages count that were sent under a key before it was accepted. */
+  async release(user: string, userKey: string): Promise<void> {
+    const changes: Changes = new Map();
+    for await (const [channel, entries] of this.all())
+      for (const { held, target, seq, ts } of entries)
+        if (held?.user === user && held.userKey === userKey)
+          await this.add(changes, channel, { ...held.plaintext, sender: user, target, seq, ts });
+    await this.write(changes);
+    this.gained += changes.size;
   }
 
   /** Marks records as not archived: all, or those of a channel after a message. */

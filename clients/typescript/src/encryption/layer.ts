@@ -591,14 +591,20 @@ export class Layer implements Owner {
     const present =
       key && (await safetyCode(device.suite, [device.user, device.certificate.userKey], [user, offered ?? key]));
     if (present !== code) throw thrown(failure("conflict", "this is not the code of the user's key", "give up"));
+    // The page may close at any step, so the warning ends only after this. The second call takes what arrives meanwhile.
+    if (offered) await device.history.release(user, offered);
     if (user !== device.user)
       await device.setTrust(user, {
         key: offered ?? key,
         isCompared,
         accepted: Math.max(Date.now() + this.engine.clockOffset, accepted + 1),
       });
-    this.#keepUpIn(ARCHIVE_MS);
+    const unsaved = [...this.#rooms.values()].filter(({ chat }) => chat.changes.size).map((room) => room.idle);
     this.#stand(this.#standing!);
+    await Promise.all(unsaved);
+    await device.history.release(user, offered ?? key);
+    this.#keepUpIn(ARCHIVE_MS);
+    for (const id of this.#views.keys()) this.#draw(id);
   }
 
   async search(words: string, channel: string | undefined, sender: string | undefined) {

@@ -232,7 +232,10 @@ async function takeKeys(chat: Chat, keys: readonly { seq: number; key: Uint8Arra
       device.history.gained++;
       chat.progress!.relays.retries = 0;
     }
-    changes.set(row, undefined);
+    // A reaction under a changed key is asked for again.
+    const isEarly = opened?.sender.user === poster && device.trusted.get(poster)?.offered === opened.sender.userKey;
+    if (!content && isEarly) wrong++;
+    else changes.set(row, undefined);
   }
 }
 

@@ -127,6 +127,11 @@ export class Room {
     );
   }
 
+  /** Resolves when the tasks so far have ended. */
+  get idle(): Promise<unknown> {
+    return this.#last;
+  }
+
   /** Runs a task when no other one has the chat. */
   #with<T>(task: () => Promise<T>, isAwaited = false): Promise<T> {
     const { turns } = this.owner;

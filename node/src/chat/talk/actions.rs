@@ -104,7 +104,6 @@ impl Conversation {
             Line::Search(words) => {
                 let hits = self.encrypted()?.device().await.search(channel, words, HITS_MAX)?;
                 for (seq, hit) in hits {
-                    self.check_sender(self.encrypted()?, seq, hit.sender).await?;
                     outln!(
                         "#{seq} {}: {}",
                         self.name_of(&hit.sender),

@@ -280,11 +280,6 @@ impl Conversation {
             // If this fails, the change is reported once more.
             let _ = encryption.device().await.take_reader_changes(self.channel, event.seq..=event.seq);
         }
-        if let Some(Ok(Decrypted { sender, .. })) = &read {
-            self.check_sender(encryption, event.seq, *sender)
-                .await
-                .map_err(|e| failed("cannot decrypt", &e))?;
-        }
         let (attributes, body) = match read.map(|read| read.and_then(|it| self.checked(event, it))) {
             None if event.kind == EventKind::MESSAGE => (Default::default(), "(a call)".into()),
             None if matches!(event.kind, EventKind::COMMIT | EventKind::RELAY) => return Ok(None),
@@ -294,26 +289,15 @@ impl Conversation {
             Some(Err(Unreadable::Erased)) => Default::default(),
             Some(Err(reason)) => {
                 let text = match encryption.device().await.unverified_text(self.channel, event.seq) {
-                    Ok(Some(text)) => format!("(not verified, sent with an earlier key or forged: {text:?})"),
+                    Ok(Some(text)) => {
+                        format!("(not verified, sent with a key that you have not accepted: {text:?})")
+                    }
                     _ => format!("(cannot be read: {reason})"),
                 };
                 (Default::default(), text.into())
             }
         };
         Ok(Some(Event { attributes, body, ..event.clone() }))
-    }
-
-    /// Prints a warning before a message whose sender has a key that is not accepted.
-    pub(super) async fn check_sender(
-        &self,
-        encryption: &Encryption,
-        seq: Seq,
-        sender: UserId,
-    ) -> Result<(), Error> {
-        if encryption.device().await.has_changed(sender)? {
-            outln!("(#{seq} is not verified: {})", self.explain(&Error::KeyChanged(sender)));
-        }
-        Ok(())
     }
 
     /// Whether a message cannot be read until another device passes on its key.

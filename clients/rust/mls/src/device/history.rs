@@ -12,7 +12,7 @@ use throng_wire::{
 };
 
 use crate::device::chat::UNKNOWN_HISTORY;
-use crate::device::{Device, encoded};
+use crate::device::{Device, decoded, encoded};
 use crate::host::{Changes, Error};
 use crate::limits::{EXPIRE_EVERY, ROWS_AT_ONCE, TAG_BYTES};
 
@@ -130,7 +130,10 @@ impl Record {
     fn replaces(&self, other: &Self) -> bool {
         // A server that was restored from a backup gives a later message the same number.
         let succeeds = |one: &Self, two: &Self| one.seq == one.target && one.ts > two.ts;
-        let order = |it: &Self| (it.ts, it.seq, it.plaintext.failure().is_none());
+        // Of two failures, the one that has kept more of the message counts.
+        let detail =
+            |it: &Plaintext| it.failure().map_or(usize::MAX, |_| it.attributes.len() + it.body.len());
+        let order = |it: &Self| (it.ts, it.seq, detail(&it.plaintext));
         match (self.plaintext.reaction(), other.plaintext.reaction()) {
             _ if succeeds(self, other) || succeeds(other, self) => succeeds(self, other),
             _ if self.is(EventKind::DELETE) || other.is(EventKind::DELETE) => self.is(EventKind::DELETE),
@@ -185,6 +188,25 @@ impl Device {
         }
         changes.insert(record.key(HISTORY), Some(encoded(record)?));
         Ok(())
+    }
+
+    /// Makes the messages count that were sent under a key before it was accepted.
+    pub(super) fn release(&mut self, user: UserId, key: &[u8; 32]) -> Result<(), Error> {
+        let mut changes = Changes::new();
+        let mut after = Vec::new();
+        loop {
+            let mut rows = self.vault.scan(&[HISTORY], &after, ROWS_AT_ONCE)?;
+            for record in rows.iter().filter_map(|(_, row)| decoded::<Record>(row)) {
+                if record.sender == user.0
+                    && record.plaintext.failure() == Some(Unreadable::Untrusted)
+                    && let Some(plaintext) = record.plaintext.attributes.strip_prefix(key).and_then(decoded)
+                {
+                    self.record(&mut changes, &Record { plaintext, ..record }, false)?;
+                }
+            }
+            let Some((last, _)) = rows.pop() else { return Ok(self.vault.write(changes)?) };
+            after = last;
+        }
     }
 
     /// Deletes the records of a channel's messages below a number.
@@ -258,7 +280,7 @@ impl Device {
     }
 
     /// The text of an [`Unreadable::Untrusted`] message, if its sender has posted it under an unknown key. That may be a key that
-    /// the sender has replaced since, or a forgery, so show it only with a warning.
+    /// is not accepted yet, one that the sender has replaced since, or a forgery, so show it only with a warning.
     ///
     /// # Errors
     /// [`Error::Vault`].

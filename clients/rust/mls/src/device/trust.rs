@@ -182,7 +182,7 @@ impl Device {
         Ok(Some(trust))
     }
 
-    /// Whether a device's messages count as its user's. Those under a changed key do, because the change is shown.
+    /// Whether a device is under the trusted key of its user, or under a changed one that waits to be accepted.
     pub(crate) async fn is_trusted(&mut self, sender: &Certificate) -> Result<bool, Error> {
         let is_other = sender.user != self.user;
         let covers = |trust: Trust| {
@@ -212,6 +212,7 @@ impl Device {
         if self.code_of(user, key)? != code {
             return Err(Error::KeyChanged(user));
         }
+        self.release(user, &key)?;
         self.set_trust(
             user,
             Trust { key, offered: None, accepted: self.host.now().0.max(accepted.saturating_add(1)) },
