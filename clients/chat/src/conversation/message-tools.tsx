@@ -110,7 +110,9 @@ function ReadBy({ message: { seq } }: { message: ChannelEvent }) {
   const users = isEncrypted(id) ? addressees : marked;
   if (!readers.size || !users) return null;
   const names = users.map((user) => people.nameOf(user) ?? "…");
-  return <p class="note">{names.length ? `Read by ${list(names, 100)}` : "Nobody has read this yet"}</p>;
+  // Someone may have read it under an earlier key.
+  const nobody = marked.length ? "Nobody is known to have read this" : "Nobody has read this yet";
+  return <p class="note">{names.length ? `Read by ${list(names, 100)}` : nobody}</p>;
 }
 
 /** Puts the menus next to an element. */

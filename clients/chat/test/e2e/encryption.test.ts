@@ -394,7 +394,7 @@ scenario("a group asks before it leaves someone out, and never leads to a plain 
     await press(page.locator("li.m", { hasText: text }), "More actions");
     return page.locator("#message-menu");
   };
-  await (await menuOf(kim, "too early")).getByText("Nobody has read this yet").waitFor();
+  await (await menuOf(kim, "too early")).getByText("Nobody is known to have read this").waitFor();
   const menu = await menuOf(lou, "cannot read this message");
   await untilIs(
     () => menu.innerText(),

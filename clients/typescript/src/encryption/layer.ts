@@ -441,7 +441,11 @@ export class Layer implements Owner {
     const restored = this.#restored ? (this.#restored.newest.get(chat.id) ?? 0) : Infinity;
     const otherwise = ({ seq, time }: Event): Unreadable => {
       if (!this.isReady) return "locked";
-      return isUnaddressed(chat, seq, time) ? "unaddressed" : seq > restored ? "loading" : "earlier";
+      return isUnaddressed(chat, seq, time)
+        ? "unaddressed"
+        : seq > restored && !this.#views.get(chat.id)?.wasRequest
+          ? "loading"
+          : "earlier";
     };
     return Promise.all(events.map((event) => reveal(chat, event, otherwise(event), isLive)));
   }
