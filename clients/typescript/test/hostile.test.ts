@@ -12,6 +12,7 @@ import { type Group, keyEpochOf, leavesOf, Mls } from "../src/encryption/group.j
 import { EMPTY, type Entry, plaintextOf, withEntry, writePlaintext } from "../src/encryption/history.js";
 import { certificateOf, keyIdOf } from "../src/encryption/identity.js";
 import { FAILURES_MAX, PIECE_BYTES, TREE_WIDTH_MAX } from "../src/encryption/limits.js";
+import { adopt, pinsOf } from "../src/encryption/pins.js";
 import { joined, randomBytes, vector } from "../src/encryption/suite.js";
 import { Engine } from "../src/engine/engine.js";
 import { encodeText, Reader } from "../src/wire/bytes.js";
@@ -514,4 +515,16 @@ test("of two records for an event, the one that has more of its message stays", 
   const ranked = [lost, text, held, { ...text, failure: undefined }];
   for (const [at, better] of ranked.slice(1).entries())
     assert.deepEqual([withEntry([ranked[at]!], better), withEntry([better], ranked[at]!)], [[better], [better]]);
+});
+
+test("a new device takes a key that was never accepted only as a change", async () => {
+  // A first key that a tree has contradicted is both.
+  for (const offered of ["0", "f"]) {
+    const trust = { key: "f".repeat(64), offered: offered.repeat(64), accepted: 0 };
+    const trusted = new Map<string, unknown>();
+    const device = { trusted, setTrust: async (user: string, it: unknown) => trusted.set(user, it) };
+    const adopted = new WeakSet();
+    for (const [, record] of pinsOf("bob", trust).sort()) await adopt(device as never, record, adopted);
+    assert.deepEqual(trusted.get("bob"), trust);
+  }
 });

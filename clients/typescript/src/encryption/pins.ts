@@ -11,16 +11,19 @@ import { EMPTY, type Entry, NOBODY } from "./history.js";
 const PINNED_KEY = 1;
 export const PINNED_NAME = 2;
 const OWN_KEY = 3;
+const OFFERED_KEY = 4;
 
 /** The row from which a key, or the hash of a name, is archived. Those that were seen first precede accepted ones. */
 export const pin = (kind: number, user: string, value: string, ts = 0): [row: string, entry: Entry] => [
-  `a/${NOBODY}/${Math.sign(ts)}/${user}/${value}`,
+  `a/${NOBODY}/${Math.sign(ts)}/${user}/${kind}/${value}`,
   { ...EMPTY, kind, body: fromHex(value, 32), sender: user, target: 0, seq: 0, ts },
 ];
 
-/** A change that the user has not accepted is a second key with the same time. */
-export const pinsOf = (user: string, { key, offered = key, accepted }: Trust) =>
-  [key, offered].map((one) => pin(PINNED_KEY, user, one, accepted));
+/** A key that the user has not accepted follows the trusted one. */
+export const pinsOf = (user: string, { key, offered, accepted }: Trust) => [
+  pin(PINNED_KEY, user, key, accepted),
+  ...(offered ? [pin(OFFERED_KEY, user, offered, accepted)] : []),
+];
 
 /** Tells later devices when the user key was made. They need not wait for the keys of earlier messages. */
 export const birthOf = ({ user, certificate, own }: Device) => pin(OWN_KEY, user, certificate.userKey, own!.since);
@@ -47,12 +50,12 @@ export async function adopt(
   if (kind === OWN_KEY && device.own && key === device.certificate.userKey) device.own.since = accepted;
   if (body.length !== 32 || user === device.user) return;
   if (kind === PINNED_NAME) await device.noteName(key, user, accepted > 0);
-  if (kind !== PINNED_KEY) return;
   const known = device.trusted.get(user);
+  if (kind !== PINNED_KEY && !(kind === OFFERED_KEY && known)) return;
   const since = known?.accepted ?? 0;
   const isOwn = known && !adopted.has(known);
-  const replaces = !known || (!isOwn && accepted > since);
-  if (!replaces && (accepted < since || key === known.key)) return;
+  const replaces = !known || (kind === PINNED_KEY && !isOwn && accepted > since);
+  if (!replaces && (accepted < since || (kind === PINNED_KEY && key === known.key))) return;
   const trust = replaces ? { key, accepted } : { ...known, offered: known.offered ?? key };
   if (!isOwn) adopted.add(trust);
   await device.setTrust(user, trust);

@@ -10,7 +10,7 @@ use unicode_normalization::UnicodeNormalization;
 use crate::device::envelope::digest;
 use crate::device::history::{Plaintext, Record, UNARCHIVED};
 use crate::device::{Device, decoded, encoded};
-use crate::host::Error;
+use crate::host::{Changes, Error};
 use crate::identity::{self, Certificate};
 use crate::limits::SIGHTED_MAX;
 
@@ -31,21 +31,31 @@ fn key_of(user: UserId) -> Vec<u8> {
 /// key as the first.
 const PINNED_KEY: u8 = 1;
 const PINNED_NAME: u8 = 2;
+const OFFERED_KEY: u8 = 4;
 
 fn pin(kind: u8, user: UserId, value: &[u8], ts: u64) -> Result<(Vec<u8>, Option<Vec<u8>>), Error> {
     let plaintext = Plaintext { kind, body: value.to_vec(), ..Plaintext::default() };
     let record = Record::new(ChannelId::NIL, (Seq(0), ServerTs(ts), None), user, plaintext);
-    Ok(([&[UNARCHIVED], &ChannelId::NIL.0[..], &user.0, value].concat(), Some(encoded(&record)?)))
+    Ok(([&[UNARCHIVED], &ChannelId::NIL.0[..], &user.0, &[kind], value].concat(), Some(encoded(&record)?)))
+}
+
+/// A key that the user has not accepted follows the trusted one.
+fn pins_of(user: UserId, trust: Trust) -> Result<Changes, Error> {
+    let offered = trust.offered.map(|key| (OFFERED_KEY, key));
+    [(PINNED_KEY, trust.key)]
+        .into_iter()
+        .chain(offered)
+        .map(|(kind, key)| pin(kind, user, &key, trust.accepted))
+        .collect()
 }
 
 impl Device {
-    /// In the archive, a change that the user has not accepted is a second key with the same time.
     fn set_trust(&mut self, user: UserId, trust: Trust) -> Result<(), Error> {
         // No event tells the chats that their leaves may no longer be trusted.
         self.chats.values_mut().for_each(|chat| chat.progress.is_reviewed = false);
-        let [key, offered] = [trust.key, trust.offered.unwrap_or(trust.key)]
-            .map(|key| pin(PINNED_KEY, user, &key, trust.accepted));
-        Ok(self.vault.write([(key_of(user), Some(encoded(&trust)?)), key?, offered?].into())?)
+        let mut changes = pins_of(user, trust)?;
+        changes.insert(key_of(user), Some(encoded(&trust)?));
+        Ok(self.vault.write(changes)?)
     }
 
     fn note_name(&mut self, hash: &[u8], user: UserId, accepts: bool) -> Result<bool, Error> {
@@ -62,10 +72,8 @@ impl Device {
     pub(super) fn pin_again(&mut self) -> Result<(), Error> {
         let mut pins = Vec::new();
         for (row, trust) in self.vault.scan(b"u", &[], usize::MAX)? {
-            if let Some((user, Trust { key, offered, accepted })) = decoded(&row[1..]).zip(decoded(&trust)) {
-                pins.extend(
-                    offered.iter().chain([&key]).map(|key| pin(PINNED_KEY, UserId(user), key, accepted)),
-                );
+            if let Some((user, trust)) = decoded(&row[1..]).zip(decoded(&trust)) {
+                pins.extend(pins_of(UserId(user), trust)?.into_iter().map(Ok));
             }
         }
         for (row, user) in self.vault.scan(b"n", &[], usize::MAX)? {
@@ -88,7 +96,9 @@ impl Device {
                 adopted.insert(user);
                 self.set_trust(user, Trust { key, offered: None, accepted: record.ts })
             }
-            (PINNED_KEY, Some(known)) if known.accepted <= record.ts && known.key != key => {
+            (kind @ (PINNED_KEY | OFFERED_KEY), Some(known))
+                if known.accepted <= record.ts && (kind == OFFERED_KEY || known.key != key) =>
+            {
                 self.set_trust(user, Trust { offered: known.offered.or(Some(key)), ..known })
             }
             _ => Ok(()),
