@@ -11,7 +11,6 @@ import type { ClientView } from "../../../typescript/src/client/client.ts";
 import { sendFiles, transfers } from "../../../typescript/src/files/index.ts";
 import { Accounts, connect } from "../../../typescript/src/index.ts";
 import { type Answer, decode, encode, split } from "../../../typescript/src/wire/frames.ts";
-import { serializeNotifications } from "../../../typescript/test/support/chromium.ts";
 import { scenario } from "../../../typescript/test/support/scenario.ts";
 import { skip as noNode, THRONG_BIN, Throng } from "../../../typescript/test/support/throng.ts";
 import { PATIENCE_MS, until, untilIs } from "../../../typescript/test/support/until.ts";
@@ -343,7 +342,16 @@ scenario("the service worker decrypts a notification, and the page reads the mes
   await until(() => service.messages.length);
 
   const [worker] = ida.context().serviceWorkers() as [Worker];
-  await worker.evaluate(serializeNotifications);
+  // Chromium can lose a notification while its list is polled.
+  const shown = await worker.evaluateHandle(() => {
+    const texts: string[] = [];
+    const { showNotification } = ServiceWorkerRegistration.prototype;
+    ServiceWorkerRegistration.prototype.showNotification = async function (title, options) {
+      await showNotification.call(this, title, options);
+      texts.push(`${title}: ${options?.body}`);
+    };
+    return texts;
+  });
   const tools = await ida.context().newCDPSession(ida);
   const registrationId = new Promise<string>((resolve) =>
     tools.on(
@@ -357,12 +365,8 @@ scenario("the service worker decrypts a notification, and the page reads the mes
     registrationId: await registrationId,
     data: service.messages[0]!,
   });
-  const shown = async () =>
-    (await (await navigator.serviceWorker.ready).getNotifications())
-      .map(({ title, body }) => `${title}: ${body}`)
-      .join();
   await untilIs(
-    () => ida.evaluate(shown),
+    () => shown.evaluate((texts) => texts.at(-1)),
     (text) => text === "jon: only for Ida",
   );
   await ida.goto(server.url);
