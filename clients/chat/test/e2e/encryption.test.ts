@@ -332,10 +332,7 @@ scenario("the service worker decrypts a notification, and the page reads the mes
   await click(ida, "Account", "Settings");
   await ida.getByRole("switch", { name: "Notifications" }).check();
   await subscribed;
-  await untilIs(
-    () => ida.evaluate(async () => (await caches.keys()).join()),
-    (names) => names.includes("throng-login"),
-  );
+  await ida.getByText("Also while Throng is closed").waitFor(); // the worker has the login
   await ida.goto(`${server.url}/licences.txt`);
   await startEncrypted(jon, ["ida"]);
   await say(jon, "only for Ida");
