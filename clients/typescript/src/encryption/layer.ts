@@ -379,6 +379,7 @@ export class Layer implements Owner {
         pending: [...stored.flat(), ...open],
         loading,
       };
+      this.#announce(); // the warning of a changed key must not follow the messages that it is about
       // Every step of a message gets here, and each snapshot costs the page a frame.
       if (!isAlike(drawn, view.drawn, 3)) this.emit("timeline", { channel: id, timeline: (view.drawn = drawn) });
     } else view.timeline = view.drawn = undefined;
@@ -441,11 +442,8 @@ export class Layer implements Owner {
     const restored = this.#restored ? (this.#restored.newest.get(chat.id) ?? 0) : Infinity;
     const otherwise = ({ seq, time }: Event): Unreadable => {
       if (!this.isReady) return "locked";
-      return isUnaddressed(chat, seq, time)
-        ? "unaddressed"
-        : seq > restored && !this.#views.get(chat.id)?.wasRequest
-          ? "loading"
-          : "earlier";
+      if (isUnaddressed(chat, seq, time)) return "unaddressed";
+      return seq > restored && !this.#views.get(chat.id)?.wasRequest ? "loading" : "earlier";
     };
     return Promise.all(events.map((event) => reveal(chat, event, otherwise(event), isLive)));
   }
