@@ -20,9 +20,8 @@ import { sendFiles, transfers } from "../src/files/index.js";
 import { type ChannelEvent, connect } from "../src/index.js";
 import type { StoreBackend } from "../src/stores/custom-store.js";
 import { Code } from "../src/wire/codes.js";
-import type { Fields } from "../src/wire/frames.js";
-import { Freshness, Kind } from "../src/wire/values.js";
-import { changesIn, diskOf, idOf, messagesIn, Scene, textsIn } from "./support/devices.js";
+import { Kind } from "../src/wire/values.js";
+import { changesIn, diskOf, idOf, messagesIn, relaysIn, Scene, textsIn } from "./support/devices.js";
 import { scenario } from "./support/scenario.js";
 import { skip } from "./support/throng.js";
 import { PATIENCE_MS, until, untilIs } from "./support/until.js";
@@ -575,19 +574,7 @@ for (const ending of ["logs out", "loses its storage"])
       await chat.send("at night");
       await alice.client.close();
       const observer = scene.bare("alice");
-      const relays = async () => {
-        const { epoch } = (await fetch(Number.MAX_SAFE_INTEGER)) as Fields<"RESET">;
-        return ((await fetch(epoch!)) as Fields<"PAGE">).events.filter(({ kind }) => kind === Kind.Relay);
-      };
-      const fetch = (epoch: number): Promise<unknown> =>
-        observer.call("ask", "FETCH", {
-          channel: chat.id,
-          after: 0,
-          epoch,
-          limit: 200,
-          freshness: Freshness.Linearizable,
-          current: false,
-        });
+      const relays = () => relaysIn(observer, chat.id);
       const visit = await scene.connect("bob");
       await visit.keys.recover(old.key, "visit");
       await untilIs(relays, ({ length }) => length === 1);
@@ -732,5 +719,29 @@ scenario("a message under a changed key counts only once that very key is accept
     }
     await alice.keys.trust(bob.id, (await alice.keys.safety(bob.id)).code);
     await until(() => textsIn(chat).join() === "hello,untrusted,genuine");
+  }),
+);
+
+scenario("reactions under a changed key count once it is accepted", skip, () =>
+  Scene.play(async (scene) => {
+    const alice = await scene.setUp("alice");
+    const bob = await scene.setUp("bob");
+    const chat = alice.watch((await alice.keys.open(bob.id)).id);
+    const there = bob.watch(chat.id);
+    const { seq } = (await chat.send("hello")) as { seq: number };
+    const shown = () =>
+      messagesIn(chat)[0]
+        ?.reactions.map(({ emoji }) => emoji)
+        .join();
+    await there.react(seq, "👍");
+    await bob.permit();
+    await bob.keys.setUp("again", { replaces: true });
+    await there.react(seq, "👍", false);
+    await there.react(seq, "👎");
+    await there.send("done");
+    await bob.client.close();
+    await until(() => messagesIn(chat).length === 2 && shown() === "👍");
+    await alice.keys.trust(bob.id, (await alice.keys.safety(bob.id)).code);
+    await until(() => shown() === "👎");
   }),
 );

@@ -4,10 +4,10 @@ use std::cell::Cell;
 
 use bytes::Bytes;
 use ring::aead::{AES_128_GCM, Aad, LessSafeKey, Nonce, UnboundKey};
-use throng_client::encryption::{Access, Error, Unreadable};
+use throng_client::encryption::{Access, Device, Error, Unreadable};
 use throng_wire::frame::{Answer, Commit, CommitSummary, Devices, Keys, Page};
 use throng_wire::ids::MemberNo;
-use throng_wire::{ChannelId, Event, EventKind, Seq, UserId, mls};
+use throng_wire::{ChannelId, Content, Event, EventKind, Reaction, Seq, UserId, mls};
 
 use super::liar::{Liar, spoil};
 use super::{Member, PASSWORD, trust};
@@ -375,7 +375,7 @@ async fn unread_messages_outlast_a_new_key_of_their_sender_and_of_their_reader()
     let node = Node::start_limited(dir.path());
     let (mut alice, _) = Member::set_up(&node, "alice").await;
     let (mut bob, _) = Member::set_up(&node, "bob").await;
-    let (mut carol, _) = Member::set_up(&node, "carol").await;
+    let (mut carol, key) = Member::set_up(&node, "carol").await;
     let room = alice.found(&[bob.user, carol.user]).await;
     let seq = alice.send(room, "hello").await;
     wait("the inbox has the chat", || bob.person.get("/v1/channels")["channels"].get(0).map(drop));
@@ -387,6 +387,9 @@ async fn unread_messages_outlast_a_new_key_of_their_sender_and_of_their_reader()
     assert_eq!(carol.read(room, seq).await, Err(Unreadable::Untrusted));
     assert_eq!(carol.device.unverified_text(room, seq).expect("read").as_deref(), Some("hello"));
     assert!(carol.device.has_changed(alice.user).expect("read"), "the tree had another key");
+    carol.device.archive().await.expect("archived");
+    let next = Member::recover(&node, "carol", &key).await;
+    assert!(next.device.has_changed(alice.user).expect("read"), "the archive has the warning");
 }
 
 #[tokio::test]
@@ -453,4 +456,27 @@ async fn after_many_damaged_messages_of_a_member_a_device_only_asks_for_their_ke
     assert_eq!(bob.read(room, last).await, Err(Unreadable::Damaged));
     alice.device.update(room).await.expect("granted");
     assert_eq!(bob.read(room, last).await.as_deref(), Ok("intact"));
+}
+
+#[tokio::test]
+async fn reactions_under_a_changed_key_count_once_it_is_accepted() {
+    let dir = tempfile::tempdir().expect("a directory");
+    let node = Node::start_limited(dir.path());
+    let (mut alice, _) = Member::set_up(&node, "alice").await;
+    let (mut bob, _) = Member::set_up(&node, "bob").await;
+    let room = alice.found(&[bob.user]).await;
+    let seq = alice.send(room, "hello").await;
+    let reaction = |is_added, emoji| Content::reaction(seq, Reaction { is_added, emoji });
+    let shown = |device: &Device| {
+        String::from_iter(device.reactions(room, seq).expect("read").iter().map(|it| &*it.emoji))
+    };
+    bob.send(room, reaction(true, "👍")).await;
+    assert_eq!(bob.permit(PASSWORD), 204);
+    bob.device.set_up("again", true).await.expect("replaced");
+    bob.send(room, reaction(false, "👍")).await;
+    bob.send(room, reaction(true, "👎")).await;
+    assert_eq!(alice.read(room, seq).await.as_deref(), Ok("hello"));
+    assert_eq!(shown(&alice.device), "👍");
+    trust(&mut alice.device, bob.user).await;
+    assert_eq!(shown(&alice.device), "👎");
 }

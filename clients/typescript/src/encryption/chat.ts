@@ -333,21 +333,20 @@ export class Chat {
     if (!plaintext) return "damaged"; // or this device's own, whose record is there and stays
     const { next, sender } = opened;
     const poster = (await this.poster(event.sender, sender.user)) ?? sender.user;
-    const content = poster === sender.user && (await this.judge(sender, plaintext));
-    return content ? { next, content } : "untrusted";
+    return poster === sender.user ? { next, content: await this.judge(sender, plaintext) } : "untrusted";
   }
 
   /**
    * The record for what a member has signed and posted. If the key is not trusted, only the text is shown. If the user
    * may still accept that key, the rest is kept until then.
    */
-  async judge(signer: Certificate, plaintext: Plaintext): Promise<Content | undefined> {
+  async judge(signer: Certificate, plaintext: Plaintext): Promise<Content> {
     const { kind, body } = plaintext;
     const { user, userKey } = signer;
     const isListed = await this.device.maySpeak(this.id, signer);
     if (isListed && this.device.trustIn(user)?.key === userKey) return { ...plaintext, sender: user };
     const held = isListed ? { user, userKey, plaintext } : undefined;
-    return kind === Kind.Reaction ? undefined : { ...EMPTY, kind, body, sender: NOBODY, failure: "untrusted", held };
+    return { ...EMPTY, kind, body, sender: user, failure: "untrusted", held };
   }
 
   /** Ends a send. A message that has failed stays in the outbox, until the user discards it. */

@@ -90,6 +90,7 @@ function replaces(one: Entry, other: Entry): boolean {
   return (
     one.kind === other.kind &&
     order >= 0 &&
+    (!one.failure || !!other.failure) &&
     one.sender === other.sender &&
     plain(emojiOf(one)) === plain(emojiOf(other))
   );
@@ -98,7 +99,9 @@ function replaces(one: Entry, other: Entry): boolean {
 /** The records of a message with another one. The order in which they arrive does not matter. */
 export function withEntry(known: readonly Entry[], entry: Entry): readonly Entry[] {
   const kept = known.filter((other) => !replaces(entry, other));
-  const reactions = kept.filter(({ kind, sender }) => kind === Kind.Reaction && sender === entry.sender);
+  const reactions = kept.filter(
+    ({ kind, sender, failure }) => kind === Kind.Reaction && sender === entry.sender && failure === entry.failure,
+  );
   const isExcess = entry.kind === Kind.Reaction && reactions.length >= 4 * MEMBER_EMOJI_MAX; // removed ones have records too
   return isExcess || known.some((other) => replaces(other, entry))
     ? known
@@ -110,7 +113,7 @@ export const contentOf = (entries: readonly Entry[]): Entry | undefined =>
   entries.find(({ kind }) => kind !== Kind.Reaction);
 
 export const addedIn = (entries: readonly Entry[]): Entry[] =>
-  entries.filter(({ kind, body }) => kind === Kind.Reaction && isOn(body));
+  entries.filter(({ kind, body, failure }) => kind === Kind.Reaction && !failure && isOn(body));
 
 export function reactionsOf(entries: readonly Entry[], user: string): Reaction[] {
   const counts = new Map<string, Reaction>();

@@ -226,16 +226,12 @@ async function takeKeys(chat: Chat, keys: readonly { seq: number; key: Uint8Arra
       wrong++;
       continue;
     }
-    const content = opened?.sender.user === poster && (await chat.judge(opened.sender, opened.plaintext));
-    if (content) {
-      await device.history.add(changes, id, { ...event, ...content });
+    if (opened?.sender.user === poster) {
+      await device.history.add(changes, id, { ...event, ...(await chat.judge(opened.sender, opened.plaintext)) });
       device.history.gained++;
       chat.progress!.relays.retries = 0;
     }
-    // A reaction under a changed key is asked for again.
-    const isEarly = opened?.sender.user === poster && device.trusted.get(poster)?.offered === opened.sender.userKey;
-    if (!content && isEarly) wrong++;
-    else changes.set(row, undefined);
+    changes.set(row, undefined);
   }
 }
 

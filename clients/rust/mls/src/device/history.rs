@@ -34,12 +34,15 @@ pub enum Unreadable {
 }
 
 /// The kinds of the records that stand for events which could not be read.
-const FAILURES: [(u8, Unreadable); 4] = [
+const FAILURES: [(u8, Unreadable); 5] = [
     (255, Unreadable::Lost),
     (254, Unreadable::Damaged),
-    (253, Unreadable::Untrusted),
+    (UNTRUSTED_MESSAGE, Unreadable::Untrusted),
     (252, Unreadable::Earlier),
+    (UNTRUSTED_REACTION, Unreadable::Untrusted),
 ];
+const UNTRUSTED_MESSAGE: u8 = 253;
+const UNTRUSTED_REACTION: u8 = 251;
 
 /// An event as its sender has written it.
 #[derive(Clone, Debug, PartialEq, Eq)]
@@ -77,6 +80,14 @@ impl Plaintext {
             .map(|&(kind, _)| Self { kind, ..Self::default() })
     }
 
+    /// Its record under a key that is not trusted, of which only the text is shown. If the user may still accept that key, the
+    /// attributes hold it and the plaintext for [`Device::release`].
+    pub(crate) fn untrusted(self, acceptable: Option<[u8; 32]>) -> Result<Self, Error> {
+        let attributes = acceptable.map_or(Ok(Vec::new()), |key| encoded(&(key, &self)))?;
+        let kind = if self.is_reaction() { UNTRUSTED_REACTION } else { UNTRUSTED_MESSAGE };
+        Ok(Self { kind, attributes, body: self.body, ..Self::default() })
+    }
+
     /// Whether it agrees with what the server has acted on, and has the form of its kind.
     pub(crate) fn fits(&self, kind: EventKind, outer: AttributesRef<'_>) -> bool {
         let Ok(inner) = AttributesRef::decode(&self.attributes) else { return false };
@@ -86,8 +97,12 @@ impl Plaintext {
             && (kind != EventKind::REACTION || self.reaction().is_some())
     }
 
+    fn is_reaction(&self) -> bool {
+        [EventKind::REACTION.0, UNTRUSTED_REACTION].contains(&self.kind)
+    }
+
     fn reaction(&self) -> Option<Reaction<'_>> {
-        Reaction::decode(&self.body).ok().filter(|_| self.kind == EventKind::REACTION.0)
+        Reaction::decode(&self.body).ok().filter(|_| self.is_reaction())
     }
 
     fn failure(&self) -> Option<Unreadable> {
@@ -138,7 +153,10 @@ impl Record {
             _ if succeeds(self, other) || succeeds(other, self) => succeeds(self, other),
             _ if self.is(EventKind::DELETE) || other.is(EventKind::DELETE) => self.is(EventKind::DELETE),
             (Some(one), Some(two)) => {
-                order(self) >= order(other) && self.sender == other.sender && is_same(one.emoji, two.emoji)
+                order(self) >= order(other)
+                    && (self.is(EventKind::REACTION) || !other.is(EventKind::REACTION))
+                    && self.sender == other.sender
+                    && is_same(one.emoji, two.emoji)
             }
             (None, None) => order(self) >= order(other),
             _ => false,
@@ -173,10 +191,11 @@ impl Device {
         is_archived: bool,
     ) -> Result<(), Error> {
         let known = self.records(changes, ChannelId(record.channel), record.target)?;
-        let is_reaction = |other: &&Record| other.is(EventKind::REACTION) && other.sender == record.sender;
-        let reactions = known.iter().filter(is_reaction).filter(|other| !record.replaces(other)).count();
+        let is_alike =
+            |other: &&Record| (other.plaintext.kind, other.sender) == (record.plaintext.kind, record.sender);
+        let reactions = known.iter().filter(is_alike).filter(|other| !record.replaces(other)).count();
         // Removed reactions have records too.
-        let is_excess = record.is(EventKind::REACTION) && reactions >= 4 * MEMBER_EMOJI_MAX;
+        let is_excess = record.plaintext.is_reaction() && reactions >= 4 * MEMBER_EMOJI_MAX;
         if is_excess || known.iter().any(|other| other.replaces(record)) {
             return Ok(());
         }
@@ -287,7 +306,7 @@ impl Device {
     pub fn unverified_text(&self, channel: ChannelId, seq: Seq) -> Result<Option<String>, Error> {
         let mut all =
             self.records(&Changes::new(), channel, seq.0)?.into_iter().map(|record| record.plaintext);
-        let found = all.find(|it| it.failure().is_some() && !it.body.is_empty());
+        let found = all.find(|it| it.kind == UNTRUSTED_MESSAGE && !it.body.is_empty());
         Ok(found.map(|it| String::from_utf8_lossy(&it.body).into_owned()))
     }
 
@@ -298,7 +317,7 @@ impl Device {
         since: ServerTs,
     ) -> Result<Result<Decrypted, Unreadable>, Error> {
         let records = self.records(&Changes::new(), channel, seq.0)?;
-        Ok(match records.iter().rfind(|record| record.ts >= since.0 && !record.is(EventKind::REACTION)) {
+        Ok(match records.iter().rfind(|record| record.ts >= since.0 && !record.plaintext.is_reaction()) {
             Some(record) if record.is(EventKind::DELETE) => Err(Unreadable::Erased),
             Some(record) => record.decrypted(),
             None if self.cursor(channel)? < seq.0 => Err(Unreadable::Pending),
@@ -325,7 +344,8 @@ impl Device {
     /// [`Error::Vault`].
     pub fn reactions(&self, channel: ChannelId, seq: Seq) -> Result<Vec<ReactionCount>, Error> {
         let mut counts: Vec<ReactionCount> = Vec::new();
-        for record in self.records(&Changes::new(), channel, seq.0)? {
+        let records = self.records(&Changes::new(), channel, seq.0)?;
+        for record in records.iter().filter(|record| record.is(EventKind::REACTION)) {
             let Some(Reaction { is_added: true, emoji }) = record.plaintext.reaction() else { continue };
             let is_own = record.sender == self.user.0;
             match counts.iter_mut().find(|count| is_same(&count.emoji, emoji)) {
@@ -355,7 +375,7 @@ impl Device {
             let rows = self.vault.scan(&prefix, &after, ROWS_AT_ONCE)?;
             for record in rows.iter().filter_map(|(_, row)| Record::mls_decode(&mut &row[..]).ok()) {
                 let text = String::from_utf8_lossy(&record.plaintext.body).to_lowercase();
-                if !record.is(EventKind::REACTION) && words.split_whitespace().all(|word| text.contains(word))
+                if !record.plaintext.is_reaction() && words.split_whitespace().all(|word| text.contains(word))
                 {
                     found.extend(record.decrypted().ok().map(|hit| (Seq(record.target), hit)));
                 }

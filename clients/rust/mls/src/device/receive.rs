@@ -11,7 +11,7 @@ use crate::device::chat::{Absence, Chat, UNKNOWN_HISTORY};
 use crate::device::history::{HISTORY, MISSED, Plaintext, Record, Unreadable, prefix};
 use crate::device::posters::posters_key;
 use crate::device::readers::Access;
-use crate::device::{Device, encoded, envelope};
+use crate::device::{Device, envelope};
 use crate::host::{Changes, Error};
 use crate::identity::Certificate;
 use crate::identity::suite::{Group, guarded};
@@ -264,29 +264,21 @@ impl Device {
         if poster.is_some_and(|user| user != sender.user) {
             return Ok(Err(Unreadable::Untrusted));
         }
-        Ok(self
-            .judge(chat.id, &sender, plaintext)
-            .await?
-            .map(|it| (sender.user, it))
-            .ok_or(Unreadable::Untrusted))
+        Ok(Ok((sender.user, self.judge(chat.id, &sender, plaintext).await?)))
     }
 
-    /// The record for what a member has signed and posted. If the key is not trusted, only the text is shown. If the user may
-    /// still accept that key, the attributes hold it and the plaintext for [`Self::release`].
+    /// The record for what a member has signed and posted.
     pub(super) async fn judge(
         &mut self,
         channel: ChannelId,
         signer: &Certificate,
         plaintext: Plaintext,
-    ) -> Result<Option<Plaintext>, Error> {
+    ) -> Result<Plaintext, Error> {
         let is_listed = self.may_speak(channel, signer).await?;
         if is_listed && self.trust_in(signer.user)?.is_some_and(|trust| trust.key == signer.user_key) {
-            return Ok(Some(plaintext));
+            return Ok(plaintext);
         }
-        let attributes =
-            if is_listed { [&signer.user_key, &encoded(&plaintext)?[..]].concat() } else { Vec::new() };
-        let failure = Plaintext::of_failure(Unreadable::Untrusted, EventKind(plaintext.kind));
-        Ok(failure.map(|failure| Plaintext { attributes, body: plaintext.body, ..failure }))
+        plaintext.untrusted(is_listed.then_some(signer.user_key))
     }
 
     /// Applies the commits up to a key epoch. All earlier messages must have been handled.

@@ -306,17 +306,12 @@ impl Device {
                 wrong += 1;
                 continue;
             };
-            let signer = verified.as_ref().filter(|(_, it)| it.user == poster).map(|(_, it)| it.user_key);
             if let Some((mut record, sender)) = verified
                 && sender.user == poster
-                && let Some(plaintext) = self.judge(chat.id, &sender, record.plaintext).await?
             {
-                record.plaintext = plaintext;
+                record.plaintext = self.judge(chat.id, &sender, record.plaintext).await?;
                 self.record(&mut chat.changes, &record, false)?;
                 chat.progress.relays.retries = 0;
-            } else if signer.is_some() && signer == self.trust_in(poster)?.and_then(|trust| trust.offered) {
-                wrong += 1;
-                continue; // a reaction under a changed key is asked for again
             }
             chat.changes.insert(row, None);
         }
