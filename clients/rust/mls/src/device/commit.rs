@@ -1,18 +1,19 @@
 //! Makes the leaves of a group the devices of the channel's members.
 
 use futures_util::{StreamExt, TryStreamExt, stream};
-use mls_rs::{CipherSuiteProvider, ExtensionList, MlsMessage};
+use mls_rs::{ExtensionList, MlsMessage};
 use throng_wire::frame::{Claim, Commit, CommitSummary, DeviceList, Devices, KeyState, Keys};
 use throng_wire::limits::{COMMIT_PIECE_MAX, COMMIT_PIECES_MAX, ENROLLED_DEVICES_MAX, LEAVES_MAX};
 use throng_wire::mls::{Owner, group_id, key_id};
 use throng_wire::{Code, UserId};
+use x25519_dalek::x25519;
 
 use crate::device::chat::{Absence, Chat, Pending};
 use crate::device::readers::Access;
 use crate::device::{Device, decoded};
 use crate::host::Error;
 use crate::identity::Certificate;
-use crate::identity::suite::{Group, guarded, suite};
+use crate::identity::suite::{Group, guarded};
 use crate::limits::{
     ATTEMPTS_MAX, CLAIMS_AT_ONCE, KEY_LIFE, LEAF_BYTES_MAX, PACKAGE_START, RESET_EVERY, RETURN_EVERY,
     SENDS_PER_KEY_EPOCH, WAIT, WAITS_MAX,
@@ -33,12 +34,13 @@ impl Plan {
     }
 }
 
-/// Whether anything can be encrypted to the leaf of a key package. `mls-rs` checks only its init key, and a bad leaf would
-/// return with every reset.
-fn has_usable_key(package: &[u8]) -> bool {
+/// Whether anything can be encrypted to both keys of a key package. `mls-rs` does not check the leaf's key, and accepts points of
+/// small order, which RFC 9180 §7.1.4 forbids. Browsers refuse them, and the bad leaf would return with every reset.
+fn has_usable_keys(package: &[u8]) -> bool {
+    let is_usable = |key: Vec<u8>| key.try_into().is_ok_and(|key| x25519([1; 32], key) != [0; 32]);
     // Two versions, the wire format and the cipher suite precede the two keys (RFC 9420 §10).
     decoded::<([u8; 8], (Vec<u8>, Vec<u8>))>(package)
-        .is_some_and(|(_, (_, key))| suite().hpke_seal(&key.into(), &[], None, &[0]).is_ok())
+        .is_some_and(|(_, (init, leaf))| is_usable(init) && is_usable(leaf))
 }
 
 impl Device {
@@ -246,7 +248,7 @@ impl Device {
                 && !listed.contains(&certificate)
                 && leaves.iter().all(|(_, leaf)| *leaf != certificate)
             {
-                match has_usable_key(&device.package.data) {
+                match has_usable_keys(&device.package.data) {
                     true => plan.added.push((certificate.clone(), package)),
                     false => self.refuse(user),
                 }
