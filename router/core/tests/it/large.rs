@@ -1,6 +1,7 @@
 //! Channels above the threshold: to their members they look like the others, but nothing is written for each of them.
 
 use throng_router_core::GroupLimits;
+use throng_router_core::limits::OUTBOX_DRAIN_ROWS;
 use throng_router_core::router::RouterConfig;
 use throng_wire::frame::{
     ChannelClass, Create, Done, Flag, FlagChange, Inbox, Join, Leave, Mark, Mentions, MentionsPage,
@@ -237,6 +238,28 @@ fn a_mention_of_everyone_counts_and_notifies_in_a_large_channel() {
     world.call(user(1), mention(2, &[0])).expect("a retry");
     world.pass_ms(NEWS_MS);
     assert_eq!(positions(&mut world)[1..], before[1..], "other messages and retries move no rows");
+}
+
+#[test]
+fn a_mention_of_thousands_reaches_their_inboxes_in_slices() {
+    const MEMBERS: u64 = 3 * OUTBOX_DRAIN_ROWS as u64;
+    let mut world = World::new(1, 16);
+    world.group(channel(1), &[1]);
+    for n in 1..=MEMBERS {
+        let join = Join { channel: channel(1), user: UserId(u128::from(n).to_le_bytes()) };
+        world.call(user(1), Op::Join(join)).expect("the owner");
+    }
+    world.pass_ms(NEWS_MS);
+    let rows = |world: &mut World| world.node(1).router.stats().inbox_rows;
+    let first = rows(&mut world);
+    world.call(user(1), publish_with(channel(1), 1, mentions(&[0]), "@all")).expect("the owner");
+    let mut last = first;
+    for _ in 0..NEWS_MS {
+        world.pass_ms(1);
+        let before = std::mem::replace(&mut last, rows(&mut world));
+        assert!(last - before < MEMBERS / 2, "{} rows at once", last - before);
+    }
+    assert!(last - first >= MEMBERS, "{} rows in all", last - first);
 }
 
 /// SPEC W-ATT-6.
