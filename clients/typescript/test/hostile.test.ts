@@ -4,27 +4,35 @@ import assert from "node:assert/strict";
 import { execFileSync } from "node:child_process";
 import { afterEach, mock, test } from "node:test";
 import type { ClientView } from "../src/client/client.js";
-import { recordsIn } from "../src/encryption/archive.js";
+import { archiveKeyOf, recordsIn } from "../src/encryption/archive.js";
 import { Chat } from "../src/encryption/chat.js";
 import type { Ask } from "../src/encryption/device.js";
-import { type Addressee, address, seal } from "../src/encryption/envelope.js";
+import { type Addressee, address, KEY_BYTES, NONCE, NONE, seal } from "../src/encryption/envelope.js";
 import { type Group, keyEpochOf, leavesOf, Mls } from "../src/encryption/group.js";
 import { EMPTY, type Entry, plaintextOf, withEntry, writePlaintext } from "../src/encryption/history.js";
-import { certificateOf, keyIdOf } from "../src/encryption/identity.js";
-import { FAILURES_MAX, PIECE_BYTES, TREE_WIDTH_MAX } from "../src/encryption/limits.js";
+import { certificateOf, keyIdOf, sign } from "../src/encryption/identity.js";
+import { FAILURES_MAX, PIECE_BYTES, TREE_WIDTH_MAX, WRONG_KEYS_MAX } from "../src/encryption/limits.js";
 import { adopt, pinsOf } from "../src/encryption/pins.js";
-import { joined, randomBytes, vector } from "../src/encryption/suite.js";
+import { bigEndian, joined, randomBytes, readVector, vector } from "../src/encryption/suite.js";
 import { Engine } from "../src/engine/engine.js";
-import { encodeText, Reader } from "../src/wire/bytes.js";
+import { encodeText, fromHex, Reader } from "../src/wire/bytes.js";
 import type { Answer, RequestName } from "../src/wire/frames.js";
 import { Attribute, Kind } from "../src/wire/values.js";
-import { changesIn, diskOf, idOf, Scene, textsIn } from "./support/devices.js";
-import { altered, commitWithoutNodes, leafOf, mls, packageIn } from "./support/leaves.js";
+import { changesIn, diskOf, idOf, messagesIn, relaysIn, Scene, textsIn } from "./support/devices.js";
+import { type Alteration, altered, commitWithoutNodes, leafOf, mls, packageIn } from "./support/leaves.js";
 import { scenario } from "./support/scenario.js";
 import { skip, THRONG_BIN } from "./support/throng.js";
 import { PATIENCE_MS, until, untilIs } from "./support/until.js";
 
 afterEach(() => mock.reset());
+
+const MALLORYS_KEY = "1".repeat(32);
+
+const inflate: Alteration = (leaf) => {
+  const extensionType = 0xf000; // for private use
+  leaf.capabilities.extensions = [extensionType];
+  leaf.extensions = [{ extensionType, extensionData: new Uint8Array(100_000) }];
+};
 
 /** Changes the server's answers to one kind of request. */
 function tamper<N extends RequestName>(name: N, change: (answer: Answer<N>) => Answer<N>): void {
@@ -42,6 +50,9 @@ class Attacker {
   /** Further addressees of its messages, and the key package whose certificate their envelopes have. */
   addressees: Addressee[] = [];
   posesAs: Uint8Array | undefined;
+  /** The encrypted attributes of its messages, and the key of the last one. */
+  readonly attributes = new Map<number, Uint8Array>();
+  messageKey: Uint8Array = NONE;
 
   constructor(readonly client: ClientView) {
     this.ask = ((name: never, fields: never) => client.call("ask", name, fields)) as Ask;
@@ -67,7 +78,7 @@ class Attacker {
         removed: [],
         added: packages,
       });
-      const pieces = Math.ceil(data.length / PIECE_BYTES);
+      const pieces = Math.ceil(data.length / PIECE_BYTES) || 1;
       const fields = { channel, keyEpoch, changes, id: ++this.#batch, pieces, commitBytes: 0, added };
       const store = async () => {
         for (let piece = 0; piece < pieces; piece++)
@@ -91,7 +102,8 @@ class Attacker {
       const [channel, { bytes, keys }] = reset;
       const fresh = await this.reset(...reset);
       const sealed = address([...leavesOf(fresh), ...this.addressees]);
-      const plaintext = { kind: Kind.Message, attributes: new Map(), body: encodeText(text), ...sealed };
+      this.messageKey = sealed.messageKey;
+      const plaintext = { kind: Kind.Message, attributes: this.attributes, body: encodeText(text), ...sealed };
       const signer = { ...packageIn(this.posesAs ?? bytes).leafNode, seed: keys.signaturePrivateKey };
       const envelope = await seal(mls.suite, signer, channel, keyEpochOf(channel, fresh.groupContext)!, plaintext);
       const [group, body] = await mls.encrypt(fresh, sealed.messageKey, envelope);
@@ -113,12 +125,13 @@ class Attacker {
 /** A group of Alice and Mallory, which Alice has begun. */
 async function groupIn(scene: Scene, ...others: string[]) {
   const [alice, mallory, id] = [await scene.setUp("alice"), new Attacker(scene.bare("mallory")), await idOf("mallory")];
-  const leaf = await leafOf(id);
+  const leaf = await leafOf(id, MALLORYS_KEY);
   await mallory.enroll(leaf.bytes);
   const chat = alice.watch((await alice.keys.create([id, ...others])).id);
   await alice.keys.sendWithout(chat.id, others);
-  await chat.send("hello");
-  return { alice, mallory, id, leaf, chat };
+  const send = async () => ((await chat.send("hello")) as { seq: number }).seq;
+  await send();
+  return { alice, send, mallory, id, leaf, chat, channel: chat.id };
 }
 
 scenario("the server can neither pass a plain chat off as encrypted, nor add a third user to a direct one", skip, () =>
@@ -407,8 +420,7 @@ scenario("a key that changes without an event in the chat holds the next send", 
 
 scenario("a Welcome that does not belong to its commit does not split the group", skip, () =>
   Scene.play(async (scene) => {
-    const { alice, mallory, leaf, chat } = await groupIn(scene);
-    const channel = chat.id;
+    const { alice, mallory, leaf, chat, channel } = await groupIn(scene);
     const phone = await scene.connect("alice");
     await phone.keys.recover(alice.key, "phone");
     const there = phone.watch(channel);
@@ -437,8 +449,7 @@ scenario("a Welcome that does not belong to its commit does not split the group"
 scenario("a group that a member has inflated is replaced when it takes a device", skip, () =>
   Scene.play(async (scene) => {
     const { alice, mallory, leaf, chat } = await groupIn(scene);
-    const extensions = [{ extensionType: "application_id", extensionData: new Uint8Array(100_000) } as const];
-    await mallory.say("large", chat.id, await altered(leaf, (node) => (node.extensions = extensions)), [alice.id]);
+    await mallory.say("large", chat.id, await altered(leaf, inflate), [alice.id]);
     await until(() => textsIn(chat).includes("large"));
     const phone = await scene.connect("alice");
     await phone.keys.recover(alice.key, "phone");
@@ -452,27 +463,135 @@ scenario("a group that a member has inflated is replaced when it takes a device"
   }),
 );
 
+/** A group of Mallory and Tom, who uses the Rust SDK through the terminal. */
+async function rustGroupIn(scene: Scene) {
+  const { url, data } = scene.server;
+  const run = (...words: string[]) =>
+    execFileSync(THRONG_BIN!, [...words, "--as=tom", "--server", url, "--data-dir", data], {
+      encoding: "utf8",
+      stdio: "pipe",
+      timeout: PATIENCE_MS,
+    });
+  const mallory = new Attacker(scene.bare("mallory"));
+  const id = await idOf("mallory");
+  const leaf = await leafOf(id, MALLORYS_KEY);
+  await mallory.enroll(leaf.bytes);
+  run("keys");
+  const channel = run("group", "--encrypted", "Team", "mallory").trim();
+  const send = () => Number(/stored as \D*(\d+)/.exec(run("send", "--in", channel, "hello"))![1]);
+  return { run, send, mallory, id, leaf, channel, tom: await idOf("tom") };
+}
+
+scenario("the Rust SDK replaces an inflated group when it adds a device", skip, () =>
+  Scene.play(async (scene) => {
+    const { run, send, mallory, id, leaf, channel, tom } = await rustGroupIn(scene);
+    const other = new Attacker(scene.bare("mallory"));
+    await mallory.say("large", channel, await altered(leaf, inflate), [tom]);
+    assert.match(run("history", "--in", channel), /large/);
+    await other.enroll((await leafOf(id, MALLORYS_KEY)).bytes);
+    const { keyEpoch: first } = await mallory.ask("KEYS", { channel, key: 0 });
+    send();
+    const { pieces, added } = await mallory.ask("READ_COMMIT", { channel, keyEpoch: first, piece: 0 });
+    assert.deepEqual([pieces, added.length], [1, 3]);
+  }),
+);
+
+scenario("the Rust SDK adds no leaf to which nothing can be encrypted", skip, () =>
+  Scene.play(async (scene) => {
+    const { send, mallory, id, channel } = await rustGroupIn(scene);
+    const { bytes } = await altered(
+      await leafOf(id, MALLORYS_KEY),
+      (leaf) => (leaf.hpkePublicKey = new Uint8Array(32)),
+    );
+    await new Attacker(scene.bare("mallory")).enroll(bytes);
+    send();
+    const key = keyIdOf(certificateOf(packageIn(bytes).leafNode));
+    assert.equal((await mallory.ask("KEYS", { channel, key })).firstSeq, 0);
+  }),
+);
+
+scenario("the Rust SDK refuses attributes that are too long for the archive", skip, () =>
+  Scene.play(async (scene) => {
+    const { run, mallory, leaf, channel, tom } = await rustGroupIn(scene);
+    for (const length of [100, 2_000]) {
+      mallory.attributes.set(200, new Uint8Array(length));
+      await mallory.say(`with ${length} bytes`, channel, leaf, [tom]);
+    }
+    assert.deepEqual(run("history", "--in", channel).match(/with \d+ bytes/g), ["with 100 bytes"]);
+  }),
+);
+
+for (const sdk of ["Rust", "TypeScript"])
+  scenario(`the ${sdk} SDK seals no grant to an archive key that the user has not signed`, skip, () =>
+    Scene.play(async (scene) => {
+      const { send, mallory, id, leaf, channel } = await (sdk === "Rust" ? rustGroupIn : groupIn)(scene);
+      const seq = await send();
+      const signer = { ...packageIn(leaf.bytes).leafNode, seed: leaf.keys.signaturePrivateKey };
+      const label = joined(encodeText("throng request\0"), fromHex(channel, 16));
+      for (const recoveryKey of ["2".repeat(32), MALLORYS_KEY]) {
+        const { publicKey, signature } = await archiveKeyOf(mls.suite, recoveryKey, id);
+        const content = joined(publicKey, publicKey, signature, vector(bigEndian(8, seq, seq)));
+        await mallory.ask("RELAY", { channel, data: joined([1], await sign(mls.suite, signer, label, content)) });
+      }
+      await send();
+      const relays = await untilIs(
+        () => relaysIn(mallory.client, channel),
+        ({ length }) => length >= 3,
+      );
+      assert.deepEqual(
+        relays.map(({ body }) => body[0]),
+        [1, 1, 2],
+      );
+      assert.equal(new Reader(relays[2]!.body.subarray(1)).uint(8), relays[1]!.seq);
+    }),
+  );
+
+scenario("a device tries only a few wrong keys of a grant", skip, () =>
+  Scene.play(async (scene) => {
+    const { alice, mallory, leaf, chat, channel } = await groupIn(scene);
+    await mallory.say("without Alice", channel, leaf, []);
+    const [request] = await untilIs(
+      () => relaysIn(mallory.client, channel),
+      ({ length }) => length > 0,
+    );
+    await until(() => messagesIn(chat).length === 2);
+    const { hpke } = mls.suite;
+    const key = randomBytes(KEY_BYTES);
+    const publicKey = await hpke.importPublicKey(readVector(new Reader(request!.body.subarray(1))).slice(0, 32));
+    const { enc, ct } = await hpke.seal(publicKey, key, encodeText("throng grant"));
+    const { devices } = await mallory.ask("DEVICES", { user: alice.id });
+    const keyId = keyIdOf(certificateOf(packageIn(devices[0]!.package).leafNode));
+    const head = joined(
+      [2],
+      bigEndian(8, request!.seq),
+      bigEndian(4, keyId),
+      randomBytes(8),
+      vector(joined(enc, ct)),
+      vector(),
+    );
+    const grant = async (wrong: number) => {
+      const keys = [...Array(wrong).fill(key), mallory.messageKey];
+      const list = joined(...keys.flatMap((one) => [bigEndian(8, messagesIn(chat)[1]!.seq), one]));
+      await mallory.ask("RELAY", {
+        channel,
+        data: joined(head, vector(await hpke.encryptAead(key, NONCE, NONE, list))),
+      });
+      return (await chat.history({ after: 0 })).some(({ text }) => text === "without Alice");
+    };
+    assert.deepEqual([await grant(WRONG_KEYS_MAX), await grant(WRONG_KEYS_MAX - 1)], [false, true]);
+  }),
+);
+
 scenario("the Rust SDK goes on after a signed commit whose path is too short", skip, () =>
   Scene.play(async (scene) => {
-    const { url, data } = scene.server;
-    const run = (...words: string[]) =>
-      execFileSync(THRONG_BIN!, [...words, "--as=tom", "--server", url, "--data-dir", data], {
-        encoding: "utf8",
-        stdio: "pipe",
-        timeout: PATIENCE_MS,
-      });
-    const mallory = new Attacker(scene.bare("mallory"));
-    const leaf = await leafOf(await idOf("mallory"));
-    await mallory.enroll(leaf.bytes);
-    run("keys");
-    const channel = run("group", "--encrypted", "Team", "mallory").trim();
-    const first = await mallory.reset(channel, leaf, [await idOf("tom")]);
+    const { send, mallory, leaf, channel, tom } = await rustGroupIn(scene);
+    const first = await mallory.reset(channel, leaf, [tom]);
     const { next, commit } = await mls.commit(first, { removed: [], added: [] });
     for (const [at, data] of [commit, await commitWithoutNodes(next)].entries()) {
       const summary = { id: 90 + at, pieces: 1, commitBytes: data.length, added: [] };
       await mallory.ask("COMMIT", { channel, keyEpoch: 1 + at, changes: 0, piece: 0, ...summary, data });
     }
-    assert.match(run("send", "--in", channel, "hello"), /stored as/);
+    assert.ok(send());
   }),
 );
 

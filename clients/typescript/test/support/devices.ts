@@ -6,6 +6,8 @@ import { encryption } from "../../src/encryption/index.js";
 import { keysOf } from "../../src/encryption/keys.js";
 import { type Channel, type ChannelEvent, type Client, connect } from "../../src/index.js";
 import { createStore, type StoreBackend } from "../../src/stores/custom-store.js";
+import type { Fields } from "../../src/wire/frames.js";
+import { Freshness, Kind } from "../../src/wire/values.js";
 import { Throng } from "./throng.js";
 
 export const idOf = (name: string) => userId("throng", name);
@@ -15,6 +17,15 @@ export const textsIn = (chat: Channel) => messagesIn(chat).map(({ text, unreadab
 
 export const changesIn = ({ events }: Channel) =>
   events.snapshot.events.flatMap(({ readerChanges }) => readerChanges ?? []);
+
+/** The key requests and key grants of a channel. */
+export async function relaysIn(client: ClientView, channel: string) {
+  const fields = { channel, after: 0, limit: 200, freshness: Freshness.Linearizable, current: false };
+  const fetch = (epoch: number): Promise<unknown> => client.call("ask", "FETCH", { ...fields, epoch });
+  const { epoch } = (await fetch(Number.MAX_SAFE_INTEGER)) as Fields<"RESET">;
+  const { first, events } = (await fetch(epoch!)) as Fields<"PAGE">;
+  return events.flatMap(({ kind, body }, at) => (kind === Kind.Relay ? { seq: first + at, body } : []));
+}
 
 export const diskOf = (rows = new Map<string, string>()): StoreBackend => ({
   read: async () => rows,
