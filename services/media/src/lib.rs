@@ -56,7 +56,7 @@ pub struct Options {
     pub public_endpoint: Option<String>,
     /// The program that converts photos with `throng-photo`, and its argument.
     pub photo_command: (PathBuf, &'static str),
-    /// Number of photos that are converted at a time, but at least two, and also the number of those that take long.
+    /// Number of photos that are converted at a time, but at least two. As many again may take long.
     pub photos_at_once: usize,
     /// The cluster of this process.
     pub history: History,
@@ -85,7 +85,7 @@ impl Media {
     ) -> Result<Self, Error> {
         let store = Store::new(&location, public_endpoint.as_deref(), bucket::retries_for_users())?;
         // A person converts one photo at a time, so with two places no single person makes others wait.
-        let [quick_photos, slow_photos] = [photos_at_once.max(2), photos_at_once].map(Semaphore::new);
+        let [quick_photos, slow_photos] = [photos_at_once.max(2); 2].map(Semaphore::new);
         Ok(Self {
             store,
             ownership: Ownership::new(history, record),

@@ -134,7 +134,7 @@ mod tests {
     use crate::{Location, Options};
 
     #[tokio::test]
-    async fn photos_that_never_end_do_not_hold_up_a_quick_one() {
+    async fn photos_that_never_end_do_not_hold_up_others() {
         let dir = tempfile::tempdir().expect("a directory");
         let script = dir.path().join("convert");
         std::fs::write(&script, "#!/bin/sh\nread seconds\nexec /bin/sleep $seconds").expect("written");
@@ -155,6 +155,11 @@ mod tests {
         let convert = async |seconds: &'static str| {
             media.convert(blob, || stream::iter([Ok(seconds.into())]).boxed(), &mut File::default()).await
         };
+        tokio::select! {
+            biased;
+            _ = convert("600\n") => panic!("one person's photo has held up a slow one"),
+            _ = async { tokio::time::sleep(PHOTO_QUICK_TIME).await; convert("1\n").await } => {}
+        }
         // On a busy machine, even the quick one may overrun its first attempt.
         let quick = async { while timeout(Duration::from_secs(5), convert("0\n")).await.is_err() {} };
         tokio::select! {
