@@ -183,7 +183,8 @@ async function compare(
   };
   // A claim is a write, so it is made only if there is a device to add.
   let list = await device.ask("DEVICES", { user }, channel);
-  if (!list.devices.every(isKnown)) list = await device.ask("CLAIM", { user, known }, channel);
+  if (!device.trusted.get(user)?.offered && !list.devices.every(isKnown))
+    list = await device.ask("CLAIM", { user, known }, channel);
   device.sight(leaves);
   const trust = await device.noteKey(user, list.userKey);
   if (trust?.offered) throw user === device.user ? held("locked") : held("key_changed", user);

@@ -214,7 +214,7 @@ impl Device {
         let list = self.ask(Devices { user: claim.user }).await?;
         let is_known = |owner: Owner<'_>| claim.known.contains(&key_id(&owner.signature_key));
         let are_known = list.devices.iter().all(|it| Owner::of(&it.package.data).is_some_and(is_known));
-        if are_known { Ok(list) } else { self.ask(claim).await }
+        if are_known || self.has_changed(claim.user)? { Ok(list) } else { self.ask(claim).await }
     }
 
     /// Adds the differences between a user's leaves and the devices that the server lists.
