@@ -12,6 +12,7 @@ import { filesOf } from "../src/client/attachments.js";
 import type { ClientView } from "../src/client/client.js";
 import { follow } from "../src/client/follow.js";
 import { timelineWindow } from "../src/client/window.js";
+import { Chat } from "../src/encryption/chat.js";
 import { EMPTY, History, NOBODY } from "../src/encryption/history.js";
 import { decryptFile, encryptedTransfers } from "../src/encryption/index.js";
 import { RETRY_MS } from "../src/encryption/limits.js";
@@ -743,5 +744,28 @@ scenario("reactions under a changed key count once it is accepted", skip, () =>
     await until(() => messagesIn(chat).length === 2 && shown() === "👍");
     await alice.keys.trust(bob.id, (await alice.keys.safety(bob.id)).code);
     await until(() => shown() === "👎");
+  }),
+);
+
+scenario("a new device keeps the secrets of the archive until its chats have caught up, and no longer", skip, () =>
+  Scene.play(async (scene) => {
+    const old = await scene.setUp("alice");
+    const chat = await old.keys.create([]);
+    await chat.send("hello");
+    await old.client.close();
+    const rows = new Map<string, string>();
+    const hasSecrets = () => [...rows.keys()].some((key) => key.endsWith("keys/l"));
+    const { keys, client } = await scene.connect("alice", diskOf(rows));
+    await until(() => client.channels.snapshot.length);
+    const fail = () => Promise.reject(thrown(failure("busy", "not now")));
+    mock.method(Chat.prototype, "fetch", fail);
+    await keys.recover(old.key, "new");
+    mock.method(Engine.prototype, "ask", fail);
+    await sleep(RETRY_MS * 1.5); // it gives up looking for more in the archive
+    const seen = [await keys.isCaughtUp(), hasSecrets()];
+    mock.reset();
+    assert.deepEqual(seen, [false, true]);
+    await until(() => !hasSecrets());
+    assert.ok(await keys.isCaughtUp());
   }),
 );

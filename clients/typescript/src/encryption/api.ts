@@ -86,6 +86,8 @@ export interface Keys extends View<KeyState | undefined> {
     words: string,
     only?: { channel?: ChannelId | undefined; sender?: UserId | undefined },
   ): Promise<readonly SearchHit[]>;
+  /** Whether this device has handled all known events of a channel, or of all. Until then, a search can miss some. */
+  isCaughtUp(channel?: ChannelId): Promise<boolean>;
   /** Whose devices have the keys of a channel. Unlike its members, this does not come from the server. */
   readers(channel: ChannelId): Promise<readonly UserId[]>;
   /** The members without a device who can later ask for what this device sends. Show them next to the readers. */

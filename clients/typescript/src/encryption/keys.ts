@@ -51,6 +51,7 @@ export function keysOf(client: Client): Keys {
       call("trust", checkId(user), text(code, "code"), isCompared),
     search: async (words, { channel, sender } = {}) =>
       call("search", text(words, "words"), channel && checkId(channel, "channel"), sender && checkId(sender)),
+    isCaughtUp: async (channel) => call("isCaughtUp", channel && checkId(channel, "channel")),
     awaited: async (channel) => call("awaited", checkId(channel, "channel")),
     readers: async (channel) => call("readers", checkId(channel, "channel")),
     sendWithout: async (channel, users) => call("sendWithout", checkId(channel, "channel"), checkIds(users, "users")),

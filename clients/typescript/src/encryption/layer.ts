@@ -20,7 +20,7 @@ import type { ExportedMessage, KeyState, Safety } from "./api.js";
 import { archive, beginningOf, type Reading, restore } from "./archive.js";
 import type { Outbox } from "./chat.js";
 import { sleep } from "./commit.js";
-import { type Ask, Device, held, untrue } from "./device.js";
+import { type Ask, Device, hasPassed, held, untrue } from "./device.js";
 import { isFor } from "./envelope.js";
 import { expire } from "./expiry.js";
 import { isDirect, unchecked } from "./facts.js";
@@ -32,6 +32,7 @@ import {
   CLOCK_ERROR_MS,
   GROUPS_CACHED,
   LATE_READS,
+  RECOVERY_MS,
   RETRY_MS,
   ROWS_MS,
   SETTLE_MS,
@@ -58,6 +59,7 @@ export type Methods = Pick<
   | "safety"
   | "trust"
   | "search"
+  | "isCaughtUp"
   | "readers"
   | "awaited"
   | "reactors"
@@ -525,12 +527,13 @@ export class Layer implements Owner {
   }
 
   /**
-   * The other devices archive their newest messages when they learn of this one. Until this ends, the vault has the
-   * secrets for it.
+   * The other devices archive their newest messages when they learn of this one. The vault has the secrets
+   * of the archive until that is over, and until all chats have passed the grants for earlier devices.
    */
   async #readOn(reads: AsyncGenerator<Reading>, restored: Reading): Promise<void> {
     this.#restored = restored;
-    this.#device!.recovered = { seed: restored.seed, at: Date.now() };
+    const device = this.#device!;
+    const recovered = (device.recovered = { seed: restored.seed, at: Date.now() });
     for (let left = LATE_READS; this.#restored; ) {
       await sleep(RETRY_MS);
       const hasFailed = await reads.next().then(
@@ -538,22 +541,35 @@ export class Layer implements Owner {
         () => true,
       ); // the user can recover again
       if (this.#restored !== restored || this.engine.ending) return;
-      if (hasFailed || !--left) {
-        this.#restored = undefined;
-        await this.#device!.vault.write(new Map([["l", undefined]])).catch(() => {}); // again after the next start
-      }
+      if (hasFailed || !--left) this.#restored = undefined;
       for (const [id, view] of this.#views) {
         delete view.drawn; // `follow` and windows may wait for events before the snapshot
         this.#draw(id);
       }
     }
+    while (!this.isCaughtUp() && !hasPassed(recovered.at, RECOVERY_MS)) {
+      await sleep(RETRY_MS);
+      if (this.#restored || this.engine.ending) return;
+    }
+    await device.vault.write(new Map([["l", undefined]])).catch(() => {}); // again after the next start
+  }
+
+  /** The encrypted chats in the user's list, or one of them. */
+  #listed(only?: string) {
+    return [...this.engine.channels.values()].filter(
+      ({ id, moved }) => moved && isEncrypted(id) && id === (only ?? id),
+    );
+  }
+
+  isCaughtUp(channel?: string): boolean {
+    const followed = this.#listed(channel).filter(({ id }) => this.#isFollowed(id));
+    return followed.every(({ id, line }) => (this.#rooms.get(id)?.cursor ?? 0) >= line.head);
   }
 
   /** Under another key, this device can no longer read what was sent to it so far. */
   async #drain({ own }: Device): Promise<void> {
     if (!own || own.isRestoring) return;
-    for (const { id, moved, line } of this.engine.channels.values())
-      if (moved && isEncrypted(id)) await this.#room(id).drain(line.head);
+    for (const { id, line } of this.#listed()) await this.#room(id).drain(line.head);
   }
 
   /** The device may have another key now. */
@@ -663,8 +679,7 @@ export class Layer implements Owner {
   async export(): Promise<ExportedMessage[]> {
     const messages: ExportedMessage[] = [];
     const { history, vault } = await this.#opened();
-    for (const { id, moved, line } of this.engine.channels.values())
-      if (moved && isEncrypted(id) && this.#isFollowed(id)) await this.#room(id).reach(line.head);
+    for (const { id, line } of this.#listed()) if (this.#isFollowed(id)) await this.#room(id).reach(line.head);
     for await (const [channel, entries] of history.all()) {
       const content = contentOf(entries);
       if (!content || content.kind === Kind.Delete) continue;
