@@ -769,3 +769,18 @@ scenario("a new device keeps the secrets of the archive until its chats have cau
     assert.ok(await keys.isCaughtUp());
   }),
 );
+
+scenario("a search goes on before its last hit", skip, () =>
+  Scene.play(async (scene) => {
+    const { keys } = await scene.setUp("alice");
+    const chat = await keys.create([]);
+    for (let count = 0; count < 54; count++) await chat.send("hello");
+    await chat.send("the last hello");
+    const first = await untilIs(
+      () => keys.search("hello"),
+      ([hit]) => hit?.text === "the last hello",
+    );
+    const rest = await keys.search("hello", { before: first.at(-1)!.time });
+    assert.deepEqual([first.length < 55, first.length + rest.length], [true, 55]);
+  }),
+);

@@ -2,7 +2,7 @@
 
 import type { ThrongError } from "@throng/client";
 import { isEncrypted } from "@throng/client/encryption";
-import { type SearchPage, search } from "@throng/client/search";
+import { type SearchHit, search } from "@throng/client/search";
 import { useEffect, useState } from "preact/hooks";
 import { SERVER } from "../base/server.ts";
 import { keysIn } from "../encryption/state.ts";
@@ -18,10 +18,24 @@ const LOCKED = "Encrypted chats were not searched, because this device does not 
 const AMBIGUOUS = "Only the encrypted chats of this name were searched. Open another one to search it.";
 /** Milliseconds for each page until hits are loaded again. */
 const REFRESH_MS = 3_000;
+/** Hits in a full answer of `keys.search`. */
+const OWN_HITS = 50;
+
+/** Where the searches of the server and of this device go on. One that has ended is undefined. */
+interface Cursor {
+  readonly server: string | undefined;
+  readonly before: number | undefined;
+}
+
+interface Page {
+  readonly hits: readonly SearchHit[];
+  readonly next: Cursor | undefined;
+  readonly isComplete: boolean;
+}
 
 interface Answer {
   readonly key: string;
-  readonly pages: readonly SearchPage[];
+  readonly pages: readonly Page[];
   /** The newest event of each chat when the search began. */
   readonly heads: ReadonlyMap<string, number>;
   readonly error?: ThrongError | undefined;
@@ -39,7 +53,7 @@ export function useMessageSearch() {
   const key = query && `${channel} ${query}`;
   const [answer, setAnswer] = useState<Answer>((isKept && kept.get(session)) || { key: "", pages: [], heads });
   kept.set(session, answer);
-  const ask = (cursor?: string) => pageOf(session, query, channel, cursor);
+  const ask = (cursor?: Cursor) => pageOf(session, query, channel, cursor);
 
   const { pages, error } = answer;
   const hits = key ? pages.flatMap((page) => page.hits) : [];
@@ -56,8 +70,7 @@ export function useMessageSearch() {
       while (isCurrent && fresh.length < old.length && fresh.at(-1)?.next) fresh.push(await ask(fresh.at(-1)?.next));
       return fresh;
     };
-    const take = (pages: readonly SearchPage[], error?: ThrongError) =>
-      isCurrent && setAnswer({ key, pages, heads, error });
+    const take = (pages: readonly Page[], error?: ThrongError) => isCurrent && setAnswer({ key, pages, heads, error });
     const pause = isSearching ? PAUSE_MS : REFRESH_MS * (old.length || 1);
     const timer = setTimeout(() => load().then(take, (error) => take(old, error)), pause);
     return () => {
@@ -89,17 +102,17 @@ function encryptedIn(session: Session, query: string): string[] {
   return chats.map(({ id }) => id).filter(isEncrypted);
 }
 
-/** A page of the server's hits. The first one also has those of encrypted chats, which are searched on this device. */
+/** A page of the server's hits, and one of those in encrypted chats, which are searched on this device. */
 async function pageOf(
   session: Session,
   query: string,
   chosen: string | undefined,
-  cursor: string | undefined,
-): Promise<SearchPage> {
+  cursor: Cursor | undefined,
+): Promise<Page> {
   const meant = chosen ? [] : encryptedIn(session, query);
   if (meant.length) {
     const pages = await Promise.all(meant.map((id) => pageOf(session, query.replace(PLACE, ""), id, undefined)));
-    return { hits: pages.flatMap(({ hits }) => hits), next: undefined, isComplete: true };
+    return { hits: pages.flatMap(({ hits }) => hits), next: undefined, isComplete: pages.every((it) => it.isComplete) };
   }
   const keys = keysIn(session);
   const operandOf = (operator: string) => query.match(new RegExp(`(?:^|\\s)${operator}:@?(\\S+)`))?.[1]?.toLowerCase();
@@ -112,16 +125,25 @@ async function pageOf(
   const words = query.replace(/(?<=^|\s)(from|in):\S+/g, (whole, operator) =>
     (operator === "in" ? channel : sender) ? "" : whole,
   );
-  const hasOwn = !cursor && keys.snapshot?.standing === "ready" && (!channel || isEncrypted(channel));
-  const own = hasOwn ? await keys.search(words, { channel, sender }) : [];
+  const hasOwn =
+    (!cursor || cursor.before) && keys.snapshot?.standing === "ready" && (!channel || isEncrypted(channel));
+  const isCaughtUp = !hasOwn || (await keys.isCaughtUp(channel));
+  const own = hasOwn ? await keys.search(words, { channel, sender, before: cursor?.before }) : [];
+  const before = own[OWN_HITS - 1]?.time;
   // The server must not learn what someone looks for in an encrypted chat.
-  if (channel && isEncrypted(channel)) return { hits: own, next: undefined, isComplete: true };
-  const page = await search({ url: SERVER, token: session.accounts.token }, query, { cursor, channel: chosen }).catch(
-    (error) =>
-      own.length ? { hits: [], next: undefined, isComplete: error.rule === "give up" } : Promise.reject(error),
-  );
+  const asksServer = (!cursor || cursor.server) && !(channel && isEncrypted(channel));
+  const none = { hits: [], next: undefined, isComplete: true };
+  const ask = () =>
+    search({ url: SERVER, token: session.accounts.token }, query, { cursor: cursor?.server, channel: chosen });
+  const excuse = (error: ThrongError) =>
+    own.length ? { ...none, isComplete: error.rule === "give up" } : Promise.reject(error);
+  const page = asksServer ? await ask().catch(excuse) : none;
   const plain = page.hits.filter((hit) => !isEncrypted(hit.channel)); // the server could only have invented the others
-  return { ...page, hits: own.length ? [...own, ...plain].sort((a, b) => b.time - a.time) : plain };
+  return {
+    hits: own.length ? [...own, ...plain].sort((a, b) => b.time - a.time) : plain,
+    next: page.next || before ? { server: page.next, before } : undefined,
+    isComplete: page.isComplete && isCaughtUp,
+  };
 }
 
 /** The server knows only usernames, and the names of recent groups. */

@@ -80,11 +80,11 @@ export interface Keys extends View<KeyState | undefined> {
   trust(user: UserId, code: string, options?: { isCompared?: boolean }): Promise<void>;
   /**
    * The newest 50 messages on this device whose text or file names have all of these words, in any case and with any
-   * accents.
+   * accents. Hits with the same `time` stay together, so pass that of the last one as `before` to get the next ones.
    */
   search(
     words: string,
-    only?: { channel?: ChannelId | undefined; sender?: UserId | undefined },
+    only?: { channel?: ChannelId | undefined; sender?: UserId | undefined; before?: number | undefined },
   ): Promise<readonly SearchHit[]>;
   /** Whether this device has handled all known events of a channel, or of all. Until then, a search can miss some. */
   isCaughtUp(channel?: ChannelId): Promise<boolean>;

@@ -49,8 +49,11 @@ export function keysOf(client: Client): Keys {
     safety: async (user) => call("safety", checkId(user)),
     trust: async (user, code, { isCompared = false } = {}) =>
       call("trust", checkId(user), text(code, "code"), isCompared),
-    search: async (words, { channel, sender } = {}) =>
-      call("search", text(words, "words"), channel && checkId(channel, "channel"), sender && checkId(sender)),
+    search: async (words, { channel, sender, before } = {}) =>
+      call("search", text(words, "words"), channel && checkId(channel, "channel"), {
+        sender: sender && checkId(sender),
+        before: before && checkNumber(before, "before"),
+      }),
     isCaughtUp: async (channel) => call("isCaughtUp", channel && checkId(channel, "channel")),
     awaited: async (channel) => call("awaited", checkId(channel, "channel")),
     readers: async (channel) => call("readers", checkId(channel, "channel")),

@@ -44,7 +44,7 @@ import { birthOf } from "./pins.js";
 import { isUnaddressed, isWaiting } from "./relay.js";
 import { pendingOf, reveal } from "./reveal.js";
 import { type Owner, Room } from "./room.js";
-import { search } from "./search.js";
+import { type Filter, search } from "./search.js";
 import { loadSuite } from "./suite.js";
 import { Turns } from "./turns.js";
 import { browserVault, storeVault } from "./vault.js";
@@ -625,16 +625,9 @@ export class Layer implements Owner {
     for (const id of this.#views.keys()) this.#draw(id);
   }
 
-  async search(words: string, channel: string | undefined, sender: string | undefined) {
-    const listed = [...this.engine.channels.values()].filter(
-      ({ id, moved }) => moved && isEncrypted(id) && id === (channel ?? id),
-    );
-    return search(
-      (await this.#opened()).vault,
-      words,
-      listed.map(({ id }) => id),
-      sender,
-    );
+  async search(words: string, channel: string | undefined, only: Filter) {
+    const channels = this.#listed(channel).map(({ id }) => id);
+    return search((await this.#opened()).vault, words, channels, only);
   }
 
   async readers(channel: string) {

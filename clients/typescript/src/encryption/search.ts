@@ -16,11 +16,16 @@ const SNIPPET = 160;
 /** Without the accents of Latin, Greek and Cyrillic letters, and as long as before. */
 const folded = (text: string) => text.replace(/[\xc0-\u052f\u1e00-\u1fff]/g, (letter) => letter.normalize("NFD")[0]!);
 
+export interface Filter {
+  readonly sender: string | undefined;
+  readonly before: number | undefined;
+}
+
 export async function search(
   vault: Vault,
   query: string,
   channels: readonly string[],
-  sender?: string,
+  { sender, before = Infinity }: Filter,
 ): Promise<SearchHit[]> {
   const words = (folded(query).match(/[^\s"]+/g) ?? []).map(
     (word) => new RegExp(word.replace(/[\\^$.*+?()[\]{}|/]/g, "\\$&"), "iu"),
@@ -33,9 +38,9 @@ export async function search(
       after = rows.at(-1)![0]
     ) {
       const found = rows.flatMap(([, entries]) => hitOf(channel, contentOf(entries), words) ?? []);
-      hits = [...hits, ...found.filter((hit) => hit.sender === (sender ?? hit.sender))]
-        .sort((a, b) => b.time - a.time)
-        .slice(0, HITS_MAX);
+      hits.push(...found.filter((hit) => hit.sender === (sender ?? hit.sender) && hit.time < before));
+      const oldest = hits.sort((a, b) => b.time - a.time)[HITS_MAX - 1]?.time ?? 0;
+      hits = hits.filter(({ time }) => time >= oldest);
     }
   }
   return hits;
