@@ -16,6 +16,16 @@ export function ExportChats() {
   const { standing } = useKeyState() ?? {};
   const [problem, attempt] = useAttempt("manage");
   const [unreadable, setUnreadable] = useState(0);
+  const [isBusy, setBusy] = useState(false);
+  const begin = () => {
+    if (isBusy) return;
+    setBusy(true);
+    attempt(
+      save(session)
+        .then(setUnreadable)
+        .finally(() => setBusy(false)),
+    );
+  };
   useEffect(
     () =>
       void keysIn(session)
@@ -30,14 +40,10 @@ export function ExportChats() {
         The server can’t read your encrypted chats, so export them on a device that has your keys. That gives you their
         messages and the names of their files. Save the files themselves from the chats.
       </p>
-      <button
-        type="button"
-        class="btn"
-        disabled={standing !== "ready"}
-        onClick={() => attempt(save(session).then(setUnreadable))}
-      >
+      <button type="button" class="btn" disabled={standing !== "ready"} onClick={begin}>
         Export encrypted chats
       </button>
+      {isBusy && <p role="status">Collecting your messages…</p>}
       {unreadable > 0 && (
         <p role="status">The export lacks {plural(unreadable, "message")} that this device cannot read.</p>
       )}
