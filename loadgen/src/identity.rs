@@ -1,5 +1,6 @@
 //! The users of a run and their endpoints.
 
+use std::cell::Cell;
 use std::net::{IpAddr, Ipv4Addr, SocketAddr, ToSocketAddrs};
 use std::path::Path;
 use std::rc::Rc;
@@ -40,7 +41,7 @@ pub(crate) struct Tokens {
     run: String,
     /// Time of issue of the first tokens, in Unix seconds.
     issued_s: u64,
-    ttl_s: u64,
+    ttl_s: Cell<u64>,
     /// Whether each token is issued when it is needed. See [`Identities::renew_every`].
     is_staggered: bool,
     ring: Option<Ring>,
@@ -71,14 +72,14 @@ impl Tokens {
     /// Signs the token of a user. The bytes are the same for half of its life, so the ticket of an earlier session stays
     /// valid.
     pub(crate) fn sign(&self, user: usize) -> Bytes {
-        self.sign_for(user, self.ttl_s)
+        self.sign_for(user, self.ttl_s.get())
     }
 
     /// Signs the token with which a user connects first. Staggered ones end at evenly spread times, as if their sessions
     /// had begun long ago.
     fn sign_first(&self, user: usize) -> Bytes {
-        let left_s = || STAGGERED_MIN_S + Rng::new(user as u64).below(self.ttl_s);
-        self.sign_for(user, if self.is_staggered { left_s() } else { self.ttl_s })
+        let left_s = || STAGGERED_MIN_S + Rng::new(user as u64).below(self.ttl_s.get());
+        self.sign_for(user, if self.is_staggered { left_s() } else { self.ttl_s.get() })
     }
 
     fn sign_for(&self, user: usize, ttl_s: u64) -> Bytes {
@@ -168,18 +169,24 @@ impl Identities {
             ));
         };
         let issued_s = throng_runtime::unix_millis() / 1000;
-        let ttl_s = route.token_ttl.unwrap_or(TOKEN_TTL).as_secs().max(4);
+        let ttl_s = route.token_ttl.unwrap_or(TOKEN_TTL).as_secs().max(4).into();
         let tokens = Rc::new(Tokens { minter, run, issued_s, ttl_s, is_staggered: false, ring: None });
         Ok(Self { tokens, endpoints, discover, over_http })
     }
 
     /// Lets each session renew its token about this often, at evenly spread times.
     pub(crate) fn renew_every(&mut self, gap_s: f64) {
+        self.unshared().is_staggered = true;
+        self.set_renewal_gap(gap_s);
+    }
+
+    /// Changes the gap of [`Self::renew_every`], from the next token of each session on.
+    pub(crate) fn set_renewal_gap(&self, gap_s: f64) {
         // A session is asked to renew in the last quarter of its token's life (SPEC W-RENEW-1).
         let ttl_s = ((gap_s * 8.0 / 7.0) as u64).clamp(STAGGERED_MIN_S, TOKEN_TTL.as_secs() / 2);
-        let tokens = self.unshared();
-        tokens.ttl_s = ttl_s;
-        tokens.is_staggered = true;
+        if self.tokens.is_staggered {
+            self.tokens.ttl_s.set(ttl_s);
+        }
     }
 
     /// Takes the sessions from the `users` of the fill with this name, `stride` places apart.

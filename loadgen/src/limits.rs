@@ -103,3 +103,10 @@ pub(crate) const DELIVERIES_MAX: f64 = 1e9;
 
 /// Size of a profile's file. The built-in ones have 2 KB.
 pub(crate) const PROFILE_BYTES_MAX: u64 = 64 * 1024;
+
+/// How long requests wait on average while a search saturates the cluster. Batches are full by then, and no client repeats a
+/// request yet.
+pub(crate) const SATURATED_LATENCY: Duration = Duration::from_millis(500);
+
+/// Number of requests that may be unanswered then, however slow the cluster is.
+pub(crate) const WINDOW_MIN: f64 = 256.0;

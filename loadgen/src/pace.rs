@@ -14,7 +14,7 @@ const QUANTUM: Duration = Duration::from_micros(250);
 #[derive(Clone, Debug)]
 pub(crate) struct Pace {
     start: Instant,
-    per_second: f64,
+    pub(crate) per_second: f64,
     /// Time from the start to the next send, in mean gaps.
     position: f64,
     /// The position at which the schedule ends.
@@ -41,6 +41,11 @@ impl Pace {
     /// Extends the schedule.
     pub(crate) fn extend(&mut self, duration: Duration) {
         self.end += (self.per_second * duration.as_secs_f64()).ceil();
+    }
+
+    /// Moves the remaining sends to a later time.
+    pub(crate) fn delay(&mut self, time: Duration) {
+        self.start += time;
     }
 
     /// Returns the intended time of the next send if it is due.

@@ -72,9 +72,11 @@ impl Bench {
         let folder = self.claim.parent().unwrap_or(Path::new("."));
         file::create_dir(folder)?;
         let mut command = self.against(cluster, "search");
-        command.args(["--profile", profile(options), "--warmup", "1s", "--out"]).arg(&self.claim);
+        command
+            .args(["--profile", profile(options), "--warmup=10s", "--saturate=60s", "--out"])
+            .arg(&self.claim);
         command.args(["--sessions", options.given("--sessions").unwrap_or("2000")]);
-        command.args(["--duration", options.given("--seconds").unwrap_or("6")]);
+        command.args(["--duration", options.given("--seconds").unwrap_or("10")]);
         for name in PASSED_ON {
             if let Some(value) = options.given(name).or((name == "--slo").then_some(OBJECTIVES)) {
                 command.args([name, value]);

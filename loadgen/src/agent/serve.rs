@@ -79,7 +79,7 @@ impl Agent<'_> {
         let sessions = job.profile.sessions;
         let targets = &job.route.targets;
         noteln!("{peer}: running {sessions} sessions at {} messages a second against {targets:?}", job.rate);
-        match Child::start(&job, self.credentials, &[]) {
+        match Child::start(&job, self.credentials) {
             Ok(child) => self.supervise(child, &mut sender, receiver),
             Err(failure) => sender.send(&Update::Failed(failure.text)),
         }

@@ -76,7 +76,6 @@ fn split(args: &SpreadArgs, run_id: &str) -> Result<Vec<Job>, Failure> {
             warmup: args.warmup,
             seed: u64::from(args.seed) + number as u64,
             run_id: Some(format!("{run_id}-{number}")),
-            objectives: None,
         })
     };
     (0..agents).map(job).collect()

@@ -8,6 +8,7 @@ use serde::{Deserialize, Serialize};
 use super::costs::{Cluster, Costs};
 use super::knee::Limit;
 use super::machine::Machine;
+use super::sustained::Sustained;
 use super::trial::Trial;
 use crate::exit::Failure;
 use crate::profile::Profile;
@@ -25,6 +26,8 @@ pub(super) struct Record {
     pub(super) schema: u32,
     pub(super) claim: Claim,
     pub(super) search: Search,
+    /// Absent in older claims, whose costs are those at the knee.
+    pub(super) sustained: Option<Sustained>,
     pub(super) machine: Machine,
     /// Absent without `--ops`, like `costs`.
     pub(super) cluster: Option<Cluster>,

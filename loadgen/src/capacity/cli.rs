@@ -6,11 +6,14 @@ use std::time::Duration;
 use clap::{Args, Subcommand, value_parser};
 
 use super::units::{count, days, percent, size};
+use crate::exit::Failure;
 use crate::options::{Credentials, Route, duration};
+use crate::profile::Options;
+use crate::scenario::{Common, ProfileArgs};
 
 #[derive(Debug, Subcommand)]
 pub(crate) enum Command {
-    /// Find the highest rate at which a cluster meets the objectives, and record it as a claim (docs/operate/capacity.md).
+    /// Find the highest rate that a cluster sustains, and the highest one within the objectives (docs/operate/capacity.md).
     Search(Box<SearchArgs>),
     /// Run the claim of a capacity.toml again. Exits with 0 if it holds, and with 3 if not.
     Verify(Box<VerifyArgs>),
@@ -20,6 +23,44 @@ pub(crate) enum Command {
     Doctor(DoctorArgs),
 }
 
+/// How long a trial waits for its last answers.
+pub(super) const DRAIN: Duration = Duration::from_secs(30);
+
+/// How `search` and `verify` reach the cluster.
+#[derive(Debug, Args)]
+pub(super) struct ClusterArgs {
+    #[command(flatten)]
+    route: Route,
+    #[command(flatten)]
+    credentials: Credentials,
+    /// Operations port of a node, for the cluster's settings and costs. Repeat it for every node.
+    #[arg(long, value_name = "HOST:PORT")]
+    ops: Vec<String>,
+}
+
+impl ClusterArgs {
+    /// The options of a run that prints nothing and writes no files.
+    pub(super) fn run_with(&self, objectives: &str, options: Options) -> Result<ProfileArgs, Failure> {
+        let parse =
+            |text: &str| text.parse().map_err(|why| Failure::usage(format!("objective '{text}': {why}")));
+        let common = Common {
+            route: self.route.clone(),
+            credentials: self.credentials.clone(),
+            slo: objectives.split(',').map(parse).collect::<Result<_, _>>()?,
+            ops: self.ops.clone(),
+            run_id: None,
+            json: None,
+            hlog: None,
+            hgrm: None,
+            html: None,
+            poll_interval: Duration::from_secs(1),
+            busy_poll: false,
+            quiet: true,
+        };
+        Ok(ProfileArgs { common, options })
+    }
+}
+
 /// Options of `search`.
 #[derive(Debug, Args)]
 pub(crate) struct SearchArgs {
@@ -27,12 +68,7 @@ pub(crate) struct SearchArgs {
     #[arg(long, value_name = "NAME|FILE")]
     pub(super) profile: String,
     #[command(flatten)]
-    pub(super) route: Route,
-    #[command(flatten)]
-    pub(super) credentials: Credentials,
-    /// Operations port of a node. Repeat it for every node: `plan` needs the costs of all of them.
-    #[arg(long, value_name = "HOST:PORT")]
-    pub(super) ops: Vec<String>,
+    pub(super) cluster: ClusterArgs,
     /// Objectives that every trial must meet, such as 'ack p99 < 50ms, lost = 0'.
     #[arg(long, value_name = "OBJECTIVES")]
     pub(super) slo: String,
@@ -42,13 +78,16 @@ pub(crate) struct SearchArgs {
     /// History reads per message. Default: that of the profile.
     #[arg(long, value_name = "X")]
     pub(super) read_ratio: Option<f64>,
-    /// How long each trial sends, including the warm-up.
-    #[arg(long, default_value = "20s", value_parser = duration, value_name = "TIME")]
-    pub(super) duration: Duration,
-    /// Initial period of each trial in which messages are checked but not measured.
-    #[arg(long, default_value = "2s", value_parser = duration, value_name = "TIME")]
+    /// How long to send before the first trial.
+    #[arg(long, default_value = "60s", value_parser = duration, value_name = "TIME")]
     pub(super) warmup: Duration,
-    /// Messages per second of the first trial.
+    /// How long to saturate the cluster. This should span several of its merges.
+    #[arg(long, default_value = "240s", value_parser = duration, value_name = "TIME")]
+    pub(super) saturate: Duration,
+    /// How long each trial at a fixed rate sends.
+    #[arg(long, default_value = "40s", value_parser = duration, value_name = "TIME")]
+    pub(super) duration: Duration,
+    /// Messages per second of the warm-up. With more than 10,000 sessions, set it to about the rate that you expect.
     #[arg(long, default_value = "1000", value_parser = count, value_name = "N")]
     pub(super) start_rate: u64,
     /// Never try more messages per second than this.
@@ -58,7 +97,7 @@ pub(crate) struct SearchArgs {
     #[arg(long, default_value = "10%", value_parser = percent, value_name = "PERCENT")]
     pub(super) precision: f64,
     /// Number of trials in a row that must confirm the knee.
-    #[arg(long, default_value_t = 3, value_parser = value_parser!(u32).range(1..=20), value_name = "N")]
+    #[arg(long, default_value_t = 0, value_parser = value_parser!(u32).range(0..=20), value_name = "N")]
     pub(super) repeat: u32,
     /// Claim this much less than the knee, because machines vary from run to run.
     #[arg(long, default_value = "20%", value_parser = percent, value_name = "PERCENT")]
@@ -81,12 +120,7 @@ pub(crate) struct VerifyArgs {
     #[arg(value_name = "FILE")]
     pub(super) claim: PathBuf,
     #[command(flatten)]
-    pub(super) route: Route,
-    #[command(flatten)]
-    pub(super) credentials: Credentials,
-    /// Operations port of a node, to compare the cluster's settings and costs. Repeat it for every node.
-    #[arg(long, value_name = "HOST:PORT")]
-    pub(super) ops: Vec<String>,
+    pub(super) cluster: ClusterArgs,
     /// The majority of this many runs decides. The command stops as soon as the majority is certain.
     #[arg(long, default_value_t = 3, value_parser = value_parser!(u32).range(1..=20), value_name = "N")]
     pub(super) runs: u32,

@@ -25,7 +25,7 @@ pub(super) struct Cluster {
 #[derive(Clone, Debug, Serialize, Deserialize)]
 #[serde(deny_unknown_fields)]
 pub(super) struct Costs {
-    /// CPU time of all nodes in the fastest trial that passed, including what they use when idle.
+    /// CPU time of all nodes at the sustained rate, including merges.
     pub(super) cpu_seconds_per_message: f64,
     /// Memory that the nodes count for sessions: tables, queues, the registry, and an estimate of the kernel's sockets.
     pub(super) memory_bytes_per_session: f64,
@@ -58,31 +58,34 @@ impl Cluster {
 }
 
 impl Costs {
-    /// Takes the costs from the fastest run that passed: at lower rates, batches shrink until the spare cores are used.
-    /// Returns `None` if a node did not answer or was not given with `--ops`, because its costs would be missing.
-    pub(super) fn of(reports: &[Value]) -> Option<Self> {
-        let fastest = reports
-            .iter()
-            .max_by_key(|report| (report["exit_code"] == 0, sent(report).map(|sent| sent as u64)))?;
-        let messages = sent(fastest).filter(|sent| *sent > 0.0)?;
-        let sessions = sum(fastest, "/after/gateway_sessions");
-        let routers = numbers(fastest, "/after/router/shards").count() as f64;
-        if routers < most(fastest, "/after/voters")? || sessions < fastest["sessions"].as_f64()? {
+    /// Takes the costs from a saturated run: at lower rates, batches shrink until the spare cores are used. `deferred_s` is
+    /// the CPU time for the work that it has left behind. Returns `None` if a node did not answer or was not given with
+    /// `--ops`, because its costs would be missing.
+    pub(super) fn of(report: &Value, deferred_s: f64) -> Option<Self> {
+        let messages = sent(report).filter(|sent| *sent > 0.0)?;
+        let sessions = sum(report, "/after/gateway_sessions");
+        let routers = numbers(report, "/after/router/shards").count() as f64;
+        if routers < most(report, "/after/voters")? || sessions < report["sessions"].as_f64()? {
             return None;
         }
-        let traffic = |name: &str| Some(rounded(fastest["traffic"][name].as_f64()? / messages));
+        let traffic = |name: &str| Some(rounded(report["traffic"][name].as_f64()? / messages));
         Some(Self {
-            cpu_seconds_per_message: rounded(growth(fastest, "resources/cpu_seconds")? / messages),
-            memory_bytes_per_session: rounded(session_bytes(fastest) / sessions.max(1.0)),
-            memory_bytes_per_node: most(fastest, "/after/resident_bytes")?,
-            block_reads_per_message: growth(fastest, "block_cache/misses")
+            cpu_seconds_per_message: rounded((cpu_seconds(report)? + deferred_s) / messages),
+            memory_bytes_per_session: rounded(session_bytes(report) / sessions.max(1.0)),
+            memory_bytes_per_node: most(report, "/after/resident_bytes")?,
+            block_reads_per_message: growth(report, "block_cache/misses")
                 .map(|misses| rounded(misses / messages)),
-            log_bytes_per_node: most(fastest, "/after/log/bytes")?,
+            log_bytes_per_node: most(report, "/after/log/bytes")?,
             client_sent_bytes_per_message: traffic("sent_bytes")?,
             client_received_bytes_per_message: traffic("received_bytes")?,
-            peer_bytes_per_message: rounded(growth(fastest, "resources/peer_bytes")? / 2.0 / messages),
+            peer_bytes_per_message: rounded(growth(report, "resources/peer_bytes")? / 2.0 / messages),
         })
     }
+}
+
+/// CPU time of all nodes while a trial was sending.
+pub(super) fn cpu_seconds(report: &Value) -> Option<f64> {
+    growth(report, "resources/cpu_seconds")
 }
 
 /// Nodes are on one machine if their addresses have the same host, or are on loopback.
@@ -165,27 +168,22 @@ mod tests {
 
     #[test]
     fn costs_are_sums_over_all_nodes() {
-        let costs = Costs::of(&[report()]).expect("complete");
+        let costs = Costs::of(&report(), 0.0).expect("complete");
         assert_eq!((costs.cpu_seconds_per_message, costs.memory_bytes_per_session), (60e-6, 4000.0));
         assert_eq!((costs.peer_bytes_per_message, costs.client_received_bytes_per_message), (600.0, 500.0));
     }
 
     #[test]
-    fn costs_come_from_the_fastest_trial_that_passed() {
-        let trials = [(0, 200_000), (3, 400_000), (0, 100_000)].map(|(exit_code, sent)| {
-            let mut report = report();
-            (report["exit_code"], report["phases"][0]["sent"]) = (exit_code.into(), sent.into());
-            report
-        });
-        assert_eq!(Costs::of(&trials).expect("complete").cpu_seconds_per_message, 30e-6);
+    fn deferred_work_is_a_part_of_the_cost() {
+        assert_eq!(Costs::of(&report(), 3.0).expect("complete").cpu_seconds_per_message, 90e-6);
     }
 
     #[test]
     fn there_are_no_costs_if_a_node_is_missing() {
         let mut report = report();
         report["server"]["nodes"][1]["after"] = Value::Null;
-        assert!(Costs::of(&[report]).is_none());
-        assert!(Costs::of(&[json!({ "phases": [{ "sent": 5 }] })]).is_none());
+        assert!(Costs::of(&report, 0.0).is_none());
+        assert!(Costs::of(&json!({ "phases": [{ "sent": 5 }] }), 0.0).is_none());
     }
 
     #[test]
@@ -195,7 +193,7 @@ mod tests {
         two_nodes["server"]["nodes"].as_array_mut().expect("a list").pop();
         two_nodes["sessions"] = 200.into();
         more_sessions["sessions"] = 400.into();
-        assert!(Costs::of(&[two_nodes]).is_none() && Costs::of(&[more_sessions]).is_none());
+        assert!(Costs::of(&two_nodes, 0.0).is_none() && Costs::of(&more_sessions, 0.0).is_none());
     }
 
     #[test]

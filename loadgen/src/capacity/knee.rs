@@ -41,6 +41,7 @@ pub(super) enum Limit {
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, Deserialize)]
 #[serde(rename_all = "snake_case")]
 pub(super) enum Purpose {
+    Sustain,
     Bracket,
     Bisect,
     Confirm,
@@ -88,7 +89,7 @@ pub(super) struct Knee {
     bad: Option<(u64, Limit)>,
     /// Number of repetitions that passed at `good`.
     confirmed: u32,
-    /// Whether the last trial was void and is being repeated.
+    /// Whether the last trial has failed and is being repeated.
     is_retrying: bool,
     step: Step,
 }
@@ -103,29 +104,22 @@ impl Knee {
         self.step
     }
 
-    /// Takes the result of the trial that [`Knee::step`] asked for. A void trial is repeated once, because another
-    /// process may have delayed the generator.
+    /// Takes the result of the trial that [`Knee::step`] asked for. One that fails is repeated once, so that a single
+    /// disturbance does not decide the search.
     pub(super) fn record(&mut self, verdict: TrialResult) {
         let Step::Try { rate, purpose } = self.step else { return };
-        self.is_retrying = verdict == TrialResult::Void && !self.is_retrying;
+        self.is_retrying = verdict != TrialResult::Met && !self.is_retrying;
         self.step = match verdict {
-            TrialResult::Void if self.is_retrying => self.step,
+            _ if self.is_retrying => self.step,
             TrialResult::Void => self.after_failure(rate, purpose, Limit::Generator),
             TrialResult::Missed => self.after_failure(rate, purpose, Limit::Cluster),
             TrialResult::Met => self.after_success(rate, purpose),
         };
     }
 
-    /// Notes that the trial that [`Knee::step`] asked for could not start, because its rate is above a limit.
-    pub(super) fn record_refusal(&mut self) {
-        if let Step::Try { rate, purpose } = self.step {
-            self.step = self.after_failure(rate, purpose, Limit::Refused);
-        }
-    }
-
     fn after_success(&mut self, rate: u64, purpose: Purpose) -> Step {
         match purpose {
-            Purpose::Bracket | Purpose::Bisect => {
+            Purpose::Sustain | Purpose::Bracket | Purpose::Bisect => {
                 self.good = Some(rate);
                 self.narrow(rate)
             }
@@ -147,8 +141,10 @@ impl Knee {
             return Step::Nothing { limit };
         }
         match (purpose, self.good) {
-            (Purpose::Bracket | Purpose::Bisect, Some(good)) => self.narrow(good),
-            (Purpose::Bracket | Purpose::Bisect, None) => Step::Try { rate: rate / 2, purpose },
+            (Purpose::Sustain | Purpose::Bracket | Purpose::Bisect, Some(good)) => self.narrow(good),
+            (Purpose::Sustain | Purpose::Bracket | Purpose::Bisect, None) => {
+                Step::Try { rate: rate / 2, purpose }
+            }
             (Purpose::Confirm | Purpose::Claim, _) => {
                 let lower = less(rate, self.rules.precision).min(rate - 1);
                 self.good = Some(lower);
@@ -209,7 +205,10 @@ mod tests {
     #[test]
     fn a_search_doubles_bisects_repeats_and_checks_its_claim() {
         let (rates, end) = search(RULES, up_to(5200, TrialResult::Missed));
-        assert_eq!(rates, [1000, 2000, 4000, 8000, 6000, 5000, 5500, 5000, 5000, 5000, 4000]);
+        assert_eq!(
+            rates,
+            [1000, 2000, 4000, 8000, 8000, 6000, 6000, 5000, 5500, 5500, 5000, 5000, 5000, 4000]
+        );
         assert_eq!(end, Step::Found { knee: 5000, claim: 4000, limit: Limit::Cluster });
     }
 
@@ -219,7 +218,7 @@ mod tests {
             let (rates, end) = search(RULES, up_to(capacity, TrialResult::Missed));
             let Step::Found { knee, .. } = end else { panic!("{capacity}: {end:?}") };
             assert!(knee <= capacity && knee >= capacity * 89 / 100, "{capacity}: {knee}");
-            assert!(rates.len() <= 20, "{capacity}: {rates:?}");
+            assert!(rates.len() <= 30, "{capacity}: {rates:?}");
         }
     }
 
@@ -228,9 +227,9 @@ mod tests {
         let mut confirms = 0;
         let (rates, end) = search(RULES, |rate, purpose| {
             confirms += u32::from(purpose == Purpose::Confirm);
-            if rate > 5200 || confirms == 3 { TrialResult::Missed } else { TrialResult::Met }
+            if rate > 5200 || (3..=4).contains(&confirms) { TrialResult::Missed } else { TrialResult::Met }
         });
-        assert_eq!(rates[7..], [5000, 5000, 5000, 4500, 4500, 4500, 3600]);
+        assert_eq!(rates[10..], [5000, 5000, 5000, 5000, 4500, 4500, 4500, 3600]);
         assert_eq!(end, Step::Found { knee: 4500, claim: 3600, limit: Limit::Cluster });
     }
 
@@ -244,12 +243,16 @@ mod tests {
     }
 
     #[test]
-    fn a_single_void_trial_is_repeated_and_changes_nothing() {
+    fn a_single_failure_is_repeated_and_changes_nothing() {
         let mut cluster = up_to(5200, TrialResult::Missed);
         let mut trials = 0;
         let (rates, end) = search(RULES, |rate, purpose| {
             trials += 1;
-            if trials % 2 == 1 { TrialResult::Void } else { cluster(rate, purpose) }
+            match trials % 4 {
+                1 => TrialResult::Void,
+                3 => TrialResult::Missed,
+                _ => cluster(rate, purpose),
+            }
         });
         assert_eq!(rates[..4], [1000, 1000, 2000, 2000]);
         assert_eq!(end, Step::Found { knee: 5000, claim: 4000, limit: Limit::Cluster });
@@ -262,14 +265,5 @@ mod tests {
         let (_, end) = search(Rules { max: 3000, ..RULES }, up_to(5200, TrialResult::Missed));
         assert_eq!(end, Step::Found { knee: 3000, claim: 2400, limit: Limit::MaxRate });
         assert_eq!(search(RULES, up_to(0, TrialResult::Missed)).1, Step::Nothing { limit: Limit::Cluster });
-    }
-
-    #[test]
-    fn a_refused_rate_is_an_upper_bound() {
-        let mut knee = Knee::new(RULES);
-        while let Step::Try { rate, .. } = knee.step() {
-            if rate > 5200 { knee.record_refusal() } else { knee.record(TrialResult::Met) }
-        }
-        assert_eq!(knee.step(), Step::Found { knee: 5000, claim: 4000, limit: Limit::Refused });
     }
 }

@@ -3,7 +3,7 @@
 //! ```text
 //!   search ──► capacity.toml ──► verify: does the claim hold on this cluster?
 //!     │              └─────────► plan: nodes, memory, disk and network
-//!     └─ knee chooses the rates; each trial is a child process (crate::job)
+//!     └─ sustained finds the highest rate, and knee the highest one within the objectives
 //! ```
 
 mod claim;
@@ -14,6 +14,7 @@ mod knee;
 mod machine;
 mod plan;
 mod search;
+mod sustained;
 mod trial;
 pub(crate) mod units;
 mod verify;

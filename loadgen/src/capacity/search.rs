@@ -1,112 +1,122 @@
-//! `search`: runs the trials that [`Knee`] asks for, and writes the claim.
+//! `search`: measures the sustained rate, runs the trials that [`Knee`] asks for, and writes the claim.
 
-use std::path::Path;
+use std::path::{Path, PathBuf};
+use std::time::{Duration, UNIX_EPOCH};
 
 use serde::Serialize;
-use serde_json::Value;
+use serde_json::json;
 use throng_runtime::{errln, out, outln};
 
 use super::claim::{self, Claim, Record, SCHEMA, Search};
-use super::cli::SearchArgs;
+use super::cli::{DRAIN, SearchArgs};
 use super::costs::{Cluster, Costs};
-use super::knee::{Knee, Limit, Rules, Step, TrialResult};
+use super::knee::{Knee, Limit, Purpose, Rules, Step};
 use super::machine::Machine;
+use super::sustained::Sustained;
 use super::trial::{self, Trial};
 use super::units::number;
 use crate::exit::{Exit, Failure};
-use crate::job::{Job, Runner};
-use crate::limits::RATES;
+use crate::hlog::{self, Interval};
 use crate::output;
-use crate::profile::{Profile, Workload};
+use crate::profile::{Options, Profile, Workload};
+use crate::report::Report;
+use crate::scenario::Trials;
 
-/// Number of trials after which a search gives up. It takes about 12 if results are repeatable, and 50 if every trial
-/// is void and the first rate is a million.
-const TRIALS_MAX: usize = 100;
+/// Number of trials at a fixed rate after which a search gives up. It takes about 9, and 40 to halve a million down to one.
+const TRIALS_MAX: u32 = 50;
 
 /// Everything that was measured so far.
-#[derive(Default, Serialize)]
+#[derive(Serialize)]
 struct Progress {
     trials: Vec<Trial>,
+    /// The file that has them until the search has ended.
     #[serde(skip)]
-    reports: Vec<Value>,
-    /// The interval log of the last trial.
+    path: PathBuf,
+    /// The histograms of the last trial.
     #[serde(skip)]
     hlog: Vec<u8>,
 }
 
 pub(super) fn run(args: &SearchArgs) -> Result<Exit, Failure> {
-    let job = Job {
-        profile: Profile::load(&args.profile, args.sessions, args.read_ratio)?,
-        route: args.route.clone(),
-        rate: args.start_rate as f64,
-        duration: args.duration,
+    let profile = Profile::load(&args.profile, args.sessions, args.read_ratio)?;
+    if args.duration.is_zero() || args.saturate.is_zero() {
+        return Err(Failure::usage("--duration and --saturate must be above zero"));
+    }
+    let options = Options {
+        profile: args.profile.clone(),
+        sessions: None,
+        read_ratio: None,
+        rate: Some(args.start_rate.min(args.max_rate) as f64),
+        duration: args
+            .duration
+            .saturating_mul(TRIALS_MAX)
+            .saturating_add(args.warmup)
+            .saturating_add(args.saturate),
         warmup: args.warmup,
+        drain: DRAIN,
         seed: args.seed.into(),
-        run_id: None,
-        objectives: Some(args.slo.clone()),
     };
-    let mut progress = Progress::default();
+    let workload = Workload::of(profile.clone(), &options)?;
+    let run = args.cluster.run_with(&args.slo, options)?;
     let partial = args.out.with_extension("trials.toml");
     output::check(&[("--out", &Some(args.out.clone())), ("the file of trials", &Some(partial.clone()))])?;
-    outln!(
-        "Searching with profile {} and {} sessions: {}\n",
-        job.profile.name,
-        job.profile.sessions,
-        args.slo
-    );
-    let result =
-        find(args, &job, &mut progress, &partial).and_then(|found| conclude(args, job, &progress, found));
+    outln!("Searching with profile {} and {} sessions: {}", profile.name, profile.sessions, args.slo);
+    outln!("Warming up for {:?}, and then saturating the cluster for {:?}.\n", args.warmup, args.saturate);
+    let mut progress = Progress { trials: Vec::new(), path: partial, hlog: Vec::new() };
+    let result = Trials::with(&run, &workload, |trials| measure(args, profile, trials, &mut progress))
+        .and_then(|record| write(&args.out, &record, &progress.hlog));
     if result.is_ok() {
-        let _ = std::fs::remove_file(&partial);
+        let _ = std::fs::remove_file(&progress.path);
     } else if !progress.trials.is_empty() {
-        errln!("No claim was written. The trials so far are in {}.", partial.display());
+        errln!("No claim was written. The trials so far are in {}.", progress.path.display());
     }
     result.map(|()| Exit::Passed)
 }
 
 /// Returns the knee, the rate to claim, and the limit.
-fn find(
+fn find_knee(
     args: &SearchArgs,
-    job: &Job,
+    sustained: Sustained,
+    trials: &mut Trials<'_>,
     progress: &mut Progress,
-    partial: &Path,
 ) -> Result<(u64, u64, Limit), Failure> {
-    let runner = Runner::new(&args.credentials, &args.ops)?;
-    let SearchArgs { start_rate: start, max_rate: max, precision, repeat, margin, .. } = *args;
-    let max = max.min(*RATES.end() as u64);
-    let mut knee = Knee::new(Rules { start, max, precision, repeat, margin });
-    loop {
+    let SearchArgs { precision, repeat, margin, .. } = *args;
+    let max = sustained.messages_per_second;
+    let mut knee = Knee::new(Rules { start: max.div_ceil(4), max, precision, repeat, margin });
+    for _ in 0..TRIALS_MAX {
         let (rate, purpose) = match knee.step() {
+            Step::Found { knee, claim, limit: Limit::MaxRate } => return Ok((knee, claim, sustained.limit)),
             Step::Found { knee, claim, limit } => return Ok((knee, claim, limit)),
             Step::Nothing { limit } => return Err(nothing(limit)),
-            Step::Try { .. } if progress.trials.len() == TRIALS_MAX => {
-                return Err(Failure::new(
-                    Exit::Objective,
-                    format!("no rate was repeatable in {TRIALS_MAX} trials"),
-                ));
-            }
             Step::Try { rate, purpose } => (rate, purpose),
         };
-        let has_passed = progress.trials.iter().any(|trial| trial.verdict == TrialResult::Met);
-        let (report, hlog) = match runner.run(&Job { rate: rate as f64, ..job.clone() }) {
-            Err(failure) if has_passed && Workload::is_rate_too_high(&failure) => {
-                outln!("{} a second cannot be tried: {}", number(rate as f64), failure.text);
-                knee.record_refusal();
-                continue;
-            }
-            result => result?,
-        };
-        let trial = Trial::of(purpose, rate, &report)?;
-        if progress.trials.is_empty() {
-            outln!("{}", trial::head());
-        }
-        outln!("{}", trial.row());
+        let report = trials.at(rate as f64, args.duration)?;
+        let trial = Trial::of(purpose, rate, &json!(report));
         knee.record(trial.verdict);
-        progress.trials.push(trial);
-        progress.reports.push(report);
-        progress.hlog = hlog;
-        progress.save(partial)?;
+        progress.hlog = histograms(&report);
+        progress.add(trial)?;
     }
+    Err(Failure::new(Exit::Objective, format!("no rate was repeatable in {TRIALS_MAX} trials")))
+}
+
+/// An interval log with one interval for each kind of latency.
+fn histograms(report: &Report) -> Vec<u8> {
+    let interval = |tag: &str| {
+        let phase = report.phases.last()?;
+        let histogram = phase.pair(tag)?.histograms.corrected.clone();
+        let length = Duration::from_secs_f64(phase.measured_s);
+        Some(Interval { tag: tag.into(), from: Duration::ZERO, length, histogram })
+    };
+    let started = UNIX_EPOCH + Duration::from_millis(report.started_unix_ms);
+    let mut log = Vec::new();
+    hlog::write(
+        &mut log,
+        hlog::COMMENT,
+        started,
+        ["ack", "deliver", "read"].into_iter().filter_map(interval),
+    )
+    .expect("it is written to memory");
+    log
 }
 
 fn nothing(limit: Limit) -> Failure {
@@ -118,21 +128,23 @@ fn nothing(limit: Limit) -> Failure {
     }
 }
 
-fn conclude(
+fn measure(
     args: &SearchArgs,
-    job: Job,
-    progress: &Progress,
-    found: (u64, u64, Limit),
-) -> Result<(), Failure> {
-    let (knee, rate, limit) = found;
-    let last = progress.reports.last().unwrap_or(&Value::Null);
-    let record = Record {
+    profile: Profile,
+    trials: &mut Trials<'_>,
+    progress: &mut Progress,
+) -> Result<Record, Failure> {
+    let (sustained, report) = Sustained::measure(trials, args.max_rate, args.saturate)?;
+    outln!("{}", trial::head());
+    progress.add(Trial::of(Purpose::Sustain, sustained.messages_per_second, &report))?;
+    let (knee, rate, limit) = find_knee(args, sustained, trials, progress)?;
+    Ok(Record {
         schema: SCHEMA,
         claim: Claim {
             messages_per_second: rate,
-            sessions: job.profile.sessions as u64,
+            sessions: profile.sessions as u64,
             objectives: args.slo.clone(),
-            transports: trial::transports(last),
+            transports: trial::transports(&report),
             duration_seconds: args.duration.as_secs_f64(),
             warmup_seconds: args.warmup.as_secs_f64(),
             seed: args.seed,
@@ -147,41 +159,58 @@ fn conclude(
             unix_seconds: throng_runtime::unix_millis() / 1000,
             hlog_sha256: claim::sha256(&progress.hlog),
         },
+        sustained: Some(sustained),
         machine: Machine::this(),
-        cluster: Cluster::of(last),
-        costs: Costs::of(&progress.reports),
-        profile: job.profile,
+        cluster: Cluster::of(&report),
+        costs: Costs::of(&report, sustained.deferred_cpu_seconds),
+        profile,
         trials: progress.trials.clone(),
-    };
-    summarize(&record);
-    let text = record.to_toml()?;
-    let hlog = replace(&args.out.with_extension("hlog"), &progress.hlog);
-    // If the disk is full, the terminal keeps the claim.
-    hlog.and_then(|()| replace(&args.out, text.as_bytes())).inspect_err(|_| out!("\n{text}"))
+    })
 }
 
-fn summarize(Record { claim, search, costs, .. }: &Record) {
-    let why = match search.limit {
-        Limit::Cluster => "the cluster, which fell behind or missed an objective at the next higher rate",
-        Limit::Generator => {
-            "the generator, which was saturated at the next higher rate; the cluster may carry more"
-        }
-        Limit::Refused => "a limit of the gateways or of one run, as shown above; the cluster may carry more",
-        Limit::MaxRate => "--max-rate; the cluster may carry more",
+fn write(path: &Path, record: &Record, hlog: &[u8]) -> Result<(), Failure> {
+    summarize(record);
+    let text = record.to_toml()?;
+    let hlog = replace(&path.with_extension("hlog"), hlog);
+    // If the disk is full, the terminal keeps the claim.
+    hlog.and_then(|()| replace(path, text.as_bytes())).inspect_err(|_| out!("\n{text}"))
+}
+
+fn summarize(Record { claim, search, sustained, costs, .. }: &Record) {
+    let show = |name: &str, rate: u64, limit: Limit| {
+        let why = match limit {
+            Limit::Cluster => "the cluster",
+            Limit::Generator => "the generator; the cluster may carry more",
+            Limit::Refused => {
+                "what the gateways allow a session, or one run can check; the cluster may carry more"
+            }
+            Limit::MaxRate => "--max-rate; the cluster may carry more",
+        };
+        outln!("{name:<10} {} messages a second, limited by {why}", number(rate as f64));
     };
-    outln!("\nknee:  {} messages a second", number(search.knee_per_second as f64));
-    outln!("limit: {why}");
+    outln!("");
+    if let Some(sustained) = sustained {
+        show("sustained:", sustained.messages_per_second, sustained.limit);
+    }
+    show("knee:", search.knee_per_second, search.limit);
     let rate = number(claim.messages_per_second as f64);
     let margin = number(search.margin * 100.0);
-    outln!("claim: {rate} messages a second, {margin} % below the knee");
-    if costs.is_none() {
-        outln!("costs: not measured; `plan` needs a search with --ops for every node and gateway");
+    outln!("claim:     {rate} messages a second, {margin} % below the knee");
+    match costs.as_ref().map(|costs| number(costs.cpu_seconds_per_message * 1e6)) {
+        Some(micros) => {
+            outln!("CPU time:  {micros} µs per message at the sustained rate, on all nodes together")
+        }
+        None => {
+            outln!("CPU time:  not measured; `plan` needs a search with --ops for every node and gateway")
+        }
     }
 }
 
 impl Progress {
-    fn save(&self, path: &Path) -> Result<(), Failure> {
-        replace(path, toml::to_string(self).expect("plain fields always serialize").as_bytes())
+    fn add(&mut self, trial: Trial) -> Result<(), Failure> {
+        outln!("{}", trial.row());
+        self.trials.push(trial);
+        replace(&self.path, toml::to_string(self).expect("plain fields always serialize").as_bytes())
     }
 }
 

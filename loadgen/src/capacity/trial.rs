@@ -7,7 +7,7 @@ use serde_json::Value;
 
 use super::knee::{Purpose, TrialResult};
 use super::units::number;
-use crate::exit::{Exit, Failure};
+use crate::exit::Exit;
 use crate::report;
 
 /// Share of the sends due in the measured time that must be acknowledged in that time.
@@ -38,21 +38,13 @@ pub(super) struct Trial {
 }
 
 impl Trial {
-    /// Returns an error if the run ended early or found a violation. A lower rate would not remedy either.
-    pub(super) fn of(purpose: Purpose, rate: u64, json: &Value) -> Result<Self, Failure> {
+    pub(super) fn of(purpose: Purpose, rate: u64, json: &Value) -> Self {
         let (exit, mut reasons) = report::outcome_of(json);
         let shortfall = shortfall(&json["phases"][0]);
         let verdict = match exit {
-            Exit::Passed if shortfall.is_some() => TrialResult::Missed,
-            Exit::Passed => TrialResult::Met,
-            Exit::Objective => TrialResult::Missed,
+            Exit::Passed if shortfall.is_none() => TrialResult::Met,
             Exit::Saturated => TrialResult::Void,
-            exit => {
-                return Err(Failure::new(
-                    exit,
-                    format!("at {rate} messages a second: {}", reasons.join("; ")),
-                ));
-            }
+            _ => TrialResult::Missed,
         };
         reasons.extend(shortfall);
         let figure =
@@ -62,7 +54,7 @@ impl Trial {
         let seen = |objective: &Value| {
             Some((objective["text"].as_str()?.into(), objective["seen"].as_str()?.into()))
         };
-        Ok(Self {
+        Self {
             purpose,
             rate,
             verdict,
@@ -74,7 +66,7 @@ impl Trial {
             lag_p99_ms: figure("/generator/lag_p99_ms"),
             reasons,
             objectives: objectives.filter_map(seen).collect(),
-        })
+        }
     }
 
     pub(super) fn row(&self) -> String {
@@ -90,6 +82,7 @@ impl Trial {
             self.lag_p99_ms,
         ];
         let result = match self.verdict {
+            TrialResult::Met if self.purpose == Purpose::Sustain => "carried".into(),
             TrialResult::Met => "met".into(),
             TrialResult::Missed => self.reasons.join("; "),
             TrialResult::Void => "void: the generator was saturated".into(),
@@ -131,16 +124,9 @@ mod tests {
     use super::*;
 
     #[test]
-    fn a_violation_ends_the_search_and_a_saturated_generator_voids_the_trial() {
-        let verdict = |code: u8| {
-            let trial = Trial::of(Purpose::Bracket, 10, &json!({ "exit_code": code }));
-            trial.map(|trial| trial.verdict).map_err(|failure| failure.exit)
-        };
-        assert_eq!(
-            [0, 3, 6].map(verdict),
-            [Ok(TrialResult::Met), Ok(TrialResult::Missed), Ok(TrialResult::Void)]
-        );
-        assert_eq!([4, 5].map(verdict), [Err(Exit::Incorrect), Err(Exit::TargetLost)]);
+    fn a_saturated_generator_voids_the_trial() {
+        let verdict = |code: u8| Trial::of(Purpose::Bracket, 10, &json!({ "exit_code": code })).verdict;
+        assert_eq!([0, 3, 6].map(verdict), [TrialResult::Met, TrialResult::Missed, TrialResult::Void]);
     }
 
     #[test]
@@ -148,9 +134,7 @@ mod tests {
         let verdict = |due: u64, acked_per_s: u64| {
             let ack = json!({ "corrected": { "count": due } });
             let phase = json!({ "measured_s": 10, "acked_per_s": acked_per_s, "ack": ack });
-            Trial::of(Purpose::Claim, 1000, &json!({ "exit_code": 0, "phases": [phase] }))
-                .expect("correct")
-                .verdict
+            Trial::of(Purpose::Claim, 1000, &json!({ "exit_code": 0, "phases": [phase] })).verdict
         };
         assert_eq!(
             [400, 940, 960].map(|acked| verdict(10_000, acked)),

@@ -8,22 +8,24 @@ use serde_json::{Value, json};
 use throng_runtime::outln;
 
 use super::claim::{self, Record};
-use super::cli::VerifyArgs;
-use super::costs::{Cluster, Costs};
+use super::cli::{DRAIN, VerifyArgs};
+use super::costs::Cluster;
 use super::knee::{Purpose, TrialResult};
 use super::machine::Machine;
 use super::trial::{self, Trial};
 use super::units::number;
 use crate::exit::{Exit, Failure};
-use crate::job::{Job, Runner};
+use crate::profile::{Options, Workload};
+use crate::scenario::Trials;
 
 /// Number of void runs after which there is no verdict.
 const VOID_MAX: usize = 3;
 
 pub(super) fn run(args: &VerifyArgs) -> Result<Exit, Failure> {
     let record = Record::read(&args.claim)?;
-    let job = job(args, &record)?;
-    let runner = Runner::new(&args.credentials, &args.ops)?;
+    let (options, duration) = options(args, &record)?;
+    let workload = Workload::of(record.profile.clone(), &options)?;
+    let run = args.cluster.run_with(&record.claim.objectives, options)?;
     let claim = &record.claim;
     let rate = claim.messages_per_second;
     let name = &record.profile.name;
@@ -34,17 +36,19 @@ pub(super) fn run(args: &VerifyArgs) -> Result<Exit, Failure> {
     );
     outln!("Objectives: {}\n\n{}", claim.objectives, trial::head());
     let mut verdicts = Vec::new();
-    let (exit, trial, report) = loop {
-        let (report, _) = runner.run(&job)?;
-        let trial = Trial::of(Purpose::Claim, rate, &report)?;
-        outln!("{}", trial.row());
-        verdicts.push(trial.verdict);
-        if let Some(exit) = decide(&verdicts, args.runs as usize) {
-            break (exit, trial, report);
+    let (exit, trial, report) = Trials::with(&run, &workload, |trials| {
+        loop {
+            let report = json!(trials.at(rate as f64, duration)?);
+            let trial = Trial::of(Purpose::Claim, rate, &report);
+            outln!("{}", trial.row());
+            verdicts.push(trial.verdict);
+            if let Some(exit) = decide(&verdicts, args.runs as usize) {
+                break Ok((exit, trial, report));
+            }
         }
-    };
+    })?;
     show_differences(args, &record, &report);
-    show_figures(&record, &trial, report);
+    show_figures(&record, &trial);
     let conclusion = match exit {
         Exit::Passed => "PASS: the claim holds",
         Exit::Objective => "FAIL: the claim does not hold",
@@ -58,23 +62,28 @@ pub(super) fn run(args: &VerifyArgs) -> Result<Exit, Failure> {
     Ok(exit)
 }
 
-fn job(args: &VerifyArgs, Record { claim, profile, .. }: &Record) -> Result<Job, Failure> {
+/// The options of all runs together, and the duration of one.
+fn options(
+    args: &VerifyArgs,
+    Record { claim, profile, .. }: &Record,
+) -> Result<(Options, Duration), Failure> {
     let time = |seconds| {
         Duration::try_from_secs_f64(seconds)
             .map_err(|_| Failure::usage(format!("{}: {seconds} is not a duration", args.claim.display())))
     };
-    let mut profile = profile.clone();
-    profile.sessions = claim.sessions as usize;
-    Ok(Job {
-        profile,
-        route: args.route.clone(),
-        rate: claim.messages_per_second as f64,
-        duration: time(claim.duration_seconds)?,
-        warmup: time(claim.warmup_seconds)?,
+    let duration = time(claim.duration_seconds)?;
+    let warmup = time(claim.warmup_seconds)?;
+    let options = Options {
+        profile: profile.name.clone(),
+        sessions: Some(claim.sessions as usize),
+        read_ratio: None,
+        rate: Some(claim.messages_per_second as f64),
+        duration: duration.saturating_mul(args.runs + VOID_MAX as u32).saturating_add(warmup),
+        warmup,
+        drain: DRAIN,
         seed: claim.seed.into(),
-        run_id: None,
-        objectives: Some(claim.objectives.clone()),
-    })
+    };
+    Ok((options, duration))
 }
 
 /// The claim holds if more than half of `runs` meet the objectives. Void runs do not count. Returns `None` if another
@@ -118,7 +127,7 @@ fn show_differences(args: &VerifyArgs, record: &Record, report: &Value) {
     }
 }
 
-fn show_figures(record: &Record, trial: &Trial, report: Value) {
+fn show_figures(record: &Record, trial: &Trial) {
     let row = |name: &str, claimed: &str, seen: &str| outln!("{name:<36} {claimed:>14} {seen:>14}");
     outln!("");
     row("", "claimed", "last run");
@@ -127,10 +136,7 @@ fn show_figures(record: &Record, trial: &Trial, report: Value) {
         &number(record.claim.messages_per_second as f64),
         &number(trial.acked_per_second),
     );
-    let mut figures = pairs(&record.trials.last().map(|trial| &trial.objectives), &trial.objectives);
-    if let Some(costs) = Costs::of(&[report]) {
-        figures.extend(pairs(&record.costs, &costs));
-    }
+    let figures = pairs(&record.trials.last().map(|trial| &trial.objectives), &trial.objectives);
     for (name, claimed, seen) in figures {
         row(&name, &claimed, &seen);
     }

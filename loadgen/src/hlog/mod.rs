@@ -17,6 +17,9 @@ pub(crate) use stream::Stream;
 /// Histograms contain nanoseconds, and the summary column of the log shows milliseconds.
 const MAX_VALUE_DIVISOR: f64 = 1e6;
 
+/// The first line of the log of a run.
+pub(crate) const COMMENT: &str = "throng-loadgen; corrected latency in nanoseconds";
+
 /// The values of one kind in a period of time.
 pub(crate) struct Interval {
     pub(crate) tag: String,

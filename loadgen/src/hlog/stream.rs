@@ -35,10 +35,9 @@ impl Stream {
         std::thread::Builder::new().name("hlog".into()).spawn(move || {
             let Ok(first) = queued.recv() else { return };
             let intervals = [first].into_iter().chain(queued).map_while(|interval| interval);
-            let comment = "throng-loadgen; corrected latency in nanoseconds";
             let out = File::create(path).map(|file| LineWriter::with_capacity(LINE_BYTES, file));
             // This only fails if the run has stopped waiting.
-            let _ = done.send(out.and_then(|out| super::write(out, comment, started, intervals)));
+            let _ = done.send(out.and_then(|out| super::write(out, super::COMMENT, started, intervals)));
         })?;
         Ok(Self { queue, result, has_overflowed: false })
     }

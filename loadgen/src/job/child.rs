@@ -30,11 +30,11 @@ pub(crate) struct Child {
 
 impl Child {
     /// The kernel kills the process when the calling thread ends.
-    pub(crate) fn start(job: &Job, credentials: &Credentials, ops: &[String]) -> Result<Self, Failure> {
+    pub(crate) fn start(job: &Job, credentials: &Credentials) -> Result<Self, Failure> {
         let start = || -> io::Result<Self> {
             let folder = tempfile::Builder::new().prefix("throng-loadgen-").tempdir()?;
             let mut command = command(job, folder.path())?;
-            command.args(credentials.options()).args(ops.iter().map(|address| option("ops", address)));
+            command.args(credentials.options());
             Ok(Self { process: command.spawn()?, folder, profile_name: job.profile.name.clone(), taken: 0 })
         };
         start().map_err(|error| Failure::preflight(format!("cannot start a generator: {error}")))

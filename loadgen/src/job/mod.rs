@@ -1,4 +1,4 @@
-//! A run of a profile in a child process, for `search`, `verify` and `agent`. A new process starts each run with the
+//! A run of a profile in a child process, for `agent`. A new process starts each run with the
 //! same memory and sockets, and the run is exactly what `throng-loadgen run profile` does.
 
 mod child;
@@ -7,10 +7,9 @@ use std::ffi::OsString;
 use std::time::Duration;
 
 use serde::{Deserialize, Serialize};
-use serde_json::Value;
 use throng_runtime::Waker;
 
-use crate::exit::{Exit, Failure};
+use crate::exit::Failure;
 use crate::fleet::Interrupt;
 use crate::options::{Credentials, Route};
 use crate::profile::Profile;
@@ -32,7 +31,6 @@ pub(crate) struct Job {
     pub(crate) warmup: Duration,
     pub(crate) seed: u64,
     pub(crate) run_id: Option<String>,
-    pub(crate) objectives: Option<String>,
 }
 
 /// Formats `--name=value`. In this form, a value cannot be mistaken for another option.
@@ -59,7 +57,6 @@ impl Job {
         options.extend(self.route.transport.iter().map(|transport| option("transport", transport)));
         options.extend(self.route.region.iter().map(|region| option("region", region)));
         options.extend(self.run_id.iter().map(|id| option("run-id", id)));
-        options.extend(self.objectives.iter().map(|objectives| option("slo", objectives)));
         options
     }
 }
@@ -84,34 +81,5 @@ impl Stop {
 
     pub(crate) fn is_requested(&self) -> bool {
         self.0.is_pressed() || self.0.is_finishing()
-    }
-}
-
-/// Runs jobs one after the other.
-pub(crate) struct Runner<'a> {
-    credentials: &'a Credentials,
-    ops: &'a [String],
-    stop: Stop,
-}
-
-impl<'a> Runner<'a> {
-    pub(crate) fn new(credentials: &'a Credentials, ops: &'a [String]) -> Result<Self, Failure> {
-        Ok(Self { credentials, ops, stop: Stop::watch()? })
-    }
-
-    /// Returns the JSON report and the interval log. Ctrl-C abandons the run.
-    pub(crate) fn run(&self, job: &Job) -> Result<(Value, Vec<u8>), Failure> {
-        let mut child = Child::start(job, self.credentials, self.ops)?;
-        while !self.stop.is_requested() {
-            if let Some(report) = child.poll() {
-                let report = report?;
-                crate::report::warn_of_quick_builds(
-                    report["connections"]["to_quick_builds"].as_u64() > Some(0),
-                );
-                return Ok((report, child.take_intervals(u64::MAX)));
-            }
-            std::thread::sleep(POLL);
-        }
-        Err(Failure::new(Exit::Interrupted, "interrupted"))
     }
 }

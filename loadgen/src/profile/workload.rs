@@ -33,9 +33,13 @@ pub(crate) struct Workload {
 impl Workload {
     /// Reads and checks the profile that `args` name.
     pub(crate) fn new(args: &Options) -> Result<Self, Failure> {
+        Self::of(Profile::read(&args.profile).map_err(Failure::usage)?, args)
+    }
+
+    /// Checks a profile with these options.
+    pub(crate) fn of(mut profile: Profile, args: &Options) -> Result<Self, Failure> {
         check_options(args).map_err(Failure::usage)?;
         let invalid = |why: anyhow::Error| Failure::usage(why.context(args.profile.clone()));
-        let mut profile = Profile::read(&args.profile).map_err(Failure::usage)?;
         profile.check().map_err(invalid)?;
         profile.sessions = args.sessions.unwrap_or(profile.sessions);
         profile.read_ratio = args.read_ratio.unwrap_or(profile.read_ratio);
@@ -84,10 +88,15 @@ impl Workload {
         checked.with_context(|| source.clone())
     }
 
-    fn check_session_rate(&self, most: f64, limit: &str) -> anyhow::Result<()> {
+    /// Requests per second of one session.
+    fn session_rate(&self) -> f64 {
         let Activity { read_marks, typing, presence, .. } = self.profile.activity;
         let others = read_marks * (self.mean_group_size - 1.0) + typing + presence;
-        let each = (self.rate * (1.0 + others) + self.read_rate()) / self.profile.sessions as f64;
+        (self.rate * (1.0 + others) + self.read_rate()) / self.profile.sessions as f64
+    }
+
+    fn check_session_rate(&self, most: f64, limit: &str) -> anyhow::Result<()> {
+        let each = self.session_rate();
         if each <= most {
             return Ok(());
         }
@@ -98,10 +107,10 @@ impl Workload {
         ))
     }
 
-    /// Whether a run did not start because its `--rate` is above one of these limits. A parent process only has the
-    /// sentence of the failure.
-    pub(crate) fn is_rate_too_high(failure: &Failure) -> bool {
-        failure.text.contains(": --rate and ")
+    /// The highest rate of messages within these limits, if the gateways allow a session `allowed` requests per second.
+    pub(crate) fn rate_max(&self, allowed: f64) -> f64 {
+        let by_session = self.rate * allowed.min(SESSION_RATE_MAX) / self.session_rate();
+        by_session.min(DELIVERIES_MAX / self.mean_group_size / self.duration_s).min(*RATES.end())
     }
 
     /// History reads per second over all sessions.
@@ -109,10 +118,10 @@ impl Workload {
         self.rate * self.profile.read_ratio
     }
 
-    /// Mean time between two renewals of a session's token, in seconds.
-    pub(crate) fn renewal_gap_s(&self) -> Option<f64> {
+    /// Mean time between two renewals of a session's token at this rate of messages, in seconds.
+    pub(crate) fn renewal_gap_s(&self, rate: f64) -> Option<f64> {
         let renewals = self.profile.activity.renewals;
-        (renewals > 0.0).then(|| self.profile.think_time / renewals)
+        (renewals > 0.0).then(|| self.profile.sessions as f64 / rate / renewals)
     }
 
     /// Mean size of a message body in bytes.
@@ -142,18 +151,15 @@ mod tests {
         args: Options,
     }
 
-    fn is_rate_too_high(options: &str) -> bool {
-        let words = format!("profile messenger {options}");
-        let Err(failure) = Workload::new(&Words::parse_from(words.split(' ')).args) else {
-            panic!("{options} was accepted");
-        };
-        Workload::is_rate_too_high(&failure)
-    }
-
     #[test]
-    fn a_search_recognizes_the_failures_that_a_lower_rate_avoids() {
-        assert!(is_rate_too_high("--sessions 10 --rate 900000"));
-        assert!(is_rate_too_high("--sessions 100000 --rate 100000 --duration 10h"));
-        assert!(!is_rate_too_high("--sessions 2 --rate 1"));
+    fn the_highest_rate_is_the_last_one_that_is_accepted() {
+        for options in ["--sessions 10", "--sessions 100000 --duration 10h"] {
+            let at = |rate: f64| {
+                let words = format!("profile messenger {options} --rate {rate}");
+                Workload::new(&Words::parse_from(words.split(' ')).args)
+            };
+            let most = at(1.0).expect("a low rate").rate_max(f64::MAX);
+            assert!(at(most - 1.0).is_ok() && at(most + 1.0).is_err(), "{options}: {most}");
+        }
     }
 }

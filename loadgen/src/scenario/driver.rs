@@ -94,8 +94,8 @@ pub(super) struct Driver {
     connections: Connections,
     pushes: Pushes,
     started: Instant,
-    /// CPU time of this thread before the run, in seconds.
-    cpu_before_s: f64,
+    /// CPU time of this thread in seconds, at the start of the run or of its present trial.
+    cpu_before: (Instant, f64),
     ramp: u32,
     connect_timeout: Option<Duration>,
     next_progress: Instant,
@@ -122,7 +122,9 @@ impl Driver {
         let Common { route, credentials: Credentials { key, ca, from }, .. } = common;
         let allowed = throng_runtime::raise_nofile_limit();
         let mut identities = Identities::new(route, key, common.run_id.clone())?;
-        if let Some(gap_s) = workload.and_then(Workload::renewal_gap_s).filter(|_| route.token_ttl.is_none())
+        if let Some(gap_s) = workload
+            .and_then(|workload| workload.renewal_gap_s(workload.rate))
+            .filter(|_| route.token_ttl.is_none())
         {
             identities.renew_every(gap_s);
         }
@@ -164,7 +166,7 @@ impl Driver {
             connections: Connections::default(),
             pushes: Pushes::default(),
             started: now,
-            cpu_before_s: procfs::thread_cpu_seconds(),
+            cpu_before: (now, procfs::thread_cpu_seconds()),
             ramp: route.ramp.max(1),
             connect_timeout: route.connect_timeout,
             next_progress: now + Duration::from_secs(1),
@@ -345,8 +347,16 @@ impl Driver {
         self.last_interval = to;
     }
 
-    /// Closes all sessions and completes the report.
-    pub(super) fn fill(&mut self, report: &mut Report) {
+    /// Forgets what must not count against the next trial.
+    pub(super) fn begin_trial(&mut self) {
+        self.lag.reset();
+        self.connections.lost = 0;
+        self.cpu_before = (self.fleet.now(), procfs::thread_cpu_seconds());
+    }
+
+    /// Adds the state of the sessions and of the generator to the report.
+    pub(super) fn describe(&mut self, report: &mut Report) {
+        let (since, cpu_s) = self.cpu_before;
         report.elapsed_s = self.elapsed().as_secs_f64();
         report.sessions = self.fleet.len();
         report.targets = self.targets.clone();
@@ -359,11 +369,17 @@ impl Driver {
         report.generator = Generator {
             lag_p99_ms: p99,
             lag_max_ms: max,
-            cpu: (procfs::thread_cpu_seconds() - self.cpu_before_s) / report.elapsed_s.max(0.001),
+            cpu: (procfs::thread_cpu_seconds() - cpu_s)
+                / self.fleet.now().since(since).as_secs_f64().max(0.001),
             saturated: p99 > self.lag_max.as_secs_f64() * 1e3,
             bytes_per_session: self.bytes_per_session,
         };
         report.note(self.failure.take().map_or(Ok(()), Err));
+    }
+
+    /// Closes all sessions and completes the report.
+    pub(super) fn fill(&mut self, report: &mut Report) {
+        self.describe(report);
         self.observer.fill(&self.fleet, report);
         self.fleet.close();
         if self.fleet.is_interrupted() && report.exit() != Exit::Interrupted {

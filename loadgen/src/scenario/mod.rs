@@ -27,8 +27,9 @@ use crate::exit::{Exit, Failure};
 use crate::output;
 use crate::report::Report;
 
-pub(crate) use cli::{Scenario, gateway_help};
+pub(crate) use cli::{Common, ProfileArgs, Scenario, gateway_help};
 use conclusion::conclude;
+pub(crate) use profile::Trials;
 use throng_runtime::outln;
 
 /// Runs a scenario, prints its report and returns the exit code.

@@ -148,6 +148,13 @@ impl Observer {
         }
     }
 
+    /// Takes the status pages of the last phase, without stages.
+    pub(super) fn take_pages(&mut self, fleet: &Fleet) -> Option<Server> {
+        self.end();
+        let nodes = self.watch.as_mut()?.take_pages(&|| fleet.is_interrupted());
+        Some(Server { nodes, breakdown: Breakdown::new(&[], None, None) })
+    }
+
     /// Adds the recordings to the report. The sessions must still be open, because the nodes count them.
     pub(super) fn fill(&mut self, fleet: &Fleet, report: &mut Report) {
         self.end();

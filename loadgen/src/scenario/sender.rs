@@ -283,7 +283,7 @@ impl Sender {
 
     /// Number of due sends without an answer.
     pub(super) fn unanswered(&self) -> usize {
-        self.backlog.len() + self.lanes.iter().map(Lane::unanswered).sum::<usize>()
+        self.backlog.len() + self.sent.saturating_sub(self.acked + self.refused) as usize
     }
 
     /// Whether all sends of the phase have been passed to the clients.

@@ -85,6 +85,15 @@ impl Watch {
         }
     }
 
+    /// Takes the status pages that were requested so far.
+    pub(crate) fn take_pages(&mut self, is_interrupted: &dyn Fn() -> bool) -> Vec<Node> {
+        self.wait(is_interrupted);
+        let take = |Watched { node, .. }: &mut Watched| {
+            core::mem::replace(node, Node { address: node.address.clone(), ..Node::default() })
+        };
+        self.nodes.iter_mut().map(take).collect()
+    }
+
     /// Returns the status pages, and the histograms of each node since the last [`Moment::Measuring`]. It reads them
     /// until the counts of messages stay the same. If the run `has_acks`, they must also be above zero.
     pub(crate) fn finish(

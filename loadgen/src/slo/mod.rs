@@ -78,6 +78,12 @@ pub(crate) fn table(results: &[ObjectiveResult]) -> String {
 }
 
 impl Objective {
+    /// Whether it can be judged only after the histories were read.
+    pub(crate) fn needs_histories(&self) -> bool {
+        use Counter::{Duplicated, Gaps, Lost, Reordered};
+        matches!(self.quantity, Quantity::Counter(Lost | Duplicated | Reordered | Gaps))
+    }
+
     /// The percentile and its limit in milliseconds, if the objective is about a percentile of `kind`.
     pub(crate) fn percentile_of(&self, kind: &str) -> Option<(f64, f64)> {
         match self.quantity {

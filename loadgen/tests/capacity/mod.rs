@@ -8,8 +8,7 @@ use super::rig::{Node, Process, wait};
 const CLAIM: &str = include_str!("claim.toml");
 
 /// Short trials with objectives that do not depend on the speed of the machine.
-const SEARCH: &str =
-    "search --profile messenger --sessions 10 --duration 500ms --warmup 0 --slo lost=0,ack_p50<60s";
+const SEARCH: &str = "search --profile messenger --sessions 10 --saturate 500ms --duration 500ms --warmup 0 --slo lost=0,ack_p50<60s";
 
 /// Keeps a busy machine from voiding a run.
 const PATIENT: &str = "--lag-max=60s";
@@ -42,7 +41,7 @@ fn a_search_writes_a_claim_that_verify_and_plan_accept() {
     let record: toml::Table = search.read("capacity.toml").parse().expect("TOML");
     let number = |table: &str, key: &str| serde_json::json!(record[table][key]).as_f64().expect("a number");
     assert_eq!([number("search", "knee_per_second"), number("claim", "messages_per_second")], [100.0, 80.0]);
-    assert_contains(&text, &["limit: --max-rate"]);
+    assert_contains(&text, &["sustained: 100 messages a second, limited by --max-rate"]);
     assert_eq!(["nodes", "shards", "replicas"].map(|key| number("cluster", key)), [1.0, 4.0, 1.0]);
     assert!(number("costs", "cpu_seconds_per_message") > 0.0 && number("machine", "memory_bytes") > 0.0);
     assert!(number("costs", "memory_bytes_per_session") > 3000.0, "a socket alone takes more");
@@ -67,6 +66,28 @@ fn a_search_writes_a_claim_that_verify_and_plan_accept() {
 }
 
 #[test]
+fn a_search_stays_within_what_the_gateway_allows() {
+    let node =
+        Node::start("allowances.frames = { at_once = 1000, per_second = 20 }\n[limits]\nper_person = true");
+    let (exit, text) = end(&mut search(&node, &format!("--start-rate 10 {PATIENT}")));
+    assert_eq!(exit, 0, "{text}");
+    // Each message comes with 2.16 other requests.
+    assert_contains(&text, &["sustained: 63 messages a second, limited by what the gateways allow"]);
+}
+
+#[test]
+fn a_search_repeats_each_rate_that_fails_and_claims_none_of_them() {
+    let node = Node::start("");
+    let words = SEARCH.replace("lost=0,ack_p50<60s", "rate>9000");
+    let words = Vec::from_iter(words.split(' ').chain(["--max-rate=8", PATIENT]));
+    let mut search = node.start_against(&words);
+    let (exit, text) = end(&mut search);
+    let rates = text.lines().filter_map(|line| line.strip_prefix("bracket")?.split_whitespace().next());
+    assert_eq!((exit, Vec::from_iter(rates)), (3, vec!["2", "2", "1", "1"]), "{text}");
+    assert!(search.read("capacity.toml").is_empty());
+}
+
+#[test]
 fn verify_fails_if_the_cluster_misses_the_claim_and_shows_what_differs() {
     let node = Node::start("");
     let claim = node.write("claim.toml", &CLAIM.replace("ack p50 < 60s", "ack p50 < 1us"));
@@ -87,16 +108,16 @@ fn a_generator_that_is_late_checks_no_claim() {
 }
 
 #[test]
-fn ctrl_c_keeps_the_trials_of_a_search_and_ends_its_child() {
+fn ctrl_c_keeps_the_trials_of_a_search() {
     let node = Node::start("");
     let mut search = search(&node, "--max-rate 100 --repeat 20");
     wait("a trial has ended", || search.read("capacity.trials.toml").contains("rate = 100").then_some(()));
     search.signal("INT");
     let (exit, text) = end(&mut search);
     assert_eq!(exit, 130, "{text}");
-    assert_contains(&text, &["bracket", "The trials so far are in capacity.trials.toml"]);
+    assert_contains(&text, &["sustain", "The trials so far are in capacity.trials.toml"]);
     assert_contains(&search.read("capacity.trials.toml"), &["rate = 100"]);
-    assert!(!search.has_child() && search.read("capacity.toml").is_empty());
+    assert!(search.read("capacity.toml").is_empty());
 }
 
 #[test]
@@ -140,7 +161,7 @@ fn a_plan_shows_its_formulas_and_its_limits() {
     let (exit, text) = end(&mut Process::loadgen(&["plan", "--messages-per-day", "60B", "--from", claim]));
     assert_eq!(exit, 0, "{text}");
     assert_contains(&text, &["694,444/s = 60,000,000,000 messages a day / 86,400 s", "one zone lost"]);
-    assert_contains(&text, &["This is an extrapolation", "exceeded", "125/s at the knee"]);
+    assert_contains(&text, &["This is an extrapolation", "exceeded", "125/s at the limit"]);
     for (options, words) in [
         (&["--from", claim, "--memory", "100MB"][..], "is too little"),
         (&[], "`throng-loadgen search --profile"),

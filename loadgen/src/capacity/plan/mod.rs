@@ -61,6 +61,8 @@ fn inputs(args: &PlanArgs, record: &Record) -> Result<Inputs, Failure> {
     let cores = args.cores.unwrap_or(cluster.cores).max(1);
     let memory = args.memory.unwrap_or(record.machine.memory_bytes);
     let users = args.users.map(|users| Size::Users(users as f64));
+    let knee = (record.search.knee_per_second, record.search.limit);
+    let (highest, limit) = record.sustained.map_or(knee, |it| (it.messages_per_second, it.limit));
     Ok(Inputs {
         size: users.unwrap_or(Size::MessagesPerDay(args.messages_per_day.unwrap_or(0) as f64)),
         habits: Habits {
@@ -71,8 +73,8 @@ fn inputs(args: &PlanArgs, record: &Record) -> Result<Inputs, Failure> {
             renewals: profile.activity.renewals,
             presence: profile.activity.presence,
         },
-        claimed_rate: record.claim.messages_per_second as f64,
-        knee: (record.search.limit == Limit::Cluster).then_some(record.search.knee_per_second.max(1) as f64),
+        measured_rate: record.sustained.map_or(record.claim.messages_per_second, |_| highest) as f64,
+        highest_rate: (limit == Limit::Cluster).then_some(highest.max(1) as f64),
         measured_work,
         work,
         cores: cores as f64,
@@ -113,7 +115,7 @@ fn show_nodes(inputs: &Inputs, plan: &Plan) {
 fn show_caveats(record: &Record, inputs: &Inputs, plan: &Plan) {
     let claim = &record.claim;
     let cluster = &inputs.cluster;
-    let rate = inputs.claimed_rate;
+    let rate = inputs.measured_rate;
     let sessions = claim.sessions as f64;
     let more_rate = number(plan.peak_rate / rate);
     let more_sessions = number(plan.sessions / sessions);
@@ -133,7 +135,7 @@ fn show_caveats(record: &Record, inputs: &Inputs, plan: &Plan) {
     if record.profile.past.is_none() {
         outln!("- The measured users had no past, so their chats were in memory. Real ones cost more.");
     }
-    if inputs.knee.is_none() {
+    if inputs.highest_rate.is_none() {
         outln!(
             "- The search did not reach the limit of the cluster, so only CPU time and memory decide the nodes."
         );

@@ -59,9 +59,9 @@ pub(super) struct Inputs {
     pub(super) work: Work,
     /// The cluster of the measurement, and its claimed rate.
     pub(super) cluster: Cluster,
-    pub(super) claimed_rate: f64,
-    /// The measured knee, if the cluster was its limit. Any other knee is only a lower bound.
-    pub(super) knee: Option<f64>,
+    pub(super) measured_rate: f64,
+    /// The sustained rate, if the cluster was its limit. Any other is only a lower bound.
+    pub(super) highest_rate: Option<f64>,
     /// Cores and memory of a planned node.
     pub(super) cores: f64,
     pub(super) memory_bytes: f64,
@@ -78,9 +78,9 @@ pub(super) struct Inputs {
 }
 
 impl Inputs {
-    /// Cores that a measured node kept busy at the claimed rate.
+    /// Cores that a measured node kept busy while its costs were measured.
     fn cores_in_use(&self) -> f64 {
-        self.claimed_rate * self.costs.cpu_seconds_per_message / self.cluster.nodes as f64
+        self.measured_rate * self.costs.cpu_seconds_per_message / self.cluster.nodes as f64
     }
 
     /// Measured nodes with more than two cores had several loops already.
@@ -203,21 +203,21 @@ impl Plan {
         nodes
     }
 
-    /// A cluster may reach its knee with CPU time to spare. So a usable core carries no more than it did at the knee.
+    /// A cluster may reach its limit with CPU time to spare. So a usable core carries no more than it did there.
     fn nodes_for_rate(&mut self, inputs: &Inputs) -> f64 {
-        let Some(knee) = inputs.knee else { return 0.0 };
+        let Some(highest_rate) = inputs.highest_rate else { return 0.0 };
         let cluster = &inputs.cluster;
         let together = cluster.cores_together.unwrap_or(cluster.nodes.saturating_mul(cluster.cores)) as f64;
         let count = cluster.nodes as f64;
         let each = inputs.cores_in_use().max(CORES_PER_LOOP);
-        let per_core = knee / together.min(count * each) / self.cost_factor;
+        let per_core = highest_rate / together.min(count * each) / self.cost_factor;
         let formula =
-            "{}/s at the knee / min({} cores of all measured nodes, {} nodes × {} usable) / {} cost factor";
+            "{}/s at the limit / min({} cores of all measured nodes, {} nodes × {} usable) / {} cost factor";
         self.note(
             "rate per core",
             rate(per_core),
             formula,
-            &[knee, together, count, each, self.cost_factor].map(number),
+            &[highest_rate, together, count, each, self.cost_factor].map(number),
         );
 
         let nodes = (self.peak_rate / (per_core * self.usable_cores * (1.0 - inputs.headroom))).ceil();

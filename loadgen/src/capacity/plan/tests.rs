@@ -38,8 +38,8 @@ fn inputs(size: Size) -> Inputs {
             cores_together: None,
             peer_tls: true,
         },
-        claimed_rate: 6400.0,
-        knee: None,
+        measured_rate: 6400.0,
+        highest_rate: None,
         cores: 8.0,
         memory_bytes: 16e9,
         loops: 1.0,
@@ -105,10 +105,10 @@ fn every_replica_has_a_node() {
 }
 
 #[test]
-fn a_knee_with_idle_cores_needs_more_nodes_than_the_cpu_time() {
+fn a_limit_with_idle_cores_needs_more_nodes_than_the_cpu_time() {
     // 8,000/s on six cores are 1,333/s per core. With half of two cores per node, 19,900/s need 15 nodes.
     // So many cost a fifth more than three.
-    let mut inputs = Inputs { knee: Some(8000.0), zones: 1.0, ..inputs(Size::Users(1.99e6)) };
+    let mut inputs = Inputs { highest_rate: Some(8000.0), zones: 1.0, ..inputs(Size::Users(1.99e6)) };
     assert_eq!(Plan::of(&inputs).expect("possible").nodes, 18.0);
     // If the three nodes shared four cores, each core carried 2,000/s.
     inputs.cluster.cores_together = Some(4);

@@ -13,11 +13,13 @@ mod kind;
 mod reads;
 mod run;
 mod set_up;
+mod throttle;
+mod trials;
 mod users;
 
 use throng_base::Rng;
 
-use super::cli::{Load, ProfileArgs};
+use super::cli::{Common, Load, ProfileArgs};
 use super::driver::End;
 use super::sender::Model;
 use crate::exit::{Exit, Failure};
@@ -29,15 +31,34 @@ use hints::Hints;
 pub(super) use kind::Kind;
 use reads::Reads;
 pub(super) use run::Run;
+use throttle::Throttle;
+pub(crate) use trials::Trials;
 use users::State;
 
 pub(super) fn run(args: &ProfileArgs) -> Result<Exit, Failure> {
     let workload = Workload::new(&args.options)?;
-    let profile = &workload.profile;
     let load = args.load();
     let mut rng = Rng::new(workload.seed);
+    let mut run = prepare(&args.common, &load, &workload, &mut rng)?;
+    if run.set_up()? {
+        let is_complete = send(&mut run, &workload, workload.rate, &load, &mut rng)?;
+        run.print_phase();
+        if is_complete {
+            run.verify()?;
+        }
+    }
+    run.conclude()
+}
+
+fn prepare<'a>(
+    common: &'a Common,
+    load: &'a Load,
+    workload: &'a Workload,
+    rng: &mut Rng,
+) -> Result<Run<'a>, Failure> {
+    let profile = &workload.profile;
     let layout = || Layout::new(profile, rng.fork(0));
-    let mut run = Run::new(&Kind::PROFILE, &args.common, &load, profile.sessions, Some(&workload), layout)?;
+    let mut run = Run::new(&Kind::PROFILE, common, load, profile.sessions, Some(workload), layout)?;
     let users = &mut run.users;
     let report = &mut run.report;
     let layout = &users.chats.layout;
@@ -47,24 +68,27 @@ pub(super) fn run(args: &ProfileArgs) -> Result<Exit, Failure> {
     users.hints = Some(Hints::new(profile.activity, profile.sessions, mix, rng.fork(7)));
     report.body_bytes = workload.body_bytes();
     report.profile = Some(workload.clone());
-    if run.set_up()? && send(&mut run, &workload, &load, rng)? {
-        run.verify()?;
-    }
-    run.conclude()
+    Ok(run)
 }
 
 /// Sends and reads at random times, and waits for the answers. Returns whether the histories can be verified. Searches
 /// for the highest rate overload the cluster on purpose, so late answers miss the objective but are no violation.
-fn send(run: &mut Run<'_>, workload: &Workload, load: &Load, mut rng: Rng) -> Result<bool, Failure> {
+fn send(
+    run: &mut Run<'_>,
+    workload: &Workload,
+    rate: f64,
+    load: &Load,
+    rng: &mut Rng,
+) -> Result<bool, Failure> {
     let Run { driver, users, report, .. } = run;
     let now = driver.fleet.now();
     let until = now + load.duration;
-    users.sender.begin(now, load, Model::Open(Pace::poisson(now, workload.rate, load.duration, rng.fork(4))));
+    users.sender.begin(now, load, Model::Open(Pace::poisson(now, rate, load.duration, rng.fork(4))));
     if let Some(reads) = &mut users.reads {
-        reads.pace = Some(Pace::poisson(now, workload.read_rate(), load.duration, rng.fork(5)));
+        reads.pace = Some(Pace::poisson(now, rate * workload.profile.read_ratio, load.duration, rng.fork(5)));
     }
     if let Some(hints) = &mut users.hints {
-        hints.begin(now, workload.rate, load.duration);
+        hints.begin(now, rate, load.duration);
     }
     users.state = State::Send { until: Some(until) };
     driver.fleet.traffic = Traffic::default();
@@ -78,7 +102,8 @@ fn send(run: &mut Run<'_>, workload: &Workload, load: &Load, mut rng: Rng) -> Re
     }
     report.traffic = Some(driver.fleet.traffic);
     users.sender.end(stopped);
-    run.close_phase("rate", Some(workload.rate));
+    let share = users.throttle.take().as_ref().map_or(1.0, Throttle::share);
+    run.close_phase("rate", Some(rate * share));
     let Run { driver, users, report, .. } = run;
     if end != End::TimeUp {
         return Ok(end.note(report, Kind::PROFILE.draining));

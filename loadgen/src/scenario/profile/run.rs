@@ -118,10 +118,18 @@ impl<'a> Run<'a> {
         }
         users.sender.end(driver.fleet.now());
         self.close_phase(name, rate);
+        self.print_phase();
         Ok(continues)
     }
 
-    /// Prints the results of a phase and adds them to the report. `rate` is `None` in a closed model.
+    /// Prints the results of the last phase.
+    pub(super) fn print_phase(&self) {
+        if let Some(phase) = self.report.phases.last() {
+            print_phase(self.kind.audit, phase, &self.users);
+        }
+    }
+
+    /// Adds the results of a phase to the report. `rate` is `None` in a closed model.
     pub(super) fn close_phase(&mut self, name: &'static str, rate: Option<f64>) {
         let Self { kind, load, driver, users, report, .. } = self;
         if let Some(reads) = &mut users.reads {
@@ -140,13 +148,12 @@ impl<'a> Run<'a> {
             phase.read = has_reads.then(|| Pair::of(&reads.latency));
             (phase.reads, phase.read_events) = (reads.answered, reads.events);
         }
-        print_phase(kind.audit, &phase, users);
         let p99_ms = phase.ack.corrected.p99_ms;
         if rate.is_some() && load.max_p99_ms.is_some_and(|most| p99_ms > most) {
             report.outcome(Exit::Objective, format!("ack p99 {p99_ms:.1} ms"));
         }
         if let Some(code) = sender.last_refusal.filter(|_| kind.forbids_refusals) {
-            report.outcome(Exit::Objective, format!("{} sends refused (last: {code})", sender.refused));
+            report.outcome(Exit::Objective, format!("{} sends refused (last: {code})", phase.refused));
         }
         if let Some((failed, error)) =
             reads.as_ref().and_then(|reads| Some((reads.failed, reads.last_error?)))

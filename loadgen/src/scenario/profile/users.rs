@@ -11,6 +11,7 @@ use super::hints::Hints;
 use super::kind::Kind;
 use super::reads::Reads;
 use super::set_up::SetUp;
+use super::throttle::Throttle;
 use crate::fleet::SessionNo;
 use crate::latency::Latency;
 use crate::profile::Workload;
@@ -49,6 +50,9 @@ pub(super) struct Users<'a> {
     pub(super) sender: Sender,
     pub(super) reads: Option<Reads>,
     pub(super) hints: Option<Hints>,
+    pub(super) throttle: Option<Throttle>,
+    /// The fewest requests per second that a gateway allows a session.
+    pub(super) allowed: f64,
     set_up: SetUp,
     /// Why the sending cannot start.
     pub(super) failed: Option<String>,
@@ -73,6 +77,8 @@ impl<'a> Users<'a> {
             sender,
             reads: None,
             hints: None,
+            throttle: None,
+            allowed: f64::MAX,
             failed: None,
             elapsed: Duration::ZERO,
             last_delivery: Instant::ZERO,
@@ -90,6 +96,25 @@ impl<'a> Users<'a> {
         if let Some(hints) = &mut self.hints {
             hints.pace = None;
         }
+    }
+
+    /// Lets the throttle delay the schedules, and the renewals follow the rate that is left.
+    fn hold_back(&mut self, driver: &Driver, now: Instant) {
+        let unanswered = self.sender.unanswered() + self.unanswered_reads();
+        let (Some(throttle), Model::Open(sends)) = (&mut self.throttle, &mut self.sender.model) else {
+            return;
+        };
+        let pause = throttle.pause(now, unanswered);
+        let rate = sends.per_second * throttle.share();
+        // At first, the rate is that at which the window fills.
+        if let Some(gap_s) = self.workload.and_then(|it| it.renewal_gap_s(rate))
+            && now >= self.sender.measure_from
+        {
+            driver.identities.set_renewal_gap(gap_s);
+        }
+        let reads = self.reads.as_mut().and_then(|reads| reads.pace.as_mut());
+        let hints = self.hints.as_mut().and_then(|hints| hints.pace.as_mut());
+        [Some(sends), reads, hints].into_iter().flatten().for_each(|pace| pace.delay(pause));
     }
 
     /// Describes what has not arrived yet.
@@ -158,6 +183,7 @@ impl Task for Users<'_> {
         }
         match event {
             ClientEvent::Connected(terms) if self.state == State::Connect => {
+                self.allowed = self.allowed.min(terms.rate_max.map_or(f64::MAX, f64::from));
                 if let Some(Err(why)) = self.workload.map(|workload| workload.check_limits(&terms)) {
                     self.fail(format!("{why:#}"));
                 }
@@ -191,10 +217,14 @@ impl Task for Users<'_> {
             State::Send { until } if until.is_none_or(|until| now < until) => until,
             State::Send { .. } | State::Drain => Some(now + STEP),
         };
+        self.hold_back(driver, now);
         let send = self.sender.due(driver, now);
         let read =
             self.reads.as_mut().and_then(|reads| reads.due(driver, &self.chats, &self.sender.lanes, now));
         let hint = self.hints.as_mut().and_then(|hints| hints.due(driver, &self.sender.lanes, now));
+        if self.throttle.is_some() {
+            return Some(now + STEP); // a schedule that stands still is always about to be due
+        }
         [send, read, hint, latest].into_iter().flatten().min()
     }
 
@@ -204,7 +234,7 @@ impl Task for Users<'_> {
             State::SetUp => self.set_up.ready == self.sender.lanes.len() || self.failed.is_some(),
             State::Send { until } => {
                 let is_spent = self.sender.is_spent() && self.reads.as_ref().is_none_or(Reads::is_spent);
-                (is_spent && until.is_none_or(|until| now >= until))
+                ((is_spent || self.throttle.is_some()) && until.is_none_or(|until| now >= until))
                     || (self.kind.stops_on_sigterm && driver.fleet.is_finishing())
             }
             State::Drain if !self.kind.audit.has_subscribers() => self.is_answered(),

@@ -1,0 +1,95 @@
+//! The highest rate that a cluster keeps up, whatever the latency.
+
+use std::time::Duration;
+
+use serde::{Deserialize, Serialize};
+use serde_json::{Value, json};
+use throng_runtime::outln;
+
+use super::costs::cpu_seconds;
+use super::knee::Limit;
+use crate::exit::Failure;
+use crate::scenario::Trials;
+
+/// A limit is reached at this share of it.
+const REACHED: f64 = 0.95;
+
+/// Nodes count as quiet if they use less than this share of the cores that they used at saturation, for [`REST`].
+const QUIET: f64 = 0.25;
+const REST: Duration = Duration::from_secs(3);
+
+/// The table `sustained` of a claim.
+#[derive(Clone, Copy, Debug, Serialize, Deserialize)]
+#[serde(deny_unknown_fields)]
+pub(super) struct Sustained {
+    pub(super) messages_per_second: u64,
+    pub(super) limit: Limit,
+    duration_seconds: f64,
+    /// CPU time of the work that the nodes did only after the sending, such as merges. The rate is reduced by its share.
+    pub(super) deferred_cpu_seconds: f64,
+}
+
+impl Sustained {
+    /// Saturates the cluster, and waits until it is quiet. Also returns the report of that trial.
+    pub(super) fn measure(
+        trials: &mut Trials<'_>,
+        max_rate: u64,
+        duration: Duration,
+    ) -> Result<(Self, Value), Failure> {
+        let most = max_rate.min(trials.rate_max().max(1.0) as u64);
+        let report = trials.saturate(most as f64, duration)?;
+        let phase = report.phases.last().expect("a trial has one");
+        let (mut rate, limit) = match phase.target_per_s >= Some(REACHED * most as f64) && phase.refused == 0
+        {
+            true if most == max_rate => (most as f64, Limit::MaxRate),
+            true => (most as f64, Limit::Refused),
+            false if report.generator.cpu >= REACHED => (phase.acked_per_s, Limit::Generator),
+            false => (phase.acked_per_s, Limit::Cluster),
+        };
+        let report = json!(report);
+        let mut deferred_s = 0.0;
+        if let Some(used_s) = cpu_seconds(&report).filter(|used_s| *used_s > 0.0 && limit == Limit::Cluster) {
+            deferred_s = deferred(used_s, duration, || Ok(cpu_seconds(&json!(trials.rest(REST)?))))?;
+            rate *= used_s / (used_s + deferred_s);
+        }
+        let found = Self {
+            messages_per_second: (rate as u64).max(1),
+            limit,
+            duration_seconds: duration.as_secs_f64(),
+            deferred_cpu_seconds: (deferred_s * 10.0).round() / 10.0,
+        };
+        Ok((found, report))
+    }
+}
+
+/// Adds up the CPU time of rests until the nodes are quiet, for at most as long as they were saturated.
+fn deferred(
+    used_s: f64,
+    duration: Duration,
+    mut rest: impl FnMut() -> Result<Option<f64>, Failure>,
+) -> Result<f64, Failure> {
+    let rests = duration.div_duration_f64(REST);
+    let mut sum_s = 0.0;
+    for _ in 0..rests as u64 {
+        let Some(busy_s) = rest()?.filter(|busy_s| *busy_s >= QUIET * used_s / rests) else {
+            return Ok(sum_s);
+        };
+        sum_s += busy_s;
+    }
+    outln!("warning: the nodes are still busy, so the sustained rate may be lower than shown");
+    Ok(sum_s)
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    #[test]
+    fn work_counts_until_the_nodes_are_quiet_and_the_wait_has_an_end() {
+        let after = |rests: &[f64]| {
+            let mut rests = rests.iter().copied().cycle();
+            deferred(40.0, REST * 10, || Ok(rests.next())).expect("no rest fails")
+        };
+        assert_eq!([after(&[0.9]), after(&[3.0, 1.0, 0.9, 3.0]), after(&[2.0])], [0.0, 4.0, 20.0]);
+    }
+}
