@@ -3,18 +3,24 @@
 use std::collections::VecDeque;
 
 use bytes::{BufMut, Bytes, BytesMut};
-use throng_base::Instant;
+use throng_base::{Instant, Rng};
 use throng_wire::limits::INFLIGHT_PER_CHANNEL_MAX;
 use throng_wire::{ChannelId, ClientMsgId, Seq};
 
 use crate::fleet::SessionNo;
 use crate::limits::REMEMBERED;
 
-/// First bytes of every body.
+/// First bytes of every binary body.
 const MAGIC: u32 = 0x7468_726f;
 
 /// Size of magic, lane, counter and two instants.
 pub(crate) const BODY_MIN: usize = 4 + 4 + 8 + 8 + 8;
+
+/// The digits of a stamp in a text. They are punctuation, so a search index gets no words from them.
+const DIGITS: &[u8; 32] = br##"!"#$%&'()*+,-./:;<=>?@[\]^_`{|}~"##;
+
+/// The digits of each field there, [`BODY_MIN`] in all. They hold 33 million lanes and 13 days.
+const WIDTHS: [usize; 4] = [5, 7, 10, 10];
 
 /// The data in a message body.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
@@ -38,7 +44,7 @@ impl Stamp {
         body.put_u64(self.intended.0);
         body.put_u64(self.handed.0);
         // Random filler, so that no part of the path can compress it.
-        let mut filler = throng_base::Rng::new(self.counter ^ u64::from(self.lane) << 40);
+        let mut filler = self.filler();
         while body.len() < len {
             let word = filler.next_u64().to_le_bytes();
             body.put_slice(&word[..(len - body.len()).min(8)]);
@@ -46,12 +52,49 @@ impl Stamp {
         body.freeze()
     }
 
+    /// Creates a text of `len` bytes, with consecutive ones of these words. There must be at least one.
+    pub(crate) fn encode_text(&self, len: usize, words: &[String]) -> Bytes {
+        let mut body = BytesMut::with_capacity(len.max(BODY_MIN));
+        let fields = [self.lane.into(), self.counter, self.intended.0, self.handed.0];
+        for (field, width) in fields.into_iter().zip(WIDTHS) {
+            body.extend((0..width).rev().map(|place| DIGITS[(field >> (5 * place)) as usize % DIGITS.len()]));
+        }
+        let first = self.filler().below(words.len() as u64) as usize;
+        for word in words[first..].iter().chain(words.iter().cycle()) {
+            if body.len() + word.len() >= len {
+                break;
+            }
+            body.put_u8(b' ');
+            body.put_slice(word.as_bytes());
+        }
+        body.resize(len.max(BODY_MIN), b'.');
+        body.freeze()
+    }
+
+    fn filler(&self) -> Rng {
+        Rng::new(self.counter ^ u64::from(self.lane) << 40)
+    }
+
+    fn decode_text(mut body: &[u8]) -> Option<Self> {
+        let append = |field: u64, digit| Some(field << 5 | DIGITS.binary_search(digit).ok()? as u64);
+        let [lane, counter, intended, handed] =
+            WIDTHS.map(|width| body.split_off(..width)?.iter().try_fold(0, append));
+        Some(Self {
+            lane: lane? as u32,
+            counter: counter?,
+            intended: Instant(intended?),
+            handed: Instant(handed?),
+        })
+    }
+
     /// Parses a body. Returns `None` if this generator did not create it.
     pub(crate) fn decode(body: &[u8]) -> Option<Self> {
         let word =
             |at: usize| body.get(at..at + 8)?.first_chunk::<8>().map(|bytes| u64::from_be_bytes(*bytes));
         let head = word(0)?;
-        (head >> 32 == u64::from(MAGIC)).then_some(())?;
+        if head >> 32 != u64::from(MAGIC) {
+            return Self::decode_text(body);
+        }
         Some(Self {
             lane: head as u32,
             counter: word(8)?,
@@ -249,6 +292,21 @@ impl Lane {
 #[cfg(test)]
 mod tests {
     use super::*;
+
+    #[test]
+    fn a_text_has_its_stamp_its_size_and_whole_words() {
+        let day = Instant::from_millis(86_400_000);
+        let stamp = Stamp {
+            lane: crate::limits::MEMBERSHIPS_MAX as u32,
+            counter: 1 << 30,
+            intended: day,
+            handed: Instant(day.0 + 1),
+        };
+        for (len, end) in [(32, ""), (38, "......"), (47, " schön schön.")] {
+            let body = stamp.encode_text(len, &["schön".into()]);
+            assert_eq!((Stamp::decode(&body), &body[BODY_MIN..]), (Some(stamp), end.as_bytes()));
+        }
+    }
 
     #[test]
     fn bodies_carry_their_stamp() {

@@ -1,45 +1,107 @@
 //! Draws senders, readers and sizes from the distributions of a profile.
 
+use std::cell::RefCell;
+use std::collections::VecDeque;
 use std::ops::Range;
+use std::rc::Rc;
 
 use throng_base::Rng;
 
 use super::{Layout, Profile};
 use crate::pace::uniform;
 
+/// A message can be answered until each session has sent about this many more. With a think time of a minute, that is 30 s.
+const ANSWERED_WITHIN: f64 = 0.5;
+
+/// All channels of one size.
+struct Channels {
+    members: Range<usize>,
+    /// Members of each channel.
+    online: usize,
+    /// The senders of the last messages, and how many of them are kept.
+    recent: RefCell<VecDeque<usize>>,
+    recent_max: usize,
+}
+
 /// The distributions of a profile, with a source of random numbers.
+#[derive(Clone)]
 pub(crate) struct Mix {
-    /// The members of all channels of one size, with the share of that size.
-    groups: Vec<(f64, Range<usize>)>,
+    /// Each with its share.
+    groups: Vec<(f64, Rc<Channels>)>,
     /// Those of them in which several members are online, with shares that add up to 1.
-    subscribed: Vec<(f64, Range<usize>)>,
+    subscribed: Vec<(f64, Rc<Channels>)>,
+    sleeping_share: Option<f64>,
     /// Sizes of bodies in bytes, with their shares.
     sizes: Vec<(f64, usize)>,
+    /// The words of the profile's text, in their order.
+    pub(crate) words: Option<Rc<[String]>>,
     rng: Rng,
+}
+
+impl Channels {
+    fn member(&self, sleeping_share: Option<f64>, rng: &mut Rng) -> usize {
+        let recent = self.recent.borrow();
+        let is_sleeping = sleeping_share.is_none_or(|share| uniform(rng) < share);
+        let mut below = |end: usize| rng.below(end as u64) as usize;
+        if is_sleeping || recent.is_empty() {
+            return self.members.start + below(self.members.len());
+        }
+        let sender = recent[below(recent.len())];
+        sender - (sender - self.members.start) % self.online + below(self.online)
+    }
 }
 
 impl Mix {
     pub(crate) fn new(profile: &Profile, layout: &Layout, rng: Rng) -> Self {
-        let all = profile.groups.iter().zip(&layout.groups).filter(|(group, _)| group.online() > 1);
-        let sum: f64 = all.clone().map(|(group, _)| group.share).sum();
+        let groups =
+            Vec::from_iter(profile.groups.iter().zip(layout.groups.clone()).map(|(group, members)| {
+                let recent_max = (profile.sessions as f64 * group.share * ANSWERED_WITHIN).ceil() as usize;
+                (
+                    group.share,
+                    Rc::new(Channels {
+                        members,
+                        online: group.online(),
+                        recent: RefCell::default(),
+                        recent_max,
+                    }),
+                )
+            }));
+        let subscribed = groups.iter().filter(|(_, channels)| channels.online > 1);
+        let sum: f64 = subscribed.clone().map(|(share, _)| share).sum();
         Self {
-            subscribed: all.map(|(group, members)| (group.share / sum, members.clone())).collect(),
-            groups: profile.groups.iter().map(|group| group.share).zip(layout.groups.clone()).collect(),
+            subscribed: subscribed.map(|(share, channels)| (share / sum, Rc::clone(channels))).collect(),
+            groups,
+            sleeping_share: profile.sleeping_share,
             sizes: profile.messages.iter().map(|message| (message.share, message.bytes)).collect(),
+            words: profile.text.as_ref().map(|text| text.split_whitespace().map(str::to_owned).collect()),
             rng,
         }
     }
 
-    /// Draws a size of channel by its share, and then any member of any such channel.
+    /// A mix with other random numbers that follows the same conversations.
+    pub(crate) fn fork(&self, rng: Rng) -> Self {
+        Self { rng, ..self.clone() }
+    }
+
+    /// Draws a size of channel by its share, and then a member of such a channel.
     pub(crate) fn member(&mut self) -> usize {
-        let members = draw(&self.groups, &mut self.rng);
-        members.start + self.rng.below(members.len() as u64) as usize
+        draw(&self.groups, &mut self.rng).member(self.sleeping_share, &mut self.rng)
+    }
+
+    /// Like [`Mix::member`], for a message that later ones can answer.
+    pub(crate) fn sender(&mut self) -> usize {
+        let channels = draw(&self.groups, &mut self.rng);
+        let sender = channels.member(self.sleeping_share, &mut self.rng);
+        let mut recent = channels.recent.borrow_mut();
+        recent.push_front(sender);
+        recent.truncate(channels.recent_max);
+        sender
     }
 
     /// Like [`Mix::member`], among those who subscribe to their channel.
     pub(crate) fn subscriber(&mut self) -> Option<usize> {
-        let members = (!self.subscribed.is_empty()).then(|| draw(&self.subscribed, &mut self.rng))?;
-        Some(members.start + self.rng.below(members.len() as u64) as usize)
+        let channels = (!self.subscribed.is_empty()).then(|| draw(&self.subscribed, &mut self.rng))?;
+        Some(channels.member(self.sleeping_share, &mut self.rng))
     }
 
     /// Draws the size of a body in bytes.
@@ -60,7 +122,23 @@ fn draw<'a, T>(values: &'a [(f64, T)], rng: &mut Rng) -> &'a T {
 
 #[cfg(test)]
 mod tests {
+    use std::collections::HashSet;
+
     use super::*;
+
+    #[test]
+    fn only_a_share_of_the_messages_and_reads_goes_to_sleeping_chats() {
+        for (sleeping_share, expected) in [(Some(0.3), 510..650), (None, 1_850..2_001)] {
+            let profile =
+                Profile { sleeping_share, sessions: 20_000, ..Profile::read("messenger").expect("built in") };
+            let layout = Layout::new(&profile, Rng::new(1));
+            let mut sends = Mix::new(&profile, &layout, Rng::new(2));
+            let mut reads = sends.fork(Rng::new(3));
+            let woken: HashSet<_> = (0..2_000).map(|_| layout.channel_of(sends.sender())).collect();
+            let cold = (0..2_000).filter(|_| !woken.contains(&layout.channel_of(reads.member()))).count();
+            assert!(expected.contains(&woken.len()) && expected.contains(&cold), "{} {cold}", woken.len());
+        }
+    }
 
     #[test]
     fn channels_and_sizes_are_drawn_by_their_shares() {

@@ -49,6 +49,12 @@ pub(crate) struct Profile {
     pub(crate) devices_per_user: f64,
     /// Message rate at the peak, divided by the mean of a day.
     pub(crate) peak_factor: f64,
+    /// Share of the messages and reads that go to any chat. The others go to one that has had a message lately.
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    pub(crate) sleeping_share: Option<f64>,
+    /// Bodies are excerpts of this. Without it, they are random bytes.
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    pub(crate) text: Option<String>,
     pub(crate) groups: Vec<Group>,
     pub(crate) messages: Vec<Message>,
     pub(crate) reads: Pages,

@@ -31,6 +31,8 @@ impl Profile {
         within("online_share", self.online_share, SHARES)?;
         within("devices_per_user", self.devices_per_user, 1.0..=64.0)?;
         within("peak_factor", self.peak_factor, 1.0..=1000.0)?;
+        within("sleeping_share", self.sleeping_share.unwrap_or(1.0), SHARES)?;
+        ensure!(self.text.as_ref().is_none_or(|text| !text.trim().is_empty()), "text has no words");
         within("reads.page", self.reads.page, 1..=PAGE_EVENTS_MAX as u16)?;
         within("reads.older_share", self.reads.older_share, 0.0..=1.0)?;
         for group in &self.groups {

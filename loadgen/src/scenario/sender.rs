@@ -203,7 +203,7 @@ impl Sender {
             let Some(intended) = pace.take(now) else { return pace.wake() };
             driver.departs(intended);
             let (lane, size) = match (&mut self.mix, self.by_slot.as_slice()) {
-                (Some(mix), _) => (mix.member(), mix.size()),
+                (Some(mix), _) => (mix.sender(), mix.size()),
                 (None, []) => (self.turn % self.lanes.len(), self.body),
                 (None, by_slot) => (spread(by_slot, self.turn), self.body),
             };
@@ -255,7 +255,8 @@ impl Sender {
     ) -> bool {
         let to = &mut self.lanes[lane];
         let stamp = Stamp { lane: lane as u32, counter: to.handed, intended, handed: now };
-        let body = stamp.encode(size);
+        let words = self.mix.as_ref().and_then(|mix| mix.words.as_deref());
+        let body = words.map_or_else(|| stamp.encode(size), |words| stamp.encode_text(size, words));
         let session = to.session;
         let channel = to.channel;
         let published = driver.fleet.act(session, |client, now| client.publish(now, channel, body.clone()));

@@ -62,9 +62,9 @@ fn prepare<'a>(
     let users = &mut run.users;
     let report = &mut run.report;
     let layout = &users.chats.layout;
-    users.sender.mix = Some(Mix::new(profile, layout, rng.fork(1)));
-    users.reads = Some(Reads::new(profile.reads, Mix::new(profile, layout, rng.fork(2)), rng.fork(3)));
-    let mix = Mix::new(profile, layout, rng.fork(6));
+    let mix = users.sender.mix.insert(Mix::new(profile, layout, rng.fork(1)));
+    users.reads = Some(Reads::new(profile.reads, mix.fork(rng.fork(2)), rng.fork(3)));
+    let mix = mix.fork(rng.fork(6));
     users.hints = Some(Hints::new(profile.activity, profile.sessions, mix, rng.fork(7)));
     report.body_bytes = workload.body_bytes();
     report.profile = Some(workload.clone());
