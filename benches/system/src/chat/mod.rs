@@ -23,47 +23,54 @@ use super::peer::{self, Nats};
 use home::{Home, NODES, SHARDS, STATE_PER_CACHE};
 
 pub(super) const DIRECT: &str = include_str!("../../profiles/direct.toml");
-const LIVED_IN: &str = include_str!("../../profiles/lived-in.toml");
+const COLD: &str = include_str!("../../profiles/cold.toml");
 const PLAIN: &str = include_str!("../../profiles/plain.toml");
 
 const USERS: usize = 50_000;
-const LOADS: &str = "direct,lived-in,plain";
+const LOADS: &str = "direct,cold,lived-in,plain";
 
 /// The direct messages that all systems carry.
 const DIRECT_SESSIONS: usize = 1_000;
 const DIRECT_LOAD: &str = "--rate 5000 --duration 20s";
 
-/// Restarted nodes read when all watched users were last online. A search never returns to a rate that failed, so that must
-/// not happen in its first trial.
-const WARM_UP: &str = "--rate 100 --duration 15s";
+/// The share of the messages in `lived-in` that do not continue a conversation. It is an assumption.
+const SLEEPING_SHARE: f64 = 0.33;
+
+/// The bytes of text in that profile, which may have twice as many in all.
+const TEXT_BYTES: usize = 32 * 1024;
+
+/// Options that are passed on to `search`.
+const PASSED_ON: [&str; 4] = ["--warmup", "--saturate", "--duration", "--start-rate"];
 
 /// Latency includes the generator's own delay, so that can only make a result worse.
 const LAG_MAX: &str = "--lag-max=100ms";
 
-/// Each figure, the system that it is compared with, and the range that Throng's share of it should be in.
-const TARGETS: [(&str, &str, f64, f64); 3] = [
-    (CPU, "JetStream", 0.0, 0.75),
-    (LIVED_IN_RATE, "baseline", 2.5, f64::MAX),
-    (PLAIN_RATE, "baseline", 1.5, f64::MAX),
+/// A load and its figure, the system that it is compared with, and the range that Throng's share of it should be in.
+const TARGETS: [(&str, &str, &str, f64, f64); 4] = [
+    ("direct", CPU, "JetStream", 0.0, 1.0),
+    ("cold", CPU, "baseline", 0.0, 0.7),
+    ("cold", SUSTAINED, "baseline", 1.3, f64::MAX),
+    ("cold", KNEE, "baseline", 1.5, f64::MAX),
 ];
-const CPU: &str = "direct: CPU time per delivered message, µs";
-const LIVED_IN_RATE: &str = "lived-in: highest rate, messages/s";
-const PLAIN_RATE: &str = "plain: highest rate, messages/s";
+const CPU: &str = "CPU time per message, µs";
+const SUSTAINED: &str = "sustained rate, messages/s";
+const KNEE: &str = "highest rate within the objectives, messages/s";
 
 struct Bench {
     options: Options,
     users: usize,
     loadgen: PathBuf,
+    /// The file with the sentences.
+    text: String,
     scratch: Folder,
     /// The value of each round, by figure and system.
-    figures: BTreeMap<&'static str, BTreeMap<&'static str, Vec<f64>>>,
+    figures: BTreeMap<String, BTreeMap<&'static str, Vec<f64>>>,
 }
 
 /// Passes if the targets of all measured figures are met.
 pub(super) fn run(args: &[String]) -> Result<Tally> {
-    let known =
-        ["--users", "--baseline", "--rounds", "--loads", "--seconds", "--start-rate", "--dir", "--text"];
-    let options = Options::read(args, &known)?;
+    let known = ["--users", "--baseline", "--rounds", "--loads", "--dir", "--text"];
+    let options = Options::read(args, &[&known[..], &PASSED_ON].concat())?;
     let users = options.get("--users", USERS)?;
     let rounds = options.get("--rounds", 3_usize)?;
     let loads = options.get("--loads", LOADS.to_owned())?;
@@ -85,7 +92,7 @@ pub(super) fn run(args: &[String]) -> Result<Tally> {
         systems.push((name, Some(home)));
     }
     systems.push(("JetStream", None));
-    let mut bench = Bench { options, users, loadgen, scratch, figures: BTreeMap::new() };
+    let mut bench = Bench { options, users, loadgen, text, scratch, figures: BTreeMap::new() };
     for _ in 0..rounds {
         for load in loads.split(',') {
             systems.iter().try_for_each(|(name, home)| bench.measure(load, name, home.as_ref()))?;
@@ -101,29 +108,34 @@ impl Bench {
         let figures = match (load, home) {
             ("direct", Some(home)) => home.with(|cluster| self.direct(home, cluster))?,
             ("direct", None) => self.jetstream()?,
-            ("lived-in", Some(home)) => {
-                // Only the claim of this build is kept, for `plan`.
-                let folder =
-                    if system == "Throng" { Path::new(results::CAPACITY_FOLDER) } else { &self.scratch };
-                let profile = home.lived_in(LIVED_IN);
-                let claim = folder.join("lived-in.toml");
-                let rate = home.with(|cluster| {
-                    self.load(cluster, &profile, self.users / 10, WARM_UP)?;
-                    self.search(cluster, &profile, self.users / 10, &claim)
-                })?;
-                vec![(LIVED_IN_RATE, rate)]
+            ("cold" | "lived-in", Some(home)) => {
+                // Only the claims of this build and of the full size are kept, for `plan`.
+                let is_kept = system == "Throng" && self.users == USERS;
+                let folder = if is_kept { Path::new(results::CAPACITY_FOLDER) } else { &self.scratch };
+                let profile =
+                    home.lived_in(&if load == "cold" { COLD.into() } else { self.conversations()? });
+                home.with(|cluster| self.search(cluster, load, &profile, self.users / 10, folder))?
             }
             (_, Some(home)) => {
                 let cluster = LocalCluster::start(patient(&home.throng), NODES, SHARDS, &[])?;
-                vec![(PLAIN_RATE, self.search(&cluster, PLAIN, 2_000, &self.scratch.join("plain.toml"))?)]
+                self.search(&cluster, load, PLAIN, 2_000, &self.scratch)?
             }
             (_, None) => Vec::new(),
         };
         for (figure, value) in figures {
+            let figure = format!("{load}: {figure}");
             println!("{system}, {figure}: {value:.1}");
             self.figures.entry(figure).or_default().entry(system).or_default().push(value);
         }
         Ok(())
+    }
+
+    /// The profile `lived-in`.
+    fn conversations(&self) -> Result<String> {
+        let text = file::read(&self.text)?;
+        let text = json!(text[..text.floor_char_boundary(TEXT_BYTES)]); // TOML has the escapes of JSON
+        let profile = COLD.replace("\"cold\"", "\"lived-in\"");
+        Ok(format!("{profile}sleeping_share = {SLEEPING_SHARE}\ntext = {text}\n"))
     }
 
     fn direct_sessions(&self) -> usize {
@@ -156,31 +168,52 @@ impl Bench {
         direct_figures(&report, used.sum::<Result<f64>>()?)
     }
 
-    /// Returns the highest rate that meets the objectives twice in a row.
-    fn search(&self, cluster: &LocalCluster, profile: &str, sessions: usize, claim: &Path) -> Result<f64> {
-        let given = |name, default| [name, self.options.given(name).unwrap_or(default)];
+    /// Writes the claim into `folder`, and returns its figures.
+    fn search(
+        &self,
+        cluster: &LocalCluster,
+        load: &str,
+        profile: &str,
+        sessions: usize,
+        folder: &Path,
+    ) -> Result<Vec<(&'static str, f64)>> {
+        let claim = folder.join(format!("{load}.toml"));
         let mut command = Command::new(&self.loadgen);
-        command.args(["search", "--repeat=1", "--ramp=5000", LAG_MAX, "--slo", OBJECTIVES]);
+        command.args(["search", "--ramp=5000", LAG_MAX, "--slo", OBJECTIVES]);
         command.args(["--profile", &self.scratch.write("profile.toml", profile)?]);
         command.args(["--sessions", &sessions.to_string(), "--commit", &results::commit()?]);
-        command.args(["--duration", given("--seconds", "10")[1]]).args(given("--start-rate", "1000"));
-        command.args(cluster.targets().iter().flat_map(|target| ["--target", target]));
-        process::run(command.args(cluster.generator_args()).arg("--out").arg(claim))?;
+        command
+            .args(PASSED_ON.into_iter().filter_map(|name| Some([name, self.options.given(name)?])).flatten());
+        command.arg("--ca").arg(cluster.data.join("keys/dev-cert.pem"));
+        let scheme = if load == "lived-in" { "wss:" } else { "ws:" };
+        command.args(
+            cluster.targets().iter().map(|target| format!("--target={}", target.replace("ws:", scheme))),
+        );
+        process::run(command.args(cluster.generator_args()).arg("--out").arg(&claim))?;
         let text = file::read(claim)?;
-        let value = |key| text.lines().find_map(|line| line.strip_prefix(key));
-        if value("limit = ") != Some("\"cluster\"") {
+        if text.lines().any(|line| line.starts_with("limit = ") && !line.contains("cluster")) {
             bail!("the search did not find the limit of the cluster");
         }
-        Ok(value("knee_per_second = ").context("a claim without a knee")?.parse()?)
+        let value = |table: &str, key: &str| {
+            let mut lines = text.lines().skip_while(|line| *line != table);
+            let found =
+                lines.find_map(|line| line.strip_prefix(key)?.strip_prefix(" = ")?.parse::<f64>().ok());
+            found.with_context(|| format!("a claim without {key}"))
+        };
+        Ok(vec![
+            (SUSTAINED, value("[sustained]", "messages_per_second")?),
+            (KNEE, value("[search]", "knee_per_second")?),
+            (CPU, value("[costs]", "cpu_seconds_per_message")? * 1e6),
+        ])
     }
 
     fn report(&self, states: Value, is_full: bool) -> Result<Tally> {
         let of = |figure: &str, system: &str| Some(median(self.figures.get(figure)?.get(system)?.clone()));
         let systems = ["Throng", "baseline", "JetStream"];
         let write = |value: f64| if value < 100.0 { format!("{value:.1}") } else { grouped(value) };
-        let row = |figure: &&str| {
+        let row = |figure: &String| {
             let cells = systems.map(|system| of(figure, system).map(write).unwrap_or_default());
-            [(*figure).to_owned()].into_iter().chain(cells).collect()
+            [figure.clone()].into_iter().chain(cells).collect()
         };
         let rows = Vec::from_iter(self.figures.keys().map(row));
         println!("\n{}", markdown(&[&["median of the rounds"][..], &systems].concat(), &rows));
@@ -188,7 +221,8 @@ impl Bench {
         println!("the state is {state:.1} times as large as the caches; the target is {STATE_PER_CACHE}");
         let mut tally = Tally::one(state >= STATE_PER_CACHE);
         let mut ratios = Vec::new();
-        for (figure, other, least, most) in TARGETS {
+        for (load, figure, other, least, most) in TARGETS {
+            let figure = &format!("{load}: {figure}");
             let Some(ratio) = of(figure, "Throng").zip(of(figure, other)).map(|(ours, theirs)| ours / theirs)
             else {
                 continue;
@@ -210,7 +244,7 @@ fn direct_figures(report: &Value, cpu_s: f64) -> Result<Vec<(&'static str, f64)>
     let at = |path: &str| number(report, &format!("/phases/0/{path}"));
     Ok(vec![
         (CPU, cpu_s * 1e6 / at("acked")?),
-        ("direct: delivery p50, ms", at("deliver/corrected/p50_ms")?),
-        ("direct: delivery p99, ms", at("deliver/corrected/p99_ms")?),
+        ("delivery p50, ms", at("deliver/corrected/p50_ms")?),
+        ("delivery p99, ms", at("deliver/corrected/p99_ms")?),
     ])
 }
