@@ -56,7 +56,7 @@ install_rust() {
 # profiles, sanitizers and clippy runs share it. An interrupted build keeps its finished units.
 build_rocksdb() {
     local key dir build
-    key="rocksdb-$rocksdb_version-$(printf '%s|%s|%s|v3' "$rocksdb_features" "$(c++ -dumpfullversion -dumpversion)" "$(uname -m)" | cksum | cut -d' ' -f1)"
+    key="rocksdb-$rocksdb_version-$(printf '%s|%s|%s|v4' "$rocksdb_features" "$(c++ -dumpfullversion -dumpversion)" "$(uname -m)" | cksum | cut -d' ' -f1)"
     dir=$cache/$key
     build=$cache/$key.build
     export ROCKSDB_LIB_DIR=$dir ROCKSDB_STATIC=1

@@ -33,16 +33,16 @@ cold=(
     'db/db_impl/db_impl_(debug|experimental|follower|readonly|secondary)'
     'db/(experimental|external_sst|forward_iterator|import_|multi_scan|transaction_log|wal_)'
     'env/(env_chroot|env_encryption|file_system_tracer|fs_on_demand|fs_remap|mock)'
-    'table/block_based/(multi_scan|partitioned|hash_index)' 'util/(auto_tune|io_dispatcher|simple_mixed)'
+    'table/block_based/(multi_scan|hash_index)' 'util/(auto_tune|io_dispatcher|simple_mixed)'
     'monitoring/(histogram_windowing|in_memory|persistent|statistics)'
     # Code that runs when the database is opened, or once per flush or compaction.
     'options/(cf_|con|cus|db_|options)' logging/ db/db_impl/db_impl_open table/block_based/block_based_table_factory
     'db/(convenience|db_filesnapshot|db_info_dumper|event_helpers)' table/table_properties
     'file/(delete_scheduler|sst_file_manager|filename|file_util)' 'db/db_impl/db_impl_(compaction_flush|files)'
     'db/(error_handler|flush_job|internal_stats|log_reader|version_builder|version_edit)' db/compaction/compaction_picker
-    'env/(env|file_system)\.cc' table/meta_blocks 'util/(ribbon_config|string_util)'
-    # The C interface and the calls of zstd, whose functions only pass on their arguments.
-    'db/c\.cc' util/compression
+    'env/(env|file_system)\.cc' 'util/(ribbon_config|string_util)'
+    # The calls of zstd, whose functions only pass on their arguments.
+    util/compression
 )
 
 defines=(NDEBUG=1 HAVE_ALIGNED_NEW HAVE_UINT128_EXTENSION OS_LINUX ROCKSDB_PLATFORM_POSIX ROCKSDB_LIB_IO_POSIX
