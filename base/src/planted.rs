@@ -99,11 +99,13 @@ pub enum Bug {
     ProposalsAfterSplit,
     /// An encrypted channel accepts a second commit for a key epoch.
     TwoCommitsInOneEpoch,
+    /// A cut keeps the old row of a packed outbox.
+    PackedOutboxNotRewritten,
 }
 
 impl Bug {
     /// All bugs.
-    pub const ALL: [Self; 45] = [
+    pub const ALL: [Self; 46] = [
         Self::NoFsync,
         Self::AckBeforeQuorum,
         Self::HardStateAfterSend,
@@ -149,6 +151,7 @@ impl Bug {
         Self::AllLeadAfterSplit,
         Self::ProposalsAfterSplit,
         Self::TwoCommitsInOneEpoch,
+        Self::PackedOutboxNotRewritten,
     ];
 }
 

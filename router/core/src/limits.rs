@@ -538,6 +538,10 @@ pub const FLUSH_AGE_MS: u64 = 1_000;
 
 // ---- outbox between shards -------------------------------------------------------------------------------------------
 
+/// The size up to which an outbox is stored as one row, which each cut writes again. That is about 500 of its rows, or 250
+/// messages a second in the shard.
+pub const OUTBOX_PACKED_BYTES: usize = 16 * 1024;
+
 /// User rows in one inbox update: 1,024 × 48 bytes = 48 KiB.
 pub const OUTBOX_BATCH_ROWS: usize = 1_024;
 

@@ -3,10 +3,14 @@
 //!
 //! A row records *that* a channel has unsent events for a shard, not which ones: what is sent is the head at the time
 //! of sending. A busy channel therefore costs one row, however long the other shard is unreachable.
+//!
+//! Most rows live for about a second. So a small outbox is *packed* into one row of the state store, and only a backlog is stored
+//! row by row. The form depends on nothing but the content, so that all replicas store the same.
 
 use std::collections::BTreeMap;
 
 use bytes::BufMut;
+use throng_base::planted::{Bug, is_planted};
 use throng_storage_core::state::{StateRead, Table};
 use throng_wire::frame::Mark;
 use throng_wire::ids::{ChannelId, MemberNo, Seq, ShardId};
@@ -16,10 +20,10 @@ use throng_wire::peer::{Decision, Retraction, ThreadReply};
 use crate::codec::{Corrupt, Reader, put_var};
 use crate::entry::{Field, read_list};
 use crate::fatal::Fatal;
-use crate::limits::MEMBERS_EVER_MAX;
+use crate::limits::{MEMBERS_EVER_MAX, OUTBOX_PACKED_BYTES};
 use crate::runs::Runs;
 use crate::state::batch::Batch;
-use crate::state::keys::{self, PREFIX_LEN, Replica};
+use crate::state::keys::{self, Key, PREFIX_LEN, Replica, tag};
 use crate::state::scan_all;
 use crate::user::decisions::Decisions;
 use crate::user::mentions::MentionOfAll;
@@ -61,9 +65,10 @@ pub(crate) struct Personal {
 #[derive(Clone, Debug, Default)]
 pub(crate) struct Outbox {
     rows: BTreeMap<(ShardId, ChannelId), Row>,
-    /// Rows changed since the last batch was cut, and whether they existed then. Most are cleared before the next cut, and
-    /// never reach the store.
+    /// Rows changed since the last batch was cut, and whether they existed then.
     dirty: BTreeMap<(ShardId, ChannelId), bool>,
+    /// Whether the state store has the rows in their packed form.
+    is_packed: bool,
     /// What travels in the other direction, from users to channels.
     pub(crate) decisions: Decisions,
     /// The rows that the last entry has added or extended. A row may be listed twice.
@@ -241,21 +246,67 @@ impl Outbox {
             outbox.rows.insert(decode_key(key)?, Row::decode(value)?);
             Ok(())
         })?;
+        if let Some(row) =
+            state.get(Table::Objects, &Key::of_shard(replica, shard, shards, tag::PACKED_OUTBOX))?
+        {
+            outbox.rows = unpack(&row)?;
+            outbox.is_packed = true;
+        }
         Ok(outbox)
     }
 
     /// Writes everything changed since the last batch into this one.
     pub(crate) fn cut(&mut self, replica: Replica, shard: ShardId, shards: u32, batch: &mut Batch) {
         self.decisions.cut(replica, shard, shards, batch);
-        for ((dest, channel), was_stored) in core::mem::take(&mut self.dirty) {
-            let key = keys::outbox_row(replica, shard, shards, dest, &channel);
+        let mut dirty = core::mem::take(&mut self.dirty);
+        if dirty.is_empty() {
+            return;
+        }
+        let packed = self.pack();
+        let was_packed = core::mem::replace(&mut self.is_packed, packed.is_some());
+        let key = Key::of_shard(replica, shard, shards, tag::PACKED_OUTBOX);
+        match packed {
+            Some(_) if was_packed && is_planted(Bug::PackedOutboxNotRewritten) => {}
+            Some(row) => batch.put(Table::Objects, &key, |out| out.put_slice(&row)),
+            None if was_packed => batch.delete(Table::Objects, &key),
+            None => {}
+        }
+        if was_packed != self.is_packed {
+            self.keys().for_each(|unchanged| _ = dirty.entry(unchanged).or_insert(true));
+        }
+        for ((dest, channel), existed) in dirty {
+            let key = || keys::outbox_row(replica, shard, shards, dest, &channel);
             match self.rows.get(&(dest, channel)) {
-                Some(row) => batch.put(Table::Objects, &key, |out| row.encode(out)),
-                None if was_stored => batch.delete(Table::Objects, &key),
-                None => {}
+                Some(row) if !self.is_packed => batch.put(Table::Objects, &key(), |out| row.encode(out)),
+                _ if existed && !was_packed => batch.delete(Table::Objects, &key()),
+                _ => {}
             }
         }
     }
+
+    /// Returns all rows as one, unless there are none or too many.
+    fn pack(&self) -> Option<Vec<u8>> {
+        let mut out = Vec::new();
+        for ((dest, channel), row) in &self.rows {
+            out.put_u32(dest.0);
+            out.put_slice(&channel.0);
+            row.encode(&mut out);
+            if out.len() > OUTBOX_PACKED_BYTES {
+                return None;
+            }
+        }
+        (!out.is_empty()).then_some(out)
+    }
+}
+
+/// Reads the row of a packed outbox.
+pub(super) fn unpack(row: &[u8]) -> Result<BTreeMap<(ShardId, ChannelId), Row>, Corrupt> {
+    let mut reader = Reader::new(row);
+    let mut rows = BTreeMap::new();
+    while reader.left() > 0 {
+        rows.insert(read_key(&mut reader)?, Row::read(&mut reader)?);
+    }
+    Ok(rows)
 }
 
 impl Personal {
@@ -326,6 +377,11 @@ impl Row {
 
     pub(crate) fn decode(bytes: &[u8]) -> Result<Self, Corrupt> {
         let mut reader = Reader::new(bytes);
+        let row = Self::read(&mut reader)?;
+        reader.end("outbox").map(|()| row)
+    }
+
+    fn read(reader: &mut Reader<'_>) -> Result<Self, Corrupt> {
         let all_from = Some(Seq(reader.var("outbox.from")?)).filter(|seq| seq.0 > 0);
         let count = reader.count(6, "outbox.members")?;
         if count > MEMBERS_EVER_MAX {
@@ -334,12 +390,11 @@ impl Row {
         let mut members = BTreeMap::new();
         for _ in 0..count {
             let member = u32::try_from(reader.var("outbox.member")?).map_err(|_| Corrupt("outbox.member"))?;
-            members.insert(MemberNo(member), Personal::decode(&mut reader)?);
+            members.insert(MemberNo(member), Personal::decode(reader)?);
         }
-        let mentions = read_list(&mut reader, MENTIONS_OF_ALL_MAX, "outbox.mentions")?;
-        let retractions = read_list(&mut reader, RETRACTIONS_MAX, "outbox.retractions")?;
-        let replies = read_list(&mut reader, THREAD_REPLIES_WEIGHT_MAX, "outbox.replies")?;
-        reader.end("outbox")?;
+        let mentions = read_list(reader, MENTIONS_OF_ALL_MAX, "outbox.mentions")?;
+        let retractions = read_list(reader, RETRACTIONS_MAX, "outbox.retractions")?;
+        let replies = read_list(reader, THREAD_REPLIES_WEIGHT_MAX, "outbox.replies")?;
         Ok(Self { all_from, members, mentions, retractions, replies })
     }
 }
@@ -347,14 +402,18 @@ impl Row {
 fn decode_key(key: &[u8]) -> Result<(ShardId, ChannelId), Corrupt> {
     let mut reader = Reader::new(key);
     reader.take(PREFIX_LEN + 1, "outbox.key")?;
-    let dest = ShardId(reader.u32("outbox.key")?);
-    let channel = ChannelId(reader.array("outbox.key")?);
-    reader.end("outbox.key")?;
-    Ok((dest, channel))
+    let key = read_key(&mut reader)?;
+    reader.end("outbox.key").map(|()| key)
+}
+
+fn read_key(reader: &mut Reader<'_>) -> Result<(ShardId, ChannelId), Corrupt> {
+    Ok((ShardId(reader.u32("outbox.key")?), ChannelId(reader.array("outbox.key")?)))
 }
 
 #[cfg(test)]
 mod tests {
+    use throng_storage_core::state::{MemState, StateWrite};
+
     use super::*;
 
     fn channel(n: u8) -> ChannelId {
@@ -379,6 +438,35 @@ mod tests {
         assert_eq!(row(&outbox), Some(Row { members: [(MemberNo(7), left)].into(), ..Row::default() }));
         outbox.clear(dest, channel(1), Seq(5), Some(Seq(5)));
         assert_eq!(outbox.keys().next(), None);
+    }
+
+    #[test]
+    fn a_small_outbox_takes_one_row_of_the_store_and_a_backlog_takes_many() {
+        let mut state = MemState::default();
+        let load = |state: &MemState| Outbox::load(state, Replica(0), ShardId(0), 1).expect("readable");
+        let mut outbox = load(&state);
+        let steps = [
+            (0..9, 1),
+            (5..20, 1),
+            (9..909, 900),
+            (10..920, 910),
+            (915..930, 1),
+            (0..0, 0),
+            (0..900, 900),
+            (0..0, 0),
+        ];
+        for (dests, stored) in steps {
+            for (dest, id) in Vec::from_iter(outbox.keys().filter(|(dest, _)| !dests.contains(&dest.0))) {
+                outbox.clear(dest, id, Seq(1), Some(Seq(1)));
+            }
+            dests.for_each(|dest| outbox.mark_all(ShardId(dest), channel(1), Seq(1)));
+            let mut batch = Batch::default();
+            outbox.cut(Replica(0), ShardId(0), 1, &mut batch);
+            state.write(&batch.finish()).expect("written");
+            assert_eq!(state.scan(Table::Objects, &[], &[1], usize::MAX).expect("readable").len(), stored);
+            let loaded = load(&state);
+            assert_eq!((&loaded.rows, loaded.is_packed), (&outbox.rows, outbox.is_packed));
+        }
     }
 
     #[test]

@@ -146,6 +146,7 @@ pub(crate) fn check_row(tag: u8, row: &Bytes) -> Result<(), Corrupt> {
         keys::tag::CHANGED => Changed::decode(row).map(drop),
         keys::tag::REACTION => decode_own(row).map(drop),
         keys::tag::OUTBOX => outbox::Row::decode(row).map(drop),
+        keys::tag::PACKED_OUTBOX => outbox::unpack(row).map(drop),
         keys::tag::LISTED => u64::from_row(row, "listed").map(drop),
         _ => Err(Corrupt("tag")),
     }
@@ -231,6 +232,7 @@ mod tests {
             let _ = Record::decode(&bytes);
             let _ = Settings::decode(&bytes);
             let _ = outbox::Row::decode(&bytes);
+            let _ = outbox::unpack(&bytes);
             let _ = decode_event(Seq(1), &bytes.into());
         }
     }

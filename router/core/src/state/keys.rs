@@ -73,6 +73,7 @@ pub(crate) mod tag {
     pub(crate) const STOCK: u8 = 40;
     pub(crate) const ARCHIVE: u8 = 41;
     pub(crate) const SEGMENT: u8 = 42;
+    pub(crate) const PACKED_OUTBOX: u8 = 43;
 }
 
 /// A key, on the stack.
