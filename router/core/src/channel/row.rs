@@ -106,7 +106,7 @@ impl Channel {
         put_var(out, self.floor.0);
         put_var(out, self.last_ts.0);
         put_var(out, self.messages);
-        self.members.encode_counts(out);
+        self.members.encode_head(out);
         out.put_slice(&self.chain);
         out.put_slice(&self.floor_chain);
         let settings = if self.settings.has_row() { SETTINGS } else { 0 };
@@ -175,7 +175,7 @@ fn decode_head(id: ChannelId, row: &[u8], keyed: Keyed, shards: u32) -> Result<(
     channel.floor = Seq(reader.var("channel.floor")?);
     channel.last_ts = ServerTs(reader.var("channel.ts")?);
     channel.messages = reader.var("channel.messages")?;
-    channel.members.decode_counts(&mut reader)?;
+    channel.members.decode_head(&mut reader)?;
     channel.chain = reader.array("channel.chain")?;
     channel.floor_chain = reader.array("channel.floor_chain")?;
     let flags = reader.u8("channel.flags")?;

@@ -2,7 +2,7 @@
 
 use bytes::Bytes;
 use throng_storage_core::state::{Miss, StateRead, Table};
-use throng_wire::ids::{ChannelId, MemberNo, ShardId, Tenant, UserId};
+use throng_wire::ids::{ChannelId, ShardId, Tenant, UserId};
 
 use super::{Decoded, Machines};
 use crate::entry::{Change, Command, Publish, Pushed};
@@ -124,12 +124,11 @@ impl<S: StateRead> Ahead<'_, S> {
         };
         self.load(read, || {
             let head = keys::channel(replica, id);
-            if !id.is_direct() {
-                return vec![head, keys::member_number(replica, id, &publish.user)];
+            if id.is_direct() {
+                vec![head]
+            } else {
+                vec![head, keys::member_number(replica, id, &publish.user)]
             }
-            let member = |number| keys::member(replica, id, MemberNo(number));
-            let device = |number| keys::device(replica, id, MemberNo(number), publish.device);
-            vec![head, member(1), member(2), device(1), device(2)]
         })
     }
 

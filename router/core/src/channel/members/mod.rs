@@ -3,9 +3,9 @@
 //!
 //! ```text
 //!   head row     counts: ever, present, invited, owners, programs, present by shard
-//!   member row   by number: the record
-//!   number row   by user: the number                ┐ not in direct channels,
-//!   list rows    by list, group, order and number   ┘ which have two records
+//!   member row   by number: the record              ┐ not in direct channels,
+//!   number row   by user: the number                │ which have their two records
+//!   list rows    by list, group, order and number   ┘ in the head row
 //! ```
 //!
 //! Every read falls back to the state store, and changes stay in memory until they are flushed. So no result depends on
@@ -46,7 +46,7 @@ const UNWRITTEN: u64 = u64::MAX;
 #[derive(Clone, Debug)]
 pub(crate) struct Members {
     channel: ChannelId,
-    /// Whether there are rows of numbers and of lists.
+    /// Whether there are rows of members, numbers and lists. If not, all records are in memory.
     is_indexed: bool,
     shards: u32,
     /// Numbers `1..=ever` have a record.
@@ -366,8 +366,11 @@ impl Members {
         for member in core::mem::take(&mut self.dirty) {
             let (record, written) = cache.records.get_mut(&member).expect("changed records stay in memory");
             *written = number;
+            if !self.is_indexed {
+                continue;
+            }
             batch.put(Table::Objects, &keys::member(replica, id, member), |out| record.encode(out));
-            if self.is_indexed && member.0 > self.written {
+            if member.0 > self.written {
                 let key = keys::member_number(replica, id, &record.user);
                 batch.put(Table::Objects, &key, |out| out.put_u32(member.0));
             }
@@ -376,8 +379,8 @@ impl Members {
         self.index.cut((number, flushed), (replica, id), batch);
     }
 
-    /// Appends the counts, which are a part of the channel's head row.
-    pub(crate) fn encode_counts(&self, out: &mut impl BufMut) {
+    /// Appends the members' part of the channel's head row.
+    pub(crate) fn encode_head(&self, out: &mut impl BufMut) {
         [self.ever, self.invited, self.owners, self.programs]
             .into_iter()
             .for_each(|count| put_var(out, count.into()));
@@ -387,9 +390,13 @@ impl Members {
             put_var(out, shard.0.into());
             put_var(out, count.into());
         }
+        if !self.is_indexed {
+            let records = &self.cache.borrow().records;
+            (1..=self.ever).for_each(|number| records[&MemberNo(number)].0.encode(out));
+        }
     }
 
-    pub(crate) fn decode_counts(&mut self, reader: &mut Reader<'_>) -> Result<(), Corrupt> {
+    pub(crate) fn decode_head(&mut self, reader: &mut Reader<'_>) -> Result<(), Corrupt> {
         const WHAT: &str = "channel.members";
         (self.ever, self.invited, self.owners) =
             (read_count(reader)?, read_count(reader)?, read_count(reader)?);
@@ -400,6 +407,13 @@ impl Members {
             let count = read_count(reader)?;
             self.present = self.present.saturating_add(count);
             self.dests.push((shard, count));
+        }
+        for number in (1..=self.ever).take_while(|_| !self.is_indexed) {
+            let record = MemberRecord::read(reader)?;
+            if record.number.0 != number || number > 2 {
+                return Err(Corrupt(WHAT));
+            }
+            self.cache.get_mut().insert(record, 0, false);
         }
         let is_sorted = self.dests.is_sorted_by(|one, next| one.0 < next.0);
         let is_possible = self.present <= self.ever && self.invited.max(self.owners) <= self.present;

@@ -156,6 +156,11 @@ impl MemberRecord {
     /// Reads a row.
     pub(crate) fn decode(bytes: &[u8]) -> Result<Self, Corrupt> {
         let mut reader = Reader::new(bytes);
+        let record = Self::read(&mut reader)?;
+        reader.end("member").map(|()| record)
+    }
+
+    pub(super) fn read(reader: &mut Reader<'_>) -> Result<Self, Corrupt> {
         let user = UserId(reader.array("member.user")?);
         let role = Role::from_number(reader.u8("member.role")?).ok_or(Corrupt("member.role"))?;
         let devices = reader.u16("member.devices")?;
@@ -179,10 +184,9 @@ impl MemberRecord {
         };
         let floor = Seq(reader.var("member.floor")?);
         let first_sent = Seq(reader.var("member.sent")?);
-        let number = MemberNo(read_count(&mut reader)?);
-        let invitees = read_count(&mut reader)?;
-        let silent_guests = read_count(&mut reader)?;
-        reader.end("member")?;
+        let number = MemberNo(read_count(reader)?);
+        let invitees = read_count(reader)?;
+        let silent_guests = read_count(reader)?;
         // No event has number 0, so it encodes "has not left".
         let left = (seq != Seq(0)).then_some(Left { seq, messages, is_voluntary });
         Ok(Self {
