@@ -35,9 +35,14 @@ impl Recent {
         self.flushed = mark;
     }
 
+    /// Whether more than `limit` bytes are in memory. The keys count, because they outlast the events of an evicted channel.
+    pub(crate) fn exceeds(&self, limit: usize) -> bool {
+        self.bytes + self.order.len() * size_of::<Key>() > limit
+    }
+
     /// The channel whose oldest event must be evicted, if more than `limit` bytes are in memory.
     pub(crate) fn evict(&mut self, limit: usize) -> Option<Key> {
-        if self.bytes <= limit || self.gone >= self.flushed {
+        if !self.exceeds(limit) || self.gone >= self.flushed {
             return None;
         }
         let channel = self.order.pop_front()?;
@@ -71,11 +76,23 @@ mod tests {
         recent.add(key(3), 10);
         assert_eq!(recent.evict(0), None);
         recent.flushed(mark);
-        assert_eq!(recent.evict(30), None);
+        assert_eq!(recent.evict(30 + 3 * size_of::<Key>()), None);
         for n in [1, 2] {
             assert_eq!(recent.evict(0), Some(key(n)));
             recent.forget(10);
         }
         assert_eq!((recent.evict(0), recent.bytes()), (None, 10));
+    }
+
+    #[test]
+    fn the_keys_of_evicted_channels_do_not_pile_up() {
+        let mut recent = Recent::default();
+        for index in 0..1_000 {
+            recent.add(Key { index, generation: 0 }, 10);
+            recent.flushed(recent.mark());
+            recent.forget(10);
+            while recent.evict(10 * size_of::<Key>()).is_some() {}
+        }
+        assert_eq!(recent.order.len(), 10);
     }
 }
