@@ -101,11 +101,13 @@ pub enum Bug {
     TwoCommitsInOneEpoch,
     /// A cut keeps the old row of a packed outbox.
     PackedOutboxNotRewritten,
+    /// The rows of a load are used although a flush has overtaken it.
+    StaleLoadAccepted,
 }
 
 impl Bug {
     /// All bugs.
-    pub const ALL: [Self; 46] = [
+    pub const ALL: [Self; 47] = [
         Self::NoFsync,
         Self::AckBeforeQuorum,
         Self::HardStateAfterSend,
@@ -152,6 +154,7 @@ impl Bug {
         Self::ProposalsAfterSplit,
         Self::TwoCommitsInOneEpoch,
         Self::PackedOutboxNotRewritten,
+        Self::StaleLoadAccepted,
     ];
 }
 

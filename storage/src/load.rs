@@ -1,10 +1,10 @@
-//! The load threads, which read blocks into the cache so that the router loop does not wait for the disk.
+//! The load threads, which read rows so that the router loop does not wait for the disk.
 
 use std::io;
 use std::thread::JoinHandle;
 
 use crossbeam_channel::{Select, Sender, TrySendError, bounded};
-use throng_storage_core::state::Miss;
+use throng_storage_core::state::{Loaded, Miss};
 
 use crate::limits::LOAD_THREADS;
 use crate::report::SubmitError;
@@ -17,15 +17,15 @@ pub struct Loader<T> {
 }
 
 impl<T: Send + 'static> Loader<T> {
-    /// Starts the threads, with a queue for `jobs_max` jobs. They call `report` once per job, in any order, with the
-    /// blocks that it has used. `report` must not wait for the thread that drops this handle.
+    /// Starts the threads, with a queue for `jobs_max` jobs. They call `report` once per job, in any order, with its results
+    /// and the blocks that it has used. `report` must not wait for the thread that drops this handle.
     ///
     /// # Errors
     /// A thread cannot be started.
     pub fn start(
         state: &RocksState,
         jobs_max: usize,
-        report: impl Fn(T, BlockCounts) + Clone + Send + 'static,
+        report: impl Fn(T, Vec<Loaded>, BlockCounts) + Clone + Send + 'static,
     ) -> io::Result<Self> {
         let (jobs, queue) = bounded::<(T, Vec<Miss>)>(jobs_max);
         let start = |_| {
@@ -38,8 +38,8 @@ impl<T: Send + 'static> Loader<T> {
                 select.recv(&queue);
                 while let Ok((token, misses)) = select.select().recv(&queue) {
                     let before = BlockCounts::of_this_thread();
-                    misses.iter().for_each(|miss| miss.load(&state));
-                    report(token, BlockCounts::of_this_thread().since(before));
+                    let results = misses.into_iter().map(|miss| miss.load(&state)).collect();
+                    report(token, results, BlockCounts::of_this_thread().since(before));
                 }
             })
         };

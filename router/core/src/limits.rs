@@ -503,6 +503,15 @@ pub const LOAD_MISSES: usize = 16;
 /// Reads of one loop that wait for an earlier load of their request: 131,072 × about 150 bytes = 20 MB.
 pub const LOAD_BACKLOG_MAX: usize = 1 << 17;
 
+/// Bytes of rows from load threads at which a loop drops them all: about 6,000 rows. Most are needed within a millisecond.
+pub const LOADED_BYTES_MAX: usize = 2 * 1024 * 1024;
+
+/// If this many more reads have lately missed the block cache than hit it, the loop passes reads on without trying.
+pub const PROBES_MISSED: u32 = 32;
+
+/// It then still tries one read in so many, to notice a cache that has become warm.
+pub const PROBE_EVERY: u32 = 16;
+
 /// Rounds of loads for one entry or request. A page needs up to six: head, settings, number, member, events and changes.
 pub const LOAD_ROUNDS: u8 = 8;
 

@@ -76,7 +76,7 @@ pub struct StorageDrivers {
     pub persist: Box<dyn FnMut(PersistToken, Vec<Record>) -> Result<(), SubmitError> + Send>,
     /// Queues a batch of applied state, and says whether its flush is urgent.
     pub flush: Box<dyn FnMut(FlushToken, WriteBatch, bool) -> Result<(), SubmitError> + Send>,
-    /// Queues reads that fill the cache.
+    /// Queues reads that may need the disk.
     pub load: Box<dyn FnMut(LoadToken, Vec<Miss>) -> Result<(), SubmitError> + Send>,
     /// Records that the log no longer needs its entries up to a mark.
     pub truncate: Box<dyn FnMut(ShardId, Mark) -> Result<(), SubmitError> + Send>,
@@ -336,9 +336,9 @@ impl Driver {
                     // If the receiver was dropped, the answer is discarded.
                     let _ = reply.try_send((shard.0 < self.shards).then(copy));
                 }
-                RouterInput::Loaded(token, blocks) => {
+                RouterInput::Loaded(token, results, blocks) => {
                     self.pages.iter().filter(|_| token.is_page).for_each(|pages| pages.add(blocks));
-                    self.router.handle_loaded(now, token);
+                    self.router.handle_loaded(now, token, results);
                 }
                 RouterInput::Imported(token) => self.router.handle_imported(now, token),
                 RouterInput::View(view, row) => self.router.handle_view(now, view, row.map(|row| *row)),

@@ -18,6 +18,7 @@ use throng_runtime::Waker;
 use throng_runtime::latency::Latencies;
 use throng_storage::{BlockCounts, WorkerError};
 use throng_storage_core::groups::PersistToken;
+use throng_storage_core::state::Loaded;
 use throng_storage_core::log::Generation;
 use throng_wire::discovery::{GatewayReport, Probed};
 use throng_wire::frame::Hits;
@@ -42,8 +43,8 @@ pub enum RouterInput {
     Persisted(PersistToken),
     /// The state store has flushed everything up to this token.
     Flushed(FlushToken),
-    /// Reads were repeated on another thread, and have used these blocks.
-    Loaded(LoadToken, BlockCounts),
+    /// The results of reads on another thread, and the blocks that they have used.
+    Loaded(LoadToken, Vec<Loaded>, BlockCounts),
     /// Rows of a received snapshot are written.
     Imported(ImportToken),
     /// A view of the state is open, with its shard's row, or could not be opened.

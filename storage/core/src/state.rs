@@ -45,7 +45,7 @@ pub struct StateError(pub String);
 /// Keys with their values.
 pub type Rows = Vec<(Bytes, Bytes)>;
 
-/// A read that would have waited for the disk. Another thread repeats it, so that it finds its rows in the cache.
+/// A read that would have waited for the disk. Another thread makes it instead.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub enum Miss {
     /// The arguments of [`StateRead::get`].
@@ -54,13 +54,36 @@ pub enum Miss {
     Scan(Table, Bytes, Bytes, usize),
 }
 
+/// The largest result of a [`Miss`] that is passed on, in bytes. Thousands of them can be on their way.
+const LOADED_BYTES_MAX: usize = 32 * 1024;
+
 impl Miss {
-    /// Reads the rows and drops them. An error is left for the next reader.
-    pub fn load(&self, state: &impl StateRead) {
-        match self {
-            Self::Get(table, key) => drop(state.get(*table, key)),
-            Self::Scan(table, from, to, limit) => drop(state.scan(*table, from, to, *limit)),
-        }
+    /// Reads the rows.
+    pub fn load(self, state: &impl StateRead) -> Loaded {
+        let rows = match &self {
+            Self::Get(table, key) => {
+                state.get(*table, key).map(|row| Vec::from_iter(row.map(|row| (key.clone(), row))))
+            }
+            Self::Scan(table, from, to, limit) => state.scan(*table, from, to, *limit),
+        };
+        let loaded = Loaded { miss: self, rows: rows.ok() };
+        if loaded.bytes() <= LOADED_BYTES_MAX { loaded } else { Loaded { rows: None, ..loaded } }
+    }
+}
+
+/// The result of a [`Miss`].
+#[derive(Clone, Debug, PartialEq, Eq)]
+pub struct Loaded {
+    pub miss: Miss,
+    /// `None` if they are large, or after an error. The next reader finds them in the cache, or meets the error.
+    pub rows: Option<Rows>,
+}
+
+impl Loaded {
+    /// Approximate memory used.
+    pub fn bytes(&self) -> usize {
+        let rows = self.rows.iter().flatten().map(|row| size_of_val(row) + row.0.len() + row.1.len());
+        size_of::<Self>() + rows.sum::<usize>()
     }
 }
 

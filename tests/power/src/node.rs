@@ -217,7 +217,7 @@ impl Node {
                     self.replies.push((reply.id, reply.result));
                 }
                 // After a few rounds, the router reads the rows itself.
-                Output::Load { token, .. } => self.router.handle_loaded(now, token),
+                Output::Load { token, .. } => self.router.handle_loaded(now, token, Vec::new()),
                 Output::Truncate { shard, mark } => {
                     self.log.truncate(vec![(shard, mark)]).context("log")?;
                 }

@@ -13,7 +13,7 @@ use bytes::Bytes;
 use throng_router_core::snapshot::{Cursor, next_chunk};
 use throng_router_core::{AppliedRow, ViewId, applied};
 use throng_storage_core::state::{
-    MemState, Miss, Rows, StateError, StateRead, StateWrite, Table, WriteBatch,
+    Loaded, MemState, Miss, Rows, StateError, StateRead, StateWrite, Table, WriteBatch,
 };
 
 use throng_wire::ids::ShardId;
@@ -27,10 +27,10 @@ pub(crate) use log::{LogDisk, Progress, WriteEnd};
 pub(crate) struct SharedState(Rc<RefCell<MemState>>, Rc<RefCell<BTreeSet<Bytes>>>);
 
 impl SharedState {
-    pub(crate) fn load(&self, misses: Vec<Miss>) {
-        self.1
-            .borrow_mut()
-            .extend(misses.into_iter().map(|(Miss::Get(_, key) | Miss::Scan(_, key, ..))| key));
+    pub(crate) fn cache(&self, results: &[Loaded]) {
+        for Loaded { miss: Miss::Get(_, key) | Miss::Scan(_, key, ..), .. } in results {
+            self.1.borrow_mut().insert(key.clone());
+        }
     }
 }
 

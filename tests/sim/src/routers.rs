@@ -7,6 +7,7 @@ use throng_router_core::loops::{LoopId, Loops, SharedTokens};
 use throng_router_core::{FlushToken, ImportToken, LoadToken, Output, PeerMessage, Router, ViewId};
 use throng_storage_core::entry::Conf;
 use throng_storage_core::groups::PersistToken;
+use throng_storage_core::state::Loaded;
 use throng_wire::link::{GatewayId, ToRouter};
 use throng_wire::{ChannelId, NodeId, ShardId};
 
@@ -87,10 +88,10 @@ impl Routers {
         }
     }
 
-    pub(crate) fn handle_loaded(&mut self, now: Instant, token: LoadToken) {
+    pub(crate) fn handle_loaded(&mut self, now: Instant, token: LoadToken, results: Vec<Loaded>) {
         let count = self.all.len() as u64;
         let own = LoadToken { number: token.number / count, ..token };
-        self.all[(token.number % count) as usize].handle_loaded(now, own);
+        self.all[(token.number % count) as usize].handle_loaded(now, own, results);
     }
 
     pub(crate) fn poll_timeout(&self) -> Option<Instant> {

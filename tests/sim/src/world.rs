@@ -29,7 +29,7 @@ use std::collections::{BTreeMap, BTreeSet};
 use throng_base::{Instant, Key, Rng};
 use throng_router_core::loops::{LoopId, LoopMessage};
 use throng_router_core::{FlushToken, ImportToken, LoadToken, PeerMessage, ViewId};
-use throng_storage_core::state::Miss;
+use throng_storage_core::state::Loaded;
 use throng_wire::link::{ToGateway, ToRouter};
 use throng_wire::push::PushKey;
 use throng_wire::{ChannelId, NodeId, Seq, ShardId};
@@ -193,7 +193,7 @@ pub(crate) enum Event {
         node: usize,
         life: u32,
         token: LoadToken,
-        misses: Vec<Miss>,
+        results: Vec<Loaded>,
     },
     Imported {
         node: usize,
@@ -495,7 +495,7 @@ impl World {
             Event::Pushed { node, life, key, seq } => self.pushed(node, life, key, seq),
             Event::Written { node, life } => self.written(node, life),
             Event::Flushed { node, life, token } => self.flushed(node, life, token),
-            Event::Loaded { node, life, token, misses } => self.loaded(node, life, token, misses),
+            Event::Loaded { node, life, token, results } => self.loaded(node, life, token, results),
             Event::Imported { node, life, token } => self.imported(node, life, token),
             Event::ViewOpened { node, life, view, shard, replica } => {
                 self.view_opened(node, life, view, shard, replica);

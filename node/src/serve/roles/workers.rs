@@ -68,8 +68,9 @@ impl Workers {
         })
         .map_err(|e| Failure::runtime("cannot start the import thread", e))?;
         let to = router.clone();
-        let loader = Loader::start(&state, LOADS_MAX * router.loops().count(), move |(id, token), used| {
-            to.of(id).send(RouterInput::Loaded(token, used));
+        let jobs_max = LOADS_MAX * router.loops().count();
+        let loader = Loader::start(&state, jobs_max, move |(id, token), results, used| {
+            to.of(id).send(RouterInput::Loaded(token, results, used));
         })
         .map_err(|e| Failure::runtime("cannot start the load threads", e))?;
         Ok(Arc::new(Self { log, commits, flusher, flushes, importer, loader, state, router: router.clone() }))

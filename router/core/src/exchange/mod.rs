@@ -57,7 +57,7 @@ pub(crate) enum Output {
         clear: OutboxClear,
         is_plain: bool,
     },
-    /// Bring these rows into the cache, and report to [`Exchange::handle_loaded`].
+    /// Load these rows, and report to [`Exchange::handle_loaded`].
     Load {
         lane: (ShardId, ShardId),
         misses: Vec<Miss>,

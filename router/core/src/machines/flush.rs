@@ -160,6 +160,7 @@ impl<S: StateRead> Machines<S> {
             self.recent.flushed(batch.mark);
             applied.append(&mut batch.applied);
         }
+        self.state.forget_reads();
         self.rows.forget_flushed(self.flush.flushed);
         self.shrink();
         applied

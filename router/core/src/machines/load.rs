@@ -1,7 +1,7 @@
 //! Loading what an entry needs before it is applied. It only fills caches, so replicas may differ in what they load.
 
 use bytes::Bytes;
-use throng_storage_core::state::{Miss, StateRead, Table};
+use throng_storage_core::state::{Loaded, Miss, StateRead, Table};
 use throng_wire::ids::{ChannelId, ShardId, Tenant, UserId};
 
 use super::{Decoded, Machines};
@@ -30,6 +30,11 @@ impl<S: StateRead> Machines<S> {
         self.begin_attempt();
         let result = read(self);
         self.end_attempt(result)
+    }
+
+    /// Takes the result of a read that began after the last call of [`Machines::handle_flushed`].
+    pub(crate) fn handle_loaded(&mut self, loaded: Loaded) {
+        self.state.keep(loaded);
     }
 
     /// Loads the objects of the frequent commands from the cache, and returns the reads that missed it.

@@ -1,13 +1,14 @@
-//! Entries and reads that wait until other threads have brought their rows into the cache
+//! Entries and reads that wait until other threads have read their rows
 //! ([decision 0095](../../../../docs/decisions/0095-the-loop-reads-from-the-cache.md)).
 
 use std::collections::{BTreeMap, VecDeque};
 
 use bytes::Bytes;
 use throng_base::Instant;
+use throng_base::planted::{Bug, is_planted};
 use throng_storage_core::entry::EntryKind;
 use throng_storage_core::groups::Committed;
-use throng_storage_core::state::{Miss, StateRead};
+use throng_storage_core::state::{Loaded, Miss, StateRead};
 use throng_wire::ids::{NodeId, ShardId, Tenant, UserId};
 use throng_wire::link::{GatewayId, Request, SessionRef};
 
@@ -102,6 +103,8 @@ pub(super) struct Loads {
     /// Invariant: at most [`LOADS_MAX`].
     waiting: BTreeMap<LoadToken, Waiting>,
     last_token: u64,
+    /// The loads up to this one began before the last report of a flush, so their rows may be outdated.
+    last_stale: u64,
     /// The reads that follow when a load is done. One part at a time leaves the threads free for other loads.
     backlog: BTreeMap<LoadToken, Vec<Miss>>,
     /// Invariant: the number of these reads.
@@ -117,6 +120,10 @@ impl Loads {
         self.waiting.len() < LOADS_MAX / 2 && self.backlog_len < LOAD_BACKLOG_MAX / 2
     }
 
+    pub(super) fn handle_flushed(&mut self) {
+        self.last_stale = self.last_token;
+    }
+
     fn deadlines(&self) -> impl Iterator<Item = (Instant, ShardId)> {
         self.stalled.iter().filter_map(|(shard, it)| Some((it.entries.front()?.deadline, *shard)))
     }
@@ -127,9 +134,13 @@ impl Loads {
 }
 
 impl<S: StateRead> Router<S> {
-    /// Handles the report that the reads of an [`Output::Load`] are done.
-    pub fn handle_loaded(&mut self, now: Instant, token: LoadToken) {
+    /// Handles the results of an [`Output::Load`].
+    pub fn handle_loaded(&mut self, now: Instant, token: LoadToken, results: Vec<Loaded>) {
         self.advance(now);
+        let is_stale = token.number <= self.loads.last_stale && !is_planted(Bug::StaleLoadAccepted);
+        for Loaded { miss, rows } in results {
+            self.machines.handle_loaded(Loaded { miss, rows: rows.filter(|_| !is_stale) });
+        }
         let rest = self.loads.backlog.remove(&token).unwrap_or_default();
         self.loads.backlog_len -= rest.len();
         let handled = match self.loads.waiting.remove(&token).filter(|_| !self.is_stopped) {

@@ -55,7 +55,7 @@ pub enum Output {
         /// Whether the router needs the report soon. Other batches may wait half a minute for their flush.
         is_urgent: bool,
     },
-    /// Repeat these reads on another thread, then report the token to [`super::Router::handle_loaded`], in any order.
+    /// Make these reads on another thread, then report the results to [`super::Router::handle_loaded`], in any order.
     Load { token: LoadToken, misses: Vec<Miss> },
     /// Drop the group's log entries up to the mark's index.
     Truncate {

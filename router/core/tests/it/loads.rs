@@ -1,6 +1,10 @@
 //! Entries and reads whose rows are not in the cache.
 
-use throng_router_core::limits::{LOAD_MISSES, LOAD_ROUNDS, LOAD_WAIT_MAX, PREFETCH_AFTER_MISS, SEEN_READS};
+use throng_router_core::LoadToken;
+use throng_router_core::limits::{
+    LOAD_MISSES, LOAD_ROUNDS, LOAD_WAIT_MAX, PREFETCH_AFTER_MISS, PROBE_EVERY, PROBES_MISSED, SEEN_READS,
+};
+use throng_storage_core::state::{Loaded, Miss};
 use throng_wire::frame::{Describe, Online};
 use throng_wire::ids::*;
 use throng_wire::link::*;
@@ -24,12 +28,63 @@ fn scene() -> (World, [ChannelId; 2]) {
     (world, [cold, warm])
 }
 
+/// Ends the loads without their rows, as if those were too large.
 fn finish_loads(world: &mut World) {
+    let mut loads = read_rows(world);
+    loads.iter_mut().flat_map(|(_, results)| results).for_each(|loaded| loaded.rows = None);
+    report(world, loads);
+}
+
+fn read_rows(world: &mut World) -> Vec<(LoadToken, Vec<Loaded>)> {
+    let node = world.node(1);
+    let state = node.disk.0.borrow();
+    let read = |misses: Vec<Miss>| misses.into_iter().map(|miss| miss.load(&*state)).collect();
+    node.loads.drain(..).map(|(token, misses)| (token, read(misses))).collect()
+}
+
+fn report(world: &mut World, loads: Vec<(LoadToken, Vec<Loaded>)>) {
     let now = world.now;
-    for (token, _) in core::mem::take(&mut world.node(1).loads) {
-        world.node(1).router.handle_loaded(now, token);
+    for (token, results) in loads {
+        world.node(1).router.handle_loaded(now, token, results);
     }
     world.run();
+}
+
+#[test]
+fn the_loop_uses_the_rows_of_a_load_unless_a_flush_has_overtaken_it() {
+    for is_overtaken in [false, true] {
+        let (mut world, [cold, warm]) = scene();
+        let asked = world.ask(1, user(1), Describe { channel: cold }.into());
+        world.run();
+        // The head, the number of the member, and its record.
+        for round in 1..=3 {
+            let loads = read_rows(&mut world);
+            if is_overtaken && round == 3 {
+                world.publish(warm, user(1), 2, "x").expect("it needs no disk");
+                world.pass_ms(3_000);
+            }
+            report(&mut world, loads);
+        }
+        assert_eq!(world.reply(1, asked).is_none(), is_overtaken);
+    }
+}
+
+#[test]
+fn the_loop_stops_trying_a_cold_cache_until_it_is_warm_again() {
+    let (mut world, _) = scene();
+    let mut ids = (1_u128..).map(|n| ChannelId::group(n.to_be_bytes()));
+    let mut loads_of = |world: &mut World, reads: u32| {
+        for channel in ids.by_ref().take(reads as usize) {
+            world.ask(1, user(1), Describe { channel }.into());
+            world.pass_ms(10);
+        }
+        world.node(1).loads.drain(..).count() as u32
+    };
+    loads_of(&mut world, PROBES_MISSED + 5 * PROBE_EVERY);
+    world.node(1).disk.1.set(false);
+    assert_eq!(loads_of(&mut world, PROBE_EVERY), PROBE_EVERY - 1);
+    loads_of(&mut world, 10 * PROBE_EVERY);
+    assert_eq!(loads_of(&mut world, PROBE_EVERY), 0);
 }
 
 #[test]

@@ -7,7 +7,7 @@ use throng_router_core::{FlushToken, ImportToken, LoadToken, ViewId};
 use throng_storage_core::entry::{Mark, Record};
 use throng_storage_core::groups::PersistToken;
 use throng_storage_core::log::Job;
-use throng_storage_core::state::{Miss, WriteBatch};
+use throng_storage_core::state::{Loaded, Miss, WriteBatch};
 use throng_wire::ids::ShardId;
 use throng_wire::peer::SnapshotMessage;
 
@@ -220,17 +220,18 @@ impl World {
         self.report(node, life, |routers, now| routers.handle_imported(now, token));
     }
 
-    /// One load in a hundred is slow enough for a change of leader to overtake it.
+    /// One load in a hundred is slow enough for a flush or a change of leader to overtake it. Its rows are those of its beginning.
     pub(crate) fn load(&mut self, node: usize, token: LoadToken, misses: Vec<Miss>) {
         let most = if self.rng.between(0, 99) == 0 { 300_000 } else { 500 };
         let life = self.nodes[node].life;
         let delay = Duration::from_micros(self.rng.between(1, most));
-        self.after(delay, Event::Loaded { node, life, token, misses });
+        let results = misses.into_iter().map(|miss| miss.load(&self.nodes[node].disk.state)).collect();
+        self.after(delay, Event::Loaded { node, life, token, results });
     }
 
-    pub(crate) fn loaded(&mut self, node: usize, life: u32, token: LoadToken, misses: Vec<Miss>) {
-        self.nodes[node].disk.state.load(misses);
-        self.report(node, life, |routers, now| routers.handle_loaded(now, token));
+    pub(crate) fn loaded(&mut self, node: usize, life: u32, token: LoadToken, results: Vec<Loaded>) {
+        self.nodes[node].disk.state.cache(&results);
+        self.report(node, life, |routers, now| routers.handle_loaded(now, token, results));
     }
 
     pub(crate) fn open_view(&mut self, node: usize, view: ViewId, shard: ShardId, replica: u32) {
