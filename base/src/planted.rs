@@ -103,11 +103,13 @@ pub enum Bug {
     PackedOutboxNotRewritten,
     /// The rows of a load are used although a flush has overtaken it.
     StaleLoadAccepted,
+    /// A page that stays in memory has a text that was deleted since the last cut.
+    KeptPageHasErasedText,
 }
 
 impl Bug {
     /// All bugs.
-    pub const ALL: [Self; 47] = [
+    pub const ALL: [Self; 48] = [
         Self::NoFsync,
         Self::AckBeforeQuorum,
         Self::HardStateAfterSend,
@@ -155,6 +157,7 @@ impl Bug {
         Self::TwoCommitsInOneEpoch,
         Self::PackedOutboxNotRewritten,
         Self::StaleLoadAccepted,
+        Self::KeptPageHasErasedText,
     ];
 }
 

@@ -24,7 +24,7 @@ fn as_alice(node: &Node, data: &Path, device: u64, work: impl AsyncFnOnce(Client
 
 async fn write(client: &Client, channel: ChannelId) {
     client.open(UserId::of("throng", "bob")).await.expect("opened");
-    // A node reads the first block of each shard when it starts. This pushes the last message into another block.
+    // A node reads the first block of each shard when it starts. This pushes the fourth event into another block.
     for _ in 0..2 {
         client.publish(channel, "x".repeat(10_000)).await.expect("stored");
     }
@@ -34,6 +34,11 @@ async fn write(client: &Client, channel: ChannelId) {
 async fn fetch(client: &Client, channel: ChannelId, freshness: Freshness) {
     let page = client.fetch(channel, Cursor::default(), 50, freshness).await.expect("a page");
     assert_eq!(page.events.last().expect("events").body, "hello");
+}
+
+/// Reads a page that ends before the head, because the newest one would stay in memory.
+async fn fetch_oldest(client: &Client, channel: ChannelId, events: u16) {
+    client.fetch(channel, Cursor::default(), events, Freshness::Linearizable).await.expect("a page");
 }
 
 /// Waits until the node has counted as many pages as expected, and compares them: memory, cache, disk.
@@ -77,14 +82,14 @@ fn pages_are_counted_by_their_source() {
     let settings = dir.path().join("throng.toml");
     std::fs::write(&settings, "search = false\n").expect("written");
     let node = Node::start(&data, &["--config", crate::path(&settings)]);
-    as_alice(&node, &data, 2, async |client, channel| fetch(&client, channel, Freshness::Linearizable).await);
+    as_alice(&node, &data, 2, async |client, channel| fetch_oldest(&client, channel, 4).await);
     assert_pages(&node, [0, 0, 1]);
     let cold = block_cache(&node);
     assert!(["misses", "read_bytes", "bytes"].iter().all(|name| cold[name].as_u64() > Some(0)), "{cold}");
 
     as_alice(&node, &data, 3, async |client, channel| {
-        fetch(&client, channel, Freshness::Linearizable).await;
-        fetch(&client, channel, Freshness::Stale).await;
+        fetch_oldest(&client, channel, 3).await;
+        fetch_oldest(&client, channel, 2).await;
     });
     assert_pages(&node, [0, 2, 1]);
     let warm = block_cache(&node);

@@ -494,6 +494,9 @@ pub const CHARGES_LINGER: core::time::Duration = core::time::Duration::from_mill
 /// Charges that a loop collects before it tells its siblings at once. At 96 bytes each, they take 96 KiB.
 pub const CHARGES_MAX: usize = 1_024;
 
+/// Events that a page has read stay in memory if they are among this many newest of their channel.
+pub const KEPT_PAGE_EVENTS: usize = 64;
+
 /// Loads in flight in one loop. Above it, the loop reads the disk itself, which slows its clients down.
 pub const LOADS_MAX: usize = 4_096;
 

@@ -12,6 +12,7 @@ use super::changes::PINS;
 use super::shown::Shown;
 use super::{Channel, Disk, MemberRecord, StoredEvent, event_row};
 use crate::fatal::Fatal;
+use crate::limits::KEPT_PAGE_EVENTS;
 use crate::state::keys::{self, Replica};
 
 /// Bytes of a PAGE without its events: type, flags, request, channel, head, count, with room to spare.
@@ -49,11 +50,13 @@ pub(crate) struct Page {
     pub(crate) events: Vec<Event>,
     /// What later events have changed in them.
     pub(crate) changes: Vec<EventChange>,
+    /// The consecutive events that were read from the state store, as it has them.
+    pub(crate) read: Vec<StoredEvent>,
 }
 
 impl Page {
     fn new(limits: PageLimits) -> Self {
-        Self { limits, bytes: 0, messages: 0, events: Vec::new(), changes: Vec::new() }
+        Self { limits, bytes: 0, messages: 0, events: Vec::new(), changes: Vec::new(), read: Vec::new() }
     }
 
     /// Adds an event as the reader sees it; returns false if it does not fit.
@@ -151,6 +154,25 @@ impl Channel {
         Ok(page)
     }
 
+    /// Keeps the events that a page has just read, if they are among the newest. Returns those that it has added to the
+    /// recent ones.
+    pub(crate) fn keep_page(&mut self, mut read: Vec<StoredEvent>) -> impl Iterator<Item = &StoredEvent> {
+        let is_adjacent = read.last().is_some_and(|last| last.event.seq.next() == self.recent_first());
+        let count =
+            if is_adjacent && read.len() + self.recent.len() <= KEPT_PAGE_EVENTS { read.len() } else { 0 };
+        if count > 0 {
+            for stored in read.iter_mut().filter(|_| !is_planted(Bug::KeptPageHasErasedText)) {
+                // The row of an event that was erased a moment ago still has the content.
+                if let Some(erased) = self.changes.erased(stored.event.seq) {
+                    stored.clone_from(erased);
+                }
+            }
+            read.extend(core::iter::from_fn(|| self.recent.pop_front()));
+            read.into_iter().for_each(|stored| self.recent.push_back(stored));
+        }
+        self.recent.iter().take(count)
+    }
+
     /// Events of a selection, in its order and as they are now, and whether there are more. For a present member.
     pub(crate) fn list(
         &self,
@@ -233,7 +255,9 @@ impl Channel {
                 if key[..] != *keys::event(replica, &self.id, from) {
                     return Err(Fatal::CorruptRow("event range: a number is missing"));
                 }
-                if !page.add(event_row::decode_event(from, &value)?, shown)? {
+                let stored = event_row::decode_event(from, &value)?;
+                page.read.push(stored.clone());
+                if !page.add(stored, shown)? {
                     return Ok(());
                 }
                 from = from.next();

@@ -135,13 +135,16 @@ impl<S: StateRead> Machines<S> {
             (after, is_current),
             PageLimits::new(limit, body_max),
         )?;
-        let Page { messages, events, changes, .. } = page;
-        Ok(PageView {
-            head: channel.visible((&self.state, replica), member)?.head,
-            messages,
-            events,
-            changes,
-        })
+        let Page { messages, events, changes, read, .. } = page;
+        let head = channel.visible((&self.state, replica), member)?.head;
+        // These events can leave only after the next flush, which a node without writes never makes.
+        if !read.is_empty()
+            && !self.recent.exceeds(self.memory.event_bytes.saturating_add(self.memory.event_bytes / 8))
+        {
+            let kept = self.channels.get_mut(key).expect("it was found").keep_page(read);
+            kept.for_each(|stored| self.recent.add(key, super::event_bytes(stored)));
+        }
+        Ok(PageView { head, messages, events, changes })
     }
 
     /// A page for many readers, which a present member has asked for; `None` if it cannot be shared.

@@ -5,7 +5,8 @@ use throng_base::{ChunkedDeque, Key};
 /// Keys per allocation: 32 KiB.
 const KEYS_PER_CHUNK: usize = 4_096;
 
-/// The cache keys of the channels of recent events, in the order the events were applied.
+/// The cache keys of the channels of recent events, in the order the events were applied or read. A key stands for the oldest
+/// event of its channel. So a channel never has more keys that count as flushed than flushed events.
 #[derive(Debug, Default)]
 pub(crate) struct Recent {
     order: ChunkedDeque<Key, KEYS_PER_CHUNK>,
@@ -18,7 +19,7 @@ pub(crate) struct Recent {
 }
 
 impl Recent {
-    /// Adds a new event.
+    /// Adds an event.
     pub(crate) fn add(&mut self, channel: Key, bytes: usize) {
         self.order.push_back(channel);
         self.bytes += bytes;

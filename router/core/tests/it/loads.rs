@@ -278,3 +278,12 @@ fn users_whose_times_are_not_read_yet_are_left_for_the_next_question() {
         assert_eq!(users.len(), expected);
     }
 }
+
+#[test]
+fn the_newest_page_is_read_from_the_store_once() {
+    let (mut world, [cold, _]) = scene();
+    world.node(1).disk.1.set(false);
+    let first = world.call(user(2), fetch(cold, 0));
+    world.node(1).disk.2.set(0);
+    assert_eq!((world.call(user(2), fetch(cold, 0)), world.node(1).disk.2.get()), (first, 0));
+}
