@@ -54,12 +54,12 @@ impl<T: Copy + Send + 'static> Flusher<T> {
         policy: FlushPolicy,
         report: impl FnMut(Report<T>) + Send + 'static,
     ) -> io::Result<Self> {
-        Self::start_watched(state, policy, report, |_| {})
+        Self::start_watched(state, policy, report, |_| {}, |_| {})
     }
 
     /// Like [`Flusher::start`], but also calls `pressure` on the flush thread: with true when RocksDB falls behind, and
     /// with false when it has caught up. In between, batches may have to wait, and the caller should accept no new work
-    /// from clients.
+    /// from clients. `written` gets each batch once reads can see it.
     ///
     /// # Errors
     /// If the thread cannot be started.
@@ -68,6 +68,7 @@ impl<T: Copy + Send + 'static> Flusher<T> {
         policy: FlushPolicy,
         report: impl FnMut(Report<T>) + Send + 'static,
         pressure: impl FnMut(bool) + Send + 'static,
+        written: impl FnMut(&WriteBatch) + Send + 'static,
     ) -> io::Result<Self> {
         let (jobs, queue) = bounded(FLUSH_QUEUE_MAX);
         let worker = Worker {
@@ -77,6 +78,7 @@ impl<T: Copy + Send + 'static> Flusher<T> {
             open: None,
             is_slow: false,
             pressure: Box::new(pressure),
+            written: Box::new(written),
         };
         let thread = std::thread::Builder::new().name("throng-flush".to_owned()).spawn(move || {
             background::yield_to_loops();
@@ -117,6 +119,7 @@ struct Worker<T> {
     /// The last value passed to `pressure`.
     is_slow: bool,
     pressure: Box<dyn FnMut(bool) + Send>,
+    written: Box<dyn FnMut(&WriteBatch) + Send>,
 }
 
 /// The data that is written but not flushed.
@@ -177,8 +180,9 @@ impl<T: Copy> Worker<T> {
             self.report_pressure(true);
             self.state.write_batch(&batch)?;
         }
+        (self.written)(&batch);
         self.check_pressure()?;
-        let bytes: usize = batch.iter().map(weight).sum();
+        let bytes: usize = batch.iter().map(Change::bytes).sum();
         // A process that always dies young would never flush, and replay more of its log at each start.
         let is_young = self.started.elapsed() < self.policy.delay * FLUSH_DELAY_FACTOR;
         let may_wait = !is_urgent && !is_young && self.state.file_bytes()? > self.policy.bytes as u64;
@@ -210,14 +214,6 @@ impl<T: Copy> Worker<T> {
             self.is_slow = is_slow;
             (self.pressure)(is_slow);
         }
-    }
-}
-
-fn weight(change: &Change) -> usize {
-    match change {
-        Change::Put(_, key, value) => key.len() + value.len(),
-        Change::Delete(_, key) => key.len(),
-        Change::DeleteRange(_, from, to) => from.len() + to.len(),
     }
 }
 

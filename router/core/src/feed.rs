@@ -281,7 +281,13 @@ fn decode_key(key: &[u8]) -> Result<(u64, ChannelId), Corrupt> {
     Ok((bucket, ChannelId(reader.array("feed.key")?)))
 }
 
-fn decode_change(key: &Bytes, row: &Bytes) -> Result<(u64, ChannelChange), Corrupt> {
+/// The open bucket in a head row.
+pub(crate) fn open_bucket(row: &[u8]) -> Result<u64, Corrupt> {
+    Ok(Head::from_row(row, "feed")?.open)
+}
+
+/// Reads a row, with its bucket.
+pub(crate) fn decode_change(key: &Bytes, row: &Bytes) -> Result<(u64, ChannelChange), Corrupt> {
     let (bucket, channel) = decode_key(key)?;
     let (tenant, first, kinds) = Row::from_row(row, "feed.row")?;
     Ok((bucket, ChannelChange { tenant, channel, first, kinds }))

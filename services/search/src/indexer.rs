@@ -170,6 +170,7 @@ impl<'a> Indexer<'a> {
     /// Gives each shard one step, so that a new replica does not hold up the others. Returns the bytes that they have read.
     fn step_all(&mut self) -> Result<usize, Error> {
         let now = Instant::now();
+        let batches = self.shared.batches().take(); // before the view is opened, which must have them
         let writes = Some(self.state.writes());
         self.state.with_short_view(|view| {
             // A copy that was dropped before the view was opened must not be read as an empty one.
@@ -180,6 +181,16 @@ impl<'a> Indexer<'a> {
                 self.index.remove_shard(shard)?;
             }
             let mut bytes = 0;
+            for (after, written) in batches {
+                let Source { shard, replica, .. } = written.source;
+                if self.copies.0.get(&shard).is_some_and(|(copy, _)| copy.replica == replica)
+                    && let Some(follower) = self.followers.get_mut(&shard)
+                {
+                    let step = follower.take(view, after, &written)?;
+                    bytes += step.bytes;
+                    self.index.write(shard, step.batch)?;
+                }
+            }
             for (&shard, &copy) in &self.copies.0 {
                 let new = || Follower::new(self.options.epoch, Position::default(), now);
                 let follower = self.followers.entry(shard).or_insert_with(new);

@@ -9,6 +9,7 @@
 //!
 //! The index stores no text. It is neither replicated nor backed up, and after a failure it is opened or built again.
 
+mod batches;
 mod error;
 mod follower;
 mod index;

@@ -28,6 +28,9 @@ pub(crate) const STEP_BYTES: usize = 512 << 10;
 pub(crate) const ROUND_BYTES: usize = 48 << 20;
 pub(crate) const ROW_BYTES: usize = 128;
 
+/// Flush batches that may wait for the indexer: about 15,000 messages.
+pub(crate) const BATCHES_BYTES_MAX: usize = 16 << 20;
+
 /// Channels of a shard whose last indexed event is remembered: 0.6 MB. Without it, events are indexed twice.
 pub(crate) const HEADS_MAX: usize = 16_384;
 

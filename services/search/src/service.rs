@@ -10,6 +10,7 @@ use std::{fs, io};
 
 use throng_ops::search::SearchView;
 use throng_storage::{RocksState, yield_to_loops};
+use throng_storage_core::state::WriteBatch;
 use throng_wire::ShardId;
 
 use crate::index::Files;
@@ -33,6 +34,7 @@ pub struct Port {
     queue: Arc<Queue<(Job, Instant)>>,
     indexer: Thread,
     folder: PathBuf,
+    shards: u32,
 }
 
 impl Service {
@@ -44,10 +46,12 @@ impl Service {
         let shared = Arc::<Shared>::default();
         let folder = options.folder.clone();
         let threads = options.threads;
+        let shards = options.shards;
         shared.published().behind_since = Some(Instant::now());
         let own = (state.clone(), Arc::clone(&shared));
         let indexer = spawn("throng-index", move || indexer::run(&options, &own.0, &own.1))?;
-        let port = Port { shared, queue: Arc::new(Queue::new()), indexer: indexer.thread().clone(), folder };
+        let port =
+            Port { shared, queue: Arc::new(Queue::new()), indexer: indexer.thread().clone(), folder, shards };
         let mut service = Self { port, threads: vec![indexer] };
         for _ in 0..threads {
             let state = state.clone();
@@ -101,6 +105,11 @@ impl Port {
         let has_room = self.queue.push(who, (job, Instant::now() + QUERY_TIME_MAX));
         self.shared.refused.fetch_add((!has_room).into(), Relaxed);
         has_room
+    }
+
+    /// Passes on a flush batch that the state store has, so that the indexer need not read it back. Pass all, in their order.
+    pub fn written(&self, batch: &WriteBatch) {
+        self.shared.batches().push(batch, self.shards);
     }
 
     /// Deletes the index and builds a new one in the background.

@@ -8,6 +8,7 @@ use std::time::{Duration, Instant};
 
 use throng_wire::{Epoch, ShardId};
 
+use crate::batches::Batches;
 use crate::index::Snapshot;
 
 /// Options of the service.
@@ -43,6 +44,7 @@ pub(crate) struct Published {
 #[derive(Default)]
 pub(crate) struct Shared {
     published: Mutex<Published>,
+    batches: Mutex<Batches>,
     pub(crate) is_stopped: AtomicBool,
     pub(crate) is_paused: AtomicBool,
     pub(crate) wants_rebuild: AtomicBool,
@@ -55,6 +57,10 @@ pub(crate) struct Shared {
 }
 
 impl Shared {
+    pub(crate) fn batches(&self) -> MutexGuard<'_, Batches> {
+        self.batches.lock().unwrap_or_else(PoisonError::into_inner)
+    }
+
     pub(crate) fn published(&self) -> MutexGuard<'_, Published> {
         self.published.lock().unwrap_or_else(PoisonError::into_inner)
     }

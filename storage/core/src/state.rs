@@ -34,6 +34,16 @@ pub enum Change {
     DeleteRange(Table, Bytes, Bytes),
 }
 
+impl Change {
+    /// The size of its keys and its value.
+    pub fn bytes(&self) -> usize {
+        match self {
+            Self::Put(_, first, second) | Self::DeleteRange(_, first, second) => first.len() + second.len(),
+            Self::Delete(_, key) => key.len(),
+        }
+    }
+}
+
 /// Changes that become visible and durable atomically.
 pub type WriteBatch = Vec<Change>;
 

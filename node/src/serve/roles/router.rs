@@ -388,7 +388,7 @@ impl Plan {
         let address = listener.local_addr().map_err(|e| not_listening(listen, e))?;
         let routers = self.recover(&opened, found, clock)?;
         let suspicions = routers.iter().flat_map(RecoveredRouter::suspicions).cloned().collect();
-        let workers = Workers::start(opened, &self.handle, suspicions)?;
+        let workers = Workers::start(opened, &self.handle, suspicions, self.search.clone())?;
         let mut listener = Some(listener);
         let mut threads = Vec::new();
         for (id, (router, inputs)) in self.handle.loops().ids().zip(routers.into_iter().zip(inputs)) {

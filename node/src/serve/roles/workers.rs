@@ -34,6 +34,7 @@ impl Workers {
         opened: Opened,
         router: &RouterHandle,
         suspicions: Vec<Record>,
+        search: Option<throng_search::Port>,
     ) -> Result<Arc<Self>, Failure> {
         let commits = Arc::<Tokens>::default();
         let flushes = Arc::<Tokens>::default();
@@ -60,6 +61,7 @@ impl Workers {
             move |is_high| {
                 pressed.all().iter().for_each(|to| to.send(RouterInput::Pressure(Pressure::State, is_high)));
             },
+            move |batch| search.iter().for_each(|search| search.written(batch)),
         )
         .map_err(|e| Failure::runtime("cannot start the flush thread", e))?;
         let to = router.clone();

@@ -51,7 +51,7 @@ pub(super) fn encode_event(stored: &StoredEvent, out: &mut impl BufMut) {
 }
 
 /// Reads an event row; the body shares the row's memory.
-pub(super) fn decode_event(seq: Seq, row: &Bytes) -> Result<StoredEvent, Corrupt> {
+pub(crate) fn decode_event(seq: Seq, row: &Bytes) -> Result<StoredEvent, Corrupt> {
     let mut reader = Reader::new(row);
     if reader.u8("event.version")? != ROW_VERSION {
         return Err(Corrupt("event.version"));

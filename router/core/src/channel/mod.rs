@@ -53,6 +53,7 @@ use throng_wire::limits::SILENT_RUNS_MAX;
 
 pub(crate) use chain::{Chain, StoredEvent};
 pub(crate) use change::Retracted;
+pub(crate) use event_row::decode_event;
 pub(crate) use key_epoch::Piece;
 pub(crate) use members::{Disk, Entry, MemberRecord};
 pub(crate) use membership::takes_kept_id;

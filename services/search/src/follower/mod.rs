@@ -2,7 +2,10 @@
 //!
 //! The feed repeats the rows of its open bucket. A follower remembers how far it has read the channels of recent rows. If it
 //! may have forgotten that, as after a restart, it first removes what it is about to add.
+//!
+//! A follower that has caught up takes flush batches instead (`batches.rs`).
 
+mod batches;
 #[cfg(test)]
 mod tests;
 
@@ -18,7 +21,7 @@ use throng_search_core::texts_of;
 use throng_storage_core::state::StateRead;
 use throng_wire::frame::{ChangeKinds, ChannelChange, FeedCursor};
 use throng_wire::limits::PAGE_EVENTS_MAX;
-use throng_wire::{ChannelId, Epoch, Event, EventKind, Seq};
+use throng_wire::{ChannelId, Epoch, Event, EventKind, MemberNo, Seq, UserId};
 
 use crate::index::{Batch, Message};
 use crate::limits::{HEADS_MAX, ROW_BYTES, STEP_BYTES};
@@ -127,7 +130,11 @@ impl Follower {
         };
         while step.bytes < STEP_BYTES {
             if let Some(change) = sweep.changes.last() {
-                if self.read_channel(&mut step, change, sweep.may_repeat)? {
+                if self.read_channel(
+                    &mut step,
+                    (change.channel, change.first, change.kinds),
+                    sweep.may_repeat,
+                )? {
                     sweep.changes.pop();
                 }
                 continue;
@@ -190,7 +197,7 @@ impl Follower {
     fn read_channel(
         &mut self,
         step: &mut Step<'_, impl StateRead>,
-        &ChannelChange { channel, first, kinds, .. }: &ChannelChange,
+        (channel, first, kinds): (ChannelId, Seq, ChangeKinds),
         may_repeat: bool,
     ) -> Result<bool, Fatal> {
         step.bytes += ROW_BYTES;
@@ -229,14 +236,14 @@ impl<S: StateRead> Step<'_, S> {
     ) -> Result<Option<Seq>, Fatal> {
         let mut last = None;
         for event in history.events(from, PAGE_EVENTS_MAX as u16)? {
-            self.add(history, channel, &event)?;
+            self.add(channel, &event, |sender| history.user(sender))?;
             // Messages of this page have their current text already.
             let target = event.attributes.as_ref().target().filter(|target| *target < from);
             if let (EventKind::EDIT | EventKind::DELETE, Some(target)) = (event.kind, target)
                 && self.batch.removals.entry(channel).or_default().changed.insert(target)
                 && let Some(message) = history.events(target, 1)?.pop_if(|message| message.seq == target)
             {
-                self.add(history, channel, &message)?;
+                self.add(channel, &message, |sender| history.user(sender))?;
             }
             last = Some(event.seq);
             if self.bytes >= STEP_BYTES {
@@ -246,12 +253,17 @@ impl<S: StateRead> Step<'_, S> {
         Ok(last)
     }
 
-    fn add(&mut self, history: &History<'_, S>, channel: ChannelId, event: &Event) -> Result<(), Fatal> {
+    fn add(
+        &mut self,
+        channel: ChannelId,
+        event: &Event,
+        user_of: impl Fn(MemberNo) -> Result<UserId, Fatal>,
+    ) -> Result<(), Fatal> {
         self.bytes += ROW_BYTES + event.content_len();
         let texts = texts_of(event);
         if !texts.is_empty() {
             let has_file = event.attributes.as_ref().blobs().next().is_some();
-            let message = Message { ts: event.ts, sender: history.user(event.sender)?, has_file, texts };
+            let message = Message { ts: event.ts, sender: user_of(event.sender)?, has_file, texts };
             self.batch.messages.insert((channel, event.seq), message);
         }
         Ok(())

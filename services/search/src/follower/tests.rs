@@ -1,21 +1,24 @@
-//! A follower that is behind the machines of a busy shard.
+//! A follower of a busy shard, by its feed and by its flush batches.
 
 use std::time::Instant;
 
+use throng_base::Rng;
 use throng_router_core::Applied;
-use throng_router_core::entry::{Command, Create, EntryBuilder, Publish};
+use throng_router_core::entry::{Command, Create, EntryBuilder, Publish, Retain};
 use throng_router_core::feed::Source;
 use throng_router_core::limits::FEED_BUCKET_MS;
 use throng_router_core::machines::{Machines, MemoryLimits, NoEffects};
 use throng_router_core::salt::Salt;
-use throng_storage_core::state::{MemState, StateWrite};
+use throng_storage_core::state::{Change, MemState, StateWrite, Table};
 use throng_wire::frame::ChannelClass;
 use throng_wire::ids::{ChannelId, ClientMsgId, DeviceId, Epoch, Seq, ServerTs, ShardId, Tenant, UserId};
 use throng_wire::limits::FEED_ROWS_MAX;
-use throng_wire::{Attempt, Attributes, EventKind};
+use throng_wire::{Attempt, Attributes, Content, EventKind};
 
 use super::{Follower, Position};
-use crate::limits::{HEADS_MAX, STEP_BYTES};
+use crate::batches::Batches;
+use crate::index::Batch;
+use crate::limits::{BATCHES_BYTES_MAX, HEADS_MAX, STEP_BYTES};
 
 const SOURCE: Source = Source { shard: ShardId(0), shards: 1, replica: 0 };
 const SENDER: UserId = UserId([1; 16]);
@@ -24,13 +27,20 @@ struct Shard {
     state: MemState,
     applied: u64,
     follower: Follower,
-    index: Vec<(ChannelId, Seq)>,
+    batches: Batches,
+    index: Vec<(ChannelId, Seq, Vec<String>)>,
 }
 
 impl Shard {
     fn new() -> Self {
         let follower = Follower::new(Epoch(1), Position::default(), Instant::now());
-        let mut shard = Self { state: MemState::default(), applied: 0, follower, index: Vec::new() };
+        let mut shard = Self {
+            state: MemState::default(),
+            applied: 0,
+            follower,
+            batches: Batches::default(),
+            index: Vec::new(),
+        };
         shard.apply(1, [Command::Noop]);
         shard.catch_up();
         shard
@@ -47,15 +57,30 @@ impl Shard {
             let payload = entry.seal(ServerTs(bucket * FEED_BUCKET_MS));
             machines.apply(SOURCE.shard, at, &payload, &mut Vec::new(), &mut NoEffects).expect("valid");
         }
-        self.state.write(&machines.cut().1).expect("written");
+        let (_, batch) = machines.cut();
+        self.state.write(&batch).expect("written");
+        self.batches.push(&batch, 1);
     }
 
     fn step(&mut self) {
-        let batch =
-            self.follower.step(&self.state, (SOURCE, self.applied), Instant::now()).expect("readable").batch;
+        let step = self.follower.step(&self.state, (SOURCE, self.applied), Instant::now());
+        self.write(step.expect("readable").batch);
+    }
+
+    fn take_batches(&mut self, view: &MemState) {
+        for (after, written) in self.batches.take() {
+            let step = self.follower.take(view, after, &written);
+            self.write(step.expect("readable").batch);
+        }
+    }
+
+    fn write(&mut self, Batch { removals, messages }: Batch) {
+        self.index.retain(|(channel, seq, _)| {
+            removals.get(channel).is_none_or(|it| it.kept.contains(seq) && !it.changed.contains(seq))
+        });
         self.index
-            .retain(|(channel, seq)| batch.removals.get(channel).is_none_or(|it| it.kept.contains(seq)));
-        self.index.extend(batch.messages.into_keys());
+            .extend(messages.into_iter().map(|((channel, seq), message)| (channel, seq, message.texts)));
+        self.index.sort();
     }
 
     fn catch_up(&mut self) {
@@ -64,7 +89,7 @@ impl Shard {
     }
 
     fn indexed(&self, channel: ChannelId) -> Vec<u64> {
-        self.index.iter().filter(|(of, _)| *of == channel).map(|(_, seq)| seq.0).collect()
+        self.index.iter().filter(|(of, ..)| *of == channel).map(|(_, seq, _)| seq.0).collect()
     }
 }
 
@@ -141,4 +166,87 @@ fn a_follower_that_never_reaches_the_end_of_the_feed_reports_its_progress() {
         assert!(shard.follower.has_more());
     }
     assert!(shard.follower.indexed > before);
+}
+
+#[test]
+fn the_messages_of_a_direct_chat_are_indexed_without_reading_the_store() {
+    let mut shard = Shard::new();
+    let other = UserId([2; 16]);
+    let channel = ChannelId::direct(SENDER, other);
+    let Command::Create(group) = create(channel) else { unreachable!() };
+    shard.apply(1, [Command::Create(Create { class: ChannelClass::Direct, members: vec![other], ..group })]);
+    for (id, bucket) in [(1, 1), (2, 2), (3, 2), (4, 5)] {
+        shard.apply(bucket, [send(channel, id, 5)]);
+    }
+    shard.take_batches(&MemState::default());
+    assert!(shard.follower.confirm(shard.applied, Instant::now()));
+    assert_eq!(shard.indexed(channel), [3, 4, 5, 6]);
+}
+
+#[test]
+fn the_feed_makes_up_for_batches_that_had_no_room() {
+    let mut shard = Shard::new();
+    let [first, second] = channels(2)[..] else { unreachable!() };
+    shard.apply(1, [create(first), send(first, 1, 5)]);
+    shard.batches.push(&[Change::Put(Table::Objects, "key".into(), vec![0; BATCHES_BYTES_MAX].into())], 1);
+    shard.apply(2, [Command::Noop]);
+    shard.apply(3, [create(second), send(second, 1, 5)]);
+    shard.take_batches(&shard.state.clone());
+    assert_eq!(shard.index, []);
+    shard.catch_up();
+    assert_eq!(shard.index.len(), 2);
+}
+
+/// A message, an edit, a deletion or a new floor. Some are refused.
+fn any_command(rng: &mut Rng, channel: ChannelId, id: u64) -> Command {
+    let Command::Publish(message) = send(channel, id, id as usize) else { unreachable!() };
+    let target = Seq(rng.between(2, 2 + id / 4));
+    let content = match rng.below(12) {
+        0 => return Command::Retain(Retain { channel, floor: Seq(target.0 / 2) }),
+        1 => Content::edit(target, message.body.clone()),
+        2 => Content::deletion(target),
+        _ => return Command::Publish(message),
+    };
+    let Content { kind, attributes, body } = content;
+    Command::Publish(Publish { kind, attributes, body, ..message })
+}
+
+#[test]
+fn batches_sweeps_and_restarts_in_any_order_give_the_same_index_as_a_scan() {
+    for seed in 0..200 {
+        let mut rng = Rng::new(seed);
+        let mut shard = Shard::new();
+        let channels = channels(3);
+        shard.apply(1, channels.iter().copied().map(create));
+        let mut committed = (shard.follower.position, Vec::new());
+        let mut bucket = 1;
+        for round in 1..40 {
+            bucket += u64::from(rng.chance(300_000));
+            let ids = 3 * round..3 * round + rng.between(1, 3);
+            shard.apply(
+                bucket,
+                ids.map(|id| {
+                    let channel = channels[rng.below(3) as usize];
+                    any_command(&mut rng, channel, id)
+                }),
+            );
+            match rng.below(20) {
+                0 => {
+                    shard.follower = Follower::new(Epoch(1), committed.0, Instant::now());
+                    shard.index.clone_from(&committed.1);
+                }
+                1 => drop(shard.batches.take()),
+                2..6 => committed = (shard.follower.position, shard.index.clone()),
+                6..10 => shard.step(),
+                _ => shard.take_batches(&shard.state.clone()),
+            }
+        }
+        if !shard.follower.confirm(shard.applied, Instant::now()) {
+            shard.catch_up();
+        }
+        let followed = std::mem::take(&mut shard.index);
+        shard.follower = Follower::new(Epoch(1), Position::default(), Instant::now());
+        shard.catch_up();
+        assert_eq!(followed, shard.index, "seed {seed}");
+    }
 }

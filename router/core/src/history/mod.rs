@@ -1,5 +1,7 @@
 //! Reads channels from a view of the state store, for consumers of the feed that run outside the router loop.
 
+mod written;
+
 use std::collections::BTreeMap;
 
 use throng_storage_core::groups::limits::NO_REPLICA;
@@ -14,6 +16,8 @@ use crate::feed::Source;
 use crate::hash::Keyed;
 use crate::state::applied::AppliedRow;
 use crate::state::keys::{self, Replica};
+
+pub use written::{Written, WrittenChannel};
 
 /// The newest complete copy of each shard that a store has, with the index of its last applied entry.
 ///
@@ -44,13 +48,13 @@ pub struct History<'a, S> {
 impl<'a, S: StateRead> History<'a, S> {
     /// Returns `None` if the copy has no such channel.
     pub fn open(state: &'a S, source: Source, id: ChannelId) -> Result<Option<Self>, Fatal> {
-        let replica = Replica(source.replica);
-        let Some(row) = state.get(Table::Objects, &keys::channel(replica, &id))? else { return Ok(None) };
-        Ok(Some(Self {
-            state,
-            replica,
-            channel: Channel::head_only(id, &row, Keyed::new(0), source.shards)?,
-        }))
+        let row = state.get(Table::Objects, &keys::channel(Replica(source.replica), &id))?;
+        row.map(|row| Self::with_head(state, source, id, &row)).transpose()
+    }
+
+    fn with_head(state: &'a S, source: Source, id: ChannelId, row: &[u8]) -> Result<Self, Fatal> {
+        let channel = Channel::head_only(id, row, Keyed::new(0), source.shards)?;
+        Ok(Self { state, replica: Replica(source.replica), channel })
     }
 
     /// The newest event.
