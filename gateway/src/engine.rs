@@ -7,12 +7,12 @@ use std::sync::atomic::Ordering;
 
 use throng_base::{Instant, Key};
 use throng_gateway_core::{Gateway, Output, Phase};
-use throng_runtime::{Clock, unix_millis};
+use throng_runtime::{Clock, state_files_max, unix_millis};
 use throng_wire::Code;
 use throng_wire::code::CODES;
 use throng_wire::link::ToGateway;
 
-use crate::config::{LoopConfig, TokenVerifier};
+use crate::config::{LoopConfig, Routers, TokenVerifier};
 use crate::handle::attached::Pipes;
 use crate::handle::{Inbox, LoopInput, LoopStats, Reply, ServiceRequest};
 use crate::http::HttpConnection;
@@ -48,6 +48,8 @@ pub(crate) struct Engine {
     pub(crate) machine: Gateway,
     pub(crate) clock: Clock,
     pub(crate) routers: RouterPort,
+    /// The descriptors that a state store in this process may need. It stops the node if it gets none.
+    pub(crate) state_files: u64,
     verifier: Arc<dyn TokenVerifier>,
     /// Tokens whose signature has to be checked. Invariant: at most one per session.
     tokens: VecDeque<(Key, Vec<u8>)>,
@@ -95,6 +97,7 @@ impl Engine {
             faults: crate::faults::Faults::plant(&mut machine)?,
             machine,
             clock,
+            state_files: if matches!(config.routers, Routers::Remote(_)) { 0 } else { state_files_max() },
             routers: RouterPort::new(config.routers, config.id, config.seed, now)?,
             verifier: config.verifier,
             tokens: VecDeque::new(),

@@ -129,8 +129,8 @@ pub const IMPORT_QUEUE_MAX: usize = 256 * store::LOOPS_MAX;
 /// The smallest size of RocksDB's cache for data, index and filter blocks.
 pub const BLOCK_CACHE_BYTES: usize = 64 << 20;
 
-/// The least size of a shard of the block cache. Each shard evicts on its own, and the filter of one file can take more than
-/// 1 MiB. In RocksDB's default shards of that size, filters evict each other, and most reads load one first.
+/// The least size of a shard of the block cache. Each shard evicts on its own, so it must have room for the largest block
+/// next to the pinned ones.
 pub const BLOCK_CACHE_SHARD_BYTES: usize = 16 << 20;
 
 /// The maximum size of all memtables together. RocksDB flushes them (atomically) when they reach it.
@@ -157,10 +157,6 @@ pub const BACKGROUND_JOBS: i32 = 4;
 pub const SLOWDOWN_FILES: u32 = 24;
 /// The number of level-0 files at which writes are stopped. See [`SLOWDOWN_FILES`].
 pub const STOP_FILES: u32 = 48;
-
-/// The maximum number of files that RocksDB keeps open. 512 × 32 MiB = 16 GiB of state can be read without reopening
-/// files. Sessions need the process's remaining descriptors.
-pub const STATE_FILES_MAX: i32 = 512;
 
 const _: () = assert!(SEGMENT_RETRY.as_millis() < SEGMENT_PATIENCE.as_millis());
 const _: () = assert!(WRITE_BUFFER_BYTES > FLUSH_BYTES && WRITE_BUFFERS_BYTES > 2 * FLUSH_BYTES);

@@ -45,7 +45,9 @@ pub use dial::{DialConfig, DialError, DialLimits, DialledLink, LinkEvent, Redial
 pub use folder::create_private_dir;
 pub use link::{FrameLink, LinkError, LinkLimits, link_bytes};
 pub use poller::{Event, Interest, Poller, Wishes};
-pub use process::{exit_at_once, nofile_limit, raise_nofile_limit, resident_bytes, thread_cpu_time};
+pub use process::{
+    exit_at_once, nofile_limit, raise_nofile_limit, resident_bytes, state_files_max, thread_cpu_time,
+};
 pub use route::Route;
 pub use sockets::{Backend, Socket, Sockets};
 pub use stream::{Read, Stream, Write};

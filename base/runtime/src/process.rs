@@ -17,6 +17,11 @@ pub fn nofile_limit() -> u64 {
     getrlimit(Resource::Nofile).current.unwrap_or(u64::MAX)
 }
 
+/// Returns how many of these descriptors are for the files of the state store: a sixteenth, and at most enough for 32 TiB.
+pub fn state_files_max() -> u64 {
+    (nofile_limit() / 16).clamp(64, 1 << 16)
+}
+
 /// Raises the soft descriptor limit to the hard limit and returns the result. If that fails, the limit is unchanged.
 pub fn raise_nofile_limit() -> u64 {
     let limit = getrlimit(Resource::Nofile);

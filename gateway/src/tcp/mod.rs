@@ -238,7 +238,7 @@ impl TcpLoop {
             return Ok(()); // verify tokens first; the poller reports the listener again
         }
         let limit = throng_runtime::nofile_limit();
-        let reserve_from = limit - DESCRIPTORS_SPARED.min(limit / 4);
+        let reserve_from = limit - (DESCRIPTORS_SPARED + self.engine.state_files).min(limit / 4);
         for _ in 0..ACCEPTS_PER_TURN {
             let Some(listener) = &self.listener else { break };
             let (stream, peer) = match accept(listener)? {

@@ -4,15 +4,15 @@
 use std::time::Duration;
 
 use rocksdb::{
-    BlockBasedOptions, Cache, DBCompressionType, InfoLogger, LogLevel, LruCacheOptions, Options,
-    SliceTransform,
+    BlockBasedIndexType, BlockBasedOptions, Cache, DBCompressionType, InfoLogger, LogLevel, LruCacheOptions,
+    Options, SliceTransform,
 };
 use throng_storage_core::state::{StateError, Table};
 
 use super::failed;
 use crate::limits::{
     BACKGROUND_JOBS, BLOCK_CACHE_BYTES, BLOCK_CACHE_SHARD_BYTES, COMPACT_AFTER, COMPACT_FILES, LEVEL_BYTES,
-    SLOWDOWN_FILES, STATE_FILES_MAX, STOP_FILES, WRITE_BUFFER_BYTES, WRITE_BUFFERS_BYTES,
+    SLOWDOWN_FILES, STOP_FILES, WRITE_BUFFER_BYTES, WRITE_BUFFERS_BYTES,
 };
 
 /// The RocksDB settings that an operator may change.
@@ -64,8 +64,8 @@ pub(super) fn database(create: bool, config: &StateConfig) -> Result<Options, St
     options.set_error_if_exists(create);
     options.set_atomic_flush(true);
     options.set_paranoid_checks(true);
-    options.set_max_open_files(STATE_FILES_MAX);
-    // Each shard of the cache of open files has its own limit. With the default of 64 shards that is 8 files, and some
+    options.set_max_open_files(throng_runtime::state_files_max() as i32);
+    // Each shard of the cache of open files has its own limit. With the default of 64 shards that can be 8 files, and some
     // shards would close files long before the total is reached.
     options.set_table_cache_num_shard_bits(2);
     options.set_db_write_buffer_size(WRITE_BUFFERS_BYTES);
@@ -109,7 +109,9 @@ pub(super) fn table(table: Table, cache: &Cache, config: &StateConfig) -> Option
     options.set_level_zero_slowdown_writes_trigger(config.level0_slowdown_files as i32);
     options.set_level_zero_stop_writes_trigger(config.level0_stop_files as i32);
     options.set_max_write_buffer_number(3);
+    // Files grow with the levels, to 512 MiB in a table of terabytes.
     options.set_target_file_size_base(32 << 20);
+    options.set_target_file_size_multiplier(2);
     let compact_files = COMPACT_FILES.min(config.level0_slowdown_files);
     options.set_level_zero_file_num_compaction_trigger(compact_files as i32);
     options.set_max_bytes_for_level_base(LEVEL_BYTES);
@@ -150,6 +152,10 @@ fn blocks(table: Table, cache: &Cache) -> BlockBasedOptions {
         // Consecutive index entries mostly name the same channel. This stores only their differences.
         blocks.set_index_block_restart_interval(16);
     }
+    // A read then needs 4 KiB of a file's index and of its filter, so they need not fit into the cache.
+    blocks.set_index_type(BlockBasedIndexType::TwoLevelIndexSearch);
+    blocks.set_partition_filters(true);
+    blocks.set_pin_top_level_index_and_filter(true);
     blocks.set_cache_index_and_filter_blocks(true);
     blocks.set_pin_l0_filter_and_index_blocks_in_cache(true);
     blocks.set_optimize_filters_for_memory(true);
