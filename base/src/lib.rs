@@ -4,9 +4,10 @@
 //! [`Slab`] stores values under keys that become stale, and returns [`Full`] at its limit. [`TimerWheel`] holds the
 //! timers of all sessions of a loop. [`Network`] is a range of addresses, and [`network_of`] and [`site_of`] group
 //! addresses for limits. [`Rates`] has a rate limit for each of many owners, and [`Backoff`] spaces out retries.
-//! [`TrustedClock`] decides when to believe the system clock.
+//! [`TrustedClock`] decides when to believe the system clock, and [`Beat`] when a busy loop sleeps.
 
 mod backoff;
+mod beat;
 mod chunks;
 mod full;
 mod network;
@@ -19,6 +20,7 @@ mod trusted_clock;
 mod wheel;
 
 pub use backoff::Backoff;
+pub use beat::Beat;
 pub use chunks::ChunkedDeque;
 pub use full::Full;
 pub use network::{InvalidNetwork, Network, network_of, site_of};

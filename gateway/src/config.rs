@@ -73,6 +73,8 @@ pub enum Routers {
 
 /// Configuration common to the loops of all transports.
 pub struct LoopConfig {
+    /// The time between two turns of a busy TCP loop, or zero. A QUIC loop never sleeps, because its socket could overflow.
+    pub beat: Duration,
     /// Thread name, for logs and profilers.
     pub name: String,
     /// Random id of this run of the loop.

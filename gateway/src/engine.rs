@@ -5,12 +5,12 @@ use std::net::IpAddr;
 use std::sync::Arc;
 use std::sync::atomic::Ordering;
 
-use throng_base::{Instant, Key};
+use throng_base::{Beat, Instant, Key};
 use throng_gateway_core::{Gateway, Output, Phase};
 use throng_runtime::{Clock, state_files_max, unix_millis};
 use throng_wire::Code;
 use throng_wire::code::CODES;
-use throng_wire::link::ToGateway;
+use throng_wire::link::{ToGateway, ToRouter};
 
 use crate::config::{LoopConfig, Routers, TokenVerifier};
 use crate::handle::attached::Pipes;
@@ -65,6 +65,7 @@ pub(crate) struct Engine {
     inbox: Inbox,
     /// The last turn left inputs in the channel.
     more_inputs: bool,
+    beat: Beat,
     wall_clock_due: Instant,
     pub(crate) carried: Carried,
     /// `None` if the loop measures no times.
@@ -109,6 +110,7 @@ impl Engine {
             pipes: Pipes::default(),
             inbox,
             more_inputs: false,
+            beat: Beat::new(config.beat),
             wall_clock_due: now + WALL_CLOCK_EVERY,
             carried: Carried::default(),
             meter,
@@ -258,6 +260,9 @@ impl Engine {
                 Output::Authenticate { session, token, .. } => self.tokens.push_back((session, token)),
                 Output::ToRouter { node, message } => {
                     self.measure(|meter| meter.note_request(&message));
+                    if let ToRouter::Request(request) = &message {
+                        self.beat.handle_request(request.user.slot().0);
+                    }
                     #[cfg(feature = "faults")]
                     if let Some(faults) = &mut self.faults {
                         let messages = faults.pass(now, &mut self.machine, (node, message));
@@ -322,6 +327,14 @@ impl Engine {
     pub(crate) fn end_turn(&mut self, began: Instant) {
         let deliveries = self.machine.counters().deliveries;
         self.measure(|meter| meter.end_turn(began, deliveries));
+    }
+
+    /// Lets a busy loop sleep until its next beat, unless the turn has left work behind.
+    pub(crate) fn keep_beat(&mut self, began: Instant) {
+        let now = self.clock.now();
+        if let Some(beat) = self.beat.end_turn(began, now).filter(|_| self.poll_timeout(now) > now) {
+            self.clock.sleep_until(beat);
+        }
     }
 
     fn measure(&mut self, note: impl FnOnce(&mut Meter)) {

@@ -162,6 +162,10 @@ impl TcpLoop {
         self.engine.end_turn(now);
         self.call_up(now);
         self.tend_listener(now)?;
+        // More events, or more connections, may be waiting.
+        if events.len() < EVENTS_PER_SETTLE && events.iter().all(|event| event.token != LISTENER) {
+            self.engine.keep_beat(now);
+        }
         Ok(Control::Run)
     }
 

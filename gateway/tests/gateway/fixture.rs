@@ -78,6 +78,7 @@ pub(crate) fn config(machine: GatewayConfig, routers: Routers) -> LoopConfig {
         seed,
         routers,
         verifier: Arc::new(Tokens),
+        beat: Duration::ZERO,
         followed: None,
         objective: Some(Duration::from_millis(50)),
     }

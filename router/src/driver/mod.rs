@@ -231,6 +231,10 @@ impl Driver {
                 self.finish(end.is_ok());
                 return end;
             }
+            let beat = self.router.end_turn(self.last_turn.0, self.clock.now());
+            if let Some(beat) = beat.filter(|_| self.inputs.len() < INPUTS_PER_TURN / 2) {
+                self.clock.sleep_until(beat);
+            }
         }
     }
 

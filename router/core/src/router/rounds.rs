@@ -2,7 +2,7 @@
 
 use core::time::Duration;
 
-use throng_base::Instant;
+use throng_base::{Beat, Instant};
 use throng_storage_core::state::StateRead;
 use throng_wire::ids::UserId;
 use throng_wire::link::{GatewayId, ToRouter};
@@ -21,6 +21,8 @@ struct Waiting {
 #[derive(Debug, Default)]
 pub(super) struct Rounds {
     delay: Duration,
+    /// An entry needs four turns: its proposal, the append, the sync and the quorum. So a round lasts four beats.
+    beat: Beat,
     /// When the last round with several users began. All that is proposed in that turn belongs to it.
     shared_at: Option<Instant>,
     waiting: Waiting,
@@ -33,6 +35,11 @@ impl<S: StateRead> Router<S> {
     /// which [`Router::poll_timeout`] asks for in time.
     pub fn next_round(&self) -> Option<(Instant, usize)> {
         Some((self.rounds.next_round(self.now)?, self.rounds.room()))
+    }
+
+    /// Counts a turn of the driver. Returns the time until which it should sleep, unless it has left inputs in its queue.
+    pub fn end_turn(&mut self, began: Instant, now: Instant) -> Option<Instant> {
+        self.rounds.beat.end_turn(began, now)
     }
 
     /// Like [`Router::handle_gateway`]. The time for which a send was `deferred` counts as its wait for the proposal.
@@ -51,11 +58,12 @@ impl<S: StateRead> Router<S> {
 
 impl Rounds {
     pub(super) fn new(delay: Duration) -> Self {
-        Self { delay, ..Self::default() }
+        Self { delay, beat: Beat::new(delay / 2), ..Self::default() }
     }
 
     /// Counts a request that needs an entry or a read index.
     pub(super) fn handle_request(&mut self, user: UserId) {
+        self.beat.handle_request(user.slot().0);
         self.waiting.count += 1;
         self.waiting.has_other_users |= *self.waiting.first_user.get_or_insert(user) != user;
     }
@@ -67,7 +75,7 @@ impl Rounds {
 
     /// Records that something was proposed.
     pub(super) fn handle_proposed(&mut self, now: Instant) {
-        if core::mem::take(&mut self.waiting).has_other_users {
+        if core::mem::take(&mut self.waiting).has_other_users || self.beat.is_on() {
             self.shared_at = Some(now);
         }
     }
@@ -75,8 +83,9 @@ impl Rounds {
     /// When the next round may begin, if that is after `now`. It is rounded down to a multiple of the delay, so that loops with
     /// aligned clocks share their syncs.
     pub(super) fn next_round(&self, now: Instant) -> Option<Instant> {
-        let latest = (self.shared_at? + self.delay).0;
-        Some(Instant(latest - latest.checked_rem(self.delay.as_nanos() as u64)?))
+        let delay = if self.beat.is_on() { 2 * self.delay } else { self.delay };
+        let latest = (self.shared_at? + delay).0;
+        Some(Instant(latest - latest.checked_rem(delay.as_nanos() as u64)?))
             .filter(|next| *next > now && self.waiting.count < ROUND_REQUESTS_MAX)
     }
 
