@@ -117,15 +117,18 @@ impl Engine {
         })
     }
 
-    /// Handles inputs from other threads and router links, verifies tokens and runs timers that are due.
-    pub(crate) fn turn(&mut self, now: Instant) -> Control {
+    /// Handles inputs from other threads and router links, verifies tokens and runs timers that are due. Without
+    /// `may_read`, the caller knows that the descriptor of the links was not ready.
+    pub(crate) fn turn(&mut self, now: Instant, may_read: bool) -> Control {
         #[cfg(feature = "faults")]
         self.faults.iter_mut().for_each(crate::faults::Faults::turn);
         if self.take_inputs(now) == Control::Stop {
             return Control::Stop;
         }
-        for input in self.routers.turn(now) {
-            self.take(now, input);
+        if may_read || self.routers.poll_timeout(now).is_some_and(|due| due <= now) {
+            for input in self.routers.turn(now) {
+                self.take(now, input);
+            }
         }
         self.verify_tokens(now);
         if now >= self.wall_clock_due {

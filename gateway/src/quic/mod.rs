@@ -134,7 +134,7 @@ impl QuicLoop {
             }
         }
         self.run_effects(now);
-        if self.engine.turn(now) == Control::Stop {
+        if self.engine.turn(now, true) == Control::Stop {
             return Ok(Control::Stop);
         }
         self.run_effects(now);

@@ -152,7 +152,9 @@ impl TcpLoop {
             }
             self.run_effects(now);
         }
-        if self.engine.turn(now) == Control::Stop {
+        // In a long turn, answers arrive meanwhile, or the sessions have crowded out their event.
+        let may_read = events.len() >= EVENTS_PER_SETTLE || events.iter().any(|event| event.token == ROUTERS);
+        if self.engine.turn(now, may_read) == Control::Stop {
             return Ok(Control::Stop);
         }
         for connection in std::mem::take(&mut self.engine.returned) {
