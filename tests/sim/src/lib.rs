@@ -13,6 +13,8 @@
 
 mod actor;
 pub mod check;
+#[cfg(test)]
+mod cost;
 mod counts;
 mod disk;
 mod faults;
