@@ -11,7 +11,10 @@ const WINDOW: Duration = Duration::from_millis(100);
 /// clients that wait for their answers would only become slower.
 const USER_BITS: [u32; 2] = [24, 16];
 
-/// It also needs this percentage of the time to be spent in turns, including their waits for a core. The beat itself lowers that.
+/// With this many users in a window, the next request is probably less than a window away.
+const SHARED_USERS: u32 = 3;
+
+/// The beat also needs this percentage of the time to be spent in turns, including their waits for a core. The beat itself lowers that.
 const BUSY_PERCENT: [u32; 2] = [20, 5];
 
 /// Decides when a loop turns only at multiples of a period, instead of waking for each input.
@@ -19,6 +22,7 @@ const BUSY_PERCENT: [u32; 2] = [20, 5];
 pub struct Beat {
     period: Duration,
     is_on: bool,
+    is_shared: bool,
     /// The beginning of the window, one bit for each of its users, and the time in its turns.
     since: Instant,
     users: u64,
@@ -36,6 +40,11 @@ impl Beat {
         self.is_on
     }
 
+    /// Whether several users have made requests lately.
+    pub fn is_shared(&self) -> bool {
+        self.is_shared
+    }
+
     /// Counts a request, by a hash of its user.
     pub fn handle_request(&mut self, user: u16) {
         self.users |= 1 << (user % 64);
@@ -49,7 +58,8 @@ impl Beat {
             let state = usize::from(self.is_on);
             let is_on = self.users.count_ones() >= USER_BITS[state]
                 && self.busy * 100 >= elapsed * BUSY_PERCENT[state];
-            *self = Self { is_on, since: now, ..Self::new(self.period) };
+            let is_shared = self.users.count_ones() >= SHARED_USERS;
+            *self = Self { is_on, is_shared, since: now, ..Self::new(self.period) };
         }
         // A long turn has paid for its wake-up, and the loop may have no time to spare.
         let period = self.period.as_nanos() as u64;

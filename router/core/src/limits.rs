@@ -203,6 +203,9 @@ pub const GATHER_MAX: core::time::Duration = core::time::Duration::from_millis(5
 /// The default time between two rounds of proposals in a busy loop.
 pub const COMMIT_DELAY: core::time::Duration = core::time::Duration::from_millis(5);
 
+/// How long a read mark, or the tick of a shard's inboxes, may wait for another entry of its group.
+pub const UNHURRIED_WAIT: core::time::Duration = core::time::Duration::from_millis(200);
+
 /// This many requests do not wait for more. They cost several times as much as their round.
 pub const ROUND_REQUESTS_MAX: usize = 64;
 

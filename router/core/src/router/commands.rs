@@ -99,6 +99,7 @@ impl<S: StateRead> Router<S> {
                     link,
                     id,
                     InFlightKey { channel, sender: Some((user, device)) },
+                    None,
                     |entry| {
                         entry.publish(
                             channel,
@@ -122,7 +123,9 @@ impl<S: StateRead> Router<S> {
                 self.read_mark(shard, link, id, &Read { tenant, user, channel, mark });
             }
             _ => match self.command_for(shard, request) {
-                Some((key, command)) => self.command(shard, link, id, key, |entry| entry.push(&command)),
+                Some((key, command)) => {
+                    self.command(shard, link, id, key, None, |entry| entry.push(&command))
+                }
                 None => self.outputs.refuse(&link, id, Code::UNSUPPORTED, 0),
             },
         }
@@ -300,9 +303,10 @@ impl<S: StateRead> Router<S> {
             Err(reason) => return self.stop(reason),
             Ok(entry) => entry,
         };
+        let wait = self.rounds.unhurried_wait();
         let has_news = self.exchange.has_news(shard, (read.tenant, read.user));
         if has_news && entry.is_some_and(|entry| !entry.is_large) {
-            return self.command(shard, link, id, of_user(&read.user), |log| log.read(read));
+            return self.command(shard, link, id, of_user(&read.user), wait, |log| log.read(read));
         }
         // The row of a large channel must know the event before the mark can get there.
         let entry = entry.map(|entry| match entry.is_large && entry.head < read.mark.seq {
@@ -318,7 +322,7 @@ impl<S: StateRead> Router<S> {
             Some(entry)
                 if entry.read.seq < possible_mark(entry.head, read.mark.seq) && !lacks_head(&entry) =>
             {
-                self.command(shard, link, id, of_user(&read.user), |log| log.read(read));
+                self.command(shard, link, id, of_user(&read.user), wait, |log| log.read(read));
             }
             // The head is not known yet. Sessions repeat their marks, and HTTP requests are repeated by their clients.
             Some(entry) if entry.is_large && entry.head.max(entry.read.seq) < read.mark.seq => {
@@ -348,6 +352,7 @@ impl<S: StateRead> Router<S> {
         link: Link,
         id: u64,
         counted_as: InFlightKey,
+        wait: Option<Duration>,
         encode: impl FnOnce(&mut EntryBuilder),
     ) {
         let counted = if self.is_full(shard) { Err(Code::BUSY) } else { self.in_flight.begin(&counted_as) };
@@ -355,7 +360,7 @@ impl<S: StateRead> Router<S> {
             return self.outputs.refuse(&link, id, code, BUSY_RETRY_MS);
         }
         let since = self.rounds.arrival(self.now);
-        self.push(shard, Waiter::Request { link, id, counted_as, since }, encode);
+        self.push_within(shard, wait, Waiter::Request { link, id, counted_as, since }, encode);
     }
 
     /// Whether the shard accepts no commands at present.

@@ -120,8 +120,11 @@ impl<S: StateRead> Router<S> {
                 if !update.rows.is_empty() {
                     self.push(shard, Waiter::NoOne, |entry| entry.inbox_update(&update));
                 }
+                let wait = self.rounds.unhurried_wait();
                 for received in received {
-                    self.push(shard, Waiter::Inbox(received), |entry| entry.push(&Command::Noop));
+                    self.push_within(shard, wait, Waiter::Inbox(received), |entry| {
+                        entry.push(&Command::Noop)
+                    });
                 }
             }
             Hint { shard, who, channel, head, user_seq } => {
@@ -208,10 +211,12 @@ impl<S: StateRead> Router<S> {
         self.serves(shard) && self.queues[shard.0 as usize].has_room()
     }
 
-    /// Queues rows that have waited. The shard's queue must have room.
+    /// Queues rows that have waited. Whoever needs them soon queues a command behind them. The shard's queue must have room.
     pub(super) fn push_news(&mut self, shard: ShardId, news: Option<Release>) {
         if let Some(Release { number, update }) = news {
-            self.push(shard, Waiter::News { shard, number }, |entry| entry.inbox_update(&update));
+            self.push_within(shard, self.rounds.unhurried_wait(), Waiter::News { shard, number }, |entry| {
+                entry.inbox_update(&update)
+            });
         }
     }
 

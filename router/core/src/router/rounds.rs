@@ -8,7 +8,7 @@ use throng_wire::ids::UserId;
 use throng_wire::link::{GatewayId, ToRouter};
 
 use super::Router;
-use crate::limits::ROUND_REQUESTS_MAX;
+use crate::limits::{ROUND_REQUESTS_MAX, UNHURRIED_WAIT};
 
 /// The requests that have arrived since the last round.
 #[derive(Debug, Default)]
@@ -71,6 +71,11 @@ impl Rounds {
     /// Since when the request that is being handled has waited for its round.
     pub(super) fn arrival(&self, now: Instant) -> Instant {
         Instant(now.0.saturating_sub(self.deferred.as_nanos() as u64))
+    }
+
+    /// How long a read mark or a tick may wait for another entry. In a quiet loop, none would come.
+    pub(super) fn unhurried_wait(&self) -> Option<Duration> {
+        self.beat.is_shared().then_some(UNHURRIED_WAIT)
     }
 
     /// Records that something was proposed.

@@ -45,7 +45,7 @@ fn check(per_second: u32, recorded: [f64; 6]) {
 
 #[test]
 fn the_cost_of_a_message_in_a_quiet_cluster() {
-    check(100, [36.4, 20.5, 6.57, 11.5, 30.1, 2_360.0]);
+    check(100, [27.3, 14.4, 3.49, 11.6, 30.1, 2_360.0]);
 }
 
 #[test]
