@@ -105,11 +105,13 @@ pub enum Bug {
     StaleLoadAccepted,
     /// A page that stays in memory has a text that was deleted since the last cut.
     KeptPageHasErasedText,
+    /// An object leaves the memory before its batch is reported as written.
+    EvictedBeforeWrite,
 }
 
 impl Bug {
     /// All bugs.
-    pub const ALL: [Self; 48] = [
+    pub const ALL: [Self; 49] = [
         Self::NoFsync,
         Self::AckBeforeQuorum,
         Self::HardStateAfterSend,
@@ -158,6 +160,7 @@ impl Bug {
         Self::PackedOutboxNotRewritten,
         Self::StaleLoadAccepted,
         Self::KeptPageHasErasedText,
+        Self::EvictedBeforeWrite,
     ];
 }
 

@@ -54,7 +54,7 @@ impl<T: Copy + Send + 'static> Flusher<T> {
         policy: FlushPolicy,
         report: impl FnMut(Report<T>) + Send + 'static,
     ) -> io::Result<Self> {
-        Self::start_watched(state, policy, report, |_| {}, |_| {})
+        Self::start_watched(state, policy, report, |_| {}, |_, _| {})
     }
 
     /// Like [`Flusher::start`], but also calls `pressure` on the flush thread: with true when RocksDB falls behind, and
@@ -68,7 +68,7 @@ impl<T: Copy + Send + 'static> Flusher<T> {
         policy: FlushPolicy,
         report: impl FnMut(Report<T>) + Send + 'static,
         pressure: impl FnMut(bool) + Send + 'static,
-        written: impl FnMut(&WriteBatch) + Send + 'static,
+        written: impl FnMut(T, &WriteBatch) + Send + 'static,
     ) -> io::Result<Self> {
         let (jobs, queue) = bounded(FLUSH_QUEUE_MAX);
         let worker = Worker {
@@ -111,6 +111,8 @@ impl<T> Drop for Flusher<T> {
     }
 }
 
+type OnWritten<T> = Box<dyn FnMut(T, &WriteBatch) + Send>;
+
 struct Worker<T> {
     state: RocksState,
     policy: FlushPolicy,
@@ -119,7 +121,7 @@ struct Worker<T> {
     /// The last value passed to `pressure`.
     is_slow: bool,
     pressure: Box<dyn FnMut(bool) + Send>,
-    written: Box<dyn FnMut(&WriteBatch) + Send>,
+    written: OnWritten<T>,
 }
 
 /// The data that is written but not flushed.
@@ -180,7 +182,7 @@ impl<T: Copy> Worker<T> {
             self.report_pressure(true);
             self.state.write_batch(&batch)?;
         }
-        (self.written)(&batch);
+        (self.written)(token, &batch);
         self.check_pressure()?;
         let bytes: usize = batch.iter().map(Change::bytes).sum();
         // A process that always dies young would never flush, and replay more of its log at each start.

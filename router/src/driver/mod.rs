@@ -332,6 +332,7 @@ impl Driver {
                         .for_each(|message| self.handle_sibling(now, deferred, from, message));
                 }
                 RouterInput::Persisted(token) => self.router.handle_persisted(now, token),
+                RouterInput::Written(token) => self.router.handle_written(token),
                 RouterInput::Flushed(token) => self.router.handle_flushed(now, token),
                 RouterInput::Flush(shard, reply) => {
                     self.router.flush_now(now);

@@ -18,8 +18,8 @@ use throng_runtime::Waker;
 use throng_runtime::latency::Latencies;
 use throng_storage::{BlockCounts, WorkerError};
 use throng_storage_core::groups::PersistToken;
-use throng_storage_core::state::Loaded;
 use throng_storage_core::log::Generation;
+use throng_storage_core::state::Loaded;
 use throng_wire::discovery::{GatewayReport, Probed};
 use throng_wire::frame::Hits;
 use throng_wire::link::{GatewayId, ToRouter};
@@ -43,6 +43,8 @@ pub enum RouterInput {
     Persisted(PersistToken),
     /// The state store has flushed everything up to this token.
     Flushed(FlushToken),
+    /// Reads see this flush batch, which is not durable yet.
+    Written(FlushToken),
     /// The results of reads on another thread, and the blocks that they have used.
     Loaded(LoadToken, Vec<Loaded>, BlockCounts),
     /// Rows of a received snapshot are written.

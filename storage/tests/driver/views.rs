@@ -228,7 +228,7 @@ fn a_write_stall_is_reported_and_its_end_too() {
         FlushPolicy { bytes: 200 << 10, delay: Duration::from_millis(50) },
         move |report| durable.send(report).expect("listening"),
         move |is_slow| say.send((is_slow, Instant::now())).expect("listening"),
-        |_| {},
+        |_, _| {},
     )
     .expect("a thread can be started");
     let mut token = 0u32;

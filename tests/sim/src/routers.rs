@@ -76,6 +76,12 @@ impl Routers {
         }
     }
 
+    pub(crate) fn handle_written(&mut self, token: FlushToken) {
+        if let Some((to, token)) = self.flushes.owner(token.0) {
+            self.all[to.0].handle_written(FlushToken(token));
+        }
+    }
+
     pub(crate) fn handle_flushed(&mut self, now: Instant, token: FlushToken) {
         for (to, token) in self.flushes.complete(token.0) {
             self.all[to.0].handle_flushed(now, FlushToken(token));

@@ -184,6 +184,12 @@ pub(crate) enum Event {
         node: usize,
         life: u32,
     },
+    /// Reads see a flush batch.
+    Visible {
+        node: usize,
+        life: u32,
+        token: FlushToken,
+    },
     Flushed {
         node: usize,
         life: u32,
@@ -494,6 +500,9 @@ impl World {
             Event::Holder { actor } => self.wake_holder(actor),
             Event::Pushed { node, life, key, seq } => self.pushed(node, life, key, seq),
             Event::Written { node, life } => self.written(node, life),
+            Event::Visible { node, life, token } => {
+                self.report(node, life, |routers, _| routers.handle_written(token))
+            }
             Event::Flushed { node, life, token } => self.flushed(node, life, token),
             Event::Loaded { node, life, token, results } => self.loaded(node, life, token, results),
             Event::Imported { node, life, token } => self.imported(node, life, token),

@@ -52,6 +52,8 @@ impl Workers {
         }
         let to = router.clone();
         let tokens = Arc::clone(&flushes);
+        let owners = Arc::clone(&flushes);
+        let writers = router.clone();
         let pressed = router.clone();
         let flushed = |token| RouterInput::Flushed(FlushToken(token));
         let flusher = Flusher::start_watched(
@@ -61,7 +63,12 @@ impl Workers {
             move |is_high| {
                 pressed.all().iter().for_each(|to| to.send(RouterInput::Pressure(Pressure::State, is_high)));
             },
-            move |batch| search.iter().for_each(|search| search.written(batch)),
+            move |token, batch| {
+                search.iter().for_each(|search| search.written(batch));
+                if let Some((id, token)) = owners.owner(token) {
+                    writers.of(id).send(RouterInput::Written(FlushToken(token)));
+                }
+            },
         )
         .map_err(|e| Failure::runtime("cannot start the flush thread", e))?;
         let to = router.clone();
@@ -118,6 +125,10 @@ impl Tokens {
     fn submit<R>(&self, from: LoopId, token: u64, queue: impl FnOnce(u64) -> R) -> R {
         let mut tokens = self.0.lock().unwrap_or_else(PoisonError::into_inner);
         queue(tokens.issue(from, token))
+    }
+
+    fn owner(&self, shared: u64) -> Option<(LoopId, u64)> {
+        self.0.lock().unwrap_or_else(PoisonError::into_inner).owner(shared)
     }
 
     fn report(&self, router: &RouterHandle, shared: u64, input: impl Fn(u64) -> RouterInput) {

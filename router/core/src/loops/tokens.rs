@@ -23,6 +23,11 @@ impl SharedTokens {
         self.completed + self.open.len() as u64
     }
 
+    /// Returns the loop and the token of a job that is not complete.
+    pub fn owner(&self, shared: u64) -> Option<(LoopId, u64)> {
+        self.open.get(shared.checked_sub(self.completed + 1)? as usize).copied()
+    }
+
     /// Returns each loop's newest token among the jobs up to a shared token.
     pub fn complete(&mut self, shared: u64) -> impl Iterator<Item = (LoopId, u64)> + use<> {
         let mut newest = [None; LOOPS_MAX];

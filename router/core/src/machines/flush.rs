@@ -30,6 +30,8 @@ pub(super) struct WriteBehind {
     /// Batches cut and not yet flushed, oldest first.
     pending: VecDeque<UnderWay>,
     flushed: u64,
+    /// The newest batch that reads of the state store see. Invariant: at least `flushed`.
+    written: u64,
 }
 
 /// A batch that is cut and not yet flushed.
@@ -60,9 +62,8 @@ impl WriteBehind {
         self.is_dirty = true;
     }
 
-    /// The newest batch for which it and all earlier batches are flushed.
-    pub(super) fn flushed(&self) -> u64 {
-        self.flushed
+    pub(super) fn written(&self) -> u64 {
+        self.written
     }
 }
 
@@ -77,10 +78,9 @@ impl<S: StateRead> Machines<S> {
         self.flush.pending.len() < FLUSHES_PENDING_MAX
     }
 
-    /// Whether batches are running out, or the cache has outgrown its limit. Only flushed objects can be evicted.
+    /// Whether batches are running out.
     pub(crate) fn needs_flush_soon(&self) -> bool {
-        let excess = (self.channels.bytes() + self.users.bytes()).saturating_sub(self.memory.object_bytes);
-        self.flush.pending.len() >= FLUSHES_URGENT || excess > self.memory.object_bytes / 8
+        self.flush.pending.len() >= FLUSHES_URGENT
     }
 
     /// The newest batch that is cut and not yet flushed, or with `next` the one that will be cut next; zero if there is
@@ -109,6 +109,9 @@ impl<S: StateRead> Machines<S> {
         let flush = &mut self.flush;
         flush.cut += 1;
         let number = flush.cut;
+        if is_planted(Bug::EvictedBeforeWrite) {
+            flush.written = number;
+        }
         let groups = self.shards.iter().chain(self.metadata.iter().map(|copy| &copy.shard));
         let dirty = groups.zip(0..).filter(|(shard, _)| shard.is_dirty);
         let applied = dirty.map(|(shard, number)| (ShardId(number), shard.applied.index)).collect();
@@ -150,17 +153,23 @@ impl<S: StateRead> Machines<S> {
         (FlushToken(number), batch.finish())
     }
 
+    /// Handles the report that reads see a batch and all earlier ones. Their objects may then leave the memory.
+    pub(crate) fn handle_written(&mut self, token: FlushToken) {
+        assert!(token.0 <= self.flush.cut, "only a batch that was cut is written");
+        self.flush.written = self.flush.written.max(token.0);
+        self.state.forget_reads();
+    }
+
     /// Handles the report that a batch and all earlier ones are flushed. Returns the applied index that is now durable
     /// for each changed shard, oldest first.
     pub fn handle_flushed(&mut self, token: FlushToken) -> Vec<(ShardId, u64)> {
-        assert!(token.0 <= self.flush.cut, "only a batch that was cut is flushed");
+        self.handle_written(token);
         let mut applied = Vec::new();
         while let Some(mut batch) = self.flush.pending.pop_front_if(|batch| batch.number <= token.0) {
             self.flush.flushed = batch.number;
             self.recent.flushed(batch.mark);
             applied.append(&mut batch.applied);
         }
-        self.state.forget_reads();
         self.rows.forget_flushed(self.flush.flushed);
         self.shrink();
         applied

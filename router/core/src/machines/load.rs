@@ -32,7 +32,7 @@ impl<S: StateRead> Machines<S> {
         self.end_attempt(result)
     }
 
-    /// Takes the result of a read that began after the last call of [`Machines::handle_flushed`].
+    /// Takes the result of a read that began after the last call of [`Machines::handle_written`].
     pub(crate) fn handle_loaded(&mut self, loaded: Loaded) {
         self.state.keep(loaded);
     }

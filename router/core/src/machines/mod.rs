@@ -386,12 +386,12 @@ impl<S: StateRead> Machines<S> {
                 self.channels.weigh(key); // its place in the chunk stays allocated
             }
         }
-        let flushed = self.flush.flushed();
+        let written = self.flush.written();
         // Users get a quarter, and what channels leave.
         let recent = &mut self.recent;
         let limit = self.memory.object_bytes;
-        self.channels.shrink(limit / 4 * 3, flushed, |channel| recent.forget(channel.recent_bytes()));
-        self.users.shrink(limit.saturating_sub(self.channels.bytes()).max(limit / 4), flushed, |_| {});
+        self.channels.shrink(limit / 4 * 3, written, |channel| recent.forget(channel.recent_bytes()));
+        self.users.shrink(limit.saturating_sub(self.channels.bytes()).max(limit / 4), written, |_| {});
     }
 
     /// Records the new events of a channel in the memory accounting and in the open flush batch.

@@ -22,7 +22,7 @@ use crate::limits::{
     LOAD_BACKLOG_MAX, LOAD_ENTRIES_MAX, LOAD_MISSES, LOAD_ROUNDS, LOAD_WAIT_MAX, LOADS_MAX,
     PREFETCH_AFTER_MISS,
 };
-use crate::machines::Decoded;
+use crate::machines::{Decoded, FlushToken};
 
 /// A request that reads, on its way to its answer.
 #[derive(Debug)]
@@ -103,7 +103,7 @@ pub(super) struct Loads {
     /// Invariant: at most [`LOADS_MAX`].
     waiting: BTreeMap<LoadToken, Waiting>,
     last_token: u64,
-    /// The loads up to this one began before the last report of a flush, so their rows may be outdated.
+    /// The loads up to this one began before the last report about a flush batch, so their rows may be outdated.
     last_stale: u64,
     /// The reads that follow when a load is done. One part at a time leaves the threads free for other loads.
     backlog: BTreeMap<LoadToken, Vec<Miss>>,
@@ -120,10 +120,6 @@ impl Loads {
         self.waiting.len() < LOADS_MAX / 2 && self.backlog_len < LOAD_BACKLOG_MAX / 2
     }
 
-    pub(super) fn handle_flushed(&mut self) {
-        self.last_stale = self.last_token;
-    }
-
     fn deadlines(&self) -> impl Iterator<Item = (Instant, ShardId)> {
         self.stalled.iter().filter_map(|(shard, it)| Some((it.entries.front()?.deadline, *shard)))
     }
@@ -134,6 +130,12 @@ impl Loads {
 }
 
 impl<S: StateRead> Router<S> {
+    /// Handles the report that reads see a flush batch. Without it, the batch's objects stay in memory until it is flushed.
+    pub fn handle_written(&mut self, token: FlushToken) {
+        self.loads.last_stale = self.loads.last_token;
+        self.machines.handle_written(token);
+    }
+
     /// Handles the results of an [`Output::Load`].
     pub fn handle_loaded(&mut self, now: Instant, token: LoadToken, results: Vec<Loaded>) {
         self.advance(now);

@@ -416,7 +416,7 @@ impl<S: StateRead> Router<S> {
     /// Handles the report that a flush batch is written and flushed.
     pub fn handle_flushed(&mut self, now: Instant, token: FlushToken) {
         self.advance(now);
-        self.loads.handle_flushed();
+        self.handle_written(token);
         for (shard, index) in self.machines.handle_flushed(token) {
             self.groups.handle_flushed(now, shard, index);
         }

@@ -1,4 +1,4 @@
-//! Decoded objects in memory. Dirty objects stay until they are flushed. Clean ones are evicted by the clock algorithm:
+//! Decoded objects in memory. Dirty objects stay until they are written. Clean ones are evicted by the clock algorithm:
 //! an object that was used since the hand last passed is spared once.
 
 use core::hash::Hash;
@@ -37,7 +37,7 @@ struct Entry<V: Object> {
     bytes: usize,
     was_used: bool,
     is_dirty: bool,
-    /// The batch that last wrote the object, which may be evicted once that batch is flushed.
+    /// The batch that last wrote the object, which may be evicted once that batch is written.
     batch: u64,
 }
 
@@ -120,7 +120,7 @@ impl<V: Object> Cache<V> {
         was_clean
     }
 
-    /// Passes every dirty object to `write`. The objects are then clean, but stay in memory until `batch` is flushed.
+    /// Passes every dirty object to `write`. The objects are then clean, but stay in memory until `batch` is written.
     pub(crate) fn cut(&mut self, batch: u64, mut write: impl FnMut(&mut V)) {
         for key in core::mem::take(&mut self.dirty) {
             let entry = self.entries.get_mut(key).expect("dirty objects stay in memory");
@@ -130,9 +130,9 @@ impl<V: Object> Cache<V> {
         }
     }
 
-    /// Evicts objects that are clean, flushed and not recently used, until at most `limit` bytes remain or the hand has
+    /// Evicts objects that are clean, written and not recently used, until at most `limit` bytes remain or the hand has
     /// used up its steps.
-    pub(crate) fn shrink(&mut self, limit: usize, flushed: u64, mut dropped: impl FnMut(&V)) {
+    pub(crate) fn shrink(&mut self, limit: usize, written: u64, mut dropped: impl FnMut(&V)) {
         let earned = STEPS_MIN + core::mem::take(&mut self.growth) / BYTES_PER_STEP;
         let mut steps = earned.min(2 * self.places as usize); // a third round would find nothing new
         while self.bytes > limit && steps > 0 {
@@ -140,7 +140,7 @@ impl<V: Object> Cache<V> {
             self.hand = (self.hand + 1) % self.places;
             let Some(key) = self.entries.key_at(self.hand) else { continue };
             let entry = self.entries.get_mut(key).expect("key_at names entries");
-            if entry.was_used || entry.is_dirty || entry.batch > flushed {
+            if entry.was_used || entry.is_dirty || entry.batch > written {
                 entry.was_used = false;
                 continue;
             }
@@ -193,7 +193,7 @@ mod tests {
     }
 
     #[test]
-    fn only_clean_flushed_unused_objects_leave() {
+    fn only_clean_written_unused_objects_leave() {
         let mut cache = Cache::new(Keyed::new(1));
         let keys: Vec<_> = (0..4).map(|id| cache.insert(id, Thing(10))).collect();
         assert!(cache.changed(keys[1]));

@@ -23,14 +23,14 @@ pub(crate) struct Store<S> {
     first_reads: Cell<u32>,
 }
 
-/// Results of reads, by their first key. Invariant: each began after the last report of a flush.
+/// Results of reads, by their first key. Invariant: each began after the last report about a flush batch.
 #[derive(Default)]
 struct Kept {
     reads: BTreeMap<Bytes, Loaded>,
     bytes: usize,
 }
 
-/// Whether the result of a read stays valid until a flush is reported. That holds for the rows whose changes stay in memory
+/// Whether the result of a read stays valid until a batch is reported as written or flushed. That holds for the rows whose changes stay in memory
 /// until then. The readers of other rows, such as the feed, expect to see a batch as soon as it is written.
 fn may_keep(table: Table, key: &[u8]) -> bool {
     use tag::{CHANNEL, DEVICE, INBOX, MEMBER, MEMBER_NUMBER, SETTINGS, USER};
@@ -61,7 +61,7 @@ impl<S> Store<S> {
         kept.reads.insert(key.clone(), loaded);
     }
 
-    /// Drops the results of all reads. After a flush, they may be older than changes that have left the memory.
+    /// Drops the results of all reads. They may soon be older than changes that have left the memory.
     pub(crate) fn forget_reads(&mut self) {
         self.kept.take();
     }

@@ -334,3 +334,18 @@ fn a_router_without_new_changes_can_hasten_the_flush_of_earlier_ones() {
     }
     assert_eq!(world.node(1).unreported_flushes, Some(vec![true]));
 }
+
+#[test]
+fn objects_leave_a_full_cache_once_they_are_written_and_ask_for_no_flush() {
+    let mut world = World::with_config(1, 1, |config| config.memory.object_bytes = 0);
+    world.node(1).unreported_flushes = Some(Vec::new());
+    world.group(channel(1), &[1, 2]);
+    world.pass_ms(5_000);
+    let router = &mut world.node(1).router;
+    assert_eq!(router.stats().memory.channels, 1);
+    let newest = router.machines().newest_flush(false);
+    router.handle_written(newest);
+    world.run();
+    assert_eq!(world.node(1).router.stats().memory.channels, 0);
+    assert!(!world.node(1).unreported_flushes.iter().flatten().any(|is_urgent| *is_urgent));
+}

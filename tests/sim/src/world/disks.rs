@@ -191,6 +191,7 @@ impl World {
         let at = (before + Duration::from_nanos(1)).max(self.now + self.write_time());
         self.nodes[node].flushed_until = at;
         let life = self.nodes[node].life;
+        self.after(at.since(self.now) / 2, Event::Visible { node, life, token });
         self.at(at, Event::Flushed { node, life, token });
     }
 

@@ -41,6 +41,7 @@ impl Trace {
             Event::Subscribe => (37, 0, 0),
             Event::Encounter { number } => (40, *number as u64, 0),
             Event::Pushed { node, seq, .. } => (38, *node as u64, seq.0),
+            Event::Visible { node, token, .. } => (45, *node as u64, token.0),
             Event::Flushed { node, token, .. } => (4, *node as u64, token.0),
             Event::Loaded { node, token, .. } => (41, *node as u64, token.number),
             Event::Imported { node, token, .. } => (28, *node as u64, token.0),
@@ -132,7 +133,7 @@ impl Trace {
     }
 }
 
-const KINDS: [&str; 45] = [
+const KINDS: [&str; 46] = [
     "node timer",
     "actor timer",
     "written",
@@ -178,6 +179,7 @@ const KINDS: [&str; 45] = [
     "sibling",
     "split",
     "holder",
+    "visible",
 ];
 
 /// The first difference between two traces: its position and the two lines. A line is `None` if its trace has ended

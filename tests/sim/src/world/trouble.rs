@@ -169,6 +169,7 @@ impl World {
         let node = match event {
             Event::NodeTimer { node, .. }
             | Event::Written { node, .. }
+            | Event::Visible { node, .. }
             | Event::Flushed { node, .. }
             | Event::Sibling { node, .. }
             | Event::Loaded { node, .. }
