@@ -8,11 +8,12 @@ const NODES_MAX: f64 = 256.0;
 const GATEWAY_LINKS_MAX: f64 = 4_096.0;
 const PRESENCE_COPIES_MAX: f64 = 100_000.0;
 
-/// The state that fits into `STATE_FILES_MAX` open files.
-const OPEN_BYTES_MAX: f64 = (16_u64 << 30) as f64;
+/// The state that fits into the open files of a process that may have a million descriptors.
+const OPEN_BYTES_MAX: f64 = (32_u64 << 40) as f64;
 
-/// The share of indexes and filters in table files (decision 0069).
-const INDEX_SHARE: f64 = 0.001;
+/// The share of table files that must stay in the cache. Indexes and filters are a thousandth, and the lists of their partitions
+/// a hundredth of that (decision 0069).
+const INDEX_SHARE: f64 = 0.000_01;
 
 /// The defaults of `[scrub]`.
 const SCRUB_SECONDS: f64 = 168.0 * 3_600.0;

@@ -126,8 +126,8 @@ fn another_mix_scales_cpu_time_and_disk() {
 
 #[test]
 fn the_tightest_limits_come_first() {
-    let inputs = inputs(Size::Users(2e6));
+    let inputs = Inputs { retention_days: 200.0, ..inputs(Size::Users(2e6)) };
     let all = super::ceilings::of(&inputs, &Plan::of(&inputs).expect("possible"));
     let exceeded = all.iter().take_while(|it| it.used > 1.0).map(|it| (it.name, &*it.need));
-    assert!(exceeded.eq([("state in open files", "1.15 TB"), ("indexes in the cache", "1.15 GB")]));
+    assert_eq!(Vec::from_iter(exceeded), [("indexes in the cache", "230 MB"), ("weekly scrub", "38.1 MB/s")]);
 }
