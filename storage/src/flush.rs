@@ -8,7 +8,10 @@ use crossbeam_channel::{Receiver, RecvTimeoutError, Sender, TrySendError, bounde
 use throng_storage_core::state::{Change, StateError, WriteBatch};
 
 use crate::background;
-use crate::limits::{FLUSH_BYTES, FLUSH_DELAY, FLUSH_DELAY_FACTOR, FLUSH_QUEUE_MAX, PRESSURE_POLL};
+use crate::limits::{
+    COMPACT_FILES, FLUSH_BYTES, FLUSH_DELAY, FLUSH_DELAY_FACTOR, FLUSH_QUEUE_MAX, PRESSURE_POLL,
+    SLOWDOWN_FILES,
+};
 use crate::report::{Cause, Report, SubmitError, guarded};
 use crate::state::RocksState;
 
@@ -57,9 +60,9 @@ impl<T: Copy + Send + 'static> Flusher<T> {
         Self::start_watched(state, policy, report, |_| {}, |_, _| {})
     }
 
-    /// Like [`Flusher::start`], but also calls `pressure` on the flush thread: with true when RocksDB falls behind, and
-    /// with false when it has caught up. In between, batches may have to wait, and the caller should accept no new work
-    /// from clients. `written` gets each batch once reads can see it.
+    /// Like [`Flusher::start`], but also calls `pressure` on the flush thread whenever [`crate::Pressure::flushes_left`] has
+    /// changed. At 0, batches may have to wait, and the caller should accept no new work from clients. `written` gets each
+    /// batch once reads can see it.
     ///
     /// # Errors
     /// If the thread cannot be started.
@@ -67,7 +70,7 @@ impl<T: Copy + Send + 'static> Flusher<T> {
         state: RocksState,
         policy: FlushPolicy,
         report: impl FnMut(Report<T>) + Send + 'static,
-        pressure: impl FnMut(bool) + Send + 'static,
+        pressure: impl FnMut(u32) + Send + 'static,
         written: impl FnMut(T, &WriteBatch) + Send + 'static,
     ) -> io::Result<Self> {
         let (jobs, queue) = bounded(FLUSH_QUEUE_MAX);
@@ -76,7 +79,7 @@ impl<T: Copy + Send + 'static> Flusher<T> {
             policy,
             started: Instant::now(),
             open: None,
-            is_slow: false,
+            flushes_left: u32::MAX,
             pressure: Box::new(pressure),
             written: Box::new(written),
         };
@@ -119,8 +122,8 @@ struct Worker<T> {
     started: Instant,
     open: Option<Written<T>>,
     /// The last value passed to `pressure`.
-    is_slow: bool,
-    pressure: Box<dyn FnMut(bool) + Send>,
+    flushes_left: u32,
+    pressure: Box<dyn FnMut(u32) + Send>,
     written: OnWritten<T>,
 }
 
@@ -153,7 +156,8 @@ fn run<T: Copy>(
     report: &mut impl FnMut(Report<T>),
 ) -> Result<(), Cause> {
     loop {
-        let poll_at = worker.is_slow.then(|| Instant::now() + PRESSURE_POLL);
+        let is_behind = worker.flushes_left < SLOWDOWN_FILES - COMPACT_FILES;
+        let poll_at = is_behind.then(|| Instant::now() + PRESSURE_POLL);
         let flush_at = worker.open.as_ref().map(|written| written.due.at);
         let next = match [poll_at, flush_at].into_iter().flatten().min() {
             None => queue.recv().map_err(|_| RecvTimeoutError::Disconnected),
@@ -179,7 +183,7 @@ impl<T: Copy> Worker<T> {
     /// Writes a batch, which makes it visible, and flushes if a limit is reached.
     fn write(&mut self, Job { token, batch, is_urgent }: Job<T>) -> Result<Option<T>, StateError> {
         if !self.state.try_write_batch(&batch)? {
-            self.report_pressure(true);
+            self.report_pressure(0);
             self.state.write_batch(&batch)?;
         }
         (self.written)(token, &batch);
@@ -206,15 +210,13 @@ impl<T: Copy> Worker<T> {
     }
 
     fn check_pressure(&mut self) -> Result<(), StateError> {
-        let is_slow = self.state.pressure()?.is_slow();
-        self.report_pressure(is_slow);
+        self.report_pressure(self.state.pressure()?.flushes_left());
         Ok(())
     }
 
-    fn report_pressure(&mut self, is_slow: bool) {
-        if self.is_slow != is_slow {
-            self.is_slow = is_slow;
-            (self.pressure)(is_slow);
+    fn report_pressure(&mut self, flushes_left: u32) {
+        if core::mem::replace(&mut self.flushes_left, flushes_left) != flushes_left {
+            (self.pressure)(flushes_left);
         }
     }
 }

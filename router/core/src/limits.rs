@@ -536,6 +536,15 @@ pub const LOAD_ENTRIES_MAX: usize = 32;
 /// are BUSY.
 pub const UNFLUSHED_BYTES_MAX: usize = 192 * 1024 * 1024;
 
+/// Commands are rate-limited if the state store is fewer than this many steps from a write stall.
+pub const ADMISSION_STEPS: u32 = 10;
+/// The commands per second that a loop admits at the last step. Each step before it doubles them, up to 64,000.
+pub const ADMISSION_RATE_MIN: u32 = 125;
+/// A command counts once more for each so many of its bytes, which is about the size of a message's other rows.
+pub const ADMISSION_BYTES: usize = 512;
+/// The commands of this time may come at once.
+pub const ADMISSION_BURST: core::time::Duration = core::time::Duration::from_millis(250);
+
 /// Flush batches that are cut and not yet flushed. Beyond it, changes collect in memory up to [`UNFLUSHED_BYTES_MAX`],
 /// and the next cut blocks the loop. So a state store that keeps up must not reach it: it flushes after 32 MiB, which are
 /// 24 batches of [`FLUSH_ROWS`] rows of 70 bytes, and as many may follow during the flush.

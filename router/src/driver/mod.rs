@@ -354,6 +354,7 @@ impl Driver {
                 RouterInput::LogOverBudget(shards) => self.router.handle_log_over_budget(now, &shards),
                 RouterInput::PurgeLog(end) => (self.drivers.purge)(end),
                 RouterInput::Pressure(pressure, is_high) => self.router.handle_pressure(pressure, is_high),
+                RouterInput::FlushesLeft(flushes) => self.router.handle_flushes_left(flushes),
                 RouterInput::Fatal(reason) => self.stop = Some(Err(RouterError::Worker(reason.into()))),
                 RouterInput::GatewayUp(gateway, sink) => {
                     self.gateways.insert(gateway, GatewayOut::new(Reach::Local(sink)));

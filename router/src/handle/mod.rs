@@ -75,6 +75,8 @@ pub enum RouterInput {
     PurgeLog(Generation),
     /// A resource cannot keep up with writing clients, or has recovered.
     Pressure(Pressure, bool),
+    /// The state store takes this many more flushes before it stalls.
+    FlushesLeft(u32),
     /// Begins to write everything applied so far to the state store. The answer is the copy that a shard uses and its
     /// newest applied entry; `None` if there is no such shard.
     Flush(ShardId, Sender<Option<(u32, u64)>>),

@@ -24,7 +24,15 @@ pub struct Pressure {
 impl Pressure {
     /// Whether writers are delayed, or will be after the next flush adds another file.
     pub fn is_slow(&self) -> bool {
-        self.is_stopped || self.delayed_rate > 0 || self.level0_files + 1 >= self.slowdown_files
+        self.flushes_left() == 0
+    }
+
+    /// How many more flushes delay no writer, even if no merge ends meanwhile.
+    pub fn flushes_left(&self) -> u32 {
+        match self.is_stopped || self.delayed_rate > 0 {
+            true => 0,
+            false => self.slowdown_files.saturating_sub(self.level0_files + 1) as u32,
+        }
     }
 }
 

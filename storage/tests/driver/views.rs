@@ -227,14 +227,16 @@ fn a_write_stall_is_reported_and_its_end_too() {
         state.clone(),
         FlushPolicy { bytes: 200 << 10, delay: Duration::from_millis(50) },
         move |report| durable.send(report).expect("listening"),
-        move |is_slow| say.send((is_slow, Instant::now())).expect("listening"),
+        move |flushes_left| say.send(flushes_left).expect("listening"),
         |_, _| {},
     )
     .expect("a thread can be started");
     let mut token = 0u32;
     let mut rng = Rng::new(1);
     let until = Instant::now() + PATIENCE;
-    while pressure.is_empty() {
+    assert!(flusher.submit(token, Vec::new(), false).is_ok());
+    assert_eq!(pressure.recv_timeout(PATIENCE).map(|flushes_left| flushes_left > 1), Ok(true));
+    while pressure.try_recv() != Ok(0) {
         assert!(Instant::now() < until, "RocksDB stalls");
         // 100 KiB of keys from the whole range, so that all files overlap.
         let row = |n: u32| Change::Put(Table::Events, key(n * 10_000 + token), noise(&mut rng, 1_000));
@@ -246,10 +248,7 @@ fn a_write_stall_is_reported_and_its_end_too() {
             std::thread::sleep(Duration::from_millis(1));
         }
     }
-    let (is_slow, slow_at) = pressure.recv().expect("just seen");
-    assert!(is_slow, "the first report is that it is slow");
-    let (is_slow, ok_at) = pressure.recv_timeout(PATIENCE).expect("it ends when there are no more writes");
-    assert!(!is_slow && ok_at > slow_at);
+    assert!(pressure.recv_timeout(PATIENCE).expect("it ends when there are no more writes") > 0);
     loop {
         match reports.recv_timeout(PATIENCE).expect("everything becomes durable") {
             Report::Durable(reached) if reached == token => break,

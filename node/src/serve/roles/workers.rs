@@ -6,7 +6,7 @@ use throng_push::Port;
 use throng_router::{RouterHandle, RouterInput, StorageDrivers};
 use throng_router_core::limits::LOADS_MAX;
 use throng_router_core::loops::{LoopId, SharedTokens};
-use throng_router_core::{FlushToken, ImportToken, LoadToken, Pressure};
+use throng_router_core::{FlushToken, ImportToken, LoadToken};
 use throng_storage::{FlushPolicy, Flusher, Importer, Loader, LogWriter, Opened, Report, RocksState};
 use throng_storage_core::entry::Record;
 use throng_storage_core::groups::PersistToken;
@@ -60,9 +60,7 @@ impl Workers {
             state.clone(),
             FlushPolicy::default(),
             move |report| handle_report(&to, report, |token| tokens.report(&to, token, flushed)),
-            move |is_high| {
-                pressed.all().iter().for_each(|to| to.send(RouterInput::Pressure(Pressure::State, is_high)));
-            },
+            move |flushes| pressed.all().iter().for_each(|to| to.send(RouterInput::FlushesLeft(flushes))),
             move |token, batch| {
                 search.iter().for_each(|search| search.written(batch));
                 if let Some((id, token)) = owners.owner(token) {

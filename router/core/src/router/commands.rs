@@ -360,12 +360,20 @@ impl<S: StateRead> Router<S> {
             return self.outputs.refuse(&link, id, code, BUSY_RETRY_MS);
         }
         let since = self.rounds.arrival(self.now);
-        self.push_within(shard, wait, Waiter::Request { link, id, counted_as, since }, encode);
+        let mut bytes = 0;
+        self.push_within(shard, wait, Waiter::Request { link, id, counted_as, since }, |entry| {
+            let before = entry.bytes();
+            encode(entry);
+            bytes = entry.bytes() - before;
+        });
+        let unflushed_max = self.config.share_of(UNFLUSHED_BYTES_MAX);
+        self.admission.count(self.now, bytes, self.machines.unflushed_bytes(), unflushed_max);
     }
 
     /// Whether the shard accepts no commands at present.
     fn is_full(&mut self, shard: ShardId) -> bool {
         !self.pressures.is_empty()
+            || !self.admission.admits(self.now)
             || !self.queue(shard).has_room()
             || self.machines.unflushed_bytes() > self.config.share_of(UNFLUSHED_BYTES_MAX)
     }

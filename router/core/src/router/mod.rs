@@ -47,6 +47,7 @@ macro_rules! recipients {
     };
 }
 
+mod admission;
 mod answer;
 mod apply;
 mod budgets;
@@ -177,6 +178,7 @@ pub struct Router<S> {
     urgent_flush: FlushToken,
     /// Reasons why clients may not write at present.
     pressures: BTreeSet<Pressure>,
+    admission: admission::Admission,
     now: Instant,
     wall: ServerTs,
     salts: SaltSource,
@@ -290,6 +292,7 @@ impl<S: StateRead> Router<S> {
             is_flush_wanted: false,
             urgent_flush: FlushToken(0),
             pressures: BTreeSet::new(),
+            admission: admission::Admission::new(),
             now,
             wall: ServerTs(wall_ms.min(limits::TS_MAX)),
             committed: VecDeque::new(),
@@ -466,6 +469,12 @@ impl<S: StateRead> Router<S> {
         if pressure == Pressure::Disk {
             self.groups.set_reluctant(self.now, is_high);
         }
+    }
+
+    /// Reports how many more flushes the state store takes before it stalls. The fewer they are, the more clients get BUSY.
+    pub fn handle_flushes_left(&mut self, flushes: u32) {
+        self.admission.flushes_left = flushes;
+        self.handle_pressure(Pressure::State, flushes == 0);
     }
 
     /// The reasons why clients may not write at present.

@@ -67,6 +67,25 @@ fn sends_that_a_full_disk_refuses_cost_nothing() {
 }
 
 #[test]
+fn a_state_store_that_falls_behind_slows_sends_down_before_it_stops_them() {
+    let mut world = World::new(1, 1);
+    world.group(channel(1), &[1]);
+    let mut ids = 1..;
+    let admitted = [20, 2, 1, 0, 20].map(|flushes_left| {
+        world.node(1).router.handle_flushes_left(flushes_left);
+        world.pass_ms(1_000);
+        let sends = ids.by_ref().take(10).map(|id| publish(channel(1), id, &"x".repeat(20_000)));
+        let asked = Vec::from_iter(sends.map(|send| world.ask(1, user(1), send)));
+        world.pass_ms(100);
+        asked
+            .into_iter()
+            .filter(|id| code(world.reply(1, *id).expect("answered")) != Some(Code::BUSY))
+            .count()
+    });
+    assert_eq!(admitted, [10, 4, 2, 0, 10]);
+}
+
+#[test]
 fn only_chats_that_are_new_to_the_user_count() {
     let mut world = world();
     let open = |peer| create(ChannelId::direct(user(1), user(peer)), ChannelClass::Direct, &[peer]);
