@@ -38,6 +38,9 @@ struct Fill {
     rng: Rng,
     writers: HashMap<SessionNo, Writer>,
     done: usize,
+    acked_at: Option<Instant>,
+    /// The longest time between two acks.
+    longest_pause: Duration,
     failed: Option<String>,
 }
 
@@ -58,7 +61,17 @@ pub(super) fn run(args: &FillArgs) -> Result<Exit, Failure> {
     report.channels = past.users * past.chats / 2;
     let messages = args.messages.into();
     let rng = Rng::new(1);
-    let mut fill = Fill { past, messages, lines, rng, writers: HashMap::new(), done: 0, failed: None };
+    let mut fill = Fill {
+        past,
+        messages,
+        lines,
+        rng,
+        writers: HashMap::new(),
+        done: 0,
+        acked_at: None,
+        longest_pause: Duration::ZERO,
+        failed: None,
+    };
     driver.drive(&mut fill, LONGEST)?.note(&mut report, "filling");
     if let Some(why) = fill.failed.take() {
         return Err(Failure::preflight(why));
@@ -85,6 +98,8 @@ impl Fill {
     }
 
     fn acked(&mut self, driver: &mut Driver, user: SessionNo) {
+        let now = driver.fleet.now();
+        self.longest_pause = self.longest_pause.max(now.since(self.acked_at.replace(now).unwrap_or(now)));
         let Some(writer) = self.writers.get_mut(&user) else { return };
         writer.acked += 1;
         if writer.acked == self.past.chats / 2 * self.messages {
@@ -136,6 +151,10 @@ impl Task for Fill {
     }
 
     fn line(&mut self) -> String {
-        format!("filled the chats of {}/{} users", self.done, self.past.users)
+        let pause = self.longest_pause;
+        format!(
+            "filled the chats of {}/{} users; longest pause of acks {pause:.1?}",
+            self.done, self.past.users
+        )
     }
 }
