@@ -146,7 +146,8 @@ impl Due {
     fn after_batch(before: Option<Self>, now: Instant, delay: Duration, may_wait: bool) -> Self {
         let own = now + if may_wait { delay * FLUSH_DELAY_FACTOR } else { delay };
         let deadline = before.map_or(own, |before| before.deadline.min(own));
-        Self { at: deadline.min(now + delay), deadline }
+        // The batches of a busy router are a little more than one delay apart.
+        Self { at: deadline.min(now + 2 * delay), deadline }
     }
 }
 
@@ -237,7 +238,7 @@ mod tests {
     #[test]
     fn batches_postpone_a_flush_up_to_a_limit_unless_one_is_urgent() {
         assert_eq!(due_after(&[false; 3]), Some(3));
-        assert_eq!(due_after(&[true; 10]), Some(12));
+        assert_eq!(due_after(&[true; 10]), Some(15));
         assert_eq!(due_after(&[true; 30]), Some(30));
         assert_eq!(due_after(&[true, false, true, true]), Some(4));
     }

@@ -559,6 +559,10 @@ pub const FLUSH_BYTES: usize = 4 * 1024 * 1024;
 pub const FLUSH_ROWS: usize = 20_000;
 /// A flush batch is cut when its oldest change is this old, milliseconds.
 pub const FLUSH_AGE_MS: u64 = 1_000;
+/// A busy loop waits this many times as long, so that rows which change repeatedly are written once.
+pub const BUSY_FLUSH_AGES: u32 = 4;
+/// For this long after a request that sees only the state store, a busy loop does not wait longer.
+pub const PROMPT_CUTS: core::time::Duration = core::time::Duration::from_secs(60);
 
 // ---- outbox between shards -------------------------------------------------------------------------------------------
 

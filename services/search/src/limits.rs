@@ -2,7 +2,7 @@
 
 use std::time::Duration;
 
-/// How often the indexer looks for writes to the state store. A router writes a change within a second.
+/// How often the indexer looks for writes to the state store. While people search, a router writes a change within a second.
 pub(crate) const POLL_EVERY: Duration = Duration::from_millis(200);
 
 /// The least time between the beginnings of two commits. Each creates and syncs about ten files.

@@ -37,7 +37,7 @@ pub struct RouterConfig {
     pub memory: MemoryLimits,
     /// Time between two rounds of proposals while several users send at once.
     pub commit_delay: Duration,
-    /// Maximum age of a change before a flush batch is cut.
+    /// Maximum age of a change before a flush batch is cut, unless the loop is [busy](crate::limits::BUSY_FLUSH_AGES).
     pub flush_age: Duration,
     /// How long moved inbox rows are batched before they are sent to their users' shards.
     pub outbox_linger: Duration,

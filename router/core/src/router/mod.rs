@@ -172,6 +172,8 @@ pub struct Router<S> {
     retry_at: Option<Instant>,
     /// When the oldest unflushed change was made.
     dirty_since: Option<Instant>,
+    /// Until this time, someone may be waiting for changes to reach the state store.
+    prompt_cuts_until: Instant,
     /// Whether a caller waits for all applied changes to become durable.
     is_flush_wanted: bool,
     /// The newest batch that was urgent.
@@ -289,6 +291,7 @@ impl<S: StateRead> Router<S> {
             blocked: BTreeSet::new(),
             retry_at: None,
             dirty_since: None,
+            prompt_cuts_until: Instant::ZERO,
             is_flush_wanted: false,
             urgent_flush: FlushToken(0),
             pressures: BTreeSet::new(),
@@ -513,7 +516,7 @@ impl<S: StateRead> Router<S> {
             return None;
         }
         let may_cut = self.machines.may_cut() && !self.is_cut_held();
-        let flush = self.dirty_since.filter(|_| may_cut).map(|since| since + self.config.flush_age);
+        let flush = self.dirty_since.filter(|_| may_cut).map(|since| since + self.flush_age());
         [
             self.groups.poll_timeout(),
             self.retry_at,
@@ -707,10 +710,14 @@ impl<S: StateRead> Router<S> {
         self.outputs.queue.push_back(output);
     }
 
+    fn flush_age(&self) -> core::time::Duration {
+        let may_wait = self.rounds.is_shared() && self.now >= self.prompt_cuts_until;
+        self.config.flush_age * if may_wait { limits::BUSY_FLUSH_AGES } else { 1 }
+    }
+
     fn flush_if_due(&mut self) -> bool {
         self.dirty_since = self.machines.is_dirty().then(|| self.dirty_since.unwrap_or(self.now));
-        let is_ripe =
-            |since: Instant| self.machines.wants_flush() || self.now >= since + self.config.flush_age;
+        let is_ripe = |since: Instant| self.machines.wants_flush() || self.now >= since + self.flush_age();
         let due = self.dirty_since.is_some_and(is_ripe) || (self.is_flush_wanted && self.can_hasten_flush());
         if !due || !self.machines.may_cut() || self.is_cut_held() {
             return false;

@@ -8,9 +8,9 @@ use throng_base::planted::{Bug, is_planted, noted};
 use throng_storage_core::state::StateRead;
 use throng_wire::code::Code;
 use throng_wire::frame::{
-    Blob, ChatList, Done, Fetch, Freshness, Inbox, List, Listed, Member, Members, MembersPage, MentionsPage,
-    Page, Progress, Register, Registered, ResetChannel, ResetInbox, Settings, SharePage, Subscribe,
-    Subscribed, Sync, SyncEntry, Synced, ThreadList, Users,
+    Blob, ChatList, Consumer, Done, Fetch, Freshness, Inbox, List, Listed, Member, Members, MembersPage,
+    MentionsPage, Page, Progress, Register, Registered, ResetChannel, ResetInbox, Settings, SharePage,
+    Subscribe, Subscribed, Sync, SyncEntry, Synced, ThreadList, Users,
 };
 use throng_wire::ids::{ChannelId, Epoch, NodeId, Seq, ShardId, UserId, UserSeq};
 use throng_wire::limits::{
@@ -41,6 +41,15 @@ pub(super) fn registration(op: &Op) -> Option<(Register, bool)> {
     }
 }
 
+/// Whether a request sees only what is in the state store, and its caller notices a delay of seconds.
+fn awaits_cuts(op: &Op) -> bool {
+    match op {
+        Op::Search(_) | Op::Mentions(_) => true,
+        Op::ReadFeed(feed) => feed.consumer == Consumer::Webhooks,
+        _ => false,
+    }
+}
+
 /// Loads what a request needs before it is queued.
 fn load_for_checks(machines: &mut Machines<impl StateRead>, request: &Request) -> Result<(), Fatal> {
     match &request.op {
@@ -65,6 +74,9 @@ impl<S: StateRead> Router<S> {
         let Reading { shard, link, ref request, .. } = reading;
         if !self.admit(shard, &link, request) {
             return Ok(());
+        }
+        if awaits_cuts(&request.op) {
+            self.prompt_cuts_until = self.now + crate::limits::PROMPT_CUTS;
         }
         if let Op::Search(search) = &request.op {
             self.pass_search(shard, link, request, search.clone());

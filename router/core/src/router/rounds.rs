@@ -73,6 +73,11 @@ impl Rounds {
         Instant(now.0.saturating_sub(self.deferred.as_nanos() as u64))
     }
 
+    /// Whether several users have made requests lately.
+    pub(super) fn is_shared(&self) -> bool {
+        self.beat.is_shared()
+    }
+
     /// How long a read mark or a tick may wait for another entry. In a quiet loop, none would come.
     pub(super) fn unhurried_wait(&self) -> Option<Duration> {
         self.beat.is_shared().then_some(UNHURRIED_WAIT)

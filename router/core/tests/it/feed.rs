@@ -91,3 +91,29 @@ fn only_the_service_reads_the_feed_released_blobs_and_summaries() {
         assert_eq!(refusals, [Some(Code::FORBIDDEN), Some(Code::FORBIDDEN), None], "{op:?}");
     }
 }
+
+#[test]
+fn a_busy_loop_cuts_rarely_until_webhooks_read_the_feed() {
+    let mut world = World::new(1, 1);
+    world.group(channel(1), &[1, 2, 3, 4, 5]);
+    let mut ids = 1..;
+    let mut cuts_in_12_s = |world: &mut World| {
+        let before = world.node(1).router.machines().newest_flush(true).0;
+        for id in ids.by_ref().take(120) {
+            for sender in 1..=5 {
+                world.ask(1, user(sender), crate::world::publish(channel(1), id, "x"));
+            }
+            world.pass_ms(100);
+            let now = world.now;
+            world.node(1).router.end_turn(now, now);
+        }
+        world.node(1).router.machines().newest_flush(true).0 - before
+    };
+    for (consumer, cuts) in [(Consumer::Directory, 2..=4), (Consumer::Webhooks, 10..=13)] {
+        let read = ReadFeed { slot: Slot(0), consumer, kinds: ChangeKinds::EVENTS, after: None };
+        world.call(UserId::SERVICE, read.into()).expect("a page");
+        assert!(cuts.contains(&cuts_in_12_s(&mut world)), "{consumer:?}");
+    }
+    world.pass(throng_router_core::limits::PROMPT_CUTS);
+    assert!(cuts_in_12_s(&mut world) <= 4);
+}

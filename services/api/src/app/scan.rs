@@ -27,7 +27,7 @@ impl Scan {
         Self(self.0 + 1, None)
     }
 
-    /// Returns the next channels, perhaps none, and where the rest begins. Those of the last second may be missing.
+    /// Returns the next channels, perhaps none, and where the rest begins. Those of the last seconds may be missing.
     pub(crate) async fn step(
         self,
         app: &App,

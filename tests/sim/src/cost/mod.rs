@@ -33,7 +33,7 @@ const NAMES: [&str; 6] = ["turns", "packets", "syncs", "reads", "writes", "µs u
 fn check(per_second: u32, recorded: [f64; 6]) {
     let mut cluster = Cluster::filled();
     cluster.chat(per_second, Duration::from_secs(2));
-    let (messages, work) = cluster.chat(per_second, Duration::from_secs(5));
+    let (messages, work) = cluster.chat(per_second, Duration::from_secs(8));
     let Work { turns, packets, syncs, reads, writes, ack_micros } = work;
     let counts = [turns, packets, syncs, reads, writes, ack_micros].map(|sum| sum as f64 / messages as f64);
     println!("at {per_second} messages a second: {counts:.2?}");
@@ -45,10 +45,10 @@ fn check(per_second: u32, recorded: [f64; 6]) {
 
 #[test]
 fn the_cost_of_a_message_in_a_quiet_cluster() {
-    check(100, [27.3, 14.4, 3.49, 11.6, 30.1, 2_360.0]);
+    check(100, [27.6, 14.6, 3.57, 11.0, 27.6, 2_350.0]);
 }
 
 #[test]
 fn the_cost_of_a_message_in_a_busy_cluster() {
-    check(1_000, [4.39, 3.46, 0.61, 9.68, 17.9, 13_300.0]);
+    check(1_000, [4.50, 3.51, 0.63, 8.25, 16.3, 12_900.0]);
 }
