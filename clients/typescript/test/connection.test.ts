@@ -277,10 +277,8 @@ test("after a restart without the given URL, a refresh and a login use the list 
   assert.deepEqual(cluster.asked, ["given /v1/login"], "no password goes to a list that expired long ago");
 });
 
-/**
- * A session of some age whose gateway receives a send, and then answers nothing. The clock stops 3 s after the send.
- */
-async function silenced(context: TestContext, cluster: Cluster) {
+/** A session whose gateway answers nothing any more. Only `wait` moves the clock. */
+async function muted(context: TestContext, cluster: Cluster) {
   let now = Date.now();
   context.mock.method(Date, "now", () => now);
   const direct = cluster.direct("alice", "bob");
@@ -297,7 +295,13 @@ async function silenced(context: TestContext, cluster: Cluster) {
   const { session } = cluster;
   const held: Frame[] = [];
   cluster.intercept = (frame, from) => from === session && !!held.push(frame);
-  now += 6000;
+  return { client, direct, session, held, states, wait };
+}
+
+/** Such a session of some age, with a send. The clock stops 3 s after the send. */
+async function silenced(context: TestContext, cluster: Cluster) {
+  const { client, direct, session, held, states, wait } = await muted(context, cluster);
+  await wait(6000, () => true);
   void client.channel(direct.id).send("hello");
   await wait(0, () => held.some(({ name }) => name === "PUBLISH"));
   await wait(3000, () => upgradesOf(cluster).length > 1);
@@ -309,6 +313,14 @@ test("a send that a silent gateway does not answer goes to the next one within 3
   const { states, wait, isStored } = await silenced(context, cluster);
   await wait(0, isStored);
   assert.deepEqual([cluster.gateway, [...states]], ["b", ["online"]]);
+});
+
+test("an idle client leaves a silent gateway within one heartbeat and 5 s", async (context) => {
+  const cluster = new Cluster();
+  const { held, states, wait } = await muted(context, cluster);
+  await wait(9000, () => held.some((frame) => frame.name === "PING" && frame.wantsAnswer));
+  await wait(1000, () => cluster.gateway === "b" && states.size);
+  assert.deepEqual([...states], ["online"]);
 });
 
 test("a session whose network has only stalled continues, and the attempts next to it end", async (context) => {

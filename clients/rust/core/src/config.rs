@@ -25,6 +25,9 @@ pub struct Config {
     /// allows the time that the slowest supported uplink ([`limits::UPLINK_MIN`]) needs for the bytes in the transport,
     /// at most 16 s.
     pub probe_timeout: Duration,
+    /// With `overlap`, the client connects to another server if the answer to a PING is this late. It keeps whichever
+    /// connection answers first. The time doubles after each false alarm of a session.
+    pub suspect_after: Duration,
     /// A send or request without an answer for this long is repeated under the same id. Before repeating it, the client
     /// makes sure that the first attempt has reached the server: on a slow uplink, it may still be in transit.
     pub answer_timeout: Duration,
@@ -68,6 +71,7 @@ impl Default for Config {
             connect_timeout: Duration::from_secs(30),
             probe_after: Duration::from_secs(2),
             probe_timeout: Duration::from_secs(5),
+            suspect_after: Duration::from_millis(750),
             answer_timeout: Duration::from_secs(10),
             request_deadline: Duration::from_secs(30),
             stable_after: Duration::from_secs(1),

@@ -220,7 +220,12 @@ impl Driver {
             Wake::Publish(None) | Wake::Command(None) => self.machine.close(now),
             Wake::Signal(signal) => self.signal(now, signal),
             Wake::Wire(Io::Connected) => self.machine.handle_connected(now),
-            Wake::Wire(Io::Read(bytes)) => self.machine.handle_bytes(now, &mut self.wire.buffer[..bytes]),
+            Wake::Wire(Io::Read(bytes)) => {
+                if self.machine.suspects_server() {
+                    self.finder.iter_mut().for_each(|finder| finder.stay(now));
+                }
+                self.machine.handle_bytes(now, &mut self.wire.buffer[..bytes]);
+            }
             Wake::Wire(Io::Wrote(bytes)) => self.machine.sent(now, bytes),
             Wake::Wire(Io::Gone(why)) => self.machine.handle_disconnected(now, &why),
             Wake::Second(Io::Connected) => self.machine.handle_second_connected(now),

@@ -132,7 +132,7 @@ impl Finder {
             self.directory.failed(now, failed);
             self.needs_list = true;
         } else if let Some(current) = self.route.borrow().endpoint.clone() {
-            self.directory.avoid(now, current); // it has sent GOAWAY
+            self.directory.avoid(now, current); // it has sent GOAWAY, or is silent
         }
         let is_stale = now >= self.fresh_until || self.ticket.1 != *token;
         if self.needs_list || is_stale {
@@ -150,6 +150,13 @@ impl Finder {
         if self.race.take_if(|race| race.side == Some(side)).is_some() {
             self.needs_list = true;
         }
+    }
+
+    /// The machine has given up a move, because its server has answered after all.
+    pub(crate) fn stay(&mut self, now: Instant) {
+        self.race.take_if(|race| race.side == Some(Side::Second));
+        self.unproven = None;
+        self.schedule_better(now);
     }
 
     /// The machine has exchanged its transports.

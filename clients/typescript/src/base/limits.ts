@@ -14,11 +14,13 @@ export const UPGRADE_MS = 10_000;
 export const UPGRADE_MS_MAX = 300_000;
 /** While an answer is due, this much silence leads to a PING. */
 export const PROBE_AFTER_MS = 2000;
+/** Otherwise, the silence of this many heartbeat intervals does, so that every second PING asks for an answer. */
+export const PROBE_AFTER_BEATS = 1.8;
 /**
- * After this much silence while an answer is due, plus twice the time of the handshake, a race begins: a killed process
- * sends no reset over UDP. Any data ends that race, so a network that only stalls keeps its session.
+ * If the answer is this late, plus twice the time of the handshake, a race begins: a killed process sends no reset over
+ * UDP. Any data ends that race, so a network that only stalls keeps its session.
  */
-export const SUSPECT_MS = 2400;
+export const SUSPECT_MS = 400;
 /** The server has this long to answer a PING, plus the time that the slowest uplink needs for what was sent before. */
 export const PROBE_MS = 5000;
 export const UPLINK_BYTES_PER_MS = 4;

@@ -19,6 +19,7 @@ import {
   FRAME_MAX_BEFORE_WELCOME,
   HANGING_MS,
   LEAVE_MS,
+  PROBE_AFTER_BEATS,
   PROBE_AFTER_MS,
   PROBE_MS,
   REFUSALS_MAX,
@@ -70,8 +71,8 @@ interface Transport extends Candidate {
   isSuspect?: boolean;
   /** When the attempt began, and then when the session began. */
   startedAt: number;
-  /** How long it took to get WELCOME: several round trips. */
-  handshakeMs?: number;
+  /** How late the answer to a probe may be before a race begins. It doubles after each false alarm. */
+  suspectAfter?: number;
   welcome?: Welcome;
   receivedAt: number;
   sentAt: number;
@@ -286,6 +287,7 @@ export class Connection {
     transport.probedAt = transport.unconfirmed = 0;
     if (transport.isSuspect && transport === this.#transport) {
       transport.isSuspect = transport.isLeaving = false;
+      transport.suspectAfter! *= 2;
       this.#stay(transport);
     }
     try {
@@ -327,7 +329,7 @@ export class Connection {
 
   #begin(transport: Transport, welcome: Welcome): void {
     transport.welcome = welcome;
-    transport.handshakeMs = transport.receivedAt - transport.startedAt;
+    transport.suspectAfter = SUSPECT_MS + 2 * (transport.receivedAt - transport.startedAt);
     transport.startedAt = transport.receivedAt;
     transport.allowance = welcome.burst;
     // Random, so that clients that connected together do not always send together (SPEC §7).
@@ -478,15 +480,18 @@ export class Connection {
     if (isSilent || (owedSince && now - owedSince > ANSWER_MS && !unconfirmed && !link!.buffered)) {
       return this.restart(lost("the server does not answer"));
     }
-    const isLate = now - Math.max(owedSince, receivedAt) >= SUSPECT_MS + 2 * transport.handshakeMs! + uplinkMs;
+    const silence = owedSince ? PROBE_AFTER_MS : PROBE_AFTER_BEATS * transport.welcome!.heartbeatMs;
+    const dueAt = Math.min(probedAt, owedSince ? Math.max(owedSince, receivedAt) + silence : Infinity);
+    const isLate = now - dueAt >= transport.suspectAfter! + uplinkMs;
     // Not in a new session: on a slow downlink, each move would start the same long answer again.
-    if (probedAt - transport.startedAt > STABLE_MS && owedSince && isLate && !transport.isLeaving) {
+    if (probedAt - transport.startedAt > STABLE_MS && isLate && !transport.isLeaving) {
       transport.isSuspect = transport.isLeaving = true;
       this.#gateways.failed(transport.gateway);
       void this.#connect();
     }
-    const silence = owedSince ? PROBE_AFTER_MS : 2 * transport.welcome!.heartbeatMs;
-    if (now - receivedAt >= silence) this.#probe(transport);
+    // If a probe is due before the next heartbeat, one PING serves as both.
+    const ahead = now - transport.sentAt >= transport.pingAfter ? transport.pingAfter : 0;
+    if (now + ahead - receivedAt >= silence) this.#probe(transport);
     if (now - transport.sentAt >= transport.pingAfter)
       this.#transmit(transport, "PING", { wantsAnswer: false, nonce: 0 });
     const checkAt = transport.probedAt ? now : receivedAt + silence;

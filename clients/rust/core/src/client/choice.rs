@@ -37,12 +37,16 @@ impl Client {
     /// Starts a move as after GOAWAY: the next session is established before this one ends. Returns false without a
     /// session, without [`crate::Config::overlap`], or if a move is pending.
     pub fn move_now(&mut self, now: Instant) -> bool {
-        let is_settled = self.spare.is_none() && self.terms.leave_at.is_none() && self.refused.is_none();
-        let may_move = self.is_open() && self.config.overlap && is_settled;
+        let may_move = self.may_move();
         if may_move {
             self.begin_move(now);
         }
         may_move
+    }
+
+    /// Whether the client is trying other servers because its own is silent. Any bytes from that server end this.
+    pub fn suspects_server(&self) -> bool {
+        self.terms.is_suspect && self.is_open()
     }
 
     /// The token for the next connection.

@@ -10,7 +10,7 @@
 //!            └── set_token ─► Waiting
 //! ```
 //!
-//! With [`Config::overlap`], GOAWAY does not end a session until the next one is established: see `moving.rs`.
+//! With [`Config::overlap`], the next session is established before a draining or silent server is left: see `moving.rs`.
 //!
 //! There are four kinds of methods: application commands (`publish`, `subscribe`, …), driver inputs (`handle_*`,
 //! `sent`), `poll_*`, and plain getters. After every command or input, the driver calls [`Client::poll_output`] until
@@ -95,6 +95,10 @@ struct Terms {
     /// Start of the time-out for an unanswered PING. It may lie in the future: it is [`Uplink::passed_at`] from when
     /// the transport last accepted bytes up to the end of the PING.
     asked_at: Option<Instant>,
+    /// Whether that PING has led to a second connection, which any data from this server ends.
+    is_suspect: bool,
+    /// How often this server has answered after all.
+    false_alarms: u8,
     /// Since when the server has owed an answer to a send or request.
     awaiting_since: Option<Instant>,
     /// Nonce of the PONG that we owe the server. One PONG answers all PINGs of a read.
@@ -152,7 +156,7 @@ pub struct Client {
     outputs: Lazy<VecDeque<Output>>,
 }
 
-const _: () = assert!(size_of::<Client>() <= 624, "a load generator has 1 KB for each session");
+const _: () = assert!(size_of::<Client>() <= 632, "a load generator has 1 KB for each session");
 
 impl Client {
     /// Creates a client that connects immediately. On a real network, `seed` must be unpredictable, because WebSocket

@@ -10,6 +10,9 @@
 //! After the swap, the client sends everything to the new server but still reads from both. Deliveries and ACKs from
 //! the old server count; feeds and outboxes ignore duplicates. A failure during the move only costs the second
 //! transport. If the old server closes too early, the client continues with the new transport alone.
+//!
+//! A late answer to a PING begins a move too, because a killed process sends no reset over UDP, and a cut sends none at all. Any
+//! data from the old server cancels that move (decision 0087).
 
 use std::sync::Arc;
 
@@ -110,6 +113,21 @@ impl Client {
         let stage = MoveState::Connecting(Arc::clone(&endpoint));
         self.spare = Some(Box::new(Spare { stage, deadline, outgoing: BytesMut::new() }));
         self.outputs.make().push_back(Output::Second(Second::Connect { endpoint }));
+    }
+
+    /// Stays with a server that has answered late.
+    pub(super) fn end_suspicion(&mut self) {
+        if core::mem::take(&mut self.terms.is_suspect) && self.is_open() {
+            self.terms.false_alarms = self.terms.false_alarms.saturating_add(1);
+            self.terms.leave_at = None;
+            self.end_spare();
+        }
+    }
+
+    /// Whether a move may begin that the server has not asked for.
+    pub(super) fn may_move(&self) -> bool {
+        let is_settled = self.spare.is_none() && self.terms.leave_at.is_none() && self.refused.is_none();
+        self.is_open() && self.config.overlap && is_settled
     }
 
     /// Whether the client is establishing the next session.

@@ -38,6 +38,8 @@ impl Terms {
             last_heard: now,
             uplink: Uplink::default(),
             asked_at: None,
+            is_suspect: false,
+            false_alarms: 0,
             awaiting_since: None,
             pong: None,
         }
@@ -85,6 +87,7 @@ impl Client {
         let Some(mut codec) = self.codec.take() else { return };
         self.terms.last_heard = now;
         self.terms.asked_at = None;
+        self.end_suspicion();
         let was_ready = codec.is_ready();
         let mut control = BytesMut::new();
         let result = codec.feed(input, &mut control, |payload| self.handle_payload(now, payload));

@@ -13,8 +13,9 @@ use crate::requests::Owner;
 /// spread out.
 const SPEAK: (u64, u64) = (70, 90);
 
-/// Number of silent heartbeat intervals after which a PING asks for an answer. An idle server sends nothing unasked.
-const ASK_AFTER: u32 = 2;
+/// After this percentage of the heartbeat interval in silence, a PING asks for an answer. An idle server sends nothing unasked.
+/// Any less, and some idle clients would ask with every PING instead of every second one.
+const ASK_AFTER: u32 = 2 * SPEAK.1 as u32;
 
 impl Client {
     /// Does everything that is due. Call this when [`Client::poll_timeout`] has passed, and once after `new`.
@@ -75,7 +76,7 @@ impl Client {
         let terms = &self.terms;
         let speak = terms.last_sent + terms.speak_after;
         let listen = self.silent_at().unwrap_or_else(|| self.ask_at());
-        self.leave_at().into_iter().chain([speak, listen]).min().expect("speak and listen are always set")
+        [self.leave_at(), self.suspect_at()].into_iter().flatten().fold(speak.min(listen), Instant::min)
     }
 
     /// When to leave after GOAWAY. If the token was refused, the client stays until it has a new one.
@@ -88,18 +89,28 @@ impl Client {
     /// [`crate::Config::answer_timeout`].
     fn ask_at(&self) -> Instant {
         let heard = self.terms.last_heard;
-        let idle = heard + self.terms.heartbeat * ASK_AFTER;
+        let idle = heard + self.terms.heartbeat * ASK_AFTER / 100;
         let Some(since) = self.terms.awaiting_since else { return idle };
         let arrival = self.terms.uplink.asked_at().max(since) + self.config.answer_timeout / 2;
         idle.min(heard.max(since) + self.config.probe_after).min(arrival)
     }
 
+    /// Since when the answer to a PING has been due.
+    fn unanswered_since(&self) -> Option<Instant> {
+        Some(self.terms.asked_at?.max(self.terms.last_heard + self.config.probe_after))
+    }
+
     /// When to give up on a server that has not answered a PING.
     fn silent_at(&self) -> Option<Instant> {
-        let terms = &self.terms;
-        terms
-            .asked_at
-            .map(|at| at.max(terms.last_heard + self.config.probe_after) + self.config.probe_timeout)
+        Some(self.unanswered_since()? + self.config.probe_timeout)
+    }
+
+    /// When to try another server meanwhile.
+    fn suspect_at(&self) -> Option<Instant> {
+        let since = self.unanswered_since().filter(|_| !self.terms.is_suspect && self.may_move())?;
+        let wait =
+            self.config.suspect_after.saturating_mul(2_u32.saturating_pow(self.terms.false_alarms.into()));
+        (wait < self.config.probe_timeout).then(|| since + wait)
     }
 
     /// Anything sent before this instant has been at the server for longer than most answers take.
@@ -121,6 +132,10 @@ impl Client {
         }
         if self.silent_at().is_some_and(|at| at <= now) {
             return self.fail(now, Reason::Silent);
+        }
+        if self.suspect_at().is_some_and(|at| at <= now) {
+            self.terms.is_suspect = true;
+            self.begin_move(now);
         }
         let speaks = now.since(self.terms.last_sent) >= self.terms.speak_after;
         if speaks {

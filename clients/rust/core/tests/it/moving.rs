@@ -273,3 +273,40 @@ fn an_overloaded_server_is_not_retried_before_the_delay_it_requested() {
     assert!(world.now - refused_at >= 5 * SECOND);
     assert_eq!(disconnects(&world), 0);
 }
+
+#[test]
+fn a_client_whose_server_is_silent_moves_to_another_without_a_disconnect() {
+    for seed in 0..100 {
+        let mut world = subscribed(if seed % 2 == 0 { STREAM } else { WEBSOCKET }, seed);
+        world.run_for(SECOND * seed as u32 / 10);
+        world.server.append(channel(1), "before");
+        world.run_for(SECOND / 10);
+        world.stall(60 * SECOND);
+        let is_idle = seed % 4 < 2;
+        if is_idle {
+            world.server.append(channel(1), "after");
+        } else {
+            world.client.publish(world.now, channel(1), Bytes::from_static(b"own")).expect("room");
+        }
+        let limit = if is_idle { 10 * SECOND } else { 3 * SECOND };
+        world.run_until("it has caught up", limit, |world| world.delivered(channel(1)) == [1, 2]);
+        assert_eq!(disconnects(&world), 0, "seed {seed}");
+    }
+}
+
+#[test]
+fn a_client_keeps_a_server_that_answers_late_and_gets_used_to_it() {
+    let mut world = subscribed(STREAM, 1);
+    world.reachable = false;
+    let has_tried_others = [(); 4].map(|()| {
+        let before = world.connects.len();
+        world.stall(4 * SECOND);
+        world.client.publish(world.now, channel(1), Bytes::from_static(b"own")).expect("room");
+        world.run_until("the ack", 5 * SECOND, |world| world.client.unanswered_sends() == 0);
+        let connects = world.connects.len();
+        world.run_for(30 * SECOND);
+        assert_eq!((world.connects.len(), world.has_second(), disconnects(&world)), (connects, false, 0));
+        connects > before
+    });
+    assert_eq!(has_tried_others, [true, true, false, false]);
+}

@@ -51,6 +51,7 @@ struct Wire {
     /// Bytes in the kernel's buffer, and when it sends the next ones.
     kernel: VecDeque<u8>,
     sends_at: Option<Instant>,
+    stalls_until: Instant,
 }
 
 const MAIN: usize = 0;
@@ -100,6 +101,11 @@ impl World {
         self.lose_some(SECOND);
         self.client.handle_second_disconnected(self.now);
         self.drain();
+    }
+
+    /// Holds back what the server sends over the session's connection.
+    pub(crate) fn stall(&mut self, time: Duration) {
+        self.wires[MAIN].stalls_until = self.now + time;
     }
 
     fn lose_some(&mut self, wire: usize) {
@@ -274,7 +280,7 @@ impl World {
             let mut bytes = self.server.on(wire, |server| server.take_output()).freeze();
             while !bytes.is_empty() {
                 let take = self.rng.between(1, bytes.len() as u64) as usize;
-                let at = self.now + self.delay();
+                let at = self.now.max(self.wires[wire].stalls_until) + self.delay();
                 let pipe = &mut self.wires[wire].to_client;
                 pipe.push_back((pipe.back().map_or(at, |(last, _)| at.max(*last)), bytes.split_to(take)));
             }
