@@ -179,5 +179,7 @@ pub(crate) struct Failover {
     pub(crate) noticed: Summary,
     /// Time from the fault until it had subscribed again, and had every event up to the head at that moment.
     pub(crate) resumed: Summary,
+    /// Time from a send to a lost gateway until its sender had resumed, and received the message itself.
+    pub(crate) resent: Summary,
     pub(crate) deliver: Summary,
 }

@@ -1,6 +1,7 @@
 //! Steady traffic in rooms, for two scenarios: `transports` compares what a delivery costs over each transport, and
 //! `failover` measures how long sessions take to recover from a fault.
 
+use std::collections::HashMap;
 use std::process::Child;
 use std::time::Duration;
 
@@ -62,6 +63,9 @@ struct Steady<'a> {
     sessions: Vec<Recovery>,
     noticed: Latency,
     resumed: Latency,
+    /// When each lost session was given up.
+    noticed_at: HashMap<SessionNo, Instant>,
+    resent: Latency,
 }
 
 pub(super) fn failover(args: &FailoverArgs) -> Result<Exit, Failure> {
@@ -138,11 +142,14 @@ impl<'a> Steady<'a> {
             sessions: vec![Recovery::Up; plan.sessions()],
             noticed: Latency::new(),
             resumed: Latency::new(),
+            noticed_at: HashMap::new(),
+            resent: Latency::new(),
         }
     }
 
     fn run(&mut self, name: &'static str, common: &Common) -> Result<Exit, Failure> {
-        let mut driver = Driver::new(common, self.sessions.len(), Config::default())?;
+        let config = Config { overlap: matches!(self.kind, Kind::Failover(_)), ..Config::default() };
+        let mut driver = Driver::new(common, self.sessions.len(), config)?;
         // Signing a token again would add the generator's time to that of the recovery.
         if common.route.token_ttl.is_none() {
             driver.fleet.tokens = None;
@@ -212,10 +219,15 @@ impl<'a> Steady<'a> {
         let _ = self.trigger.take().map(|mut trigger| trigger.wait()); // the command prints its own errors
         let noticed = self.noticed.corrected();
         let resumed = self.resumed.corrected();
-        for (what, times) in [("noticed the loss", &noticed), ("resumed and caught up", &resumed)] {
+        let resent = self.resent.corrected();
+        for (what, times, start) in [
+            ("sessions noticed the loss", &noticed, "fault"),
+            ("sessions resumed and caught up", &resumed, "fault"),
+            ("sends to a lost gateway were delivered", &resent, "send"),
+        ] {
             let [p50, p99, max] = [times.p50_ms, times.p99_ms, times.max_ms].map(|ms| ms / 1e3);
             outln!(
-                "{} sessions {what}: p50 {p50:.2} s, p99 {p99:.2} s, max {max:.2} s after the fault",
+                "{} {what}: p50 {p50:.2} s, p99 {p99:.2} s, max {max:.2} s after the {start}",
                 times.count
             );
         }
@@ -223,7 +235,7 @@ impl<'a> Steady<'a> {
             report.outcome(Exit::Objective, "the trigger has ended no session");
         }
         report.figures =
-            Some(Figures::Failover(Failover { noticed, resumed, deliver: self.deliver.corrected() }));
+            Some(Figures::Failover(Failover { noticed, resumed, resent, deliver: self.deliver.corrected() }));
         Ok(())
     }
 }
@@ -252,13 +264,19 @@ impl Task for Steady<'_> {
         let (now, Some(since)) = (driver.fleet.now(), self.since) else { return };
         if let Some(stamp) = stamp.filter(|stamp| stamp.intended >= since) {
             self.deliver.record(now.since(stamp.intended), now.since(stamp.handed));
+            let is_own = session == stamp.lane as usize * self.rooms.plan().size;
+            if is_own && self.noticed_at.get(&session).is_some_and(|at| stamp.handed < *at) {
+                self.resent.record(now.since(stamp.intended), now.since(stamp.handed));
+            }
         }
         let state = &mut self.sessions[session];
         let took = now.since(since);
         match event {
-            ClientEvent::Disconnected { .. } if *state == Recovery::Up => {
+            // A client that suspects its gateway connects before it leaves.
+            ClientEvent::Disconnected { .. } | ClientEvent::Connected(_) if *state == Recovery::Up => {
                 *state = Recovery::Away;
                 self.noticed.record(took, took);
+                self.noticed_at.insert(session, now);
             }
             ClientEvent::Subscribed { head, .. } if *state != Recovery::Up => *state = Recovery::Behind(head),
             _ => {}
