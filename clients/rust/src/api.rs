@@ -5,6 +5,7 @@ use std::sync::Arc;
 use std::time::Duration;
 
 use bytes::Bytes;
+use hyper::Method;
 use serde_json::Value;
 
 use crate::error::ConnectError;
@@ -51,7 +52,7 @@ impl Api {
     /// # Errors
     /// [`ApiError`].
     pub async fn get(&mut self, path: &str) -> Result<Value, ApiError> {
-        self.ask(path, None).await
+        self.ask(Method::GET, path, None).await
     }
 
     /// Sends JSON to a path, and returns the answer: `null` if it is empty. The request may arrive twice.
@@ -59,11 +60,28 @@ impl Api {
     /// # Errors
     /// [`ApiError`].
     pub async fn post(&mut self, path: &str, body: &Value) -> Result<Value, ApiError> {
-        self.ask(path, Some(("application/json", body.to_string().into()))).await
+        self.ask(Method::POST, path, Some(body)).await
     }
 
-    async fn ask(&mut self, path: &str, body: Option<(&'static str, Bytes)>) -> Result<Value, ApiError> {
-        let asked = self.http.ask(path, self.token.as_bytes(), body, API_BYTES_MAX);
+    /// Like [`Api::post`], with the method PUT.
+    ///
+    /// # Errors
+    /// [`ApiError`].
+    pub async fn put(&mut self, path: &str, body: &Value) -> Result<Value, ApiError> {
+        self.ask(Method::PUT, path, Some(body)).await
+    }
+
+    /// Deletes what is at a path. The request may arrive twice.
+    ///
+    /// # Errors
+    /// [`ApiError`].
+    pub async fn delete(&mut self, path: &str) -> Result<Value, ApiError> {
+        self.ask(Method::DELETE, path, None).await
+    }
+
+    async fn ask(&mut self, method: Method, path: &str, body: Option<&Value>) -> Result<Value, ApiError> {
+        let body = body.map(|body| ("application/json", Bytes::from(body.to_string())));
+        let asked = self.http.ask_with(method, path, self.token.as_bytes(), body, API_BYTES_MAX);
         let response = tokio::time::timeout(API_TIME_MAX, asked).await.map_err(io::Error::from)??;
         let body = match response.status {
             204 => Ok(Value::Null),

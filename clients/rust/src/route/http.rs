@@ -73,8 +73,22 @@ impl Http {
         body: Option<(&'static str, Bytes)>,
         max: usize,
     ) -> io::Result<Response> {
+        self.ask_with(if body.is_some() { Method::POST } else { Method::GET }, path, token, body, max).await
+    }
+
+    /// Like [`Http::ask`], with any method.
+    pub(crate) async fn ask_with(
+        &mut self,
+        method: Method,
+        path: &str,
+        token: &[u8],
+        body: Option<(&'static str, Bytes)>,
+        max: usize,
+    ) -> io::Result<Response> {
+        let mut request = self.request(path, token, body)?;
+        *request.method_mut() = method;
         if let Some(sender) = self.idle.take()
-            && let Ok(response) = self.exchange(sender, self.request(path, token, body.clone())?, max).await
+            && let Ok(response) = self.exchange(sender, request.clone(), max).await
         {
             return Ok(response);
         }
@@ -82,7 +96,7 @@ impl Http {
         let (sender, connection) =
             handshake(TokioIo::new(transport.stream)).await.map_err(io::Error::other)?;
         tokio::spawn(connection);
-        self.exchange(sender, self.request(path, token, body)?, max).await
+        self.exchange(sender, request, max).await
     }
 
     fn request(
@@ -96,7 +110,7 @@ impl Http {
         let request = Request::builder().uri(format!("{}{path}", self.base.path));
         let mut request = request.header(HOST, self.base.authority()).header(AUTHORIZATION, bearer);
         if let Some((media_type, _)) = body {
-            request = request.method(Method::POST).header(CONTENT_TYPE, media_type);
+            request = request.header(CONTENT_TYPE, media_type);
         }
         request.body(Full::new(body.unwrap_or_default().1)).map_err(io::Error::other)
     }
