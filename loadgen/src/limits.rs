@@ -110,3 +110,6 @@ pub(crate) const SATURATED_LATENCY: Duration = Duration::from_millis(500);
 
 /// Number of requests that may be unanswered then, however slow the cluster is.
 pub(crate) const WINDOW_MIN: f64 = 256.0;
+
+/// Requests that `run push` has in flight.
+pub(crate) const PUSH_CONNECTIONS: usize = 32;

@@ -7,6 +7,7 @@ use std::time::Duration;
 use anyhow::{Context, bail};
 use clap::Args;
 use serde::{Deserialize, Serialize};
+use throng_client::Roots;
 
 use crate::limits::RATES;
 
@@ -54,6 +55,12 @@ pub(crate) struct Credentials {
     /// First source address. Each session over TCP uses the next one, so this machine must own all of them.
     #[arg(long, value_name = "ADDR")]
     pub(crate) from: Option<Ipv4Addr>,
+}
+
+impl Credentials {
+    pub(crate) fn roots(&self) -> Roots {
+        if self.ca.is_empty() { Roots::System } else { Roots::Files(self.ca.clone()) }
+    }
 }
 
 /// Parses a rate per second.

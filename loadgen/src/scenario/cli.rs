@@ -18,6 +18,8 @@ pub(crate) enum Scenario {
     Profile(ProfileArgs),
     /// Give users direct chats with history, for a profile with a `[past]`. Its name is the --run-id.
     Fill(FillArgs),
+    /// Subscribe the users of a fill (--run-id) to push notifications. The nodes need the setting push.webhook.
+    Push(PushArgs),
     /// Hold idle sessions and measure the server's memory and CPU time per session.
     Idle(IdleArgs),
     /// Exchange messages between pairs of users, and check every sequence at both ends and against the history.
@@ -170,6 +172,19 @@ pub(crate) struct FillArgs {
     /// A text file. Each message is a random line of it.
     #[arg(long, value_name = "FILE")]
     pub(crate) text: PathBuf,
+}
+
+/// Options of `run push`.
+#[derive(Clone, Debug, Args)]
+pub(crate) struct PushArgs {
+    #[command(flatten)]
+    pub(crate) common: Common,
+    /// Number of users.
+    #[arg(long, value_name = "N")]
+    pub(crate) users: usize,
+    /// End their subscriptions instead.
+    #[arg(long)]
+    pub(crate) unsubscribe: bool,
 }
 
 /// Options of `run idle`.

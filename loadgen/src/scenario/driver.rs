@@ -4,7 +4,6 @@ use std::time::Duration;
 
 use hdrhistogram::Histogram;
 use throng_base::Instant;
-use throng_client::Roots;
 use throng_client_core::{ClientEvent, Config};
 use throng_runtime::errln;
 
@@ -119,7 +118,7 @@ impl Driver {
         config: Config,
         workload: Option<&Workload>,
     ) -> Result<Self, Failure> {
-        let Common { route, credentials: Credentials { key, ca, from }, .. } = common;
+        let Common { route, credentials: Credentials { key, from, .. }, .. } = common;
         let allowed = throng_runtime::raise_nofile_limit();
         let mut identities = Identities::new(route, key, common.run_id.clone())?;
         if let Some(gap_s) = workload
@@ -133,7 +132,7 @@ impl Driver {
         {
             identities.live_in(&past.name, past.users, sessions, profile.stride());
         }
-        let roots = if ca.is_empty() { Roots::System } else { Roots::Files(ca.clone()) };
+        let roots = common.credentials.roots();
         let mut fleet = Fleet::new(config, &roots).map_err(Failure::preflight)?;
         fleet.first_source = *from;
         fleet.is_busy_polling = common.busy_poll;

@@ -10,6 +10,7 @@ mod messenger;
 mod observer;
 mod profile;
 mod publish;
+mod push;
 mod reach;
 mod readback;
 mod room_scenario;
@@ -37,6 +38,7 @@ pub(crate) fn run(scenario: Scenario) -> Result<Exit, Failure> {
     match scenario {
         Scenario::Profile(args) => profile::run(&args),
         Scenario::Fill(args) => fill::run(&args),
+        Scenario::Push(args) => push::run(&args),
         Scenario::Idle(args) => idle::run(&args),
         Scenario::Messenger(args) => messenger::run(&args),
         Scenario::Publish(args) => publish::run(&args),

@@ -156,6 +156,22 @@ fn a_profile_lives_in_the_chats_of_a_fill_with_marks_typing_presence_and_renewal
 }
 
 #[test]
+fn subscribed_users_are_notified_through_the_webhook() {
+    let push = ["run", "push", "--run-id", "old", "--users", "40"];
+    let (exit, text) = Node::start("").start_against(&push).end();
+    assert!(exit == 2 && text.contains("no webhook"), "{text}");
+
+    let sink = throng_rig::sink::Sink::start().expect("a port");
+    let node = Node::start(&sink.push_settings());
+    let text = node.write("text", "Hello!\n");
+    let fill = ["run", "fill", "--run-id", "old", "--users", "4", "--chats", "2", "--text", &text];
+    assert_eq!(node.start_against(&push).end().0, 0);
+    assert_eq!(node.start_against(&fill).end().0, 0);
+    crate::rig::wait("a notification", || (sink.requests() > 0).then_some(()));
+    assert_eq!(node.start_against(&[&push[..], &["--unsubscribe"]].concat()).end().0, 0);
+}
+
+#[test]
 fn a_node_that_stops_answering_misses_the_objective_without_a_violation() {
     let node = Node::start("");
     let load = ["messenger", "--sessions", "10", "--rate", "200", "--duration", "5m", "--drain", "500ms"];

@@ -18,6 +18,7 @@ pub mod generator;
 pub mod local_cluster;
 pub mod programs;
 pub mod server;
+pub mod sink;
 pub mod stages;
 
 // Programs of others.
