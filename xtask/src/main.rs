@@ -73,8 +73,8 @@ Check it:
                   --read-ratio X; --verify FILE only verifies; --slower PROGRAM expects that to fail
   bench commits   durable commits beside NATS JetStream, alternating; --rounds N, --seconds S
   bench cost-curve  commits per second by shards and channels, idle CPU with 1,024 groups; --seconds S
-  bench chat      50,000 users with 100 chats each, beside NATS JetStream and --baseline PROGRAM; --users N, --rounds N,
-                  --loads direct,cold,lived-in,plain; --dir DIR keeps the filled clusters; 8 GB of disk for each
+  bench chat      10,000 users with 100 chats each, beside NATS JetStream and --baseline PROGRAM; --users N, --rounds N,
+                  --loads direct,curve,cold,lived-in,plain; --dir DIR keeps the filled clusters; 5 GB of disk for each
   bench breakdown the sum of the nodes' stages next to the clients' latency; --rates A,B, --rounds N, --seconds S
   bench faults    rare faults planted in a node, which the load generator must find; --every N, --rate N
   bench gateway   a gateway's memory per session and its behaviour under pressure, next to the targets; --only NAME, --quick

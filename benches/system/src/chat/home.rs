@@ -1,7 +1,6 @@
 //! A cluster whose users have a past. It is filled once, and restarted for each measurement.
 
 use std::path::{Path, PathBuf};
-use std::process::Command;
 use std::thread;
 use std::time::{Duration, Instant};
 
@@ -9,7 +8,8 @@ use anyhow::{Context, Result};
 use serde_json::{Value, json};
 use throng_rig::generator::{self, number};
 use throng_rig::local_cluster::LocalCluster;
-use throng_rig::process::{output_of, patient};
+use throng_rig::process::patient;
+use throng_rig::sink::Sink;
 use throng_rig::wait::wait;
 use throng_rig::{file, usage};
 
@@ -38,6 +38,7 @@ pub(super) struct Home {
     pub(super) throng: PathBuf,
     folder: PathBuf,
     users: usize,
+    sink: Sink,
     /// The duration of the fill, and the sizes of state and caches.
     pub(super) facts: Value,
 }
@@ -54,11 +55,9 @@ impl Home {
         let folder = file::create_dir(folder)?;
         let facts = Value::Null;
         let filled = folder.join("filled.json");
-        let mut home = Self { throng, folder, users, facts };
-        // An older build has caches of a fixed size.
-        let has_setting = output_of(Command::new(&home.throng).arg("config"))?.contains("cache_mb");
+        let mut home = Self { throng, folder, users, sink: Sink::start()?, facts };
         if !filled.exists() {
-            file::write(home.folder.join("throng.toml"), if has_setting { FILL_SETTINGS } else { "" })?;
+            file::write(home.folder.join("throng.toml"), FILL_SETTINGS)?;
             let facts = home.with(|cluster| {
                 let began = Instant::now();
                 let key = cluster.key();
@@ -72,20 +71,37 @@ impl Home {
             file::write(&filled, facts.to_string())?;
         }
         home.facts = file::json(&filled)?;
-        if has_setting {
-            let state_mb = number(&home.facts, "/state_bytes")? / 1e6;
-            let wanted = state_mb / STATE_PER_CACHE;
-            let setting = wanted.min((wanted - BLOCK_CACHE_MB_MIN) / 0.75).max(CACHE_MB_MIN).floor();
-            file::write(home.folder.join("throng.toml"), format!("[limits]\ncache_mb = {setting}\n"))?;
-            home.facts["state_per_cache"] =
-                (state_mb / setting.max(0.75 * setting + BLOCK_CACHE_MB_MIN)).into();
-        }
+        let state_mb = number(&home.facts, "/state_bytes")? / 1e6;
+        let wanted = state_mb / STATE_PER_CACHE;
+        let setting = wanted.min((wanted - BLOCK_CACHE_MB_MIN) / 0.75).max(CACHE_MB_MIN).floor();
+        let settings = format!("[limits]\ncache_mb = {setting}\n{}", home.sink.push_settings());
+        file::write(home.folder.join("throng.toml"), settings)?;
+        home.facts["state_per_cache"] = (state_mb / setting.max(0.75 * setting + BLOCK_CACHE_MB_MIN)).into();
         Ok(home)
     }
 
     /// Adds the past to the text of a profile.
     pub(super) fn lived_in(&self, profile: &str) -> String {
         format!("{profile}past = {{ name = \"{PAST}\", users = {}, chats = {CHATS} }}\n", self.users)
+    }
+
+    /// Like [`Home::with`], while all users get push notifications. Also returns their number.
+    pub(super) fn with_push<T>(
+        &self,
+        loadgen: &Path,
+        task: impl FnOnce(&LocalCluster) -> Result<T>,
+    ) -> Result<(T, u64)> {
+        self.with(|cluster| {
+            let push = |more: &str| {
+                let words = format!("push --run-id {PAST} --users {}{more} --key", self.users);
+                let args = Vec::from_iter(words.split(' ').map(str::to_owned).chain([cluster.key()]));
+                generator::report_untimed(loadgen, &args, &cluster.targets())
+            };
+            let before = self.sink.requests();
+            let result = push("").and_then(|_| task(cluster));
+            push(" --unsubscribe")?;
+            Ok((result?, self.sink.requests() - before))
+        })
     }
 
     /// Runs the cluster for one task. Its low priority keeps it from starving the generator.

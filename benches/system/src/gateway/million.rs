@@ -11,9 +11,9 @@ use throng_rig::file::{self, Folder};
 use throng_rig::generator::number;
 use throng_rig::options::Options;
 use throng_rig::programs::{LOADGEN, THRONG};
-use throng_rig::results;
 use throng_rig::table::grouped;
 use throng_rig::tally::Tally;
+use throng_rig::{http, results};
 
 use super::servers::{CALM_HEARTBEAT_S, Servers, heartbeats_every};
 use crate::chat::DIRECT;
@@ -68,7 +68,7 @@ fn idle(servers: &Servers, loadgen: &Path, words: &str) -> Result<(Value, [bool;
     let router = servers.router_operations();
     let words =
         format!("idle {words} --hold 100s --gateway-pid {pid} --router-status http://{router}/status");
-    let report = servers.load_aloud(loadgen, "ws", &Vec::from_iter(words.split(' ')))?;
+    let (report, samples) = sampled(servers, loadgen, &Vec::from_iter(words.split(' ')))?;
     let count = number(&report, "/memory/0/sessions")?;
     let user = number(&report, "/memory/0/bytes_per_session")?;
     let registry = number(&report, "/memory/1/bytes_per_session")?;
@@ -88,6 +88,7 @@ fn idle(servers: &Servers, loadgen: &Path, words: &str) -> Result<(Value, [bool;
         "sessions": count, "transport": "plaintext WebSocket", "limits": "open profile",
         "gateway_bytes_per_session": user, "kernel_bytes_per_session": kernel, "gateway_gb": gateway / 1e9,
         "registry_bytes_per_session": registry, "gateway_cpu_us_per_session_s": cpu, "report": report,
+        "plot": plot(&samples),
     });
     Ok((result, [gateway <= GATEWAY_BYTES_MAX, registry <= REGISTRY_BYTES_MAX, cpu <= CPU_US_MAX]))
 }
@@ -98,17 +99,8 @@ fn chats(servers: &Servers, loadgen: &Path, words: &str) -> Result<(Value, [bool
     let profile = folder.write("direct.toml", DIRECT)?;
     let words = format!("{words} --lag-max 1m {MESSAGES}");
     let args = Vec::from_iter(["profile", &profile].into_iter().chain(words.split(' ')));
-    let status = format!("/proc/{}/status", servers.gateway_pid());
-    let slab = bytes("/proc/meminfo", "Slab:")?;
-    let mut most = 0.0_f64;
-    let report = thread::scope(|scope| {
-        let run = scope.spawn(|| servers.load_aloud(loadgen, "ws", &args));
-        while !run.is_finished() {
-            most = most.max(bytes(&status, "VmRSS:")? + (bytes("/proc/meminfo", "Slab:")? - slab) / 2.0);
-            thread::sleep(Duration::from_secs(1));
-        }
-        run.join().map_err(|_| anyhow!("the generator's thread panicked"))?
-    })?;
+    let (report, samples) = sampled(servers, loadgen, &args)?;
+    let most = samples.iter().map(|sample| sample.process + sample.kernel).fold(0.0, f64::max);
     let p99_ms = number(&report, "/phases/0/deliver/corrected/p99_ms")?;
     let lost = number(&report, "/checks/lost")?;
     println!(
@@ -117,6 +109,44 @@ fn chats(servers: &Servers, loadgen: &Path, words: &str) -> Result<(Value, [bool
     );
     let targets = [most <= GATEWAY_BYTES_MAX, p99_ms < DELIVERY_MS_MAX, lost == 0.0];
     Ok((json!({ "gateway_gb": most / 1e9, "delivery_p99_ms": p99_ms, "report": report }), targets))
+}
+
+/// The gateway's memory at one moment, in bytes.
+struct Sample {
+    sessions: Option<u64>,
+    process: f64,
+    kernel: f64,
+}
+
+/// Runs the generator, and takes a sample every second.
+fn sampled(servers: &Servers, loadgen: &Path, args: &[&str]) -> Result<(Value, Vec<Sample>)> {
+    let status = format!("/proc/{}/status", servers.gateway_pid());
+    let slab = bytes("/proc/meminfo", "Slab:")?;
+    let mut samples = Vec::new();
+    thread::scope(|scope| {
+        let run = scope.spawn(|| servers.load_aloud(loadgen, "ws", args));
+        while !run.is_finished() {
+            samples.push(Sample {
+                sessions: http::status(servers.operations(0)).map(|status| status.gateway_sessions),
+                process: bytes(&status, "VmRSS:")?,
+                kernel: (bytes("/proc/meminfo", "Slab:")? - slab) / 2.0,
+            });
+            thread::sleep(Duration::from_secs(1));
+        }
+        Ok((run.join().map_err(|_| anyhow!("the generator's thread panicked"))??, samples))
+    })
+}
+
+/// The first samples with each tenth of the sessions, for `throng-loadgen plot`.
+fn plot(samples: &[Sample]) -> Value {
+    let most = samples.iter().filter_map(|sample| sample.sessions).max().unwrap_or(0);
+    let line = |name: &str, bytes: fn(&Sample) -> f64| {
+        let firsts =
+            (0..=10).filter_map(|tenths| samples.iter().find(|it| it.sessions >= Some(most * tenths / 10)));
+        json!({ "name": name, "points": Vec::from_iter(firsts.map(|it| (it.sessions, (bytes(it) / 1e6).round()))) })
+    };
+    let lines = [line("with its sockets", |it| it.process + it.kernel), line("the process", |it| it.process)];
+    json!({ "title": "Memory of one gateway", "x": "idle WebSocket sessions", "unit": "MB", "lines": lines })
 }
 
 /// Reads a line of a file in `/proc`, such as `Slab: 1024 kB`.
