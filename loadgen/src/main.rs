@@ -89,6 +89,11 @@ enum Command {
     },
     /// Add HdrHistogram logs of generators or nodes, and print their percentiles by tag.
     Merge(merge::MergeArgs),
+    /// Draw the result of a benchmark, and print it as SVG.
+    Plot {
+        /// A JSON file with the object results.plot, as `./x bench chat --loads curve` writes it.
+        result: PathBuf,
+    },
     #[command(flatten)]
     Capacity(capacity::Command),
     #[command(flatten)]
@@ -125,6 +130,7 @@ fn run(args: Cli) -> Result<exit::Exit, exit::Failure> {
         Command::Run { scenario } => scenario::run(scenario),
         Command::Profile { name } => profile::print(&name),
         Command::Merge(args) => merge::run(&args),
+        Command::Plot { result } => html::plot::run(&result),
         Command::Capacity(command) => capacity::run(command),
         Command::Agents(command) => agent::run(command),
         Command::Manuals { dir } => manuals(&dir).map(|()| exit::Exit::Passed).map_err(exit::Failure::usage),

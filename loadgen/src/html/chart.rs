@@ -46,11 +46,16 @@ impl Chart<'_> {
             "</figcaption><svg viewBox=\"0 0 {WIDTH} {HEIGHT}\" role=\"img\" aria-label=\"{}\">",
             self.description
         );
-        html += &self.grid();
+        html + &self.drawing() + "</svg></figure>\n"
+    }
+
+    /// The grid and the lines, as elements of SVG.
+    pub(super) fn drawing(&self) -> String {
+        let mut svg = self.grid();
         for line in &self.lines {
-            html.extend(line.runs.iter().map(|run| self.path(line.class, run)));
+            svg.extend(line.runs.iter().map(|run| self.path(line.class, run)));
         }
-        html + "</svg></figure>\n"
+        svg
     }
 
     fn grid(&self) -> String {

@@ -4,6 +4,7 @@ mod axis;
 mod chart;
 mod latency;
 mod markup;
+pub(crate) mod plot;
 mod server;
 
 use crate::check::Pushes;

@@ -80,3 +80,23 @@ fn merge_refuses_files_that_are_not_logs() {
     }
     let _ = fs::remove_file(path);
 }
+
+#[test]
+fn a_plot_places_its_points_and_refuses_what_it_cannot_draw() {
+    let dir = throng_rig::file::Folder::new().expect("a directory");
+    let draw = |points: serde_json::Value| {
+        let lines = [serde_json::json!({ "name": "a < b", "points": points })];
+        let plot = serde_json::json!({ "title": "Time", "x": "rate", "unit": "ms", "lines": lines });
+        let file =
+            dir.write("result.json", &format!(r#"{{"results": {{"plot": {plot}}}}}"#)).expect("written");
+        let mut process = crate::rig::Process::loadgen(&["plot", &file]);
+        let (exit, errors) = process.end();
+        (exit, errors + &process.read("out"))
+    };
+    let (exit, svg) = draw(serde_json::json!([[0, 1], [500, 10], [1_000, 100]]));
+    assert!(
+        exit == 0 && svg.contains("M62.0 206.0 273.4 108.0 484.9 10.0") && svg.contains("a &lt; b"),
+        "{svg}"
+    );
+    assert_eq!(draw(serde_json::json!([[1e300, 1]])).0, 1);
+}
