@@ -99,6 +99,7 @@ fn a_key_does_only_what_its_scopes_allow_and_ends_with_its_tokens() {
     let mut session = Person::connect(&node.websocket(), text(&token));
     assert_eq!(session.status("POST", "/v1/bots", json!({"name": "child"})), 403);
     assert_eq!(session.status("POST", "/v1/bots/token", Value::Null), 403);
+    assert_eq!(session.status("PUT", "/v1/webhooks/a", json!({"url": "", "secret": ""})), 403);
     assert_eq!(session.status("POST", &format!("{group}/invitations"), json!({})), 403);
     let sends = || {
         rig::run(node.command("send", "tides", "alice").args(["--token", text(&token), "hi"])).code == Some(0)

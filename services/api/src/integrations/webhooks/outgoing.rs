@@ -13,6 +13,7 @@ use super::delivery::{endpoint, key_of};
 use crate::app::caller::Caller;
 use crate::app::counters::{Change, WebhookEvent};
 use crate::app::extract::{Backend, Client, Json, Path, access_token, expiry_of, id, signer_of};
+use crate::integrations::UsedKey;
 use crate::limits::{WEBHOOK_NAME_BYTES_MAX, WEBHOOK_URL_BYTES_MAX};
 use crate::problem::Problem;
 use crate::random::random_hex;
@@ -69,11 +70,18 @@ pub(crate) async fn set_webhook(
     backend: Option<Extension<Backend>>,
     Client(client): Client,
     Path(name): Path<String>,
+    key: Option<Extension<UsedKey>>,
     headers: HeaderMap,
     Json(NewWebhook { url, secret, channel }): Json<NewWebhook>,
 ) -> Result<StatusCode, Problem> {
     let app = &caller.app;
     let owner = owner(&caller, backend).await?;
+    if !owner.is_service && key.is_none() {
+        return Err(Problem::new(
+            Code::FORBIDDEN,
+            "A webhook would outlast this token. Send the key of the bot.",
+        ));
+    }
     let name = checked(&name)?;
     let refuse = |sentence| Err(Problem::new(Code::LIMIT, sentence));
     let channel = match channel {
