@@ -8,6 +8,7 @@ import { kindOf } from "../model/files.ts";
 import { LiveLinks } from "../ui/chat-context.ts";
 import { useSession } from "../ui/hooks.ts";
 import type { AttachedProps } from "../ui/more-api.ts";
+import { contentOf } from "./encrypted.ts";
 import { download, type Locate, useLink, useLocate } from "./links.ts";
 import { Badge, FileIcon } from "./parts.tsx";
 import { uploadsOf } from "./uploads.ts";
@@ -55,7 +56,7 @@ function Picture({ file, pictures, locate }: Omit<AttachedProps, "seq"> & { loca
   const button = useRef<HTMLButtonElement>(null);
   const isNear = useNear(button);
   const [isOpen, setOpen] = useState(false);
-  const [own, setOwn] = useState(() => previews.get(file.id));
+  const [own, setOwn] = useState(() => previews.get(contentOf(file)));
   const { link, problem, retry, onError } = useLink(isNear && !own ? still : undefined, locate, true);
   const blur = useMemo(() => isNear && blurOf(still?.placeholder), [isNear, still?.id]);
   const source = isNear && !problem && (own ?? link?.thumbnailUrl);

@@ -37,12 +37,16 @@ function pixelsOf(src: string): Promise<number> {
   );
 }
 
+/** Identifies the bytes of a file. Its id alone does not, because a server can give two encrypted files the same. */
+export const contentOf = (file: Attachment | undefined): string => `${file?.id} ${file?.key}`;
+
 /** The addresses of decrypted files. */
 export class Decrypted {
   readonly #kept = new Map<string, { url: Promise<string>; size: number }>();
 
   async link(file: Attachment, locate: () => Promise<Link>, isPicture: boolean): Promise<Link> {
-    const { id, size = 0 } = file;
+    const id = contentOf(file);
+    const { size = 0 } = file;
     if (isPicture && size > PHOTO_BYTES_MAX) throw { rule: "give up" };
     const load = async () => URL.createObjectURL(await decryptFile(file, (await locate()).url));
     const kept = this.#kept.get(id) ?? { url: load(), size };

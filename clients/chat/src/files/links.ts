@@ -6,6 +6,7 @@ import type { Link } from "@throng/client/files";
 import { useContext, useEffect, useRef, useState } from "preact/hooks";
 import { LiveLinks, useChat } from "../ui/chat-context.ts";
 import { useSession } from "../ui/hooks.ts";
+import { contentOf } from "./encrypted.ts";
 import { uploadsOf } from "./uploads.ts";
 import { loadProblem } from "./words.ts";
 
@@ -47,7 +48,7 @@ export function useLink(file: Attachment | undefined, locate: Locate | undefined
       (error) => isCurrent && setProblem(loadProblem(error)),
     );
     return () => void (isCurrent = false);
-  }, [file?.id, !locate, attempt]);
+  }, [contentOf(file), !locate, attempt]);
   useEffect(() => {
     if (!problem) return undefined;
     // The browser reports only its own network, and the client only a new session.

@@ -15,7 +15,7 @@ import {
 import { SERVER } from "../base/server.ts";
 import { Value } from "../base/value.ts";
 import type { Session } from "../session/session.ts";
-import { Decrypted, withEncryption } from "./encrypted.ts";
+import { contentOf, Decrypted, withEncryption } from "./encrypted.ts";
 import { isPhoto, prepare } from "./prepare.ts";
 import { trayState } from "./words.ts";
 
@@ -41,7 +41,7 @@ export class Uploads {
   readonly transfers: Transfers;
   readonly outbox: FileOutbox;
   readonly decrypted = new Decrypted();
-  /** The addresses of photos and posters that were uploaded from here, by the ids of their files. */
+  /** The addresses of photos and posters that were uploaded from here, by {@link contentOf} their files. */
   readonly previews = new Map<string, string>();
   /** The place at which files were last left out because its tray was full. */
   readonly full = new Value("");
@@ -79,7 +79,7 @@ export class Uploads {
 
   previewOf(upload: OutboxFile): string | undefined {
     const picture = pictureOf(upload);
-    return picture ? this.#addresses.get(picture) : this.previews.get(upload.result?.id ?? "");
+    return picture ? this.#addresses.get(picture) : this.previews.get(contentOf(upload.result));
   }
 
   add(place: string, files: readonly (File | Attachment)[]): void {
@@ -124,7 +124,7 @@ export class Uploads {
       const address = this.#addresses.get(picture) ?? URL.createObjectURL(picture);
       this.#addresses.set(picture, address);
       used.add(address);
-      if (upload.result && upload.message) this.previews.set(upload.result.id, address);
+      if (upload.result && upload.message) this.previews.set(contentOf(upload.result), address);
     }
     for (const id of [...this.previews.keys()].slice(0, -PREVIEWS_MAX)) this.previews.delete(id);
     for (const address of this.previews.values()) used.add(address);
