@@ -4,14 +4,14 @@ import assert from "node:assert/strict";
 import { execFileSync } from "node:child_process";
 import { afterEach, mock, test } from "node:test";
 import type { ClientView } from "../src/client/client.js";
-import { archiveKeyOf, recordsIn } from "../src/encryption/archive.js";
+import { archiveKeyOf, isWithinShare, recordsIn } from "../src/encryption/archive.js";
 import { Chat } from "../src/encryption/chat.js";
 import type { Ask } from "../src/encryption/device.js";
 import { type Addressee, address, KEY_BYTES, NONCE, NONE, seal } from "../src/encryption/envelope.js";
 import { type Group, keyEpochOf, leavesOf, Mls } from "../src/encryption/group.js";
 import { EMPTY, type Entry, plaintextOf, withEntry, writePlaintext } from "../src/encryption/history.js";
 import { certificateOf, keyIdOf, sign } from "../src/encryption/identity.js";
-import { FAILURES_MAX, PIECE_BYTES, TREE_WIDTH_MAX, WRONG_KEYS_MAX } from "../src/encryption/limits.js";
+import { FAILURES_MAX, PIECE_BYTES, SHARE_BYTES, TREE_WIDTH_MAX, WRONG_KEYS_MAX } from "../src/encryption/limits.js";
 import { adopt, pinsOf } from "../src/encryption/pins.js";
 import { bigEndian, joined, randomBytes, readVector, vector } from "../src/encryption/suite.js";
 import { Engine } from "../src/engine/engine.js";
@@ -646,4 +646,10 @@ test("a new device takes a key that was never accepted only as a change", async 
     for (const [, record] of pinsOf("bob", trust).sort()) await adopt(device as never, record, adopted);
     assert.deepEqual(trusted.get("bob"), trust);
   }
+});
+
+test("a bot uses its owner's share of the archive", () => {
+  const shares = new Map<string, number>();
+  const senders = ["1".repeat(32), `${"1".repeat(16)}${"bc".repeat(8)}`, "2".repeat(32)];
+  assert.deepEqual(senders.map((who) => isWithinShare(shares, who, 0, SHARE_BYTES)), [true, false, true]);
 });

@@ -65,9 +65,9 @@ function writeEntry(channel: string, entry: Entry): Uint8Array {
   return joined(fromHex(channel, 16), numbers, fromHex(entry.sender, 16), writePlaintext(entry));
 }
 
-/** Counts the bytes that this device writes because of another user, for whom it has a share each day. */
-export function isWithinShare(shares: Device["shares"], who: string, ts: number, bytes: number): boolean {
-  const key = `${who} ${Math.floor(ts / DAY_MS)}`;
+/** Counts the bytes that this device writes because of another person and their bots (W-ID-1), who have a daily share. */
+export function isWithinShare(shares: Map<string, number>, who: string, ts: number, bytes: number): boolean {
+  const key = `${who.slice(0, 16)} ${Math.floor(ts / DAY_MS)}`;
   if (shares.size >= SHARES_MAX) shares.delete(shares.keys().next().value!);
   shares.set(key, (shares.get(key) ?? 0) + bytes);
   return shares.get(key)! <= SHARE_BYTES;
@@ -85,7 +85,7 @@ export async function archive(device: Device): Promise<void> {
   history.hasNews = false;
   for (;;) {
     const [records, done] = [[] as Uint8Array[], new Map() as Changes];
-    const shares = new Map(device.shares); // a batch that fails must not count
+    const shares = new Map((await vault.get<[[string, number][]]>("s"))[0]);
     let bytes = 0;
     for (const [key, entry] of await vault.scan<Entry>("a/", undefined, ROWS_AT_ONCE)) {
       if (bytes >= BATCH_BYTES) break;
@@ -109,8 +109,7 @@ export async function archive(device: Device): Promise<void> {
       const signature = await device.suite.signature.sign(own.seed, joined(encodeText("throng segment\0"), segment));
       await ask("ARCHIVE", { segment, signature });
     }
-    await vault.write(done);
-    device.shares = shares;
+    await vault.write(done.set("s", [...shares]));
   }
 }
 

@@ -76,9 +76,7 @@ export class Device {
   readonly #sighted = new Map<string, string>();
   /** A user key whose recovery key may not have reached the user. */
   unseen: string | undefined;
-  /** The bytes that it has archived since its start, by sender and day. */
-  shares = new Map<string, number>();
-  /** The same for its key grants. */
+  /** The bytes of its key grants since its start, by person and day. */
   readonly granted = new Map<string, number>();
   /** The secret of the archive, with which it opens the grants for earlier devices, and the time when it got that. */
   recovered: { readonly seed: Uint8Array; readonly at: number } | undefined;
@@ -171,7 +169,7 @@ export class Device {
 
   /** Another recovery key opens nothing that was archived so far. */
   async #archiveAll(): Promise<void> {
-    this.shares.clear();
+    await this.vault.write(new Map([["s", undefined]]));
     await pinAgain(this);
     await this.history.archiveAgain();
   }

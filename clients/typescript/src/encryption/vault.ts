@@ -4,7 +4,7 @@
  *     d          the device         c/CHANNEL   its cursor and ratchets       m/CHANNEL/SEQ   the records of a message
  *     u/USER     a trusted key      g/CHANNEL   the rest of its group         a/CHANNEL/SEQ   those that are not archived
  *     owner      who may write      o/CHANNEL   its unsent messages           x               the time of the last expiry
- *     l          how to read what is archived just after the enrollment
+ *     l          how to read what is archived just after the enrollment       s               archived bytes, by sender
  *     n/NAME     its users          t/CHANNEL   changes of its readers        w/CHANNEL/SEQ   a missed event
  *     p/CHANNEL  its other user     e/CHANNEL   the leaves of its last tree   b/CHANNEL       its users, by member number
  */

@@ -70,10 +70,13 @@ pub(crate) fn restored_key(channel: ChannelId) -> Vec<u8> {
     [b"r", &channel.0[..]].concat()
 }
 
-/// The bytes that a process has archived or granted, by day and user. At most [`SHARES_MAX`] entries. The server drops the oldest
+/// The row with the [`Shares`] of the archive.
+const SHARES: &[u8] = b"s";
+
+/// The bytes that a device has archived or granted, by day and person. At most [`SHARES_MAX`] entries. The server drops the oldest
 /// segments, so one sender must not be able to fill the archive.
-#[derive(Clone, Default)]
-pub(crate) struct Shares(BTreeMap<(u64, [u8; 16]), usize>);
+#[derive(Default, MlsSize, MlsEncode, MlsDecode)]
+pub(crate) struct Shares(BTreeMap<(u64, [u8; 8]), u64>);
 
 impl Shares {
     /// Counts a record for the archive of a user, and returns whether it may go there.
@@ -87,16 +90,16 @@ impl Shares {
         if self.0.len() >= SHARES_MAX {
             self.0.pop_first();
         }
-        let share = self.0.entry((ts / DAY.as_millis() as u64, who)).or_default();
-        *share += bytes;
-        *share <= SHARE_BYTES
+        let share = self.0.entry((ts / DAY.as_millis() as u64, UserId(who).person().0)).or_default();
+        *share += bytes as u64;
+        *share <= SHARE_BYTES as u64
     }
 }
 
 impl Device {
     /// Another recovery key opens nothing that was archived so far.
     pub(super) fn archive_all(&mut self) -> Result<(), Error> {
-        self.shares = Shares::default();
+        self.vault.write(Changes::from([(SHARES.to_vec(), None)]))?;
         self.pin_again()?;
         self.archive_again(&[HISTORY], Vec::new())
     }
@@ -127,7 +130,7 @@ impl Device {
         loop {
             let mut batch = Vec::new();
             let mut done = Changes::new();
-            let mut shares = self.shares.clone(); // a batch that fails must not count
+            let mut shares: Shares = self.get(SHARES)?.unwrap_or_default();
             for (row, record) in self.vault.scan(&[UNARCHIVED], &[], ROWS_AT_ONCE)? {
                 if batch.len() < BATCH_BYTES {
                     if shares.admit(self.user, &record) {
@@ -151,8 +154,8 @@ impl Device {
                 let signature = signer.sign(&mls::signed_segment(&data)).to_bytes().to_vec().into();
                 self.ask(Archive { segment: Segment { data: data.into() }, signature }).await?;
             }
+            done.insert(SHARES.to_vec(), Some(encoded(&shares)?));
             self.vault.write(done)?;
-            self.shares = shares;
         }
     }
 
@@ -221,5 +224,17 @@ impl Device {
             };
             from = next;
         }
+    }
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    #[test]
+    fn a_bot_uses_the_share_of_its_owner() {
+        let bot = core::array::from_fn(|at| if at < 8 { 1 } else { 0xbc });
+        let mut shares = Shares::default();
+        assert_eq!([[1; 16], bot, [2; 16]].map(|who| shares.count(who, 0, SHARE_BYTES)), [true, false, true]);
     }
 }

@@ -93,7 +93,6 @@ pub struct Device {
     pub(crate) chats: BTreeMap<ChannelId, Chat>,
     /// Users for whom the server has listed a device without a valid certificate.
     pub(crate) refused: Vec<UserId>,
-    pub(crate) shares: Shares,
     granted: Shares,
     /// The secret of the archive, with which it opens the grants for earlier devices, and the time when it got that.
     recovered: Option<(HpkeSecretKey, u64)>,
@@ -109,7 +108,6 @@ impl Device {
     /// [`Error::Vault`], or [`Error::Locked`] if the vault is another user's.
     pub fn open(user: UserId, host: Box<dyn Host>, vault: Box<dyn Vault>) -> Result<Self, Error> {
         let chats = BTreeMap::new();
-        let shares = Shares::default();
         let requests = AtomicU32::new(0);
         let mut device = Self {
             user,
@@ -118,7 +116,6 @@ impl Device {
             keys: None,
             chats,
             refused: Vec::new(),
-            shares,
             granted: Shares::default(),
             recovered: None,
             sighted: BTreeMap::new(),
