@@ -653,3 +653,15 @@ test("a bot uses its owner's share of the archive", () => {
   const senders = ["1".repeat(32), `${"1".repeat(16)}${"bc".repeat(8)}`, "2".repeat(32)];
   assert.deepEqual(senders.map((who) => isWithinShare(shares, who, 0, SHARE_BYTES)), [true, false, true]);
 });
+
+scenario("a device replaces a damaged package that the thief of its token has enrolled", skip, () =>
+  Scene.play(async (scene) => {
+    const alice = await scene.setUp("alice");
+    const { ask } = new Attacker(alice.client);
+    const listed = async () => (await ask("DEVICES", { user: alice.id })).devices[0]!.package;
+    const lastResort = (await listed()).map((byte, at, all) => (at === all.length - 1 ? byte ^ 1 : byte));
+    await ask("ENROLL", { replaces: false, batch: 2 ** 52, lastResort, packages: [] });
+    await alice.keys.load();
+    assert.notDeepEqual(await listed(), lastResort);
+  }),
+);

@@ -294,6 +294,10 @@ pub(crate) const DEVICES_CHANGED_MS: u64 = 10 * 60 * 1_000;
 /// How long after its logout a device cannot enroll, milliseconds. Requests of its sessions have ended by then.
 pub(crate) const ENROLL_AFTER_LOGOUT_MS: u64 = 10_000;
 
+/// An ENROLL counts as late if its batch is at most this far below the stored one. The SDKs number batches by the millisecond.
+/// Without a limit, the thief of a token could send a batch that the device never reaches. *Replicated.*
+pub(crate) const LATE_BATCHES: u64 = 10 * 60 * 1_000;
+
 /// How long a device may replace the user key, milliseconds. Taking a key back first reads the whole archive. *Replicated.*
 pub(crate) const KEY_PERMIT_MS: u64 = 10 * 60 * 1_000;
 

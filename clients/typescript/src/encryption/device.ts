@@ -7,9 +7,9 @@ import { encodeText, toHex } from "../wire/bytes.js";
 import type { Answer, Request, RequestName } from "../wire/frames.js";
 import { type ArchiveKey, archiveKeyOf } from "./archive.js";
 import { isDirect } from "./facts.js";
-import { Mls, type Package, read } from "./group.js";
+import { Mls, type Package } from "./group.js";
 import { History } from "./history.js";
-import { type Certificate, certificateOf, certify, isSameDevice, type Signer, wrongKey } from "./identity.js";
+import { type Certificate, certificateOf, certify, type Signer, wrongKey } from "./identity.js";
 import {
   NAMESAKES_MAX,
   PACKAGES_KEPT,
@@ -114,10 +114,9 @@ export class Device {
     if (this.unseen && (!userKey.length || toHex(userKey) === this.unseen)) return "new";
     if (!this.own || this.own.isRestoring || (userKey.length && toHex(userKey) !== this.certificate.userKey))
       return userKey.length ? "locked" : "new";
-    const listed = devices.findLast((device) => {
-      const leaf = read(device.package, "mls_key_package")?.keyPackage.leafNode;
-      return leaf && isSameDevice(certificateOf(leaf), this.certificate);
-    });
+    // By its bytes, because the thief of a token can enroll a damaged copy.
+    const lastResorts = this.own.packages.filter(({ isLastResort }) => isLastResort).map(({ bytes }) => toHex(bytes));
+    const listed = devices.findLast((device) => lastResorts.includes(toHex(device.package)));
     if (!listed || hasPassed(this.own.stocked, listed.stock < STOCK_MIN ? REFILL_MS : RESTOCK_MS)) await this.enroll();
     return "ready";
   }

@@ -32,7 +32,6 @@ use mls_rs::crypto::HpkeSecretKey;
 use mls_rs::mls_rs_codec::{self, MlsDecode, MlsEncode, MlsSize};
 use mls_rs_core::key_package::KeyPackageData;
 use throng_wire::frame::{Ask, DeviceList, Devices, Enroll, Expected, KeyPackage};
-use throng_wire::mls::Owner;
 use throng_wire::{ChannelId, Code, UserId};
 
 use crate::device::archive::{ArchiveKey, Shares};
@@ -143,14 +142,16 @@ impl Device {
         self.chats.values_mut().for_each(|chat| chat.progress.is_reviewed = false);
         let is_current =
             |(_, mls): &&(Own, Mls)| user_key.is_empty() || user_key == mls.certificate.user_key[..];
-        let Some((own, mls)) = self.keys.as_ref().filter(is_current) else {
+        let Some((own, _)) = self.keys.as_ref().filter(is_current) else {
             return Ok(if user_key.is_empty() { Standing::New } else { Standing::Locked });
         };
         if own.is_unseen || own.is_restoring {
             return Ok(if own.is_unseen { Standing::New } else { Standing::Locked });
         }
-        let is_own = |owner: Owner<'_>| owner.signature_key[..] == mls.certificate.signature_key;
-        let listed = devices.iter().rfind(|device| Owner::of(&device.package.data).is_some_and(is_own));
+        // By its bytes, because the thief of a token can enroll a damaged copy. An MLSMessage has a header of four bytes.
+        let is_own =
+            |bytes: &[u8]| own.packages.iter().any(|one| bytes.get(4..) == Some(&one.data.key_package_bytes));
+        let listed = devices.iter().rfind(|device| is_own(&device.package.data));
         let every = listed.map(|device| if device.stock < STOCK_MIN { REFILL_EVERY } else { RESTOCK_EVERY });
         if every.is_none_or(|every| self.has_passed(own.stocked, every)) {
             self.enroll(false).await?;

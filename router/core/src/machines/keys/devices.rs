@@ -13,7 +13,7 @@ use throng_wire::peer::{Decision, InboxRow, Subject};
 use crate::codec::Reader;
 use crate::entry::{Field, layouts};
 use crate::fatal::Fatal;
-use crate::limits::{DEVICES_CHANGED_MS, ENROLL_AFTER_LOGOUT_MS, KEY_PERMIT_MS};
+use crate::limits::{DEVICES_CHANGED_MS, ENROLL_AFTER_LOGOUT_MS, KEY_PERMIT_MS, LATE_BATCHES};
 use crate::machines::Machines;
 use crate::outcome::Outcome;
 use crate::state::keys::{Key, tag};
@@ -86,7 +86,8 @@ impl<S: StateRead> Machines<S> {
         }
         let entry = (device, owner.signature_key);
         let is_known = enrolled.devices.contains(&entry);
-        if is_known && self.stock(who, device)?.batch >= batch {
+        if is_known && (batch..=batch.saturating_add(LATE_BATCHES)).contains(&self.stock(who, device)?.batch)
+        {
             return Ok(Outcome::Stored);
         }
         let evicted = enrolled.devices.first().filter(|_| enrolled.devices.len() == ENROLLED_DEVICES_MAX);
