@@ -70,12 +70,21 @@ pub(super) struct Search {
 
 impl Record {
     pub(super) fn read(path: &Path) -> Result<Self, Failure> {
-        let failure = |why: String| Failure::usage(format!("{}: {why}", path.display()));
         let text = std::fs::read_to_string(path).map_err(|error| {
             let how = "throng-loadgen search --profile NAME --target URL --key FILE --ops HOST:PORT --slo OBJECTIVES";
-            failure(format!("{error}; `{how}` measures a cluster and writes this file"))
+            Failure::usage(format!("{}: {error}; `{how}` measures a cluster and writes this file", path.display()))
         })?;
-        let record: Self = toml::from_str(&text).map_err(|error| failure(error.message().into()))?;
+        Self::parse(path, &text)
+    }
+
+    /// The median of the developers' searches with users who have a past.
+    pub(super) fn built_in() -> Result<Self, Failure> {
+        Self::parse(Path::new("the built-in claim"), include_str!("../../../benches/capacity/lived-in.toml"))
+    }
+
+    fn parse(path: &Path, text: &str) -> Result<Self, Failure> {
+        let failure = |why: String| Failure::usage(format!("{}: {why}", path.display()));
+        let record: Self = toml::from_str(text).map_err(|error| failure(error.message().into()))?;
         if record.schema != SCHEMA {
             return Err(failure(format!("it has schema {}, but this version reads {SCHEMA}", record.schema)));
         }

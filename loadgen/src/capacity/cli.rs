@@ -141,13 +141,17 @@ pub(crate) struct PlanArgs {
     /// The users' behaviour. The costs of a mix that was not measured come from a model. Default: the measured profile.
     #[arg(long, value_name = "NAME|FILE")]
     pub(super) profile: Option<String>,
-    /// The claim with the measured costs.
-    #[arg(long, default_value = "capacity.toml", value_name = "FILE")]
-    pub(super) from: PathBuf,
+    /// A claim with measured costs. Of several, the one with the median CPU time counts. Default: capacity.toml if it exists, or
+    /// else the built-in measurement of Throng's developers.
+    #[arg(long, num_args = 1.., value_name = "FILE")]
+    pub(super) from: Vec<PathBuf>,
+    /// Plan for nodes without a search index.
+    #[arg(long)]
+    pub(super) no_search: bool,
     /// Cores of each node. Default: as measured.
     #[arg(long, value_parser = count, value_name = "N")]
     pub(super) cores: Option<u64>,
-    /// Memory of each node, such as 16GB. Default: that of the machine in the claim.
+    /// Memory of each node, such as 16GB. Default: 4GB for each core.
     #[arg(long, value_parser = size, value_name = "SIZE")]
     pub(super) memory: Option<u64>,
     /// The caches of each node (`limits.cache_mb`), such as 4GB. Default: a quarter of its memory.

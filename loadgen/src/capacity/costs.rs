@@ -33,6 +33,8 @@ pub(super) struct Costs {
     pub(super) memory_bytes_per_node: f64,
     /// Blocks that reads of history did not find in the block caches.
     pub(super) block_reads_per_message: Option<f64>,
+    /// Size of the largest state, which decides how much was merged.
+    pub(super) state_bytes_per_node: Option<f64>,
     /// Size of the largest log, which does not grow with the history.
     pub(super) log_bytes_per_node: f64,
     /// Bytes that clients sent and received, without TCP, UDP and IP headers.
@@ -75,6 +77,7 @@ impl Costs {
             memory_bytes_per_node: most(report, "/after/resident_bytes")?,
             block_reads_per_message: growth(report, "block_cache/misses")
                 .map(|misses| rounded(misses / messages)),
+            state_bytes_per_node: most(report, "/after/resources/state_bytes"),
             log_bytes_per_node: most(report, "/after/log/bytes")?,
             client_sent_bytes_per_message: traffic("sent_bytes")?,
             client_received_bytes_per_message: traffic("received_bytes")?,

@@ -164,10 +164,39 @@ fn a_plan_shows_its_formulas_and_its_limits() {
     assert_contains(&text, &["This is an extrapolation", "exceeded", "125/s at the limit"]);
     for (options, words) in [
         (&["--from", claim, "--memory", "100MB"][..], "is too little"),
-        (&[], "`throng-loadgen search --profile"),
+        (&["--from", "missing.toml"], "`throng-loadgen search --profile"),
     ] {
         let (exit, text) = end(&mut Process::loadgen(&[&["plan", "--users", "2M"], options].concat()));
         assert!(exit == 1 && text.contains(words), "{text}");
+    }
+}
+
+#[test]
+fn a_plan_takes_the_median_of_several_claims() {
+    let dir = throng_rig::file::Folder::new().expect("a directory");
+    let [slow, fast, median] = ["0.0009", "0.0001", "0.0003"]
+        .map(|cpu| dir.write(cpu, &CLAIM.replace("0.0002", cpu)).expect("written"));
+    let (_, text) = end(&mut Process::loadgen(&["plan", "--users", "2M", "--from", &slow, &fast, &median]));
+    assert_contains(&text, &["300 µs measured", &median]);
+}
+
+#[test]
+fn the_table_of_machines_is_what_the_built_in_claim_gives() {
+    let page = fs::read_to_string(concat!(env!("CARGO_MANIFEST_DIR"), "/../docs/operate/capacity.md"));
+    let page = page.expect("readable");
+    let rows = Vec::from_iter(page.lines().filter(|line| line.contains("| `--users ")));
+    assert_eq!(rows.len(), 5);
+    for row in rows {
+        let cells = Vec::from_iter(row.split('|').map(|cell| cell.trim_matches([' ', '`'])));
+        let [_, _, nodes, cores, memory, disk, shards, files, options, _] = cells[..] else {
+            panic!("{row}")
+        };
+        let (_, text) =
+            end(&mut Process::loadgen(&Vec::from_iter(["plan"].into_iter().chain(options.split(' ')))));
+        let machines =
+            format!(": {nodes} × {cores} cores, {memory} of memory, {disk} of disk; {shards} shards");
+        assert_contains(&text, &[&machines, &format!(" {files} = ")]);
+        assert!(!text.contains("exceeded"), "{text}");
     }
 }
 

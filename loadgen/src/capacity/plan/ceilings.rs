@@ -4,7 +4,7 @@ use super::sizing::{Inputs, Plan, rate};
 use crate::capacity::units::{bytes, number, prefixed};
 
 /// `META_NODES_MAX` and `GATEWAYS_MAX` of the router, and its `PRESENCE_COPIES` per second.
-const NODES_MAX: f64 = 256.0;
+pub(super) const NODES_MAX: f64 = 256.0;
 const GATEWAY_LINKS_MAX: f64 = 4_096.0;
 const PRESENCE_COPIES_MAX: f64 = 100_000.0;
 

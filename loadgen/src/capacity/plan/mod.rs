@@ -7,6 +7,8 @@ mod sizing;
 mod tests;
 mod work;
 
+use std::path::PathBuf;
+
 use throng_runtime::outln;
 
 use super::claim::Record;
@@ -22,15 +24,23 @@ use work::Work;
 /// `LOOPS_MAX` of a node.
 const LOOPS_MAX: u64 = 16;
 
+/// The memory of a general-purpose machine for each of its cores, in bytes.
+const MEMORY_PER_CORE: u64 = 4_000_000_000;
+
+/// The most shards that were measured (benches/results/cost-curve.json).
+const SHARDS_MEASURED: f64 = 1_024.0;
+
 pub(super) fn run(args: &PlanArgs) -> Result<Exit, Failure> {
-    let record = Record::read(&args.from)?;
+    let (record, source) = median_claim(&args.from)?;
     let inputs = inputs(args, &record)?;
     let plan = Plan::of(&inputs).map_err(Failure::usage)?;
     let nodes = number(plan.nodes);
     let cores = number(inputs.cores);
     let memory = bytes(inputs.memory_bytes);
+    let disk = bytes(plan.disk_bytes);
+    let shards = number(plan.shards);
     outln!(
-        "Plan for profile {}: {nodes} nodes, each with {cores} cores and {memory} of memory\n",
+        "Plan for profile {}: {nodes} × {cores} cores, {memory} of memory, {disk} of disk; {shards} shards\n",
         args.profile.as_ref().unwrap_or(&record.profile.name)
     );
     for Line { name, value, formula } in &plan.lines {
@@ -42,15 +52,33 @@ pub(super) fn run(args: &PlanArgs) -> Result<Exit, Failure> {
         let verdict = if used > 1.0 { "  exceeded" } else { "" };
         outln!("{name:<24}{need:>15}{limit:>13}{:>9} %{verdict}", number((100.0 * used).round()));
     }
-    show_caveats(&record, &inputs, &plan);
+    show_caveats(&record, &source, &inputs, &plan);
     Ok(Exit::Passed)
 }
 
+/// Returns the claim with the median CPU time, and where it is from. It has a cluster and costs.
+fn median_claim(given: &[PathBuf]) -> Result<(Record, String), Failure> {
+    let default = [PathBuf::from("capacity.toml")];
+    if given.is_empty() && !default[0].exists() {
+        return Ok((Record::built_in()?, "the built-in claim".into()));
+    }
+    let mut claims = Vec::new();
+    for path in if given.is_empty() { &default } else { given } {
+        let record = Record::read(path)?;
+        let source = path.display().to_string();
+        let Some(costs) = record.costs.as_ref().filter(|_| record.cluster.is_some()) else {
+            let advice = "repeat the search with --ops for every node and gateway";
+            return Err(Failure::usage(format!("{source}: it has no costs; {advice}")));
+        };
+        claims.push((costs.cpu_seconds_per_message, (record, source)));
+    }
+    claims.sort_by(|one, other| one.0.total_cmp(&other.0));
+    Ok(claims.swap_remove(claims.len() / 2).1)
+}
+
 fn inputs(args: &PlanArgs, record: &Record) -> Result<Inputs, Failure> {
-    let failure = |why: &str| Failure::usage(format!("{}: {why}", args.from.display()));
-    let (Some(cluster), Some(mut costs)) = (record.cluster.clone(), record.costs.clone()) else {
-        return Err(failure("it has no costs; repeat the search with --ops for every node and gateway"));
-    };
+    let (cluster, mut costs) =
+        record.cluster.clone().zip(record.costs.clone()).expect("the claim was checked");
     let given = args.profile.as_deref().map(|name| Profile::load(name, None, None)).transpose()?;
     let profile = given.as_ref().unwrap_or(&record.profile);
     let measured_work = Work::of(&record.profile);
@@ -59,7 +87,7 @@ fn inputs(args: &PlanArgs, record: &Record) -> Result<Inputs, Failure> {
     let replicas = args.replicas.unwrap_or(cluster.replicas) as f64;
     costs.peer_bytes_per_message *= replicas / cluster.replicas as f64;
     let cores = args.cores.unwrap_or(cluster.cores).max(1);
-    let memory = args.memory.unwrap_or(record.machine.memory_bytes);
+    let memory = args.memory.unwrap_or(cores.saturating_mul(MEMORY_PER_CORE));
     let users = args.users.map(|users| Size::Users(users as f64));
     let knee = (record.search.knee_per_second, record.search.limit);
     let (highest, limit) = record.sustained.map_or(knee, |it| (it.messages_per_second, it.limit));
@@ -82,7 +110,10 @@ fn inputs(args: &PlanArgs, record: &Record) -> Result<Inputs, Failure> {
         cache_bytes: args.cache.unwrap_or(memory / 4) as f64,
         loops: args.loops.unwrap_or(if cores > 2 { cores } else { 1 }).min(LOOPS_MAX) as f64,
         disk_bytes: args.disk.map(|bytes| bytes as f64),
-        file_bytes_per_message: args.file_share * args.file_size as f64,
+        file_share: args.file_share,
+        file_bytes: args.file_size as f64,
+        has_search: !args.no_search,
+        was_text_measured: record.profile.text.is_some(),
         replicas,
         zones: args.zones as f64,
         retention_days: args.retention as f64,
@@ -112,7 +143,7 @@ fn show_nodes(inputs: &Inputs, plan: &Plan) {
     }
 }
 
-fn show_caveats(record: &Record, inputs: &Inputs, plan: &Plan) {
+fn show_caveats(record: &Record, source: &str, inputs: &Inputs, plan: &Plan) {
     let claim = &record.claim;
     let cluster = &inputs.cluster;
     let rate = inputs.measured_rate;
@@ -122,18 +153,26 @@ fn show_caveats(record: &Record, inputs: &Inputs, plan: &Plan) {
     outln!(
         "\nThis is an extrapolation to {more_rate} times the measured rate and {more_sessions} times the sessions."
     );
-    outln!("- Measured: {}/s and {} sessions on {} nodes.", number(rate), number(sessions), cluster.nodes);
+    outln!(
+        "- Measured in {source}: {}/s and {} sessions on {} nodes.",
+        number(rate),
+        number(sessions),
+        cluster.nodes
+    );
     let transports = claim.transports.join(" and ");
     let reads = number(record.profile.read_ratio);
     outln!("- That was with {transports} and a read ratio of {reads}. The plan assumes an even load.");
     outln!(
-        "- Not included: push, search, backups and packet headers. Gateways, PostgreSQL and files rest on assumptions."
+        "- Not included: backups, calls and packet headers. Queries, merges, gateways, PostgreSQL and files rest on assumptions."
     );
     outln!(
         "- Before you buy machines, run `search` on three of them. docs/operate/capacity.md lists the assumptions."
     );
     if record.profile.past.is_none() {
         outln!("- The measured users had no past, so their chats were in memory. Real ones cost more.");
+    }
+    if plan.shards > SHARDS_MEASURED {
+        outln!("- No cluster with more than {} shards has been measured.", number(SHARDS_MEASURED));
     }
     if inputs.highest_rate.is_none() {
         outln!(

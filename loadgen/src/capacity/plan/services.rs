@@ -14,6 +14,13 @@ const CONNECTS_PER_CORE: f64 = 3_000.0;
 const ACCOUNT_BYTES: f64 = 2_000.0;
 const LOGIN_BYTES: f64 = 500.0;
 
+/// Requests to S3 for the upload of a file up to this size, and for a larger one (docs/operate/files.md).
+const SMALL_FILE_BYTES: f64 = (1 << 20) as f64;
+const UPLOAD_REQUESTS: [f64; 2] = [4.0, 16.0];
+
+/// Each other member loads the thumbnail and the file once. This is an assumption.
+const DOWNLOAD_REQUESTS: f64 = 2.0;
+
 impl Plan {
     pub(super) fn services(&mut self, inputs: &Inputs) {
         let sessions = self.sessions;
@@ -48,7 +55,7 @@ impl Plan {
 
         let daily = self.messages_per_day;
         let days = inputs.retention_days;
-        let each = inputs.file_bytes_per_message;
+        let each = inputs.file_share * inputs.file_bytes;
         let formula = "{} a day × {} days × {} B per message, before the store's own replicas";
         self.note("files", bytes(daily * days * each), formula, &[daily, days, each].map(number));
         self.note(
@@ -56,6 +63,16 @@ impl Plan {
             prefixed(peak * each * 8.0, "bit/s"),
             "{}/s × {} B × 8",
             &[peak, each].map(number),
+        );
+        let upload = UPLOAD_REQUESTS[usize::from(inputs.file_bytes > SMALL_FILE_BYTES)];
+        let readers = (inputs.work.members - 1.0).max(0.0);
+        let requests = peak * inputs.file_share * (upload + readers * DOWNLOAD_REQUESTS);
+        let numbers = [peak, inputs.file_share, upload, readers, DOWNLOAD_REQUESTS].map(number);
+        self.note(
+            "requests to S3",
+            rate(requests),
+            "{}/s × {} files × ({} to upload + {} readers × {})",
+            &numbers,
         );
     }
 }

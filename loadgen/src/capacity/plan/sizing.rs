@@ -2,6 +2,7 @@
 
 use anyhow::bail;
 
+use super::ceilings::NODES_MAX;
 use super::work::{GATEWAY_CPU_SHARE, Work, spread_cost};
 use crate::capacity::costs::{Cluster, Costs};
 use crate::capacity::units::{bytes, number, prefixed};
@@ -18,8 +19,21 @@ const CORES_PER_LOOP: f64 = 2.0;
 /// Factor on the CPU time of a node with more than one loop, for the messages between them. This is an allowance.
 const LOOPS_COST: f64 = 1.3;
 
-/// How often RocksDB's compactions write each byte of the history. This is an assumption.
-const WRITE_AMPLIFICATION: f64 = 10.0;
+/// How often merges write a flushed byte for each level, and the size of the first level. Each further one is ten times as large.
+/// The first is an assumption.
+const REWRITES_PER_LEVEL: f64 = 2.5;
+const FIRST_LEVEL_BYTES: f64 = (256 << 20) as f64;
+
+/// CPU time of a merge for each byte that it writes, in seconds.
+const MERGE_SECONDS_PER_BYTE: f64 = 20e-9;
+
+/// The size of a text in the search index, and the CPU time for adding it and for a query, in seconds (decision 0110).
+const INDEX_BYTES: f64 = 80.0;
+const INDEX_SECONDS: f64 = 13e-6;
+const QUERY_SECONDS: f64 = 10e-3;
+
+/// About one query for each user and day. This is an assumption.
+const QUERIES_PER_MESSAGE: f64 = 0.01;
 
 /// The write buffers of a node when they are full.
 const WRITE_BUFFERS_BYTES: f64 = (144 << 20) as f64;
@@ -27,8 +41,12 @@ const WRITE_BUFFERS_BYTES: f64 = (144 << 20) as f64;
 /// The speed of a snapshot or a backup. This is an assumption.
 const COPY_BYTES_PER_SECOND: f64 = 100e6;
 
-/// The time in which a backup has to copy a shard (`VIEW_TIME_MAX` of the store).
-const COPY_SECONDS_MAX: f64 = 3.0 * 3_600.0;
+/// A Raft group should split before it has this size (docs/operate/operations.md).
+const GROUP_BYTES_MAX: f64 = 100e9;
+
+/// The number of shards is final, so it leaves room for a service this many times as large, and is at least the default.
+const GROWTH: f64 = 4.0;
+const SHARDS_MIN: f64 = 64.0;
 
 /// How users behave, from a profile.
 #[derive(Clone, Copy, Debug)]
@@ -69,7 +87,12 @@ pub(super) struct Inputs {
     pub(super) loops: f64,
     /// The largest disk of a node.
     pub(super) disk_bytes: Option<f64>,
-    pub(super) file_bytes_per_message: f64,
+    /// The share of the messages that have a file, and its mean size.
+    pub(super) file_share: f64,
+    pub(super) file_bytes: f64,
+    pub(super) has_search: bool,
+    /// Whether the measured CPU time includes the indexing of texts.
+    pub(super) was_text_measured: bool,
     pub(super) replicas: f64,
     pub(super) zones: f64,
     pub(super) retention_days: f64,
@@ -110,13 +133,17 @@ pub(super) struct Plan {
     /// Memory of a node without sessions.
     pub(super) base_bytes: f64,
     pub(super) history_bytes: f64,
+    /// The disk of one node.
+    pub(super) disk_bytes: f64,
+    /// The search indexes of all nodes.
+    index_bytes: f64,
     pub(super) bits_in: f64,
     pub(super) bits_out: f64,
     pub(super) nodes: f64,
     pub(super) shards: f64,
     pub(super) gateways: f64,
-    /// CPU time of a message, relative to the measured one.
-    cost_factor: f64,
+    /// CPU time of a message on all nodes together, in seconds.
+    cost: f64,
     pub(super) lines: Vec<Line>,
 }
 
@@ -130,14 +157,8 @@ impl Plan {
     fn with_costs_for(inputs: &Inputs, nodes: f64) -> anyhow::Result<Self> {
         let mut plan = Self::default();
         plan.demand(inputs.size, inputs.habits);
-        let spread = spread_cost(nodes) / spread_cost(inputs.cluster.nodes as f64);
-        let copies =
-            GATEWAY_CPU_SHARE + (1.0 - GATEWAY_CPU_SHARE) * inputs.replicas / inputs.cluster.replicas as f64;
-        let factors = [inputs.work.cpu() / inputs.measured_work.cpu(), spread, copies, inputs.loops_cost()];
-        plan.cost_factor = factors.iter().product();
-        let formula =
-            "{} for the mix × {} for nodes × {} for replicas × {} for loops, on the measured CPU time";
-        plan.note("cost factor", number(plan.cost_factor), formula, &factors.map(number));
+        plan.history(inputs);
+        plan.cost(inputs, nodes);
         let needed =
             plan.nodes_for_cpu(inputs).max(plan.nodes_for_rate(inputs)).max(plan.nodes_for_memory(inputs)?);
         let for_disk = plan.nodes_for_disk(inputs)?;
@@ -184,8 +205,59 @@ impl Plan {
         }
     }
 
+    fn history(&mut self, inputs: &Inputs) {
+        let mut stored = |name, per_message| {
+            let factors = [self.messages_per_day, inputs.retention_days, per_message, inputs.replicas];
+            let size = factors.iter().product();
+            self.note(name, bytes(size), "{} a day × {} days × {} B × {} replicas", &factors.map(number));
+            size
+        };
+        let history_bytes = stored("history", inputs.work.disk_bytes());
+        self.index_bytes = if inputs.has_search { stored("search index", INDEX_BYTES) } else { 0.0 };
+        self.history_bytes = history_bytes;
+    }
+
+    /// Scales the measured CPU time of a message, and adds the work that the measurement did not have.
+    fn cost(&mut self, inputs: &Inputs, nodes: f64) {
+        let replicas = inputs.replicas;
+        let spread = spread_cost(nodes) / spread_cost(inputs.cluster.nodes as f64);
+        let copies =
+            GATEWAY_CPU_SHARE + (1.0 - GATEWAY_CPU_SHARE) * replicas / inputs.cluster.replicas as f64;
+        let mix = inputs.work.cpu() / inputs.measured_work.cpu();
+        let measured_us = inputs.costs.cpu_seconds_per_message * 1e6;
+        let formula = "{} µs measured × {} for the mix × {} for nodes × {} for replicas × {} for loops";
+        self.charge("a message", formula, &[measured_us, mix, spread, copies, inputs.loops_cost()]);
+
+        let measured = rewrites(inputs.costs.state_bytes_per_node.unwrap_or(0.0));
+        let more = (rewrites(self.history_bytes / nodes) - measured).max(0.0);
+        let formula = "{} replicas × {} B flushed × {} more rewrites than measured × {} µs";
+        self.charge(
+            "its merges",
+            formula,
+            &[replicas, inputs.work.flushed_bytes(), more, MERGE_SECONDS_PER_BYTE * 1e6],
+        );
+        if inputs.has_search {
+            self.charge("its searches", "{} queries × {} µs", &[QUERIES_PER_MESSAGE, QUERY_SECONDS * 1e6]);
+        }
+        if inputs.has_search && !inputs.was_text_measured {
+            self.charge("its indexing", "{} replicas × {} µs", &[replicas, INDEX_SECONDS * 1e6]);
+        }
+    }
+
+    /// Adds a product in microseconds to the cost of a message.
+    fn charge(&mut self, name: &'static str, formula: &str, factors: &[f64]) {
+        let micros: f64 = factors.iter().product();
+        self.cost += micros / 1e6;
+        self.note(
+            name,
+            format!("{} µs", number(micros)),
+            formula,
+            &Vec::from_iter(factors.iter().copied().map(number)),
+        );
+    }
+
     fn nodes_for_cpu(&mut self, inputs: &Inputs) -> f64 {
-        let per_message = inputs.costs.cpu_seconds_per_message * self.cost_factor;
+        let per_message = self.cost;
         self.cores = self.peak_rate * per_message + self.sessions * SESSION_CORES;
         let numbers = [self.peak_rate, per_message * 1e6, self.sessions, SESSION_CORES * 1e6].map(number);
         let formula = "{}/s × {} µs + {} sessions × {} µs/s for heartbeats";
@@ -210,14 +282,14 @@ impl Plan {
         let together = cluster.cores_together.unwrap_or(cluster.nodes.saturating_mul(cluster.cores)) as f64;
         let count = cluster.nodes as f64;
         let each = inputs.cores_in_use().max(CORES_PER_LOOP);
-        let per_core = highest_rate / together.min(count * each) / self.cost_factor;
-        let formula =
-            "{}/s at the limit / min({} cores of all measured nodes, {} nodes × {} usable) / {} cost factor";
+        let cost_factor = self.cost / inputs.costs.cpu_seconds_per_message;
+        let per_core = highest_rate / together.min(count * each) / cost_factor;
+        let formula = "{}/s at the limit / min({} cores of all measured nodes, {} nodes × {} usable) / {} times the cost";
         self.note(
             "rate per core",
             rate(per_core),
             formula,
-            &[highest_rate, together, count, each, self.cost_factor].map(number),
+            &[highest_rate, together, count, each, cost_factor].map(number),
         );
 
         let nodes = (self.peak_rate / (per_core * self.usable_cores * (1.0 - inputs.headroom))).ceil();
@@ -262,19 +334,14 @@ impl Plan {
 
     /// Returns an error if the log alone fills a disk.
     fn nodes_for_disk(&mut self, inputs: &Inputs) -> anyhow::Result<f64> {
-        let per_message = inputs.work.disk_bytes();
-        let replicas = inputs.replicas;
-        self.history_bytes = self.messages_per_day * inputs.retention_days * per_message * replicas;
-        let numbers = [self.messages_per_day, inputs.retention_days, per_message, replicas].map(number);
-        self.note("history", bytes(self.history_bytes), "{} a day × {} days × {} B × {} replicas", &numbers);
-
+        let stored = self.history_bytes + self.index_bytes;
         let (Some(disk), log) = (inputs.disk_bytes, inputs.costs.log_bytes_per_node) else { return Ok(0.0) };
         let room = disk * (1.0 - inputs.headroom) - log;
         if room <= 0.0 {
             bail!("--disk: {} is too little; the log alone needs {}", bytes(disk), bytes(log));
         }
-        let nodes = (self.history_bytes / room).ceil();
-        let numbers = [bytes(self.history_bytes), bytes(disk), number(inputs.headroom), bytes(log)];
+        let nodes = (stored / room).ceil();
+        let numbers = [bytes(stored), bytes(disk), number(inputs.headroom), bytes(log)];
         self.note("nodes for disk", number(nodes), "⌈{} / ({} × (1 − {} headroom) − {} log)⌉", &numbers);
         Ok(nodes)
     }
@@ -299,22 +366,24 @@ impl Plan {
     fn disk(&mut self, inputs: &Inputs) {
         let costs = &inputs.costs;
         let replicas = inputs.replicas;
-        let disk = (self.history_bytes / self.nodes + costs.log_bytes_per_node) / (1.0 - inputs.headroom);
-        let numbers = [
-            bytes(self.history_bytes),
-            number(self.nodes),
-            bytes(costs.log_bytes_per_node),
-            number(inputs.headroom),
-        ];
-        self.note("disk per node", bytes(disk), "({} / {} nodes + {} log) / (1 − {} headroom)", &numbers);
+        let stored = self.history_bytes + self.index_bytes;
+        self.disk_bytes = (stored / self.nodes + costs.log_bytes_per_node) / (1.0 - inputs.headroom);
+        let numbers =
+            [bytes(stored), number(self.nodes), bytes(costs.log_bytes_per_node), number(inputs.headroom)];
+        self.note(
+            "disk per node",
+            bytes(self.disk_bytes),
+            "({} / {} nodes + {} log) / (1 − {} headroom)",
+            &numbers,
+        );
 
         let peak = self.peak_rate;
-        let size = inputs.work.disk_bytes();
-        let written = peak * replicas * size * (1.0 + WRITE_AMPLIFICATION) / self.nodes;
-        let numbers = [peak, replicas, size, WRITE_AMPLIFICATION, self.nodes].map(number);
-        let formula = "{}/s × {} replicas × {} B × (1 for the log + {} for compactions) / {} nodes";
-        self.note("disk writes", prefixed(written, "B/s"), formula, &numbers);
+        let size = inputs.work.flushed_bytes();
         let state = self.history_bytes / self.nodes;
+        let written = peak * replicas * size * (2.0 + rewrites(state)) / self.nodes;
+        let numbers = [peak, replicas, size, rewrites(state), self.nodes].map(number);
+        let formula = "{}/s × {} replicas × {} B × (2 for log and flush + {} for merges) / {} nodes";
+        self.note("disk writes", prefixed(written, "B/s"), formula, &numbers);
         let formula = "{} per node × 2 / 7 days, at most";
         self.note(
             "purge writes",
@@ -352,16 +421,21 @@ impl Plan {
     }
 
     fn shards(&mut self, inputs: &Inputs) {
-        let groups = self.nodes * inputs.loops;
-        let formula = "{} nodes × {} loops, so that each loop can lead one";
-        self.note("Raft groups", number(groups), formula, &[self.nodes, inputs.loops].map(number));
         let copy = self.history_bytes / inputs.replicas;
-        let most = COPY_BYTES_PER_SECOND * COPY_SECONDS_MAX;
-        self.shards = (copy / most).ceil().max(groups);
-        let numbers = [number(groups), bytes(copy), bytes(most)];
-        let formula = "max({} groups, ⌈{} / {} that can be copied in three hours⌉), at least";
-        self.note("shards", number(self.shards), formula, &numbers);
+        let groups = (self.nodes * inputs.loops).max((copy / GROUP_BYTES_MAX).ceil());
+        let numbers = [number(self.nodes), number(inputs.loops), bytes(copy), bytes(GROUP_BYTES_MAX)];
+        self.note("Raft groups", number(groups), "max({} nodes × {} loops, ⌈{} / {} each⌉)", &numbers);
+        // No cluster grows beyond its limit of nodes.
+        let growth = (NODES_MAX / self.nodes).clamp(1.0, GROWTH);
+        self.shards = (groups * growth).max(SHARDS_MIN).log2().ceil().exp2();
+        let formula = "max({} groups × {} for growth, {}), rounded up to a power of two";
+        self.note("shards", number(self.shards), formula, &[groups, growth, SHARDS_MIN].map(number));
     }
+}
+
+/// How often merges write each flushed byte in a state of this size.
+fn rewrites(state_bytes: f64) -> f64 {
+    REWRITES_PER_LEVEL * (1.0 + (state_bytes / FIRST_LEVEL_BYTES).max(1.0).log10())
 }
 
 pub(super) fn rate(per_second: f64) -> String {

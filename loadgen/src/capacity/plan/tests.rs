@@ -25,6 +25,7 @@ fn inputs(size: Size) -> Inputs {
             memory_bytes_per_session: 5000.0,
             memory_bytes_per_node: 100e6,
             block_reads_per_message: Some(0.9),
+            state_bytes_per_node: Some(1e15),
             log_bytes_per_node: 1e9,
             client_sent_bytes_per_message: 200.0,
             client_received_bytes_per_message: 700.0,
@@ -44,7 +45,10 @@ fn inputs(size: Size) -> Inputs {
         memory_bytes: 16e9,
         loops: 1.0,
         disk_bytes: None,
-        file_bytes_per_message: 10e3,
+        file_share: 0.05,
+        file_bytes: 200e3,
+        has_search: false,
+        was_text_measured: false,
         zones: 3.0,
         retention_days: 10.0,
         headroom: 0.5,
@@ -56,9 +60,9 @@ fn two_million_users_need_enough_nodes_to_lose_a_zone() {
     let plan = Plan::of(&inputs(Size::Users(2e6))).expect("possible");
     assert_eq!((plan.sessions, plan.peak_rate, plan.messages_per_day), (1e6, 20_000.0, 864e6));
     // 4 × 7/6 cores for messages and 0.4 for heartbeats need 6 nodes at one core each. Two zones of three nodes have them.
-    assert_eq!((plan.nodes, plan.shards), (9.0, 9.0));
-    let long = Inputs { retention_days: 100.0, ..inputs(Size::Users(2e6)) };
-    assert_eq!(Plan::of(&long).expect("possible").shards, 32.0, "34.56 TB in shards of 1.08 TB");
+    assert_eq!((plan.nodes, plan.shards), (9.0, 256.0), "3.456 TB are 35 groups, which may become 140");
+    let short = Inputs { retention_days: 1.0, ..inputs(Size::Users(2e6)) };
+    assert_eq!(Plan::of(&short).expect("possible").shards, 64.0, "never fewer than the default");
     assert_eq!((plan.history_bytes, plan.bits_in, plan.bits_out), (10.368e12, 160e6, 240e6));
     let cpu = plan.lines.iter().find(|line| line.name == "nodes for CPU").expect("shown");
     assert_eq!((&*cpu.value, &*cpu.formula), ("6", "⌈5.07 cores / (2 usable × (1 − 0.5 headroom))⌉"));
@@ -79,8 +83,21 @@ fn loops_save_nodes_until_the_disks_are_full() {
 fn a_plan_has_disk_operations_gateways_postgresql_and_files() {
     let plan = Plan::of(&inputs(Size::Users(2e6))).expect("possible");
     let value = |name| &*plan.lines.iter().find(|line| line.name == name).expect("shown").value;
-    assert_eq!(["disk writes", "disk reads", "gateways"].map(value), ["29.3 MB/s", "2,000/s", "3"]);
+    assert_eq!(["disk writes", "disk reads", "gateways"].map(value), ["58.9 MB/s", "2,000/s", "3"]);
     assert_eq!(["PostgreSQL", "its writes", "files"].map(value), ["6 GB", "2,000/s", "86.4 TB"]);
+}
+
+#[test]
+fn search_deeper_merges_and_requests_to_s3_count() {
+    let mut inputs = Inputs { has_search: true, ..inputs(Size::Users(1e5)) };
+    inputs.work.members = 3.0;
+    inputs.measured_work = inputs.work;
+    // Each of three nodes has 172.8 GB, which is two levels more than were measured.
+    inputs.costs.state_bytes_per_node = Some(1.728e9);
+    let plan = Plan::of(&inputs).expect("possible");
+    let value = |name| &*plan.lines.iter().find(|line| line.name == name).expect("shown").value;
+    assert_eq!(["its merges", "its searches", "its indexing"].map(value), ["285 µs", "100 µs", "39 µs"]);
+    assert_eq!(["CPU", "disk per node", "requests to S3"].map(value), ["0.644 cores", "417 GB", "400/s"]);
 }
 
 #[test]

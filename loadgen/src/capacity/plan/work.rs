@@ -8,6 +8,10 @@ use crate::profile::{Group, Profile};
 const ROW_BYTES: f64 = 70.0;
 const FRAME_BYTES: f64 = 40.0;
 
+/// Bytes of the other rows that a message changes: in its channel, and for each member.
+const CHANNEL_BYTES: f64 = 250.0;
+const MEMBER_BYTES: f64 = 100.0;
+
 /// CPU time of three nodes near saturation, in microseconds. Only their ratios matter.
 const MESSAGE_US: f64 = 95.0;
 const KILOBYTE_US: f64 = 100.0;
@@ -56,6 +60,11 @@ impl Work {
     /// Bytes of one replica, without compression.
     pub(super) fn disk_bytes(&self) -> f64 {
         self.body_bytes + ROW_BYTES
+    }
+
+    /// Bytes that one replica flushes. Most of them replace older rows.
+    pub(super) fn flushed_bytes(&self) -> f64 {
+        self.disk_bytes() + CHANNEL_BYTES + MEMBER_BYTES * self.members
     }
 
     pub(super) fn cpu(&self) -> f64 {
