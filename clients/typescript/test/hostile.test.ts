@@ -11,7 +11,14 @@ import { type Addressee, address, KEY_BYTES, NONCE, NONE, seal } from "../src/en
 import { type Group, keyEpochOf, leavesOf, Mls } from "../src/encryption/group.js";
 import { EMPTY, type Entry, plaintextOf, withEntry, writePlaintext } from "../src/encryption/history.js";
 import { certificateOf, keyIdOf, sign } from "../src/encryption/identity.js";
-import { FAILURES_MAX, PIECE_BYTES, SHARE_BYTES, TREE_WIDTH_MAX, WRONG_KEYS_MAX } from "../src/encryption/limits.js";
+import {
+  ARCHIVE_MS,
+  FAILURES_MAX,
+  PIECE_BYTES,
+  SHARE_BYTES,
+  TREE_WIDTH_MAX,
+  WRONG_KEYS_MAX,
+} from "../src/encryption/limits.js";
 import { adopt, pinsOf } from "../src/encryption/pins.js";
 import { bigEndian, joined, randomBytes, readVector, vector } from "../src/encryption/suite.js";
 import { Engine } from "../src/engine/engine.js";
@@ -651,7 +658,10 @@ test("a new device takes a key that was never accepted only as a change", async 
 test("a bot uses its owner's share of the archive", () => {
   const shares = new Map<string, number>();
   const senders = ["1".repeat(32), `${"1".repeat(16)}${"bc".repeat(8)}`, "2".repeat(32)];
-  assert.deepEqual(senders.map((who) => isWithinShare(shares, who, 0, SHARE_BYTES)), [true, false, true]);
+  assert.deepEqual(
+    senders.map((who) => isWithinShare(shares, who, 0, SHARE_BYTES)),
+    [true, false, true],
+  );
 });
 
 scenario("a device replaces a damaged package that the thief of its token has enrolled", skip, () =>
@@ -663,5 +673,20 @@ scenario("a device replaces a damaged package that the thief of its token has en
     await ask("ENROLL", { replaces: false, batch: 2 ** 52, lastResort, packages: [] });
     await alice.keys.load();
     assert.notDeepEqual(await listed(), lastResort);
+  }),
+);
+
+scenario("a message that no other device can read is archived at once", skip, () =>
+  Scene.play(async (scene) => {
+    const alice = await scene.setUp("alice");
+    const notes = await alice.keys.create([]);
+    await alice.keys.archive();
+    const { setTimeout } = globalThis;
+    mock.method(globalThis, "setTimeout", (run: () => void, ms: number) =>
+      setTimeout(ms === ARCHIVE_MS ? () => {} : run, ms),
+    );
+    const asked = mock.method(Engine.prototype, "ask");
+    await notes.send("only here");
+    await until(() => asked.mock.calls.some((call) => call.arguments[0] === "ARCHIVE"));
   }),
 );

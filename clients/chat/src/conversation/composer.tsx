@@ -1,9 +1,10 @@
 /** The message input. Each chat keeps its own draft, which survives a reload. */
 
-import { type Attachment, type ChannelEvent, type ChannelId, filesOf } from "@throng/client";
+import { type Attachment, type ChannelEvent, type ChannelId, filesOf, type SendOutcome } from "@throng/client";
 import type { ComponentChildren, Ref } from "preact";
 import { useImperativeHandle, useLayoutEffect, useRef, useState } from "preact/hooks";
 import { type Mentionable, mentioned } from "../model/mentions.ts";
+import { complain } from "../ui/complaint.tsx";
 import { EmojiButton } from "../ui/emoji.tsx";
 import { useMedia, useSession, useView } from "../ui/hooks.ts";
 import { type About, Topic } from "./topic.tsx";
@@ -27,7 +28,7 @@ interface ComposerProps {
   readonly silence: string;
   /** In a thread: whether files and voice notes go to the chat too. */
   readonly alsoInChat?: boolean;
-  readonly onSend: (text: string, replyTo: ChannelEvent | undefined) => void;
+  readonly onSend: (text: string, replyTo: ChannelEvent | undefined) => Promise<SendOutcome>;
   /** Called instead of `onSend` for a message with files, which is sent when they are uploaded. */
   readonly onSendFiles?: () => void;
   readonly onEdit: (message: ChannelEvent, text: string) => void;
@@ -115,7 +116,12 @@ export function Composer(props: ComposerProps) {
       if (text !== about.message.text) onEdit(about.message, text);
     } else {
       write("");
-      onSend(text, about?.message);
+      void onSend(text, about?.message).then((result) => {
+        // These have not reached the outbox, so no row shows them.
+        if (result.outcome !== "rejected" || !/busy|offline/.test(result.error.code)) return;
+        write(`${text}\n${drafts.of(channel)}`.trim());
+        complain(result.error, "send");
+      });
     }
     leave();
   };

@@ -160,11 +160,12 @@ export function Conversation({ id, thread, seq }: ConversationProps) {
             people={mentionable}
             silence={silent}
             onSend={(text, replyTo) => {
-              void channel.send(text, {
+              const outcome = channel.send(text, {
                 replyTo: replyTo?.seq,
                 mentions: mentioned(text, mentionable, replyTo?.sender),
               });
               toEnd();
+              return outcome;
             }}
             onSendFiles={toEnd}
             onEdit={change}

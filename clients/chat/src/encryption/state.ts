@@ -1,7 +1,7 @@
 /** The keys of a session, and the dialog about them that is open. */
 
 import type { ChannelId, ChannelInfo, UserId } from "@throng/client";
-import { deleteKeys, type Keys, keysOf } from "@throng/client/encryption";
+import { deleteKeys, type Keys, keysOf, unsentTexts } from "@throng/client/encryption";
 import { useEffect, useState } from "preact/hooks";
 import { Value } from "../base/value.ts";
 import type { Session } from "../session/session.ts";
@@ -62,12 +62,10 @@ export function showKeysOf(session: Session, { id, peer }: ChannelInfo): void {
 export async function endKeys(session: Session): Promise<void> {
   const keys = keysIn(session);
   shown.set(undefined);
-  const keep = async () => {
-    const { drafts } = session;
-    for (const { channel, text } of await keys.unsent()) drafts.put(channel, `${drafts.of(channel)}\n${text}`.trim());
-    await keys.archive();
-  };
+  const { drafts } = session;
+  for (const { channel, text } of await unsentTexts(session.me).catch(() => []))
+    drafts.put(channel, `${drafts.of(channel)}\n${text}`.trim());
   if (keys.snapshot)
-    await Promise.race([keep().catch(() => {}), new Promise((resolve) => setTimeout(resolve, ARCHIVE_MS))]);
+    await Promise.race([keys.archive().catch(() => {}), new Promise((resolve) => setTimeout(resolve, ARCHIVE_MS))]);
   deleteKeys(session.me);
 }

@@ -84,8 +84,9 @@ export function Thread({ first, seq, people, silence, problem, onEdit, onClose, 
           alsoInChat={alsoInChat}
           onSend={(text, replyTo) => {
             const mentions = mentioned(text, people, replyTo?.sender);
-            void channel.send(text, { thread: first, alsoInChat, replyTo: replyTo?.seq, mentions });
+            const outcome = channel.send(text, { thread: first, alsoInChat, replyTo: replyTo?.seq, mentions });
             onSent();
+            return outcome;
           }}
           onSendFiles={onSent}
           onEdit={onEdit}

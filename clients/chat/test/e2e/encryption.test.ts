@@ -530,3 +530,40 @@ scenario("the app warns of a key that was not saved, and a logout waits for the 
   await server.start();
   await ted.getByLabel("Password").waitFor();
 });
+
+scenario(
+  "a text is kept if the code for encryption does not load, and if a locked device is logged out",
+  skip,
+  async () => {
+    await enrolled("olga");
+    const [first] = await enrolled("omar");
+    await startEncrypted(first, ["olga"]);
+    const page = await openWindow(browser, server.url, { serviceWorkers: "block" });
+    await page.route(/layer-/, (route) => route.abort());
+    await logIn(page, "omar");
+    await page.goto(first.url());
+    await field(page).fill("keep this");
+    await field(page).press("Enter");
+    await page.getByRole("alert").filter({ hasText: /./ }).first().waitFor();
+    await untilIs(
+      () => field(page).inputValue(),
+      (text) => text === "keep this",
+    );
+
+    await page.unroute(/layer-/);
+    await page.reload();
+    await field(page).press("Enter");
+    await message(page, "keep this").waitFor();
+    await page.goto("about:blank");
+    const accounts = new Accounts({ url: server.url });
+    await accounts.login("omar", PASSWORD);
+    await accounts.request("POST", "/v1/me/password", { password: PASSWORD, new_password: `${PASSWORD}!` });
+    await page.goto(server.url);
+    await logIn(page, "omar", `${PASSWORD}!`);
+    await page.goto(first.url());
+    await untilIs(
+      () => field(page).inputValue(),
+      (text) => text === "keep this",
+    );
+  },
+);

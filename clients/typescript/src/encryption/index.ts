@@ -1,6 +1,7 @@
 /** End-to-end encryption (SPEC §22). This entry point is small: it loads the rest with the first encrypted channel. */
 
 import type { ChannelInfo, ConnectOptions, Encryption } from "../api.js";
+import { failure } from "../base/errors.js";
 import { type Calls, Engine } from "../engine/engine.js";
 import type { Emit, Records } from "../engine/store.js";
 import type { Frame } from "../wire/frames.js";
@@ -10,7 +11,7 @@ import type { Layer } from "./layer.js";
 
 export type * from "./api.js";
 export { decryptFile, encryptedTransfers } from "./files.js";
-export { deleteKeys, keysOf } from "./keys.js";
+export { deleteKeys, keysOf, unsentTexts } from "./keys.js";
 
 /** Whether a channel is encrypted. Its id says so, and no server can change that. */
 export const isEncrypted: (channel: string) => boolean = hasMark;
@@ -49,9 +50,12 @@ class Gate extends Engine {
 
   override async call(name: keyof Calls | "keys", args: unknown[]): Promise<unknown> {
     const plain = () => super.call(name as keyof Calls, args);
-    return name === "keys" || (name !== "watch" && hasMark(`${args[0]}`))
-      ? (await this.#load()).call(name, args, plain)
-      : plain();
+    if (name !== "keys" && (name === "watch" || !hasMark(`${args[0]}`))) return plain();
+    return this.#load().then(
+      (layer) => layer.call(name, args, plain),
+      (error) =>
+        name === "send" ? { outcome: "rejected", error: failure("offline", `${error}`) } : Promise.reject(error),
+    );
   }
 
   override async close(ownsStore = true): Promise<void> {

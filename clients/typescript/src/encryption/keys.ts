@@ -7,7 +7,7 @@ import type { ClientView } from "../client/client.js";
 import { randomHex } from "../wire/bytes.js";
 import type { KeyState, Keys } from "./api.js";
 import type { Methods } from "./layer.js";
-import { vaultName } from "./vault.js";
+import { browserVault, unsentIn, vaultName } from "./vault.js";
 
 /** The keys of a client that was made with the option `encryption`. */
 export function keysOf(client: Client): Keys {
@@ -68,6 +68,12 @@ export function keysOf(client: Client): Keys {
     reactors: async (channel, seq) => call("reactors", checkId(channel, "channel"), checkNumber(seq, "seq")),
     archive: () => call("archive"),
   };
+}
+
+/** The texts that {@link deleteKeys} would delete from this browser. Unlike `keys.unsent`, it needs no client. */
+export async function unsentTexts(user: UserId): ReturnType<Keys["unsent"]> {
+  const vault = await browserVault(checkId(user), true).catch(() => undefined); // there is none
+  return vault ? unsentIn(vault).finally(() => vault.close()) : [];
 }
 
 /**

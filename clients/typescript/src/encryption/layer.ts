@@ -18,7 +18,6 @@ import type { Attributes, Frame } from "../wire/frames.js";
 import { Attribute, isEncrypted, Kind } from "../wire/values.js";
 import type { ExportedMessage, KeyState, Safety } from "./api.js";
 import { archive, beginningOf, type Reading, restore } from "./archive.js";
-import type { Outbox } from "./chat.js";
 import { sleep } from "./commit.js";
 import { type Ask, Device, hasPassed, held, untrue } from "./device.js";
 import { isFor } from "./envelope.js";
@@ -47,7 +46,7 @@ import { type Owner, Room } from "./room.js";
 import { type Filter, search } from "./search.js";
 import { loadSuite } from "./suite.js";
 import { Turns } from "./turns.js";
-import { browserVault, storeVault } from "./vault.js";
+import { browserVault, storeVault, unsentIn } from "./vault.js";
 
 /** What `keysOf` calls. */
 export type Methods = Pick<
@@ -462,7 +461,10 @@ export class Layer implements Owner {
       const [key, kind, body, attributes, time] = args as [string, Kind, Uint8Array, Attributes, number];
       if (kind === Kind.Delete || kind === Kind.Pin)
         return this.engine.send(room.id, `!${key}`, kind, body, attributes, time);
-      return room.send({ key, kind, body, attributes, time });
+      const outcome = await room.send({ key, kind, body, attributes, time });
+      // No other device has the key of this message.
+      if (leavesOf(room.chat.group).length === 1) void room.idle.then(() => this.#keepUpIn(0));
+      return outcome;
     }
     const answer = (await plain()) as Event[] | { events: Event[] };
     const events = Array.isArray(answer) ? answer : answer.events;
@@ -690,11 +692,7 @@ export class Layer implements Owner {
   }
 
   async unsent() {
-    const rows = await (await this.#opened()).vault.scan<Outbox>("o/");
-    const messages = rows.flatMap(([key, { unsent }]) => unsent.map((one) => ({ ...one, channel: key.slice(2) })));
-    return messages
-      .filter(({ kind }) => kind !== Kind.Reaction)
-      .map(({ channel, body }) => ({ channel, text: decodeText(body) }));
+    return unsentIn((await this.#opened()).vault);
   }
 
   async reactors(channel: string, seq: number) {

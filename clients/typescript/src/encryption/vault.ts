@@ -12,6 +12,9 @@
 import { Database, settled } from "../base/database.js";
 import { closed } from "../base/errors.js";
 import type { Engine } from "../engine/engine.js";
+import { decodeText } from "../wire/bytes.js";
+import { Kind } from "../wire/values.js";
+import type { Outbox } from "./chat.js";
 
 /** Rows to write. Undefined deletes one. */
 export type Changes = Map<string, unknown>;
@@ -85,4 +88,13 @@ export function storeVault({ store, botRecords: rows }: Engine): Vault {
     },
     close() {},
   };
+}
+
+/** The texts in all outboxes. */
+export async function unsentIn(vault: Vault): Promise<{ channel: string; text: string }[]> {
+  return (await vault.scan<Outbox>("o/")).flatMap(([key, { unsent }]) =>
+    unsent
+      .filter(({ kind }) => kind !== Kind.Reaction)
+      .map(({ body }) => ({ channel: key.slice(2), text: decodeText(body) })),
+  );
 }
