@@ -58,6 +58,9 @@ pub(crate) const TIMERS_PER_TURN: usize = 2_048;
 /// servers must not wait for it. Without this limit, none of 100,000 reconnecting clients got a session for 30 s.
 pub(crate) const CONNECTING_SLICE: Duration = Duration::from_millis(20);
 
+/// How long the timers of sessions wait at most while the UDP socket has unread packets. Heartbeats have 5 s to spare.
+pub(crate) const CATCH_UP_MAX: Duration = Duration::from_secs(2);
+
 /// Number of sends per turn. The rest of a burst follows after the sockets were handled.
 pub(crate) const SENDS_PER_TURN: usize = 512;
 

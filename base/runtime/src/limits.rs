@@ -151,6 +151,10 @@ pub const QUIC_RECEIVE_BUFFERS: usize = 16;
 /// Maximum number of such calls per turn. At about 5 µs per datagram, 128 of them take less than a millisecond.
 pub const QUIC_RECEIVES_PER_TURN: usize = 8;
 
+/// A server whose socket has not been empty for this long drops the first packets of connections, which clients repeat. Sessions
+/// share that socket. If handshakes made their PONGs late, they would all begin handshakes too.
+pub const QUIC_BACKLOG_MAX: Duration = Duration::from_millis(200);
+
 /// Maximum number of datagrams that a connection sends in one call. With [`QUIC_TRANSMITS_PER_TURN`] calls, it sends up
 /// to 64 KiB before other connections get their turn.
 pub const QUIC_SEGMENTS_MAX: usize = 10;

@@ -312,6 +312,9 @@ impl Fleet {
     /// is handled in between, as it would be if each client had a separate process.
     fn expire(&mut self) {
         let now = self.clock.now();
+        if self.quic.is_catching_up(now) {
+            return;
+        }
         if self.due.is_empty() {
             self.wheel.expire(now, &mut self.due);
         }

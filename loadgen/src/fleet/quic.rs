@@ -14,7 +14,7 @@ use throng_runtime::{Clock, Interest, Poller, Read};
 use super::slot::{self, Slot};
 use super::wire::Wire;
 use super::{Fleet, SessionNo};
-use crate::limits::MOVES_PER_SECOND;
+use crate::limits::{CATCH_UP_MAX, MOVES_PER_SECOND};
 use crate::pace::Pace;
 
 /// Token of the UDP socket. Tokens of sessions consist of index and generation, and are never this large.
@@ -87,6 +87,14 @@ impl Quic {
         }
     }
 
+    /// Whether the timers of sessions should wait for packets that are not read yet. They may be the answers that seem late.
+    pub(super) fn is_catching_up(&self, now: Instant) -> bool {
+        self.endpoint
+            .as_ref()
+            .and_then(|endpoint| endpoint.backlog(now))
+            .is_some_and(|time| time < CATCH_UP_MAX)
+    }
+
     /// Whether any connection is open or closing.
     pub(super) fn is_busy(&self) -> bool {
         self.endpoint.as_ref().is_some_and(|endpoint| endpoint.connection_count() > 0)
@@ -131,7 +139,7 @@ impl Fleet {
     pub(super) fn quic_turn(&mut self, is_readable: bool) -> io::Result<()> {
         let now = self.clock.now();
         let Some(endpoint) = &mut self.quic.endpoint else { return Ok(()) };
-        if is_readable {
+        if is_readable || endpoint.backlog(now).is_some() {
             endpoint.handle_readable(now)?;
         }
         endpoint.handle_timeout(now);

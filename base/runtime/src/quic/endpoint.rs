@@ -50,6 +50,8 @@ pub struct QuicEndpoint {
     pub(super) unsent: Option<Transmit>,
     /// Buffer for packets of the endpoint itself.
     pub(super) answer: Vec<u8>,
+    /// Since when every read has left datagrams in the socket.
+    behind_since: Option<Instant>,
     /// Reused between turns, as is `due`.
     datagrams: Vec<Datagram>,
     due: Vec<u32>,
@@ -104,6 +106,7 @@ impl QuicEndpoint {
             outgoing: Vec::new(),
             unsent: None,
             answer: Vec::new(),
+            behind_since: None,
             datagrams: Vec::new(),
             due: Vec::new(),
         })
@@ -175,6 +178,7 @@ impl QuicEndpoint {
         let mut datagrams = std::mem::take(&mut self.datagrams);
         for _ in 0..QUIC_RECEIVES_PER_TURN {
             let more = self.socket.receive(&mut datagrams)?;
+            self.behind_since = more.then(|| self.behind_since.unwrap_or(now));
             datagrams.drain(..).for_each(|datagram| self.handle_datagram(now, datagram));
             if !more {
                 break;
@@ -182,6 +186,11 @@ impl QuicEndpoint {
         }
         self.datagrams = datagrams;
         Ok(())
+    }
+
+    /// For how long datagrams have arrived faster than they were read, if they do.
+    pub fn backlog(&self, now: Instant) -> Option<core::time::Duration> {
+        Some(now.since(self.behind_since?))
     }
 
     fn handle_datagram(&mut self, now: Instant, datagram: Datagram) {

@@ -250,6 +250,24 @@ fn above_a_number_of_handshakes_addresses_are_validated_first() {
 }
 
 #[test]
+fn a_server_that_is_behind_drops_new_connections_until_it_has_caught_up() {
+    use crate::limits::{QUIC_BACKLOG_MAX, QUIC_RECEIVE_BUFFERS, QUIC_RECEIVES_PER_TURN};
+    let mut world = World::new(rules());
+    let now = world.clock.now();
+    let address = world.address;
+    let flood = |count| (0..count).for_each(|_| _ = socket().send_to(&[0], address).expect("sent"));
+    flood(QUIC_RECEIVE_BUFFERS * QUIC_RECEIVES_PER_TURN);
+    world.connect();
+    world.client.flush(now);
+    flood(2 * QUIC_RECEIVE_BUFFERS);
+    for at in [now, now + QUIC_BACKLOG_MAX] {
+        world.server.handle_readable(at).expect("a socket");
+    }
+    assert_eq!(world.server.connection_count(), 0);
+    world.until(is_opened);
+}
+
+#[test]
 fn handshakes_that_fail_at_once_count_towards_validation_and_are_soon_forgotten() {
     let mut world = World::new(QuicRules { retry_above: 3, ..rules() });
     // Time does not advance, and the client reads nothing, like one that forges its address.
