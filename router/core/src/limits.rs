@@ -597,8 +597,12 @@ pub const OUTBOX_LINGER_MS: u64 = 20;
 /// often it moved, so under load each drain covers more events. A single event waits only for the linger time.
 pub const OUTBOX_PAUSE_MS: u64 = 100;
 
-/// An unanswered update is sent again after this time, milliseconds.
+/// An unanswered update is sent again after at least this time, milliseconds.
 pub const OUTBOX_RESEND_MS: u64 = 1_000;
+/// It also waits this many times as long as the slowest recent confirmation has taken.
+pub const OUTBOX_PATIENCE_FACTOR: u32 = 3;
+/// The longest such wait.
+pub const OUTBOX_PATIENCE_MAX: core::time::Duration = core::time::Duration::from_secs(15);
 
 /// Interval between two entries with plain updates in a shard, and how long the confirmation of one waits for another
 /// entry.

@@ -3,6 +3,7 @@
 
 mod heads;
 mod news;
+mod patience;
 mod updates;
 
 use core::time::Duration;
@@ -17,7 +18,6 @@ use throng_wire::peer::{Decision, RouterMessage};
 use crate::context::{Context, Who};
 use crate::entry::{InboxUpdate, MoveAhead, OutboxClear};
 use crate::fatal::Fatal;
-use crate::limits::INBOX_TICK;
 use heads::Heads;
 use news::News;
 use updates::Updates;
@@ -76,13 +76,6 @@ pub(crate) struct Pace {
     pub(crate) linger: Duration,
     pub(crate) pause: Duration,
     pub(crate) resend: Duration,
-}
-
-impl Pace {
-    /// When to give up waiting for an entry. That of a plain update may be proposed a tick later.
-    fn resend_at(self, now: Instant, is_plain: bool) -> Instant {
-        now + self.resend + if is_plain { INBOX_TICK } else { Duration::ZERO }
-    }
 }
 
 #[derive(Debug)]

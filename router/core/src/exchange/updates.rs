@@ -19,13 +19,14 @@ use throng_storage_core::state::StateRead;
 use throng_wire::ids::{ChannelId, MemberNo, Seq, ShardId};
 use throng_wire::peer::{Decision, InboxRow, RouterMessage};
 
+use super::patience::Patience;
 use super::{Exchange, Output};
 use crate::context::Context;
 use crate::entry::OutboxClear;
 use crate::fatal::Fatal;
 use crate::limits::{
-    LOAD_ROUNDS, OUTBOX_BATCH_ROWS, OUTBOX_DRAIN_PAUSE, OUTBOX_DRAIN_ROWS, OUTBOX_DRAINS_PER_TURN,
-    OUTBOX_TICKETS_MAX, PLAIN_RUNS, PLAIN_SENDERS, RETRY,
+    INBOX_TICK, LOAD_ROUNDS, OUTBOX_BATCH_ROWS, OUTBOX_DRAIN_PAUSE, OUTBOX_DRAIN_ROWS,
+    OUTBOX_DRAINS_PER_TURN, OUTBOX_TICKETS_MAX, PLAIN_RUNS, PLAIN_SENDERS, RETRY,
 };
 use crate::machines::{Machines, Outgoing, Pass};
 
@@ -44,6 +45,11 @@ pub(super) fn is_plain(rows: &[InboxRow], decisions: &[Decision]) -> bool {
         && rows.iter().filter(|row| !row.own.is_empty()).count() < PLAIN_SENDERS
 }
 
+/// The entries of a plain update may be proposed a tick later.
+fn due_at(now: Instant, is_plain: bool) -> Instant {
+    if is_plain { now + INBOX_TICK } else { now }
+}
+
 /// An update in flight from one shard to another.
 #[derive(Debug)]
 struct Ticket {
@@ -53,7 +59,8 @@ struct Ticket {
     passes: Vec<(ChannelId, Option<Pass>)>,
     pages: Vec<(ChannelId, Seq, Vec<MemberNo>)>,
     decisions: Vec<Decision>,
-    resend_at: Instant,
+    /// When an idle cluster would have confirmed it, or cleared it.
+    due_at: Instant,
     is_plain: bool,
     is_clearing: bool,
 }
@@ -72,6 +79,8 @@ struct Lane {
     tickets: Vec<Ticket>,
     /// Number of consecutive attempts that were not confirmed.
     misses: u32,
+    /// The batch and the due time of the latest tickets that were given up. At most [`OUTBOX_TICKETS_MAX`].
+    given_up: Vec<(u64, Instant)>,
     /// Unsent channels whose rows were not in the cache. The next update has only these.
     cold: Vec<ChannelId>,
     /// The rounds of loads for them, and whether one is in flight.
@@ -131,13 +140,22 @@ impl Lane {
 
     /// Drops tickets that will not be confirmed; returns whether there were any.
     fn give_up(&mut self, is_lost: impl Fn(&Ticket) -> bool) -> bool {
+        self.given_up.extend(self.tickets.iter().filter(|it| is_lost(it)).map(|it| (it.batch, it.due_at)));
+        self.given_up.drain(..self.given_up.len().saturating_sub(OUTBOX_TICKETS_MAX));
         let was_missed = self.end(is_lost, |_| true);
         self.misses = self.misses.wrapping_add(u32::from(was_missed));
         was_missed
     }
 
-    fn resend_at(&self) -> Option<Instant> {
-        self.tickets.iter().map(|ticket| ticket.resend_at).min()
+    fn due_at(&self) -> Option<Instant> {
+        self.tickets.iter().map(|ticket| ticket.due_at).min()
+    }
+
+    /// Counts the time that the answer to a ticket has taken.
+    fn observe(&mut self, now: Instant, batch: u64, patience: &mut Patience) {
+        let late = self.given_up.extract_if(.., |(given_up, _)| *given_up == batch).map(|(_, due_at)| due_at);
+        let timely = self.tickets.iter().filter(|ticket| ticket.batch == batch).map(|ticket| ticket.due_at);
+        late.chain(timely).for_each(|due_at| patience.observe(now, due_at));
     }
 }
 
@@ -162,13 +180,20 @@ pub(super) struct Updates {
     /// Starts at a random number, so that an answer to a ticket from before a restart cannot clear another ticket's
     /// rows.
     next_batch: u64,
+    patience: Patience,
 }
 
 impl Updates {
     pub(super) fn new(shards: u32, seed: u64) -> Self {
         let next_batch = Rng::new(seed).fork(u64::from_be_bytes(*b"tickets\0")).next_u64() >> 2;
         let drains = vec![Drains::default(); shards as usize];
-        Self { lanes: BTreeMap::new(), drains, due: BTreeSet::new(), next_batch }
+        Self {
+            lanes: BTreeMap::new(),
+            drains,
+            due: BTreeSet::new(),
+            next_batch,
+            patience: Patience::default(),
+        }
     }
 
     pub(super) fn poll_timeout(&self) -> Option<Instant> {
@@ -234,6 +259,7 @@ impl Exchange {
     /// Handles the confirmation that a user shard has stored a ticket's rows, which can now be cleared.
     pub(crate) fn handle_stored(&mut self, now: Instant, from: ShardId, dest: ShardId, batch: u64) {
         let Some(lane) = self.updates.lanes.get_mut(&(from, dest)) else { return };
+        lane.observe(now, batch, &mut self.updates.patience);
         let Some(ticket) =
             lane.tickets.iter_mut().find(|ticket| ticket.batch == batch && !ticket.is_clearing)
         else {
@@ -241,7 +267,7 @@ impl Exchange {
         };
         let is_plain = ticket.is_plain;
         ticket.is_clearing = true;
-        ticket.resend_at = self.pace.resend_at(now, is_plain);
+        ticket.due_at = due_at(now, is_plain);
         let clear =
             OutboxClear { dest, rows: ticket.channels.clone(), pages: core::mem::take(&mut ticket.pages) };
         let decisions = core::mem::take(&mut ticket.decisions);
@@ -258,6 +284,7 @@ impl Exchange {
         batch: u64,
     ) {
         let Some(lane) = self.updates.lanes.get_mut(&(from, dest)) else { return };
+        lane.observe(cx.now, batch, &mut self.updates.patience);
         let outbox = &cx.machines.shard(from).outbox;
         for ticket in lane.tickets.iter().filter(|ticket| ticket.batch == batch) {
             for &(channel, rest) in &ticket.passes {
@@ -305,10 +332,11 @@ impl Exchange {
         if !cx.leaders.serves(from) {
             return Ok(());
         }
+        let patience = self.updates.patience.at(cx.now).max(self.pace.resend);
         let lanes = (from, ShardId(0))..=(from, ShardId(u32::MAX));
         let mut dests: BTreeSet<ShardId> = cx.machines.shard(from).outbox.decisions.dests().collect();
         for (&(_, dest), lane) in self.updates.lanes.range_mut(lanes.clone()) {
-            if lane.give_up(|ticket| ticket.resend_at <= cx.now) {
+            if lane.give_up(|ticket| ticket.due_at + patience <= cx.now) {
                 cx.leaders.forget_hint(dest);
             }
             dests.extend((!lane.unsent.is_empty()).then_some(dest));
@@ -325,8 +353,8 @@ impl Exchange {
                 self.updates.plan(from, cx.now + self.pace.linger + RETRY);
             }
         }
-        if let Some(at) = self.updates.lanes.range(lanes).filter_map(|(_, lane)| lane.resend_at()).min() {
-            self.updates.plan(from, at);
+        if let Some(at) = self.updates.lanes.range(lanes).filter_map(|(_, lane)| lane.due_at()).min() {
+            self.updates.plan(from, at + patience);
         }
         Ok(())
     }
@@ -360,7 +388,6 @@ impl Exchange {
         let batch = self.updates.next_batch;
         self.updates.next_batch = (batch + 1) & (u64::MAX >> 2);
         let is_plain = is_plain(&rows, &decisions);
-        let resend_at = self.pace.resend_at(cx.now, is_plain);
         lane.sent.extend(channels.iter().map(|(channel, _)| (*channel, batch)));
         let ticket = Ticket {
             batch,
@@ -368,7 +395,7 @@ impl Exchange {
             passes,
             pages,
             decisions: decisions.clone(),
-            resend_at,
+            due_at: due_at(cx.now, is_plain),
             is_plain,
             is_clearing: false,
         };

@@ -753,3 +753,21 @@ fn messages_of_unknown_gateways_are_ignored() {
     world.run();
     assert_eq!(world.node(1).heard, []);
 }
+
+#[test]
+fn inbox_updates_come_to_an_end_although_each_confirmation_takes_seconds() {
+    let mut world = World::with_balanced_leaders(3, 6);
+    world.held_mail = Some(Vec::new());
+    world.group(channel(1), &Vec::from_iter(1..=20));
+    let updates = [(); 12].map(|()| {
+        world.pass_ms(2_000);
+        let mut updates = 0;
+        let now = world.now;
+        for (from, to, message) in world.held_mail.replace(Vec::new()).expect("it was set") {
+            updates += u32::from(matches!(message, PeerMessage::Router(RouterMessage::InboxUpdate { .. })));
+            world.node(to.0).router.handle_peer(now, from, message);
+        }
+        updates
+    });
+    assert!(updates[0] > 0 && updates[6..] == [0; 6], "{updates:?}");
+}

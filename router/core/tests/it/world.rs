@@ -175,6 +175,8 @@ pub(crate) struct World {
     /// While set, messages between routers are lost, except those of Raft.
     pub(crate) lose_router_mail: bool,
     pub(crate) lost_mail: usize,
+    /// While set, it collects these messages instead.
+    pub(crate) held_mail: Option<Vec<(NodeId, NodeId, PeerMessage)>>,
     next_request: u64,
     /// The tenant of the next requests.
     pub(crate) tenant: Tenant,
@@ -212,6 +214,7 @@ impl World {
             cut_off: BTreeSet::new(),
             lose_router_mail: false,
             lost_mail: 0,
+            held_mail: None,
             next_request: 1,
             tenant: Tenant(0),
             device: DeviceId(1),
@@ -313,6 +316,10 @@ impl World {
                 }
                 if self.lose_router_mail && matches!(message, PeerMessage::Router(_)) {
                     self.lost_mail += 1;
+                    continue;
+                }
+                if let (Some(held), PeerMessage::Router(_)) = (&mut self.held_mail, &message) {
+                    held.push((from, to, message));
                     continue;
                 }
                 let now = self.now;
