@@ -107,6 +107,7 @@ function RecoveryCodes({ codes, onDone }: { codes: readonly string[]; onDone: ()
 export function SecondStep({ accounts, challenge, onEnter, onBack }: SecondStepProps) {
   const [{ path, body, name, needsSetup }, setChallenge] = useState(challenge);
   const [entered, setEntered] = useState<Awaited<ReturnType<typeof accounts.enter>>>();
+  const [replaces, setReplaces] = useState(false);
   const submit = async (values: Values) => {
     const account = await accounts.enter(path, { ...body, ...proofOf(values) }).catch((error) => {
       // The answer to an earlier setup may have been lost.
@@ -124,8 +125,17 @@ export function SecondStep({ accounts, challenge, onEnter, onBack }: SecondStepP
       ) : (
         <>
           <Form verb="Continue" act={submit}>
-            {needsSetup ? <Setup name={name} /> : <Code />}
+            {!needsSetup && <Code />}
+            {replaces && <p>Enter a recovery code there. A new app logs out your other devices.</p>}
+            {(needsSetup || replaces) && <Setup name={name} />}
           </Form>
+          {!needsSetup && !replaces && (
+            <p>
+              <button type="button" class="txt" onClick={() => setReplaces(true)}>
+                I have lost my app
+              </button>
+            </p>
+          )}
           <p>
             <button type="button" class="txt" onClick={onBack}>
               Back

@@ -253,7 +253,9 @@ scenario("a second factor refuses reused codes and guessing, and a reset link ne
   const reset = await openWindow(browser, node.operate("user", "reset", "bob"));
   await reset.getByLabel("New password").fill("a much better passphrase");
   await click(reset, "Save and log in");
-  await enterCode(reset, recovery[0]!);
+  await reset.getByLabel("Code").fill(recovery[0]!);
+  await click(reset, "I have lost my app");
+  assert.equal((await setUpFactor(reset, "Continue"))[1].length, 10);
   await isIn(reset, "bob");
 });
 
