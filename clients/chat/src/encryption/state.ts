@@ -1,7 +1,7 @@
 /** The keys of a session, and the dialog about them that is open. */
 
 import type { ChannelId, ChannelInfo, UserId } from "@throng/client";
-import { deleteKeys, type Keys, keysOf, unsentTexts } from "@throng/client/encryption";
+import { type Keys, keysOf } from "@throng/client/encryption";
 import { useEffect, useState } from "preact/hooks";
 import { Value } from "../base/value.ts";
 import type { Session } from "../session/session.ts";
@@ -55,17 +55,10 @@ export function showKeysOf(session: Session, { id, peer }: ChannelInfo): void {
     shown.set(peer && peer !== session.me ? { dialog: "verify", user: peer } : { dialog: "members", channel: id });
 }
 
-/**
- * Deletes the keys and the plaintext when a login ends. Before that, unsent texts become drafts, and the rest is
- * archived.
- */
+/** Archives the newest messages before a login ends. */
 export async function endKeys(session: Session): Promise<void> {
   const keys = keysIn(session);
   shown.set(undefined);
-  const { drafts } = session;
-  for (const { channel, text } of await unsentTexts(session.me).catch(() => []))
-    drafts.put(channel, `${drafts.of(channel)}\n${text}`.trim());
   if (keys.snapshot)
     await Promise.race([keys.archive().catch(() => {}), new Promise((resolve) => setTimeout(resolve, ARCHIVE_MS))]);
-  deleteKeys(session.me);
 }

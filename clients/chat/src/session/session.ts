@@ -10,7 +10,7 @@ import {
   connect,
   type UserId,
 } from "@throng/client";
-import { encryption } from "@throng/client/encryption";
+import { deleteKeys, encryption, unsentTexts } from "@throng/client/encryption";
 import type { FileOutbox } from "@throng/client/files";
 import { deleteNames, NO_NAMES, readNames } from "../base/names.ts";
 import { SERVER } from "../base/server.ts";
@@ -142,8 +142,12 @@ export class Session {
     this.#end.abort();
     const next = this.accounts.all.find(({ before }) => before.includes(this.account.device));
     if (this.hangUp) await this.hangUp();
-    const isOver = reason !== "switch" && !next;
-    if (isOver) await this.endKeys(this);
+    // The logins of one user in a browser share their keys.
+    const hasOther = this.accounts.all.some(
+      ({ profile, device }) => profile.id === this.me && device !== this.account.device,
+    );
+    const isOver = reason !== "switch" && !next && !(reason === "refused" && hasOther);
+    if (isOver) await this.#deleteKeys();
     await Promise.all([this.onLeaving?.(next ? "switch" : reason), this.client.close()]);
     if (isOver) {
       this.groups.clear();
@@ -155,6 +159,14 @@ export class Session {
       await this.accounts.logout();
     }
     this.onLeave(reason, next);
+  }
+
+  /** Unsent texts become drafts first. Only the archiving needs code that may fail to load. */
+  async #deleteKeys(): Promise<void> {
+    await this.endKeys(this);
+    for (const { channel, text } of await unsentTexts(this.me).catch(() => []))
+      this.drafts.put(channel, `${this.drafts.of(channel)}\n${text}`.trim());
+    deleteKeys(this.me);
   }
 
   /** Whom a message in a group can mention. */

@@ -531,6 +531,15 @@ scenario("the app warns of a key that was not saved, and a logout waits for the 
   await ted.getByLabel("Password").waitFor();
 });
 
+/** In a page: the number of outboxes in its vault. */
+async function countOutboxes(): Promise<number> {
+  const done = <T>(request: IDBRequest<T>) =>
+    new Promise<T>((resolve) => (request.onsuccess = () => resolve(request.result)));
+  const { name } = (await indexedDB.databases()).find(({ name }) => name!.startsWith("throng-keys-"))!;
+  const vault = await done(indexedDB.open(name!));
+  return done(vault.transaction("rows").objectStore("rows").count(IDBKeyRange.bound("o/", "o/~")));
+}
+
 scenario(
   "a text is kept if the code for encryption does not load, and if a locked device is logged out",
   skip,
@@ -538,10 +547,11 @@ scenario(
     await enrolled("olga");
     const [first] = await enrolled("omar");
     await startEncrypted(first, ["olga"]);
+    const chat = first.url();
     const page = await openWindow(browser, server.url, { serviceWorkers: "block" });
     await page.route(/layer-/, (route) => route.abort());
     await logIn(page, "omar");
-    await page.goto(first.url());
+    await page.goto(chat);
     await field(page).fill("keep this");
     await field(page).press("Enter");
     await page.getByRole("alert").filter({ hasText: /./ }).first().waitFor();
@@ -554,16 +564,43 @@ scenario(
     await page.reload();
     await field(page).press("Enter");
     await message(page, "keep this").waitFor();
+    await untilIs(
+      () => page.evaluate(countOutboxes),
+      (count) => count > 0,
+    );
     await page.goto("about:blank");
     const accounts = new Accounts({ url: server.url });
     await accounts.login("omar", PASSWORD);
     await accounts.request("POST", "/v1/me/password", { password: PASSWORD, new_password: `${PASSWORD}!` });
+    await page.route(/more-/, (route) => route.abort());
     await page.goto(server.url);
+    await page.getByLabel("Password").waitFor();
+    await page.unroute(/more-/);
+    await page.reload();
     await logIn(page, "omar", `${PASSWORD}!`);
-    await page.goto(first.url());
+    await page.goto(chat);
     await untilIs(
       () => field(page).inputValue(),
       (text) => text === "keep this",
     );
   },
 );
+
+scenario("a login that has ended does not take the keys from a newer one in the same browser", skip, async () => {
+  const [page] = await enrolled("otto");
+  const logins = () => page.evaluate(() => Object.keys(localStorage).filter((key) => key.startsWith("throng:")));
+  const [old] = await logins();
+  await page.reload();
+  await click(page, "Account", "Switch account");
+  const accounts = new Accounts({ url: server.url });
+  await accounts.login("otto", PASSWORD);
+  const device = old!.slice("throng:".length);
+  await accounts.request("POST", `/v1/me/devices/${device}/logout`, { password: PASSWORD });
+  await click(page, "Log in");
+  await logIn(page, "otto");
+  await page.evaluate((device) => sessionStorage.setItem("throng", device), device);
+  await page.reload();
+  await untilIs(logins, (all) => !all.includes(old!));
+  await page.getByRole("button", { name: "Log in" }).waitFor();
+  assert.match(JSON.stringify(await page.evaluate(() => indexedDB.databases())), /throng-keys-/);
+});

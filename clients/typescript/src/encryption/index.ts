@@ -51,11 +51,11 @@ class Gate extends Engine {
   override async call(name: keyof Calls | "keys", args: unknown[]): Promise<unknown> {
     const plain = () => super.call(name as keyof Calls, args);
     if (name !== "keys" && (name === "watch" || !hasMark(`${args[0]}`))) return plain();
-    return this.#load().then(
-      (layer) => layer.call(name, args, plain),
-      (error) =>
-        name === "send" ? { outcome: "rejected", error: failure("offline", `${error}`) } : Promise.reject(error),
-    );
+    const result = this.#load().then((layer) => layer.call(name, args, plain));
+    // A send that has reached an outbox does not throw.
+    return name === "send" && !this.isClosed
+      ? result.catch((error) => ({ outcome: "rejected", error: failure("offline", `${error}`) }))
+      : result;
   }
 
   override async close(ownsStore = true): Promise<void> {

@@ -462,8 +462,9 @@ export class Layer implements Owner {
       if (kind === Kind.Delete || kind === Kind.Pin)
         return this.engine.send(room.id, `!${key}`, kind, body, attributes, time);
       const outcome = await room.send({ key, kind, body, attributes, time });
-      // No other device has the key of this message.
-      if (leavesOf(room.chat.group).length === 1) void room.idle.then(() => this.#keepUpIn(0));
+      // No one else could pass on the key of this message.
+      if (leavesOf(room.chat.group).every(({ user }) => user === this.#device!.user))
+        void room.idle.then(() => this.#keepUpIn(0));
       return outcome;
     }
     const answer = (await plain()) as Event[] | { events: Event[] };

@@ -220,7 +220,8 @@ export class Files extends Source<readonly Entry[]> implements FileOutbox {
 const isStale = ({ result, resultAt = Infinity }: Entry): boolean => !!result && Date.now() - resultAt > RESULT_MS_MAX;
 
 const isInterrupted = (result: SendOutcome): boolean =>
-  result.outcome === "unknown" && ["closed", "signed_out"].includes(result.error.code);
+  result.outcome !== "stored" &&
+  (result.outcome === "unknown" ? ["closed", "signed_out"] : ["offline"]).includes(result.error.code);
 
 /** A dropped folder looks like a file until it is read. */
 const isReadable = (file: File): Promise<boolean> =>
