@@ -320,6 +320,45 @@ scenario("a sender sees who has shut a member out and adds it again, and no forg
   }),
 );
 
+/** Sends a run of bad commits. */
+async function spoil({ ask }: Attacker, channel: string): Promise<void> {
+  const empty = {
+    channel,
+    changes: 0,
+    piece: 0,
+    id: 1,
+    pieces: 1,
+    commitBytes: 0,
+    added: [],
+    data: new Uint8Array(),
+  };
+  for (let count = 0; count < 24; count++) {
+    const { keyEpoch } = await ask("KEYS", { channel, key: 0 });
+    await ask("COMMIT", { ...empty, keyEpoch }).catch(({ code }) => assert.equal(code, "stale_keys"));
+  }
+}
+
+scenario("a message between two runs of bad commits needs no other reader", skip, () =>
+  Scene.play(async (scene) => {
+    const disk = diskOf();
+    const [away, bob] = [await scene.setUp("alice", disk), await scene.setUp("bob")];
+    const ids = await Promise.all(["eve", "mallory"].map(idOf));
+    const { id: channel } = await away.keys.create([bob.id, ...ids]);
+    await away.keys.sendWithout(channel, ids);
+    await away.client.channel(channel).send("before");
+    await Promise.all([away, bob].map(({ client }) => client.close()));
+    await spoil(new Attacker(scene.bare("eve")), channel);
+    const sender = await scene.connect("bob");
+    await sender.keys.recover(bob.key, "second");
+    await sender.keys.sendWithout(channel, ids);
+    await sender.client.channel(channel).send("between");
+    await sender.client.close();
+    await spoil(new Attacker(scene.bare("mallory")), channel);
+    const chat = (await scene.connect("alice", disk, away.device)).watch(channel);
+    await until(() => textsIn(chat).includes("between"));
+  }),
+);
+
 scenario("a device skips a run of bad commits, and shows who has begun it", skip, () =>
   Scene.play(async (scene) => {
     const disk = diskOf();
@@ -330,22 +369,7 @@ scenario("a device skips a run of bad commits, and shows who has begun it", skip
     await away.keys.sendWithout(channel, ids);
     await away.client.channel(channel).send("before");
     await away.client.close();
-    for (const { ask } of names.map((name) => new Attacker(scene.bare(name)))) {
-      const empty = {
-        channel,
-        changes: 0,
-        piece: 0,
-        id: 1,
-        pieces: 1,
-        commitBytes: 0,
-        added: [],
-        data: new Uint8Array(),
-      };
-      for (let count = 0; count < 24; count++) {
-        const { keyEpoch } = await ask("KEYS", { channel, key: 0 });
-        await ask("COMMIT", { ...empty, keyEpoch }).catch(({ code }) => assert.equal(code, "stale_keys"));
-      }
-    }
+    for (const name of names) await spoil(new Attacker(scene.bare(name)), channel);
     const asked = mock.method(Engine.prototype, "ask");
     const chat = (await scene.connect("alice", disk, away.device)).watch(channel);
     assert.equal((await chat.send("after")).outcome, "stored");
@@ -667,7 +691,7 @@ test("a bot uses its owner's share of the archive", () => {
 scenario("a device replaces a damaged package that the thief of its token has enrolled", skip, () =>
   Scene.play(async (scene) => {
     const alice = await scene.setUp("alice");
-    const { ask } = new Attacker(alice.client);
+    const { ask } = new Attacker(alice.client as ClientView);
     const listed = async () => (await ask("DEVICES", { user: alice.id })).devices[0]!.package;
     const lastResort = (await listed()).map((byte, at, all) => (at === all.length - 1 ? byte ^ 1 : byte));
     await ask("ENROLL", { replaces: false, batch: 2 ** 52, lastResort, packages: [] });

@@ -256,17 +256,7 @@ async fn a_device_skips_a_run_of_bad_commits() {
     let channel = alice.found(&[]).await;
     alice.send(channel, "before").await;
     for name in ["eve", "mallory", "trudy"] {
-        let Member { user, client, .. } = Member::log_in(&node, name).await;
-        alice.client.add(channel, user).await.expect("added");
-        let first = client.ask(Keys { channel, key: 0 }).await.expect("a member").key_epoch;
-        for key_epoch in first..first + 30 {
-            let summary = CommitSummary { id: 1, pieces: 1, commit_bytes: 0, added: Vec::new() };
-            client
-                .ask(Commit { channel, key_epoch, changes: 0, piece: 0, summary, data: Bytes::new() })
-                .await
-                .expect("stored");
-        }
-        alice.client.remove(channel, user).await.expect("removed");
+        commit_badly(&node, &alice, channel, name).await;
     }
     alice.device.take_requests();
     alice.send(channel, "after").await;
@@ -479,4 +469,36 @@ async fn reactions_under_a_changed_key_count_once_it_is_accepted() {
     assert_eq!(shown(&alice.device), "👍");
     trust(&mut alice.device, bob.user).await;
     assert_eq!(shown(&alice.device), "👎");
+}
+
+/// SPEC W-KEY-5.
+#[tokio::test]
+async fn a_message_between_two_runs_of_bad_commits_needs_no_other_reader() {
+    let dir = tempfile::tempdir().expect("a directory");
+    let node = Node::start_limited(dir.path());
+    let (mut alice, _) = Member::set_up(&node, "alice").await;
+    let (mut bob, _) = Member::set_up(&node, "bob").await;
+    let channel = alice.found(&[]).await;
+    alice.client.add(channel, bob.user).await.expect("added");
+    alice.send(channel, "before").await;
+    commit_badly(&node, &alice, channel, "eve").await;
+    bob.send(channel, "between").await;
+    commit_badly(&node, &alice, channel, "mallory").await;
+    alice.device.update(channel).await.expect("updated");
+    assert_eq!(alice.device.search(channel, "between", 9).expect("read").len(), 1);
+}
+
+/// A new member sends 30 bad commits, and is removed.
+async fn commit_badly(node: &Node, owner: &Member, channel: ChannelId, name: &str) {
+    let Member { user, client, .. } = Member::log_in(node, name).await;
+    owner.client.add(channel, user).await.expect("added");
+    let first = client.ask(Keys { channel, key: 0 }).await.expect("a member").key_epoch;
+    for key_epoch in first..first + 30 {
+        let summary = CommitSummary { id: 1, pieces: 1, commit_bytes: 0, added: Vec::new() };
+        client
+            .ask(Commit { channel, key_epoch, changes: 0, piece: 0, summary, data: Bytes::new() })
+            .await
+            .expect("stored");
+    }
+    owner.client.remove(channel, user).await.expect("removed");
 }

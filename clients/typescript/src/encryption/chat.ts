@@ -397,11 +397,22 @@ export class Chat {
     }
   }
 
-  /** A device outside the group skips a long run of commits, and later asks for the keys of the messages between them. */
+  /**
+   * A device outside the group skips a long run of commits, but not those just before a message: its sender may have
+   * welcomed the device, and may never be able to pass on the key.
+   */
   async #skipFutile(progress: Progress): Promise<void> {
     progress.futile = this.group || progress.absence === "new" ? 0 : progress.futile + 1;
     if (progress.futile < FUTILE_COMMITS_MAX) return;
-    const { keyEpoch: newest } = await this.device.ask("KEYS", { channel: this.id, key: 0 });
+    const page = await this.fetch(progress.cursor, 200);
+    let newest = 0;
+    for (const { kind, body } of page.name === "PAGE" ? page.events : []) {
+      if (kind === Kind.Commit) newest = (await parsed(() => new Reader(body).varint())) ?? 0;
+      const { privateMessage } = read(body, "mls_private_message") ?? {};
+      if (!privateMessage) continue;
+      newest = keyEpochOf(this.id, privateMessage) ?? newest;
+      break;
+    }
     progress.futile = 0;
     if (newest <= progress.keyEpoch + FUTILE_COMMITS_MAX) return;
     progress.keyEpoch = newest - FUTILE_COMMITS_MAX;

@@ -318,8 +318,8 @@ impl Device {
         Ok(())
     }
 
-    /// The key epoch with which to go on after a commit. A device outside the group skips a long run of commits, and later asks
-    /// for the keys of the messages between them.
+    /// The key epoch with which to go on after a commit. A device outside the group skips a long run of commits, but not those just
+    /// before a message: its sender may have welcomed the device, and may never be able to pass on the key.
     async fn next_commit(&mut self, chat: &mut Chat) -> Result<u64, Error> {
         let next = chat.progress.key_epoch + 1;
         let is_futile = chat.group.is_none() && chat.progress.absence != Absence::New;
@@ -328,7 +328,16 @@ impl Device {
             return Ok(next);
         }
         chat.progress.futile = 0;
-        let newest = self.ask(Keys { channel: chat.id, key: 0 }).await?.key_epoch;
+        let page = self.ask(chat.fetch(chat.progress.cursor, PAGE_EVENTS_MAX as u16)).await?;
+        let mut newest = next;
+        for event in page.iter().flat_map(|page| &page.events) {
+            if event.kind == EventKind::COMMIT {
+                newest = varint::decode(&mut &event.body[..]).unwrap_or(next);
+            } else if let Some(key_epoch) = mls::key_epoch_of(&chat.id, &event.body) {
+                newest = key_epoch;
+                break;
+            }
+        }
         if newest > next + FUTILE_COMMITS_MAX {
             chat.leave(Absence::Lost);
         }
