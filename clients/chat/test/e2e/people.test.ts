@@ -209,7 +209,8 @@ async function setUpFactor(page: Page, verb: string): Promise<[string, string[]]
   const key = await page.locator("p.secret").innerText();
   await page.getByLabel("Six digits").fill(codeOf(key, 0));
   await click(page, verb);
-  const codes = (await page.locator("ul.secret").innerText()).split("\n");
+  await page.locator("ul.secret").waitFor(); // its dialog opens a frame after it is rendered
+  const codes = await page.locator("ul.secret li").allTextContents();
   await page.keyboard.press("Escape");
   await click(page, "I have saved them");
   return [key, codes];
