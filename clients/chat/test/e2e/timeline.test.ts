@@ -129,7 +129,8 @@ scenario("a list of 300 chats stays small, finds each of them, and keeps its pla
 });
 
 scenario("pins, dates and quotes lead far back", NO_NODE, async () => {
-  const server = await startServer();
+  // At the usual rate, one person would need three minutes to write this past.
+  const server = await startServer("allowances.writes = { at_once = 4000, per_second = 10 }");
   ends.push(() => server.stop());
   const page = await openWindow(browser, server.url);
   await signUp(page, fresh("una"));
