@@ -1,12 +1,12 @@
 //! The feed: which channels of a shard have changed, in a resumable way (decision 0092).
 
-use super::layout::{AtMost, layout, simple};
+use super::layout::{AtMost, Bit, layout, simple};
 use crate::error::DecodeError;
 use crate::ids::{ChannelId, Epoch, Seq, Slot, Tenant};
 use crate::limits::FEED_ROWS_MAX;
 
 layout! {
-    /// Read the feed of the shard that has this slot. The answer may lack the changes of the last second.
+    /// Read the feed of the shard that has this slot. The answer may lack the changes of the last four seconds.
     #[derive(Copy)]
     pub struct ReadFeed {
         slot: Slot,
@@ -15,6 +15,8 @@ layout! {
         kinds: ChangeKinds,
         /// `None` for the cursor that the consumer has stored.
         after: Option<FeedCursor>,
+        /// Someone waits for the changes. For the next minute, they reach the feed within a second, which costs more writes.
+        is_awaited: bool as Bit<0x01>,
     }
 
     /// Changed channels. A consumer gets each change at least once.

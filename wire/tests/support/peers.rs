@@ -68,7 +68,8 @@ fn op() -> impl Strategy<Value = Op> {
             slot: slot(),
             consumer: consumer(),
             kinds: change_kinds(),
-            after: proptest::option::of(feed_cursor())
+            after: proptest::option::of(feed_cursor()),
+            is_awaited: flag()
         }),
         any_of!(Consumed { slot: slot(), consumer: consumer(), cursor: feed_cursor() }),
         Just(Threads.into()).boxed(),

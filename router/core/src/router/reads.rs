@@ -8,9 +8,9 @@ use throng_base::planted::{Bug, is_planted, noted};
 use throng_storage_core::state::StateRead;
 use throng_wire::code::Code;
 use throng_wire::frame::{
-    Blob, ChatList, Consumer, Done, Fetch, Freshness, Inbox, List, Listed, Member, Members, MembersPage,
-    MentionsPage, Page, Progress, Register, Registered, ResetChannel, ResetInbox, Settings, SharePage,
-    Subscribe, Subscribed, Sync, SyncEntry, Synced, ThreadList, Users,
+    Blob, ChatList, Done, Fetch, Freshness, Inbox, List, Listed, Member, Members, MembersPage, MentionsPage,
+    Page, Progress, Register, Registered, ResetChannel, ResetInbox, Settings, SharePage, Subscribe,
+    Subscribed, Sync, SyncEntry, Synced, ThreadList, Users,
 };
 use throng_wire::ids::{ChannelId, Epoch, NodeId, Seq, ShardId, UserId, UserSeq};
 use throng_wire::limits::{
@@ -45,7 +45,7 @@ pub(super) fn registration(op: &Op) -> Option<(Register, bool)> {
 fn awaits_cuts(op: &Op) -> bool {
     match op {
         Op::Search(_) | Op::Mentions(_) => true,
-        Op::ReadFeed(feed) => feed.consumer == Consumer::Webhooks,
+        Op::ReadFeed(feed) => feed.is_awaited,
         _ => false,
     }
 }

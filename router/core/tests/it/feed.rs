@@ -16,7 +16,8 @@ fn consume(replica: &mut Replica, epoch: u64) -> Vec<(u8, u64)> {
     let mut after = None;
     let mut changes = Vec::new();
     loop {
-        let request = ReadFeed { slot: Slot(0), consumer, kinds: ChangeKinds::EVENTS, after };
+        let request =
+            ReadFeed { slot: Slot(0), consumer, kinds: ChangeKinds::EVENTS, after, is_awaited: false };
         let page =
             replica.machines.read_feed((Epoch(epoch), ServerTs(replica.ts)), &request).expect("readable");
         changes.extend(page.changes.iter().map(|change| (change.channel.0[15], change.first.0)));
@@ -81,7 +82,7 @@ fn only_the_service_reads_the_feed_released_blobs_and_summaries() {
     let consumer = Consumer::Collector;
     let kinds = ChangeKinds::EVENTS;
     let requests: [Op; 3] = [
-        ReadFeed { slot, consumer, kinds, after: None }.into(),
+        ReadFeed { slot, consumer, kinds, after: None, is_awaited: false }.into(),
         ListReleased { channel, after: BlobId::NIL, bucket: 0 }.into(),
         Summarize { channel, invitation: None }.into(),
     ];
@@ -93,7 +94,7 @@ fn only_the_service_reads_the_feed_released_blobs_and_summaries() {
 }
 
 #[test]
-fn a_busy_loop_cuts_rarely_until_webhooks_read_the_feed() {
+fn a_busy_loop_cuts_rarely_until_someone_waits_for_the_feed() {
     let mut world = World::new(1, 1);
     world.group(channel(1), &[1, 2, 3, 4, 5]);
     let mut ids = 1..;
@@ -109,10 +110,11 @@ fn a_busy_loop_cuts_rarely_until_webhooks_read_the_feed() {
         }
         world.node(1).router.machines().newest_flush(true).0 - before
     };
-    for (consumer, cuts) in [(Consumer::Directory, 2..=4), (Consumer::Webhooks, 10..=13)] {
-        let read = ReadFeed { slot: Slot(0), consumer, kinds: ChangeKinds::EVENTS, after: None };
+    let consumer = Consumer::Webhooks;
+    for (is_awaited, cuts) in [(false, 2..=4), (true, 10..=13)] {
+        let read = ReadFeed { slot: Slot(0), consumer, kinds: ChangeKinds::EVENTS, after: None, is_awaited };
         world.call(UserId::SERVICE, read.into()).expect("a page");
-        assert!(cuts.contains(&cuts_in_12_s(&mut world)), "{consumer:?}");
+        assert!(cuts.contains(&cuts_in_12_s(&mut world)), "{is_awaited}");
     }
     world.pass(throng_router_core::limits::PROMPT_CUTS);
     assert!(cuts_in_12_s(&mut world) <= 4);

@@ -5,7 +5,7 @@ use std::time::Duration;
 
 use throng_api_core::Bearer;
 use throng_wire::frame::{ChangeKinds, ChannelChange, Consumed, Consumer, FeedPage, ReadFeed};
-use throng_wire::{ShardId, Slot, Tenant};
+use throng_wire::{ShardId, Tenant};
 use tokio::time::sleep;
 
 use crate::app::App;
@@ -20,7 +20,7 @@ impl App {
     pub(crate) async fn consume<F: Future<Output = Result<(), Problem>>>(
         &self,
         feed: FeedOptions,
-        of: (Consumer, ChangeKinds),
+        (consumer, kinds): (Consumer, ChangeKinds),
         handle: impl Fn(ChannelChange, u64) -> F,
     ) {
         let handle = &handle;
@@ -32,8 +32,9 @@ impl App {
         };
         loop {
             self.await_round(feed.read_every).await;
-            for shard in (0..feed.shards).map(ShardId) {
-                self.read_shard((shard, feed.shards), of, handle_page).await;
+            for slot in (0..feed.shards).map(|shard| ShardId(shard).first_slot(feed.shards)) {
+                let first = ReadFeed { slot, consumer, kinds, after: None, is_awaited: false };
+                self.read_shard(first, handle_page).await;
             }
         }
     }
@@ -53,26 +54,30 @@ impl App {
     /// Passes the changes of one shard to `handle`, in pages that are not empty.
     pub(crate) async fn read_shard<F: Future<Output = Result<(), Problem>>>(
         &self,
-        (shard, shards): (ShardId, u32),
-        of: (Consumer, ChangeKinds),
+        first: ReadFeed,
         handle: impl Fn(Vec<ChannelChange>, u64) -> F,
     ) {
-        if let Err(problem) = self.catch_up(shard.first_slot(shards), of, handle).await {
-            tracing::debug!(consumer = ?of.0, %shard, detail = problem.into_detail(), "feed: a round has failed");
+        if let Err(problem) = self.catch_up(first, handle).await {
+            let ReadFeed { consumer, slot, .. } = first;
+            tracing::debug!(
+                ?consumer,
+                slot = slot.0,
+                detail = problem.into_detail(),
+                "feed: a round has failed"
+            );
         }
     }
 
     async fn catch_up<F: Future<Output = Result<(), Problem>>>(
         &self,
-        slot: Slot,
-        (consumer, kinds): (Consumer, ChangeKinds),
+        first: ReadFeed,
         handle: impl Fn(Vec<ChannelChange>, u64) -> F,
     ) -> Result<(), Problem> {
         let service = Bearer::service(Tenant(0));
-        let mut after = None;
+        let ReadFeed { slot, consumer, mut after, .. } = first;
         let mut is_in_open_bucket = false;
         for _ in 0..FEED_PAGES_MAX {
-            let page = self.ask(service, ReadFeed { slot, consumer, kinds, after }).await?;
+            let page = self.ask(service, ReadFeed { after, ..first }).await?;
             let resume = page.resume.filter(|_| !is_in_open_bucket);
             is_in_open_bucket |= page.ends_in_open_bucket();
             let FeedPage { changes, next, open, .. } = page;

@@ -43,6 +43,7 @@ impl Scan {
             consumer: Consumer::Webhooks,
             kinds: ChangeKinds::EVENTS,
             after: Some(FeedCursor { epoch: app.host.epoch(), bucket: varint::MAX, is_scan: true, after }),
+            is_awaited: true,
         };
         let page = app.ask(Bearer::service(tenant), scan).await?;
         let channels = page.changes.iter().filter(|it| it.tenant == tenant).map(|it| it.channel);

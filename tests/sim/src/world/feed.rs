@@ -70,7 +70,13 @@ impl World {
         let slot = shard.first_slot(self.scenario.shards);
         let mut after = consumer.cursors.get(&shard).copied();
         loop {
-            let request = ReadFeed { slot, consumer: Consumer::Collector, kinds: ChangeKinds::EVENTS, after };
+            let request = ReadFeed {
+                slot,
+                consumer: Consumer::Collector,
+                kinds: ChangeKinds::EVENTS,
+                after,
+                is_awaited: false,
+            };
             let page = machines.read_feed((Epoch(1), LATE), &request).expect("memory can be read");
             for change in page.changes {
                 let known = consumer.heads.entry(change.channel).or_default();

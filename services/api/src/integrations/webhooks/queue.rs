@@ -5,7 +5,7 @@ use std::collections::BTreeMap;
 use futures_util::future::try_join_all;
 use futures_util::{StreamExt, stream};
 use throng_api_core::Bearer;
-use throng_wire::frame::{ChangeKinds, ChannelChange, Consumer, Describe};
+use throng_wire::frame::{ChangeKinds, ChannelChange, Consumer, Describe, ReadFeed};
 use throng_wire::{ChannelId, Code, Seq, ShardId, Tenant};
 use tokio::time::Instant;
 
@@ -21,17 +21,21 @@ pub(crate) async fn run(app: &App, feed: FeedOptions) {
         let Ok(store) = app.store().await else { continue };
         let Ok(watched) = store.watched_shards().await else { continue };
         // The cursors of the other shards move now and then, so that a first webhook does not begin with a scan.
-        let reads_all = watched.contains(&None) || swept.elapsed() > feed.read_every * app.consumers();
-        if reads_all {
+        let is_sweep = swept.elapsed() > feed.read_every * app.consumers();
+        if is_sweep {
             swept = Instant::now();
         }
-        let shards =
-            Vec::from_iter((0..feed.shards).filter(|shard| reads_all || watched.contains(&Some(*shard))));
+        let is_watched = |shard: u32| watched.contains(&None) || watched.contains(&Some(shard));
+        let shards = Vec::from_iter((0..feed.shards).filter(|&shard| is_sweep || is_watched(shard)));
         let read = |shard| {
-            let of = (Consumer::Webhooks, ChangeKinds::EVENTS);
-            app.read_shard((ShardId(shard), feed.shards), of, move |changes, _| {
-                note(app, ShardId(shard), changes)
-            })
+            let first = ReadFeed {
+                slot: ShardId(shard).first_slot(feed.shards),
+                consumer: Consumer::Webhooks,
+                kinds: ChangeKinds::EVENTS,
+                after: None,
+                is_awaited: is_watched(shard),
+            };
+            app.read_shard(first, move |changes, _| note(app, ShardId(shard), changes))
         };
         stream::iter(shards).for_each_concurrent(QUEUE_SHARDS_IN_FLIGHT, read).await;
     }
