@@ -55,12 +55,14 @@ impl<S: StateRead> Router<S> {
 
     /// Refuses a request that this node cannot or must not carry out; returns whether it may go on.
     pub(super) fn admit(&mut self, shard: ShardId, link: &Link, request: &Request) -> bool {
+        // Clients repeat a command that is refused with BUSY, which must not use up their budgets.
+        let is_command = matches!(request.op.info().kind, OpKind::Command);
         // A read that this replica can satisfy from its own state needs no leader (contract C6).
         let refusal = if !self.serves(shard) && !self.can_serve_locally(request) {
             unavailable(self.leaders.other(shard))
         } else if let Some(code) = self.fault(&request.op) {
             Refusal::new(code, 0)
-        } else if !self.is_full(shard) // clients repeat what is refused with BUSY, which must not use up their budgets
+        } else if !(is_command && self.is_full(shard))
             && let Err(refusal) = self.charge(request)
         {
             refusal

@@ -5,7 +5,7 @@ use core::time::Duration;
 use throng_base::Rate;
 use throng_router_core::{Budgets, Pressure};
 use throng_wire::allowance::Limit;
-use throng_wire::frame::{ChannelClass, Create, Join, Leave, Measure, Moderate, Role};
+use throng_wire::frame::{ChannelClass, Create, Join, Leave, Measure, Moderate, Role, Signal};
 use throng_wire::ids::{ChannelId, ClientMsgId, Seq, ServerTs};
 use throng_wire::link::{Answer, Op, Refusal};
 use throng_wire::{Code, Content};
@@ -64,6 +64,17 @@ fn sends_that_a_full_disk_refuses_cost_nothing() {
     assert_eq!([(); 2].map(|()| code(world.call(user(1), send()))), [Some(Code::BUSY); 2]);
     world.node(1).router.handle_pressure(Pressure::Disk, false);
     assert_eq!(code(world.call(user(1), send())), None);
+}
+
+#[test]
+fn signals_pass_a_full_disk_and_are_charged() {
+    let mut world = World::with_config(1, 4, |config| {
+        config.budgets.signals = Some(Rate { every: Duration::from_secs(3_600), burst: 2 });
+    });
+    world.group(channel(1), &[1, 2]);
+    world.node(1).router.handle_pressure(Pressure::Disk, true);
+    let signal = || Signal::new(channel(1), user(2), "", vec![0; 4_000]).into();
+    assert_eq!([(); 2].map(|()| code(world.call(user(1), signal()))), [None, Some(Code::RATE_LIMITED)]);
 }
 
 #[test]
