@@ -205,6 +205,8 @@ pub const COMMIT_DELAY: core::time::Duration = core::time::Duration::from_millis
 
 /// How long a read mark, or the tick of a shard's inboxes, may wait for another entry of its group.
 pub const UNHURRIED_WAIT: core::time::Duration = core::time::Duration::from_millis(200);
+/// How many read marks of one user may wait like that. Each takes one of the requests that a session can have in flight.
+pub const UNHURRIED_MARKS_MAX: u32 = 8;
 
 /// This many requests do not wait for more. They cost several times as much as their round.
 pub const ROUND_REQUESTS_MAX: usize = 64;

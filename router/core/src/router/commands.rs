@@ -28,7 +28,7 @@ use crate::entry::{
     HideReads, LogOut, MarkThread, Moderate, Push, Quiet, RETENTION_VERSION, Read, Redeem, Retain, SetListed,
     SetPhoto, Upload, VERSION, knows_content,
 };
-use crate::limits::{BUSY_RETRY_MS, UNAVAILABLE_RETRY_MS, UNFLUSHED_BYTES_MAX};
+use crate::limits::{BUSY_RETRY_MS, UNAVAILABLE_RETRY_MS, UNFLUSHED_BYTES_MAX, UNHURRIED_MARKS_MAX};
 use crate::machines::Effects;
 use crate::user::possible_mark;
 
@@ -305,7 +305,8 @@ impl<S: StateRead> Router<S> {
             Err(reason) => return self.stop(reason),
             Ok(entry) => entry,
         };
-        let wait = self.rounds.unhurried_wait();
+        let may_wait = self.in_flight.count(&of_user(&read.user)) < UNHURRIED_MARKS_MAX;
+        let wait = self.rounds.unhurried_wait().filter(|_| may_wait);
         let has_news = self.exchange.has_news(shard, (read.tenant, read.user));
         if has_news && entry.is_some_and(|entry| !entry.is_large) {
             return self.command(shard, link, id, of_user(&read.user), wait, |log| log.read(read));

@@ -65,6 +65,11 @@ impl InFlight {
         }
     }
 
+    /// Number of unanswered commands of this key's channel or user.
+    pub(super) fn count(&self, key: &InFlightKey) -> u32 {
+        self.by_channel.get(&key.channel).copied().unwrap_or(0)
+    }
+
     /// Number of unanswered commands.
     pub(super) fn len(&self) -> usize {
         self.total

@@ -26,6 +26,7 @@ mod large;
 mod lists;
 mod loads;
 mod logout;
+mod marks;
 mod member_rows;
 mod members;
 mod membership;
