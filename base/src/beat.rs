@@ -7,6 +7,9 @@ use crate::Instant;
 /// The time over which users and work are counted.
 const WINDOW: Duration = Duration::from_millis(100);
 
+/// A sleeping loop misses its timers, so a period must stay shorter than a tick of Raft.
+const PERIOD_MAX: Duration = Duration::from_millis(10);
+
 /// The beat begins if a window has set this many of 64 bits, which takes about 30 users, and ends below the second number. A few
 /// clients that wait for their answers would only become slower.
 const USER_BITS: [u32; 2] = [24, 16];
@@ -30,9 +33,9 @@ pub struct Beat {
 }
 
 impl Beat {
-    /// With a period of zero, the loop never sleeps.
+    /// With a period of zero, the loop never sleeps. One above 10 ms is shortened to that.
     pub fn new(period: Duration) -> Self {
-        Self { period, ..Self::default() }
+        Self { period: period.min(PERIOD_MAX), ..Self::default() }
     }
 
     /// Whether the loop keeps the beat at present.
@@ -89,6 +92,11 @@ mod tests {
         assert_eq!(run(&mut beat, 2, 50, 300), Some(3_000));
         assert_eq!(run(&mut beat, 3, 50, 100), Some(4_000), "its own saving does not end the beat");
         assert_eq!(run(&mut beat, 4, 50, 10), None);
+    }
+
+    #[test]
+    fn no_sleep_is_longer_than_ten_milliseconds() {
+        assert_eq!(run(&mut Beat::new(Duration::from_millis(127)), 0, 50, 600), Some(1_000));
     }
 
     #[test]

@@ -77,6 +77,8 @@ pub(crate) struct Inbound {
     /// Number of messages whose types only newer programs know.
     unknown: u64,
     connections: Slab<Connection>,
+    /// Whether a read may have left bytes in a socket. The loop resets it after each turn.
+    pub(crate) is_behind: bool,
 }
 
 impl Inbound {
@@ -89,7 +91,7 @@ impl Inbound {
     ) -> Self {
         let refusals = Refusals::default();
         let connections = Slab::new(INBOUND_MAX);
-        Self { listener, loops, hello, tls, members, refusals, unknown: 0, connections }
+        Self { listener, loops, hello, tls, members, refusals, unknown: 0, connections, is_behind: false }
     }
 
     /// Updates the membership. Closes links of nodes that have left the cluster, and those of their gateways.
@@ -245,6 +247,7 @@ impl Inbound {
             Ok(None) => unknown += 1,
             Err(error) => malformed = Some(error),
         });
+        self.is_behind |= connection.link.is_behind();
         self.unknown += unknown;
         let mut keep = malformed.is_none();
         let mut frames = frames.into_iter();

@@ -232,7 +232,9 @@ impl Driver {
                 return end;
             }
             let beat = self.router.end_turn(self.last_turn.0, self.clock.now());
-            if let Some(beat) = beat.filter(|_| self.inputs.len() < INPUTS_PER_TURN / 2) {
+            let is_behind =
+                core::mem::take(&mut self.inbound.is_behind) || self.inputs.len() >= INPUTS_PER_TURN / 2;
+            if let Some(beat) = beat.filter(|_| !is_behind) {
                 self.clock.sleep_until(beat);
             }
         }
