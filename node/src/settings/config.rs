@@ -2,6 +2,7 @@
 
 use std::collections::BTreeMap;
 use std::net::{Ipv4Addr, SocketAddr};
+use std::num::NonZeroU32;
 use std::path::{Path, PathBuf};
 use std::time::Duration;
 
@@ -142,6 +143,7 @@ struct LimitsSection {
     origins: Option<Vec<String>>,
     memory_max_mb: Option<u64>,
     cache_mb: Option<u32>,
+    block_cache_mb: Option<NonZeroU32>,
     background_mb_per_second: Option<u64>,
 }
 
@@ -149,7 +151,9 @@ impl LimitsSection {
     fn memory(&self, args: &ServeArgs, roles: Roles) -> Result<(Option<MemoryLimit>, Caches), Failure> {
         let limit = MemoryLimit::find(self.memory_max_mb, roles.router)?;
         let share = memory::share(limit.as_ref(), args.local_nodes.map_or(1, u64::from));
-        Ok((limit, Caches::new(self.cache_mb, share)))
+        let caches = Caches::new(self.cache_mb, share);
+        let blocks = self.block_cache_mb.map_or(caches.blocks, |mb| mb.get() as usize * 1_000_000);
+        Ok((limit, Caches { blocks, ..caches }))
     }
 
     fn clients(&self, profile: Profile, allowances: AllowancesSection, proxies: Proxies) -> ClientLimits {
@@ -656,6 +660,11 @@ mod tests {
     fn nodes_on_one_machine_share_the_memory_for_caches() {
         let objects = |flags| resolve(flags, "").expect("valid").caches.machines.object_bytes;
         assert!(objects("--local-nodes 2") <= objects("") / 2);
+    }
+
+    #[test]
+    fn the_block_cache_can_have_its_own_size() {
+        assert_eq!(resolve("", "limits.block_cache_mb = 2").expect("valid").caches.blocks, 2_000_000);
     }
 
     /// Flags, file, and a part of the error.
