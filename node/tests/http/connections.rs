@@ -116,11 +116,14 @@ fn with_descriptors(dir: &Path, limit: u32) -> Node {
 #[test]
 fn clients_leave_the_last_descriptors_to_the_node() {
     let dir = tempfile::tempdir().expect("a directory");
-    let node = with_descriptors(dir.path(), 512);
-    let _held: Vec<_> = (0..512).map(|_| connect(&node)).collect();
+    let node = with_descriptors(dir.path(), 800);
+    let _held: Vec<_> = (0..800).map(|_| connect(&node)).collect();
     let refused =
         || node.metric(r#"throng_clients_refused_total{reason="no_descriptor"}"#).expect("it still answers");
-    rig::wait("the last ones are refused", || (refused() >= 128).then_some(()));
+    rig::wait("the last ones are refused", || (refused() >= 192).then_some(()));
+    // 128 are spared in any process, and 64 more for the files of the state. The node may be using a few of them.
+    let open = fs::read_dir(format!("/proc/{}/fd", node.pid())).expect("it runs").count();
+    assert!(open < 800 - 160, "{open}");
 }
 
 #[test]
