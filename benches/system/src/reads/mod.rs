@@ -18,16 +18,13 @@ use throng_rig::tally::Tally;
 use store::Store;
 
 /// The sizes that the requirement names. Only a run with these writes the result file.
-const SIZES: &str = "1e6,1e7,1e8";
+const SIZES: &str = "1e7,1e8";
 
 /// Messages in each channel, unless the number of channels is given.
 const CHANNEL_MESSAGES: u64 = 1_000;
 
 /// Reads from each node in each case.
 const READS_DEFAULT: u32 = 3_000;
-
-/// The warm-up has this many times as many reads. By default they fill the block cache of 8,192 blocks.
-const WARM_UP_FACTOR: u32 = 4;
 
 /// One way to read. The fields are arguments of `throng-reads read`.
 #[derive(Clone, Copy)]
@@ -49,7 +46,8 @@ const CASES: [Case; 6] = [
 
 const WARM_UP: Case = Case { age: "cold", limit: 1, page_cache: "load" };
 
-/// Measures all cases. A case passes if the client's median at every size is close to that at the first size.
+/// Measures all cases. A case passes if the client's median at every size is close to that at the first size, and a read
+/// needs few bytes from files.
 pub(super) fn run(args: &[String]) -> Result<Tally> {
     let options = Options::read(args, &["--messages", "--channels", "--reads"])?;
     let sizes = parse_sizes(&options.get("--messages", SIZES.to_owned())?)?;
@@ -59,7 +57,7 @@ pub(super) fn run(args: &[String]) -> Result<Tally> {
     let channels = |messages: u64| options.get("--channels", messages / CHANNEL_MESSAGES);
     let stores = sizes.iter().map(|&messages| Store::fill(&program, &throng, messages, channels(messages)?));
     let stores = stores.collect::<Result<Vec<_>>>()?;
-    measure(&program, &stores, WARM_UP, reads.saturating_mul(WARM_UP_FACTOR), 0)?;
+    measure(&program, &stores, WARM_UP, reads, 0)?;
     let mut cases = Vec::new();
     let mut tally = Tally::default();
     for (case, seed) in CASES.into_iter().zip(1..) {

@@ -19,6 +19,10 @@ pub(super) const SOURCES: [&str; 3] = ["memory", "cache", "disk"];
 const COUNTED_MAX: Duration = Duration::from_secs(30);
 const COUNTED_POLL: Duration = Duration::from_millis(100);
 
+/// These hold only a small part of 10⁷ messages, and not even their indexes, like the caches of a node with terabytes.
+const SMALL_CACHES: [(&str, &str); 2] =
+    [("THRONG_LIMITS__CACHE_MB", "8"), ("THRONG_LIMITS__BLOCK_CACHE_MB", "1")];
+
 pub(super) struct Store {
     messages: u64,
     channels: u64,
@@ -42,6 +46,7 @@ impl Store {
         print!("{text}");
         let mut node = Command::new(throng);
         node.env("THRONG_SEARCH", "false"); // or the largest node would still build its index while it is measured
+        node.envs(SMALL_CACHES);
         let server = Server::start_in(folder, LOOPBACK, node, &[])?;
         let description = serde_json::from_str(&text).context("throng-reads")?;
         Ok(Self { messages, channels, description, server })

@@ -5,8 +5,11 @@ use throng_rig::table::{grouped, markdown};
 
 use super::store::SOURCES;
 
-/// How far the client's median may differ from that at the first size (requirement M8).
-const TOLERANCE: f64 = 0.2;
+/// How far the client's median may differ from that at the first size (requirement M17).
+const TOLERANCE: f64 = 0.3;
+
+/// The mean number of bytes that a read may take from files.
+const FILE_BYTES_MAX: f64 = 25_000.0;
 
 const HEAD: [&str; 10] = [
     "read",
@@ -21,9 +24,13 @@ const HEAD: [&str; 10] = [
     "floor p50, µs",
 ];
 
-/// Whether all points are within the tolerance.
+/// Whether all points are within both limits.
 pub(super) fn is_flat(points: &[Value]) -> bool {
-    points.iter().all(|point| change(&points[0], point).abs() <= TOLERANCE)
+    points.iter().all(|point| change(&points[0], point).abs() <= TOLERANCE && reads_little(point))
+}
+
+fn reads_little(point: &Value) -> bool {
+    number(&point["node"]["file_bytes_per_read"]) <= FILE_BYTES_MAX
 }
 
 pub(super) fn format(cases: &[Value]) -> String {
@@ -53,7 +60,9 @@ fn row(name: &str, first: &Value, point: &Value) -> Vec<String> {
         grouped(number(&point["client"]["p99_us"])),
     ];
     row.extend(SOURCES.map(source));
-    row.push(grouped(number(&node["file_bytes_per_read"])));
+    row.push(
+        grouped(number(&node["file_bytes_per_read"])) + if reads_little(point) { "" } else { ", missed" },
+    );
     row.push(format!("{:.1}", number(&point["floor"]["p50_us"])));
     row
 }
@@ -75,10 +84,12 @@ mod tests {
 
     #[test]
     fn a_median_that_is_much_higher_or_lower_or_absent_misses_the_bar() {
-        let point = |p50: f64| json!({ "client": { "p50_us": p50 } });
-        assert!(is_flat(&[100.0, 119.0, 81.0].map(point)));
-        assert!(!is_flat(&[100.0, 121.0, 100.0].map(point)));
-        assert!(!is_flat(&[100.0, 100.0, 79.0].map(point)));
+        let reading = |p50: f64, bytes: u32| json!({ "client": { "p50_us": p50 }, "node": { "file_bytes_per_read": bytes } });
+        let point = |p50| reading(p50, 25_000);
+        assert!(is_flat(&[100.0, 129.0, 71.0].map(point)));
+        assert!(!is_flat(&[100.0, 131.0, 100.0].map(point)));
+        assert!(!is_flat(&[100.0, 100.0, 69.0].map(point)));
+        assert!(!is_flat(&[point(100.0), reading(100.0, 25_001)]));
         assert!(!is_flat(&[point(100.0), Value::Null]));
     }
 }
