@@ -17,6 +17,12 @@ pub(crate) struct Store<S> {
     pub(crate) may_wait: bool,
     pub(crate) misses: RefCell<Vec<Miss>>,
     kept: RefCell<Kept>,
+    /// For objects and for events. The cache often has most of the former, and few of the latter.
+    probes: [Probes; 2],
+}
+
+#[derive(Default)]
+struct Probes {
     /// Rises if the first read of an object misses the cache, and falls if it hits. At most twice [`PROBES_MISSED`].
     missed: Cell<u32>,
     /// Counts those reads.
@@ -43,8 +49,8 @@ fn may_keep(table: Table, key: &[u8]) -> bool {
 
 impl<S> Store<S> {
     pub(crate) fn new(state: S) -> Self {
-        let (misses, kept, missed, first_reads) = Default::default();
-        Self { state, may_wait: true, misses, kept, missed, first_reads }
+        let (misses, kept, probes) = Default::default();
+        Self { state, may_wait: true, misses, kept, probes }
     }
 
     /// Keeps the result of a read that began after the last call of [`Self::forget_reads`].
@@ -84,13 +90,14 @@ impl<S> Store<S> {
         if !may_keep(table, key) || self.has_neighbour(table, key) {
             return read();
         }
-        self.first_reads.update(|count| count.wrapping_add(1));
-        if self.missed.get() >= PROBES_MISSED && !self.first_reads.get().is_multiple_of(PROBE_EVERY) {
+        let Probes { missed, first_reads } = &self.probes[usize::from(table == Table::Events)];
+        first_reads.update(|count| count.wrapping_add(1));
+        if missed.get() >= PROBES_MISSED && !first_reads.get().is_multiple_of(PROBE_EVERY) {
             return None;
         }
         let found = read();
         let step = if found.is_some() { -1 } else { 1 };
-        self.missed.update(|missed| missed.saturating_add_signed(step).min(2 * PROBES_MISSED));
+        missed.update(|missed| missed.saturating_add_signed(step).min(2 * PROBES_MISSED));
         found
     }
 
