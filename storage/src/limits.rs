@@ -126,7 +126,7 @@ pub const OPEN_ROOM: u64 = 8 << 20;
 /// dropped.
 pub const IMPORT_QUEUE_MAX: usize = 256 * store::LOOPS_MAX;
 
-/// The smallest size of RocksDB's cache for data, index and filter blocks.
+/// The size of RocksDB's cache for data, index and filter blocks, unless a node sets its own.
 pub const BLOCK_CACHE_BYTES: usize = 64 << 20;
 
 /// The least size of a shard of the block cache. Each shard evicts on its own, so it must have room for the largest block

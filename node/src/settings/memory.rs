@@ -13,7 +13,7 @@ use throng_gateway_core::MemoryUse;
 use throng_gateway_core::limits::{CONNECT_COST, CONNECTS_PERCENT};
 use throng_observability::resources::SOCKET_BYTES;
 use throng_router_core::machines::MemoryLimits;
-use throng_storage::limits::{BLOCK_CACHE_BYTES, WRITE_BUFFERS_BYTES};
+use throng_storage::limits::WRITE_BUFFERS_BYTES;
 
 use crate::error::Failure;
 
@@ -26,10 +26,13 @@ const FIRST_CLIENTS_BYTES: u64 = 1_000 * CONNECT_COST;
 /// The least that the caches share, bytes.
 const CACHES_BYTES_MIN: u64 = 8_000_000;
 
+/// What they share by default at the lowest usable memory limit.
+const SMALLEST_NODE_CACHES_BYTES: u64 = 64 << 20;
+
 /// Returns the lowest usable memory limit, in megabytes. A node accepts clients up to 70 % of its limit, so that much
 /// must hold the program, its full caches and the first clients.
 fn least_mb(stores: bool) -> u64 {
-    let caches = if stores { (BLOCK_CACHE_BYTES + WRITE_BUFFERS_BYTES) as u64 } else { 0 };
+    let caches = if stores { SMALLEST_NODE_CACHES_BYTES + WRITE_BUFFERS_BYTES as u64 } else { 0 };
     let needed = PROCESS_BYTES + FIRST_CLIENTS_BYTES + caches;
     (needed * 100 / CONNECTS_PERCENT).div_ceil(10_000_000) * 10
 }
@@ -56,13 +59,13 @@ pub(crate) struct Caches {
 }
 
 impl Caches {
-    /// Divides `cache_mb`, or else a quarter of the memory that a node has above its minimum.
+    /// Divides `cache_mb`. The default is what the smallest node has, and a quarter of the memory above that node's.
     pub(crate) fn new(cache_mb: Option<u32>, available: u64) -> Self {
-        let spare = available.saturating_sub(least_mb(true) * 1_000_000) / 4;
+        let default = SMALLEST_NODE_CACHES_BYTES + available.saturating_sub(least_mb(true) * 1_000_000) / 4;
         let quarter =
-            (cache_mb.map_or(spare, |mb| u64::from(mb) * 1_000_000).max(CACHES_BYTES_MIN) / 4) as usize;
+            (cache_mb.map_or(default, |mb| u64::from(mb) * 1_000_000).max(CACHES_BYTES_MIN) / 4) as usize;
         let machines = MemoryLimits { event_bytes: quarter, object_bytes: 2 * quarter };
-        Self { blocks: quarter.max(BLOCK_CACHE_BYTES), machines }
+        Self { blocks: quarter, machines }
     }
 }
 
@@ -241,8 +244,8 @@ mod tests {
             let Caches { blocks, machines } = Caches::new(cache_mb, available * 1_000_000);
             [blocks, machines.event_bytes, machines.object_bytes].map(|bytes| bytes / 1_000_000)
         };
-        assert_eq!([megabytes(None, 100), megabytes(None, 16_410)], [[67, 2, 4], [1_000, 1_000, 2_000]]);
-        assert_eq!(megabytes(Some(400), 16_410), [100, 100, 200]);
+        assert_eq!([megabytes(None, 100), megabytes(None, 16_410)], [[16, 16, 33], [1_016, 1_016, 2_033]]);
+        assert_eq!(megabytes(Some(40), 16_410), [10, 10, 20]);
     }
 
     #[test]

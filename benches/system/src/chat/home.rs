@@ -1,6 +1,7 @@
 //! A cluster whose users have a past. It is filled once, and restarted for each measurement.
 
 use std::path::{Path, PathBuf};
+use std::process::Command;
 use std::thread;
 use std::time::{Duration, Instant};
 
@@ -8,7 +9,7 @@ use anyhow::{Context, Result};
 use serde_json::{Value, json};
 use throng_rig::generator::{self, number};
 use throng_rig::local_cluster::LocalCluster;
-use throng_rig::process::patient;
+use throng_rig::process::{output_of, patient};
 use throng_rig::sink::Sink;
 use throng_rig::wait::wait;
 use throng_rig::{file, usage};
@@ -26,9 +27,11 @@ const FILL_SETTINGS: &str = "[limits]\ncache_mb = 300\n";
 /// The state is this many times as large as the caches, unless they cannot be that small.
 pub(super) const STATE_PER_CACHE: f64 = 5.0;
 
-/// The least values of `limits.cache_mb` and of the block cache, which otherwise gets a quarter of it.
+/// The least value of `limits.cache_mb`.
 const CACHE_MB_MIN: f64 = 8.0;
-const BLOCK_CACHE_MB_MIN: f64 = 67.2;
+
+/// The block cache gets a quarter of that setting. In a baseline without `limits.block_cache_mb`, it gets at least this much.
+const OLD_BLOCK_CACHE_MB_MIN: f64 = 67.2;
 
 /// Compactions count as finished when all nodes together use less than this share of a core.
 const QUIET_CORES: f64 = 0.2;
@@ -73,10 +76,12 @@ impl Home {
         home.facts = file::json(&filled)?;
         let state_mb = number(&home.facts, "/state_bytes")? / 1e6;
         let wanted = state_mb / STATE_PER_CACHE;
-        let setting = wanted.min((wanted - BLOCK_CACHE_MB_MIN) / 0.75).max(CACHE_MB_MIN).floor();
+        let is_old = !output_of(Command::new(&home.throng).arg("config"))?.contains("block_cache_mb");
+        let blocks_min = if is_old { OLD_BLOCK_CACHE_MB_MIN } else { 0.0 };
+        let setting = wanted.min((wanted - blocks_min) / 0.75).max(CACHE_MB_MIN).floor();
         let settings = format!("[limits]\ncache_mb = {setting}\n{}", home.sink.push_settings());
         file::write(home.folder.join("throng.toml"), settings)?;
-        home.facts["state_per_cache"] = (state_mb / setting.max(0.75 * setting + BLOCK_CACHE_MB_MIN)).into();
+        home.facts["state_per_cache"] = (state_mb / setting.max(0.75 * setting + blocks_min)).into();
         Ok(home)
     }
 
