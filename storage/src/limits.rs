@@ -10,7 +10,7 @@ use throng_storage_core::log::limits as layout;
 pub const LOG_QUEUE_MAX: usize = 4 * store::PERSISTS_IN_FLIGHT_MAX * store::LOOPS_MAX;
 
 /// Bytes zeroed per write and sync while a segment is prepared. A commit's fdatasync then waits for at most 1 MiB
-/// (about 1 ms at 1 GB/s) instead of 64 MiB.
+/// (about 1 ms at 1 GB/s) instead of 64 MiB. A removed segment is freed in chunks of the same size.
 pub const ZERO_CHUNK: usize = 1 << 20;
 
 /// After each chunk, the thread pauses for this many times the chunk's duration, which leaves eight ninths of the

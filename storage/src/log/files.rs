@@ -49,6 +49,9 @@ pub(crate) fn remove_unfinished(fs: &dyn LogFs) -> io::Result<()> {
 /// Called after each chunk with the time it took. It may sleep, and it returns true to cancel the operation.
 pub(crate) type Between<'a> = &'a dyn Fn(Duration) -> bool;
 
+/// Lets [`remove`] free a file without pauses.
+pub(crate) const AT_ONCE: Between<'static> = &|_| true;
+
 /// Creates an empty segment, reusing the file of `old` if there is one. `between` may cancel it, with `Interrupted`.
 ///
 /// # Errors
@@ -106,7 +109,67 @@ pub(crate) fn zero_fill(file: &dyn LogFile, from: u64, to: u64, between: Between
     Ok(())
 }
 
+/// Removes a segment durably, and then frees its blocks chunk by chunk. A file system that is mounted with `discard` passes freed
+/// blocks on to the disk, which can hold up commits for 300 ms if it gets a whole segment at once. If `between` cancels, or the file
+/// system cannot free a part of a file, the rest is freed at once.
+pub(crate) fn remove(fs: &dyn LogFs, generation: Generation, between: Between<'_>) -> io::Result<()> {
+    let file = open(fs, generation);
+    fs.remove(&name_of(generation))?;
+    fs.sync_names()?;
+    let Ok(file) = file else { return Ok(()) };
+    let size = file.size()?;
+    for at in (0..size).step_by(ZERO_CHUNK) {
+        let begin = Instant::now();
+        if file.deallocate(at, (size - at).min(ZERO_CHUNK as u64)).is_err() || between(begin.elapsed()) {
+            break;
+        }
+    }
+    Ok(())
+}
+
 /// Opens a segment for reading and writing.
 pub(crate) fn open(fs: &dyn LogFs, generation: Generation) -> io::Result<Arc<dyn LogFile>> {
     fs.open(&name_of(generation))
+}
+
+#[cfg(test)]
+mod tests {
+    use std::cell::RefCell;
+
+    use super::super::fs::OsFs;
+    use super::*;
+
+    /// Removes a segment of three chunks. Returns the number of chunks that have their bytes in each pause, and at the end.
+    fn chunks_left(is_linked: bool, cancels: bool) -> Vec<usize> {
+        let dir = tempfile::tempdir().expect("a directory");
+        let path = dir.path().join(name_of(Generation(1)));
+        std::fs::write(&path, vec![1; 3 * ZERO_CHUNK]).expect("written");
+        if is_linked {
+            std::fs::hard_link(&path, dir.path().join("copy")).expect("linked");
+        }
+        let fs = OsFs::new(dir.path().to_owned());
+        let file = open(&fs, Generation(1)).expect("it exists");
+        let left = RefCell::new(Vec::new());
+        let count = |_| {
+            assert!(!path.exists(), "a crash must not leave a segment with holes");
+            let mut bytes = vec![0; 3 * ZERO_CHUNK];
+            file.read_at(&mut bytes, 0).expect("the size stays");
+            left.borrow_mut().push(bytes.chunks(ZERO_CHUNK).filter(|chunk| chunk[0] == 1).count());
+            cancels
+        };
+        remove(&fs, Generation(1), &count).expect("removed");
+        count(Duration::ZERO);
+        left.into_inner()
+    }
+
+    #[test]
+    fn a_segment_is_freed_in_chunks_until_that_is_cancelled() {
+        assert_eq!(chunks_left(false, false), [2, 1, 0, 0]);
+        assert_eq!(chunks_left(false, true), [2, 2]);
+    }
+
+    #[test]
+    fn a_hard_link_to_a_removed_segment_keeps_its_bytes() {
+        assert_eq!(chunks_left(true, false), [3]);
+    }
 }

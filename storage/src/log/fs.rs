@@ -3,12 +3,12 @@
 
 use std::fs::{self, File};
 use std::io;
-use std::os::unix::fs::FileExt;
+use std::os::unix::fs::{FileExt, MetadataExt};
 use std::path::PathBuf;
 use std::sync::Arc;
 use std::sync::atomic::{AtomicBool, Ordering};
 
-use rustix::fs::{Mode, OFlags};
+use rustix::fs::{FallocateFlags, Mode, OFlags, fallocate};
 use rustix::io::Errno;
 
 use crate::allocate::allocate;
@@ -49,6 +49,8 @@ pub(crate) trait LogFile: Send + Sync {
     fn write_at(&self, bytes: &[u8], offset: u64) -> io::Result<()>;
     /// Makes all writes and the file size durable.
     fn sync(&self) -> io::Result<()>;
+    /// Frees a range of a removed file, which then reads as zeros. Fails if the file has another name, such as a hard link in a copy.
+    fn deallocate(&self, offset: u64, len: u64) -> io::Result<()>;
 }
 
 /// A directory of the operating system.
@@ -131,5 +133,12 @@ impl LogFile for File {
 
     fn sync(&self) -> io::Result<()> {
         self.sync_data()
+    }
+
+    fn deallocate(&self, offset: u64, len: u64) -> io::Result<()> {
+        if self.metadata()?.nlink() > 0 {
+            return Err(io::ErrorKind::ResourceBusy.into());
+        }
+        Ok(fallocate(self, FallocateFlags::PUNCH_HOLE | FallocateFlags::KEEP_SIZE, offset, len)?)
     }
 }

@@ -30,20 +30,20 @@ pub(crate) struct Maker {
 impl Maker {
     /// Moves the start of the log to `begin`, which is durable. Earlier segments become free, and those that will not
     /// be needed soon are removed.
-    pub(crate) fn release(&mut self, begin: Generation) {
+    pub(crate) fn release(&mut self, begin: Generation, between: Between<'_>) {
         while self.begin < begin {
             self.free.push_back(self.begin);
             self.begin = self.begin.next();
         }
         while self.free.len() > FREE_SEGMENTS_KEPT {
-            self.remove_oldest();
+            self.remove_oldest(between);
         }
     }
 
     /// Removes the free segments before `end`, which would keep their old bytes until they are recycled.
-    pub(crate) fn remove_before(&mut self, end: Generation) {
+    pub(crate) fn remove_before(&mut self, end: Generation, between: Between<'_>) {
         while self.free.front().is_some_and(|old| *old < end) {
-            self.remove_oldest();
+            self.remove_oldest(between);
         }
     }
 
@@ -72,16 +72,15 @@ impl Maker {
             if files::open(&*self.fs, old)?.size()? == self.capacity {
                 return Ok(self.free.pop_front());
             }
-            self.remove_oldest();
+            self.remove_oldest(files::AT_ONCE);
         }
         Ok(None)
     }
 
     /// Removes the oldest file first, so that there is never a gap between leftovers and the log.
-    fn remove_oldest(&mut self) {
+    fn remove_oldest(&mut self, between: Between<'_>) {
         let Some(old) = self.free.pop_front() else { return };
-        let removed = self.fs.remove(&files::name_of(old)).and_then(|()| self.fs.sync_names());
-        if let Err(error) = removed {
+        if let Err(error) = files::remove(&*self.fs, old, between) {
             // The file remains as a leftover, and the next start will find it.
             tracing::warn!(generation = %old, %error, "cannot remove an unused log segment");
         }

@@ -10,6 +10,7 @@ use crossbeam_channel::{Receiver, Sender, bounded, select};
 use throng_storage_core::log::Generation;
 
 use super::disk::Segment;
+use super::files::{AT_ONCE, Between};
 use super::make::Maker;
 use crate::background;
 use crate::limits::{SEGMENT_PATIENCE, SEGMENT_RETRY, ZERO_REST_MAX, ZERO_RESTS};
@@ -100,12 +101,12 @@ impl Drop for Preparer {
 
 impl Shared {
     /// Frees the segments that the log no longer needs.
-    fn release(&self, maker: &mut Maker) {
-        maker.release(Generation(self.begin.load(Ordering::Acquire)));
-        maker.remove_before(Generation(self.purge_end.load(Ordering::Relaxed)));
+    fn release(&self, maker: &mut Maker, between: Between<'_>) {
+        maker.release(Generation(self.begin.load(Ordering::Acquire)), between);
+        maker.remove_before(Generation(self.purge_end.load(Ordering::Relaxed)), between);
     }
 
-    /// Pauses between two chunks. Returns whether to cancel the preparation.
+    /// Pauses between two chunks. Returns whether the log has stopped.
     fn rest(&self, took: Duration) -> bool {
         // The writer unparks this thread when it needs the segment.
         std::thread::park_timeout(rest_after(took, self.wanted.load(Ordering::Relaxed)));
@@ -123,7 +124,7 @@ fn run(mut maker: Maker, shared: &Shared, ready: &Sender<io::Result<Segment>>, n
     let stopped = || shared.stopped.load(Ordering::Relaxed);
     let mut failing = None;
     while !stopped() {
-        shared.release(&mut maker);
+        shared.release(&mut maker, AT_ONCE); // there is no spare yet, and the disk may be full
         let ends = match maker.make(&|took| shared.rest(took)) {
             Ok(segment) => {
                 failing = None;
@@ -169,7 +170,7 @@ fn hand_over(
         select! {
             send(ready, Ok(segment)) -> sent => return sent.is_err(),
             recv(nudged) -> nudge => match nudge {
-                Ok(()) => shared.release(maker),
+                Ok(()) => shared.release(maker, &|took| shared.rest(took) || shared.wanted.load(Ordering::Relaxed)),
                 Err(_) => return true,
             },
         }

@@ -251,6 +251,10 @@ impl LogFile for SimFile {
         if is_last { Err(stopped()) } else { Ok(()) }
     }
 
+    fn deallocate(&self, offset: u64, len: u64) -> io::Result<()> {
+        self.write_at(&vec![0; len as usize], offset)
+    }
+
     fn sync(&self) -> io::Result<()> {
         let mut state = self.lock();
         if state.step()? {
@@ -306,11 +310,11 @@ impl LogDisk for InlineDisk {
     }
 
     fn release(&mut self, begin: Generation) {
-        self.maker.release(begin);
+        self.maker.release(begin, &|_| false);
     }
 
     fn purge(&mut self, end: Generation) -> bool {
-        self.maker.remove_before(end);
+        self.maker.remove_before(end, &|_| false);
         self.ready.is_some()
     }
 }
