@@ -88,6 +88,20 @@ fn the_loop_stops_trying_a_cold_cache_until_it_is_warm_again() {
 }
 
 #[test]
+fn the_loop_still_tries_the_cache_for_events_while_objects_miss_it() {
+    let (mut world, [_, warm]) = scene();
+    for n in 1..=PROBES_MISSED + 5 * PROBE_EVERY {
+        world.ask(1, user(1), Describe { channel: ChannelId::group(u128::from(n).to_be_bytes()) }.into());
+        world.pass_ms(10);
+    }
+    world.node(1).loads.clear();
+    world.node(1).disk.1.set(false);
+    let page = world.ask(1, user(1), fetch(warm, 0));
+    world.run();
+    assert!(matches!(world.reply(1, page), Some(Ok(Answer::Page(_)))));
+}
+
+#[test]
 fn other_shards_go_on_while_messages_and_pages_wait_for_the_disk() {
     let (mut world, [cold, warm]) = scene();
     let page = world.ask(1, user(2), fetch(cold, 0));
