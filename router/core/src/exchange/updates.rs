@@ -256,6 +256,15 @@ impl Exchange {
         }
     }
 
+    /// Stops waiting for slow confirmations, because those on a broken link are lost. A node is often slow before it dies, and
+    /// new leaders are announced only to the replicas of their shards.
+    pub(crate) fn handle_peer_down(&mut self, now: Instant) {
+        self.updates.patience = Patience::default();
+        for from in BTreeSet::from_iter(self.updates.lanes.keys().map(|(from, _)| *from)) {
+            self.drain_soon(now, from);
+        }
+    }
+
     /// Handles the confirmation that a user shard has stored a ticket's rows, which can now be cleared.
     pub(crate) fn handle_stored(&mut self, now: Instant, from: ShardId, dest: ShardId, batch: u64) {
         let Some(lane) = self.updates.lanes.get_mut(&(from, dest)) else { return };

@@ -400,6 +400,7 @@ impl<S: StateRead> Router<S> {
     pub fn handle_peer_down(&mut self, now: Instant, node: NodeId) {
         self.advance(now);
         self.groups.handle_peer_down(now, node);
+        self.exchange.handle_peer_down(self.now);
     }
 
     /// Handles a link without a completed round trip for some time ([`RaftGroups::handle_peer_silent`]).

@@ -157,3 +157,36 @@ fn a_burst_in_more_chats_than_one_update_takes_reaches_every_row() {
     }
     assert_eq!(unread, vec![2; chats.len()]);
 }
+
+#[test]
+fn a_broken_link_ends_the_wait_for_slow_confirmations() {
+    for is_broken in [false, true] {
+        let mut world = World::with_balanced_leaders(3, 6);
+        let mail_after = |world: &mut World, ms| {
+            world.pass_ms(ms);
+            world.held_mail.replace(Vec::new()).unwrap_or_default()
+        };
+        let updates_within = |world: &mut World, ms| {
+            let mut mail = mail_after(world, ms).into_iter();
+            mail.any(|(.., message)| {
+                matches!(message, PeerMessage::Router(RouterMessage::InboxUpdate { .. }))
+            })
+        };
+        world.held_mail = Some(Vec::new());
+        world.group(channel(1), &Vec::from_iter(1..=20));
+        for _ in 0..5 {
+            for (from, to, message) in mail_after(&mut world, 2_000) {
+                let now = world.now;
+                world.node(to.0).router.handle_peer(now, from, message);
+            }
+        }
+        world.publish(channel(1), user(1), 1, "x").expect("a member");
+        assert!(updates_within(&mut world, 500), "these are lost");
+        if is_broken {
+            let sender = world.leader(world.shard_of(&channel(1)));
+            let now = world.now;
+            world.node(sender).router.handle_peer_down(now, NodeId(sender % 3 + 1));
+        }
+        assert_eq!(updates_within(&mut world, 3_000), is_broken);
+    }
+}
