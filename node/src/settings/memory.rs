@@ -23,10 +23,10 @@ const PROCESS_BYTES: u64 = 50_000_000;
 /// Memory for the first clients, bytes: about a thousand sessions during their handshake.
 const FIRST_CLIENTS_BYTES: u64 = 1_000 * CONNECT_COST;
 
-/// The least that the caches share, bytes.
+/// The smallest total size of the caches, bytes. A lower `cache_mb` is raised to it.
 const CACHES_BYTES_MIN: u64 = 8_000_000;
 
-/// What they share by default at the lowest usable memory limit.
+/// The default total size of the caches on a node with the lowest usable memory limit, bytes.
 const SMALLEST_NODE_CACHES_BYTES: u64 = 64 << 20;
 
 /// Returns the lowest usable memory limit, in megabytes. A node accepts clients up to 70 % of its limit, so that much
@@ -59,7 +59,8 @@ pub(crate) struct Caches {
 }
 
 impl Caches {
-    /// Divides `cache_mb`. The default is what the smallest node has, and a quarter of the memory above that node's.
+    /// Divides `cache_mb` among the caches. Without that setting, they share 64 MiB plus a quarter of the `available` bytes that
+    /// exceed the lowest usable memory limit.
     pub(crate) fn new(cache_mb: Option<u32>, available: u64) -> Self {
         let default = SMALLEST_NODE_CACHES_BYTES + available.saturating_sub(least_mb(true) * 1_000_000) / 4;
         let quarter =
