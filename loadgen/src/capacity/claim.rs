@@ -26,8 +26,7 @@ pub(super) struct Record {
     pub(super) schema: u32,
     pub(super) claim: Claim,
     pub(super) search: Search,
-    /// Absent in older claims, whose costs are those at the knee.
-    pub(super) sustained: Option<Sustained>,
+    pub(super) sustained: Sustained,
     pub(super) machine: Machine,
     /// Absent without `--ops`, like `costs`.
     pub(super) cluster: Option<Cluster>,

@@ -85,7 +85,7 @@ pub(crate) struct SearchArgs {
     #[arg(long, default_value = "240s", value_parser = duration, value_name = "TIME")]
     pub(super) saturate: Duration,
     /// How long each trial at a fixed rate sends.
-    #[arg(long, default_value = "40s", value_parser = duration, value_name = "TIME")]
+    #[arg(long, default_value = "30s", value_parser = duration, value_name = "TIME")]
     pub(super) duration: Duration,
     /// Messages per second of the warm-up. With more than 10,000 sessions, set it to about the rate that you expect.
     #[arg(long, default_value = "1000", value_parser = count, value_name = "N")]
@@ -148,6 +148,9 @@ pub(crate) struct PlanArgs {
     /// Plan for nodes without a search index.
     #[arg(long)]
     pub(super) no_search: bool,
+    /// The setting `limits.heartbeat_ms` of the planned gateways.
+    #[arg(long, default_value_t = 5_000, value_parser = clap::value_parser!(u32).range(100..), value_name = "N")]
+    pub(super) heartbeat_ms: u32,
     /// Cores of each node. Default: as measured.
     #[arg(long, value_parser = count, value_name = "N")]
     pub(super) cores: Option<u64>,

@@ -159,7 +159,7 @@ fn measure(
             unix_seconds: throng_runtime::unix_millis() / 1000,
             hlog_sha256: claim::sha256(&progress.hlog),
         },
-        sustained: Some(sustained),
+        sustained,
         machine: Machine::this(),
         cluster: Cluster::of(&report),
         costs: Costs::of(&report, sustained.deferred_cpu_seconds),
@@ -189,9 +189,7 @@ fn summarize(Record { claim, search, sustained, costs, .. }: &Record) {
         outln!("{name:<10} {} messages a second, limited by {why}", number(rate as f64));
     };
     outln!("");
-    if let Some(sustained) = sustained {
-        show("sustained:", sustained.messages_per_second, sustained.limit);
-    }
+    show("sustained:", sustained.messages_per_second, sustained.limit);
     show("knee:", search.knee_per_second, search.limit);
     let rate = number(claim.messages_per_second as f64);
     let margin = number(search.margin * 100.0);

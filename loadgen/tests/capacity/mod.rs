@@ -161,9 +161,11 @@ fn a_plan_shows_its_formulas_and_its_limits() {
     let (exit, text) = end(&mut Process::loadgen(&["plan", "--messages-per-day", "60B", "--from", claim]));
     assert_eq!(exit, 0, "{text}");
     assert_contains(&text, &["694,444/s = 60,000,000,000 messages a day / 86,400 s", "one zone lost"]);
-    assert_contains(&text, &["This is an extrapolation", "exceeded", "125/s at the limit"]);
+    assert_contains(&text, &["This is an extrapolation", "exceeded", "250/s at the limit"]);
+    assert_contains(&text, &["83,333,333 sessions × 13 µs / 5 s between heartbeats"]);
     for (options, words) in [
         (&["--from", claim, "--memory", "100MB"][..], "is too little"),
+        (&["--heartbeat-ms", "0"], "--heartbeat-ms"),
         (&["--from", "missing.toml"], "`throng-loadgen search --profile"),
     ] {
         let (exit, text) = end(&mut Process::loadgen(&[&["plan", "--users", "2M"], options].concat()));

@@ -100,3 +100,16 @@ fn a_plot_places_its_points_and_refuses_what_it_cannot_draw() {
     );
     assert_eq!(draw(serde_json::json!([[1e300, 1]])).0, 1);
 }
+
+#[test]
+fn the_plots_in_the_documentation_show_the_committed_results() {
+    let root = concat!(env!("CARGO_MANIFEST_DIR"), "/..");
+    for name in ["chat-curve", "million"] {
+        let result = format!("{root}/benches/results/{name}.json");
+        let picture = format!("{root}/docs/images/{name}.svg");
+        let mut process = crate::rig::Process::loadgen(&["plot", &result]);
+        assert_eq!(process.end().0, 0);
+        let is_current = fs::read_to_string(&picture).is_ok_and(|svg| svg == process.read("out"));
+        assert!(is_current, "run: throng-loadgen plot {result} > {picture}");
+    }
+}

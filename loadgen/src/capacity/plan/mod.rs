@@ -89,8 +89,7 @@ fn inputs(args: &PlanArgs, record: &Record) -> Result<Inputs, Failure> {
     let cores = args.cores.unwrap_or(cluster.cores).max(1);
     let memory = args.memory.unwrap_or(cores.saturating_mul(MEMORY_PER_CORE));
     let users = args.users.map(|users| Size::Users(users as f64));
-    let knee = (record.search.knee_per_second, record.search.limit);
-    let (highest, limit) = record.sustained.map_or(knee, |it| (it.messages_per_second, it.limit));
+    let sustained = record.sustained.messages_per_second.max(1) as f64;
     Ok(Inputs {
         size: users.unwrap_or(Size::MessagesPerDay(args.messages_per_day.unwrap_or(0) as f64)),
         habits: Habits {
@@ -101,8 +100,8 @@ fn inputs(args: &PlanArgs, record: &Record) -> Result<Inputs, Failure> {
             renewals: profile.activity.renewals,
             presence: profile.activity.presence,
         },
-        measured_rate: record.sustained.map_or(record.claim.messages_per_second, |_| highest) as f64,
-        highest_rate: (limit == Limit::Cluster).then_some(highest.max(1) as f64),
+        measured_rate: sustained,
+        highest_rate: (record.sustained.limit == Limit::Cluster).then_some(sustained),
         measured_work,
         work,
         cores: cores as f64,
@@ -112,6 +111,7 @@ fn inputs(args: &PlanArgs, record: &Record) -> Result<Inputs, Failure> {
         disk_bytes: args.disk.map(|bytes| bytes as f64),
         file_share: args.file_share,
         file_bytes: args.file_size as f64,
+        heartbeat_seconds: f64::from(args.heartbeat_ms) / 1e3,
         has_search: !args.no_search,
         was_text_measured: record.profile.text.is_some(),
         replicas,

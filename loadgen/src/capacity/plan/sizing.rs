@@ -9,9 +9,8 @@ use crate::capacity::units::{bytes, number, prefixed};
 
 const DAY_SECONDS: f64 = 86_400.0;
 
-/// CPU time for the heartbeats of one session, in seconds per second (benches/results/million.json). A search has too few
-/// sessions to measure it.
-const SESSION_CORES: f64 = 0.4e-6;
+/// CPU time of one heartbeat, in seconds (benches/results/million.json). A search has too few sessions to measure it.
+const HEARTBEAT_CPU_SECONDS: f64 = 13e-6;
 
 /// Cores that a node can use for each router loop, unless the search saw more. The loops take about half of its CPU time.
 const CORES_PER_LOOP: f64 = 2.0;
@@ -75,7 +74,7 @@ pub(super) struct Inputs {
     pub(super) costs: Costs,
     pub(super) measured_work: Work,
     pub(super) work: Work,
-    /// The cluster of the measurement, and its claimed rate.
+    /// The cluster of the measurement, and its sustained rate.
     pub(super) cluster: Cluster,
     pub(super) measured_rate: f64,
     /// The sustained rate, if the cluster was its limit. Any other is only a lower bound.
@@ -90,6 +89,7 @@ pub(super) struct Inputs {
     /// The share of the messages that have a file, and its mean size.
     pub(super) file_share: f64,
     pub(super) file_bytes: f64,
+    pub(super) heartbeat_seconds: f64,
     pub(super) has_search: bool,
     /// Whether the measured CPU time includes the indexing of texts.
     pub(super) was_text_measured: bool,
@@ -258,9 +258,12 @@ impl Plan {
 
     fn nodes_for_cpu(&mut self, inputs: &Inputs) -> f64 {
         let per_message = self.cost;
-        self.cores = self.peak_rate * per_message + self.sessions * SESSION_CORES;
-        let numbers = [self.peak_rate, per_message * 1e6, self.sessions, SESSION_CORES * 1e6].map(number);
-        let formula = "{}/s × {} µs + {} sessions × {} µs/s for heartbeats";
+        let interval = inputs.heartbeat_seconds;
+        self.cores = self.peak_rate * per_message + self.sessions * HEARTBEAT_CPU_SECONDS / interval;
+        let numbers =
+            [self.peak_rate, per_message * 1e6, self.sessions, HEARTBEAT_CPU_SECONDS * 1e6, interval]
+                .map(number);
+        let formula = "{}/s × {} µs + {} sessions × {} µs / {} s between heartbeats";
         self.note("CPU", format!("{} cores", number(self.cores)), formula, &numbers);
 
         let seen = inputs.cores_in_use();

@@ -47,6 +47,7 @@ fn inputs(size: Size) -> Inputs {
         disk_bytes: None,
         file_share: 0.05,
         file_bytes: 200e3,
+        heartbeat_seconds: 32.5, // 0.4 cores for a million sessions
         has_search: false,
         was_text_measured: false,
         zones: 3.0,
