@@ -112,6 +112,11 @@ impl Shared {
         std::thread::park_timeout(rest_after(took, self.wanted.load(Ordering::Relaxed)));
         self.stopped.load(Ordering::Relaxed)
     }
+
+    /// Like [`Self::rest`]. A writer that waits for the spare also ends the pauses, because this thread holds it.
+    fn rest_in_removal(&self, took: Duration) -> bool {
+        self.rest(took) || self.wanted.load(Ordering::Relaxed)
+    }
 }
 
 /// How long to pause after a chunk that took `took`.
@@ -170,7 +175,7 @@ fn hand_over(
         select! {
             send(ready, Ok(segment)) -> sent => return sent.is_err(),
             recv(nudged) -> nudge => match nudge {
-                Ok(()) => shared.release(maker, &|took| shared.rest(took) || shared.wanted.load(Ordering::Relaxed)),
+                Ok(()) => shared.release(maker, &|took| shared.rest_in_removal(took)),
                 Err(_) => return true,
             },
         }
@@ -208,5 +213,14 @@ mod tests {
         assert_eq!(rest_after(chunk, false), 8 * chunk);
         assert_eq!(rest_after(Duration::MAX, false), ZERO_REST_MAX);
         assert_eq!(rest_after(chunk, true), Duration::ZERO);
+    }
+
+    #[test]
+    fn a_waiting_writer_hurries_a_removal_and_does_not_cancel_a_preparation() {
+        let shared = Shared::default();
+        assert!(!shared.rest_in_removal(Duration::ZERO));
+        shared.wanted.store(true, Ordering::Relaxed);
+        assert!(shared.rest_in_removal(Duration::ZERO));
+        assert!(!shared.rest(Duration::ZERO));
     }
 }
