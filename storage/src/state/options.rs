@@ -141,7 +141,8 @@ pub(super) fn table(table: Table, cache: &Cache, config: &StateConfig) -> Option
 fn blocks(table: Table, cache: &Cache) -> BlockBasedOptions {
     let mut blocks = BlockBasedOptions::default();
     blocks.set_block_cache(cache);
-    blocks.set_block_size(8 << 10);
+    // A page of history takes a block from each level that has rows of its channel, so blocks are small (decision 0069).
+    blocks.set_block_size(4 << 10);
     // 10 bits per key give 1 % false positives. Index and filter blocks count towards the cache, which bounds the
     // memory.
     blocks.set_bloom_filter(10.0, false);
@@ -152,9 +153,10 @@ fn blocks(table: Table, cache: &Cache) -> BlockBasedOptions {
         // Consecutive index entries mostly name the same channel. This stores only their differences.
         blocks.set_index_block_restart_interval(16);
     }
-    // A read then needs 4 KiB of a file's index and of its filter, so they need not fit into the cache.
+    // A read then needs 1 KiB of a file's index and of its filter, so they need not fit into the cache.
     blocks.set_index_type(BlockBasedIndexType::TwoLevelIndexSearch);
     blocks.set_partition_filters(true);
+    blocks.set_metadata_block_size(1 << 10);
     blocks.set_pin_top_level_index_and_filter(true);
     blocks.set_cache_index_and_filter_blocks(true);
     blocks.set_pin_l0_filter_and_index_blocks_in_cache(true);
