@@ -11,10 +11,11 @@ pub(crate) const SESSIONS_PER_SOURCE: usize = 1000;
 /// longer, the ramp waits for it. With a million established sessions, new ones must not delay the heartbeats.
 pub(crate) const CONNECTING_MAX: usize = 512;
 
-/// Number of HTTP connections that the calls of all sessions share: one for each session that may be connecting.
-pub(crate) const CALL_CONNECTIONS_MAX: usize = CONNECTING_MAX;
+/// Number of HTTP calls in flight to one gateway: one for each session that may be connecting. The generator also keeps at most
+/// this many idle connections for calls.
+pub(crate) const CALLS_MAX: usize = CONNECTING_MAX;
 
-/// Pause of a call that finds all of them in use.
+/// Pause of a call that would exceed that limit.
 pub(crate) const CALL_PAUSE: Duration = Duration::from_millis(50);
 
 /// Number of requests to discovery in flight, each on its own connection: 2,000 per second at 8 ms each. A node accepts 32

@@ -20,7 +20,7 @@ use throng_wire::frame::{Answer, Fetch, Freshness, Lagged, Op, Split, Subscribe,
 use throng_wire::{Frame, MemberNo, RequestId, Seq};
 
 use super::Fleet;
-use super::requests::{Response, find};
+use super::requests::{CallPermit, Response, find};
 use super::slot::{self, Slot};
 use super::wire::Wire;
 use crate::identity::Waiting;
@@ -40,8 +40,10 @@ pub(super) struct Polling {
 struct Request {
     id: u64,
     is_call: bool,
+    /// A call needs one before it is sent.
+    permit: Option<CallPermit>,
     bytes: Vec<u8>,
-    /// `None` while it is delayed: a plain poll waits for its turn, and a call for a connection.
+    /// `None` while it is delayed: a plain poll waits for its turn, and a call for its permit.
     connection: Option<u64>,
     /// Whether the connection had been idle. The server may have closed it at the same moment.
     may_repeat: bool,
@@ -204,6 +206,7 @@ impl Fleet {
         polling.requests.push(Request {
             id,
             is_call: path == CALL_PATH,
+            permit: None,
             bytes,
             connection: None,
             may_repeat: false,
@@ -230,24 +233,27 @@ impl Fleet {
         let Some((slot, polling)) = self.polling(owner) else { return };
         let Some(mut request) = polling.remove(|request| request.id == id) else { return };
         let endpoint = Arc::clone(&polling.endpoint);
-        let idle = match (may_reuse, request.is_call) {
-            (true, true) => self.address(&endpoint).ok().and_then(|address| self.http.take_shared(address)),
-            (true, false) => polling.idle.take(),
-            (false, _) => None,
+        let own = polling.idle.take_if(|_| may_reuse && !request.is_call);
+        let address = match self.address(&endpoint) {
+            Ok(address) => address,
+            Err(error) => return self.lost(slot, &error.to_string()),
         };
-        let sent = if request.is_call && idle.is_none() && !self.http.has_room(self.sessions.len()) {
-            self.delayed.push(Reverse((self.clock.now() + CALL_PAUSE, owner, id)));
-            Ok(None)
-        } else {
-            self.send_request(idle, (slot.number, owner), &endpoint, request.bytes.clone()).map(Some)
-        };
-        match sent {
-            Ok(connection) => {
-                (request.connection, request.may_repeat) = (connection, idle == connection);
-                self.polling(owner).expect("sending ends no transport").1.requests.push(request);
-            }
-            Err(error) => self.lost(slot, &error.to_string()),
+        if request.is_call {
+            request.permit = request.permit.or_else(|| self.http.permit_call(address));
         }
+        if request.is_call && request.permit.is_none() {
+            self.delayed.push(Reverse((self.clock.now() + CALL_PAUSE, owner, id)));
+        } else {
+            let idle = if may_reuse && request.is_call { self.http.take_shared(address) } else { own };
+            match self.send_request(idle, (slot.number, owner), &endpoint, request.bytes.clone()) {
+                Ok(connection) => {
+                    request.connection = Some(connection);
+                    request.may_repeat = idle == request.connection;
+                }
+                Err(error) => return self.lost(slot, &error.to_string()),
+            }
+        }
+        self.polling(owner).expect("sending ends no transport").1.requests.push(request);
     }
 
     pub(super) fn responded(&mut self, owner: u64, connection: u64, response: Response) {

@@ -3,6 +3,7 @@
 use std::collections::HashMap;
 use std::io::{self, IoSlice};
 use std::net::SocketAddr;
+use std::rc::Rc;
 use std::time::Duration;
 
 use throng_client_core::Endpoint;
@@ -14,7 +15,7 @@ use throng_runtime::{ConnectOptions, Event, Interest, Read, Socket, Write};
 use super::wire::Wire;
 use super::{Fleet, SessionNo};
 use crate::identity;
-use crate::limits::{CALL_CONNECTIONS_MAX, SESSIONS_PER_SOURCE};
+use crate::limits::{CALLS_MAX, SESSIONS_PER_SOURCE};
 
 /// Set in the tokens of these connections, and never in those of sessions.
 pub(super) const HTTP: u64 = 1 << 63;
@@ -23,9 +24,17 @@ pub(super) const HTTP: u64 = 1 << 63;
 #[derive(Default)]
 pub(super) struct Connections {
     all: HashMap<u64, Connection>,
-    /// Connections for the calls of any session. A second one for each session would double the gateway's descriptors.
+    /// Idle connections for the calls of any session, oldest first. A second one for each session would double the gateway's
+    /// descriptors.
     shared: Vec<(SocketAddr, u64)>,
+    /// For each gateway, the value of which every call in flight holds a clone.
+    calls: HashMap<SocketAddr, Rc<()>>,
     opened: u64,
+}
+
+/// Counts a call as in flight until it is dropped.
+pub(super) struct CallPermit {
+    _count: Rc<()>,
 }
 
 impl Connections {
@@ -34,9 +43,11 @@ impl Connections {
         self.all.values().any(|connection| connection.owner.is_some())
     }
 
-    /// Whether there may be another connection for a call, in addition to one for the poll of each session.
-    pub(super) fn has_room(&self, sessions: usize) -> bool {
-        self.all.len() < sessions + CALL_CONNECTIONS_MAX
+    /// Returns `None` if a gateway has too many calls in flight. Each has its own limit, so that one that does not answer cannot
+    /// hold up the sessions of the others.
+    pub(super) fn permit_call(&mut self, gateway: SocketAddr) -> Option<CallPermit> {
+        let calls = self.calls.entry(gateway).or_default();
+        (Rc::strong_count(calls) <= CALLS_MAX).then(|| CallPermit { _count: Rc::clone(calls) })
     }
 
     /// Takes a shared connection to this address.
@@ -143,9 +154,9 @@ impl Fleet {
 
     /// Leaves an idle connection to the calls of all sessions.
     pub(super) fn share_connection(&mut self, address: SocketAddr, token: u64) {
-        match self.http.shared.len() < CALL_CONNECTIONS_MAX {
-            true => self.http.shared.push((address, token)),
-            false => self.close_connection(token),
+        self.http.shared.push((address, token));
+        if self.http.shared.len() > CALLS_MAX {
+            self.close_connection(self.http.shared[0].1);
         }
     }
 
@@ -237,6 +248,17 @@ impl Fleet {
 #[cfg(test)]
 mod tests {
     use super::*;
+
+    #[test]
+    fn a_gateway_that_does_not_answer_holds_up_only_its_own_calls() {
+        let [silent, healthy] = [1, 2].map(|port| SocketAddr::from(([127, 0, 0, 1], port)));
+        let mut connections = Connections::default();
+        let mut calls = Vec::from_iter((0..=CALLS_MAX).map_while(|_| connections.permit_call(silent)));
+        assert_eq!(calls.len(), CALLS_MAX);
+        assert!(connections.permit_call(healthy).is_some());
+        calls.pop();
+        assert!(connections.permit_call(silent).is_some());
+    }
 
     #[test]
     fn a_response_ends_with_its_length_or_its_last_chunk() {
