@@ -11,9 +11,9 @@ const PRESENCE_COPIES_MAX: f64 = 100_000.0;
 /// The state that fits into the open files of a process that may have a million descriptors.
 const OPEN_BYTES_MAX: f64 = (32_u64 << 40) as f64;
 
-/// The share of table files that must stay in the cache. Indexes and filters are a thousandth, and the lists of their partitions
-/// a hundredth of that (decision 0069).
-const INDEX_SHARE: f64 = 0.000_01;
+/// The share of table files that must stay in the cache. Indexes and filters are 0.2 %, and the lists of their partitions
+/// 4 % of that (decision 0069).
+const INDEX_SHARE: f64 = 0.000_08;
 
 /// The defaults of `[scrub]`.
 const SCRUB_SECONDS: f64 = 168.0 * 3_600.0;

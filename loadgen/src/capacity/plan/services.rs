@@ -1,6 +1,6 @@
 //! The parts of a plan that a search does not measure: gateway processes, PostgreSQL and the store for files.
 
-use super::sizing::{Inputs, Plan, rate};
+use super::sizing::{Inputs, Plan, cores, rate};
 use super::work::GATEWAY_CPU_SHARE;
 use crate::capacity::units::{bytes, number, prefixed};
 
@@ -27,20 +27,19 @@ impl Plan {
         let peak = self.peak_rate;
         let habits = inputs.habits;
         let zones_left = (inputs.zones - 1.0).max(1.0);
-        let needed = (sessions / GATEWAY_SESSIONS).max(self.cores * GATEWAY_CPU_SHARE / inputs.cores);
-        let numbers = [sessions, GATEWAY_SESSIONS, self.cores, GATEWAY_CPU_SHARE, inputs.cores].map(number);
-        self.note(
-            "full gateways",
-            number(needed),
-            "max({} sessions / {}, {} cores × {} / {} each)",
-            &numbers,
-        );
+        let for_messages = self.cores - self.heartbeat_cores;
+        let busy = for_messages * GATEWAY_CPU_SHARE + self.heartbeat_cores;
+        let numbers = [for_messages, GATEWAY_CPU_SHARE, self.heartbeat_cores].map(number);
+        self.note("CPU of gateways", cores(busy), "{} for messages × {} + {} for heartbeats", &numbers);
+        let needed = (sessions / GATEWAY_SESSIONS).max(busy / inputs.cores);
+        let numbers = [sessions, GATEWAY_SESSIONS, busy, inputs.cores].map(number);
+        self.note("full gateways", number(needed), "max({} sessions / {}, {} cores / {} each)", &numbers);
         self.gateways = inputs.zones * (needed / zones_left / (1.0 - inputs.headroom)).ceil();
         let numbers = [inputs.zones, needed, zones_left, inputs.headroom].map(number);
         let formula = "{} zones × ⌈{} / {} zones left / (1 − {} headroom)⌉, if they are separate machines";
         self.note("gateways", number(self.gateways), formula, &numbers);
 
-        let spare = self.gateways * zones_left / inputs.zones * inputs.cores - self.cores * GATEWAY_CPU_SHARE;
+        let spare = self.gateways * zones_left / inputs.zones * inputs.cores - busy;
         let seconds = sessions / inputs.zones / (spare * CONNECTS_PER_CORE);
         let numbers = [sessions / inputs.zones, spare, CONNECTS_PER_CORE].map(number);
         let formula = "{} sessions of a zone / ({} spare cores of gateways × {} connects/s)";

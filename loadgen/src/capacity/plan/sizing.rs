@@ -127,6 +127,8 @@ pub(super) struct Plan {
     pub(super) peak_rate: f64,
     pub(super) messages_per_day: f64,
     pub(super) cores: f64,
+    /// The part of `cores` that answers heartbeats.
+    pub(super) heartbeat_cores: f64,
     /// Cores of one node that count.
     pub(super) usable_cores: f64,
     pub(super) session_bytes: f64,
@@ -259,12 +261,13 @@ impl Plan {
     fn nodes_for_cpu(&mut self, inputs: &Inputs) -> f64 {
         let per_message = self.cost;
         let interval = inputs.heartbeat_seconds;
-        self.cores = self.peak_rate * per_message + self.sessions * HEARTBEAT_CPU_SECONDS / interval;
-        let numbers =
-            [self.peak_rate, per_message * 1e6, self.sessions, HEARTBEAT_CPU_SECONDS * 1e6, interval]
-                .map(number);
-        let formula = "{}/s × {} µs + {} sessions × {} µs / {} s between heartbeats";
-        self.note("CPU", format!("{} cores", number(self.cores)), formula, &numbers);
+        self.heartbeat_cores = self.sessions * HEARTBEAT_CPU_SECONDS / interval;
+        let numbers = [self.sessions, HEARTBEAT_CPU_SECONDS * 1e6, interval].map(number);
+        self.note("heartbeats", cores(self.heartbeat_cores), "{} sessions × {} µs / {} s", &numbers);
+
+        self.cores = self.peak_rate * per_message + self.heartbeat_cores;
+        let numbers = [self.peak_rate, per_message * 1e6, self.heartbeat_cores].map(number);
+        self.note("CPU", cores(self.cores), "{}/s × {} µs + {} for heartbeats", &numbers);
 
         let seen = inputs.cores_in_use();
         self.usable_cores = inputs.cores.min(seen.max(inputs.loops * CORES_PER_LOOP));
@@ -295,9 +298,11 @@ impl Plan {
             &[highest_rate, together, count, each, cost_factor].map(number),
         );
 
-        let nodes = (self.peak_rate / (per_core * self.usable_cores * (1.0 - inputs.headroom))).ceil();
-        let numbers = [self.peak_rate, per_core, self.usable_cores, inputs.headroom].map(number);
-        let formula = "⌈{}/s / ({}/s measured per core × {} usable × (1 − {} headroom))⌉";
+        let needed = self.peak_rate / per_core + self.heartbeat_cores;
+        let nodes = (needed / (self.usable_cores * (1.0 - inputs.headroom))).ceil();
+        let numbers =
+            [self.peak_rate, per_core, self.heartbeat_cores, self.usable_cores, inputs.headroom].map(number);
+        let formula = "⌈({}/s / {}/s per core + {} for heartbeats) / ({} usable × (1 − {} headroom))⌉";
         self.note("nodes for rate", number(nodes), formula, &numbers);
         nodes
     }
@@ -439,6 +444,10 @@ impl Plan {
 /// How often merges write each flushed byte in a state of this size.
 fn rewrites(state_bytes: f64) -> f64 {
     REWRITES_PER_LEVEL * (1.0 + (state_bytes / FIRST_LEVEL_BYTES).max(1.0).log10())
+}
+
+pub(super) fn cores(count: f64) -> String {
+    format!("{} cores", number(count))
 }
 
 pub(super) fn rate(per_second: f64) -> String {

@@ -125,12 +125,19 @@ fn every_replica_has_a_node() {
 #[test]
 fn a_limit_with_idle_cores_needs_more_nodes_than_the_cpu_time() {
     // 8,000/s on six cores are 1,333/s per core. With half of two cores per node, 19,900/s need 15 nodes.
-    // So many cost a fifth more than three.
+    // So many cost a fifth more than three, and heartbeats take 0.4 cores.
     let mut inputs = Inputs { highest_rate: Some(8000.0), zones: 1.0, ..inputs(Size::Users(1.99e6)) };
-    assert_eq!(Plan::of(&inputs).expect("possible").nodes, 18.0);
+    assert_eq!(Plan::of(&inputs).expect("possible").nodes, 19.0);
     // If the three nodes shared four cores, each core carried 2,000/s.
     inputs.cluster.cores_together = Some(4);
-    assert_eq!(Plan::of(&inputs).expect("possible").nodes, 12.0);
+    assert_eq!(Plan::of(&inputs).expect("possible").nodes, 13.0);
+}
+
+#[test]
+fn gateways_answer_all_heartbeats() {
+    // Heartbeats take 13 cores and messages 1.5. Two zones of two gateways have 16 at half of their cores.
+    let inputs = Inputs { heartbeat_seconds: 1.0, ..inputs(Size::Users(2e6)) };
+    assert_eq!(Plan::of(&inputs).expect("possible").gateways, 6.0);
 }
 
 #[test]
@@ -147,5 +154,8 @@ fn the_tightest_limits_come_first() {
     let inputs = Inputs { retention_days: 200.0, ..inputs(Size::Users(2e6)) };
     let all = super::ceilings::of(&inputs, &Plan::of(&inputs).expect("possible"));
     let exceeded = all.iter().take_while(|it| it.used > 1.0).map(|it| (it.name, &*it.need));
-    assert_eq!(Vec::from_iter(exceeded), [("indexes in the cache", "230 MB"), ("weekly scrub", "38.1 MB/s")]);
+    assert_eq!(
+        Vec::from_iter(exceeded),
+        [("indexes in the cache", "1.84 GB"), ("weekly scrub", "38.1 MB/s")]
+    );
 }

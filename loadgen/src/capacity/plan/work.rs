@@ -17,7 +17,7 @@ const MESSAGE_US: f64 = 95.0;
 const KILOBYTE_US: f64 = 100.0;
 const MEMBER_US: f64 = 27.0;
 const DELIVERY_US: f64 = 4.0;
-const READ_US: f64 = 55.0;
+const READ_US: f64 = 30.0;
 const ACTION_US: f64 = 85.0;
 
 /// The share of that time which grows with the share of requests that cross a link. This is an allowance.
