@@ -91,6 +91,9 @@ pub const INBOUND_SILENCE_MAX: Duration = Duration::from_secs(3);
 /// count as silence of its peers.
 pub const PAUSE_MIN: Duration = Duration::from_millis(20);
 
+/// A loop logs its long pauses at most this often.
+pub const PAUSE_LOG_EVERY: Duration = Duration::from_secs(10);
+
 /// If a disk stays late for this long after the limit of the Raft groups (2 s), the process ends.
 pub const STALL_MAX: Duration = Duration::from_secs(10);
 

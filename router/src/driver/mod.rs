@@ -2,6 +2,7 @@
 
 mod gateways;
 mod links;
+mod pauses;
 mod status;
 
 use std::collections::BTreeMap;
@@ -43,6 +44,7 @@ use crate::page_meter::PageMeter;
 use crate::peers::Peers;
 use crate::recovery::RecoveredRouter;
 use crate::views::Views;
+use pauses::Pauses;
 
 /// Configuration of the loop.
 pub struct DriverConfig {
@@ -122,6 +124,7 @@ pub struct Driver {
     retry_at: Option<Instant>,
     /// When the previous turn began, and its maximum wait for events.
     last_turn: (Instant, Duration),
+    pauses: Pauses,
     stalled_since: Option<Instant>,
     stop: Option<Result<(), RouterError>>,
     node: NodeId,
@@ -204,6 +207,7 @@ impl Driver {
             asks: Asks::default(),
             retry_at: None,
             last_turn: (clock.now(), Duration::ZERO),
+            pauses: Pauses::default(),
             stalled_since: None,
             stop: None,
             node: config.node,
@@ -294,7 +298,10 @@ impl Driver {
             self.inbound.exclude_pause(pause);
         }
         if pause > LINK_SILENCE / 2 {
-            tracing::info!(pause_ms = pause.as_millis() as u64, "the router loop was blocked");
+            self.pauses.add(pause);
+        }
+        if let Some((times, longest)) = self.pauses.poll_report(now) {
+            tracing::info!(times, longest_ms = longest.as_millis() as u64, "the router loop was blocked");
         }
     }
 
