@@ -52,7 +52,7 @@ struct Inner {
     config: StateConfig,
     /// The number of open views.
     views: Arc<AtomicUsize>,
-    /// The time of the last range deletion that still needs a merge.
+    /// The time of the last deletion of a range of events that still needs a merge.
     dropped: reclaim::Dropped,
     _lock: Option<Arc<DataLock>>,
 }
@@ -148,7 +148,10 @@ impl RocksState {
                 // RocksDB rejects a range whose end is before its start.
                 Change::DeleteRange(table, from, to) if from < to => {
                     changes.delete_range_cf(&tables[*table as usize], from, to);
-                    self.inner.dropped.note();
+                    // Other ranges are small, and the feed drops one every hour. They are not worth a merge.
+                    if *table == Table::Events {
+                        self.inner.dropped.note();
+                    }
                 }
                 Change::DeleteRange(..) => {}
             }

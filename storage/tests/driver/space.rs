@@ -78,6 +78,16 @@ fn the_space_of_dropped_ranges_is_freed() {
 }
 
 #[test]
+fn a_dropped_range_of_objects_causes_no_merge_of_events() {
+    let dir = tempdir().expect("a temporary directory");
+    let state = open(dir.path()).state;
+    write(&state, vec![Change::Put(Table::Events, key(1, 1), Bytes::new())]);
+    write(&state, vec![Change::DeleteRange(Table::Objects, key(1, 0), key(1, 9))]);
+    state.flush_all().expect("flushed");
+    assert_eq!(state.reclaim(Duration::ZERO, &|| false), Ok(false));
+}
+
+#[test]
 fn merged_events_are_compressed_and_stay_readable() {
     const PER_FILE: u64 = 100;
     let dir = tempdir().expect("a temporary directory");
