@@ -336,6 +336,25 @@ test("a session whose network has only stalled continues, and the attempts next 
   assert.deepEqual([session.closedWith, [...states]], [undefined, []]);
 });
 
+test("a session is as alert as at first when its answers have been prompt for a minute", async (context) => {
+  const cluster = new Cluster();
+  const { session, held, wait } = await muted(context, cluster);
+  const take = cluster.take.bind(cluster);
+  cluster.take = (frame, from) => void (from !== session && frame.name === "AUTH" ? 0 : take(frame, from));
+  const hold = cluster.intercept;
+  // Without that, the third alarm would come after 1.6 s.
+  for (let alarm = 0; alarm < 3; alarm++) {
+    const before = cluster.sent("AUTH").length;
+    cluster.intercept = hold;
+    await wait(61_000, () => held.some((frame) => frame.name === "PING" && frame.wantsAnswer));
+    await wait(1000, () => cluster.sent("AUTH").length > before);
+    cluster.intercept = () => {};
+    for (const frame of held.splice(0)) take(frame, session);
+    await wait(0, () => cluster.sessions.slice(1).every(({ closedWith }) => closedWith));
+  }
+  assert.equal(session.closedWith, undefined);
+});
+
 test("a gateway that requires a ticket makes the client discover again", async () => {
   const cluster = new Cluster();
   cluster.intercept = (frame, session) => {

@@ -26,7 +26,7 @@ pub struct Config {
     /// at most 16 s.
     pub probe_timeout: Duration,
     /// With `overlap`, the client connects to another server if the answer to a PING is this late. It keeps whichever
-    /// connection answers first. The time doubles after each false alarm of a session.
+    /// connection answers first. The time doubles after each such alarm, until no answer has been late for a minute.
     pub suspect_after: Duration,
     /// A send or request without an answer for this long is repeated under the same id. Before repeating it, the client
     /// makes sure that the first attempt has reached the server: on a slow uplink, it may still be in transit.

@@ -59,6 +59,9 @@ pub const SETBACKS_MAX: usize = LISTED_MAX * LISTED_MAX;
 /// How long a gateway or endpoint that has failed is tried after the others.
 pub const SETBACK_TIME: Duration = Duration::from_secs(60);
 
+/// A client forgets its alarms ([`crate::Config::suspect_after`]) when no answer has been late for this long.
+pub const ALARM_TIME: Duration = Duration::from_secs(60);
+
 /// The longest `Retry-After` that a client follows, so that a wrong value cannot keep it offline for days.
 pub const RETRY_AFTER_MAX: Duration = Duration::from_secs(300);
 

@@ -21,6 +21,8 @@ export const PROBE_AFTER_BEATS = 1.8;
  * UDP. Any data ends that race, so a network that only stalls keeps its session.
  */
 export const SUSPECT_MS = 400;
+/** Each such race doubles that wait, until no answer has been late for this long. */
+export const ALARM_MS = 60_000;
 /** The server has this long to answer a PING, plus the time that the slowest uplink needs for what was sent before. */
 export const PROBE_MS = 5000;
 export const UPLINK_BYTES_PER_MS = 4;

@@ -12,6 +12,7 @@
 import type { ConnectionState, ConnectOptions } from "../api.js";
 import { steadyNow } from "../base/clock.js";
 import {
+  ALARM_MS,
   ANSWER_MS,
   BACKOFF_MS,
   BACKOFF_MS_MAX,
@@ -71,7 +72,7 @@ interface Transport extends Candidate {
   isSuspect?: boolean;
   /** When the attempt began, and then when the session began. */
   startedAt: number;
-  /** How late the answer to a probe may be before a race begins. It doubles after each false alarm. */
+  /** How late the answer to a probe may be before a race begins. */
   suspectAfter?: number;
   welcome?: Welcome;
   receivedAt: number;
@@ -113,6 +114,9 @@ export class Connection {
   #timer: ReturnType<typeof setTimeout> | undefined;
   #beatTimer: ReturnType<typeof setTimeout> | undefined;
   #beatAt = Infinity;
+  /** How often silence has led to a race, and when an answer was last late. Both outlast a session. */
+  #alarms = 0;
+  #lateAt = 0;
   #notBefore = 0;
   #isClosed = false;
 
@@ -287,7 +291,6 @@ export class Connection {
     transport.probedAt = transport.unconfirmed = 0;
     if (transport.isSuspect && transport === this.#transport) {
       transport.isSuspect = transport.isLeaving = false;
-      transport.suspectAfter! *= 2;
       this.#stay(transport);
     }
     try {
@@ -482,10 +485,14 @@ export class Connection {
     }
     const silence = owedSince ? PROBE_AFTER_MS : PROBE_AFTER_BEATS * transport.welcome!.heartbeatMs;
     const dueAt = Math.min(probedAt, owedSince ? Math.max(owedSince, receivedAt) + silence : Infinity);
-    const isLate = now - dueAt >= transport.suspectAfter! + uplinkMs;
+    const lateBy = probedAt && now - dueAt - uplinkMs;
+    if (now - this.#lateAt >= ALARM_MS) this.#alarms = 0;
+    if (lateBy >= transport.suspectAfter!) this.#lateAt = now;
+    const isLate = lateBy >= transport.suspectAfter! * 2 ** this.#alarms;
     // Not in a new session: on a slow downlink, each move would start the same long answer again.
     if (probedAt - transport.startedAt > STABLE_MS && isLate && !transport.isLeaving) {
       transport.isSuspect = transport.isLeaving = true;
+      this.#alarms++;
       this.#gateways.failed(transport.gateway);
       void this.#connect();
     }

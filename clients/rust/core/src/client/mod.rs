@@ -97,8 +97,12 @@ struct Terms {
     asked_at: Option<Instant>,
     /// Whether that PING has led to a second connection, which any data from this server ends.
     is_suspect: bool,
-    /// How often this server has answered after all.
-    false_alarms: u8,
+    /// How often that has happened, and when an answer was last late. The next session keeps both, or clients would
+    /// move back and forth between overloaded servers.
+    alarms: u8,
+    late_at: Instant,
+    /// The position in the list of endpoints when the session began.
+    endpoint_index: usize,
     /// Since when the server has owed an answer to a send or request.
     awaiting_since: Option<Instant>,
     /// Nonce of the PONG that we owe the server. One PONG answers all PINGs of a read.
@@ -156,7 +160,7 @@ pub struct Client {
     outputs: Lazy<VecDeque<Output>>,
 }
 
-const _: () = assert!(size_of::<Client>() <= 632, "a load generator has 1 KB for each session");
+const _: () = assert!(size_of::<Client>() <= 648, "a load generator has 1 KB for each session");
 
 impl Client {
     /// Creates a client that connects immediately. On a real network, `seed` must be unpredictable, because WebSocket

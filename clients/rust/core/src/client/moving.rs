@@ -118,8 +118,9 @@ impl Client {
     /// Stays with a server that has answered late.
     pub(super) fn end_suspicion(&mut self) {
         if core::mem::take(&mut self.terms.is_suspect) && self.is_open() {
-            self.terms.false_alarms = self.terms.false_alarms.saturating_add(1);
             self.terms.leave_at = None;
+            // Otherwise the next move might begin with this very server.
+            self.next_endpoint = self.terms.endpoint_index;
             self.end_spare();
         }
     }

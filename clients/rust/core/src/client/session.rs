@@ -39,7 +39,9 @@ impl Terms {
             uplink: Uplink::default(),
             asked_at: None,
             is_suspect: false,
-            false_alarms: 0,
+            alarms: 0,
+            late_at: now,
+            endpoint_index: 0,
             awaiting_since: None,
             pong: None,
         }
@@ -85,6 +87,7 @@ impl Client {
     /// Takes bytes from the transport, split in any way. They are unmasked and parsed in place.
     pub fn handle_bytes(&mut self, now: Instant, input: &mut [u8]) {
         let Some(mut codec) = self.codec.take() else { return };
+        self.expire_alarms(now);
         self.terms.last_heard = now;
         self.terms.asked_at = None;
         self.end_suspicion();
@@ -137,6 +140,9 @@ impl Client {
             requests_max: welcome.requests_max.max(OPEN_MAX as u16),
             body_max: welcome.body_max,
             epoch: welcome.epoch,
+            alarms: self.terms.alarms,
+            late_at: self.terms.late_at,
+            endpoint_index: self.next_endpoint,
             ..Terms::before_welcome(now)
         };
         self.ticket = welcome.ticket.into();

@@ -6,6 +6,7 @@ use throng_wire::frame::{Frame, Ping};
 
 use super::{Client, Phase};
 use crate::event::{ClientEvent, Reason, RequestError};
+use crate::limits::ALARM_TIME;
 use crate::requests::Owner;
 
 /// A client sends a PING after this percentage of the heartbeat interval, drawn at random. The maximum is below 100,
@@ -108,9 +109,17 @@ impl Client {
     /// When to try another server meanwhile.
     fn suspect_at(&self) -> Option<Instant> {
         let since = self.unanswered_since().filter(|_| !self.terms.is_suspect && self.may_move())?;
-        let wait =
-            self.config.suspect_after.saturating_mul(2_u32.saturating_pow(self.terms.false_alarms.into()));
+        let wait = self.config.suspect_after.saturating_mul(2_u32.saturating_pow(self.terms.alarms.into()));
         (wait < self.config.probe_timeout).then(|| since + wait)
+    }
+
+    /// Notes that data has arrived, and forgets the alarms if answers are prompt again.
+    pub(super) fn expire_alarms(&mut self, now: Instant) {
+        if self.unanswered_since().is_some_and(|since| since + self.config.suspect_after <= now) {
+            self.terms.late_at = now;
+        } else if self.terms.late_at + ALARM_TIME <= now {
+            self.terms.alarms = 0;
+        }
     }
 
     /// Anything sent before this instant has been at the server for longer than most answers take.
@@ -135,6 +144,8 @@ impl Client {
         }
         if self.suspect_at().is_some_and(|at| at <= now) {
             self.terms.is_suspect = true;
+            self.terms.alarms = self.terms.alarms.saturating_add(1);
+            self.terms.late_at = now;
             self.begin_move(now);
         }
         let speaks = now.since(self.terms.last_sent) >= self.terms.speak_after;

@@ -298,15 +298,43 @@ fn a_client_whose_server_is_silent_moves_to_another_without_a_disconnect() {
 fn a_client_keeps_a_server_that_answers_late_and_gets_used_to_it() {
     let mut world = subscribed(STREAM, 1);
     world.reachable = false;
-    let has_tried_others = [(); 4].map(|()| {
-        let before = world.connects.len();
-        world.stall(4 * SECOND);
-        world.client.publish(world.now, channel(1), Bytes::from_static(b"own")).expect("room");
-        world.run_until("the ack", 5 * SECOND, |world| world.client.unanswered_sends() == 0);
+    let has_tried_others = [(); 6].map(|()| {
+        let tried = send_with_a_late_ack(&mut world);
         let connects = world.connects.len();
         world.run_for(30 * SECOND);
         assert_eq!((world.connects.len(), world.has_second(), disconnects(&world)), (connects, false, 0));
-        connects > before
+        !tried.is_empty()
     });
-    assert_eq!(has_tried_others, [true, true, false, false]);
+    assert_eq!(has_tried_others, [true, true, false, false, false, false]);
+}
+
+/// Sends while the server's answers take 4 s. Returns the endpoints that the client has tried meanwhile.
+fn send_with_a_late_ack(world: &mut World) -> Vec<String> {
+    let before = world.connects.len();
+    world.stall(4 * SECOND);
+    world.client.publish(world.now, channel(1), Bytes::from_static(b"own")).expect("room");
+    world.run_until("the ack", 5 * SECOND, |world| world.client.unanswered_sends() == 0);
+    world.connects[before..].to_vec()
+}
+
+#[test]
+fn after_a_minute_of_prompt_answers_a_client_is_alert_again_and_begins_with_another_server() {
+    let mut world = subscribed("quic://one,quic://two", 1);
+    world.reachable = false;
+    for round in 0..20 {
+        let tried = send_with_a_late_ack(&mut world);
+        assert!(tried.first().is_some_and(|first| *first != world.connects[0]), "round {round}: {tried:?}");
+        world.run_for(70 * SECOND);
+    }
+}
+
+#[test]
+fn a_client_stops_moving_if_every_server_answers_late() {
+    let mut world = subscribed("quic://one,quic://two", 1);
+    let moves = [(); 4].map(|()| {
+        let tried = send_with_a_late_ack(&mut world);
+        world.run_for(10 * SECOND);
+        tried.len()
+    });
+    assert_eq!((moves, disconnects(&world)), ([1, 1, 0, 0], 0));
 }
