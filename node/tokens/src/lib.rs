@@ -5,6 +5,7 @@
 //! | `keyring.rs` | which keys of the cluster sign, and which are accepted |
 //! | `issuer.rs`, `jwk.rs` | whose other tokens are accepted, and how their signatures are verified |
 //! | `tokens.rs`, `jwt.rs` | what a token must contain |
+//! | `verified.rs` | whose signatures need no second check |
 //! | `not_before.rs` | which tokens a restore has ended |
 //! | `operator.rs` | which token authorizes requests to the operations port |
 //! | `files.rs` | how secret files are created |
@@ -22,6 +23,7 @@ pub mod not_before;
 pub mod operator;
 mod settings;
 mod tokens;
+mod verified;
 
 use std::fs;
 use std::path::{Path, PathBuf};

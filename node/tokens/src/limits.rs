@@ -1,7 +1,10 @@
-//! Limits of the operator token.
+//! Limits of the operator token, and of the cache of verified tokens.
 
-/// Minimum length. It keeps tokens that an operator chose by hand hard to guess.
+/// Minimum length of the operator token. It keeps tokens that an operator chose by hand hard to guess.
 pub(crate) const TOKEN_MIN: usize = 32;
 
-/// Maximum length. The token has to fit into one header line.
+/// Maximum length of the operator token. It has to fit into one header line.
 pub(crate) const TOKEN_MAX: usize = 256;
+
+/// Number of verified tokens in each of the two generations of their cache. Both together take 4.3 MB when they are full.
+pub(crate) const VERIFIED_PER_GENERATION: usize = 50_000;

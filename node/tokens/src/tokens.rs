@@ -15,6 +15,7 @@ use super::issuer::Issuer;
 use super::jwk::{Algorithm, PublicKey, read_set};
 use super::jwt::{Header, Parts, Payload, SKEW_MS, decoded};
 use super::keyring::{self, Half, Keyring};
+use super::verified::{Fingerprint, Verified};
 use super::{ISSUER, not_before};
 use crate::Error;
 use crate::settings::{IssuerSettings, TokenSettings};
@@ -59,6 +60,8 @@ struct Trusted {
     others: Vec<Issuer>,
     /// Tokens issued before this time are refused, Unix seconds.
     not_before_s: u64,
+    /// Tokens that these keys have signed. Any change of the keys empties it.
+    verified: Verified,
 }
 
 impl Tokens {
@@ -149,7 +152,32 @@ impl Tokens {
     /// The reason for refusing the token. Before the signature is verified, only the issuer is read from the claims,
     /// because the keys depend on it.
     pub fn verify(&self, token: &[u8], is_known: bool, now_unix_ms: u64) -> Result<Claims, Denial> {
+        self.verify_with(&self.trusted(), token, is_known, now_unix_ms)
+    }
+
+    /// Like [`Tokens::verify`], for callers that see each token many times and get no ticket. A token that was accepted
+    /// recently counts as known, so everything but its signature is checked again.
+    ///
+    /// # Errors
+    /// The reason for refusing the token.
+    pub fn verify_cached(&self, token: &[u8], now_unix_ms: u64) -> Result<Claims, Denial> {
         let trusted = self.trusted();
+        let fingerprint = Fingerprint::of(token);
+        let is_known = trusted.verified.contains(fingerprint);
+        let claims = self.verify_with(&trusted, token, is_known, now_unix_ms)?;
+        if !is_known {
+            trusted.verified.insert(fingerprint);
+        }
+        Ok(claims)
+    }
+
+    fn verify_with(
+        &self,
+        trusted: &Trusted,
+        token: &[u8],
+        is_known: bool,
+        now_unix_ms: u64,
+    ) -> Result<Claims, Denial> {
         let (parts, claims, source) = trusted.open(token, is_known, now_unix_ms).inspect_err(|denial| {
             if matches!(denial, Denial::TokenKey | Denial::TokenKeyPending | Denial::TokenSignature) {
                 self.unknown_keys.fetch_add(1, Ordering::Relaxed);
@@ -236,6 +264,7 @@ impl Trusted {
             own: Keyring::read_half(dir, settings.overlap, half)?,
             others,
             not_before_s: not_before::read(dir)?,
+            verified: Verified::default(),
         })
     }
 

@@ -266,7 +266,7 @@ impl Host for Process {
     }
 
     fn verify(&self, token: &str) -> Result<Bearer, (Code, &'static str)> {
-        let claims = self.tokens.verify(token.as_bytes(), false, unix_millis());
+        let claims = self.tokens.verify_cached(token.as_bytes(), unix_millis());
         claims.map(bearer).map_err(|denial| self.refuse(token, denial))
     }
 
@@ -319,7 +319,7 @@ impl Host for Process {
         frames: mpsc::Sender<Received>,
     ) -> Result<Uplink, Code> {
         let claims =
-            self.tokens.verify(token.as_bytes(), false, unix_millis()).map_err(|denial| denial.code())?;
+            self.tokens.verify_cached(token.as_bytes(), unix_millis()).map_err(|denial| denial.code())?;
         let handle = self.forwarder.loop_of(claims.user).ok_or(Code::UNAVAILABLE)?;
         super::pipes::attach(handle, Applicant { claims, client, is_successor }, frames)
     }

@@ -117,6 +117,29 @@ fn a_ticket_replaces_the_signature_check_of_its_own_token_only() {
 }
 
 #[test]
+fn the_cache_replaces_only_the_signature_check_of_a_token_that_the_same_keys_have_accepted() {
+    let cluster = Cluster::new();
+    let other = Cluster::new();
+    let tokens = cluster.tokens();
+    let refusal = |token: &str, now_ms| tokens.verify_cached(token.as_bytes(), now_ms).err();
+    let good = cluster.sign(HEADER, CLAIMS);
+    let forged = other.sign(HEADER, CLAIMS);
+    for _ in 0..2 {
+        assert_eq!(refusal(&good, 0), None);
+        assert_eq!(refusal(&forged, 0), Some(Denial::TokenSignature));
+        assert_eq!(refusal(&good, 1_030_000), Some(Denial::TokenExpired));
+    }
+    assert!(tokens.trusted().verified.contains(Fingerprint::of(good.as_bytes())));
+    tokens.trusted().verified.insert(Fingerprint::of(forged.as_bytes()));
+    assert_eq!(refusal(&forged, 0), None, "the signature of a known token is not checked");
+
+    let [from, to] = [&other, &cluster].map(|owner| owner.dir.path().join(keyring::KEY_FILE));
+    fs::copy(from, to).expect("the key is replaced");
+    assert!(matches!(tokens.reload(), Some(Ok(()))));
+    assert_eq!(refusal(&good, 0), Some(Denial::TokenSignature));
+}
+
+#[test]
 fn a_key_makes_no_tickets_once_its_tokens_are_refused() {
     let cluster = Cluster::new();
     let former = cluster.tokens(); // someone kept a copy of the first key
