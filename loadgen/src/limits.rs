@@ -11,9 +11,9 @@ pub(crate) const SESSIONS_PER_SOURCE: usize = 1000;
 /// longer, the ramp waits for it. With a million established sessions, new ones must not delay the heartbeats.
 pub(crate) const CONNECTING_MAX: usize = 512;
 
-/// Number of HTTP calls in flight to one gateway: one for each session that may be connecting. The generator also keeps at most
-/// this many idle connections for calls.
-pub(crate) const CALLS_MAX: usize = CONNECTING_MAX;
+/// Number of HTTP calls in flight to one gateway: the PINGs of 10,000 sessions in more than 3 s. With fewer, PINGs
+/// would wait here while a gateway is busy, and it would seem dead. The generator also keeps at most this many idle connections.
+pub(crate) const CALLS_MAX: usize = 4096;
 
 /// Pause of a call that would exceed that limit.
 pub(crate) const CALL_PAUSE: Duration = Duration::from_millis(50);
@@ -32,6 +32,10 @@ pub(crate) const DISCOVERY_AGE_MAX: Duration = Duration::from_secs(10);
 
 /// Number of gateways in the list of a session: all that discovery names.
 pub(crate) const SESSION_GATEWAYS_MAX: usize = 4;
+
+/// A session that knows other gateways tries the next one if its connection is not accepted within this time. TCP and QUIC have
+/// repeated their first packet by then. The SDKs begin a second attempt much sooner, and keep the first.
+pub(crate) const ACCEPT_TIMEOUT: Duration = Duration::from_secs(2);
 
 /// Number of different endpoints in all lists. Their numbers have 16 bits.
 pub(crate) const GATEWAYS_MAX: usize = 65_535;

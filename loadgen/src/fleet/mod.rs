@@ -315,6 +315,7 @@ impl Fleet {
         if self.quic.is_catching_up(now) {
             return;
         }
+        self.expire_attempts(now);
         if self.due.is_empty() {
             self.wheel.expire(now, &mut self.due);
         }

@@ -6,7 +6,7 @@
 //!
 //! A session holds 16 bytes for this: the numbers of its gateways in a table that all sessions share.
 
-use std::collections::{BTreeMap, HashMap};
+use std::collections::{BTreeMap, HashMap, VecDeque};
 use std::io;
 use std::sync::Arc;
 
@@ -21,7 +21,7 @@ use super::slot::{Slot, Transport};
 use super::wire::Wire;
 use super::{Fleet, SessionNo};
 use crate::identity::Discover;
-use crate::limits::{GATEWAYS_MAX, SESSION_GATEWAYS_MAX};
+use crate::limits::{ACCEPT_TIMEOUT, GATEWAYS_MAX, SESSION_GATEWAYS_MAX};
 
 /// The requests to discovery in a run, and their results.
 #[derive(Clone, Debug, Default, Deserialize, Serialize)]
@@ -85,6 +85,24 @@ struct Place {
 
 const _: () = assert!(size_of::<Place>() == 16);
 
+impl Place {
+    /// Chooses the gateway of the next attempt. A session that is moving leaves out its own, if it knows another: that one
+    /// may be silent, and would hold up the only attempt.
+    fn advance(&mut self, is_moving: bool) {
+        let list = &mut self.list[..usize::from(self.len)];
+        let avoided = (is_moving && list.len() > 1).then_some(self.connected);
+        let target = u16::from(self.transport);
+        self.left -= 1;
+        if self.left == 0 && avoided != Some(target) {
+            self.attempted = target;
+            return;
+        }
+        list.rotate_left(usize::from(avoided == Some(list[0])));
+        self.attempted = list[0];
+        list.rotate_left(1);
+    }
+}
+
 pub(super) struct Placement {
     asker: Asker,
     discover: Discover,
@@ -92,6 +110,8 @@ pub(super) struct Placement {
     table: Vec<(Arc<Endpoint>, String)>,
     numbers: HashMap<String, u16>,
     places: Vec<Place>,
+    /// The attempts of the last [`ACCEPT_TIMEOUT`], oldest first: their deadlines, and the tokens of their slots.
+    attempts: VecDeque<(Instant, u64)>,
     figures: Placed,
 }
 
@@ -151,6 +171,7 @@ impl Fleet {
             table,
             numbers,
             places: Vec::new(),
+            attempts: VecDeque::new(),
             figures: Placed::default(),
         });
         Ok(())
@@ -206,14 +227,27 @@ impl Fleet {
             placement.figures.last_failure = Some("too many requests are waiting".into());
             place.left = place.len + 1;
         }
-        place.left -= 1;
-        place.attempted = if place.left == 0 { transport as u16 } else { place.list[0] };
-        if place.left > 0 {
-            place.list[..usize::from(place.len)].rotate_left(1);
+        place.advance(session.is_open);
+        if place.len > 1 {
+            placement.attempts.push_back((self.clock.now() + ACCEPT_TIMEOUT, slot.token(generation)));
         }
         let endpoint = Arc::clone(&placement.table[usize::from(place.attempted)].0);
         session.client.connect_instead(Arc::clone(&endpoint));
         Some(endpoint)
+    }
+
+    /// Ends the attempts that their gateway has not accepted in time.
+    pub(super) fn expire_attempts(&mut self, now: Instant) {
+        while let Some(placement) = &mut self.placement
+            && let Some((_, token)) = placement.attempts.pop_front_if(|(deadline, _)| *deadline <= now)
+        {
+            let (Slot { number, .. }, generation) = Slot::of_token(token);
+            let is_overdue =
+                |one: &Transport| one.generation == generation && one.wire.is_opening(&self.http);
+            if let Some(side) = self.sessions[number].transports.iter().position(is_overdue) {
+                self.lost(Slot { number, side }, "the gateway has not accepted the connection in time");
+            }
+        }
     }
 
     /// Connects the sessions whose request has ended.
@@ -241,5 +275,30 @@ impl Fleet {
             self.connect(Slot { number, side }, &target, now);
             self.service(number, now);
         }
+    }
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    /// The attempts of a session until it asks discovery again. The target has the number 0.
+    fn attempts(gateways: &[u16], connected: u16, is_moving: bool) -> Vec<u16> {
+        let len = gateways.len() as u8;
+        let mut place = Place { len, left: len + 1, connected, ..Place::default() };
+        place.list[..gateways.len()].copy_from_slice(gateways);
+        Vec::from_iter((0..=len).map(|_| {
+            place.advance(is_moving);
+            place.attempted
+        }))
+    }
+
+    #[test]
+    fn a_moving_session_tries_its_own_gateway_only_if_it_knows_no_other() {
+        assert_eq!(attempts(&[1, 2, 3], 3, false), [1, 2, 3, 0]);
+        assert_eq!(attempts(&[1, 2, 3], 3, true), [1, 2, 1, 0]);
+        assert_eq!(attempts(&[1, 2, 0], 0, true), [1, 2, 1, 2]);
+        assert_eq!(attempts(&[3], 3, true), [3, 0]);
+        assert_eq!(attempts(&[], 0, true), [0]);
     }
 }

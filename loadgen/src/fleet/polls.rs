@@ -60,6 +60,11 @@ impl Polling {
         }
     }
 
+    /// The connection of the session's first request, until that is answered.
+    pub(super) fn first_connection(&self) -> Option<u64> {
+        self.requests.iter().find(|request| request.id == 1)?.connection
+    }
+
     /// Returns the bytes of a request. Without a body, it asks for a stream.
     fn encode(&self, path: &str, token: &[u8], body: Option<&[u8]>) -> Vec<u8> {
         let (method, field) = match body {

@@ -43,6 +43,11 @@ impl Connections {
         self.all.values().any(|connection| connection.owner.is_some())
     }
 
+    /// Whether a part of the request on this connection is not written yet.
+    pub(super) fn has_unsent(&self, token: u64) -> bool {
+        self.all.get(&token).is_some_and(|connection| !connection.unsent.is_empty())
+    }
+
     /// Returns `None` if a gateway has too many calls in flight. Each has its own limit, so that one that does not answer cannot
     /// hold up the sessions of the others.
     pub(super) fn permit_call(&mut self, gateway: SocketAddr) -> Option<CallPermit> {

@@ -12,6 +12,7 @@ use throng_runtime::tls::traffic::CONTENT_BYTES_MAX;
 use throng_runtime::{ConnectOptions, Event, Interest, Read, Socket, Wishes, Write};
 
 use super::polls::Polling;
+use super::requests::Connections;
 use super::slot::{self, Slot, Transport};
 use super::{Fleet, SessionNo};
 use crate::identity;
@@ -41,6 +42,16 @@ impl Wire {
     /// Whether this is the given connection.
     pub(super) fn is_quic(&self, key: QuicKey) -> bool {
         matches!(self, Self::Quic { key: own, .. } if *own == key)
+    }
+
+    /// Whether the server has yet to accept the connection.
+    pub(super) fn is_opening(&self, http: &Connections) -> bool {
+        match self {
+            Self::None | Self::Tcp { .. } => false,
+            Self::Connecting { .. } => true,
+            Self::Quic { is_up, .. } => !is_up,
+            Self::Polls(polling) => polling.first_connection().is_some_and(|token| http.has_unsent(token)),
+        }
     }
 
     /// Events that the poller watches for on a socket.

@@ -492,9 +492,12 @@ pub(crate) struct FailoverArgs {
     pub(crate) common: Common,
     #[command(flatten)]
     pub(crate) rooms: RoomsArgs,
-    /// Shell command that causes the fault. It starts after 2 s of traffic, and times count from its start.
+    /// Shell command that causes the fault. Times count from its start.
     #[arg(long, value_name = "COMMAND")]
     pub(crate) trigger: String,
+    /// How long to send before the trigger. Clients need a minute to forget that the set-up has made the gateways slow.
+    #[arg(long, default_value = "65s", value_parser = duration, value_name = "TIME")]
+    pub(crate) warmup: Duration,
     /// Drop all connections when the trigger has ended, and count times from then.
     #[arg(long)]
     pub(crate) cut: bool,

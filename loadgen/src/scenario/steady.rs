@@ -22,7 +22,7 @@ use crate::print::outln;
 use crate::report::Report;
 use crate::{identity, output, procfs};
 
-/// Length of the traffic before the measurement.
+/// Length of the traffic before the cost of a transport is measured.
 const WARM_UP: Duration = Duration::from_secs(2);
 
 /// Time limit for all sessions to get every event after the last message.
@@ -246,7 +246,11 @@ impl RoomScenario for Steady<'_> {
     }
 
     fn measure(&mut self, driver: &mut Driver, report: &mut Report) -> Result<(), Failure> {
-        if !self.send(driver, report, Some(WARM_UP))? {
+        let warmup = match self.kind {
+            Kind::Transports(_) => WARM_UP,
+            Kind::Failover(args) => args.warmup,
+        };
+        if !self.send(driver, report, Some(warmup))? {
             return Ok(());
         }
         self.since = Some(driver.fleet.now());

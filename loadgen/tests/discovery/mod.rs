@@ -1,5 +1,6 @@
 //! Sessions that discovery places.
 
+use std::net::UdpSocket;
 use std::process::Command;
 
 use serde_json::Value;
@@ -45,8 +46,7 @@ fn failover_measures_the_sessions_of_a_killed_gateway_and_all_sessions_after_a_c
         let key = format!("{keys}/token.pk8");
         let kill = format!("kill -9 {}", gateway.process.id());
         let regions = format!("eu,{id}");
-        let load =
-            "run failover --sessions 20 --room 5 --rate 40 --duration 1s --lag-max 60s --json report.json";
+        let load = "run failover --sessions 20 --room 5 --rate 40 --warmup 2s --duration 1s --lag-max 60s --json report.json";
         let route = ["--target", &target, "--key", &key, "--region", &regions, "--trigger", &kill];
         let report = Process::loadgen(&Vec::from_iter(load.split(' ').chain(route).chain(cut))).report();
         assert_eq!(report["outcome"], "passed", "{report}");
@@ -102,4 +102,33 @@ fn sessions_are_placed_in_their_regions_with_tickets_and_leave_a_killed_gateway(
     assert_eq!(report["outcome"], "passed", "{report}");
     assert_eq!(sessions(&report, &eu), [SESSIONS, in_us]);
     assert_eq!(report["discovery"]["requests"], SESSIONS, "they have used their lists");
+}
+
+#[test]
+fn a_session_does_not_wait_long_for_a_listed_gateway_that_never_answers() {
+    let dir = Folder::new().expect("a directory");
+    dir.write("throng.toml", "").expect("written");
+    let node = start(&dir, "node", &["--region", "eu"]);
+    let keys = node.keys().display().to_string();
+    let silent = UdpSocket::bind("127.0.0.1:0").expect("a port");
+    let address = silent.local_addr().expect("bound");
+    dir.write(
+        "throng.toml",
+        &format!("[discovery]\npublic_urls = [\"http://{address}\", \"quic://{address}\"]\n"),
+    )
+    .expect("written");
+    let flags =
+        ["--region", "us", "--role", "gateway", "--node-id", "11", "--join", &node.peer(), "--keys", &keys];
+    let _gateway = start(&dir, "us", &flags);
+    wait("both gateways are listed", || {
+        http::poll::<Value>(node.websocket(), "/v1/discover").filter(|list| list["gateways"][1].is_object())
+    });
+    let load = format!(
+        "run messenger --sessions 20 --rate 20 --warmup 0s --duration 500ms --lag-max 60s --json report.json --region us \
+         --transport quic --target http://{} --key {keys}/token.pk8 --ca {keys}/dev-cert.pem",
+        node.websocket()
+    );
+    let report = Process::loadgen(&Vec::from_iter(load.split(' '))).report();
+    assert_eq!(report["outcome"], "passed", "{report}");
+    assert!(report["connections"]["lost"].as_u64() >= Some(20), "each has tried the silent one: {report}");
 }
