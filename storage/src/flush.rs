@@ -211,7 +211,7 @@ impl<T: Copy> Worker<T> {
     }
 
     fn check_pressure(&mut self) -> Result<(), StateError> {
-        self.report_pressure(self.state.pressure()?.flushes_left());
+        self.report_pressure(self.state.pace_merges()?.flushes_left());
         Ok(())
     }
 

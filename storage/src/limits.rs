@@ -153,6 +153,16 @@ pub const LEVEL_BYTES: u64 = 256 << 20;
 /// from 12 level-0 files on. A long merge then holds up neither the other tables nor a merge within level 0.
 pub const BACKGROUND_JOBS: i32 = 4;
 
+/// A merge pauses after this many bytes of rows, which take about a millisecond.
+pub const MERGE_STEP_BYTES: usize = 64 << 10;
+/// The longest of these pauses. Closing the database waits for it.
+pub const MERGE_PAUSE_MAX: Duration = Duration::from_millis(50);
+
+/// The number of level-0 files from which merges do not pause. With a flush every 30 s, a merge has two minutes until then.
+pub const URGENT_FILES: u32 = 12;
+/// The backlog of all levels from which merges do not pause. RocksDB slows writers down at eight times as much.
+pub const URGENT_BYTES: u64 = 8 << 30;
+
 /// The number of level-0 files at which writes are slowed down. A burst may leave this much work behind: 24 × 32 MiB.
 pub const SLOWDOWN_FILES: u32 = 24;
 /// The number of level-0 files at which writes are stopped. See [`SLOWDOWN_FILES`].
@@ -162,7 +172,8 @@ const _: () = assert!(SEGMENT_RETRY.as_millis() < SEGMENT_PATIENCE.as_millis());
 const _: () = assert!(WRITE_BUFFER_BYTES > FLUSH_BYTES && WRITE_BUFFERS_BYTES > 2 * FLUSH_BYTES);
 const _: () = assert!(COMPACT_FILES as u64 * FLUSH_BYTES as u64 >= LEVEL_BYTES);
 const _: () = assert!(RESERVE_BYTES_MIN < SPACE_RESERVE_MIN && RESERVE_BYTES_MAX < SPACE_RESERVE_MAX);
-const _: () = assert!(COMPACT_FILES < SLOWDOWN_FILES && SLOWDOWN_FILES < STOP_FILES);
+const _: () =
+    assert!(COMPACT_FILES < URGENT_FILES && URGENT_FILES < SLOWDOWN_FILES && SLOWDOWN_FILES < STOP_FILES);
 // The largest `Ready` of one group must fit into one commit. The factor of four leaves room for the entries' headers.
 const _: () = assert!(layout::COMMIT_BYTES_MAX as u64 > 4 * store::UNCOMMITTED_BYTES_MAX);
 

@@ -8,6 +8,7 @@ mod blocks;
 mod inspect;
 mod levels;
 mod options;
+mod pacing;
 mod pressure;
 mod read_ahead;
 mod reclaim;
@@ -54,6 +55,7 @@ struct Inner {
     views: Arc<AtomicUsize>,
     /// The time of the last deletion of a range of events that still needs a merge.
     dropped: reclaim::Dropped,
+    urgency: Arc<pacing::Urgency>,
     _lock: Option<Arc<DataLock>>,
 }
 
@@ -83,8 +85,17 @@ impl RocksState {
         config: StateConfig,
     ) -> Result<Self, StateError> {
         let cache = options::block_cache(&config);
-        let tables = TABLES
-            .map(|table| ColumnFamilyDescriptor::new(name(table), options::table(table, &cache, &config)));
+        let urgency = Arc::default();
+        let tables = TABLES.map(|table| {
+            let mut options = options::table(table, &cache, &config);
+            if let Some(cpu_percent) = config.merge_cpu_percent {
+                options.set_compaction_filter_factory(pacing::Pacing {
+                    cpu_percent,
+                    urgency: Arc::clone(&urgency),
+                });
+            }
+            ColumnFamilyDescriptor::new(name(table), options)
+        });
         let options = options::database(create, &config)?;
         // RocksDB starts its threads in this call.
         let opened = with_low_priority(|| Db::open_cf_descriptors(&options, dir, tables));
@@ -95,6 +106,7 @@ impl RocksState {
                 config,
                 views: Arc::default(),
                 dropped: Default::default(),
+                urgency,
                 _lock: lock,
             }),
         })
@@ -176,7 +188,8 @@ impl RocksState {
         }
         let mut options = FlushOptions::default();
         options.set_wait(true);
-        self.inner.db.flush_cfs_opt(&tables.each_ref(), &options).map_err(failed)
+        self.inner.db.flush_cfs_opt(&tables.each_ref(), &options).map_err(failed)?;
+        self.pace_merges().map(drop)
     }
 }
 

@@ -145,6 +145,7 @@ struct LimitsSection {
     cache_mb: Option<u32>,
     block_cache_mb: Option<NonZeroU32>,
     background_mb_per_second: Option<u64>,
+    merge_cpu_percent: Option<u32>,
 }
 
 impl LimitsSection {
@@ -171,6 +172,11 @@ impl LimitsSection {
         (!grace.is_zero()).then_some(grace)
     }
 
+    fn merge_cpu_percent(&self, loops: usize) -> Option<NonZeroU32> {
+        let default = MERGE_CPU_PERCENT_PER_LOOP.saturating_mul(loops as u32);
+        NonZeroU32::new(self.merge_cpu_percent.unwrap_or(default))
+    }
+
     fn background_bytes_per_second(&self, loops: usize) -> Option<u64> {
         match self.background_mb_per_second {
             None => Some(loops as u64 * BACKGROUND_BYTES_PER_LOOP),
@@ -183,6 +189,10 @@ impl LimitsSection {
 /// Default write rate of flushes and compactions, bytes per second per gateway loop (one per core): three times the
 /// rate at which one core's share of 128-byte messages fills the state store (decision 0030).
 const BACKGROUND_BYTES_PER_LOOP: u64 = 40_000_000;
+
+/// Default share of one core for a compaction, in percent per gateway loop. Compactions take about 12 % of a saturated node's CPU
+/// time, so they keep up with this share (decision 0029).
+const MERGE_CPU_PERCENT_PER_LOOP: u32 = 15;
 
 /// Minimum write rate, bytes per second. At a lower one, a flush of 32 MiB takes more than eight seconds.
 const BACKGROUND_BYTES_MIN: u64 = 4_000_000;
@@ -234,6 +244,8 @@ pub(crate) struct Config {
     pub(crate) commit_delay: Duration,
     /// Write rate limit for flushes and compactions of the state store, bytes per second. `None` = no limit.
     pub(crate) background_bytes_per_second: Option<u64>,
+    /// Share of one core for a compaction that is not urgent, in percent. `None` = no limit.
+    pub(crate) merge_cpu_percent: Option<NonZeroU32>,
     /// Number of this node.
     pub(crate) node: NodeId,
     /// Whether the operator set `node`. If not, a joining node uses the number that the cluster assigns.
@@ -357,6 +369,7 @@ impl Config {
             presence_grace: file.limits.presence_grace(),
             http_idle: file.limits.http_idle_ms.map_or(IDLE_DEFAULT, |ms| Duration::from_millis(ms.into())),
             background_bytes_per_second: file.limits.background_bytes_per_second(loops),
+            merge_cpu_percent: file.limits.merge_cpu_percent(loops),
             clients: file.limits.clients(profile, file.allowances.resolve(limits_people)?, proxies),
             discovery: file.discovery.resolve(args)?,
             memory,

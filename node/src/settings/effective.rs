@@ -41,6 +41,7 @@ pub(crate) fn show(given: &Given, config: &Config) -> String {
             "limits.background_mb_per_second",
             number(config.background_bytes_per_second.unwrap_or(0) / 1_000_000),
         ),
+        ("limits.merge_cpu_percent", number(config.merge_cpu_percent.map_or(0, |it| it.get().into()))),
         ("channels.consent", (config.consent != ConsentScope::None).into()),
         ("accounts.sign_up", config.accounts.sign_up.into()),
         ("log.level", config.log_level.as_str().into()),

@@ -31,6 +31,7 @@ impl RocksState {
                 config,
                 views: Arc::default(),
                 dropped: Default::default(),
+                urgency: Arc::default(),
                 _lock: None,
             }),
         })

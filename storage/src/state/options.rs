@@ -1,6 +1,7 @@
 //! The configuration of RocksDB. Options that are not set here have their default on purpose. In particular,
 //! `paranoid_checks` and checksum verification on every read are on.
 
+use std::num::NonZeroU32;
 use std::time::Duration;
 
 use rocksdb::{
@@ -28,6 +29,8 @@ pub struct StateConfig {
     pub level0_stop_files: u32,
     /// The combined write rate limit of flushes and compactions, in bytes per second; `None` means no limit.
     pub background_bytes_per_second: Option<u64>,
+    /// The share of one core that a merge may use unless it is urgent, in percent; `None` means no limit.
+    pub merge_cpu_percent: Option<NonZeroU32>,
     /// The age at which a file is merged into the last level, which drops the old values of its rows. At least 1 s.
     pub compact_after: Duration,
 }
@@ -40,6 +43,7 @@ impl Default for StateConfig {
             level0_slowdown_files: SLOWDOWN_FILES,
             level0_stop_files: STOP_FILES,
             background_bytes_per_second: None,
+            merge_cpu_percent: None,
             compact_after: COMPACT_AFTER,
         }
     }

@@ -1,10 +1,13 @@
 //! Checks whether RocksDB keeps up. It slows down and then stops writers when compaction falls behind, and the router
 //! must know this before its batches have to wait.
 
+use std::sync::atomic::Ordering;
+
 use rocksdb::properties;
 use throng_storage_core::state::{StateError, TABLES};
 
 use super::{RocksState, failed};
+use crate::limits::{URGENT_BYTES, URGENT_FILES};
 
 /// How far RocksDB has fallen behind.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
@@ -25,6 +28,12 @@ impl Pressure {
     /// Whether writers are delayed, or will be after the next flush adds another file.
     pub fn is_slow(&self) -> bool {
         self.flushes_left() == 0
+    }
+
+    fn is_behind(&self) -> bool {
+        self.is_slow()
+            || self.level0_files >= u64::from(URGENT_FILES)
+            || self.pending_compaction_bytes >= URGENT_BYTES
     }
 
     /// How many more flushes delay no writer, even if no merge ends meanwhile.
@@ -58,6 +67,13 @@ impl RocksState {
             pressure.level0_files = pressure.level0_files.max(of(&properties::num_files_at_level(0))?);
             pressure.pending_compaction_bytes += of(properties::ESTIMATE_PENDING_COMPACTION_BYTES)?;
         }
+        Ok(pressure)
+    }
+
+    /// Like [`RocksState::pressure`], and lets merges run without pauses for as long as they are behind.
+    pub(crate) fn pace_merges(&self) -> Result<Pressure, StateError> {
+        let pressure = self.pressure()?;
+        self.inner.urgency.is_behind.store(pressure.is_behind(), Ordering::Relaxed);
         Ok(pressure)
     }
 

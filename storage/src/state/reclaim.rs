@@ -5,6 +5,7 @@
 //! stops after a range was dropped, the merge has to be requested once. RocksDB then merges its newest files
 //! immediately, in its own low-priority background thread. The cost is one merge with the first sorted level.
 
+use std::sync::atomic::Ordering;
 use std::sync::{Mutex, PoisonError};
 use std::time::{Duration, Instant};
 
@@ -76,6 +77,7 @@ impl RocksState {
 
     fn merge_newest(&self, table: Table, stop: &dyn Fn() -> bool) -> Result<(), StateError> {
         self.merge_at(table, 1)?;
+        self.inner.urgency.is_awaited.store(true, Ordering::Relaxed);
         let begin = Instant::now();
         let mut waited = Ok(());
         while begin.elapsed() < RECLAIM_MAX && !stop() {
@@ -88,6 +90,7 @@ impl RocksState {
                 }
             }
         }
+        self.inner.urgency.is_awaited.store(false, Ordering::Relaxed);
         self.merge_at(table, COMPACT_FILES.min(self.inner.config.level0_slowdown_files))?;
         waited
     }

@@ -333,6 +333,7 @@ fn open_options(
     let shards = shards.or(enrolled.map(|enrolled| enrolled.facts.shards)).unwrap_or(SHARDS_DEFAULT);
     let mut options = OpenOptions::new(cluster, config.node, shards);
     options.state.background_bytes_per_second = config.background_bytes_per_second;
+    options.state.merge_cpu_percent = config.merge_cpu_percent;
     options.state.block_cache_bytes = config.caches.blocks;
     options.state.compact_after = config.purge_every;
     options.log.driver = config.log_driver;
