@@ -157,6 +157,8 @@ pub const BACKGROUND_JOBS: i32 = 4;
 pub const MERGE_STEP_BYTES: usize = 64 << 10;
 /// The longest of these pauses. Closing the database waits for it.
 pub const MERGE_PAUSE_MAX: Duration = Duration::from_millis(50);
+/// The bytes that one core rewrites per second for a purge. A merge writes 50 MB, and new rows may need four fifths of its time.
+pub const PURGE_BYTES_PER_SECOND: u64 = 10_000_000;
 
 /// The number of level-0 files from which merges do not pause. With a flush every 30 s, a merge has two minutes until then.
 pub const URGENT_FILES: u32 = 12;

@@ -88,7 +88,7 @@ impl RocksState {
         let urgency = Arc::default();
         let tables = TABLES.map(|table| {
             let mut options = options::table(table, &cache, &config);
-            if let Some(cpu_percent) = config.merge_cpu_percent {
+            if let Some(cpu_percent) = config.merge_cpu_percent.filter(|percent| percent.get() < 100) {
                 options.set_compaction_filter_factory(pacing::Pacing {
                     cpu_percent,
                     urgency: Arc::clone(&urgency),
@@ -160,7 +160,7 @@ impl RocksState {
                 // RocksDB rejects a range whose end is before its start.
                 Change::DeleteRange(table, from, to) if from < to => {
                     changes.delete_range_cf(&tables[*table as usize], from, to);
-                    // Other ranges are small, and the feed drops one every hour. They are not worth a merge.
+                    // Only events are merged on request. The feed drops a range of objects every hour.
                     if *table == Table::Events {
                         self.inner.dropped.note();
                     }

@@ -121,6 +121,8 @@ pub(super) fn table(table: Table, cache: &Cache, config: &StateConfig) -> Option
     options.set_max_bytes_for_level_base(LEVEL_BYTES);
     // With leveled compaction, this "time to live" deletes no current rows. RocksDB checks it while it is idle, too.
     options.set_ttl(config.compact_after.as_secs().max(1));
+    // With a compaction filter, such as the one for pacing, the default is to rewrite the last level every 30 days.
+    options.set_periodic_compaction_seconds(0);
     options.set_compression_type(DBCompressionType::None);
     if table == Table::Events {
         // Level 1 without a dictionary (decision 0099). zstd ignores the window and the strategy, which are zlib's.

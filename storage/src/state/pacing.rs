@@ -13,17 +13,24 @@ use rocksdb::compaction_filter::{CompactionFilter, Decision};
 use rocksdb::compaction_filter_factory::{CompactionFilterContext, CompactionFilterFactory};
 use throng_runtime::thread_cpu_time;
 
-use crate::limits::{MERGE_PAUSE_MAX, MERGE_STEP_BYTES};
+use super::StateConfig;
+use crate::limits::{MERGE_PAUSE_MAX, MERGE_STEP_BYTES, PURGE_BYTES_PER_SECOND};
 
 const NAME: &CStr = c"throng.pacing";
 
 /// The reasons for merges to run at full speed.
 #[derive(Debug, Default)]
 pub(super) struct Urgency {
-    /// New files arrive faster than they are merged.
+    /// New files arrive faster than they are merged, or the state exceeds [`paced_bytes_max`].
     pub(super) is_behind: AtomicBool,
-    /// A caller waits for a merge to free space or to erase rows.
+    /// A caller waits until the files of level 0 are merged.
     pub(super) is_awaited: AtomicBool,
+}
+
+/// The largest state whose merges may pause. A purge may have to rewrite all of it in time (decision 0064).
+pub(super) fn paced_bytes_max(config: &StateConfig) -> u64 {
+    let percent = config.merge_cpu_percent.map_or(100, NonZeroU32::get);
+    (PURGE_BYTES_PER_SECOND / 100 * u64::from(percent)).saturating_mul(config.compact_after.as_secs())
 }
 
 /// Limits each merge of a table to a share of one core, unless it is urgent.
@@ -93,7 +100,7 @@ mod tests {
 
     use super::*;
     use crate::limits::{COMPACT_FILES, URGENT_FILES};
-    use crate::state::{RocksState, StateConfig};
+    use crate::state::RocksState;
 
     const MS: Duration = Duration::from_millis(1);
 
@@ -147,6 +154,32 @@ mod tests {
         // No processor merges 140,000 rows in less than 5 ms, which is a hundredth of this time.
         assert!(began.elapsed() >= 500 * MS, "{:?}", began.elapsed());
         assert_eq!(state.scan(Table::Objects, &[0], &[1], usize::MAX).expect("readable").len(), 140_002);
+    }
+
+    #[test]
+    fn merges_become_urgent_when_a_purge_would_take_too_long() {
+        let dir = tempfile::tempdir().expect("a temporary directory");
+        let compact_after = Duration::from_secs(1);
+        let config =
+            StateConfig { merge_cpu_percent: NonZeroU32::new(1), compact_after, ..StateConfig::default() };
+        let state = RocksState::start(&dir.path().join("state"), true, None, config).expect("created");
+        for (rows, is_urgent) in [(100, false), (10_000, true)] {
+            add_file(&state, 0, rows);
+            assert_eq!(state.inner.urgency.is_behind.load(Ordering::Relaxed), is_urgent);
+        }
+    }
+
+    #[test]
+    fn the_filter_does_not_make_rocksdb_rewrite_old_files() {
+        let dir = tempfile::tempdir().expect("a temporary directory");
+        drop(paced_state(&dir));
+        let files = std::fs::read_dir(dir.path().join("state")).expect("a directory").flatten();
+        let files = files.filter(|file| file.file_name().to_string_lossy().starts_with("OPTIONS"));
+        let options =
+            String::from_iter(files.map(|file| std::fs::read_to_string(file.path()).expect("text")));
+        let periods =
+            options.lines().filter_map(|line| line.trim().strip_prefix("periodic_compaction_seconds="));
+        assert_eq!(periods.max(), Some("0"));
     }
 
     #[test]

@@ -6,6 +6,7 @@ use std::sync::atomic::Ordering;
 use rocksdb::properties;
 use throng_storage_core::state::{StateError, TABLES};
 
+use super::pacing::paced_bytes_max;
 use super::{RocksState, failed};
 use crate::limits::{URGENT_BYTES, URGENT_FILES};
 
@@ -73,7 +74,8 @@ impl RocksState {
     /// Like [`RocksState::pressure`], and lets merges run without pauses for as long as they are behind.
     pub(crate) fn pace_merges(&self) -> Result<Pressure, StateError> {
         let pressure = self.pressure()?;
-        self.inner.urgency.is_behind.store(pressure.is_behind(), Ordering::Relaxed);
+        let is_behind = pressure.is_behind() || self.file_bytes()? > paced_bytes_max(&self.inner.config);
+        self.inner.urgency.is_behind.store(is_behind, Ordering::Relaxed);
         Ok(pressure)
     }
 
