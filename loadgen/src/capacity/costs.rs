@@ -104,6 +104,12 @@ fn cores_together(report: &Value) -> Option<u64> {
     Some(machines.values().sum())
 }
 
+/// Whether a node had files to merge when the sending began or ended.
+pub(super) fn is_merging(report: &Value) -> bool {
+    let mut statuses = nodes(report).iter().flat_map(|node| [&node["before"], &node["after"]]);
+    statuses.any(|status| status["resources"]["is_merging"] == true)
+}
+
 fn session_bytes(report: &Value) -> f64 {
     let parts = nodes(report).iter().filter_map(|node| node["after"]["connection_bytes"].as_object());
     let gateways: f64 = parts.flat_map(|parts| parts.values()).filter_map(Value::as_f64).sum();

@@ -6,7 +6,7 @@ use serde::{Deserialize, Serialize};
 use serde_json::{Value, json};
 use throng_runtime::outln;
 
-use super::costs::cpu_seconds;
+use super::costs::{cpu_seconds, is_merging};
 use super::knee::Limit;
 use crate::exit::Failure;
 use crate::scenario::Trials;
@@ -14,7 +14,7 @@ use crate::scenario::Trials;
 /// A limit is reached at this share of it.
 const REACHED: f64 = 0.95;
 
-/// Nodes count as quiet if they use less than this share of the cores that they used at saturation, for [`REST`].
+/// Nodes count as quiet if they merge nothing, and use less than this share of the cores that they used at saturation, for [`REST`].
 const QUIET: f64 = 0.25;
 const REST: Duration = Duration::from_secs(3);
 
@@ -49,7 +49,7 @@ impl Sustained {
         let report = json!(report);
         let mut deferred_s = 0.0;
         if let Some(used_s) = cpu_seconds(&report).filter(|used_s| *used_s > 0.0 && limit == Limit::Cluster) {
-            deferred_s = deferred(used_s, duration, || Ok(cpu_seconds(&json!(trials.rest(REST)?))))?;
+            deferred_s = deferred(used_s, duration, || Ok(json!(trials.rest(REST)?)))?;
             rate *= used_s / (used_s + deferred_s);
         }
         let found = Self {
@@ -62,19 +62,22 @@ impl Sustained {
     }
 }
 
-/// Adds up the CPU time of rests until the nodes are quiet, for at most as long as they were saturated.
+/// Adds up the CPU time of rests until the nodes are quiet, for at most as long as they were saturated. Merges pause, so this
+/// may take minutes; the time that quiet nodes would have used meanwhile does not count.
 fn deferred(
     used_s: f64,
     duration: Duration,
-    mut rest: impl FnMut() -> Result<Option<f64>, Failure>,
+    mut rest: impl FnMut() -> Result<Value, Failure>,
 ) -> Result<f64, Failure> {
     let rests = duration.div_duration_f64(REST);
     let mut sum_s = 0.0;
-    for _ in 0..rests as u64 {
-        let Some(busy_s) = rest()?.filter(|busy_s| *busy_s >= QUIET * used_s / rests) else {
-            return Ok(sum_s);
-        };
-        sum_s += busy_s;
+    for busy_rests in 0..rests as u32 {
+        let report = rest()?;
+        let rest_s = cpu_seconds(&report).unwrap_or(0.0);
+        if rest_s < QUIET * used_s / rests && !is_merging(&report) {
+            return Ok(f64::max(0.0, sum_s - f64::from(busy_rests) * rest_s));
+        }
+        sum_s += rest_s;
     }
     outln!("warning: the nodes are still busy, so the sustained rate may be lower than shown");
     Ok(sum_s)
@@ -84,12 +87,24 @@ fn deferred(
 mod tests {
     use super::*;
 
+    /// The deferred time after rests with these CPU times, of which the first `merging` end during a merge.
+    fn after(rests: &[f64], merging: usize) -> f64 {
+        let mut reports = rests.iter().cycle().enumerate().map(|(number, cpu_s)| {
+            json!({ "server": { "nodes": [{
+                "before": { "resources": { "cpu_seconds": 0.0 } },
+                "after": { "resources": { "cpu_seconds": cpu_s, "is_merging": number < merging } },
+            }] } })
+        });
+        deferred(40.0, REST * 10, || Ok(reports.next().expect("a cycle"))).expect("no rest fails")
+    }
+
     #[test]
     fn work_counts_until_the_nodes_are_quiet_and_the_wait_has_an_end() {
-        let after = |rests: &[f64]| {
-            let mut rests = rests.iter().copied().cycle();
-            deferred(40.0, REST * 10, || Ok(rests.next())).expect("no rest fails")
-        };
-        assert_eq!([after(&[0.9]), after(&[3.0, 1.0, 0.9, 3.0]), after(&[2.0])], [0.0, 4.0, 20.0]);
+        assert_eq!([after(&[0.9], 0), after(&[3.0, 1.0, 0.25, 3.0], 0), after(&[2.0], 0)], [0.0, 3.5, 20.0]);
+    }
+
+    #[test]
+    fn a_merge_counts_however_slowly_it_runs() {
+        assert_eq!(after(&[0.75, 0.75, 0.75, 0.25], 3), 1.5);
     }
 }

@@ -39,6 +39,7 @@ impl Gauges {
             disk_free_bytes: space.map(|space| space.free),
             disk_size_bytes: space.map(|space| space.total),
             state_bytes: self.storage.as_ref().and_then(|(_, state)| state.file_bytes().ok()),
+            is_merging: self.storage.as_ref().and_then(|(_, state)| state.is_compacting().ok()),
             peer_bytes: throng_runtime::link_bytes(),
         }
     }

@@ -237,6 +237,8 @@ pub struct Resources {
     pub disk_size_bytes: Option<u64>,
     /// Size of the files of the state store. It grows at flushes, not with every message.
     pub state_bytes: Option<u64>,
+    /// Whether a merge of these files is running or due.
+    pub is_merging: Option<bool>,
     /// Bytes sent and received on links to other processes since the start.
     pub peer_bytes: u64,
 }

@@ -33,7 +33,7 @@ const CACHE_MB_MIN: f64 = 8.0;
 /// The block cache gets a quarter of that setting. In a baseline without `limits.block_cache_mb`, it gets at least this much.
 const OLD_BLOCK_CACHE_MB_MIN: f64 = 67.2;
 
-/// Compactions count as finished when all nodes together use less than this share of a core.
+/// The nodes are quiet when none reports a merge, and all together use less than this share of a core.
 const QUIET_CORES: f64 = 0.2;
 const QUIET_WITHIN: Duration = Duration::from_secs(1800);
 
@@ -133,7 +133,8 @@ fn settle(cluster: &LocalCluster) -> Result<()> {
     let is_quiet = || {
         let before = used();
         thread::sleep(Duration::from_secs(2));
-        used().zip(before).is_none_or(|(after, before)| after - before < 2.0 * QUIET_CORES)
+        cluster.statuses().all(|status| status.resources.is_merging != Some(true))
+            && used().zip(before).is_none_or(|(after, before)| after - before < 2.0 * QUIET_CORES)
     };
     wait("the nodes are quiet", QUIET_WITHIN, is_quiet)?;
     used().map(drop).context("a node has ended")
