@@ -15,7 +15,7 @@ use crate::exit::{Exit, Failure};
 use crate::fleet::{Fleet, SessionNo};
 use crate::identity::Identities;
 use crate::latency::Latency;
-use crate::limits::{CONNECTING_MAX, DESCRIPTORS_SPARE};
+use crate::limits::{CALLS_MAX, CONNECTING_MAX, DESCRIPTORS_SPARE};
 use crate::live::Progress;
 use crate::options::Credentials;
 use crate::procfs;
@@ -143,7 +143,9 @@ impl Driver {
         if let Some(discover) = identities.discover.clone() {
             fleet.discover(discover, &roots).map_err(Failure::preflight)?;
         }
-        let needed = sessions as u64 + DESCRIPTORS_SPARE;
+        let has_calls = identities.transports().contains(&identities.over_http.0);
+        let calls = if has_calls { sessions.min(CALLS_MAX) } else { 0 };
+        let needed = (sessions + calls) as u64 + DESCRIPTORS_SPARE;
         // QUIC sessions share one socket.
         if identities.transports() != ["quic"] && fleet.capacity() < needed {
             return Err(Failure::preflight(format!(
