@@ -104,6 +104,7 @@ fn sessions_are_placed_in_their_regions_with_tickets_and_leave_a_killed_gateway(
     assert_eq!(report["discovery"]["requests"], SESSIONS, "they have used their lists");
 }
 
+/// The run would end after 15 s without an answer, before a client's own time limit for an attempt.
 #[test]
 fn a_session_does_not_wait_long_for_a_listed_gateway_that_never_answers() {
     let dir = Folder::new().expect("a directory");
