@@ -4,6 +4,7 @@ use std::collections::BTreeMap;
 use std::time::Instant;
 
 use throng_ops::buckets::{BUCKETS, Buckets, bucket_of};
+use throng_ops::overview::Sample;
 use throng_ops::status::Resources;
 use throng_runtime::latency::Stage;
 use throng_wire::Code;
@@ -14,6 +15,11 @@ use crate::sources::Sources;
 
 /// Refusals that use the error budget. The others are the client's fault.
 const FAULTS: [Code; 4] = [Code::UNAVAILABLE, Code::BUSY, Code::OVERLOADED, Code::INTERNAL];
+
+/// Whether the objective covers a message: it was acknowledged, or refused through the server's fault.
+pub(super) fn is_covered(sample: &Sample) -> bool {
+    sample.refusal.as_ref().is_none_or(|label| FAULTS.iter().any(|code| code.label() == label))
+}
 
 /// Everything that a node has counted since its start.
 pub(super) struct Totals {

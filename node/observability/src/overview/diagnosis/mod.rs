@@ -22,6 +22,7 @@ use self::failover::Failover;
 use self::incident::{Incident, WINDOW_MS};
 use super::cluster::Cluster;
 use super::limits::{DISK_MAX, PRESENT_MS, RECENT_MS};
+use super::totals::is_covered;
 
 /// Messages are slow if they use the error budget this many times too fast.
 const BURN: f64 = 6.0;
@@ -152,7 +153,8 @@ fn investigate<'a>(samples: &[&'a Sample], cluster: &Cluster) -> Option<(Inciden
 
 /// Also returns whether the trouble is over.
 fn slow(cluster: &Cluster) -> Option<(Diagnosis, bool)> {
-    let samples = cluster.samples_since(cluster.now.saturating_sub(RECENT_MS));
+    let mut samples = cluster.samples_since(cluster.now.saturating_sub(RECENT_MS));
+    samples.retain(|sample| is_covered(sample));
     let counts = cluster.counts();
     let refused =
         cluster.answering().map(|member| member.report.last(PRESENT_MS, cluster.now).counts.refused);

@@ -301,6 +301,24 @@ fn refused_messages_do_not_hide_the_node_that_probes_name() {
 }
 
 #[test]
+fn a_slow_refusal_is_an_incident_only_if_it_is_the_fault_of_the_server() {
+    let refused_with = |label: &str| {
+        let mut scene = Scene::new(60);
+        let sample = Sample {
+            unix_ms: START + 50_000,
+            gateway: 1,
+            leader: 2,
+            weight: 1.0,
+            ms: [200.0; 10],
+            refusal: Some(label.to_owned()),
+        };
+        scene.reports[0].samples.extend(vec![sample; 20]);
+        diagnose(&scene.cluster()).level
+    };
+    assert_eq!([refused_with("unchanged"), refused_with("unavailable")], [Level::Ok, Level::Slow]);
+}
+
+#[test]
 fn an_old_incident_does_not_hide_present_refusals() {
     let scene = Scene::new(200).slow_disk(10..13).symptom(180..200, 3, |beat| beat.counts.refused = 30);
     scene.says(Level::Slow, "Messages are refused", None);
