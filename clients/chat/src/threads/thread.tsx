@@ -63,7 +63,7 @@ export function Thread({ first, seq, people, silence, problem, onEdit, onClose, 
       Unfollow
     </button>
   );
-  const isGone = anchor && (root ? root.deleted : !replies.length);
+  const isGone = anchor && !replies.length && (!root || root.deleted);
   const refusal = info.isRequest
     ? "Accept this request to reply."
     : isGone

@@ -180,11 +180,15 @@ impl Channel {
             return Ok(Err(Code::NO_TARGET));
         }
         let Some(first) = attributes.thread() else { return Ok(Ok(None)) };
-        let target = self.message(state, replica, number, first)?;
+        let target = self.readable(state, replica, number, first)?;
         let Some(target) = target.filter(|first| first.event.attributes.as_ref().thread().is_none()) else {
             return Ok(Err(Code::NO_TARGET));
         };
         let mut changed = self.changes.message(state, replica, &self.id, first)?;
+        // A thread belongs to all who have replied, so it outlives its first message.
+        if target.is_erased() && changed.replies == 0 {
+            return Ok(Err(Code::NO_TARGET));
+        }
         self.add_reply((state, replica), &mut changed, &target.event, (number, attributes))?;
         Ok(Ok(Some(Plan { target, changed, effect: Effect::Reply })))
     }
@@ -248,6 +252,17 @@ impl Channel {
         number: MemberNo,
         seq: Seq,
     ) -> Result<Option<StoredEvent>, Fatal> {
+        Ok(self.readable(state, replica, number, seq)?.filter(|stored| !stored.is_erased()))
+    }
+
+    /// A message that is stored, perhaps deleted, and that the member may read.
+    fn readable(
+        &self,
+        state: &impl StateRead,
+        replica: Replica,
+        number: MemberNo,
+        seq: Seq,
+    ) -> Result<Option<StoredEvent>, Fatal> {
         if !(self.visible((state, replica), number)?.floor..=self.head).contains(&seq) {
             return Ok(None);
         }
@@ -255,7 +270,7 @@ impl Channel {
         let stored = self.changes.erased(seq).cloned().unwrap_or(stored);
         let is_target =
             stored.event.kind.rules().is_some_and(|rules| rules.erasure == Erasure::EditOrDeletion);
-        Ok((is_target && !stored.is_erased()).then_some(stored))
+        Ok(is_target.then_some(stored))
     }
 
     /// The blobs that an event names, each with its sender; none if there is no such event.

@@ -79,7 +79,9 @@ impl Model {
     /// Applies a change and returns what the channel should answer.
     fn change(&mut self, seq: u64, by: u8, op: &Op) -> Result<(), Code> {
         let next = self.head + 1;
-        let message = self.messages.get_mut(&seq).filter(|message| message.deleted.is_none());
+        // A thread outlives its first message (SPEC W-THR-1).
+        let continues = |message: &Message| matches!(op, Op::Reply(..)) && !message.replies.is_empty();
+        let message = self.messages.get_mut(&seq).filter(|it| it.deleted.is_none() || continues(it));
         let message = message.ok_or(Code::NO_TARGET)?;
         match *op {
             Op::Edit(..) if message.author != by => return Err(Code::FORBIDDEN),

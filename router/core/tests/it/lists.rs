@@ -129,14 +129,15 @@ fn a_thread_has_its_messages_and_their_number() {
     assert_eq!(act(&mut replica, &[(2, late)]), [refused(Code::NO_TARGET)], "SPEC W-ATT-5");
     assert_eq!(replica.machines.read_chain(&channel(1)).expect("readable"), head, "nothing is stored");
 
-    // Deleted messages stay in the thread, like elsewhere, but a deleted first message gets no more.
-    assert!(
-        act(&mut replica, &[(2, Content::deletion(Seq(5))), (1, Content::deletion(Seq(4)))])
-            .iter()
-            .all(is_new)
-    );
-    assert_eq!(act(&mut replica, &[(2, reply(4, "late"))]), [refused(Code::NO_TARGET)]);
-    assert_eq!(thread(&mut replica, 4), [7, 5]);
+    // Deleted messages stay in the thread, like elsewhere. It outlives its first message, but none begins at a deleted one.
+    let deletions = [(2, 5), (1, 4), (1, 6)].map(|(sender, seq)| (sender, Content::deletion(Seq(seq))));
+    assert!(act(&mut replica, &deletions).iter().all(is_new));
+    assert!(act(&mut replica, &[(2, reply(4, "late"))]).iter().all(is_new));
+    let wrong = [(2, reply(6, "new thread")), (2, reply(5, "nested"))];
+    assert_eq!(act(&mut replica, &wrong), [refused(Code::NO_TARGET); 2]);
+    assert_eq!(thread(&mut replica, 4), [11, 7, 5]);
+    let changes = page(&mut replica, channel(1), 2, true).changes;
+    assert_eq!(changes.iter().find(|change| change.seq == Seq(4)).map(|change| change.replies), Some(3));
     replica.one(Command::Retain(Retain { channel: channel(1), floor: Seq(5) }));
     replica.flush();
     assert_eq!(thread(&mut replica, 4), []);
