@@ -77,6 +77,11 @@ scenario("messages wait for a first device, and then changes, threads, files and
       (await alice.keys.search("PLAN map")).map((hit) => [hit.seq, hit.thread]),
       [[reply.seq, seq]],
     );
+    const queries = ["has:file", `from:${bob.id} after:2020-01-01 pla`, "lan", "map before:2020-01-01", "map from:bob"];
+    assert.deepEqual(
+      (await Promise.all(queries.map((query) => alice.keys.search(query)))).map(({ length }) => length),
+      [1, 1, 0, 0, 0],
+    );
     await there.edit(reply.seq, "Mäp");
     await until(() => messagesIn(chat)[1]!.text === "Mäp" && filesOf(messagesIn(there)[1]!).length === 1);
     assert.deepEqual(

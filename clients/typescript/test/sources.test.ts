@@ -41,7 +41,7 @@ const ORDERS = {
     "threads",
     "files",
     "directory",
-    "search.ts",
+    "search",
     "signals.ts",
     "calls",
     "encryption",

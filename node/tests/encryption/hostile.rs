@@ -10,7 +10,7 @@ use throng_client::encryption::{Device, Error, Host, MemoryVault, Standing, Unre
 use throng_wire::frame::{Answer, Commit, CommitSummary, DeviceList, Devices, Keys, Op};
 use throng_wire::{ChannelId, Code, Content, Seq, ServerTs, mls};
 
-use super::{Member, PASSWORD, options, read, trust};
+use super::{Member, PASSWORD, options, query, read, trust};
 use crate::path;
 use crate::rig::{self, Node};
 
@@ -290,7 +290,7 @@ async fn a_key_that_a_thief_has_replaced_is_taken_back_and_no_one_sender_fills_t
     assert_eq!(new.permit(PASSWORD), 204);
     new.device.take_back(&key, "new").await.expect("enrolled");
     assert_eq!(new.read(room, own).await.as_deref(), Ok("mine"));
-    assert_eq!(new.device.search(room, "flood", 99).expect("read").len(), 10);
+    assert_eq!(new.device.search(room, &query("flood"), 99).expect("read").len(), 10);
     for (device, standing) in [(&mut alice.device, Standing::Ready), (&mut thief.device, Standing::Locked)] {
         assert_eq!(device.standing().await.expect("answered"), standing);
     }

@@ -10,7 +10,7 @@ use throng_wire::ids::MemberNo;
 use throng_wire::{ChannelId, Content, Event, EventKind, Reaction, Seq, UserId, mls};
 
 use super::liar::{Liar, spoil};
-use super::{Member, PASSWORD, trust};
+use super::{Member, PASSWORD, query, trust};
 use crate::rig::{Node, PATIENCE, wait};
 
 fn has_seen(member: &Member, room: ChannelId, change: (UserId, Access, Option<UserId>)) -> bool {
@@ -276,7 +276,7 @@ async fn an_archive_of_several_ranges_is_read_completely() {
         alice.device.archive().await.expect("archived");
     }
     let new = Member::recover(&node, "alice", &key).await;
-    assert_eq!(new.device.search(room, "note", 999).expect("read").len(), 140);
+    assert_eq!(new.device.search(room, &query("note"), 999).expect("read").len(), 140);
 }
 
 #[tokio::test]
@@ -341,7 +341,7 @@ async fn a_new_device_knows_the_keys_the_names_and_the_history_of_the_old_ones()
     laptop.device.recover(&new_key, "laptop").await.expect("enrolled");
     laptop.device.archive().await.expect("archived");
     phone.device.recover(&new_key, "phone").await.expect("read again");
-    assert_eq!(phone.device.search(room, "hello", 1).expect("read").len(), 1);
+    assert_eq!(phone.device.search(room, &query("hello"), 1).expect("read").len(), 1);
 }
 
 #[tokio::test]
@@ -485,7 +485,7 @@ async fn a_message_between_two_runs_of_bad_commits_needs_no_other_reader() {
     bob.send(channel, "between").await;
     commit_badly(&node, &alice, channel, "mallory").await;
     alice.device.update(channel).await.expect("updated");
-    assert_eq!(alice.device.search(channel, "between", 9).expect("read").len(), 1);
+    assert_eq!(alice.device.search(channel, &query("between"), 9).expect("read").len(), 1);
 }
 
 /// A new member sends 30 bad commits, and is removed.

@@ -10,7 +10,7 @@ use std::path::Path;
 use std::time::Duration;
 
 use throng_client::encryption::{
-    Device, Encryption, Error, FileVault, MemoryVault, RecoveryKey, Standing, Unreadable,
+    Device, Encryption, Error, FileVault, MemoryVault, Query, RecoveryKey, Standing, Unreadable,
 };
 use throng_client::files::{FileError, Files, Treatment};
 use throng_client::{Client, ClientOptions};
@@ -23,6 +23,10 @@ use crate::observability::collector::Collector;
 use crate::rig::{Node, PATIENCE, wait};
 use crate::search::keeping::words;
 use crate::{observability, path, push};
+
+fn query(text: &str) -> Query {
+    Query::parse(text).expect("a valid query")
+}
 
 /// A word and a reaction that occur nowhere else.
 const WORDS: [&str; 2] = ["zqxjsecret", "🧑‍🚀"];
@@ -148,7 +152,9 @@ async fn chat_and_search(collector: &Collector, service: &PushService) {
     let reply = bob.send(room, Content { attributes: thread, ..WORDS[0].into() }).await;
     assert_eq!(alice.read(room, reply).await.as_deref(), Ok(WORDS[0]));
     assert_eq!(&*alice.device.reactions(room, seq).expect("readable")[0].emoji, WORDS[1]);
-    assert_eq!(bob.device.search(room, "EDITED zqxj", 10).expect("readable").len(), 1);
+    let hits = |text: &str| bob.device.search(room, &query(text), 10).expect("readable").len();
+    assert_eq!(["ÉDITED zqx", "edited after:2020-01-01", "zqx", "zqx has:file"].map(hits), [1, 1, 2, 1]);
+    assert_eq!(["dited", "edited before:2020-01-01", "edited from:nobody"].map(hits), [0; 3]);
 
     let edited = bob.device.message(room, seq).expect("readable").expect("decrypted").content;
     let mut file = edited.attributes.as_ref().files().remove(0);
@@ -229,7 +235,7 @@ async fn a_new_device_needs_only_the_recovery_key() {
     assert_eq!(new.read(room, edited).await.as_deref(), Ok("at seven"), "the others have passed it on");
     assert_eq!(alice.person.ask("DELETE", &format!("/v1/channels/{room}"), None).0, 204);
     old.device.update(room).await.expect("updated");
-    assert_eq!(old.device.search(room, "archived", 1).expect("readable"), []);
+    assert_eq!(old.device.search(room, &query("archived"), 1).expect("readable"), []);
 }
 
 /// SPEC W-LIM-3. Adding the device to all chats takes twice as many requests as a session may make at once.
@@ -288,8 +294,9 @@ async fn devices_drop_what_retention_has_passed_and_what_the_archive_has_of_dele
     wait("half of the messages are gone", || oldest().filter(|seq| *seq > sent[9].0));
 
     let mut new = Member::recover(&node, "alice", &key).await.device;
-    let counts =
-        |device: &Device| [group, direct].map(|id| device.search(id, "text", 99).expect("read").len());
+    let counts = |device: &Device| {
+        [group, direct].map(|id| device.search(id, &query("text"), 99).expect("read").len())
+    };
     assert_eq!(counts(&new), [1, 20]);
     new.expire().await.expect("answered");
     assert!(matches!(counts(&new), [0, 1..=10]), "{:?}", counts(&new));

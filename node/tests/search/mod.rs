@@ -93,7 +93,7 @@ fn words_phrases_and_operators_find_messages_in_any_script() {
 
     let [menu, of_ann, of_bob] =
         ["[Lunch] menu.txt", "ann@example.com has [lunch]", "[Lunch] with Frau Müller 👍🏽"];
-    let cases: [(&str, &[&str]); 16] = [
+    let cases: [(&str, &[&str]); 21] = [
         ("LUN", &[menu, of_ann, of_bob]),
         ("muller 👍", &["Lunch with Frau [Müller] [👍🏽]"]),
         ("\"muller frau\"", &[]),
@@ -110,11 +110,16 @@ fn words_phrases_and_operators_find_messages_in_any_script() {
         ("lunch after:2020-02-29 before:2999-01-01", &[menu, of_ann, of_bob]),
         ("lunch before:2020-01-01", &[]),
         ("lunch after:2999-01-01", &[]),
+        ("has:file", &["Lunch menu.txt"]),
+        ("from:bob", &["Lunch with Frau Müller 👍🏽"]),
+        ("from:bob has:file", &[]),
+        ("in:@bob", &["Lunch menu.txt", "Lunch with Frau Müller 👍🏽"]),
+        ("before:2020-01-01", &[]),
     ];
     for (query, expected) in cases {
         assert_eq!(alice.search(query), expected, "{query}");
     }
-    for query in ["from:bob has:file", "x before:2021-02-29", &"a ".repeat(1_000)] {
+    for query in ["from: *", "x before:2021-02-29", &"a ".repeat(1_000)] {
         let (status, problem) = alice.ask("GET", &path(query), None);
         assert_eq!((status, &problem["code"]), (422, &json!("limit")), "{query}");
     }

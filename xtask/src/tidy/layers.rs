@@ -19,8 +19,8 @@ const LAYERS: &[(&str, &[&str])] = &[
     ("throng-router-core", &["throng-base", "throng-wire", "throng-ws", "throng-storage-core"]),
     ("throng-gateway-core", &["throng-base", "throng-wire", "throng-wire-json", "throng-ws"]),
     ("throng-client-core", &["throng-base", "throng-wire", "throng-ws"]),
-    ("throng-mls", &["throng-wire"]),
-    ("throng-api-core", &["throng-base", "throng-wire"]),
+    ("throng-mls", &["throng-wire", "throng-search-core"]),
+    ("throng-api-core", &["throng-base", "throng-wire", "throng-search-core"]),
     ("throng-push-core", &["throng-base", "throng-wire"]),
     ("throng-search-core", &["throng-wire"]),
     // Drivers may use their own core and the base crate.

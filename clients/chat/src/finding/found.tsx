@@ -1,7 +1,8 @@
 /** What a search finds below the user's own chats: people, groups of the directory, and messages. */
 
+import { matchesName } from "@throng/client/search";
 import { hrefOf } from "../base/route.ts";
-import { handleOf, matches } from "../model/names.ts";
+import { handleOf } from "../model/names.ts";
 import { Face } from "../ui/face.tsx";
 import { useSession, useView } from "../ui/hooks.ts";
 import { card } from "../ui/name.tsx";
@@ -45,13 +46,13 @@ function Everywhere({ query, hasChats }: { query: string; hasChats: boolean }) {
   const { accounts, client, people } = useSession();
   const channels = useView(client.channels).filter(({ isRequest }) => !isRequest);
   const shown = new Set(channels.flatMap(({ id, peer }) => peer ?? id));
-  // These words may be meant for an encrypted chat.
-  const name = /(^|\s)in:/i.test(query) ? "" : query;
+  // A query with a filter is about messages, and its words may be meant for an encrypted chat.
+  const name = /(^|\s)(in|from|has|after|before):/i.test(query) ? "" : query;
   const persons = usePeopleSearch(name);
   const listed = useSearch(name.trim(), directoryOf(accounts).groups);
   const messages = useMessageSearch();
   const strangers = persons.found.filter(({ id }) => name && !shown.has(id)).slice(0, PEOPLE_MAX);
-  const fits = matches(query);
+  const fits = matchesName(query);
   const groups = listed.found.filter(({ id, name }) => !shown.has(id) && (!listed.isSearching || fits(name)));
   const isEmpty = !hasChats && !strangers.length && !groups.length && !messages.hits.length;
   const status = persons.isSearching || listed.isSearching || messages.isSearching ? "Looking…" : "Nothing was found.";

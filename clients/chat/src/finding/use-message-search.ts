@@ -2,12 +2,11 @@
 
 import type { ThrongError } from "@throng/client";
 import { isEncrypted } from "@throng/client/encryption";
-import { type SearchHit, search } from "@throng/client/search";
+import { matchesName, parseQuery, type Query, type SearchHit, search, withOperator } from "@throng/client/search";
 import { useEffect, useState } from "preact/hooks";
 import { SERVER } from "../base/server.ts";
 import { keysIn } from "../encryption/state.ts";
 import { sentence } from "../model/errors.ts";
-import { matches } from "../model/names.ts";
 import type { Session } from "../session/session.ts";
 import { findChats } from "../ui/chat-filter.tsx";
 import { useSession, useView } from "../ui/hooks.ts";
@@ -92,14 +91,30 @@ export function useMessageSearch() {
   return { hits, problem: isSearching ? "" : problem, isSearching, more: next ? more : undefined };
 }
 
-const PLACE = /(?<=^|\s)in:@?("[^"]*"?|\S*)/i;
+/** Undefined for a query that the search will refuse. */
+function parsed(query: string): Query | undefined {
+  try {
+    return parseQuery(query);
+  } catch {
+    return undefined;
+  }
+}
+
+const isId = (text: string) => /^[0-9a-f]{32}$/.test(text);
 
 /** The encrypted chats that an ambiguous `in:` may mean. The words must then not go to the server. */
 function encryptedIn(session: Session, query: string): string[] {
-  const name = query.match(PLACE)?.[1]?.replaceAll('"', "").toLowerCase();
   const all = session.client.channels.snapshot;
-  const chats = name === undefined ? [] : name.trim() ? findChats(session, all, name.trim()) : all;
+  // While the name is still missing, it may become that of any chat.
+  const name = parsed(query)?.chat ?? (/(^|\s)in:/i.test(query) ? "" : undefined);
+  const chats = name === undefined ? [] : findChats(session, all, name.replace(/^@/, ""));
   return chats.map(({ id }) => id).filter(isEncrypted);
+}
+
+/** The id of the person whom `from:` names. The app may not have met them yet. */
+async function senderOf({ accounts, me, people }: Session, from: string): Promise<string | undefined> {
+  const name = from.replace(/^@/, "").toLowerCase();
+  return name === "me" ? me : isId(name) ? name : (people.named(name) ?? (await accounts.find(name)))?.id;
 }
 
 /** A page of the server's hits, and one of those in encrypted chats, which are searched on this device. */
@@ -109,26 +124,20 @@ async function pageOf(
   chosen: string | undefined,
   cursor: Cursor | undefined,
 ): Promise<Page> {
+  const { from, chat } = parseQuery(query);
   const meant = chosen ? [] : encryptedIn(session, query);
   if (meant.length) {
-    const pages = await Promise.all(meant.map((id) => pageOf(session, query.replace(PLACE, ""), id, undefined)));
+    const pages = await Promise.all(meant.map((id) => pageOf(session, query, id, undefined)));
     return { hits: pages.flatMap(({ hits }) => hits), next: undefined, isComplete: pages.every((it) => it.isComplete) };
   }
   const keys = keysIn(session);
-  const operandOf = (operator: string) => query.match(new RegExp(`(?:^|\\s)${operator}:@?(\\S+)`))?.[1]?.toLowerCase();
-  const [place, from] = [operandOf("in"), operandOf("from")];
-  const channel = chosen ?? session.client.channels.snapshot.find(({ id }) => id === place)?.id;
-  const sender =
-    from === "me"
-      ? session.me
-      : from && (session.people.named(from)?.id ?? (/^[0-9a-f]{32}$/.test(from) ? from : undefined));
-  const words = query.replace(/(?<=^|\s)(from|in):\S+/g, (whole, operator) =>
-    (operator === "in" ? channel : sender) ? "" : whole,
-  );
+  const channel = chosen ?? (chat && isId(chat) ? chat : undefined);
   const hasOwn =
     (!cursor || cursor.before) && keys.snapshot?.standing === "ready" && (!channel || isEncrypted(channel));
   const isCaughtUp = !hasOwn || (await keys.isCaughtUp(channel));
-  const own = hasOwn ? await keys.search(words, { channel, sender, before: cursor?.before }) : [];
+  const sender = hasOwn && from ? await senderOf(session, from) : undefined;
+  const here = channel ? withOperator(query, "in", channel) : query;
+  const own = hasOwn ? await keys.search(here, { channel, sender, before: cursor?.before }) : [];
   const before = own[OWN_HITS - 1]?.time;
   // The server must not learn what someone looks for in an encrypted chat.
   const asksServer = (!cursor || cursor.server) && !(channel && isEncrypted(channel));
@@ -149,14 +158,12 @@ async function pageOf(
 /** The server knows only usernames, and the names of recent groups. */
 function withIds(session: Session, query: string): string {
   const { client, people } = session;
-  return query.replace(/(?<=^|\s)(from|in):("[^"]+"|[^\s"@]+)/g, (whole, operator: string, value: string) => {
-    const name = value.replaceAll('"', "").toLowerCase();
-    if (operator === "from" && (name === "me" || people.named(name))) return whole;
-    const fits = matches(name);
-    const [only, other] =
-      operator === "in"
-        ? findChats(session, client.channels.snapshot, name)
-        : [...people.snapshot.profiles.values()].filter(({ displayName }) => fits(displayName));
-    return only && !other ? `${operator}:${only.id}` : whole;
-  });
+  const { from, chat } = parsed(query) ?? {};
+  const named = (text: string, operator: "from" | "in", [only, other]: readonly { id: string }[]) =>
+    only && !other ? withOperator(text, operator, only.id) : text;
+  const chats = chat && chat[0] !== "@" ? findChats(session, client.channels.snapshot, chat) : [];
+  const isDisplayName = from && from[0] !== "@" && from.toLowerCase() !== "me" && !people.named(from.toLowerCase());
+  const fits = matchesName(from ?? "");
+  const senders = isDisplayName ? [...people.snapshot.profiles.values()].filter((one) => fits(one.displayName)) : [];
+  return named(named(query, "in", chats), "from", senders);
 }

@@ -1,9 +1,10 @@
 /** Asks the server for people and groups while someone types. */
 
 import type { Profile } from "@throng/client";
+import { matchesName } from "@throng/client/search";
 import { useEffect, useState } from "preact/hooks";
 import { sentence } from "../model/errors.ts";
-import { isErased, isWebhook, matches } from "../model/names.ts";
+import { isErased, isWebhook } from "../model/names.ts";
 import { useSession, useView } from "../ui/hooks.ts";
 import { directoryOf } from "./server.ts";
 
@@ -44,11 +45,9 @@ export function usePeopleSearch(text: string): Search<Profile> {
   const { profiles } = useView(people);
   const query = text.trim().replace(/^@/, "").toLowerCase();
   const search = useSearch(query, directoryOf(accounts).people);
-  const fits = matches(query);
+  const fits = matchesName(query);
   const found = [...profiles.values(), ...search.found.filter(({ id }) => !profiles.has(id))]
     .filter(({ id, name, displayName }) => !isWebhook(id) && !isErased(name) && fits(`${displayName}@${name}`))
     .sort((a, b) => Number(b.name === query) - Number(a.name === query));
-  // The server may take more letters for equal than the app does.
-  const others = search.isSearching ? [] : search.found.filter(({ id }) => !found.some((other) => other.id === id));
-  return { ...search, found: [...found, ...others] };
+  return { ...search, found };
 }

@@ -30,7 +30,10 @@ export function ChatMenu() {
     menu.current?.querySelector("button")?.focus();
   }, [aimed]);
   const extras = [...(aimed?.extras ?? [])];
-  if (info && extras.length) extras.push({ label: "Search this chat", run: () => searchIn(session, info.id) });
+  if (info && extras.length) {
+    extras.push({ label: "Search this chat", run: () => searchIn(session, info.id, "") });
+    extras.push({ label: "Files in this chat", run: () => searchIn(session, info.id, "has:file ") });
+  }
   if (info && extras.length && isEncrypted(info.id))
     extras.push({ label: "Who can read this", run: () => showKeysOf(session, info) });
   if (info?.unreadReplies) extras.push({ label: "Mark threads as read", run: () => readThreads(session, info.id) });
@@ -69,9 +72,9 @@ export function ChatMenu() {
   );
 }
 
-function searchIn({ search }: Session, channel: ChannelId): void {
+function searchIn({ search }: Session, channel: ChannelId, query: string): void {
   if (!document.querySelector(".list")) go(hrefOf.chats); // a narrow window shows one pane
-  search.set({ query: "", channel });
+  search.set({ query, channel });
   isFieldWanted.set(true);
 }
 

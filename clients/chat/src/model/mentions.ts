@@ -1,4 +1,4 @@
-/** Names after an @ in the text of a message. Names for logging in never change, so the text stays true. */
+/** Names after an @ in the text of a message. No one else gets a username that was changed, so the text cannot mislead. */
 
 import type { UserId } from "@throng/client";
 

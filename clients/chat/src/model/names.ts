@@ -22,21 +22,12 @@ export function plural(count: number, one: string, many = `${one}s`): string {
 /** The beginning of a long name, which leaves room for the message in a row of the list. */
 export const shortened = (name: string): string => name.replace(/^(.{14}).{3,}$/su, "$1…");
 
-/** A name for comparing and searching: without case, accents, spaces and invisible characters. */
+/** A name for telling whether two look alike: without case, accents, spaces and invisible characters. */
 export function folded(name: string): string {
   return name
     .normalize("NFKD")
     .replace(/[\p{M}\p{C}\s]/gu, "")
     .toLowerCase();
-}
-
-/** Returns a test of whether a name contains every word of the query. */
-export function matches(query: string): (name: string) => boolean {
-  const words = query.split(/\s+/).map(folded);
-  return (name) => {
-    const text = folded(name);
-    return words.every((word) => text.includes(word));
-  };
 }
 
 /** The name to show for each group that has one. If another one has it too, the end of the id follows. */

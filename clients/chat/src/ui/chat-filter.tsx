@@ -1,10 +1,10 @@
 /** The field above the list of chats, which finds chats, people and groups by any part of a name, and messages. */
 
 import type { ChannelInfo } from "@throng/client";
+import { matchesName } from "@throng/client/search";
 import { useLayoutEffect, useRef } from "preact/hooks";
 import { route } from "../base/route.ts";
 import { Value } from "../base/value.ts";
-import { matches } from "../model/names.ts";
 import type { Session } from "../session/session.ts";
 import { useSession, useView } from "./hooks.ts";
 import { Icon } from "./icons.tsx";
@@ -12,11 +12,12 @@ import { Icon } from "./icons.tsx";
 /** True from Ctrl+K until the field has the focus. It may have to appear first. */
 export const isFieldWanted = new Value(false);
 
-/** The chats whose name, or whose other person's username, contains every word of the query. */
+/** The chats whose name, or whose other person's username, contains every word of the query. An @ finds only usernames. */
 export function findChats(session: Session, channels: readonly ChannelInfo[], query: string): readonly ChannelInfo[] {
-  const fits = matches(query);
+  const fits = matchesName(query);
   return channels.filter((info) => {
     const username = info.peer && session.people.profile(info.peer)?.name;
+    if (query.trim().startsWith("@")) return !!username && fits(username);
     return fits(session.title(info) + (username ? `@${username}` : ""));
   });
 }

@@ -208,6 +208,9 @@ scenario("two people set up, share files, and are told of a forged device and a 
   assert.ok(sent.length && !sent.some((bytes) => bytes.includes("zqxj")));
   await fay.getByRole("searchbox").fill("ZQXJ two");
   await fay.locator(".hit mark", { hasText: "zqxj" }).waitFor();
+  await click(fay, "Chat options", "Files in this chat");
+  await fay.locator(".hit", { hasText: "zqxj.txt" }).waitFor();
+  await fay.getByRole("searchbox").press("Escape");
   await eva.getByRole("searchbox").fill("in:@fay zqxj two");
   await eva.locator(".hit mark", { hasText: "zqxj" }).waitFor();
   assert.ok(!sent.some((bytes) => bytes.includes("zqxj")));

@@ -8,7 +8,7 @@ import WebSocket from "ws";
 import { botToken } from "../../../typescript/src/bot/index.ts";
 import { directory } from "../../../typescript/src/directory/index.ts";
 import { Accounts, type Client, connect } from "../../../typescript/src/index.ts";
-import { search } from "../../../typescript/src/search.ts";
+import { search } from "../../../typescript/src/search/index.ts";
 import { scenario } from "../../../typescript/test/support/scenario.ts";
 import { untilIs } from "../../../typescript/test/support/until.ts";
 import { closeWindows, inspect, launch, openWindow } from "../support/browser.ts";
@@ -92,8 +92,10 @@ scenario("the field finds messages in pages, and a hit opens its chat there", NO
   await inspect(page, "hits-in-chat");
   await club.delete(3);
   await page.getByText("Nothing was found.").waitFor();
-  await find(page, "from:me");
-  await page.getByText("Add a word to search for.").waitFor();
+  await find(page, "from:Ida");
+  await page.getByRole("link", { name: "Ida: Crumb 79" }).waitFor();
+  await find(page, "from:");
+  await page.getByText("Add a word or a filter to search for.").waitFor();
 });
 
 scenario("an admin creates a webhook, and programs post with the mark of a bot", NO_NODE, async () => {

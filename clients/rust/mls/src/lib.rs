@@ -19,3 +19,4 @@ pub use device::readers::{Access, ReaderChange};
 pub use device::{Device, Standing};
 pub use host::{Changes, Error, Host, MemoryVault, Vault};
 pub use identity::{Certificate, RecoveryKey};
+pub use throng_search_core::{Query, QueryError};

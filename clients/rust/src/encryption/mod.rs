@@ -30,8 +30,8 @@ use std::time::{Duration, UNIX_EPOCH};
 use ring::rand::{SystemRandom, generate};
 use throng_client_core::ClientEvent;
 pub use throng_mls::{
-    Access, Certificate, Changes, Decrypted, Device, Error, Host, MemoryVault, ReaderChange, RecoveryKey,
-    Standing, Unreadable, Vault,
+    Access, Certificate, Changes, Decrypted, Device, Error, Host, MemoryVault, Query, QueryError,
+    ReaderChange, RecoveryKey, Standing, Unreadable, Vault,
 };
 use throng_wire::attributes::CALL;
 use throng_wire::frame::{Answer, Consent, Op};

@@ -2,7 +2,7 @@
 
 import type { Channel, ChannelId, UserId, View } from "../api.js";
 import type { Attachment } from "../client/attachments.js";
-import type { SearchHit } from "../search.js";
+import type { SearchHit } from "../search/index.js";
 
 export interface KeyState {
   /**
@@ -79,11 +79,12 @@ export interface Keys extends View<KeyState | undefined> {
   /** Accepts the key with this code, which lets waiting sends go. Rejects with `conflict` if it has changed again. */
   trust(user: UserId, code: string, options?: { isCompared?: boolean }): Promise<void>;
   /**
-   * The newest 50 messages on this device whose text or file names have all of these words, in any case and with any
-   * accents. Hits with the same `time` stay together, so pass that of the last one as `before` to get the next ones.
+   * The newest 50 messages on this device that match a query of `@throng/client/search`, in which `from:` and `in:`
+   * take only ids. Hits with the same `time` stay together, so pass that of the last one as `before` to get the next
+   * ones. Rejects with `limit` if the server would refuse the query.
    */
   search(
-    words: string,
+    query: string,
     only?: { channel?: ChannelId | undefined; sender?: UserId | undefined; before?: number | undefined },
   ): Promise<readonly SearchHit[]>;
   /** Whether this device has handled all known events of a channel, or of all. Until then, a search can miss some. */

@@ -49,8 +49,8 @@ export function keysOf(client: Client): Keys {
     safety: async (user) => call("safety", checkId(user)),
     trust: async (user, code, { isCompared = false } = {}) =>
       call("trust", checkId(user), text(code, "code"), isCompared),
-    search: async (words, { channel, sender, before } = {}) =>
-      call("search", text(words, "words"), channel && checkId(channel, "channel"), {
+    search: async (query, { channel, sender, before } = {}) =>
+      call("search", text(query, "query"), channel && checkId(channel, "channel"), {
         sender: sender && checkId(sender),
         before: before && checkNumber(before, "before"),
       }),

@@ -628,9 +628,9 @@ export class Layer implements Owner {
     for (const id of this.#views.keys()) this.#draw(id);
   }
 
-  async search(words: string, channel: string | undefined, only: Filter) {
+  async search(query: string, channel: string | undefined, only: Filter) {
     const channels = this.#listed(channel).map(({ id }) => id);
-    return search((await this.#opened()).vault, words, channels, only);
+    return search((await this.#opened()).vault, query, channels, only);
   }
 
   async readers(channel: string) {

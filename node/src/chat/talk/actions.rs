@@ -3,7 +3,7 @@
 use std::io::{IsTerminal, stdin};
 use std::ops::ControlFlow;
 
-use throng_client::encryption::{self, Encryption};
+use throng_client::encryption::{self, Encryption, Query};
 use throng_client::{Cursor, Error};
 use throng_runtime::{outln, unix_millis};
 use throng_wire::attributes::AttributesError;
@@ -102,7 +102,11 @@ impl Conversation {
             }
             Line::Configure(setting) => _ = client.configure(channel, &[setting]).await?,
             Line::Search(words) => {
-                let hits = self.encrypted()?.device().await.search(channel, words, HITS_MAX)?;
+                let mut query = Query::parse(words).map_err(|error| NotDone::Refused(error.to_string()))?;
+                if let Some(name) = query.from.take() {
+                    query.from = Some(self.names.user(name.trim_start_matches('@')).await?.to_string());
+                }
+                let hits = self.encrypted()?.device().await.search(channel, &query, HITS_MAX)?;
                 for (seq, hit) in hits {
                     outln!(
                         "#{seq} {}: {}",

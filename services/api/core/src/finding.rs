@@ -1,9 +1,10 @@
 //! Finding people and groups by any part of a name. An index has the ends of each name, so a part is a prefix of a key.
 
 use std::collections::BTreeSet;
+use std::ops::Range;
 
 use ring::digest::{SHA256, digest};
-use unicode_normalization::UnicodeNormalization;
+use throng_search_core::{FoldedName, NameQuery};
 
 /// Bytes of a name in one key. Longer queries are checked against the names themselves.
 const KEY_BYTES: usize = 12;
@@ -11,45 +12,41 @@ const KEY_BYTES: usize = 12;
 /// Characters of a folded name that can be found. A few characters decompose into many.
 const NAME_CHARS_MAX: usize = 128;
 
-/// A text to look for, without case and Latin accents.
+/// Bytes of the shortest part that selects names: two Latin letters, or one Chinese character.
+const PART_BYTES_MIN: usize = 2;
+
+/// A text to look for.
 #[derive(Clone, Debug)]
-pub struct Query(String);
+pub struct Query(NameQuery);
 
 impl Query {
-    /// Returns `None` for a text that is too short to select anything: one Latin letter, but not one Chinese character.
+    /// Returns `None` for a text that is too short to select anything.
     pub fn new(text: &str) -> Option<Self> {
-        Some(fold(text.trim().trim_start_matches('@'))).filter(|folded| folded.len() >= 2).map(Self)
+        NameQuery::new(text).filter(|query| query.whole().len() >= PART_BYTES_MIN).map(Self)
     }
 
-    /// Returns the lowest key that may match, and one above all that may.
-    pub fn range(&self) -> (String, String) {
-        let key = key(&self.0);
-        let end = format!("{key}g");
-        (key, end)
+    /// Returns the ranges of keys that may match: for the text as it was typed, and for its parts in another order.
+    pub fn ranges(&self) -> [Range<String>; 2] {
+        let part = Some(self.0.longest()).filter(|part| part.len() >= PART_BYTES_MIN);
+        [self.0.whole(), part.unwrap_or(self.0.whole())].map(|text| key(text)..format!("{}g", key(text)))
     }
 
     /// Returns the key of exactly this name. Similar names cannot crowd it out.
     pub fn exact(&self) -> String {
-        exact_key(&self.0)
+        exact_key(self.0.whole())
     }
 
-    /// Returns 0 if a name is the query, 1 if it begins with it, 2 if a word does, and 3 if it only contains it.
+    /// Returns the place of a name among the hits, from 0; see [`NameQuery::rank`].
     pub fn rank(&self, name: &str) -> Option<u8> {
-        let name = fold(name);
-        let rank = |(at, _)| match at {
-            0 => u8::from(name.len() > self.0.len()),
-            _ if name[..at].ends_with(char::is_alphanumeric) => 3,
-            _ => 2,
-        };
-        name.match_indices(&self.0).map(rank).min()
+        self.0.rank(name)
     }
 }
 
 /// Returns the keys under which these names are found. They are hexadecimal, which every collation sorts alike.
 pub fn keys(names: &[&str]) -> BTreeSet<String> {
     let ends = |name: &&str| {
-        let name = fold(name);
-        let starts = name.char_indices().filter(|(at, letter)| *letter != ' ' && name.len() - at >= 2);
+        let name = String::from_iter(FoldedName::new(name).as_str().chars().take(NAME_CHARS_MAX));
+        let starts = name.char_indices().filter(|(at, _)| name.len() - at >= PART_BYTES_MIN);
         starts.map(|(at, _)| key(&name[at..])).chain([exact_key(&name)]).collect::<Vec<_>>()
     };
     names.iter().flat_map(ends).collect()
@@ -64,29 +61,25 @@ fn exact_key(name: &str) -> String {
     format!("x{}", key(digest(&SHA256, name.as_bytes())))
 }
 
-fn fold(text: &str) -> String {
-    let letters = text.nfkd().filter(|letter| !('\u{300}'..='\u{36f}').contains(letter));
-    let letters = letters.flat_map(char::to_uppercase).flat_map(char::to_lowercase);
-    letters.take(NAME_CHARS_MAX).collect()
-}
-
 #[cfg(test)]
 mod tests {
     use super::*;
 
     #[test]
-    fn any_part_finds_a_name_whatever_its_case_and_accents() {
+    fn the_keys_of_a_name_are_in_a_range_of_each_query_that_matches_it() {
         let cases = [
-            ("Carol Müller", "MULL", 2),
-            ("Carol Müller", "carol muller", 0),
-            ("Große Straße", "rosse", 3),
-            ("山田 太郎", "太", 2),
-            ("Bartholomew the Longest", "bartholomew the long", 1),
+            ("Carol Müller", "MULL"),
+            ("Carol Müller", "muller carol"),
+            ("Große Straße", "rosse"),
+            ("山田 太郎", "太"),
+            ("A B", "a b"),
+            ("Bartholomew the Longest", "bartholomew the long"),
         ];
-        for (name, text, rank) in cases {
+        for (name, text) in cases {
             let query = Query::new(text).expect("long enough");
-            let (from, to) = query.range();
-            assert_eq!((keys(&[name]).range(from..to).count(), query.rank(name)), (1, Some(rank)), "{text}");
+            let is_candidate =
+                query.ranges().into_iter().any(|range| keys(&[name]).range(range).count() == 1);
+            assert!(is_candidate && query.rank(name).is_some(), "{text}");
         }
         assert!(Query::new(" @a ").is_none());
     }

@@ -15,7 +15,8 @@ const PEOPLE: &str = "people";
 
 /// The ids whose names may be, or may contain, a text. [`Store::like`] binds its parameters.
 const CANDIDATES: &str = "SELECT id FROM (SELECT id FROM name_parts WHERE scope = $1 AND part = $2 LIMIT $5) AS exact UNION \
-     SELECT id FROM (SELECT id FROM name_parts WHERE scope = $1 AND part >= $3 AND part < $4 ORDER BY part LIMIT $5) AS partly";
+     SELECT id FROM (SELECT id FROM name_parts WHERE scope = $1 AND part >= $3 AND part < $4 ORDER BY part LIMIT $5) AS partly UNION \
+     SELECT id FROM (SELECT id FROM name_parts WHERE scope = $1 AND part >= $6 AND part < $7 ORDER BY part LIMIT $5) AS reordered";
 
 /// With a plain condition on `scope`, SQLite prefers the primary key, and reads the names of everyone.
 const FORGET: &str = "DELETE FROM name_parts WHERE scope || '' = $1 AND id = $2";
@@ -62,9 +63,10 @@ impl Store {
         (scope, most): (&str, usize),
         query: &Query,
     ) -> Result<Vec<AnyRow>, sqlx::Error> {
-        let rows = sqlx::query(AssertSqlSafe(sql));
-        let (from, to) = query.range(); // it consists of the literals above
-        rows.bind(scope).bind(query.exact()).bind(from).bind(to).bind(most as i64).fetch_all(&self.0).await
+        let rows = sqlx::query(AssertSqlSafe(sql)); // it consists of the literals above
+        let [whole, part] = query.ranges();
+        let rows = rows.bind(scope).bind(query.exact()).bind(whole.start).bind(whole.end).bind(most as i64);
+        rows.bind(part.start).bind(part.end).fetch_all(&self.0).await
     }
 
     /// Puts a group into the directory with its name and its number of members, or takes it out.

@@ -2,7 +2,7 @@
 
 use core::ops::Range;
 
-use throng_wire::{Event, EventKind};
+use throng_wire::{Attributes, Event, EventKind};
 
 use crate::limits::{SNIPPET_BYTES_MAX, SNIPPET_LEAD_BYTES};
 use crate::query::{Phrase, Query};
@@ -15,19 +15,26 @@ pub struct Piece {
     pub is_match: bool,
 }
 
-/// What can be found of an event: the text of a message, and the names of its files.
+/// What can be found of an event. It is empty unless the event is a message with a text or a file.
 pub fn texts_of(event: &Event) -> Vec<String> {
-    if event.kind != EventKind::MESSAGE {
-        return Vec::new();
-    }
-    let body = str::from_utf8(&event.body).ok().filter(|text| !text.is_empty()).map(str::to_owned);
-    let names = event.attributes.as_ref().files().into_iter().filter_map(|file| file.name);
+    if event.kind == EventKind::MESSAGE { texts_in(&event.body, &event.attributes) } else { Vec::new() }
+}
+
+/// The text of a message, and the name of each of its files, which may be empty.
+pub fn texts_in(body: &[u8], attributes: &Attributes) -> Vec<String> {
+    let body = str::from_utf8(body).ok().filter(|text| !text.is_empty()).map(str::to_owned);
+    let names = attributes.as_ref().files().into_iter().map(|file| file.name.unwrap_or_default());
     body.into_iter().chain(names).collect()
 }
 
 impl Query {
-    /// The surroundings of the first match; `None` unless each phrase is in one of the texts.
+    /// The surroundings of the first match; `None` unless each phrase is in one of the texts. Without a phrase, it is the
+    /// beginning of the message, or for `has:file` the last name of a file.
     pub fn snippet(&self, texts: &[String]) -> Option<Vec<Piece>> {
+        if self.phrases.is_empty() {
+            let name = texts.iter().rfind(|text| self.has_file && !text.is_empty());
+            return name.or(texts.first()).map(|text| cut(text, Vec::new()));
+        }
         let mut found = vec![false; self.phrases.len()];
         let mut snippet = None;
         for text in texts {
@@ -38,7 +45,7 @@ impl Query {
                 spans.extend(line.matches(phrase).take(SNIPPET_BYTES_MAX));
                 *is_found |= spans.len() > before;
             }
-            snippet = snippet.or_else(|| cut(text, spans));
+            snippet = snippet.or_else(|| (!spans.is_empty()).then(|| cut(text, spans)));
         }
         snippet.filter(|_| !found.contains(&false))
     }
@@ -74,9 +81,9 @@ impl Line {
     }
 }
 
-fn cut(text: &str, mut spans: Vec<Range<usize>>) -> Option<Vec<Piece>> {
+fn cut(text: &str, mut spans: Vec<Range<usize>>) -> Vec<Piece> {
     spans.sort_unstable_by_key(|span| span.start);
-    let first = spans.first()?.start;
+    let first = spans.first().map_or(0, |span| span.start);
     let mut at = text.ceil_char_boundary(first.saturating_sub(SNIPPET_LEAD_BYTES));
     if at > 0 {
         at += text[at..first].find(' ').map_or(0, |space| space + 1);
@@ -97,51 +104,5 @@ fn cut(text: &str, mut spans: Vec<Range<usize>>) -> Option<Vec<Piece>> {
     }
     push(&text[at..end], false);
     push(if end < text.len() { "…" } else { "" }, false);
-    Some(pieces)
-}
-
-#[cfg(test)]
-mod tests {
-    use super::*;
-
-    fn marked(query: &str, texts: &str) -> Option<String> {
-        let texts: Vec<_> = texts.split('|').map(str::to_owned).collect();
-        let pieces = Query::parse(query).expect("valid").snippet(&texts)?;
-        Some(
-            pieces
-                .into_iter()
-                .map(|it| if it.is_match { format!("[{}]", it.text) } else { it.text })
-                .collect(),
-        )
-    }
-
-    #[test]
-    fn all_phrases_must_match_and_only_the_last_word_may_go_on() {
-        for (query, texts, expected) in [
-            ("frau mull", "Müller, Frau Müller", Some("[Müller], [Frau] [Müller]")),
-            ("mull frau", "Frau Müller", None),
-            ("\"frau muller", "Frau Müller", Some("[Frau Müller]")),
-            ("\"frau mull", "Frau Müller", None),
-            ("\"frau mull\"", "Frau Müller", None),
-            ("mul", "Müller", Some("[Müller]")),
-            ("mu", "Müller", None),
-            ("東京", "明日は東京都へ", Some("明日は[東京]都へ")),
-            ("東京", "関東、京都", None),
-            ("ข้าว", "กินข้าวยัง", Some("กิน[ข้าว]ยัง")),
-            ("👍", "yes👍🏽!", Some("yes[👍🏽]!")),
-            ("ﷺ", "محمد ﷺ", Some("محمد [ﷺ]")),
-            ("وسلم", "ﷺ", None),
-            ("a-a a", "a a a", Some("[a a a]")),
-            ("plan.pdf", "here|Plan.pdf", Some("[Plan.pdf]")),
-            ("\"here plan\"", "here|Plan.pdf", None),
-        ] {
-            assert_eq!(marked(query, texts).as_deref(), expected, "{query}");
-        }
-    }
-
-    #[test]
-    fn a_long_text_is_cut_around_the_first_match() {
-        let snippet = marked("needle", &format!("{0}needle {0}needle", "äöü ".repeat(100))).expect("a match");
-        assert!(snippet.starts_with("…äöü äöü äöü [needle] äöü") && snippet.ends_with('…'), "{snippet}");
-    }
+    pieces
 }

@@ -1,4 +1,5 @@
-//! Splits a text into words. A change of these rules needs a new `FORMAT` of the index.
+//! Splits a text into words. A change of these rules needs a new `FORMAT` of the index, and a new data format because of the
+//! index of names. The TypeScript SDK has the same rules, and `vectors.json` binds both.
 //!
 //! A message has no known language, so there is no stemmer and no dictionary. In scripts without spaces each character is
 //! a word, and a search for several finds them as a phrase.
@@ -10,7 +11,12 @@ use unicode_normalization::char::{decompose_canonical, is_combining_mark};
 
 use crate::limits::WORD_BYTES_MAX;
 
-/// A word in NFKC (UAX #15), in lower case, and without the accents of Latin letters.
+/// The zeros of the scripts whose digits are found as ASCII digits: Arabic, Persian, those of India, Thai, Lao, Myanmar and Khmer.
+const ZEROS: [u32; 15] = [
+    0x660, 0x6f0, 0x966, 0x9e6, 0xa66, 0xae6, 0xb66, 0xbe6, 0xc66, 0xce6, 0xd66, 0xe50, 0xed0, 0x1040, 0x17e0,
+];
+
+/// A word in NFKC (UAX #15) and in lower case. Of the spellings that people use for the same word, it has the plainest.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Word<'a> {
     pub text: &'a str,
@@ -42,6 +48,8 @@ enum Class {
     Letter,
     /// A word by itself.
     Single,
+    /// `+` or `#`. Directly after letters it is a word, so that C++ and C# can be told apart. Elsewhere it separates.
+    Suffix,
     Ignored,
     Separator,
 }
@@ -88,6 +96,10 @@ impl Words {
             if length > 0 {
                 let letters = start..start + length.min(WORD_BYTES_MAX);
                 self.entries.push(Entry { letters, span: start..start + length, class: Class::Letter });
+                let is_suffix = |at: &usize| class_of(text.as_bytes()[*at].into()) == Class::Suffix;
+                let suffixes = (start + length..text.len()).take_while(is_suffix);
+                let entry = |at| Entry { letters: at..at + 1, span: at..at + 1, class: Class::Suffix };
+                self.entries.extend(suffixes.map(entry));
             }
             start += length + 1;
         }
@@ -122,9 +134,14 @@ impl Words {
             'ħ' => "h",
             'ı' => "i",
             'ς' => "σ",
-            // People often type alef without its hamza.
-            base if base.is_ascii_alphabetic() || base == '\u{627}' => return self.push(base, span),
-            _ => return self.push(letter, span),
+            // Persian and Arabic keyboards have different forms of kaf, yeh and heh.
+            '\u{6a9}' => "\u{643}",
+            '\u{649}' | '\u{6cc}' => "\u{64a}",
+            '\u{629}' | '\u{6c1}' | '\u{6d5}' => "\u{647}",
+            '\u{671}' => "\u{627}",
+            // People often leave out the accents of Latin and Greek, the dots of Cyrillic yo, and the hamza of alef.
+            base @ ('a'..='z' | 'α'..='ω' | '\u{435}' | '\u{627}') => return self.push(base, span),
+            _ => return self.push(ascii_digit(letter).unwrap_or(letter), span),
         };
         plain.chars().for_each(|letter| self.push(letter, span));
     }
@@ -139,7 +156,10 @@ impl Words {
         let class = class_of(letter);
         let is_separated = self.is_separated;
         match (class, self.entries.last_mut()) {
-            (Class::Separator, _) => self.is_separated = true,
+            (Class::Suffix, Some(last)) if !is_separated && last.class != Class::Single => {
+                self.begin(letter, class, span.clone());
+            }
+            (Class::Suffix | Class::Separator, _) => self.is_separated = true,
             (Class::Ignored, Some(last)) if !is_separated => last.span.end = span.end,
             (Class::Ignored, _) => {}
             (Class::Letter, Some(last)) if !is_separated && last.class == Class::Letter => {
@@ -165,8 +185,13 @@ fn combines(letter: char) -> bool {
     matches!(letter, '\u{1160}'..='\u{11ff}' | '\u{ff9e}' | '\u{ff9f}') || is_combining_mark(letter)
 }
 
+fn ascii_digit(letter: char) -> Option<char> {
+    ZEROS.iter().find_map(|zero| char::from_digit(u32::from(letter).checked_sub(*zero)?, 10))
+}
+
 fn class_of(letter: char) -> Class {
     match u32::from(letter) {
+        0x23 | 0x2b => Class::Suffix,
         ..0x80 if letter.is_ascii_alphanumeric() => Class::Letter,
         ..0x80 => Class::Separator,
         // The soft hyphen, accents that no letter has taken, zero-width characters, and what only varies an emoji.
@@ -192,27 +217,10 @@ mod tests {
     #[test]
     fn ascii_is_split_like_any_other_text() {
         let all = String::from_iter('\0'..='\x7f');
-        for text in ["", "It's 4pm", "end. ", &all, &"Long".repeat(WORD_BYTES_MAX)] {
+        for text in ["", "It's 4pm", "end. ", "c++17 #1 a+b c# +", &all, &"Long".repeat(WORD_BYTES_MAX)] {
             // Both prefixes are separators of two bytes.
             let [fast, general] = ["  ", "\u{a0}"].map(|prefix| Words::of(&format!("{prefix}{text}")));
             assert!(fast.iter().eq(general.iter()) && fast.is_open() == general.is_open(), "{text:?}");
-        }
-    }
-
-    #[test]
-    fn case_width_and_latin_accents_do_not_matter() {
-        for (text, expected) in [
-            ("Müller, Mu\u{308}ller & MÜLLER", "muller muller muller"),
-            ("Straße Łódź İstanbul Việt Acme™", "strasse lodz istanbul viet acme"),
-            ("Йод ΟΔΟΣ οδος हिन्दी", "йод οδοσ οδοσ हिन्दी"),
-            ("مَرْحَبًا أحمد שָׁלוֹם", "مرحبا احمد שלום"),
-            ("ＰＣでｶﾞス", "pc で ガ ス"),
-            ("\u{1112}\u{1161}\u{11ab}국 ไม่", "한 국 _ ไ ม \u{e48}"),
-            ("ok👍🏽❤\u{fe0f} ann@example.com", "ok 👍 ❤ ann example com"),
-            ("\u{301}\u{200d} … ", ""),
-        ] {
-            let words = Words::of(text);
-            assert_eq!(words.iter().map(|word| word.text).collect::<Vec<_>>().join(" "), expected);
         }
     }
 

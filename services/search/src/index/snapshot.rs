@@ -5,7 +5,9 @@ use std::collections::{BTreeMap, BTreeSet};
 use std::ops::{Bound, Range};
 use std::time::Instant;
 
-use tantivy::query::{BooleanQuery, EnableScoring, InvertedIndexRangeQuery, PhraseQuery, TermQuery, Weight};
+use tantivy::query::{
+    AllQuery, BooleanQuery, EnableScoring, InvertedIndexRangeQuery, PhraseQuery, TermQuery, Weight,
+};
 use tantivy::schema::IndexRecordOption;
 use tantivy::{DocId, DocSet, Searcher, SegmentReader, Term};
 use throng_search_core::{Phrase, Query};
@@ -153,7 +155,9 @@ impl Newest<'_> {
 fn clauses(Wanted { shard, search, query, .. }: Wanted<'_>) -> Clause {
     let filters = search.sender.map(sender_term).into_iter().chain(query.has_file.then(file_term));
     let phrases = query.phrases.iter().map(|phrase| phrase_clause(shard, phrase));
-    Box::new(BooleanQuery::intersection(phrases.chain(filters.map(term_clause)).collect()))
+    let clauses: Vec<_> = phrases.chain(filters.map(term_clause)).collect();
+    // Channels and times are checked in the columns.
+    if clauses.is_empty() { Box::new(AllQuery) } else { Box::new(BooleanQuery::intersection(clauses)) }
 }
 
 fn phrase_clause(shard: ShardId, phrase: &Phrase) -> Clause {

@@ -3,6 +3,7 @@
 use std::collections::BTreeMap;
 
 use mls_rs::mls_rs_codec::{self, MlsDecode, MlsEncode, MlsSize};
+use throng_search_core::{Query, texts_in};
 use throng_wire::emoji::is_same;
 use throng_wire::frame::{Fetch, Freshness};
 use throng_wire::limits::{ATTRIBUTES_MAX, MEMBER_EMOJI_MAX, MESSAGE_EMOJI_MAX};
@@ -50,6 +51,15 @@ pub struct Decrypted {
     /// Proven by the signature. Show this user, or check that the event's member number stands for it.
     pub sender: UserId,
     pub content: Content,
+}
+
+impl Decrypted {
+    fn matches(&self, query: &Query) -> bool {
+        let Content { attributes, body, .. } = &self.content;
+        query.from.as_ref().is_none_or(|from| *from == self.sender.to_string())
+            && (!query.has_file || attributes.as_ref().blobs().next().is_some())
+            && (query.phrases.is_empty() || query.snippet(&texts_in(body, attributes)).is_some())
+    }
 }
 
 /// The content of a ciphertext (SPEC W-KEY-3).
@@ -357,27 +367,26 @@ impl Device {
         Ok(counts)
     }
 
-    /// The newest messages on this device whose text has all of these words, in any case; oldest first.
+    /// The newest messages on this device that match a query by the rules of the server's search; oldest first. A device
+    /// knows no names, so `from` must be the id of a user, and `chat` is ignored. The default query matches all messages.
     ///
     /// # Errors
     /// [`Error::Vault`].
     pub fn search(
         &self,
         channel: ChannelId,
-        words: &str,
+        query: &Query,
         limit: usize,
     ) -> Result<Vec<(Seq, Decrypted)>, Error> {
-        let words = words.to_lowercase();
         let prefix = [&[HISTORY], &channel.0[..]].concat();
         let mut found = Vec::new();
         let mut after = Vec::new();
         loop {
             let rows = self.vault.scan(&prefix, &after, ROWS_AT_ONCE)?;
             for record in rows.iter().filter_map(|(_, row)| Record::mls_decode(&mut &row[..]).ok()) {
-                let text = String::from_utf8_lossy(&record.plaintext.body).to_lowercase();
-                if !record.plaintext.is_reaction() && words.split_whitespace().all(|word| text.contains(word))
-                {
-                    found.extend(record.decrypted().ok().map(|hit| (Seq(record.target), hit)));
+                if !record.plaintext.is_reaction() && query.times().contains(&ServerTs(record.ts)) {
+                    let hit = record.decrypted().ok().filter(|message| message.matches(query));
+                    found.extend(hit.map(|hit| (Seq(record.target), hit)));
                 }
             }
             found.drain(..found.len().saturating_sub(limit));

@@ -4,6 +4,7 @@ mod operators;
 mod page;
 
 use std::collections::BTreeMap;
+use std::ops::Range;
 use std::sync::Arc;
 use std::time::Duration;
 
@@ -57,7 +58,8 @@ pub(crate) struct SearchHit {
     #[schema(example = "00112233445566778899aabbccddeeff")]
     channel: String,
     event: Event,
-    /// About 240 bytes around the first match, from the text or from the name of a file.
+    /// About 240 bytes around the first match, from the text or from the name of a file. If the query has no word, it is the
+    /// beginning of the message, or for `has:file` the name of a file.
     snippet: Vec<SnippetPiece>,
 }
 
@@ -72,13 +74,14 @@ pub(crate) struct SnippetPiece {
 
 /// Search messages
 ///
-/// Finds the messages in your chats that have all words of `q`, in their text or in the names of their files. Case and Latin
+/// Finds the messages in your chats that have all words of `q`, in their text or in the names of their files. Case and
 /// accents do not matter. The last word also matches as a beginning, and words in quotes must follow one another.
-/// The operators are `from:NAME`, `in:GROUP`, `in:@NAME`, `before:2026-01-31`, `after:2026-01-31` and `has:file`.
+/// The operators are `from:NAME`, `in:GROUP`, `in:@NAME`, `before:2026-01-31`, `after:2026-01-31` and `has:file`. Without
+/// a word, they list all messages that they select.
 #[utoipa::path(get, path = "/v1/search", tag = "messages", responses(
     (status = 200, description = "A page of hits.", body = SearchPage),
     (status = 400, description = "A parameter is missing or malformed.", body = Problem),
-    (status = 422, description = "`limit`: the query is too long, has no word, or has a wrong date. `unsupported`: search is turned off.", body = Problem),
+    (status = 422, description = "`limit`: the query is too long or empty, or has a wrong date. `unsupported`: search is turned off.", body = Problem),
 ), params(
     ("q" = String, Query, description = "The query: at most 512 bytes and 64 words."),
     ("channel" = Option<String>, Query, description = "Id of the only channel to search. It overrides `in:`."),
@@ -87,9 +90,10 @@ pub(crate) struct SnippetPiece {
     ("utc_offset" = Option<i16>, Query, description = "The time zone of dates, in minutes east of UTC. 0 by default."),
 ), security(("access_token" = [])))]
 pub(crate) async fn find(caller: Caller, Query(wanted): Query<Wanted>) -> Result<Json<SearchPage>, Problem> {
-    let query = Parsed::parse(&wanted.q).map_err(|error| Problem::new(Code::LIMIT, error.to_string()))?;
+    let mut query = Parsed::parse(&wanted.q).map_err(|error| Problem::new(Code::LIMIT, error.to_string()))?;
+    query.utc_offset = wanted.utc_offset;
     let limit = limit(wanted.limit, 20, SEARCH_HITS_MAX)?;
-    let (since, end) = operators::times(&query, wanted.utc_offset)?;
+    let Range { start: since, end } = query.times();
     let end = MessageId { ts: end, seq: Seq(0), channel: ChannelId([0; 16]) };
     let before = wanted.cursor.as_deref().filter(|it| !it.is_empty()).map_or(Ok(end), id)?.min(end);
     let entrant = caller.app.searchers.enter(caller.bearer, SEARCHES_PER_PERSON);

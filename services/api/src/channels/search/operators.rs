@@ -1,35 +1,15 @@
-//! Turns the names and dates of a query into ids and times. An unknown name finds nothing, and is not an error.
+//! Turns the names in a query into ids. An unknown name finds nothing, and is not an error.
 
 use futures_util::future::join_all;
 use throng_api_core::Name;
-use throng_search_core::{Query, Words};
+use throng_search_core::{NameQuery, Query};
 use throng_wire::frame::{ChannelClass, Chats, Describe, Inbox};
 use throng_wire::limits::SYNC_ENTRIES_MAX;
-use throng_wire::{ChannelId, Code, ServerTs, UserId, UserSeq};
+use throng_wire::{ChannelId, Code, UserId, UserSeq};
 
 use crate::app::caller::Caller;
 use crate::limits::SEARCH_NAMES_PER_READ;
 use crate::problem::Problem;
-
-/// The first time that `after:` allows, and the first that `before:` excludes. Neither includes the day that it names.
-pub(super) fn times(query: &Query, utc_offset: i16) -> Result<(ServerTs, ServerTs), Problem> {
-    let time = |text: &str, days_later: i64| {
-        let midnight =
-            midnight_s(text).ok_or_else(|| Problem::new(Code::LIMIT, "Write dates like 2026-01-31."))?;
-        let seconds = midnight + days_later * 86_400 - i64::from(utc_offset) * 60;
-        Ok::<_, Problem>(ServerTs(u64::try_from(seconds).unwrap_or(0) * 1_000))
-    };
-    let since = query.after.as_deref().map_or(Ok(ServerTs(0)), |day| time(day, 1))?;
-    Ok((since, query.before.as_deref().map_or(Ok(ServerTs::MAX), |day| time(day, 0))?))
-}
-
-fn midnight_s(date: &str) -> Option<i64> {
-    let (year, rest) = date.split_once('-').filter(|(year, _)| year.len() == 4)?;
-    let (month, day) = rest.split_once('-')?;
-    let month = month.parse::<u8>().ok()?.try_into().ok()?;
-    let date = time::Date::from_calendar_date(year.parse().ok()?, month, day.parse().ok()?).ok()?;
-    Some(date.midnight().assume_utc().unix_timestamp())
-}
 
 pub(super) async fn sender(caller: &Caller, query: &Query) -> Result<Option<UserId>, Problem> {
     let Some(name) = &query.from else { return Ok(None) };
@@ -62,22 +42,21 @@ async fn user(caller: &Caller, text: &str) -> Result<UserId, Problem> {
     Ok(person.map_or_else(|| caller.app.host.user_of(text), |person| person.user))
 }
 
-/// The groups whose names have all these words. Only each group's shard knows its name, so only recent chats are asked.
+/// The groups whose names match. Only each group's shard knows its name, so only recent chats are asked.
 async fn groups(caller: &Caller, name: &str) -> Result<Vec<ChannelId>, Problem> {
+    let Some(wanted) = NameQuery::new(name) else { return Ok(Vec::new()) };
     let mut recent =
         caller.ask(Inbox { before: UserSeq(u64::MAX), limit: SYNC_ENTRIES_MAX as u16 }).await?.entries;
     recent.retain(|entry| entry.class != ChannelClass::Direct);
     caller.charge(recent.len() / SEARCH_NAMES_PER_READ);
     let asked: Vec<_> = recent.iter().map(|entry| caller.ask(Describe { channel: entry.channel })).collect();
-    let wanted = Words::of(name);
     let mut found = Vec::new();
     for group in join_all(asked).await {
         let group = match group {
             Err(problem) if problem.is(Code::NOT_FOUND) => continue,
             group => group?,
         };
-        let words = Words::of(&group.values().name);
-        if wanted.iter().all(|wanted| words.iter().any(|word| word.text == wanted.text)) {
+        if wanted.rank(&group.values().name).is_some() {
             found.push(group.channel);
         }
     }
