@@ -3,6 +3,7 @@
 import assert from "node:assert/strict";
 import { randomBytes } from "node:crypto";
 import { once } from "node:events";
+import { createServer as createHttpServer, request as httpRequest } from "node:http";
 import { type AddressInfo, createServer, connect as dial } from "node:net";
 import { after, before, test } from "node:test";
 import type { Channel, Client, SendOptions } from "../src/api.js";
@@ -58,6 +59,22 @@ async function cutting(limit: number) {
   });
   await once(proxy.listen(0, "127.0.0.1").unref(), "listening");
   return { seen, url: `http://127.0.0.1:${(proxy.address() as AddressInfo).port}` };
+}
+
+/** A proxy that takes bodies of up to 1 MiB. It answers a larger one with 413, or closes the connection. */
+async function limiting(isPolite: boolean) {
+  const proxy = createHttpServer((request, response) => {
+    const { method, headers } = request;
+    if (Number(headers["content-length"]) > MIB) {
+      return isPolite ? request.resume().on("end", () => response.writeHead(413).end()) : request.destroy();
+    }
+    const passed = httpRequest(new URL(request.url!, server.url), { method, headers }, (answer) =>
+      answer.pipe(response.writeHead(answer.statusCode!, answer.headers)),
+    );
+    return request.pipe(passed);
+  });
+  await once(proxy.listen(0, "127.0.0.1").unref(), "listening");
+  return `http://127.0.0.1:${(proxy.address() as AddressInfo).port}`;
 }
 
 const withFiles = (...bytes: number[]) => ({ attributes: new Map([[6, Uint8Array.from(bytes)]]) });
@@ -170,6 +187,16 @@ scenario("a large upload continues where it was cut, and can be cancelled", skip
   const end = new AbortController();
   const cancelled = files.upload(chat.id, new Blob([content]), { signal: end.signal, onProgress: () => end.abort() });
   await assert.rejects(cancelled, { name: "AbortError" });
+});
+
+scenario("an upload passes a proxy that limits bodies", skip, async () => {
+  const { chat, options } = await start("cleo");
+  for (const isPolite of [true, false]) {
+    const content = randomBytes(3 * MIB);
+    const file = await transfers({ ...options, url: await limiting(isPolite) }).upload(chat.id, new Blob([content]));
+    const links = await transfers(options).links(chat.id, await share(chat, file));
+    assert.ok(content.equals(Buffer.from(await (await fetch(links.get(file.id)!.url)).arrayBuffer())));
+  }
 });
 
 scenario("an upload is resumed by another program, and begins again if the server has lost it", skip, async () => {

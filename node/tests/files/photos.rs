@@ -82,18 +82,92 @@ fn transparent_pictures_of_each_format_get_a_transparent_thumbnail() {
     }
 }
 
+/// Uploads and sends a picture that gets no thumbnail, and returns what the receivers get.
+fn kept_as_file(chat: &mut Chat, picture: &[u8]) -> Vec<u8> {
+    let file = chat.upload("", picture).json(201);
+    assert!(file["placeholder"].is_null() && file["notice"].to_string().contains("as a file"), "{file}");
+    let message = chat.send(&file);
+    let link = chat.link(&message);
+    assert!(link["thumbnail_url"].is_null());
+    get(&chat.node, &link["url"], &[]).body
+}
+
+/// The photo of a phone without what follows its scan, with damage that looks like a marker near the end of the scan.
+fn damaged(marker: &[u8]) -> Vec<u8> {
+    let mut photo = from_a_phone();
+    let comment = photo.windows(2).rposition(|pair| pair == [0xff, 0xfe]).expect("it has one");
+    photo.splice(comment.., [marker, b"the last rows\xff\xd9"].concat());
+    photo
+}
+
 #[test]
-fn broken_photos_and_bombs_are_refused_and_leave_nothing() {
-    let chat = Chat::start();
+fn damaged_photos_and_bombs_are_kept_as_files_with_all_their_pixels_and_without_a_position() {
+    let mut chat = Chat::start();
     let mut bomb = encoded(&halves(8, 4), ImageFormat::Gif);
     bomb[6..10].fill(0xff); // 65,535 × 65,535 pixels
     let png = encoded(&halves(8, 4), ImageFormat::Png);
-    for (photo, reason) in [(&bomb[..], "64 million"), (&png[..40], "cannot be decoded")] {
-        let detail = chat.upload("", photo).json(422)["detail"].to_string();
-        assert!(detail.contains(reason) && detail.contains("as a file"), "{detail}");
+    for picture in [&bomb[..], &png[..40]] {
+        assert_eq!(kept_as_file(&mut chat, picture), picture);
     }
-    assert_eq!(chat.node.metric("throng_files_total{outcome=\"bad_photo\"}").expect("exported"), 2);
+    for marker in [b"\xff\x5c\0\x02", b"\xff\xe3\x12\x34", b"\xff\xe3\0\x04"] {
+        let stored = kept_as_file(&mut chat, &damaged(marker));
+        assert!(!has_secret(&stored) && stored.ends_with(b"the last rows\xff\xd9"), "{marker:?}");
+    }
+}
+
+#[test]
+fn a_picture_whose_position_cannot_be_removed_is_refused_and_leaves_nothing() {
+    let chat = Chat::start();
+    let with_appendix = [damaged(b"\xff\x5c"), from_a_phone()].concat();
+    let heic = heic();
+    for picture in [&with_appendix[..], &heic[..heic.len() - 60], &tiff()[..40]] {
+        let detail = chat.upload("", picture).json(422)["detail"].to_string();
+        assert!(detail.contains("position cannot be removed") && detail.contains("as a file"), "{detail}");
+    }
+    assert_eq!(chat.node.metric("throng_files_total{outcome=\"bad_photo\"}").expect("exported"), 3);
     chat.await_blobs(&[]);
+}
+
+const PIXELS: &[u8] = b"coded pixels";
+
+/// A HEIC file with three items: the picture, and a position in EXIF and in XMP. A video with a position follows.
+fn heic() -> Vec<u8> {
+    let boxed =
+        |kind: &[u8], contents: &[u8]| [&(8 + contents.len() as u32).to_be_bytes(), kind, contents].concat();
+    let items: [(u8, &[u8], &[u8]); 3] = [(1, b"hvc1", PIXELS), (2, b"Exif", SECRET), (3, b"mime", SECRET)];
+    let head = |mut offset: u16| {
+        let mut names = vec![0, 0, 0, 0, 0, 3];
+        let mut places = vec![0, 0, 0, 0, 0x44, 0, 0, 3];
+        for (id, kind, bytes) in items {
+            names.extend(boxed(b"infe", &[&[2, 0, 0, 0, 0, id, 0, 0], kind, b"\0"].concat()));
+            let [high, low] = offset.to_be_bytes();
+            places.extend([0, id, 0, 0, 0, 1, 0, 0, high, low, 0, 0, 0, bytes.len() as u8]);
+            offset += bytes.len() as u16;
+        }
+        let tables = [vec![0; 4], boxed(b"iinf", &names), boxed(b"iloc", &places)].concat();
+        [boxed(b"ftyp", b"heic\0\0\0\0mif1heic"), boxed(b"meta", &tables)].concat()
+    };
+    let data = boxed(b"mdat", &items.map(|item| item.2).concat());
+    [head(head(0).len() as u16 + 8), data, boxed(b"mpvd", SECRET), SECRET.to_vec()].concat()
+}
+
+/// A TIFF file with a directory for its position at byte 26, whose one value is at byte 44.
+fn tiff() -> Vec<u8> {
+    let page = [0, 1, 0x88, 0x25, 0, 4, 0, 0, 0, 1, 0, 0, 0, 26, 0, 0, 0, 0];
+    let position = [0, 1, 0, 0x1c, 0, 2, 0, 0, 0, SECRET.len() as u8, 0, 0, 0, 44, 0, 0, 0, 0];
+    [b"MM\0\x2a\0\0\0\x08", &page[..], &position, SECRET, PIXELS].concat()
+}
+
+#[test]
+fn heic_and_tiff_lose_their_position_and_keep_their_pixels_in_place() {
+    let mut chat = Chat::start();
+    for picture in [heic(), tiff()] {
+        let stored = kept_as_file(&mut chat, &picture);
+        let place = |bytes: &[u8]| bytes.windows(PIXELS.len()).position(|window| window == PIXELS);
+        assert!(!has_secret(&stored) && place(&stored) == place(&picture));
+        let file = chat.upload("as_file=true", &picture).json(201);
+        assert!(file["notice"].is_null() && file["size"] == picture.len(), "{file}");
+    }
 }
 
 #[test]
@@ -144,6 +218,8 @@ fn the_decoder_is_confined_before_it_reads_a_photo() {
         let status = std::fs::read_to_string(format!("/proc/{}/status", child.id())).ok()?;
         (status.contains("NoNewPrivs:\t1") && status.contains("Seccomp:\t2")).then_some(())
     });
+    let damaged = b"Exif\0\0, and nothing that could be parsed";
+    std::io::Write::write_all(&mut child.stdin.take().expect("piped"), damaged).expect("written");
     assert_eq!(child.wait().expect("it ends with its input").code(), Some(1), "it can still report an error");
 }
 

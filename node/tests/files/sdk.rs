@@ -7,7 +7,7 @@ use serde_json::json;
 use throng_client::files::{FileError, Files, Treatment, Upload};
 use throng_client::{Client, ClientOptions, Error};
 use throng_wire::{BlobId, ChannelId, Code, Seq};
-use tokio::io::{AsyncReadExt, AsyncWriteExt, copy};
+use tokio::io::{AsyncReadExt, AsyncWriteExt, copy, copy_bidirectional};
 use tokio::net::{TcpListener, TcpStream};
 use tokio::sync::Notify;
 
@@ -60,6 +60,30 @@ async fn cutting_proxy(node: String) -> String {
                     _ = copy(&mut down, &mut to_client) => {}
                 }
             });
+        }
+    });
+    address
+}
+
+/// Refuses a body above [`CUT_AFTER`] with 413. The SDK has one request on each connection.
+async fn limiting_proxy(node: String) -> String {
+    let (listener, address) = listen().await;
+    tokio::spawn(async move {
+        while let Ok((mut client, _)) = listener.accept().await {
+            let mut head = Vec::new();
+            while !head.ends_with(b"\r\n\r\n") {
+                head.push(client.read_u8().await.expect("a head"));
+            }
+            let text = String::from_utf8_lossy(&head);
+            let length = text.lines().find_map(|line| line.strip_prefix("content-length: ")?.parse().ok());
+            if length > Some(CUT_AFTER) {
+                let _ = client.write_all(b"HTTP/1.1 413 Too Large\r\nContent-Length: 0\r\n\r\n").await;
+                let _ = copy(&mut client, &mut tokio::io::sink()).await;
+                continue;
+            }
+            let mut node = TcpStream::connect(&node).await.expect("it listens");
+            node.write_all(&head).await.expect("sent");
+            tokio::spawn(async move { copy_bidirectional(&mut client, &mut node).await });
         }
     });
     address
@@ -141,6 +165,15 @@ async fn the_command_line_sends_files_and_names_them() {
 }
 
 #[tokio::test]
+async fn an_upload_passes_a_proxy_that_limits_bodies() {
+    let chat = Chat::start();
+    let alice = files(&limiting_proxy(chat.node.websocket()).await, &chat.alice.token);
+    let path = write(&chat, "a.bin", &bytes());
+    let upload = soon(alice.begin(channel_of(&chat), &path, Treatment::Photo)).await.expect("begun");
+    assert_eq!(soon(alice.upload(&upload, |_| {})).await.expect("uploaded").size, Some(SIZE));
+}
+
+#[tokio::test]
 async fn transfers_resume_after_cuts_and_in_the_next_run() {
     let chat = Chat::start();
     let channel = channel_of(&chat);
@@ -213,7 +246,8 @@ async fn a_cancelled_upload_leaves_nothing_and_errors_have_their_types() {
     assert_eq!(refusal(begin(empty.clone()).await), (422, Some(Code::LIMIT)));
     fs::File::create(&empty).and_then(|sparse| sparse.set_len(3_000_000_000)).expect("enlarged");
     assert_eq!(refusal(begin(empty).await), (413, Some(Code::BODY_TOO_LARGE)));
-    let broken = begin(write(&chat, "broken.png", b"\x89PNG\r\n\x1a\n and no picture")).await.expect("begun");
+    let broken =
+        begin(write(&chat, "broken.png", b"\x89PNG\r\n\x1a\n and no picture but eXIf")).await.expect("begun");
     assert_eq!(refusal(soon(alice.upload(&broken, |_| {})).await), (422, Some(Code::UNSUPPORTED)));
     assert_eq!(refusal(soon(alice.links(channel, Seq(1))).await), (404, Some(Code::NO_TARGET)));
     alice.set_token("wrong");

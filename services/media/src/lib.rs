@@ -38,7 +38,7 @@ use tokio::sync::Semaphore;
 
 pub use error::Error;
 pub use location::{BadLocation, BucketUrl, Location};
-pub use names::{disposition, file_name, served_type};
+pub use names::{disposition, file_name, is_picture, served_type};
 pub use signed::{Grant, Signer, Upload};
 pub use store::Object;
 pub use variant::Variant;

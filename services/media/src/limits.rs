@@ -2,8 +2,9 @@
 
 use core::time::Duration;
 
-/// Size of a photo, in bytes. A larger picture is stored as a plain file.
-pub const PHOTO_BYTES_MAX: u64 = 32 << 20;
+/// Size of a picture whose position can be removed, in bytes. The child process holds it three times. A JPEG with the 200
+/// million pixels of some phones has up to 60 MB.
+pub const PHOTO_BYTES_MAX: u64 = 64 << 20;
 
 /// How long a photo may wait for its turn, and then take.
 pub const PHOTO_TIME_MAX: Duration = Duration::from_secs(60);

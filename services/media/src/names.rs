@@ -7,7 +7,15 @@ use crate::limits::NAME_BYTES_MAX;
 pub(crate) const UNKNOWN_TYPE: &str = "application/octet-stream";
 
 /// The formats of photos. Every further decoder would be a further target.
-pub(crate) const PHOTO_TYPES: [&str; 4] = ["image/jpeg", "image/png", "image/gif", "image/webp"];
+const PHOTO_TYPES: [&str; 4] = ["image/jpeg", "image/png", "image/gif", "image/webp"];
+
+/// The other formats of cameras. Their pixels are not decoded, but they lose their position too.
+const CAMERA_TYPES: [&str; 5] = ["image/heif", "image/avif", "image/tiff", "image/x-canon-cr2", "image/jxl"];
+
+/// Whether an upload of this type loses its position unless it is sent as a file.
+pub fn is_picture(media_type: &str) -> bool {
+    PHOTO_TYPES.contains(&media_type) || CAMERA_TYPES.contains(&media_type)
+}
 
 /// Other types that browsers show or play, and that cannot contain scripts.
 const PLAYED_TYPES: [&str; 12] = [
@@ -44,7 +52,10 @@ pub fn file_name(given: &str) -> Option<String> {
 
 /// Recognises the media type of a file by its first bytes.
 pub(crate) fn sniff(first: &[u8]) -> &'static str {
-    infer::get(first).map_or(UNKNOWN_TYPE, |kind| kind.mime_type())
+    // These two bytes begin a JPEG XL without metadata, and one in 65,536 other files.
+    infer::get(first)
+        .filter(|_| !first.starts_with(&[0xff, 0x0a]))
+        .map_or(UNKNOWN_TYPE, |kind| kind.mime_type())
 }
 
 /// Returns the type under which a file is served. It is the stated one only if that is harmless for any bytes.

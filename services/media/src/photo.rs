@@ -71,7 +71,9 @@ impl Media {
         let rest = Blocks::new(at_most(2 * PHOTO_BYTES_MAX, chunks_of(output)).chain(verdict));
         let original = self.path(blob, Variant::Original);
         file.size = Some(self.store.write(&original, &self.parts_prefix(blob), rest).await?);
-        self.store.objects.put(&self.path(blob, Variant::Thumbnail), thumbnail.into()).await?;
+        if let Some(thumbnail) = thumbnail {
+            self.store.objects.put(&self.path(blob, Variant::Thumbnail), thumbnail.into()).await?;
+        }
         Ok(())
     }
 }
@@ -90,12 +92,15 @@ async fn finish_slowly(attempt: impl Future<Output = Result<(), Error>>) -> Resu
     done
 }
 
-/// Reads all that precedes the photo, and returns the thumbnail.
-async fn read_head(output: &mut ChildStdout, file: &mut File) -> io::Result<Vec<u8>> {
-    (file.width, file.height) =
-        (Some(output.read_u32().await?.into()), Some(output.read_u32().await?.into()));
-    file.placeholder = Some(read_field(output, PLACEHOLDER_BYTES_MAX).await?);
-    read_field(output, THUMBNAIL_BYTES_MAX).await
+/// Reads all that precedes the photo, and returns the thumbnail if there is one.
+async fn read_head(output: &mut ChildStdout, file: &mut File) -> io::Result<Option<Vec<u8>>> {
+    let size = [output.read_u32().await?, output.read_u32().await?];
+    let placeholder = read_field(output, PLACEHOLDER_BYTES_MAX).await?;
+    let thumbnail = read_field(output, THUMBNAIL_BYTES_MAX).await?;
+    let has_preview = !placeholder.is_empty();
+    [file.width, file.height] = size.map(|side| has_preview.then_some(side.into()));
+    file.placeholder = has_preview.then_some(placeholder);
+    Ok(has_preview.then_some(thumbnail))
 }
 
 async fn read_field(output: &mut ChildStdout, length_max: u32) -> io::Result<Vec<u8>> {

@@ -11,7 +11,7 @@ use throng_wire::frame::Blob;
 
 use crate::blocks::Blocks;
 use crate::limits::{PHOTO_BYTES_MAX, SNIFFED_BYTES, parts_max};
-use crate::names::{PHOTO_TYPES, sniff};
+use crate::names::{is_picture, sniff};
 use crate::store::unique;
 use crate::{Error, Media, Upload, Variant};
 
@@ -97,7 +97,7 @@ impl Media {
     pub async fn store_whole(&self, upload: &Upload, bytes: Bytes) -> Result<File, Error> {
         let blob = upload.blob;
         self.check_writable().await?;
-        let (mut file, is_photo) = describe(upload, &bytes[..bytes.len().min(SNIFFED_BYTES as usize)]);
+        let (mut file, is_photo) = describe(upload, &bytes[..bytes.len().min(SNIFFED_BYTES as usize)])?;
         let chunks = || stream::iter([Ok(bytes.clone())]).boxed();
         let written = if is_photo {
             self.convert(blob, chunks, &mut file).await
@@ -113,7 +113,7 @@ impl Media {
         let chain = self.seal(upload).await?;
         let first =
             Blocks::new(self.read_parts(blob, &chain, SNIFFED_BYTES)).next(SNIFFED_BYTES as usize).await?;
-        let (mut file, is_photo) = describe(upload, &Bytes::from(first));
+        let (mut file, is_photo) = describe(upload, &Bytes::from(first))?;
         let bytes = || self.read_parts(blob, &chain, u64::MAX);
         let original = self.path(blob, Variant::Original);
         if is_photo {
@@ -192,13 +192,20 @@ impl Media {
 }
 
 /// Describes an upload by its first bytes, and returns whether it is converted as a photo.
-fn describe(upload: &Upload, first: &[u8]) -> (File, bool) {
+fn describe(upload: &Upload, first: &[u8]) -> Result<(File, bool), Error> {
     let Upload { blob, size, as_file, .. } = *upload;
     let media_type = sniff(first);
     let name = upload.name.clone();
     let file =
         File { id: blob.id, name, media_type: Some(media_type.into()), size: Some(size), ..File::default() };
-    (file, !as_file && PHOTO_TYPES.contains(&media_type) && size <= PHOTO_BYTES_MAX)
+    let is_photo = !as_file && is_picture(media_type);
+    if is_photo && size > PHOTO_BYTES_MAX {
+        let most = PHOTO_BYTES_MAX >> 20;
+        return Err(Error::BadPhoto(format!(
+            "it has more than {most} MiB, so its position cannot be removed"
+        )));
+    }
+    Ok((file, is_photo))
 }
 
 /// Fails a stream that has more than `room` bytes.

@@ -3,7 +3,7 @@
 import type { Attachment } from "@throng/client";
 import { decryptFile, encryptedTransfers, isEncrypted } from "@throng/client/encryption";
 import type { Link, Transfers } from "@throng/client/files";
-import { describePhoto, isPhoto } from "./prepare.ts";
+import { describePhoto, isPicture } from "./prepare.ts";
 
 /** Photos and posters load without a click, so a larger one is not shown at all. */
 const PHOTO_BYTES_MAX = 32_000_000;
@@ -12,13 +12,16 @@ const PHOTO_PIXELS_MAX = 50_000_000;
 const KEPT_MAX = 60;
 const KEPT_BYTES_MAX = 256_000_000;
 
-/** Transfers that encrypt. Before that, they remove the metadata of a photo and describe it. */
+/**
+ * Transfers that encrypt. Before that, they remove the metadata of a picture and describe it. One that this browser
+ * cannot decode is refused, so that it keeps its position only if the sender chooses to send it as a file.
+ */
 export function withEncryption(plain: Transfers): Transfers {
   const transfers = encryptedTransfers(plain);
   return {
     ...transfers,
     async upload(channel, content, options) {
-      if (!isEncrypted(channel) || options?.asFile || !isPhoto(content as File))
+      if (!isEncrypted(channel) || options?.asFile || !isPicture(content as File))
         return transfers.upload(channel, content, options);
       const photo = await describePhoto(content as File).catch(() =>
         Promise.reject({ code: "unsupported", rule: "give up", status: 422 }),
@@ -44,10 +47,10 @@ export const contentOf = (file: Attachment | undefined): string => `${file?.id} 
 export class Decrypted {
   readonly #kept = new Map<string, { url: Promise<string>; size: number }>();
 
-  async link(file: Attachment, locate: () => Promise<Link>, isPicture: boolean): Promise<Link> {
+  async link(file: Attachment, locate: () => Promise<Link>, isShown: boolean): Promise<Link> {
     const id = contentOf(file);
     const { size = 0 } = file;
-    if (isPicture && size > PHOTO_BYTES_MAX) throw { rule: "give up" };
+    if (isShown && size > PHOTO_BYTES_MAX) throw { rule: "give up" };
     const load = async () => URL.createObjectURL(await decryptFile(file, (await locate()).url));
     const kept = this.#kept.get(id) ?? { url: load(), size };
     this.#kept.delete(id);
@@ -57,7 +60,7 @@ export class Decrypted {
       this.#kept.delete(id);
       throw error;
     });
-    if (isPicture && (await pixelsOf(url)) > PHOTO_PIXELS_MAX) throw { rule: "give up" };
+    if (isShown && (await pixelsOf(url)) > PHOTO_PIXELS_MAX) throw { rule: "give up" };
     return { url, thumbnailUrl: url };
   }
 

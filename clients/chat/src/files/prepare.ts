@@ -2,6 +2,7 @@
 
 import type { OutboxFile, Prepared } from "@throng/client/files";
 import { rgbaToThumbHash } from "thumbhash";
+import { mayMove, withoutMetadata } from "./animation.ts";
 
 /** Photos are scaled down to this. A limit on the area keeps long screenshots readable. */
 const PHOTO_PIXELS = 5_000_000;
@@ -21,19 +22,26 @@ const PHOTO = /^image\/(jpeg|png|gif|webp)$/;
 /** Types that become photos if this browser decodes them. */
 const FOREIGN = /^image\/(avif|heic|heif|bmp)$/;
 
+/** Pictures from which the server removes the position. Many systems know no type for HEIC and raw photos. */
+const CLEANED = /^image\/(jpeg|png|gif|webp|avif|heic|heif|tiff|jxl|x-canon-cr2)$/;
+const CLEANED_NAME = /\.(hei[cf]|hif|avif|jxl|tiff?|dng|cr2|nef|arw)$/i;
+/** The other files of cameras. */
+const CAMERA_NAME = /\.(cr3|raf|orf|rw2|mov|mp4|m4v|3gp)$/i;
+
 export const isPhoto = ({ type }: File): boolean => PHOTO.test(type);
-export const isPicture = ({ type }: File): boolean => PHOTO.test(type) || FOREIGN.test(type);
+export const isPicture = ({ type, name }: File): boolean =>
+  CLEANED.test(type) || FOREIGN.test(type) || CLEANED_NAME.test(name);
 
-/** Files of cameras. Many systems know no type for HEIC and raw photos. */
-const CAMERA_TYPE = /^(video\/|image\/(?!svg))/;
-const CAMERA_NAME = /\.(hei[cf]|hif|avif|jxl|tiff?|dng|cr[23]|nef|arw|raf|orf|rw2|mov|mp4|m4v|3gp)$/i;
+/** Whether a picture has lost its position, but arrives as a file because no faithful preview could be made. */
+export const isKeptAsFile = ({ asFile, result }: OutboxFile): boolean =>
+  !asFile && !result?.placeholder && CLEANED.test(result?.type ?? "");
 
-/** Whether a picture or video is sent with its metadata. Only what the server takes as a photo loses it. */
-export function keepsLocation({ file, asFile, prepared, result }: OutboxFile): boolean {
+/** Whether a picture or video is sent with its metadata. */
+export function keepsLocation(upload: OutboxFile): boolean {
+  const { file, asFile, result } = upload;
   const { type = "", name = "" } = file ?? result ?? {};
-  if (!CAMERA_TYPE.test(type) && !CAMERA_NAME.test(name)) return false;
-  if (result) return !result.placeholder;
-  return !!asFile || (prepared ? !isPhoto(prepared.content) : !!file && !isPicture(file));
+  if (!CLEANED.test(type) && !CLEANED_NAME.test(name)) return type.startsWith("video/") || CAMERA_NAME.test(name);
+  return result ? !result.placeholder && !isKeptAsFile(upload) : !!asFile;
 }
 
 /** Each decoded photo takes up to hundreds of megabytes, so one is prepared at a time. */
@@ -55,9 +63,8 @@ export function prepare(file: File, signal: AbortSignal): Promise<Prepared> {
 
 async function compress(file: File): Promise<Prepared> {
   const isForeign = FOREIGN.test(file.type);
-  // GIF and WebP may be animated.
   const isLarge = /jpeg|png/.test(file.type) && file.size > PHOTO_BYTES;
-  if (!(isForeign || isLarge) || file.size > DECODED_BYTES) return { content: file };
+  if (!(isForeign || isLarge) || file.size > DECODED_BYTES || (await mayMove(file))) return { content: file };
   const bitmap = await createImageBitmap(file);
   try {
     const content = await encode(bitmap, bitmap.width, bitmap.height, PHOTO_PIXELS, file);
@@ -67,15 +74,17 @@ async function compress(file: File): Promise<Prepared> {
   }
 }
 
-/** A photo without its metadata, with its size and placeholder. A GIF has no position, and keeps its animation. */
+/** A photo without its metadata, with its size and placeholder. An animation keeps its frames. */
 export async function describePhoto(file: File): Promise<Prepared> {
   const bitmap = await createImageBitmap(file);
   try {
-    const content =
-      file.type === "image/gif" ? file : await encode(bitmap, bitmap.width, bitmap.height, PHOTO_PIXELS, file);
+    const moves = await mayMove(file);
+    const content = await (moves
+      ? withoutMetadata(file)
+      : encode(bitmap, bitmap.width, bitmap.height, PHOTO_PIXELS, file));
     const scaled = (scale: number) =>
       [bitmap.width, bitmap.height].map((side) => Math.ceil(side * Math.min(scale, 1))) as [number, number];
-    const [width, height] = scaled(content === file ? 1 : Math.sqrt(PHOTO_PIXELS / (bitmap.width * bitmap.height)));
+    const [width, height] = scaled(moves ? 1 : Math.sqrt(PHOTO_PIXELS / (bitmap.width * bitmap.height)));
     const small = scaled(HASHED_SIDE / Math.max(bitmap.width, bitmap.height));
     const context = new OffscreenCanvas(...small).getContext("2d")!;
     context.drawImage(bitmap, 0, 0, ...small);

@@ -6,7 +6,7 @@ import { useSession, useView } from "../ui/hooks.ts";
 import { Icon } from "../ui/icons.tsx";
 import type { TrayProps } from "../ui/more-api.ts";
 import { Badge } from "./parts.tsx";
-import { isPicture, keepsLocation } from "./prepare.ts";
+import { isKeptAsFile, isPicture, keepsLocation } from "./prepare.ts";
 import { TRAY_MAX, uploadsOf } from "./uploads.ts";
 import { sizeOf, uploadProblem } from "./words.ts";
 
@@ -56,8 +56,6 @@ function Item({ upload, onRemove, focus }: { upload: OutboxFile; onRemove: () =>
   const fileName = file?.name ?? result?.name;
   const name = (described ?? result)?.waveform ? "Voice note" : (fileName ?? "File");
   const isShown = preview && preview !== broken;
-  // The server keeps a picture that is very large, or of another format, with its metadata.
-  const isForced = !asFile && !!result && !result.placeholder;
   const retry = () => {
     uploads.outbox.restart(key);
     focus();
@@ -69,6 +67,7 @@ function Item({ upload, onRemove, focus }: { upload: OutboxFile; onRemove: () =>
         <b class="cut">{name}</b>
         {problem && <small role="alert">{problem}</small>}
         {!problem && keepsLocation(upload) && <small class="upload-note">May reveal where it was taken</small>}
+        {isKeptAsFile(upload) && <small class="upload-note">No preview. Sent as a file, without its location</small>}
         <small class="upload-state">
           {problem && !!file?.size && (
             <button type="button" class="txt" onClick={retry}>
@@ -81,8 +80,7 @@ function Item({ upload, onRemove, focus }: { upload: OutboxFile; onRemove: () =>
             <label title="Keeps the full quality, and all that the file says about itself, such as where it was taken">
               <input
                 type="checkbox"
-                checked={asFile || isForced}
-                disabled={isForced}
+                checked={asFile}
                 onChange={() => uploads.outbox.restart(key, { asFile: !asFile })}
               />
               Send as a file

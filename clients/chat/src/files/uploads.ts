@@ -15,8 +15,9 @@ import {
 import { SERVER } from "../base/server.ts";
 import { Value } from "../base/value.ts";
 import type { Session } from "../session/session.ts";
+import { complaint } from "../ui/complaint.tsx";
 import { contentOf, Decrypted, withEncryption } from "./encrypted.ts";
-import { isPhoto, prepare } from "./prepare.ts";
+import { isKeptAsFile, isPhoto, prepare } from "./prepare.ts";
 import { trayState } from "./words.ts";
 
 /** Files in one tray. */
@@ -47,6 +48,8 @@ export class Uploads {
   readonly full = new Value("");
   /** The addresses of the pictures in the trays and in {@link previews}. */
   readonly #addresses = new Map<Blob, string>();
+  /** The uploaded files whose senders know how they arrive. */
+  readonly #reported = new WeakSet<Attachment>();
   #isClosed = false;
 
   constructor({ accounts, client, me, trays }: Session) {
@@ -54,6 +57,7 @@ export class Uploads {
     this.outbox = fileOutbox(client, { user: me, transfers: this.transfers, prepare });
     this.outbox.subscribe(() => {
       this.#keepPictures();
+      this.#reportFiles();
       const chats = [...Map.groupBy(this.outbox.snapshot, ({ channel }) => channel)];
       const next = Object.fromEntries(chats.map(([id, files]) => [id, trayState(files)]));
       // Progress must not draw the list of chats again.
@@ -114,6 +118,16 @@ export class Uploads {
     this.full.set("");
     this.outbox.remove(key);
     return isLast ? message?.caption : undefined;
+  }
+
+  /** The tray says that a picture arrives as a file, but it closes at once if the message was waiting for that. */
+  #reportFiles(): void {
+    for (const upload of this.outbox.snapshot) {
+      const { result, message } = upload;
+      if (!result || this.#reported.has(result)) continue;
+      this.#reported.add(result);
+      if (message && isKeptAsFile(upload)) complaint.set(`${result.name} has no preview, so it was sent as a file.`);
+    }
   }
 
   #keepPictures(): void {

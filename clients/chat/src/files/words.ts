@@ -45,7 +45,7 @@ const UPLOADS: Partial<Record<string, string>> = {
 export function uploadProblem(error: unknown, isPhoto: boolean): string {
   const { code = "", status } = (error ?? {}) as Partial<ThrongError> & { status?: number };
   if (status === 507) return "The server has no room for files. Tell the people who run it.";
-  if (code === "unsupported" && isPhoto) return "The server can’t read this picture. You can send it as a file.";
+  if (code === "unsupported" && isPhoto) return "The location can’t be removed. You can send it as a file.";
   return UPLOADS[code] ?? sentence(error, "send");
 }
 

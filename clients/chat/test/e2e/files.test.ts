@@ -116,18 +116,20 @@ async function shareFile(one: Page, two: Page, sender: string): Promise<void> {
   const damaged = {
     name: "damaged.png",
     mimeType: "image/png",
-    buffer: Buffer.from("\x89PNG\r\n\x1a\n0000", "latin1"),
+    buffer: Buffer.from("\x89PNG\r\n\x1a\neXIf", "latin1"),
   };
-  const foreign = { name: "IMG_0042.HEIC", mimeType: "image/heic", buffer: Buffer.from("\0\0\0\x18ftypheic and more") };
+  const foreign = { name: "IMG_0042.HEIC", mimeType: "image/heic", buffer: Buffer.from("\0\0\0\x10ftypheic and more") };
   await one.locator("input[type=file]").setInputFiles([plan, damaged, foreign]);
-  await one.getByText("The server can’t read this picture").waitFor();
+  await one.getByText("The location can’t be removed").waitFor();
   await one.getByRole("button", { name: "Remove Site plan.pdf" }).waitFor();
   await one.getByRole("button", { name: "Remove IMG_0042.HEIC" }).waitFor();
-  assert.match(await one.getByRole("listitem").filter({ hasText: LOCATION }).innerText(), /IMG_0042/);
+  await one.getByRole("listitem").filter({ hasText: "IMG_0042" }).getByText("Sent as a file, without its").waitFor();
+  assert.equal(await one.getByText(LOCATION).count(), 0);
   await inspect(one, "files-tray");
   await click(one, "Remove IMG_0042.HEIC");
   await one.getByLabel("Send as a file").check();
   await one.locator(".uploads").getByText("12 bytes").waitFor();
+  await one.getByText(LOCATION).waitFor();
   await click(one, "Remove damaged.png", "Send");
   await row(two, sender).getByText("Site plan.pdf").waitFor();
   const saved = two.waitForEvent("download");

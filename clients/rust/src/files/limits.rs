@@ -22,3 +22,9 @@ pub(super) const FAILURES_MAX: u32 = 10;
 
 /// The nine pauses between them add up to 46 s on average, and to at most 92 s.
 pub(super) const PAUSES: Backoff = Backoff { min: Duration::from_millis(500), max: Duration::from_secs(20) };
+
+/// The sizes of pieces that an upload tries if a proxy limits bodies, in bytes. 1 MiB is the default limit of nginx.
+pub(super) const PIECE_BYTES: [u64; 4] = [8 << 20, 1 << 20, 256 << 10, 64 << 10];
+
+/// Pieces of one upload. The server takes 1,000, and the rest is left for those that are cut.
+pub(super) const PIECES_MAX: u64 = 900;

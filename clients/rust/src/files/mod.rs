@@ -28,6 +28,7 @@ mod encrypted;
 mod error;
 mod http;
 mod limits;
+mod pieces;
 mod retries;
 mod tus;
 mod upload;

@@ -2,6 +2,7 @@
 
 use core::convert::Infallible;
 use std::io::{self, SeekFrom};
+use std::ops::Range;
 use std::path::Path;
 
 use base64::Engine;
@@ -20,6 +21,7 @@ use super::encrypted::{media_type, read_blob};
 use super::error::FileError;
 use super::http::{Chunks, Response, within};
 use super::limits::{CHUNK_BYTES, STALL_MAX, STORING_MAX};
+use super::pieces::Pieces;
 use super::retries::Retries;
 use super::upload::{Source, Treatment, Upload};
 use super::{File, Files};
@@ -68,16 +70,24 @@ impl Files {
     /// Dropping the future pauses the upload. After that, or after an error, call this again or [`Files::cancel`].
     ///
     /// # Errors
-    /// [`FileError::Refused`] with status 404 if the upload has ended, and with 422 for a broken photo; otherwise see
+    /// [`FileError::Refused`] with status 404 if the upload has ended, with 413 if a proxy refuses even small pieces, and
+    /// with 422 for a picture whose position cannot be removed; otherwise see
     /// [`FileError`].
     ///
     /// [`Client::publish_files`]: crate::Client::publish_files
     pub async fn upload(&self, upload: &Upload, mut progress: impl FnMut(u64)) -> Result<File, FileError> {
         let mut retries = Retries::default();
+        let mut pieces = Pieces::new(upload.size());
         loop {
-            match self.upload_rest(upload, &mut retries, &mut progress).await {
+            match self.upload_rest(upload, &mut retries, &mut pieces, &mut progress).await {
                 Ok(file) => return Ok(file),
-                Err(error) => retries.pause(error).await?,
+                Err(FileError::Refused { status: 413, .. }) if pieces.shrink() => {}
+                Err(error) => {
+                    if matches!(error, FileError::Refused { .. }) {
+                        pieces.forget();
+                    }
+                    retries.pause(error).await?;
+                }
             }
         }
     }
@@ -97,16 +107,22 @@ impl Files {
         &self,
         upload: &Upload,
         retries: &mut Retries,
+        pieces: &mut Pieces,
         progress: &mut impl FnMut(u64),
     ) -> Result<File, FileError> {
         let location = upload.location();
         let stored = self.ask(self.tus(Method::HEAD, &location), STALL_MAX).await?;
-        let offset = offset_in(&stored, upload)?;
+        let mut offset = offset_in(&stored, upload)?;
         drop(stored);
         retries.reach(offset);
         progress(offset);
-        if offset < upload.size() && self.append(upload, offset, progress).await? < upload.size() {
-            return Err(FileError::network("the server has ended a slow request"));
+        while offset < upload.size() {
+            let piece = pieces.next(offset);
+            offset = self.append(upload, piece.clone(), progress).await?;
+            if offset < piece.end {
+                return Err(FileError::network("the server has ended a slow request"));
+            }
+            retries.reach(offset);
         }
         upload.source.check().await?;
         let mut finished =
@@ -125,21 +141,21 @@ impl Files {
         })
     }
 
-    /// Sends the rest in one request, because the server need not copy a file that has only one part. Returns the new offset.
+    /// Sends a piece in one request, and returns the new offset.
     async fn append(
         &self,
         upload: &Upload,
-        offset: u64,
+        piece: Range<u64>,
         progress: &mut impl FnMut(u64),
     ) -> Result<u64, FileError> {
         upload.source.check().await?;
-        let request = self.tus(Method::PATCH, &upload.location()).header(OFFSET, offset);
+        let request = self.tus(Method::PATCH, &upload.location()).header(OFFSET, piece.start);
         let request = request.header(CONTENT_TYPE, "application/offset+octet-stream");
-        let request = request.header(CONTENT_LENGTH, upload.size() - offset);
+        let request = request.header(CONTENT_LENGTH, piece.end - piece.start);
         let (chunks, body) = mpsc::channel(1);
         tokio::select! {
             response = self.send(&self.base, request, Chunks(Some(body))) => offset_in(&response?, upload),
-            failure = feed(upload, offset, chunks, progress) => failure.map(|never| match never {}),
+            failure = feed(upload, piece, chunks, progress) => failure.map(|never| match never {}),
         }
     }
 
@@ -151,23 +167,24 @@ impl Files {
 /// Reads the file into the body of a request. Returns only if the file cannot be read, or the request takes too long.
 async fn feed(
     upload: &Upload,
-    mut offset: u64,
+    Range { start: mut offset, end }: Range<u64>,
     chunks: mpsc::Sender<Bytes>,
     progress: &mut impl FnMut(u64),
 ) -> Result<Infallible, FileError> {
     let mut file = tokio::fs::File::open(upload.path()).await.map_err(FileError::Local)?;
     file.seek(SeekFrom::Start(offset)).await.map_err(FileError::Local)?;
-    'file: while offset < upload.size() {
+    'file: while offset < end {
         let mut bytes = Bytes::from(if let Some(key) = &upload.key {
             let bytes =
                 read_blob(&mut file, upload.source.size, key, offset).await.map_err(FileError::Local)?;
             upload.source.check().await?; // other bytes under the same nonce would give away both
             bytes
         } else {
-            let mut bytes = vec![0; (upload.size() - offset).min(CHUNK_BYTES) as usize];
+            let mut bytes = vec![0; (end - offset).min(CHUNK_BYTES) as usize];
             file.read_exact(&mut bytes).await.map_err(FileError::Local)?;
             bytes
         });
+        bytes.truncate((end - offset) as usize);
         while !bytes.is_empty() {
             let chunk = bytes.split_to(bytes.len().min(CHUNK_BYTES as usize));
             offset += chunk.len() as u64;

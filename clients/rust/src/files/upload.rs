@@ -9,10 +9,11 @@ use serde_json::{Value, json};
 use super::encrypted::blob_size;
 use super::error::FileError;
 
-/// How the server treats a JPEG, PNG, GIF or WebP. All other files keep every byte.
+/// How the server treats a picture. All other files keep every byte.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum Treatment {
-    /// Removes its metadata, such as the position, and makes a thumbnail.
+    /// Removes its metadata, such as the position, and makes a thumbnail. If the result has no `placeholder`, the server
+    /// could make none, and has kept the picture as a file without its position.
     Photo,
     /// Keeps every byte.
     AsFile,

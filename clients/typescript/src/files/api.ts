@@ -7,8 +7,8 @@ export interface UploadOptions {
   /** Default: the name of the `File`. The middle of a name above 160 bytes is cut out. */
   name?: string | undefined;
   /**
-   * Keeps every byte of a photo. Otherwise the server removes its metadata, such as the location, and makes a
-   * thumbnail.
+   * Keeps every byte of a picture. Otherwise the server removes its metadata, such as the location, and makes a
+   * thumbnail. If it cannot make a faithful one, as for HEIC, the result has no `placeholder`: tell the sender so.
    */
   asFile?: boolean | undefined;
   /** Cancels the upload, which then rejects with the signal's reason. */
@@ -17,7 +17,7 @@ export interface UploadOptions {
    * How many bytes have been sent. It goes back after a lost connection. Node.js reports only whole pieces of 8 MiB.
    */
   onProgress?: ((bytes: number) => void) | undefined;
-  /** Receives a value for `resume` when an upload above 8 MiB has begun. Store it with the file. */
+  /** Receives a value for `resume` when an upload in pieces has begun. Store it with the file. */
   onResumable?: ((resume: string) => void) | undefined;
   /**
    * Continues an upload of the same content that has failed, or whose page was closed. If the server no longer has it
@@ -38,10 +38,10 @@ export interface Transfers {
   /**
    * Uploads a file for one message in this channel, which must be sent within a day. Above 8 MiB, it continues after a
    * lost connection where it was cut. It is given up after ten failures without progress, which take about a minute.
-   * Three uploads run at a time, and others wait.
+   * Behind a proxy that limits bodies, it sends smaller pieces. Three uploads run at a time, and others wait.
    *
-   * Codes: `body_too_large`, `limit` for too many unsent files, and `unsupported` for a photo that cannot be decoded or
-   * a server without files.
+   * Codes: `body_too_large`, `limit` for too many unsent files, and `unsupported` for a picture whose location cannot be
+   * removed or a server without files.
    */
   upload(channel: ChannelId, content: Blob, options?: UploadOptions): Promise<Attachment>;
   /** Gives up an uploaded file that was not sent, with its poster. */

@@ -15,10 +15,13 @@ import type { UploadOptions } from "./api.js";
 import { type Answer, type Exchange, exchange } from "./exchange.js";
 import { shorten } from "./send.js";
 
-/** The size of a piece, and of the largest file that is sent in one request. */
-const PIECE_BYTES = 8 * 2 ** 20;
+/**
+ * The sizes of pieces. The first is also that of the largest file that is sent in one request. The others are for
+ * proxies that limit bodies: 1 MiB is the default of nginx.
+ */
+const PIECE_BYTES = [8 << 20, 1 << 20, 256 << 10, 64 << 10] as const;
 /** The server takes 1,000 pieces. The rest is left for those that are cut. */
-const PIECES_MAX = 500;
+const PIECES_MAX = 900;
 /** Failures without progress after which an upload is given up. The pauses between them add up to about a minute. */
 const FAILURES_MAX = 10;
 const PAUSE_MS_MAX = 15_000;
@@ -27,6 +30,7 @@ const TUS = { "tus-resumable": "1.0.0" };
 export class Upload {
   #failures = 0;
   #isRefused = false;
+  #pieceBytes = Infinity;
 
   constructor(
     private readonly server: Pick<ConnectOptions, "token" | "url">,
@@ -38,20 +42,39 @@ export class Upload {
   async run(): Promise<Attachment> {
     const { size } = this.content;
     const name = shorten(this.options.name ?? (this.content as File).name ?? "file");
-    const { text } = await (size > PIECE_BYTES ? this.#inPieces(name) : this.#atOnce(name));
+    const isSmall = size <= PIECE_BYTES[0] && !this.options.resume;
+    this.#shrink(Infinity);
+    const { text } = (isSmall && (await this.#atOnce(name))) || (await this.#inPieces(name));
     this.options.onProgress?.(size);
     const { id, type, width, height, placeholder, name: stored = name, size: kept = size } = JSON.parse(text);
     const bytes = placeholder && Uint8Array.from(fromBase64(placeholder), (character) => character.charCodeAt(0));
     return { id, name: stored, type, size: kept, width, height, placeholder: bytes };
   }
 
-  #atOnce(name: string): Promise<Answer> {
+  /** Makes pieces smaller than `bytes`. Returns false if that is not possible. */
+  #shrink(bytes: number): boolean {
+    const least = Math.ceil(this.content.size / PIECES_MAX);
+    const smaller = PIECE_BYTES.map((size) => Math.max(size, least)).find((size) => size < bytes);
+    this.#pieceBytes = smaller ?? this.#pieceBytes;
+    return !!smaller;
+  }
+
+  /** Resolves with undefined if the file should be sent in pieces instead. */
+  #atOnce(name: string): Promise<Answer | undefined> {
     const { asFile, onProgress } = this.options;
     // URLSearchParams replaces lone surrogates, at which encodeURIComponent throws.
     const query = `${new URLSearchParams({ name })}${asFile ? "&as_file=true" : ""}`.replaceAll("+", "%20");
     const address = httpAddressOf(`/v1/channels/${this.channel}/files?${query}`, this.server.url);
     const headers = { "content-type": "application/octet-stream" };
-    return this.#persist(() => this.#ask({ method: "POST", address, headers, body: this.content, onProgress }));
+    const unlessTooLarge = (error: ThrongError) => {
+      const { size } = this.content;
+      // A proxy may close the connection instead of answering, and a page of another origin cannot read its 413.
+      const mayBeLarge = error.code === "offline" && size > PIECE_BYTES[3];
+      if (!(mayBeLarge || (error.code === "body_too_large" && this.#shrink(size)))) throw error;
+      return undefined;
+    };
+    const body = this.content;
+    return this.#persist(() => this.#ask({ method: "POST", address, headers, body, onProgress }).catch(unlessTooLarge));
   }
 
   async #inPieces(name: string): Promise<Answer> {
@@ -97,22 +120,25 @@ export class Upload {
       content,
       options: { onProgress },
     } = this;
-    const piece = Math.max(PIECE_BYTES, Math.ceil(content.size / PIECES_MAX));
     let reached = 0;
+    /** The last piece whose request got no answer. If nothing of it has arrived, it may have been too large. */
+    let lost: { from: number; bytes: number } | undefined;
+    const patch = (from: number) => {
+      if (lost?.from === from) this.#shrink(lost.bytes);
+      lost = undefined;
+      const headers = { ...TUS, "content-type": "application/offset+octet-stream", "upload-offset": `${from}` };
+      const body = content.slice(from, from + this.#pieceBytes);
+      const report = (bytes: number) => onProgress?.(from + bytes);
+      return this.#ask({ method: "PATCH", address, headers, body, onProgress: report }).catch((error: ThrongError) => {
+        if (error.code === "offline") lost = { from, bytes: body.size };
+        if (error.code !== "body_too_large" || !this.#shrink(body.size)) throw error;
+      });
+    };
     const step = async () => {
       const from = offset;
       offset = undefined;
-      const answer = await this.#ask(
-        from === undefined
-          ? { method: "HEAD", address, headers: TUS }
-          : {
-              method: "PATCH",
-              address,
-              headers: { ...TUS, "content-type": "application/offset+octet-stream", "upload-offset": `${from}` },
-              body: content.slice(from, from + piece),
-              onProgress: (bytes) => onProgress?.(from + bytes),
-            },
-      );
+      const answer = await (from === undefined ? this.#ask({ method: "HEAD", address, headers: TUS }) : patch(from));
+      if (!answer) return;
       const next = Number(required(answer, "upload-offset"));
       if (!(next > (from ?? -1) && next <= content.size)) throw thrown(failure("protocol", `the offset is ${next}`));
       if (next > reached) [reached, this.#failures] = [next, 0];

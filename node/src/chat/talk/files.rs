@@ -6,6 +6,7 @@ use std::time::Duration;
 
 use throng_client::ConnectError;
 use throng_client::files::{FileError, Files, Treatment, Upload};
+use throng_runtime::errln;
 use throng_wire::{Content, Seq};
 
 use super::conversation::Conversation;
@@ -55,7 +56,12 @@ impl Conversation {
         let mut uploaded = Vec::new();
         for (upload, path) in uploads.iter().zip(&args.files) {
             let file = files.upload(upload, meter(path, upload.size())).await;
-            uploaded.push(file.map_err(|error| not_uploaded(path, &error))?);
+            let file = file.map_err(|error| not_uploaded(path, &error))?;
+            let is_picture = file.media_type.as_deref().is_some_and(throng_media::is_picture);
+            if is_picture && !args.as_file && file.placeholder.is_none() {
+                errln!("{} is sent as a file without a preview", escaped(&path.to_string_lossy()));
+            }
+            uploaded.push(file);
         }
         let attributes = content.attributes.with_files(&uploaded);
         let attributes =

@@ -41,9 +41,21 @@ pub(crate) struct File {
     /// True if this picture stands for the video before it.
     #[serde(skip_serializing_if = "Option::is_none")]
     is_poster: Option<bool>,
+    /// Only in the answer to an upload, and ignored in a message: tells the sender that a picture is kept as a file.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    notice: Option<String>,
 }
 
+const NO_PREVIEW: &str = "The picture has lost its position, and is kept as a file without a preview. It is damaged, has \
+                          more than 64 million pixels, or is not a JPEG, PNG, GIF or WebP.";
+
 impl File {
+    /// Describes an upload. `is_converted`: it is a picture that was not sent as a file.
+    pub(super) fn uploaded(file: attributes::File, is_converted: bool) -> Self {
+        let notice = (is_converted && file.placeholder.is_none()).then(|| NO_PREVIEW.to_owned());
+        Self { notice, ..file.into() }
+    }
+
     pub(super) fn is_photo(&self) -> bool {
         self.placeholder.is_some()
     }
@@ -55,7 +67,19 @@ impl From<attributes::File> for File {
         let [placeholder, waveform] = [file.placeholder, file.waveform].map(|it| Some(STANDARD.encode(it?)));
         let id = id.to_string();
         let is_poster = file.is_poster.then_some(true);
-        Self { id, name, media_type, size, width, height, placeholder, duration_ms, waveform, is_poster }
+        Self {
+            id,
+            name,
+            media_type,
+            size,
+            width,
+            height,
+            placeholder,
+            duration_ms,
+            waveform,
+            is_poster,
+            notice: None,
+        }
     }
 }
 

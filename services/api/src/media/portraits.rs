@@ -73,7 +73,10 @@ impl Caller {
         let upload = self.begin_upload(owner, bytes.len() as u64, Wishes::default()).await?;
         let stored = async {
             if !self.store_upload(&upload, bytes.into(), &writing).await?.is_photo() {
-                return Err(Problem::new(Code::UNSUPPORTED, "A photo is a JPEG, PNG, GIF or WebP."));
+                return Err(Problem::new(
+                    Code::UNSUPPORTED,
+                    "A photo is an undamaged JPEG, PNG, GIF or WebP.",
+                ));
             }
             self.app
                 .files()?

@@ -7,7 +7,7 @@ use axum::http::StatusCode;
 use futures_util::{Stream, StreamExt, TryStreamExt, stream};
 use serde::Deserialize;
 use throng_media::limits::WHOLE_BYTES_MAX;
-use throng_media::{Error, Upload, file_name};
+use throng_media::{Error, Upload, file_name, is_picture};
 use throng_wire::frame::{AddBlob, CheckBlob, ReleaseBlob};
 use throng_wire::{BlobId, ChannelId, Code, attributes};
 use tokio::time::{Instant, timeout_at};
@@ -34,14 +34,14 @@ pub(crate) struct Wishes {
 
 /// Upload a file
 ///
-/// The body is the file, up to 32 MiB. Larger ones need a resumable upload. A JPEG, PNG, GIF or WebP is a photo: it gets a
-/// thumbnail, and loses its metadata. Put the answer into `files` of a message within a day.
+/// The body is the file, up to 32 MiB. Larger ones need a resumable upload. A picture loses its position, and a sound JPEG,
+/// PNG, GIF or WebP gets a thumbnail. Put the answer into `files` of a message within a day.
 #[utoipa::path(post, path = "/v1/channels/{channel}/files", tag = "files", responses(
     (status = 201, description = "The file is stored.", body = File),
     (status = 403, description = "You may not send here.", body = Problem),
     (status = 404, description = "There is no such channel, or you are not a member.", body = Problem),
     (status = 413, description = "The file is too large.", body = Problem),
-    (status = 422, description = "The file is empty or a broken photo, or you have 100 unsent files.", body = Problem),
+    (status = 422, description = "The file is empty or a picture whose position cannot be removed, or you have 100 unsent files.", body = Problem),
 ), params(
     ("channel" = String, Path, description = "Id of the channel."),
     ("name" = Option<String>, Query, description = "Its name. Folders are removed, and it is cut to 128 bytes."),
@@ -209,7 +209,9 @@ impl Caller {
         let span = tracing::info_span!("upload", tenant = self.bearer.tenant.0, user = %self.bearer.user);
         let began = Instant::now();
         let finished = make_blob.instrument(span).await;
-        if matches!(finished, Ok(attributes::File { placeholder: Some(_), .. }) | Err(Error::BadPhoto(_))) {
+        let media_type = finished.as_ref().ok().and_then(|file| file.media_type.as_deref());
+        let is_converted = !upload.as_file && media_type.is_some_and(is_picture);
+        if is_converted || matches!(finished, Err(Error::BadPhoto(_))) {
             self.app.allowances.charge_photo_time(self.bearer, began.elapsed());
         }
         if matches!(finished, Err(Error::BadPhoto(_))) {
@@ -218,7 +220,7 @@ impl Caller {
         }
         let file = finished.map_err(|error| self.app.problem_of(error))?;
         self.app.counters.count_file(FileEvent::Stored, &upload.blob.id);
-        Ok(file.into())
+        Ok(File::uploaded(file, is_converted))
     }
 
     /// Checks that an upload is the caller's, and was neither sent nor given up.

@@ -7,6 +7,8 @@
 //! ```text
 //!   width │ height │ length │ placeholder │ length │ thumbnail │ the photo without metadata
 //! ```
+//!
+//! A picture of which no faithful thumbnail can be made has an empty placeholder and thumbnail, and no size.
 
 mod limits;
 mod metadata;
@@ -22,12 +24,8 @@ pub use crate::sandbox::has_seccomp;
 /// Why a photo cannot be used.
 #[derive(Debug, thiserror::Error)]
 pub enum Error {
-    #[error("it cannot be decoded: {0}")]
-    Decode(#[from] image::ImageError),
-    #[error("it is malformed: {0}")]
-    Container(#[from] img_parts::Error),
-    #[error("it has no pixels, or more than {} million", limits::PIXELS_MAX / 1_000_000)]
-    Size,
+    #[error("it is malformed or of a rare format, and its position cannot be removed")]
+    Metadata,
     #[error(transparent)]
     Io(#[from] io::Error),
 }
@@ -41,8 +39,9 @@ pub fn run() -> Result<(), Error> {
     let mut input = Vec::new();
     io::stdin().read_to_end(&mut input)?;
     let input = Bytes::from(input);
-    let made = thumbnail::make(&input)?;
-    let photo = metadata::remove(input, made.orientation)?;
+    let cleaned = metadata::remove(&input, thumbnail::orientation(&input)).ok_or(Error::Metadata)?;
+    let photo = cleaned.bytes;
+    let made = cleaned.is_sound.then(|| thumbnail::make(&input).ok()).flatten().unwrap_or_default();
     let length = |bytes: &[u8]| (bytes.len() as u32).to_be_bytes();
     let width = made.width.to_be_bytes();
     let height = made.height.to_be_bytes();

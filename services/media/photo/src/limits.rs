@@ -1,6 +1,6 @@
 //! Limits of one photo.
 
-/// Pixels of a photo. Phones take up to 50 million by default.
+/// Pixels of a photo that gets a thumbnail. Phones take up to 50 million by default.
 pub(crate) const PIXELS_MAX: u64 = 64_000_000;
 
 /// Memory of a decoder, in bytes: the most pixels at 4 bytes each, and half as much again.
@@ -26,3 +26,6 @@ pub(crate) const PLACEHOLDER_SOURCE_MAX: u32 = 64;
 
 /// A larger colour profile is not copied to the thumbnail, in bytes. Those of phones have about 500.
 pub(crate) const PROFILE_BYTES_MAX: usize = 16 * 1024;
+
+/// Pages of a TIFF file. Their chain may be a circle.
+pub(crate) const TIFF_PAGES_MAX: usize = 10_000;

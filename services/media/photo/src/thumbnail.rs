@@ -4,38 +4,48 @@ use std::io::Cursor;
 
 use image::codecs::jpeg::JpegEncoder;
 use image::codecs::png::PngEncoder;
+use image::error::{LimitError, LimitErrorKind};
 use image::metadata::Orientation;
-use image::{DynamicImage, ImageDecoder, ImageEncoder, ImageReader, ImageResult, Limits, imageops};
+use image::{
+    DynamicImage, ImageDecoder, ImageEncoder, ImageError, ImageReader, ImageResult, Limits, imageops,
+};
 
-use crate::Error;
 use crate::limits::{
     DECODER_BYTES, PIXELS_MAX, PLACEHOLDER_SOURCE_MAX, PROFILE_BYTES_MAX, THUMBNAIL_FREE_BYTES, THUMBNAIL_MAX,
 };
 
 const JPEG_QUALITY: u8 = 80;
 
+#[derive(Default)]
 pub(crate) struct Made {
     /// The size of the photo after rotation.
     pub(crate) width: u32,
     pub(crate) height: u32,
-    pub(crate) orientation: Orientation,
     /// A ThumbHash.
     pub(crate) placeholder: Vec<u8>,
     /// An upright JPEG, or a PNG if the photo is transparent.
     pub(crate) thumbnail: Vec<u8>,
 }
 
-pub(crate) fn make(photo: &[u8]) -> Result<Made, Error> {
+fn open(photo: &[u8]) -> ImageResult<impl ImageDecoder> {
     let mut reader = ImageReader::new(Cursor::new(photo)).with_guessed_format()?;
     let mut limits = Limits::default();
     limits.max_alloc = Some(DECODER_BYTES);
     reader.limits(limits);
-    let mut decoder = reader.into_decoder()?;
+    reader.into_decoder()
+}
+
+/// Reads only the header. Browsers show a photo with broken metadata, so that is no error.
+pub(crate) fn orientation(photo: &[u8]) -> Orientation {
+    open(photo).and_then(|mut decoder| decoder.orientation()).unwrap_or(Orientation::NoTransforms)
+}
+
+pub(crate) fn make(photo: &[u8]) -> ImageResult<Made> {
+    let mut decoder = open(photo)?;
     let (width, height) = decoder.dimensions();
     if !(1..=PIXELS_MAX).contains(&(u64::from(width) * u64::from(height))) {
-        return Err(Error::Size);
+        return Err(ImageError::Limits(LimitError::from_kind(LimitErrorKind::DimensionError)));
     }
-    // Browsers show a photo with broken metadata, so that is no reason to refuse it.
     let orientation = decoder.orientation().unwrap_or(Orientation::NoTransforms);
     let profile = decoder.icc_profile().ok().flatten();
     let turned = |(width, height)| if orientation.to_exif() > 4 { (height, width) } else { (width, height) };
@@ -52,7 +62,7 @@ pub(crate) fn make(photo: &[u8]) -> Result<Made, Error> {
     let tiny = shrink(small, (PLACEHOLDER_SOURCE_MAX, PLACEHOLDER_SOURCE_MAX)).into_rgba8();
     let placeholder = thumbhash::rgba_to_thumb_hash(tiny.width() as usize, tiny.height() as usize, &tiny);
     let (width, height) = turned((width, height));
-    Ok(Made { width, height, orientation, placeholder, thumbnail })
+    Ok(Made { width, height, placeholder, thumbnail })
 }
 
 /// Makes a picture fit into a size, and keeps its proportions.
@@ -116,7 +126,7 @@ fn write(
     profile: Option<Vec<u8>>,
 ) -> ImageResult<()> {
     if let Some(profile) = profile {
-        encoder.set_icc_profile(profile).map_err(image::ImageError::Unsupported)?;
+        encoder.set_icc_profile(profile).map_err(ImageError::Unsupported)?;
     }
     encoder.write_image(picture.as_bytes(), picture.width(), picture.height(), picture.color().into())
 }

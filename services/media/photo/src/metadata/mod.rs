@@ -1,9 +1,12 @@
-//! Removes all from a photo that is not needed to show it. The pixels are not encoded again.
+//! Removes all from a picture that is not needed to show it. The pixels are neither decoded nor encoded again.
+
+mod heif;
+mod tiff;
 
 use bytes::Bytes;
 use image::metadata::Orientation;
 use img_parts::jpeg::markers;
-use img_parts::{DynImage, Error, ImageEXIF};
+use img_parts::{DynImage, ImageEXIF};
 
 /// The chunks of pixels, colours and animation (PNG, third edition, §11; RFC 9649 §2.7).
 const PNG_CHUNKS: [&[u8; 4]; 14] = [
@@ -12,28 +15,52 @@ const PNG_CHUNKS: [&[u8; 4]; 14] = [
 ];
 const WEBP_CHUNKS: [&[u8; 4]; 7] = [b"VP8 ", b"VP8L", b"VP8X", b"ALPH", b"ANIM", b"ANMF", b"ICCP"];
 
-/// Returns the photo with its orientation as the only metadata.
-pub(crate) fn remove(photo: Bytes, orientation: Orientation) -> Result<Bytes, Error> {
+/// What EXIF, XMP and texts begin with or are called, in any of the formats.
+const SIGNATURES: [&[u8]; 10] =
+    [b"Exif", b"eXIf", b"EXIF", b"II*\0", b"MM\0*", b"ns.adobe.com", b"xml ", b"tEXt", b"zTXt", b"iTXt"];
+
+/// A picture without a position.
+pub(crate) struct Cleaned {
+    pub(crate) bytes: Bytes,
+    /// False if its structure is damaged or unknown. Decoders then disagree about what it shows.
+    pub(crate) is_sound: bool,
+}
+
+/// Returns the picture with its orientation as the only metadata. `None` if metadata may be in a part that cannot be read.
+pub(crate) fn remove(photo: &Bytes, orientation: Orientation) -> Option<Cleaned> {
     let exif = (orientation != Orientation::NoTransforms).then(|| exif(orientation));
-    if photo.starts_with(b"GIF") {
-        return of_gif(&photo).map(Bytes::from).ok_or(Error::Truncated);
-    }
-    if let Some(segments) = photo.strip_prefix(&[markers::P, markers::SOI]) {
-        return Ok(of_jpeg(segments, exif).into());
-    }
-    let mut parts = DynImage::from_bytes(photo)?.ok_or(Error::WrongSignature)?;
+    let sound = match &photo[..] {
+        [markers::P, markers::SOI, segments @ ..] => return of_jpeg(segments, exif),
+        [b'G', b'I', b'F', ..] => of_gif(photo).map(Bytes::from),
+        [b'I', b'I', 42, 0, ..] | [b'M', b'M', 0, 42, ..] => tiff::clean(photo).map(Bytes::from),
+        [_, _, _, _, b'f', b't', b'y', b'p', ..] => heif::clean(photo).map(Bytes::from),
+        _ => of_chunks(photo.clone(), exif),
+    };
+    let unchanged = || (!may_have_metadata(photo)).then(|| Cleaned { bytes: photo.clone(), is_sound: false });
+    sound.map(|bytes| Cleaned { bytes, is_sound: true }).or_else(unchanged)
+}
+
+fn may_have_metadata(bytes: &[u8]) -> bool {
+    (0..bytes.len()).any(|at| SIGNATURES.iter().any(|signature| bytes[at..].starts_with(signature)))
+}
+
+fn of_chunks(photo: Bytes, exif: Option<Bytes>) -> Option<Bytes> {
+    let mut parts = DynImage::from_bytes(photo).ok()??;
     match &mut parts {
         DynImage::Png(png) => png.chunks_mut().retain(|chunk| PNG_CHUNKS.contains(&&chunk.kind())),
         DynImage::WebP(webp) => webp.chunks_mut().retain(|chunk| WEBP_CHUNKS.contains(&&chunk.id())),
-        DynImage::Jpeg(_) => return Err(Error::WrongSignature),
+        DynImage::Jpeg(_) => return None,
     }
     parts.set_exif(exif);
-    Ok(parts.encoder().bytes())
+    Some(parts.encoder().bytes())
 }
 
 /// Copies the segments that are needed, up to the end of the picture (ITU-T T.81 §B.1.1). `img-parts` reads none after the
 /// first scan, but metadata may be there too, and phones append further pictures and videos.
-fn of_jpeg(mut rest: &[u8], exif: Option<Bytes>) -> Vec<u8> {
+///
+/// Damage can look like a marker in the middle of a scan. The pixels after it must not be lost, so everything from the first
+/// scan on is then kept as it is.
+fn of_jpeg(mut rest: &[u8], exif: Option<Bytes>) -> Option<Cleaned> {
     let mut out = vec![markers::P, markers::SOI];
     if let Some(exif) = exif {
         out.extend([&[markers::P, markers::APP1, 0, 8 + exif.len() as u8][..], b"Exif\0\0", &exif].concat());
@@ -41,21 +68,37 @@ fn of_jpeg(mut rest: &[u8], exif: Option<Bytes>) -> Vec<u8> {
     let begins_segment =
         |pair: &[u8]| pair[0] == markers::P && !matches!(pair[1], 0 | 1 | 0xd0..=0xd8 | 0xff);
     let mut is_in_scan = false;
-    loop {
+    // The length of the output before the first scan, and the input from there on.
+    let mut scans: Option<(usize, &[u8])> = None;
+    let is_sound = loop {
         let before;
         (before, rest) = rest.split_at(rest.windows(2).position(begins_segment).unwrap_or(rest.len()));
-        out.extend(if is_in_scan { before } else { &[] });
-        let &[_, marker, high, low, ..] = rest else { break };
-        let length = 2 + usize::from(u16::from_be_bytes([high, low])).max(2);
-        let Some((segment, after)) = rest.split_at_checked(length).filter(|_| marker != markers::EOI) else {
-            break;
+        if is_in_scan {
+            out.extend(before);
+        } else if scans.is_some() && before.iter().any(|byte| !matches!(byte, 0 | 0xff)) {
+            break false;
+        }
+        let (marker, length) = match *rest {
+            [] | [_, markers::EOI, ..] => break true,
+            [_, marker, high, low, ..] if marker >= markers::SOF0 || scans.is_none() => {
+                (marker, 2 + usize::from(u16::from_be_bytes([high, low])).max(2))
+            }
+            _ => break false,
         };
+        is_in_scan = marker == markers::SOS;
+        scans = scans.or(is_in_scan.then_some((out.len(), rest)));
+        let Some((segment, after)) = rest.split_at_checked(length) else { break false };
         out.extend(if is_needed(marker, &segment[4..]) { segment } else { &[] });
         rest = after;
-        is_in_scan = marker == markers::SOS;
+    };
+    if is_sound {
+        out.extend([markers::P, markers::EOI]);
+    } else {
+        let (length, tail) =
+            Some(scans.unwrap_or((out.len(), rest))).filter(|it| !may_have_metadata(it.1))?;
+        out.splice(length.., tail.iter().copied());
     }
-    out.extend([markers::P, markers::EOI]);
-    out
+    Some(Cleaned { bytes: out.into(), is_sound })
 }
 
 fn is_needed(marker: u8, contents: &[u8]) -> bool {
