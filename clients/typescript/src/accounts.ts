@@ -161,8 +161,8 @@ export class Accounts implements AccountsApi {
     return this.#own("GET");
   }
 
-  rename(displayName: string): Promise<Profile> {
-    return this.#own("PATCH", { display_name: displayName });
+  rename(displayName: string, name?: string): Promise<Profile> {
+    return this.#own("PATCH", { display_name: displayName, name });
   }
 
   async settings(changes?: Partial<UserSettings>): Promise<UserSettings> {

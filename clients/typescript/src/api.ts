@@ -541,6 +541,8 @@ export interface Profile {
   readonly role?: "member" | "moderator" | "admin";
   /** True in the answer of `me` if the account logs in through OpenID Connect, and has no password. */
   readonly oidc?: boolean;
+  /** Set after a login if the provider has only suggested `name`. Ask the person, and call `rename`. */
+  readonly mayRename?: boolean;
 }
 
 /** What people have set for themselves, on all their devices. */
@@ -618,8 +620,8 @@ export interface AccountsApi {
    */
   changePassword(password: string, newPassword: string, endPrograms?: boolean): Promise<Account>;
   me(): Promise<Profile>;
-  /** Changes the display name. */
-  rename(displayName: string): Promise<Profile>;
+  /** Changes the display name. `name` is allowed once, if the profile has `mayRename`. */
+  rename(displayName: string, name?: string): Promise<Profile>;
   /** The settings, after these changes. `null` removes a setting of the app, and those that are missing stay. */
   settings(changes?: Partial<UserSettings>): Promise<UserSettings>;
   /** The account with exactly this name. */

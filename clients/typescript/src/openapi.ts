@@ -82,6 +82,7 @@ export interface Profile {
   display_name: string;
   findable?: boolean | null;
   id: string;
+  may_rename?: boolean | null;
   name: string;
   oidc?: boolean | null;
   owner?: string | null;
@@ -117,6 +118,7 @@ export interface Problem {
 export interface ProfileChange {
   display_name?: string | null;
   findable?: boolean | null;
+  name?: string | null;
 }
 export interface Profiles {
   users: Profile[];

@@ -66,6 +66,15 @@ pub(crate) enum AdminCommand {
     },
     /// Print a link with which a person chooses a new password. It works once, within a day.
     Reset(AccountArgs),
+    /// Print a link with which a person moves an account to the OpenID provider. It works once, within a day.
+    Link(AccountArgs),
+    /// Give an account another name. Its logins go on, and the old name is kept from others.
+    Rename {
+        #[command(flatten)]
+        account: AccountArgs,
+        /// The name that it gets.
+        new_name: String,
+    },
     /// Remove the second factor of a person who has lost both their app and their recovery codes.
     RemoveSecondFactor(AccountArgs),
     /// End the keys of an account's bots, and its incoming webhooks. A new password alone does not.

@@ -24,26 +24,40 @@ pub(super) struct OidcSection {
     login_life: Option<String>,
     #[serde(default)]
     redirect_uris: Vec<String>,
+    #[serde(default)]
+    former_issuers: Vec<String>,
+    scopes: Option<String>,
+    groups_claim: Option<String>,
+    #[serde(default)]
+    user_groups: Vec<String>,
+    #[serde(default)]
+    admin_groups: Vec<String>,
 }
 
 impl OidcSection {
     /// `url` is the address of the chat app.
     pub(super) fn resolve(self, url: Option<&str>) -> anyhow::Result<OidcOptions> {
-        let Self { issuer, client_id, client_secret, name, sign_up, assume_fresh, login_life, redirect_uris } =
-            self;
         let url = url.context("oidc needs accounts.url or --domain: the provider sends people back there")?;
-        ensure!(Endpoint::is_confidential(&issuer), "oidc.issuer must be an https URL");
-        let life = login_life
+        ensure!(Endpoint::is_confidential(&self.issuer), "oidc.issuer must be an https URL");
+        let has_openid = |scopes: &String| scopes.split(' ').any(|scope| scope == "openid");
+        ensure!(self.scopes.as_ref().is_none_or(has_openid), "oidc.scopes must include openid");
+        let life = self
+            .login_life
             .map_or(Some(PROVIDER_LOGIN_LIFE), |time| milliseconds(&time).map(Duration::from_millis));
         Ok(OidcOptions {
-            name: name.unwrap_or_else(|| "single sign-on".to_owned()),
-            redirect_uris: [vec![format!("{url}/")], redirect_uris].concat(),
-            sign_up: sign_up.unwrap_or(false),
+            name: self.name.unwrap_or_else(|| "single sign-on".to_owned()),
+            redirect_uris: [vec![format!("{url}/")], self.redirect_uris].concat(),
+            sign_up: self.sign_up.unwrap_or(false),
             login_life: life.context("oidc.login_life must be a time such as \"7d\"")?,
-            assume_fresh,
-            issuer,
-            client_id,
-            client_secret,
+            assume_fresh: self.assume_fresh,
+            issuer: self.issuer,
+            former_issuers: self.former_issuers,
+            client_id: self.client_id,
+            client_secret: self.client_secret,
+            scopes: self.scopes,
+            groups_claim: self.groups_claim.unwrap_or_else(|| "groups".to_owned()),
+            user_groups: self.user_groups,
+            admin_groups: self.admin_groups,
         })
     }
 }

@@ -20,7 +20,9 @@ const TABLE: &str = r#"200 200 GET people
 403 401 PATCH people/mona {"disabled": true}
 403 422 PATCH people/tides {"role": "admin", PROOF}
 403 403 PATCH people/bob {"remove_second_factor": true, PROOF}
+403 401 PATCH people/bob {"name": "robert"}
 403 403 POST people/bob/reset {PROOF}
+403 422 POST people/bob/oidc {PROOF}
 403 200 POST people/bob/export
 403 403 POST people/alice/erase {PROOF}
 403 . POST people/tides/erase {PROOF}

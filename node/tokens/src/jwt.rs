@@ -9,7 +9,7 @@ use serde::de::DeserializeOwned;
 use throng_gateway_core::Denial;
 use throng_wire::{DeviceId, Tenant, limits};
 
-use super::jwk::PublicKey;
+use super::jwk::{Algorithm, PublicKey};
 
 /// Tolerated difference between the clocks of the issuer and this node, milliseconds.
 pub(super) const SKEW_MS: u64 = 30_000;
@@ -122,9 +122,9 @@ impl<'a> Parts<'a> {
     }
 
     /// Checks that one of the keys has made the signature.
-    pub(super) fn check_signature(&self, keys: &[&PublicKey]) -> Result<(), Denial> {
+    pub(super) fn check_signature(&self, keys: &[&PublicKey], algorithm: Algorithm) -> Result<(), Denial> {
         let signature = URL_SAFE_NO_PAD.decode(self.signature).map_err(|_| Denial::TokenMalformed)?;
-        match keys.iter().any(|key| key.has_signed(self.signed.as_bytes(), &signature)) {
+        match keys.iter().any(|key| key.has_signed(algorithm, self.signed.as_bytes(), &signature)) {
             true => Ok(()),
             false => Err(Denial::TokenSignature),
         }

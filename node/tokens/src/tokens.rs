@@ -34,9 +34,9 @@ pub fn open_signed(token: &str, set: &[u8]) -> Option<serde_json::Value> {
     let parts = Parts::of_any_length(token)?;
     let keys = read_set(set).ok()?;
     let header = decoded::<Header>(parts.header).filter(|header| header.crit.is_none())?;
-    let keys =
-        suitable(&Vec::from_iter(&keys), header.kid.as_deref(), Algorithm::named(&header.alg)?).ok()?;
-    parts.check_signature(&keys).ok().and_then(|()| decoded(parts.claims))
+    let algorithm = Algorithm::named(&header.alg)?;
+    let keys = suitable(&Vec::from_iter(&keys), header.kid.as_deref(), algorithm).ok()?;
+    parts.check_signature(&keys, algorithm).ok().and_then(|()| decoded(parts.claims))
 }
 
 /// Issues and verifies tokens with the keys in the keys directory, and with those of other issuers.
@@ -294,7 +294,7 @@ impl Trusted {
         // its key, or if there has been only one.
         let names_key = header.kid.is_some() || source.has_one_key();
         if !(is_known && names_key) {
-            parts.check_signature(&keys)?;
+            parts.check_signature(&keys, algorithm)?;
         }
         Ok((parts, claims, source))
     }
@@ -358,7 +358,7 @@ fn suitable<'a>(
     if named.is_empty() {
         return Err(Denial::TokenKey);
     }
-    named.retain(|key| key.algorithm() == algorithm);
+    named.retain(|key| key.allows(algorithm));
     if named.is_empty() { Err(Denial::TokenAlgorithm) } else { Ok(named) }
 }
 

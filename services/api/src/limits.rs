@@ -471,7 +471,7 @@ pub const AUTH_TIME_LEAD: Duration = Duration::from_secs(30);
 /// How long such a login lasts by default. Someone whom the provider has dismissed stays in for this time.
 pub const PROVIDER_LOGIN_LIFE: Duration = Duration::from_hours(7 * 24);
 
-/// Time for one request to the provider. A login makes up to four within [`REQUEST_TIME_MAX`].
+/// Time for one request to the provider. A login usually makes up to four within [`REQUEST_TIME_MAX`].
 pub const PROVIDER_TIME_MAX: Duration = Duration::from_secs(4);
 
 /// Logins in a row that the OpenID provider must fail before that is reported as an outage.

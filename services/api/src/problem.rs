@@ -109,6 +109,10 @@ impl Problem {
         Self { limit: Some(limit), ..Self::too_often(&format!("requests for the limit {limit}"), wait) }
     }
 
+    pub(crate) fn name_is_taken() -> Self {
+        Self::new(Code::CONFLICT, "This name is taken.")
+    }
+
     /// The answer to a failed login. It is the same whether or not the account exists.
     pub(crate) fn wrong_login() -> Self {
         Self::new(Code::FORBIDDEN, "The name or the password is wrong.").with_status(StatusCode::UNAUTHORIZED)

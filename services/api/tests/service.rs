@@ -546,6 +546,7 @@ const ENDPOINTS: &[&str] = &[
     "post /v1/admin/invitations",
     "post /v1/admin/people/{person}/erase",
     "post /v1/admin/people/{person}/export",
+    "post /v1/admin/people/{person}/oidc",
     "post /v1/admin/people/{person}/reset",
     "post /v1/admin/reports/{report}/close",
     "post /v1/bots",

@@ -1,5 +1,6 @@
 ALTER TABLE accounts ADD COLUMN role BIGINT NOT NULL DEFAULT 0;    -- member, moderator, admin
 ALTER TABLE accounts ADD COLUMN identity TEXT NOT NULL DEFAULT ''; -- digest of `iss` and `sub` at the OpenID provider
+ALTER TABLE accounts ADD COLUMN may_rename BIGINT NOT NULL DEFAULT 0; -- 1 until its owner has confirmed the suggested name
 CREATE INDEX accounts_by_role ON accounts (role) WHERE role > 0;
 CREATE UNIQUE INDEX accounts_by_identity ON accounts (identity) WHERE identity <> '';
 
@@ -12,7 +13,7 @@ CREATE TABLE server_settings (
     value BIGINT NOT NULL
 );
 
--- Secret links: to sign up, to reset a password, to download an export.
+-- Secret links: to sign up, to reset a password, to link an account to the provider, to download an export.
 CREATE TABLE links (
     code_hash  TEXT   NOT NULL PRIMARY KEY,
     purpose    BIGINT NOT NULL,
@@ -90,7 +91,7 @@ CREATE TABLE grants (
     PRIMARY KEY (tenant, user_id)
 );
 
--- Digests of the names of erased accounts. Old mentions of a name must not lead to a stranger.
+-- Digests of the former names of accounts. Old mentions of a name must not lead to a stranger.
 CREATE TABLE retired_names (
     digest TEXT NOT NULL PRIMARY KEY
 );

@@ -110,10 +110,11 @@ impl Idle {
     }
 }
 
-/// Returns a TLS configuration that trusts the certificates of the system. They are read once.
+/// Returns a TLS configuration that trusts the certificates of the system. They are read once. Many providers and
+/// load balancers still end at TLS 1.2, of which rustls has only the suites with forward secrecy and AEAD.
 ///
 /// # Errors
-/// The crypto provider does not support TLS 1.3, which is impossible with ring.
+/// The crypto provider does not support these versions, which is impossible with ring.
 pub fn tls_config() -> io::Result<Arc<ClientConfig>> {
     static CONFIG: OnceLock<Arc<ClientConfig>> = OnceLock::new();
     if let Some(known) = CONFIG.get() {
@@ -127,7 +128,7 @@ pub fn tls_config() -> io::Result<Arc<ClientConfig>> {
     }
     let provider = Arc::new(rustls::crypto::ring::default_provider());
     let config = ClientConfig::builder_with_provider(provider)
-        .with_protocol_versions(&[&rustls::version::TLS13])
+        .with_protocol_versions(&[&rustls::version::TLS13, &rustls::version::TLS12])
         .map_err(io::Error::other)?;
     Ok(Arc::clone(
         CONFIG.get_or_init(|| Arc::new(config.with_root_certificates(roots).with_no_client_auth())),

@@ -8,6 +8,7 @@ use bytes::Bytes;
 use http_body_util::{BodyExt, Full, Limited};
 use hyper::body::Incoming;
 use hyper::client::conn::http1::SendRequest;
+use hyper::header::{HeaderValue, USER_AGENT};
 use hyper::{HeaderMap, Method, Response, StatusCode};
 use rustls::ClientConfig;
 
@@ -108,6 +109,8 @@ impl Endpoint {
     async fn send(&mut self, method: Method, body: Bytes) -> io::Result<(Requests, Response<Incoming>)> {
         let mut request =
             post(&self.target).method(method).body(Full::new(body)).map_err(io::Error::other)?;
+        // The firewalls in front of many servers refuse requests without it.
+        request.headers_mut().insert(USER_AGENT, HeaderValue::from_static("throng"));
         request.headers_mut().extend(self.headers.clone());
         let mut requests = match self.idle.take().filter(Idle::is_usable) {
             Some(idle) => idle.requests,

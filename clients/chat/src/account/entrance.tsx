@@ -1,6 +1,6 @@
 /** The ways in other than a password: an invitation, a link that resets a password, and the OpenID provider. */
 
-import type { Account } from "@throng/client";
+import type { Account, Accounts } from "@throng/client";
 import { useEffect, useState } from "preact/hooks";
 import { hrefOf, replace } from "../base/route.ts";
 import { write } from "../base/storage.ts";
@@ -11,7 +11,7 @@ import { Field, Problem } from "../ui/field.tsx";
 import type { EntranceProps } from "../ui/more-api.ts";
 import { Title } from "../ui/title.tsx";
 import { useAttempt } from "../ui/use-attempt.ts";
-import { EndPrograms, Form } from "./form.tsx";
+import { EndPrograms, Form, type Values } from "./form.tsx";
 import { FLOW, ProviderButton, WAS_USED } from "./provider.tsx";
 import { askPublicly } from "./requests.ts";
 import { SecondStep } from "./second-factor.tsx";
@@ -19,6 +19,8 @@ import { SecondStep } from "./second-factor.tsx";
 interface Offer {
   readonly from?: string;
   readonly account?: string;
+  /** Whether the link moves that account to the provider, instead of resetting its password. */
+  readonly oidc?: boolean;
   readonly program_keys: number;
   readonly role: string;
 }
@@ -32,13 +34,14 @@ export function Entrance({ accounts, place: { code }, onEnter }: EntranceProps) 
   const [challenge, setChallenge] = useState<Challenge>();
   const enter = (path: string, body: Record<string, unknown>, href?: string) =>
     accounts.enter(path, body).then(
-      (account) => finish(account, href),
+      (account) => (account.profile.mayRename ? setUnnamed({ account, href }) : finish(account, href)),
       (error) => {
         const next = challengeOf(error, path, body, String(offer?.account ?? body.name));
         if (!next) throw error;
         setChallenge(next);
       },
     );
+  const [unnamed, setUnnamed] = useState<{ account: Account; href: string | undefined }>();
   const finish = async ({ device, profile }: Account, href = hrefOf.chats) => {
     // A reset has ended the account's other logins. A refresh finds that out, and deletes their chats from this
     // browser.
@@ -70,7 +73,9 @@ export function Entrance({ accounts, place: { code }, onEnter }: EntranceProps) 
   return (
     <div class="sign-in">
       <main class="fields">
-        {!offer ? (
+        {unnamed ? (
+          <NameForm accounts={accounts} {...unnamed.account} onSaved={() => finish(unnamed.account, unnamed.href)} />
+        ) : !offer ? (
           <Title text={problem ? "That did not work" : "One moment…"} />
         ) : challenge ? (
           <SecondStep
@@ -95,6 +100,26 @@ export function Entrance({ accounts, place: { code }, onEnter }: EntranceProps) 
   );
 }
 
+/** After the first login through the provider, which only suggests the names. */
+function NameForm({ accounts, profile, onSaved }: Account & { accounts: Accounts; onSaved: () => Promise<void> }) {
+  const save = async ({ name = "", shown = "" }: Values) => {
+    await accounts.rename(shown.trim(), name.trim());
+    await onSaved();
+  };
+  return (
+    <Form verb="Continue" act={save}>
+      <Title text="Choose your username" />
+      <Field label="Full name" name="shown" value={profile.displayName} />
+      <Field
+        label="Username"
+        name="name"
+        value={profile.name}
+        hint="Others mention you by it. Later, only an admin can change it."
+      />
+    </Form>
+  );
+}
+
 interface OfferFormProps {
   readonly offer: Offer;
   readonly code: string;
@@ -103,6 +128,18 @@ interface OfferFormProps {
 
 function OfferForm({ offer, code, enter }: OfferFormProps) {
   const hint = `At least ${PASSWORD.min} characters. A short sentence works well.`;
+  if (offer.oidc) {
+    return (
+      <>
+        <Title text="Switch to single sign-on" />
+        <p>
+          This is for <b>@{offer.account}</b>. That account keeps its chats and loses its password. All its devices will
+          be logged out, so have your recovery key at hand if you use encrypted chats.
+        </p>
+        <ProviderButton invitation={code} />
+      </>
+    );
+  }
   return offer.account ? (
     <Form
       verb="Save and log in"

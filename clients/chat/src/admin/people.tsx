@@ -2,10 +2,12 @@
 
 import { useEffect, useState } from "preact/hooks";
 import { Choice, OwnPassword } from "../account/form.tsx";
+import { useAnswer } from "../account/requests.ts";
 import { sizeOf } from "../files/words.ts";
 import { brief, full } from "../model/time.ts";
 import { Dialog } from "../ui/dialog.tsx";
 import { Face } from "../ui/face.tsx";
+import { Field } from "../ui/field.tsx";
 import { useSession } from "../ui/hooks.ts";
 import { Icon } from "../ui/icons.tsx";
 import {
@@ -138,6 +140,7 @@ function Details({
     owner,
     held,
   } = useList<Person>(`people/${person.profile.id}`)[0] ?? person;
+  const hasProvider = !!useAnswer<{ provider?: string }>("/v1/login")[0]?.provider;
   const exists = state === "enabled" || state === "disabled";
   const mayChange = profile.id !== useSession().me && exists && (isAdmin || role === "member");
   const button = (label: string, question: Question) => (
@@ -172,6 +175,12 @@ function Details({
           !profile.oidc &&
           state === "enabled" &&
           button("Reset password", resetting(profile))}
+        {mayChange && isAdmin && button("Change username", renaming(profile))}
+        {hasProvider &&
+          isAdmin &&
+          !profile.bot &&
+          state === "enabled" &&
+          button("Link to single sign-on", linking(profile))}
         {exists && isAdmin && button("Export account", exporting(profile))}
         {mayChange && button(state === "enabled" ? "Disable" : "Enable", disabling(profile, state === "enabled"))}
         {mayChange && button("Erase with all messages", erasing(profile))}
@@ -208,6 +217,34 @@ const resetting = ({ id, name }: Named): Question => ({
     </>
   ),
   request: (proof) => ["POST", `people/${id}/reset`, proof],
+});
+
+const renaming = ({ id, name }: Named): Question => ({
+  title: `The username of @${name}`,
+  verb: "Save username",
+  content: (
+    <>
+      <p>The account stays logged in. No one else can take its old name.</p>
+      <Field label="Username" name="name" value={name} />
+      <OwnPassword />
+    </>
+  ),
+  request: (values) => ["PATCH", `people/${id}`, values],
+});
+
+const linking = ({ id, name }: Named): Question => ({
+  title: `Link @${name} to single sign-on`,
+  verb: "Make link",
+  content: (
+    <>
+      <p>
+        You get a link that works once, within a day. The person who opens it and logs in at the provider takes over the
+        account with all its chats.
+      </p>
+      <OwnPassword />
+    </>
+  ),
+  request: (proof) => ["POST", `people/${id}/oidc`, proof],
 });
 
 const exporting = ({ id, name }: Named): Question => ({

@@ -49,6 +49,14 @@ async function throughProvider(page: Page, who: string, verb = "Continue"): Prom
   return page;
 }
 
+/** The first login of a person, who accepts the suggested username or types another. */
+async function firstLogin(page: Page, who: string, username?: string): Promise<Page> {
+  await (await throughProvider(page, who)).getByRole("heading", { name: "Choose your username" }).waitFor();
+  if (username) await page.getByLabel("Username").fill(username);
+  await click(page, "Continue");
+  return page;
+}
+
 async function confirm(page: Page, verb: string): Promise<void> {
   await page.getByLabel("Your password").fill(PASSWORD);
   await click(page, verb);
@@ -79,7 +87,7 @@ scenario("the first admin invites people, erases a reported spammer and resets a
   await says(spammer, "You need an invitation");
   await spammer.goto(invitation);
   await spammer.getByText("invites you").waitFor();
-  await throughProvider(spammer, "deals");
+  await firstLogin(spammer, "deals");
   await isIn(spammer, "Dr deals");
 
   await startChat(spammer, ["bob"]);
@@ -134,7 +142,7 @@ scenario("people log in through a provider that replaces its keys, and forged lo
     () => status(old),
     (status) => status === 200,
   );
-  const first = await throughProvider(await openWindow(browser, node.url), "ann");
+  const first = await firstLogin(await openWindow(browser, node.url), "ann");
   await isIn(first, "Dr ann");
   assert.equal(new URL(first.url()).search, "");
   await click(first, "Account", "Log out");
@@ -149,7 +157,9 @@ scenario("people log in through a provider that replaces its keys, and forged lo
   provider.replaceKeys();
   assert.notEqual(await status(provider.token()), 401, "a new key must sign no one out");
   // Another subject with the same name gets another account.
-  const twin = await throughProvider(await openWindow(browser, node.url), "Ann");
+  const twin = await firstLogin(await openWindow(browser, node.url), "Ann", "the.other");
+  await twin.locator(".self").waitFor();
+  assert.match(node.operate("user", "list"), /^the\.other /m);
   await isIn(twin, "Dr Ann");
   await startChat(twin, ["ann"]);
   await say(twin, "hello, namesake");
@@ -264,5 +274,10 @@ scenario("without passwords, the app offers only single sign-on", skip, async ()
   const page = await openWindow(browser, await configure(true, "passwords = false"));
   await page.getByRole("button", { name: "Continue with Example" }).waitFor();
   assert.equal(await page.getByLabel("Password").isVisible(), false);
-  await isIn(await throughProvider(page, "ada"), "Dr ada");
+  await isIn(await firstLogin(page, "ada"), "Dr ada");
+  await click(page, "Account", "Administration", "Manage ada", "Link to single sign-on", "Make link");
+  const moved = await openWindow(browser, await takeLink(page));
+  await moved.getByRole("heading", { name: "Switch to single sign-on" }).waitFor();
+  await inspect(moved, "link-to-provider");
+  await isIn(await throughProvider(moved, "lovelace"), "Dr ada");
 });

@@ -1,5 +1,6 @@
 import type { Profile } from "../api.js";
 import type * as Http from "../openapi.js";
 
-export const profileOf = ({ display_name: displayName, ...rest }: Http.Profile): Profile =>
-  ({ displayName, ...rest }) as Profile; // the server leaves fields out, and never sends null
+// The server leaves fields out, and never sends null.
+export const profileOf = ({ display_name: displayName, may_rename: mayRename, ...rest }: Http.Profile): Profile =>
+  ({ displayName, ...rest, ...(mayRename && { mayRename }) }) as Profile;

@@ -31,6 +31,10 @@ pub(super) fn run(command: AdminCommand) -> Result<(), Failure> {
             account.change(json!({"role": role}), &format!("has the role {role}"))?
         }
         AdminCommand::Reset(account) => print_link(&account.ask("POST", "/reset", json!({}))?),
+        AdminCommand::Link(account) => print_link(&account.ask("POST", "/oidc", json!({}))?),
+        AdminCommand::Rename { account, new_name } => {
+            account.change(json!({"name": new_name}), &format!("has the name {}", new_name.to_lowercase()))?
+        }
         AdminCommand::RemoveSecondFactor(account) => {
             account.change(json!({"remove_second_factor": true}), "has no second factor")?
         }

@@ -3,6 +3,7 @@
 use core::fmt;
 use core::ops::RangeInclusive;
 
+use throng_search_core::Words;
 use throng_wire::settings::legible;
 use unicode_normalization::UnicodeNormalization;
 
@@ -57,9 +58,12 @@ impl Name {
     /// Makes a name from the first text that yields one, such as an address. It leaves room for a suffix of nine characters.
     pub fn suggest<'a>(texts: impl IntoIterator<Item = &'a str>) -> Self {
         let mut names = texts.into_iter().filter_map(|text| {
-            let letters = text.nfkd().take_while(|it| *it != '@').map(|it| if it == ' ' { '.' } else { it });
-            let letters = letters.filter(|it| it.is_ascii_alphanumeric() || "._-".contains(*it));
-            Self::parse(String::from_iter(letters.take(NAME_CHARS.end() - 9)).trim_matches('.')).ok()
+            let text = text.split('@').next()?;
+            let words = || Vec::from_iter(Words::of(text).iter().map(|word| word.text.to_owned())).join(".");
+            // A name that has lost some of its letters would not be recognised.
+            let name =
+                Some(Self::parse(text).map_or_else(|_| words(), |name| name.0)).filter(|it| it.is_ascii())?;
+            Self::parse(name[..name.len().min(NAME_CHARS.end() - 9)].trim_matches('.')).ok()
         });
         names.find(|name| name.check_unreserved().is_ok()).unwrap_or_else(|| Self("person".to_owned()))
     }

@@ -1,4 +1,4 @@
-//! Secret links, with which people sign up, reset a password or download an export. The code of the first two follows a
+//! Secret links, with which people sign up, reset a password, move to the OpenID provider or download an export. Except for an export, the code follows a
 //! `#`, so no proxy logs it, and opening the link changes nothing.
 
 use std::net::IpAddr;
@@ -54,7 +54,7 @@ impl App {
         }
         let path = match link.purpose {
             Purpose::Invitation | Purpose::FirstAdmin => format!("/#/welcome/{code}"),
-            Purpose::Reset => format!("/#/reset/{code}"),
+            Purpose::Reset | Purpose::Provider => format!("/#/reset/{code}"),
             Purpose::Export | Purpose::AccountExport => EXPORT_PATH.replace("{code}", &code),
         };
         Ok(SecretLink {
@@ -71,10 +71,14 @@ impl App {
         code: &str,
         purposes: &[Purpose],
     ) -> Result<Link, Problem> {
-        let code = code.trim().rsplit('/').next().unwrap_or_default(); // people paste the whole link
-        let link =
-            self.store().await?.link(&hash_of(code)).await?.filter(|link| purposes.contains(&link.purpose));
+        let link = self.find_link(code).await?.filter(|link| purposes.contains(&link.purpose));
         link.ok_or_else(link_ended).inspect_err(|_| self.counters.count_change(Change::BadLink, client, &""))
+    }
+
+    /// Returns a valid link for any purpose.
+    pub(crate) async fn find_link(&self, code: &str) -> Result<Option<Link>, Problem> {
+        let code = code.trim().rsplit('/').next().unwrap_or_default(); // people paste the whole link
+        Ok(self.store().await?.link(&hash_of(code)).await?)
     }
 
     /// Records whose invitation a new account has used. The account exists, so a failure is only logged.
@@ -130,16 +134,19 @@ pub(crate) struct LinkOffer {
     /// The display name of the admin who has made it.
     #[serde(skip_serializing_if = "Option::is_none")]
     from: Option<String>,
-    /// The name of the account whose password it resets.
+    /// The name of the account whose password it resets, or which it links to the OpenID provider.
     #[serde(skip_serializing_if = "Option::is_none")]
     account: Option<String>,
+    /// True if it links that account. Pass its code as `invitation` to `/v1/oidc/login`. Otherwise it is missing.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    oidc: Option<bool>,
     /// The number of that account's bot keys and incoming webhooks, which the reset can end.
     program_keys: u64,
     /// The role that an invitation gives.
     role: ServerRole,
 }
 
-/// Look at an invitation to the server, or at a link that resets a password
+/// Look at an invitation to the server, or at a link to an existing account
 #[utoipa::path(post, path = "/v1/links/inspect", tag = "accounts", responses(
     (status = 200, description = "The link is valid, and stays so.", body = LinkOffer),
     (status = 410, description = "It was used or withdrawn, or has expired.", body = Problem),
@@ -150,13 +157,15 @@ pub(crate) async fn inspect_link(
     Json(LinkCode { code }): Json<LinkCode>,
 ) -> Result<Json<LinkOffer>, Problem> {
     app.admit_login(client)?;
-    let link = app.link(client, &code, &[Purpose::Invitation, Purpose::FirstAdmin, Purpose::Reset]).await?;
+    let purposes = [Purpose::Invitation, Purpose::FirstAdmin, Purpose::Reset, Purpose::Provider];
+    let link = app.link(client, &code, &purposes).await?;
     let people = app.store().await?.people(&[link.creator, link.user]).await?;
     let [from, account] =
         [link.creator, link.user].map(|user| people.iter().find(|it| it.user == user).cloned());
     Ok(Json(LinkOffer {
         from: from.map(|it| it.display_name),
         account: account.map(|it| it.name),
+        oidc: (link.purpose == Purpose::Provider).then_some(true),
         program_keys: app.store().await?.program_keys(link.user).await?,
         role: link.role,
     }))

@@ -14,9 +14,7 @@ use axum::http::StatusCode;
 use serde::{Deserialize, Serialize};
 use throng_api_core::limits::ACCESS_TOKEN_TIME;
 use throng_api_core::{Bearer, DisplayName, Name, Password, RefreshId, RefreshOutcome, Target};
-use throng_database::{
-    ACCOUNTS_TENANT, Account, Added, NewLogin, Origin, PROVIDER_PREFIX, Purpose, ServerRole,
-};
+use throng_database::{ACCOUNTS_TENANT, Account, Added, NewLogin, Origin, Purpose, ServerRole};
 use throng_runtime::{confirmed_unix_millis, unix_millis};
 use throng_wire::{Code, DeviceId, UserId, frame};
 use utoipa::ToSchema;
@@ -151,7 +149,7 @@ pub(crate) async fn sign_up(
                 Json(Login { recovery_codes, ..logged_in(&app, &locality, account, login.device) }),
             ))
         }
-        Added::Taken => Err(name_is_taken()),
+        Added::Taken => Err(Problem::name_is_taken()),
         Added::Full => Err(link_ended()),
     }
 }
@@ -165,7 +163,7 @@ pub(crate) async fn new_account(
     password: Password,
 ) -> Result<Account, Problem> {
     if app.store().await?.person_named(name).await?.is_some() {
-        return Err(name_is_taken()); // before the hash, which is expensive
+        return Err(Problem::name_is_taken()); // before the hash, which is expensive
     }
     let subject = random_hex::<16>()?;
     Ok(Account {
@@ -176,12 +174,10 @@ pub(crate) async fn new_account(
         password: app.passwords.hash(client, password).await?,
         factor: String::new(),
         is_disabled: false,
+        is_from_provider: false,
+        may_rename: false,
         photo: None,
     })
-}
-
-pub(crate) fn name_is_taken() -> Problem {
-    Problem::new(Code::CONFLICT, "This name is taken.")
 }
 
 /// Log in on a new device
@@ -249,7 +245,7 @@ pub(crate) async fn change_password(
 ) -> Result<Json<Login>, Problem> {
     let new = Password::parse(&change.new_password)?;
     let account = check_password(&app, client, bearer, &change.password).await?;
-    if account.subject.starts_with(PROVIDER_PREFIX) {
+    if account.is_from_provider {
         return Err(Problem::new(
             Code::UNSUPPORTED,
             "This account logs in through the provider, and has no password here.",
@@ -359,7 +355,7 @@ pub(crate) async fn check_password(
     let name = Name::parse(&app.owner(bearer).await?.name)?;
     let store = app.store().await?;
     let account = store.account(&name).await?.filter(|it| it.user == bearer.user).ok_or_else(login_ended)?;
-    if account.subject.starts_with(PROVIDER_PREFIX) {
+    if account.is_from_provider {
         let is_fresh = store.is_newer(bearer.device, unix_millis() - FRESH_LOGIN.as_millis() as u64).await?;
         let stale = || {
             Problem::new(
@@ -383,11 +379,10 @@ pub(crate) async fn check_password(
     }
 }
 
-/// Ends a login that began before the operator turned passwords off, or required a second factor of everyone.
+/// Ends a login with a password that began before the operator turned passwords off, or required a second factor of everyone.
 async fn check_policy(app: &Arc<App>, subject: &str, device: DeviceId) -> Result<(), Problem> {
-    let is_refused = !subject.starts_with(PROVIDER_PREFIX)
-        && (app.policy.refuses_passwords
-            || app.lacks_factor(app.host.user_of(subject), ServerRole::Member).await?);
+    let is_refused = app.policy.refuses_passwords
+        || app.lacks_factor(app.host.user_of(subject), ServerRole::Member).await?;
     if is_refused {
         app.end_login(app.host.user_of(subject), device).await.and(Err(login_ended()))
     } else {
@@ -420,13 +415,14 @@ pub(crate) async fn begin(
 fn new_login(app: &App, account: &Account, device_name: String) -> Result<NewLogin, Problem> {
     let device = DeviceId(u64::from_be_bytes(random().map_err(|error| Problem::internal(&error))?));
     let now_ms = unix_millis();
-    let expires_ms = throng_api_core::Login::expiry(now_ms, app.login_life(&account.subject), now_ms);
+    let expires_ms = throng_api_core::Login::expiry(now_ms, app.login_life(account.is_from_provider), now_ms);
     Ok(NewLogin { device, device_name, now_ms, expires_ms })
 }
 
 /// Returns the response for a login that has just been stored.
 fn logged_in(app: &App, locality: &Locality, account: Account, device: DeviceId) -> Login {
-    let profile = Profile::new(account.user, account.name, account.display_name, account.photo);
+    let mut profile = Profile::new(account.user, account.name, account.display_name, account.photo);
+    profile.may_rename = account.may_rename.then_some(true);
     Login {
         tokens: tokens(app, locality, &account.subject, device, 0),
         device: device.to_string(),
@@ -468,9 +464,11 @@ pub(crate) async fn refresh(
     let store = app.store().await?;
     // If another request refreshes the login at the same time, the second look finds its result.
     for _ in 0..2 {
-        let (login, subject) = store.login(device).await?.ok_or_else(login_ended)?;
-        check_policy(&app, &subject, device).await?;
-        let judge = |now_ms| login.judge(presented, &id, app.login_life(&subject), now_ms);
+        let (login, subject, is_from_provider) = store.login(device).await?.ok_or_else(login_ended)?;
+        if !is_from_provider {
+            check_policy(&app, &subject, device).await?;
+        }
+        let judge = |now_ms| login.judge(presented, &id, app.login_life(is_from_provider), now_ms);
         let outcome = match judge(unix_millis()) {
             RefreshOutcome::Expired => judge(confirmed_unix_millis()), // the end of a login cannot be undone
             outcome => outcome,

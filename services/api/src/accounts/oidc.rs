@@ -6,18 +6,19 @@ use std::sync::Arc;
 use axum::extract::State;
 use axum::http::StatusCode;
 use serde::{Deserialize, Serialize};
-use throng_api_core::{DisplayName, Name};
-use throng_database::{Account, Added, Origin, PROVIDER_PREFIX, SignUp};
-use throng_wire::Code;
+use throng_api_core::Name;
+use throng_database::{ACCOUNTS_TENANT, Account, Added, Link, Origin, Purpose, ServerRole, SignUp};
+use throng_wire::{Code, UserId};
 use utoipa::ToSchema;
 
 use crate::accounts::links::link_ended;
-use crate::accounts::{Login, begin, name_is_taken, name_of_device};
-use crate::app::App;
+use crate::accounts::{Login, begin, name_of_device};
+use crate::app::claims::Authenticated;
 use crate::app::counters::Change;
 use crate::app::discovery::Locality;
 use crate::app::extract::{Client, Json, Query, Verified};
-use crate::app::provider::{Authenticated, Failure, Provider};
+use crate::app::provider::{Failure, Provider};
+use crate::app::{App, finish};
 use crate::limits::NAME_ATTEMPTS;
 use crate::problem::Problem;
 use crate::random::random_hex;
@@ -92,7 +93,8 @@ pub(crate) struct OidcReturn {
     /// The query of the URL to which the provider has sent the person.
     #[schema(example = "?code=…&state=…")]
     query: String,
-    /// The code of an invitation. It is used only if the person has no account yet.
+    /// The code of an invitation, which is used only if the person has no account yet. Or that of a link with which an
+    /// existing account moves to the provider.
     invitation: Option<String>,
     device_name: Option<String>,
 }
@@ -100,7 +102,8 @@ pub(crate) struct OidcReturn {
 /// Complete a login through the OpenID provider
 #[utoipa::path(post, path = "/v1/oidc/login", tag = "accounts", responses(
     (status = 200, description = "This device is logged in.", body = Login),
-    (status = 403, description = "The login is not valid, the account is disabled, or a new one needs an invitation.", body = Problem),
+    (status = 403, description = "The login is not valid, the person is in no allowed group, the account is disabled, or a new one needs an invitation.", body = Problem),
+    (status = 409, description = "The link is for one account, and the person already has another.", body = Problem),
     (status = 410, description = "The invitation has ended.", body = Problem),
     (status = 503, description = "The provider is down.", body = Problem),
 ), request_body = OidcReturn)]
@@ -113,16 +116,23 @@ pub(crate) async fn complete_oidc(
     app.admit_login(client)?;
     let store = app.store().await?;
     let device_name = name_of_device(back.device_name.clone())?;
-    let person = back.authenticate(&app, client).await?;
-    let account = match store.name_of_identity(&person.identity).await? {
+    let mut person = back.authenticate(&app, client).await?;
+    let code = back.invitation.as_deref();
+    if let Some(code) = code
+        && let Some(link) = app.find_link(code).await?.filter(|link| link.purpose == Purpose::Provider)
+    {
+        link_account(&app, &person, link).await?;
+    }
+    let account = match account_of(&app, &person).await? {
         // The operator may give the name to someone else once the account is erased.
         Some((user, name)) => {
             store.account(&Name::parse(&name)?).await?.filter(|it| it.user == user && !it.is_disabled)
         }
-        None => Some(create(&app, client, &person, back.invitation.as_deref()).await?),
+        None => Some(create(&app, client, &mut person, code).await?),
     };
     let account =
         account.ok_or_else(|| problem(&app, client, Failure::Refused("the account is disabled")))?;
+    update_role(&app, &person, account.user).await?;
     app.counters.count_oidc(client, Ok(&account.name));
     let login = begin(&app, &locality, account, device_name).await?;
     store.set_authenticated(&login.device, person.time_ms(&provider(&app)?.options).unwrap_or(0)).await?;
@@ -147,9 +157,10 @@ pub(crate) async fn confirm_oidc(
     let user = app.owner(bearer).await?.user;
     let store = app.store().await?;
     let person = back.authenticate(&app, client).await?;
-    if store.name_of_identity(&person.identity).await?.is_none_or(|(found, _)| found != user) {
+    if account_of(&app, &person).await?.is_none_or(|(found, _)| found != user) {
         return Err(problem(&app, client, Failure::Refused("it is that of another person")));
     }
+    update_role(&app, &person, user).await?;
     let undated =
         Failure::Refused("the provider sends no auth_time, and accounts.oidc.assume_fresh is not set");
     let time_ms = person.time_ms(&provider(&app)?.options).ok_or_else(|| problem(&app, client, undated))?;
@@ -159,16 +170,71 @@ pub(crate) async fn confirm_oidc(
 
 impl OidcReturn {
     async fn authenticate(&self, app: &App, client: IpAddr) -> Result<Authenticated, Problem> {
-        let person =
-            provider(app)?.complete(&*app.host, &self.flow, self.query.trim_start_matches('?')).await;
-        person.map_err(|why| problem(app, client, why))
+        let provider = provider(app)?;
+        let checked = async {
+            let mut person =
+                provider.complete(&*app.host, &self.flow, self.query.trim_start_matches('?')).await?;
+            // If this fails, so does the login. Otherwise an outage would take the role from an admin.
+            if person.lacks_groups(&provider.options) {
+                provider.add_user_info(&*app.host, &mut person).await?;
+            }
+            let outsider = Failure::Refused("you are in none of the groups that may use this server");
+            if person.may_log_in(&provider.options) { Ok(person) } else { Err(outsider) }
+        };
+        checked.await.map_err(|why| problem(app, client, why))
     }
+}
+
+/// Returns the id and the name of a person's account. One from a former address of the provider moves to the present one.
+async fn account_of(app: &App, person: &Authenticated) -> Result<Option<(UserId, String)>, Problem> {
+    let options = &provider(app)?.options;
+    let store = app.store().await?;
+    let identity = person.identity_at(&options.issuer);
+    let mut found = store.name_of_identity(&identity).await?;
+    for issuer in &options.former_issuers {
+        if found.is_none() {
+            store.move_identity(&person.identity_at(issuer), &identity).await?;
+            found = store.name_of_identity(&identity).await?;
+        }
+    }
+    Ok(found)
+}
+
+/// Makes the person the owner of the account that a link is for.
+async fn link_account(app: &Arc<App>, person: &Authenticated, link: Link) -> Result<(), Problem> {
+    if let Some((_, name)) = account_of(app, person).await?.filter(|(user, _)| *user != link.user) {
+        let advice = format!("You already have the account @{name}. Erase it, and then open the link again.");
+        return Err(Problem::new(Code::CONFLICT, advice));
+    }
+    let identity = person.identity_at(&provider(app)?.options.issuer);
+    let app = Arc::clone(app);
+    finish(async move {
+        let store = app.store().await?;
+        app.record(link.user, "use provider link", link.user, "").await?;
+        store.link_to_provider(&link, &identity).await?.then_some(()).ok_or_else(link_ended)?;
+        store.remove_second_factor(link.user, "").await?;
+        app.end_all_logins(ACCOUNTS_TENANT, link.user).await
+    })
+    .await
+}
+
+/// Gives or takes the role of an admin, if the provider's groups decide about it.
+async fn update_role(app: &App, person: &Authenticated, user: UserId) -> Result<(), Problem> {
+    let Some(is_admin) = person.is_admin(&provider(app)?.options) else { return Ok(()) };
+    let store = app.store().await?;
+    if is_admin != (store.rank(user).await? == ServerRole::Admin) {
+        let (role, word) =
+            if is_admin { (ServerRole::Admin, "admin") } else { (ServerRole::Member, "member") };
+        app.record(UserId::NIL, "role", user, &format!("{word}, by the groups at the provider")).await?;
+        store.set_role(user, role).await?;
+    }
+    Ok(())
 }
 
 async fn create(
     app: &App,
     client: IpAddr,
-    person: &Authenticated,
+    person: &mut Authenticated,
     code: Option<&str>,
 ) -> Result<Account, Problem> {
     let provider = provider(app)?;
@@ -178,22 +244,29 @@ async fn create(
             true => None,
             false => app.admit_newcomer(client, code).await?,
         };
-    let profile = provider.profile(person).await.map_err(|why| problem(app, client, why))?;
-    let stem =
-        Name::suggest(["preferred_username", "name"].iter().filter_map(|claim| profile[claim].as_str()));
-    let display_name = profile["name"].as_str().and_then(|name| DisplayName::parse(name).ok());
-    let subject = format!("{PROVIDER_PREFIX}{}", random_hex::<16>()?);
+    match provider.add_user_info(&*app.host, person).await {
+        // The person can type the names.
+        Err(Failure::Unavailable(reason)) => {
+            tracing::warn!(reason, "a new account has only the names of its ID token")
+        }
+        added => added.map_err(|why| problem(app, client, why))?,
+    }
+    let (stem, display_name) = person.names();
+    let subject = random_hex::<16>()?;
     let mut account = Account {
         user: app.host.user_of(&subject),
         subject,
         name: stem.as_str().to_owned(),
-        display_name: display_name.unwrap_or_else(|| DisplayName::from(&stem)).as_str().to_owned(),
+        display_name: display_name.as_str().to_owned(),
         password: String::new(),
         factor: String::new(),
         is_disabled: false,
+        is_from_provider: true,
+        may_rename: true,
         photo: None,
     };
-    let origin = Origin { invitation: invitation.as_ref(), identity: &person.identity, is_operator: false };
+    let identity = person.identity_at(&provider.options.issuer);
+    let origin = Origin { invitation: invitation.as_ref(), identity: &identity, is_operator: false };
     for digits in (1..=NAME_ATTEMPTS).map(|attempt| 2 * attempt) {
         match app.store().await?.add(&account, None, origin).await? {
             Added::Done => {
@@ -207,10 +280,10 @@ async fn create(
             Added::Full => return Err(link_ended()),
         }
     }
-    Err(name_is_taken())
+    Err(Problem::name_is_taken())
 }
 
-fn provider(app: &App) -> Result<&Provider, Problem> {
+pub(crate) fn provider(app: &App) -> Result<&Provider, Problem> {
     app.provider
         .as_ref()
         .ok_or_else(|| Problem::new(Code::UNSUPPORTED, "This server has no OpenID provider."))

@@ -7,7 +7,7 @@ use std::sync::Arc;
 
 use axum::extract::State;
 use serde::{Deserialize, Serialize};
-use throng_database::{PROVIDER_PREFIX, SecondFactor, ServerRole};
+use throng_database::{SecondFactor, ServerRole};
 use throng_runtime::unix_millis;
 use throng_wire::{Code, DeviceId, UserId};
 use totp_rs::{Builder, Secret};
@@ -243,7 +243,7 @@ pub(crate) async fn change_factor(
 ) -> Result<Json<FactorState>, Problem> {
     let user = bearer.user;
     let account = check_password(&app, client, bearer, &password).await?;
-    if account.subject.starts_with(PROVIDER_PREFIX) {
+    if account.is_from_provider {
         return Err(Problem::new(
             Code::UNSUPPORTED,
             "This account logs in through the provider. Set up a second factor there.",

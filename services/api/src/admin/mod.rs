@@ -36,6 +36,7 @@ pub(crate) fn routes() -> OpenApiRouter<Arc<App>> {
         .routes(routes!(people::list_people))
         .routes(routes!(people::show_person, people::change_person))
         .routes(routes!(people::make_reset_link))
+        .routes(routes!(people::make_provider_link))
         .routes(routes!(people::export_person))
         .routes(routes!(people::erase_person))
         .routes(routes!(invitations::list_invitations, invitations::invite))

@@ -15,7 +15,7 @@ use throng_database::{ACCOUNTS_TENANT, Added, Health, Link, Monitor, Origin, Pur
 use throng_wire::{Code, DeviceId, Tenant, UserId};
 use tokio::runtime::Handle;
 
-use crate::accounts::{name_is_taken, new_account};
+use crate::accounts::new_account;
 use crate::admin::{self, FromOperator};
 use crate::app::App;
 use crate::limits::RESET_LINK_LIFE;
@@ -109,7 +109,7 @@ impl Operator {
                 .await?
                 .add(&account, None, Origin { is_operator: true, ..Origin::default() })
                 .await?;
-            matches!(added, Added::Done).then_some(account.user).ok_or_else(name_is_taken)
+            matches!(added, Added::Done).then_some(account.user).ok_or_else(Problem::name_is_taken)
         })
         .await
     }

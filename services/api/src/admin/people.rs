@@ -4,7 +4,7 @@ use std::sync::Arc;
 
 use axum::http::StatusCode;
 use serde::{Deserialize, Serialize};
-use throng_api_core::Bearer;
+use throng_api_core::{Bearer, Name};
 use throng_database::{ACCOUNTS_TENANT, ChannelState, Link, Listed, Purpose, ServerRole};
 use throng_wire::{ChannelId, Code};
 use utoipa::ToSchema;
@@ -12,6 +12,7 @@ use utoipa::ToSchema;
 use super::{Admin, Staff, cursor, surplus, word};
 use crate::accounts::devices::Confirmation;
 use crate::accounts::links::SecretLink;
+use crate::accounts::oidc::provider;
 use crate::app::extract::{Json, Path, Query};
 use crate::app::finish;
 use crate::limits::{ADMIN_PAGE, EXPORT_LINK_LIFE, RESET_LINK_LIFE};
@@ -141,6 +142,8 @@ pub(super) struct PersonChange {
     disabled: Option<bool>,
     /// Only admins change it.
     role: Option<ServerRole>,
+    /// Only admins change it. Logins go on, and the old name is kept from others.
+    name: Option<String>,
     /// Only the operator can remove a second factor. Otherwise, an admin could take over any account with a reset link.
     #[serde(default)]
     remove_second_factor: bool,
@@ -152,10 +155,11 @@ pub(super) struct PersonChange {
     password: String,
 }
 
-/// Disable or enable an account, or change its role
+/// Disable or enable an account, or change its role or name
 #[utoipa::path(patch, path = "/v1/admin/people/{person}", tag = "administration", responses(
     (status = 204, description = "The account is changed."),
     (status = 403, description = "Your role does not allow it, or the account is your own.", body = Problem),
+    (status = 409, description = "The name is taken.", body = Problem),
 ), params(("person" = String, Path, description = "Id or name.")), request_body = PersonChange,
 security(("access_token" = [])))]
 pub(super) async fn change_person(
@@ -165,8 +169,13 @@ pub(super) async fn change_person(
 ) -> Result<StatusCode, Problem> {
     let other = existing(staff.subordinate(&person).await?)?;
     staff.require(!change.remove_second_factor, "Only the operator removes a second factor.")?;
-    if change.role.is_some() {
+    if change.role.is_some() || change.name.is_some() {
         staff.require_admin()?;
+    }
+    let name =
+        change.name.as_deref().map(Name::parse).transpose()?.filter(|it| it.as_str() != other.person.name);
+    if staff.login.is_some() {
+        name.as_ref().map(Name::check_unreserved).transpose()?;
     }
     staff.confirm(&change.password).await?;
     if change.role.is_some() && other.person.is_bot {
@@ -175,6 +184,14 @@ pub(super) async fn change_person(
     finish(async move {
         let store = staff.app.store().await?;
         let user = other.person.user;
+        if let Some(name) = name {
+            staff.record("rename", user, "").await?; // the log has no names, so that an erasure need not change it
+            store
+                .rename(&other.person, &name, true)
+                .await?
+                .then_some(())
+                .ok_or_else(Problem::name_is_taken)?;
+        }
         if let Some(role) = change.role.filter(|role| *role != other.role) {
             staff.record("role", user, &word(role)).await?;
             store.set_role(user, role).await?;
@@ -230,6 +247,42 @@ pub(super) async fn make_reset_link(
         )
         .await
         .map(Json)
+}
+
+/// Make a link with which a person moves an account to the OpenID provider
+///
+/// It works once, within a day, and replaces an earlier one. The person who opens it and logs in at the provider gets the
+/// account, which loses its password or its former provider, and all its logins.
+#[utoipa::path(post, path = "/v1/admin/people/{person}/oidc", tag = "administration", responses(
+    (status = 200, description = "The link.", body = SecretLink),
+    (status = 403, description = "You are not an admin, or only the operator makes this link.", body = Problem),
+    (status = 422, description = "The account is disabled or a bot, or the server has no provider.", body = Problem),
+), params(("person" = String, Path, description = "Id or name.")), request_body = Confirmation,
+security(("access_token" = [])))]
+pub(super) async fn make_provider_link(
+    Admin(admin): Admin,
+    Path(person): Path<String>,
+    Json(Confirmation { password }): Json<Confirmation>,
+) -> Result<Json<SecretLink>, Problem> {
+    provider(&admin.app)?;
+    let other = admin.find(&person).await?;
+    let user = other.person.user;
+    // The link takes over an account, so it must not do what a reset link cannot.
+    if user != admin.user() {
+        admin.require(
+            admin.app.admins_reset_passwords,
+            "On this server, only the operator makes such links.",
+        )?;
+    }
+    let has_factor = admin.app.store().await?.second_factor(user).await?.is_some();
+    admin.require(!has_factor, "This account has a second factor, so only the operator can link it.")?;
+    admin.confirm(&password).await?;
+    if other.is_disabled || other.person.is_bot {
+        return Err(Problem::new(Code::UNSUPPORTED, "This account is disabled, or is a bot."));
+    }
+    admin.record("provider link", user, "").await?;
+    let link = Link::new(Purpose::Provider, admin.user(), user, RESET_LINK_LIFE);
+    admin.app.make_link(admin.device(), link).await.map(Json)
 }
 
 /// Export the data of an account

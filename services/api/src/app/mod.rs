@@ -3,6 +3,7 @@
 pub(crate) mod allowances;
 mod attempts;
 pub(crate) mod caller;
+pub(crate) mod claims;
 pub(crate) mod compression;
 pub(crate) mod connections;
 pub(crate) mod counters;
@@ -32,7 +33,7 @@ use std::time::{Duration, Instant};
 use throng_api_core::{Bearer, InvitationKey, Rate, Rates, RefreshKey, RequestIds, Senders};
 use throng_base::site_of;
 use throng_database::fair_semaphore::{current_client, for_client};
-use throng_database::{ACCOUNTS_TENANT, Database, Monitor, PROVIDER_PREFIX, Person, SignUp, Store};
+use throng_database::{ACCOUNTS_TENANT, Database, Monitor, Person, SignUp, Store};
 use throng_runtime::Clock;
 use throng_wire::{Code, Tenant, UserId, frame};
 use tokio::sync::{Notify, Semaphore};
@@ -242,9 +243,9 @@ impl App {
     }
 
     /// How long the logins of an account last at most.
-    pub(crate) fn login_life(&self, subject: &str) -> Duration {
+    pub(crate) fn login_life(&self, is_from_provider: bool) -> Duration {
         match &self.provider {
-            _ if !subject.starts_with(PROVIDER_PREFIX) => self.login_life,
+            _ if !is_from_provider => self.login_life,
             provider => provider.as_ref().map_or(PROVIDER_LOGIN_LIFE, |it| it.options.login_life),
         }
     }

@@ -116,6 +116,8 @@ pub struct OidcOptions {
     /// Its name on the button.
     pub name: String,
     pub issuer: String,
+    /// Earlier addresses of the same provider. A person keeps the account that their `sub` had there.
+    pub former_issuers: Vec<String>,
     pub client_id: String,
     /// `None` for a public client.
     pub client_secret: Option<String>,
@@ -127,6 +129,14 @@ pub struct OidcOptions {
     pub assume_fresh: bool,
     /// How long a login lasts before the provider is asked again.
     pub login_life: Duration,
+    /// The scopes to ask for, with spaces between them. By default, those for a name and an address.
+    pub scopes: Option<String>,
+    /// The claim with a person's groups. Dots lead into nested objects.
+    pub groups_claim: String,
+    /// Unless it is empty, only the members of these groups and of `admin_groups` may log in.
+    pub user_groups: Vec<String>,
+    /// Unless it is empty, each login makes the members of these groups admins, and takes that role from others.
+    pub admin_groups: Vec<String>,
 }
 
 impl std::fmt::Debug for OidcOptions {

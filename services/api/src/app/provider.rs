@@ -19,6 +19,7 @@ use throng_outbound::Endpoint;
 use throng_runtime::unix_millis;
 use tokio::time::timeout;
 
+use crate::app::claims::Authenticated;
 use crate::app::integrations::hash_of;
 use crate::app::options::OidcOptions;
 use crate::host::Host;
@@ -46,30 +47,21 @@ pub(crate) struct Provider {
 }
 
 /// OpenID Connect Discovery 1.0 §3.
-#[derive(Deserialize)]
+#[derive(Default, Deserialize)]
 struct Metadata {
     issuer: String,
     authorization_endpoint: String,
     token_endpoint: String,
     jwks_uri: String,
     userinfo_endpoint: Option<String>,
+    scopes_supported: Option<Vec<String>>,
+    id_token_signing_alg_values_supported: Option<Vec<String>>,
+    token_endpoint_auth_methods_supported: Option<Vec<String>>,
 }
 
-/// A person whom the provider has authenticated.
-pub(crate) struct Authenticated {
-    /// A digest of `iss` and `sub`. Names and addresses can pass to other people.
-    pub(crate) identity: String,
-    claims: Value,
-    access_token: String,
-}
-
-impl Authenticated {
-    /// When the person last proved who they are; `None` if the provider ignores `max_age`, which requires `auth_time` (OpenID
-    /// Connect Core §3.1.2.1).
-    pub(crate) fn time_ms(&self, options: &OidcOptions) -> Option<u64> {
-        let stated = self.claims["auth_time"].as_f64().map(|seconds| (seconds * 1_000.0) as u64);
-        stated.or(options.assume_fresh.then_some(u64::MAX)).map(|time_ms| time_ms.min(unix_millis()))
-    }
+/// Whether a list of the metadata has a value; `None` without the list.
+fn lists(list: Option<&[String]>, value: &str) -> Option<bool> {
+    list.map(|list| list.iter().any(|it| it == value))
 }
 
 impl Provider {
@@ -118,11 +110,14 @@ impl Provider {
         let redirect_uri =
             listed.ok_or(Failure::Refused("accounts.oidc.redirect_uris lacks its redirect_uri"))?;
         let flow = format!("{}.{random}.{redirect_uri}", unix_millis() + FLOW_LIFE.as_millis() as u64);
-        let endpoint = &self.metadata().await?.authorization_endpoint;
+        let metadata = self.metadata().await?;
+        let endpoint = &metadata.authorization_endpoint;
+        let has_email = lists(metadata.scopes_supported.as_deref(), "email") == Some(true);
+        let usual = if has_email { "openid profile email" } else { "openid profile" };
         let max_age = if is_fresh { 0 } else { self.options.login_life.as_secs() };
         let query = form(&[
             ("response_type", "code"),
-            ("scope", "openid profile"),
+            ("scope", self.options.scopes.as_deref().unwrap_or(usual)),
             ("client_id", &self.options.client_id),
             ("redirect_uri", redirect_uri),
             ("max_age", &max_age.to_string()),
@@ -164,21 +159,35 @@ impl Provider {
 
     async fn redeem(&self, host: &dyn Host, flow: &str, code: &str) -> Result<Authenticated, Failure> {
         let metadata = self.metadata().await?;
-        let tokens = self.exchange(&metadata.token_endpoint, code, flow).await?;
-        // The keys are never stale, and only someone with a valid code can cause this request.
-        let keys = get(&metadata.jwks_uri, None).await?;
+        let tokens = self.exchange(&metadata, code, flow).await?;
         let [id_token, access_token] =
             ["id_token", "access_token"].map(|it| tokens[it].as_str().unwrap_or_default());
-        let claims = host.open_signed(id_token, keys.to_string().as_bytes());
-        let claims = claims.ok_or(Failure::Refused(
-            "no RS256, ES256 or EdDSA key of the provider has signed its ID token",
+        let claims = self.open(host, &metadata, id_token).await?.ok_or(Failure::Refused(
+            "no key of the provider has signed its ID token with an algorithm that this server supports",
         ))?;
-        let identity = self.identity(&claims, flow, unix_millis())?;
-        Ok(Authenticated { identity, claims, access_token: access_token.to_owned() })
+        self.check(&claims, flow, unix_millis())?;
+        Ok(Authenticated::new(claims, access_token))
+    }
+
+    /// Returns the claims of a JWT if the provider has signed it.
+    async fn open(
+        &self,
+        host: &dyn Host,
+        metadata: &Metadata,
+        token: &str,
+    ) -> Result<Option<Value>, Failure> {
+        let shares_secret =
+            lists(metadata.id_token_signing_alg_values_supported.as_deref(), "HS256") == Some(true);
+        let secret = self.options.client_secret.as_ref().filter(|secret| shares_secret && !secret.is_empty());
+        if let Some(claims) = secret.and_then(|secret| open_with_secret(token, secret)) {
+            return Ok(Some(claims));
+        }
+        // The keys are never stale, and only someone with a valid code can cause this request.
+        Ok(host.open_signed(token, get(&metadata.jwks_uri).await?.to_string().as_bytes()))
     }
 
     /// Checks the claims of an ID token (§3.1.3.7).
-    fn identity(&self, claims: &Value, flow: &str, now_ms: u64) -> Result<String, Failure> {
+    fn check(&self, claims: &Value, flow: &str, now_ms: u64) -> Result<(), Failure> {
         let OidcOptions { issuer, client_id, .. } = &self.options;
         let audiences = claims["aud"].as_array().map_or(std::slice::from_ref(&claims["aud"]), Vec::as_slice);
         let is_party = claims.get("azp").map_or(audiences.len() == 1, |party| party == client_id);
@@ -195,18 +204,29 @@ impl Provider {
             time("nbf") <= now_ms + skew && now_ms < time("exp").saturating_add(skew),
             "its ID token is not valid at this time",
         )?;
-        require(!subject.is_empty(), "its ID token has no subject")?;
-        Ok(hash_of(&format!("{issuer}\0{subject}")))
+        require(!subject.is_empty(), "its ID token has no subject")
     }
 
-    /// Returns the claims with the person's names. Many providers have them only at the UserInfo endpoint (§5.3).
-    pub(crate) async fn profile(&self, person: &Authenticated) -> Result<Value, Failure> {
+    /// Adds the claims that the ID token lacks. Many providers have names and groups only at the UserInfo endpoint (§5.3).
+    pub(crate) async fn add_user_info(
+        &self,
+        host: &dyn Host,
+        person: &mut Authenticated,
+    ) -> Result<(), Failure> {
         let metadata = self.metadata().await?;
-        let url =
-            metadata.userinfo_endpoint.as_ref().filter(|_| person.claims["preferred_username"].is_null());
-        let Some(url) = url else { return Ok(person.claims.clone()) };
-        let info = get(url, Some(format!("Bearer {}", person.access_token))).await?;
-        require(info["sub"] == person.claims["sub"], "its profile is that of another subject").map(|()| info)
+        let (Some(url), Some(token)) = (&metadata.userinfo_endpoint, person.access_token.take()) else {
+            return Ok(());
+        };
+        let (status, body) = request(url, Some(format!("Bearer {token}")), None).await?;
+        let info = match serde_json::from_slice(&body) {
+            _ if status != StatusCode::OK => None,
+            Ok(info) => Some(info),
+            Err(_) => self.open(host, &metadata, String::from_utf8_lossy(&body).trim()).await?,
+        };
+        let Some(Value::Object(info)) = info else {
+            return Err(unavailable(url, format!("it answered {status} without claims")));
+        };
+        require(person.add(info), "its profile is that of another subject")
     }
 
     fn recent_metadata(&self, now: Instant) -> Option<Arc<Metadata>> {
@@ -220,7 +240,7 @@ impl Provider {
         }
         let url = format!("{}/.well-known/openid-configuration", self.options.issuer.trim_end_matches('/'));
         let found: Metadata =
-            serde_json::from_value(get(&url, None).await?).map_err(|why| unavailable(&url, why))?;
+            serde_json::from_value(get(&url).await?).map_err(|why| unavailable(&url, why))?;
         if found.issuer != self.options.issuer {
             return Err(unavailable(
                 &url,
@@ -237,7 +257,37 @@ impl Provider {
         Ok(Arc::clone(&known.insert((Arc::new(found), Instant::now())).0))
     }
 
-    async fn exchange(&self, url: &str, code: &str, flow: &str) -> Result<Value, Failure> {
+    /// Redeems a code. Many providers list both ways to send the secret, and accept only the one that the client was registered
+    /// with. So the other way is tried if the first is refused.
+    async fn exchange(&self, metadata: &Metadata, code: &str, flow: &str) -> Result<Value, Failure> {
+        let url = &metadata.token_endpoint;
+        let methods = metadata.token_endpoint_auth_methods_supported.as_deref();
+        let has_secret = self.options.client_secret.is_some();
+        let in_header = has_secret && lists(methods, "client_secret_basic") != Some(false);
+        let mut answer = self.ask_for_tokens(url, code, flow, in_header).await?;
+        let is_unknown = answer.0 == StatusCode::UNAUTHORIZED || answer.1["error"] == "invalid_client";
+        if has_secret && is_unknown {
+            answer = self.ask_for_tokens(url, code, flow, !in_header).await?;
+        }
+        match answer {
+            (StatusCode::OK, tokens) => Ok(tokens),
+            (_, answer) if answer["error"] == "invalid_grant" => Err(Failure::Refused(BAD_CODE)),
+            (status, answer) => Err(unavailable(
+                url,
+                format!("it answered {status}, error {:.60}", answer["error"].to_string()),
+            )),
+        }
+    }
+
+    /// Sends the credentials of this client in the header, or else in the body (RFC 6749 §2.3.1). An answer that is not JSON
+    /// becomes null.
+    async fn ask_for_tokens(
+        &self,
+        url: &str,
+        code: &str,
+        flow: &str,
+        in_header: bool,
+    ) -> Result<(StatusCode, Value), Failure> {
         let OidcOptions { client_id, client_secret, .. } = &self.options;
         let redirect_uri = flow.splitn(3, '.').last().unwrap_or_default();
         let verifier = self.derive("verifier", flow);
@@ -247,37 +297,43 @@ impl Provider {
             ("redirect_uri", redirect_uri),
             ("code_verifier", &verifier),
         ];
-        fields.extend(client_secret.is_none().then_some(("client_id", client_id.as_str())));
-        // Both parts are URL-encoded first (RFC 6749 §2.3.1).
-        let credentials =
-            client_secret.as_ref().map(|secret| form(&[(client_id, secret)]).replacen('=', ":", 1));
-        let authorization = credentials.map(|credentials| format!("Basic {}", STANDARD.encode(credentials)));
-        match request(url, authorization, Some(form(&fields).into())).await? {
-            (StatusCode::OK, tokens) => Ok(tokens),
-            (_, answer) if answer["error"] == "invalid_grant" => Err(Failure::Refused(BAD_CODE)),
-            (status, answer) => Err(unavailable(
-                url,
-                format!("it answered {status}, error {:.60}", answer["error"].to_string()),
-            )),
+        if !in_header {
+            fields.push(("client_id", client_id));
+            fields.extend(client_secret.as_deref().map(|secret| ("client_secret", secret)));
         }
+        // Both parts are URL-encoded first.
+        let secret = client_secret.as_ref().filter(|_| in_header);
+        let credentials = secret.map(|secret| form(&[(client_id, secret)]).replacen('=', ":", 1));
+        let authorization = credentials.map(|credentials| format!("Basic {}", STANDARD.encode(credentials)));
+        let (status, body) = request(url, authorization, Some(form(&fields).into())).await?;
+        Ok((status, serde_json::from_slice(&body).unwrap_or_default()))
     }
 }
 
-async fn get(url: &str, authorization: Option<String>) -> Result<Value, Failure> {
-    match request(url, authorization, None).await? {
-        (StatusCode::OK, answer @ Value::Object(_)) => Ok(answer),
-        (status, _) => Err(unavailable(url, format!("it answered {status} instead of a JSON document"))),
-    }
+/// Returns the claims of a JWT whose MAC was made with HS256 and the client's secret (§10.1).
+fn open_with_secret(token: &str, secret: &str) -> Option<Value> {
+    let (signed, tag) = token.rsplit_once('.')?;
+    let key = hmac::Key::new(hmac::HMAC_SHA256, secret.as_bytes());
+    hmac::verify(&key, signed.as_bytes(), &URL_SAFE_NO_PAD.decode(tag).ok()?).ok()?;
+    serde_json::from_slice(&URL_SAFE_NO_PAD.decode(signed.split_once('.')?.1).ok()?).ok()
 }
 
-/// Posts a form, or gets a document. An answer that is not JSON becomes null.
+async fn get(url: &str) -> Result<Value, Failure> {
+    let (status, body) = request(url, None, None).await?;
+    let document =
+        serde_json::from_slice(&body).ok().filter(|it: &Value| status == StatusCode::OK && it.is_object());
+    document.ok_or_else(|| unavailable(url, format!("it answered {status} instead of a JSON document")))
+}
+
+/// Posts a form, or gets a document.
 async fn request(
     url: &str,
     authorization: Option<String>,
     form: Option<Bytes>,
-) -> Result<(StatusCode, Value), Failure> {
+) -> Result<(StatusCode, Bytes), Failure> {
     let exchange = async {
         let mut headers = HeaderMap::new();
+        headers.insert(header::ACCEPT, HeaderValue::from_static("application/json, */*;q=0.5"));
         if let Some(value) = authorization {
             headers.insert(header::AUTHORIZATION, value.try_into().map_err(io::Error::other)?);
         }
@@ -286,8 +342,7 @@ async fn request(
         Endpoint::new(url, headers)?.post(form).await
     };
     let answer = timeout(PROVIDER_TIME_MAX, exchange).await.unwrap_or_else(|late| Err(late.into()));
-    let (status, body) = answer.map_err(|why| unavailable(url, why))?;
-    Ok((status, serde_json::from_slice(&body).unwrap_or_default()))
+    answer.map_err(|why| unavailable(url, why))
 }
 
 fn form(fields: &[(&str, &str)]) -> String {
@@ -317,7 +372,7 @@ mod tests {
             authorization_endpoint: "https://id/login".into(),
             token_endpoint: "https://id/token".into(),
             jwks_uri: "https://id/keys".into(),
-            userinfo_endpoint: None,
+            ..Metadata::default()
         };
         let options = OidcOptions { redirect_uris: vec!["https://chat/".into()], ..OidcOptions::default() };
         Provider {
@@ -371,7 +426,7 @@ mod tests {
             let mut claims =
                 json!({"iss": "https://id/", "aud": "chat", "sub": "7", "exp": 1_060, "nonce": nonce});
             claims[name] = value.clone();
-            provider.identity(&claims, "flow", 1_000_000).is_ok()
+            provider.check(&claims, "flow", 1_000_000).is_ok()
         };
         assert!(accepts("aud", &json!(["chat"])) && accepts("azp", &json!("chat")));
         let wrong = json!({
@@ -388,12 +443,14 @@ mod tests {
     }
 
     #[test]
-    fn a_login_without_auth_time_is_fresh_only_if_the_operator_assumes_so() {
-        let time_ms = |claims, assume_fresh| {
-            let person = Authenticated { identity: String::new(), claims, access_token: String::new() };
-            person.time_ms(&OidcOptions { assume_fresh, ..OidcOptions::default() })
-        };
-        assert_eq!([false, true].map(|assumes| time_ms(json!({}), assumes).is_some()), [false, true]);
-        assert_eq!(time_ms(json!({"auth_time": 7}), true), Some(7_000));
+    fn a_mac_needs_the_secret_of_this_client() {
+        let signed = format!("e30.{}", URL_SAFE_NO_PAD.encode(r#"{"sub": "7"}"#));
+        let tag = hmac::sign(&hmac::Key::new(hmac::HMAC_SHA256, b"secret"), signed.as_bytes());
+        let token = format!("{signed}.{}", URL_SAFE_NO_PAD.encode(tag));
+        assert_eq!(open_with_secret(&token, "secret"), Some(json!({"sub": "7"})));
+        assert_eq!(
+            [open_with_secret(&token, "other"), open_with_secret(&format!("{signed}."), "secret")],
+            [None, None]
+        );
     }
 }

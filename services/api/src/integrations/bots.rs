@@ -16,7 +16,7 @@ use utoipa::ToSchema;
 
 use super::UsedKey;
 use super::backend::AccessToken;
-use crate::accounts::{check_password, name_is_taken};
+use crate::accounts::check_password;
 use crate::app::counters::Change;
 use crate::app::extract::{Client, Json, KEY_PREFIX, Path, Verified, id};
 use crate::app::integrations::hash_of;
@@ -144,7 +144,7 @@ pub(crate) async fn create_bot(
     let bot = Person::bot(user, bearer.user, name.as_str(), display_name.as_str());
     match app.store().await?.add_bot(bearer.user, &bot, most).await? {
         Added::Done => app.counters.count_change(Change::Bot, client, &bearer.user),
-        Added::Taken => return Err(name_is_taken()),
+        Added::Taken => return Err(Problem::name_is_taken()),
         Added::Full => {
             return Err(Problem::new(Code::LIMIT, format!("An account can have {most} bots here.")));
         }

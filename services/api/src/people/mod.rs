@@ -48,6 +48,9 @@ pub(crate) struct Profile {
     /// True in the same places if the account logs in through the OpenID provider. Otherwise it is missing.
     #[serde(skip_serializing_if = "Option::is_none")]
     oidc: Option<bool>,
+    /// True in the answer to a login if the name was only suggested. Ask the person, and set it with `PATCH /v1/me`.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    pub(crate) may_rename: Option<bool>,
 }
 
 impl Profile {
@@ -63,6 +66,7 @@ impl Profile {
             owner: None,
             role: None,
             oidc: None,
+            may_rename: None,
         }
     }
 
@@ -94,6 +98,8 @@ impl From<Listed> for Profile {
 #[derive(Deserialize, ToSchema)]
 #[serde(deny_unknown_fields)]
 pub(crate) struct ProfileChange {
+    /// Only once, for an account that the OpenID provider's first login has made. Later, an admin can change it.
+    name: Option<String>,
     /// 1 to 64 visible characters.
     #[schema(example = "Bob Smith")]
     display_name: Option<String>,
@@ -130,7 +136,9 @@ pub(crate) async fn me(
 /// Change your own profile
 #[utoipa::path(patch, path = "/v1/me", tag = "people", responses(
     (status = 200, description = "The changed profile.", body = Profile),
-    (status = 422, description = "The display name is not allowed.", body = Problem),
+    (status = 403, description = "You have chosen your name already.", body = Problem),
+    (status = 409, description = "The name is taken.", body = Problem),
+    (status = 422, description = "The name or the display name is not allowed.", body = Problem),
 ), request_body = ProfileChange, security(("access_token" = [])))]
 pub(crate) async fn change_me(
     State(app): State<Arc<App>>,
@@ -142,8 +150,28 @@ pub(crate) async fn change_me(
         DisplayName::parse(&text)?.as_str().clone_into(&mut person.display_name);
     }
     person.is_findable = change.findable.unwrap_or(person.is_findable);
-    app.store().await?.describe(&person).await?;
+    let store = app.store().await?;
+    if let Some(name) = change.name {
+        choose_name(store, &mut person, &Name::parse(&name)?).await?;
+    }
+    store.describe(&person).await?;
     Ok(Profile::own(person))
+}
+
+/// Confirms or replaces a suggested name. The same request can be repeated.
+async fn choose_name(store: &Store, person: &mut Person, name: &Name) -> Result<(), Problem> {
+    let account = store.account(&Name::parse(&person.name)?).await?.ok_or_else(login_ended)?;
+    let is_same = name.as_str() == person.name;
+    if !account.may_rename {
+        let chosen = || Problem::new(Code::FORBIDDEN, "Only an admin can change your name.");
+        return is_same.then_some(()).ok_or_else(chosen);
+    }
+    if !is_same {
+        name.check_unreserved()?;
+    }
+    store.rename(person, name, false).await?.then_some(()).ok_or_else(Problem::name_is_taken)?;
+    name.as_str().clone_into(&mut person.name);
+    Ok(())
 }
 
 /// Look up other users

@@ -31,6 +31,7 @@ const PRICES: &[(&str, &str, Price)] = &[
     ("PATCH", "/v1/admin/people/{person}", BY_DEVICE),
     ("POST", "/v1/admin/people/{person}/erase", BY_DEVICE),
     ("POST", "/v1/admin/people/{person}/export", BY_DEVICE),
+    ("POST", "/v1/admin/people/{person}/oidc", BY_DEVICE),
     ("POST", "/v1/admin/people/{person}/reset", BY_DEVICE),
     ("GET", "/v1/admin/reports", BY_DEVICE),
     ("POST", "/v1/admin/reports/{report}/close", BY_DEVICE),

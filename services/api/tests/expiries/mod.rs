@@ -11,7 +11,7 @@ use ring::hmac;
 use serde_json::{Value, json};
 use throng_api::OidcOptions;
 use throng_api_core::{InvitationKey, InvitationLink, RefreshKey};
-use throng_database::{Account, Added, NewLogin, Origin, PROVIDER_PREFIX, Store};
+use throng_database::{Account, Added, NewLogin, Origin, Store};
 use throng_runtime::unix_millis;
 use throng_wire::frame::{Channel, ChannelClass, Done, Invitation, LogOut, Op, Summary};
 use throng_wire::{Attributes, ChannelId, DeviceId, MemberNo, Seq, Tenant, UserId};
@@ -81,10 +81,11 @@ fn an_expired_link_neither_shows_its_group_nor_admits_anyone() {
 
 #[test]
 fn the_links_of_an_admin_last_as_long_as_documented() {
-    let rig = Rig::start();
+    let rig = Rig::start_with(|options| options.oidc = Some(OidcOptions::default()));
     bob(&rig);
     let make = |path, body| rig.administer("POST", path, &body);
     assert_lasts(DAY_MS, || make("people/bob/reset", json!({})).expect("a link"));
+    assert_lasts(DAY_MS, || make("people/bob/oidc", json!({})).expect("a link"));
     assert_lasts(5 * MINUTE_MS, || make("people/bob/export", json!({})).expect("a link"));
     assert_lasts(7 * DAY_MS, || make("invitations", json!({})).expect("a link"));
     let longest_s = 366 * DAY_MS / 1_000;
@@ -134,12 +135,10 @@ fn only_a_login_through_the_provider_ends_with_the_life_that_is_set_for_it() {
     let store = store.expect("a database");
     bob(&rig); // which waits until the tables exist
     let runtime = tokio::runtime::Builder::new_current_thread().enable_all().build().expect("a runtime");
-    for (number, prefix, age_ms, status) in [
-        (1, PROVIDER_PREFIX, DAY_MS - 10 * MINUTE_MS, 200),
-        (2, PROVIDER_PREFIX, DAY_MS, 401),
-        (3, "", DAY_MS, 200),
-    ] {
-        let subject = format!("{prefix}{number}");
+    for (number, identity, age_ms, status) in
+        [(1, "one", DAY_MS - 10 * MINUTE_MS, 200), (2, "two", DAY_MS, 401), (3, "", DAY_MS, 200)]
+    {
+        let subject = number.to_string();
         let account = Account {
             user: UserId::of("test", &subject),
             subject,
@@ -148,6 +147,8 @@ fn only_a_login_through_the_provider_ends_with_the_life_that_is_set_for_it() {
             password: String::new(),
             factor: String::new(),
             is_disabled: false,
+            is_from_provider: !identity.is_empty(),
+            may_rename: false,
             photo: None,
         };
         let login = NewLogin {
@@ -156,7 +157,8 @@ fn only_a_login_through_the_provider_ends_with_the_life_that_is_set_for_it() {
             now_ms: unix_millis() - age_ms,
             expires_ms: unix_millis() + DAY_MS,
         };
-        let added = runtime.block_on(store.add(&account, Some(&login), Origin::default()));
+        let added =
+            runtime.block_on(store.add(&account, Some(&login), Origin { identity, ..Origin::default() }));
         assert!(matches!(added.expect("writable"), Added::Done));
         let token = RefreshKey::new(b"secret").sign(login.device, 0);
         assert_eq!(rig.post("/v1/token", &json!({"refresh_token": token})).status, status, "{number}");

@@ -9,7 +9,8 @@ use throng_api_core::Name;
 use throng_runtime::unix_millis;
 use throng_wire::{BlobId, UserId};
 
-use super::erasures::is_retired;
+use super::erasures::{is_retired, retire};
+use super::parameters::sql;
 use super::{Added, Link, NewLogin, finding, links};
 use crate::limits::PARAMETERS_MAX;
 use crate::{Store, parsed};
@@ -26,11 +27,12 @@ pub struct Account {
     /// The encrypted secret of the second factor, or empty.
     pub factor: String,
     pub is_disabled: bool,
+    /// Whether it logs in through the OpenID provider, and has no password.
+    pub is_from_provider: bool,
+    /// Whether its name is only a suggestion, which its owner may replace once.
+    pub may_rename: bool,
     pub photo: Option<BlobId>,
 }
-
-/// How the subject of an account begins that logs in through the OpenID provider.
-pub const PROVIDER_PREFIX: &str = "oidc-";
 
 /// Where a new account comes from.
 #[derive(Clone, Copy, Default)]
@@ -72,8 +74,8 @@ impl Store {
             return Ok(Added::Full);
         }
         let added = sqlx::query(
-            "INSERT INTO accounts (user_id, subject, name, display_name, password, created_ms, role, identity) \
-             VALUES ($1, $2, $3, $4, $5, $6, $7, $8) ON CONFLICT DO NOTHING",
+            "INSERT INTO accounts (user_id, subject, name, display_name, password, created_ms, role, identity, \
+             may_rename) VALUES ($1, $2, $3, $4, $5, $6, $7, $8, $9) ON CONFLICT DO NOTHING",
         );
         let added = added
             .bind(account.user.to_string())
@@ -84,6 +86,7 @@ impl Store {
             .bind(unix_millis() as i64)
             .bind(origin.invitation.map_or(0, |link| link.role as i64))
             .bind(origin.identity)
+            .bind(i64::from(account.may_rename))
             .execute(&mut *changes)
             .await?;
         if added.rows_affected() != 1
@@ -104,7 +107,8 @@ impl Store {
     pub async fn account(&self, name: &Name) -> Result<Option<Account>, sqlx::Error> {
         let row = sqlx::query(
             "SELECT user_id, name, display_name, subject, password, disabled_ms, photo, findable, owner, \
-             COALESCE(sealed, '') AS factor FROM accounts LEFT JOIN second_factors USING (user_id) WHERE name = $1",
+             COALESCE(sealed, '') AS factor, identity, may_rename \
+             FROM accounts LEFT JOIN second_factors USING (user_id) WHERE name = $1",
         );
         let row = row.bind(name.as_str()).fetch_optional(&self.0).await?;
         row.map(|row| {
@@ -120,6 +124,8 @@ impl Store {
                 password,
                 factor: row.try_get(9)?,
                 is_disabled: row.try_get::<i64, _>(5)? != 0,
+                is_from_provider: !row.try_get::<String, _>(10)?.is_empty(),
+                may_rename: row.try_get::<i64, _>(11)? != 0,
             })
         })
         .transpose()
@@ -177,6 +183,30 @@ impl Store {
         finding::index_person(&mut changes, person.user, if person.is_findable { &names } else { &[] })
             .await?;
         changes.commit().await
+    }
+
+    /// Gives an account another name. Returns `false` if that is taken, or if the account has changed since it was read.
+    ///
+    /// Its owner can do so once, if the name was only suggested. An admin can also give out a retired name, and the old one
+    /// is then retired.
+    pub async fn rename(&self, person: &Person, name: &Name, is_by_admin: bool) -> Result<bool, sqlx::Error> {
+        let mut changes = self.0.begin().await?;
+        let change = "UPDATE accounts SET name = $3, may_rename = 0 WHERE user_id = $1 AND name = $2 AND may_rename >= $4";
+        let change = sql!(change, person.user, person.name, name.as_str(), i64::from(!is_by_admin));
+        let is_changed = match change.execute(&mut *changes).await {
+            Err(sqlx::Error::Database(error)) if error.is_unique_violation() => false,
+            done => done?.rows_affected() == 1,
+        };
+        if !is_changed || (!is_by_admin && is_retired(&mut changes, name.as_str()).await?) {
+            return changes.rollback().await.map(|()| false);
+        }
+        if is_by_admin {
+            retire(&mut changes, &person.name).await?;
+        }
+        let names = [name.as_str(), &person.display_name];
+        finding::index_person(&mut changes, person.user, if person.is_findable { &names } else { &[] })
+            .await?;
+        changes.commit().await.map(|()| true)
     }
 
     /// Stores the id of a person's photo.

@@ -190,8 +190,7 @@ impl Store {
 async fn anonymize(changes: &mut Transaction, user: UserId) -> Result<(), sqlx::Error> {
     let former = sql!("SELECT name FROM accounts WHERE user_id = $1 AND created_ms > 0", user);
     if let Some(row) = former.fetch_optional(&mut **changes).await? {
-        let retire = "INSERT INTO retired_names (digest) VALUES ($1) ON CONFLICT DO NOTHING";
-        sql!(retire, digest_of(&row.try_get::<String, _>(0)?)).execute(&mut **changes).await?;
+        retire(changes, &row.try_get::<String, _>(0)?).await?;
     }
     let account = "UPDATE accounts SET name = $2, display_name = 'Deleted account', password = '', identity = '', \
                    photo = '', role = 0, findable = 0, created_ms = 0, disabled_ms = $3 WHERE user_id = $1";
@@ -218,7 +217,13 @@ fn digest_of(name: &str) -> String {
     UserId::of("retired name", name).to_string()
 }
 
-/// Whether an erased account had this name.
+/// Keeps others from choosing a name, because old mentions of it must not lead to a stranger.
+pub(super) async fn retire(changes: &mut Transaction, name: &str) -> Result<(), sqlx::Error> {
+    let retire = "INSERT INTO retired_names (digest) VALUES ($1) ON CONFLICT DO NOTHING";
+    sql!(retire, digest_of(name)).execute(&mut **changes).await.map(drop)
+}
+
+/// Whether an account had this name before it was erased or renamed.
 pub(super) async fn is_retired(changes: &mut Transaction, name: &str) -> Result<bool, sqlx::Error> {
     let row = sql!("SELECT digest FROM retired_names WHERE digest = $1", digest_of(name));
     Ok(row.fetch_optional(&mut **changes).await?.is_some())

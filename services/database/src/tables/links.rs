@@ -23,6 +23,8 @@ pub enum Purpose {
     Export,
     /// An export without chats, which an admin must not read.
     AccountExport,
+    /// Lets an existing account log in through the OpenID provider from then on.
+    Provider,
 }
 
 /// A secret link, with the hash of its code.
@@ -145,9 +147,10 @@ pub(super) fn end_all(user: UserId) -> Query<'static, Any, AnyArguments> {
 }
 
 fn link(row: &AnyRow) -> Result<Link, sqlx::Error> {
-    use Purpose::{AccountExport, Export, FirstAdmin, Invitation, Reset};
-    let purpose =
-        [Invitation, FirstAdmin, Reset, Export, AccountExport].get(number(row, 1)? as usize).copied();
+    use Purpose::{AccountExport, Export, FirstAdmin, Invitation, Provider, Reset};
+    let purpose = [Invitation, FirstAdmin, Reset, Export, AccountExport, Provider]
+        .get(number(row, 1)? as usize)
+        .copied();
     Ok(Link {
         hash: row.try_get(0)?,
         purpose: purpose.ok_or(sqlx::Error::RowNotFound)?,

@@ -99,10 +99,10 @@ impl Store {
         Ok(true)
     }
 
-    /// Returns a login, which may have ended, and the subject of its account.
-    pub async fn login(&self, device: DeviceId) -> Result<Option<(Login, String)>, sqlx::Error> {
+    /// Returns a login, which may have ended, the subject of its account, and whether that logs in through the provider.
+    pub async fn login(&self, device: DeviceId) -> Result<Option<(Login, String, bool)>, sqlx::Error> {
         let row = sqlx::query(
-            "SELECT generation, refresh_id, logins.created_ms, expires_ms, subject FROM logins \
+            "SELECT generation, refresh_id, logins.created_ms, expires_ms, subject, identity FROM logins \
              JOIN accounts ON accounts.user_id = logins.user_id WHERE device = $1",
         );
         let row = row.bind(device.to_string()).fetch_optional(&self.0).await?;
@@ -113,7 +113,7 @@ impl Store {
                 created_ms: number(&row, 2)?,
                 expires_ms: number(&row, 3)?,
             };
-            Ok((login, row.try_get(4)?))
+            Ok((login, row.try_get(4)?, !row.try_get::<String, _>(5)?.is_empty()))
         })
         .transpose()
     }

@@ -8,7 +8,7 @@ use throng_wire::UserId;
 use super::accounts::person;
 use super::parameters::sql;
 use super::{Link, Person, ServerRole, links};
-use crate::{Store, confirmed_now, number};
+use crate::{Store, confirmed_now, now, number};
 
 /// An account as administrators see it. Times are Unix milliseconds.
 #[derive(Clone, Debug)]
@@ -88,6 +88,14 @@ impl Store {
     ) -> Result<bool, sqlx::Error> {
         self.lock_out(user, sql!("UPDATE accounts SET password = $2 WHERE user_id = $1", user, hash), link)
             .await
+    }
+
+    /// Gives an account an identity at the provider instead of its password or its former identity, and ends its logins.
+    /// Returns `false` if the link has ended.
+    pub async fn link_to_provider(&self, link: &Link, identity: &str) -> Result<bool, sqlx::Error> {
+        // The new password is not a hash. It ends what depends on the old one.
+        let change = "UPDATE accounts SET identity = $2, password = $3 WHERE user_id = $1";
+        self.lock_out(link.user, sql!(change, link.user, identity, format!("!{}", now())), Some(link)).await
     }
 
     /// Changes an account and ends its logins in one transaction, so that none survives if this process dies. The change

@@ -19,7 +19,7 @@ mod retention;
 mod roles;
 mod second_factors;
 
-pub use self::accounts::{Account, Origin, PROVIDER_PREFIX, Person};
+pub use self::accounts::{Account, Origin, Person};
 pub use self::bots::{Added, KeyRow};
 pub use self::deliveries::{Cursor, Lane, Turn};
 pub use self::erasures::{ChannelState, Erasure};

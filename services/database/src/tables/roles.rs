@@ -91,6 +91,12 @@ impl Store {
         row.fetch_optional(&self.0).await?.map(|row| Ok((parsed(&row, 0)?, row.try_get(1)?))).transpose()
     }
 
+    /// Replaces an identity, after the provider has got another address.
+    pub async fn move_identity(&self, former: &str, identity: &str) -> Result<(), sqlx::Error> {
+        let change = "UPDATE accounts SET identity = $2 WHERE identity <> '' AND identity = $1";
+        sql!(change, former, identity).execute(&self.0).await.map(drop)
+    }
+
     /// Stores when the person of a login last proved who they are.
     pub async fn set_authenticated(&self, login: &str, at_ms: u64) -> Result<(), sqlx::Error> {
         sql!("UPDATE logins SET authenticated_ms = $2 WHERE device = $1", login, at_ms)

@@ -1,0 +1,125 @@
+/** Single sign-on with the variations of real providers, over HTTP. `people.test.ts` has the app's part. */
+
+import assert from "node:assert/strict";
+import { mkdtempSync, rmSync } from "node:fs";
+import { tmpdir } from "node:os";
+import { join } from "node:path";
+import { after, afterEach, beforeEach } from "node:test";
+import { scenario } from "../../../typescript/test/support/scenario.ts";
+import { PUBLIC_LIMITS, skip, Throng } from "../../../typescript/test/support/throng.ts";
+import { PASSWORD } from "../support/people.ts";
+import { ALGORITHMS, CLIENT_SECRET, certify, OpenIdProvider } from "../support/provider.ts";
+
+const folder = mkdtempSync(join(tmpdir(), "throng-provider-"));
+const tls = certify(folder);
+Object.assign(PUBLIC_LIMITS, { SSL_CERT_FILE: join(folder, "cert.pem") });
+after(() => rmSync(folder, { recursive: true }));
+
+let node: Throng;
+let provider: OpenIdProvider;
+
+beforeEach(async () => {
+  if (!skip) node = await Throng.start();
+});
+
+afterEach(async () => {
+  provider?.close();
+  await node?.stop();
+});
+
+/** Replaces the provider by one at another address. */
+async function configure(more = "", hasTls = false): Promise<void> {
+  provider?.close();
+  provider = new OpenIdProvider(node.url, hasTls ? tls : undefined);
+  await provider.listen();
+  await node.restartWith(`[accounts]\nsign_up = true\nurl = "${node.url}"\n[accounts.oidc]
+issuer = "${provider.issuer}"\nclient_id = "chat"\nclient_secret = "${CLIENT_SECRET}"\nsign_up = true\n${more}`);
+}
+
+async function ask(method: string, path: string, body?: object, login?: { access_token: string }) {
+  const headers = {
+    "content-type": "application/json",
+    ...(login && { authorization: `Bearer ${login.access_token}` }),
+  };
+  const answer = await fetch(node.url + path, { method, headers, body: JSON.stringify(body) });
+  return { ...(answer.status === 204 ? {} : await answer.json()), status: answer.status };
+}
+
+async function logIn(who: string, invitation?: string) {
+  const { url, flow } = await ask("POST", "/v1/oidc/start");
+  return ask("POST", "/v1/oidc/login", { flow, query: await provider.visit(url, who), invitation });
+}
+
+const signUp = (name: string) => ask("POST", "/v1/accounts", { name, password: PASSWORD });
+
+scenario("every algorithm works with the secret in the header and in the body, also behind TLS 1.2", skip, async () => {
+  for (const hasTls of [false, true]) {
+    await configure("", hasTls);
+    for (const algorithm of ALGORITHMS) {
+      provider.replaceKeys(algorithm);
+      for (const place of ["header", "body"] as const) {
+        provider.secretIn = place;
+        const { status, detail } = await logIn("ann");
+        assert.equal(status, 200, `${algorithm}, ${place}: ${detail}`);
+      }
+    }
+  }
+});
+
+scenario("a name is chosen once, whatever UserInfo does, and an admin can change it later", skip, async () => {
+  await configure();
+  provider.userInfo = "signed";
+  provider.replaceKeys();
+  const ann = await logIn("ann");
+  assert.deepEqual([ann.profile.name, ann.profile.display_name, ann.profile.may_rename], ["ann", "Dr ann", true]);
+  provider.userInfo = "refused";
+  const bob = await logIn("bob");
+  const choose = async (name: string, login = bob) => (await ask("PATCH", "/v1/me", { name }, login)).status;
+  const answers = [];
+  for (const name of ["ann", "admin", "Bob", "bob", "robert"]) answers.push(await choose(name));
+  assert.deepEqual([...answers, await choose("carl", await signUp("carol"))], [409, 422, 200, 200, 403, 403]);
+  assert.equal((await logIn("bob")).profile.may_rename, undefined);
+
+  const rename = async (name: string) => (await ask("PATCH", "/v1/admin/people/bob", { name }, ann)).status;
+  node.operate("user", "role", "ann", "moderator");
+  assert.equal(await rename("robert"), 403);
+  node.operate("user", "role", "ann", "admin");
+  assert.deepEqual([await rename("carol"), await rename("support"), await rename("robert")], [409, 422, 204]);
+  assert.equal((await ask("GET", "/v1/users?q=rober", undefined, bob)).users[0].id, bob.profile.id);
+  assert.deepEqual([(await signUp("bob")).status, await choose("bob", ann)], [409, 409]);
+  node.operate("user", "rename", "robert", "bob");
+  assert.equal((await logIn("bob")).profile.name, "bob");
+});
+
+scenario("groups decide who may log in and who is an admin", skip, async () => {
+  await configure('user_groups = ["staff"]\nadmin_groups = ["it"]');
+  const roleWith = async (...groups: string[]) => {
+    provider.groups.set("ann", groups);
+    const login = await logIn("ann");
+    return login.status === 200 ? ((await ask("GET", "/v1/me", undefined, login)).role ?? "member") : login.status;
+  };
+  assert.deepEqual([await roleWith("guests"), await roleWith("staff"), await roleWith("it")], [403, "member", "admin"]);
+  provider.userInfo = "refused";
+  assert.equal(await roleWith("it"), 503);
+  assert.equal(JSON.parse(node.operate("user", "show", "ann")).role, "admin");
+  provider.userInfo = "plain";
+  assert.deepEqual([await roleWith("staff"), await roleWith()], ["member", 403]);
+});
+
+scenario("an account moves to a provider by a link, and follows it to a new address", skip, async () => {
+  await configure();
+  const carol = await signUp("carol");
+  const link = node.operate("user", "link", "carol").trim();
+  await logIn("dave");
+  assert.match((await logIn("dave", link)).detail, /already have the account @dave/);
+  assert.equal((await ask("POST", "/v1/password/reset", { code: link, password: `${PASSWORD}!` })).status, 410);
+  assert.equal((await logIn("c.mueller", link)).profile.id, carol.profile.id);
+  assert.equal((await logIn("mallory", link)).status, 410);
+  assert.equal((await ask("GET", "/v1/me", undefined, carol)).status, 401);
+  assert.equal((await ask("POST", "/v1/login", { name: "carol", password: PASSWORD })).status, 401);
+
+  await configure(`former_issuers = ["${provider.issuer}"]`);
+  assert.equal((await logIn("c.mueller")).profile.id, carol.profile.id);
+  await configure();
+  assert.notEqual((await logIn("c.mueller")).profile.id, carol.profile.id);
+});
