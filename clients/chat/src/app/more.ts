@@ -14,6 +14,7 @@ export { FarQuote } from "../conversation/far-quote.tsx";
 export { Forward } from "../conversation/forward.tsx";
 export { GoToDate } from "../conversation/go-to-date.tsx";
 export { NotAvailable } from "../conversation/not-available.tsx";
+export { NotifyOffer } from "../conversation/notify-offer.tsx";
 export { BlockNotice } from "../conversation/peer.tsx";
 export { Pins } from "../conversation/pins.tsx";
 export { Reactors } from "../conversation/reactors.tsx";

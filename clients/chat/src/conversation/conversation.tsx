@@ -106,6 +106,7 @@ export function Conversation({ id, thread, seq }: ConversationProps) {
   // A reply that has failed shows here too, since its thread may be closed.
   const pending = timeline.pending.filter(({ threadOnly, error }) => !threadOnly || error);
   const hasMessages = timeline.pending.length > 0 || timeline.events.some(({ kind }) => kind === "message");
+  const hasWritten = timeline.events.some(({ own, kind }) => own && kind === "message");
   const isEmpty = !hasMessages && !timeline.hasOlder;
   const throughOf = (drawn: typeof rows) => {
     const next = rows[rows.indexOf(drawn.at(-1) as Row) + 1];
@@ -185,6 +186,7 @@ export function Conversation({ id, thread, seq }: ConversationProps) {
             )}
             {more && info.unreadReplies > 0 && <more.RepliesNotice open={thread} />}
             <Typing users={timeline.typing} />
+            {more && hasWritten && info.peer !== me && <more.NotifyOffer />}
             {more && info.peer && <more.BlockNotice user={info.peer} />}
             {more && isEncrypted(id) && <more.KeyNotice info={info} />}
             <Problem>{problem || position.problem}</Problem>

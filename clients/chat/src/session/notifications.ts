@@ -4,6 +4,7 @@ import { type ChannelEvent, type ChannelId, type ChannelInfo, eventAt } from "@t
 import { gist } from "../base/gist.ts";
 import { type Push, tagOf } from "../base/push-messages.ts";
 import type { Session } from "./session.ts";
+import { chime } from "./sound.ts";
 
 /** Reactions look like edits and deletions in the list of chats, so a message is checked at most this often. */
 const CHECK_MS = 1_500;
@@ -22,12 +23,11 @@ export class Notifications {
     this.#session = session;
   }
 
-  /** Shows the newest message of a chat. */
-  async show(info: ChannelInfo): Promise<void> {
-    if (info.last?.deleted) return;
+  /** Shows a message in place of an earlier one of its chat. */
+  async show(info: ChannelInfo, message: ChannelEvent | undefined): Promise<void> {
     const worker = await navigator.serviceWorker.ready;
     // Without `renotify`, a notification that replaces an unread one of its chat appears without a sound or a banner.
-    await this.#inTurn(() => this.#put(worker, info, info.last, { renotify: true }));
+    await this.#inTurn(() => this.#put(worker, info, message, { renotify: true, silent: chime() }));
     this.follow(info.id);
   }
 

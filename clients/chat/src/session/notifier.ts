@@ -13,6 +13,7 @@ import { read, write } from "../base/storage.ts";
 import { Value } from "../base/value.ts";
 import { calls } from "../model/attention.ts";
 import { registerWorker } from "./builds.ts";
+import { findCause } from "./cause.ts";
 import { Notifications } from "./notifications.ts";
 import { Quiet } from "./quiet.ts";
 import type { Leaving, Session } from "./session.ts";
@@ -31,6 +32,8 @@ export class Notifier extends Value<Notifying> {
   readonly #key: string;
   readonly #end = new AbortController();
   readonly #before = new Map<ChannelId, number>();
+  /** The last event of each chat that was there at the start, or has had its notification. */
+  readonly #notified = new Map<ChannelId, number>();
   #isComplete = false;
 
   constructor(session: Session) {
@@ -112,6 +115,7 @@ export class Notifier extends Value<Notifying> {
       const now = calls(info, Date.now());
       const before = this.#before.get(info.id) ?? (this.#isComplete ? 0 : now);
       this.#before.set(info.id, now);
+      if (!this.#isComplete || !this.#isOn) this.#notified.set(info.id, info.head);
       if (!this.#isOn || now === before) continue;
       if (!now) void this.#shown.withdraw(info.id);
       else if (now > before) setTimeout(() => this.#notify(info.id), UNSEEN_MS);
@@ -125,7 +129,13 @@ export class Notifier extends Value<Notifying> {
     const isDue = () => !this.#end.signal.aborted && this.#isOn && calls(view.snapshot, Date.now()) && !isSeen(id);
     // The message may be read while the setting loads.
     if (!isDue() || (await this.quiet.isOn()) || !isDue()) return;
-    await this.#shown.show(view.snapshot);
+    // If the message cannot be loaded, the notification only says that there is one.
+    const unknown = { seq: view.snapshot.head, message: undefined };
+    const notified = () => this.#notified.get(id) ?? 0;
+    const cause = await findCause(this.#session, view.snapshot, notified()).catch(() => unknown);
+    if (!cause || cause.seq <= notified() || !isDue()) return;
+    this.#notified.set(id, cause.seq);
+    await this.#shown.show(view.snapshot, cause.message);
   }
 
   #answer({ data, ports }: MessageEvent<Asked | Opened>): void {

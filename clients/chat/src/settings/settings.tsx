@@ -9,6 +9,7 @@ import { Photo } from "../finding/photo.tsx";
 import { directoryOf } from "../finding/server.ts";
 import { sentence } from "../model/errors.ts";
 import { type Notifying, notifierOf } from "../session/notifier.ts";
+import { hasSound, setSound } from "../session/sound.ts";
 import { Dialog } from "../ui/dialog.tsx";
 import { Face } from "../ui/face.tsx";
 import { Field, Problem } from "../ui/field.tsx";
@@ -113,14 +114,26 @@ function Notifications() {
   const notifier = notifierOf(useSession());
   const state = useView(notifier);
   const isOn = state === "on" || state === "open";
+  const sounds = useView(hasSound);
   return (
-    <Switch
-      label="Notifications"
-      hint={HINTS[state]}
-      isOn={isOn}
-      isPossible={state !== "blocked" && state !== "missing"}
-      onChange={() => (isOn ? notifier.turnOff() : notifier.turnOn())}
-    />
+    <>
+      <Switch
+        label="Notifications"
+        hint={HINTS[state]}
+        isOn={isOn}
+        isPossible={state !== "blocked" && state !== "missing"}
+        onChange={() => (isOn ? notifier.turnOff() : notifier.turnOn())}
+      />
+      {isOn && (
+        <Switch
+          label="Sound"
+          hint="While Throng is open. When it is closed, your system decides."
+          isOn={sounds}
+          isPossible
+          onChange={async () => setSound(!sounds)}
+        />
+      )}
+    </>
   );
 }
 

@@ -74,6 +74,7 @@ export interface More {
   readonly keepFresh: (session: Session) => void;
 
   // conversation/
+  readonly NotifyOffer: Part;
   readonly BlockNotice: Part<{ user: UserId }>;
   readonly Decide: Part<{ channel: Channel; info: ChannelInfo; timeline: Timeline }>;
   readonly DeleteMessage: Part<DeleteMessageProps>;

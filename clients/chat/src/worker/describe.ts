@@ -1,12 +1,14 @@
 /** Fetches what a notification says. A push message has only the number of an event. */
 
-import type { Attachment, UserId } from "@throng/client";
+import type { Attachment, ChannelInfo, UserId } from "@throng/client";
 import { isEncrypted } from "@throng/client/encryption";
 import { peek } from "@throng/client/peek";
 import { sharedToken } from "@throng/client/worker";
 import { gist } from "../base/gist.ts";
 import type { Names } from "../base/names.ts";
 import type { Push } from "../base/push-messages.ts";
+import { hearsMentions } from "../model/attention.ts";
+import { CANDIDATES_MAX, causeOf } from "../model/cause.ts";
 import { labelOf } from "../model/files.ts";
 import { distinctNames } from "../model/names.ts";
 import { oneLine } from "../model/text.ts";
@@ -16,8 +18,10 @@ declare const self: ServiceWorkerGlobalScope;
 /** The push messages of a burst share a token. */
 const TOKEN_MS = 30_000;
 const REQUEST_MS = 15_000;
-/** How far back the message is looked for, if reactions or other events have followed it. */
-const EVENTS_MAX = 20;
+/** A chat with a new message is among this many at the top of the list. */
+const ROWS_MAX = 10;
+/** The member number that mentions all. */
+const EVERYONE = 0;
 
 export interface Words {
   readonly title: string;
@@ -34,6 +38,8 @@ interface Message {
   readonly state?: string;
   readonly silent?: boolean;
   readonly target?: number;
+  readonly thread?: number;
+  readonly also_in_chat?: boolean;
   readonly call?: unknown;
   readonly mentions?: readonly number[];
   readonly files?: readonly File[];
@@ -68,10 +74,8 @@ export async function describe(push: Push, { titles, people }: Names): Promise<W
     if (!answer.ok) throw new Error(`the server answered ${answer.status}`);
     return answer.json();
   };
-  const [message, chat] = await Promise.all([
-    find(push, get),
-    get<{ class: string; settings: { name?: string } }>(`channels/${push.channel}`),
-  ]);
+  const described = get<{ class: string; member: number; settings: { name?: string } }>(`channels/${push.channel}`);
+  const [message, chat] = await Promise.all([find(push, get, described), described]);
   const { seq } = message;
   const { sender, text } = isEncrypted(push.channel)
     ? await decrypted(push, message)
@@ -88,20 +92,43 @@ export async function describe(push: Push, { titles, people }: Names): Promise<W
   return { title: chat.settings.name || titles[push.channel] || "Group", body: `\u2068${name}\u2069: ${text}`, seq };
 }
 
-/**
- * The newest message up to the event of the push message that may have caused it, or that such an edit has changed. It
- * is nearly always that event.
- */
-async function find({ user, channel, seq }: Push, get: Get): Promise<Message> {
+/** The message that has caused a push message, which only names the newest event of its chat. */
+async function find({ user, channel, seq }: Push, get: Get, chat: Promise<{ member: number }>): Promise<Message> {
   const page = (last: number, limit: number) =>
     get<{ events: Message[]; head: number }>(`channels/${channel}/events?before=${last + 1}&limit=${limit}`);
-  const [blocked, newest] = await Promise.all([get<{ users: { id: UserId }[] }>("me/blocks"), page(seq, 1)]);
-  const ignored = new Set([user, ...blocked.users.map(({ id }) => id)]);
-  const notifies = ({ kind, sender_id: sender, silent, mentions = [] }: Message) =>
-    !ignored.has(sender ?? user) && (kind === "edit" ? mentions.length > 0 : kind === "message" && !silent);
-  const found = newest.events.find(notifies) ?? (await page(seq, EVENTS_MAX)).events.findLast(notifies);
+  type Row = { id: string; read: number; notify: ChannelInfo["notify"]; is_large: boolean };
+  const [{ member }, { events, head }, blocks, inbox] = await Promise.all([
+    chat,
+    page(seq, CANDIDATES_MAX),
+    get<{ users: { id: UserId }[] }>("me/blocks"),
+    get<{ channels: Row[] }>(`inbox?limit=${ROWS_MAX}&recent=1&events=1`),
+  ]);
+  type Followed = { threads: { channel: string; first: number; read: number }[] };
+  const { threads } = events.some(({ thread }) => thread) ? await get<Followed>("threads") : { threads: [] };
+  const { read = 0, notify = "all", is_large: isLarge = false } = inbox.channels.find(({ id }) => id === channel) ?? {};
+  const reader = {
+    user,
+    blocked: blocks.users.map(({ id }) => id),
+    read,
+    hearsOnlyMentions: hearsMentions({ notify, isLarge }),
+    threads: threads.filter((thread) => thread.channel === channel),
+  };
+  const candidates = events.map((event) => ({
+    event,
+    seq: event.seq,
+    isMessage: event.kind === "message",
+    sender: event.sender_id,
+    isSilent: !!event.silent,
+    isDeleted: event.state === "erased",
+    isMention: !!event.mentions?.some((one) => one === member || one === EVERYONE),
+    thread: event.thread,
+    threadOnly: !!event.thread && !event.also_in_chat,
+  }));
+  // Browsers demand a notification for every push message, also if its message was deleted meanwhile.
+  const withDeleted = candidates.map((one) => ({ ...one, isDeleted: false }));
+  const found = (causeOf(candidates, reader) ?? causeOf(withDeleted, reader))?.event;
   const message = found?.kind === "edit" ? (await page(found.target ?? 0, 1)).events[0] : found;
-  if (message && newest.head >= seq) return message;
+  if (message && head >= seq) return message;
   throw new Error("there is no such message");
 }
 

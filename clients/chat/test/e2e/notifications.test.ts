@@ -123,6 +123,23 @@ scenario("a notification follows an edit, and ends with its message, reply or gr
     await expect("");
     await send("one more");
     await expect("one more");
+
+    // Neither a blocked member nor what follows a mention takes the place of the message that notifies.
+    const [own, pest] = [new Accounts({ url: server.url }), new Accounts({ url: server.url })];
+    await own.login(fresh("ada"), PASSWORD);
+    const { id } = (await pest.signUp(fresh("troll"), PASSWORD)).profile;
+    await blocks(own).add(id);
+    const path = `/v1/channels/${group.id}`;
+    await accounts.request("PUT", `${path}/members/${id}`);
+    await send("good morning");
+    await pest.request("POST", `${path}/messages`, { text: "an insult" });
+    await expect("good morning");
+    await own.request("PATCH", `${path}/flags`, { notify: "mentions" });
+    await page.getByRole("button", { name: "Options for Plans" }).dispatchEvent("click");
+    await page.getByRole("button", { name: "Notify about everything" }).waitFor();
+    await page.keyboard.press("Escape");
+    await Promise.all([send("production is down", { mentions: [ada] }), send("anyone for lunch?")]);
+    await expect("production is down");
     await directory(options).deleteGroup(group.id);
     await expect("");
   } finally {
@@ -244,6 +261,10 @@ async function describesGroups(
     await post(accounts, "unrelated");
     await accounts.request("PATCH", `${path}/messages/${older.seq}`, { text: "do you come?", mentions: [2] });
     await expect({ ...push, seq: (await post(pest, "an insult")).seq }, `港の祭り: ${sender}: do you come?`);
+
+    await own.request("PATCH", `${path}/flags`, { notify: "mentions" });
+    await accounts.request("POST", `${path}/messages`, { text: "production is down", mentions: [2] });
+    await expect({ ...push, seq: (await post(accounts, "lunch?")).seq }, `港の祭り: ${sender}: production is down`);
   } finally {
     await client.close();
   }
@@ -276,6 +297,24 @@ scenario("a service worker and the pages share a login without ending it", NO_NO
     [fresh("zoe"), PASSWORD] as const,
   );
   assert.deepEqual(found, [[200, 200, 200, 200, 200], "the login has ended", false]);
+});
+
+scenario("notifications are offered once, after the first message of the user", false, async () => {
+  const page = await openWindow(browser, server.url);
+  const other = await openWindow(browser, server.url);
+  await Promise.all([signUp(page, fresh("eli")), signUp(other, fresh("fox"))]);
+  await startChat(page, [fresh("fox")]);
+  const offer = page.getByText("Get a notification when someone answers?");
+  assert.equal(await offer.count(), 0);
+  await say(page, "are you there?");
+  await offer.waitFor();
+  await inspect(page, "notify-offer");
+  await click(page, "Not now");
+  await page.reload();
+  await say(page, "hello?");
+  await page.locator("li.m[data-seq='4']").waitFor();
+  await page.getByRole("button", { name: "Attach files" }).waitFor();
+  assert.equal(await offer.count(), 0);
 });
 
 scenario("do not disturb silences the page, also if another device has switched it on", false, async () => {

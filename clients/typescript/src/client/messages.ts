@@ -1,9 +1,10 @@
-/** Single messages: loading one by its number, who has reacted to it, and copies of its files for another channel. */
+/** Single messages: loading one by its number, whom it notifies, who has reacted, and copies of its files for another channel. */
 
 import type { AccountsApi, ChannelEvent, ChannelId, Client, UserId } from "../api.js";
 import { checkId, checkNumber } from "../base/arguments.js";
-import { numberIn } from "../engine/changes.js";
-import { Attribute } from "../wire/values.js";
+import { numberIn, numbersIn } from "../engine/changes.js";
+import type { Answer } from "../wire/frames.js";
+import { Attribute, EVERYONE, SILENT_ATTRIBUTE } from "../wire/values.js";
 import { type Attachment, filesOf } from "./attachments.js";
 import type { ClientView } from "./client.js";
 
@@ -30,6 +31,22 @@ export async function messageAt(client: Client, id: ChannelId, seq: number): Pro
   const event = await eventAt(client, id, seq);
   const target = event?.kind === "change" && numberIn(event.attributes, Attribute.Target);
   return target ? eventAt(client, id, target) : event;
+}
+
+/** Whether the sender of a message has asked that it notify no one. */
+export const isSilent = ({ attributes }: Pick<ChannelEvent, "attributes">): boolean => attributes.has(SILENT_ATTRIBUTE);
+
+/** Those of a channel's events that mention the user or everyone: messages, and edits that add the user. */
+export async function mentioning(
+  client: Client,
+  id: ChannelId,
+  events: readonly ChannelEvent[],
+): Promise<readonly ChannelEvent[]> {
+  const named = ({ attributes }: ChannelEvent) => numbersIn(attributes, Attribute.Mentions);
+  if (!events.some((event) => named(event).length)) return [];
+  const asked = (client as ClientView).call("ask", "DESCRIBE", { channel: checkId(id, "channel") });
+  const { member } = (await asked) as Answer<"DESCRIBE">;
+  return events.filter((event) => named(event).some((one) => one === member || one === EVERYONE));
 }
 
 /** Up to 100 people who have reacted to a message. `after`: the `member` of the last one of the previous page. */

@@ -40,6 +40,8 @@ export const enum Attribute {
   ReplyTo,
   Mentions,
 }
+/** The attribute of a message that notifies no one. */
+export const SILENT_ATTRIBUTE = 7;
 /** The attribute of a message that began a call. */
 export const CALL_ATTRIBUTE = 8;
 /** Follows the number in {@link Attribute.Thread} if the reply is also in the chat. */
