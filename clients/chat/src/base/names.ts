@@ -5,12 +5,14 @@ import type { ChannelId, Profile, UserId } from "@throng/client";
 export interface Names {
   readonly titles: Readonly<Record<ChannelId, string>>;
   readonly people: readonly Profile[];
+  /** Whom a message can mention in the groups that were open. */
+  readonly members: Readonly<Record<ChannelId, readonly UserId[]>>;
 }
 
 /** The name of a cache, and the address of its only entry. */
 const nameOf = (user: UserId): string => `/throng-names/${user}`;
 
-export const NO_NAMES: Names = { titles: {}, people: [] };
+export const NO_NAMES: Names = { titles: {}, people: [], members: {} };
 
 /** Pages without https have no caches, and private windows may refuse them. */
 async function attempt<T>(task: () => Promise<T>): Promise<T | undefined> {

@@ -1,4 +1,4 @@
-/** The message input. Each chat keeps its own draft, which survives a reload. */
+/** The message input. Each chat keeps its own draft with its quote, which survive a reload. */
 
 import { type Attachment, type ChannelEvent, type ChannelId, filesOf, type SendOutcome } from "@throng/client";
 import type { ComponentChildren, Ref } from "preact";
@@ -7,7 +7,7 @@ import { type Mentionable, mentioned } from "../model/mentions.ts";
 import { complain } from "../ui/complaint.tsx";
 import { EmojiButton } from "../ui/emoji.tsx";
 import { useMedia, useSession, useView } from "../ui/hooks.ts";
-import { type About, Topic } from "./topic.tsx";
+import { Topic } from "./topic.tsx";
 import { useFiles } from "./use-files.tsx";
 import { useMention } from "./use-mention.tsx";
 
@@ -28,7 +28,7 @@ interface ComposerProps {
   readonly silence: string;
   /** In a thread: whether files and voice notes go to the chat too. */
   readonly alsoInChat?: boolean;
-  readonly onSend: (text: string, replyTo: ChannelEvent | undefined) => Promise<SendOutcome>;
+  readonly onSend: (text: string, replyTo: Pick<ChannelEvent, "seq" | "sender"> | undefined) => Promise<SendOutcome>;
   /** Called instead of `onSend` for a message with files, which is sent when they are uploaded. */
   readonly onSendFiles?: () => void;
   readonly onEdit: (message: ChannelEvent, text: string) => void;
@@ -42,18 +42,22 @@ interface ComposerProps {
 
 export function Composer(props: ComposerProps) {
   const { channel, title, people, silence, onSend, onEdit, onEditLast, onTyping, handle, children } = props;
-  const { connection, drafts } = useSession();
+  const { connection, drafts, quotes } = useSession();
   const isOffline = useView(connection).type === "offline";
   const isTouch = useMedia("(pointer: coarse)");
   const field = useRef<HTMLTextAreaElement>(null);
-  const [about, setAbout] = useState<About>();
-  const isEditing = about?.type === "edit";
+  const [edited, setEdited] = useState<ChannelEvent>();
+  const isEditing = !!edited;
+  const [seq, sender] = useView(quotes).get(channel)?.split(" ") ?? [];
+  const quoted = seq ? { seq: Number(seq), sender: sender || undefined } : undefined;
+  const about = edited ?? quoted?.seq;
   const mention = useMention(field, people);
 
   const show = (text: string) => {
     if (!field.current) return;
     field.current.value = text;
     grow(field.current);
+    mention.close();
   };
   const write = (text: string) => {
     drafts.put(channel, text);
@@ -61,18 +65,19 @@ export function Composer(props: ComposerProps) {
   };
   /** Ends a reply or an edit. The draft from before an edit returns. */
   const leave = () => {
-    setAbout(undefined);
+    setEdited(undefined);
     if (isEditing) show(drafts.of(channel));
+    else quotes.put(channel, "");
     field.current?.focus();
   };
   const files = useFiles({
     place: channel,
     isOn: !isEditing,
-    options: { replyTo: about?.message.seq, alsoInChat: props.alsoInChat },
+    options: { replyTo: quoted?.seq, alsoInChat: props.alsoInChat },
     focus: () => field.current?.focus(),
     restore: (text) => write([text, field.current?.value].filter(Boolean).join("\n")),
     onSent: () => {
-      setAbout(undefined);
+      quotes.put(channel, "");
       props.onSendFiles?.();
     },
   });
@@ -86,11 +91,11 @@ export function Composer(props: ComposerProps) {
     },
     reply: (message) => {
       if (isEditing) leave();
-      setAbout({ type: "reply", message });
+      quotes.put(channel, `${message.seq} ${message.sender ?? ""}`);
       field.current?.focus();
     },
     edit: (message) => {
-      setAbout({ type: "edit", message });
+      setEdited(message);
       show(message.text);
       field.current?.focus();
     },
@@ -110,13 +115,13 @@ export function Composer(props: ComposerProps) {
     event.preventDefault();
     const text = field.current?.value.trim() ?? "";
     field.current?.focus();
-    if (files.send(text, mentioned(text, people, about?.message.sender))) return write("");
-    if (!text && !(isEditing && filesOf(about.message).length)) return; // files need no caption
-    if (isEditing) {
-      if (text !== about.message.text) onEdit(about.message, text);
+    if (files.send(text, mentioned(text, people, quoted?.sender))) return write("");
+    if (!text && !(edited && filesOf(edited).length)) return; // files need no caption
+    if (edited) {
+      if (text !== edited.text) onEdit(edited, text);
     } else {
       write("");
-      void onSend(text, about?.message).then((result) => {
+      void onSend(text, quoted).then((result) => {
         // These have not reached the outbox, so no row shows them.
         if (result.outcome !== "rejected" || !/busy|offline/.test(result.error.code)) return;
         write(`${text}\n${drafts.of(channel)}`.trim());
@@ -162,7 +167,7 @@ export function Composer(props: ComposerProps) {
       {children}
       {mention.menu}
       <div class="field">
-        {about && <Topic about={about} onClose={leave} />}
+        {about && <Topic message={about} onClose={leave} />}
         {files.tray}
         <EmojiButton onPick={pick} />
         <textarea

@@ -8,18 +8,23 @@ import { useSession, useView } from "../ui/hooks.ts";
 import { Icon } from "../ui/icons.tsx";
 import { useMore } from "../ui/later.tsx";
 
-/** The message that another one answers. It may not be loaded yet. */
+/** The message that another one answers. */
 export function Quote({ seq }: { seq: number }) {
-  const { find, show } = useChat();
-  const more = useMore();
-  const message = find(seq);
+  const { show } = useChat();
   return (
     <button type="button" class="quote" title="Show the message" onClick={() => show(seq)}>
       <Icon name="reply" />
       <span class="hush">Reply to </span>
-      {message || !more ? <Quoted message={message} /> : <more.FarQuote key={seq} seq={seq} />}
+      <QuotedAt seq={seq} />
     </button>
   );
+}
+
+/** The sender and the text of a message, which may not be loaded yet. */
+export function QuotedAt({ seq }: { seq: number }) {
+  const message = useChat().find(seq);
+  const more = useMore();
+  return message || !more ? <Quoted message={message} /> : <more.FarQuote key={seq} seq={seq} />;
 }
 
 export function Quoted({ message }: { message: ChannelEvent | undefined }) {

@@ -1,23 +1,23 @@
-import type { ChannelEvent } from "@throng/client";
-import { useSession } from "../ui/hooks.ts";
-import { Icon } from "../ui/icons.tsx";
-import { summary } from "./message-parts.tsx";
-
 /** The message that the text in the field answers or replaces. */
-export interface About {
-  readonly type: "reply" | "edit";
-  readonly message: ChannelEvent;
-}
 
-export function Topic({ about: { type, message }, onClose }: { about: About; onClose: () => void }) {
-  const { people } = useSession();
-  const name = message.own ? "you" : message.sender && people.nameOf(message.sender);
-  const isReply = type === "reply";
+import type { ChannelEvent } from "@throng/client";
+import { Icon } from "../ui/icons.tsx";
+import { QuotedAt, summary } from "./message-parts.tsx";
+
+/** `message`: the one that is changed, or the number of the one that is answered. */
+export function Topic({ message, onClose }: { message: ChannelEvent | number; onClose: () => void }) {
+  const isReply = typeof message === "number";
   return (
     <div class="with">
       <Icon name={isReply ? "reply" : "write"} />
-      <b>{isReply ? name : "Edit"}</b>
-      <span class="cut soft">{summary(message)}</span>
+      {isReply ? (
+        <QuotedAt seq={message} />
+      ) : (
+        <>
+          <b>Edit</b>
+          <span class="cut">{summary(message)}</span>
+        </>
+      )}
       <button
         type="button"
         class="ico"

@@ -60,5 +60,5 @@ export function useMention(field: RefObject<HTMLTextAreaElement | null>, people:
       ))}
     </ul>
   );
-  return { look, onKey, attributes, menu };
+  return { look, close: () => setTyped(undefined), onKey, attributes, menu };
 }

@@ -53,10 +53,12 @@ function goneGroup({ client, groups }: Session): ChannelId | undefined {
 
 /** What the user wrote stays unless the group was deleted: someone who was removed may be added again. */
 async function forget(session: Session, id: ChannelId): Promise<void> {
-  const { client, drafts, groups, fileOutbox } = session;
+  const { client, drafts, quotes, groups, fileOutbox } = session;
   const channel = client.channel(id);
   if (await wasDeleted(channel)) {
-    for (const place of drafts.snapshot.keys()) if (place.startsWith(id)) drafts.put(place, "");
+    for (const kept of [drafts, quotes]) {
+      for (const place of kept.snapshot.keys()) if (place.startsWith(id)) kept.put(place, "");
+    }
     for (const upload of fileOutbox?.snapshot ?? []) if (upload.channel === id) uploadsOf(session).remove(upload);
     discardUnsent(channel);
     const photo = groupPhoto(id, groups.snapshot.get(id)?.avatar ?? "");

@@ -10,8 +10,9 @@ const DRAFTS_MAX = 100;
 export class Drafts extends Value<ReadonlyMap<ChannelId, string>> {
   readonly #key: string;
 
-  constructor(user: UserId) {
-    const key = `throng.drafts.${user}`;
+  /** `quotes` has the number and the sender of the message that each draft answers, with a space between them. */
+  constructor(user: UserId, kind: "drafts" | "quotes" = "drafts") {
+    const key = `throng.${kind}.${user}`;
     super(parse(read(key)));
     this.#key = key;
   }

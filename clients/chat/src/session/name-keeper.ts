@@ -5,6 +5,8 @@ import type { Session } from "./session.ts";
 
 const TITLES_MAX = 500;
 const PEOPLE_MAX = 1_000;
+/** Ids in the member lists of all groups. The newest chats come first. */
+const MEMBERS_MAX = 10_000;
 /** Changes are written this long after the first one. */
 const WRITE_MS = 1_000;
 
@@ -33,10 +35,21 @@ function namesIn(session: Session): Names {
     const title = session.groups.snapshot.get(info.id)?.name || (isLoaded && session.title(info));
     return [info.id, title || session.stored.titles[info.id]];
   });
-  // Those in the list of chats come first, and then those who were loaded last.
+  let room = MEMBERS_MAX;
+  const groups = chats.flatMap(({ id, peer }) => {
+    const users = peer ? undefined : (members.get(id)?.map(({ user }) => user) ?? session.stored.members[id]);
+    if (!users || users.length > room) return [];
+    room -= users.length;
+    return [[id, users] as const];
+  });
+  // Those in the list of chats come first, then the members of its groups, and then those who were loaded last.
   const listed = chats.flatMap(({ peer, last }) => [peer, last?.sender]);
-  const users = new Set([...listed, ...[...profiles.keys()].reverse()]);
+  const users = new Set([...listed, ...groups.flatMap(([, users]) => users), ...[...profiles.keys()].reverse()]);
   const people = [...users].flatMap((user) => (user && profiles.get(user)) || []).slice(0, PEOPLE_MAX);
   // The order of the chats changes with every message.
-  return { titles: Object.fromEntries(titles.sort()), people: people.sort((a, b) => (a.id < b.id ? -1 : 1)) };
+  return {
+    titles: Object.fromEntries(titles.sort()),
+    people: people.sort((a, b) => (a.id < b.id ? -1 : 1)),
+    members: Object.fromEntries(groups.sort()),
+  };
 }

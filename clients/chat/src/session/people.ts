@@ -141,9 +141,9 @@ export class People extends Value<Known> {
       const { users } = await this.#accounts.request<Users>("GET", `/v1/users?ids=${ids}`).catch(() => ({ users: [] }));
       const changed = users
         .map(({ display_name: displayName, ...rest }) => ({ ...rest, displayName }))
-        .filter(({ id, displayName, photo }) => {
+        .filter(({ id, name, displayName, photo }) => {
           const known = this.snapshot.profiles.get(id);
-          return displayName !== known?.displayName || photo !== known.photo;
+          return name !== known?.name || displayName !== known.displayName || photo !== known.photo;
         });
       if (changed.length) this.remember(changed);
     }

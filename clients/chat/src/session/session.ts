@@ -41,6 +41,7 @@ export class Session {
   /** Counts the times that the recovery key was entered. What was loaded before may be readable now. */
   readonly unlocks = new Value(0);
   readonly drafts: Drafts;
+  readonly quotes: Drafts;
   /** The text in the field above the chats, the only chat to search, and whether both stay when the page changes. */
   readonly search = new Value<{ query: string; channel?: string | undefined; isKept?: boolean }>({ query: "" });
   /** Ends notifications; set by `notifier.ts`, which loads later. */
@@ -85,8 +86,9 @@ export class Session {
     this.people = new People(this.client, accounts, account.profile);
     this.groups = new Groups(this.client, this.me);
     this.drafts = new Drafts(this.me);
+    this.quotes = new Drafts(this.me, "quotes");
     this.restored = readNames(this.me).then((names) => {
-      this.stored = names;
+      this.stored = { ...NO_NAMES, ...names };
       this.people.remember(
         names.people.filter(({ id }) => !this.people.snapshot.profiles.has(id)),
         0,
@@ -96,7 +98,7 @@ export class Session {
     const onStorage = ({ key }: StorageEvent) => {
       // Another tab may have logged out while the server could not be reached.
       if (accounts.current?.device !== account.device) void this.leave("refused");
-      else this.drafts.changed(key);
+      else for (const kept of [this.drafts, this.quotes]) kept.changed(key);
     };
     addEventListener("storage", onStorage, { signal: this.#end.signal });
   }
@@ -155,6 +157,7 @@ export class Session {
     }
     if (reason === "logout") {
       this.drafts.clear();
+      this.quotes.clear();
       await this.fileOutbox?.clear();
       await this.accounts.logout();
     }
@@ -169,10 +172,11 @@ export class Session {
     deleteKeys(this.me);
   }
 
-  /** Whom a message in a group can mention. */
+  /** Whom a message in a group can mention. Until its members are loaded, they are those of the last visit. */
   mentionable(info: ChannelInfo): readonly Mentionable[] {
     if (info.class === "direct") return [];
-    const found = (this.people.members(info) ?? []).flatMap(({ user }) => {
+    const users = this.people.members(info)?.map(({ user }) => user) ?? this.stored.members[info.id] ?? [];
+    const found = users.flatMap((user) => {
       const profile = user === this.me ? undefined : this.people.profile(user);
       return profile ? { name: profile.name, label: profile.displayName || profile.name, user } : [];
     });

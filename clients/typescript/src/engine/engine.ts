@@ -176,10 +176,16 @@ export class Engine implements Session, Backend {
 
   members(id: string): Promise<readonly Member[]> {
     const chan = this.channel(id);
-    chan.members ??= this.#loader.members(chan).catch((error) => {
-      chan.members = undefined;
-      throw error;
-    });
+    chan.members ??= this.#loader.members(chan).then(
+      (members) => {
+        this.touch(chan); // with their numbers in the store, a message can mention them without a network
+        return members;
+      },
+      (error) => {
+        chan.members = undefined;
+        throw error;
+      },
+    );
     return chan.members;
   }
 

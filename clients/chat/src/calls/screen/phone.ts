@@ -43,6 +43,8 @@ export class Phone {
   ) {
     this.calls = calls(session.client, { url: SERVER, token: session.accounts.token, earlier });
     session.hangUp = () => this.calls.close();
+    const warn = (event: Event) => this.calls.snapshot.call && event.preventDefault();
+    addEventListener("beforeunload", warn, { signal: session.ended });
   }
 
   start(channel: ChannelId, video: boolean): void {

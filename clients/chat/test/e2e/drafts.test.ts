@@ -1,0 +1,118 @@
+/** What someone writes keeps its quote and its mentions, and a long quote keeps to its place. */
+
+import assert from "node:assert/strict";
+import { after, afterEach, before } from "node:test";
+import type { Browser, Page } from "playwright-core";
+import { Accounts } from "../../../typescript/src/index.ts";
+import { scenario } from "../../../typescript/test/support/scenario.ts";
+import { skip, Throng } from "../../../typescript/test/support/throng.ts";
+import { untilIs } from "../../../typescript/test/support/until.ts";
+import { closeWindows, hasValue, inspect, launch, openWindow } from "../support/browser.ts";
+import { click, field, logIn, message, PASSWORD, row } from "../support/people.ts";
+
+const LONG_NAME = "Maximiliane Freifrau von und zu Hohenlohe-Waldenburg-Schillings";
+const LONG_TEXT = "We moved the release to Friday because the payment provider has not confirmed the keys. ".repeat(4);
+
+interface Event {
+  readonly text?: string;
+  readonly reply_to?: number;
+  readonly mentions?: readonly number[];
+}
+
+let browser: Browser;
+let node: Throng;
+
+before(async () => {
+  browser = await launch();
+  if (!skip) node = await Throng.start();
+});
+afterEach(() => closeWindows(browser));
+after(async () => {
+  await browser?.close();
+  await node?.stop();
+});
+
+/** A group of three with one long message by its owner. The third member never writes. */
+async function group(names: readonly [string, string, string]) {
+  const [owner, ...others] = names.map(() => new Accounts({ url: node.url })) as [Accounts, Accounts, Accounts];
+  await owner.signUp(names[0], PASSWORD, LONG_NAME);
+  const members = await Promise.all(
+    others.map(async (one, at) => (await one.signUp(names[at + 1]!, PASSWORD)).profile.id),
+  );
+  const { id } = await owner.request<{ id: string }>("POST", "/v1/channels", { class: "group", members: [members[0]] });
+  const path = `/v1/channels/${id}`;
+  await owner.request("PUT", `${path}/members/${members[1]}`);
+  await owner.request("PATCH", path, { name: "Release" });
+  const { seq } = await owner.request<{ seq: number }>("POST", `${path}/messages`, { text: LONG_TEXT });
+  const stored = (text: string) =>
+    untilIs(
+      async () =>
+        (await owner.request<{ events: Event[] }>("GET", `${path}/events`)).events.find((it) => it.text === text),
+      Boolean,
+    );
+  return { owner, path, seq, stored };
+}
+
+async function open(name: string, options = {}): Promise<Page> {
+  const page = await openWindow(browser, node.url, options);
+  await logIn(page, name);
+  await row(page, "Release").click();
+  await message(page, "We moved").first().waitFor();
+  return page;
+}
+
+scenario(
+  "a draft keeps its quote in another chat and across a reload, and the quote fits the window",
+  skip,
+  async () => {
+    const { owner, path, seq, stored } = await group(["ann", "bob", "cem"]);
+    await owner.request("POST", `${path}/messages`, { text: "Any objections?", reply_to: seq });
+    const page = await open("bob");
+    await page.locator(`[data-seq="${seq}"]`).hover();
+    await page.locator(`[data-seq="${seq}"]`).getByRole("button", { name: "Reply", exact: true }).click();
+    await field(page).fill("thanks @cem");
+    await page.getByRole("link", { name: "New chat" }).click();
+    await row(page, "Release").click();
+    await page.reload();
+    await page.locator(".with").getByText("We moved").waitFor();
+    await hasValue(field(page), "thanks @cem");
+    await field(page).fill("thanks @ce");
+    await field(page).fill("thanks @cem");
+    await page.getByRole("option", { name: "cem" }).waitFor();
+    await click(page, "Send");
+    const { reply_to, mentions } = (await stored("thanks @cem"))!;
+    assert.deepEqual([reply_to, mentions], [seq, [1, 3]]);
+    assert.equal(await page.locator(".with, .names").count(), 0);
+
+    await page.locator(`[data-seq="${seq}"]`).press("r");
+    for (const width of [1440, 390]) {
+      await page.setViewportSize({ width, height: 850 });
+      await inspect(page, `long-quotes-${width}`);
+      for (const quote of await page.locator(".quote, .with").all()) {
+        const box = (await quote.boundingBox())!;
+        assert.ok(box.x >= 0 && box.x + box.width <= width && box.width > 150 && box.height < 50, JSON.stringify(box));
+      }
+    }
+  },
+);
+
+scenario("a mention that is written after a start without a network reaches its person", skip, async () => {
+  const { stored } = await group(["dan", "eva", "fay"]);
+  const page = await open("eva", { serviceWorkers: "allow" });
+  await page.evaluate(async () => void (await navigator.serviceWorker.ready));
+  const kept = async () =>
+    (await (await caches.match((await caches.keys()).find((it) => it.includes("names")) ?? ""))?.text()) ?? "";
+  await untilIs(
+    () => page.evaluate(kept),
+    (names) => names.includes("fay"),
+  );
+  await node.kill();
+  await page.reload();
+  await message(page, "We moved").waitFor();
+  await field(page).fill("@fay please approve");
+  await field(page).press("Enter");
+  await message(page, "please approve").waitFor();
+  await page.reload();
+  await node.start();
+  assert.deepEqual((await stored("@fay please approve"))!.mentions, [3]);
+});
