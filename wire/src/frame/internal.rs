@@ -1,5 +1,6 @@
 //! Requests and answers that only servers exchange. They have the layout of frames, but no client sees them.
 
+use super::WorkingHours;
 use super::layout::{AtMost, Form, Limit, layout, simple};
 use crate::error::DecodeError;
 use crate::ids::{ChannelId, ServerTs, UserId, UserSeq};
@@ -109,10 +110,11 @@ layout! {
         issued_s: u32,
     }
 
-    /// Send the user no push notifications before a time; 0 ends the quiet time at once.
+    /// Send the user no push notifications before a time, and outside some hours; 0 ends the quiet time at once.
     #[derive(Copy)]
     pub struct Quiet {
         until: ServerTs,
+        hours: WorkingHours,
     }
 
     /// Choose whether others see what the user reads, and the user what others read.

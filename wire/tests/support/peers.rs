@@ -52,7 +52,12 @@ fn op() -> impl Strategy<Value = Op> {
         any_of!(LogOut { revocation: revocation(), tokens_s: any::<u32>() }),
         any_of!(Push { subscription: proptest::option::of(push()), issued_s: any::<u32>() }),
         any_of!(HideReads { is_hidden: flag() }),
-        any_of!(Quiet { until: ts() }),
+        any_of!(Quiet {
+            until: ts(),
+            hours: any::<(u8, u8, u8, i8)>().prop_map(|(days, from, until, offset)| {
+                WorkingHours::new(days, from.into(), until.into(), offset.into()).unwrap_or_default()
+            })
+        }),
         any_of!(SetListed { list: people_list(), user: user(), is_listed: flag() }),
         any_of!(People { list: people_list() }),
         Just(Op::Requests(Requests)),

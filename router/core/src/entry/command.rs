@@ -4,7 +4,7 @@ use bytes::Bytes;
 use throng_wire::event::EventKind;
 use throng_wire::frame::{
     Archive, Blob, CallAction, ChannelClass, Claim, Commit, Consumer, Enroll, FeedCursor, FlagChange,
-    Invitation, Mark, Measure, Participant, Relay,
+    Invitation, Mark, Measure, Participant, Relay, WorkingHours,
 };
 use throng_wire::ids::{
     BlobId, ChannelId, ClientMsgId, DeviceId, MemberNo, Seq, ServerTs, ShardId, Tenant, UserId,
@@ -171,7 +171,7 @@ layouts! {
     Seen { users }
     Received { marks }
     HideReads { tenant, user, is_hidden }
-    Quiet { tenant, user, until }
+    Quiet { tenant, user, until, hours }
     Push { tenant, user, device, issued_s, subscription }
     Pushed { key, seq, is_removal, is_shown }
     PushGone { tenant, user, device, address }
@@ -304,6 +304,8 @@ pub struct Quiet {
     pub user: UserId,
     /// The end of the quiet time; 0 ends it at once.
     pub until: ServerTs,
+    /// The user gets no notifications outside these hours either.
+    pub hours: WorkingHours,
 }
 
 /// Closes a notification, unless a newer message has arrived.

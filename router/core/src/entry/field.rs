@@ -4,6 +4,7 @@ use bytes::{BufMut, Bytes};
 use throng_wire::frame::{
     Archive, Blob, CallAction, ChangeKinds, ChannelClass, Claim, Commit, CommitSummary, Consumer, Enroll,
     FeedCursor, FlagChange, Invitation, KeyPackage, Mark, Measure, Participant, Relay, Role, Segment,
+    WorkingHours,
 };
 use throng_wire::ids::{
     BlobId, ChannelId, DeviceId, Epoch, MemberNo, Seq, ServerTs, ShardId, Tenant, UserId,
@@ -104,6 +105,7 @@ layouts! {
 }
 
 converted! {
+    WorkingHours as u64: |hours| hours.number(), WorkingHours::from_number;
     u8 as [u8; 1]: |byte| [*byte], |[byte]| Some(byte);
     u32 as u64: |number| u64::from(*number), |number| number.try_into().ok();
     bool as u8: |choice| u8::from(*choice), |byte| (byte <= 1).then_some(byte == 1);

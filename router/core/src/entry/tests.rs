@@ -1,7 +1,7 @@
 use proptest::collection::vec;
 use proptest::prelude::*;
 use throng_wire::event::EventKind;
-use throng_wire::frame::{ChannelClass, FlagChange, Mark, Measure, Role};
+use throng_wire::frame::{ChannelClass, FlagChange, Mark, Measure, Role, WorkingHours};
 use throng_wire::ids::*;
 use throng_wire::link::PeopleList;
 use throng_wire::peer::{Admission, Decision, InboxRow, Joined, OwnRun, Retraction, Shared, Subject};
@@ -172,8 +172,10 @@ fn users() -> impl Strategy<Value = Command> {
     });
     let hide_reads = (who(), any::<bool>())
         .prop_map(|((tenant, user), is_hidden)| Command::HideReads(HideReads { tenant, user, is_hidden }));
-    let quiet = (who(), any::<u64>())
-        .prop_map(|((tenant, user), until)| Command::Quiet(Quiet { tenant, user, until: ServerTs(until) }));
+    let quiet = (who(), any::<(u64, u8, i8)>()).prop_map(|((tenant, user), (until, days, offset))| {
+        let hours = WorkingHours::new(days, 540, 1_020, offset.into()).unwrap_or_default();
+        Command::Quiet(Quiet { tenant, user, until: ServerTs(until), hours })
+    });
     let devices = prop::option::of(vec(any::<u64>().prop_map(DeviceId), 0..5));
     let log_out = (who(), devices, any::<(u32, u32)>()).prop_map(
         |((tenant, user), devices, (issued_before_s, tokens_s))| {

@@ -159,14 +159,16 @@ impl<S: StateRead> Machines<S> {
         quiet: &Quiet,
         effects: &mut impl Effects,
     ) -> Result<Outcome, Fatal> {
-        let &Quiet { tenant, user, until } = quiet;
+        let &Quiet { tenant, user, until, hours } = quiet;
         if ShardId::of_user(&user, self.shard_count()) == shard {
             let key = self.find_user(tenant, &user)?;
-            self.users.get_mut(key).expect("it was found").quiet_until = until;
+            let found = self.users.get_mut(key).expect("it was found");
+            found.quiet_until = until;
+            found.hours = hours;
             if self.users.changed(key) {
                 self.flush.add(1, 80);
             }
-            if ts < until {
+            if ts < until || !hours.contains(ts) {
                 self.close_all(shard, (tenant, user), effects);
             }
         }

@@ -175,7 +175,9 @@ impl<S: StateRead> Router<S> {
             Op::Push(frame::Push { subscription, issued_s }) => {
                 (own, Command::Push(Push { tenant, user, device, issued_s, subscription }))
             }
-            Op::Quiet(frame::Quiet { until }) => (own, Command::Quiet(Quiet { tenant, user, until })),
+            Op::Quiet(frame::Quiet { until, hours }) => {
+                (own, Command::Quiet(Quiet { tenant, user, until, hours }))
+            }
             Op::SetListed(frame::SetListed { list, user: other, is_listed }) => {
                 (own, Command::SetListed(SetListed { tenant, user, list, other, is_listed }))
             }

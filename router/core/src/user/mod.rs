@@ -30,7 +30,7 @@ pub(crate) use repair::StoredRow;
 pub(crate) use row::{check_row, photo_in_head_row};
 pub(crate) use threads::ThreadNews;
 
-use throng_wire::frame::{FlagChange, Mark, Progress, SyncEntry};
+use throng_wire::frame::{FlagChange, Mark, Progress, SyncEntry, WorkingHours};
 use throng_wire::ids::{BlobId, ChannelId, Seq, ServerTs, Tenant, UserId, UserSeq};
 use throng_wire::link::PeopleList;
 use throng_wire::peer::{InboxRow, OwnRun};
@@ -64,6 +64,8 @@ pub(crate) struct User {
     pub(crate) hides_reads: bool,
     /// No message notifies the user before this time.
     pub(crate) quiet_until: ServerTs,
+    /// Nothing notifies the user outside these hours.
+    pub(crate) hours: WorkingHours,
     /// Invariant: if so, there are no rows.
     pub(crate) is_erased: bool,
 }
@@ -85,6 +87,7 @@ impl User {
             mentions: 0,
             hides_reads: false,
             quiet_until: ServerTs(0),
+            hours: WorkingHours::default(),
             is_erased: false,
         }
     }
@@ -166,9 +169,12 @@ impl User {
     /// Number of unread messages that notify the user now, by the quiet time and the flags of the channel (SPEC §11).
     /// The `silent` messages do not count.
     pub(crate) fn notable(&self, channel: ChannelId, now: ServerTs, silent: &[OwnRun]) -> u64 {
-        self.rows.get(&channel).filter(|_| now >= self.quiet_until).map_or(0, |row| {
-            row.notable(now, silent).saturating_add(self.notable_replies(channel, row, Seq(0), now))
-        })
+        self.rows
+            .get(&channel)
+            .filter(|_| now >= self.quiet_until && self.hours.contains(now))
+            .map_or(0, |row| {
+                row.notable(now, silent).saturating_add(self.notable_replies(channel, row, Seq(0), now))
+            })
     }
 
     /// Whether a notification that was sent is still of use. A quiet time does not end that.
@@ -286,6 +292,7 @@ impl User {
         self.is_erased = true;
         self.hides_reads = false;
         self.quiet_until = ServerTs(0);
+        self.hours = WorkingHours::default();
         channels
     }
 

@@ -2,6 +2,7 @@
 
 use bytes::BufMut;
 use throng_storage_core::state::{StateRead, Table};
+use throng_wire::frame::WorkingHours;
 use throng_wire::ids::{BlobId, ServerTs, Tenant, UserId, UserSeq};
 
 use super::User;
@@ -47,6 +48,9 @@ const HAS_PEOPLE: u64 = 0x80;
 /// Flag of the head row: the person was erased.
 const ERASED: u64 = 0x100;
 
+/// Flag of the head row: it has the user's working hours.
+const HOURS: u64 = 0x200;
+
 /// The content of the head row.
 struct Head {
     user_seq: UserSeq,
@@ -55,6 +59,7 @@ struct Head {
     flags: u64,
     mentions: u64,
     quiet_until: ServerTs,
+    hours: WorkingHours,
     photo: Option<BlobId>,
 }
 
@@ -69,8 +74,9 @@ impl User {
         let mut user = Self::empty(tenant, id);
         let head = state.get(Table::Objects, &keys::user(replica, tenant, &id))?;
         let Some(head) = head else { return Ok(user) };
-        let Head { user_seq, rows, logouts, flags, mentions, quiet_until, photo } = decode_head(&head)?;
-        user = Self { user_seq, logouts, mentions, quiet_until, photo, ..user };
+        let Head { user_seq, rows, logouts, flags, mentions, quiet_until, hours, photo } =
+            decode_head(&head)?;
+        user = Self { user_seq, logouts, mentions, quiet_until, hours, photo, ..user };
         user.hides_reads = flags & HIDES_READS != 0;
         user.is_erased = flags & ERASED != 0;
         if flags & HAS_PUSH != 0 {
@@ -109,10 +115,14 @@ impl User {
         let index = if self.rows.index.is_empty() { 0 } else { HAS_INDEX };
         let hides = if self.hides_reads { HIDES_READS } else { 0 };
         let erased = if self.is_erased { ERASED } else { 0 };
-        put_var(out, threads | index | photo | push | people | blockers | quiet | hides | erased);
+        let hours = if self.hours == WorkingHours::default() { 0 } else { HOURS };
+        put_var(out, hours | threads | index | photo | push | people | blockers | quiet | hides | erased);
         put_var(out, self.mentions);
         if quiet != 0 {
             put_var(out, self.quiet_until.0);
+        }
+        if hours != 0 {
+            put_var(out, self.hours.number());
         }
         self.photo.iter().for_each(|photo| out.put_slice(&photo.0));
     }
@@ -190,7 +200,9 @@ fn decode_head(row: &[u8]) -> Result<Head, Corrupt> {
     let flags = reader.var("user.flags")?;
     let mentions = reader.var("user.mentions")?;
     let quiet_until = ServerTs(if flags & QUIET == 0 { 0 } else { reader.var("user.quiet")? });
+    let hours = if flags & HOURS == 0 { 0 } else { reader.var("user.hours")? };
+    let hours = WorkingHours::from_number(hours).ok_or(Corrupt("user.hours"))?;
     let photo = (flags & HAS_PHOTO != 0).then(|| reader.array("user.photo").map(BlobId)).transpose()?;
     reader.end("user")?;
-    Ok(Head { user_seq, rows, logouts, flags, mentions, quiet_until, photo })
+    Ok(Head { user_seq, rows, logouts, flags, mentions, quiet_until, hours, photo })
 }

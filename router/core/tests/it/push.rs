@@ -6,7 +6,7 @@ use throng_wire::Content;
 use throng_wire::code::Code;
 use throng_wire::frame::{
     ChannelClass, Create, Done, Flag, FlagChange, Leave, LogOut, Mark, NotifyLevel, Push, Quiet, Read,
-    Register,
+    Register, WorkingHours,
 };
 use throng_wire::ids::*;
 use throng_wire::link::*;
@@ -217,6 +217,26 @@ fn muted_channels_notify_no_one() {
     assert_eq!(due(&mut world), [(2, last)], "no longer muted");
 }
 
+fn quiet_until(until: ServerTs) -> Op {
+    Op::Quiet(Quiet { until, hours: WorkingHours::default() })
+}
+
+#[test]
+fn no_notification_is_sent_outside_working_hours() {
+    let mut world = cluster(1);
+    let minute = |ahead: u64| ((world.wall_ms / 60_000 + ahead) % (24 * 60)) as u16;
+    let hours = WorkingHours::new(0x7f, minute(2), minute(5), 0).expect("valid");
+    world.call(user(2), Op::Quiet(Quiet { until: ServerTs(0), hours })).expect("a leader");
+    world.pass_ms(3_000); // the rows are flushed
+    world.restart(NodeId(1));
+    for (id, is_notified) in [(1, false), (2, true), (3, false)] {
+        let seq = world.publish(channel(1), user(1), id, "hello").expect("a member");
+        world.pass_ms(1_000);
+        assert_eq!(due(&mut world).contains(&(2, seq)), is_notified, "message {id}");
+        world.pass_ms(180_000);
+    }
+}
+
 #[test]
 fn no_notification_is_sent_during_a_quiet_time() {
     let mut world = cluster(1);
@@ -224,7 +244,7 @@ fn no_notification_is_sent_during_a_quiet_time() {
     world.pass_ms(500);
     assert_eq!(due(&mut world), [(2, seq), (3, seq)]);
     for (n, until) in [(2, world.wall_ms + 60_000), (3, (1 << 53) - 1)] {
-        assert_eq!(world.call(user(n), Op::Quiet(Quiet { until: ServerTs(until) })), Ok(Answer::Done(Done)));
+        assert_eq!(world.call(user(n), quiet_until(ServerTs(until))), Ok(Answer::Done(Done)));
         assert_eq!(notices(&mut world), [(1, PushNotice::Cancelled { key: key(n) })]);
     }
     world.pass_ms(3_000); // the rows are flushed
@@ -235,7 +255,7 @@ fn no_notification_is_sent_during_a_quiet_time() {
     let seq = world.publish(channel(1), user(1), 3, "awake?").expect("a member");
     world.pass_ms(500);
     assert_eq!(due(&mut world), [(2, seq)]);
-    world.call(user(3), Op::Quiet(Quiet { until: ServerTs(0) })).expect("a leader");
+    world.call(user(3), quiet_until(ServerTs(0))).expect("a leader");
     let seq = world.publish(channel(1), user(1), 4, "and you?").expect("a member");
     world.pass_ms(1_000); // it waits for the shard's tick
     assert_eq!(due(&mut world), [(2, seq), (3, seq)]);
@@ -557,7 +577,7 @@ fn a_removal_is_not_lost_to_a_message_that_is_read_in_time() {
 fn muting_removes_a_notification_and_a_quiet_time_does_not() {
     let (mut world, _) = with_app(1);
     let until = ServerTs(world.wall_ms + 600_000);
-    world.call(user(4), Op::Quiet(Quiet { until })).expect("allowed");
+    world.call(user(4), quiet_until(until)).expect("allowed");
     world.publish(channel(1), user(1), 2, "again").expect("a member");
     assert_eq!(to_app(&mut world), []);
     let change = FlagChange::MutedUntil(until);

@@ -1,12 +1,13 @@
 //! What users have set for themselves, on all their devices.
 
-use std::collections::BTreeMap;
+use std::collections::{BTreeMap, BTreeSet};
 use std::sync::Arc;
 
 use axum::extract::State;
 use serde::{Deserialize, Serialize};
 use serde_json::value::RawValue;
 use throng_api_core::Bearer;
+use throng_runtime::unix_millis;
 use throng_wire::{Code, ServerTs, UserId, frame};
 use utoipa::ToSchema;
 
@@ -21,11 +22,47 @@ const READ_RECEIPTS: &str = "read_receipts";
 /// The name under which `quiet_until` is stored.
 const QUIET_UNTIL: &str = "quiet_until";
 
+/// The name under which `working_hours` is stored.
+const WORKING_HOURS: &str = "working_hours";
+
 /// The highest `quiet_until`: the largest integer that is exact in JavaScript.
 const QUIET_UNTIL_MAX: u64 = (1 << 53) - 1;
 
 /// Names of the app's settings begin with this in the database.
 const APP: &str = "app.";
+
+/// The times of the week at which you get push notifications.
+#[derive(Serialize, Deserialize, ToSchema)]
+#[serde(deny_unknown_fields)]
+pub(crate) struct WorkingHours {
+    /// 1 is Monday, and 7 is Sunday. An empty list removes the hours.
+    #[schema(value_type = Vec<u32>, example = json!([1, 2, 3, 4, 5]))]
+    days: BTreeSet<u8>,
+    /// Minutes after midnight.
+    #[schema(maximum = 1439, example = 540)]
+    from: u16,
+    /// Minutes after midnight. Unless this is after `from`, the hours end on the next day.
+    #[schema(maximum = 1439, example = 1020)]
+    until: u16,
+    /// Minutes by which your clock is ahead of UTC. Set it again when summer time begins or ends.
+    #[schema(minimum = -1080, maximum = 1080, example = 60)]
+    utc_offset: i16,
+}
+
+impl WorkingHours {
+    fn for_shard(&self) -> Result<frame::WorkingHours, Problem> {
+        let days =
+            self.days.iter().try_fold(0, |days, day| (1..=7).contains(day).then(|| days | 1 << (day - 1)));
+        let hours = match days {
+            Some(0) => Some(frame::WorkingHours::default()),
+            days => {
+                days.and_then(|days| frame::WorkingHours::new(days, self.from, self.until, self.utc_offset))
+            }
+        };
+        let rule = "Days are 1 to 7, times are 0 to 1439 minutes, and utc_offset is at most 1080 minutes.";
+        hours.ok_or_else(|| Problem::new(Code::LIMIT, rule))
+    }
+}
 
 /// Your settings.
 #[derive(Serialize, ToSchema)]
@@ -34,6 +71,12 @@ pub(crate) struct UserSettings {
     read_receipts: bool,
     /// You get no push notifications before this time, in Unix milliseconds. 0 means off.
     quiet_until: u64,
+    /// Missing if you get them at all hours.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    working_hours: Option<WorkingHours>,
+    /// True if it is now outside those hours, so that an open app can stay quiet too. Otherwise it is missing.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    off_hours: Option<bool>,
     /// Settings of apps, such as a language. Each value is exactly the JSON that was sent.
     #[schema(value_type = Object, example = json!({"language": "de"}))]
     app: BTreeMap<String, Box<RawValue>>,
@@ -47,6 +90,7 @@ pub(crate) struct UserSettingsChange {
     /// Unix milliseconds. 0 means off, and the highest value, 2^53 - 1, means until you switch it off.
     #[serde(default)]
     quiet_until: Option<u64>,
+    working_hours: Option<WorkingHours>,
     /// New values by name. `null` removes a setting.
     #[serde(default)]
     #[schema(value_type = Object, example = json!({"language": "de"}))]
@@ -54,6 +98,24 @@ pub(crate) struct UserSettingsChange {
 }
 
 impl UserSettingsChange {
+    /// Returns the requests to the shard before the change is stored, and after it. Only the second can stop notifications.
+    fn quiet_times(&self, stored: &UserSettings) -> Result<[Option<frame::Quiet>; 2], Problem> {
+        if self.quiet_until.is_none() && self.working_hours.is_none() {
+            return Ok([None; 2]);
+        }
+        let time = |until| ServerTs(until).min(ServerTs::MAX);
+        let hours_of = |hours: Option<&WorkingHours>| hours.map(WorkingHours::for_shard).transpose();
+        let before = hours_of(stored.working_hours.as_ref())?.unwrap_or_default();
+        let hours = hours_of(self.working_hours.as_ref())?.unwrap_or(before);
+        let wanted = frame::Quiet { until: time(self.quiet_until.unwrap_or(stored.quiet_until)), hours };
+        let loosened = frame::Quiet {
+            until: wanted.until.min(time(stored.quiet_until)),
+            hours: if hours == before { hours } else { frame::WorkingHours::default() },
+        };
+        let is_longer = wanted.until > loosened.until && hours == before;
+        Ok([(!is_longer).then_some(loosened), (wanted != loosened).then_some(wanted)])
+    }
+
     /// Returns the rows to change.
     fn rows(&self) -> Result<Vec<(String, Option<String>)>, Problem> {
         // That is enough to remove all settings and to add as many.
@@ -71,6 +133,12 @@ impl UserSettingsChange {
             }
             Ok((QUIET_UNTIL.to_owned(), (until > 0).then(|| until.to_string())))
         });
+        let hours = self.working_hours.as_ref().map(|hours| {
+            Ok((
+                WORKING_HOURS.to_owned(),
+                (!hours.days.is_empty()).then(|| serde_json::json!(hours).to_string()),
+            ))
+        });
         let of_app = self.app.iter().map(|(name, value)| {
             let is_plain = |byte: u8| byte.is_ascii_alphanumeric() || b"._-".contains(&byte);
             if !(1..=PREFERENCE_NAME_MAX).contains(&name.len()) || !name.bytes().all(is_plain) {
@@ -84,7 +152,7 @@ impl UserSettingsChange {
             }
             Ok((format!("{APP}{name}"), value))
         });
-        shown.into_iter().chain(quiet).chain(of_app).collect()
+        shown.into_iter().chain(quiet).chain(hours).chain(of_app).collect()
     }
 }
 
@@ -103,7 +171,7 @@ pub(crate) async fn get(
 /// Change your settings
 ///
 /// All your devices share them. `read_receipts` applies to what you and others read from now on. Messages that arrive
-/// before `quiet_until` cause no push notification, not even later.
+/// before `quiet_until` or outside `working_hours` cause no push notification, not even later.
 #[utoipa::path(patch, path = "/v1/me/settings", tag = "people", responses(
     (status = 200, description = "All your settings.", body = UserSettings),
     (status = 422, description = "A name or value is not allowed, or there are more than 100.", body = Problem),
@@ -121,18 +189,14 @@ pub(crate) async fn change(
         let hide = |is_hidden: bool| {
             (change.read_receipts == Some(!is_hidden)).then_some(frame::HideReads { is_hidden })
         };
-        let quiet_until = stored(&app, user).await?.quiet_until;
-        let quiet = |is_longer: bool| {
-            let until = change.quiet_until.filter(|until| (*until > quiet_until) == is_longer);
-            until.map(|until| frame::Quiet { until: ServerTs(until).min(ServerTs::MAX) })
-        };
+        let [loosened, wanted] = change.quiet_times(&stored(&app, user).await?)?;
         enforce(&app, bearer, hide(true)).await?;
-        enforce(&app, bearer, quiet(false)).await?;
+        enforce(&app, bearer, loosened).await?;
         if !app.store().await?.set_preferences(user, &rows).await? {
             return Err(Problem::new(Code::LIMIT, format!("You have {PREFERENCES_MAX} settings.")));
         }
         enforce(&app, bearer, hide(false)).await?;
-        enforce(&app, bearer, quiet(true)).await?;
+        enforce(&app, bearer, wanted).await?;
         Ok(Json(stored(&app, user).await?))
     })
     .await
@@ -145,15 +209,24 @@ async fn enforce(app: &App, bearer: Bearer, change: Option<impl frame::Ask>) -> 
 }
 
 async fn stored(app: &App, user: UserId) -> Result<UserSettings, Problem> {
-    let mut settings = UserSettings { read_receipts: true, quiet_until: 0, app: BTreeMap::new() };
+    let mut settings = UserSettings {
+        read_receipts: true,
+        quiet_until: 0,
+        working_hours: None,
+        off_hours: None,
+        app: BTreeMap::new(),
+    };
     for (name, value) in app.store().await?.preferences(user).await? {
         let value = RawValue::from_string(value).map_err(|error| Problem::internal(&error))?;
         match name.strip_prefix(APP) {
             Some(name) => drop(settings.app.insert(name.to_owned(), value)),
             None if name == READ_RECEIPTS => settings.read_receipts = value.get() != "false",
             None if name == QUIET_UNTIL => settings.quiet_until = value.get().parse().unwrap_or_default(),
+            None if name == WORKING_HOURS => settings.working_hours = serde_json::from_str(value.get()).ok(),
             None => {} // a setting of a newer program
         }
     }
+    let hours = settings.working_hours.as_ref().and_then(|hours| hours.for_shard().ok());
+    settings.off_hours = hours.is_some_and(|hours| !hours.contains(ServerTs(unix_millis()))).then_some(true);
     Ok(settings)
 }
