@@ -97,10 +97,20 @@ impl Minter {
     }
 
     /// Does the same as [`Minter::mint`] for an account of the server. The token is marked, because its sessions get more
-    /// time while the database of accounts is down (SPEC W-AUTH-8).
-    pub fn mint_for_account(&self, user: &str, device: DeviceId, now_s: u64, ttl_s: u64) -> String {
+    /// time while the database of accounts is down (SPEC W-AUTH-8). A colleague adds people without their consent (SPEC W-CON-1).
+    pub fn mint_for_account(
+        &self,
+        user: &str,
+        device: DeviceId,
+        now_s: u64,
+        ttl_s: u64,
+        is_colleague: bool,
+    ) -> String {
         let mut claims = self.claims(user, device, now_s, ttl_s);
         claims["throng_account"] = true.into();
+        if is_colleague {
+            claims["throng_colleague"] = true.into();
+        }
         self.sign(&claims)
     }
 

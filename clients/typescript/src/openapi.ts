@@ -88,6 +88,7 @@ export interface Profile {
   owner?: string | null;
   photo?: string | null;
   role?: ServerRole | null;
+  status?: string | null;
 }
 export interface NewAccount {
   device_name?: string | null;
@@ -119,6 +120,7 @@ export interface ProfileChange {
   display_name?: string | null;
   findable?: boolean | null;
   name?: string | null;
+  status?: string | null;
 }
 export interface Profiles {
   users: Profile[];
@@ -134,8 +136,16 @@ export interface UserSettings {
   app: {
     [k: string]: unknown;
   };
+  off_hours?: boolean | null;
   quiet_until: number;
   read_receipts: boolean;
+  working_hours?: WorkingHours | null;
+}
+export interface WorkingHours {
+  days: number[];
+  from: number;
+  until: number;
+  utc_offset: number;
 }
 export interface UserSettingsChange {
   app?: {
@@ -143,4 +153,5 @@ export interface UserSettingsChange {
   };
   quiet_until?: number | null;
   read_receipts?: boolean | null;
+  working_hours?: WorkingHours | null;
 }

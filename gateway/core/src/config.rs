@@ -95,16 +95,16 @@ pub enum Origins {
 pub enum ConsentScope {
     /// No tenant.
     None,
-    /// Only this tenant.
+    /// Only this tenant, and not if a colleague adds the user.
     Tenant(Tenant),
     /// Every tenant.
     All,
 }
 
 impl ConsentScope {
-    /// Whether users of this tenant are asked.
-    pub fn includes(self, tenant: Tenant) -> bool {
-        self == Self::All || self == Self::Tenant(tenant)
+    /// Whether the users whom someone adds in this tenant are asked.
+    pub fn includes(self, tenant: Tenant, is_by_colleague: bool) -> bool {
+        self == Self::All || (self == Self::Tenant(tenant) && !is_by_colleague)
     }
 }
 

@@ -60,6 +60,7 @@ fn pump(gateway: &mut Gateway, now: Instant, user: UserId) {
                     expires_ms: 1 << 40,
                     issued_s: 0,
                     is_account: false,
+                    is_colleague: false,
                 };
                 gateway.handle_authenticated(now, session, Ok(claims), &[]);
             }

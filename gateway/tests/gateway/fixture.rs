@@ -50,6 +50,7 @@ impl TokenVerifier for Tokens {
             expires_ms: now_unix_ms + 3_600_000,
             issued_s: 0,
             is_account: false,
+            is_colleague: false,
         })
     }
 

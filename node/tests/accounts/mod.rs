@@ -171,7 +171,8 @@ fn sessions_of_accounts_outlast_their_tokens_while_the_database_is_down_and_logo
     // With the tolerance of 30 s, these tokens end in 15 s and in 17 s.
     let minter = Minter::from_file(&data.join("keys/token.pk8")).expect("the node created it");
     let issued_s = throng_runtime::unix_millis() / 1_000 - 100;
-    let mut of_account = open_session(&node, &minter.mint_for_account("alice", DeviceId(1), issued_s, 85));
+    let mut of_account =
+        open_session(&node, &minter.mint_for_account("alice", DeviceId(1), issued_s, 85, false));
     let mut of_backend = open_session(&node, &minter.mint("carol", DeviceId(1), issued_s, 87));
     assert_eq!(of_backend.await_close(), Some(Code::TOKEN_EXPIRED));
     assert_eq!(of_account.receive(PATIENCE), Some(Heard::Expiring));

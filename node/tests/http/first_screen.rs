@@ -24,13 +24,15 @@ impl Reply {
 }
 
 fn get(node: &Node, path: &str, token: &str, field: &str) -> Reply {
+    send(node, &format!("GET {path}"), token, &format!("{field}\r\n\r\n"))
+}
+
+/// `rest` has further fields, the empty line and the body.
+fn send(node: &Node, request: &str, token: &str, rest: &str) -> Reply {
     let mut stream = connect(node);
     let mut bytes = Vec::new();
-    let head =
-        format!("GET {path} HTTP/1.1\r\nHost: x\r\nConnection: close\r\nAuthorization: Bearer {token}");
-    write!(stream, "{head}\r\n{field}\r\n\r\n")
-        .and_then(|()| stream.read_to_end(&mut bytes))
-        .expect("an answer");
+    let head = format!("{request} HTTP/1.1\r\nHost: x\r\nConnection: close\r\nAuthorization: Bearer {token}");
+    write!(stream, "{head}\r\n{rest}").and_then(|()| stream.read_to_end(&mut bytes)).expect("an answer");
     let body = bytes.split_off(bytes.windows(4).position(|four| four == b"\r\n\r\n").expect("a head") + 4);
     let mut reply =
         Reply { head: String::from_utf8(bytes).expect("text"), sent: body.len(), plain: Vec::new() };
@@ -143,4 +145,45 @@ fn the_first_screen_of_500_chats_takes_at_most_32_kib_and_is_not_sent_twice() {
     rig::wait("both have changed", || {
         statuses().iter().all(|it| *it == ("200".to_owned(), true)).then_some(())
     });
+}
+
+#[test]
+fn one_request_loads_events_and_names_and_leaves_out_what_cannot_be_read() {
+    let dir = tempfile::tempdir().expect("a directory");
+    let node = Node::start(dir.path(), &["--shards", "4"]);
+    let [mut alice, mut bob] = ["alice", "bob"].map(|name| Person::log_in(&node, name));
+    let group =
+        |owner: &mut Person| owner.must("POST", "/v1/channels", json!({"class": "group"}))["id"].take();
+    let [named, unnamed, foreign] = [group(&mut alice), group(&mut alice), group(&mut bob)];
+    let path = format!("/v1/channels/{}", named.as_str().expect("an id"));
+    alice.must("PATCH", &path, json!({"name": "Club"}));
+    let long =
+        alice.must("POST", &format!("{path}/messages"), json!({"text": "x".repeat(10_000)}))["seq"].take();
+    let load = |rows: Value| {
+        let body = json!({"rows": rows}).to_string();
+        let fields = format!("Content-Type: application/json\r\nContent-Length: {}", body.len());
+        send(&node, "POST /v1/inbox/rows", &alice.token, &format!("{fields}\r\n\r\n{body}"))
+    };
+    let rows = [(&named, None), (&unnamed, None), (&foreign, None), (&named, Some(1)), (&foreign, Some(1))];
+    let rows = rows.into_iter().chain([0, 99, u64::MAX].map(|seq| (&named, Some(seq))));
+    let mut found =
+        answers(&load(rows.map(|(channel, seq)| json!({"channel": channel, "seq": seq})).collect()).plain);
+    found.sort_by_key(|(place, _)| *place);
+    let is_complete = matches!(
+        found[..],
+        [
+            (1, Answer::Settings(_)),
+            (2, Answer::Settings(_)),
+            (2, Answer::MembersPage(_)),
+            (4, Answer::Page(_)),
+            (4, Answer::MembersPage(_))
+        ]
+    );
+    assert!(is_complete, "{found:?}");
+
+    let repeated = |seq: &Value, times| load(vec![json!({"channel": named, "seq": seq}); times].into());
+    assert!((10_000..=512 * 1024).contains(&repeated(&long, 200).plain.len()));
+    for refused in [repeated(&long, 201), repeated(&Value::Null, 1_001)] {
+        assert!(refused.head.starts_with("HTTP/1.1 422"), "{}", refused.head);
+    }
 }

@@ -32,6 +32,10 @@ const TABLE: &str = r#"200 200 GET people
 403 201 POST invitations {}
 403 401 POST invitations {"role": "admin"}
 403 404 DELETE invitations/none
+403 200 GET default-groups
+403 401 PUT default-groups/00112233445566778899aabbccddeeff {}
+403 404 PUT default-groups/00112233445566778899aabbccddeeff {PROOF}
+403 204 DELETE default-groups/00112233445566778899aabbccddeeff
 200 200 GET reports
 404 404 GET reports/none/files/1
 404 404 POST reports/none/close {}

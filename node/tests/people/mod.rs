@@ -3,6 +3,7 @@
 mod erasure;
 mod matrix;
 mod restore;
+mod team;
 
 use std::fs;
 use std::path::Path;
@@ -54,7 +55,15 @@ fn people_are_managed_on_postgresql() {
     let dir = tempfile::tempdir().expect("a directory");
     let url = std::env::var("THRONG_TEST_PEOPLE").expect("a URL");
     let (node, mut alice) = start(dir.path(), &format!("[accounts]\ndatabase = {url:?}"));
-    for scenario in [invitations, resets, reports, erasure::holds, erasure::erasure_by_a_backend, retention] {
+    for scenario in [
+        team::default_groups,
+        invitations,
+        resets,
+        reports,
+        erasure::holds,
+        erasure::erasure_by_a_backend,
+        retention,
+    ] {
         scenario(&node, &mut alice);
     }
 }
@@ -236,4 +245,16 @@ fn retention(node: &Node, alice: &mut Person) {
     assert_eq!(user(node, &["retention"]).lines().count(), 105, "two pages");
     let page = alice.get("/v1/admin/retention");
     assert!(page["rules"][4].is_null() && page["next"].is_null(), "no other tenant: {page}");
+}
+
+#[test]
+fn the_reporter_learns_that_only_the_operator_sees_a_report_about_the_only_admin() {
+    on_sqlite(|node, alice| {
+        let [mut bob, _] = ["bob", "mona"].map(|name| Person::log_in(node, name));
+        let mut report =
+            |reason| bob.status("POST", "/v1/reports", json!({"user": alice.id, "reason": reason}));
+        assert_eq!(report("spam"), 202);
+        user(node, &["role", "mona", "moderator"]);
+        assert_eq!(report("abuse"), 204);
+    });
 }

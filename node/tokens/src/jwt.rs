@@ -43,6 +43,9 @@ pub(super) struct Payload {
     /// `true` in the tokens of accounts. Other issuers may use this name for anything.
     #[serde(default)]
     pub(super) throng_account: serde_json::Value,
+    /// `true` in those of colleagues.
+    #[serde(default)]
+    pub(super) throng_colleague: serde_json::Value,
     pub(super) iat: Option<f64>,
 }
 

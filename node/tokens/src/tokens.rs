@@ -113,9 +113,15 @@ impl Tokens {
     }
 
     /// Issues a token of an account that all gateways of the cluster accept for this time.
-    pub fn issue(&self, subject: &str, device: DeviceId, valid: Duration) -> String {
+    pub fn issue(&self, subject: &str, device: DeviceId, valid: Duration, is_colleague: bool) -> String {
         let now_s = unix_millis() / 1_000;
-        self.trusted().own.signer(now_s).mint_for_account(subject, device, now_s, valid.as_secs())
+        self.trusted().own.signer(now_s).mint_for_account(
+            subject,
+            device,
+            now_s,
+            valid.as_secs(),
+            is_colleague,
+        )
     }
 
     /// Does the same for a user without an account.
@@ -211,6 +217,7 @@ impl Tokens {
             expires_ms,
             issued_s,
             is_account,
+            is_colleague: is_account && claims.throng_colleague == true,
         })
     }
 
@@ -236,7 +243,10 @@ impl Tokens {
         // All tokens of a service have the same device, so that a new one can repeat an Idempotency-Key.
         let user = service_id(&claims.sub);
         let device = DeviceId((u128::from_be_bytes(user.0) >> 64) as u64);
-        Ok((claims.sub, Claims { tenant, user, device, expires_ms, issued_s, is_account: false }))
+        Ok((
+            claims.sub,
+            Claims { tenant, user, device, expires_ms, issued_s, is_account: false, is_colleague: false },
+        ))
     }
 
     /// Returns how long a token may be accepted after it was issued. The clock tolerance applies to both ends of its life.

@@ -29,7 +29,7 @@ pub trait Host: Send + Sync + 'static {
     fn user_of(&self, subject: &str) -> UserId;
 
     /// Issues an access token of an account that gateways accept for this time.
-    fn issue(&self, subject: &str, device: DeviceId, valid: Duration) -> String;
+    fn issue(&self, subject: &str, device: DeviceId, valid: Duration, is_colleague: bool) -> String;
 
     /// Verifies an access token.
     ///

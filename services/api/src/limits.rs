@@ -235,6 +235,27 @@ pub const INBOX_SENDERS_AROUND: u16 = 12;
 /// Longest frame with the newest event of a chat, in bytes. A few long messages must not take the room of all others.
 pub const INBOX_PAGE_BYTES_MAX: usize = 2_048;
 
+/// Events that one request for rows can name: two for each of 100 rows.
+pub const ROW_EVENTS_MAX: usize = 200;
+
+/// Groups that it can name. Each costs a read, and a second one if it has no name.
+pub const ROW_GROUPS_MAX: usize = 1_000;
+
+/// Members that come with a group that has no name. Apps name up to four others.
+pub const ROW_MEMBERS: u16 = 6;
+
+/// Rows that are read at the same time. With the longest events, they take 3 MB.
+pub const ROWS_IN_FLIGHT: usize = 50;
+
+/// Size of the answer. It has room for all groups with names and topics of usual lengths.
+pub const ROWS_BYTES_MAX: usize = 512 * 1024;
+
+/// After this time, the answer has the rows that were read, so that a slow shard does not hold up the others.
+pub const ROWS_TIME_MAX: Duration = Duration::from_secs(2);
+
+/// People in one page of colleagues.
+pub const COLLEAGUES_PAGE: u32 = 200;
+
 /// Members whose read marks one request asks for at the same time.
 pub const READERS_IN_FLIGHT: usize = 25;
 

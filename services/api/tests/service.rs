@@ -18,7 +18,7 @@ use rig::{Reply, Rig};
 use serde_json::{Value, json};
 use throng_database::Database;
 use throng_wire::ServerTs;
-use throng_wire::frame::{HideReads, Quiet};
+use throng_wire::frame::{HideReads, Quiet, WorkingHours};
 use throng_wire::link::Op;
 
 const PASSWORD: &str = "correct horse battery staple";
@@ -244,10 +244,35 @@ fn a_quiet_time_is_stored_and_sent_to_the_shard_of_the_user() {
         |until: u64| rig.send("PATCH", "/v1/me/settings", &token, Some(&json!({"quiet_until": until})));
     for until in [(1_u64 << 53) - 1, 0] {
         assert_eq!(change(until).json(), json!({"read_receipts": true, "quiet_until": until, "app": {}}));
-        let sent = Op::Quiet(Quiet { until: ServerTs(until).min(ServerTs::MAX) });
+        let sent =
+            Op::Quiet(Quiet { until: ServerTs(until).min(ServerTs::MAX), hours: WorkingHours::default() });
         assert!(rig.asked().iter().any(|(_, op)| *op == sent));
     }
     change(1 << 53).is_problem(422, "limit", "give up");
+}
+
+#[test]
+fn working_hours_reach_the_shard_and_stay_when_a_quiet_time_changes() {
+    let rig = Rig::start();
+    let token = text(&bob(&rig), "access_token");
+    let change = |change| rig.send("PATCH", "/v1/me/settings", &token, Some(&change));
+    let last = || rig.asked().pop().map(|(_, op)| op);
+    let week = json!({"days": [1, 2, 3, 4, 5], "from": 540, "until": 1020, "utc_offset": -300});
+    let hours = WorkingHours::new(0x1f, 540, 1_020, -300).expect("valid");
+    assert_eq!(change(json!({"working_hours": week})).json()["working_hours"], week);
+    assert_eq!(last(), Some(Op::Quiet(Quiet { until: ServerTs(0), hours })));
+    change(json!({"quiet_until": 7}));
+    assert_eq!(last(), Some(Op::Quiet(Quiet { until: ServerTs(7), hours })));
+    for (name, value) in
+        [("days", json!([0])), ("days", json!([8])), ("until", json!(1440)), ("utc_offset", json!(3600))]
+    {
+        let mut wrong = week.clone();
+        wrong[name] = value;
+        change(json!({"working_hours": wrong})).is_problem(422, "limit", "give up");
+    }
+    let off = json!({"days": [], "from": 0, "until": 0, "utc_offset": 0});
+    assert!(change(json!({"working_hours": off})).json()["working_hours"].is_null());
+    assert_eq!(last(), Some(Op::Quiet(Quiet { until: ServerTs(7), hours: WorkingHours::default() })));
 }
 
 #[test]
@@ -408,7 +433,7 @@ fn a_refused_change_of_settings_shows_no_read_marks_and_stops_no_notifications()
     assert_eq!((change(false), change(true)), (200, 422));
     assert!(matches!(
         rig.asked()[..],
-        [(_, Op::HideReads(HideReads { is_hidden: true })), (_, Op::Quiet(Quiet { until: ServerTs(0) }))]
+        [(_, Op::HideReads(HideReads { is_hidden: true })), (_, Op::Quiet(Quiet { until: ServerTs(0), .. }))]
     ));
 }
 
@@ -467,6 +492,7 @@ fn accounts_until_the_disk_is_full() {
 }
 
 const ENDPOINTS: &[&str] = &[
+    "delete /v1/admin/default-groups/{channel}",
     "delete /v1/admin/invitations/{invitation}",
     "delete /v1/bots/{bot}",
     "delete /v1/bots/{bot}/keys/{key}",
@@ -488,6 +514,7 @@ const ENDPOINTS: &[&str] = &[
     "delete /v1/threads/{channel}/{seq}",
     "delete /v1/webhooks/{name}",
     "get /.well-known/jwks.json",
+    "get /v1/admin/default-groups",
     "get /v1/admin/grants",
     "get /v1/admin/invitations",
     "get /v1/admin/log",
@@ -509,6 +536,7 @@ const ENDPOINTS: &[&str] = &[
     "get /v1/channels/{channel}/messages/{seq}/thread",
     "get /v1/channels/{channel}/pins",
     "get /v1/channels/{channel}/readers",
+    "get /v1/colleagues",
     "get /v1/directory",
     "get /v1/discover",
     "get /v1/events/{id}",
@@ -559,6 +587,7 @@ const ENDPOINTS: &[&str] = &[
     "post /v1/channels/{channel}/invitations",
     "post /v1/channels/{channel}/messages",
     "post /v1/channels/{channel}/presence",
+    "post /v1/inbox/rows",
     "post /v1/invitations/{code}",
     "post /v1/links/inspect",
     "post /v1/login",
@@ -577,6 +606,7 @@ const ENDPOINTS: &[&str] = &[
     "post /v1/service/tokens",
     "post /v1/service/users/{user}/erasure",
     "post /v1/token",
+    "put /v1/admin/default-groups/{channel}",
     "put /v1/admin/grants",
     "put /v1/admin/retention",
     "put /v1/admin/sign-up",

@@ -1,6 +1,9 @@
 ALTER TABLE accounts ADD COLUMN role BIGINT NOT NULL DEFAULT 0;    -- member, moderator, admin
 ALTER TABLE accounts ADD COLUMN identity TEXT NOT NULL DEFAULT ''; -- digest of `iss` and `sub` at the OpenID provider
 ALTER TABLE accounts ADD COLUMN may_rename BIGINT NOT NULL DEFAULT 0; -- 1 until its owner has confirmed the suggested name
+ALTER TABLE accounts ADD COLUMN admitted BIGINT NOT NULL DEFAULT 0; -- 1 if an admin, the operator or the provider has let it in
+ALTER TABLE accounts ADD COLUMN is_new BIGINT NOT NULL DEFAULT 0;   -- 1 until it has joined the default groups
+ALTER TABLE accounts ADD COLUMN status TEXT NOT NULL DEFAULT '';    -- such as "On holiday"
 CREATE INDEX accounts_by_role ON accounts (role) WHERE role > 0;
 CREATE UNIQUE INDEX accounts_by_identity ON accounts (identity) WHERE identity <> '';
 
@@ -25,6 +28,12 @@ CREATE TABLE links (
     uses       BIGINT NOT NULL,
     uses_max   BIGINT NOT NULL,
     expires_ms BIGINT NOT NULL
+);
+
+-- The groups that new accounts join.
+CREATE TABLE default_groups (
+    channel TEXT NOT NULL PRIMARY KEY,
+    inviter TEXT NOT NULL -- the admin who has chosen it
 );
 
 -- Open reports.

@@ -54,6 +54,9 @@ pub const DELIVERY_CHANNELS_MAX: usize = 50;
 /// The lease of a delivery: 5 s to prepare it, 10 s for the receiver, and 5 s for the difference between clocks.
 pub const DELIVERY_LEASE: Duration = Duration::from_secs(20);
 
+/// Maximum number of default groups. A sign-up joins them at the same time, and each counts as one of its new chats.
+pub const DEFAULT_GROUPS_MAX: u32 = 20;
+
 /// Maximum number of a user's settings.
 pub const PREFERENCES_MAX: usize = 100;
 

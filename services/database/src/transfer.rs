@@ -30,6 +30,7 @@ const TABLES: &[(&str, &[&str])] = &[
     ("webhook_cursors", &["webhook", "channel"]),
     ("server_settings", &["name"]),
     (LINKS, &["code_hash"]),
+    ("default_groups", &["channel"]),
     ("reports", &["id"]),
     ("admin_log", &["id"]),
     ("erasures", &["tenant", "user_id"]),

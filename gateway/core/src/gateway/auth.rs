@@ -36,6 +36,8 @@ pub struct Claims {
     pub issued_s: u32,
     /// Whether the token belongs to an account, so that a new one needs the database of accounts.
     pub is_account: bool,
+    /// Whether the user adds others without their consent, unless all tenants need it (SPEC W-CON-1).
+    pub is_colleague: bool,
 }
 
 /// The expiry and the ticket of a session in [`Phase::Registering`], kept until its WELCOME.
@@ -101,6 +103,7 @@ impl Gateway {
         session.user = claims.user;
         session.device = claims.device;
         session.registration = Registration::new(claims.issued_s, claims.is_account);
+        session.registration.set_colleague(claims.is_colleague);
         if claims.tenant != Tenant(0) {
             self.tenants.insert(key, claims.tenant);
         }

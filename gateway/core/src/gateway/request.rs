@@ -187,7 +187,9 @@ impl Gateway {
     /// Does the same without looking for a shared page.
     pub(crate) fn forward(&mut self, now: Instant, key: Key, purpose: Purpose, op: Op) {
         let Some(session) = self.sessions.get(key) else { return };
-        let from = Requester { tenant: self.tenant(key), user: session.user, device: session.device };
+        let is_colleague = session.registration.is_colleague();
+        let from =
+            Requester { tenant: self.tenant(key), user: session.user, device: session.device, is_colleague };
         if let Op::Subscribe(Subscribe { channel, .. }) = &op {
             self.subscription_asked(key, channel);
         }
@@ -247,12 +249,13 @@ impl Gateway {
     }
 
     fn send(&mut self, pending: Pending) {
-        let Requester { tenant, user, device } = pending.from;
+        let Requester { tenant, user, device, is_colleague } = pending.from;
         let node = pending.node;
         let op = pending.op.clone();
         self.counters.requests += 1;
         let id = self.pending.insert(pending);
-        let needs_consent = matches!(op, Op::Create(_) | Op::Join(_)) && self.config.consent.includes(tenant);
+        let needs_consent =
+            matches!(op, Op::Create(_) | Op::Join(_)) && self.config.consent.includes(tenant, is_colleague);
         let grant = self.grant(tenant, user);
         let message = ToRouter::Request(Request { id, tenant, user, device, needs_consent, grant, op });
         self.outputs.push_back(Output::ToRouter { node, message });

@@ -19,6 +19,8 @@ pub struct Requester {
     pub tenant: Tenant,
     pub user: UserId,
     pub device: DeviceId,
+    /// See [`Claims::is_colleague`](crate::Claims::is_colleague).
+    pub is_colleague: bool,
 }
 
 impl Gateway {

@@ -14,8 +14,8 @@ pub(crate) struct Registration {
     user_seq: [u8; 6],
     /// When the session's token was issued, Unix seconds.
     issued_s: u32,
-    /// Low bits of the generation in which the shard was last asked. Each new generation starts a scan of all sessions,
-    /// so none falls 65,536 behind.
+    /// [`OF_COLLEAGUE`], and the low bits of the generation in which the shard was last asked. Each new generation starts
+    /// a scan of all sessions, so none falls 32,768 behind.
     generation: u16,
     /// A combination of [`KNOWN`], [`HIDES_READS`], [`ASKED`] and [`OF_ACCOUNT`], and four bits for [`Self::lead`].
     state: u8,
@@ -30,6 +30,9 @@ const ASKED: u8 = 4;
 
 /// The session's token belongs to an account.
 const OF_ACCOUNT: u8 = 8;
+
+/// The session's token belongs to a colleague. This bit is next to the generation, because `state` is full.
+const OF_COLLEAGUE: u16 = 1 << 15;
 
 /// The lead of EXPIRING plus one is in the bits from here on; 0 if the frame was sent.
 const LEAD_SHIFT: u8 = 4;
@@ -69,12 +72,21 @@ impl Registration {
         self.state & OF_ACCOUNT != 0
     }
 
+    pub(crate) fn is_colleague(self) -> bool {
+        self.generation & OF_COLLEAGUE != 0
+    }
+
+    pub(crate) fn set_colleague(&mut self, is_colleague: bool) {
+        self.generation = (self.generation & !OF_COLLEAGUE) | if is_colleague { OF_COLLEAGUE } else { 0 };
+    }
+
     /// Notes a request to register in this generation. Returns false if there already was one.
     pub(crate) fn begin(&mut self, generation: u32) -> bool {
-        if self.state & ASKED != 0 && self.generation == generation as u16 {
+        let generation = (self.generation & OF_COLLEAGUE) | (generation as u16 & !OF_COLLEAGUE);
+        if self.state & ASKED != 0 && self.generation == generation {
             return false;
         }
-        self.generation = generation as u16;
+        self.generation = generation;
         self.set(KNOWN | ASKED, true);
         true
     }

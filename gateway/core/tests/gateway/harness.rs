@@ -209,6 +209,7 @@ impl World {
             expires_ms: wall_ms + left_ms,
             issued_s: self.issued_s,
             is_account: self.is_account,
+            is_colleague: false,
         };
         let token = format!("{name}/{device}/{}", self.tokens.len()).into_bytes();
         self.tokens.insert(token.clone(), Ok(claims));

@@ -36,6 +36,7 @@ fn hello_and_auth_in_one_flight_are_answered_by_welcome() {
         expires_ms: WALL_MS + 1_000,
         issued_s: 0,
         is_account: false,
+        is_colleague: false,
     };
     gateway.handle_authenticated(now, key, Ok(claims), &[]);
     world.pump();

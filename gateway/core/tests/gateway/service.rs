@@ -13,7 +13,7 @@ use crate::harness::{NODE, OTHER, World, channel, user};
 const SYNC: Op = Op::Sync(Sync { after: UserSeq(0), epoch: Epoch(1), limit: 10, newest: false });
 
 fn alice() -> Requester {
-    Requester { tenant: Tenant(7), user: user("alice"), device: DeviceId(9) }
+    Requester { tenant: Tenant(7), user: user("alice"), device: DeviceId(9), is_colleague: false }
 }
 
 fn synced() -> Answer {

@@ -252,8 +252,8 @@ impl Process {
     }
 }
 
-fn bearer(Claims { tenant, user, device, issued_s, .. }: Claims) -> Bearer {
-    Bearer { tenant, user, device, issued_s, is_service: false }
+fn bearer(Claims { tenant, user, device, issued_s, is_colleague, .. }: Claims) -> Bearer {
+    Bearer { tenant, user, device, issued_s, is_service: false, is_colleague }
 }
 
 impl Host for Process {
@@ -261,8 +261,8 @@ impl Host for Process {
         UserId::of(ISSUER, subject)
     }
 
-    fn issue(&self, subject: &str, device: DeviceId, valid: Duration) -> String {
-        self.tokens.issue(subject, device, valid)
+    fn issue(&self, subject: &str, device: DeviceId, valid: Duration, is_colleague: bool) -> String {
+        self.tokens.issue(subject, device, valid, is_colleague)
     }
 
     fn verify(&self, token: &str) -> Result<Bearer, (Code, &'static str)> {

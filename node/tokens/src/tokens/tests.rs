@@ -58,10 +58,25 @@ fn only_the_tokens_of_accounts_are_marked() {
     let is_account =
         |token: String, now_ms| tokens.verify(token.as_bytes(), false, now_ms).map(|it| it.is_account);
     assert_eq!(
-        is_account(tokens.issue("alice", DeviceId(1), Duration::from_secs(900)), unix_millis()),
+        is_account(tokens.issue("alice", DeviceId(1), Duration::from_secs(900), false), unix_millis()),
         Ok(true)
     );
     assert_eq!(is_account(cluster.sign(HEADER, CLAIMS), 999_000), Ok(false));
+}
+
+/// SPEC W-CON-1.
+#[test]
+fn only_an_account_can_be_a_colleague() {
+    let cluster = Cluster::new();
+    let tokens = cluster.tokens();
+    let is_colleague =
+        |token: String, now_ms| tokens.verify(token.as_bytes(), false, now_ms).map(|it| it.is_colleague);
+    for claim in [true, false] {
+        let token = tokens.issue("alice", DeviceId(1), Duration::from_secs(900), claim);
+        assert_eq!(is_colleague(token, unix_millis()), Ok(claim));
+    }
+    let claims = CLAIMS.replacen('{', r#"{"throng_colleague":true,"#, 1);
+    assert_eq!(is_colleague(cluster.sign(HEADER, &claims), 999_000), Ok(false));
 }
 
 /// SPEC W-AUTH-7.
@@ -233,9 +248,9 @@ fn a_new_key_signs_from_its_time_and_the_old_one_is_accepted_until_the_overlap_e
     assert_eq!(accepted(1_100), [second]);
 
     // A running node notices the new key. By now, it signs.
-    let before = old.issue("alice", DeviceId(1), Duration::from_secs(60));
+    let before = old.issue("alice", DeviceId(1), Duration::from_secs(60), false);
     old.reload();
-    let after = old.issue("alice", DeviceId(1), Duration::from_secs(60));
+    let after = old.issue("alice", DeviceId(1), Duration::from_secs(60), false);
     let verdict =
         |token: &str| old.verify(token.as_bytes(), false, unix_millis()).map(|claims| claims.device);
     assert_eq!(verdict(&before), Err(Denial::TokenKey), "the overlap ended long ago");

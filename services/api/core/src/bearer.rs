@@ -12,6 +12,8 @@ pub struct Bearer {
     pub issued_s: u32,
     /// Whether the request has a service token. Its rate and revocation are checked instead of the user's.
     pub is_service: bool,
+    /// Whether the user was a colleague when the token was issued (SPEC W-CON-1).
+    pub is_colleague: bool,
 }
 
 impl Bearer {
@@ -22,6 +24,6 @@ impl Bearer {
 
     /// Returns a user for whom the server acts, without a token.
     pub fn of(tenant: Tenant, user: UserId) -> Self {
-        Self { tenant, user, device: DeviceId(0), issued_s: 0, is_service: false }
+        Self { tenant, user, device: DeviceId(0), issued_s: 0, is_service: false, is_colleague: false }
     }
 }

@@ -4,6 +4,7 @@
 use std::net::IpAddr;
 use std::sync::Arc;
 use std::sync::atomic::Ordering;
+use std::time::Duration;
 
 use axum::extract::State;
 use axum::http::StatusCode;
@@ -105,9 +106,12 @@ impl App {
             (SignUp::Closed, _) => {
                 Err(Problem::new(Code::FORBIDDEN, "This server does not let people create accounts."))
             }
-            (_, Some(code)) => {
-                self.link(client, code, &[Purpose::Invitation, Purpose::FirstAdmin]).await.map(Some)
-            }
+            (_, Some(code)) => match self.admitting_inviter(code).await? {
+                Some(inviter) => {
+                    Ok(Some(Link::new(Purpose::Invitation, inviter, UserId::NIL, Duration::ZERO)))
+                }
+                None => self.link(client, code, &[Purpose::Invitation, Purpose::FirstAdmin]).await.map(Some),
+            },
             (SignUp::Invitation, None) => {
                 Err(Problem::new(Code::FORBIDDEN, "You need an invitation to create an account here."))
             }

@@ -45,7 +45,7 @@ pub(crate) struct NewAccount {
     /// What you call this device, 1 to 64 visible characters.
     #[schema(example = "Bob's laptop")]
     device_name: Option<String>,
-    /// The code of an invitation to the server: the last part of its link.
+    /// The last part of an invitation to the server, or of a group's link that `admits`.
     invitation: Option<String>,
     /// After the error `otp_setup_required`.
     otp_setup: Option<OtpSetup>,
@@ -144,10 +144,8 @@ pub(crate) async fn sign_up(
             app.counters.count_change(Change::SignUp, client, &account.name);
             app.record_admission(invitation.as_ref(), account.user).await;
             let recovery_codes = app.enrol(client, (account.user, login.device), enrolment).await?;
-            Ok((
-                StatusCode::CREATED,
-                Json(Login { recovery_codes, ..logged_in(&app, &locality, account, login.device) }),
-            ))
+            let login = logged_in(&app, &locality, account, login.device).await;
+            Ok((StatusCode::CREATED, Json(Login { recovery_codes, ..login })))
         }
         Added::Taken => Err(Problem::name_is_taken()),
         Added::Full => Err(link_ended()),
@@ -265,7 +263,7 @@ pub(crate) async fn change_password(
         }
         app.counters.count_change(Change::Password, client, &account.name);
         lock_out(&app, bearer.user, change.end_programs).await?;
-        Ok(Json(logged_in(&app, &locality, account, login.device)))
+        Ok(Json(logged_in(&app, &locality, account, login.device).await))
     })
     .await
 }
@@ -409,7 +407,7 @@ pub(crate) async fn begin(
     }
     // The oldest login may have ended to make room. The caller has not asked for that, so a sweep may complete it.
     let _ = app.report_ended(app.store().await?, Some(account.user)).await;
-    Ok(logged_in(app, locality, account, login.device))
+    Ok(logged_in(app, locality, account, login.device).await)
 }
 
 fn new_login(app: &App, account: &Account, device_name: String) -> Result<NewLogin, Problem> {
@@ -420,21 +418,25 @@ fn new_login(app: &App, account: &Account, device_name: String) -> Result<NewLog
 }
 
 /// Returns the response for a login that has just been stored.
-fn logged_in(app: &App, locality: &Locality, account: Account, device: DeviceId) -> Login {
+async fn logged_in(app: &App, locality: &Locality, account: Account, device: DeviceId) -> Login {
     let mut profile = Profile::new(account.user, account.name, account.display_name, account.photo);
     profile.may_rename = account.may_rename.then_some(true);
     Login {
-        tokens: tokens(app, locality, &account.subject, device, 0),
+        tokens: tokens(app, locality, &account.subject, device, 0).await,
         device: device.to_string(),
         profile,
         recovery_codes: None,
     }
 }
 
-fn tokens(app: &App, locality: &Locality, subject: &str, device: DeviceId, generation: u32) -> Tokens {
-    let access_token = app.host.issue(subject, device, ACCESS_TOKEN_TIME);
+async fn tokens(app: &App, locality: &Locality, subject: &str, device: DeviceId, generation: u32) -> Tokens {
+    let user = app.host.user_of(subject);
+    app.welcome(user).await;
+    // The login is stored, so the request must not fail any more.
+    let is_colleague = app.is_colleague(user).await.unwrap_or(false);
+    let access_token = app.host.issue(subject, device, ACCESS_TOKEN_TIME, is_colleague);
     // A device that refreshes its tokens usually has a session already.
-    let newcomer = (generation == 0).then(|| app.host.user_of(subject));
+    let newcomer = (generation == 0).then_some(user);
     Tokens {
         discovery: app.discover(locality, Some(&access_token), newcomer),
         access_token,
@@ -476,11 +478,11 @@ pub(crate) async fn refresh(
         match outcome {
             RefreshOutcome::Next { expires_ms } => {
                 if store.refresh(device, presented, &id, expires_ms).await? {
-                    return Ok(Json(tokens(&app, &locality, &subject, device, presented + 1)));
+                    return Ok(Json(tokens(&app, &locality, &subject, device, presented + 1).await));
                 }
             }
             RefreshOutcome::Repeat => {
-                return Ok(Json(tokens(&app, &locality, &subject, device, login.generation)));
+                return Ok(Json(tokens(&app, &locality, &subject, device, login.generation).await));
             }
             outcome @ (RefreshOutcome::Expired | RefreshOutcome::Reused) => {
                 if outcome == RefreshOutcome::Reused {

@@ -266,7 +266,12 @@ async fn create(
         photo: None,
     };
     let identity = person.identity_at(&provider.options.issuer);
-    let origin = Origin { invitation: invitation.as_ref(), identity: &identity, is_operator: false };
+    let origin = Origin {
+        invitation: invitation.as_ref(),
+        identity: &identity,
+        is_operator: false,
+        is_by_provider: provider.options.sign_up,
+    };
     for digits in (1..=NAME_ATTEMPTS).map(|attempt| 2 * attempt) {
         match app.store().await?.add(&account, None, origin).await? {
             Added::Done => {

@@ -3,6 +3,7 @@
 //!
 //! Nothing here reads a chat. A report has copies of the messages that the reporter has chosen.
 
+mod default_groups;
 mod grants;
 mod invitations;
 pub(crate) mod operator;
@@ -41,6 +42,8 @@ pub(crate) fn routes() -> OpenApiRouter<Arc<App>> {
         .routes(routes!(people::erase_person))
         .routes(routes!(invitations::list_invitations, invitations::invite))
         .routes(routes!(invitations::withdraw))
+        .routes(routes!(default_groups::list_default_groups))
+        .routes(routes!(default_groups::add_default_group, default_groups::remove_default_group))
         .routes(routes!(reports::report))
         .routes(routes!(reports::list_reports))
         .routes(routes!(reports::reported_files))

@@ -5,9 +5,10 @@ use std::collections::BTreeSet;
 use std::sync::Arc;
 
 use axum::http::StatusCode;
+use axum::response::{IntoResponse, Response};
 use serde::{Deserialize, Serialize};
 use throng_api_core::Bearer;
-use throng_database::{ACCOUNTS_TENANT, ReportRow};
+use throng_database::{ACCOUNTS_TENANT, ReportRow, ServerRole};
 use throng_wire::frame::{EraseMessages, FindSent};
 use throng_wire::{ChannelId, Code, ContentState, EventKind, Seq, UserId};
 use utoipa::ToSchema;
@@ -97,10 +98,18 @@ pub(super) struct Reports {
     next: Option<String>,
 }
 
+/// A report that no moderator or admin can see.
+#[derive(Serialize, ToSchema)]
+struct Filed {
+    /// Always true.
+    only_for_operator: bool,
+}
+
 /// Report a person, or some of their messages
 ///
 /// The moderators of the server see the report with your name. A reported member is not told.
 #[utoipa::path(post, path = "/v1/reports", tag = "people", responses(
+    (status = 202, description = "The report is about the only admin, so only the operator sees it.", body = Filed),
     (status = 204, description = "The report is in the queue."),
     (status = 404, description = "There is no such account, or you cannot read such a message of it.", body = Problem),
     (status = 422, description = "The report is too long, or you have 20 open ones.", body = Problem),
@@ -109,7 +118,7 @@ pub(super) async fn report(
     caller: Caller,
     Client(client): Client,
     Json(new): Json<NewReport>,
-) -> Result<StatusCode, Problem> {
+) -> Result<Response, Problem> {
     let app = &caller.app;
     let user: UserId = id(&new.user)?;
     let reporter = app.person(caller.bearer).await?;
@@ -144,7 +153,10 @@ pub(super) async fn report(
         return Err(Problem::new(Code::LIMIT, sentence));
     }
     app.counters.count_change(Change::Report, client, &reporter.user);
-    Ok(StatusCode::NO_CONTENT)
+    Ok(match store.rank(user).await? == ServerRole::Member || store.has_other_staff(user).await? {
+        true => StatusCode::NO_CONTENT.into_response(),
+        false => (StatusCode::ACCEPTED, Json(Filed { only_for_operator: true })).into_response(),
+    })
 }
 
 async fn copy(

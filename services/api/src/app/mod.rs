@@ -23,6 +23,7 @@ mod response_buffers;
 pub(crate) mod scan;
 mod sealer;
 mod sender_ids;
+pub(crate) mod team;
 pub(crate) mod turns;
 
 use std::io;

@@ -89,13 +89,7 @@ impl App {
     async fn probe_search(&self, tenant: Tenant, turn: u64) -> Result<(), Problem> {
         let channel = ChannelId(self.host.user_of(&format!("probe {turn}")).0);
         let issued_s = (throng_runtime::unix_millis() / 1_000) as u32;
-        let from = Bearer {
-            tenant,
-            user: self.host.user_of("probe"),
-            device: DeviceId(1),
-            issued_s,
-            is_service: false,
-        };
+        let from = Bearer { device: DeviceId(1), issued_s, ..Bearer::of(tenant, self.host.user_of("probe")) };
         let since = ServerTs::default();
         let before = MessageId { ts: since, seq: Seq(1), channel };
         let channels = vec![channel];

@@ -7,9 +7,10 @@ use axum::http::StatusCode;
 use serde::{Deserialize, Serialize};
 use throng_api_core::{Bearer, InvitationLink};
 use throng_base::network_of;
+use throng_database::{Listed, ServerRole, SignUp};
 use throng_runtime::unix_millis;
-use throng_wire::frame::{self, Configure, Describe, Redeem, Summarize};
-use throng_wire::{Code, Seq, Setting, varint};
+use throng_wire::frame::{self, Configure, Describe, Redeem, Summarize, Summary};
+use throng_wire::{Code, Setting, Tenant, UserId};
 use utoipa::ToSchema;
 
 use super::Channel;
@@ -18,6 +19,7 @@ use crate::accounts::check_password;
 use crate::app::App;
 use crate::app::caller::Caller;
 use crate::app::extract::{Client, Json, Path, id};
+use crate::app::team::standing_invitation;
 use crate::limits::INVITATION_DAYS_MAX;
 use crate::people::Profile;
 use crate::problem::Problem;
@@ -39,6 +41,8 @@ pub(crate) struct NewInvitation {
 #[derive(Serialize, ToSchema)]
 pub(crate) struct InvitationCode {
     code: String,
+    /// Whether people can also create an account with it.
+    admits: bool,
     /// When it ends, Unix milliseconds.
     expires: u64,
 }
@@ -50,13 +54,16 @@ pub(crate) struct Invitation {
     /// Missing for someone without an account.
     #[serde(skip_serializing_if = "Option::is_none")]
     inviter: Option<Profile>,
+    /// Whether the code is also an invitation to the server, because an admin has made it. Pass it as `invitation` to sign up.
+    admits: bool,
     /// When it ends, Unix milliseconds.
     expires: u64,
 }
 
 /// Make an invitation link
 ///
-/// Everyone with the code can join, as long as you stay in the channel and may add people.
+/// Everyone with the code can join, as long as you stay in the channel and may add people. If you are an admin of the server,
+/// they can also create an account with it.
 #[utoipa::path(post, path = "/v1/channels/{channel}/invitations", tag = "channels", responses(
     (status = 201, description = "The code.", body = InvitationCode),
     (status = 403, description = "You may not add people.", body = Problem),
@@ -78,7 +85,7 @@ pub(crate) async fn make(
     if caller.is_bot().await? {
         return Err(Problem::new(Code::FORBIDDEN, "A bot cannot make links, which would outlast its keys."));
     }
-    let invitation = Some(frame::Invitation { inviter, head: Seq(varint::MAX) });
+    let invitation = Some(standing_invitation(inviter));
     let head = caller.app.ask(Bearer::service(tenant), Summarize { channel, invitation }).await?.head;
     let invitation = frame::Invitation { inviter, head };
     let expires_ms = unix_millis() + u64::from(days) * DAY_MS;
@@ -87,9 +94,10 @@ pub(crate) async fn make(
         None if caller.app.has_login(caller.bearer).await?.is_some() => caller.bearer.device.to_string(),
         None => String::new(),
     };
-    let stamp = caller.app.invitations.stamp(&secret);
+    let admits = caller.app.may_admit(tenant, inviter).await?;
+    let stamp = caller.app.invitations.stamp(&if admits { admitting(&secret) } else { secret });
     let code = caller.app.invitations.sign(InvitationLink { tenant, channel, invitation, expires_ms, stamp });
-    Ok((StatusCode::CREATED, Json(InvitationCode { code, expires: expires_ms })))
+    Ok((StatusCode::CREATED, Json(InvitationCode { code, admits, expires: expires_ms })))
 }
 
 /// Revoke all invitation links of a channel
@@ -122,14 +130,12 @@ pub(crate) async fn show(
     let link @ InvitationLink { tenant, channel, invitation, expires_ms, .. } =
         app.invitations.read(&code, unix_millis()).ok_or_else(ended)?;
     app.by_client.take((channel, network_of(client)))?;
-    app.check_stamp(link).await?;
-    let summary = app.ask(Bearer::service(tenant), Summarize { channel, invitation: Some(invitation) }).await;
-    let summary = summary.map_err(|problem| if problem.is_final() { ended() } else { problem })?;
+    let (summary, admits) = app.summarize(link).await?;
     let inviter = match app.accounts_of(tenant).await? {
         Some(store) => store.people(&[invitation.inviter]).await?.pop().map(Profile::from),
         None => None,
     };
-    Ok(Json(Invitation { group: Group::new(channel, &summary), inviter, expires: expires_ms }))
+    Ok(Json(Invitation { group: Group::new(channel, &summary), inviter, admits, expires: expires_ms }))
 }
 
 /// Join by an invitation link
@@ -156,18 +162,56 @@ pub(crate) async fn redeem(caller: Caller, Path(code): Path<String>) -> Result<J
 }
 
 impl App {
+    /// Returns who has made a group's link, if the code is one and admits to the server.
+    pub(crate) async fn admitting_inviter(&self, code: &str) -> Result<Option<UserId>, Problem> {
+        let Some(link) = self.invitations.read(code, unix_millis()) else { return Ok(None) };
+        match self.summarize(link).await {
+            Err(problem) if problem.is_final() => Ok(None),
+            found => Ok(found?.1.then_some(link.invitation.inviter)),
+        }
+    }
+
+    /// Whether a user could make an invitation to the server now.
+    async fn may_admit(&self, tenant: Tenant, user: UserId) -> Result<bool, Problem> {
+        let Some(store) = self.accounts_of(tenant).await? else { return Ok(false) };
+        let Some(Listed { role: role @ ServerRole::Admin, is_from_provider, .. }) =
+            store.listed(user).await?
+        else {
+            return Ok(false);
+        };
+        Ok(self.sign_up().await? != SignUp::Closed
+            && (is_from_provider || !self.lacks_factor(user, role).await?))
+    }
+
+    /// Describes the group of a link that is still valid, and returns whether the link admits to the server.
+    async fn summarize(&self, link: InvitationLink) -> Result<(Summary, bool), Problem> {
+        let InvitationLink { tenant, channel, invitation, .. } = link;
+        let admits = self.check_stamp(link).await? && self.may_admit(tenant, invitation.inviter).await?;
+        let summary =
+            self.ask(Bearer::service(tenant), Summarize { channel, invitation: Some(invitation) }).await;
+        Ok((summary.map_err(|problem| if problem.is_final() { ended() } else { problem })?, admits))
+    }
+
     /// The stamp of a link follows from the hash of the inviter's password or from one of the inviter's logins. For a user without an
-    /// account, it is constant.
-    async fn check_stamp(&self, link: InvitationLink) -> Result<(), Problem> {
+    /// account, it is constant. Returns whether the link was made to admit to the server.
+    async fn check_stamp(&self, link: InvitationLink) -> Result<bool, Problem> {
         let Some(store) = self.accounts_of(link.tenant).await? else {
-            return if link.stamp == self.invitations.stamp("") { Ok(()) } else { Err(ended()) };
+            return if link.stamp == self.invitations.stamp("") { Ok(false) } else { Err(ended()) };
         };
         let inviter = link.invitation.inviter;
         let (hash, is_disabled) = store.password_of(inviter).await?.unwrap_or_default();
         let logins = store.devices(inviter).await?.into_iter().map(|device| device.id.to_string());
-        let is_valid = logins.chain([hash]).any(|secret| self.invitations.stamp(&secret) == link.stamp);
-        if is_valid && !is_disabled { Ok(()) } else { Err(ended()) }
+        let fits = |secret: &str| self.invitations.stamp(secret) == link.stamp;
+        let admits = logins
+            .chain([hash])
+            .find_map(|it| fits(&admitting(&it)).then_some(true).or(fits(&it).then_some(false)));
+        admits.filter(|_| !is_disabled).ok_or_else(ended)
     }
+}
+
+/// The secret for the stamp of a link that admits to the server. An older link does not begin to when its maker becomes an admin.
+fn admitting(secret: &str) -> String {
+    format!("admits {secret}")
 }
 
 fn ended() -> Problem {

@@ -268,7 +268,7 @@ pub(crate) async fn bot_token(
 ) -> Result<Json<AccessToken>, Problem> {
     app.person(bearer).await?;
     let key = key.ok_or_else(|| Problem::new(Code::FORBIDDEN, "Send the key of a bot as the token."))?;
-    Ok(AccessToken::json(app.host.issue(&key.subject, key.device, ACCESS_TOKEN_TIME), bearer.user))
+    Ok(AccessToken::json(app.host.issue(&key.subject, key.device, ACCESS_TOKEN_TIME, false), bearer.user))
 }
 
 async fn own_bot(app: &App, bearer: Bearer, name: &str) -> Result<UserId, Problem> {

@@ -67,7 +67,7 @@ pub(crate) async fn run(
     }
     let (mut parts, body) = request.into_parts();
     let key = check_key(&app, &token, &parts).await?;
-    let issue = || app.host.issue(&key.subject, key.device, ACCESS_TOKEN_TIME);
+    let issue = || app.host.issue(&key.subject, key.device, ACCESS_TOKEN_TIME, false);
     let token = app.integrations.token_of(key.device, Instant::now(), issue);
     let value = HeaderValue::try_from(format!("Bearer {token}")).expect("a token is in base64");
     parts.headers.insert(header::AUTHORIZATION, value);

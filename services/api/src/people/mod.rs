@@ -1,5 +1,6 @@
 //! Profiles.
 
+pub(crate) mod colleagues;
 pub(crate) mod contacts;
 pub(crate) mod ice;
 pub(crate) mod preferences;
@@ -33,6 +34,10 @@ pub(crate) struct Profile {
     /// The path of the user's photo, which needs no token.
     #[serde(skip_serializing_if = "Option::is_none")]
     photo: Option<String>,
+    /// A short note for others. Missing if the person has set none.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    #[schema(example = "On holiday until Monday")]
+    status: Option<String>,
     /// False if others cannot find you by a part of a name. Otherwise it is missing, and always outside `/v1/me` and `/v1/admin`.
     #[serde(skip_serializing_if = "Option::is_none")]
     findable: Option<bool>,
@@ -61,6 +66,7 @@ impl Profile {
             name,
             display_name,
             photo,
+            status: None,
             findable: None,
             bot: None,
             owner: None,
@@ -81,6 +87,7 @@ impl From<Person> for Profile {
         let bot = person.is_bot.then_some(true);
         Self {
             bot,
+            status: Some(person.status).filter(|status| !status.is_empty()),
             owner: person.owner.map(|owner| owner.to_string()),
             ..Self::new(person.user, person.name, person.display_name, person.photo)
         }
@@ -103,6 +110,8 @@ pub(crate) struct ProfileChange {
     /// 1 to 64 visible characters.
     #[schema(example = "Bob Smith")]
     display_name: Option<String>,
+    /// Up to 64 visible characters. An empty text removes it.
+    status: Option<String>,
     /// Whether others find you by a part of a name. Otherwise they need your exact name.
     findable: Option<bool>,
 }
@@ -138,7 +147,7 @@ pub(crate) async fn me(
     (status = 200, description = "The changed profile.", body = Profile),
     (status = 403, description = "You have chosen your name already.", body = Problem),
     (status = 409, description = "The name is taken.", body = Problem),
-    (status = 422, description = "The name or the display name is not allowed.", body = Problem),
+    (status = 422, description = "The name, the display name or the status is not allowed.", body = Problem),
 ), request_body = ProfileChange, security(("access_token" = [])))]
 pub(crate) async fn change_me(
     State(app): State<Arc<App>>,
@@ -148,6 +157,12 @@ pub(crate) async fn change_me(
     let mut person = app.person(bearer).await?;
     if let Some(text) = change.display_name {
         DisplayName::parse(&text)?.as_str().clone_into(&mut person.display_name);
+    }
+    if let Some(text) = change.status {
+        let invalid = |_| Problem::new(Code::LIMIT, "A status has up to 64 visible characters.");
+        let status =
+            (!text.trim().is_empty()).then(|| DisplayName::parse(&text)).transpose().map_err(invalid)?;
+        person.status = status.map(|status| status.as_str().to_owned()).unwrap_or_default();
     }
     person.is_findable = change.findable.unwrap_or(person.is_findable);
     let store = app.store().await?;

@@ -59,12 +59,12 @@ impl Host for Process {
         UserId::of("test", subject)
     }
 
-    fn issue(&self, subject: &str, device: DeviceId, _valid: Duration) -> String {
+    fn issue(&self, subject: &str, device: DeviceId, _valid: Duration, is_colleague: bool) -> String {
         let mut issued = self.issued.lock().expect("no test panics while holding it");
         let token = format!("token-{}", issued.len());
         issued.insert(
             token.clone(),
-            Bearer { tenant: Tenant(0), user: self.user_of(subject), device, issued_s: 0, is_service: false },
+            Bearer { device, is_colleague, ..Bearer::of(Tenant(0), self.user_of(subject)) },
         );
         token
     }
@@ -77,7 +77,7 @@ impl Host for Process {
         valid: Duration,
         _: Option<u64>,
     ) -> String {
-        self.issue(subject, device, valid)
+        self.issue(subject, device, valid, false)
     }
 
     fn verify(&self, token: &str) -> Result<Bearer, (Code, &'static str)> {
@@ -303,8 +303,7 @@ impl Rig {
     pub(crate) fn guest_on(&self, subject: &str, device: u64, issued_s: u32) -> String {
         let token = format!("{subject}-{device}-{issued_s}");
         let user = self.process.user_of(subject);
-        let bearer =
-            Bearer { tenant: Tenant(0), user, device: DeviceId(device), issued_s, is_service: false };
+        let bearer = Bearer { device: DeviceId(device), issued_s, ..Bearer::of(Tenant(0), user) };
         self.process.issued.lock().expect("no test panics while holding it").insert(token.clone(), bearer);
         token
     }
@@ -323,7 +322,7 @@ impl Rig {
         let parts = [&json!({ "kid": KEY_ID }), claims].map(|part| URL_SAFE_NO_PAD.encode(part.to_string()));
         let token = format!("{prefix}{}.", parts.join("."));
         let is_service = user.is_service();
-        let bearer = Bearer { tenant: Tenant(0), user, device: DeviceId(1), issued_s: 0, is_service };
+        let bearer = Bearer { device: DeviceId(1), is_service, ..Bearer::of(Tenant(0), user) };
         self.process.issued.lock().expect("no test panics while holding it").insert(token.clone(), bearer);
         token
     }

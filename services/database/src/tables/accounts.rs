@@ -42,6 +42,8 @@ pub struct Origin<'a> {
     pub identity: &'a str,
     /// The operator may reuse the name of an erased account.
     pub is_operator: bool,
+    /// Whether the provider decides who gets an account.
+    pub is_by_provider: bool,
 }
 
 /// What other users see of an account.
@@ -56,6 +58,8 @@ pub struct Person {
     pub is_bot: bool,
     /// The owner of a bot, or the creator of an incoming webhook.
     pub owner: Option<UserId>,
+    /// A short note for others, such as "On holiday"; usually empty.
+    pub status: String,
 }
 
 impl Store {
@@ -68,14 +72,14 @@ impl Store {
         origin: Origin<'_>,
     ) -> Result<Added, sqlx::Error> {
         let mut changes = self.0.begin().await?;
-        if let Some(link) = origin.invitation
+        if let Some(link) = origin.invitation.filter(|link| !link.hash.is_empty())
             && !links::redeem(&mut changes, link).await?
         {
             return Ok(Added::Full);
         }
         let added = sqlx::query(
             "INSERT INTO accounts (user_id, subject, name, display_name, password, created_ms, role, identity, \
-             may_rename) VALUES ($1, $2, $3, $4, $5, $6, $7, $8, $9) ON CONFLICT DO NOTHING",
+             may_rename, admitted, is_new) VALUES ($1, $2, $3, $4, $5, $6, $7, $8, $9, $10, 1) ON CONFLICT DO NOTHING",
         );
         let added = added
             .bind(account.user.to_string())
@@ -87,6 +91,7 @@ impl Store {
             .bind(origin.invitation.map_or(0, |link| link.role as i64))
             .bind(origin.identity)
             .bind(i64::from(account.may_rename))
+            .bind(i64::from(origin.invitation.is_some() || origin.is_operator || origin.is_by_provider))
             .execute(&mut *changes)
             .await?;
         if added.rows_affected() != 1
@@ -107,7 +112,7 @@ impl Store {
     pub async fn account(&self, name: &Name) -> Result<Option<Account>, sqlx::Error> {
         let row = sqlx::query(
             "SELECT user_id, name, display_name, subject, password, disabled_ms, photo, findable, owner, \
-             COALESCE(sealed, '') AS factor, identity, may_rename \
+             COALESCE(sealed, '') AS factor, identity, may_rename, status \
              FROM accounts LEFT JOIN second_factors USING (user_id) WHERE name = $1",
         );
         let row = row.bind(name.as_str()).fetch_optional(&self.0).await?;
@@ -141,7 +146,7 @@ impl Store {
     /// Returns the person with this name.
     pub async fn person_named(&self, name: &Name) -> Result<Option<Person>, sqlx::Error> {
         let row = sqlx::query(
-            "SELECT user_id, name, display_name, photo, findable, owner FROM accounts WHERE name = $1",
+            "SELECT user_id, name, display_name, photo, findable, owner, status FROM accounts WHERE name = $1",
         );
         let row = row.bind(name.as_str()).fetch_optional(&self.0).await?;
         row.as_ref().map(person).transpose()
@@ -160,7 +165,7 @@ impl Store {
 
     async fn some_people(&self, users: &[UserId]) -> Result<Vec<Person>, sqlx::Error> {
         let mut sql = String::from(
-            "SELECT user_id, name, display_name, photo, findable, owner FROM accounts WHERE user_id IN (",
+            "SELECT user_id, name, display_name, photo, findable, owner, status FROM accounts WHERE user_id IN (",
         );
         for number in 1..=users.len() {
             write!(sql, "{}${number}", if number == 1 { "" } else { ", " }).expect("a string has room");
@@ -173,12 +178,13 @@ impl Store {
         rows.fetch_all(&self.0).await?.iter().map(person).collect()
     }
 
-    /// Stores the display name of a person, and whether a part of a name finds them.
+    /// Stores the display name and the status of a person, and whether a part of a name finds them.
     pub async fn describe(&self, person: &Person) -> Result<(), sqlx::Error> {
         let mut changes = self.0.begin().await?;
-        let change = sqlx::query("UPDATE accounts SET display_name = $1, findable = $2 WHERE user_id = $3");
-        let change = change.bind(person.display_name.as_str()).bind(i64::from(person.is_findable));
-        change.bind(person.user.to_string()).execute(&mut *changes).await?;
+        let change = "UPDATE accounts SET display_name = $1, findable = $2, status = $3 WHERE user_id = $4";
+        let change =
+            sql!(change, person.display_name, i64::from(person.is_findable), person.status, person.user);
+        change.execute(&mut *changes).await?;
         let names = [person.name.as_str(), &person.display_name];
         finding::index_person(&mut changes, person.user, if person.is_findable { &names } else { &[] })
             .await?;
@@ -217,7 +223,7 @@ impl Store {
     }
 }
 
-/// Reads the first three columns, and those named `photo`, `findable` and `owner`.
+/// Reads the first three columns, and those named `photo`, `findable`, `owner` and `status`.
 pub(super) fn person(row: &AnyRow) -> Result<Person, sqlx::Error> {
     let user = parsed(row, 0)?;
     let photo = row.try_get::<String, _>("photo")?.parse().ok();
@@ -233,5 +239,6 @@ pub(super) fn person(row: &AnyRow) -> Result<Person, sqlx::Error> {
         is_findable,
         is_bot,
         owner,
+        status: row.try_get("status")?,
     })
 }

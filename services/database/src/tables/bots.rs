@@ -38,7 +38,16 @@ impl Person {
     pub fn bot(user: UserId, owner: UserId, name: &str, display_name: &str) -> Self {
         let name = name.to_owned();
         let display_name = display_name.to_owned();
-        Self { user, name, display_name, photo: None, is_findable: true, is_bot: true, owner: Some(owner) }
+        Self {
+            user,
+            name,
+            display_name,
+            photo: None,
+            is_findable: true,
+            is_bot: true,
+            owner: Some(owner),
+            status: String::new(),
+        }
     }
 
     /// Adds the account of a bot, unless its name is taken. Its subject is its id.
@@ -86,7 +95,7 @@ impl Store {
     /// Returns the bots of an owner that are not disabled, in the order of their names.
     pub async fn bots_of(&self, owner: UserId) -> Result<Vec<Person>, sqlx::Error> {
         let rows = sqlx::query(
-            "SELECT user_id, name, display_name, photo, findable, owner FROM accounts WHERE owner = $1 \
+            "SELECT user_id, name, display_name, photo, findable, owner, status FROM accounts WHERE owner = $1 \
              AND disabled_ms = 0 ORDER BY name",
         );
         rows.bind(owner.to_string()).fetch_all(&self.0).await?.iter().map(person).collect()

@@ -132,6 +132,7 @@ impl Store {
             device: parsed(row, 2)?,
             issued_s: number(row, 3)? as u32,
             is_service: number(row, 4)? != 0,
+            is_colleague: false,
         };
         let url = row.try_get(5)?;
         let secret = row.try_get(6)?;

@@ -193,7 +193,7 @@ async fn anonymize(changes: &mut Transaction, user: UserId) -> Result<(), sqlx::
         retire(changes, &row.try_get::<String, _>(0)?).await?;
     }
     let account = "UPDATE accounts SET name = $2, display_name = 'Deleted account', password = '', identity = '', \
-                   photo = '', role = 0, findable = 0, created_ms = 0, disabled_ms = $3 WHERE user_id = $1";
+                   photo = '', status = '', role = 0, findable = 0, created_ms = 0, disabled_ms = $3 WHERE user_id = $1";
     let name = format!("deleted-{:016x}", random()?);
     sql!(account, user, name, now()).execute(&mut **changes).await?;
     links::end_all(user).execute(&mut **changes).await?;

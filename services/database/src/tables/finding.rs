@@ -24,7 +24,7 @@ const FORGET: &str = "DELETE FROM name_parts WHERE scope || '' = $1 AND id = $2"
 impl Store {
     /// Returns people whose names may contain a text, and whose accounts are not disabled.
     pub async fn people_like(&self, query: &Query) -> Result<Vec<Person>, sqlx::Error> {
-        let select = "SELECT user_id, name, display_name, photo, findable, owner FROM accounts \
+        let select = "SELECT user_id, name, display_name, photo, findable, owner, status FROM accounts \
                       WHERE disabled_ms = 0 AND user_id";
         let sql = format!("{select} IN ({CANDIDATES}) ORDER BY name");
         self.like(sql, (PEOPLE, FOUND_PEOPLE_MAX), query).await?.iter().map(person).collect()

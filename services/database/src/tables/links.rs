@@ -30,6 +30,7 @@ pub enum Purpose {
 /// A secret link, with the hash of its code.
 #[derive(Clone, Debug)]
 pub struct Link {
+    /// Empty if the link of a group serves as an invitation. That link is signed, and not stored.
     pub hash: String,
     pub purpose: Purpose,
     /// Nil for the operator.

@@ -18,6 +18,7 @@ mod records;
 mod retention;
 mod roles;
 mod second_factors;
+mod team;
 
 pub use self::accounts::{Account, Origin, Person};
 pub use self::bots::{Added, KeyRow};
@@ -33,3 +34,4 @@ pub use self::records::{LogRow, ReportRow};
 pub use self::retention::Rule;
 pub use self::roles::{ServerRole, SignUp};
 pub use self::second_factors::SecondFactor;
+pub use self::team::DefaultGroup;

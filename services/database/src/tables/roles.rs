@@ -70,6 +70,12 @@ impl Store {
         number(&count.fetch_one(&self.0).await?, 0)
     }
 
+    /// Whether a moderator or an admin other than this user can log in.
+    pub async fn has_other_staff(&self, user: UserId) -> Result<bool, sqlx::Error> {
+        let other = "SELECT name FROM accounts WHERE role > 0 AND disabled_ms = 0 AND user_id <> $1 LIMIT 1";
+        Ok(sql!(other, user).fetch_optional(&self.0).await?.is_some())
+    }
+
     /// `None` if no administrator has chosen.
     pub async fn sign_up(&self) -> Result<Option<SignUp>, sqlx::Error> {
         let row =

@@ -300,6 +300,7 @@ impl Cluster {
                         expires_ms,
                         issued_s: 0,
                         is_account: false,
+                        is_colleague: false,
                     };
                     gateway.handle_authenticated(now, session, Ok(claims), &[]);
                 }

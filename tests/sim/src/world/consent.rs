@@ -219,7 +219,8 @@ impl World {
         let node = self.rng.below(self.nodes.len() as u64) as usize;
         let now = self.nodes[node].local(self.now);
         let life = self.nodes[node].life;
-        let from = Requester { tenant: self.pairs[number].tenant, user, device: DeviceId(1) };
+        let from =
+            Requester { tenant: self.pairs[number].tenant, user, device: DeviceId(1), is_colleague: false };
         let ticket = FIRST_TICKET + self.pair_tickets.len() as u64;
         self.pair_tickets.push((number, asked));
         if let Some(process) = self.process(node, life) {

@@ -176,6 +176,7 @@ impl World {
                     expires_ms: self.nodes[node].wall_ms(self.now) + TOKEN_LIFE_MS,
                     issued_s: 0,
                     is_account: false,
+                    is_colleague: false,
                 };
                 if let Some(process) = &mut self.nodes[node].process {
                     process.gateway.handle_authenticated(now, session, Ok(claims), &[]);

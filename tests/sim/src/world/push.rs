@@ -102,7 +102,12 @@ impl World {
 
     fn sleeper_asks(&mut self, ticket: u64, op: Op) {
         self.ask_as(
-            Requester { tenant: Tenant(0), user: self.sleeper.user, device: DeviceId(1) },
+            Requester {
+                tenant: Tenant(0),
+                user: self.sleeper.user,
+                device: DeviceId(1),
+                is_colleague: false,
+            },
             ticket,
             op,
         );

@@ -4,10 +4,10 @@ use axum::http::HeaderMap;
 use axum::response::Response;
 use bytes::BytesMut;
 use futures_util::future::join_all;
-use throng_wire::frame::{self, Answer, SyncEntry};
-use throng_wire::{Frame, RequestId, UserSeq, varint};
+use throng_wire::frame::{self, SyncEntry};
+use throng_wire::{UserSeq, varint};
 
-use super::{newest, recent};
+use super::{encode, newest, recent};
 use crate::app::caller::{Caller, Unchecked};
 use crate::app::compression::{Packer, respond};
 use crate::limits::{
@@ -74,8 +74,4 @@ async fn load(caller: &Caller, place: usize, entry: &SyncEntry) -> Option<Chat> 
         recent: history.map(|page| encode(place, page)),
         members: members.map(|members| encode(place, members)).unwrap_or_default(),
     })
-}
-
-fn encode(place: usize, answer: impl Into<Answer>) -> Vec<u8> {
-    Frame::answer(RequestId(place as u64 + 1), answer.into()).encoded().to_vec()
 }

@@ -8,19 +8,24 @@
 
 pub(crate) mod frames;
 pub(crate) mod json;
+pub(crate) mod rows;
 
-use throng_wire::frame::{MemberList, Members, MembersPage, Page, SyncEntry};
-use throng_wire::{MemberNo, Seq};
+use throng_wire::frame::{Answer, MemberList, Members, MembersPage, Page, SyncEntry};
+use throng_wire::{Frame, MemberNo, RequestId, Seq};
 
 use crate::app::caller::Caller;
 
 /// Reads the newest event of a chat, then its sender and up to `around` members on each side of the sender.
 async fn newest(caller: &Caller, entry: &SyncEntry, around: u16) -> Option<(Page, Option<MembersPage>)> {
-    let page = read(caller, entry, 1).await?.ok()?;
+    with_sender(caller, read(caller, entry, 1).await?.ok()?, around).await
+}
+
+/// Adds the sender of the first event of a page, and up to `around` members on each side.
+async fn with_sender(caller: &Caller, page: Page, around: u16) -> Option<(Page, Option<MembersPage>)> {
     let Some(before) = page.events.first()?.sender.0.checked_sub(1) else { return Some((page, None)) };
     let after = MemberNo(before.saturating_sub(around.into()));
     let limit = 2 * around + 1;
-    let members = caller.ask(Members { channel: entry.channel, after, limit, list: MemberList::All });
+    let members = caller.ask(Members { channel: page.channel, after, limit, list: MemberList::All });
     Some((page, members.await.ok()))
 }
 
@@ -42,4 +47,9 @@ async fn read(caller: &Caller, entry: &SyncEntry, count: u16) -> Option<Result<P
         Ok(cut) => Err(cut.events.len().div_ceil(2) as u16), // long messages have filled it
         Err(reset) => Err((entry.head.0 + 1).saturating_sub(reset.floor.0).min(count) as u16),
     })
+}
+
+/// Returns the frame of an answer, whose `request` is a place from 0, plus one.
+fn encode(place: usize, answer: impl Into<Answer>) -> Vec<u8> {
+    Frame::answer(RequestId(place as u64 + 1), answer.into()).encoded().to_vec()
 }

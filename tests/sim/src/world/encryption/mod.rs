@@ -124,7 +124,7 @@ impl World {
             let (user, device) = login_of(&self.actors[actor].name);
             let revocation = Revocation { devices: Some(vec![device]), issued_before_s: 0 };
             self.ask_as(
-                Requester { tenant: Tenant(0), user, device },
+                Requester { tenant: Tenant(0), user, device, is_colleague: false },
                 LOGOUT_TICKET,
                 LogOut { revocation, tokens_s: 1 }.into(),
             );
