@@ -21,7 +21,7 @@ import { checkIds, checkType, demand } from "./base/arguments.js";
 import { nameOf, open, RETIRED } from "./base/database.js";
 import { MISCONFIGURED } from "./base/errors.js";
 import { FRESH_MS, IDS_MAX, PROFILES_MAX } from "./base/limits.js";
-import { profileOf } from "./base/profile.js";
+import { profileOf, settingsChangeOf, userSettingsOf } from "./base/profile.js";
 import { SignedOut } from "./base/signed-out.js";
 import { SafeStorage } from "./base/storage.js";
 import { inRegion, learn, requestAnywhere } from "./connection/gateways.js";
@@ -166,10 +166,8 @@ export class Accounts implements AccountsApi {
   }
 
   async settings(changes?: Partial<UserSettings>): Promise<UserSettings> {
-    const { readReceipts, quietUntil, app } = changes ?? {};
-    const body: Http.UserSettingsChange = { read_receipts: readReceipts, quiet_until: quietUntil, app };
-    const json = await this.request<Http.UserSettings>(changes ? "PATCH" : "GET", "/v1/me/settings", changes && body);
-    return { readReceipts: json.read_receipts, quietUntil: json.quiet_until, app: json.app };
+    const body = changes && settingsChangeOf(changes);
+    return userSettingsOf(await this.request(changes ? "PATCH" : "GET", "/v1/me/settings", body));
   }
 
   async find(name: string): Promise<Profile | undefined> {

@@ -55,6 +55,11 @@ export interface ConnectOptions {
    */
   summaries?: boolean;
   /**
+   * For apps that show lists. Groups in `channels` get their `name` and `avatar`, and calls of `eventAt` and `messageAt`
+   * at the same time share one request.
+   */
+  lists?: boolean;
+  /**
    * From `@throng/client/encryption`. Without it, encrypted channels show ciphertext, and sends to them are rejected.
    */
   encryption?: Encryption;
@@ -164,6 +169,11 @@ export interface ChannelInfo extends ChannelFlags {
   readonly class: "direct" | "group" | "open";
   /** The other user of a direct channel (oneself for notes to oneself). Undefined until it is loaded. */
   readonly peer: UserId | undefined;
+  /** The settings of a group, which may be empty. They need the option `lists`, and are missing until they are loaded. */
+  readonly name?: string;
+  readonly avatar?: string;
+  /** Up to six members of a group whose `name` is empty. */
+  readonly firstMembers?: readonly UserId[];
   /** Number of the newest event. */
   readonly head: number;
   /** How many messages the channel has, without those that are only in a thread. */
@@ -531,6 +541,8 @@ export interface Profile {
   readonly displayName: string;
   /** The path of the photo on the server, such as `/v1/photos/…`. It needs no token. */
   readonly photo?: string;
+  /** What the person tells others, such as "On holiday". */
+  readonly status?: string;
   /** False in the user's own profile if a part of a name does not find the user. Otherwise it is missing. */
   readonly findable?: boolean;
   /** True for a bot or an incoming webhook. Otherwise it is missing. */
@@ -545,12 +557,26 @@ export interface Profile {
   readonly mayRename?: boolean;
 }
 
+export interface WorkingHours {
+  /** 1 is Monday, and 7 is Sunday. */
+  readonly days: readonly number[];
+  /** Minutes after midnight. Unless `until` is after `from`, the hours end on the next day. */
+  readonly from: number;
+  readonly until: number;
+  /** Minutes by which the user's clock is ahead of UTC. Set it again when it changes. */
+  readonly utcOffset: number;
+}
+
 /** What people have set for themselves, on all their devices. */
 export interface UserSettings {
   /** Whether others see what the user reads, and the user what they read. */
   readonly readReceipts: boolean;
   /** Do not disturb: no push notifications before this time. 0: off. `Number.MAX_SAFE_INTEGER`: until switched off. */
   readonly quietUntil: number;
+  /** There are no push notifications outside these hours. To remove them, set some without days. */
+  readonly workingHours?: WorkingHours;
+  /** True if it is now outside them. Only the server sets this. */
+  readonly isOffHours?: boolean;
   /** Settings of the app, such as a language: up to 100 JSON values of up to 1 KiB. */
   readonly app: { readonly [name: string]: unknown };
 }

@@ -195,3 +195,16 @@ export const TAB_ANSWER_MS = 5000;
 
 /** A client without components is closed after this time. React may remove components and add them again at once. */
 export const UNUSED_MS = 1000;
+
+/** Fewer rows than these are loaded over the session, which needs no new connection. */
+export const ROWS_MIN = 3;
+/** Events and groups in one request for rows, and the members that come with a group (the server's limits). */
+export const ROW_EVENTS_MAX = 200;
+export const ROW_GROUPS_MAX = 1000;
+export const ROW_MEMBERS = 6;
+/** After this time the session's requests replace that one. The server takes up to 2 s, and 1,000 names are 60 KB. */
+export const ROWS_MS = 10_000;
+/** Reactions and edits look like a new name in the list, so the name of a group is checked at most this often. */
+export const LABEL_MS = 2000;
+/** The same for large channels, where thousands of members ask at once. */
+export const LARGE_LABEL_MS = 60_000;

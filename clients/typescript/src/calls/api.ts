@@ -44,6 +44,12 @@ export interface Call extends Sending {
  */
 export type Ending = "left" | "ended" | "missed" | "declined" | "elsewhere" | "lost";
 
+/** Values of `deviceId` from `navigator.mediaDevices.enumerateDevices()`. Without one, the browser chooses. */
+export interface Devices {
+  readonly microphone?: string | undefined;
+  readonly camera?: string | undefined;
+}
+
 export interface CallsState {
   readonly rings: readonly Ring[];
   readonly call: Call | undefined;
@@ -67,6 +73,11 @@ export interface Calls extends View<CallsState> {
   setMuted(isMuted: boolean): void;
   /** Sends the camera, the screen or no picture. Rejects with the browser's error. */
   show(source: Sending["shows"]): Promise<void>;
+  /**
+   * Chooses the devices for this and later calls. The browser replaces one that is missing. Rejects with the browser's
+   * error.
+   */
+  useDevices(devices: Devices): Promise<void>;
   /**
    * Hangs up, and stops listening for rings. Wait for it before you close the client, or the others hear silence for
    * 30 s.

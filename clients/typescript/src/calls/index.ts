@@ -9,13 +9,13 @@ import { checkId, checkType, demand } from "../base/arguments.js";
 import { httpAddressOf } from "../base/http.js";
 import { type ClientView, Source } from "../client/client.js";
 import { type Signal, signalsOf } from "../signals.js";
-import type { Calls, CallsState, Ending, Ring, Sending } from "./api.js";
+import type { Calls, CallsState, Devices, Ending, Ring, Sending } from "./api.js";
 import { iceOf } from "./ice.js";
 import { DISMISSED_MAX, LEAVING_MS, RING_LIFE_MS } from "./limits.js";
 import { noteOf, sendNote } from "./notes.js";
 import { ask, CallSession } from "./session.js";
 
-export type { Call, Calls, CallsState, Ending, Peer, Ring, Sending } from "./api.js";
+export type { Call, Calls, CallsState, Devices, Ending, Peer, Ring, Sending } from "./api.js";
 
 export interface CallsOptions extends Pick<ConnectOptions, "token" | "url"> {
   /** For a page that loads this code with the first signal of the kind `CALL_SIGNAL`: the signals up to now. */
@@ -45,6 +45,7 @@ class Phone extends Source<CallsState> implements Calls {
   #session: CallSession | undefined;
   /** The same, also after its end. */
   #last: CallSession | undefined;
+  #devices: Devices = {};
   readonly #end = new AbortController();
 
   constructor(
@@ -94,6 +95,11 @@ class Phone extends Source<CallsState> implements Calls {
     await this.#session?.media.show(source);
   }
 
+  async useDevices(devices: Devices): Promise<void> {
+    this.#devices = { ...checkType(devices, "devices", "object") };
+    await this.#session?.media.use(this.#devices);
+  }
+
   async close(): Promise<void> {
     this.#end.abort();
     this.hangUp();
@@ -108,6 +114,7 @@ class Phone extends Source<CallsState> implements Calls {
     const previous = this.#last?.channel === channel ? this.#last.quiet : undefined;
     this.#session = this.#last = session;
     this.#silence(channel);
+    void session.media.use(this.#devices);
     session.begin(call, isVideo, previous);
     return session.over;
   }

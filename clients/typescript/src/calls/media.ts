@@ -1,6 +1,6 @@
 /** The microphone, and the camera or the screen. */
 
-import type { Sending } from "./api.js";
+import type { Devices, Sending } from "./api.js";
 
 const CAMERA = { width: { ideal: 960 }, height: { ideal: 540 }, frameRate: { ideal: 24 }, facingMode: "user" };
 
@@ -12,6 +12,7 @@ export class Media {
   sending: Sending = { isMuted: false, shows: undefined };
   /** Counts the choices of a picture. One that the browser grants after a newer one is dropped. */
   #choices = 0;
+  #devices: Devices = {};
   #isClosed = false;
 
   constructor(private readonly changed: () => void) {}
@@ -29,8 +30,7 @@ export class Media {
   async open(wantsVideo: boolean): Promise<void> {
     if (!globalThis.navigator?.mediaDevices)
       throw new DOMException("calls need a browser on https or localhost", "NotSupportedError");
-    const get = (video: MediaTrackConstraints | false) => navigator.mediaDevices.getUserMedia({ audio: true, video });
-    const stream = await (wantsVideo ? get(CAMERA).catch(() => get(false)) : get(false));
+    const stream = await (wantsVideo ? this.#get(true, true).catch(() => this.#get(true)) : this.#get(true));
     this.#listen(stream);
     if (this.#choices) stream.getVideoTracks()[0]?.stop();
     else this.#take(stream.getVideoTracks()[0], "camera");
@@ -45,15 +45,38 @@ export class Media {
   }
 
   async show(source: Sending["shows"]): Promise<void> {
-    const [choice, before, devices] = [++this.#choices, this.sending.shows, navigator.mediaDevices];
+    const choice = ++this.#choices;
+    const before = this.sending.shows;
     const stream =
-      source && (await (source === "camera" ? devices.getUserMedia({ video: CAMERA }) : devices.getDisplayMedia()));
+      source && (await (source === "camera" ? this.#get(false, true) : navigator.mediaDevices.getDisplayMedia()));
     const track = stream?.getVideoTracks()[0];
     if (choice !== this.#choices) return track?.stop();
     this.#take(track, source);
     // The browser has its own button that ends sharing.
     if (track && source === "screen" && before === "camera")
       track.onended = () => void this.show(before).catch(() => this.#take());
+  }
+
+  /** Changes the devices, and those that are open at once. */
+  async use(devices: Devices): Promise<void> {
+    const before = this.#devices;
+    this.#devices = devices;
+    if (this.audio && devices.microphone !== before.microphone) this.#listen(await this.#get(true));
+    if (this.sending.shows !== "camera" || devices.camera === before.camera) return;
+    this.#take(); // phones cannot open two cameras
+    await this.show("camera");
+  }
+
+  /** Chromium ignores a device that is only preferred, so it is required first. */
+  #get(hasAudio: boolean, hasVideo = false): Promise<MediaStream> {
+    const get = ({ microphone, camera }: Devices) =>
+      navigator.mediaDevices.getUserMedia({
+        audio: hasAudio && (microphone ? { deviceId: { exact: microphone } } : true),
+        video: hasVideo && { ...CAMERA, ...(camera && { deviceId: { exact: camera } }) },
+      });
+    return get(this.#devices).catch((error) =>
+      error.name === "OverconstrainedError" ? get({}) : Promise.reject(error),
+    );
   }
 
   close(): void {
@@ -72,7 +95,7 @@ export class Media {
 
   /** A headset was unplugged. Without another microphone, the user is shown as muted. */
   #reopen(): void {
-    navigator.mediaDevices.getUserMedia({ audio: true }).then(
+    this.#get(true).then(
       (stream) => this.#listen(stream),
       () => this.setMuted(true),
     );

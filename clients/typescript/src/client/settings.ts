@@ -6,7 +6,7 @@ import { isOn, numberIn } from "../engine/changes.js";
 import type { Event } from "../engine/timeline.js";
 import { decodeText, encodeText, Reader, toHex, varints } from "../wire/bytes.js";
 import { type Attributes, numbered } from "../wire/frames.js";
-import { Attribute, Kind, MEMBERSHIP_BYTES, Restriction, ROLES, USER_BYTES } from "../wire/values.js";
+import { Attribute, Kind, MEMBERSHIP_BYTES, Restriction, ROLES, Setting, USER_BYTES } from "../wire/values.js";
 
 /** The form of a setting's value. `read` gets at least one byte, and `write` throws if the value has another form. */
 interface Form<T> {
@@ -28,12 +28,12 @@ const onOrOff: Form<boolean> = {
   write: (v, name) => varints(+checkType(v, name, "boolean")),
 };
 
-type Setting<T> = [id: number, form: Form<T>, fallback: T];
+type Entry<T> = [id: number, form: Form<T>, fallback: T];
 
-const SETTINGS: { [K in keyof ChannelSettings]: Setting<ChannelSettings[K]> } = {
-  name: [1, text, ""],
+const SETTINGS: { [K in keyof ChannelSettings]: Entry<ChannelSettings[K]> } = {
+  name: [Setting.Name, text, ""],
   topic: [2, text, ""],
-  avatar: [3, text, ""],
+  avatar: [Setting.Avatar, text, ""],
   post: [4, role, "member"],
   add: [5, role, "member"],
   mentionAll: [6, role, "member"],
@@ -41,7 +41,7 @@ const SETTINGS: { [K in keyof ChannelSettings]: Setting<ChannelSettings[K]> } = 
   slowMode: [8, seconds, 0],
   hideHistory: [9, onOrOff, false],
 };
-const ENTRIES = Object.entries(SETTINGS) as [keyof ChannelSettings, Setting<unknown>][];
+const ENTRIES = Object.entries(SETTINGS) as [keyof ChannelSettings, Entry<unknown>][];
 
 /** Reads the settings that a list has. With `isAll`, also the others. An empty or unknown value is the default. */
 function read(values: Attributes, isAll?: boolean): Partial<ChannelSettings> {

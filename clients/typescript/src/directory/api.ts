@@ -19,6 +19,8 @@ export interface Invitation {
   /** Undefined if that user has no account at Throng. */
   readonly inviter: Profile | undefined;
   readonly expires: number;
+  /** Whether people can also sign up with the code, because an admin of the server has made it. */
+  readonly admits: boolean;
 }
 
 /** A member of a group through which programs post what they would post to Slack or Mattermost. */
@@ -37,6 +39,13 @@ export interface Directory {
    * typing.
    */
   people(text: string): Promise<readonly Profile[]>;
+  /**
+   * Up to 200 people of a team's server, by username. `after`: the last name of the page before. The list is empty if
+   * anyone can sign up.
+   */
+  colleagues(after?: string): Promise<{ readonly people: readonly Profile[]; readonly more: boolean }>;
+  /** Sets what the user tells others, with up to 64 characters. An empty text removes it. */
+  setStatus(status: string): Promise<Profile>;
   /** Up to 20 listed groups whose name contains the text; without a text, the largest. Join them with `client.join`. */
   groups(text?: string): Promise<readonly GroupCard[]>;
   /** With false, others find the user only by the exact name. `accounts.me()` has the present value. */
@@ -56,7 +65,7 @@ export interface Directory {
     channel: ChannelId,
     days?: number,
     password?: string,
-  ): Promise<{ readonly code: string; readonly expires: number }>;
+  ): Promise<{ readonly code: string; readonly expires: number; readonly admits: boolean }>;
   /**
    * What a code leads to. Needs no login. Rejects with `not_found` if the code is wrong, has expired or was revoked.
    */

@@ -60,6 +60,13 @@ export function httpDirectory({ token, url }: Server): Directory {
   const server = { token: checkType(token, "token", "function"), url };
   return {
     people: async (text) => (await call<Http.Profiles>(server, "GET", `/v1/users?${query(text)}`)).users.map(profileOf),
+    async colleagues(after = "") {
+      const path = `/v1/colleagues${after && `?${new URLSearchParams({ after: checkType(after, "after", "string") })}`}`;
+      const { users, more } = await call<Http.Profiles & { more: boolean }>(server, "GET", path);
+      return { people: users.map(profileOf), more };
+    },
+    setStatus: async (status) =>
+      profileOf(await call(server, "PATCH", "/v1/me", { status: checkType(status, "status", "string") })),
     async groups(text = "") {
       const path = text ? `/v1/directory?${query(text)}` : "/v1/directory";
       return (await call<{ groups: Card[] }>(server, "GET", path)).groups.map(cardOf);
@@ -79,9 +86,9 @@ export function httpDirectory({ token, url }: Server): Directory {
     invite: async (id, days = 7, password) =>
       call(server, "POST", `${channelPath(id)}/invitations`, { days: checkNumber(days, "days"), password }),
     async invitation(code) {
-      type Answer = { group: Card; inviter?: Http.Profile; expires: number };
-      const { group, inviter, expires } = await raw<Answer>(server, "GET", invitationPath(code));
-      return { group: cardOf(group), inviter: inviter ? profileOf(inviter) : undefined, expires };
+      type Answer = { group: Card; inviter?: Http.Profile; expires: number; admits: boolean };
+      const { group, inviter, expires, admits } = await raw<Answer>(server, "GET", invitationPath(code));
+      return { group: cardOf(group), inviter: inviter ? profileOf(inviter) : undefined, expires, admits };
     },
     accept: async (code) => (await call<{ id: string }>(server, "POST", invitationPath(code))).id,
     revoke: async (id) => call(server, "DELETE", `${channelPath(id)}/invitations`),

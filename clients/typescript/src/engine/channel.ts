@@ -9,6 +9,14 @@ import { type Mark, markOf, unreadIn } from "./marks.js";
 import { Outbox, shown } from "./outbox.js";
 import { Timeline } from "./timeline.js";
 
+/** What the list shows of a group. */
+export interface Label {
+  readonly shown: Pick<ChannelInfo, "name" | "avatar" | "firstMembers">;
+  /** The head of the channel when it was asked for, and how many of those events were not messages. */
+  readonly head: number;
+  readonly others: number;
+}
+
 /** The part that survives a reload, except for events and unsent messages. */
 export interface Facts {
   class: ChannelInfo["class"];
@@ -20,6 +28,7 @@ export interface Facts {
   names: Map<number, string | undefined>;
   /** How far the user has read. */
   mark?: Mark;
+  label?: Label | undefined;
 }
 
 export interface Chan extends Facts {
@@ -72,7 +81,8 @@ export function infoOf(chan: Chan, user?: string): ChannelInfo {
     line: { head, count: messages, last },
     outbox: { unsent },
   } = chan;
-  return { id, class: kind, peer, head, messages, unsent, last, ...unreadIn(chan, user), ...flagsOf(markOf(chan)) };
+  const row = { id, class: kind, peer, head, messages, unsent, last, ...chan.label?.shown };
+  return { ...row, ...unreadIn(chan, user), ...flagsOf(markOf(chan)) };
 }
 
 export function snapshotOf({ line, outbox, isLive, names, typing, seen, audience }: Chan, user?: string): Snapshot {

@@ -19,8 +19,10 @@ import { About, isEncrypted, Kind, RowState, Scope, USER_BYTES } from "../wire/v
 import { Activity, PRESENCE } from "./activity.js";
 import { type Chan, infoOf, nameSenders, newChannel, snapshotOf } from "./channel.js";
 import { FirstScreen } from "./first-screen.js";
+import { Labels } from "./labels.js";
 import { type ListQuery, Loader } from "./loader.js";
 import { countLoaded, countThrough, Marks, markOf, updateMark } from "./marks.js";
+import { Rows } from "./rows.js";
 import { Sender } from "./sender.js";
 import type { Backend, Emit, Records, Row } from "./store.js";
 import { takeSummary } from "./summaries.js";
@@ -82,6 +84,9 @@ export class Engine implements Session, Backend {
   readonly #marks = new Marks();
   readonly #activity = new Activity(this);
   readonly #firstScreen: FirstScreen;
+  /** Both need the option `lists`. */
+  readonly rows: Rows | undefined;
+  readonly #labels: Labels | undefined;
   readonly sender = new Sender(this);
   readonly channels = new Map<string, Chan>();
   /** Channels whose snapshots are out of date. */
@@ -115,6 +120,11 @@ export class Engine implements Session, Backend {
     this.emit = emit;
     this.summaries = !!options.summaries;
     this.#firstScreen = new FirstScreen(this, options.url);
+    if (options.lists) {
+      const session = () => this.connection.welcome && { token: this.#firstScreen.token, epoch: this.epoch };
+      this.rows = new Rows(options.url, session);
+      this.#labels = new Labels(this, this.rows);
+    }
     this.#diagnose = () => diagnose(options.url);
     const token: ConnectOptions["token"] = async (asked) => (this.#firstScreen.token = await options.token(asked));
     this.connection = new Connection({ ...options, token }, this);
@@ -140,6 +150,7 @@ export class Engine implements Session, Backend {
     this.isClosed = true;
     this.#activity.close();
     this.#firstScreen.close();
+    this.#labels?.close();
     this.connection.close();
     clearTimeout(this.#syncTimer);
     await this.store?.close(ownsStore);
@@ -492,6 +503,7 @@ export class Engine implements Session, Backend {
   /** Forgets a channel of which the user is no longer a member, or whose history has changed. */
   remove(chan: Chan): void {
     delete chan.mark;
+    delete chan.label;
     this.unsubscribe(chan);
     chan.line = new Timeline();
     chan.moved = 0;
@@ -577,6 +589,7 @@ export class Engine implements Session, Backend {
         this.inbox.isSynced = true;
         this.announce();
       }
+      if (this.#labels) for (const chan of this.channels.values()) this.#labels.check(chan);
       if (!this.isClosed) await pause();
     });
   }
@@ -627,6 +640,7 @@ export class Engine implements Session, Backend {
       if (!before || Object.entries(info).some(([key, value]) => value !== before[key])) chan.info = info;
       if (chan.watchers) this.emit("timeline", { channel: chan.id, timeline: snapshotOf(chan, user) });
       this.onChange?.(chan);
+      this.#labels?.check(chan);
     }
     const changed = [...(key === "rows" ? this.#dirty : this.channels.values())];
     this.#dirty.clear();

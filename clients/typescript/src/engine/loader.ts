@@ -14,7 +14,7 @@ import type { Engine } from "./engine.js";
 import { currentOf, type Event, eventsOf, messagesIn } from "./timeline.js";
 
 /** What the loader needs from the engine. */
-type Host = Pick<Engine, "epoch" | "summaries" | "enter" | "ask" | "unsubscribe" | "add" | "touch" | "remove">;
+type Host = Pick<Engine, "epoch" | "rows" | "summaries" | "enter" | "ask" | "unsubscribe" | "add" | "touch" | "remove">;
 
 export type ListQuery = Omit<Request<"LIST">, "channel" | "limit">;
 type MembersPage = Fields<"MEMBERS_PAGE">;
@@ -96,10 +96,20 @@ export class Loader {
     return line.head === after;
   }
 
-  #fetch({ id: channel, line }: Chan, after: number, limit: number, expires: Expiry): Promise<Answer<"FETCH">> {
+  async #fetch(chan: Chan, after: number, limit: number, expires: Expiry): Promise<Answer<"FETCH">> {
+    const { id: channel, line } = chan;
+    const row = limit === 1 && !chan.watchers && this.#host.rows && (await this.#row(chan, after + 1));
+    if (row) return row;
     const { epoch } = this.#host;
     const fields = { channel, after, epoch, limit, freshness: Freshness.AtLeast, atLeast: line.head, current: true };
     return this.#host.ask("FETCH", fields, expires);
+  }
+
+  /** Loads one event and its sender along with other rows. Undefined if the session has to ask for it. */
+  async #row({ id, names }: Chan, seq: number): Promise<Answer<"FETCH"> | undefined> {
+    const { PAGE: page, MEMBERS_PAGE: senders } = await this.#host.rows!.load(id, seq);
+    for (const { member, user } of senders?.members ?? []) names.set(member, user);
+    return page?.first === seq ? page : undefined;
   }
 
   /** Starts over in a new epoch, or where the history begins (W-RST-2). */
@@ -154,7 +164,8 @@ export class Loader {
   /** Events after this one. The timeline does not change. */
   async history(chan: Chan, after: number, limit = HISTORY_PAGE): Promise<readonly Event[]> {
     const fields = { channel: chan.id, after, epoch: this.#host.epoch, limit, current: true };
-    const page = await this.#host.ask("FETCH", { ...fields, freshness: Freshness.Linearizable });
+    const row = limit === 1 && this.#host.rows && (await this.#row(chan, after + 1));
+    const page = row || (await this.#host.ask("FETCH", { ...fields, freshness: Freshness.Linearizable }));
     if (page.name !== "RESET") {
       let count = page.messages;
       return this.#withSenders(

@@ -77,8 +77,8 @@ const isSend = (key: string): boolean => key.startsWith("s/");
 /** Leaves out what ends with the page, and channels that are not in the list. */
 function pack([key, value]: Entry): Entry {
   if (!value || !key.startsWith("c/")) return [key, value];
-  const { class: kind, peer, moved, names, mark, line } = value as Chan;
-  const facts: Facts = { class: kind, peer, moved, names, mark };
+  const { class: kind, peer, moved, names, mark, label, line } = value as Chan;
+  const facts: Facts = { class: kind, peer, moved, names, mark, label };
   return [key, moved ? { facts, line: { ...line, events: line.events.slice(-SAVED_EVENTS) } } : undefined];
 }
 

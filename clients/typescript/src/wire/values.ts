@@ -130,3 +130,9 @@ export const ROLES = ["member", "owner", "admin", "reader"] as const;
 
 /** The number in the bits of `mask`. */
 export const bitsOf = (value: number, mask: number): number => (value & mask) / (mask & -mask);
+
+/** The ids of the settings that a list of channels shows (SPEC §12). */
+export const enum Setting {
+  Name = 1,
+  Avatar = 3,
+}
