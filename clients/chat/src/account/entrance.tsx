@@ -1,28 +1,47 @@
 /** The ways in other than a password: an invitation, a link that resets a password, and the OpenID provider. */
 
 import type { Account, Accounts } from "@throng/client";
+import { directory } from "@throng/client/directory";
 import { useEffect, useState } from "preact/hooks";
 import { hrefOf, replace } from "../base/route.ts";
+import { SERVER } from "../base/server.ts";
 import { write } from "../base/storage.ts";
 import { type Challenge, challengeOf } from "../model/challenge.ts";
 import { PASSWORD } from "../model/rules.ts";
 import { Art } from "../ui/art.tsx";
 import { Field, Problem } from "../ui/field.tsx";
+import { later } from "../ui/later.tsx";
 import type { EntranceProps } from "../ui/more-api.ts";
 import { Title } from "../ui/title.tsx";
 import { useAttempt } from "../ui/use-attempt.ts";
-import { EndPrograms, Form, type Values } from "./form.tsx";
+import { EndPrograms, Form } from "./form.tsx";
 import { FLOW, ProviderButton, WAS_USED } from "./provider.tsx";
 import { askPublicly } from "./requests.ts";
 import { SecondStep } from "./second-factor.tsx";
 
+const FirstProfile = later("FirstProfile");
+
 interface Offer {
+  /** The name of a group, if the link is one of its invitations. */
+  readonly group?: string;
   readonly from?: string;
   readonly account?: string;
   /** Whether the link moves that account to the provider, instead of resetting its password. */
   readonly oidc?: boolean;
   readonly program_keys: number;
   readonly role: string;
+}
+
+/** The codes of groups are signed, and much longer than the server's own. */
+const isOfGroup = (code = "") => code.length > 64;
+
+const directoryOf = ({ token }: Accounts) => directory({ url: SERVER, token });
+
+async function inspect(accounts: Accounts, code: string): Promise<Offer> {
+  if (!isOfGroup(code)) return askPublicly<Offer>("POST", "/v1/links/inspect", { code });
+  const { group, inviter } = await directoryOf(accounts).invitation(code);
+  const offer = { group: group.name || "a group", program_keys: 0, role: "member" };
+  return inviter ? { ...offer, from: inviter.displayName } : offer;
 }
 
 /** Takes the secret out of the address and the history. */
@@ -34,7 +53,7 @@ export function Entrance({ accounts, place: { code }, onEnter }: EntranceProps) 
   const [challenge, setChallenge] = useState<Challenge>();
   const enter = (path: string, body: Record<string, unknown>, href?: string) =>
     accounts.enter(path, body).then(
-      (account) => (account.profile.mayRename ? setUnnamed({ account, href }) : finish(account, href)),
+      (account) => admit(account, href),
       (error) => {
         const next = challengeOf(error, path, body, String(offer?.account ?? body.name));
         if (!next) throw error;
@@ -42,6 +61,17 @@ export function Entrance({ accounts, place: { code }, onEnter }: EntranceProps) 
       },
     );
   const [unnamed, setUnnamed] = useState<{ account: Account; href: string | undefined }>();
+  const admit = async (account: Account, href?: string) => {
+    const link = code || invitation;
+    // If this fails, the page of the invitation says why, and offers to join.
+    const join = () =>
+      directoryOf(accounts)
+        .accept(link)
+        .then(hrefOf.chat, () => hrefOf.invite(link));
+    const next = isOfGroup(link) ? await join() : href;
+    if (account.profile.mayRename || (offer && !offer.account)) setUnnamed({ account, href: next });
+    else await finish(account, next);
+  };
   const finish = async ({ device, profile }: Account, href = hrefOf.chats) => {
     // A reset has ended the account's other logins. A refresh finds that out, and deletes their chats from this
     // browser.
@@ -66,22 +96,23 @@ export function Entrance({ accounts, place: { code }, onEnter }: EntranceProps) 
     onEnter(account);
     leaveFor(href);
   };
-  useEffect(
-    () => attempt(code ? askPublicly<Offer>("POST", "/v1/links/inspect", { code }).then(setOffer) : complete()),
-    [],
-  );
+  useEffect(() => attempt(code ? inspect(accounts, code).then(setOffer) : complete()), []);
   return (
     <div class="sign-in">
       <main class="fields">
         {unnamed ? (
-          <NameForm accounts={accounts} {...unnamed.account} onSaved={() => finish(unnamed.account, unnamed.href)} />
+          <FirstProfile
+            accounts={accounts}
+            account={unnamed.account}
+            onDone={() => finish(unnamed.account, unnamed.href)}
+          />
         ) : !offer ? (
           <Title text={problem ? "That did not work" : "One moment…"} />
         ) : challenge ? (
           <SecondStep
             accounts={accounts}
             challenge={challenge}
-            onEnter={finish}
+            onEnter={admit}
             onBack={() => setChallenge(undefined)}
           />
         ) : (
@@ -89,34 +120,14 @@ export function Entrance({ accounts, place: { code }, onEnter }: EntranceProps) 
         )}
         <Problem>{problem}</Problem>
         {problem && invitation && <ProviderButton invitation={invitation} />}
-        <p>
-          <button type="button" class="txt" onClick={() => leaveFor(hrefOf.chats)}>
-            Go to Throng
+        <p hidden={!!unnamed}>
+          <button type="button" class="txt" onClick={() => leaveFor(offer?.group ? hrefOf.invite(code) : hrefOf.chats)}>
+            {offer?.group ? "I have an account" : "Go to Throng"}
           </button>
         </p>
       </main>
       <Art />
     </div>
-  );
-}
-
-/** After the first login through the provider, which only suggests the names. */
-function NameForm({ accounts, profile, onSaved }: Account & { accounts: Accounts; onSaved: () => Promise<void> }) {
-  const save = async ({ name = "", shown = "" }: Values) => {
-    await accounts.rename(shown.trim(), name.trim());
-    await onSaved();
-  };
-  return (
-    <Form verb="Continue" act={save}>
-      <Title text="Choose your username" />
-      <Field label="Full name" name="shown" value={profile.displayName} />
-      <Field
-        label="Username"
-        name="name"
-        value={profile.name}
-        hint="Others mention you by it. Later, only an admin can change it."
-      />
-    </Form>
   );
 }
 
@@ -158,7 +169,14 @@ function OfferForm({ offer, code, enter }: OfferFormProps) {
     <>
       <Form
         verb="Create account"
-        act={({ name, password }) => enter("/v1/accounts", { name: name?.trim(), password, invitation: code })}
+        act={({ name, shown, password }) =>
+          enter("/v1/accounts", {
+            name: name?.trim(),
+            display_name: shown?.trim() || undefined,
+            password,
+            invitation: code,
+          })
+        }
       >
         <Title text="Create an account" />
         <p>
@@ -169,14 +187,12 @@ function OfferForm({ offer, code, enter }: OfferFormProps) {
           ) : (
             "You are invited"
           )}
+          {offer.group && " to "}
+          {offer.group && <b>{offer.group}</b>}
           {offer.role !== "member" && ` as ${offer.role}`}.
         </p>
-        <Field
-          label="Username"
-          name="name"
-          autocomplete="username"
-          hint="Others find you by it. Add your full name later, in Settings."
-        />
+        <Field label="Full name" name="shown" isOptional />
+        <Field label="Username" name="name" autocomplete="username" hint="Others mention you by it." />
         <Field label="Password" name="password" type="password" autocomplete="new-password" hint={hint} />
       </Form>
       <ProviderButton invitation={code} />

@@ -11,21 +11,25 @@ import { Choice, Form, type Values } from "./form.tsx";
 
 export const REASONS = { spam: "Spam", abuse: "Abuse or threat", illegal: "Illegal content", other: "Something else" };
 
+const FOR_OPERATOR =
+  "This person is the only admin, so your report is kept for the people who run this server. Tell them about it.";
+
 export function Report({ user, of, onClose }: ReportProps) {
   const session = useSession();
-  const [isSent, setSent] = useState(false);
+  const [thanks, setThanks] = useState("");
   const isSealed = !!of && isEncrypted(of.channel);
   const send = async (values: Values) => {
-    await session.accounts.request("POST", "/v1/reports", { user, ...(isSealed ? {} : of), ...values });
-    setSent(true);
+    const report = { user, ...(isSealed ? {} : of), ...values };
+    const isForOperator = await session.accounts.request("POST", "/v1/reports", report);
+    setThanks(isForOperator ? FOR_OPERATOR : "Thank you. The moderators have your report.");
   };
   const count = isSealed ? 0 : (of?.messages.length ?? 0);
   const seen = count > 1 ? `the last ${count} messages of this person` : count ? "this message" : "what you write here";
   return (
     <Dialog title={`Report ${session.people.nameOf(user) ?? "this person"}`} onClose={onClose}>
-      {isSent ? (
+      {thanks ? (
         <Form key="block" verb="Also block" act={() => listsOf(session).blocks.change(user, true).then(onClose)}>
-          <p role="status">Thank you. The moderators have your report.</p>
+          <p role="status">{thanks}</p>
         </Form>
       ) : (
         <Form verb="Send report" act={send}>

@@ -6,6 +6,7 @@ import { useNarrow } from "../ui/hooks.ts";
 import { Icon } from "../ui/icons.tsx";
 import { Self } from "../ui/self.tsx";
 import styles from "./admin.css" with { type: "text" };
+import { DefaultGroups } from "./default-groups.tsx";
 import { Invitations } from "./invitations.tsx";
 import { Log } from "./log.tsx";
 import { People } from "./people.tsx";
@@ -80,6 +81,7 @@ export function AdminPage({ part: wanted }: { part: string }) {
             {shows("invitations") && (
               <div class="half">
                 <Invitations />
+                <DefaultGroups />
               </div>
             )}
             {part === "log" && <Log />}

@@ -80,7 +80,6 @@ export function Retention() {
     `retention?from=${from}`,
   );
   const [dialog, ask] = useQuestion();
-  useView(session.groups);
   const nameOf = (id: string) => {
     const info = groups.find((info) => info.id === id);
     return id ? (info && session.title(info)) || `Chat ${id.slice(0, 8)}` : "All chats";

@@ -19,6 +19,7 @@ import { SignIn } from "./sign-in.tsx";
 
 const useAdmin = onDemand(() => import("../admin/index.tsx"));
 
+const ColleaguesPage = later("ColleaguesPage");
 const DirectoryPage = later("DirectoryPage");
 const Entrance = later("Entrance");
 const Invited = later("Invited");
@@ -123,6 +124,7 @@ function Chats() {
       {place.page === "join" && <Join key={`join ${place.id}`} id={place.id} />}
       {place.page === "invite" && <Invited key={place.code} code={place.code} />}
       {place.page === "groups" && <DirectoryPage />}
+      {place.page === "people" && <ColleaguesPage />}
       {place.page === "new" && <NewChat />}
       {place.page === "chats" && <Start />}
     </div>

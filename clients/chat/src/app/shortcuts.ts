@@ -3,11 +3,11 @@
 import type { ChannelId } from "@throng/client";
 import { useEffect } from "preact/hooks";
 import { go, hrefOf } from "../base/route.ts";
-import { neighbour } from "../model/order.ts";
+import { favouritesFirst, neighbour } from "../model/order.ts";
 import type { Session } from "../session/session.ts";
 import { isFieldWanted } from "../ui/chat-filter.tsx";
 
-export function useShortcuts({ client }: Session, current: ChannelId | undefined): void {
+export function useShortcuts({ bookmarks, client }: Session, current: ChannelId | undefined): void {
   useEffect(() => {
     const onKey = (event: KeyboardEvent) => {
       const { key } = event;
@@ -15,7 +15,8 @@ export function useShortcuts({ client }: Session, current: ChannelId | undefined
         if (!document.querySelector(".list")) go(hrefOf.chats); // a narrow window shows one pane
         isFieldWanted.set(true);
       } else if (event.altKey && (key === "ArrowUp" || key === "ArrowDown")) {
-        const chats = client.channels.snapshot.filter(({ isRequest }) => !isRequest);
+        const listed = client.channels.snapshot.filter(({ isRequest }) => !isRequest);
+        const chats = favouritesFirst(listed, bookmarks.snapshot.favourites);
         const next = neighbour(chats, current, key === "ArrowUp" ? -1 : 1, event.shiftKey);
         if (next) go(hrefOf.chat(next.id));
       } else if (key === "F6") {

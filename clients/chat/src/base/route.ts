@@ -7,6 +7,7 @@ export type Route =
   | { readonly page: "chats" }
   | { readonly page: "new" }
   | { readonly page: "groups" }
+  | { readonly page: "people" }
   | { readonly page: "invite"; readonly code: string }
   | { readonly page: "admin"; readonly part: string }
   /** A link that lets someone in, or without a code the return from the OpenID provider. */
@@ -22,6 +23,8 @@ export const hrefOf = {
   chats: "#/",
   new: "#/new",
   groups: "#/groups",
+  people: "#/people",
+  welcome: (code: string) => `#/welcome/${code}`,
   invite: (code: string) => `#/invite/${code}`,
   signUp: "#/sign-up",
   chat: (id: ChannelId) => `#/chat/${id}`,
@@ -68,7 +71,7 @@ function parse(): Route {
   if (/[?&]state=/.test(location.search)) return { page: "entrance", code: "" };
   if ((page === "welcome" || page === "reset") && id) return { page: "entrance", code: id };
   if (page === "admin") return { page, part: id };
-  if (page === "new" || page === "groups") return { page };
+  if (page === "new" || page === "groups" || page === "people") return { page };
   if (page === "invite" && id) return { page, code: id };
   const isId = /^[0-9a-f]{32}$/.test(id);
   if (page === "join" && isId) return { page, id };

@@ -1,9 +1,11 @@
 /** The buttons in the header of a chat. */
 
 import type { ChannelInfo } from "@throng/client";
-import { isErased } from "../model/names.ts";
+import { useState } from "preact/hooks";
+import { isErased, plural } from "../model/names.ts";
 import { silence } from "../model/roles.ts";
 import { listsOf } from "../session/lists.ts";
+import { Dialog } from "../ui/dialog.tsx";
 import { useSession, useView } from "../ui/hooks.ts";
 import { callLoaderOf } from "./loader.tsx";
 import { CallIcon } from "./parts.tsx";
@@ -20,21 +22,37 @@ export function useMayCall(info: ChannelInfo): boolean {
 }
 
 export function CallButtons({ info }: { info: ChannelInfo }) {
-  const loader = callLoaderOf(useSession());
+  const session = useSession();
+  const [asked, ask] = useState<{ video: boolean }>();
+  useView(session.people);
   if (!useMayCall(info)) return null;
+  const start = (video: boolean) => {
+    ask(undefined);
+    void callLoaderOf(session).start(info.id, video);
+  };
+  const size = info.class === "direct" ? 2 : session.people.members(info)?.length;
+  const call = (video: boolean) => (size === 2 ? start(video) : ask({ video }));
   return (
     <>
-      <button type="button" class="ico" aria-label="Voice call" onClick={() => void loader.start(info.id, false)}>
+      <button type="button" class="ico" aria-label="Voice call" onClick={() => call(false)}>
         <CallIcon name="phone" />
       </button>
-      <button
-        type="button"
-        class="ico call-video"
-        aria-label="Video call"
-        onClick={() => void loader.start(info.id, true)}
-      >
+      <button type="button" class="ico call-video" aria-label="Video call" onClick={() => call(true)}>
         <CallIcon name="camera" />
       </button>
+      {asked && (
+        <Dialog title="Call the whole group?" onClose={() => ask(undefined)}>
+          <p>
+            This calls {size ? plural(size - 1, "person", "people") : "all members"}, or joins their call. Up to four
+            can take part.
+          </p>
+          <p class="acts">
+            <button type="button" class="go" autofocus onClick={() => start(asked.video)}>
+              Call everyone
+            </button>
+          </p>
+        </Dialog>
+      )}
     </>
   );
 }

@@ -8,8 +8,8 @@ import { complain } from "../ui/complaint.tsx";
 import { EmojiButton } from "../ui/emoji.tsx";
 import { useMedia, useSession, useView } from "../ui/hooks.ts";
 import { Topic } from "./topic.tsx";
+import { useCompletion } from "./use-completion.tsx";
 import { useFiles } from "./use-files.tsx";
-import { useMention } from "./use-mention.tsx";
 
 export interface ComposerHandle {
   focus(): void;
@@ -51,13 +51,13 @@ export function Composer(props: ComposerProps) {
   const [seq, sender] = useView(quotes).get(channel)?.split(" ") ?? [];
   const quoted = seq ? { seq: Number(seq), sender: sender || undefined } : undefined;
   const about = edited ?? quoted?.seq;
-  const mention = useMention(field, people);
+  const completion = useCompletion(field, people);
 
   const show = (text: string) => {
     if (!field.current) return;
     field.current.value = text;
     grow(field.current);
-    mention.close();
+    completion.close();
   };
   const write = (text: string) => {
     drafts.put(channel, text);
@@ -132,14 +132,14 @@ export function Composer(props: ComposerProps) {
   };
   const onInput = ({ currentTarget }: { currentTarget: HTMLTextAreaElement }) => {
     grow(currentTarget);
-    mention.look();
+    completion.look();
     if (isEditing) return;
     drafts.put(channel, currentTarget.value);
     onTyping(currentTarget.value !== "");
   };
   const onKeyDown = (event: KeyboardEvent) => {
     const { key, shiftKey } = event;
-    if (!isComposing(event) && mention.onKey(event)) return event.preventDefault();
+    if (!isComposing(event) && completion.onKey(event)) return event.preventDefault();
     // Touch keyboards have no Shift+Enter, so Enter starts a new line there.
     if (key === "Enter" && !shiftKey && !isComposing(event) && !isTouch) submit(event);
     else if (key === "ArrowUp" && !field.current?.value && !about) {
@@ -165,7 +165,7 @@ export function Composer(props: ComposerProps) {
   return (
     <form class="composer" onSubmit={submit} onKeyDown={onEscape} onPaste={files.onPaste}>
       {children}
-      {mention.menu}
+      {completion.menu}
       <div class="field">
         {about && <Topic message={about} onClose={leave} />}
         {files.tray}
@@ -178,7 +178,7 @@ export function Composer(props: ComposerProps) {
           data-area
           onKeyDown={onKeyDown}
           onInput={onInput}
-          {...mention.attributes}
+          {...completion.attributes}
         />
         {files.buttons}
         <button class="go">{isEditing ? "Save" : isOffline ? "Send later" : "Send"}</button>

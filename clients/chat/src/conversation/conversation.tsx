@@ -15,6 +15,7 @@ import { useEscape, useNarrow, useSession, useView } from "../ui/hooks.ts";
 import { Icon } from "../ui/icons.tsx";
 import { later, useMore } from "../ui/later.tsx";
 import { Typing } from "../ui/typing.tsx";
+import { useUnreadFrom } from "./bookmark.ts";
 import { Composer, type ComposerHandle } from "./composer.tsx";
 import { Header } from "./header.tsx";
 import { History } from "./history.tsx";
@@ -62,9 +63,10 @@ export function Conversation({ id, thread, seq }: ConversationProps) {
   const more = useMore();
 
   const composer = useRef<ComposerHandle>(null);
-  const position = usePlace(channel, !!seq && !thread);
+  const unreadFrom = useUnreadFrom(channel);
+  const position = usePlace(channel, !!seq && !thread, unreadFrom);
   const { part, loaded, isAtEnd, go } = position;
-  const { fresh, firstUnread, hasSkipped, markSeen } = useReading(channel, position);
+  const { fresh, firstUnread, hasSkipped, markSeen } = useReading(channel, position, unreadFrom);
   const rows = useMemo(
     () =>
       transcript(loaded.events.map(withoutReply), info.class, info.isRequest ? undefined : fresh, {

@@ -6,7 +6,7 @@ import { sendFiles } from "@throng/client/files";
 import { useEffect, useRef, useState } from "preact/hooks";
 import { useKeyState } from "../encryption/state.ts";
 import { sentence } from "../model/errors.ts";
-import { FORWARDED } from "../model/forwarded.ts";
+import { FORWARDED, forwardingOf } from "../model/forwarded.ts";
 import { list } from "../model/names.ts";
 import type { Session } from "../session/session.ts";
 import { useChat } from "../ui/chat-context.ts";
@@ -105,7 +105,7 @@ async function forward(
   const channel = client.channel(to);
   const marked = {
     send: (text: string | Uint8Array, options?: Parameters<typeof channel.send>[1]) =>
-      channel.send(text, { attributes: new Map(options?.attributes).set(FORWARDED, Uint8Array.of(1)) }),
+      channel.send(text, { attributes: new Map(options?.attributes).set(FORWARDED, forwardingOf(message)) }),
   };
   const report = (result: SendOutcome) => result.outcome === "rejected" && complain(result.error, "forward");
   if (files.length) void sendFiles(marked, message.text, files).then((results) => results.forEach(report));
@@ -123,7 +123,6 @@ function Picker({ chosen, done, onChange }: PickerProps) {
   const session = useSession();
   const chats = useView(session.client.channels).filter(({ id, isRequest }) => !isRequest && !done.includes(id));
   useView(session.people);
-  useView(session.groups);
   const [query, setQuery] = useState("");
   // New messages must not reorder the list under the pointer.
   const [order] = useState(() => new Map(chats.map(({ id }, at) => [id, at])));

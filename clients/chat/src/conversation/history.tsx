@@ -54,7 +54,13 @@ function HistoryRow({ row, now, seen, arrived }: HistoryRowProps) {
       return (
         <li class="sep fresh">
           <span>
-            <mark>{thread ? plural(row.count, "new reply", "new replies") : plural(row.count, "new message")}</mark>
+            <mark>
+              {thread
+                ? plural(row.count, "new reply", "new replies")
+                : row.count
+                  ? plural(row.count, "new message")
+                  : "Unread from here"}
+            </mark>
           </span>
         </li>
       );

@@ -9,13 +9,15 @@ import { SERVER } from "../base/server.ts";
 import { isEditable } from "../model/changes.ts";
 import { list } from "../model/names.ts";
 import { readBy } from "../model/seen.ts";
+import { placeOf } from "../session/bookmarks.ts";
 import { type Chat, useChat } from "../ui/chat-context.ts";
 import { EmojiMenu } from "../ui/emoji.tsx";
-import { useSession } from "../ui/hooks.ts";
+import { useSession, useView } from "../ui/hooks.ts";
 import { Icon } from "../ui/icons.tsx";
 import { later } from "../ui/later.tsx";
 import { card } from "../ui/name.tsx";
 import { placeMenu } from "../ui/place-menu.ts";
+import { markUnreadFrom, setBookmark } from "./bookmark.ts";
 
 const Forward = later("Forward");
 const Reactors = later("Reactors");
@@ -50,6 +52,9 @@ export function MessageMenus({ message, chat }: { message?: ChannelEvent | undef
   const [reported, setReported] = useState<ChannelEvent>();
   const menu = useRef<HTMLDivElement>(null);
   const [pins, setPins] = useState<readonly ChannelEvent[]>([]);
+  const session = useSession();
+  const place = placeOf(chat.channel.id, message?.seq ?? 0);
+  const isSaved = useView(session.bookmarks).saved.includes(place);
   const isPinned = pins.some(({ seq }) => seq === message?.seq);
   // Messages do not say whether they are pinned.
   const onBeforeToggle = ({ newState }: ToggleEvent) => {
@@ -73,6 +78,10 @@ export function MessageMenus({ message, chat }: { message?: ChannelEvent | undef
         {message?.own && !message.threadOnly && <ReadBy key={message.seq} message={message} />}
         {!chat.thread && item("Reply in a thread", ({ seq, thread }) => chat.openThread(thread ?? seq))}
         {!message?.unreadable && item("Forward", setForwarded)}
+        {item(isSaved ? "Remove from saved" : "Save for later", () => setBookmark(session, "saved", place, !isSaved))}
+        {!chat.thread &&
+          !message?.own &&
+          item("Unread from here", ({ seq }) => markUnreadFrom(session, chat.channel, seq))}
         {!!message?.reactions.length && item("Who reacted", setReacted)}
         {chat.mayPin() && item(isPinned ? "Unpin" : "Pin", (chosen) => chat.pin(chosen, !isPinned))}
         {!message?.unreadable && item("Copy text", ({ text }) => copy(text))}

@@ -2,12 +2,13 @@
 
 import type { ChannelEvent, PendingMessage, ThrongError, UserId } from "@throng/client";
 import { isCall } from "../model/changes.ts";
-import { isForwarded } from "../model/forwarded.ts";
+import { authorOf, isForwarded } from "../model/forwarded.ts";
 import { clock, full } from "../model/time.ts";
 import { useChat } from "../ui/chat-context.ts";
 import { Face } from "../ui/face.tsx";
-import { useSession } from "../ui/hooks.ts";
+import { useSession, useView } from "../ui/hooks.ts";
 import { later, useMore } from "../ui/later.tsx";
+import { Name } from "../ui/name.tsx";
 import { Attachments } from "./attachments.tsx";
 import { Quote, Reactions, RepliesLink, ThreadLink } from "./message-parts.tsx";
 import { type Actions, type MessageState, State, Why } from "./message-state.tsx";
@@ -50,7 +51,7 @@ export function Message(props: MessageProps) {
       <div>
         <div class="say">
           {!first && <span class="hush">{name}: </span>}
-          {isForwarded(message) && <small class="forwarded">Forwarded</small>}
+          {isForwarded(message) && <Forwarded author={authorOf(message)} />}
           {replyTo && <Quote seq={replyTo} />}
           {message.thread && !isInThread && <ThreadLink first={message.thread} seq={event?.seq} />}
           {event?.deleted ? (
@@ -73,6 +74,19 @@ export function Message(props: MessageProps) {
       {seen && <Seen users={seen} />}
       {event && !event.deleted && <MessageTools message={event} />}
     </li>
+  );
+}
+
+function Forwarded({ author }: { author: UserId | undefined }) {
+  const { people } = useSession();
+  useView(people);
+  const name = author && people.nameOf(author);
+  return (
+    <small class="forwarded">
+      Forwarded{name && " from "}
+      {name && <Name user={author}>{name}</Name>}
+      {name && " (not verified)"}
+    </small>
   );
 }
 

@@ -20,15 +20,18 @@ interface Reading {
   readonly markSeen: (sight: Sight) => void;
 }
 
-export function useReading(channel: Channel, { part, loaded, goal, isOpen, isAtEnd }: Position): Reading {
+/** `unreadFrom`: where the reader has marked the chat as unread. */
+export function useReading(channel: Channel, position: Position, unreadFrom: number | undefined): Reading {
+  const { part, loaded, goal, isOpen, isAtEnd } = position;
   const { people } = useSession();
   const info = channel.info.snapshot;
   const isWatched = useAttention();
   const line = useRef<Line | undefined>(undefined);
   line.current = freshAfter(line.current, info, isOpen && isWatched && isAtEnd);
   const isLoaded = (seq: number) => loaded.first <= seq || !loaded.hasOlder;
-  const { from = 0, count = 0 } = line.current && isLoaded(line.current.from) ? line.current : {};
-  const fresh = useMemo(() => (count ? { from, count } : undefined), [from, count]);
+  const wanted = unreadFrom ? { from: unreadFrom, count: 0 } : line.current?.count ? line.current : undefined;
+  const { from = 0, count = 0 } = wanted && isLoaded(wanted.from) ? wanted : {};
+  const fresh = useMemo(() => (from ? { from, count } : undefined), [from, count]);
   const firstUnread = info.unread
     ? loaded.events.find((event) => isNews(event) && event.seq > info.read)?.seq
     : undefined;

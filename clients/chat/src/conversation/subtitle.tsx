@@ -27,5 +27,9 @@ function Person({ user, info: { isRequest, isAwaited } }: { user: UserId; info: 
   if (isErased(profile?.name)) return null;
   const activityNow = isOnline(user) ? "Online" : lastActiveAt && activity(lastActiveAt, Date.now());
   const status = isAwaited ? "Has not accepted yet" : activityNow;
-  return <>{[isRequest && "Request", profile && handleOf(profile), status].filter(Boolean).join(" · ")}</>;
+  return (
+    <>
+      {[isRequest && "Request", profile?.status ?? (profile && handleOf(profile)), status].filter(Boolean).join(" · ")}
+    </>
+  );
 }

@@ -33,8 +33,8 @@ export interface Position {
   readonly onSight: (sight: Sight) => void;
 }
 
-/** `hasLink`: the address names a message, to which the caller goes. */
-export function usePlace(channel: Channel, hasLink: boolean): Position {
+/** `hasLink`: the address names a message, to which the caller goes. `unreadFrom`: where the reader wants to go on. */
+export function usePlace(channel: Channel, hasLink: boolean, unreadFrom: number | undefined): Position {
   const { client } = useSession();
   const part = useMemo(() => timelineWindow(client, channel.id), [channel]);
   const loaded = useView(part);
@@ -63,6 +63,7 @@ export function usePlace(channel: Channel, hasLink: boolean): Position {
   const kept = useMemo(() => places.get(channel), [channel]);
   const opening = (): Move => {
     const { read, unread } = channel.info.snapshot;
+    if (unreadFrom) return { seq: unreadFrom, isToUnread: true };
     return kept ?? (unread ? { seq: read + 1, isToUnread: true } : { seq: Infinity });
   };
   const { events, loading } = channel.events.snapshot;

@@ -60,6 +60,7 @@ function Person({ user }: { user: UserId }) {
         <div>
           <b>{name}</b>
           {profile && <p class="soft">{handleOf(profile)}</p>}
+          {profile?.status && <p>{profile.status}</p>}
           {profile?.owner && (
             <p class="soft">
               Belongs to <Name user={profile.owner}>{people.nameOf(profile.owner) ?? "…"}</Name>

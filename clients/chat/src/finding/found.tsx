@@ -2,12 +2,11 @@
 
 import { matchesName } from "@throng/client/search";
 import { hrefOf } from "../base/route.ts";
-import { handleOf } from "../model/names.ts";
-import { Face } from "../ui/face.tsx";
 import { useSession, useView } from "../ui/hooks.ts";
-import { card } from "../ui/name.tsx";
 import { GroupRows } from "./directory.tsx";
+import { lacksNames } from "./load-names.ts";
 import { MessageRows } from "./messages.tsx";
+import { PersonRow } from "./person-row.tsx";
 import { directoryOf } from "./server.ts";
 import { useMessageSearch } from "./use-message-search.ts";
 import { usePeopleSearch, useSearch } from "./use-search.ts";
@@ -43,7 +42,8 @@ function InChat({ id, query }: { id: string; query: string }) {
 }
 
 function Everywhere({ query, hasChats }: { query: string; hasChats: boolean }) {
-  const { accounts, client, people } = useSession();
+  const session = useSession();
+  const { accounts, client } = session;
   const channels = useView(client.channels).filter(({ isRequest }) => !isRequest);
   const shown = new Set(channels.flatMap(({ id, peer }) => peer ?? id));
   // A query with a filter is about messages, and its words may be meant for an encrypted chat.
@@ -55,26 +55,13 @@ function Everywhere({ query, hasChats }: { query: string; hasChats: boolean }) {
   const fits = matchesName(query);
   const groups = listed.found.filter(({ id, name }) => !shown.has(id) && (!listed.isSearching || fits(name)));
   const isEmpty = !hasChats && !strangers.length && !groups.length && !messages.hits.length;
-  const status = persons.isSearching || listed.isSearching || messages.isSearching ? "Looking…" : "Nothing was found.";
+  const isSearching = [persons, listed, messages].some((search) => search.isSearching) || lacksNames(session);
+  const status = isSearching ? "Looking…" : "Nothing was found.";
   return (
     <>
       {strangers.length > 0 && <li class="heading">People</li>}
       {strangers.map((profile) => (
-        <li key={profile.id}>
-          <button
-            type="button"
-            class="row"
-            onClick={() => {
-              people.remember([profile]);
-              card.set(profile.id);
-            }}
-          >
-            <Face user={profile.id} name={profile.displayName || profile.name} photo={profile.photo} size="big" />
-            <b class="cut">{profile.displayName || profile.name}</b>
-            <small />
-            <span class="last cut">{handleOf(profile)}</span>
-          </button>
-        </li>
+        <PersonRow key={profile.id} profile={profile} />
       ))}
       {groups.length > 0 && <li class="heading">Open groups</li>}
       <GroupRows groups={groups} />

@@ -3,6 +3,7 @@
 import styles from "./finding.css" with { type: "text" };
 
 export { Card } from "./card.tsx";
+export { ColleaguesPage } from "./colleagues.tsx";
 export { DirectoryPage } from "./directory.tsx";
 export { Found } from "./found.tsx";
 export { Invited, InvitedBy } from "./invited.tsx";

@@ -20,15 +20,22 @@ const DAYS = [
   [365, "One year"],
 ] as const;
 
+interface Link {
+  readonly href: string;
+  readonly expires: number;
+  readonly outlasts: boolean;
+  readonly admits: boolean;
+}
+
 export function Invite({ id, isAdmin, onClose }: { id: ChannelId; isAdmin: boolean; onClose: () => void }) {
   const server = directoryOf(useSession().accounts);
   const [problem, attempt] = useAttempt("invite");
   const [days, setDays] = useState(7);
-  const [link, setLink] = useState<{ readonly href: string; readonly expires: number; readonly outlasts: boolean }>();
+  const [link, setLink] = useState<Link>();
   const [status, setStatus] = useState("");
   const create = async (password: string | undefined) => {
-    const { code, expires } = await server.invite(id, days, password);
-    setLink({ href: SERVER + hrefOf.invite(code), expires, outlasts: password !== undefined });
+    const { code, expires, admits } = await server.invite(id, days, password);
+    setLink({ href: SERVER + hrefOf.invite(code), expires, admits, outlasts: password !== undefined });
     setStatus("");
   };
   const copyLink = (href: string) => {
@@ -49,6 +56,7 @@ export function Invite({ id, isAdmin, onClose }: { id: ChannelId; isAdmin: boole
     <Dialog title="Invite with a link" onClose={onClose}>
       <form class="fields" onSubmit={submit}>
         <p>Anyone with the link sees your name and the group’s, and can join.</p>
+        {link?.admits && <p role="status">You are an admin, so people can also create an account here with it.</p>}
         {link ? (
           <label>
             Link

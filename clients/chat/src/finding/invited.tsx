@@ -3,7 +3,7 @@
 import type { Accounts, ChannelId, Profile } from "@throng/client";
 import type { Invitation } from "@throng/client/directory";
 import { useEffect, useState } from "preact/hooks";
-import { hrefOf, route } from "../base/route.ts";
+import { hrefOf, replace, route } from "../base/route.ts";
 import { GroupFace } from "../ui/face.tsx";
 import { Problem } from "../ui/field.tsx";
 import { useSession, useView } from "../ui/hooks.ts";
@@ -44,10 +44,17 @@ export function Invited({ code }: { code: string }) {
   );
 }
 
+/** The code whose page for signing up was shown. Someone who has left that page wants to log in. */
+let offered = "";
+
 /** Above the forms for logging in and signing up. */
 export function InvitedBy({ accounts }: { accounts: Accounts }) {
   const place = useView(route);
-  const [invitation, problem] = useInvitation(accounts, place.page === "invite" ? place.code : undefined);
+  const code = place.page === "invite" ? place.code : "";
+  const [invitation, problem] = useInvitation(accounts, code);
+  useEffect(() => {
+    if (invitation?.admits && !accounts.all.length && offered !== code) replace(hrefOf.welcome((offered = code)));
+  }, [invitation]);
   if (!invitation)
     return problem ? (
       <div class="card">
@@ -60,6 +67,11 @@ export function InvitedBy({ accounts }: { accounts: Accounts }) {
       <GroupFace {...group} />
       <div>
         <Inviter profile={inviter} /> invites you to <b>{group.name || "a group"}</b>
+        {invitation.admits && (
+          <a class="txt" href={hrefOf.welcome(code)}>
+            Sign up with this invitation
+          </a>
+        )}
       </div>
     </div>
   );

@@ -23,6 +23,7 @@ export function keepFresh(session: Session): void {
     () => {},
   );
   loadNames(session);
+  watchBookmarks(session, end.signal);
 
   let isSweeping = false;
   const sweep = async () => {
@@ -43,6 +44,21 @@ export function keepFresh(session: Session): void {
     end.abort();
   });
   void sweep();
+}
+
+/** The server reports no changes of them. Another device stores where a chat is unread before it marks the chat. */
+function watchBookmarks({ bookmarks, client }: Session, signal: AbortSignal): void {
+  let marked = "";
+  const load = () => document.hidden || void bookmarks.load().catch(() => {});
+  const check = () => {
+    const before = marked;
+    marked = client.channels.snapshot.flatMap(({ id, isMarkedUnread }) => (isMarkedUnread ? id : [])).join();
+    if (marked.length > before.length) load();
+  };
+  document.addEventListener("visibilitychange", load, { signal });
+  addEventListener("focus", load, { signal });
+  signal.addEventListener("abort", client.channels.subscribe(check));
+  load();
 }
 
 function goneGroup({ client, groups }: Session): ChannelId | undefined {

@@ -1,38 +1,31 @@
-/**
- * Loads the names of the chats that are not on the screen: the search needs them, and so does telling equal ones apart.
- */
+/** Loads the names of the people in chats that are not on the screen: the search needs them. */
 
-import type { ChannelId } from "@throng/client";
+import type { ChannelInfo, UserId } from "@throng/client";
 import type { Session } from "../session/session.ts";
 
-/** Few at a time, so that rows which appear on the screen do not wait behind all others. */
-const BATCH_MAX = 20;
-const PAUSE_MS = 500;
-/**
- * The pause if earlier requests are still open. A public server allows a session two a second, and the user needs them.
- */
-const BUSY_MS = 5_000;
+/** The rows on the screen go first. */
+const PAUSE_MS = 300;
 
-export function loadNames({ client, ended, groups, people }: Session): void {
-  const asked = new Set<ChannelId>();
-  let size = BATCH_MAX / 4;
+/** The people whose names are the name of a chat. */
+const namesakes = ({ peer, firstMembers = [] }: ChannelInfo): readonly UserId[] => (peer ? [peer] : firstMembers);
+
+export function loadNames({ client, ended, people }: Session): void {
   let timer: ReturnType<typeof setTimeout> | undefined;
-  const soon = () => void (timer ??= setTimeout(load, PAUSE_MS));
   const load = () => {
     timer = undefined;
-    if (ended.aborted || client.state.snapshot.status !== "online") return;
-    const chats = client.channels.snapshot;
-    for (const { peer } of chats) if (peer && !people.snapshot.profiles.has(peer)) people.profile(peer);
-    const next = chats.filter((info) => info.class !== "direct" && !asked.has(info.id)).slice(0, size);
-    if (!next.length) return;
-    if (groups.loading) return void ([size, timer] = [1, setTimeout(load, size > 4 ? PAUSE_MS : BUSY_MS)]);
-    for (const info of next) {
-      asked.add(info.id);
-      groups.of(info);
-    }
-    size = Math.min(2 * size, BATCH_MAX);
-    soon();
+    if (ended.aborted) return;
+    const { profiles } = people.snapshot;
+    for (const user of client.channels.snapshot.flatMap(namesakes)) if (!profiles.has(user)) people.profile(user);
   };
-  for (const view of [client.channels, client.state]) ended.addEventListener("abort", view.subscribe(soon));
+  const soon = () => void (timer ??= setTimeout(load, PAUSE_MS));
+  ended.addEventListener("abort", client.channels.subscribe(soon));
   soon();
+}
+
+/** Whether a search could miss a chat because its name is not loaded yet. */
+export function lacksNames({ client, people }: Session): boolean {
+  const { profiles } = people.snapshot;
+  const lacks = (info: ChannelInfo) =>
+    (info.class !== "direct" && info.name === undefined) || namesakes(info).some((user) => !profiles.has(user));
+  return client.channels.snapshot.some(lacks);
 }

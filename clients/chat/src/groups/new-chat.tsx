@@ -4,6 +4,7 @@ import type { Profile } from "@throng/client";
 import { useEffect, useState } from "preact/hooks";
 import { go, hrefOf } from "../base/route.ts";
 import { keysIn } from "../encryption/state.ts";
+import { ColleaguesLink } from "../finding/colleagues.tsx";
 import { sentence } from "../model/errors.ts";
 import { list } from "../model/names.ts";
 import { listsOf } from "../session/lists.ts";
@@ -91,6 +92,7 @@ export function NewChat() {
               {list(chosen.map(({ id, name }) => people.nameOf(id) ?? name))}
             </button>
           )}
+          <ColleaguesLink />
           <p>
             <button type="button" class="txt" onClick={() => setOpenGroup(true)}>
               Create an open group

@@ -5,7 +5,7 @@ import type { ComponentChildren } from "preact";
 import { useEffect, useRef, useState } from "preact/hooks";
 import { hrefOf } from "../base/route.ts";
 import { calls, isUnread } from "../model/attention.ts";
-import { steady } from "../model/order.ts";
+import { favouritesFirst, steady } from "../model/order.ts";
 import { ChatFilter, findChats, isFieldWanted, onListKey } from "../ui/chat-filter.tsx";
 import { useNarrow, useSession, useView } from "../ui/hooks.ts";
 import { Icon, Logo } from "../ui/icons.tsx";
@@ -19,16 +19,17 @@ import { EmptyList } from "./welcome.tsx";
 const Found = later("Found");
 const Mentions = later("Mentions");
 const RequestList = later("RequestList");
+const Saved = later("Saved");
 const Threads = later("Threads");
 
 /** What the list shows. Chats in the archive are only there. */
-const SECTIONS = ["All", "Unread", "Mentions", "Threads", "Archive"] as const;
+const SECTIONS = ["All", "Unread", "Mentions", "Threads", "Saved", "Archive"] as const;
 type Section = (typeof SECTIONS)[number];
 /** On a phone, a chat replaces the list, and "Back" should return to the same section. */
 const lastSections = new WeakMap<object, Section>();
 
 export function ChatList({ current }: { current: ChannelId | undefined }) {
-  const { client, people, groups, drafts } = useSession();
+  const { client, people, drafts } = useSession();
   const [listed, release] = useSteady(useView(client.channels));
   const channels = listed.filter(({ isRequest }) => !isRequest);
   const requests = listed.filter(({ isRequest }) => isRequest);
@@ -42,7 +43,6 @@ export function ChatList({ current }: { current: ChannelId | undefined }) {
   }, [requests.length]);
   useEffect(() => isFieldWanted.subscribe(() => showRequests(false)), []);
   useView(people);
-  useView(groups);
   useView(drafts);
   const isNarrow = useNarrow();
   // In a narrow window the list is all there is, and therefore the page's main part.
@@ -86,7 +86,8 @@ function Sections({ channels, current, onRelease, children }: SectionsProps) {
   const session = useSession();
   const [chosen, choose] = useState<Section>(lastSections.get(session) ?? "All");
   const { query, channel } = useView(session.search);
-  const active = channels.filter(({ isArchived }) => !isArchived);
+  const { favourites, saved } = useView(session.bookmarks);
+  const active = favouritesFirst(channels, favourites).filter(({ isArchived }) => !isArchived);
   const mentions = channels.reduce((sum, channel) => sum + channel.mentions + channel.replyMentions, 0);
   const replies = channels.reduce((sum, channel) => sum + channel.unreadReplies, 0);
   const archived = channels.filter(({ isArchived }) => isArchived);
@@ -97,14 +98,17 @@ function Sections({ channels, current, onRelease, children }: SectionsProps) {
     Unread: active.filter(isUnread).length,
     Mentions: mentions,
     Threads: replies,
+    Saved: 0,
     Archive: calling,
   };
-  const section = query.trim() || channel ? "Found" : chosen === "Archive" && !archived.length ? "All" : chosen;
+  const tabs = SECTIONS.filter((name) => (name !== "Archive" || archived.length) && (name !== "Saved" || saved.length));
+  const section = query.trim() || channel ? "Found" : tabs.includes(chosen) ? chosen : "All";
   const shown = {
     All: () => active,
     Unread: () => active.filter((channel) => isUnread(channel) || channel.id === current),
     Mentions: () => [],
     Threads: () => [],
+    Saved: () => [],
     Archive: () => archived,
     Found: () => findChats(session, channel ? [] : channels, query),
   }[section]();
@@ -120,7 +124,7 @@ function Sections({ channels, current, onRelease, children }: SectionsProps) {
         <ChatFilter />
         <div class="tabs">
           {channels.length > 0 &&
-            SECTIONS.filter((name) => name !== "Archive" || archived.length).map((name) => (
+            tabs.map((name) => (
               <button key={name} type="button" aria-pressed={name === section} onClick={() => show(name)}>
                 {name} {counts[name] || ""}
               </button>
@@ -134,6 +138,7 @@ function Sections({ channels, current, onRelease, children }: SectionsProps) {
         {section === "Found" && <Found query={query} hasChats={shown.length > 0} />}
         {section === "Mentions" && <Mentions unread={mentions} />}
         {section === "Threads" && <Threads />}
+        {section === "Saved" && <Saved />}
       </ul>
     </>
   );
@@ -154,13 +159,7 @@ function Rows({ chats, before, after, current }: RowsProps) {
     <>
       {gap(before)}
       {chats.map((info) => (
-        <ChatRow
-          key={info.id}
-          info={info}
-          isCurrent={info.id === current}
-          isEntry={info === entry}
-          isFar={before > 0}
-        />
+        <ChatRow key={info.id} info={info} isCurrent={info.id === current} isEntry={info === entry} />
       ))}
       {gap(after)}
     </>

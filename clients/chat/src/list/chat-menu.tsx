@@ -4,6 +4,7 @@ import type { ChannelId, ChannelInfo } from "@throng/client";
 import { isEncrypted } from "@throng/client/encryption";
 import { useLayoutEffect, useRef } from "preact/hooks";
 import { go, hrefOf, route } from "../base/route.ts";
+import { setBookmark } from "../conversation/bookmark.ts";
 import { PeerActions } from "../conversation/peer.tsx";
 import { showKeysOf } from "../encryption/state.ts";
 import { actionsOn, type ChatAction } from "../model/chat-actions.ts";
@@ -37,6 +38,11 @@ export function ChatMenu() {
   if (info && extras.length && isEncrypted(info.id))
     extras.push({ label: "Who can read this", run: () => showKeysOf(session, info) });
   if (info?.unreadReplies) extras.push({ label: "Mark threads as read", run: () => readThreads(session, info.id) });
+  const isFavourite = useView(session.bookmarks).favourites.includes(info?.id ?? "");
+  if (info && !info.isRequest) {
+    const label = isFavourite ? "Remove from favourites" : "Add to favourites";
+    extras.push({ label, run: () => setBookmark(session, "favourites", info.id, !isFavourite) });
+  }
   return (
     <div id={MENU} class="menu" popover="auto" ref={menu}>
       {extras.map(({ label, run }) => (

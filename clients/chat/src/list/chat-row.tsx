@@ -28,17 +28,16 @@ interface ChatRowProps {
   readonly isCurrent: boolean;
   /** Whether F6 goes to this row. */
   readonly isEntry: boolean;
-  /** Whether the list is scrolled down, to where the SDK may not have loaded the last events. */
-  readonly isFar?: boolean;
 }
 
-export function ChatRow({ info: listed, isCurrent, isEntry, isFar }: ChatRowProps) {
-  const info = useLastEvent(listed, !!isFar);
+export function ChatRow({ info: listed, isCurrent, isEntry }: ChatRowProps) {
+  const info = useLastEvent(listed);
   const session = useSession();
   const now = useToday();
   const title = session.title(info);
   const { last } = info;
   const isQuiet = isMuted(info, now);
+  const isFavourite = session.bookmarks.snapshot.favourites.includes(info.id);
   const isNew = isUnread(info) && !info.isRequest;
   const hasReplies = info.unreadReplies > 0 && !info.isRequest;
   return (
@@ -58,6 +57,7 @@ export function ChatRow({ info: listed, isCurrent, isEntry, isFar }: ChatRowProp
         <b class="cut">
           {isEncrypted(info.id) && <Icon name="lock" label="Encrypted" />}
           <Distinct name={title || "…"} isGroup={!info.peer} />
+          {isFavourite && <Icon name="star" label="Favourite" />}
           {isQuiet && <Icon name="mute" label="Muted" />}
         </b>
         {last ? <time dateTime={new Date(last.time).toISOString()}>{brief(last.time, now)}</time> : <time />}
@@ -86,10 +86,11 @@ export function ChatRow({ info: listed, isCurrent, isEntry, isFar }: ChatRowProp
   );
 }
 
-function useLastEvent(info: ChannelInfo, isWanted: boolean): ChannelInfo {
+/** The SDK loads the last events only of the newest chats. */
+function useLastEvent(info: ChannelInfo): ChannelInfo {
   const { client } = useSession();
   const [last, setLast] = useState<ChannelEvent>();
-  const isMissing = isWanted && !info.last;
+  const isMissing = !info.last;
   useEffect(() => {
     if (!isMissing) return undefined;
     const load = () => eventAt(client, info.id, info.head).then(setLast, () => {});

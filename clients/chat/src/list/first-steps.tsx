@@ -3,6 +3,7 @@
 import { useMe } from "../account/requests.ts";
 import { hrefOf } from "../base/route.ts";
 import { maySignUp } from "../base/server.ts";
+import { ColleaguesLink } from "../finding/colleagues.tsx";
 import { Face } from "../ui/face.tsx";
 import { useSession, useView } from "../ui/hooks.ts";
 
@@ -26,6 +27,7 @@ export function Welcome() {
         </p>
         {maySignUp() && <Steps />}
         <Invite />
+        <ColleaguesLink />
         <p>
           <a class="go" href={hrefOf.new}>
             New chat
@@ -43,6 +45,7 @@ export function WelcomeRow() {
       <h2>No chats yet</h2>
       <p class="soft">Write to someone who has an account here, or start a group.</p>
       <Invite />
+      <ColleaguesLink />
       <a class="go" href={hrefOf.new}>
         Start a chat
       </a>

@@ -7,6 +7,8 @@ export interface Emoji {
   readonly words: string;
   /** The same with the lightest skin tone; empty if it has no skin. */
   readonly light: string;
+  /** Such as `tada`, for `:tada:`. */
+  readonly codes: readonly string[];
 }
 
 /** The groups of Unicode, in the order of the table. */
@@ -30,18 +32,32 @@ export class Emojis {
   readonly groups: readonly (readonly Emoji[])[];
   readonly common: readonly Emoji[];
   readonly #all: readonly Emoji[];
+  readonly #byCode: ReadonlyMap<string, Emoji>;
 
   /** `table`: see `emoji-table.mjs`. */
   constructor(table: string) {
     this.groups = table.split("\n\n").map((group) =>
       group.split("\n").map((line) => {
-        const [char = "", name = "", words = "", light = ""] = line.split("|");
-        return { char, name, words: `${spaced(name)} ${words}`, light };
+        const [char = "", name = "", words = "", light = "", codes = ""] = line.split("|");
+        return { char, name, words: `${spaced(name)} ${words}`, light, codes: codes.split(" ").filter(Boolean) };
       }),
     );
     const all = this.groups.flat();
     this.common = COMMON.flatMap((char) => all.find((emoji) => emoji.char === char) ?? []);
     this.#all = [...new Set([...this.common, ...all])];
+    this.#byCode = new Map(this.#all.flatMap((emoji) => emoji.codes.map((code) => [code, emoji] as const)));
+  }
+
+  withCode(code: string): Emoji | undefined {
+    return this.#byCode.get(code);
+  }
+
+  /** The codes that contain a text, with their emoji. An equal one is first, then those that begin with it. */
+  completing(text: string): readonly (readonly [code: string, Emoji])[] {
+    const rank = (code: string) => Number(code === text) + Number(code.startsWith(text));
+    const found = [...this.#byCode].filter(([code]) => code.includes(text)).sort(([a], [b]) => rank(b) - rank(a));
+    const seen = new Set<Emoji>();
+    return found.filter(([, emoji]) => !seen.has(emoji) && seen.add(emoji));
   }
 
   /**

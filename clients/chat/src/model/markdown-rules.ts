@@ -1,4 +1,4 @@
-/** The part of Markdown that suits a chat. Headings, tables, images, entities and HTML stay as they were typed. */
+/** The part of Markdown that suits a chat. Headings, images, entities and HTML stay as they were typed. */
 
 import markdownIt, { type StateBlock, type StateInline } from "markdown-it";
 import { addressesIn, linkTo } from "./links.ts";
@@ -25,14 +25,17 @@ function enableAt(name: string, start: RegExp, alt: string[]): void {
 enableAt("blockquote", /^>{1,9}\s/, ["paragraph", "blockquote", "list"]);
 enableAt("list", /^(?:[-+*]|\d{1,3}[.)])\s+\S/, ["paragraph", "blockquote"]);
 enableAt("fence", /^```/, ["paragraph", "blockquote", "list"]);
-parser.enable(["escape", "backticks", "strikethrough", "emphasis", "link"]);
+parser.enable(["table", "escape", "backticks", "strikethrough", "emphasis", "link"]);
 
-// In Markdown, the line after a quote or a list continues it. In a chat, that line is the answer.
+// In Markdown, the line after a quote, a list or a table continues it. In a chat, that line is the answer.
 parser.block.ruler.before(
   "paragraph",
   "answer",
   (state, line, _, isSilent) =>
-    isSilent && (state.parentType === "blockquote" || (state.sCount[line] ?? 0) < state.blkIndent),
+    isSilent &&
+    (state.parentType === "blockquote" ||
+      (state.sCount[line] ?? 0) < state.blkIndent ||
+      (String(state.parentType) === "table" && !state.src.slice(state.bMarks[line], state.eMarks[line]).includes("|"))),
   { alt: ["paragraph", "blockquote"] },
 );
 

@@ -7,10 +7,12 @@ import { type Branch, type Budget, type Format, type Part, pieces } from "./part
 
 /** Four lists in each other, with bold italics in the last. The parser drops what is deeper than 20. */
 const DEPTH_MAX = 12;
-const BRANCHES: readonly Branch["type"][] = ["p", "strong", "em", "s", "blockquote", "ul", "ol", "li"];
+const TABLE = ["table", "thead", "tbody", "tr", "th", "td"] as const;
+const BRANCHES: readonly Branch["type"][] = ["p", "strong", "em", "s", "blockquote", "ul", "ol", "li", ...TABLE];
 
 export const format: Format = (text, budget) => {
   const tokens = parser.parse(text, {}).flatMap((token) => token.children ?? token);
+  if (dropsCells(text, tokens)) return undefined;
   const elements = tokens.filter(({ tag, nesting }) => tag && nesting >= 0);
   // The parser drops spaces and empty lines, which a text without formatting keeps.
   if (elements.every(({ tag }) => tag === "p") || elements.length > budget.left) return undefined;
@@ -19,6 +21,15 @@ export const format: Format = (text, budget) => {
   if (parts) budget.left = rest.left;
   return parts;
 };
+
+/** The parser drops the cells of a row that go beyond the heading. Such a table is shown as it was typed. */
+function dropsCells(text: string, tokens: readonly Token[]): boolean {
+  const lines = text.split(/\r\n?|\n/);
+  const cells = (line = "") => line.replace(/^[\s>]*\|?|\|\s*$/g, "").split(/(?<!\\)\|/).length;
+  const isRagged = ([start, end]: readonly number[]) =>
+    lines.slice(start, end).some((line) => cells(line) > cells(lines[start ?? 0]));
+  return tokens.some(({ type, map }) => type === "table_open" && isRagged(map ?? []));
+}
 
 function tree(tokens: readonly Token[], budget: Budget): readonly Part[] | undefined {
   const root: Part[] = [];
@@ -37,7 +48,9 @@ function tree(tokens: readonly Token[], budget: Budget): readonly Part[] | undef
     words = "";
     const type = BRANCHES.find((tag) => tag === token.tag);
     if (type && token.nesting > 0) {
-      const branch: Branch = { type, parts: [], ...(type === "li" && token.info && { value: Number(token.info) }) };
+      const value = type === "li" && token.info && { value: Number(token.info) };
+      const align = /center|right/.exec(String(token.attrGet("style")))?.[0];
+      const branch: Branch = { type, parts: [], ...value, ...(align && { align }) };
       parts.push(branch);
       if (open.push(branch.parts) > DEPTH_MAX) return undefined;
     } else if (type) {

@@ -28,3 +28,9 @@ export function neighbour(
   }
   return undefined;
 }
+
+/** The favourites come first. Both parts keep their order. */
+export function favouritesFirst(channels: readonly ChannelInfo[], favourites: readonly ChannelId[]): ChannelInfo[] {
+  const chosen = new Set(favourites);
+  return [...channels.filter(({ id }) => chosen.has(id)), ...channels.filter(({ id }) => !chosen.has(id))];
+}

@@ -12,11 +12,15 @@ export type Part =
   | Extract<Block, { type: "fence" }>
   | Branch;
 
+type TablePart = "table" | "thead" | "tbody" | "tr" | "th" | "td";
+
 export interface Branch {
-  readonly type: "p" | "strong" | "em" | "s" | "code" | "blockquote" | "ul" | "ol" | "li";
+  readonly type: "p" | "strong" | "em" | "s" | "code" | "blockquote" | "ul" | "ol" | "li" | TablePart;
   readonly parts: Part[];
   /** The number that the sender gave to an item of a list. */
   readonly value?: number;
+  /** The alignment of a cell. */
+  readonly align?: string;
 }
 
 /** How many more parts other than strings a message may have. */
@@ -40,7 +44,7 @@ const OVERRIDES = /[\u202d\u202e]/g;
 
 /** Whether a text is worth loading the library for. */
 export function mayHaveMarkup(text: string): boolean {
-  return /[*_`]|~~|\]\(|^ *(?:[-+>]|\d+[.)]|>+)\s/m.test(text);
+  return /[*_`]|~~|\]\(|-:? ?\||\| ?:?-|^ *(?:[-+>]|\d+[.)]|>+)\s/m.test(text);
 }
 
 /** What exceeds the limits is shown as it was typed. */

@@ -1,6 +1,6 @@
 /**
- * Names and settings of groups, and the user's own role, loaded when a component first asks for them. They survive a
- * reload, so that a group has its name at once.
+ * The settings of the groups that are opened, with the user's own role. They survive a reload. Rows of lists need only
+ * the name and the picture, which the SDK has.
  */
 
 import {
@@ -38,9 +38,11 @@ export class Groups extends Value<ReadonlyMap<ChannelId, Group>> {
   readonly #due = new Set<ChannelId>();
   readonly #wanted: ChannelId[] = [];
   /** Requests that are not answered. */
-  loading = 0;
-  /** Made from the groups when it is first needed. */
-  #titles: ReadonlyMap<ChannelId, string> | undefined;
+  #loading = 0;
+  /** The names in the list of chats, and the titles that were made of them. */
+  #names = new Map<ChannelId, { name: string }>();
+  #listed: readonly ChannelInfo[] = [];
+  #titles: ReadonlyMap<ChannelId, string> = new Map();
 
   constructor(client: Client, me: UserId) {
     const key = `throng.groups.${me}`;
@@ -67,8 +69,16 @@ export class Groups extends Value<ReadonlyMap<ChannelId, Group>> {
   }
 
   /** The name of a group, in a form that no other group of the user has. */
-  title(info: ChannelInfo): string | undefined {
-    return this.of(info) && (this.#titles ??= distinctTitles(this.snapshot)).get(info.id);
+  title(id: ChannelId): string | undefined {
+    const listed = this.#client.channels.snapshot;
+    if (listed !== this.#listed) {
+      const names = new Map(listed.flatMap(({ id, name }) => (name ? [[id, { name }] as const] : [])));
+      const isSame = [...names].every(([id, { name }]) => this.#names.get(id)?.name === name);
+      if (!isSame || names.size !== this.#names.size) this.#titles = distinctTitles(names);
+      this.#names = names;
+      this.#listed = listed;
+    }
+    return this.#titles.get(id);
   }
 
   forget(id: ChannelId): void {
@@ -81,7 +91,6 @@ export class Groups extends Value<ReadonlyMap<ChannelId, Group>> {
     groups.delete(id);
     if (group) groups.set(id, group);
     write(this.#key, JSON.stringify([...groups].slice(-STORED_MAX)));
-    this.#titles = undefined;
     this.set(groups);
   }
 
@@ -95,16 +104,16 @@ export class Groups extends Value<ReadonlyMap<ChannelId, Group>> {
   }
 
   async #load(): Promise<void> {
-    if (this.loading >= AT_ONCE) return;
+    if (this.#loading >= AT_ONCE) return;
     const id = this.#wanted.shift();
     if (!id) return;
-    this.loading += 1;
+    this.#loading += 1;
     try {
       this.#keep(id, await this.#client.channel(id).settings());
     } catch {
       this.#askedFor.delete(id); // again when a component is drawn
     } finally {
-      this.loading -= 1;
+      this.#loading -= 1;
     }
     void this.#load();
   }

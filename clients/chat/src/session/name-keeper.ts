@@ -21,7 +21,7 @@ export function keepNames(session: Session): void {
     if (json !== written) void writeNames(session.me, (written = json));
   };
   const changed = () => void (timer ??= setTimeout(write, WRITE_MS));
-  for (const view of [session.client.channels, session.people, session.groups]) {
+  for (const view of [session.client.channels, session.people]) {
     session.ended.addEventListener("abort", view.subscribe(changed));
   }
   void write();
@@ -31,8 +31,8 @@ function namesIn(session: Session): Names {
   const { profiles, members } = session.people.snapshot;
   const chats = session.client.channels.snapshot.slice(0, TITLES_MAX);
   const titles = chats.map((info) => {
-    const isLoaded = info.peer ? profiles.has(info.peer) : members.has(info.id);
-    const title = session.groups.snapshot.get(info.id)?.name || (isLoaded && session.title(info));
+    const isLoaded = (info.peer ? [info.peer] : info.firstMembers)?.every((user) => profiles.has(user));
+    const title = info.name || (isLoaded && session.title(info));
     return [info.id, title || session.stored.titles[info.id]];
   });
   let room = MEMBERS_MAX;
@@ -43,7 +43,7 @@ function namesIn(session: Session): Names {
     return [[id, users] as const];
   });
   // Those in the list of chats come first, then the members of its groups, and then those who were loaded last.
-  const listed = chats.flatMap(({ peer, last }) => [peer, last?.sender]);
+  const listed = chats.flatMap(({ peer, last, firstMembers = [] }) => [peer, last?.sender, ...firstMembers]);
   const users = new Set([...listed, ...groups.flatMap(([, users]) => users), ...[...profiles.keys()].reverse()]);
   const people = [...users].flatMap((user) => (user && profiles.get(user)) || []).slice(0, PEOPLE_MAX);
   // The order of the chats changes with every message.

@@ -18,6 +18,8 @@ const SENDER_STALE_MS = 20_000;
 /** Groups whose members are loaded at the same time. */
 const MEMBERS_AT_ONCE = 4;
 
+const SHOWN = ["name", "displayName", "photo", "status"] as const;
+
 interface Known {
   readonly profiles: ReadonlyMap<UserId, Profile>;
   readonly members: ReadonlyMap<ChannelId, readonly Member[]>;
@@ -31,6 +33,8 @@ export class People extends Value<Known> {
   readonly #client: Client;
   readonly #accounts: Accounts;
   readonly #wantedUsers = new Set<UserId>();
+  /** Those of them for which a request is on its way. */
+  readonly #askedUsers = new Set<UserId>();
   /** When each profile was last loaded or asked for. */
   readonly #checkedAt = new Map<UserId, number>();
   readonly #staleUsers = new Set<UserId>();
@@ -56,7 +60,7 @@ export class People extends Value<Known> {
   profile(user: UserId): Profile | undefined {
     const known = this.snapshot.profiles.get(user);
     if (!known && !this.#wantedUsers.has(user)) {
-      if (!this.#wantedUsers.size) queueMicrotask(() => this.#loadProfiles());
+      if (this.#wantedUsers.size <= this.#askedUsers.size) queueMicrotask(() => this.#loadProfiles());
       this.#wantedUsers.add(user);
     }
     // A large group asks for all of its members. The others follow when it is drawn again.
@@ -112,10 +116,12 @@ export class People extends Value<Known> {
 
   async #loadProfiles(): Promise<void> {
     clearTimeout(this.#retryTimer);
-    const ids = [...this.#wantedUsers].slice(0, BATCH);
+    const ids = [...this.#wantedUsers].filter((id) => !this.#askedUsers.has(id)).slice(0, BATCH);
     if (!ids.length) return;
+    for (const id of ids) this.#askedUsers.add(id);
+    const answered = () => ids.forEach((id) => void this.#askedUsers.delete(id));
     try {
-      const profiles = await this.#accounts.profiles(ids);
+      const profiles = await this.#accounts.profiles(ids).finally(answered);
       for (const id of ids) this.#wantedUsers.delete(id);
       const found = new Set(profiles.map((profile) => profile.id));
       // An account of another issuer, or a deleted one: show the start of its id.
@@ -141,10 +147,7 @@ export class People extends Value<Known> {
       const { users } = await this.#accounts.request<Users>("GET", `/v1/users?ids=${ids}`).catch(() => ({ users: [] }));
       const changed = users
         .map(({ display_name: displayName, ...rest }) => ({ ...rest, displayName }))
-        .filter(({ id, name, displayName, photo }) => {
-          const known = this.snapshot.profiles.get(id);
-          return name !== known?.name || displayName !== known.displayName || photo !== known.photo;
-        });
+        .filter((profile) => SHOWN.some((key) => profile[key] !== this.snapshot.profiles.get(profile.id)?.[key]));
       if (changed.length) this.remember(changed);
     }
     this.#isRefreshing = false;

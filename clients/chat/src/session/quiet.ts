@@ -1,12 +1,16 @@
-/** Do not disturb: the time before which nothing notifies the user. The server applies it to push messages. */
+/** Do not disturb: the time before which nothing notifies the user, and the working hours. The server applies both to push messages. */
 
-import type { Accounts } from "@throng/client";
+import type { Accounts, UserSettings, WorkingHours } from "@throng/client";
 import { Value } from "../base/value.ts";
 
 /** Another device may change the setting. A burst of messages asks the server only once in this time. */
 const FRESH_MS = 5_000;
 
+const utcOffset = () => 0 - new Date().getTimezoneOffset();
+
 export class Quiet extends Value<number> {
+  readonly hours = new Value<WorkingHours | undefined>(undefined);
+  #isOffHours = false;
   readonly #accounts: Accounts;
   #changes = 0;
   #checkedAt = -Infinity;
@@ -19,13 +23,32 @@ export class Quiet extends Value<number> {
 
   async load(): Promise<void> {
     const changes = this.#changes;
-    const { quietUntil } = await this.#accounts.settings();
-    if (changes === this.#changes) this.set(quietUntil);
+    const settings = await this.#accounts.settings();
+    if (changes !== this.#changes) return;
+    this.#take(settings);
+    // The hours follow summer time, and the time zone of the device that is in use.
+    const hours = settings.workingHours;
+    if (hours && hours.utcOffset !== utcOffset() && document.hasFocus()) await this.changeHours(hours);
   }
 
-  async change(quietUntil: number): Promise<void> {
-    await this.#accounts.settings({ quietUntil });
+  change(quietUntil: number): Promise<void> {
+    return this.#store({ quietUntil });
+  }
+
+  /** Without days, this removes them. */
+  changeHours(hours: Omit<WorkingHours, "utcOffset">): Promise<void> {
+    return this.#store({ workingHours: { ...hours, utcOffset: utcOffset() } });
+  }
+
+  async #store(changes: Partial<UserSettings>): Promise<void> {
+    const settings = await this.#accounts.settings(changes);
     this.#changes += 1;
+    this.#take(settings);
+  }
+
+  #take({ quietUntil, workingHours, isOffHours = false }: UserSettings): void {
+    this.#isOffHours = isOffHours;
+    this.hours.set(workingHours);
     this.set(quietUntil);
   }
 
@@ -36,6 +59,6 @@ export class Quiet extends Value<number> {
       this.#checked = this.load().catch(() => {});
     }
     await this.#checked;
-    return this.snapshot > Date.now();
+    return this.#isOffHours || this.snapshot > Date.now();
   }
 }

@@ -19,6 +19,7 @@ import { Value } from "../base/value.ts";
 import { EVERYONE, type Mentionable } from "../model/mentions.ts";
 import { list } from "../model/names.ts";
 import { has } from "../model/roles.ts";
+import { Bookmarks } from "./bookmarks.ts";
 import { Connection } from "./connection.ts";
 import { Drafts } from "./drafts.ts";
 import { Groups } from "./groups.ts";
@@ -26,6 +27,9 @@ import { People } from "./people.ts";
 
 /** Prefix of a key in the storage. It outlasts a logout, so that the next login does not reveal the user. */
 const INVISIBLE = "throng.invisible.";
+
+/** People in the name of a group that has none. */
+const NAMED_MAX = 4;
 
 /**
  * Why a session ends. After `refused` the server no longer accepts the account's login, and after `password` it has
@@ -38,6 +42,7 @@ export class Session {
   readonly connection: Connection;
   readonly people: People;
   readonly groups: Groups;
+  readonly bookmarks: Bookmarks;
   /** Counts the times that the recovery key was entered. What was loaded before may be readable now. */
   readonly unlocks = new Value(0);
   readonly drafts: Drafts;
@@ -80,11 +85,13 @@ export class Session {
       app: "throng-chat/0.1",
       invisible,
       summaries: true,
+      lists: true,
       encryption,
     });
     this.connection = new Connection(this.client);
     this.people = new People(this.client, accounts, account.profile);
     this.groups = new Groups(this.client, this.me);
+    this.bookmarks = new Bookmarks(accounts, this.me);
     this.drafts = new Drafts(this.me);
     this.quotes = new Drafts(this.me, "quotes");
     this.restored = readNames(this.me).then((names) => {
@@ -153,6 +160,7 @@ export class Session {
     await Promise.all([this.onLeaving?.(next ? "switch" : reason), this.client.close()]);
     if (isOver) {
       this.groups.clear();
+      this.bookmarks.clear();
       await deleteNames(this.me);
     }
     if (reason === "logout") {
@@ -191,11 +199,12 @@ export class Session {
       if (info.peer === this.me) return "Notes to self";
       return (info.peer && this.people.nameOf(info.peer)) ?? "";
     }
-    const name = this.groups.title(info);
-    if (name) return name;
-    const members = this.people.members(info);
-    if (!members) return this.stored.titles[info.id] ?? "";
-    const others = members.filter(({ user }) => user !== this.me).map(({ user }) => this.people.nameOf(user) ?? "…");
+    if (info.name) return this.groups.title(info.id) ?? info.name;
+    // A chat can be open before it is in the list.
+    const members = info.firstMembers;
+    if (!members) return this.groups.snapshot.get(info.id)?.name ?? "";
+    const others = members.filter((user) => user !== this.me).map((user) => this.people.nameOf(user) ?? "…");
+    if (others.length > NAMED_MAX) return `${others.slice(0, NAMED_MAX - 1).join(", ")} and others`;
     return others.length ? list(others) : "Only you";
   }
 }

@@ -18,6 +18,8 @@ import { Devices } from "./devices.tsx";
 import { DoNotDisturb } from "./do-not-disturb.tsx";
 import { Password } from "./password.tsx";
 import { PeopleSettings } from "./people-settings.tsx";
+import { Status } from "./status.tsx";
+import { WorkingHours } from "./working-hours.tsx";
 
 const SECTIONS = ["General", "People", "Devices", "Encryption", "Password", "Second factor", "My data"] as const;
 
@@ -37,8 +39,10 @@ export function Settings({ onClose }: { onClose: () => void }) {
         <>
           <OwnPhoto />
           <Name onSaved={onClose} />
+          <Status onSaved={onClose} />
           <Notifications />
           <DoNotDisturb />
+          <WorkingHours />
           <Receipts />
           <Invisible />
           <Findable />

@@ -1,16 +1,15 @@
 /** The threads that the reader follows: those with unread replies first, and the most recently active among each. */
 
-import { type ChannelEvent, eventAt } from "@throng/client";
 import type { FollowedThread } from "@throng/client/threads";
 import { useEffect, useRef, useState } from "preact/hooks";
 import { hrefOf, route } from "../base/route.ts";
-import { summary } from "../conversation/message-parts.tsx";
+import { useEvent } from "../conversation/use-event.ts";
 import { plural } from "../model/names.ts";
 import { steady } from "../model/order.ts";
 import { brief } from "../model/time.ts";
 import { ChatFace } from "../ui/face.tsx";
-import { Problem } from "../ui/field.tsx";
 import { useSession, useToday, useView } from "../ui/hooks.ts";
+import { ListState } from "../ui/list-state.tsx";
 import { useAttempt } from "../ui/use-attempt.ts";
 import { useFollowed } from "./followed.ts";
 import { Count } from "./news.tsx";
@@ -45,14 +44,13 @@ export function Threads() {
           </button>
         </li>
       )}
-      {threads.snapshot && !rows.length && (
-        <li class="note">You follow the threads that you begin, reply to, or are mentioned in, and find them here.</li>
-      )}
-      {problem && !threads.snapshot && (
-        <li class="note">
-          <Problem>{problem}</Problem>
-        </li>
-      )}
+      <ListState
+        size={threads.snapshot && rows.length}
+        problem={threads.snapshot ? "" : problem}
+        onRetry={() => attempt(threads.refresh())}
+      >
+        You follow the threads that you begin, reply to, or are mentioned in, and find them here.
+      </ListState>
     </>
   );
 }
@@ -62,7 +60,8 @@ function ThreadRow({ row }: { row: FollowedThread }) {
   const info = useView(session.client.channel(row.channel).info);
   const place = useView(route);
   const now = useToday();
-  const [root, last] = [useEvent(row.channel, row.first), useEvent(row.channel, row.head)];
+  const root = useEvent(row.channel, row.first);
+  const { event: last, text } = useEvent(row.channel, row.head);
   const title = session.title(info);
   const name = last && (last.own ? "You" : last.sender && session.people.nameOf(last.sender));
   const isCurrent = place.page === "chat" && place.id === row.channel && place.thread === row.first;
@@ -74,8 +73,8 @@ function ThreadRow({ row }: { row: FollowedThread }) {
         aria-current={isCurrent ? "page" : undefined}
       >
         <ChatFace info={info} name={title} />
-        <b class="cut">{root ? summary(root) : "Thread"}</b>
-        <span class="last cut">{last ? `${name ? `${name}: ` : ""}${summary(last)}` : "…"}</span>
+        <b class="cut">{root.event ? root.text : "Thread"}</b>
+        <span class="last cut">{name ? `${name}: ${text}` : text}</span>
         <small class="cut">
           {plural(row.replies, "reply", "replies")} · <bdi>{title}</bdi>
         </small>
@@ -84,18 +83,4 @@ function ThreadRow({ row }: { row: FollowedThread }) {
       </a>
     </li>
   );
-}
-
-function useEvent(channel: string, seq: number): ChannelEvent | undefined {
-  const { client } = useSession();
-  const [event, setEvent] = useState<ChannelEvent>();
-  useEffect(() => {
-    let isCurrent = true;
-    eventAt(client, channel, seq).then(
-      (found) => isCurrent && setEvent(found),
-      () => {},
-    );
-    return () => void (isCurrent = false);
-  }, [channel, seq]);
-  return event;
 }

@@ -24,6 +24,15 @@ export function bestEmoji(query: string): string | undefined {
   return best && withTone(best, storedTone());
 }
 
+/** The emoji of a code such as `tada`. */
+export const emojiOf = (code: string): string | undefined => emojis.withCode(code)?.char;
+
+/** The emoji whose codes contain a text, in the user's skin tone. */
+export function completions(text: string): readonly { code: string; char: string }[] {
+  const tone = storedTone();
+  return emojis.completing(text).map(([code, emoji]) => ({ code, char: withTone(emoji, tone) }));
+}
+
 export function EmojiGrid({ query, onPick }: { query: string; onPick: (char: string) => void }) {
   const [tab, setTab] = useState(TABS[0]);
   const [tone, setTone] = useState(storedTone);

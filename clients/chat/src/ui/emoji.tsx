@@ -6,7 +6,7 @@ import { onDemand } from "./on-demand.ts";
 import { placeMenu } from "./place-menu.ts";
 
 const loadGrid = () => import("./emoji-grid.tsx");
-const useGrid = onDemand(loadGrid);
+export const useEmojis = onDemand(loadGrid);
 
 export function EmojiButton({ onPick }: { onPick: (char: string) => void }) {
   const id = useId();
@@ -31,7 +31,7 @@ export function EmojiMenu({ id, onPick }: { id: string; onPick: (char: string) =
   const [query, setQuery] = useState("");
   const [isOpen, setOpen] = useState(false);
   const popover = useRef<HTMLDivElement>(null);
-  const grid = useGrid(isOpen);
+  const grid = useEmojis(isOpen);
 
   const pick = (char: string | undefined) => {
     if (!char) return;

@@ -5,7 +5,7 @@ import { useContext, useState } from "preact/hooks";
 import { addressOf } from "../base/server.ts";
 import { crowd, face, sign } from "../model/face.ts";
 import { initial } from "../model/text.ts";
-import { SessionContext, useOnline, useSession } from "./hooks.ts";
+import { SessionContext, useOnline } from "./hooks.ts";
 import { card } from "./name.tsx";
 
 interface FaceProps {
@@ -34,14 +34,12 @@ export function Face({ user, name, photo, size = "", isOnline = false }: FacePro
 /** The face of a chat: of the other person, or of the group. */
 export function ChatFace({ info, name }: { info: ChannelInfo; name: string }) {
   const isOnline = useOnline();
-  const { groups } = useSession();
   if (info.class === "direct") {
     const { peer } = info;
     if (peer) return <Face user={peer} name={name} size="big" isOnline={isOnline(peer)} />;
     return <i class="p b big out" aria-hidden="true" />;
   }
-  const group = groups.of(info);
-  return <GroupFace id={info.id} name={group?.name || name} avatar={group?.avatar} />;
+  return <GroupFace id={info.id} name={info.name || name} avatar={info.avatar} />;
 }
 
 export function GroupFace({ id, name, avatar = "" }: { id: ChannelId; name: string; avatar?: string | undefined }) {

@@ -66,6 +66,7 @@ export interface More {
 
   // finding/
   readonly Card: Part;
+  readonly ColleaguesPage: Part;
   readonly DirectoryPage: Part;
   readonly Found: Part<{ query: string; hasChats: boolean }>;
   readonly Invited: Part<{ code: string }>;
@@ -93,6 +94,7 @@ export interface More {
   readonly Threads: Part;
 
   // settings/
+  readonly FirstProfile: Part<FirstProfileProps>;
   readonly KeyList: Dialog;
   readonly LogOut: Dialog;
   readonly Settings: Dialog;
@@ -105,6 +107,7 @@ export interface More {
   readonly ChatMenu: Part;
   readonly Mentions: Part<{ unread: number }>;
   readonly RequestList: Part<RequestListProps>;
+  readonly Saved: Part;
   readonly Welcome: Part;
   readonly WelcomeRow: Part;
   readonly pressOnChat: (session: Session, info: ChannelInfo, event: KeyboardEvent) => void;
@@ -117,6 +120,12 @@ export interface EntranceProps {
   readonly accounts: Accounts;
   readonly place: Extract<Route, { page: "entrance" }>;
   readonly onEnter: (account: Account) => void;
+}
+
+export interface FirstProfileProps {
+  readonly accounts: Accounts;
+  readonly account: Account;
+  readonly onDone: () => Promise<void>;
 }
 
 export interface ReportProps {

@@ -127,6 +127,18 @@ scenario(
     await bob.getByText("1 new").waitFor({ state: "detached" });
     await flows(alice, 1, "totalSamplesReceived");
 
+    // Another microphone takes over during the call.
+    await click(alice, "Microphone and camera");
+    await alice.getByRole("dialog").getByLabel("Microphone").first().selectOption({ label: "Fake Audio Input 2" });
+    await inspect(alice, "call-devices");
+    await click(alice, "Close");
+    const live = () => (globalThis as Watched).tracks!.flatMap((it) => (it.readyState === "live" ? it.label : []));
+    await untilIs(
+      () => alice.evaluate(live),
+      (labels) => labels.join() === "Fake Audio Input 2",
+    );
+    await flows(bob, 1, "totalSamplesReceived");
+
     await startChat(carol, ["alice"]);
     await click(alice, "Chat");
     await startChat(alice, ["carol"]);
@@ -180,7 +192,7 @@ async function callOfFour(turn: Turn | undefined): Promise<void> {
   await startChat(alice, NAMES.slice(1), "Crew");
   await click(bob, "Account", "Settings");
   await bob.getByRole("dialog").waitFor();
-  await click(alice, "Video call");
+  await click(alice, "Video call", "Call everyone");
   await click(bob, "Answer");
   for (const page of [alice, bob]) await flows(page, 1);
   await Promise.all([carol, dave].map((page) => click(page, "Answer")));
@@ -236,7 +248,10 @@ function watch(): void {
   const get = devices?.getUserMedia.bind(devices);
   const getUserMedia = async ({ audio = false, video }: MediaStreamConstraints = { video: true }) => {
     const plain = { echoCancellation: false, noiseSuppression: false, autoGainControl: false };
-    const stream = await get({ audio: !!audio && plain, video: !!video && { width: 160, height: 120 } });
+    const stream = await get({
+      audio: !!audio && { ...Object(audio), ...plain },
+      video: !!video && { width: 160, height: 120 },
+    });
     tracks.push(...stream.getTracks());
     if ((globalThis as Watched).isSilent) stream.getAudioTracks()[0]?.stop();
     return stream;

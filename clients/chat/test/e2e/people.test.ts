@@ -241,6 +241,8 @@ scenario("a second factor refuses reused codes and guessing, and a reset link ne
     return page;
   };
   await setUpFactor(await credentials(admin, "alice", "Create account"), "Continue");
+  await admin.getByRole("heading", { name: "Add a photo" }).waitFor();
+  await click(admin, "Continue");
   await click(admin, "Account", "Administration", "Invite people");
   await admin.getByLabel("Keep it working").check();
   await confirm(admin, "Make link");

@@ -13,9 +13,13 @@ export async function signUp(page: Page, name: string): Promise<void> {
   await page.getByLabel("Username").waitFor();
   if (await page.getByRole("heading", { name: "Log in" }).count()) await click(page, "Create an account");
   await page.getByRole("heading", { name: "Create an account" }).waitFor();
-  await page.getByLabel("Name").fill(name);
+  await page.getByLabel("Username").fill(name);
   await page.getByLabel("Password").fill(PASSWORD);
   await page.getByRole("button", { name: "Create account" }).click();
+  // Someone with an invitation is asked for a photo first.
+  const question = page.getByRole("heading", { name: "Add a photo" });
+  await question.or(page.locator(".self")).waitFor();
+  if (await question.count()) await click(page, "Continue");
   await page.locator(".self").getByText(name).waitFor();
 }
 

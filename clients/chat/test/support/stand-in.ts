@@ -183,6 +183,8 @@ export class StandIn extends FakeServer {
         return [200, Object.assign(me.settings, body)];
       case "GET /v1/search":
         return [200, { hits: [], complete: true }];
+      case "GET /v1/colleagues":
+        return [200, { users: [], more: false }];
       case "GET /v1/directory":
         return [200, { groups: [] }];
       case "GET /v1/users": {

@@ -1,5 +1,6 @@
 import assert from "node:assert/strict";
 import { test } from "node:test";
+import { highlight } from "../../src/model/highlight.ts";
 import { format } from "../../src/model/markdown.ts";
 import { PARTS_MAX, type Part, partsOf, UNFOLDED_PARTS_MAX } from "../../src/model/parts.ts";
 import { oneLine } from "../../src/model/text.ts";
@@ -153,4 +154,24 @@ test("a folded message has only its beginning, and its code is marked as cut", (
   assert.deepEqual(block, { type: "fence", language: "sh", text: "line\n".repeat(16).trim(), isCut: true });
   assert.deepEqual(rest, []);
   assert.doesNotMatch(written(partsOf(`${"a ".repeat(790)}https://example.com.other.example/`, false)), /link/);
+});
+
+test("a table ends at a line without a bar, and is shown as typed if it would lose a cell", () => {
+  const table = "table(thead(tr(th(a)th(b)))tbody(tr(td(1)td(strong(2)))))";
+  assert.equal(shown("Costs:\n| a | b |\n|---|--:|\n| 1 | **2** |\nAgreed?"), `p(Costs:)${table}p(Agreed?)`);
+  assert.equal(shown("a | b\n-- | --\n1 | **2**"), table);
+  const ragged = "| a | b |\n|---|---|\n| 1 | 2 | 3 |";
+  assert.equal(shown(ragged), `p(${ragged})`);
+});
+
+test("coloured code keeps its text, and an unknown language stays plain", () => {
+  const code = 'const a = "<b>" // 1 & 2\n';
+  const spans = highlight(code, "JS");
+  assert.equal(spans.map(({ text }) => text).join(""), code);
+  assert.deepEqual(
+    spans.flatMap(({ kind }) => kind ?? []),
+    ["keyword", "string", "comment"],
+  );
+  for (const language of ["klingon", "constructor", "__proto__"]) assert.equal(highlight(code, language).length, 1);
+  assert.equal(highlight(code.repeat(200), "js").length, 1);
 });

@@ -8,6 +8,7 @@ import { listsOf } from "../../session/lists.ts";
 import { ChatFace } from "../../ui/face.tsx";
 import { isViewing, useSession, useView } from "../../ui/hooks.ts";
 import { CallIcon, elapsed, Key, useStream } from "../parts.tsx";
+import { DeviceDialog } from "./devices.tsx";
 import { type Phone, PhoneContext, usePhone } from "./phone.ts";
 import { Ringing } from "./ringing.tsx";
 import { Tiles } from "./tiles.tsx";
@@ -49,6 +50,7 @@ function Screen({ call }: { call: Call }) {
   useView(session.people);
   const [title, { isMuted, shows }] = [session.title(info), call];
   const screen = useCovering();
+  const [isChoosing, setChoosing] = useState(false);
   useBodyClass("covered");
   const toChat = () => {
     go(hrefOf.chat(call.channel));
@@ -64,7 +66,16 @@ function Screen({ call }: { call: Call }) {
             <Status call={call} />
           </small>
         </div>
+        <button
+          type="button"
+          class="ico call-devices"
+          aria-label="Microphone and camera"
+          onClick={() => setChoosing(true)}
+        >
+          <CallIcon name="sliders" />
+        </button>
       </header>
+      {isChoosing && <DeviceDialog onClose={() => setChoosing(false)} />}
       <Tiles call={call} />
       <div class="call-keys">
         <Key

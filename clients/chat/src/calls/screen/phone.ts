@@ -1,11 +1,12 @@
 /** The calls of a session, and what the app says when one fails or ends. */
 
 import type { ChannelId } from "@throng/client";
-import { type Calls, calls, type Ending, type Ring } from "@throng/client/calls";
+import { type Calls, calls, type Devices, type Ending, type Ring } from "@throng/client/calls";
 import type { Signal } from "@throng/client/signals";
 import { createContext } from "preact";
 import { useContext } from "preact/hooks";
 import { SERVER } from "../../base/server.ts";
+import { read, write } from "../../base/storage.ts";
 import { Value } from "../../base/value.ts";
 import { sentence } from "../../model/errors.ts";
 import type { Session } from "../../session/session.ts";
@@ -31,10 +32,14 @@ const ENDINGS: Partial<Record<Ending, string>> = {
 /** How long after an answer the list may get the call's message. The ring is faster. */
 const MESSAGE_MS = 30_000;
 
+/** Prefix of the keys under which this browser keeps the chosen microphone and camera. */
+const DEVICE = "throng.device.";
+
 export class Phone {
   readonly calls: Calls;
   /** Whether the call has made room for the chats. */
   readonly isSmall = new Value(false);
+  readonly devices = new Value<Devices>({ microphone: read(`${DEVICE}microphone`), camera: read(`${DEVICE}camera`) });
 
   /** `earlier`: the signals that arrived while this code was loading. */
   constructor(
@@ -42,6 +47,7 @@ export class Phone {
     earlier: readonly Signal[],
   ) {
     this.calls = calls(session.client, { url: SERVER, token: session.accounts.token, earlier });
+    void this.calls.useDevices(this.devices.snapshot);
     session.hangUp = () => this.calls.close();
     const warn = (event: Event) => this.calls.snapshot.call && event.preventDefault();
     addEventListener("beforeunload", warn, { signal: session.ended });
@@ -82,6 +88,12 @@ export class Phone {
     this.calls
       .show(source)
       .catch((error) => (source === "screen" && error.name === "NotAllowedError") || complain(error));
+  }
+
+  choose(kind: keyof Devices, id: string): void {
+    write(DEVICE + kind, id || undefined);
+    this.devices.set({ ...this.devices.snapshot, [kind]: id || undefined });
+    this.calls.useDevices(this.devices.snapshot).catch(complain);
   }
 
   #follow(call: Promise<Ending>): void {

@@ -1,0 +1,40 @@
+/** Changes of favourites and saved messages, and "unread from here". They say so if they fail. */
+
+import type { Channel } from "@throng/client";
+import { useEffect, useState } from "preact/hooks";
+import { go, hrefOf } from "../base/route.ts";
+import { BOOKMARKS_MAX, messageOf, placeOf } from "../session/bookmarks.ts";
+import type { Session } from "../session/session.ts";
+import { complain, complaint } from "../ui/complaint.tsx";
+import { useSession } from "../ui/hooks.ts";
+
+export function setBookmark({ bookmarks }: Session, kind: "favourites" | "saved", entry: string, isOn: boolean): void {
+  const full = `You have ${BOOKMARKS_MAX} ${kind === "saved" ? "saved messages" : kind}. Remove one first.`;
+  bookmarks
+    .change(kind, (entries) => [...entries.filter((other) => other !== entry), ...(isOn ? [entry] : [])])
+    .then(
+      (isChanged) => isChanged || complaint.set(full),
+      (error) => complain(error, "list"),
+    );
+}
+
+const without = (entries: readonly string[], { id }: Channel) => entries.filter((entry) => !entry.startsWith(id));
+
+/** Read marks never move back, because others have seen them. The chat is marked, and opens at this message. */
+export function markUnreadFrom({ bookmarks }: Session, channel: Channel, seq: number): void {
+  go(hrefOf.chats); // an open chat would be read again at once
+  bookmarks
+    .change("unread", (entries) => [...without(entries, channel), placeOf(channel.id, seq)].slice(-BOOKMARKS_MAX))
+    .then(() => channel.setFlags({ isMarkedUnread: true }))
+    .catch((error) => complain(error, "flag"));
+}
+
+/** The message at which the reader has marked the chat as unread. Opening the chat uses that up. */
+export function useUnreadFrom(channel: Channel): number | undefined {
+  const { bookmarks } = useSession();
+  const [place] = useState(() => bookmarks.snapshot.unread.find((entry) => entry.startsWith(channel.id)));
+  const [isMarked] = useState(channel.info.snapshot.isMarkedUnread);
+  // If this fails, the next visit tries again.
+  useEffect(() => void (place && bookmarks.change("unread", (all) => without(all, channel)).catch(() => {})), []);
+  return place && isMarked ? messageOf(place).seq : undefined;
+}

@@ -1,0 +1,109 @@
+/** Completes names after an @, and emoji after a colon, while someone writes. */
+
+import type { ComponentChildren, RefObject } from "preact";
+import { useState } from "preact/hooks";
+import { typedCode } from "../model/emoji-codes.ts";
+import { type Mentionable, suggest, typedName } from "../model/mentions.ts";
+import { useEmojis } from "../ui/emoji.tsx";
+import { Face } from "../ui/face.tsx";
+import { Icon } from "../ui/icons.tsx";
+
+/** Rows in the list above the field. */
+const SHOWN = 6;
+const LIST = "names";
+
+interface Typed {
+  readonly start: number;
+  readonly end: number;
+  readonly query: string;
+  readonly isEmoji: boolean;
+}
+
+interface Choice {
+  /** What replaces the typed text. */
+  readonly text: string;
+  readonly row: ComponentChildren;
+}
+
+const ofPerson = ({ user, name, label }: Mentionable): Choice => ({
+  text: `@${name} `,
+  row: (
+    <>
+      {user ? <Face user={user} name={label} /> : <Icon name="people" />}
+      <b class="cut">{label}</b>
+      <span class="soft cut">@{name}</span>
+    </>
+  ),
+});
+
+const ofEmoji = ({ code, char }: { code: string; char: string }): Choice => ({
+  text: `${char} `,
+  row: (
+    <>
+      {char} <span class="cut">:{code}:</span>
+    </>
+  ),
+});
+
+export function useCompletion(field: RefObject<HTMLTextAreaElement | null>, people: readonly Mentionable[]) {
+  const [typed, setTyped] = useState<Typed>();
+  const [active, setActive] = useState(0);
+  const emojis = useEmojis(!!typed?.isEmoji);
+  const found = !typed
+    ? []
+    : typed.isEmoji
+      ? (emojis?.completions(typed.query).slice(0, SHOWN).map(ofEmoji) ?? [])
+      : suggest(typed.query, people, SHOWN).map(ofPerson);
+
+  const replace = ({ start, end }: Pick<Typed, "start" | "end">, text: string) => {
+    field.current?.focus();
+    field.current?.setSelectionRange(start, end);
+    document.execCommand("insertText", false, text);
+    setTyped(undefined);
+  };
+  /** The text or the place of the cursor has changed. */
+  const look = () => {
+    const { value = "", selectionStart: end = 0 } = field.current ?? {};
+    const name = people.length ? typedName(value.slice(0, end)) : undefined;
+    const code = typedCode(value.slice(0, end));
+    const [best] = (code?.isClosed && emojis?.completions(code.query)) || [];
+    // The caller stores the text after this.
+    if (code && best?.code === code.query) field.current?.setRangeText(best.char, code.start, end, "end");
+    setTyped(
+      name ? { ...name, end, isEmoji: false } : code && !code.isClosed ? { ...code, end, isEmoji: true } : undefined,
+    );
+    setActive(0);
+  };
+  const pick = (choice: Choice | undefined) => choice && typed && replace(typed, choice.text);
+  /** Returns whether the key was for the list. */
+  const onKey = ({ key, shiftKey }: KeyboardEvent): boolean => {
+    if (!found.length || shiftKey) return false;
+    if (key === "ArrowDown" || key === "ArrowUp") {
+      setActive((active + (key === "ArrowDown" ? 1 : found.length - 1)) % found.length);
+    } else if (key === "Enter" || key === "Tab") pick(found[active]);
+    else if (key === "Escape") setTyped(undefined);
+    else return false;
+    return true;
+  };
+  const attributes = found.length
+    ? ({ "aria-autocomplete": "list", "aria-controls": LIST, "aria-activedescendant": `${LIST}-${active}` } as const)
+    : {};
+  const menu = found.length > 0 && (
+    <ul id={LIST} class="names" role="listbox" aria-label={typed?.isEmoji ? "Emoji" : "People to mention"}>
+      {found.map((choice, index) => (
+        <li
+          key={choice.text}
+          id={`${LIST}-${index}`}
+          role="option"
+          aria-selected={index === active}
+          // The field keeps the focus.
+          onPointerDown={(event) => event.preventDefault()}
+          onClick={() => pick(choice)}
+        >
+          {choice.row}
+        </li>
+      ))}
+    </ul>
+  );
+  return { look, close: () => setTyped(undefined), onKey, attributes, menu };
+}

@@ -1,0 +1,34 @@
+/** One event of any chat, for a row of a list. The SDK loads those of all rows in one request. */
+
+import { type ChannelEvent, type ChannelId, messageAt } from "@throng/client";
+import { useEffect, useState } from "preact/hooks";
+import { useSession, useView } from "../ui/hooks.ts";
+import { summary } from "./message-parts.tsx";
+
+/** Pause after a failed attempt. */
+const RETRY_MS = 5_000;
+
+interface Loaded {
+  readonly event?: ChannelEvent | undefined;
+  /** Its text on one line, or why there is none. */
+  readonly text: string;
+}
+
+export function useEvent(channel: ChannelId, seq: number): Loaded {
+  const { client } = useSession();
+  const isOnline = useView(client.state).status === "online";
+  const [loaded, setLoaded] = useState<Loaded>({ text: "…" });
+  const [attempt, again] = useState({});
+  useEffect(() => {
+    let isCurrent = true;
+    const take = (event?: ChannelEvent) =>
+      isCurrent && setLoaded({ event, text: event ? summary(event) : "No longer available" });
+    messageAt(client, channel, seq).then(take, (error) => {
+      if (error.rule === "give up" || !isCurrent) return take();
+      setLoaded({ text: "Not loaded. Trying again…" });
+      setTimeout(() => isCurrent && again({}), RETRY_MS);
+    });
+    return () => void (isCurrent = false);
+  }, [channel, seq, attempt]);
+  return isOnline || loaded.event ? loaded : { text: "Not loaded while you are offline" };
+}

@@ -1,0 +1,73 @@
+/** Everyone on a team's server. */
+
+import type { Profile } from "@throng/client";
+import { useEffect, useState } from "preact/hooks";
+import { hrefOf } from "../base/route.ts";
+import { useSession } from "../ui/hooks.ts";
+import { Icon } from "../ui/icons.tsx";
+import { ListState } from "../ui/list-state.tsx";
+import { useAttempt } from "../ui/use-attempt.ts";
+import { PersonRow } from "./person-row.tsx";
+import { directoryOf } from "./server.ts";
+
+/** The first page loads at once. The list is empty on a server where anyone can sign up. */
+export function useColleagues() {
+  const { accounts, people } = useSession();
+  const [{ list, more }, setLoaded] = useState<{ list?: readonly Profile[]; more?: boolean }>({});
+  const [problem, attempt] = useAttempt("find");
+  const load = async () => {
+    const page = await directoryOf(accounts).colleagues(list?.at(-1)?.name);
+    if (page.people.length) people.remember(page.people);
+    setLoaded({ list: [...(list ?? []), ...page.people], more: page.more });
+  };
+  const loadMore = () => attempt(load());
+  useEffect(loadMore, []);
+  return { list, more, problem, loadMore };
+}
+
+/** Appears if the user has colleagues. */
+export function ColleaguesLink() {
+  const { list = [] } = useColleagues();
+  return list.length > 1 ? (
+    <p>
+      <a class="btn" href={hrefOf.people}>
+        <Icon name="people" /> Everyone here
+      </a>
+    </p>
+  ) : null;
+}
+
+export function ColleaguesPage() {
+  const { list, more, problem, loadMore } = useColleagues();
+  return (
+    <main>
+      <header class="bar">
+        <a class="ico back" href={hrefOf.chats} aria-label="All chats">
+          <Icon name="back" />
+        </a>
+        <div>
+          <h1>Everyone here</h1>
+        </div>
+      </header>
+      <div class="calm top">
+        <div>
+          <ul class="directory">
+            {list?.map((profile) => (
+              <PersonRow key={profile.id} profile={profile} />
+            ))}
+            {more && !problem && (
+              <li class="note">
+                <button type="button" class="txt" onClick={loadMore}>
+                  Show more people
+                </button>
+              </li>
+            )}
+            <ListState size={list?.length} problem={problem} onRetry={loadMore}>
+              This server has no list of its people. Search for them by name, above your chats.
+            </ListState>
+          </ul>
+        </div>
+      </div>
+    </main>
+  );
+}

@@ -1,0 +1,18 @@
+/** Codes such as `:tada:` in a text. Finding them needs no table of emoji. */
+
+/** One or more codes. A time such as 12:100:3, or a path such as std::bug::x, has none. */
+const CODE = /(?<![\p{L}\p{N}:])(?::[a-z0-9_+-]{1,60}:){1,50}(?![\p{L}\p{N}:])/gu;
+
+export const hasCodes = (text: string): boolean => text.search(CODE) >= 0;
+
+/** `find` returns the emoji of a code. Other codes stay as they are. */
+export const withEmoji = (text: string, find: (code: string) => string | undefined): string =>
+  text.replace(CODE, (run) => run.replace(/:(.+?):/g, (whole, code) => find(code) ?? whole));
+
+/** The code that is being typed before the cursor, unless that is in code. `isClosed`: it has its second colon. */
+export function typedCode(before: string): { start: number; query: string; isClosed: boolean } | undefined {
+  const [typed, query, end] =
+    /(?<=^|[\s(\p{Extended_Pictographic}]|\ufe0f):([a-z0-9_+-]{2,60})(:?)$/u.exec(before) ?? [];
+  if (!typed || !query || before.split("`").length % 2 === 0) return undefined;
+  return { start: before.length - typed.length, query, isClosed: !!end };
+}

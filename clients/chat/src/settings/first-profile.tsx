@@ -1,0 +1,42 @@
+/** What an invited person sees first: the photo and the names by which the others will know them. */
+
+import { useState } from "preact/hooks";
+import { Form, type Values } from "../account/form.tsx";
+import { Photo } from "../finding/photo.tsx";
+import { directoryOf } from "../finding/server.ts";
+import { Face } from "../ui/face.tsx";
+import { Field } from "../ui/field.tsx";
+import type { FirstProfileProps } from "../ui/more-api.ts";
+import { Title } from "../ui/title.tsx";
+
+export function FirstProfile({ accounts, account: { profile }, onDone }: FirstProfileProps) {
+  const [photo, setPhoto] = useState(profile.photo);
+  const savePhoto = async (picture: Blob | null) => setPhoto((await directoryOf(accounts).setPhoto(picture)).photo);
+  // The provider only suggests both names.
+  const { mayRename } = profile;
+  const save = async ({ shown = "", name = "" }: Values) => {
+    if (mayRename) await accounts.rename(shown.trim(), name.trim());
+    await onDone();
+  };
+  return (
+    <>
+      <Title text={mayRename ? "Choose your username" : "Add a photo, if you like"} />
+      <Photo hasPhoto={!!photo} save={savePhoto}>
+        <Face user={profile.id} name={profile.displayName} photo={photo} />
+      </Photo>
+      <Form verb="Continue" act={save}>
+        {mayRename && (
+          <>
+            <Field label="Full name" name="shown" value={profile.displayName} />
+            <Field
+              label="Username"
+              name="name"
+              value={profile.name}
+              hint="Others mention you by it. Later, only an admin can change it."
+            />
+          </>
+        )}
+      </Form>
+    </>
+  );
+}

@@ -1,0 +1,74 @@
+/** The times of the week at which notifications come, on all devices. */
+
+import { useState } from "preact/hooks";
+import { valuesOf } from "../account/form.tsx";
+import { notifierOf } from "../session/notifier.ts";
+import { Problem } from "../ui/field.tsx";
+import { useSession, useView } from "../ui/hooks.ts";
+import { useAttempt } from "../ui/use-attempt.ts";
+
+const DAYS = ["Mon", "Tue", "Wed", "Thu", "Fri", "Sat", "Sun"];
+const USUAL = { days: [1, 2, 3, 4, 5], from: 9 * 60, until: 17 * 60 };
+
+const two = (number: number) => String(number).padStart(2, "0");
+const clockOf = (minutes: number) => `${two(Math.floor(minutes / 60))}:${two(minutes % 60)}`;
+const minutesOf = (clock = "") => Number(clock.slice(0, 2)) * 60 + Number(clock.slice(3, 5));
+
+export function WorkingHours() {
+  const { quiet } = notifierOf(useSession());
+  const hours = useView(quiet.hours);
+  const [isEditing, setEditing] = useState(false);
+  const [problem, attempt] = useAttempt("manage");
+  const { days, from, until } = hours ?? USUAL;
+  const save = (next: typeof USUAL) => attempt(quiet.changeHours(next).then(() => setEditing(false)));
+  const submit = (event: SubmitEvent) => {
+    event.preventDefault();
+    const values = valuesOf(event);
+    const days = DAYS.flatMap((name, at) => (values[name] ? at + 1 : []));
+    save({ days, from: minutesOf(values.from), until: minutesOf(values.until) });
+  };
+  const times = `${days.map((day) => DAYS[day - 1]).join(", ")}, from ${clockOf(from)} to ${clockOf(until)}`;
+  return (
+    <section class="switch" aria-label="Working hours">
+      <b>Working hours</b>
+      <small class="soft" role="status">
+        {hours ? `Notifications come only on ${times}.` : "Notifications come at any time."}
+      </small>
+      {isEditing ? (
+        <form class="fields hours" onSubmit={submit}>
+          <div>
+            {DAYS.map((name, at) => (
+              <label key={name} class="option">
+                <input type="checkbox" name={name} defaultChecked={days.includes(at + 1)} />
+                {name}
+              </label>
+            ))}
+          </div>
+          <div>
+            <label>
+              From
+              <input type="time" name="from" defaultValue={clockOf(from)} required />
+            </label>
+            <label>
+              To
+              <input type="time" name="until" defaultValue={clockOf(until)} required />
+            </label>
+          </div>
+          <button class="btn">Save hours</button>
+        </form>
+      ) : (
+        <p class="acts">
+          <button type="button" class="btn sm" onClick={() => setEditing(true)}>
+            {hours ? "Change hours" : "Set hours"}
+          </button>
+          {hours && (
+            <button type="button" class="btn sm" onClick={() => save({ ...USUAL, days: [] })}>
+              Remove hours
+            </button>
+          )}
+        </p>
+      )}
+      <Problem>{problem}</Problem>
+    </section>
+  );
+}

@@ -1,0 +1,34 @@
+/** The last row of a list that is loading, empty or has failed. */
+
+import type { ComponentChildren } from "preact";
+import { Problem } from "./field.tsx";
+
+interface ListStateProps {
+  /** Undefined until the list is loaded. */
+  readonly size: number | undefined;
+  readonly problem: string;
+  readonly onRetry: () => void;
+  /** What an empty list says. */
+  readonly children: ComponentChildren;
+}
+
+export function ListState({ size, problem, onRetry, children }: ListStateProps) {
+  if (problem) {
+    return (
+      <li class="note">
+        <Problem>{problem}</Problem>
+        <button type="button" class="txt" onClick={onRetry}>
+          Try again
+        </button>
+      </li>
+    );
+  }
+  if (size === undefined) {
+    return (
+      <li class="note">
+        <p role="status">Loading…</p>
+      </li>
+    );
+  }
+  return size ? null : <li class="note">{children}</li>;
+}
