@@ -106,7 +106,8 @@ fn damaged_photos_and_bombs_are_kept_as_files_with_all_their_pixels_and_without_
     let mut bomb = encoded(&halves(8, 4), ImageFormat::Gif);
     bomb[6..10].fill(0xff); // 65,535 × 65,535 pixels
     let png = encoded(&halves(8, 4), ImageFormat::Png);
-    for picture in [&bomb[..], &png[..40]] {
+    let jpeg = encoded(&halves(256, 256), ImageFormat::Jpeg);
+    for picture in [&bomb[..], &png[..40], &jpeg[..jpeg.len() - 200]] {
         assert_eq!(kept_as_file(&mut chat, picture), picture);
     }
     for marker in [b"\xff\x5c\0\x02", b"\xff\xe3\x12\x34", b"\xff\xe3\0\x04"] {
@@ -119,12 +120,13 @@ fn damaged_photos_and_bombs_are_kept_as_files_with_all_their_pixels_and_without_
 fn a_picture_whose_position_cannot_be_removed_is_refused_and_leaves_nothing() {
     let chat = Chat::start();
     let with_appendix = [damaged(b"\xff\x5c"), from_a_phone()].concat();
+    let with_video = [&damaged(b"\xff\x5c")[..], b"\0\0\0\x18ftypmp42", SECRET].concat();
     let heic = heic();
-    for picture in [&with_appendix[..], &heic[..heic.len() - 60], &tiff()[..40]] {
+    for picture in [&with_appendix[..], &with_video, &heic[..heic.len() - 60], &tiff()[..40]] {
         let detail = chat.upload("", picture).json(422)["detail"].to_string();
         assert!(detail.contains("position cannot be removed") && detail.contains("as a file"), "{detail}");
     }
-    assert_eq!(chat.node.metric("throng_files_total{outcome=\"bad_photo\"}").expect("exported"), 3);
+    assert_eq!(chat.node.metric("throng_files_total{outcome=\"bad_photo\"}").expect("exported"), 4);
     chat.await_blobs(&[]);
 }
 
@@ -161,7 +163,10 @@ fn tiff() -> Vec<u8> {
 #[test]
 fn heic_and_tiff_lose_their_position_and_keep_their_pixels_in_place() {
     let mut chat = Chat::start();
-    for picture in [heic(), tiff()] {
+    let mut heif = heic();
+    heif[8..24].copy_from_slice(b"mif1\0\0\0\0mif1heix");
+    let preview = [&[0xff, 0xd8, 0xff, 0xe1, 0, 8 + SECRET.len() as u8][..], b"Exif\0\0", SECRET].concat();
+    for picture in [heic(), heif, tiff(), [tiff(), preview].concat()] {
         let stored = kept_as_file(&mut chat, &picture);
         let place = |bytes: &[u8]| bytes.windows(PIXELS.len()).position(|window| window == PIXELS);
         assert!(!has_secret(&stored) && place(&stored) == place(&picture));

@@ -52,10 +52,12 @@ pub fn file_name(given: &str) -> Option<String> {
 
 /// Recognises the media type of a file by its first bytes.
 pub(crate) fn sniff(first: &[u8]) -> &'static str {
+    // `infer` knows the general brands of HEIF only together with `heic` or `avif`.
+    let is_heif = matches!(first.get(4..12), Some(b"ftypmif1" | b"ftypmsf1" | b"ftypheix" | b"ftyphevc"));
     // These two bytes begin a JPEG XL without metadata, and one in 65,536 other files.
     infer::get(first)
         .filter(|_| !first.starts_with(&[0xff, 0x0a]))
-        .map_or(UNKNOWN_TYPE, |kind| kind.mime_type())
+        .map_or(if is_heif { "image/heif" } else { UNKNOWN_TYPE }, |kind| kind.mime_type())
 }
 
 /// Returns the type under which a file is served. It is the stated one only if that is harmless for any bytes.

@@ -3,11 +3,12 @@
 use std::io::Cursor;
 
 use image::codecs::jpeg::JpegEncoder;
-use image::codecs::png::PngEncoder;
+use image::codecs::png::{PngDecoder, PngEncoder};
 use image::error::{LimitError, LimitErrorKind};
 use image::metadata::Orientation;
 use image::{
-    DynamicImage, ImageDecoder, ImageEncoder, ImageError, ImageReader, ImageResult, Limits, imageops,
+    AnimationDecoder, DynamicImage, ImageDecoder, ImageEncoder, ImageError, ImageReader, ImageResult, Limits,
+    imageops,
 };
 
 use crate::limits::{
@@ -29,10 +30,26 @@ pub(crate) struct Made {
 
 fn open(photo: &[u8]) -> ImageResult<impl ImageDecoder> {
     let mut reader = ImageReader::new(Cursor::new(photo)).with_guessed_format()?;
+    reader.limits(limits());
+    reader.into_decoder()
+}
+
+fn limits() -> Limits {
     let mut limits = Limits::default();
     limits.max_alloc = Some(DECODER_BYTES);
-    reader.limits(limits);
-    reader.into_decoder()
+    limits
+}
+
+/// Decodes what browsers show first. An animated PNG may have another picture for programs that cannot animate.
+fn first_picture(photo: &[u8], decoder: impl ImageDecoder) -> ImageResult<DynamicImage> {
+    let header = png::Decoder::new(Cursor::new(photo)).read_info().ok();
+    if !header.is_some_and(|it| it.info().animation_control.is_some() && it.info().frame_control.is_none()) {
+        return DynamicImage::from_decoder(decoder);
+    }
+    match PngDecoder::with_limits(Cursor::new(photo), limits())?.apng()?.into_frames().next() {
+        Some(frame) => Ok(frame?.into_buffer().into()),
+        None => DynamicImage::from_decoder(decoder),
+    }
 }
 
 /// Reads only the header. Browsers show a photo with broken metadata, so that is no error.
@@ -49,7 +66,7 @@ pub(crate) fn make(photo: &[u8]) -> ImageResult<Made> {
     let orientation = decoder.orientation().unwrap_or(Orientation::NoTransforms);
     let profile = decoder.icc_profile().ok().flatten();
     let turned = |(width, height)| if orientation.to_exif() > 4 { (height, width) } else { (width, height) };
-    let mut small = shrink(DynamicImage::from_decoder(decoder)?, turned(THUMBNAIL_MAX));
+    let mut small = shrink(first_picture(photo, decoder)?, turned(THUMBNAIL_MAX));
     small.apply_orientation(orientation);
     if let Some(gamma) = unusual_gamma(photo).filter(|_| profile.is_none()) {
         small = to_srgb(small, gamma);
@@ -129,4 +146,24 @@ fn write(
         encoder.set_icc_profile(profile).map_err(ImageError::Unsupported)?;
     }
     encoder.write_image(picture.as_bytes(), picture.width(), picture.height(), picture.color().into())
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    #[test]
+    fn the_thumbnail_of_an_animated_png_is_its_first_frame_and_not_its_fallback() {
+        let mut photo = Vec::new();
+        let mut encoder = png::Encoder::new(&mut photo, 8, 8);
+        encoder.set_animated(1, 0).and_then(|()| encoder.set_sep_def_img(true)).expect("animated");
+        let mut writer = encoder.write_header().expect("written");
+        for grey in [0, 200] {
+            writer.write_image_data(&[grey; 64]).expect("written");
+        }
+        writer.finish().expect("written");
+        let thumbnail =
+            image::load_from_memory(&make(&photo).expect("decoded").thumbnail).expect("a picture");
+        assert!(thumbnail.to_luma8()[(4, 4)][0].abs_diff(200) <= 2);
+    }
 }

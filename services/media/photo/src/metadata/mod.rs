@@ -44,6 +44,11 @@ fn may_have_metadata(bytes: &[u8]) -> bool {
     (0..bytes.len()).any(|at| SIGNATURES.iter().any(|signature| bytes[at..].starts_with(signature)))
 }
 
+/// A motion photo ends with an MP4, which has a position of its own.
+fn has_video(bytes: &[u8]) -> bool {
+    bytes.windows(4).any(|kind| kind == b"ftyp")
+}
+
 fn of_chunks(photo: Bytes, exif: Option<Bytes>) -> Option<Bytes> {
     let mut parts = DynImage::from_bytes(photo).ok()??;
     match &mut parts {
@@ -79,7 +84,7 @@ fn of_jpeg(mut rest: &[u8], exif: Option<Bytes>) -> Option<Cleaned> {
             break false;
         }
         let (marker, length) = match *rest {
-            [] | [_, markers::EOI, ..] => break true,
+            [_, markers::EOI, ..] => break true,
             [_, marker, high, low, ..] if marker >= markers::SOF0 || scans.is_none() => {
                 (marker, 2 + usize::from(u16::from_be_bytes([high, low])).max(2))
             }
@@ -94,8 +99,8 @@ fn of_jpeg(mut rest: &[u8], exif: Option<Bytes>) -> Option<Cleaned> {
     if is_sound {
         out.extend([markers::P, markers::EOI]);
     } else {
-        let (length, tail) =
-            Some(scans.unwrap_or((out.len(), rest))).filter(|it| !may_have_metadata(it.1))?;
+        let (length, tail) = Some(scans.unwrap_or((out.len(), rest)))
+            .filter(|it| !may_have_metadata(it.1) && !has_video(it.1))?;
         out.splice(length.., tail.iter().copied());
     }
     Some(Cleaned { bytes: out.into(), is_sound })

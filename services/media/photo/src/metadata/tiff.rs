@@ -36,10 +36,25 @@ pub(super) fn clean(photo: &[u8]) -> Option<Vec<u8>> {
         }
         page = tiff.number(entries.end, 4)?;
         if page == 0 {
+            clear_previews(&mut out);
             return Some(out);
         }
     }
     None
+}
+
+/// Overwrites the EXIF and XMP segments of the JPEG pictures that raw photos have in many places.
+fn clear_previews(photo: &mut [u8]) {
+    let mut at = 0;
+    while let Some(rest) = photo.get_mut(at..) {
+        at += 1;
+        if let [0xff, 0xe1, high, low, contents @ ..] = rest
+            && (contents.starts_with(b"Exif\0\0") || contents.starts_with(b"http://ns.adobe.com/"))
+        {
+            let length = usize::from(u16::from_be_bytes([*high, *low])).saturating_sub(2).min(contents.len());
+            contents[..length].fill(0);
+        }
+    }
 }
 
 impl Tiff<'_> {
