@@ -70,8 +70,8 @@ fn only_admitted_people_are_colleagues_and_only_while_strangers_cannot_sign_up()
     assert_eq!(chats.map(|chat| is_request(&mut ben, &chat)), [false; 2]);
     let chats = [group(&mut stranger, &[&ben.id]), group_from_a_session(&node, &stranger, &ben)];
     assert_eq!(chats.map(|chat| is_request(&mut ben, &chat)), [true; 2]);
-    assert_eq!(names(&mut ann, ""), ["alice", "ann", "ben", "cat", "stranger"]);
-    assert_eq!(names(&mut ann, "?after=ben"), ["cat", "stranger"]);
+    assert_eq!(names(&mut ann, ""), ["alice", "ann", "ben", "cat"]);
+    assert_eq!(names(&mut ann, "?after=ben"), ["cat"]);
     assert_eq!(names(&mut stranger, ""), [""; 0]);
 
     user(&node, &["sign-up", "open"]);
@@ -111,7 +111,13 @@ pub(super) fn default_groups(node: &Node, alice: &mut Person) {
         json!([{"id": general, "name": "General", "admits": true}])
     );
 
-    let mut nina = Person::log_in(node, "nina");
+    let lobby = text(&alice.must("POST", "/v1/channels", json!({"class": "open"}))["id"]).to_owned();
+    alice.must("PUT", &format!("/v1/admin/default-groups/{lobby}"), proof());
+    let mut stranger = Person::log_in(node, "stranger");
+    assert!(is_member(&mut stranger, &lobby) && !is_member(&mut stranger, &general));
+    alice.must("DELETE", &format!("/v1/admin/default-groups/{lobby}"), Value::Null);
+
+    let mut nina = invited(node, "nina");
     assert!(
         is_member(&mut nina, &general) && !is_member(&mut nina, &private) && !is_request(&mut nina, &general)
     );
@@ -124,11 +130,24 @@ pub(super) fn default_groups(node: &Node, alice: &mut Person) {
     assert_eq!(nina.status("PATCH", "/v1/me", json!({"status": "x".repeat(65)})), 422);
     assert!(nina.must("PATCH", "/v1/me", json!({"status": ""}))["status"].is_null());
 
+    // This account is removed before its first login.
+    let password = user(node, &["add", "temp"]);
+    let temp = format!(
+        "/v1/channels/{general}/members/{}",
+        text(&alice.get("/v1/users?name=temp")["users"][0]["id"])
+    );
+    for method in ["PUT", "DELETE"] {
+        alice.must(method, &temp, Value::Null);
+    }
+    let login = json!({"name": "temp", "password": password.split_whitespace().last()});
+    let login = Person::connect(&node.websocket(), "").must("POST", "/v1/login", login);
+    assert!(!is_member(&mut Person::connect(&node.websocket(), text(&login["access_token"])), &general));
+
     user(node, &["role", "alice", "member"]);
-    assert!(!is_member(&mut Person::log_in(node, "late"), &general));
+    assert!(!is_member(&mut invited(node, "late"), &general));
     user(node, &["role", "alice", "admin"]);
     alice.must("DELETE", &format!("/v1/admin/default-groups/{general}"), Value::Null);
-    assert!(!is_member(&mut Person::log_in(node, "last"), &general));
+    assert!(!is_member(&mut invited(node, "last"), &general));
 }
 
 #[test]
@@ -152,8 +171,10 @@ fn the_link_of_a_group_admits_to_the_server_while_its_maker_may_invite() {
         assert_eq!(names(&mut logged_in(node, "nina"), ""), ["alice", "bob", "nina"]);
 
         let code = Some(text(&of_admin["code"]));
-        user(node, &["sign-up", "closed"]);
-        assert_eq!(sign_up(node, "eve", code), 403);
+        for (rule, status) in [("closed", 403), ("open", 410)] {
+            user(node, &["sign-up", rule]);
+            assert_eq!(sign_up(node, "eve", code), status);
+        }
         user(node, &["sign-up", "invitation"]);
         user(node, &["role", "alice", "moderator"]);
         assert_eq!(sign_up(node, "eve", code), 410);

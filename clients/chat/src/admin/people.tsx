@@ -179,6 +179,7 @@ function Details({
         {hasProvider &&
           isAdmin &&
           !profile.bot &&
+          !(mayChange && profile.oidc) &&
           state === "enabled" &&
           button("Link to single sign-on", linking(profile))}
         {exists && isAdmin && button("Export account", exporting(profile))}

@@ -104,6 +104,29 @@ scenario("groups decide who may log in and who is an admin", skip, async () => {
   assert.equal(JSON.parse(node.operate("user", "show", "ann")).role, "admin");
   provider.userInfo = "plain";
   assert.deepEqual([await roleWith("staff"), await roleWith()], ["member", 403]);
+
+  // An admin cannot take an account, and keeps no way in after a dismissal.
+  provider.groups.set("eve", ["it"]);
+  const eve = await logIn("eve");
+  assert.equal((await ask("POST", "/v1/admin/people/ann/oidc", {}, eve)).status, 403);
+  node.operate("user", "sign-up", "invitation");
+  const linksOf = async (login: { access_token: string }) => {
+    const { id } = await ask("POST", "/v1/channels", { class: "group" }, login);
+    const { code, admits } = await ask("POST", `/v1/channels/${id}/invitations`, { password: "" }, login);
+    const { path } = await ask("POST", "/v1/admin/invitations", { role: "admin", password: "" }, login);
+    assert.ok(admits && path);
+    return [code, path];
+  };
+  const links = await linksOf(eve);
+  await ask("POST", "/v1/logout", undefined, eve);
+  for (const invitation of links) {
+    assert.equal((await ask("POST", "/v1/accounts", { name: "eve2", password: PASSWORD, invitation })).status, 410);
+  }
+  const again = await logIn("eve");
+  provider.groups.set("eve", []);
+  assert.deepEqual([(await logIn("eve")).status, (await ask("GET", "/v1/me", undefined, again)).status], [403, 401]);
+  assert.equal(JSON.parse(node.operate("user", "show", "eve")).role ?? "member", "member");
+  node.operate("user", "sign-up", "open");
 });
 
 scenario("an account moves to a provider by a link, and follows it to a new address", skip, async () => {

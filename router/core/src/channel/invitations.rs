@@ -38,7 +38,8 @@ impl Channel {
     ) -> Result<Outcome, Fatal> {
         let &Redeem { channel, tenant, user, invitation } = redeem;
         let left = self.members.find(disk, &user)?.and_then(|record| record.left);
-        let has_left = left.is_some_and(|left| left.seq > invitation.head);
+        // An invitation from beyond the head stands for all time, and is not newer than a removal.
+        let has_left = left.is_some_and(|left| left.seq > invitation.head || invitation.head > self.head);
         if has_left || self.check_invitation(disk, ts, invitation)?.is_err() {
             return Ok(Outcome::Refused(Code::NOT_FOUND));
         }

@@ -169,7 +169,7 @@ pub(crate) async fn confirm_oidc(
 }
 
 impl OidcReturn {
-    async fn authenticate(&self, app: &App, client: IpAddr) -> Result<Authenticated, Problem> {
+    async fn authenticate(&self, app: &Arc<App>, client: IpAddr) -> Result<Authenticated, Problem> {
         let provider = provider(app)?;
         let checked = async {
             let mut person =
@@ -178,10 +178,17 @@ impl OidcReturn {
             if person.lacks_groups(&provider.options) {
                 provider.add_user_info(&*app.host, &mut person).await?;
             }
-            let outsider = Failure::Refused("you are in none of the groups that may use this server");
-            if person.may_log_in(&provider.options) { Ok(person) } else { Err(outsider) }
+            Ok(person)
         };
-        checked.await.map_err(|why| problem(app, client, why))
+        let person = checked.await.map_err(|why| problem(app, client, why))?;
+        if person.may_log_in(&provider.options) {
+            return Ok(person);
+        }
+        if let Some((user, _)) = account_of(app, &person).await? {
+            update_role(app, &person, user).await?;
+            app.end_all_logins(ACCOUNTS_TENANT, user).await?;
+        }
+        Err(problem(app, client, Failure::Refused("you are in none of the groups that may use this server")))
     }
 }
 

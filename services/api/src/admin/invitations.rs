@@ -89,10 +89,11 @@ pub(super) async fn invite(
         admin.confirm(&new.password.unwrap_or_default()).await?;
     }
     admin.record("invite", UserId::NIL, &format!("{uses} as {}", word(role))).await?;
+    let outlasts_login = is_confirmed && !admin.app.depends_on_groups(admin.user()).await?;
     let link = Link {
         role,
         note,
-        login: admin.device().filter(|_| !is_confirmed),
+        login: admin.device().filter(|_| !outlasts_login),
         uses_max: uses.into(),
         ..Link::new(Purpose::Invitation, admin.user(), UserId::NIL, life)
     };

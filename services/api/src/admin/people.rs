@@ -273,6 +273,8 @@ pub(super) async fn make_provider_link(
             admin.app.admins_reset_passwords,
             "On this server, only the operator makes such links.",
         )?;
+        let sentence = "This account logs in through a provider, so only the operator can link it again.";
+        admin.require(!other.is_from_provider, sentence)?;
     }
     let has_factor = admin.app.store().await?.second_factor(user).await?.is_some();
     admin.require(!has_factor, "This account has a second factor, so only the operator can link it.")?;

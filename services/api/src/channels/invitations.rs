@@ -89,12 +89,13 @@ pub(crate) async fn make(
     let head = caller.app.ask(Bearer::service(tenant), Summarize { channel, invitation }).await?.head;
     let invitation = frame::Invitation { inviter, head };
     let expires_ms = unix_millis() + u64::from(days) * DAY_MS;
-    let secret = match new.password {
+    let admits = caller.app.may_admit(tenant, inviter).await?;
+    let ends_with_login = admits && caller.app.depends_on_groups(inviter).await?;
+    let secret = match new.password.filter(|_| !ends_with_login) {
         Some(password) => check_password(&caller.app, client, caller.bearer, &password).await?.password,
         None if caller.app.has_login(caller.bearer).await?.is_some() => caller.bearer.device.to_string(),
         None => String::new(),
     };
-    let admits = caller.app.may_admit(tenant, inviter).await?;
     let stamp = caller.app.invitations.stamp(&if admits { admitting(&secret) } else { secret });
     let code = caller.app.invitations.sign(InvitationLink { tenant, channel, invitation, expires_ms, stamp });
     Ok((StatusCode::CREATED, Json(InvitationCode { code, admits, expires: expires_ms })))
@@ -171,7 +172,7 @@ impl App {
         }
     }
 
-    /// Whether a user could make an invitation to the server now.
+    /// Whether people need an invitation to the server, and a user could make one now.
     async fn may_admit(&self, tenant: Tenant, user: UserId) -> Result<bool, Problem> {
         let Some(store) = self.accounts_of(tenant).await? else { return Ok(false) };
         let Some(Listed { role: role @ ServerRole::Admin, is_from_provider, .. }) =
@@ -179,7 +180,7 @@ impl App {
         else {
             return Ok(false);
         };
-        Ok(self.sign_up().await? != SignUp::Closed
+        Ok(self.sign_up().await? == SignUp::Invitation
             && (is_from_provider || !self.lacks_factor(user, role).await?))
     }
 

@@ -29,7 +29,7 @@ pub(crate) struct Position {
 
 /// List your colleagues
 ///
-/// The list has everyone who wants to be found, including you. It is empty if anyone can sign up on this server, or if you
+/// The list has every colleague who wants to be found, including you. It is empty if anyone can sign up on this server, or if you
 /// have signed up in that way.
 #[utoipa::path(get, path = "/v1/colleagues", tag = "people", responses(
     (status = 200, description = "Up to 200 people.", body = Colleagues),

@@ -97,23 +97,23 @@ pub(crate) struct UserSettingsChange {
     app: BTreeMap<String, Option<Box<RawValue>>>,
 }
 
+impl UserSettings {
+    /// Returns the part that the shard enforces for notifications.
+    fn quiet(&self) -> Result<frame::Quiet, Problem> {
+        let hours = self.working_hours.as_ref().map(WorkingHours::for_shard).transpose()?.unwrap_or_default();
+        Ok(frame::Quiet { until: ServerTs(self.quiet_until).min(ServerTs::MAX), hours })
+    }
+}
+
 impl UserSettingsChange {
-    /// Returns the requests to the shard before the change is stored, and after it. Only the second can stop notifications.
-    fn quiet_times(&self, stored: &UserSettings) -> Result<[Option<frame::Quiet>; 2], Problem> {
-        if self.quiet_until.is_none() && self.working_hours.is_none() {
-            return Ok([None; 2]);
-        }
-        let time = |until| ServerTs(until).min(ServerTs::MAX);
-        let hours_of = |hours: Option<&WorkingHours>| hours.map(WorkingHours::for_shard).transpose();
-        let before = hours_of(stored.working_hours.as_ref())?.unwrap_or_default();
-        let hours = hours_of(self.working_hours.as_ref())?.unwrap_or(before);
-        let wanted = frame::Quiet { until: time(self.quiet_until.unwrap_or(stored.quiet_until)), hours };
-        let loosened = frame::Quiet {
-            until: wanted.until.min(time(stored.quiet_until)),
-            hours: if hours == before { hours } else { frame::WorkingHours::default() },
-        };
-        let is_longer = wanted.until > loosened.until && hours == before;
-        Ok([(!is_longer).then_some(loosened), (wanted != loosened).then_some(wanted)])
+    /// Returns the part of the change that lets more notifications through, if it has one.
+    fn loosening(&self, before: frame::Quiet) -> Result<Option<frame::Quiet>, Problem> {
+        let until = self.quiet_until.map(ServerTs).filter(|until| *until <= before.until);
+        let hours = self.working_hours.as_ref().map(WorkingHours::for_shard).transpose()?;
+        let hours = hours.filter(|hours| *hours != before.hours).map(|_| frame::WorkingHours::default());
+        let quiet =
+            frame::Quiet { until: until.unwrap_or(before.until), hours: hours.unwrap_or(before.hours) };
+        Ok((until.is_some() || hours.is_some()).then_some(quiet))
     }
 
     /// Returns the rows to change.
@@ -189,15 +189,20 @@ pub(crate) async fn change(
         let hide = |is_hidden: bool| {
             (change.read_receipts == Some(!is_hidden)).then_some(frame::HideReads { is_hidden })
         };
-        let [loosened, wanted] = change.quiet_times(&stored(&app, user).await?)?;
+        let loosened = change.loosening(stored(&app, user).await?.quiet()?)?;
         enforce(&app, bearer, hide(true)).await?;
         enforce(&app, bearer, loosened).await?;
         if !app.store().await?.set_preferences(user, &rows).await? {
             return Err(Problem::new(Code::LIMIT, format!("You have {PREFERENCES_MAX} settings.")));
         }
         enforce(&app, bearer, hide(false)).await?;
-        enforce(&app, bearer, wanted).await?;
-        Ok(Json(stored(&app, user).await?))
+        // Another request may have changed the other one of the two settings meanwhile.
+        let settings = stored(&app, user).await?;
+        if change.quiet_until.is_some() || change.working_hours.is_some() {
+            let quiet = settings.quiet()?;
+            enforce(&app, bearer, Some(quiet).filter(|quiet| Some(*quiet) != loosened)).await?;
+        }
+        Ok(Json(settings))
     })
     .await
 }

@@ -197,7 +197,8 @@ impl Store {
     /// is then retired.
     pub async fn rename(&self, person: &Person, name: &Name, is_by_admin: bool) -> Result<bool, sqlx::Error> {
         let mut changes = self.0.begin().await?;
-        let change = "UPDATE accounts SET name = $3, may_rename = 0 WHERE user_id = $1 AND name = $2 AND may_rename >= $4";
+        let change = "UPDATE accounts SET name = $3, may_rename = 0 WHERE user_id = $1 AND name = $2 AND may_rename >= $4 \
+                      AND NOT EXISTS (SELECT 1 FROM accounts WHERE name = $3 AND user_id <> $1)";
         let change = sql!(change, person.user, person.name, name.as_str(), i64::from(!is_by_admin));
         let is_changed = match change.execute(&mut *changes).await {
             Err(sqlx::Error::Database(error)) if error.is_unique_violation() => false,
