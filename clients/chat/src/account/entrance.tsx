@@ -69,8 +69,10 @@ export function Entrance({ accounts, place: { code }, onEnter }: EntranceProps) 
         .accept(link)
         .then(hrefOf.chat, () => hrefOf.invite(link));
     const next = isOfGroup(link) ? await join() : href;
-    if (account.profile.mayRename || (offer && !offer.account)) setUnnamed({ account, href: next });
-    else await finish(account, next);
+    if (!account.profile.mayRename && (!offer || offer.account)) return finish(account, next);
+    // The link has been used, so a reload must lead to the chats.
+    history.replaceState(history.state, "", location.pathname + (next ?? hrefOf.chats));
+    setUnnamed({ account, href: next });
   };
   const finish = async ({ device, profile }: Account, href = hrefOf.chats) => {
     // A reset has ended the account's other logins. A refresh finds that out, and deletes their chats from this

@@ -31,7 +31,7 @@ export function CallButtons({ info }: { info: ChannelInfo }) {
     void callLoaderOf(session).start(info.id, video);
   };
   const size = info.class === "direct" ? 2 : session.people.members(info)?.length;
-  const call = (video: boolean) => (size === 2 ? start(video) : ask({ video }));
+  const call = (video: boolean) => (size && size <= 2 ? start(video) : ask({ video }));
   return (
     <>
       <button type="button" class="ico" aria-label="Voice call" onClick={() => call(false)}>

@@ -1,12 +1,12 @@
 /** Changes of favourites and saved messages, and "unread from here". They say so if they fail. */
 
 import type { Channel } from "@throng/client";
-import { useEffect, useState } from "preact/hooks";
+import { useEffect, useRef } from "preact/hooks";
 import { go, hrefOf } from "../base/route.ts";
 import { BOOKMARKS_MAX, messageOf, placeOf } from "../session/bookmarks.ts";
 import type { Session } from "../session/session.ts";
 import { complain, complaint } from "../ui/complaint.tsx";
-import { useSession } from "../ui/hooks.ts";
+import { useSession, useView } from "../ui/hooks.ts";
 
 export function setBookmark({ bookmarks }: Session, kind: "favourites" | "saved", entry: string, isOn: boolean): void {
   const full = `You have ${BOOKMARKS_MAX} ${kind === "saved" ? "saved messages" : kind}. Remove one first.`;
@@ -29,12 +29,21 @@ export function markUnreadFrom({ bookmarks }: Session, channel: Channel, seq: nu
     .catch((error) => complain(error, "flag"));
 }
 
+/** If this fails, the place only applies once more. */
+export function forgetUnreadPlace({ bookmarks }: Session, channel: Channel): void {
+  if (!bookmarks.snapshot.unread.some((entry) => entry.startsWith(channel.id))) return;
+  bookmarks.change("unread", (all) => without(all, channel)).catch(() => {});
+}
+
 /** The message at which the reader has marked the chat as unread. Opening the chat uses that up. */
 export function useUnreadFrom(channel: Channel): number | undefined {
-  const { bookmarks } = useSession();
-  const [place] = useState(() => bookmarks.snapshot.unread.find((entry) => entry.startsWith(channel.id)));
-  const [isMarked] = useState(channel.info.snapshot.isMarkedUnread);
-  // If this fails, the next visit tries again.
-  useEffect(() => void (place && bookmarks.change("unread", (all) => without(all, channel)).catch(() => {})), []);
-  return place && isMarked ? messageOf(place).seq : undefined;
+  const session = useSession();
+  const place = useView(session.bookmarks).unread.find((entry) => entry.startsWith(channel.id));
+  // After a start, the mark and the place arrive at any time.
+  const wasMarked = useRef(false);
+  const seq = useRef<number | undefined>(undefined);
+  wasMarked.current ||= channel.info.snapshot.isMarkedUnread;
+  seq.current ??= wasMarked.current && place ? messageOf(place).seq : undefined;
+  useEffect(() => void (seq.current && forgetUnreadPlace(session, channel)), [seq.current]);
+  return seq.current;
 }

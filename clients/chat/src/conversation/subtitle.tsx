@@ -29,7 +29,9 @@ function Person({ user, info: { isRequest, isAwaited } }: { user: UserId; info: 
   const status = isAwaited ? "Has not accepted yet" : activityNow;
   return (
     <>
-      {[isRequest && "Request", profile?.status ?? (profile && handleOf(profile)), status].filter(Boolean).join(" · ")}
+      {[isRequest && "Request", profile && handleOf(profile), status].filter(Boolean).join(" · ")}
+      {profile?.status && " · "}
+      {profile?.status && <bdi>“{profile.status}”</bdi>}
     </>
   );
 }

@@ -80,8 +80,8 @@ function draw(parts: readonly Part[], hasLinks: boolean, words: (typed: string) 
         return <li value={part.value}>{inner(part)}</li>;
       case "table":
         return (
-          <div class="table" tabIndex={0}>
-            <table dir="auto">{inner(part)}</table>
+          <div class="table" dir="auto" tabIndex={0}>
+            <table>{inner(part)}</table>
           </div>
         );
       case "th":

@@ -72,21 +72,26 @@ export function useCompletion(field: RefObject<HTMLTextAreaElement | null>, peop
     setTyped(
       name ? { ...name, end, isEmoji: false } : code && !code.isClosed ? { ...code, end, isEmoji: true } : undefined,
     );
-    setActive(0);
+    // Enter must still send a text that only looks like a code.
+    setActive(name ? 0 : -1);
   };
   const pick = (choice: Choice | undefined) => choice && typed && replace(typed, choice.text);
   /** Returns whether the key was for the list. */
   const onKey = ({ key, shiftKey }: KeyboardEvent): boolean => {
     if (!found.length || shiftKey) return false;
     if (key === "ArrowDown" || key === "ArrowUp") {
-      setActive((active + (key === "ArrowDown" ? 1 : found.length - 1)) % found.length);
-    } else if (key === "Enter" || key === "Tab") pick(found[active]);
+      setActive((key === "ArrowDown" ? active + 1 : Math.max(active, 0) + found.length - 1) % found.length);
+    } else if (key === "Tab" || (key === "Enter" && active >= 0)) pick(found[Math.max(active, 0)]);
     else if (key === "Escape") setTyped(undefined);
     else return false;
     return true;
   };
   const attributes = found.length
-    ? ({ "aria-autocomplete": "list", "aria-controls": LIST, "aria-activedescendant": `${LIST}-${active}` } as const)
+    ? ({
+        "aria-autocomplete": "list",
+        "aria-controls": LIST,
+        "aria-activedescendant": active < 0 ? undefined : `${LIST}-${active}`,
+      } as const)
     : {};
   const menu = found.length > 0 && (
     <ul id={LIST} class="names" role="listbox" aria-label={typed?.isEmoji ? "Emoji" : "People to mention"}>

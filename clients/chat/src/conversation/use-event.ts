@@ -15,7 +15,9 @@ interface Loaded {
 }
 
 export function useEvent(channel: ChannelId, seq: number): Loaded {
-  const { client } = useSession();
+  const { client, unlocks } = useSession();
+  const { head, messages } = useView(client.channel(channel).info);
+  const unlocked = useView(unlocks);
   const isOnline = useView(client.state).status === "online";
   const [loaded, setLoaded] = useState<Loaded>({ text: "…" });
   const [attempt, again] = useState({});
@@ -29,6 +31,7 @@ export function useEvent(channel: ChannelId, seq: number): Loaded {
       setTimeout(() => isCurrent && again({}), RETRY_MS);
     });
     return () => void (isCurrent = false);
-  }, [channel, seq, attempt]);
+    // Edits and deletions are among the events that are not messages.
+  }, [channel, seq, attempt, head - messages, unlocked]);
   return isOnline || loaded.event ? loaded : { text: "Not loaded while you are offline" };
 }

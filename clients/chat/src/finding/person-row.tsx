@@ -18,8 +18,8 @@ export function PersonRow({ profile }: { profile: Profile }) {
       <button type="button" class="row" onClick={open}>
         <Face user={profile.id} name={name} photo={profile.photo} size="big" />
         <b class="cut">{name}</b>
-        <small />
-        <span class="last cut">{[handleOf(profile), profile.status].filter(Boolean).join(" · ")}</span>
+        <small class="soft">{profile.status && handleOf(profile)}</small>
+        <span class="last cut">{profile.status ? `“${profile.status}”` : handleOf(profile)}</span>
       </button>
     </li>
   );

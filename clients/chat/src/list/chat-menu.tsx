@@ -4,7 +4,7 @@ import type { ChannelId, ChannelInfo } from "@throng/client";
 import { isEncrypted } from "@throng/client/encryption";
 import { useLayoutEffect, useRef } from "preact/hooks";
 import { go, hrefOf, route } from "../base/route.ts";
-import { setBookmark } from "../conversation/bookmark.ts";
+import { forgetUnreadPlace, setBookmark } from "../conversation/bookmark.ts";
 import { PeerActions } from "../conversation/peer.tsx";
 import { showKeysOf } from "../encryption/state.ts";
 import { actionsOn, type ChatAction } from "../model/chat-actions.ts";
@@ -100,9 +100,11 @@ export function pressOnChat(session: Session, info: ChannelInfo, event: Keyboard
   if (action) act(session, info, action);
 }
 
-function act({ client }: Session, { id }: ChannelInfo, action: ChatAction): void {
+function act(session: Session, { id }: ChannelInfo, action: ChatAction): void {
+  const channel = session.client.channel(id);
+  if (action.label.startsWith("Mark as")) forgetUnreadPlace(session, channel);
   const place = route.snapshot;
   // An open chat would be read again at once.
   if (action.label === "Mark as unread" && place.page === "chat" && place.id === id) go(hrefOf.chats);
-  action.run(client.channel(id)).catch((error) => complain(error, "flag"));
+  action.run(channel).catch((error) => complain(error, "flag"));
 }

@@ -55,9 +55,9 @@ export function ChatRow({ info: listed, isCurrent, isEntry }: ChatRowProps) {
       >
         <ChatFace info={info} name={title} />
         <b class="cut">
+          {isFavourite && <Icon name="star" label="Favourite" />}
           {isEncrypted(info.id) && <Icon name="lock" label="Encrypted" />}
           <Distinct name={title || "…"} isGroup={!info.peer} />
-          {isFavourite && <Icon name="star" label="Favourite" />}
           {isQuiet && <Icon name="mute" label="Muted" />}
         </b>
         {last ? <time dateTime={new Date(last.time).toISOString()}>{brief(last.time, now)}</time> : <time />}

@@ -4,6 +4,7 @@ import type { ChannelId } from "@throng/client";
 import type { ComponentChildren } from "preact";
 import { hrefOf } from "../base/route.ts";
 import { useEvent } from "../conversation/use-event.ts";
+import { shortened } from "../model/names.ts";
 import { brief } from "../model/time.ts";
 import { ChatFace } from "../ui/face.tsx";
 import { useSession, useToday, useView } from "../ui/hooks.ts";
@@ -31,7 +32,10 @@ export function MessageRow({ channel: id, seq, children }: MessageRowProps) {
         <ChatFace info={info} name={title} />
         <b class="cut">{title || (info.head ? "…" : "A chat that you have left")}</b>
         {event ? <time dateTime={new Date(event.time).toISOString()}>{brief(event.time, now)}</time> : <time />}
-        <span class="last cut">{name ? `${name}: ${text}` : text}</span>
+        <span class="last cut">
+          {name && <bdi>{shortened(name)}</bdi>}
+          {name ? `: ${text}` : text}
+        </span>
       </a>
       {children}
     </li>

@@ -1,7 +1,7 @@
 /** Codes such as `:tada:` in a text. Finding them needs no table of emoji. */
 
 /** One or more codes. A time such as 12:100:3, or a path such as std::bug::x, has none. */
-const CODE = /(?<![\p{L}\p{N}:])(?::[a-z0-9_+-]{1,60}:){1,50}(?![\p{L}\p{N}:])/gu;
+const CODE = /(?<![\p{sc=Latn}\p{N}:])(?::[a-z0-9_+-]{1,60}:){1,50}(?![\p{sc=Latn}\p{N}:])/gu;
 
 export const hasCodes = (text: string): boolean => text.search(CODE) >= 0;
 
@@ -14,5 +14,6 @@ export function typedCode(before: string): { start: number; query: string; isClo
   const [typed, query, end] =
     /(?<=^|[\s(\p{Extended_Pictographic}]|\ufe0f):([a-z0-9_+-]{2,60})(:?)$/u.exec(before) ?? [];
   if (!typed || !query || before.split("`").length % 2 === 0) return undefined;
+  if (!end && !/^([a-z]|[+-]1$)/.test(query)) return undefined; // such as :-p and :8080
   return { start: before.length - typed.length, query, isClosed: !!end };
 }

@@ -52,10 +52,12 @@ export class Emojis {
     return this.#byCode.get(code);
   }
 
-  /** The codes that contain a text, with their emoji. An equal one is first, then those that begin with it. */
+  /** The codes with a word that begins with a text, with their emoji. An equal one is first, then those that begin with it. */
   completing(text: string): readonly (readonly [code: string, Emoji])[] {
     const rank = (code: string) => Number(code === text) + Number(code.startsWith(text));
-    const found = [...this.#byCode].filter(([code]) => code.includes(text)).sort(([a], [b]) => rank(b) - rank(a));
+    const found = [...this.#byCode]
+      .filter(([code]) => `_${code}`.includes(`_${text}`))
+      .sort(([a], [b]) => rank(b) - rank(a));
     const seen = new Set<Emoji>();
     return found.filter(([, emoji]) => !seen.has(emoji) && seen.add(emoji));
   }

@@ -14,9 +14,11 @@ export const format: Format = (text, budget) => {
   const tokens = parser.parse(text, {}).flatMap((token) => token.children ?? token);
   if (dropsCells(text, tokens)) return undefined;
   const elements = tokens.filter(({ tag, nesting }) => tag && nesting >= 0);
+  // A cell counts as a quarter, so that a table of 8 columns and 15 rows fits.
+  const size = Math.ceil(elements.reduce((sum, { tag }) => sum + (tag === "td" ? 0.25 : 1), 0));
   // The parser drops spaces and empty lines, which a text without formatting keeps.
-  if (elements.every(({ tag }) => tag === "p") || elements.length > budget.left) return undefined;
-  const rest = { left: budget.left - elements.length };
+  if (elements.every(({ tag }) => tag === "p") || size > budget.left) return undefined;
+  const rest = { left: budget.left - size };
   const parts = tree(tokens, rest);
   if (parts) budget.left = rest.left;
   return parts;

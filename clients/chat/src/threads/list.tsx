@@ -4,7 +4,7 @@ import type { FollowedThread } from "@throng/client/threads";
 import { useEffect, useRef, useState } from "preact/hooks";
 import { hrefOf, route } from "../base/route.ts";
 import { useEvent } from "../conversation/use-event.ts";
-import { plural } from "../model/names.ts";
+import { plural, shortened } from "../model/names.ts";
 import { steady } from "../model/order.ts";
 import { brief } from "../model/time.ts";
 import { ChatFace } from "../ui/face.tsx";
@@ -74,7 +74,10 @@ function ThreadRow({ row }: { row: FollowedThread }) {
       >
         <ChatFace info={info} name={title} />
         <b class="cut">{root.event ? root.text : "Thread"}</b>
-        <span class="last cut">{name ? `${name}: ${text}` : text}</span>
+        <span class="last cut">
+          {name && <bdi>{shortened(name)}</bdi>}
+          {name ? `: ${text}` : text}
+        </span>
         <small class="cut">
           {plural(row.replies, "reply", "replies")} · <bdi>{title}</bdi>
         </small>

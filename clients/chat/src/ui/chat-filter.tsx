@@ -5,6 +5,7 @@ import { matchesName } from "@throng/client/search";
 import { useLayoutEffect, useRef } from "preact/hooks";
 import { route } from "../base/route.ts";
 import { Value } from "../base/value.ts";
+import { folded } from "../model/names.ts";
 import type { Session } from "../session/session.ts";
 import { useSession, useView } from "./hooks.ts";
 import { Icon } from "./icons.tsx";
@@ -15,11 +16,16 @@ export const isFieldWanted = new Value(false);
 /** The chats whose name, or whose other person's username, contains every word of the query. An @ finds only usernames. */
 export function findChats(session: Session, channels: readonly ChannelInfo[], query: string): readonly ChannelInfo[] {
   const fits = matchesName(query);
-  return channels.filter((info) => {
+  const found = channels.filter((info) => {
     const username = info.peer && session.people.profile(info.peer)?.name;
     if (query.trim().startsWith("@")) return !!username && fits(username);
     return fits(session.title(info) + (username ? `@${username}` : ""));
   });
+  // An equal name comes first, and then those that begin with the query.
+  const wanted = folded(query);
+  const names = new Map(found.map((info) => [info, folded(session.title(info))]));
+  const rank = (name = "") => Number(name === wanted) + Number(name.startsWith(wanted));
+  return found.sort((a, b) => rank(names.get(b)) - rank(names.get(a)));
 }
 
 const rows = () => [...document.querySelectorAll<HTMLElement>(".find input, .rows .row")];

@@ -27,7 +27,7 @@ export function bestEmoji(query: string): string | undefined {
 /** The emoji of a code such as `tada`. */
 export const emojiOf = (code: string): string | undefined => emojis.withCode(code)?.char;
 
-/** The emoji whose codes contain a text, in the user's skin tone. */
+/** The emoji whose codes complete a text, in the user's skin tone. */
 export function completions(text: string): readonly { code: string; char: string }[] {
   const tone = storedTone();
   return emojis.completing(text).map(([code, emoji]) => ({ code, char: withTone(emoji, tone) }));

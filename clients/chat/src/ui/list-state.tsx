@@ -2,6 +2,7 @@
 
 import type { ComponentChildren } from "preact";
 import { Problem } from "./field.tsx";
+import { useSession, useView } from "./hooks.ts";
 
 interface ListStateProps {
   /** Undefined until the list is loaded. */
@@ -13,6 +14,7 @@ interface ListStateProps {
 }
 
 export function ListState({ size, problem, onRetry, children }: ListStateProps) {
+  const isOffline = useView(useSession().connection).type === "offline";
   if (problem) {
     return (
       <li class="note">
@@ -26,7 +28,7 @@ export function ListState({ size, problem, onRetry, children }: ListStateProps) 
   if (size === undefined) {
     return (
       <li class="note">
-        <p role="status">Loading…</p>
+        <p role="status">{isOffline ? "This list can’t be loaded while you are offline." : "Loading…"}</p>
       </li>
     );
   }

@@ -9,7 +9,7 @@ import { scenario } from "../../../typescript/test/support/scenario.ts";
 import { skip, Throng } from "../../../typescript/test/support/throng.ts";
 import { untilIs } from "../../../typescript/test/support/until.ts";
 import { OVER_POLLS } from "../support/balancer.ts";
-import { closeWindows, hasValue, inspect, launch, openWindow } from "../support/browser.ts";
+import { closeWindows, inspect, launch, openWindow } from "../support/browser.ts";
 import { choose, click, field, logIn, message, PASSWORD, row, say } from "../support/people.ts";
 
 const PHONE = { viewport: { width: 390, height: 844 } };
@@ -80,7 +80,7 @@ scenario("one link leads a newcomer into the team, whose messages are no request
   await click(nina, "Create account");
   await nina.getByRole("button", { name: "Add a photo" }).waitFor();
   await inspect(nina, "first-profile");
-  await click(nina, "Continue");
+  await nina.reload(); // as after the camera on a phone
   await say(nina, "hello, team");
   await admin.getByRole("dialog").getByRole("button", { name: "Close" }).click();
   await admin
@@ -168,7 +168,8 @@ scenario("no list makes a request for each row", OVER_POLLS ? "it counts frames 
 scenario("favourites, saved messages and an unread place reach the other devices", skip, async () => {
   const [erin, frank] = [await invited("erin"), await invited("frank")];
   const old = await frank.group("Budget", [erin.id]);
-  for (let line = 1; line <= 40; line++) await frank.write(old, `line ${line}.`);
+  const third = (await frank.write(old, "line 1.")) + 2;
+  for (let line = 2; line <= 40; line++) await frank.write(old, `line ${line}.`);
   await frank.write(await frank.group("Lunch", [erin.id]), "pizza?");
   const laptop = await device("erin");
   await row(laptop, "Lunch").click();
@@ -183,14 +184,19 @@ scenario("favourites, saved messages and an unread place reach the other devices
   await choose(laptop, "line 7.", "Unread from here");
   await row(laptop, "Budget").getByText("marked as unread").waitFor();
 
-  const phone = await device("erin", PHONE);
-  await phone.locator(".rows li:first-child a.row", { hasText: "Budget" }).click();
+  const phone = await openWindow(browser, `${node.url}/#/chat/${old}`, PHONE);
+  await phone.getByLabel("Username").fill("erin");
+  await phone.getByLabel("Password").fill(PASSWORD);
+  await click(phone, "Log in");
   await phone.locator("li.fresh + li").getByText("line 7.").waitFor();
   await inspect(phone, "unread-from-here");
   await phone.getByRole("link", { name: "All chats" }).click();
+  await phone.locator(".rows li:first-child a.row", { hasText: "Budget" }).waitFor();
   await click(phone, "Saved");
   await phone.getByText("frank: line 3.").waitFor();
   await inspect(phone, "saved");
+  await frank.accounts.request("DELETE", `/v1/channels/${old}/messages/${third}`);
+  await phone.getByText("frank: Message deleted").waitFor();
   await click(phone, "Remove from saved messages");
   await phone.getByRole("button", { name: "Saved", exact: true }).waitFor({ state: "detached" });
 
@@ -220,9 +226,11 @@ scenario("codes, tables, coloured code and authors show, and a whole group rings
   await field(page).pressSequentially("go :rocke");
   await page.getByRole("option", { name: ":rocket:" }).waitFor();
   await inspect(page, "formats");
+  await field(page).press("Tab");
+  await field(page).pressSequentially(":+1: :name");
+  await page.getByRole("option", { name: ":name_badge:" }).waitFor();
   await field(page).press("Enter");
-  await field(page).pressSequentially(":+1:");
-  await hasValue(field(page), "go 🚀 👍");
+  await message(page, "go 🚀 👍 :name").waitFor();
   await click(page, "Voice call");
   await page.getByText("This calls 2 people").waitFor();
   await click(page, "Close");

@@ -49,8 +49,10 @@ test("the server accepts every emoji of the menu as a reaction (W-CHG-8)", () =>
 test("codes become emoji, and times, paths and unknown codes stay", () => {
   const shown = (text: string) => withEmoji(text, (code) => emojis.withCode(code)?.char);
   assert.equal(shown(":tada::+1: (:white_check_mark:) :no_such:"), "🎉👍 (✅) :no_such:");
+  assert.equal(shown("完了:tada:です"), "完了🎉です");
   for (const text of ["12:100:3", "std::bug::x", "a:b:c", "fe80::a:b:1"]) assert.equal(shown(text), text);
   assert.deepEqual(typedCode("great :ta"), { start: 6, query: "ta", isClosed: false });
-  for (const text of ["at 10:30", "ok :D", "ok :)", "`a :tada", "http://ab"]) assert.equal(typedCode(text), undefined);
+  for (const text of ["at 10:30", "ok :D", "ok :)", "ok :-p", "port :80", "`a :tada", "http://ab"])
+    assert.equal(typedCode(text), undefined);
   assert.equal(emojis.completing("smile")[0]?.[0], "smile");
 });

@@ -160,6 +160,8 @@ test("a table ends at a line without a bar, and is shown as typed if it would lo
   const table = "table(thead(tr(th(a)th(b)))tbody(tr(td(1)td(strong(2)))))";
   assert.equal(shown("Costs:\n| a | b |\n|---|--:|\n| 1 | **2** |\nAgreed?"), `p(Costs:)${table}p(Agreed?)`);
   assert.equal(shown("a | b\n-- | --\n1 | **2**"), table);
+  const large = `${"| a ".repeat(8)}|\n${"|---".repeat(8)}|\n${`${"| 1 ".repeat(8)}|\n`.repeat(14)}`;
+  assert.match(written(partsOf(large, false, format)), /^table/);
   const ragged = "| a | b |\n|---|---|\n| 1 | 2 | 3 |";
   assert.equal(shown(ragged), `p(${ragged})`);
 });
