@@ -322,12 +322,14 @@ scenario("do not disturb silences the page, also if another device has switched 
   try {
     const { settings } = scene.server.accounts.get("alice")!;
     const page = await openWindow(browser, scene.url, { ...ALLOWED, timezoneId: "UTC" });
-    await logIn(page, "alice", "correct horse");
-    await row(page, "Thursday or Friday?").waitFor();
     let loads = 0;
     page.on("response", (response) => void (loads += Number(response.url().endsWith("/settings"))));
+    await logIn(page, "alice", "correct horse");
+    await row(page, "Thursday or Friday?").waitFor();
+    await until(() => loads >= 2); // for bookmarks and working hours
+    loads = 0;
     await click(page, "Account", "Settings");
-    await until(() => loads === 2); // for this setting and for read receipts
+    await until(() => loads >= 2); // for this setting and for read receipts
     await page.getByRole("switch", { name: "Notifications" }).click();
     await page.evaluate(async () => void (await navigator.serviceWorker.ready));
 
