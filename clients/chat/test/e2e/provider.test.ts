@@ -45,8 +45,8 @@ async function ask(method: string, path: string, body?: object, login?: { access
   return { ...(answer.status === 204 ? {} : await answer.json()), status: answer.status };
 }
 
-async function logIn(who: string, invitation?: string) {
-  const { url, flow } = await ask("POST", "/v1/oidc/start");
+async function logIn(who: string, invitation?: string, isFresh = false) {
+  const { url, flow } = await ask("POST", `/v1/oidc/start?fresh=${isFresh}`);
   return ask("POST", "/v1/oidc/login", { flow, query: await provider.visit(url, who), invitation });
 }
 
@@ -127,6 +127,31 @@ scenario("groups decide who may log in and who is an admin", skip, async () => {
   assert.deepEqual([(await logIn("eve")).status, (await ask("GET", "/v1/me", undefined, again)).status], [403, 401]);
   assert.equal(JSON.parse(node.operate("user", "show", "eve")).role ?? "member", "member");
   node.operate("user", "sign-up", "open");
+});
+
+scenario("roles may be in the access token, and groups that are withheld dismiss no one", skip, async () => {
+  await configure('groups_claim = "realm.roles"\nuser_groups = ["staff"]\nadmin_groups = ["it"]');
+  assert.match((await logIn("ann")).detail, /names no groups/);
+  const realm = { roles: ["it"] };
+  for (const foreign of [{ sub: "bob" }, { iss: "https://elsewhere.example" }]) {
+    provider.added = { access: { realm, ...foreign } };
+    assert.notEqual((await logIn("ann")).status, 200);
+  }
+  provider.added = { access: { realm } };
+  const ann = await logIn("ann");
+  provider.added = { id: { _claim_names: { "realm.roles": "src1" } } };
+  assert.match((await logIn("ann")).detail, /more groups than the provider sends/);
+  assert.equal((await ask("GET", "/v1/me", undefined, ann)).role, "admin");
+});
+
+scenario("a fresh login is refused if the provider relies on an old session", skip, async () => {
+  for (const isAssumed of [false, true]) {
+    await configure(`assume_fresh = ${isAssumed}`);
+    assert.equal((await logIn("ann", undefined, true)).status, 200);
+    provider.added = { id: { auth_time: Math.floor(Date.now() / 1_000) - 3_600 } };
+    const statuses = [(await logIn("ann")).status, (await logIn("ann", undefined, true)).status];
+    assert.deepEqual(statuses, [200, isAssumed ? 200 : 403]);
+  }
 });
 
 scenario("an account moves to a provider by a link, and follows it to a new address", skip, async () => {

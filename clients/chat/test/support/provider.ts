@@ -37,6 +37,8 @@ export class OpenIdProvider {
   /** What the UserInfo endpoint does. Only that has the names and groups of a person. */
   userInfo: "plain" | "signed" | "refused" = "plain";
   readonly groups = new Map<string, readonly string[]>();
+  /** Claims that it adds to its tokens, as other providers do. With claims, an access token is a JWT. */
+  added: { id?: object; access?: object } = {};
   #provider: Provider;
   #key: { id: string; secret: KeyObject } | undefined;
   readonly #server;
@@ -79,6 +81,7 @@ export class OpenIdProvider {
         }),
       }),
     });
+    this.#provider.on("grant.success", ({ body }: { body: never }) => this.#amend(body));
   }
 
   /** Plays the browser of a person from the address at which a login begins. Returns the query that leads back. */
@@ -101,10 +104,21 @@ export class OpenIdProvider {
   token(ageS = 0): string {
     const iat = Date.now() / 1_000 - ageS;
     const claims = { iss: this.issuer, aud: "backend", sub: "ann", dev: "phone", iat, exp: iat + 3_600 };
+    return this.#sign(claims);
+  }
+
+  #sign(claims: object): string {
     const signed = [{ alg: "RS256", kid: this.#key!.id }, claims]
       .map((part) => Buffer.from(JSON.stringify(part)).toString("base64url"))
       .join(".");
     return `${signed}.${sign("sha256", Buffer.from(signed), this.#key!.secret).toString("base64url")}`;
+  }
+
+  #amend(tokens: { id_token: string; access_token: string }): void {
+    const { id, access } = this.added;
+    const claims = JSON.parse(Buffer.from(tokens.id_token.split(".")[1]!, "base64url").toString());
+    if (id) tokens.id_token = this.#sign({ ...claims, ...id });
+    if (access) tokens.access_token = this.#sign({ iss: claims.iss, sub: claims.sub, ...access });
   }
 
   close(): void {

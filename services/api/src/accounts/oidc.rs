@@ -174,10 +174,7 @@ impl OidcReturn {
         let checked = async {
             let mut person =
                 provider.complete(&*app.host, &self.flow, self.query.trim_start_matches('?')).await?;
-            // If this fails, so does the login. Otherwise an outage would take the role from an admin.
-            if person.lacks_groups(&provider.options) {
-                provider.add_user_info(&*app.host, &mut person).await?;
-            }
+            provider.add_groups(&*app.host, &mut person).await?;
             Ok(person)
         };
         let person = checked.await.map_err(|why| problem(app, client, why))?;
@@ -188,7 +185,13 @@ impl OidcReturn {
             update_role(app, &person, user).await?;
             app.end_all_logins(ACCOUNTS_TENANT, user).await?;
         }
-        Err(problem(app, client, Failure::Refused("you are in none of the groups that may use this server")))
+        let reason = match person.lacks_groups(&provider.options) {
+            true => {
+                "the provider names no groups for you. If you are in one, accounts.oidc.groups_claim or scopes is wrong"
+            }
+            false => "you are in none of the groups that may use this server",
+        };
+        Err(problem(app, client, Failure::Refused(reason)))
     }
 }
 

@@ -24,9 +24,8 @@ impl Authenticated {
     pub(super) fn add(&mut self, mut info: Map<String, Value>) -> bool {
         info.remove("auth_time"); // it is about this login only in the ID token
         let is_same = info.get("sub") == self.claims.get("sub");
-        if let Some(claims) = self.claims.as_object_mut().filter(|_| is_same) {
-            info.retain(|name, _| claims.get(name).is_none_or(Value::is_null));
-            claims.append(&mut info);
+        if is_same {
+            fill(&mut self.claims, info.into());
         }
         is_same
     }
@@ -55,16 +54,20 @@ impl Authenticated {
         (name, shown)
     }
 
-    /// Returns the claim with the groups, if there is one. Its name may be a URL with dots, or a path with dots.
+    /// Returns the claim with the groups, if there is one.
     fn groups(&self, options: &OidcOptions) -> Option<&Value> {
-        let nested =
-            || options.groups_claim.split('.').try_fold(&self.claims, |object, name| object.get(name));
-        self.claims.get(&options.groups_claim).or_else(nested).filter(|claim| !claim.is_null())
+        at_path(&self.claims, &options.groups_claim)
     }
 
     /// Whether the settings need groups, and the claims so far have none.
     pub(crate) fn lacks_groups(&self, options: &OidcOptions) -> bool {
         !(options.user_groups.is_empty() && options.admin_groups.is_empty()) && self.groups(options).is_none()
+    }
+
+    /// Whether the provider says that the missing groups are elsewhere (§5.6.2), as Entra does for more than 200.
+    pub(crate) fn withholds_groups(&self, options: &OidcOptions) -> bool {
+        let is_distributed = self.claims["_claim_names"].get(&options.groups_claim).is_some();
+        self.lacks_groups(options) && (is_distributed || self.claims["hasgroups"] == true)
     }
 
     /// Providers send a list of names, a single name, or an object whose keys are the names.
@@ -86,6 +89,23 @@ impl Authenticated {
             || self.is_in(&options.user_groups, options)
             || self.is_admin(options) == Some(true)
     }
+}
+
+/// Copies what `known` lacks from `more`, at any depth. The parser of JSON limits that.
+fn fill(known: &mut Value, more: Value) {
+    match (known, more) {
+        (Value::Object(known), Value::Object(more)) => {
+            more.into_iter().for_each(|(name, value)| fill(known.entry(name).or_insert(Value::Null), value));
+        }
+        (known @ Value::Null, more) => *known = more,
+        _ => {}
+    }
+}
+
+/// Follows a path with dots. Its names may have dots too, as URLs and the ids of clients do.
+fn at_path<'a>(object: &'a Value, path: &str) -> Option<&'a Value> {
+    let nested = |(dot, _)| at_path(object.get(&path[..dot])?, &path[dot + 1..]);
+    object.get(path).filter(|claim| !claim.is_null()).or_else(|| path.match_indices('.').find_map(nested))
 }
 
 #[cfg(test)]
@@ -113,7 +133,10 @@ mod tests {
         let mut add = |info: Value| ann.add(info.as_object().expect("an object").clone());
         assert!(!add(json!({"sub": "8", "email": "bob@example.org"})) && !add(json!({"nickname": "bob"})));
         assert!(add(json!({"sub": "7", "name": "Bob", "email": "lee@example.org", "auth_time": 1})));
-        assert_eq!(ann.claims, json!({"sub": "7", "name": "Ann", "email": "lee@example.org"}));
+        assert!(add(json!({"sub": "7", "apps": {"mail": 1}})));
+        assert!(add(json!({"sub": "7", "apps": {"mail": 2, "chat": 3}})));
+        let apps = json!({"mail": 1, "chat": 3});
+        assert_eq!(ann.claims, json!({"sub": "7", "name": "Ann", "email": "lee@example.org", "apps": apps}));
     }
 
     #[test]
@@ -148,6 +171,10 @@ mod tests {
         assert_eq!(rights("realm_access.roles", json!({"realm_access": {"roles": ["it"]}})), [true, true]);
         assert_eq!(
             rights("https://example.org/role", json!({"https://example.org/role": "it"})),
+            [true, true]
+        );
+        assert_eq!(
+            rights("apps.chat.org.roles", json!({"apps": {"chat.org": {"roles": "it"}}})),
             [true, true]
         );
         assert_eq!(rights("roles", json!({"roles": {"staff": {}}})), [true, false]);

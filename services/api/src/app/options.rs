@@ -125,7 +125,7 @@ pub struct OidcOptions {
     pub redirect_uris: Vec<String>,
     /// Whether the people whom it knows need no invitation.
     pub sign_up: bool,
-    /// Whether an ID token without `auth_time` counts as proof that the person has just authenticated.
+    /// Whether an ID token without `auth_time`, or with an old one after a fresh login, proves that the person has just authenticated.
     pub assume_fresh: bool,
     /// How long a login lasts before the provider is asked again.
     pub login_life: Duration,

@@ -30,6 +30,12 @@ use crate::limits::{
 /// The refusal that anyone can cause, so it says nothing about the provider.
 const BAD_CODE: &str = "its code was used, or has expired";
 
+/// Marks the flow of a login that must not rely on a session at the provider.
+const FRESH: &str = "fresh-";
+
+/// The refusal of a fresh login that has relied on one.
+const OLD_SESSION: &str = "the provider has not asked who you are. Log out there, and try again";
+
 #[derive(Debug)]
 pub(crate) enum Failure {
     /// The provider does not work, or is not the one of the settings. The text is for the operator.
@@ -88,7 +94,7 @@ impl Provider {
         let mut failures = self.failures.lock().unwrap_or_else(PoisonError::into_inner);
         match failure {
             None => failures.clear(),
-            Some(Failure::Refused(BAD_CODE)) => {}
+            Some(Failure::Refused(BAD_CODE | OLD_SESSION)) => {}
             Some(Failure::Refused(reason)) => failures.insert(0, (Instant::now(), (*reason).to_owned())),
             Some(Failure::Unavailable(reason)) => failures.insert(0, (Instant::now(), reason.clone())),
         }
@@ -109,7 +115,8 @@ impl Provider {
         let listed = self.options.redirect_uris.iter().find(|uri| redirect_uri.is_none_or(|it| it == *uri));
         let redirect_uri =
             listed.ok_or(Failure::Refused("accounts.oidc.redirect_uris lacks its redirect_uri"))?;
-        let flow = format!("{}.{random}.{redirect_uri}", unix_millis() + FLOW_LIFE.as_millis() as u64);
+        let mark = if is_fresh { FRESH } else { "" };
+        let flow = format!("{}.{mark}{random}.{redirect_uri}", unix_millis() + FLOW_LIFE.as_millis() as u64);
         let metadata = self.metadata().await?;
         let endpoint = &metadata.authorization_endpoint;
         let has_email = lists(metadata.scopes_supported.as_deref(), "email") == Some(true);
@@ -126,7 +133,8 @@ impl Provider {
             ("code_challenge", &hash_of(&self.derive("verifier", &flow))),
             ("code_challenge_method", "S256"),
         ]);
-        Ok((flow, format!("{endpoint}{}{query}", if endpoint.contains('?') { '&' } else { '?' })))
+        let prompt = if is_fresh { "&prompt=login" } else { "" }; // some providers ignore a `max_age` of 0
+        Ok((flow, format!("{endpoint}{}{query}{prompt}", if endpoint.contains('?') { '&' } else { '?' })))
     }
 
     /// Checks the query with which the provider has sent the person back, and exchanges its code.
@@ -139,11 +147,10 @@ impl Provider {
         let field = |name: &str| {
             form_urlencoded::parse(query.as_bytes()).find(|it| it.0 == name).map(|it| it.1.into_owned())
         };
-        let expires_ms = flow.split('.').next().and_then(|time| time.parse().ok()).unwrap_or(0);
         let is_ours =
             field("state").is_some_and(|state| hash_of(&state) == hash_of(&self.derive("state", flow)));
         require(is_ours, "its state is not that of this window")?;
-        require(unix_millis() < expires_ms, "it took too long")?;
+        require(unix_millis() < end_of(flow), "it took too long")?;
         require(field("iss").is_none_or(|it| it == self.options.issuer), "it comes from another issuer")?; // RFC 9207
         let code = field("code").filter(|code| !code.is_empty()).ok_or(Failure::Refused(
             match field("error").as_deref() {
@@ -162,10 +169,14 @@ impl Provider {
         let tokens = self.exchange(&metadata, code, flow).await?;
         let [id_token, access_token] =
             ["id_token", "access_token"].map(|it| tokens[it].as_str().unwrap_or_default());
-        let claims = self.open(host, &metadata, id_token).await?.ok_or(Failure::Refused(
+        let mut claims = self.open(host, &metadata, id_token).await?.ok_or(Failure::Refused(
             "no key of the provider has signed its ID token with an algorithm that this server supports",
         ))?;
         self.check(&claims, flow, unix_millis())?;
+        if is_old_session(&claims, flow) {
+            require(self.options.assume_fresh, OLD_SESSION)?;
+            claims["auth_time"] = Value::Null;
+        }
         Ok(Authenticated::new(claims, access_token))
     }
 
@@ -205,6 +216,29 @@ impl Provider {
             "its ID token is not valid at this time",
         )?;
         require(!subject.is_empty(), "its ID token has no subject")
+    }
+
+    /// Looks for the groups that the ID token lacks. By default, Keycloak has its roles only in the access token.
+    pub(crate) async fn add_groups(
+        &self,
+        host: &dyn Host,
+        person: &mut Authenticated,
+    ) -> Result<(), Failure> {
+        if let Some(token) = person.access_token.as_deref().filter(|token| token.split('.').count() == 3)
+            && person.lacks_groups(&self.options)
+            && let Some(Value::Object(claims)) = self.open(host, &*self.metadata().await?, token).await?
+            && claims.get("iss").is_some_and(|issuer| *issuer == self.options.issuer)
+        {
+            person.add(claims);
+        }
+        // If this fails, so does the login. Otherwise an outage would take the role from an admin.
+        if person.lacks_groups(&self.options) {
+            self.add_user_info(host, person).await?;
+        }
+        require(
+            !person.withholds_groups(&self.options),
+            "you are in more groups than the provider sends. An admin there can limit them to those for this app",
+        )
     }
 
     /// Adds the claims that the ID token lacks. Many providers have names and groups only at the UserInfo endpoint (§5.3).
@@ -310,6 +344,18 @@ impl Provider {
     }
 }
 
+/// Returns when a flow ends, in Unix milliseconds.
+fn end_of(flow: &str) -> u64 {
+    flow.split('.').next().and_then(|time| time.parse().ok()).unwrap_or(0)
+}
+
+/// Whether a flow is fresh, but its ID token says that the person has entered no credentials since it began.
+fn is_old_session(claims: &Value, flow: &str) -> bool {
+    let earliest_ms = end_of(flow).saturating_sub((FLOW_LIFE + PROVIDER_CLOCK_SKEW).as_millis() as u64);
+    flow.split('.').nth(1).is_some_and(|random| random.starts_with(FRESH))
+        && claims["auth_time"].as_f64().is_some_and(|seconds| ((seconds * 1_000.0) as u64) < earliest_ms)
+}
+
 /// Returns the claims of a JWT whose MAC was made with HS256 and the client's secret (§10.1).
 fn open_with_secret(token: &str, secret: &str) -> Option<Value> {
     let (signed, tag) = token.rsplit_once('.')?;
@@ -396,9 +442,7 @@ mod tests {
         let before_ms = unix_millis();
         let (flow, _) = provider.begin("random", false, None).await.expect("the metadata is known");
         let ends = before_ms + 600_000..=unix_millis() + 600_000;
-        let expires_ms: u64 =
-            flow.split('.').next().and_then(|time| time.parse().ok()).expect("it begins with a time");
-        assert!(ends.contains(&expires_ms), "{flow} {ends:?}");
+        assert!(ends.contains(&end_of(&flow)), "{flow} {ends:?}");
     }
 
     #[tokio::test]

@@ -53,7 +53,7 @@ pub(crate) struct Profile {
     /// True in the same places if the account logs in through the OpenID provider. Otherwise it is missing.
     #[serde(skip_serializing_if = "Option::is_none")]
     oidc: Option<bool>,
-    /// True in the answer to a login if the name was only suggested. Ask the person, and set it with `PATCH /v1/me`.
+    /// True in the answer to a login and in `GET /v1/me` if the name was only suggested. Ask the person, and set it with `PATCH /v1/me`.
     #[serde(skip_serializing_if = "Option::is_none")]
     pub(crate) may_rename: Option<bool>,
 }
@@ -138,8 +138,13 @@ pub(crate) async fn me(
     State(app): State<Arc<App>>,
     Verified(bearer): Verified,
 ) -> Result<Json<Profile>, Problem> {
-    let user = app.person(bearer).await?.user;
-    Ok(Json(app.store().await?.listed(user).await?.ok_or_else(login_ended)?.into()))
+    let (user, store) = (app.person(bearer).await?.user, app.store().await?);
+    let mut profile = Profile::from(store.listed(user).await?.ok_or_else(login_ended)?);
+    if profile.oidc.is_some() {
+        let account = store.account(&Name::parse(&profile.name)?).await?;
+        profile.may_rename = account.is_some_and(|it| it.may_rename).then_some(true);
+    }
+    Ok(Json(profile))
 }
 
 /// Change your own profile
