@@ -54,6 +54,10 @@ fn first_picture(photo: &[u8], decoder: impl ImageDecoder) -> ImageResult<Dynami
 
 /// Reads only the header. Browsers show a photo with broken metadata, so that is no error.
 pub(crate) fn orientation(photo: &[u8]) -> Orientation {
+    // Chromium does not turn a WebP. Without its orientation, it looks the same as its thumbnail in all browsers.
+    if image::guess_format(photo).is_ok_and(|format| format == image::ImageFormat::WebP) {
+        return Orientation::NoTransforms;
+    }
     open(photo).and_then(|mut decoder| decoder.orientation()).unwrap_or(Orientation::NoTransforms)
 }
 
@@ -63,7 +67,7 @@ pub(crate) fn make(photo: &[u8]) -> ImageResult<Made> {
     if !(1..=PIXELS_MAX).contains(&(u64::from(width) * u64::from(height))) {
         return Err(ImageError::Limits(LimitError::from_kind(LimitErrorKind::DimensionError)));
     }
-    let orientation = decoder.orientation().unwrap_or(Orientation::NoTransforms);
+    let orientation = orientation(photo);
     let profile = decoder.icc_profile().ok().flatten();
     let turned = |(width, height)| if orientation.to_exif() > 4 { (height, width) } else { (width, height) };
     let mut small = shrink(first_picture(photo, decoder)?, turned(THUMBNAIL_MAX));
@@ -151,6 +155,16 @@ fn write(
 #[cfg(test)]
 mod tests {
     use super::*;
+
+    #[test]
+    fn a_webp_is_not_turned() {
+        let mut photo = Vec::new();
+        let mut encoder = image::codecs::webp::WebPEncoder::new_lossless(&mut photo);
+        encoder.set_exif_metadata(crate::metadata::exif(Orientation::Rotate90).into()).expect("supported");
+        encoder.write_image(&[0; 8], 4, 2, image::ExtendedColorType::L8).expect("written");
+        assert_eq!(open(&photo).and_then(|mut it| it.orientation()).ok(), Some(Orientation::Rotate90));
+        assert_eq!(make(&photo).map(|made| (made.width, made.height)).ok(), Some((4, 2)));
+    }
 
     #[test]
     fn the_thumbnail_of_an_animated_png_is_its_first_frame_and_not_its_fallback() {

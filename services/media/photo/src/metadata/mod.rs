@@ -141,7 +141,7 @@ fn of_gif(photo: &[u8]) -> Option<Vec<u8>> {
 }
 
 /// Returns EXIF data with one entry (CIPA DC-008 §4.6.2).
-fn exif(orientation: Orientation) -> Bytes {
+pub(crate) fn exif(orientation: Orientation) -> Bytes {
     let header = b"MM\0\x2a\0\0\0\x08";
     let count = [0, 1];
     let entry = [0x01, 0x12, 0, 3, 0, 0, 0, 1, 0, orientation.to_exif(), 0, 0];
