@@ -10,21 +10,12 @@ import { basename, dirname, extname } from "node:path";
 import { fileURLToPath } from "node:url";
 import { gzipSync } from "node:zlib";
 import { build } from "esbuild";
-import { emojiTable } from "./emoji-table.mjs";
+import { EMOJI_TABLE } from "./emoji-table.mjs";
 
 /** Bytes after compression: the page, the scripts that it starts with, among them the SDK, and the styles. */
 const BUDGET = 100_000;
 
 const here = (path) => fileURLToPath(new URL(path, import.meta.url));
-
-const EMOJI_TABLE = {
-  name: "emoji-table",
-  setup({ onResolve, onLoad }) {
-    // The path names the package, so that its licence is included.
-    onResolve({ filter: /^emoji-table$/ }, () => ({ path: "node_modules/emojibase-data", namespace: "table" }));
-    onLoad({ filter: /./, namespace: "table" }, () => ({ contents: emojiTable(), loader: "text" }));
-  },
-};
 
 const OPTIONS = {
   absWorkingDir: here("."),
@@ -33,6 +24,7 @@ const OPTIONS = {
   minify: true,
   format: "esm",
   target: ["chrome123", "firefox128", "safari18"],
+  plugins: [EMOJI_TABLE],
   legalComments: "none",
   charset: "utf8",
   metafile: true,
@@ -51,7 +43,6 @@ async function buildApp() {
     ...OPTIONS,
     entryPoints: ["src/main.tsx"],
     splitting: true,
-    plugins: [EMOJI_TABLE],
     entryNames: "assets/[name]-[hash]",
     chunkNames: "assets/[name]-[hash]",
   });

@@ -26,3 +26,13 @@ export function emojiTable() {
   }
   return groups.flatMap((lines) => lines.join("\n")).join("\n\n");
 }
+
+/** The plugin of esbuild that provides the table as the module `emoji-table`. */
+export const EMOJI_TABLE = {
+  name: "emoji-table",
+  setup({ onResolve, onLoad }) {
+    // The path names the package, so that its licence is included.
+    onResolve({ filter: /^emoji-table$/ }, () => ({ path: "node_modules/emojibase-data", namespace: "table" }));
+    onLoad({ filter: /./, namespace: "table" }, () => ({ contents: emojiTable(), loader: "text" }));
+  },
+};

@@ -10,6 +10,7 @@ import { mkdtemp, readdir, rm } from "node:fs/promises";
 import { basename } from "node:path";
 import { fileURLToPath } from "node:url";
 import { build } from "esbuild";
+import { EMOJI_TABLE } from "../emoji-table.mjs";
 
 const [which = "", ...options] = process.argv.slice(2);
 const [folder, file = ""] = which.split("/");
@@ -27,6 +28,7 @@ await build({
   platform: "node",
   format: "esm",
   packages: "external",
+  plugins: [EMOJI_TABLE],
   alias: {
     "@throng/client": `${here}../../typescript/src/index.ts`,
     "@throng/client/encryption": `${here}../../typescript/dist/encryption/index.js`,

@@ -96,6 +96,11 @@ export function Invitations() {
           </li>
         ))}
       </ul>
+      {list?.sign_up === "invitation" && (
+        <p class="line soft">
+          A link that an admin makes for a group also creates accounts. It is not listed here. Revoke it in its group.
+        </p>
+      )}
       {list && (
         <p class="line">
           <span class="soft">Who can sign up</span>

@@ -51,6 +51,8 @@ export interface Question {
   /** Names the consequence, and has the fields. */
   readonly content: ComponentChildren;
   readonly request: (values: Values) => [method: string, path: string, body?: object];
+  /** Further requests, which are made if the first one succeeds. */
+  readonly further?: readonly (readonly [method: string, path: string, body?: object])[];
 }
 
 /** Returns the dialog, and a function that opens it. If the answer is a link, the dialog shows it. */
@@ -64,10 +66,14 @@ export function useQuestion(): [dialog: ComponentChildren, ask: (question: Quest
   };
   if (!question) return [null, ask];
   const act = async (values: Values) => {
-    const [method, path, body] = question.request(values);
-    const answer = await accounts
-      .request<{ path?: string } | undefined>(method, `/v1/admin/${path}`, body)
-      .finally(() => changed.set({}));
+    const send = ([method, path, body]: readonly [string, string, object?]) =>
+      accounts.request<{ path?: string } | undefined>(method, `/v1/admin/${path}`, body);
+    const sendAll = async () => {
+      const answer = await send(question.request(values));
+      for (const request of question.further ?? []) await send(request);
+      return answer;
+    };
+    const answer = await sendAll().finally(() => changed.set({}));
     if (answer?.path) setLink(addressOf(answer.path));
     else close();
   };

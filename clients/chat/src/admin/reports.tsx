@@ -27,10 +27,17 @@ interface Report {
   readonly created: number;
   readonly reason: keyof typeof REASONS;
   readonly comment: string;
-  readonly messages: readonly { seq: number; text: string; files: number }[];
+  readonly messages: readonly { seq: number; ts: number; text: string; files: number }[];
 }
 
-const closing = (id: string, isDeleting: boolean): Question => ({
+/** Reports about the same messages, or about the same person without messages. */
+type Case = readonly [Report, ...Report[]];
+
+/** The server does not tell the chat, but the time of a message tells it from those with its number in other chats. */
+const casesOf = (reports: readonly Report[]) =>
+  [...Map.groupBy(reports, ({ user, messages }) => JSON.stringify([user, messages])).values()] as unknown as Case[];
+
+const closing = ([{ id }, ...others]: Case, isDeleting: boolean): Question => ({
   title: isDeleting ? "Delete what was reported?" : "Close this report?",
   verb: isDeleting ? "Delete for everyone" : "Close report",
   content: isDeleting ? (
@@ -42,6 +49,7 @@ const closing = (id: string, isDeleting: boolean): Question => ({
     <p>The report is deleted. Nothing changes in the chat.</p>
   ),
   request: (proof) => ["POST", `reports/${id}/close`, { delete: isDeleting, ...proof }],
+  further: others.map(({ id }) => ["POST", `reports/${id}/close`, {}]),
 });
 
 export function Reports({ isBrief }: { isBrief: boolean }) {
@@ -49,6 +57,7 @@ export function Reports({ isBrief }: { isBrief: boolean }) {
   const [page, problem] = useList<{ reports: Report[]; users: Named[]; next?: string }>(`reports?from=${from}`);
   const [dialog, ask] = useQuestion();
   const { reports = [], users } = page ?? {};
+  const cases = casesOf(reports);
   useEffect(() => void (page && !reports.length && turn("")), [page]);
   const button = (label: string, question: Question) => (
     <button type="button" class="btn sm" onClick={() => ask(question)}>
@@ -61,7 +70,7 @@ export function Reports({ isBrief }: { isBrief: boolean }) {
       problem={problem}
       tool={
         isBrief &&
-        reports.length > BRIEF && (
+        cases.length > BRIEF && (
           <a class="txt" href="#/admin/reports">
             Show all
           </a>
@@ -70,42 +79,45 @@ export function Reports({ isBrief }: { isBrief: boolean }) {
     >
       {page && !reports.length && <p class="soft">No report is open.</p>}
       <ul class="cases">
-        {reports
-          .slice(0, isBrief ? BRIEF : undefined)
-          .map(({ id, user, reporter, created, reason, comment, messages }) => {
-            const person = named(user, users);
-            return (
-              <li key={id}>
-                <Face user={user} name={person.display_name} photo={person.photo} />
-                <div>
-                  <p>
-                    <b>
-                      <bdi>{person.display_name}</bdi>
-                    </b>{" "}
+        {cases.slice(0, isBrief ? BRIEF : undefined).map((all) => {
+          const [{ id, user, created, messages }] = all;
+          const person = named(user, users);
+          return (
+            <li key={id}>
+              <Face user={user} name={person.display_name} photo={person.photo} />
+              <div>
+                <p>
+                  <b>
+                    <bdi>{person.display_name}</bdi>
+                  </b>{" "}
+                  <small class="soft">
+                    @{person.name} · {full(created)}
+                  </small>
+                </p>
+                {messages.map(({ seq, text, files }) => (
+                  <blockquote key={seq} dir="auto" tabIndex={0}>
+                    {text} {files > 0 && <Files path={`reports/${id}/files/${seq}`} />}
+                  </blockquote>
+                ))}
+                {all.map(({ id, reason, reporter, comment }) => (
+                  <p key={id}>
                     <small class="soft">
-                      @{person.name} · {full(created)}
+                      <span class="tag">{REASONS[reason]}</span>Reported by @{named(reporter, users).name}.{" "}
+                      <bdi>{comment}</bdi>
                     </small>
                   </p>
-                  {messages.map(({ seq, text, files }) => (
-                    <blockquote key={seq} dir="auto" tabIndex={0}>
-                      {text} {files > 0 && <Files path={`reports/${id}/files/${seq}`} />}
-                    </blockquote>
-                  ))}
-                  <small class="soft">
-                    <span class="tag">{REASONS[reason]}</span>Reported by @{named(reporter, users).name}.{" "}
-                    <bdi>{comment}</bdi>
-                  </small>
-                  <p class="acts">
-                    {messages.length > 0 &&
-                      button(messages.length > 1 ? "Delete messages" : "Delete message", closing(id, true))}
-                    {button("Disable", disabling(person, true))}
-                    {button("Erase with all messages", erasing(person))}
-                    {button("Dismiss", closing(id, false))}
-                  </p>
-                </div>
-              </li>
-            );
-          })}
+                ))}
+                <p class="acts">
+                  {messages.length > 0 &&
+                    button(messages.length > 1 ? "Delete messages" : "Delete message", closing(all, true))}
+                  {button("Disable", disabling(person, true))}
+                  {button("Erase with all messages", erasing(person))}
+                  {button("Dismiss", closing(all, false))}
+                </p>
+              </div>
+            </li>
+          );
+        })}
       </ul>
       {!isBrief && <Pages from={from} next={page?.next} turn={turn} />}
       {dialog}

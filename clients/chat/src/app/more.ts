@@ -19,7 +19,7 @@ export { BlockNotice } from "../conversation/peer.tsx";
 export { Pins } from "../conversation/pins.tsx";
 export { Reactors } from "../conversation/reactors.tsx";
 export { endKeys, KeyDialogs, KeyNotice, Unreadable, VerifyButton } from "../encryption/index.ts";
-export { Attached, Recorder, UploadTray, uploadsOf } from "../files/index.ts";
+export { Attached, PhotoSweep, Recorder, UploadTray, uploadsOf } from "../files/index.ts";
 export { Card, ColleaguesPage, DirectoryPage, Found, Invited, InvitedBy, keepFresh } from "../finding/index.ts";
 export { Join } from "../finding/join.tsx";
 export { Members } from "../groups/members.tsx";

@@ -1,7 +1,14 @@
 import { type ChannelEvent, filesOf } from "@throng/client";
+import { hasCodes, withEmoji } from "../model/emoji-codes.ts";
 import { labelOf } from "../model/files.ts";
 import { oneLine } from "../model/text.ts";
 
 /** A message on one line: its text, or else what its files are. */
 export const gist = (message: Pick<ChannelEvent, "text" | "attributes" | "unreadable">): string =>
   message.unreadable ? "Encrypted message" : oneLine(message.text) || labelOf(filesOf(message));
+
+/** Replaces the codes of emoji in a notification. They stay if their table cannot be loaded. */
+export async function spelledOut(text: string): Promise<string> {
+  const table = hasCodes(text) && (await import("./emojis.ts").catch(() => {}));
+  return table ? withEmoji(text, table.emojiOf) : text;
+}

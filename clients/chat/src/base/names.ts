@@ -15,7 +15,7 @@ const nameOf = (user: UserId): string => `/throng-names/${user}`;
 export const NO_NAMES: Names = { titles: {}, people: [], members: {} };
 
 /** Pages without https have no caches, and private windows may refuse them. */
-async function attempt<T>(task: () => Promise<T>): Promise<T | undefined> {
+export async function attempt<T>(task: () => Promise<T>): Promise<T | undefined> {
   return task().catch(() => undefined);
 }
 

@@ -42,7 +42,7 @@ interface ComposerProps {
 
 export function Composer(props: ComposerProps) {
   const { channel, title, people, silence, onSend, onEdit, onEditLast, onTyping, handle, children } = props;
-  const { connection, drafts, quotes } = useSession();
+  const { connection, drafts, edits, quotes } = useSession();
   const isOffline = useView(connection).type === "offline";
   const isTouch = useMedia("(pointer: coarse)");
   const field = useRef<HTMLTextAreaElement>(null);
@@ -66,6 +66,7 @@ export function Composer(props: ComposerProps) {
   /** Ends a reply or an edit. The draft from before an edit returns. */
   const leave = () => {
     setEdited(undefined);
+    edits.delete(channel);
     if (isEditing) show(drafts.of(channel));
     else quotes.put(channel, "");
     field.current?.focus();
@@ -96,12 +97,16 @@ export function Composer(props: ComposerProps) {
     },
     edit: (message) => {
       setEdited(message);
+      edits.delete(channel);
       show(message.text);
       field.current?.focus();
     },
   }));
   useLayoutEffect(() => {
     write(drafts.of(channel));
+    const begun = edits.get(channel);
+    setEdited(begun?.message);
+    if (begun) show(begun.text);
     // On a touch screen the keyboard would cover the messages.
     if (!isTouch) field.current?.focus();
   }, [channel]);
@@ -133,7 +138,7 @@ export function Composer(props: ComposerProps) {
   const onInput = ({ currentTarget }: { currentTarget: HTMLTextAreaElement }) => {
     grow(currentTarget);
     completion.look();
-    if (isEditing) return;
+    if (edited) return void edits.set(channel, { message: edited, text: currentTarget.value });
     drafts.put(channel, currentTarget.value);
     onTyping(currentTarget.value !== "");
   };

@@ -12,13 +12,13 @@ import { type Row, transcript } from "../model/transcript.ts";
 import { ChatContext, LiveLinks } from "../ui/chat-context.ts";
 import { Problem } from "../ui/field.tsx";
 import { useEscape, useNarrow, useSession, useView } from "../ui/hooks.ts";
-import { Icon } from "../ui/icons.tsx";
 import { later, useMore } from "../ui/later.tsx";
 import { Typing } from "../ui/typing.tsx";
 import { useUnreadFrom } from "./bookmark.ts";
 import { Composer, type ComposerHandle } from "./composer.tsx";
 import { Header } from "./header.tsx";
 import { History } from "./history.tsx";
+import { Jump } from "./jump.tsx";
 import { onMessageKey } from "./message-keys.ts";
 import { MessageMenus } from "./message-tools.tsx";
 import { Pinned, usePins } from "./pinned.tsx";
@@ -84,14 +84,14 @@ export function Conversation({ id, thread, seq }: ConversationProps) {
     info.peer && isErased(people.profile(info.peer)?.name) ? "This account was deleted." : silence(group, Date.now());
   const mentionable = session.mentionable(info);
 
-  const { panel, setPanel, closePanel, ...actions } = usePanel(channel, thread, position);
+  const { panel, setPanel, closePanel, origin, onSight, moves } = usePanel(channel, thread, position);
   const { chat, aimed, doomed, change, decide, problem } = useMessages(
     channel,
     group,
     composer,
     part,
     mentionable,
-    actions,
+    moves,
   );
   const isCovered = useNarrow() && !!thread && !panel;
   const menus = <MessageMenus {...aimed} />;
@@ -147,6 +147,7 @@ export function Conversation({ id, thread, seq }: ConversationProps) {
           onSight={(sight) => {
             position.onSight(sight);
             markSeen(sight);
+            onSight(sight);
           }}
           onKeyDown={(event) => onMessageKey(event, chat)}
         >
@@ -180,11 +181,14 @@ export function Conversation({ id, thread, seq }: ConversationProps) {
             }}
             onTyping={(isTyping) => channel.typing(isTyping)}
           >
-            {(!isAtEnd || (hasSkipped && info.unread > 0)) && (
-              <button type="button" class="btn jump" onClick={toEnd}>
-                <Icon name={isAtEnd ? "tick" : "down"} />
-                {isAtEnd ? "Mark all as read" : info.unread ? plural(info.unread, "new message") : "Jump to latest"}
-              </button>
+            {origin && !isAtEnd ? (
+              <Jump onClick={() => chat.show(origin)}>Back to the reply</Jump>
+            ) : (
+              (!isAtEnd || (hasSkipped && info.unread > 0)) && (
+                <Jump isAtEnd={isAtEnd} onClick={toEnd}>
+                  {info.unread > 0 && plural(info.unread, "new message")}
+                </Jump>
+              )
             )}
             {more && info.unreadReplies > 0 && <more.RepliesNotice open={thread} />}
             <Typing users={timeline.typing} />
@@ -195,6 +199,7 @@ export function Conversation({ id, thread, seq }: ConversationProps) {
           </Composer>
         )}
         {!isCovered && menus}
+        {more && <more.PhotoSweep />}
       </main>
       {doomed && <DeleteMessage message={doomed} onDelete={() => decide(true)} onClose={() => decide(false)} />}
       {panel === "members" && <Members channel={channel} info={info} group={group} onClose={closePanel} />}

@@ -1,6 +1,6 @@
 /** Sends the text and the files of a message to other chats. */
 
-import { type ChannelEvent, type ChannelId, copyFiles, filesOf, type SendOutcome } from "@throng/client";
+import { type ChannelEvent, type ChannelId, copyFiles, filesOf } from "@throng/client";
 import { isEncrypted } from "@throng/client/encryption";
 import { sendFiles } from "@throng/client/files";
 import { useEffect, useRef, useState } from "preact/hooks";
@@ -24,6 +24,8 @@ import { summary } from "./message-parts.tsx";
 const CHOSEN_MAX = 10;
 /** Chats in the list. The field finds the others. */
 const SHOWN = 30;
+/** How long the dialog waits for a chat to take or refuse the message. */
+const ANSWER_MS = 2_000;
 
 export function Forward({ message, onClose }: { message: ChannelEvent; onClose: () => void }) {
   const session = useSession();
@@ -94,7 +96,7 @@ export function Forward({ message, onClose }: { message: ChannelEvent; onClose: 
   );
 }
 
-/** Returns when the message is in the outbox, which keeps it without a connection. It mentions no one. */
+/** Returns when the message is stored, or else when it waits in the outbox. It mentions no one. */
 async function forward(
   { accounts, client }: Session,
   from: ChannelId,
@@ -107,9 +109,12 @@ async function forward(
     send: (text: string | Uint8Array, options?: Parameters<typeof channel.send>[1]) =>
       channel.send(text, { attributes: new Map(options?.attributes).set(FORWARDED, forwardingOf(message)) }),
   };
-  const report = (result: SendOutcome) => result.outcome === "rejected" && complain(result.error, "forward");
-  if (files.length) void sendFiles(marked, message.text, files).then((results) => results.forEach(report));
-  else void marked.send(message.text).then(report);
+  const sent = files.length ? sendFiles(marked, message.text, files) : Promise.all([marked.send(message.text)]);
+  const refusal = sent.then((results) => results.find((result) => result.outcome === "rejected")?.error);
+  const waitMs = client.state.snapshot.status === "online" ? ANSWER_MS : 0;
+  const early = await Promise.race([refusal, new Promise<undefined>((resolve) => setTimeout(resolve, waitMs))]);
+  if (early) throw early;
+  void refusal.then((late) => late && complain(late, "forward"));
 }
 
 interface PickerProps {

@@ -26,11 +26,21 @@ interface HeaderProps {
 }
 
 export function Header({ info, title, isPanelOpen, onPanel, pins, onPins, extras }: HeaderProps) {
-  const members = useRef<HTMLButtonElement>(null);
+  const box = useRef<HTMLDivElement>(null);
+  const buttons = (isShown: boolean) =>
+    [...(box.current?.querySelectorAll<HTMLElement>(":scope > .ico") ?? [])].filter(
+      (one) => one.checkVisibility() === isShown,
+    );
+  // The menu has the buttons for which a narrow chat has no room.
+  const leftOut = (): Extra[] =>
+    buttons(false).map((button) => ({ label: button.ariaLabel!, run: () => button.click() }));
   const more = useMore();
   const wasOpen = useRef(false);
   useEffect(() => {
-    if (wasOpen.current && !isPanelOpen) members.current?.focus();
+    if (wasOpen.current && !isPanelOpen)
+      buttons(true)
+        .find((one) => one.matches(".members, :last-child"))
+        ?.focus();
     wasOpen.current = isPanelOpen;
   }, [isPanelOpen]);
   return (
@@ -47,19 +57,12 @@ export function Header({ info, title, isPanelOpen, onPanel, pins, onPins, extras
           <Subtitle info={info} />
         </ConnectionLine>
       </div>
-      <div class="acts">
+      <div class="acts" ref={box}>
         <NewestPin pins={pins} onClick={onPins} />
         {more && isEncrypted(info.id) && <more.VerifyButton info={info} />}
         {more && <more.CallButtons info={info} />}
         {info.class !== "direct" && (
-          <button
-            ref={members}
-            type="button"
-            class="ico"
-            aria-label="Members"
-            aria-expanded={isPanelOpen}
-            onClick={onPanel}
-          >
+          <button type="button" class="ico members" aria-label="Members" aria-expanded={isPanelOpen} onClick={onPanel}>
             <Icon name="people" />
           </button>
         )}
@@ -67,7 +70,7 @@ export function Header({ info, title, isPanelOpen, onPanel, pins, onPins, extras
           type="button"
           class="ico"
           aria-label="Chat options"
-          onClick={({ currentTarget }) => openChatMenu(info.id, currentTarget, extras)}
+          onClick={({ currentTarget }) => openChatMenu(info.id, currentTarget, [...leftOut(), ...extras])}
         >
           <Icon name="more" />
         </button>

@@ -4,15 +4,16 @@ import type { ChannelEvent } from "@throng/client";
 import { gist } from "../base/gist.ts";
 import { plural } from "../model/names.ts";
 import { useChat } from "../ui/chat-context.ts";
+import { Line } from "../ui/emoji.tsx";
 import { useSession, useView } from "../ui/hooks.ts";
 import { Icon } from "../ui/icons.tsx";
 import { useMore } from "../ui/later.tsx";
 
-/** The message that another one answers. */
-export function Quote({ seq }: { seq: number }) {
-  const { show } = useChat();
+/** The message that another one, `from`, answers. */
+export function Quote({ seq, from }: { seq: number; from: number | undefined }) {
+  const { showQuoted } = useChat();
   return (
-    <button type="button" class="quote" title="Show the message" onClick={() => show(seq)}>
+    <button type="button" class="quote" title="Show the message" onClick={() => showQuoted(seq, from)}>
       <Icon name="reply" />
       <span class="hush">Reply to </span>
       <QuotedAt seq={seq} />
@@ -35,7 +36,7 @@ export function Quoted({ message }: { message: ChannelEvent | undefined }) {
   return (
     <>
       <b>{name}</b>
-      <span class="cut">{message ? summary(message) : "An earlier message"}</span>
+      <span class="cut">{message ? <Line text={summary(message)} /> : "An earlier message"}</span>
     </>
   );
 }
@@ -48,7 +49,7 @@ export function ThreadLink({ first, seq }: { first: number; seq: number | undefi
     <button type="button" class="quote" onClick={() => openThread(first, seq)}>
       <Icon name="thread" />
       <b>Thread</b>
-      <span class="cut">{root ? summary(root) : "An earlier message"}</span>
+      <span class="cut">{root ? <Line text={summary(root)} /> : "An earlier message"}</span>
     </button>
   );
 }

@@ -1,6 +1,6 @@
 /** One message: time, name, face, text, and for one's own its state. */
 
-import type { ChannelEvent, PendingMessage, ThrongError, UserId } from "@throng/client";
+import { type ChannelEvent, filesOf, type PendingMessage, type ThrongError, type UserId } from "@throng/client";
 import { isCall } from "../model/changes.ts";
 import { authorOf, isForwarded } from "../model/forwarded.ts";
 import { clock, full } from "../model/time.ts";
@@ -49,10 +49,10 @@ export function Message(props: MessageProps) {
       <Sender user={sender} name={name} isShown={first} />
       {first && sender && <Face user={sender} name={state ? people.nameOf(sender) : name} size="big" />}
       <div>
-        <div class="say">
+        <div class={filesOf(message).length ? "say with-files" : "say"}>
           {!first && <span class="hush">{name}: </span>}
           {isForwarded(message) && <Forwarded author={authorOf(message)} />}
-          {replyTo && <Quote seq={replyTo} />}
+          {replyTo && <Quote seq={replyTo} from={event?.seq} />}
           {message.thread && !isInThread && <ThreadLink first={message.thread} seq={event?.seq} />}
           {event?.deleted ? (
             <p class="gone">This message was deleted</p>

@@ -5,6 +5,7 @@ import { createContext } from "preact";
 import { useContext, useEffect, useState } from "preact/hooks";
 import { gist } from "../base/gist.ts";
 import { lastChangeOf } from "../model/changes.ts";
+import { Line } from "../ui/emoji.tsx";
 import { useSession, useView } from "../ui/hooks.ts";
 import { Icon } from "../ui/icons.tsx";
 
@@ -51,7 +52,9 @@ export function NewestPin({ pins, onClick }: { pins: readonly ChannelEvent[]; on
       <Icon name="pin" />
       <b>{pins.length}</b>
       <span class="hush"> pinned </span>
-      <span class="cut">{gist(newest)}</span>
+      <span class="cut">
+        <Line text={gist(newest)} />
+      </span>
     </button>
   );
 }

@@ -5,6 +5,7 @@ import { useEffect, useState } from "preact/hooks";
 import { sentence } from "../model/errors.ts";
 import { brief } from "../model/time.ts";
 import { useChat } from "../ui/chat-context.ts";
+import { Line } from "../ui/emoji.tsx";
 import { Face } from "../ui/face.tsx";
 import { Problem } from "../ui/field.tsx";
 import { useSession, useToday } from "../ui/hooks.ts";
@@ -35,7 +36,9 @@ export function Pins({ channel, notice, shown, onClose }: PinsProps) {
                 {user && <Face user={user} name={people.nameOf(user)} size="big" />}
                 <b class="cut">{user && people.nameOf(user)}</b>
                 <time>{brief(message.time, now)}</time>
-                <span class="last cut">{summary(message)}</span>
+                <span class="last cut">
+                  <Line text={summary(message)} />
+                </span>
               </button>
               {mayPin() && (
                 <button type="button" class="btn sm" onClick={() => unpin(message)}>

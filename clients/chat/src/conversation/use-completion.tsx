@@ -6,10 +6,15 @@ import { typedCode } from "../model/emoji-codes.ts";
 import { type Mentionable, suggest, typedName } from "../model/mentions.ts";
 import { useEmojis } from "../ui/emoji.tsx";
 import { Face } from "../ui/face.tsx";
+import { useSession } from "../ui/hooks.ts";
 import { Icon } from "../ui/icons.tsx";
 
 /** Rows in the list above the field. */
 const SHOWN = 6;
+/** The profiles that one request can load. */
+const RECHECKED_MAX = 100;
+/** The least time between two such requests. */
+const RECHECK_MS = 3_000;
 const LIST = "names";
 
 interface Typed {
@@ -46,6 +51,7 @@ const ofEmoji = ({ code, char }: { code: string; char: string }): Choice => ({
 });
 
 export function useCompletion(field: RefObject<HTMLTextAreaElement | null>, people: readonly Mentionable[]) {
+  const session = useSession();
   const [typed, setTyped] = useState<Typed>();
   const [active, setActive] = useState(0);
   const emojis = useEmojis(!!typed?.isEmoji);
@@ -65,6 +71,10 @@ export function useCompletion(field: RefObject<HTMLTextAreaElement | null>, peop
   const look = () => {
     const { value = "", selectionStart: end = 0 } = field.current ?? {};
     const name = people.length ? typedName(value.slice(0, end)) : undefined;
+    // Someone may have been renamed.
+    if (name && !suggest(name.query, people, 1).length) {
+      for (const { user } of people.slice(0, RECHECKED_MAX)) if (user) session.people.refresh(user, RECHECK_MS);
+    }
     const code = typedCode(value.slice(0, end));
     const [best] = (code?.isClosed && emojis?.completions(code.query)) || [];
     // The caller stores the text after this.

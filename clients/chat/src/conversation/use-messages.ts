@@ -31,7 +31,7 @@ export function useMessages(
   composer: RefObject<ComposerHandle | null>,
   part: TimelineWindow,
   people: readonly Mentionable[],
-  { show, openThread }: Pick<Chat, "show" | "openThread">,
+  moves: Pick<Chat, "show" | "showQuoted" | "openThread">,
 ): Messages {
   const [aimed, setAimed] = useState<Messages["aimed"]>();
   const [doomed, setDoomed] = useState<ChannelEvent>();
@@ -53,7 +53,7 @@ export function useMessages(
   const makeChat = (): Chat => ({
     channel,
     find,
-    show,
+    ...moves,
     reply: (message) => composer.current?.reply(message),
     edit: (message) => composer.current?.edit(message),
     react: ({ seq, reactions }, emoji) => {
@@ -64,7 +64,6 @@ export function useMessages(
     mayRemove: ({ own }) => own || isAdmin.current,
     pin: ({ seq }, isPinned) => attempt(channel.pin(seq, isPinned), "pin"),
     mayPin: () => mayPin.current,
-    openThread,
     aim: (message, anchor, from = chat) => {
       setAimed({ message, chat: from });
       placeMenus(anchor);

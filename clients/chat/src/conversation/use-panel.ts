@@ -4,6 +4,7 @@ import { type Channel, messageAt } from "@throng/client";
 import { useEffect, useRef, useState } from "preact/hooks";
 import { closeThread, openThread } from "../base/route.ts";
 import { useNarrow, useSession } from "../ui/hooks.ts";
+import type { Sight } from "./scroller.tsx";
 import type { Position } from "./use-place.ts";
 
 /** `thread`: the one that the address names. A list covers it until that is closed. */
@@ -42,5 +43,9 @@ export function usePanel(channel: Channel, thread: number | undefined, { part, g
     if (message.threadOnly) showReply(message.thread!, message.seq);
     else if (message.seq !== seq) void show(message.seq);
   };
-  return { panel, setPanel, closePanel, show, openThread: showThread };
+  /** The message whose quote the reader has followed, until it is on the screen again. */
+  const [origin, setOrigin] = useState<number>();
+  const showQuoted = (seq: number, from: number | undefined) => void show(seq).then(() => setOrigin(from));
+  const onSight = ({ last }: Sight) => origin && last >= origin && setOrigin(undefined);
+  return { panel, setPanel, closePanel, origin, onSight, moves: { show, showQuoted, openThread: showThread } };
 }

@@ -29,10 +29,32 @@ export async function mayMove(file: Blob): Promise<boolean> {
   return textOf(bytes, 0) === "GIF8" || chunksOf(bytes).some(({ kind }) => kind === "acTL" || kind === "ANIM");
 }
 
-/** An animated PNG or WebP without its metadata. A GIF has no position, and stays as it is. */
+/** Whether a file is a PNG that looks the same without its metadata, which may have an orientation. */
+export async function isUprightPng(file: Blob): Promise<boolean> {
+  const kinds = chunksOf(new Uint8Array(await file.arrayBuffer())).map(({ kind }) => kind);
+  return kinds[0] === "IHDR" && !kinds.includes("eXIf");
+}
+
+/** The header of a GIF, and its blocks of pixels, timing, repetition and colours (GIF89a §17 to §26). */
+function neededOfGif(bytes: Uint8Array<ArrayBuffer>): BlobPart[] {
+  const colours = (flags = 0) => (flags & 0x80 ? 6 << (flags & 7) : 0);
+  let at = 13 + colours(bytes[10]);
+  const kept = [bytes.subarray(0, at)];
+  while (bytes[at] === 0x2c || bytes[at] === 0x21) {
+    const [start, isFrame] = [at, bytes[at] === 0x2c];
+    const isNeeded = isFrame || bytes[at + 1] === 0xf9 || /^(NETSCAPE|ICCRGBG1)/.test(textOf(bytes, at + 3, at + 11));
+    at += isFrame ? 11 + colours(bytes[at + 9]) : 2;
+    while (bytes[at]) at += 1 + bytes[at]!;
+    at += 1;
+    if (isNeeded) kept.push(bytes.subarray(start, at));
+  }
+  return [...kept, ";"];
+}
+
+/** A GIF, a PNG or an animated WebP without its metadata. */
 export async function withoutMetadata(file: File): Promise<File> {
   const bytes = new Uint8Array(await file.arrayBuffer());
-  if (textOf(bytes, 0) === "GIF8") return file;
+  if (textOf(bytes, 0) === "GIF8") return new File(neededOfGif(bytes), file.name, { type: file.type });
   const kept = chunksOf(bytes).flatMap((chunk) => (NEEDED.test(chunk.kind) ? [chunk.bytes] : []));
   if (!kept.length) throw new Error("this is neither a PNG nor a WebP");
   if (isWebp(bytes)) {

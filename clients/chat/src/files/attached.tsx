@@ -8,6 +8,7 @@ import { kindOf } from "../model/files.ts";
 import { LiveLinks } from "../ui/chat-context.ts";
 import { useSession } from "../ui/hooks.ts";
 import type { AttachedProps } from "../ui/more-api.ts";
+import { useCopy } from "./copies.ts";
 import { contentOf } from "./encrypted.ts";
 import { download, type Locate, useLink, useLocate } from "./links.ts";
 import { Badge, FileIcon } from "./parts.tsx";
@@ -25,7 +26,7 @@ export function Attached({ file, pictures, seq }: AttachedProps) {
   return kind === "file" ? (
     <Card file={file} locate={locate} />
   ) : (
-    <Picture file={file} pictures={pictures} locate={locate} />
+    <Picture file={file} pictures={pictures} seq={seq} locate={locate} />
   );
 }
 
@@ -49,7 +50,7 @@ function Card({ file, locate }: { file: Attachment; locate: Locate | undefined }
   );
 }
 
-function Picture({ file, pictures, locate }: Omit<AttachedProps, "seq"> & { locate: Locate | undefined }) {
+function Picture({ file, pictures, seq, locate }: AttachedProps & { locate: Locate | undefined }) {
   const { previews } = uploadsOf(useSession());
   const isVideo = kindOf(file) === "video";
   const still = isVideo ? file.poster : file;
@@ -61,8 +62,13 @@ function Picture({ file, pictures, locate }: Omit<AttachedProps, "seq"> & { loca
   const blur = useMemo(() => isNear && blurOf(still?.placeholder), [isNear, still?.id]);
   const source = isNear && !problem && (own ?? link?.thumbnailUrl);
   const [loaded, setLoaded] = useState<unknown>();
+  const isLoaded = !!source && loaded === source;
+  const copy = useCopy(file, seq, isNear && !!locate && !isLoaded);
+  const image = useRef<HTMLImageElement>(null);
+  useEffect(() => void (isLoaded && image.current && copy.keep(image.current)), [isLoaded, seq]);
+  const standIn = !isLoaded && (copy.address ?? blur);
   const facts = isVideo ? [file.durationMs && lengthOf(file.durationMs), file.size && sizeOf(file.size)] : [];
-  const note = useContext(LiveLinks) ? problem || facts.filter(Boolean).join(" · ") : SEALED;
+  const note = useContext(LiveLinks) ? (!copy.address && problem) || facts.filter(Boolean).join(" · ") : SEALED;
   const open = () => {
     if (problem) retry();
     if (!problem || isVideo) setOpen(true);
@@ -71,10 +77,11 @@ function Picture({ file, pictures, locate }: Omit<AttachedProps, "seq"> & { loca
     <>
       <button ref={button} type="button" class="file-picture" disabled={!locate} onClick={open}>
         <span class="hush">{`${isVideo ? "Video" : "Photo"} ${file.name ?? ""} `}</span>
-        {blur && !(source && loaded === source) && <img key="blur" src={blur} alt="" class="blur" draggable={false} />}
+        {standIn && <img key="blur" src={standIn} alt="" class={copy.address ? "copy" : "blur"} draggable={false} />}
         {source && (
           <img
             key="still"
+            ref={image}
             src={source}
             alt=""
             draggable={false}

@@ -3,6 +3,7 @@
 import styles from "./files.css" with { type: "text" };
 
 export { Attached } from "./attached.tsx";
+export { PhotoSweep } from "./copies.ts";
 export { Recorder } from "./recorder.tsx";
 export { UploadTray } from "./tray.tsx";
 export { uploadsOf } from "./uploads.ts";

@@ -2,10 +2,14 @@
 
 import type { OutboxFile, Prepared } from "@throng/client/files";
 import { rgbaToThumbHash } from "thumbhash";
-import { mayMove, withoutMetadata } from "./animation.ts";
+import { isUprightPng, mayMove, withoutMetadata } from "./animation.ts";
 
-/** Photos are scaled down to this. A limit on the area keeps long screenshots readable. */
+/** Photos are scaled down to this, unless they would become narrower than {@link SHORT_SIDE}. */
 const PHOTO_PIXELS = 5_000_000;
+/** The text of a long screenshot must stay readable. */
+const SHORT_SIDE = 1_440;
+/** No picture keeps more than this. */
+const LONG_PIXELS = 40_000_000;
 const POSTER_PIXELS = 500_000;
 /** Smaller photos are uploaded as they are. */
 const PHOTO_BYTES = 1_000_000;
@@ -44,6 +48,18 @@ export function keepsLocation(upload: OutboxFile): boolean {
   return result ? !result.placeholder && !isKeptAsFile(upload) : !!asFile;
 }
 
+/** Whether a picture has lost pixels or quality before its upload. */
+export const isCompressed = ({ file, asFile, prepared }: OutboxFile): boolean =>
+  !asFile && !!file && isPicture(file) && !!prepared && prepared.content !== file;
+
+const scaleTo = (pixels: number, width: number, height: number) => Math.min(1, Math.sqrt(pixels / (width * height)));
+
+/** The factor by which a photo is scaled. */
+export function scaleOf({ width, height }: { width: number; height: number }): number {
+  const wanted = Math.max(scaleTo(PHOTO_PIXELS, width, height), SHORT_SIDE / Math.min(width, height));
+  return Math.min(wanted, scaleTo(LONG_PIXELS, width, height));
+}
+
 /** Each decoded photo takes up to hundreds of megabytes, so one is prepared at a time. */
 let queue: Promise<unknown> = Promise.resolve();
 
@@ -67,24 +83,23 @@ async function compress(file: File): Promise<Prepared> {
   if (!(isForeign || isLarge) || file.size > DECODED_BYTES || (await mayMove(file))) return { content: file };
   const bitmap = await createImageBitmap(file);
   try {
-    const content = await encode(bitmap, bitmap.width, bitmap.height, PHOTO_PIXELS, file);
+    const content = await encode(bitmap, bitmap.width, bitmap.height, scaleOf(bitmap), file);
     return { content: isForeign || content.size < file.size ? content : file };
   } finally {
     bitmap.close();
   }
 }
 
-/** A photo without its metadata, with its size and placeholder. An animation keeps its frames. */
+/** A photo without its metadata, with its size and placeholder. An animation keeps its frames, and a PNG its pixels. */
 export async function describePhoto(file: File): Promise<Prepared> {
   const bitmap = await createImageBitmap(file);
   try {
-    const moves = await mayMove(file);
-    const content = await (moves
-      ? withoutMetadata(file)
-      : encode(bitmap, bitmap.width, bitmap.height, PHOTO_PIXELS, file));
+    const scale = scaleOf(bitmap);
+    const isKept = (await mayMove(file)) || (scale === 1 && (await isUprightPng(file)));
+    const content = await (isKept ? withoutMetadata(file) : encode(bitmap, bitmap.width, bitmap.height, scale, file));
     const scaled = (scale: number) =>
       [bitmap.width, bitmap.height].map((side) => Math.ceil(side * Math.min(scale, 1))) as [number, number];
-    const [width, height] = scaled(moves ? 1 : Math.sqrt(PHOTO_PIXELS / (bitmap.width * bitmap.height)));
+    const [width, height] = scaled(isKept ? 1 : scale);
     const small = scaled(HASHED_SIDE / Math.max(bitmap.width, bitmap.height));
     const context = new OffscreenCanvas(...small).getContext("2d")!;
     context.drawImage(bitmap, 0, 0, ...small);
@@ -102,10 +117,9 @@ async function encode(
   source: CanvasImageSource,
   width: number,
   height: number,
-  pixels: number,
+  scale: number,
   from: File,
 ): Promise<File> {
-  const scale = Math.min(1, Math.sqrt(pixels / (width * height)));
   const canvas = new OffscreenCanvas(Math.ceil(width * scale), Math.ceil(height * scale));
   const context = canvas.getContext("2d")!;
   context.imageSmoothingQuality = "high";
@@ -139,7 +153,7 @@ async function describeVideo(file: File): Promise<Prepared> {
     await next("seeked");
     const { videoWidth: width, videoHeight: height } = video;
     if (!width) return { content: file };
-    const poster = await encode(video, width, height, POSTER_PIXELS, file);
+    const poster = await encode(video, width, height, scaleTo(POSTER_PIXELS, width, height), file);
     return { content: file, described: { width, height, durationMs }, poster };
   } finally {
     video.removeAttribute("src");

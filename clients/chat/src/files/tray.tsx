@@ -6,7 +6,7 @@ import { useSession, useView } from "../ui/hooks.ts";
 import { Icon } from "../ui/icons.tsx";
 import type { TrayProps } from "../ui/more-api.ts";
 import { Badge } from "./parts.tsx";
-import { isKeptAsFile, isPicture, keepsLocation } from "./prepare.ts";
+import { isCompressed, isKeptAsFile, isPicture, keepsLocation } from "./prepare.ts";
 import { TRAY_MAX, uploadsOf } from "./uploads.ts";
 import { sizeOf, uploadProblem } from "./words.ts";
 
@@ -74,7 +74,7 @@ function Item({ upload, onRemove, focus }: { upload: OutboxFile; onRemove: () =>
               Try again
             </button>
           )}
-          {result && sizeOf(result.size ?? 0)}
+          {result && `${sizeOf(result.size ?? 0)}${isCompressed(upload) ? ", reduced" : ""}`}
           {!result && !problem && <progress value={progress} aria-label={`Uploading ${name}`} />}
           {mayBePhoto && (
             <label title="Keeps the full quality, and all that the file says about itself, such as where it was taken">

@@ -1,7 +1,8 @@
 /** The player for a voice note. It loads nothing before it is started. */
 
 import type { Attachment } from "@throng/client";
-import { useEffect, useRef, useState } from "preact/hooks";
+import { useEffect, useLayoutEffect, useRef, useState } from "preact/hooks";
+import { useSession } from "../ui/hooks.ts";
 import { type Locate, useLink } from "./links.ts";
 import { FileIcon } from "./parts.tsx";
 import { lengthOf } from "./words.ts";
@@ -19,6 +20,8 @@ export function Voice({ file, locate }: { file: Attachment; locate: Locate | und
   const isOn = isPlaying && !problem;
   // It must not start by itself when the connection returns.
   useEffect(() => void (problem && setPlaying(false)), [problem]);
+  const { ended } = useSession();
+  useLayoutEffect(() => () => playOn(audio.current, ended), []);
   const toggle = () => {
     if (problem) retry();
     setWanted(true);
@@ -76,4 +79,17 @@ export function Voice({ file, locate }: { file: Attachment; locate: Locate | und
       )}
     </div>
   );
+}
+
+/** A note that is playing outlasts its row, with the browser's own controls, until it is paused or the session ends. */
+function playOn(audio: HTMLAudioElement | null, ended: AbortSignal): void {
+  if (!audio || audio.paused || ended.aborted) return;
+  const gone = new AbortController();
+  const stop = () => {
+    gone.abort();
+    audio.remove();
+  };
+  for (const type of ["pause", "error"]) audio.addEventListener(type, stop, { signal: gone.signal });
+  ended.addEventListener("abort", stop, { signal: gone.signal });
+  document.body.append(Object.assign(audio, { controls: true, className: "playing-on", ariaLabel: "Voice note" }));
 }

@@ -1,6 +1,7 @@
 /** Keeps the names on an idle screen up to date, and removes what the app has stored about groups that are gone. */
 
 import { type Channel, type ChannelId, groupPhoto, wasDeleted } from "@throng/client";
+import { dropPhotos } from "../base/photos.ts";
 import { addressOf } from "../base/server.ts";
 import { uploadsOf } from "../files/uploads.ts";
 import type { Session } from "../session/session.ts";
@@ -10,6 +11,8 @@ import { loadNames } from "./load-names.ts";
 const REDRAW_MS = 60_000;
 /** How long a deleted group's messages that are still on their way are awaited, to be discarded after their refusal. */
 const REFUSAL_MS = 60_000;
+/** Pause after a failed request for the bookmarks. */
+const RETRY_MS = 5_000;
 
 export function keepFresh(session: Session): void {
   const { accounts, client, groups, people } = session;
@@ -49,7 +52,12 @@ export function keepFresh(session: Session): void {
 /** The server reports no changes of them. Another device stores where a chat is unread before it marks the chat. */
 function watchBookmarks({ bookmarks, client }: Session, signal: AbortSignal): void {
   let marked = "";
-  const load = () => document.hidden || void bookmarks.load().catch(() => {});
+  let timer: ReturnType<typeof setTimeout> | undefined;
+  const again = () => {
+    clearTimeout(timer);
+    timer = setTimeout(load, RETRY_MS);
+  };
+  const load = () => document.hidden || signal.aborted || void bookmarks.load().catch(again);
   const check = () => {
     const before = marked;
     marked = client.channels.snapshot.flatMap(({ id, isMarkedUnread }) => (isMarkedUnread ? id : [])).join();
@@ -81,6 +89,7 @@ async function forget(session: Session, id: ChannelId): Promise<void> {
     // The refusal replaces the picture in the browser's cache.
     if (photo) fetch(addressOf(photo), { cache: "reload" }).catch(() => {});
   }
+  await dropPhotos(session.me, ({ channel }) => channel === id);
   groups.forget(id);
 }
 

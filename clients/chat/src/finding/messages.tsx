@@ -1,9 +1,14 @@
 /** The messages that a search finds. Each leads to its place in the chat or in its thread. */
 
+import { filesOf } from "@throng/client";
 import type { SearchHit } from "@throng/client/search";
+import type { ComponentChildren } from "preact";
 import { hrefOf } from "../base/route.ts";
+import { useEvent } from "../conversation/use-event.ts";
+import { labelOf } from "../model/files.ts";
 import { shortened } from "../model/names.ts";
 import { brief } from "../model/time.ts";
+import { Line } from "../ui/emoji.tsx";
 import { ChatFace } from "../ui/face.tsx";
 import { useSession, useToday, useView } from "../ui/hooks.ts";
 import type { useMessageSearch } from "./use-message-search.ts";
@@ -11,12 +16,12 @@ import type { useMessageSearch } from "./use-message-search.ts";
 /** A snippet begins and ends anywhere, so the marks of Markdown may lack their partners. */
 const bare = (text: string) => text.replace(/^> |\*\*|~~|```/gm, "");
 
-export function MessageRows({ hits, more, isSearching }: ReturnType<typeof useMessageSearch>) {
+export function MessageRows({ hits, listsFiles, more, isSearching }: ReturnType<typeof useMessageSearch>) {
   return (
     <>
       {hits.length > 0 && <li class="heading">Messages</li>}
       {hits.map((hit) => (
-        <HitRow key={`${hit.channel} ${hit.seq}`} {...hit} isOld={isSearching} />
+        <HitRow key={`${hit.channel} ${hit.seq}`} {...hit} isOld={isSearching} listsFiles={listsFiles} />
       ))}
       {more && (
         <li class="note">
@@ -29,7 +34,16 @@ export function MessageRows({ hits, more, isSearching }: ReturnType<typeof useMe
   );
 }
 
-function HitRow({ channel, seq, time, sender, thread, snippet, isOld }: SearchHit & { isOld: boolean }) {
+/** The snippet names only one file of a message. */
+function FileNames({ channel, seq, children }: { channel: string; seq: number; children: ComponentChildren }) {
+  const { event } = useEvent(channel, seq);
+  const files = event ? filesOf(event) : [];
+  return <>{files.length > 1 ? files.map((file) => file.name ?? labelOf([file])).join(", ") : children}</>;
+}
+
+function HitRow(hit: SearchHit & { isOld: boolean; listsFiles: boolean }) {
+  const { channel, seq, time, sender, thread, snippet, isOld } = hit;
+  const found = snippet.map(({ text, marked }) => (marked ? <mark>{text}</mark> : <Line text={bare(text)} />));
   const session = useSession();
   const info = useView(session.client.channel(channel).info);
   const now = useToday();
@@ -53,7 +67,15 @@ function HitRow({ channel, seq, time, sender, thread, snippet, isOld }: SearchHi
               <bdi>{shortened(name)}</bdi>:{" "}
             </>
           )}
-          <bdi>{snippet.map(({ text, marked }) => (marked ? <mark>{text}</mark> : bare(text)))}</bdi>
+          <bdi>
+            {hit.listsFiles ? (
+              <FileNames channel={channel} seq={seq}>
+                {found}
+              </FileNames>
+            ) : (
+              found
+            )}
+          </bdi>
         </span>
       </a>
     </li>

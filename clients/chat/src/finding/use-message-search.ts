@@ -1,15 +1,17 @@
 /** The pages of hits for the text in the field. They follow edits and deletions, and a failed search is repeated. */
 
-import type { ThrongError } from "@throng/client";
+import type { Profile, ThrongError } from "@throng/client";
 import { isEncrypted } from "@throng/client/encryption";
 import { matchesName, parseQuery, type Query, type SearchHit, search, withOperator } from "@throng/client/search";
 import { useEffect, useState } from "preact/hooks";
 import { SERVER } from "../base/server.ts";
 import { keysIn } from "../encryption/state.ts";
 import { sentence } from "../model/errors.ts";
+import { folded } from "../model/names.ts";
 import type { Session } from "../session/session.ts";
 import { findChats } from "../ui/chat-filter.tsx";
 import { useSession, useView } from "../ui/hooks.ts";
+import { directoryOf } from "./server.ts";
 import { PAUSE_MS } from "./use-search.ts";
 
 const INCOMPLETE = "Some messages may be missing. The search goes on.";
@@ -17,6 +19,8 @@ const LOCKED = "Encrypted chats were not searched, because this device does not 
 const AMBIGUOUS = "Only the encrypted chats of this name were searched. Open another one to search it.";
 /** Milliseconds for each page until hits are loaded again. */
 const REFRESH_MS = 3_000;
+/** People whom the answer to an ambiguous `from:` lists. */
+const SENDERS_NAMED = 4;
 /** Hits in a full answer of `keys.search`. */
 const OWN_HITS = 50;
 
@@ -30,6 +34,8 @@ interface Page {
   readonly hits: readonly SearchHit[];
   readonly next: Cursor | undefined;
   readonly isComplete: boolean;
+  /** Why nothing was searched. */
+  readonly doubt?: string;
 }
 
 interface Answer {
@@ -48,7 +54,7 @@ export function useMessageSearch() {
   const session = useSession();
   const { query: typed, channel, isKept } = useView(session.search);
   const heads = new Map(useView(session.client.channels).map(({ id, head }) => [id, head]));
-  const query = withIds(session, typed.trim());
+  const query = withChatId(session, typed.trim());
   const key = query && `${channel} ${query}`;
   const [answer, setAnswer] = useState<Answer>((isKept && kept.get(session)) || { key: "", pages: [], heads });
   kept.set(session, answer);
@@ -86,9 +92,11 @@ export function useMessageSearch() {
       (error) => change({ error }),
     );
   const isLocked = keysIn(session).snapshot?.standing === "locked" && (!channel || isEncrypted(channel));
-  const caveat = key && (isLocked ? LOCKED : !channel && encryptedIn(session, query).length ? AMBIGUOUS : "");
+  const isAmbiguous = !channel && encryptedIn(session, query).length > 0;
+  const caveat = key && (pages[0]?.doubt ?? (isLocked ? LOCKED : isAmbiguous ? AMBIGUOUS : ""));
   const problem = error && error.code !== "unsupported" ? sentence(error, "find") : isComplete ? caveat : INCOMPLETE;
-  return { hits, problem: isSearching ? "" : problem, isSearching, more: next ? more : undefined };
+  const listsFiles = !!parsed(query)?.hasFile && !parsed(query)?.phrases.length;
+  return { hits, listsFiles, problem: isSearching ? "" : problem, isSearching, more: next ? more : undefined };
 }
 
 /** Undefined for a query that the search will refuse. */
@@ -111,31 +119,50 @@ function encryptedIn(session: Session, query: string): string[] {
   return chats.map(({ id }) => id).filter(isEncrypted);
 }
 
-/** The id of the person whom `from:` names. The app may not have met them yet. */
-async function senderOf({ accounts, me, people }: Session, from: string): Promise<string | undefined> {
+/** The people whom `from:` may mean. `isSecret`: the server must not be asked for parts of names. */
+async function sendersOf({ accounts, people }: Session, from: string, isSecret: boolean): Promise<readonly Profile[]> {
   const name = from.replace(/^@/, "").toLowerCase();
-  return name === "me" ? me : isId(name) ? name : (people.named(name) ?? (await accounts.find(name)))?.id;
+  const fits = matchesName(from);
+  const known = from[0] === "@" ? [] : [...people.snapshot.profiles.values()].filter((one) => fits(one.displayName));
+  const owner = people.named(name) ?? (isSecret && known.length ? undefined : await accounts.find(name));
+  if (owner || from[0] === "@") return owner ? [owner] : [];
+  const others = isSecret ? [] : await directoryOf(accounts).people(name);
+  const all = [...new Map([...known, ...others].map((one) => [one.id, one])).values()];
+  const equal = all.filter(({ displayName }) => folded(displayName) === folded(from));
+  return equal.length ? equal : all;
+}
+
+function doubtAbout(senders: readonly Profile[]): string {
+  if (!senders.length) return "No one with this name was found. Try from:@username.";
+  const some = senders.slice(0, SENDERS_NAMED).map(({ name, displayName }) => `from:@${name} for ${displayName}`);
+  return `Several people have this name. Write ${some.join(", or ")}.`;
 }
 
 /** A page of the server's hits, and one of those in encrypted chats, which are searched on this device. */
 async function pageOf(
   session: Session,
-  query: string,
+  typed: string,
   chosen: string | undefined,
   cursor: Cursor | undefined,
 ): Promise<Page> {
-  const { from, chat } = parseQuery(query);
-  const meant = chosen ? [] : encryptedIn(session, query);
+  const { from, chat } = parseQuery(typed);
+  const meant = chosen ? [] : encryptedIn(session, typed);
+  const channel = chosen ?? (chat && isId(chat) ? chat : undefined);
+  let sender = from?.toLowerCase() === "me" ? session.me : from;
+  if (sender && !isId(sender) && !sender.startsWith("sub:")) {
+    const senders = await sendersOf(session, sender, meant.length > 0 || (!!channel && isEncrypted(channel)));
+    if (senders.length !== 1) return { hits: [], next: undefined, isComplete: true, doubt: doubtAbout(senders) };
+    sender = senders[0]?.id;
+  }
+  const query = sender ? withOperator(typed, "from", sender) : typed;
   if (meant.length) {
     const pages = await Promise.all(meant.map((id) => pageOf(session, query, id, undefined)));
     return { hits: pages.flatMap(({ hits }) => hits), next: undefined, isComplete: pages.every((it) => it.isComplete) };
   }
   const keys = keysIn(session);
-  const channel = chosen ?? (chat && isId(chat) ? chat : undefined);
   const hasOwn =
     (!cursor || cursor.before) && keys.snapshot?.standing === "ready" && (!channel || isEncrypted(channel));
   const isCaughtUp = !hasOwn || (await keys.isCaughtUp(channel));
-  const sender = hasOwn && from ? await senderOf(session, from) : undefined;
   const here = channel ? withOperator(query, "in", channel) : query;
   const own = hasOwn ? await keys.search(here, { channel, sender, before: cursor?.before }) : [];
   const before = own[OWN_HITS - 1]?.time;
@@ -155,15 +182,9 @@ async function pageOf(
   };
 }
 
-/** The server knows only usernames, and the names of recent groups. */
-function withIds(session: Session, query: string): string {
-  const { client, people } = session;
-  const { from, chat } = parsed(query) ?? {};
-  const named = (text: string, operator: "from" | "in", [only, other]: readonly { id: string }[]) =>
-    only && !other ? withOperator(text, operator, only.id) : text;
-  const chats = chat && chat[0] !== "@" ? findChats(session, client.channels.snapshot, chat) : [];
-  const isDisplayName = from && from[0] !== "@" && from.toLowerCase() !== "me" && !people.named(from.toLowerCase());
-  const fits = matchesName(from ?? "");
-  const senders = isDisplayName ? [...people.snapshot.profiles.values()].filter((one) => fits(one.displayName)) : [];
-  return named(named(query, "in", chats), "from", senders);
+/** The server knows only the names of recent groups. */
+function withChatId(session: Session, query: string): string {
+  const { chat } = parsed(query) ?? {};
+  const [only, other] = chat && chat[0] !== "@" ? findChats(session, session.client.channels.snapshot, chat) : [];
+  return only && !other ? withOperator(query, "in", only.id) : query;
 }

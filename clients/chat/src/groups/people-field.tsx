@@ -80,7 +80,7 @@ export function PeopleField({ label, chosen, without, contacts = [], onChange, o
       <div class="field">
         {chosen.map((profile) => (
           <span class="chip" key={profile.id}>
-            {people.nameOf(profile.id)}
+            <span class="cut">{people.nameOf(profile.id)}</span>
             <button
               type="button"
               class="ico"

@@ -89,7 +89,8 @@ function Sections({ channels, current, onRelease, children }: SectionsProps) {
   const { favourites, saved } = useView(session.bookmarks);
   const active = favouritesFirst(channels, favourites).filter(({ isArchived }) => !isArchived);
   const mentions = channels.reduce((sum, channel) => sum + channel.mentions + channel.replyMentions, 0);
-  const replies = channels.reduce((sum, channel) => sum + channel.unreadReplies, 0);
+  // Only the list of threads knows how many of them have news.
+  const hasReplies = channels.some(({ unreadReplies }) => unreadReplies > 0);
   const archived = channels.filter(({ isArchived }) => isArchived);
   // The title of the page counts these too.
   const calling = archived.filter((channel) => calls(channel, Date.now())).length;
@@ -97,7 +98,7 @@ function Sections({ channels, current, onRelease, children }: SectionsProps) {
     All: 0,
     Unread: active.filter(isUnread).length,
     Mentions: mentions,
-    Threads: replies,
+    Threads: hasReplies && <i class="dot" role="img" aria-label="with new replies" />,
     Saved: 0,
     Archive: calling,
   };

@@ -11,6 +11,7 @@ import { oneLine } from "../model/text.ts";
 import { brief } from "../model/time.ts";
 import { happening } from "../model/transcript.ts";
 import { openChatMenu } from "../ui/aim.ts";
+import { Line } from "../ui/emoji.tsx";
 import { ChatFace } from "../ui/face.tsx";
 import { useSession, useToday, useView } from "../ui/hooks.ts";
 import { Icon } from "../ui/icons.tsx";
@@ -127,7 +128,7 @@ function Preview({ info, isCurrent }: { info: ChannelInfo; isCurrent: boolean })
         {last.threadOnly && <Icon name="thread" label="In a thread:" />}
         {last.threadOnly && " "}
         {sender && <bdi>{shortened(sender)}</bdi>}
-        {`${sender ? ": " : ""}${gist(last)}`}
+        <Line text={`${sender ? ": " : ""}${gist(last)}`} />
       </>
     );
   }

@@ -6,6 +6,7 @@ import { hrefOf } from "../base/route.ts";
 import { useEvent } from "../conversation/use-event.ts";
 import { shortened } from "../model/names.ts";
 import { brief } from "../model/time.ts";
+import { Line } from "../ui/emoji.tsx";
 import { ChatFace } from "../ui/face.tsx";
 import { useSession, useToday, useView } from "../ui/hooks.ts";
 
@@ -34,7 +35,7 @@ export function MessageRow({ channel: id, seq, children }: MessageRowProps) {
         {event ? <time dateTime={new Date(event.time).toISOString()}>{brief(event.time, now)}</time> : <time />}
         <span class="last cut">
           {name && <bdi>{shortened(name)}</bdi>}
-          {name ? `: ${text}` : text}
+          <Line text={name ? `: ${text}` : text} />
         </span>
       </a>
       {children}

@@ -27,7 +27,8 @@ export function crowd(id: string): { readonly hue: number; readonly shapes: read
 export function sign(name: string): string {
   const first = initial(name);
   if (/\p{Extended_Pictographic}|\p{RI}/u.test(first)) return first;
-  const number = /(?<!\d)\d{1,3}$/.exec(name);
+  // The 2 of "4.2" and the 1 of "q1" are only parts of a word.
+  const number = /(?<![\d.a-z])(\d{1,3}|\d\.\d{1,2}|\d\d\.\d)$/i.exec(name);
   if (number) return number[0];
   const [one = first, two] = name.match(/[\p{L}\p{N}][\p{L}\p{N}\p{M}]*/gu)?.filter((word) => word !== "and") ?? [];
   const letter = initial(one);

@@ -24,12 +24,13 @@ export const format: Format = (text, budget) => {
   return parts;
 };
 
-/** The parser drops the cells of a row that go beyond the heading. Such a table is shown as it was typed. */
+/** The parser drops the cells of a row that go beyond the heading, and splits code at a `|`. Such a table is shown as it was typed. */
 function dropsCells(text: string, tokens: readonly Token[]): boolean {
   const lines = text.split(/\r\n?|\n/);
-  const cells = (line = "") => line.replace(/^[\s>]*\|?|\|\s*$/g, "").split(/(?<!\\)\|/).length;
+  const cells = (line = "") => line.replace(/^[\s>]*\|?|\|\s*$/g, "").split(/(?<!\\)\|/);
+  const splitsCode = (line: string) => cells(line).filter((cell) => cell.split("`").length % 2 === 0).length > 1;
   const isRagged = ([start, end]: readonly number[]) =>
-    lines.slice(start, end).some((line) => cells(line) > cells(lines[start ?? 0]));
+    lines.slice(start, end).some((line) => cells(line).length > cells(lines[start ?? 0]).length || splitsCode(line));
   return tokens.some(({ type, map }) => type === "table_open" && isRagged(map ?? []));
 }
 

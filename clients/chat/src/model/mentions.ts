@@ -1,6 +1,9 @@
 /** Names after an @ in the text of a message. No one else gets a username that was changed, so the text cannot mislead. */
 
 import type { UserId } from "@throng/client";
+import { addressesIn } from "./links.ts";
+import { folded } from "./names.ts";
+import { blocks } from "./text.ts";
 
 /** The name that stands for all members of a group. */
 export const EVERYONE = "everyone";
@@ -18,7 +21,7 @@ export interface Mentionable {
  * An @ inside of a word belongs to an address, and a full stop at the end to the sentence. A name is never cut short,
  * since its beginning may be another person's name. Scripts without spaces, such as Japanese, may touch it.
  */
-const NAMES = /(?<![\p{sc=Latin}\p{N}_@./-])@((?:\.?[a-z0-9_-])+)(?!\.?[\p{sc=Latin}\p{M}0-9_-])/giu;
+const NAMES = /(?<![\p{sc=Latin}\p{N}_@./-])@((?:\.?[a-z0-9_-])+)(?![./]?[\p{sc=Latin}\p{M}0-9_-])/giu;
 
 export interface At {
   readonly start: number;
@@ -35,6 +38,19 @@ export function namesIn(text: string): readonly At[] {
   }));
 }
 
+/** Quoted lines, and code within a line. */
+const NOT_SAID = /^ *>+ .*|(`+)(?!`).*?[^`]\1(?!`)/gm;
+
+/** The names that the sender addresses. Those in code, quotes and addresses notify no one. */
+function addressed(text: string): ReadonlySet<string> {
+  const names = blocks(text).flatMap((block) => {
+    const said = block.type === "text" ? block.text.replace(NOT_SAID, " ") : "";
+    const links = [...addressesIn(said)];
+    return namesIn(said).filter((at) => !links.some(({ start, end }) => start <= at.start && at.start < end));
+  });
+  return new Set(names.map(({ name }) => name));
+}
+
 /** People whom the server lets one message mention. */
 const MENTIONS_MAX = 50;
 
@@ -44,7 +60,7 @@ export function mentioned(
   people: readonly Mentionable[],
   quoted?: UserId,
 ): readonly UserId[] | "everyone" {
-  const names = new Set(namesIn(text).map(({ name }) => name));
+  const names = addressed(text);
   const found = people.filter(({ name }) => names.has(name));
   const author = people.find(({ user }) => quoted && user === quoted);
   if (author && !found.includes(author) && found.length < MENTIONS_MAX) found.push(author);
@@ -53,7 +69,7 @@ export function mentioned(
 
 /** Whom an edit adds to a message. It cannot add everyone. */
 export function newlyMentioned(old: string, text: string, people: readonly Mentionable[]): readonly UserId[] {
-  const [before, after] = [old, text].map((one) => new Set(namesIn(one).map(({ name }) => name)));
+  const [before, after] = [old, text].map(addressed);
   return people.flatMap(({ name, user }) => (user && after!.has(name) && !before!.has(name) ? user : []));
 }
 
@@ -66,9 +82,6 @@ export function typedName(text: string): { readonly start: number; readonly quer
 /** People with a word that begins like the typed text. */
 export function suggest(query: string, people: readonly Mentionable[], most: number): readonly Mentionable[] {
   const fits = ({ name, label }: Mentionable) =>
-    `${name} ${label}`
-      .toLowerCase()
-      .split(/\s+/)
-      .some((word) => word.startsWith(query));
+    `${name} ${label}`.split(/\s+/).some((word) => folded(word).startsWith(folded(query)));
   return people.filter(fits).slice(0, most);
 }

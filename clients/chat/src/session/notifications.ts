@@ -1,21 +1,24 @@
 /** The notifications of one account that are on the screen. They follow their messages while a page is open. */
 
 import { type ChannelEvent, type ChannelId, type ChannelInfo, eventAt } from "@throng/client";
-import { gist } from "../base/gist.ts";
+import { gist, spelledOut } from "../base/gist.ts";
 import { type Push, tagOf } from "../base/push-messages.ts";
+import { calls } from "../model/attention.ts";
+import { findCause } from "./cause.ts";
 import type { Session } from "./session.ts";
 import { chime } from "./sound.ts";
 
 /** Reactions look like edits and deletions in the list of chats, so a message is checked at most this often. */
 const CHECK_MS = 1_500;
 
-/** How many events of a chat may have changed a message. */
-const changesOf = ({ head, messages }: ChannelInfo) => head - messages;
+/** It changes with each event that may have changed a message, and when something was read. */
+const changesOf = ({ head, messages, read, unreadReplies }: ChannelInfo) =>
+  `${head - messages} ${read} ${unreadReplies}`;
 
 export class Notifications {
   readonly #session: Session;
   /** The chats that may have a notification, with their changes at its last check. */
-  readonly #checked = new Map<ChannelId, number | undefined>();
+  readonly #checked = new Map<ChannelId, string | undefined>();
   #timer: ReturnType<typeof setTimeout> | undefined;
   #turn: Promise<unknown> = Promise.resolve();
 
@@ -69,29 +72,41 @@ export class Notifications {
   async #check(id: ChannelId, info: ChannelInfo | undefined): Promise<void> {
     const [before] = await this.#inTurn(() => this.#list(id));
     if (!before) return void this.#checked.delete(id);
-    const message = info && (await eventAt(this.#session.client, id, before.data.seq));
-    if (message && !message.deleted && !message.edited) return;
+    const message = info && (await this.#current(info, before.data.seq));
+    if (message?.seq === before.data.seq && !message?.edited) return;
     const worker = await navigator.serviceWorker.ready;
     await this.#inTurn(async () => {
       // It may have been closed or replaced during the request.
       const [shown] = await this.#list(id);
       if (!shown || shown.data.seq !== before.data.seq) return;
-      if (!info || !message || message.deleted) shown.close();
-      else if (shown.body !== this.#textOf(info, message)) await this.#put(worker, info, message, { silent: true });
+      if (!info || !message) shown.close();
+      else if (message.seq !== shown.data.seq || shown.body !== (await this.#textOf(info, message)))
+        await this.#put(worker, info, message, { silent: true });
     });
   }
 
+  /** The message of a notification, or if that was read or deleted, another one that still calls the reader. */
+  async #current(info: ChannelInfo, seq: number): Promise<ChannelEvent | undefined> {
+    const message = await eventAt(this.#session.client, info.id, seq);
+    const kept = message?.deleted ? undefined : message;
+    if (kept && !kept.threadOnly && seq > info.read) return kept;
+    const cause = calls(info, Date.now()) ? await findCause(this.#session, info, 0) : undefined;
+    // An unread reply may be older than the events that are searched.
+    return cause?.message ?? (kept?.threadOnly && info.unreadReplies ? kept : undefined);
+  }
+
   async #put(worker: ServiceWorkerRegistration, info: ChannelInfo, message: ChannelEvent | undefined, how: object) {
+    const body = await this.#textOf(info, message);
     if (this.#session.ended.aborted) return;
     const data: Push = { user: this.#session.me, channel: info.id, seq: message?.seq ?? info.head };
-    const options = { body: this.#textOf(info, message), tag: tagOf(data), icon: "icon.png", data, ...how };
+    const options = { body, tag: tagOf(data), icon: "icon.png", data, ...how };
     await worker.showNotification(this.#session.title(info) || "Throng", options);
   }
 
-  #textOf({ class: kind }: ChannelInfo, message: ChannelEvent | undefined): string {
+  async #textOf({ class: kind }: ChannelInfo, message: ChannelEvent | undefined): Promise<string> {
     if (message?.kind !== "message") return "New message";
     const name = kind !== "direct" && message.sender && this.#session.people.nameOf(message.sender);
-    return `${name ? `${name}: ` : ""}${gist(message)}`;
+    return `${name ? `${name}: ` : ""}${await spelledOut(gist(message))}`;
   }
 
   async #list(channel?: ChannelId): Promise<Notification[]> {

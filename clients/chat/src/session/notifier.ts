@@ -43,7 +43,7 @@ export class Notifier extends Value<Notifying> {
     this.#shown = new Notifications(session);
     this.#server = { url: SERVER, token: session.accounts.token };
     this.quiet = new Quiet(session.accounts);
-    this.quiet.load().catch(() => {}); // this also corrects the time zone of the working hours
+    this.quiet.load().catch(() => {}); // this also adjusts the working hours to summer time
     this.#key = `throng.notify.${session.me}`;
     if (!globalThis.Notification || !navigator.serviceWorker) this.set("missing");
     else {

@@ -6,7 +6,9 @@ import { Value } from "../base/value.ts";
 /** Another device may change the setting. A burst of messages asks the server only once in this time. */
 const FRESH_MS = 5_000;
 
-const utcOffset = () => 0 - new Date().getTimezoneOffset();
+/** Minutes that this device's clock is ahead of UTC. */
+export const utcOffset = (date = new Date()) => 0 - date.getTimezoneOffset();
+const offsetsOfYear = () => [0, 6].map((month) => utcOffset(new Date(new Date().getFullYear(), month)));
 
 export class Quiet extends Value<number> {
   readonly hours = new Value<WorkingHours | undefined>(undefined);
@@ -26,9 +28,10 @@ export class Quiet extends Value<number> {
     const settings = await this.#accounts.settings();
     if (changes !== this.#changes) return;
     this.#take(settings);
-    // The hours follow summer time, and the time zone of the device that is in use.
+    // The hours follow summer time. A device in another time zone leaves them, as does one that hides its zone.
     const hours = settings.workingHours;
-    if (hours && hours.utcOffset !== utcOffset() && document.hasFocus()) await this.changeHours(hours);
+    const isBehind = hours && hours.utcOffset !== utcOffset() && offsetsOfYear().includes(hours.utcOffset);
+    if (isBehind && document.hasFocus()) await this.changeHours(hours);
   }
 
   change(quietUntil: number): Promise<void> {

@@ -4,6 +4,7 @@ import {
   type Account,
   type Accounts,
   browserStore,
+  type ChannelEvent,
   type ChannelId,
   type ChannelInfo,
   type Client,
@@ -13,6 +14,7 @@ import {
 import { deleteKeys, encryption, unsentTexts } from "@throng/client/encryption";
 import type { FileOutbox } from "@throng/client/files";
 import { deleteNames, NO_NAMES, readNames } from "../base/names.ts";
+import { deletePhotos } from "../base/photos.ts";
 import { SERVER } from "../base/server.ts";
 import { read, write } from "../base/storage.ts";
 import { Value } from "../base/value.ts";
@@ -47,6 +49,8 @@ export class Session {
   readonly unlocks = new Value(0);
   readonly drafts: Drafts;
   readonly quotes: Drafts;
+  /** The changes of messages that the user has begun to type, with the keys of the drafts. */
+  readonly edits = new Map<string, { message: ChannelEvent; text: string }>();
   /** The text in the field above the chats, the only chat to search, and whether both stay when the page changes. */
   readonly search = new Value<{ query: string; channel?: string | undefined; isKept?: boolean }>({ query: "" });
   /** Ends notifications; set by `notifier.ts`, which loads later. */
@@ -161,7 +165,7 @@ export class Session {
     if (isOver) {
       this.groups.clear();
       this.bookmarks.clear();
-      await deleteNames(this.me);
+      await Promise.all([deleteNames(this.me), deletePhotos(this.me)]);
     }
     if (reason === "logout") {
       this.drafts.clear();

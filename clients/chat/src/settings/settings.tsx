@@ -76,7 +76,7 @@ function OwnPhoto() {
   );
 }
 
-/** The name that others see. The name for logging in stays. */
+/** The name that others see. The username stays, unless its choice after a first single sign-on was interrupted. */
 function Name({ onSaved }: { onSaved: () => void }) {
   const { accounts, me, people } = useSession();
   const [problem, setProblem] = useState("");
@@ -84,7 +84,9 @@ function Name({ onSaved }: { onSaved: () => void }) {
     event.preventDefault();
     const data = new FormData(event.currentTarget as HTMLFormElement);
     try {
-      people.remember([await accounts.rename(String(data.get("name")).trim())]);
+      people.remember([
+        await accounts.rename(String(data.get("name")).trim(), data.get("username")?.toString().trim()),
+      ]);
       onSaved();
     } catch (error) {
       setProblem(sentence(error, "rename"));
@@ -100,6 +102,9 @@ function Name({ onSaved }: { onSaved: () => void }) {
         value={name}
         hint="Others see this name. You still log in with your username."
       />
+      {profile?.mayRename && (
+        <Field label="Username" name="username" value={profile.name} hint="Later, only an admin can change it." />
+      )}
       <Problem>{problem}</Problem>
       <button class="btn">Save name</button>
     </form>

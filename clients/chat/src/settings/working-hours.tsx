@@ -1,8 +1,10 @@
 /** The times of the week at which notifications come, on all devices. */
 
+import type { WorkingHours as Hours } from "@throng/client";
 import { useState } from "preact/hooks";
 import { valuesOf } from "../account/form.tsx";
 import { notifierOf } from "../session/notifier.ts";
+import { utcOffset } from "../session/quiet.ts";
 import { Problem } from "../ui/field.tsx";
 import { useSession, useView } from "../ui/hooks.ts";
 import { useAttempt } from "../ui/use-attempt.ts";
@@ -18,21 +20,25 @@ export function WorkingHours() {
   const { quiet } = notifierOf(useSession());
   const hours = useView(quiet.hours);
   const [isEditing, setEditing] = useState(false);
+  const [isDayless, setDayless] = useState(false);
   const [problem, attempt] = useAttempt("manage");
   const { days, from, until } = hours ?? USUAL;
-  const save = (next: typeof USUAL) => attempt(quiet.changeHours(next).then(() => setEditing(false)));
+  const save = (next: Omit<Hours, "utcOffset">) => attempt(quiet.changeHours(next).then(() => setEditing(false)));
   const submit = (event: SubmitEvent) => {
     event.preventDefault();
     const values = valuesOf(event);
     const days = DAYS.flatMap((name, at) => (values[name] ? at + 1 : []));
-    save({ days, from: minutesOf(values.from), until: minutesOf(values.until) });
+    setDayless(!days.length);
+    if (days.length) save({ days, from: minutesOf(values.from), until: minutesOf(values.until) });
   };
   const times = `${days.map((day) => DAYS[day - 1]).join(", ")}, from ${clockOf(from)} to ${clockOf(until)}`;
+  const offset = hours?.utcOffset ?? utcOffset();
+  const zone = offset === utcOffset() ? "" : ` in UTC${offset < 0 ? "−" : "+"}${clockOf(Math.abs(offset))}`;
   return (
     <section class="switch" aria-label="Working hours">
       <b>Working hours</b>
       <small class="soft" role="status">
-        {hours ? `Notifications come only on ${times}.` : "Notifications come at any time."}
+        {hours ? `Notifications come only on ${times}${zone}.` : "Notifications come at any time."}
       </small>
       {isEditing ? (
         <form class="fields hours" onSubmit={submit}>
@@ -61,6 +67,11 @@ export function WorkingHours() {
           <button type="button" class="btn sm" onClick={() => setEditing(true)}>
             {hours ? "Change hours" : "Set hours"}
           </button>
+          {hours && zone && (
+            <button type="button" class="btn sm" onClick={() => save(hours)}>
+              Use this device’s time zone
+            </button>
+          )}
           {hours && (
             <button type="button" class="btn sm" onClick={() => save({ ...USUAL, days: [] })}>
               Remove hours
@@ -68,7 +79,7 @@ export function WorkingHours() {
           )}
         </p>
       )}
-      <Problem>{problem}</Problem>
+      <Problem>{isDayless ? "Choose at least one day." : problem}</Problem>
     </section>
   );
 }

@@ -7,6 +7,7 @@ import { useEvent } from "../conversation/use-event.ts";
 import { plural, shortened } from "../model/names.ts";
 import { steady } from "../model/order.ts";
 import { brief } from "../model/time.ts";
+import { Line } from "../ui/emoji.tsx";
 import { ChatFace } from "../ui/face.tsx";
 import { useSession, useToday, useView } from "../ui/hooks.ts";
 import { ListState } from "../ui/list-state.tsx";
@@ -73,10 +74,10 @@ function ThreadRow({ row }: { row: FollowedThread }) {
         aria-current={isCurrent ? "page" : undefined}
       >
         <ChatFace info={info} name={title} />
-        <b class="cut">{root.event ? root.text : "Thread"}</b>
+        <b class="cut">{root.event ? <Line text={root.text} /> : "Thread"}</b>
         <span class="last cut">
           {name && <bdi>{shortened(name)}</bdi>}
-          {name ? `: ${text}` : text}
+          <Line text={name ? `: ${text}` : text} />
         </span>
         <small class="cut">
           {plural(row.replies, "reply", "replies")} · <bdi>{title}</bdi>

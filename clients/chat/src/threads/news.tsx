@@ -3,8 +3,12 @@
 import type { FollowedThread } from "@throng/client/threads";
 import { plural } from "../model/names.ts";
 import { useChat } from "../ui/chat-context.ts";
+import { Face } from "../ui/face.tsx";
+import { useSession, useView } from "../ui/hooks.ts";
 import { Icon } from "../ui/icons.tsx";
 import { rowOf, useFollowed } from "./followed.ts";
+
+const FACES_MAX = 3;
 
 export function Count({ row: { unread, mentions } }: { row: FollowedThread }) {
   return (
@@ -17,10 +21,22 @@ export function Count({ row: { unread, mentions } }: { row: FollowedThread }) {
   );
 }
 
-/** Follows the number of replies below the first message. */
+/** Follows the number of replies below the first message. Who wrote them is known only if they are loaded. */
 export function NewReplies({ first }: { first: number }) {
-  const row = rowOf(useFollowed(), useChat().channel.id, first);
-  return row?.unread ? <Count row={row} /> : null;
+  const { channel } = useChat();
+  const { me, people } = useSession();
+  const row = rowOf(useFollowed(), channel.id, first);
+  const replies = useView(channel.events).events.filter(({ thread, deleted }) => thread === first && !deleted);
+  const writers = new Set(replies.reverse().flatMap(({ own, sender }) => (own ? me : (sender ?? []))));
+  useView(people);
+  return (
+    <>
+      {[...writers].slice(0, FACES_MAX).map((user) => (
+        <Face key={user} user={user} name={people.nameOf(user)} size="wee" />
+      ))}
+      {row?.unread ? <Count row={row} /> : null}
+    </>
+  );
 }
 
 /** Leads to unread replies, since their first message may be far from the screen. `open`: the thread that is shown. */

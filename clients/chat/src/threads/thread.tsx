@@ -6,6 +6,7 @@ import { useEffect, useMemo, useRef, useState } from "preact/hooks";
 import { gist } from "../base/gist.ts";
 import { Composer, type ComposerHandle } from "../conversation/composer.tsx";
 import { History } from "../conversation/history.tsx";
+import { Jump } from "../conversation/jump.tsx";
 import { onMessageKey } from "../conversation/message-keys.ts";
 import { Scroller } from "../conversation/scroller.tsx";
 import { Unsent } from "../conversation/unsent.tsx";
@@ -19,7 +20,6 @@ import { type Chat, ChatContext, LiveLinks, useChat } from "../ui/chat-context.t
 import { complain } from "../ui/complaint.tsx";
 import { Problem } from "../ui/field.tsx";
 import { useNarrow, useSession, useView } from "../ui/hooks.ts";
-import { Icon } from "../ui/icons.tsx";
 import type { ThreadProps } from "../ui/more-api.ts";
 import { Panel } from "../ui/panel.tsx";
 import { threadsOf } from "./followed.ts";
@@ -98,14 +98,9 @@ export function Thread({ first, seq, people, silence, problem, onEdit, onClose, 
           onTyping={(isTyping) => channel.typing(isTyping && alsoInChat)}
         >
           {anchor && (!isAtEnd || place.hasSkipped) && (
-            <button type="button" class="btn jump" onClick={toEnd}>
-              <Icon name={isAtEnd ? "tick" : "down"} />
-              {isAtEnd
-                ? "Mark all as read"
-                : row?.unread
-                  ? plural(row.unread, "new reply", "new replies")
-                  : "Jump to latest"}
-            </button>
+            <Jump isAtEnd={isAtEnd} onClick={toEnd}>
+              {!!row?.unread && plural(row.unread, "new reply", "new replies")}
+            </Jump>
           )}
           {isNarrow && isEncrypted(channel.id) && <KeyNotice info={channel.info.snapshot} />}
           <Problem>{problem || place.problem}</Problem>
@@ -135,6 +130,7 @@ function useThreadChat(first: number, { part, go }: Place, composer: ComposerRef
       thread: first,
       find: (seq) => own(seq) ?? outer.find(seq),
       show: (seq) => (own(seq) ? go({ seq, isFocused: true }) : outer.show(seq)),
+      showQuoted: (seq) => chat.show(seq),
       reply: (message) => composer.current?.reply(message),
       edit: (message) => composer.current?.edit(message),
       aim: (message, anchor) => outer.aim(message, anchor, chat),

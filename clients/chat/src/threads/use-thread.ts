@@ -70,7 +70,9 @@ export function useThread(channel: Channel, first: number, link: number | undefi
       !row?.unread || (loaded.from <= Math.max(row.read, first) + 1 && sight.first <= (firstUnread ?? Infinity));
     const isJoined = joined === goal || isInOrder || (!place && (heading === "down" || goal?.isChosen));
     if (isJoined) setJoined(goal);
-    if (isJoined && isWatched && sight.last > first) threads.markRead(channel.id, first, sight.last);
+    // The last replies may have been deleted, and then have no row.
+    const through = Math.max(sight.last, place || loaded.hasNewer ? 0 : (row?.head ?? 0));
+    if (isJoined && isWatched && through > first) threads.markRead(channel.id, first, through);
   };
   const toEnd = () => go({ seq: Infinity, isChosen: true });
   const shown = fresh && loaded.from <= Math.max(fresh.from, first + 1) ? fresh : undefined;

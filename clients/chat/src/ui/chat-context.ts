@@ -14,6 +14,8 @@ export interface Chat {
    * Scrolls to a message, and loads it before if necessary. A reply opens its thread, unless only its place is wanted.
    */
   readonly show: (seq: number, isPlace?: boolean) => void;
+  /** Shows the message that another one quotes, and offers the way back. */
+  readonly showQuoted: (seq: number, from: number | undefined) => void;
   readonly reply: (message: ChannelEvent) => void;
   readonly edit: (message: ChannelEvent) => void;
   readonly react: (message: ChannelEvent, emoji: string) => void;

@@ -1,11 +1,10 @@
 /** The emoji of the menu, in groups or as search results. It loads with their table when a menu first opens. */
 
-import table from "emoji-table";
 import { useState } from "preact/hooks";
+import { emojis } from "../base/emojis.ts";
 import { read, write } from "../base/storage.ts";
-import { Emojis, GROUPS, TONES, withTone } from "../model/emoji.ts";
+import { GROUPS, TONES, withTone } from "../model/emoji.ts";
 
-const emojis = new Emojis(table);
 const TABS = [
   { name: "Common", list: emojis.common },
   ...emojis.groups.map((list, at) => ({ name: GROUPS[at], list })),
@@ -24,8 +23,7 @@ export function bestEmoji(query: string): string | undefined {
   return best && withTone(best, storedTone());
 }
 
-/** The emoji of a code such as `tada`. */
-export const emojiOf = (code: string): string | undefined => emojis.withCode(code)?.char;
+export { emojiOf } from "../base/emojis.ts";
 
 /** The emoji whose codes complete a text, in the user's skin tone. */
 export function completions(text: string): readonly { code: string; char: string }[] {

@@ -1,12 +1,19 @@
 /** A choice of emoji, and the button that opens it above the field. */
 
 import { useId, useRef, useState } from "preact/hooks";
+import { hasCodes, withEmoji } from "../model/emoji-codes.ts";
 import { Icon } from "./icons.tsx";
 import { onDemand } from "./on-demand.ts";
 import { placeMenu } from "./place-menu.ts";
 
 const loadGrid = () => import("./emoji-grid.tsx");
 export const useEmojis = onDemand(loadGrid);
+
+/** A line of a message, with emoji in place of their codes. */
+export function Line({ text }: { text: string }) {
+  const emojiOf = useEmojis(hasCodes(text))?.emojiOf;
+  return <>{emojiOf ? withEmoji(text, emojiOf) : text}</>;
+}
 
 export function EmojiButton({ onPick }: { onPick: (char: string) => void }) {
   const id = useId();

@@ -52,6 +52,7 @@ export interface More {
 
   // files/
   readonly Attached: Part<AttachedProps>;
+  readonly PhotoSweep: Part;
   readonly Recorder: Part<RecorderProps>;
   readonly UploadTray: Part<TrayProps>;
   readonly uploadsOf: (session: Session) => {

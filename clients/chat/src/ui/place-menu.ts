@@ -12,4 +12,5 @@ export function placeMenu(id: string, anchor: Element): void {
   style.insetInlineStart = `${Math.max(GAP, Math.min(left, innerWidth - width - GAP))}px`;
   style.insetBlockStart = isLow ? "auto" : `${bottom + GAP}px`;
   style.insetBlockEnd = isLow ? `${innerHeight - top + GAP}px` : "auto";
+  style.maxBlockSize = `${(isLow ? top : innerHeight - bottom) - 2 * GAP}px`;
 }

@@ -2,7 +2,9 @@
 
 import type { UserId } from "@throng/client";
 import { isLoginShared } from "@throng/client/worker";
+import { spelledOut } from "../base/gist.ts";
 import { deleteNames, readNames } from "../base/names.ts";
+import { deletePhotos } from "../base/photos.ts";
 import { type Asked, type Opened, type Push, tagOf } from "../base/push-messages.ts";
 import { describe, type Words } from "./describe.ts";
 
@@ -45,14 +47,15 @@ async function notify(push: Push): Promise<void> {
     const seen = await Promise.all((await windows()).map((window) => ask(window, { ...push, type: "asked" })));
     // The login may have ended in the meantime. Browsers demand a notification for every push message.
     const hasEnded = wasShared && !(await isShared(user));
-    if (hasEnded) await deleteNames(user);
+    if (hasEnded) await Promise.all([deleteNames(user), deletePhotos(user)]);
     if (seen.includes("seen") || due.get(tag) !== push) return;
     const { title, body, seq } = hasEnded ? { ...plain, title: "Throng" } : words;
     // Without `renotify`, a notification that replaces an unread one of its chat appears without a sound or a banner.
     const options = { body, tag, renotify, icon: "icon.png", data: { user, channel, seq } };
     await self.registration.showNotification(title, options);
   };
-  const fetched = wasShared ? describe(push, names).catch(() => plain) : plain;
+  const withEmoji = async (words: Words) => ({ ...words, body: await spelledOut(words.body) });
+  const fetched = wasShared ? describe(push, names).then(withEmoji, () => plain) : plain;
   const first = await Promise.race([fetched, new Promise<Words>((resolve) => setTimeout(resolve, TEXT_MS, plain))]);
   await show(first, true);
   if ((await fetched) !== first) await show(await fetched, false);

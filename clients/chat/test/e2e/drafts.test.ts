@@ -8,7 +8,7 @@ import { scenario } from "../../../typescript/test/support/scenario.ts";
 import { skip, Throng } from "../../../typescript/test/support/throng.ts";
 import { untilIs } from "../../../typescript/test/support/until.ts";
 import { closeWindows, hasValue, inspect, launch, openWindow } from "../support/browser.ts";
-import { click, field, logIn, message, PASSWORD, row } from "../support/people.ts";
+import { choose, click, field, logIn, message, PASSWORD, row } from "../support/people.ts";
 
 const LONG_NAME = "Maximiliane Freifrau von und zu Hohenlohe-Waldenburg-Schillings";
 const LONG_TEXT = "We moved the release to Friday because the payment provider has not confirmed the keys. ".repeat(4);
@@ -83,6 +83,20 @@ scenario(
     const { reply_to, mentions } = (await stored("thanks @cem"))!;
     assert.deepEqual([reply_to, mentions], [seq, [1, 3]]);
     assert.equal(await page.locator(".with, .names").count(), 0);
+
+    // An edit waits too, and a person who was renamed meanwhile can be mentioned.
+    await choose(page, "thanks @cem", "Edit");
+    const edit = page.getByLabel("Edit your message");
+    await edit.fill("many thanks");
+    await page.getByRole("link", { name: "New chat" }).click();
+    await row(page, "Release").click();
+    await hasValue(edit, "many thanks");
+    node.operate("user", "rename", "cem", "kemal");
+    await untilIs(
+      () => edit.fill("thanks @kem").then(() => page.getByRole("option", { name: "kemal" }).count()),
+      Boolean,
+    );
+    await click(page, "Don’t change the message");
 
     await page.locator(`[data-seq="${seq}"]`).press("r");
     for (const width of [1440, 390]) {

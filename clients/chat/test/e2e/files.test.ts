@@ -67,6 +67,35 @@ scenario(
   },
 );
 
+scenario("a photo that was seen shows without the server, until its message or the login ends", NO_NODE, async () => {
+  const page = await openWindow(browser, server.url);
+  await signUp(page, fresh("tia"));
+  await startChat(page, [fresh("tia")]);
+  const copiesAre = (count: number) =>
+    untilIs(
+      () =>
+        page.evaluate(async () => {
+          const name = (await caches.keys()).find((name) => name.includes("photos"));
+          return name ? (await (await caches.open(name)).keys()).length : 0;
+        }),
+      (found) => found === count,
+    );
+  for (const [at, caption] of ["the pier", "the boats"].entries()) {
+    await field(page).evaluate(pastePhoto);
+    await page.getByRole("button", { name: "Remove harbour.jpg" }).waitFor();
+    await say(page, caption);
+    await copiesAre(at + 1);
+  }
+  await page.route("**/messages/*/files", (route) => route.abort());
+  await page.reload();
+  assert.equal(await loaded(page.locator("img.copy").nth(1)), 960);
+  await choose(page, "the pier", "Delete");
+  await page.getByRole("dialog").getByRole("button", { name: "Delete" }).click();
+  await copiesAre(1);
+  await click(page, "Account", "Log out");
+  await copiesAre(0);
+});
+
 async function sharePhoto(one: Page, two: Page, sender: string): Promise<void> {
   // Thumbnails are held back until the frame is measured.
   let release = () => {};
@@ -161,6 +190,14 @@ async function shareVoiceNote(one: Page, two: Page, sender: string): Promise<voi
   );
   await click(two, "Play");
   await untilIs(() => note.locator("audio").evaluate((audio: HTMLAudioElement) => audio.played.length), Boolean);
+  // It goes on in another chat, until it is paused.
+  await note.locator("audio").evaluate((audio: HTMLAudioElement) => Object.assign(audio, { loop: true }).play());
+  await two.getByRole("link", { name: "New chat" }).click();
+  await row(two, sender).click();
+  const playing = two.locator("body > audio[controls]");
+  assert.equal(await playing.evaluate((audio: HTMLAudioElement) => audio.paused), false);
+  await playing.evaluate((audio: HTMLAudioElement) => audio.pause());
+  await playing.waitFor({ state: "detached" });
 }
 
 async function shareVideo(one: Page, two: Page): Promise<void> {

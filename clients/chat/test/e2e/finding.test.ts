@@ -7,6 +7,7 @@ import type { Browser, Locator, Page } from "playwright-core";
 import WebSocket from "ws";
 import { botToken } from "../../../typescript/src/bot/index.ts";
 import { directory } from "../../../typescript/src/directory/index.ts";
+import { sendFiles, transfers } from "../../../typescript/src/files/index.ts";
 import { Accounts, type Client, connect } from "../../../typescript/src/index.ts";
 import { search } from "../../../typescript/src/search/index.ts";
 import { scenario } from "../../../typescript/test/support/scenario.ts";
@@ -94,8 +95,32 @@ scenario("the field finds messages in pages, and a hit opens its chat there", NO
   await page.getByText("Nothing was found.").waitFor();
   await find(page, "from:Ida");
   await page.getByRole("link", { name: "Ida: Crumb 79" }).waitFor();
+  await find(page, "from:Nobody");
+  await page.getByText("No one with this name was found.").waitFor();
   await find(page, "from:");
   await page.getByText("Add a word or a filter to search for.").waitFor();
+});
+
+scenario("from: finds people whom the device has not met, and has:file names all files", NO_NODE, async () => {
+  const [lopez, chen, reader] = [
+    await person("ml", "Marisol Lopez"),
+    await person("mc", "Marisol Chen"),
+    await person("rd"),
+  ];
+  const club = await reader.client.create([], { class: "open" });
+  await club.configure({ name: "Budget" });
+  const store = transfers({ url: server.url, token: lopez.accounts.token });
+  const joined = await lopez.client.join(club.id);
+  const files = await Promise.all(["a.txt", "b.txt"].map((name) => store.upload(club.id, new Blob([name]), { name })));
+  await sendFiles(joined, "the figures", files);
+  await (await chen.client.join(club.id)).send("the plan");
+  await club.send("thanks");
+  const page = await openWindow(browser, server.url);
+  await logIn(page, reader.name);
+  await find(page, "from:Marisol");
+  await page.getByText(`from:@${chen.name} for Marisol Chen`).waitFor();
+  await find(page, 'from:"marisol lopez" has:file');
+  await page.getByRole("link", { name: "Marisol Lopez: a.txt, b.txt" }).waitFor();
 });
 
 scenario("an admin creates a webhook, and programs post with the mark of a bot", NO_NODE, async () => {

@@ -120,16 +120,22 @@ scenario("a notification follows an edit, and ends with its message, reply or gr
     await expect("ask me for the code");
     assert.deepEqual(await page.evaluate(areAlerting), [false]);
     await group.delete(reply);
-    await expect("");
-    await send("one more");
-    await expect("one more");
-
-    // Neither a blocked member nor what follows a mention takes the place of the message that notifies.
+    await expect("this stays unread");
+    // A message that was read gives way to a reply that was not.
     const [own, pest] = [new Accounts({ url: server.url }), new Accounts({ url: server.url })];
     await own.login(fresh("ada"), PASSWORD);
+    const path = `/v1/channels/${group.id}`;
+    const late = await send("it is out :tada:", { thread: first });
+    const seq = await send("one more");
+    await expect("one more");
+    await own.request("PUT", `${path}/read`, { seq });
+    await expect("it is out 🎉");
+    await group.delete(late);
+    await expect("");
+
+    // Neither a blocked member nor what follows a mention takes the place of the message that notifies.
     const { id } = (await pest.signUp(fresh("troll"), PASSWORD)).profile;
     await blocks(own).add(id);
-    const path = `/v1/channels/${group.id}`;
     await accounts.request("PUT", `${path}/members/${id}`);
     await send("good morning");
     await pest.request("POST", `${path}/messages`, { text: "an insult" });

@@ -50,9 +50,8 @@ async function throughProvider(page: Page, who: string, verb = "Continue"): Prom
 }
 
 /** The first login of a person, who accepts the suggested username or types another. */
-async function firstLogin(page: Page, who: string, username?: string): Promise<Page> {
+async function firstLogin(page: Page, who: string): Promise<Page> {
   await (await throughProvider(page, who)).getByRole("heading", { name: "Choose your username" }).waitFor();
-  if (username) await page.getByLabel("Username").fill(username);
   await click(page, "Continue");
   return page;
 }
@@ -157,8 +156,13 @@ scenario("people log in through a provider that replaces its keys, and forged lo
   provider.replaceKeys();
   assert.notEqual(await status(provider.token()), 401, "a new key must sign no one out");
   // Another subject with the same name gets another account.
-  const twin = await firstLogin(await openWindow(browser, node.url), "Ann", "the.other");
-  await twin.locator(".self").waitFor();
+  const twin = await throughProvider(await openWindow(browser, node.url), "Ann");
+  await twin.getByRole("heading", { name: "Choose your username" }).waitFor();
+  await twin.reload(); // the choice is still open afterwards
+  await click(twin, "Account", "Settings");
+  await twin.getByRole("textbox", { name: /^Username/ }).fill("the.other");
+  await click(twin, "Save name");
+  await twin.getByRole("dialog").waitFor({ state: "detached" });
   assert.match(node.operate("user", "list"), /^the\.other /m);
   await isIn(twin, "Dr Ann");
   await startChat(twin, ["ann"]);

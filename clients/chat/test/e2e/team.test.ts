@@ -208,12 +208,19 @@ scenario("favourites, saved messages and an unread place reach the other devices
   await phone.getByText("Mon, Tue, Wed, Thu, Fri, Sat, from 08:30 to 17:00").waitFor();
   const { workingHours } = await erin.accounts.settings();
   assert.deepEqual(workingHours, { days: [1, 2, 3, 4, 5, 6], from: 510, until: 1020, utcOffset: 0 });
+  const abroad = await device("erin", { timezoneId: "Asia/Tokyo" });
+  await click(abroad, "Account", "Settings");
+  await abroad.getByText("to 17:00 in UTC+00:00").waitFor();
+  await click(abroad, "Use this device’s time zone");
+  await abroad.getByText("to 17:00.").waitFor();
+  assert.equal((await erin.accounts.settings()).workingHours?.utcOffset, 540);
 });
 
 scenario("codes, tables, coloured code and authors show, and a whole group rings only on purpose", skip, async () => {
   const [gina, hans, ida] = [await invited("gina"), await invited("hans"), await invited("ida")];
   const chat = await hans.group("Release", [gina.id, ida.id]);
   await hans.group("Press", [gina.id]);
+  await hans.accounts.request("PATCH", `/v1/channels/${await hans.group("News", [gina.id])}`, { post: "admin" });
   const cells = "| linux-aarch64-unknown-musl | 12,345 | waits for the payment provider | 2027-01-31 |";
   await hans.write(chat, `| Build | Size | State | Due |\n|---|--:|---|---|\n${cells}`);
   await hans.write(chat, '```rust\nlet fade = 1.5; // seconds\nprintln!("done");\n```');
@@ -237,8 +244,10 @@ scenario("codes, tables, coloured code and authors show, and a whole group rings
 
   await choose(page, "It is out", "Forward");
   await page.getByRole("checkbox", { name: "Press" }).check();
+  await page.getByRole("checkbox", { name: "News" }).check();
   await page.getByRole("dialog").getByRole("button", { name: "Send" }).click();
-  await click(page, "Done");
+  for (const text of ["Not forwarded to News.", "Forwarded to Press."]) await page.getByText(text).waitFor();
+  await click(page, "Close");
   await page.setViewportSize(PHONE.viewport);
   await inspect(page, "formats-phone");
   assert.equal(await page.getByRole("log").evaluate((log) => log.scrollWidth <= innerWidth), true);

@@ -109,12 +109,12 @@ scenario("on a phone, names are whole, Back closes a panel, and a new account is
   assert.ok(await name.evaluate(({ scrollWidth, clientWidth }) => scrollWidth <= clientWidth));
   await inspect(page, "phone-names");
 
-  await click(page, "Members");
+  await click(page, "Chat options", "Members");
   await untilIs(() => page.evaluate(() => history.state), Boolean);
   await page.goBack();
   await field(page).waitFor();
   // A panel that is closed with its button leaves no entry in the history.
-  await click(page, "Members");
+  await click(page, "Chat options", "Members");
   await untilIs(() => page.evaluate(() => history.state), Boolean);
   await click(page, "Close");
   await untilIs(

@@ -37,6 +37,20 @@ after(async () => {
   await server?.stop();
 });
 
+scenario("a thread shows who replied, and is read also if its replies were deleted", NO_NODE, async () => {
+  const { page, chat, me, send } = await stage("rhea", "sven");
+  const first = await send("it is out :tada:", { mentions: [me] });
+  await row(page, "it is out 🎉").click();
+  const reply = await send("no, it is not", { thread: first });
+  await page.getByRole("button", { name: "1 reply 1 new" }).locator(".p", { hasText: "s" }).waitFor();
+  await page.getByRole("link", { name: "New chat" }).click();
+  for (const seq of [reply, first]) await chat.delete(seq);
+  await page.reload();
+  await click(page, "Threads with new replies");
+  await page.locator("a.followed").click();
+  await page.getByRole("button", { name: "Threads", exact: true }).waitFor();
+});
+
 scenario("replies stay in their thread, which has its own count, address and list", NO_NODE, async () => {
   const { page, chat, me, send } = await stage("pam", "quy");
   await row(page, "Picnic").click();
@@ -53,7 +67,7 @@ scenario("replies stay in their thread, which has its own count, address and lis
     (title) => title.startsWith("(1) "),
   );
   assert.equal(await message(page, "I have the bread").count(), 0);
-  await click(page, "Threads 2");
+  await click(page, "Threads with new replies");
   await row(page, "and you,").waitFor();
   await inspect(page, "threads-list");
 

@@ -162,6 +162,11 @@ scenario("pins, dates and quotes lead far back", NO_NODE, async () => {
     },
   ];
   await isOnScreen(page, root.seq);
+  await field(page).press("Escape");
+  await jumps[0]?.();
+  await isOnScreen(page, root.seq);
+  await click(page, "Back to the reply");
+  await page.locator("[data-seq]:focus").getByText("as I said").waitFor();
   for (const jump of jumps) {
     await field(page).press("Escape");
     await page.getByRole("log").getByText("as I said").waitFor();

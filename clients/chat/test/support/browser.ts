@@ -12,6 +12,7 @@ import {
 } from "../../../typescript/test/support/chromium.ts";
 import { noteConsole } from "../../../typescript/test/support/scenario.ts";
 import { PATIENCE_MS, untilIs } from "../../../typescript/test/support/until.ts";
+import { misfits } from "./misfits.ts";
 
 const AXE = readFileSync(createRequire(import.meta.url).resolve("axe-core/axe.min.js"), "utf8");
 /** Where to put screenshots, if anywhere. */
@@ -68,7 +69,7 @@ export async function hasValue(field: Locator, expected: string): Promise<void> 
   );
 }
 
-/** Looks at a page in each theme: no accessibility problem, and a screenshot of each if they are wanted. */
+/** Looks at a page in each theme: everything fits and is accessible. Takes a screenshot of each if they are wanted. */
 export async function inspect(page: Page, name: string): Promise<void> {
   for (const colorScheme of THEMES) {
     await page.emulateMedia({ colorScheme, reducedMotion: "reduce" });
@@ -76,6 +77,7 @@ export async function inspect(page: Page, name: string): Promise<void> {
     assert.deepEqual(await violations(page, colorScheme === "dark"), [], `${name}, ${colorScheme}`);
   }
   await page.emulateMedia({ colorScheme: "light" });
+  assert.deepEqual(await page.evaluate(misfits), [], name);
 }
 
 /** The themes differ only in colours, so the second one needs only the rules about colours. */

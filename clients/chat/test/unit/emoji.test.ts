@@ -50,7 +50,9 @@ test("codes become emoji, and times, paths and unknown codes stay", () => {
   const shown = (text: string) => withEmoji(text, (code) => emojis.withCode(code)?.char);
   assert.equal(shown(":tada::+1: (:white_check_mark:) :no_such:"), "🎉👍 (✅) :no_such:");
   assert.equal(shown("完了:tada:です"), "完了🎉です");
-  for (const text of ["12:100:3", "std::bug::x", "a:b:c", "fe80::a:b:1"]) assert.equal(shown(text), text);
+  assert.equal(shown(":v::skin-tone-3: [:tada:]"), "✌🏼 [🎉]");
+  for (const text of ["a[:-1:] + b[0][:100:]", "/users/:id:", "12:100:3", "std::bug::x", "a:b:c", "fe80::a:b:1"])
+    assert.equal(shown(text), text);
   assert.deepEqual(typedCode("great :ta"), { start: 6, query: "ta", isClosed: false });
   for (const text of ["at 10:30", "ok :D", "ok :)", "ok :-p", "port :80", "`a :tada", "http://ab"])
     assert.equal(typedCode(text), undefined);

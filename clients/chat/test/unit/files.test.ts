@@ -4,9 +4,9 @@ import assert from "node:assert/strict";
 import { File as NodeFile } from "node:buffer";
 import { test } from "node:test";
 import { encryptedTransfers } from "@throng/client/encryption";
-import { mayMove, withoutMetadata } from "../../src/files/animation.ts";
+import { isUprightPng, mayMove, withoutMetadata } from "../../src/files/animation.ts";
 import { Decrypted, withEncryption } from "../../src/files/encrypted.ts";
-import { prepare } from "../../src/files/prepare.ts";
+import { prepare, scaleOf } from "../../src/files/prepare.ts";
 
 test("two files to which the server gives one id keep their own content", async () => {
   const decrypted = new Decrypted();
@@ -36,6 +36,18 @@ test("an animation is recognised, and loses its metadata but no frame", async ()
     Buffer.from(await (await withoutMetadata(fileOf(text))).arrayBuffer()).toString("latin1");
   assert.equal(await cleaned(png("IHDR", "eXIf", "acTL", "fdAT", "iTXt")), png("IHDR", "acTL", "fdAT"));
   assert.equal(await cleaned(webp("\x0e", "ANIM", "ANMF", "EXIF", "XMP ")), webp("\x02", "ANIM", "ANMF"));
+  const [head, timing] = ["GIF89a\x01\0\x01\0\x80\0\0rgbRGB", "!\xf9\x04abcd\0"];
+  const [loop, frame] = ["!\xff\x0bNETSCAPE2.0\x03\x01ab\0", ",\0\0\0\0\x01\0\x01\0\0\x02\x02ab\0"];
+  const tagged = `${head}${loop}!\xff\x0bXMP DataXMP\x03GPS\0${timing}${frame}!\xfe\x03GPS\0;GPS`;
+  assert.equal(await cleaned(tagged), `${head}${loop}${timing}${frame};`);
+});
+
+test("a long screenshot keeps its width, and only an upright PNG is sent without being drawn", async () => {
+  const widthOf = (width: number, height: number) => Math.round(width * scaleOf({ width, height }));
+  const widths = [widthOf(4000, 3000), widthOf(1080, 16_000), widthOf(2880, 20_000), widthOf(1440, 64_000)];
+  assert.deepEqual(widths, [2582, 1080, 1440, 949]);
+  const files = [png("IHDR", "IDAT"), png("IHDR", "eXIf", "IDAT"), "\xff\xd8\xff"].map((text) => fileOf(text));
+  assert.deepEqual(await Promise.all(files.map(isUprightPng)), [true, false, false]);
 });
 
 test("a large animation is not drawn on a canvas", async () => {

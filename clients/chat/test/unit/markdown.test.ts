@@ -164,6 +164,7 @@ test("a table ends at a line without a bar, and is shown as typed if it would lo
   assert.match(written(partsOf(large, false, format)), /^table/);
   const ragged = "| a | b |\n|---|---|\n| 1 | 2 | 3 |";
   assert.equal(shown(ragged), `p(${ragged})`);
+  assert.doesNotMatch(shown("| a | b | c |\n|---|---|---|\n| `x|y` | z |"), /^table/);
 });
 
 test("coloured code keeps its text, and an unknown language stays plain", () => {

@@ -1,6 +1,6 @@
 import assert from "node:assert/strict";
 import { test } from "node:test";
-import { mentioned, namesIn, suggest, typedName } from "../../src/model/mentions.ts";
+import { mentioned, namesIn, newlyMentioned, suggest, typedName } from "../../src/model/mentions.ts";
 import { readBy, readersAt } from "../../src/model/seen.ts";
 import type { Row } from "../../src/model/transcript.ts";
 
@@ -32,12 +32,20 @@ test("a message mentions those whose names it has", () => {
   assert.deepEqual(mentioned("bob", PEOPLE), []);
 });
 
+test("a name in code, in a quote or in an address mentions no one", () => {
+  const inCode = ["never type `@everyone`", "``a ` @bob``", "```\n@bob = User.find(1)\n```", "npm i @bob/tools"];
+  for (const text of [...inCode, "> @everyone lunch?\nno", "https://example.org/?u=@bob"]) {
+    assert.deepEqual([mentioned(text, PEOPLE), newlyMentioned("", text, PEOPLE)], [[], []], text);
+  }
+  assert.deepEqual(mentioned("> `a`\n`b` @bob, @carol.k `c", PEOPLE), ["b", "c"]);
+});
+
 test("a name is completed from its first letters", () => {
   assert.deepEqual(typedName("hello @Bo"), { start: 6, query: "bo" });
   assert.equal(typedName("bob@ex"), undefined);
   assert.equal(typedName("@bob "), undefined);
   const names = (query: string) => suggest(query, PEOPLE, 2).map(({ name }) => name);
-  assert.deepEqual(names("mar"), ["bob"]);
+  assert.deepEqual([names("mar"), names("már")], [["bob"], ["bob"]]);
   assert.deepEqual(names(""), ["bob", "carol.k"]);
 });
 

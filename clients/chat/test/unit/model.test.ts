@@ -56,6 +56,7 @@ test("there are 48 different faces", () => {
 test("groups have signs that follow from their names", () => {
   const names = ["Main stage", "Volunteers", "Pier 12", "Plan 2026", "🍜 Food", "bob and carol", "開発チーム", "!", ""];
   assert.deepEqual(names.map(sign), ["MS", "Vo", "12", "P2", "🍜", "BC", "開発", "!", ""]);
+  assert.deepEqual(["Release 4.2", "budget-q1", "Release 4.2.1", "第3"].map(sign), ["4.2", "BQ", "R4", "3"]);
 });
 
 test("names make a list, and many are counted", () => {
