@@ -23,9 +23,9 @@ export interface Word {
 const CLUSTER = /([A-Za-z\d]+)(?![\p{M}\u1160-\u11ff\uff9e\uff9f])|.[\p{M}\u1160-\u11ff\uff9e\uff9f]*/gsu;
 const IGNORED =
   // biome-ignore lint/suspicious/noMisleadingCharacterClass: it tests one code point at a time
-  /[\xad\u0300-\u036f\u200b-\u200f\u2060\u20e3\ufe00-\ufe0f\u{1f3fb}-\u{1f3ff}\u{e0000}-\u{e01ef}\u0591-\u05bd\u05bf\u05c1\u05c2\u0640\u064b-\u065f\u0670]/u;
+  /[\xad\u0300-\u036f\u200b-\u200f\u2060\u20e3\ufe00-\ufe0f\u{1f3fb}-\u{1f3ff}\u{e0000}-\u{e01ef}\u0591-\u05bd\u05bf\u05c1\u05c2\u0640\u064b-\u065f\u0670\u093c]/u;
 const EMOJI = /[\u2300-\u23ff\u25a0-\u27bf\u2b00-\u2bff\u{1f000}-\u{1faff}]/u;
-const LETTER = /[\p{Alphabetic}\p{N}\p{M}]/u;
+const LETTER = /(?![\u02bb\u02bc])[\p{Alphabetic}\p{N}\p{M}]/u;
 /** The scripts in which each letter is a word. */
 const UNSPACED =
   /[\u0e00-\u0eff\u1000-\u109f\u1100-\u11ff\u1780-\u17ff\u3000-\u9fff\uac00-\ud7ff\uf900-\ufaff\u{20000}-\u{3ffff}]/u;
@@ -56,6 +56,8 @@ const ZEROS = [
 function plainest(letter: string): string {
   const [base = letter] = letter.normalize("NFD");
   const code = letter.codePointAt(0)!;
+  if (code === 0x624 || code === 0x626) return "\u0621";
+  if (code >= 0x30a1 && code <= 0x30f6) return String.fromCharCode(code - 0x60);
   const zero = ZEROS.find((zero) => code >= zero && code < zero + 10);
   return PLAIN[base] ?? (UNACCENTED.test(base) ? base : zero ? `${code - zero}` : letter);
 }

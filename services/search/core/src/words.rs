@@ -122,6 +122,12 @@ impl Words {
     }
 
     fn fold(&mut self, letter: char, span: &Range<usize>) {
+        match letter {
+            // The letter that carries a hamza differs between countries.
+            '\u{624}' | '\u{626}' => return self.push('\u{621}', span),
+            'ァ'..='ヶ' => return self.push(hiragana_of(letter), span),
+            _ => {}
+        }
         let mut base = None;
         decompose_canonical(letter, |part| _ = base.get_or_insert(part));
         let plain = match base.unwrap_or(letter) {
@@ -185,6 +191,11 @@ fn combines(letter: char) -> bool {
     matches!(letter, '\u{1160}'..='\u{11ff}' | '\u{ff9e}' | '\u{ff9f}') || is_combining_mark(letter)
 }
 
+/// Both syllabaries have the same order in Unicode.
+fn hiragana_of(katakana: char) -> char {
+    char::from_u32(u32::from(katakana) - 0x60).unwrap_or(katakana)
+}
+
 fn ascii_digit(letter: char) -> Option<char> {
     ZEROS.iter().find_map(|zero| char::from_digit(u32::from(letter).checked_sub(*zero)?, 10))
 }
@@ -199,6 +210,10 @@ fn class_of(letter: char) -> Class {
         0xfe00..=0xfe0f | 0x1f3fb..=0x1f3ff | 0xe0000..=0xe01ef => Class::Ignored,
         // The optional vowel marks of Hebrew and Arabic, and the tatweel.
         0x591..=0x5bd | 0x5bf | 0x5c1 | 0x5c2 | 0x640 | 0x64b..=0x65f | 0x670 => Class::Ignored,
+        // The nukta of Devanagari, which is often left out.
+        0x93c => Class::Ignored,
+        // The apostrophes of Ukrainian and Uzbek are letters, but are usually typed as the one of ASCII.
+        0x2bb | 0x2bc => Class::Separator,
         // The blocks of emoji.
         0x2300..=0x23ff | 0x25a0..=0x27bf | 0x2b00..=0x2bff | 0x1f000..=0x1faff => Class::Single,
         _ if !letter.is_alphanumeric() && !is_combining_mark(letter) => Class::Separator,

@@ -16,7 +16,7 @@ use throng_search_core::Words;
 use throng_wire::{ChannelId, Seq, ServerTs, ShardId, UserId};
 
 /// An index of another format is rebuilt.
-pub(super) const FORMAT: u32 = 3;
+pub(super) const FORMAT: u32 = 4;
 
 pub(super) const TOKENIZER: &str = "words";
 
