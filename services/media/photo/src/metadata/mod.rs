@@ -117,14 +117,18 @@ fn is_needed(marker: u8, contents: &[u8]) -> bool {
     }
 }
 
-/// Copies the frames, their timing, the loop count and the colour profile (GIF89a §18 to §27). `None` if a block is cut off.
+/// Copies the frames, their timing, the loop count and the colour profile (GIF89a §18 to §27). `None` if a block is cut off,
+/// or if a frame begins with codes of more than 8 bits, which browsers do not decode.
 fn of_gif(photo: &[u8]) -> Option<Vec<u8>> {
     let colours = |flags: u8| if flags & 0x80 == 0 { 0 } else { 6 << (flags & 7) };
     let (head, mut rest) = photo.split_at_checked(13 + colours(*photo.get(10)?))?;
     let mut out = head.to_vec();
     loop {
         let (mut length, is_needed) = match rest {
-            [0x2c, frame @ ..] => (11 + colours(*frame.get(8)?), true),
+            [0x2c, frame @ ..] => {
+                let table = colours(*frame.get(8)?);
+                (*frame.get(9 + table)? <= 8).then_some((11 + table, true))?
+            }
             [0x21, 0xff, 11, name @ ..] => {
                 (2, name.starts_with(b"NETSCAPE2.0") || name.starts_with(b"ICCRGBG1"))
             }
@@ -146,4 +150,19 @@ pub(crate) fn exif(orientation: Orientation) -> Bytes {
     let count = [0, 1];
     let entry = [0x01, 0x12, 0, 3, 0, 0, 0, 1, 0, orientation.to_exif(), 0, 0];
     [&header[..], &count, &entry, &[0; 4]].concat().into()
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    #[test]
+    fn a_gif_that_browsers_do_not_decode_is_not_sound() {
+        let is_sound = |code_bits: u8| {
+            let head = b"GIF89a\x01\0\x01\0\0\0\0,\0\0\0\0\x01\0\x01\0\0";
+            let photo = [&head[..], &[code_bits], b"\x01?\0;"].concat();
+            remove(&photo.into(), Orientation::NoTransforms).map(|cleaned| cleaned.is_sound)
+        };
+        assert_eq!([8, 9].map(is_sound), [Some(true), Some(false)]);
+    }
 }
