@@ -144,6 +144,20 @@ scenario("roles may be in the access token, and groups that are withheld dismiss
   assert.equal((await ask("GET", "/v1/me", undefined, ann)).role, "admin");
 });
 
+scenario("thirty newcomers of one office get in at once", skip, async () => {
+  await configure('[limits]\nprofile = "strict"');
+  const begun = await Promise.all(Array.from({ length: 30 }, () => ask("POST", "/v1/oidc/start")));
+  for (const [at, { url, flow }] of begun.entries()) {
+    const { status, detail } = await ask("POST", "/v1/oidc/login", {
+      flow,
+      query: await provider.visit(url, `new${at}`),
+    });
+    assert.equal(status, 200, `${at}: ${detail}`);
+  }
+  const more = await Promise.all(Array.from({ length: 31 }, () => ask("POST", "/v1/oidc/start")));
+  assert.ok(more.some(({ status }) => status === 429));
+});
+
 scenario("a fresh login is refused if the provider relies on an old session", skip, async () => {
   for (const isAssumed of [false, true]) {
     await configure(`assume_fresh = ${isAssumed}`);

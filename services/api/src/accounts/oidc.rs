@@ -77,7 +77,7 @@ pub(crate) async fn start_oidc(
     State(app): State<Arc<App>>,
     Client(client): Client,
 ) -> Result<Json<OidcStart>, Problem> {
-    app.admit_login(client)?;
+    app.admit_start(client)?;
     let (flow, url) = provider(&app)?
         .begin(&random_hex::<16>()?, fresh, redirect_uri.as_deref())
         .await
@@ -248,7 +248,7 @@ async fn create(
     code: Option<&str>,
 ) -> Result<Account, Problem> {
     let provider = provider(app)?;
-    app.admit_sign_up(client)?;
+    app.admit_new_account(client)?;
     let invitation =
         match code.is_none() && provider.options.sign_up && app.sign_up().await? != SignUp::Closed {
             true => None,

@@ -19,6 +19,8 @@ use crate::random::random;
 pub(crate) struct Attempts {
     clock: Clock,
     by_address: Limiter,
+    /// The first halves of logins through the provider. They count apart, so that each such login is one attempt.
+    starts_by_address: Limiter,
     sign_ups_by_site: Limiter,
     guesses: Mutex<Guesses>,
 }
@@ -28,6 +30,7 @@ impl Attempts {
         Ok(Self {
             clock,
             by_address: Limiter::new(clock, rates.attempts_per_address, "attempts from this address")?,
+            starts_by_address: Limiter::new(clock, rates.attempts_per_address, "attempts from this address")?,
             sign_ups_by_site: Limiter::new(clock, rates.sign_ups_per_site, "new accounts from this network")?,
             guesses: Mutex::new(Guesses::new(u64::from_be_bytes(random()?), rates.guesses)),
         })
@@ -45,7 +48,24 @@ impl App {
     /// RATE_LIMITED.
     pub(crate) fn admit_sign_up(&self, client: IpAddr) -> Result<(), Problem> {
         self.attempts.by_address.take(network_of(client))?;
+        self.admit_new_account(client)
+    }
+
+    /// Charges only the site, for a new account whose login was charged to the address already.
+    ///
+    /// # Errors
+    /// RATE_LIMITED.
+    pub(crate) fn admit_new_account(&self, client: IpAddr) -> Result<(), Problem> {
         self.attempts.sign_ups_by_site.take(site_of(client))
+    }
+
+    /// Charges the beginning of a login through the provider.
+    ///
+    /// # Errors
+    /// RATE_LIMITED.
+    pub(crate) fn admit_start(&self, client: IpAddr) -> Result<(), Problem> {
+        let admitted = self.attempts.starts_by_address.take(network_of(client));
+        admitted.inspect_err(|_| self.counters.count_login(Outcome::Throttled, client, None))
     }
 
     /// Charges an attempt to log in, before the database is asked.
