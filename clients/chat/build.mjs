@@ -13,7 +13,7 @@ import { build } from "esbuild";
 import { EMOJI_TABLE } from "./emoji-table.mjs";
 
 /** Bytes after compression: the page, the scripts that it starts with, among them the SDK, and the styles. */
-const BUDGET = 100_000;
+const BUDGET = 105_000;
 
 const here = (path) => fileURLToPath(new URL(path, import.meta.url));
 

@@ -1,6 +1,6 @@
 /** The ways in other than a password: an invitation, a link that resets a password, and the OpenID provider. */
 
-import type { Account, Accounts } from "@throng/client";
+import type { Account, Accounts, ThrongError } from "@throng/client";
 import { directory } from "@throng/client/directory";
 import { useEffect, useState } from "preact/hooks";
 import { hrefOf, replace } from "../base/route.ts";
@@ -92,7 +92,7 @@ export function Entrance({ accounts, place: { code }, onEnter }: EntranceProps) 
   const complete = async () => {
     sessionStorage.removeItem(FLOW);
     write(WAS_USED, "yes");
-    if (!renews) return enter("/v1/oidc/login", { flow, invitation, query: location.search }, href);
+    if (!renews) return inTurn(() => enter("/v1/oidc/login", { flow, invitation, query: location.search }, href));
     const account = accounts.use(renews);
     await accounts.request("POST", "/v1/oidc/confirm", { flow, query: location.search });
     onEnter(account);
@@ -131,6 +131,21 @@ export function Entrance({ accounts, place: { code }, onEnter }: EntranceProps) 
       <Art />
     </div>
   );
+}
+
+/** An office has one address. The provider's code is still unused after a refusal for that, and lasts about this long. */
+const TURN_MS = 60_000;
+
+async function inTurn(logIn: () => Promise<void>): Promise<void> {
+  for (const end = performance.now() + TURN_MS; ; ) {
+    try {
+      return await logIn();
+    } catch (error) {
+      const { code, retryAfterMs = 0 } = error as Partial<ThrongError>;
+      if (code !== "rate_limited" || performance.now() + retryAfterMs > end) throw error;
+      await new Promise((resolve) => setTimeout(resolve, retryAfterMs + Math.random() * 2_000));
+    }
+  }
 }
 
 interface OfferFormProps {

@@ -39,10 +39,14 @@ export function forgetUnreadPlace({ bookmarks }: Session, channel: Channel): voi
 export function useUnreadFrom(channel: Channel): number | undefined {
   const session = useSession();
   const place = useView(session.bookmarks).unread.find((entry) => entry.startsWith(channel.id));
-  // After a start, the mark and the place arrive at any time.
+  // After a start, the mark and the place arrive late. A mark that another device sets after that is for the next visit.
+  const isCurrent = useRef(false);
   const wasMarked = useRef(false);
   const seq = useRef<number | undefined>(undefined);
-  wasMarked.current ||= channel.info.snapshot.isMarkedUnread;
+  const { isMarkedUnread, head } = channel.info.snapshot;
+  wasMarked.current ||= isMarkedUnread && !isCurrent.current;
+  isCurrent.current ||=
+    head > 0 && session.client.state.snapshot.status === "online" && !channel.events.snapshot.loading;
   seq.current ??= wasMarked.current && place ? messageOf(place).seq : undefined;
   useEffect(() => void (seq.current && forgetUnreadPlace(session, channel)), [seq.current]);
   return seq.current;

@@ -24,7 +24,7 @@ export function useEvent(channel: ChannelId, seq: number): Loaded {
   useEffect(() => {
     let isCurrent = true;
     const take = (event?: ChannelEvent) =>
-      isCurrent && setLoaded({ event, text: event ? summary(event) : "No longer available" });
+      isCurrent && setLoaded({ event, text: (event && summary(event)) || "No longer available" });
     messageAt(client, channel, seq).then(take, (error) => {
       if (error.rule === "give up" || !isCurrent) return take();
       setLoaded({ text: "Not loaded. Trying again…" });

@@ -3,7 +3,7 @@
 import type { Attachment } from "@throng/client";
 import { decryptFile, encryptedTransfers, isEncrypted } from "@throng/client/encryption";
 import type { Link, Transfers } from "@throng/client/files";
-import { describePhoto, isPicture } from "./prepare.ts";
+import { describePhoto, hasPictureSignature, isPicture } from "./prepare.ts";
 
 /** Photos and posters load without a click, so a larger one is not shown at all. */
 const PHOTO_BYTES_MAX = 32_000_000;
@@ -21,7 +21,8 @@ export function withEncryption(plain: Transfers): Transfers {
   return {
     ...transfers,
     async upload(channel, content, options) {
-      if (!isEncrypted(channel) || options?.asFile || !isPicture(content as File))
+      const isCleaned = isEncrypted(channel) && !options?.asFile;
+      if (!isCleaned || !(isPicture(content as File) || (await hasPictureSignature(content))))
         return transfers.upload(channel, content, options);
       const photo = await describePhoto(content as File).catch(() =>
         Promise.reject({ code: "unsupported", rule: "give up", status: 422 }),

@@ -36,6 +36,22 @@ export const isPhoto = ({ type }: File): boolean => PHOTO.test(type);
 export const isPicture = ({ type, name }: File): boolean =>
   CLEANED.test(type) || FOREIGN.test(type) || CLEANED_NAME.test(name);
 
+/** JPEG, PNG, GIF, WebP, TIFF, HEIF and AVIF. The server goes by these bytes too, whatever a file is called. */
+const SIGNATURES = /^(ffd8ff|89504e47|47494638|52494646.{8}57454250|49492a00|4d4d002a|.{8}66747970(6865|6d69|6176))/;
+
+export async function hasPictureSignature(file: Blob): Promise<boolean> {
+  const bytes = new Uint8Array(await file.slice(0, 12).arrayBuffer());
+  return SIGNATURES.test(Array.from(bytes, (byte) => byte.toString(16).padStart(2, "0")).join(""));
+}
+
+/** Whether the sender can choose between a photo and a file. A picture without a type shows itself in the upload. */
+export const mayBePhoto = ({ file, asFile, result, error }: OutboxFile): boolean =>
+  !!file &&
+  (isPicture(file) ||
+    !!asFile ||
+    (!!result?.placeholder && !file.type.startsWith("video/")) ||
+    error?.code === "unsupported");
+
 /** Whether a picture has lost its position, but arrives as a file because no faithful preview could be made. */
 export const isKeptAsFile = ({ asFile, result }: OutboxFile): boolean =>
   !asFile && !result?.placeholder && CLEANED.test(result?.type ?? "");
@@ -44,7 +60,8 @@ export const isKeptAsFile = ({ asFile, result }: OutboxFile): boolean =>
 export function keepsLocation(upload: OutboxFile): boolean {
   const { file, asFile, result } = upload;
   const { type = "", name = "" } = file ?? result ?? {};
-  if (!CLEANED.test(type) && !CLEANED_NAME.test(name)) return type.startsWith("video/") || CAMERA_NAME.test(name);
+  if (!asFile && !CLEANED.test(type) && !CLEANED_NAME.test(name))
+    return type.startsWith("video/") || CAMERA_NAME.test(name);
   return result ? !result.placeholder && !isKeptAsFile(upload) : !!asFile;
 }
 

@@ -6,7 +6,7 @@ import { useSession, useView } from "../ui/hooks.ts";
 import { Icon } from "../ui/icons.tsx";
 import type { TrayProps } from "../ui/more-api.ts";
 import { Badge } from "./parts.tsx";
-import { isCompressed, isKeptAsFile, isPicture, keepsLocation } from "./prepare.ts";
+import { isCompressed, isKeptAsFile, keepsLocation, mayBePhoto } from "./prepare.ts";
 import { TRAY_MAX, uploadsOf } from "./uploads.ts";
 import { sizeOf, uploadProblem } from "./words.ts";
 
@@ -50,8 +50,8 @@ function Item({ upload, onRemove, focus }: { upload: OutboxFile; onRemove: () =>
   const uploads = uploadsOf(useSession());
   const { key, file, asFile = false, described, progress, result, error } = upload;
   const preview = uploads.previewOf(upload);
-  const mayBePhoto = !!file && isPicture(file);
-  const problem = error && uploadProblem(error, mayBePhoto && !asFile);
+  const hasChoice = mayBePhoto(upload);
+  const problem = error && uploadProblem(error, hasChoice && !asFile);
   const [broken, setBroken] = useState<string>();
   const fileName = file?.name ?? result?.name;
   const name = (described ?? result)?.waveform ? "Voice note" : (fileName ?? "File");
@@ -76,7 +76,7 @@ function Item({ upload, onRemove, focus }: { upload: OutboxFile; onRemove: () =>
           )}
           {result && `${sizeOf(result.size ?? 0)}${isCompressed(upload) ? ", reduced" : ""}`}
           {!result && !problem && <progress value={progress} aria-label={`Uploading ${name}`} />}
-          {mayBePhoto && (
+          {hasChoice && (
             <label title="Keeps the full quality, and all that the file says about itself, such as where it was taken">
               <input
                 type="checkbox"

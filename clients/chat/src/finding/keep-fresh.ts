@@ -20,6 +20,8 @@ export function keepFresh(session: Session): void {
   const redraw = () => document.hidden || people.set({ ...people.snapshot });
   const timer = setInterval(redraw, REDRAW_MS);
   document.addEventListener("visibilitychange", redraw, { signal: end.signal });
+  // Unlike a draft, a begun edit is only in memory.
+  addEventListener("beforeunload", (event) => session.edits.size && event.preventDefault(), { signal: end.signal });
   // The login has the profile of its first day, which another device may have changed.
   accounts.me().then(
     (profile) => people.remember([profile]),

@@ -28,6 +28,8 @@ type Section = (typeof SECTIONS)[number];
 /** On a phone, a chat replaces the list, and "Back" should return to the same section. */
 const lastSections = new WeakMap<object, Section>();
 
+const hasNews = (info: ChannelInfo) => isUnread(info) || info.unreadReplies > 0;
+
 export function ChatList({ current }: { current: ChannelId | undefined }) {
   const { client, people, drafts } = useSession();
   const [listed, release] = useSteady(useView(client.channels));
@@ -96,7 +98,7 @@ function Sections({ channels, current, onRelease, children }: SectionsProps) {
   const calling = archived.filter((channel) => calls(channel, Date.now())).length;
   const counts = {
     All: 0,
-    Unread: active.filter(isUnread).length,
+    Unread: active.filter(hasNews).length,
     Mentions: mentions,
     Threads: hasReplies && <i class="dot" role="img" aria-label="with new replies" />,
     Saved: 0,
@@ -106,7 +108,7 @@ function Sections({ channels, current, onRelease, children }: SectionsProps) {
   const section = query.trim() || channel ? "Found" : tabs.includes(chosen) ? chosen : "All";
   const shown = {
     All: () => active,
-    Unread: () => active.filter((channel) => isUnread(channel) || channel.id === current),
+    Unread: () => active.filter((channel) => hasNews(channel) || channel.id === current),
     Mentions: () => [],
     Threads: () => [],
     Saved: () => [],
@@ -135,7 +137,9 @@ function Sections({ channels, current, onRelease, children }: SectionsProps) {
       <ul ref={box} class="rows" onScroll={onScroll} onPointerLeave={onRelease} onFocusOut={onRelease}>
         {section === "All" && children}
         <Rows chats={shown.slice(start, end)} before={start} after={shown.length - end} current={current} />
-        {section === "Unread" && !shown.length && <li class="note">You have read everything.</li>}
+        {section === "Unread" && !shown.length && (
+          <li class="note">You have read everything{archived.some(hasNews) && " outside the archive"}.</li>
+        )}
         {section === "Found" && <Found query={query} hasChats={shown.length > 0} />}
         {section === "Mentions" && <Mentions unread={mentions} />}
         {section === "Threads" && <Threads />}

@@ -1,4 +1,5 @@
 import type { ChannelEvent } from "@throng/client";
+import { isForwarded } from "./forwarded.ts";
 
 /** The attribute with the number of the changed message, a varint of QUIC (SPEC W-CHG-1). */
 const TARGET = 1;
@@ -7,7 +8,8 @@ const TARGET = 1;
 const CALL = 8;
 
 export const isCall = ({ attributes }: ChannelEvent): boolean => attributes.has(CALL);
-export const isEditable = (message: ChannelEvent): boolean => message.own && !isCall(message);
+/** A forwarded text stands under the name of its author. */
+export const isEditable = (message: ChannelEvent): boolean => message.own && !isCall(message) && !isForwarded(message);
 
 /** The number of the newest event that changes one of these messages. Copies loaded before it are out of date. */
 export function lastChangeOf(events: readonly ChannelEvent[], seqs: readonly number[]): number | undefined {

@@ -21,7 +21,8 @@ export interface Mentionable {
  * An @ inside of a word belongs to an address, and a full stop at the end to the sentence. A name is never cut short,
  * since its beginning may be another person's name. Scripts without spaces, such as Japanese, may touch it.
  */
-const NAMES = /(?<![\p{sc=Latin}\p{N}_@./-])@((?:\.?[a-z0-9_-])+)(?![./]?[\p{sc=Latin}\p{M}0-9_-])/giu;
+const NAMES =
+  /(?:(?<![\p{sc=Latin}\p{N}_@./-])|(?<=\.\.|@[\w.-]{3,32}\/))[@＠]((?:\.?[a-z0-9_-])+)(?![./]?[\p{sc=Latin}\p{M}0-9_-])/giu;
 
 export interface At {
   readonly start: number;
@@ -38,13 +39,15 @@ export function namesIn(text: string): readonly At[] {
   }));
 }
 
-/** Quoted lines, and code within a line. */
-const NOT_SAID = /^ *>+ .*|(`+)(?!`).*?[^`]\1(?!`)/gm;
+/** Code that is indented or has no end, quoted lines, and code within a line. */
+const NOT_SAID = /^ *```[^`\n]*\n[\s\S]*?(?:^ *```|$(?!\n))|^ *>+ .*|(`+)(?!`).*?[^`]\1(?!`)/gm;
+/** Underscores around these make italics, and are no part of a name. */
+const ITALICS = /(?<!\w)(__?)(?=[^\s_])(.*?[^\s_])\1(?!\w)/g;
 
 /** The names that the sender addresses. Those in code, quotes and addresses notify no one. */
 function addressed(text: string): ReadonlySet<string> {
   const names = blocks(text).flatMap((block) => {
-    const said = block.type === "text" ? block.text.replace(NOT_SAID, " ") : "";
+    const said = block.type === "text" ? block.text.replace(NOT_SAID, " ").replace(ITALICS, "$2") : "";
     const links = [...addressesIn(said)];
     return namesIn(said).filter((at) => !links.some(({ start, end }) => start <= at.start && at.start < end));
   });

@@ -7,8 +7,10 @@ import { Value } from "../base/value.ts";
 const FRESH_MS = 5_000;
 
 /** Minutes that this device's clock is ahead of UTC. */
-export const utcOffset = (date = new Date()) => 0 - date.getTimezoneOffset();
-const offsetsOfYear = () => [0, 6].map((month) => utcOffset(new Date(new Date().getFullYear(), month)));
+export const utcOffset = () => 0 - new Date().getTimezoneOffset();
+const zone = () => new Intl.DateTimeFormat().resolvedOptions().timeZone;
+/** The app's setting with the name of the time zone in which the hours were set. */
+const ZONE = "chat.zone";
 
 export class Quiet extends Value<number> {
   readonly hours = new Value<WorkingHours | undefined>(undefined);
@@ -30,7 +32,7 @@ export class Quiet extends Value<number> {
     this.#take(settings);
     // The hours follow summer time. A device in another time zone leaves them, as does one that hides its zone.
     const hours = settings.workingHours;
-    const isBehind = hours && hours.utcOffset !== utcOffset() && offsetsOfYear().includes(hours.utcOffset);
+    const isBehind = hours && hours.utcOffset !== utcOffset() && settings.app[ZONE] === zone();
     if (isBehind && document.hasFocus()) await this.changeHours(hours);
   }
 
@@ -40,7 +42,7 @@ export class Quiet extends Value<number> {
 
   /** Without days, this removes them. */
   changeHours(hours: Omit<WorkingHours, "utcOffset">): Promise<void> {
-    return this.#store({ workingHours: { ...hours, utcOffset: utcOffset() } });
+    return this.#store({ workingHours: { ...hours, utcOffset: utcOffset() }, app: { [ZONE]: zone() } });
   }
 
   async #store(changes: Partial<UserSettings>): Promise<void> {

@@ -214,6 +214,13 @@ scenario("favourites, saved messages and an unread place reach the other devices
   await click(abroad, "Use this device’s time zone");
   await abroad.getByText("to 17:00.").waitFor();
   assert.equal((await erin.accounts.settings()).workingHours?.utcOffset, 540);
+  // As after the end of summer time.
+  await erin.accounts.settings({ workingHours: { ...workingHours, utcOffset: 600 } });
+  await abroad.reload();
+  await untilIs(
+    () => erin.accounts.settings(),
+    (settings) => settings.workingHours?.utcOffset === 540,
+  );
 });
 
 scenario("codes, tables, coloured code and authors show, and a whole group rings only on purpose", skip, async () => {

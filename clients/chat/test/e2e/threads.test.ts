@@ -67,7 +67,7 @@ scenario("replies stay in their thread, which has its own count, address and lis
     (title) => title.startsWith("(1) "),
   );
   assert.equal(await message(page, "I have the bread").count(), 0);
-  await click(page, "Threads with new replies");
+  await click(page, "Unread 1", "Threads with new replies");
   await row(page, "and you,").waitFor();
   await inspect(page, "threads-list");
 

@@ -64,4 +64,7 @@ test("an encrypted picture that the browser cannot decode is sent only as a file
   const picture = fileOf("no picture", "", "IMG_0042.HEIC");
   await assert.rejects(upload("e2".repeat(16), picture), { code: "unsupported" });
   assert.equal((await upload("e2".repeat(16), picture, { asFile: true })).size, picture.size);
+  for (const start of ["\xff\xd8\xff\xe1", "\0\0\0\x18ftypheic", png("IHDR"), webp("\0", "VP8L")])
+    await assert.rejects(upload("e2".repeat(16), fileOf(start, "", "IMG_1")), { code: "unsupported" }, start);
+  assert.equal((await upload("e2".repeat(16), fileOf("\0\0\0\x18ftypisom"))).size, 12);
 });

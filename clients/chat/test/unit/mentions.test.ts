@@ -34,10 +34,18 @@ test("a message mentions those whose names it has", () => {
 
 test("a name in code, in a quote or in an address mentions no one", () => {
   const inCode = ["never type `@everyone`", "``a ` @bob``", "```\n@bob = User.find(1)\n```", "npm i @bob/tools"];
+  inCode.push("- a\n  ```\n  @bob\n  ```", "```sh\nls\n@everyone");
   for (const text of [...inCode, "> @everyone lunch?\nno", "https://example.org/?u=@bob"]) {
     assert.deepEqual([mentioned(text, PEOPLE), newlyMentioned("", text, PEOPLE)], [[], []], text);
   }
   assert.deepEqual(mentioned("> `a`\n`b` @bob, @carol.k `c", PEOPLE), ["b", "c"]);
+  for (const text of [
+    "@bob/@carol.k",
+    "wait...@bob, ＠carol.k",
+    "_@bob_ and __ask @carol.k__",
+    " ```\n a\n ```\n@bob @carol.k",
+  ])
+    assert.deepEqual(mentioned(text, PEOPLE), ["b", "c"], text);
 });
 
 test("a name is completed from its first letters", () => {

@@ -1,7 +1,0 @@
-function N(e){let n=[],s=e.split(`
-`),r=0,t;for(let[o,i]of s.entries()){if(t===void 0){i.startsWith("```")&&!i.includes("`",3)&&(t=o);continue}let c=i.trimEnd();if(!c.endsWith("```"))continue;let l=s.slice(t+1,o);c!=="```"&&l.push(c.slice(0,-3)),g(n,s.slice(r,t)),n.push({type:"fence",text:l.join(`
-`),language:s[t]?.slice(3).trim()??""}),r=o+1,t=void 0}return g(n,s.slice(r)),n}function g(e,n){let s=n.join(`
-`).replace(/^\n+/,"").trimEnd();s&&e.push({type:"text",text:s})}var f=new RegExp("^(?:\\p{RGI_Emoji}|\\s)+$","v");function _(e){return e.length<=48&&f.test(e)&&E(e.replace(/\s/g,""))<=3}var u=new Intl.Segmenter;function E(e){return[...u.segment(e)].length}function k(e){let[n]=u.segment(e);return n?.segment??""}var m=400,h=/^ *(?:(?:>+|[-+*]) +)+(?=\S)/gm,y=/\[([^[\]]+)\]\((?:https?|mailto):\S+\)/g,x=/(`{1,2})([^`].*?)\1|(?<![\w\\/@*~-])(\*{1,3}|_{1,3}|~~)(?![\s*~])(.*?[^\s\\])\3(?![a-z\d*])/gi;function C(e){let n=t=>t.replace(x,(o,i,c,l,d)=>c??n(d));return e.slice(0,m).replace(h,"").split(/```(?:[\w+#-]*$)?/m).map((t,o)=>o%2?t:n(t.replace(y,"$1"))).join("").replace(/[\s\u202a-\u202e]+/g," ").trim().slice(0,200)}var a=16,p=1600;function b(e){let n=e.split(`
-`).length;return n>a?n-4:e.length>p?"some":0}function S(e){let n=[],[s,r]=[a,p];for(let t of e){if(s<=0||r<=0)break;let o=t.text.slice(0,r).split(`
-`,s),i=o.join(`
-`);if(i===t.text)n.push(t);else return t.type==="fence"?[...n,{...t,text:i,isCut:!0}]:[...n,{...t,text:i.replace(/\s[!-~]+$/,"")}];s-=o.length,r-=i.length}return n}export{N as a,_ as b,k as c,C as d,b as e,S as f};
