@@ -118,16 +118,18 @@ fn is_needed(marker: u8, contents: &[u8]) -> bool {
 }
 
 /// Copies the frames, their timing, the loop count and the colour profile (GIF89a §18 to §27). `None` if a block is cut off,
-/// or if a frame begins with codes of more than 8 bits, which browsers do not decode.
+/// or if decoders disagree about a frame: one that is larger than the picture, or begins with codes of more than 8 bits.
 fn of_gif(photo: &[u8]) -> Option<Vec<u8>> {
     let colours = |flags: u8| if flags & 0x80 == 0 { 0 } else { 6 << (flags & 7) };
+    let number = |bytes: &[u8], at: usize| u32::from(u16::from_le_bytes([bytes[at], bytes[at + 1]]));
     let (head, mut rest) = photo.split_at_checked(13 + colours(*photo.get(10)?))?;
     let mut out = head.to_vec();
     loop {
         let (mut length, is_needed) = match rest {
             [0x2c, frame @ ..] => {
                 let table = colours(*frame.get(8)?);
-                (*frame.get(9 + table)? <= 8).then_some((11 + table, true))?
+                let fits = |at| number(frame, at) + number(frame, at + 4) <= number(head, 6 + at);
+                (*frame.get(9 + table)? <= 8 && fits(0) && fits(2)).then_some((11 + table, true))?
             }
             [0x21, 0xff, 11, name @ ..] => {
                 (2, name.starts_with(b"NETSCAPE2.0") || name.starts_with(b"ICCRGBG1"))
@@ -157,12 +159,12 @@ mod tests {
     use super::*;
 
     #[test]
-    fn a_gif_that_browsers_do_not_decode_is_not_sound() {
-        let is_sound = |code_bits: u8| {
-            let head = b"GIF89a\x01\0\x01\0\0\0\0,\0\0\0\0\x01\0\x01\0\0";
-            let photo = [&head[..], &[code_bits], b"\x01?\0;"].concat();
+    fn a_gif_about_which_decoders_disagree_is_not_sound() {
+        let is_sound = |[width, code_bits]: [u8; 2]| {
+            let head = b"GIF89a\x01\0\x01\0\0\0\0,\0\0\0\0";
+            let photo = [&head[..], &[width, 0, 1, 0, 0, code_bits], b"\x01?\0;"].concat();
             remove(&photo.into(), Orientation::NoTransforms).map(|cleaned| cleaned.is_sound)
         };
-        assert_eq!([8, 9].map(is_sound), [Some(true), Some(false)]);
+        assert_eq!([[1, 8], [1, 9], [2, 8]].map(is_sound), [true, false, false].map(Some));
     }
 }
