@@ -144,6 +144,15 @@ scenario("roles may be in the access token, and groups that are withheld dismiss
   assert.equal((await ask("GET", "/v1/me", undefined, ann)).role, "admin");
 });
 
+scenario("if groups only decide the role, a member needs no UserInfo, and an admin keeps the role", skip, async () => {
+  await configure('admin_groups = ["it"]');
+  provider.groups.set("ann", ["it"]);
+  const ann = await logIn("ann");
+  provider.userInfo = "refused";
+  assert.deepEqual([(await logIn("bob")).status, (await logIn("ann")).status], [200, 503]);
+  assert.equal((await ask("GET", "/v1/me", undefined, ann)).role, "admin");
+});
+
 scenario("thirty newcomers of one office get in at once", skip, async () => {
   await configure('[limits]\nprofile = "strict"');
   const begun = await Promise.all(Array.from({ length: 30 }, () => ask("POST", "/v1/oidc/start")));

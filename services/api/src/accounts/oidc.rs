@@ -171,13 +171,15 @@ pub(crate) async fn confirm_oidc(
 impl OidcReturn {
     async fn authenticate(&self, app: &Arc<App>, client: IpAddr) -> Result<Authenticated, Problem> {
         let provider = provider(app)?;
-        let checked = async {
-            let mut person =
-                provider.complete(&*app.host, &self.flow, self.query.trim_start_matches('?')).await?;
-            provider.add_groups(&*app.host, &mut person).await?;
-            Ok(person)
-        };
-        let person = checked.await.map_err(|why| problem(app, client, why))?;
+        let completed = provider.complete(&*app.host, &self.flow, self.query.trim_start_matches('?')).await;
+        let mut person = completed.map_err(|why| problem(app, client, why))?;
+        match provider.add_groups(&*app.host, &mut person).await {
+            // The UserInfo of AD FS often refuses everyone. An outage must not take the role from an admin.
+            Err(Failure::Unavailable(reason)) if !needs_groups(app, &person).await? => {
+                tracing::warn!(reason, "someone logs in without groups");
+            }
+            added => added.map_err(|why| problem(app, client, why))?,
+        }
         if person.may_log_in(&provider.options) {
             return Ok(person);
         }
@@ -193,6 +195,15 @@ impl OidcReturn {
         };
         Err(problem(app, client, Failure::Refused(reason)))
     }
+}
+
+/// Whether a person would be refused, or lose the role of an admin, without groups.
+async fn needs_groups(app: &App, person: &Authenticated) -> Result<bool, Problem> {
+    let is_admin = match account_of(app, person).await? {
+        Some((user, _)) => app.store().await?.rank(user).await? == ServerRole::Admin,
+        None => false,
+    };
+    Ok(is_admin || !provider(app)?.options.user_groups.is_empty())
 }
 
 /// Returns the id and the name of a person's account. One from a former address of the provider moves to the present one.

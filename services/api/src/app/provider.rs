@@ -231,7 +231,6 @@ impl Provider {
         {
             person.add(claims);
         }
-        // If this fails, so does the login. Otherwise an outage would take the role from an admin.
         if person.lacks_groups(&self.options) {
             self.add_user_info(host, person).await?;
         }
