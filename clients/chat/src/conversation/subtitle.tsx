@@ -14,7 +14,7 @@ export function Subtitle({ info }: { info: ChannelInfo }) {
   }
   const members = people.members(info);
   const size = members && plural(members.length, "person", "people");
-  const kind = members && info.class === "open" && "Open group";
+  const kind = members && info.head > 0 && info.class === "open" && "Open group";
   return <>{[info.isRequest && "Request", kind, size, groups.of(info)?.topic].filter(Boolean).join(" · ")}</>;
 }
 

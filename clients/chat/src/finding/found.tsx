@@ -1,5 +1,6 @@
 /** What a search finds below the user's own chats: people, groups of the directory, and messages. */
 
+import { isEncrypted } from "@throng/client/encryption";
 import { matchesName } from "@throng/client/search";
 import { hrefOf } from "../base/route.ts";
 import { useSession, useView } from "../ui/hooks.ts";
@@ -68,6 +69,14 @@ function Everywhere({ query, hasChats }: { query: string; hasChats: boolean }) {
       <MessageRows {...messages} />
       <li class="note">
         <p role="status">{persons.problem || listed.problem || messages.problem || (isEmpty && status)}</p>
+        {messages.choices.map((channel) => (
+          <p key={channel}>
+            <button type="button" class="txt" onClick={() => session.search.set({ query, channel })}>
+              Search <bdi>{session.title(client.channel(channel).info.snapshot)}</bdi>
+              {isEncrypted(channel) && " (encrypted)"}
+            </button>
+          </p>
+        ))}
         <p>
           <small>{HINT}</small>
         </p>

@@ -16,11 +16,13 @@ import { PAUSE_MS } from "./use-search.ts";
 
 const INCOMPLETE = "Some messages may be missing. The search goes on.";
 const LOCKED = "Encrypted chats were not searched, because this device does not have your keys.";
-const AMBIGUOUS = "Only the encrypted chats of this name were searched. Open another one to search it.";
+const AMBIGUOUS = "Only the encrypted chats that in: may mean were searched. Choose a chat to search it.";
 /** Milliseconds for each page until hits are loaded again. */
 const REFRESH_MS = 3_000;
 /** People whom the answer to an ambiguous `from:` lists. */
 const SENDERS_NAMED = 4;
+/** Chats that are offered for an ambiguous `in:`. */
+const CHOICES_MAX = 5;
 /** Hits in a full answer of `keys.search`. */
 const OWN_HITS = 50;
 
@@ -92,11 +94,12 @@ export function useMessageSearch() {
       (error) => change({ error }),
     );
   const isLocked = keysIn(session).snapshot?.standing === "locked" && (!channel || isEncrypted(channel));
-  const isAmbiguous = !channel && encryptedIn(session, query).length > 0;
-  const caveat = key && (pages[0]?.doubt ?? (isLocked ? LOCKED : isAmbiguous ? AMBIGUOUS : ""));
+  const meant = channel ? [] : chatsMeant(session, query);
+  const caveat = key && (pages[0]?.doubt ?? (isLocked ? LOCKED : meant.length ? AMBIGUOUS : ""));
   const problem = error && error.code !== "unsupported" ? sentence(error, "find") : isComplete ? caveat : INCOMPLETE;
   const listsFiles = !!parsed(query)?.hasFile && !parsed(query)?.phrases.length;
-  return { hits, listsFiles, problem: isSearching ? "" : problem, isSearching, more: next ? more : undefined };
+  const choices = parsed(query)?.chat ? meant.slice(0, CHOICES_MAX) : [];
+  return { hits, listsFiles, choices, problem: isSearching ? "" : problem, isSearching, more: next ? more : undefined };
 }
 
 /** Undefined for a query that the search will refuse. */
@@ -110,13 +113,12 @@ function parsed(query: string): Query | undefined {
 
 const isId = (text: string) => /^[0-9a-f]{32}$/.test(text);
 
-/** The encrypted chats that an ambiguous `in:` may mean. The words must then not go to the server. */
-function encryptedIn(session: Session, query: string): string[] {
-  const all = session.client.channels.snapshot;
-  // While the name is still missing, it may become that of any chat.
-  const name = parsed(query)?.chat ?? (/(^|\s)in:/i.test(query) ? "" : undefined);
-  const chats = name === undefined ? [] : findChats(session, all, name.replace(/^@/, ""));
-  return chats.map(({ id }) => id).filter(isEncrypted);
+/** The chats that an ambiguous `in:` may mean, if one of them is encrypted. The words must then not go to the server. */
+function chatsMeant(session: Session, query: string): string[] {
+  // While the name is still missing, it may become that of any chat. Between words, it is part of a sentence.
+  const name = parsed(query)?.chat ?? (/^in:|\sin:"?$/i.test(query) ? "" : undefined);
+  const chats = name === undefined ? [] : findChats(session, session.client.channels.snapshot, name.replace(/^@/, ""));
+  return chats.some(({ id }) => isEncrypted(id)) ? chats.map(({ id }) => id) : [];
 }
 
 /** The people whom `from:` may mean. `isSecret`: the server must not be asked for parts of names. */
@@ -146,7 +148,7 @@ async function pageOf(
   cursor: Cursor | undefined,
 ): Promise<Page> {
   const { from, chat } = parseQuery(typed);
-  const meant = chosen ? [] : encryptedIn(session, typed);
+  const meant = chosen ? [] : chatsMeant(session, typed).filter(isEncrypted);
   const channel = chosen ?? (chat && isId(chat) ? chat : undefined);
   let sender = from?.toLowerCase() === "me" ? session.me : from;
   if (sender && !isId(sender) && !sender.startsWith("sub:")) {
@@ -170,7 +172,10 @@ async function pageOf(
   const asksServer = (!cursor || cursor.server) && !(channel && isEncrypted(channel));
   const none = { hits: [], next: undefined, isComplete: true };
   const ask = () =>
-    search({ url: SERVER, token: session.accounts.token }, query, { cursor: cursor?.server, channel: chosen });
+    search({ url: SERVER, token: session.accounts.token }, chat ? here : query, {
+      cursor: cursor?.server,
+      channel: chosen,
+    });
   const excuse = (error: ThrongError) =>
     own.length ? { ...none, isComplete: error.rule === "give up" } : Promise.reject(error);
   const page = asksServer ? await ask().catch(excuse) : none;

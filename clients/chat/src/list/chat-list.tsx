@@ -126,7 +126,7 @@ function Sections({ channels, current, onRelease, children }: SectionsProps) {
       <div>
         <ChatFilter />
         <div class="tabs">
-          {channels.length > 0 &&
+          {channels.length + saved.length > 0 &&
             tabs.map((name) => (
               <button key={name} type="button" aria-pressed={name === section} onClick={() => show(name)}>
                 {name} {counts[name] || ""}

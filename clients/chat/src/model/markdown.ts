@@ -4,6 +4,7 @@ import type { Token } from "markdown-it";
 import { linkTo } from "./links.ts";
 import { parser } from "./markdown-rules.ts";
 import { type Branch, type Budget, type Format, type Part, pieces } from "./parts.ts";
+import { fenceOf } from "./text.ts";
 
 /** Four lists in each other, with bold italics in the last. The parser drops what is deeper than 20. */
 const DEPTH_MAX = 12;
@@ -63,7 +64,7 @@ function tree(tokens: readonly Token[], budget: Budget): readonly Part[] | undef
     } else if (token.type === "link_close") {
       if (label !== target) parts.push(" (", linkTo(target) ?? target, ")");
     } else if (token.type === "fence") {
-      parts.push({ type: "fence", text: token.content.replace(/\n$/, ""), language: token.info.trim() });
+      parts.push(fenceOf(token.info, [token.content.replace(/\n$/, "")]));
     } else {
       parts.push({ type: "code", parts: [token.content] });
     }

@@ -39,8 +39,9 @@ export function namesIn(text: string): readonly At[] {
   }));
 }
 
-/** Code that is indented or has no end, quoted lines, and code within a line. */
-const NOT_SAID = /^ *```[^`\n]*\n[\s\S]*?(?:^ *```|$(?!\n))|^ *>+ .*|(`+)(?!`).*?[^`]\1(?!`)/gm;
+/** Code that is in a list or has no end, quoted lines, code within a paragraph, and an @ after a backslash. */
+const NOT_SAID =
+  /^[ *+-]*```[^`\n]*\n[\s\S]*?(?:^ *```|$(?!\n))|^[ *+-]*>+ .*|(`+)(?!`)(?:.|\n(?!\n))*?[^`]\1(?!`)|\\@/gm;
 /** Underscores around these make italics, and are no part of a name. */
 const ITALICS = /(?<!\w)(__?)(?=[^\s_])(.*?[^\s_])\1(?!\w)/g;
 

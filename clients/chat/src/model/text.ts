@@ -29,12 +29,22 @@ export function blocks(text: string): readonly Block[] {
     // The closing fence may follow the last line of code directly.
     if (end !== FENCE) code.push(end.slice(0, -FENCE.length));
     addText(found, lines.slice(start, fence));
-    found.push({ type: "fence", text: code.join("\n"), language: lines[fence]?.slice(FENCE.length).trim() ?? "" });
+    found.push(fenceOf(lines[fence]?.slice(FENCE.length) ?? "", code));
     start = at + 1;
     fence = undefined;
   }
   addText(found, lines.slice(start));
   return found;
+}
+
+/** `first` is what follows the opening backticks. Unless it is one word, it is no language but the first line of code. */
+export function fenceOf(first: string, lines: readonly string[]): Extract<Block, { type: "fence" }> {
+  const isLanguage = /^[\w+#.-]{0,24}$/.test(first.trim());
+  return {
+    type: "fence",
+    text: [...(isLanguage ? [] : [first]), ...lines].join("\n"),
+    language: isLanguage ? first.trim() : "",
+  };
 }
 
 function addText(found: Block[], lines: readonly string[]): void {

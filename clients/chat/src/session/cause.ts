@@ -2,18 +2,18 @@
 
 import { type ChannelEvent, type ChannelInfo, isSilent, mentioning, messageAt } from "@throng/client";
 import { hearsMentions } from "../model/attention.ts";
-import { CANDIDATES_MAX, causeOf } from "../model/cause.ts";
+import { CANDIDATES_MAX, causeOf, notifying } from "../model/cause.ts";
 import { listsOf } from "./lists.ts";
 import type { Session } from "./session.ts";
 
-/** `seq` is that of the event that notifies: the message itself, or an edit of it. */
+/** `seq` is that of the newest event that notifies. Events through `after` have had their notification. */
 export async function findCause(
   session: Session,
   info: ChannelInfo,
   after: number,
 ): Promise<{ seq: number; message: ChannelEvent } | undefined> {
   const { accounts, client, me } = session;
-  const from = Math.max(after, info.head - CANDIDATES_MAX);
+  const from = Math.max(info.mentions || info.replyMentions ? 0 : after, info.head - CANDIDATES_MAX);
   const { last } = info;
   const events =
     last?.seq === from + 1 && last.seq === info.head && last.sender ? [last] : await since(session, info, from);
@@ -33,15 +33,17 @@ export async function findCause(
     isDeleted: event.deleted,
     isMention: mentions.includes(event),
   }));
-  const cause = causeOf(candidates, {
+  const reader = {
     user: me,
     blocked,
     read: info.read,
     hearsOnlyMentions: hearsMentions(info),
     threads: threads.filter(({ channel }) => channel === info.id),
-  });
+  };
+  const seq = notifying(candidates, reader).at(-1)?.seq ?? 0;
+  const cause = seq > after ? causeOf(candidates, reader) : undefined;
   const message = cause && (cause.isMessage ? cause.event : await messageAt(client, info.id, cause.seq));
-  return message && !message.deleted ? { seq: cause.seq, message } : undefined;
+  return message && !message.deleted ? { seq, message } : undefined;
 }
 
 /** The events up to the head. Long messages may need several pages. */

@@ -32,6 +32,7 @@ export interface Words {
 
 interface Message {
   readonly seq: number;
+  readonly ts: number;
   readonly kind: string;
   readonly sender_id?: UserId;
   readonly text?: string;
@@ -116,6 +117,7 @@ async function find({ user, channel, seq }: Push, get: Get, chat: Promise<{ memb
   const candidates = events.map((event) => ({
     event,
     seq: event.seq,
+    time: event.ts,
     isMessage: event.kind === "message",
     sender: event.sender_id,
     isSilent: !!event.silent,

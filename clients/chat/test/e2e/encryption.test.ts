@@ -213,7 +213,14 @@ scenario("two people set up, share files, and are told of a forged device and a 
   await fay.getByRole("searchbox").press("Escape");
   await eva.getByRole("searchbox").fill("in:@fay zqxj two");
   await eva.locator(".hit mark", { hasText: "zqxj" }).waitFor();
+  await click(eva, "Search fay (encrypted)");
+  await eva.getByText("Only in fay").waitFor();
+  await eva.locator(".hit mark", { hasText: "zqxj" }).waitFor();
   assert.ok(!sent.some((bytes) => bytes.includes("zqxj")));
+  // In a sentence, it is no filter.
+  await click(eva, "All");
+  await eva.getByRole("searchbox").fill("logged in: token");
+  await eva.getByText("Nothing was found.").waitFor();
 
   await forgeDevice("fay");
   await eva.getByText("The server lists a device that fay has not signed. It was refused").waitFor();

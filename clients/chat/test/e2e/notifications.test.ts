@@ -109,7 +109,11 @@ scenario("a notification follows an edit, and ends with its message, reply or gr
         () => shown(page),
         (list) => list.join() === (text && `Plans: Bo: ${text}`),
       );
-    const first = await send("this stays unread", { mentions: [ada] });
+    const [own, pest] = [new Accounts({ url: server.url }), new Accounts({ url: server.url })];
+    await own.login(fresh("ada"), PASSWORD);
+    const path = `/v1/channels/${group.id}`;
+    const { seq: first } = await own.request<{ seq: number }>("POST", `${path}/messages`, { text: "any news?" });
+    await send("this stays unread");
     await row(page, "Plans").getByText("this stays unread").waitFor();
     await turnOn(page, false);
 
@@ -122,9 +126,6 @@ scenario("a notification follows an edit, and ends with its message, reply or gr
     await group.delete(reply);
     await expect("this stays unread");
     // A message that was read gives way to a reply that was not.
-    const [own, pest] = [new Accounts({ url: server.url }), new Accounts({ url: server.url })];
-    await own.login(fresh("ada"), PASSWORD);
-    const path = `/v1/channels/${group.id}`;
     const late = await send("it is out :tada:", { thread: first });
     const seq = await send("one more");
     await expect("one more");
@@ -140,6 +141,8 @@ scenario("a notification follows an edit, and ends with its message, reply or gr
     await send("good morning");
     await pest.request("POST", `${path}/messages`, { text: "an insult" });
     await expect("good morning");
+    await Promise.all([send("the disk is full", { mentions: [ada] }), send("coffee?")]);
+    await expect("the disk is full");
     await own.request("PATCH", `${path}/flags`, { notify: "mentions" });
     await page.getByRole("button", { name: "Options for Plans" }).dispatchEvent("click");
     await page.getByRole("button", { name: "Notify about everything" }).waitFor();

@@ -4,6 +4,7 @@ import { type Candidate, causeOf, type Reader } from "../../src/model/cause.ts";
 
 const MESSAGE: Candidate = {
   seq: 10,
+  time: 0,
   isMessage: true,
   sender: "bob",
   isSilent: false,
@@ -46,4 +47,16 @@ test("only an unread message of another person notifies, if the reader wants to 
     const cause = causeOf([{ ...MESSAGE, ...event }], { ...READER, ...reader });
     assert.equal(!!cause, notifies, JSON.stringify([event, reader]));
   }
+});
+
+test("for ten minutes, no message takes the place of an unread mention", () => {
+  const events = (time: number) => [
+    { ...MESSAGE, isMention: true },
+    { ...MESSAGE, seq: 11, time },
+  ];
+  assert.deepEqual(
+    [599_999, 600_000].map((time) => causeOf(events(time), READER)?.seq),
+    [10, 11],
+  );
+  assert.equal(causeOf(events(1), { ...READER, read: 10 })?.seq, 11);
 });

@@ -34,7 +34,14 @@ test("a message mentions those whose names it has", () => {
 
 test("a name in code, in a quote or in an address mentions no one", () => {
   const inCode = ["never type `@everyone`", "``a ` @bob``", "```\n@bob = User.find(1)\n```", "npm i @bob/tools"];
-  inCode.push("- a\n  ```\n  @bob\n  ```", "```sh\nls\n@everyone");
+  inCode.push(
+    "- ```\n  @bob\n  ```",
+    "`a\n@bob`",
+    "- > @bob",
+    "\\@everyone",
+    "- a\n  ```\n  @bob\n  ```",
+    "```sh\nls\n@everyone",
+  );
   for (const text of [...inCode, "> @everyone lunch?\nno", "https://example.org/?u=@bob"]) {
     assert.deepEqual([mentioned(text, PEOPLE), newlyMentioned("", text, PEOPLE)], [[], []], text);
   }

@@ -42,3 +42,8 @@ test("long messages are folded", () => {
   assert.equal(hiddenLines(Array(20).fill("a").join("\n")), 16);
   assert.equal(hiddenLines("word ".repeat(1_000)), "some");
 });
+
+test("code that begins right after the backticks keeps its first line", () => {
+  for (const text of ["DELETE FROM users\nWHERE id = 7;", '{\n"a": 1}'])
+    assert.deepEqual(blocks(`\`\`\`${text}\`\`\``), [{ type: "fence", text, language: "" }]);
+});
