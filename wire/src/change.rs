@@ -3,7 +3,7 @@
 use bytes::{BufMut, Bytes, BytesMut};
 
 use crate::attributes::AttributesRef;
-use crate::code::Code;
+use crate::cause::Cause;
 use crate::emoji::is_emoji;
 use crate::event::{Content, EventKind, target_alone};
 use crate::ids::{ChannelId, Seq};
@@ -49,18 +49,18 @@ impl<'a> Action<'a> {
     /// Like [`Self::read`], but refuses plaintext if the channel is encrypted (SPEC W-KEY-3).
     ///
     /// # Errors
-    /// The code with which a server refuses the send.
+    /// Why a server refuses the send.
     pub fn read_in(
         channel: &ChannelId,
         kind: EventKind,
         attributes: AttributesRef<'a>,
         body: &'a [u8],
-    ) -> Result<Self, Code> {
+    ) -> Result<Self, Cause> {
         if !channel.is_encrypted() || matches!(kind, EventKind::DELETE | EventKind::PIN) {
             return Self::read(kind, attributes, body);
         }
         if mls::key_epoch_of(channel, body).is_none() || !mls::are_bare(attributes) {
-            return Err(Code::UNSUPPORTED);
+            return Err(Cause::Plaintext);
         }
         // Apart from its body, a reaction has the form of a deletion.
         match Self::read(if kind == EventKind::REACTION { EventKind::DELETE } else { kind }, attributes, &[])?
@@ -73,13 +73,13 @@ impl<'a> Action<'a> {
     /// Reads the content of a send. This is all that can be checked without knowing the channel.
     ///
     /// # Errors
-    /// The code with which a server refuses the send (SPEC W-PUB-9, W-KIND-1, W-ATT-5, W-CHG-1, W-CHG-8).
-    pub fn read(kind: EventKind, attributes: AttributesRef<'a>, body: &'a [u8]) -> Result<Self, Code> {
+    /// Why a server refuses the send (SPEC W-PUB-9, W-KIND-1, W-ATT-5, W-CHG-1, W-CHG-8).
+    pub fn read(kind: EventKind, attributes: AttributesRef<'a>, body: &'a [u8]) -> Result<Self, Cause> {
         if kind == EventKind::MESSAGE && attributes.is_empty() {
             return Ok(Self::Message); // almost every send
         }
         if !kind.rules().is_some_and(|rules| rules.accepts(attributes)) {
-            return Err(Code::UNSUPPORTED);
+            return Err(Cause::Kind);
         }
         attributes.check_values()?;
         match (kind, attributes.target()) {
@@ -92,7 +92,7 @@ impl<'a> Action<'a> {
             (EventKind::PIN, Some(target)) if matches!(body, [0 | 1]) => {
                 Ok(Self::Pin { target, is_pinned: body == [1] })
             }
-            _ => Err(Code::UNSUPPORTED),
+            _ => Err(Cause::Kind),
         }
     }
 }
@@ -118,15 +118,15 @@ impl<'a> Reaction<'a> {
     /// Decodes an event body.
     ///
     /// # Errors
-    /// The code with which a server refuses the send (SPEC W-CHG-1, W-CHG-8).
-    pub fn decode(body: &'a [u8]) -> Result<Self, Code> {
+    /// Why a server refuses the send (SPEC W-CHG-1, W-CHG-8).
+    pub fn decode(body: &'a [u8]) -> Result<Self, Cause> {
         let (is_added, emoji) = match body {
             [added @ (0 | 1), emoji @ ..] if !emoji.is_empty() => (*added == 1, emoji),
-            _ => return Err(Code::UNSUPPORTED),
+            _ => return Err(Cause::Kind),
         };
-        let emoji = core::str::from_utf8(emoji).map_err(|_| Code::UNSUPPORTED)?;
+        let emoji = core::str::from_utf8(emoji).map_err(|_| Cause::Kind)?;
         if emoji.len() > EMOJI_MAX || !is_emoji(emoji) {
-            return Err(Code::LIMIT);
+            return Err(Cause::Emoji);
         }
         Ok(Self { is_added, emoji })
     }
@@ -225,7 +225,7 @@ mod tests {
     use super::*;
     use crate::attributes::{Attributes, MENTIONS, REPLY_TO, TARGET, THREAD};
 
-    fn read(kind: EventKind, ids: &[u16], body: &[u8]) -> Result<Seq, Code> {
+    fn read(kind: EventKind, ids: &[u16], body: &[u8]) -> Result<Seq, Cause> {
         let attributes = Attributes::new(ids.iter().map(|&id| (id, &[7][..]))).expect("short");
         Ok(match Action::read(kind, attributes.as_ref(), body)? {
             Action::Message => Seq(0),
@@ -260,7 +260,7 @@ mod tests {
             (EventKind(6), &[TARGET], b""),
         ];
         for (kind, ids, body) in refused {
-            assert_eq!(read(kind, ids, body), Err(Code::UNSUPPORTED), "{kind:?} {ids:?}");
+            assert_eq!(read(kind, ids, body), Err(Cause::Kind), "{kind:?} {ids:?}");
         }
     }
 
@@ -279,7 +279,7 @@ mod tests {
                 if (kind, id) == (EventKind::EDIT, MENTIONS) {
                     continue; // SPEC W-CHG-9
                 }
-                assert_eq!(read(kind, &[TARGET, id], body), Err(Code::UNSUPPORTED), "{kind:?} {id}");
+                assert_eq!(read(kind, &[TARGET, id], body), Err(Cause::Kind), "{kind:?} {id}");
             }
         }
     }
@@ -289,9 +289,9 @@ mod tests {
         // SPEC W-CHG-8
         let reaction = Reaction { is_added: false, emoji: "👍" };
         assert_eq!(Reaction::decode(&reaction.encode()), Ok(reaction));
-        assert_eq!(Reaction::decode(b"\x01visit evil.example"), Err(Code::LIMIT));
+        assert_eq!(Reaction::decode(b"\x01visit evil.example"), Err(Cause::Emoji));
         for wrong in [&[][..], &[1], &[1, 0xff]] {
-            assert_eq!(Reaction::decode(wrong), Err(Code::UNSUPPORTED));
+            assert_eq!(Reaction::decode(wrong), Err(Cause::Kind));
         }
     }
 }

@@ -11,6 +11,7 @@
 pub mod allowance;
 mod attempt;
 pub mod attributes;
+pub mod cause;
 pub mod change;
 pub mod code;
 pub mod discovery;
@@ -34,6 +35,7 @@ pub mod varint;
 
 pub use attempt::Attempt;
 pub use attributes::{Attributes, AttributesRef};
+pub use cause::Cause;
 pub use change::{Action, ContentState, EventChange, Reaction, ReactionCount};
 pub use code::Code;
 pub use error::DecodeError;

@@ -9,6 +9,7 @@
 use core::net::SocketAddr;
 
 use crate::allowance::Limit;
+use crate::cause::Cause;
 use crate::code::Code;
 use crate::discovery::GatewayReport;
 use crate::event::Event;
@@ -222,12 +223,20 @@ pub struct Refusal {
     pub leader: Option<NodeId>,
     /// With [`Code::RATE_LIMITED`]: the limit that was reached.
     pub limit: Option<Limit>,
+    /// What was wrong, if the code does not say it all.
+    pub cause: Option<Cause>,
+}
+
+impl From<Cause> for Refusal {
+    fn from(cause: Cause) -> Self {
+        Self { cause: Some(cause), ..Self::new(cause.code(), 0) }
+    }
 }
 
 impl Refusal {
-    /// A refusal that names neither a leader nor a limit.
+    /// A refusal that names no leader, limit or cause.
     pub const fn new(code: Code, retry_after_ms: u32) -> Self {
-        Self { code, retry_after_ms, leader: None, limit: None }
+        Self { code, retry_after_ms, leader: None, limit: None, cause: None }
     }
 
     /// RATE_LIMITED, with the time until the limit lets the request pass.

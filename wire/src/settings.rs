@@ -9,7 +9,7 @@ use bytes::BytesMut;
 
 pub use self::text::legible;
 use crate::attributes::{Attributes, AttributesRef};
-use crate::code::Code;
+use crate::cause::Cause;
 use crate::ids::{BlobId, Seq};
 use crate::limits::{AVATAR_MAX, NAME_MAX, SLOW_MODE_S_MAX, TOPIC_MAX};
 use crate::role::Role;
@@ -114,14 +114,14 @@ impl Setting {
     /// Reads a setting.
     ///
     /// # Errors
-    /// The code with which a server refuses the change (SPEC W-SET-2).
-    pub fn read(id: u16, value: &[u8]) -> Result<Self, Code> {
+    /// Why a server refuses the change (SPEC W-SET-2).
+    pub fn read(id: u16, value: &[u8]) -> Result<Self, Cause> {
         let role = |default| match value {
             [] => Ok(default),
             &[number] => {
-                Role::from_number(number).filter(|role| *role > Role::Reader).ok_or(Code::UNSUPPORTED)
+                Role::from_number(number).filter(|role| *role > Role::Reader).ok_or(Cause::Setting)
             }
-            _ => Err(Code::UNSUPPORTED),
+            _ => Err(Cause::Setting),
         };
         Ok(match id {
             1 => Self::Name(text::read(value, NAME_MAX, false)?),
@@ -132,30 +132,30 @@ impl Setting {
             6 => Self::MentionAll(role(Rules::DEFAULT.mention_all)?),
             7 => Self::Rename(role(Rules::DEFAULT.rename)?),
             8 => Self::SlowMode(
-                u32::try_from(number(value)?).ok().filter(|s| *s <= SLOW_MODE_S_MAX).ok_or(Code::LIMIT)?,
+                u32::try_from(number(value)?).ok().filter(|s| *s <= SLOW_MODE_S_MAX).ok_or(Cause::SlowMode)?,
             ),
             Self::HIDE_HISTORY if matches!(value, [] | [0 | 1]) => Self::HideHistory(value == [1]),
             10 if matches!(value, [] | [0 | 1]) => Self::Listed(value == [1]),
             11 => Self::InvitationsFrom(Seq(number(value)?)),
-            _ => return Err(Code::UNSUPPORTED),
+            _ => return Err(Cause::Setting),
         })
     }
 
     /// Reads a list of changes.
     ///
     /// # Errors
-    /// The code with which a server refuses the list (SPEC W-SET-2).
-    pub fn read_all(changes: AttributesRef<'_>) -> Result<Vec<Self>, Code> {
+    /// Why a server refuses the list (SPEC W-SET-2).
+    pub fn read_all(changes: AttributesRef<'_>) -> Result<Vec<Self>, Cause> {
         changes.iter().map(|(id, value)| Self::read(id, value)).collect()
     }
 
     /// The list that contains these settings.
     ///
     /// # Errors
-    /// [`Code::LIMIT`] if a setting occurs twice, or a text is too long.
-    pub fn write_all(settings: &[Self]) -> Result<Attributes, Code> {
+    /// [`Cause::SettingTwice`] if a setting occurs twice, or a text is too long.
+    pub fn write_all(settings: &[Self]) -> Result<Attributes, Cause> {
         let values: Vec<_> = settings.iter().map(|setting| (setting.id(), setting.value())).collect();
-        Attributes::new(values.iter().map(|(id, value)| (*id, &value[..]))).map_err(|_| Code::LIMIT)
+        Attributes::new(values.iter().map(|(id, value)| (*id, &value[..]))).map_err(|_| Cause::SettingTwice)
     }
 
     /// Whether the setting describes the channel, and does not change what members may do.
@@ -204,11 +204,11 @@ fn number_value(number: u64) -> BytesMut {
     value
 }
 
-fn number(mut value: &[u8]) -> Result<u64, Code> {
+fn number(mut value: &[u8]) -> Result<u64, Cause> {
     if value.is_empty() {
         return Ok(0);
     }
-    varint::decode(&mut value).ok().filter(|_| value.is_empty()).ok_or(Code::UNSUPPORTED)
+    varint::decode(&mut value).ok().filter(|_| value.is_empty()).ok_or(Cause::Setting)
 }
 
 impl ChannelSettings {

@@ -253,7 +253,7 @@ pub const PROXIES_MAX: usize = 64;
 pub const ORIGINS_MAX: usize = 64;
 
 /// Space reserved for a small answer (ACK, CHANNEL, SUBSCRIBED, RESET, ERROR without details) with its headers, in
-/// bytes.
+/// bytes. The sentence of a refusal may exceed it by 128 bytes, which is 8 KiB for all open requests of a session.
 pub const SMALL_ANSWER: usize = 80;
 
 const _: () = assert!(GREETING_MIN.as_millis() < PHASE_TIMEOUT_DEFAULT.as_millis());

@@ -294,7 +294,7 @@ fn messages_are_edited_reacted_to_and_deleted() {
     assert_eq!(last(&mut alice)["reactions"][0]["own"], false);
     assert_eq!(bob.ask("DELETE", &thumb, None).0, 200);
     let (status, problem) = bob.ask("PUT", &format!("{message}/reactions/visit%20evil.example"), None);
-    assert_eq!((status, &problem["detail"]), (422, &json!("A reaction is exactly one emoji.")));
+    assert_eq!((status, &problem["detail"]), (422, &json!(throng_wire::Cause::Emoji.sentence())));
     assert_eq!(alice.ask("PATCH", &message, Some(&json!({"text": "hi", "thread": 3}))).0, 400);
     let react = |number: u32| format!("{message}/reactions/%F0%9F%98%{:X}", 0x80 + number);
     let stored = (0..64).filter(|number| match bob.ask("PUT", &react(*number), None) {

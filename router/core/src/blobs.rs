@@ -10,7 +10,7 @@
 use std::collections::{BTreeMap, BTreeSet};
 
 use throng_storage_core::state::{StateRead, Table};
-use throng_wire::code::Code;
+use throng_wire::cause::Cause;
 use throng_wire::frame::Blob;
 use throng_wire::ids::{BlobId, ChannelId, PersonId, ServerTs, Tenant, UserId};
 
@@ -66,9 +66,9 @@ impl Blobs {
         blob: Blob,
         user: UserId,
         batch: &mut Batch,
-    ) -> Result<(), Code> {
+    ) -> Result<(), Cause> {
         if self.pending.contains_key(&(blob.channel, blob.id)) {
-            return Err(Code::CONFLICT);
+            return Err(Cause::UploadTaken);
         }
         let reserved = if user.is_program() { BLOBS_PENDING_PER_USER / 4 } else { 0 };
         if self
@@ -76,10 +76,10 @@ impl Blobs {
             .get(&(blob.tenant, user.person()))
             .is_some_and(|count| count + reserved >= BLOBS_PENDING_PER_USER)
         {
-            return Err(Code::LIMIT);
+            return Err(Cause::UnsentFiles);
         }
         if self.pending.len() >= BLOBS_PER_SHARD {
-            return Err(Code::BUSY);
+            return Err(Cause::Busy);
         }
         let row = (blob.tenant, user, ServerTs(now.0 + BLOB_PENDING_MS));
         self.insert((blob.channel, blob.id), row);

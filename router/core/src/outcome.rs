@@ -1,6 +1,6 @@
 //! The result of applying a command.
 
-use throng_wire::code::Code;
+use throng_wire::cause::Cause;
 use throng_wire::frame::ChannelClass;
 use throng_wire::ids::{MemberNo, Seq, ServerTs};
 
@@ -25,7 +25,7 @@ pub enum Outcome {
         member: MemberNo,
     },
     /// The command was refused for this reason and changed nothing.
-    Refused(Code),
+    Refused(Cause),
     /// The command came too early, for instance in slow mode, and changed nothing.
     TooSoon {
         /// After this time, the member may send it again, milliseconds.

@@ -7,8 +7,8 @@ use axum::response::{IntoResponse, Response};
 use serde::Serialize;
 use throng_api_core::Invalid;
 use throng_database::Error as DatabaseError;
-use throng_wire::Code;
 use throng_wire::code::ClientRule;
+use throng_wire::{Cause, Code};
 use utoipa::ToSchema;
 
 use crate::limits::DETAIL_BYTES_MAX;
@@ -132,6 +132,12 @@ impl Problem {
     /// A feature that this process does not have. The operations page does not count it as a failure.
     pub(crate) fn turned_off(detail: &str) -> Self {
         Self { is_turned_off: true, ..Self::new(Code::UNAVAILABLE, detail) }
+    }
+}
+
+impl From<Cause> for Problem {
+    fn from(cause: Cause) -> Self {
+        Self::new(cause.code(), cause.sentence())
     }
 }
 

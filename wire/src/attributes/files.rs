@@ -9,7 +9,7 @@
 use bytes::{BufMut, BytesMut};
 
 use super::{Attributes, AttributesError, AttributesRef, FILES};
-use crate::code::Code;
+use crate::cause::Cause;
 use crate::ids::BlobId;
 use crate::limits::FILES_MAX;
 use crate::varint;
@@ -134,12 +134,12 @@ impl Attributes {
 }
 
 /// Checks the value of the attribute.
-pub(super) fn check(mut value: &[u8]) -> Result<(), Code> {
+pub(super) fn check(mut value: &[u8]) -> Result<(), Cause> {
     let mut ids = Vec::new();
     while ids.is_empty() || !value.is_empty() {
-        let (id, _) = take(&mut value).filter(|(id, _)| !ids.contains(id)).ok_or(Code::UNSUPPORTED)?;
+        let (id, _) = take(&mut value).filter(|(id, _)| !ids.contains(id)).ok_or(Cause::Files)?;
         if ids.len() == FILES_MAX {
-            return Err(Code::LIMIT);
+            return Err(Cause::TooManyFiles);
         }
         ids.push(id);
     }
@@ -178,9 +178,9 @@ mod tests {
     #[test]
     fn a_list_has_one_to_ten_different_blobs() {
         // SPEC W-FILE-1
-        assert_eq!((check(&entries(0..10)), check(&entries(0..11))), (Ok(()), Err(Code::LIMIT)));
+        assert_eq!((check(&entries(0..10)), check(&entries(0..11))), (Ok(()), Err(Cause::TooManyFiles)));
         for wrong in [Vec::new(), entries([1, 1]), vec![1; 16], vec![1; 17]] {
-            assert_eq!(check(&wrong), Err(Code::UNSUPPORTED), "{wrong:?}");
+            assert_eq!(check(&wrong), Err(Cause::Files), "{wrong:?}");
         }
     }
 

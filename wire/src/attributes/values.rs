@@ -5,7 +5,7 @@ use bytes::BytesMut;
 use super::{
     Attributes, AttributesError, AttributesRef, FILES, MENTIONS, REPLY_TO, SILENT, TARGET, THREAD, files,
 };
-use crate::code::Code;
+use crate::cause::Cause;
 use crate::ids::{MemberNo, Seq};
 use crate::limits::MENTIONS_MAX;
 use crate::varint;
@@ -52,14 +52,14 @@ impl AttributesRef<'_> {
     /// Checks the values of the protocol's attributes. Those of the application may have any value.
     ///
     /// # Errors
-    /// The code with which a server refuses the send.
-    pub(crate) fn check_values(self) -> Result<(), Code> {
+    /// Why a server refuses the send.
+    pub(crate) fn check_values(self) -> Result<(), Cause> {
         self.iter().try_for_each(|(id, value)| match id {
             TARGET | REPLY_TO => read_seq(value).map(drop),
             THREAD => read_thread(value).map(drop),
             MENTIONS => read_mentions(value).map(drop),
             FILES => files::check(value),
-            SILENT if !value.is_empty() => Err(Code::UNSUPPORTED),
+            SILENT if !value.is_empty() => Err(Cause::Kind),
             _ => Ok(()),
         })
     }
@@ -134,42 +134,42 @@ fn seq_value(seq: Seq) -> BytesMut {
 }
 
 /// Reads the number of an event, which is at least 1.
-fn read_seq(mut value: &[u8]) -> Result<Seq, Code> {
+fn read_seq(mut value: &[u8]) -> Result<Seq, Cause> {
     match varint::decode(&mut value) {
         Ok(seq @ 1..) if value.is_empty() => Ok(Seq(seq)),
-        _ => Err(Code::UNSUPPORTED),
+        _ => Err(Cause::EventNumber),
     }
 }
 
 /// Reads the first message of a thread, and whether the reply is also in the chat.
-fn read_thread(mut value: &[u8]) -> Result<(Seq, bool), Code> {
+fn read_thread(mut value: &[u8]) -> Result<(Seq, bool), Cause> {
     match (varint::decode(&mut value), value) {
         (Ok(first @ 1..), [] | [1]) => Ok((Seq(first), !value.is_empty())),
-        _ => Err(Code::UNSUPPORTED),
+        _ => Err(Cause::EventNumber),
     }
 }
 
-fn read_mentions(mut value: &[u8]) -> Result<Vec<MemberNo>, Code> {
+fn read_mentions(mut value: &[u8]) -> Result<Vec<MemberNo>, Cause> {
     let mut members: Vec<MemberNo> = Vec::new();
     while !value.is_empty() {
         let member = varint::decode(&mut value).ok().and_then(|member| u32::try_from(member).ok());
-        let member = MemberNo(member.ok_or(Code::UNSUPPORTED)?);
+        let member = MemberNo(member.ok_or(Cause::Mentions)?);
         if members.last().is_some_and(|&last| last >= member) {
-            return Err(Code::UNSUPPORTED);
+            return Err(Cause::Mentions);
         }
         if members.len() == MENTIONS_MAX {
-            return Err(Code::LIMIT);
+            return Err(Cause::TooManyMentions);
         }
         members.push(member);
     }
-    if members.is_empty() { Err(Code::UNSUPPORTED) } else { Ok(members) }
+    if members.is_empty() { Err(Cause::Mentions) } else { Ok(members) }
 }
 
 #[cfg(test)]
 mod tests {
     use super::*;
 
-    fn check(id: u16, value: &[u8]) -> Result<(), Code> {
+    fn check(id: u16, value: &[u8]) -> Result<(), Cause> {
         Attributes::new([(id, value)]).expect("short").as_ref().check_values()
     }
 
@@ -193,17 +193,17 @@ mod tests {
     fn values_of_another_form_are_refused() {
         // SPEC W-ATT-5: missing, zero, not the shortest form, followed by more.
         for value in [&[][..], &[0], &[0x40, 1], &[1, 2]] {
-            assert_eq!(check(TARGET, value), Err(Code::UNSUPPORTED), "{value:?}");
-            assert_eq!(check(THREAD, value), Err(Code::UNSUPPORTED), "{value:?}");
-            assert_eq!(check(REPLY_TO, value), Err(Code::UNSUPPORTED), "{value:?}");
+            assert_eq!(check(TARGET, value), Err(Cause::EventNumber), "{value:?}");
+            assert_eq!(check(THREAD, value), Err(Cause::EventNumber), "{value:?}");
+            assert_eq!(check(REPLY_TO, value), Err(Cause::EventNumber), "{value:?}");
         }
-        assert_eq!((check(SILENT, &[]), check(SILENT, &[1])), (Ok(()), Err(Code::UNSUPPORTED)));
+        assert_eq!((check(SILENT, &[]), check(SILENT, &[1])), (Ok(()), Err(Cause::Kind)));
         // None, falling, repeated, cut off, above 2³² − 1.
         for value in [&[][..], &[2, 1], &[1, 1], &[0x40], &[0xc0, 0, 0, 1, 0, 0, 0, 0]] {
-            assert_eq!(check(MENTIONS, value), Err(Code::UNSUPPORTED), "{value:?}");
+            assert_eq!(check(MENTIONS, value), Err(Cause::Mentions), "{value:?}");
         }
         let members: Vec<u8> = (0..=MENTIONS_MAX as u8).collect();
-        assert_eq!(check(MENTIONS, &members), Err(Code::LIMIT));
+        assert_eq!(check(MENTIONS, &members), Err(Cause::TooManyMentions));
         assert_eq!(check(MENTIONS, &members[1..]), Ok(()));
     }
 }

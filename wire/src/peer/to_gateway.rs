@@ -47,6 +47,7 @@ impl From<&Result<Answer, Refusal>> for GatewayWhat {
                 retry_after_ms: refusal.retry_after_ms,
                 leader: refusal.leader.map(|node| node.0),
                 limit: refusal.limit.map(|limit| limit as u32),
+                cause: refusal.cause.map(|cause| cause as u32),
             }),
         }
     }
@@ -103,13 +104,14 @@ fn known(message: proto::ToGateway) -> Result<ToGateway, DecodeError> {
             let ts = ts(published.ts)?;
             reply(Ok(Published { seq, ts, duplicate: published.duplicate }.into()))
         }
-        GatewayWhat::Refusal(proto::Refusal { code, retry_after_ms, leader, limit }) => {
+        GatewayWhat::Refusal(proto::Refusal { code, retry_after_ms, leader, limit, cause }) => {
             let limit = limit.and_then(crate::allowance::Limit::from_number);
             reply(Err(Refusal {
                 code: proto::code(code)?,
                 retry_after_ms,
                 leader: leader.map(NodeId),
                 limit,
+                cause: cause.and_then(crate::Cause::from_number),
             }))
         }
         GatewayWhat::Answer(bytes) => reply(Ok(unpack(&bytes, Answer::reader)?)),

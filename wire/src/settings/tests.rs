@@ -1,6 +1,6 @@
 use super::*;
 
-fn read(id: u16, value: &str) -> Result<Setting, Code> {
+fn read(id: u16, value: &str) -> Result<Setting, Cause> {
     Setting::read(id, value.as_bytes())
 }
 
@@ -46,11 +46,11 @@ fn changes_of_another_form_are_refused() {
     // SPEC W-SET-2
     let numbers = [(4, "\x03"), (4, "\x04"), (4, "\0\0"), (8, "\x01\x01"), (8, "@\x01"), (9, "\x02")];
     for (id, value) in numbers.into_iter().chain([(10, "x"), (12, "x")]) {
-        assert_eq!(read(id, value), Err(Code::UNSUPPORTED), "{id} {value:?}");
+        assert_eq!(read(id, value), Err(Cause::Setting), "{id} {value:?}");
     }
-    assert_eq!(Setting::read(8, &[0x80, 1, 0x51, 0x81]), Err(Code::LIMIT), "a day and a second");
-    assert_eq!(Setting::read(1, &[0xff]), Err(Code::BAD_UTF8));
-    assert_eq!(read(1, &"x".repeat(NAME_MAX + 1)), Err(Code::LIMIT));
+    assert_eq!(Setting::read(8, &[0x80, 1, 0x51, 0x81]), Err(Cause::SlowMode), "a day and a second");
+    assert_eq!(Setting::read(1, &[0xff]), Err(Cause::NotUtf8));
+    assert_eq!(read(1, &"x".repeat(NAME_MAX + 1)), Err(Cause::LongText));
 }
 
 #[test]
@@ -87,8 +87,8 @@ fn names_may_be_in_any_script_but_hide_nothing() {
     for refused in
         [" ", "a\tb", "a\nb", "\u{202e}ecila", "\u{3164}", "a\0", "\u{2800}", "\u{85}", "a\u{e000}"]
     {
-        assert_eq!(read(1, refused), Err(Code::LIMIT), "{refused:?}");
-        assert_eq!(read(3, refused), Err(Code::LIMIT), "{refused:?}");
+        assert_eq!(read(1, refused), Err(Cause::Illegible), "{refused:?}");
+        assert_eq!(read(3, refused), Err(Cause::Illegible), "{refused:?}");
     }
     assert_eq!(read(2, "a\n\nb\n"), Ok(Setting::Topic("a\n\nb".into())), "a topic may have several lines");
 }

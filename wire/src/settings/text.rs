@@ -7,7 +7,7 @@
 
 use core::ops::RangeInclusive;
 
-use crate::code::Code;
+use crate::cause::Cause;
 
 /// Control characters, line separators, overrides of the direction of text, and private characters.
 const REFUSED: [RangeInclusive<char>; 6] = [
@@ -64,12 +64,12 @@ pub fn legible(text: &str) -> Option<String> {
 }
 
 /// Reads a text of at most `max` bytes.
-pub(super) fn read(value: &[u8], max: usize, has_lines: bool) -> Result<Box<str>, Code> {
+pub(super) fn read(value: &[u8], max: usize, has_lines: bool) -> Result<Box<str>, Cause> {
     if value.len() > max {
-        return Err(Code::LIMIT);
+        return Err(Cause::LongText);
     }
-    let text = core::str::from_utf8(value).map_err(|_| Code::BAD_UTF8)?;
-    clean(text, has_lines).map(Into::into).ok_or(Code::LIMIT)
+    let text = core::str::from_utf8(value).map_err(|_| Cause::NotUtf8)?;
+    clean(text, has_lines).map(Into::into).ok_or(Cause::Illegible)
 }
 
 fn clean(text: &str, has_lines: bool) -> Option<String> {

@@ -351,7 +351,7 @@ impl Client {
     /// [`Error::Refused`] with [`Code::FORBIDDEN`] if the role of the user does not allow it, and with [`Code::LIMIT`]
     /// if a text is too long or has control characters.
     pub async fn configure(&self, channel: ChannelId, changes: &[Setting]) -> Result<Channel, Error> {
-        let changes = Setting::write_all(changes).map_err(Error::Refused)?;
+        let changes = Setting::write_all(changes).map_err(|cause| Error::Refused(cause.code()))?;
         self.ask(Configure { channel, changes }).await
     }
 
@@ -592,7 +592,7 @@ impl Client {
 fn guarded(channel: ChannelId, content: Content) -> Result<Content, Error> {
     if channel.is_encrypted() {
         Action::read_in(&channel, content.kind, content.attributes.as_ref(), &content.body)
-            .map_err(Error::Refused)?;
+            .map_err(|cause| Error::Refused(cause.code()))?;
     }
     Ok(content)
 }

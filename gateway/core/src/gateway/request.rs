@@ -4,6 +4,7 @@ use std::collections::BTreeMap;
 
 use throng_base::{Instant, Key};
 use throng_wire::allowance::Limit;
+use throng_wire::code::ClientRule;
 use throng_wire::frame::{
     ChannelClass, Create, ErrorFrame, ErrorScope, Fetch, Frame, Freshness, Inbox, Join, Leave, Moderate,
     Open, Ping, Pong, Publish, Read, Subscribe, Sync,
@@ -11,7 +12,7 @@ use throng_wire::frame::{
 use throng_wire::limits::ATTRIBUTES_MAX;
 use throng_wire::link::{Op, Refusal, Request, ToRouter};
 use throng_wire::{
-    Action, ChannelId, Code, NodeId, RequestId, Setting, ShardId, Tenant, UserId, UserSeq, varint,
+    Action, Cause, ChannelId, Code, NodeId, RequestId, Setting, ShardId, Tenant, UserId, UserSeq, varint,
 };
 
 use crate::gateway::Gateway;
@@ -51,8 +52,8 @@ impl Gateway {
     /// Forwards a request as it is, unless it is one of the few that the gateway completes or checks.
     fn request(&mut self, now: Instant, key: Key, request: RequestId, op: Op) {
         let Some(own) = self.sessions.get(key).map(|session| session.user) else { return };
-        if let Some(code) = fault(&op) {
-            return self.refuse(now, key, ErrorScope::Request(request), code, 0);
+        if let Some(cause) = fault(&op) {
+            return self.send_refusal(now, key, ErrorScope::Request(request), cause.into());
         }
         let named = |user| if user == UserId::NIL { own } else { user };
         let op = match op {
@@ -73,14 +74,14 @@ impl Gateway {
     fn publish(&mut self, now: Instant, key: Key, publish: Publish<'_>) {
         let scope = ErrorScope::Publish(publish.channel, publish.client_msg_id);
         if publish.body.len() > self.config.body_max {
-            return self.refuse(now, key, scope, Code::BODY_TOO_LARGE, 0);
+            return self.send_refusal(now, key, scope, Cause::BodyTooLarge.into());
         }
         if publish.attributes.as_bytes().len() > ATTRIBUTES_MAX {
-            return self.refuse(now, key, scope, Code::LIMIT, 0);
+            return self.send_refusal(now, key, scope, Cause::Attributes.into());
         }
         // The router checks this as well; checking here saves a round trip.
-        if let Err(code) = Action::read_in(&publish.channel, publish.kind, publish.attributes, publish.body) {
-            return self.refuse(now, key, scope, code, 0);
+        if let Err(cause) = Action::read_in(&publish.channel, publish.kind, publish.attributes, publish.body) {
+            return self.send_refusal(now, key, scope, cause.into());
         }
         self.ask(now, key, Purpose::Publish, publish.into());
     }
@@ -106,7 +107,7 @@ impl Gateway {
         let generation = self.routes.generation(self.routes.shard(subscribe.channel.slot()));
         let known = self.hub.find(&subscribe.channel).and_then(|index| session.subscription_to(index));
         if known.is_none() && session.subscriptions.len() >= SUBSCRIPTIONS_PER_SESSION {
-            return self.refuse(now, key, scope, Code::LIMIT, 0);
+            return self.send_refusal(now, key, scope, Cause::Subscriptions.into());
         }
         if !self.may_ask(session) || !self.has_place(session, SMALL_ANSWER) {
             return self.refuse(now, key, scope, Code::BUSY, BUSY_RETRY_MS);
@@ -311,7 +312,7 @@ impl Gateway {
         self.send_refusal(now, key, scope, Refusal::new(code, retry_after_ms));
     }
 
-    /// Does the same for a refusal that may name a limit.
+    /// Does the same for a refusal that may name a limit or a cause.
     pub(crate) fn send_refusal(&mut self, now: Instant, key: Key, scope: ErrorScope, refusal: Refusal) {
         match scope {
             ErrorScope::Publish(..) => self.counters.count_refused_send(refusal.code),
@@ -323,14 +324,16 @@ impl Gateway {
 
 pub(crate) fn error_frame(
     scope: ErrorScope,
-    Refusal { code, retry_after_ms, limit, .. }: Refusal,
+    Refusal { code, retry_after_ms, limit, cause, .. }: Refusal,
 ) -> Frame<'static> {
+    // A client that is to retry has nothing to change, and a busy server should send little (SPEC W-ERR-6).
+    let cause = cause.filter(|_| code.rule() != ClientRule::Retry);
     Frame::Error(ErrorFrame {
         scope,
         code,
         rule: code.rule(),
         retry_after_ms,
-        detail: limit.map_or("", Limit::name),
+        detail: limit.map(Limit::name).or(cause.map(Cause::sentence)).unwrap_or_default(),
     })
 }
 
@@ -360,11 +363,11 @@ pub(crate) fn unavailable() -> Refusal {
 }
 
 /// Returns the error in a client's request. The router checks the last two as well; checking here saves a round trip.
-fn fault(op: &Op) -> Option<Code> {
+fn fault(op: &Op) -> Option<Cause> {
     match op {
         // The id of a direct channel is derived from its users, so OPEN creates it.
-        Op::Create(create) if create.class == ChannelClass::Direct => Some(Code::UNSUPPORTED),
-        Op::Create(create) if create.channel.is_direct() => Some(Code::LIMIT), // SPEC W-CH-6
+        Op::Create(create) if create.class == ChannelClass::Direct => Some(Cause::CreateDirect),
+        Op::Create(create) if create.channel.is_direct() => Some(Cause::KeptId), // SPEC W-CH-6
         Op::Configure(configure) => Setting::read_all(configure.changes.as_ref()).err(),
         _ => None,
     }

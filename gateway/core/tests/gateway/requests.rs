@@ -26,7 +26,7 @@ fn fetch(request: u64, n: u8) -> Frame<'static> {
 }
 
 fn refusal(code: Code, leader: Option<NodeId>) -> Refusal {
-    Refusal { code, retry_after_ms: 0, leader, limit: None }
+    Refusal { code, retry_after_ms: 0, leader, limit: None, cause: None }
 }
 
 /// Sends a request of alice and answers it. Returns what her shard has got, and what she gets.

@@ -21,7 +21,7 @@ fn synced() -> Answer {
 }
 
 fn unavailable(leader: Option<NodeId>) -> Result<Answer, Refusal> {
-    Err(Refusal { code: Code::UNAVAILABLE, retry_after_ms: 0, leader, limit: None })
+    Err(Refusal { code: Code::UNAVAILABLE, retry_after_ms: 0, leader, limit: None, cause: None })
 }
 
 fn ask(world: &mut World, ticket: u64, op: Op) {

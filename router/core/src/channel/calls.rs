@@ -4,7 +4,7 @@
 
 use bytes::Bytes;
 use throng_wire::attributes::{Attributes, CALL};
-use throng_wire::code::Code;
+use throng_wire::cause::Cause;
 use throng_wire::event::{EventKind, Origin};
 use throng_wire::frame::{CallAction, CallState, CallStatus, CallUpdate, ChannelClass, Participant, Signal};
 use throng_wire::ids::{ClientMsgId, DeviceId, MemberNo, Seq, ServerTs, UserId};
@@ -67,7 +67,7 @@ impl Channel {
         let own = command.participant;
         let now = self.time(ts);
         let Some(member) = self.members.find_present(disk, &own.user)? else {
-            return Ok(Outcome::Refused(Code::NOT_FOUND));
+            return Ok(Outcome::Refused(Cause::NotMember));
         };
         let is_named = |call: &&Ongoing| command.action == CallAction::Start || call.seq == command.call;
         let call = self.call.as_deref().filter(is_named).cloned();
@@ -75,13 +75,13 @@ impl Channel {
             call.into_iter().for_each(|call| self.leave_call(now, member.number, call, command));
             return Ok(Outcome::Call);
         }
-        if let Err(code) = self.may_signal(&member, now) {
-            return Ok(Outcome::Refused(code));
+        if let Err(cause) = self.may_signal(&member, now) {
+            return Ok(Outcome::Refused(cause));
         }
         let Some(mut call) = call else {
             return match command.action {
                 CallAction::Start => self.begin_call(disk, now, &member, command),
-                _ => Ok(Outcome::Refused(Code::NO_TARGET)),
+                _ => Ok(Outcome::Refused(Cause::NoCall)),
             };
         };
         if call.has_rung_out(now) {
@@ -98,7 +98,7 @@ impl Channel {
             _ if call.find(&own.user).is_some() => {} // another device has answered first
             0 if command.action == CallAction::Start => return self.begin_call(disk, now, &member, command),
             0 => self.drop_call(now, member.number),
-            CALL_PARTICIPANTS_MAX.. => return Ok(Outcome::Refused(Code::LIMIT)),
+            CALL_PARTICIPANTS_MAX.. => return Ok(Outcome::Refused(Cause::CallFull)),
             _ => {
                 call.places.push((own, now));
                 call.answered.get_or_insert(now);
@@ -184,11 +184,11 @@ impl Channel {
     }
 
     /// Calls and signals need the right to post, and the consent of both users of a direct channel.
-    fn may_signal(&self, member: &MemberRecord, now: ServerTs) -> Result<(), Code> {
+    fn may_signal(&self, member: &MemberRecord, now: ServerTs) -> Result<(), Cause> {
         let is_awaited =
             self.class == ChannelClass::Direct && self.members.accepted() < self.members.present();
         if member.is_invited() || is_awaited || self.has_block() {
-            return Err(Code::FORBIDDEN);
+            return Err(Cause::NotAccepted);
         }
         authorize(self.role_of(member, now), &self.rules(), self.is_held, Operation::Post)
     }
@@ -200,10 +200,10 @@ impl Channel {
         now: ServerTs,
         (sender, device): (UserId, DeviceId),
         signal: &Signal,
-    ) -> Result<Result<Vec<UserId>, Code>, Fatal> {
+    ) -> Result<Result<Vec<UserId>, Cause>, Fatal> {
         let member = self.members.find_present(disk, &sender)?.filter(|_| !self.is_closed());
-        if let Err(code) = member.ok_or(Code::NOT_FOUND).and_then(|member| self.may_signal(&member, now)) {
-            return Ok(Err(code));
+        if let Err(cause) = member.ok_or(Cause::NotMember).and_then(|member| self.may_signal(&member, now)) {
+            return Ok(Err(cause));
         }
         let has_both = |call: &&Ongoing| {
             call.seq == signal.call
@@ -213,12 +213,12 @@ impl Channel {
         };
         let call = self.call.as_deref().filter(has_both);
         if signal.call != Seq(0) && call.is_none() {
-            return Ok(Err(Code::NO_TARGET));
+            return Ok(Err(Cause::NoCall));
         }
         if signal.user != UserId::NIL {
             return Ok(match self.members.find_present(disk, &signal.user)? {
-                None => Err(Code::NOT_FOUND),
-                Some(recipient) if recipient.is_invited() => Err(Code::FORBIDDEN),
+                None => Err(Cause::NotPresent),
+                Some(recipient) if recipient.is_invited() => Err(Cause::NotAccepted),
                 // The others hang up on a participant who was muted.
                 Some(recipient) if call.is_some() => {
                     self.may_signal(&recipient, now).map(|()| vec![signal.user])
@@ -229,7 +229,7 @@ impl Channel {
         let is_crowd = self.members.present() > SIGNAL_MEMBERS_MAX;
         match call {
             Some(call) if is_crowd || !call.may_ring(now) => return Ok(Ok(Vec::new())),
-            None if is_crowd => return Ok(Err(Code::LIMIT)),
+            None if is_crowd => return Ok(Err(Cause::SignalToAll)),
             _ => {}
         }
         let numbers = self.members.present_after(disk, MemberNo(0), SIGNAL_MEMBERS_MAX)?;

@@ -11,7 +11,7 @@
 use throng_base::planted::{Bug, is_planted};
 use throng_storage_core::state::{StateRead, Table};
 use throng_wire::attributes::CALL;
-use throng_wire::code::Code;
+use throng_wire::cause::Cause;
 use throng_wire::emoji::is_same;
 use throng_wire::event::{Event, EventKind, Origin};
 use throng_wire::frame::ChannelClass;
@@ -66,7 +66,7 @@ impl Channel {
         (member, now): (&MemberRecord, ServerTs),
         publish: &Publish,
         action: &Action<'_>,
-    ) -> Result<Result<Option<Plan>, Code>, Fatal> {
+    ) -> Result<Result<Option<Plan>, Cause>, Fatal> {
         let number = member.number;
         let seq = match *action {
             Action::Message if publish.attributes.as_ref().is_empty() => return Ok(Ok(None)),
@@ -75,7 +75,7 @@ impl Channel {
             Action::React { target, .. } | Action::Pin { target, .. } => target,
         };
         let Some(target) = self.message(state, replica, number, seq)? else {
-            return Ok(Err(Code::NO_TARGET));
+            return Ok(Err(Cause::NoMessage));
         };
         let operation = match (action, target.event.sender == number) {
             // The text of a call is the server's, and apps do not show it.
@@ -89,8 +89,8 @@ impl Channel {
             (Action::Pin { .. }, _) if self.class != ChannelClass::Direct => Operation::Pin,
             _ => Operation::React,
         };
-        if let Err(code) = authorize(self.role_of(member, now), &self.rules(), self.is_held, operation) {
-            return Ok(Err(code));
+        if let Err(cause) = authorize(self.role_of(member, now), &self.rules(), self.is_held, operation) {
+            return Ok(Err(cause));
         }
         let mut changed = self.changes.message(state, replica, &self.id, seq)?;
         let before = edit_origin(&changed);
@@ -100,14 +100,14 @@ impl Channel {
                 let own = self.changes.reactions(state, replica, &self.id, (seq, number))?;
                 match react(&mut changed, own, reaction) {
                     Ok(own) => Effect::React(own),
-                    Err(code) => return Ok(Err(code)),
+                    Err(cause) => return Ok(Err(cause)),
                 }
             }
             Action::Pin { is_pinned, .. } if changed.is_pinned == *is_pinned => {
-                return Ok(Err(Code::UNCHANGED));
+                return Ok(Err(Cause::Unchanged));
             }
             Action::Pin { is_pinned: true, .. } if self.has_all_pins(state, replica)? => {
-                return Ok(Err(Code::LIMIT));
+                return Ok(Err(Cause::Pins));
             }
             Action::Pin { is_pinned, .. } => {
                 changed.is_pinned = *is_pinned;
@@ -119,8 +119,8 @@ impl Channel {
             }
             Action::Edit { .. } | Action::Message => {
                 let edit = publish.attributes.as_ref();
-                if let Err(code) = self.add_mentions((state, replica), &mut changed, &target.event, edit)? {
-                    return Ok(Err(code));
+                if let Err(cause) = self.add_mentions((state, replica), &mut changed, &target.event, edit)? {
+                    return Ok(Err(cause));
                 }
                 changed.content = Current::Edited(self.edit_of(publish));
                 Effect::Edit(before)
@@ -151,7 +151,7 @@ impl Channel {
         changed: &mut Changed,
         message: &Event,
         edit: AttributesRef<'_>,
-    ) -> Result<Result<(), Code>, Fatal> {
+    ) -> Result<Result<(), Cause>, Fatal> {
         let named = edit.mentions();
         let sent = message.attributes.as_ref();
         if named.is_empty() || sent.mentions_all() {
@@ -165,7 +165,7 @@ impl Channel {
         }
         changed.mentions.extend(added.iter().map(|member| (self.head.next(), *member)));
         let fits = message.attributes.with_mentions(&changed.mentioned(None)).is_ok();
-        Ok(if fits && known.len() + added.len() <= MENTIONS_MAX { Ok(()) } else { Err(Code::LIMIT) })
+        Ok(if fits && known.len() + added.len() <= MENTIONS_MAX { Ok(()) } else { Err(Cause::TooManyMentions) })
     }
 
     /// Checks the events that a message names, and adds it to its thread (SPEC W-ATT-5, W-THR-1).
@@ -175,19 +175,19 @@ impl Channel {
         replica: Replica,
         number: MemberNo,
         attributes: AttributesRef<'_>,
-    ) -> Result<Result<Option<Plan>, Code>, Fatal> {
+    ) -> Result<Result<Option<Plan>, Cause>, Fatal> {
         if attributes.reply_to().is_some_and(|event| event > self.head) {
-            return Ok(Err(Code::NO_TARGET));
+            return Ok(Err(Cause::NoMessage));
         }
         let Some(first) = attributes.thread() else { return Ok(Ok(None)) };
         let target = self.readable(state, replica, number, first)?;
         let Some(target) = target.filter(|first| first.event.attributes.as_ref().thread().is_none()) else {
-            return Ok(Err(Code::NO_TARGET));
+            return Ok(Err(Cause::NoThread));
         };
         let mut changed = self.changes.message(state, replica, &self.id, first)?;
         // A thread belongs to all who have replied, so it outlives its first message.
         if target.is_erased() && changed.replies == 0 {
-            return Ok(Err(Code::NO_TARGET));
+            return Ok(Err(Cause::NoThread));
         }
         self.add_reply((state, replica), &mut changed, &target.event, (number, attributes))?;
         Ok(Ok(Some(Plan { target, changed, effect: Effect::Reply })))
@@ -386,7 +386,7 @@ fn edit_origin(changed: &Changed) -> Option<Origin> {
     }
 }
 
-fn react(changed: &mut Changed, mut own: OwnEmoji, reaction: &Reaction<'_>) -> Result<OwnEmoji, Code> {
+fn react(changed: &mut Changed, mut own: OwnEmoji, reaction: &Reaction<'_>) -> Result<OwnEmoji, Cause> {
     changed.react(&mut own, reaction)?;
     Ok(own)
 }

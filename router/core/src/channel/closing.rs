@@ -1,7 +1,7 @@
 //! Deleting a group (SPEC W-CH-10).
 
 use bytes::Bytes;
-use throng_wire::code::Code;
+use throng_wire::cause::Cause;
 use throng_wire::event::EventKind;
 use throng_wire::frame::ChannelClass;
 use throng_wire::ids::{MemberNo, Seq, ServerTs, UserId};
@@ -20,15 +20,15 @@ impl Channel {
     /// Erases the settings, and hides all earlier events.
     pub(crate) fn close(&mut self, disk: Disk<'_>, ts: ServerTs, user: &UserId) -> Result<Outcome, Fatal> {
         let Some(actor) = self.members.find_present(disk, user)? else {
-            return Ok(Outcome::Refused(Code::NOT_FOUND));
+            return Ok(Outcome::Refused(Cause::NotMember));
         };
         if self.class == ChannelClass::Direct {
-            return Ok(Outcome::Refused(Code::UNSUPPORTED));
+            return Ok(Outcome::Refused(Cause::Direct));
         }
-        if let Err(code) =
+        if let Err(cause) =
             authorize(self.role_of(&actor, self.time(ts)), &self.rules(), self.is_held, Operation::Close)
         {
-            return Ok(Outcome::Refused(code));
+            return Ok(Outcome::Refused(cause));
         }
         Ok(self.close_as(ts, actor.number))
     }
@@ -42,7 +42,7 @@ impl Channel {
     ) -> Result<Outcome, Fatal> {
         let may_close = self.members.ever() == 1 && self.class != ChannelClass::Direct && !self.is_held;
         let member = self.members.find(disk, user)?.filter(|_| may_close);
-        Ok(member.map_or(Outcome::Refused(Code::FORBIDDEN), |member| self.close_as(ts, member.number)))
+        Ok(member.map_or(Outcome::Refused(Cause::NeedsOwner), |member| self.close_as(ts, member.number)))
     }
 
     fn close_as(&mut self, ts: ServerTs, actor: MemberNo) -> Outcome {

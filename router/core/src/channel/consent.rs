@@ -3,7 +3,7 @@
 //! An invited member may read, but shows no presence and counts towards no limit of size. Accepting always comes with an
 //! event, the member's own or ACCEPTED, so inboxes learn of it by a higher head.
 
-use throng_wire::code::Code;
+use throng_wire::cause::Cause;
 use throng_wire::event::{EventKind, Membership};
 use throng_wire::frame::{ChannelClass, Role};
 use throng_wire::ids::{MemberNo, ServerTs};
@@ -75,7 +75,7 @@ impl Channel {
         member: &MemberRecord,
     ) -> Result<Outcome, Fatal> {
         if !self.may_accept(limits, member) {
-            return Ok(Outcome::Refused(Code::LIMIT));
+            return Ok(Outcome::Refused(Cause::ChannelFull));
         }
         self.accept(disk, ts, member)?;
         self.outcome(disk, member.number)

@@ -1,6 +1,6 @@
 //! Invitation links. A link is not stored: it names a member and an event, and the channel decides whether it still holds.
 
-use throng_wire::code::Code;
+use throng_wire::cause::Cause;
 use throng_wire::frame::{ChannelClass, Invitation};
 use throng_wire::ids::ServerTs;
 
@@ -17,14 +17,14 @@ impl Channel {
         disk: Disk<'_>,
         ts: ServerTs,
         Invitation { inviter, head }: Invitation,
-    ) -> Result<Result<(), Code>, Fatal> {
-        Ok(self.members.find_present(disk, &inviter)?.ok_or(Code::NOT_FOUND).and_then(|record| {
+    ) -> Result<Result<(), Cause>, Fatal> {
+        Ok(self.members.find_present(disk, &inviter)?.ok_or(Cause::NotMember).and_then(|record| {
             if self.class == ChannelClass::Direct {
-                return Err(Code::UNSUPPORTED);
+                return Err(Cause::Direct);
             }
             authorize(self.role_of(&record, self.time(ts)), &self.rules(), self.is_held, Operation::Add)?;
             let is_revoked = head.min(self.head) < self.invitations_from().max(record.added.mark.seq);
-            if is_revoked || record.is_invited() { Err(Code::FORBIDDEN) } else { Ok(()) }
+            if is_revoked || record.is_invited() { Err(Cause::InvitationEnded) } else { Ok(()) }
         }))
     }
 
@@ -41,7 +41,7 @@ impl Channel {
         // An invitation from beyond the head stands for all time, and is not newer than a removal.
         let has_left = left.is_some_and(|left| left.seq > invitation.head || invitation.head > self.head);
         if has_left || self.check_invitation(disk, ts, invitation)?.is_err() {
-            return Ok(Outcome::Refused(Code::NOT_FOUND));
+            return Ok(Outcome::Refused(Cause::NotMember));
         }
         self.admit(disk, ts, limits, &Change { channel, tenant, actor: user, user }, false)
     }

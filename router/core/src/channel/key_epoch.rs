@@ -2,7 +2,7 @@
 
 use bytes::Bytes;
 use throng_base::planted::{Bug, is_planted};
-use throng_wire::code::Code;
+use throng_wire::cause::Cause;
 use throng_wire::event::EventKind;
 use throng_wire::frame::{Commit, KeyHolder};
 use throng_wire::ids::{MemberNo, ServerTs, UserId};
@@ -115,9 +115,9 @@ impl Channel {
     }
 
     /// Checks that a send is encrypted for the members and devices of this moment (SPEC W-KEY-4).
-    pub(super) fn check_key_epoch(&self, publish: &Publish) -> Result<(), Code> {
+    pub(super) fn check_key_epoch(&self, publish: &Publish) -> Result<(), Cause> {
         match self.keys.as_ref().zip(mls::key_epoch_of(&self.id, &publish.body)) {
-            Some((keys, named)) if keys.is_stale() || named != keys.number => Err(Code::STALE_KEYS),
+            Some((keys, named)) if keys.is_stale() || named != keys.number => Err(Cause::StaleKeys),
             _ => Ok(()),
         }
     }
@@ -127,12 +127,12 @@ impl Channel {
         &mut self,
         disk: Disk<'_>,
         user: &UserId,
-    ) -> Result<Result<(MemberNo, &mut KeyEpoch), Code>, Fatal> {
-        let Some(member) = self.members.find_present(disk, user)? else { return Ok(Err(Code::NOT_FOUND)) };
+    ) -> Result<Result<(MemberNo, &mut KeyEpoch), Cause>, Fatal> {
+        let Some(member) = self.members.find_present(disk, user)? else { return Ok(Err(Cause::NotMember)) };
         if self.is_blocked(user) {
-            return Ok(Err(Code::FORBIDDEN));
+            return Ok(Err(Cause::Blocked));
         }
-        Ok(self.keys.as_deref_mut().map(|keys| (member.number, keys)).ok_or(Code::UNSUPPORTED))
+        Ok(self.keys.as_deref_mut().map(|keys| (member.number, keys)).ok_or(Cause::NotEncrypted))
     }
 
     /// Applies RELAY (SPEC W-KEY-17).
@@ -145,7 +145,7 @@ impl Channel {
     ) -> Result<Outcome, Fatal> {
         let (member, keys) = match self.key_writer(disk, user)? {
             Ok(found) => found,
-            Err(code) => return Ok(Outcome::Refused(code)),
+            Err(cause) => return Ok(Outcome::Refused(cause)),
         };
         if let Err(refusal) = keys.relays.admit(user, ts, RELAY_EVERY_MS) {
             return Ok(refusal);
@@ -163,18 +163,18 @@ impl Channel {
     ) -> Result<Result<Piece, Outcome>, Fatal> {
         let (member, keys) = match self.key_writer(disk, user)? {
             Ok(found) => found,
-            Err(code) => return Ok(Err(Outcome::Refused(code))),
+            Err(cause) => return Ok(Err(Outcome::Refused(cause))),
         };
         let is_second = is_planted(Bug::TwoCommitsInOneEpoch) && commit.key_epoch + 1 == keys.number;
         if (commit.key_epoch != keys.number && !is_second) || commit.changes > keys.changes {
-            return Ok(Err(Outcome::Refused(Code::STALE_KEYS)));
+            return Ok(Err(Outcome::Refused(Cause::StaleKeys)));
         }
         let (id, stored) = keys.arriving;
         let replaced = match id == commit.summary.id {
             true if commit.piece < stored => return Ok(Ok(Piece::Repeated)),
             true if commit.piece == stored => 0,
             false if commit.piece == 0 => stored,
-            _ => return Ok(Err(Outcome::Refused(Code::STALE_KEYS))),
+            _ => return Ok(Err(Outcome::Refused(Cause::StaleKeys))),
         };
         // The first piece counts, because it can discard the incomplete commit of another member.
         if commit.piece == 0

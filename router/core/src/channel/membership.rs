@@ -8,7 +8,7 @@
 //!
 //! The rules of a channel may restrict who adds users. Banned users cannot join or be added.
 
-use throng_wire::code::Code;
+use throng_wire::cause::Cause;
 use throng_wire::event::{EventKind, Membership, Restriction};
 use throng_wire::frame::{ChannelClass, Mark, Role};
 use throng_wire::ids::{ChannelId, MemberNo, Seq, ServerTs, UserId};
@@ -37,21 +37,24 @@ impl Channel {
         limits: &GroupLimits,
         keyed: Keyed,
         shards: u32,
-    ) -> Result<Result<(Self, Outcome), Code>, Fatal> {
-        if create.members.len() > CREATE_MEMBERS_MAX || takes_kept_id(create.class, &create.channel) {
-            return Ok(Err(Code::LIMIT));
+    ) -> Result<Result<(Self, Outcome), Cause>, Fatal> {
+        if takes_kept_id(create.class, &create.channel) {
+            return Ok(Err(Cause::KeptId));
+        }
+        if create.members.len() > CREATE_MEMBERS_MAX {
+            return Ok(Err(Cause::FirstMembers));
         }
         if create.class == ChannelClass::Open && create.channel.is_encrypted() {
-            return Ok(Err(Code::UNSUPPORTED)); // SPEC W-KEY-1
+            return Ok(Err(Cause::OpenEncrypted)); // SPEC W-KEY-1
         }
         let members = first_members(create);
         if create.class == ChannelClass::Direct && !is_direct_pair(create, &members) {
-            return Ok(Err(Code::CONFLICT));
+            return Ok(Err(Cause::IdTaken));
         }
         if (!create.needs_consent && members.len() > limits.members_max(create.class))
             || members.iter().filter(|user| user.is_program()).count() > PROGRAMS_PER_PERSON_MAX
         {
-            return Ok(Err(Code::LIMIT));
+            return Ok(Err(Cause::ChannelFull));
         }
         let content = content_of(create.class, &members);
         let Create { channel: id, tenant, user, class, .. } = *create;
@@ -79,7 +82,7 @@ impl Channel {
         create: &Create,
     ) -> Result<Outcome, Fatal> {
         if takes_kept_id(create.class, &create.channel) {
-            return Ok(Outcome::Refused(Code::LIMIT)); // as for a missing channel, so that strangers learn nothing
+            return Ok(Outcome::Refused(Cause::KeptId)); // as for a missing channel, so that strangers learn nothing
         }
         let members = first_members(create);
         let same = match create.class {
@@ -90,7 +93,7 @@ impl Channel {
         // Another tenant learns only that the id is taken (SPEC W-TEN-1).
         let same = same && self.tenant == create.tenant;
         match self.members.find_present(disk, &create.user)?.filter(|_| same) {
-            None => Ok(Outcome::Refused(Code::CONFLICT)),
+            None => Ok(Outcome::Refused(Cause::IdTaken)),
             Some(member) if self.class == ChannelClass::Direct => self.join_again(disk, ts, limits, &member),
             Some(member) => self.outcome(disk, member.number),
         }
@@ -108,7 +111,7 @@ impl Channel {
         let joins_open = self.class == ChannelClass::Open && change.actor == change.user;
         match joins_open || self.members.find_present(disk, &change.actor)?.is_some() {
             true => self.admit(disk, ts, limits, change, needs_consent),
-            false => Ok(Outcome::Refused(Code::NOT_FOUND)),
+            false => Ok(Outcome::Refused(Cause::NotMember)),
         }
     }
 
@@ -133,7 +136,7 @@ impl Channel {
             };
         }
         if self.class == ChannelClass::Direct {
-            return Ok(Outcome::Refused(Code::UNSUPPORTED));
+            return Ok(Outcome::Refused(Cause::Direct));
         }
         let others = self.members.of_same_person(disk, &change.user)?;
         let record =
@@ -143,25 +146,25 @@ impl Channel {
             || known.is_some_and(|former| former.user.is_webhook())
         {
             // The user learns no more than any other user who is not a member.
-            return Ok(Outcome::Refused(if joins_self { Code::NOT_FOUND } else { Code::FORBIDDEN }));
+            return Ok(Outcome::Refused(if joins_self { Cause::NotMember } else { Cause::Banned }));
         }
         if joins_self && known.is_some_and(|former| returns_too_soon(&former, now)) {
-            return Ok(Outcome::Refused(Code::LIMIT));
+            return Ok(Outcome::Refused(Cause::ReturnsTooSoon));
         }
         let actor = if joins_self { None } else { self.members.find_present(disk, &change.actor)? };
         let operation = if known.is_some() { Operation::AddAgain } else { Operation::Add };
         if let Some(actor) = &actor
-            && let Err(code) = authorize(self.role_of(actor, now), &self.rules(), self.is_held, operation)
+            && let Err(cause) = authorize(self.role_of(actor, now), &self.rules(), self.is_held, operation)
         {
-            return Ok(Outcome::Refused(code));
+            return Ok(Outcome::Refused(cause));
         }
         let admission =
             if joins_self { Admission::Complete } else { admission(known.as_ref(), needs_consent) };
-        if let Err(code) = check_addition(actor.as_ref(), change.user, &others) {
-            return Ok(Outcome::Refused(code));
+        if let Err(cause) = check_addition(actor.as_ref(), change.user, &others) {
+            return Ok(Outcome::Refused(cause));
         }
         if !self.has_room(limits, actor.as_ref(), known.is_some(), admission) {
-            return Ok(Outcome::Refused(Code::LIMIT));
+            return Ok(Outcome::Refused(Cause::ChannelFull));
         }
         if let Some(actor) = &actor {
             self.accept_implicitly(disk, ts, actor)?;
@@ -187,19 +190,19 @@ impl Channel {
             return self.outcome(disk, former.number); // a repeated request is harmless
         }
         let Some(actor) = self.members.find_present(disk, &change.actor)? else {
-            return Ok(Outcome::Refused(Code::NOT_FOUND));
+            return Ok(Outcome::Refused(Cause::NotMember));
         };
         if self.class == ChannelClass::Direct {
-            return Ok(Outcome::Refused(Code::UNSUPPORTED));
+            return Ok(Outcome::Refused(Cause::Direct));
         }
         let role = known.map_or(Role::Reader, |record| record.role);
         let own = self.role_of(&actor, self.time(ts));
         let operation = Operation::Restrict(role);
-        if !leaves_self && let Err(code) = authorize(own, &self.rules(), self.is_held, operation) {
-            return Ok(Outcome::Refused(code));
+        if !leaves_self && let Err(cause) = authorize(own, &self.rules(), self.is_held, operation) {
+            return Ok(Outcome::Refused(cause));
         }
         let Some(member) = known else {
-            return Ok(Outcome::Refused(Code::NOT_FOUND));
+            return Ok(Outcome::Refused(Cause::NeverMember));
         };
         if member.is_present() {
             self.remove_member(disk, ts, member.number, actor.number)?;

@@ -3,7 +3,7 @@
 //! A sanction is copied to each record of the person when it is imposed, and when one of them joins. A send therefore needs only
 //! the record of its sender, except in slow mode.
 
-use throng_wire::code::Code;
+use throng_wire::cause::Cause;
 use throng_wire::event::Restriction;
 use throng_wire::frame::{Measure, Role};
 use throng_wire::ids::{ServerTs, UserId};
@@ -49,14 +49,14 @@ pub(super) fn check_addition(
     actor: Option<&MemberRecord>,
     user: UserId,
     others: &[MemberRecord],
-) -> Result<(), Code> {
+) -> Result<(), Cause> {
     let programs_max = match actor.filter(|actor| actor.role < Role::Admin).map(|actor| actor.user) {
         Some(actor) if actor.person() != user.person() => PROGRAMS_PER_PERSON_MAX / 4,
-        Some(actor) if actor.is_program() => return Err(Code::FORBIDDEN),
+        Some(actor) if actor.is_program() => return Err(Cause::OwnPrograms),
         _ => PROGRAMS_PER_PERSON_MAX,
     };
     let programs = others.iter().filter(|other| other.user.is_program() && other.is_present()).count();
-    if user.is_program() && programs >= programs_max { Err(Code::LIMIT) } else { Ok(()) }
+    if user.is_program() && programs >= programs_max { Err(Cause::Programs) } else { Ok(()) }
 }
 
 impl Channel {

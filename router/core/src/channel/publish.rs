@@ -3,7 +3,7 @@
 use throng_base::planted::{Bug, is_planted};
 use throng_storage_core::state::StateRead;
 use throng_wire::Action;
-use throng_wire::code::Code;
+use throng_wire::cause::Cause;
 use throng_wire::event::{EventKind, Origin};
 use throng_wire::frame::Role;
 use throng_wire::ids::{ClientMsgId, MemberNo, Seq, ServerTs, UserId};
@@ -44,15 +44,15 @@ impl Channel {
         are_blobs_available: bool,
     ) -> Result<Outcome, Fatal> {
         let Some(member) = self.members.find((state, replica), &publish.user)? else {
-            return Ok(Outcome::Refused(Code::NOT_FOUND));
+            return Ok(Outcome::Refused(Cause::NotMember));
         };
         let action = match Action::read_in(&self.id, publish.kind, publish.attributes.as_ref(), &publish.body)
         {
             Ok(action) => action,
-            Err(code) => return Ok(Outcome::Refused(code)),
+            Err(cause) => return Ok(Outcome::Refused(cause)),
         };
         if publish.client_msg_id.0 > CLIENT_MSG_ID_MAX {
-            return Ok(Outcome::Refused(Code::LIMIT));
+            return Ok(Outcome::Refused(Cause::MessageId));
         }
         let MemberRecord { number, evicted, .. } = member;
         let key = (number, publish.device);
@@ -65,19 +65,19 @@ impl Channel {
         let lookup = record.look_up(sent, &attempt, short(&hash));
         Ok(match self.with_planted_bugs(lookup, ts) {
             Lookup::Remembered { seq, ts } => Outcome::Published { seq, ts, duplicate: true },
-            Lookup::Conflict => Outcome::Refused(Code::CONFLICT),
-            Lookup::Forgotten => Outcome::Refused(Code::UNKNOWN_OUTCOME),
+            Lookup::Conflict => Outcome::Refused(Cause::MessageIdTaken),
+            Lookup::Forgotten => Outcome::Refused(Cause::Forgotten),
             Lookup::Evicted => return self.give_up(state, replica, key, sent),
             // A sender without permission gets this answer before any other.
-            _ if !member.is_present() => Outcome::Refused(Code::NOT_FOUND),
-            Lookup::TooEarly => Outcome::Refused(Code::OUT_OF_ORDER),
-            Lookup::Beyond => Outcome::Refused(Code::TOO_MANY_INFLIGHT),
+            _ if !member.is_present() => Outcome::Refused(Cause::NotMember),
+            Lookup::TooEarly => Outcome::Refused(Cause::OutOfOrder),
+            Lookup::Beyond => Outcome::Refused(Cause::TooManyInflight),
             // Messages that were sent before the block can still be deleted.
             Lookup::New if publish.kind != EventKind::DELETE && self.is_blocked(&publish.user) => {
-                Outcome::Refused(Code::FORBIDDEN)
+                Outcome::Refused(Cause::Blocked)
             }
-            Lookup::New if !self.may_accept(limits, &member) => Outcome::Refused(Code::LIMIT),
-            Lookup::New if !are_blobs_available => Outcome::Refused(Code::NO_TARGET),
+            Lookup::New if !self.may_accept(limits, &member) => Outcome::Refused(Cause::ChannelFull),
+            Lookup::New if !are_blobs_available => Outcome::Refused(Cause::NoUpload),
             Lookup::New => {
                 let now = self.time(ts);
                 if let Err(refusal) = self.may_send((state, replica), (&member, now), &publish)? {
@@ -85,7 +85,7 @@ impl Channel {
                 }
                 let plan = match self.plan(state, replica, (&member, now), &publish, &action)? {
                     Ok(plan) => plan,
-                    Err(code) => return Ok(Outcome::Refused(code)),
+                    Err(cause) => return Ok(Outcome::Refused(cause)),
                 };
                 if !self.devices.has(key) {
                     self.admit_device(state, replica, number)?;
@@ -124,11 +124,11 @@ impl Channel {
         disk: Disk<'_>,
         ts: ServerTs,
         user: &UserId,
-    ) -> Result<Result<(), Code>, Fatal> {
-        let Some(member) = self.members.find_present(disk, user)? else { return Ok(Err(Code::NOT_FOUND)) };
+    ) -> Result<Result<(), Cause>, Fatal> {
+        let Some(member) = self.members.find_present(disk, user)? else { return Ok(Err(Cause::NotMember)) };
         let role = self.role_of(&member, self.time(ts));
         Ok(match self.is_blocked(user) {
-            true => Err(Code::FORBIDDEN),
+            true => Err(Cause::Blocked),
             false => authorize(role, &self.rules(), self.is_held, Operation::Post),
         })
     }
@@ -210,13 +210,13 @@ impl Channel {
             if self.members.given((state, replica), key.0)?.evicted >= self.head {
                 // Over a thousand other devices sent since the newest event, so this record would count as evicted at
                 // once.
-                return Ok(Outcome::Refused(Code::BUSY));
+                return Ok(Outcome::Refused(Cause::Busy));
             }
             self.devices.add(key, Record::new(true));
         }
         let head = self.head;
         self.devices.change(key).give_up(sent, head);
-        Ok(Outcome::Refused(Code::UNKNOWN_OUTCOME))
+        Ok(Outcome::Refused(Cause::Forgotten))
     }
 
     /// Counts a device that has no record yet. If the member is at the device limit, older records are evicted.

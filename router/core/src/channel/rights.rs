@@ -13,7 +13,7 @@
 //! A muted member counts as a reader. The service reads all events of its tenant, and changes none (`Channel::reader`).
 
 use throng_wire::Rules;
-use throng_wire::code::Code;
+use throng_wire::cause::Cause;
 use throng_wire::frame::Role;
 
 /// An operation of a member that not every member may do everywhere.
@@ -60,31 +60,34 @@ pub(super) enum Operation {
 /// Decides whether a member with this role may do something. A channel under legal hold keeps all texts.
 ///
 /// # Errors
-/// [`Code::FORBIDDEN`].
-pub(super) fn authorize(role: Role, rules: &Rules, is_held: bool, operation: Operation) -> Result<(), Code> {
-    let is_allowed = match operation {
-        Operation::Post => role >= rules.post,
-        Operation::MentionAll => role >= rules.mention_all,
-        Operation::EditOwn => role >= rules.post && !is_held,
-        Operation::EditOther => false,
-        Operation::DeleteOwn => !is_held,
-        Operation::DeleteOther => role >= Role::Admin && !is_held,
-        Operation::React => role >= Role::Member,
-        Operation::Add => role >= rules.add,
+/// A cause with the code FORBIDDEN. It names the hold only to those who could do it otherwise.
+pub(super) fn authorize(role: Role, rules: &Rules, is_held: bool, operation: Operation) -> Result<(), Cause> {
+    let (is_allowed, cause) = match operation {
+        Operation::Post | Operation::EditOwn => (role >= rules.post, Cause::MayNotPost),
+        Operation::MentionAll => (role >= rules.mention_all, Cause::MayNotMentionAll),
+        Operation::EditOther => (false, Cause::NotAuthor),
+        Operation::DeleteOwn => (!is_held, Cause::Held),
+        Operation::DeleteOther | Operation::ChangeRules => (role >= Role::Admin, Cause::NeedsAdmin),
+        Operation::React => (role >= Role::Member, Cause::MayNotReact),
+        Operation::Add => (role >= rules.add, Cause::MayNotAdd),
         Operation::AddAgain => {
             let may_delete = authorize(role, rules, is_held, Operation::DeleteOther).is_ok();
-            role >= rules.add && (may_delete || !rules.hides_history)
+            (role >= rules.add && (may_delete || !rules.hides_history), Cause::MayNotAdd)
         }
-        Operation::Rename | Operation::Pin => role >= rules.rename,
-        Operation::ChangeRules => role >= Role::Admin,
-        Operation::Close => role == Role::Owner && !is_held,
-        Operation::Restrict(other) => role >= Role::Admin && role > other,
+        Operation::Rename | Operation::Pin => (role >= rules.rename, Cause::MayNotRename),
+        Operation::Close => (role == Role::Owner, Cause::NeedsOwner),
+        Operation::Restrict(other) => (role >= Role::Admin && role > other, Cause::NeedsHigherRole),
         Operation::ChangeRole { from, to } => {
-            role >= Role::Admin && role > from && (role > to || role == Role::Owner)
+            (role >= Role::Admin && role > from && (role > to || role == Role::Owner), Cause::NeedsHigherRole)
         }
-        Operation::StepDown(to) => role >= to,
+        Operation::StepDown(to) => (role >= to, Cause::NeedsHigherRole),
     };
-    if is_allowed { Ok(()) } else { Err(Code::FORBIDDEN) }
+    let erases = matches!(operation, Operation::EditOwn | Operation::DeleteOther | Operation::Close);
+    match is_allowed {
+        true if erases && is_held => Err(Cause::Held),
+        true => Ok(()),
+        false => Err(cause),
+    }
 }
 
 #[cfg(test)]

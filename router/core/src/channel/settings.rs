@@ -3,7 +3,7 @@
 
 use bytes::Bytes;
 use throng_storage_core::state::StateRead;
-use throng_wire::code::Code;
+use throng_wire::cause::Cause;
 use throng_wire::event::EventKind;
 use throng_wire::frame::ChannelClass;
 use throng_wire::ids::{BlobId, MemberNo, Seq, ServerTs};
@@ -138,12 +138,12 @@ impl Channel {
         is_photo_pending: bool,
     ) -> Result<Outcome, Fatal> {
         let Some(member) = self.members.find_present((state, replica), &configure.user)? else {
-            return Ok(Outcome::Refused(Code::NOT_FOUND));
+            return Ok(Outcome::Refused(Cause::NotMember));
         };
         let actor = member.number;
         let mut changes = match self.may_configure(&member, self.time(ts), configure) {
             Ok(allowed) => allowed,
-            Err(code) => return Ok(Outcome::Refused(code)),
+            Err(cause) => return Ok(Outcome::Refused(cause)),
         };
         let mut row = self.settings.row.as_deref().cloned().unwrap_or_default();
         let before = row.values.write();
@@ -153,12 +153,12 @@ impl Channel {
         }
         let photo = Setting::photo_in(&row.values.avatar);
         if photo.is_some() && photo != self.photo() && !is_photo_pending {
-            return Ok(Outcome::Refused(Code::NO_TARGET)); // SPEC W-SET-11
+            return Ok(Outcome::Refused(Cause::NoUpload)); // SPEC W-SET-11
         }
         let changes = Setting::write_all(&changes).expect("a part of the request");
         let replaces = |id| changes.as_ref().get(id).is_some() && before.as_ref().get(id).is_some();
         if self.is_held && (1..=TEXTS as u16).any(replaces) {
-            return Ok(Outcome::Refused(Code::FORBIDDEN)); // like an edit: the old text must not be erased
+            return Ok(Outcome::Refused(Cause::Held)); // like an edit: the old text must not be erased
         }
         let body = Bytes::copy_from_slice(changes.as_ref().as_bytes());
         let seq = self.append_salted(ts, EventKind::SETTINGS, actor, body, configure.salt);
@@ -194,13 +194,13 @@ impl Channel {
         actor: &MemberRecord,
         now: ServerTs,
         configure: &Configure,
-    ) -> Result<Vec<Setting>, Code> {
+    ) -> Result<Vec<Setting>, Cause> {
         if self.class == ChannelClass::Direct {
-            return Err(Code::UNSUPPORTED);
+            return Err(Cause::Direct);
         }
         let changes = Setting::read_all(configure.changes.as_ref())?;
         if self.class != ChannelClass::Open && changes.contains(&Setting::Listed(true)) {
-            return Err(Code::UNSUPPORTED);
+            return Err(Cause::OnlyOpenIsListed);
         }
         let is_description = changes.iter().all(Setting::is_description);
         let operation = if is_description { Operation::Rename } else { Operation::ChangeRules };

@@ -2,7 +2,7 @@
 //! replica's clock.
 
 use throng_base::planted::{Bug, is_planted};
-use throng_wire::code::Code;
+use throng_wire::cause::Cause;
 use throng_wire::event::{EventKind, Membership, Restriction, Standing};
 use throng_wire::frame::{ChannelClass, Measure, Role};
 use throng_wire::ids::{MemberNo, ServerTs};
@@ -39,10 +39,10 @@ impl Channel {
     ) -> Result<Outcome, Fatal> {
         let now = self.time(ts);
         let Some(actor) = self.members.find_present(disk, &moderate.actor)? else {
-            return Ok(Outcome::Refused(Code::NOT_FOUND));
+            return Ok(Outcome::Refused(Cause::NotMember));
         };
         if self.class == ChannelClass::Direct {
-            return Ok(Outcome::Refused(Code::UNSUPPORTED));
+            return Ok(Outcome::Refused(Cause::Direct));
         }
         let known = self.members.find(disk, &moderate.user)?;
         let role = known.map_or(Role::Reader, |record| record.role);
@@ -51,19 +51,19 @@ impl Channel {
             Measure::Role(to) => Operation::ChangeRole { from: role, to },
             Measure::Mute(_) | Measure::Ban(_) => Operation::Restrict(role),
         };
-        if let Err(code) = authorize(self.role_of(&actor, now), &self.rules(), self.is_held, operation) {
-            return Ok(Outcome::Refused(code));
+        if let Err(cause) = authorize(self.role_of(&actor, now), &self.rules(), self.is_held, operation) {
+            return Ok(Outcome::Refused(cause));
         }
         // SPEC W-MOD-8: a bot that is an admin must not lift sanctions against its owner, or the owner's other bots.
         let is_own = moderate.user.person() == moderate.actor.person() && moderate.user != moderate.actor;
         if is_own && moderate.actor.is_program() && actor.role < Role::Owner {
-            return Ok(Outcome::Refused(Code::FORBIDDEN));
+            return Ok(Outcome::Refused(Cause::OwnPrograms));
         }
         let Some(record) = known else {
-            return Ok(Outcome::Refused(Code::NOT_FOUND));
+            return Ok(Outcome::Refused(Cause::NeverMember));
         };
-        if let Err(code) = self.impose(disk, ts, &actor, &record, moderate.measure)? {
-            return Ok(Outcome::Refused(code));
+        if let Err(cause) = self.impose(disk, ts, &actor, &record, moderate.measure)? {
+            return Ok(Outcome::Refused(cause));
         }
         self.extend_measure(disk, ts, &actor, (&record, moderate.measure))?;
         self.outcome(disk, record.number)
@@ -77,10 +77,10 @@ impl Channel {
         actor: &MemberRecord,
         record: &MemberRecord,
         measure: Measure,
-    ) -> Result<Result<(), Code>, Fatal> {
+    ) -> Result<Result<(), Cause>, Fatal> {
         let standing = match self.standing_after(self.time(ts), record, measure) {
             Ok(standing) => standing,
-            Err(code) => return Ok(Err(code)),
+            Err(cause) => return Ok(Err(cause)),
         };
         // A measure that changes nothing adds no event.
         if standing != (record.role, record.restriction) {
@@ -102,22 +102,22 @@ impl Channel {
         now: ServerTs,
         record: &MemberRecord,
         measure: Measure,
-    ) -> Result<(Role, Restriction), Code> {
+    ) -> Result<(Role, Restriction), Cause> {
         let is_last_owner = record.role == Role::Owner && self.members.owners() == 1;
         let mut role = record.role;
         let mut restriction = record.restriction;
         match measure {
             // SPEC W-MOD-2: leaving does not protect from a mute, but a mute must not replace a ban.
-            Measure::Mute(_) if record.is_banned(now) => return Err(Code::NOT_FOUND),
-            Measure::Role(to) if to > Role::Member && !record.is_present() => return Err(Code::NOT_FOUND),
+            Measure::Mute(_) if record.is_banned(now) => return Err(Cause::MuteOfBanned),
+            Measure::Role(to) if to > Role::Member && !record.is_present() => return Err(Cause::NotPresent),
             // SPEC W-MOD-4: a channel always has an owner.
             Measure::Role(to) if to < role && is_last_owner => {
-                return Err(Code::FORBIDDEN);
+                return Err(Cause::LastOwner);
             }
             // SPEC W-MOD-6: no one could lift the mute of an owner.
-            Measure::Role(Role::Owner) if record.is_restricted(now) => return Err(Code::FORBIDDEN),
+            Measure::Role(Role::Owner) if record.is_restricted(now) => return Err(Cause::CannotOwn),
             // SPEC W-CH-9: no one becomes the owner of a request.
-            Measure::Role(Role::Owner) if record.is_invited() => return Err(Code::FORBIDDEN),
+            Measure::Role(Role::Owner) if record.is_invited() => return Err(Cause::CannotOwn),
             Measure::Role(to) => role = to,
             Measure::Mute(until) if until > now => restriction = Restriction::Muted(until),
             Measure::Mute(_) => restriction = Restriction::None,

@@ -5,7 +5,7 @@ use throng_base::Key;
 use throng_base::planted::{Bug, is_planted};
 use throng_storage_core::state::StateRead;
 use throng_wire::attributes::EVERYONE;
-use throng_wire::code::Code;
+use throng_wire::cause::Cause;
 use throng_wire::event::{Event, EventKind, Membership};
 use throng_wire::frame::{ChangeKinds, ChannelClass, FlagChange, Mark, NotifyLevel};
 use throng_wire::ids::{ChannelId, Seq, ServerTs, ShardId, Tenant, UserId};
@@ -199,7 +199,7 @@ impl<S: StateRead> Machines<S> {
         effects: &mut impl Effects,
     ) -> Result<Outcome, Fatal> {
         let Some(key) = self.find_visible(shard, &publish.channel, publish.tenant)? else {
-            return Ok(Outcome::Refused(Code::NOT_FOUND));
+            return Ok(Outcome::Refused(Cause::NotMember));
         };
         let replica = self.shard(shard).replica;
         let limits = self.shard(shard).limits.unwrap_or_default();
@@ -270,7 +270,7 @@ impl<S: StateRead> Machines<S> {
     ) -> Result<Outcome, Fatal> {
         let shards = self.shard_count();
         if ShardId::of_channel(&create.channel, shards) != shard {
-            return Ok(Outcome::Refused(Code::NOT_FOUND));
+            return Ok(Outcome::Refused(Cause::NotMember));
         }
         let found = self.find_channel(&create.channel)?;
         let before = found.map(|key| self.channels.get(key).expect("it was found"));
@@ -281,7 +281,7 @@ impl<S: StateRead> Machines<S> {
                 .change(shard, of, effects, |channel, disk| channel.create_again(disk, ts, &limits, create));
         }
         if before.is_some_and(|reserved| reserved.is_blocked(&create.user)) {
-            return Ok(Outcome::Refused(Code::FORBIDDEN));
+            return Ok(Outcome::Refused(Cause::Blocked));
         }
         match Channel::create(
             (&self.state, self.shard(shard).replica),
@@ -291,7 +291,7 @@ impl<S: StateRead> Machines<S> {
             self.keyed,
             shards,
         )? {
-            Err(code) => Ok(Outcome::Refused(code)),
+            Err(cause) => Ok(Outcome::Refused(cause)),
             Ok((channel, outcome)) => {
                 let key = match found {
                     Some(key) => {
@@ -325,7 +325,7 @@ impl<S: StateRead> Machines<S> {
         apply: impl FnOnce(&mut Channel, &Store<S>, Replica) -> Result<Outcome, Fatal>,
     ) -> Result<Outcome, Fatal> {
         let Some(key) = self.find_visible(shard, &channel, tenant)? else {
-            return Ok(Outcome::Refused(Code::NOT_FOUND));
+            return Ok(Outcome::Refused(Cause::NotMember));
         };
         let channel = self.channels.get_mut(key).expect("it was found");
         let before = channel.head;
@@ -523,7 +523,7 @@ impl<S: StateRead> Machines<S> {
         effects: &mut impl Effects,
     ) -> Result<Outcome, Fatal> {
         if ShardId::of_user(&flag.user, self.shard_count()) != shard {
-            return Ok(Outcome::Refused(Code::NOT_FOUND));
+            return Ok(Outcome::Refused(Cause::NotMember));
         }
         let is_limited = flag.change == FlagChange::Notify(NotifyLevel::Every);
         let key = self.find_inbox(
@@ -538,10 +538,10 @@ impl<S: StateRead> Machines<S> {
         let begins_to_follow =
             flag.change == FlagChange::Notify(NotifyLevel::Every) && !user.follows(flag.channel);
         if begins_to_follow && !(user.may_follow() && self.shards[shard.0 as usize].followers.has_room()) {
-            return Ok(Outcome::Refused(Code::LIMIT)); // SPEC W-FLAG-5
+            return Ok(Outcome::Refused(Cause::Followed)); // SPEC W-FLAG-5
         }
         let Some((entry, has_changed)) = user.flag(flag.channel, flag.change) else {
-            return Ok(Outcome::Refused(Code::NOT_FOUND));
+            return Ok(Outcome::Refused(Cause::NotInInbox));
         };
         if has_changed {
             let follows = user.follows(flag.channel);

@@ -1,7 +1,7 @@
 //! Blobs at apply: uploads, and the messages, avatars and profiles that begin and cease to name them.
 
 use throng_storage_core::state::{StateRead, Table};
-use throng_wire::code::Code;
+use throng_wire::cause::Cause;
 use throng_wire::event::EventKind;
 use throng_wire::frame::{Blob, ChangeKinds, ListReleased, Released, Used};
 use throng_wire::ids::{BlobId, ChannelId, Seq, ServerTs, ShardId, Tenant, UserId};
@@ -67,14 +67,14 @@ impl<S: StateRead> Machines<S> {
                 let (channel, disk) = self.on_disk(key);
                 channel.may_upload(disk, ts, &user)?
             }
-            None => Err(Code::NOT_FOUND),
+            None => Err(Cause::NotMember),
         };
         let blobs = &mut self.shards[shard.0 as usize].blobs;
         if allowed.is_ok() && blobs.is_pending(blob, user) {
             return Ok(Outcome::Stored); // a repeated request is harmless
         }
-        if let Err(code) = allowed.and_then(|()| blobs.add(ts, blob, user, self.flush.events())) {
-            return Ok(Outcome::Refused(code));
+        if let Err(cause) = allowed.and_then(|()| blobs.add(ts, blob, user, self.flush.events())) {
+            return Ok(Outcome::Refused(cause));
         }
         self.count(shard, blob, UserId::SERVICE, 1)?;
         self.count(shard, blob, user, 1).map(|()| Outcome::Stored)
@@ -106,12 +106,12 @@ impl<S: StateRead> Machines<S> {
         let &SetPhoto { tenant, user, blob } = photo;
         let named = named(photo.tenant, photo.user.profile());
         if ShardId::of_user(&user, self.shard_count()) != shard {
-            return Ok(Outcome::Refused(Code::NOT_FOUND));
+            return Ok(Outcome::Refused(Cause::NotMember));
         }
         let key = self.find_user(tenant, &user)?;
         let before = self.users.get(key).expect("it was found").photo;
         if blob != before && blob.is_some_and(|id| !self.shard(shard).blobs.is_pending(named(id), user)) {
-            return Ok(Outcome::Refused(Code::NO_TARGET));
+            return Ok(Outcome::Refused(Cause::NoUpload));
         }
         self.users.get_mut(key).expect("it was found").photo = blob;
         if self.users.changed(key) {

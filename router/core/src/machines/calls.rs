@@ -1,7 +1,7 @@
 //! The call of a channel, and the recipients of a signal.
 
 use throng_storage_core::state::StateRead;
-use throng_wire::code::Code;
+use throng_wire::cause::Cause;
 use throng_wire::frame::{CallState, Signal};
 use throng_wire::ids::{ChannelId, DeviceId, ServerTs, ShardId, Tenant, UserId};
 
@@ -32,12 +32,12 @@ impl<S: StateRead> Machines<S> {
         (tenant, sender): (Tenant, (UserId, DeviceId)),
         signal: &Signal,
         now: ServerTs,
-    ) -> Result<Result<Vec<UserId>, Code>, Fatal> {
+    ) -> Result<Result<Vec<UserId>, Cause>, Fatal> {
         match self.find_channel(&signal.channel)?.map(|key| self.on_disk(key)) {
             Some((channel, disk)) if channel.tenant == tenant => {
                 channel.recipients(disk, now, sender, signal)
             }
-            _ => Ok(Err(Code::NOT_FOUND)),
+            _ => Ok(Err(Cause::NotMember)),
         }
     }
 }

@@ -8,7 +8,7 @@
 
 use throng_base::Key;
 use throng_storage_core::state::{StateRead, Table};
-use throng_wire::code::Code;
+use throng_wire::cause::Cause;
 use throng_wire::frame::{Consent, SyncEntry};
 use throng_wire::ids::{ChannelId, ServerTs, ShardId, Tenant, UserId};
 use throng_wire::link::PeopleList;
@@ -92,7 +92,7 @@ impl<S: StateRead> Machines<S> {
             let is_answered = |entry: SyncEntry| entry.consent != Consent::Request || !is_accepted;
             return match found.entry(channel).is_some_and(is_answered) {
                 true => Outcome::Flagged,
-                false => Outcome::Refused(Code::NOT_FOUND),
+                false => Outcome::Refused(Cause::NotInInbox),
             };
         };
         let whose = (found.tenant, found.id);
@@ -124,7 +124,7 @@ impl<S: StateRead> Machines<S> {
         let &SetListed { tenant, user, list, other, is_listed } = change;
         let blocks_self = list == PeopleList::Blocked && user == other;
         if ShardId::of_user(&user, self.shard_count()) != shard || other == UserId::NIL || blocks_self {
-            return Ok(Outcome::Refused(Code::NOT_FOUND));
+            return Ok(Outcome::Refused(Cause::BlocksSelf));
         }
         let key = self.find_inbox(tenant, &user, Need::Requests)?;
         let found = self.users.get_mut(key).expect("it was found");
@@ -132,7 +132,7 @@ impl<S: StateRead> Machines<S> {
             return Ok(Outcome::Flagged);
         }
         if !found.people.toggle(list, other) {
-            return Ok(Outcome::Refused(Code::LIMIT));
+            return Ok(Outcome::Refused(Cause::PeopleList));
         }
         let mut requests = if is_listed { found.requests_of(&other) } else { Vec::new() };
         requests.retain(|channel| {

@@ -1,7 +1,7 @@
 //! The steps with which the HTTP service erases a person (decision 0115). Each can be repeated.
 
 use throng_storage_core::state::{StateRead, Table};
-use throng_wire::code::Code;
+use throng_wire::cause::Cause;
 use throng_wire::frame::{MemberOf, SentRange};
 use throng_wire::ids::{ChannelId, ServerTs, ShardId, Tenant, UserId};
 use throng_wire::limits::CHATS_MAX;
@@ -52,12 +52,12 @@ impl<S: StateRead> Machines<S> {
         effects: &mut impl Effects,
     ) -> Result<Outcome, Fatal> {
         let Some(key) = self.find_visible(shard, &id, tenant)? else {
-            return Ok(Outcome::Refused(Code::NOT_FOUND));
+            return Ok(Outcome::Refused(Cause::NotMember));
         };
         let (channel, disk @ (_, replica)) = self.on_disk(key);
         let member = match channel.members.find(disk, &user)? {
-            None => return Ok(Outcome::Refused(Code::NOT_FOUND)),
-            Some(_) if channel.is_held => return Ok(Outcome::Refused(Code::FORBIDDEN)),
+            None => return Ok(Outcome::Refused(Cause::NotMember)),
+            Some(_) if channel.is_held => return Ok(Outcome::Refused(Cause::Held)),
             Some(record) => record.number,
         };
         for &seq in messages {
@@ -104,7 +104,7 @@ impl<S: StateRead> Machines<S> {
         (tenant, id): (Tenant, UserId),
     ) -> Result<Outcome, Fatal> {
         if ShardId::of_user(&id, self.shard_count()) != shard {
-            return Ok(Outcome::Refused(Code::NOT_FOUND));
+            return Ok(Outcome::Refused(Cause::NotMember));
         }
         let key = self.find_inbox(tenant, &id, Need::All)?;
         let replica = self.shard(shard).replica;

@@ -3,7 +3,7 @@
 use std::collections::BTreeSet;
 
 use throng_storage_core::state::StateRead;
-use throng_wire::code::Code;
+use throng_wire::cause::Cause;
 use throng_wire::frame::Mark;
 use throng_wire::ids::{ChannelId, Seq, ServerTs, ShardId, Tenant, UserId};
 use throng_wire::peer::{InboxRow, OwnRun};
@@ -190,7 +190,7 @@ impl<S: StateRead> Machines<S> {
         let key = self.find_user(tenant, &id)?;
         let user = self.users.get_mut(key).expect("it was found");
         if user.logouts.covers(device, issued_s, ts) {
-            return Ok(Outcome::Refused(Code::TOKEN_INVALID));
+            return Ok(Outcome::Refused(Cause::LoggedOut));
         }
         user.push.set(device, subscription);
         self.users.changed(key);

@@ -2,7 +2,7 @@
 
 use throng_base::planted::{Bug, is_planted};
 use throng_storage_core::state::StateRead;
-use throng_wire::code::Code;
+use throng_wire::cause::Cause;
 use throng_wire::event::Event;
 use throng_wire::frame::{
     ChannelClass, Member, MemberList, Progress, Reactors, ReactorsPage, Role, Selection, SharePage,
@@ -213,10 +213,10 @@ impl<S: StateRead> Machines<S> {
         tenant: Tenant,
         request: &Summarize,
         now: ServerTs,
-    ) -> Result<Result<Summary, Code>, Fatal> {
+    ) -> Result<Result<Summary, Cause>, Fatal> {
         let shard = ShardId::of_channel(&request.channel, self.shard_count());
         let Some(key) = self.find_visible(shard, &request.channel, tenant)? else {
-            return Ok(Err(Code::NOT_FOUND));
+            return Ok(Err(Cause::NotMember));
         };
         let (channel, disk) = self.on_disk(key);
         let allowed =
@@ -237,9 +237,9 @@ impl<S: StateRead> Machines<S> {
         from: (MemberNo, MemberList),
         limit: usize,
         now: ServerTs,
-    ) -> Result<Result<(bool, Vec<Member>), Code>, Fatal> {
+    ) -> Result<Result<(bool, Vec<Member>), Cause>, Fatal> {
         let found = self.find_for_member(id, tenant, user)?;
-        let Some((channel, disk, member)) = found else { return Ok(Err(Code::NOT_FOUND)) };
+        let Some((channel, disk, member)) = found else { return Ok(Err(Cause::NotMember)) };
         channel.members.page(disk, from, limit, (channel.visible_to(Some(&member)).floor, now)).map(Ok)
     }
 

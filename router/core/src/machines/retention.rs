@@ -9,7 +9,7 @@
 //! ever deleted without a committed command, and a hold that is applied first takes precedence.
 
 use throng_storage_core::state::{StateRead, Table};
-use throng_wire::code::Code;
+use throng_wire::cause::Cause;
 use throng_wire::frame::{ChangeKinds, ChannelClass, Expired, FindExpired};
 use throng_wire::ids::{ChannelId, Seq, ServerTs, ShardId, Tenant};
 
@@ -172,7 +172,7 @@ impl<S: StateRead> Machines<S> {
 
     pub(super) fn retain(&mut self, shard: ShardId, ts: ServerTs, retain: &Retain) -> Result<Outcome, Fatal> {
         let Some(key) = self.find_own(shard, &retain.channel)? else {
-            return Ok(Outcome::Refused(Code::NOT_FOUND));
+            return Ok(Outcome::Refused(Cause::NotMember));
         };
         let replica = self.shard(shard).replica;
         let channel = self.channels.get_mut(key).expect("it was found");
@@ -195,11 +195,11 @@ impl<S: StateRead> Machines<S> {
 
     pub(super) fn hold(&mut self, shard: ShardId, hold: &Hold) -> Result<Outcome, Fatal> {
         let Some(key) = self.find_own(shard, &hold.channel)? else {
-            return Ok(Outcome::Refused(Code::NOT_FOUND));
+            return Ok(Outcome::Refused(Cause::NotMember));
         };
         let channel = self.channels.get_mut(key).expect("it was found");
         if channel.is_closed() {
-            return Ok(Outcome::Refused(Code::NOT_FOUND));
+            return Ok(Outcome::Refused(Cause::NotMember));
         }
         if channel.is_held != hold.is_held {
             channel.is_held = hold.is_held;

@@ -16,7 +16,7 @@ use std::collections::BTreeMap;
 use throng_base::Instant;
 use throng_base::planted::{Bug, is_planted};
 use throng_storage_core::state::StateRead;
-use throng_wire::code::Code;
+use throng_wire::cause::Cause;
 use throng_wire::frame::{ChannelClass, Consent, PresenceStatus, UserPresence};
 use throng_wire::ids::{ChannelId, DeviceId, ServerTs, ShardId, Tenant, UserId};
 use throng_wire::limits::PEER_PRESENCES_MAX;
@@ -39,9 +39,9 @@ impl Presence {
         session: (Session, DeviceId),
         is_invisible: bool,
         is_passive: bool,
-    ) -> Result<(), Code> {
+    ) -> Result<(), Cause> {
         if self.sessions >= SESSIONS_MAX {
-            return Err(Code::BUSY);
+            return Err(Cause::Busy);
         }
         let is_invisible = is_invisible && self.is_on();
         let add = |registry: &mut Registry| match is_passive {
@@ -55,7 +55,7 @@ impl Presence {
                 self.outputs
                     .push_back(Output::ToGateway { gateway, message: ToGateway::Evicted { session } });
             }
-            Added::Refused => return Err(Code::LIMIT),
+            Added::Refused => return Err(Cause::Sessions),
         }
         Ok(())
     }

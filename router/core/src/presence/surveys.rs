@@ -9,7 +9,7 @@ use std::collections::{BTreeMap, BTreeSet};
 
 use throng_base::Instant;
 use throng_storage_core::state::StateRead;
-use throng_wire::code::Code;
+use throng_wire::cause::Cause;
 use throng_wire::frame::{PresenceStatus, UserPresence};
 use throng_wire::ids::{ChannelId, NodeId, ServerTs, ShardId, UserId};
 use throng_wire::peer::RouterMessage;
@@ -63,12 +63,12 @@ impl Presence {
         (tenant, viewer): Who,
         channel: &ChannelId,
         users: &[UserId],
-    ) -> Result<Result<(), Code>, Fatal> {
+    ) -> Result<Result<(), Cause>, Fatal> {
         let Some(visible) = cx.machines.read_visible(channel, tenant, &viewer, users)? else {
-            return Ok(Err(Code::NOT_FOUND));
+            return Ok(Err(Cause::NotMember));
         };
         if self.surveys.open.len() >= SURVEYS_MAX {
-            return Ok(Err(Code::BUSY));
+            return Ok(Err(Cause::Busy));
         }
         let mut questions = BTreeMap::new();
         let mut asked = BTreeMap::new();

@@ -2,6 +2,7 @@
 
 use throng_storage_core::state::StateRead;
 use throng_wire::allowance::Limit;
+use throng_wire::cause::Cause;
 use throng_wire::code::Code;
 use throng_wire::frame::{Channel, Done, Published};
 use throng_wire::ids::{ChannelId, ShardId};
@@ -67,10 +68,9 @@ impl<S: StateRead> Router<S> {
 
     /// `channel` is the one that the command counted towards.
     fn answer_of(&mut self, outcome: Outcome, channel: ChannelId) -> Result<Result<Answer, Refusal>, Fatal> {
-        let refusal = |code, retry_after_ms| Refusal::new(code, retry_after_ms);
         Ok(match outcome {
             Outcome::Call => {
-                self.machines.read_call(&channel)?.map(Answer::from).ok_or(refusal(Code::NOT_FOUND, 0))
+                self.machines.read_call(&channel)?.map(Answer::from).ok_or(Cause::NotMember.into())
             }
             Outcome::Claimed => {
                 Ok(self.machines.take_claimed().expect("each claim has left its answer").into())
@@ -83,9 +83,9 @@ impl<S: StateRead> Router<S> {
             | Outcome::PushSet
             | Outcome::Stored
             | Outcome::Done => Ok(Done.into()),
-            Outcome::Refused(code) => Err(refusal(code, 0)),
+            Outcome::Refused(cause) => Err(cause.into()),
             Outcome::TooSoon { wait_ms } => {
-                Err(Refusal { limit: Some(Limit::ChannelPace), ..refusal(Code::RATE_LIMITED, wait_ms) })
+                Err(Refusal { limit: Some(Limit::ChannelPace), ..Refusal::new(Code::RATE_LIMITED, wait_ms) })
             }
         })
     }

@@ -4,7 +4,7 @@ use core::time::Duration;
 
 use throng_base::planted::{Bug, is_planted};
 use throng_storage_core::state::StateRead;
-use throng_wire::code::Code;
+use throng_wire::cause::Cause;
 use throng_wire::event::EventKind;
 use throng_wire::frame::{self, Blob, Done, FlagChange, NotifyLevel, OpKind, Published, SyncEntry};
 use throng_wire::ids::{ChannelId, ClientMsgId, ShardId, Tenant, UserId};
@@ -60,8 +60,8 @@ impl<S: StateRead> Router<S> {
         // A read that this replica can satisfy from its own state needs no leader (contract C6).
         let refusal = if !self.serves(shard) && !self.can_serve_locally(request) {
             unavailable(self.leaders.other(shard))
-        } else if let Some(code) = self.fault(&request.op) {
-            Refusal::new(code, 0)
+        } else if let Some(cause) = self.fault(&request.op) {
+            cause.into()
         } else if !(is_command && self.is_full(shard))
             && let Err(refusal) = self.charge(request)
         {
@@ -128,7 +128,7 @@ impl<S: StateRead> Router<S> {
                 Some((key, command)) => {
                     self.command(shard, link, id, key, None, |entry| entry.push(&command))
                 }
-                None => self.outputs.refuse(&link, id, Code::UNSUPPORTED, 0),
+                None => self.outputs.refuse(&link, id, Cause::UnknownRequest, 0),
             },
         }
     }
@@ -247,34 +247,34 @@ impl<S: StateRead> Router<S> {
     }
 
     /// The error in an operation, if it can be found without any state.
-    fn fault(&self, op: &Op) -> Option<Code> {
+    fn fault(&self, op: &Op) -> Option<Cause> {
         match op {
-            Op::Commit(commit) if !commit.is_well_formed() => Some(Code::UNSUPPORTED),
+            Op::Commit(commit) if !commit.is_well_formed() => Some(Cause::KeyMaterial),
             Op::Publish { channel, client_msg_id, kind, attributes, body, .. } => {
                 self.fault_of_send((channel, *client_msg_id), *kind, attributes.as_ref(), body)
             }
-            Op::LogOut(out) if out.revocation.device_count() > LOG_OUT_DEVICES_MAX => Some(Code::LIMIT),
-            Op::Create(create) if create.members.len() > CREATE_MEMBERS_MAX => Some(Code::LIMIT),
-            Op::Create(create) if takes_kept_id(create.class, &create.channel) => Some(Code::LIMIT),
-            Op::Watch(watch) if watch.users.len() > WATCHED_USERS_MAX => Some(Code::LIMIT),
+            Op::LogOut(out) if out.revocation.device_count() > LOG_OUT_DEVICES_MAX => Some(Cause::LongList),
+            Op::Create(create) if create.members.len() > CREATE_MEMBERS_MAX => Some(Cause::FirstMembers),
+            Op::Create(create) if takes_kept_id(create.class, &create.channel) => Some(Cause::KeptId),
+            Op::Watch(watch) if watch.users.len() > WATCHED_USERS_MAX => Some(Cause::LongList),
             Op::Signal(signal)
                 if signal.user == UserId::NIL && signal.body.len() > SIGNAL_TO_ALL_BODY_MAX =>
             {
-                Some(Code::LIMIT)
+                Some(Cause::SignalToAll)
             }
-            Op::Online(online) if online.users.len() > ONLINE_USERS_MAX => Some(Code::LIMIT),
+            Op::Online(online) if online.users.len() > ONLINE_USERS_MAX => Some(Cause::LongList),
             // SPEC W-CH-7. LEAVE could not name such a member, because there the nil id means the sender.
             Op::Create(create)
                 if create.channel == ChannelId::NIL || create.members.contains(&UserId::NIL) =>
             {
-                Some(Code::NOT_FOUND)
+                Some(Cause::NilId)
             }
-            Op::Join(join) if join.user == UserId::NIL => Some(Code::NOT_FOUND),
+            Op::Join(join) if join.user == UserId::NIL => Some(Cause::NilId),
             Op::Configure(configure) => Setting::read_all(configure.changes.as_ref()).err(),
             Op::Push(frame::Push { subscription: Some(new), .. })
                 if !(1..=PUSH_ADDRESS_MAX).contains(&new.address().len()) =>
             {
-                Some(Code::LIMIT)
+                Some(Cause::PushAddress)
             }
             _ => None,
         }
@@ -286,16 +286,18 @@ impl<S: StateRead> Router<S> {
         kind: EventKind,
         attributes: AttributesRef<'_>,
         body: &[u8],
-    ) -> Option<Code> {
+    ) -> Option<Cause> {
         if body.len() > self.config.body_max {
-            return Some(Code::BODY_TOO_LARGE);
+            return Some(Cause::BodyTooLarge);
         }
         if !knows_content(kind, attributes) {
-            return Some(Code::UNSUPPORTED); // SPEC W-ATT-2
+            return Some(Cause::Kind); // SPEC W-ATT-2
         }
-        // SPEC W-ATT-3, W-PUB-1
-        if attributes.as_bytes().len() > ATTRIBUTES_MAX || !(1..=varint::MAX).contains(&id.0) {
-            return Some(Code::LIMIT);
+        if attributes.as_bytes().len() > ATTRIBUTES_MAX {
+            return Some(Cause::Attributes); // SPEC W-ATT-3
+        }
+        if !(1..=varint::MAX).contains(&id.0) {
+            return Some(Cause::MessageId); // SPEC W-PUB-1
         }
         Action::read_in(channel, kind, attributes, body).err()
     }
@@ -331,7 +333,7 @@ impl<S: StateRead> Router<S> {
             }
             // The head is not known yet. Sessions repeat their marks, and HTTP requests are repeated by their clients.
             Some(entry) if entry.is_large && entry.head.max(entry.read.seq) < read.mark.seq => {
-                self.outputs.refuse(&link, id, Code::UNAVAILABLE, UNAVAILABLE_RETRY_MS);
+                self.outputs.refuse(&link, id, Cause::Unavailable, UNAVAILABLE_RETRY_MS);
             }
             entry => {
                 if let Some(entry) = entry {
@@ -360,9 +362,9 @@ impl<S: StateRead> Router<S> {
         wait: Option<Duration>,
         encode: impl FnOnce(&mut EntryBuilder),
     ) {
-        let counted = if self.is_full(shard) { Err(Code::BUSY) } else { self.in_flight.begin(&counted_as) };
-        if let Err(code) = counted {
-            return self.outputs.refuse(&link, id, code, BUSY_RETRY_MS);
+        let counted = if self.is_full(shard) { Err(Cause::Busy) } else { self.in_flight.begin(&counted_as) };
+        if let Err(cause) = counted {
+            return self.outputs.refuse(&link, id, cause, BUSY_RETRY_MS);
         }
         let since = self.rounds.arrival(self.now);
         let mut bytes = 0;

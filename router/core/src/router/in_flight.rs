@@ -1,7 +1,7 @@
 //! Counts unanswered commands: per device, because a shard remembers a limited number of sends (contract C3), and per
 //! channel, so that a hot one does not crowd out the others.
 
-use throng_wire::code::Code;
+use throng_wire::cause::Cause;
 use throng_wire::ids::{ChannelId, DeviceId, UserId};
 use throng_wire::limits::INFLIGHT_PER_CHANNEL_MAX;
 
@@ -31,15 +31,15 @@ impl InFlight {
     }
 
     /// Counts a new command, or returns why it must be refused.
-    pub(super) fn begin(&mut self, key: &InFlightKey) -> Result<(), Code> {
+    pub(super) fn begin(&mut self, key: &InFlightKey) -> Result<(), Cause> {
         let in_channel = self.by_channel.entry(key.channel).or_insert(0);
         if *in_channel >= CHANNEL_COMMANDS_MAX {
-            return Err(Code::BUSY);
+            return Err(Cause::Busy);
         }
         if let Some((user, device)) = key.sender {
             let of_sender = self.by_sender.entry((key.channel, user, device)).or_insert(0);
             if usize::from(*of_sender) >= INFLIGHT_PER_CHANNEL_MAX {
-                return Err(Code::TOO_MANY_INFLIGHT);
+                return Err(Cause::TooManyInflight);
             }
             *of_sender += 1;
         }
@@ -86,7 +86,7 @@ mod tests {
         let key =
             |device| InFlightKey { channel: ChannelId::NIL, sender: Some((UserId::NIL, DeviceId(device))) };
         (0..INFLIGHT_PER_CHANNEL_MAX).for_each(|_| assert_eq!(in_flight.begin(&key(1)), Ok(())));
-        assert_eq!(in_flight.begin(&key(1)), Err(Code::TOO_MANY_INFLIGHT));
+        assert_eq!(in_flight.begin(&key(1)), Err(Cause::TooManyInflight));
         assert_eq!(in_flight.begin(&key(2)), Ok(()));
         in_flight.end(&key(1));
         assert_eq!(in_flight.begin(&key(1)), Ok(()));
@@ -100,7 +100,7 @@ mod tests {
         let mut in_flight = InFlight::new(Keyed::new(1));
         let key = InFlightKey { channel: ChannelId::NIL, sender: None };
         (0..CHANNEL_COMMANDS_MAX).for_each(|_| assert_eq!(in_flight.begin(&key), Ok(())));
-        assert_eq!(in_flight.begin(&key), Err(Code::BUSY));
+        assert_eq!(in_flight.begin(&key), Err(Cause::Busy));
         assert_eq!(in_flight.begin(&InFlightKey { channel: ChannelId([1; 16]), sender: None }), Ok(()));
     }
 }

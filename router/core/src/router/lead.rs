@@ -228,5 +228,5 @@ impl<S: StateRead> Router<S> {
 /// is unknown.
 pub(super) fn unavailable(leader: Option<NodeId>) -> Refusal {
     let retry_after_ms = if leader.is_some() { 0 } else { UNAVAILABLE_RETRY_MS };
-    Refusal { code: Code::UNAVAILABLE, retry_after_ms, leader, limit: None }
+    Refusal { leader, ..Refusal::new(Code::UNAVAILABLE, retry_after_ms) }
 }

@@ -1,7 +1,7 @@
 //! Reads of what changes without the log of the shard: presence, the marks of others, and the heads of large channels.
 
 use throng_storage_core::state::StateRead;
-use throng_wire::code::Code;
+use throng_wire::cause::Cause;
 use throng_wire::frame::{MembersPage, Online, Op, SyncEntry, Users};
 use throng_wire::ids::{ChannelId, ShardId, Tenant, UserId};
 use throng_wire::link::{Answer, Request, SessionRef, ToGateway};
@@ -30,8 +30,8 @@ impl<S: StateRead> Router<S> {
             Err(misses) if self.loads.has_room_for_many() => {
                 self.load_for(reading, self.answering(shard), misses)
             }
-            Err(_) | Ok(Err(Code::BUSY)) => self.outputs.refuse(&link, id, Code::BUSY, BUSY_RETRY_MS),
-            Ok(Err(code)) => self.outputs.refuse(&link, id, code, 0),
+            Err(_) | Ok(Err(Cause::Busy)) => self.outputs.refuse(&link, id, Cause::Busy, BUSY_RETRY_MS),
+            Ok(Err(cause)) => self.outputs.refuse(&link, id, cause, 0),
         }
         Ok(())
     }
@@ -85,7 +85,7 @@ impl<S: StateRead> Router<S> {
     pub(super) fn serve_readers(&mut self, request: &Request, channel: &ChannelId) -> Served {
         let view = self.machines.read_channel(channel, request.tenant, &request.user)?;
         if !view.is_some_and(|view| view.is_present) {
-            return Ok(Err(Code::NOT_FOUND));
+            return Ok(Err(Cause::NotMember));
         }
         Ok(Ok(Answer::MembersPage(MembersPage {
             channel: *channel,

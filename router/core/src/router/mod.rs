@@ -88,7 +88,7 @@ use throng_storage_core::groups::{
     Committed, ConfStep, GroupsOutput, PersistToken, ProposeConfError, RaftGroups,
 };
 use throng_storage_core::state::{Change, StateRead, Table};
-use throng_wire::Code;
+use throng_wire::Cause;
 use throng_wire::ids::{NodeId, ServerTs, ShardId};
 use throng_wire::link::{GatewayId, ToGateway, ToRouter};
 use throng_wire::push::PushReport;
@@ -362,7 +362,7 @@ impl<S: StateRead> Router<S> {
             ToRouter::Report { .. } => {} // the driver keeps the leases
             ToRouter::PushOffer | ToRouter::Push { .. } => {} // the driver chooses who sends notifications
             ToRouter::Unknown { id: 0 } => {}
-            ToRouter::Unknown { id } => self.outputs.refuse(&link, id, Code::UNSUPPORTED, 0),
+            ToRouter::Unknown { id } => self.outputs.refuse(&link, id, Cause::UnknownRequest, 0),
         }
     }
 

@@ -103,7 +103,7 @@ impl<S: StateRead> Router<S> {
     /// Answers an operator whose command was applied.
     pub(super) fn operation_applied(&mut self, ask: u64, outcome: Outcome) {
         let result = match outcome {
-            Outcome::Refused(code) => Err(refusal(code, 0)),
+            Outcome::Refused(cause) => Err(cause.into()),
             Outcome::TooSoon { wait_ms } => Err(refusal(Code::RATE_LIMITED, wait_ms)),
             Outcome::Published { .. }
             | Outcome::Channel { .. }

@@ -3,7 +3,7 @@
 
 use std::collections::{BTreeMap, VecDeque};
 
-use throng_wire::code::Code;
+use throng_wire::cause::Cause;
 use throng_wire::ids::{ChannelId, ShardId};
 use throng_wire::link::{Answer, GatewayId, Refusal, Reply, ToGateway};
 
@@ -81,8 +81,8 @@ impl Outputs {
     }
 
     /// Refuses a request.
-    pub(super) fn refuse(&mut self, link: &Link, id: u64, code: Code, retry_after_ms: u32) {
-        self.reply(link, id, Err(Refusal::new(code, retry_after_ms)));
+    pub(super) fn refuse(&mut self, link: &Link, id: u64, code: Cause, retry_after_ms: u32) {
+        self.reply(link, id, Err(Refusal { retry_after_ms, ..cause.into() }));
     }
 
     pub(super) fn send_to_all(&mut self, message: &ToGateway) {
@@ -110,14 +110,14 @@ impl Outputs {
         shard: ShardId,
         channel: ChannelId,
         gateway: GatewayId,
-    ) -> Result<(), Code> {
+    ) -> Result<(), Cause> {
         let subscribers = &mut self.subscribers[shard.0 as usize];
         let known = subscribers.get_mut(&channel);
         if known.as_ref().is_some_and(|known| known.contains(&gateway)) {
             return Ok(());
         }
         if self.subscriptions >= SUBSCRIPTIONS_MAX {
-            return Err(Code::BUSY);
+            return Err(Cause::Busy);
         }
         self.subscriptions += 1;
         match known {

@@ -2,7 +2,7 @@
 
 use throng_base::Instant;
 use throng_storage_core::state::StateRead;
-use throng_wire::code::Code;
+use throng_wire::cause::Cause;
 use throng_wire::link::{Answer, Op};
 
 use super::Router;
@@ -33,7 +33,7 @@ impl Pages {
         }
     }
 
-    pub(super) fn end(&mut self, result: &Result<Answer, Code>, loading_since: Option<Instant>) {
+    pub(super) fn end(&mut self, result: &Result<Answer, Cause>, loading_since: Option<Instant>) {
         if let (Ok(Answer::Page(_) | Answer::SharedPage(_) | Answer::Listed(_)), Some(observer)) =
             (result, &mut self.0)
         {

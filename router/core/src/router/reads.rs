@@ -6,7 +6,7 @@
 
 use throng_base::planted::{Bug, is_planted, noted};
 use throng_storage_core::state::StateRead;
-use throng_wire::code::Code;
+use throng_wire::cause::Cause;
 use throng_wire::frame::{
     Blob, ChatList, Done, Fetch, Freshness, Inbox, List, Listed, Member, Members, MembersPage, MentionsPage,
     Page, Progress, Register, Registered, ResetChannel, ResetInbox, Settings, SharePage, Subscribe,
@@ -28,7 +28,7 @@ use crate::limits::BUSY_RETRY_MS;
 use crate::machines::{Machines, PageView, ReadChannel, SettingsView};
 
 /// The result of a read; a fatal error stops the node.
-pub(super) type Served = Result<Result<Answer, Code>, Fatal>;
+pub(super) type Served = Result<Result<Answer, Cause>, Fatal>;
 
 /// Returns the session that a request registers, and whether that session is passive.
 pub(super) fn registration(op: &Op) -> Option<(Register, bool)> {
@@ -88,13 +88,13 @@ impl<S: StateRead> Router<S> {
             let who = (request.tenant, request.user);
             let session = ((link.gateway, session), request.device);
             let added = match self.is_revoked(request, issued_s)? {
-                true => Err(Code::TOKEN_INVALID),
+                true => Err(Cause::LoggedOut),
                 false => {
                     self.presence.handle_register(&context!(self), who, session, is_invisible, is_passive)
                 }
             };
-            if let Err(code) = added {
-                self.outputs.refuse(&link, request.id, code, BUSY_RETRY_MS);
+            if let Err(cause) = added {
+                self.outputs.refuse(&link, request.id, cause, BUSY_RETRY_MS);
                 return Ok(());
             }
         }
@@ -129,7 +129,7 @@ impl<S: StateRead> Router<S> {
     /// Sends a read through the log behind these rows. Like a read index, that proves that this node still leads.
     fn read_after_news(&mut self, shard: ShardId, link: Link, request: Request) {
         if !self.has_room(shard) {
-            return self.outputs.refuse(&link, request.id, Code::BUSY, BUSY_RETRY_MS);
+            return self.outputs.refuse(&link, request.id, Cause::Busy, BUSY_RETRY_MS);
         }
         let news = self.exchange.release(shard, (request.tenant, request.user));
         self.push_news(shard, news);
@@ -142,7 +142,7 @@ impl<S: StateRead> Router<S> {
         if self.queue(shard).push_read(Read::Request { link, request }) {
             self.list(shard);
         } else {
-            self.outputs.refuse(&link, id, Code::BUSY, BUSY_RETRY_MS);
+            self.outputs.refuse(&link, id, Cause::Busy, BUSY_RETRY_MS);
         }
     }
 
@@ -239,7 +239,7 @@ impl<S: StateRead> Router<S> {
         match self.machines.end_attempt(served)? {
             Ok(result) => {
                 self.pages.end(&result, since);
-                let refusal = |code| Refusal::new(code, 0);
+                let refusal = |cause| Refusal::new(cause, 0);
                 self.outputs.reply(&link, request.id, result.map_err(refusal));
             }
             Err(misses) => self.load_for(reading, self.answering(shard), misses),
@@ -286,7 +286,7 @@ impl<S: StateRead> Router<S> {
                 Ok(Ok(MentionsPage { more, mentions }.into()))
             }
             Op::CheckToken(token) if self.is_revoked(request, token.issued_s)? => {
-                Ok(Err(Code::TOKEN_INVALID))
+                Ok(Err(Cause::LoggedOut))
             }
             Op::CheckToken(_) => Ok(Ok(Done.into())),
             _ => self.serve_keys(shard, request),
@@ -315,7 +315,7 @@ impl<S: StateRead> Router<S> {
             Op::CheckBlob(check) => {
                 let blob = Blob { tenant, channel: check.channel, id: check.blob };
                 let is_pending = self.machines.shard(shard).blobs.is_pending(blob, user);
-                is_pending.then(|| Done.into()).ok_or(Code::NOT_FOUND)
+                is_pending.then(|| Done.into()).ok_or(Cause::NotMember)
             }
             Op::Usage(_) => Ok(self.machines.read_usage(shard, tenant, user)?.into()),
             Op::Chats(_) => Ok(ChatList { channels: self.machines.read_chats(tenant, &user)? }.into()),
@@ -324,32 +324,32 @@ impl<S: StateRead> Router<S> {
                 .machines
                 .read_sent(shard, &find.channel, (tenant, user))?
                 .map(Answer::from)
-                .ok_or(Code::NOT_FOUND),
+                .ok_or(Cause::NotMember),
             Op::Threads(_) => Ok(ThreadList { threads: self.machines.read_threads(tenant, &user)? }.into()),
             Op::FindReply(find) => match self.view(&find.channel, request)?.filter(|view| view.is_present) {
                 Some(view) => Ok(self.machines.read_reply(view.member, find)?.into()),
-                None => Err(Code::NOT_FOUND),
+                None => Err(Cause::NotMember),
             },
             Op::Reactors(of) => match self.view(&of.channel, request)?.filter(|view| view.is_present) {
                 Some(view) => {
-                    self.machines.read_reactors(view.member, of)?.map(Answer::from).ok_or(Code::NO_TARGET)
+                    self.machines.read_reactors(view.member, of)?.map(Answer::from).ok_or(Cause::NoMessage)
                 }
-                None => Err(Code::NOT_FOUND),
+                None => Err(Cause::NotMember),
             },
             Op::ReadFeed(_) | Op::ListReleased(_) | Op::Summarize(_) | Op::FindExpired(_)
                 if user != UserId::SERVICE =>
             {
-                Err(Code::FORBIDDEN)
+                Err(Cause::OnlyForService)
             }
             Op::ReadFeed(feed) => Ok(self.machines.read_feed((self.config.epoch, self.wall), feed)?.into()),
             Op::ListReleased(list) => {
-                self.machines.read_released(list)?.map(Answer::from).ok_or(Code::UNAVAILABLE)
+                self.machines.read_released(list)?.map(Answer::from).ok_or(Cause::Unavailable)
             }
             Op::FindExpired(find) => {
-                self.machines.read_expired(shard, tenant, find)?.map(Answer::from).ok_or(Code::NOT_FOUND)
+                self.machines.read_expired(shard, tenant, find)?.map(Answer::from).ok_or(Cause::NotMember)
             }
             Op::Summarize(group) => self.machines.read_summary(tenant, group, self.wall)?.map(Answer::from),
-            _ => Err(Code::UNSUPPORTED), // commands go to the log, and ONLINE has its own way
+            _ => Err(Cause::UnknownRequest), // commands go to the log, and ONLINE has its own way
         })
     }
 
@@ -363,7 +363,7 @@ impl<S: StateRead> Router<S> {
                 (link.gateway, register.session),
                 true,
             );
-            return Ok(Err(Code::TOKEN_INVALID));
+            return Ok(Err(Cause::LoggedOut));
         }
         let user_seq = self.machines.read_inbox(tenant, &user, UserSeq(u64::MAX), 0)?.user_seq;
         self.repeat_blocks(link, request, register.session)?;
@@ -390,7 +390,7 @@ impl<S: StateRead> Router<S> {
     fn serve_settings(&mut self, request: &Request, channel: ChannelId) -> Served {
         let view = self.machines.read_settings(&channel, request.tenant, &request.user, self.wall)?;
         let Some(SettingsView { class, head, member, settings }) = view else {
-            return Ok(Err(Code::NOT_FOUND));
+            return Ok(Err(Cause::NotMember));
         };
         let Member { member, role, until, .. } = member;
         Ok(Ok(Settings { channel, class, head, member, role, until, settings }.into()))
@@ -399,7 +399,7 @@ impl<S: StateRead> Router<S> {
     fn serve_fetch(&mut self, request: &Request, fetch: Fetch) -> Served {
         let Fetch { channel, after, epoch, limit, freshness, is_current } = fetch;
         let Some(view) = self.view(&channel, request)? else {
-            return Ok(Err(Code::NOT_FOUND));
+            return Ok(Err(Cause::NotMember));
         };
         // A stale replica, or a former member's view, may end before the cursor. Then there is nothing to read, but the
         // cursor is still valid.
@@ -409,7 +409,7 @@ impl<S: StateRead> Router<S> {
         }
         // SPEC W-FETCH-2. A former member sees no events after its removal, so it gets what it may read.
         if matches!(freshness, Freshness::AtLeast(seq) if view.is_present && view.head < seq) {
-            return Ok(Err(Code::UNAVAILABLE));
+            return Ok(Err(Cause::Unavailable));
         }
         if after >= view.head {
             let head = view.head;
@@ -428,15 +428,15 @@ impl<S: StateRead> Router<S> {
         let view =
             self.view(&page.channel, request)?.filter(|view| view.is_present && page.after < view.head);
         let Some(view) = view.filter(|view| !self.is_void(page.after, page.epoch, view)) else {
-            return Ok(Err(Code::NOT_FOUND));
+            return Ok(Err(Cause::NotMember));
         };
         let shared = self.machines.read_shared_page(page, view.member, self.config.body_max)?;
-        Ok(shared.map(Answer::from).ok_or(Code::LIMIT))
+        Ok(shared.map(Answer::from).ok_or(Cause::LongList))
     }
 
     fn serve_list(&mut self, request: &Request, List { channel, limit, selection }: List) -> Served {
         let view = self.view(&channel, request)?.filter(|view| view.is_present);
-        let Some(view) = view else { return Ok(Err(Code::NOT_FOUND)) };
+        let Some(view) = view else { return Ok(Err(Cause::NotMember)) };
         let limit = limit.min(LIST_EVENTS_MAX as u16);
         let body_max = self.config.body_max;
         let (page, more) = self.machines.read_list(&channel, view.member, selection, limit, body_max)?;
@@ -453,7 +453,7 @@ impl<S: StateRead> Router<S> {
     ) -> Served {
         let Subscribe { channel, after, epoch, wants_digests } = subscribe;
         let view = self.view(&channel, request)?.filter(|view| view.is_present);
-        let Some(view) = view else { return Ok(Err(Code::NOT_FOUND)) };
+        let Some(view) = view else { return Ok(Err(Cause::NotMember)) };
         if self.is_void(after, epoch, &view) || after > view.head {
             return Ok(Ok(self.reset_channel(channel, &view)));
         }

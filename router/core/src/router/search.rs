@@ -4,7 +4,7 @@ use throng_storage_core::state::StateRead;
 use throng_wire::code::Code;
 use throng_wire::frame::{Hits, Search};
 use throng_wire::ids::{ShardId, Tenant, UserId};
-use throng_wire::link::Request;
+use throng_wire::link::{Refusal, Request};
 
 use super::{Output, Router};
 use crate::context::Link;
@@ -34,11 +34,7 @@ impl<S: StateRead> Router<S> {
 
     /// Handles the answer to an [`Output::Search`].
     pub fn handle_searched(&mut self, SearchToken(link, id): SearchToken, result: Result<Hits, Code>) {
-        match result {
-            Ok(hits) => self.outputs.reply(&link, id, Ok(hits.into())),
-            Err(code) => {
-                self.outputs.refuse(&link, id, code, if code == Code::BUSY { BUSY_RETRY_MS } else { 0 })
-            }
-        }
+        let refusal = |code| Refusal::new(code, if code == Code::BUSY { BUSY_RETRY_MS } else { 0 });
+        self.outputs.reply(&link, id, result.map(Into::into).map_err(refusal));
     }
 }

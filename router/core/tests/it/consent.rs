@@ -302,7 +302,7 @@ fn made_up_ids_neither_fill_a_group_nor_make_it_large() {
     let outcomes = settle(&mut replica, &made_up);
     assert!(matches!(
         outcomes[INVITATIONS_MAX - 1..],
-        [Outcome::Channel { .. }, Outcome::Refused(Code::LIMIT)]
+        [Outcome::Channel { .. }, Outcome::Refused(cause)] if cause.code() == Code::LIMIT
     ));
     let again = settle(&mut replica, &[leave(id, BOB, EVE), join(id, BOB, EVE), invite(id, EVE, nth(999))]);
     assert_eq!(again[2], refused(Code::LIMIT), "her invitations are still open");
@@ -394,7 +394,7 @@ fn an_invited_member_becomes_owner_only_by_accepting() {
     let appoint = Moderate { channel: channel(1), tenant: Tenant(0), actor: EVE, user: ALICE, measure };
     let commands =
         [begin(channel(1), EVE, &[nth(0), ALICE]), Command::Moderate(appoint), leave(channel(1), EVE, EVE)];
-    assert_eq!(settle(&mut replica, &commands)[1], Outcome::Refused(Code::FORBIDDEN));
+    assert_eq!(settle(&mut replica, &commands)[1], refused(Code::FORBIDDEN));
     assert_eq!(role(&mut replica), Role::Member);
     settle(&mut replica, &[answer(channel(1), true)]);
     assert_eq!(role(&mut replica), Role::Owner);

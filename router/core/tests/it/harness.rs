@@ -9,6 +9,7 @@ use throng_router_core::machines::{Effects, Machines, MemoryLimits};
 use throng_router_core::salt::Salt;
 use throng_router_core::{Applied, Outcome};
 use throng_storage_core::state::{MemState, StateError, StateRead, StateWrite, Table};
+use throng_wire::cause::Cause;
 use throng_wire::Revocation;
 use throng_wire::code::Code;
 use throng_wire::event::{Event, EventKind};
@@ -142,7 +143,11 @@ impl Replica {
         let mut outcomes = Vec::new();
         let at = Applied { index, term: 1 };
         self.machines.apply(SHARD, at, &payload, &mut outcomes, &mut self.recorder).expect("a valid entry");
-        outcomes
+        let by_code = |outcome| match outcome {
+            Outcome::Refused(cause) => refused(Cause::code(cause)),
+            other => other,
+        };
+        outcomes.into_iter().map(by_code).collect()
     }
 
     pub(crate) fn one(&mut self, command: Command) -> Outcome {
@@ -276,8 +281,9 @@ pub(crate) fn duplicate(seq: u64, ts: u64) -> Outcome {
     Outcome::Published { seq: Seq(seq), ts: ServerTs(ts), duplicate: true }
 }
 
+/// Stands for every refusal with this code. The causes are tested with real nodes, in `node/tests/channels/mistakes.rs`.
 pub(crate) fn refused(code: Code) -> Outcome {
-    Outcome::Refused(code)
+    Outcome::Refused(*Cause::ALL.iter().find(|cause| cause.code() == code).expect("routers use the code"))
 }
 
 pub(crate) fn is_new(outcome: &Outcome) -> bool {

@@ -236,7 +236,7 @@ fn answer_of(outcome: &Outcome) -> Answer {
         Outcome::Published { seq, duplicate: false, .. } => Answer::New(seq.0),
         Outcome::Published { seq, duplicate: true, .. } => Answer::Old(seq.0),
         Outcome::Channel { head, member, .. } => Answer::Fine { head: head.0, member: member.0 },
-        Outcome::Refused(code) => Answer::No(code),
+        Outcome::Refused(cause) => Answer::No(cause.code()),
         Outcome::TooSoon { .. }
         | Outcome::Call
         | Outcome::Claimed

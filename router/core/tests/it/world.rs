@@ -410,8 +410,9 @@ impl World {
 
     /// The answer to a request, if there is one; fails if there are two.
     pub(crate) fn reply(&mut self, node: u64, id: u64) -> Option<Result<Answer, Refusal>> {
+        let without_cause = |refusal| Refusal { cause: None, ..refusal };
         let replies = self.node(node).heard.iter().filter_map(|(_, message)| match message {
-            ToGateway::Reply(reply) if reply.id == id => Some(reply.result.clone()),
+            ToGateway::Reply(reply) if reply.id == id => Some(reply.result.clone().map_err(without_cause)),
             _ => None,
         });
         let replies: Vec<_> = replies.collect();

@@ -10,7 +10,7 @@ use throng_runtime::thread_cpu_time;
 use throng_wire::allowance::reads;
 use throng_wire::frame::{Ask, Expected, Fetch, Freshness, Inbox, Page, ResetChannel, Synced};
 use throng_wire::link::Refusal;
-use throng_wire::{ChannelId, Code, DeviceId, Seq, Tenant, UserId};
+use throng_wire::{Cause, ChannelId, Code, DeviceId, Seq, Tenant, UserId};
 use tokio::task::spawn_blocking;
 use tokio::time::timeout;
 
@@ -176,7 +176,8 @@ impl From<Refusal> for Problem {
         if let Some(limit) = refusal.limit {
             return Self::over(limit.name(), Duration::from_millis(refusal.retry_after_ms.into()));
         }
-        let sentence = refusal.code.info().map_or("The server refused the request.", |info| info.meaning);
+        let meaning = refusal.code.info().map_or("The server refused the request.", |info| info.meaning);
+        let sentence = refusal.cause.map_or(meaning, Cause::sentence);
         let problem = Self::new(refusal.code, sentence);
         match refusal.retry_after_ms {
             0 => problem,

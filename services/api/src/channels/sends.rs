@@ -5,9 +5,8 @@ use std::sync::PoisonError;
 use axum::http::StatusCode;
 use serde::Serialize;
 use throng_api_core::{Bearer, Sender};
-use throng_wire::emoji::is_emoji;
 use throng_wire::frame::{Publish, Published};
-use throng_wire::{Attempt, ChannelId, Code, Content, DeviceId, Reaction};
+use throng_wire::{Attempt, ChannelId, Content, DeviceId, Reaction};
 use utoipa::ToSchema;
 
 use super::new_message::{NewBody, NewMessage, event};
@@ -160,7 +159,7 @@ pub(crate) async fn react(
     caller: Caller,
     Path((channel, seq, emoji)): Path<(String, u64, String)>,
 ) -> Result<Json<Stored>, Problem> {
-    change(&caller, &channel, None, reaction(seq, true, &emoji)?).await
+    change(&caller, &channel, None, Content::reaction(event(seq), Reaction { is_added: true, emoji: &emoji })).await
 }
 
 /// Remove your reaction
@@ -179,15 +178,7 @@ pub(crate) async fn unreact(
     caller: Caller,
     Path((channel, seq, emoji)): Path<(String, u64, String)>,
 ) -> Result<Json<Stored>, Problem> {
-    change(&caller, &channel, None, reaction(seq, false, &emoji)?).await
-}
-
-/// The shard checks the emoji as well, but its refusal does not say what is wrong.
-fn reaction(seq: u64, is_added: bool, emoji: &str) -> Result<Content, Problem> {
-    if !is_emoji(emoji) {
-        return Err(Problem::new(Code::LIMIT, "A reaction is exactly one emoji."));
-    }
-    Ok(Content::reaction(event(seq), Reaction { is_added, emoji }))
+    change(&caller, &channel, None, Content::reaction(event(seq), Reaction { is_added: false, emoji: &emoji })).await
 }
 
 /// Pin a message

@@ -170,12 +170,9 @@ pub(crate) async fn change(
     Json(settings): Json<Settings>,
 ) -> Result<Json<Channel>, Problem> {
     let channel = id(&channel)?;
-    let invalid = |code| {
-        Problem::new(code, "Texts must be short and have no control characters. Roles are at least `member`.")
-    };
     let changes_listing = settings.listed.is_some();
-    let changes = Setting::write_all(&settings.into_changes()).map_err(invalid)?;
-    Setting::read_all(changes.as_ref()).map_err(invalid)?;
+    let changes = Setting::write_all(&settings.into_changes())?;
+    Setting::read_all(changes.as_ref())?;
     let changed = caller.ask(frame::Configure { channel, changes }).await?;
     if changes_listing && caller.app.has_database() {
         let _ = caller.app.index_group(caller.bearer.tenant, channel).await; // the feed does it too, but later

@@ -110,15 +110,7 @@ impl Caller {
         upload.name = wishes.name.as_deref().and_then(file_name);
         upload.as_file = wishes.as_file;
         self.check_quotas(upload.blob.id.kilobytes()).await?;
-        match self.ask(AddBlob { channel, blob: upload.blob.id }).await {
-            Err(problem) if problem.is(Code::LIMIT) => {
-                return Err(Problem::new(
-                    Code::LIMIT,
-                    "You have too many unsent files. Send or delete some.",
-                ));
-            }
-            added => added?,
-        };
+        self.ask(AddBlob { channel, blob: upload.blob.id }).await?;
         let begun = async {
             // Uploads that begin at the same time have all passed the first check, which spares the budget of a refused one.
             self.check_quotas(0).await?;

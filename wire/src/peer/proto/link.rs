@@ -112,6 +112,8 @@ pub(crate) struct Refusal {
     pub(crate) leader: Option<u64>,
     #[prost(uint32, optional, tag = "4")]
     pub(crate) limit: Option<u32>,
+    #[prost(uint32, optional, tag = "5")]
+    pub(crate) cause: Option<u32>,
 }
 
 #[derive(Clone, Copy, PartialEq, prost::Message)]

@@ -4,7 +4,7 @@ use bytes::{BufMut, Bytes};
 use throng_wire::emoji::is_same;
 use throng_wire::ids::{ClientMsgId, DeviceId, MemberNo, Seq};
 use throng_wire::limits::{EMOJI_MAX, MEMBER_EMOJI_MAX, MESSAGE_EMOJI_MAX};
-use throng_wire::{Code, Origin, Reaction};
+use throng_wire::{Cause, Origin, Reaction};
 
 use crate::codec::{Corrupt, Reader, put_var};
 use crate::entry::Field;
@@ -59,16 +59,16 @@ pub(crate) type OwnEmoji = Vec<Box<str>>;
 
 impl Changed {
     /// Applies a reaction of the member who has added `own` so far.
-    pub(crate) fn react(&mut self, own: &mut OwnEmoji, reaction: &Reaction<'_>) -> Result<(), Code> {
+    pub(crate) fn react(&mut self, own: &mut OwnEmoji, reaction: &Reaction<'_>) -> Result<(), Cause> {
         let emoji = reaction.emoji;
         let at = self.reactions.iter().position(|(other, _)| is_same(other, emoji));
         match (reaction.is_added, own.iter().position(|other| is_same(other, emoji))) {
-            (true, Some(_)) | (false, None) => return Err(Code::UNCHANGED),
-            (true, None) if own.len() >= MEMBER_EMOJI_MAX => return Err(Code::LIMIT),
+            (true, Some(_)) | (false, None) => return Err(Cause::Unchanged),
+            (true, None) if own.len() >= MEMBER_EMOJI_MAX => return Err(Cause::OwnReactions),
             (true, None) => {
                 match at {
                     Some(at) => self.reactions[at].1 += 1,
-                    None if self.reactions.len() >= MESSAGE_EMOJI_MAX => return Err(Code::LIMIT),
+                    None if self.reactions.len() >= MESSAGE_EMOJI_MAX => return Err(Cause::Reactions),
                     None => self.reactions.push((emoji.into(), 1)),
                 }
                 own.push(emoji.into());

@@ -43,7 +43,7 @@ proptest! {
     }
 }
 
-fn react(changed: &mut Changed, own: &mut OwnEmoji, is_added: bool, emoji: &str) -> Result<(), Code> {
+fn react(changed: &mut Changed, own: &mut OwnEmoji, is_added: bool, emoji: &str) -> Result<(), Cause> {
     changed.react(own, &Reaction { is_added, emoji })
 }
 
@@ -53,9 +53,9 @@ fn a_reaction_counts_once_per_member() {
     let mut changed = Changed::default();
     let mut own = vec![];
     let mut other = vec![];
-    assert_eq!(react(&mut changed, &mut own, false, "👍"), Err(Code::UNCHANGED));
+    assert_eq!(react(&mut changed, &mut own, false, "👍"), Err(Cause::Unchanged));
     assert_eq!(react(&mut changed, &mut own, true, "👍"), Ok(()));
-    assert_eq!(react(&mut changed, &mut own, true, "👍"), Err(Code::UNCHANGED));
+    assert_eq!(react(&mut changed, &mut own, true, "👍"), Err(Cause::Unchanged));
     assert_eq!(react(&mut changed, &mut other, true, "👍"), Ok(()));
     assert_eq!(changed.reactions, [("👍".into(), 2)]);
     assert_eq!(react(&mut changed, &mut own, false, "👍"), Ok(()));
@@ -70,7 +70,7 @@ fn the_spellings_of_an_emoji_are_counted_as_one() {
     let mut own = vec![];
     let mut other = vec![];
     assert_eq!(react(&mut changed, &mut own, true, "❤\u{fe0f}"), Ok(()));
-    assert_eq!(react(&mut changed, &mut own, true, "❤"), Err(Code::UNCHANGED));
+    assert_eq!(react(&mut changed, &mut own, true, "❤"), Err(Cause::Unchanged));
     assert_eq!(react(&mut changed, &mut other, true, "❤"), Ok(()));
     assert_eq!(changed.reactions, [("❤\u{fe0f}".into(), 2)]);
     assert_eq!(react(&mut changed, &mut own, false, "❤"), Ok(()));
@@ -86,11 +86,11 @@ fn a_message_has_a_limited_number_of_emoji() {
     for some in emoji[..MESSAGE_EMOJI_MAX].chunks(MEMBER_EMOJI_MAX) {
         let mut own = vec![];
         some.iter().for_each(|emoji| assert_eq!(react(&mut changed, &mut own, true, emoji), Ok(())));
-        assert_eq!(react(&mut changed, &mut own, true, "one more"), Err(Code::LIMIT));
+        assert_eq!(react(&mut changed, &mut own, true, "one more"), Err(Cause::OwnReactions));
         let mut row = Vec::new();
         encode_own(&own, &mut row);
         assert_eq!(decode_own(&row), Ok(own));
     }
-    assert_eq!(react(&mut changed, &mut vec![], true, &emoji[MESSAGE_EMOJI_MAX]), Err(Code::LIMIT));
+    assert_eq!(react(&mut changed, &mut vec![], true, &emoji[MESSAGE_EMOJI_MAX]), Err(Cause::Reactions));
     assert_eq!(react(&mut changed, &mut vec![], true, &emoji[0]), Ok(()));
 }

@@ -2,7 +2,7 @@
 
 use bytes::Bytes;
 use throng_storage_core::state::StateRead;
-use throng_wire::code::Code;
+use throng_wire::cause::Cause;
 use throng_wire::frame::{Archive, ArchivePage, Segment};
 use throng_wire::ids::{DeviceId, ShardId, Tenant, UserId};
 use throng_wire::limits::{ARCHIVE_BYTES_MAX, ARCHIVE_PAGE_MAX, ARCHIVE_SEGMENT_MAX};
@@ -31,11 +31,11 @@ impl<S: StateRead> Machines<S> {
         (tenant, user, device, Archive { segment, signature }): (Tenant, UserId, DeviceId, Archive),
     ) -> Result<Outcome, Fatal> {
         let who = (tenant, user);
-        if let Err(code) = self.check_writer(shard, who)? {
-            return Ok(Outcome::Refused(code));
+        if let Err(cause) = self.check_writer(shard, who)? {
+            return Ok(Outcome::Refused(cause));
         }
         if !self.has_signed(who, device, &signed_segment(&segment.data), &signature)? {
-            return Ok(Outcome::Refused(Code::FORBIDDEN));
+            return Ok(Outcome::Refused(Cause::Unsigned));
         }
         self.append_segment(who, &segment.data)
     }

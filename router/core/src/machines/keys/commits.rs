@@ -2,7 +2,7 @@
 //! load it.
 
 use throng_storage_core::state::StateRead;
-use throng_wire::code::Code;
+use throng_wire::cause::Cause;
 use throng_wire::frame::{Commit, CommitPiece, CommitSummary, KeyState, Keys, ReadCommit, Relay};
 use throng_wire::ids::{ChannelId, Seq, ServerTs, ShardId, Tenant, UserId};
 use throng_wire::peer::Decision;
@@ -30,7 +30,7 @@ impl<S: StateRead> Machines<S> {
     ) -> Result<Outcome, Fatal> {
         let &Commit { channel: id, key_epoch, piece, ref summary, ref data, .. } = commit;
         let Some(key) = self.find_visible(shard, &id, *tenant)? else {
-            return Ok(Outcome::Refused(Code::NOT_FOUND));
+            return Ok(Outcome::Refused(Cause::NotMember));
         };
         let channel = self.channels.get_mut(key).expect("it was found");
         let before = channel.head;
@@ -123,12 +123,12 @@ impl<S: StateRead> Machines<S> {
         &mut self,
         (tenant, user): (Tenant, UserId),
         &Keys { channel: id, key }: &Keys,
-    ) -> Result<Result<KeyState, Code>, Fatal> {
-        let Some(view) = self.read_channel(&id, tenant, &user)? else { return Ok(Err(Code::NOT_FOUND)) };
+    ) -> Result<Result<KeyState, Cause>, Fatal> {
+        let Some(view) = self.read_channel(&id, tenant, &user)? else { return Ok(Err(Cause::NotMember)) };
         let found = self.find_channel(&id)?.expect("it was read");
         let (channel, disk) = self.on_disk(found);
         let Some(keys) = channel.keys.as_ref().filter(|_| !channel.is_closed()) else {
-            return Ok(Err(if id.is_encrypted() { Code::NOT_FOUND } else { Code::UNSUPPORTED }));
+            return Ok(Err(if id.is_encrypted() { Cause::NotMember } else { Cause::NotEncrypted }));
         };
         let first = self.get_row::<First>(&self.first_key(&id, key))?.filter(|(_, seq)| *seq <= view.head);
         let (first_epoch, first_seq) = first.unwrap_or_default();
@@ -159,18 +159,18 @@ impl<S: StateRead> Machines<S> {
         &mut self,
         (tenant, user): (Tenant, UserId),
         &ReadCommit { channel: id, key_epoch, piece }: &ReadCommit,
-    ) -> Result<Result<CommitPiece, Code>, Fatal> {
-        let Some(view) = self.read_channel(&id, tenant, &user)? else { return Ok(Err(Code::NOT_FOUND)) };
+    ) -> Result<Result<CommitPiece, Cause>, Fatal> {
+        let Some(view) = self.read_channel(&id, tenant, &user)? else { return Ok(Err(Cause::NotMember)) };
         let found = self.find_channel(&id)?.expect("it was read");
         let (channel, _) = self.on_disk(found);
         let is_stored =
             channel.keys.as_ref().is_some_and(|keys| (keys.oldest..keys.number).contains(&key_epoch));
         if !is_stored || channel.is_closed() {
-            return Ok(Err(Code::NO_TARGET));
+            return Ok(Err(Cause::NoCommit));
         }
         let (seq, _, summary) = self.stored_commit(&id, key_epoch)?;
         if seq > view.head || piece >= summary.pieces {
-            return Ok(Err(Code::NO_TARGET));
+            return Ok(Err(Cause::NoCommit));
         }
         let data = self.get_row(&self.piece_key(&id, key_epoch, piece))?;
         Ok(Ok(CommitPiece { summary, data: data.ok_or(Fatal::CorruptRow("commit: a piece is missing"))? }))

@@ -3,7 +3,7 @@
 use bytes::Bytes;
 use ring::signature::{ED25519, UnparsedPublicKey};
 use throng_storage_core::state::StateRead;
-use throng_wire::code::Code;
+use throng_wire::cause::Cause;
 use throng_wire::frame::{Claim, DeviceList, Enroll, EnrolledDevice, KeyPackage};
 use throng_wire::ids::{ChannelId, DeviceId, Seq, ServerTs, ShardId, Tenant, UserId};
 use throng_wire::limits::{CLAIMS_PER_USER_MAX, ENROLLED_DEVICES_MAX};
@@ -61,9 +61,9 @@ impl<S: StateRead> Machines<S> {
         let Enroll { replaces, batch, last_resort, packages } = enroll;
         let owner = Owner::of(&last_resort.data).filter(|owner| owner.user == user);
         let owner = owner.filter(|owner| packages.iter().all(|other| Owner::of(&other.data) == Some(*owner)));
-        let Some(owner) = owner else { return Ok(Outcome::Refused(Code::UNSUPPORTED)) };
-        if let Err(code) = self.check_writer(shard, who)? {
-            return Ok(Outcome::Refused(code));
+        let Some(owner) = owner else { return Ok(Outcome::Refused(Cause::KeyMaterial)) };
+        if let Err(cause) = self.check_writer(shard, who)? {
+            return Ok(Outcome::Refused(cause));
         }
         // A request that was on its way during the logout must not bring the device back.
         let just_before_s =
@@ -77,10 +77,10 @@ impl<S: StateRead> Machines<S> {
             enrolled.permit = Some(permit(device, ts));
         } else if enrolled.user_key != owner.user_key[..] {
             if !replaces {
-                return Ok(Outcome::Refused(Code::CONFLICT));
+                return Ok(Outcome::Refused(Cause::OtherUserKey));
             }
             if enrolled.permit.is_none_or(|(holder, until)| holder != device || until <= ts) {
-                return Ok(Outcome::Refused(Code::FORBIDDEN));
+                return Ok(Outcome::Refused(Cause::NoPermit));
             }
             self.drop_devices(who, &mut enrolled, |_| true);
         }
@@ -115,8 +115,8 @@ impl<S: StateRead> Machines<S> {
         (tenant, user, device): (Tenant, UserId, DeviceId),
     ) -> Result<Outcome, Fatal> {
         let who = (tenant, user);
-        if let Err(code) = self.check_writer(shard, who)? {
-            return Ok(Outcome::Refused(code));
+        if let Err(cause) = self.check_writer(shard, who)? {
+            return Ok(Outcome::Refused(cause));
         }
         let enrolled = Enrolled { permit: Some(permit(device, ts)), ..self.enrolled(who)? };
         self.put_row(&self.user_key(who, tag::ENROLLED), &enrolled);
@@ -128,12 +128,12 @@ impl<S: StateRead> Machines<S> {
         &mut self,
         shard: ShardId,
         (tenant, user): Who,
-    ) -> Result<Result<(), Code>, Fatal> {
+    ) -> Result<Result<(), Cause>, Fatal> {
         if ShardId::of_user(&user, self.shard_count()) != shard {
-            return Ok(Err(Code::NOT_FOUND));
+            return Ok(Err(Cause::NotMember));
         }
         let key = self.find_user(tenant, &user)?;
-        Ok(if self.users.get(key).expect("it was found").is_erased { Err(Code::FORBIDDEN) } else { Ok(()) })
+        Ok(if self.users.get(key).expect("it was found").is_erased { Err(Cause::Erased) } else { Ok(()) })
     }
 
     /// Removes devices that were logged out, and their permit; all without a list.
@@ -217,7 +217,7 @@ impl<S: StateRead> Machines<S> {
         (tenant, claimer, Claim { user, known }): (Tenant, UserId, Claim),
     ) -> Result<Outcome, Fatal> {
         if ShardId::of_user(&user, self.shard_count()) != shard {
-            return Ok(Outcome::Refused(Code::NOT_FOUND));
+            return Ok(Outcome::Refused(Cause::NotMember));
         }
         let who = (tenant, user);
         let mut devices = Vec::new();
